@@ -6,8 +6,7 @@ use crate::cases;
 use crate::page::Page;
 use crate::suite::{Case, Fixture};
 use anyhow::{Context, Result, ensure};
-use serde_json::{Value, json};
-use std::collections::BTreeMap;
+use serde_json::json;
 
 pub const CASES: &[Case] = cases![
     a_paused_message_matches_the_clock,
@@ -18,9 +17,11 @@ pub const CASES: &[Case] = cases![
 /// A scenario with one slow message.
 const TEXT: &str = "paxos 1\nnodes 2\nproposers n1\nseed 3\nlatency 60\ntimeout 500\nat 0 propose n1 \"blue\"\n";
 
-/// The fraction of its path that the message travels per tick. At speed 1, a tick lasts more than four animation
-/// frames.
-const TICK: f64 = 1.0 / 60.0;
+/// The tick at which that message arrives.
+const LATENCY: u64 = 60;
+
+/// The fraction of its path that the message travels per tick.
+const TICK: f64 = 1.0 / LATENCY as f64;
 
 /// Defines `part()`: the first message's position, from 0 at n1's centre to 1 at n2's.
 const PART: &str = "
@@ -38,22 +39,47 @@ async fn part(page: &Page) -> Result<f64> {
     found.as_f64().context("no message is in flight")
 }
 
-/// Records the message's position at each new tick, for the given duration.
-async fn followed(page: &Page, milliseconds: u32) -> Result<BTreeMap<u64, f64>> {
-    let script = format!(
-        "{PART} const [milliseconds, done] = arguments, found = {{}}, start = performance.now();
-        const tick = () => parseInt(document.querySelector('output[aria-live=off]').textContent.slice(4));
-        let last = tick();
-        requestAnimationFrame(function look() {{
-            const now = tick(), at = part();
-            if (now !== last && at !== null) found[now] = at;
-            last = now;
-            if (performance.now() - start < milliseconds) requestAnimationFrame(look); else done(found);
-        }});"
-    );
-    let found = page.browser.client.execute_async(&script, vec![json!(milliseconds)]).await?;
-    let entry = |(tick, at): (&String, &Value)| Some((tick.parse().ok()?, at.as_f64()?));
-    Ok(found.as_object().context("no positions were recorded")?.iter().filter_map(entry).collect())
+/// The message's position at each tick that the page showed, in order. A busy machine skips ticks.
+#[derive(Debug)]
+struct Track(Vec<(f64, f64)>);
+
+impl Track {
+    /// Starts recording. The page records each position as it shows a new tick, so a late frame cannot distort it.
+    async fn record(page: &Page) -> Result<()> {
+        let script = format!(
+            "{PART} const track = window.__probe.track = [], clock = document.querySelector('output[aria-live=off]');
+            new MutationObserver(() => {{
+                const tick = parseInt(clock.textContent.slice(4)), at = part();
+                if (at !== null && tick > (track.at(-1)?.[0] ?? 0) && tick < arguments[0]) track.push([tick, at]);
+            }}).observe(clock, {{ subtree: true, childList: true, characterData: true }});"
+        );
+        page.script(&script, vec![json!(LATENCY)]).await.map(drop)
+    }
+
+    async fn recorded(page: &Page) -> Result<Self> {
+        let track = Self(serde_json::from_value(page.script("return window.__probe.track", vec![]).await?)?);
+        // A frame advances playback by at most four ticks, however late it is.
+        ensure!(track.0.len() >= 4, "too few ticks were recorded: {track:?}");
+        ensure!(track.0.is_sorted_by(|one, next| one.1 < next.1), "the message did not keep moving: {track:?}");
+        Ok(track)
+    }
+
+    /// Checks that the message moved at a constant rate, and returns its position as a function of the tick.
+    fn line(&self) -> Result<impl Fn(f64) -> f64> {
+        let ((first, start), (last, end)) = (self.0[0], self.0[self.0.len() - 1]);
+        let line = move |tick| start + (end - start) * (tick - first) / (last - first);
+        self.expect_on(line)?;
+        Ok(line)
+    }
+
+    /// Allows one tick of difference, because the clock shows only whole ticks.
+    fn expect_on(&self, line: impl Fn(f64) -> f64) -> Result<()> {
+        for &(tick, at) in &self.0 {
+            let expected = line(tick);
+            ensure!((at - expected).abs() < TICK, "at tick {tick} the message is at {at}, not {expected}: {self:?}");
+        }
+        Ok(())
+    }
 }
 
 /// Pausing and seeking give the same position, and distance is proportional to time.
@@ -93,43 +119,32 @@ async fn a_paused_message_matches_the_clock(fixture: Fixture) -> Result<()> {
 }
 
 async fn two_playing_pages_show_the_same_moment_at_the_same_place(fixture: Fixture) -> Result<()> {
-    let (one, other) = (fixture.open("index.html").await?, fixture.open("index.html").await?);
-    let mut found = Vec::new();
-    for page in [&one, &other] {
-        play_text(page, TEXT).await?;
+    let mut tracks = Vec::new();
+    for _ in 0..2 {
+        let page = fixture.open("index.html").await?;
+        play_text(&page, TEXT).await?;
+        Track::record(&page).await?;
         page.click("button", "Play").await?;
-        until_tick(page, 5).await?;
-        found.push(followed(page, 2_000).await?);
+        until_tick(&page, LATENCY).await?;
+        tracks.push(Track::recorded(&page).await?);
+        fixture.expect_no_errors(&page).await?;
     }
-    let both: Vec<_> = found[0].iter().filter_map(|(tick, at)| Some((tick, *at, *found[1].get(tick)?))).collect();
-    ensure!(both.len() >= 5, "too few ticks were recorded in both: {found:?}");
-    for (tick, here, there) in both {
-        // Allow three ticks of difference, because the clock's text can lag on a busy machine.
-        ensure!(
-            (here - there).abs() < 3.0 * TICK,
-            "at tick {tick} the message is at {here} here, and there at {there}"
-        );
-    }
-    fixture.expect_no_errors(&one).await?;
-    fixture.expect_no_errors(&other).await
+    tracks[1].expect_on(tracks[0].line()?)
 }
 
 async fn a_change_of_speed_does_not_make_anything_jump(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     play_text(&page, TEXT).await?;
+    slow_down(&page).await?;
+    Track::record(&page).await?;
     page.click("button", "Play").await?;
-    until_tick(&page, 10).await?;
-    let before = followed(&page, 600).await?;
-    for _ in 0..3 {
-        page.press("-").await?;
+    until_tick(&page, 4).await?;
+    for key in ["+", "-"] {
+        for _ in 0..3 {
+            page.press(key).await?;
+        }
+        until_tick(&page, tick(&page).await? + 8).await?;
     }
-    let after = followed(&page, 1_500).await?;
-    let all: Vec<(u64, f64)> = before.into_iter().chain(after).collect();
-    ensure!(all.len() >= 4, "too few ticks were recorded: {all:?}");
-    for pair in all.windows(2) {
-        let [(tick, at), (next, then)] = [pair[0], pair[1]];
-        let expected = (next - tick) as f64 * TICK;
-        ensure!(then > at && then - at < expected + TICK, "from tick {tick} to {next} it went from {at} to {then}");
-    }
+    Track::recorded(&page).await?.line().map(drop)?;
     fixture.expect_no_errors(&page).await
 }
