@@ -20,7 +20,7 @@ const RESET_LIMIT: Duration = Duration::from_secs(10);
 
 /// Part of the name of the longest cases. They start first, so that they overlap with other cases.
 const LONGEST: &str = "every_lesson";
-/// The name prefix of the cases that count animation frames. They run last, when the processor is least busy.
+/// The name prefix of the cases that sample animations. They run last, when the processor is least busy.
 const FRAME_TIMING: &str = "motion::";
 
 pub type Running = Pin<Box<dyn Future<Output = Result<()>>>>;

@@ -23,6 +23,9 @@ const LATENCY: u64 = 60;
 /// The fraction of its path that the message travels per tick.
 const TICK: f64 = 1.0 / LATENCY as f64;
 
+/// The allowed error of a position, as a fraction of the path: about two pixels.
+const TOLERANCE: f64 = 0.004;
+
 /// Defines `part()`: the first message's position, from 0 at n1's centre to 1 at n2's.
 const PART: &str = "
     const part = () => {
@@ -39,47 +42,79 @@ async fn part(page: &Page) -> Result<f64> {
     found.as_f64().context("no message is in flight")
 }
 
-/// The message's position at each tick that the page showed, in order. A busy machine skips ticks.
-#[derive(Debug)]
-struct Track(Vec<(f64, f64)>);
+/// The message's position as a function of the tick, measured on a paused page.
+struct Line {
+    start: f64,
+    per_tick: f64,
+}
 
-impl Track {
-    /// Starts recording. The page records each position as it shows a new tick, so a late frame cannot distort it.
-    async fn record(page: &Page) -> Result<()> {
-        let script = format!(
-            "{PART} const track = window.__probe.track = [], clock = document.querySelector('output[aria-live=off]');
-            new MutationObserver(() => {{
-                const tick = parseInt(clock.textContent.slice(4)), at = part();
-                if (at !== null && tick > (track.at(-1)?.[0] ?? 0) && tick < arguments[0]) track.push([tick, at]);
-            }}).observe(clock, {{ subtree: true, childList: true, characterData: true }});"
+impl Line {
+    /// Pauses twice, and extends the line through the two positions.
+    async fn measure(fixture: &Fixture) -> Result<Self> {
+        let page = fixture.open("index.html").await?;
+        play_text(&page, TEXT).await?;
+        slow_down(&page).await?;
+        let (first, at_first) = pause_after(&page, 2).await?;
+        let (second, at_second) = pause_after(&page, first + 8).await?;
+        let per_tick = (at_second - at_first) / (second - first) as f64;
+        Ok(Self { start: at_first - per_tick * first as f64, per_tick })
+    }
+
+    fn at(&self, tick: f64) -> f64 {
+        self.start + self.per_tick * tick
+    }
+}
+
+/// Plays to the tick `wanted` and pauses. Returns the tick reached and the message's position.
+async fn pause_after(page: &Page, wanted: u64) -> Result<(u64, f64)> {
+    page.click("button", "Play").await?;
+    until_tick(page, wanted).await?;
+    page.click("button", "Pause").await?;
+    page.find("button", "Play").await?;
+    page.settle().await?;
+    Ok((tick(page).await?, part(page).await?))
+}
+
+/// Records the message's position whenever the page shows a new tick. A busy machine skips ticks.
+///
+/// Layout places the message where it was when the frame began, but the page reads its clock later in the frame. Each
+/// sample therefore holds two positions: at the start of the frame, and now.
+async fn record(page: &Page) -> Result<()> {
+    let script = format!(
+        "{PART} const samples = window.__probe.samples = [], clock = document.querySelector('output[aria-live=off]');
+        const partNow = () => {{
+            const late = performance.now() - document.timeline.currentTime;
+            const shape = document.querySelector('.message .shape');
+            const moves = (animation) => animation.startTime !== null && animation.effect.target.contains(shape);
+            const running = document.getAnimations().filter(moves).map((animation) => [animation, animation.startTime]);
+            for (const [animation, start] of running) animation.startTime = start - late;
+            const at = part();
+            for (const [animation, start] of running) animation.startTime = start;
+            return at;
+        }};
+        new MutationObserver(() => {{
+            const tick = parseInt(clock.textContent.slice(4)), at = part();
+            const isNew = tick > (samples.at(-1)?.[0] ?? 0) && tick < arguments[0];
+            if (at !== null && isNew) samples.push([tick, at, partNow()]);
+        }}).observe(clock, {{ subtree: true, childList: true, characterData: true }});"
+    );
+    page.script(&script, vec![json!(LATENCY)]).await.map(drop)
+}
+
+/// Checks that the message was within each recorded tick at some time in the frame that showed the tick.
+async fn expect_on(line: &Line, page: &Page) -> Result<()> {
+    let samples = page.script("return window.__probe.samples", vec![]).await?;
+    let samples: Vec<(f64, f64, f64)> = serde_json::from_value(samples)?;
+    // A frame advances playback by only a few ticks, however late it is.
+    ensure!(samples.len() >= 3, "too few ticks were recorded: {samples:?}");
+    for &(tick, earliest, latest) in &samples {
+        let (from, to) = (line.at(tick), line.at(tick + 1.0));
+        ensure!(
+            latest > from - TOLERANCE && earliest < to + TOLERANCE,
+            "tick {tick} lies between {from} and {to}, but the message moved from {earliest} to {latest}: {samples:?}"
         );
-        page.script(&script, vec![json!(LATENCY)]).await.map(drop)
     }
-
-    async fn recorded(page: &Page) -> Result<Self> {
-        let track = Self(serde_json::from_value(page.script("return window.__probe.track", vec![]).await?)?);
-        // A frame advances playback by at most four ticks, however late it is.
-        ensure!(track.0.len() >= 4, "too few ticks were recorded: {track:?}");
-        ensure!(track.0.is_sorted_by(|one, next| one.1 < next.1), "the message did not keep moving: {track:?}");
-        Ok(track)
-    }
-
-    /// Checks that the message moved at a constant rate, and returns its position as a function of the tick.
-    fn line(&self) -> Result<impl Fn(f64) -> f64> {
-        let ((first, start), (last, end)) = (self.0[0], self.0[self.0.len() - 1]);
-        let line = move |tick| start + (end - start) * (tick - first) / (last - first);
-        self.expect_on(line)?;
-        Ok(line)
-    }
-
-    /// Allows one tick of difference, because the clock shows only whole ticks.
-    fn expect_on(&self, line: impl Fn(f64) -> f64) -> Result<()> {
-        for &(tick, at) in &self.0 {
-            let expected = line(tick);
-            ensure!((at - expected).abs() < TICK, "at tick {tick} the message is at {at}, not {expected}: {self:?}");
-        }
-        Ok(())
-    }
+    Ok(())
 }
 
 /// Pausing and seeking give the same position, and distance is proportional to time.
@@ -87,18 +122,9 @@ async fn a_paused_message_matches_the_clock(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     play_text(&page, TEXT).await?;
     slow_down(&page).await?;
-    page.click("button", "Play").await?;
-    until_tick(&page, 12).await?;
-    page.click("button", "Pause").await?;
-    page.find("button", "Play").await?;
-    page.settle().await?;
-    let (first, at_first, shown) = (tick(&page).await?, part(&page).await?, moment(&page).await?);
-    page.click("button", "Play").await?;
-    until_tick(&page, first + 15).await?;
-    page.click("button", "Pause").await?;
-    page.find("button", "Play").await?;
-    page.settle().await?;
-    let (second, at_second) = (tick(&page).await?, part(&page).await?);
+    let (first, at_first) = pause_after(&page, 12).await?;
+    let shown = moment(&page).await?;
+    let (second, at_second) = pause_after(&page, first + 15).await?;
     // Messages travel from edge to edge, which is shorter than from centre to centre.
     let speed = (at_second - at_first) / (second - first) as f64 / TICK;
     ensure!((0.5..1.0).contains(&speed), "{first}: {at_first}, {second}: {at_second}");
@@ -114,29 +140,30 @@ async fn a_paused_message_matches_the_clock(fixture: Fixture) -> Result<()> {
     }
     until_moment(&page, &shown).await?;
     let again = part(&page).await?;
-    ensure!((again - at_first).abs() < 0.004, "paused at {shown} it was at {at_first}, and now it is at {again}");
+    ensure!((again - at_first).abs() < TOLERANCE, "paused at {shown} it was at {at_first}, and now it is at {again}");
     fixture.expect_no_errors(&page).await
 }
 
 async fn two_playing_pages_show_the_same_moment_at_the_same_place(fixture: Fixture) -> Result<()> {
-    let mut tracks = Vec::new();
+    let line = Line::measure(&fixture).await?;
     for _ in 0..2 {
         let page = fixture.open("index.html").await?;
         play_text(&page, TEXT).await?;
-        Track::record(&page).await?;
+        record(&page).await?;
         page.click("button", "Play").await?;
         until_tick(&page, LATENCY).await?;
-        tracks.push(Track::recorded(&page).await?);
+        expect_on(&line, &page).await?;
         fixture.expect_no_errors(&page).await?;
     }
-    tracks[1].expect_on(tracks[0].line()?)
+    Ok(())
 }
 
 async fn a_change_of_speed_does_not_make_anything_jump(fixture: Fixture) -> Result<()> {
+    let line = Line::measure(&fixture).await?;
     let page = fixture.open("index.html").await?;
     play_text(&page, TEXT).await?;
     slow_down(&page).await?;
-    Track::record(&page).await?;
+    record(&page).await?;
     page.click("button", "Play").await?;
     until_tick(&page, 4).await?;
     for key in ["+", "-"] {
@@ -145,6 +172,6 @@ async fn a_change_of_speed_does_not_make_anything_jump(fixture: Fixture) -> Resu
         }
         until_tick(&page, tick(&page).await? + 8).await?;
     }
-    Track::recorded(&page).await?.line().map(drop)?;
+    expect_on(&line, &page).await?;
     fixture.expect_no_errors(&page).await
 }
