@@ -34,12 +34,18 @@ async fn the_first_lesson_is_bare_and_ends_with_its_sentence(fixture: Fixture) -
     const CONTROLS: &str = "return [...document.querySelectorAll('button, a, input, select')]
         .filter((it) => it.offsetHeight > 0 && !it.closest('.skip-link, .course-bar, .stage-area, #narration'))
         .map((it) => it.textContent).join()";
+    const AFTER_GO_ON: &str = "document.querySelector('#go-on').click();
+        return new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))
+            .then(() => document.querySelector('#narration').textContent)";
     let page = visit(&fixture, "").await?;
     page.find("button", "Just play").await?;
     page.click("button", "Start the course").await?;
     page.find("button", "Go on").await?;
     let controls = page.text_of(CONTROLS).await?;
     ensure!(controls == "Back,Go on", "the first lesson shows {controls}");
+    // Nothing moves before the second caption, so it appears without playback.
+    let next = page.text_of(AFTER_GO_ON).await?;
+    ensure!(next.contains("are called clients"), "two frames after Go on, the caption is: {next}");
     page.until("the lesson ends", TO_THE_END).await?;
     page.says("If a server decides alone, two clients can get different answers").await?;
     page.click("button", "Next").await?;

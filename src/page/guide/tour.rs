@@ -4,7 +4,7 @@ use crate::engine::node::Variant;
 use crate::engine::sim::Moment;
 use crate::page::look_ahead::MAX_EVENTS;
 use crate::scenario::AnswerTarget;
-use crate::session::{QuestionView, Session, Words};
+use crate::session::{QuestionView, Session, View, Words};
 use siphasher::sip::SipHasher;
 use std::rc::Rc;
 
@@ -133,6 +133,14 @@ impl Tour {
     /// Whether playback is on its way to a later stop.
     pub fn is_travelling(&self) -> bool {
         self.target.is_some_and(|target| target > self.at)
+    }
+
+    /// Returns the next event or stop, if nothing on the stage would move before it.
+    pub fn end_of_stillness(&self, view: &View) -> Option<Moment> {
+        let is_still = view.messages.is_empty() && view.nodes.iter().all(|node| node.timers.is_empty());
+        let stop = self.stops.get(self.at + 1)?.moment;
+        let end = view.next_tick.map_or(stop, |tick| stop.min(Moment::at_tick(tick)));
+        (is_still && end > view.moment).then_some(end)
     }
 
     /// Returns the index of the first stop with an open question. The cursor cannot pass it.
@@ -287,6 +295,18 @@ mod tests {
         tour.replies[0] = Reply::Skipped;
         session.play_to(500);
         assert!(!tour.follow(&mut session) && tour.is_at_last_stop());
+    }
+
+    #[test]
+    fn the_stage_is_still_until_the_next_stop_or_event_unless_a_message_is_in_flight() {
+        let mut session = Session::new(parse(lessons().next().expect("a lesson").text).expect("a scenario"));
+        let mut tour = Tour::plan(&session, true).expect("a question");
+        let ends = [0, 1, 2].map(|at| {
+            tour.at = at;
+            session.seek(tour.stop().rest);
+            tour.end_of_stillness(&session.view())
+        });
+        assert_eq!(ends, [Some(Moment::at_tick(3)), Some(Moment::at_tick(5)), None]);
     }
 
     #[test]

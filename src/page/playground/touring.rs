@@ -178,7 +178,12 @@ impl RunController {
         if tour.awaits_answer() {
             return;
         }
-        let pauses = self.0.touring.borrow().place.is_some() || self.pauses_at_captions();
+        let (is_lesson, shown) = (self.0.touring.borrow().place.is_some(), self.shown());
+        // Seconds of a still stage would look as if the button had not worked.
+        if let Some(end) = tour.end_of_stillness(&shown.view).filter(|_| is_lesson && shown.beside.is_none()) {
+            self.seek(end);
+        }
+        let pauses = is_lesson || self.pauses_at_captions();
         let waits = |index: &usize| pauses || tour.stops[*index].kind != StopKind::Caption;
         let target = (tour.at + 1..tour.stops.len()).find(waits);
         self.dispatch(PageAction::Play(true));
