@@ -39,6 +39,7 @@ catalogue! {
         your_way: "See it your way" | "按你说的运行",
         as_it_is: "As it is" | "实际情况",
         as_you_said: "As you said" | "按你的答案",
+        row_hidden: "hidden until you answer" | "作答后显示",
         why_hidden: "Explanations are hidden until you answer." | "作答后，这里会显示解释。",
         with_mistake: "What if you were right? The second run shows what happens with the mistake “{mistake}”." | "假如你说得对，会怎样？另一侧故意改用了错误的规则：“{mistake}”。",
         without_mistake: "What if you were right? The second run shows what happens if the mistake “{mistake}” is fixed." | "假如你说得对，会怎样？另一侧的运行修正了“{mistake}”这个错误。",

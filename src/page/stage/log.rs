@@ -7,6 +7,7 @@ use crate::drawing::stage::protocol::{ClientFaces, entry_id, established_ballot,
 use crate::engine::node::{Ballot, Slot};
 use crate::i18n::Lang;
 use crate::i18n::choice::LogColorWords;
+use crate::i18n::course::QuestionWords;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::shortened;
 use crate::page::guide::with_glossary;
@@ -109,7 +110,10 @@ fn table(view: &View, lang: Lang, cells: impl Fn(LogRow) -> Html) -> Html {
                 <tr><th scope="col">{ words.slot }</th>{ cells(LogRow::Slots) }</tr>
             </thead>
             <tbody>
-                <tr class="log-chosen"><th scope="row">{ words.chosen }</th>{ cells(LogRow::Chosen) }</tr>
+                <tr class="log-chosen">
+                    <th scope="row" data-hidden={QuestionWords::of(lang).row_hidden}>{ words.chosen }</th>
+                    { cells(LogRow::Chosen) }
+                </tr>
                 for (index, node) in view.nodes.iter().enumerate().take(servers) {
                     <tr key={node.id.to_string()} class={row_class(view.protocol, node)}>
                         <th scope="row">{ node.id.to_string() }</th>{ cells(LogRow::Server(index)) }
