@@ -42,7 +42,7 @@ const ONE_DECISION: Chapter = Chapter {
             | "提案者需要两次多数派：先靠承诺查明哪个值可能已被选定，再靠投票选定这个值。";
         "two-reports", panels: [], path_step: None,
             "A proposer adopts the value of the highest reported ballot, because that ballot has already checked all lower ones."
-            | "提案者沿用报告中编号最高的那一票的值：更早若有值被选定，那次提案一定已经沿用了它。";
+            | "提案者沿用报告中编号最高的那一票的值，因为编号最高的提案已经核查过所有更早的提案。";
         "after-a-crash", panels: [], path_step: Some(5),
             "A server writes every vote to disk before it answers, so a crash can’t undo a decision."
             | "服务器先把投票写入磁盘再答复，所以崩溃推翻不了已有的决定。";
