@@ -68,7 +68,7 @@ fn three_servers_that_may_all_lead() {
     holds(Config::majorities(3, 1), &[], ONE_BALLOT, 6_413);
 }
 
-/// Limits the depth to stay quick. `docs/checking.md` lists the complete search.
+/// Limits the depth to stay quick. `docs/evidence.md` lists the complete search.
 #[test]
 fn three_servers_and_a_command_up_to_depth_12() {
     let (verdict, seen) = run(cluster(Config::majorities(3, 1), &[(1, "x=1")], ONE_BALLOT), 12);

@@ -1,4 +1,4 @@
-//! The cases in which the crate and our Raft make different, equally safe choices. docs/raft-comparison.md lists them.
+//! The cases in which the crate and our Raft make different, equally safe choices. docs/evidence.md lists them.
 //!
 //! Nothing here sets a term, vote, leader, log or commit index. Only the crate's state decides whether a message is
 //! lost or withheld, so a bug in our Raft cannot hide its own evidence.

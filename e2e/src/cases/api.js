@@ -217,7 +217,7 @@ async function checker(base) {
   return module;
 }
 
-/** The counts are those of docs/checking.md and of the tests that hold the engine against stateright. @param {Given} given */
+/** The counts are those of docs/evidence.md and of the tests that hold the engine against stateright. @param {Given} given */
 export async function a_search_comes_to_what_it_comes_to_natively({ load, base }) {
   const [{ Playground }, { Check }] = await Promise.all([load(), checker(base)]);
   const two = 'paxos 1\nnodes 3\nat 0 propose n1 "a"\nat 0 propose n2 "b"';

@@ -39,17 +39,7 @@
 //! that loses its connection returns to phase 0. Weighted voters, voter groups and reconfiguration are not modelled.
 //! SYNC, local reads, sessions and watches belong to the ZooKeeper [`Service`].
 //!
-//! These differences from ZooKeeper do not affect safety:
-//!
-//! - SNAP carries the state known to be committed, together with the later transactions. ZooKeeper's leader treats its
-//!   whole history as committed from the start, so its snapshot includes everything.
-//! - Outstanding proposals are sent after NEWLEADER rather than before it. UPTODATE carries the last committed zxid,
-//!   whereas ZooKeeper sends a COMMIT for each transaction.
-//! - A leader steps down if a follower has a more recent history. ZooKeeper's leader disconnects that follower.
-//!
-//! As in ZooKeeper, the best candidate wins an election if its vote reaches a quorum, even if it cannot hear that
-//! quorum. This happens with one-way network links, or when a single server relays the vote. The candidate is then
-//! elected repeatedly, and nothing commits until its network links recover or it goes down.
+//! `docs/protocols.md` lists the differences from ZooKeeper, under "How Zab differs from ZooKeeper".
 
 mod broadcast;
 pub(crate) mod chaos;
