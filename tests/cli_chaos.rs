@@ -1,21 +1,14 @@
 //! Black-box tests of `chaos FILE`.
 #![cfg(feature = "cli")]
 
+use crate::common::program::{check_usage_error, run_cli_with};
 use paxos_playground::scenario::parse;
 use serde_json::Value;
-use std::io::Write;
-use std::process::{Command, Stdio};
 
 /// Runs the program and returns its exit status, stdout and stderr.
 fn run_cli(arguments: &[&str], stdin: &str) -> (Option<i32>, String, String) {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_paxos-playground"));
-    command.current_dir(env!("CARGO_MANIFEST_DIR")).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
-    let mut child = command.args(arguments).spawn().expect("the program starts");
-    // The program may exit without reading its input.
-    let _ = child.stdin.take().expect("a pipe").write_all(stdin.as_bytes());
-    let output = child.wait_with_output().expect("the program ends");
-    let text = |bytes| String::from_utf8(bytes).expect("UTF-8");
-    (output.status.code(), text(output.stdout), text(output.stderr))
+    let ran = run_cli_with(arguments, stdin.as_bytes());
+    (ran.status, ran.stdout, ran.stderr)
 }
 
 fn chaos(arguments: &[&str], stdin: &str) -> (Option<i32>, String, String) {
@@ -50,6 +43,12 @@ fn finding_nothing_reports_the_run_count_and_never_says_holds() {
 }
 
 #[test]
+fn the_default_is_a_thousand_seeds() {
+    let (status, report) = object(&["-"], "paxos 1\nnodes 1\n");
+    assert_eq!((status, &report["runs"]), (Some(0), &1000.into()));
+}
+
+#[test]
 fn a_finding_includes_a_playable_scenario_and_its_link() {
     let (status, report) = object(&["-", "--seeds", "1000"], MISTAKEN);
     let found = &report["found"];
@@ -74,7 +73,8 @@ fn a_finding_includes_a_playable_scenario_and_its_link() {
         stdout.starts_with(&format!("stdin: votes-safe is broken, at {moment}, with seed {}.\n", found["seed"])),
         "{stdout}"
     );
-    assert!(stdout.contains(&format!("to {commands}, none of which can be removed:\n\n{text}\n#p1.")), "{stdout}");
+    assert!(stdout.contains(&format!("to {commands}, none of which can be removed:\n\n{text}\n")), "{stdout}");
+    assert_eq!(stdout.lines().last(), found["link"].as_str());
 }
 
 #[test]
@@ -129,21 +129,16 @@ fn bad_input_prints_only_one_error() {
     let refused = |arguments: &[&str], stdin: &str, expected: &str| {
         assert_eq!(chaos(arguments, stdin), (Some(2), String::new(), format!("{expected}\n")));
     };
-    let see = "See paxos-playground chaos --help.";
-    refused(&[], "", &format!("paxos-playground chaos: FILE is missing. {see}"));
-    refused(&[DUEL], "", &format!("paxos-playground chaos: --seeds N is missing. {see}"));
-    refused(&[DUEL, "--seeds", "0"], "", "paxos-playground chaos: --seeds must be at least 1.");
-    refused(
-        &[DUEL, "--seeds", "many"],
-        "",
-        "paxos-playground chaos: --seeds needs a whole number within its range, not “many”.",
-    );
+    let misused = |arguments: &[&str], part| check_usage_error(&run_cli_with(arguments, b""), &[part]);
+    misused(&["chaos"], "not provided:\n  <FILE>");
+    misused(&["chaos", DUEL, "--seeds", "many"], "'many' for '--seeds <N>': expected a whole number");
+    misused(&["chaos", DUEL, "--seed", "2"], "exists: '--seeds'");
+    refused(&[DUEL, "--seeds", "0"], "", "error: --seeds must be at least 1.");
     refused(
         &[DUEL, "--seeds", "2", "--first-seed", "18446744073709551615"],
         "",
-        "paxos-playground chaos: 2 seeds starting at 18446744073709551615 would exceed the highest seed, 18446744073709551615.",
+        "error: 2 seeds starting at 18446744073709551615 would exceed the highest seed, 18446744073709551615.",
     );
-    refused(&[DUEL, "--seed", "2"], "", "paxos-playground chaos: there is no option --seed. Did you mean --seeds?");
     let page = format!("```paxos\n{MISTAKEN}```\n\n```paxos\npaxos 1\nnods 3\n```\n");
     let (status, stdout, stderr) = chaos(&["-", "--seeds", "1000"], &page);
     assert_eq!(

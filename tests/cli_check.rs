@@ -1,23 +1,15 @@
 //! Black-box tests of `check FILE`.
 #![cfg(feature = "cli")]
 
-use crate::common::long::usual_or_long;
+use crate::common::program::{check_usage_error, run_cli, run_cli_with};
 use paxos_playground::scenario::parse;
 use paxos_playground::session::Session;
 use serde_json::Value;
-use std::io::Write;
-use std::process::{Command, Stdio};
 
 /// Runs `check` and returns its exit status, stdout and stderr.
 fn check(arguments: &[&str], stdin: &str) -> (Option<i32>, String, String) {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_paxos-playground"));
-    command.current_dir(env!("CARGO_MANIFEST_DIR")).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
-    let mut child = command.arg("check").args(arguments).spawn().expect("the program starts");
-    // The program may exit without reading its input.
-    let _ = child.stdin.take().expect("a pipe").write_all(stdin.as_bytes());
-    let output = child.wait_with_output().expect("the program ends");
-    let text = |bytes| String::from_utf8(bytes).expect("UTF-8");
-    (output.status.code(), text(output.stdout), text(output.stderr))
+    let ran = run_cli_with(&[&["check"], arguments].concat(), stdin.as_bytes());
+    (ran.status, ran.stdout, ran.stderr)
 }
 
 /// Runs `check --json` and returns the exit status and the parsed output.
@@ -157,7 +149,7 @@ fn a_duel_is_a_schedule_that_ends_in_a_cycle() {
     let held: Vec<_> = session.expectations().iter().map(|expected| expected.held).collect();
     assert_eq!(held, [Some(true); 3], "{}", session.transcript());
     let alone = "paxos 1\nnodes 3\nat 0 propose n1 \"blue\"\n";
-    let refusal = "paxos-playground check: a duel needs two nodes that propose a value.\n";
+    let refusal = "error: a duel needs two nodes that propose a value.\n";
     assert_eq!(check(&["-", "--duel"], alone), (Some(2), String::new(), refusal.to_owned()));
 }
 
@@ -165,8 +157,26 @@ fn a_duel_is_a_schedule_that_ends_in_a_cycle() {
 #[test]
 fn dead_ends_are_counted() {
     let (_, stdout, _) = check(&[DUEL], "");
-    let line = stdout.lines().find(|line| line.starts_with("From ")).unwrap_or_else(|| panic!("{stdout}"));
-    assert!(line.ends_with(" of them no step is possible; 33 of those are dead ends with nothing chosen."), "{line}");
+    assert!(stdout.contains("\n33 of them are dead ends with nothing chosen.\n"), "{stdout}");
+}
+
+#[test]
+fn a_result_has_no_remarks_that_say_nothing() {
+    for (_, stdout, _) in [check(&[WIPED], ""), check(&["-"], "paxos 1\nnodes 1\npropose n1 \"a\"\n")] {
+        assert!(["collision", "dead end", "0.00", " 1 steps"].iter().all(|noise| !stdout.contains(noise)), "{stdout}");
+    }
+}
+
+#[test]
+fn a_schedule_ends_with_a_link_to_its_scenario() {
+    let exercise = "src/course/exercises/ex-go-on.paxos";
+    for arguments in [&[WIPED][..], &[DUEL, "--duel"], &[DUEL, "--can-choose", "blue"], &[exercise, "--goal"]] {
+        let (_, stdout, _) = check(&[arguments, &["--base", "https://example.org/"]].concat(), "");
+        let link = stdout.lines().last().unwrap_or_default();
+        assert!(link.starts_with("https://example.org/#p1."), "{stdout}");
+        assert_eq!(object(arguments, "").1["scenario"], run_cli(&["text", link]).stdout);
+    }
+    assert!(check(&[WIPED], "").1.contains("\n#p1.") && !check(&[DUEL], "").1.contains("#p1."));
 }
 
 #[test]
@@ -210,38 +220,23 @@ fn bad_input_prints_only_one_error() {
     let refused = |arguments: &[&str], stdin: &str, expected: &str| {
         assert_eq!(check(arguments, stdin), (Some(2), String::new(), format!("{expected}\n")));
     };
-    refused(&[], "", "paxos-playground check: FILE is missing. See paxos-playground check --help.");
     let many = (1..=33).map(|number| format!("at 0 propose n1 \"v{number}\"\n")).collect::<String>();
     refused(&["-"], &format!("paxos 1\nnodes 3\n{many}"), "stdin: more than 32 values are proposed.");
     let two =
         "```paxos\npaxos 1\nnodes 3\nat 0 propose n1 \"a\"\nat 0 propose n2 \"b\"\n```\n\n```paxos\npaxos 1\n```\n";
-    let alone = "paxos-playground check: a duel needs two nodes that propose a value.";
+    let alone = "error: a duel needs two nodes that propose a value.";
     refused(&["-", "--duel"], two, alone);
-    refused(
-        &[DUEL, "--property", "agrement"],
-        "",
-        "paxos-playground check: there is no property “agrement”. Did you mean “agreement”?",
-    );
-    refused(
-        &[DUEL, "--property", "agreement", "--can-choose", "blue"],
-        "",
-        "paxos-playground check: --can-choose and --property cannot be combined.",
-    );
-    refused(
-        &[DUEL, "--duel", "--can-choose", "blue"],
-        "",
-        "paxos-playground check: --duel cannot be combined with --property or --can-choose.",
-    );
-    refused(
-        &[DUEL, "--can-choose", ""],
-        "",
-        "paxos-playground check: “” is not a valid value: it must have 1 to 40 characters.",
-    );
-    refused(
-        &[DUEL, "--max-states", "lots"],
-        "",
-        "paxos-playground check: --max-states needs a whole number within its range, not “lots”.",
-    );
+    refused(&[DUEL, "--can-choose", ""], "", "error: “” is not a valid value: it must have 1 to 40 characters.");
+    check_usage_error(&run_cli(&["check"]), &["not provided:\n  <FILE>"]);
+    for (options, expected) in [
+        ("--property agrement", "a similar value exists: 'agreement'"),
+        ("--property agreement --can-choose blue", "'--property <WORD>' cannot be used with '--can-choose <VALUE>'"),
+        ("--duel --can-choose blue", "'--duel' cannot be used with '--can-choose <VALUE>'"),
+        ("--max-states lots", "'lots' for '--max-states <N>': expected a whole number"),
+    ] {
+        let arguments: Vec<_> = ["check", DUEL].into_iter().chain(options.split(' ')).collect();
+        check_usage_error(&run_cli(&arguments), &[expected]);
+    }
 }
 
 /// Each result includes the line number of its block. A violation in any block gives exit status 1.
@@ -310,61 +305,4 @@ fn a_question_for_another_protocol_is_an_error() {
         "stdin: “agreement” is not a property of the protocol “zab”. Expected one of: answered-kept, delivery-agreement, total-order, integrity, \
          local-primary-order, global-primary-order, primary-integrity, one-primary, done-once, quorum-logged, equal-states.",
     );
-}
-
-/// Splits a Markdown table row.
-fn cells(line: &str) -> Vec<&str> {
-    line.trim_matches('|').split('|').map(str::trim).collect()
-}
-
-/// Converts a table row of docs/checking.md to its scenario, state count and depth.
-fn parse_row(row: &str, protocol: &str) -> (String, u64, Option<u64>) {
-    let cells = cells(row);
-    let number = |cell: &str| cell.replace(',', "").parse::<u64>().unwrap_or_else(|_| panic!("{cell} in {row}"));
-    let (settings, asked, states, depth) = match cells.as_slice() {
-        [proposers, ballots, crashes, states] => {
-            let asked =
-                (1..=number(proposers)).map(|node| format!("at 0 propose n{node} \"v{node}\"\n")).collect::<String>();
-            (format!("nodes 3\nallow ballots {ballots} crashes {crashes}\n"), asked, *states, None)
-        }
-        [first, servers, commands, ballots, crashes, breaks, states, depth] => {
-            let snapshots = if first.contains("snapshot") { "snapshots 1\n" } else { "" };
-            let breaks = if *breaks == "-" { String::new() } else { format!(" breaks {breaks}") };
-            let head = format!(
-                "protocol {protocol}\nnodes {servers}\n{snapshots}allow ballots {ballots} crashes {crashes}{breaks}\n"
-            );
-            let asked = (1..=number(commands)).map(|command| format!("at 0 propose c1 \"x={command}\"\n")).collect();
-            (head, asked, *states, Some(number(depth)))
-        }
-        other => panic!("no such row: {other:?}"),
-    };
-    (format!("paxos 1\n{settings}{asked}"), number(states), depth)
-}
-
-/// Repeats the small searches listed in docs/checking.md. `PAXOS_LONG=1` repeats all of them, in about 20 minutes.
-#[test]
-fn the_table_of_what_was_searched_is_true() {
-    let page = include_str!("../docs/checking.md");
-    let section = page.split("### Searched exhaustively").nth(1).and_then(|rest| rest.split("\n### ").next());
-    let rows = section.expect("the section").lines().filter(|line| line.starts_with('|') && line.contains(','));
-    let (mut protocol, mut count, mut searches) = ("", 0, 0);
-    for row in rows {
-        protocol = match cells(row)[0] {
-            "Multi-Paxos" => "multipaxos",
-            "Raft" => "raft",
-            "Zab" => "zab",
-            _ => protocol,
-        };
-        let (text, states, depth) = parse_row(row, protocol);
-        count += 1;
-        if states > usual_or_long(40_000, u64::MAX) {
-            continue;
-        }
-        searches += 1;
-        let (status, found) = object(&["-"], &text);
-        assert_eq!((status, &found["verdict"]), (Some(0), &"holds".into()), "{text}");
-        assert_eq!(found["distinct"].as_u64(), Some(states), "{text}");
-        assert!(depth.is_none_or(|depth| found["depth"].as_u64() == Some(depth + 1)), "{text}{found}");
-    }
-    assert_eq!((count, searches), (25, usual_or_long(8, 25)));
 }

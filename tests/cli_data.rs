@@ -1,7 +1,7 @@
 //! Black-box tests of `data FOLDER`. The tests in `data/` cover the reader itself.
 #![cfg(feature = "cli")]
 
-use crate::common::program::{check_error, one_object, run_cli};
+use crate::common::program::{check_error, check_usage_error, one_object, run_cli};
 use paxos_playground_data::writer::Request::{Create, Delete};
 use paxos_playground_data::writer::{Release, Writer, example};
 use paxos_playground_data::{SessionId, Time};
@@ -71,13 +71,10 @@ fn paths_cannot_control_the_terminal() {
 #[test]
 fn mistakes_name_their_cause() {
     let root = folder("data-mistakes", example());
-    for (option, value, expected) in [
-        ("--server", "s4", "there is no server “s4”. The folder has: s1, s2, s3."),
-        ("--at", "noon", "--at needs a zxid in hex, such as 0x100000019, not “noon”."),
-        ("--history", "shop", "--history needs a path that starts with /, not “shop”."),
-    ] {
-        check_error(&run_cli(&["data", &root, option, value]), &format!("paxos-playground data: {expected}"));
-    }
+    let data = |option, value| run_cli(&["data", &root, option, value]);
+    check_error(&data("--server", "s4"), "error: there is no server “s4”. The folder has: s1, s2, s3.");
+    check_usage_error(&data("--at", "noon"), &["'noon'", "expected a zxid in hex, such as 0x100000019"]);
+    check_usage_error(&data("--history", "shop"), &["'shop'", "expected a path that starts with /"]);
     let ran = run_cli(&["data", &folder("data-none", [("files.tar".to_owned(), vec![1])])]);
     assert!(ran.status == Some(2) && ran.stderr.contains("There are no ZooKeeper logs or snapshots here."), "{ran:?}");
 }

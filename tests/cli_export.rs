@@ -3,6 +3,8 @@
 
 use crate::common::program::*;
 use paxos_playground::export::FORMATS;
+use serde_json::Value;
+use std::collections::BTreeMap;
 use std::fs;
 
 /// Runs `export`, asserts that it succeeds with an empty stderr, and returns stdout.
@@ -44,39 +46,113 @@ fn a_markdown_scenario_is_selected_by_line() {
     assert!(exported(&[&two, "--as", "json", "--line", "17"]).contains("\"en\":null"));
     let one = file("export-one.md", "```paxos\npaxos 1\nnodes 1\nat 0 propose n1 \"a\"\n```\n");
     assert!(exported(&[&one, "--as", "shiviz"]).contains("0+1 n1 is asked for \"a\""));
-    let said = format!(
-        "paxos-playground export: {two} has several scenarios: choose one with --line. Scenarios start on lines 4, 17."
-    );
+    let said = format!("error: {two} has several scenarios: choose one with --line. Scenarios start on lines 4, 17.");
     check_error(&run_cli(&["export", &two, "--as", "json"]), &said);
-    let said = format!("paxos-playground export: {two}: no scenario starts on line 5. Scenarios start on lines 4, 17.");
+    let said = format!("error: {two}: no scenario starts on line 5. Scenarios start on lines 4, 17.");
     check_error(&run_cli(&["export", &two, "--as", "json", "--line", "5"]), &said);
 }
 
 #[test]
 fn bad_arguments_print_only_one_error() {
     let duel = gallery_file("duel");
-    let table: [(&[&str], &str); 11] = [
-        (&[], "--as FORMAT is missing. See paxos-playground export --help."),
+    let table: [(&[&str], &str); 8] = [
         (&["--as", "mermaid", "--from", "50", "--to", "20"], "--from must not be later than --to."),
         (&["--as", "mermaid", "--from", "58+3", "--to", "58+2"], "--from must not be later than --to."),
         (&["--as", "mermaid", "--from", "900"], "there are no events in this range. The run ends at 318+1."),
-        (&["--as", "mermaid", "--to", "x"], "--to: “x” is not a moment. Expected a moment (58 or 58+2)."),
         (&["--as", "mermaid", "--branch", "2"], "there is no branch 2: the main branch is 1, and the last is 1."),
-        (&["--as", "mermaid", "--branch", "0"], "--branch must be at least 1."),
         (&["--as", "mermaid", "--beside"], "--beside needs a scenario with the setting “beside”."),
         (&["--as", "stage", "--from", "20"], "stage shows a single moment: use --to instead of --from."),
         (&["--as", "tla", "--to", "20"], "tla does not depend on time: remove --from and --to."),
-        (&["--as", "mermaid", "--form", "3"], "there is no option --form. Did you mean --from?"),
+        (&["--as", "tla", "--no-pings"], "tla has no events to leave out: remove --no-pings."),
     ];
     for (arguments, expected) in table {
         let ran = run_cli(&[&["export", &duel], arguments].concat());
-        check_error(&ran, &format!("paxos-playground export: {expected}"));
+        check_error(&ran, &format!("error: {expected}"));
     }
-    let unknown = run_cli(&["export", &duel, "--as", "word"]);
-    assert!(
-        unknown.stderr.starts_with("paxos-playground export: there is no format “word”. Expected one of: "),
-        "{unknown:?}"
-    );
+    let table: [(&[&str], &str); 7] = [
+        (&[], "the format is unknown. Pass -o with a name that ends in .png, .svg, .mmd, "),
+        (&["-o", "no/such/run.docx"], "or --as with one of: stage, diagram, "),
+        (&["--as", "word"], "[possible values: stage, diagram, "),
+        (&["--to", "x"], "“x” is not a moment. Expected a moment (58 or 58+2)."),
+        (&["--branch", "0"], "'--branch <N>': it must be at least 1"),
+        (&["--form", "3"], "exists: '--from'"),
+        (&["--as", "json", "-o"], "a value is required for '--output <FILE>'"),
+    ];
+    for (arguments, expected) in table {
+        check_usage_error(&run_cli(&[&["export", &duel], arguments].concat()), &[expected]);
+    }
+}
+
+#[test]
+fn the_extension_selects_the_format() {
+    let (duel, folder) = (gallery_file("duel"), folder("export-inferred", &[]));
+    let written = |name: &str, options: &[&str]| {
+        let path = format!("{folder}/{name}");
+        exported(&[&[duel.as_str(), "-o", &path], options].concat());
+        fs::read(path).expect("a file")
+    };
+    for format in FORMATS {
+        let word = if format.ending == "svg" { "diagram" } else { format.word };
+        assert!(written(&format!("run.{}", format.ending), &[]) == written("run", &["--as", word]), "{word}");
+    }
+    assert!(written("run.PNG", &[]) == written("run", &["--as", "diagram", "--png"]));
+    assert!(written("run.json", &["--as", "mermaid"]).starts_with(b"sequenceDiagram"));
+}
+
+const IDLE: &str = "paxos 1\nprotocol zab\nnodes 3\nat 200 propose c1 \"x=1\"\nat 300 crash n1\nrun 100\n";
+
+#[test]
+fn no_pings_removes_the_pings_and_nothing_else() {
+    let idle = file("export-idle.paxos", IDLE);
+    for word in ["mermaid", "plantuml"] {
+        let all = exported(&[&idle, "--as", word]);
+        let others: String = all.split_inclusive('\n').filter(|line| !line.contains(" ping")).collect();
+        assert!(others.len() < all.len(), "{all}");
+        assert_eq!(exported(&[&idle, "--as", word, "--no-pings"]), others);
+    }
+    let events = |options: &[&str]| {
+        let run: Value = serde_json::from_str(&exported(&[&[&idle, "--as", "json"], options].concat())).expect("JSON");
+        run["events"].as_array().expect("a list").clone()
+    };
+    let (all, kept) = (events(&[]), events(&["--no-pings"]));
+    assert!(kept.len() < all.len() && kept.iter().all(|event| all.contains(event)));
+    let arrives = |event: &&Value| event["message"].as_str().is_some_and(|name| !name.contains(" ping "));
+    assert!(kept.iter().filter(|event| event["message"].is_string()).eq(all.iter().filter(arrives)));
+}
+
+#[test]
+fn no_pings_applies_to_pictures() {
+    let idle = file("export-idle-picture.paxos", IDLE.replace("run 100", "fire n3 ping"));
+    for word in ["stage", "diagram", "animation"] {
+        assert!(
+            exported(&[&idle, "--as", word, "--no-pings"]).len() < exported(&[&idle, "--as", word]).len(),
+            "{word}"
+        );
+    }
+}
+
+/// ShiViz rejects a log in which a node's own counter skips a number, or a clock names a later event.
+#[test]
+fn vector_clocks_count_only_the_events_that_remain() {
+    let log = exported(&[&file("export-idle-log.paxos", IDLE), "--as", "shiviz", "--no-pings"]);
+    assert!(!log.contains(" ping 0.n1 arrives"), "{log}");
+    let mut counts = BTreeMap::new();
+    for (node, clock) in log.lines().skip(3).step_by(2).filter_map(|line| line.split_once(' ')) {
+        let clock: BTreeMap<&str, usize> = serde_json::from_str(clock).expect("a clock");
+        *counts.entry(node).or_insert(0) += 1;
+        assert_eq!(clock[node], counts[node]);
+        assert!(clock.iter().all(|(other, count)| (1..=counts[other]).contains(count)), "{log}");
+    }
+    assert_eq!(counts.len(), 4, "{log}");
+}
+
+/// A follower of Multi-Paxos learns from a heartbeat that a command is chosen.
+#[test]
+fn no_pings_keeps_a_heartbeat_that_changes_something() {
+    let log = file("export-heartbeats.paxos", "paxos 1\nprotocol multipaxos\nat 400 propose c1 \"x=1\"\nrun 400\n");
+    let heartbeats =
+        |options: &[&str]| exported(&[&[&log, "--as", "mermaid"], options].concat()).matches(" heartbeat ").count();
+    assert!((1..heartbeats(&[])).contains(&heartbeats(&["--no-pings"])));
 }
 
 #[test]
@@ -106,21 +182,20 @@ fn a_failed_export_overwrites_nothing() {
     let folder = folder("export-kept", &[("run.paxos", BRANCHES), ("old.mmd", "old")]);
     let path = |name: &str| format!("{folder}/{name}");
     let export = |more: &[&str]| run_cli(&[&["export", &path("run.paxos"), "--as", "mermaid"], more].concat());
-    let table: [(&[&str], &str); 4] = [
+    let table: [(&[&str], &str); 3] = [
         (&["-o", &path("old.mmd"), "--branch", "3"], "there is no branch 3: the main branch is 1, and the last is 2."),
         (&["-o", &path("../export-kept/run.paxos")], "-o would overwrite the scenario: choose another file."),
         (&["-o", &path("run.png")], "mermaid is not a picture, so it cannot be written as a PNG."),
-        (&["-o"], "The value of -o is missing. See paxos-playground export --help."),
     ];
     for (arguments, expected) in table {
-        check_error(&export(arguments), &format!("paxos-playground export: {expected}"));
+        check_error(&export(arguments), &format!("error: {expected}"));
     }
     let kept = ["run.paxos", "old.mmd"].map(|name| fs::read_to_string(path(name)).expect("a file"));
     assert_eq!(kept, [BRANCHES, "old"]);
     let nowhere = path("missing/run.mmd");
     let refused = export(&["-o", &nowhere]);
     assert_eq!(refused.status, Some(BAD_INPUT));
-    assert!(refused.stderr.starts_with(&format!("paxos-playground export: cannot write {nowhere}: ")), "{refused:?}");
+    assert!(refused.stderr.starts_with(&format!("error: cannot write {nowhere}: ")), "{refused:?}");
 }
 
 #[test]

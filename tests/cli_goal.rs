@@ -57,7 +57,7 @@ fn a_refusal_names_its_cause() {
     for (ran, cause) in [
         (check("paxos 1", &[]), "there is no goal"),
         (check("paxos 1\nprotocol zab\nexpect c1 told \"1\"", &[]), "only in an exercise"),
-        (check(UNKNOWN, &["--duel"]), "cannot be combined"),
+        (check(UNKNOWN, &["--duel"]), "cannot be used with"),
     ] {
         assert!(ran.status == Some(BAD_INPUT) && ran.stderr.contains(cause), "{ran:?}");
     }

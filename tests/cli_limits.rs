@@ -1,7 +1,7 @@
 //! Tests of `check --max-timeouts` and `--no-late-messages`.
 #![cfg(feature = "cli")]
 
-use crate::common::program::{CliOutput, SUCCESS, check_error, one_object, passing_transcript, run_cli_with};
+use crate::common::program::{CliOutput, SUCCESS, check_usage_error, one_object, passing_transcript, run_cli_with};
 use paxos_playground::engine::search::{Cluster, Model, ScheduleLimits};
 use paxos_playground::engine::world::{Action, Ledger, NetworkKind, World};
 use paxos_playground::protocols::{log::KeyValue, multipaxos::MultiPaxos, raft::Raft, synod::Synod};
@@ -120,11 +120,8 @@ fn a_counterexample_plays_and_is_not_called_the_shortest() {
 
 #[test]
 fn limits_apply_only_to_properties() {
-    let refusal = "paxos-playground check: --max-timeouts and --no-late-messages cannot be combined with --goal, \
-                   --can-choose or --duel.";
     for options in ["--max-timeouts 1 --goal", "--no-late-messages --can-choose blue", "--no-late-messages --duel"] {
-        check_error(&check(options, "nodes 3"), refusal);
+        check_usage_error(&check(options, "nodes 3"), &["cannot be used with"]);
     }
-    let refusal = "paxos-playground check: --max-timeouts needs a whole number within its range, not “256”.";
-    check_error(&check("--max-timeouts 256", "nodes 3"), refusal);
+    check_usage_error(&check("--max-timeouts 256", "nodes 3"), &["'--max-timeouts <N>': it must be at most 255"]);
 }

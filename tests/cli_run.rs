@@ -84,11 +84,7 @@ fn the_summary_describes_the_result() {
 src/protocols/synod/lessons/duel.paxos: A duel, and how it ends
   45 events up to tick 318, digest 20c8fd91a7d2be23
   \"blue\" is chosen in 6.n3 by n1 n3, since 281+1
-  agreement holds
-  validity holds
-  one-value-per-ballot holds
-  votes-safe holds
-  learned-chosen holds
+  agreement, validity, one-value-per-ballot, votes-safe and learned-chosen hold
   9 of 9 expectations held
 ";
     assert_eq!(output.stdout, expected);
@@ -137,11 +133,11 @@ fn markdown_blocks_are_played_and_reported_with_file_line_numbers() {
             "{path}:22: expectation “expect chosen \"blue\"” did not hold at 0+1: found “nothing chosen”. No time has passed yet: add a “run” line first.\n\
              {path}:24: expectation “expect chosen \"green\"” did not hold at 49+1: found “chosen \"blue\"”.\n"
         );
-        let progress = [format!("{path}:4: playing 1 of 2\n"), format!("{path}:17: playing 2 of 2\n")].concat();
         let output = run_cli(&["run", &path]);
-        assert_eq!((output.status, &output.stderr), (Some(EXPECTATION_FAILED), &format!("{progress}{failures}")));
+        assert_eq!((output.status, &output.stderr), (Some(EXPECTATION_FAILED), &failures));
+        let total = "1 of 2 scenarios passed, 1 failed; 2 of 4 expectations held";
         let headings: Vec<&str> = output.stdout.lines().filter(|line| !line.starts_with(' ')).collect();
-        assert_eq!(headings, [format!("{path}:4: Fine"), format!("{path}:17")]);
+        assert_eq!(headings, [&format!("ok      {path}:4: Fine"), &format!("FAILED  {path}:17"), "", total]);
 
         let json = run_cli(&["run", &path, "--json"]);
         assert_eq!((json.status, &json.stderr), (output.status, &output.stderr));
@@ -181,9 +177,30 @@ fn several_files_or_a_whole_folder_can_be_played() {
         assert_eq!(files[0]["scenarios"][0]["digest"], files[1]["digest"]);
         assert_eq!(files[1]["expectations"], json!({ "passed": 1, "failed": 0 }));
     }
-    let headings = run_cli(&["run", &folder]).stdout;
-    let headings: Vec<&str> = headings.lines().filter(|line| !line.starts_with(' ')).collect();
-    assert_eq!(headings, [format!("{}:1", names[0]), names[1].clone()]);
+    let total = "2 of 2 scenarios passed; 2 of 2 expectations held";
+    assert_eq!(run_cli(&["run", &folder]).stdout, format!("ok      {}:1\nok      {}\n\n{total}\n", names[0], names[1]));
+}
+
+#[test]
+fn of_several_scenarios_only_a_failed_one_has_details_unless_verbose() {
+    let with_details = |options: &[&str]| {
+        let stdout = run_cli_with(&[&["run", "-"], options].concat(), TWO_SCENARIOS.as_bytes()).stdout;
+        stdout.lines().filter(|line| line.starts_with("  ") && line.ends_with(" expectations held")).collect::<String>()
+    };
+    assert_eq!(with_details(&[]), "  1 of 3 expectations held");
+    for option in ["-v", "--verbose", "--transcript"] {
+        assert_eq!(with_details(&[option]), "  1 of 1 expectations held  1 of 3 expectations held");
+    }
+}
+
+#[test]
+fn the_summary_of_a_long_log_lists_only_its_ends_unless_verbose() {
+    let requests: String = (0..25).map(|number| format!("propose c1 \"x={number}\"\nrun 100\n")).collect();
+    let text = format!("paxos 1\nprotocol multipaxos\nnodes 1\nrun 1000\n{requests}");
+    let [short, full] =
+        [&["run", "-"][..], &["run", "-", "-v"]].map(|words| run_cli_with(words, text.as_bytes()).stdout);
+    assert_eq!([&short, &full].map(|stdout| stdout.matches("\n  slot ").count()), [10, 25], "{full}");
+    assert!(short.contains("\n  … 15 more, which --verbose lists\n") && short.contains("x=24"), "{short}");
 }
 
 #[test]
@@ -213,8 +230,7 @@ fn the_transcript_explains_each_step() {
         );
     }
     let both = run_cli(&["run", &gallery_file("duel"), "--transcript", "--json"]);
-    let message = "paxos-playground run: --transcript and --json cannot be combined.";
-    check_error(&both, message);
+    check_usage_error(&both, &["'--transcript' cannot be used with '--json'"]);
 }
 
 #[test]

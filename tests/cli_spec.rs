@@ -1,15 +1,17 @@
 //! Black-box tests of `spec paxos`.
 #![cfg(feature = "cli")]
 
+use crate::common::program::{CliOutput, check_usage_error, run_cli};
 use serde_json::Value;
-use std::process::Command;
+
+fn run_spec(arguments: &str) -> CliOutput {
+    run_cli(&["spec"].into_iter().chain(arguments.split_whitespace()).collect::<Vec<_>>())
+}
 
 /// Runs `spec` and returns its exit status, stdout and stderr.
 fn spec(arguments: &str) -> (Option<i32>, String, String) {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_paxos-playground"));
-    let output = command.arg("spec").args(arguments.split_whitespace()).output().expect("the program starts");
-    let text = |bytes| String::from_utf8(bytes).expect("UTF-8");
-    (output.status.code(), text(output.stdout), text(output.stderr))
+    let ran = run_spec(arguments);
+    (ran.status, ran.stdout, ran.stderr)
 }
 
 /// Runs `spec --json` and returns the exit status and the parsed output.
@@ -21,10 +23,9 @@ fn object(arguments: &str) -> (Option<i32>, Value) {
     (status, serde_json::from_str(&stdout).unwrap_or_else(|error| panic!("{error}: {stdout:?}")))
 }
 
-/// Asserts that the arguments are rejected with exactly this message.
 #[track_caller]
 fn refused(arguments: &str, expected: &str) {
-    assert_eq!(spec(arguments), (Some(2), String::new(), format!("paxos-playground spec: {expected}\n")));
+    check_usage_error(&run_spec(arguments), &[expected]);
 }
 
 const SMALL: &str = "paxos --acceptors 3 --values 2 --ballots 1";
@@ -81,24 +82,21 @@ fn reached_bounds_are_reported() {
 
 #[test]
 fn bad_arguments_print_only_one_error() {
-    refused("", "The specification (paxos) is missing. See paxos-playground spec --help.");
-    refused("zab", "there is no specification “zab”. Expected paxos.");
-    refused("paxos --values 2", "--acceptors N is missing. See paxos-playground spec --help.");
-    refused("paxos --acceptors", "The value of --acceptors is missing. See paxos-playground spec --help.");
-    refused("paxos --acceptors many", "--acceptors needs a whole number within its range, not “many”.");
-    refused("paxos --acceptors 300", "--acceptors needs a whole number within its range, not “300”.");
-    refused("paxos --max-states 0", "--max-states must be at least 1.");
-    refused("paxos --max-memory 0", "--max-memory must be at least 1.");
-    refused("paxos --acceptrs 3", "there is no option --acceptrs. Did you mean --acceptors?");
-    refused(&format!("{SMALL} --mutation any"), "there is no mutation “any”. Did you mean “any-value”?");
-    refused(
-        &format!("{SMALL} --property best"),
-        "there is no property “best”. Expected one of: agreement, never-chosen, can-decide.",
-    );
+    refused("", "  <SPECIFICATION>\n");
+    refused("zab", "[possible values: paxos]");
+    refused("paxos --values 2", "not provided:\n  --acceptors <N>");
+    refused("paxos --acceptors", "a value is required for '--acceptors <N>'");
+    refused("paxos --acceptors many", "'many' for '--acceptors <N>': expected a whole number");
+    refused("paxos --acceptors 300", "'300' for '--acceptors <N>': it must be at most 255");
+    refused("paxos --max-states 0", "'--max-states <N>': it must be at least 1");
+    refused("paxos --max-memory 0", "'--max-memory <MB>': it must be at least 1");
+    refused("paxos --acceptrs 3", "exists: '--acceptors'");
+    refused(&format!("{SMALL} --mutation any"), "a similar value exists: 'any-value'");
+    refused(&format!("{SMALL} --property best"), "[possible values: agreement, never-chosen, can-decide]");
     refused(&format!("{SMALL} --quorum 4"), "a quorum must be between 1 and the number of acceptors, not 4.");
-    for half in ["--q1 3", "--q2 2", "--quorum 2 --q1 2 --q2 2"] {
-        refused(&format!("{SMALL} {half}"), "use either --quorum Q, or both --q1 N and --q2 N.");
-    }
+    refused(&format!("{SMALL} --q1 3"), "not provided:\n  --q2 <N>");
+    refused(&format!("{SMALL} --q2 2"), "not provided:\n  --q1 <N>");
+    refused(&format!("{SMALL} --quorum 2 --q1 2 --q2 2"), "'--quorum <Q>' cannot be used with");
     refused("paxos --acceptors 16 --values 1 --ballots 1", "--acceptors must be between 1 and 15, not 16.");
 }
 
@@ -106,7 +104,7 @@ fn bad_arguments_print_only_one_error() {
 #[test]
 fn ctrl_c_prints_the_partial_result() {
     use std::io::{BufRead, BufReader, Read};
-    use std::process::Stdio;
+    use std::process::{Command, Stdio};
     let mut running = Command::new(env!("CARGO_BIN_EXE_paxos-playground"))
         .args("spec paxos --acceptors 5 --values 3 --ballots 4 --json".split(' '))
         .stdout(Stdio::piped())
@@ -116,7 +114,8 @@ fn ctrl_c_prints_the_partial_result() {
     let mut progress = String::new();
     let mut stderr = BufReader::new(running.stderr.take().expect("piped"));
     stderr.read_line(&mut progress).expect("UTF-8");
-    assert!(progress.contains(" states per second"), "{progress}");
+    assert!(progress.starts_with("progress: ") && progress.contains(" a second), depth "), "{progress}");
+    assert!(!progress.trim_end().contains(char::is_control), "{progress:?}");
     let pid = running.id().to_string();
     assert!(Command::new("kill").args(["-INT", &pid]).status().expect("kill starts").success());
     assert_eq!(running.wait().expect("the program exits").code(), Some(130));

@@ -1,7 +1,7 @@
 //! Tests that `--threads` changes nothing but the time.
 #![cfg(feature = "cli")]
 
-use crate::common::program::{check_error, one_object, run_cli, run_cli_with};
+use crate::common::program::{check_usage_error, one_object, run_cli, run_cli_with};
 use serde_json::Value;
 
 /// Runs the command with one, two and five threads. Returns its JSON, which must be the same each time.
@@ -79,9 +79,6 @@ fn chaos_finds_the_same_first_seed() {
 
 #[test]
 fn the_number_of_threads_has_limits() {
-    check_error(&run_cli(&["check", "-", "--threads", "0"]), "paxos-playground check: --threads must be at least 1.");
-    check_error(
-        &run_cli(&["chaos", "-", "--threads", "5000"]),
-        "paxos-playground chaos: --threads must be at most 1024.",
-    );
+    check_usage_error(&run_cli(&["check", "-", "--threads", "0"]), &["'--threads <N>': it must be at least 1"]);
+    check_usage_error(&run_cli(&["chaos", "-", "--threads", "5000"]), &["'--threads <N>': it must be at most 1024"]);
 }

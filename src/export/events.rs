@@ -77,7 +77,7 @@ impl RunEvent {
 
     pub(super) fn of_stretch(stretch: &EventRange<'_>) -> impl Iterator<Item = Self> {
         let (history, keeps_log) = (stretch.history, stretch.keeps_log);
-        stretch.events().map(move |event| Self::of(&event, history, keeps_log))
+        stretch.shown_events().map(move |event| Self::of(&event, history, keeps_log))
     }
 
     fn of(event: &EventView, history: RunHistory<'_>, keeps_log: bool) -> Self {

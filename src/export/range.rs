@@ -51,14 +51,18 @@ impl<'a> EventRange<'a> {
     }
 
     pub fn require_at_most(&self, most: usize) -> Result<(), ExportError> {
-        match self.indices.len() {
-            count if count > most => Err(ExportError::TooLong { count, most, things: "events" }),
-            _ => Ok(()),
-        }
+        let count = if self.history.hides_pings() { self.shown_events().count() } else { self.indices.len() };
+        if count > most { Err(ExportError::TooLong { count, most, things: "events" }) } else { Ok(()) }
     }
 
     pub fn events(&self) -> impl Iterator<Item = Rc<EventView>> + use<'a> {
         let history = self.history;
         self.indices.clone().filter_map(move |index| history.event(index))
+    }
+
+    /// Like [`Self::events`], without the pings that the run hides.
+    pub fn shown_events(&self) -> impl Iterator<Item = Rc<EventView>> + use<'a> {
+        let history = self.history;
+        self.events().filter(move |event| !history.hides_event(event))
     }
 }

@@ -116,7 +116,8 @@ impl<'a> Sequence<'a> {
         };
         let mut lines: Vec<SequenceRow> =
             captions[first..known].iter().filter_map(|(.., words)| self.caption(words)).collect();
-        if let Some(event) = self.stretch.history.event(index) {
+        let history = self.stretch.history;
+        if let Some(event) = history.event(index).filter(|event| !history.hides_event(event)) {
             lines.extend(self.message(&event));
             lines.extend(self.notes(&event));
             lines.extend(vanished(&event));
@@ -131,7 +132,7 @@ impl<'a> Sequence<'a> {
         let captions = history.captions().iter().filter(|(position, moment, _)| *position == end && *moment <= self.to);
         let sent = history.sent_before(end) as u32;
         let open = (0..sent).filter(|id| history.ended_by(*id).is_none_or(|index| index >= end));
-        let open = open.filter_map(|id| self.arrow(id, ArrowEnd::Open, None));
+        let open = open.filter(|id| !history.hides_message(*id)).filter_map(|id| self.arrow(id, ArrowEnd::Open, None));
         captions.filter_map(|(.., words)| self.caption(words)).chain(open).collect()
     }
 

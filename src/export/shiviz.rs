@@ -33,7 +33,8 @@ fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportErr
     let mut clocks = Clocks::default();
     let mut text = "\n\n".to_owned();
     for event in stretch.events() {
-        let Some((node, clock)) = clocks.tick(&event) else { continue };
+        let is_shown = !stretch.history.hides_event(&event);
+        let Some((node, clock)) = clocks.tick(&event, is_shown).filter(|_| is_shown) else { continue };
         let entries: Vec<String> = clock.iter().map(|(node, count)| format!("\"{node}\":{count}")).collect();
         let description = describe(&event, stretch.history, session.scenario().settings.protocol);
         let _ = writeln!(text, "{description}\n{node} {{{}}}", entries.join(","));
@@ -50,8 +51,9 @@ struct Clocks {
 
 impl Clocks {
     /// Advances the clock of the event's node and returns the node and its clock. Returns `None` for an event without a
-    /// node, such as a cut network link.
-    fn tick(&mut self, event: &EventView) -> Option<(NodeId, &VectorClock)> {
+    /// node, such as a cut network link. A hidden event is not counted, but passes clocks on, because pings order
+    /// events too.
+    fn tick(&mut self, event: &EventView, is_shown: bool) -> Option<(NodeId, &VectorClock)> {
         if let EventKind::Duplicated(original, copy) = event.what
             && let Some(carried) = self.messages.get(&original)
         {
@@ -66,7 +68,9 @@ impl Clocks {
                 *known = count.max(*known);
             }
         }
-        *clock.entry(node).or_default() += 1;
+        if is_shown {
+            *clock.entry(node).or_default() += 1;
+        }
         self.messages.extend(event.sent.iter().map(|id| (*id, clock.clone())));
         Some((node, clock))
     }

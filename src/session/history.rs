@@ -32,6 +32,7 @@ const IN_FLIGHT: u32 = u32::MAX;
 pub struct RunHistory<'a> {
     pub(super) event_index: &'a EventIndex,
     pub(super) timeline: &'a dyn AnyTimeline,
+    pub(super) hides_pings: bool,
 }
 
 /// A notable event: a command, a fault or a restart.
@@ -350,7 +351,7 @@ impl BlockCache {
 
 impl EventIndex {
     pub fn history<'a>(&'a self, timeline: &'a dyn AnyTimeline) -> RunHistory<'a> {
-        RunHistory { event_index: self, timeline }
+        RunHistory { event_index: self, timeline, hides_pings: false }
     }
 
     /// Returns the violations that began before the event with this index.

@@ -64,6 +64,7 @@ pub(crate) mod lost;
 mod omission;
 #[cfg(any(feature = "page", feature = "cli"))]
 mod past;
+mod pings;
 #[cfg(feature = "page")]
 mod progress;
 mod property_tracker;
@@ -124,6 +125,8 @@ pub struct Session {
     cursor: RunCursor,
     undone: Vec<Undone>,
     comparison: Option<comparison::ComparisonRun>,
+    /// See [`Session::without_pings`].
+    hides_pings: bool,
 }
 
 /// The point of the current branch that views show.
@@ -154,6 +157,7 @@ impl Session {
             cursor: RunCursor { moment: Moment::default(), position: 0, state: start },
             undone: Vec::new(),
             comparison: None,
+            hides_pings: false,
             scenario: Rc::new(scenario),
         };
         session.open_sections(manual_flags);
@@ -245,7 +249,7 @@ impl Session {
 
     /// Returns the history of the current branch, including events after the cursor.
     pub fn history(&self) -> RunHistory<'_> {
-        self.branch().history()
+        RunHistory { hides_pings: self.hides_pings, ..self.branch().history() }
     }
 
     /// Returns the error that [`Session::execute`] would return for `command`, if any.

@@ -1,6 +1,7 @@
 //! Formats a run as text, with one block per event. Tests compare each gallery scenario with its stored transcript, so
 //! that any change in behaviour shows up as a diff.
 
+use super::pings::is_ping;
 use super::viewable::Viewable;
 use super::{EventKind, EventView, ExpectationView, MessageContent, RunHistory, Session, WrittenView, digest_text};
 use crate::engine::node::{Kind, Slot, TimerName, TimerPurpose, Vote};
@@ -72,20 +73,6 @@ impl Session {
         }
         text
     }
-}
-
-/// Whether the event only sends, answers or counts pings or heartbeats.
-fn is_ping(history: RunHistory<'_>, event: &EventView) -> bool {
-    let keeps_alive = |id: &u32| history.message(*id).is_some_and(|trace| trace.name.label.kind.is_keep_alive());
-    let is_routine = match &event.what {
-        EventKind::Delivered(id) => keeps_alive(id),
-        _ => {
-            matches!(event.timer, Some(TimerName::Ping | TimerName::Heartbeat))
-                || matches!(&event.reasons[..], [reason] if reason.is_keep_alive())
-        }
-    };
-    let has_effect = !event.written.is_empty() || !event.decided.is_empty() || !event.sent.iter().all(keeps_alive);
-    is_routine && !has_effect && !event.commanded
 }
 
 fn line(text: &mut String, content: &str) {

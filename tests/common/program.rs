@@ -25,6 +25,8 @@ pub struct CliOutput {
 pub fn program() -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_paxos-playground"));
     command.current_dir(env!("CARGO_MANIFEST_DIR")).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    // Some CI systems set this, and it would colour the pipes.
+    command.env_remove("CLICOLOR_FORCE");
     command
 }
 
@@ -34,7 +36,9 @@ pub fn run_cli_with(arguments: &[&str], stdin: &[u8]) -> CliOutput {
     let _ = child.stdin.take().expect("a pipe").write_all(stdin);
     let output = child.wait_with_output().expect("the program ends");
     let text = |bytes| String::from_utf8(bytes).expect("UTF-8");
-    CliOutput { status: output.status.code(), stdout: text(output.stdout), stderr: text(output.stderr) }
+    // Whether there are progress lines depends on the machine's speed.
+    let stderr = text(output.stderr).split_inclusive('\n').filter(|line| !line.starts_with("progress: ")).collect();
+    CliOutput { status: output.status.code(), stdout: text(output.stdout), stderr }
 }
 
 pub fn run_cli(arguments: &[&str]) -> CliOutput {
@@ -69,6 +73,16 @@ pub fn one_object(stdout: &str) -> Value {
 pub fn check_error(ran: &CliOutput, expected: &str) {
     let expected = CliOutput { status: Some(BAD_INPUT), stdout: String::new(), stderr: format!("{expected}\n") };
     assert_eq!(*ran, expected);
+}
+
+/// Asserts exit status 2, an empty stdout, and one error on stderr that has all these parts. clap words the rest.
+#[track_caller]
+pub fn check_usage_error(ran: &CliOutput, parts: &[&str]) {
+    assert_eq!((ran.status, ran.stdout.as_str()), (Some(BAD_INPUT), ""));
+    assert!(ran.stderr.starts_with("error: ") && ran.stderr.matches("error: ").count() == 1, "{}", ran.stderr);
+    for part in parts {
+        assert!(ran.stderr.contains(part), "“{part}” is not in:\n{}", ran.stderr);
+    }
 }
 
 /// Creates a fresh temporary folder with these files and returns its path.

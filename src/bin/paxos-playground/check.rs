@@ -3,97 +3,38 @@
 use super::cancellation::is_cancelled;
 use super::describe;
 use super::goal::{ballots_name, check_goals};
+use super::help;
 use super::input::{self, InputFile, LocatedScenario};
+use super::link::PageArgs;
 use super::output::{self, CliError, CliOutcome};
 use super::report::{LocatedReport, print_json};
-use super::search_report::{CliSearchReport, ScheduleText, bound, default_bounds, search};
-use super::threads;
-use super::verb::{Verb, word_list};
-use lexopt::Arg::{Long, Short, Value};
-use lexopt::Parser;
+use super::search_report::{BoundArgs, CliSearchReport, EXIT_STATUS_HELP, ScheduleText, search};
+use super::threads::ThreadArgs;
+use super::values::number;
+use clap::builder::StyledStr;
+use clap::{Args, ValueHint};
 use paxos_playground::engine::node::{self, MAX_VALUE_CHARS};
 use paxos_playground::engine::search::{
-    Bounds, Cluster, MAX_REQUESTS, Question, Saturated, ScheduleLimits, SearchBudget, ThreadSafe,
+    Cluster, MAX_REQUESTS, Question, Saturated, ScheduleLimits, SearchBudget, ThreadSafe,
 };
 use paxos_playground::engine::world::Step;
 use paxos_playground::i18n::omission::Wording;
 use paxos_playground::protocols::ProtocolName;
 use paxos_playground::scenario::{
     Bilingual, Expectation, ProtocolVisitor, Scenario, ScenarioProtocol, Scheduled, ScriptLine, Statement, Unplayable,
-    closest, format, quoted,
+    format, quoted,
 };
 use paxos_playground::session::{CheckFrom, GoalOptions, Session};
 use std::ffi::OsString;
 use std::time::Instant;
 
-pub const VERB: Verb = Verb {
-    name: "check",
-    usage: "check FILE [--json] […]",
-    summary: "Searches every schedule of a scenario's cluster for one that breaks a property.",
-    help: &[HELP, input::HELP],
-    options: &[
-        "--property",
-        "--can-choose",
-        "--goal",
-        "--duel",
-        "--max-states",
-        "--max-depth",
-        "--max-memory",
-        "--max-timeouts",
-        "--no-late-messages",
-        "--threads",
-        "--no-symmetry",
-        "--no-reduction",
-        "--json",
-        "--help",
-    ],
-    main,
-};
+const EXAMPLES: &[&str] = &[
+    "paxos-playground examples wiped-disk | paxos-playground check - --property agreement",
+    "paxos-playground check duel.paxos --can-choose blue",
+    "paxos-playground check task.paxos --goal",
+];
 
-const HELP: &str = r#"  --property WORD   checks only this property from the list below; may be repeated.
-                    By default, all but can-decide are checked and the first violation is reported.
-                    voting-step: every step is allowed by Lamport's Voting specification.
-                    can-decide: every state can still reach a decision once all faults heal and
-                    fresh ballots are allowed. Only some schedules are tried from each state.
-  --can-choose VALUE
-                    finds the shortest schedule that chooses VALUE
-  --goal            finds moves that solve the scenario's exercise (ask … moves N). Without an
-                    exercise, finds a state in which all of the scenario's expectations hold.
-                    The JSON has the verdicts of --can-choose, and the keys property, goals, states,
-                    length, script, shortest, model_solution, allowed, seconds and scenario.
-  --duel            builds a schedule in which the first two proposers preempt each other forever.
-                    It violates always-decides, which no protocol can guarantee. In the JSON,
-                    "cycle" is the number of final steps that repeat.
-  --max-states N    stops after N distinct states
-  --max-depth N     searches at most N steps from the start
-  --max-memory MB   stops at this memory use (default: 8192)
-  --max-timeouts N  tries only schedules in which timers fire at most N times in all
-  --no-late-messages
-                    tries only schedules in which each message arrives before the next timeout or
-                    request, or never. Messages on a connection may still be late.
-                    These two options reach deep violations sooner, but can miss others: the
-                    verdict is never "holds", and a shorter schedule may exist.
-  --threads N       the number of threads (default: one for each core); changes only the time taken
-  --no-symmetry     keeps states apart that differ only by swapping nodes that receive no requests
-  --no-reduction    keeps states apart that differ only in details that no longer matter, or in
-                    messages that a node can send again at any time
-  --json            prints one JSON object:
-                      {"verdict": "holds" | "holds-within" | "violated" | "stopped",
-                       "property": "votes-safe", "distinct": 3205, "generated": 6288,
-                       "depth": 8, "length": 7, "script": ["propose n1 \"blue\"", …],
-                       "seconds": 0.01, "scenario": "paxos 1\n…"}
-                    depth counts states, including the initial one. property, length and script are
-                    null if nothing is violated. scenario replays the script, and duplicates any
-                    message that is delivered more than once.
-                    "shortest": false is added if the search for the shortest schedule hit a bound,
-                    or left out schedules.
-                    With --can-choose, "holds" means reachable, "violated" means unreachable, and
-                    "stopped" means not reached within the bounds.
-                    If no schedule is found, the scenario's unsearched features are listed:
-                      "not_searched": [{"kind": "alter", "text": "altered messages (alter)"}, …]
-                    The verdict is never "holds" if the scenario's own run breaks a checked property.
-                    For Markdown: {"scenarios": [{"line": 33, "verdict": …}, …]}
-
+const DETAILS: &str = "\
 The search may delay, drop or duplicate any message, and may propose each of the scenario's values
 once at any time. A line such as “allow ballots 2 crashes 1 wipes 0” sets the other limits. The
 default is one ballot per proposer. The scenario's own crashes and wipes are added, and each wipe
@@ -105,28 +46,88 @@ If the protocol supports “election oracle”, the search uses it: the oracle m
 any server at any time, and “ballots” limits the new elections per server.
 
 An illegal vote breaks voting-step at once, but breaks agreement later or never. Use --property to
-get the shortest schedule for a particular property.
+get the shortest schedule for a particular property.";
 
-Exit status: 0 nothing was found; 1 a property is violated or the goal is unreachable;
-2 invalid input or usage; 130 cancelled with Ctrl-C, after printing the partial result
-(a second Ctrl-C exits at once).
-"#;
+const JSON: &str = r#"JSON:
+  {"verdict": "holds" | "holds-within" | "violated" | "stopped",
+   "property": "votes-safe", "distinct": 3205, "generated": 6288,
+   "depth": 8, "length": 7, "script": ["propose n1 \"blue\"", …],
+   "seconds": 0.01, "scenario": "paxos 1\n…"}
+  depth counts states, including the initial one. property, length and script are null if nothing
+  is violated. scenario replays the script, and duplicates any message that is delivered more than
+  once. "shortest": false is added if the search for the shortest schedule hit a bound, or left out
+  schedules. If no schedule is found, the scenario's unsearched features are listed:
+    "not_searched": [{"kind": "alter", "text": "altered messages (alter)"}, …]
+  The verdict is never "holds" if the scenario's own run breaks a checked property.
+  With --can-choose, "holds" means reachable, "violated" means unreachable, and "stopped" means not
+  reached within the bounds. --goal has the same verdicts, and the keys property, goals, states,
+  length, script, shortest, model_solution, allowed, seconds and scenario.
+  With --duel, "cycle" is the number of final steps that repeat.
+  For Markdown: {"scenarios": [{"line": 33, "verdict": …}, …]}"#;
 
-#[derive(Default)]
-struct CheckArgs {
-    bounds: Bounds,
-    limits: ScheduleLimits,
-    threads: Option<usize>,
-    file: Option<OsString>,
-    /// The values of `--property`.
-    questions: Vec<String>,
-    goal: Option<String>,
-    /// Whether `--goal` was given.
-    seeks_expectations: bool,
+/// The options that replace the check of properties.
+const OTHER_QUESTIONS: [&str; 3] = ["can_choose", "goal", "duel"];
+
+/// Search every schedule of a scenario's cluster for a violation
+#[derive(Args)]
+#[command(before_help = help::examples(EXAMPLES), after_long_help = long_help())]
+pub struct CheckArgs {
+    #[arg(help = input::SUMMARY, value_hint = ValueHint::FilePath)]
+    file: OsString,
+    /// Check only this property; may be repeated
+    ///
+    /// By default, all but can-decide are checked, and the first violation is reported.
+    /// voting-step: every step is allowed by Lamport's Voting specification.
+    /// can-decide: every state can still reach a decision once all faults heal and
+    /// fresh ballots are allowed. Only some schedules are tried from each state.
+    #[arg(long, value_name = "WORD", verbatim_doc_comment, conflicts_with_all = OTHER_QUESTIONS)]
+    #[arg(value_parser = all_property_words(), hide_possible_values = true)]
+    property: Vec<String>,
+    /// Find the shortest schedule that chooses VALUE
+    #[arg(long, value_name = "VALUE", conflicts_with_all = ["goal", "duel"])]
+    can_choose: Option<String>,
+    /// Find moves that solve the scenario's exercise
+    ///
+    /// Without an exercise, find a state in which all of the scenario's expectations hold.
+    #[arg(long, verbatim_doc_comment, conflicts_with = "duel")]
+    goal: bool,
+    /// Build a schedule in which two proposers preempt each other forever
+    ///
+    /// It uses the first two proposers, and violates always-decides, which no protocol can
+    /// guarantee.
+    #[arg(long, verbatim_doc_comment)]
     duel: bool,
+    #[command(flatten)]
+    bounds: BoundArgs,
+    /// Try only schedules in which timers fire at most N times in all
+    ///
+    /// This reaches deep violations sooner, but can miss others: the verdict is never
+    /// "holds", and a shorter schedule may exist.
+    #[arg(long, value_name = "N", verbatim_doc_comment, conflicts_with_all = OTHER_QUESTIONS)]
+    #[arg(value_parser = number(0, u8::MAX))]
+    max_timeouts: Option<u8>,
+    /// Try only schedules in which no message is late
+    ///
+    /// Each message arrives before the next timeout or request, or never. Messages on a
+    /// connection may still be late. This weakens the verdict as --max-timeouts does.
+    #[arg(long, verbatim_doc_comment, conflicts_with_all = OTHER_QUESTIONS)]
+    no_late_messages: bool,
+    /// Don't merge states by swapping nodes that receive no requests
+    #[arg(long)]
+    no_symmetry: bool,
+    /// Don't merge states that differ only in irrelevant details
+    ///
+    /// These are details that no longer matter, and messages that a node can send again at
+    /// any time.
+    #[arg(long, verbatim_doc_comment)]
+    no_reduction: bool,
+    #[command(flatten)]
+    threads: ThreadArgs,
+    #[command(flatten)]
+    page: PageArgs,
+    /// Print one JSON object
+    #[arg(long)]
     json: bool,
-    without_symmetry: bool,
-    unreduced: bool,
 }
 
 /// The work that remains for a scenario after validation.
@@ -150,35 +151,12 @@ impl ProtocolVisitor for PlannedSearch<'_> {
     }
 }
 
-fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
-    let mut args = CheckArgs { bounds: default_bounds(), ..CheckArgs::default() };
-    while let Some(argument) = VERB.next(arguments)? {
-        match argument {
-            Short('h') | Long("help") => return VERB.print_help_with(&ProtocolName::ALL.map(property_help).concat()),
-            Long("json") => args.json = true,
-            Long("property") => args.questions.push(validate_property(VERB.text("--property", arguments)?)?),
-            Long("can-choose") => args.goal = Some(VERB.text("--can-choose", arguments)?),
-            Long(option @ ("max-states" | "max-depth" | "max-memory")) => {
-                let option = format!("--{option}");
-                bound(&mut args.bounds, &option, &VERB, arguments)?;
-            }
-            Long("max-timeouts") => args.limits.max_timeouts = Some(VERB.number("--max-timeouts", arguments)?),
-            Long("no-late-messages") => args.limits.no_late_messages = true,
-            Long("threads") => args.threads = Some(threads::parse(&VERB, arguments)?),
-            Long("goal") => args.seeks_expectations = true,
-            Long("duel") => args.duel = true,
-            Long("no-symmetry") => args.without_symmetry = true,
-            Long("no-reduction") => args.unreduced = true,
-            Value(name) if args.file.is_none() => args.file = Some(name),
-            other => return Err(VERB.unexpected(&other)),
-        }
+pub fn main(args: &CheckArgs) -> Result<CliOutcome, CliError> {
+    let input = input::read(&args.file)?;
+    if args.goal {
+        return check_goals(&input, args.goal_options(), &args.page, args.json);
     }
-    let input = input::read(args.file.as_ref().ok_or_else(|| VERB.missing("FILE"))?)?;
-    args.validate()?;
-    if args.seeks_expectations {
-        return check_goals(&input, args.goal_options(), args.json);
-    }
-    threads::start(&VERB, args.threads)?;
+    args.threads.start()?;
     // Validate every scenario before printing any result.
     let tasks: Vec<_> = input.scenarios.iter().map(|located| args.task(located, &input)).collect::<Result<_, _>>()?;
     let mut outcome = CliOutcome::Success;
@@ -187,8 +165,8 @@ fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
         let found = args.run(located, task);
         outcome = outcome.and(found.outcome());
         if !args.json {
-            let location = if input.is_markdown { format!("{}:\n", input.location(located)) } else { String::new() };
-            output::print(&format!("{location}{}", found.to_text()))?;
+            let link = found.scenario().map(|scenario| args.page.paragraph(scenario)).unwrap_or_default();
+            output::print(&format!("{}{}{link}", input.heading(located), found.to_text()))?;
         }
         reports.push(LocatedReport { line: located.line, report: found });
         if is_cancelled() {
@@ -205,14 +183,20 @@ impl CheckArgs {
     fn goal_options(&self) -> GoalOptions {
         let mut options = GoalOptions::default();
         (options.bounds, options.without_symmetry, options.unreduced) =
-            (self.bounds, self.without_symmetry, self.unreduced);
+            (self.bounds.bounds(), self.no_symmetry, self.no_reduction);
         options
+    }
+
+    fn limits(&self) -> ScheduleLimits {
+        let mut limits = ScheduleLimits::default();
+        (limits.max_timeouts, limits.no_late_messages) = (self.max_timeouts, self.no_late_messages);
+        limits
     }
 
     /// Validates the options against a scenario and plans its check.
     fn task(&self, located: &LocatedScenario, input: &InputFile) -> Result<PlannedCheck, CliError> {
         let (location, protocol) = (input.location(located), located.scenario.settings.protocol);
-        let questions = self.questions(protocol).map_err(|CliError(why)| CliError(format!("{location}: {why}")))?;
+        let questions = self.questions(protocol, &location)?;
         if self.duel {
             return never_decides(&located.scenario).map(PlannedCheck::Done);
         }
@@ -239,24 +223,24 @@ impl CheckArgs {
     ) -> CliSearchReport {
         let model = scenario.model_of::<P>().expect("the protocol and the request count were validated");
         let model = self.configure(model.with_questions(questions.to_vec()));
-        let order = model.symmetry_order();
+        let (order, bounds, limits) = (model.symmetry_order(), self.bounds.bounds(), self.limits());
         let describe = |property: &str, steps: Vec<Step<P>>| {
             let question = find_question(questions, property);
             let end = question.and_then(Expectation::answering);
             describe_schedule(scenario.of_schedule(&[], &steps, end), question.and_then(describe::closing_caption))
         };
         // Saturation changes what a step is, so it cannot honour a bound on the depth.
-        let saturates = P::NAME.keeps_log() && !self.unreduced && self.bounds.max_depth == u32::MAX;
+        let saturates = P::NAME.keeps_log() && !self.no_reduction && bounds.max_depth == u32::MAX;
         let saturated = saturates.then(|| Saturated::new(model.clone())).flatten();
         let search_shortest = || {
-            search(model, self.bounds, |model, property, script| {
+            search(model, bounds, |model, property, script| {
                 describe(property, script.iter().map(|a_move| model.step(*a_move)).collect())
             })
         };
         let found = match saturated {
             Some(model) => {
                 let remarks = SATURATED.to_owned() + &symmetry(model.symmetry_order());
-                search(model, self.bounds, |model, property, script| describe(property, model.steps_of(script)))
+                search(model, bounds, |model, property, script| describe(property, model.steps_of(script)))
                     .with_remark(&remarks)
                     .shortened_by(search_shortest)
             }
@@ -264,50 +248,32 @@ impl CheckArgs {
         };
         let allow = scenario.settings.allow;
         let omissions = || Session::new(scenario.clone()).omissions(CheckFrom::Start, questions, allow);
-        let found = found.with_omissions(Wording::with_keywords(P::NAME), omissions).with_limits(self.limits);
+        let found = found.with_omissions(Wording::with_keywords(P::NAME), omissions).with_limits(limits);
         let advice = if found.is_cut_short() { MANY_MACHINES } else { "" };
-        found.with_remark(&symmetry(order)).with_remark(&allowed(scenario, self.limits)).with_remark(advice)
+        found.with_remark(&symmetry(order)).with_remark(&allowed(scenario, limits)).with_remark(advice)
     }
 
     /// Returns the properties or the goal that the options select. Fails if they do not apply to this protocol.
-    fn questions(&self, protocol: ProtocolName) -> Result<Vec<Question>, CliError> {
-        let of_decisions = self.duel || self.goal.is_some();
-        if of_decisions && protocol.keeps_log() {
+    fn questions(&self, protocol: ProtocolName, location: &str) -> Result<Vec<Question>, CliError> {
+        let value = self.can_choose.as_deref().map(value_of).transpose()?;
+        let located = |why: String| CliError(format!("{location}: {why}"));
+        if (self.duel || value.is_some()) && protocol.keeps_log() {
             let option = if self.duel { "--duel" } else { "--can-choose" };
             let of = protocol.word();
-            return Err(CliError(format!("{option} applies only to single decisions, but this scenario uses “{of}”.")));
+            return Err(located(format!("{option} applies only to single decisions, but this scenario uses “{of}”.")));
         }
-        match (&self.goal, &self.questions[..]) {
+        match (value, &self.property[..]) {
+            (Some(value), _) => Ok(vec![Question::CanChoose(value)]),
             (None, []) => Ok(Question::all_of(protocol)),
-            (None, words) => words.iter().map(|word| question(protocol, word)).collect(),
-            (Some(value), []) => Ok(vec![Question::CanChoose(value_of(value)?)]),
-            (Some(_), _) => Err(VERB.failure(TWO_QUESTIONS)),
-        }
-    }
-
-    /// Rejects conflicting options and an invalid `--can-choose` value.
-    fn validate(&self) -> Result<(), CliError> {
-        if self.seeks_expectations && (self.duel || self.goal.is_some() || !self.questions.is_empty()) {
-            return Err(VERB.failure("--goal cannot be combined with --property, --can-choose or --duel."));
-        }
-        if !self.limits.allow_all() && (self.seeks_expectations || self.duel || self.goal.is_some()) {
-            return Err(VERB.failure(LIMITED_GOAL));
-        }
-        match (self.duel, &self.goal, self.questions.is_empty()) {
-            (true, Some(_), _) | (true, _, false) => {
-                Err(VERB.failure("--duel cannot be combined with --property or --can-choose."))
-            }
-            (false, Some(_), false) => Err(VERB.failure(TWO_QUESTIONS)),
-            (false, Some(value), true) => value_of(value).map(|_| ()),
-            _ => Ok(()),
+            (None, words) => words.iter().map(|word| question(protocol, word).map_err(located)).collect(),
         }
     }
 
     /// Applies the limits on schedules, `--no-symmetry` and `--no-reduction`.
     fn configure<P: ScenarioProtocol>(&self, model: Cluster<P>) -> Cluster<P> {
-        let model = model.with_limits(self.limits);
-        let model = if self.without_symmetry { model.without_symmetry() } else { model };
-        if self.unreduced { model.unreduced() } else { model }
+        let model = model.with_limits(self.limits());
+        let model = if self.no_symmetry { model.without_symmetry() } else { model };
+        if self.no_reduction { model.unreduced() } else { model }
     }
 }
 
@@ -323,22 +289,18 @@ fn never_decides(scenario: &Scenario) -> Result<CliSearchReport, CliError> {
     let first = requests.first();
     let rival = first.and_then(|(node, _)| requests.iter().find(|(other, _)| other != node));
     let (Some(first), Some(rival)) = (first, rival) else {
-        return Err(VERB.failure("a duel needs two nodes that propose a value."));
+        return Err(CliError::general("a duel needs two nodes that propose a value."));
     };
-    let none = || VERB.failure("no duel was found: the two proposers reach a decision or never repeat a state.");
+    let none = || CliError::general("no duel was found: the two proposers reach a decision or never repeat a state.");
     let livelock = scenario.livelock([first.clone(), rival.clone()]).ok_or_else(none)?;
     let schedule = describe_schedule(livelock.schedule, None);
     Ok(CliSearchReport::never_decides(schedule, livelock.cycle_steps, livelock.rounds_later, started.elapsed()))
 }
 
-const TWO_QUESTIONS: &str = "--can-choose and --property cannot be combined.";
-
-const LIMITED_GOAL: &str =
-    "--max-timeouts and --no-late-messages cannot be combined with --goal, --can-choose or --duel.";
-
 fn value_of(text: &str) -> Result<node::Value, CliError> {
-    let no_value =
-        |_| VERB.failure(&format!("“{text}” is not a valid value: it must have 1 to {MAX_VALUE_CHARS} characters."));
+    let no_value = |_| {
+        CliError::general(&format!("“{text}” is not a valid value: it must have 1 to {MAX_VALUE_CHARS} characters."))
+    };
     node::Value::new(text).map_err(no_value)
 }
 
@@ -346,32 +308,24 @@ fn property_words(protocol: ProtocolName) -> Vec<&'static str> {
     Question::without_argument(protocol).iter().map(Question::word).collect()
 }
 
-fn property_help(protocol: ProtocolName) -> String {
-    word_list(&format!("Properties of {}", protocol.word()), &property_words(protocol))
+fn all_property_words() -> Vec<&'static str> {
+    let mut words: Vec<_> = ProtocolName::ALL.into_iter().flat_map(property_words).collect();
+    words.sort_unstable();
+    words.dedup();
+    words
 }
 
-/// Returns `word` if it names a property of any protocol.
-fn validate_property(word: String) -> Result<String, CliError> {
-    let mut words: Vec<&str> = Vec::new();
-    for question in ProtocolName::ALL.into_iter().flat_map(Question::without_argument) {
-        if !words.contains(&question.word()) {
-            words.push(question.word());
-        }
-    }
-    if words.contains(&word.as_str()) {
-        return Ok(word);
-    }
-    Err(VERB.failure(&match closest(&word, &words) {
-        Some(meant) => format!("there is no property “{word}”. Did you mean “{meant}”?"),
-        None => format!("there is no property “{word}”. Expected one of: {}.", words.join(", ")),
-    }))
+fn long_help() -> StyledStr {
+    let list = |protocol: ProtocolName| {
+        help::word_list(&format!("Properties of {}", protocol.word()), &property_words(protocol))
+    };
+    help::details(&[input::HELP, DETAILS, &ProtocolName::ALL.map(list).join("\n\n"), JSON, EXIT_STATUS_HELP])
 }
 
-fn question(protocol: ProtocolName, word: &str) -> Result<Question, CliError> {
+fn question(protocol: ProtocolName, word: &str) -> Result<Question, String> {
     Question::from_word(protocol, word).ok_or_else(|| {
-        let words = property_words(protocol);
-        let of = protocol.word();
-        CliError(format!("“{word}” is not a property of the protocol “{of}”. Expected one of: {}.", words.join(", ")))
+        let words = property_words(protocol).join(", ");
+        format!("“{word}” is not a property of the protocol “{}”. Expected one of: {words}.", protocol.word())
     })
 }
 
@@ -379,9 +333,7 @@ fn question(protocol: ProtocolName, word: &str) -> Result<Question, CliError> {
 fn symmetry(order: usize) -> String {
     match order {
         1 => String::new(),
-        _ => format!(
-            "Symmetry merged states across {order} orders of the nodes that receive no requests, giving up to {order} times fewer states.\n"
-        ),
+        _ => format!("Symmetry merged states across {order} orders of the nodes that receive no requests.\n"),
     }
 }
 

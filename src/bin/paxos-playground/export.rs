@@ -1,12 +1,12 @@
-//! `export FILE --as FORMAT` writes a run in a format for other tools.
+//! `export FILE` writes a run in a format for other tools.
 
 use super::input::{self, InputFile, LocatedScenario};
 use super::output::{self, CliError, CliOutcome};
-use super::png;
-use super::verb::Verb;
-use lexopt::Arg::{Long, Short, Value};
-use lexopt::Parser;
+use super::values::{keyword, number};
+use super::{help, png};
+use clap::{Args, ValueHint};
 use paxos_playground::engine::sim::Moment;
+use paxos_playground::export::picture::diagram;
 use paxos_playground::export::{ExportOptions, ExportScope, FORMATS, Format};
 use paxos_playground::scenario::parse_moment;
 use paxos_playground::session::Session;
@@ -15,90 +15,75 @@ use std::fs;
 use std::io::IsTerminal;
 use std::path::{Path, PathBuf};
 
-pub const VERB: Verb = Verb {
-    name: "export",
-    usage: "export FILE --as FORMAT [--from MOMENT] [--to MOMENT] [--png] [-o FILE]",
-    summary: "Exports a run as a picture, a diagram, or data for other tools.",
-    help: &[HELP, input::HELP],
-    options: &[
-        "--as",
-        "--from",
-        "--to",
-        "--line",
-        "--branch",
-        "--beside",
-        "--dark",
-        "--chinese",
-        "--png",
-        "--output",
-        "--help",
-    ],
-    main,
-};
+const EXAMPLES: &[&str] = &[
+    "paxos-playground export duel.paxos -o duel.png",
+    "paxos-playground export duel.paxos --as stage --to 85 -o slide.svg",
+    "paxos-playground examples zab-trunc | paxos-playground export - --as mermaid --no-pings",
+];
 
-const HELP: &str = "  --as FORMAT     selects one of the formats below
-  --from MOMENT   starts at a tick, or at a moment such as 58+2 (after two events of tick 58)
-  --to MOMENT     ends after a tick or at a moment; a picture of one moment shows this one
-  --line LINE     selects the Markdown scenario whose block starts on this line
-  --branch N      selects a branch (default: 1, the main branch)
-  --beside        exports the comparison run
-  --dark          uses the dark theme
-  --chinese       uses Chinese where a translation exists
-  --png           writes a picture as a PNG instead of an SVG
-  -o, --output FILE
-                  writes to this file instead of stdout; a name that ends in .png implies --png
+const DETAILS: &str = "\
+The run ends at the scenario's last line. A MOMENT is a tick, or a point within a tick such as 58+2,
+which is after two events of tick 58.";
 
-The run ends at the scenario's last line.
-";
+/// The format of a picture without `--as`. Only the diagram shows a whole run in one still image.
+const DEFAULT_PICTURE: &Format = &diagram::FORMAT;
 
-#[derive(Default)]
-struct ExportArgs {
-    file: Option<OsString>,
-    format: Option<&'static Format>,
-    from: Option<Moment>,
-    to: Option<Moment>,
-    line: Option<u32>,
-    branch: Option<usize>,
-    beside: bool,
-    dark: bool,
-    chinese: bool,
-    png: bool,
-    /// The file to write; `None` is stdout.
+/// Export a run as a picture, a diagram, or data for other tools
+#[derive(Args)]
+#[command(before_help = help::examples(EXAMPLES), after_help = help::details(&[&format_list()]))]
+#[command(after_long_help = help::details(&[&format_list(), DETAILS, input::HELP]))]
+pub struct ExportArgs {
+    #[arg(help = input::SUMMARY, value_hint = ValueHint::FilePath)]
+    file: OsString,
+    /// Write to this file instead of stdout; its extension selects the format
+    #[arg(short, long, value_name = "FILE", value_hint = ValueHint::FilePath)]
     output: Option<PathBuf>,
+    /// Use this format, whatever the extension is
+    #[arg(long = "as", hide_possible_values = true)]
+    #[arg(value_parser = keyword(FORMATS.map(|format| format.word), Format::of))]
+    format: Option<&'static Format>,
+    /// Write a picture as a PNG instead of an SVG, as -o NAME.png does
+    #[arg(long)]
+    png: bool,
+    /// Start at this tick or moment
+    #[arg(long, value_name = "MOMENT", value_parser = start_moment)]
+    from: Option<Moment>,
+    /// End after this tick or at this moment, which “stage” shows
+    #[arg(long, value_name = "MOMENT", value_parser = end_moment)]
+    to: Option<Moment>,
+    /// Leave out the pings and heartbeats that change nothing
+    #[arg(long)]
+    no_pings: bool,
+    /// Select the Markdown scenario whose block starts on this line
+    #[arg(long, value_parser = number(1, u32::MAX))]
+    line: Option<u32>,
+    /// Select a branch; 1 is the main branch
+    #[arg(long, value_name = "N", default_value_t = 1, value_parser = number(1, usize::MAX))]
+    branch: usize,
+    /// Export the comparison run
+    #[arg(long)]
+    beside: bool,
+    /// Use the dark theme
+    #[arg(long)]
+    dark: bool,
+    /// Use Chinese where a translation exists
+    #[arg(long)]
+    chinese: bool,
 }
 
-fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
-    let Some(args) = ExportArgs::read(arguments)? else { return VERB.print_help_with(&formats()) };
-    let file = args.file.as_ref().ok_or_else(|| VERB.missing("FILE"))?;
-    let format = args.format.ok_or_else(|| VERB.missing("--as FORMAT"))?;
-    if args.png && format.media != "image/svg+xml" {
-        return Err(VERB.failure(&format!("{} is not a picture, so it cannot be written as a PNG.", format.word)));
-    }
-    let needless = match format.shows {
-        ExportScope::Stretch => None,
-        ExportScope::Moment => args.from.map(|_| "shows a single moment: use --to instead of --from"),
-        ExportScope::Cluster => args.from.or(args.to).map(|_| "does not depend on time: remove --from and --to"),
-    };
-    if let Some(why) = needless {
-        return Err(VERB.failure(&format!("{} {why}.", format.word)));
-    }
-    if let (Some(from), Some(to)) = (args.from, args.to)
-        && from > to
-    {
-        return Err(VERB.failure("--from must not be later than --to."));
-    }
-    if args.output.as_ref().is_some_and(|output| is_same_file(output, Path::new(file))) {
-        return Err(VERB.failure("-o would overwrite the scenario: choose another file."));
-    }
-    let input = input::read(file)?;
+pub fn main(args: &ExportArgs) -> Result<CliOutcome, CliError> {
+    let format = args.format()?;
+    args.validate(format).map_err(|problem| CliError::general(&problem))?;
+    let input = input::read(&args.file)?;
     let run = args.run(select_scenario(&input, args.line)?)?;
+    let run = if args.no_pings { run.without_pings() } else { run };
     let options = ExportOptions {
         from: args.from.unwrap_or_default(),
         to: args.to.unwrap_or(Moment::END),
         dark: args.dark,
         chinese: args.chinese,
     };
-    let text = format.write(&run, &options).map_err(|error| VERB.failure(&error.to_string()))?;
+    let text = format.write(&run, &options).map_err(|error| CliError::general(&error.to_string()))?;
     args.write(text)
 }
 
@@ -107,60 +92,84 @@ fn is_same_file(one: &Path, other: &Path) -> bool {
 }
 
 impl ExportArgs {
-    fn read(arguments: &mut Parser) -> Result<Option<Self>, CliError> {
-        let mut args = Self::default();
-        while let Some(argument) = VERB.next(arguments)? {
-            match argument {
-                Short('h') | Long("help") => return Ok(None),
-                Long("as") => args.format = Some(parse_format(&VERB.text("--as", arguments)?)?),
-                Long("from") => args.from = Some(moment("--from", arguments)?.0),
-                Long("to") => args.to = Some(moment("--to", arguments)?.1),
-                Long("line") => args.line = Some(VERB.count("--line", arguments)?),
-                Long("branch") => args.branch = Some(VERB.count("--branch", arguments)?),
-                Long("beside") => args.beside = true,
-                Long("dark") => args.dark = true,
-                Long("chinese") => args.chinese = true,
-                Long("png") => args.png = true,
-                Short('o') | Long("output") => {
-                    let name = arguments.value().ok().filter(|name| !name.is_empty());
-                    let name = name.ok_or_else(|| VERB.missing("The value of -o"))?;
-                    args.output = (name != "-").then(|| name.into());
-                }
-                Value(name) if args.file.is_none() => args.file = Some(name),
-                other => return Err(VERB.unexpected(&other)),
+    /// Returns the file to write, or `None` for stdout.
+    fn path(&self) -> Option<&Path> {
+        self.output.as_deref().filter(|path| path.as_os_str() != "-")
+    }
+
+    fn has_extension(&self, extension: &str) -> bool {
+        self.path().and_then(Path::extension).is_some_and(|own| own.eq_ignore_ascii_case(extension))
+    }
+
+    fn is_png(&self) -> bool {
+        self.png || self.has_extension("png")
+    }
+
+    /// Returns the format that `--as` names, or else the one that the other options imply.
+    fn format(&self) -> Result<&'static Format, CliError> {
+        let named = || inferable_formats().find(|format| self.has_extension(format.ending));
+        self.format.or_else(named).or(self.is_png().then_some(DEFAULT_PICTURE)).ok_or_else(|| {
+            let endings: Vec<_> = inferable_formats().map(|format| format.ending).collect();
+            CliError::general(&format!(
+                "the format is unknown. Pass -o with a name that ends in .png, .{}, or --as with one of: {}.",
+                endings.join(", ."),
+                FORMATS.map(|format| format.word).join(", ")
+            ))
+        })
+    }
+
+    /// Rejects the options that don't fit the format or each other.
+    fn validate(&self, format: &Format) -> Result<(), String> {
+        let (word, has_range) = (format.word, self.from.or(self.to).is_some());
+        Err(match format.shows {
+            _ if self.is_png() && !is_picture(format) => {
+                format!("{word} is not a picture, so it cannot be written as a PNG.")
             }
-        }
-        let extension = args.output.as_deref().and_then(Path::extension);
-        args.png |= extension.is_some_and(|extension| extension.eq_ignore_ascii_case("png"));
-        Ok(Some(args))
+            ExportScope::Moment if self.from.is_some() => {
+                format!("{word} shows a single moment: use --to instead of --from.")
+            }
+            ExportScope::Cluster if has_range => format!("{word} does not depend on time: remove --from and --to."),
+            ExportScope::Cluster if self.no_pings => format!("{word} has no events to leave out: remove --no-pings."),
+            _ if self.from.zip(self.to).is_some_and(|(from, to)| from > to) => {
+                "--from must not be later than --to.".to_owned()
+            }
+            _ if self.path().is_some_and(|output| is_same_file(output, Path::new(&self.file))) => {
+                "-o would overwrite the scenario: choose another file.".to_owned()
+            }
+            _ => return Ok(()),
+        })
     }
 
     /// Writes the export to its file or to stdout. The file is opened last, so a failed export leaves it as it was.
     fn write(&self, text: String) -> Result<CliOutcome, CliError> {
-        if self.png && self.output.is_none() && std::io::stdout().is_terminal() {
-            return Err(VERB.failure("a terminal cannot show a PNG: write it to a file with -o picture.png."));
+        if self.is_png() && self.path().is_none() && std::io::stdout().is_terminal() {
+            return Err(CliError::general("a terminal cannot show a PNG: write it to a file with -o picture.png."));
         }
-        let bytes =
-            if self.png { png::render(&text).map_err(|error| VERB.failure(&error))? } else { text.into_bytes() };
-        let Some(path) = &self.output else { return output::write(&bytes) };
-        fs::write(path, bytes).map_err(|error| VERB.failure(&format!("cannot write {}: {error}.", path.display())))?;
+        let bytes = if self.is_png() {
+            png::render(&text).map_err(|error| CliError::general(&error))?
+        } else {
+            text.into_bytes()
+        };
+        let Some(path) = self.path() else { return output::write(&bytes) };
+        fs::write(path, bytes)
+            .map_err(|error| CliError::general(&format!("cannot write {}: {error}.", path.display())))?;
         Ok(CliOutcome::Success)
     }
 
     /// Plays the selected branch to its last line. Returns that run, or its comparison run with `--beside`.
     fn run(&self, located: &LocatedScenario) -> Result<Session, CliError> {
         let mut session = Session::new(located.scenario.clone());
-        let (branch, last) = (self.branch.unwrap_or(1), located.scenario.branches.len() + 1);
+        let (branch, last) = (self.branch, located.scenario.branches.len() + 1);
         if !session.show_branch(branch - 1) {
-            return Err(
-                VERB.failure(&format!("there is no branch {branch}: the main branch is 1, and the last is {last}."))
-            );
+            return Err(CliError::general(&format!(
+                "there is no branch {branch}: the main branch is 1, and the last is {last}."
+            )));
         }
         session.play_out();
         match (self.beside, session.comparison()) {
             (false, _) => Ok(session),
             (true, Some(beside)) => Ok(beside.clone().retitled(located.scenario.title.clone())),
-            (true, None) => Err(VERB.failure("--beside needs a scenario with the setting “beside”.")),
+            (true, None) => Err(CliError::general("--beside needs a scenario with the setting “beside”.")),
         }
     }
 }
@@ -175,32 +184,40 @@ fn select_scenario(input: &InputFile, line: Option<u32>) -> Result<&LocatedScena
     found.ok_or_else(|| {
         let lines: Vec<String> = input.scenarios.iter().map(|located| located.line.to_string()).collect();
         let (name, lines) = (&input.name, lines.join(", "));
-        VERB.failure(&match line {
+        CliError::general(&match line {
             Some(line) => format!("{name}: no scenario starts on line {line}. Scenarios start on lines {lines}."),
             None => format!("{name} has several scenarios: choose one with --line. Scenarios start on lines {lines}."),
         })
     })
 }
 
-/// Returns the help's list of formats.
-fn formats() -> String {
-    let width = FORMATS.iter().map(|format| format.word.len()).max().unwrap_or_default();
-    let lines = FORMATS.iter().map(|format| format!("  {:width$}   {}\n", format.word, format.summary));
-    format!("\nFormats:\n{}", lines.collect::<String>())
+fn is_picture(format: &Format) -> bool {
+    format.media == "image/svg+xml"
 }
 
-fn parse_format(word: &str) -> Result<&'static Format, CliError> {
-    Format::of(word).ok_or_else(|| {
-        let words: Vec<&str> = FORMATS.iter().map(|format| format.word).collect();
-        VERB.failure(&format!("there is no format “{word}”. Expected one of: {}.", words.join(", ")))
-    })
+/// Returns the formats that a file's extension can select. All pictures share one extension.
+fn inferable_formats() -> impl Iterator<Item = &'static Format> {
+    FORMATS.into_iter().filter(|format| !is_picture(format) || format.word == DEFAULT_PICTURE.word)
 }
 
-/// Parses an option's value and returns two moments: one to start a range and one to end it. They differ only for a
-/// plain tick number, which covers all events of that tick.
-fn moment(option: &str, arguments: &mut Parser) -> Result<(Moment, Moment), CliError> {
-    let text = VERB.text(option, arguments)?;
-    let moment = parse_moment(&text).map_err(|error| VERB.failure(&format!("{option}: {}", error.problem)))?;
+fn format_list() -> String {
+    let line = |format: &Format| {
+        let extensions = match (is_picture(format), format.word == DEFAULT_PICTURE.word) {
+            (false, _) => format!(".{}", format.ending),
+            (true, true) => format!(".{} .png", format.ending),
+            (true, false) => String::new(),
+        };
+        format!("\n  {:10} {extensions:10} {}", format.word, format.summary)
+    };
+    format!("Formats, and the extensions that select them:{}", FORMATS.map(line).concat())
+}
+
+fn start_moment(text: &str) -> Result<Moment, String> {
+    parse_moment(text).map_err(|error| error.problem.to_string())
+}
+
+/// A range that ends at a plain tick number includes all events of that tick.
+fn end_moment(text: &str) -> Result<Moment, String> {
     let is_tick = text.bytes().all(|byte| byte.is_ascii_digit());
-    Ok((moment, if is_tick { Moment::after_tick(moment.tick) } else { moment }))
+    start_moment(text).map(|moment| if is_tick { Moment::after_tick(moment.tick) } else { moment })
 }

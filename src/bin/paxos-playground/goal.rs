@@ -1,17 +1,18 @@
 //! `check FILE --goal` searches for moves that make the scenario's expectations hold.
 
 use super::cancellation::{self, is_cancelled};
+use super::color::{BAD, CAUTION, GOOD, paint};
 use super::input::InputFile;
+use super::link::PageArgs;
 use super::memory;
 use super::output::{self, CliError, CliOutcome};
-use super::report::{LocatedReport, counted, print_json};
-use super::search_report::PROGRESS_INTERVAL;
+use super::progress::Progress;
+use super::report::{LocatedReport, counted, duration, grouped, numbered, print_json};
 use paxos_playground::engine::search::SearchBudget;
 use paxos_playground::protocols::ProtocolName;
 use paxos_playground::scenario::{format, format_expectation, quoted};
 use paxos_playground::session::{CheckFrom, GoalOptions, GoalScope, GoalSearch, GoalVerdict, Session};
 use serde::Serialize;
-use std::time::Instant;
 
 /// The number of states to explore between checks of time and memory.
 const STATES_PER_BATCH: usize = 2_000;
@@ -38,7 +39,12 @@ struct GoalReport {
     wrong_moves: Option<String>,
 }
 
-pub fn check_goals(input: &InputFile, options: GoalOptions, json: bool) -> Result<CliOutcome, CliError> {
+pub fn check_goals(
+    input: &InputFile,
+    options: GoalOptions,
+    page: &PageArgs,
+    json: bool,
+) -> Result<CliOutcome, CliError> {
     // Validate every scenario before printing any result.
     let mut searches = Vec::new();
     for located in &input.scenarios {
@@ -55,8 +61,8 @@ pub fn check_goals(input: &InputFile, options: GoalOptions, json: bool) -> Resul
             outcome = CliOutcome::Refuted;
         }
         if !json {
-            let location = if input.is_markdown { format!("{}:\n", input.location(located)) } else { String::new() };
-            output::print(&(location + &report.to_text()))?;
+            let link = report.scenario.as_deref().map(|scenario| page.paragraph(scenario)).unwrap_or_default();
+            output::print(&format!("{}{}{link}", input.heading(located), report.to_text()))?;
         }
         reports.push(LocatedReport { line: located.line, report });
         if is_cancelled() {
@@ -72,17 +78,13 @@ pub fn check_goals(input: &InputFile, options: GoalOptions, json: bool) -> Resul
 
 /// Runs the search until it ends, runs out of memory or is cancelled. Returns the time in seconds.
 fn finish(search: &mut GoalSearch, max_bytes: usize) -> f64 {
-    let (started, before) = (Instant::now(), memory::resident_bytes());
+    let (mut progress, before) = (Progress::start(None), memory::resident_bytes());
     let has_memory = || memory::has_headroom() && memory::resident_bytes().saturating_sub(before) <= max_bytes;
-    let mut last_progress = started;
     cancellation::listen();
     while search.advance(STATES_PER_BATCH).is_none() && !is_cancelled() && has_memory() {
-        if last_progress.elapsed() >= PROGRESS_INTERVAL {
-            last_progress = Instant::now();
-            output::print_stderr(&format!("{} states so far", search.state_count()));
-        }
+        progress.update(0, &format!("{} states", grouped(search.state_count())));
     }
-    started.elapsed().as_secs_f64()
+    progress.elapsed().as_secs_f64()
 }
 
 impl GoalReport {
@@ -123,7 +125,7 @@ impl GoalReport {
 
     fn to_text(&self) -> String {
         let moves = counted(self.length.unwrap_or_default(), "move");
-        let mut lines = vec![match self.length {
+        let verdict = match self.length {
             Some(0) => "The goal is reached without any move.".to_owned(),
             Some(_) if self.model_solution => {
                 format!("The search found nothing, but the model solution takes {moves}:")
@@ -132,13 +134,23 @@ impl GoalReport {
             Some(_) => format!("The goal is reached in {moves}; fewer might do:"),
             None if self.is_unreachable => "The goal is unreachable: no allowed state meets it.".to_owned(),
             None => "Found no way to the goal. The search was incomplete, so there may be one.".to_owned(),
-        }];
-        lines.extend((1..).zip(self.script.iter().flatten()).map(|(number, line)| format!("{number:4}  {line}")));
-        lines.extend(self.wrong_moves.iter().map(|stated| format!("But the exercise says “moves {stated}”.")));
-        lines.push(format!("Goal: {}.", self.goals.join("; ")));
-        lines.push(format!("Allowed: {}.", self.allowed));
-        lines.push(format!("Searched {} in {:.2} s.\n", counted(self.states as usize, "state"), self.seconds));
-        lines.join("\n")
+        };
+        let style = match self.verdict {
+            "holds" => GOOD,
+            "violated" => BAD,
+            _ => CAUTION,
+        };
+        let mut text =
+            format!("{}\n{}", paint(style, &verdict), self.script.as_deref().map(numbered).unwrap_or_default());
+        if let Some(stated) = &self.wrong_moves {
+            text += &format!("{}\n", paint(CAUTION, &format!("But the exercise says “moves {stated}”.")));
+        }
+        let (goals, states) = (self.goals.join("; "), counted(self.states as usize, "state"));
+        text + &format!(
+            "Goal: {goals}.\nAllowed: {}.\nSearched {states} in {}.\n",
+            self.allowed,
+            duration(self.seconds)
+        )
     }
 }
 

@@ -15,11 +15,12 @@ const MAX_FILE_BYTES: usize = 4 * 1024 * 1024;
 /// The file name that stands for stdin.
 pub const STDIN: &str = "-";
 
+/// The help line of FILE.
+pub const SUMMARY: &str = "A scenario, a Markdown file or a quoted link; - reads stdin";
+
 /// The help paragraph about FILE.
 pub const HELP: &str = "\
-FILE is a scenario or a Markdown file; - reads stdin. In Markdown, every fenced block marked “paxos”
-is a scenario, and line numbers refer to the whole file.
-";
+In Markdown, every fenced block marked “paxos” is a scenario. Line numbers refer to the whole file.";
 
 /// A file whose scenarios all parsed.
 pub struct InputFile {
@@ -51,6 +52,11 @@ impl InputFile {
     /// Returns the prefix for messages about a scenario: `FILE`, or `FILE:LINE` in Markdown.
     pub fn location(&self, located: &LocatedScenario) -> String {
         if self.is_markdown { format!("{}:{}", self.name, located.line) } else { self.name.clone() }
+    }
+
+    /// Returns the line above a search's result. Only Markdown needs one, because it can have several scenarios.
+    pub fn heading(&self, located: &LocatedScenario) -> String {
+        if self.is_markdown { format!("{}:\n", output::printable(&self.location(located))) } else { String::new() }
     }
 }
 
@@ -108,9 +114,7 @@ fn is_link(text: &str) -> bool {
 fn read_link(name: String, link: &str) -> Result<InputFile, CliError> {
     let opened = Session::open(link).map_err(|error| CliError(format!("{name}: {error}")))?;
     if !opened.faithful {
-        output::print_stderr(&format!(
-            "{name}: note: the link was made by a different version, and its replay differs."
-        ));
+        output::print_note(Some(&name), "the link was made by a different version, and its replay differs.");
     }
     let scenario = parse_all(&opened.session.text(true)).map_err(|errors| syntax_errors(&name, &errors))?;
     Ok(InputFile {

@@ -1,65 +1,75 @@
-//! `link FILE` encodes a scenario as a link.
+//! `link FILE` encodes a scenario as a link. Searches print their results as links too.
 
-use super::input;
+use super::color::{LINK, paint};
 use super::output::{self, CliError, CliOutcome};
-use super::verb::Verb;
-use lexopt::Arg::{Long, Short, Value};
-use lexopt::Parser;
-use paxos_playground::scenario::{Scenario, Statement};
+use super::{help, input};
+use clap::{Args, ValueHint};
+use paxos_playground::scenario::{Scenario, Statement, parse};
 use paxos_playground::session::{LinkOptions, Session};
+use std::ffi::OsString;
 
-pub const VERB: Verb = Verb {
-    name: "link",
-    usage: "link FILE [--base URL] [--solutions]",
-    summary: "Prints a link that opens a scenario in the page.",
-    help: &[HELP, input::HELP],
-    options: &["--base", "--solutions", "--help"],
-    main,
-};
+const EXAMPLES: &[&str] = &["paxos-playground link duel.paxos --base https://example.org/paxos/"];
 
-const HELP: &str = "  --base URL   prints a full URL for the page at this address, instead of only the # fragment
-  --solutions  keeps the branches of an exercise, which are its model solutions
-
+const DETAILS: &str = "\
 The link opens the scenario at its start. For Markdown, each scenario gets one line of output: the
-line number of its opening fence, a colon and the link.
-";
+line number of its opening fence, a colon and the link.";
 
-fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
-    let (mut file, mut base, mut solutions) = (None, String::new(), false);
-    while let Some(argument) = VERB.next(arguments)? {
-        match argument {
-            Short('h') | Long("help") => return VERB.print_help(),
-            Long("solutions") => solutions = true,
-            Long("base") => {
-                let value = arguments.value().map_err(|_| VERB.missing("The URL of --base"))?;
-                base = value.into_string().map_err(|_| VERB.failure("the URL of --base is not valid UTF-8."))?;
-            }
-            Value(name) if file.is_none() => file = Some(name),
-            other => return Err(VERB.unexpected(&other)),
-        }
-    }
-    let input = input::read(&file.ok_or_else(|| VERB.missing("FILE"))?)?;
-    // Remove any fragment, because a URL copied from the page may already have one.
-    let page = base.split('#').next().unwrap_or_default();
+/// Print a link that opens a scenario in the page
+#[derive(Args)]
+#[command(before_help = help::examples(EXAMPLES), after_long_help = help::details(&[DETAILS, input::HELP]))]
+pub struct LinkArgs {
+    #[arg(help = input::SUMMARY, value_hint = ValueHint::FilePath)]
+    file: OsString,
+    #[command(flatten)]
+    page: PageArgs,
+    /// Keep the branches of an exercise, which are its model solutions
+    #[arg(long)]
+    solutions: bool,
+}
+
+#[derive(Args)]
+pub struct PageArgs {
+    /// Start each link with the page's address, instead of at its #
+    #[arg(long, value_name = "URL", value_hint = ValueHint::Url)]
+    base: Option<String>,
+}
+
+pub fn main(args: &LinkArgs) -> Result<CliOutcome, CliError> {
+    let input = input::read(&args.file)?;
     let mut links = String::new();
     for located in &input.scenarios {
         let (mut scenario, location) = (located.scenario.clone(), input.location(located));
-        if scenario.is_exercise() && !scenario.branches.is_empty() && !solutions {
+        if scenario.is_exercise() && !scenario.branches.is_empty() && !args.solutions {
             scenario.branches.clear();
             // Comments above the first branch belong to the body, and may describe the solution.
             while scenario.body.pop_if(|last| matches!(last.what, Statement::Comment(_))).is_some() {}
-            output::print_stderr(&format!("{location}: note: the link leaves out the model solution."));
+            output::print_note(Some(&location), "the link leaves out the model solution.");
         }
-        let link = link_to_start(&scenario, &location)?;
+        let link = args.page.link(&scenario).map_err(|error| CliError(format!("{location}: {error}")))?;
         let line = if input.is_markdown { format!("{}: ", located.line) } else { String::new() };
-        links += &format!("{line}{page}{link}\n");
+        links += &format!("{line}{link}\n");
     }
-    output::print(&links)
+    output::write(links.as_bytes())
 }
 
-/// Returns the URL fragment, including `#`, that opens the scenario at its start.
-pub fn link_to_start(scenario: &Scenario, location: &str) -> Result<String, CliError> {
-    let options = LinkOptions { all_branches: true, here: false };
-    let link = Session::new(scenario.clone()).link(options);
-    link.map(|link| format!("#{link}")).map_err(|error| CliError(format!("{location}: {error}")))
+impl PageArgs {
+    /// Returns the link that opens the scenario at its start, or the reason why there is none.
+    pub fn link(&self, scenario: &Scenario) -> Result<String, String> {
+        // Remove any fragment, because a URL copied from the page may already have one.
+        let page = self.base.as_deref().and_then(|base| base.split('#').next()).unwrap_or_default();
+        let link = Session::new(scenario.clone()).link(LinkOptions { all_branches: true, here: false });
+        link.map(|link| format!("{page}#{link}")).map_err(|error| error.to_string())
+    }
+
+    /// Returns a paragraph with the link to a scenario that a search found. The result stands even without a link.
+    pub fn paragraph(&self, scenario: &str) -> String {
+        let heading = match self.base {
+            Some(_) => "To watch it, open this link:",
+            None => "To watch it, add this to the page's address, or pass --base URL:",
+        };
+        match parse(scenario).map_err(|error| error.to_string()).and_then(|scenario| self.link(&scenario)) {
+            Ok(link) => format!("\n{heading}\n{}\n", paint(LINK, &link)),
+            Err(why) => format!("\nThere is no link to it: {why}\n"),
+        }
+    }
 }

@@ -1,18 +1,23 @@
 //! The command line, for scenario authors and CI. It runs the same engine as the page.
 //!
-//! To add a subcommand, define a [`Verb`] in a new file and list it in [`VERBS`].
+//! To add a verb, define its arguments and its `main` in a new file, and list it in [`Verb`].
 //!
 //! Results go to stdout. Progress, warnings and errors go to stderr. All input is parsed before anything is played, so
 //! bad input produces only error messages.
 
+mod arguments;
 mod cancellation;
 mod chaos;
 mod check;
+mod color;
+mod completions;
 mod describe;
 mod differences;
+mod examples;
 mod export;
 mod files;
 mod goal;
+mod help;
 mod input;
 mod link;
 mod mark;
@@ -21,6 +26,7 @@ mod memory;
 mod output;
 mod play;
 mod png;
+mod progress;
 mod report;
 mod review;
 mod run;
@@ -28,105 +34,98 @@ mod search_report;
 mod spec;
 mod text;
 mod threads;
-mod verb;
+mod values;
 mod zookeeper;
 
-use lexopt::Arg::{Long, Short, Value};
-use lexopt::Parser;
+use clap::{ColorChoice, Parser, Subcommand};
 use output::{CliError, CliOutcome};
-use paxos_playground::scenario::closest;
 use std::process::ExitCode;
-use verb::Verb;
-
-/// Every subcommand, in the order in which the help lists them.
-const VERBS: [&Verb; 10] = [
-    &run::VERB,
-    &check::VERB,
-    &chaos::VERB,
-    &spec::VERB,
-    &link::VERB,
-    &text::VERB,
-    &export::VERB,
-    &mark::VERB,
-    &zookeeper::recordings::VERB,
-    &zookeeper::data::VERB,
-];
 
 /// The exit status for a failed expectation or a violated property.
 const EXIT_REFUTED: u8 = 1;
 /// The exit status for invalid input or arguments.
 const EXIT_BAD_INPUT: u8 = 2;
 
+const EXAMPLES: &[&str] = &[
+    "paxos-playground examples duel > duel.paxos",
+    "paxos-playground run duel.paxos",
+    "paxos-playground check duel.paxos",
+];
+
+const DETAILS: &str = "\
+“paxos-playground help VERB” describes a verb in full.
+
+Exit status:
+  0    success
+  1    an expectation failed or a property is violated
+  2    invalid input or usage
+  130  cancelled with Ctrl-C, after printing the partial result";
+
+/// Play, check and export scenarios of Paxos, Raft, Zab and ZooKeeper
+#[derive(Parser)]
+#[command(name = arguments::PROGRAM, bin_name = arguments::PROGRAM, version)]
+#[command(subcommand_value_name = "VERB", subcommand_help_heading = "Verbs", styles = help::STYLES)]
+#[command(before_help = help::examples(EXAMPLES), after_help = help::details(&[DETAILS]))]
+struct Cli {
+    #[command(subcommand)]
+    verb: Verb,
+    /// When to use colour: auto (on a terminal), always or never
+    #[arg(long, global = true, value_name = "WHEN", default_value = "auto", display_order = 100)]
+    #[arg(hide_default_value = true, hide_possible_values = true)]
+    color: ColorChoice,
+}
+
+#[derive(Subcommand)]
+enum Verb {
+    Examples(examples::ExamplesArgs),
+    Run(run::RunArgs),
+    Check(check::CheckArgs),
+    Chaos(chaos::ChaosArgs),
+    Spec(spec::SpecArgs),
+    Link(link::LinkArgs),
+    Text(text::TextArgs),
+    Export(export::ExportArgs),
+    Mark(mark::MarkArgs),
+    Zookeeper(zookeeper::recordings::RecordingsArgs),
+    Data(zookeeper::data::DataArgs),
+    Completions(completions::CompletionsArgs),
+}
+
 fn main() -> ExitCode {
-    match dispatch(&mut Parser::from_env()) {
+    let outcome = match arguments::parse(std::env::args_os().collect()) {
+        Ok(cli) => dispatch(cli),
+        Err(error) if error.use_stderr() => {
+            // There is nowhere left to report a failure to print.
+            let _ = error.print();
+            return ExitCode::from(EXIT_BAD_INPUT);
+        }
+        Err(page) => output::print_styled(&page.render()),
+    };
+    match outcome {
         Ok(CliOutcome::Success) => ExitCode::SUCCESS,
         Ok(CliOutcome::Refuted) => ExitCode::from(EXIT_REFUTED),
         Ok(CliOutcome::Cancelled) => ExitCode::from(cancellation::EXIT_CANCELLED),
         Err(CliError(message)) => {
-            output::print_stderr(&message);
+            output::print_problems(&message);
             ExitCode::from(EXIT_BAD_INPUT)
         }
     }
 }
 
-fn dispatch(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
-    let failure = |message: String| CliError(format!("paxos-playground: {message}"));
-    match arguments.next().map_err(|error| failure(format!("{error}.")))? {
-        None => Err(CliError(help().trim_end().to_owned())),
-        Some(Short('h') | Long("help")) => output::print(&help()),
-        Some(Short('V') | Long("version")) => {
-            output::print(concat!("paxos-playground ", env!("CARGO_PKG_VERSION"), "\n"))
-        }
-        Some(Value(name)) if name == "help" => help_with(arguments),
-        Some(Value(name)) => match VERBS.into_iter().find(|verb| name == verb.name) {
-            Some(verb) => (verb.main)(arguments),
-            None => Err(failure(unknown_verb(&name.to_string_lossy()))),
-        },
-        Some(option @ (Short(_) | Long(_))) => {
-            let options = ["--help", "--version"];
-            Err(failure(verb::unknown_option(&option, &options, "See paxos-playground --help.")))
-        }
+fn dispatch(cli: Cli) -> Result<CliOutcome, CliError> {
+    color::choose(cli.color);
+    match cli.verb {
+        Verb::Examples(args) => examples::main(&args),
+        Verb::Run(args) => run::main(&args),
+        Verb::Check(args) => check::main(&args),
+        Verb::Chaos(args) => chaos::main(&args),
+        Verb::Spec(args) => spec::main(&args),
+        Verb::Link(args) => link::main(&args),
+        Verb::Text(args) => text::main(&args),
+        Verb::Export(args) => export::main(&args),
+        Verb::Mark(args) => mark::main(&args),
+        Verb::Zookeeper(args) => zookeeper::recordings::main(&args),
+        Verb::Data(args) => zookeeper::data::main(&args),
+        Verb::Completions(args) => completions::main(&args),
     }
-}
-
-/// Handles `help` and `help VERB`.
-fn help_with(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
-    match arguments.next() {
-        Ok(Some(Value(name))) => match VERBS.into_iter().find(|verb| name == verb.name) {
-            Some(verb) => (verb.main)(&mut Parser::from_args(["--help"])),
-            None => Err(CliError(format!("paxos-playground: {}", unknown_verb(&name.to_string_lossy())))),
-        },
-        _ => output::print(&help()),
-    }
-}
-
-fn unknown_verb(name: &str) -> String {
-    let names = VERBS.map(|verb| verb.name);
-    match closest(name, &names) {
-        Some(meant) => format!("there is no verb “{name}”. Did you mean “{meant}”?"),
-        None => {
-            format!("there is no verb “{name}”. Expected one of: {}. See paxos-playground --help.", names.join(", "))
-        }
-    }
-}
-
-fn help() -> String {
-    let verbs: Vec<String> = VERBS.iter().map(|verb| format!("  {}\n      {}", verb.usage, verb.summary)).collect();
-    format!(
-        "\
-Plays, checks and exports Paxos Playground scenarios, and converts them to and from links.
-
-Usage: paxos-playground VERB …
-
-{}
-
-paxos-playground VERB --help describes a verb in full. --version prints the version.
-
-{}
-Exit status: 0 success; 1 an expectation failed or a property is violated; 2 invalid input or usage;
-130 cancelled with Ctrl-C, after printing the partial result.
-",
-        verbs.join("\n"),
-        input::HELP
-    )
 }

@@ -1,76 +1,73 @@
 //! `mark TASK ANSWERS` marks the links that a class handed in.
 
+use super::color::{BAD, GOOD, paint};
+use super::help;
 use super::input::{self, STDIN};
 use super::output::{self, CliError, CliOutcome};
-use super::verb::Verb;
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
+use clap::{Args, ValueHint};
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
-use lexopt::Arg::{Long, Short, Value};
-use lexopt::Parser;
 use paxos_playground::course::mark::{ClassMarker, MAX_LIST_BYTES, Mark, Submission, read_class_list, to_csv};
 use paxos_playground::i18n::Lang;
 use serde_json::json;
-use std::ffi::OsStr;
+use std::ffi::{OsStr, OsString};
 use unicode_width::UnicodeWidthStr;
 
-pub const VERB: Verb = Verb {
-    name: "mark",
-    usage: "mark TASK ANSWERS [--json | --csv] [--encoding NAME]",
-    summary: "Marks the links that a class handed in for an exercise or for questions.",
-    help: &[HELP],
-    options: &["--json", "--csv", "--encoding", "--help"],
-    main,
-};
+const EXAMPLES: &[&str] =
+    &["paxos-playground mark task.paxos answers.csv", "paxos-playground mark task.paxos answers.csv --csv > marks.csv"];
 
-const HELP: &str = r#"  --csv            prints CSV for a spreadsheet; a cell that would be a formula stays text
-  --json           prints one JSON object:
-                     {"solved": 1, "total": 1, "questions": 0, "moves_allowed": 4,
-                      "marks": [{"name": "s01", "email": null, "line": 1, "solved": true, "moves": 4,
-                                 "right": null, "answers": [], "outcome": "solved", "note": ""}]}
-  --encoding NAME  the encoding of ANSWERS, such as gbk or windows-1252; the default is to detect it
-
-TASK is your scenario, or the link that you handed out. ANSWERS has a name and a link in each row. It
-can be typed, or exported from a form or a spreadsheet with commas, semicolons or tabs. A header row,
-other columns and empty rows are fine. - reads stdin.
+const DETAILS: &str = r#"ANSWERS can be typed, or exported from a form or a spreadsheet with commas, semicolons or tabs.
+A header row, other columns and empty rows are fine.
 
 Each row of the table has the name, whether the task is solved, the right answers or the moves used,
 and a note. Every link is replayed in TASK, so changed settings or goals solve nothing.
 
+JSON:
+  {"solved": 1, "total": 1, "questions": 0, "moves_allowed": 4,
+   "marks": [{"name": "s01", "email": null, "line": 1, "solved": true, "moves": 4,
+              "right": null, "answers": [], "outcome": "solved", "note": ""}]}
+
 Exit status:
   0  the list was marked, whatever the marks are
-  2  invalid usage, an unreadable list, or a task with a flaw; nothing is printed on stdout
-"#;
+  2  invalid usage, an unreadable list, or a task with a flaw; nothing is printed on stdout"#;
 
 /// The maximum width of a column. A longer name shifts only its own row.
 const MAX_COLUMN_WIDTH: usize = 40;
+/// The column that says `yes` or `no`.
+const SOLVED_COLUMN: usize = 1;
 
-fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
-    let (mut files, mut as_json, mut as_csv, mut encoding) = (Vec::new(), false, false, None);
-    while let Some(argument) = VERB.next(arguments)? {
-        match argument {
-            Short('h') | Long("help") => return VERB.print_help(),
-            Long("json") => as_json = true,
-            Long("csv") => as_csv = true,
-            Long("encoding") => encoding = Some(named_encoding(&VERB.text("--encoding", arguments)?)?),
-            Value(name) if files.len() < 2 => files.push(name),
-            other => return Err(VERB.unexpected(&other)),
-        }
+/// Mark the links that a class handed in for an exercise or for questions
+#[derive(Args)]
+#[command(before_help = help::examples(EXAMPLES), after_long_help = help::details(&[DETAILS]))]
+pub struct MarkArgs {
+    /// Your scenario, or the link that you handed out
+    #[arg(value_hint = ValueHint::FilePath)]
+    task: OsString,
+    /// A list with a name and a link in each row; - reads stdin
+    #[arg(value_hint = ValueHint::FilePath)]
+    answers: OsString,
+    /// Print CSV for a spreadsheet; a cell that would be a formula stays text
+    #[arg(long)]
+    csv: bool,
+    /// Print one JSON object
+    #[arg(long, conflicts_with = "csv")]
+    json: bool,
+    /// Read ANSWERS in this encoding, such as gbk [default: detect it]
+    #[arg(long, value_name = "NAME", value_parser = named_encoding)]
+    encoding: Option<&'static Encoding>,
+}
+
+pub fn main(args: &MarkArgs) -> Result<CliOutcome, CliError> {
+    if args.task == STDIN && args.answers == STDIN {
+        return Err(CliError::general("TASK and ANSWERS cannot both come from stdin."));
     }
-    let [task, answers] = &files[..] else {
-        return Err(VERB.missing(if files.is_empty() { "TASK" } else { "ANSWERS" }));
-    };
-    if as_json && as_csv {
-        return Err(VERB.failure("--json and --csv cannot be combined."));
+    let marker = read_task(&args.task)?;
+    let marks: Vec<_> = read_list(&args.answers, args.encoding)?.iter().map(|row| marker.mark(row)).collect();
+    match (args.json, args.csv) {
+        (true, _) => output::print_object(&to_json(&marker, &marks)),
+        (_, true) => output::write(to_csv(&marker, &marks).as_bytes()),
+        _ => output::print(&to_table(&marker, &marks)),
     }
-    if task == STDIN && answers == STDIN {
-        return Err(VERB.failure("TASK and ANSWERS cannot both come from stdin."));
-    }
-    let marker = read_task(task)?;
-    let marks: Vec<_> = read_list(answers, encoding)?.iter().map(|row| marker.mark(row)).collect();
-    if as_json {
-        return output::print_object(&to_json(&marker, &marks));
-    }
-    output::print(&if as_csv { to_csv(&marker, &marks) } else { to_table(&marker, &marks) })
 }
 
 fn read_task(file: &OsStr) -> Result<ClassMarker, CliError> {
@@ -95,14 +92,14 @@ fn read_list(file: &OsStr, encoding: Option<&'static Encoding>) -> Result<Vec<Su
     }
     if known.is_none() {
         let used = used.name();
-        output::print_stderr(&format!("{name}: note: read as {used}. If the names look wrong, pass --encoding."));
+        output::print_note(Some(&name), &format!("read as {used}. If the names look wrong, pass --encoding."));
     }
     read_class_list(&text).map_err(|error| CliError(format!("{name}: {}", error.text(Lang::En))))
 }
 
-fn named_encoding(name: &str) -> Result<&'static Encoding, CliError> {
+fn named_encoding(name: &str) -> Result<&'static Encoding, &'static str> {
     Encoding::for_label_no_replacement(name.as_bytes())
-        .ok_or_else(|| VERB.failure(&format!("there is no encoding “{name}”. Examples: utf-8, gbk, windows-1252.")))
+        .ok_or("expected an encoding, such as utf-8, gbk or windows-1252")
 }
 
 /// Recognizes UTF-8 and UTF-16. Links are ASCII, so in UTF-16 most of the high bytes are zero.
@@ -133,10 +130,13 @@ fn to_table(marker: &ClassMarker, marks: &[Mark]) -> String {
     let widths: Vec<_> = (0..rows.first().map_or(0, Vec::len)).map(|column| width(column).unwrap_or(0)).collect();
     let mut table = String::new();
     for (row, mark) in rows.iter().zip(marks) {
-        let padded =
-            |(cell, width): (&String, &usize)| cell.clone() + &" ".repeat(width.saturating_sub(cell.width()) + 2);
+        let padded = |(column, cell): (usize, &String)| {
+            let padding = " ".repeat(widths[column].saturating_sub(cell.width()) + 2);
+            let style = if mark.is_solved() { GOOD } else { BAD };
+            if column == SOLVED_COLUMN { paint(style, cell) + &padding } else { cell.clone() + &padding }
+        };
         // A note can quote a link's content, which must not control the terminal.
-        let line = row.iter().zip(&widths).map(padded).collect::<String>() + &mark.note.replace(char::is_control, " ");
+        let line = row.iter().enumerate().map(padded).collect::<String>() + &mark.note.replace(char::is_control, " ");
         table += line.trim_end();
         table.push('\n');
     }

@@ -20,9 +20,8 @@ const MAX_TRANSCRIPT_EVENTS: usize = 10_000;
 const MAX_VIEW_MESSAGES: usize = 500;
 
 /// Which steps to print.
-#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy)]
 pub enum Transcript {
-    #[default]
     None,
     All,
     WithoutPings,

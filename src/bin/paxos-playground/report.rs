@@ -1,5 +1,6 @@
 //! Formats the results of a scenario as text and as JSON.
 
+use super::color::{BAD, CAUTION, GOOD, paint};
 use super::describe;
 use super::differences::DifferenceReport;
 use super::input::InputFile;
@@ -8,9 +9,13 @@ use super::play::{BranchEnd, PlayedScenario};
 use super::review::ReviewReport;
 use paxos_playground::engine::node::{NodeId, Slot};
 use paxos_playground::engine::sim::Moment;
+use paxos_playground::i18n::naming::with_thousands_separators;
 use paxos_playground::session::{ChosenView, View};
 use serde::Serialize;
 use std::collections::BTreeMap;
+
+/// A summary lists at most this many chosen values, because a log can have a hundred thousand.
+const MAX_LISTED_VALUES: usize = 20;
 
 /// The result for one scenario, as `--json` prints it. `expectations` covers all branches. The other fields describe
 /// only the main branch.
@@ -156,22 +161,23 @@ fn broken_earlier(end: &BranchEnd) -> BTreeMap<&'static str, String> {
     end.broken_earlier.iter().map(|(property, moment)| (property.word(), moment.to_string())).collect()
 }
 
-fn passed(played: &PlayedScenario) -> usize {
+pub fn passed(played: &PlayedScenario) -> usize {
     played.expectations.iter().filter(|judged| judged.failure.is_none()).count()
 }
 
-/// Formats the results for stdout. Warnings and failed expectations go to stderr separately.
-pub fn to_text(heading: &str, played: &PlayedScenario) -> String {
-    let mut lines = vec![heading.to_owned()];
+/// Formats the lines below a scenario's heading. Warnings and failed expectations go to stderr separately.
+pub fn details(played: &PlayedScenario, in_full: bool) -> String {
+    let mut lines = Vec::new();
     for (number, end) in (1..).zip(&played.ends) {
         lines.extend(end.line.map(|line| format!("  branch {number}, from line {line}")));
         let indent = if end.line.is_some() { "    " } else { "  " };
         let transcript = end.transcript.iter().flat_map(|text| text.lines());
         lines.extend(transcript.map(|line| format!("{indent}{line}").trim_end().to_owned()));
-        lines.extend(facts(end).into_iter().map(|fact| format!("{indent}{fact}")));
+        lines.extend(facts(end, in_full).into_iter().map(|fact| format!("{indent}{fact}")));
         if let Some((with, other)) = &end.comparison {
             lines.push(format!("{indent}beside {with}: digest {}", other.digest));
-            lines.extend(outcome(other, &[]).into_iter().map(|fact| format!("{indent}  {fact}")));
+            let facts = chosen_lines(&other.view, &[], in_full).into_iter().chain(property_lines(other));
+            lines.extend(facts.map(|fact| format!("{indent}  {fact}")));
         }
         if let Some(differences) = &end.differences {
             let heading = if differences.is_empty() {
@@ -187,12 +193,15 @@ pub fn to_text(heading: &str, played: &PlayedScenario) -> String {
     match played.expectations.len() {
         0 if played.review.is_some() => {}
         0 => lines.push("  no expectations".to_owned()),
-        expected => lines.push(format!("  {} of {expected} expectations held", passed(played))),
+        expected => {
+            let style = if passed(played) == expected { GOOD } else { BAD };
+            lines.push(format!("  {}", paint(style, &format!("{} of {expected} expectations held", passed(played)))));
+        }
     }
     lines.join("\n") + "\n"
 }
 
-fn facts(end: &BranchEnd) -> Vec<String> {
+fn facts(end: &BranchEnd, in_full: bool) -> Vec<String> {
     let view = &end.view;
     let mut facts = vec![format!(
         "{} up to tick {}, digest {}",
@@ -207,29 +216,64 @@ fn facts(end: &BranchEnd) -> Vec<String> {
     if !view.messages.is_empty() {
         facts.push(format!("{} in flight at the end", counted(view.messages.len(), "message")));
     }
-    facts.extend(outcome(end, &end.chosen_at));
+    facts.extend(chosen_lines(view, &end.chosen_at, in_full));
+    facts.extend(property_lines(end));
     facts
 }
 
-/// Lists the chosen values, with the time of each if known, and the status of every property.
-fn outcome(end: &BranchEnd, chosen_at: &[Option<Moment>]) -> Vec<String> {
-    let view = &end.view;
-    let mut facts = Vec::new();
-    if view.chosen.is_empty() {
-        facts.push(if view.protocol.has_terms() { "nothing is committed" } else { "nothing is chosen" }.to_owned());
-    }
-    for (index, chosen) in view.chosen.iter().enumerate() {
+/// Lists the chosen values, with the time of each if known. Unless `in_full`, it omits the middle of a long log.
+fn chosen_lines(view: &View, chosen_at: &[Option<Moment>], in_full: bool) -> Vec<String> {
+    let line = |index: usize| {
         let since = chosen_at.get(index).copied().flatten();
         let since = since.map_or_else(String::new, |moment| format!(", since {moment}"));
-        facts.push(format!("{}{since}", describe::one_chosen(chosen, view)));
-    }
-    facts.extend(view.properties.iter().map(|judged| {
-        match end.broken_earlier.iter().find(|(property, _)| *property == judged.property) {
-            Some((property, moment)) => format!("{} was broken at {moment}, though not at the end", property.word()),
-            None => describe::property(judged.property, view),
+        format!("{}{since}", describe::one_chosen(&view.chosen[index], view))
+    };
+    match view.chosen.len() {
+        0 if view.protocol.has_terms() => vec!["nothing is committed".to_owned()],
+        0 => vec!["nothing is chosen".to_owned()],
+        count if in_full || count <= MAX_LISTED_VALUES => (0..count).map(line).collect(),
+        count => {
+            let each_end = MAX_LISTED_VALUES / 4;
+            let gap = format!("… {} more, which --verbose lists", count - 2 * each_end);
+            (0..each_end).map(line).chain([gap]).chain((count - each_end..count).map(line)).collect()
         }
-    }));
-    facts
+    }
+}
+
+/// Returns a line for each property that is or was broken, and one line for all that hold.
+fn property_lines(end: &BranchEnd) -> Vec<String> {
+    let (mut lines, mut holding) = (Vec::new(), Vec::new());
+    for judged in &end.view.properties {
+        let word = judged.property.word();
+        match end.broken_earlier.iter().find(|(property, _)| *property == judged.property) {
+            Some((_, moment)) => {
+                lines.push(paint(CAUTION, &format!("{word} was broken at {moment}, though not at the end")))
+            }
+            None if judged.breach.is_some() => lines.push(paint(BAD, &describe::property(judged.property, &end.view))),
+            None => holding.push(word),
+        }
+    }
+    match holding.split_last() {
+        None => {}
+        Some((only, [])) => lines.push(format!("{only} holds")),
+        Some((last, others)) => lines.push(format!("{} and {last} hold", others.join(", "))),
+    }
+    lines
+}
+
+/// Formats the steps of a schedule, one per line.
+pub fn numbered(steps: &[String]) -> String {
+    (1..).zip(steps).map(|(number, step)| format!("{number:>4}  {step}\n")).collect()
+}
+
+/// Formats a duration. Short ones are in milliseconds, so that none reads as zero.
+pub fn duration(seconds: f64) -> String {
+    if seconds < 1.0 { format!("{} ms", (seconds * 1000.0).ceil().max(1.0)) } else { format!("{seconds:.1} s") }
+}
+
+/// Formats a number with thousands separators.
+pub fn grouped(number: u64) -> String {
+    with_thousands_separators(number as f64)
 }
 
 /// Formats a count with its noun: `1 event`, `2 events`.

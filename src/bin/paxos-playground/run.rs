@@ -1,44 +1,26 @@
 //! `run FILE` plays a scenario and checks its expectations.
 
-use super::files;
+use super::color::{BAD, GOOD, STRONG, paint};
 use super::input::{self, InputFile, LocatedScenario};
-use super::output::{self, CliError, CliOutcome};
+use super::output::{self, CliError, CliOutcome, printable};
 use super::play::{PlayedScenario, Transcript, play};
-use super::report::{FileReport, FilesReport, LocatedReport, NamedReport, RunReport, to_text};
+use super::progress::Progress;
+use super::report::{FileReport, FilesReport, LocatedReport, NamedReport, RunReport, details, passed};
 use super::review::ReviewReport;
-use super::verb::Verb;
-use lexopt::Arg::{Long, Short, Value};
-use lexopt::Parser;
+use super::{files, help};
+use clap::{Args, ValueHint};
 use paxos_playground::engine::world::Property;
 use paxos_playground::scenario::reveal_blanks;
 use std::ffi::OsString;
 
-pub const VERB: Verb = Verb {
-    name: "run",
-    usage: "run FILE|LINK… [--strict] [--transcript] [--no-pings] [--json]",
-    summary: "Plays a scenario to its last line and checks its expectations.",
-    help: &[HELP, input::HELP],
-    options: &["--strict", "--transcript", "--no-pings", "--json", "--help"],
-    main,
-};
+const EXAMPLES: &[&str] = &[
+    "paxos-playground run duel.paxos",
+    "paxos-playground run docs README.md",
+    "paxos-playground examples zab-trunc | paxos-playground run - --no-pings",
+];
 
-const HELP: &str = r#"  --transcript   prints every event with an explanation
-  --no-pings     prints the transcript without the pings and heartbeats that change nothing
-  --strict       also fails if one of the scenario's commands was not possible
-  --json         prints one JSON object:
-                   {"digest": "…", "ticks": 80, "events": 21,
-                    "chosen": [{"ballot": "1.n1", "value": "blue", "voters": ["n1", "n2"]}],
-                    "properties": {"agreement": true, …},
-                    "expectations": {"passed": 3, "failed": 0}}
-                 In a log, each chosen entry also has a "slot". A comparison run is under "beside".
-                 "broken_earlier" says when a property broke that holds again at the end.
-                 The expectations cover all branches; the other fields describe the main branch.
-                 A scenario with “ask” lines also has "questions", "exercise" and "flaws".
-                 For Markdown: {"scenarios": [{"line": 33, "digest": …}, …]}
-                 For several files or a folder: {"files": [{"file": "duel.paxos", "digest": …}, …]}
-
-You can pass several files, folders and quoted links. For a folder, every .paxos file and every
-scenario in Markdown is played.
+const DETAILS: &str = r#"For a folder, every .paxos file and every scenario in Markdown is played. Several scenarios get one
+line each, details if they fail, and a total.
 
 Each branch is played to its last line. End it with a “run” line to play the remaining events.
 A bare “run” waits 20000 ticks at most, and a branch has 1500000 events at most.
@@ -48,132 +30,186 @@ Questions and exercises are judged too. Exactly one answer must be right, and an
 mistake must be right with that mistake. An exercise must not be solved before anybody acts, and
 each branch is a model solution that must solve it within its moves.
 
+JSON:
+  {"digest": "…", "ticks": 80, "events": 21,
+   "chosen": [{"ballot": "1.n1", "value": "blue", "voters": ["n1", "n2"]}],
+   "properties": {"agreement": true, …}, "expectations": {"passed": 3, "failed": 0}}
+  In a log, each chosen entry also has a "slot". A comparison run is under "beside".
+  "broken_earlier" says when a property broke that holds again at the end.
+  The expectations cover all branches; the other fields describe the main branch.
+  A scenario with “ask” lines also has "questions", "exercise" and "flaws".
+  For Markdown: {"scenarios": [{"line": 33, "digest": …}, …]}
+  For several files or a folder: {"files": [{"file": "duel.paxos", "digest": …}, …]}
+
 Exit status:
   0  success
   1  an expectation or “run until” failed, a console refused a line, a property is broken at the
      end without an “expect … broken” line, a question or exercise has a flaw, or a command was
      not possible under --strict
-  2  invalid input or usage; nothing is printed on stdout
-"#;
+  2  invalid input or usage; nothing is printed on stdout"#;
 
-#[derive(Default)]
-struct RunArgs {
+/// Play scenarios to their last line and check their expectations
+#[derive(Args)]
+#[command(before_help = help::examples(EXAMPLES), after_long_help = help::details(&[input::HELP, DETAILS]))]
+pub struct RunArgs {
+    /// Scenarios, Markdown files, folders or quoted links; - reads stdin
+    #[arg(required = true, value_name = "FILE|LINK", value_hint = ValueHint::AnyPath)]
     files: Vec<OsString>,
-    json: bool,
-    transcript: Transcript,
+    /// Print the details of every scenario, and every slot of a long log
+    #[arg(short, long)]
+    verbose: bool,
+    /// Print every event with an explanation
+    #[arg(long)]
+    transcript: bool,
+    /// Print the transcript without the pings and heartbeats that change nothing
+    #[arg(long)]
+    no_pings: bool,
+    /// Also fail if one of the scenario's commands was not possible
+    #[arg(long)]
     strict: bool,
+    /// Print one JSON object
+    #[arg(long, conflicts_with_all = ["transcript", "no_pings"])]
+    json: bool,
 }
 
-impl RunArgs {
-    fn read(arguments: &mut Parser) -> Result<Option<Self>, CliError> {
-        let mut args = Self::default();
-        while let Some(argument) = VERB.next(arguments)? {
-            match argument {
-                Short('h') | Long("help") => return Ok(None),
-                Long("json") => args.json = true,
-                Long("transcript") => args.transcript = args.transcript.max(Transcript::All),
-                Long("no-pings") => args.transcript = Transcript::WithoutPings,
-                Long("strict") => args.strict = true,
-                Value(name) => args.files.push(name),
-                other => return Err(VERB.unexpected(&other)),
-            }
-        }
-        if args.files.is_empty() {
-            return Err(VERB.missing("FILE"));
-        }
-        if args.json && args.transcript != Transcript::None {
-            return Err(VERB.failure("--transcript and --json cannot be combined."));
-        }
-        Ok(Some(args))
-    }
+/// The counts for the last line.
+#[derive(Default)]
+struct Total {
+    scenarios: usize,
+    failed: usize,
+    expectations: usize,
+    held: usize,
 }
 
-fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
-    let Some(args) = RunArgs::read(arguments)? else { return VERB.print_help() };
+pub fn main(args: &RunArgs) -> Result<CliOutcome, CliError> {
     let inputs = files::read(&args.files)?;
     let count: usize = inputs.iter().map(|input| input.scenarios.len()).sum();
-    let mut outcome = CliOutcome::Success;
-    let (mut number, mut reports) = (0, Vec::new());
+    let progress = Progress::start((count > 1).then_some(count as u64));
+    let (mut total, mut reports) = (Total::default(), Vec::new());
     for input in &inputs {
         let mut of_file = Vec::new();
         for located in &input.scenarios {
-            let location = input.location(located);
-            number += 1;
-            if count > 1 {
-                output::print_stderr(&format!("{location}: playing {number} of {count}"));
-            }
-            let mut played = play(located.scenario.clone(), args.transcript);
-            if let Some(run) = &located.linked_run {
-                played.review = ReviewReport::new(&run.review(), &located.scenario.settings);
-            }
-            if args.json {
-                of_file.push(LocatedReport { line: located.line, report: RunReport::from(&played) });
-            } else {
-                output::print(&to_text(&heading(&location, located), &played))?;
-            }
-            if report_failures(input, &location, &played) {
-                outcome = CliOutcome::Refuted;
-            }
-            if args.strict && played.notes.iter().any(|note| note.impossible) {
-                output::print_stderr(&format!(
-                    "{location}: a command was not possible, which --strict treats as a failure."
-                ));
-                outcome = CliOutcome::Refuted;
-            }
+            progress.update_terminal(total.scenarios as u64, &format!("playing {}", input.location(located)));
+            let played = args.play(located);
+            let has_failed = progress.suspend(|| args.report(input, located, &played, count > 1))?;
+            total.add(&played, has_failed);
+            of_file.extend(args.json.then(|| LocatedReport { line: located.line, report: RunReport::from(&played) }));
         }
         reports.push(NamedReport { file: input.name.clone(), report: FileReport::new(input, of_file) });
     }
+    drop(progress);
     if args.json {
+        args.print_json(reports)?;
+    } else if count > 1 {
+        output::print(&total.to_text())?;
+    }
+    Ok(if total.failed == 0 { CliOutcome::Success } else { CliOutcome::Refuted })
+}
+
+impl RunArgs {
+    fn play(&self, located: &LocatedScenario) -> PlayedScenario {
+        let transcript = match (self.no_pings, self.transcript) {
+            (true, _) => Transcript::WithoutPings,
+            (false, true) => Transcript::All,
+            (false, false) => Transcript::None,
+        };
+        let mut played = play(located.scenario.clone(), transcript);
+        if let Some(run) = &located.linked_run {
+            played.review = ReviewReport::new(&run.review(), &located.scenario.settings);
+        }
+        played
+    }
+
+    /// Prints a scenario's result to stdout, and its notes and failures to stderr. Returns whether it failed.
+    fn report(
+        &self,
+        input: &InputFile,
+        located: &LocatedScenario,
+        played: &PlayedScenario,
+        is_one_of_several: bool,
+    ) -> Result<bool, CliError> {
+        let location = input.location(located);
+        let failures = failures(played, self.strict);
+        let has_failed = played.has_refused_line || !failures.is_empty();
+        if !self.json {
+            let heading = match input::in_english(&located.scenario.title) {
+                Some(title) => printable(&format!("{location}: {title}")),
+                None => printable(&location),
+            };
+            let heading = match (is_one_of_several, has_failed) {
+                (false, _) => paint(STRONG, &heading),
+                (true, false) => format!("{}      {heading}", paint(GOOD, "ok")),
+                (true, true) => format!("{}  {heading}", paint(BAD, "FAILED")),
+            };
+            let in_full = self.verbose || self.transcript || self.no_pings;
+            let has_details = in_full || has_failed || !is_one_of_several;
+            let details = if has_details { details(played, in_full) } else { String::new() };
+            output::print(&format!("{heading}\n{details}"))?;
+        }
+        let at = |line: Option<u32>| line.map_or_else(|| location.clone(), |line| format!("{}:{line}", input.name));
+        for note in &played.notes {
+            output::print_note(Some(&at(note.line)), &format!("{}.", note.text));
+        }
+        for (line, failure) in failures {
+            output::print_problems(&format!("{}: {failure}.", at(line)));
+        }
+        Ok(has_failed)
+    }
+
+    fn print_json(&self, mut reports: Vec<NamedReport<RunReport>>) -> Result<CliOutcome, CliError> {
         // The JSON's shape depends only on the arguments, so a folder with one file still produces a list.
         match reports.pop() {
-            Some(only) if args.files.len() == 1 && !files::is_folder(&args.files[0]) => {
-                output::print_object(&only.report)?
+            Some(only) if self.files.len() == 1 && !files::is_folder(&self.files[0]) => {
+                output::print_object(&only.report)
             }
-            last => output::print_object(&FilesReport { files: reports.into_iter().chain(last).collect() })?,
+            last => output::print_object(&FilesReport { files: reports.into_iter().chain(last).collect() }),
+        }
+    }
+}
+
+impl Total {
+    fn add(&mut self, played: &PlayedScenario, has_failed: bool) {
+        self.scenarios += 1;
+        self.failed += usize::from(has_failed);
+        self.expectations += played.expectations.len();
+        self.held += passed(played);
+    }
+
+    fn to_text(&self) -> String {
+        let Self { scenarios, failed, expectations, held } = *self;
+        let verdict = match failed {
+            0 => paint(GOOD, &format!("{scenarios} of {scenarios} scenarios passed")),
+            _ => paint(BAD, &format!("{} of {scenarios} scenarios passed, {failed} failed", scenarios - failed)),
         };
-    }
-    Ok(outcome)
-}
-
-fn heading(location: &str, located: &LocatedScenario) -> String {
-    match input::in_english(&located.scenario.title) {
-        Some(title) => format!("{location}: {title}"),
-        None => location.to_owned(),
+        match expectations {
+            0 => format!("\n{verdict}\n"),
+            _ => format!("\n{verdict}; {held} of {expectations} expectations held\n"),
+        }
     }
 }
 
-/// Prints warnings, failed expectations and unexpected violations to stderr. Returns whether the run failed.
-fn report_failures(input: &InputFile, location: &str, played: &PlayedScenario) -> bool {
-    let at = |line: Option<u32>| line.map_or_else(|| location.to_owned(), |line| format!("{}:{line}", input.name));
-    for note in &played.notes {
-        output::print_stderr(&format!("{}: note: {}.", at(note.line), note.text));
-    }
-    let mut failed = played.has_refused_line;
+/// Returns the reasons why a run failed, each with its line if it has one.
+fn failures(played: &PlayedScenario, is_strict: bool) -> Vec<(Option<u32>, String)> {
+    let mut failures = Vec::new();
     for judged in &played.expectations {
         if let Some(failure) = &judged.failure {
-            failed = true;
-            let message = reveal_blanks(&format!("expectation “{}” {failure}", judged.text));
-            output::print_stderr(&format!("{}: {message}.", at(Some(judged.line))));
+            failures.push((Some(judged.line), reveal_blanks(&format!("expectation “{}” {failure}", judged.text))));
         }
     }
-    for flaw in played.review.iter().flat_map(|review| &review.flaws) {
-        failed = true;
-        output::print_stderr(&format!("{}: {}.", at(Some(flaw.line)), reveal_blanks(&flaw.text)));
-    }
+    let flaws = played.review.iter().flat_map(|review| &review.flaws);
+    failures.extend(flaws.map(|flaw| (Some(flaw.line), reveal_blanks(&flaw.text))));
     // If the scenario expects any violation, accept all of them, because one violation often causes others.
-    if played.asks_for_violation || played.expectations.iter().any(|judged| judged.expects_violation) {
-        return failed;
-    }
+    let expects_violation =
+        played.asks_for_violation || played.expectations.iter().any(|judged| judged.expects_violation);
     for end in &played.ends {
         let broken: Vec<&str> = end.broken().map(Property::word).collect();
-        if !broken.is_empty() {
-            failed = true;
+        if !broken.is_empty() && !expects_violation {
             let (words, are) = (broken.join(", "), if broken.len() == 1 { "is" } else { "are" });
-            output::print_stderr(&format!(
-                "{}: {words} {are} broken at the end, and no line expects that.",
-                at(end.line)
-            ));
+            failures.push((end.line, format!("{words} {are} broken at the end, and no line expects that")));
         }
     }
-    failed
+    if is_strict && played.notes.iter().any(|note| note.impossible) {
+        failures.push((None, "a command was not possible, which --strict treats as a failure".to_owned()));
+    }
+    failures
 }

@@ -1,11 +1,13 @@
 //! Runs a search and reports its verdict, for both `spec` and `check`.
 
 use super::cancellation::{self, is_cancelled};
+use super::color::{BAD, CAUTION, GOOD, paint};
 use super::memory;
-use super::output::{self, CliError, CliOutcome};
-use super::report::counted;
-use super::verb::Verb;
-use lexopt::Parser;
+use super::output::CliOutcome;
+use super::progress::Progress;
+use super::report::{counted, duration, grouped, numbered};
+use super::values::number;
+use clap::Args;
 use paxos_playground::engine::search::{
     Bound, Bounds, Claim, Coverage, Model, ScheduleLimits, Search, SearchVerdict, SharedModel, collision_chance,
 };
@@ -18,10 +20,39 @@ use std::time::{Duration, Instant};
 const MIN_STATES_PER_SLICE: usize = 4_096;
 /// The time between those checks in a fast search. The other threads wait during a check, so it must be rare.
 const SLICE: Duration = Duration::from_millis(25);
-/// The time between progress messages.
-pub const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
-/// The default for `--max-memory`.
-const MAX_MEGABYTES: usize = 8 << 10;
+/// A smaller chance of a hash collision is not worth mentioning. It is reached at six million states.
+const MIN_REPORTED_COLLISION_CHANCE: f64 = 1e-6;
+
+pub const EXIT_STATUS_HELP: &str = "\
+Exit status:
+  0    nothing is violated, as far as the search went
+  1    a property is violated, or a goal is unreachable
+  2    invalid input or usage
+  130  cancelled with Ctrl-C, after printing the partial result; a second Ctrl-C exits at once";
+
+#[derive(Args)]
+pub struct BoundArgs {
+    /// Stop after N distinct states
+    #[arg(long, value_name = "N", value_parser = number(1, u32::MAX))]
+    max_states: Option<u32>,
+    /// Search at most N steps from the start
+    #[arg(long, value_name = "N", value_parser = number(0, u32::MAX))]
+    max_depth: Option<u32>,
+    /// Stop at this memory use
+    #[arg(long, value_name = "MB", default_value_t = 8192, value_parser = number(1, u32::MAX))]
+    max_memory: u32,
+}
+
+impl BoundArgs {
+    pub fn bounds(&self) -> Bounds {
+        let unbounded = Bounds::default();
+        Bounds {
+            max_states: self.max_states.unwrap_or(unbounded.max_states),
+            max_depth: self.max_depth.unwrap_or(unbounded.max_depth),
+            max_bytes: (self.max_memory as usize).saturating_mul(1 << 20),
+        }
+    }
+}
 
 /// The result of a search, as `--json` prints it.
 #[derive(Serialize)]
@@ -56,9 +87,9 @@ pub struct CliSearchReport {
     /// Whether the user pressed Ctrl-C.
     #[serde(skip)]
     cancelled: bool,
-    /// The number of terminal states, and how many of those have nothing chosen.
+    /// The number of states in which no step is possible and nothing is chosen.
     #[serde(skip)]
-    ends: (u64, u64),
+    dead_ends: u64,
     /// Extra lines for the text output, such as the allowed faults and the symmetry reduction.
     #[serde(skip)]
     remarks: String,
@@ -78,30 +109,14 @@ pub struct ScheduleText {
     pub scenario: Option<String>,
 }
 
-/// Returns the bounds that apply without any `--max-*` option.
-pub fn default_bounds() -> Bounds {
-    Bounds { max_bytes: MAX_MEGABYTES << 20, ..Bounds::default() }
-}
-
-/// Parses the value of `--max-states`, `--max-depth` or `--max-memory` into `bounds`.
-pub fn bound(bounds: &mut Bounds, option: &str, verb: &Verb, arguments: &mut Parser) -> Result<(), CliError> {
-    match option {
-        "--max-states" => bounds.max_states = verb.count(option, arguments)?,
-        "--max-depth" => bounds.max_depth = verb.number(option, arguments)?,
-        _ => bounds.max_bytes = verb.count::<u32>(option, arguments)? as usize * (1 << 20),
-    }
-    Ok(())
-}
-
 /// Runs the search and reports progress on stderr. `describe` formats the schedule, if one is found.
 pub fn search<M: SharedModel>(
     model: M,
     bounds: Bounds,
     describe: impl Fn(&mut M, &str, &[M::Step]) -> ScheduleText,
 ) -> CliSearchReport {
-    let started = Instant::now();
+    let mut progress = Progress::start(None);
     let mut search = Search::new(model, bounds);
-    let mut last_progress = started;
     cancellation::listen();
     let before = memory::resident_bytes();
     let min_budget = MIN_STATES_PER_SLICE * rayon::current_num_threads();
@@ -118,16 +133,9 @@ pub fn search<M: SharedModel>(
         if !memory::has_headroom() {
             search.stop_out_of_memory();
         }
-        if last_progress.elapsed() >= PROGRESS_INTERVAL {
-            last_progress = Instant::now();
-            let rate = search.covered().distinct as f64 / started.elapsed().as_secs_f64();
-            output::print_stderr(&format!(
-                "{}; {rate:.0} states per second",
-                progress_text(&search.covered(), search.frontier())
-            ));
-        }
+        progress.update(0, &progress_text(&search.covered(), search.frontier(), &progress));
     }
-    build_report(search, started.elapsed(), describe)
+    build_report(search, progress.elapsed(), describe)
 }
 
 /// Returns the number of states that would take one [`SLICE`] at the latest speed, but at most twice the last number.
@@ -141,7 +149,7 @@ fn build_report<M: Model>(
     elapsed: Duration,
     describe: impl Fn(&mut M, &str, &[M::Step]) -> ScheduleText,
 ) -> CliSearchReport {
-    let Coverage { distinct, generated, depth, terminal, dead_ends, .. } = search.covered();
+    let Coverage { distinct, generated, depth, dead_ends, .. } = search.covered();
     let properties = search.model().properties().to_vec();
     let goal = properties.iter().position(|property| property.claim == Claim::Sometimes);
     let (mut bound, mut property, mut script) = (None, goal, None);
@@ -186,14 +194,15 @@ fn build_report<M: Model>(
         is_limited: false,
         cancelled,
         shortest: None,
-        ends: (terminal, dead_ends),
+        dead_ends,
         remarks: String::new(),
     }
 }
 
-fn progress_text(covered: &Coverage, frontier: usize) -> String {
-    let Coverage { distinct, depth, bytes, .. } = covered;
-    format!("{distinct} states, {depth} steps deep, {frontier} queued, {} MB", bytes >> 20)
+fn progress_text(covered: &Coverage, frontier: usize, progress: &Progress) -> String {
+    let Coverage { distinct, depth, bytes, .. } = *covered;
+    let [states, rate, queued] = [distinct, progress.rate(distinct), frontier as u64].map(grouped);
+    format!("{states} states ({rate} a second), depth {depth}, {queued} queued, {} MB", bytes >> 20)
 }
 
 impl CliSearchReport {
@@ -217,7 +226,7 @@ impl CliSearchReport {
             is_limited: false,
             cancelled: false,
             shortest: None,
-            ends: (0, 0),
+            dead_ends: 0,
             remarks: format!(
                 "The last {cycle} steps return to the same state with ballots {rounds_later} rounds higher, so they can repeat forever.\n"
             ),
@@ -279,14 +288,6 @@ impl CliSearchReport {
         self
     }
 
-    pub fn print(&self, json: bool) -> Result<CliOutcome, CliError> {
-        match json {
-            true => output::print_object(self)?,
-            false => output::print(&self.to_text())?,
-        };
-        Ok(self.outcome())
-    }
-
     /// Whether the search stopped at a bound or for lack of memory.
     pub fn is_cut_short(&self) -> bool {
         self.bound.is_some() || (self.verdict == "stopped" && !self.cancelled)
@@ -300,32 +301,43 @@ impl CliSearchReport {
         }
     }
 
-    /// Formats the report as text.
+    /// Returns the scenario that replays the schedule, if the search found one.
+    pub fn scenario(&self) -> Option<&str> {
+        self.scenario.as_deref()
+    }
+
     pub fn to_text(&self) -> String {
+        let style = match self.verdict {
+            "violated" => BAD,
+            "holds" if self.not_searched.is_empty() => GOOD,
+            _ => CAUTION,
+        };
+        let steps = self.script.as_deref().map(numbered).unwrap_or_default();
+        // A duel is built, not searched for.
+        let coverage = if self.cycle.is_some() { String::new() } else { self.coverage_text() };
+        format!("{}\n{steps}{coverage}{}{}", paint(style, &self.verdict_text()), self.remarks, self.replay_text())
+    }
+
+    fn verdict_text(&self) -> String {
         let property = self.property.unwrap_or_default();
-        let after = |script: &[String]| {
-            let steps = (1..).zip(script).map(|(number, step)| format!("{number:>4}  {step}\n")).collect::<String>();
-            let note = match self.shortest {
-                _ if self.is_limited => "the shortest of the schedules searched",
-                Some(false) => "the search for the shortest schedule did not finish",
-                _ => "the shortest schedule",
-            };
-            format!("after {} steps ({note}):\n{steps}", script.len())
+        let Some(script) = &self.script else {
+            let texts: Vec<_> = self.not_searched.iter().map(|omission| omission.text.as_str()).collect();
+            let omitted =
+                if texts.is_empty() { String::new() } else { format!("; not searched: {}", texts.join("; ")) };
+            return format!("{}{omitted}.", self.nothing_found());
         };
-        if let (Some(_), Some(script)) = (self.cycle, &self.script) {
-            let steps = (1..).zip(script).map(|(number, step)| format!("{number:>4}  {step}\n")).collect::<String>();
-            return format!("{property} is violated by this schedule:\n{steps}{}{}", self.remarks, self.replay_text());
+        let note = match self.shortest {
+            _ if self.is_limited => "the shortest of the schedules searched",
+            Some(false) => "the search for the shortest schedule did not finish",
+            _ => "the shortest schedule",
+        };
+        let steps = counted(script.len(), "step");
+        match self.verdict {
+            _ if self.cycle.is_some() => format!("{property} is violated by this schedule:"),
+            "violated" if script.is_empty() => format!("{property} is violated in the initial state."),
+            "violated" => format!("{property} is violated, after {steps} ({note}):"),
+            _ => format!("{property}: it is reached, after {steps} ({note}):"),
         }
-        let verdict = match (self.verdict, &self.script) {
-            ("violated", Some(script)) => format!("{property} is violated, {}", after(script)),
-            (_, Some(script)) => format!("{property}: it is reached, {}", after(script)),
-            (_, None) if self.not_searched.is_empty() => format!("{}.\n", self.nothing_found()),
-            (_, None) => {
-                let texts: Vec<_> = self.not_searched.iter().map(|omission| omission.text.as_str()).collect();
-                format!("{}; not searched: {}.\n", self.nothing_found(), texts.join("; "))
-            }
-        };
-        verdict + &self.coverage_text() + &self.remarks + &self.replay_text()
     }
 
     /// The verdict of a search that found no schedule, without its full stop.
@@ -341,7 +353,7 @@ impl CliSearchReport {
             ("holds" | "holds-within", None) => "Found nothing within these bounds".to_owned(),
             ("holds-within", _) => format!("Found nothing within {within}; the search is incomplete"),
             (_, Some(_)) => format!("{property}: it was not reached within {within}; the search is incomplete"),
-            _ if self.cancelled => "Called off: nothing was found so far; the search is incomplete".to_owned(),
+            _ if self.cancelled => "Cancelled: nothing was found so far; the search is incomplete".to_owned(),
             _ => "Stopped: memory ran out before anything was found".to_owned(),
         }
     }
@@ -362,11 +374,43 @@ impl CliSearchReport {
     }
 
     fn coverage_text(&self) -> String {
-        let CliSearchReport { distinct, generated, depth, seconds, ends: (terminal, dead_ends), .. } = self;
-        format!(
-            "{distinct} distinct states seen ({generated} generated), {} steps deep, in {seconds:.2} s; the chance of a hash collision is at most {:.0e}\nFrom {terminal} of them no step is possible; {dead_ends} of those are dead ends with nothing chosen.\n",
-            depth - 1,
-            collision_chance(*distinct)
-        )
+        let Self { distinct, generated, depth, seconds, dead_ends, .. } = *self;
+        let (states, steps) = (counted(distinct as usize, "distinct state"), counted(depth as usize - 1, "step"));
+        let mut text = format!("{states} seen ({generated} generated), {steps} deep, in {}.\n", duration(seconds));
+        // A schedule is a proof in itself, so what else the search met or missed doesn't matter.
+        if self.script.is_none() {
+            text += &match dead_ends {
+                0 => String::new(),
+                1 => "1 of them is a dead end with nothing chosen.\n".to_owned(),
+                _ => format!("{dead_ends} of them are dead ends with nothing chosen.\n"),
+            };
+            text += &collision_text(distinct);
+        }
+        text
+    }
+}
+
+fn collision_text(states: u64) -> String {
+    let chance = collision_chance(states);
+    if chance < MIN_REPORTED_COLLISION_CHANCE {
+        return String::new();
+    }
+    // Round down to two digits, so that the bound stays true.
+    let odds = chance.recip() as u64;
+    let unit = 10_u64.pow(odds.ilog10().saturating_sub(1));
+    format!("The chance that a hash collision hid a state is at most 1 in {}.\n", grouped(odds / unit * unit))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_large_search_mentions_hash_collisions() {
+        assert_eq!([1, 6_000_000].map(collision_text), ["", ""]);
+        assert_eq!(
+            collision_text(32_000_000),
+            "The chance that a hash collision hid a state is at most 1 in 36,000.\n"
+        );
     }
 }

@@ -203,7 +203,9 @@ impl<'a> DiagramBuilder<'a> {
         let last = self.scale.position(high).min(self.options.until).min(self.options.most);
         let mut events = Vec::new();
         for index in first..last {
-            if let Some(event) = self.history.event(index) {
+            if let Some(event) = self.history.event(index)
+                && !self.history.hides_event(&event)
+            {
                 events.push((index, event));
             }
         }
@@ -290,7 +292,7 @@ impl<'a> DiagramBuilder<'a> {
             let Some(trace) = self.history.message(id) else { continue };
             let way = self.message_line(&trace);
             let held_until = self.held_line(&trace).map(|held| held.end);
-            if self.is_visible(way.start.x, held_until.unwrap_or(way.end).x + 60.0) {
+            if self.is_visible(way.start.x, held_until.unwrap_or(way.end).x + 60.0) && !self.history.hides_message(id) {
                 self.message(id, &trace, way, held_until);
             }
         }

@@ -8,7 +8,7 @@ use super::message;
 use super::moment::slide_layout;
 use super::node::node;
 use super::pen::Pen;
-use super::slide::{HEIGHT, Heading, WIDTH, finish_slide, view_at_end};
+use super::slide::{HEIGHT, Heading, WIDTH, finish_slide, view_at_end, without_hidden_messages};
 use super::stage::StagePicture;
 use crate::drawing::diagram::time::{LEFT, TimeScale};
 use crate::drawing::draw::{px, text_width, translate};
@@ -116,7 +116,8 @@ fn timed_frames(pen: &Pen, session: &Session, stretch: Range<usize>, end: View) 
     let mut frames: Vec<AnimationFrame> = Vec::with_capacity(stretch.len() + 1);
     let (mut now, mut passed) = (0.0, LEFT);
     let last = Some(end).filter(|end| end.caption != session.view_at(stretch.end).caption);
-    let views = (stretch.start..=stretch.end).map(|position| session.view_at(position)).chain(last);
+    let view_at = |position| without_hidden_messages(session, session.view_at(position));
+    let views = (stretch.start..=stretch.end).map(view_at).chain(last);
     for (position, view) in (stretch.start..).zip(views) {
         if position > stretch.start {
             let x =

@@ -84,7 +84,13 @@ pub(super) fn view_at_end(session: &Session, options: &ExportOptions) -> View {
     let mut session = session.clone();
     // Seek no further than the latest simulated moment, because an export must not play new events.
     session.seek(options.to.min(session.view().frontier));
-    session.view()
+    without_hidden_messages(&session, session.view())
+}
+
+/// Removes the pings that the run hides.
+pub(super) fn without_hidden_messages(session: &Session, mut view: View) -> View {
+    view.messages.retain(|message| !session.history().hides_message(message.id));
+    view
 }
 
 /// Takes the pen's output and returns a complete SVG document with a background.

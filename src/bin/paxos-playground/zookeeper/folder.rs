@@ -1,7 +1,7 @@
 //! Finds ZooKeeper's files in a folder, and reads them.
 
-use super::summary::printable;
-use crate::output::{self, CliError};
+use crate::output::{self, CliError, printable};
+use crate::progress::Progress;
 use paxos_playground::i18n::Lang;
 use paxos_playground::protocols::zookeeper::files::sentences;
 use paxos_playground_data::{Ensemble, FileEntry, Limits, Source, is_data_file};
@@ -25,11 +25,12 @@ pub struct Folder {
 
 impl Folder {
     /// Reads a folder or a single file.
-    pub fn read(root: &Path) -> Result<Ensemble, CliError> {
+    pub fn read(root: &Path, progress: &Progress) -> Result<Ensemble, CliError> {
         let failure = |message: String| CliError(printable(&format!("{}: {message}", root.display())));
         let (mut folder, absolute) = (Self::default(), std::path::absolute(root).unwrap_or_else(|_| root.to_owned()));
         let name = if root.is_dir() {
-            folder.add_folder(root, "").map_err(|error| failure(error.to_string()))?;
+            // The search prints notes.
+            progress.suspend(|| folder.add_folder(root, "")).map_err(|error| failure(error.to_string()))?;
             absolute.as_path()
         } else {
             let name = root.file_name().unwrap_or_default().to_string_lossy().into_owned();
@@ -62,7 +63,7 @@ impl Folder {
                 false => Ok(()),
             };
             if let Err(error) = added {
-                output::print_stderr(&printable(&format!("{}: note: left out: {error}", path.display())));
+                output::print_note(Some(&path.to_string_lossy()), &format!("left out: {error}"));
             }
         }
         Ok(())

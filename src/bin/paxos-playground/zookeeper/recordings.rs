@@ -1,38 +1,50 @@
 //! `zookeeper FILE.jsonl` replays sessions recorded from a real ZooKeeper and compares the answers.
 
-use crate::input;
-use crate::output::{self, CliError, CliOutcome};
-use crate::verb::Verb;
-use lexopt::Arg::{Long, Short, Value};
-use lexopt::Parser;
+use crate::color::{BAD, GOOD, paint};
+use crate::output::{self, CliError, CliOutcome, printable};
+use crate::{help, input};
+use clap::{Args, ValueHint};
 use paxos_playground::protocols::zookeeper::console::{ConsoleOutput, Ensemble};
 use paxos_playground::protocols::zookeeper::tree;
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
+use std::ffi::OsString;
 
-pub const VERB: Verb = Verb {
-    name: "zookeeper",
-    usage: "zookeeper FILE",
-    summary: "Replays commands recorded from a real ZooKeeper and reports where the answers differ.",
-    help: &[HELP],
-    options: &["--help"],
-    main,
-};
+const EXAMPLES: &[&str] = &["paxos-playground zookeeper cases.jsonl"];
 
-const HELP: &str = r#"FILE has one case per line, or a JSON array of cases; - reads stdin.
-A case is {"name": ..., "steps": [...]} and starts with a new tree and all its clients connected.
-Each step has these fields:
+const DETAILS: &str = r#"A case is {"name": …, "steps": […]} and starts with a new tree and all its clients connected.
 
-  client       the client that runs the step: c1, c2, ...
-  do           a zkCli command, `multi op ; op`, or @cut, @back or @expire for the connection
+The fields of a step:
+  client       the client that runs the step: c1, c2, …
+  do           a zkCli command; “multi OP ; OP” of create, set, delete and check; or @cut, @back
+               or @expire, for the client's connection and session
   prints       the output of zkCli, without the Stat
   stat         the Stat, with zkCli's field names but without ctime and mtime. Transactions are
                counted from the start of the case, and ephemeralOwner is a client or 0x0.
   events       the events received before the next step, grouped by client and in order
   zxid_delta   the number of transactions that the step took
 
-The first difference in each case is printed. The exit status is 1 if any case differs.
-"#;
+A field that a step omits is not compared, except for events. The first difference in each case is
+printed.
+
+Supported commands:
+  create (with -s, -e, -c, -t), get, set, stat, ls, delete, deleteall, sync, getAcl, setAcl,
+  addauth (digest and ip), addWatch, removewatches, the option -w, getEphemerals,
+  getAllChildrenNumber, history, redo, connect, close
+
+Exit status:
+  0  every case matches
+  1  a case differs
+  2  invalid input or usage"#;
+
+/// Replay commands recorded from a real ZooKeeper, and compare the answers
+#[derive(Args)]
+#[command(before_help = help::examples(EXAMPLES), after_long_help = help::details(&[DETAILS]))]
+pub struct RecordingsArgs {
+    /// One case per line, or a JSON array of cases; - reads stdin
+    #[arg(value_hint = ValueHint::FilePath)]
+    file: OsString,
+}
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -55,26 +67,20 @@ struct RecordedStep {
     zxid_delta: Option<u64>,
 }
 
-fn main(arguments: &mut Parser) -> Result<CliOutcome, CliError> {
-    let mut file = None;
-    while let Some(argument) = VERB.next(arguments)? {
-        match argument {
-            Short('h') | Long("help") => return VERB.print_help(),
-            Value(name) if file.is_none() => file = Some(name),
-            other => return Err(VERB.unexpected(&other)),
-        }
-    }
-    let (name, text) = input::text(&file.ok_or_else(|| VERB.missing("FILE"))?)?;
+pub fn main(args: &RecordingsArgs) -> Result<CliOutcome, CliError> {
+    let (name, text) = input::text(&args.file)?;
     let cases = read(&name, &text)?;
     let (mut printed, mut matching) = (String::new(), 0);
     for case in &cases {
         match first_difference(case) {
             None => matching += 1,
-            Some(difference) => printed += &format!("{}: {difference}\n", case.name),
+            Some(difference) => printed += &(printable(&format!("{}: {difference}", case.name)) + "\n"),
         }
     }
-    output::print(&format!("{printed}{matching} of {} cases match\n", cases.len()))?;
-    Ok(if matching == cases.len() { CliOutcome::Success } else { CliOutcome::Refuted })
+    let (style, outcome) =
+        if matching == cases.len() { (GOOD, CliOutcome::Success) } else { (BAD, CliOutcome::Refuted) };
+    output::print(&format!("{printed}{}\n", paint(style, &format!("{matching} of {} cases match", cases.len()))))?;
+    Ok(outcome)
 }
 
 fn read(name: &str, text: &str) -> Result<Vec<RecordedCase>, CliError> {

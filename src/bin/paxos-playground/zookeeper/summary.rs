@@ -1,5 +1,7 @@
 //! What `data` prints without `--json`.
 
+use crate::color::{CAUTION, STRONG, paint};
+use crate::output::printable;
 use paxos_playground::i18n::Lang::En;
 use paxos_playground::i18n::fill::fill;
 use paxos_playground::protocols::zookeeper::files::sentences::{self, number, size};
@@ -20,19 +22,14 @@ pub fn summary(ensemble: &Ensemble, questions: &Questions<'_>) -> String {
     sections.extend([space(main), sessions(main)].into_iter().chain(deletions(main)));
     sections.extend(questions.histories_of.iter().map(|path| history(main, path)));
     sections.extend(questions.trees_at.iter().map(|zxid| tree(main, *zxid)));
+    let body_line = |line: &String| match line.starts_with("! ") {
+        true => format!("  {}\n", paint(CAUTION, &printable(line))),
+        false => format!("  {}\n", printable(line)),
+    };
     let print = |(heading, lines): Section| {
-        lines.iter().fold(printable(&heading) + "\n", |text, line| text + "  " + &printable(line) + "\n")
+        format!("{}\n{}", paint(STRONG, &printable(&heading)), lines.iter().map(body_line).collect::<String>())
     };
     sections.into_iter().map(print).collect::<Vec<_>>().join("\n")
-}
-
-/// Escapes the characters with which a path or a file name could control the terminal or reorder a line.
-pub fn printable(text: &str) -> String {
-    let is_unsafe =
-        |letter: char| letter.is_control() || matches!(letter, '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
-    let escape =
-        |letter: char| if is_unsafe(letter) { letter.escape_default().to_string() } else { letter.to_string() };
-    if text.contains(is_unsafe) { text.chars().map(escape).collect() } else { text.to_owned() }
 }
 
 fn counted(count: impl TryInto<u64>, one: &str) -> String {
