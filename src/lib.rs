@@ -84,7 +84,7 @@
 //!
 //! # After an edit
 //!
-//! `./dev test src/engine/sim/sends.rs` runs the tests of one file, and `./dev test` runs everything.
+//! `./dev test src/engine/sim/sends.rs` runs the tests of one file. `CONTRIBUTING.md` lists the other test commands.
 //!
 //! The build splits the page's WebAssembly in two, so that the first screen loads quickly. If the first screen exceeds
 //! its size limit or waits for the second file, run `./dev record`. Return large texts from functions instead of
@@ -107,6 +107,9 @@ pub mod explain;
 #[cfg(feature = "export")]
 pub mod export;
 pub mod i18n;
+#[cfg(test)]
+#[path = "../tests/common/long.rs"]
+mod long;
 #[cfg(feature = "page")]
 pub mod page;
 pub mod protocols;

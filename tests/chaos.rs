@@ -172,7 +172,7 @@ fn every_mistake_of_a_log_is_found_in_the_stated_number_of_runs() {
         scenario(&format!("protocol {}\nvariant {}\n{head}", protocol.word(), variant.word()))
     };
     // By default, skip the mistakes that need many runs, because they take minutes.
-    let played = FOUND_IN_LOGS.into_iter().filter(|(.., stated)| is_long() || *stated < 1_000);
+    let played = FOUND_IN_LOGS.into_iter().filter(|(.., stated)| is_long() || *stated < 100);
     let wrong = played
         .filter_map(|(protocol, variant, head, stated)| run_count_mismatch(&with(protocol, variant, head), stated));
     assert_eq!(wrong.collect::<Vec<_>>(), Vec::<String>::new());

@@ -1,6 +1,7 @@
 //! Black-box tests of the command line's errors and links.
 #![cfg(feature = "cli")]
 
+use crate::common::long::usual_or_long;
 use crate::common::program::*;
 use paxos_playground::scenario::link::{RunLink, encode};
 use paxos_playground::scenario::{gallery, parse};
@@ -59,7 +60,7 @@ fn bad_input_prints_only_one_error() {
 
 #[test]
 fn lessons_round_trip_through_links() {
-    for entry in gallery() {
+    for entry in gallery().iter().step_by(usual_or_long(8, 1)) {
         let link = run_cli(&["link", &gallery_file(entry.name)]);
         assert_eq!((link.status, link.stderr.as_str()), (Some(SUCCESS), ""));
         let code = link.stdout.strip_prefix('#').and_then(|code| code.strip_suffix('\n')).expect("# and a line's end");

@@ -1,7 +1,6 @@
 //! Black-box tests of `run FILE…`.
 #![cfg(feature = "cli")]
 
-use crate::common::long::is_long;
 use crate::common::program::*;
 use paxos_playground::engine::node::NodeId;
 use paxos_playground::engine::sim::{MAX_EVENTS, QUIET_LIMIT_TICKS};
@@ -343,12 +342,10 @@ fn the_summary_reports_a_violation_that_has_ended() {
     assert_eq!(report["broken_earlier"], json!({ "learned-chosen": "90+1" }));
 }
 
-/// Runs only with `PAXOS_LONG=1`. The wording of the note also has a unit test, which always runs.
+/// The wording of the note also has a unit test, which always runs.
 #[test]
-fn a_branch_stops_at_the_event_limit_with_a_note() {
-    if !is_long() {
-        return;
-    }
+#[ignore = "plays 1,500,000 events: ./dev test full"]
+fn long_runs_stop_at_the_event_limit_with_a_note() {
     // An isolated proposer that keeps retrying is the cheapest source of a million events.
     let lonely = "paxos 1\nnodes 3\nlatency 1\ntimeout 1\nbackoff 0\nat 0 propose n1 \"a\"\nisolate n1\nrun 1000000\nexpect nothing chosen\n";
     let output = run_cli_with(&["run", "-"], lonely.as_bytes());

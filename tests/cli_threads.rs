@@ -1,21 +1,25 @@
 //! Tests that `--threads` changes nothing but the time.
 #![cfg(feature = "cli")]
 
+use crate::common::long::usual_or_long;
 use crate::common::program::{check_usage_error, one_object, run_cli, run_cli_with};
 use serde_json::Value;
 
-/// Runs the command with one, two and five threads. Returns its JSON, which must be the same each time.
+/// Runs the command with one thread and with several. Returns its JSON, which must be the same each time.
 #[track_caller]
 fn same_on_all_threads(command: &str, scenario: &str) -> Value {
     let text = format!("paxos 1; {scenario}").replace("; ", "\n").replace('\'', "\"");
-    let [one, two, five] = ["1", "2", "5"].map(|threads| {
+    let run = |threads| {
         let arguments: Vec<_> = command.split(' ').chain(["--json", "--threads", threads]).collect();
         let ran = run_cli_with(&arguments, text.as_bytes());
         let mut found = one_object(&ran.stdout);
         found["seconds"].take();
         (ran.status, found)
-    });
-    assert_eq!((&two, &five), (&one, &one), "{command}: {scenario}");
+    };
+    let one = run("1");
+    for &threads in usual_or_long(&["5"][..], &["2", "5"]) {
+        assert_eq!(run(threads), one, "{command} on {threads} threads: {scenario}");
+    }
     one.1
 }
 
@@ -71,7 +75,7 @@ fn the_specification_has_the_same_states_and_counterexample() {
 fn chaos_finds_the_same_first_seed() {
     let safe = same_on_all_threads("chaos - --seeds 1100", RIVALS);
     assert_eq!((&safe["runs"], &safe["found"]), (&1100.into(), &Value::Null));
-    for mistake in ["any-value", "no-raise"] {
+    for mistake in usual_or_long(&["any-value"][..], &["any-value", "no-raise"]) {
         let found = same_on_all_threads("chaos - --seeds 100000", &format!("variant {mistake}; {RIVALS}"));
         assert!(found["found"]["seed"].as_u64() > Some(1) && found["runs"] == found["found"]["seed"], "{found}");
     }

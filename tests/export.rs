@@ -1,6 +1,7 @@
 //! Tests the text of exports. `./dev formats` checks that the external tools accept it.
 #![cfg(feature = "export")]
 
+use crate::common::long::usual_or_long;
 use boon::{Compiler, Schemas};
 use paxos_playground::engine::node::NodeId;
 use paxos_playground::engine::sim::Moment;
@@ -331,10 +332,10 @@ fn vector_clocks_match_the_happened_before_relation() {
 
 #[test]
 fn every_lesson_exports_to_every_applicable_format() {
-    for one in gallery() {
+    for (index, one) in gallery().iter().enumerate() {
         let session = played(one.text);
         for format in FORMATS {
-            for chinese in [false, true] {
+            for &chinese in usual_or_long(&[index % 2 == 1][..], &[false, true]) {
                 let is_acceptable = match format.write(&session, &ExportOptions { chinese, ..ALL }) {
                     Ok(text) => !text.is_empty(),
                     // Only pictures limit the number of events.

@@ -2,6 +2,7 @@
 //!
 //! `UPDATE_TRANSCRIPTS=1 cargo test --test all gallery::` rewrites the transcripts. Review the diff before committing.
 
+use crate::common::long::usual_or_long;
 use paxos_playground::engine::sim::Moment;
 use paxos_playground::engine::world::Property;
 use paxos_playground::scenario::{
@@ -235,9 +236,10 @@ fn seeking_and_playing_give_the_same_views() {
         let last = session.history().event_count();
         let played = views_while_playing(parsed(entry)?, last);
         ensure(played.len() == last + 1, || "stepping ends before playing does".to_owned())?;
-        // Seek backward, then forward, then alternately from both ends.
+        // Seek backward, then forward, then alternately from both ends. Only an odd stride keeps alternating.
         let leaps = (0..=last).map(|index| if index % 2 == 0 { index / 2 } else { last - index / 2 });
-        for position in (0..=last).rev().chain(0..=last).chain(leaps) {
+        let stride = usual_or_long(1 + last / 10, 1);
+        for position in (0..=last).rev().step_by(stride).chain((0..=last).chain(leaps).step_by(stride | 1)) {
             session.seek_position(position);
             let (sought, expected) = (view_at_cursor(&session), &played[position]);
             let moment = session.moment();

@@ -1,7 +1,7 @@
 //! Model-checks Multi-Paxos.
 
 use crate::common::log;
-use crate::common::long::is_long;
+use crate::common::long::{is_long, usual_or_long};
 use crate::common::multipaxos;
 use log::{Node, client, value};
 use multipaxos::MultiPaxosHarness;
@@ -52,7 +52,8 @@ fn two_servers_and_two_ballots() {
 #[test]
 fn a_nonexistent_server_is_never_contacted() {
     let config = Config { alpha: Some(1), members: 2, ..Config::majorities(2, 1) };
-    let (verdict, _) = run(cluster(config, &[(1, "+n3"), (1, "x=1")], ONE_BALLOT), u32::MAX);
+    let operations = usual_or_long(&[(1, "+n3")][..], &[(1, "+n3"), (1, "x=1")]);
+    let (verdict, _) = run(cluster(config, operations, ONE_BALLOT), u32::MAX);
     assert!(matches!(verdict, SearchVerdict::Holds), "{verdict:?}");
 }
 
@@ -222,14 +223,18 @@ fn mistakes_are_found_from_the_start() {
         quorums: Quorums { phase1, phase2 },
         ..Config::majorities(servers, 2)
     };
-    for (variant, question, config, operations, allowance, steps) in [
+    // The quick searches come first.
+    let cases = [
         (Variant::LosePromise, Question::VotingStep, three(), once, crash, 8),
-        (Variant::LoseVote, Question::VotingStep, three(), once, crash, 12),
         (Variant::ApplyTwice, done_once, three(), once, ONE_BALLOT, 10),
         (Variant::SkipGap, skipped, quorums(2, 1, 2), &[(1, "x=1"), (2, "y=1")], ONE_BALLOT, 10),
+        (Variant::LoseVote, Question::VotingStep, three(), once, crash, 12),
         (Variant::VotesAcrossBallots, learned, quorums(3, 1, 3), once, two_ballots, 10),
         (Variant::WideWindow, Question::VotingStep, changing, &[(1, "+n4"), (2, "x=1")], ONE_BALLOT, 9),
-    ] {
+    ];
+    for (variant, question, config, operations, allowance, steps) in
+        cases.into_iter().take(usual_or_long(3, usize::MAX))
+    {
         assert_found(variant, &question, &Trial { config, start: fresh, operations, allowance }, steps);
     }
 }
@@ -269,7 +274,7 @@ fn a_lease_without_a_margin_is_broken_by_clocks_that_drift() {
     let (verdict, _) = run(model(Config { variants: unguarded, ..drifting.clone() }), u32::MAX);
     let SearchVerdict::Violated { script, .. } = verdict else { panic!("{verdict:?}") };
     assert_eq!(script.len(), 9);
-    let (verdict, seen) = run(model(drifting), if is_long() { 11 } else { 10 });
+    let (verdict, seen) = run(model(drifting), usual_or_long(9, 11));
     eprintln!("with a margin: {verdict:?}, {seen} states");
     assert!(matches!(verdict, SearchVerdict::HoldsWithin(Bound::Depth(_))), "{verdict:?}");
 }
@@ -307,5 +312,8 @@ fn a_window_wider_than_alpha_is_found() {
 #[test]
 fn two_servers_with_one_removed() {
     let config = Config { alpha: Some(1), members: 2, ..Config::majorities(2, 1) };
-    holds(config, &[(1, "-n2"), (1, "x=1")], ONE_BALLOT, 562_422);
+    if is_long() {
+        holds(config.clone(), &[(1, "-n2"), (1, "x=1")], ONE_BALLOT, 562_422);
+    }
+    holds(config, &[(1, "-n2")], ONE_BALLOT, 7_316);
 }

@@ -120,13 +120,13 @@ fn every_mistake() {
     };
     let one = heads.clone().map(with("at 0 propose n1 \"v1\""));
     let two = heads.map(with("at 0 propose n1 \"v1\"\nat 0 propose n2 \"v2\""));
-    compare_all(one.chain(two), false, usual_or_long(58, 60));
+    compare_all(one.chain(two).step_by(usual_or_long(4, 1)), false, usual_or_long(12, 60));
 }
 
 #[test]
 fn every_mistake_where_it_does_harm() {
     let harmful = harmful().into_iter().map(|(text, _)| (text.replace('\n', ", "), text));
-    compare_all(harmful, true, usual_or_long(13, Variant::SYNOD.len()));
+    compare_all(harmful.step_by(usual_or_long(3, 1)), true, usual_or_long(3, Variant::SYNOD.len()));
 }
 
 #[test]

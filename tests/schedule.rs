@@ -3,6 +3,7 @@
 //! A search can deliver a message repeatedly, but a session needs one copy per delivery. After conversion for a
 //! session, a schedule must still violate the same property, and only at its last step.
 
+use crate::common::long::is_long;
 use paxos_playground::engine::node::Variant;
 use paxos_playground::engine::search::{Bounds, Model, Question, Search, SearchVerdict};
 use paxos_playground::engine::world::{PrimaryOrder, Property};
@@ -126,14 +127,12 @@ fn schedules_of_zab_play() {
         ),
         ("nodes 3\nallow ballots 0\nvariant apply-twice", ASKED, 16, DONE_ONCE),
         ("nodes 3\nvariant active-unsynchronized", ASKED, 13, Property::Order(PrimaryOrder::QuorumLogged)),
-        (
-            "nodes 3\nclients 2\nallow ballots 0\nvariant forget-late-joiner",
-            FROM_TWO,
-            28,
-            Property::Order(PrimaryOrder::AnsweredKept),
-        ),
     ] {
         check_log::<Zab<KeyValue>>(of_log);
+    }
+    if is_long() {
+        let head = "nodes 3\nclients 2\nallow ballots 0\nvariant forget-late-joiner";
+        check_log::<Zab<KeyValue>>((head, FROM_TWO, 28, Property::Order(PrimaryOrder::AnsweredKept)));
     }
 }
 

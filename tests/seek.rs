@@ -1,5 +1,5 @@
 //! Property tests of time travel. After any sequence of seeks, commands, undos and redos, each state must equal that of
-//! a replay from the start. `PAXOS_LONG=1` runs 30 times as many cases.
+//! a replay from the start. `PAXOS_LONG=1` runs 90 times as many cases.
 
 use crate::common::golden;
 use crate::common::long::usual_or_long;
@@ -389,12 +389,12 @@ fn all_played_out(session: &Session) -> Session {
 }
 
 fn cases(usual: u32) -> ProptestConfig {
-    let cases = usual_or_long(usual, usual * 30);
+    let cases = usual_or_long(usual, usual * 90);
     ProptestConfig { cases, failure_persistence: None, ..ProptestConfig::default() }
 }
 
 proptest! {
-    #![proptest_config(cases(300))]
+    #![proptest_config(cases(100))]
 
     #[test]
     fn every_state_matches_a_replay_after_random_actions(start in start(), deeds in vec(user_action(), 1..30)) {

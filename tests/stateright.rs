@@ -107,7 +107,7 @@ fn every_scenario_of_the_gallery_that_is_small_enough() {
 #[test]
 fn every_mistake_that_is_small_enough() {
     let mut compared = 0;
-    for variant in Variant::SYNOD {
+    for variant in Variant::SYNOD.into_iter().step_by(usual_or_long(3, 1)) {
         for allow in ["ballots 1", "ballots 1 crashes 1"] {
             let text = text(&format!("variant {}\nallow {allow}", variant.word()), 2);
             let model = StaterightModel::of(&parse(&text).expect("a scenario"));
@@ -115,14 +115,14 @@ fn every_mistake_that_is_small_enough() {
         }
     }
     eprintln!("{compared} compared");
-    assert!(compared >= usual_or_long(10, 22), "only {compared}");
+    assert!(compared >= usual_or_long(2, 22), "only {compared}");
 }
 
 /// Most of these searches stop at the depth of the violation. Completing them would take stateright hours.
 #[test]
 fn every_mistake_where_it_does_harm() {
     let mut compared = 0;
-    for (text, length) in harmful() {
+    for (text, length) in harmful().into_iter().step_by(usual_or_long(3, 1)) {
         let agreed = agree(&StaterightModel::of(&parse(&text).expect("a scenario")), most_states());
         assert!(agreed.is_some() || !is_long(), "too many states: {text}");
         if let Some(agreed) = agreed {
@@ -131,5 +131,5 @@ fn every_mistake_where_it_does_harm() {
         }
     }
     eprintln!("{compared} compared");
-    assert!(compared >= usual_or_long(8, 16), "only {compared}");
+    assert!(compared >= usual_or_long(2, 16), "only {compared}");
 }

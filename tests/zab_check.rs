@@ -186,12 +186,9 @@ fn active_unsynchronized_is_found() {
     assert_found(Variant::ActiveUnsynchronized, PrimaryOrder::QuorumLogged, &trial, 8);
 }
 
-/// Runs only with `PAXOS_LONG=1`, because these searches take minutes.
 #[test]
-fn deep_mistakes_are_found_from_the_initial_state() {
-    if !is_long() {
-        return;
-    }
+#[ignore = "takes minutes: ./dev test full"]
+fn long_searches_find_deep_mistakes_from_the_initial_state() {
     let crash = Allowed { crashes: 1, ..LOOKS };
     let operations: &[(u8, &str)] = &[(1, "x=1"), (1, "x=2")];
     for (variant, property, operations, allowed, steps) in [

@@ -2,7 +2,7 @@
 //! many walks.
 
 use crate::common::golden;
-use crate::common::long::usual_or_long;
+use crate::common::long::{is_long, usual_or_long};
 use crate::common::walk;
 use crate::common::zab;
 use crate::common::zab_walk;
@@ -107,10 +107,11 @@ fn every_property_holds_on_random_walks() {
     assert_eq!(sum.synced.len(), 9, "{:?}", sum.synced);
 }
 
-/// `AckEpochUnwritten` needs a crash between a send and a write, so it gets more crashes and more walks.
+/// `AckEpochUnwritten` needs a crash between a send and a write, so it gets more crashes and more walks. Only the long
+/// form looks for it.
 #[test]
 fn mistakes_are_found() {
-    for variant in Variant::ZAB {
+    for variant in Variant::ZAB.into_iter().filter(|variant| is_long() || *variant != Variant::AckEpochUnwritten) {
         let (seeds, crash_in) = if variant == Variant::AckEpochUnwritten { (3_000, 12) } else { (60, 150) };
         let found = [oracle(3, 2), oracle(5, 2), Config::majorities(3, 2)].into_iter().find_map(|config| {
             let config = with_mistake(config, variant);

@@ -63,13 +63,12 @@ fn check(folder: &Path) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "needs recorded folders; ./dev test runs it if they are beside the clone or in ZOOKEEPER_FILES"]
 fn every_answer_for_the_recorded_folders_is_equal() {
     let beside = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../shared/zookeeper-files");
     let root = std::env::var_os("ZOOKEEPER_FILES").map_or(beside, PathBuf::from);
     let folders: Vec<PathBuf> = entries(&root).into_iter().filter(|path| path.join("answers.json").is_file()).collect();
-    if folders.is_empty() {
-        eprintln!("skipped: {} has no recorded folders", root.display());
-    }
+    assert!(!folders.is_empty(), "{} has no recorded folders", root.display());
     let found: Vec<String> = folders.iter().flat_map(|folder| check(folder)).collect();
     assert!(found.is_empty(), "{}", found.join("\n"));
 }

@@ -10,6 +10,7 @@ mod voting;
 
 use super::*;
 use crate::engine::node::{Ballot, Effect, Projection, Quorums, Value, Vote};
+use crate::long::usual_or_long;
 use crate::protocols::synod::{BallotCause, Config, Learning, Message, Reason, Synod, Write};
 use std::collections::{BTreeMap, BTreeSet};
 use voting::{holds, is_voting_step, safe_at};
@@ -38,7 +39,7 @@ impl WalkRng {
 }
 
 fn times(usual: u64) -> u64 {
-    if std::env::var_os("PAXOS_LONG").is_some() { usual * 40 } else { usual }
+    usual_or_long(usual, usual * 40)
 }
 
 fn node(number: u8) -> NodeId {
@@ -415,7 +416,7 @@ fn check_prefixes(before: &SynodWorld, step: &Step<Synod>) {
 #[test]
 fn every_state_of_a_small_cluster_keeps_every_property() {
     let mut seen: BTreeSet<Vec<u8>> = BTreeSet::new();
-    let start = cluster(3, Learning::Notification, NetworkKind::Set);
+    let start = cluster(usual_or_long(2, 3), Learning::Notification, NetworkKind::Set);
     let mut next = vec![(start, vec![(node(1), value("a")), (node(2), value("b"))])];
     let mut decided = 0;
     while let Some((world, requests)) = next.pop() {
@@ -438,7 +439,7 @@ fn every_state_of_a_small_cluster_keeps_every_property() {
             next.push((after, left));
         }
     }
-    assert!(decided > 1_000, "{decided} of {} states are decided", seen.len());
+    assert!(decided > usual_or_long(10, 1_000), "{decided} of {} states are decided", seen.len());
 }
 
 // ----- the transition relation

@@ -366,7 +366,7 @@ fn a_zookeeper_write_is_searched_from_its_request() {
     };
     let whole = run("");
     assert!(matches!(whole.verdict, CheckVerdict::HoldsWithin(_)), "{:?}", whole.verdict);
-    assert_eq!(whole.covered.distinct, 137_618, "the count quoted in docs/checking.md");
+    assert_eq!(whole.covered.distinct, 137_618, "the count quoted in docs/evidence.md");
     let torn = run("variant torn-multi\n");
     let CheckVerdict::Violated(breach) = torn.verdict else { panic!("{:?}", torn.verdict) };
     assert_eq!((breach.word, breach.length), ("multi-whole", 7));

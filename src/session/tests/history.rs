@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::engine::sim::KEYFRAME_EVENTS;
+use crate::long::usual_or_long;
 use crate::scenario::gallery;
 use crate::session::{EventView, LinkOptions, NodeView, TraceView};
 use std::rc::Rc;
@@ -64,7 +65,7 @@ fn assert_seeks_match(session: &mut Session) {
 
 #[test]
 fn replay_rebuilds_the_history_of_every_gallery_scenario() {
-    for entry in gallery() {
+    for entry in gallery().iter().step_by(usual_or_long(3, 1)) {
         let mut session = Session::new(parse(entry.text).expect("a scenario"));
         session.play_out();
         assert_replay_matches(&session);

@@ -3,6 +3,7 @@
 use super::give;
 use crate::chaos::{ChaosConfig, run};
 use crate::engine::node::Value;
+use crate::long::usual_or_long;
 use crate::scenario::{Scenario, gallery, parse};
 use crate::session::{CellView, EntryView, Session, View};
 use std::collections::BTreeSet;
@@ -94,8 +95,9 @@ fn tracked_losses_match_the_disks_under_random_faults() {
     for head in ["protocol multipaxos\nsnapshots 2", "protocol zab\nsnapshots 2"] {
         let text = format!("paxos 1\n{head}\nnodes 3\nclients 3\nseed 1\nlatency 5..30\ntimeout 200\nallow wipes 1\n");
         let config = ChaosConfig::of(&scenario(&text));
-        let lost: usize =
-            (0..150).map(|seed| check_against_disks(run(&config, seed).script.to_scenario(None), 3_000).len()).sum();
+        let lost: usize = (0..usual_or_long(60, 150))
+            .map(|seed| check_against_disks(run(&config, seed).script.to_scenario(None), 3_000).len())
+            .sum();
         assert!(lost > 0, "{head}: {lost}");
     }
 }

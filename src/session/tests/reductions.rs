@@ -4,6 +4,7 @@ use crate::engine::node::{NodeId, Relabeling, Renamed, Variant};
 use crate::engine::search::{Bounds, Cluster, Fingerprint, Model, Question, Saturated, Search, SearchVerdict};
 use crate::engine::sim::Simulation;
 use crate::engine::world::{Ledger, NetworkKind, Step, World};
+use crate::long::usual_or_long;
 use crate::protocols::raft::Raft;
 use crate::protocols::{ProtocolName, with_protocol};
 use crate::scenario::{Scenario, ScenarioProtocol, allowance_of, parse, requests_of};
@@ -57,7 +58,7 @@ fn compare_reductions<P: ScenarioProtocol>(example: &Example) {
 fn compare_every_mistake(protocol: ProtocolName) {
     let examples: Vec<_> = Variant::ALL.into_iter().filter_map(|mistake| Example::of(protocol, mistake)).collect();
     assert!(examples.len() >= 7);
-    for example in examples {
+    for example in examples.into_iter().step_by(usual_or_long(3, 1)) {
         with_protocol!(protocol, P => compare_reductions::<P>(example));
     }
 }
@@ -195,7 +196,7 @@ fn states_that_abstraction_merges_have_the_same_successors() {
         let mut model = saturated_raft(lines);
         let (mut waiting, mut merged) = (model.initial_states(), 0);
         let mut seen: HashMap<Fingerprint, (Fingerprint, BTreeSet<Fingerprint>)> = HashMap::new();
-        while let Some(state) = waiting.pop().filter(|_| seen.len() < 3_000) {
+        while let Some(state) = waiting.pop().filter(|_| seen.len() < usual_or_long(600, 3_000)) {
             let next = successors(&mut model, &state);
             let fingerprints = next.iter().map(|next| model.fingerprint(next)).collect();
             let plain = model.cluster().fingerprint(&state);
@@ -207,6 +208,6 @@ fn states_that_abstraction_merges_have_the_same_successors() {
                 waiting.extend(next);
             }
         }
-        assert!(merged > 100, "{lines}: {merged}");
+        assert!(merged > usual_or_long(10, 100), "{lines}: {merged}");
     }
 }

@@ -1,5 +1,6 @@
 use super::*;
 use crate::engine::search::{Bounds, Coverage, Search, SearchVerdict};
+use crate::long::is_long;
 
 fn majorities(acceptors: u8, values: u8, highest_ballot: u8) -> Constants {
     Constants { acceptors, values, highest_ballot, quorums: Quorums::majorities(acceptors) }
@@ -119,7 +120,7 @@ fn counterexamples_have_the_expected_lengths() {
     let mut all = SpecMistake::ALL.map(SpecMistake::name);
     all.sort_unstable();
     assert_eq!(listed, all);
-    for (mutation, highest_ballot, length) in FOUND {
+    for (mutation, highest_ballot, length) in FOUND.into_iter().filter(|(_, ballot, _)| is_long() || *ballot < 3) {
         let found = shortest(mutation, highest_ballot, true);
         assert_eq!(found, length, "{} with ballots 0..{highest_ballot}", mutation.name());
         if highest_ballot == 1 {

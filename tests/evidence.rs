@@ -1,4 +1,4 @@
-//! Repeats the searches in the tables of docs/raft.md. `PAXOS_LONG=1` includes the large ones.
+//! Repeats the searches in the tables of docs/evidence.md. `PAXOS_LONG=1` includes the large ones.
 #![cfg(feature = "cli")]
 
 use crate::common::long::usual_or_long;
@@ -9,7 +9,7 @@ use serde_json::Value;
 
 /// Returns the cells of each row of the table whose header starts with this text.
 fn table(header: &str) -> Vec<Vec<&'static str>> {
-    let lines = include_str!("../docs/raft.md").lines().skip_while(|line| !line.starts_with(header));
+    let lines = include_str!("../docs/evidence.md").lines().skip_while(|line| !line.starts_with(header));
     let rows = lines.skip(2).take_while(|line| line.starts_with('|'));
     let rows: Vec<_> = rows.map(|row| row.trim_matches('|').split('|').map(str::trim).collect()).collect();
     assert!(!rows.is_empty(), "{header}");
@@ -25,7 +25,7 @@ fn number(cell: &str) -> u64 {
 }
 
 fn is_quick(states: &str) -> bool {
-    number(states) <= usual_or_long(130_000, u64::MAX)
+    number(states) <= usual_or_long(40_000, u64::MAX)
 }
 
 /// Converts a cell with settings and requests to a scenario. The clients take turns to make the requests.
@@ -40,7 +40,10 @@ fn scenario(cell: &str) -> String {
 
 fn check(text: &str, options: &str) -> Value {
     let arguments: Vec<_> = ["check", "-", "--json"].into_iter().chain(options.split_whitespace()).collect();
-    one_object(&run_cli_with(&arguments, text.as_bytes()).stdout)
+    let output = run_cli_with(&arguments, text.as_bytes());
+    let found = one_object(&output.stdout);
+    assert_eq!(output.status, Some(i32::from(found["verdict"] == "violated")), "{text}{found}");
+    found
 }
 
 #[track_caller]
@@ -52,11 +55,51 @@ fn assert_found(mistake: &str, cell: &str, options: &str, [property, steps, stat
     passing_transcript(found["scenario"].as_str().expect("a scenario"));
 }
 
+#[track_caller]
+fn assert_holds(text: &str, states: &str) -> Value {
+    let found = check(text, "");
+    assert_eq!((&found["verdict"], &found["distinct"]), (&"holds".into(), &number(states).into()), "{text}");
+    found
+}
+
+#[test]
+fn the_listed_synod_clusters_hold() {
+    for row in table("| proposers | ballots each |") {
+        let [proposers, ballots, crashes, states] = row[..] else { panic!("{row:?}") };
+        let requests: String = (1..=number(proposers)).map(|n| format!("at 0 propose n{n} \"v{n}\"\n")).collect();
+        if is_quick(states) {
+            assert_holds(&format!("paxos 1\nnodes 3\nallow ballots {ballots} crashes {crashes}\n{requests}"), states);
+        }
+    }
+}
+
+#[test]
+fn the_listed_logs_hold() {
+    let mut protocol = "";
+    for row in table("| protocol | servers |") {
+        let [first, servers, commands, ballots, crashes, breaks, states, depth] = row[..] else { panic!("{row:?}") };
+        protocol = match first {
+            "Multi-Paxos" => "multipaxos",
+            "Raft" => "raft",
+            "Zab" => "zab",
+            _ => protocol,
+        };
+        let snapshots = if first.contains("snapshot") { "snapshots 1\n" } else { "" };
+        let breaks = if breaks == "-" { String::new() } else { format!(" breaks {breaks}") };
+        let allow = format!("allow ballots {ballots} crashes {crashes}{breaks}");
+        let requests: String = (1..=number(commands)).map(|n| format!("at 0 propose c1 \"x={n}\"\n")).collect();
+        let text = format!("paxos 1\nprotocol {protocol}\nnodes {servers}\n{snapshots}{allow}\n{requests}");
+        if is_quick(states) {
+            assert_eq!(assert_holds(&text, states)["depth"], number(depth) + 1, "{text}");
+        }
+    }
+}
+
 const COMPLETE: &str = "| mistake | settings and requests | property |";
 const LIMITED: &str = "| mistake | settings and requests | timeouts |";
 
 #[test]
-fn every_mistake_has_a_search_from_the_start() {
+fn every_raft_mistake_has_a_search_from_the_start() {
     let rows = [table(COMPLETE), table(LIMITED)].concat();
     for mistake in Variant::ALL.into_iter().filter(|mistake| ProtocolName::Raft.makes(*mistake)) {
         assert!(rows.iter().any(|row| row[0].trim_matches('`') == mistake.word()), "{mistake:?}");
@@ -91,12 +134,11 @@ fn limited_searches_find_their_mistakes_and_nothing_without_them() {
 }
 
 #[test]
-fn the_listed_clusters_hold_without_a_mistake() {
+fn the_listed_raft_clusters_hold_without_a_mistake() {
     for row in table("| servers | settings and requests |") {
         let [servers, cell, states] = row[..] else { panic!("{row:?}") };
         if is_quick(states) {
-            let found = check(&scenario(&format!("`nodes {servers}`, {cell}")), "");
-            assert_eq!((&found["verdict"], &found["distinct"]), (&"holds".into(), &number(states).into()), "{cell}");
+            assert_holds(&scenario(&format!("`nodes {servers}`, {cell}")), states);
         }
     }
 }
