@@ -1,7 +1,7 @@
 //! # Browser tests and measuring tools for the built page
 //!
 //! One WebDriver suite runs in Chromium, Firefox and WebKit. `./dev test e2e` installs the browsers and tests `dist/`.
-//! `./dev test e2e chromium --filter smoke` runs a part.
+//! `./dev test e2e chromium --filter smoke` runs a part. `cases/selection.rs` lists the cases that CI runs.
 //!
 //! ## Adding a case
 //!
@@ -22,12 +22,12 @@
 //! List a new module in `cases/mod.rs`, and follow these rules:
 //!
 //! - Find elements with `find`, `click` and `fill`. Use a class or an id only for an element without a name.
-//! - Do not sleep. Every query waits for up to [`page::TIMEOUT`]. Several cases run at once, so the machine may be
-//!   slow. Pause the page before clicking a moving element.
+//! - Wait for a state, never for a duration. Every query waits for up to [`page::TIMEOUT`], and
+//!   [`Page::idle`](page::Page::idle) waits for the page's own timers. Pause the page before clicking a moving element.
 //! - Do not race the page. Call `slow_down` before playing a run that the case must pause, and use `Fault::Held` for
 //!   a slow network. A case must still pass if each of its commands arrives half a second late.
 //! - Each `fixture.open` returns a separate browser with empty storage, so two calls act as two users.
-//! - Every engine runs every case. If a case needs one engine's features, return early in the others and say why.
+//! - If a case cannot run in an engine or on a debug build, end it with the error [`Ignored`](suite::Ignored).
 //!
 //! A failed case prints its console output and leaves screenshots in `target/e2e/`.
 //!
@@ -63,7 +63,8 @@ use options::Options;
 use std::process::ExitCode;
 
 const USAGE: &str = "\
-e2e test    [--engine chromium|firefox|webkit] [--filter TEXT,…] [--at-a-time N] [--dir dist] [--out target/e2e]
+e2e test    [--engine chromium|firefox|webkit] [--cases quick|release|all] [--filter TEXT,…] [--at-a-time N]
+            [--dir dist] [--out target/e2e]
 e2e shot    [FILE][#LINK] [--actions '…'] [--out shot.png] …   takes a screenshot (`e2e shot --help`)
 e2e measure [FILE][#LINK] [--seconds N] …                      main-thread time and frame rate (`e2e measure --help`)
 e2e bench   [--stateright N] [--largest] …                     the checker's speed in the page (`e2e bench --help`)

@@ -26,7 +26,7 @@ ten frames, and 25 nodes with about 300 messages in flight. Bare pages with 12 a
   --long N             plays a log of N commands at full speed, then measures seeking and memory
   --protocol WORD      with --long: multipaxos (default), zab or zookeeper
   --clients N          with --long: the number of clients (1)
-  --profile FILE       with --long: saves a CPU profile of the seeks (build with SPLIT_NAMES=1 for function names)
+  --profile FILE       with --long: saves a CPU profile of the seeks (build with WASM_NAMES=1 for function names)
   --playgrounds        measures load time, size and frame rate of pages with 1, 3 and 10 playgrounds (needs Node.js)
   --mermaid FOLDER     with --playgrounds: also measures Mermaid diagrams, using the npm package in FOLDER
   --znodes N           measures scrolling through a ZooKeeper tree with N nodes

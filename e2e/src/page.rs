@@ -436,6 +436,12 @@ impl Page {
         Ok(())
     }
 
+    /// Waits until a paused page has no frame or short timer pending. It has then ended its animation, drawn its
+    /// deferred parts, moved the focus and saved its run.
+    pub async fn idle(&self) -> Result<()> {
+        self.until("the page is idle", "return window.__probe.isIdle()").await.map(drop)
+    }
+
     /// Returns the visible text.
     pub async fn text(&self) -> Result<String> {
         self.text_of("return document.body.innerText").await

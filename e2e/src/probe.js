@@ -8,6 +8,20 @@
     const { f } = new WebAssembly.Instance(new WebAssembly.Module(new Uint8Array(bytes))).exports;
     setTimeout(() => f());
   };
+  // The frames and short timers that the page waits for. Longer timers only hide notices or give up on a request.
+  const SHORT_MILLISECONDS = 1000;
+  const pendingOf = (start, cancel) => {
+    const [pending, realStart, realCancel] = [new Set(), window[start], window[cancel]];
+    window[start] = (callback, delay, ...rest) => {
+      const id = realStart((...values) => (pending.delete(id), callback(...values)), delay, ...rest);
+      if (!(delay > SHORT_MILLISECONDS)) pending.add(id);
+      return id;
+    };
+    window[cancel] = (id) => (pending.delete(id), realCancel(id));
+    return pending;
+  };
+  const pending = [pendingOf("setTimeout", "clearTimeout"), pendingOf("requestAnimationFrame", "cancelAnimationFrame")];
+  seen.isIdle = () => pending.every((ids) => ids.size === 0);
   addEventListener(
     "securitypolicyviolation",
     (event) => seen.violations.push(`${event.effectiveDirective} forbids ${event.blockedURI} (${event.sourceFile}:${event.lineNumber}) ${event.sample}`),

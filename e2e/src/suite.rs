@@ -1,12 +1,13 @@
 //! Runs the cases in each engine and counts the results.
 
 use crate::browser::{Browser, Browsers, Engine, Preferences};
-use crate::cases;
+use crate::cases::Selection;
 use crate::options::Options;
 use crate::page::Page;
 use crate::server::Site;
-use anyhow::{Result, bail};
+use anyhow::{Result, bail, ensure};
 use std::cell::RefCell;
+use std::fmt;
 use std::path::{Path, PathBuf};
 use std::pin::Pin;
 use std::rc::Rc;
@@ -28,6 +29,30 @@ pub type Running = Pin<Box<dyn Future<Output = Result<()>>>>;
 pub struct Case {
     pub name: &'static str,
     pub run: fn(Fixture) -> Running,
+}
+
+impl Case {
+    /// Returns the name as `module::function`.
+    pub fn short_name(&self) -> &'static str {
+        self.name.trim_start_matches("e2e::cases::")
+    }
+}
+
+/// The error of a case that cannot run in this engine or on this build. It holds the reason.
+#[derive(Debug)]
+pub struct Ignored(pub &'static str);
+
+impl fmt::Display for Ignored {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str(self.0)
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Verdict {
+    Passed,
+    Failed,
+    Ignored,
 }
 
 /// Builds the table of a module's cases from a list of functions. Each case is named `module::function`.
@@ -77,6 +102,12 @@ impl Fixture {
         Ok(std::fs::read_to_string(self.dist.join("index.html"))?.contains("data-second"))
     }
 
+    /// Ends the case as ignored unless the build is split.
+    pub fn needs_split_build(&self) -> Result<()> {
+        ensure!(self.is_split()?, Ignored("only a release build has a second WebAssembly file"));
+        Ok(())
+    }
+
     /// Fails if the page violated its security policy, logged an error or warning, or sent a request to another origin.
     pub async fn expect_no_errors(&self, page: &Page) -> Result<()> {
         let mut errors = page.errors().await?;
@@ -92,7 +123,7 @@ impl Fixture {
     }
 }
 
-/// `e2e test`. Returns whether every case passed.
+/// `e2e test`. Returns whether no case failed.
 pub async fn run(mut options: Options) -> Result<bool> {
     let engines = match options.value("--engine")?.as_deref() {
         None | Some("all") => Engine::ALL.to_vec(),
@@ -102,6 +133,7 @@ pub async fn run(mut options: Options) -> Result<bool> {
             .collect::<Result<_>>()?,
     };
     let filter = options.value("--filter")?.unwrap_or_default();
+    let selection = options.parsed("--cases", Selection::All)?;
     let dist = PathBuf::from(options.value("--dir")?.unwrap_or_else(|| "dist".into()));
     let out = PathBuf::from(options.value("--out")?.unwrap_or_else(|| "target/e2e".into()));
     let at_a_time: usize = options.parsed("--at-a-time", 1)?;
@@ -109,11 +141,15 @@ pub async fn run(mut options: Options) -> Result<bool> {
     if !dist.join("index.html").is_file() {
         bail!("{} holds no built page; ./dev build makes it", dist.display());
     }
+    let mut cases = selection.cases()?;
+    cases.retain(|case| filter.split(',').any(|part| case.short_name().contains(part)));
+    ensure!(!cases.is_empty(), "no case has “{filter}” in its name");
+    cases.sort_by_key(|case| (!case.name.contains(LONGEST), case.short_name().starts_with(FRAME_TIMING)));
     let mut passed = true;
     for engine in engines {
         let browsers = Browsers::new(&out)?;
         let runner = Runner { engine, dist: dist.clone(), out: out.clone(), browsers, idle: RefCell::default() };
-        passed &= Rc::new(runner).run_all(&filter, at_a_time).await;
+        passed &= Rc::new(runner).run_all(&cases, at_a_time).await;
     }
     Ok(passed)
 }
@@ -128,22 +164,18 @@ struct Runner {
 }
 
 impl Runner {
-    /// Runs the cases whose name contains one of the comma-separated parts of `filter`. Returns whether all passed.
-    async fn run_all(self: Rc<Self>, filter: &str, at_a_time: usize) -> bool {
+    /// Returns whether no case failed.
+    async fn run_all(self: Rc<Self>, cases: &[&'static Case], at_a_time: usize) -> bool {
         println!("\n{}", self.engine);
-        let named = cases::all().map(|case| (case, case.name.trim_start_matches("e2e::cases::")));
-        let mut queue: Vec<_> = named.filter(|(_, name)| filter.split(',').any(|part| name.contains(part))).collect();
-        queue.sort_by_key(|(_, name)| (!name.contains(LONGEST), name.starts_with(FRAME_TIMING)));
-        let total = queue.len();
         let (workers, mut running) = (LocalSet::new(), JoinSet::new());
-        let mut queue = queue.into_iter();
-        let mut passed = 0;
+        let mut queue = cases.iter();
+        let mut verdicts = Vec::new();
         loop {
-            for (case, name) in queue.by_ref().take(at_a_time.max(1) - running.len()) {
-                running.spawn_local_on(self.clone().run_case(case, name), &workers);
+            for case in queue.by_ref().take(at_a_time.max(1) - running.len()) {
+                running.spawn_local_on(self.clone().run_case(case), &workers);
             }
             match workers.run_until(running.join_next()).await {
-                Some(Ok(Ok(passes))) => passed += usize::from(passes),
+                Some(Ok(Ok(verdict))) => verdicts.push(verdict),
                 Some(Ok(Err(error))) => println!("a case could not start: {error:#}"),
                 Some(Err(panic)) => println!("a case panicked: {panic}"),
                 None => break,
@@ -152,13 +184,17 @@ impl Runner {
         for browser in self.idle.take() {
             browser.close().await;
         }
-        let verdict = if passed == total { "ok" } else { "FAILED" };
-        println!("{} test result: {verdict}. {passed} passed; {} failed", self.engine, total - passed);
-        passed == total
+        let count = |wanted| verdicts.iter().filter(|verdict| **verdict == wanted).count();
+        let (passed, ignored) = (count(Verdict::Passed), count(Verdict::Ignored));
+        let failed = cases.len() - passed - ignored;
+        let result = if failed == 0 { "ok" } else { "FAILED" };
+        println!("{} test result: {result}. {passed} passed; {failed} failed; {ignored} ignored", self.engine);
+        failed == 0
     }
 
-    /// Runs a case on origins of its own and prints the result. Returns whether it passed.
-    async fn run_case(self: Rc<Self>, case: &Case, name: &str) -> Result<bool> {
+    /// Runs a case on origins of its own and prints the result.
+    async fn run_case(self: Rc<Self>, case: &Case) -> Result<Verdict> {
+        let name = case.short_name();
         let fixture = Fixture {
             engine: self.engine,
             site: Rc::new(Site::start(&self.dist, "/some/where/", 0, true).await?),
@@ -172,23 +208,31 @@ impl Runner {
         let outcome = outcome.unwrap_or_else(|_| bail!("timed out after {CASE_LIMIT:?}"));
         let pages = fixture.pages.take();
         let seconds = started.elapsed().as_secs_f64();
-        match &outcome {
-            Ok(()) => println!("test {name} ... ok ({seconds:.1} s)"),
+        let verdict = match outcome {
+            Ok(()) => {
+                println!("test {name} ... ok ({seconds:.1} s)");
+                Verdict::Passed
+            }
+            Err(reason) if reason.is::<Ignored>() => {
+                println!("test {name} ... ignored, {reason}");
+                Verdict::Ignored
+            }
             Err(error) => {
                 println!("test {name} ... FAILED ({seconds:.1} s)\n    {}: {error:#}", self.engine);
                 report(&pages, &self.out.join(format!("{}-{}", self.engine, name.replace("::", "-")))).await;
+                Verdict::Failed
             }
-        }
+        };
         for Page { browser } in pages.into_iter().filter_map(Rc::into_inner) {
             // Reuse a browser only if the case passed. A failed case may leave it in any state.
-            let is_reusable = outcome.is_ok() && !browser.is_spoiled.get();
+            let is_reusable = verdict == Verdict::Passed && !browser.is_spoiled.get();
             if is_reusable && matches!(tokio::time::timeout(RESET_LIMIT, browser.reset()).await, Ok(Ok(()))) {
                 self.idle.borrow_mut().push(browser);
             } else {
                 browser.close().await;
             }
         }
-        Ok(outcome.is_ok())
+        Ok(verdict)
     }
 
     /// Returns an idle browser if one fits, or else a new one.

@@ -39,6 +39,8 @@ const DECLARATIONS: &str = include_str!("../../../www/paxos.d.ts");
 
 /// The file of expected values. The native test `determinism::golden_values_are_handed_to_the_browsers` writes it.
 const GOLDEN: &str = "tmp/golden.json";
+/// The cases that read that file. The others can run before the native tests are built.
+const WITH_GOLDEN_VALUES: [&str; 2] = ["draws_and_digests_are_the_golden_ones", "chaos_finds_what_it_finds_natively"];
 
 const CALL: &str = "
     const [script, name, base, given, done] = arguments;
@@ -46,11 +48,15 @@ const CALL: &str = "
         .then(([cases, { load }]) => cases[name]({ ...given, base, load }))
         .then(() => done(null), (error) => done(`${error}\\n${error.stack ?? ''}`))";
 
-async fn run(fixture: &Fixture, name: &str) -> Result<()> {
+fn golden_values() -> Result<Value> {
     let target = std::env::var("CARGO_TARGET_DIR").unwrap_or_else(|_| "target".into());
     let golden = std::fs::read_to_string(format!("{target}/{GOLDEN}"))
         .context("the native values are missing: `cargo test --test all determinism::` writes them")?;
-    let golden: Value = serde_json::from_str(&golden)?;
+    Ok(serde_json::from_str(&golden)?)
+}
+
+async fn run(fixture: &Fixture, name: &str) -> Result<()> {
+    let golden = if WITH_GOLDEN_VALUES.contains(&name) { golden_values()? } else { Value::Null };
     let script = fixture.elsewhere.put("/api-cases.js", SCRIPT);
     let host = fixture.elsewhere.put("/api-host.html", "<!doctype html><html lang=en><head><title>host</title></head>");
     let page = fixture.blank(&Preferences::default()).await?;

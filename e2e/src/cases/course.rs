@@ -15,6 +15,7 @@ use std::rc::Rc;
 pub const CASES: &[Case] = cases![
     right_answers_finish_every_lesson_in_both_languages,
     wrong_answers_show_their_harm_and_stay_in_the_summary,
+    the_quiz_marks_an_answer,
     progress_on_the_path_carries_over,
     playing_past_the_end_of_a_lesson_keeps_next,
     a_lesson_shows_the_run_and_the_client_of_its_caption,
@@ -22,6 +23,7 @@ pub const CASES: &[Case] = cases![
 ];
 
 const RESULT: &str = "#course/result";
+const LAST_QUESTION: &str = "#course/holder-cut-off";
 const FIRST_SUMMARY: &str = "#course/chapter-1";
 const MAX_SCREENS: usize = 200;
 
@@ -100,6 +102,18 @@ async fn wrong_answers_show_their_harm_and_stay_in_the_summary(fixture: Fixture)
     let all_wrong = format!("return document.querySelectorAll('.review .bad').length === {}", right.len());
     page.until("the summary shows the first answers", &all_wrong).await?;
     expect_no_violation(&page, "in a summary").await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn the_quiz_marks_an_answer(fixture: Fixture) -> Result<()> {
+    let page = fixture.blank(&Preferences { reduced_motion: true, ..Preferences::default() }).await?;
+    page.goto(&fixture.site.url(&format!("index.html{LAST_QUESTION}"))).await?;
+    let right = walk(&page, &Picks::new(), RESULT).await?.remove(0)["right"].take();
+    page.script("localStorage.clear(); location.hash = arguments[0]", vec![json!(LAST_QUESTION)]).await?;
+    page.reload().await?;
+    walk(&page, &Picks::from_iter([(LAST_QUESTION.to_owned(), right)]), RESULT).await?;
+    page.until("the result counts one right answer", "return document.querySelector('.reading progress').value === 1")
+        .await?;
     fixture.expect_no_errors(&page).await
 }
 

@@ -6,7 +6,7 @@ use crate::browser::{Engine, Preferences};
 use crate::cases;
 use crate::page::Page;
 use crate::server::{Fault, Site};
-use crate::suite::{Case, Fixture};
+use crate::suite::{Case, Fixture, Ignored};
 use anyhow::{Result, ensure};
 use fantoccini::elements::Element;
 use serde_json::{Value, json};
@@ -217,11 +217,10 @@ async fn elements_share_the_compiled_module(fixture: Fixture) -> Result<()> {
     expect_no_errors(&page).await
 }
 
+const NO_WHEEL: Ignored = Ignored("the wheel events of WebKit's driver never scroll a page");
+
 async fn a_wheel_over_the_element_scrolls_the_page(fixture: Fixture) -> Result<()> {
-    // Skip WebKit, because its driver's wheel events never scroll a page.
-    if fixture.engine == Engine::Webkit {
-        return Ok(());
-    }
+    ensure!(fixture.engine != Engine::Webkit, NO_WHEEL);
     let playground = playground(&fixture).await?;
     let elements = format!(
         "<paxos-playground><pre>{}</pre></paxos-playground>{}",
@@ -253,9 +252,7 @@ async fn a_wheel_over_the_element_scrolls_the_page(fixture: Fixture) -> Result<(
 }
 
 async fn a_frame_scrolls_only_when_focused(fixture: Fixture) -> Result<()> {
-    if fixture.engine == Engine::Webkit {
-        return Ok(());
-    }
+    ensure!(fixture.engine != Engine::Webkit, NO_WHEEL);
     let playground = playground(&fixture).await?;
     let lesson = "<p>The lesson goes on.</p>".repeat(100);
     let page =

@@ -5,11 +5,12 @@ use super::person::{
 };
 use crate::browser::Preferences;
 use crate::cases;
-use crate::page::{Page, starts_with};
+use crate::page::{Page, TIMEOUT, poll_delay, starts_with};
 use crate::server::Site;
 use crate::suite::{Case, Fixture};
 use anyhow::{Context, Result, ensure};
 use fantoccini::wd::WindowHandle;
+use std::time::Instant;
 
 pub const CASES: &[Case] = cases![
     the_tutorial_passes_and_plays,
@@ -232,11 +233,12 @@ async fn a_shared_frame_links_to_its_run(fixture: Fixture) -> Result<()> {
 
 /// Waits for a second window to open.
 async fn another_window(page: &Page, this: &WindowHandle) -> Result<WindowHandle> {
-    for _ in 0..100 {
+    let deadline = Instant::now() + TIMEOUT;
+    while Instant::now() < deadline {
         if let Some(other) = page.browser.client.windows().await?.into_iter().find(|window| window != this) {
             return Ok(other);
         }
-        tokio::time::sleep(std::time::Duration::from_millis(100)).await;
+        poll_delay(deadline).await;
     }
     anyhow::bail!("no other window opened")
 }

@@ -3,7 +3,7 @@
 use super::person::press_and_advance;
 use crate::browser::Engine;
 use crate::cases;
-use crate::suite::{Case, Fixture};
+use crate::suite::{Case, Fixture, Ignored};
 use anyhow::{Result, ensure};
 use serde_json::json;
 
@@ -22,9 +22,7 @@ const DRAWINGS_HAVE_SYSTEM_COLORS: &str = "return ['.node-name', '.spacetime-nam
     getComputedStyle(document.querySelector(text)).fill === getComputedStyle(document.documentElement).color)";
 
 async fn the_focus_the_current_line_and_the_drawings_stay_visible(fixture: Fixture) -> Result<()> {
-    if fixture.engine != Engine::Chromium {
-        return Ok(());
-    }
+    ensure!(fixture.engine == Engine::Chromium, Ignored("only Chromium's driver can force colours"));
     let page = fixture.open("index.html").await?;
     press_and_advance(&page, "ArrowRight").await?;
     for (system, theme) in [("dark", "light"), ("light", "dark")] {

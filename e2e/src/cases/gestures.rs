@@ -8,7 +8,7 @@ use crate::axe::expect_no_violation;
 use crate::browser::{Endpoint, Engine, Preferences};
 use crate::cases;
 use crate::page::{Page, starts_with};
-use crate::suite::{Case, Fixture};
+use crate::suite::{Case, Fixture, Ignored};
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 use std::f64::consts::TAU;
@@ -156,11 +156,8 @@ async fn a_large_window_magnifies_the_diagram_and_its_clicks(fixture: Fixture) -
 }
 
 async fn gestures_by_touch_leave_scrolling(fixture: Fixture) -> Result<()> {
+    ensure!(fixture.engine == Engine::Chromium, Ignored("only the touches of Chromium's driver scroll a page"));
     let page = halfway(&fixture).await?;
-    // This case relies on Chromium's driver, whose touches also scroll the page.
-    if page.engine() != Engine::Chromium {
-        return Ok(());
-    }
     page.resize(390, 844).await?;
     perform(&page, "touch", stroke(&off_link(&page).await?, 0)).await?;
     count_is(&page, MESSAGE, 0).await?;

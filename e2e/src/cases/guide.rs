@@ -10,7 +10,6 @@ use crate::page::{Page, containing};
 use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
 use std::rc::Rc;
-use std::time::Duration;
 
 pub const CASES: &[Case] = cases![
     playback_pauses_at_captions,
@@ -39,7 +38,7 @@ async fn playback_pauses_at_captions(fixture: Fixture) -> Result<()> {
     page.find("button", "Go on").await?;
     page.says("Phase 1, prepare: n1 starts ballot 1.n1").await?;
     let waits_at = moment(&page).await?;
-    tokio::time::sleep(Duration::from_millis(600)).await;
+    page.idle().await?;
     ensure!(moment(&page).await? == waits_at, "playback did not pause at the caption");
     expect_no_violation(&page, "at a caption").await?;
     page.press("Space").await?;

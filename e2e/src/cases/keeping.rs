@@ -1,6 +1,6 @@
 //! Saving runs per tab, and recovering from network and storage failures.
 
-use super::person::{command_node, node_is, open_dialog, outlast_timers, shared_link, step_to, until_moment};
+use super::person::{command_node, node_is, open_dialog, shared_link, step_to, until_moment};
 use crate::browser::Preferences;
 use crate::cases;
 use crate::page::{Page, containing, starts_with};
@@ -27,9 +27,6 @@ pub const CASES: &[Case] = cases![
     resizing_during_loading_does_not_block,
 ];
 
-/// Longer than the delay after which the page saves a run.
-const SAVE_MILLISECONDS: u32 = 700;
-
 /// Opens `url` in a new tab and switches to it. Returns the previous tab.
 async fn new_tab(page: &Page, url: &str) -> Result<fantoccini::wd::WindowHandle> {
     let before = page.browser.client.window().await?;
@@ -45,7 +42,7 @@ async fn crash(page: &Page, node: &str) -> Result<()> {
     command_node(page, node, "Crash").await?;
     page.press("Escape").await?;
     node_is(page, node, &format!("{node}, down")).await?;
-    outlast_timers(page, SAVE_MILLISECONDS).await
+    page.idle().await
 }
 
 async fn again(page: &Page) -> Result<()> {
@@ -65,10 +62,9 @@ async fn open(fixture: &Fixture, site: &Site) -> Result<Rc<Page>> {
     Ok(page)
 }
 
-/// Waits for the second WebAssembly file. Returns false if the build is not split.
-async fn complete(page: &Page, fixture: &Fixture) -> Result<bool> {
-    let split = fixture.is_split()?;
-    if split {
+/// Waits for the second WebAssembly file, if the build has one.
+async fn complete(page: &Page, fixture: &Fixture) -> Result<()> {
+    if fixture.is_split()? {
         page.until("the second file is there", "return performance.getEntriesByName('paxos-complete').length").await?;
         page.until(
             "the error panel's styles have loaded",
@@ -76,7 +72,7 @@ async fn complete(page: &Page, fixture: &Fixture) -> Result<bool> {
         )
         .await?;
     }
-    Ok(split)
+    Ok(())
 }
 
 /// Each tab reloads its own run. A new tab opens the most recently changed run.
@@ -123,7 +119,7 @@ async fn viewing_a_link_keeps_the_saved_run(fixture: Fixture) -> Result<()> {
     new_tab(&page, &link).await?;
     until_moment(&page, "41+1").await?;
     step_to(&page, "42+1").await?;
-    outlast_timers(&page, SAVE_MILLISECONDS).await?;
+    page.idle().await?;
     again(&page).await?;
     // The reload keeps the position.
     until_moment(&page, "42+1").await?;
@@ -192,11 +188,10 @@ async fn full_storage_does_not_restore_a_stale_run(fixture: Fixture) -> Result<(
 
 /// The second WebAssembly file loads right after the first screen, so the page then works offline.
 async fn the_second_file_loads_without_user_input(fixture: Fixture) -> Result<()> {
+    fixture.needs_split_build()?;
     let site = own_site(&fixture).await?;
     let page = open(&fixture, &site).await?;
-    if !complete(&page, &fixture).await? {
-        return Ok(());
-    }
+    complete(&page, &fixture).await?;
     site.fail("", Fault::Cut);
     step_to(&page, "20+1").await?;
     crash(&page, "n3").await?;
@@ -205,12 +200,10 @@ async fn the_second_file_loads_without_user_input(fixture: Fixture) -> Result<()
 
 /// While offline, the first action shows a message and waits for the network.
 async fn the_page_waits_for_the_network_and_goes_on(fixture: Fixture) -> Result<()> {
+    fixture.needs_split_build()?;
     let site = own_site(&fixture).await?;
     site.fail("app_second.wasm", Fault::Cut);
     let page = open(&fixture, &site).await?;
-    if !fixture.is_split()? {
-        return Ok(());
-    }
     page.until("the rescue script has loaded", "return document.querySelector('link[href*=\"panic.css\"]')").await?;
     site.fail("", Fault::Cut);
     page.press("ArrowRight").await?;
@@ -226,12 +219,10 @@ async fn the_page_waits_for_the_network_and_goes_on(fixture: Fixture) -> Result<
 
 /// The page shows a loading message and stays responsive.
 async fn a_slow_network_stops_nothing(fixture: Fixture) -> Result<()> {
+    fixture.needs_split_build()?;
     let site = own_site(&fixture).await?;
     site.fail("app_second.wasm", Fault::Held);
     let page = open(&fixture, &site).await?;
-    if !fixture.is_split()? {
-        return Ok(());
-    }
     page.click("button", "Share").await?;
     page.says("Loading the rest of the playground").await?;
     // A blocked page would draw no frame while the server holds the file.
@@ -283,9 +274,7 @@ async fn input_during_loading_is_replayed_in_order(fixture: Fixture) -> Result<(
 
 /// After a deployment, the second file is missing or belongs to another build. The page offers to reload.
 async fn a_new_version_is_distinguished_from_a_failure(fixture: Fixture) -> Result<()> {
-    if !fixture.is_split()? {
-        return Ok(());
-    }
+    fixture.needs_split_build()?;
     let mut other = std::fs::read(fixture.dist.join("app_second.wasm"))?;
     let mark = other.windows(2).position(|two| two == b"~b").context("the module has no build ID")? + 2;
     other[mark] = if other[mark] == b'1' { b'2' } else { b'1' };

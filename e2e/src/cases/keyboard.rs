@@ -21,7 +21,7 @@ async fn focus_is(page: &Page, wanted: &str) -> Result<()> {
         if std::time::Instant::now() > deadline {
             bail!("the focus should be on “{wanted}”, and is on “{focused}”");
         }
-        tokio::time::sleep(std::time::Duration::from_millis(40)).await;
+        crate::page::poll_delay(deadline).await;
     }
 }
 

@@ -1,6 +1,6 @@
 //! Replicated logs: elections, the log table, leader failures, requests and comparison runs.
 
-use super::check::play_text;
+use super::input::paste_text;
 use super::person::{
     call_api, command_node, digest, follow, moment, node_is, open_from_gallery, open_node, propose, shared_link,
     step_to, tick, until_moment, why_says,
@@ -8,18 +8,19 @@ use super::person::{
 use crate::axe::expect_no_violation;
 use crate::browser::Preferences;
 use crate::cases;
-use crate::page::{Page, TIMEOUT, containing};
+use crate::page::{Page, TIMEOUT, containing, poll_delay};
 use crate::suite::{Case, Fixture};
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 use std::rc::Rc;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 pub const CASES: &[Case] = cases![
     an_election_makes_a_leader,
     a_log_grows_slot_by_slot,
     only_clients_accept_requests,
     a_new_leader_adopts_reported_votes,
+    raft_elects_a_leader_and_commits,
     zab_elects_synchronizes_and_broadcasts,
     a_shared_link_includes_a_broken_connection,
     two_runs_share_one_clock,
@@ -124,6 +125,18 @@ async fn a_new_leader_adopts_reported_votes(fixture: Fixture) -> Result<()> {
     node_is(&other, "n1", "n1, up").await?;
     fixture.expect_no_errors(&page).await?;
     fixture.expect_no_errors(&other).await
+}
+
+async fn raft_elects_a_leader_and_commits(fixture: Fixture) -> Result<()> {
+    let page = open_from_gallery(&fixture, "Raft elects a leader").await?;
+    step_to(&page, "72+1").await?;
+    why_says(&page, "n1 becomes the leader of term 1.").await?;
+    node_is(&page, "n1", "leads term 1").await?;
+    step_to(&page, "92+1").await?;
+    node_is(&page, "n2", "follows n1").await?;
+    row(&page, "committed", "no-op").await?;
+    no_violation(&page, "with a committed entry").await?;
+    fixture.expect_no_errors(&page).await
 }
 
 async fn zab_elects_synchronizes_and_broadcasts(fixture: Fixture) -> Result<()> {
@@ -262,9 +275,8 @@ async fn seen_after(page: &Page, before: &str) -> Result<Value> {
     let deadline = Instant::now() + TIMEOUT;
     let mut last = (String::new(), Value::Null);
     loop {
-        // After a long jump, a timer of the page draws the log. A longer timer fires after that one, however
-        // busy the machine is.
-        page.script("return new Promise((done) => setTimeout(() => requestAnimationFrame(done), 150))", vec![]).await?;
+        // After a long jump, a timer of the page draws the log.
+        page.idle().await?;
         let now = (moment(page).await?, seen(page).await?);
         if now == last && now.0 != before {
             return Ok(now.1);
@@ -366,7 +378,7 @@ async fn until_fastest(page: &Page) -> Result<()> {
 /// Plays a scenario at top speed until every server has the last command, then pauses.
 async fn played_to_the_end(fixture: &Fixture, text: &str) -> Result<Rc<Page>> {
     let page = fixture.open("index.html").await?;
-    play_text(&page, text).await?;
+    paste_text(&page, text).await?;
     until_fastest(&page).await?;
     page.press("Space").await?;
     let all = format!(
@@ -376,7 +388,7 @@ async fn played_to_the_end(fixture: &Fixture, text: &str) -> Result<Rc<Page>> {
     let deadline = Instant::now() + 10 * TIMEOUT;
     while page.script(&all, vec![]).await? != json!(true) {
         ensure!(Instant::now() < deadline, "the log is incomplete at {}", moment(&page).await?);
-        tokio::time::sleep(Duration::from_millis(200)).await;
+        poll_delay(deadline).await;
     }
     page.press("Space").await?;
     page.find("button", "Play").await?;

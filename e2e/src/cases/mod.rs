@@ -25,6 +25,7 @@ mod marking;
 mod motion;
 mod person;
 mod recipes;
+mod selection;
 mod settings;
 mod share;
 mod smoke;
@@ -34,9 +35,10 @@ mod verdicts;
 mod zookeeper;
 
 use crate::suite::Case;
+pub use selection::Selection;
 
 /// All cases in running order, with the quick and basic ones first.
-pub fn all() -> impl Iterator<Item = &'static Case> {
+fn all() -> impl Iterator<Item = &'static Case> {
     [
         smoke::CASES,
         api::CASES,

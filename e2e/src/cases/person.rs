@@ -5,13 +5,10 @@ use crate::suite::Fixture;
 use anyhow::{Context, Result, bail, ensure};
 use serde_json::{Value, json};
 use std::rc::Rc;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 /// The last moment of the opening scenario, when all nodes have learned “value1”.
 pub const FIRST_END: &str = "110+1";
-
-/// The page moves the focus to the stage this long after it has opened a run.
-const FOCUS_MILLISECONDS: u32 = 60;
 
 // ----- time
 
@@ -43,19 +40,25 @@ pub async fn until_moment(page: &Page, wanted: &str) -> Result<()> {
     }
 }
 
+/// Waits until the page shows a moment other than `before`, and returns it.
+async fn moment_other_than(page: &Page, before: &str, what: &str) -> Result<String> {
+    let script = format!(
+        "const now = document.querySelector('output[aria-live=off]')?.textContent.replace('t = ', '');
+        return now !== '{before}' && now"
+    );
+    Ok(page.until(what, &script).await?.as_str().unwrap_or_default().to_owned())
+}
+
 /// Waits until the page shows a time, so that a test does not mistake its first appearance for a step.
 async fn shown_moment(page: &Page) -> Result<String> {
-    page.until("the time is shown", "return document.querySelector('output[aria-live=off]')?.textContent").await?;
-    moment(page).await
+    moment_other_than(page, "", "the time is shown").await
 }
 
 /// Presses a key that changes the moment, and returns the new moment once it is shown.
 pub async fn press_and_advance(page: &Page, chord: &str) -> Result<String> {
     let before = shown_moment(page).await?;
     page.press(chord).await?;
-    let script = format!("return document.querySelector('output[aria-live=off]').textContent !== 't = {before}'");
-    page.until(&format!("{chord} leads on from {before}"), &script).await?;
-    moment(page).await
+    moment_other_than(page, &before, &format!("{chord} leads on from {before}")).await
 }
 
 /// Steps with the arrow key until this moment.
@@ -81,7 +84,7 @@ pub async fn until_tick(page: &Page, wanted: u64) -> Result<()> {
         if Instant::now() > deadline {
             bail!("time should reach {wanted}, and is {}", moment(page).await?);
         }
-        tokio::time::sleep(Duration::from_millis(60)).await;
+        poll_delay(deadline).await;
     }
     Ok(())
 }
@@ -101,13 +104,6 @@ pub async fn play_past(page: &Page, wanted: u64) -> Result<()> {
     until_tick(page, wanted).await?;
     page.press("Space").await?;
     page.find("button", "Play").await?;
-    Ok(())
-}
-
-/// Waits for the page's timers of up to this length. A timer that starts later fires after them, however busy the
-/// machine is.
-pub async fn outlast_timers(page: &Page, milliseconds: u32) -> Result<()> {
-    page.script("return new Promise((done) => setTimeout(done, arguments[0]))", vec![json!(milliseconds)]).await?;
     Ok(())
 }
 
@@ -250,7 +246,7 @@ pub async fn open_dialog(page: &Page, button: impl Into<Name>, dialog: &str) -> 
 pub async fn open_run(page: &Page, dialog: &str, button: impl Into<Name>) -> Result<()> {
     page.click("button", button).await?;
     page.gone("dialog", dialog).await?;
-    outlast_timers(page, FOCUS_MILLISECONDS).await
+    page.idle().await
 }
 
 /// Opens a scenario of the gallery.

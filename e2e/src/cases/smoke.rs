@@ -72,6 +72,7 @@ async fn unnamed_requests(fixture: &Fixture, page: &Page) -> Result<Vec<String>>
 }
 
 async fn the_second_file_loads_once(fixture: Fixture) -> Result<()> {
+    fixture.needs_split_build()?;
     let page = fixture.open("index.html").await?;
     page.press("Tab").await?;
     page.until("the second file has loaded", &format!("return {SECOND} === 1")).await?;
@@ -100,14 +101,12 @@ const SHARE: &str =
 /// A scripted click cannot be queued until the file loads, so the error panel appears. Real input is queued, and the
 /// module `keeping` tests that.
 async fn without_the_second_file_the_page_says_so(fixture: Fixture) -> Result<()> {
+    fixture.needs_split_build()?;
     let site = Site::start(&fixture.dist, "/cut/off/", 0, true).await?;
     site.fail("app_second.wasm", Fault::Cut);
     let page = fixture.blank(&Preferences::default()).await?;
     page.goto(&site.url("index.html")).await?;
     page.mounted().await?;
-    if !fixture.is_split()? {
-        return Ok(());
-    }
     // Ignore the result, because the click throws when the app fails.
     let _ = page.script(SHARE, vec![]).await;
     page.find("alertdialog", "The playground could not be loaded").await?;

@@ -1,6 +1,6 @@
 //! Time: playing to the decision, pausing, stepping, the scrubber, the speed, the gallery.
 
-use super::check::play_text;
+use super::input::paste_text;
 use super::person::{
     FIRST_END, announcements, expect_all_properties_hold, listen, moment, node_is, open_dialog, open_run, play_past,
     slow_down, step_to, tick, until_announced, until_moment, until_tick, why_says,
@@ -153,7 +153,7 @@ async fn the_scrubber_goes_anywhere(fixture: Fixture) -> Result<()> {
 async fn the_scrubber_keeps_its_length_after_the_last_event(fixture: Fixture) -> Result<()> {
     const SLOW_MESSAGE: &str = "paxos 1\nnodes 2\nlatency 900\ntimeout 5000\nat 0 propose n1 \"blue\"\n";
     let page = fixture.open("index.html").await?;
-    play_text(&page, SLOW_MESSAGE).await?;
+    paste_text(&page, SLOW_MESSAGE).await?;
     page.click("button", "Play").await?;
     until_tick(&page, 10).await?;
     page.click("button", "Pause").await?;

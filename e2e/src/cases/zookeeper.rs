@@ -14,17 +14,13 @@ pub const CASES: &[Case] =
 const HAS_LOCK: u32 = 165;
 const HAS_READ: u32 = 170;
 
-/// Steps `count` times regardless of the focus, and waits for the last animation. That animation starts with the next
-/// frame, which a busy machine draws late.
+/// Steps `count` times regardless of the focus, and waits for the last animation.
 async fn steps(page: &Page, count: u32) -> Result<()> {
     let press = format!(
-        "const [done] = arguments;
-        for (let i = 0; i < {count}; i++) document.body.dispatchEvent(new KeyboardEvent('keydown', {{ key: 'ArrowRight', bubbles: true, cancelable: true }}));
-        const twoFrames = (then) => requestAnimationFrame(() => requestAnimationFrame(then));
-        twoFrames(() => setTimeout(() => twoFrames(() => done(null)), 300))"
+        "for (let i = 0; i < {count}; i++) document.body.dispatchEvent(new KeyboardEvent('keydown', {{ key: 'ArrowRight', bubbles: true, cancelable: true }}))"
     );
-    page.browser.client.execute_async(&press, Vec::new()).await?;
-    Ok(())
+    page.script(&press, Vec::new()).await?;
+    page.idle().await
 }
 
 /// Waits until the tree's row for `path` shows these values, one per server.
