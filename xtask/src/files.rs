@@ -61,12 +61,21 @@ pub fn copy(from: &Path, to: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Returns `path` and all files and folders below it, sorted.
-pub fn walk(path: &Path) -> Vec<PathBuf> {
-    let entries = fs::read_dir(path).into_iter().flatten().flatten();
-    let mut paths: Vec<_> = entries.flat_map(|entry| walk(&entry.path())).chain([path.to_owned()]).collect();
+/// Copies a file or folder into `folder`, under its own name.
+pub fn copy_into(from: &Path, folder: &Path) -> Result<()> {
+    copy(from, &folder.join(from.file_name().context("a copied path has no file name")?))
+}
+
+/// Returns the files and folders directly in `folder`, sorted.
+pub fn children(folder: &Path) -> Vec<PathBuf> {
+    let mut paths: Vec<_> = fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path()).collect();
     paths.sort();
     paths
+}
+
+/// Returns `path` and all files and folders below it, sorted.
+pub fn walk(path: &Path) -> Vec<PathBuf> {
+    [path.to_owned()].into_iter().chain(children(path).iter().flat_map(|child| walk(child))).collect()
 }
 
 /// Returns the files below `folder` that have this extension, sorted.

@@ -4,6 +4,7 @@
 //! Each file in [`jobs`] implements a command. [`install`] provides the tools, [`site`] builds and serves the page, and
 //! [`split`] divides the page's WebAssembly into two files.
 
+mod archive;
 mod files;
 mod install;
 mod process;
@@ -20,11 +21,11 @@ mod jobs {
     pub mod formats;
     pub mod fuzz;
     pub mod lint;
-    pub mod module_tests;
     pub mod mutants;
     pub mod package;
     pub mod recipes;
     pub mod record;
+    pub mod release;
     pub mod test;
     pub mod tla;
 }
@@ -57,6 +58,7 @@ fn run(args: &[&str]) -> Result<()> {
         ["record"] => jobs::record::run(),
         ["weight"] => jobs::build::weigh(Path::new("dist")),
         ["package"] => jobs::package::pack(None).map(drop),
+        ["release", parts @ ..] => jobs::release::run(parts),
         ["lint"] => jobs::test::run(args),
         ["fmt"] => jobs::lint::format(&[]),
         ["shot" | "measure", ..] => jobs::e2e::tool(args),
@@ -72,7 +74,7 @@ fn run(args: &[&str]) -> Result<()> {
         ["soak", options @ ..] => jobs::e2e::soak(options),
         // Trunk calls `stamp`, and `./dev test` calls `stage`.
         ["stamp"] => site::stamp::trunk_hook(),
-        ["stage", name, options @ ..] => jobs::test::run_stage(name, options),
+        ["stage", name, options @ ..] => jobs::test::run_here(name, options),
         [] | ["help" | "-h" | "--help", ..] => {
             print!("{USAGE}");
             Ok(())

@@ -3,7 +3,6 @@
 use super::{build, compare, e2e};
 use crate::files;
 use crate::process::{Run, command};
-use crate::progress::timed;
 use anyhow::{Context, Result};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -19,7 +18,7 @@ pub fn run() -> Result<()> {
     if !build::exists() {
         build::run(&[])?;
     }
-    timed("building the command line", 300, || command("cargo build --quiet --release").run())?;
+    let program = build::command_line()?;
     files::empty_folder(Path::new(FOLDER))?;
     command("cargo run --quiet --release -p paxos-playground-data --example large").arg(FOLDER).run()?;
     let file = |prefix: &str| {
@@ -28,17 +27,17 @@ pub fn run() -> Result<()> {
     };
     let (log, snapshot) = (file("/log.")?, file("/snapshot.")?);
     println!("The best of {TURNS} runs, or one run if it takes over {LONG_SECONDS} s. The output is discarded.");
-    measure("the log", &[&log], &log, Some("persistence.TxnLogToolkit"))?;
-    measure("the snapshot", &[&snapshot], &snapshot, Some("SnapshotFormatter"))?;
-    measure("both, with every digest", &[&log, &snapshot], Path::new(FOLDER), None)?;
+    measure(&program, "the log", &[&log], &log, Some("persistence.TxnLogToolkit"))?;
+    measure(&program, "the snapshot", &[&snapshot], &snapshot, Some("SnapshotFormatter"))?;
+    measure(&program, "both, with every digest", &[&log, &snapshot], Path::new(FOLDER), None)?;
     e2e::harness("chromium")?.args(["files", FOLDER]).run()
 }
 
 /// Prints our speed on `input`, which consists of `parts`, and the speed of one of ZooKeeper's tools.
-fn measure(name: &str, parts: &[&PathBuf], input: &Path, tool: Option<&str>) -> Result<()> {
+fn measure(program: &Path, name: &str, parts: &[&PathBuf], input: &Path, tool: Option<&str>) -> Result<()> {
     let bytes = parts.iter().map(|file| Ok(file.metadata()?.len())).sum::<Result<u64>>()?;
     let megabytes = bytes as f64 / 1e6;
-    let ours = best_seconds(Command::new(files::target().join("release/paxos-playground")).arg("data").arg(input))?;
+    let ours = best_seconds(Command::new(program).arg("data").arg(input))?;
     print!("{name} ({megabytes:.0} MB): {:.0} MB a second", megabytes / ours);
     if let Some(tool) = tool {
         let mut java = command("java -Xmx4g -cp");

@@ -1,12 +1,13 @@
 //! `./dev build` and `./dev weight`.
 
+use crate::files;
 use crate::install::rust::Toolchain;
 use crate::install::{pinned, tools};
-use crate::process::{Run, have};
+use crate::process::{Run, command, have};
 use crate::progress::{note, timed};
 use crate::site::{self, plan::Plan};
 use anyhow::{Result, bail, ensure};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 pub fn run(options: &[&str]) -> Result<()> {
     let plan = Plan::read(Path::new("."))?;
@@ -14,7 +15,7 @@ pub fn run(options: &[&str]) -> Result<()> {
     let dist = match options[..] {
         [] => &plan.dist,
         ["--dist", folder] => Path::new(folder),
-        ["--debug", ref names @ ..] => return debug(plan, names),
+        ["--debug", ref names @ ..] => return debug(names, None),
         _ => bail!("usage: ./dev build [--dist FOLDER | --debug [PROGRAM…]]"),
     };
     let toolchain = Toolchain::install(true)?;
@@ -25,11 +26,18 @@ pub fn run(options: &[&str]) -> Result<()> {
     if toolchain.small_std { within_limit } else { Ok(()) }
 }
 
-/// Builds the named programs, or all of them, without optimization.
-fn debug(mut plan: Plan, names: &[&str]) -> Result<()> {
+/// Builds the named programs, or all of them, without optimization. The default folder is `dist/`.
+pub fn debug(names: &[&str], folder: Option<&Path>) -> Result<()> {
+    let mut plan = Plan::read(Path::new("."))?;
     names.iter().try_for_each(|name| plan.program(name).map(drop))?;
     plan.programs.retain(|program| names.is_empty() || names.contains(&program.name.as_str()));
-    site::build(&plan, &plan.programs, &Toolchain::install(false)?, &plan.dist)
+    site::build(&plan, &plan.programs, &Toolchain::install(false)?, folder.unwrap_or(&plan.dist))
+}
+
+/// Builds the command line as `cargo install` does, and returns the program.
+pub fn command_line() -> Result<PathBuf> {
+    timed("building the command line", 240, || command("cargo build --quiet --release").run())?;
+    Ok(files::target().join("release/paxos-playground").with_extension(std::env::consts::EXE_EXTENSION))
 }
 
 /// Whether `dist/` contains a build.

@@ -4,14 +4,23 @@ use super::build;
 use crate::files;
 use crate::install::{browsers, tools};
 use crate::process::{Run, command};
-use crate::progress::timed;
 use anyhow::Result;
 use std::process::Command;
 
-/// Installs a browser engine, and returns a command that builds and runs the harness.
+pub fn build_harness() -> Result<()> {
+    command("cargo build --quiet -p e2e --example e2e").run()
+}
+
+/// Builds the harness, installs a browser engine, and returns a command that runs the harness.
 pub fn harness(engine: &str) -> Result<Command> {
+    build_harness()?;
+    built_harness(engine)
+}
+
+/// Like [`harness`], but does not call cargo, which would wait for any other build to end.
+pub fn built_harness(engine: &str) -> Result<Command> {
     browsers::install(&[engine])?;
-    let mut harness = command("cargo run --quiet -p e2e --example e2e --");
+    let mut harness = Command::new(files::target().join("debug/examples/e2e"));
     harness.env("E2E_AXE", tools::npm_package("axe-core")?.join("axe.min.js"));
     if engine == "firefox" {
         harness.env("E2E_GECKODRIVER", browsers::geckodriver()?);
@@ -34,15 +43,12 @@ pub fn soak(options: &[&str]) -> Result<()> {
         build::run(&[])?;
     }
     if needs("--native") {
-        timed("building the command line", 300, || command("cargo build --quiet --release").run())?;
-        harness.arg("--native").arg(files::target().join("release/paxos-playground"));
+        harness.arg("--native").arg(build::command_line()?);
     }
     harness.run()
 }
 
+/// Runs the cases. The harness must be built.
 pub fn test(engine: &str, options: &[&str]) -> Result<()> {
-    let mut harness = harness(engine)?;
-    // This native test writes the expected values for the browser cases.
-    command("cargo test --quiet --all-features --test all determinism::golden_values").run()?;
-    harness.args(["test", "--engine", engine]).args(options).run()
+    built_harness(engine)?.args(["test", "--engine", engine]).args(options).run()
 }

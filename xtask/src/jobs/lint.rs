@@ -3,6 +3,7 @@
 use crate::files;
 use crate::install::{rust, tools};
 use crate::process::{Run, command, have};
+use crate::progress::note;
 use anyhow::{Result, ensure};
 
 /// The maximum width of a comment line. It equals `max_width` in `rustfmt.toml`, but rustfmt does not check comments.
@@ -43,8 +44,11 @@ pub fn run_linters() -> Result<()> {
     command("cargo clippy --workspace --all-targets --all-features -- -D warnings").run()?;
     // Lint with the default features too. They exclude the page, which can leave other code unused.
     command("cargo clippy -- -D warnings").run()?;
-    if have("shellcheck") {
-        command("shellcheck dev .ci/run").run()?;
+    for (linter, files) in [("shellcheck", &["dev", ".ci/run"][..]), ("actionlint", &[])] {
+        match have(linter) {
+            true => command(linter).args(files).run()?,
+            false => note(&format!("Skipping {linter}, which is not installed.")),
+        }
     }
     let oxlint = tools::npm_package("oxlint")?.join("bin/oxlint");
     tools::node()?.arg(oxlint).args(["--deny-warnings", "www", "e2e", "npm"]).run()?;

@@ -19,7 +19,7 @@ pub fn pack(dist: Option<&Path>) -> Result<PathBuf> {
     if dist.is_none() {
         let (plan, toolchain) = (Plan::read(Path::new("."))?, Toolchain::install(true)?);
         files::create_folder(&build)?;
-        timed("building the API for release", 240, || compile::one(plan.program("api")?, &toolchain, &build))?;
+        timed("building the API for release", 240, || compile::for_release(plan.program("api")?, &toolchain, &build))?;
     }
     node.arg("npm/pack.js").arg(build).arg(folder.join("content")).run()?;
     let output = command("npm pack --loglevel=error ./content").current_dir(folder).read()?;

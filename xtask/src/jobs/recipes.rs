@@ -6,6 +6,10 @@ use crate::install::tools;
 use crate::process::Run;
 use crate::site::serve::free_port;
 use anyhow::Result;
+#[cfg(unix)]
+use std::os::unix::fs::symlink;
+#[cfg(windows)]
+use std::os::windows::fs::symlink_dir as symlink;
 use std::path::Path;
 use std::process::Command;
 
@@ -39,7 +43,7 @@ fn build(sources: &Path, built: &Path, playground_url: &str) -> Result<()> {
     mdbook.arg("build").arg(sources.join("mdbook")).arg("--dest-dir").arg(built.join("mdbook")).run()?;
 
     let vitepress = tools::npm_package("vitepress")?;
-    std::os::unix::fs::symlink(vitepress.join(".."), sources.join("vitepress/node_modules"))?;
+    symlink(vitepress.join(".."), sources.join("vitepress/node_modules"))?;
     tools::node()?
         .arg(vitepress.join("bin/vitepress.js"))
         .arg("build")

@@ -1,20 +1,26 @@
 //! `./dev tla`: runs the tests that compare our search with TLC's search of the exported TLA+ modules.
 
+use super::test::{Size, cargo_test};
 use crate::install::tools;
-use crate::process::{Run, command};
+use crate::process::Run;
 use crate::progress::timed;
 use anyhow::{Result, ensure};
+use std::process::Command;
 
-const CARGO_TEST: &str = "cargo test --all-features --test all -- --include-ignored";
+fn all_tests() -> Command {
+    let mut cargo = cargo_test(Size::Long);
+    cargo.args(["--test", "all", "--", "--include-ignored"]);
+    cargo
+}
 
 /// Runs the TLA+ tests whose names contain `filter`.
 pub fn run(filter: &str) -> Result<()> {
     // The test program would run the union of two filters, so intersect them here.
-    let list = command(CARGO_TEST).args(["--list", "tla"]).read()?;
+    let list = all_tests().args(["--list", "tla"]).read()?;
     let names = list.lines().filter_map(|line| line.strip_suffix(": test"));
     let names: Vec<_> = names.filter(|name| name.contains(filter)).collect();
     ensure!(!names.is_empty(), "no TLA+ test has “{filter}” in its name");
-    let mut tests = command(CARGO_TEST);
+    let mut tests = all_tests();
     tests.args(["--nocapture", "--test-threads", "1", "--exact"]).args(&names).env("TLA2TOOLS", tools::tlc_jar()?);
     timed("searching the same clusters with TLC and with our checker", 30 * names.len() as u64, || tests.run())
 }

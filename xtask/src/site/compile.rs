@@ -12,36 +12,58 @@ use wasm_bindgen_cli_support::Bindgen;
 
 /// Compiles programs into `folder`, and calls `on_done` with the name of each.
 ///
-/// Programs with the same profile share cargo's lock, so they take turns. Programs with different profiles build in
-/// parallel. This saves time because link-time optimization uses only one core.
+/// Link-time optimization and wasm-bindgen use only one core, so programs overlap where they can. In a release build,
+/// those with the same profile share cargo's lock and take turns.
 pub fn all(programs: &[Program], toolchain: &Toolchain, folder: &Path, on_done: impl Fn(&str) + Sync) -> Result<()> {
-    let groups = programs.chunk_by(|a, b| !toolchain.release || a.release_profile == b.release_profile);
-    in_parallel(groups, |group| {
-        group.iter().try_for_each(|program| one(program, toolchain, folder).map(|()| on_done(&program.name)))
-    })?;
+    if toolchain.release {
+        in_parallel(programs.chunk_by(|a, b| a.release_profile == b.release_profile), |group| {
+            group
+                .iter()
+                .try_for_each(|program| for_release(program, toolchain, folder).map(|()| on_done(&program.name)))
+        })?;
+    } else {
+        let mut cargo = toolchain.cargo_build()?;
+        programs.iter().for_each(|program| select(&mut cargo, program, &program.debug_features));
+        cargo
+            .args(programs.iter().all(|program| !program.default_features).then_some("--no-default-features"))
+            .run()?;
+        in_parallel(programs, |program| bind(program, toolchain, folder).map(|()| on_done(&program.name)))?;
+    }
     Ok(())
 }
 
-/// Compiles a program into `folder`.
-pub fn one(program: &Program, toolchain: &Toolchain, folder: &Path) -> Result<()> {
+/// Compiles and optimizes a program into `folder`.
+pub fn for_release(program: &Program, toolchain: &Toolchain, folder: &Path) -> Result<()> {
     let mut cargo = toolchain.cargo_build()?;
-    cargo.args(["--bin", &program.name, "--profile", if toolchain.release { &program.release_profile } else { "dev" }]);
-    if !program.default_features {
-        cargo.arg("--no-default-features");
-    }
-    if let Some(features) = &program.features {
-        cargo.args(["--features", features]);
-    }
-    cargo.run()?;
-    let mut bindgen = Bindgen::new();
-    bindgen.input_path(linker_output(program, toolchain.release)).out_name(&program.name);
-    bindgen.web(true)?.typescript(false).demangle(program.demangles).omit_default_module_path(false);
-    bindgen.generate(folder).with_context(|| format!("wasm-bindgen failed on {}", program.name))?;
-    if toolchain.release && program.optimize != "0" {
+    select(&mut cargo, program, &program.features);
+    cargo.args((!program.default_features).then_some("--no-default-features"));
+    cargo.args(["--profile", &program.release_profile]).run()?;
+    bind(program, toolchain, folder)?;
+    if program.optimize != "0" {
         let file = folder.join(format!("{}_bg.wasm", program.name));
         wasm_opt(&file)?.arg(format!("-O{}", program.optimize)).args(&program.optimize_options).run()?;
     }
     Ok(())
+}
+
+fn select(cargo: &mut Command, program: &Program, features: &Option<String>) {
+    cargo.args(["--bin", &program.name]).args(features.iter().flat_map(|features| ["--features", features]));
+}
+
+/// Writes a compiled program and its JavaScript into `folder`.
+fn bind(program: &Program, toolchain: &Toolchain, folder: &Path) -> Result<()> {
+    let mut bindgen = Bindgen::new();
+    bindgen.input_path(linker_output(program, toolchain.release)).out_name(&program.name);
+    // Names are half of a debug build. A release build needs them until it is split.
+    let has_names = toolchain.release || keeps_names();
+    bindgen.demangle(program.demangles && has_names).remove_name_section(!has_names);
+    bindgen.web(true)?.typescript(false).omit_default_module_path(false);
+    bindgen.generate(folder).with_context(|| format!("wasm-bindgen failed on {}", program.name))
+}
+
+/// With `WASM_NAMES=1`, functions keep their names for stack traces and profiles.
+pub fn keeps_names() -> bool {
+    std::env::var_os("WASM_NAMES").is_some_and(|value| !value.is_empty())
 }
 
 /// Returns the file that cargo writes for a program.

@@ -11,7 +11,7 @@ pub mod stamp;
 
 use crate::files;
 use crate::install::rust::Toolchain;
-use anyhow::{Context, Result};
+use anyhow::Result;
 use plan::{Plan, Program};
 use std::path::Path;
 
@@ -32,8 +32,5 @@ pub fn build(plan: &Plan, programs: &[Program], toolchain: &Toolchain, dist: &Pa
 pub fn assemble(plan: &Plan, programs: &[Program], toolchain: &Toolchain, folder: &Path) -> Result<()> {
     files::empty_folder(folder)?;
     compile::all(programs, toolchain, folder, |_| ())?;
-    for path in plan.copied.iter().chain([&plan.page]) {
-        files::copy(path, &folder.join(path.file_name().context("a copied path has no file name")?))?;
-    }
-    Ok(())
+    plan.copied.iter().chain([&plan.page]).try_for_each(|path| files::copy_into(path, folder))
 }

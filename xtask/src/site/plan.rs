@@ -28,6 +28,8 @@ pub struct Plan {
 pub struct Program {
     pub name: String,
     pub features: Option<String>,
+    /// The features of all programs together. Debug builds use them, so that they compile the library only once.
+    pub debug_features: Option<String>,
     pub default_features: bool,
     pub release_profile: String,
     /// The wasm-opt level for a release build. `0` skips wasm-opt.
@@ -105,6 +107,8 @@ impl Plan {
             }
         }
         ensure!(!programs.is_empty(), "{} names no program", build.target.display());
+        let features: Vec<_> = programs.iter().filter_map(|program| program.features.clone()).collect();
+        programs.iter_mut().for_each(|program| program.debug_features = Some(features.join(",")));
         let Serve { addresses, headers } = serve;
         let address = addresses.into_iter().next().context("Trunk.toml: no address to serve at")?;
         let (page, dist, watched) = (build.target, build.dist, watch.watch);
@@ -125,6 +129,7 @@ impl Program {
         let program = Program {
             name: take("data-bin").context("a program without data-bin")?,
             features: take("data-cargo-features"),
+            debug_features: None,
             default_features: take("data-cargo-no-default-features").is_none(),
             release_profile: take("data-cargo-profile-release").unwrap_or_else(|| "release".into()),
             optimize: take("data-wasm-opt").unwrap_or_else(|| "0".into()),

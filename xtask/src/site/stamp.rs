@@ -1,6 +1,6 @@
 //! The last step of a build: splits the WebAssembly, bundles scripts and styles, and adds the build's id to URLs.
 
-use super::compile::{linker_output, wasm_opt};
+use super::compile::{keeps_names, linker_output, wasm_opt};
 use super::plan::Plan;
 use crate::process::{Run, in_parallel};
 use crate::{files, split};
@@ -27,16 +27,14 @@ pub fn finish(folder: &Path, release: bool) -> Result<()> {
     bundle(folder, release)
 }
 
-/// Splits the page's WebAssembly and optimizes both files for size. With `SPLIT_NAMES=1`, functions keep their names,
-/// so a stack trace shows which call needed the second file.
+/// Splits the page's WebAssembly and optimizes both files for size.
 fn split_and_optimize(folder: &Path) -> Result<()> {
     split::split(folder, &linker_output(Plan::read(Path::new("."))?.program("app")?, true))?;
-    let keep_names = std::env::var_os("SPLIT_NAMES").is_some_and(|value| !value.is_empty());
     in_parallel([split::FIRST_FILE, split::SECOND_FILE], |file| {
         let mut command = wasm_opt(&folder.join(file))?;
         command.arg("-Oz").args(FEATURES.map(|feature| format!("--enable-{feature}")));
         // `--converge` repeats the passes. It is slow and saves little, so only the first file uses it.
-        command.args((file == split::FIRST_FILE).then_some("--converge")).args(keep_names.then_some("-g")).run()
+        command.args((file == split::FIRST_FILE).then_some("--converge")).args(keeps_names().then_some("-g")).run()
     })?;
     Ok(())
 }

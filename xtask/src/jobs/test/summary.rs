@@ -1,0 +1,116 @@
+//! Counts the tests in the logs of the stages, and prints the totals.
+
+use super::stage::LOGS;
+use anyhow::{Result, ensure};
+use std::fmt;
+
+/// The summary repeats at most this many lines about failed tests.
+const MAX_REPEATED_LINES: usize = 60;
+
+/// How a stage adds to the number of passed and failed tests.
+#[derive(Clone, Copy)]
+pub enum Counts {
+    /// The stage only prepares for later stages and is not counted. If it fails, a later stage repeats the work.
+    Nothing,
+    OneTest,
+    /// The stage prints `test result:` lines.
+    Suite,
+}
+
+pub struct Outcome {
+    name: &'static str,
+    pub seconds: u64,
+    passed: usize,
+    pub failed: usize,
+    ignored: usize,
+    /// The lines of the log that name failed tests and their causes.
+    failures: Vec<String>,
+}
+
+/// The error for failed tests. The failures have already been printed.
+#[derive(Debug)]
+pub struct TestsFailed;
+
+impl fmt::Display for TestsFailed {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("tests failed")
+    }
+}
+
+impl Outcome {
+    /// A suite that crashes or runs no test counts as one failure.
+    pub fn of(name: &'static str, seconds: u64, counts: Counts, succeeded: bool, log: &str) -> Self {
+        let sum = |label: &str| -> usize {
+            let fields = log.lines().filter(|line| line.contains("test result: ")).flat_map(|line| line.split(';'));
+            fields.filter_map(|field| field.strip_suffix(label)?.rsplit(' ').next()?.parse::<usize>().ok()).sum()
+        };
+        let (passed, failed, ignored) = match counts {
+            Counts::Nothing => (0, 0, 0),
+            Counts::OneTest => (usize::from(succeeded), usize::from(!succeeded), 0),
+            Counts::Suite => {
+                let passed = sum(" passed");
+                (passed, sum(" failed").max(usize::from(!succeeded || passed == 0)), sum(" ignored"))
+            }
+        };
+        Self { name, seconds, passed, failed, ignored, failures: failures(log) }
+    }
+}
+
+/// Returns the line of each failed test, with the indented lines below it.
+fn failures(log: &str) -> Vec<String> {
+    let mut is_failure = false;
+    let lines = log.lines().filter(|line| {
+        is_failure = line.contains(" ... FAILED") || (is_failure && line.starts_with(' '));
+        is_failure
+    });
+    lines.map(str::to_owned).collect()
+}
+
+pub fn print(outcomes: &[Outcome], total_seconds: u64) -> Result<()> {
+    println!("\ntime per stage (background stages overlap others):");
+    let times = outcomes.iter().map(|outcome| (outcome.name, outcome.seconds));
+    for (name, seconds) in times.chain([("total", total_seconds)]) {
+        println!("    {name:<16}{:>3}:{:02}", seconds / 60, seconds % 60);
+    }
+    let broken: Vec<_> = outcomes.iter().filter(|outcome| outcome.failed > 0).map(|outcome| outcome.name).collect();
+    if !broken.is_empty() {
+        println!("\nfailed: {}   (the logs are in {LOGS}/)", broken.join(", "));
+    }
+    // CI often shows only the end of a long output.
+    for line in outcomes.iter().flat_map(|outcome| &outcome.failures).take(MAX_REPEATED_LINES) {
+        println!("    {line}");
+    }
+    let total = |count: fn(&Outcome) -> usize| outcomes.iter().map(count).sum::<usize>();
+    let failed = total(|outcome| outcome.failed);
+    println!("\n{} passed, {failed} failed, {} skipped", total(|it| it.passed), total(|it| it.ignored));
+    ensure!(failed == 0, TestsFailed);
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Counts, Outcome, failures};
+
+    fn count(succeeded: bool, log: &str) -> (usize, usize, usize) {
+        let outcome = Outcome::of("suite", 0, Counts::Suite, succeeded, log);
+        (outcome.passed, outcome.failed, outcome.ignored)
+    }
+
+    #[test]
+    fn the_result_lines_of_a_suite_are_added() {
+        let log = "test result: ok. 5 passed; 0 failed; 1 ignored\nwebkit test result: FAILED. 7 passed; 2 failed\n";
+        assert_eq!(count(false, log), (12, 2, 1));
+    }
+
+    #[test]
+    fn a_failure_is_repeated_with_its_cause() {
+        let log = "test a ... FAILED (3.0 s)\n    webkit: timed out\ntest b ... ok\n    a note\ntest c ... FAILED\n";
+        assert_eq!(failures(log), ["test a ... FAILED (3.0 s)", "    webkit: timed out", "test c ... FAILED"]);
+    }
+
+    #[test]
+    fn a_suite_that_crashes_or_runs_nothing_fails() {
+        assert_eq!(count(false, "test result: ok. 5 passed; 0 failed"), (5, 1, 0));
+        assert_eq!(count(true, ""), (0, 1, 0));
+    }
+}
