@@ -1,0 +1,60 @@
+# Turns a tag such as v0.1.0 into a release with the files of `./dev release`.
+name: Release
+
+on:
+  push:
+    tags: ["v*"]
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+
+  linux:
+    runs-on: ubuntu-latest
+    container: rust:1.95-bookworm
+    steps:
+      - uses: actions/checkout@v5
+      - name: Check that the tag names the version in Cargo.toml
+        run: grep --line-regexp --fixed-strings "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+      - run: ./dev release
+      - uses: actions/upload-artifact@v4
+        with:
+          name: downloads-linux
+          path: target/downloads/
+
+  command-line:
+    strategy:
+      matrix:
+        os: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    steps:
+      - uses: actions/checkout@v5
+      - run: ./dev release cli
+        shell: bash
+      - uses: actions/upload-artifact@v4
+        with:
+          name: downloads-${{ matrix.os }}
+          path: target/downloads/
+
+  publish:
+    needs: [test, linux, command-line]
+    runs-on: ubuntu-latest
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v5
+        with:
+          pattern: downloads-*
+      - name: Join the checksums and create the release
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+        run: |
+          cat downloads-*/SHA256SUMS > SHA256SUMS
+          gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes downloads-*/paxos-playground-* SHA256SUMS
