@@ -1,7 +1,7 @@
 //! Tests that chaos finds each mistake in a known number of runs, finds nothing in correct protocols, and reports
 //! counterexamples that a session can replay.
 //!
-//! `PAXOS_LONG=1 cargo test --release --test all chaos::` plays many more runs.
+//! `PAXOS_LONG=1 cargo test --profile long --test all chaos::` plays many more runs.
 
 use crate::common::golden;
 use crate::common::log;

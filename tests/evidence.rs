@@ -24,8 +24,15 @@ fn number(cell: &str) -> u64 {
     cell.replace(',', "").parse().unwrap_or_else(|_| panic!("“{cell}” is not a number"))
 }
 
+/// Returns the rows of a table that have a search to repeat. The given column holds the number of states.
+fn quick_rows(header: &str, column: usize) -> Vec<Vec<&'static str>> {
+    let rows: Vec<_> = table(header).into_iter().filter(|row| is_quick(row[column])).collect();
+    assert!(!rows.is_empty(), "no search is small enough: {header}");
+    rows
+}
+
 fn is_quick(states: &str) -> bool {
-    number(states) <= usual_or_long(40_000, u64::MAX)
+    number(states) <= usual_or_long(90_000, u64::MAX)
 }
 
 /// Converts a cell with settings and requests to a scenario. The clients take turns to make the requests.
@@ -64,18 +71,16 @@ fn assert_holds(text: &str, states: &str) -> Value {
 
 #[test]
 fn the_listed_synod_clusters_hold() {
-    for row in table("| proposers | ballots each |") {
+    for row in quick_rows("| proposers | ballots each |", 3) {
         let [proposers, ballots, crashes, states] = row[..] else { panic!("{row:?}") };
         let requests: String = (1..=number(proposers)).map(|n| format!("at 0 propose n{n} \"v{n}\"\n")).collect();
-        if is_quick(states) {
-            assert_holds(&format!("paxos 1\nnodes 3\nallow ballots {ballots} crashes {crashes}\n{requests}"), states);
-        }
+        assert_holds(&format!("paxos 1\nnodes 3\nallow ballots {ballots} crashes {crashes}\n{requests}"), states);
     }
 }
 
 #[test]
 fn the_listed_logs_hold() {
-    let mut protocol = "";
+    let (mut protocol, mut searches) = ("", 0);
     for row in table("| protocol | servers |") {
         let [first, servers, commands, ballots, crashes, breaks, states, depth] = row[..] else { panic!("{row:?}") };
         protocol = match first {
@@ -91,8 +96,10 @@ fn the_listed_logs_hold() {
         let text = format!("paxos 1\nprotocol {protocol}\nnodes {servers}\n{snapshots}{allow}\n{requests}");
         if is_quick(states) {
             assert_eq!(assert_holds(&text, states)["depth"], number(depth) + 1, "{text}");
+            searches += 1;
         }
     }
+    assert_eq!(searches, usual_or_long(6, 17));
 }
 
 const COMPLETE: &str = "| mistake | settings and requests | property |";
@@ -108,22 +115,18 @@ fn every_raft_mistake_has_a_search_from_the_start() {
 
 #[test]
 fn searches_of_every_schedule_find_their_mistakes() {
-    for row in table(COMPLETE) {
+    for row in quick_rows(COMPLETE, 4) {
         let [mistake, cell, property, steps, states] = row[..] else { panic!("{row:?}") };
-        if is_quick(states) {
-            assert_found(mistake, cell, "", [property, steps, states]);
-        }
+        assert_found(mistake, cell, "", [property, steps, states]);
     }
 }
 
 #[test]
 fn limited_searches_find_their_mistakes_and_nothing_without_them() {
-    for row in table(LIMITED) {
+    for row in quick_rows(LIMITED, 5) {
         let [mistake, cell, timeouts, property, steps, states, without] = row[..] else { panic!("{row:?}") };
         let options = format!("--no-late-messages --max-timeouts {timeouts}");
-        if is_quick(states) {
-            assert_found(mistake, cell, &options, [property, steps, states]);
-        }
+        assert_found(mistake, cell, &options, [property, steps, states]);
         let (states, depth) = without.split_once(" within ").unwrap_or((without, ""));
         let depth = depth.strip_suffix(" steps").map_or_else(String::new, |steps| format!("--max-depth {steps}"));
         if is_quick(states) {
@@ -135,10 +138,8 @@ fn limited_searches_find_their_mistakes_and_nothing_without_them() {
 
 #[test]
 fn the_listed_raft_clusters_hold_without_a_mistake() {
-    for row in table("| servers | settings and requests |") {
+    for row in quick_rows("| servers | settings and requests |", 2) {
         let [servers, cell, states] = row[..] else { panic!("{row:?}") };
-        if is_quick(states) {
-            assert_holds(&scenario(&format!("`nodes {servers}`, {cell}")), states);
-        }
+        assert_holds(&scenario(&format!("`nodes {servers}`, {cell}")), states);
     }
 }

@@ -1,7 +1,7 @@
 //! Tests that symmetry and reduction change no verdict, for every Synod lesson and mistake.
 //!
-//! `cargo test --test all reductions:: -- --nocapture` prints the reduction factors. `PAXOS_LONG=1` compares ten times
-//! as many states.
+//! The small form takes a sample of the mistakes. `PAXOS_LONG=1` takes all, and compares ten times as many states.
+//! With `--nocapture`, the tests print the reduction factors.
 
 use crate::common::harmful;
 use crate::common::long::{is_long, usual_or_long};

@@ -1,5 +1,5 @@
-//! Tests that our checker and stateright report the same state counts and verdicts. `PAXOS_LONG=1` adds larger models
-//! and takes several minutes.
+//! Tests that our checker and stateright report the same state counts and verdicts. `PAXOS_LONG=1` adds more mistakes
+//! and larger models, and takes several minutes.
 
 use crate::adapter::StaterightModel;
 use crate::common::harmful;

@@ -23,6 +23,8 @@ jobs:
       options: --init --shm-size=2g
     env:
       CARGO_INCREMENTAL: "0"
+      # Firefox refuses to run as root in another user's home folder.
+      HOME: /root
     steps:
       - uses: actions/checkout@v5
       # The bundlers need a newer Node.js than Debian's.

@@ -127,6 +127,7 @@ async fn the_element_plays_after_moving_to_another_document(fixture: Fixture) ->
 
 /// The frame queues the commands until it starts. It then loads the run and seeks before it draws that run.
 async fn a_slow_frame_reports_the_decision_of_a_run_that_it_has_not_drawn(fixture: Fixture) -> Result<()> {
+    fixture.needs_split_build()?;
     let hosts = Hosts::start(&fixture).await?;
     hosts.playground.fail("app_second.wasm", Fault::Held);
     hosts.call(&format!("commandEarly({:?})", hosts.playground.url("embed.html"))).await?;

@@ -259,6 +259,7 @@ async fn a_slow_stylesheet_hides_no_new_element(fixture: Fixture) -> Result<()> 
 
 /// Keys pressed during loading run in order. An impatient second Space does not pause playback.
 async fn input_during_loading_is_replayed_in_order(fixture: Fixture) -> Result<()> {
+    fixture.needs_split_build()?;
     let site = own_site(&fixture).await?;
     site.fail("app_second.wasm", Fault::Held);
     let page = open(&fixture, &site).await?;
@@ -351,6 +352,7 @@ async fn a_check_after_a_failure_works(fixture: Fixture) -> Result<()> {
 
 /// The redraw waits for the second file without blocking the page on a synchronous request.
 async fn resizing_during_loading_does_not_block(fixture: Fixture) -> Result<()> {
+    fixture.needs_split_build()?;
     const WIDTH: &str = "return document.querySelector('#stage svg').getBoundingClientRect().width";
     let site = own_site(&fixture).await?;
     site.fail("app_second.wasm", Fault::Held);

@@ -40,7 +40,6 @@ const QUICK: &[&str] = &[
     "marking::an_exercise_is_handed_in_and_marked",
     // A link reproduces a run, and an expectation makes it a test.
     "share::a_link_reproduces_the_run",
-    "input::a_dropped_file_opens",
     "verdicts::a_failing_expectation_is_reported_before_playing",
     // The bug lab switches on mistakes. Check searches every schedule or plays random runs.
     "lab::a_mistake_is_switched_on_found_played_and_switched_off",
@@ -49,6 +48,9 @@ const QUICK: &[&str] = &[
     // ZooKeeper's files show who deleted a znode and why servers differ.
     "data::a_dropped_folder_shows_who_deleted_a_znode",
     "data::the_example_has_every_view",
+    // Runs are exported as pictures and in other formats.
+    "api::a_picture_becomes_a_png",
+    "share::tla_files_are_named_after_their_module",
     // Tutorials embed it, and scripts use its API.
     "embed::frame_parameters_take_effect",
     "element::the_element_shows_a_file_a_text_or_a_link",
@@ -56,7 +58,6 @@ const QUICK: &[&str] = &[
     // It works by keyboard and on a phone.
     "keyboard::everything_by_keys",
     "guide::every_panel_is_one_tap_away_on_a_phone",
-    "stage::the_label_of_a_bundle_selects_each_message",
 ];
 
 /// The cases that depend most on the release build or on the engine. They run in all three engines.

@@ -89,6 +89,7 @@ const SECOND: &str =
 
 /// Clicks by script, so that no pointer movement starts the download early.
 async fn an_early_click_waits_for_the_second_file(fixture: Fixture) -> Result<()> {
+    fixture.needs_split_build()?;
     let page = fixture.open("index.html").await?;
     page.script(SHARE, vec![]).await?;
     page.find("dialog", "Share").await?;

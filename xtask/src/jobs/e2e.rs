@@ -8,7 +8,7 @@ use anyhow::Result;
 use std::process::Command;
 
 pub fn build_harness() -> Result<()> {
-    command("cargo build --quiet -p e2e --example e2e").run()
+    command("cargo build --quiet -p e2e").run()
 }
 
 /// Builds the harness, installs a browser engine, and returns a command that runs the harness.
@@ -20,7 +20,7 @@ pub fn harness(engine: &str) -> Result<Command> {
 /// Like [`harness`], but does not call cargo, which would wait for any other build to end.
 pub fn built_harness(engine: &str) -> Result<Command> {
     browsers::install(&[engine])?;
-    let mut harness = Command::new(files::target().join("debug/examples/e2e"));
+    let mut harness = Command::new(files::target().join("debug/e2e"));
     harness.env("E2E_AXE", tools::npm_package("axe-core")?.join("axe.min.js"));
     if engine == "firefox" {
         harness.env("E2E_GECKODRIVER", browsers::geckodriver()?);

@@ -43,7 +43,7 @@ fn locate(path: &str) -> Option<(&'static str, Vec<&str>)> {
         ["tests", ..] => ("--test all --all-features", 1),
         ["data", ..] => ("-p paxos-playground-data", parts.len()),
         ["derive", ..] => ("-p paxos-playground-derive", parts.len()),
-        ["xtask", ..] => ("-p xtask --example xtask", 2),
+        ["xtask", ..] => ("-p xtask", 2),
         _ => return None,
     };
     Some((target, parts.into_iter().skip(root_depth).collect()))

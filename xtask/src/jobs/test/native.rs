@@ -39,7 +39,7 @@ pub fn test(size: Size) -> Result<()> {
     if size == Size::Long {
         product.env("PAXOS_LONG", "1");
         // Tests without a small form are ignored, and their names start with `long_`. Other ignored tests need TLC.
-        results.push(cargo_test(size).args(["--test", "all", "--", "--ignored", "::long_"]).run());
+        results.push(cargo_test(size).args(["--", "--ignored", "::long_"]).env("PAXOS_LONG", "1").run());
     }
     results.extend([product.run(), small_packages("--no-fail-fast")]);
     results.into_iter().collect()
