@@ -14,7 +14,6 @@ const QUICK: &[&str] = &[
     "time::the_scrubber_goes_anywhere",
     "time::a_text_is_played_or_its_error_shown",
     "branches::a_command_in_the_past_opens_a_branch",
-    "branches::the_run_is_kept_over_a_reload",
     // The user drops, holds and forges messages, cuts links, crashes nodes and wipes disks.
     "faults::dropped_requests_choose_nothing",
     "faults::a_held_message_waits",
@@ -23,7 +22,7 @@ const QUICK: &[&str] = &[
     "faults::a_crashed_node_comes_back_with_its_disk",
     "faults::a_wiped_disk_breaks_agreement",
     // It plays Multi-Paxos, Raft, Zab and ZooKeeper, and two protocols side by side.
-    "log::a_log_grows_slot_by_slot",
+    "log::an_election_makes_a_leader",
     "log::raft_elects_a_leader_and_commits",
     "log::zab_elects_synchronizes_and_broadcasts",
     "zookeeper::a_console_write_reaches_every_tree",
@@ -36,13 +35,13 @@ const QUICK: &[&str] = &[
     "exercise::an_exercise_is_solved_by_hand_and_handed_in",
     "settings::the_language_is_switched_and_kept",
     // Teachers hand out exercises and mark a class.
-    "course::a_teachers_question_is_answered_on_the_stage_and_handed_in",
     "marking::an_exercise_is_handed_in_and_marked",
     // A link reproduces a run, and an expectation makes it a test.
-    "share::a_link_reproduces_the_run",
+    "share::a_link_to_the_start_opens_at_the_start",
+    "api::a_link_brings_the_same_state",
     "verdicts::a_failing_expectation_is_reported_before_playing",
     // The bug lab switches on mistakes. Check searches every schedule or plays random runs.
-    "lab::a_mistake_is_switched_on_found_played_and_switched_off",
+    "guide::a_mistake_without_harm_leads_to_check",
     "check::a_mistake_is_found_and_played",
     "check::chaos_finds_a_mistake_shrinks_it_and_plays_it",
     // ZooKeeper's files show who deleted a znode and why servers differ.
@@ -52,6 +51,7 @@ const QUICK: &[&str] = &[
     "api::a_picture_becomes_a_png",
     "share::tla_files_are_named_after_their_module",
     // Tutorials embed it, and scripts use its API.
+    "smoke::embed_loads_in_a_sandbox_of_another_origin",
     "embed::frame_parameters_take_effect",
     "element::the_element_shows_a_file_a_text_or_a_link",
     "api::the_first_scenario_plays_to_its_decision",
