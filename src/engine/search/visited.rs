@@ -11,6 +11,7 @@ const CHUNK_LEN: usize = 1 << 15;
 pub(super) const SHARDS: usize = 64;
 
 /// Returns the shard that stores this fingerprint. The hash tables don't use these bits, natively or in WebAssembly.
+#[inline]
 pub(super) fn shard_of(fingerprint: Fingerprint) -> usize {
     (fingerprint >> 40) as usize % SHARDS
 }
@@ -124,6 +125,7 @@ impl VisitedSet {
 
     /// Returns the extra bytes that a shard needs to take more fingerprints, or 0 if it has room. The old table and the
     /// doubled one briefly coexist.
+    #[inline]
     pub fn growth(&self, shard: usize, more: usize) -> usize {
         let table = &self.shards[shard].0;
         if table.len() + more > table.capacity() { 2 * table.allocation_size() } else { 0 }

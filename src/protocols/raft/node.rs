@@ -248,6 +248,7 @@ impl Protocol for Raft {
         }
     }
 
+    #[inline]
     fn is_futile<'a>(
         config: &Config,
         to: NodeId,
@@ -262,6 +263,7 @@ impl Protocol for Raft {
 
     const HAS_OUTDATED_MESSAGES: bool = true;
 
+    #[inline]
     fn is_outdated(config: &Config, message: &Message, receiver: &PruningContext<'_, Self>) -> bool {
         pruning::is_outdated(config, message, receiver)
     }

@@ -6,6 +6,7 @@ use crate::protocols::log::is_reply_futile;
 
 /// Relies on two facts: terms and sequence numbers never fall, and a server that stops being the candidate or leader of
 /// a term never takes that role again.
+#[inline]
 pub(super) fn is_futile(config: &Config, message: &Message, receiver: &PruningContext<'_, Raft>) -> bool {
     if term_may_fall(config, receiver) {
         return false;

@@ -282,6 +282,7 @@ impl Protocol for Synod {
         }
     }
 
+    #[inline]
     fn is_futile<'a>(
         config: &Config,
         to: NodeId,

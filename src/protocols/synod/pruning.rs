@@ -35,6 +35,7 @@ impl Proposer {
 /// - `ballot-reuse`: the rules keep the messages of every proposer that can still start a ballot.
 /// - The other mistakes change how a message is handled, but not which messages matter. A learner ignores votes after
 ///   the decision, however it counts them.
+#[inline]
 pub(super) fn is_irrelevant<'a>(
     config: &Config,
     to: NodeId,

@@ -1,4 +1,6 @@
 //! The packed representation of a cluster state.
+//!
+//! The search is generic, so it is compiled in the calling crate. Without `#[inline]`, each access here would be a call.
 
 use super::local::Tables;
 use super::{Move, MoveKind, SearchBudget, mix};
@@ -29,11 +31,13 @@ pub struct PackedState {
 }
 
 impl Clone for PackedState {
+    #[inline]
     fn clone(&self) -> Self {
         Self { sum: self.sum, words: self.words.clone(), ways: self.ways.clone() }
     }
 
     /// Reuses the allocations, which the derived method would not.
+    #[inline]
     fn clone_from(&mut self, source: &Self) {
         self.sum = source.sum;
         match (&mut self.words, &source.words) {
@@ -89,35 +93,43 @@ impl PackedState {
     }
 
     /// Returns the hash of the remaining budget and requests.
+    #[inline]
     pub(super) fn budget_hash(&self, nodes: usize) -> u64 {
         budget_hash(&self.words, nodes)
     }
 
+    #[inline]
     pub(super) fn hosts(&self, nodes: usize) -> &[u32] {
         &self.words[..nodes]
     }
 
+    #[inline]
     pub(super) fn ledger(&self, nodes: usize) -> u32 {
         self.words[ledger_at(nodes)]
     }
 
+    #[inline]
     pub(super) fn requests(&self, nodes: usize) -> u32 {
         self.words[requests_at(nodes)]
     }
 
+    #[inline]
     pub(super) fn crashes(&self, nodes: usize) -> u8 {
         self.words[budget_at(nodes)] as u8
     }
 
+    #[inline]
     pub(super) fn wipes(&self, nodes: usize) -> u8 {
         (self.words[budget_at(nodes)] >> 8) as u8
     }
 
+    #[inline]
     pub(super) fn breaks(&self, nodes: usize) -> u8 {
         (self.words[budget_at(nodes)] >> 16) as u8
     }
 
     /// Returns the number of timers that have fired, or 0 if the model does not limit it.
+    #[inline]
     pub(super) fn timeouts(&self, nodes: usize) -> u8 {
         (self.words[budget_at(nodes)] >> 24) as u8
     }
@@ -135,24 +147,29 @@ impl PackedState {
         Self { sum, words: self.words[..messages_at(nodes)].into(), ways: self.ways.clone() }
     }
 
+    #[inline]
     pub(super) fn ways(&self) -> &[u32] {
         &self.ways
     }
 
+    #[inline]
     pub(super) fn begun(&self, nodes: usize, node: u8) -> u8 {
         (self.words[begun_at(nodes) + usize::from(node / 4)] >> (8 * (node % 4))) as u8
     }
 
     /// Returns the ids of the sent messages in ascending order.
+    #[inline]
     pub(super) fn messages(&self, nodes: usize) -> impl Iterator<Item = u32> {
         members(&self.words[messages_at(nodes)..])
     }
 
+    #[inline]
     pub(super) fn has(&self, nodes: usize, message: u32) -> bool {
         contains(&self.words[messages_at(nodes)..], message)
     }
 
     /// Whether this state has more messages than `other`, and is otherwise the same.
+    #[inline]
     pub(super) fn only_adds_messages_to(&self, other: &Self, nodes: usize) -> bool {
         let (own, others) = (self.words.split_at(messages_at(nodes)), other.words.split_at(messages_at(nodes)));
         let keeps_all =
@@ -167,31 +184,37 @@ impl PackedState {
     }
 
     /// See [`SharedModel::touch`](crate::engine::search::SharedModel::touch). Most parts span at most two cache lines.
+    #[inline]
     pub(super) fn touch(&self) -> u32 {
         let ends = |part: &[u32]| part.first().zip(part.last()).map_or(0, |(first, last)| first ^ last);
         ends(&self.words) ^ ends(&self.ways)
     }
 
+    #[inline]
     pub(super) fn bytes(&self) -> usize {
         let words = if self.words.is_heap() { size_of_val(&*self.words) } else { 0 };
         size_of::<Self>() + words + size_of_val(&*self.ways)
     }
 }
 
+#[inline]
 fn budget_hash(words: &[u32], nodes: usize) -> u64 {
     let left = &words[requests_at(nodes)..messages_at(nodes)];
     left.iter().fold(1, |sum, word| mix(sum ^ u64::from(*word)).wrapping_add(1))
 }
 
+#[inline]
 fn contains(set: &[u32], member: u32) -> bool {
     set.get((member / 32) as usize).is_some_and(|word| word & 1 << (member % 32) != 0)
 }
 
 /// Returns the members of a bit set in ascending order.
+#[inline]
 fn members(words: &[u32]) -> impl Iterator<Item = u32> {
     (0..).zip(words).flat_map(|(index, bits)| members_of_word(index, *bits))
 }
 
+#[inline]
 fn members_of_word(index: u32, mut bits: u32) -> impl Iterator<Item = u32> {
     std::iter::from_fn(move || {
         let bit = (bits != 0).then(|| bits.trailing_zeros())?;
@@ -219,20 +242,24 @@ impl StateBuilder {
     }
 
     /// Returns the index of a direction's queue.
+    #[inline]
     pub fn queue_index(&self, from: u8, to: u8) -> usize {
         usize::from(from) * self.nodes + usize::from(to)
     }
 
+    #[inline]
     pub fn queue(&self, index: usize) -> u32 {
         self.ways[index]
     }
 
     /// Replaces a queue. `old` and `new` are its contributions to the hash before and after.
+    #[inline]
     pub fn set_queue(&mut self, index: usize, queue: u32, old: u64, new: u64) {
         self.ways[index] = queue;
         self.sum = self.sum.wrapping_sub(old).wrapping_add(new);
     }
 
+    #[inline]
     pub fn set_host<P: Protocol>(&mut self, node: u8, host_id: u32, tables: &Tables<P>) {
         let word = &mut self.words[usize::from(node)];
         if *word != host_id {
@@ -242,6 +269,7 @@ impl StateBuilder {
         }
     }
 
+    #[inline]
     pub fn set_ledger<P: Protocol>(&mut self, ledger: u32, tables: &Tables<P>) {
         let word = &mut self.words[ledger_at(self.nodes)];
         if *word != ledger {
@@ -252,6 +280,7 @@ impl StateBuilder {
     }
 
     /// Charges a move and its new ballots to the budget.
+    #[inline]
     pub fn pay(&mut self, a_move: &Move, begun: u8) {
         if begun == 0 && a_move.crash_after == 0 && matches!(a_move.kind, MoveKind::Free | MoveKind::Arrive(_)) {
             return;
@@ -268,6 +297,7 @@ impl StateBuilder {
         self.sum = self.sum.wrapping_sub(old).wrapping_add(self.budget_hash());
     }
 
+    #[inline]
     pub fn add_message(&mut self, message: u32, hash: u64) {
         let at = messages_at(self.nodes) + (message / 32) as usize;
         if self.words.len() <= at {
@@ -280,50 +310,61 @@ impl StateBuilder {
         }
     }
 
+    #[inline]
     pub fn remove_message(&mut self, message: u32, hash: u64) {
         let word = &mut self.words[messages_at(self.nodes) + (message / 32) as usize];
         *word &= !(1 << (message % 32));
         self.sum = self.sum.wrapping_sub(mix(hash));
     }
 
+    #[inline]
     pub fn messages(&self) -> impl Iterator<Item = u32> {
         members(&self.words[messages_at(self.nodes)..])
     }
 
     /// Returns the number of words in the bit set of sent messages.
+    #[inline]
     pub fn message_words(&self) -> usize {
         self.words.len() - messages_at(self.nodes)
     }
 
     /// Returns the sent messages of one word of the bit set that are also in `mask`.
+    #[inline]
     pub fn messages_in_word(&self, index: usize, mask: u32) -> impl Iterator<Item = u32> + use<> {
         members_of_word(index as u32, self.words[messages_at(self.nodes) + index] & mask)
     }
 
+    #[inline]
     pub fn has(&self, message: u32) -> bool {
         contains(&self.words[messages_at(self.nodes)..], message)
     }
 
+    #[inline]
     pub fn host(&self, node: u8) -> u32 {
         self.words[usize::from(node)]
     }
 
+    #[inline]
     pub fn requests(&self) -> u32 {
         self.words[requests_at(self.nodes)]
     }
 
+    #[inline]
     pub fn crashes(&self) -> u8 {
         self.words[budget_at(self.nodes)] as u8
     }
 
+    #[inline]
     pub fn wipes(&self) -> u8 {
         (self.words[budget_at(self.nodes)] >> 8) as u8
     }
 
+    #[inline]
     pub fn begun(&self, node: u8) -> u8 {
         (self.words[begun_at(self.nodes) + usize::from(node / 4)] >> (8 * (node % 4))) as u8
     }
 
+    #[inline]
     fn budget_hash(&self) -> u64 {
         budget_hash(&self.words, self.nodes)
     }

@@ -80,6 +80,7 @@ impl PropertyCache {
     }
 
     /// Whether the ledger satisfies the question with this index.
+    #[inline]
     pub fn holds(&self, question: usize, ledger: u32, ledgers: &Interner<Ledger>) -> bool {
         self.results(ledger, ledgers).unmet & 1 << question == 0
     }
@@ -90,6 +91,7 @@ impl PropertyCache {
     }
 
     /// Whether Lamport's Voting specification allows the transition between two ledgers.
+    #[inline]
     pub fn step_holds(&self, before: u32, after: u32, ledgers: &Interner<Ledger>) -> bool {
         let check = || misvote(ledgers.get(before), ledgers.get(after), self.quorums, self.node_count).is_none();
         before == after || self.steps.get_or_compute((before, after), check)

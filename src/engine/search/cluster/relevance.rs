@@ -35,6 +35,7 @@ impl Relevance {
     }
 
     /// Records that the check of `message` read the nodes in the bit set `nodes`.
+    #[inline]
     pub fn note(&self, message: u32, mut nodes: u128) {
         let (first, bit) = ((message / 32) as usize * self.nodes, 1 << (message % 32));
         while nodes != 0 {
@@ -48,6 +49,7 @@ impl Relevance {
     }
 
     /// Returns one word of the bit set of messages that depend on this node.
+    #[inline]
     pub fn word(&self, node: u8, index: usize) -> u32 {
         self.words[index * self.nodes + usize::from(node)].load(Relaxed)
     }

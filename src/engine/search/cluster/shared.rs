@@ -70,6 +70,7 @@ impl<K, V> Default for Memo<K, V> {
     }
 }
 
+#[inline]
 fn key_hash(key: &impl Hash) -> u64 {
     foldhash::fast::FixedState::default().hash_one(key)
 }
@@ -100,6 +101,7 @@ impl<K: Copy + Eq + Hash, V: Copy> Memo<K, V> {
     }
 
     /// Returns the cached result or computes it. Two threads may compute the same result at once.
+    #[inline]
     pub fn get_or_compute(&self, key: K, compute: impl FnOnce() -> V) -> V {
         self.get(key).unwrap_or_else(|| {
             let result = compute();
@@ -181,6 +183,7 @@ impl<T> Default for ById<T> {
 }
 
 impl<T> ById<T> {
+    #[inline]
     pub fn get_or_compute(&self, id: u32, compute: impl FnOnce() -> T) -> &T {
         loop {
             match self.0.get(id as usize) {

@@ -25,6 +25,7 @@ pub(super) type PeerOp = (u8, StreamOp);
 pub(super) type QueuePair = (u32, u32);
 
 /// Returns a queue's contribution to the state hash, which is 0 for an unused queue.
+#[inline]
 fn hash_of<P: Protocol>(tables: &Tables<P>, index: usize, queue: u32) -> u64 {
     if tables.queues.get(queue).is_blank() { 0 } else { mix(tables.queues.hash(queue) ^ mix(index as u64 + 1)) }
 }
