@@ -1,6 +1,6 @@
 //! The packed representation of a cluster state.
 //!
-//! The search is generic, so it is compiled in the calling crate. Without `#[inline]`, each access here would be a call.
+//! The search is generic, so the calling crate compiles it. Without `#[inline]`, each access here would be a call.
 
 use super::local::Tables;
 use super::{Move, MoveKind, SearchBudget, mix};
