@@ -78,3 +78,74 @@ fn mistakes_name_their_cause() {
     let ran = run_cli(&["data", &folder("data-none", [("files.tar".to_owned(), vec![1])])]);
     assert!(ran.status == Some(2) && ran.stderr.contains("There are no ZooKeeper logs or snapshots here."), "{ran:?}");
 }
+
+#[test]
+fn a_deleted_znode_names_the_way_back_to_its_data() {
+    let (root, path) = (folder("data-get", example()), "/shop/config/payments");
+    let get = |options: &[&str]| run_cli(&[&["data", &root, "--get", path], options].concat());
+    check_error(
+        &get(&[]),
+        "error: /shop/config/payments does not exist at 0x20000001a. It was deleted at 0x20000000e, \
+         2026-03-02 09:20:31.132 UTC. Add --before-deletion to get it as it was at 0x20000000d.",
+    );
+    assert_eq!(get(&["--before-deletion"]).stdout, r#"{"currency":"EUR","retries":5,"methods":["card"]}"#);
+    for moment in ["0x10000000a", "4294967306", "09:10", "2026-03-02 17:10+08:00"] {
+        assert!(get(&["--at", moment]).stdout.contains(r#""retries":3"#), "{moment}");
+    }
+    let file = format!("{root}/key.bin");
+    assert_eq!(run_cli(&["data", &root, "--get", "/shop/config/key", "-o", &file]).stdout, "");
+    assert_eq!(fs::read(file).ok(), Some((0..48).map(|byte: u8| byte.wrapping_mul(167)).collect()));
+    let log = format!("{root}/s1/version-2/log.100000001");
+    check_error(
+        &get(&["--before-deletion", "-o", &log]),
+        "error: log.100000001 may be a file of ZooKeeper, so it is not overwritten.",
+    );
+}
+
+#[test]
+fn a_script_names_what_it_cannot_carry() {
+    let root = folder("data-export", example());
+    let export = |options: &[&str]| run_cli(&[&["data", &root, "--export", "/shop/config"], options].concat());
+    assert_eq!(one_object(&export(&["--before-deletion"]).stdout)["nodes"][3]["path"], "/shop/config/payments");
+    let script = export(&["--as", "zkcli"]);
+    assert!(script.stdout.starts_with("create /shop\ncreate /shop/config ''\n"), "{script:?}");
+    assert!(script.stderr.contains("can’t carry binary data:\n  /shop/config/key\n"), "{script:?}");
+    let report = one_object(&export(&["--as", "zkcli", "--json"]).stdout);
+    assert_eq!(report["script"], script.stdout);
+    assert_eq!(report["caveats"]["binary_data"], json!(["/shop/config/key"]));
+}
+
+#[test]
+fn the_lists_have_a_text_and_a_json_form() {
+    let root = folder("data-lists", example());
+    let session = 0x0200_0042_1b30_002f_u64.to_string();
+    let arguments =
+        ["data", &root, "--search", "RETRIES", "--near-limit", "--writers", "--transactions", "--session", &session];
+    let report = one_object(&run_cli(&[&arguments[..], &["--json"]].concat()).stdout);
+    assert_eq!(report["search"]["items"][0]["zxid"], "0x20000000c");
+    assert_eq!(report["transactions"]["items"][3]["changes"], json!([["deleted", "/shop/config/payments", 0]]));
+    assert_eq!(report["writers"]["paths"], json!([["/shop/config/payments", {"writes": 2, "bytes": 49}]]));
+    assert_eq!(report["near_limit"]["children"][0]["path"], "/shop/orders/done");
+    let text = run_cli(&[&arguments[..], &["--limit", "2"]].concat()).stdout;
+    for part in ["not there at this moment", "5 transactions\n  (3 earlier;", "2 writes", "22 children, <1%"] {
+        assert!(text.contains(part), "{part} is not in\n{text}");
+    }
+}
+
+#[test]
+fn an_ambiguous_number_is_refused() {
+    let mut writer = Writer::new(Release::V3_8, Time(0));
+    (0..20).for_each(|number| writer.request(SessionId(1), Create(&format!("/{number}"), b"")));
+    let ran = run_cli(&["data", &folder("data-ambiguous", writer.files), "--at", "12"]);
+    check_error(&ran, "error: “12” can mean 0x12 or 0xc. Give one of these.");
+}
+
+#[test]
+fn check_fails_if_a_server_would_not_start() {
+    let intact = run_cli(&["data", &folder("data-check-intact", example()), "--check"]);
+    assert_eq!(intact.status, Some(0));
+    let files = example().into_iter().filter(|(path, _)| !path.starts_with("s3/version-2/snapshot"));
+    let broken = run_cli(&["data", &folder("data-check-broken", files), "--check", "--json"]);
+    assert_eq!((broken.status, &*broken.stderr), (Some(1), "s3: ZooKeeper would not start with these files.\n"));
+    assert_eq!(one_object(&broken.stdout)["servers"]["s3"]["starts_at"], json!(null));
+}

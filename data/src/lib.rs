@@ -14,6 +14,7 @@
 //! | `server` | the result for one server, and the questions that it answers |
 //! | `startup`, `findings` | whether ZooKeeper would start, and what is wrong |
 //! | `compare` | the differences between servers |
+//! | [`query`] | exports and searches the data, filters the transactions, and reads typed moments |
 //! | [`report`] | the JSON of the command line |
 //! | [`writer`] | writes files, for the page's example, the tests and the benchmark |
 
@@ -25,6 +26,7 @@ mod format;
 mod ids;
 mod layout;
 mod memory;
+pub mod query;
 mod replay;
 pub mod report;
 mod server;

@@ -216,14 +216,11 @@ fn tree<'a>(server: &'a Server, zxid: Zxid, sentences: &Sentences<'_>) -> TreeRe
 fn history(server: &Server, path: &str) -> Vec<EventReport> {
     let events = server.paths().find(path).map(|node| server.history(node)).unwrap_or_default();
     let events = events.into_iter().filter(|event| event.change != Change::Deleted || event.session.is_some());
-    let report = |event: crate::Event| {
-        let what = match event.change {
-            Change::Created => "created",
-            Change::Changed => "changed",
-            Change::Acl => "acl",
-            Change::Deleted => "deleted",
-        };
-        EventReport { what, zxid: event.zxid, time: event.time, session: event.session }
+    let report = |event: crate::Event| EventReport {
+        what: event.change.word(),
+        zxid: event.zxid,
+        time: event.time,
+        session: event.session,
     };
     events.filter(|event| !server.is_never_committed(event.zxid)).map(report).collect()
 }

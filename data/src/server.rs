@@ -52,6 +52,18 @@ pub enum Change {
     Deleted,
 }
 
+impl Change {
+    /// Returns the change's name in JSON.
+    pub fn word(self) -> &'static str {
+        match self {
+            Self::Created => "created",
+            Self::Changed => "changed",
+            Self::Acl => "acl",
+            Self::Deleted => "deleted",
+        }
+    }
+}
+
 /// Something that happened to a znode.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Event {
@@ -213,7 +225,7 @@ impl Server {
         self.steps.partition_point(|step| step.first_version <= version).saturating_sub(1)
     }
 
-    fn versions_end(&self, step: StepId) -> VersionId {
+    pub(crate) fn versions_end(&self, step: StepId) -> VersionId {
         self.steps.get(step + 1).map_or(self.tree.versions.len(), |next| next.first_version)
     }
 

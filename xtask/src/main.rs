@@ -16,6 +16,7 @@ mod jobs {
     pub mod bench_files;
     pub mod build;
     pub mod compare;
+    pub mod compare_export;
     pub mod compare_raft;
     pub mod e2e;
     pub mod formats;
@@ -66,6 +67,7 @@ fn run(args: &[&str]) -> Result<()> {
         ["bench", options @ ..] => jobs::bench::run(options),
         ["tla"] => jobs::tla::run(""),
         ["tla", filter] => jobs::tla::run(filter),
+        ["compare", "export", options @ ..] => jobs::compare_export::run(options),
         ["compare", "raft", options @ ..] => jobs::compare_raft::run(options),
         ["compare", options @ ..] => jobs::compare::run(options),
         ["formats"] => jobs::formats::run(),

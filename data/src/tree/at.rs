@@ -48,6 +48,11 @@ pub struct TreeAt<'a> {
 impl<'a> TreeAt<'a> {
     /// Returns the tree as it was before version `end`.
     pub(crate) fn new(tree: &'a Tree, end: VersionId) -> Self {
+        Self::with_root(tree, end, NodeId::ROOT)
+    }
+
+    /// Like [`TreeAt::new`], but keeps the subtree of `root` even if its ancestors are missing.
+    pub(crate) fn with_root(tree: &'a Tree, end: VersionId, root: NodeId) -> Self {
         let mut versions = tree.latest.clone();
         versions.resize(tree.paths.count(), NO_VERSION);
         for undone in (end..tree.versions.len()).rev().map(|id| &tree.versions[id]) {
@@ -56,7 +61,8 @@ impl<'a> TreeAt<'a> {
         let mut weights = Vec::with_capacity(versions.len());
         for node in tree.paths.ids() {
             // After a gap in the logs, a znode may have outlived its parent. No client could reach it.
-            let has_parent = tree.paths.parent(node).is_none_or(|parent| versions[parent.index()] != NO_VERSION);
+            let parent = tree.paths.parent(node).filter(|_| node != root);
+            let has_parent = parent.is_none_or(|parent| versions[parent.index()] != NO_VERSION);
             let id = &mut versions[node.index()];
             let state = (has_parent && *id != NO_VERSION).then(|| tree.versions[*id].state.as_ref()).flatten();
             weights

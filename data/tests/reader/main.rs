@@ -2,6 +2,7 @@
 
 mod damage;
 mod histories;
+mod queries;
 mod recorded;
 
 use paxos_playground_data::{Ensemble, Limits, Server};

@@ -7,7 +7,7 @@ use crate::progress::{note, timed};
 use anyhow::{Context, Result, bail, ensure};
 use std::path::Path;
 
-const USAGE: &str = "usage: ./dev compare zookeeper [CASES] [SEED], or ./dev compare raft [SCHEDULES] [SEED]";
+const USAGE: &str = "usage: ./dev compare zookeeper [CASES] [SEED]; ./dev help lists the other comparisons";
 const FOLDER: &str = "target/compare";
 const JARS: &str = "zookeeper zookeeper-jute jackson-core jackson-databind jackson-annotations slf4j-api slf4j-nop \
     commons-cli commons-io metrics-core netty-all snappy-java";

@@ -1,7 +1,9 @@
 //! `data FOLDER` reads the logs and snapshots of real ZooKeeper servers.
 
 use super::folder::Folder;
+use super::questions::{Context, ListArgs, RestoreArgs, znode_path};
 use super::summary::summary;
+use super::typed::{self, moment_syntax};
 use crate::help;
 use crate::output::{self, CliError, CliOutcome, printable};
 use crate::progress::Progress;
@@ -9,25 +11,33 @@ use clap::{Args, ValueHint};
 use paxos_playground::i18n::Lang;
 use paxos_playground::protocols::zookeeper::files::sentences;
 use paxos_playground_data::report::{Questions, Report, Sentences};
-use paxos_playground_data::{Ensemble, Refusal, Zxid};
+use paxos_playground_data::{Ensemble, Refusal, Server};
 use std::ffi::OsString;
 use std::path::Path;
 
 const EXAMPLES: &[&str] = &[
     "paxos-playground data /var/lib/zookeeper/version-2",
     "paxos-playground data servers --history /shop/config --at 0x100000019",
+    "paxos-playground data servers --export /shop --before-deletion --as zkcli",
+    "paxos-playground data servers --writers --from 09:15 --to 09:20",
 ];
 
 const DETAILS: &str = "\
 Logs and snapshots may lie in separate folders, as with dataLogDir. The files are only read.
-Times are in UTC.
+
+Moments:
+  A zxid in hex or decimal, or a time: 09:15:30, '2026-03-02 17:15+08:00' or
+  '2026-03-02 17:15 Asia/Shanghai'. A time without a zone is in UTC, as is all output.
+  --get, --export, --search and --near-limit take the moment of --at, or else the last one.
 
 JSON:
-  One object with servers, trees, history, sessions, heaviest and differences.
+  One object with servers, trees, history, sessions, heaviest and differences,
+  or with the data or the lists that were asked for. Its lists are whole without --limit.
 
 Exit status:
   0  the files were read, whatever damage they have
-  2  invalid usage, no such files, or files beyond the limits; nothing is printed on stdout";
+  1  with --check: a server would not start
+  2  invalid usage, no such files or znode, or files beyond the limits; nothing is printed on stdout";
 
 /// Read a real ZooKeeper's logs and snapshots, and report history and damage
 #[derive(Args)]
@@ -39,15 +49,22 @@ pub struct DataArgs {
     /// Report on this server [default: the one with the highest zxid]
     #[arg(long, value_name = "NAME")]
     server: Option<String>,
-    /// List the tree after this transaction, given in hex; may be repeated
-    #[arg(long, value_name = "ZXID", value_parser = zxid)]
-    at: Vec<Zxid>,
+    /// List the tree at this zxid or time; may be repeated
+    #[arg(long, value_name = "MOMENT", value_parser = moment_syntax)]
+    at: Vec<String>,
     /// List who created, changed and deleted a znode; may be repeated
     #[arg(long, value_name = "PATH", value_parser = znode_path)]
     history: Vec<String>,
     /// Print one JSON object
     #[arg(long)]
     json: bool,
+    /// Exit with 1 if a server would not start
+    #[arg(long)]
+    check: bool,
+    #[command(flatten)]
+    restore: RestoreArgs,
+    #[command(flatten)]
+    lists: ListArgs,
 }
 
 pub fn main(args: &DataArgs) -> Result<CliOutcome, CliError> {
@@ -55,26 +72,39 @@ pub fn main(args: &DataArgs) -> Result<CliOutcome, CliError> {
     progress.update_terminal(0, &format!("reading {}", args.folder.display()));
     let ensemble = Folder::read(Path::new(&args.folder), &progress)?;
     drop(progress);
-    let main = args.server.as_ref().map_or(Ok(ensemble.most_recent()), |name| find_server(&ensemble, name))?;
-    let questions = Questions { main, trees_at: &args.at, histories_of: &args.history };
-    let printed = if args.json {
-        let refusal = &|refusal: &Refusal<'_>| sentences::refusal(Lang::En, refusal);
-        let sentences = Sentences { refusal, unknown: &|unknown| sentences::unknown(Lang::En, unknown) };
-        output::print_object(&Report::new(&ensemble, &questions, &sentences))
-    } else {
-        output::print(&summary(&ensemble, &questions))
-    };
+    let outcome = answer(args, &ensemble)?.and(if args.check { check(&ensemble) } else { CliOutcome::Success });
     // The system frees the memory faster when the process ends.
     std::mem::forget(ensemble);
-    printed
+    Ok(outcome)
 }
 
-fn zxid(text: &str) -> Result<Zxid, &'static str> {
-    Zxid::parse(text).ok_or("expected a zxid in hex, such as 0x100000019")
+fn answer(args: &DataArgs, ensemble: &Ensemble) -> Result<CliOutcome, CliError> {
+    let main = args.server.as_ref().map_or(Ok(ensemble.most_recent()), |name| find_server(ensemble, name))?;
+    let others = (0..ensemble.servers.len()).filter(|index| *index != main && args.server.is_none());
+    let servers: Vec<&Server> = [main].into_iter().chain(others).map(|index| &ensemble.servers[index]).collect();
+    let context = Context { servers: &servers, at: &args.at, json: args.json };
+    if let Some(answer) = args.restore.answer(&context).or_else(|| args.lists.answer(&context)) {
+        return answer;
+    }
+    let trees_at = args.at.iter().map(|text| typed::zxid(&servers, text)).collect::<Result<Vec<_>, _>>()?;
+    let questions = Questions { main, trees_at: &trees_at, histories_of: &args.history };
+    if args.json {
+        let refusal = &|refusal: &Refusal<'_>| sentences::refusal(Lang::En, refusal);
+        let sentences = Sentences { refusal, unknown: &|unknown| sentences::unknown(Lang::En, unknown) };
+        output::print_object(&Report::new(ensemble, &questions, &sentences))
+    } else {
+        output::print(&summary(ensemble, &questions))
+    }
 }
 
-fn znode_path(path: &str) -> Result<String, &'static str> {
-    if path.starts_with('/') { Ok(path.to_owned()) } else { Err("expected a path that starts with /") }
+/// Names each server that would not start.
+fn check(ensemble: &Ensemble) -> CliOutcome {
+    let mut outcome = CliOutcome::Success;
+    for server in ensemble.servers.iter().filter(|server| server.start().is_err()) {
+        output::print_problems(&format!("{}: ZooKeeper would not start with these files.", server.name));
+        outcome = CliOutcome::Refuted;
+    }
+    outcome
 }
 
 fn find_server(ensemble: &Ensemble, name: &str) -> Result<usize, CliError> {

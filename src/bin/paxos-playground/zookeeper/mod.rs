@@ -2,5 +2,9 @@
 
 pub mod data;
 mod folder;
+mod lists;
+mod questions;
 pub mod recordings;
+mod restore;
 mod summary;
+mod typed;

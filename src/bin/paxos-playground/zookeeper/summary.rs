@@ -12,7 +12,7 @@ use paxos_playground_data::{Change, Ending, Ensemble, Event, NodeId, Server, Ses
 const SHOWN: usize = 5;
 
 /// A heading and the lines below it.
-type Section = (String, Vec<String>);
+pub type Section = (String, Vec<String>);
 
 pub fn summary(ensemble: &Ensemble, questions: &Questions<'_>) -> String {
     let main = &ensemble.servers[questions.main];
@@ -22,6 +22,10 @@ pub fn summary(ensemble: &Ensemble, questions: &Questions<'_>) -> String {
     sections.extend([space(main), sessions(main)].into_iter().chain(deletions(main)));
     sections.extend(questions.histories_of.iter().map(|path| history(main, path)));
     sections.extend(questions.trees_at.iter().map(|zxid| tree(main, *zxid)));
+    print(sections)
+}
+
+pub fn print(sections: Vec<Section>) -> String {
     let body_line = |line: &String| match line.starts_with("! ") {
         true => format!("  {}\n", paint(CAUTION, &printable(line))),
         false => format!("  {}\n", printable(line)),
@@ -32,12 +36,12 @@ pub fn summary(ensemble: &Ensemble, questions: &Questions<'_>) -> String {
     sections.into_iter().map(print).collect::<Vec<_>>().join("\n")
 }
 
-fn counted(count: impl TryInto<u64>, one: &str) -> String {
+pub fn counted(count: impl TryInto<u64>, one: &str) -> String {
     fill(&format!("{{count:1 {one}|# {one}s}}"), &[("count", &number(count))])
 }
 
 /// Returns the first few lines, and a line that counts the rest.
-fn first_few(lines: impl ExactSizeIterator<Item = String>) -> Vec<String> {
+pub fn first_few(lines: impl ExactSizeIterator<Item = String>) -> Vec<String> {
     let rest = lines.len().checked_sub(SHOWN).filter(|rest| *rest > 0);
     lines.take(SHOWN).chain(rest.map(|rest| format!("and {} more", number(rest)))).collect()
 }
@@ -108,7 +112,7 @@ fn deletions(server: &Server) -> Option<Section> {
         .then(|| (format!("Latest deletions on {} (--history PATH follows one znode)", server.name), lines))
 }
 
-fn who(session: SessionId) -> String {
+pub fn who(session: SessionId) -> String {
     if session == SessionId::SERVER { "the server".to_owned() } else { format!("session {session}") }
 }
 
@@ -116,7 +120,7 @@ fn warning(server: &Server, zxid: Zxid) -> &'static str {
     if server.is_never_committed(zxid) { " (never committed)" } else { "" }
 }
 
-fn transaction(server: &Server, id: StepId) -> String {
+pub fn transaction(server: &Server, id: StepId) -> String {
     let (step, what) = (&server.steps[id], sentences::step(En, server, id));
     format!("{}  {}  {}: {what}{}", step.time, step.zxid, who(step.session), warning(server, step.zxid))
 }

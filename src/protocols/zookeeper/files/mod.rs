@@ -1,5 +1,6 @@
 //! What the page and the command line share about a real ZooKeeper's files. The crate in `data/` reads them.
 
+pub mod answers;
 #[cfg(feature = "page")]
 pub(crate) mod run;
 pub mod sentences;

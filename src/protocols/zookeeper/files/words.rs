@@ -94,3 +94,45 @@ catalogue! {
         no_logs: "{name} and {main} cannot be compared by their logs, because one has none." | "{name} 和 {main} 中有一台没有日志，因此无法比较日志。",
     }
 }
+
+catalogue! {
+    /// Typed moments, exports and searches.
+    pub(super) struct AnswerWords {
+        no_moment: "“{text}” is no zxid or time. Examples are 0x100000019, 09:15:30 in UTC, and 2026-03-02 17:15+08:00."
+            | "“{text}”不是 zxid 或时间。例如：0x100000019、09:15:30（UTC）、2026-03-02 17:15+08:00。",
+        zone: "The time zone “{zone}” is unknown or has several meanings. Give an offset such as +08:00, or a name such as Asia/Shanghai."
+            | "时区“{zone}”未知，或者有多种含义。请写明时差（如 +08:00）或时区名称（如 Asia/Shanghai）。",
+        skipped_time: "“{text}” never occurred, because the clocks were put forward." | "“{text}”不存在，因为当时时钟被拨快了。",
+        ambiguous: "“{text}” can mean {choices}." | "“{text}”可以指 {choices}。",
+        or: " or " | " 或 ",
+        no_session: "The files have no session “{text}”, in hex or in decimal." | "无论按十六进制还是十进制，文件中都没有会话“{text}”。",
+        doubtful: "The data may be wrong or incomplete. {why}" | "数据可能不正确或不完整。{why}",
+        uncommitted: "The cluster never committed {zxid}, so clients never saw this moment." | "集群从未提交 {zxid}，因此客户端从未见过这一时刻。",
+        earlier_deletion: "A client had already deleted a znode below it at {zxid}, {time} UTC. If that was part of the same deletion, choose an earlier moment."
+            | "在此之前，已有客户端在 {zxid}（{time} UTC）删除过其下的 znode。如果那也属于这次删除，请选择更早的时刻。",
+        acl: "zkCli can’t type the ACL of {count:this znode, so it stays|these # znodes, so they stay} open to everybody"
+            | "zkCli 无法输入这 {count} 个 znode 的 ACL，因此它们将对所有人开放",
+        path: "zkCli can’t type {count:this path, so the znode and all below it are|these # paths, so the znodes and all below them are} left out"
+            | "zkCli 无法输入这 {count} 个路径，因此脚本不含这些 znode 及其下的所有 znode",
+        without_data: "{count:This znode is|These # znodes are} created without data, because zkCli can’t carry {what}"
+            | "这 {count} 个 znode 创建时不带数据，因为 zkCli 无法传入{what}",
+        binary: "binary data" | "二进制数据",
+        multiline: "line breaks" | "换行符",
+        unquotable: "a tab, a “!”, a backslash, or some texts with both kinds of quotes" | "制表符、“!”、反斜杠，以及某些同时含有两种引号的文本",
+        large: "more than 1 MB" | "超过 1 MB 的数据",
+        root_data: "The root exists on every server, so its data is left out" | "每台服务器都已有根节点，因此脚本不含它的数据",
+        ephemeral: "{count:This ephemeral znode is left out, because it|These # ephemeral znodes are left out, because they} would end with zkCli’s session"
+            | "脚本不含这 {count} 个临时 znode，因为它们会随 zkCli 的会话一起消失",
+        internal: "This subtree belongs to the server, and is left out" | "这棵子树属于服务器自身，脚本不包含它",
+        sequence: "The sequence numbers below {count:this znode|these # znodes} start anew, so a new child may sort before a restored one or collide with it"
+            | "这 {count} 个 znode 之下的顺序号会重新计数，新的子节点可能排在恢复的子节点之前，或与之重名",
+        ancestor: "If {count:this ancestor is missing, it is|these # ancestors are missing, they are} created without data and open to everybody"
+            | "如果这 {count} 个祖先节点不存在，脚本会创建它们：不带数据，并对所有人开放",
+        overwritten: "other data at this moment" | "此刻是其他数据",
+        absent: "not there at this moment" | "此刻不存在",
+        load: "{writes:1 write|# writes}, {bytes}" | "{writes} 次写入，{bytes}",
+        children: "{count:1 child|# children}" | "{count} 个子节点",
+        share: "{size}, {percent}% of the limit" | "{size}，占上限的 {percent}%",
+        over: "{size}, {percent}% of the limit: too much for a client with the default settings" | "{size}，占上限的 {percent}%：默认设置的客户端无法读取",
+    }
+}

@@ -1,0 +1,126 @@
+//! A subtree at a moment, with all that is needed to create it again. `docs/zookeeper-files.md` describes its JSON.
+
+use super::Found;
+use crate::{AclEntry, Children, Lifetime, NodeId, SessionId, Time, Zxid};
+use serde::{Serialize, Serializer};
+use std::borrow::Cow;
+
+/// Returns `None` for bytes that are not text.
+pub fn as_text(bytes: &[u8]) -> Option<&str> {
+    let is_binary = |letter: char| letter.is_control() && !letter.is_ascii_whitespace();
+    str::from_utf8(bytes).ok().filter(|text| !text.contains(is_binary))
+}
+
+/// A znode's data. In JSON, it is `data` and its `encoding`.
+pub struct Content<'a>(pub Option<Cow<'a, [u8]>>);
+
+impl Serialize for Content<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let (encoding, data) = match self.0.as_deref().map(|bytes| as_text(bytes).ok_or(bytes)).transpose() {
+            Ok(text) => ("utf8", text.map(Cow::from)),
+            Err(bytes) => ("base64", Some(data_encoding::BASE64.encode(bytes).into())),
+        };
+        serializer.collect_map([("encoding", Some(encoding)), ("data", data.as_deref())])
+    }
+}
+
+#[derive(Serialize)]
+pub struct ExportedZnode<'a> {
+    pub path: String,
+    #[serde(flatten)]
+    pub content: Content<'a>,
+    #[serde(serialize_with = "acl")]
+    pub acl: Vec<AclEntry>,
+    #[serde(flatten, serialize_with = "lifetime")]
+    pub lifetime: Lifetime,
+    czxid: Zxid,
+    mzxid: Zxid,
+    ctime: Time,
+    mtime: Time,
+    version: i32,
+}
+
+fn acl<S: Serializer>(acl: &[AclEntry], serializer: S) -> Result<S::Ok, S::Error> {
+    #[derive(Serialize)]
+    struct Entry<'a> {
+        scheme: &'a str,
+        id: &'a str,
+        permissions: &'a str,
+    }
+    serializer.collect_seq(acl.iter().map(|AclEntry { scheme, id, permissions }| Entry { scheme, id, permissions }))
+}
+
+fn lifetime<S: Serializer>(lifetime: &Lifetime, serializer: S) -> Result<S::Ok, S::Error> {
+    #[derive(Serialize)]
+    #[serde(tag = "kind", rename_all = "lowercase")]
+    enum Tagged {
+        Persistent,
+        Ephemeral { owner: SessionId },
+        Container,
+        Ttl { ttl: u64 },
+    }
+    match *lifetime {
+        Lifetime::Persistent => Tagged::Persistent,
+        Lifetime::Ephemeral(owner) => Tagged::Ephemeral { owner },
+        Lifetime::Container => Tagged::Container,
+        Lifetime::Ttl(ttl) => Tagged::Ttl { ttl },
+    }
+    .serialize(serializer)
+}
+
+#[derive(Serialize)]
+pub struct Subtree<'a> {
+    pub server: &'a str,
+    pub zxid: Zxid,
+    pub time: Time,
+    /// The caller's sentences about why the subtree may be wrong.
+    pub warnings: Vec<String>,
+    /// Each znode comes before its children, and siblings are in order of name.
+    pub nodes: Vec<ExportedZnode<'a>>,
+}
+
+impl<'a> Found<'a> {
+    /// The number of znodes and bytes in the subtree.
+    pub fn weight(&self) -> crate::Weight {
+        self.tree.weight(self.node)
+    }
+
+    /// Exports the znode without its children.
+    pub fn alone(&self, warnings: Vec<String>) -> Subtree<'a> {
+        self.export(vec![self.node], warnings)
+    }
+
+    /// Exports the znode and all below it. `children` must be those of the same server.
+    pub fn subtree(&self, children: &mut Children, warnings: Vec<String>) -> Subtree<'a> {
+        let (mut nodes, mut stack) = (Vec::new(), vec![self.node]);
+        while let Some(node) = stack.pop() {
+            nodes.push(node);
+            let children = children.by_name(node, self.tree.paths());
+            stack.extend(children.iter().rev().filter(|child| self.tree.exists(**child)));
+        }
+        self.export(nodes, warnings)
+    }
+
+    fn export(&self, nodes: Vec<NodeId>, warnings: Vec<String>) -> Subtree<'a> {
+        let export = |node| {
+            let znode = self.tree.get(node)?;
+            let crate::Stat { czxid, mzxid, ctime, mtime, version, .. } = *znode.stat;
+            let (path, acl, lifetime) = (self.tree.paths().path(node), znode.acl(), znode.stat.lifetime());
+            let content = Content(znode.data);
+            Some(ExportedZnode { path, content, acl, lifetime, czxid, mzxid, ctime, mtime, version })
+        };
+        let (server, header) = (&self.moment.server.name, self.moment.header());
+        let nodes = nodes.into_iter().filter_map(export).collect();
+        Subtree { server, zxid: header.zxid, time: header.time, warnings, nodes }
+    }
+}
+
+#[cfg(test)]
+impl ExportedZnode<'static> {
+    pub(super) fn plain(path: &str, data: Option<&[u8]>) -> Self {
+        let (path, content) = (path.to_owned(), Content(data.map(|data| data.to_vec().into())));
+        let (acl, lifetime) = (AclEntry::parse_all(crate::tree::OPEN_ACL), Lifetime::Persistent);
+        let (zxid, time) = Default::default();
+        Self { path, content, acl, lifetime, czxid: zxid, mzxid: zxid, ctime: time, mtime: time, version: 0 }
+    }
+}

@@ -1,0 +1,168 @@
+//! The options with which `data` answers a question, in place of its summary.
+
+use super::lists::{BUSIEST, Lists};
+use super::restore::{Restore, SubtreeFormat};
+use super::typed::{self, moment_syntax};
+use crate::output::{self, CliError, CliOutcome, printable};
+use clap::builder::NonEmptyStringValueParser;
+use clap::{ArgGroup, Args, ValueHint};
+use paxos_playground::i18n::Lang::En;
+use paxos_playground::protocols::zookeeper::files::sentences;
+use paxos_playground_data::query::{self, Filter, Moment, Point, Sizes, When, Writers};
+use paxos_playground_data::{NodeId, Server, Unknown, is_data_file};
+use std::path::PathBuf;
+
+#[derive(Args)]
+#[command(next_help_heading = "Get data back")]
+#[command(group(ArgGroup::new("restore").args(["get", "export"]).conflicts_with_all(["history", "ListArgs"])))]
+pub struct RestoreArgs {
+    /// Write a znode's data, byte for byte
+    #[arg(long, value_name = "PATH", value_parser = znode_path)]
+    get: Option<String>,
+    /// Write a subtree, with its ACLs
+    #[arg(long, value_name = "PATH", value_parser = znode_path)]
+    export: Option<String>,
+    /// The form of the subtree [default: json]
+    #[arg(long = "as", value_name = "FORMAT", ignore_case = true, requires = "export", conflicts_with = "get")]
+    format: Option<SubtreeFormat>,
+    /// Take the moment before the last deletion of PATH began
+    #[arg(long, requires = "restore")]
+    before_deletion: bool,
+    /// Write to this file, not to stdout
+    #[arg(short, long, value_name = "FILE", value_hint = ValueHint::FilePath, requires = "restore")]
+    output: Option<PathBuf>,
+}
+
+#[derive(Args)]
+#[command(next_help_heading = "Search and count")]
+#[group(conflicts_with = "history")]
+pub struct ListArgs {
+    /// List the znodes whose data ever had this text
+    #[arg(long, value_name = "TEXT", allow_hyphen_values = true, value_parser = NonEmptyStringValueParser::new())]
+    search: Option<String>,
+    /// List the data and the lists of children near 1 MB
+    #[arg(long)]
+    near_limit: bool,
+    /// List the transactions; a filter alone does so too
+    #[arg(long)]
+    transactions: bool,
+    /// List the busiest writers, by path and by session
+    #[arg(long)]
+    writers: bool,
+    /// Filter: from this zxid or time on
+    #[arg(long, value_name = "MOMENT", value_parser = moment_syntax)]
+    from: Option<String>,
+    /// Filter: up to this zxid or time
+    #[arg(long, value_name = "MOMENT", value_parser = moment_syntax)]
+    to: Option<String>,
+    /// Filter: changes to this znode or below it
+    #[arg(long, value_name = "PATH", value_parser = znode_path)]
+    path: Option<String>,
+    /// Filter: by this session, in hex or decimal
+    #[arg(long, value_name = "ID", allow_negative_numbers = true)]
+    session: Option<String>,
+    /// The length of a list [default: 50, and 10 writers]
+    #[arg(long, value_name = "COUNT")]
+    limit: Option<usize>,
+}
+
+pub fn znode_path(path: &str) -> Result<String, &'static str> {
+    if path.starts_with('/') { Ok(path.to_owned()) } else { Err("expected a path that starts with /") }
+}
+
+/// The arguments that all questions share.
+pub struct Context<'a> {
+    /// The servers that may answer, the main one first.
+    pub servers: &'a [&'a Server],
+    pub at: &'a [String],
+    pub json: bool,
+}
+
+impl Context<'_> {
+    fn point(&self) -> Result<Option<Point>, CliError> {
+        match self.at {
+            [] => Ok(None),
+            [text] => typed::tree_point(self.servers, text).map(Some),
+            _ => Err(CliError::general("this question is about one moment, so give --at only once.")),
+        }
+    }
+}
+
+impl RestoreArgs {
+    /// Returns `None` if no data is asked for.
+    pub fn answer(&self, context: &Context<'_>) -> Option<Result<CliOutcome, CliError>> {
+        Some(self.restore(context, self.get.as_ref().or(self.export.as_ref())?))
+    }
+
+    fn restore(&self, context: &Context<'_>, path: &str) -> Result<CliOutcome, CliError> {
+        let (file, when) =
+            (self.output.as_deref(), When { point: context.point()?, before_deletion: self.before_deletion });
+        let name = file.filter(|file| file.exists()).and_then(|file| file.file_name()?.to_str());
+        if let Some(name) = name.filter(|name| is_data_file(name)) {
+            return Err(CliError::general(&format!("{name} may be a file of ZooKeeper, so it is not overwritten.")));
+        }
+        let restore = Restore { servers: context.servers, path, when, json: context.json, file };
+        if self.get.is_some() { restore.get() } else { restore.export(self.format.unwrap_or(SubtreeFormat::Json)) }
+    }
+}
+
+impl ListArgs {
+    /// Returns `None` if no list is asked for.
+    pub fn answer(&self, context: &Context<'_>) -> Option<Result<CliOutcome, CliError>> {
+        let is_asked = self.is_about_a_moment() || self.has_filter() || self.transactions || self.writers;
+        let unused_limit = || Err(CliError::general("--limit needs a list, such as --search or --transactions."));
+        is_asked.then(|| self.print(context)).or_else(|| self.limit.map(|_| unused_limit()))
+    }
+
+    fn is_about_a_moment(&self) -> bool {
+        self.search.is_some() || self.near_limit
+    }
+
+    fn has_filter(&self) -> bool {
+        [&self.from, &self.to, &self.path, &self.session].iter().any(|part| part.is_some())
+    }
+
+    fn print(&self, context: &Context<'_>) -> Result<CliOutcome, CliError> {
+        let (servers, is_about_logs) = (context.servers, self.transactions || self.writers);
+        if self.is_about_a_moment() && self.has_filter() && !is_about_logs {
+            return Err(CliError::general("a filter applies only to --transactions and --writers."));
+        }
+        if !self.is_about_a_moment() && !context.at.is_empty() {
+            return Err(CliError::general("--at does not select transactions. Use --from and --to."));
+        }
+        let point = context.point()?;
+        let moment = self.is_about_a_moment().then(|| Moment::best(servers, point).map_err(unknown)).transpose()?;
+        let selected = (is_about_logs || self.has_filter()).then(|| self.select(servers)).transpose()?;
+        let writers = |all: &Vec<_>| Writers::new(all, self.limit.unwrap_or(BUSIEST));
+        let lists = Lists {
+            matches: moment.zip(self.search.as_ref()).map(|(now, text)| (now, query::search(now, servers, text))),
+            writers: selected.as_ref().filter(|_| self.writers).map(writers),
+            transactions: selected.filter(|_| self.transactions || !self.writers),
+            sizes: moment.filter(|_| self.near_limit).map(sizes).transpose()?,
+            limit: self.limit,
+        };
+        if context.json { output::print_object(&lists.report()) } else { output::print(&lists.text()) }
+    }
+
+    fn select<'a>(&self, servers: &[&'a Server]) -> Result<Vec<query::Transaction<'a>>, CliError> {
+        let point = |text: &Option<String>| text.as_ref().map(|text| typed::point(servers, text)).transpose();
+        let session = self.session.as_ref().map(|text| typed::session(servers, text)).transpose()?;
+        let filter = Filter { from: point(&self.from)?, to: point(&self.to)?, path: self.path.as_deref(), session };
+        if let Some(path) = filter.path.filter(|path| servers.iter().all(|one| one.paths().find(path).is_none())) {
+            return Err(CliError::general(&printable(&format!("the files never mention {path}."))));
+        }
+        for gap in query::gaps(servers) {
+            output::print_note(None, &sentences::unknown(En, Unknown::Gap(gap)));
+        }
+        Ok(query::transactions(servers, filter))
+    }
+}
+
+fn unknown(why: Unknown) -> CliError {
+    CliError::general(&format!("the files do not tell the tree at that moment. {}", sentences::unknown(En, why)))
+}
+
+fn sizes(moment: Moment<'_>) -> Result<(Moment<'_>, Sizes), CliError> {
+    let tree = moment.server.tree_at(moment.step);
+    if tree.exists(NodeId::ROOT) { Ok((moment, Sizes::new(&tree))) } else { Err(unknown(Unknown::NoSnapshot)) }
+}

@@ -1,0 +1,130 @@
+//! `data --get` and `data --export`, which give back a znode's data and a subtree.
+
+use super::summary::{self, counted};
+use crate::output::{self, CliError, CliOutcome, printable};
+use clap::ValueEnum;
+use paxos_playground::i18n::Lang::En;
+use paxos_playground::protocols::zookeeper::files::{answers, sentences};
+use paxos_playground_data::query::{self, Found, Missing, Moment, Script, When};
+use paxos_playground_data::{Children, Event, Server, Time, Zxid};
+use serde::Serialize;
+use std::fs;
+use std::io::{self, IsTerminal};
+use std::path::Path;
+
+#[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
+pub enum SubtreeFormat {
+    Json,
+    Zkcli,
+}
+
+pub struct Restore<'a> {
+    pub servers: &'a [&'a Server],
+    pub path: &'a str,
+    pub when: When,
+    pub json: bool,
+    pub file: Option<&'a Path>,
+}
+
+#[derive(Serialize)]
+struct ScriptReport<'a> {
+    server: &'a str,
+    zxid: Zxid,
+    time: Time,
+    warnings: &'a [String],
+    #[serde(flatten)]
+    script: &'a Script,
+}
+
+impl Restore<'_> {
+    pub fn get(&self) -> Result<CliOutcome, CliError> {
+        let found = self.find()?;
+        let data = found.data();
+        let size = data.as_ref().map_or("no data (null)".to_owned(), |data| counted(data.len(), "byte"));
+        let warnings = self.announce(&found, &size);
+        if self.json {
+            return self.write_object(&found.alone(warnings));
+        }
+        let data = data.unwrap_or_default();
+        if self.file.is_none() && io::stdout().is_terminal() && query::as_text(&data).is_none() {
+            return Err(CliError::general("the data is binary, and could upset the terminal. Add -o FILE or --json."));
+        }
+        self.write(&data)
+    }
+
+    pub fn export(&self, format: SubtreeFormat) -> Result<CliOutcome, CliError> {
+        let found = self.find()?;
+        let (nodes, bytes) = (counted(found.weight().nodes, "znode"), sentences::size(found.weight().bytes));
+        let warnings = self.announce(&found, &format!("{nodes} with {bytes} of data"));
+        if let Some(note) = self.when.before_deletion.then(|| answers::earlier_deletion(En, &found)).flatten() {
+            output::print_note(None, &note);
+        }
+        let subtree = found.subtree(&mut Children::new(found.moment.server.paths()), warnings);
+        if format == SubtreeFormat::Json {
+            return self.write_object(&subtree);
+        }
+        let script = Script::new(&subtree);
+        if self.json {
+            let query::Subtree { server, zxid, time, ref warnings, .. } = subtree;
+            return self.write_object(&ScriptReport { server, zxid, time, warnings, script: &script });
+        }
+        for (caveat, paths) in &script.caveats {
+            output::print_note(None, &format!("{}:", answers::caveat(En, *caveat, paths.len())));
+            paths.iter().for_each(|path| output::print_stderr(&format!("  {}", printable(path))));
+        }
+        self.write(script.text.as_bytes())
+    }
+
+    fn find(&self) -> Result<Found<'_>, CliError> {
+        let path = self.path;
+        let explain = |missing| match missing {
+            Missing::NoSuchPath => format!("the files never mention {path}."),
+            Missing::NoDeletion => format!("the files record no deletion of {path} or below it, up to that moment."),
+            Missing::Unknown(why) => {
+                format!("the files do not tell {path} at that moment. {}", sentences::unknown(En, why))
+            }
+            Missing::Absent { moment, deleted, created } => {
+                let zxid = moment.header().zxid;
+                let created = created.map(|Event { zxid, time, .. }| format!(" It was created at {zxid}, {time} UTC."));
+                let [deleted, created] = [deleted.map(deletion), created].map(Option::unwrap_or_default);
+                format!("{path} does not exist at {zxid}.{deleted}{created}")
+            }
+        };
+        query::find(self.servers, path, self.when).map_err(|missing| CliError::general(&printable(&explain(missing))))
+    }
+
+    /// Names the moment that the data comes from, and returns the warnings about it.
+    fn announce(&self, found: &Found<'_>, size: &str) -> Vec<String> {
+        let (server, header) = (&found.moment.server.name, found.moment.header());
+        output::print_note(
+            None,
+            &format!("{} on {server} at {}, {} UTC: {size}.", self.path, header.zxid, header.time),
+        );
+        if self.when.before_deletion {
+            let next = summary::transaction(found.moment.server, found.moment.step + 1);
+            output::print_note(None, &format!("The deletion begins with: {next}"));
+        }
+        let warnings = answers::warnings(En, &found.moment);
+        warnings.iter().for_each(|warning| output::print_note(None, warning));
+        warnings
+    }
+
+    fn write_object(&self, object: &impl Serialize) -> Result<CliOutcome, CliError> {
+        let json = serde_json::to_string(object).map_err(|error| CliError::general(&error.to_string()))?;
+        self.write((json + "\n").as_bytes())
+    }
+
+    fn write(&self, bytes: &[u8]) -> Result<CliOutcome, CliError> {
+        let Some(file) = self.file else { return output::write(bytes) };
+        let failure = |error| CliError::general(&format!("cannot write {}: {error}.", file.display()));
+        fs::write(file, bytes).map(|()| CliOutcome::Success).map_err(failure)
+    }
+}
+
+fn deletion((Event { zxid, time, session, .. }, before): (Event, Moment<'_>)) -> String {
+    let what = match session {
+        Some(_) => format!("It was deleted at {zxid}, {time} UTC."),
+        None => format!("The snapshot at {zxid} no longer has it."),
+    };
+    format!(" {what} Add --before-deletion to get it as it was at {}.", before.header().zxid)
+}
