@@ -427,10 +427,19 @@ fn copy_by_selection(text: &str) -> bool {
 
 /// Downloads `text` as a file with the media type `kind`.
 pub fn save_file(name: &str, kind: &str, text: &str) -> bool {
+    save_blob(name, kind, &JsValue::from_str(text))
+}
+
+/// Downloads exactly these bytes as a file.
+pub fn save_bytes(name: &str, bytes: &[u8]) -> bool {
+    save_blob(name, "application/octet-stream", &js_sys::Uint8Array::from(bytes))
+}
+
+fn save_blob(name: &str, kind: &str, content: &JsValue) -> bool {
     let saved = || -> Option<()> {
         let options = BlobPropertyBag::new();
         options.set_type(kind);
-        let parts = Array::of1(&JsValue::from_str(text));
+        let parts = Array::of1(content);
         let blob = Blob::new_with_str_sequence_and_options(&parts, &options).ok()?;
         let url = Url::create_object_url_with_blob(&blob).ok()?;
         let link = document()?.create_element("a").ok()?.dyn_into::<HtmlAnchorElement>().ok()?;

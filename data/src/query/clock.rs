@@ -43,7 +43,7 @@ pub fn parse_offset(text: &str) -> Option<i64> {
     Some(sign * (number(hours, 24)? * 60 + number(minutes, 60)?) * MINUTE)
 }
 
-/// Reads a time. A time of day stands for its latest occurrence from `first` to `last`, or else for that on the last day.
+/// Reads a time. A time of day stands for its latest occurrence from `first` to `last`, or else for the last day.
 pub(super) fn read(text: &str, (first, last): (Time, Time), zones: TimeZones<'_>) -> Result<Time, Misread> {
     let reordered = from_java(text);
     let (date, clock, zone) = split(reordered.as_deref().unwrap_or(text)).ok_or(Misread::NoMoment)?;

@@ -94,7 +94,7 @@ impl<'a> Reader<'a> {
         (first.unwrap_or_default(), last.unwrap_or_default())
     }
 
-    /// Reads a session id in hex or decimal. Java prints the ids of a server with a `myid` over 127 as negative numbers.
+    /// Reads a session id in hex or decimal. Java prints it as a negative number if the `myid` is over 127.
     ///
     /// # Errors
     /// The files have no such session, or one for each way to read the digits.

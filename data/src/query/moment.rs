@@ -97,7 +97,7 @@ pub struct Found<'a> {
 }
 
 impl<'a> Found<'a> {
-    /// Also finds a znode whose ancestors are older than the files, because the logs tell all of a znode that they create.
+    /// Also finds a znode whose ancestors are older than the files, because logs tell all about what they create.
     pub fn at(mut moment: Moment<'a>, node: NodeId) -> Option<Self> {
         let server = moment.server;
         let tree = TreeAt::with_root(&server.tree, server.versions_end(moment.step), node);
@@ -127,7 +127,7 @@ pub enum Missing<'a> {
     Absent {
         moment: Moment<'a>,
         /// The last deletion before the moment, and the moment before that deletion began.
-        deleted: Option<(Event, Moment<'a>)>,
+        deleted: Option<Box<(Event, Moment<'a>)>>,
         /// The first creation after the moment.
         created: Option<Event>,
     },
@@ -160,7 +160,7 @@ pub fn find<'a>(servers: &[&'a Server], path: &str, when: When) -> Result<Found<
             return Missing::Unknown(Unknown::NoSnapshot);
         }
         let created = history.into_iter().find(|event| event.change == Change::Created && event.step > moment.step);
-        Missing::Absent { moment, deleted: deletions().into_iter().next(), created }
+        Missing::Absent { moment, deleted: deletions().into_iter().next().map(Box::new), created }
     })
 }
 

@@ -69,11 +69,12 @@ fn the_moment_before_a_recursive_deletion_has_the_whole_subtree() {
     }
     assert!(matches!(query::find(&[&deleted], "/z", BEFORE_DELETION), Err(Missing::NoDeletion)));
     assert!(matches!(query::find(&[&deleted], "/y", BEFORE_DELETION), Err(Missing::NoSuchPath)));
-    let Err(Missing::Absent { deleted: Some((event, before)), created: None, .. }) =
+    let Err(Missing::Absent { deleted: Some(deletion), created: None, .. }) =
         query::find(&[&deleted], "/a", When { point: None, before_deletion: false })
     else {
         panic!("the znode is gone");
     };
+    let (event, before) = *deletion;
     assert_eq!((event.session, before.header().zxid), (Some(ADMIN), Zxid(8)));
     let early = query::find(&[&deleted], "/a/d", at(Point::Zxid(Zxid(1))));
     assert!(matches!(early, Err(Missing::Absent { deleted: None, created: Some(event), .. }) if event.zxid == Zxid(4)));

@@ -13,6 +13,7 @@ use std::rc::Rc;
 
 pub const CASES: &[Case] = cases![
     a_dropped_folder_shows_who_deleted_a_znode,
+    a_deleted_znode_is_found_by_its_data_and_saved,
     the_example_has_every_view,
     on_a_phone_the_details_make_room_for_the_tree,
     slow_answers_move_no_button,
@@ -68,6 +69,45 @@ async fn a_dropped_folder_shows_who_deleted_a_znode(fixture: Fixture) -> Result<
     fixture.expect_no_errors(&page).await
 }
 
+async fn a_deleted_znode_is_found_by_its_data_and_saved(fixture: Fixture) -> Result<()> {
+    // WebDriver cannot see a download.
+    const RECORD: &str = "HTMLAnchorElement.prototype.click = () => {};
+        const create = URL.createObjectURL;
+        URL.createObjectURL = (blob) => {
+            blob.arrayBuffer().then((bytes) => (window.saved = String.fromCharCode(...new Uint8Array(bytes))));
+            return create(blob);
+        }";
+    let page = open(&fixture, Preferences::default().size).await?;
+    page.click("button", "Try an example").await?;
+    page.script(RECORD, vec![]).await?;
+    page.click("button", "Show the children of config").await?;
+    page.click("button", "key").await?;
+    page.click("button", "Save the data").await?;
+    page.until("the bytes are saved", r"return window.saved?.length === 48 && saved.startsWith('\0\xa7N\xf5')").await?;
+
+    page.click("button", "In data").await?;
+    page.fill("searchbox", "Search data, including earlier versions", "retries").await?;
+    page.click("button", "/shop/config/payments").await?;
+    page.click("button", "Get it back").await?;
+    page.click("button", "Save as a zkCli script").await?;
+    page.until("the script is saved", "return saved.includes('create /shop/config/payments ')").await?;
+    page.click("button", "Save as JSON").await?;
+    page.until("the JSON is saved", r#"return saved.includes('"zxid":"0x20000000d"')"#).await?;
+    expect_no_violation(&page, "with an export").await?;
+
+    page.click("button", "Activity").await?;
+    page.fill("textbox", "From", "2026-03-02 17:19 Asia/Shanghai\u{e007}").await?;
+    page.says("from 2026-03-02 09:19:00.000 UTC").await?;
+    page.fill("textbox", "Path and below", "/shop/config\u{e007}").await?;
+    page.click("button", "Busiest writers").await?;
+    page.says("2 writes, 49 B").await?;
+    expect_no_violation(&page, "with the writers").await?;
+    page.click("button", "Space").await?;
+    page.click("button", "Near 1 MB").await?;
+    page.says("22 children").await?;
+    fixture.expect_no_errors(&page).await
+}
+
 async fn the_example_has_every_view(fixture: Fixture) -> Result<()> {
     let page = open(&fixture, (390, 844)).await?;
     page.click("button", "Try an example").await?;
@@ -76,6 +116,7 @@ async fn the_example_has_every_view(fixture: Fixture) -> Result<()> {
     page.says("zxid 0x100000020").await?;
     page.says("contains changes").await?;
     for (tab, text) in [
+        ("Activity", "Deleted /shop/config/payments"),
         ("Sessions", "expired; 2 ephemeral znodes deleted"),
         ("Servers", "The logs of s1 and s2 first differ at"),
         ("Space", "Click a block to zoom in."),

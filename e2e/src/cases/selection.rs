@@ -46,6 +46,7 @@ const QUICK: &[&str] = &[
     "check::chaos_finds_a_mistake_shrinks_it_and_plays_it",
     // ZooKeeper's files show who deleted a znode and why servers differ.
     "data::a_dropped_folder_shows_who_deleted_a_znode",
+    "data::a_deleted_znode_is_found_by_its_data_and_saved",
     "data::the_example_has_every_view",
     // Runs are exported as pictures and in other formats.
     "api::a_picture_becomes_a_png",

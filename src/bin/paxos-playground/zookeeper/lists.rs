@@ -167,9 +167,13 @@ fn matches(moment: &Moment<'_>, all: &[Match<'_>], limit: usize) -> Section {
     }
     lines.extend(rest(all.len(), limit, "more"));
     let (current, others) = all.iter().partition::<Vec<_>, _>(|found| found.is_current);
-    let (current, others) = (counted(current.len(), "znode"), number(others.len()));
+    let current = counted(current.len(), "znode");
+    let others = match others.len() {
+        0 => "no other at any moment".to_owned(),
+        count => format!("{} more at other moments", number(count)),
+    };
     let (zxid, server) = (moment.header().zxid, &moment.server.name);
-    (format!("The text is in {current} on {server} at {zxid}, and in {others} more at other moments"), lines)
+    (format!("The text is in {current} on {server} at {zxid}, and in {others}"), lines)
 }
 
 fn transactions(all: &[Transaction<'_>], limit: usize) -> Section {

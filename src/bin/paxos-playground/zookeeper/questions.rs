@@ -151,6 +151,9 @@ impl ListArgs {
         if let Some(path) = filter.path.filter(|path| servers.iter().all(|one| one.paths().find(path).is_none())) {
             return Err(CliError::general(&printable(&format!("the files never mention {path}."))));
         }
+        if servers.iter().all(|server| server.logs.is_empty()) {
+            return Err(CliError::general("only logs hold transactions, and there are none. Include the dataLogDir."));
+        }
         for gap in query::gaps(servers) {
             output::print_note(None, &sentences::unknown(En, Unknown::Gap(gap)));
         }

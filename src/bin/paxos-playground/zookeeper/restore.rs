@@ -86,7 +86,8 @@ impl Restore<'_> {
             Missing::Absent { moment, deleted, created } => {
                 let zxid = moment.header().zxid;
                 let created = created.map(|Event { zxid, time, .. }| format!(" It was created at {zxid}, {time} UTC."));
-                let [deleted, created] = [deleted.map(deletion), created].map(Option::unwrap_or_default);
+                let [deleted, created] =
+                    [deleted.map(|deleted| deletion(*deleted)), created].map(Option::unwrap_or_default);
                 format!("{path} does not exist at {zxid}.{deleted}{created}")
             }
         };

@@ -22,12 +22,22 @@ messages! {
         Overview,
         /// [`MomentView`].
         Moment(StepId),
-        /// `Option<StepId>`: the step for a typed zxid or time.
+        /// [`Located`], for a typed zxid or time.
         Locate(String),
         /// `Vec<TreeRow>`.
         Rows(RowsQuery),
         /// `Limited<PathLink>`, with a note on the znodes that do not exist at the step.
         Search { step: StepId, text: String },
+        /// `Limited<DataMatch>`.
+        SearchData { step: StepId, text: String, limit: usize },
+        /// `Result<ActivityView, String>`.
+        Activity(ActivityQuery),
+        /// `[SizeList; 2]`, for data and for children.
+        Sizes { step: StepId, limit: usize },
+        /// The path, and `Result<ExportView, String>`.
+        Export { query: SubtreeQuery, limit: usize },
+        /// `Result<SavedFile, String>`.
+        File(SubtreeQuery, FileForm),
         /// `Vec<TransactionRow>`.
         Deletions,
         /// [`NodeView`].
@@ -155,6 +165,8 @@ messages! {
     }
 
     pub struct NodeContent {
+        /// The step after which the znode had this content.
+        pub step: StepId,
         pub size: String,
         pub text: Option<String>,
         pub json: Option<String>,
@@ -247,6 +259,103 @@ messages! {
         pub share: f64,
         /// Selects the colour, which a block usually takes from its parent.
         pub family: usize,
+    }
+
+    /// What the side panel shows.
+    #[derive(Copy, Eq)]
+    pub enum Detail {
+        Node(NodeId),
+        Transaction(StepId),
+        Session(u64),
+        /// The offer to play the tree at a step.
+        Run(StepId),
+        Export { node: NodeId, before_deletion: bool },
+    }
+
+    pub enum Located {
+        Step(StepId),
+        /// Each choice is a meaning of the text, with its step.
+        Unclear { why: String, choices: Vec<(String, StepId)> },
+    }
+
+    pub struct DataMatch {
+        pub link: PathLink,
+        /// The step and the zxid that wrote the data, if the znode does not have it at the chosen moment.
+        pub written: Option<(StepId, String)>,
+    }
+
+    /// The filters are as the user typed them.
+    #[derive(Default)]
+    pub struct ActivityQuery {
+        pub from: String,
+        pub to: String,
+        pub path: String,
+        pub session: String,
+        pub counts_writers: bool,
+        pub limit: usize,
+    }
+
+    pub struct ActivityView {
+        pub summary: String,
+        pub gaps: Limited<String>,
+        /// Newest first.
+        pub transactions: Limited<TransactionRow>,
+        pub writers: Option<WritersView>,
+    }
+
+    pub struct WritersView {
+        pub paths: Vec<LoadRow>,
+        pub parents: Vec<LoadRow>,
+        pub sessions: Vec<LoadRow>,
+    }
+
+    /// A path or a session with an amount, and a bar.
+    pub struct LoadRow {
+        pub name: String,
+        pub detail: Option<Detail>,
+        pub load: String,
+        /// The bar's length. More than 1 is beyond a limit.
+        pub share: f64,
+    }
+
+    pub struct SizeList {
+        /// If no znode is near the limit, the list has the largest one.
+        pub is_near: bool,
+        pub rows: Limited<LoadRow>,
+    }
+
+    #[derive(Copy)]
+    pub struct SubtreeQuery {
+        pub node: NodeId,
+        pub step: StepId,
+        /// Asks for the moment before the last deletion up to the step.
+        pub before_deletion: bool,
+    }
+
+    pub struct ExportView {
+        /// The server that knows the subtree, which `deletion` belongs to.
+        pub server: usize,
+        pub moment: String,
+        pub size: String,
+        pub warnings: Vec<String>,
+        /// The first transaction of the deletion.
+        pub deletion: Option<TransactionRow>,
+        pub earlier_deletion: Option<String>,
+        /// What the script cannot carry: a heading and its paths.
+        pub caveats: Vec<(String, Limited<String>)>,
+    }
+
+    #[derive(Copy)]
+    pub enum FileForm {
+        Data,
+        Json,
+        Script,
+    }
+
+    pub struct SavedFile {
+        pub name: String,
+        pub content: String,
+        pub is_base64: bool,
     }
 
     pub struct RunView {

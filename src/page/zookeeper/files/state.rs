@@ -1,6 +1,6 @@
 //! What the user looks at, as one value with a pure reducer.
 
-use super::messages::{Overview, ServerView};
+use super::messages::{Detail, Overview, ServerView};
 use super::words::ViewerWords;
 use crate::i18n::Lang;
 use paxos_playground_data::{NodeId, StepId};
@@ -10,20 +10,11 @@ use yew::{Callback, Reducible, UseReducerDispatcher, hook, use_context};
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ViewerTab {
     Tree,
+    Activity,
     Sessions,
     Servers,
     Space,
     Damage,
-}
-
-/// What the side panel shows.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Detail {
-    Node(NodeId),
-    Transaction(StepId),
-    Session(u64),
-    /// The offer to play the tree at a step.
-    Run(StepId),
 }
 
 #[derive(Clone, PartialEq, Debug)]

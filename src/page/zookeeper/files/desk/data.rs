@@ -1,5 +1,6 @@
 //! Shows a znode's data as text, JSON or hex.
 
+use paxos_playground_data::query::as_text;
 use serde::de::IgnoredAny;
 
 /// Each form shows at most this many bytes of the data.
@@ -10,8 +11,7 @@ const MAX_INDENT: usize = 20;
 
 /// Returns `None` for bytes that are not text.
 pub fn text(bytes: &[u8]) -> Option<String> {
-    let is_binary = |letter: char| letter.is_control() && !letter.is_ascii_whitespace();
-    let text = str::from_utf8(bytes).ok().filter(|text| !text.contains(is_binary))?;
+    let text = as_text(bytes)?;
     Some(text[..text.floor_char_boundary(MAX_BYTES)].to_owned())
 }
 

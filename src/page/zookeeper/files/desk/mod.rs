@@ -1,8 +1,10 @@
 //! The worker's side: reads the files once, and answers the page's questions.
 
 mod data;
+mod lists;
 mod node;
 mod overview;
+mod restore;
 mod rows;
 mod servers;
 mod sessions;
@@ -11,6 +13,7 @@ mod space;
 #[cfg(test)]
 mod tests;
 mod transactions;
+mod typed;
 
 use super::messages::{Question, Topic};
 use super::words::ViewerWords;
@@ -71,6 +74,11 @@ impl Desk {
             Topic::Locate(text) => json(&self.locate(&text)),
             Topic::Rows(query) => json(&self.rows(&query)),
             Topic::Search { step, text } => json(&self.search(step, &text)),
+            Topic::SearchData { step, text, limit } => json(&self.search_data(step, &text, limit)),
+            Topic::Activity(query) => json(&self.activity(&query)),
+            Topic::Sizes { step, limit } => json(&self.sizes(step, limit)),
+            Topic::Export { query, limit } => json(&self.export(query, limit)),
+            Topic::File(query, form) => json(&self.file(query, form)),
             Topic::Deletions => json(&self.deletions()),
             Topic::Node { node, step, limit } => json(&self.node(node, step, limit)),
             Topic::Transaction { step, limit } => json(&self.transaction(step, limit)),

@@ -78,6 +78,7 @@ impl Desk {
         ];
         let fields = lifetime.map(|lifetime| (words.lifetime, lifetime)).into_iter().chain(fields);
         Some(NodeContent {
+            step,
             size: if znode.data.is_some() { size(bytes.len() as u64) } else { words.null_data.to_owned() },
             text: data::text(bytes),
             json: data::json(bytes),

@@ -23,9 +23,10 @@ impl Desk {
         let (start, end) = (times().min().unwrap_or_default(), times().max().unwrap_or_default());
         let elapsed = |time: Time| time.0 as f64 - start.0 as f64;
         let place = |step: StepId| (elapsed(server.steps[step].time) / elapsed(end).max(1.0)).clamp(0.0, 1.0);
+        let decimal = text.parse().ok().or_else(|| text.parse().ok().map(i64::cast_unsigned));
         let is_wanted = |session: &&Session| {
             ending.is_none_or(|ending| ending == kind(session.ending))
-                && (text.is_empty() || session.id.to_string().contains(&text))
+                && (text.is_empty() || decimal == Some(session.id.0) || session.id.to_string().contains(&text))
         };
         let line = |session: &Session| {
             let (ending, end) = (kind(session.ending), session.ending.step());

@@ -8,7 +8,7 @@ use crate::page::zookeeper::files::messages::{
 };
 use crate::protocols::zookeeper::files::run::{self, tree_run};
 use crate::protocols::zookeeper::files::sentences::{self, number, size};
-use paxos_playground_data::{Change, NodeId, Server, SessionId, StepId, Time, Unknown, Weight, Zxid};
+use paxos_playground_data::{Change, NodeId, Server, SessionId, StepId, Unknown, Weight};
 
 const LATEST_DELETIONS: usize = 10;
 
@@ -54,16 +54,6 @@ impl Desk {
             doubt: unknown.map(|unknown| fill(template, &[("why", &sentences::unknown(self.lang, unknown))])),
             size: weight.map(|weight| self.weight_text(weight)),
         })
-    }
-
-    /// A time without a date is on the files' last day. A moment before the files leads to their first step.
-    pub(super) fn locate(&self, text: &str) -> Option<StepId> {
-        let server = self.server();
-        let last_day = server.steps.last().map(|step| step.time.to_string()).unwrap_or_default();
-        let on_last_day =
-            || Time::parse(&format!("{} {}", last_day.split(' ').next()?, text.trim())).filter(|_| text.contains(':'));
-        let by_time = || Time::parse(text).or_else(on_last_day).map(|time| server.step_at_time(time));
-        Zxid::parse(text).map(|zxid| server.step_at(zxid)).or_else(by_time).map(Option::unwrap_or_default)
     }
 
     pub(super) fn deletions(&self) -> Vec<TransactionRow> {

@@ -1,13 +1,14 @@
 //! The side panel, with the details of a transaction, a session or a run.
 
 use super::parts::{self, PAGE};
+use super::restore::ExportDetail;
 use super::znode::NodeDetail;
 use crate::i18n::fill::fill;
 use crate::page::icons::{Icon, icon};
 use crate::page::platform;
 use crate::page::zookeeper::files::bridge::{self, use_answer};
-use crate::page::zookeeper::files::messages::{RunView, SessionView, Topic, TransactionRow, TransactionView};
-use crate::page::zookeeper::files::state::{Detail, ViewerAction, use_viewer};
+use crate::page::zookeeper::files::messages::{Detail, RunView, SessionView, Topic, TransactionRow, TransactionView};
+use crate::page::zookeeper::files::state::{ViewerAction, use_viewer};
 use paxos_playground_data::{NodeId, SessionId, StepId};
 use yew::prelude::*;
 
@@ -30,6 +31,9 @@ pub fn DetailPanel() -> Html {
         Some(Detail::Node(node)) => (words.znode, html! { <NodeDetail {node} /> }),
         Some(Detail::Transaction(step)) => (words.transaction, html! { <TransactionDetail {step} /> }),
         Some(Detail::Session(id)) => (words.session, html! { <SessionDetail {id} /> }),
+        Some(Detail::Export { node, before_deletion }) => {
+            (words.export, html! { <ExportDetail {node} {before_deletion} /> })
+        }
         Some(Detail::Run(step)) => (words.play, html! { <RunDetail {step} /> }),
     };
     let content = html! { <div key={format!("{:?}", trail.last())} class="files-detail">{content}</div> };

@@ -1,9 +1,11 @@
 //! The page: the start screen, and the tabs and the side panel for opened files.
 
+mod activity;
 mod damage;
 mod details;
 mod moment;
 mod parts;
+mod restore;
 mod servers;
 mod sessions;
 mod space;
@@ -82,6 +84,7 @@ fn Workbench(props: &WorkbenchProps) -> Html {
     let viewer = Viewer { lang, overview, state: (*state).clone(), dispatcher: state.dispatcher() };
     let view = match state.tab {
         ViewerTab::Tree => html! { <><moment::MomentBar /><tree::TreeTab /></> },
+        ViewerTab::Activity => html! { <activity::ActivityTab /> },
         ViewerTab::Sessions => html! { <sessions::SessionsTab /> },
         ViewerTab::Servers => html! { <servers::ServersTab /> },
         ViewerTab::Space => html! { <><moment::MomentBar /><space::SpaceTab /></> },
@@ -139,7 +142,8 @@ fn navigation(viewer: &Viewer) -> Html {
     html! {
         <nav class="files-nav" aria-label={words.views}>
             <div class="files-tabs">
-                {tab(ViewerTab::Tree, words.tree)}{tab(ViewerTab::Sessions, words.sessions)}{tab(ViewerTab::Servers, words.servers)}
+                {tab(ViewerTab::Tree, words.tree)}{tab(ViewerTab::Activity, words.activity)}
+                {tab(ViewerTab::Sessions, words.sessions)}{tab(ViewerTab::Servers, words.servers)}
                 {tab(ViewerTab::Space, words.space)}{tab(ViewerTab::Damage, words.damage)}
             </div>
             if servers.len() > 1 {

@@ -4,8 +4,8 @@ use super::parts;
 use crate::i18n::fill::fill;
 use crate::page::icons::{Icon, icon};
 use crate::page::zookeeper::files::bridge::{ask, new_channel, use_answer};
-use crate::page::zookeeper::files::messages::{MomentView, Topic};
-use crate::page::zookeeper::files::state::{Detail, ViewerAction, use_viewer};
+use crate::page::zookeeper::files::messages::{Detail, Located, MomentView, Topic};
+use crate::page::zookeeper::files::state::{ViewerAction, use_viewer};
 use crate::protocols::zookeeper::files::sentences::number;
 use paxos_playground_data::StepId;
 use web_sys::HtmlInputElement;
@@ -56,28 +56,43 @@ pub fn MomentBar() -> Html {
 
 #[component]
 fn GoTo() -> Html {
-    let (viewer, field, is_invalid) = (use_viewer(), use_node_ref(), use_state_eq(|| false));
+    let (viewer, field, unclear) = (use_viewer(), use_node_ref(), use_state_eq(|| None));
     let words = viewer.words();
     let onsubmit = {
-        let (field, setter) = (field.clone(), is_invalid.setter());
+        let (viewer, field, setter) = (viewer.clone(), field.clone(), unclear.setter());
         move |event: SubmitEvent| {
             event.prevent_default();
             let text = field.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
             let (dispatcher, setter, server) = (viewer.dispatcher.clone(), setter.clone(), viewer.state.server);
-            ask(new_channel(), server, viewer.lang, Topic::Locate(text), move |step: Option<StepId>| {
-                setter.set(step.is_none());
-                step.into_iter().for_each(|step| dispatcher.dispatch(ViewerAction::Located { server, step }));
+            ask(new_channel(), server, viewer.lang, Topic::Locate(text), move |located| match located {
+                Located::Unclear { why, choices } => setter.set(Some((why, choices))),
+                Located::Step(step) => {
+                    setter.set(None);
+                    dispatcher.dispatch(ViewerAction::Located { server, step });
+                }
             });
+        }
+    };
+    let choose = |step: StepId| {
+        let (dispatcher, setter) = (viewer.dispatcher.clone(), unclear.setter());
+        move |_| {
+            setter.set(None);
+            dispatcher.dispatch(ViewerAction::Seek(step));
         }
     };
     html! {
         <>
             <form class="files-go-to" {onsubmit}>
                 <input ref={field} class="files-field" placeholder={words.go_to} aria-label={words.go_to} spellcheck="false"
-                    aria-invalid={is_invalid.to_string()} />
+                    aria-invalid={unclear.is_some().to_string()} />
             </form>
-            if *is_invalid {
-                <p class="bad files-whole-row" role="alert">{words.not_a_moment}</p>
+            if let Some((why, choices)) = &*unclear {
+                <div class="files-row files-whole-row">
+                    <p class={choices.is_empty().then_some("bad")} role="alert">{why.clone()}</p>
+                    for (name, step) in choices {
+                        <button type="button" class="button" onclick={choose(*step)}>{name.clone()}</button>
+                    }
+                </div>
             }
         </>
     }

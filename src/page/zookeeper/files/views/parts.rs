@@ -1,8 +1,8 @@
 //! The small pieces that several views share.
 
 use crate::i18n::fill::fill;
-use crate::page::zookeeper::files::messages::{Limited, PathLink, TransactionRow};
-use crate::page::zookeeper::files::state::{Detail, Viewer};
+use crate::page::zookeeper::files::messages::{Detail, Limited, LoadRow, PathLink, TransactionRow};
+use crate::page::zookeeper::files::state::Viewer;
 use crate::protocols::zookeeper::files::sentences::number;
 use paxos_playground_data::SessionId;
 use web_sys::HtmlInputElement;
@@ -67,15 +67,37 @@ pub fn transactions(viewer: &Viewer, rows: &[TransactionRow]) -> Html {
 }
 
 pub fn paths(viewer: &Viewer, server: usize, links: &[PathLink]) -> Html {
+    html! { <ul class="files-paths">{for links.iter().map(|link| path(viewer, server, link, None))}</ul> }
+}
+
+/// Renders one item of a list of paths. `extra` follows its note.
+pub fn path(viewer: &Viewer, server: usize, link: &PathLink, extra: Option<Html>) -> Html {
     html! {
-        <ul class="files-paths">
-            for link in links {
-                <li>
-                    <button type="button" class="files-link files-path" onclick={viewer.show(server, Detail::Node(link.node))}>
-                        {link.path.clone()}
-                    </button>
-                    {link.note.clone().map(|note| html! { <span class="files-tag">{note}</span> })}
-                    {value(link.value.as_ref())}
+        <li>
+            <button type="button" class="files-link files-path" onclick={viewer.show(server, Detail::Node(link.node))}>
+                {link.path.clone()}
+            </button>
+            {link.note.clone().map(|note| html! { <span class="files-tag">{note}</span> })}
+            {extra}
+            {value(link.value.as_ref())}
+        </li>
+    }
+}
+
+pub fn loads(viewer: &Viewer, rows: &[LoadRow]) -> Html {
+    html! {
+        <ul class="files-loads">
+            for LoadRow { name, detail, load, share } in rows {
+                <li class={(*share > 1.0).then_some("is-over")}>
+                    if let Some(detail) = *detail {
+                        <button type="button" class="files-link files-path" onclick={viewer.show(viewer.state.server, detail)}>
+                            {name.clone()}
+                        </button>
+                    } else {
+                        <span>{name.clone()}</span>
+                    }
+                    <span>{load.clone()}</span>
+                    <svg aria-hidden="true"><rect width={percent(share.min(1.0))} height="100%" /></svg>
                 </li>
             }
         </ul>

@@ -2,8 +2,8 @@
 
 use super::parts::{self, PAGE, percent};
 use crate::page::zookeeper::files::bridge::use_answer;
-use crate::page::zookeeper::files::messages::{EndingKind, SessionChart, SessionLine, Topic};
-use crate::page::zookeeper::files::state::{Detail, Viewer, ViewerAction, use_viewer};
+use crate::page::zookeeper::files::messages::{Detail, EndingKind, SessionChart, SessionLine, Topic};
+use crate::page::zookeeper::files::state::{Viewer, ViewerAction, use_viewer};
 use paxos_playground_data::SessionId;
 use yew::prelude::*;
 

@@ -1,9 +1,10 @@
 //! What takes the space: an icicle chart that the user walks into, and the same numbers as a list.
+//! A third view lists the znodes near the limit of 1 MB.
 
-use super::parts::{self, percent};
+use super::parts::{self, PAGE, percent};
 use crate::page::zookeeper::files::bridge::use_answer;
-use crate::page::zookeeper::files::messages::{SpaceBlock, SpaceView, Topic};
-use crate::page::zookeeper::files::state::{Detail, ViewerAction, use_viewer};
+use crate::page::zookeeper::files::messages::{Detail, SizeList, SpaceBlock, SpaceView, Topic};
+use crate::page::zookeeper::files::state::{ViewerAction, use_viewer};
 use paxos_playground_data::NodeId;
 use yew::prelude::*;
 
@@ -12,10 +13,18 @@ const ONE_LINE: f64 = 0.052;
 const TWO_LINES: f64 = 0.105;
 const COLOURS: usize = 6;
 
+#[derive(Clone, Copy, PartialEq)]
+enum SpaceMeasure {
+    Bytes,
+    Nodes,
+    Limit,
+}
+
 #[component]
 pub fn SpaceTab() -> Html {
-    let (viewer, root, by_nodes) = (use_viewer(), use_state(|| NodeId::ROOT), use_state(|| false));
-    let view = use_answer::<SpaceView>(Topic::Space { step: viewer.state.step, root: *root, by_nodes: *by_nodes });
+    let (viewer, root, measure) = (use_viewer(), use_state(|| NodeId::ROOT), use_state(|| SpaceMeasure::Bytes));
+    let (by_nodes, is_limit) = (*measure == SpaceMeasure::Nodes, *measure == SpaceMeasure::Limit);
+    let view = use_answer::<SpaceView>(Topic::Space { step: viewer.state.step, root: *root, by_nodes });
     let (Some(view), words) = (view, viewer.words()) else { return parts::pending() };
     let walk_to = |node: NodeId| {
         let setter = root.setter();
@@ -31,15 +40,20 @@ pub fn SpaceTab() -> Html {
         <section aria-label={words.space}>
             <div class="files-row files-tools">
                 <p class="files-crumbs files-fill">
-                    for (node, name) in &view.lineage {
-                        <button type="button" class="files-link files-path" onclick={walk_to(*node)}>{name.clone()}</button>
+                    if !is_limit {
+                        for (node, name) in &view.lineage {
+                            <button type="button" class="files-link files-path" onclick={walk_to(*node)}>{name.clone()}</button>
+                        }
+                        <span class="dim">{view.total.clone()}</span>
                     }
-                    <span class="dim">{view.total.clone()}</span>
                 </p>
-                {parts::choice(&by_nodes, *by_nodes, false, words.by_bytes)}
-                {parts::choice(&by_nodes, *by_nodes, true, words.by_nodes)}
+                {parts::choice(&measure, *measure, SpaceMeasure::Bytes, words.by_bytes)}
+                {parts::choice(&measure, *measure, SpaceMeasure::Nodes, words.by_nodes)}
+                {parts::choice(&measure, *measure, SpaceMeasure::Limit, words.near_limit)}
             </div>
-            if view.blocks.is_empty() {
+            if is_limit {
+                <NearLimit />
+            } else if view.blocks.is_empty() {
                 <p class="dim">{words.nothing_below}</p>
             } else {
                 <p class="dim">{words.space_hint}</p>
@@ -55,6 +69,26 @@ pub fn SpaceTab() -> Html {
                 {parts::more(&viewer, &view.children, None)}
             }
         </section>
+    }
+}
+
+#[component]
+fn NearLimit() -> Html {
+    let (viewer, limit) = (use_viewer(), use_state(|| PAGE));
+    let lists = use_answer::<[SizeList; 2]>(Topic::Sizes { step: viewer.state.step, limit: *limit });
+    let (Some(lists), words) = (lists, viewer.words()) else { return Html::default() };
+    html! {
+        <div class="files-activity">
+            <p class="dim">{words.limit_about}</p>
+            for (heading, list) in [words.data, words.child_lists].into_iter().zip(&*lists).filter(|(_, list)| list.rows.total > 0) {
+                <h2>{heading}</h2>
+                if !list.is_near {
+                    <p>{words.none_near}</p>
+                }
+                {parts::loads(&viewer, &list.rows.items)}
+                {parts::more(&viewer, &list.rows, Some(&limit))}
+            }
+        </div>
     }
 }
 

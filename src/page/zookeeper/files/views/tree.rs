@@ -1,14 +1,14 @@
-//! The tree at the chosen moment, and the search for paths.
+//! The tree at the chosen moment, and the search in paths and data.
 
-use super::parts;
+use super::parts::{self, PAGE};
 use crate::i18n::fill::fill;
 use crate::page::icons::{Icon, icon};
 use crate::page::platform;
 use crate::page::zookeeper::files::bridge::use_answer;
 use crate::page::zookeeper::files::messages::{
-    Limited, Mark, MomentView, PathLink, RowContent, RowsQuery, Topic, TreeRow,
+    DataMatch, Detail, Limited, Mark, MomentView, PathLink, RowContent, RowsQuery, Topic, TreeRow,
 };
-use crate::page::zookeeper::files::state::{Detail, Viewer, ViewerAction, use_viewer};
+use crate::page::zookeeper::files::state::{Viewer, ViewerAction, use_viewer};
 use crate::protocols::zookeeper::files::sentences::number;
 use paxos_playground_data::{NodeId, StepId};
 use std::collections::BTreeMap;
@@ -21,6 +21,7 @@ const MAX_INDENT: usize = 16;
 pub fn TreeTab() -> Html {
     let (viewer, text, only_changes) = (use_viewer(), use_state(String::new), use_state(|| false));
     let (open, limits) = (use_state(BTreeMap::new), use_state(BTreeMap::new));
+    let in_data = use_state(|| false);
     let (words, state) = (viewer.words(), &viewer.state);
     let rows = use_answer::<Vec<TreeRow>>(Topic::Rows(RowsQuery {
         step: state.step,
@@ -44,7 +45,10 @@ pub fn TreeTab() -> Html {
     html! {
         <section id={TREE_ID} aria-label={words.tree} tabindex="-1">
             <div class="files-row files-tools">
-                {parts::search_field(&text, words.search)}
+                {parts::search_field(&text, if *in_data { words.search_data } else { words.search })}
+                <span class="files-row files-scope">
+                    {parts::choice(&in_data, *in_data, false, words.in_paths)}{parts::choice(&in_data, *in_data, true, words.in_data)}
+                </span>
                 if let Some(since) = state.since {
                     <MarkedMoment {since} />
                     <label class="files-check">
@@ -55,7 +59,9 @@ pub fn TreeTab() -> Html {
                     <button type="button" class="button" onclick={viewer.on(ViewerAction::Since(Some(state.step)))}>{words.mark}</button>
                 }
             </div>
-            if text.trim().trim_matches('/').is_empty() {
+            if *in_data && !text.is_empty() {
+                <DataMatches text={(*text).clone()} />
+            } else if text.trim().trim_matches('/').is_empty() {
                 <ul class="files-tree">
                     for TreeRow { depth, content } in rows.iter() {
                         <li class={classes!(is_selected(&viewer, content).then_some("is-selected"))}>
@@ -161,6 +167,30 @@ fn Matches(props: &MatchesProps) -> Html {
         Some(found) if found.total == 0 => html! { <p class="dim" role="status">{viewer.words().no_match}</p> },
         Some(found) => {
             html! { <>{parts::paths(&viewer, viewer.state.server, &found.items)}{parts::more(&viewer, &found, None)}</> }
+        }
+    }
+}
+
+#[component]
+fn DataMatches(props: &MatchesProps) -> Html {
+    let (viewer, limit) = (use_viewer(), use_state(|| PAGE));
+    let topic = Topic::SearchData { step: viewer.state.step, text: props.text.clone(), limit: *limit };
+    let (Some(found), words) = (use_answer::<Limited<DataMatch>>(topic), viewer.words()) else {
+        return Html::default();
+    };
+    let item = |DataMatch { link, written }: &DataMatch| {
+        let go = written.as_ref().map(|(step, zxid)| {
+            let text = fill(words.go_to_match, &[("zxid", zxid)]);
+            html! { <button type="button" class="files-link files-go" onclick={viewer.on(ViewerAction::Seek(*step))}>{text}</button> }
+        });
+        parts::path(&viewer, viewer.state.server, link, go)
+    };
+    html! {
+        if found.total == 0 {
+            <p class="dim" role="status">{words.no_data_match}</p>
+        } else {
+            <ul class="files-paths files-matches">{for found.items.iter().map(item)}</ul>
+            {parts::more(&viewer, &found, Some(&limit))}
         }
     }
 }

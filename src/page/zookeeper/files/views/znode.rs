@@ -1,9 +1,10 @@
 //! One znode in the side panel: its data, its stat and its story.
 
 use super::parts::{self, PAGE};
+use super::restore::DataButtons;
 use crate::page::zookeeper::files::bridge::use_answer;
-use crate::page::zookeeper::files::messages::{NodeContent, NodeView, Topic};
-use crate::page::zookeeper::files::state::{Viewer, use_viewer};
+use crate::page::zookeeper::files::messages::{Detail, NodeContent, NodeView, SubtreeQuery, Topic};
+use crate::page::zookeeper::files::state::{Viewer, ViewerAction, use_viewer};
 use paxos_playground_data::NodeId;
 use yew::prelude::*;
 
@@ -25,6 +26,7 @@ pub fn NodeDetail(&NodeDetailProps { node }: &NodeDetailProps) -> Html {
     let view = use_answer::<NodeView>(Topic::Node { node, step: viewer.state.step, limit: *limit });
     let (Some(view), words) = (view, viewer.words()) else { return Html::default() };
     let is_absent = view.absence.is_some();
+    let export = |before_deletion| viewer.on(ViewerAction::Show(Detail::Export { node, before_deletion }));
     html! {
         <>
             <h2 class="files-path">{view.path.clone()}</h2>
@@ -34,9 +36,13 @@ pub fn NodeDetail(&NodeDetailProps { node }: &NodeDetailProps) -> Html {
                 <div class="files-card">
                     <h3>{if is_absent { words.deleted_by } else { words.deleted_earlier }}</h3>
                     {parts::transaction(&viewer, viewer.state.server, deletion)}
+                    <button type="button" class="button primary files-more" onclick={export(true)}>{words.get_back}</button>
                 </div>
             }
-            {view.content.as_ref().map(|shown| content(&viewer, shown, is_absent, &form))}
+            {view.content.as_ref().map(|shown| content(&viewer, node, shown, is_absent, &form))}
+            if !is_absent {
+                <p><button type="button" class="button" onclick={export(false)}>{words.export}</button></p>
+            }
             <h3>{words.story}</h3>
             if view.story.total == 0 {
                 <p class="dim">{words.no_story}</p>
@@ -48,7 +54,13 @@ pub fn NodeDetail(&NodeDetailProps { node }: &NodeDetailProps) -> Html {
     }
 }
 
-fn content(viewer: &Viewer, content: &NodeContent, is_absent: bool, wanted: &UseStateHandle<DataForm>) -> Html {
+fn content(
+    viewer: &Viewer,
+    node: NodeId,
+    content: &NodeContent,
+    is_absent: bool,
+    wanted: &UseStateHandle<DataForm>,
+) -> Html {
     let words = viewer.words();
     let forms = [
         (DataForm::Json, words.as_json, content.json.as_ref()),
@@ -74,6 +86,9 @@ fn content(viewer: &Viewer, content: &NodeContent, is_absent: bool, wanted: &Use
             }
             if content.is_cut {
                 <p class="dim">{words.data_cut}</p>
+            }
+            if !text.is_empty() {
+                <DataButtons query={SubtreeQuery { node, step: content.step, before_deletion: false }} is_text={content.text.is_some()} />
             }
             <details><summary>{words.stat}</summary>{parts::fields(&content.fields)}</details>
         </>
