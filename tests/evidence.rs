@@ -32,7 +32,7 @@ fn quick_rows(header: &str, column: usize) -> Vec<Vec<&'static str>> {
 }
 
 fn is_quick(states: &str) -> bool {
-    number(states) <= usual_or_long(90_000, u64::MAX)
+    number(states) <= usual_or_long(105_000, u64::MAX)
 }
 
 /// Converts a cell with settings and requests to a scenario. The clients take turns to make the requests.

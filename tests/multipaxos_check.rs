@@ -260,7 +260,7 @@ const READ: &[(u8, &str)] = &[(1, "x?")];
 #[test]
 fn a_lease_that_lasts_too_long_is_found() {
     let trial = Trial { config: leasing(3, 2), start: leased, operations: READ, allowance: ONE_BALLOT };
-    assert_found(Variant::LongLease, &Question::Holds(Property::FreshReads), &trial, 10);
+    assert_found(Variant::LongLease, &Question::Holds(Property::FreshReads), &trial, 11);
 }
 
 /// With clock drift, n2's grant can expire before n1's lease. The margin prevents that.
@@ -273,8 +273,8 @@ fn a_lease_without_a_margin_is_broken_by_clocks_that_drift() {
     };
     let (verdict, _) = run(model(Config { variants: unguarded, ..drifting.clone() }), u32::MAX);
     let SearchVerdict::Violated { script, .. } = verdict else { panic!("{verdict:?}") };
-    assert_eq!(script.len(), 9);
-    let (verdict, seen) = run(model(drifting), usual_or_long(9, 11));
+    assert_eq!(script.len(), 10);
+    let (verdict, seen) = run(model(drifting), usual_or_long(10, 11));
     eprintln!("with a margin: {verdict:?}, {seen} states");
     assert!(matches!(verdict, SearchVerdict::HoldsWithin(Bound::Depth(_))), "{verdict:?}");
 }

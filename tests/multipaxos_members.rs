@@ -91,16 +91,18 @@ fn s3_a_leader_gets_alpha_commands_ahead_and_no_further() {
     }
 }
 
-/// An invalid or redundant change takes a slot like any command, but leaves the voters unchanged.
+/// An invalid or redundant change takes a slot like any command, but is refused.
 #[test]
-fn invalid_membership_changes_have_no_effect() {
+fn invalid_membership_changes_are_refused() {
     let mut play = MultiPaxosHarness::new(changing(4, 1));
     play.lead(1);
-    for operation in ["+n9", "+n2", "-n4"] {
+    for operation in ["+n9", "+n2", "-n4", "+n4,-n1"] {
         let slot = play.server(1).commit();
         complete_request(&mut play, 1, operation);
         assert_eq!(play.server(1).commit(), slot + 1, "{operation}");
         assert_eq!(numbers(play.server(1).voters_of(slot + 1)), [1, 2, 3], "{operation}");
+        let answer = play.server(1).applied().answered(log::client(1)).and_then(|last| last.answer.clone());
+        assert_eq!(answer, Some(log::value("refused")), "{operation}");
     }
 }
 

@@ -44,10 +44,13 @@ fn an_aborted_transfer_releases_a_waiting_change() {
 
 #[test]
 fn a_late_timeout_now_does_not_make_a_removed_server_campaign() {
+    // Only a leader that removes itself learns of its removal, and by then it is in a later term.
     let mut cluster = Cluster::led_by_n1("nodes 2; clients 3; transfer");
-    cluster.request("c1", ">n2").run("fire n1 transfer").request("c3", "-n2");
-    cluster.run("fire n1 heartbeat; deliver n1->n2 append 1.n1@1 #2").expect("n2 applied 2");
-    cluster.run("deliver n1->n2 timeoutnow 1.n1").expect("n2 term 1");
+    cluster.request("c1", ">n2").run("duplicate n1->n2 timeoutnow 1.n1; deliver n1->n2 timeoutnow 1.n1");
+    cluster.run("deliver n2->n1 requestvote 2.n2; deliver n1->n2 vote 2.n2; deliver n2->n1 append 2.n2@1");
+    cluster.run("deliver n1->n2 appended 2.n2@1").request("c2", "-n2");
+    cluster.run("deliver n2->n1 append 2.n2@2; deliver n1->n2 appended 2.n2@2").expect("n2 leads nothing");
+    cluster.settle().expect("n2 term 2");
 }
 
 // 4 Membership changes

@@ -206,9 +206,9 @@ fn requests_are_parsed_and_escaped() {
     let module = exported(CLUSTER, "tla").expect("a module");
     let requests = r#"
 Requests == <<
-  [client |-> 101, text |-> "x = 1", key |-> "x", reads |-> FALSE, value |-> "1"],
-  [client |-> 102, text |-> "{84dd}?", key |-> "{84dd}", reads |-> TRUE, value |-> ""],  \* 蓝?
-  [client |-> 102, text |-> "x=", key |-> "x", reads |-> FALSE, value |-> ""]
+  [client |-> 101, text |-> "x = 1", kind |-> "key", key |-> "x", reads |-> FALSE, value |-> "1"],
+  [client |-> 102, text |-> "{84dd}?", kind |-> "key", key |-> "{84dd}", reads |-> TRUE, value |-> ""],  \* 蓝?
+  [client |-> 102, text |-> "x=", kind |-> "key", key |-> "x", reads |-> FALSE, value |-> ""]
 >>
 "#;
     assert!(module.contains(requests) && module.contains("\n\\* Blue *)\n"), "{module}");

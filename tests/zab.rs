@@ -3,7 +3,7 @@
 
 use crate::common::zab;
 use paxos_playground::engine::node::{Effect, Effects, Input, Protocol, Variant};
-use paxos_playground::engine::world::{Action, Envelope, OrderViolation, PrimaryOrder};
+use paxos_playground::engine::world::{Action, Envelope, OrderViolation, PrimaryOrder, delivered_in};
 use paxos_playground::protocols::zab::{
     Config, FollowerPhase, LeaderPhase, Message, Reason, SnapshotCause, StoreMessage, SyncMethod, Timer, ZabTxn,
 };
@@ -261,6 +261,7 @@ fn an_observer_receives_commits_but_never_counts_toward_a_quorum() {
     assert!(play.arrived.contains(&"n1->n4 INFORM(1:1)".to_owned()));
     assert!(!play.arrived.iter().any(|text| text.starts_with("n4->n1 ACK")));
     assert_eq!(play.stored_value(4, "x").as_deref(), Some("1"));
+    assert_eq!(delivered_in(0, play.world.ledger())[0].voters, [node(1), node(2)]);
     // An observer never wins an election, even with the highest ID.
     let mut play = ZabHarness::new(Config { servers: 4, observers: 1, ..Config::majorities(4, 1) });
     play.elect();

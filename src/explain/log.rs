@@ -8,8 +8,8 @@ use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::lab::variant_name;
 use crate::i18n::why::{StateLabels, WhyWords};
-use crate::protocols::log::words::{LogStepWords, LogWords};
-use crate::protocols::log::{ClientReason, KeyValue, StateMachine};
+use crate::protocols::log::words::{LogStepWords, LogWords, ReplyWords};
+use crate::protocols::log::{ClientCommand, ClientReason, KeyValue, REFUSED, StateMachine};
 use crate::session::{ClientView, EventKind};
 
 impl EventExplainer<'_> {
@@ -35,6 +35,10 @@ impl EventExplainer<'_> {
         self.sentence(texts, args, CommonRule::PassOver, 2, 21)
     }
 
+    pub(crate) fn is_change(&self, command: &ClientCommand) -> bool {
+        self.view.voters_fixed.is_none() && MembershipChange::is_requested_by(&command.operation)
+    }
+
     /// Explains a client's step. `why_answered` says what the protocol guarantees about an answer.
     pub(crate) fn explain_client(&self, reason: &ClientReason, why_answered: &str) -> Sentence {
         let words = LogStepWords::of(self.lang);
@@ -49,16 +53,21 @@ impl EventExplainer<'_> {
                 let sentence = self.sentence(texts, args, CommonRule::Client, if *attempt == 1 { 1 } else { 2 }, 65);
                 if *attempt == 1 { sentence } else { self.guarantee(sentence) }
             }
+            ClientReason::Answered { command, answer: Some(answer) }
+                if self.is_change(command) && answer.as_str() == REFUSED =>
+            {
+                let refusal = ReplyWords::of(self.lang);
+                let why = if self.faults.node_wiped { words.answered_wiped } else { refusal.refused_why };
+                self.sentence((refusal.refused, why), &[("operation", &command.operation)], CommonRule::Client, 3, 88)
+            }
             ClientReason::Answered { command, answer } => {
                 let answer = match answer {
                     Some(answer) => fill(WhyWords::of(self.lang).quoted, &[("value", answer)]),
                     None => words.answer_nothing.to_owned(),
                 };
                 let args: Placeholders<'_> = &[("operation", &command.operation), ("answer", &answer)];
-                let changes_voters =
-                    self.view.voters_fixed.is_none() && MembershipChange::of(&command.operation).is_some();
                 let (lead, before) = match KeyValue::only_reads(&command.operation) {
-                    true if changes_voters => (words.answered_done, String::new()),
+                    true if self.is_change(command) => (words.answered_done, String::new()),
                     true => (words.answered, String::new()),
                     // Show the answer as the key's old value, because a write returns the value that it replaced.
                     false => (words.answered_done, fill(words.answered_before_it, args)),

@@ -10,7 +10,7 @@ use crate::i18n::order::{OrderWords, transaction_number};
 use crate::i18n::sessions::broken_text;
 use crate::i18n::terms::term_violation_text;
 use crate::i18n::why::{EventWords, WhyWords};
-use crate::protocols::log::words::LogPropertyWords;
+use crate::protocols::log::words::{LogPropertyWords, ReplyWords};
 
 /// Describes a violation by naming the votes or transactions that prove it.
 pub fn breach_text(lang: Lang, breach: &Violation) -> String {
@@ -107,7 +107,7 @@ fn log_breach(lang: Lang, breach: &Violation) -> String {
             let (entry, slot) = (entry_name(lang, &read.value), told.saturating_sub(1));
             let args: Placeholders<'_> =
                 &[("node", &read.server), ("entry", &entry), ("place", &read.place), ("told", &slot)];
-            fill(words.stale, args)
+            fill(if read.place < *told { words.stale } else { ReplyWords::of(lang).impossible_value }, args)
         }
         Violation::TwoStates { place, servers: [one, other] } => {
             let text = if one == other { words.two_states_of_one } else { words.two_states };
@@ -133,6 +133,9 @@ fn order_violation_text(lang: Lang, violation: &OrderViolation) -> String {
         OrderViolation::Reordered(one, other) => two(words.reordered, one, other),
         OrderViolation::Diverged(one, other) => two(words.diverged, one, other),
         OrderViolation::EpochsReversed(one, other) => two(words.epochs_reversed, one, other),
+        OrderViolation::DoneTwice(one, other) if one.server != other.server => {
+            two(ReplyWords::of(lang).done_again, one, other)
+        }
         OrderViolation::DoneTwice(one, other) => two(words.done_twice, one, other),
         OrderViolation::Overwritten(one, other) => two(words.overwritten, one, other),
         OrderViolation::WithoutPredecessor(one, missed) => {
@@ -158,6 +161,9 @@ fn order_violation_text(lang: Lang, violation: &OrderViolation) -> String {
             about(words.no_quorum, one, &[("nodes", &nodes)])
         }
         OrderViolation::Lost(one, Some(leader)) => about(words.lost_by_quorum, one, &[("leader", leader)]),
+        OrderViolation::Lost(Delivered { done: false, server, transaction, .. }, None) => {
+            fill(ReplyWords::of(lang).unexecuted, &[("node", server), ("entry", &entry_name(lang, &transaction.value))])
+        }
         OrderViolation::Lost(one, None) => about(words.lost_by_all, one, &[]),
         OrderViolation::Forgotten(one, later) => {
             let args: Placeholders<'_> =

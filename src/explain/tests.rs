@@ -133,7 +133,7 @@ at 900 propose c1 \"x=1\"
 run 300";
     let marked = |lead: &str| marked_in(&mut [TEXT].into_iter(), lead);
     assert_eq!(marked("Voters from slot 1 on: n1, n2, n3 and n4."), Some("add or remove voter n from slot i+α"));
-    assert_eq!(marked("This command does not change the voters."), Some("if that changes nothing: ignore it"));
+    assert_eq!(marked("This command does not change the voters."), Some("if that changes nothing: refuse it"));
     for lang in Lang::ALL {
         assert!(!leads(TEXT, lang).is_empty());
     }

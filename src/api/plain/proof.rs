@@ -34,9 +34,10 @@ pub(super) struct CastVoteObject {
 /// - `done-twice`: a request was applied twice.
 /// - `overwritten`: another entry replaced one that was confirmed to a client.
 /// - `forgotten`: a later primary's history ends before an entry that was confirmed to a client.
-/// - `lost`: `leader` and a quorum lack a confirmed entry. `leader` is null if no server has the entry.
+/// - `lost`: `leader` and a quorum lack a confirmed entry. `leader` is null if no server has the entry, or if none
+///   applied it after its client had sent it.
 /// - `skipped`: a server applied an entry without the previous slot.
-/// - `stale`: a read saw only `place` slots after a client had seen the result of `toldCount` slots.
+/// - `stale`: a read returned an outdated value. It saw `place` slots, and began when `toldCount` were acknowledged.
 /// - `two-states`: two servers reached different states after applying the log up to `place`.
 /// - `out-of-order`: the second request was sent before the first, or is the same request.
 /// - `older`, `late-event`: a client saw the zxid `before`, and then an older state or an earlier change.

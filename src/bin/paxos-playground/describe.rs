@@ -74,10 +74,15 @@ fn breach(breach: &Violation) -> String {
             let because = if votes.is_empty() { "no acceptor voted for it".to_owned() } else { votes.join(", ") };
             format!("{} has learned {}, which is not chosen: {because}", learned.node, value(&learned.value))
         }
+        Violation::Stale { read, told } if read.place >= *told => format!(
+            "{} answered {} with a value that the key could not have, given what clients had sent and been told",
+            read.server,
+            value(&read.value)
+        ),
         Violation::Stale { read, told } => {
             let (server, read_by, place) = (read.server, value(&read.value), read.place);
             format!(
-                "{server} answered {read_by} from the first {place} slots, although a client had already seen slot {}",
+                "{server} answered {read_by} from the first {place} slots, although slot {} had already been acknowledged",
                 told - 1
             )
         }

@@ -8,7 +8,7 @@ use litemap::LiteMap;
 pub type Map<K, V> = LiteMap<K, V>;
 
 /// A sorted set. Insertion and removal take linear time.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Set<T>(Map<T, ()>);
 
 impl<T> Default for Set<T> {

@@ -35,6 +35,14 @@ impl MembershipChange {
         }
     }
 
+    /// Whether the operation asks for a change, even if it is malformed, as `+n4,-n1` and `+n0` are.
+    pub(crate) fn is_requested_by(operation: &Value) -> bool {
+        let text = operation.as_str().trim();
+        let number = text.strip_prefix(['+', '-']).and_then(|name| name.trim_start().strip_prefix(['n', 'N', 'c']));
+        let names_a_node = number.is_some_and(|number| number.starts_with(|first: char| first.is_ascii_digit()));
+        Self::of(operation).is_some() || (names_a_node && !text.contains('=') && !text.ends_with('?'))
+    }
+
     /// Parses an operation that is followed by its client and sequence number, such as `+n4 #c1.7`.
     pub fn of_command(value: &Value) -> Option<MembershipChange> {
         let (operation, _) = value.as_str().rsplit_once(" #")?;
@@ -136,6 +144,17 @@ mod tests {
         }
         let command = Value::new("+n4 #c1.7").expect("a value");
         assert_eq!(MembershipChange::of_command(&command), Some(MembershipChange::Add(node(4))));
+    }
+
+    #[test]
+    fn a_malformed_change_is_not_mistaken_for_a_key() {
+        let is_requested = |text| MembershipChange::is_requested_by(&Value::new(text).expect("a value"));
+        for text in ["+n4", "+n4,-n1", "+n4 +n5", "+ n4", " -n2 ", "+N4", "+n0", "+n100", "-c1"] {
+            assert!(is_requested(text), "{text}");
+        }
+        for text in ["n4", "-5", "-name", "+n4=1", "+n4?", "x=+n4", "-"] {
+            assert!(!is_requested(text), "{text}");
+        }
     }
 
     /// The state after slot i determines the voters of slot i + alpha.

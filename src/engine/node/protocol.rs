@@ -1,8 +1,8 @@
 //! The trait that every protocol implements.
 
 use super::{
-    Ballot, Canonical, Channel, Effect, Effects, Label, Membership, NodeId, Observation, Quorums, Renamed, Set, Slot,
-    TimerName, Value,
+    Access, Ballot, Canonical, Channel, ClientStep, Effect, Effects, Label, Membership, NodeId, Observation, Quorums,
+    Renamed, Set, Slot, TimerName, Value,
 };
 use std::fmt::Debug;
 use std::hash::Hash;
@@ -77,10 +77,27 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Canonical + Renamed {
         0
     }
 
+    /// Returns the step between a client and a server that this effect stands for.
+    fn client_step(_effect: &Effect<Self>) -> Option<ClientStep<'_, Self::Request>> {
+        None
+    }
+
+    /// Returns what a request does, or `None` if no property concerns its reply.
+    fn access(_config: &Self::Config, _request: &Self::Request) -> Option<Access> {
+        None
+    }
+
+    /// Whether [`Protocol::access`] names the key of every read and write. Otherwise the values that reads return mean
+    /// nothing to the checks, which then require a read to follow every entry that was acknowledged before it.
+    const HAS_KEYS: bool = false;
+
     /// Whether the user may submit a request to this node. In a cluster with clients, only clients accept requests.
     fn may_be_asked(config: &Self::Config, node: NodeId) -> bool {
         node.is_client() == (Self::client_count(config) > 0)
     }
+
+    /// Whether a wipe takes a client's sequence numbers. If not, they stand for ids that the real system never reuses.
+    const WIPES_CLIENTS: bool = true;
 
     /// Returns an error message if the request is malformed, worded as the real system's client would word it.
     fn refuses(_request: &Self::Request) -> Option<String> {

@@ -5,6 +5,7 @@ use super::{Chosen, Ledger, NumberedSet, OfSlot, SlotSet};
 use crate::engine::node::{Ballot, NodeId, Observation, Renamed, Slot, StateFlaw, Transaction, Value, Vote};
 use rpds::RedBlackTreeSetSync;
 use std::fmt;
+use std::ops::RangeInclusive;
 
 /// An upper bound on the number of servers.
 const MAX_SERVERS: usize = 100;
@@ -126,10 +127,15 @@ impl Broadcasts {
         above.flat_map(|epoch| self.broadcast.of((epoch, 1)))
     }
 
-    /// Returns the slots in which the server executed the command, in order. A correct run has at most one.
-    pub(super) fn executed_slots<'a>(&'a self, server: NodeId, value: &'a Value) -> impl Iterator<Item = u64> + 'a {
-        let same = move |(other, done, _): &&(NodeId, Value, u64)| (*other, done) == (server, value);
-        self.done.of(number_of_command(value)).filter(same).map(|(.., slot)| *slot)
+    /// Returns the server and slot of each execution of the command, in order. In a correct run, the slots are equal.
+    pub(super) fn executions<'a>(&'a self, value: &'a Value) -> impl Iterator<Item = (NodeId, Slot)> + 'a {
+        let all = self.done.of(number_of_command(value));
+        all.filter(move |(_, done, _)| done == value).map(|(server, _, slot)| (*server, *slot))
+    }
+
+    /// Whether the server has installed a snapshot with one of these numbers of entries.
+    pub(super) fn has_installed(&self, server: NodeId, lengths: RangeInclusive<Slot>) -> bool {
+        self.snapshots.iter().any(|snapshot| snapshot.server == server && lengths.contains(&snapshot.up_to))
     }
 
     /// Looks up two commands on one server: the one with this number, and the next one that the server executed for the
@@ -230,8 +236,7 @@ impl Broadcasts {
     /// Searches all servers for executions of this command, and returns the one in the highest slot.
     pub fn done(&self, value: &Value) -> Option<&Delivered> {
         let is_it = |delivered: &&Delivered| delivered.done && delivered.transaction.value == *value;
-        let places = self.done.of(number_of_command(value)).filter(|(_, done, _)| done == value);
-        self.delivered.of(places.map(|(.., slot)| *slot).max()?).find(is_it)
+        self.delivered.of(self.executions(value).map(|(_, slot)| slot).max()?).find(is_it)
     }
 
     /// Returns the execution that an acknowledgement refers to. If the client reused a sequence number, this can be a
@@ -322,7 +327,7 @@ impl Broadcasts {
 }
 
 /// Returns the transactions delivered in a slot as chosen values. The epoch and primary form the ballot, and the
-/// servers that ever persisted the transaction are the voters.
+/// servers that ever persisted the transaction are the voters, unless they are observers.
 pub fn delivered_in(slot: Slot, ledger: &Ledger) -> Vec<Chosen> {
     let facts = ledger.broadcasts();
     let mut found: Vec<&Transaction> = facts.delivered().of(slot).map(|delivered| &delivered.transaction).collect();
@@ -330,7 +335,9 @@ pub fn delivered_in(slot: Slot, ledger: &Ledger) -> Vec<Chosen> {
     let chosen = |transaction: &Transaction| {
         let ballot = Ballot::new(transaction.epoch, facts.primary_of(transaction).unwrap_or(NodeId::FIRST));
         let vote = Vote { ballot, value: transaction.value.clone() };
-        Chosen { slot, vote, voters: facts.logged_by(transaction) }
+        let mut voters = facts.logged_by(transaction);
+        voters.retain(|server| !ledger.is_observer(*server));
+        Chosen { slot, vote, voters }
     };
     found.into_iter().map(chosen).collect()
 }

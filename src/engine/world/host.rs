@@ -41,7 +41,7 @@ impl<P: Protocol> NodeHost<P> {
 
     /// Restarts a node that is down. If `wiped` is set, the node starts with a blank disk.
     pub fn restart(&mut self, id: NodeId, config: &P::Config, wiped: bool) -> StepOutcome<P> {
-        if wiped {
+        if wiped && (P::WIPES_CLIENTS || !id.is_client()) {
             self.disk = P::Durable::default();
         }
         let mut out = Effects::default();

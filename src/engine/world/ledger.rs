@@ -3,11 +3,12 @@
 //!
 //! Properties are checked on the ledger because a mistake can corrupt the nodes' own state.
 
+use super::client_history::{ClientFact, ClientHistory};
 use super::numbered::{SequenceNumber, number_of_command};
 use super::{Broadcasts, Chosen, LocalRead, LostEntry, NumberedSet, OfSlot, Reads, SessionViews, SlotSet, TermLogs};
 use crate::engine::node::{
-    Ballot, Canonical, Effect, Map, Membership, MembershipChange, NodeId, Observation, Projection, Protocol, Quorums,
-    Relabeling, Renamed, Set, Slot, TermObservation, Value, Vote, VoterHistory,
+    Ballot, Canonical, Effect, MAX_NODES, Map, Membership, MembershipChange, NodeId, Observation, Projection, Protocol,
+    Quorums, Relabeling, Renamed, Set, Slot, TermObservation, Value, Vote, VoterHistory,
 };
 
 /// A vote with the acceptor that cast it.
@@ -31,6 +32,7 @@ pub struct LearnedValue {
 pub(crate) enum LedgerFact {
     Observed(Observation),
     Learned(Slot, Value),
+    Client(ClientFact),
 }
 
 impl LedgerFact {
@@ -68,12 +70,20 @@ pub struct Ledger {
     #[renamed(keep)]
     membership_slots: Set<Slot>,
     /// Present once a protocol with terms has elected a leader. The box keeps the ledgers of other protocols small.
-    #[renamed(with = relabel_term_logs)]
+    #[renamed(with = relabel_boxed)]
     term_logs: Option<Box<TermLogs>>,
+    /// Present once a client has done something that a property must remember.
+    #[renamed(with = relabel_boxed)]
+    clients: Option<Box<ClientHistory>>,
+    /// See [`Protocol::HAS_KEYS`].
+    #[renamed(keep)]
+    has_keys: bool,
+    /// The servers with higher numbers are observers.
+    acceptor_count: u8,
 }
 
-fn relabel_term_logs(relabeling: &Relabeling, logs: Option<Box<TermLogs>>) -> Option<Box<TermLogs>> {
-    logs.map(|logs| Box::new(logs.renamed(relabeling)))
+fn relabel_boxed<T: Renamed>(relabeling: &Relabeling, part: Option<Box<T>>) -> Option<Box<T>> {
+    part.map(|part| Box::new(T::renamed(&part, relabeling)))
 }
 
 impl Default for Ledger {
@@ -89,6 +99,9 @@ impl Default for Ledger {
             membership: None,
             membership_slots: Set::default(),
             term_logs: None,
+            clients: None,
+            has_keys: false,
+            acceptor_count: MAX_NODES,
         }
     }
 }
@@ -181,6 +194,15 @@ impl Ledger {
         Self { membership, ..Self::default() }
     }
 
+    /// Creates the empty ledger of a cluster.
+    pub(super) fn for_cluster<P: Protocol>(config: &P::Config) -> Self {
+        Self { has_keys: P::HAS_KEYS, acceptor_count: P::acceptor_count(config), ..Self::of(P::membership(config)) }
+    }
+
+    pub(super) fn is_observer(&self, server: NodeId) -> bool {
+        server.number() > self.acceptor_count
+    }
+
     /// Computes the voters and quorum sizes of a slot from the changes chosen at least [`Membership::alpha`] slots
     /// earlier. Undecided slots count as no change.
     pub fn electorate(&self, slot: Slot, quorums: Quorums) -> Electorate {
@@ -242,6 +264,30 @@ impl Ledger {
         &self.session_views
     }
 
+    pub(super) fn clients(&self) -> Option<&ClientHistory> {
+        self.clients.as_deref()
+    }
+
+    /// Whether a client has sent a read and has no reply yet.
+    pub(crate) fn awaits_read(&self) -> bool {
+        self.clients().is_some_and(ClientHistory::awaits_read)
+    }
+
+    /// Returns a stale read. One that is judged by its value belongs to no slot, and is reported in slot 0.
+    pub(super) fn stale_read(&self, slot: Slot) -> Option<LocalRead> {
+        if !self.has_keys {
+            return self.reads.behind(slot, &self.broadcasts);
+        }
+        self.clients().filter(|_| slot == 0)?.stale(|read, server| self.reads.place_of(read, server, &self.broadcasts))
+    }
+
+    #[inline(never)]
+    fn record_client(&mut self, node: NodeId, fact: ClientFact) {
+        if self.clients.is_some() || !fact.is_routine(&self.broadcasts) {
+            self.clients.get_or_insert_default().record(node, fact, &self.broadcasts);
+        }
+    }
+
     pub(crate) fn term_logs(&self) -> Option<&TermLogs> {
         self.term_logs.as_deref()
     }
@@ -280,6 +326,7 @@ impl Ledger {
         match fact {
             LedgerFact::Observed(observation) => self.record(node, observation),
             LedgerFact::Learned(slot, value) => self.record_learned(LearnedValue { slot, value, node }),
+            LedgerFact::Client(fact) => self.record_client(node, fact),
         }
     }
 

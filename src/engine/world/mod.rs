@@ -6,7 +6,9 @@
 //! state produce equal worlds with equal digests.
 
 mod broadcasts;
+mod client_history;
 mod host;
+mod key_history;
 mod ledger;
 mod lost;
 mod network;
@@ -25,6 +27,7 @@ mod touched;
 mod voting;
 
 pub use broadcasts::{Broadcast, Broadcasts, Delivered, Established, LostEntry, delivered_in};
+pub(crate) use client_history::{Cause, ClientFact};
 pub use host::{NodeHost, VolatileState};
 pub(crate) use ledger::LedgerFact;
 pub use ledger::{CastVote, Electorate, LearnedValue, Ledger};
@@ -66,7 +69,7 @@ impl<P: Protocol> World<P> {
     /// Creates a cluster with all nodes running, blank disks and an empty network.
     pub fn new(config: P::Config, kind: NetworkKind) -> Self {
         let boot = |id| Arc::new(NodeHost::boot(id, &config));
-        let membership = P::membership(&config);
+        let ledger = Arc::new(Ledger::for_cluster::<P>(&config));
         let nodes = NodeId::all(P::node_count(&config));
         let places = nodes.chain(NodeId::clients(P::client_count(&config))).map(boot).collect();
         Self {
@@ -74,7 +77,7 @@ impl<P: Protocol> World<P> {
             hosts: places,
             network: Arc::new(Network::new(kind)),
             cuts: Arc::default(),
-            ledger: Arc::new(Ledger::of(membership)),
+            ledger,
             forgery_delivered: false,
         }
     }
@@ -386,7 +389,15 @@ impl<P: Protocol> World<P> {
 
     fn handle(&mut self, id: NodeId, input: Input<P>, crash_after: Option<u16>) -> StepOutcome<P> {
         let index = self.host_index(id);
+        let cause = match input {
+            Input::Request(_) => Cause::Request,
+            Input::Deliver { from, .. } => Cause::Message(from),
+            Input::Fire(_) | Input::Closed { .. } => Cause::Other,
+        };
         let outcome = Arc::make_mut(&mut self.hosts[index]).handle(id, &self.config, input, crash_after);
+        for fact in outcome.performed.iter().filter_map(|step| ClientFact::of(&*self.config, cause, &step.effect)) {
+            Arc::make_mut(&mut self.ledger).record_fact(id, LedgerFact::Client(fact));
+        }
         if !self.forgery_delivered {
             self.hosts[index].assert_invariants(id, &self.config);
         }

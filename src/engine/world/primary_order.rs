@@ -27,10 +27,11 @@ pub enum PrimaryOrder {
     OnePrimary,
     /// A quorum has persisted every delivered transaction at some point.
     QuorumLogged,
-    /// A server executes each command in at most one slot.
+    /// A server's state includes each command at most once, whether the server executed it or installed a snapshot.
     DoneOnce,
-    /// An acknowledged command is never lost. Every primary of a later epoch has it in the same slot, and no server
-    /// delivers anything else there. Whenever a server becomes leader, either that server or a quorum has the command.
+    /// An acknowledged command was executed after it was sent, and is never lost. Every primary of a later epoch has it
+    /// in the same slot, and no server delivers anything else there. Whenever a server becomes leader, either that
+    /// server or a quorum has the command.
     AnsweredKept,
 }
 
@@ -122,13 +123,14 @@ pub enum OrderViolation {
     TwoPrimaries(u32, NodeId, NodeId),
     /// The transaction was delivered although only these servers ever persisted it.
     NoQuorum(Delivered, Vec<NodeId>),
-    /// The server executed one command in two slots.
+    /// One command was executed in two slots. If the servers differ, a snapshot gave the second the first execution.
     DoneTwice(Delivered, Delivered),
     /// The first transaction was acknowledged, but the second was delivered in its slot.
     Overwritten(Delivered, Delivered),
     /// The transaction was acknowledged, but the history of a later primary ends before its slot.
     Forgotten(Delivered, Established),
     /// The transaction was acknowledged, but this leader and a quorum lack it. With `None`, all servers lack it.
+    /// If it is not [`done`](Delivered::done), no server executed it after its client had sent it.
     Lost(Delivered, Option<NodeId>),
 }
 
@@ -162,6 +164,10 @@ impl fmt::Display for OrderViolation {
             ),
             OrderViolation::Lost(one, Some(leader)) => {
                 write!(f, "{one} and confirms it to the client, but {leader} leads a quorum without it")
+            }
+            OrderViolation::Lost(Delivered { done: false, server, transaction, .. }, None) => {
+                let command = &transaction.value;
+                write!(f, "{server} confirms \"{command}\", but no server applied it after the client had sent it")
             }
             OrderViolation::Lost(one, None) => {
                 write!(f, "{one} and confirms it to the client, but no disk has it any more")
@@ -256,9 +262,13 @@ fn quorum_logged(slot: u64, facts: &Broadcasts, voters: u8) -> Option<OrderViola
 fn done_once(slot: u64, facts: &Broadcasts) -> Option<OrderViolation> {
     facts.delivered().of(slot).filter(|delivered| delivered.done).find_map(|delivered| {
         let value = &delivered.transaction.value;
-        let first = facts.executed_slots(delivered.server, value).find(|other| *other != slot)?;
+        let is_inherited =
+            |first| facts.has_installed(delivered.server, first + 1..=slot) && conflict_in_slot(first, facts).is_none();
+        let others = || facts.executions(value).filter(|(_, other)| *other != slot);
+        let own = others().find(|(server, _)| *server == delivered.server);
+        let (server, first) = own.or_else(|| others().find(|(_, first)| is_inherited(*first)))?;
         let is_same = |other: &&Delivered| other.done && other.transaction.value == *value;
-        let other = deliveries_at(facts, delivered.server, Some(first)).find(is_same)?;
+        let other = deliveries_at(facts, server, Some(first)).find(is_same)?;
         let (one, two) = if first < slot { (other, delivered) } else { (delivered, other) };
         Some(OrderViolation::DoneTwice(one.clone(), two.clone()))
     })

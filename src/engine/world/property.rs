@@ -29,8 +29,8 @@ pub enum Property {
     /// Made Simple, section 3: commands 138 to 140 "can't be executed because commands 136 and 137 haven't yet been
     /// chosen").
     NothingSkipped,
-    /// Reads are linearizable (M. Herlihy and J. Wing, 1990): a read reflects everything that was acknowledged to any
-    /// client before the read was requested.
+    /// Reads are linearizable (M. Herlihy and J. Wing, 1990): the value that a client reads reflects every reply that
+    /// any client had received before the read was sent.
     FreshReads,
     /// Servers that have applied the same number of entries have the same state (F. Schneider, Implementing
     /// Fault-Tolerant Services Using the State Machine Approach, 1990). This detects nondeterministic state machines
@@ -124,6 +124,7 @@ impl Property {
             Property::OneValuePerBallot => one_value_per_ballot(slot, ledger),
             Property::VotesSafe => votes_safe(slot, ledger, quorums, acceptor_count),
             Property::LearnedChosen => learned_chosen(slot, ledger, quorums),
+            Property::Order(PrimaryOrder::AnsweredKept) => answered_kept(slot, ledger, acceptor_count),
             Property::Order(order) => order.check_slot(slot, ledger.broadcasts(), acceptor_count).map(Violation::Order),
             Property::NothingSkipped => nothing_skipped(slot, ledger),
             Property::FreshReads => fresh_reads(slot, ledger),
@@ -169,7 +170,8 @@ pub enum Violation {
     /// A read returned an outdated state.
     Stale {
         read: LocalRead,
-        /// The number of entries that the read had to reflect, given the replies sent before it was requested.
+        /// The number of entries that servers had acknowledged when the read was first sent. A read that reflects as
+        /// many can still be stale, for example if they belong to a log that lost a write.
         told: Slot,
     },
     /// A session guarantee is violated.
@@ -251,8 +253,15 @@ fn nothing_skipped(slot: Slot, ledger: &Ledger) -> Option<Violation> {
     here.find(|delivered| !facts.has_reached(delivered.server, slot)).cloned().map(Violation::Skipped)
 }
 
+/// A confirmation without an execution belongs to no slot, and is reported in slot 0.
+fn answered_kept(slot: Slot, ledger: &Ledger, acceptor_count: u8) -> Option<Violation> {
+    let unexecuted = || Some(OrderViolation::Lost(ledger.clients().filter(|_| slot == 0)?.unexecuted()?, None));
+    let lost = PrimaryOrder::AnsweredKept.check_slot(slot, ledger.broadcasts(), acceptor_count);
+    lost.or_else(unexecuted).map(Violation::Order)
+}
+
 fn fresh_reads(slot: Slot, ledger: &Ledger) -> Option<Violation> {
-    let read = ledger.reads().stale(slot, ledger.broadcasts())?;
+    let read = ledger.stale_read(slot)?;
     Some(Violation::Stale { told: ledger.reads().required_entries(&read.value), read })
 }
 

@@ -1,4 +1,7 @@
-//! Records read-only commands and their replies, to detect stale reads.
+//! Records how much of the log each read should reflect, and how much its server had applied.
+//!
+//! For a store of keys, these counts only explain a stale read, which the clients' history detects. For any other state
+//! machine, they are all that the check can go by.
 
 use super::{Broadcasts, Delivered, OfSlot, SlotSet};
 use crate::engine::node::{NodeId, Renamed, Slot, Value};
@@ -61,9 +64,16 @@ impl Reads {
         self.answered.insert(read);
     }
 
-    /// Returns a stale read that saw only the entries before this slot. Covers both local reads and reads through the
-    /// log.
-    pub(super) fn stale(&self, slot: Slot, broadcasts: &Broadcasts) -> Option<LocalRead> {
+    /// Returns the number of entries behind a server's reply, which may be meant for another command with this number.
+    pub(super) fn place_of(&self, value: &Value, server: NodeId, broadcasts: &Broadcasts) -> Slot {
+        let is_it = |read: &&LocalRead| read.server == server && read.value.command_number() == value.command_number();
+        let local = self.answered.iter().find(is_it).map(|read| read.place);
+        local.or_else(|| Some(broadcasts.acknowledged_execution(value)?.place)).unwrap_or_default()
+    }
+
+    /// Returns a read that saw only the entries before this slot, and should have seen more. Covers both local reads and
+    /// reads through the log.
+    pub(super) fn behind(&self, slot: Slot, broadcasts: &Broadcasts) -> Option<LocalRead> {
         let misses = |value: &Value| self.required_entries(value) > slot;
         let through_log = |delivery: &Delivered| LocalRead {
             place: slot,

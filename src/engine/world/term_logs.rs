@@ -39,10 +39,20 @@ pub(super) struct Leadership {
     pub inherited: LogEnd,
     #[renamed(with = relabel_voters)]
     voters: Vec<NodeId>,
+    /// The servers that this leader removed, each with the slot of its removal.
+    removed: Map<NodeId, Slot>,
     /// How much of the leader's log each server has stored. Lists only servers with an entry of this term.
     stored: Map<NodeId, Slot>,
     /// The length of the prefix that was committed in this term.
     committed: Slot,
+}
+
+impl Leadership {
+    /// Returns the servers that stored the entry in this slot, except those that have had no vote since.
+    fn voters_with(&self, slot: Slot) -> Vec<NodeId> {
+        let votes = |server| self.voters.contains(server) || self.removed.get(server).is_some_and(|at| *at > slot);
+        self.stored.iter().filter(|(server, length)| **length > slot && votes(*server)).map(|(id, _)| *id).collect()
+    }
 }
 
 fn relabel_voters(relabeling: &Relabeling, voters: Vec<NodeId>) -> Vec<NodeId> {
@@ -110,12 +120,11 @@ impl TermLogs {
         self.leaders.iter().rev().take_while(move |one| one.leader.round >= term)
     }
 
-    /// Returns the committed entries of a slot, each with the term and the servers that committed it.
+    /// Returns the committed entries of a slot, each with the term that committed it and the voters that stored it.
     #[inline(never)]
     pub(super) fn chosen_in(&self, slot: Slot) -> Vec<Chosen> {
         let chosen = |Commitment { value, by, .. }: &Commitment| {
-            let stored = self.leaders.get(self.position(*by)).into_iter().flat_map(|one| one.stored.iter());
-            let voters = stored.filter(|(_, length)| **length > slot).map(|(server, _)| *server).collect();
+            let voters = self.leaders.get(self.position(*by)).map_or_else(Vec::new, |one| one.voters_with(slot));
             Chosen { slot, vote: Vote { ballot: *by, value: value.clone() }, voters }
         };
         self.commitments(slot).iter().map(chosen).collect()
@@ -143,7 +152,8 @@ impl TermLogs {
     pub(super) fn record(&mut self, server: NodeId, observation: TermObservation) {
         match observation {
             TermObservation::Elected { leader, log, voters } => {
-                self.record_leader(Leadership { leader, inherited: log, voters, stored: Map::new_vec(), committed: 0 });
+                let (removed, stored) = (Map::new_vec(), Map::new_vec());
+                self.record_leader(Leadership { leader, inherited: log, voters, removed, stored, committed: 0 });
             }
             TermObservation::Stored { leader, after, entries, voters } => {
                 let end = entries.into_iter().fold(after, |after, entry| self.record_entry(server, after, entry));
@@ -180,6 +190,9 @@ impl TermLogs {
         let stored = own.stored.entry(server).or_insert(length);
         *stored = length.max(*stored);
         if let Some(voters) = voters.filter(|_| server == leader.node) {
+            for server in own.voters.iter().filter(|server| !voters.contains(server)) {
+                own.removed.insert(*server, length - 1);
+            }
             own.voters = voters;
         }
         let lengths = own.voters.iter().map(|voter| own.stored.get(voter).copied().unwrap_or_default());

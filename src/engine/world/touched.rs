@@ -1,5 +1,6 @@
 //! Finds the slots whose properties must be rechecked after an event.
 
+use super::client_history::ClientHistory;
 use super::{Ledger, Performed};
 use crate::engine::node::{Effect, Observation, Protocol, Slot};
 
@@ -57,6 +58,10 @@ pub fn slots_touched<P: Protocol>(performed: &[Performed<P>], ledger: &Ledger) -
                 | None => {}
             },
         }
+    }
+    let is_clients_step = || performed.iter().any(|performed| P::client_step(&performed.effect).is_some());
+    if ledger.clients().is_some_and(ClientHistory::has_violation) && is_clients_step() {
+        slots.push(0);
     }
     slots.extend(facts.lost().map(|lost| lost.place));
     slots.sort_unstable();

@@ -1,7 +1,7 @@
 //! A client that sends one command at a time and retries at the next server after a timeout.
 
 use super::{Applied, ClientCommand, StateMachine};
-use crate::engine::node::{Canonical, Effects, NodeId, Protocol, Relabeling, Renamed, Value};
+use crate::engine::node::{Canonical, ClientStep, Effects, NodeId, Protocol, Relabeling, Renamed, Value};
 
 /// A protocol that serves a [`LogClient`]. Maps the client's actions to the protocol's own types.
 pub trait ClientProtocol: Protocol<Request = Value> {
@@ -38,6 +38,23 @@ pub enum ClientReason {
     Busy { asked: Value, waits_for: ClientCommand },
     /// The client ignores a reply to an earlier command.
     Stale { from: NodeId },
+}
+
+impl ClientReason {
+    /// Returns the request or reply that the reason reports.
+    pub(crate) fn step(&self) -> Option<ClientStep<'_, Value>> {
+        match self {
+            Self::Asks { command, .. } => {
+                Some(ClientStep::Sends { request: &command.operation, command: command.value() })
+            }
+            Self::Answered { command, answer } => Some(ClientStep::Receives {
+                request: &command.operation,
+                command: command.value(),
+                answer: answer.clone(),
+            }),
+            Self::Busy { .. } | Self::Stale { .. } => None,
+        }
+    }
 }
 
 /// A client's in-memory state. The sequence number is also persisted, so that a restart never reuses one.

@@ -2,9 +2,12 @@
 //! (Paxos Made Simple, section 3).
 
 use super::ClientCommand;
-use crate::engine::node::{Canonical, Map, MembershipChange, NodeId, Projection, Renamed, Value};
+use crate::engine::node::{Access, Canonical, Map, MembershipChange, NodeId, Projection, Renamed, Set, Value};
 use std::fmt::Debug;
 use std::hash::Hash;
+
+/// The answer to a membership change that changes nothing.
+pub(crate) const REFUSED: &str = "refused";
 
 /// A deterministic state machine.
 pub trait StateMachine: Clone + Default + Ord + Hash + Debug + Canonical {
@@ -17,6 +20,14 @@ pub trait StateMachine: Clone + Default + Ord + Hash + Debug + Canonical {
     /// Returns whether the operation is read-only in every state.
     fn only_reads(_operation: &Value) -> bool {
         false
+    }
+
+    /// Whether [`StateMachine::access`] names the key of every operation.
+    const HAS_KEYS: bool = false;
+
+    /// Returns what the operation does, or `None` if no property concerns its answer.
+    fn access(operation: &Value) -> Option<Access> {
+        (!Self::only_reads(operation)).then_some(Access::Command)
     }
 }
 
@@ -74,6 +85,16 @@ impl StateMachine for KeyValue {
     fn only_reads(operation: &Value) -> bool {
         matches!(KeyValueOp::parse(operation), KeyValueOp::Read(_))
     }
+
+    const HAS_KEYS: bool = true;
+
+    fn access(operation: &Value) -> Option<Access> {
+        Some(match KeyValueOp::parse(operation) {
+            KeyValueOp::Set(key, value) => Access::Write { key, value: Some(value) },
+            KeyValueOp::Remove(key) => Access::Write { key, value: None },
+            KeyValueOp::Read(key) => Access::Read { key },
+        })
+    }
 }
 
 /// A likely user error: the store treats the operation as a read, although it looks like something else.
@@ -98,7 +119,7 @@ impl Misread {
     /// Returns the likely user error in `operation`, if any. `fixed` is `None` if the voters can change.
     pub fn of(operation: &Value, fixed: Option<FixedMembership>) -> Option<Misread> {
         match KeyValueOp::parse(operation) {
-            _ if MembershipChange::of(operation).is_some() => fixed.map(Misread::NoMember),
+            _ if MembershipChange::is_requested_by(operation) => fixed.map(Misread::NoMember),
             KeyValueOp::Read(key) => {
                 let is_explicit_read = operation.as_str().trim_end().ends_with('?');
                 (!is_explicit_read && key.as_str().contains(char::is_whitespace)).then_some(Misread::NoCommand)
@@ -116,6 +137,9 @@ pub struct Applied<S> {
     #[renamed(keep)]
     machine: S,
     sessions: LastAnswers,
+    /// The servers that were ever removed, for a protocol that tells them from spare servers.
+    #[canonical(skip_if = Set::is_empty)]
+    removed: Set<NodeId>,
 }
 
 /// The last answer for each client.
@@ -166,6 +190,20 @@ impl<S: StateMachine> Applied<S> {
     pub(crate) fn apply_unchecked(&mut self, command: &ClientCommand) {
         let answer = self.machine.apply(&command.operation);
         self.sessions.0.insert(command.client, LastAnswer { sequence: command.sequence, answer });
+    }
+
+    /// Replaces the answer to the membership change that was just applied.
+    pub(crate) fn refuse(&mut self, command: &ClientCommand) {
+        let answer = Some(Value::new_unchecked(REFUSED));
+        self.sessions.0.insert(command.client, LastAnswer { sequence: command.sequence, answer });
+    }
+
+    pub(crate) fn note_removal(&mut self, server: NodeId) {
+        self.removed.insert(server);
+    }
+
+    pub(crate) fn was_removed(&self, server: NodeId) -> bool {
+        self.removed.contains(&server)
     }
 
     /// Applies a command unless it is a duplicate. Returns whether it was applied.

@@ -151,8 +151,21 @@ catalogue! {
         equal_states_about: "Servers that have applied the same number of entries have the same state." | "已执行条目数相同的服务器，状态也相同。",
         two_states: "{one} and {other} have different states after applying {count:the first entry|the first # entries} of the log." | "执行日志的前 {count} 个条目之后，{one} 与 {other} 的状态不同。",
         two_states_of_one: "{one} replayed {count:the first entry|the first # entries} of the log and reached a different state." | "{one} 重放日志的前 {count} 个条目后，得到了不同的状态。",
-        stale: "{node} answered “{entry}” after applying {place:no slots|only slot 0|only the slots below #}, but a client had the result of slot {told} before the read began." | "{node} {place:还没有执行任何槽位|只执行了槽位 0，|只执行了槽位 # 之前的内容}就答复了“{entry}”，而读取开始之前，已有客户端得到槽位 {told} 的结果。",
+        stale: "{node} answered “{entry}” after applying {place:no slots|only slot 0|only the slots below #}, so its value was outdated. The result of slot {told} had been sent to a client before the read began." | "{node} {place:还没有执行任何槽位|只执行了槽位 0，|只执行了槽位 # 之前的内容}就答复了“{entry}”，所以返回了旧值。读取开始之前，槽位 {told} 的结果已经发给了客户端。",
         skipped: "{node} applied “{entry}” in slot {slot}, but skipped slot {below}." | "{node} 执行了槽位 {slot} 的“{entry}”，却没有执行槽位 {below} 的内容。",
+    }
+}
+
+catalogue! {
+    /// Texts about replies that refuse a request or break a promise.
+    pub(crate) struct ReplyWords {
+        refused: "{node} is told that “{operation}” was refused." | "{node} 收到答复：“{operation}”被拒绝。",
+        refused_why: "The voters stay as they are. A change must add one server that is not a voter, or remove one of several voters." | "投票者保持不变。一项变更必须添加一台不是投票者的服务器，或者从多个投票者中移除一个。",
+        refuses: "{node} refuses “{entry}” (slot {slot})." | "{node} 拒绝“{entry}”（槽位 {slot}）。",
+        outcome_why: "It sends the stored outcome of the client’s command with this number." | "它发送为该客户端这个序号的命令保存的结果。",
+        impossible_value: "{node} answered “{entry}” with a value that the key could not have, given what clients had sent and been told." | "{node} 对“{entry}”的答复是该键不可能有的值：它与客户端此前发送的请求和收到的答复矛盾。",
+        done_again: "{server} applied a command as {one}. {second} got the result in a snapshot and applied the command again, as {other}." | "{server} 执行了 {one}。{second} 通过快照得到其结果后，又把这条命令执行了一次：{other}。",
+        unexecuted: "{node} confirmed “{entry}” to a client, but no server applied it after the client had sent it." | "{node} 已向客户端确认“{entry}”，但客户端发送它之后，没有任何服务器执行过它。",
     }
 }
 

@@ -15,7 +15,7 @@ use crate::i18n::fill::fill;
 use crate::i18n::lab::variant_name;
 use crate::i18n::naming::{entry_name, node_list};
 use crate::i18n::why::WhyWords;
-use crate::protocols::log::words::{LogStepWords, LogWords};
+use crate::protocols::log::words::{LogStepWords, LogWords, ReplyWords};
 use crate::protocols::multipaxos::words::MultiPaxosStepWords;
 use crate::protocols::multipaxos::{ClientCommand, KeyValue, LogEntry, MultiPaxos, Reason};
 use crate::session::{EventKind, LeaseView, NodeView, ReasonView, TraceView, View};
@@ -388,6 +388,9 @@ impl MultiPaxosExplainer<'_> {
                 let texts = match entry {
                     LogEntry::NoOp => (words.applied, words.applied_no_op),
                     _ if *idle => (words.applied_duplicate, words.applied_idle),
+                    LogEntry::Command(command) if self.refuses(command, *slot) => {
+                        (ReplyWords::of(self.lang).refuses, ReplyWords::of(self.lang).refused_why)
+                    }
                     _ if self.guarantees_apply => (words.applied, words.applied_why),
                     _ => (words.applied, words.applied_unsure),
                 };
@@ -510,6 +513,17 @@ impl MultiPaxosExplainer<'_> {
     fn heartbeat(&self) -> Sentence {
         let words = MultiPaxosStepWords::of(self.lang);
         self.sentence((words.heartbeat, words.heartbeat_why), &[], MultiPaxosRule::Heartbeat, 1, 30)
+    }
+
+    /// Whether the command that the server executes in this slot is a membership change that changes nothing.
+    fn refuses(&self, command: &ClientCommand, slot: Slot) -> bool {
+        let takes_effect = |pair: &[ReasonView]| match pair {
+            [ReasonView::MultiPaxos(Reason::VotersChange { .. }), ReasonView::MultiPaxos(next)] => {
+                matches!(next, Reason::Applied { slot: applied, .. } if *applied == slot)
+            }
+            _ => false,
+        };
+        self.is_change(command) && !self.event.reasons.windows(2).any(takes_effect)
     }
 
     /// Explains that a follower receives its leader's heartbeat.

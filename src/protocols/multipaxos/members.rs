@@ -44,7 +44,7 @@ impl<S: StateMachine> Server<S> {
         self.commit.saturating_add(config.alpha.map_or(Slot::MAX, Slot::from))
     }
 
-    /// Updates the voters if `entry` is a membership change.
+    /// Updates the voters if `entry` is a membership change, or refuses it if it changes nothing.
     pub(super) fn change_voters(
         &mut self,
         config: &Config,
@@ -53,12 +53,15 @@ impl<S: StateMachine> Server<S> {
         out: &mut Effects<MultiPaxos<S>>,
     ) {
         let (Some(membership), LogEntry::Command(command)) = (config.membership(), entry) else { return };
-        let Some(change) = MembershipChange::of(&command.operation) else { return };
-        if self.voters.change(slot, membership, change) {
+        let change = MembershipChange::of(&command.operation);
+        if change.is_some_and(|change| self.voters.change(slot, membership, change)) {
             let from = slot + Slot::from(membership.alpha);
             out.explain(Reason::VotersChange { from, voters: self.voters.of(from).to_vec() });
-        } else {
-            out.explain(Reason::VotersStay { change });
+        } else if MembershipChange::is_requested_by(&command.operation) {
+            self.applied.refuse(command);
+            if let Some(change) = change {
+                out.explain(Reason::VotersStay { change });
+            }
         }
     }
 

@@ -72,8 +72,9 @@ pub use vote::SlotVote;
 
 use super::log::{ClientProtocol, ClientReason};
 use crate::engine::node::{
-    Ballot, Canonical, Effect, Effects, Input, Kind, Label, Membership, NodeId, Observation, Protocol, PruningContext,
-    Quorums, Renamed, Set, Slot, TimerName, TimerPurpose, Transaction, Value, Variant, Variants,
+    Access, Ballot, Canonical, ClientStep, Effect, Effects, Input, Kind, Label, Membership, MembershipChange, NodeId,
+    Observation, Protocol, PruningContext, Quorums, Renamed, Set, Slot, TimerName, TimerPurpose, Transaction, Value,
+    Variant, Variants,
 };
 
 /// The configuration shared by all nodes.
@@ -314,6 +315,23 @@ impl<S: StateMachine> Protocol for MultiPaxos<S> {
             _ => None,
         }
     }
+
+    fn client_step(effect: &Effect<Self>) -> Option<ClientStep<'_, Value>> {
+        match effect {
+            Effect::Explain(Reason::Client(reason)) => reason.step(),
+            Effect::Send { to, message: Message::Reply { sequence, answer } } => {
+                Some(ClientStep::Replies { client: *to, sequence: *sequence, answer: answer.clone() })
+            }
+            _ => None,
+        }
+    }
+
+    fn access(config: &Config, request: &Value) -> Option<Access> {
+        let is_change = config.alpha.is_some() && MembershipChange::is_requested_by(request);
+        if is_change { Some(Access::Command) } else { S::access(request) }
+    }
+
+    const HAS_KEYS: bool = S::HAS_KEYS;
 
     fn begun(effect: &Effect<Self>) -> Option<Ballot> {
         match effect {

@@ -114,6 +114,11 @@ impl Durable {
         self.changes.last().copied().or(self.snapshot.change)
     }
 
+    /// Whether a membership change in the log, or the last one in the snapshot, has this server among its voters.
+    pub(super) fn lists_voter(&self, server: NodeId) -> bool {
+        self.changes.iter().chain(&self.snapshot.change).any(|(_, voters)| voters.has(server))
+    }
+
     pub(super) fn fold(&mut self, write: &Write) {
         match write {
             Write::Term(term, vote) => (self.term, self.voted_for) = (*term, *vote),

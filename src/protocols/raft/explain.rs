@@ -8,7 +8,7 @@ mod rules;
 
 use self::rules::RaftRule;
 use super::words::steps::RaftStepWords;
-use super::{Raft, Reason};
+use super::{LogReason, Raft, Reason, RequestReason};
 use crate::engine::node::{Slot, Variant, Vote};
 use crate::explain::event::{EventExplainer, Placeholders, Sentence};
 use crate::explain::protocol::{Explain, FaultReasons, explainer};
@@ -18,11 +18,16 @@ use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::lab::variant_about;
 use crate::i18n::naming::entry_name;
+use crate::protocols::log::{ClientCommand, LogEntry};
 use crate::session::{NodeView, ReasonView, TraceView};
 
 explainer!(RaftExplainer);
 
 impl RaftExplainer<'_> {
+    fn refuses(&self, change: &ClientCommand) -> bool {
+        self.event.reasons.contains(&ReasonView::Raft(Reason::Request(change.clone(), RequestReason::ChangesNothing)))
+    }
+
     /// If one of these mistakes caused the step, its description replaces the usual reason, which would be false.
     fn unless_mistaken(&self, mistakes: &[Variant], sentence: Sentence) -> Sentence {
         match mistakes.iter().find(|mistake| self.event.reasons.contains(&ReasonView::Raft(Reason::Mistake(**mistake))))
@@ -39,6 +44,11 @@ impl Explain for Raft {
         let (explainer, words) = (RaftExplainer(context), RaftStepWords::of(context.lang));
         Some(match reason {
             Reason::Election(reason) => explainer.election(reason),
+            Reason::Log(LogReason::Applied { entry: LogEntry::Command(command), done: true, .. })
+                if explainer.refuses(command) =>
+            {
+                return None;
+            }
             Reason::Log(reason) => explainer.log(reason),
             Reason::Request(command, reason) => explainer.request(command, *reason),
             Reason::Client(reason) => explainer.client_step(reason),

@@ -1,7 +1,8 @@
 //! The leader's side of log replication (section 3.5), the commit rule (3.6.2) and the quorum check (6.2).
 //!
 //! The leader waits for a follower's reply before it sends that follower the next batch. Each heartbeat repeats the
-//! batch that is still unacknowledged. Non-voting servers get the log too, so that they are ready to be added.
+//! batch that is still unacknowledged. Spare servers get the log too, so that they are ready to be added. A removed
+//! server gets nothing, not even the entry that removes it (4.2.3), until a client asks to add it again.
 
 use super::reads::ReadRounds;
 use super::requests::{PendingChange, Transfer};
@@ -48,16 +49,16 @@ impl Leader {
 impl Server {
     pub(super) fn become_leader(&mut self, config: &Config, out: &mut Effects<Raft>) {
         let log = self.disk.end();
-        let progress = FollowerProgress { next: log.length, matched: 0, round: 0 };
         self.role = Role::Leader(Box::new(Leader {
             inherited: log.length,
-            followers: self.others(config).map(|follower| (follower, progress)).collect(),
+            followers: Map::new_vec(),
             heard: ServerSet::default(),
             reads: ReadRounds::default(),
             change: None,
             transfer: None,
             failed_transfer: None,
         }));
+        self.update_followers(config);
         out.explain(ElectionReason::Leads { ballot: self.ballot(), log, voters: self.voters(config) }.into());
         out.cancel_timer(Timer::Election);
         out.set_timer(Timer::Heartbeat, 1);
@@ -66,6 +67,18 @@ impl Server {
         }
         self.start_lease_round(config, out);
         self.append(config, LogEntry::NoOp, None, out);
+    }
+
+    /// Makes every other server a follower, unless it was removed and is not about to be added again.
+    pub(super) fn update_followers(&mut self, config: &Config) {
+        let joining = self.leading().and_then(|leader| leader.change.as_ref()?.joining());
+        let follows =
+            |server: &NodeId| *server != self.id && (joining == Some(*server) || !self.is_removed(config, *server));
+        let followers: Vec<_> = NodeId::all(config.servers).filter(follows).collect();
+        let new = FollowerProgress { next: self.disk.length(), matched: 0, round: 0 };
+        let Role::Leader(leader) = &mut self.role else { return };
+        let progress = |follower| (follower, leader.followers.get(&follower).copied().unwrap_or(new));
+        leader.followers = followers.into_iter().map(progress).collect();
     }
 
     /// Appends an entry, and sends it to the followers that have no batch outstanding.
@@ -79,6 +92,9 @@ impl Server {
         let (after, slot) = (self.disk.end(), self.disk.length());
         let entries = vec![Entry { term: self.disk.term, content: content.clone(), voters }];
         self.write_log(config, Write::Entries { leader: self.ballot(), after, entries, truncates: false }, out);
+        if voters.is_some() {
+            self.update_followers(config);
+        }
         out.explain(match content {
             LogEntry::NoOp => LogReason::AppendsNoOp { slot }.into(),
             LogEntry::Command(command) => Reason::Request(command, RequestReason::Appends { slot }),
@@ -94,7 +110,13 @@ impl Server {
         out.explain(LogReason::SendsHeartbeats.into());
         out.set_timer(Timer::Heartbeat, 1);
         self.start_lease_round(config, out);
-        self.others(config).for_each(|follower| self.replicate(config, follower, out));
+        self.replicate_to_all(config, out);
+    }
+
+    pub(super) fn replicate_to_all(&self, config: &Config, out: &mut Effects<Raft>) {
+        for (follower, _) in self.leading().into_iter().flat_map(|leader| leader.followers.iter()) {
+            self.replicate(config, *follower, out);
+        }
     }
 
     /// Sends a follower its next batch, or the snapshot if the log no longer has that batch.

@@ -6,8 +6,9 @@ use super::{
     abstraction, pruning,
 };
 use crate::engine::node::{
-    Ballot, Canonical, Effect, Effects, Input, Label, MembershipChange, NodeId, Observation, Protocol, PruningContext,
-    Renamed, Set, Slot, TermObservation, TimerName, TimerPurpose, Transaction, Value, Variant, Variants,
+    Access, Ballot, Canonical, ClientStep, Effect, Effects, Input, Label, MembershipChange, NodeId, Observation,
+    Protocol, PruningContext, Renamed, Set, Slot, TermObservation, TimerName, TimerPurpose, Transaction, Value,
+    Variant, Variants,
 };
 use crate::protocols::log::{
     Applied, ClientCommand, ClientProtocol, ClientReason, KeyValue, LogClient, LogEntry, StateMachine,
@@ -193,6 +194,26 @@ impl Protocol for Raft {
             _ => None,
         }
     }
+
+    fn client_step(effect: &Effect<Self>) -> Option<ClientStep<'_, Value>> {
+        match effect {
+            Effect::Explain(Reason::Client(reason)) => reason.step(),
+            Effect::Send { to, message: Message::Reply { sequence, answer } } => {
+                Some(ClientStep::Replies { client: *to, sequence: *sequence, answer: answer.clone() })
+            }
+            _ => None,
+        }
+    }
+
+    fn access(_config: &Config, request: &Value) -> Option<Access> {
+        match transfer_target(request) {
+            Some(_) => None,
+            None if MembershipChange::is_requested_by(request) => Some(Access::Command),
+            None => KeyValue::access(request),
+        }
+    }
+
+    const HAS_KEYS: bool = true;
 
     /// Counts elections and lease renewals, either of which would make a search endless.
     fn begun(effect: &Effect<Self>) -> Option<Ballot> {

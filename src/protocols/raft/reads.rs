@@ -121,7 +121,7 @@ impl Server {
                     .latest
                     .insert(command.client, Read { command: command.clone(), round: reads.round, is_waiting: true });
                 out.explain(Reason::Request(command, RequestReason::ReadWaits));
-                self.others(config).for_each(|follower| self.replicate(config, follower, out));
+                self.replicate_to_all(config, out);
                 self.answer_reads(config, out);
             }
         }

@@ -180,7 +180,7 @@ pub enum RequestReason {
         by_lease: bool,
     },
     ChangeWaits(ChangeObstacle),
-    /// The membership change is redundant or impossible.
+    /// The server refuses a committed membership change, because it is redundant, impossible or malformed.
     ChangesNothing,
     TransferWaits {
         target: NodeId,

@@ -15,6 +15,16 @@ pub(super) struct PendingChange {
     length: Slot,
 }
 
+impl PendingChange {
+    /// Returns the server that the change would add.
+    pub fn joining(&self) -> Option<NodeId> {
+        match MembershipChange::of(&self.command.operation)? {
+            MembershipChange::Add(server) => Some(server),
+            MembershipChange::Remove(_) => None,
+        }
+    }
+}
+
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
 pub(super) struct Transfer {
     command: ClientCommand,
@@ -56,7 +66,7 @@ impl Server {
             out.explain(Reason::Request(command, RequestReason::HandsOver));
         } else if let Some(target) = transfer_target(&command.operation).filter(|_| config.transfer) {
             self.start_transfer(config, command, target, out);
-        } else if MembershipChange::of(&command.operation).is_some() {
+        } else if MembershipChange::is_requested_by(&command.operation) {
             self.start_change(config, command, out);
         } else if reads_locally && KeyValue::only_reads(&command.operation) {
             self.start_read(config, command, out);
@@ -90,6 +100,7 @@ impl Server {
     fn start_change(&mut self, config: &Config, command: ClientCommand, out: &mut Effects<Raft>) {
         let Role::Leader(leader) = &mut self.role else { return };
         leader.change = Some(PendingChange { command: command.clone(), length: self.disk.length() });
+        self.update_followers(config);
         self.advance_change(config, out);
         if let Some(obstacle) = self.change_obstacle(config) {
             out.explain(Reason::Request(command, RequestReason::ChangeWaits(obstacle)));
@@ -136,12 +147,10 @@ impl Server {
         }
         // The voters change before the entry is applied, so a duplicate has to be caught here.
         if self.applied.has_done(&command) || self.is_in_progress(&command) {
+            self.update_followers(config);
             return self.reply(command, RequestReason::AnswersAgain, out);
         }
         let changed = self.changed_voters(config, &command);
-        if changed.is_none() {
-            out.explain(Reason::Request(command.clone(), RequestReason::ChangesNothing));
-        }
         self.append(config, LogEntry::Command(command), changed, out);
         // A leader that is now the only voter may never get another reply.
         self.answer_reads(config, out);

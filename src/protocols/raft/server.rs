@@ -1,11 +1,11 @@
 //! The rules for all servers: terms, restarts, and applying committed entries.
 
 use super::{
-    Campaign, Config, Denial, Durable, ElectionReason, Leader, LogReason, Message, Raft, Reason, RequestReason,
+    Campaign, Config, Denial, Durable, ElectionReason, Entry, Leader, LogReason, Message, Raft, Reason, RequestReason,
     ServerSet, Snapshot, Timer, Write,
 };
 use crate::engine::node::invariants::first_violated;
-use crate::engine::node::{Ballot, Canonical, Effects, LogEnd, NodeId, Renamed, Slot, Variant};
+use crate::engine::node::{Ballot, Canonical, Effects, LogEnd, MembershipChange, NodeId, Renamed, Slot, Variant};
 use crate::protocols::log::{Applied, ClientCommand, KeyValue, LogEntry};
 use std::sync::Arc;
 
@@ -84,9 +84,10 @@ impl Server {
         config.voters_after(self.disk.last_change())
     }
 
-    pub(super) fn others(&self, config: &Config) -> impl Iterator<Item = NodeId> + use<> {
-        let id = self.id;
-        NodeId::all(config.servers).filter(move |other| *other != id)
+    /// Whether a server was a voter and is none now, according to this server's log.
+    pub(super) fn is_removed(&self, config: &Config, server: NodeId) -> bool {
+        !self.voters(config).has(server)
+            && (server.number() <= config.members || self.applied.was_removed(server) || self.disk.lists_voter(server))
     }
 
     pub(super) fn on_timer(&mut self, config: &Config, timer: Timer, out: &mut Effects<Raft>) {
@@ -105,6 +106,9 @@ impl Server {
     }
 
     pub(super) fn on_message(&mut self, config: &Config, from: NodeId, message: Message, out: &mut Effects<Raft>) {
+        if self.is_reply_of_removed(from, &message) {
+            return out.explain(Reason::Stale { from });
+        }
         if !self.check_term(config, from, &message, out) {
             return;
         }
@@ -125,6 +129,13 @@ impl Server {
             Message::Request { command, forwarded } => self.on_request(config, from, command, forwarded, out),
             Message::Outdated { .. } | Message::Reply { .. } => out.explain(Reason::Stale { from }),
         }
+    }
+
+    /// A leader has hung up on a removed server, so not even the term of a late reply reaches it.
+    fn is_reply_of_removed(&self, from: NodeId, message: &Message) -> bool {
+        use Message::{Appended, Outdated, Rejected, Vote};
+        matches!(message, Appended { .. } | Rejected { .. } | Outdated { .. } | Vote { .. })
+            && self.leading().is_some_and(|leader| leader.matched(from).is_none())
     }
 
     /// Adopts a higher term and refuses a lower one (section 3.3). Returns whether the message needs more handling.
@@ -196,10 +207,12 @@ impl Server {
     /// Applies the first `length` entries, except those that are already applied.
     pub(super) fn apply_up_to(&mut self, config: &Config, length: Slot, out: &mut Effects<Raft>) {
         for slot in self.commit..length {
-            let entry = self.disk.entry(slot).expect("a server commits only entries of its log").content.clone();
+            let Entry { content: entry, voters, .. } =
+                self.disk.entry(slot).expect("a server commits only entries of its log").clone();
             self.commit += 1;
             out.decide(slot, entry.value());
-            let done = matches!(&entry, LogEntry::Command(command) if self.apply(config, command, out));
+            let done =
+                matches!(&entry, LogEntry::Command(command) if self.apply(config, command, voters.is_some(), out));
             out.explain(LogReason::Applied { slot, entry: entry.clone(), done, state: self.applied.digest() }.into());
             if let (LogEntry::Command(command), Some(leader)) = (entry, self.leading())
                 // Don't answer commands inherited from earlier leaders, because their clients will retry.
@@ -216,10 +229,20 @@ impl Server {
     }
 
     /// Applies a command unless its client's session shows that it is a duplicate (section 6.3).
-    fn apply(&mut self, config: &Config, command: &ClientCommand, out: &mut Effects<Raft>) -> bool {
+    ///
+    /// A membership change whose entry sets no voters is refused here, because a deposed leader could refuse it on
+    /// outdated grounds, and because only the session keeps a late duplicate from succeeding after the refusal.
+    fn apply(&mut self, config: &Config, command: &ClientCommand, sets_voters: bool, out: &mut Effects<Raft>) -> bool {
+        if sets_voters && let Some(MembershipChange::Remove(server)) = MembershipChange::of(&command.operation) {
+            self.applied.note_removal(server);
+        }
         let applies = !self.applied.has_done(command) || config.makes_mistake(Variant::ApplyTwice, out);
         if applies {
             self.applied.apply_unchecked(command);
+            if !sets_voters && MembershipChange::is_requested_by(&command.operation) {
+                self.applied.refuse(command);
+                out.explain(Reason::Request(command.clone(), RequestReason::ChangesNothing));
+            }
         }
         applies
     }

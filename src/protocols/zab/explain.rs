@@ -492,8 +492,7 @@ impl ZabExplainer<'_> {
         let (words, view) = (ZabStepWords::of(self.lang), self.view);
         let zxid = delivered_at(self.event, slot).map(|zxid| zxid.to_string());
         let found = view.chosen.iter().find(|chosen| chosen.slot == slot && chosen.vote == *vote);
-        let mut voters = found.map(|chosen| chosen.voters.clone()).unwrap_or_default();
-        voters.retain(|voter| voter.number() <= view.voter_count);
+        let voters = found.map(|chosen| chosen.voters.clone()).unwrap_or_default();
         let args: Placeholders<'_> = &[
             ("value", &entry_name(self.lang, &vote.value)),
             ("zxid", &zxid.unwrap_or_default()),

@@ -92,8 +92,8 @@ pub use zxid::Zxid;
 
 use super::log::{ClientProtocol, ClientReason, SessionId};
 use crate::engine::node::{
-    Ballot, Canonical, Channel, Dialing, Effect, Effects, Input, Kind, Label, NodeId, Observation, Projection,
-    Protocol, Renamed, Set, Slot, TimerName, TimerPurpose, Value, Variants,
+    Access, Ballot, Canonical, Channel, ClientStep, Dialing, Effect, Effects, Input, Kind, Label, NodeId, Observation,
+    Projection, Protocol, Renamed, Set, Slot, TimerName, TimerPurpose, Value, Variants,
 };
 
 /// How servers select a leader.
@@ -362,6 +362,17 @@ impl<S: Service> Protocol for Zab<S> {
             _ => None,
         }
     }
+
+    fn client_step(effect: &Effect<Self>) -> Option<ClientStep<'_, Value>> {
+        if let Effect::Explain(Reason::Client(reason)) = effect { reason.step() } else { None }
+    }
+
+    /// A [`LogClient`](crate::protocols::log::LogClient)'s reads go through the log too.
+    fn access(_config: &Config, _request: &Value) -> Option<Access> {
+        Some(Access::Command)
+    }
+
+    const WIPES_CLIENTS: bool = S::WIPES_CLIENTS;
 
     /// Every election counts as a ballot, except a server's first one after booting.
     fn begun(effect: &Effect<Self>) -> Option<Ballot> {

@@ -38,6 +38,9 @@ pub trait Service: Clone + Default + Ord + Hash + Debug {
     /// The messages sent to, by or on behalf of clients.
     type Talk: Clone + Ord + Hash + Debug + Canonical + Renamed;
 
+    /// See [`Protocol::WIPES_CLIENTS`](crate::engine::node::Protocol::WIPES_CLIENTS).
+    const WIPES_CLIENTS: bool = true;
+
     /// Returns whether a message travels as a datagram or on a connection.
     fn channel(talk: &Self::Talk) -> Channel;
 

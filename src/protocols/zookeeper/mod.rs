@@ -96,6 +96,9 @@ impl Service for ZooKeeperService {
     type Client = ZooKeeperClient;
     type Talk = ZooKeeperMessage;
 
+    /// A real client has no disk, and each of its sessions has a new id. Here, its sequence numbers make that id.
+    const WIPES_CLIENTS: bool = false;
+
     fn channel(_talk: &ZooKeeperMessage) -> Channel {
         Channel::Stream
     }

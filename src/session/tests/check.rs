@@ -322,7 +322,7 @@ fn mistakes_are_found_from_the_positions_of_the_documentation() {
             other => panic!("{other:?}\n{text}"),
         }
     });
-    let stated = [(20, "answered-kept"), (8, "learned-chosen"), (5, "nothing-skipped"), (8, "fresh-reads")];
+    let stated = [(20, "answered-kept"), (8, "learned-chosen"), (5, "nothing-skipped"), (9, "fresh-reads")];
     assert_eq!(found.collect::<Vec<_>>(), stated);
 }
 
@@ -340,7 +340,7 @@ fn a_schedule_names_the_timer_that_is_not_due_first() {
     while !check.advance(1000) {}
     let verdict = check.result().expect("the search has ended").verdict;
     let CheckVerdict::Violated(breach) = verdict else { panic!("{verdict:?}") };
-    assert_eq!(breach.length, 10);
+    assert_eq!(breach.length, 11);
     let session = play(&breach);
     let named = format(&session.to_scenario(false));
     assert!(named.contains("odd-lease") && named.contains("grant"), "{named}");

@@ -134,9 +134,12 @@ impl<P: Protocol> Cluster<P> {
         Ok(self.is_finished_client(state, a_move.node) || self.crashes_too_early(state, a_move)?)
     }
 
-    /// Without further requests, a client can only repeat a request that is in flight, whatever happens to it.
+    /// Without further requests, a client can only repeat a request that is in flight, whatever happens to it. What
+    /// it is told matters only if there is a read to judge.
     fn is_finished_client(&self, state: &PackedState, node: u8) -> bool {
-        node >= self.tables.node_count && !self.has_request_for(node, state.requests(self.node_count()))
+        node >= self.tables.node_count
+            && !self.tables.records_keys
+            && !self.has_request_for(node, state.requests(self.node_count()))
     }
 
     /// Whether a move crashes midway, and a later crash would only add a message. The later crash then allows every

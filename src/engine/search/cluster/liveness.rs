@@ -35,7 +35,7 @@ struct SchedulePlayer<P: Protocol> {
 
 impl<P: Protocol> LivenessProbe<P> {
     pub fn new(node_count: u8) -> Self {
-        let player = SchedulePlayer { tables: Tables::new(node_count), host_ids: Vec::new() };
+        let player = SchedulePlayer { tables: Tables::new(node_count, false), host_ids: Vec::new() };
         Self { player: Locked::new(player), answers: Memo::default() }
     }
 

@@ -3,7 +3,9 @@
 use super::shared::{ById, Interner, Memo};
 use super::streams::{PeerOp, QueuePair, StreamOp};
 use crate::engine::node::{Channel, Effect, Input, NodeId, Observation, Protocol, Slot};
-use crate::engine::world::{Action, Envelope, Ledger, LedgerFact, NodeHost, Performed, StreamQueue, find_lost_entry};
+use crate::engine::world::{
+    Action, Cause, ClientFact, Envelope, Ledger, LedgerFact, NodeHost, Performed, StreamQueue, find_lost_entry,
+};
 
 /// The result of one input at one host.
 #[derive(Clone, Debug)]
@@ -47,6 +49,7 @@ pub(super) struct UnstoredTransition<P: Protocol> {
     key: TransitionKey,
     after: (u8, NodeHost<P>),
     performed: Vec<Performed<P>>,
+    client_facts: Vec<LedgerFact>,
 }
 
 /// The result of a step that may send a new message.
@@ -57,6 +60,8 @@ pub(super) type OrUnstored<T, P> = Result<T, Box<UnstoredTransition<P>>>;
 pub(super) struct Tables<P: Protocol> {
     /// The number of nodes, excluding clients.
     pub node_count: u8,
+    /// Whether ledgers record the history of each key. Without a read to judge, it would only tell equal states apart.
+    pub records_keys: bool,
     pub hosts: Interner<(u8, NodeHost<P>)>,
     pub messages: Interner<Envelope<P::Message>>,
     pub actions: Interner<Action<P>>,
@@ -79,9 +84,10 @@ pub(super) struct Tables<P: Protocol> {
 }
 
 impl<P: Protocol> Tables<P> {
-    pub fn new(node_count: u8) -> Self {
+    pub fn new(node_count: u8, records_keys: bool) -> Self {
         Self {
             node_count,
+            records_keys,
             hosts: Interner::default(),
             messages: Interner::default(),
             actions: Interner::default(),
@@ -189,7 +195,19 @@ impl<P: Protocol> Tables<P> {
             }
         };
         after.assert_invariants(node, config);
-        UnstoredTransition { key, after: (index, after), performed: outcome.performed }
+        let client_facts = self.client_facts(config, action, &outcome.performed);
+        UnstoredTransition { key, after: (index, after), performed: outcome.performed, client_facts }
+    }
+
+    fn client_facts(&self, config: &P::Config, action: &Action<P>, performed: &[Performed<P>]) -> Vec<LedgerFact> {
+        let cause = match action {
+            Action::Request(..) => Cause::Request,
+            Action::Deliver(envelope) => Cause::Message(envelope.from),
+            _ => Cause::Other,
+        };
+        let facts = performed.iter().filter_map(|step| ClientFact::of(config, cause, &step.effect));
+        let needed = |fact: ClientFact| if self.records_keys { Some(fact) } else { fact.without_keys() };
+        facts.filter_map(needed).map(LedgerFact::Client).collect()
     }
 
     /// Stores a transition, unless it sends a new message.
@@ -199,7 +217,7 @@ impl<P: Protocol> Tables<P> {
         let Some((sent, stream_ops)) = self.sent(action.node(), &transition.performed) else {
             return Err(Box::new(transition));
         };
-        let UnstoredTransition { key, after, performed } = transition;
+        let UnstoredTransition { key, after, performed, client_facts } = transition;
         let host = self.hosts.intern(after);
         let effects = || performed.iter().map(|performed| &performed.effect);
         let lasting = performed.iter().filter(|performed| performed.lasts()).count();
@@ -212,7 +230,7 @@ impl<P: Protocol> Tables<P> {
             stream_ops: stream_ops.into(),
             leads_with: effects().find_map(P::leads_with),
             begun: u8::try_from(effects().filter_map(P::begun).count()).unwrap_or(u8::MAX),
-            ledger_update: self.ledger_update(action, &performed),
+            ledger_update: self.ledger_update(action, &performed, client_facts),
         };
         let push = || u32::try_from(self.locals.push(local)).expect("the limit on states keeps ids within u32");
         Ok(self.by_key.insert(key, || TransitionSummary { id: push(), is_no_op, writes_and_sends }))
@@ -237,9 +255,8 @@ impl<P: Protocol> Tables<P> {
         Some((sent, stream_ops))
     }
 
-    /// Returns the id of the update that an action and its effects make to the ledger, if they make one.
-    fn ledger_update(&self, action: &Action<P>, performed: &[Performed<P>]) -> Option<u32> {
-        let mut facts = Vec::new();
+    /// Returns the id of the update that an action and its effects make to the ledger after `facts`, if there is one.
+    fn ledger_update(&self, action: &Action<P>, performed: &[Performed<P>], mut facts: Vec<LedgerFact>) -> Option<u32> {
         if let Action::Request(_, request) = action {
             facts.extend(P::asked_value(request).map(Observation::Asked).map(LedgerFact::Observed));
         }

@@ -37,7 +37,7 @@ use self::shared::ById;
 use self::steps::HostActions;
 use self::symmetry::Symmetry;
 use super::{Fingerprint, Model, ModelProperty, NeedsWriteAccess, SharedModel, mix};
-use crate::engine::node::{NodeId, Protocol, Quorums};
+use crate::engine::node::{Access, NodeId, Protocol, Quorums};
 use crate::engine::world::{Action, Step, World};
 use foldhash::quality::FixedState;
 use std::hash::{BuildHasher, Hash};
@@ -152,7 +152,8 @@ impl<P: Protocol> Cluster<P> {
     ) -> Self {
         let requests: Vec<_> = requests.into_iter().take(MAX_REQUESTS).collect();
         let allowance = SearchBudget { crashes: allowance.crashes.max(allowance.wipes), ..allowance };
-        let tables = Tables::new(start.node_count());
+        let is_read = |(_, request): &(_, _)| matches!(P::access(start.config(), request), Some(Access::Read { .. }));
+        let tables = Tables::new(start.node_count(), requests.iter().any(is_read) || start.ledger().awaits_read());
         let asking =
             requests.iter().map(|(node, request)| tables.actions.intern(Action::Request(*node, request.clone())));
         let asking = asking.collect();

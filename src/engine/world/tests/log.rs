@@ -110,6 +110,7 @@ fn each_property_of_a_log_has_a_run_that_breaks_it() {
         ("d1/0=a t1=a d2/0=b", &[answered_kept, same_everywhere]),
         // A server executes each command at most once.
         ("d1/0=a d1/1=a", &[done_once]),
+        ("d1/0=a s2/1 d2/1=a", &[done_once]),
         ("d1/0=a t1=a q4=c r2/0=c", &[Property::FreshReads]),
         // States must match after execution, after a snapshot and after a replay.
         ("d1/0=a~1 d2/0=a~2", &[Property::EqualStates]),

@@ -1,7 +1,8 @@
 Write(s, kept) == [s EXCEPT !.past = Append(@, s.left), !.left.disk = kept]
 
 Send(s, to, message) ==
-  [s EXCEPT !.past = Append(@, s.left), !.left.posted = Append(@, [from |-> s.me, to |-> to, message |-> message])]
+  [s EXCEPT !.past = Append(@, s.left), !.left.posted = Append(@, [from |-> s.me, to |-> to, message |-> message]),
+            !.left.ledger.clients = IF message.kind = "reply" THEN CheckedRead(@, s.me, to, message) ELSE @]
 
 (* Applies Act to each of the numbers, in ascending order. *)
 ForEach(s, numbers, Act(_, _)) ==

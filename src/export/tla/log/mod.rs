@@ -2,13 +2,14 @@
 
 use super::requests::{self, operation};
 use super::text;
-use crate::engine::node::{MembershipChange, NodeId, Value};
+use crate::engine::node::{Access, MembershipChange, NodeId, Value};
 
 /// Returns the text for a directive such as `insert log/store`.
 pub(crate) fn part(word: &str) -> &'static str {
     match word {
         "log/store" => include_str!("store.tla"),
         "log/effects" => include_str!("effects.tla"),
+        "log/clients" => include_str!("clients.tla"),
         "log/reply" => include_str!("reply.tla"),
         "log/schedule" => include_str!("schedule.tla"),
         "log/properties" => include_str!("properties.tla"),
@@ -26,10 +27,16 @@ pub(crate) fn change_fields(command: &Value) -> String {
     format!(", adds |-> {adds}, removes |-> {removes}")
 }
 
-/// Returns the record fields for a command's operation on the key-value store.
-pub(crate) fn store_fields(client: NodeId, command: &Value) -> String {
+/// Returns the record fields for a command's operation on the key-value store. `access` is what the protocol makes of it.
+pub(crate) fn store_fields(client: NodeId, command: &Value, access: Option<Access>) -> String {
+    let kind = match access {
+        Some(Access::Read { .. } | Access::Write { .. }) => "key",
+        Some(Access::Command) => "change",
+        None => "transfer",
+    };
     let (key, set) = operation(command.as_str());
     let (key, reads, value) = (text::string(key), set.is_none(), text::string(set.unwrap_or_default()));
     let reads = if reads { "TRUE" } else { "FALSE" };
-    format!("{}, key |-> {key}, reads |-> {reads}, value |-> {value}", requests::common_fields(client, command))
+    let common = requests::common_fields(client, command);
+    format!("{common}, kind |-> \"{kind}\", key |-> {key}, reads |-> {reads}, value |-> {value}")
 }

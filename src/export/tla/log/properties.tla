@@ -1,7 +1,8 @@
-(* answered-kept: a command confirmed to a client stays in its slot. *)
+(* answered-kept: a command confirmed to a client was applied after it was sent, and stays in its slot. *)
 AnsweredKept ==
-  \A answer \in ledger.told : /\ \A fact \in Done : fact.slot = answer.slot => fact.entry = answer.entry
-                              /\ \A gone \in ledger.lost : gone.slot # answer.slot
+  /\ ledger.clients.unexecuted = {}
+  /\ \A answer \in ledger.told : /\ \A fact \in Done : fact.slot = answer.slot => fact.entry = answer.entry
+                                 /\ \A gone \in ledger.lost : gone.slot # answer.slot
 
 (* Helpers that tell a different order from different entries. *)
 Differ(one, other) == one.slot = other.slot /\ one.entry # other.entry
@@ -14,10 +15,15 @@ DeliveryAgreement == \A one, other \in Done : Differ(one, other) => AreReordered
 (* total-order: if one server applies a before b, any server that applies b applies a first. *)
 TotalOrder == \A one, other \in Done : Differ(one, other) => ~ AreReordered(one, other)
 
-(* done-once: a server applies each command at most once. *)
+(* done-once: a server's store includes each command at most once. *)
 DoneOnce ==
   \A one, other \in Done :
-    one.by = other.by /\ one.entry = other.entry /\ one.isNew /\ other.isNew => one.slot = other.slot
+    one.entry = other.entry /\ one.isNew /\ other.isNew /\ one.slot < other.slot =>
+      /\ one.by # other.by
+\*: if snapshots
+      /\ \/ \E fact \in Done : Differ(one, fact)
+         \/ \A fact \in ledger.tookOver : fact.by = other.by => fact.end \notin one.slot + 1 .. other.slot
+\*: end
 
 (* nothing-skipped: a server applies the log slot by slot. *)
 NothingSkipped ==
@@ -28,12 +34,8 @@ NothingSkipped ==
     \/ \E before \in ledger.tookOver : before.by = fact.by /\ before.end = fact.slot
 \*: end
 
-(* fresh-reads: a read reflects every answer that any client was given before the read began. *)
-FreshReads ==
-\*: if lease
-  /\ \A answer \in ledger.reads : \A w \in ledger.wanted : w.entry = answer.entry => w.after <= answer.place
-\*: end
-  /\ \A answer \in ledger.told : \A w \in ledger.wanted : w.entry = answer.entry => w.after <= answer.slot
+(* fresh-reads: the value that a client reads reflects every reply that any client had before the read was sent. *)
+FreshReads == ledger.clients.stale = {}
 
 (* equal-states: servers that have applied equally many entries have the same store. *)
 EqualStates ==

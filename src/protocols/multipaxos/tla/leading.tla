@@ -442,8 +442,3 @@ HearRequest(s, m) ==
 \*: end
      ELSE Propose([s EXCEPT !.memory.role.waiting = Append(@, m.command)])
 
-(* The client receives its answer and sends future requests to the server that replied. *)
-HearReply(s, from, m) ==
-  IF s.memory.waitsFor = NoOp \/ s.memory.waitsFor.number # m.number THEN s
-  ELSE [s EXCEPT !.memory.waitsFor = NoOp, !.memory.server = from]
-

@@ -1,9 +1,11 @@
 //! Fills in the TLA+ template for Multi-Paxos.
 
 use super::MultiPaxos;
+use crate::engine::node::Protocol;
 use crate::engine::sim::Percentage;
 use crate::export::tla::{TlaExport, TlaModule, log, requests};
 use crate::protocols::log::KeyValue;
+use crate::scenario::ScenarioProtocol;
 use crate::session::Session;
 
 impl TlaExport for MultiPaxos<KeyValue> {
@@ -55,7 +57,9 @@ const MODULE: TlaModule = TlaModule {
 /// Defines `Requests`. If membership can change, each request also states its effect on the voters.
 fn requests_definition(session: &Session) -> String {
     let may_change = session.scenario().settings.membership.is_some();
+    let config = MultiPaxos::<KeyValue>::config(&session.scenario().settings);
     requests::lines(session, |client, command| {
-        log::store_fields(client, command) + &if may_change { log::change_fields(command) } else { String::new() }
+        log::store_fields(client, command, MultiPaxos::<KeyValue>::access(&config, command))
+            + &if may_change { log::change_fields(command) } else { String::new() }
     })
 }

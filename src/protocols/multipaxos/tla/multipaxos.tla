@@ -97,6 +97,8 @@ vars == <<disk, memory, sent, asked, begun, crashes, wipes, ledger, posted, sche
 -----------------------------------------------------------------------------
 \*: insert log/store
 
+\*: insert log/clients
+
 -----------------------------------------------------------------------------
 (* INITIAL STATE *)
 
@@ -149,7 +151,8 @@ Started(n, kept) ==
      reads     reads answered under a lease, with the number of slots applied by then
 \*: end
      told      commands confirmed to clients, with their slots and the replying servers
-     lost      confirmed slots that have been lost *)
+     lost      confirmed slots that have been lost
+     clients   what clients sent and were told *)
 Init ==
   /\ disk = [n \in Node |-> Blank(n)]
   /\ memory = [n \in Node |-> Started(n, Blank(n))]
@@ -166,7 +169,7 @@ Init ==
 \*: if lease
         reads |-> {},
 \*: end
-        told |-> {}, lost |-> {}]
+        told |-> {}, lost |-> {}, clients |-> BlankClients]
   /\ posted = <<>>
   /\ schedule = <<>>
 
@@ -253,7 +256,12 @@ Learn(s, entry) ==
 \*: else
       isNew == entry # NoOp /\ ~ IsDone(m.store, entry)
 \*: end
+\*: if alpha
+      isRefused == AskedFor(entry).kind = "change" /\ ChangedBy(m.voters, m.commit, entry) = m.voters
+      store == IF ~ isNew THEN m.store ELSE IF isRefused THEN Refused(Do(m.store, entry), entry) ELSE Do(m.store, entry)
+\*: else
       store == IF isNew THEN Do(m.store, entry) ELSE m.store
+\*: end
       fact == [slot |-> m.commit, entry |-> entry, by |-> s.me, isNew |-> isNew, store |-> store]
 \*: if alpha
       voters == IF isNew THEN ChangedBy(m.voters, m.commit, entry) ELSE m.voters
@@ -395,7 +403,8 @@ Ask(i) ==
 \*: end
       after == IF Requests[i].reads THEN Last({0} \cup known) ELSE 0
       wanted == IF \E w \in ledger.wanted : w.entry = command THEN {} ELSE {[entry |-> command, after |-> after]}
-      numbered == [Write(Step(c), command.number) EXCEPT !.left.ledger.wanted = @ \cup wanted]
+      noted == ClientSent([ledger EXCEPT !.wanted = @ \cup wanted], command)
+      numbered == [Write(Step(c), command.number) EXCEPT !.left.ledger = noted]
       request == [kind |-> "request", command |-> command, isPassedOn |-> FALSE]
       line == "propose " \o Name(c) \o " \"" \o command.text \o "\""
   IN /\ i \notin asked

@@ -3,6 +3,7 @@
 use super::{RaftExplainer, RaftRule, RaftStepWords};
 use crate::engine::node::{MembershipChange, Variant};
 use crate::explain::event::Sentence;
+use crate::protocols::log::words::ReplyWords;
 use crate::protocols::log::{ClientCommand, ClientReason, KeyValue, StateMachine};
 use crate::protocols::raft::requests::transfer_target;
 use crate::protocols::raft::{ChangeObstacle, RequestReason};
@@ -15,7 +16,7 @@ impl RaftExplainer<'_> {
         let words = RaftStepWords::of(self.lang);
         let usual = self.explain_client(reason, words.answered_why);
         let is_transfer = |command: &ClientCommand| transfer_target(&command.operation).is_some();
-        let is_read = |operation| KeyValue::only_reads(operation) && MembershipChange::of(operation).is_none();
+        let is_read = |operation| KeyValue::only_reads(operation) && !MembershipChange::is_requested_by(operation);
         let why = match reason {
             Answered { command, .. } if is_transfer(command) => words.transfer_answer_why,
             Asks { command, attempt: 2.., .. } if is_transfer(command) => words.transfer_retry_why,
@@ -37,6 +38,9 @@ impl RaftExplainer<'_> {
             Appends { .. } => (words.appends, words.appends_why, RaftRule::Request, 4, 65),
             InProgress => (words.ignores, words.in_progress_why, RaftRule::Request, 3, 40),
             TooMany => (words.ignores, words.too_many_why, RaftRule::Request, 3, 45),
+            Answers | AnswersAgain if MembershipChange::is_requested_by(&command.operation) => {
+                (words.answers, ReplyWords::of(self.lang).outcome_why, RaftRule::Apply, 3, 60)
+            }
             Answers => (words.answers, words.answers_why, RaftRule::Apply, 3, 60),
             AnswersAgain => (words.answers, words.answers_again_why, RaftRule::Request, 2, 60),
             ReadWaits => (words.read_waits, words.read_waits_why, RaftRule::Read, 2, 60),
@@ -45,7 +49,7 @@ impl RaftExplainer<'_> {
             ChangeWaits(EarlierChange) => (words.change_waits, words.earlier_change_why, RaftRule::Members, 1, 60),
             ChangeWaits(CatchUp(_)) => (words.change_waits, words.catch_up_why, RaftRule::Members, 1, 60),
             ChangeWaits(NoCommitInTerm) => (words.change_waits, words.own_term_why, RaftRule::Members, 1, 60),
-            ChangesNothing => (words.no_change, words.no_change_why, RaftRule::Members, 0, 70),
+            ChangesNothing => (words.no_change, words.no_change_why, RaftRule::Members, 6, 84),
             TransferWaits { .. } => (words.transfer_waits, words.transfer_waits_why, RaftRule::Transfer, 1, 60),
             Transfers { .. } => (words.transfers, words.transfers_why, RaftRule::Transfer, 2, 82),
             TransferFails if self.received.is_none() => {

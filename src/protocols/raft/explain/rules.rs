@@ -20,7 +20,7 @@ catalogue! {
         request: "on a client’s command (§6.2, §6.3):\n  not the leader: forward it once\n  applied before: repeat the reply\n  in progress, or no room: ignore it\n  else append it to the log" | "收到客户端命令（§6.2、§6.3）：\n  不是领导者：转发一次\n  执行过：重复答复\n  正在处理或积压过多：忽略\n  否则追加到日志",
         read: "the leader, on a read (§6.4):\n  wait for a commit in this term\n  no lease: hear from a majority\n  answer from the applied state" | "领导者收到读取（§6.4）：\n  等本任期有条目提交\n  没有租约：等多数派回应\n  按已执行的状态答复",
         lease: "the leader’s lease (§6.4.1):\n  start a timer, send heartbeats\n  a majority replies: the lease holds\n  the timer fires: the round is over" | "领导者的租约（§6.4.1）：\n  启动定时器，发送心跳\n  多数派回应：租约生效\n  定时器到期：本轮结束",
-        members: "to add or remove one voter (§4.1, §4.2):\n  wait for commits and for catch-up\n  append the change\n  use the latest voters in the log\n  own removal committed: step down" | "增删一个投票者（§4.1、§4.2）：\n  等待提交，等新成员追上日志\n  追加变更条目\n  采用日志中最新的投票者\n  移除自己的条目已提交：退位",
+        members: "to add or remove one voter (§4.1, §4.2):\n  wait for commits and for catch-up\n  append the change\n  use the latest voters in the log\n  own removal committed: step down\n  send nothing to a removed server\n  changes nothing: reply “refused”" | "增删一个投票者（§4.1、§4.2）：\n  等待提交，等新成员追上日志\n  追加变更条目\n  采用日志中最新的投票者\n  移除自己的条目已提交：退位\n  不再向被移除的服务器发送消息\n  没有任何改变：答复“refused”",
         transfer: "to hand over to another voter (§3.10):\n  stop taking commands\n  target has the log: send TimeoutNow\n  target starts an election\n  after a timeout: carry on leading" | "向另一个投票者移交（§3.10）：\n  停止接收命令\n  目标已有全部日志：通知立即竞选\n  目标发起选举\n  超时：继续领导",
     }
 }

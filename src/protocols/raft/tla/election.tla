@@ -15,7 +15,7 @@ Stand(s, role, request) ==
 BecomeLeader(s) ==
   LET leads == [s EXCEPT !.memory.role = NewLeader(Length(Disk(s))),
                          !.left.ledger = Elected(@, Ballot(Term(s), s.me), End(Disk(s)), Voters(s))]
-  IN AppendEntry(StartLeaseRound(leads), NoOp, {})
+  IN AppendEntry(StartLeaseRound(UpdateFollowers(leads)), NoOp, {})
 
 HearVote(s, from) ==
   IF Role(s).is # "candidate" THEN s

@@ -7,7 +7,8 @@ NoTransfer == [command |-> NoOp, isSent |-> FALSE]
 NewLeader(length) ==
   [is |-> "leader",
    inherited |-> length,                \* The length of the log at the election.
-   next |-> [n \in Server |-> length],  \* The first slot of each follower's next append.
+   followers |-> {},                    \* The servers that get the log.
+   next |-> [n \in Server |-> 0],       \* The first slot of each follower's next append.
    matched |-> [n \in Server |-> 0],    \* The length that each follower has acknowledged.
    heard |-> {},                        \* The followers that have replied since the last quorum check.
    round |-> 0,                         \* The latest round of confirming the leadership.
@@ -22,6 +23,16 @@ NewLeader(length) ==
 Matched(s) == [Role(s).matched EXCEPT ![s.me] = Length(Disk(s))]
 HasCommittedInTerm(s) == s.memory.commit > Role(s).inherited
 
+(* Makes every other server a follower, unless it was removed and is not about to be added again (4.2.3). *)
+UpdateFollowers(s) ==
+  LET role == Role(s)
+      joining == IF role.change = NoChange THEN 0 ELSE RequestOf(role.change.command).adds
+      followers == {n \in Others(s) : n = joining \/ ~ IsRemoved(s, n)}
+      Kept(numbers, new) == [n \in Server |-> IF n \notin followers THEN 0
+                                              ELSE IF n \in role.followers THEN numbers[n] ELSE new]
+  IN [s EXCEPT !.memory.role = [role EXCEPT !.followers = followers, !.next = Kept(@, Length(Disk(s))),
+                                            !.matched = Kept(@, 0), !.replied = Kept(@, 0)]]
+
 (* Sends a follower its next batch, or the snapshot if the log no longer has that batch. *)
 Replicate(s, to) ==
   LET d == Disk(s)
@@ -32,7 +43,7 @@ Replicate(s, to) ==
                        commit |-> s.memory.commit, round |-> Role(s).round])
      ELSE Send(s, to, [kind |-> "install", term |-> d.term, snapshot |-> d.snapshot, round |-> Role(s).round])
 
-ReplicateToAll(s) == ForEach(s, Others(s), Replicate)
+ReplicateToAll(s) == ForEach(s, Role(s).followers, Replicate)
 
 (* Commits the longest prefix that a majority has, provided that it ends with an entry of the current term (3.6.2).
    A leader steps down once it has committed its own removal (4.2.2). *)
@@ -52,8 +63,8 @@ AdvanceCommit(s) ==
 AppendEntry(s, command, voters) ==
   LET slot == Length(Disk(s))
       written == WriteEntries(s, s.me, slot, <<[term |-> Term(s), command |-> command, voters |-> voters]>>)
-      noted == IF command = NoOp THEN [written EXCEPT !.left.ledger = Wanted(@, NoOp)] ELSE written
-  IN AdvanceCommit(ForEach(noted, {n \in Others(s) : Role(s).next[n] = slot}, Replicate))
+      noted == IF command = NoOp THEN [written EXCEPT !.left.ledger = Wanted(@, NoOp)] ELSE UpdateFollowers(written)
+  IN AdvanceCommit(ForEach(noted, {n \in Role(noted).followers : Role(noted).next[n] = slot}, Replicate))
 
 (* The quorum check: a leader that has not heard a majority steps down (6.2). *)
 CountHeard(s) ==
@@ -143,7 +154,7 @@ AdvanceChange(s) ==
 \*: else
      ELSE IF ~ HasCommittedInTerm(s) THEN s
 \*: end
-     ELSE IF IsDone(s.memory.store, command) \/ IsInProgress(taken, command) THEN Reply(taken, command)
+     ELSE IF IsDone(s.memory.store, command) \/ IsInProgress(taken, command) THEN Reply(UpdateFollowers(taken), command)
      ELSE IF Leads(appended) THEN AnswerReads(appended) ELSE appended
 
 (* Tells the target of a transfer to start an election once it has the whole log (3.10). That election overrides the
@@ -174,12 +185,12 @@ Forward(s, m) ==
 HearRequest(s, m) ==
   LET command == m.command
       request == RequestOf(command)
+      change == [command |-> command, length |-> Length(Disk(s))]
   IN IF ~ Leads(s) THEN Forward(s, m)
      ELSE IF IsDuplicate(s, command) THEN Reply(s, command)
      ELSE IF IsInProgress(s, command) \/ IsTransferring(s) THEN s
      ELSE IF Transfer /\ request.target # 0 THEN StartTransfer(s, command, request.target)
-     ELSE IF request.adds # 0 \/ request.removes # 0
-          THEN AdvanceChange([s EXCEPT !.memory.role.change = [command |-> command, length |-> Length(Disk(s))]])
+     ELSE IF request.kind = "change" THEN AdvanceChange(UpdateFollowers([s EXCEPT !.memory.role.change = change]))
      ELSE IF ReadsBypassLog /\ request.reads THEN StartRead(s, command)
      ELSE IF Cardinality(OpenSlots(s)) >= MaxUncommitted THEN s
      ELSE AppendEntry(s, command, {})

@@ -11,11 +11,12 @@
      tookOver   the snapshots that servers installed
      reads      reads that bypassed the log, with the number of entries applied by then
      told       commands confirmed to clients, with their slots and the replying servers
-     lost       confirmed slots that no disk has any more *)
+     lost       confirmed slots that no disk has any more
+     clients    what clients sent and were told *)
 
 BlankLedger ==
   [wanted |-> {}, leaders |-> <<>>, rivals |-> {}, entries |-> {}, committed |-> {}, done |-> {}, tookOver |-> {},
-   reads |-> {}, told |-> {}, lost |-> {}]
+   reads |-> {}, told |-> {}, lost |-> {}, clients |-> BlankClients]
 
 (* A ballot is 100 times a term, plus its leader: 201 is written 2.n1 elsewhere. *)
 Ballot(term, n) == 100 * term + n

@@ -2,7 +2,7 @@
 
 use super::requests::{MAX_UNCOMMITTED, transfer_target};
 use super::{Config, Raft};
-use crate::engine::node::{NodeId, Value};
+use crate::engine::node::{NodeId, Protocol, Value};
 use crate::export::tla::{TlaExport, TlaModule, log, requests};
 use crate::scenario::ScenarioProtocol;
 
@@ -20,7 +20,10 @@ const MODULE: TlaModule = TlaModule {
     },
     insert: |session, word| match word {
         "settings" => settings_definitions(&Raft::config(&session.scenario().settings)),
-        "requests" => requests::lines(session, request_fields),
+        "requests" => {
+            let config = Raft::config(&session.scenario().settings);
+            requests::lines(session, |client, command| request_fields(&config, client, command))
+        }
         _ => part(word).to_owned(),
     },
     constants: |settings, budget| {
@@ -63,7 +66,8 @@ fn settings_definitions(config: &Config) -> String {
     format!("{}MaxUncommitted == {MAX_UNCOMMITTED}\n", flags.concat())
 }
 
-fn request_fields(client: NodeId, command: &Value) -> String {
+fn request_fields(config: &Config, client: NodeId, command: &Value) -> String {
     let target = transfer_target(command).map_or(0, NodeId::number);
-    format!("{}{}, target |-> {target}", log::store_fields(client, command), log::change_fields(command))
+    let store = log::store_fields(client, command, Raft::access(config, command));
+    format!("{store}{}, target |-> {target}", log::change_fields(command))
 }

@@ -69,6 +69,8 @@ View == <<disk, memory, sent, asked, begun, crashes, wipes, ledger>>
 -----------------------------------------------------------------------------
 \*: insert log/store
 
+\*: insert log/clients
+
 \*: insert raft/disk
 
 \*: insert raft/ledger
@@ -136,9 +138,6 @@ Step(n) ==
 -----------------------------------------------------------------------------
 (* RECEIVING A MESSAGE *)
 
-HearReply(s, from, m) ==
-  IF s.memory.waitsFor.number = m.number THEN [s EXCEPT !.memory.waitsFor = NoOp, !.memory.server = from] ELSE s
-
 Handle(s, from, m) ==
   CASE m.kind = "requestprevote" -> HearPreVoteRequest(s, from, m)
     [] m.kind = "prevote" -> HearPreVote(s, from, m)
@@ -157,9 +156,16 @@ Handle(s, from, m) ==
 HasSenderTerm(m) ==
   IF m.kind = "deny" THEN ~ m.isPreVote ELSE m.kind \notin {"requestprevote", "prevote", "request", "reply"}
 
+(* A leader has hung up on a removed server, so not even the term of a late reply reaches it. *)
+IsReplyOfRemoved(s, from, m) ==
+  /\ m.kind \in {"appended", "alive", "reject", "outdated", "vote", "prevote", "deny"}
+  /\ Leads(s)
+  /\ from \notin Role(s).followers
+
 (* A server adopts a higher term and refuses a lower one (3.3). *)
 Hear(s, from, m) ==
-  IF ~ HasSenderTerm(m) THEN Handle(s, from, m)
+  IF IsReplyOfRemoved(s, from, m) THEN s
+  ELSE IF ~ HasSenderTerm(m) THEN Handle(s, from, m)
 \*: if stale-votes
   \* MISTAKE stale-votes: a candidate counts votes from earlier terms.
   ELSE IF m.term < Term(s) /\ m.kind = "vote" THEN Handle(s, from, m)
@@ -249,7 +255,8 @@ Submit(s) == Send(s, s.memory.server, [kind |-> "request", command |-> s.memory.
 Ask(i) ==
   LET c == Requests[i].client
       command == [client |-> c, number |-> disk[c] + 1, text |-> Requests[i].text]
-      waits == [Write(Step(c), command.number) EXCEPT !.memory.waitsFor = command, !.left.ledger = Wanted(@, command)]
+      waits == [Write(Step(c), command.number) EXCEPT !.memory.waitsFor = command,
+                                                      !.left.ledger = ClientSent(Wanted(@, command), command)]
   IN /\ i \notin asked
      /\ memory[c].up
      /\ asked' = asked \cup {i}

@@ -12,6 +12,12 @@ HasLiveLeader(s) == IsLoyal(s) \/ Leads(s)
 Voters(s) == LastChange(Disk(s)).voters
 HasUncommittedChange(s) == LastChange(Disk(s)).slot >= s.memory.commit
 
+(* Whether a server was a voter and is none now. *)
+IsRemoved(s, n) ==
+  /\ n \notin Voters(s)
+  /\ \/ n \in 1 .. Members \cup s.memory.store.removed \cup Disk(s).snapshot.change.voters
+     \/ \E slot \in Slots(Disk(s)) : n \in Entry(Disk(s), slot).voters
+
 StepDown(s) == [s EXCEPT !.memory.role = Follower(0)]
 
 RefuseOldTerm(s, to) == Send(s, to, [kind |-> "outdated", term |-> Term(s)])
@@ -42,11 +48,15 @@ IsDuplicate(s, command) == FALSE
 IsDuplicate(s, command) == IsDone(s.memory.store, command)
 \*: end
 
-(* Applies a committed entry, unless its command is a duplicate (6.3). The leader that appended it answers. *)
+(* Applies a committed entry, unless its command is a duplicate (6.3). The leader that appended it answers. A
+   membership change whose entry sets no voters is refused. *)
 Apply(s, slot) ==
   LET command == Entry(Disk(s), slot).command
       isNew == command # NoOp /\ ~ IsDuplicate(s, command)
-      store == IF isNew THEN Do(s.memory.store, command) ELSE s.memory.store
+      done == IF isNew THEN Do(s.memory.store, command) ELSE s.memory.store
+      store == IF Entry(Disk(s), slot).voters # {}
+               THEN [done EXCEPT !.removed = @ \cup ({RequestOf(command).removes} \cap Server)]
+               ELSE IF isNew /\ RequestOf(command).kind = "change" THEN Refused(done, command) ELSE done
       fact == [slot |-> slot, entry |-> command, by |-> s.me, isNew |-> isNew, store |-> store]
       applied == [s EXCEPT !.memory.commit = slot + 1, !.memory.store = store, !.left.ledger.done = @ \cup {fact}]
   IN IF command # NoOp /\ Leads(s) /\ slot >= Role(s).inherited THEN Reply(applied, command) ELSE applied

@@ -142,12 +142,19 @@ HearRequest(s, command, forwarded) ==
 
 \*: insert broadcast/steps
 
+(* The last delivery that applied the command, as a set that is empty if there is none. `ledger.before` keeps those that
+   precede a request, as happens if a wiped client repeats a command under the same number. *)
+Execution(command) ==
+  LET places == {d.fact.place : d \in {d \in ledger.delivered : d.does /\ d.fact.txn.command = command}}
+  IN {[command |-> command, place |-> place] : place \in {place \in places : \A other \in places : other <= place}}
+
 (* A client numbers a request and sends it. It ignores new requests while it waits for an answer. *)
 Ask(i) ==
   LET c == Requests[i].client
       command == [client |-> c, number |-> disk[c] + 1, text |-> Requests[i].text]
       numbered == [Lasting(Step(c)) EXCEPT !.left.disk = command.number]
-      asks == [numbered EXCEPT !.memory.waitsFor = command, !.left.ledger.asked = @ \cup {command}]
+      asks == [numbered EXCEPT !.memory.waitsFor = command, !.left.ledger.asked = @ \cup {command},
+                               !.left.ledger.before = @ \cup Execution(command)]
       request == [kind |-> "request", command |-> command, forwarded |-> FALSE]
       line == "propose " \o Name(c) \o " \"" \o Requests[i].text \o "\""
   IN /\ i \notin asked
@@ -171,7 +178,11 @@ Deliver(envelope) ==
   LET s == Step(envelope.to)
       m == envelope.message
       isAwaited == s.memory.waitsFor # Nothing /\ s.memory.waitsFor.number = m.told.number
-      answered == IF isAwaited THEN [s EXCEPT !.memory.server = envelope.from, !.memory.waitsFor = Nothing] ELSE s
+      isFirstUnexecuted == ledger.unexecuted = {} /\ Execution(s.memory.waitsFor) \subseteq ledger.before
+      unexecuted == IF isFirstUnexecuted THEN {[command |-> s.memory.waitsFor, by |-> envelope.from]} ELSE {}
+      answered == IF ~ isAwaited THEN s
+                  ELSE [s EXCEPT !.memory.server = envelope.from, !.memory.waitsFor = Nothing,
+                                 !.left.ledger.unexecuted = @ \cup unexecuted]
   IN /\ memory[envelope.to].up
      /\ Take(IF m.kind = "request" THEN HearRequest(s, m.command, m.forwarded) ELSE answered,
              Delivery(envelope.from, envelope.to, m))

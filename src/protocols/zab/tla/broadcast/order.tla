@@ -9,10 +9,13 @@ Delivered == {d.fact : d \in ledger.delivered}
 (* answered-kept: a transaction confirmed to a client keeps its index. Nothing else is delivered there, and every
    later primary has it. It is never missing from all disks, or from both a quorum and a new leader. *)
 AnsweredKept ==
-  \A answer \in ledger.answered :
-    /\ \A fact \in Delivered : fact.place = answer.place => fact.txn = answer.txn
-    /\ \A primary \in ledger.established : primary.epoch > Epoch(answer.txn.zxid) => primary.history > answer.place
-    /\ \A lost \in ledger.lost : lost.place # answer.place
+\*: if !sessions
+  /\ ledger.unexecuted = {}  \* A server applied it after the client had sent it.
+\*: end
+  /\ \A answer \in ledger.answered :
+       /\ \A fact \in Delivered : fact.place = answer.place => fact.txn = answer.txn
+       /\ \A primary \in ledger.established : primary.epoch > Epoch(answer.txn.zxid) => primary.history > answer.place
+       /\ \A lost \in ledger.lost : lost.place # answer.place
 
 (* For each index with conflicting deliveries, the first two transactions and the first server that delivered each. *)
 Conflicts ==
@@ -67,13 +70,19 @@ OnePrimary ==
           \cup {[epoch |-> Epoch(broadcast.txn.zxid), by |-> broadcast.by] : broadcast \in ledger.broadcast}
   IN ledger.again = {} /\ \A one, other \in primaries : one.epoch = other.epoch => one.by = other.by
 
-(* done-once: a server applies each command at most once. *)
+(* Whether a server got an earlier delivery in a snapshot before it made this one. *)
+Inherits(fact, earlier) ==
+  /\ \E taken \in ledger.tookOver : taken.by = fact.by /\ taken.count \in earlier.place + 1 .. fact.place
+  /\ \A other \in Delivered : other.place = earlier.place => other.txn = earlier.txn
+
+(* done-once: a server's store includes each command at most once. *)
 DoneOnce ==
   \A one, other \in {d.fact : d \in {d \in ledger.delivered : d.does}} :
 \*: if sessions
-    one.by = other.by /\ SaysTheSame(one.txn.command, other.txn.command) => one.place = other.place
+    SaysTheSame(one.txn.command, other.txn.command) /\ one.place < other.place =>
+      one.by # other.by /\ ~ Inherits(other, one)
 \*: else
-    one.by = other.by /\ one.txn.command = other.txn.command => one.place = other.place
+    one.txn.command = other.txn.command /\ one.place < other.place => one.by # other.by /\ ~ Inherits(other, one)
 \*: end
 
 (* quorum-logged: a quorum has written every delivered transaction to disk. *)

@@ -19,7 +19,7 @@ Init ==
 \*: if sessions
         again |-> {}, lost |-> {}, shown |-> {}, older |-> {}, late |-> {}]
 \*: else
-        again |-> {}, lost |-> {}, asked |-> {}]
+        again |-> {}, lost |-> {}, asked |-> {}, before |-> {}, unexecuted |-> {}]
 \*: end
   /\ schedule = <<>>
 
@@ -168,14 +168,19 @@ Restart(n) ==
 
 (* A node restarts with a blank disk. This is unsafe: other nodes may rely on the lost data. *)
 RestartWiped(n) ==
+\*: if sessions
+  \* A client's numbers stand for session ids, which are never reused.
+  LET after == IF n \in Client THEN disk ELSE [disk EXCEPT ![n] = Blank(n)]
+\*: else
   LET after == [disk EXCEPT ![n] = Blank(n)]
+\*: end
       Lacks(server, place) == Count(after[server]) <= place
       lost == IF n \in Client THEN {} ELSE FirstLost(ledger.answered, 0, Lacks, Server, Servers, None)
   IN /\ ~ memory[n].up
      /\ wipes < Wipes
      /\ wipes' = wipes + 1
      /\ disk' = after
-     /\ memory' = [memory EXCEPT ![n] = Started(n, Blank(n))]
+     /\ memory' = [memory EXCEPT ![n] = Started(n, after[n])]
      /\ ledger' = [ledger EXCEPT !.lost = @ \cup lost]
      /\ Tell("wipe " \o Name(n))
      /\ UNCHANGED <<network, asked, looks, crashes, breaks>>
