@@ -249,7 +249,7 @@ keywords! {
         /// The proposer counts promises for its older ballots towards the current one (luohaha/MyPaxos, issue 18).
         StalePromises = "stale-promises",
         /// Votes from different ballots are counted together. A single decision counts them per value, and a log per
-        /// slot. The messages of jjzhang/booth (pull request 47) had no ballot number.
+        /// slot.
         VotesAcrossBallots = "votes-across-ballots",
         /// A proposer keeps its round only in memory and reuses a ballot after a restart. Tencent/phxpaxos was
         /// suspected of this (issue 145), but it correctly consults its acceptor.

@@ -34,7 +34,7 @@ catalogue! {
         stale_promises: "old promises count" | "旧承诺也算数",
         stale_promises_who: "The proposer counts a promise for an older ballot toward its current one, as in luohaha/MyPaxos (issue 18)." | "提案者把对旧编号的承诺计入当前编号，luohaha/MyPaxos 就是如此（issue 18）。",
         votes_across: "counts votes across ballots" | "不同提案编号的票相加",
-        votes_across_who: "Votes for a value (or a log slot) are added up even if their ballots differ. In jjzhang/booth (#47), messages had no number to tell ballots apart." | "投给同一个值（或同一个日志槽位）的票，即使提案编号不同也加在一起。在 jjzhang/booth（#47）中，消息不带编号，无法区分各次提案。",
+        votes_across_who: "Votes for a value (or a log slot) are added up even if their ballots differ. Paxos needs a quorum of votes in one ballot." | "投给同一个值（或同一个日志槽位）的票，即使提案编号不同也加在一起。而 Paxos 要求法定人数的票来自同一个提案编号。",
         ballot_reuse: "a ballot used twice" | "提案编号重复使用",
         ballot_reuse_who: "A proposer reuses a ballot after a restart. Tencent/phxpaxos was suspected of this (issue 145), but turned out to be correct." | "提案者重启后重复使用旧的提案编号。曾有人怀疑 Tencent/phxpaxos 有此问题（issue 145），后来证实没有。",
         prepare_stores: "the prepare stores the value" | "准备请求即存值",
