@@ -71,7 +71,7 @@ fn bad_arguments_print_only_one_error() {
     }
     let table: [(&[&str], &str); 7] = [
         (&[], "the format is unknown. Pass -o with a name that ends in .png, .svg, .mmd, "),
-        (&["-o", "no/such/run.docx"], "or --as with one of: stage, diagram, "),
+        (&["-o", "no/such/run.word"], "or --as with one of: stage, diagram, "),
         (&["--as", "word"], "[possible values: stage, diagram, "),
         (&["--to", "x"], "“x” is not a moment. Expected a moment (58 or 58+2)."),
         (&["--branch", "0"], "'--branch <N>': it must be at least 1"),
@@ -175,6 +175,25 @@ fn a_png_is_written_for_the_flag_or_the_file_name() {
     exported(&[&duel, "--as", "stage", "-o", &named]);
     let [flagged, named] = [flagged, named].map(|path| fs::read(path).expect("a file"));
     assert!(flagged.starts_with(b"\x89PNG\r\n\x1a\n") && flagged == named);
+}
+
+#[test]
+fn a_file_name_that_promises_another_format_is_refused() {
+    let folder = folder("misleading-names", &[("run.paxos", "paxos 1\npropose n1 \"a\"\nrun")]);
+    for (name, options, advice) in [
+        ("run.pdf", &[][..], "cannot be written as .pdf: choose a name that ends in .svg or .png."),
+        ("run.PDF", &["--as", "diagram"], "cannot be written as .pdf"),
+        ("run.gif", &["--as", "animation"], "cannot be written as .gif"),
+        ("run.json", &["--as", "diagram"], "cannot be written as .json"),
+        ("run.svg", &["--png"], "ends in .png."),
+        ("run.svg", &["--as", "mermaid"], "ends in .mmd."),
+    ] {
+        let ran = program().current_dir(&folder).args(["export", "run.paxos", "-o", name]).args(options).output();
+        let ran = ran.expect("it starts");
+        let stderr = String::from_utf8_lossy(&ran.stderr);
+        assert!(ran.status.code() == Some(BAD_INPUT) && stderr.contains(advice), "{name}: {stderr}");
+        assert!(!std::path::Path::new(&folder).join(name).exists(), "{name}");
+    }
 }
 
 #[test]

@@ -28,6 +28,10 @@ which is after two events of tick 58.";
 /// The format of a picture without `--as`. Only the diagram shows a whole run in one still image.
 const DEFAULT_PICTURE: &Format = &diagram::FORMAT;
 
+/// The extensions of binary formats that no export writes. No program could open such a file.
+const FOREIGN_EXTENSIONS: &str =
+    "pdf eps ps jpg jpeg gif webp avif bmp tif tiff apng svgz emf mp4 webm mov docx pptx xlsx odp zip gz";
+
 /// Export a run as a picture, a diagram, or data for other tools
 #[derive(Args)]
 #[command(before_help = help::examples(EXAMPLES), after_help = help::details(&[&format_list()]))]
@@ -105,10 +109,20 @@ impl ExportArgs {
         self.png || self.has_extension("png")
     }
 
+    /// Returns the file's extension if it promises another kind of file than this export is.
+    fn misleading_extension(&self, format: &Format) -> Option<&'static str> {
+        let own = if self.is_png() { "png" } else { format.ending };
+        // Text formats may go into any text file, such as Markdown. A picture may not pass for text.
+        let others = FORMATS.iter().filter(|other| is_picture(format) || is_picture(other)).map(|other| other.ending);
+        let mut known = FOREIGN_EXTENSIONS.split(' ').chain(others);
+        known.find(|extension| *extension != own && self.has_extension(extension))
+    }
+
     /// Returns the format that `--as` names, or else the one that the other options imply.
     fn format(&self) -> Result<&'static Format, CliError> {
         let named = || inferable_formats().find(|format| self.has_extension(format.ending));
-        self.format.or_else(named).or(self.is_png().then_some(DEFAULT_PICTURE)).ok_or_else(|| {
+        let is_picture = self.is_png() || self.misleading_extension(DEFAULT_PICTURE).is_some();
+        self.format.or_else(named).or(is_picture.then_some(DEFAULT_PICTURE)).ok_or_else(|| {
             let endings: Vec<_> = inferable_formats().map(|format| format.ending).collect();
             CliError::general(&format!(
                 "the format is unknown. Pass -o with a name that ends in .png, .{}, or --as with one of: {}.",
@@ -124,6 +138,11 @@ impl ExportArgs {
         Err(match format.shows {
             _ if self.is_png() && !is_picture(format) => {
                 format!("{word} is not a picture, so it cannot be written as a PNG.")
+            }
+            _ if let Some(extension) = self.misleading_extension(format) => {
+                let own = if self.is_png() { "png" } else { format.ending };
+                let or_png = if is_picture(format) && !self.png { " or .png" } else { "" };
+                format!("{word} cannot be written as .{extension}: choose a name that ends in .{own}{or_png}.")
             }
             ExportScope::Moment if self.from.is_some() => {
                 format!("{word} shows a single moment: use --to instead of --from.")
