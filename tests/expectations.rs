@@ -47,13 +47,45 @@ fn a_failure_says_what_was_found() {
         ("expect n1 absent \"/lock\"", "found “n1 exists \"/lock\"”"),
         ("expect n1 exists \"/b\"", "found “n1 absent \"/b\"”"),
         ("crash n1\nexpect n1 absent \"/b\"", "found “n1 down”"),
-        ("run until c2 answered 2", "“run until c2 answered 2” did not hold at 20"),
+        ("run until c2 answered 2", "“run until c2 answered 2” gave up at 20"),
+        ("run until c2 answered 2", "found “c2 answered 1”. It waits for at most 20000 ticks."),
         ("expect c1 told \"Created\u{a0}/lock\"", "Created<U+00A0 no-break space>/lock"),
     ] {
         let ran = run_cli_with(&["run", "-"], format!("{WATCH}{line}").as_bytes());
         assert_eq!(ran.status, Some(EXPECTATION_FAILED), "{line}");
         assert!(ran.stderr.contains(found), "{}", ran.stderr);
     }
+}
+
+#[test]
+fn run_until_says_why_it_gave_up() {
+    let ran = run_cli_with(&["run", "-"], b"paxos 1\nrun 30000\npropose n1 \"a\"\nrun until chosen \"b\"");
+    assert!(ran.stderr.contains(", because nothing more was scheduled: found “chosen \"a\"”."), "{}", ran.stderr);
+}
+
+#[test]
+fn the_advice_for_a_slow_run_until_works() {
+    let slow =
+        |line: &str| format!("paxos 1\nlatency 9000\ntimeout 90000\npropose n1 \"a\"\n{line}\nrun until chosen \"a\"");
+    let advice = run_cli_with(&["run", "-"], slow("").as_bytes()).stderr;
+    assert!(advice.contains("put a line such as “run 100000” above it"), "{advice}");
+    passing_transcript(&slow("run 100000"));
+}
+
+#[test]
+fn the_leader_and_the_voters_can_be_expected() {
+    let change = "fire n1\nrun until n1 leads\nexpect n2 voters n3 n2 n1\npropose c1 \"+n4\"\nrun 300\n";
+    let facts = "expect n2 voters n1 n2 n3 n4\nexpect committed \"+n4\"\nexpect n1 leads\n";
+    for settings in ["protocol raft\nnodes 4\nmembers 3", "protocol multipaxos\nnodes 4\nalpha 2 members 3"] {
+        let text = format!("paxos 1\n{settings}\ntimeout 400\n{change}{facts}");
+        assert!(passing_transcript(&text).contains("4 of 4 expectations held"), "{settings}");
+        let ran = run_cli_with(&["run", "-"], format!("{text}expect n2 leads\nexpect n2 voters n1").as_bytes());
+        for found in ["found “n2 leads nothing”", "found “n2 voters n1 n2 n3 n4”"] {
+            assert!(ran.stderr.contains(found), "{}", ran.stderr);
+        }
+    }
+    let observed = "paxos 1\nprotocol zab\nnodes 4\nobservers 1\nexpect n4 voters n1 n2 n3\nexpect nothing committed";
+    assert!(passing_transcript(observed).contains("2 of 2 expectations held"));
 }
 
 fn played(text: &str) -> Session {

@@ -29,6 +29,8 @@ catalogue! {
         voted: "{node} has voted for “{value}” in ballot {ballot}" | "{node} 已在编号 {ballot} 中投票给“{value}”",
         not_voted: "{node} has no vote on its disk" | "{node} 的磁盘上没有投票记录",
         leads: "{node} leads with ballot {value}" | "{node} 是领导者，编号为 {value}",
+        leads_any: "{node} leads" | "{node} 是领导者",
+        voters: "On {node}, the voters are {value}" | "在 {node} 看来，投票者是 {value}",
         not_leading: "{node} does not lead" | "{node} 不是领导者",
         up: "{node} is up" | "{node} 正在运行",
         down: "{node} is down" | "{node} 已宕机",
@@ -146,6 +148,12 @@ fn state(lang: Lang, protocol: ProtocolName, fact: &Expectation) -> String {
         Accepted(node, None) => of(words.not_voted, node, &""),
         Leads(node, Some(ballot)) => of(words.leads, node, ballot),
         Leads(node, None) => of(words.not_leading, node, &""),
+        LeadsAny(node) => of(words.leads_any, node, &""),
+        Voters(node, voters) => of(
+            words.voters,
+            node,
+            &voters.iter().map(NodeId::to_string).collect::<Vec<_>>().join(lang.pick(", ", "、")),
+        ),
         Up(node, up) => of(if *up { words.up } else { words.down }, node, &""),
         Property(property, holds) => {
             fill(if *holds { words.holds } else { words.broken }, &[("value", &property_name(lang, *property))])

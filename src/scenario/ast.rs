@@ -214,6 +214,10 @@ pub enum Expectation {
     Term(NodeId, u32),
     /// `expect n1 log "1 1 2"`: the terms of the entries on the server's disk, after any snapshot.
     Log(NodeId, Vec<u32>),
+    /// `expect n1 leads`: the node leads, whatever its ballot is.
+    LeadsAny(NodeId),
+    /// `expect n1 voters n1 n2 n3`: the latest voters that the server knows, in order.
+    Voters(NodeId, Vec<NodeId>),
 }
 
 /// The expected content of a slot.

@@ -110,6 +110,10 @@ pub fn format_expectation(expectation: &Expectation) -> String {
             format!("expect {node} accepted {ballot} {}", quoted(value.as_str()))
         }
         Expectation::Leads(node, leads) => format!("expect {node} leads {}", ballot(leads)),
+        Expectation::LeadsAny(node) => format!("expect {node} leads"),
+        Expectation::Voters(node, voters) => {
+            format!("expect {node} voters {}", voters.iter().map(ToString::to_string).collect::<Vec<_>>().join(" "))
+        }
         Expectation::Up(node, up) => format!("expect {node} {}", if *up { "up" } else { "down" }),
         Expectation::Slot(slot, SlotContent::Nothing) => format!("expect slot {slot} chosen nothing"),
         Expectation::Slot(slot, SlotContent::NoOp) => format!("expect slot {slot} chosen no-op"),

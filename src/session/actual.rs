@@ -41,7 +41,14 @@ impl Session {
                 let first = self.history().first_chosen(slot).filter(|_| !self.is_slot_empty(slot, &view));
                 Slot(slot, first.map_or(SlotContent::Nothing, |(_, value)| slot_content(value)))
             }
-            Learned(id, _) | Leads(id, _) | Applied(id, _) | Store(id, _) | Exists(id, ..) | Answered(id, _)
+            Learned(id, _)
+            | Leads(id, _)
+            | LeadsAny(id)
+            | Voters(id, _)
+            | Applied(id, _)
+            | Store(id, _)
+            | Exists(id, ..)
+            | Answered(id, _)
                 if !view.node(id)?.up =>
             {
                 Up(id, false)
@@ -54,7 +61,11 @@ impl Session {
             Promised(id, _) if view.protocol.has_terms() => Promised(id, view.node(id)?.disk_promised),
             Promised(id, expected) => Promised(id, promised(view.node(id)?, expected)),
             Accepted(id, _) => Accepted(id, view.node(id)?.disk_vote.clone().map(|vote| (vote.ballot, vote.value))),
-            Leads(id, _) => Leads(id, led_ballot(view.node(id)?)),
+            Leads(id, _) | LeadsAny(id) => Leads(id, led_ballot(view.node(id)?)),
+            Voters(id, _) => match server(id)?.voters.last() {
+                Some((_, latest)) => Voters(id, latest.clone()),
+                None => Voters(id, NodeId::all(view.voter_count).collect()),
+            },
             Applied(id, _) => Applied(id, server(id)?.commit),
             Store(id, ref pair) => Store(id, stored(server(id)?, pair)),
             Answered(id, _) => Answered(id, self.commands_answered(id, position)?.0.try_into().ok()?),

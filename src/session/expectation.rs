@@ -54,4 +54,23 @@ impl Session {
             })
             .collect()
     }
+
+    /// If the expectation is a `run until` that gave up, returns the number of ticks that it waited. It waits for less
+    /// than [`QUIET_LIMIT_TICKS`](crate::engine::sim::QUIET_LIMIT_TICKS) only if nothing more is scheduled.
+    pub fn ticks_waited(&self, expected: &ExpectationView) -> Option<u64> {
+        let branch = self.branch();
+        let (index, line) = branch.lines.iter().enumerate().find(|(index, line)| {
+            matches!(&line.item.what, Statement::RunUntil(_))
+                && line.item.line == expected.line
+                && format_what(&line.item.what) == expected.text
+                && branch.reached_at(*index) == expected.judged_at
+        })?;
+        let end_of = |index: usize| match branch.lines[index].item.what {
+            Statement::Command(_) => self.event_of_line(index),
+            _ => branch.reached_at(index),
+        };
+        let previous = (0..index).rev().find_map(end_of).map(|(_, moment)| moment);
+        let start = line.item.at.or(previous).unwrap_or_default();
+        Some(expected.judged_at?.1.tick.saturating_sub(start.tick))
+    }
 }

@@ -261,6 +261,9 @@ fn check_expectations(session: &Session) -> Vec<CheckedExpectation> {
             (Some(true), _) => None,
             (Some(false), Some((position, moment))) => {
                 let found = describe::failure(&expected, session, position);
+                if let Some(waited) = session.ticks_waited(&expected) {
+                    return checked(&expected, Some(gave_up(moment, waited, &found)));
+                }
                 // Lines without a time happen immediately, so the author may have forgotten a `run`.
                 let is_early = moment.tick == 0 && takes_time(&expected.expectation);
                 let still = if is_early { ". No time has passed yet: add a “run” line first" } else { "" };
@@ -268,10 +271,26 @@ fn check_expectations(session: &Session) -> Vec<CheckedExpectation> {
             }
             _ => Some(format!("was not reached: the run hit the limit of {MAX_EVENTS} events")),
         };
-        let of_breach = matches!(expected.expectation, Expectation::Property(_, false));
-        CheckedExpectation { line: expected.line, text: expected.text, failure, expects_violation: of_breach }
+        checked(&expected, failure)
     };
     session.expectations().into_iter().map(judged).collect()
+}
+
+fn checked(expected: &ExpectationView, failure: Option<String>) -> CheckedExpectation {
+    let expects_violation = matches!(expected.expectation, Expectation::Property(_, false));
+    CheckedExpectation { line: expected.line, text: expected.text.clone(), failure, expects_violation }
+}
+
+/// Says why a `run until` ended without its goal.
+fn gave_up(moment: Moment, waited_ticks: u64, found: &str) -> String {
+    if waited_ticks < QUIET_LIMIT_TICKS {
+        return format!("gave up at {moment}, because nothing more was scheduled: {found}");
+    }
+    format!(
+        "gave up at {moment}: {found}. It waits for at most {QUIET_LIMIT_TICKS} ticks. If it only needs more time, put \
+         a line such as “run {}” above it",
+        5 * QUIET_LIMIT_TICKS
+    )
 }
 
 /// Whether the expectation can hold only after messages were delivered.

@@ -17,6 +17,7 @@ pub(crate) fn holds_of_log<P: ScenarioProtocol>(expectation: &Expectation, world
         Expectation::Slot(slot, SlotContent::Nothing) => !is_chosen(world, *slot, None),
         Expectation::Slot(slot, SlotContent::NoOp) => chosen_entries(world, *slot).contains(&Some(LogEntry::NoOp)),
         Expectation::Slot(slot, SlotContent::Operation(value)) => is_chosen(world, *slot, Some(value)),
+        Expectation::LeadsAny(server) => !P::holds(&Expectation::Leads(*server, None), world),
         Expectation::Up(node, up) => world.running_node(*node).is_some() == *up,
         Expectation::Property(property, holds) => {
             let (quorums, acceptors) = (P::quorums(world.config()), world.acceptor_count());

@@ -53,6 +53,12 @@ impl ScenarioProtocol for MultiPaxos<KeyValue> {
                 });
                 leads == *ballot
             }
+            Expectation::Voters(node, voters) => {
+                server(*node).is_some_and(|server| match server.voters().iter().last() {
+                    Some((_, latest)) => latest == voters,
+                    None => NodeId::all(world.acceptor_count()).eq(voters.iter().copied()),
+                })
+            }
             Expectation::Store(node, pair) => server(*node).is_some_and(|server| stores(server.applied(), pair)),
             other => holds_of_log(other, world),
         }

@@ -47,6 +47,9 @@ impl ScenarioProtocol for Raft {
             Expectation::Leads(id, ballot) => {
                 server(id).filter(|server| server.leading().is_some()).map(Server::ballot) == *ballot
             }
+            Expectation::Voters(id, voters) => {
+                server(id).is_some_and(|server| server.voters(world.config()).to_vec() == *voters)
+            }
             Expectation::Store(id, pair) => server(id).is_some_and(|server| stores(&server.applied, pair)),
             other => holds_of_log(other, world),
         }

@@ -60,6 +60,7 @@ impl ScenarioProtocol for Synod {
                 });
                 led == *ballot
             }
+            Expectation::LeadsAny(node) => !Self::holds(&Expectation::Leads(*node, None), world),
             Expectation::Up(node, up) => world.running_node(*node).is_some() == *up,
             Expectation::Property(property, holds) => {
                 let breach = property.check(world.ledger(), world.config().quorums, world.node_count());
@@ -73,6 +74,7 @@ impl ScenarioProtocol for Synod {
             | Expectation::ToldTimes(..)
             | Expectation::Term(..)
             | Expectation::Log(..)
+            | Expectation::Voters(..)
             | Expectation::Exists(..)
             | Expectation::Beside(_) => false,
         }

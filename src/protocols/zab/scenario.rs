@@ -98,6 +98,9 @@ impl<S: ScenarioService> ScenarioProtocol for Zab<S> {
             Expectation::Exists(node, path, exists) => {
                 server(*node).is_some_and(|server| S::has_node(server.applied(), path) == *exists)
             }
+            Expectation::Voters(node, voters) => {
+                server(*node).is_some() && world.config().all_voters().eq(voters.iter().copied())
+            }
             Expectation::Store(node, pair) => server(*node).is_some_and(|server| S::stores(server.applied(), pair)),
             other => holds_of_log(other, world),
         }

@@ -25,11 +25,11 @@ impl BodyReader<'_> {
             &[Word("chosen"), Word("nothing"), Node, ExpectedInput::Property(P::NAME)],
             &[Word("chosen"), Word("nothing"), Word("slot"), Node, ExpectedInput::Property(P::NAME)],
         ));
-        if rest.accept("chosen") {
+        if accept_chosen(rest) {
             return Ok(Expectation::Chosen(self.value(rest, &[ExpectedInput::Text])?));
         }
         if rest.accept("nothing") {
-            rest.require("chosen", &[ExpectedInput::Word("chosen")])?;
+            require_chosen(rest)?;
             return Ok(Expectation::NothingChosen);
         }
         let column = rest.column();
@@ -61,7 +61,7 @@ impl BodyReader<'_> {
         const CONTENT: &[ExpectedInput] =
             &[ExpectedInput::Text, ExpectedInput::Word("no-op"), ExpectedInput::Word("nothing")];
         let slot = rest.word(&[ExpectedInput::Number])?.number(Quantity::Slot, 0, MAX_SLOT)?;
-        rest.require("chosen", &[ExpectedInput::Word("chosen")])?;
+        require_chosen(rest)?;
         let content = if rest.accept("no-op") {
             SlotContent::NoOp
         } else if rest.accept("nothing") {
@@ -107,6 +107,7 @@ impl BodyReader<'_> {
                 Expectation::Term(id, rest.word(&[ExpectedInput::Number])?.small_number(Quantity::Term, 0, u32::MAX)?)
             }
             "log" => Expectation::Log(id, terms(rest)?),
+            "voters" => Expectation::Voters(id, self.voters(rest)?),
             "store" => Expectation::Store(id, self.value(rest, &[ExpectedInput::Text])?),
             "told" if rest.accept("nothing") || rest.accept_empty_text() => Expectation::Told(id, None),
             "told" => self.expected_told(id, rest)?,
@@ -122,7 +123,7 @@ impl BodyReader<'_> {
     fn expected_told(self, client: NodeId, rest: &mut TokenCursor<'_>) -> ParseResult<Expectation> {
         const COUNT: &[ExpectedInput] = &[ExpectedInput::Number, ExpectedInput::EndOfLine];
         let text = self.value(rest, &[ExpectedInput::Text, ExpectedInput::Word("nothing")])?;
-        if rest.is_at_end() || rest.clone().accept("with") {
+        if is_complete(rest) {
             return Ok(Expectation::Told(client, Some(text)));
         }
         let count = rest.word(COUNT)?.small_number(Quantity::Occurrence, 0, u32::MAX)?;
@@ -130,6 +131,21 @@ impl BodyReader<'_> {
             rest.require("times", &[ExpectedInput::Word("times")])?;
         }
         Ok(Expectation::ToldTimes(client, text, count))
+    }
+
+    /// Parses one or more servers, in any order.
+    fn voters(self, rest: &mut TokenCursor<'_>) -> ParseResult<Vec<NodeId>> {
+        let mut voters = Vec::new();
+        while voters.is_empty() || !is_complete(rest) {
+            let (column, found) = (rest.column(), rest.node(self.nodes())?);
+            if found.is_client() {
+                return Err(ColumnError { column, problem: Problem::WrongRole { found, suggestion: NodeId::FIRST } });
+            }
+            voters.push(found);
+        }
+        voters.sort_unstable();
+        voters.dedup();
+        Ok(voters)
     }
 
     /// Parses a quoted path. An invalid path is an error, because `absent` would always hold for it.
@@ -155,13 +171,14 @@ impl BodyReader<'_> {
             "down" => Expectation::Up(node, false),
             "exists" | "absent" if !has_tree => return Err(self.unsupported(verb, column)),
             "term" | "log" if !has_terms => return Err(self.unsupported(verb, column)),
-            "applied" | "store" | "term" | "log" | "exists" | "absent" | "answered" | "told" => {
+            "applied" | "store" | "voters" | "term" | "log" | "exists" | "absent" | "answered" | "told" => {
                 self.require_log(verb, column)?;
                 self.expectation_of_log(node, verb, column, rest)?
             }
             "learned" | "accepted" if self.settings.protocol.keeps_log() => {
                 return Err(self.unsupported(verb, column));
             }
+            "leads" if is_complete(rest) => Expectation::LeadsAny(node),
             "learned" if rest.accept("nothing") => Expectation::Learned(node, None),
             "learned" => Expectation::Learned(
                 node,
@@ -181,6 +198,20 @@ impl BodyReader<'_> {
             }
         })
     }
+}
+
+/// Whether the expectation ends here. In an answer, `with` and a mistake may follow.
+fn is_complete(rest: &TokenCursor<'_>) -> bool {
+    rest.is_at_end() || rest.clone().accept("with")
+}
+
+/// Accepts `chosen`, or `committed`, which is Raft's and Zab's word for it.
+fn accept_chosen(rest: &mut TokenCursor<'_>) -> bool {
+    rest.accept("chosen") || rest.accept("committed")
+}
+
+fn require_chosen(rest: &mut TokenCursor<'_>) -> ParseResult<()> {
+    if accept_chosen(rest) { Ok(()) } else { rest.require("chosen", &[ExpectedInput::Word("chosen")]) }
 }
 
 /// Parses a quoted list of terms, such as `"1 1 2"`.
@@ -211,6 +242,7 @@ const ALL_LOG_VERBS: &[ExpectedInput] = &[
     ExpectedInput::Word("told"),
     ExpectedInput::Word("promised"),
     ExpectedInput::Word("leads"),
+    ExpectedInput::Word("voters"),
     ExpectedInput::Word("up"),
     ExpectedInput::Word("down"),
     ExpectedInput::Word("term"),

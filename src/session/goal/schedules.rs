@@ -16,7 +16,7 @@ pub(super) fn reads(goal: &Expectation) -> Option<(Option<NodeId>, StateDetail)>
         E::Property(Property::LearnedChosen, _) => (None, StateDetail::Learning),
         E::Chosen(_) | E::NothingChosen | E::Slot(..) | E::Property(..) => (None, StateDetail::Lasting),
         E::Learned(node, _) => (Some(node), StateDetail::Learning),
-        E::Leads(node, _) => (Some(node), StateDetail::Everything),
+        E::Leads(node, _) | E::LeadsAny(node) | E::Voters(node, _) => (Some(node), StateDetail::Everything),
         E::Promised(node, _)
         | E::Term(node, _)
         | E::Log(node, _)
