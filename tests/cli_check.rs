@@ -60,7 +60,7 @@ fn disabling_symmetry_gives_more_states_and_the_same_verdict() {
     let (_, plain) = object(&["-", "--no-symmetry"], text);
     assert_eq!(
         (&found["verdict"], &plain["verdict"], &found["depth"]),
-        (&"holds".into(), &"holds".into(), &plain["depth"])
+        (&"holds-within".into(), &"holds-within".into(), &plain["depth"])
     );
     let (found, plain) = (found["distinct"].as_u64().unwrap_or(0), plain["distinct"].as_u64().unwrap_or(0));
     assert!(found < plain && plain <= 24 * found, "{found} of {plain}");

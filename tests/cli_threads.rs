@@ -35,7 +35,9 @@ fn a_complete_search_has_the_same_counts() {
         "protocol zab; nodes 3; allow ballots 0; propose c1 'x=1'",
     ] {
         let found = same_on_all_threads("check -", scenario);
-        assert!(found["verdict"] == "holds" && found["distinct"].as_u64() > Some(2_000), "{scenario}: {found}");
+        // One value leaves agreement untested.
+        let verdict = if scenario.starts_with("nodes 6") { "holds-within" } else { "holds" };
+        assert!(found["verdict"] == verdict && found["distinct"].as_u64() > Some(2_000), "{scenario}: {found}");
     }
 }
 

@@ -46,7 +46,8 @@ fn scenario(cell: &str) -> String {
 }
 
 fn check(text: &str, options: &str) -> Value {
-    let arguments: Vec<_> = ["check", "-", "--json"].into_iter().chain(options.split_whitespace()).collect();
+    let arguments: Vec<_> =
+        ["check", "-", "--json", "--no-requests"].into_iter().chain(options.split_whitespace()).collect();
     let output = run_cli_with(&arguments, text.as_bytes());
     let found = one_object(&output.stdout);
     assert_eq!(output.status, Some(i32::from(found["verdict"] == "violated")), "{text}{found}");
@@ -64,8 +65,8 @@ fn assert_found(mistake: &str, cell: &str, options: &str, [property, steps, stat
 
 #[track_caller]
 fn assert_holds(text: &str, states: &str) -> Value {
-    let found = check(text, "");
-    assert_eq!((&found["verdict"], &found["distinct"]), (&"holds".into(), &number(states).into()), "{text}");
+    let (found, verdict) = (check(text, ""), if text.contains("propose") { "holds" } else { "holds-within" });
+    assert_eq!((&found["verdict"], &found["distinct"]), (&verdict.into(), &number(states).into()), "{text}");
     found
 }
 
@@ -99,7 +100,7 @@ fn the_listed_logs_hold() {
             searches += 1;
         }
     }
-    assert_eq!(searches, usual_or_long(6, 17));
+    assert_eq!(searches, usual_or_long(5, 16));
 }
 
 const COMPLETE: &str = "| mistake | settings and requests | property |";

@@ -16,7 +16,7 @@ use paxos_playground::protocols::synod::Synod;
 use paxos_playground::protocols::zab::Zab;
 use paxos_playground::protocols::zookeeper::ZooKeeper;
 use paxos_playground::scenario::{ScenarioProtocol, gallery, parse};
-use paxos_playground::session::{CheckFrom, CheckVerdict, Omission, Session};
+use paxos_playground::session::{CheckFrom, CheckVerdict, Need, Omission, Session, Shortfall};
 use serde_json::Value;
 
 const FORGED: &str = include_str!("../src/protocols/synod/lessons/forged.paxos");
@@ -91,15 +91,100 @@ fn tla_modules_try_an_allowed_wipe() {
 fn altered_messages_are_named_everywhere() {
     assert_eq!(
         first_line(&["check"], FORGED),
-        "Found nothing within these bounds; not searched: the scenario’s own run, which breaks “validity”; altered messages (alter)."
+        "Found nothing within these bounds; not searched: the scenario’s own run, which breaks “validity”; altered messages (alter); runs with 2 nodes that propose different values."
     );
     let found = object(&["check"], FORGED);
-    assert_eq!((found["verdict"].as_str(), kinds(&found)), (Some("holds-within"), vec!["run", "alter"]));
-    assert_eq!(kinds(&object(&["check", "--property", "agreement"], FORGED)), ["property", "alter"]);
+    assert_eq!((found["verdict"].as_str(), kinds(&found)), (Some("holds-within"), vec!["run", "alter", "requests"]));
+    assert_eq!(kinds(&object(&["check", "--property", "agreement"], FORGED)), ["property", "alter", "requests"]);
     assert!(first_line(&["check", "--can-choose", "forged"], FORGED).ends_with("altered messages (alter)."));
     assert_eq!(first_line(&["chaos", "--seeds", "2"], FORGED), "stdin: found nothing in 2 runs; not tried: alter.");
     assert_eq!(object(&["chaos", "--seeds", "2"], FORGED)["not_tried"][0], "alter");
     assert!(exported(FORGED, "tla-cfg").expect("a configuration").contains("Not searched: altered messages"));
+}
+
+#[test]
+fn a_scenario_without_requests_is_searched_with_two() {
+    let text = "paxos 1\nnodes 4\nquorums 2 2\n";
+    let printed = run_cli_with(&["check", "-", "--property", "agreement"], text.as_bytes()).stdout;
+    assert!(printed.starts_with("agreement is violated"), "{printed}");
+    assert!(printed.contains("Quorums of 2 and 2 need not intersect"), "{printed}");
+    assert!(printed.contains("Allowed: proposing n1 \"value1\", n2 \"value2\";"), "{printed}");
+    assert_eq!(object(&["check"], "paxos 1\nprotocol multipaxos\nnodes 2\nquorums 1 1")["verdict"], "violated");
+    assert_eq!(first_line(&["check"], "paxos 1\nproposers n2"), "Holds: every reachable state was searched.");
+
+    let mut check = session(text)
+        .check(CheckFrom::Start, Question::states(), SearchBudget::DEFAULT, Bounds::default())
+        .expect("two requests");
+    while !check.advance(1_000) {}
+    assert!(matches!(check.result().expect("the search has ended").verdict, CheckVerdict::Violated(_)));
+}
+
+#[test]
+fn a_search_that_could_not_fail_never_holds() {
+    let cases: [(&[&str], &str, &str); 11] = [
+        (&[], "propose n1 \"a\"", "runs with 2 nodes that propose different values"),
+        (&[], "propose n1 \"a\"\npropose n2 \"a\"", "runs with 2 nodes that propose different values"),
+        (&[], "nodes 4\nquorums 2 2\npropose n1 \"a\"", "quorums of 2 and 2, which need not intersect"),
+        (&["--property", "agreement"], "protocol multipaxos\nnodes 1\npropose c1 \"x=1\"", "runs with 2 commands"),
+        (&["--property", "fresh-reads"], "protocol raft\nnodes 1", "runs with a read"),
+        (&["--property", "validity"], "nodes 2\nquorums 1 1", "quorums of 1 and 1, which need not intersect"),
+        (&[], "propose n1 \"a\"\npropose n1 \"b\"", "runs with 2 nodes that propose different values"),
+        (&[], "allow ballots 0", "runs with 1 ballot per node"),
+        (&[], "protocol raft\nallow ballots 0", "runs with 1 new election per server"),
+        (&["--no-requests"], "protocol raft\nnodes 1", "runs with requests"),
+        (
+            &["--property", "total-order"],
+            "protocol zab\nnodes 1\nallow ballots 0\npropose c1 \"x=1\"",
+            "runs with 2 commands",
+        ),
+    ];
+    for (options, lines, named) in cases {
+        let (arguments, text) = ([&["check"], options].concat(), format!("paxos 1\n{lines}\n"));
+        let line = first_line(&arguments, &text);
+        assert!(line.starts_with("Found nothing within these bounds") && line.contains(named), "{text}{line}");
+        assert_eq!(object(&arguments, &text)["verdict"], "holds-within", "{text}");
+    }
+}
+
+#[test]
+fn a_session_guarantee_needs_the_command_that_it_is_about() {
+    for (property, command, named) in [
+        ("multi-whole", "multi create /b ; create /c", "runs with a multi"),
+        ("event-first", "get -w /a", "runs with a watch"),
+        ("nothing-outlives", "create -e /b", "runs with an ephemeral znode"),
+    ] {
+        let text =
+            |second: &str| format!("paxos 1\nprotocol zookeeper\npropose c1 \"create /a\"\npropose c1 \"{second}\"");
+        // ZooKeeper never goes idle, so its searches need a limit.
+        let verdict = |second| first_line(&["check", "--property", property, "--max-states", "1"], &text(second));
+        assert!(verdict("get /a").contains(named) && !verdict(command).contains(named), "{property}");
+    }
+}
+
+#[test]
+fn the_page_and_the_api_get_no_empty_verdict_either() {
+    let mut run = session("paxos 1\npropose n1 \"a\"");
+    for from in [CheckFrom::Start, CheckFrom::Here] {
+        let mut check = run.check(from, Question::states(), SearchBudget::DEFAULT, Bounds::default()).expect("a check");
+        while !check.advance(1_000) {}
+        let result = check.result().expect("the search has ended");
+        assert_eq!((result.verdict, result.kept), (CheckVerdict::Incomplete, None));
+        assert_eq!(check.shortfalls(), [Shortfall::Lacks(Need::Rivals)]);
+        run.step();
+    }
+}
+
+#[test]
+fn chaos_the_specification_and_the_tla_export_claim_no_more_than_check() {
+    let unsafe_quorums = "paxos 1\nnodes 4\nquorums 2 2\n";
+    let printed = run_cli_with(&["chaos", "-", "--seeds", "1"], unsafe_quorums.as_bytes()).stdout;
+    assert!(printed.contains("Quorums of 2 and 2 need not intersect"), "{printed}");
+    let printed = run_cli_with(&["spec", "paxos", "--acceptors", "3", "--values", "1", "--ballots", "1"], b"").stdout;
+    assert!(printed.starts_with("Found nothing within these bounds; not searched: runs with 2 values."), "{printed}");
+    assert!(exported(unsafe_quorums, "tla").expect("a module").contains("\"value2\""));
+    assert!(exported(unsafe_quorums, "tla-cfg").expect("a configuration").contains("2 and 2 need not intersect"));
+    let lonely = exported("paxos 1\npropose n1 \"a\"", "tla-cfg").expect("a configuration");
+    assert!(lonely.contains("Not searched: runs with 2 nodes that propose different values."), "{lonely}");
 }
 
 #[test]
@@ -138,7 +223,11 @@ fn each_kind_of_omission_is_named_and_nothing_else() {
         ("protocol zab\nrun 500", &[]),
         ("protocol multipaxos\nnodes 5\nrun 1000000", &["long-run"]),
     ];
-    let named = |lines: &str| kinds(&object(&["check", "--max-states", "1"], &format!("paxos 1\n{lines}\n"))).join(" ");
+    let named = |lines: &str| {
+        let found = object(&["check", "--max-states", "1"], &format!("paxos 1\n{lines}\n"));
+        // Most of these scenarios have only one value.
+        Vec::from_iter(kinds(&found).into_iter().filter(|kind| *kind != "requests")).join(" ")
+    };
     assert_eq!(cases.map(|(lines, _)| (lines, named(lines))), cases.map(|(lines, kinds)| (lines, kinds.join(" "))));
 }
 

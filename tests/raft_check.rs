@@ -4,9 +4,10 @@ use crate::common::long::usual_or_long;
 use crate::common::raft::{Cluster, play};
 use paxos_playground::chaos::{ChaosConfig, ChaosFailure, run};
 use paxos_playground::engine::node::Variant;
-use paxos_playground::engine::search::{Bounds, Question};
+use paxos_playground::engine::search::{Bounds, Question, Search, SearchVerdict};
 use paxos_playground::engine::world::{Property, TermSafety};
 use paxos_playground::protocols::ProtocolName;
+use paxos_playground::protocols::raft::Raft;
 use paxos_playground::scenario::{Scenario, format, parse};
 use paxos_playground::session::{CheckFrom, CheckVerdict, Example, Session};
 
@@ -37,8 +38,10 @@ fn every_schedule_of_two_servers_is_safe() {
         "read-index; propose c1 'x?'",
         "transfer; propose c1 '>n2'",
     ] {
-        let verdict = search(&Session::new(scenario(&format!("nodes 2; manual; {lines}"))), CheckFrom::Start, 250_000);
-        assert!(matches!(verdict, CheckVerdict::Holds), "{lines}: {verdict:?}");
+        // A session would add two commands to the clusters that have none.
+        let model = scenario(&format!("nodes 2; manual; {lines}")).model_of::<Raft>().expect("a model of Raft");
+        let verdict = Search::new(model, Bounds { max_states: 250_000, ..Bounds::default() }).run().clone();
+        assert!(matches!(verdict, SearchVerdict::Holds), "{lines}: {verdict:?}");
     }
 }
 

@@ -43,7 +43,7 @@ fn a_shiviz_log_speaks_of_commits() {
 
 #[test]
 fn a_search_on_the_command_line_limits_elections() {
-    let stdout = run_cli_with(&["check", "-"], b"paxos 1\nprotocol raft\nnodes 2\n").stdout;
+    let stdout = run_cli_with(&["check", "-", "--no-requests"], b"paxos 1\nprotocol raft\nnodes 2\n").stdout;
     assert!(stdout.contains("; elections per server: 1;"), "{stdout}");
 }
 

@@ -8,7 +8,7 @@ use crate::i18n::omission::Wording;
 use crate::protocols::ProtocolName;
 use crate::scenario::{Expectation, Scheduled, SlotContent, Statement};
 use crate::session::{
-    self, CheckFrom, CheckRefusal, CheckResult, CheckSchedule, CheckVerdict, LinkOptions, Omission, Session,
+    self, CheckFrom, CheckRefusal, CheckResult, CheckSchedule, CheckVerdict, LinkOptions, Omission, Session, Shortfall,
 };
 use serde::Serialize;
 use wasm_bindgen::JsValue;
@@ -91,17 +91,16 @@ impl Check {
     /// Throws only if serialization fails.
     pub fn result(&mut self) -> Result<JsValue, JsValue> {
         let Some(result) = self.check.result() else { return Ok(JsValue::UNDEFINED) };
-        let omissions = match result.verdict {
+        let not_searched = match result.verdict {
             CheckVerdict::Holds
             | CheckVerdict::Incomplete
             | CheckVerdict::HoldsWithin(_)
-            | CheckVerdict::Unreachable => self.check.omissions(),
+            | CheckVerdict::Unreachable => OmissionObject::all(&self.check, self.protocol),
             CheckVerdict::Violated(_)
             | CheckVerdict::Reached(_)
             | CheckVerdict::OutOfMemory
-            | CheckVerdict::Stopped => &[],
+            | CheckVerdict::Stopped => Vec::new(),
         };
-        let not_searched = omissions.iter().map(|omission| OmissionObject::of(omission, self.protocol)).collect();
         to_js(&CheckResultObject::of(&result, not_searched))
     }
 }
@@ -177,9 +176,11 @@ struct OmissionObject {
 }
 
 impl OmissionObject {
-    fn of(omission: &Omission, protocol: ProtocolName) -> Self {
-        let text = |lang| Wording::new(lang, protocol).text(omission);
-        Self { kind: omission.word(), text: text(Lang::En), zh: text(Lang::Zh) }
+    fn all(check: &session::SessionCheck, protocol: ProtocolName) -> Vec<Self> {
+        let [en, zh] = [Lang::En, Lang::Zh].map(|lang| Wording::new(lang, protocol));
+        let omitted = |it: &Omission| Self { kind: it.word(), text: en.text(it), zh: zh.text(it) };
+        let lacking = |it: &Shortfall| Self { kind: it.word(), text: en.shortfall(it), zh: zh.shortfall(it) };
+        check.omissions().iter().map(omitted).chain(check.shortfalls().iter().map(lacking)).collect()
     }
 }
 

@@ -4,7 +4,7 @@ use super::liveness::Liveness;
 use crate::engine::node::{NodeId, Value};
 use crate::engine::sim::{Command, MAX_SPAN_TICKS};
 use crate::protocols::spec::Workload;
-use crate::protocols::with_protocol;
+use crate::protocols::{ProtocolName, with_protocol};
 use crate::scenario::{Election, Scenario, Settings, Statement, command_word};
 
 /// The number of a proposer's ballots that may fail after healing.
@@ -56,6 +56,11 @@ impl ChaosConfig {
             wipes: scenario.allowance().wipes,
             not_tried: not_tried(scenario),
         }
+    }
+
+    /// Returns the first values that a run requests if its scenario has none.
+    pub(crate) fn first_values(protocol: ProtocolName, count: usize) -> Vec<Value> {
+        pad_values(Vec::new(), count, with_protocol!(protocol, P => P::sample_request))
     }
 
     /// Returns the common settings. Each run replaces the seed.

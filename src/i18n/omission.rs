@@ -5,9 +5,9 @@ use super::fill::{catalogue, fill};
 use super::lab::variant_name;
 use super::naming::property_name;
 use crate::engine::node::Variant;
-use crate::engine::world::Property;
+use crate::engine::world::{Property, SessionGuarantee};
 use crate::protocols::ProtocolName;
-use crate::session::{Need, Omission};
+use crate::session::{Need, Omission, Shortfall};
 
 catalogue! {
     /// Items of the list that follows "not searched:".
@@ -29,6 +29,12 @@ catalogue! {
         mistake: "the case in which the mistake “{name}” shows" | "错误“{name}”会显现的情形",
         mistake_with: "the case in which the mistake “{name}” shows, with {needs}" | "错误“{name}”会显现的情形（{needs}）",
         harm: "the harm of “{name}”, which no property describes" | "“{name}”的危害（没有哪项性质描述它）",
+        runs_with: "runs with {needs}" | "满足“{needs}”的运行",
+        with_read: "runs with a read" | "包含读取的运行",
+        with_watch: "runs with a watch" | "包含监听的运行",
+        with_multi: "runs with a multi" | "包含 multi 的运行",
+        with_ephemeral: "runs with an ephemeral znode" | "包含临时 znode 的运行",
+        quorums: "the harm of quorums of {first} and {second}, which need not intersect among {count} {server}s" | "法定人数 {first} 与 {second} 的危害（在 {count} 台{server}中，两者可能毫无交集）",
 
         server: "server" | "服务器",
         and: " and " | "，",
@@ -89,7 +95,29 @@ impl Wording {
             }
             Omission::Harm(variant) => fill(words.harm, &[("name", &self.name(*variant))]),
         };
-        fill(&text, &[("server", &if self.keywords { "node" } else { words.server })])
+        self.with_server_word(&text)
+    }
+
+    /// Describes what a search with this shortfall left out, as a noun phrase.
+    pub fn shortfall(self, shortfall: &Shortfall) -> String {
+        let words = OmissionWords::of(self.lang);
+        self.with_server_word(&match shortfall {
+            Shortfall::Lacks(need) => fill(words.runs_with, &[("needs", &self.need(*need))]),
+            Shortfall::Unexercised(property) => match property {
+                Property::Session(SessionGuarantee::EventFirst) => words.with_watch,
+                Property::Session(SessionGuarantee::MultiWhole) => words.with_multi,
+                Property::Session(SessionGuarantee::NothingOutlives) => words.with_ephemeral,
+                _ => words.with_read,
+            }
+            .to_owned(),
+            Shortfall::Quorums(sizes, count) => {
+                fill(words.quorums, &[("first", &sizes.phase1), ("second", &sizes.phase2), ("count", count)])
+            }
+        })
+    }
+
+    fn with_server_word(self, text: &str) -> String {
+        fill(text, &[("server", &if self.keywords { "node" } else { OmissionWords::of(self.lang).server })])
     }
 
     fn need(self, need: Need) -> String {

@@ -336,6 +336,12 @@ impl Settings {
         }
         if self.variants.has(Variant::HalfQuorum) { Quorums::halves(self.node_count) } else { self.quorums }
     }
+
+    /// Returns the quorum sizes in effect, if such quorums need not intersect.
+    pub fn disjoint_quorums(&self) -> Option<Quorums> {
+        let sizes = self.effective_quorums();
+        (self.protocol.has_setting("quorums") && !sizes.intersect(self.node_count)).then_some(sizes)
+    }
 }
 
 impl Scenario {

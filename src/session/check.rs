@@ -3,7 +3,7 @@
 use super::any_search::{AnySearch, SearchInput, new_search};
 use super::branch::{Branch, BranchLine};
 use super::omission::{Omission, Scope};
-use super::{EventKind, EventView, Session};
+use super::{EventKind, EventView, Session, Shortfall};
 use crate::chaos::SeededRng;
 use crate::engine::node::{Canonical, NodeId, Projection, Variant};
 use crate::engine::search::{
@@ -15,7 +15,7 @@ use crate::protocols::ProtocolName;
 use crate::protocols::with_protocol;
 use crate::scenario::{
     Checked, CheckedOutcome, CheckedQuestion, Expectation, Limit, MAX_CHECKED, Scenario, ScenarioProtocol, Scheduled,
-    Settings, Statement, Unplayable, allowance_of, requests_of,
+    Settings, Statement, Unplayable, allowance_of,
 };
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -56,6 +56,7 @@ pub struct SessionCheck {
     allow: SearchBudget,
     scope: Scope,
     omissions: OnceCell<Vec<Omission>>,
+    shortfalls: Vec<Shortfall>,
 }
 
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -85,7 +86,7 @@ pub enum CheckVerdict {
     /// The properties hold in every allowed state. [`SessionCheck::omissions`] lists what the search did not allow.
     Holds,
     /// The properties hold in every allowed state, but the scenario's own run goes beyond those states and violates a
-    /// property.
+    /// property, or the search has a [`Shortfall`].
     Incomplete,
     /// The search hit this bound before it found a violation or the goal.
     HoldsWithin(Bound),
@@ -137,7 +138,7 @@ impl Session {
             CheckFrom::Start => project_start(&self.scenario.settings, &mut out),
             CheckFrom::Here => self.cursor.state.project_world(&mut out),
         }
-        for (node, value) in requests_of(&remaining) {
+        for (node, value) in self.searched_requests(from, &Question::all_of(self.scenario.settings.protocol)) {
             node.project(&mut out);
             value.project(&mut out);
         }
@@ -206,19 +207,18 @@ impl Session {
         if from == CheckFrom::Start {
             scenario = scenario.searched().into_owned();
         }
-        let remaining = self.remaining_commands(from);
-        let requests = requests_of(&remaining);
+        let requests = self.searched_requests(from, &questions);
         if requests.len() > MAX_REQUESTS {
             return Err(CheckRefusal::TooManyProposals(requests.len()));
         }
-        let allowance = allowance_of(allow, &remaining);
+        let allowance = allowance_of(allow, &self.remaining_commands(from));
         let asked = questions.clone();
         let search =
             new_search(SearchInput { scenario: &scenario, state, requests, allowance, questions: asked }, bounds);
-        let subject = self.search_digest(from);
-        let (scope, omissions) = (self.scope(from, allow), OnceCell::new());
+        let (subject, scope) = (self.search_digest(from), self.scope(from, &questions, allow));
         Ok(SessionCheck {
             search,
+            shortfalls: self.shortfalls(from, &questions, allow),
             questions,
             bounds,
             scenario,
@@ -227,7 +227,7 @@ impl Session {
             subject,
             allow,
             scope,
-            omissions,
+            omissions: OnceCell::new(),
         })
     }
 }
@@ -299,6 +299,11 @@ impl SessionCheck {
         self.omissions.get_or_init(|| self.scope.omissions(&self.questions))
     }
 
+    /// Returns the reasons why finding nothing proves too little. Show them with the omissions.
+    pub fn shortfalls(&self) -> &[Shortfall] {
+        &self.shortfalls
+    }
+
     /// Returns `None` until the search has ended.
     pub fn result(&mut self) -> Option<CheckResult> {
         let covered = self.search.covered();
@@ -306,6 +311,7 @@ impl SessionCheck {
         let verdict = match self.search.verdict()? {
             SearchVerdict::Holds => match goal.and_then(|goal| Some((goal, self.search.schedule_to(goal)?))) {
                 Some((goal, script)) => CheckVerdict::Reached(self.schedule(goal, &script)),
+                None if !self.shortfalls.is_empty() => CheckVerdict::Incomplete,
                 None if self.omissions().iter().any(Omission::refutes) => CheckVerdict::Incomplete,
                 None => CheckVerdict::Holds,
             },

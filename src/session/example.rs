@@ -5,6 +5,7 @@ use crate::engine::node::{NodeId, Value, Variant};
 use crate::engine::search::{Question, SearchBudget};
 use crate::engine::sim::Percentage;
 use crate::engine::world::Property;
+use crate::protocols::log::{KeyValue, StateMachine};
 use crate::protocols::{ProtocolName, with_protocol};
 use crate::scenario::{Scenario, Settings, allowance_of, parse};
 
@@ -17,6 +18,11 @@ pub(crate) const TWO_WRITES: ExampleRequests = &[("c1", "x=1"), ("c2", "x=2")];
 pub(crate) trait MistakeExamples {
     /// Returns one example per mistake of the protocol, skipping mistakes that violate no property.
     fn examples() -> impl Iterator<Item = &'static Example>;
+
+    /// Whether the request is of the kind that the property is about. Most properties are about every request.
+    fn exercises(property: Property, request: &Value) -> bool {
+        property != Property::FreshReads || KeyValue::only_reads(request)
+    }
 }
 
 /// A search setup that exposes a mistake.
@@ -32,7 +38,7 @@ pub struct Example {
     requests: ExampleRequests,
 }
 
-/// Something that a mistake's example has and another search lacks.
+/// Something that a search lacks, compared with a mistake's example or with what its questions need.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Need {
     /// This many nodes.
@@ -165,6 +171,6 @@ fn missing_requests(example: &Scenario, run: &Scenario) -> Option<Need> {
     (!has_two_values(&present, at_one_node)).then_some(if at_one_node { Need::SecondValue } else { Need::Rivals })
 }
 
-fn has_two_values(requests: &[(NodeId, Value)], at_one_node: bool) -> bool {
+pub(super) fn has_two_values(requests: &[(NodeId, Value)], at_one_node: bool) -> bool {
     requests.iter().any(|one| requests.iter().any(|other| one.1 != other.1 && (one.0 == other.0) == at_one_node))
 }

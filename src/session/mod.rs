@@ -75,6 +75,7 @@ mod responses;
 mod retry;
 mod review;
 mod sampling;
+mod shortfall;
 mod transcript;
 mod undo;
 mod until;
@@ -100,6 +101,7 @@ pub use record::{LinkOptions, OpenedLink};
 pub use retry::TimedMove;
 pub use review::{Flaw, Review};
 pub(crate) use sampling::Sample;
+pub use shortfall::Shortfall;
 pub use view::*;
 
 use crate::engine::node::Projection;

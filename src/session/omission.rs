@@ -14,7 +14,7 @@ use crate::engine::search::{Question, SearchBudget};
 use crate::engine::sim::{Command, Moment, ScriptEntry};
 use crate::engine::world::Property;
 use crate::protocols::with_protocol;
-use crate::scenario::{ComparisonMode, Scenario, Statement, allowance_of, command_word, requests_of};
+use crate::scenario::{ComparisonMode, Scenario, Statement, allowance_of, command_word};
 use std::rc::Rc;
 
 /// The maximum number of replayed events, divided equally among the branches.
@@ -105,10 +105,10 @@ struct OwnRun {
 impl Session {
     /// Returns the omissions that [`Session::check`] would have with the same arguments.
     pub fn omissions(&self, from: CheckFrom, questions: &[Question], allow: SearchBudget) -> Vec<Omission> {
-        self.scope(from, allow).omissions(questions)
+        self.scope(from, questions, allow).omissions(questions)
     }
 
-    pub(super) fn scope(&self, from: CheckFrom, allow: SearchBudget) -> Scope {
+    pub(super) fn scope(&self, from: CheckFrom, questions: &[Question], allow: SearchBudget) -> Scope {
         let (branches, state, position) = match from {
             CheckFrom::Start => (&self.branches[..], None, 0),
             CheckFrom::Here => {
@@ -120,10 +120,11 @@ impl Session {
             played: branch.event_count() - position,
         };
         let remaining = self.remaining_commands(from);
+        let own = self.to_scenario(false);
         Scope {
-            scenario: self.to_scenario(false),
+            scenario: if from == CheckFrom::Start { own.with_requests_for(questions).into_owned() } else { own },
             state,
-            requests: requests_of(&remaining),
+            requests: self.searched_requests(from, questions),
             allowance: allowance_of(allow, &remaining),
             unsearched: unsearched_faults(branches),
             runs: branches.iter().map(run).collect(),

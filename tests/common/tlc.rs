@@ -38,6 +38,18 @@ pub fn tlc(name: &str, scenario: &str, rewrite: impl Fn(&str) -> Option<String>)
     tlc_with(name, scenario, rewrite, None)
 }
 
+/// Exports the module without the requests that it supplies to a scenario that has none. They would make a cluster that
+/// is only about elections too large to compare.
+fn module_as_written(scenario: &str) -> String {
+    let mut module = exported(scenario, "tla").expect("a module");
+    if parse(scenario).expect("a scenario").requests().is_empty() {
+        let start = module.find("\nRequests == <<").expect("a list of requests");
+        let end = start + module[start..].find("\n>>").expect("the list ends");
+        module.replace_range(start..end, "\nRequests == <<");
+    }
+    module
+}
+
 /// Like [`tlc`], but can check a second module that extends the exported one. `extension` is that module's text.
 pub fn tlc_with(
     name: &str,
@@ -50,7 +62,7 @@ pub fn tlc_with(
     let folder = folder(name);
     let configuration = exported(scenario, "tla-cfg").expect("a configuration");
     let configuration: Vec<String> = configuration.lines().filter_map(rewrite).collect();
-    let module = exported(scenario, "tla").expect("a module");
+    let module = module_as_written(scenario);
     let name_of = |module: &str| module.split_whitespace().nth(2).expect("a module begins with its name").to_owned();
     for module in extension.into_iter().chain([module.as_str()]) {
         fs::write(folder.join(name_of(module)).with_extension("tla"), module).expect("a file");

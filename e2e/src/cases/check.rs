@@ -417,7 +417,7 @@ async fn checks_run_without_a_worker(fixture: Fixture) -> Result<()> {
     page.click_guessed("button", "Check").await?;
     page.click_guessed("radio", "It holds").await?;
     page.until("the search starts", "document.querySelector('.modal .button.primary').click(); return true").await?;
-    search_says(&page, "You guessed right.").await?;
+    search_says(&page, "not searched: runs with 2 servers that propose different values.").await?;
     page.click_guessed("radio", "Chaos: random runs with every fault").await?;
     page.find_guessed("combobox", "Maximum runs").await?.select_by_label("1,000").await?;
     page.until("chaos starts", "document.querySelector('.modal .button.primary').click(); return true").await?;

@@ -74,7 +74,7 @@ async fn webassembly_loads_with_a_charset_in_its_content_type(fixture: Fixture) 
     open_dialog(page, "Check", "Can it ever go wrong?").await?;
     page.click("radio", "It holds").await?;
     page.click("button", "Start the check").await?;
-    search_says(page, "You guessed right.").await
+    search_says(page, "not searched: runs with 2 servers that propose different values.").await
 }
 
 async fn the_element_plays_in_a_sandboxed_page(fixture: Fixture) -> Result<()> {

@@ -2,7 +2,6 @@
 
 use super::cancellation::{self, is_cancelled};
 use super::color::{BAD, CAUTION, GOOD, paint};
-use super::help;
 use super::input::{self, LocatedScenario};
 use super::link::PageArgs;
 use super::output::{self, CliError, CliOutcome, printable};
@@ -10,6 +9,7 @@ use super::progress::Progress;
 use super::report::{LocatedReport, counted, duration, grouped, print_json};
 use super::threads::ThreadArgs;
 use super::values::number;
+use super::{describe, help};
 use clap::{Args, ValueHint};
 use paxos_playground::chaos::MAX_EVENTS;
 use paxos_playground::chaos::{self, ChaosFinding, ChaosProgress, ChaosSearch, ChaosVerdict, MAX_TRIALS};
@@ -44,7 +44,8 @@ JSON:
              "commands_before": 18, "commands": 3, "minimal": true,
              "scenario": "paxos 1\n…", "link": "#p1.…"}}
   found describes the last run, or is null if no run failed. decided counts the runs that made
-  progress in time, and cut_short those that hit the event limit.
+  progress in time, and cut_short those that hit the event limit. "disjoint_quorums": [2, 2] is
+  added if quorums of these sizes need not intersect.
   For Markdown: {"scenarios": [{"line": 33, "runs": …}, …]}
 
 Exit status:
@@ -91,7 +92,8 @@ pub fn main(args: &ChaosArgs) -> Result<CliOutcome, CliError> {
         let report = play_seeds(args, located).map_err(|error| CliError(format!("{location}: {error}")))?;
         outcome = outcome.and(report.outcome());
         if !args.json {
-            output::print(&format!("{}: {}", printable(&location), report.to_text(args)))?;
+            let quorums = describe::disjoint_quorums(&located.scenario.settings);
+            output::print(&format!("{}: {}", printable(&location), report.to_text(args, &quorums)))?;
         }
         reports.push(LocatedReport { line: located.line, report });
         if is_cancelled() {
@@ -148,6 +150,8 @@ struct CliChaosReport {
     found: Option<FailedRunReport>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     not_tried: Vec<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    disjoint_quorums: Option<[u8; 2]>,
     #[serde(skip)]
     cancelled: bool,
     /// The report's wording for the progress that is required after healing, or `None` if no progress is required.
@@ -191,6 +195,7 @@ impl CliChaosReport {
             seconds,
             found,
             not_tried,
+            disjoint_quorums: chaos.terms().settings().disjoint_quorums().map(|sizes| [sizes.phase1, sizes.phase2]),
             cancelled,
             required,
         })
@@ -204,7 +209,7 @@ impl CliChaosReport {
         }
     }
 
-    fn to_text(&self, args: &ChaosArgs) -> String {
+    fn to_text(&self, args: &ChaosArgs, remark: &str) -> String {
         let Self { runs, events, cut_short, decision_within_ticks: within, seconds, found, required, .. } = self;
         let runs_of = counted(*runs as usize, "run");
         let cut = match cut_short {
@@ -222,7 +227,8 @@ impl CliChaosReport {
             _ => format!("seeds {} to {}", args.first_seed, args.first_seed + (runs - 1)),
         };
         let time = duration(*seconds);
-        let played = format!("{runs_of} with {seeds}, {events} events, in {time}; after healing, {required}\n{cut}");
+        let played = format!("{runs_of} with {seeds}, {events} events, in {time}; after healing, {required}\n");
+        let played = played + &cut + remark;
         let not_tried = match self.not_tried.join(", ") {
             words if words.is_empty() => words,
             words => format!("; not tried: {words}"),
@@ -233,6 +239,9 @@ impl CliChaosReport {
         }
         let verdict = match self.cancelled {
             true => paint(CAUTION, &format!("cancelled: found nothing in {runs_of}{not_tried}.")),
+            false if self.disjoint_quorums.is_some() => {
+                paint(CAUTION, &format!("found nothing in {runs_of}, but the quorums are unsafe{not_tried}."))
+            }
             false => paint(GOOD, &format!("found nothing in {runs_of}{not_tried}.")),
         };
         format!("{verdict}\n{played}")

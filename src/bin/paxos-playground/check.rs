@@ -25,6 +25,7 @@ use paxos_playground::scenario::{
     format, quoted,
 };
 use paxos_playground::session::{CheckFrom, GoalOptions, Session};
+use std::borrow::Cow;
 use std::ffi::OsString;
 use std::time::Instant;
 
@@ -36,10 +37,11 @@ const EXAMPLES: &[&str] = &[
 
 const DETAILS: &str = "\
 The search may delay, drop or duplicate any message, and may propose each of the scenario's values
-once at any time. A line such as “allow ballots 2 crashes 1 wipes 0” sets the other limits. The
-default is one ballot per proposer. The scenario's own crashes and wipes are added, and each wipe
-includes a crash. The verdict applies only within these limits. Its first line names anything that
-the scenario uses but the search omits, such as altered messages, more ballots or other branches.
+once at any time. If the scenario has none, it proposes two of its own. A line such as “allow
+ballots 2 crashes 1 wipes 0” sets the other limits. The default is one ballot per proposer. The
+scenario's own crashes and wipes are added, and each wipe includes a crash. The verdict applies only
+within these limits. Its first line names anything that the search omits, such as a second value,
+altered messages, more ballots or other branches.
 
 Messages on a connection arrive once and in order, unless the connection breaks (allow breaks 1).
 If the protocol supports “election oracle”, the search uses it: the oracle may name any leader to
@@ -58,7 +60,8 @@ const JSON: &str = r#"JSON:
   once. "shortest": false is added if the search for the shortest schedule hit a bound, or left out
   schedules. If no schedule is found, the scenario's unsearched features are listed:
     "not_searched": [{"kind": "alter", "text": "altered messages (alter)"}, …]
-  The verdict is never "holds" if the scenario's own run breaks a checked property.
+  The verdict is never "holds" if the scenario's own run breaks a checked property, if it has too
+  few requests or ballots to break one, or if its quorums need not intersect.
   With --can-choose, "holds" means reachable, "violated" means unreachable, and "stopped" means not
   reached within the bounds. --goal has the same verdicts, and the keys property, goals, states,
   length, script, shortest, model_solution, allowed, seconds and scenario.
@@ -112,6 +115,11 @@ pub struct CheckArgs {
     /// connection may still be late. This weakens the verdict as --max-timeouts does.
     #[arg(long, verbatim_doc_comment, conflicts_with_all = OTHER_QUESTIONS)]
     no_late_messages: bool,
+    /// Don't propose two values if the scenario proposes none
+    ///
+    /// This searches only elections, which is much faster. The verdict is never "holds".
+    #[arg(long, verbatim_doc_comment, conflicts_with_all = OTHER_QUESTIONS)]
+    no_requests: bool,
     /// Don't merge states by swapping nodes that receive no requests
     #[arg(long)]
     no_symmetry: bool,
@@ -221,7 +229,8 @@ impl CheckArgs {
         scenario: &Scenario,
         questions: &[Question],
     ) -> CliSearchReport {
-        let model = scenario.model_of::<P>().expect("the protocol and the request count were validated");
+        let supplied = if self.no_requests { Cow::Borrowed(scenario) } else { scenario.with_requests_for(questions) };
+        let model = supplied.model_of::<P>().expect("the protocol and the request count were validated");
         let model = self.configure(model.with_questions(questions.to_vec()));
         let (order, bounds, limits) = (model.symmetry_order(), self.bounds.bounds(), self.limits());
         let describe = |property: &str, steps: Vec<Step<P>>| {
@@ -246,11 +255,25 @@ impl CheckArgs {
             }
             None => search_shortest(),
         };
-        let allow = scenario.settings.allow;
-        let omissions = || Session::new(scenario.clone()).omissions(CheckFrom::Start, questions, allow);
-        let found = found.with_omissions(Wording::with_keywords(P::NAME), omissions).with_limits(limits);
+        let found = self.qualify(found, scenario, questions);
         let advice = if found.is_cut_short() { MANY_MACHINES } else { "" };
-        found.with_remark(&symmetry(order)).with_remark(&allowed(scenario, limits)).with_remark(advice)
+        let supply = if scenario.requests().len() < supplied.requests().len() { SUPPLIED } else { "" };
+        let remarks = [&describe::disjoint_quorums(&scenario.settings), &symmetry(order), supply];
+        found.with_remark(&remarks.concat()).with_remark(&allowed(&supplied, limits)).with_remark(advice)
+    }
+
+    /// Adds what the search left out.
+    fn qualify(&self, found: CliSearchReport, scenario: &Scenario, questions: &[Question]) -> CliSearchReport {
+        let (session, allow) = (Session::new(scenario.clone()), scenario.settings.allow);
+        let wording = Wording::with_keywords(scenario.settings.protocol);
+        let found = found
+            .with_omissions(wording, || session.omissions(CheckFrom::Start, questions, allow))
+            .with_shortfalls(wording, &session.shortfalls(CheckFrom::Start, questions, allow))
+            .with_limits(self.limits());
+        match self.no_requests && scenario.requests().is_empty() {
+            true => found.with_shortfall("requests", "runs with requests".to_owned()),
+            false => found,
+        }
     }
 
     /// Returns the properties or the goal that the options select. Fails if they do not apply to this protocol.
@@ -338,6 +361,8 @@ fn symmetry(order: usize) -> String {
 }
 
 const SATURATED: &str = "Steps that only send messages were taken at once, and do not count towards the depth.\n";
+
+const SUPPLIED: &str = "The scenario proposes nothing, so the search proposed two values of its own.\n";
 
 const MANY_MACHINES: &str =
     "To search further, on many machines, export the scenario for TLC: paxos-playground export FILE --as tla\n";

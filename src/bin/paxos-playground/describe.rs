@@ -1,11 +1,11 @@
 //! Describes states and schedules in sentences.
 
-use paxos_playground::engine::node::{NodeId, Value, Vote};
+use paxos_playground::engine::node::{NodeId, Quorums, Value, Vote};
 use paxos_playground::engine::search::Question;
 use paxos_playground::engine::world::{CastVote, Property, Violation};
 use paxos_playground::i18n::Lang;
 use paxos_playground::i18n::terms::term_violation_text;
-use paxos_playground::scenario::{Bilingual, Expectation, format_expectation, quoted};
+use paxos_playground::scenario::{Bilingual, Expectation, Settings, format_expectation, quoted};
 use paxos_playground::session::{ChosenView, ExpectationView, Session, View};
 
 /// Explains why an expectation failed after `position` events.
@@ -25,6 +25,20 @@ pub fn failure(expected: &ExpectationView, session: &Session, position: usize) -
             if found.is_empty() { "found no value".to_owned() } else { format!("found {}", found.join(", ")) }
         }
     }
+}
+
+/// Lists the first names, and counts the rest.
+pub fn first_few(names: &[impl AsRef<str>]) -> String {
+    const MAX_LISTED: usize = 5;
+    let listed = names.iter().take(MAX_LISTED).map(AsRef::as_ref).collect::<Vec<_>>().join(", ");
+    if names.len() > MAX_LISTED { format!("{listed} and {} more", names.len() - MAX_LISTED) } else { listed }
+}
+
+/// Returns a line that names quorums that need not intersect, or an empty string.
+pub fn disjoint_quorums(settings: &Settings) -> String {
+    let Some(Quorums { phase1, phase2 }) = settings.disjoint_quorums() else { return String::new() };
+    let nodes = settings.node_count;
+    format!("Quorums of {phase1} and {phase2} need not intersect: to be safe, their sum must exceed {nodes}.\n")
 }
 
 /// Describes one chosen value, with its slot if the protocol has a log.

@@ -12,7 +12,7 @@ use paxos_playground::engine::search::{
     Bound, Bounds, Claim, Coverage, Model, ScheduleLimits, Search, SearchVerdict, SharedModel, collision_chance,
 };
 use paxos_playground::i18n::omission::Wording;
-use paxos_playground::session::Omission;
+use paxos_playground::session::{Omission, Shortfall};
 use serde::Serialize;
 use std::time::{Duration, Instant};
 
@@ -254,7 +254,7 @@ impl CliSearchReport {
     /// omissions cannot invalidate it.
     pub fn with_omissions(mut self, wording: Wording, omissions: impl FnOnce() -> Vec<Omission>) -> Self {
         // Finding omissions replays the run. Skip that if the search was cancelled or ran out of memory.
-        if self.script.is_some() || (self.verdict == "stopped" && self.bound.is_none()) {
+        if !self.has_found_nothing() {
             return self;
         }
         for omission in omissions() {
@@ -264,6 +264,27 @@ impl CliSearchReport {
             self.not_searched.push(OmissionReport { kind: omission.word(), text: wording.text(&omission) });
         }
         self
+    }
+
+    /// Weakens the verdict of a search that found nothing, but asked too little or had unsafe quorums.
+    pub fn with_shortfalls(mut self, wording: Wording, shortfalls: &[Shortfall]) -> Self {
+        for shortfall in shortfalls {
+            self = self.with_shortfall(shortfall.word(), wording.shortfall(shortfall));
+        }
+        self
+    }
+
+    pub fn with_shortfall(mut self, kind: &'static str, text: String) -> Self {
+        if self.has_found_nothing() {
+            self.not_searched.push(OmissionReport { kind, text });
+            self.verdict = if self.verdict == "holds" { "holds-within" } else { self.verdict };
+        }
+        self
+    }
+
+    /// Whether the search ended by itself or at a bound, without a schedule.
+    fn has_found_nothing(&self) -> bool {
+        self.script.is_none() && (self.verdict != "stopped" || self.bound.is_some())
     }
 
     /// Weakens the verdict of a search that tried only the schedules within these limits.

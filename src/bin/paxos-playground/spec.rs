@@ -82,6 +82,7 @@ pub fn main(args: &SpecArgs) -> Result<CliOutcome, CliError> {
         lines: steps.iter().map(ToString::to_string).collect(),
         scenario: None,
     });
+    let found = args.shortfalls().into_iter().fold(found, |found, (kind, text)| found.with_shortfall(kind, text));
     match args.json {
         true => output::print_object(&found)?,
         false => output::print(&found.to_text())?,
@@ -90,11 +91,26 @@ pub fn main(args: &SpecArgs) -> Result<CliOutcome, CliError> {
 }
 
 impl SpecArgs {
-    fn model(&self) -> Result<Paxos, CliError> {
-        let quorums = match (self.q1.or(self.quorum), self.q2.or(self.quorum)) {
+    fn quorums(&self) -> Quorums {
+        match (self.q1.or(self.quorum), self.q2.or(self.quorum)) {
             (Some(phase1), Some(phase2)) => Quorums { phase1, phase2 },
             _ => Quorums::majorities(self.acceptors),
-        };
+        }
+    }
+
+    /// Returns the kind and text of each reason why a search for disagreement proves too little.
+    fn shortfalls(&self) -> Vec<(&'static str, String)> {
+        let Quorums { phase1, phase2 } = self.quorums();
+        let harm = format!("the harm of quorums of {phase1} and {phase2}, which need not intersect");
+        let all = [
+            (!self.quorums().intersect(self.acceptors)).then_some(("quorums", harm)),
+            (self.values < 2).then(|| ("requests", "runs with 2 values".to_owned())),
+        ];
+        all.into_iter().flatten().filter(|_| self.property == SpecQuestion::Agreement).collect()
+    }
+
+    fn model(&self) -> Result<Paxos, CliError> {
+        let quorums = self.quorums();
         let constants =
             Constants { acceptors: self.acceptors, values: self.values, highest_ballot: self.ballots, quorums };
         Paxos::new(constants, self.mutation, self.property, self.symmetry)

@@ -15,7 +15,7 @@ use crate::engine::search::{Question, SearchBudget};
 use crate::i18n::omission::Wording;
 use crate::protocols::with_protocol;
 use crate::scenario::{Settings, allowance_of};
-use crate::session::{CheckFrom, Omission, Session};
+use crate::session::{CheckFrom, Omission, Session, Shortfall};
 use std::fmt::Write;
 
 /// The format of the TLA+ module.
@@ -91,12 +91,7 @@ fn write_configuration(session: &Session, options: &ExportOptions) -> Result<Str
     let settings = &session.scenario().settings;
     let allowance = allowance_of(settings.allow, &session.remaining_commands(CheckFrom::Start));
     let mut text = format!("\\* For {}.tla, which says what each of these is.\n", module.name);
-    let mut omissions = session.omissions(CheckFrom::Start, &Question::all_of(settings.protocol), settings.allow);
-    // Leave out two kinds of omission. They apply only if the search finds nothing, and TLC has not run yet.
-    omissions.retain(|omission| !matches!(omission, Omission::Run(_) | Omission::Mistake(..)));
-    for omission in &omissions {
-        let _ = writeln!(text, "\\* Not searched: {}.", Wording::with_keywords(settings.protocol).text(omission));
-    }
+    text += &remarks(session);
     text += "CONSTANTS\n";
     for (name, number) in (module.constants)(settings, allowance) {
         let _ = writeln!(text, "  {name} = {number}");
@@ -111,6 +106,29 @@ fn write_configuration(session: &Session, options: &ExportOptions) -> Result<Str
         }
     }
     Ok(text)
+}
+
+/// Returns comments on what TLC's verdict will and will not cover.
+fn remarks(session: &Session) -> String {
+    let settings = &session.scenario().settings;
+    let (questions, wording) = (Question::all_of(settings.protocol), Wording::with_keywords(settings.protocol));
+    let mut omissions = session.omissions(CheckFrom::Start, &questions, settings.allow);
+    // Leave out two kinds of omission. They apply only if the search finds nothing, and TLC has not run yet.
+    omissions.retain(|omission| !matches!(omission, Omission::Run(_) | Omission::Mistake(..)));
+    let mut lines =
+        Vec::from_iter(omissions.iter().map(|omission| format!("Not searched: {}", wording.text(omission))));
+    for shortfall in session.shortfalls(CheckFrom::Start, &questions, settings.allow) {
+        lines.push(match shortfall {
+            Shortfall::Quorums(sizes, _) => {
+                format!("Quorums of {} and {} need not intersect", sizes.phase1, sizes.phase2)
+            }
+            other => format!("Not searched: {}", wording.shortfall(&other)),
+        });
+    }
+    if session.to_scenario(false).requests().is_empty() && !requests::all(session).is_empty() {
+        lines.push("The scenario proposes nothing, so the module has two requests of its own".to_owned());
+    }
+    lines.iter().map(|line| format!("\\* {line}.\n")).collect()
 }
 
 /// Converts a property name to its TLA+ form, such as `votes-safe` to `VotesSafe`.

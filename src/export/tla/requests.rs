@@ -2,13 +2,13 @@
 
 use super::text;
 use crate::engine::node::{NodeId, Value};
-use crate::scenario::requests_of;
+use crate::engine::search::Question;
 use crate::session::{CheckFrom, Session};
 use std::fmt::Write;
 
-/// Returns all requests of the scenario.
+/// Returns the scenario's requests, or those that the built-in search supplies if it has none.
 pub(crate) fn all(session: &Session) -> Vec<(NodeId, Value)> {
-    requests_of(&session.remaining_commands(CheckFrom::Start))
+    session.searched_requests(CheckFrom::Start, &Question::all_of(session.scenario().settings.protocol))
 }
 
 /// Defines `Requests` as a sequence of records. `fields` writes the contents of each record.

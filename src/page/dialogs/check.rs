@@ -7,8 +7,8 @@ use super::check_example::{
 };
 use super::saved_checks::kept_checks;
 use super::{DialogProps, Modal};
-use crate::engine::node::Value;
-use crate::engine::search::SearchBudget;
+use crate::engine::node::{NodeId, Value};
+use crate::engine::search::{Question, SearchBudget};
 use crate::engine::sim::Command;
 use crate::i18n::Lang;
 use crate::i18n::chaos::ChaosWords;
@@ -17,6 +17,7 @@ use crate::i18n::fill::fill;
 use crate::i18n::lab::LabDialogWords;
 use crate::i18n::naming::with_thousands_separators;
 use crate::page::checks::{CheckEntry, CheckTask, SearchParams};
+use crate::page::lab::quorums_about;
 use crate::page::playground::RunController;
 use crate::page::protocol::{PageHooks, budget_words};
 use crate::page::store::Dialog;
@@ -93,6 +94,9 @@ pub fn CheckDialog(props: &CheckDialogProps) -> Html {
                 } else {
                     {cluster_field(*lang, &run, &question, replace(&question, &typed))}
                     {schedules_form(&props.dialog, &run, &question, &typed)}
+                }
+                if let Some(sizes) = run.settings.disjoint_quorums().filter(|_| *with_chaos || question.example.is_none()) {
+                    <p class="warning" role="note">{quorums_about(*lang, sizes, run.settings.node_count)}</p>
                 }
                 if full {
                     <p class="warning" role="note">{fill(words.too_many, &[("most", &MAX_LISTED_CHECKS)])}</p>
@@ -174,7 +178,7 @@ fn schedules_form(
                     (words.from_start.to_owned(), question.from == CheckFrom::Start, |question| SearchParams { from: CheckFrom::Start, ..question }),
                     (here, question.from == CheckFrom::Here, |question| SearchParams { from: CheckFrom::Here, ..question }),
                 ])}
-                <p>{proposed(words, &to_come, protocol.keeps_log())}</p>
+                <p>{proposed(words, &requests(props, question), protocol.keeps_log())}</p>
             }
             if let Some(note) = note {
                 <p class="dim">{note}</p>
@@ -196,6 +200,15 @@ fn schedules_form(
             ])}
         </>
     }
+}
+
+fn requests(props: &DialogProps, params: &SearchParams) -> Vec<(NodeId, Value)> {
+    let questions = match &params.asked {
+        CheckedQuestion::Holds(property) => vec![Question::Holds(*property)],
+        CheckedQuestion::States => Question::states_of(props.playground.protocol()),
+        CheckedQuestion::CanChoose(value) => vec![Question::CanChoose(value.clone())],
+    };
+    props.playground.searched_requests(params.from, &questions)
 }
 
 fn lab_button(playground: &RunController, lang: Lang) -> Html {
@@ -301,12 +314,11 @@ pub(super) fn radio_group(
     }
 }
 
-fn proposed(words: &CheckerWords, to_come: &[Command], of_log: bool) -> String {
+fn proposed(words: &CheckerWords, requests: &[(NodeId, Value)], of_log: bool) -> String {
     let (some, none) = match of_log {
         true => (words.asked_for, words.asked_for_none),
         false => (words.proposed, words.proposed_none),
     };
-    let requests = requests_of(to_come);
     if requests.is_empty() {
         return none.to_owned();
     }

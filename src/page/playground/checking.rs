@@ -2,7 +2,8 @@
 
 use super::{RefreshCause, RunController};
 use crate::chaos::ChaosConfig;
-use crate::engine::search::SearchBudget;
+use crate::engine::node::{NodeId, Value};
+use crate::engine::search::{Question, SearchBudget};
 use crate::engine::sim::Command;
 use crate::protocols::ProtocolName;
 use crate::scenario::Checked;
@@ -25,6 +26,11 @@ impl RunController {
     /// Returns the commands after the start or after the cursor.
     pub fn upcoming_commands(&self, from: CheckFrom) -> Vec<Command> {
         self.session(|session| session.remaining_commands(from))
+    }
+
+    /// Returns the requests that a search of these questions may make.
+    pub fn searched_requests(&self, from: CheckFrom, questions: &[Question]) -> Vec<(NodeId, Value)> {
+        self.session(|session| session.searched_requests(from, questions))
     }
 
     /// Returns the chaos configuration of the run. The form may override its number of wipes.

@@ -1,9 +1,11 @@
 //! For each mistake, a small scenario in which the search finds a violation.
 
 use super::broadcast::{N1_IS_PRIMARY, N2_IS_PRIMARY};
+use super::console::{Recipe, ZkCommand};
+use super::tree::{WriteOp, ZnodeKind};
 use super::{BroadcastLayer, ZooKeeper};
-use crate::engine::node::Variant;
-use crate::engine::world::Property::{EqualStates, Session};
+use crate::engine::node::{Value, Variant};
+use crate::engine::world::Property::{self, EqualStates, Session};
 use crate::engine::world::SessionGuarantee::{EventFirst, MultiWhole, NeverOlder, NothingOutlives, SessionOrder};
 use crate::protocols::ProtocolName;
 use crate::session::example::{Example, MistakeExamples, example};
@@ -11,6 +13,26 @@ use crate::session::example::{Example, MistakeExamples, example};
 impl MistakeExamples for ZooKeeper {
     fn examples() -> impl Iterator<Item = &'static Example> {
         EXAMPLES.iter().chain(BroadcastLayer::examples())
+    }
+
+    fn exercises(property: Property, request: &Value) -> bool {
+        let is_ephemeral = |op: &WriteOp| matches!(op, WriteOp::Create { kind: ZnodeKind::Ephemeral, .. });
+        // Recipes set watches and create ephemeral znodes.
+        let is_recipe = matches!(Recipe::read(request.as_str()), Some(Ok(_)));
+        match (property, ZkCommand::read(request.as_str()).ok().map(|(command, _)| command)) {
+            (Session(EventFirst), Some(ZkCommand::AddWatch { .. })) => true,
+            (
+                Session(EventFirst),
+                Some(ZkCommand::Get { watch, .. } | ZkCommand::Stat { watch, .. } | ZkCommand::Ls { watch, .. }),
+            ) => watch,
+            (Session(NothingOutlives), Some(ZkCommand::Write { op, .. })) => is_ephemeral(&op),
+            (Session(NothingOutlives), Some(ZkCommand::Multi(ops))) => ops.iter().any(is_ephemeral),
+            (Session(EventFirst | NothingOutlives), _) => is_recipe,
+            (Session(MultiWhole), command) => {
+                matches!(command, Some(ZkCommand::Multi(_) | ZkCommand::DeleteAll { .. }))
+            }
+            _ => true,
+        }
     }
 }
 
