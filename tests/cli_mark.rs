@@ -5,6 +5,7 @@ use crate::common::program::{BAD_INPUT, EXPECTATION_FAILED, SUCCESS, file, folde
 use crate::common::program::{run_cli, run_cli_with};
 use crate::common::tasks::{FOUR_MOVES, blocks, handed_in, manual, played, question, start};
 use serde_json::json;
+use std::io::{Cursor, Write};
 
 #[test]
 fn the_example_in_the_docs_prints_what_it_shows() {
@@ -45,6 +46,62 @@ fn mark_reads_the_encodings_of_spreadsheets() {
     for bytes in [utf16(&list), utf16(&format!("\u{feff}{list}")), encoding_rs::GBK.encode(&list).0.into_owned()] {
         let report = one_object(&run_cli_with(&["mark", &handed_in(&start(&manual())), "-", "--json"], &bytes).stdout);
         assert_eq!((&report["marks"][0]["name"], &report["solved"]), (&json!("第一位学生"), &json!(1)));
+    }
+}
+
+fn zipped(files: &[(&str, &[u8])]) -> Vec<u8> {
+    let mut zip = zip::ZipWriter::new(Cursor::new(Vec::new()));
+    for (name, content) in files {
+        zip.start_file(*name, zip::write::SimpleFileOptions::default()).expect("an entry");
+        zip.write_all(content).expect("memory");
+    }
+    zip.finish().expect("a zip").into_inner()
+}
+
+/// Builds a workbook whose first sheet is empty. The second has a title row, then learners in rows 3 and 4.
+/// The second learner's link is behind a text.
+fn workbook(link: &str) -> Vec<u8> {
+    const TYPE: &str = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
+    let related = |id, kind, target| format!(r#"<Relationship Id="{id}" Type="{TYPE}/{kind}" Target="{target}"/>"#);
+    let list = |entries: String| format!("<Relationships>{entries}</Relationships>");
+    let text = |cell: &str, text: &str| format!(r#"<c r="{cell}" t="inlineStr"><is><t>{text}</t></is></c>"#);
+    let titles = text("A1", "Name") + &text("B1", "Student ID") + &text("D1", "Link");
+    let learner = text("A3", "Lee, \"Ann\"") + r#"<c r="B3"><v>20261</v></c>"# + &text("D3", &format!("Here:\n{link}"));
+    let second = text("A4", "Bo") + &text("D4", "my run");
+    let rows = format!(r#"<row r="1">{titles}</row><row r="3">{learner}</row><row r="4">{second}</row>"#);
+    let fragment = link.split_once('#').expect("a fragment").1;
+    let hyperlinks = format!(r#"<hyperlinks><hyperlink ref="D4" location="{fragment}"/></hyperlinks>"#);
+    let sheets = r#"<sheet name="Notes" sheetId="1" r:id="a"/><sheet name="Class" sheetId="2" r:id="b"/>"#;
+    let sheet_files = related("a", "worksheet", "worksheets/1.xml") + &related("b", "worksheet", "worksheets/2.xml");
+    zipped(&[
+        ("_rels/.rels", list(related("w", "officeDocument", "xl/workbook.xml")).as_bytes()),
+        ("xl/workbook.xml", format!(r#"<workbook xmlns:r="{TYPE}"><sheets>{sheets}</sheets></workbook>"#).as_bytes()),
+        ("xl/_rels/workbook.xml.rels", list(sheet_files).as_bytes()),
+        ("xl/worksheets/1.xml", b"<worksheet><sheetData></sheetData></worksheet>"),
+        ("xl/worksheets/2.xml", format!("<worksheet><sheetData>{rows}</sheetData>{hyperlinks}</worksheet>").as_bytes()),
+    ])
+}
+
+#[test]
+fn mark_reads_workbooks_and_zips() {
+    let (task, link) = (handed_in(&start(&manual())), handed_in(&played(&manual(), FOUR_MOVES)));
+    let csv = format!("Name,Student ID,Link\n\n\"Lee, \"\"Ann\"\"\",20261,{link}\nBo,,{link}\n");
+    let from_macos = zipped(&[("Form.csv", csv.as_bytes()), ("__MACOSX/._Form.csv", b"\0")]);
+    for bytes in [workbook(&link), from_macos, zipped(&[("class/Form.XLSX", &workbook(&link))])] {
+        let ran = run_cli_with(&["mark", &task, "-", "--json"], &bytes);
+        assert_eq!((ran.status, ran.stderr.as_str()), (Some(SUCCESS), ""));
+        let report = one_object(&ran.stdout);
+        assert_eq!((&report["solved"], &report["total"]), (&json!(2), &json!(2)));
+        let mark = &report["marks"][0];
+        let found = json!([mark["name"], mark["id"], mark["line"], mark["solved"]]);
+        assert_eq!(found, json!(["Lee, \"Ann\"", "20261", 3, true]));
+    }
+    for (files, cause) in [
+        (&[("a.csv", csv.as_bytes()), ("b.csv", csv.as_bytes())][..], "several lists: a.csv, b.csv."),
+        (&[("content.xml", csv.as_bytes())], "no class list"),
+    ] {
+        let ran = run_cli_with(&["mark", &task, "-"], &zipped(files));
+        assert!(ran.status == Some(BAD_INPUT) && ran.stderr.contains(cause), "{ran:?}");
     }
 }
 

@@ -134,7 +134,7 @@ fn markdown_blocks_are_played_and_reported_with_file_line_numbers() {
         );
         let output = run_cli(&["run", &path]);
         assert_eq!((output.status, &output.stderr), (Some(EXPECTATION_FAILED), &failures));
-        let total = "1 of 2 scenarios passed, 1 failed; 2 of 4 expectations held";
+        let total = &format!("1 of 2 scenarios failed ({path}:17); 2 of 4 expectations held");
         let headings: Vec<&str> = output.stdout.lines().filter(|line| !line.starts_with(' ')).collect();
         assert_eq!(headings, [&format!("ok      {path}:4: Fine"), &format!("FAILED  {path}:17"), "", total]);
 
@@ -211,7 +211,7 @@ fn errors_of_all_files_are_reported() {
     let places_expected = ["a.paxos:2:7", "a.paxos:3:7", "b.paxos:2:1"].map(|place| format!("{folder}/{place}"));
     assert_eq!(places, places_expected);
     let empty = self::folder("empty", &[("readme.txt", "")]);
-    let none = "this folder has no .paxos file and no scenario in Markdown.";
+    let none = "this folder has no .paxos file and no scenario in a document.";
     check_error(&run_cli(&["run", &empty]), &format!("{empty}: {none}"));
 }
 

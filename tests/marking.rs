@@ -100,6 +100,7 @@ fn names_and_marks(list: &str) -> String {
     let link = handed_in(&played(&manual(), FOUR_MOVES));
     let code = link.split_once('#').expect("a fragment").1;
     let text = list.replace("LINK", &link).replace("CODE", code).replace("OTHER", &handed_in(&start(&timed())));
+    let text = text.replace("TASK", &handed_in(&start(&manual())));
     let row = |mark: &Mark| format!("{}{}", mark.name, if mark.is_solved() { '+' } else { '-' });
     marks(&manual(), &text).iter().map(row).collect::<Vec<_>>().join("|")
 }
@@ -164,6 +165,48 @@ fn exports_of_forms_give_one_name_for_each_learner() {
     ] {
         assert_eq!(names_and_marks(list), expected, "{list}");
     }
+}
+
+#[test]
+fn the_teachers_link_is_neither_a_learner_nor_a_learners_work() {
+    for (list, expected) in [
+        ("Name,Question 1,Response 1\ns01,Solve TASK and paste.,LINK\ns02,Solve TASK and paste.,TASK", "s01+|s02-"),
+        ("Name,Question 1,Response 1\ns01,Solve TASK,LINK", "s01+"),
+        ("Name,Question 1,Response 1,Right answer 1\ns01,TASK,LINK,LINK\ns02,TASK,-,LINK", "s01+|s02-"),
+        ("s01 I opened TASK and got LINK", "s01 I opened+"),
+        ("Name,Task 1,Task 2\ns01,LINK,OTHER\ns02,LINK,", "s01+|s02+"),
+        ("name,id,901: Solve TASK and paste your link,score\ns01,11,LINK,0\ns02,12,,0", "s01+|s02-"),
+        ("Name,\"Open this:\nTASK\nThen paste, please\"\ns01,LINK", "s01+"),
+        ("Your name,Open TASK and paste\ns01,LINK\ns02,", "s01+|s02-"),
+        ("Student,Open TASK and paste\ns01,LINK", "s01+"),
+        ("Horodateur,Qui ?,Ouvrez TASK\n02/03/2026 10:10:01,s01,LINK", "s01+"),
+        ("Q1,Q2\nYour name,Open TASK\n\"{\"\"ImportId\"\":1}\",\"{\"\"ImportId\"\":2}\"\ns01,LINK", "s01+"),
+        ("Zeitstempel;Wer?;Löse TASK\n2.3.2026 10:10;s01;LINK\n2.3.2026 10:11;s02;LINK", "s01+|s02+"),
+    ] {
+        assert_eq!(names_and_marks(list), expected, "{list}");
+    }
+    let (task, solved) = (handed_in(&start(&manual())), handed_in(&played(&manual(), FOUR_MOVES)));
+    let list = format!("Name,Question,Response\ns01,{task},{solved}\ns02,{task},-\ns03,{task},#p1.AAAA");
+    let outcomes: Vec<_> = marks(&manual(), &list).iter().map(|mark| mark.outcome).collect();
+    assert_eq!(outcomes, [Outcome::Solved, Outcome::NoLink, Outcome::BrokenLink]);
+}
+
+#[test]
+fn student_numbers_are_kept() {
+    let link = handed_in(&played(&manual(), FOUR_MOVES));
+    for (titles, cells, learner) in [
+        ("Name,Your student ID", "s01,0042", "s01 (0042)"),
+        ("name,id,sis_id", "s01,11,s11", "s01 (s11)"),
+        ("1、姓名,2、你的学号", "甲,2026001", "甲 (2026001)"),
+        ("ID,Name", "1,s01", "s01"),
+        ("ID,Start time,Name", "7,3/2/26 10:10:01,s01", "s01"),
+        ("Student ID", "20261", "20261"),
+    ] {
+        assert_eq!(marks(&manual(), &format!("{titles},Link\n{cells},{link}"))[0].learner(), learner);
+    }
+    let namesakes = marks(&manual(), &format!("Name,Student ID,Link\ns01,20261,{link}\ns01,20262,{link}"));
+    let csv = to_csv(&marker(&manual()), &namesakes);
+    assert!(csv.ends_with(",id\r\ns01,yes,4,4,solved,,,20261\r\ns01,yes,4,4,solved,,,20262\r\n"), "{csv}");
 }
 
 #[test]

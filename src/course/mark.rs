@@ -92,6 +92,8 @@ impl Outcome {
 #[non_exhaustive]
 pub struct Mark {
     pub name: String,
+    /// The student number, if the list has a column for it.
+    pub id: Option<String>,
     pub email: Option<String>,
     /// The 1-based line in the class list.
     pub line: usize,
@@ -105,6 +107,14 @@ pub struct Mark {
 }
 
 impl Mark {
+    /// Returns the name, followed by the student number if there is one.
+    pub fn learner(&self) -> String {
+        match self.id.as_ref().filter(|id| **id != self.name) {
+            Some(id) => format!("{} ({id})", self.name),
+            None => self.name.clone(),
+        }
+    }
+
     pub fn is_solved(&self) -> bool {
         self.outcome == Outcome::Solved
     }
@@ -160,7 +170,13 @@ impl ClassMarker {
     pub fn mark(&self, submission: &Submission) -> Mark {
         let unnamed = || fill(self.words().unnamed, &[("line", &submission.line)]);
         let blank = Mark {
-            name: submission.name.clone().or(submission.email.clone()).unwrap_or_else(unnamed),
+            name: submission
+                .name
+                .clone()
+                .or(submission.email.clone())
+                .or(submission.id.clone())
+                .unwrap_or_else(unnamed),
+            id: submission.id.clone(),
             email: submission.email.clone(),
             line: submission.line,
             outcome: Outcome::Solved,
@@ -211,16 +227,25 @@ impl ClassMarker {
         Ok(Mark { note: notes.join(self.lang.pick(" ", "")), ..mark })
     }
 
-    /// Decodes the row's link. A form may collect several tasks in one row, so prefer the link to this task.
+    /// Decodes the row's link. A form may collect several tasks in one row, and may repeat the teacher's link in each.
     fn link_of(&self, submission: &Submission) -> Result<RunLink, Rejection> {
-        let rank = |link: &Result<RunLink, _>| match link {
-            Ok(link) if asks(&link.scenario).eq(asks(&self.handout)) => 0,
-            Err(_) => 1,
-            Ok(_) => 2,
+        let rank = |link: &Result<RunLink, _>, is_in_every_row: bool| match link {
+            Ok(link) if !asks(&link.scenario).eq(asks(&self.handout)) => Some(4),
+            Ok(link) if self.is_untouched(link) => (!is_in_every_row).then_some(3),
+            Err(_) => Some(2),
+            Ok(_) => Some(u8::from(is_in_every_row)),
         };
-        let link = submission.links().min_by_key(rank);
-        let link = link.ok_or_else(|| (Outcome::NoLink, self.words().no_link.to_owned()))?;
+        let ranked =
+            submission.links().filter_map(|(link, is_in_every_row)| Some((rank(&link, is_in_every_row)?, link)));
+        let best = ranked.min_by_key(|(rank, _)| *rank);
+        let (_, link) = best.ok_or_else(|| (Outcome::NoLink, self.words().no_link.to_owned()))?;
         link.map_err(|error| (Outcome::BrokenLink, link_problem_text(self.lang, &error)))
+    }
+
+    /// Whether the link shows the task without any move or answer.
+    fn is_untouched(&self, link: &RunLink) -> bool {
+        let has_answer = QuestionLines::all(link.scenario.body.iter()).iter().any(|question| question.pick().is_some());
+        link.branch == 0 && !has_answer && link.scenario.commands().eq(self.handout.commands())
     }
 
     fn check_settings(&self, settings: &Settings) -> Result<(), Rejection> {

@@ -16,7 +16,7 @@ pub fn is_folder(file: &OsStr) -> bool {
     file != STDIN && Path::new(file).is_dir()
 }
 
-/// Reads the files in order. A folder stands for all scenarios in it, including those in Markdown.
+/// Reads the files in order. A folder stands for all scenarios in it, including those in documents.
 ///
 /// # Errors
 /// Returns the errors of all files in one message.
@@ -47,10 +47,10 @@ pub fn read(files: &[OsString]) -> Result<Vec<InputFile>, CliError> {
 }
 
 fn no_scenarios_error(folder: &OsStr) -> CliError {
-    CliError(format!("{}: this folder has no .paxos file and no scenario in Markdown.", folder.to_string_lossy()))
+    CliError(format!("{}: this folder has no .paxos file and no scenario in a document.", folder.to_string_lossy()))
 }
 
-/// Recursively collects scenario and Markdown files, sorted by name. Skips hidden entries and symbolic links.
+/// Recursively collects scenario files and documents, sorted by name. Skips hidden entries and symbolic links.
 fn find(folder: &Path, depth_left: usize, found: &mut Vec<PathBuf>) -> Result<(), CliError> {
     let failure = |words: &str| CliError(format!("{}: {words}", folder.display()));
     let entries = fs::read_dir(folder).map_err(|error| failure(&error.to_string()))?;

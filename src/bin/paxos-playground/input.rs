@@ -1,6 +1,6 @@
-//! Reads the FILE argument, which is a scenario, a Markdown document or a link.
+//! Reads the FILE argument, which is a scenario, a document with scenarios in it, or a link.
 
-use super::markdown::{self, FencedBlock};
+use super::document::{DocumentKind, Excerpt, FIRST_LINE};
 use super::output::{self, CliError};
 use paxos_playground::scenario::{Bilingual, Problem, Scenario, ScenarioError, parse_all};
 use paxos_playground::session::Session;
@@ -16,18 +16,21 @@ const MAX_FILE_BYTES: usize = 4 * 1024 * 1024;
 pub const STDIN: &str = "-";
 
 /// The help line of FILE.
-pub const SUMMARY: &str = "A scenario, a Markdown file or a quoted link; - reads stdin";
+pub const SUMMARY: &str = "A scenario, a Markdown or HTML file, or a quoted link; - reads stdin";
 
 /// The help paragraph about FILE.
 pub const HELP: &str = "\
-In Markdown, every fenced block marked “paxos” is a scenario. Line numbers refer to the whole file.";
+In Markdown, MDX, HTML, notebooks, reStructuredText and AsciiDoc, every code block marked “paxos” is
+a scenario, and so is the text of every <paxos-playground>. Line numbers refer to the whole file.";
+
+const OVERLOOKED: &str = "this scenario is skipped, because it is not in a code block marked “paxos”.";
 
 /// A file whose scenarios all parsed.
 pub struct InputFile {
     /// The file's name in messages.
     pub name: String,
-    /// Whether the file is Markdown, the only format that can contain several scenarios.
-    pub is_markdown: bool,
+    /// Whether the file is Markdown or another document, which can contain several scenarios.
+    pub is_document: bool,
     /// The file's scenarios, at least one. Their line numbers refer to the whole file.
     pub scenarios: Vec<LocatedScenario>,
 }
@@ -51,12 +54,12 @@ impl LocatedScenario {
 impl InputFile {
     /// Returns the prefix for messages about a scenario: `FILE`, or `FILE:LINE` in Markdown.
     pub fn location(&self, located: &LocatedScenario) -> String {
-        if self.is_markdown { format!("{}:{}", self.name, located.line) } else { self.name.clone() }
+        if self.is_document { format!("{}:{}", self.name, located.line) } else { self.name.clone() }
     }
 
     /// Returns the line above a search's result. Only Markdown needs one, because it can have several scenarios.
     pub fn heading(&self, located: &LocatedScenario) -> String {
-        if self.is_markdown { format!("{}:\n", output::printable(&self.location(located))) } else { String::new() }
+        if self.is_document { format!("{}:\n", output::printable(&self.location(located))) } else { String::new() }
     }
 }
 
@@ -75,11 +78,15 @@ pub fn read(file: &OsStr) -> Result<InputFile, CliError> {
         let message = "the file has no scenario. In Markdown, put each scenario in a fenced block marked “paxos”.";
         CliError(format!("{}: {message}", if file == STDIN { "stdin" } else { &name }))
     };
-    read_if_any(file)?.ok_or_else(none)
+    read_scenarios(file, false)?.ok_or_else(none)
 }
 
-/// Like [`read`], but returns `None` for Markdown without scenarios.
+/// Like [`read`], but returns `None` for a document without scenarios.
 pub fn read_if_any(file: &OsStr) -> Result<Option<InputFile>, CliError> {
+    read_scenarios(file, true)
+}
+
+fn read_scenarios(file: &OsStr, may_have_none: bool) -> Result<Option<InputFile>, CliError> {
     if let Some(link) =
         file.to_str().filter(|name| is_link(name) && !may_hold_scenarios(file) && !Path::new(file).exists())
     {
@@ -88,10 +95,13 @@ pub fn read_if_any(file: &OsStr) -> Result<Option<InputFile>, CliError> {
     let (name, text) = text(file)?;
     // Strip the byte order mark, which would hide a Markdown fence in the first line.
     let text = text.strip_prefix('\u{feff}').unwrap_or(&text);
-    let blocks = markdown::blocks(text);
-    let is_markdown = is_named_markdown(file) || !blocks.is_empty();
-    let scenarios = match (is_markdown, blocks.as_slice()) {
-        (true, []) => return Ok(None),
+    // A scenario may mention the element in a caption.
+    let kind = document_kind(file);
+    let is_scenario = kind.is_none() && parse_all(text).is_ok();
+    let blocks = if is_scenario { Vec::new() } else { kind.unwrap_or(DocumentKind::Markdown).scenarios(text) };
+    let is_document = kind.is_some() || !blocks.is_empty();
+    let scenarios = match (is_document, blocks.as_slice()) {
+        (true, []) if !may_have_none => return Ok(None),
         (true, blocks) => parse_blocks(blocks, &name)?,
         (false, _) if is_link(text) => return read_link(name, text).map(Some),
         (false, _) => vec![LocatedScenario {
@@ -100,14 +110,19 @@ pub fn read_if_any(file: &OsStr) -> Result<Option<InputFile>, CliError> {
             linked_run: None,
         }],
     };
-    Ok(Some(InputFile { name, is_markdown, scenarios }))
+    if is_document {
+        for line in kind.unwrap_or(DocumentKind::Markdown).overlooked_lines(text, &blocks) {
+            output::print_note(Some(&format!("{name}:{line}")), OVERLOOKED);
+        }
+    }
+    Ok((!scenarios.is_empty()).then_some(InputFile { name, is_document, scenarios }))
 }
 
 /// Whether the text is a link, possibly a damaged one. A scenario that mentions a link in a comment does not count.
 fn is_link(text: &str) -> bool {
     let first = text.split_whitespace().next().unwrap_or_default();
     let is_marked = first.starts_with("p1.") || first.contains("#p1") || first.contains("://");
-    is_marked && !text.to_lowercase().contains("paxos 1")
+    is_marked && !text.to_lowercase().contains(FIRST_LINE)
 }
 
 /// Reads a link's run with all its branches. Line numbers match the output of `text LINK --all-branches`.
@@ -119,7 +134,7 @@ fn read_link(name: String, link: &str) -> Result<InputFile, CliError> {
     let scenario = parse_all(&opened.session.text(true)).map_err(|errors| syntax_errors(&name, &errors))?;
     Ok(InputFile {
         name,
-        is_markdown: false,
+        is_document: false,
         scenarios: vec![LocatedScenario { scenario, line: 1, linked_run: Some(opened.session) }],
     })
 }
@@ -193,22 +208,26 @@ fn utf8(bytes: Vec<u8>, name: &str) -> Result<String, CliError> {
     })
 }
 
-fn is_named_markdown(file: &OsStr) -> bool {
-    has_extension(file, &["md", "markdown"])
+fn document_kind(file: &OsStr) -> Option<DocumentKind> {
+    DocumentKind::of_extension(Path::new(file).extension()?.to_str()?)
 }
 
-/// Whether the file has the extension of a scenario or of Markdown.
+/// Whether the file's extension says that it can hold scenarios.
+///
+/// A folder may also have other documents from other tools, in any encoding and of any size. So those count only
+/// if they have a scenario's first line.
 pub fn may_hold_scenarios(file: &OsStr) -> bool {
-    has_extension(file, &["paxos"]) || is_named_markdown(file)
-}
-
-fn has_extension(file: &OsStr, endings: &[&str]) -> bool {
-    let ending = Path::new(file).extension();
-    ending.is_some_and(|ending| endings.iter().any(|known| ending.eq_ignore_ascii_case(known)))
+    match document_kind(file) {
+        None => Path::new(file).extension().is_some_and(|extension| extension.eq_ignore_ascii_case("paxos")),
+        Some(DocumentKind::Markdown | DocumentKind::Mdx) => true,
+        Some(_) => bytes(file, MAX_FILE_BYTES).is_ok_and(|bytes| {
+            utf16(&bytes).unwrap_or_else(|| String::from_utf8_lossy(&bytes).into_owned()).contains(FIRST_LINE)
+        }),
+    }
 }
 
 /// Parses every block and collects the errors of all of them.
-fn parse_blocks(blocks: &[FencedBlock], name: &str) -> Result<Vec<LocatedScenario>, CliError> {
+fn parse_blocks(blocks: &[Excerpt], name: &str) -> Result<Vec<LocatedScenario>, CliError> {
     let (mut scenarios, mut errors) = (Vec::new(), Vec::new());
     for block in blocks {
         match parse_block(block, name) {
@@ -220,7 +239,7 @@ fn parse_blocks(blocks: &[FencedBlock], name: &str) -> Result<Vec<LocatedScenari
 }
 
 /// Parses a block and maps its line numbers to the Markdown document.
-fn parse_block(block: &FencedBlock, name: &str) -> Result<LocatedScenario, CliError> {
+fn parse_block(block: &Excerpt, name: &str) -> Result<LocatedScenario, CliError> {
     let mut scenario = parse_all(&block.text).map_err(|mut errors| {
         let is_fragment = matches!(errors.as_slice(), [ScenarioError { problem: Problem::NoVersion { .. }, .. }]);
         for error in &mut errors {

@@ -46,7 +46,7 @@ pub fn main(args: &LinkArgs) -> Result<CliOutcome, CliError> {
             output::print_note(Some(&location), "the link leaves out the model solution.");
         }
         let link = args.page.link(&scenario).map_err(|error| CliError(format!("{location}: {error}")))?;
-        let line = if input.is_markdown { format!("{}: ", located.line) } else { String::new() };
+        let line = if input.is_document { format!("{}: ", located.line) } else { String::new() };
         links += &format!("{line}{link}\n");
     }
     output::write(links.as_bytes())

@@ -1,13 +1,12 @@
 //! `mark TASK ANSWERS` marks the links that a class handed in.
 
 use super::color::{BAD, GOOD, paint};
-use super::help;
 use super::input::{self, STDIN};
 use super::output::{self, CliError, CliOutcome};
-use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
+use super::{class_file, help};
 use clap::{Args, ValueHint};
-use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
-use paxos_playground::course::mark::{ClassMarker, MAX_LIST_BYTES, Mark, Submission, read_class_list, to_csv};
+use encoding_rs::Encoding;
+use paxos_playground::course::mark::{ClassMarker, Mark, Submission, read_class_list, to_csv};
 use paxos_playground::i18n::Lang;
 use serde_json::json;
 use std::ffi::{OsStr, OsString};
@@ -16,7 +15,7 @@ use unicode_width::UnicodeWidthStr;
 const EXAMPLES: &[&str] =
     &["paxos-playground mark task.paxos answers.csv", "paxos-playground mark task.paxos answers.csv --csv > marks.csv"];
 
-const DETAILS: &str = r#"ANSWERS can be typed, or exported from a form or a spreadsheet with commas, semicolons or tabs.
+const DETAILS: &str = r#"ANSWERS can be typed, or exported from a form or a spreadsheet as CSV, a zipped CSV or .xlsx.
 A header row, other columns and empty rows are fine.
 
 Each row of the table has the name, whether the task is solved, the right answers or the moves used,
@@ -24,7 +23,7 @@ and a note. Every link is replayed in TASK, so changed settings or goals solve n
 
 JSON:
   {"solved": 1, "total": 1, "questions": 0, "moves_allowed": 4,
-   "marks": [{"name": "s01", "email": null, "line": 1, "solved": true, "moves": 4,
+   "marks": [{"name": "s01", "id": null, "email": null, "line": 1, "solved": true, "moves": 4,
               "right": null, "answers": [], "outcome": "solved", "note": ""}]}
 
 Exit status:
@@ -83,17 +82,7 @@ fn read_task(file: &OsStr) -> Result<ClassMarker, CliError> {
 }
 
 fn read_list(file: &OsStr, encoding: Option<&'static Encoding>) -> Result<Vec<Submission>, CliError> {
-    let (name, bytes) = input::bytes_up_to(file, MAX_LIST_BYTES)?;
-    let known = encoding.or_else(|| unicode_encoding(&bytes));
-    let (text, used, _) = known.unwrap_or_else(|| guessed_encoding(&bytes)).decode(&bytes);
-    // A stray zero byte in one learner's row must not reject the list, so look only at the file's signature.
-    if text.starts_with("PK\u{3}\u{4}") || text.starts_with("%PDF") || text.chars().take(16).any(|one| one == '\0') {
-        return Err(CliError(format!("{name}: this file is not plain text. Save the spreadsheet as CSV in UTF-8.")));
-    }
-    if known.is_none() {
-        let used = used.name();
-        output::print_note(Some(&name), &format!("read as {used}. If the names look wrong, pass --encoding."));
-    }
+    let (name, text) = class_file::read(file, encoding)?;
     read_class_list(&text).map_err(|error| CliError(format!("{name}: {}", error.text(Lang::En))))
 }
 
@@ -102,27 +91,10 @@ fn named_encoding(name: &str) -> Result<&'static Encoding, &'static str> {
         .ok_or("expected an encoding, such as utf-8, gbk or windows-1252")
 }
 
-/// Recognizes UTF-8 and UTF-16. Links are ASCII, so in UTF-16 most of the high bytes are zero.
-fn unicode_encoding(bytes: &[u8]) -> Option<&'static Encoding> {
-    let is_zero_from = |start| bytes.iter().skip(start).step_by(2).filter(|byte| **byte == 0).count() > bytes.len() / 4;
-    match Encoding::for_bom(bytes) {
-        Some((encoding, _)) => Some(encoding),
-        None if is_zero_from(1) => Some(UTF_16LE),
-        None if is_zero_from(0) => Some(UTF_16BE),
-        None => str::from_utf8(bytes).is_ok().then_some(UTF_8),
-    }
-}
-
-fn guessed_encoding(bytes: &[u8]) -> &'static Encoding {
-    let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
-    detector.feed(bytes, true);
-    detector.guess(None, Utf8Detection::Deny)
-}
-
 fn to_table(marker: &ClassMarker, marks: &[Mark]) -> String {
     let cells = |mark: &Mark| {
         let solved = if mark.is_solved() { "yes" } else { "no" };
-        [vec![mark.name.clone(), solved.to_owned()], marker.scores(mark)].concat()
+        [vec![mark.learner(), solved.to_owned()], marker.scores(mark)].concat()
     };
     let rows: Vec<_> = marks.iter().map(cells).collect();
     let width =
@@ -148,6 +120,7 @@ fn to_json(marker: &ClassMarker, marks: &[Mark]) -> serde_json::Value {
     let row = |mark: &Mark| {
         json!({
             "name": mark.name,
+            "id": mark.id,
             "email": mark.email,
             "line": mark.line,
             "solved": mark.is_solved(),

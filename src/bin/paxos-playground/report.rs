@@ -75,7 +75,7 @@ impl<R> FileReport<R> {
     /// scenarios.
     pub fn new(input: &InputFile, mut reports: Vec<LocatedReport<R>>) -> Self {
         match reports.pop() {
-            Some(only) if !input.is_markdown => FileReport::Scenario(only.report),
+            Some(only) if !input.is_document => FileReport::Scenario(only.report),
             last => {
                 reports.extend(last);
                 FileReport::Markdown { scenarios: reports }

@@ -1,6 +1,7 @@
 //! `run FILE` plays a scenario and checks its expectations.
 
 use super::color::{BAD, GOOD, STRONG, paint};
+use super::describe::first_few;
 use super::input::{self, InputFile, LocatedScenario};
 use super::output::{self, CliError, CliOutcome, printable};
 use super::play::{PlayedScenario, Transcript, play};
@@ -19,8 +20,8 @@ const EXAMPLES: &[&str] = &[
     "paxos-playground examples zab-trunc | paxos-playground run - --no-pings",
 ];
 
-const DETAILS: &str = r#"For a folder, every .paxos file and every scenario in Markdown is played. Several scenarios get one
-line each, details if they fail, and a total.
+const DETAILS: &str = r#"For a folder, every .paxos file and every scenario in a document is played. Several scenarios get
+one line each, details if they fail, and a total.
 
 Each branch is played to its last line. End it with a “run” line to play the remaining events.
 A bare “run” waits 20000 ticks at most, and a branch has 1500000 events at most.
@@ -76,7 +77,8 @@ pub struct RunArgs {
 #[derive(Default)]
 struct Total {
     scenarios: usize,
-    failed: usize,
+    /// The location of each scenario that failed.
+    failed: Vec<String>,
     expectations: usize,
     held: usize,
 }
@@ -92,7 +94,7 @@ pub fn main(args: &RunArgs) -> Result<CliOutcome, CliError> {
             progress.update_terminal(total.scenarios as u64, &format!("playing {}", input.location(located)));
             let played = args.play(located);
             let has_failed = progress.suspend(|| args.report(input, located, &played, count > 1))?;
-            total.add(&played, has_failed);
+            total.add(&played, has_failed.then(|| input.location(located)));
             of_file.extend(args.json.then(|| LocatedReport { line: located.line, report: RunReport::from(&played) }));
         }
         reports.push(NamedReport { file: input.name.clone(), report: FileReport::new(input, of_file) });
@@ -103,7 +105,7 @@ pub fn main(args: &RunArgs) -> Result<CliOutcome, CliError> {
     } else if count > 1 {
         output::print(&total.to_text())?;
     }
-    Ok(if total.failed == 0 { CliOutcome::Success } else { CliOutcome::Refuted })
+    Ok(if total.failed.is_empty() { CliOutcome::Success } else { CliOutcome::Refuted })
 }
 
 impl RunArgs {
@@ -168,18 +170,20 @@ impl RunArgs {
 }
 
 impl Total {
-    fn add(&mut self, played: &PlayedScenario, has_failed: bool) {
+    fn add(&mut self, played: &PlayedScenario, failed_at: Option<String>) {
         self.scenarios += 1;
-        self.failed += usize::from(has_failed);
+        self.failed.extend(failed_at);
         self.expectations += played.expectations.len();
         self.held += passed(played);
     }
 
     fn to_text(&self) -> String {
-        let Self { scenarios, failed, expectations, held } = *self;
-        let verdict = match failed {
+        let Self { scenarios, failed, expectations, held } = self;
+        let verdict = match failed.len() {
             0 => paint(GOOD, &format!("{scenarios} of {scenarios} scenarios passed")),
-            _ => paint(BAD, &format!("{} of {scenarios} scenarios passed, {failed} failed", scenarios - failed)),
+            count => {
+                paint(BAD, &format!("{count} of {scenarios} scenarios failed ({})", printable(&first_few(failed))))
+            }
         };
         match expectations {
             0 => format!("\n{verdict}\n"),

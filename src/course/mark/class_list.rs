@@ -2,7 +2,9 @@
 
 use super::MarkError;
 use super::cells::{Row, find_link, find_links, has_address, is_email, is_timestamp, link_word, rows};
-use super::header::{Column, MAX_TITLE_ROWS, columns, find_header};
+use super::header::{
+    Column, MAX_TITLE_ROWS, columns, find_header, id_column, is_solution_title, linked_header, without_codes,
+};
 use crate::i18n::naming::shortened;
 use crate::scenario::link::{LinkError, RunLink, decode};
 use std::collections::BTreeMap;
@@ -21,17 +23,28 @@ pub struct Submission {
     /// The 1-based line in the list.
     pub line: usize,
     pub name: Option<String>,
+    /// The student number, if the list has a column for it.
+    pub id: Option<String>,
     pub email: Option<String>,
-    /// Whether another row has the same name.
+    /// Whether another row has the same name and student number.
     pub(super) is_repeated: bool,
-    /// Each link from its `p1.` on, with the text that follows it in its cell.
-    links: Vec<String>,
+    links: Vec<ListedLink>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+struct ListedLink {
+    /// The link from its `p1.` on, with the text that follows it in its cell.
+    text: String,
+    /// Whether its column has the same text for every learner, as the column with the question has.
+    is_in_every_row: bool,
 }
 
 impl Submission {
-    pub(super) fn links(&self) -> impl Iterator<Item = Result<RunLink, LinkError>> {
+    /// Decodes each link, and says whether every row has it.
+    pub(super) fn links(&self) -> impl Iterator<Item = (Result<RunLink, LinkError>, bool)> {
         // The rest of the cell is usually a remark, but it can be the rest of a wrapped link.
-        self.links.iter().map(|text| decode(link_word(text)).or_else(|error| decode(text).map_err(|_| error)))
+        let decoded = |text: &str| decode(link_word(text)).or_else(|error| decode(text).map_err(|_| error));
+        self.links.iter().map(move |link| (decoded(&link.text), link.is_in_every_row))
     }
 }
 
@@ -45,13 +58,18 @@ pub fn read_class_list(text: &str) -> Result<Vec<Submission>, MarkError> {
     }
     let text = text.replace("\r\n", "\n").replace('\u{feff}', "");
     let lines: Vec<_> = text.split(['\n', '\r', '\u{2028}', '\u{2029}']).collect();
-    // A learner takes two rows if the link stands below the name.
-    let rows: Vec<_> = rows(&lines).filter(has_content).take(2 * (MAX_ROWS + MAX_TITLE_ROWS + 1)).collect();
+    let rows = filled_rows(&lines);
     let (start, titles) = find_header(&rows).map_or((0, &[][..]), |index| (index + 1, &rows[index].cells[..]));
-    let columns = columns(titles, &rows[start..]);
+    let learners: Vec<_> = rows[start..].iter().filter(|row| row.cells != titles).collect();
+    let layout = Layout {
+        columns: columns(titles, &rows[start..]),
+        id: id_column(titles, &rows[start..]),
+        constant: constant_columns(&learners),
+        solutions: (0..titles.len()).filter(|column| is_solution_title(&titles[*column])).collect(),
+    };
     let mut list: Vec<Submission> = Vec::new();
-    for row in rows[start..].iter().filter(|row| row.cells != titles) {
-        let read = submission(row, &columns);
+    for row in learners {
+        let read = submission(row, &layout);
         let is_bare_link = row.cells.len() == 1 && read.name.is_none() && read.email.is_none();
         match list.last_mut() {
             Some(above) if is_bare_link && above.links.is_empty() && above.line + 1 == row.line => {
@@ -68,11 +86,49 @@ pub fn read_class_list(text: &str) -> Result<Vec<Submission>, MarkError> {
     }
 }
 
+/// What the columns of a list hold.
+struct Layout {
+    columns: Vec<Column>,
+    id: Option<usize>,
+    /// The result of [`constant_columns`].
+    constant: Vec<usize>,
+    /// The columns with the teacher's solution.
+    solutions: Vec<usize>,
+}
+
+/// Splits the lines into rows. Takes the links out of the header, where some forms quote the question.
+fn filled_rows(lines: &[&str]) -> Vec<Row> {
+    // A learner takes two rows if the link stands below the name.
+    let max_rows = 2 * (MAX_ROWS + MAX_TITLE_ROWS + 1);
+    let split = |lines: &[&str]| without_codes(rows(lines).filter(has_content).take(max_rows).collect());
+    let found = split(lines);
+    let Some(header) = linked_header(&found) else { return found };
+    let (start, end) = (found[header].line - 1, found.get(header + 1).map_or(lines.len(), |next| next.line - 1));
+    let unlinked = |line: &&str| {
+        let links = find_links(line).take(MAX_LINKS);
+        links.fold((*line).to_owned(), |line, link| line.replace(link_word(link), " link"))
+    };
+    let titles: Vec<String> = lines[start..end].iter().map(unlinked).collect();
+    split(&[&lines[..start], &titles.iter().map(String::as_str).collect::<Vec<_>>(), &lines[end..]].concat())
+}
+
+/// Returns the columns that have the same link in every row, if another column has links too.
+fn constant_columns(learners: &[&Row]) -> Vec<usize> {
+    let linked = |row: &Row| row.cells.iter().filter(|cell| find_link(cell).is_some()).count();
+    let [first, _, ..] = learners else { return Vec::new() };
+    if learners.iter().all(|row| linked(row) < 2) {
+        return Vec::new();
+    }
+    let is_constant = |column: &usize| learners.iter().all(|row| row.cells.get(*column) == first.cells.get(*column));
+    let with_link = first.cells.iter().enumerate().filter(|(_, cell)| find_link(cell).is_some());
+    with_link.map(|(column, _)| column).take(MAX_LINKS).filter(is_constant).collect()
+}
+
 fn flag_repeated_names(list: &mut [Submission]) {
     let mut rows_by_name = BTreeMap::<_, Vec<_>>::new();
     for row in list {
         if let Some(name) = row.name.as_ref().or(row.email.as_ref()) {
-            rows_by_name.entry(name.to_lowercase()).or_default().push(row);
+            rows_by_name.entry((name.to_lowercase(), row.id.clone())).or_default().push(row);
         }
     }
     rows_by_name.into_values().filter(|rows| rows.len() > 1).flatten().for_each(|row| row.is_repeated = true);
@@ -84,16 +140,22 @@ fn has_content(row: &Row) -> bool {
     row.filled().next().is_some_and(|first| !is_remark(first) || row.filled().any(|cell| has_address(cell)))
 }
 
-fn submission(row: &Row, columns: &[Column]) -> Submission {
+fn submission(row: &Row, Layout { columns, id, constant, solutions }: &Layout) -> Submission {
+    let own_cells = row.cells.iter().enumerate().filter(|(column, _)| !solutions.contains(column));
+    let links = own_cells.flat_map(|(column, cell)| {
+        let is_in_every_row = constant.contains(&column);
+        find_links(cell).map(move |text| ListedLink { text: text.to_owned(), is_in_every_row })
+    });
     let named = || row.cells.iter().zip(columns).filter(|(_, column)| column.has_name());
     // If the learner gave no name, the other cells would make up a false one.
     let is_left_blank = named().count() > 0 && named().all(|(cell, _)| cell.is_empty());
     Submission {
         line: row.line,
         name: titled_name(&row.cells, columns).or_else(|| guessed_name(&row.cells, columns).filter(|_| !is_left_blank)),
+        id: joined(id.and_then(|column| row.cells.get(column)).map(|cell| without_address(cell)).into_iter()),
         email: joined(row.cells.iter().map(String::as_str).filter(|cell| is_email(cell)).take(1)),
         is_repeated: false,
-        links: row.cells.iter().flat_map(|cell| find_links(cell)).take(MAX_LINKS).map(str::to_owned).collect(),
+        links: links.take(MAX_LINKS).collect(),
     }
 }
 

@@ -28,6 +28,9 @@ pub fn to_csv(marker: &ClassMarker, marks: &[Mark]) -> String {
     column("outcome", &|mark| mark.outcome.word().to_owned());
     column("note", &|mark| mark.note.clone());
     column("email", &|mark| mark.email.clone().unwrap_or_default());
+    if marks.iter().any(|mark| mark.id.is_some()) {
+        column("id", &|mark| mark.id.clone().unwrap_or_default());
+    }
     rows.iter().map(|row| row.join(",") + "\r\n").collect()
 }
 

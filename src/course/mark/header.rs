@@ -1,6 +1,6 @@
-//! Finds the header row of a class list, and the columns that hold the names.
+//! Finds the header row of a class list, and the columns that hold the names and student numbers.
 
-use super::cells::{Row, is_email, is_timestamp};
+use super::cells::{Row, has_address, is_email, is_timestamp};
 
 /// The number of rows that may precede the header.
 pub(super) const MAX_TITLE_ROWS: usize = 20;
@@ -18,6 +18,15 @@ const LINK_WORDS: &str = "link links url answer answers solution submission 链�
 /// These titles name the learner if no column has a name.
 const LEARNER_TITLES: &str = "student learner pupil participant who username user studentid id 学生 学号";
 const OTHER_TITLES: &str = "timestamp email emailaddress score status 邮箱 提交时间";
+/// A title that contains one of these, apart from spaces and punctuation, stands above student numbers.
+const ID_PHRASES: &str = "studentid studentnumber studentno idnumber matricul matrícul matrikel rollnumber rollno \
+    candidatenumber registrationnumber enrollmentnumber orgdefinedid matricola numéroétudiant numérodétudiant \
+    studentnummer 学号 學號 学籍番号 학번";
+/// These titles stand above student numbers if no other does.
+const ID_TITLES: &str = "sisid sisuserid sid uid netid userid id";
+
+/// A title that begins with one of these, apart from spaces and punctuation, stands above the teacher's solution.
+const SOLUTION_PHRASES: &str = "rightanswer correctanswer modelanswer richtigeantwort 正确答案 标准答案 参考答案";
 
 /// What a column's title says about its cells.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -39,6 +48,57 @@ pub(super) fn find_header(rows: &[Row]) -> Option<usize> {
         .filter(|(_, row)| has_known_titles(row) || (titles_link(row) && stands_above_data(row, &linked)));
     // A title row such as "Course name:,Databases," can look like a header too.
     headers.min_by_key(|(_, row)| (row.filled().count() < 2, !titles_link(row))).map(|(index, _)| index)
+}
+
+/// Returns the index of the first row with a link, if that row is a header all the same. A wrong guess would drop a
+/// learner, so this needs an exact title or a word above a column of times. A vaguer title will do if the link stands
+/// in a sentence, as it does in a question.
+pub(super) fn linked_header(rows: &[Row]) -> Option<usize> {
+    let index = rows.iter().take(MAX_TITLE_ROWS + 1).position(|row| row.link_column().is_some())?;
+    let (row, below) = (&rows[index], &rows[index + 1..]);
+    let is_question = row.cells.iter().any(|cell| has_address(cell) && cell.contains(char::is_whitespace));
+    let is_title = |cell: &String| {
+        let is_vague_title = || is_one_of(cell, LEARNER_TITLES) || mentions(cell, NAME_WORDS) || has_id_phrase(cell);
+        [NAME_WORDS, PART_WORDS, OTHER_TITLES].iter().any(|titles| is_one_of(cell, titles))
+            || (is_question && !has_address(cell) && is_vague_title())
+    };
+    let has_time = |row: &Row, column: usize| row.cells.get(column).is_some_and(|cell| is_timestamp(cell));
+    let has_rows = below.len() > usize::from(!is_question);
+    let is_above_times = |(column, cell): (usize, &String)| {
+        cell.contains(char::is_alphabetic) && has_rows && below.iter().all(|row| has_time(row, column))
+    };
+    let has_data = row.cells.iter().any(|cell| is_email(cell) || is_timestamp(cell));
+    let is_header = row.cells.iter().any(is_title) || row.cells.iter().enumerate().any(is_above_times);
+    (is_header && !has_data && find_header(&rows[..index]).is_none()).then_some(index)
+}
+
+/// Qualtrics writes three header rows: the columns' codes, their titles, and their ids as JSON. Keeps the titles.
+pub(super) fn without_codes(mut rows: Vec<Row>) -> Vec<Row> {
+    if rows.get(2).is_some_and(|row| row.cells.iter().all(|cell| cell.contains("\"ImportId\""))) {
+        rows.remove(2);
+        rows.remove(0);
+    }
+    rows
+}
+
+fn has_id_phrase(title: &str) -> bool {
+    let letters = letters(title);
+    ID_PHRASES.split(' ').any(|phrase| letters.contains(phrase)) && !mentions(title, LINK_WORDS)
+}
+
+pub(super) fn id_column(titles: &[String], rows: &[Row]) -> Option<usize> {
+    let cells = |column: usize| rows.iter().filter_map(move |row| row.cells.get(column)).filter(|it| !it.is_empty());
+    // Microsoft Forms counts the responses in a column titled "ID", before the time at which each began.
+    let is_before_times = |column: usize| cells(column + 1).next().is_some_and(|cell| is_timestamp(cell));
+    let is_counter = |column: usize| (column == 0 && is_before_times(column)) || cells(column).any(|cell| cell == "1");
+    let has_ids = |column: &usize| cells(*column).next().is_some() && !is_counter(*column);
+    let titled = |word| (0..titles.len()).filter(|column| is_one_of(&titles[*column], word)).find(has_ids);
+    (0..titles.len()).find(|column| has_id_phrase(&titles[*column])).or_else(|| ID_TITLES.split(' ').find_map(titled))
+}
+
+/// Whether the column quotes the teacher's solution, as Moodle's report of responses can.
+pub(super) fn is_solution_title(title: &str) -> bool {
+    SOLUTION_PHRASES.split(' ').any(|phrase| letters(title).starts_with(phrase))
 }
 
 fn has_known_titles(row: &Row) -> bool {
@@ -93,8 +153,12 @@ impl Column {
 }
 
 fn is_one_of(cell: &str, titles: &str) -> bool {
-    let letters = cell.to_lowercase().replace(|other: char| !other.is_alphanumeric(), "");
+    let letters = letters(cell);
     titles.split(' ').any(|title| title == letters)
+}
+
+fn letters(cell: &str) -> String {
+    cell.to_lowercase().replace(|other: char| !other.is_alphanumeric(), "")
 }
 
 fn mentions(cell: &str, words: &str) -> bool {
