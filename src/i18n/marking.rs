@@ -30,7 +30,7 @@ catalogue! {
     }
 }
 
-/// Describes a flaw of a question or an exercise. Marking ignores model solutions, so their flaws are not translated.
+/// Describes a flaw of a question or an exercise.
 pub(crate) fn flaw_text(lang: Lang, flaw: &Flaw) -> &str {
     let chinese = match flaw.kind {
         "too-long" => "运行达到事件数上限时，这道题仍然没有结果",
@@ -41,6 +41,10 @@ pub(crate) fn flaw_text(lang: Lang, flaw: &Flaw) -> &str {
         "right-without-mistake" => "这个答案本来就是对的，请删去“with”及其后面的错误",
         "no-goal" => "练习没有目标，请在它下面加一行“expect”",
         "already-solved" => "不做任何操作，练习的目标就已达成",
+        "solution-refused" => "参考解法中有一步操作无法执行，或违反了练习的规则",
+        "solution-fails" => "参考解法没有达成练习的全部目标",
+        "solution-too-long" => "参考解法的操作次数超过了“moves”规定的次数",
+        "solvable" => "练习标明了“moves none”（无解），但这个分支解出了它",
         _ => flaw.text.as_str(),
     };
     lang.pick(flaw.text.as_str(), chinese)
@@ -53,7 +57,9 @@ catalogue! {
         invitation: "For teachers: send the link to your class, then mark the links that come back." | "教师可以把链接发给学生，再批改他们交回的链接。",
         task: "Task: {title}" | "题目：{title}",
         list: "Names and links" | "姓名和链接",
-        about: "Paste one row for each learner, typed or copied from a spreadsheet. The list stays in your browser." | "每名学生一行，可以手动输入，也可以从表格中粘贴。名单不会离开你的浏览器。",
+        about: "Paste one row for each learner, typed or copied from a spreadsheet, or drop a CSV file here. The list stays in your browser." | "每名学生一行，可以手动输入，也可以从表格中粘贴，或把 CSV 文件拖到这里。名单不会离开你的浏览器。",
+        file_packed: "The page cannot unpack .xlsx or .zip files. Open the list in a spreadsheet and paste its cells here, or pass the file to “paxos-playground mark”." | "页面无法解开 .xlsx 或 .zip 文件。请用表格软件打开名单，把单元格粘贴到这里；也可以把文件交给命令“paxos-playground mark”。",
+        file_no_text: "The file is not text in UTF-8 or UTF-16. Open the list in a spreadsheet and paste its cells here." | "此文件不是 UTF-8 或 UTF-16 文本。请用表格软件打开名单，把单元格粘贴到这里。",
         start: "Mark" | "批改",
         stop: "Stop" | "停止",
         progress: "Marking…" | "正在批改…",

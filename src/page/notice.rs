@@ -122,7 +122,7 @@ pub fn notice_text(lang: Lang, notice: &Notice, shown: &DisplayedRun) -> String 
         Notice::FileRefused(DroppedFileError::TooLarge) => {
             fill(panels.file_too_large, &[("count", &MAX_FILE_MEGABYTES)])
         }
-        Notice::FileRefused(DroppedFileError::NoText) => panels.file_no_text.to_owned(),
+        Notice::FileRefused(DroppedFileError::NoText | DroppedFileError::Packed) => panels.file_no_text.to_owned(),
         Notice::NotKept(SaveProblem::OnlyHere) => StorageWords::of(lang).only_here.to_owned(),
         Notice::NotKept(SaveProblem::Browser(StorageError::NoStorage)) => panels.not_kept_browser.to_owned(),
         Notice::NotKept(SaveProblem::Browser(StorageError::Full)) => panels.not_kept_full.to_owned(),

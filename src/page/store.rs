@@ -13,7 +13,7 @@ use crate::engine::sim::{Command, CommandError, Moment};
 use crate::i18n::Lang;
 use crate::scenario::Bilingual;
 use crate::scenario::link::LinkError;
-use crate::session::{EventView, Session, View};
+use crate::session::{EventView, Flaw, Session, View};
 use std::rc::Rc;
 use yew::Reducible;
 
@@ -146,6 +146,8 @@ pub enum Dialog {
     /// The safety properties and their violations.
     Properties,
     Expectations,
+    /// The flaws of the scenario's questions and exercise.
+    Flaws,
     Check,
     /// The Check dialog, preset to expose an enabled mistake.
     CheckMistake,
@@ -199,6 +201,8 @@ pub enum DroppedFileError {
     TooLarge,
     /// It is a folder, is binary, or has an unknown encoding.
     NoText,
+    /// It is a zip or a workbook.
+    Packed,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -284,6 +288,8 @@ pub struct PageState {
     pub screen: Screen,
     pub shown: Rc<DisplayedRun>,
     forecast: Option<Forecast>,
+    /// The flaws of the scenario's questions and exercise.
+    pub flaws: Rc<Vec<Flaw>>,
     pub playing: bool,
     /// Set if playback paused automatically.
     pub rest: Option<PauseReason>,
@@ -314,6 +320,7 @@ impl PageState {
             screen: Screen::Playground,
             shown,
             forecast: None,
+            flaws: Rc::default(),
             playing: false,
             rest: None,
             speed: NORMAL_SPEED,
@@ -366,6 +373,7 @@ pub enum PageAction {
     Show(Rc<DisplayedRun>),
     /// Looking ahead found a failing expectation.
     Forecast(Forecast),
+    Flaws(Rc<Vec<Flaw>>),
     /// Playback started or stopped.
     Play(bool),
     /// Playback paused automatically. `None` dismisses the explanation.
@@ -408,6 +416,7 @@ impl Reducible for PageState {
             }
             PageAction::Show(shown) => next.show(shown),
             PageAction::Forecast(forecast) => next.forecast = Some(forecast),
+            PageAction::Flaws(flaws) => next.flaws = flaws,
             PageAction::Play(playing) => {
                 next.playing = playing;
                 if playing {
@@ -486,6 +495,9 @@ impl PageState {
         }
         if old.status.history_version != new.status.history_version {
             self.forecast = None;
+        }
+        if another_run {
+            self.flaws = Rc::default();
         }
         if !another_run && old.view.position != new.view.position {
             // Dismiss the "opened" notice once the cursor moves, because the event's explanation needs the space.

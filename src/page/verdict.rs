@@ -1,4 +1,4 @@
-//! Reports violated properties and failed expectations outside the dialogs.
+//! Reports violated properties, failed expectations and flawed questions outside the dialogs.
 
 use super::icons::{Icon, icon};
 use super::playground::RunController;
@@ -58,6 +58,9 @@ pub fn alerts(playground: &RunController, page: &PageState) -> Html {
             }
             if tally.failed > 0 {
                 {row(class, fill(failing, &[("count", &tally.failed)]), Dialog::Expectations)}
+            }
+            if !page.flaws.is_empty() {
+                {row("alert-failed", fill(words.flawed, &[("count", &page.flaws.len())]), Dialog::Flaws)}
             }
         </div>
     }

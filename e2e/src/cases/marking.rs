@@ -24,6 +24,11 @@ const PASTE: &str = "const field = document.getElementById('marking-list');
     field.value = arguments[0];
     field.dispatchEvent(new InputEvent('input', { bubbles: true }))";
 
+const DROP: &str = "const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([arguments[0]], 'class'));
+    const event = Object.assign(new Event('drop', { bubbles: true, cancelable: true }), { dataTransfer });
+    document.getElementById('marking-list').dispatchEvent(event)";
+
 async fn an_exercise_is_handed_in_and_marked(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     paste_text(&page, "paxos 1\nquorums 1 1\nmanual\npropose n1 \"blue\"").await?;
@@ -49,5 +54,12 @@ async fn an_exercise_is_handed_in_and_marked(fixture: Fixture) -> Result<()> {
     page.click("button", "Download CSV").await?;
     let saved = page.until("the marks are saved", "return window.saved").await?;
     ensure!(saved.as_str().is_some_and(|csv| csv.contains("\r\n'=s 01,yes,1,1,solved,")), "{saved}");
+
+    page.script(DROP, vec![json!("PK\u{3}\u{4}")]).await?;
+    region_says(&page, "dialog", "Mark a class", "cannot unpack .xlsx or .zip").await?;
+    page.script(DROP, vec![json!(format!("Name,Student ID,Link\ns05,20265,{solved}"))]).await?;
+    page.until("the file is read", "return document.getElementById('marking-list').value.includes('s05')").await?;
+    page.click("button", "Mark").await?;
+    region_says(&page, "dialog", "Mark a class", "s05 (20265)").await?;
     fixture.expect_no_errors(&page).await
 }

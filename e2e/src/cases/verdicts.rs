@@ -10,6 +10,7 @@ use anyhow::{Result, ensure};
 
 pub const CASES: &[Case] = cases![
     a_failing_expectation_is_reported_before_playing,
+    a_flawed_question_is_reported,
     a_changed_run_marks_its_captions,
     an_unmet_goal_shows_its_no_break_space,
     a_broken_property_stays_broken,
@@ -44,6 +45,19 @@ async fn an_unmet_goal_shows_its_no_break_space(fixture: Fixture) -> Result<()> 
     page.click("button", containing("1 expectation fails.")).await?;
     page.says("run until chosen \"a b\"").await?;
     page.says("Found: chosen \"a<U+00A0 no-break space>b\"").await?;
+    page.says("“run until” gave up, because nothing more was scheduled.").await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn a_flawed_question_is_reported(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
+    paste_text(&page, "paxos 1\npropose n1 \"blue\"\nask \"What is chosen?\"\nanswer \"blue\"\nrun 50").await?;
+    page.click("button", containing("1 flaw.")).await?;
+    page.says("Line 3: a question needs at least two").await?;
+    expect_no_violation(&page, "with a flaw").await?;
+    page.press("Escape").await?;
+    paste_text(&page, "paxos 1").await?;
+    page.until("another run has no flaw", "return !document.querySelector('.alert')").await?;
     fixture.expect_no_errors(&page).await
 }
 

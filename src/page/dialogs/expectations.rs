@@ -1,7 +1,7 @@
 //! Lists the scenario's expectations and their results.
 
 use super::{DialogProps, Modal};
-use crate::engine::sim::Moment;
+use crate::engine::sim::{Moment, QUIET_LIMIT_TICKS};
 use crate::i18n::dialogs::DialogLabels;
 use crate::i18n::fill::fill;
 use crate::i18n::verdict::VerdictWords;
@@ -57,9 +57,19 @@ fn row(props: &DialogProps, session: &Session, expected: &ExpectationView) -> Ht
                     }
                     {go_to(props, moment)}
                 </p>
+                if let Some(waited) = session.ticks_waited(expected) {
+                    <p class="dim expectation-note">{gave_up(VerdictWords::of(props.lang), waited)}</p>
+                }
             }
         </li>
     }
+}
+
+fn gave_up(words: &VerdictWords, waited_ticks: u64) -> String {
+    if waited_ticks < QUIET_LIMIT_TICKS {
+        return words.gave_up_idle.to_owned();
+    }
+    fill(words.gave_up, &[("ticks", &QUIET_LIMIT_TICKS), ("more", &(5 * QUIET_LIMIT_TICKS))])
 }
 
 /// Renders a button that closes the dialog and seeks to `moment`.

@@ -1,19 +1,25 @@
-//! The dialog that marks a pasted class list against the open scenario.
+//! The dialog that marks a pasted or dropped class list against the open scenario.
 
 use super::{DialogProps, Modal};
-use crate::course::mark::{ClassMarker, Mark, MarkError, Submission, read_class_list, to_csv};
+use crate::course::mark::{ClassMarker, MAX_LIST_BYTES, Mark, MarkError, Submission, read_class_list, to_csv};
+use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::marking::MarkDialogWords;
+use crate::i18n::panels::PanelWords;
 use crate::i18n::shell::{ShellLabels, bilingual};
-use crate::page::platform::{self, Timeout};
-use crate::page::store::Dialog;
+use crate::page::import::dropped;
+use crate::page::platform::{self, Listener, Timeout};
+use crate::page::store::{Dialog, DroppedFileError};
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::HtmlTextAreaElement;
-use yew::{Callback, Html, component, html, use_effect, use_force_update, use_node_ref, use_state};
+use yew::{
+    Callback, Event, Html, InputEvent, TargetCast, component, hook, html, use_effect, use_force_update, use_state,
+};
 
 /// How long to mark before yielding to the browser.
 const SLICE_MILLISECONDS: f64 = 20.0;
+const LIST_MEGABYTES: u32 = (MAX_LIST_BYTES >> 20) as u32;
 
 /// A class list and its marks so far.
 struct Marking {
@@ -57,9 +63,9 @@ pub fn invitation(props: &DialogProps) -> Html {
 #[component]
 pub fn MarkDialog(props: &DialogProps) -> Html {
     let (words, lang) = (MarkDialogWords::of(props.lang), props.lang);
-    let (field, redraw) = (use_node_ref(), use_force_update());
+    let redraw = use_force_update();
     let text = use_state(String::new);
-    let state = use_state(|| None::<Result<Rc<Marking>, MarkError>>);
+    let state = use_state(|| None::<Result<Rc<Marking>, String>>);
     let marking = (*state).clone().and_then(Result::ok);
     let (running, done) = (marking.clone().filter(|one| !one.is_done()), marking.filter(|one| one.is_done()));
     // Each render schedules the next slice, so closing the dialog ends the work.
@@ -75,18 +81,20 @@ pub fn MarkDialog(props: &DialogProps) -> Html {
             move || drop(timeout)
         }
     });
-    let oninput = {
-        let (field, text, state) = (field.clone(), text.setter(), state.setter());
-        Callback::from(move |_| {
-            text.set(field.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default());
-            state.set(None);
+    let on_list = {
+        let (text, state) = (text.setter(), state.setter());
+        Callback::from(move |list: Result<String, DroppedFileError>| {
+            state.set(list.as_ref().err().map(|problem| Err(file_problem_text(lang, *problem))));
+            list.into_iter().for_each(|list| text.set(list));
         })
     };
+    use_dropped_list(on_list.clone());
+    let oninput = on_list.reform(|event: InputEvent| Ok(event.target_unchecked_into::<HtmlTextAreaElement>().value()));
     let onclick = {
         let (playground, text, state, is_idle) =
             (props.playground.clone(), text.clone(), state.setter(), running.is_none());
         let start = move || Marking::new(playground.read(|session| ClassMarker::new(session, lang))?, &text);
-        Callback::from(move |_| state.set(is_idle.then(&start)))
+        Callback::from(move |_| state.set(is_idle.then(|| start().map_err(|error| error.text(lang)))))
     };
     let foot = html! {
         <>
@@ -100,12 +108,37 @@ pub fn MarkDialog(props: &DialogProps) -> Html {
             <div class="field">
                 <label for="marking-list">{words.list}</label>
                 <p id="marking-about" class="dim">{words.about}</p>
-                <textarea id="marking-list" ref={field} value={(*text).clone()} {oninput} rows="6" wrap="off" spellcheck="false"
+                <textarea id="marking-list" value={(*text).clone()} {oninput} rows="6" wrap="off" spellcheck="false"
                     autocomplete="off" placeholder="s01  https://…#p1.…" aria-describedby="marking-about" data-first="" />
             </div>
             <div class="marking-status" role="status">{(*state).as_ref().map(|state| status(props, state))}</div>
             {done.map(|marking| table(words, &marking))}
         </Modal>
+    }
+}
+
+/// Takes a dropped file as the class list, before the page can take it as a scenario.
+#[hook]
+fn use_dropped_list(on_list: Callback<Result<String, DroppedFileError>>) {
+    use_effect(move || {
+        let on_drop = move |event: Event| {
+            if dropped::has_files(&event) {
+                event.prevent_default();
+                event.stop_propagation();
+                dropped::read(&event, LIST_MEGABYTES, &on_list);
+            }
+        };
+        let listener = platform::root().map(|root| Listener::new(&root, "drop", on_drop));
+        move || drop(listener)
+    });
+}
+
+fn file_problem_text(lang: Lang, problem: DroppedFileError) -> String {
+    match problem {
+        DroppedFileError::Several => PanelWords::of(lang).file_several.to_owned(),
+        DroppedFileError::TooLarge => MarkError::ListTooLarge.text(lang),
+        DroppedFileError::NoText => MarkDialogWords::of(lang).file_no_text.to_owned(),
+        DroppedFileError::Packed => MarkDialogWords::of(lang).file_packed.to_owned(),
     }
 }
 
@@ -115,9 +148,9 @@ fn task_name(props: &DialogProps) -> String {
     fill(MarkDialogWords::of(props.lang).task, &[("title", &title)])
 }
 
-fn status(props: &DialogProps, state: &Result<Rc<Marking>, MarkError>) -> Html {
+fn status(props: &DialogProps, state: &Result<Rc<Marking>, String>) -> Html {
     match state {
-        Err(error) => html! { <p class="wrong">{error.text(props.lang)}</p> },
+        Err(error) => html! { <p class="wrong">{error.clone()}</p> },
         Ok(marking) if marking.is_done() => {
             html! { <strong>{marking.marker.summary(&marking.marks.borrow())}</strong> }
         }
@@ -144,7 +177,7 @@ fn table(words: &MarkDialogWords, Marking { marker, marks, .. }: &Marking) -> Ht
         let (class, verdict) = if mark.is_solved() { ("marking-yes", words.yes) } else { ("marking-no", words.no) };
         html! {
             <tr>
-                <th scope="row">{mark.name.clone()}</th>
+                <th scope="row">{mark.learner()}</th>
                 <td {class}>{verdict}</td>
                 {for marker.scores(mark).into_iter().map(|score| html! { <td>{score}</td> })}
                 <td>{mark.note.clone()}</td>

@@ -8,6 +8,7 @@ mod check_example;
 mod choice;
 mod copy_field;
 mod expectations;
+mod flaws;
 mod formats;
 mod frame_code;
 mod gallery;
@@ -80,6 +81,7 @@ fn dialog_of(dialog: &Dialog, props: DialogProps, page: &PageState) -> Html {
         Dialog::Keys => keys::keys_dialog(&props),
         Dialog::Properties => properties::properties_dialog(&props, page),
         Dialog::Expectations => expectations::expectations_dialog(&props, page),
+        Dialog::Flaws => flaws::flaws_dialog(&props, &page.flaws),
         Dialog::LinkTrouble(problem) => link_problem::link_problem_dialog(&props, problem),
     }
 }
