@@ -40,6 +40,21 @@ fn a_command_is_chosen_applied_everywhere_and_answered() {
     assert_eq!(client.node.client().expect("a client").waits_for(), None, "the client has its answer");
 }
 
+#[test]
+fn a_vote_for_an_applied_slot_is_not_needed() {
+    let mut play = three();
+    play.lead(1);
+    play.ask(1, "x=1");
+    play.deliver_from(client(1), 1, Kind::Request);
+    play.deliver(1, 2, Kind::Accept);
+    play.deliver(1, 3, Kind::Accept);
+    play.deliver(2, 1, Kind::Accepted);
+    let late = play.find_in_flight(|envelope| envelope.from == node(3)).expect("n3's vote");
+    let outcome = play.take(Action::Deliver(late));
+    let reason = Effect::Explain(Reason::VoteNotNeeded { from: node(3), slot: 0 });
+    assert!(outcome.performed.iter().any(|performed| performed.effect == reason));
+}
+
 /// With five servers, phase 1 needs four promises and phase 2 needs two votes.
 #[test]
 fn each_phase_uses_its_configured_quorum() {
