@@ -55,6 +55,31 @@ fn a_single_folder_or_file_is_named_after_its_server() {
 }
 
 #[test]
+fn several_folders_and_files_are_read_together() {
+    let root = folder("data-several", example().into_iter().chain([("s1/notes.txt".to_owned(), vec![1])]));
+    let report = |inputs: &[&str]| {
+        let inputs: Vec<String> = inputs.iter().map(|input| format!("{root}/{input}")).collect();
+        let args: Vec<&str> = ["data", "--json"].into_iter().chain(inputs.iter().map(String::as_str)).collect();
+        one_object(&run_cli(&args).stdout)
+    };
+    let whole = report(&[""]);
+    assert_eq!(report(&["s3/version-2", "s1", "s2/", "s2/version-2/snapshot.0"]), whole);
+    assert_eq!(whole["left_out"], json!([{"path": "s1/notes.txt", "why": "not-zookeeper"}]));
+}
+
+#[test]
+fn a_remedy_says_what_it_loses_before_its_first_step_which_is_a_backup() {
+    let mut files = example();
+    let (_, log) = files.iter_mut().rfind(|(path, _)| path.starts_with("s3/") && path.contains("log.")).expect("a log");
+    log[100] ^= 1;
+    let printed = run_cli(&["data", &folder("data-remedy", files)]).stdout;
+    let remedy: Vec<&str> = printed.lines().skip_while(|line| *line != "Remedy for s3").map(str::trim).collect();
+    assert!(remedy[1].starts_with("This remedy loses no transaction"), "{printed}");
+    assert_eq!(remedy[4], "mkdir ~/zookeeper-backup-s3 && tar -chf ~/zookeeper-backup-s3/all.tar s3/version-2");
+    assert!(remedy[5].starts_with("2. Make sure that the other servers form a quorum that includes s2"), "{printed}");
+}
+
+#[test]
 fn paths_cannot_control_the_terminal() {
     let (mut writer, path) = (Writer::new(Release::V3_8, Time(0)), "/a\u{1b}[2J\n\u{202e}b");
     [Create(path, b"x"), Delete(path), Create(path, b"y")]

@@ -137,6 +137,7 @@ fn a_snapshot_replaces_applied_state_that_the_new_history_lacks() {
     play.settle();
     play.take(Action::RestartWiped(node(2)));
     play.lead(2, &[3]);
+    play.fire(1, Timer::Quorum);
     assert_eq!(play.stored_value(1, "lost").as_deref(), Some("1"));
     assert!(matches!(synced(&mut play, 1, 2), SyncMethod::Snapshot(_)));
     assert_eq!((play.server(1).delivered(), play.stored_value(1, "lost")), (0, None));

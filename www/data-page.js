@@ -106,8 +106,11 @@ async function walk(entries) {
         count = entries.length;
         entries.push(...(await new Promise((resolve) => reader.readEntries(resolve, () => resolve([])))));
       }
-    } else if (/\/(log\.[^/]*|snapshot\.[^/]*|currentEpoch|acceptedEpoch)$/.test(entry.fullPath)) {
-      const file = await new Promise((resolve, reject) => /** @type {FileSystemFileEntry} */ (entry).file(resolve, reject));
+    } else {
+      const reading = new Promise((resolve, reject) => /** @type {FileSystemFileEntry} */ (entry).file(resolve, reject));
+      // An unrelated file that cannot be opened, such as a broken link, must not stop the others.
+      const isNeeded = /^(log\.|snapshot\.|\w+Epoch)/.test(entry.name);
+      const file = await (isNeeded ? reading : reading.catch(() => new File([], entry.name)));
       files.push({ path: entry.fullPath.replace(/^\//, ""), file });
     }
   }

@@ -35,7 +35,7 @@ Reflect.set(globalThis, "paxosFiles", {
       const reader = new (Reflect.get(globalThis, "FileReaderSync"))();
       into.set(new Uint8Array(reader.readAsArrayBuffer(files[index].slice(offset, offset + into.length))));
       copied += into.length / totalBytes;
-      progress(copied * COPYING);
+      progress(Math.min(copied, 1) * COPYING);
       return undefined;
     } catch (error) {
       return error instanceof Error ? error.message : String(error);

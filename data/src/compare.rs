@@ -1,6 +1,7 @@
 //! Compares the logs and the trees of servers.
 
-use crate::{NodeId, Server, Step, Zxid, ZxidRange};
+use crate::kin::kin_of;
+use crate::{NodeId, Server, SnapshotFile, Zxid, ZxidRange};
 
 /// How a server's history relates to the main server's, from the zxid on at which both have logs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -60,23 +61,26 @@ impl Server {
     }
 }
 
-/// Returns the transactions that only `one` has. Unrelated clusters use the same zxids, so the header counts too.
+/// Returns the transactions that only `one` has in its logs.
 fn only_in(one: &Server, other: &Server) -> Vec<Zxid> {
-    let header = |step: &Step| (step.zxid, step.session, step.time, step.kind);
-    let mut others = other.transactions().peekable();
-    let is_alone = |step: &&Step| {
-        while others.next_if(|other| other.zxid < step.zxid).is_some() {}
-        others.peek().is_none_or(|other| header(other) != header(step))
-    };
-    one.transactions().filter(is_alone).map(|step| step.zxid).collect()
+    one.transactions().filter(|step| !other.has_transaction(step)).map(|step| step.zxid).collect()
+}
+
+/// Whether `server` has a transaction of `owner` in a snapshot, as after it caught up by one.
+fn has_in_snapshot(server: &Server, owner: &Server, zxid: Zxid) -> bool {
+    let is_sound = server.digest_differs_from.is_none() && server.transactions_at(zxid).next().is_none();
+    let covers = |snapshot: &SnapshotFile| snapshot.fault.is_none() && snapshot.zxid >= zxid;
+    is_sound && !owner.is_discarded(zxid) && server.snapshots.iter().rev().any(covers)
 }
 
 fn relation(server: &Server, main: &Server, lacks: &[Zxid], own: &[Zxid]) -> Relation {
     let ends = |server: &Server| Some((server.transactions().next()?.zxid, server.transactions().next_back()?.zxid));
     let Some(((first, last), (main_first, main_last))) = ends(server).zip(ends(main)) else { return Relation::NoLogs };
     // Servers purge their old logs at different times.
-    let first_shared = |zxids: &[Zxid]| zxids.iter().copied().find(|zxid| *zxid >= first.max(main_first));
-    match (first_shared(lacks), first_shared(own)) {
+    let first_shared = |zxids: &[Zxid], lacking: &Server, owner: &Server| {
+        zxids.iter().copied().find(|zxid| *zxid >= first.max(main_first) && !has_in_snapshot(lacking, owner, *zxid))
+    };
+    match (first_shared(lacks, server, main), first_shared(own, main, server)) {
         (None, None) => Relation::Same,
         (Some(zxid), None) if zxid > last => Relation::Behind(zxid),
         (None, Some(zxid)) if zxid > main_last => Relation::Ahead(zxid),
@@ -94,10 +98,35 @@ fn translate(from: &Server, to: &Server) -> Vec<Option<NodeId>> {
     ids
 }
 
-/// Marks the transactions that a later epoch has passed over. A leader proposes only after a quorum has taken over its
-/// history, so a transaction of an earlier epoch that is not in that history can never be committed.
-pub(crate) fn find_never_committed(servers: &mut [Server]) {
-    let mut changes: Vec<(Zxid, Zxid)> = servers.iter().flat_map(|server| server.epoch_changes.clone()).collect();
+/// Marks the transactions that a later epoch has passed over.
+pub(crate) fn find_discarded(servers: &mut [Server]) {
+    let discarded: Vec<Vec<ZxidRange>> = (0..servers.len()).map(|index| passed_over(servers, index)).collect();
+    let committed: Vec<Vec<Zxid>> = servers.iter().map(committed).collect();
+    for (index, ranges) in discarded.into_iter().enumerate() {
+        let witnesses: Vec<usize> = kin_of(servers, index).into_iter().chain([index]).collect();
+        servers[index].never_committed.clear();
+        for range in ranges {
+            match witnesses.iter().flat_map(|witness| &committed[*witness]).filter(|zxid| range.contains(**zxid)).max()
+            {
+                Some(last) => servers[index].lost.push((range, *last)),
+                None => servers[index].never_committed.push(range),
+            }
+        }
+    }
+}
+
+/// Returns zxids that were surely committed. A snapshot holds only committed transactions, unless the server wrote it
+/// right after a restart. Then it cannot have logged more of the same epoch without a leader who had them.
+fn committed(server: &Server) -> Vec<Zxid> {
+    let goes_on = |zxid: &Zxid| server.transactions_at(Zxid(zxid.0.saturating_add(1))).next().is_some();
+    server.snapshots.iter().filter_map(|snapshot| snapshot.holds_to).filter(goes_on).collect()
+}
+
+/// A leader proposes only after a quorum has taken over its history, so no later history will have a transaction of an
+/// earlier epoch that is not in it.
+fn passed_over(servers: &[Server], index: usize) -> Vec<ZxidRange> {
+    let (server, kin) = (&servers[index], kin_of(servers, index).into_iter().chain([index]));
+    let mut changes: Vec<(Zxid, Zxid)> = kin.flat_map(|other| servers[other].epoch_changes.clone()).collect();
     changes.sort_unstable();
     // Where servers disagree about the end of an epoch, one has lost a log. The later end is the true one.
     let is_last_end = |(index, (end, _)): &(usize, &(Zxid, Zxid))| {
@@ -110,9 +139,6 @@ pub(crate) fn find_never_committed(servers: &mut [Server]) {
         let is_kept = changes.get(earlier.len()).is_some_and(|(end, _)| end.epoch() == zxid.epoch());
         !is_kept && earlier.last().is_some_and(|(_, next)| zxid.epoch() < next.epoch())
     };
-    for server in servers {
-        let zxids = server.transactions().map(|step| step.zxid);
-        let zxids = zxids.filter(|zxid| is_passed_over(*zxid) || server.is_never_committed(*zxid));
-        server.never_committed = ZxidRange::join(zxids);
-    }
+    let zxids = server.transactions().map(|step| step.zxid);
+    ZxidRange::join(zxids.filter(|zxid| is_passed_over(*zxid) || server.is_never_committed(*zxid)))
 }

@@ -28,6 +28,11 @@ impl Zxid {
         u64::from_str_radix(digits, 16).ok().map(Self)
     }
 
+    /// Whether both are of one epoch, and at most a hundred ordinary logs apart.
+    pub(crate) fn is_near(self, other: Zxid) -> bool {
+        self.epoch() == other.epoch() && self.0.abs_diff(other.0) <= 10_000_000
+    }
+
     /// Returns the zxids that must lie between `self` and a later zxid. The end of an earlier epoch is not among them,
     /// because an epoch can end at any counter.
     pub(crate) fn gap_before(self, next: Zxid) -> Option<ZxidRange> {

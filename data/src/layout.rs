@@ -3,7 +3,8 @@
 //! A folder with logs and snapshots is one server. With `dataLogDir`, a server has one folder of logs and one of
 //! snapshots, and the two most similar paths belong together.
 
-use crate::{FileEntry, Zxid};
+use crate::intake::{LogHead, Role};
+use crate::names::folder;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Folder names that say what a folder holds, and so cannot name a server.
@@ -28,48 +29,22 @@ const DEFAULT_NAME: &str = "server";
 #[derive(Default)]
 pub(crate) struct ServerFiles {
     pub name: String,
-    /// In order of the zxids in their names.
-    pub logs: Vec<(Zxid, usize)>,
-    pub snapshots: Vec<(Zxid, usize)>,
-    pub current_epoch: Option<usize>,
-    pub accepted_epoch: Option<usize>,
-}
-
-enum Role {
-    Log(Zxid),
-    Snapshot(Zxid),
-    CurrentEpoch,
-    AcceptedEpoch,
-}
-
-pub(crate) fn file_name(path: &str) -> &str {
-    path.rsplit('/').next().unwrap_or(path)
-}
-
-/// ZooKeeper ignores what follows a second dot, as in `snapshot.1f.gz`.
-fn role(path: &str) -> Option<Role> {
-    let mut parts = file_name(path).split('.');
-    match (parts.next()?, parts.next()) {
-        ("log", Some(zxid)) => Zxid::parse(zxid).map(Role::Log),
-        ("snapshot", Some(zxid)) => Zxid::parse(zxid).map(Role::Snapshot),
-        ("currentEpoch", None) => Some(Role::CurrentEpoch),
-        ("acceptedEpoch", None) => Some(Role::AcceptedEpoch),
-        _ => None,
-    }
-}
-
-/// Whether the reader uses a file with this path.
-pub fn is_data_file(path: &str) -> bool {
-    role(path).is_some()
+    /// The folder of the snapshots and the epoch files.
+    pub folder: String,
+    pub log_folder: String,
+    /// In order of their first zxids.
+    pub logs: Vec<(usize, LogHead)>,
+    pub snapshots: Vec<usize>,
+    pub epochs: BTreeMap<&'static str, usize>,
 }
 
 /// A server's files, and the folder names that could name it.
 type Named<'a> = (Vec<&'a str>, ServerFiles);
 
 /// Returns the servers in order of name. `root` is the path of the folder that holds the files.
-pub(crate) fn servers(root: &str, files: &[FileEntry]) -> Vec<ServerFiles> {
+pub(crate) fn servers<'a>(root: &str, files: impl Iterator<Item = (&'a str, Role)>) -> Vec<ServerFiles> {
     let mut folders = by_folder(files);
-    let has_only_logs = |files: &ServerFiles| files.snapshots.is_empty() && files.current_epoch.is_none();
+    let has_only_logs = |files: &ServerFiles| files.snapshots.is_empty() && files.epochs.is_empty();
     let log_folders: Vec<&str> =
         folders.iter().filter(|(_, files)| has_only_logs(files)).map(|(path, _)| *path).collect();
     let mut servers: Vec<Named<'_>> = Vec::new();
@@ -80,28 +55,28 @@ pub(crate) fn servers(root: &str, files: &[FileEntry]) -> Vec<ServerFiles> {
         let Some((logs, files)) = folders.remove(log_folder).zip(folders.remove(other)) else { continue };
         let shared: Vec<&str> = names(other).filter(|name| names(log_folder).any(|other| other == *name)).collect();
         let names = if shared.is_empty() { names(other).collect() } else { shared };
-        servers.push((names, ServerFiles { logs: logs.logs, ..files }));
+        servers.push((names, ServerFiles { logs: logs.logs, log_folder: logs.log_folder, ..files }));
     }
     servers.extend(folders.into_iter().map(|(path, files)| (names(path).collect(), files)));
     servers.retain(|(_, files)| !files.logs.is_empty() || !files.snapshots.is_empty());
     with_names(root, servers)
 }
 
-fn by_folder(files: &[FileEntry]) -> BTreeMap<&str, ServerFiles> {
+fn by_folder<'a>(files: impl Iterator<Item = (&'a str, Role)>) -> BTreeMap<&'a str, ServerFiles> {
+    let mut files: Vec<_> = files.enumerate().collect();
+    files.sort_by_key(|(_, (path, _))| *path);
     let mut folders: BTreeMap<&str, ServerFiles> = BTreeMap::new();
-    for (index, FileEntry { path, .. }) in files.iter().enumerate() {
-        let Some(role) = role(path) else { continue };
-        let folder = folders.entry(path.rsplit_once('/').map_or("", |(folder, _)| folder)).or_default();
+    for (index, (path, role)) in files {
+        let folder = folder(path);
+        let new = || ServerFiles { folder: folder.to_owned(), log_folder: folder.to_owned(), ..ServerFiles::default() };
+        let files = folders.entry(folder).or_insert_with(new);
         match role {
-            Role::Log(zxid) => folder.logs.push((zxid, index)),
-            Role::Snapshot(zxid) => folder.snapshots.push((zxid, index)),
-            Role::CurrentEpoch => folder.current_epoch = Some(index),
-            Role::AcceptedEpoch => folder.accepted_epoch = Some(index),
+            Role::Log(head) => files.logs.push((index, head)),
+            Role::Snapshot => files.snapshots.push(index),
+            Role::Epoch(name) => drop(files.epochs.insert(name, index)),
         }
     }
-    for list in folders.values_mut().flat_map(|folder| [&mut folder.logs, &mut folder.snapshots]) {
-        list.sort_by_key(|(zxid, index)| (*zxid, &files[*index].path));
-    }
+    folders.values_mut().for_each(|files| files.logs.sort_by_key(|(_, head)| head.first));
     folders
 }
 
@@ -151,21 +126,27 @@ fn with_names(root: &str, servers: Vec<Named<'_>>) -> Vec<ServerFiles> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::names::{CURRENT_EPOCH, LOG, SNAPSHOT, listed_zxid};
 
     /// Returns each server's name and its numbers of logs and snapshots.
     fn sorted(root: &str, paths: &str) -> String {
-        let files: Vec<_> = paths.split(' ').map(|path| FileEntry { path: path.into(), size: 0 }).collect();
+        let role = |path| match (listed_zxid(path, LOG), listed_zxid(path, SNAPSHOT)) {
+            (Some(_), _) => Role::Log(LogHead::default()),
+            (_, Some(_)) => Role::Snapshot,
+            _ => Role::Epoch(CURRENT_EPOCH),
+        };
+        let files = paths.split(' ').map(|path| (path, role(path)));
         let server = |files: ServerFiles| format!("{} {}+{}", files.name, files.logs.len(), files.snapshots.len());
-        servers(root, &files).into_iter().map(server).collect::<Vec<_>>().join(", ")
+        servers(root, files).into_iter().map(server).collect::<Vec<_>>().join(", ")
     }
 
     #[test]
     fn a_single_server_is_named_after_its_folder() {
-        assert_eq!(sorted("/zk/s2/version-2/", "log.1 snapshot.0 snapshot.1f.gz ._log.1 log.txt myid"), "s2 1+2");
+        assert_eq!(sorted("/zk/s2/version-2/", "log.1 snapshot.0 snapshot.1f.gz"), "s2 1+2");
         assert_eq!(sorted("deleted", "s2/version-2/log.1 s2/version-2/snapshot.0"), "s2 1+1");
         assert_eq!(sorted("", "log.1"), "server 1+0");
         assert_eq!(sorted("zk", "data/version-2/snapshot.0 datalog/version-2/log.1"), "zk 1+1");
-        assert_eq!(sorted("zk", "currentEpoch notes.txt"), "");
+        assert_eq!(sorted("zk", "currentEpoch"), "");
     }
 
     #[test]

@@ -6,27 +6,38 @@
 //!
 //! | module | job |
 //! | --- | --- |
+//! | `intake`, `names` | find the logs and snapshots, under any name and inside archives |
 //! | `layout` | sorts the files into servers |
 //! | `format` | parses records, logs and snapshots; trusts no length |
 //! | `tree` | the znodes with all their versions, and ZooKeeper's digest |
 //! | `memory` | lets a second core map fresh memory |
+//! | `reading` | reads each server's files in order |
 //! | `replay` | applies records and snapshots in order, and checks each digest |
 //! | `server` | the result for one server, and the questions that it answers |
-//! | `startup`, `findings` | whether ZooKeeper would start, and what is wrong |
-//! | `compare` | the differences between servers |
+//! | `disk`, `startup` | the files as ZooKeeper finds them, and whether it would start |
+//! | `findings`, `remarks` | what is damaged, and what else is unusual |
+//! | `compare`, `kin` | the differences between servers, and what they know together |
+//! | `advice` | the remedy that loses least |
 //! | [`query`] | exports and searches the data, filters the transactions, and reads typed moments |
 //! | [`report`] | the JSON of the command line |
 //! | [`writer`] | writes files, for the page's example, the tests and the benchmark |
 
+mod advice;
 mod compare;
+mod disk;
 mod ensemble;
 mod files;
 mod findings;
 mod format;
 mod ids;
+mod intake;
+mod kin;
 mod layout;
 mod memory;
+mod names;
 pub mod query;
+mod reading;
+mod remarks;
 mod replay;
 pub mod report;
 mod server;
@@ -35,6 +46,7 @@ mod startup;
 mod tree;
 pub mod writer;
 
+pub use advice::{Action, Advice, Instruction, Loss};
 pub use compare::{Difference, Relation};
 pub use ensemble::{Ensemble, FileEntry, Limits, ReadError, Source};
 pub use files::{Damage, Fault, LogFile, SnapshotFile};
@@ -42,7 +54,10 @@ pub use findings::Finding;
 pub use format::jute::text;
 pub use format::record::{AclEntry, Kind};
 pub use ids::{SessionId, Time, Zxid, ZxidRange};
-pub use layout::is_data_file;
+pub use intake::{LeftOut, Omission};
+pub use kin::ToldEvent;
+pub use names::is_data_file;
+pub use remarks::Remark;
 pub use server::{Change, Event, Server, Step, StepId, Unknown};
 pub use sessions::{Ending, Session};
 pub use startup::{Refusal, Start};

@@ -9,18 +9,21 @@ use crate::format::snapshot::Contents;
 use crate::tree::{Mode, Tree, VersionId};
 use crate::{Kind, NodeId, Server, SessionId, Step, StepId, Time, Unknown, Zxid, ZxidRange};
 
+/// A history may go back to a lower zxid this often. Later records of that kind are only counted.
+const MAX_SETBACKS: usize = 100;
+
 /// A whole snapshot that waits for the transactions that may be in it.
 pub(crate) struct Pending {
-    pub zxid: Zxid,
     pub contents: Contents,
     pub bytes: Vec<u8>,
-    /// The log entries after `zxid`.
+    /// The log entries after its start.
     pub entries: Vec<Vec<u8>>,
 }
 
 pub(crate) struct Replay {
     pub server: Server,
     last_record: Option<Zxid>,
+    highest_record: Option<Zxid>,
     /// The zxid that the next record follows directly, unless the files may hide transactions after it.
     last_certain: Option<Zxid>,
     /// Whether the tree was unknown when the digests began to differ. The files are then at fault, not the server.
@@ -42,6 +45,7 @@ impl Replay {
         Self {
             server,
             last_record: None,
+            highest_record: None,
             last_certain: None,
             is_mismatch_doubtful: false,
             suspended_mismatch: None,
@@ -52,9 +56,26 @@ impl Replay {
         }
     }
 
-    /// Whether the history already covers a record. A follower can log a transaction twice after it reconnects.
-    pub fn has_passed(&self, zxid: Zxid) -> bool {
-        self.server.last_zxid().is_some_and(|last| zxid <= last)
+    pub fn highest(&self) -> Option<Zxid> {
+        self.server.last_zxid().max(self.highest_record)
+    }
+
+    /// Whether the history already covers a record. A follower can log a transaction twice after it reconnects. Another
+    /// transaction with the same zxid counts, because ZooKeeper applies both.
+    pub fn has_passed(&mut self, Record { zxid, time, session, .. }: &Record) -> bool {
+        if self.highest() < Some(*zxid) {
+            return false;
+        }
+        let server = &mut self.server;
+        let is_same = server.transactions_at(*zxid).map(|step| (step.session, step.time) == (*session, *time));
+        match is_same.reduce(|one, other| one || other) {
+            Some(true) => true,
+            Some(false) => {
+                server.used_twice.push(*zxid);
+                server.last_zxid() >= Some(*zxid) && server.setbacks.len() >= MAX_SETBACKS
+            }
+            None => server.last_zxid() >= Some(*zxid),
+        }
     }
 
     pub fn note_damage(&mut self) {
@@ -73,14 +94,11 @@ impl Replay {
     }
 
     pub fn record(&mut self, record: &Record, operations: &[Operation<'_>], nodes: &[NodeId]) {
-        let Record { zxid, time, session, kind, .. } = *record;
+        let (Record { zxid, time, session, .. }, kind) = (*record, self.server.sessions.true_kind(record));
         if self.server.steps.is_empty() {
             self.start_without_snapshot(record);
         }
-        self.server.missing.extend(self.last_record.replace(zxid).and_then(|last| last.gap_before(zxid)));
-        if let Some(gap) = self.server.last_zxid().and_then(|last| last.gap_before(zxid)) {
-            self.set_unknown(self.unknown().or(Some(Unknown::Gap(gap))));
-        }
+        self.note_order(zxid);
         let mode = if self.unknown() == Some(Unknown::NoSnapshot) { Mode::Blind } else { Mode::Server };
         let step = Step { zxid, time, session, kind: Some(kind), first_version: self.server.tree.versions.len() };
         if let Some(end) = self.server.last_zxid().filter(|last| last.epoch() < zxid.epoch()) {
@@ -104,6 +122,18 @@ impl Replay {
         self.server.steps.push(step);
     }
 
+    /// Notes a record that skips zxids, or goes back to one.
+    fn note_order(&mut self, zxid: Zxid) {
+        self.server.missing.extend(self.highest_record.and_then(|last| last.gap_before(zxid)));
+        if let Some(gap) = self.highest().and_then(|last| last.gap_before(zxid)) {
+            self.set_unknown(self.unknown().or(Some(Unknown::Gap(gap))));
+        }
+        if self.server.last_zxid() >= Some(zxid) {
+            self.server.setbacks.push(self.server.steps.len());
+        }
+        (self.last_record, self.highest_record) = (Some(zxid), self.highest_record.max(Some(zxid)));
+    }
+
     /// Release 3.4 writes no snapshot at its first start, so its logs begin with a new server's tree.
     fn start_without_snapshot(&mut self, first: &Record) {
         let mut tree = Tree::new();
@@ -112,6 +142,7 @@ impl Replay {
         if first.zxid.counter() == 1 && is_new {
             self.server.tree.plant(first.digest.is_some());
             (self.server.planted_steps, self.is_planted) = (StepId::MAX, true);
+            self.server.has_first_log = true;
             self.set_unknown(None);
             self.push_snapshot_step(Zxid(0), first.time, 0);
         }
@@ -157,14 +188,15 @@ impl Replay {
         if is_continuous && !snapshot.contents.states_its_end && only_lacks() {
             server.tree.undo_since(first_version);
         }
-        let unseen: StepId = server.steps.partition_point(|step| step.zxid <= snapshot.zxid);
+        let unseen: StepId = server.steps.partition_point(|step| step.zxid <= snapshot.contents.zxid);
         let steps = &server.steps;
-        let is_earlier = |step: StepId| steps.get(step).is_some_and(|step| step.zxid.epoch() < snapshot.zxid.epoch());
+        let is_earlier =
+            |step: StepId| steps.get(step).is_some_and(|step| step.zxid.epoch() < snapshot.contents.zxid.epoch());
         let sessions_changed = server.sessions.adopt(&snapshot.contents.sessions, unseen, steps.len(), is_earlier);
         let tree_changed = server.tree.changed_since(first_version).any(|node| !server.paths().is_internal(node));
         if tree_changed || sessions_changed {
             self.last_certain = Some(holds_to);
-            self.find_never_committed(snapshot.zxid, first_version);
+            self.find_never_committed(snapshot.contents.zxid, first_version);
         }
         if unknown.is_none() {
             self.review_mismatch(holds_to);
@@ -197,7 +229,7 @@ impl Replay {
 
     /// Applies the records that were logged while the snapshot was written. Returns the first gap among them.
     fn repair(&mut self, snapshot: &Pending) -> Option<ZxidRange> {
-        let (mut reached, mut gap, mut operations) = (snapshot.zxid, None, Vec::new());
+        let (mut reached, mut gap, mut operations) = (snapshot.contents.zxid, None, Vec::new());
         for entry in &snapshot.entries {
             let Some(record) = Record::parse(entry, &mut operations) else { continue };
             let nodes = self.server.tree.locate(&operations);
@@ -231,7 +263,9 @@ impl Replay {
         if !self.is_after_3_4 && self.server.paths().find("/zookeeper/config").is_none() {
             self.server.planted_steps = 0;
         }
-        assert!(self.server.steps.is_sorted_by_key(|step| step.zxid), "steps are found by binary search");
+        let is_sorted =
+            |steps: std::ops::Range<StepId>| self.server.steps[steps].is_sorted_by_key(|step: &Step| step.zxid);
+        assert!(self.server.stretches().all(is_sorted), "steps are found by binary search");
         self.server
     }
 }

@@ -1,5 +1,6 @@
 //! The JSON that `paxos-playground data --json` prints. `docs/zookeeper-files.md` describes each field.
 
+use crate::{Advice, Event, LeftOut, Remark};
 use crate::{Change, Ending, Ensemble, Fault, LogFile, NodeId, Refusal, Server, Session, SessionId, SnapshotFile};
 use crate::{Step, Time, TreeAt, Unknown, Zxid, ZxidRange};
 use serde::Serialize;
@@ -27,10 +28,12 @@ pub struct Report<'a> {
     main: &'a str,
     servers: BTreeMap<&'a str, ServerReport<'a>>,
     trees: Vec<TreeReport<'a>>,
-    history: BTreeMap<&'a str, Vec<EventReport>>,
+    history: BTreeMap<&'a str, Vec<EventReport<'a>>>,
+    never_committed: BTreeMap<&'a str, Vec<EventReport<'a>>>,
     sessions: Vec<SessionReport>,
     heaviest: Heaviest,
     differences: Option<Differences<'a>>,
+    left_out: Vec<&'a LeftOut>,
 }
 
 #[derive(Serialize)]
@@ -52,6 +55,8 @@ struct ServerReport<'a> {
     starts_at: Option<Zxid>,
     #[serde(skip_serializing_if = "Option::is_none")]
     refuses: Option<String>,
+    remarks: Vec<Remark<'a>>,
+    advice: Option<&'a Advice>,
 }
 
 #[derive(Serialize)]
@@ -96,11 +101,16 @@ enum TreeContent {
 }
 
 #[derive(Serialize)]
-struct EventReport {
+struct EventReport<'a> {
     what: &'static str,
     zxid: Zxid,
     time: Time,
     session: Option<SessionId>,
+    /// The server that knows of the event, if the main one does not.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    server: Option<&'a str>,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    lost: bool,
 }
 
 #[derive(Serialize)]
@@ -148,13 +158,15 @@ impl<'a> Report<'a> {
             main: &main.name,
             servers: servers.iter().map(|one| (one.name.as_str(), server(one, sentences))).collect(),
             trees: questions.trees_at.iter().flat_map(trees).collect(),
-            history: questions.histories_of.iter().map(|path| (path.as_str(), history(main, path))).collect(),
+            history: histories(ensemble, questions, false),
+            never_committed: histories(ensemble, questions, true),
             sessions: main.sessions().iter().map(|one| session(main, one)).collect(),
             heaviest: Heaviest {
                 bytes: last.heaviest(HEAVIEST, |weight| weight.bytes),
                 nodes: last.heaviest(HEAVIEST, |weight| weight.nodes),
             },
             differences: (servers.len() > 1).then_some(Differences { against: &main.name, servers: differences }),
+            left_out: ensemble.left_out().collect(),
         }
     }
 }
@@ -176,6 +188,8 @@ fn server<'a>(server: &'a Server, sentences: &Sentences<'_>) -> ServerReport<'a>
         digest_differs_from: server.digest_differs_from,
         starts_at: start.ok().map(|start| start.zxid),
         refuses: start.err().as_ref().map(sentences.refusal),
+        remarks: server.remarks(),
+        advice: server.advice(),
     }
 }
 
@@ -212,17 +226,21 @@ fn tree<'a>(server: &'a Server, zxid: Zxid, sentences: &Sentences<'_>) -> TreeRe
     TreeReport { server: &server.name, zxid, known, content }
 }
 
-/// Lists the events that took effect and whose zxid is known.
-fn history(server: &Server, path: &str) -> Vec<EventReport> {
-    let events = server.paths().find(path).map(|node| server.history(node)).unwrap_or_default();
-    let events = events.into_iter().filter(|event| event.change != Change::Deleted || event.session.is_some());
-    let report = |event: crate::Event| EventReport {
-        what: event.change.word(),
-        zxid: event.zxid,
-        time: event.time,
-        session: event.session,
+/// Lists the events whose zxid is known: those that may never have been committed, or the others.
+fn histories<'a>(
+    ensemble: &'a Ensemble,
+    questions: &Questions<'a>,
+    never_committed: bool,
+) -> BTreeMap<&'a str, Vec<EventReport<'a>>> {
+    let report = |(index, Event { change, zxid, time, session, .. }): (usize, Event)| {
+        let server = &ensemble.servers[index];
+        let what = (change != Change::Deleted || session.is_some()).then(|| change.word())?;
+        let (name, lost) = ((index != questions.main).then_some(server.name.as_str()), server.is_discarded(zxid));
+        let report = EventReport { what, zxid, time, session, server: name, lost: lost && !never_committed };
+        (server.is_never_committed(zxid) == never_committed).then_some(report)
     };
-    events.filter(|event| !server.is_never_committed(event.zxid)).map(report).collect()
+    let history = |path: &str| ensemble.history(questions.main, path).into_iter().filter_map(report).collect();
+    questions.histories_of.iter().map(|path| (path.as_str(), history(path))).collect()
 }
 
 fn session(server: &Server, session: &Session) -> SessionReport {

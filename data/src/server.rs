@@ -1,9 +1,12 @@
 //! One server's history, and the questions that it answers.
 
+use crate::disk::Disk;
 use crate::sessions::Sessions;
 use crate::tree::{Cause, Tree, VersionId};
+use crate::{Advice, LeftOut};
 use crate::{Kind, LogFile, NodeId, Paths, Session, SessionId, SnapshotFile, Time, TreeAt, Zxid, ZxidRange};
 use std::collections::BTreeSet;
+use std::ops::Range;
 
 /// An index into [`Server::steps`].
 pub type StepId = usize;
@@ -76,30 +79,36 @@ pub struct Event {
     pub step: StepId,
 }
 
-/// The numbers in the files `currentEpoch` and `acceptedEpoch`: `None` without the file, `Some(None)` without a number.
-#[derive(Clone, Copy, Default)]
-pub(crate) struct Epochs {
-    pub current: Option<Option<u32>>,
-    pub accepted: Option<Option<u32>>,
-}
-
 pub struct Server {
     pub name: String,
     /// In order of zxid.
     pub logs: Vec<LogFile>,
     /// In order of zxid.
     pub snapshots: Vec<SnapshotFile>,
-    /// In order of zxid.
+    /// In the order in which they apply. That is the order of their zxids, unless the server used some twice.
     pub steps: Vec<Step>,
     /// The zxids that the logs skip.
     pub missing: Vec<ZxidRange>,
-    /// The transactions in the logs that a snapshot or another server's log shows were never committed.
+    /// The transactions in the logs that a later leader's history lacks, and that nothing shows were committed. They
+    /// were never committed, or were lost with other servers' files.
     pub never_committed: Vec<ZxidRange>,
     /// The first transaction whose digest is not that of this server's tree.
     pub digest_differs_from: Option<Zxid>,
     /// The number of transactions whose digest equals that of the replayed tree.
     pub digests_confirmed: usize,
-    pub(crate) epochs: Epochs,
+    /// The transactions that a later leader's history lacks, each range with the last one that was surely committed.
+    pub(crate) lost: Vec<(ZxidRange, Zxid)>,
+    pub(crate) used_twice: Vec<Zxid>,
+    /// The steps whose zxid is not above that of the step before.
+    pub(crate) setbacks: Vec<StepId>,
+    /// Whether the logs go back to the server's first start, and no snapshot is as old.
+    pub(crate) has_first_log: bool,
+    pub(crate) disk: Disk,
+    pub(crate) advice: Option<Advice>,
+    /// The newest transactions, if a quorum could form without them.
+    pub(crate) at_risk: Option<ZxidRange>,
+    /// The first server keeps this list for all.
+    pub(crate) left_out: Vec<LeftOut>,
     pub(crate) tree: Tree,
     pub(crate) sessions: Sessions,
     /// Each step from which the tree is unknown for another reason, or known again.
@@ -121,7 +130,14 @@ impl Server {
             never_committed: Vec::new(),
             digest_differs_from: None,
             digests_confirmed: 0,
-            epochs: Epochs::default(),
+            lost: Vec::new(),
+            used_twice: Vec::new(),
+            setbacks: Vec::new(),
+            has_first_log: false,
+            disk: Disk::default(),
+            advice: None,
+            at_risk: None,
+            left_out: Vec::new(),
             tree: Tree::new(),
             sessions: Sessions::default(),
             doubts: vec![(0, Some(Unknown::NoSnapshot))],
@@ -163,9 +179,32 @@ impl Server {
         self.steps.last().map(|step| step.zxid)
     }
 
+    /// Returns the parts of the history in which the zxids rise. Nearly always there is one.
+    pub(crate) fn stretches(&self) -> impl Iterator<Item = Range<StepId>> {
+        let bounds = || self.setbacks.iter().copied();
+        [0].into_iter().chain(bounds()).zip(bounds().chain([self.steps.len()])).map(|(start, end)| start..end)
+    }
+
     /// Returns the last step at or before a zxid.
     pub fn step_at(&self, zxid: Zxid) -> Option<StepId> {
-        self.steps.partition_point(|step| step.zxid <= zxid).checked_sub(1)
+        let last_in = |steps: Range<StepId>| {
+            Some(steps.start + self.steps[steps].partition_point(|step| step.zxid <= zxid).checked_sub(1)?)
+        };
+        self.stretches().filter_map(last_in).max_by_key(|step| (self.steps[*step].zxid == zxid, *step))
+    }
+
+    /// Returns the transactions with a zxid. There are several only if the server used it again.
+    pub(crate) fn transactions_at(&self, zxid: Zxid) -> impl Iterator<Item = &Step> {
+        let first_in = move |steps: Range<StepId>| {
+            let steps = &self.steps[steps];
+            steps.get(steps.partition_point(|step| step.zxid < zxid))
+        };
+        self.stretches().filter_map(first_in).filter(move |step| step.zxid == zxid && step.kind.is_some())
+    }
+
+    /// Unrelated clusters use the same zxids, so the session and the time count too.
+    pub(crate) fn has_transaction(&self, other: &Step) -> bool {
+        self.transactions_at(other.zxid).any(|step| (step.session, step.time) == (other.session, other.time))
     }
 
     /// Returns the last step at or before a time. A new leader's clock may be behind, so times need not be in order.
@@ -175,6 +214,24 @@ impl Server {
 
     pub fn is_never_committed(&self, zxid: Zxid) -> bool {
         self.never_committed.iter().any(|range| range.contains(zxid))
+    }
+
+    /// Whether a later leader's history lacks a transaction, committed or not.
+    pub fn is_discarded(&self, zxid: Zxid) -> bool {
+        self.is_never_committed(zxid) || self.lost.iter().any(|(range, _)| range.contains(zxid))
+    }
+
+    /// Returns what [`Server::is_discarded`] holds for.
+    pub fn discarded(&self) -> Vec<ZxidRange> {
+        let mut all: Vec<_> =
+            self.never_committed.iter().chain(self.lost.iter().map(|(range, _)| range)).copied().collect();
+        all.sort_by_key(|range| range.0);
+        all
+    }
+
+    /// Returns how to make the server start with the least loss. It is `None` if the server needs no help.
+    pub fn advice(&self) -> Option<&Advice> {
+        self.advice.as_ref()
     }
 
     pub fn unknown_at(&self, step: StepId) -> Option<Unknown> {

@@ -1,6 +1,7 @@
 //! The sessions that the logs and snapshots tell of.
 
-use crate::{Kind, SessionId, Step, StepId};
+use crate::format::record::Record;
+use crate::{Kind, SessionId, Step, StepId, Time};
 use foldhash::fast::FixedState;
 use std::collections::{HashMap, HashSet};
 
@@ -41,6 +42,8 @@ pub(crate) struct Sessions {
     /// In order of first appearance.
     pub all: Vec<Session>,
     indices: HashMap<SessionId, usize, FixedState>,
+    /// The time of each session's last record.
+    last_seen: Vec<Option<Time>>,
 }
 
 impl Sessions {
@@ -48,19 +51,31 @@ impl Sessions {
         self.indices.get(&id).map(|index| &self.all[*index])
     }
 
-    fn entry(&mut self, id: SessionId) -> &mut Session {
-        let index = *self.indices.entry(id).or_insert_with(|| {
+    fn index(&mut self, id: SessionId) -> usize {
+        *self.indices.entry(id).or_insert_with(|| {
             self.all.push(Session { id, begin: None, ending: Ending::Open, timeout: None, transactions: 0 });
+            self.last_seen.push(None);
             self.all.len() - 1
-        });
-        &mut self.all[index]
+        })
+    }
+
+    /// Some clients close with cxid 0, as an expiry does. A session cannot expire long before its timeout.
+    pub fn true_kind(&self, record: &Record) -> Kind {
+        let is_early = || {
+            let index = *self.indices.get(&record.session)?;
+            let (silence, timeout) = (record.time.0.checked_sub(self.last_seen[index]?.0)?, self.all[index].timeout?);
+            Some((0..i64::from(timeout) / 2).contains(&silence))
+        };
+        if record.kind == Kind::ExpireSession && is_early() == Some(true) { Kind::CloseSession } else { record.kind }
     }
 
     pub fn note(&mut self, id: StepId, step: &Step) {
         if step.session == SessionId::SERVER {
             return;
         }
-        let session = self.entry(step.session);
+        let index = self.index(step.session);
+        self.last_seen[index] = Some(step.time);
+        let session = &mut self.all[index];
         session.transactions += 1;
         // A client's close and the server's expiry can both reach the log. The first one counts.
         let has_ended = matches!(session.ending, Ending::Closed(_) | Ending::Expired(_));
@@ -85,7 +100,8 @@ impl Sessions {
     ) -> bool {
         let (count, mut has_changed) = (self.all.len(), false);
         for (id, timeout) in listed {
-            let session = self.entry(*id);
+            let index = self.index(*id);
+            let session = &mut self.all[index];
             session.timeout.get_or_insert(*timeout);
             // A deposed leader may have logged an end that was never committed.
             if session.ending.step().is_some_and(|end| end < unseen && is_of_earlier_epoch(end)) {

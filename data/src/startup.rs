@@ -1,7 +1,14 @@
-//! Works out whether ZooKeeper 3.8.0 would start with a server's files, following `FileTxnSnapLog.restore`.
+//! Works out whether ZooKeeper 3.8.0 would start with a server's files, following `FileTxnSnapLog.restore`,
+//! `FileTxnLog.FileTxnIterator` and `QuorumPeer.loadDataBase`.
 
+use crate::disk::{Disk, DiskLog, DiskSnapshot, Epochs, Piece};
+use crate::format::compression::Packing;
 use crate::format::log::MAX_DEFAULT_ENTRY_BYTES;
+use crate::names::{ACCEPTED_EPOCH, CURRENT_EPOCH, NEXT_EPOCH};
 use crate::{Fault, LogFile, Server, SnapshotFile, Zxid, ZxidRange};
+
+/// ZooKeeper tries this many of the newest snapshots.
+const SNAPSHOTS_TRIED: usize = 100;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Start<'a> {
@@ -14,74 +21,167 @@ pub struct Start<'a> {
 impl Start<'_> {
     /// Returns the zxid up to which the snapshot holds changes that the readable logs do not complete.
     pub fn partly_holds_to(&self) -> Option<Zxid> {
-        self.snapshot?.holds_to.filter(|end| *end > self.zxid)
+        let snapshot = self.snapshot?;
+        snapshot.holds_to.filter(|end| *end > self.zxid.max(snapshot.zxid))
     }
 }
 
 /// Why ZooKeeper would not start.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Refusal<'a> {
-    /// There are transactions, but no snapshot.
+    /// There are logs, but no snapshot.
     NoSnapshot,
-    /// Every snapshot is damaged.
+    /// ZooKeeper can read none of the snapshots.
     NoWholeSnapshot,
-    /// A log that ZooKeeper needs is damaged. The zxid is that of the snapshot that ZooKeeper starts from.
+    /// A log that ZooKeeper needs is damaged or packed. The zxid is that of the snapshot that ZooKeeper starts from.
     Log(&'a LogFile, Zxid),
     /// A log that ZooKeeper needs has a record that is too long for the default `jute.maxbuffer`.
     LongRecord(&'a LogFile),
     /// The file with this name holds no number.
     EpochFile(&'static str),
-    /// The file with this name holds an epoch that is lower than `needed`.
+    /// The file with this name gives an epoch that is lower than `needed`.
     OldEpoch { file: &'static str, epoch: u32, needed: u32 },
+}
+
+/// The settings that a remedy may change.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Settings {
+    /// `jute.maxbuffer`, if it is raised.
+    pub max_buffer: Option<usize>,
+    pub trusts_empty: bool,
+}
+
+impl Settings {
+    fn longest_buffer(self) -> usize {
+        self.max_buffer.map_or(MAX_DEFAULT_ENTRY_BYTES, |bytes| bytes.saturating_mul(2))
+    }
+}
+
+/// What ZooKeeper would make of the logs and snapshots.
+pub(crate) struct Loaded<'a> {
+    pub snapshot: Option<&'a DiskSnapshot>,
+    pub logs: Vec<&'a DiskLog>,
+    /// The zxid in the snapshot's name.
+    pub base: Zxid,
+    /// The records that ZooKeeper applies, in that order.
+    pub applied: Vec<ZxidRange>,
+}
+
+impl Loaded<'_> {
+    pub fn zxid(&self) -> Zxid {
+        self.applied.iter().map(|range| range.1).fold(self.base, Zxid::max)
+    }
+
+    fn first_gap(&self) -> Option<ZxidRange> {
+        let mut reached = self.snapshot.map_or(self.base, |snapshot| snapshot.file.zxid);
+        self.applied.iter().find_map(|range| {
+            let gap = reached.gap_before(range.0);
+            reached = reached.max(range.1);
+            gap
+        })
+    }
 }
 
 impl Server {
     /// Returns how ZooKeeper 3.8.0, with its default settings, would start with these files.
     ///
     /// # Errors
-    /// ZooKeeper would refuse to start.
+    /// ZooKeeper would refuse to start. If two logs have the same zxid in their names, that can depend on the order in
+    /// which the system lists them. The worse case counts.
     pub fn start(&self) -> Result<Start<'_>, Refusal<'_>> {
-        let snapshot = self.snapshots.iter().rfind(|snapshot| snapshot.fault.is_none());
-        // ZooKeeper does not even try a snapshot that lacks its end.
-        let is_tried = |file: &SnapshotFile| !matches!(file.fault, Some(Fault::Empty | Fault::CutOff));
-        if snapshot.is_none() && (self.record_count() > 0 || self.snapshots.iter().any(is_tried)) {
-            return Err(if self.snapshots.is_empty() { Refusal::NoSnapshot } else { Refusal::NoWholeSnapshot });
-        }
-        let base = snapshot.map_or(Zxid(0), |snapshot| snapshot.zxid);
-        let mut start = Start { zxid: base, snapshot, skips: None };
-        // The last log that begins at or before the snapshot is read too, from its start.
-        let first_needed = self.logs.partition_point(|log| log.zxid <= base).saturating_sub(1);
-        for log in &self.logs[first_needed..] {
-            check_log(log, base)?;
-            if let Some((first, last)) = log.first.zip(log.last_before_damage) {
-                start.skips = start.skips.or(start.zxid.gap_before(first));
-                start.zxid = start.zxid.max(last);
-            }
-        }
-        let within_logs = self.missing.iter().filter(|gap| gap.1 > base && gap.1 < start.zxid);
-        let within_logs = within_logs.map(|gap| ZxidRange(gap.0.max(Zxid(base.0 + 1)), gap.1));
-        start.skips = start.skips.into_iter().chain(within_logs).min_by_key(|gap| gap.0);
-        self.check_epochs(start.zxid).map(|()| start)
-    }
-
-    fn check_epochs(&self, zxid: Zxid) -> Result<(), Refusal<'_>> {
-        let mut needed = zxid.epoch();
-        for (file, content) in [("currentEpoch", self.epochs.current), ("acceptedEpoch", self.epochs.accepted)] {
-            let epoch = content.unwrap_or(Some(needed)).ok_or(Refusal::EpochFile(file))?;
-            if epoch < needed {
-                return Err(Refusal::OldEpoch { file, epoch, needed });
-            }
-            needed = epoch;
-        }
-        Ok(())
+        let loaded = self.disk.load(Settings::default())?;
+        self.disk.epochs.check(loaded.zxid())?;
+        let snapshot = loaded.snapshot.map(|snapshot| &snapshot.file);
+        Ok(Start { zxid: loaded.zxid(), snapshot, skips: loaded.first_gap() })
     }
 }
 
-fn check_log(log: &LogFile, snapshot: Zxid) -> Result<(), Refusal<'_>> {
-    match log.fault() {
-        _ if log.longest_entry > MAX_DEFAULT_ENTRY_BYTES => Err(Refusal::LongRecord(log)),
-        // ZooKeeper takes a record that ends too early for the end of the file.
-        None | Some(Fault::Torn | Fault::BrokenRecord | Fault::ShortRecord) => Ok(()),
-        Some(_) => Err(Refusal::Log(log, snapshot)),
+impl Disk {
+    pub fn load(&self, settings: Settings) -> Result<Loaded<'_>, Refusal<'_>> {
+        let snapshot = self.loaded_snapshot(settings)?;
+        let base = snapshot.and_then(DiskSnapshot::listed_zxid).unwrap_or_default();
+        let (logs, mut applied) = (self.needed_logs(base), Vec::new());
+        for log in &logs {
+            apply(log, base, settings, &mut applied)?;
+        }
+        Ok(Loaded { snapshot, logs, base, applied })
+    }
+
+    fn loaded_snapshot(&self, settings: Settings) -> Result<Option<&DiskSnapshot>, Refusal<'_>> {
+        let listed = || self.snapshots.iter().filter(|snapshot| snapshot.listed_zxid().is_some());
+        let is_tried =
+            |snapshot: &&DiskSnapshot| snapshot.is_tried && snapshot.packing == Packing::by_name(&snapshot.path);
+        let mut tried: Vec<&DiskSnapshot> = listed().filter(is_tried).collect();
+        tried.sort_by_key(|snapshot| snapshot.listed_zxid());
+        let is_readable = |snapshot: &&DiskSnapshot| {
+            snapshot.file.fault.is_none() && snapshot.longest_data <= settings.longest_buffer()
+        };
+        let has_logs = self.logs.iter().any(|log| log.listed_zxid().is_some());
+        match tried.iter().copied().rev().take(SNAPSHOTS_TRIED).find(is_readable) {
+            Some(snapshot) => Ok(Some(snapshot)),
+            None if tried.is_empty() && (settings.trusts_empty || !has_logs) => Ok(None),
+            None if listed().next().is_none() => Err(Refusal::NoSnapshot),
+            None => Err(Refusal::NoWholeSnapshot),
+        }
+    }
+
+    /// Returns the logs that begin after a snapshot, and the last one before them, in order of their names.
+    pub fn needed_logs(&self, snapshot: Zxid) -> Vec<&DiskLog> {
+        let first = self.logs.iter().filter_map(DiskLog::listed_zxid).filter(|zxid| *zxid <= snapshot).max();
+        let is_needed = |log: &&DiskLog| log.listed_zxid().is_some_and(|zxid| Some(zxid) >= first);
+        let mut logs: Vec<&DiskLog> = self.logs.iter().filter(is_needed).collect();
+        logs.sort_by_key(|log| log.listed_zxid());
+        logs
+    }
+}
+
+/// ZooKeeper skips records until the first one after the snapshot. It applies all later ones, whatever their zxids.
+fn apply<'a>(
+    log: &'a DiskLog,
+    base: Zxid,
+    settings: Settings,
+    applied: &mut Vec<ZxidRange>,
+) -> Result<(), Refusal<'a>> {
+    if log.head.is_packed {
+        return Err(Refusal::Log(&log.file, base));
+    }
+    for piece in &log.pieces {
+        match piece {
+            Piece::Flaw(flaw) if flaw.fault.passes_for_the_end() => break,
+            Piece::Flaw(_) => return Err(Refusal::Log(&log.file, base)),
+            Piece::Records(run) if run.longest_entry > settings.longest_buffer() => {
+                return Err(Refusal::LongRecord(&log.file));
+            }
+            Piece::Records(run) if !applied.is_empty() => applied.push(run.zxids),
+            Piece::Records(run) if run.zxids.1 > base => {
+                applied.push(ZxidRange(run.zxids.0.max(Zxid(base.0 + 1)), run.zxids.1));
+            }
+            Piece::Records(_) => {}
+        }
+    }
+    Ok(())
+}
+
+impl Fault {
+    /// Whether ZooKeeper takes a log's record with this fault for the end of the file.
+    pub(crate) fn passes_for_the_end(self) -> bool {
+        matches!(self, Self::Torn | Self::BrokenRecord | Self::ShortRecord)
+    }
+}
+
+impl Epochs {
+    /// A missing file counts as the zxid's epoch.
+    pub fn check(self, zxid: Zxid) -> Result<(), Refusal<'static>> {
+        let needed = zxid.epoch();
+        let read = |content: Option<Option<u32>>, file| content.unwrap_or(Some(needed)).ok_or(Refusal::EpochFile(file));
+        let current = match read(self.current, CURRENT_EPOCH)? {
+            epoch if epoch >= needed => epoch,
+            _ if self.next.is_some() => read(self.next, NEXT_EPOCH)?,
+            epoch => return Err(Refusal::OldEpoch { file: CURRENT_EPOCH, epoch, needed }),
+        };
+        match read(self.accepted, ACCEPTED_EPOCH)? {
+            epoch if epoch < current => Err(Refusal::OldEpoch { file: ACCEPTED_EPOCH, epoch, needed: current }),
+            _ => Ok(()),
+        }
     }
 }

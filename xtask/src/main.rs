@@ -16,6 +16,7 @@ mod jobs {
     pub mod bench_files;
     pub mod build;
     pub mod compare;
+    pub mod compare_advice;
     pub mod compare_export;
     pub mod compare_raft;
     pub mod e2e;
@@ -69,6 +70,7 @@ fn run(args: &[&str]) -> Result<()> {
         ["tla", filter] => jobs::tla::run(filter),
         ["compare", "export", options @ ..] => jobs::compare_export::run(options),
         ["compare", "raft", options @ ..] => jobs::compare_raft::run(options),
+        ["compare", "advice", options @ ..] => jobs::compare_advice::run(options),
         ["compare", options @ ..] => jobs::compare::run(options),
         ["formats"] => jobs::formats::run(),
         ["fuzz", options @ ..] => jobs::fuzz::run(options),

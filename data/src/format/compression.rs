@@ -1,14 +1,45 @@
-//! Unpacks snapshots that ZooKeeper wrote with gzip or snappy. The first bytes decide, so a renamed file opens too.
+//! Unpacks files that were written with gzip or snappy. The first bytes decide, so a renamed file opens too.
 
 use super::jute::Cursor;
 use crate::Fault;
 use std::io::{ErrorKind, Read};
 
-const GZIP: &[u8] = b"\x1f\x8b";
+pub(crate) const GZIP: &[u8] = b"\x1f\x8b";
 /// The header of snappy-java's stream, which two version numbers follow.
 pub(crate) const SNAPPY: &[u8] = b"\x82SNAPPY\0";
 /// Snappy's longest copy takes 3 bytes and yields 64, so a block that claims to grow more than this lies.
 const MAX_SNAPPY_RATIO: usize = 22;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Packing {
+    Plain,
+    Gzip,
+    Snappy,
+}
+
+impl Packing {
+    pub fn of(bytes: &[u8]) -> Self {
+        match bytes {
+            _ if bytes.starts_with(GZIP) => Self::Gzip,
+            _ if bytes.starts_with(SNAPPY) => Self::Snappy,
+            _ => Self::Plain,
+        }
+    }
+
+    /// ZooKeeper goes by a snapshot's last extension.
+    pub fn by_name(path: &str) -> Self {
+        let is_named = |packing: &Self| path.to_ascii_lowercase().ends_with(packing.extension());
+        [Self::Gzip, Self::Snappy].into_iter().find(is_named).unwrap_or(Self::Plain)
+    }
+
+    pub fn extension(self) -> &'static str {
+        match self {
+            Self::Plain => "",
+            Self::Gzip => ".gz",
+            Self::Snappy => ".snappy",
+        }
+    }
+}
 
 pub(crate) enum UnpackError {
     TooLarge,
@@ -17,10 +48,10 @@ pub(crate) enum UnpackError {
 
 /// Replaces compressed bytes with their content, which may have at most `limit` bytes.
 pub(crate) fn unpack(bytes: &mut Vec<u8>, limit: usize) -> Result<(), UnpackError> {
-    if bytes.starts_with(GZIP) {
-        *bytes = gzip(bytes, limit)?;
-    } else if bytes.starts_with(SNAPPY) {
-        *bytes = snappy(bytes, limit)?;
+    match Packing::of(bytes) {
+        Packing::Plain => {}
+        Packing::Gzip => *bytes = gzip(bytes, limit)?,
+        Packing::Snappy => *bytes = snappy(bytes, limit)?,
     }
     Ok(())
 }

@@ -6,9 +6,11 @@ use crate::{Damage, Fault};
 
 pub(crate) const MAGIC: &[u8] = b"ZKLG";
 pub(crate) const END_MARK: u8 = b'B';
+/// The magic number, the format's version and an id that ZooKeeper ignores.
+pub(crate) const HEADER: [u8; HEADER_BYTES] = *b"ZKLG\0\0\0\x02\0\0\0\0\0\0\0\0";
 pub(crate) const HEADER_BYTES: usize = 16;
 /// The checksum and the length before an entry.
-const PREFIX_BYTES: usize = 12;
+pub(crate) const PREFIX_BYTES: usize = 12;
 /// The longest entry that ZooKeeper 3.8 reads by default: twice `jute.maxbuffer`.
 pub(crate) const MAX_DEFAULT_ENTRY_BYTES: usize = 2 * 0xfffff;
 
@@ -16,6 +18,13 @@ pub(crate) const MAX_DEFAULT_ENTRY_BYTES: usize = 2 * 0xfffff;
 pub(crate) struct Entry<'a> {
     pub offset: usize,
     pub bytes: &'a [u8],
+}
+
+impl Entry<'_> {
+    /// Returns the offset at which the record ends.
+    pub fn end(&self) -> usize {
+        self.offset + PREFIX_BYTES + self.bytes.len() + 1
+    }
 }
 
 /// Yields a log's entries and its damage in order. Unlike ZooKeeper, it goes on after damage.
@@ -32,8 +41,8 @@ pub(crate) struct Entries<'a> {
 }
 
 impl<'a> Entries<'a> {
-    /// `bytes` lie at offset `start` of the file, where the header or a record begins.
-    pub fn new(bytes: &'a [u8], start: usize) -> Result<Self, Damage> {
+    /// `bytes` lie at offset `start` of the file, where the header or a record begins. Also returns the header's damage.
+    pub fn new(bytes: &'a [u8], start: usize) -> (Self, Option<Damage>) {
         let fault = match bytes.len() {
             _ if start > 0 => None,
             0 => Some(Fault::Empty),
@@ -41,11 +50,15 @@ impl<'a> Entries<'a> {
             1..HEADER_BYTES => Some(Fault::CutOff),
             _ => None,
         };
-        if let Some(fault) = fault {
-            return Err(Damage { fault, offset: 0 });
-        }
-        let (content_end, position) = (content_end(bytes), HEADER_BYTES.saturating_sub(start));
-        Ok(Self { bytes, start, content_end, position, readable_bytes: position, search_budget: start + bytes.len() })
+        let (content_end, position) = (content_end(bytes), HEADER_BYTES.saturating_sub(start).min(bytes.len()));
+        let search_budget = start + bytes.len();
+        let entries = Self { bytes, start, content_end, position, readable_bytes: position, search_budget };
+        (entries, fault.map(|fault| Damage { fault, offset: 0 }))
+    }
+
+    /// Returns the offset in the file at which the zeros at its end begin.
+    pub fn content_end(&self) -> usize {
+        self.start + self.content_end.max(self.readable_bytes)
     }
 
     /// Returns the offset in the file at which the last record with whole framing ends.

@@ -4,6 +4,7 @@ pub(crate) mod batch;
 pub(crate) mod compression;
 pub(crate) mod jute;
 pub(crate) mod log;
+pub(crate) mod mend;
 pub(crate) mod record;
 pub(crate) mod snapshot;
 

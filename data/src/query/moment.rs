@@ -28,6 +28,10 @@ impl<'a> Moment<'a> {
         self.header().kind.is_some() && self.server.is_never_committed(self.header().zxid)
     }
 
+    pub fn is_discarded(&self) -> bool {
+        self.header().kind.is_some() && self.server.is_discarded(self.header().zxid)
+    }
+
     /// Returns the moment on the server that knows it best. Without a point, that is the first server's end.
     ///
     /// # Errors
@@ -50,7 +54,7 @@ impl<'a> Moment<'a> {
             moments.retain(|moment| !is_too_new(moment.header()));
         }
         // A server that is behind knows its own end well, but that is an earlier moment.
-        let rank = |moment: &Self| (!moment.is_never_committed(), moment.header().zxid);
+        let rank = |moment: &Self| (!moment.is_discarded(), moment.header().zxid);
         let considered = if point.is_some() { moments.len() } else { 1 };
         let Some(newest) = moments.iter().take(considered).map(rank).max() else {
             return Err(results().find_map(Result::err).unwrap_or(Unknown::NoSnapshot));

@@ -218,7 +218,7 @@ impl Writer {
             entry = entry.int(DIGEST_VERSION).long(self.digest);
         }
         let index = *self.open_log.get_or_insert_with(|| {
-            self.files.push((format!("log.{:x}", self.zxid.0), Bytes::default().raw(log::MAGIC).int(2).long(0).0));
+            self.files.push((format!("log.{:x}", self.zxid.0), log::HEADER.to_vec()));
             self.files.len() - 1
         });
         self.files[index].1.extend(Bytes::default().long(adler32(&entry.0)).buffer(&entry.0).raw(&[log::END_MARK]).0);

@@ -8,14 +8,14 @@ use paxos_playground_data::{Ensemble, Fault, Finding, Limits, ReadError, Refusal
 
 /// The size of a log's header, and of a record that creates one of the znodes below.
 pub const HEADER: usize = 16;
-const RECORD: usize = 101;
+pub const RECORD: usize = 101;
 
-fn zxid(counter: u32) -> Zxid {
+pub fn zxid(counter: u32) -> Zxid {
     Zxid::new(1, counter)
 }
 
 /// Three logs of three creates each (2 to 4, 5 to 7, 8 to 10), with a snapshot at 4.
-fn files() -> Files {
+pub fn files() -> Files {
     let mut writer = writer(Release::V3_8);
     for number in 2..=10 {
         match number {

@@ -5,7 +5,9 @@ use super::{Files, Random, ensemble, server};
 use paxos_playground_data::report::{NodeRow, node_rows};
 use paxos_playground_data::writer::Request::{Create, CreateEphemeral, Delete, Set};
 use paxos_playground_data::writer::{Compression, Release, Request, Writer, example};
-use paxos_playground_data::{Change, Ending, Kind, Relation, Server, SessionId, Time, Unknown, Zxid, ZxidRange};
+use paxos_playground_data::{
+    Change, Ending, Kind, Relation, Remark, Server, SessionId, Time, Unknown, Zxid, ZxidRange,
+};
 
 pub const CLIENT: SessionId = SessionId(0xa100_0000_0000_0001);
 const PATHS: [&str; 9] = ["/a", "/a/x", "/a/x/1", "/a/y", "/b", "/b/x", "/b/文", "/c", "/c/x"];
@@ -97,6 +99,7 @@ fn a_snapshot_tells_of_changes_before_the_logs_without_a_session() {
     writer.files.clear();
     writer.snapshot(Compression::None);
     writer.multi(CLIENT, &[Set("/a", b"3"), Delete("/missing")]);
+    writer.wait(4_000);
     writer.end(CLIENT, false);
     let server = server(&writer.files);
     assert_eq!(
@@ -266,4 +269,128 @@ fn the_example_shows_what_its_description_says() {
     assert_eq!(s2.findings(), []);
     assert_eq!(story(s2, "/shop/config/payments").last().map(|event| event.0), Some(Change::Deleted));
     assert_eq!(s2.sessions().iter().filter(|session| matches!(session.ending, Ending::Expired(_))).count(), 1);
+}
+
+fn in_folder(folder: &str, writer: &Writer) -> Files {
+    writer.files.iter().map(|(name, bytes)| (format!("{folder}/{name}"), bytes.clone())).collect()
+}
+
+/// Returns a server that created `/old`, and the same server after it went on without that record.
+fn forked() -> (Writer, Writer) {
+    let mut first = writer(Release::V3_8);
+    first.request(CLIENT, Create("/config", b""));
+    let mut second = first.clone();
+    ["/old", "/older", "/oldest"].iter().for_each(|path| first.request(CLIENT, Create(path, b"")));
+    second.roll_log();
+    second.wait(1_000);
+    second.request(CLIENT, Delete("/config"));
+    second.request(CLIENT, Create("/new", b""));
+    second.files[1] = first.files[1].clone();
+    (first, second)
+}
+
+#[test]
+fn zookeeper_applies_both_transactions_of_a_zxid() {
+    let (first, second) = forked();
+    let server = server(&second.files);
+    let paths: Vec<String> = node_rows(&server.last_tree()).into_iter().map(|row| row.0).collect();
+    assert_eq!(paths[1..5], ["/new", "/old", "/older", "/oldest"]);
+    assert_eq!(server.remarks(), [Remark::UsedTwice { zxids: ZxidRange(Zxid::new(1, 3), Zxid::new(1, 4)) }]);
+    assert_eq!(server.start().map(|start| start.zxid), Ok(first.zxid));
+    assert_eq!(tree(&server, first.zxid), Ok(first.rows()));
+}
+
+#[test]
+fn records_after_damage_do_not_count_if_the_server_used_their_zxids_again() {
+    let (_, mut second) = forked();
+    let log = &mut second.files[1].1;
+    let path = log.windows(5).position(|part| part == b"/old\0").expect("the record");
+    let end_mark = path + log[path..].iter().position(|byte| *byte == b'B').expect("its end");
+    log[end_mark] = 0;
+    let server = server(&second.files);
+    assert_eq!((node_rows(&server.last_tree()), server.advice()), (second.rows(), None));
+    assert_eq!(story(&server, "/config").last(), Some(&(Change::Deleted, 3, true)));
+    assert!(matches!(server.remarks()[..], [Remark::Abandoned { .. }]));
+}
+
+#[test]
+fn a_stray_log_with_high_zxids_hides_nothing() {
+    let (mut files, trees) = random_history(1);
+    let mut stranger = writer(Release::V3_4);
+    stranger.start_epoch(0x88);
+    stranger.roll_log();
+    stranger.request(CLIENT, Create("/strange", b""));
+    files.push(("log.100000005".to_owned(), stranger.files.pop().expect("a log").1));
+    let (server, (last, rows)) = (server(&files), trees.last().expect("trees").clone());
+    assert_eq!((server.last_zxid(), node_rows(&server.last_tree())), (Some(last), rows));
+    assert_eq!(server.remarks(), [Remark::Stray { name: "log.100000005", first: stranger.zxid }]);
+}
+
+#[test]
+fn a_snapshot_with_a_znode_of_another_epoch_hides_nothing() {
+    let mut writer = writer(Release::V3_4);
+    let mut stranger = writer.clone();
+    stranger.start_epoch(7);
+    stranger.request(CLIENT, Create("/strange", b""));
+    stranger.snapshot(Compression::None);
+    writer.files.push(("snapshot.100000001".to_owned(), stranger.files.pop().expect("a snapshot").1));
+    writer.roll_log();
+    writer.request(CLIENT, Create("/a", b""));
+    writer.snapshot(Compression::None);
+    let server = server(&writer.files);
+    assert_eq!((node_rows(&server.last_tree()), server.discarded(), server.advice()), (writer.rows(), vec![], None));
+}
+
+#[test]
+fn a_server_that_caught_up_by_snapshot_has_the_same_history_and_the_others_fill_it_in() {
+    let mut leader = writer(Release::V3_8);
+    leader.request(CLIENT, Create("/a", b""));
+    let mut follower = leader.clone();
+    leader.request(CLIENT, Delete("/a"));
+    let deleted = leader.zxid;
+    leader.request(CLIENT, Create("/b", b""));
+    follower.catch_up_with(&leader);
+    [&mut leader, &mut follower].into_iter().for_each(|server| server.request(CLIENT, Create("/c", b"")));
+    let ensemble = ensemble(&[in_folder("s1", &follower), in_folder("s2", &leader)].concat());
+    assert_eq!(ensemble.servers[0].difference_from(&ensemble.servers[1]).relation, Relation::Same);
+    assert_eq!((ensemble.most_recent(), ensemble.knowing(0, deleted).map(|(server, _)| server)), (1, Some(1)));
+    let told = |path| {
+        Vec::from_iter(ensemble.history(0, path).iter().map(|(server, event)| (*server, event.change, event.session)))
+    };
+    assert_eq!(told("/a"), [(0, Change::Created, Some(CLIENT)), (1, Change::Deleted, Some(CLIENT))]);
+    assert_eq!(told("/b"), [(1, Change::Created, Some(CLIENT))]);
+}
+
+#[test]
+fn another_cluster_answers_no_question() {
+    let (one, mut other) = (writer(Release::V3_8), Writer::new(Release::V3_8, Time(5)));
+    other.start_epoch(1);
+    (0..2).for_each(|_| other.request(SessionId(9), Create("/a", b"")));
+    let ensemble = ensemble(&[in_folder("one", &one), in_folder("other", &other)].concat());
+    assert_eq!((ensemble.history(0, "/a"), ensemble.knowing(0, other.zxid)), (vec![], None));
+}
+
+#[test]
+fn discarded_transactions_are_lost_if_a_snapshot_shows_that_they_were_committed() {
+    let mut complete = writer(Release::V3_8);
+    let mut leader = complete.clone();
+    complete.request(CLIENT, Create("/a", b""));
+    complete.snapshot(Compression::None);
+    complete.request(CLIENT, Create("/b", b""));
+    leader.start_epoch(2);
+    leader.request(CLIENT, Create("/c", b""));
+    let servers = ensemble(&[in_folder("s1", &leader), in_folder("s2", &complete)].concat()).servers;
+    let (first, last) = (Zxid::new(1, 2), complete.zxid);
+    assert_eq!(servers[1].remarks(), [Remark::Lost { zxids: ZxidRange(first, last), committed_to: first }]);
+    assert!(servers[1].is_discarded(last) && !servers[1].is_never_committed(last));
+}
+
+#[test]
+fn a_session_that_ends_with_cxid_0_long_before_its_timeout_was_closed() {
+    for (silence, ending) in [(41, Ending::Closed(2)), (4_000, Ending::Expired(2))] {
+        let mut writer = writer(Release::V3_8);
+        writer.wait(silence);
+        writer.end(CLIENT, false);
+        assert_eq!(server(&writer.files).sessions()[0].ending, ending);
+    }
 }

@@ -1,11 +1,17 @@
 //! Tests of the reader through its public interface.
 
 mod damage;
+mod harm;
 mod histories;
+mod intake;
 mod queries;
+mod random;
 mod recorded;
+mod remedies;
+mod trial;
 
 use paxos_playground_data::{Ensemble, Limits, Server};
+use random::Random;
 
 type Files = Vec<(String, Vec<u8>)>;
 
@@ -15,20 +21,4 @@ fn ensemble(files: &Files) -> Ensemble {
 
 fn server(files: &Files) -> Server {
     ensemble(files).servers.remove(0)
-}
-
-/// A seeded generator (xorshift).
-struct Random(u64);
-
-impl Random {
-    fn new(seed: u64) -> Self {
-        Self(seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1)
-    }
-
-    fn below(&mut self, bound: usize) -> usize {
-        self.0 ^= self.0 << 13;
-        self.0 ^= self.0 >> 7;
-        self.0 ^= self.0 << 17;
-        (self.0 >> 16) as usize % bound
-    }
 }

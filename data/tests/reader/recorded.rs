@@ -1,7 +1,7 @@
 //! Compares the report with the answers for folders that a real ZooKeeper wrote. They are not part of the repository:
 //! `ZOOKEEPER_FILES` names their folder, and without it the test looks beside the clone.
 
-use super::{Files, ensemble};
+use super::{ensemble, trial};
 use paxos_playground_data::Zxid;
 use paxos_playground_data::report::{Questions, Report, Sentences};
 use serde_json::Value;
@@ -9,14 +9,6 @@ use std::path::{Path, PathBuf};
 
 fn entries(folder: &Path) -> Vec<PathBuf> {
     std::fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path()).collect()
-}
-
-fn files(root: &Path, folder: &Path) -> Files {
-    let read = |path: PathBuf| {
-        let name = path.strip_prefix(root).expect("a path below the root").to_string_lossy().replace('\\', "/");
-        if path.is_dir() { files(root, &path) } else { vec![(name, std::fs::read(&path).expect("a readable file"))] }
-    };
-    entries(folder).into_iter().flat_map(read).collect()
 }
 
 /// Lists where `actual` differs from `expected`. Further fields are allowed, and sentences may be worded differently.
@@ -38,7 +30,7 @@ fn differences(place: &str, expected: &Value, actual: &Value) -> Vec<String> {
 fn check(folder: &Path) -> Vec<String> {
     let answers = std::fs::read(folder.join("answers.json")).expect("answers");
     let answers: Value = serde_json::from_slice(&answers).expect("JSON");
-    let ensemble = ensemble(&files(folder, folder));
+    let ensemble = ensemble(&trial::read(folder));
     let main = ensemble.servers.iter().position(|server| answers["main"] == server.name).expect("the main server");
     let trees = answers["trees"].as_array().expect("trees");
     let trees_at: Vec<Zxid> = trees.iter().filter_map(|tree| Zxid::parse(tree["zxid"].as_str()?)).collect();

@@ -7,6 +7,8 @@ use crate::data_files::drop_from_disk;
 use crate::page::{Page, starts_with};
 use crate::suite::{Case, Fixture};
 use anyhow::{Context, Result, ensure};
+use flate2::Compression;
+use flate2::write::GzEncoder;
 use paxos_playground_data::writer::example;
 use serde_json::json;
 use std::rc::Rc;
@@ -14,6 +16,7 @@ use std::rc::Rc;
 pub const CASES: &[Case] = cases![
     a_dropped_folder_shows_who_deleted_a_znode,
     a_deleted_znode_is_found_by_its_data_and_saved,
+    a_dropped_archive_shows_the_remedy_for_its_broken_server,
     the_example_has_every_view,
     on_a_phone_the_details_make_room_for_the_tree,
     slow_answers_move_no_button,
@@ -105,6 +108,30 @@ async fn a_deleted_znode_is_found_by_its_data_and_saved(fixture: Fixture) -> Res
     page.click("button", "Space").await?;
     page.click("button", "Near 1 MB").await?;
     page.says("22 children").await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn a_dropped_archive_shows_the_remedy_for_its_broken_server(fixture: Fixture) -> Result<()> {
+    let mut archive = tar::Builder::new(GzEncoder::new(Vec::new(), Compression::fast()));
+    for (path, mut bytes) in example().into_iter().chain([("notes.txt".to_owned(), vec![1])]) {
+        if path == "s3/version-2/log.100000029" {
+            bytes[100] ^= 1;
+        }
+        let mut header = tar::Header::new_gnu();
+        header.set_size(bytes.len() as u64);
+        archive.append_data(&mut header, path, &bytes[..])?;
+    }
+    let page = open(&fixture, (390, 844)).await?;
+    drop_folder(&page, "dropped-remedy", vec![("zk.tar.gz".to_owned(), archive.into_inner()?.finish()?)]).await?;
+    page.click("button", starts_with("Damage")).await?;
+    for text in ["form a quorum that includes s2", "mv zk/s3/version-2/log.*", "zk/notes.txt"] {
+        page.says(text).await?;
+    }
+    let first = page.text_of("return document.querySelector('.files-card h2').textContent").await?;
+    ensure!(first == "s3", "{first} comes before the broken server");
+    let overflow = page.script("return document.documentElement.scrollWidth > innerWidth", vec![]).await?;
+    ensure!(overflow == false, "the remedy is wider than the window");
+    expect_no_violation(&page, "with a remedy").await?;
     fixture.expect_no_errors(&page).await
 }
 

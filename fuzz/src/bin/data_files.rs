@@ -67,4 +67,5 @@ fn check(files: &[(String, Vec<u8>)]) {
     let tree = server.last_tree();
     tree.nodes().for_each(|node| drop(tree.get(node).expect("a listed znode exists").acl()));
     server.findings();
+    assert!(server.advice().is_some() || server.start().is_ok() || ensemble.servers.len() > 1, "a refusal has advice");
 }

@@ -9,14 +9,14 @@ use crate::output::{self, CliError, CliOutcome, printable};
 use crate::progress::Progress;
 use clap::{Args, ValueHint};
 use paxos_playground::i18n::Lang;
-use paxos_playground::protocols::zookeeper::files::sentences;
+use paxos_playground::protocols::zookeeper::files::{remarks, sentences};
 use paxos_playground_data::report::{Questions, Report, Sentences};
 use paxos_playground_data::{Ensemble, Refusal, Server};
-use std::ffi::OsString;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 const EXAMPLES: &[&str] = &[
     "paxos-playground data /var/lib/zookeeper/version-2",
+    "paxos-playground data zk1.tar.gz zk2.tar.gz zk3.tar.gz",
     "paxos-playground data servers --history /shop/config --at 0x100000019",
     "paxos-playground data servers --export /shop --before-deletion --as zkcli",
     "paxos-playground data servers --writers --from 09:15 --to 09:20",
@@ -39,14 +39,14 @@ Exit status:
   1  with --check: a server would not start
   2  invalid usage, no such files or znode, or files beyond the limits; nothing is printed on stdout";
 
-/// Read a real ZooKeeper's logs and snapshots, and report history and damage
+/// Read a real ZooKeeper's logs and snapshots, and report history, damage and remedies
 #[derive(Args)]
 #[command(before_help = help::examples(EXAMPLES), after_long_help = help::details(&[DETAILS]))]
 pub struct DataArgs {
-    /// A version-2 folder, or a folder that holds one folder for each server
-    #[arg(value_hint = ValueHint::AnyPath)]
-    folder: OsString,
-    /// Report on this server [default: the one with the highest zxid]
+    /// Folders, zip or tar archives, or single files, of one server or several
+    #[arg(required = true, value_name = "FOLDER", value_hint = ValueHint::AnyPath)]
+    inputs: Vec<PathBuf>,
+    /// Report on this server [default: the most complete one]
     #[arg(long, value_name = "NAME")]
     server: Option<String>,
     /// List the tree at this zxid or time; may be repeated
@@ -69,21 +69,22 @@ pub struct DataArgs {
 
 pub fn main(args: &DataArgs) -> Result<CliOutcome, CliError> {
     let progress = Progress::start(None);
-    progress.update_terminal(0, &format!("reading {}", args.folder.display()));
-    let ensemble = Folder::read(Path::new(&args.folder), &progress)?;
+    progress.update_terminal(0, &format!("reading {}", args.inputs[0].display()));
+    let (ensemble, root) = Folder::read(&args.inputs, &progress)?;
     drop(progress);
-    let outcome = answer(args, &ensemble)?.and(if args.check { check(&ensemble) } else { CliOutcome::Success });
+    let outcome = answer(args, &ensemble, &root)?.and(if args.check { check(&ensemble) } else { CliOutcome::Success });
     // The system frees the memory faster when the process ends.
     std::mem::forget(ensemble);
     Ok(outcome)
 }
 
-fn answer(args: &DataArgs, ensemble: &Ensemble) -> Result<CliOutcome, CliError> {
+fn answer(args: &DataArgs, ensemble: &Ensemble, root: &Path) -> Result<CliOutcome, CliError> {
     let main = args.server.as_ref().map_or(Ok(ensemble.most_recent()), |name| find_server(ensemble, name))?;
-    let others = (0..ensemble.servers.len()).filter(|index| *index != main && args.server.is_none());
-    let servers: Vec<&Server> = [main].into_iter().chain(others).map(|index| &ensemble.servers[index]).collect();
+    let asked = if args.server.is_some() { vec![main] } else { ensemble.with_kin(main) };
+    let servers: Vec<&Server> = asked.into_iter().map(|index| &ensemble.servers[index]).collect();
     let context = Context { servers: &servers, at: &args.at, json: args.json };
     if let Some(answer) = args.restore.answer(&context).or_else(|| args.lists.answer(&context)) {
+        remarks::left_out(Lang::En, ensemble).iter().for_each(|note| output::print_note(None, &printable(note)));
         return answer;
     }
     let trees_at = args.at.iter().map(|text| typed::zxid(&servers, text)).collect::<Result<Vec<_>, _>>()?;
@@ -93,7 +94,7 @@ fn answer(args: &DataArgs, ensemble: &Ensemble) -> Result<CliOutcome, CliError> 
         let sentences = Sentences { refusal, unknown: &|unknown| sentences::unknown(Lang::En, unknown) };
         output::print_object(&Report::new(ensemble, &questions, &sentences))
     } else {
-        output::print(&summary(ensemble, &questions))
+        output::print(&summary(ensemble, &questions, root))
     }
 }
 

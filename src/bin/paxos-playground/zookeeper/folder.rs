@@ -1,4 +1,4 @@
-//! Finds ZooKeeper's files in a folder, and reads them.
+//! Finds ZooKeeper's files in folders, and reads them.
 
 use crate::output::{self, CliError, printable};
 use crate::progress::Progress;
@@ -18,32 +18,40 @@ const MAX_ENTRIES: usize = 200_000;
 pub struct Folder {
     entries: Vec<FileEntry>,
     paths: Vec<PathBuf>,
+    /// The arguments may name a file twice.
+    names: BTreeSet<String>,
     /// Links are followed, because `dataLogDir` often is one. Each real folder is read once.
     visited: BTreeSet<PathBuf>,
     seen: usize,
 }
 
 impl Folder {
-    /// Reads a folder or a single file.
-    pub fn read(root: &Path, progress: &Progress) -> Result<Ensemble, CliError> {
-        let failure = |message: String| CliError(printable(&format!("{}: {message}", root.display())));
-        let (mut folder, absolute) = (Self::default(), std::path::absolute(root).unwrap_or_else(|_| root.to_owned()));
-        let name = if root.is_dir() {
-            // The search prints notes.
-            progress.suspend(|| folder.add_folder(root, "")).map_err(|error| failure(error.to_string()))?;
-            absolute.as_path()
-        } else {
-            let name = root.file_name().unwrap_or_default().to_string_lossy().into_owned();
-            folder.add_file(root.to_owned(), name).map_err(|error| failure(error.to_string()))?;
-            absolute.parent().unwrap_or(root)
-        };
+    /// Reads folders, archives and single files. Also returns the folder that holds them all.
+    pub fn read(inputs: &[PathBuf], progress: &Progress) -> Result<(Ensemble, PathBuf), CliError> {
+        let failure = |path: &Path, message: String| CliError(printable(&format!("{}: {message}", path.display())));
+        let absolute = |path: &PathBuf| std::path::absolute(path).unwrap_or_else(|_| path.clone());
+        let (mut folder, root) = (Self::default(), common_folder(inputs.iter().map(absolute)));
+        for input in inputs {
+            let below = absolute(input).strip_prefix(&root).map(Path::to_owned).unwrap_or_else(|_| input.clone());
+            let name = below.iter().map(|part| part.to_string_lossy()).collect::<Vec<_>>().join("/");
+            let added = match input.is_dir() {
+                // The search prints notes.
+                true => progress.suspend(|| folder.add_folder(input, format!("{name}/").trim_start_matches('/'))),
+                false => folder.add_file(input.clone(), name),
+            };
+            added.map_err(|error| failure(input, error.to_string()))?;
+        }
+        let shown = if let [only] = inputs { only } else { &root };
         if folder.seen > MAX_ENTRIES {
             let limit = sentences::number(MAX_ENTRIES);
-            return Err(failure(format!("the folder has more than {limit} entries. Name the folder of the servers.")));
+            return Err(failure(
+                shown,
+                format!("the folder has more than {limit} entries. Name the folder of the servers."),
+            ));
         }
         let entries = folder.entries.clone();
-        Ensemble::read(&name.to_string_lossy(), &entries, &mut folder, Limits::NATIVE)
-            .map_err(|error| failure(sentences::read_error(Lang::En, &error)))
+        let read = Ensemble::read(&root.to_string_lossy(), &entries, &mut folder, Limits::NATIVE);
+        Ok((read.map_err(|error| failure(shown, sentences::read_error(Lang::En, &error)))?, root))
     }
 
     fn add_folder(&mut self, folder: &Path, prefix: &str) -> io::Result<()> {
@@ -59,7 +67,7 @@ impl Folder {
             let added = match path.is_dir() {
                 _ if self.seen > MAX_ENTRIES => break,
                 true => self.add_folder(&path, &format!("{name}/")),
-                false if is_data_file(&name) => self.add_file(path.clone(), name),
+                false if path.is_file() || is_data_file(&name) => self.add_file(path.clone(), name),
                 false => Ok(()),
             };
             if let Err(error) = added {
@@ -74,10 +82,20 @@ impl Folder {
         if !metadata.is_file() {
             return Err(io::Error::other("this is not a regular file"));
         }
+        if !self.names.insert(name.clone()) {
+            return Ok(());
+        }
         self.entries.push(FileEntry { path: name, size: metadata.len() });
         self.paths.push(path);
         Ok(())
     }
+}
+
+fn common_folder(paths: impl Iterator<Item = PathBuf>) -> PathBuf {
+    let folders = paths.map(|path| if path.is_dir() { path } else { path.parent().unwrap_or(&path).to_owned() });
+    let shared =
+        |one: PathBuf, other: PathBuf| one.iter().zip(&other).take_while(|(a, b)| a == b).map(|(a, _)| a).collect();
+    folders.reduce(shared).unwrap_or_default()
 }
 
 impl Source for Folder {

@@ -160,7 +160,7 @@ fn matches(moment: &Moment<'_>, all: &[Match<'_>], limit: usize) -> Section {
     for found in all.iter().take(limit) {
         let (header, server) = (found.written.header(), &found.written.server.name);
         let state = answers::staleness(En, found).map(|state| {
-            let lost = if found.written.is_never_committed() { " (never committed)" } else { "" };
+            let lost = if found.written.is_discarded() { " (discarded)" } else { "" };
             format!("  ({state}; {server} has the text at {}{lost}, {})", header.zxid, header.time)
         });
         lines.extend([format!("{}{}", found.path, state.unwrap_or_default()), format!("    {}", found.excerpt())]);

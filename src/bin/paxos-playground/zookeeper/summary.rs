@@ -4,9 +4,12 @@ use crate::color::{CAUTION, STRONG, paint};
 use crate::output::printable;
 use paxos_playground::i18n::Lang::En;
 use paxos_playground::i18n::fill::fill;
+use paxos_playground::protocols::zookeeper::files::advice::{AdviceText, advice};
+use paxos_playground::protocols::zookeeper::files::remarks;
 use paxos_playground::protocols::zookeeper::files::sentences::{self, number, size};
 use paxos_playground_data::report::{Questions, node_rows};
 use paxos_playground_data::{Change, Ending, Ensemble, Event, NodeId, Server, SessionId, StepId, Zxid, ZxidRange};
+use std::path::Path;
 
 /// The length of each list. `--json` has the whole lists.
 const SHOWN: usize = 5;
@@ -14,14 +17,18 @@ const SHOWN: usize = 5;
 /// A heading and the lines below it.
 pub type Section = (String, Vec<String>);
 
-pub fn summary(ensemble: &Ensemble, questions: &Questions<'_>) -> String {
+pub fn summary(ensemble: &Ensemble, questions: &Questions<'_>, root: &Path) -> String {
     let main = &ensemble.servers[questions.main];
     let others = ensemble.servers.iter().filter(|server| server.name != main.name);
     let mut sections: Vec<Section> = ensemble.servers.iter().map(files).collect();
+    let left_out = remarks::left_out(En, ensemble);
+    sections.extend((!left_out.is_empty()).then(|| ("Other files".to_owned(), left_out)));
+    sections.extend(ensemble.servers.iter().filter_map(|server| remedy(server, root)));
     sections.extend(others.map(|server| difference(server, main)));
     sections.extend([space(main), sessions(main)].into_iter().chain(deletions(main)));
-    sections.extend(questions.histories_of.iter().map(|path| history(main, path)));
-    sections.extend(questions.trees_at.iter().map(|zxid| tree(main, *zxid)));
+    sections.extend(questions.histories_of.iter().map(|path| history(ensemble, questions.main, path)));
+    let knowing = |zxid| ensemble.knowing(questions.main, zxid).map_or(main, |(index, _)| &ensemble.servers[index]);
+    sections.extend(questions.trees_at.iter().map(|zxid| tree(knowing(*zxid), *zxid)));
     print(sections)
 }
 
@@ -48,12 +55,22 @@ pub fn first_few(lines: impl ExactSizeIterator<Item = String>) -> Vec<String> {
 
 fn files(server: &Server) -> Section {
     let (logs, snapshots) = (counted(server.logs.len(), "log"), counted(server.snapshots.len(), "snapshot"));
-    let findings = server.findings();
+    let problems = remarks::problems(En, server);
     let mut lines =
         vec![sentences::span(En, server) + ".", sentences::start(En, server), sentences::digests(En, server)];
-    lines.extend(first_few(findings.iter().map(|finding| format!("! {}", sentences::finding(En, finding)))));
-    lines.extend(findings.is_empty().then(|| "All logs and snapshots are intact. The logs have no gaps.".to_owned()));
+    lines.extend(first_few(problems.iter().map(|problem| format!("! {problem}"))));
+    lines.extend(problems.is_empty().then(|| "All logs and snapshots are intact. The logs have no gaps.".to_owned()));
     (format!("{}: {logs} and {snapshots}", server.name), lines)
+}
+
+fn remedy(server: &Server, root: &Path) -> Option<Section> {
+    let AdviceText { warnings: mut lines, steps, .. } = advice(En, server)?;
+    lines.extend((!steps.is_empty()).then(|| format!("Run the commands in {}.", root.display())));
+    for (number, (text, command)) in (1..).zip(steps) {
+        lines.push(format!("{number}. {text}"));
+        lines.extend(command.map(|command| format!("     {command}")));
+    }
+    Some((format!("Remedy for {}", server.name), lines))
 }
 
 fn difference(server: &Server, main: &Server) -> Section {
@@ -61,8 +78,8 @@ fn difference(server: &Server, main: &Server) -> Section {
     let ranges = |ranges: &[ZxidRange]| first_few(ranges.iter().map(|range| sentences::range(En, *range)));
     let paths = |owner: &Server, nodes: &[NodeId]| first_few(nodes.iter().map(|node| owner.paths().path(*node)));
     let lists = [
-        (format!("Transactions only on {}", main.name), ranges(&difference.lacks_transactions)),
-        (format!("Transactions only on {}", server.name), ranges(&difference.own_transactions)),
+        (format!("Only in the logs of {}", main.name), ranges(&difference.lacks_transactions)),
+        (format!("Only in the logs of {}", server.name), ranges(&difference.own_transactions)),
         (format!("Znodes only on {}", main.name), paths(main, &difference.lacks_paths)),
         (format!("Znodes only on {}", server.name), paths(server, &difference.own_paths)),
         ("Znodes that differ".to_owned(), paths(main, &difference.other_data)),
@@ -117,7 +134,7 @@ pub fn who(session: SessionId) -> String {
 }
 
 fn warning(server: &Server, zxid: Zxid) -> &'static str {
-    if server.is_never_committed(zxid) { " (never committed)" } else { "" }
+    if server.is_discarded(zxid) { " (discarded by a later leader)" } else { "" }
 }
 
 pub fn transaction(server: &Server, id: StepId) -> String {
@@ -125,8 +142,8 @@ pub fn transaction(server: &Server, id: StepId) -> String {
     format!("{}  {}  {}: {what}{}", step.time, step.zxid, who(step.session), warning(server, step.zxid))
 }
 
-fn history(server: &Server, path: &str) -> Section {
-    let line = |Event { change, zxid, time, session, step }: Event| {
+fn history(ensemble: &Ensemble, main: usize, path: &str) -> Section {
+    let line = |server: &Server, Event { change, zxid, time, session, step }: Event| {
         let what = sentences::change(En, change, "the znode");
         match session {
             Some(_) if server.steps[step].ends_session() => transaction(server, step),
@@ -135,9 +152,16 @@ fn history(server: &Server, path: &str) -> Section {
             None => format!("{time}  {zxid}  an unknown session {what}, according to a snapshot"),
         }
     };
-    let events = server.paths().find(path).map(|node| server.history(node)).unwrap_or_default();
+    let told = |(index, event): (usize, Event)| match &ensemble.servers[index] {
+        server if index == main => line(server, event),
+        server => format!("{}, according to {}", line(server, event), server.name),
+    };
+    let events = ensemble.history(main, path);
     let nothing = events.is_empty().then(|| "The files record no changes to this path.".to_owned());
-    (format!("History of {path} on {}", server.name), events.into_iter().map(line).chain(nothing).collect())
+    (
+        format!("History of {path} on {}", ensemble.servers[main].name),
+        events.into_iter().map(told).chain(nothing).collect(),
+    )
 }
 
 fn tree(server: &Server, zxid: Zxid) -> Section {

@@ -65,6 +65,7 @@ messages! {
     pub struct Overview {
         pub servers: Vec<ServerView>,
         pub most_recent: usize,
+        pub left_out: Vec<String>,
     }
 
     pub struct ServerView {
@@ -76,7 +77,14 @@ messages! {
         pub start: String,
         pub digests: String,
         pub findings: Limited<String>,
+        pub remedy: Option<RemedyView>,
         pub files: Vec<FileRow>,
+    }
+
+    pub struct RemedyView {
+        pub warnings: Vec<String>,
+        /// Each step, and its command.
+        pub steps: Vec<(String, Option<String>)>,
     }
 
     pub struct FileRow {
@@ -105,7 +113,7 @@ messages! {
         /// In a znode's history: the start of the data that was written or deleted.
         pub value: Option<String>,
         pub is_deletion: bool,
-        pub is_never_committed: bool,
+        pub is_discarded: bool,
     }
 
     pub struct PathLink {
@@ -226,7 +234,7 @@ messages! {
     pub struct HistoryBar {
         pub name: String,
         pub logged: Vec<(f64, f64)>,
-        pub never_committed: Vec<(f64, f64)>,
+        pub discarded: Vec<(f64, f64)>,
     }
 
     pub struct DifferenceView {

@@ -25,8 +25,8 @@ pub fn misread(lang: Lang, text: &str, misread: &Misread) -> String {
 pub fn warnings(lang: Lang, moment: &Moment<'_>) -> Vec<String> {
     let words = AnswerWords::of(lang);
     let doubt = moment.doubt.map(|doubt| fill(words.doubtful, &[("why", &unknown(lang, doubt))]));
-    let uncommitted = moment.is_never_committed().then(|| fill(words.uncommitted, &[("zxid", &moment.header().zxid)]));
-    doubt.into_iter().chain(uncommitted).collect()
+    let discarded = moment.is_discarded().then(|| fill(words.discarded, &[("zxid", &moment.header().zxid)]));
+    doubt.into_iter().chain(discarded).collect()
 }
 
 /// Says that a subtree had lost znodes before the moment.

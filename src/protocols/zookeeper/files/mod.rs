@@ -1,6 +1,8 @@
 //! What the page and the command line share about a real ZooKeeper's files. The crate in `data/` reads them.
 
+pub mod advice;
 pub mod answers;
+pub mod remarks;
 #[cfg(feature = "page")]
 pub(crate) mod run;
 pub mod sentences;

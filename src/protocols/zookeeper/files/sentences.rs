@@ -44,7 +44,7 @@ pub fn span(lang: Lang, server: &Server) -> String {
     let Some((first, last)) = server.transactions().next().zip(server.transactions().next_back()) else {
         return words.no_transactions.to_owned();
     };
-    let (count, range) = (number(server.record_count()), range(lang, ZxidRange(first.zxid, last.zxid)));
+    let (count, range) = (number(server.transactions().count()), range(lang, ZxidRange(first.zxid, last.zxid)));
     fill(words.span, &[("count", &count), ("range", &range), ("start", &first.time), ("end", &last.time)])
 }
 
@@ -70,13 +70,8 @@ pub fn refusal(lang: Lang, refusal: &Refusal<'_>) -> String {
         Refusal::NoSnapshot => words.no_snapshot.to_owned(),
         Refusal::NoWholeSnapshot => words.no_whole_snapshot.to_owned(),
         Refusal::Log(log, _) if log.fault() == Some(Fault::Empty) => fill(words.empty_log, &[("name", &log.name)]),
-        Refusal::Log(log, snapshot) => {
-            let advice = |zxid| if zxid < snapshot { words.cut_covered } else { words.cut_at };
-            let rescue = log.damage.zip(log.last_before_damage);
-            let rescue =
-                rescue.map(|(damage, zxid)| fill(advice(zxid), &[("offset", &damage.offset), ("zxid", &zxid)]));
-            fill(words.damaged_log, &[("name", &log.name)]) + &rescue.unwrap_or_default()
-        }
+        Refusal::Log(log, _) if log.damage.is_none() => fill(words.packed_log, &[("name", &log.name)]),
+        Refusal::Log(log, _) => fill(words.damaged_log, &[("name", &log.name)]),
         Refusal::LongRecord(log) => {
             fill(words.long_record, &[("name", &log.name), ("size", &size(log.longest_entry as u64))])
         }

@@ -5,15 +5,16 @@ use crate::i18n::fill::catalogue;
 catalogue! {
     /// Why files could not be opened, and what is wrong with them.
     pub(super) struct DamageWords {
-        no_files: "There are no ZooKeeper logs or snapshots here. Their names look like log.100000001 and snapshot.0, and they are in a folder named version-2. Unpack an archive first."
-            | "这里没有 ZooKeeper 的日志或快照。它们的文件名形如 log.100000001 和 snapshot.0，位于 version-2 文件夹中。压缩包请先解压。",
-        too_many_files: "There are more than {limit} logs and snapshots. Leave out the oldest ones." | "日志和快照超过 {limit} 个。请去掉最旧的那些。",
+        no_files: "There are no ZooKeeper logs or snapshots here. Their names look like log.100000001 and snapshot.0, and they are in a folder named version-2. Archives must be zip, tar or tar.gz, and not inside another archive."
+            | "这里没有 ZooKeeper 的日志或快照。它们的文件名形如 log.100000001 和 snapshot.0，位于 version-2 文件夹中。压缩包须是 zip、tar 或 tar.gz，且不能嵌套。",
+        too_many_files: "There are more than {limit} logs and snapshots, or more than 200,000 files in archives. Leave out the oldest ones."
+            | "日志和快照超过 {limit} 个，或者压缩包中的文件超过 200,000 个。请去掉最旧的那些。",
         file_too_large: "{path} holds more than {limit}, which is the limit for one file." | "{path} 的内容超过了单个文件的上限 {limit}。",
         too_large: "These files need more than {limit} of memory. Leave out the oldest logs and snapshots, or open one server at a time."
             | "这些文件需要的内存超过 {limit}。请去掉最旧的日志和快照，或者每次只打开一台服务器。",
         unreadable_file: "{path} could not be read: {message}" | "无法读取 {path}：{message}",
         empty: "{name} is empty." | "{name} 是空文件。",
-        wrong_header: "{name} does not begin with ZooKeeper’s header, so nothing in it can be read." | "{name} 的开头不是 ZooKeeper 的文件头，因此无法读取。",
+        wrong_header: "{name} does not begin with ZooKeeper’s header." | "{name} 的开头不是 ZooKeeper 的文件头。",
         cut_off: "{name} is cut off or has a damaged end, so nothing in it can be used." | "{name} 被截断或末尾损坏，其中的内容无法使用。",
         snapshot_checksum: "{name} has a wrong checksum, so nothing in it can be trusted." | "{name} 的校验和错误，其中的内容不可信。",
         snapshot_unreadable: "{name} has the right checksum, but its content does not match the lengths that it records." | "{name} 的校验和正确，但内容与其中记录的长度不符。",
@@ -26,12 +27,12 @@ catalogue! {
         whole_up_to: " The log is intact up to {zxid}." | "日志到 {zxid} 为止是完整的。",
         readable_after: " {count:One later transaction|# later transactions} can still be read." | "其后还有 {count} 个事务可以读取。",
         missing: "The logs lack {range}, so later trees may be wrong." | "日志中缺少 {range}，因此之后的树可能不正确。",
-        missing_covered: "The logs lack {range}. From a later snapshot onward, the tree is known again."
-            | "日志中缺少 {range}。从之后的一个快照起，又能还原出树。",
+        missing_covered: "The logs lack {range}, but a later snapshot makes up for that."
+            | "日志中缺少 {range}，但之后的一个快照弥补了这一点。",
         digest_differs: "At {zxid}, the digest in the log first differs from the tree that these files produce."
             | "从 {zxid} 起，日志中的摘要与这些文件生成的树不符。",
-        never_committed: "The log holds {range}, which the cluster never committed: a later leader’s history does not include {count:it|them}."
-            | "日志中的 {range}（{count} 个事务）从未被集群提交：后来的领导者的历史中没有这些事务。",
+        never_committed: "The log holds {range}, which a later leader’s history lacks. Either the cluster never committed {count:it|them}, or {count:it was|they were} lost with other servers’ files."
+            | "日志中有 {range}（{count} 个事务），后来的领导者的历史中却没有。要么集群从未提交过，要么随其他服务器的文件一起丢失了。",
         digests_match: "{count:One digest in the logs confirms|# digests in the logs confirm} the replayed tree." | "日志中有 {count} 个摘要证实了重放得到的树。",
         digests_differ: "Not every digest in the logs matches the replayed tree." | "日志中的摘要并非都与重放得到的树相符。",
         no_digests: "No digest could be checked. That needs a snapshot, and logs of release 3.6 or later." | "没有可以核对的摘要。核对需要一个快照，以及 3.6 或更新版本的日志。",
@@ -41,20 +42,15 @@ catalogue! {
         drops: " It would ignore the later transactions, which are readable up to {zxid}." | "其后直到 {zxid} 的可读事务都会被忽略。",
         mixes: " The snapshot holds only some of the changes up to {zxid}, so that tree may never have existed." | "快照只包含到 {zxid} 为止的部分修改，因此这棵树可能从未真正存在过。",
         refuses: "ZooKeeper 3.8 would not start. {reason}" | "ZooKeeper 3.8 无法启动。{reason}",
-        no_snapshot: "There are transactions, but no snapshot. If the files come from release 3.4, set snapshot.trust.empty=true for one start."
-            | "有事务，却没有快照。如果文件来自 3.4 版，请在首次启动时设置 snapshot.trust.empty=true。",
-        no_whole_snapshot: "Every snapshot is damaged." | "所有快照都已损坏。",
-        empty_log: "It needs {name}, which is empty. If that is the newest log, remove it; release 3.9 does so itself."
-            | "它需要 {name}，而这是一个空文件。如果它是最新的日志，请删除它；3.9 版会自动删除。",
+        no_snapshot: "There are logs, but no snapshot that it would find." | "有日志，却没有它能找到的快照。",
+        no_whole_snapshot: "It can read none of the snapshots." | "它无法读取任何一个快照。",
+        empty_log: "It needs {name}, which is empty. Releases from 3.9.3 on remove an empty last log themselves."
+            | "它需要 {name}，而这是一个空文件。3.9.3 及以后的版本会自动删除最后一个空日志。",
         damaged_log: "It needs {name}, which is damaged." | "它需要 {name}，而该文件已损坏。",
-        cut_at: " To start at {zxid} instead, cut a copy of it to {offset} bytes and leave out all later logs."
-            | "若要改从 {zxid} 启动，请把该文件的副本截断到 {offset} 字节，并去掉其后的所有日志。",
-        cut_covered: " Back up the folder, cut this log to {offset} bytes and keep the later logs. Then check the folder again."
-            | "请先备份文件夹，把这个日志截断到 {offset} 字节，保留其后的日志，然后重新检查。",
-        long_record: "{name} has a record of {size}. Raise jute.maxbuffer, or ZooKeeper reports “Unreasonable length”."
-            | "{name} 中有一条 {size} 的记录。请调大 jute.maxbuffer，否则 ZooKeeper 会报“Unreasonable length”。",
+        packed_log: "It needs {name}, which is packed." | "它需要 {name}，而该文件是压缩过的。",
+        long_record: "{name} has a record of {size}, so it reports “Unreasonable length”." | "{name} 中有一条 {size} 的记录，它会报“Unreasonable length”。",
         epoch_file: "The file {name} holds no number." | "文件 {name} 中没有数字。",
-        old_epoch: "The file {name} holds epoch {epoch}, but must hold at least {needed}." | "文件 {name} 中的纪元是 {epoch}，但至少应为 {needed}。",
+        old_epoch: "Its {name} is {epoch}, but must be at least {needed}." | "它的 {name} 是 {epoch}，但至少应为 {needed}。",
         unknown_snapshot: "No intact snapshot is old enough." | "没有足够早的完整快照。",
         unknown_config: "The first snapshot is missing, so the content of /zookeeper/config is unknown." | "缺少最初的快照，因此 /zookeeper/config 的内容未知。",
         unknown_gap: "The logs lack {range}." | "日志中缺少 {range}。",
@@ -107,7 +103,7 @@ catalogue! {
         or: " or " | " 或 ",
         no_session: "The files have no session “{text}”, in hex or in decimal." | "无论按十六进制还是十进制，文件中都没有会话“{text}”。",
         doubtful: "The data may be wrong or incomplete. {why}" | "数据可能不正确或不完整。{why}",
-        uncommitted: "The cluster never committed {zxid}, so clients never saw this moment." | "集群从未提交 {zxid}，因此客户端从未见过这一时刻。",
+        discarded: "A later leader discarded {zxid}, so the cluster did not go on from this moment." | "后来的领导者丢弃了 {zxid}，集群并没有从这一时刻继续下去。",
         earlier_deletion: "A client had already deleted a znode below it at {zxid}, {time} UTC. If that was part of the same deletion, choose an earlier moment."
             | "在此之前，已有客户端在 {zxid}（{time} UTC）删除过其下的 znode。如果那也属于这次删除，请选择更早的时刻。",
         acl: "zkCli can’t type the ACL of {count:this znode, so it stays|these # znodes, so they stay} open to everybody"

@@ -1,7 +1,7 @@
 //! `./dev test`: which stages each test command runs, and which of them overlap.
 
 mod module;
-mod native;
+pub mod native;
 mod stage;
 mod summary;
 

@@ -2,11 +2,11 @@
 
 use crate::process::{Run, command};
 use anyhow::Result;
-use std::path::Path;
+use std::path::PathBuf;
 use std::process::Command;
 
 /// The reader of ZooKeeper's files.
-const READER: &str = "paxos-playground-data";
+pub const READER: &str = "paxos-playground-data";
 /// The reader's test of recorded folders looks here, unless `ZOOKEEPER_FILES` names another place.
 const RECORDED_FOLDERS: &str = "../shared/zookeeper-files";
 
@@ -45,11 +45,16 @@ pub fn test(size: Size) -> Result<()> {
     results.into_iter().collect()
 }
 
+pub fn recorded_folders() -> Option<PathBuf> {
+    let beside = || Some(PathBuf::from(RECORDED_FOLDERS)).filter(|folder| folder.is_dir());
+    std::env::var_os("ZOOKEEPER_FILES").map(PathBuf::from).or_else(beside)
+}
+
 /// Tests the other packages, which are fast enough without optimization.
 ///
 /// Each package gets its own command, because cargo would merge their features and compile the dependencies again.
 fn small_packages(option: &str) -> Result<()> {
-    let has_recordings = std::env::var_os("ZOOKEEPER_FILES").is_some() || Path::new(RECORDED_FOLDERS).is_dir();
+    let has_recordings = recorded_folders().is_some();
     let test = |package| {
         let mut cargo = command("cargo test --profile dev -p");
         cargo.args([package, option, "--"]).args((package == READER && has_recordings).then_some("--include-ignored"));

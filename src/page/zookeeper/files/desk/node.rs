@@ -1,33 +1,57 @@
 //! One znode: its content at a moment, and its story.
 
+use super::transactions::transaction_row;
 use super::{Desk, data};
 use crate::i18n::fill::fill;
 use crate::page::zookeeper::files::messages::{Limited, NodeContent, NodeView, TransactionRow};
 use crate::protocols::zookeeper::files::sentences::{number, size};
-use paxos_playground_data::{AclEntry, Change, Event, Kind, Lifetime, NodeId, SessionId, StepId};
+use paxos_playground_data::{AclEntry, Change, Event, Kind, Lifetime, NodeId, SessionId, StepId, ToldEvent};
 
 impl Desk {
     pub(super) fn node(&mut self, node: NodeId, step: StepId, limit: usize) -> NodeView {
         let (server, words) = (self.server(), self.words());
         let (history, tree) = (server.history(node), self.tree(step));
         let past = || history.iter().filter(|event| event.step <= step);
-        // A snapshot may have undone a deletion that was never committed.
+        // A snapshot may have undone a deletion that a later leader discarded.
         let is_deleted = !tree.exists(node) && past().next_back().is_some_and(|event| event.change == Change::Deleted);
-        let deletion = past()
-            .rfind(|event| event.change == Change::Deleted && (is_deleted || !server.is_never_committed(event.zxid)));
+        let deletion =
+            past().rfind(|event| event.change == Change::Deleted && (is_deleted || !server.is_discarded(event.zxid)));
         let absence = if past().next().is_some() || history.is_empty() { words.gone } else { words.not_yet };
         let is_absent = is_deleted || tree.exists(NodeId::ROOT) && !tree.exists(node);
         let content_step = deletion.filter(|_| is_deleted).map_or(step, |event| event.step.saturating_sub(1));
+        let path = server.paths().path(node);
+        let told = self.ensemble.history(self.index, &path);
+        // Another server's log may know who made a deletion that this one has only from a snapshot.
+        let deletion = deletion.map(|own| {
+            let logged = told.iter().rfind(|(_, event)| event.change == Change::Deleted && event.zxid <= own.zxid);
+            logged.filter(|_| !told.contains(&(self.index, *own))).copied().unwrap_or((self.index, *own))
+        });
         NodeView {
-            path: server.paths().path(node),
+            path,
             moment: server
                 .steps
                 .get(step)
                 .map_or_else(String::new, |step| fill(words.as_of, &[("zxid", &step.zxid), ("time", &step.time)])),
             absence: is_absent.then(|| absence.to_owned()),
-            deletion: deletion.map(|event| self.event_row(node, event)),
+            deletion: deletion.map(|event| self.told_row(node, &event)),
             content: self.content(node, content_step),
-            story: Limited::new(history.iter().rev(), limit, |event| self.event_row(node, event)),
+            story: Limited::new(told.iter().rev(), limit, |event| self.told_row(node, event)),
+        }
+    }
+
+    /// The steps and sessions of another server mean nothing on this one, so its rows have no links.
+    fn told_row(&self, node: NodeId, (index, event): &ToldEvent) -> TransactionRow {
+        if *index == self.index {
+            return self.event_row(node, event);
+        }
+        let other = &self.ensemble.servers[*index];
+        let (what, session) = (self.change_text(event.change), event.session.unwrap_or_default());
+        TransactionRow {
+            text: fill(self.words().told_by, &[("what", &what), ("id", &session), ("name", &other.name)]),
+            step: None,
+            session: None,
+            is_deletion: event.change == Change::Deleted,
+            ..transaction_row(self.lang, other, event.step)
         }
     }
 

@@ -2,7 +2,9 @@
 
 use super::Desk;
 use crate::i18n::fill::fill;
-use crate::page::zookeeper::files::messages::{FileRow, Limited, Overview, ServerView};
+use crate::page::zookeeper::files::messages::{FileRow, Limited, Overview, RemedyView, ServerView};
+use crate::protocols::zookeeper::files::advice::advice;
+use crate::protocols::zookeeper::files::remarks;
 use crate::protocols::zookeeper::files::sentences::{self, number, size};
 use paxos_playground_data::{LogFile, Server, SnapshotFile, ZxidRange};
 
@@ -11,7 +13,11 @@ const MAX_FINDINGS: usize = 100;
 impl Desk {
     pub(super) fn overview(&self) -> Overview {
         let servers = self.ensemble.servers.iter().map(|server| self.server_view(server)).collect();
-        Overview { servers, most_recent: self.ensemble.most_recent() }
+        Overview {
+            servers,
+            most_recent: self.ensemble.most_recent(),
+            left_out: remarks::left_out(self.lang, self.ensemble),
+        }
     }
 
     fn server_view(&self, server: &Server) -> ServerView {
@@ -23,13 +29,15 @@ impl Desk {
             span: sentences::span(lang, server),
             starts_well: server.start().is_ok_and(|start| {
                 start.snapshot.is_some()
+                    && server.advice().is_none()
                     && start.skips.is_none()
                     && start.partly_holds_to().is_none()
                     && last <= Some(start.zxid)
             }),
             start: sentences::start(lang, server),
             digests: sentences::digests(lang, server),
-            findings: Limited::new(server.findings().iter(), MAX_FINDINGS, |finding| sentences::finding(lang, finding)),
+            findings: Limited::new(remarks::problems(lang, server).into_iter(), MAX_FINDINGS, |problem| problem),
+            remedy: advice(lang, server).map(|text| RemedyView { warnings: text.warnings, steps: text.steps }),
             files: logs.chain(server.snapshots.iter().map(|snapshot| self.snapshot_row(snapshot))).collect(),
         }
     }

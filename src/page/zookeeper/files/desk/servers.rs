@@ -44,7 +44,7 @@ impl Desk {
         let bar = |(server, logged): (&Server, &Vec<ZxidRange>)| HistoryBar {
             name: server.name.clone(),
             logged: place(logged),
-            never_committed: place(&server.never_committed),
+            discarded: place(&server.discarded()),
         };
         let text = |zxid: Option<Zxid>| zxid.map(|zxid| zxid.to_string()).unwrap_or_default();
         ServersView {
@@ -82,8 +82,8 @@ impl Desk {
             ranges: vec![
                 ranges(words.transactions_only, other, &difference.own_transactions),
                 ranges(words.transactions_only, main, &difference.lacks_transactions),
-                ranges(words.never_committed_on, other, &servers[other].never_committed),
-                ranges(words.never_committed_on, main, &servers[main].never_committed),
+                ranges(words.discarded_on, other, &servers[other].discarded()),
+                ranges(words.discarded_on, main, &servers[main].discarded()),
             ],
             paths: vec![
                 paths(words.znodes_only, other, &difference.own_paths),

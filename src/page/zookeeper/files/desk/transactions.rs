@@ -25,7 +25,7 @@ pub(super) fn transaction_row(lang: Lang, server: &Server, id: StepId) -> Transa
         // A Chinese phrase may begin with a name such as multi.
         text: lang.pick(letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect(), text.clone()),
         is_deletion: server.changes(id).any(|(change, _)| change == Change::Deleted),
-        is_never_committed: step.kind.is_some() && server.is_never_committed(step.zxid),
+        is_discarded: step.kind.is_some() && server.is_discarded(step.zxid),
     }
 }
 

@@ -36,8 +36,8 @@ pub fn transaction(viewer: &Viewer, server: usize, row: &TransactionRow) -> Html
                 } else {
                     {row.text.clone()}
                 }
-                if row.is_never_committed {
-                    <span class="files-tag is-bad">{viewer.words().never_committed}</span>
+                if row.is_discarded {
+                    <span class="files-tag is-bad">{viewer.words().discarded}</span>
                 }
             </p>
             {value(row.value.as_ref())}

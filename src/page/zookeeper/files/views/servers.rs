@@ -22,8 +22,8 @@ pub fn ServersTab() -> Html {
                 {for view.bars.iter().map(history_bar)}
                 <p class="files-legend">
                     <span>{words.in_the_logs}</span>
-                    if view.bars.iter().any(|bar| !bar.never_committed.is_empty()) {
-                        <span class="is-lost">{words.never_committed}</span>
+                    if view.bars.iter().any(|bar| !bar.discarded.is_empty()) {
+                        <span class="is-lost">{words.discarded}</span>
                     }
                 </p>
             </div>
@@ -45,7 +45,7 @@ fn history_bar(bar: &HistoryBar) -> Html {
             <svg aria-hidden="true">
                 <rect class="is-track" width="100%" y="20%" height="60%" />
                 {for bar.logged.iter().map(|place| segment(place, "is-logged", ("20%", "60%")))}
-                {for bar.never_committed.iter().map(|place| segment(place, "is-lost", ("0", "100%")))}
+                {for bar.discarded.iter().map(|place| segment(place, "is-lost", ("0", "100%")))}
             </svg>
         </div>
     }

@@ -1,0 +1,200 @@
+//! Finds ZooKeeper's files among those that the user brings, under any name and inside archives, and reads them.
+
+mod archive;
+mod sniff;
+mod stream;
+
+pub(crate) use sniff::{LogHead, Role};
+
+use crate::names::{self, is_data_file};
+use crate::{FileEntry, Limits, ReadError, Source, memory};
+use archive::{Listed, Place};
+use serde::Serialize;
+use sniff::{HEAD_BYTES, Sniffed};
+use std::io::ErrorKind;
+use std::ops::Range;
+use stream::FileStream;
+
+/// The most members of all archives together.
+const MAX_MEMBERS: usize = 200_000;
+/// A tar archive may hold this many files of the largest size, because listing it means unpacking it.
+const FILES_PER_TAR: u64 = 25;
+
+/// A file that the reader did not use.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct LeftOut {
+    pub path: String,
+    #[serde(flatten)]
+    pub why: Omission,
+}
+
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
+#[serde(tag = "why", content = "message", rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum Omission {
+    /// Reading failed with this message. An archive's earlier members are used.
+    Unreadable(String),
+    /// The file is packed in a way that the reader does not know, or is an archive within an archive.
+    OtherFormat,
+    Encrypted,
+    /// There are too many files to look into those whose names suggest nothing.
+    NotOpened,
+    #[serde(rename = "not-zookeeper")]
+    NotZooKeeper,
+}
+
+/// A log, a snapshot or an epoch file.
+pub(crate) struct Member {
+    /// An archive counts as a folder, without its extension.
+    pub path: String,
+    pub size: u64,
+    pub role: Role,
+    file: usize,
+    place: Option<Place>,
+}
+
+pub(crate) struct Intake<'a> {
+    files: &'a [FileEntry],
+    pub source: &'a mut dyn Source,
+    pub limits: Limits,
+    pub members: Vec<Member>,
+    pub left_out: Vec<LeftOut>,
+}
+
+impl<'a> Intake<'a> {
+    pub fn new(files: &'a [FileEntry], source: &'a mut dyn Source, limits: Limits) -> Result<Self, ReadError> {
+        if files.iter().filter(|file| is_data_file(&file.path)).count() > Limits::MAX_FILES {
+            return Err(ReadError::TooManyFiles);
+        }
+        let mut intake = Self { files, source, limits, members: Vec::new(), left_out: Vec::new() };
+        for (index, _) in files.iter().enumerate().filter(|(_, file)| !sniff::is_clutter(&file.path)) {
+            intake.add_file(index)?;
+        }
+        if intake.members.len() > Limits::MAX_FILES {
+            return Err(ReadError::TooManyFiles);
+        }
+        match intake.members.iter().find(|member| member.size > limits.file_bytes) {
+            Some(member) => Err(ReadError::FileTooLarge { path: member.path.clone(), limit: limits.file_bytes }),
+            None => Ok(intake),
+        }
+    }
+
+    fn add_file(&mut self, file: usize) -> Result<(), ReadError> {
+        let FileEntry { path, size } = self.files[file].clone();
+        let sniffed = match sniff::role_by_name(&path) {
+            Some(role) => Sniffed::Data(role),
+            None if self.files.len() > Limits::MAX_FILES && !sniff::is_promising(&path) => {
+                Sniffed::Other(Omission::NotOpened)
+            }
+            None => {
+                let mut head = Vec::with_capacity(HEAD_BYTES);
+                match self.source.read(file, 0..size.min(HEAD_BYTES as u64) as usize, &mut head) {
+                    Ok(()) => sniff::sniff(&path, &head),
+                    Err(message) if is_data_file(&path) => return Err(ReadError::Unreadable { path, message }),
+                    Err(message) => Sniffed::Other(Omission::Unreadable(message)),
+                }
+            }
+        };
+        match sniffed {
+            Sniffed::Data(role) => self.members.push(Member { path, size, role, file, place: None }),
+            Sniffed::Other(why) => self.left_out.push(LeftOut { path, why }),
+            Sniffed::Zip => self.add_archive(file, None)?,
+            Sniffed::Tar { is_packed } => self.add_archive(file, Some(is_packed))?,
+        }
+        Ok(())
+    }
+
+    /// `is_tar_packed` is `None` for a zip archive.
+    fn add_archive(&mut self, file: usize, is_tar_packed: Option<bool>) -> Result<(), ReadError> {
+        let FileEntry { path, size } = &self.files[file];
+        let too_large = |limit| ReadError::FileTooLarge { path: path.clone(), limit };
+        let size = usize::try_from(*size).map_err(|_| too_large(usize::MAX as u64))?;
+        let (members, left_out, stream) =
+            (&mut self.members, &mut self.left_out, FileStream::new(self.source, file, size));
+        let visit = &mut |listed: Listed| {
+            add_member(names::join(archive_folder(path), &inner_path(&listed.name)), file, listed, members, left_out);
+            if members.len() + left_out.len() > MAX_MEMBERS { Err(ErrorKind::QuotaExceeded.into()) } else { Ok(()) }
+        };
+        let max_bytes = self.limits.file_bytes.saturating_mul(FILES_PER_TAR);
+        let listed = match is_tar_packed {
+            Some(is_packed) => archive::list_tar(stream, is_packed, max_bytes, visit),
+            None => archive::list_zip(stream, visit),
+        };
+        match listed {
+            Err(error) if error.kind() == ErrorKind::FileTooLarge => return Err(too_large(max_bytes)),
+            Err(error) if error.kind() == ErrorKind::QuotaExceeded => return Err(ReadError::TooManyFiles),
+            Err(error) => {
+                self.left_out.push(LeftOut { path: path.clone(), why: Omission::Unreadable(error.to_string()) })
+            }
+            Ok(()) => {}
+        }
+        Ok(())
+    }
+
+    /// Returns the archive that holds a member.
+    pub fn archive_of(&self, member: usize) -> Option<Archive<'a>> {
+        let Member { file, place, .. } = &self.members[member];
+        let path = &self.files[*file].path;
+        Some(Archive { path, folder: archive_folder(path), is_zip: matches!(place.as_ref()?, Place::Zip { .. }) })
+    }
+
+    /// Replaces `bytes` with a range of a member. A member of an archive can only be read whole.
+    pub fn read(&mut self, member: usize, range: Range<usize>, bytes: &mut Vec<u8>) -> Result<(), ReadError> {
+        let Member { path, size, file, place, .. } = &self.members[member];
+        bytes.clear();
+        if bytes.capacity() < range.len() {
+            *bytes = Vec::new();
+            bytes
+                .try_reserve_exact(range.len())
+                .map_err(|_| ReadError::TooLarge { limit: self.limits.memory_bytes })?;
+            memory::prepare(bytes);
+        }
+        let read = match place {
+            None => self.source.read(*file, range, bytes),
+            Some(place) => {
+                assert_eq!(range, 0..*size as usize, "an archive is a stream");
+                let stream = FileStream::new(self.source, *file, self.files[*file].size as usize);
+                archive::read(stream, place, *size, bytes).map_err(|error| error.to_string())
+            }
+        };
+        read.map_err(|message| ReadError::Unreadable { path: path.clone(), message })
+    }
+
+    pub fn read_whole(&mut self, member: usize, bytes: &mut Vec<u8>) -> Result<(), ReadError> {
+        self.read(member, 0..self.members[member].size as usize, bytes)
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Archive<'a> {
+    pub path: &'a str,
+    /// The folder that the archive stands for.
+    pub folder: &'a str,
+    pub is_zip: bool,
+}
+
+fn add_member(path: String, file: usize, listed: Listed, members: &mut Vec<Member>, left_out: &mut Vec<LeftOut>) {
+    let found = listed.content.and_then(|(place, head)| {
+        match sniff::role_by_name(&path).map_or_else(|| sniff::sniff(&path, &head), Sniffed::Data) {
+            Sniffed::Data(role) => Ok((role, place)),
+            Sniffed::Zip | Sniffed::Tar { .. } => Err(Omission::OtherFormat),
+            Sniffed::Other(why) => Err(why),
+        }
+    });
+    match found {
+        _ if sniff::is_clutter(&path) => {}
+        Ok((role, place)) => members.push(Member { path, size: listed.size, role, file, place: Some(place) }),
+        Err(why) => left_out.push(LeftOut { path, why }),
+    }
+}
+
+fn archive_folder(path: &str) -> &str {
+    let extensions = [".tar.gz", ".tgz", ".tar", ".zip", ".gz"];
+    extensions.iter().find_map(|extension| path.strip_suffix(extension)).unwrap_or(path)
+}
+
+/// Returns the path that tar and unzip give a member.
+fn inner_path(name: &str) -> String {
+    name.split('/').filter(|part| !["", ".", ".."].contains(part)).collect::<Vec<_>>().join("/")
+}

@@ -1,0 +1,133 @@
+//! Damages the folders of servers in seeded ways, as disks, crashes and people do.
+
+use super::{Files, Random};
+use std::io::Write;
+
+const HARMS: [(&str, fn(&mut Files, &str, &mut Random)); 17] = [
+    ("flip a bit", |files, server, random| change(files, (server, "log."), random, flip_bit)),
+    ("flip a bit", |files, server, random| change(files, (server, "log."), random, flip_bit)),
+    ("garble some bytes", |files, server, random| change(files, (server, "log."), random, garble::<4>)),
+    ("garble many bytes", |files, server, random| change(files, (server, "log."), random, garble::<300>)),
+    ("zero a sector", |files, server, random| change(files, (server, "log."), random, zero_sector)),
+    ("cut a log", |files, server, random| change(files, (server, "log."), random, cut)),
+    ("empty a log", |files, server, random| change(files, (server, "log."), random, |bytes, _| bytes.clear())),
+    ("flip a bit of a snapshot", |files, server, random| change(files, (server, "snapshot."), random, flip_bit)),
+    ("cut a snapshot", |files, server, random| change(files, (server, "snapshot."), random, cut)),
+    ("spoil an epoch", |files, server, random| {
+        change(files, (server, "Epoch"), random, |bytes, random| *bytes = b"0"[random.below(2)..].to_vec());
+    }),
+    ("delete a log", |files, server, random| drop(pick(files, (server, "log."), random).map(|at| files.remove(at)))),
+    ("delete the snapshots", |files, server, _| files.retain(|(path, _)| !is_in(path, (server, "snapshot.")))),
+    ("rename a log", |files, server, random| rename(files, (server, "log."), random, |name| format!("{name} (1)"))),
+    ("date a snapshot", |files, server, random| {
+        rename(files, (server, "snapshot."), random, |_| "snapshot.20261227".to_owned());
+    }),
+    ("rename a snapshot", |files, server, random| {
+        rename(files, (server, "snapshot."), random, |name| format!("it's a $(copy) of {name}"));
+    }),
+    ("gzip a log", |files, server, random| {
+        if let Some((path, bytes)) = pick(files, (server, "log."), random).map(|index| &mut files[index]) {
+            (*path, *bytes) = (format!("{path}.gz"), gzip(bytes));
+        }
+    }),
+    ("damage a log beside its copy", |files, server, random| {
+        if let Some(index) = pick(files, (server, "log."), random) {
+            files.push((files[index].0.clone() + ["~", ".bak"][random.below(2)], files[index].1.clone()));
+            garble::<40>(&mut files[index].1, random);
+        }
+    }),
+];
+
+pub fn gzip(bytes: &[u8]) -> Vec<u8> {
+    let mut encoder = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast());
+    encoder.write_all(bytes).and_then(|()| encoder.finish()).expect("memory takes it")
+}
+
+pub fn server_of(path: &str) -> &str {
+    path.split('/').next().unwrap_or(path)
+}
+
+/// Damages files whose paths are `SERVER/version-2/NAME`, and says how.
+pub fn harm(files: &mut Files, random: &mut Random) -> Vec<String> {
+    let mut servers: Vec<String> = files.iter().map(|(path, _)| server_of(path).to_owned()).collect();
+    servers.sort();
+    servers.dedup();
+    if random.below(3) == 0 {
+        servers = vec![servers.remove(random.below(servers.len()))];
+        files.retain(|(path, _)| server_of(path) == servers[0]);
+    }
+    let mut story = Vec::new();
+    if let ([only], 0) = (&servers[..], random.below(4)) {
+        let backup = |(path, bytes): &(String, Vec<u8>)| (path.replacen(only, "backup", 1), bytes.clone());
+        files.extend(files.iter().map(backup).collect::<Vec<_>>());
+        story.push("with a backup".to_owned());
+    }
+    for _ in 0..=random.below(2 + servers.len()) {
+        let (server, (name, harm)) = (&servers[random.below(servers.len())], HARMS[random.below(HARMS.len())]);
+        harm(files, server, random);
+        story.push(format!("{name} on {server}"));
+    }
+    if random.below(4) == 0 {
+        files.iter_mut().for_each(|(path, _)| *path = path.replace("/version-2/log.", "/datalog/version-2/log."));
+        story.push("with dataLogDir".to_owned());
+    }
+    files.sort();
+    files.dedup_by(|one, other| one.0 == other.0);
+    story
+}
+
+/// A server, and a part of a file's name.
+type Kind<'a> = (&'a str, &'a str);
+
+fn is_in(path: &str, (server, part): Kind<'_>) -> bool {
+    server_of(path) == server && path.contains(part)
+}
+
+/// Picks a file that still has ZooKeeper's name. It prefers the newer ones, which a server needs to start.
+fn pick(files: &Files, kind: Kind<'_>, random: &mut Random) -> Option<usize> {
+    let is_plain = |path: &str| path.matches('.').count() <= 1 && !path.contains([' ', '~']);
+    let mut found: Vec<usize> =
+        (0..files.len()).filter(|at| is_in(&files[*at].0, kind) && is_plain(&files[*at].0)).collect();
+    found.sort_by_key(|index| (files[*index].0.len(), &files[*index].0));
+    let count = found.len().max(1);
+    found.get(random.below(count).max(random.below(count)).max(random.below(count))).copied()
+}
+
+fn change(files: &mut Files, kind: Kind<'_>, random: &mut Random, change: fn(&mut Vec<u8>, &mut Random)) {
+    if let Some(index) = pick(files, kind, random) {
+        change(&mut files[index].1, random);
+    }
+}
+
+fn rename(files: &mut Files, kind: Kind<'_>, random: &mut Random, new_name: fn(&str) -> String) {
+    if let Some(index) = pick(files, kind, random) {
+        let (folder, name) = files[index].0.rsplit_once('/').expect("a folder");
+        files[index].0 = format!("{folder}/{}", new_name(name));
+    }
+}
+
+/// Returns an offset before the zeros at the end. Every tenth lies near the start, where the header is.
+fn place(bytes: &[u8], random: &mut Random) -> usize {
+    let end = bytes.iter().rposition(|byte| *byte != 0).map_or(1, |last| last + 1);
+    let end = if random.below(10) == 0 { end.min(30) } else { end };
+    random.below(end)
+}
+
+fn flip_bit(bytes: &mut Vec<u8>, random: &mut Random) {
+    let place = place(bytes, random);
+    bytes.iter_mut().skip(place).take(1).for_each(|byte| *byte ^= 1 << random.below(8));
+}
+
+fn garble<const MOST: usize>(bytes: &mut Vec<u8>, random: &mut Random) {
+    let (place, count) = (place(bytes, random), 1 + random.below(MOST));
+    bytes.iter_mut().skip(place).take(count).for_each(|byte| *byte = random.below(256) as u8);
+}
+
+fn zero_sector(bytes: &mut Vec<u8>, random: &mut Random) {
+    let place = place(bytes, random) / 512 * 512;
+    bytes.iter_mut().skip(place).take(512).for_each(|byte| *byte = 0);
+}
+
+fn cut(bytes: &mut Vec<u8>, random: &mut Random) {
+    bytes.truncate(place(bytes, random));
+}
