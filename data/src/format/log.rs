@@ -41,7 +41,7 @@ pub(crate) struct Entries<'a> {
 }
 
 impl<'a> Entries<'a> {
-    /// `bytes` lie at offset `start` of the file, where the header or a record begins. Also returns the header's damage.
+    /// `bytes` lie at offset `start` of the file, where the header or a record begins. It checks the header too.
     pub fn new(bytes: &'a [u8], start: usize) -> (Self, Option<Damage>) {
         let fault = match bytes.len() {
             _ if start > 0 => None,

@@ -27,7 +27,7 @@ pub(crate) struct Diagnosis {
     pub paths: Vec<String>,
 }
 
-/// `rest` is the log from the damaged record on, and the next whole record begins `extent` bytes later, if there is one.
+/// `rest` is the log from the damaged record on. `extent` is the distance to the next record, if that is known.
 pub(crate) fn diagnose(rest: &[u8], offset: usize, extent: Option<usize>) -> Diagnosis {
     let mut prefix = Cursor(rest);
     let Some((checksum, stated)) = prefix.long().zip(prefix.int()) else { return Diagnosis::default() };
@@ -59,7 +59,7 @@ fn differs_in_one_byte(one: u64, other: u64) -> bool {
     (one ^ other).to_be_bytes().iter().filter(|byte| **byte != 0).count() == 1
 }
 
-/// Returns the index and the right value of the byte with a flipped bit, if exactly one such byte explains the checksum.
+/// Returns the index and the right value of a byte with a flipped bit, if exactly one explains the checksum.
 ///
 /// Adding `d` to the byte that is `n` from the end adds `d` to the low half of Adler-32, and `n * d` to the high half.
 fn flipped_bit(entry: &[u8], checksum: u64) -> Option<(usize, u8)> {

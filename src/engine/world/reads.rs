@@ -71,8 +71,8 @@ impl Reads {
         local.or_else(|| Some(broadcasts.acknowledged_execution(value)?.place)).unwrap_or_default()
     }
 
-    /// Returns a read that saw only the entries before this slot, and should have seen more. Covers both local reads and
-    /// reads through the log.
+    /// Returns a read that saw only the entries before this slot, and should have seen more. Covers both local reads
+    /// and reads through the log.
     pub(super) fn behind(&self, slot: Slot, broadcasts: &Broadcasts) -> Option<LocalRead> {
         let misses = |value: &Value| self.required_entries(value) > slot;
         let through_log = |delivery: &Delivered| LocalRead {

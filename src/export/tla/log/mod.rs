@@ -27,7 +27,9 @@ pub(crate) fn change_fields(command: &Value) -> String {
     format!(", adds |-> {adds}, removes |-> {removes}")
 }
 
-/// Returns the record fields for a command's operation on the key-value store. `access` is what the protocol makes of it.
+/// Returns the record fields for a command's operation on the key-value store.
+///
+/// `access` is what the protocol makes of it.
 pub(crate) fn store_fields(client: NodeId, command: &Value, access: Option<Access>) -> String {
     let kind = match access {
         Some(Access::Read { .. } | Access::Write { .. }) => "key",

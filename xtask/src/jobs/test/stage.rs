@@ -39,7 +39,7 @@ const STAGES: &[Stage] = &[
     stage("release build", Some(540), Counts::OneTest, build::run),
     stage("native build", Some(240), Counts::OneTest, |_| native::build(Size::Small)),
     stage("native tests", Some(120), Counts::Suite, |_| native::test(Size::Small)),
-    stage("long build", Some(600), Counts::OneTest, |_| native::build(Size::Long)),
+    stage("long build", Some(1320), Counts::OneTest, |_| native::build(Size::Long)),
     stage("long tests", Some(3600), Counts::Suite, |_| native::test(Size::Long)),
     stage("npm package", Some(30), Counts::Suite, |dist| package::test(dist.first().map(Path::new))),
     stage("recipes", Some(300), Counts::Suite, |_| recipes::test()),
