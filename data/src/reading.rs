@@ -18,6 +18,9 @@ const RECORDS_PER_REPORT: usize = 1 << 14;
 /// A log with more damaged records than this has no cure for each.
 const MAX_DIAGNOSES: usize = 100;
 
+/// A member of the intake, and what its first bytes tell.
+type FoundLog = (usize, LogHead);
+
 pub(crate) struct Reader<'a> {
     pub intake: Intake<'a>,
     /// The bytes of all files, and of those that are finished.
@@ -136,9 +139,9 @@ impl<'a> Reader<'a> {
     /// Returns the logs to replay, in order. The others are stray logs and the lesser copies of a log; they come read.
     fn choose_logs(
         &mut self,
-        all: &[(usize, LogHead)],
+        all: &[FoundLog],
         snapshots: &[(Zxid, usize)],
-    ) -> Result<(Vec<(usize, LogHead)>, Vec<DiskLog>), ReadError> {
+    ) -> Result<(Vec<FoundLog>, Vec<DiskLog>), ReadError> {
         let (mut replayed, mut others) = (Vec::new(), Vec::new());
         for copies in all.chunk_by(|one, other| one.1.first == other.1.first) {
             let strays: Vec<bool> = copies.iter().map(|log| self.is_stray(*log, all, snapshots)).collect();
@@ -158,12 +161,7 @@ impl<'a> Reader<'a> {
     }
 
     /// A log is stray if it contradicts a log with the right name, or if its name is wrong and nothing else is near it.
-    fn is_stray(
-        &self,
-        (member, head): (usize, LogHead),
-        all: &[(usize, LogHead)],
-        snapshots: &[(Zxid, usize)],
-    ) -> bool {
+    fn is_stray(&self, (member, head): FoundLog, all: &[FoundLog], snapshots: &[(Zxid, usize)]) -> bool {
         let is_named_well = |member, head: LogHead| listed_zxid(self.path(member), names::LOG) == Some(head.first);
         if is_named_well(member, head) {
             return false;

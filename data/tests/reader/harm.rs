@@ -1,9 +1,13 @@
 //! Damages the folders of servers in seeded ways, as disks, crashes and people do.
+#![allow(clippy::ptr_arg, reason = "all changes share one signature, and some shorten the file")]
 
 use super::{Files, Random};
 use std::io::Write;
 
-const HARMS: [(&str, fn(&mut Files, &str, &mut Random)); 17] = [
+/// Damages the files of the named server.
+type Harm = fn(&mut Files, &str, &mut Random);
+
+const HARMS: [(&str, Harm); 17] = [
     ("flip a bit", |files, server, random| change(files, (server, "log."), random, flip_bit)),
     ("flip a bit", |files, server, random| change(files, (server, "log."), random, flip_bit)),
     ("garble some bytes", |files, server, random| change(files, (server, "log."), random, garble::<4>)),

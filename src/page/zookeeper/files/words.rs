@@ -8,8 +8,8 @@ catalogue! {
         title: "Open your ZooKeeper" | "打开你的 ZooKeeper",
         lead: "Who deleted a znode? Why do two servers differ? What takes the space? Would the server start? ZooKeeper’s logs and snapshots have the answers."
             | "谁删除了 znode？两台服务器为什么不一致？什么占用了空间？服务器还能启动吗？答案都在 ZooKeeper 的日志和快照里。",
-        drop: "Drop a version-2 folder here, the folders of several servers, zip or tar.gz archives, or single files."
-            | "把 version-2 文件夹、多台服务器的文件夹、zip 或 tar.gz 压缩包，或者单个文件拖到这里。",
+        drop: "Drop the folders of your servers here, zip or tar.gz archives, or single files."
+            | "把服务器的文件夹、zip 或 tar.gz 压缩包，或者单个文件拖到这里。",
         open_folder: "Open a folder" | "打开文件夹",
         open_files: "Open files" | "打开文件",
         try_example: "Try an example" | "试试示例",
