@@ -117,7 +117,7 @@ fn a_deleted_znode_names_the_way_back_to_its_data() {
     for moment in ["0x10000000a", "4294967306", "09:10", "2026-03-02 17:10+08:00"] {
         assert!(get(&["--at", moment]).stdout.contains(r#""retries":3"#), "{moment}");
     }
-    let file = format!("{root}/key.bin");
+    let file = format!("{root}-key.bin");
     assert_eq!(run_cli(&["data", &root, "--get", "/shop/config/key", "-o", &file]).stdout, "");
     assert_eq!(fs::read(file).ok(), Some((0..48).map(|byte: u8| byte.wrapping_mul(167)).collect()));
     let log = format!("{root}/s1/version-2/log.100000001");

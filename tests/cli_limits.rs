@@ -77,8 +77,9 @@ fn compare_ledgers<P: ScenarioProtocol>(lines: &str, timeouts: u8) {
 fn the_search_tries_exactly_the_schedules_within_the_limits() {
     compare_ledgers::<Synod>("propose n1 'blue'; propose n2 'green'", 0);
     compare_ledgers::<Synod>("propose n1 'blue'", 1);
-    compare_ledgers::<MultiPaxos<KeyValue>>("protocol multipaxos; propose c1 'x=1'", 2);
-    compare_ledgers::<Raft>("protocol raft; propose c1 'x=1'", 2);
+    // Without a read, the search leaves the history of the keys out of its ledgers. This read takes a slot.
+    compare_ledgers::<MultiPaxos<KeyValue>>("protocol multipaxos; propose c1 'x?'", 2);
+    compare_ledgers::<Raft>("protocol raft; propose c1 'x?'", 2);
 }
 
 /// Two leaders need four elections here, and a vote that arrives after its candidate's next timeout.

@@ -127,19 +127,21 @@ fn a_learner_ahead_of_an_empty_leader_gets_a_snapshot() {
     assert_eq!((play.log(1), play.stored_value(1, "lost")), (vec![], None));
 }
 
-/// n2 loses its disk, and leads n3 without the transaction that n1 has applied.
+/// n2 loses its disk, and follows n3, which lacks the transaction that n1 has applied.
 #[test]
 fn a_snapshot_replaces_applied_state_that_the_new_history_lacks() {
     let mut play = ZabHarness::unchecked(oracle(3, 2));
-    play.lead(1, &[2]);
+    play.lead(1, &[2, 3]);
+    play.fire(3, Timer::Silence);
+    play.settle();
     complete_request(&mut play, 1, "lost=1");
     play.crash(2);
     play.settle();
     play.take(Action::RestartWiped(node(2)));
-    play.lead(2, &[3]);
+    play.lead(3, &[2]);
     play.fire(1, Timer::Quorum);
     assert_eq!(play.stored_value(1, "lost").as_deref(), Some("1"));
-    assert!(matches!(synced(&mut play, 1, 2), SyncMethod::Snapshot(_)));
+    assert!(matches!(synced(&mut play, 1, 3), SyncMethod::Snapshot(_)));
     assert_eq!((play.server(1).delivered(), play.stored_value(1, "lost")), (0, None));
 }
 
