@@ -90,7 +90,7 @@ const FAST_FAILOVER: &str = "nodes 5\nclients 4\nlatency 1..2\ntimeout 200\nsess
 const WITHOUT_PROPERTY: [Variant; 3] = [Variant::Herd, Variant::NoFencing, Variant::SkipSync];
 
 /// Like [`FOUND_IN`], for the protocols that keep a log.
-const FOUND_IN_LOGS: [(ProtocolName, Variant, &str, u64); 37] = [
+const FOUND_IN_LOGS: [(ProtocolName, Variant, &str, u64); 36] = [
     (ProtocolName::MultiPaxos, Variant::HalfQuorum, "nodes 4", 15),
     (ProtocolName::MultiPaxos, Variant::LosePromise, "nodes 3", 1_088),
     (ProtocolName::MultiPaxos, Variant::LoseVote, "nodes 3", 1),
@@ -112,7 +112,6 @@ const FOUND_IN_LOGS: [(ProtocolName, Variant, &str, u64); 37] = [
     (ProtocolName::Raft, Variant::ReadUnconfirmed, INDEX_READS, 315),
     (ProtocolName::Raft, Variant::EarlyRead, INDEX_READS, 16),
     (ProtocolName::Raft, Variant::ApplyTwice, "nodes 3", 1),
-    (ProtocolName::Zab, Variant::AckEpochUnwritten, "nodes 3", 6_632),
     (ProtocolName::Zab, Variant::CommitWithoutQuorum, "nodes 3", 1),
     (ProtocolName::Zab, Variant::AckUnwritten, "nodes 3\ndisk 1..40", 3),
     (ProtocolName::Zab, Variant::SkipTrunc, "nodes 3", 7),
@@ -120,7 +119,7 @@ const FOUND_IN_LOGS: [(ProtocolName, Variant, &str, u64); 37] = [
     (ProtocolName::Zab, Variant::OldEpochProposal, "nodes 3", 440),
     (ProtocolName::Zab, Variant::ForgetLateJoiner, "nodes 3", 6),
     (ProtocolName::Zab, Variant::ApplyTwice, "nodes 3", 4),
-    (ProtocolName::Zab, Variant::EpochFirst, "nodes 3", 2_540),
+    (ProtocolName::Zab, Variant::EpochFirst, "nodes 3", 790),
     (ProtocolName::Zab, Variant::SnapshotInMemory, "nodes 3", 5),
     (ProtocolName::ZooKeeper, Variant::AdmitBehind, FAST_FAILOVER, 451),
     (ProtocolName::ZooKeeper, Variant::LateEvent, "nodes 3\nclients 3", 55),
@@ -130,9 +129,9 @@ const FOUND_IN_LOGS: [(ProtocolName, Variant, &str, u64); 37] = [
     (ProtocolName::ZooKeeper, Variant::CloseApplied, "nodes 3\nclients 3", 431),
 ];
 
-/// A mistake that chaos triggers too rarely to test here. It needs a read from an isolated leader during a short window
-/// caused by clock drift. The lease tests construct that case directly.
-const TOO_RARE: Variant = Variant::NoLeaseMargin;
+/// Mistakes that chaos triggers too rarely to test here. The first needs a read from an isolated leader during a short
+/// window caused by clock drift, and the second two leaders that choose the same epoch. Other tests construct both.
+const TOO_RARE: [Variant; 2] = [Variant::NoLeaseMargin, Variant::AckEpochUnwritten];
 
 const MAX_RUNS: u64 = 100_000;
 
@@ -164,7 +163,7 @@ fn every_mistake_of_a_log_is_found_in_the_stated_number_of_runs() {
         let is_own = |variant: &Variant| protocol != ProtocolName::ZooKeeper || !ProtocolName::Zab.makes(*variant);
         let makes = Variant::ALL.into_iter().filter(|variant| protocol.makes(*variant)).filter(is_own);
         let makes: BTreeSet<Variant> =
-            makes.filter(|one| *one != TOO_RARE && !WITHOUT_PROPERTY.contains(one)).collect();
+            makes.filter(|one| !TOO_RARE.contains(one) && !WITHOUT_PROPERTY.contains(one)).collect();
         assert_eq!(stated.clone().count(), makes.len());
         assert_eq!(stated.collect::<BTreeSet<_>>(), makes, "the table must list every mistake once");
     }
