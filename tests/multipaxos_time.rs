@@ -49,8 +49,13 @@ fn check_state(state: &Simulation<Node>, acknowledged: &BTreeSet<String>) {
 fn play(seed: u64, config: &Config) -> (u64, u64) {
     let patience = if config.lease { PROGRESS_WITH_LEASES_TICKS } else { PROGRESS_WITHIN_TICKS };
     let mut told = BTreeSet::new();
-    let (state, ticks) =
-        FAULTS.play::<Node>(seed, config, patience, |event| told.extend(acknowledged(&event.performed)));
+    let (state, ticks) = FAULTS.play::<Node>(
+        seed,
+        config,
+        patience,
+        |_| Vec::new(),
+        |event| told.extend(acknowledged(&event.performed)),
+    );
     check_state(&state, &told);
     (ticks, applied_counts(&state).max().unwrap_or_default())
 }

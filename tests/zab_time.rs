@@ -8,7 +8,7 @@ use faults::{Faults, applied_counts};
 use paxos_playground::engine::node::{Effect, NodeId, Quorums};
 use paxos_playground::engine::sim::{Event, SimEventKind, Simulation};
 use paxos_playground::engine::world::Property;
-use paxos_playground::protocols::zab::{Config, KeyValue, Message, Reason, Server, StoreMessage};
+use paxos_playground::protocols::zab::{Config, KeyValue, LeaderPhase, Message, Reason, Server, StoreMessage, ZabRole};
 use std::collections::BTreeSet;
 use zab::{Node, broken};
 
@@ -28,9 +28,19 @@ const FAULTS: Faults = Faults {
     disk_ticks: 0,
 };
 
-fn servers(state: &Simulation<Node>) -> impl Iterator<Item = &Server<KeyValue>> {
+fn servers(state: &Simulation<Node>) -> impl Iterator<Item = (NodeId, &Server<KeyValue>)> {
     let running = |id| state.world().host(id).and_then(|place| place.running.as_ref());
-    NodeId::all(state.world().config().servers).filter_map(move |id| running(id)?.node.server())
+    NodeId::all(state.world().config().servers).filter_map(move |id| Some((id, running(id)?.node.server()?)))
+}
+
+/// Returns the servers that have accepted a higher epoch than the primary's. As in ZooKeeper, they refuse to follow it.
+fn shut_out(state: &Simulation<Node>) -> Vec<NodeId> {
+    let epoch_as_primary = |server: &Server<KeyValue>| match server.role() {
+        ZabRole::Leading(leading) if leading.stage == LeaderPhase::Broadcast => leading.epoch,
+        _ => None,
+    };
+    let Some(epoch) = servers(state).filter_map(|(_, server)| epoch_as_primary(server)).max() else { return vec![] };
+    servers(state).filter(|(_, server)| server.disk().accepted_epoch > epoch).map(|(id, _)| id).collect()
 }
 
 /// The observations from one run.
@@ -61,8 +71,9 @@ fn check_state(state: &Simulation<Node>, run: &Run) {
     let world = state.world();
     let quorums = Quorums::majorities(world.config().voters());
     assert_eq!(Property::EqualStates.check(world.ledger(), quorums, world.acceptor_count()), None);
+    let shut_out = shut_out(state);
     for (client, sequence) in &run.acknowledged {
-        for server in servers(state) {
+        for (_, server) in servers(state).filter(|(id, _)| !shut_out.contains(id)) {
             let answered = server.applied().answered(*client);
             assert!(answered.is_some_and(|answered| answered.sequence >= *sequence), "{client}.{sequence} is lost");
         }
@@ -72,7 +83,7 @@ fn check_state(state: &Simulation<Node>, run: &Run) {
 /// Plays one seed. Returns the recovery time in ticks, the observations and the number of applied transactions.
 fn play(faults: &Faults, seed: u64, config: &Config) -> (u64, Run, u64) {
     let mut run = Run::default();
-    let (state, ticks) = faults.play::<Node>(seed, config, PROGRESS_WITHIN_TICKS, |event| run.note(event));
+    let (state, ticks) = faults.play::<Node>(seed, config, PROGRESS_WITHIN_TICKS, shut_out, |event| run.note(event));
     check_state(&state, &run);
     (ticks, run, applied_counts(&state).max().unwrap_or_default())
 }
@@ -112,4 +123,14 @@ fn the_cluster_is_safe_with_slow_disks_and_pauses() {
         count += transactions;
     }
     assert!(count > 4 * seeds, "only {count} transactions");
+}
+
+/// In this run, n2 and n4 accept epoch 8 without a quorum. Then n1 and n3 establish epoch 6 and answer every client.
+#[test]
+fn a_server_that_accepted_a_higher_epoch_cannot_follow_the_primary() {
+    let config =
+        Config { committed_log: 3, snapshot_every: Some(5), observers: 2, ..Config::majorities(SERVERS, CLIENTS) };
+    let (state, _) = FAULTS.play::<Node>(596, &config, PROGRESS_WITHIN_TICKS, shut_out, |_| {});
+    assert_eq!(shut_out(&state).into_iter().map(NodeId::number).collect::<Vec<_>>(), [2, 4]);
+    assert_eq!(applied_counts(&state).collect::<Vec<_>>(), [15, 10, 15, 11, 15]);
 }

@@ -42,25 +42,28 @@ pub fn applied_counts<P: ClientProtocol>(state: &Simulation<P>) -> impl Iterator
     NodeId::all(P::servers(state.world().config())).filter_map(done)
 }
 
-/// Whether every client has its answer, and all servers are up and have applied the same number of entries.
-fn has_recovered<P: ClientProtocol>(state: &Simulation<P>) -> bool {
+/// Whether every client has its answer, all servers are up, and all but `excused` have applied every entry.
+fn has_recovered<P: ClientProtocol>(state: &Simulation<P>, excused: &[NodeId]) -> bool {
     let world = state.world();
     let idle = |id| {
         world.host(id).is_some_and(|place| place.running.as_ref().is_some_and(|running| running.node.is_idle_client()))
     };
     let counts: Vec<u64> = applied_counts(state).collect();
-    counts.len() == usize::from(P::servers(world.config()))
-        && counts.windows(2).all(|pair| pair[0] == pair[1])
+    let servers = || NodeId::all(P::servers(world.config()));
+    counts.len() == servers().count()
+        && servers().zip(&counts).all(|(id, count)| excused.contains(&id) || Some(count) == counts.iter().max())
         && NodeId::clients(P::client_count(world.config())).all(idle)
 }
 
 impl Faults {
     /// Plays the seed's faults and waits for recovery. Returns the final state and the ticks from healing to recovery.
+    /// `shut_out` returns the servers that cannot catch up under the protocol's own rules.
     pub fn play<P: ClientProtocol>(
         &self,
         seed: u64,
         config: &P::Config,
         patience_ticks: u64,
+        shut_out: fn(&Simulation<P>) -> Vec<NodeId>,
         mut note: impl FnMut(&Event<P>),
     ) -> (Simulation<P>, u64) {
         let mut dice = Dice(seed);
@@ -72,7 +75,7 @@ impl Faults {
             if let Advance::Event(event) = advance {
                 note(&event);
             }
-            if state.next_entry() == script.len() && has_recovered(&state) {
+            if state.next_entry() == script.len() && has_recovered(&state, &shut_out(&state)) {
                 let ticks = state.now().tick - healed;
                 return (state, ticks);
             }
