@@ -2,11 +2,13 @@
 #![cfg(feature = "cli")]
 
 use crate::common::program::{CliOutput, SUCCESS, check_usage_error, one_object, passing_transcript, run_cli_with};
+use paxos_playground::engine::node::{NodeId, Quorums};
 use paxos_playground::engine::search::{Cluster, Model, ScheduleLimits};
-use paxos_playground::engine::world::{Action, Ledger, NetworkKind, World};
+use paxos_playground::engine::world::{Action, Ledger, NetworkKind, Property, World};
 use paxos_playground::protocols::{log::KeyValue, multipaxos::MultiPaxos, raft::Raft, synod::Synod};
 use paxos_playground::scenario::{Scenario, ScenarioProtocol, parse};
 use std::collections::{BTreeSet, HashSet};
+use std::hash::Hash;
 
 fn text(lines: &str) -> String {
     format!("paxos 1; {lines}").replace("; ", "\n").replace('\'', "\"")
@@ -58,15 +60,24 @@ fn ledgers_of_world<P: ScenarioProtocol>(scenario: &Scenario, timeouts: u8, no_l
     seen.into_iter().map(|(world, ..)| world.ledger().clone()).collect()
 }
 
-fn compare_ledgers<P: ScenarioProtocol>(lines: &str, timeouts: u8) {
+/// Returns what the servers did, and whether each property holds.
+fn without_clients(ledger: &Ledger) -> impl Eq + Hash + use<> {
+    let holds = Property::LOG.map(|property| property.check(ledger, Quorums::majorities(2), 2).is_none());
+    let promises: Vec<_> = NodeId::all(2).map(|server| ledger.highest(server)).collect();
+    let asked: Vec<_> = ledger.asked().into_iter().cloned().collect();
+    (asked, promises, ledger.votes().clone(), ledger.learned().clone(), ledger.broadcasts().clone(), holds)
+}
+
+fn compare_ledgers<P: ScenarioProtocol, V: Eq + Hash>(lines: &str, timeouts: u8, view: fn(&Ledger) -> V) {
+    let views = |ledgers: HashSet<Ledger>| ledgers.iter().map(view).collect::<HashSet<V>>();
     let scenario = parse(&text(&format!("nodes 2; allow ballots 9; manual; {lines}"))).expect("a scenario");
     let [all, punctual] = [false, true].map(|no_late_messages| {
         let mut limits = ScheduleLimits::default();
         (limits.max_timeouts, limits.no_late_messages) = (Some(timeouts), no_late_messages);
         let model = scenario.model_of::<P>().expect("a model").with_limits(limits);
-        let expected = ledgers_of_world::<P>(&scenario, timeouts, no_late_messages);
-        assert!(ledgers_of_model(model.clone().unreduced()) == expected, "{lines}: {limits:?}");
-        assert!(ledgers_of_model(model) == expected, "{lines}: {limits:?}, reduced");
+        let expected = views(ledgers_of_world::<P>(&scenario, timeouts, no_late_messages));
+        assert!(views(ledgers_of_model(model.clone().unreduced())) == expected, "{lines}: {limits:?}");
+        assert!(views(ledgers_of_model(model)) == expected, "{lines}: {limits:?}, reduced");
         expected
     });
     assert!(punctual.len() > 2 && punctual.is_subset(&all), "{lines}");
@@ -75,11 +86,13 @@ fn compare_ledgers<P: ScenarioProtocol>(lines: &str, timeouts: u8) {
 /// The properties read only the ledger, so this covers every property at once.
 #[test]
 fn the_search_tries_exactly_the_schedules_within_the_limits() {
-    compare_ledgers::<Synod>("propose n1 'blue'; propose n2 'green'", 0);
-    compare_ledgers::<Synod>("propose n1 'blue'", 1);
-    // Without a read, the search leaves the history of the keys out of its ledgers. This read takes a slot.
-    compare_ledgers::<MultiPaxos<KeyValue>>("protocol multipaxos; propose c1 'x?'", 2);
-    compare_ledgers::<Raft>("protocol raft; propose c1 'x?'", 2);
+    compare_ledgers::<Synod, _>("propose n1 'blue'; propose n2 'green'", 0, Ledger::clone);
+    compare_ledgers::<Synod, _>("propose n1 'blue'", 1, Ledger::clone);
+    compare_ledgers::<MultiPaxos<KeyValue>, _>("protocol multipaxos; propose c1 'x?'", 2, Ledger::clone);
+    compare_ledgers::<Raft, _>("protocol raft; propose c1 'x?'", 2, Ledger::clone);
+    // Without a read, the search leaves the history of the keys out of its ledgers.
+    compare_ledgers::<MultiPaxos<KeyValue>, _>("protocol multipaxos; propose c1 'x=1'", 2, without_clients);
+    compare_ledgers::<Raft, _>("protocol raft; propose c1 'x=1'", 2, without_clients);
 }
 
 /// Two leaders need four elections here, and a vote that arrives after its candidate's next timeout.
