@@ -17,6 +17,7 @@ pub(crate) use client::is_reply_futile;
 pub use client::{ClientProtocol, ClientReason, LogClient};
 pub use command::ClientCommand;
 pub use entry::LogEntry;
+#[cfg(any(feature = "page", feature = "cli"))]
 pub(crate) use machine::REFUSED;
 pub use machine::{Applied, FixedMembership, KeyValue, LastAnswer, Misread, StateMachine};
 pub(crate) use payload::Payload;

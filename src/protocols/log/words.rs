@@ -156,6 +156,7 @@ catalogue! {
     }
 }
 
+#[cfg(any(feature = "page", feature = "cli"))]
 catalogue! {
     /// Texts about replies that refuse a request or break a promise.
     pub(crate) struct ReplyWords {
