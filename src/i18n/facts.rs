@@ -7,7 +7,7 @@ use super::naming::{property_name, protocol_title};
 use super::protocol::Names;
 use crate::engine::node::{NodeId, Value};
 use crate::protocols::{ProtocolName, with_protocol};
-use crate::scenario::{ComparisonMode, Expectation, Settings, SlotContent};
+use crate::scenario::{ComparisonMode, Expectation, RoleFact, Settings, SlotContent};
 use std::fmt::Display;
 
 catalogue! {
@@ -131,6 +131,12 @@ fn state(lang: Lang, protocol: ProtocolName, fact: &Expectation) -> String {
         Learned(node, Some(value)) => of(words.learned, node, value),
         Learned(node, None) => of(words.not_learned, node, &""),
         Term(node, term) => of(words.in_term, node, term),
+        _ if let Some(RoleFact::Leads(node)) = &RoleFact::of(fact) => of(words.leads_any, node, &""),
+        _ if let Some(RoleFact::Voters(node, voters)) = &RoleFact::of(fact) => of(
+            words.voters,
+            node,
+            &voters.iter().map(NodeId::to_string).collect::<Vec<_>>().join(lang.pick(", ", "、")),
+        ),
         Log(node, terms) if terms.is_empty() => of(words.empty_log, node, &""),
         Log(node, terms) => of(words.log, node, &terms.iter().map(u32::to_string).collect::<Vec<_>>().join(" ")),
         Leads(node, Some(ballot)) if protocol.has_terms() => of(words.leads_term, node, &ballot.round),
@@ -148,12 +154,6 @@ fn state(lang: Lang, protocol: ProtocolName, fact: &Expectation) -> String {
         Accepted(node, None) => of(words.not_voted, node, &""),
         Leads(node, Some(ballot)) => of(words.leads, node, ballot),
         Leads(node, None) => of(words.not_leading, node, &""),
-        LeadsAny(node) => of(words.leads_any, node, &""),
-        Voters(node, voters) => of(
-            words.voters,
-            node,
-            &voters.iter().map(NodeId::to_string).collect::<Vec<_>>().join(lang.pick(", ", "、")),
-        ),
         Up(node, up) => of(if *up { words.up } else { words.down }, node, &""),
         Property(property, holds) => {
             fill(if *holds { words.holds } else { words.broken }, &[("value", &property_name(lang, *property))])

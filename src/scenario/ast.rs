@@ -213,11 +213,9 @@ pub enum Expectation {
     /// `expect n1 term 2`: the term on the server's disk.
     Term(NodeId, u32),
     /// `expect n1 log "1 1 2"`: the terms of the entries on the server's disk, after any snapshot.
+    ///
+    /// A list that starts with 0 stands for `expect n1 leads`, or with the voters' numbers for `expect n1 voters …`.
     Log(NodeId, Vec<u32>),
-    /// `expect n1 leads`: the node leads, whatever its ballot is.
-    LeadsAny(NodeId),
-    /// `expect n1 voters n1 n2 n3`: the latest voters that the server knows, in order.
-    Voters(NodeId, Vec<NodeId>),
 }
 
 /// The expected content of a slot.

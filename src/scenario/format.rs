@@ -10,6 +10,7 @@ use super::parse::FORMAT_VERSION;
 use super::settings::{allowance_words, election_word, learning_word};
 use crate::engine::node::{Ballot, Membership, NodeId};
 use crate::engine::sim::{Command, Load, RunLength};
+use crate::scenario::RoleFact;
 use std::fmt::{Display, Write};
 
 /// Returns the canonical text, which parses back to the same scenario.
@@ -110,8 +111,8 @@ pub fn format_expectation(expectation: &Expectation) -> String {
             format!("expect {node} accepted {ballot} {}", quoted(value.as_str()))
         }
         Expectation::Leads(node, leads) => format!("expect {node} leads {}", ballot(leads)),
-        Expectation::LeadsAny(node) => format!("expect {node} leads"),
-        Expectation::Voters(node, voters) => {
+        _ if let Some(RoleFact::Leads(node)) = RoleFact::of(expectation) => format!("expect {node} leads"),
+        _ if let Some(RoleFact::Voters(node, voters)) = RoleFact::of(expectation) => {
             format!("expect {node} voters {}", voters.iter().map(ToString::to_string).collect::<Vec<_>>().join(" "))
         }
         Expectation::Up(node, up) => format!("expect {node} {}", if *up { "up" } else { "down" }),

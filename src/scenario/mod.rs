@@ -32,6 +32,7 @@ mod model;
 mod options;
 mod parse;
 mod path;
+mod role_fact;
 mod schedule;
 mod settings;
 mod spelling;
@@ -52,6 +53,7 @@ pub use limits::*;
 pub use model::{allowance_of, requests_of};
 pub use parse::*;
 pub use path::{PATH, PathStep, next_step};
+pub(crate) use role_fact::RoleFact;
 pub(crate) use schedule::command_for_step;
 pub use schedule::{Scheduled, Unplayable};
 #[cfg(any(feature = "page", test))]

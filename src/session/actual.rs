@@ -3,7 +3,7 @@
 use super::{ExpectationView, NodeView, RoleView, ServerView, Session, View};
 use crate::engine::node::{Ballot, NodeId, Value};
 use crate::protocols::log::LogEntry;
-use crate::scenario::{Expectation, SlotContent};
+use crate::scenario::{Expectation, RoleFact, SlotContent};
 
 /// The maximum number of values listed. A run may have thousands of chosen commands or watch events.
 const MAX_LISTED: usize = 8;
@@ -41,18 +41,19 @@ impl Session {
                 let first = self.history().first_chosen(slot).filter(|_| !self.is_slot_empty(slot, &view));
                 Slot(slot, first.map_or(SlotContent::Nothing, |(_, value)| slot_content(value)))
             }
-            Learned(id, _)
-            | Leads(id, _)
-            | LeadsAny(id)
-            | Voters(id, _)
-            | Applied(id, _)
-            | Store(id, _)
-            | Exists(id, ..)
-            | Answered(id, _)
+            Learned(id, _) | Leads(id, _) | Applied(id, _) | Store(id, _) | Exists(id, ..) | Answered(id, _)
                 if !view.node(id)?.up =>
             {
                 Up(id, false)
             }
+            Log(id, _) if let Some(role) = RoleFact::of(expectation) => match role {
+                _ if !view.node(id)?.up => Up(id, false),
+                RoleFact::Leads(_) => Leads(id, led_ballot(view.node(id)?)),
+                RoleFact::Voters(..) => {
+                    let latest = server(id)?.voters.last().map(|(_, latest)| latest.clone());
+                    RoleFact::Voters(id, latest.unwrap_or_else(|| NodeId::all(view.voter_count).collect())).into()
+                }
+            },
             Learned(id, _) => {
                 Learned(id, view.node(id)?.memory.as_ref()?.learned.as_ref().map(|(vote, _)| vote.value.clone()))
             }
@@ -61,11 +62,7 @@ impl Session {
             Promised(id, _) if view.protocol.has_terms() => Promised(id, view.node(id)?.disk_promised),
             Promised(id, expected) => Promised(id, promised(view.node(id)?, expected)),
             Accepted(id, _) => Accepted(id, view.node(id)?.disk_vote.clone().map(|vote| (vote.ballot, vote.value))),
-            Leads(id, _) | LeadsAny(id) => Leads(id, led_ballot(view.node(id)?)),
-            Voters(id, _) => match server(id)?.voters.last() {
-                Some((_, latest)) => Voters(id, latest.clone()),
-                None => Voters(id, NodeId::all(view.voter_count).collect()),
-            },
+            Leads(id, _) => Leads(id, led_ballot(view.node(id)?)),
             Applied(id, _) => Applied(id, server(id)?.commit),
             Store(id, ref pair) => Store(id, stored(server(id)?, pair)),
             Answered(id, _) => Answered(id, self.commands_answered(id, position)?.0.try_into().ok()?),

@@ -3,7 +3,7 @@
 use crate::engine::node::{Slot, Value};
 use crate::engine::world::World;
 use crate::protocols::log::{Applied, KeyValue, LogClient, LogEntry};
-use crate::scenario::{Expectation, ScenarioProtocol, SlotContent};
+use crate::scenario::{Expectation, RoleFact, ScenarioProtocol, SlotContent};
 
 pub(crate) fn holds_of_log<P: ScenarioProtocol>(expectation: &Expectation, world: &World<P>) -> bool {
     let slots = || 0..world.ledger().end();
@@ -17,7 +17,9 @@ pub(crate) fn holds_of_log<P: ScenarioProtocol>(expectation: &Expectation, world
         Expectation::Slot(slot, SlotContent::Nothing) => !is_chosen(world, *slot, None),
         Expectation::Slot(slot, SlotContent::NoOp) => chosen_entries(world, *slot).contains(&Some(LogEntry::NoOp)),
         Expectation::Slot(slot, SlotContent::Operation(value)) => is_chosen(world, *slot, Some(value)),
-        Expectation::LeadsAny(server) => !P::holds(&Expectation::Leads(*server, None), world),
+        _ if let Some(RoleFact::Leads(server)) = RoleFact::of(expectation) => {
+            !P::holds(&Expectation::Leads(server, None), world)
+        }
         Expectation::Up(node, up) => world.running_node(*node).is_some() == *up,
         Expectation::Property(property, holds) => {
             let (quorums, acceptors) = (P::quorums(world.config()), world.acceptor_count());

@@ -7,7 +7,7 @@ use crate::engine::world::World;
 use crate::protocols::ProtocolName;
 use crate::protocols::log::KeyValue;
 use crate::protocols::log::scenario::{answered, holds_of_log, stores};
-use crate::scenario::{Expectation, ScenarioProtocol, Settings};
+use crate::scenario::{Expectation, RoleFact, ScenarioProtocol, Settings};
 
 impl Settings {
     /// Returns the node configuration for Multi-Paxos.
@@ -53,9 +53,9 @@ impl ScenarioProtocol for MultiPaxos<KeyValue> {
                 });
                 leads == *ballot
             }
-            Expectation::Voters(node, voters) => {
-                server(*node).is_some_and(|server| match server.voters().iter().last() {
-                    Some((_, latest)) => latest == voters,
+            _ if let Some(RoleFact::Voters(node, voters)) = RoleFact::of(expectation) => {
+                server(node).is_some_and(|server| match server.voters().iter().last() {
+                    Some((_, latest)) => *latest == voters,
                     None => NodeId::all(world.acceptor_count()).eq(voters.iter().copied()),
                 })
             }

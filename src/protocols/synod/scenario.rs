@@ -4,7 +4,7 @@ use super::{Config, Phase, Synod};
 use crate::engine::search::Cluster;
 use crate::engine::world::{self, World};
 use crate::protocols::ProtocolName;
-use crate::scenario::{Expectation, Scenario, ScenarioProtocol, Settings};
+use crate::scenario::{Expectation, RoleFact, Scenario, ScenarioProtocol, Settings};
 
 impl Settings {
     /// Returns the node configuration for Synod.
@@ -60,7 +60,9 @@ impl ScenarioProtocol for Synod {
                 });
                 led == *ballot
             }
-            Expectation::LeadsAny(node) => !Self::holds(&Expectation::Leads(*node, None), world),
+            _ if let Some(RoleFact::Leads(node)) = RoleFact::of(expectation) => {
+                !Self::holds(&Expectation::Leads(node, None), world)
+            }
             Expectation::Up(node, up) => world.running_node(*node).is_some() == *up,
             Expectation::Property(property, holds) => {
                 let breach = property.check(world.ledger(), world.config().quorums, world.node_count());
@@ -74,7 +76,6 @@ impl ScenarioProtocol for Synod {
             | Expectation::ToldTimes(..)
             | Expectation::Term(..)
             | Expectation::Log(..)
-            | Expectation::Voters(..)
             | Expectation::Exists(..)
             | Expectation::Beside(_) => false,
         }

@@ -6,7 +6,7 @@ use crate::engine::world::{self, Chosen, Ledger, World};
 use crate::protocols::ProtocolName;
 use crate::protocols::log::scenario::{answered, holds_of_log, stores};
 use crate::protocols::log::{Applied, KeyValue, LogClient};
-use crate::scenario::{Expectation, Problem, ScenarioProtocol, Settings};
+use crate::scenario::{Expectation, Problem, RoleFact, ScenarioProtocol, Settings};
 
 impl Settings {
     /// Returns the node configuration for Zab and ZooKeeper.
@@ -98,8 +98,8 @@ impl<S: ScenarioService> ScenarioProtocol for Zab<S> {
             Expectation::Exists(node, path, exists) => {
                 server(*node).is_some_and(|server| S::has_node(server.applied(), path) == *exists)
             }
-            Expectation::Voters(node, voters) => {
-                server(*node).is_some() && world.config().all_voters().eq(voters.iter().copied())
+            _ if let Some(RoleFact::Voters(node, voters)) = RoleFact::of(expectation) => {
+                server(node).is_some() && world.config().all_voters().eq(voters)
             }
             Expectation::Store(node, pair) => server(*node).is_some_and(|server| S::stores(server.applied(), pair)),
             other => holds_of_log(other, world),

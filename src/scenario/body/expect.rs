@@ -6,7 +6,7 @@ use crate::engine::world::Property;
 use crate::protocols::with_protocol;
 use crate::scenario::ScenarioProtocol;
 use crate::scenario::cursor::{ColumnError, ParseResult, SourceWord, TokenCursor};
-use crate::scenario::{Expectation, ExpectedInput, MAX_SLOT, Problem, Quantity, SlotContent};
+use crate::scenario::{Expectation, ExpectedInput, MAX_SLOT, Problem, Quantity, RoleFact, SlotContent};
 
 impl BodyReader<'_> {
     /// Parses the rest of `expect …`.
@@ -107,7 +107,7 @@ impl BodyReader<'_> {
                 Expectation::Term(id, rest.word(&[ExpectedInput::Number])?.small_number(Quantity::Term, 0, u32::MAX)?)
             }
             "log" => Expectation::Log(id, terms(rest)?),
-            "voters" => Expectation::Voters(id, self.voters(rest)?),
+            "voters" => RoleFact::Voters(id, self.voters(rest)?).into(),
             "store" => Expectation::Store(id, self.value(rest, &[ExpectedInput::Text])?),
             "told" if rest.accept("nothing") || rest.accept_empty_text() => Expectation::Told(id, None),
             "told" => self.expected_told(id, rest)?,
@@ -178,7 +178,7 @@ impl BodyReader<'_> {
             "learned" | "accepted" if self.settings.protocol.keeps_log() => {
                 return Err(self.unsupported(verb, column));
             }
-            "leads" if is_complete(rest) => Expectation::LeadsAny(node),
+            "leads" if is_complete(rest) => RoleFact::Leads(node).into(),
             "learned" if rest.accept("nothing") => Expectation::Learned(node, None),
             "learned" => Expectation::Learned(
                 node,

@@ -6,7 +6,7 @@ use crate::engine::search::{Cluster, GoalCondition, GoalModel, Search, SearchVer
 use crate::engine::sim::{Command, CommandError, Simulation};
 use crate::engine::world::{Action, Property, Step};
 use crate::protocols::with_protocol;
-use crate::scenario::{Expectation, ScenarioProtocol, command_for_step};
+use crate::scenario::{Expectation, RoleFact, ScenarioProtocol, command_for_step};
 use crate::session::{Session, TimedMove};
 
 /// Returns the node and the detail that a goal reads, or `None` if the goal needs more than the cluster's state.
@@ -16,7 +16,8 @@ pub(super) fn reads(goal: &Expectation) -> Option<(Option<NodeId>, StateDetail)>
         E::Property(Property::LearnedChosen, _) => (None, StateDetail::Learning),
         E::Chosen(_) | E::NothingChosen | E::Slot(..) | E::Property(..) => (None, StateDetail::Lasting),
         E::Learned(node, _) => (Some(node), StateDetail::Learning),
-        E::Leads(node, _) | E::LeadsAny(node) | E::Voters(node, _) => (Some(node), StateDetail::Everything),
+        E::Leads(node, _) => (Some(node), StateDetail::Everything),
+        E::Log(node, _) if RoleFact::of(goal).is_some() => (Some(node), StateDetail::Everything),
         E::Promised(node, _)
         | E::Term(node, _)
         | E::Log(node, _)
