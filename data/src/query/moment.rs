@@ -212,6 +212,7 @@ impl Server {
         let Step { session, mut time, .. } = self.steps[last];
         // How much larger the subtree is before a step than after the deletion.
         let (mut surplus, mut fullest) = (0_i64, (i64::MIN, last));
+        let mut doubt = None;
         for (id, step) in self.steps[..=last].iter().enumerate().rev() {
             let count = |wanted| self.changes_below(top, id).filter(|change| *change == wanted).count() as i64;
             let (deleted, created) = (count(Change::Deleted), count(Change::Created));
@@ -220,6 +221,7 @@ impl Server {
             if is_other_work || step.time.0.abs_diff(time.0) > LONGEST_PAUSE {
                 break;
             }
+            doubt = doubt.or_else(|| self.unlogged_deletion(top, id));
             // The consumer of a queue deletes for hours, but its subtree is refilled as fast.
             let is_early = step.time.0.abs_diff(self.steps[last].time.0) > LONGEST_PAUSE;
             surplus += if is_early { deleted - created } else { deleted };
@@ -227,7 +229,19 @@ impl Server {
                 (time, fullest) = (step.time, fullest.max((surplus, id)));
             }
         }
-        Some(Moment::new(self, fullest.1.checked_sub(1)?))
+        let moment = Moment::new(self, fullest.1.checked_sub(1)?);
+        Some(Moment { doubt: doubt.or(moment.doubt), ..moment })
+    }
+
+    /// Returns the gap before a snapshot that lacks znodes of a subtree. They may have changed before their deletion.
+    fn unlogged_deletion(&self, top: NodeId, step: StepId) -> Option<Unknown> {
+        let snapshot = Some(&self.steps[step]).filter(|step| step.kind.is_none())?;
+        let before = self.steps[step.checked_sub(1)?].zxid;
+        let versions = (snapshot.first_version..self.versions_end(step)).map(|id| &self.tree.versions[id]);
+        let mut gone = versions.filter(|version| version.state.is_none());
+        gone.find(|version| self.paths().lineage(version.node).any(|above| above == top))?;
+        let epoch_end = (before.epoch() < snapshot.zxid.epoch()).then_some(Unknown::EpochEnd(before));
+        before.gap_before(snapshot.zxid).map(Unknown::Gap).or(epoch_end)
     }
 }
 

@@ -137,6 +137,8 @@ fn a_server_that_logged_a_deletion_answers_for_one_that_caught_up_by_snapshot() 
         let found = query::find(&servers, "/a/d", when).ok().expect("the leader knows");
         assert_eq!((found.data().as_deref(), found.moment.doubt), (Some(&b"needle"[..]), None));
     }
+    let alone = query::find(&servers[..1], "/a/d", BEFORE_DELETION).ok().expect("the follower had it");
+    assert_eq!(alone.moment.doubt, Some(Unknown::Gap(ZxidRange(Zxid(6), Zxid(6)))));
     assert!(Moment::best(&servers[..1], Some(in_gap)).is_ok_and(|moment| moment.doubt.is_some()));
     assert_eq!(query::search(Moment::best(&servers, None).expect("an end"), &servers, "needle").len(), 1);
     assert_eq!(query::transactions(&servers, Filter::default()).len(), 7);
@@ -256,4 +258,18 @@ fn times_are_read_with_their_zones() {
     for text in ["noon", "", "25:00", "2026-13-01", "十二月二十三日"] {
         assert_eq!(read(text), Err(Misread::NoMoment), "{text}");
     }
+}
+
+#[test]
+fn a_recursive_deletion_that_began_in_a_gap_is_doubtful() {
+    let (mut leader, mut follower) = (writer(), writer());
+    ["/a/b/c", "/a/b"].into_iter().for_each(|path| leader.request(ADMIN, Delete(path)));
+    follower.catch_up_with(&leader);
+    for writer in [&mut leader, &mut follower] {
+        ["/a/d", "/a"].into_iter().for_each(|path| writer.request(ADMIN, Delete(path)));
+    }
+    let (follower, leader) = (server(&follower.files), server(&leader.files));
+    let doubt = |path| query::find(&[&follower], path, BEFORE_DELETION).ok().expect("a deletion").moment.doubt;
+    assert!(doubt("/a").is_some() && doubt("/a/d").is_none());
+    assert_eq!(paths(&[&follower, &leader], "/a", BEFORE_DELETION), ["/a", "/a/b", "/a/b/c", "/a/d"]);
 }
