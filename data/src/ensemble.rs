@@ -1,8 +1,8 @@
 //! The servers whose files were opened together.
 
-use crate::intake::Intake;
+use crate::intake::{Intake, archive_folder};
 use crate::reading::Reader;
-use crate::{LeftOut, Omission, Server, advice, compare, layout};
+use crate::{LeftOut, Omission, Server, advice, compare, kin, layout, names};
 use std::ops::Range;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -80,15 +80,34 @@ impl Ensemble {
     /// # Errors
     /// Fails if there are no such files, if one cannot be read, or beyond a limit. Damage is no error.
     pub fn read(folder: &str, files: &[FileEntry], source: &mut dyn Source, limits: Limits) -> Result<Self, ReadError> {
+        Self::read_inputs(folder, &[], files, source, limits)
+    }
+
+    /// Like [`Ensemble::read`], for a user who named several folders, archives or files. `inputs` are their paths
+    /// within `folder`. They name the servers, in place of the folders above them.
+    ///
+    /// # Errors
+    /// See [`Ensemble::read`].
+    pub fn read_inputs(
+        folder: &str,
+        inputs: &[String],
+        files: &[FileEntry],
+        source: &mut dyn Source,
+        limits: Limits,
+    ) -> Result<Self, ReadError> {
         let mut intake = Intake::new(files, source, limits)?;
         let mut left_out = std::mem::take(&mut intake.left_out);
         left_out.sort_by(|one, other| (&one.why, &one.path).cmp(&(&other.why, &other.path)));
-        let sorted = layout::servers(folder, intake.members.iter().map(|member| (member.path.as_str(), member.role)));
+        let members = || intake.members.iter().map(|member| (member.path.as_str(), member.role));
+        let is_member = |input: &str| members().any(|(path, _)| path == input);
+        let inputs = inputs.iter().map(|one| if is_member(one) { names::folder(one) } else { archive_folder(one) });
+        let sorted = layout::servers(folder, &inputs.collect::<Vec<_>>(), members());
         let mut reader = Reader::new(intake);
         let mut servers = sorted.into_iter().map(|files| reader.server(files)).collect::<Result<Vec<_>, _>>()?;
         let Some(first) = servers.first_mut() else { return Err(without_files(left_out)) };
         first.left_out = left_out;
         compare::find_discarded(&mut servers);
+        kin::find_copies(&mut servers);
         advice::advise(&mut servers, &mut reader)?;
         Ok(Self { servers })
     }

@@ -4,7 +4,7 @@
 //! snapshots, and the two most similar paths belong together.
 
 use crate::intake::{LogHead, Role};
-use crate::names::folder;
+use crate::names::{file_name, folder, is_backup};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Folder names that say what a folder holds, and so cannot name a server.
@@ -36,13 +36,19 @@ pub(crate) struct ServerFiles {
     pub logs: Vec<(usize, LogHead)>,
     pub snapshots: Vec<usize>,
     pub epochs: BTreeMap<&'static str, usize>,
+    pub my_id: Option<usize>,
 }
 
 /// A server's files, and the folder names that could name it.
 type Named<'a> = (Vec<&'a str>, ServerFiles);
 
-/// Returns the servers in order of name. `root` is the path of the folder that holds the files.
-pub(crate) fn servers<'a>(root: &str, files: impl Iterator<Item = (&'a str, Role)>) -> Vec<ServerFiles> {
+/// Returns the servers in order of name. `root` is the path of the folder that holds the files, and
+/// `inputs` are the folders below it that the user named.
+pub(crate) fn servers<'a>(
+    root: &str,
+    inputs: &[&str],
+    files: impl Iterator<Item = (&'a str, Role)>,
+) -> Vec<ServerFiles> {
     let mut folders = by_folder(files);
     let has_only_logs = |files: &ServerFiles| files.snapshots.is_empty() && files.epochs.is_empty();
     let log_folders: Vec<&str> =
@@ -59,21 +65,32 @@ pub(crate) fn servers<'a>(root: &str, files: impl Iterator<Item = (&'a str, Role
     }
     servers.extend(folders.into_iter().map(|(path, files)| (names(path).collect(), files)));
     servers.retain(|(_, files)| !files.logs.is_empty() || !files.snapshots.is_empty());
-    with_names(root, servers)
+    with_names(root, inputs, servers)
 }
 
 fn by_folder<'a>(files: impl Iterator<Item = (&'a str, Role)>) -> BTreeMap<&'a str, ServerFiles> {
     let mut files: Vec<_> = files.enumerate().collect();
     files.sort_by_key(|(_, (path, _))| *path);
     let mut folders: BTreeMap<&str, ServerFiles> = BTreeMap::new();
+    let ids = files.extract_if(.., |(_, (_, role))| *role == Role::MyId);
+    let ids: BTreeMap<&str, usize> = ids.map(|(index, (path, _))| (folder(path), index)).collect();
+    // ZooKeeper keeps `myid` beside `version-2`.
+    let beside = |own: &str| ids.get(folder(own)).filter(|_| file_name(own).contains("version-2"));
     for (index, (path, role)) in files {
         let folder = folder(path);
-        let new = || ServerFiles { folder: folder.to_owned(), log_folder: folder.to_owned(), ..ServerFiles::default() };
+        let my_id = ids.get(folder).or(beside(folder)).copied();
+        let new = || ServerFiles {
+            folder: folder.to_owned(),
+            log_folder: folder.to_owned(),
+            my_id,
+            ..ServerFiles::default()
+        };
         let files = folders.entry(folder).or_insert_with(new);
         match role {
             Role::Log(head) => files.logs.push((index, head)),
             Role::Snapshot => files.snapshots.push(index),
             Role::Epoch(name) => drop(files.epochs.insert(name, index)),
+            Role::MyId => {}
         }
     }
     folders.values_mut().for_each(|files| files.logs.sort_by_key(|(_, head)| head.first));
@@ -100,27 +117,48 @@ fn partner<'a>(own: &str, candidates: impl Iterator<Item = &'a str>) -> Option<&
     ranked.last().is_none_or(|(second, _)| *second < best).then_some(folder)
 }
 
-/// Names each server after the first folder that the others do not share.
-fn with_names(root: &str, servers: Vec<Named<'_>>) -> Vec<ServerFiles> {
-    let is_common = |depth: &usize| {
-        let names: BTreeSet<_> = servers.iter().map(|(names, _)| names.get(*depth)).collect();
-        servers.len() > 1 && names.len() == 1 && !names.contains(&None)
-    };
-    let depth = (0..).take_while(is_common).count();
-    let firsts: Vec<Option<&str>> = servers.iter().map(|(names, _)| names.get(depth).copied()).collect();
+/// Names the servers after the inputs if that tells them apart, and otherwise after their whole paths.
+fn with_names(root: &str, inputs: &[&str], servers: Vec<Named<'_>>) -> Vec<ServerFiles> {
+    let long = distinct_names(&servers.iter().map(|(names, _)| &names[..]).collect::<Vec<_>>());
+    let short = distinct_names(&servers.iter().map(|server| from_input(server, inputs)).collect::<Vec<_>>());
+    let is_short_enough = short.iter().flatten().collect::<BTreeSet<_>>().len() == servers.len();
     let default = names(root).next_back().unwrap_or(DEFAULT_NAME);
     let mut named: BTreeMap<String, ServerFiles> = BTreeMap::new();
-    for (names, files) in servers {
-        let base = match names.get(depth) {
-            None => default.to_owned(),
-            Some(first) if firsts.iter().filter(|other| **other == Some(first)).count() == 1 => (*first).to_owned(),
-            Some(_) => names[depth..].join("/"),
-        };
+    for ((_, files), (long, short)) in servers.into_iter().zip(long.into_iter().zip(short)) {
+        // The advice goes by the name to tell a backup from a server.
+        let base = if is_short_enough && !long.as_deref().is_some_and(is_backup) { short } else { long };
+        let base = base.unwrap_or_else(|| default.to_owned());
         let mut numbered = (1..).map(|number| if number == 1 { base.clone() } else { format!("{base} ({number})") });
         let name = numbered.find(|name| !named.contains_key(name)).unwrap_or_default();
         named.insert(name.clone(), ServerFiles { name, ..files });
     }
     named.into_values().collect()
+}
+
+/// Leaves out the names of the folders above the input that holds the server.
+fn from_input<'a>((all, files): &'a Named<'a>, inputs: &[&str]) -> &'a [&'a str] {
+    let holds = |input: &&&str| {
+        input.is_empty()
+            || files.folder.strip_prefix(**input).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+    };
+    let mut above = names(inputs.iter().filter(holds).min().copied().unwrap_or_default());
+    let count = all.iter().take_while(|name| above.any(|other| other == **name)).count();
+    &all[count.saturating_sub(1)..]
+}
+
+/// Names each path after the first folder that the others do not share.
+fn distinct_names(paths: &[&[&str]]) -> Vec<Option<String>> {
+    let is_common = |depth: &usize| {
+        let names: BTreeSet<_> = paths.iter().map(|names| names.get(*depth)).collect();
+        paths.len() > 1 && names.len() == 1 && !names.contains(&None)
+    };
+    let depth = (0..).take_while(is_common).count();
+    let name = |names: &&[&str]| {
+        let first = names.get(depth)?;
+        let is_unique = paths.iter().filter(|other| other.get(depth) == Some(first)).count() == 1;
+        Some(if is_unique { (*first).to_owned() } else { names[depth..].join("/") })
+    };
+    paths.iter().map(name).collect()
 }
 
 #[cfg(test)]
@@ -130,6 +168,10 @@ mod tests {
 
     /// Returns each server's name and its numbers of logs and snapshots.
     fn sorted(root: &str, paths: &str) -> String {
+        sorted_from(root, &[], paths)
+    }
+
+    fn sorted_from(root: &str, inputs: &[&str], paths: &str) -> String {
         let role = |path| match (listed_zxid(path, LOG), listed_zxid(path, SNAPSHOT)) {
             (Some(_), _) => Role::Log(LogHead::default()),
             (_, Some(_)) => Role::Snapshot,
@@ -137,7 +179,7 @@ mod tests {
         };
         let files = paths.split(' ').map(|path| (path, role(path)));
         let server = |files: ServerFiles| format!("{} {}+{}", files.name, files.logs.len(), files.snapshots.len());
-        servers(root, files).into_iter().map(server).collect::<Vec<_>>().join(", ")
+        servers(root, inputs, files).into_iter().map(server).collect::<Vec<_>>().join(", ")
     }
 
     #[test]
@@ -160,6 +202,19 @@ mod tests {
         }
         let paths = "zk1-data/snapshot.0 zk1-log/log.1 zk1-log/log.9 zk2-data/snapshot.0 zk2-log/log.1";
         assert_eq!(sorted("", paths), "zk1-data 2+1, zk2-data 1+1");
+    }
+
+    #[test]
+    fn the_folders_above_the_inputs_name_a_server_only_if_they_must() {
+        for (inputs, expected) in [
+            (["work/all/s1", "tmp/z/zk2"], "s1 1+0, zk2 1+0"),
+            (["work/s1/data", "tmp/zk2/data"], "s1 1+0, zk2 1+0"),
+            (["host1/zk", "host2/zk"], "host1 1+0, host2 1+0"),
+            (["backup/monday", "srv/zk"], "backup 1+0, zk 1+0"),
+        ] {
+            let paths = inputs.map(|input| format!("{input}/version-2/log.1")).join(" ");
+            assert_eq!(sorted_from("/", &inputs, &paths), expected);
+        }
     }
 
     #[test]

@@ -8,6 +8,7 @@ pub(crate) const CURRENT_EPOCH: &str = "currentEpoch";
 /// ZooKeeper writes the next epoch here, and then renames the file.
 pub(crate) const NEXT_EPOCH: &str = "currentEpoch.tmp";
 pub(crate) const ACCEPTED_EPOCH: &str = "acceptedEpoch";
+pub(crate) const MY_ID: &str = "myid";
 
 pub(crate) fn file_name(path: &str) -> &str {
     path.rsplit('/').next().unwrap_or(path)
@@ -45,6 +46,12 @@ pub(crate) fn is_backup(name: &str) -> bool {
     const MARKS: [&str; 9] = ["backup", "backups", "bak", "bkp", "copy", "old", "orig", "save", "saved"];
     let name = name.to_lowercase();
     name.contains("version-2") || name.split(|letter: char| !letter.is_alphabetic()).any(|word| MARKS.contains(&word))
+}
+
+/// Whether a name has a date such as `2026-03-01` or `20260301`.
+pub(crate) fn is_dated(name: &str) -> bool {
+    let lengths: Vec<usize> = name.split(|letter: char| !letter.is_ascii_digit()).map(str::len).collect();
+    lengths.iter().any(|length| *length >= 8) || lengths.windows(3).any(|parts| matches!(parts, [4, 2, 2] | [2, 2, 4]))
 }
 
 #[cfg(test)]

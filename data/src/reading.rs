@@ -77,6 +77,7 @@ impl<'a> Reader<'a> {
             .map(|name| self.epoch(files.epochs.get(name).copied()));
         let epochs = Epochs { current: current?, next: next?, accepted: accepted? };
         server.disk = Disk { logs, snapshots, epochs, log_folder: files.log_folder, snapshot_folder: files.folder };
+        server.my_id = files.my_id.and_then(|member| self.my_id(member));
         self.memory_used += server.bytes() as u64;
         Ok(server)
     }
@@ -101,6 +102,12 @@ impl<'a> Reader<'a> {
         let Some(member) = member else { return Ok(None) };
         self.intake.read_whole(member, &mut self.spare)?;
         Ok(Some(str::from_utf8(&self.spare).ok().and_then(|text| text.lines().next()?.parse().ok())))
+    }
+
+    /// The file is only a hint, and often a link into a folder of settings that was not copied.
+    fn my_id(&mut self, member: usize) -> Option<u64> {
+        self.intake.read_whole(member, &mut self.spare).ok()?;
+        str::from_utf8(&self.spare).ok()?.trim().parse().ok()
     }
 
     /// Unpacks a member's bytes if they are packed. Returns the fault that prevents it.

@@ -104,6 +104,9 @@ pub struct Server {
     /// Whether the logs go back to the server's first start, and no snapshot is as old.
     pub(crate) has_first_log: bool,
     pub(crate) disk: Disk,
+    pub(crate) my_id: Option<u64>,
+    /// Whether the folder is a backup by its name, or another one with the same `myid` is more likely the server's own.
+    pub(crate) is_copy: bool,
     pub(crate) advice: Option<Advice>,
     /// The newest transactions, if a quorum could form without them.
     pub(crate) at_risk: Option<ZxidRange>,
@@ -135,6 +138,8 @@ impl Server {
             setbacks: Vec::new(),
             has_first_log: false,
             disk: Disk::default(),
+            my_id: None,
+            is_copy: false,
             advice: None,
             at_risk: None,
             left_out: Vec::new(),

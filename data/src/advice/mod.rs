@@ -66,8 +66,9 @@ impl Plan {
 struct Case<'a> {
     server: &'a Server,
     kin: Vec<&'a Server>,
-    /// The indices of the kin that are no backups.
+    /// The indices of the kin that are other servers, and no backups.
     peers: Vec<usize>,
+    /// Whether the name shows that the folder needs no advice. Any other copy may be the server's own after all.
     is_backup: bool,
     is_member: bool,
     /// The transactions that any of the files show a trace of.
@@ -82,13 +83,17 @@ impl<'a> Case<'a> {
     fn new(servers: &'a [Server], index: usize) -> Self {
         let (server, indices) = (&servers[index], kin_of(servers, index));
         let kin: Vec<&Server> = indices.iter().map(|other| &servers[*other]).collect();
-        let peers: Vec<usize> = indices.into_iter().filter(|other| !names::is_backup(&servers[*other].name)).collect();
+        let is_peer = |other: &usize| !servers[*other].is_copy && !servers[*other].has_id_of(server);
+        let peers: Vec<usize> = indices.into_iter().filter(is_peer).collect();
         let is_member = server.disk.epochs.exist() || server.last_zxid().is_some_and(|last| last.epoch() > 0);
-        let backups = kin.iter().copied().filter(|other| !is_member && names::is_backup(&other.name));
+        let backups = kin.iter().copied().filter(|other| !is_member && other.is_copy);
         let wanted = ZxidSet::traced(kin.iter().copied().chain([server]));
         let due = wanted.up_to(ZxidSet::traced(backups.chain([server])).last());
         let as_is = Plan::new(Script::new(server), server.disk.clone(), Settings::default(), &ZxidSet::default());
-        let is_backup = names::is_backup(&server.name) && !peers.is_empty();
+        let is_dated_copy_of =
+            |other: &Server| other.has_id_of(server) && names::is_dated(&server.name) && !names::is_dated(&other.name);
+        let is_backup =
+            kin.iter().any(|other| !other.is_copy && (names::is_backup(&server.name) || is_dated_copy_of(other)));
         Self { server, kin, peers, is_backup, is_member, wanted, due, as_is }
     }
 
@@ -114,7 +119,7 @@ impl<'a> Case<'a> {
 
     /// Returns the transactions that a quorum of other servers would discard, if damage has set one of those back.
     fn at_risk(&self, cases: &[Case<'_>]) -> Option<ZxidRange> {
-        let own = self.as_is.as_ref().filter(|_| self.is_member && !self.is_backup && self.is_well())?;
+        let own = self.as_is.as_ref().filter(|_| self.is_member && !self.server.is_copy && self.is_well())?;
         let peers = self.peers.iter().map(|peer| &cases[*peer]).filter(|peer| peer.is_well());
         let behind: Vec<_> = peers
             .filter_map(|peer| Some((peer.server, peer.as_is.as_ref().filter(|plan| plan.zxid < own.zxid)?.zxid)))

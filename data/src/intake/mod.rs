@@ -1,17 +1,20 @@
 //! Finds ZooKeeper's files among those that the user brings, under any name and inside archives, and reads them.
 
 mod archive;
+mod links;
 mod sniff;
+mod sparse;
 mod stream;
 
 pub(crate) use sniff::{LogHead, Role};
 
 use crate::names::{self, is_data_file};
 use crate::{FileEntry, Limits, ReadError, Source, memory};
-use archive::{Listed, Place};
+use archive::{Listed, Place, Stored};
+use links::Links;
 use serde::Serialize;
 use sniff::{HEAD_BYTES, Sniffed};
-use std::io::ErrorKind;
+use std::io::{self, ErrorKind};
 use std::ops::Range;
 use stream::FileStream;
 
@@ -19,6 +22,7 @@ use stream::FileStream;
 const MAX_MEMBERS: usize = 200_000;
 /// A tar archive may hold this many files of the largest size, because listing it means unpacking it.
 const FILES_PER_TAR: u64 = 25;
+const CUT_OFF: &str = "it is cut off";
 
 /// A file that the reader did not use.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -44,7 +48,7 @@ pub enum Omission {
     NotZooKeeper,
 }
 
-/// A log, a snapshot or an epoch file.
+/// A log, a snapshot, an epoch file or `myid`.
 pub(crate) struct Member {
     /// An archive counts as a folder, without its extension.
     pub path: String,
@@ -68,7 +72,7 @@ impl<'a> Intake<'a> {
             return Err(ReadError::TooManyFiles);
         }
         let mut intake = Self { files, source, limits, members: Vec::new(), left_out: Vec::new() };
-        for (index, _) in files.iter().enumerate().filter(|(_, file)| !sniff::is_clutter(&file.path)) {
+        for (index, _) in files.iter().enumerate().filter(|(_, file)| !sniff::is_useless(&file.path)) {
             intake.add_file(index)?;
         }
         if intake.members.len() > Limits::MAX_FILES {
@@ -112,9 +116,21 @@ impl<'a> Intake<'a> {
         let size = usize::try_from(*size).map_err(|_| too_large(usize::MAX as u64))?;
         let (members, left_out, stream) =
             (&mut self.members, &mut self.left_out, FileStream::new(self.source, file, size));
-        let visit = &mut |listed: Listed| {
-            add_member(names::join(archive_folder(path), &inner_path(&listed.name)), file, listed, members, left_out);
-            if members.len() + left_out.len() > MAX_MEMBERS { Err(ErrorKind::QuotaExceeded.into()) } else { Ok(()) }
+        let (mut links, earlier) = (Links::default(), members.len() + left_out.len());
+        let folder = archive_folder(path);
+        let visit = &mut |name: &str, listed: Listed| {
+            let inner = inner_path(name);
+            match listed {
+                Listed::File(stored) => {
+                    let stored = add_member(names::join(folder, &inner), file, stored, members, left_out);
+                    links.files.insert(inner, stored);
+                }
+                Listed::Folder => drop(links.folders.insert(inner)),
+                Listed::Link { target, is_hard } => links.add(inner, &target, is_hard),
+            }
+            let count = (members.len() + left_out.len()).max(earlier + links.len());
+            let is_full = count > MAX_MEMBERS || members.len() > Limits::MAX_FILES;
+            if is_full { Err(ErrorKind::QuotaExceeded.into()) } else { Ok(()) }
         };
         let max_bytes = self.limits.file_bytes.saturating_mul(FILES_PER_TAR);
         let listed = match is_tar_packed {
@@ -124,10 +140,11 @@ impl<'a> Intake<'a> {
         match listed {
             Err(error) if error.kind() == ErrorKind::FileTooLarge => return Err(too_large(max_bytes)),
             Err(error) if error.kind() == ErrorKind::QuotaExceeded => return Err(ReadError::TooManyFiles),
-            Err(error) => {
-                self.left_out.push(LeftOut { path: path.clone(), why: Omission::Unreadable(error.to_string()) })
-            }
+            Err(error) => left_out.push(LeftOut { path: path.clone(), why: Omission::Unreadable(message(&error)) }),
             Ok(()) => {}
+        }
+        for (inner, stored) in links.resolved() {
+            add_member(names::join(folder, inner), file, stored, members, left_out);
         }
         Ok(())
     }
@@ -155,7 +172,7 @@ impl<'a> Intake<'a> {
             Some(place) => {
                 assert_eq!(range, 0..*size as usize, "an archive is a stream");
                 let stream = FileStream::new(self.source, *file, self.files[*file].size as usize);
-                archive::read(stream, place, *size, bytes).map_err(|error| error.to_string())
+                archive::read(stream, place, *size, bytes).map_err(|error| message(&error))
             }
         };
         read.map_err(|message| ReadError::Unreadable { path: path.clone(), message })
@@ -174,22 +191,41 @@ pub(crate) struct Archive<'a> {
     pub is_zip: bool,
 }
 
-fn add_member(path: String, file: usize, listed: Listed, members: &mut Vec<Member>, left_out: &mut Vec<LeftOut>) {
-    let found = listed.content.and_then(|(place, head)| {
-        match sniff::role_by_name(&path).map_or_else(|| sniff::sniff(&path, &head), Sniffed::Data) {
-            Sniffed::Data(role) => Ok((role, place)),
+fn message(error: &io::Error) -> String {
+    if error.kind() == ErrorKind::UnexpectedEof { CUT_OFF.to_owned() } else { error.to_string() }
+}
+
+/// Returns what a link to the file needs. To save memory, only ZooKeeper's own files keep their first bytes.
+fn add_member(
+    path: String,
+    file: usize,
+    Stored { size, content }: Stored,
+    members: &mut Vec<Member>,
+    left_out: &mut Vec<LeftOut>,
+) -> Stored {
+    let found = content.as_ref().map_err(Omission::clone).and_then(|(place, head)| {
+        match sniff::role_by_name(&path).map_or_else(|| sniff::sniff(&path, head), Sniffed::Data) {
+            Sniffed::Data(role) => Ok((role, place.clone())),
             Sniffed::Zip | Sniffed::Tar { .. } => Err(Omission::OtherFormat),
             Sniffed::Other(why) => Err(why),
         }
     });
+    let content = match &found {
+        Ok(_) if !sniff::is_useless(&path) => content,
+        Ok(_) | Err(Omission::NotZooKeeper) => content.map(|(place, _)| (place, Vec::new())),
+        Err(why) => Err(why.clone()),
+    };
     match found {
-        _ if sniff::is_clutter(&path) => {}
-        Ok((role, place)) => members.push(Member { path, size: listed.size, role, file, place: Some(place) }),
-        Err(why) => left_out.push(LeftOut { path, why }),
+        Ok((role, place)) if !sniff::is_useless(&path) => {
+            members.push(Member { path, size, role, file, place: Some(place) });
+        }
+        Err(why) if !sniff::is_clutter(&path) => left_out.push(LeftOut { path, why }),
+        _ => {}
     }
+    Stored { size, content }
 }
 
-fn archive_folder(path: &str) -> &str {
+pub(crate) fn archive_folder(path: &str) -> &str {
     let extensions = [".tar.gz", ".tgz", ".tar", ".zip", ".gz"];
     extensions.iter().find_map(|extension| path.strip_suffix(extension)).unwrap_or(path)
 }

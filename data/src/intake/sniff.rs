@@ -1,13 +1,14 @@
 //! Tells what a file is, from its name and its first bytes.
 
-use super::Omission;
+use super::stream::DAMAGED;
+use super::{CUT_OFF, Omission};
 use crate::Zxid;
 use crate::format::compression::{GZIP, SNAPPY};
 use crate::format::log::{self, Entries};
 use crate::format::record::Record;
 use crate::format::snapshot;
 use crate::names::{self, file_name, listed_zxid, mentioned_zxid};
-use std::io::Read;
+use std::io::{ErrorKind, Read};
 
 /// Enough for a tar header, and for the first record of nearly every log.
 pub(super) const HEAD_BYTES: usize = 4096;
@@ -19,6 +20,7 @@ pub(crate) enum Role {
     Log(LogHead),
     Snapshot,
     Epoch(&'static str),
+    MyId,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
@@ -41,13 +43,20 @@ pub(super) enum Sniffed {
 pub(super) fn role_by_name(path: &str) -> Option<Role> {
     let epochs = [names::CURRENT_EPOCH, names::NEXT_EPOCH, names::ACCEPTED_EPOCH];
     let epoch = epochs.into_iter().find(|name| *name == file_name(path)).map(Role::Epoch);
-    epoch.or(listed_zxid(path, names::SNAPSHOT).map(|_| Role::Snapshot))
+    let my_id = (file_name(path) == names::MY_ID).then_some(Role::MyId);
+    epoch.or(my_id).or(listed_zxid(path, names::SNAPSHOT).map(|_| Role::Snapshot))
 }
 
 /// Whether a file is so usual beside ZooKeeper's files that nobody needs to hear of it.
 pub(super) fn is_clutter(path: &str) -> bool {
     let name = file_name(path);
-    name.starts_with("._") || ["myid", "zoo.cfg", "zookeeper_server.pid", ".DS_Store", "Thumbs.db"].contains(&name)
+    name.starts_with("._")
+        || [names::MY_ID, "zoo.cfg", "zookeeper_server.pid", ".DS_Store", "Thumbs.db"].contains(&name)
+}
+
+/// Whether a file needs no look at all.
+pub(super) fn is_useless(path: &str) -> bool {
+    is_clutter(path) && role_by_name(path).is_none()
 }
 
 /// Whether a name suggests a log, a snapshot or an archive.
@@ -59,10 +68,8 @@ pub(super) fn is_promising(path: &str) -> bool {
 pub(super) fn sniff(path: &str, head: &[u8]) -> Sniffed {
     let is_packed = head.starts_with(GZIP);
     let mut unpacked = Vec::new();
-    if is_packed {
-        // The head ends in the middle of the stream, so an error is the rule.
-        drop(flate2::bufread::GzDecoder::new(head).take(HEAD_BYTES as u64).read_to_end(&mut unpacked));
-    }
+    let unpack = || flate2::bufread::GzDecoder::new(head).take(HEAD_BYTES as u64).read_to_end(&mut unpacked).err();
+    let error = is_packed.then(unpack).flatten().map(|error| error.kind());
     let content = if is_packed { &unpacked } else { head };
     match content {
         _ if content.starts_with(log::MAGIC) || listed_zxid(path, names::LOG).is_some() => {
@@ -72,8 +79,22 @@ pub(super) fn sniff(path: &str, head: &[u8]) -> Sniffed {
         _ if content.get(257..262) == Some(b"ustar") => Sniffed::Tar { is_packed },
         [b'P', b'K', 3, 4, ..] if !is_packed => Sniffed::Zip,
         _ if OTHER_ARCHIVES.iter().any(|magic| content.starts_with(magic)) => Sniffed::Other(Omission::OtherFormat),
-        _ => Sniffed::Other(Omission::NotZooKeeper),
+        _ => Sniffed::Other(why_unknown(path, head, error)),
     }
+}
+
+/// Tells a broken archive from a file of another kind. `error` comes from unpacking the head.
+fn why_unknown(path: &str, head: &[u8], error: Option<ErrorKind>) -> Omission {
+    let is_named_as_archive = [".tar", ".tar.gz", ".tgz", ".zip"].iter().any(|end| path.to_lowercase().ends_with(end));
+    let message = match error {
+        // A full head ends in the middle of the stream, which is no fault.
+        Some(ErrorKind::UnexpectedEof) if head.len() < HEAD_BYTES => CUT_OFF,
+        Some(kind) if kind != ErrorKind::UnexpectedEof => DAMAGED,
+        _ if !is_named_as_archive => return Omission::NotZooKeeper,
+        _ if head.is_empty() => "it is empty",
+        _ => "it does not begin as an archive with files does",
+    };
+    Omission::Unreadable(message.to_owned())
 }
 
 fn log_head(path: &str, content: &[u8]) -> LogHead {

@@ -6,6 +6,7 @@ use miniz_oxide::{DataFormat, MZError, MZFlush, MZStatus};
 use std::io::{self, BufRead, ErrorKind, Read, Seek, SeekFrom};
 
 const BUFFER_BYTES: usize = 256 << 10;
+pub(super) const DAMAGED: &str = "the compressed data is damaged";
 
 pub(super) struct FileStream<'a> {
     source: &'a mut dyn Source,
@@ -68,15 +69,24 @@ pub(super) struct Bookmark {
     offset: usize,
     /// `None` if the content is not deflated.
     state: Option<Box<InflateState>>,
-    is_gzip: bool,
+    /// The checksum of the current part of a gzip file. `None` for other files.
+    gzip_checksum: Option<crc32fast::Hasher>,
     is_at_gzip_header: bool,
+    is_at_gzip_trailer: bool,
     /// The number of content bytes before this place.
     pub content_offset: u64,
 }
 
 impl Bookmark {
     pub fn plain(offset: usize) -> Self {
-        Self { offset, state: None, is_gzip: false, is_at_gzip_header: false, content_offset: 0 }
+        Self {
+            offset,
+            state: None,
+            gzip_checksum: None,
+            is_at_gzip_header: false,
+            is_at_gzip_trailer: false,
+            content_offset: 0,
+        }
     }
 
     pub fn deflated(offset: usize) -> Self {
@@ -84,7 +94,7 @@ impl Bookmark {
     }
 
     pub fn gzip() -> Self {
-        Self { is_gzip: true, is_at_gzip_header: true, ..Self::deflated(0) }
+        Self { gzip_checksum: Some(crc32fast::Hasher::new()), is_at_gzip_header: true, ..Self::deflated(0) }
     }
 }
 
@@ -102,6 +112,9 @@ impl<'a> ContentStream<'a> {
 
     fn inflate(&mut self, into: &mut [u8]) -> io::Result<usize> {
         loop {
+            if self.at.is_at_gzip_trailer {
+                self.check_gzip_trailer()?;
+            }
             let Some(state) = &mut self.at.state else { return self.file.read(into) };
             if self.at.is_at_gzip_header {
                 if !skip_gzip_header(&mut self.file)? {
@@ -112,21 +125,27 @@ impl<'a> ContentStream<'a> {
             }
             let result = inflate(state, self.file.fill_buf()?, into, MZFlush::None);
             self.file.consume(result.bytes_consumed);
+            self.at.gzip_checksum.iter_mut().for_each(|checksum| checksum.update(&into[..result.bytes_written]));
             match result.status {
-                // A gzip file may have several parts. Each ends with a checksum and a length.
-                Ok(MZStatus::StreamEnd) if self.at.is_gzip => {
-                    self.file.seek(SeekFrom::Current(8))?;
-                    self.at.is_at_gzip_header = true;
-                }
+                Ok(MZStatus::StreamEnd) if self.at.gzip_checksum.is_some() => self.at.is_at_gzip_trailer = true,
                 Ok(MZStatus::StreamEnd) => return Ok(result.bytes_written),
                 Ok(_) | Err(MZError::Buf) if result.bytes_consumed + result.bytes_written > 0 => {}
                 Ok(_) | Err(MZError::Buf) => return Err(ErrorKind::UnexpectedEof.into()),
-                Err(_) => return Err(io::Error::other("the compressed data is damaged")),
+                Err(_) => return Err(io::Error::other(DAMAGED)),
             }
             if result.bytes_written > 0 {
                 return Ok(result.bytes_written);
             }
         }
+    }
+
+    /// A gzip file may have several parts. Each ends with a checksum and a length.
+    fn check_gzip_trailer(&mut self) -> io::Result<()> {
+        let mut trailer = [0; 8];
+        self.file.read_exact(&mut trailer)?;
+        (self.at.is_at_gzip_trailer, self.at.is_at_gzip_header) = (false, true);
+        let checksum = self.at.gzip_checksum.replace(crc32fast::Hasher::new()).unwrap_or_default().finalize();
+        if trailer.starts_with(&checksum.to_le_bytes()) { Ok(()) } else { Err(io::Error::other(DAMAGED)) }
     }
 }
 

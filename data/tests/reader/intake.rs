@@ -9,15 +9,29 @@ use paxos_playground_data::writer::Request::Create;
 use paxos_playground_data::writer::{Compression, Release, example};
 use paxos_playground_data::{Action, Ensemble, Limits, Omission, ReadError, Refusal, Remark};
 use std::io::{Cursor, Write};
+use tar::EntryType;
 use zip::write::SimpleFileOptions;
 
+fn append(archive: &mut tar::Builder<Vec<u8>>, path: &str, bytes: &[u8]) {
+    let mut header = tar::Header::new_gnu();
+    header.set_size(bytes.len() as u64);
+    archive.append_data(&mut header, path, bytes).expect("memory takes it");
+}
+
 fn tar(files: &Files) -> Vec<u8> {
+    linked_tar(files, &[])
+}
+
+/// The links come first, so each target is still unknown.
+fn linked_tar(files: &Files, links: &[(EntryType, String, String)]) -> Vec<u8> {
     let mut archive = tar::Builder::new(Vec::new());
-    for (path, bytes) in files {
+    for (kind, path, target) in links {
         let mut header = tar::Header::new_gnu();
-        header.set_size(bytes.len() as u64);
-        archive.append_data(&mut header, path, &bytes[..]).expect("memory takes it");
+        header.set_entry_type(*kind);
+        header.set_size(0);
+        archive.append_link(&mut header, path, target).expect("memory takes it");
     }
+    files.iter().for_each(|(path, bytes)| append(&mut archive, path, bytes));
     archive.into_inner().expect("memory takes it")
 }
 
@@ -136,4 +150,100 @@ fn other_files_are_named_as_left_out() {
         ensemble(&files().into_iter().chain(others.map(|(name, bytes)| (name.into(), bytes.into()))).collect());
     let left_out: Vec<_> = ensemble.left_out().map(|file| (file.path.as_str(), &file.why)).collect();
     assert_eq!(left_out, [("old.tar.bz2", &Omission::OtherFormat), ("notes.txt", &Omission::NotZooKeeper)]);
+}
+
+/// Opens an archive beside a sound server, and returns why each file is unreadable.
+fn unreadable(name: &str, archive: &[u8]) -> Vec<(String, String)> {
+    let ensemble = ensemble(&files().into_iter().chain([(name.to_owned(), archive.to_vec())]).collect());
+    let message = |why: &Omission| if let Omission::Unreadable(message) = why { Some(message.clone()) } else { None };
+    ensemble.left_out().filter_map(|file| Some((file.path.clone(), message(&file.why)?))).collect()
+}
+
+#[test]
+fn an_archive_that_ends_early_is_named_wherever_it_ends() {
+    let plain = tar(&files());
+    let (packed, zipped) = (gzip(&plain), zip(&files(), zip::CompressionMethod::DEFLATE));
+    let cuts = (2..packed.len()).map(|end| ("zk.tgz", &packed[..end]));
+    let cuts = cuts.chain((512..=plain.len() - 1024).step_by(128).map(|end| ("zk.tar", &plain[..end])));
+    for (name, cut) in cuts {
+        assert_eq!(unreadable(name, cut), [(name.into(), "it is cut off".into())], "{} bytes", cut.len());
+    }
+    let mut wrong_checksum = packed.clone();
+    wrong_checksum[packed.len() - 6] ^= 1;
+    for (name, archive, reason) in [
+        ("zk.tgz", &wrong_checksum[..], "damaged"),
+        ("zk.tgz", &[], "empty"),
+        ("zk.tar", &plain[..100], "does not begin"),
+        ("zk.tar", &plain.repeat(2), "more data"),
+        ("zk.zip", &zipped[..zipped.len() / 2], "cut off"),
+    ] {
+        let found = unreadable(name, archive);
+        assert!(matches!(&found[..], [(_, message)] if message.contains(reason)), "{reason}: {found:?}");
+    }
+}
+
+#[test]
+fn a_link_in_an_archive_stands_for_its_file() {
+    let within = |folder: &str| -> Files {
+        files().into_iter().map(|(name, bytes)| (format!("{folder}/{name}"), bytes)).collect()
+    };
+    let expected = report(&[within("day1"), within("day2")].concat());
+    for (kind, folder) in
+        [(EntryType::Link, "day1"), (EntryType::Symlink, "../day1"), (EntryType::Symlink, "../latest")]
+    {
+        let links = files().into_iter().map(|(name, _)| (kind, format!("day2/{name}"), format!("{folder}/{name}")));
+        let links: Vec<_> = links.chain([(EntryType::Symlink, "latest".into(), "day1".into())]).collect();
+        assert_eq!(report(&vec![("zk.tar".to_owned(), linked_tar(&within("day1"), &links))]), expected, "{folder}");
+    }
+}
+
+#[test]
+fn a_link_that_leads_nowhere_is_named() {
+    let named = |path: &str| vec![(path.to_owned(), "the link’s target is not in the archive".to_owned())];
+    for (kind, target) in
+        [(EntryType::Link, "gone"), (EntryType::Symlink, "/disk2/log.9"), (EntryType::Symlink, "log.9")]
+    {
+        let links = ["log.9", "myid"].map(|path| (kind, path.to_owned(), target.to_owned()));
+        assert_eq!(unreadable("zk.tar", &linked_tar(&files(), &links)), named("zk/log.9"), "{target}");
+    }
+    let mut zipped = zip::ZipWriter::new(Cursor::new(Vec::new()));
+    zipped.add_symlink("version-2", "../disk2", SimpleFileOptions::default()).expect("a link");
+    assert_eq!(unreadable("zk.zip", zipped.finish().expect("memory takes it").get_ref()), named("zk/version-2"));
+}
+
+/// Stores each log without the zeros in its header and at its end, in one of the three POSIX forms.
+fn sparse_tar(files: &Files, version: &str) -> Vec<u8> {
+    let mut archive = tar::Builder::new(Vec::new());
+    for (path, bytes) in files {
+        if !path.starts_with("log") {
+            append(&mut archive, path, bytes);
+            continue;
+        }
+        let end = bytes.iter().rposition(|byte| *byte != 0).expect("a record") + 1;
+        let (size, rest) = (bytes.len().to_string(), (end - 7).to_string());
+        let (map, mut stored) = (format!("0,4,7,{rest}"), [&bytes[..4], &bytes[7..end]].concat());
+        let keys = match version {
+            "0.0" => vec![("size", &*size), ("offset", "0"), ("numbytes", "4"), ("offset", "7"), ("numbytes", &rest)],
+            "0.1" => vec![("size", &*size), ("name", path), ("map", &map)],
+            _ => {
+                stored.splice(..0, format!("{:\0<512}", format!("2\n0\n4\n7\n{rest}\n")).bytes());
+                vec![("major", "1"), ("minor", "0"), ("name", path), ("realsize", &size)]
+            }
+        };
+        let keys: Vec<_> = keys.into_iter().map(|(key, value)| (format!("GNU.sparse.{key}"), value)).collect();
+        let extensions = keys.iter().map(|(key, value)| (key.as_str(), value.as_bytes()));
+        archive.append_pax_extensions(extensions).expect("memory takes it");
+        append(&mut archive, if version == "0.0" { path } else { "GNUSparseFile.1/file" }, &stored);
+    }
+    archive.into_inner().expect("memory takes it")
+}
+
+#[test]
+fn the_holes_of_sparse_logs_are_filled() {
+    let mut files = files();
+    files.iter_mut().filter(|(name, _)| name.starts_with("log")).for_each(|(_, log)| log.resize(100_000, 0));
+    let expected = report(&vec![("zk.tar".to_owned(), tar(&files))]);
+    for version in ["0.0", "0.1", "1.0"] {
+        assert_eq!(report(&vec![("zk.tgz".to_owned(), gzip(&sparse_tar(&files, version)))]), expected, "{version}");
+    }
 }

@@ -185,3 +185,29 @@ fn an_unfinished_change_of_the_epoch_counts() {
     assert_eq!(unaccepted.start(), Err(Refusal::OldEpoch { file: "acceptedEpoch", epoch: 1, needed: 2 }));
     assert_eq!(remedy(&unaccepted), ("write-epoch".to_owned(), Some(10), 0));
 }
+
+#[test]
+fn a_folder_with_the_same_myid_is_a_copy_and_no_member() {
+    let folder = |from: &str, to: &str, id: &str| -> Files {
+        let own = three_servers().into_iter().filter(|(path, _)| path.starts_with(from));
+        own.map(|(path, bytes)| (path.replace(from, to), bytes)).chain([(format!("{to}/myid"), id.into())]).collect()
+    };
+    let damaged = |mut files: Files| {
+        garble(&mut files, "s2/version-2/log.100000017", RECORD + 50, &[3, 7]);
+        let servers = ensemble(&files).servers;
+        remedy(servers.iter().find(|server| server.name == "s2").expect("the server"))
+    };
+    let live = || folder("s2", "s2", "2\n");
+    for copy in ["s2-2026-03-01", "monday", "a"] {
+        assert_eq!(damaged([live(), folder("s2", copy, "2")].concat()), ("assemble".into(), Some(30), 0), "{copy}");
+    }
+    assert_eq!(damaged([live(), folder("s3", "s3", "3")].concat()).0, "await-quorum empty");
+
+    let mut files = [live(), folder("s3", "s3", "3"), folder("s3", "20260301", "3")].concat();
+    ["s2/version-2/log.100000017", "20260301/version-2/log.10000001b"]
+        .into_iter()
+        .for_each(|log| garble(&mut files, log, RECORD + 50, &[3, 7]));
+    let servers = ensemble(&files).servers;
+    assert_eq!(servers[0].advice(), None);
+    assert_eq!(servers[1].advice().expect("advice").steps[1].action, Action::AwaitQuorum { server: "s3".into() });
+}
