@@ -2,7 +2,7 @@
 #![cfg(feature = "cli")]
 
 use crate::common::program::{check_error, check_usage_error, one_object, run_cli};
-use paxos_playground_data::writer::Request::{Create, Delete};
+use paxos_playground_data::writer::Request::{Create, Delete, Set};
 use paxos_playground_data::writer::{Release, Writer, example};
 use paxos_playground_data::{SessionId, Time};
 use serde_json::json;
@@ -100,7 +100,7 @@ fn mistakes_name_their_cause() {
     check_error(&data("--server", "s4"), "error: there is no server “s4”. The folder has: s1, s2, s3.");
     check_usage_error(&data("--at", "noon"), &["'noon'", "expected a zxid in hex, such as 0x100000019"]);
     check_usage_error(&data("--history", "shop"), &["'shop'", "expected a path that starts with /"]);
-    let ran = run_cli(&["data", &folder("data-none", [("files.tar".to_owned(), vec![1])])]);
+    let ran = run_cli(&["data", &folder("data-none", [("notes.txt".to_owned(), vec![1])])]);
     assert!(ran.status == Some(2) && ran.stderr.contains("There are no ZooKeeper logs or snapshots here."), "{ran:?}");
 }
 
@@ -173,4 +173,82 @@ fn check_fails_if_a_server_would_not_start() {
     let broken = run_cli(&["data", &folder("data-check-broken", files), "--check", "--json"]);
     assert_eq!((broken.status, &*broken.stderr), (Some(1), "s3: ZooKeeper would not start with these files.\n"));
     assert_eq!(one_object(&broken.stdout)["servers"]["s3"]["starts_at"], json!(null));
+}
+
+#[test]
+fn check_fails_if_a_file_could_not_be_read() {
+    let check = |name: &str, bytes: &[u8]| {
+        let root = folder("data-check-unread", example().into_iter().chain([(name.to_owned(), bytes.to_vec())]));
+        let ran = run_cli(&["data", &root, "--check"]);
+        (ran.status, ran.stderr)
+    };
+    let cut = "s4.tgz: this could not be read whole: it is cut off.\n";
+    assert_eq!(check("s4.tgz", b"\x1f\x8b\x08\0"), (Some(1), cut.to_owned()));
+    assert_eq!([check("s4.tar.bz2", b"BZh9").0, check("notes.txt", b"text").0], [Some(1), Some(0)]);
+}
+
+#[test]
+#[cfg(unix)]
+fn check_fails_if_a_link_to_files_leads_nowhere() {
+    for (link, status) in [("s1/datalog", 1), ("s1/version-2/log.ff", 1), ("s1/myid", 0)] {
+        let root = folder("data-check-link", example());
+        std::os::unix::fs::symlink("gone", format!("{root}/{link}")).expect("writable");
+        let ran = run_cli(&["data", &root, "--check"]);
+        assert_eq!((ran.status, ran.stderr.contains(link)), (Some(status), status == 1), "{link}");
+    }
+}
+
+#[test]
+fn servers_in_distant_folders_keep_their_names() {
+    let distant = |path: String| path.replace("s1/", "work/all/s1/").replace("s2/", "tmp/s2/");
+    let root = folder("data-distant", example().into_iter().map(|(path, bytes)| (distant(path), bytes)));
+    let ran = run_cli(&["data", "--json", &format!("{root}/work/all/s1"), &format!("{root}/tmp/s2/version-2")]);
+    let report = one_object(&ran.stdout);
+    assert_eq!(Vec::from_iter(report["servers"].as_object().expect("servers").keys()), ["s1", "s2"]);
+}
+
+#[test]
+fn the_help_names_every_key_of_the_json() {
+    let report = one_object(&run_cli(&["data", &folder("data-keys", example()), "--json"]).stdout);
+    let help = run_cli(&["help", "data"]).stdout;
+    let (_, section) = help.split_once("JSON:").expect("a section");
+    assert_eq!(report.as_object().expect("an object").keys().find(|key| !section.contains(*key)), None);
+}
+
+#[test]
+fn a_catch_up_by_snapshot_is_no_deletion() {
+    let mut follower = Writer::new(Release::V3_8, Time(0));
+    follower.request(SessionId(1), Create("/a", b"old"));
+    let mut leader = follower.clone();
+    [Set("/a", b"new"), Delete("/a")].into_iter().for_each(|request| leader.request(SessionId(1), request));
+    follower.catch_up_with(&leader);
+    let files = |(name, writer): (&'static str, Writer)| {
+        writer.files.into_iter().map(move |(file, bytes)| (format!("{name}/{file}"), bytes))
+    };
+    let root = folder("data-catch-up", [("s1", follower), ("s2", leader)].into_iter().flat_map(files));
+    let ask = |root: &str, how| run_cli(&["data", root, "--server", "s1", how, "/a", "--before-deletion", "--json"]);
+    for how in ["--get", "--export"] {
+        let [told, alone] = [ask(&root, how), ask(&format!("{root}/s1"), how)].map(|ran| one_object(&ran.stdout));
+        assert_eq!(json!([told["server"], told["nodes"][0]["data"], told["warnings"]]), json!(["s2", "new", []]));
+        assert_eq!(alone["warnings"], json!(["The data may be wrong or incomplete. The logs lack 0x2."]));
+    }
+}
+
+#[test]
+fn each_answer_names_the_records_whose_zxids_were_used_again() {
+    let mut first = Writer::new(Release::V3_8, Time(0));
+    first.request(SessionId(1), Create("/config", b""));
+    let (mut second, whole) = (first.clone(), first.files[1].1.len());
+    ["/damaged", "/old"].into_iter().for_each(|path| first.request(SessionId(1), Create(path, b"")));
+    first.files[1].1[whole + 50] ^= 1;
+    second.roll_log();
+    ["/new", "/newer"].into_iter().for_each(|path| second.request(SessionId(2), Create(path, b"")));
+    second.files[1] = first.files.remove(1);
+    let root = folder("data-reused", second.files);
+    for question in
+        [["--history", "/old"], ["--path", "/old"], ["--get", "/old"], ["--session", "1"], ["--search", "x"]]
+    {
+        let ran = run_cli(&[&["data", &root], &question[..]].concat());
+        assert!((ran.stdout + &ran.stderr).contains("This answer leaves out 0x3 in log.1"), "{question:?}");
+    }
 }

@@ -1,6 +1,6 @@
 //! `data FOLDER` reads the logs and snapshots of real ZooKeeper servers.
 
-use super::folder::Folder;
+use super::folder::{Folder, Opened};
 use super::questions::{Context, ListArgs, RestoreArgs, znode_path};
 use super::summary::summary;
 use super::typed::{self, moment_syntax};
@@ -11,7 +11,7 @@ use clap::{Args, ValueHint};
 use paxos_playground::i18n::Lang;
 use paxos_playground::protocols::zookeeper::files::{remarks, sentences};
 use paxos_playground_data::report::{Questions, Report, Sentences};
-use paxos_playground_data::{Ensemble, Refusal, Server};
+use paxos_playground_data::{Ensemble, LeftOut, Omission, Refusal, Server};
 use std::path::{Path, PathBuf};
 
 const EXAMPLES: &[&str] = &[
@@ -31,12 +31,13 @@ Moments:
   --get, --export, --search and --near-limit take the moment of --at, or else the last one.
 
 JSON:
-  One object with servers, trees, history, sessions, heaviest and differences,
-  or with the data or the lists that were asked for. Its lists are whole without --limit.
+  One object with main, servers, trees, history, never_committed, sessions, heaviest, differences
+  and left_out, or with the data or the lists that were asked for.
+  Its lists are whole without --limit.
 
 Exit status:
   0  the files were read, whatever damage they have
-  1  with --check: a server would not start
+  1  with --check: a server would not start, or a file or an archive could not be read whole
   2  invalid usage, no such files or znode, or files beyond the limits; nothing is printed on stdout";
 
 /// Read a real ZooKeeper's logs and snapshots, and report history, damage and remedies
@@ -58,7 +59,7 @@ pub struct DataArgs {
     /// Print one JSON object
     #[arg(long)]
     json: bool,
-    /// Exit with 1 if a server would not start
+    /// Exit with 1 if a server would not start, or a file could not be read
     #[arg(long)]
     check: bool,
     #[command(flatten)]
@@ -70,9 +71,10 @@ pub struct DataArgs {
 pub fn main(args: &DataArgs) -> Result<CliOutcome, CliError> {
     let progress = Progress::start(None);
     progress.update_terminal(0, &format!("reading {}", args.inputs[0].display()));
-    let (ensemble, root) = Folder::read(&args.inputs, &progress)?;
+    let Opened { ensemble, root, unread } = Folder::read(&args.inputs, &progress)?;
     drop(progress);
-    let outcome = answer(args, &ensemble, &root)?.and(if args.check { check(&ensemble) } else { CliOutcome::Success });
+    let outcome =
+        answer(args, &ensemble, &root)?.and(if args.check { check(&ensemble, &unread) } else { CliOutcome::Success });
     // The system frees the memory faster when the process ends.
     std::mem::forget(ensemble);
     Ok(outcome)
@@ -80,14 +82,18 @@ pub fn main(args: &DataArgs) -> Result<CliOutcome, CliError> {
 
 fn answer(args: &DataArgs, ensemble: &Ensemble, root: &Path) -> Result<CliOutcome, CliError> {
     let main = args.server.as_ref().map_or(Ok(ensemble.most_recent()), |name| find_server(ensemble, name))?;
-    let asked = if args.server.is_some() { vec![main] } else { ensemble.with_kin(main) };
-    let servers: Vec<&Server> = asked.into_iter().map(|index| &ensemble.servers[index]).collect();
-    let context = Context { servers: &servers, at: &args.at, json: args.json };
+    let kin: Vec<&Server> = ensemble.with_kin(main).into_iter().map(|index| &ensemble.servers[index]).collect();
+    let servers = if args.server.is_some() { &kin[..1] } else { &kin[..] };
+    let context = Context { servers, kin: &kin, at: &args.at, json: args.json };
+    let print_notes = |notes: Vec<String>| notes.iter().for_each(|note| output::print_note(None, note));
     if let Some(answer) = args.restore.answer(&context).or_else(|| args.lists.answer(&context)) {
-        remarks::left_out(Lang::En, ensemble).iter().for_each(|note| output::print_note(None, &printable(note)));
+        print_notes([remarks::left_out(Lang::En, ensemble), remarks::unused_records(Lang::En, servers)].concat());
         return answer;
     }
-    let trees_at = args.at.iter().map(|text| typed::zxid(&servers, text)).collect::<Result<Vec<_>, _>>()?;
+    if args.json && !(args.history.is_empty() && args.at.is_empty()) {
+        print_notes(remarks::unused_records(Lang::En, &kin));
+    }
+    let trees_at = args.at.iter().map(|text| typed::zxid(servers, text)).collect::<Result<Vec<_>, _>>()?;
     let questions = Questions { main, trees_at: &trees_at, histories_of: &args.history };
     if args.json {
         let refusal = &|refusal: &Refusal<'_>| sentences::refusal(Lang::En, refusal);
@@ -98,14 +104,25 @@ fn answer(args: &DataArgs, ensemble: &Ensemble, root: &Path) -> Result<CliOutcom
     }
 }
 
-/// Names each server that would not start.
-fn check(ensemble: &Ensemble) -> CliOutcome {
-    let mut outcome = CliOutcome::Success;
-    for server in ensemble.servers.iter().filter(|server| server.start().is_err()) {
-        output::print_problems(&format!("{}: ZooKeeper would not start with these files.", server.name));
-        outcome = CliOutcome::Refuted;
+/// Names each server that would not start, and each file that may hide one.
+fn check(ensemble: &Ensemble, unread: &[(String, String)]) -> CliOutcome {
+    let refusing = ensemble.servers.iter().filter(|server| server.start().is_err());
+    let refusing = refusing.map(|server| format!("{}: ZooKeeper would not start with these files.", server.name));
+    let unread = unread.iter().map(|(path, why)| (path, why.as_str()));
+    let unread = unread.chain(ensemble.left_out().filter_map(|file| Some((&file.path, why_unread(file)?))));
+    let unread = unread.map(|(path, why)| format!("{path}: this could not be read whole: {why}."));
+    let problems: Vec<String> = refusing.chain(unread).collect();
+    problems.iter().for_each(|problem| output::print_problems(&printable(problem)));
+    if problems.is_empty() { CliOutcome::Success } else { CliOutcome::Refuted }
+}
+
+fn why_unread(file: &LeftOut) -> Option<&str> {
+    match &file.why {
+        Omission::Unreadable(message) => Some(message),
+        Omission::Encrypted => Some("it is encrypted"),
+        Omission::OtherFormat => Some("only zip, tar and gzip are read, and no archive within another"),
+        _ => None,
     }
-    outcome
 }
 
 fn find_server(ensemble: &Ensemble, name: &str) -> Result<usize, CliError> {

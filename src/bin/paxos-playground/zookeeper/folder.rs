@@ -23,23 +23,35 @@ pub struct Folder {
     /// Links are followed, because `dataLogDir` often is one. Each real folder is read once.
     visited: BTreeSet<PathBuf>,
     seen: usize,
+    unread: Vec<(String, String)>,
+}
+
+pub struct Opened {
+    pub ensemble: Ensemble,
+    /// The folder that holds all inputs.
+    pub root: PathBuf,
+    /// The paths that the reader never saw, each with the reason.
+    pub unread: Vec<(String, String)>,
 }
 
 impl Folder {
-    /// Reads folders, archives and single files. Also returns the folder that holds them all.
-    pub fn read(inputs: &[PathBuf], progress: &Progress) -> Result<(Ensemble, PathBuf), CliError> {
+    /// Reads folders, archives and single files.
+    pub fn read(inputs: &[PathBuf], progress: &Progress) -> Result<Opened, CliError> {
         let failure = |path: &Path, message: String| CliError(printable(&format!("{}: {message}", path.display())));
         let absolute = |path: &PathBuf| std::path::absolute(path).unwrap_or_else(|_| path.clone());
         let (mut folder, root) = (Self::default(), common_folder(inputs.iter().map(absolute)));
+        let mut names = Vec::new();
         for input in inputs {
             let below = absolute(input).strip_prefix(&root).map(Path::to_owned).unwrap_or_else(|_| input.clone());
             let name = below.iter().map(|part| part.to_string_lossy()).collect::<Vec<_>>().join("/");
             let added = match input.is_dir() {
                 // The search prints notes.
                 true => progress.suspend(|| folder.add_folder(input, format!("{name}/").trim_start_matches('/'))),
-                false => folder.add_file(input.clone(), name),
+                false => folder.add_file(input.clone(), name.clone()),
             };
             added.map_err(|error| failure(input, error.to_string()))?;
+            folder.add_id_beside(input, &name);
+            names.push(name);
         }
         let shown = if let [only] = inputs { only } else { &root };
         if folder.seen > MAX_ENTRIES {
@@ -50,8 +62,16 @@ impl Folder {
             ));
         }
         let entries = folder.entries.clone();
-        let read = Ensemble::read(&root.to_string_lossy(), &entries, &mut folder, Limits::NATIVE);
-        Ok((read.map_err(|error| failure(shown, sentences::read_error(Lang::En, &error)))?, root))
+        let read = Ensemble::read_inputs(&root.to_string_lossy(), &names, &entries, &mut folder, Limits::NATIVE);
+        let ensemble = read.map_err(|error| failure(shown, sentences::read_error(Lang::En, &error)))?;
+        Ok(Opened { ensemble, root, unread: folder.unread })
+    }
+
+    /// `myid` lies beside `version-2`, and tells a copy from another server. A server need not have one.
+    fn add_id_beside(&mut self, input: &Path, name: &str) {
+        if let Some(parent) = name.strip_suffix("/version-2") {
+            drop(self.add_file(input.with_file_name("myid"), format!("{parent}/myid")));
+        }
     }
 
     fn add_folder(&mut self, folder: &Path, prefix: &str) -> io::Result<()> {
@@ -68,10 +88,19 @@ impl Folder {
                 _ if self.seen > MAX_ENTRIES => break,
                 true => self.add_folder(&path, &format!("{name}/")),
                 false if path.is_file() || is_data_file(&name) => self.add_file(path.clone(), name),
+                // The reader names a link that leads nowhere, because it may have led to the dataLogDir.
+                false if !path.exists() => {
+                    self.add_entry(path.clone(), name, 0);
+                    Ok(())
+                }
                 false => Ok(()),
             };
             if let Err(error) = added {
                 output::print_note(Some(&path.to_string_lossy()), &format!("left out: {error}"));
+                // Only root can read this folder, which the top of a disk has.
+                if !path.ends_with("lost+found") {
+                    self.unread.push((path.to_string_lossy().into_owned(), error.to_string()));
+                }
             }
         }
         Ok(())
@@ -82,12 +111,15 @@ impl Folder {
         if !metadata.is_file() {
             return Err(io::Error::other("this is not a regular file"));
         }
-        if !self.names.insert(name.clone()) {
-            return Ok(());
-        }
-        self.entries.push(FileEntry { path: name, size: metadata.len() });
-        self.paths.push(path);
+        self.add_entry(path, name, metadata.len());
         Ok(())
+    }
+
+    fn add_entry(&mut self, path: PathBuf, name: String, size: u64) {
+        if self.names.insert(name.clone()) {
+            self.entries.push(FileEntry { path: name, size });
+            self.paths.push(path);
+        }
     }
 }
 

@@ -1,7 +1,7 @@
 //! The options with which `data` answers a question, in place of its summary.
 
 use super::lists::{BUSIEST, Lists};
-use super::restore::{Restore, SubtreeFormat};
+use super::restore::{Restore, SubtreeFormat, never_mentioned};
 use super::typed::{self, moment_syntax};
 use crate::output::{self, CliError, CliOutcome, printable};
 use clap::builder::NonEmptyStringValueParser;
@@ -74,6 +74,8 @@ pub fn znode_path(path: &str) -> Result<String, &'static str> {
 pub struct Context<'a> {
     /// The servers that may answer, the main one first.
     pub servers: &'a [&'a Server],
+    /// Also has the servers that `--server` leaves out.
+    pub kin: &'a [&'a Server],
     pub at: &'a [String],
     pub json: bool,
 }
@@ -101,7 +103,7 @@ impl RestoreArgs {
         if let Some(name) = name.filter(|name| is_data_file(name)) {
             return Err(CliError::general(&format!("{name} may be a file of ZooKeeper, so it is not overwritten.")));
         }
-        let restore = Restore { servers: context.servers, path, when, json: context.json, file };
+        let restore = Restore { servers: context.servers, kin: context.kin, path, when, json: context.json, file };
         if self.get.is_some() { restore.get() } else { restore.export(self.format.unwrap_or(SubtreeFormat::Json)) }
     }
 }
@@ -149,7 +151,7 @@ impl ListArgs {
         let session = self.session.as_ref().map(|text| typed::session(servers, text)).transpose()?;
         let filter = Filter { from: point(&self.from)?, to: point(&self.to)?, path: self.path.as_deref(), session };
         if let Some(path) = filter.path.filter(|path| servers.iter().all(|one| one.paths().find(path).is_none())) {
-            return Err(CliError::general(&printable(&format!("the files never mention {path}."))));
+            return Err(CliError::general(&printable(&never_mentioned(servers, path))));
         }
         if servers.iter().all(|server| server.logs.is_empty()) {
             return Err(CliError::general("only logs hold transactions, and there are none. Include the dataLogDir."));

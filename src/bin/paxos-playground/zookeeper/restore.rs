@@ -4,9 +4,9 @@ use super::summary::{self, counted};
 use crate::output::{self, CliError, CliOutcome, printable};
 use clap::ValueEnum;
 use paxos_playground::i18n::Lang::En;
-use paxos_playground::protocols::zookeeper::files::{answers, sentences};
+use paxos_playground::protocols::zookeeper::files::{answers, remarks, sentences};
 use paxos_playground_data::query::{self, Found, Missing, Moment, Script, When};
-use paxos_playground_data::{Children, Event, Server, Time, Zxid};
+use paxos_playground_data::{Children, Event, Server, StepId, Time, Zxid};
 use serde::Serialize;
 use std::fs;
 use std::io::{self, IsTerminal};
@@ -20,6 +20,8 @@ pub enum SubtreeFormat {
 
 pub struct Restore<'a> {
     pub servers: &'a [&'a Server],
+    /// These answer what `servers` cannot tell for sure.
+    pub kin: &'a [&'a Server],
     pub path: &'a str,
     pub when: When,
     pub json: bool,
@@ -78,7 +80,7 @@ impl Restore<'_> {
     fn find(&self) -> Result<Found<'_>, CliError> {
         let path = self.path;
         let explain = |missing| match missing {
-            Missing::NoSuchPath => format!("the files never mention {path}."),
+            Missing::NoSuchPath => never_mentioned(self.kin, path),
             Missing::NoDeletion => format!("the files record no deletion of {path} or below it, up to that moment."),
             Missing::Unknown(why) => {
                 format!("the files do not tell {path} at that moment. {}", sentences::unknown(En, why))
@@ -91,7 +93,11 @@ impl Restore<'_> {
                 format!("{path} does not exist at {zxid}.{deleted}{created}")
             }
         };
-        query::find(self.servers, path, self.when).map_err(|missing| CliError::general(&printable(&explain(missing))))
+        // A server cannot know whether a gap in its logs hides a later deletion.
+        let own = (!self.when.before_deletion).then(|| query::find(self.servers, path, self.when).ok()).flatten();
+        let found =
+            own.filter(|found| found.moment.doubt.is_none()).map_or_else(|| query::find(self.kin, path, self.when), Ok);
+        found.map_err(|missing| CliError::general(&printable(&explain(missing))))
     }
 
     /// Names the moment that the data comes from, and returns the warnings about it.
@@ -102,12 +108,11 @@ impl Restore<'_> {
             &format!("{} on {server} at {}, {} UTC: {size}.", self.path, header.zxid, header.time),
         );
         if self.when.before_deletion {
-            let next = summary::transaction(found.moment.server, found.moment.step + 1);
-            output::print_note(None, &format!("The deletion begins with: {next}"));
+            output::print_note(None, &first_deletion(found.moment.server, found.moment.step + 1));
         }
         let warnings = answers::warnings(En, &found.moment);
         warnings.iter().for_each(|warning| output::print_note(None, warning));
-        warnings
+        [warnings, remarks::unused_records(En, self.servers)].concat()
     }
 
     fn write_object(&self, object: &impl Serialize) -> Result<CliOutcome, CliError> {
@@ -119,6 +124,23 @@ impl Restore<'_> {
         let Some(file) = self.file else { return output::write(bytes) };
         let failure = |error| CliError::general(&format!("cannot write {}: {error}.", file.display()));
         fs::write(file, bytes).map(|()| CliOutcome::Success).map_err(failure)
+    }
+}
+
+pub fn never_mentioned(servers: &[&Server], path: &str) -> String {
+    let is_certain = remarks::unused_records(En, servers).is_empty();
+    format!(
+        "the files never mention {path}{}.",
+        if is_certain { "" } else { ", unless in the records that are left out" }
+    )
+}
+
+fn first_deletion(server: &Server, step: StepId) -> String {
+    match server.steps[step].kind {
+        Some(_) => format!("The deletion begins with: {}", summary::transaction(server, step)),
+        None => {
+            format!("No log has the deletion. The snapshot at {} no longer has the znode.", server.steps[step].zxid)
+        }
     }
 }
 

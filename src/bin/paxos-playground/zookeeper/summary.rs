@@ -157,11 +157,12 @@ fn history(ensemble: &Ensemble, main: usize, path: &str) -> Section {
         server => format!("{}, according to {}", line(server, event), server.name),
     };
     let events = ensemble.history(main, path);
-    let nothing = events.is_empty().then(|| "The files record no changes to this path.".to_owned());
-    (
-        format!("History of {path} on {}", ensemble.servers[main].name),
-        events.into_iter().map(told).chain(nothing).collect(),
-    )
+    let kin: Vec<&Server> = ensemble.with_kin(main).into_iter().map(|index| &ensemble.servers[index]).collect();
+    let unused = remarks::unused_records(En, &kin);
+    let source = if unused.is_empty() { "files record" } else { "other records show" };
+    let nothing = events.is_empty().then(|| format!("The {source} no changes to this path."));
+    let lines = unused.iter().map(|warning| format!("! {warning}")).chain(events.into_iter().map(told)).chain(nothing);
+    (format!("History of {path} on {}", ensemble.servers[main].name), lines.collect())
 }
 
 fn tree(server: &Server, zxid: Zxid) -> Section {

@@ -19,6 +19,9 @@ catalogue! {
         abandoned: "{name} also holds {range}, but the server went on without them and used their zxids again. They are not part of the history."
             | "{name} 中还有 {range}，但服务器没有读入它们就继续运行，并重新使用了这些 zxid。它们不属于历史。",
         stray: "{name} begins at {zxid} and belongs to another history, so it was left out." | "{name} 从 {zxid} 开始，属于另一段历史，因此没有计入。",
+        without_abandoned: "This answer leaves out {range} in {name} of {server}. The server went on without those records, and used their zxids again."
+            | "这个结果不包含 {server} 的 {name} 中的 {range}。服务器没有读入这些记录就继续运行，并重新使用了它们的 zxid。",
+        without_stray: "This answer leaves out {name} of {server}, which belongs to another history." | "这个结果不包含 {server} 的 {name}，它属于另一段历史。",
         packed: "ZooKeeper cannot read {name} until it is unpacked." | "{name} 解压之后 ZooKeeper 才能读取。",
         twins: "ZooKeeper takes {name} and {other} for the same log. Which one it reads can depend on the order in which the system lists them."
             | "ZooKeeper 把 {name} 和 {other} 当作同一个日志。读取哪一个，可能取决于系统列出文件的顺序。",
@@ -66,6 +69,23 @@ fn remark(lang: Lang, remark: Remark<'_>) -> String {
         // A later release of the reader may know more remarks.
         other => format!("{other:?}"),
     }
+}
+
+/// Names the readable records that are in no server's history, and so in no answer.
+pub fn unused_records(lang: Lang, servers: &[&Server]) -> Vec<String> {
+    let words = RemarkWords::of(lang);
+    let sentence = |server: &Server, remark: Remark<'_>| {
+        let (template, name, zxids) = match remark {
+            Remark::Abandoned { name, zxids } => (words.without_abandoned, name, range(lang, zxids)),
+            Remark::Stray { name, .. } => (words.without_stray, name, String::new()),
+            _ => return None,
+        };
+        Some(fill(template, &[("server", &server.name), ("name", &name), ("range", &zxids)]))
+    };
+    servers
+        .iter()
+        .flat_map(|server| server.remarks().into_iter().filter_map(move |one| sentence(server, one)))
+        .collect()
 }
 
 /// Names the files that were left out, with one sentence for each reason.
