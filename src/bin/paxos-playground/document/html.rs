@@ -1,6 +1,6 @@
 //! Finds the scenarios in HTML: the content of `<paxos-playground>`, and plain `<pre>` blocks marked `paxos`.
 
-use super::{Excerpt, MARK};
+use super::{Excerpt, FIRST_LINE, MARK};
 use html5gum::{DefaultEmitter, StartTag, Token, Tokenizer};
 
 pub(super) const ELEMENT: &[u8] = b"paxos-playground";
@@ -23,6 +23,22 @@ pub(super) fn scenarios(html: &Excerpt) -> Vec<Excerpt> {
         found.extend(text.filter(|scenario| !scenario.text.trim().is_empty()));
     }
     found
+}
+
+/// An element's text may be an expression, whose value only the framework knows.
+pub(super) fn in_component(component: &Excerpt) -> Vec<Excerpt> {
+    let mut html = Excerpt::starting_at(component.line);
+    component.lines().for_each(|(line, position)| html.push(&without_literal_marks(line), position));
+    let is_written_out = |scenario: &Excerpt| scenario.text.lines().any(|line| line.trim().starts_with(FIRST_LINE));
+    scenarios(&html).into_iter().filter(is_written_out).collect()
+}
+
+/// A template literal keeps the line breaks of an element's text.
+pub(super) fn without_literal_marks(line: &str) -> String {
+    match line.trim() {
+        "{`" | "`}" => "\n".to_owned(),
+        _ => line.replace(">{`", ">").replace("`}<", "<"),
+    }
 }
 
 /// With `src` or `link`, the element's content is only a fallback.

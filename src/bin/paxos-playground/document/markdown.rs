@@ -1,5 +1,6 @@
 //! Finds the scenarios in Markdown: fenced blocks marked `paxos`, also inside MkDocs's containers, and those in HTML.
 
+use super::dialects::{fence, to_commonmark};
 use super::directives::without_options;
 use super::excerpt::{indentation, indented_below};
 use super::{Excerpt, MARK, html};
@@ -19,7 +20,7 @@ const PROSE_DIRECTIVES: &str = "admonition attention caution danger error hint i
 const MAX_CONTAINER_DEPTH: usize = 32;
 
 pub(super) fn scenarios(markdown: &Excerpt) -> Vec<Excerpt> {
-    let mut found = find(markdown, MAX_CONTAINER_DEPTH);
+    let mut found = find(&to_commonmark(markdown), MAX_CONTAINER_DEPTH);
     // CommonMark also sees a container's content if it is indented by less than four spaces.
     found.sort_by_key(|scenario| scenario.line);
     found.dedup_by(|one, other| (one.line, one.text.trim()) == (other.line, other.text.trim()));
@@ -39,7 +40,15 @@ fn find(markdown: &Excerpt, depth_left: usize) -> Vec<Excerpt> {
 
 /// Returns the document without the fenced blocks that name a language, in which an author may quote a scenario.
 pub(super) fn without_quoted_code(markdown: &Excerpt) -> Excerpt {
-    without(markdown, &parse(markdown).quoted)
+    let markdown = to_commonmark(markdown);
+    without(&markdown, &parse(&markdown).quoted)
+}
+
+/// Whether a block opens another with the same fence. Its author forgot to close it, and meant to quote nothing.
+fn is_left_open(block: &str) -> bool {
+    let mut fences = block.lines().filter_map(fence);
+    let Some((opener, _)) = fences.next() else { return false };
+    fences.any(|(run, info)| run.starts_with(opener) && !info.is_empty())
 }
 
 #[derive(Default)]
@@ -70,7 +79,8 @@ fn parse(markdown: &Excerpt) -> Parsed {
             (Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))), _) => {
                 let fence = Fence::of(&info);
                 open = Some((fence, Excerpt::starting_at(markdown.position_at(range.start).line)));
-                parsed.quoted.extend((fence == Fence::OtherLanguage).then(|| range.clone()));
+                let is_quote = fence == Fence::OtherLanguage && !is_left_open(&markdown.text[range.clone()]);
+                parsed.quoted.extend(is_quote.then(|| range.clone()));
                 parsed.code.push(range);
             }
             // After a blank line, CommonMark takes the element's indented text for code.
@@ -167,8 +177,7 @@ pub(super) fn from_mdx(mdx: &Excerpt) -> Excerpt {
         let (indent, text) = line.split_at(indentation(line));
         let position = position.after(indent);
         let text = text.replace("{/*", "<!--").replace("*/}", "-->");
-        // A template literal keeps the line breaks of an element's text.
-        markdown.push_line(&text.replace(">{`", ">").replace("`}<", "<"), position);
+        markdown.push_line(&html::without_literal_marks(&text), position);
         if text.starts_with('<') {
             markdown.push_line("", position);
         }

@@ -1,5 +1,7 @@
-//! Finds the scenarios in a tutorial's sources: Markdown, MDX, HTML, notebooks, reStructuredText and AsciiDoc.
+//! Finds the scenarios in a tutorial's sources: Markdown, MDX, HTML, components, notebooks, reStructuredText and
+//! AsciiDoc.
 
+mod dialects;
 mod directives;
 mod excerpt;
 mod html;
@@ -21,6 +23,8 @@ pub enum DocumentKind {
     Markdown,
     Mdx,
     Html,
+    /// HTML amid the code of a framework or a template language.
+    Component,
     Notebook,
     Rst,
     AsciiDoc,
@@ -31,7 +35,9 @@ impl DocumentKind {
         Some(match extension.to_ascii_lowercase().as_str() {
             "md" | "markdown" | "mdown" | "mdoc" | "qmd" | "rmd" => Self::Markdown,
             "mdx" => Self::Mdx,
-            "html" | "htm" => Self::Html,
+            "html" | "htm" | "xhtml" => Self::Html,
+            "vue" | "svelte" | "astro" | "jsx" | "tsx" | "php" | "erb" | "ejs" | "hbs" | "njk" | "liquid" | "twig"
+            | "jinja" | "j2" => Self::Component,
             "ipynb" => Self::Notebook,
             "rst" => Self::Rst,
             "adoc" | "asciidoc" => Self::AsciiDoc,
@@ -46,6 +52,7 @@ impl DocumentKind {
             Self::Markdown => markdown::scenarios(&document),
             Self::Mdx => markdown::scenarios(&markdown::from_mdx(&document)),
             Self::Html => html::scenarios(&document),
+            Self::Component => html::in_component(&document),
             Self::Notebook => markdown::scenarios(&notebook_text(text)),
             Self::Rst => directives::in_rst(&document),
             Self::AsciiDoc => directives::in_asciidoc(&document),
@@ -59,12 +66,20 @@ impl DocumentKind {
             Self::Markdown => markdown::without_quoted_code(&Excerpt::whole(text)),
             Self::Mdx => markdown::without_quoted_code(&markdown::from_mdx(&Excerpt::whole(text))),
             Self::Notebook => markdown::without_quoted_code(&notebook_text(text)),
-            Self::Html | Self::Rst | Self::AsciiDoc => Excerpt::whole(text),
+            Self::Html | Self::Component | Self::Rst | Self::AsciiDoc => Excerpt::whole(text),
         };
         let played: BTreeSet<_> = found.iter().flat_map(Excerpt::lines).map(|(_, position)| position.line).collect();
-        let first_lines = document.lines().filter(|(line, _)| line.trim_start_matches([' ', '>']).trim() == FIRST_LINE);
+        let first_lines = document.lines().filter(|(line, _)| begins_scenario(line));
         first_lines.map(|(_, position)| position.line).filter(|line| !played.contains(line)).collect()
     }
+}
+
+/// Whether the line is a scenario's first one, perhaps after a tag or the start of a string, or before a comment.
+fn begins_scenario(line: &str) -> bool {
+    let Some((before, after)) = line.split_once(FIRST_LINE) else { return false };
+    let (before, after) = (before.trim_end(), after.trim());
+    let is_first = before.is_empty() || before.ends_with(['>', '`', '"', '\'']);
+    is_first && (after.is_empty() || after.starts_with('#') || after.starts_with("\\n") || after.starts_with("<br"))
 }
 
 /// Returns the strings of a notebook's lists, which include the lines of its cells. Jupyter writes one string per line,

@@ -168,7 +168,48 @@ fn blocks_in_restructured_text_and_asciidoc_are_found() {
 }
 
 #[test]
+fn the_forms_of_other_dialects_are_found() {
+    for (markdown, expected) in [
+        (
+            "<details>\n<summary>x</summary>\n```paxos\na\n\nb\n```\n</details>\n```paxos\nc\n```\n",
+            "4:1 a, 6:1 b | 10:1 c",
+        ),
+        ("Term\n:   ```paxos\n    a\n    ```\n", "3:5 a"),
+        ("Term\n:   Text\n\n    ```paxos\n    a\n    ```\n", "5:5 a"),
+        ("A stray ` tick\n<paxos-playground><pre>\na\n</pre></paxos-playground>\nand `x`\n", "3:1 a"),
+        ("{{< highlight paxos \"linenos=table\" >}}\na\n{{< /highlight >}}\nb\n", "2:1 a"),
+        ("{%- highlight paxos linenos -%}\r\na\r\n{% endhighlight %}\r\nb\n", "2:1 a"),
+        ("~~~liquid\n{% highlight paxos %}\na\n{% endhighlight %}\n~~~\n```paxos\nb\n```\n", "7:1 b"),
+        ("<div>\n    <paxos-playground>a</paxos-playground>\n</div>\n", "2:23 a"),
+    ] {
+        assert_eq!(located(DocumentKind::Markdown, markdown), expected, "{markdown}");
+    }
+}
+
+#[test]
+fn a_components_scenarios_are_found_unless_they_are_computed() {
+    for (component, expected) in [
+        ("<template><paxos-playground><pre>\npaxos 1\n</pre></paxos-playground></template>", "2:1 paxos 1"),
+        ("<paxos-playground><pre>{`\npaxos 1\n`}</pre></paxos-playground>", "2:1 paxos 1"),
+        ("<paxos-playground>\n  {`\npaxos 1\n  `}\n</paxos-playground>", "3:1 paxos 1"),
+        ("<paxos-playground>{{ text }}</paxos-playground>", ""),
+    ] {
+        for extension in ["vue", "svelte", "astro", "tsx"] {
+            assert_eq!(located(DocumentKind::of_extension(extension).expect("a kind"), component), expected);
+        }
+    }
+}
+
+#[test]
 fn a_scenario_in_an_unknown_form_is_pointed_out() {
-    let markdown = "```paxos\npaxos 1\n```\n```text\npaxos 1\n```\n```\npaxos 1\n```\n{% highlight paxos %}\npaxos 1\n";
-    assert_eq!(DocumentKind::Markdown.overlooked_lines(markdown, &blocks(markdown)), [8, 11]);
+    for (kind, document, expected) in [
+        (DocumentKind::Markdown, "```paxos\npaxos 1\n```\n```text\npaxos 1\n```\n```\npaxos 1\n```\n", &[8][..]),
+        (DocumentKind::Markdown, "{% code %}\n\tpaxos 1 # a duel\n\nIt begins with `paxos 1`.\n", &[2]),
+        (DocumentKind::Markdown, "```sh\nls\n\n```paxos\npaxos 1\n```\n", &[5]),
+        (DocumentKind::Markdown, "````md\n```paxos\npaxos 1\n```\n````\n", &[]),
+        (DocumentKind::Html, "<pre><code>paxos 1\nrun</code></pre>\n<pre class=paxos>paxos 1\n</pre>", &[1]),
+        (DocumentKind::Component, "const one = `paxos 1\nrun`, two = 1;\nconst three = 'paxos 1\\nrun';", &[1, 3]),
+    ] {
+        assert_eq!(kind.overlooked_lines(document, &kind.scenarios(document)), expected, "{document}");
+    }
 }
