@@ -147,6 +147,19 @@ fn a_search_that_could_not_fail_never_holds() {
 }
 
 #[test]
+fn fresh_reads_needs_a_read_of_a_key_that_gets_a_value() {
+    for protocol in ["raft", "multipaxos"] {
+        let verdict = |write: &str, read: &str| {
+            let text = format!("paxos 1\nprotocol {protocol}\nnodes 1\npropose c1 \"{write}\"\npropose c1 \"{read}\"");
+            first_line(&["check", "--property", "fresh-reads"], &text)
+        };
+        let untested = "Found nothing within these bounds; not searched: runs with a read of a key that is written.";
+        assert_eq!([verdict("x=1", "y?"), verdict("x?", "x?")], [untested; 2]);
+        assert_eq!(verdict("x=1", "x?"), "Holds: every reachable state was searched.");
+    }
+}
+
+#[test]
 fn a_session_guarantee_needs_the_command_that_it_is_about() {
     for (property, command, named) in [
         ("multi-whole", "multi create /b ; create /c", "runs with a multi"),

@@ -30,7 +30,7 @@ catalogue! {
         mistake_with: "the case in which the mistake “{name}” shows, with {needs}" | "错误“{name}”会显现的情形（{needs}）",
         harm: "the harm of “{name}”, which no property describes" | "“{name}”的危害（没有哪项性质描述它）",
         runs_with: "runs with {needs}" | "满足“{needs}”的运行",
-        with_read: "runs with a read" | "包含读取的运行",
+        with_read: "runs with a read of a key that is written" | "读取被写入过的键的运行",
         with_watch: "runs with a watch" | "包含监听的运行",
         with_multi: "runs with a multi" | "包含 multi 的运行",
         with_ephemeral: "runs with an ephemeral znode" | "包含临时 znode 的运行",

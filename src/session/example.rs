@@ -5,7 +5,6 @@ use crate::engine::node::{NodeId, Value, Variant};
 use crate::engine::search::{Question, SearchBudget};
 use crate::engine::sim::Percentage;
 use crate::engine::world::Property;
-use crate::protocols::log::{KeyValue, StateMachine};
 use crate::protocols::{ProtocolName, with_protocol};
 use crate::scenario::{Scenario, Settings, allowance_of, parse};
 
@@ -20,8 +19,8 @@ pub(crate) trait MistakeExamples {
     fn examples() -> impl Iterator<Item = &'static Example>;
 
     /// Whether the request is of the kind that the property is about. Most properties are about every request.
-    fn exercises(property: Property, request: &Value) -> bool {
-        property != Property::FreshReads || KeyValue::only_reads(request)
+    fn exercises(_property: Property, _request: &Value) -> bool {
+        true
     }
 }
 

@@ -3,10 +3,11 @@
 use super::example::{MistakeExamples, Need, has_two_values};
 use super::{CheckFrom, Session};
 use crate::chaos::ChaosConfig;
-use crate::engine::node::{NodeId, Quorums, Value};
+use crate::engine::node::{Access, NodeId, Quorums, Value};
 use crate::engine::search::{Question, SearchBudget};
 use crate::engine::sim::Command;
 use crate::engine::world::{PrimaryOrder, Property, SessionGuarantee, TermSafety};
+use crate::protocols::log::{KeyValue, StateMachine};
 use crate::protocols::spec::Workload;
 use crate::protocols::{ProtocolName, with_protocol};
 use crate::scenario::{Scenario, ScriptLine, Statement, allowance_of, requests_of};
@@ -107,7 +108,12 @@ impl Trial {
     /// Returns what the search lacks to give this question a wrong answer, whatever the nodes do.
     fn untested(&self, question: &Question) -> Option<Shortfall> {
         let needed = requests_needed(question, self.protocol);
-        let is_exercised = |property| with_protocol!(self.protocol, P => self.requests.iter().any(|(_, value)| P::exercises(property, value)));
+        let is_exercised = |property| match property {
+            Property::FreshReads => self.reads_a_written_key(),
+            _ => {
+                with_protocol!(self.protocol, P => self.requests.iter().any(|(_, value)| P::exercises(property, value)))
+            }
+        };
         Some(Shortfall::Lacks(match question {
             Question::CanChoose(_) => return None,
             Question::CanDecide if !self.requests.is_empty() => return None,
@@ -120,6 +126,14 @@ impl Trial {
             _ if self.requests.len() < needed => Need::Commands(needed),
             _ => return None,
         }))
+    }
+
+    /// A key that never gets a value has none that could be stale.
+    fn reads_a_written_key(&self) -> bool {
+        let accesses = || self.requests.iter().filter_map(|(_, request)| KeyValue::access(request));
+        let is_written =
+            |read: &Value| accesses().any(|one| matches!(one, Access::Write { key, value: Some(_) } if key == *read));
+        accesses().any(|one| matches!(one, Access::Read { key } if is_written(&key)))
     }
 
     fn missing_values(&self, needed: usize) -> Option<Need> {
