@@ -58,28 +58,61 @@ fn zipped(files: &[(&str, &[u8])]) -> Vec<u8> {
     zip.finish().expect("a zip").into_inner()
 }
 
+fn cell(place: &str, text: &str) -> String {
+    format!(r#"<c r="{place}" t="inlineStr"><is><t>{text}</t></is></c>"#)
+}
+
+/// Builds a workbook from the XML of its sheets, which are named S0, S1 and so on.
+fn workbook_of(sheets: &[String]) -> Vec<u8> {
+    const TYPE: &str = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
+    let related =
+        |id: &str, kind, target: &str| format!(r#"<Relationship Id="{id}" Type="{TYPE}/{kind}" Target="{target}"/>"#);
+    let list = |entries: String| format!("<Relationships>{entries}</Relationships>");
+    let (mut files, mut names, mut targets) = (Vec::new(), String::new(), String::new());
+    for (index, sheet) in sheets.iter().enumerate() {
+        names += &format!(r#"<sheet name="S{index}" sheetId="{}" r:id="s{index}"/>"#, index + 1);
+        targets += &related(&format!("s{index}"), "worksheet", &format!("worksheets/{index}.xml"));
+        files.push((format!("xl/worksheets/{index}.xml"), format!("<worksheet>{sheet}</worksheet>")));
+    }
+    files.extend([
+        ("_rels/.rels".into(), list(related("w", "officeDocument", "xl/workbook.xml"))),
+        ("xl/workbook.xml".into(), format!(r#"<workbook xmlns:r="{TYPE}"><sheets>{names}</sheets></workbook>"#)),
+        ("xl/_rels/workbook.xml.rels".into(), list(targets)),
+    ]);
+    zipped(&files.iter().map(|(name, xml)| (name.as_str(), xml.as_bytes())).collect::<Vec<_>>())
+}
+
 /// Builds a workbook whose first sheet is empty. The second has a title row, then learners in rows 3 and 4.
 /// The second learner's link is behind a text.
 fn workbook(link: &str) -> Vec<u8> {
-    const TYPE: &str = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
-    let related = |id, kind, target| format!(r#"<Relationship Id="{id}" Type="{TYPE}/{kind}" Target="{target}"/>"#);
-    let list = |entries: String| format!("<Relationships>{entries}</Relationships>");
-    let text = |cell: &str, text: &str| format!(r#"<c r="{cell}" t="inlineStr"><is><t>{text}</t></is></c>"#);
-    let titles = text("A1", "Name") + &text("B1", "Student ID") + &text("D1", "Link");
-    let learner = text("A3", "Lee, \"Ann\"") + r#"<c r="B3"><v>20261</v></c>"# + &text("D3", &format!("Here:\n{link}"));
-    let second = text("A4", "Bo") + &text("D4", "my run");
+    let titles = cell("A1", "Name") + &cell("B1", "Student ID") + &cell("D1", "Link");
+    let learner = cell("A3", "Lee, \"Ann\"") + r#"<c r="B3"><v>20261</v></c>"# + &cell("D3", &format!("Here:\n{link}"));
+    let second = cell("A4", "Bo") + &cell("D4", "my run");
     let rows = format!(r#"<row r="1">{titles}</row><row r="3">{learner}</row><row r="4">{second}</row>"#);
     let fragment = link.split_once('#').expect("a fragment").1;
     let hyperlinks = format!(r#"<hyperlinks><hyperlink ref="D4" location="{fragment}"/></hyperlinks>"#);
-    let sheets = r#"<sheet name="Notes" sheetId="1" r:id="a"/><sheet name="Class" sheetId="2" r:id="b"/>"#;
-    let sheet_files = related("a", "worksheet", "worksheets/1.xml") + &related("b", "worksheet", "worksheets/2.xml");
-    zipped(&[
-        ("_rels/.rels", list(related("w", "officeDocument", "xl/workbook.xml")).as_bytes()),
-        ("xl/workbook.xml", format!(r#"<workbook xmlns:r="{TYPE}"><sheets>{sheets}</sheets></workbook>"#).as_bytes()),
-        ("xl/_rels/workbook.xml.rels", list(sheet_files).as_bytes()),
-        ("xl/worksheets/1.xml", b"<worksheet><sheetData></sheetData></worksheet>"),
-        ("xl/worksheets/2.xml", format!("<worksheet><sheetData>{rows}</sheetData>{hyperlinks}</worksheet>").as_bytes()),
-    ])
+    workbook_of(&["<sheetData></sheetData>".to_owned(), format!("<sheetData>{rows}</sheetData>{hyperlinks}")])
+}
+
+#[test]
+fn mark_takes_every_sheet_with_a_learners_link() {
+    let (task, link) = (handed_in(&start(&manual())), handed_in(&played(&manual(), FOUR_MOVES)));
+    let sheet = |name, link: String| format!(r#"<sheetData><row r="1">{}{link}</row></sheetData>"#, cell("A1", name));
+    let (first, rest) = link.split_at(40);
+    let formula = format!(r#"<c r="B1" t="str"><f>HYPERLINK("{first}" &amp; "{rest}","x")</f><v>x</v></c>"#);
+    let sheets = [
+        sheet("Task", cell("B1", &task)),
+        sheet("Ann", cell("B1", &link)),
+        sheet("Bo", formula),
+        sheet("Ann", cell("B1", &link)),
+        sheet("Remarks", String::new()),
+    ];
+    let ran = run_cli_with(&["mark", &task, "-", "--json"], &workbook_of(&sheets));
+    let skipped = |name| format!("stdin: note: the sheet “{name}” is not marked, because it has no learner’s link.\n");
+    assert_eq!(ran.stderr, skipped("S0") + &skipped("S4"));
+    let report = one_object(&ran.stdout);
+    assert_eq!(json!([report["solved"], report["total"], report["marks"][1]["name"]]), json!([3, 3, "Bo"]));
+    assert_eq!(report["marks"][2]["note"], "This row is on the sheet “S3”, and another sheet has the same name.");
 }
 
 #[test]

@@ -193,6 +193,11 @@ impl ClassMarker {
         mark
     }
 
+    /// Whether the row has a link other than the one that the teacher handed out.
+    pub fn has_own_link(&self, submission: &Submission) -> bool {
+        submission.links().any(|(link, _)| !link.is_ok_and(|link| self.is_untouched(&link)))
+    }
+
     /// Formats a mark's counts, such as `4 of 4`: first the right answers, then the moves, if the scenario has them.
     pub fn scores(&self, mark: &Mark) -> Vec<String> {
         let answers = (!self.questions.is_empty()).then(|| (mark.right_answers(), self.questions.len()));

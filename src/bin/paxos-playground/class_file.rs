@@ -6,7 +6,8 @@ use super::output::{self, CliError};
 use calamine::{Data, Hyperlink, Reader, Xlsx, XlsxError};
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
-use paxos_playground::course::mark::MAX_LIST_BYTES;
+use paxos_playground::course::mark::{MAX_LIST_BYTES, MarkError};
+use paxos_playground::i18n::Lang;
 use std::collections::BTreeMap;
 use std::ffi::OsStr;
 use std::io::{self, Cursor, Read};
@@ -19,12 +20,24 @@ const LIST_EXTENSIONS: [&str; 4] = [".csv", ".tsv", ".txt", ".xlsx"];
 
 type Archive<'a> = ZipArchive<Cursor<&'a [u8]>>;
 
-/// Returns the file's name for messages, and its text. `encoding` overrides the detected one.
-pub fn read(file: &OsStr, encoding: Option<&'static Encoding>) -> Result<(String, String), CliError> {
+/// A text file's content, or the sheets of a workbook that are not empty.
+pub enum ClassFile {
+    Text(String),
+    Workbook(Vec<Sheet>),
+}
+
+pub struct Sheet {
+    pub name: String,
+    /// Empty for a sheet without links, unless it is the first.
+    pub text: String,
+}
+
+/// Returns the file's name for messages, and its content. `encoding` overrides the detected one.
+pub fn read(file: &OsStr, encoding: Option<&'static Encoding>) -> Result<(String, ClassFile), CliError> {
     let (name, bytes) = input::bytes_up_to(file, MAX_LIST_BYTES)?;
     let reader = ListReader { name: &name, encoding };
-    let text = reader.text(&bytes, true).map_err(|cause| CliError(format!("{name}: {cause}")))?;
-    Ok((name, text))
+    let content = reader.content(&bytes, true).map_err(|cause| CliError(format!("{name}: {cause}")))?;
+    Ok((name, content))
 }
 
 struct ListReader<'a> {
@@ -33,14 +46,14 @@ struct ListReader<'a> {
 }
 
 impl ListReader<'_> {
-    fn text(&self, bytes: &[u8], may_be_zip: bool) -> Result<String, String> {
+    fn content(&self, bytes: &[u8], may_be_zip: bool) -> Result<ClassFile, String> {
         if !bytes.starts_with(ZIP_SIGNATURE) {
-            return self.decoded(bytes);
+            return self.decoded(bytes).map(ClassFile::Text);
         }
         let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(damaged)?;
         let names = checked_names(&mut archive)?;
         if names.iter().any(|name| name == "xl/workbook.xml") {
-            return self.workbook_text(bytes).map_err(damaged);
+            return sheets(bytes).map(ClassFile::Workbook);
         }
         // macOS adds a hidden twin of each file.
         let is_list = |name: &&String| {
@@ -52,7 +65,7 @@ impl ListReader<'_> {
             [only] => {
                 let mut list = Vec::new();
                 archive.by_name(only).map_err(damaged)?.read_to_end(&mut list).map_err(damaged)?;
-                self.text(&list, false)
+                self.content(&list, false)
             }
             ref several => Err(format!("this zip has several lists: {}. Unpack it, and pass one.", first_few(several))),
         }
@@ -71,27 +84,25 @@ impl ListReader<'_> {
         }
         Ok(text.into_owned())
     }
+}
 
-    /// Returns the first sheet that has a link, or else the first sheet.
-    fn workbook_text(&self, bytes: &[u8]) -> Result<String, XlsxError> {
-        let mut workbook = Xlsx::new(Cursor::new(bytes))?;
-        let mut chosen: Option<(String, String)> = None;
-        for sheet in workbook.sheet_names() {
-            let text = match sheet_text(&mut workbook, &sheet) {
-                Err(XlsxError::NotAWorksheet(_)) => continue,
-                text => text?,
-            };
-            match &chosen {
-                Some(_) if !has_link(&text) => {}
-                Some((first, known)) if has_link(known) => {
-                    let note = format!("the sheet “{sheet}” has links too, but only “{first}” is marked.");
-                    output::print_note(Some(self.name), &note);
-                }
-                _ => chosen = Some((sheet, text)),
-            }
+fn sheets(bytes: &[u8]) -> Result<Vec<Sheet>, String> {
+    let mut workbook = Xlsx::new(Cursor::new(bytes)).map_err(damaged)?;
+    let (mut sheets, mut room) = (Vec::new(), MAX_LIST_BYTES);
+    for name in workbook.sheet_names() {
+        let text = match sheet_text(&mut workbook, &name) {
+            Err(XlsxError::NotAWorksheet(_)) => continue,
+            text => text.map_err(damaged)?,
+        };
+        if has_link(&text) {
+            room = room.checked_sub(text.len()).ok_or_else(|| MarkError::ListTooLarge.text(Lang::En))?;
         }
-        Ok(chosen.map(|(_, text)| text).unwrap_or_default())
+        if !text.is_empty() {
+            let text = if has_link(&text) || sheets.is_empty() { text } else { String::new() };
+            sheets.push(Sheet { name, text });
+        }
     }
+    Ok(sheets)
 }
 
 fn damaged(error: impl std::fmt::Display) -> String {
@@ -123,16 +134,24 @@ fn hyperlinks(workbook: &mut Xlsx<Cursor<&[u8]>>, sheet: &str) -> Result<BTreeMa
     Ok(all.iter().map(|link| (link.range.start, address(link))).filter(|(_, address)| has_link(address)).collect())
 }
 
+/// Returns the link in `HYPERLINK("…", "text")`. A string has 255 characters at most, so a long link comes in parts.
+fn link_in_formula(formula: &str) -> Option<String> {
+    let (_, arguments) = formula.split_once("HYPERLINK(")?;
+    arguments.replace(' ', "").replace("\"&\"", "").split('"').find(|part| has_link(part)).map(str::to_owned)
+}
+
 /// Writes a sheet with one line for each row and tabs between its cells. Stops once the text is too large for a list.
 fn sheet_text(workbook: &mut Xlsx<Cursor<&[u8]>>, sheet: &str) -> Result<String, XlsxError> {
     let mut hidden_links = hyperlinks(workbook, sheet)?;
     let mut cells = workbook.worksheet_cells_reader(sheet)?;
     let mut rows: Vec<(u32, Vec<String>)> = Vec::new();
     let mut size = 0;
-    while let Some(cell) = cells.next_cell()?.filter(|_| size <= MAX_LIST_BYTES) {
-        let ((row, column), value) = (cell.get_position(), Data::from(cell.get_value().clone()));
-        let text = cell_text(match hidden_links.remove(&(row, column)) {
-            Some(address) if !has_link(&value.to_string()) => Data::String(format!("{value} {address}")),
+    while let Some(cell) = cells.next_cell_with_formula()?.filter(|_| size <= MAX_LIST_BYTES) {
+        let ((row, column), value) = (cell.pos, Data::from(cell.value));
+        let address = hidden_links.remove(&(row, column)).or_else(|| link_in_formula(&cell.formula?));
+        let text = cell_text(match address {
+            // Text before a link would count as a part of the name.
+            Some(address) if !has_link(&value.to_string()) => Data::String(format!("{address} {value}")),
             _ => value,
         });
         if text.is_empty() {

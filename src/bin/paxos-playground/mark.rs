@@ -1,14 +1,16 @@
 //! `mark TASK ANSWERS` marks the links that a class handed in.
 
+use super::class_file::{self, ClassFile, Sheet};
 use super::color::{BAD, GOOD, paint};
+use super::help;
 use super::input::{self, STDIN};
 use super::output::{self, CliError, CliOutcome};
-use super::{class_file, help};
 use clap::{Args, ValueHint};
 use encoding_rs::Encoding;
-use paxos_playground::course::mark::{ClassMarker, Mark, Submission, read_class_list, to_csv};
+use paxos_playground::course::mark::{ClassMarker, MAX_ROWS, Mark, MarkError, Submission, read_class_list, to_csv};
 use paxos_playground::i18n::Lang;
 use serde_json::json;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::{OsStr, OsString};
 use unicode_width::UnicodeWidthStr;
 
@@ -61,7 +63,12 @@ pub fn main(args: &MarkArgs) -> Result<CliOutcome, CliError> {
         return Err(CliError::general("TASK and ANSWERS cannot both come from stdin."));
     }
     let marker = read_task(&args.task)?;
-    let marks: Vec<_> = read_list(&args.answers, args.encoding)?.iter().map(|row| marker.mark(row)).collect();
+    let (name, content) = class_file::read(&args.answers, args.encoding)?;
+    let marks = match content {
+        ClassFile::Text(text) => read_class_list(&text).map(|rows| rows.iter().map(|row| marker.mark(row)).collect()),
+        ClassFile::Workbook(sheets) => learners_by_sheet(&marker, &name, &sheets).map(|all| mark_sheets(&marker, &all)),
+    };
+    let marks: Vec<Mark> = marks.map_err(|error| CliError(format!("{name}: {}", error.text(Lang::En))))?;
     match (args.json, args.csv) {
         (true, _) => output::print_object(&to_json(&marker, &marks)),
         (_, true) => output::write(to_csv(&marker, &marks).as_bytes()),
@@ -81,9 +88,52 @@ fn read_task(file: &OsStr) -> Result<ClassMarker, CliError> {
         .map_err(|error| CliError(format!("{}: {}", input.name, error.text(Lang::En))))
 }
 
-fn read_list(file: &OsStr, encoding: Option<&'static Encoding>) -> Result<Vec<Submission>, CliError> {
-    let (name, text) = class_file::read(file, encoding)?;
-    read_class_list(&text).map_err(|error| CliError(format!("{name}: {}", error.text(Lang::En))))
+/// A sheet's name and its rows.
+type SheetRows<'a> = (&'a str, Vec<Submission>);
+
+/// Returns the sheets with learners' links or, if nobody has handed one in, the longest sheet. Names the others.
+fn learners_by_sheet<'a>(
+    marker: &ClassMarker,
+    file: &str,
+    sheets: &'a [Sheet],
+) -> Result<Vec<SheetRows<'a>>, MarkError> {
+    let rows = |sheet: &'a Sheet| match read_class_list(&sheet.text) {
+        Err(MarkError::EmptyList) => Ok((sheet.name.as_str(), Vec::new())),
+        rows => rows.map(|rows| (sheet.name.as_str(), rows)),
+    };
+    let all = sheets.iter().map(rows).collect::<Result<Vec<_>, _>>()?;
+    let (mut marked, mut others): (Vec<_>, Vec<_>) =
+        all.into_iter().partition(|(_, rows)| rows.iter().any(|row| marker.has_own_link(row)));
+    if marked.is_empty() {
+        let longest = (0..others.len()).rev().max_by_key(|index| others[*index].1.len());
+        marked.extend(longest.map(|index| others.remove(index)));
+    }
+    match marked.iter().map(|(_, rows)| rows.len()).sum() {
+        0 => return Err(MarkError::EmptyList),
+        1..=MAX_ROWS => {}
+        _ => return Err(MarkError::ListTooLarge),
+    }
+    for (name, _) in others {
+        output::print_note(Some(file), &format!("the sheet “{name}” is not marked, because it has no learner’s link."));
+    }
+    Ok(marked)
+}
+
+/// A learner who is on several sheets gets a note, because the line alone does not say where.
+fn mark_sheets(marker: &ClassMarker, sheets: &[SheetRows<'_>]) -> Vec<Mark> {
+    let mut marks = Vec::new();
+    let mut places = BTreeMap::<String, BTreeSet<&str>>::new();
+    for (sheet, rows) in sheets {
+        for mark in rows.iter().map(|row| marker.mark(row)) {
+            places.entry(mark.learner().to_lowercase()).or_default().insert(sheet);
+            marks.push((sheet, mark));
+        }
+    }
+    for (sheet, mark) in marks.iter_mut().filter(|(_, mark)| places[&mark.learner().to_lowercase()].len() > 1) {
+        let note = format!("This row is on the sheet “{sheet}”, and another sheet has the same name. {}", mark.note);
+        note.trim_end().clone_into(&mut mark.note);
+    }
+    marks.into_iter().map(|(_, mark)| mark).collect()
 }
 
 fn named_encoding(name: &str) -> Result<&'static Encoding, &'static str> {

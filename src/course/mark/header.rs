@@ -91,8 +91,8 @@ pub(super) fn id_column(titles: &[String], rows: &[Row]) -> Option<usize> {
     // Microsoft Forms counts the responses in a column titled "ID", before the time at which each began.
     let is_before_times = |column: usize| cells(column + 1).next().is_some_and(|cell| is_timestamp(cell));
     let is_counter = |column: usize| (column == 0 && is_before_times(column)) || cells(column).any(|cell| cell == "1");
-    let has_ids = |column: &usize| cells(*column).next().is_some() && !is_counter(*column);
-    let titled = |word| (0..titles.len()).filter(|column| is_one_of(&titles[*column], word)).find(has_ids);
+    let has_ids = |column: usize, word| cells(column).next().is_some() && (word != "id" || !is_counter(column));
+    let titled = |word| (0..titles.len()).find(|column| is_one_of(&titles[*column], word) && has_ids(*column, word));
     (0..titles.len()).find(|column| has_id_phrase(&titles[*column])).or_else(|| ID_TITLES.split(' ').find_map(titled))
 }
 
