@@ -116,6 +116,13 @@ fn enabled_mistakes_are_listed() {
 }
 
 #[test]
+fn quorums_that_need_not_intersect_are_named() {
+    let printed = |quorums| run_cli_with(&["run", "-"], format!("paxos 1\nquorums {quorums}\n").as_bytes()).stdout;
+    assert!(printed("1 2").contains("\n  Quorums of 1 and 2 need not intersect"));
+    assert!(!printed("1 3").contains("intersect"));
+}
+
+#[test]
 fn messages_in_flight_at_the_end_are_reported() {
     let output = run_cli_with(&["run", "-"], b"paxos 1\nnodes 3\nat 0 propose n1 \"blue\"\n");
     assert_eq!((output.status, output.stderr.as_str()), (Some(SUCCESS), ""));

@@ -1,7 +1,7 @@
 //! `run FILE` plays a scenario and checks its expectations.
 
 use super::color::{BAD, GOOD, STRONG, paint};
-use super::describe::first_few;
+use super::describe::{disjoint_quorums, first_few};
 use super::input::{self, InputFile, LocatedScenario};
 use super::output::{self, CliError, CliOutcome, printable};
 use super::play::{PlayedScenario, Transcript, play};
@@ -146,7 +146,9 @@ impl RunArgs {
             let in_full = self.verbose || self.transcript || self.no_pings;
             let has_details = in_full || has_failed || !is_one_of_several;
             let details = if has_details { details(played, in_full) } else { String::new() };
-            output::print(&format!("{heading}\n{details}"))?;
+            let quorums = disjoint_quorums(&located.scenario.settings);
+            let indent = if quorums.is_empty() { "" } else { "  " };
+            output::print(&format!("{heading}\n{indent}{quorums}{details}"))?;
         }
         let at = |line: Option<u32>| line.map_or_else(|| location.clone(), |line| format!("{}:{line}", input.name));
         for note in &played.notes {
