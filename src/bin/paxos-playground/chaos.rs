@@ -30,8 +30,9 @@ it (allow wipes 1). The properties are checked after every event.
 Then all faults heal, one more request is made, and the cluster must make progress:
   decision   For a single decision, the proposer must learn a value within the longest message
              delay plus 16 timeouts and back-offs.
-  answer     For a log, every client must get its answer within 16 election timeouts plus one
-             client timeout per server. This is not required if an oracle picks the leader.
+  answer     For a log, every client must get its answer within the longest message delay plus
+             16 elections of two timeouts each, and one more timeout per server (for ZooKeeper,
+             a session timeout). This is not required if an oracle picks the leader.
 
 The first failing run is shrunk until no command can be removed, and printed as a scenario and a
 link. Finding nothing is not a proof. If the scenario uses a feature that chaos never tries, the
