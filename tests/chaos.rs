@@ -78,9 +78,10 @@ const MEMBERSHIP_CHANGES: &str = "nodes 5\nclients 3\nalpha 1 members 3\n\nat 0 
 /// Settings in which clients read by read index.
 const INDEX_READS: &str = "clients 3\nread-index\npropose c1 \"x?\"\npropose c1 \"x=1\"";
 
-/// Settings in which successive leaders are asked to remove different servers.
-const RIVAL_REMOVALS: &str =
-    "nodes 4\nclients 8\nlatency 5..40\npropose c1 \"-n1\"\npropose c1 \"-n2\"\npropose c1 \"-n3\"\npropose c1 \"-n4\"";
+/// Settings in which successive leaders are asked to remove different servers. Without `check-quorum`, chaos first
+/// finds that the removed servers keep deposing leaders.
+const RIVAL_REMOVALS: &str = "nodes 4\nclients 8\nlatency 5..40\ncheck-quorum\n\
+    propose c1 \"-n1\"\npropose c1 \"-n2\"\npropose c1 \"-n3\"\npropose c1 \"-n4\"";
 
 /// Settings in which a new leader is elected long before the old one notices.
 const FAST_FAILOVER: &str = "nodes 5\nclients 4\nlatency 1..2\ntimeout 200\nsession 300";
@@ -108,7 +109,7 @@ const FOUND_IN_LOGS: [(ProtocolName, Variant, &str, u64); 36] = [
     (ProtocolName::Raft, Variant::VoteAnyLog, "nodes 3", 1),
     (ProtocolName::Raft, Variant::VoteLongerLog, "nodes 3", 23),
     (ProtocolName::Raft, Variant::TruncateAlways, "clients 3", 28),
-    (ProtocolName::Raft, Variant::EarlyChange, RIVAL_REMOVALS, 2_124),
+    (ProtocolName::Raft, Variant::EarlyChange, RIVAL_REMOVALS, 1_807),
     (ProtocolName::Raft, Variant::ReadUnconfirmed, INDEX_READS, 315),
     (ProtocolName::Raft, Variant::EarlyRead, INDEX_READS, 16),
     (ProtocolName::Raft, Variant::ApplyTwice, "nodes 3", 1),
