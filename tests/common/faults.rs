@@ -29,6 +29,8 @@ pub struct Faults {
 /// The duration of the phase with faults.
 const DISTURBED_TICKS: u64 = 4_000;
 
+const LONGEST_PAUSE_TICKS: u64 = 800;
+
 const TIMEOUT_TICKS: u32 = 200;
 
 fn share(percent: u64) -> Percentage {
@@ -71,6 +73,8 @@ impl Faults {
         let script = self.script(&mut dice);
         let healed = script.last().and_then(|entry| entry.at).map_or(0, |at| at.tick);
         let mut state = Simulation::<P>::new(config.clone(), Arc::new(setup));
+        // Healing does not end a pause.
+        let patience_ticks = patience_ticks + if self.disk_ticks > 0 { LONGEST_PAUSE_TICKS } else { 0 };
         while let Some(advance) = state.advance(&script, Moment::after_tick(healed + patience_ticks)) {
             if let Advance::Event(event) = advance {
                 note(&event);
@@ -139,7 +143,7 @@ impl Faults {
             0 => self.request(dice),
             1 => Command::Fire { node: server, crash_after: Some(dice.below(5) as u16) },
             2 if self.disk_ticks > 0 && dice.below(2) == 0 => {
-                Command::Pause { node: server, ticks: 1 + dice.below(800) as u32 }
+                Command::Pause { node: server, ticks: 1 + dice.below(LONGEST_PAUSE_TICKS) as u32 }
             }
             2 => Command::Crash(server),
             3 => Command::Restart(server),
