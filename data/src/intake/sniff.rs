@@ -92,7 +92,7 @@ fn why_unknown(path: &str, head: &[u8], error: Option<ErrorKind>) -> Omission {
         Some(kind) if kind != ErrorKind::UnexpectedEof => DAMAGED,
         _ if !is_named_as_archive => return Omission::NotZooKeeper,
         _ if head.is_empty() => "it is empty",
-        _ => "it does not begin as an archive with files does",
+        _ => "it is empty or not an archive",
     };
     Omission::Unreadable(message.to_owned())
 }

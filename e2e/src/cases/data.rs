@@ -48,7 +48,7 @@ async fn drop_folder(page: &Page, name: &str, files: Vec<(String, Vec<u8>)>) -> 
 
 async fn a_dropped_folder_shows_who_deleted_a_znode(fixture: Fixture) -> Result<()> {
     let page = open(&fixture, Preferences::default().size).await?;
-    drop_folder(&page, "dropped-archive", vec![("zookeeper.tar".to_owned(), vec![1])]).await?;
+    drop_folder(&page, "dropped-archive", vec![("notes.txt".to_owned(), vec![1])]).await?;
     page.says("There are no ZooKeeper logs or snapshots here.").await?;
     drop_folder(&page, "dropped-servers", example()).await?;
     page.fill("searchbox", "Search paths, including deleted ones", "payments").await?;
