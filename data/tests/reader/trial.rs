@@ -130,7 +130,9 @@ impl Truth {
         if let Some((fault, Some(zxid))) = faults.into_iter().find(|(_, zxid)| zxid.is_some()) {
             return Err(format!("{zxid} {fault}"));
         }
-        let lost_steps = announced.filter_map(|zxid| self.server().step_at(zxid));
+        // A snapshot adds a second step at the zxid of its last transaction.
+        let after = |zxid: Zxid| self.server().step_at(zxid).map_or(0, |step| step + 1);
+        let lost_steps = announced.flat_map(|zxid| after(Zxid(zxid.0 - 1))..after(zxid));
         let changed =
             lost_steps.flat_map(|step| self.server().changes(step)).map(|(_, node)| self.server().paths().path(node));
         let unnamed: BTreeSet<String> = changed.filter(|_| advice.loss.unreadable > 0).collect();
