@@ -91,7 +91,8 @@ fn read_task(file: &OsStr) -> Result<ClassMarker, CliError> {
 /// A sheet's name and its rows.
 type SheetRows<'a> = (&'a str, Vec<Submission>);
 
-/// Returns the sheets with learners' links or, if nobody has handed one in, the longest sheet. Names the others.
+/// Returns the sheets that have a learner's link. If no sheet has one, returns the longest sheet.
+/// Prints a note for each sheet that it leaves out.
 fn learners_by_sheet<'a>(
     marker: &ClassMarker,
     file: &str,
