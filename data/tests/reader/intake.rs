@@ -173,7 +173,7 @@ fn an_archive_that_ends_early_is_named_wherever_it_ends() {
     for (name, archive, reason) in [
         ("zk.tgz", &wrong_checksum[..], "damaged"),
         ("zk.tgz", &[], "empty"),
-        ("zk.tar", &plain[..100], "does not begin"),
+        ("zk.tar", &plain[..100], "not an archive"),
         ("zk.tar", &plain.repeat(2), "more data"),
         ("zk.zip", &zipped[..zipped.len() / 2], "cut off"),
     ] {
