@@ -23,6 +23,7 @@
 //! | [`drawing`] | the geometry of the stage (the picture of the cluster) and of the space-time diagram |
 //! | `export` | one module per file format |
 //! | `page`, `api` | the Yew page; the JavaScript API and the checker's worker |
+//! | `viewer` | the page that opens a real ZooKeeper's files |
 //! | `bin` | the entry points of four WebAssembly files, and the command line |
 //!
 //! A folder imports only folders above it in this table, except for the protocols' [adapters](#a-protocol). `compat`
@@ -46,11 +47,11 @@
 //!
 //! # Following a dropped message
 //!
-//! 1. The user clicks a message and chooses *Drop*. `page/stage/actions.rs` has attached a
+//! 1. The user clicks a message and chooses *Drop*. `page/panels/stage/actions.rs` has attached a
 //!    [`Command::Drop`](engine::sim::Command::Drop) to that button.
-//! 2. `page/playground.rs` passes the command to [`Session::execute`](session::Session::execute). Unless the command is
-//!    impossible, the session adds a line to the current branch's script, its list of commands. If the user is looking
-//!    at the past, the session opens a new branch first.
+//! 2. `page/state/run/mod.rs` passes the command to [`Session::execute`](session::Session::execute). Unless the command
+//!    is impossible, the session adds a line to the current branch's script, its list of commands. If the user is
+//!    looking at the past, the session opens a new branch first.
 //! 3. The [`Timeline`](engine::sim::Timeline) advances to that line. `engine/sim/execute.rs` finds the message by its
 //!    name and calls `lose` in `engine/sim/simulation.rs`.
 //! 4. `lose` applies `Action::Drop` to the world, which removes the message and tells no node. If the message was on a
@@ -59,9 +60,19 @@
 //!    `Session::view` returns the new state as a [`View`](session::View). The page renders both. `explain` supplies the
 //!    sentence, and `drawing` places the cross.
 //!
+//! # Following a click on an answer
+//!
+//! 1. The button in `page/screens/guide/question.rs` sends `TourAction::Reply` to the `RunController` in
+//!    `page/effects/mod.rs`, which calls `update` in `page/state/playground.rs`.
+//! 2. `page/state/tour/mod.rs` records the reply and starts playback towards the question's verdict. The state cannot
+//!    reach the browser, so `update` returns two effects: save the course's progress, and request a frame.
+//! 3. The controller performs the effects and hands the new `PageState` to `page/screens/app.rs`, which renders it.
+//! 4. Each frame comes back as another action. `page/state/playback/driver.rs` advances the session until it reaches
+//!    the tour's stop, where `page/screens/guide/narrator.rs` shows the verdict.
+//!
 //! # Following an opened link
 //!
-//! 1. `www/boot.js` loads the page. `page/storage.rs` passes the address's fragment to
+//! 1. `www/boot.js` loads the page. `page/state/route/navigation.rs` passes the address's fragment to
 //!    [`Session::open`](session::Session::open) in `session/record.rs`, unless the fragment names a screen of the
 //!    course or the tab has a saved run to restore.
 //! 2. [`scenario::link`] verifies the checksum and inflates the text, and [`scenario::parse()`] reads it.
@@ -115,6 +126,9 @@ pub mod page;
 pub mod protocols;
 pub mod scenario;
 pub mod session;
+#[cfg(feature = "page")]
+#[doc(hidden)]
+pub mod viewer;
 
 #[doc(hidden)]
 pub use crate::compat::root::*;

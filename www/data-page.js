@@ -1,6 +1,6 @@
 // @ts-check
 // Starts data.html. It collects the files that the user chooses or drops, and passes them and the page's questions to a
-// worker (data-worker.js). The Rust side of these calls is in src/page/zookeeper/files/bridge.rs.
+// worker (data-worker.js). The Rust side of these calls is in src/viewer/bridge.rs.
 
 /** @typedef {{ path: string, file: File }} NamedFile */
 /** @typedef {{ question: string, reply: (answer?: string) => void }} Asked */

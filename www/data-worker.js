@@ -1,6 +1,6 @@
 // @ts-check
 // The worker of data.html. The first message brings the program's addresses and the files, and each later one a
-// question. The Rust side is in src/page/zookeeper/files/desk.
+// question. The Rust side is in src/viewer/desk.
 
 /** @type {File[]} */
 let files = [];

@@ -1,6 +1,6 @@
 //! The entry point of `data.html`, the viewer of a real server's files. The page and its worker load the same program.
 
-use paxos_playground::page::data_viewer as viewer;
+use paxos_playground::viewer;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 fn main() {

@@ -95,7 +95,7 @@ pub fn ui_stage_log_spoken(node: &NodeView, lang: Lang, need: u8) -> Vec<String>
     let protocol = protocol_of(node.server.as_ref(), node.client.as_ref());
     match (&node.server, &node.client) {
         (Some(_), _) => with_protocol!(protocol, P => <P as Faces>::spoken_state(node, lang, need)),
-        (None, Some(client)) => crate::page::stage::log::spoken_client(protocol, client, lang),
+        (None, Some(client)) => crate::page::panels::stage::log::spoken_client(protocol, client, lang),
         (None, None) => Vec::new(),
     }
 }

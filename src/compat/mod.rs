@@ -7,6 +7,8 @@
 mod drawing;
 pub mod drawing_stage_room;
 mod forwards;
+#[cfg(feature = "page")]
+pub mod page;
 
 pub mod chaos {
     pub use crate::chaos::{
@@ -268,7 +270,7 @@ pub mod root {
         pub use crate::page::{mount, report_panics};
         #[cfg(feature = "page")]
         pub mod clock {
-            pub use crate::page::clock::{DisplayClock as Clock, Flow, Subscription, Time, page_now};
+            pub use crate::page::browser::clock::{DisplayClock as Clock, Flow, Subscription, Time, page_now};
         }
         pub mod inspector {
             #[cfg(any(feature = "page", feature = "cli"))]
@@ -276,44 +278,46 @@ pub mod root {
             #[cfg(any(feature = "page", feature = "cli"))]
             pub use crate::explain::proof::breach_text;
             #[cfg(feature = "page")]
-            pub use crate::page::inspector::{InspectorProps, inspector};
+            pub use crate::page::panels::inspector::{InspectorProps, inspector};
             #[cfg(any(feature = "page", feature = "cli"))]
             pub use crate::protocols::zookeeper::words::{connection_text, recipe_status_text as runs_text};
         }
         #[cfg(feature = "page")]
         pub mod measure {
-            pub use crate::page::measure::use_size;
+            pub use crate::page::widgets::measure::use_size;
         }
         #[cfg(feature = "page")]
         pub mod model {
-            pub use crate::page::clock::DisplayClock as Clock;
-            pub use crate::page::model::{
+            pub use crate::page::browser::clock::DisplayClock as Clock;
+            pub use crate::page::state::model::{
                 CommandValidator as Refusal, HistoryHandle, HistorySource, Selection, Shared,
             };
         }
         #[cfg(feature = "page")]
         pub mod spacetime {
-            pub use crate::page::spacetime::{SpaceTime, SpaceTimeProps};
+            pub use crate::page::panels::spacetime::{SpaceTime, SpaceTimeProps};
         }
         #[cfg(feature = "page")]
         pub mod stage {
             pub use crate::drawing::stage::{geometry, shapes};
-            pub use crate::page::stage::{Stage, StageProps};
+            pub use crate::page::panels::stage::{Stage, StageProps};
             pub mod actions {
-                pub use crate::page::stage::actions::{
+                pub use crate::page::panels::stage::actions::{
                     SelectionAction as Offer, actions_for as offers, isolate_or_rejoin, suggestion,
                 };
             }
             pub mod log {
                 pub use crate::compat::forwards::ui_stage_log_spoken as spoken;
                 pub use crate::drawing::stage::log::aloud;
-                pub use crate::page::stage::log::{LogStrip, LogStripProps};
+                pub use crate::page::panels::stage::log::{LogStrip, LogStripProps};
             }
             pub mod popover {
-                pub use crate::page::stage::popover::{InitialFocus as Entry, Popover, PopoverProps, focus_value};
+                pub use crate::page::panels::stage::popover::{
+                    InitialFocus as Entry, Popover, PopoverProps, focus_value,
+                };
             }
             pub mod zab {
-                pub use crate::page::stage::connections::{connections, votes};
+                pub use crate::page::panels::stage::connections::{connections, votes};
                 pub use crate::protocols::zab::stage::spoken;
             }
         }

@@ -20,7 +20,15 @@ const LAYERS: &[&[&str]] = &[
     &["course"],
     &["explain", "drawing"],
     &["export"],
-    &["page", "api"],
+    &["page/state", "api"],
+    &["page/browser"],
+    &["page/effects"],
+    &["page/widgets"],
+    &["page/panels"],
+    &["page/controls"],
+    &["page/screens"],
+    &["page/mod.rs"],
+    &["viewer"],
     &["bin"],
 ];
 
@@ -41,7 +49,7 @@ const EXCEPTIONS: &[(&str, &[&str])] = &[
     // The guided path lists lessons by name.
     ("scenario/path.rs", &["zab"]),
     // These files declare the modules of ZooKeeper's panel and subcommand.
-    ("page/mod.rs", &["zookeeper"]),
+    ("page/panels/mod.rs", &["zookeeper"]),
     ("bin/paxos-playground/main.rs", &["zookeeper"]),
 ];
 
@@ -100,7 +108,7 @@ fn protocols(sources: &[Source]) -> Vec<&str> {
 }
 
 fn belongs_to(file: &str, protocol: &str) -> bool {
-    file.contains(&format!("/{protocol}/"))
+    file.contains(&format!("/{protocol}/")) || protocol == "zookeeper" && file.starts_with("viewer/")
 }
 
 /// Maps each file to the files that it imports, ignoring imports from `compat/`.
@@ -169,8 +177,8 @@ fn is_sentence(word: &str) -> bool {
 fn misplaced_words(source: &Source) -> Vec<String> {
     let is_in = |folders: &[&str]| folders.iter().any(|folder| source.file.starts_with(folder));
     let is_misplaced = |word: &&String| {
-        BROWSER.contains(&word.as_str()) && !is_in(&["page", "api", "bin"])
-            || IMPURE.contains(&word.as_str()) && is_in(&["engine", "protocols", "chaos"])
+        BROWSER.contains(&word.as_str()) && (is_in(&["page/state"]) || !is_in(&["page", "viewer", "api", "bin"]))
+            || IMPURE.contains(&word.as_str()) && is_in(&["engine", "protocols", "chaos", "page/state"])
     };
     source.words.iter().filter(is_misplaced).map(|word| format!("{} uses {word}", source.file)).collect()
 }
@@ -252,6 +260,10 @@ fn each_rule_finds_a_violation() {
     assert_eq!(cycles_through_protocols(&sources), ["session/view.rs -> protocols/toy/spec.rs -> session/view.rs"]);
     assert_eq!(misplaced_words(&sources[0]), ["engine/node/mod.rs uses HashMap"]);
     assert_eq!(misplaced_words(&sources[1]), ["session/mod.rs uses yew"]);
+    let page = [("page/state/mod.rs", "use crate::page::effects::Run; use yew::html;"), ("page/effects/mod.rs", "")];
+    let page = page.map(|(file, text)| Source::parse(file, text));
+    assert_eq!(upward_imports(&page), ["page/state/mod.rs imports page/effects/mod.rs"]);
+    assert_eq!(misplaced_words(&page[0]), ["page/state/mod.rs uses yew"]);
     assert!(mentions("OfZab", "zab") && mentions("\"Multi-Paxos\"", "multipaxos") && !mentions("linearizable", "zab"));
     assert_eq!(untidy(&["// TO", "DO"].concat()).len(), 1);
     assert_eq!([MAX_LINES, MAX_LINES + 1].map(|lines| untidy(&"\n".repeat(lines)).len()), [0, 1]);

@@ -5,7 +5,7 @@ use super::words::MultiPaxosWords;
 use crate::engine::node::Variant;
 use crate::i18n::Lang;
 use crate::i18n::lab::LabDialogWords;
-use crate::page::protocol::{MistakeGroup, PageHooks};
+use crate::page::panels::protocol::{MistakeGroup, PageHooks};
 use crate::protocols::log::KeyValue;
 
 impl PageHooks for MultiPaxos<KeyValue> {

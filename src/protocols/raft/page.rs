@@ -5,7 +5,7 @@ use super::words::RaftWords;
 use crate::engine::node::Variant;
 use crate::i18n::Lang;
 use crate::i18n::lab::LabDialogWords;
-use crate::page::protocol::{BudgetWords, MistakeGroup, PageHooks};
+use crate::page::panels::protocol::{BudgetWords, MistakeGroup, PageHooks};
 
 impl PageHooks for Raft {
     fn mistake_groups(lang: Lang) -> Vec<MistakeGroup> {

@@ -5,7 +5,7 @@ use crate::engine::node::Variant;
 use crate::i18n::Lang;
 use crate::i18n::dialogs::DialogLabels;
 use crate::i18n::lab::LabDialogWords;
-use crate::page::protocol::{MistakeGroup, PageHooks};
+use crate::page::panels::protocol::{MistakeGroup, PageHooks};
 
 impl PageHooks for Synod {
     fn mistake_groups(lang: Lang) -> Vec<MistakeGroup> {

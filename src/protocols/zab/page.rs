@@ -6,7 +6,7 @@ use crate::engine::node::Variant;
 use crate::i18n::Lang;
 use crate::i18n::check::CheckerWords;
 use crate::i18n::lab::LabDialogWords;
-use crate::page::protocol::{BudgetWords, MistakeGroup, PageHooks};
+use crate::page::panels::protocol::{BudgetWords, MistakeGroup, PageHooks};
 use crate::protocols::log::KeyValue;
 use crate::scenario::Settings;
 use crate::session::CheckFrom;

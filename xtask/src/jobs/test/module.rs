@@ -38,7 +38,7 @@ fn locate(path: &str) -> Option<(&'static str, Vec<&str>)> {
     parts.pop_if(|last| matches!(*last, "mod" | "lib" | "main" | "all"));
     let (target, root_depth) = match parts[..] {
         ["src", "bin", "paxos-playground", ..] => ("--bin paxos-playground", 3),
-        ["src"] | ["src", "page" | "api", ..] => ("--lib --all-features", 1),
+        ["src"] | ["src", "page" | "viewer" | "api", ..] => ("--lib --all-features", 1),
         ["src", ..] => ("--lib", 1),
         ["tests", ..] => ("--test all --all-features", 1),
         ["data", ..] => ("-p paxos-playground-data", parts.len()),
@@ -56,7 +56,7 @@ mod tests {
     #[test]
     fn a_path_selects_a_test_program_and_a_module() {
         assert_eq!(locate("src/scenario/link/mod.rs"), Some(("--lib", vec!["scenario", "link"])));
-        assert_eq!(locate("src/page/store.rs"), Some(("--lib --all-features", vec!["page", "store"])));
+        assert_eq!(locate("src/page/state/mod.rs"), Some(("--lib --all-features", vec!["page", "state"])));
         assert_eq!(locate("tests/seek.rs"), Some(("--test all --all-features", vec!["seek"])));
         assert_eq!(locate("README.md"), None);
     }

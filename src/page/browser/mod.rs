@@ -1,0 +1,6 @@
+//! Wrappers around the browser's APIs. They know nothing about the open run.
+
+pub mod clock;
+pub mod platform;
+pub mod storage;
+pub mod web_animation;

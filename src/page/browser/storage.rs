@@ -1,0 +1,68 @@
+//! The browser's storage and history. Blocked or full storage becomes a return value instead of an exception.
+
+use super::platform::{now, window};
+use crate::page::state::storage::tab::TabEntry;
+use crate::page::state::storage::{Area, Storage, StorageError};
+use wasm_bindgen::JsValue;
+use web_sys::History;
+
+pub struct BrowserStorage;
+
+impl Storage for BrowserStorage {
+    fn get(&self, area: Area, key: &str) -> Option<String> {
+        open(area)?.get_item(key).ok().flatten()
+    }
+
+    fn set(&self, area: Area, key: &str, text: &str) -> Result<(), StorageError> {
+        open(area).ok_or(StorageError::NoStorage)?.set_item(key, text).map_err(|_| StorageError::Full)
+    }
+
+    fn remove(&self, area: Area, key: &str) {
+        if let Some(storage) = open(area) {
+            let _ = storage.remove_item(key);
+        }
+    }
+
+    fn keys(&self, area: Area) -> Vec<String> {
+        let Some(storage) = open(area) else { return Vec::new() };
+        (0..storage.length().unwrap_or_default()).filter_map(|index| storage.key(index).ok().flatten()).collect()
+    }
+
+    fn entry(&self) -> TabEntry {
+        let number = history().and_then(|history| history.state().ok()?.as_string());
+        let hash = window().and_then(|window| window.location().hash().ok()).unwrap_or_default();
+        let fragment = hash.strip_prefix('#').unwrap_or(&hash);
+        TabEntry { number, link: (!fragment.is_empty()).then(|| fragment.to_owned()) }
+    }
+
+    fn replace_entry(&self, entry: &TabEntry) {
+        let Some(location) = window().map(|window| window.location()) else { return };
+        if let (Some(history), Ok(path), Ok(query)) = (history(), location.pathname(), location.search()) {
+            let hash = entry.link.as_ref().map(|link| format!("#{link}")).unwrap_or_default();
+            let state = entry.number.as_deref().map_or(JsValue::NULL, JsValue::from);
+            let _ = history.replace_state_with_url(&state, "", Some(&format!("{path}{query}{hash}")));
+        }
+    }
+
+    fn push_entry(&self) {
+        if let Some(history) = history() {
+            let _ = history.push_state(&JsValue::NULL, "");
+        }
+        self.replace_entry(&TabEntry::default());
+    }
+
+    fn unix_milliseconds(&self) -> u64 {
+        now() as u64
+    }
+}
+
+fn open(area: Area) -> Option<web_sys::Storage> {
+    match area {
+        Area::Local => window()?.local_storage().ok()?,
+        Area::Tab => window()?.session_storage().ok()?,
+    }
+}
+
+fn history() -> Option<History> {
+    window()?.history().ok()
+}

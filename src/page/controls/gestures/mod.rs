@@ -1,0 +1,133 @@
+//! Pointer gestures on the stages and the diagram.
+//!
+//! `pointer` follows a press until its release and passes it to a `pull` on a message, a `lasso` or a `pan` of the
+//! diagram. `hover` shows the sentences from `cause`, and `feedback` draws over the page. The listeners are global and
+//! find their subject by its `data-pick`, so gestures add no work to rendering. All points are in viewport pixels.
+
+mod cause;
+mod feedback;
+mod hover;
+mod lasso;
+mod pan;
+mod pointer;
+mod pull;
+
+use self::feedback::{Feedback, Overlay};
+use crate::drawing::stage::geometry::Point;
+use crate::engine::node::NodeId;
+use crate::engine::sim::Command;
+use crate::i18n::Lang;
+use crate::i18n::naming::refusal_text;
+use crate::page::browser::platform::{self, Listener};
+use crate::page::effects::RunController;
+use crate::page::state::DisplayedRun;
+use std::cell::Cell;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct GesturesProps {
+    pub playground: RunController,
+    pub lang: Lang,
+    /// Whether the diagram shows the comparison run.
+    pub looks_beside: bool,
+}
+
+#[component]
+pub fn Gestures(props: &GesturesProps) -> Html {
+    let feedback = use_state(|| None::<Rc<Feedback>>);
+    let context = use_memo((), |()| GestureContext {
+        playground: props.playground.clone(),
+        lang: Cell::default(),
+        looks_beside: Cell::default(),
+        feedback: feedback.setter(),
+    });
+    let _listeners = use_memo((), |()| listen_once_loaded(context.clone()));
+    context.lang.set(props.lang);
+    context.looks_beside.set(props.looks_beside);
+    (*feedback).clone().map(overlay).unwrap_or_default()
+}
+
+/// Listens until the result is dropped. Listening before the second WebAssembly file has loaded would block the page as
+/// soon as the mouse moves.
+fn listen_once_loaded(context: Rc<GestureContext>) -> Rc<Cell<Vec<Listener>>> {
+    let listeners = Rc::new(Cell::new(Vec::new()));
+    let slot = listeners.clone();
+    platform::after_background_load(move || {
+        slot.set(hover::listen(&context).into_iter().chain(pointer::listen(&context)).flatten().collect());
+    });
+    listeners
+}
+
+#[inline(never)]
+fn overlay(feedback: Rc<Feedback>) -> Html {
+    html! { <Overlay {feedback} /> }
+}
+
+/// The state that all gestures share.
+struct GestureContext {
+    playground: RunController,
+    lang: Cell<Lang>,
+    looks_beside: Cell<bool>,
+    feedback: UseStateSetter<Option<Rc<Feedback>>>,
+}
+
+impl GestureContext {
+    fn show(&self, feedback: Option<Feedback>) {
+        self.feedback.set(feedback.map(Rc::new));
+    }
+
+    fn is_in_comparison(&self, element: &Element) -> bool {
+        closest(element, "#stage-beside").is_some()
+            || (self.looks_beside.get() && closest(element, ".spacetime").is_some())
+    }
+
+    /// Returns the run that `element` depicts.
+    fn run_of(&self, element: &Element) -> Rc<DisplayedRun> {
+        let shown = self.playground.shown();
+        let beside = shown.beside.as_ref().filter(|_| self.is_in_comparison(element));
+        beside.map(|beside| beside.shown.clone()).unwrap_or(shown)
+    }
+
+    /// Returns feedback that announces `command` with `text`, or that explains why the run would refuse it.
+    fn offer(&self, at: Point, command: Command, text: String) -> Feedback {
+        match self.playground.read(|session| session.refusal(&command)) {
+            Some(error) => Feedback::tip(at, refusal_text(self.lang.get(), &error)),
+            None => Feedback { command: Some(command), ..Feedback::tip(at, text) },
+        }
+    }
+}
+
+/// Calls `handler` for each event of this kind, before any element sees it.
+fn capture<S: 'static, E: JsCast + 'static>(
+    state: &Rc<S>,
+    kind: &'static str,
+    handler: fn(&Rc<S>, &E),
+) -> Option<Listener> {
+    let state = state.clone();
+    Listener::capturing(kind, move |event| handler(&state, event.unchecked_ref()))
+}
+
+fn closest(element: &Element, selectors: &str) -> Option<Element> {
+    element.closest(selectors).ok().flatten()
+}
+
+fn target_within(event: &Event, selectors: &str) -> Option<Element> {
+    closest(&event.target_dyn_into::<Element>()?, selectors)
+}
+
+fn position(event: &MouseEvent) -> Point {
+    Point::new(event.client_x().into(), event.client_y().into())
+}
+
+/// Returns the centre and radius of a round element.
+fn circle_of(element: &Element) -> (Point, f64) {
+    let area = element.get_bounding_client_rect();
+    (Point::new(area.x() + area.width() / 2.0, area.y() + area.height() / 2.0), area.width() / 2.0)
+}
+
+fn node_circle(stage: &Element, node: NodeId) -> Option<(Point, f64)> {
+    Some(circle_of(&stage.query_selector(&format!(".node [data-pick={node}]")).ok()??))
+}

@@ -1,0 +1,65 @@
+//! The button that copies a learner's work as a link for the teacher.
+
+use crate::i18n::Lang;
+use crate::i18n::course::QuestionWords;
+use crate::page::browser::platform;
+use crate::page::effects::RunController;
+use crate::session::Session;
+use web_sys::HtmlInputElement;
+use yew::{Callback, FocusEvent, Html, Properties, TargetCast, component, html, use_state};
+
+pub enum HandInOutcome {
+    Copied(String),
+    /// The browser refused access to the clipboard.
+    NotCopied(String),
+    TooLarge,
+}
+
+impl HandInOutcome {
+    pub fn text(&self, lang: Lang) -> &'static str {
+        let words = QuestionWords::of(lang);
+        match self {
+            Self::Copied(_) => words.copied,
+            Self::NotCopied(_) => words.not_copied,
+            Self::TooLarge => words.too_large,
+        }
+    }
+
+    /// Renders the link for copying by hand.
+    pub fn field(&self, lang: Lang) -> Html {
+        let (Self::Copied(link) | Self::NotCopied(link)) = self else { return Html::default() };
+        let onfocus = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
+        html! { <input type="text" readonly=true aria-label={QuestionWords::of(lang).link} value={link.clone()} {onfocus} /> }
+    }
+}
+
+/// Copies the link to hand in.
+pub fn copy_link(playground: &RunController, report: Callback<HandInOutcome>) {
+    let Ok(fragment) = playground.read(Session::hand_in) else { return report.emit(HandInOutcome::TooLarge) };
+    let link = format!("{}#{fragment}", platform::full_page_url());
+    platform::copy(&link.clone(), move |copied| {
+        report.emit(if copied { HandInOutcome::Copied(link) } else { HandInOutcome::NotCopied(link) });
+    });
+}
+
+#[derive(Properties, PartialEq)]
+pub struct HandInProps {
+    pub playground: RunController,
+    pub lang: Lang,
+}
+
+#[component]
+pub fn HandIn(props: &HandInProps) -> Html {
+    let words = QuestionWords::of(props.lang);
+    let outcome = use_state(|| None::<HandInOutcome>);
+    let setter = outcome.setter();
+    let report = Callback::from(move |outcome| setter.set(Some(outcome)));
+    let onclick = props.playground.callback(move |playground| copy_link(playground, report.clone()));
+    html! {
+        <div class="hand-in">
+            <button type="button" class="button primary" {onclick}>{words.hand_in}</button>
+            <span class="dim" role="status">{(*outcome).as_ref().map_or(words.hand_in_about, |it| it.text(props.lang))}</span>
+            {(*outcome).as_ref().map(|it| it.field(props.lang))}
+        </div>
+    }
+}

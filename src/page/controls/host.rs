@@ -1,0 +1,150 @@
+//! Connects an embedded page to its host page. `frame.js` handles the host's messages and checks their sender. This
+//! module talks to `frame.js` in lines of text, each a keyword followed by tab-separated arguments.
+
+use super::visible::use_pause_when_hidden;
+use crate::engine::node::Slot;
+use crate::engine::sim::Moment;
+use crate::i18n::Lang;
+use crate::page::browser::platform::{self, Listener};
+use crate::page::effects::RunController;
+use crate::page::state::run::open_link;
+use crate::page::state::{DisplayedRun, PageAction, RunAction, Theme};
+use crate::scenario::{parse, parse_moment};
+use crate::session::Session;
+use js_sys::Reflect;
+use std::cell::RefCell;
+use std::fmt::Display;
+use std::rc::Rc;
+use web_sys::Event;
+use yew::{Html, Properties, component, use_effect_with, use_mut_ref};
+
+/// The DOM event that carries a host request from `frame.js`.
+const REQUEST_EVENT: &str = "paxos-asked";
+
+/// After a jump over more events than this, the host gets only the new position.
+const MAX_REPORTED_EVENTS: usize = 1_000;
+
+#[derive(Properties, PartialEq)]
+pub struct HostProps {
+    pub playground: RunController,
+    pub shown: Rc<DisplayedRun>,
+    pub playing: bool,
+    /// Whether to start playing as soon as the frame is visible.
+    pub autoplay: bool,
+}
+
+/// Executes the host's requests and reports changes to it. Renders nothing.
+#[component]
+pub fn Host(props: &HostProps) -> Html {
+    use_pause_when_hidden(&props.playground, props.autoplay);
+    let reported = use_mut_ref(|| Cursor::of(&props.shown));
+    // The start of the run that the host loaded last. Later requests may move on before a slow page draws that run.
+    let loaded = use_mut_ref(|| Cursor::of(&props.shown));
+    use_effect_with(props.playground.clone(), {
+        let (playground, loaded) = (props.playground.clone(), loaded.clone());
+        move |_| {
+            let listener = listen_to_host(playground, loaded);
+            send_to_host("here", &[]);
+            move || drop(listener)
+        }
+    });
+    use_effect_with((props.shown.clone(), props.playing), move |(shown, playing)| {
+        let earlier = [reported.replace(Cursor::of(shown)), *loaded.borrow()];
+        report_position(shown, *playing);
+        if let Some(since) = earlier.iter().find(|cursor| cursor.run == shown.facts.run) {
+            report_events(shown, since.position);
+        }
+    });
+    Html::default()
+}
+
+/// A position in one of the runs that the page has opened.
+#[derive(Clone, Copy)]
+struct Cursor {
+    run: u32,
+    position: usize,
+}
+
+impl Cursor {
+    fn of(shown: &DisplayedRun) -> Self {
+        Cursor { run: shown.facts.run, position: shown.view.position }
+    }
+}
+
+/// Executes the host's requests, and records in `loaded` where each new run starts.
+fn listen_to_host(playground: RunController, loaded: Rc<RefCell<Cursor>>) -> Option<Listener> {
+    let on_request = move |event: Event| {
+        let detail = Reflect::get(&event, &"detail".into()).ok().and_then(|detail| detail.as_string());
+        let run = playground.shown().facts.run;
+        handle_request(&playground, &detail.unwrap_or_default());
+        let cursor = Cursor::of(&playground.shown());
+        if cursor.run != run {
+            loaded.replace(cursor);
+        }
+    };
+    platform::root().map(|root| Listener::new(&root, REQUEST_EVENT, on_request))
+}
+
+fn send_to_host(word: &str, rest: &[&dyn Display]) {
+    let line = rest.iter().fold(word.to_owned(), |line, part| format!("{line}\t{part}"));
+    platform::call_boot("paxosTell", &line);
+}
+
+fn report_position(shown: &DisplayedRun, playing: bool) {
+    let view = &shown.view;
+    let Moment { tick, .. } = view.moment;
+    send_to_host("moved", &[&view.moment, &tick, &view.position, &view.event_count, &playing]);
+}
+
+/// Reports the decisions and violations between position `since` and the cursor.
+fn report_events(shown: &DisplayedRun, since: usize) {
+    let now = shown.view.position;
+    if now <= since || now - since > MAX_REPORTED_EVENTS {
+        return;
+    }
+    let keeps_log = shown.view.log.is_some();
+    shown.history.read(|history| {
+        for event in (since..now).filter_map(|index| history.event(index)) {
+            for (slot, vote) in &event.newly_chosen {
+                send_to_host("decided", &[&slot_text(*slot, keeps_log), &event.moment, &vote.value]);
+            }
+            for property in &event.newly_broken {
+                send_to_host("broken", &[&property.word(), &event.moment]);
+            }
+        }
+    });
+}
+
+/// Formats a slot number. Returns an empty string if the protocol has no log.
+fn slot_text(slot: Slot, keeps_log: bool) -> String {
+    if keeps_log { slot.to_string() } else { String::new() }
+}
+
+fn handle_request(playground: &RunController, line: &str) {
+    let (word, rest) = line.split_once('\t').unwrap_or((line, ""));
+    match word {
+        "play" => playground.play(),
+        "pause" => playground.pause(),
+        "step" => playground.step(),
+        "back" => playground.step_back(),
+        "go" => match parse_moment(rest) {
+            Ok(moment) if rest.contains('+') => playground.seek(moment),
+            Ok(moment) => playground.seek(Moment::after_tick(moment.tick)),
+            Err(error) => send_to_host("failed", &[&"moment", &"", &"", &error.problem]),
+        },
+        "theme" => Theme::from_word(rest).into_iter().for_each(|theme| playground.dispatch(PageAction::Theme(theme))),
+        "language" => Lang::from_tag(rest).into_iter().for_each(|lang| playground.dispatch(PageAction::Lang(lang))),
+        "scenario" => match parse(rest) {
+            Ok(scenario) => playground.dispatch(RunAction::Load(Box::new(Session::new(scenario)))),
+            Err(error) => send_to_host("failed", &[&"scenario", &error.line, &error.column, &error.problem]),
+        },
+        "link" => match open_link(rest, false) {
+            (Some(session), _) => playground.dispatch(RunAction::Load(Box::new(session))),
+            (None, problem) => {
+                let error = problem.and_then(|problem| problem.error);
+                send_to_host("failed", &[&"link", &"", &"", &error.map(|error| error.to_string()).unwrap_or_default()]);
+            }
+        },
+        _ => {}
+    }
+}

@@ -1,0 +1,14 @@
+//! The components that act on the open run or report on it. They work the same on every screen.
+
+pub mod announcer;
+pub mod dropped;
+pub mod gestures;
+pub mod hand_in;
+pub mod host;
+pub mod lab;
+pub mod notice;
+pub mod section_nav;
+pub mod transport;
+pub mod verdict;
+mod visible;
+pub mod whole_page;

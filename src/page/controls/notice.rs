@@ -1,0 +1,132 @@
+//! Temporary notices, such as the reason for a refused command. Those that ask for a response stay longer.
+
+use super::dropped::MAX_FILE_MEGABYTES;
+use super::lab::lab_sentences;
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::gestures::GestureWords;
+use crate::i18n::naming::{command_name, refusal_text};
+use crate::i18n::panels::PanelWords;
+use crate::i18n::shell::{ShellLabels, bilingual};
+use crate::i18n::storage::StorageWords;
+use crate::page::browser::platform::{self, Timeout};
+use crate::page::effects::RunController;
+use crate::page::state::storage::StorageError;
+use crate::page::state::{Dialog, DisplayedRun, DroppedFileError, Notice, PageAction, SaveProblem};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::measure::use_size;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
+use yew::{Callback, Html, Properties, component, html, use_effect_with, use_node_ref};
+
+/// How long a notice stays visible. This is enough to read two lines.
+const SHOWN_MILLISECONDS: i32 = 7_000;
+/// How long a notice stays visible if it asks for a response.
+const ANSWERABLE_MILLISECONDS: i32 = 20_000;
+
+#[derive(Properties, PartialEq)]
+pub struct NoticeProps {
+    pub playground: RunController,
+    /// The current notice and its serial number.
+    pub notice: Option<(u32, Notice)>,
+    pub lang: Lang,
+    /// The notice for the end of the run.
+    pub end: Html,
+}
+
+/// Renders the end-of-run notice and the temporary one. The announcer reads the latter to screen readers.
+#[component]
+pub fn Notices(props: &NoticeProps) -> Html {
+    let root = use_node_ref();
+    let size = use_size(&root);
+    use_effect_with(size, |size| reserve_height(size.map_or(0.0, |(_, height)| height)));
+    use_effect_with((props.notice.clone(), props.playground.clone()), |(notice, playground)| {
+        let timeout = notice.as_ref().and_then(|(number, notice)| {
+            let (number, playground) = (*number, playground.clone());
+            let long = matches!(notice, Notice::Opened | Notice::Checked | Notice::NotKept(_));
+            let milliseconds = if long { ANSWERABLE_MILLISECONDS } else { SHOWN_MILLISECONDS };
+            Timeout::new(milliseconds, move || playground.dispatch(PageAction::Dismiss(number)))
+        });
+        move || drop(timeout)
+    });
+    let temporary = props.notice.as_ref().map(|(number, notice)| render_notice(props, *number, notice));
+    html! { <div class="notices" ref={root}>{props.end.clone()}{temporary}</div> }
+}
+
+/// Tells the style sheet how much space to reserve, so that the notices do not cover the explanation.
+fn reserve_height(pixels: f64) {
+    if let Some(root) = platform::root().and_then(|root| root.dyn_into::<HtmlElement>().ok()) {
+        let _ = root.style().set_property("--notices-height", &format!("{pixels}px"));
+    }
+}
+
+fn render_notice(props: &NoticeProps, number: u32, notice: &Notice) -> Html {
+    let words = ShellLabels::of(props.lang);
+    let panels = PanelWords::of(props.lang);
+    let dismiss = {
+        let (number, playground) = (number, props.playground.clone());
+        Callback::from(move |_| playground.dispatch(PageAction::Dismiss(number)))
+    };
+    let go_back = {
+        let playground = props.playground.clone();
+        Callback::from(move |_| playground.back_to_previous())
+    };
+    let undo = {
+        let playground = props.playground.clone();
+        Callback::from(move |_| playground.undo())
+    };
+    let see_checks = {
+        let playground = props.playground.clone();
+        Callback::from(move |_| playground.open_dialog(Dialog::Check))
+    };
+    html! {
+        <div class="notice" key={number}>
+            <p>{notice_text(props.lang, notice, &props.playground.shown())}</p>
+            if *notice == Notice::Opened && props.playground.has_previous() {
+                <button type="button" class="button" onclick={go_back}>{panels.go_back}</button>
+            }
+            if matches!(notice, Notice::Gestured { .. }) {
+                <button type="button" class="button" onclick={undo}>{GestureWords::of(props.lang).undo}</button>
+            }
+            if *notice == Notice::Checked {
+                <button type="button" class="button" aria-haspopup="dialog" onclick={see_checks}>{panels.see_checks}</button>
+            }
+            <button type="button" class="button icon-button quiet" aria-label={words.dismiss} title={words.dismiss}
+                onclick={dismiss}>{icon(Icon::Close)}</button>
+        </div>
+    }
+}
+
+pub fn notice_text(lang: Lang, notice: &Notice, shown: &DisplayedRun) -> String {
+    let words = ShellLabels::of(lang);
+    let panels = PanelWords::of(lang);
+    match notice {
+        Notice::Refused(error) => refusal_text(lang, error),
+        Notice::Undone(command) => fill(panels.undone, &[("command", &command_name(lang, command))]),
+        Notice::Redone(command) => fill(panels.redone, &[("command", &command_name(lang, command))]),
+        Notice::Gestured { command, branched } => {
+            let done = fill(GestureWords::of(lang).done, &[("command", &command_name(lang, command))]);
+            if *branched { [&done, panels.branched].join(lang.pick(" ", "")) } else { done }
+        }
+        Notice::LinkCopied(moment) => fill(GestureWords::of(lang).link_copied, &[("moment", moment)]),
+        Notice::Checked => panels.checked.to_owned(),
+        Notice::Branched => panels.branched.to_owned(),
+        Notice::NothingDue => panels.nothing_due.to_owned(),
+        Notice::NothingCommanded => panels.nothing_commanded.to_owned(),
+        Notice::Opened => {
+            let title = bilingual(lang, &shown.facts.title).unwrap_or(words.untitled);
+            let mut sentences = vec![fill(panels.opened, &[("title", &title)])];
+            sentences.extend(lab_sentences(lang, &shown.view));
+            sentences.join(lang.pick(" ", ""))
+        }
+        Notice::FileRefused(DroppedFileError::Several) => panels.file_several.to_owned(),
+        Notice::FileRefused(DroppedFileError::TooLarge) => {
+            fill(panels.file_too_large, &[("count", &MAX_FILE_MEGABYTES)])
+        }
+        Notice::FileRefused(DroppedFileError::NoText | DroppedFileError::Packed) => panels.file_no_text.to_owned(),
+        Notice::NotKept(SaveProblem::OnlyHere) => StorageWords::of(lang).only_here.to_owned(),
+        Notice::NotKept(SaveProblem::Browser(StorageError::NoStorage)) => panels.not_kept_browser.to_owned(),
+        Notice::NotKept(SaveProblem::Browser(StorageError::Full)) => panels.not_kept_full.to_owned(),
+        Notice::NotKept(SaveProblem::TooLarge) => panels.not_kept_large.to_owned(),
+    }
+}

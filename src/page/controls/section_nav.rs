@@ -1,0 +1,28 @@
+//! The sticky navigation bar of the single-column layout. It scrolls to the stage, the "Why" panel or the diagram.
+
+use crate::i18n::shell::ShellLabels;
+use crate::page::browser::platform;
+use crate::page::effects::RunController;
+use crate::page::state::Dialog;
+use yew::{Callback, Html, MouseEvent, html};
+
+/// Renders the bar. `with_dialogs` adds the Check and bug lab buttons, which do not fit in a narrow header.
+pub fn section_nav(playground: &RunController, words: &ShellLabels, with_dialogs: bool) -> Html {
+    let scroll_to = |id: &'static str| Callback::from(move |_: MouseEvent| platform::bring_into_view(id));
+    let opens = |dialog: Dialog| {
+        let playground = playground.clone();
+        Callback::from(move |_: MouseEvent| playground.open_dialog(dialog.clone()))
+    };
+    let button = |name: &'static str, onclick| html! { <button type="button" class="jump" {onclick}>{name}</button> };
+    html! {
+        <nav class="jumps" aria-label={words.jumps}>
+            {button(words.stage, scroll_to("stage"))}
+            {button(words.why_short, scroll_to("why"))}
+            {button(words.diagram_short, scroll_to("diagram"))}
+            if with_dialogs {
+                {button(words.check, opens(Dialog::Check))}
+                {button(words.lab, opens(Dialog::Lab))}
+            }
+        </nav>
+    }
+}

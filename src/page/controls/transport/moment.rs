@@ -1,0 +1,41 @@
+//! The time display and its menu.
+
+use super::TransportProps;
+use super::readout::Readout;
+use crate::i18n::Lang;
+use crate::i18n::gestures::{GestureWords, MomentLabels};
+use crate::page::browser::platform;
+use crate::page::effects::RunController;
+use crate::page::state::{Dialog, Notice};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::menu::{Menu, MenuPanel};
+use yew::{Html, html};
+
+/// Renders the time. The menu's button lies over the time instead of around it, so screen readers still read the time.
+pub fn moment(props: &TransportProps) -> Html {
+    let (playground, lang) = (props.playground.clone(), props.lang);
+    html! {
+        <div class="readout">
+            <Readout clock={props.playground.clock()} shown={props.shown.clone()} playing={props.playing} {lang} />
+            <Menu id="moment" name={MomentLabels::of(lang).menu} face={icon(Icon::Down)} upwards=true
+                panel={MenuPanel::new(move || panel(playground.clone(), lang))} />
+        </div>
+    }
+}
+
+#[inline(never)]
+fn panel(playground: RunController, lang: Lang) -> Html {
+    let onclick = move |_| copy_link(playground.clone());
+    html! { <button type="button" class="menu-item" data-closes="" {onclick}>{GestureWords::of(lang).copy_link}</button> }
+}
+
+/// Falls back to the Share dialog, which explains an oversized run and lets the user copy by hand.
+fn copy_link(playground: RunController) {
+    playground.pause();
+    let Ok(link) = playground.link(false, true) else { return playground.open_dialog(Dialog::Share) };
+    let moment = playground.shown().view.moment;
+    platform::copy(&format!("{}#{link}", platform::full_page_url()), move |copied| match copied {
+        true => playground.notify(Notice::LinkCopied(moment)),
+        false => playground.open_dialog(Dialog::Share),
+    });
+}

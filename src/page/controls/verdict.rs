@@ -1,0 +1,84 @@
+//! Reports violated properties, failed expectations and flawed questions outside the dialogs.
+
+use crate::engine::world::Property;
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::shell::ShellLabels;
+use crate::i18n::verdict::VerdictWords;
+use crate::page::effects::RunController;
+use crate::page::state::{Dialog, DisplayedRun, PageState};
+use crate::page::widgets::icons::{Icon, icon};
+use yew::{Callback, Html, MouseEvent, classes, html};
+
+/// Returns the most important property violated up to the cursor.
+pub fn first_broken(shown: &DisplayedRun) -> Option<Property> {
+    let view = &shown.view;
+    let was_broken = |property| shown.history.read(|history| history.broken_at(property, view.position)).is_some();
+    let broken = view.properties.iter().find(|status| status.breach.is_some() || was_broken(status.property));
+    broken.map(|status| status.property)
+}
+
+/// Returns whether every property has held up to the cursor, and the verdict's text.
+pub fn of_run(shown: &DisplayedRun, lang: Lang) -> (bool, String) {
+    ShellLabels::of(lang).verdict_on(first_broken(shown), &shown.view, lang)
+}
+
+/// Returns one verdict for both runs. It is the comparison run's verdict if there is such a run and the main run is
+/// free of violations. Otherwise it is the main run's.
+#[inline(never)]
+pub fn of_both_runs(shown: &DisplayedRun, lang: Lang) -> (bool, String) {
+    let beside = shown.beside.as_ref().filter(|_| first_broken(shown).is_none());
+    of_run(beside.map_or(shown, |beside| &beside.shown), lang)
+}
+
+/// Renders the alerts above the caption. The style sheet hides the violation alert when the header already shows the
+/// verdict.
+#[inline(never)]
+pub fn alerts(playground: &RunController, page: &PageState) -> Html {
+    let (words, shown, tally) = (VerdictWords::of(page.lang), &page.shown, page.tally());
+    let row = |class, text: String, dialog| {
+        html! {
+            <div class={classes!("alert", class)} role="status">
+                <button type="button" aria-haspopup="dialog" onclick={opens(playground, dialog)}>
+                    {icon(Icon::Warning)}<span>{text}</span>{" "}<u>{words.details}</u>
+                </button>
+            </div>
+        }
+    };
+    let (holds, verdict) = of_run(shown, page.lang);
+    let (class, failing) = match shown.status.is_changed() {
+        true => ("alert-changed", words.failing_changed),
+        false => ("alert-failed", words.failing),
+    };
+    html! {
+        <div class="alerts">
+            // With a comparison run, each stage shows its own verdict.
+            if !holds && shown.beside.is_none() {
+                {row("alert-broken", verdict, Dialog::Properties)}
+            }
+            if tally.failed > 0 {
+                {row(class, fill(failing, &[("count", &tally.failed)]), Dialog::Expectations)}
+            }
+            if !page.flaws.is_empty() {
+                {row("alert-failed", fill(words.flawed, &[("count", &page.flaws.len())]), Dialog::Flaws)}
+            }
+        </div>
+    }
+}
+
+/// Renders the button that opens the list of expectations.
+#[inline(never)]
+pub fn tally_button(playground: &RunController, page: &PageState) -> Html {
+    let tally = page.tally();
+    let text = VerdictWords::of(page.lang).tally;
+    html! {
+        <button type="button" class="tally" aria-haspopup="dialog" onclick={opens(playground, Dialog::Expectations)}>
+            {fill(text, &[("met", &tally.met), ("failed", &tally.failed), ("open", &tally.open())])}
+        </button>
+    }
+}
+
+fn opens(playground: &RunController, dialog: Dialog) -> Callback<MouseEvent> {
+    let playground = playground.clone();
+    Callback::from(move |_| playground.open_dialog(dialog.clone()))
+}

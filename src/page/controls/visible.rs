@@ -1,0 +1,45 @@
+//! Pauses an embedded page while it is scrolled out of view or on a hidden slide, and resumes it when it reappears.
+
+use crate::page::browser::platform;
+use crate::page::effects::RunController;
+use js_sys::Array;
+use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
+use web_sys::{IntersectionObserver, IntersectionObserverEntry};
+use yew::{hook, use_effect_with};
+
+type VisibilityCallback = Closure<dyn FnMut(Array)>;
+
+/// Pauses playback while the page is out of view. If `autoplay` is true, playback also starts when the page first
+/// appears, unless the user prefers reduced motion.
+#[hook]
+pub fn use_pause_when_hidden(playground: &RunController, autoplay: bool) {
+    use_effect_with(playground.clone(), move |playground| {
+        let observing = observe(playground.clone(), autoplay && !platform::prefers_reduced_motion());
+        move || {
+            if let Some((observer, on_change)) = observing {
+                observer.disconnect();
+                drop(on_change);
+            }
+        }
+    });
+}
+
+fn observe(
+    playground: RunController,
+    mut play_when_visible: bool,
+) -> Option<(IntersectionObserver, VisibilityCallback)> {
+    let on_change = VisibilityCallback::new(move |entries: Array| {
+        // The entries are in time order, so the last one is current.
+        let Ok(entry) = entries.pop().dyn_into::<IntersectionObserverEntry>() else { return };
+        if !entry.is_intersecting() {
+            play_when_visible |= playground.is_playing();
+            playground.pause();
+        } else if std::mem::take(&mut play_when_visible) {
+            playground.play();
+        }
+    });
+    let observer = IntersectionObserver::new(on_change.as_ref().unchecked_ref()).ok()?;
+    observer.observe(&platform::root()?);
+    Some((observer, on_change))
+}

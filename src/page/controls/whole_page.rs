@@ -1,0 +1,43 @@
+//! The link from an embedded page to the full playground.
+
+use crate::i18n::Lang;
+use crate::i18n::shell::ShellLabels;
+use crate::page::browser::platform;
+use crate::page::effects::RunController;
+use web_sys::HtmlAnchorElement;
+use yew::{Callback, Html, NodeRef, Properties, component, html, use_node_ref};
+
+#[derive(Properties, PartialEq)]
+pub struct WholePageProps {
+    pub playground: RunController,
+    pub lang: Lang,
+}
+
+/// Opens the embedded run at the current moment in a new tab.
+#[component]
+pub fn WholePageLink(props: &WholePageProps) -> Html {
+    let words = ShellLabels::of(props.lang);
+    let link = use_node_ref();
+    let (on_press, on_menu, on_click) = (
+        update_href(&props.playground, &link),
+        update_href(&props.playground, &link),
+        update_href(&props.playground, &link),
+    );
+    html! {
+        <a ref={link} class="whole-page-link" href={platform::full_page_url()} target="_blank" rel="noopener"
+            onpointerdown={on_press} oncontextmenu={on_menu} onclick={on_click}>
+            {words.open_in_playground}<span class="visually-hidden">{" "}{words.opens_new_tab}</span>
+        </a>
+    }
+}
+
+/// Returns a handler that updates the `href` on demand, because encoding the run after every event is too slow.
+/// `pointerdown` covers mouse buttons and dragging, `contextmenu` covers copying, and `click` covers the keyboard.
+fn update_href<Event>(playground: &RunController, link: &NodeRef) -> Callback<Event> {
+    let (playground, link) = (playground.clone(), link.clone());
+    Callback::from(move |_| {
+        if let (Some(link), Ok(hash)) = (link.cast::<HtmlAnchorElement>(), playground.link(true, true)) {
+            link.set_href(&format!("{}#{hash}", platform::full_page_url()));
+        }
+    })
+}

@@ -1,0 +1,56 @@
+//! The hooks through which a root component gets the state and applies it to the document.
+
+use super::RunController;
+use crate::i18n::Lang;
+use crate::page::browser::platform::{self, Listener};
+use crate::page::state::embed::Embed;
+use crate::page::state::{PageState, RouteAction, Theme};
+use yew::{UseStateHandle, hook, use_effect_with, use_memo, use_state_eq};
+
+/// Starts the page's state. The component renders again whenever the [`PageState`] changes.
+#[hook]
+pub fn use_playground(embed: Option<Embed>) -> (RunController, UseStateHandle<PageState>) {
+    let playground = (*use_memo((), |()| RunController::start(embed))).clone();
+    let page = use_state_eq(|| playground.page());
+    playground.0.root.get_or_init(|| page.setter());
+    use_effect_with(playground.clone(), |playground| {
+        let listeners = listen_to_tab(playground);
+        move || drop(listeners)
+    });
+    use_appearance(page.lang, page.theme);
+    (playground, page)
+}
+
+/// Applies the language and the theme to the document.
+#[hook]
+pub fn use_appearance(lang: Lang, theme: Theme) {
+    use_effect_with(lang, |lang| platform::set_page_language(lang.tag()));
+    use_effect_with(theme, |theme| platform::set_page_theme((*theme != Theme::Auto).then(|| theme.word())));
+}
+
+fn listen_to_tab(playground: &RunController) -> Option<[Listener; 4]> {
+    let (window, document) = platform::window().zip(platform::document())?;
+    let calls = |act: fn(&RunController)| {
+        let playground = playground.clone();
+        move |_| act(&playground)
+    };
+    Some([
+        Listener::new(&window, "pagehide", calls(on_leave)),
+        // The browser may discard a hidden tab without another event.
+        Listener::new(&document, "visibilitychange", calls(on_leave)),
+        Listener::new(&window, "popstate", calls(on_navigation)),
+        Listener::new(&window, "hashchange", calls(on_navigation)),
+    ])
+}
+
+fn on_leave(playground: &RunController) {
+    // The code that handles actions may not be loaded yet, and a page that is closing must not wait for it.
+    if playground.0.state.borrow().needs_saving() {
+        playground.dispatch(RouteAction::Leaving);
+    }
+}
+
+fn on_navigation(playground: &RunController) {
+    let visit = playground.0.store.borrow().visit();
+    playground.dispatch(RouteAction::Navigated(visit));
+}

@@ -1,0 +1,67 @@
+//! Plays a copy of a newly opened run in the background, to report failing expectations and flawed questions
+//! before the user reaches them.
+
+use super::RunController;
+use crate::page::browser::platform;
+use crate::page::state::model::Shared;
+use crate::page::state::{Departure, ExpectationCounts, Forecast, MAX_LOOK_AHEAD_EVENTS, PageAction};
+use crate::session::Session;
+use std::cell::Cell;
+use std::rc::Rc;
+
+/// How long to simulate before yielding to the browser. This is short enough to keep animations smooth.
+const SLICE_MILLISECONDS: f64 = 10.0;
+
+thread_local! {
+    /// The id of the run whose questions were reviewed last. The user's moves do not change their flaws.
+    static REVIEWED_RUN: Cell<Option<u32>> = const { Cell::new(None) };
+}
+
+/// Reviews a new run's questions. Looks ahead unless the user has changed the run or no expectations are left.
+#[inline(never)]
+pub fn start(playground: &RunController) {
+    let shown = playground.shown();
+    let status = shown.status;
+    // A mistake from the bug lab or an undone command changes the answers, which is not the author's fault.
+    let is_as_written = !matches!(status.departure, Some(Departure::Lab | Departure::Undone));
+    if REVIEWED_RUN.replace(Some(shown.facts.run)) != Some(shown.facts.run) && is_as_written {
+        review_soon(playground.clone(), shown.facts.run);
+    }
+    if !status.is_changed()
+        && playground.read(Session::has_lines_to_judge)
+        && shown.view.event_count < MAX_LOOK_AHEAD_EVENTS
+    {
+        resume_soon(playground.clone(), playground.read(Session::clone), status.history_version);
+    }
+}
+
+fn review_soon(playground: RunController, run: u32) {
+    platform::soon(move || {
+        if playground.shown().facts.run != run {
+            return;
+        }
+        let flaws = playground.read(|session| session.review().flaws);
+        if !flaws.is_empty() {
+            playground.dispatch(PageAction::Flaws(Rc::new(flaws)));
+        }
+    });
+}
+
+fn resume_soon(playground: RunController, mut copy: Session, history_version: u32) {
+    platform::soon(move || {
+        if playground.shown().status.history_version != history_version {
+            return;
+        }
+        let deadline = platform::now() + SLICE_MILLISECONDS;
+        while copy.has_lines_to_judge() && copy.history().event_count() < MAX_LOOK_AHEAD_EVENTS && copy.simulate_step()
+        {
+            if platform::now() > deadline {
+                return resume_soon(playground, copy, history_version);
+            }
+        }
+        let tally = ExpectationCounts::of(&copy);
+        if tally.failed > 0 {
+            playground.dispatch(PageAction::Forecast(Forecast { tally, session: Shared::new(copy) }));
+        }
+    });
+}

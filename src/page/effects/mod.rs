@@ -1,0 +1,133 @@
+//! Connects the state to the browser. [`RunController::dispatch`] passes an action to the state, performs the effects
+//! that come back, and hands the new [`PageState`] to the root component.
+//!
+//! `checker` and `look_ahead` run jobs in the background, which report through actions too.
+
+pub mod checker;
+pub mod hooks;
+pub mod look_ahead;
+mod queries;
+mod shorthands;
+
+use super::browser::clock::{DisplayClock, page_now};
+use super::browser::platform::{self, Timeout};
+use super::browser::storage::BrowserStorage;
+use super::state::embed::Embed;
+use super::state::playback::ClockSetting;
+use super::state::storage::Store;
+use super::state::storage::tab::TabEntry;
+use super::state::{Action, Conditions, Effect, PageState, PlaybackAction, Playground, Timer};
+use std::cell::{Cell, OnceCell, RefCell};
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
+use yew::{Callback, MouseEvent, UseStateSetter};
+
+/// The handle through which components send actions and read the run. It lives as long as the page.
+#[derive(Clone)]
+pub struct RunController(Rc<Runtime>);
+
+impl PartialEq for RunController {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+/// The state, and the browser's resources that its effects use.
+struct Runtime {
+    state: RefCell<Playground>,
+    store: RefCell<Store>,
+    clock: DisplayClock,
+    timers: RefCell<Vec<(Timer, Timeout)>>,
+    on_frame: OnceCell<Closure<dyn FnMut(f64)>>,
+    is_frame_requested: Cell<bool>,
+    root: OnceCell<UseStateSetter<PageState>>,
+}
+
+impl RunController {
+    fn start(embed: Option<Embed>) -> Self {
+        let store = Store::new(Box::new(BrowserStorage), embed);
+        let startup = store.startup(&platform::preferred_languages());
+        if startup.visit.entry != TabEntry::default() || startup.last.is_some() {
+            platform::load_second();
+        }
+        let (state, effects) = Playground::start(startup, conditions());
+        let controller = Self(Rc::new(Runtime {
+            state: RefCell::new(state),
+            store: RefCell::new(store),
+            clock: DisplayClock::default(),
+            timers: RefCell::default(),
+            on_frame: OnceCell::new(),
+            is_frame_requested: Cell::new(false),
+            root: OnceCell::new(),
+        }));
+        effects.into_iter().for_each(|effect| controller.perform(effect));
+        controller
+    }
+
+    pub fn dispatch(&self, action: impl Into<Action>) {
+        self.update(action.into());
+    }
+
+    /// Returns a click handler that calls `act`.
+    pub fn callback(&self, act: impl Fn(&Self) + 'static) -> Callback<MouseEvent> {
+        let playground = self.clone();
+        Callback::from(move |_| act(&playground))
+    }
+
+    fn update(&self, action: Action) {
+        let effects = self.0.state.borrow_mut().update(action, conditions());
+        effects.into_iter().for_each(|effect| self.perform(effect));
+        if let Some(root) = self.0.root.get() {
+            root.set(self.page());
+        }
+    }
+
+    fn perform(&self, effect: Effect) {
+        match effect {
+            Effect::SetClock(ClockSetting::Still(tick)) => self.0.clock.turn(tick),
+            Effect::SetClock(ClockSetting::Running(flow)) => self.0.clock.flow(flow),
+            Effect::Paint => self.0.clock.settle(),
+            Effect::RequestFrame => self.request_frame(),
+            Effect::StartTimer(timer, milliseconds) => self.start_timer(timer, milliseconds),
+            Effect::CancelTimer(timer) => self.cancel_timer(timer),
+            Effect::Store(request) => {
+                let answer = self.0.store.borrow_mut().perform(request);
+                if let Some(answer) = answer {
+                    self.dispatch(answer);
+                }
+            }
+            Effect::KeepForRescue(link) => platform::call_boot("paxosKeepLink", &link),
+            Effect::FocusStage => platform::focus("stage"),
+            Effect::ScrollToTop => platform::scroll_to_top(),
+        }
+    }
+
+    fn start_timer(&self, timer: Timer, milliseconds: f64) {
+        self.cancel_timer(timer);
+        let controller = self.clone();
+        let timeout = Timeout::new(milliseconds as i32, move || controller.update(Action::TimerFired(timer)));
+        self.0.timers.borrow_mut().extend(timeout.map(|timeout| (timer, timeout)));
+    }
+
+    fn cancel_timer(&self, timer: Timer) {
+        self.0.timers.borrow_mut().retain(|(running, _)| *running != timer);
+    }
+
+    fn request_frame(&self) {
+        let Some(window) = platform::window().filter(|_| !self.0.is_frame_requested.get()) else { return };
+        let on_frame = self.0.on_frame.get_or_init(|| {
+            let controller = self.clone();
+            Closure::new(move |now| {
+                controller.0.is_frame_requested.set(false);
+                controller.dispatch(PlaybackAction::Frame(now));
+            })
+        });
+        self.0.is_frame_requested.set(window.request_animation_frame(on_frame.as_ref().unchecked_ref()).is_ok());
+    }
+}
+
+fn conditions() -> Conditions {
+    let animates = !platform::is_hidden() && !platform::prefers_reduced_motion();
+    Conditions { now: page_now(), animates, stopwatch: platform::now }
+}

@@ -1,0 +1,38 @@
+//! Turns the text of a field into a request, for the console and a node's popover.
+
+use crate::engine::node::{NodeId, Value, ValueError};
+use crate::engine::sim::Command;
+use crate::i18n::Lang;
+use crate::i18n::actions::ActionLabels;
+use crate::i18n::fill::fill;
+use crate::i18n::naming::refusal_text;
+use crate::page::state::model::CommandValidator;
+use crate::protocols::ProtocolName;
+
+/// Validates a typed value. Submit handlers pass it the field's current text, because the last render may lag behind
+/// the keystrokes.
+#[derive(Clone)]
+pub struct ProposalReader {
+    pub node: NodeId,
+    /// Determines the maximum length of a value.
+    pub protocol: ProtocolName,
+    pub refusal: CommandValidator,
+    pub lang: Lang,
+}
+
+impl ProposalReader {
+    /// Returns the command or a localized error message.
+    pub fn read(&self, text: &str) -> Result<Command, String> {
+        let words = ActionLabels::of(self.lang);
+        let value = Value::up_to(self.protocol.longest_value(), text).map_err(|error| match error {
+            ValueError::Empty => words.value_empty.to_owned(),
+            ValueError::TooLong(most) => {
+                let length = fill(words.value_length, &[("count", &text.chars().count())]);
+                length + self.lang.pick(" ", "") + &fill(words.value_too_long, &[("count", &most)])
+            }
+            ValueError::Control(_) => words.value_control.to_owned(),
+        })?;
+        let command = Command::Propose { node: self.node, value, crash_after: None };
+        self.refusal.of(&command).map_or(Ok(command), |error| Err(refusal_text(self.lang, &error)))
+    }
+}

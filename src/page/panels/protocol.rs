@@ -1,0 +1,128 @@
+//! The hooks through which a protocol supplies its texts for dialogs and its panel below the stage.
+
+use super::stage::log::LogStrip;
+use crate::engine::node::{Slot, Variant};
+use crate::engine::sim::Command;
+use crate::i18n::Lang;
+use crate::i18n::actions::ActionLabels;
+use crate::i18n::check::CheckerWords;
+use crate::i18n::protocol::Names;
+use crate::page::state::DisplayedRun;
+use crate::page::state::model::{CommandValidator, HistoryHandle, Selection, Shared};
+use crate::protocols::{ProtocolName, with_protocol};
+use crate::scenario::Settings;
+use crate::session::value_colors::ValueColors;
+use crate::session::{CheckFrom, View};
+use yew::ContextProvider;
+use yew::{Callback, Html, Properties, html};
+
+/// A heading in the bug lab and the mistakes below it.
+pub(crate) type MistakeGroup = (&'static str, &'static [Variant]);
+
+/// Presents a protocol on the page. The defaults suit a replicated key-value store.
+///
+/// A protocol implements this trait in its own folder. If the protocol has a panel, the implementation lives with the
+/// panel, in a subfolder of the page.
+pub(crate) trait PageHooks: Names {
+    /// Groups the protocol's mistakes by topic. Each mistake must appear exactly once.
+    fn mistake_groups(lang: Lang) -> Vec<MistakeGroup>;
+
+    fn gallery_heading(lang: Lang) -> &'static str {
+        Self::title(lang)
+    }
+
+    /// Returns the label of the protocol's radio button in the dialog for a new run.
+    fn new_run_choice(lang: Lang) -> &'static str {
+        Self::title(lang)
+    }
+
+    /// Returns a note to show while that radio button is selected.
+    fn new_run_note(_lang: Lang) -> Option<&'static str> {
+        None
+    }
+
+    fn budget_words(lang: Lang) -> BudgetWords {
+        let words = CheckerWords::of(lang);
+        BudgetWords { ballots: words.ballots, summary: words.allowed, advice: words.next }
+    }
+
+    /// Returns a note for the check dialog about how the search models the protocol.
+    fn search_note(_settings: &Settings, _from: CheckFrom, _lang: Lang) -> Option<&'static str> {
+        None
+    }
+
+    /// Suggests the text of a client's request. `number` counts the run's requests from 1.
+    fn suggested_request(number: u32) -> String {
+        format!("x={number}")
+    }
+
+    /// Returns the label of the button that sends a request.
+    fn submit_label(lang: Lang) -> &'static str {
+        ActionLabels::of(lang).propose
+    }
+
+    /// Renders a strip above the stage that shows what the clients use the protocol for.
+    fn strip(_props: SubjectProps) -> Html {
+        Html::default()
+    }
+
+    /// Renders the panel below the stage, for a run that has a log.
+    fn panel(props: LogPanelProps) -> Html {
+        let LogPanelProps { view, rested, lang, different, .. } = props;
+        html! { <LogStrip {view} {rested} {lang} {different} /> }
+    }
+}
+
+/// A protocol's terms for the bounds of a search.
+pub(crate) struct BudgetWords {
+    /// The label of the field that limits ballots or elections.
+    pub ballots: &'static str,
+    /// The summary of the bounds, with `{ballots}`, `{crashes}` and `{wipes}`.
+    pub summary: &'static str,
+    /// The advice after a search that found no violation.
+    pub advice: &'static str,
+}
+
+pub(crate) fn budget_words(protocol: ProtocolName, lang: Lang) -> BudgetWords {
+    with_protocol!(protocol, P => P::budget_words(lang))
+}
+
+#[derive(Properties, PartialEq)]
+pub struct LogPanelProps {
+    pub view: Shared<View>,
+    /// A copy of `view` that updates with a short delay after a large jump.
+    pub rested: Shared<View>,
+    pub history: HistoryHandle,
+    pub lang: Lang,
+    /// Selecting a client on the stage opens its console.
+    pub selection: Option<Selection>,
+    pub on_command: Callback<Command>,
+    pub refusal: CommandValidator,
+    pub read_only: bool,
+    /// The slot in which the main and comparison runs differ.
+    pub different: Option<Slot>,
+}
+
+#[derive(Properties, PartialEq)]
+pub struct SubjectProps {
+    pub view: Shared<View>,
+    pub history: HistoryHandle,
+    /// Changes whenever past events may have changed.
+    pub history_version: u32,
+    pub lang: Lang,
+}
+
+#[inline(never)]
+pub(crate) fn above_stage(shown: &DisplayedRun, lang: Lang) -> Html {
+    let (view, history) = (shown.view.clone(), shown.history.clone());
+    let props = SubjectProps { view, history, history_version: shown.status.history_version, lang };
+    with_protocol!(shown.view.protocol, P => P::strip(props))
+}
+
+/// Renders the protocol's panel. Not inlined, because the first screen has no log.
+#[inline(never)]
+pub(crate) fn below_stage(props: LogPanelProps) -> Html {
+    let colors = props.history.read(|history| history.value_colors());
+    let panel = with_protocol!(props.view.protocol, P => P::panel(props));
+    html! { <ContextProvider<ValueColors> context={colors}>{ panel }</ContextProvider<ValueColors>> }
+}

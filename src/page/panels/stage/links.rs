@@ -1,0 +1,100 @@
+//! Renders network links, solid if intact and broken if cut, and their click targets.
+
+use crate::drawing::draw::{path, px};
+use crate::drawing::stage::geometry::{Ring, Segment};
+use crate::drawing::stage::links::{self, LinkLines, MAX_NODES_WITH_LINKS, pairs};
+use crate::engine::node::NodeId;
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::stage::StageWords;
+use crate::page::state::model::{Selection, Shared};
+use yew::prelude::*;
+
+/// With more nodes than this, the links overlap too much to be selectable.
+const MAX_NODES_FOR_LINK_SELECTION: usize = 12;
+
+/// These rarely change, so the links are components that skip most renders of the stage.
+#[derive(Clone, Properties, PartialEq)]
+pub struct LinksProps {
+    pub ring: Shared<Ring>,
+    /// The cut links, as `(from, to)`.
+    pub cuts: Vec<(NodeId, NodeId)>,
+    /// The open connections.
+    pub open: Vec<(NodeId, NodeId)>,
+    pub selection: Option<Selection>,
+    pub lang: Lang,
+}
+
+/// The visible lines.
+#[component]
+pub fn Links(LinksProps { ring, cuts, open, selection, .. }: &LinksProps) -> Html {
+    let selection = selection.as_ref();
+    let count = usize::from(ring.nodes);
+    let picked = |from: NodeId, to: NodeId| selection == Some(&Selection::Link(from, to));
+    let wanted = |from: NodeId, to: NodeId| {
+        count <= MAX_NODES_WITH_LINKS
+            || picked(from, to)
+            || matches!(selection, Some(Selection::Node(node)) if *node == from || *node == to)
+    };
+    let LinkLines { whole, cut, bars } = links::lines_avoiding(ring, cuts, open, wanted);
+    let chosen = match selection {
+        Some(Selection::Link(from, to)) => path(&[ring.at(*from), ring.at(*to)], false),
+        _ => String::new(),
+    };
+    let drawn = [("link", whole), ("link-cut", cut), ("link-bar", bars), ("link-picked", chosen)];
+    let class = classes!("links", (count > MAX_NODES_FOR_LINK_SELECTION).then_some("is-many"));
+    html! {
+        <g {class} aria-hidden="true">
+            for (class, data) in drawn.into_iter().filter(|(_, data)| !data.is_empty()) {
+                <path key={class} {class} d={data} />
+            }
+        </g>
+    }
+}
+
+/// The click and focus targets.
+#[component]
+pub fn LinkHandles(LinksProps { ring, cuts, selection, lang, .. }: &LinksProps) -> Html {
+    let (selection, lang) = (selection.as_ref(), *lang);
+    let count = ring.places.len();
+    if count > MAX_NODES_FOR_LINK_SELECTION {
+        return Html::default();
+    }
+    let words = StageWords::of(lang);
+    let ways = pairs(ring.nodes).into_iter().map(|(from, to)| (from, to, handle(ring, from, to))).enumerate();
+    html! {
+        <g role="group" aria-label={words.links} class="link-handles">
+            for (index, (from, to, way)) in ways {
+                <line
+                    key={index} class="link-handle" role="button" tabindex={if index == 0 { "0" } else { "-1" }}
+                    data-pick={format!("{from}-{to}")} aria-label={accessible_name(words, cuts, from, to)}
+                    aria-pressed={(selection == Some(&Selection::Link(from, to))).to_string()}
+                    x1={px(way.start.x)} y1={px(way.start.y)} x2={px(way.end.x)} y2={px(way.end.y)}
+                />
+            }
+        </g>
+    }
+}
+
+fn handle(ring: &Ring, from: NodeId, to: NodeId) -> Segment {
+    let (start, end) = (ring.at(from), ring.at(to));
+    let margin = (ring.radius + 16.0) / start.distance(end).max(1.0);
+    Segment { start: start.towards(end, margin.min(0.4)), end: start.towards(end, 1.0 - margin.min(0.4)) }
+}
+
+fn accessible_name(words: &StageWords, cuts: &[(NodeId, NodeId)], from: NodeId, to: NodeId) -> String {
+    let mut text = fill(words.link_name, &[("from", &from), ("to", &to)]);
+    text.push_str(words.separator);
+    text.push_str(&state(words, cuts, from, to));
+    text
+}
+
+/// Describes whether a link is intact or cut.
+pub fn state(words: &StageWords, cuts: &[(NodeId, NodeId)], from: NodeId, to: NodeId) -> String {
+    match (cuts.contains(&(from, to)), cuts.contains(&(to, from))) {
+        (false, false) => words.link_whole.to_owned(),
+        (true, true) => words.link_cut_both.to_owned(),
+        (true, false) => fill(words.link_cut_one, &[("from", &from), ("to", &to)]),
+        (false, true) => fill(words.link_cut_one, &[("from", &to), ("to", &from)]),
+    }
+}

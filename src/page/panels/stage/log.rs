@@ -1,0 +1,275 @@
+//! The table of log slots below the stage, and screen reader descriptions of clients.
+
+use super::figure::{data_value, value_class};
+use crate::drawing::hues::DrawnValue;
+use crate::drawing::stage::log::rival_choice;
+use crate::drawing::stage::protocol::{ClientFaces, entry_id, established_ballot, log_words};
+use crate::engine::node::{Ballot, Slot};
+use crate::i18n::Lang;
+use crate::i18n::choice::LogColorWords;
+use crate::i18n::course::QuestionWords;
+use crate::i18n::fill::fill;
+use crate::i18n::naming::shortened;
+use crate::page::state::model::Shared;
+use crate::page::widgets::glossary::with_glossary;
+use crate::page::widgets::measure::use_size;
+use crate::protocols::log::words::{LogWords, entry_text};
+use crate::protocols::{ProtocolName, with_protocol};
+use crate::session::value_colors::ValueColors;
+use crate::session::{CellView, ClientView, EntryView, NodeView, SlotView, View};
+use std::ops::Range;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// Describes a client for screen readers.
+#[inline(never)]
+pub(crate) fn spoken_client(protocol: ProtocolName, client: &ClientView, lang: Lang) -> Vec<String> {
+    let words = LogWords::of(lang);
+    let mut parts = with_protocol!(protocol, P => <P as ClientFaces>::spoken_status(client, lang));
+    parts.push(match &client.waits_for {
+        Some((_, operation)) => fill(words.spoken_client, &[("operation", operation)]),
+        None => words.spoken_idle.to_owned(),
+    });
+    parts
+}
+
+#[derive(Properties, PartialEq)]
+pub struct LogStripProps {
+    pub view: Shared<View>,
+    /// A copy of `view` that updates with a short delay after a large jump.
+    pub rested: Shared<View>,
+    pub lang: Lang,
+    /// The slot in which the main and comparison runs differ.
+    #[prop_or_default]
+    pub different: Option<Slot>,
+}
+
+/// With more servers than this, the table shows only the row of chosen values.
+const MAX_SERVER_ROWS: usize = 9;
+
+/// The minimum column width, in pixels.
+const MIN_COLUMN_WIDTH: f64 = 56.0;
+
+/// The log as a table with a column per slot and a row per server, scrolled to the last slots.
+#[component]
+pub fn LogStrip(props: &LogStripProps) -> Html {
+    let LogStripProps { view, rested, lang, .. } = props;
+    let root = use_node_ref();
+    let size = use_size(&root);
+    let colors = use_context::<ValueColors>().unwrap_or_default();
+    let scrolled = use_state_eq(|| false);
+    let Some(log) = &view.log else { return Html::default() };
+    let width = size.map_or(f64::INFINITY, |(width, _)| width);
+    let in_sight = (width / MIN_COLUMN_WIDTH) as usize;
+    // After a large jump, update only the visible columns.
+    let deferred = rested != view && !*scrolled;
+    let earlier = if deferred && log.slots.len() > in_sight { rested } else { view };
+    let words = log_words(view.protocol, *lang);
+    let onscroll = {
+        let scrolled = scrolled.setter();
+        Callback::from(move |event: Event| {
+            scrolled.set(event.target_dyn_into::<Element>().is_some_and(|element| element.scroll_left() != 0));
+        })
+    };
+    let different = props.different;
+    let part = |view: &Shared<View>, row| RowCellsProps {
+        view: view.clone(),
+        row,
+        in_sight,
+        lang: *lang,
+        different,
+        colors: colors.clone(),
+    };
+    html! {
+        <div class={classes!("log", log.slots.is_empty().then_some("is-blank"))}>
+            <div class="log-scroll" ref={root} tabindex="0" role="region" aria-label={words.caption} aria-busy={deferred.then_some("true")} {onscroll}>
+                { table(view, *lang, |row| html! {
+                    <>
+                        <OffscreenCells ..part(earlier, row) />
+                        { part(view, row).cells(log.slots.len().saturating_sub(in_sight)..log.slots.len(), !deferred) }
+                    </>
+                }) }
+            </div>
+            <ul class="log-signs">
+                for (sign, class) in words.legend.split(" · ").zip(words.legend_classes) {
+                    <li class={*class}>{ with_glossary(*lang, sign) }</li>
+                }
+                <li class="for-entry for-color">{ LogColorWords::of(*lang).color_legend }</li>
+            </ul>
+        </div>
+    }
+}
+
+/// Renders the table, calling `cells` for the contents of each row.
+fn table(view: &View, lang: Lang, cells: impl Fn(LogRow) -> Html) -> Html {
+    let words = log_words(view.protocol, lang);
+    let servers = if usize::from(view.node_count) > MAX_SERVER_ROWS { 0 } else { usize::from(view.node_count) };
+    html! {
+        <table>
+            <thead>
+                <tr><th scope="col">{ words.slot }</th>{ cells(LogRow::Slots) }</tr>
+            </thead>
+            <tbody>
+                <tr class="log-chosen">
+                    <th scope="row" data-hidden={QuestionWords::of(lang).row_hidden}>{ words.chosen }</th>
+                    { cells(LogRow::Chosen) }
+                </tr>
+                for (index, node) in view.nodes.iter().enumerate().take(servers) {
+                    <tr key={node.id.to_string()} class={row_class(view.protocol, node)}>
+                        <th scope="row">{ node.id.to_string() }</th>{ cells(LogRow::Server(index)) }
+                    </tr>
+                }
+            </tbody>
+        </table>
+    }
+}
+
+fn row_class(protocol: ProtocolName, node: &NodeView) -> Classes {
+    let leads = established_ballot(protocol, node);
+    classes!((!node.up).then_some("is-down"), leads.map(|_| "is-leader"))
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum LogRow {
+    /// The slot numbers.
+    Slots,
+    /// The chosen values.
+    Chosen,
+    /// The log of the server with this index.
+    Server(usize),
+}
+
+/// The inputs for rendering the cells of one row.
+#[derive(Properties, PartialEq)]
+struct RowCellsProps {
+    view: Shared<View>,
+    row: LogRow,
+    /// The number of trailing columns that are visible.
+    in_sight: usize,
+    lang: Lang,
+    colors: ValueColors,
+    different: Option<Slot>,
+}
+
+/// The cells that are scrolled out of view. They form a component, so that a large jump can skip rendering them.
+#[component]
+fn OffscreenCells(props: &RowCellsProps) -> Html {
+    let count = props.view.log.as_ref().map_or(0, |log| log.slots.len().saturating_sub(props.in_sight));
+    props.cells(0..count, true)
+}
+
+impl RowCellsProps {
+    /// Renders the cells of `columns`. They are keyed by column, so that a jump reuses the elements. `titled` adds
+    /// tooltips, which are skipped during fast seeking.
+    fn cells(&self, columns: Range<usize>, titled: bool) -> Html {
+        let Some(log) = &self.view.log else { return Html::default() };
+        html! {
+            for (column, (slot, seen)) in (log.from..).zip(&log.slots).take(columns.end).skip(columns.start).enumerate() {
+                { match self.row {
+                    LogRow::Slots => html! { <th scope="col" key={column}>{ slot }</th> },
+                    LogRow::Chosen => self.chosen(column, slot, seen, titled),
+                    LogRow::Server(index) => self.cell(column, seen.servers.get(index), titled),
+                } }
+            }
+        }
+    }
+
+    fn chosen(&self, column: usize, slot: Slot, seen: &SlotView, titled: bool) -> Html {
+        let value = seen.chosen.as_ref().map(|entry| DrawnValue::of_entry(entry, &self.colors));
+        let class = classes!((self.different == Some(slot)).then_some("is-different"), value_class(value.as_ref()));
+        let title = seen.chosen.as_ref().filter(|_| titled).map(|entry| entry_text(entry, self.lang));
+        let text = seen.chosen.as_ref().map(|entry| self.short(entry));
+        html! {
+            <td key={column} {class} {title} data-value={data_value(value.as_ref())}>
+                { for text }
+                if let Some(rival) = seen.chosen.as_ref().and_then(|first| rival_choice(&self.view, slot, first)) {
+                    { self.rival(&rival) }
+                }
+            </td>
+        }
+    }
+
+    /// Renders a second entry that is chosen in the same slot.
+    #[inline(never)]
+    fn rival(&self, entry: &EntryView) -> Html {
+        let value = DrawnValue::of_entry(entry, &self.colors);
+        html! {
+            <>
+                <span class="log-and">{ self.lang.pick(" and ", " 和 ") }</span>
+                <span class={classes!("log-rival", value_class(Some(&value)))}>{ self.short(entry) }</span>
+            </>
+        }
+    }
+
+    fn cell(&self, column: usize, cell: Option<&CellView>, titled: bool) -> Html {
+        let protocol = self.view.protocol;
+        let (words, tooltips) = (LogWords::of(self.lang), log_words(protocol, self.lang));
+        let id = |ballot: Ballot, counter| entry_id(protocol, ballot, counter).unwrap_or_else(|| ballot.to_string());
+        let badge = |ballot, counter| html! { <small>{ id(ballot, counter) }</small> };
+        let tooltip = |template: &str, ballot: Ballot, counter, entry: &EntryView| {
+            let id = id(ballot, counter);
+            fill(template, &[("entry", &entry_text(entry, self.lang)), ("ballot", &id), ("zxid", &id)])
+        };
+        let value = match cell {
+            Some(CellView::Vote { entry, .. } | CellView::Late { entry, .. } | CellView::Gone { entry, .. }) => {
+                Some(DrawnValue::of_entry(entry, &self.colors))
+            }
+            _ => None,
+        };
+        match cell {
+            Some(CellView::Vote { ballot, counter, entry, applied }) => {
+                let class = classes!("log-cell", value_class(value.as_ref()), applied.then_some("is-done"));
+                let template = if *applied { tooltips.applied } else { tooltips.stored };
+                let title = titled.then(|| tooltip(template, *ballot, *counter, entry));
+                html! { <td key={column} {class} {title} data-value={data_value(value.as_ref())}>{ badge(*ballot, *counter) }{ self.short(entry) }</td> }
+            }
+            Some(CellView::Late { ballot, counter, entry, applied }) => {
+                let class = classes!("log-cell", "is-late", value_class(value.as_ref()), applied.then_some("is-done"));
+                let template = if *applied { tooltips.late_applied } else { tooltips.late };
+                let title = titled.then(|| tooltip(template, *ballot, *counter, entry));
+                html! { <td key={column} {class} {title} data-value={data_value(value.as_ref())}>{ badge(*ballot, *counter) }{ self.short(entry) }</td> }
+            }
+            Some(CellView::Gone { ballot, counter, entry }) => {
+                let title = titled.then(|| tooltip(tooltips.gone, *ballot, *counter, entry));
+                html! { <td key={column} class="log-cell is-gone" {title} data-value={data_value(value.as_ref())}>{ badge(*ballot, *counter) }<del>{ self.short(entry) }</del></td> }
+            }
+            Some(CellView::Snapshot) => {
+                html! { <td key={column} class="log-cell is-snapshot" title={words.cell_snapshot} aria-label={words.cell_snapshot}></td> }
+            }
+            _ => html! { <td key={column} class="log-cell is-empty" aria-label={words.cell_empty}></td> },
+        }
+    }
+
+    fn short(&self, entry: &EntryView) -> String {
+        // A log with few slots has room for wider columns.
+        let is_roomy = self.view.log.as_ref().is_some_and(|log| 3 * log.slots.len() <= self.in_sight);
+        shortened(&entry_short(entry, self.lang), if is_roomy { 18 } else { 9 })
+    }
+}
+
+fn entry_short(entry: &EntryView, lang: Lang) -> String {
+    match entry {
+        EntryView::NoOp => LogWords::of(lang).no_op.to_owned(),
+        EntryView::Command { operation, .. } => operation.to_string(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_item_of_a_legend_names_the_cells_that_it_explains() {
+        let class_of = |item: &str| match item.split([':', '：']).next() {
+            Some("filled" | "实底") => "for-done",
+            Some("hatched" | "斜纹") => "for-snapshot",
+            Some("struck out" | "划去") => "for-gone",
+            _ => "for-entry",
+        };
+        for protocol in ProtocolName::ALL {
+            for words in Lang::ALL.map(|lang| log_words(protocol, lang)) {
+                assert_eq!(words.legend.split(" · ").map(class_of).collect::<Vec<_>>(), words.legend_classes);
+            }
+        }
+    }
+}

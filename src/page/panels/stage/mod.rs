@@ -1,0 +1,584 @@
+//! The stage shows the nodes on a ring, the network links between them, and the messages in flight.
+//!
+//! [`drawing`](crate::drawing) computes positions and labels. `node`, `message`, `links`, `hulls` and `marks` each
+//! render one kind of element, once per event. `motion` animates them between events. `pick` turns clicks and keys into
+//! a selection, and `popover` offers the `actions` for it.
+
+pub mod actions;
+pub(crate) mod connections;
+mod figure;
+mod hulls;
+mod labels;
+mod links;
+pub mod log;
+mod marks;
+mod message;
+mod motion;
+mod node;
+pub(crate) mod pick;
+pub mod popover;
+
+use crate::drawing::stage::lanes;
+use crate::page::state::MAX_DRAWN_MESSAGES;
+
+use self::labels::LabelPlan;
+use self::links::{LinkHandles, Links, LinksProps};
+use self::message::MessageMark;
+use self::motion::StageAnimator;
+use self::node::{NodeProps, accessible_name, render_node};
+use self::popover::{InitialFocus, Popover};
+use crate::drawing::draw::px;
+use crate::drawing::hues::DrawnValue;
+use crate::drawing::stage::annotations::{Annotations, PlacedAnnotations};
+use crate::drawing::stage::bundles::{Bundle, MAX_LABELLED_MESSAGES, bundles, resting_bundles, token_scale};
+use crate::drawing::stage::figure::MIN_FONT_SIZE;
+use crate::drawing::stage::geometry::{Detail, Point, Ring};
+use crate::drawing::stage::lanes::{Lanes, MessageQueues};
+use crate::drawing::stage::links::{DrawnLine, ExtraLines};
+use crate::drawing::stage::marks::{MarksProps, PlacedMark, marks, message_ends};
+use crate::drawing::stage::node_text::{PlacedNode, place_nodes, uncover_captions};
+use crate::drawing::stage::room::Area;
+use crate::drawing::stage::scope::{StageScope, values_only};
+use crate::drawing::stage::slides::RestingMessages;
+use crate::engine::node::NodeId;
+use crate::engine::sim::Command;
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::naming::with_thousands_separators;
+use crate::i18n::stage::StageWords;
+use crate::page::browser::clock::DisplayClock;
+use crate::page::state::model::{CommandValidator, HistoryHandle, Selection, Shared};
+use crate::page::widgets::measure::use_size;
+use crate::session::View;
+use crate::session::value_colors::ValueColors;
+use std::cell::RefCell;
+use std::rc::Rc;
+use web_sys::Element;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct StageProps {
+    pub view: Shared<View>,
+    /// Used to mark lost messages.
+    pub history: HistoryHandle,
+    pub clock: DisplayClock,
+    pub lang: Lang,
+    pub selection: Option<Selection>,
+    pub on_select: Callback<Option<Selection>>,
+    pub on_command: Callback<Command>,
+    pub refusal: CommandValidator,
+    #[prop_or_default]
+    pub read_only: bool,
+    /// Whether a second run with the same script is shown next to this one.
+    #[prop_or_default]
+    pub paired: bool,
+    pub scope: StageScope,
+    /// Incremented each time a keyboard shortcut requests the selection's popover.
+    pub panel_asked: u32,
+}
+
+/// A context that tells a stage whether its run is playing. Labels make way for messages only during a pause, because
+/// they would otherwise jump about.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Playing(pub bool);
+
+/// The subject and initial focus of the open popover.
+#[derive(Clone, PartialEq)]
+struct OpenPopover {
+    selection: Selection,
+    entry: InitialFocus,
+}
+
+/// The stage component, which fills its container.
+#[component]
+pub fn Stage(props: &StageProps) -> Html {
+    let root = use_node_ref();
+    let size = use_size(&root);
+    let zoom = *use_memo((size, props.view.nodes.len(), props.paired), |(size, nodes, paired)| {
+        size.map_or(1.0, |size| zoom(size, *nodes, *paired, &root))
+    });
+    let view = use_memo((props.view.clone(), props.scope), |(view, scope)| match scope {
+        StageScope::Values => Shared::new(values_only(view)),
+        StageScope::WithoutQuorums | StageScope::Everything => view.clone(),
+    });
+    let open = use_state_eq(|| None::<OpenPopover>);
+    let pick = use_pick(props, &open);
+    use_requested_popover(props, &open);
+    let onclick = use_click(&pick);
+    let oncontextmenu = on_context_menu(props, &pick);
+    let onkeydown = use_keys(props, &pick, &open, &root);
+    html! {
+        <div ref={root.clone()} class="stage" {onclick} {oncontextmenu} {onkeydown} data-read-only={props.read_only.then_some("")}>
+            if let Some((width, height)) = size {
+                <Scene
+                    root={root.clone()} width={width / zoom} height={height / zoom} {zoom} open={(*open).clone()} on_close={pick.close.clone()}
+                    view={(*view).clone()} history={props.history.clone()} clock={props.clock.clone()} lang={props.lang}
+                    selection={props.selection.clone()} on_command={props.on_command.clone()} refusal={props.refusal.clone()}
+                    read_only={props.read_only} paired={props.paired} scope={props.scope}
+                />
+            }
+        </div>
+    }
+}
+
+/// The smallest font size, in pixels, of a stage inside an element with the attribute `data-large-type`.
+const LARGE_TYPE: f64 = 24.1;
+
+/// Returns the magnification for a stage of this size in pixels. A large cluster needs the room more than large type.
+fn zoom((width, height): (f64, f64), nodes: usize, is_paired: bool, root: &NodeRef) -> f64 {
+    let is_large = root.cast::<Element>().and_then(|root| root.closest("[data-large-type]").ok()?).is_some();
+    // On a phone, large type would leave no room for the servers.
+    let least = if is_large { (LARGE_TYPE / MIN_FONT_SIZE).min(width / 360.0).min(height / 160.0) } else { 1.0 };
+    let (needed_width, needed_height) = match nodes {
+        ..=7 if is_paired => (540.0, 440.0),
+        ..=7 => (760.0, 440.0),
+        _ => (1200.0, 600.0),
+    };
+    (width / needed_width).min(height / needed_height).max(least).max(1.0)
+}
+
+#[derive(Clone)]
+struct SelectionHandlers {
+    /// Takes the new selection, whether it extends the old one, and whether it came from the keyboard.
+    choose: Callback<(Option<Selection>, bool, bool)>,
+    close: Callback<()>,
+}
+
+#[hook]
+fn use_pick(props: &StageProps, open: &UseStateHandle<Option<OpenPopover>>) -> SelectionHandlers {
+    let choose = {
+        let (before, on_select, open) = (props.selection.clone(), props.on_select.clone(), open.setter());
+        Callback::from(move |(new, adding, by_key): (Option<Selection>, bool, bool)| {
+            let new = match new {
+                Some(new) if adding => pick::toggle_selection(before.as_ref(), new),
+                new => new,
+            };
+            let entry = if by_key { InitialFocus::Button } else { InitialFocus::Stay };
+            open.set(new.clone().map(|selection| OpenPopover { selection, entry }));
+            on_select.emit(new);
+        })
+    };
+    let close = {
+        let open = open.setter();
+        Callback::from(move |()| open.set(None))
+    };
+    SelectionHandlers { choose, close }
+}
+
+/// Opens the selection's popover and focuses its input when a keyboard shortcut asks for it. Selecting with a digit key
+/// or outside the stage does not open the popover by itself.
+#[hook]
+fn use_requested_popover(props: &StageProps, open: &UseStateHandle<Option<OpenPopover>>) {
+    let (selection, open) = (props.selection.clone(), open.setter());
+    use_effect_with(props.panel_asked, move |asked| {
+        if *asked > 0 {
+            open.set(selection.map(|selection| OpenPopover { selection, entry: InitialFocus::Field }));
+        }
+    });
+}
+
+#[hook]
+fn use_click(pick: &SelectionHandlers) -> Callback<MouseEvent> {
+    let choose = pick.choose.clone();
+    Callback::from(move |event: MouseEvent| {
+        let within = |selector: &str| {
+            let target = event.target_dyn_into::<Element>();
+            target.is_some_and(|target| target.closest(selector).ok().flatten().is_some())
+        };
+        match pick::picked_element(event.target()) {
+            Some(element) => choose.emit((pick::selection_of(&element), event.shift_key(), false)),
+            // Only a click on the background clears the selection. A click in the popover must not, even if it just
+            // closed the popover.
+            None if within(".stage-drawing") => choose.emit((None, false, false)),
+            None => {}
+        }
+    })
+}
+
+/// A right click opens the popover and moves the focus into it. On one of several selected nodes, it keeps the group.
+fn on_context_menu(props: &StageProps, pick: &SelectionHandlers) -> Callback<MouseEvent> {
+    let (choose, before) = (pick.choose.clone(), props.selection.clone());
+    Callback::from(move |event: MouseEvent| {
+        let Some(picked) = pick::picked_element(event.target()).as_ref().and_then(pick::selection_of) else { return };
+        event.prevent_default();
+        let group = before.clone().filter(|group| matches!(picked, Selection::Node(node) if group.has_node(node)));
+        choose.emit((group.or(Some(picked)), false, true));
+    })
+}
+
+#[hook]
+fn use_keys(
+    props: &StageProps,
+    pick: &SelectionHandlers,
+    open: &UseStateHandle<Option<OpenPopover>>,
+    root: &NodeRef,
+) -> Callback<KeyboardEvent> {
+    let (pick, is_open, root) = (pick.clone(), open.is_some(), root.clone());
+    let selection = props.selection.clone();
+    Callback::from(move |event: KeyboardEvent| {
+        let on_element = pick::picked_element(event.target());
+        let handled = match (event.key().as_str(), on_element) {
+            ("Escape", _) if is_open => {
+                pick.close.emit(());
+                refocus(&root, selection.as_ref());
+                true
+            }
+            ("Enter" | " ", Some(element)) => {
+                pick.choose.emit((pick::selection_of(&element), event.shift_key(), true));
+                true
+            }
+            ("ArrowDown", Some(element)) => {
+                pick::focus_neighbour(&element, true);
+                true
+            }
+            ("ArrowUp", Some(element)) => {
+                pick::focus_neighbour(&element, false);
+                true
+            }
+            _ => false,
+        };
+        if handled {
+            event.prevent_default();
+            event.stop_propagation();
+        }
+    })
+}
+
+/// Returns the focus to the selected element.
+fn refocus(root: &NodeRef, selection: Option<&Selection>) {
+    let name = selection.and_then(pick::name);
+    let (Some(root), Some(name)) = (root.cast::<Element>(), name) else { return };
+    if let Ok(Some(element)) = root.query_selector(&format!("[data-pick={name}]")) {
+        pick::focus(&element);
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct SceneProps {
+    root: NodeRef,
+    /// The width in drawing units. One unit is `zoom` pixels.
+    width: f64,
+    height: f64,
+    zoom: f64,
+    open: Option<OpenPopover>,
+    on_close: Callback<()>,
+    view: Shared<View>,
+    history: HistoryHandle,
+    clock: DisplayClock,
+    lang: Lang,
+    selection: Option<Selection>,
+    on_command: Callback<Command>,
+    refusal: CommandValidator,
+    read_only: bool,
+    paired: bool,
+    scope: StageScope,
+}
+
+/// The content of the stage, once its size is known.
+#[component]
+fn Scene(props: &SceneProps) -> Html {
+    let SceneProps { view, lang, selection, width, height, .. } = props;
+    let lang = *lang;
+    let words = StageWords::of(lang);
+    let clients = view.nodes.len() - usize::from(view.node_count);
+    let ring = use_memo((*width, *height, view.node_count, clients), |(width, height, nodes, clients)| {
+        Ring::of_cluster(*width, *height, *nodes, *clients)
+    });
+    let ring = Shared::from(ring);
+    let is_playing = use_context::<Playing>() == Some(Playing(true));
+    let lanes = use_lanes(props, &ring, is_playing);
+    let colors = props.history.read(|history| history.value_colors());
+    let mut placed_nodes = place_nodes(&ring, view, &colors, lang);
+    if props.scope == StageScope::Values {
+        placed_nodes.iter_mut().for_each(PlacedNode::show_only_value);
+    }
+    let marks = match view.position {
+        0 => Vec::new(),
+        _ => props.history.read(|history| marks(history, view)),
+    };
+    let ends = if is_playing || clients == 0 { Vec::new() } else { message_ends(view, &marks) };
+    let lines = if ends.is_empty() && view.connections.is_empty() {
+        ExtraLines::default()
+    } else {
+        ExtraLines::new(view, &ends)
+    };
+    let mut resting = RestingMessages::default();
+    if !is_playing && (1..=MAX_LABELLED_MESSAGES).contains(&view.messages.len()) {
+        resting = RestingMessages::new(&ring, view, &lanes, &lines);
+        uncover_captions(&ring, &mut placed_nodes, &resting.tokens);
+    }
+    let (annotations, placed) = use_annotations(props, &ring, &placed_nodes, resting.tokens.clone());
+    let tokens = (!is_playing).then_some(resting.tokens.as_slice());
+    let marks = MarksProps { ring: &ring, marks: &marks, lanes: &lanes, manual: view.manual, lang };
+    let marks = if marks.marks.is_empty() { Vec::new() } else { marks::place(&marks, view, &placed, tokens) };
+    let plan = match view.messages.is_empty() {
+        true => Rc::default(),
+        false => {
+            let links = (!is_playing).then(|| lines.obstacles(&ring, &annotations.hulls));
+            label_plan(props, &ring, &colors, &placed, &marks, links, resting.slides)
+        }
+    };
+    use_motion(props, &ring, &lanes, &plan);
+    let links = LinksProps {
+        ring: ring.clone(),
+        cuts: drawn_cuts(view),
+        open: view.connections.clone(),
+        selection: selection.clone(),
+        lang,
+    };
+    html! {
+        <>
+            <svg
+                class={classes!("stage-drawing", detail_class(ring.detail))} viewBox={format!("0 0 {} {}", px(*width), px(*height))}
+                role="group" aria-label={words.stage}
+            >
+                if !annotations.hulls.is_empty() {
+                    { hulls::shapes(&ring, &annotations) }
+                }
+                <Links ..links.clone() />
+                if lines != ExtraLines::default() {
+                    { connections::extra_lines(&ring, lines) }
+                }
+                <g role="group" aria-label={words.nodes} class="nodes">{ nodes(props, placed_nodes) }</g>
+                <LinkHandles ..links />
+                if view.log.is_some() {
+                    { connections::votes(&ring, view) }
+                }
+                if !marks.is_empty() {
+                    { marks::render_marks(&marks) }
+                }
+                if view.position > 0 {
+                    { hulls::figures(&placed) }
+                }
+                if !is_playing && !plan.bundles.is_empty() {
+                    <path class="label-ties" />
+                }
+                <g role="group" aria-label={words.messages} class="messages">{ for messages(props, &ring, &plan.bundles, &colors) }</g>
+            </svg>
+            // Skip the note for short lists. A sample has roughly half of `MAX_DRAWN_MESSAGES` or more, so a much
+            // shorter list is complete.
+            if view.messages.len() > MAX_DRAWN_MESSAGES / 4 {
+                { sample_note(props) }
+            }
+            if props.open.is_some() {
+                { popover(props, &ring, &lanes, &plan) }
+            }
+        </>
+    }
+}
+
+/// Returns the cut links, without those of crashed clients, whose stubs would only clutter the stage.
+fn drawn_cuts(view: &View) -> Vec<(NodeId, NodeId)> {
+    let mut cuts = view.cuts.clone();
+    for client in view.nodes[usize::from(view.node_count)..].iter().filter(|client| !client.up) {
+        cuts.retain(|(from, to)| *from != client.id && *to != client.id);
+    }
+    cuts
+}
+
+fn detail_class(detail: Detail) -> &'static str {
+    match detail {
+        Detail::Full => "detail-full",
+        Detail::Brief => "detail-brief",
+        Detail::Dot => "detail-dot",
+    }
+}
+
+/// Keeps the lanes between renders, so that a message does not jump sideways when another one disappears. In a
+/// pause, each message returns to the free lane that is nearest to its link.
+#[hook]
+fn use_lanes(props: &SceneProps, ring: &Shared<Ring>, is_playing: bool) -> Shared<Lanes> {
+    let kept = use_mut_ref(Lanes::new);
+    let view = &props.view;
+    let lanes = use_memo((view.clone(), ring.clone(), is_playing || view.manual), |(view, ring, keeps)| {
+        let mut kept = kept.borrow_mut();
+        if !keeps && !kept.is_empty() {
+            kept.clear();
+        }
+        // This check keeps the lane code out of the first screen, which has no messages.
+        if !view.messages.is_empty() {
+            *kept = lanes::updated_lanes(&kept, view, ring);
+        }
+        kept.clone()
+    });
+    Shared::from(lanes)
+}
+
+/// Places the annotations again only when they change. There are none before the first event.
+#[hook]
+fn use_annotations(
+    props: &SceneProps,
+    ring: &Shared<Ring>,
+    nodes: &[PlacedNode],
+    tokens: Vec<Area>,
+) -> (Rc<Annotations>, Shared<PlacedAnnotations>) {
+    let has_begun = props.view.position > 0;
+    let read = || props.history.read(|history| Annotations::new(history, &props.view, nodes, props.lang));
+    let annotations = Rc::new(if has_begun { read().within(props.scope) } else { Annotations::default() });
+    let placed =
+        use_memo((Rc::clone(&annotations), ring.clone(), tokens, props.lang), |(annotations, ring, tokens, lang)| {
+            if has_begun { annotations.place(ring, tokens, *lang) } else { PlacedAnnotations::default() }
+        });
+    (annotations, Shared::from(placed))
+}
+
+/// `resting_links` is `None` while the run plays.
+#[inline(never)]
+fn label_plan(
+    props: &SceneProps,
+    ring: &Ring,
+    colors: &ValueColors,
+    placed: &PlacedAnnotations,
+    marks: &[PlacedMark<'_>],
+    resting_links: Option<Vec<DrawnLine>>,
+    slides: Vec<f64>,
+) -> Rc<LabelPlan> {
+    let is_playing = resting_links.is_none();
+    // A moving label only brushes a ladder's line, which is not worth the time to avoid.
+    let mut taken = if is_playing { placed.taken.clone() } else { placed.obstacles() };
+    taken.extend(marks.iter().flat_map(PlacedMark::areas));
+    let SceneProps { view, scope, lang, .. } = props;
+    let (bundles, crosses) = match is_playing {
+        true => (bundles(ring, view, *scope, colors, *lang), Vec::new()),
+        false => (resting_bundles(ring, view, *scope, colors, *lang), marks.iter().map(PlacedMark::cross).collect()),
+    };
+    Rc::new(LabelPlan { bundles, taken, links: resting_links.unwrap_or_default(), crosses, slides, is_playing })
+}
+
+#[hook]
+fn use_motion(props: &SceneProps, ring: &Shared<Ring>, lanes: &Shared<Lanes>, plan: &Rc<LabelPlan>) {
+    let animator = use_mut_ref(|| None::<StageAnimator>);
+    // Position new elements before the browser paints them.
+    use_effect_with((props.view.clone(), ring.clone(), lanes.clone(), Rc::clone(plan)), {
+        let (animator, clock, root) = (Rc::clone(&animator), props.clock.clone(), props.root.clone());
+        move |(view, ring, lanes, plan)| {
+            if let Some(root) = root.cast::<Element>() {
+                let before = animator.take();
+                let mut found = StageAnimator::find(&root, view, (ring, lanes), plan, before);
+                found.paint(clock.time());
+                animator.replace(Some(found));
+            }
+        }
+    });
+    use_effect_with(props.clock.clone(), move |clock: &DisplayClock| {
+        let animator: Rc<RefCell<Option<StageAnimator>>> = animator;
+        let subscription = clock.on_frame(move |time| {
+            if let Some(animator) = animator.borrow_mut().as_mut() {
+                animator.paint(time);
+            }
+        });
+        move || drop(subscription)
+    });
+}
+
+fn nodes(props: &SceneProps, placed: Vec<PlacedNode>) -> Html {
+    let SceneProps { view, lang, selection, .. } = props;
+    let need = view.quorum_sizes.phase1;
+    html! {
+        for (index, (node, placed)) in view.nodes.iter().zip(placed).enumerate() {
+            { render_node(NodeProps {
+                node: placed,
+                picked: selection.as_ref().is_some_and(|picked| picked.has_node(node.id)),
+                tabbable: index == 0,
+                spoken: accessible_name(view.protocol, node, *lang, need, countdown_tick(view)),
+                lang: *lang,
+            }) }
+        }
+    }
+}
+
+fn sample_note(props: &SceneProps) -> Html {
+    let (drawn, all) =
+        (props.view.messages.len(), props.history.read(|history| history.under_way(props.view.position)));
+    let text = fill(
+        StageWords::of(props.lang).sample,
+        &[("drawn", &with_thousands_separators(drawn as f64)), ("all", &with_thousands_separators(all as f64))],
+    );
+    html! {
+        if drawn < all {
+            <p class="stage-sample">{ text }</p>
+        }
+    }
+}
+
+/// With more messages than this, their descriptions omit the due time, which makes them render again at every tick.
+const MAX_TIMED_MESSAGES: usize = 24;
+
+fn messages<'a>(
+    props: &'a SceneProps,
+    ring: &'a Ring,
+    bundles: &'a [Bundle],
+    colors: &'a ValueColors,
+) -> impl Iterator<Item = Html> + 'a {
+    let SceneProps { view, lang, selection, .. } = props;
+    let scale = token_scale(ring, view.messages.len());
+    let now = countdown_tick(view).filter(|_| view.messages.len() <= MAX_TIMED_MESSAGES && ring.detail == Detail::Full);
+    let selected = if let Some(Selection::Message(id)) = selection { Some(*id) } else { None };
+    view.messages.iter().enumerate().map(move |(index, message)| {
+        let bundle = bundles.iter().find(|bundle| bundle.members.contains(&index));
+        let label = bundle.filter(|bundle| bundle.members[0] == index).map(|bundle| {
+            let selects = (0..).map(|line| bundle.next_selected(line, &view.messages, selected));
+            bundle.lines.iter().cloned().zip(selects).collect::<Vec<_>>()
+        });
+        let (from, to) = (ring.at(message.name.from), ring.at(message.name.to));
+        html! {
+            <MessageMark
+                key={message.id} message={message.clone()} value={DrawnValue::of_message(&message.content, colors)} {scale}
+                direction={bundle.map(|_| Point::new(to.x - from.x, to.y - from.y))}
+                is_bundled={bundle.is_some_and(|bundle| bundle.is_crowded)}
+                label={label.unwrap_or_default()}
+                {now} picked={selected == Some(message.id)} tabbable={index == 0} lang={*lang}
+            />
+        }
+    })
+}
+
+/// Returns the tick from which due times count, or `None` in manual mode.
+fn countdown_tick(view: &View) -> Option<u64> {
+    (!view.manual).then_some(view.moment.tick)
+}
+
+#[inline(never)]
+fn popover(props: &SceneProps, ring: &Shared<Ring>, lanes: &Lanes, plan: &LabelPlan) -> Html {
+    let open = props.open.as_ref().filter(|open| props.selection.as_ref() == Some(&open.selection));
+    let spot = open.and_then(|open| anchor(&open.selection, props, ring, lanes, plan));
+    let (Some(open), Some((at, reach))) = (open, spot) else {
+        return Html::default();
+    };
+    html! {
+        <Popover
+            view={props.view.clone()} selection={open.selection.clone()} anchor={at} {reach} ring={ring.clone()} zoom={props.zoom}
+            entry={open.entry} read_only={props.read_only} paired={props.paired} refusal={props.refusal.clone()}
+            on_command={props.on_command.clone()} on_close={props.on_close.clone()} lang={props.lang}
+        />
+    }
+}
+
+/// The distance at which a popover leaves the other messages of a bundle, and their label, free to click.
+const BUNDLE_REACH: f64 = 90.0;
+
+/// Returns the centre and radius of the selection, or `None` if it no longer exists.
+fn anchor(
+    selection: &Selection,
+    props: &SceneProps,
+    ring: &Ring,
+    lanes: &Lanes,
+    plan: &LabelPlan,
+) -> Option<(Point, f64)> {
+    match selection {
+        Selection::Node(node) => Some((ring.at(*node), ring.radius_of(*node) + 12.0)),
+        Selection::Nodes(nodes) => nodes.last().map(|node| (ring.at(*node), ring.radius + 12.0)),
+        Selection::Link(from, to) => Some((ring.at(*from).towards(ring.at(*to), 0.5), 16.0)),
+        Selection::Message(id) => {
+            let messages = &props.view.messages;
+            let index = messages.iter().position(|message| message.id == *id)?;
+            let progress = MessageQueues::of(messages, ring).progress(messages, props.clock.tick(), props.view.manual);
+            let (message, progress) = (&messages[index], progress[index] + plan.slide(index));
+            let lane = lanes.get(id).copied().unwrap_or(0);
+            let ends = (message.name.from, message.name.to);
+            let shares_link = messages.iter().any(|other| other.id != *id && (other.name.from, other.name.to) == ends);
+            let route = ring.lane(message.name.from, message.name.to, lane);
+            Some((route.at(progress.max(0.0)), if shares_link { BUNDLE_REACH } else { 22.0 }))
+        }
+    }
+}

@@ -1,0 +1,338 @@
+//! The popover that describes the selection and offers its actions.
+
+use super::actions::{SelectionAction, actions_for, deliver_and_crash, suggestion};
+use super::{countdown_tick, links, message, node, pick};
+use crate::drawing::draw::px;
+use crate::drawing::stage::geometry::{Point, Ring, place_panel};
+use crate::engine::node::{NodeId, Value};
+use crate::engine::sim::Command;
+use crate::i18n::Lang;
+use crate::i18n::actions::ActionLabels;
+use crate::i18n::comparison::ComparisonLabels;
+use crate::i18n::fill::fill;
+use crate::i18n::naming::{message_view_title, node_list, refusal_text};
+use crate::i18n::stage::StageWords;
+use crate::page::browser::platform;
+use crate::page::panels::proposal::ProposalReader;
+use crate::page::panels::protocol::PageHooks;
+use crate::page::state::model::{CommandValidator, Selection, Shared};
+use crate::page::widgets::glossary::GlossaryMarker;
+use crate::protocols::log::{FixedMembership, Misread};
+use crate::protocols::with_protocol;
+use crate::session::View;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement, HtmlInputElement};
+use yew::prelude::*;
+
+/// The element that gets the focus when the popover opens.
+#[derive(Clone, Copy, PartialEq)]
+pub enum InitialFocus {
+    /// The focus does not move. Used after a click.
+    Stay,
+    /// The first button. Skipping the input keeps the letter shortcuts working.
+    Button,
+    /// The input, if there is one.
+    Field,
+}
+
+#[derive(Properties, PartialEq)]
+pub struct PopoverProps {
+    pub view: Shared<View>,
+    pub selection: Selection,
+    /// The centre of the selection.
+    pub anchor: Point,
+    /// The radius of the selection.
+    pub reach: f64,
+    pub ring: Shared<Ring>,
+    /// Pixels per drawing unit.
+    pub zoom: f64,
+    pub entry: InitialFocus,
+    pub read_only: bool,
+    /// Whether there is a comparison run. Commands then apply to both runs and cannot name a message.
+    pub paired: bool,
+    pub refusal: CommandValidator,
+    pub on_command: Callback<Command>,
+    pub on_close: Callback<()>,
+    pub lang: Lang,
+}
+
+/// The stage width below which the popover becomes a full-width sheet.
+const SHEET_WIDTH: f64 = 520.0;
+
+/// Restores the focus after the popover closes, unless the user has moved it elsewhere. It goes to the selected element
+/// or, if that is gone, to the first one on the stage.
+fn restore_focus(stage: Option<Element>, name: Option<String>) {
+    platform::soon(move || {
+        if platform::has_focus() {
+            return;
+        }
+        let find = |selectors: &str| stage.as_ref()?.query_selector(selectors).ok().flatten();
+        let selected = name.and_then(|name| find(&format!("[data-pick=\"{name}\"]")));
+        if let Some(element) = selected.or_else(|| find("[data-pick]")) {
+            pick::focus(&element);
+        }
+    });
+}
+
+#[component]
+pub fn Popover(props: &PopoverProps) -> Html {
+    let labels = ActionLabels::of(props.lang);
+    let panel = use_node_ref();
+    let sheet = props.ring.width < SHEET_WIDTH;
+    // With many nodes, use a wide, low popover that fits the space inside the ring.
+    let low = props.ring.places.len() > 6;
+    // Put the sheet at the top if it would cover the selection at the bottom.
+    let high = sheet && props.anchor.y > props.ring.height * 0.5;
+    use_effect_with((props.selection.clone(), props.anchor, props.ring.clone(), panel.clone()), {
+        let (reach, zoom) = (props.reach, props.zoom);
+        move |(_, anchor, ring, panel)| {
+            if let Some(panel) = panel.cast::<HtmlElement>() {
+                position_popover(&panel, (!sheet).then_some((*anchor, reach)), ring, zoom);
+            }
+        }
+    });
+    use_effect_with((props.selection.clone(), props.entry, panel.clone()), |(_, entry, panel)| match entry {
+        InitialFocus::Field if focus_value() => {}
+        InitialFocus::Stay => {}
+        _ => panel.cast::<HtmlElement>().iter().for_each(focus_first),
+    });
+    use_effect_with((props.selection.clone(), panel.clone()), |(selection, panel)| {
+        let stage = panel.cast::<Element>().and_then(|panel| panel.closest(".stage").ok()?);
+        let name = pick::name(selection);
+        move || restore_focus(stage, name)
+    });
+    let (title, lines) = describe_selection(&props.selection, &props.view, props.lang);
+    let close = props.on_close.reform(|_: MouseEvent| ());
+    let mut marks = GlossaryMarker::new(props.lang);
+    html! {
+        <div ref={panel} class={classes!("popover", sheet.then_some("is-sheet"), high.then_some("is-high"), low.then_some("is-low"))} role="dialog" aria-label={title.clone()}>
+            <div class="popover-head">
+                <b>{ marks.explain(&title) }</b>
+                <button type="button" class="popover-close" aria-label={labels.close} onclick={close}>{ "×" }</button>
+            </div>
+            for line in lines {
+                <p class="popover-line">{ marks.explain(&line) }</p>
+            }
+            if props.paired && matches!(props.selection, Selection::Message(_)) {
+                <p class="popover-line">{ ComparisonLabels::of(props.lang).no_messages }</p>
+            } else if props.read_only {
+                <p class="popover-line">{ labels.read_only }</p>
+            } else {
+                if let Some(node) = request_target(props) {
+                    <ProposeForm
+                        key={node.number()} {node} view={props.view.clone()} refusal={props.refusal.clone()}
+                        on_command={props.on_command.clone()} on_close={props.on_close.clone()} lang={props.lang}
+                    />
+                }
+                { buttons(props) }
+            }
+        </div>
+    }
+}
+
+/// Returns the selected node if it takes requests. With a log, only clients do.
+fn request_target(props: &PopoverProps) -> Option<NodeId> {
+    match props.selection {
+        Selection::Node(node) if props.view.log.is_none() || node.is_client() => Some(node),
+        _ => None,
+    }
+}
+
+/// Focuses the popover's value input. Returns false if there is none.
+pub fn focus_value() -> bool {
+    platform::focus_field(".popover input")
+}
+
+fn focus_first(panel: &HtmlElement) {
+    let find = |selectors: &str| panel.query_selector(selectors).ok().flatten();
+    let first = find(".popover-row .popover-button").or_else(|| find(".popover-close"));
+    if let Some(first) = first.and_then(|element| element.dyn_into::<HtmlElement>().ok()) {
+        drop(first.focus());
+    }
+}
+
+fn position_popover(panel: &HtmlElement, anchor: Option<(Point, f64)>, ring: &Ring, zoom: f64) {
+    let style = panel.style();
+    let set = |name: &str, value: Option<f64>| {
+        drop(match value {
+            Some(value) => style.set_property(name, &format!("{}px", px(value * zoom))),
+            None => style.remove_property(name).map(drop),
+        });
+    };
+    let at = anchor.map(|(anchor, reach)| {
+        let size = (f64::from(panel.offset_width()) / zoom, f64::from(panel.offset_height()) / zoom);
+        place_panel(anchor, reach, size, ring)
+    });
+    set("left", at.map(|at| at.x));
+    set("top", at.map(|at| at.y));
+}
+
+/// Returns the popover's title and description lines.
+fn describe_selection(selection: &Selection, view: &View, lang: Lang) -> (String, Vec<String>) {
+    let words = StageWords::of(lang);
+    let labels = ActionLabels::of(lang);
+    match selection {
+        Selection::Message(id) => match view.messages.iter().find(|message| message.id == *id) {
+            Some(found) => {
+                let name = &found.name;
+                let mut line = fill(words.way, &[("from", &name.from), ("to", &name.to)]);
+                for state in message::status_phrases(found, lang, countdown_tick(view)) {
+                    line.push_str(words.separator);
+                    line.push_str(&state);
+                }
+                (message_view_title(lang, found), vec![line])
+            }
+            None => (String::new(), Vec::new()),
+        },
+        Selection::Node(id) => {
+            let found = view.node(*id);
+            let text = found.map(|found| {
+                node::accessible_name(view.protocol, found, lang, view.quorum_sizes.phase1, countdown_tick(view))
+            });
+            let text = text.unwrap_or_default();
+            // Strip the node's name, because the title already shows it.
+            let state = text.strip_prefix(&id.to_string()).unwrap_or(&text).trim_start_matches(words.separator);
+            (id.to_string(), vec![state.to_owned()])
+        }
+        Selection::Link(from, to) => {
+            let title = fill(words.link_name, &[("from", from), ("to", to)]);
+            (title, vec![links::state(words, &view.cuts, *from, *to)])
+        }
+        Selection::Nodes(nodes) => {
+            let names = node_list(lang, nodes);
+            let title = fill(words.nodes_name, &[("count", &nodes.len()), ("nodes", &names)]);
+            (title, vec![labels.more_nodes.to_owned()])
+        }
+    }
+}
+
+/// Returns the reason why the selected node refuses the suggested request.
+fn form_refusal(props: &PopoverProps) -> Option<String> {
+    let (node, protocol) = (request_target(props)?, props.view.protocol);
+    let reader = ProposalReader { node, protocol, refusal: props.refusal.clone(), lang: props.lang };
+    reader.read(&suggestion(&props.view, props.lang)).err()
+}
+
+fn buttons(props: &PopoverProps) -> Html {
+    let mut all = actions_for(&props.selection, &props.view, props.lang);
+    all.extend(deliver_and_crash(&props.selection, &props.view, &props.refusal, props.lang));
+    let refusals: Vec<Option<String>> = all
+        .iter()
+        .map(|offer| offer.commands.first().and_then(|command| props.refusal.of(command)))
+        .map(|error| error.map(|error| refusal_text(props.lang, &error)))
+        .collect();
+    let mut reasons: Vec<&String> = refusals.iter().flatten().collect();
+    reasons.sort_unstable();
+    reasons.dedup();
+    // The form above the buttons shows its own refusal.
+    let in_form = form_refusal(props);
+    reasons.retain(|text| Some(*text) != in_form.as_ref());
+    html! {
+        <>
+            <div class="popover-row">
+                for (offer, refused) in all.iter().zip(&refusals) {
+                    { button(props, offer, refused.clone()) }
+                }
+            </div>
+            for text in reasons {
+                <p class="popover-why">{ text }</p>
+            }
+        </>
+    }
+}
+
+fn button(props: &PopoverProps, offer: &SelectionAction, refused: Option<String>) -> Html {
+    let disabled = refused.is_some();
+    let onclick = {
+        let (on_command, on_close) = (props.on_command.clone(), props.on_close.clone());
+        let commands = offer.commands.clone();
+        // Close the popover after these commands, because they may remove the selected element.
+        let ends = matches!(commands.first(), Some(Command::Deliver { .. } | Command::Drop(_) | Command::Break(..)));
+        Callback::from(move |_: MouseEvent| {
+            if !disabled {
+                commands.iter().for_each(|command| on_command.emit(command.clone()));
+                if ends {
+                    on_close.emit(());
+                }
+            }
+        })
+    };
+    html! {
+        <button
+            key={offer.label.clone()} type="button" class={classes!("popover-button", offer.harsh.then_some("is-harsh"))}
+            aria-disabled={disabled.then_some("true")} title={refused} {onclick}
+        >{ &offer.label }</button>
+    }
+}
+
+/// Detects text that looks like a command but that the key-value store would interpret differently.
+fn misread(text: &str, view: &View) -> Option<Misread> {
+    Misread::of(&Value::new(text).ok().filter(|_| view.protocol.keeps_store())?, view.voters_fixed)
+}
+
+#[derive(Properties, PartialEq)]
+struct ProposeFormProps {
+    node: NodeId,
+    view: Shared<View>,
+    refusal: CommandValidator,
+    on_command: Callback<Command>,
+    on_close: Callback<()>,
+    lang: Lang,
+}
+
+#[component]
+fn ProposeForm(props: &ProposeFormProps) -> Html {
+    let labels = ActionLabels::of(props.lang);
+    let text = use_state_eq(|| suggestion(&props.view, props.lang));
+    let field = use_node_ref();
+    let reader = ProposalReader {
+        node: props.node,
+        protocol: props.view.protocol,
+        refusal: props.refusal.clone(),
+        lang: props.lang,
+    };
+    let problem = reader.read(&text).err();
+    let oninput = {
+        let text = text.setter();
+        Callback::from(move |event: InputEvent| {
+            if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
+                text.set(input.value());
+            }
+        })
+    };
+    // A sandbox without `allow-forms` never submits a form, so the button's click sends too. Enter clicks the button.
+    let send = {
+        let field = field.clone();
+        let (on_command, on_close) = (props.on_command.clone(), props.on_close.clone());
+        Callback::from(move |event: Event| {
+            event.prevent_default();
+            if let Some(Ok(command)) = field.cast::<HtmlInputElement>().map(|field| reader.read(&field.value())) {
+                on_command.emit(command);
+                on_close.emit(());
+            }
+        })
+    };
+    let usual = props.view.proposers.contains(&props.node);
+    let hint = misread(&text, &props.view).map(|misread| match misread {
+        Misread::NoCommand => labels.value_no_command,
+        Misread::NoMember(FixedMembership::ByScenario) => labels.value_no_member,
+        Misread::NoMember(FixedMembership::ByProtocol) => labels.value_never_member,
+    });
+    let submit = with_protocol!(props.view.protocol, P => <P as PageHooks>::submit_label(props.lang));
+    html! {
+        <form class="popover-form" onsubmit={send.reform(Event::from)}>
+            <input
+                ref={field} type="text" value={(*text).clone()} {oninput} aria-label={labels.propose_label} autocomplete="off" spellcheck="false"
+            />
+            <button
+                type="submit" onclick={send.reform(Event::from)} class={classes!("popover-button", usual.then_some("is-main"))}
+                aria-disabled={problem.is_some().then_some("true")} title={problem.clone().or_else(|| (!usual).then(|| labels.propose_other.to_owned()))}
+            >{ submit }</button>
+            if let Some(problem) = problem {
+                <p class="popover-why" role="status">{ problem }</p>
+            } else if let Some(hint) = hint {
+                <p class="popover-why">{ hint }</p>
+            }
+        </form>
+    }
+}

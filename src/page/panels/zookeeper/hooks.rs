@@ -1,0 +1,61 @@
+//! Connects ZooKeeper's panel and dialog entries to the page.
+
+use super::ZooKeeperPanel;
+use super::subject::Subject;
+use crate::engine::node::Variant;
+use crate::i18n::Lang;
+use crate::i18n::actions::ActionLabels;
+use crate::i18n::lab::LabDialogWords;
+use crate::page::panels::protocol::{BudgetWords, LogPanelProps, MistakeGroup, PageHooks, SubjectProps};
+use crate::protocols::zookeeper::words::ZooKeeperDialogWords;
+use crate::protocols::zookeeper::{BroadcastLayer, ZooKeeper};
+use crate::scenario::Settings;
+use crate::session::CheckFrom;
+use yew::{Html, html};
+
+impl PageHooks for ZooKeeper {
+    fn mistake_groups(lang: Lang) -> Vec<MistakeGroup> {
+        use Variant::*;
+        let words = LabDialogWords::of(lang);
+        vec![
+            (words.disk, &[AckEpochUnwritten, AckUnwritten, EpochFirst, SnapshotInMemory]),
+            (words.hasty, &[CommitWithoutQuorum, ActiveUnsynchronized]),
+            (words.primary, &[ForgetLateJoiner]),
+            (words.learner, &[SkipTrunc, OldEpochProposal]),
+            (words.sessions, &[AdmitBehind, LateEvent, ExpireAnywhere, TornMulti, CloseApplied, SkipSync]),
+            (words.programs, &[RetryLost, Herd, NoFencing]),
+        ]
+    }
+
+    fn gallery_heading(lang: Lang) -> &'static str {
+        ZooKeeperDialogWords::of(lang).gallery
+    }
+
+    fn new_run_choice(lang: Lang) -> &'static str {
+        ZooKeeperDialogWords::of(lang).new_run
+    }
+
+    fn budget_words(lang: Lang) -> BudgetWords {
+        BroadcastLayer::budget_words(lang)
+    }
+
+    fn search_note(settings: &Settings, from: CheckFrom, lang: Lang) -> Option<&'static str> {
+        BroadcastLayer::search_note(settings, from, lang)
+    }
+
+    fn suggested_request(number: u32) -> String {
+        format!("create /a{number} hello")
+    }
+
+    fn submit_label(lang: Lang) -> &'static str {
+        ActionLabels::of(lang).run_line
+    }
+
+    fn strip(props: SubjectProps) -> Html {
+        html! { <Subject ..props /> }
+    }
+
+    fn panel(props: LogPanelProps) -> Html {
+        html! { <ZooKeeperPanel ..props /> }
+    }
+}

@@ -1,0 +1,52 @@
+//! The course on the page. [`crate::course`] has its content, and `guide` leads through each run.
+
+mod bar;
+mod contents;
+mod lesson;
+mod reading;
+mod review;
+mod welcome;
+
+pub use lesson::on_key;
+pub use welcome::welcome;
+
+use super::header::HeaderProps;
+use crate::i18n::Lang;
+use crate::i18n::course::QuestionWords;
+use crate::page::browser::platform;
+use crate::page::state::PageState;
+use crate::page::state::route::Place;
+use lesson::LessonNarrator;
+use reading::ReadingPage;
+use yew::{Html, html};
+
+/// Renders the course's header, followed by the text of a page or a lesson.
+#[inline(never)]
+pub fn content(header: &HeaderProps, page: &PageState, place: Place) -> Html {
+    html! {
+        <>
+            {bar::bar(header, place, page.is_why_open)}
+            if place.text().is_none() {
+                <ReadingPage playground={header.playground.clone()} {place} lang={page.lang} />
+            } else if let Some(tour) = page.shown.tour.clone() {
+                <LessonNarrator playground={header.playground.clone()} page={page.clone()} {tour} {place} />
+            }
+        </>
+    }
+}
+
+pub fn next_link(place: Place, lang: Lang) -> Html {
+    html! { <a class="button primary" href={place.next().href()}>{next_label(place.next(), lang)}</a> }
+}
+
+fn next_label(next: Place, lang: Lang) -> &'static str {
+    let words = QuestionWords::of(lang);
+    if matches!(next, Place::Quiz(..) | Place::Exercise(..)) { words.next_task } else { words.next }
+}
+
+/// Navigates to a place, as a click on a link would.
+pub fn go(place: Place) {
+    if let Some(window) = platform::window() {
+        let _ = window.location().set_hash(&place.href());
+    }
+}

@@ -1,0 +1,135 @@
+//! The chapter summaries and the quiz result. Both show the learner's first answers beside the right ones.
+
+use super::contents::{DATA_VIEWER, place_list};
+use super::go;
+use crate::course::{Chapter, chapters};
+use crate::i18n::Lang;
+use crate::i18n::course::{CourseWords, QuestionWords};
+use crate::i18n::fill::fill;
+use crate::i18n::guide::GuideWords;
+use crate::i18n::profile::ProfileWords;
+use crate::i18n::shell::words;
+use crate::page::effects::RunController;
+use crate::page::panels::protocol_table::protocol_table;
+use crate::page::state::RouteAction;
+use crate::page::state::route::Place;
+use crate::page::state::storage::progress::{FirstAnswer, Progress};
+use crate::page::state::tour::answer_key;
+use crate::page::widgets::glossary::without_terms;
+use crate::page::widgets::icons::{Icon, icon};
+use crate::protocols::ProtocolName;
+use crate::session::Session;
+use yew::{Html, html};
+
+pub fn summary(chapter: &'static Chapter, progress: &Progress, lang: Lang) -> Html {
+    let (labels, next) = (CourseWords::of(lang), Place::Summary(chapter).next());
+    let next_label = match next {
+        Place::Lesson(chapter, _) => fill(GuideWords::of(lang).next, &[("title", &chapter.title.get(lang))]),
+        _ => fill(labels.up_next, &[("title", &labels.quiz)]),
+    };
+    html! {
+        <>
+            <p class="reading-lead">{chapter.summary.get(lang)}</p>
+            <h2>{labels.takeaways}</h2>
+            <ul class="course-cards">{for Place::lessons(chapter).map(|place| card(place, progress, lang))}</ul>
+            if chapter.compares_protocols() {
+                <h2>{ProfileWords::of(lang).title}</h2>
+                {protocol_table(lang, &taught_protocols(chapter))}
+            }
+            if !chapter.exercises().is_empty() {
+                <h2>{labels.exercises}</h2>
+                <p class="dim">{labels.exercises_about}</p>
+                if chapter.number == 1 {
+                    <p class="dim">{labels.exercise_terms}</p>
+                }
+                <div class="course-card">{place_list(Place::exercises(chapter), progress, lang)}</div>
+            }
+            <p class="button-pair summary-links">
+                <a class="button" href={Place::Glossary.href()}>{labels.glossary}</a>
+                if chapter.offers_data_viewer() {
+                    <a class="button" href={DATA_VIEWER}>{labels.data_viewer}</a>
+                }
+            </p>
+            <div class="reading-row summary-actions">
+                if let Some(exercise) = Place::exercises(chapter).find(|place| !progress.is_done(*place)) {
+                    <a class="button" href={exercise.href()}>{labels.start_exercises}</a>
+                }
+                <a class="button primary" href={next.href()}>{next_label}{icon(Icon::Play)}</a>
+            </div>
+        </>
+    }
+}
+
+/// Returns the protocol of every lesson up to the end of `last`.
+fn taught_protocols(last: &Chapter) -> Vec<ProtocolName> {
+    let lessons = chapters().iter().filter(|chapter| chapter.number <= last.number).flat_map(Place::lessons);
+    lessons.filter_map(Place::scenario).map(|scenario| scenario.settings.protocol).collect()
+}
+
+pub fn quiz_result(playground: &RunController, progress: &Progress, lang: Lang) -> Html {
+    let (right, count) = (Place::quiz().filter(|place| progress.is_right(*place)).count(), Place::quiz().count());
+    html! {
+        <>
+            <div class="reading-row">
+                <label class="course-progress quiz-score">
+                    {fill(QuestionWords::of(lang).score, &[("right", &right), ("count", &count)])}
+                    <progress max={count.to_string()} value={right.to_string()} />
+                </label>
+                <button type="button" class="button" onclick={playground.callback(retake_quiz)}>{CourseWords::of(lang).retake}</button>
+            </div>
+            <ul class="course-cards">{for Place::quiz().map(|place| card(place, progress, lang))}</ul>
+            <p class="button-pair summary-links">
+                <a class="button" href={Place::Contents.href()}>{CourseWords::of(lang).contents}</a>
+                <a class="button" href={DATA_VIEWER}>{CourseWords::of(lang).data_viewer}</a>
+            </p>
+        </>
+    }
+}
+
+fn retake_quiz(playground: &RunController) {
+    playground.dispatch(RouteAction::ResetQuiz);
+    go(Place::quiz().next().unwrap_or(Place::Contents));
+}
+
+fn card(place: Place, progress: &Progress, lang: Lang) -> Html {
+    let labels = CourseWords::of(lang);
+    html! {
+        <li class="course-card review">
+            <a href={place.href()}>{place.label(lang)}{" · "}{place.title(lang)}</a>
+            if let Place::Lesson(_, lesson) = place {
+                <p class="review-takeaway">{without_terms(lesson.takeaway.get(lang))}</p>
+            }
+            if let Some(first) = progress.first_answer(place) {
+                {marked_answer(place, first, lang)}
+                if let (Place::Quiz(chapter, _), false) = (place, first.is_right) {
+                    <a href={Place::Summary(chapter).href()}>{fill(labels.review, &[("number", &chapter.number)])}</a>
+                }
+            } else {
+                <p class="dim">{labels.unanswered}</p>
+            }
+        </li>
+    }
+}
+
+fn marked_answer(place: Place, first: FirstAnswer, lang: Lang) -> Option<Html> {
+    let question = Session::new(place.scenario()?).questions().into_iter().next()?;
+    let labels = QuestionWords::of(lang);
+    let text = |answer: usize| words(lang, &question.answers[answer].words).to_owned();
+    // The answer is missing if the lesson has been reworded since.
+    let given = (0..question.answers.len()).find(|answer| answer_key(&question, *answer) == first.key);
+    let skipped = (first == FirstAnswer::SKIPPED).then_some(labels.skipped);
+    let (class, sign, mark) =
+        if first.is_right { ("ok", Icon::Check, labels.right) } else { ("bad", Icon::Cross, labels.wrong) };
+    Some(html! {
+        <>
+            <p class="dim">{words(lang, &question.words)}</p>
+            <dl>
+                <dt>{CourseWords::of(lang).first_answer}</dt>
+                <dd><span {class} role="img" aria-label={mark}>{icon(sign)}</span>{given.map(text)}{skipped}</dd>
+                if given != question.right {
+                    <dt>{labels.answer}</dt><dd>{question.right.map(text)}</dd>
+                }
+            </dl>
+        </>
+    })
+}

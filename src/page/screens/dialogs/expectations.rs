@@ -1,0 +1,83 @@
+//! Lists the scenario's expectations and their results.
+
+use super::{DialogProps, Modal};
+use crate::engine::sim::{Moment, QUIET_LIMIT_TICKS};
+use crate::i18n::dialogs::DialogLabels;
+use crate::i18n::fill::fill;
+use crate::i18n::verdict::VerdictWords;
+use crate::page::state::PageState;
+use crate::page::widgets::icons::{Icon, icon};
+use crate::scenario::{format_expectation, reveal_blanks};
+use crate::session::{ExpectationView, Session};
+use yew::{Callback, Html, classes, html};
+
+pub fn expectations_dialog(props: &DialogProps, page: &PageState) -> Html {
+    let (title, words) = (DialogLabels::of(props.lang).expectations, VerdictWords::of(props.lang));
+    html! {
+        <Modal key="expectations" {title} lang={props.lang} on_close={props.on_close.clone()} class="modal-wide">
+            <p class="dim">{words.about}</p>
+            if page.fails_as_written() {
+                <p class="warning">{words.about_failing}</p>
+            }
+            {expectation_list(props, page)}
+        </Modal>
+    }
+}
+
+/// Renders all expectations, failed ones first.
+pub fn expectation_list(props: &DialogProps, page: &PageState) -> Html {
+    let list = |session: &Session| {
+        let mut all = session.expectations();
+        all.sort_by_key(|expected| expected.held != Some(false));
+        html! { <ul class="plain-list">{for all.iter().map(|expected| row(props, session, expected))}</ul> }
+    };
+    match page.forecast_ahead() {
+        Some(forecast) => list(&forecast.session),
+        None => props.playground.read(list),
+    }
+}
+
+fn row(props: &DialogProps, session: &Session, expected: &ExpectationView) -> Html {
+    let words = DialogLabels::of(props.lang);
+    let (class, sign, verdict) = match expected.held {
+        Some(true) => ("ok", Some(Icon::Check), words.expectation_met),
+        Some(false) => ("bad", Some(Icon::Cross), words.expectation_failed),
+        None => ("dim", None, words.expectation_waiting),
+    };
+    let found = session.actual_values(expected);
+    let found: Vec<_> = found.iter().map(|found| format_expectation(found).replacen("expect ", "", 1)).collect();
+    html! {
+        <li class="expectation">
+            <code>{reveal_blanks(&expected.text)}</code>
+            <span class={classes!("verdict", class)}>{for sign.map(icon)}{verdict}</span>
+            if let (Some(false), Some((_, moment))) = (expected.held, expected.judged_at) {
+                <p class="proof with-button">
+                    if !found.is_empty() {
+                        <span><b>{VerdictWords::of(props.lang).found}</b>{" "}<code>{reveal_blanks(&found.join(", "))}</code></span>
+                    }
+                    {go_to(props, moment)}
+                </p>
+                if let Some(waited) = session.ticks_waited(expected) {
+                    <p class="dim expectation-note">{gave_up(VerdictWords::of(props.lang), waited)}</p>
+                }
+            }
+        </li>
+    }
+}
+
+fn gave_up(words: &VerdictWords, waited_ticks: u64) -> String {
+    if waited_ticks < QUIET_LIMIT_TICKS {
+        return words.gave_up_idle.to_owned();
+    }
+    fill(words.gave_up, &[("ticks", &QUIET_LIMIT_TICKS), ("more", &(5 * QUIET_LIMIT_TICKS))])
+}
+
+/// Renders a button that closes the dialog and seeks to `moment`.
+pub fn go_to(props: &DialogProps, moment: Moment) -> Html {
+    let (playground, on_close) = (props.playground.clone(), props.on_close.clone());
+    let onclick = Callback::from(move |_| {
+        on_close.emit(());
+        playground.seek(moment);
+    });
+    html! { <button type="button" class="button" {onclick}>{fill(VerdictWords::of(props.lang).go_to, &[("moment", &moment)])}</button> }
+}

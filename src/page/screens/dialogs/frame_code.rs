@@ -1,0 +1,197 @@
+//! Generates the `<iframe>` code that embeds a run, with options and a preview.
+
+use super::choice::choice;
+use super::copy_field::CopyField;
+use crate::i18n::Lang;
+use crate::i18n::dialogs::DialogLabels;
+use crate::i18n::panels::PanelWords;
+use crate::i18n::sharing::SharingWords;
+use crate::page::browser::platform::{self, Listener};
+use js_sys::{Object, Reflect};
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Element, Event, HtmlInputElement, InputEvent, Window};
+use yew::{
+    AttrValue, Callback, Html, NodeRef, Properties, TargetCast, UseStateHandle, component, hook, html, use_effect_with,
+    use_node_ref, use_state,
+};
+
+/// The key that marks messages between frame and host. Key and version must match `frame.js`.
+const MESSAGE_KEY: &str = "paxos-playground";
+const VERSION: f64 = 1.0;
+
+/// The height in pixels until the frame reports its own.
+const INITIAL_HEIGHT: u32 = 480;
+const MAX_HEIGHT: u32 = 4_000;
+
+/// The iframe's border style. The browser's default border would make the iframe wider than its column.
+const BORDER: &str = "box-sizing: border-box; border: 1px solid #8886; border-radius: 8px";
+
+#[derive(Properties, PartialEq)]
+pub struct FrameCodeProps {
+    /// The URL fragment that encodes the run, without the `#`.
+    pub link: AttrValue,
+    pub lang: Lang,
+}
+
+/// The frame's options. An empty string omits the parameter, so the default applies.
+#[derive(Clone, Copy, PartialEq, Default)]
+struct FrameOptions {
+    theme: &'static str,
+    lang: &'static str,
+    controls: &'static str,
+    /// The height that the user entered. `None` uses the height that the frame reports.
+    height: Option<u32>,
+    sandbox: bool,
+}
+
+impl FrameOptions {
+    fn address(&self, page: &str, link: &str) -> String {
+        let all = [("theme", self.theme), ("lang", self.lang), ("controls", self.controls)];
+        let asked: Vec<String> =
+            all.iter().filter(|(_, value)| !value.is_empty()).map(|(name, value)| format!("{name}={value}")).collect();
+        let query = if asked.is_empty() { String::new() } else { format!("?{}", asked.join("&amp;")) };
+        format!("{page}{query}#{link}")
+    }
+
+    /// Returns the HTML. The sandbox is opt-in, because it makes the page's own files cross-origin.
+    fn code(&self, page: &str, link: &str, title: &str, height: u32) -> String {
+        let sandbox =
+            if self.sandbox { " sandbox=\"allow-scripts allow-popups allow-popups-to-escape-sandbox\"" } else { "" };
+        format!(
+            "<iframe src=\"{}\" title=\"{title}\" width=\"100%\" height=\"{height}\" style=\"{BORDER}\" loading=\"lazy\" allow=\"clipboard-write\"{sandbox}></iframe>",
+            self.address(page, link),
+        )
+    }
+}
+
+#[component]
+pub fn FrameCode(props: &FrameCodeProps) -> Html {
+    let (words, sharing_words) = (DialogLabels::of(props.lang), SharingWords::of(props.lang));
+    let options = use_state(FrameOptions::default);
+    let frame = use_node_ref();
+    let asked = use_reported_height(&frame);
+    let height = options.height.unwrap_or(asked);
+    let page = platform::address_of("embed.html");
+    let code = options.code(&page, &props.link, words.share_embed_title, height);
+    let src = options.address(&page, &props.link).replace("&amp;", "&");
+    html! {
+        <section class="frame-code">
+            <CopyField name={words.share_embed} text={code} rows={3} lang={props.lang} />
+            <div class="share-options">
+                {choices(props.lang, &options)}
+                {height_field(sharing_words, &options, height)}
+                {sandbox_box(sharing_words, &options)}
+            </div>
+            if options.sandbox {
+                <p class="dim">{sharing_words.sandbox_needs}</p>
+            }
+            <h3>{sharing_words.preview}</h3>
+            <iframe ref={frame.clone()} {src} title={sharing_words.preview} height={height.to_string()} loading="lazy" onload={greet(frame)} />
+        </section>
+    }
+}
+
+fn choices(lang: Lang, options: &UseStateHandle<FrameOptions>) -> Html {
+    let (sharing_words, settings) = (SharingWords::of(lang), PanelWords::of(lang));
+    let set = |change: fn(&mut FrameOptions, &'static str)| {
+        let options = options.clone();
+        move |value| {
+            let mut next = *options;
+            change(&mut next, value);
+            options.set(next);
+        }
+    };
+    let themes = [("", sharing_words.as_reader), ("light", settings.theme_light), ("dark", settings.theme_dark)];
+    let languages = [("", sharing_words.as_reader), ("en", "English"), ("zh", "简体中文")];
+    let controls =
+        [("", sharing_words.controls_full), ("min", sharing_words.controls_min), ("none", sharing_words.controls_none)];
+    html! {
+        <>
+            {choice("frame-theme", sharing_words.colours, &themes, options.theme, set(|options, theme| options.theme = theme))}
+            {choice("frame-lang", sharing_words.language, &languages, options.lang, set(|options, lang| options.lang = lang))}
+            {choice("frame-controls", sharing_words.controls, &controls, options.controls, set(|options, controls| options.controls = controls))}
+        </>
+    }
+}
+
+fn height_field(sharing_words: &SharingWords, options: &UseStateHandle<FrameOptions>, height: u32) -> Html {
+    let options = options.clone();
+    let oninput = Callback::from(move |event: InputEvent| {
+        let typed = event.target_unchecked_into::<HtmlInputElement>().value();
+        let height = typed.parse().ok().map(|height: u32| height.clamp(1, MAX_HEIGHT));
+        options.set(FrameOptions { height, ..*options });
+    });
+    html! {
+        <div class="field">
+            <label for="frame-height">{sharing_words.height}</label>
+            <input id="frame-height" type="number" min="1" max={MAX_HEIGHT.to_string()} step="10" value={height.to_string()} {oninput} />
+        </div>
+    }
+}
+
+fn sandbox_box(sharing_words: &SharingWords, options: &UseStateHandle<FrameOptions>) -> Html {
+    let (setter, now) = (options.setter(), **options);
+    let onchange = Callback::from(move |_: Event| setter.set(FrameOptions { sandbox: !now.sandbox, ..now }));
+    html! { <label class="frame-sandbox"><input type="checkbox" checked={now.sandbox} {onchange} />{" "}{sharing_words.sandbox}</label> }
+}
+
+/// Sends `hello` on load, because the frame reports only to a host that has contacted it.
+fn greet(frame: NodeRef) -> Callback<Event> {
+    Callback::from(move |_| {
+        let hello = Object::new();
+        let _ = Reflect::set(&hello, &MESSAGE_KEY.into(), &VERSION.into());
+        let _ = Reflect::set(&hello, &"type".into(), &"hello".into());
+        let here = platform::window().and_then(|window| window.location().origin().ok());
+        if let (Some(window), Some(here)) = (window_of(&frame), here) {
+            let _ = window.post_message(&hello, &here);
+        }
+    })
+}
+
+fn window_of(frame: &NodeRef) -> Option<Window> {
+    let window = Reflect::get(&frame.cast::<Element>()?.into(), &"contentWindow".into()).ok()?;
+    // A checked cast would fail, because `instanceof` does not work across windows.
+    (!window.is_null() && !window.is_undefined()).then(|| window.unchecked_into())
+}
+
+/// Returns the height that the frame reports.
+#[hook]
+fn use_reported_height(frame: &NodeRef) -> u32 {
+    let height = use_state(|| INITIAL_HEIGHT);
+    use_effect_with(frame.clone(), {
+        let height = height.setter();
+        move |frame| {
+            let frame = frame.clone();
+            let on_message = move |event: Event| {
+                let get = |of: &JsValue, name: &str| Reflect::get(of, &name.into()).unwrap_or_default();
+                let is_from_frame =
+                    window_of(&frame).is_some_and(|window| get(&event, "source") == JsValue::from(window));
+                let asked = get(&get(&event, "data"), "height").as_f64();
+                if let Some(asked) = asked.filter(|asked| is_from_frame && *asked >= 1.0) {
+                    height.set((asked as u32).min(MAX_HEIGHT));
+                }
+            };
+            let listener = platform::window().map(|window| Listener::new(&window, "message", on_message));
+            move || drop(listener)
+        }
+    });
+    *height
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_code_contains_only_the_chosen_options() {
+        let plain = FrameOptions::default().code("https://example.org/embed.html", "p1.x", "Run", 480);
+        assert_eq!(
+            plain,
+            "<iframe src=\"https://example.org/embed.html#p1.x\" title=\"Run\" width=\"100%\" height=\"480\" style=\"box-sizing: border-box; border: 1px solid #8886; border-radius: 8px\" loading=\"lazy\" allow=\"clipboard-write\"></iframe>"
+        );
+        let options = FrameOptions { theme: "dark", controls: "min", sandbox: true, ..FrameOptions::default() };
+        let code = options.code("embed.html", "p1.x", "Run", 300);
+        assert!(code.contains("src=\"embed.html?theme=dark&amp;controls=min#p1.x\""), "{code}");
+        assert!(code.contains("sandbox=\"allow-scripts allow-popups allow-popups-to-escape-sandbox\""), "{code}");
+    }
+}

@@ -1,0 +1,194 @@
+//! The dialog that marks a pasted or dropped class list against the open scenario.
+
+use super::{DialogProps, Modal};
+use crate::course::mark::{ClassMarker, MAX_LIST_BYTES, Mark, MarkError, Submission, read_class_list, to_csv};
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::marking::MarkDialogWords;
+use crate::i18n::panels::PanelWords;
+use crate::i18n::shell::{ShellLabels, bilingual};
+use crate::page::browser::platform::{self, Listener, Timeout};
+use crate::page::controls::dropped;
+use crate::page::state::{Dialog, DroppedFileError};
+use std::cell::RefCell;
+use std::rc::Rc;
+use web_sys::HtmlTextAreaElement;
+use yew::{
+    Callback, Event, Html, InputEvent, TargetCast, component, hook, html, use_effect, use_force_update, use_state,
+};
+
+/// How long to mark before yielding to the browser.
+const SLICE_MILLISECONDS: f64 = 20.0;
+const LIST_MEGABYTES: u32 = (MAX_LIST_BYTES >> 20) as u32;
+
+/// A class list and its marks so far.
+struct Marking {
+    marker: ClassMarker,
+    list: Vec<Submission>,
+    marks: RefCell<Vec<Mark>>,
+}
+
+impl Marking {
+    fn new(marker: ClassMarker, text: &str) -> Result<Rc<Self>, MarkError> {
+        Ok(Rc::new(Self { marker, list: read_class_list(text)?, marks: RefCell::default() }))
+    }
+
+    fn is_done(&self) -> bool {
+        self.marks.borrow().len() == self.list.len()
+    }
+
+    fn mark_slice(&self) {
+        let (deadline, mut marks) = (platform::now() + SLICE_MILLISECONDS, self.marks.borrow_mut());
+        while let Some(row) = self.list.get(marks.len()).filter(|_| platform::now() < deadline) {
+            marks.push(self.marker.mark(row));
+        }
+    }
+}
+
+/// Renders the button that opens the dialog, if the scenario asks anything.
+pub fn invitation(props: &DialogProps) -> Html {
+    if !props.playground.read(|session| session.scenario().is_exercise() || session.scenario().has_questions()) {
+        return html! {};
+    }
+    let (words, playground) = (MarkDialogWords::of(props.lang), props.playground.clone());
+    let onclick = Callback::from(move |_| playground.open_dialog(Dialog::Mark));
+    html! {
+        <div class="marking-invitation">
+            <p>{words.invitation}</p>
+            <button type="button" class="button" {onclick}>{words.title}</button>
+        </div>
+    }
+}
+
+#[component]
+pub fn MarkDialog(props: &DialogProps) -> Html {
+    let (words, lang) = (MarkDialogWords::of(props.lang), props.lang);
+    let redraw = use_force_update();
+    let text = use_state(String::new);
+    let state = use_state(|| None::<Result<Rc<Marking>, String>>);
+    let marking = (*state).clone().and_then(Result::ok);
+    let (running, done) = (marking.clone().filter(|one| !one.is_done()), marking.filter(|one| one.is_done()));
+    // Each render schedules the next slice, so closing the dialog ends the work.
+    use_effect({
+        let slice = running.clone().map(|marking| {
+            move || {
+                marking.mark_slice();
+                redraw.force_update();
+            }
+        });
+        move || {
+            let timeout = slice.and_then(|slice| Timeout::new(0, slice));
+            move || drop(timeout)
+        }
+    });
+    let on_list = {
+        let (text, state) = (text.setter(), state.setter());
+        Callback::from(move |list: Result<String, DroppedFileError>| {
+            state.set(list.as_ref().err().map(|problem| Err(file_problem_text(lang, *problem))));
+            list.into_iter().for_each(|list| text.set(list));
+        })
+    };
+    use_dropped_list(on_list.clone());
+    let oninput = on_list.reform(|event: InputEvent| Ok(event.target_unchecked_into::<HtmlTextAreaElement>().value()));
+    let onclick = {
+        let (playground, text, state, is_idle) =
+            (props.playground.clone(), text.clone(), state.setter(), running.is_none());
+        let start = move || Marking::new(playground.read(|session| ClassMarker::new(session, lang))?, &text);
+        Callback::from(move |_| state.set(is_idle.then(|| start().map_err(|error| error.text(lang)))))
+    };
+    let foot = html! {
+        <>
+            {done.clone().map(|marking| download_button(words, marking))}
+            <button type="button" class="button primary" {onclick}>{if running.is_some() { words.stop } else { words.start }}</button>
+        </>
+    };
+    html! {
+        <Modal title={words.title} {lang} on_close={props.on_close.clone()} class="modal-wide marking-dialog" {foot}>
+            <p>{task_name(props)}</p>
+            <div class="field">
+                <label for="marking-list">{words.list}</label>
+                <p id="marking-about" class="dim">{words.about}</p>
+                <textarea id="marking-list" value={(*text).clone()} {oninput} rows="6" wrap="off" spellcheck="false"
+                    autocomplete="off" placeholder="s01  https://…#p1.…" aria-describedby="marking-about" data-first="" />
+            </div>
+            <div class="marking-status" role="status">{(*state).as_ref().map(|state| status(props, state))}</div>
+            {done.map(|marking| table(words, &marking))}
+        </Modal>
+    }
+}
+
+/// Takes a dropped file as the class list, before the page can take it as a scenario.
+#[hook]
+fn use_dropped_list(on_list: Callback<Result<String, DroppedFileError>>) {
+    use_effect(move || {
+        let on_drop = move |event: Event| {
+            if dropped::has_files(&event) {
+                event.prevent_default();
+                event.stop_propagation();
+                dropped::read(&event, LIST_MEGABYTES, &on_list);
+            }
+        };
+        let listener = platform::root().map(|root| Listener::new(&root, "drop", on_drop));
+        move || drop(listener)
+    });
+}
+
+fn file_problem_text(lang: Lang, problem: DroppedFileError) -> String {
+    match problem {
+        DroppedFileError::Several => PanelWords::of(lang).file_several.to_owned(),
+        DroppedFileError::TooLarge => MarkError::ListTooLarge.text(lang),
+        DroppedFileError::NoText => MarkDialogWords::of(lang).file_no_text.to_owned(),
+        DroppedFileError::Packed => MarkDialogWords::of(lang).file_packed.to_owned(),
+    }
+}
+
+fn task_name(props: &DialogProps) -> String {
+    let title = props.playground.read(|session| session.scenario().title.clone());
+    let title = bilingual(props.lang, &title).unwrap_or(ShellLabels::of(props.lang).untitled);
+    fill(MarkDialogWords::of(props.lang).task, &[("title", &title)])
+}
+
+fn status(props: &DialogProps, state: &Result<Rc<Marking>, String>) -> Html {
+    match state {
+        Err(error) => html! { <p class="wrong">{error.clone()}</p> },
+        Ok(marking) if marking.is_done() => {
+            html! { <strong>{marking.marker.summary(&marking.marks.borrow())}</strong> }
+        }
+        Ok(marking) => {
+            let (label, done) = (MarkDialogWords::of(props.lang).progress, marking.marks.borrow().len());
+            html! { <>{label}<progress aria-label={label} max={marking.list.len().to_string()} value={done.to_string()} /></> }
+        }
+    }
+}
+
+fn download_button(words: &MarkDialogWords, marking: Rc<Marking>) -> Html {
+    let onclick = Callback::from(move |_| {
+        // Excel reads a CSV file as UTF-8 only if it starts with a byte order mark.
+        let csv = format!("\u{feff}{}", to_csv(&marking.marker, &marking.marks.borrow()));
+        platform::save_file("marks.csv", "text/csv;charset=utf-8", &csv);
+    });
+    html! { <button type="button" class="button" {onclick}>{words.download}</button> }
+}
+
+fn table(words: &MarkDialogWords, Marking { marker, marks, .. }: &Marking) -> Html {
+    let scores = [(marker.question_count() > 0).then_some(words.answers), marker.moves_allowed().map(|_| words.moves)];
+    let titles = [words.name, words.solved].into_iter().chain(scores.into_iter().flatten()).chain([words.note]);
+    let row = |mark: &Mark| {
+        let (class, verdict) = if mark.is_solved() { ("marking-yes", words.yes) } else { ("marking-no", words.no) };
+        html! {
+            <tr>
+                <th scope="row">{mark.learner()}</th>
+                <td {class}>{verdict}</td>
+                {for marker.scores(mark).into_iter().map(|score| html! { <td>{score}</td> })}
+                <td>{mark.note.clone()}</td>
+            </tr>
+        }
+    };
+    let rows: Html = marks.borrow().iter().map(row).collect();
+    html! {
+        <table aria-label={words.marks}>
+            <thead><tr>{for titles.map(|title| html! { <th scope="col">{title}</th> })}</tr></thead>
+            <tbody>{rows}</tbody>
+        </table>
+    }
+}

@@ -1,0 +1,87 @@
+//! The dialogs. At most one is open at a time.
+
+mod chaos_entry;
+mod chaos_form;
+mod check;
+mod check_entry;
+mod check_example;
+mod choice;
+mod copy_field;
+mod expectations;
+mod flaws;
+mod formats;
+mod frame_code;
+mod gallery;
+mod keys;
+mod lab;
+mod lab_form;
+mod leave_exercise;
+mod link_problem;
+mod mark;
+mod modal;
+mod new_run;
+mod properties;
+mod saved_checks;
+mod saved_runs;
+mod share;
+mod text;
+
+use crate::page::state::RouteAction;
+use leave_exercise::LeaveExercise;
+use modal::Modal;
+
+use crate::i18n::Lang;
+use crate::page::effects::RunController;
+use crate::page::state::{Dialog, DisplayedRun, PageAction, PageState};
+use std::rc::Rc;
+use yew::{Callback, Html, Properties, html};
+
+/// The properties common to all dialogs.
+#[derive(Properties, PartialEq)]
+pub struct DialogProps {
+    pub playground: RunController,
+    pub shown: Rc<DisplayedRun>,
+    pub lang: Lang,
+    pub on_close: Callback<()>,
+}
+
+/// Renders the open dialog, if any.
+pub fn open_dialog(playground: &RunController, page: &PageState) -> Html {
+    let Some(dialog) = &page.dialog else { return html! {} };
+    let on_close = {
+        let (playground, dialog) = (playground.clone(), dialog.clone());
+        Callback::from(move |()| {
+            if let Dialog::LinkTrouble(problem) = &dialog {
+                playground.dispatch(RouteAction::DiscardLink(problem.clone()));
+            }
+            playground.dispatch(PageAction::Dialog(None));
+        })
+    };
+    let props = DialogProps { playground: playground.clone(), shown: page.shown.clone(), lang: page.lang, on_close };
+    if matches!(dialog, Dialog::NewRun | Dialog::Lab | Dialog::Text) && playground.is_exercise() {
+        let (lang, on_close) = (page.lang, props.on_close.clone());
+        return html! { <LeaveExercise {lang} {on_close}>{dialog_of(dialog, props, page)}</LeaveExercise> };
+    }
+    dialog_of(dialog, props, page)
+}
+
+fn dialog_of(dialog: &Dialog, props: DialogProps, page: &PageState) -> Html {
+    match dialog {
+        Dialog::Gallery => gallery::gallery_dialog(&props),
+        Dialog::NewRun => html! { <new_run::NewRun ..props /> },
+        Dialog::Text => html! { <text::TextDialog dialog={props} /> },
+        Dialog::DroppedText(text) => html! { <text::TextDialog dialog={props} dropped={text.clone()} /> },
+        Dialog::Check | Dialog::CheckMistake => {
+            let for_mistake = *dialog == Dialog::CheckMistake;
+            html! { <check::CheckDialog checks={page.checks.clone()} {for_mistake} dialog={props} /> }
+        }
+        Dialog::Lab => html! { <lab::LabDialog ..props /> },
+        Dialog::Share => html! { <share::ShareDialog ..props /> },
+        Dialog::Mark => html! { <mark::MarkDialog ..props /> },
+        Dialog::Keys => keys::keys_dialog(&props),
+        Dialog::Properties => properties::properties_dialog(&props, page),
+        Dialog::Expectations => expectations::expectations_dialog(&props, page),
+        Dialog::Flaws => flaws::flaws_dialog(&props, &page.flaws),
+        Dialog::LinkTrouble(problem) => link_problem::link_problem_dialog(&props, problem),
+    }
+}

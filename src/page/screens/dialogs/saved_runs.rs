@@ -1,0 +1,66 @@
+//! Lists the runs saved in this browser, so that the user can reopen one that was replaced.
+
+use super::DialogProps;
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::shell::{ShellLabels, bilingual};
+use crate::i18n::storage::StorageWords;
+use crate::page::browser::platform;
+use crate::page::state::RunAction;
+use crate::page::state::storage::runs::SavedRun;
+use crate::scenario::link;
+use yew::{Callback, Html, html};
+
+const HEADING: &str = "gallery-yours";
+
+/// Lists the saved runs. Returns `None` if the page is embedded or only the current run is saved.
+pub fn saved_runs(props: &DialogProps) -> Option<Html> {
+    if platform::is_embedded() {
+        return None;
+    }
+    let words = StorageWords::of(props.lang);
+    let runs = props.playground.other_saved_runs();
+    (!runs.is_empty()).then(|| {
+        html! {
+            <>
+                <h3 id={HEADING} tabindex="-1">{words.heading}</h3>
+                <p class="dim">{words.about}</p>
+                <ul class="gallery">
+                    for run in runs {
+                        <li key={run.link.clone()}>{entry(props, run)}</li>
+                    }
+                </ul>
+            </>
+        }
+    })
+}
+
+/// Renders a button that scrolls to the list.
+pub fn saved_runs_jump(lang: Lang) -> Html {
+    let onclick = |_| platform::bring_into_view(HEADING);
+    html! { <button type="button" key={HEADING} class="chip" {onclick}>{StorageWords::of(lang).heading}</button> }
+}
+
+fn entry(props: &DialogProps, run: SavedRun) -> Html {
+    let words = StorageWords::of(props.lang);
+    let title = match link::decode(&run.link) {
+        Ok(link) => {
+            bilingual(props.lang, &link.scenario.title).unwrap_or(ShellLabels::of(props.lang).untitled).to_owned()
+        }
+        Err(_) => words.unreadable.to_owned(),
+    };
+    let time = (run.at > 0).then(|| fill(words.at, &[("time", &platform::date_text(run.at, props.lang.tag()))]));
+    let onclick = {
+        let (playground, on_close) = (props.playground.clone(), props.on_close.clone());
+        Callback::from(move |_| {
+            on_close.emit(());
+            playground.dispatch(RunAction::OpenSaved(run.clone()));
+        })
+    };
+    html! {
+        <button type="button" class="gallery-entry" {onclick}>
+            <strong>{title}</strong>
+            <span class="dim">{time}</span>
+        </button>
+    }
+}

@@ -1,0 +1,147 @@
+//! Finds hints, and judges the claim that an exercise is impossible.
+//!
+//! A search starts from the state on the stage. If it finds nothing, a second one starts from the task, to tell a
+//! learner's dead end from an impossible exercise.
+
+use super::note::PanelNote;
+use super::{ExercisePanel, PanelMessage};
+use crate::course::{self, Task};
+use crate::engine::sim::Moment;
+use crate::page::effects::checker::goal::{GoalSearchHandle, GoalSearchReport};
+use crate::page::state::Notice;
+use crate::page::state::run::ExerciseAction;
+use crate::scenario::parse;
+use crate::session::{LinkOptions, Session, TimedMove};
+use yew::Context;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum HelpRequest {
+    NextMove,
+    Solution,
+    Impossible,
+}
+
+/// A request that waits for the checker.
+pub struct PendingHelp {
+    request: HelpRequest,
+    /// The run at the point from which the search starts.
+    run: Session,
+    /// Set during the second search: whether the first one was complete.
+    dead_end: Option<bool>,
+    search: Option<GoalSearchHandle>,
+}
+
+/// Returns the exercise of the course that the run shows. It may have come as a link or a text.
+fn course_task(session: &Session) -> Option<&'static Task> {
+    let shown = session.scenario();
+    course::exercises()
+        .find(|task| parse(task.text).is_ok_and(|it| it.title == shown.title && it.goals() == shown.goals()))
+}
+
+fn fresh_attempt(session: &Session) -> Session {
+    Session::new(session.handout()).scratch_copy()
+}
+
+/// Returns the course's model solution or the one in the teacher's text.
+fn model_solution(session: &Session) -> Option<Vec<TimedMove>> {
+    let of_course = course_task(session).and_then(Task::fallback_solution).and_then(|lines| session.parse_moves(lines));
+    of_course.or_else(|| session.model_solution())
+}
+
+impl ExercisePanel {
+    /// Gives the course's hint first, if it has one, and then the next move.
+    pub(super) fn hint(&mut self, context: &Context<Self>) {
+        let is_first = !std::mem::replace(&mut self.has_had_hint, true);
+        match context.props().playground.read(course_task).and_then(Task::hint) {
+            Some(idea) if is_first => self.note = Some(PanelNote::Idea(idea)),
+            _ if self.exercise.as_ref().is_some_and(|exercise| exercise.missed) => self.note = Some(PanelNote::TooLate),
+            _ => self.ask(context, HelpRequest::NextMove),
+        }
+    }
+
+    pub(super) fn ask(&mut self, context: &Context<Self>, request: HelpRequest) {
+        let origin = if request == HelpRequest::Solution { fresh_attempt } else { Session::scratch_copy };
+        let run = context.props().playground.read(origin);
+        self.search(context, PendingHelp { request, run, dead_end: None, search: None });
+    }
+
+    fn search(&mut self, context: &Context<Self>, mut pending: PendingHelp) {
+        // Reuse the known route. Before the first move, reuse it only if it is short enough, because it may include the
+        // learner's needless moves.
+        let Some(exercise) = pending.run.exercise() else { return };
+        let is_direct = exercise.moves_allowed.is_some_and(|target| self.route.len() <= target as usize);
+        if (is_direct || !exercise.moves.is_empty())
+            && let Some(moves) = pending.run.rest_of_solution(&self.route)
+        {
+            return self.on_solution(context, &pending, moves);
+        }
+        let Ok(link) = pending.run.link(LinkOptions { all_branches: false, here: true }) else {
+            self.note = Some(PanelNote::TooLarge);
+            return;
+        };
+        let receiver = context.link().callback(PanelMessage::Report);
+        pending.search = Some(GoalSearchHandle::start(&context.props().playground, &link, receiver));
+        (self.note, self.pending) = (Some(PanelNote::Searching(0.0)), Some(pending));
+    }
+
+    pub(super) fn on_report(&mut self, context: &Context<Self>, report: GoalSearchReport) {
+        let Some(pending) = self.pending.take() else { return };
+        match report {
+            GoalSearchReport::Progress(states) => {
+                (self.note, self.pending) = (Some(PanelNote::Searching(states)), Some(pending))
+            }
+            GoalSearchReport::Failed(reason) => self.note = Some(PanelNote::Failed(reason)),
+            GoalSearchReport::Reached(script) => match pending.run.parse_moves(&script) {
+                Some(moves) => self.on_solution(context, &pending, moves),
+                None => self.note = Some(PanelNote::Failed(Some(script))),
+            },
+            GoalSearchReport::Unreachable(states) => self.on_no_solution(context, pending, states, true),
+            GoalSearchReport::Undecided(states) => {
+                let model = context.props().playground.read(model_solution);
+                match model.and_then(|model| pending.run.rest_of_solution(&model)) {
+                    Some(moves) => self.on_solution(context, &pending, moves),
+                    None => self.on_no_solution(context, pending, states, false),
+                }
+            }
+        }
+    }
+
+    fn on_solution(&mut self, context: &Context<Self>, pending: &PendingHelp, moves: Vec<TimedMove>) {
+        let (playground, count) = (&context.props().playground, moves.len());
+        self.note = match (pending.request, pending.dead_end, moves.first().cloned()) {
+            (HelpRequest::Solution, ..) => {
+                playground.dispatch(ExerciseAction::PlaySolution(moves.clone()));
+                if !matches!(playground.page().notice, Some((_, Notice::Refused(_))))
+                    && let Some(exercise) = playground.read(Session::exercise)
+                {
+                    self.shown_solutions.push((playground.shown().view.branch, exercise.moves));
+                }
+                None
+            }
+            (_, Some(is_certain), _) => Some(PanelNote::DeadEnd { count, is_certain }),
+            (_, None, None) => Some(PanelNote::Enough),
+            (HelpRequest::Impossible, None, Some(_)) => Some(PanelNote::Possible(count)),
+            (HelpRequest::NextMove, None, Some(next)) => {
+                Some(PanelNote::NextMove { from: pending.run.moment(), next, count })
+            }
+        };
+        let made = pending.run.exercise().into_iter().flat_map(|exercise| exercise.moves);
+        self.route = made.map(|command| (Moment::default(), command)).chain(moves).collect();
+    }
+
+    fn on_no_solution(&mut self, context: &Context<Self>, pending: PendingHelp, states: f64, is_complete: bool) {
+        let run = fresh_attempt(&pending.run);
+        if pending.dead_end.is_none() && run.moment() != pending.run.moment() {
+            return self.search(context, PendingHelp { run, dead_end: Some(is_complete), ..pending });
+        }
+        self.note = Some(match (is_complete, pending.request) {
+            (false, _) => PanelNote::Undecided(states),
+            (true, HelpRequest::NextMove | HelpRequest::Solution) => PanelNote::NoRoute,
+            (true, HelpRequest::Impossible) => {
+                self.is_proved = true;
+                context.props().playground.dispatch(ExerciseAction::Solved);
+                PanelNote::Proved(states)
+            }
+        });
+    }
+}

@@ -1,0 +1,179 @@
+//! The panel above the stage of an exercise. `hints` answers the learner's requests for help, `note` words the answers,
+//! and `render` draws the panel.
+
+mod hints;
+mod note;
+mod render;
+
+use crate::engine::sim::Command;
+use crate::i18n::Lang;
+use crate::page::browser::platform;
+use crate::page::controls::hand_in::{HandInOutcome, copy_link};
+use crate::page::effects::RunController;
+use crate::page::effects::checker::goal::GoalSearchReport;
+use crate::page::state::DisplayedRun;
+use crate::page::state::run::ExerciseAction;
+use crate::scenario::{AskKind, Statement};
+use crate::session::{ExerciseView, Session, TimedMove};
+use hints::{HelpRequest, PendingHelp};
+use note::PanelNote;
+use std::rc::Rc;
+use yew::{Component, Context, Html, Properties};
+
+/// The id of the element that holds the note. It takes the focus from buttons that disappear when pressed.
+const NOTE_ID: &str = "exercise-note";
+
+#[derive(Properties, PartialEq)]
+pub struct ExercisePanelProps {
+    pub playground: RunController,
+    pub shown: Rc<DisplayedRun>,
+    pub lang: Lang,
+    #[prop_or_default]
+    pub read_only: bool,
+    /// Shown once the exercise is solved.
+    #[prop_or_default]
+    pub children: Html,
+}
+
+#[derive(Clone, Copy)]
+pub enum PanelButton {
+    Start,
+    Hint,
+    Impossible,
+    ShowSolution,
+    MakeMove,
+    Stop,
+    Skip,
+    Retry,
+    HandIn,
+}
+
+pub enum PanelMessage {
+    Pressed(PanelButton),
+    Report(GoalSearchReport),
+    HandedIn(HandInOutcome),
+}
+
+#[derive(Default)]
+pub struct ExercisePanel {
+    exercise: Option<ExerciseView>,
+    /// The answer to the last button. Without one, the panel describes the state of the attempt.
+    note: Option<PanelNote>,
+    pending: Option<PendingHelp>,
+    has_had_hint: bool,
+    /// The last route found, including the moves made before it. Later hints follow it without another search.
+    route: Vec<TimedMove>,
+    /// The branch and the moves of each solution that was shown.
+    shown_solutions: Vec<(usize, Vec<Command>)>,
+    /// Whether a search has confirmed the learner's claim that the exercise is impossible.
+    is_proved: bool,
+    /// Whether the outcome of the attempt has been acted on.
+    was_decided: bool,
+    has_opened: bool,
+}
+
+/// Whether the current caption is the exercise's task, which the panel shows instead.
+#[inline(never)]
+pub fn replaces_caption(playground: &RunController, shown: &DisplayedRun) -> bool {
+    let task = playground.read(Session::exercise).map(|exercise| exercise.words);
+    task.is_some_and(|task| shown.view.caption.as_ref().is_none_or(|caption| caption.words == task))
+}
+
+impl Component for ExercisePanel {
+    type Message = PanelMessage;
+    type Properties = ExercisePanelProps;
+
+    fn create(context: &Context<Self>) -> Self {
+        Self { exercise: context.props().playground.read(Session::exercise), ..Self::default() }
+    }
+
+    fn changed(&mut self, context: &Context<Self>, old: &ExercisePanelProps) -> bool {
+        let ExercisePanelProps { playground, shown, .. } = context.props();
+        if shown.facts.run != old.shown.facts.run {
+            *self = Self::default();
+        }
+        let was_solved = self.is_solved(old);
+        self.exercise = playground.read(Session::exercise);
+        if shown.status.history_version != old.shown.status.history_version || self.is_decided() != self.was_decided {
+            (self.note, self.pending) = (None, None);
+        }
+        // A busy page may skip `rendered`, which would lose the learner's progress.
+        if !was_solved && self.is_solved(context.props()) {
+            context.props().playground.dispatch(ExerciseAction::Solved);
+        }
+        true
+    }
+
+    fn update(&mut self, context: &Context<Self>, message: PanelMessage) -> bool {
+        match message {
+            PanelMessage::Pressed(button) => self.press(context, button),
+            PanelMessage::Report(report) => self.on_report(context, report),
+            PanelMessage::HandedIn(outcome) => self.note = Some(PanelNote::HandedIn(outcome)),
+        }
+        true
+    }
+
+    fn view(&self, context: &Context<Self>) -> Html {
+        self.exercise.as_ref().map(|exercise| self.render(context, exercise)).unwrap_or_default()
+    }
+
+    fn rendered(&mut self, context: &Context<Self>, _first_render: bool) {
+        let (props, is_decided) = (context.props(), self.is_decided());
+        let is_new = !std::mem::replace(&mut self.has_opened, true);
+        if is_new && props.shown.view.position == 0 && props.playground.read(opens_with_task) {
+            props.playground.dispatch(ExerciseAction::Start);
+        }
+        if !std::mem::replace(&mut self.was_decided, is_decided) && is_decided {
+            props.playground.pause();
+            props.playground.select(None);
+        }
+    }
+}
+
+/// Whether the run has an exercise, and nothing to read before it.
+fn opens_with_task(session: &Session) -> bool {
+    let scenario = session.scenario();
+    let mut texts = scenario.body.iter().filter(|line| matches!(line.what, Statement::Ask(_) | Statement::Caption(_)));
+    texts.next().is_some_and(|line| matches!(&line.what, Statement::Ask(ask) if ask.kind != AskKind::Question))
+}
+
+impl ExercisePanel {
+    fn is_decided(&self) -> bool {
+        self.exercise.as_ref().is_some_and(|exercise| exercise.solved || exercise.missed)
+    }
+
+    fn shows_solution(&self, props: &ExercisePanelProps) -> bool {
+        let made = self.exercise.as_ref().map(|exercise| &exercise.moves);
+        self.shown_solutions.iter().any(|(branch, moves)| *branch == props.shown.view.branch && Some(moves) == made)
+    }
+
+    fn is_solved(&self, props: &ExercisePanelProps) -> bool {
+        self.is_proved
+            || (self.exercise.as_ref().is_some_and(|exercise| exercise.solved) && !self.shows_solution(props))
+    }
+
+    fn press(&mut self, context: &Context<Self>, button: PanelButton) {
+        let playground = &context.props().playground;
+        playground.pause();
+        self.pending = None;
+        if !matches!(button, PanelButton::Hint | PanelButton::Retry | PanelButton::HandIn) {
+            platform::focus(NOTE_ID);
+        }
+        match (button, self.note.take()) {
+            (PanelButton::Start, _) => playground.dispatch(ExerciseAction::Start),
+            (PanelButton::Hint, _) => self.hint(context),
+            (PanelButton::Impossible, _) => self.ask(context, HelpRequest::Impossible),
+            (PanelButton::ShowSolution, _) => self.ask(context, HelpRequest::Solution),
+            (PanelButton::MakeMove, Some(PanelNote::NextMove { from, next, .. })) => {
+                playground.dispatch(ExerciseAction::MakeHintedMove(from, next))
+            }
+            (PanelButton::MakeMove | PanelButton::Stop, _) => {}
+            (PanelButton::Skip, _) => playground.dispatch(ExerciseAction::SkipToOutcome),
+            (PanelButton::Retry, _) => {
+                (self.is_proved, self.route) = (false, Vec::new());
+                playground.dispatch(ExerciseAction::Retry);
+            }
+            (PanelButton::HandIn, _) => copy_link(playground, context.link().callback(PanelMessage::HandedIn)),
+        }
+    }
+}

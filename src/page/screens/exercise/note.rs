@@ -1,0 +1,120 @@
+//! The sentence at the bottom of the panel, and the buttons that belong to it.
+
+use super::PanelButton;
+use crate::course::Translated;
+use crate::engine::search::SearchBudget;
+use crate::engine::sim::{Command, Moment};
+use crate::i18n::exercise::ExerciseWords;
+use crate::i18n::fill::fill;
+use crate::i18n::naming::{command_name, with_thousands_separators};
+use crate::i18n::{Lang, facts};
+use crate::page::controls::hand_in::HandInOutcome;
+use crate::scenario::{Expectation, Settings};
+use crate::session::{ExerciseView, GoalTiming, GoalView, TimedMove};
+
+/// Each `f64` counts states, and each `usize` counts moves.
+pub enum PanelNote {
+    Idea(Translated),
+    TooLate,
+    Enough,
+    Searching(f64),
+    NextMove { from: Moment, next: TimedMove, count: usize },
+    Possible(usize),
+    DeadEnd { count: usize, is_certain: bool },
+    NoRoute,
+    Proved(f64),
+    Undecided(f64),
+    Failed(Option<String>),
+    HandedIn(HandInOutcome),
+    TooLarge,
+}
+
+impl PanelNote {
+    pub fn text(&self, lang: Lang, settings: &Settings) -> String {
+        let words = ExerciseWords::of(lang);
+        match self {
+            Self::Idea(text) => text.get(lang).to_owned(),
+            Self::TooLate => words.too_late.to_owned(),
+            Self::Enough => words.enough.to_owned(),
+            Self::Searching(_) => words.searching.to_owned(),
+            Self::NextMove { next: (moment, command), count, .. } => {
+                let text = if settings.manual { words.next_move } else { words.next_move_at };
+                fill(text, &[("move", &move_name(lang, command)), ("tick", &moment.tick), ("count", count)])
+            }
+            Self::Possible(count) => fill(words.possible, &[("count", count)]),
+            Self::DeadEnd { count, is_certain: true } => fill(words.dead_end, &[("count", count)]),
+            Self::DeadEnd { count, is_certain: false } => fill(words.maybe_dead_end, &[("count", count)]),
+            Self::NoRoute => words.no_route.to_owned(),
+            Self::Proved(states) => {
+                let count = with_thousands_separators(*states);
+                fill(words.proved, &[("count", &count), ("allowance", &allowance(lang, settings))])
+            }
+            Self::Undecided(states) => fill(words.undecided, &[("count", &with_thousands_separators(*states))]),
+            Self::Failed(Some(reason)) => fill(words.search_error, &[("reason", reason)]),
+            Self::Failed(None) => words.search_failed.to_owned(),
+            Self::HandedIn(outcome) => outcome.text(lang).to_owned(),
+            Self::TooLarge => words.too_large.to_owned(),
+        }
+    }
+
+    pub fn buttons(&self) -> &'static [PanelButton] {
+        match self {
+            Self::Searching(_) => &[PanelButton::Stop],
+            Self::NextMove { .. } => &[PanelButton::MakeMove, PanelButton::ShowSolution],
+            Self::DeadEnd { .. } | Self::TooLate => &[PanelButton::ShowSolution],
+            _ => &[],
+        }
+    }
+}
+
+/// Reports the outcome of the attempt, or explains how to make moves.
+pub fn standing_text(lang: Lang, settings: &Settings, exercise: &ExerciseView) -> String {
+    let (words, count) = (ExerciseWords::of(lang), exercise.moves.len());
+    if exercise.solved {
+        return match exercise.moves_allowed.filter(|target| count > *target as usize) {
+            Some(target) => fill(words.solved_long, &[("count", &count), ("target", &target)]),
+            None => fill(words.solved, &[("count", &count)]),
+        };
+    }
+    if let Some(goal) = exercise.goals.iter().find(|goal| is_missed(goal)) {
+        return fill(words.missed, &[("facts", &reason(lang, settings, goal))]);
+    }
+    let how = match (settings.manual, settings.client_count) {
+        (true, _) if count > 0 => return allowance(lang, settings),
+        (true, 0) => words.how_manual,
+        (true, _) => words.how_manual_clients,
+        (false, _) if count > 0 => words.moved,
+        (false, _) => words.how_timed,
+    };
+    [how, &allowance(lang, settings)].join(lang.pick(" ", ""))
+}
+
+/// Says what is true instead of the goal. Of a client's responses, only the latest answer is of interest.
+fn reason(lang: Lang, settings: &Settings, goal: &GoalView) -> String {
+    let count = if matches!(goal.expectation, Expectation::Told(..)) { 1 } else { usize::MAX };
+    facts::sentence(lang, settings, &goal.facts[..count.min(goal.facts.len())])
+}
+
+pub fn is_missed(goal: &GoalView) -> bool {
+    matches!(goal.timing, GoalTiming::Judged(_)) && !goal.holds
+}
+
+fn allowance(lang: Lang, settings: &Settings) -> String {
+    let SearchBudget { ballots, crashes, wipes, .. } = settings.allow;
+    let words = ExerciseWords::of(lang);
+    let text = if settings.protocol.keeps_log() { words.allowance_of_log } else { words.allowance };
+    let crashes = crashes.saturating_add(wipes);
+    fill(text, &[("ballots", &ballots), ("crashes", &crashes), ("wipes", &wipes)])
+}
+
+fn move_name(lang: Lang, command: &Command) -> String {
+    let name = command_name(lang, command);
+    match command {
+        Command::Propose { crash_after: Some(_), .. }
+        | Command::Deliver { crash_after: Some(_), .. }
+        | Command::Fire { crash_after: Some(_), .. }
+        | Command::FireOf { crash_after: Some(_), .. }
+        | Command::Notice { crash_after: Some(_), .. } => fill(ExerciseWords::of(lang).crashing, &[("move", &name)]),
+        _ => name,
+    }
+}

@@ -1,0 +1,150 @@
+//! The markup of the exercise panel.
+
+use super::note::{PanelNote, is_missed, standing_text};
+use super::{ExercisePanel, NOTE_ID, PanelButton, PanelMessage};
+use crate::i18n::course::QuestionWords;
+use crate::i18n::exercise::ExerciseWords;
+use crate::i18n::fill::fill;
+use crate::i18n::naming::with_thousands_separators;
+use crate::i18n::{Lang, facts, shell};
+use crate::page::widgets::glossary::without_terms;
+use crate::page::widgets::icons::{Icon, icon};
+use crate::scenario::Settings;
+use crate::session::{ExerciseView, GoalTiming, GoalView};
+use yew::{Context, Html, classes, html};
+
+impl ExercisePanel {
+    pub(super) fn render(&self, context: &Context<Self>, exercise: &ExerciseView) -> Html {
+        let props = context.props();
+        let (lang, words) = (props.lang, ExerciseWords::of(props.lang));
+        let settings = props.playground.read(|session| session.scenario().settings.clone());
+        let count = exercise.moves.len();
+        // Hide the target number of moves at first, because it would reveal that the exercise can be solved.
+        let moves = match exercise.moves_allowed.filter(|_| self.has_had_hint || exercise.solved) {
+            Some(target) => fill(words.moves_of, &[("count", &count), ("target", &target)]),
+            None => fill(words.moves, &[("count", &count)]),
+        };
+        html! {
+            <section class={classes!("exercise", settings.manual.then_some("is-manual"))} aria-label={words.exercise}>
+                <div class="exercise-task">
+                    <span class="exercise-moves">{moves}</span>
+                    if let Some(about) = shell::bilingual(lang, &props.shown.facts.about) {
+                        <p class="dim">{about}</p>
+                    }
+                    <p><strong>{words.exercise}</strong>{" "}{without_terms(shell::words(lang, &exercise.words))}</p>
+                </div>
+                {goal_list(lang, &settings, &exercise.goals)}
+                <div class="exercise-actions">
+                    if !props.read_only {
+                        {self.buttons(context, actions(exercise))}
+                    }
+                </div>
+                if exercise.started && !props.read_only {
+                    {self.render_note(context, &settings, exercise)}
+                }
+            </section>
+        }
+    }
+
+    fn render_note(&self, context: &Context<Self>, settings: &Settings, exercise: &ExerciseView) -> Html {
+        let props = context.props();
+        let words = ExerciseWords::of(props.lang);
+        let (text, tone) = match &self.note {
+            Some(note) => (note.text(props.lang, settings), Some("is-hint")),
+            None if self.shows_solution(props) => (words.solution.to_owned(), Some("is-hint")),
+            None => (standing_text(props.lang, settings, exercise), exercise.missed.then_some("is-missed")),
+        };
+        let is_solved = self.is_solved(props);
+        let is_pending = exercise.goals.iter().any(|goal| matches!(goal.timing, GoalTiming::Pending(_)));
+        let buttons = match self.note.as_ref().map(PanelNote::buttons).unwrap_or_default() {
+            [] if is_pending => &[PanelButton::Skip],
+            buttons => buttons,
+        };
+        html! {
+            <div id={NOTE_ID} tabindex="-1" class={classes!("exercise-note", is_solved.then_some("is-solved").or(tone))}>
+                <p>
+                    <span role="status">{text}</span>
+                    // The count stays out of the live region, because it changes five times a second.
+                    if let Some(PanelNote::Searching(states)) = self.note {
+                        {fill(words.states, &[("count", &with_thousands_separators(states))])}
+                    }
+                </p>
+                if let Some(PanelNote::HandedIn(outcome)) = &self.note {
+                    {outcome.field(props.lang)}
+                }
+                {self.buttons(context, buttons)}
+                if is_solved {
+                    {props.children.clone()}
+                }
+            </div>
+        }
+    }
+
+    fn buttons(&self, context: &Context<Self>, buttons: &[PanelButton]) -> Html {
+        let words = ExerciseWords::of(context.props().lang);
+        let render = |&button: &PanelButton| {
+            let label = match button {
+                PanelButton::Start => words.start,
+                PanelButton::Hint if self.has_had_hint => words.next_hint,
+                PanelButton::Hint => words.hint,
+                PanelButton::Impossible => words.impossible,
+                PanelButton::ShowSolution => words.show_solution,
+                PanelButton::MakeMove => words.make_move,
+                PanelButton::Stop => words.stop,
+                PanelButton::Skip => words.skip,
+                PanelButton::Retry => words.retry,
+                PanelButton::HandIn => QuestionWords::of(context.props().lang).hand_in,
+            };
+            let is_over = self.is_proved || self.exercise.as_ref().is_some_and(|exercise| exercise.solved);
+            let disabled = is_over && matches!(button, PanelButton::Hint | PanelButton::Impossible);
+            let title = matches!(button, PanelButton::HandIn).then_some(words.hand_in_about);
+            let onclick = context.link().callback(move |_| PanelMessage::Pressed(button));
+            html! { <button key={button as u8} type="button" class="button" {title} {disabled} {onclick}>{label}</button> }
+        };
+        buttons.iter().map(render).collect()
+    }
+}
+
+fn actions(exercise: &ExerciseView) -> &'static [PanelButton] {
+    match exercise.started {
+        true => &[PanelButton::Hint, PanelButton::Impossible, PanelButton::Retry, PanelButton::HandIn],
+        false => &[PanelButton::Start],
+    }
+}
+
+fn deadline(goal: &GoalView) -> Option<u64> {
+    match goal.timing {
+        GoalTiming::Pending(Some(moment)) | GoalTiming::Judged(moment) => Some(moment.tick),
+        GoalTiming::Pending(None) | GoalTiming::Open => None,
+    }
+}
+
+fn goal_list(lang: Lang, settings: &Settings, goals: &[GoalView]) -> Html {
+    let words = ExerciseWords::of(lang);
+    let shared = goals.first().and_then(deadline).filter(|tick| goals.iter().all(|goal| deadline(goal) == Some(*tick)));
+    let heading = shared.map_or(words.goals.to_owned(), |tick| fill(words.goals_at, &[("tick", &tick)]));
+    let item = |goal: &GoalView| {
+        let clause = facts::clause(lang, settings, &goal.expectation);
+        let text = match deadline(goal).filter(|_| shared.is_none()) {
+            Some(tick) => fill(words.goal_at, &[("tick", &tick), ("goal", &clause)]),
+            None => clause,
+        };
+        let (class, sign, state) = match (goal.holds, is_missed(goal)) {
+            (true, _) => (Some("is-met"), Some(Icon::Check), words.met),
+            (false, true) => (Some("is-missed"), Some(Icon::Cross), words.failed),
+            (false, false) => (None, None, words.not_met),
+        };
+        html! {
+            <li class={classes!(class)} aria-atomic="true">
+                <span class="exercise-tick">{sign.map(icon)}</span>
+                <span class="visually-hidden">{state}</span>{text}
+            </li>
+        }
+    };
+    html! {
+        <div class="exercise-goals">
+            <span class="dim">{heading}</span>
+            <ul aria-live="polite">{for goals.iter().map(item)}</ul>
+        </div>
+    }
+}

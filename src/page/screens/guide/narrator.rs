@@ -1,0 +1,169 @@
+//! Replaces the caption in a run with questions. Shows the current stop of the tour, with Back and Go on.
+
+use super::question::{answers, detour_text, score, verdict};
+use crate::i18n::Lang;
+use crate::i18n::course::QuestionWords;
+use crate::i18n::guide::GuideWords;
+use crate::i18n::shell::{bilingual, words};
+use crate::page::browser::platform;
+use crate::page::effects::RunController;
+use crate::page::screens::caption::warning;
+use crate::page::screens::comparison::names;
+use crate::page::state::TourAction;
+use crate::page::state::tour::{Reply, StopKind, Tour, display_order};
+use crate::page::state::{PageAction, PageState};
+use crate::page::widgets::glossary::with_glossary;
+use crate::page::widgets::icons::{Icon, icon};
+use crate::scenario::Expectation;
+use std::rc::Rc;
+use yew::{Callback, Html, Properties, classes, component, html, use_effect_with};
+
+/// The last stop of a lesson.
+#[derive(Clone, PartialEq)]
+pub struct Ending {
+    pub content: Html,
+    pub label: &'static str,
+    pub on_next: Callback<()>,
+}
+
+#[derive(Properties, PartialEq)]
+pub struct NarratorProps {
+    pub playground: RunController,
+    pub page: PageState,
+    pub tour: Rc<Tour>,
+    /// Shown below the text of the first stop.
+    #[prop_or_default]
+    pub opening: Html,
+    /// Without an ending, the last stop shows the score and Hand in.
+    #[prop_or_default]
+    pub ending: Option<Ending>,
+}
+
+#[component]
+pub fn Narrator(props: &NarratorProps) -> Html {
+    let NarratorProps { page, tour, .. } = props;
+    let place = (page.shown.facts.run, tour.at, tour.detour.is_some());
+    use_effect_with((place, tour.awaits_answer()), |(_, asks)| keep_focus(*asks));
+    // A narrow screen shows only one of two runs, which must be the one that the text is about.
+    use_effect_with((props.playground.clone(), place, is_about_comparison(page, tour)), |(playground, _, beside)| {
+        if let Some(beside) = *beside {
+            playground.dispatch(PageAction::LookBeside(beside));
+        }
+    });
+    let knows_outcome = tour.first_open_question().is_some_and(|stop| page.shown.view.frontier > tour.stops[stop].rest);
+    let class = classes!(
+        "narrator",
+        tour.first_open_question().map(|_| "has-open-question"),
+        tour.awaits_answer().then_some("is-asking"),
+        knows_outcome.then_some("hides-future"),
+        tour.detour.map(|_| "is-detour")
+    );
+    html! {
+        <section {class} aria-label={QuestionWords::of(page.lang).narrator}>
+            <div class="narrator-text" id="narration" tabindex="0" aria-live="polite">
+                // The key replays the entry animation at each stop.
+                <div key={format!("{place:?}")} class="narrator-stop">{stop_content(props)}</div>
+            </div>
+            {buttons(props)}
+        </section>
+    }
+}
+
+/// Whether the current stop is about the comparison run or the main run. A caption is about the run that it names
+/// first.
+fn is_about_comparison(page: &PageState, tour: &Tour) -> Option<bool> {
+    let beside = page.shown.beside.as_ref()?;
+    if let StopKind::Ask(question) | StopKind::Verdict(question) = tour.stop().kind {
+        return Some(
+            tour.questions[question].answers.iter().all(|it| matches!(it.expectation, Expectation::Beside(_))),
+        );
+    }
+    let caption = tour.stop().caption.as_ref()?.en.to_lowercase();
+    let [main, other] = names(Lang::En, page.shown.view.protocol, beside)
+        .map(|name| caption.find(&name.to_lowercase()).unwrap_or(usize::MAX));
+    (main != other).then_some(other < main)
+}
+
+/// Moves the focus to a new question, and otherwise to Go on, unless the user is working elsewhere.
+fn keep_focus(asks: bool) {
+    let Some(document) = platform::document() else { return };
+    if let Some(text) = document.get_element_by_id("narration") {
+        text.set_scroll_top(0);
+    }
+    let active = document.active_element();
+    let is_ours = active.is_some_and(|active| active.closest("#narration, #go-on").ok().flatten().is_some());
+    if is_ours || !platform::has_focus() {
+        platform::focus(if asks { "narration" } else { "go-on" });
+    }
+}
+
+fn stop_content(props: &NarratorProps) -> Html {
+    let NarratorProps { playground, page, tour, .. } = props;
+    if let Some(detour) = tour.detour {
+        return detour_text(playground, page, tour, detour);
+    }
+    let (lang, stop) = (page.lang, tour.stop());
+    let about = bilingual(lang, &page.shown.facts.about).filter(|_| tour.at == 0);
+    let caption = stop.caption.as_ref().map(|caption| words(lang, caption));
+    let commanded = page.shown.view.caption.as_ref().is_some_and(|caption| caption.run_changed);
+    let paragraph = |text: &str| html! { <p>{with_glossary(lang, text)}</p> };
+    html! {
+        <>
+            if let Some(about) = about {
+                <p class={caption.map(|_| "narrator-about")}>{with_glossary(lang, about)}</p>
+            }
+            if let Some(warning) = caption.and_then(|_| warning(page, commanded)) {
+                <p class="narrator-warning">{icon(Icon::Warning)}{warning}</p>
+            }
+            {match (stop.kind, &props.ending) {
+                (StopKind::Intro, _) if about.is_none() => paragraph(QuestionWords::of(lang).intro),
+                (StopKind::Ask(question), _) => answers(playground, lang, tour, question),
+                (StopKind::Verdict(question), _) => verdict(playground, lang, tour, question, caption.map(paragraph)),
+                (StopKind::End, Some(ending)) => ending.content.clone(),
+                (StopKind::End, None) => score(playground, lang, tour),
+                _ => caption.map(paragraph).unwrap_or_default(),
+            }}
+            if tour.at == 0 {
+                {props.opening.clone()}
+            }
+        </>
+    }
+}
+
+fn buttons(props: &NarratorProps) -> Html {
+    let NarratorProps { playground, page, tour, ending, .. } = props;
+    let words = QuestionWords::of(page.lang);
+    let sends = |action: TourAction| playground.callback(move |playground| playground.dispatch(action));
+    let go_on = sends(TourAction::GoOnFrom { stop: tour.at, detour: tour.detour });
+    let (label, forward) = match (tour.stop().kind, ending) {
+        (StopKind::End, Some(ending)) => (ending.label, Some(ending.on_next.reform(|_| ()))),
+        _ if tour.offered_detour().is_some() => (words.your_way, Some(go_on)),
+        (kind, _) => {
+            (GuideWords::of(page.lang).go_on, (kind != StopKind::End && !tour.awaits_answer()).then_some(go_on))
+        }
+    };
+    let is_at_start = tour.at == 0 && tour.detour.is_none() && !tour.is_travelling();
+    // Unlike `disabled`, `aria-disabled` lets a button keep the focus.
+    html! {
+        <div class="narrator-buttons">
+            <button type="button" class="button narrator-back" aria-disabled={is_at_start.to_string()}
+                onclick={sends(TourAction::GoBack)}>{words.back}</button>
+            <progress max={tour.stops.len().to_string()} value={(tour.at + 1).to_string()} aria-label={words.progress} />
+            <button type="button" id="go-on" class="button primary" aria-disabled={forward.is_none().to_string()} onclick={forward}>
+                {label}{icon(if tour.is_travelling() { Icon::End } else { Icon::Play })}
+            </button>
+        </div>
+    }
+}
+
+/// Answers the current question if `key` is the number of an answer. Returns whether it was.
+pub fn answer_by_key(playground: &RunController, key: &str) -> bool {
+    let chosen = playground.shown().tour.as_ref().and_then(|tour| {
+        let (question, place) = (tour.asking()?, key.parse::<usize>().ok()?.checked_sub(1)?);
+        Some((question, *display_order(&tour.questions[question]).get(place)?))
+    });
+    if let Some((question, answer)) = chosen {
+        playground.dispatch(TourAction::Reply(question, Reply::Picked(answer)));
+    }
+    chosen.is_some()
+}

@@ -1,0 +1,172 @@
+//! Renders a question, its verdict, the story of a mistake, and the final score.
+
+use crate::explain::breach_text;
+use crate::i18n::course::QuestionWords;
+use crate::i18n::fill::fill;
+use crate::i18n::guide::GuideWords;
+use crate::i18n::lab::variant_name;
+use crate::i18n::shell::words;
+use crate::i18n::{Lang, facts};
+use crate::page::controls::hand_in::HandIn;
+use crate::page::controls::verdict::of_run;
+use crate::page::effects::RunController;
+use crate::page::state::TourAction;
+use crate::page::state::tour::{Detour, Reply, StopKind, Tour, display_order};
+use crate::page::state::{DisplayedRun, PageState};
+use crate::page::widgets::glossary::{with_glossary, without_terms};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::scenario::Expectation;
+use crate::session::{AnswerView, QuestionView};
+use yew::{Html, classes, html};
+
+/// Renders a question and its answers. Glossary terms stay unmarked, because a definition may give the answer away.
+pub fn answers(playground: &RunController, lang: Lang, tour: &Tour, index: usize) -> Html {
+    let (labels, question) = (QuestionWords::of(lang), &tour.questions[index]);
+    let is_closed = tour.asking().is_none();
+    let replies = |reply| playground.callback(move |playground| playground.dispatch(TourAction::Reply(index, reply)));
+    html! {
+        <>
+            <p class="question" id="question">{words(lang, &question.words)}</p>
+            <div class="answers" role="group" aria-labelledby="question">
+                for (place, answer) in display_order(question).into_iter().enumerate() {
+                    <button type="button" class={classes!("answer", (tour.replies[index] == Reply::Picked(answer)).then_some("is-picked"))}
+                        aria-keyshortcuts={(place + 1).to_string()} aria-disabled={is_closed.to_string()}
+                        onclick={(!is_closed).then(|| replies(Reply::Picked(answer)))}>
+                        <kbd aria-hidden="true">{place + 1}</kbd><span>{words(lang, &question.answers[answer].words)}</span>
+                    </button>
+                }
+            </div>
+            <p class="narrator-links">
+                if is_closed {
+                    <span>{labels.watch}</span>
+                } else {
+                    <span class="stage-hint">{labels.on_stage}</span>
+                    <button type="button" class="link-button skip-question" onclick={replies(Reply::Skipped)}>{labels.skip}</button>
+                }
+            </p>
+        </>
+    }
+}
+
+/// Renders the note that hides the Why panel at an open question, because the panel quotes the protocol's rules.
+#[inline(never)]
+pub fn spoiler_cover(tour: &Tour, page: &PageState) -> Option<Html> {
+    // In a lesson, hide the panel from the start, because any event could give the answer away.
+    let is_open =
+        if page.screen.narrated().is_some() { tour.first_open_question().is_some() } else { tour.awaits_answer() };
+    is_open.then(|| html! { <p class="spoiler-cover">{QuestionWords::of(page.lang).why_hidden}</p> })
+}
+
+/// Marks the latest reply. `caption` is the author's explanation.
+pub fn verdict(playground: &RunController, lang: Lang, tour: &Tour, index: usize, caption: Option<Html>) -> Html {
+    let (labels, question) = (QuestionWords::of(lang), &tour.questions[index]);
+    let picked = match tour.replies[index] {
+        Reply::Picked(answer) => question.answers.get(answer),
+        Reply::Open | Reply::Skipped => None,
+    };
+    let right = question.right.map(|right| &question.answers[right]);
+    let wrong = picked.filter(|picked| !picked.holds);
+    let (class, sign, headline) = match (right, picked, wrong) {
+        (None, ..) => ("is-neutral", None, labels.undecided),
+        (_, None, _) => ("is-neutral", None, labels.skipped),
+        (.., None) => ("is-right", Some(Icon::Check), labels.right),
+        (.., Some(_)) => ("is-wrong", Some(Icon::Cross), labels.wrong),
+    };
+    let reason = describe(playground, lang, &deciding_facts(question, right.into_iter().chain(picked)));
+    html! {
+        <>
+            <div class={classes!("marking", class)}>
+                <strong>{for sign.map(icon)}{headline}</strong>
+                <dl>
+                    if let Some(wrong) = wrong {
+                        <dt>{labels.you_said}</dt><dd>{words(lang, &wrong.words)}</dd>
+                    }
+                    if let Some(right) = right {
+                        <dt>{labels.answer}</dt><dd class="right-answer">{words(lang, &right.words)}</dd>
+                    }
+                    if !reason.is_empty() {
+                        <dt>{labels.reason}</dt><dd class="reason">{without_terms(&reason)}</dd>
+                    }
+                </dl>
+            </div>
+            {caption}
+            if wrong.is_some() {
+                <p class="narrator-links">
+                    {retry_button(playground, lang, index)}
+                    if tour.offered_detour().is_some() {
+                        <button type="button" class="link-button" onclick={playground.callback(RunController::play)}>
+                            {GuideWords::of(lang).go_on}
+                        </button>
+                    }
+                </p>
+            }
+        </>
+    }
+}
+
+/// Returns the distinct facts about these answers that are true at the deciding moment.
+fn deciding_facts<'a>(question: &QuestionView, answers: impl Iterator<Item = &'a AnswerView>) -> Vec<Expectation> {
+    let mut facts = Vec::new();
+    for fact in answers.filter(|answer| answer.judged_at == question.decided_at).flat_map(|answer| &answer.facts) {
+        if !facts.contains(fact) {
+            facts.push(fact.clone());
+        }
+    }
+    facts
+}
+
+fn describe(playground: &RunController, lang: Lang, found: &[Expectation]) -> String {
+    playground.read(|session| facts::sentence(lang, &session.scenario().settings, found))
+}
+
+fn retry_button(playground: &RunController, lang: Lang, question: usize) -> Html {
+    let onclick = playground.callback(move |playground| playground.dispatch(TourAction::Retry(question)));
+    html! { <button type="button" class="link-button" {onclick}>{icon(Icon::Replay)}{QuestionWords::of(lang).retry}</button> }
+}
+
+/// Says how the real run and the run with the mistake differ at the current stop.
+pub fn detour_text(playground: &RunController, page: &PageState, tour: &Tour, detour: Detour) -> Html {
+    let (lang, labels) = (page.lang, QuestionWords::of(page.lang));
+    let Some(mistaken) = page.shown.beside.as_ref().map(|beside| &*beside.shown) else { return Html::default() };
+    let answer = &tour.questions[detour.question].answers[detour.answer];
+    let premise =
+        if mistaken.view.variants.contains(&detour.mistake) { labels.with_mistake } else { labels.without_mistake };
+    let card = |class: &'static str, name: &'static str, text: String| {
+        html! { <div class={classes!("marking", class)}><strong>{name}</strong><p>{with_glossary(lang, &text)}</p></div> }
+    };
+    html! {
+        <>
+            if tour.stop().kind == StopKind::Harm {
+                {card("is-neutral", labels.as_it_is, outcome(&page.shown, lang))}
+                {card("is-wrong harm", labels.as_you_said, outcome(mistaken, lang))}
+            } else {
+                <p>{fill(premise, &[("mistake", &variant_name(lang, detour.mistake))])}</p>
+            }
+            if tour.stop().kind == StopKind::Divergence {
+                {card("is-neutral", labels.as_it_is, describe(playground, lang, &answer.facts))}
+                {card("is-wrong", labels.as_you_said, describe(playground, lang, std::slice::from_ref(&answer.expectation)))}
+            }
+            if tour.is_at_last_stop() {
+                <p class="narrator-links">{retry_button(playground, lang, detour.question)}</p>
+            }
+        </>
+    }
+}
+
+/// Returns the verdict on a run's properties, followed by the proof of a violation.
+fn outcome(shown: &DisplayedRun, lang: Lang) -> String {
+    let breach = shown.view.properties.iter().find_map(|status| status.breach.as_ref());
+    let proof = breach.map(|breach| breach_text(lang, breach)).unwrap_or_default();
+    format!("{}{}{proof}", of_run(shown, lang).1, lang.pick(". ", "。"))
+}
+
+/// Renders the number of right first answers, and the button that hands them in.
+pub fn score(playground: &RunController, lang: Lang, tour: &Tour) -> Html {
+    let right = tour.questions.iter().filter(|it| it.picked.is_some() && it.picked == it.right).count();
+    html! {
+        <>
+            <p class="question">{fill(QuestionWords::of(lang).score, &[("right", &right), ("count", &tour.questions.len())])}</p>
+            <HandIn playground={playground.clone()} {lang} />
+        </>
+    }
+}

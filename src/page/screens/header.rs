@@ -1,0 +1,103 @@
+//! The page header: the run's title, its verdict, and the buttons that act on the whole run.
+
+use super::course;
+use super::settings::settings;
+use crate::i18n::Lang;
+use crate::i18n::course::WelcomeWords;
+use crate::i18n::fill::fill;
+use crate::i18n::naming::command_name;
+use crate::i18n::shell::{ShellLabels, bilingual};
+use crate::page::controls::verdict;
+use crate::page::effects::RunController;
+use crate::page::state::route::Place;
+use crate::page::state::{Dialog, DisplayedRun, Theme};
+use crate::page::widgets::glossary::with_glossary;
+use crate::page::widgets::icons::{Icon, icon};
+use std::rc::Rc;
+use yew::{Callback, Html, classes, html};
+
+#[derive(Clone)]
+pub struct HeaderProps {
+    pub playground: RunController,
+    pub shown: Rc<DisplayedRun>,
+    pub lang: Lang,
+    pub theme: Theme,
+    pub pause_at_captions: bool,
+}
+
+pub fn header(props: &HeaderProps) -> Html {
+    let words = ShellLabels::of(props.lang);
+    let title = bilingual(props.lang, &props.shown.facts.title).unwrap_or(words.untitled).to_owned();
+    let opens = |dialog: Dialog| {
+        let playground = props.playground.clone();
+        Callback::from(move |_| playground.open_dialog(dialog.clone()))
+    };
+    html! {
+        <header class="header">
+            <h1 class="brand">{words.name}</h1>
+            <button type="button" class="button scenario-button" aria-haspopup="dialog" onclick={opens(Dialog::Gallery)}
+                aria-label={fill(words.choose_scenario, &[("title", &title)])}>
+                <span class="ellipsis">{title}</span>{icon(Icon::Down)}
+            </button>
+            <span class="chip cluster-chip">{cluster_text(words, props)}</span>
+            {verdict_chip(words, props, opens(Dialog::Properties))}
+            <span class="grow"></span>
+            {undo_buttons(props)}
+            <button type="button" class="button course-button" onclick={|_| course::go(Place::Contents)}>{WelcomeWords::of(props.lang).course}</button>
+            <button type="button" class="button new-button" aria-haspopup="dialog" onclick={opens(Dialog::NewRun)}>
+                {words.new_run}
+            </button>
+            <button type="button" class="button check-button" aria-haspopup="dialog" title={words.check_title}
+                onclick={opens(Dialog::Check)}>{words.check}</button>
+            <button type="button" class="button lab-button" aria-haspopup="dialog" onclick={opens(Dialog::Lab)}>{words.lab}</button>
+            <button type="button" class="button text-button" aria-haspopup="dialog" title={words.text_title}
+                onclick={opens(Dialog::Text)}>{words.text}</button>
+            <button type="button" class="button primary" aria-haspopup="dialog" onclick={opens(Dialog::Share)}>{words.share}</button>
+            {settings(props)}
+        </header>
+    }
+}
+
+/// Summarizes the cluster. Glossary terms are marked only after the first event.
+fn cluster_text(words: &ShellLabels, props: &HeaderProps) -> Html {
+    let text = words.cluster_text(&props.shown.view, props.lang);
+    if props.shown.view.position > 0 { with_glossary(props.lang, &text) } else { text.into() }
+}
+
+fn verdict_chip(words: &ShellLabels, props: &HeaderProps, onclick: Callback<yew::MouseEvent>) -> Html {
+    // Before the first event, use only the view. This keeps the code that reads the history out of the first screen.
+    let (holds, text) = match props.shown.view.position {
+        0 => words.verdict(&props.shown.view, props.lang),
+        _ => verdict::of_both_runs(&props.shown, props.lang),
+    };
+    let (class, sign) = if holds { ("ok", Icon::Check) } else { ("bad", Icon::Cross) };
+    html! {
+        <button type="button" class={classes!("chip", "verdict-chip", class)} aria-haspopup="dialog" {onclick}
+            aria-label={fill(words.details, &[("text", &text)])}>
+            {icon(sign)}<span class="ellipsis">{text}</span>
+        </button>
+    }
+}
+
+/// Renders undo and redo, each labelled with the command that it affects.
+pub fn undo_buttons(props: &HeaderProps) -> Html {
+    let words = ShellLabels::of(props.lang);
+    let view = &props.shown.view;
+    let name = |command: &Option<crate::engine::sim::Command>, of: &str, plain: &str| match command {
+        Some(command) => fill(of, &[("command", &command_name(props.lang, command))]),
+        None => plain.to_owned(),
+    };
+    let (undo, redo) = (name(&view.undo, words.undo_of, words.undo), name(&view.redo, words.redo_of, words.redo));
+    let calls = |call: fn(&RunController)| {
+        let playground = props.playground.clone();
+        Callback::from(move |_| call(&playground))
+    };
+    html! {
+        <span class="button-pair">
+            <button type="button" class="button icon-button" title={undo.clone()} aria-label={undo} disabled={view.undo.is_none()}
+                onclick={calls(RunController::undo)}>{icon(Icon::Undo)}</button>
+            <button type="button" class="button icon-button" title={redo.clone()} aria-label={redo} disabled={view.redo.is_none()}
+                onclick={calls(RunController::redo)}>{icon(Icon::Redo)}</button>
+        </span>
+    }
+}

@@ -1,0 +1,227 @@
+//! Keyboard shortcuts. They are ignored in text fields and dialogs, for the browser's own key combinations, and when
+//! the focused element has already handled the key.
+
+use super::comparison::inspected_run;
+use super::{course, guide};
+use crate::engine::node::NodeId;
+use crate::engine::sim::{Command, MessageName, NetworkLink};
+use crate::page::browser::platform::{self, Listener};
+use crate::page::effects::RunController;
+use crate::page::panels::stage::actions::{isolate_or_rejoin, partition};
+use crate::page::panels::stage::popover::focus_value;
+use crate::page::state::model::Selection;
+use crate::page::state::{Dialog, PageAction, PageState};
+use crate::session::View;
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement, KeyboardEvent};
+use yew::{UseStateHandle, hook, use_effect_with, use_mut_ref};
+
+#[hook]
+pub fn use_keyboard(playground: &RunController, page: &UseStateHandle<PageState>, read_only: bool, lab: bool) {
+    let latest = use_mut_ref(|| page.clone());
+    latest.replace(page.clone());
+    use_effect_with((playground.clone(), read_only, lab), move |(playground, read_only, lab)| {
+        let (playground, read_only, lab) = (playground.clone(), *read_only, *lab);
+        let pointed = Rc::new(Cell::new(false));
+        let listeners = platform::window().map(|window| {
+            let by_pointer = pointed.clone();
+            let pointer = Listener::new(&window, "pointerdown", move |_| by_pointer.set(true));
+            let keys = Listener::new(&window, "keydown", move |event| {
+                if let Ok(event) = event.dyn_into::<KeyboardEvent>() {
+                    if event.key() == "Tab" {
+                        pointed.set(false);
+                    }
+                    on_key(
+                        &playground,
+                        &latest,
+                        &KeyContext { read_only, lab, focused_by_pointer: pointed.get() },
+                        &event,
+                    );
+                }
+            });
+            (pointer, keys)
+        });
+        move || drop(listeners)
+    });
+}
+
+struct KeyContext {
+    read_only: bool,
+    /// Whether the bug lab is available.
+    lab: bool,
+    /// Whether focus last moved by mouse or touch instead of Tab.
+    focused_by_pointer: bool,
+}
+
+fn on_key(
+    playground: &RunController,
+    page: &RefCell<UseStateHandle<PageState>>,
+    context: &KeyContext,
+    event: &KeyboardEvent,
+) {
+    let page = page.borrow().clone();
+    let read_only = context.read_only || page.is_watch_only();
+    if page.dialog.is_some() || !page.screen.has_stage() || event.default_prevented() || event.is_composing() {
+        return;
+    }
+    let under = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+    if under.as_ref().is_some_and(takes_text) {
+        return;
+    }
+    let key = event.key();
+    let used = if event.ctrl_key() || event.meta_key() {
+        !read_only && on_control_key(playground, &key, event.shift_key())
+    } else if event.alt_key() {
+        false
+    } else {
+        let button =
+            under.as_ref().filter(|element| key == " " && context.focused_by_pointer && is_within(element, "button"));
+        if let Some(button) = button.and_then(|button| button.dyn_ref::<HtmlElement>()) {
+            // After a mouse click on a button, Space should toggle playback instead of pressing the button again.
+            let _ = button.blur();
+            on_plain_key(playground, &page, context, &key);
+            event.prevent_default();
+            return;
+        }
+        !under.as_ref().is_some_and(|element| handles_key(element, &key))
+            && on_plain_key(playground, &page, context, &key)
+    };
+    if used {
+        event.prevent_default();
+    }
+}
+
+fn is_within(element: &Element, selectors: &str) -> bool {
+    element.closest(selectors).ok().flatten().is_some()
+}
+
+pub fn takes_text(element: &Element) -> bool {
+    const NO_TEXT: &str = "input[type=range], input[type=checkbox], input[type=radio]";
+    is_within(element, "input, textarea, select, [contenteditable]") && !is_within(element, NO_TEXT)
+}
+
+/// Whether the focused element, such as a button or slider, handles this key itself.
+fn handles_key(element: &Element, key: &str) -> bool {
+    match key {
+        " " => is_within(element, "button, summary, a, [role=button], input[type=checkbox], input[type=radio]"),
+        "ArrowLeft" | "ArrowRight" | "ArrowUp" | "ArrowDown" | "Home" | "End" => is_within(element, "input"),
+        _ => false,
+    }
+}
+
+fn on_control_key(playground: &RunController, key: &str, shift: bool) -> bool {
+    match (key, shift) {
+        ("z", false) => playground.undo(),
+        ("z" | "Z", true) | ("y", false) => playground.redo(),
+        _ => return false,
+    }
+    true
+}
+
+fn on_plain_key(playground: &RunController, page: &PageState, context: &KeyContext, key: &str) -> bool {
+    if guide::answer_by_key(playground, key)
+        || page.screen.narrated().is_some_and(|place| course::on_key(playground, place, key))
+    {
+        return true;
+    }
+    let read_only = context.read_only || page.is_watch_only();
+    match key {
+        " " => playground.toggle(),
+        "ArrowRight" => playground.step(),
+        "ArrowLeft" => playground.step_back(),
+        "Home" => playground.to_start(),
+        "End" => playground.to_end(),
+        "+" | "=" => playground.set_speed(page.speed + 1),
+        "-" => playground.set_speed(page.speed.saturating_sub(1)),
+        "?" => playground.open_dialog(Dialog::Keys),
+        "l" | "L" => playground.dispatch(PageAction::Lecture(!page.lecture)),
+        "b" if context.lab && !read_only => playground.open_dialog(Dialog::Lab),
+        "Escape" if page.selection.is_some() => playground.dispatch(PageAction::Select(None)),
+        "Escape" if page.lecture => playground.dispatch(PageAction::Lecture(false)),
+        "Escape" => match &page.notice {
+            Some((number, _)) => playground.dispatch(PageAction::Dismiss(*number)),
+            None => return false,
+        },
+        _ => return select(playground, page, key) || (!read_only && act_on_selection(playground, page, key)),
+    }
+    true
+}
+
+/// A digit selects the node with that number, and 0 clears the selection.
+fn select(playground: &RunController, page: &PageState, key: &str) -> bool {
+    let Some(number) = key.parse::<u8>().ok().filter(|_| key.len() == 1) else { return false };
+    let node = NodeId::new(number).filter(|node| page.shown.view.node(*node).is_some());
+    if node.is_some() || number == 0 {
+        playground.dispatch(PageAction::Select(node.map(Selection::Node)));
+    }
+    true
+}
+
+/// Handles the letters that act on the selection.
+fn act_on_selection(playground: &RunController, page: &PageState, key: &str) -> bool {
+    let view = &inspected_run(page, &page.shown).view;
+    if key == "p" && matches!(page.selection, Some(Selection::Node(_))) {
+        if !focus_value() {
+            playground.dispatch(PageAction::AskPanel);
+        }
+        return true;
+    }
+    let command = match &page.selection {
+        Some(Selection::Node(node)) if key == "i" => {
+            let commands = isolate_or_rejoin(*node, view);
+            let any = !commands.is_empty();
+            commands.into_iter().for_each(|command| playground.command(command));
+            return any;
+        }
+        Some(Selection::Message(id)) => view
+            .messages
+            .iter()
+            .find(|message| message.id == *id)
+            .and_then(|message| message_command(message.name, message.held_since_tick.is_some(), key)),
+        Some(Selection::Node(node)) => node_command(view, *node, key),
+        Some(Selection::Link(a, b)) => link_command(view, *a, *b, key),
+        Some(Selection::Nodes(nodes)) => partition(nodes, view).filter(|_| key == "x"),
+        None => None,
+    };
+    match command {
+        Some(command) => {
+            playground.command(command);
+            true
+        }
+        None => false,
+    }
+}
+
+fn message_command(name: MessageName, held: bool, key: &str) -> Option<Command> {
+    Some(match key {
+        "d" => Command::Deliver { message: name, crash_after: None },
+        "x" => Command::Drop(name),
+        "c" => Command::Duplicate(name),
+        "h" if held => Command::Release(name),
+        "h" => Command::Hold(name),
+        _ => return None,
+    })
+}
+
+fn node_command(view: &View, node: NodeId, key: &str) -> Option<Command> {
+    let up = view.node(node).is_none_or(|shown| shown.up);
+    Some(match key {
+        "f" => Command::Fire { node, crash_after: None },
+        "k" if up => Command::Crash(node),
+        "k" | "r" => Command::Restart(node),
+        "w" => Command::Wipe(node),
+        _ => return None,
+    })
+}
+
+fn link_command(view: &View, a: NodeId, b: NodeId, key: &str) -> Option<Command> {
+    let cut = view.cuts.contains(&(a, b)) || view.cuts.contains(&(b, a));
+    let link = NetworkLink { from: a, to: b, both_ways: true };
+    match key {
+        "x" if cut => Some(Command::Heal(link)),
+        "x" => Some(Command::Cut(link)),
+        _ => None,
+    }
+}

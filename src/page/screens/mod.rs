@@ -1,0 +1,13 @@
+//! The screens and their layout. Start with `app`, the root component.
+
+pub mod app;
+mod caption;
+mod comparison;
+mod course;
+mod dialogs;
+mod exercise;
+mod guide;
+mod header;
+mod keyboard;
+mod lecture;
+mod settings;

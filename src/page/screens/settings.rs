@@ -1,0 +1,108 @@
+//! The settings menu: language, theme, pausing at captions, and the list of shortcuts.
+
+use super::header::HeaderProps;
+use crate::i18n::Lang;
+use crate::i18n::gestures::LectureWords;
+use crate::i18n::panels::PanelWords;
+use crate::i18n::shell::ShellLabels;
+use crate::page::state::PlaybackAction;
+use crate::page::state::{Dialog, PageAction, Theme};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::menu::{Menu, MenuPanel};
+use yew::{Callback, Event, Html, TargetCast, html};
+
+pub fn settings(props: &HeaderProps) -> Html {
+    let inside = {
+        let props = props.clone();
+        MenuPanel::new(move || panel(&props))
+    };
+    html! {
+        <Menu id="settings" name={ShellLabels::of(props.lang).settings} face={icon(Icon::Settings)} class="icon-button" panel={inside} />
+    }
+}
+
+#[inline(never)]
+fn panel(props: &HeaderProps) -> Html {
+    let words = ShellLabels::of(props.lang);
+    let panels = PanelWords::of(props.lang);
+    let opens = |dialog: Dialog| {
+        let playground = props.playground.clone();
+        Callback::from(move |_| playground.open_dialog(dialog.clone()))
+    };
+    let go_back = {
+        let playground = props.playground.clone();
+        Callback::from(move |_| playground.back_to_previous())
+    };
+    let lecture = {
+        let playground = props.playground.clone();
+        Callback::from(move |_| playground.dispatch(PageAction::Lecture(true)))
+    };
+    let on_pause = {
+        let playground = props.playground.clone();
+        Callback::from(move |event: Event| {
+            let pause = event.target_unchecked_into::<web_sys::HtmlInputElement>().checked();
+            playground.dispatch(PlaybackAction::PauseAtCaptions(pause));
+        })
+    };
+    html! {
+        <>
+            <fieldset class="choices">
+                <legend>{panels.language}</legend>
+                for lang in Lang::ALL {
+                    {choice(props, "language", ShellLabels::of(lang).language_name, lang == props.lang, Some(lang.tag()), move || PageAction::Lang(lang))}
+                }
+            </fieldset>
+            <fieldset class="choices">
+                <legend>{panels.theme}</legend>
+                for theme in Theme::ALL {
+                    {choice(props, "theme", theme_text(panels, theme), theme == props.theme, None, move || PageAction::Theme(theme))}
+                }
+            </fieldset>
+            <label class="check">
+                <input type="checkbox" checked={props.pause_at_captions} onchange={on_pause} />{panels.pause_at_captions}
+            </label>
+            <div class="menu-links">
+                if props.playground.has_previous() {
+                    <button type="button" class="menu-item" data-closes="" onclick={go_back}>{panels.go_back}</button>
+                }
+                for (name, dialog) in [
+                    (words.new_run, Dialog::NewRun),
+                    (words.text_title, Dialog::Text),
+                ] {
+                    <button key={name} type="button" class="menu-item narrow-only" data-closes="" onclick={opens(dialog)}>{name}</button>
+                }
+                <button type="button" class="menu-item" data-closes="" onclick={lecture}>
+                    {LectureWords::of(props.lang).name}<kbd>{"L"}</kbd>
+                </button>
+                <button type="button" class="menu-item" data-closes="" onclick={opens(Dialog::Keys)}>
+                    {panels.keys}<kbd>{"?"}</kbd>
+                </button>
+            </div>
+        </>
+    }
+}
+
+fn choice(
+    props: &HeaderProps,
+    name: &'static str,
+    text: &'static str,
+    checked: bool,
+    lang: Option<&'static str>,
+    action: impl Fn() -> PageAction + 'static,
+) -> Html {
+    let playground = props.playground.clone();
+    let onchange = Callback::from(move |_: Event| playground.dispatch(action()));
+    html! {
+        <label key={text}>
+            <input type="radio" {name} {checked} {onchange} /><span {lang}>{text}</span>
+        </label>
+    }
+}
+
+fn theme_text(panels: &PanelWords, theme: Theme) -> &'static str {
+    match theme {
+        Theme::Auto => panels.theme_auto,
+        Theme::Light => panels.theme_light,
+        Theme::Dark => panels.theme_dark,
+    }
+}

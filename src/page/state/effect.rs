@@ -1,0 +1,34 @@
+//! What the state asks the browser to do.
+
+use super::playback::ClockSetting;
+use super::storage::StoreRequest;
+
+#[derive(Clone, PartialEq, Debug)]
+pub enum Effect {
+    /// Sets the displayed time. The painters wait until the new state has rendered.
+    SetClock(ClockSetting),
+    /// Runs the clock's painters now, because nothing is going to render.
+    Paint,
+    /// Asks for one [`PlaybackAction::Frame`](super::PlaybackAction::Frame).
+    RequestFrame,
+    /// Starts or restarts a timer with this many milliseconds.
+    StartTimer(Timer, f64),
+    CancelTimer(Timer),
+    Store(StoreRequest),
+    /// Gives `boot.js` the run's link, which the error screen offers after a crash.
+    KeepForRescue(String),
+    FocusStage,
+    ScrollToTop,
+}
+
+/// A timer that ends in [`Action::TimerFired`](super::Action::TimerFired).
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Timer {
+    /// Ends playback's sleep between two frames.
+    Wake,
+    /// Pauses playback shortly after a caption has appeared.
+    Caption,
+    Save,
+    /// Focuses the stage after a dialog has closed.
+    Focus,
+}

@@ -1,0 +1,119 @@
+//! Opens pasted or dropped text: a scenario, Markdown with scenarios in it, or a link.
+
+mod fences;
+
+use super::LinkProblem;
+use crate::scenario::link::LinkError;
+use crate::scenario::{Scenario, ScenarioError, parse_all};
+use crate::session::Session;
+
+/// A run that is ready to open.
+pub struct Import {
+    pub(super) session: Session,
+    /// Set if the link's replay differs from the run that it recorded.
+    pub(super) problem: Option<LinkProblem>,
+}
+
+/// The reason why a text cannot be opened directly.
+#[derive(Clone, PartialEq, Debug)]
+pub enum ImportError {
+    /// Parse errors. Lines and columns refer to the whole pasted text.
+    Errors(Vec<ScenarioError>),
+    /// The text is a link that cannot be decoded.
+    Link(LinkError),
+    /// The user must choose one of these scenarios. Each comes with the line of its opening fence.
+    Several(Vec<(u32, Scenario)>),
+}
+
+impl Import {
+    /// Detects the kind of text and parses it.
+    pub fn read(text: &str) -> Result<Self, ImportError> {
+        let errors = match parse_all(text) {
+            Ok(scenario) => return Ok(scenario.into()),
+            Err(errors) => errors,
+        };
+        let mut scenarios = fences::scenarios(text).map_err(ImportError::Errors)?;
+        if scenarios.len() > 1 {
+            return Err(ImportError::Several(scenarios));
+        }
+        if let Some((_, scenario)) = scenarios.pop() {
+            return Ok(scenario.into());
+        }
+        // Report a scenario's errors before trying the text as a link, because a scenario may quote a link in a
+        // comment.
+        if fences::begins_as_scenario(&errors) {
+            return Err(ImportError::Errors(errors));
+        }
+        match Session::open(text) {
+            Ok(opened) => {
+                let problem = LinkProblem { link: text.to_owned(), error: None, is_saved_run: false };
+                Ok(Self { session: opened.session, problem: (!opened.faithful).then_some(problem) })
+            }
+            Err(LinkError::Empty | LinkError::NotOurs { .. }) => Err(ImportError::Errors(errors)),
+            Err(error) => Err(ImportError::Link(error)),
+        }
+    }
+}
+
+impl From<Scenario> for Import {
+    fn from(scenario: Scenario) -> Self {
+        Self { session: Session::new(scenario), problem: None }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::session::LinkOptions;
+
+    fn node_count(text: &str) -> Result<u8, ImportError> {
+        Import::read(text).map(|import| import.session.scenario().settings.node_count)
+    }
+
+    fn link() -> String {
+        Session::new(parse_all("paxos 1\nnodes 5").expect("a scenario")).link(LinkOptions::default()).expect("a link")
+    }
+
+    #[test]
+    fn scenarios_markdown_and_links_open() {
+        let link = link();
+        for text in [
+            "paxos 1\nnodes 5",
+            "```paxos\npaxos 1\nnodes 5\n```",
+            "\u{feff}```paxos\r\npaxos 1\r\nnodes 5\r\n```\r\n",
+            "Paxos is simple.\n\n```sh\npaxos-playground run\n```\n\n~~~~ {.Paxos}\npaxos 1\nnodes 5\n~~~~\nThe end.",
+            "```\n# no language\npaxos 1\nnodes 5\n```",
+            "> ```paxos\n> paxos 1\n>\n> nodes 5\n\nThe quotation has ended.",
+            "1. ```paxos\n   paxos 1\n   nodes 5\n   ```",
+            "```inline``` code\n```paxos\npaxos 1\nnodes 5",
+            "````md\n```paxos\npaxos 1\n```\n````\n```paxos\npaxos 1\nnodes 5\n```",
+            &link,
+            &format!("#{link}"),
+            &format!("\"https://example.org/#{link}\"\n"),
+            &format!("[A run](https://example.org/#{link})"),
+        ] {
+            assert_eq!(node_count(text), Ok(5), "{text}");
+        }
+    }
+
+    #[test]
+    fn errors_point_into_the_pasted_text() {
+        let position = |text: &str| match node_count(text) {
+            Err(ImportError::Errors(errors)) => (errors[0].line, errors[0].column),
+            other => panic!("{text}: {other:?}"),
+        };
+        assert_eq!(position("Look:\n\n> ```paxos\n> paxos 1\n> nodes many\n> ```"), (5, 9));
+        assert_eq!(position("```paxos\nnodes 3\n```"), (2, 1));
+        assert_eq!(position(&format!("paxos 1\nnodes many\n# {}", link())), (2, 7));
+        assert_eq!(position("hello"), (1, 1));
+        assert!(matches!(node_count(&link()[..20]), Err(ImportError::Link(LinkError::Damaged(_)))));
+    }
+
+    #[test]
+    fn several_blocks_leave_the_choice_to_the_user() {
+        let Err(ImportError::Several(found)) = node_count(&"```paxos\npaxos 1\n```\n".repeat(2)) else {
+            panic!("no choice")
+        };
+        assert_eq!(found.iter().map(|(line, _)| *line).collect::<Vec<_>>(), [1, 4]);
+    }
+}

@@ -1,0 +1,41 @@
+//! Everything that the page knows and decides, as plain data. Nothing here uses Yew or the browser, so it is all tested
+//! natively.
+//!
+//! [`Playground::update`] takes an [`Action`] and returns [`Effect`]s. Each part has a folder with its data, its
+//! actions and their rules:
+//!
+//! | part | decides |
+//! | --- | --- |
+//! | `run` | which session is open, and what commands, undo and branches do to it |
+//! | `playback` | where the cursor goes, how fast time passes, and when playback pauses |
+//! | `tour` | where a run with questions stops, and what an answer leads to |
+//! | `route` | which screen and run an address opens, and when the run is saved |
+//! | `storage` | how runs, progress and settings are laid out in the browser's storage |
+//!
+//! Components draw the [`PageState`], which is the only part that they see.
+
+pub mod checks;
+mod effect;
+pub mod embed;
+mod history_source;
+pub mod import;
+pub mod model;
+mod page_state;
+pub mod playback;
+mod playground;
+pub mod route;
+pub mod run;
+pub mod storage;
+pub mod tour;
+
+pub use effect::{Effect, Timer};
+pub use page_state::*;
+pub use playback::PlaybackAction;
+pub use playground::{Action, Conditions, Playground};
+pub use route::RouteAction;
+pub use run::RunAction;
+pub(crate) use run::views::MAX_DRAWN_MESSAGES;
+pub use tour::TourAction;
+
+/// The maximum number of events in a copy of the run that plays ahead, to limit time and memory.
+pub const MAX_LOOK_AHEAD_EVENTS: usize = 50_000;

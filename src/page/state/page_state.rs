@@ -1,0 +1,534 @@
+//! The part of the state that components draw, and the actions that change only this part.
+
+use super::checks::{CheckEntry, CheckState};
+use super::model::{HistoryHandle, Selection, Shared};
+use super::playback::tempo::Tempo;
+use super::route::Screen;
+use super::storage::StorageError;
+use super::tour::Tour;
+use crate::drawing::stage::scope::StageScope;
+use crate::engine::sim::{Command, CommandError, Moment};
+use crate::i18n::Lang;
+use crate::scenario::link::LinkError;
+use crate::scenario::{Bilingual, ComparisonMode};
+use crate::session::{EventView, Flaw, RunDifference, Session, View};
+use std::rc::Rc;
+
+/// A snapshot of the run for rendering.
+#[derive(Clone)]
+pub struct DisplayedRun {
+    /// The state at the cursor.
+    pub view: Shared<View>,
+    /// The state before the last event, if there was one.
+    pub before: Option<Shared<View>>,
+    /// The last event before the cursor.
+    pub event: Option<Shared<EventView>>,
+    /// All events of the current branch.
+    pub history: HistoryHandle,
+    /// The comparison run, if any.
+    pub beside: Option<Rc<DisplayedComparison>>,
+    /// Set if the run has questions.
+    pub tour: Option<Rc<Tour>>,
+    pub facts: Rc<RunMetadata>,
+    pub status: ScenarioStatus,
+    /// The playback tempo until the next event.
+    pub tempo: Tempo,
+    /// Incremented with every change. Snapshots compare by this number alone.
+    pub revision: u64,
+}
+
+impl DisplayedRun {
+    /// Whether the comparison run shows the mistake behind a wrong answer.
+    pub fn is_detour(&self) -> bool {
+        self.tour.as_ref().is_some_and(|tour| tour.detour.is_some())
+    }
+}
+
+impl PartialEq for DisplayedRun {
+    fn eq(&self, other: &Self) -> bool {
+        self.revision == other.revision
+    }
+}
+
+/// The displayed state of the comparison run.
+#[derive(Clone)]
+pub struct DisplayedComparison {
+    pub shown: Rc<DisplayedRun>,
+    /// The setting in which it differs from the main run.
+    pub beside: ComparisonMode,
+    /// How the runs differ so far, earliest first.
+    pub differences: Vec<RunDifference>,
+}
+
+/// The properties of a run that do not change during playback.
+#[derive(Clone, PartialEq, Debug)]
+pub struct RunMetadata {
+    /// The run's id, incremented each time the page opens a run.
+    pub run: u32,
+    pub title: Bilingual,
+    /// The scenario's description.
+    pub about: Bilingual,
+    /// Whether the scenario has captions, for which the page reserves space.
+    pub captioned: bool,
+}
+
+/// The state of a run relative to its scenario.
+#[derive(Clone, Copy, Default, Debug)]
+pub struct ScenarioStatus {
+    /// Incremented when the run, the branch or its commands change. It is 0 for the untouched first scenario. The page
+    /// skips the analysis in that case, which keeps the analysis code out of the first screen.
+    pub history_version: u32,
+    /// Whether the scenario has captions and the cursor is at or past its end.
+    pub ended: bool,
+    /// Whether the user has given a command in this branch.
+    pub commanded: bool,
+    /// How the run differs from the one that its captions describe, apart from the user's commands.
+    pub departure: Option<Departure>,
+    /// The results of the expectations reached so far.
+    pub tally: ExpectationCounts,
+}
+
+impl ScenarioStatus {
+    /// Whether the user has changed the run. If so, a failed expectation does not mean that the scenario is wrong.
+    pub fn is_changed(&self) -> bool {
+        self.commanded || matches!(self.departure, Some(Departure::Undone | Departure::Lab))
+    }
+}
+
+/// A difference between a run and the one that its captions describe.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Departure {
+    /// One of the scenario's commands was undone.
+    Undone,
+    /// The mistakes or quorum sizes were changed.
+    Lab,
+    /// The settings or commands of a gallery scenario were edited.
+    Edited,
+}
+
+/// Counts of a run's expectations.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub struct ExpectationCounts {
+    pub met: usize,
+    pub failed: usize,
+    pub total: usize,
+    /// The number of evaluated lines, including each `run until` that met its goal.
+    pub judged: usize,
+}
+
+impl ExpectationCounts {
+    /// Counts the expectations of the current branch.
+    pub fn of(session: &Session) -> Self {
+        let all = session.expectations();
+        let count = |held| all.iter().filter(|expected| expected.held == Some(held)).count();
+        Self { met: count(true), failed: count(false), total: all.len(), judged: session.verdict_count() }
+    }
+
+    /// Returns the number of expectations that the run has not reached.
+    pub fn open(self) -> usize {
+        self.total - self.met - self.failed
+    }
+}
+
+/// A copy of the run that was played ahead and failed an expectation.
+#[derive(Clone, PartialEq)]
+pub struct Forecast {
+    pub session: Shared<Session>,
+    pub tally: ExpectationCounts,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub enum Dialog {
+    Gallery,
+    NewRun,
+    /// The scenario text editor.
+    Text,
+    /// The editor for a dropped file that has errors or contains several scenarios.
+    DroppedText(Rc<str>),
+    Share,
+    /// Marks the links that a class handed in.
+    Mark,
+    /// The list of keyboard shortcuts.
+    Keys,
+    /// The safety properties and their violations.
+    Properties,
+    Expectations,
+    /// The flaws of the scenario's questions and exercise.
+    Flaws,
+    Check,
+    /// The Check dialog, preset to expose an enabled mistake.
+    CheckMistake,
+    /// The bug lab.
+    Lab,
+    LinkTrouble(Rc<LinkProblem>),
+}
+
+/// A link that failed to open or replayed differently.
+#[derive(Clone, PartialEq, Debug)]
+pub struct LinkProblem {
+    pub link: String,
+    /// `None` if the link opened but its replay ended in a different state than recorded.
+    pub error: Option<LinkError>,
+    /// Whether the link came from browser storage instead of from the user.
+    pub is_saved_run: bool,
+}
+
+/// A temporary message to the user.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Notice {
+    Refused(CommandError),
+    Undone(Command),
+    Redone(Command),
+    /// A gesture executed this command, possibly in a new branch. The notice offers to undo it.
+    Gestured {
+        command: Command,
+        branched: bool,
+    },
+    /// The clipboard has a link to this moment.
+    LinkCopied(Moment),
+    /// A command in the past created a branch.
+    Branched,
+    /// No events are left.
+    NothingDue,
+    /// A manual run has executed all of its commands.
+    NothingCommanded,
+    /// A check has finished.
+    Checked,
+    /// Another run was opened. The user can return to the previous one.
+    Opened,
+    /// The run could not be saved.
+    NotKept(SaveProblem),
+    /// A dropped file was not opened.
+    FileRefused(DroppedFileError),
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum DroppedFileError {
+    Several,
+    TooLarge,
+    /// It is a folder, is binary, or has an unknown encoding.
+    NoText,
+    /// It is a zip or a workbook.
+    Packed,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum SaveProblem {
+    /// The run was saved only for this tab.
+    OnlyHere,
+    /// The browser's storage failed.
+    Browser(StorageError),
+    /// The run exceeds the size limit.
+    TooLarge,
+}
+
+/// The reason why playback paused automatically.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum PauseReason {
+    /// A new caption appeared.
+    Caption,
+    /// The run or its scenario has ended.
+    Over,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub enum Theme {
+    /// Follows the system's setting.
+    #[default]
+    Auto,
+    Light,
+    Dark,
+}
+
+impl Theme {
+    pub const ALL: [Theme; 3] = [Theme::Auto, Theme::Light, Theme::Dark];
+
+    /// Returns the keyword used in storage, in `data-theme` and in a frame's URL.
+    pub fn word(self) -> &'static str {
+        match self {
+            Theme::Auto => "auto",
+            Theme::Light => "light",
+            Theme::Dark => "dark",
+        }
+    }
+
+    pub fn from_word(word: &str) -> Option<Theme> {
+        Self::ALL.into_iter().find(|theme| theme.word() == word)
+    }
+}
+
+/// The playback speeds as `(numerator, denominator)`, in perceptually even steps. Speed 1 is about nine ticks per
+/// second. Speeds above [`MAX_ANIMATED_SPEED`] are for long logs.
+pub const SPEEDS: [(u16, u16); 22] = [
+    (1, 20),
+    (1, 15),
+    (1, 10),
+    (1, 7),
+    (1, 5),
+    (1, 4),
+    (1, 3),
+    (1, 2),
+    (2, 3),
+    (1, 1),
+    (3, 2),
+    (2, 1),
+    (3, 1),
+    (4, 1),
+    (5, 1),
+    (7, 1),
+    (10, 1),
+    (15, 1),
+    (20, 1),
+    (100, 1),
+    (1_000, 1),
+    (10_000, 1),
+];
+
+/// The highest speed that shows individual events. Higher speeds fast-forward.
+pub const MAX_ANIMATED_SPEED: f64 = 20.0;
+
+/// The index of speed 1 in [`SPEEDS`].
+pub const NORMAL_SPEED: usize = 9;
+
+#[derive(Clone, PartialEq)]
+pub struct PageState {
+    pub screen: Screen,
+    pub shown: Rc<DisplayedRun>,
+    forecast: Option<Forecast>,
+    /// The flaws of the scenario's questions and exercise.
+    pub flaws: Rc<Vec<Flaw>>,
+    pub playing: bool,
+    /// Set if playback paused automatically.
+    pub rest: Option<PauseReason>,
+    /// An index into [`SPEEDS`].
+    pub speed: usize,
+    pub pause_at_captions: bool,
+    /// Whether the inspector and the diagram show the comparison run.
+    pub looks_beside: bool,
+    /// Whether the learner has opened the Why panel, which lessons keep closed.
+    pub is_why_open: bool,
+    pub selection: Option<Selection>,
+    /// Incremented each time a keyboard shortcut requests the selection's popover.
+    pub panel_asked: u32,
+    pub dialog: Option<Dialog>,
+    /// The checks that the user started, oldest first.
+    pub checks: Rc<Vec<Rc<CheckEntry>>>,
+    /// The current notice, with a serial number that distinguishes repeats.
+    pub notice: Option<(u32, Notice)>,
+    pub lang: Lang,
+    pub theme: Theme,
+    /// Whether lecture mode is on.
+    pub lecture: bool,
+}
+
+impl PageState {
+    pub fn new(shown: Rc<DisplayedRun>, lang: Lang, theme: Theme) -> Self {
+        Self {
+            screen: Screen::Playground,
+            shown,
+            forecast: None,
+            flaws: Rc::default(),
+            playing: false,
+            rest: None,
+            speed: NORMAL_SPEED,
+            pause_at_captions: true,
+            looks_beside: false,
+            is_why_open: false,
+            selection: None,
+            panel_asked: 0,
+            dialog: None,
+            checks: Rc::default(),
+            notice: None,
+            lang,
+            theme,
+            lecture: false,
+        }
+    }
+
+    /// Returns the playback speed, where 1 is normal.
+    pub fn speed_factor(&self) -> f64 {
+        let (times, over) = SPEEDS[self.speed];
+        f64::from(times) / f64::from(over)
+    }
+
+    /// Whether the run is a lesson or a detour, whose texts would not fit a changed run.
+    pub fn is_watch_only(&self) -> bool {
+        self.screen.narrated().is_some() || self.shown.is_detour()
+    }
+
+    /// A lesson's question hides the quorums, because no server can see them and the learner has to reason as the
+    /// servers do.
+    pub fn stage_scope(&self) -> StageScope {
+        let Some(place) = self.screen.narrated() else { return StageScope::Everything };
+        let is_asking = self.shown.tour.as_ref().is_some_and(|tour| tour.awaits_answer());
+        if is_asking { place.scope().min(StageScope::WithoutQuorums) } else { place.scope() }
+    }
+
+    /// Returns the forecast if it has evaluated more expectations than the run itself.
+    pub fn forecast_ahead(&self) -> Option<&Forecast> {
+        self.forecast.as_ref().filter(|forecast| forecast.tally.judged > self.shown.status.tally.judged)
+    }
+
+    /// Returns the expectation counts of the run or the forecast, whichever is further ahead.
+    pub fn tally(&self) -> ExpectationCounts {
+        self.forecast_ahead().map_or(self.shown.status.tally, |forecast| forecast.tally)
+    }
+
+    /// Whether an expectation fails although the user has changed nothing.
+    pub fn fails_as_written(&self) -> bool {
+        self.tally().failed > 0 && !self.shown.status.is_changed()
+    }
+}
+
+pub enum PageAction {
+    /// Looking ahead found a failing expectation.
+    Forecast(Forecast),
+    Flaws(Rc<Vec<Flaw>>),
+    /// Dismisses the explanation of an automatic pause.
+    DismissRest,
+    /// Sets whether the inspector and the diagram show the comparison run.
+    LookBeside(bool),
+    ToggleWhy,
+    Select(Option<Selection>),
+    /// Opens the selection's popover.
+    AskPanel,
+    /// Opens a dialog, or closes it with `None`.
+    Dialog(Option<Dialog>),
+    /// A check was started.
+    Asked(Rc<CheckEntry>),
+    /// Removes the check with this id from the list.
+    Forget(u32),
+    Notify(Notice),
+    /// Dismisses the notice if it still has this serial number.
+    Dismiss(u32),
+    Lang(Lang),
+    Theme(Theme),
+    /// Starts or leaves lecture mode.
+    Lecture(bool),
+}
+
+impl PageState {
+    pub(super) fn apply(&mut self, action: PageAction) {
+        match action {
+            PageAction::Forecast(forecast) => self.forecast = Some(forecast),
+            PageAction::Flaws(flaws) => self.flaws = flaws,
+            PageAction::DismissRest => self.rest = None,
+            PageAction::ToggleWhy => self.is_why_open = !self.is_why_open,
+            PageAction::LookBeside(beside) => {
+                if self.looks_beside != beside {
+                    self.looks_beside = beside;
+                    self.selection = None;
+                }
+            }
+            PageAction::Select(selection) => self.selection = selection,
+            PageAction::AskPanel => self.panel_asked = self.panel_asked.wrapping_add(1),
+            PageAction::Dialog(dialog) => self.dialog = dialog,
+            PageAction::Asked(entry) => Rc::make_mut(&mut self.checks).push(entry),
+            PageAction::Forget(id) => Rc::make_mut(&mut self.checks).retain(|entry| entry.id != id),
+            PageAction::Notify(notice) => self.notify(notice),
+            PageAction::Dismiss(number) => _ = self.notice.take_if(|(shown, _)| *shown == number),
+            PageAction::Lang(lang) => self.lang = lang,
+            PageAction::Theme(theme) => self.theme = theme,
+            PageAction::Lecture(lecture) => (self.lecture, self.notice) = (lecture, None),
+        }
+    }
+
+    pub(super) fn set_screen(&mut self, screen: Screen) {
+        if self.screen != screen {
+            (self.screen, self.dialog, self.notice) = (screen, None, None);
+        }
+    }
+
+    /// Removes the messages that explain why the run stands still.
+    pub(super) fn resume(&mut self) {
+        self.rest = None;
+        self.drop_transient_notice();
+    }
+
+    /// Shows the reason why playback paused automatically.
+    pub(super) fn rest_because(&mut self, reason: PauseReason) {
+        self.rest = Some(reason);
+        // The end-of-run notice has its own navigation, so it replaces `Notice::Opened`.
+        self.notice.take_if(|(_, notice)| reason == PauseReason::Over && *notice == Notice::Opened);
+    }
+
+    pub(super) fn update_check(&mut self, id: u32, state: CheckState) {
+        let has_ended = !matches!(state, CheckState::Waiting | CheckState::Running(_) | CheckState::Playing(_));
+        if has_ended && !matches!(self.dialog, Some(Dialog::Check | Dialog::CheckMistake)) {
+            self.notify(Notice::Checked);
+        }
+        if let Some(entry) = Rc::make_mut(&mut self.checks).iter_mut().find(|entry| entry.id == id) {
+            Rc::make_mut(entry).state = state;
+        }
+    }
+
+    pub(super) fn show(&mut self, shown: Rc<DisplayedRun>) {
+        // Withdraw the offer to undo a gesture once undo would remove another command.
+        if let Some((_, Notice::Gestured { command, .. })) = &self.notice
+            && shown.view.undo.as_ref() != Some(command)
+        {
+            self.notice = None;
+        }
+        let (old, new) = (&self.shown, &shown);
+        let another_run = old.facts.run != new.facts.run;
+        self.looks_beside &= !another_run;
+        // Message ids are valid within a branch, and node ids within a run.
+        let gone = match self.selection {
+            Some(Selection::Message(_)) => another_run || old.view.branch != new.view.branch,
+            Some(_) => another_run,
+            None => false,
+        };
+        if gone {
+            self.selection = None;
+        }
+        let cursor = |shown: &DisplayedRun| (shown.view.position, shown.view.event_count, shown.view.branch);
+        if another_run || cursor(old) != cursor(new) {
+            self.rest = None;
+        }
+        if old.status.history_version != new.status.history_version {
+            self.forecast = None;
+        }
+        if another_run {
+            self.flaws = Rc::default();
+        }
+        if !another_run && old.view.position != new.view.position {
+            // Dismiss the "opened" notice once the cursor moves, because the event's explanation needs the space.
+            self.notice.take_if(|(_, notice)| *notice == Notice::Opened);
+        }
+        self.drop_transient_notice();
+        self.shown = shown;
+    }
+
+    pub(super) fn notify(&mut self, notice: Notice) {
+        let number = self.notice.as_ref().map_or(0, |(number, _)| number.wrapping_add(1));
+        self.notice = Some((number, notice));
+    }
+
+    /// Drops the notice, because it describes the old state. A notice that asks for a response stays.
+    fn drop_transient_notice(&mut self) {
+        self.notice = self
+            .notice
+            .take()
+            .filter(|(_, notice)| matches!(notice, Notice::Opened | Notice::Checked | Notice::NotKept(_)));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn speeds_rise_and_one_is_normal() {
+        let rates = SPEEDS.map(|(times, over)| f64::from(times) / f64::from(over));
+        assert!(rates.is_sorted());
+        assert_eq!((rates[0], rates[NORMAL_SPEED], rates[SPEEDS.len() - 1]), (0.05, 1.0, 10_000.0));
+    }
+
+    #[test]
+    fn themes_are_found_by_their_words() {
+        for theme in Theme::ALL {
+            assert_eq!(Theme::from_word(theme.word()), Some(theme));
+        }
+        assert_eq!(Theme::from_word("sepia"), None);
+    }
+}

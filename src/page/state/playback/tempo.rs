@@ -1,0 +1,213 @@
+//! Varies the playback speed. Each important event gets a hold, a short pause in which to read about it. Idle periods
+//! pass quickly. The user's speed setting scales both.
+//!
+//! An event's importance is the weight of its first sentence in the "Why" panel. The captions divide a scenario into
+//! sections, and each section plays in a few seconds, whether it spans 12 ticks or 400.
+
+use crate::engine::sim::{Moment, RunLength};
+use crate::explain::sentences;
+use crate::i18n::Lang;
+use crate::page::state::MAX_DRAWN_MESSAGES;
+use crate::scenario::{Scenario, Statement};
+use crate::session::{RunHistory, View};
+
+/// The pace of playback after an event.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct Tempo {
+    /// The length of the pause, at speed 1.
+    pub hold_milliseconds: f64,
+    /// The speed factor from the end of the pause to the next event.
+    pub speedup: f64,
+}
+
+impl Tempo {
+    /// Normal speed without a pause.
+    pub const EVEN: Tempo = Tempo { hold_milliseconds: 0.0, speedup: 1.0 };
+
+    /// Combines the tempos of two runs on one clock: the longer pause and the lower speed.
+    pub fn slower(self, other: Tempo) -> Tempo {
+        Tempo {
+            hold_milliseconds: self.hold_milliseconds.max(other.hold_milliseconds),
+            speedup: self.speedup.min(other.speedup),
+        }
+    }
+}
+
+impl Default for Tempo {
+    fn default() -> Self {
+        Tempo::EVEN
+    }
+}
+
+/// The playback rate at speed 1.
+pub const TICKS_PER_SECOND: f64 = 9.0;
+/// The maximum duration of a section, excluding holds.
+const LONGEST_SECONDS: f64 = 6.0;
+/// The maximum duration of the setup before the first caption.
+const LONGEST_SETUP_SECONDS: f64 = 2.8;
+/// The minimum duration of a section, so that the user has time to look at the stage.
+const SHORTEST_SECONDS: f64 = 2.8;
+/// The longest section whose holds keep their full length. Longer sections have more events, so their holds are
+/// shortened.
+const FULL_HOLD_TICKS: f64 = 40.0;
+/// The speed factor while only keep-alive messages are in flight.
+const IDLE_SPEEDUP: f64 = 3.0;
+/// Pairs of a minimum event weight and its hold in milliseconds.
+const HOLDS: [(u8, f64); 4] = [(100, 2_200.0), (76, 1_600.0), (55, 450.0), (40, 200.0)];
+
+/// The ticks at which a scenario's captions appear and at which it ends.
+#[derive(Clone, PartialEq, Default, Debug)]
+pub struct CaptionTimes {
+    captions: Vec<u64>,
+    /// `None` if the scenario has no captions or no fixed end.
+    pub end: Option<u64>,
+}
+
+impl CaptionTimes {
+    /// Collects the ticks of the scenario's captions. Stops at the first open-ended `run` statement, because later
+    /// ticks depend on the simulation.
+    pub fn of(scenario: &Scenario) -> Self {
+        let mut stops = CaptionTimes::default();
+        let mut reached = Moment::default();
+        for item in &scenario.body {
+            reached = item.reaches(reached);
+            match item.what {
+                Statement::Caption(_) | Statement::Ask(_) => stops.captions.push(reached.tick),
+                Statement::Run(RunLength::Quiet) | Statement::RunUntil(_) => return stops,
+                _ => {}
+            }
+        }
+        stops.end = (!stops.captions.is_empty()).then_some(reached.tick);
+        stops
+    }
+
+    /// Returns the start and end of the section that contains `tick`, or `None` after the last one.
+    fn section_at(&self, tick: u64) -> Option<(u64, u64)> {
+        let all = || self.captions.iter().copied().chain(self.end);
+        let next = all().find(|stop| *stop > tick)?;
+        Some((all().take_while(|stop| *stop <= tick).last().unwrap_or_default(), next))
+    }
+
+    /// Returns the tempo after an event at `tick` with the given base hold. `idle` means that nothing of interest moves
+    /// before the next event.
+    fn tempo(&self, tick: u64, hold_milliseconds: f64, idle: bool) -> Tempo {
+        let Some((from, to)) = self.section_at(tick) else {
+            let idle_speedup = if idle { IDLE_SPEEDUP } else { 1.0 };
+            return match self.captions.is_empty() {
+                true => Tempo { hold_milliseconds, speedup: idle_speedup },
+                // After the last section, play the remaining events faster.
+                false => Tempo { hold_milliseconds: hold_milliseconds / 2.0, speedup: 1.5 * idle_speedup },
+            };
+        };
+        // An event with a caption keeps its full hold, even in a long section.
+        let share = if self.captions.contains(&tick) { 1.0 } else { (FULL_HOLD_TICKS / (to - from) as f64).min(1.0) };
+        let speedup = self.section_speed(tick, from, to);
+        let seconds = (to - from) as f64 / TICKS_PER_SECOND / speedup;
+        let idle_speedup = if idle { (seconds / SHORTEST_SECONDS).clamp(1.0, IDLE_SPEEDUP) } else { 1.0 };
+        Tempo { hold_milliseconds: hold_milliseconds * share, speedup: speedup * idle_speedup }
+    }
+
+    /// Returns the speed factor that fits a section between its minimum and maximum duration.
+    fn section_speed(&self, tick: u64, from: u64, to: u64) -> f64 {
+        let sets_the_stage = self.captions.first().is_some_and(|first| tick < *first);
+        let longest = if sets_the_stage { LONGEST_SETUP_SECONDS } else { LONGEST_SECONDS };
+        let seconds = (to - from) as f64 / TICKS_PER_SECOND;
+        seconds / seconds.clamp(SHORTEST_SECONDS, longest)
+    }
+}
+
+/// Returns the tempo after `events`, a range of event indices that were shown together.
+pub fn tempo_after(
+    events: std::ops::Range<usize>,
+    history: RunHistory<'_>,
+    view: &View,
+    stops: &CaptionTimes,
+) -> Tempo {
+    // The user cannot read a large batch, so weigh only its last events.
+    const MAX_WEIGHED_EVENTS: usize = 8;
+    // With many messages in flight, weigh only the last event. Explaining an earlier one would replay much of the run.
+    let most = if view.messages.len() > MAX_DRAWN_MESSAGES / 4 { 1 } else { MAX_WEIGHED_EVENTS };
+    let last = events.rev().take(most).filter_map(|index| history.event(index));
+    let weights = last.map(|event| {
+        let lines = sentences(Lang::En, &event, history, view);
+        lines.first().map_or(0, |sentence| sentence.weight)
+    });
+    let weight = weights.max().unwrap_or_default();
+    let hold = HOLDS.iter().find(|(least, _)| weight >= *least).map_or(0.0, |(_, milliseconds)| *milliseconds);
+    // Logs are repetitive, so their holds are shorter.
+    let hold = if stops.captions.is_empty() && view.log.is_some() { hold * 0.4 } else { hold };
+    stops.tempo(view.moment.tick, hold, is_idle(view))
+}
+
+/// Whether every message in flight is held or is a keep-alive.
+fn is_idle(view: &View) -> bool {
+    view.messages.iter().all(|message| message.held_since_tick.is_some() || message.label().kind.is_keep_alive())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::{GalleryEntry, gallery, parse};
+    use crate::session::Session;
+
+    /// Returns the duration of each section at speed 1, in seconds.
+    fn section_seconds(entry: &GalleryEntry) -> Vec<f64> {
+        let scenario = parse(entry.text).expect("a scenario");
+        let stops = CaptionTimes::of(&scenario);
+        let mut session = Session::new(scenario);
+        let (mut seconds, mut taken, mut tempo) = (0.0, Vec::new(), Tempo::EVEN);
+        loop {
+            let view = session.view();
+            let end = stops.end.unwrap_or(u64::MAX);
+            let Some(due) = view.next_tick.filter(|due| *due <= end) else { break };
+            let captions = session.history().captions().len();
+            seconds += (due - view.moment.tick) as f64 / TICKS_PER_SECOND / tempo.speedup;
+            session.play_to(due);
+            let events = view.position..session.view().position;
+            tempo = tempo_after(events, session.history(), &session.view(), &stops);
+            if session.history().captions().len() > captions {
+                // Playback pauses here, so the hold does not count.
+                taken.push(std::mem::take(&mut seconds));
+            } else {
+                seconds += tempo.hold_milliseconds / 1_000.0;
+            }
+        }
+        taken.push(seconds);
+        taken
+    }
+
+    #[test]
+    fn important_events_are_held_longer() {
+        let mut session = Session::new(crate::scenario::first_scenario());
+        let mut tempo_at = |tick: u64| {
+            let before = session.view().position;
+            session.play_to(tick);
+            let view = session.view();
+            tempo_after(before..view.position, session.history(), &view, &CaptionTimes::default())
+        };
+        let [promised, proposes, late, chosen] = [20, 41, 42, 63].map(&mut tempo_at);
+        assert!(chosen.hold_milliseconds >= 1_500.0 && proposes.hold_milliseconds >= 1_500.0);
+        assert!(promised.hold_milliseconds < 500.0 && late.hold_milliseconds == 0.0, "{promised:?} {late:?}");
+    }
+
+    /// The first 400 ticks of this scenario are only setup.
+    #[test]
+    fn the_first_caption_appears_quickly() {
+        let entry = gallery().iter().find(|entry| entry.name == "log-dependent").expect("the scenario");
+        let taken = section_seconds(entry);
+        assert!(taken[0] < 4.5, "{taken:?}");
+    }
+
+    #[test]
+    fn gallery_sections_are_neither_too_long_nor_too_short() {
+        for entry in gallery() {
+            let taken = section_seconds(entry);
+            let lines: Vec<String> = taken.iter().map(|seconds| format!("{seconds:.1}")).collect();
+            println!("{:24} {}", entry.name, lines.join(" "));
+            assert!(taken.iter().all(|seconds| *seconds < 12.5), "{}: a section takes too long", entry.name);
+            // The sections before the first caption and after the last have no minimum.
+            let between = taken.get(1..taken.len() - 1).unwrap_or_default();
+            assert!(between.iter().all(|seconds| *seconds > 2.5), "{}: a section is over too soon", entry.name);
+        }
+    }
+}

@@ -1,0 +1,102 @@
+//! The whole state of the page, and the only function that changes it.
+
+use super::model::Selection;
+use super::playback::{Playback, PlaybackAction};
+use super::route::{Route, RouteAction};
+use super::run::{OpenRun, RunAction};
+use super::storage::StoreRequest;
+use super::storage::settings::Setting;
+use super::tour::{TourAction, Touring};
+use super::{Effect, PageAction, PageState, Timer};
+
+pub struct Playground {
+    pub(super) page: PageState,
+    pub(super) run: OpenRun,
+    pub(super) playback: Playback,
+    pub(super) touring: Touring,
+    pub(super) route: Route,
+    /// The conditions of the current update.
+    pub(super) conditions: Conditions,
+    /// The effects of the current update so far.
+    pub(super) effects: Vec<Effect>,
+}
+
+pub enum Action {
+    Page(PageAction),
+    Run(RunAction),
+    Playback(PlaybackAction),
+    Tour(TourAction),
+    Route(RouteAction),
+    TimerFired(Timer),
+}
+
+macro_rules! into_action {
+    ($($part:ident($action:ty)),*) => {
+        $(impl From<$action> for Action {
+            fn from(action: $action) -> Self {
+                Self::$part(action)
+            }
+        })*
+    };
+}
+
+into_action!(Page(PageAction), Run(RunAction), Playback(PlaybackAction), Tour(TourAction), Route(RouteAction));
+
+/// The facts about the browser that an update may depend on.
+#[derive(Clone, Copy)]
+pub struct Conditions {
+    /// The page time in milliseconds.
+    pub now: f64,
+    /// False if the page is hidden or the user prefers reduced motion.
+    pub animates: bool,
+    /// Returns a time in milliseconds that goes on during the update. Fast-forward ends its frame by it.
+    pub stopwatch: fn() -> f64,
+}
+
+impl Playground {
+    /// Applies an action. The caller must perform the effects in their order.
+    pub fn update(&mut self, action: Action, conditions: Conditions) -> Vec<Effect> {
+        self.conditions = conditions;
+        let before = (self.page.shown.revision, self.page.playing);
+        match action {
+            Action::Page(action) => self.update_page(action),
+            Action::Run(action) => self.update_run(action),
+            Action::Playback(action) => self.update_playback(action),
+            Action::Tour(action) => self.update_tour(action),
+            Action::Route(action) => self.update_route(action),
+            Action::TimerFired(Timer::Wake) => self.emit(Effect::RequestFrame),
+            Action::TimerFired(Timer::Caption) => self.wait_for_reader(),
+            Action::TimerFired(Timer::Save) => self.save_run(),
+            Action::TimerFired(Timer::Focus) => self.emit(Effect::FocusStage),
+        }
+        if before != (self.page.shown.revision, self.page.playing) {
+            self.save_soon();
+        }
+        std::mem::take(&mut self.effects)
+    }
+
+    pub fn page(&self) -> &PageState {
+        &self.page
+    }
+
+    pub(super) fn update_page(&mut self, action: PageAction) {
+        match action {
+            // A selected message must stay in flight while the user acts on it, and a dialog hides the stage.
+            PageAction::Select(Some(Selection::Message(_))) | PageAction::Dialog(Some(_)) => self.pause(),
+            // The host of an embedded page chooses its language and theme anew each time.
+            _ if self.route.is_embedded => {}
+            PageAction::Lang(lang) if lang != self.page.lang => self.store(StoreRequest::Set(Setting::Lang(lang))),
+            PageAction::Theme(theme) => self.store(StoreRequest::Set(Setting::Theme(theme))),
+            _ => {}
+        }
+        self.page.apply(action);
+    }
+
+    pub(super) fn emit(&mut self, effect: Effect) {
+        self.effects.push(effect);
+    }
+
+    pub(super) fn store(&mut self, request: StoreRequest) {
+        self.emit(Effect::Store(request));
+    }
+}

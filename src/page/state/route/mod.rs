@@ -1,0 +1,111 @@
+//! Ties the page to the tab's history: the screen and the run that each entry shows.
+
+mod navigation;
+mod place;
+mod saving;
+
+pub use place::Place;
+
+use super::storage::progress::ProgressChange;
+use super::storage::runs::SavedRun;
+use super::storage::tab::TabEntry;
+use super::storage::{SaveOutcome, StoreRequest, Visit};
+use super::{LinkProblem, Playground};
+use crate::course::Panel;
+use std::rc::Rc;
+
+pub enum RouteAction {
+    /// The address has changed, or the user has gone back or forward.
+    Navigated(Visit),
+    /// Leaves the welcome screen for the playground.
+    JustPlay,
+    /// Leaves the course for the playground, with the run that the user changed last.
+    LeaveCourse,
+    /// Forgets the answers to the quiz.
+    ResetQuiz,
+    /// The user has closed the dialog that explains this problem.
+    DiscardLink(Rc<LinkProblem>),
+    /// The page is about to be hidden or closed.
+    Leaving,
+    /// The answer to [`StoreRequest::ReadLastRun`].
+    LastRunRead(Option<SavedRun>),
+    /// The answer to a request that saves the run.
+    Saved(SaveOutcome),
+}
+
+/// [`PageState`](super::PageState) holds the screen.
+pub(super) struct Route {
+    pub is_embedded: bool,
+    /// The history entry of the displayed run. The browser is at another one while it shows a broken link.
+    entry: TabEntry,
+    /// The revision of the run that was saved last.
+    saved_revision: u64,
+    /// Whether the user was already told that saving fails.
+    has_warned: bool,
+}
+
+impl Route {
+    fn new(entry: TabEntry, is_embedded: bool) -> Self {
+        Self { is_embedded, entry, saved_revision: 0, has_warned: false }
+    }
+}
+
+impl Playground {
+    pub(super) fn update_route(&mut self, action: RouteAction) {
+        match action {
+            RouteAction::Navigated(visit) => self.navigate(visit),
+            RouteAction::JustPlay => self.just_play(),
+            RouteAction::LeaveCourse => self.store(StoreRequest::ReadLastRun),
+            RouteAction::LastRunRead(last) => self.reopen_own_run(last),
+            RouteAction::ResetQuiz => self.store(StoreRequest::Progress(ProgressChange::ResetQuiz)),
+            RouteAction::DiscardLink(problem) => self.discard_link(&problem),
+            RouteAction::Leaving => self.save_if_needed(),
+            RouteAction::Saved(outcome) => self.record_save(outcome),
+        }
+    }
+
+    /// Returns the place in the course to which the open run belongs.
+    pub(super) fn course_place(&self) -> Option<Place> {
+        self.page.screen.place().filter(|place| place.text().is_some())
+    }
+
+    /// Does nothing unless the open run belongs to the course.
+    pub(super) fn record_progress(&mut self, change: impl FnOnce(Place) -> ProgressChange) {
+        if let Some(place) = self.course_place() {
+            self.store(StoreRequest::Progress(change(place)));
+        }
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub enum Screen {
+    Welcome,
+    Playground,
+    Course(Place),
+}
+
+impl Screen {
+    pub fn place(self) -> Option<Place> {
+        match self {
+            Self::Course(place) => Some(place),
+            Self::Welcome | Self::Playground => None,
+        }
+    }
+
+    pub fn shows(self, panel: Panel) -> bool {
+        match self {
+            Self::Welcome => false,
+            Self::Playground => true,
+            Self::Course(place) => place.shows(panel),
+        }
+    }
+
+    pub fn has_stage(self) -> bool {
+        matches!(self, Self::Playground) || self.place().is_some_and(|place| place.text().is_some())
+    }
+
+    /// Returns the place if it is a lesson or a quiz question. Learners watch those runs and cannot change them.
+    pub fn narrated(self) -> Option<Place> {
+        self.place().filter(|place| matches!(place, Place::Lesson(..) | Place::Placement(..) | Place::Quiz(..)))
+    }
+}

@@ -1,0 +1,165 @@
+//! Chooses the screen and the run, at the start and whenever the address changes.
+//!
+//! The page starts with the first of these that works:
+//!
+//! 1. the run that this tab showed before;
+//! 2. the link in the URL;
+//! 3. the run that this browser saved last;
+//! 4. the built-in first scenario.
+//!
+//! The URL can also name a screen of the course, so links, reloads and the Back button work there as on any site.
+
+use super::{Place, Route, Screen};
+use crate::page::state::run::{OpenRun, RefreshCause, open_link};
+use crate::page::state::storage::progress::ProgressChange;
+use crate::page::state::storage::runs::SavedRun;
+use crate::page::state::storage::settings::Setting;
+use crate::page::state::storage::tab::{TabEntry, TabRun};
+use crate::page::state::storage::{Startup, StoreRequest, Visit};
+use crate::page::state::{Conditions, Effect, LinkProblem, PageState, Playground};
+use crate::scenario::first_scenario;
+use crate::session::Session;
+use std::rc::Rc;
+
+impl Playground {
+    /// Returns the state with which the page starts, and the effects that complete the start.
+    pub fn start(startup: Startup, conditions: Conditions) -> (Self, Vec<Effect>) {
+        let Startup { visit, last, is_embedded, lang, theme, pause_at_captions } = startup;
+        let screen = screen_of(&visit, is_embedded);
+        let (restored, problem) = if screen.place().is_none() { restore_run(&visit, last) } else { (None, None) };
+        let (session, source) = restored.unzip();
+        let run = OpenRun::new(session.unwrap_or_else(|| Session::new(first_scenario())));
+        let mut page = PageState::new(Rc::new(run.display_at_start(source.is_none())), lang, theme);
+        page.screen = if problem.is_some() { Screen::Playground } else { screen };
+        page.pause_at_captions = pause_at_captions;
+        let route = Route::new(visit.entry, is_embedded);
+        let (playback, touring, effects) = Default::default();
+        let mut playground = Self { page, run, playback, touring, route, conditions, effects };
+        playground.set_clock_to_cursor();
+        playground.emit(Effect::Paint);
+        if let Some(place) = screen.place() {
+            playground.show_place(place, visit.saved_run);
+        } else if let Some(source) = source {
+            playground.resume_run(source);
+        }
+        playground.report_link(problem);
+        playground.save_soon();
+        let effects = std::mem::take(&mut playground.effects);
+        (playground, effects)
+    }
+
+    /// Continues the run that the page has restored at its start.
+    fn resume_run(&mut self, source: TabRun) {
+        (self.run.is_changed, self.run.saved_at) = (source.changed, source.at);
+        if source.changed {
+            // Save a copy for this tab, so that other tabs cannot displace it.
+            self.store(StoreRequest::CopyToTab(self.route.entry.clone(), source));
+        }
+        if self.session().scenario().has_questions() {
+            self.refresh(RefreshCause::Replaced);
+        }
+    }
+
+    /// Follows a new link in the URL, or Back and Forward. The previous run stays saved with its history entry.
+    pub(super) fn navigate(&mut self, visit: Visit) {
+        if visit.entry.has_same_run(&self.route.entry) {
+            self.route.entry = visit.entry;
+            return;
+        }
+        let screen = screen_of(&visit, self.route.is_embedded);
+        if let Some(place) = screen.place() {
+            self.enter(visit.entry);
+            return self.show_place(place, visit.saved_run);
+        }
+        let source = visit.saved_run.clone().or_else(|| visit.linked_run());
+        let (session, problem) = match &source {
+            Some(source) => open_link(&source.link, visit.saved_run.is_some()),
+            None => (Some(Session::new(first_scenario())), None),
+        };
+        if let Some(session) = session {
+            self.enter(visit.entry);
+            self.stop_run();
+            self.page.set_screen(Screen::Playground);
+            self.replace_run(session);
+            self.page.set_screen(screen);
+            let changed = source.filter(|source| source.changed);
+            (self.run.is_changed, self.run.saved_at) = changed.map_or((false, 0), |source| (true, source.at));
+        }
+        self.report_link(problem);
+    }
+
+    fn enter(&mut self, entry: TabEntry) {
+        self.save_if_needed();
+        self.route.entry = entry;
+    }
+
+    /// Shows a screen of the course. A run opens at its first caption, or where this history entry left it.
+    fn show_place(&mut self, place: Place, saved: Option<TabRun>) {
+        self.store(StoreRequest::Progress(ProgressChange::Visit(place)));
+        self.emit(Effect::ScrollToTop);
+        let Some(scenario) = place.scenario() else {
+            self.pause();
+            return self.page.set_screen(Screen::Course(place));
+        };
+        self.stop_run();
+        self.page.set_screen(Screen::Course(place));
+        let saved = saved.and_then(|run| Session::open(&run.link).ok()).filter(|opened| opened.faithful);
+        self.run.is_changed = false;
+        self.swap_run(saved.map_or_else(|| Session::new(scenario), |opened| opened.session), false);
+        if let Some(tour) = self.touring.snapshot() {
+            self.jump_to_stop(tour.at);
+        }
+    }
+
+    /// Switches to the playground. The browser's Back button returns to the course.
+    pub(in crate::page::state) fn leave_course(&mut self) {
+        self.stop_run();
+        if self.page.screen.place().is_some() {
+            self.route.entry = TabEntry::default();
+            self.store(StoreRequest::PushEntry);
+        }
+        self.page.set_screen(Screen::Playground);
+    }
+
+    /// Leaves the course for the run that the user changed last, or else for the first scenario.
+    pub(super) fn reopen_own_run(&mut self, last: Option<SavedRun>) {
+        self.leave_course();
+        match last.and_then(|last| Some((open_link(&last.link, true).0?, last.at))) {
+            Some((session, at)) => {
+                self.swap_run(session, false);
+                (self.run.is_changed, self.run.saved_at) = (true, at);
+            }
+            None => self.swap_run(Session::new(first_scenario()), false),
+        }
+        self.just_play();
+    }
+
+    pub(super) fn just_play(&mut self) {
+        self.store(StoreRequest::Set(Setting::SkipWelcome));
+        self.page.set_screen(Screen::Playground);
+    }
+}
+
+fn screen_of(visit: &Visit, is_embedded: bool) -> Screen {
+    match visit.entry.link.as_deref() {
+        _ if is_embedded => Screen::Playground,
+        Some(fragment) => Place::from_fragment(fragment).map_or(Screen::Playground, Screen::Course),
+        None if visit.entry == TabEntry::default() && !visit.skips_welcome => Screen::Welcome,
+        None => Screen::Playground,
+    }
+}
+
+/// Opens the first that works of the tab's run, the linked run and the last saved run. Also returns the first problem.
+fn restore_run(visit: &Visit, last: Option<SavedRun>) -> (Option<(Session, TabRun)>, Option<LinkProblem>) {
+    let last = last.map(|last| TabRun { at: last.at, changed: true, link: last.link });
+    let mut problem = None;
+    for (source, is_saved_run) in [(visit.saved_run.clone(), true), (visit.linked_run(), false), (last, true)] {
+        let Some(source) = source else { continue };
+        let (session, found) = open_link(&source.link, is_saved_run);
+        problem = problem.or(found);
+        if let Some(session) = session {
+            return (Some((session, source)), problem);
+        }
+    }
+    (None, problem)
+}

@@ -1,0 +1,79 @@
+//! Decides when the run is saved, and tells the user if that fails.
+
+use crate::page::state::storage::runs::MAX_SAVED_CHARS;
+use crate::page::state::storage::tab::TabRun;
+use crate::page::state::storage::{SaveOutcome, StoreRequest};
+use crate::page::state::{Effect, LinkProblem, Notice, Playground, SaveProblem, Timer};
+use crate::session::LinkOptions;
+
+/// The delay before saving: short enough to precede a reload, long enough to combine a series of clicks.
+const SAVE_DELAY_MILLISECONDS: f64 = 400.0;
+
+impl Playground {
+    /// During playback, saving waits until playback stops or the user leaves.
+    pub(in crate::page::state) fn save_soon(&mut self) {
+        if self.page.shown.revision > 0 && !self.page.playing {
+            self.emit(Effect::StartTimer(Timer::Save, SAVE_DELAY_MILLISECONDS));
+        }
+    }
+
+    /// Whether the run or its cursor has changed since the last save.
+    pub fn needs_saving(&self) -> bool {
+        self.page.shown.revision > self.route.saved_revision
+    }
+
+    pub(super) fn save_if_needed(&mut self) {
+        if self.needs_saving() {
+            self.save_run();
+        }
+    }
+
+    /// A run of the course, or one that is only viewed, is saved only for this tab.
+    pub(in crate::page::state) fn save_run(&mut self) {
+        self.route.saved_revision = self.page.shown.revision;
+        let link = self.keep_for_rescue();
+        if self.route.is_embedded || self.page.shown.is_detour() {
+            return;
+        }
+        let (entry, at) = (self.route.entry.clone(), self.run.saved_at);
+        if let Some(link) = link.filter(|link| link.len() <= MAX_SAVED_CHARS) {
+            let changed = self.run.is_changed && self.page.screen.place().is_none();
+            self.store(StoreRequest::SaveRun(entry, TabRun { at, changed, link }));
+        } else {
+            // A reload would present the older copy as the current state.
+            self.store(StoreRequest::RemoveRun(entry, at));
+            self.warn_once(self.run.is_changed.then_some(SaveProblem::TooLarge));
+        }
+    }
+
+    fn keep_for_rescue(&mut self) -> Option<String> {
+        let link = self.session().link(LinkOptions { all_branches: true, here: true }).ok()?;
+        self.emit(Effect::KeepForRescue(link.clone()));
+        Some(link)
+    }
+
+    pub(super) fn record_save(&mut self, outcome: SaveOutcome) {
+        // The run of an entry is also saved when the user leaves that entry.
+        if outcome.old_entry == self.route.entry {
+            (self.route.entry, self.run.saved_at) = (outcome.entry, outcome.at);
+            self.warn_once(outcome.problem);
+        }
+    }
+
+    fn warn_once(&mut self, problem: Option<SaveProblem>) {
+        let has_warned = std::mem::replace(&mut self.route.has_warned, problem.is_some());
+        if let Some(problem) = problem.filter(|_| !has_warned) {
+            self.page.notify(Notice::NotKept(problem));
+        }
+    }
+
+    /// Discards a link that failed to open, so that a reload does not repeat the error.
+    pub(super) fn discard_link(&mut self, problem: &LinkProblem) {
+        if problem.error.is_none() || self.route.is_embedded {
+            return;
+        }
+        self.route.entry.link.take_if(|link| *link == problem.link);
+        self.store(StoreRequest::DiscardLink(self.route.entry.clone(), problem.clone()));
+        self.keep_for_rescue();
+    }
+}

@@ -1,0 +1,64 @@
+//! The changes that the exercise panel makes to the run.
+
+use super::RefreshCause;
+use crate::engine::sim::{CommandError, Moment};
+use crate::page::state::storage::progress::ProgressChange;
+use crate::page::state::{Action, Notice, Playground, RunAction};
+use crate::session::{Session, TimedMove};
+
+pub enum ExerciseAction {
+    /// Seeks to the moment at which the task is set.
+    Start,
+    SkipToOutcome,
+    Retry,
+    /// Makes the move that a hint suggested when the cursor was at this moment.
+    MakeHintedMove(Moment, TimedMove),
+    /// Plays a solution from the start of the exercise, as a new attempt.
+    PlaySolution(Vec<TimedMove>),
+    /// The learner has met the goals or correctly called them unreachable. A shown solution does not count.
+    Solved,
+}
+
+impl From<ExerciseAction> for Action {
+    fn from(action: ExerciseAction) -> Self {
+        RunAction::Exercise(action).into()
+    }
+}
+
+impl Playground {
+    pub(super) fn update_exercise(&mut self, action: ExerciseAction) {
+        match action {
+            ExerciseAction::Start => self.move_cursor(Session::seek_exercise),
+            ExerciseAction::SkipToOutcome => self.move_cursor(Session::play_to_outcome),
+            ExerciseAction::Retry => _ = self.edit_attempt(Session::retry_exercise),
+            ExerciseAction::MakeHintedMove(from, a_move) => {
+                self.edit_attempt(|session| {
+                    session.seek(from);
+                    session.play_move(&a_move).map(drop)
+                });
+            }
+            ExerciseAction::PlaySolution(moves) => self.play_solution(&moves),
+            ExerciseAction::Solved => self.record_progress(ProgressChange::Finish),
+        }
+    }
+
+    fn play_solution(&mut self, moves: &[TimedMove]) {
+        let is_ready = self.edit_attempt(|session| {
+            session.retry_exercise()?;
+            moves.iter().try_for_each(|a_move| session.play_move(a_move).map(drop))?;
+            session.seek_exercise();
+            Ok(())
+        });
+        if is_ready {
+            self.play();
+        }
+    }
+
+    fn edit_attempt(&mut self, edit: impl FnOnce(&mut Session) -> Result<(), CommandError>) -> bool {
+        self.pause();
+        self.page.selection = None;
+        let result = edit(&mut self.run.session_mut());
+        self.record_edit(RefreshCause::Replaced);
+        result.map_err(|error| self.page.notify(Notice::Refused(error))).is_ok()
+    }
+}

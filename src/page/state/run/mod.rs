@@ -1,0 +1,237 @@
+//! The open run: its session, the commands that change it, and the run that it replaced.
+
+mod exercise;
+mod refresh;
+mod status;
+pub mod views;
+
+pub use exercise::ExerciseAction;
+pub(super) use refresh::RefreshCause;
+
+use super::checks::{CheckState, CheckTask};
+use super::history_source::RunningSession;
+use super::import::Import;
+use super::storage::runs::SavedRun;
+use super::tour::Touring;
+use super::{Dialog, Effect, LinkProblem, Notice, PageAction, Playground, Timer};
+use crate::engine::sim::Command;
+use crate::scenario::Checked;
+use crate::session::Session;
+use std::cell::{Ref, RefCell, RefMut};
+use std::rc::Rc;
+
+/// The delay before the stage gets the focus. It gives a dialog time to close.
+const FOCUS_AFTER_MILLISECONDS: f64 = 60.0;
+
+pub enum RunAction {
+    /// Executes a command at the cursor. A command in the past creates a branch.
+    Command(Command),
+    Undo,
+    Redo,
+    ShowBranch(usize),
+    /// Opens a run that no address contains, and keeps the current one for [`Self::BackToPrevious`].
+    Open(Box<Session>),
+    /// Like [`Self::Open`], for a run from the list of saved runs.
+    OpenSaved(SavedRun),
+    /// Like [`Self::Open`], for pasted or dropped text.
+    Import(Box<Import>),
+    /// Opens a run at the host page's request. Shows no notice and discards the previous run.
+    Load(Box<Session>),
+    BackToPrevious,
+    /// Keeps or discards scenario text that the user has typed but not yet played.
+    Draft(Option<String>),
+    /// The check with this id has a new state.
+    CheckReported(u32, CheckState),
+    /// Removes a check's result from the scenario.
+    ForgetCheck(Checked),
+    Exercise(ExerciseAction),
+}
+
+pub(super) struct OpenRun {
+    /// The history handles of the rendered state share the session.
+    session: Rc<RunningSession>,
+    /// Incremented each time the page opens a run.
+    id: u32,
+    /// Incremented whenever the history changes.
+    stamp: u64,
+    /// Whether the user has changed the run or opened it without an address. New tabs then open it too.
+    pub is_changed: bool,
+    /// The timestamp of the run's copy in local storage, or 0 if there is none. The next save replaces that copy.
+    pub saved_at: u64,
+    previous: Option<Session>,
+    draft: Option<String>,
+}
+
+impl OpenRun {
+    pub fn new(session: Session) -> Self {
+        let session = Rc::new(RunningSession(RefCell::new(session)));
+        Self { session, id: 0, stamp: 0, is_changed: false, saved_at: 0, previous: None, draft: None }
+    }
+
+    pub fn session_mut(&mut self) -> RefMut<'_, Session> {
+        self.session.0.borrow_mut()
+    }
+}
+
+impl Playground {
+    pub fn session(&self) -> Ref<'_, Session> {
+        self.run.session.0.borrow()
+    }
+
+    pub fn has_previous(&self) -> bool {
+        self.run.previous.is_some()
+    }
+
+    pub fn draft(&self) -> Option<&str> {
+        self.run.draft.as_deref()
+    }
+
+    /// Returns the timestamp of the open run's saved copy, or 0 if there is none.
+    pub fn saved_at(&self) -> u64 {
+        self.run.saved_at
+    }
+
+    pub(super) fn update_run(&mut self, action: RunAction) {
+        match action {
+            RunAction::Command(command) => self.execute(command),
+            RunAction::Undo => self.undo(),
+            RunAction::Redo => self.undo_or_redo(Session::redo, Notice::Redone),
+            RunAction::ShowBranch(branch) => self.show_branch(branch),
+            RunAction::Open(session) => self.open_own(*session),
+            RunAction::OpenSaved(saved) => self.open_saved(&saved),
+            RunAction::Import(import) => {
+                self.open_own(import.session);
+                self.report_link(import.problem);
+            }
+            RunAction::Load(session) => self.swap_run(*session, false),
+            RunAction::BackToPrevious => {
+                if let Some(session) = self.run.previous.take() {
+                    self.open_own(session);
+                }
+            }
+            RunAction::Draft(text) => self.run.draft = text,
+            RunAction::CheckReported(id, state) => self.report_check(id, state),
+            RunAction::ForgetCheck(checked) => {
+                self.run.session_mut().forget_check(&checked);
+                self.record_edit(RefreshCause::Moved);
+            }
+            RunAction::Exercise(action) => self.update_exercise(action),
+        }
+    }
+
+    fn execute(&mut self, command: Command) {
+        if self.page.playing {
+            // Catch up with the clock, so that the command applies at the time that the user sees.
+            self.play_to(self.displayed_tick().floor() as u64);
+        }
+        let branches = self.page.shown.view.branches.len();
+        let result = self.run.session_mut().execute(command);
+        if let Err(error) = result {
+            return self.page.notify(Notice::Refused(error));
+        }
+        self.record_edit(RefreshCause::Commanded);
+        if self.page.shown.view.branches.len() > branches {
+            self.page.notify(Notice::Branched);
+        }
+    }
+
+    fn undo(&mut self) {
+        let refusal = self.session().undo_refusal();
+        match refusal {
+            Some(error) => self.page.notify(Notice::Refused(error)),
+            None => self.undo_or_redo(Session::undo, Notice::Undone),
+        }
+    }
+
+    fn undo_or_redo(&mut self, which: fn(&mut Session) -> Option<Command>, say: fn(Command) -> Notice) {
+        self.pause();
+        let Some(command) = which(&mut self.run.session_mut()) else { return };
+        self.record_edit(RefreshCause::Replaced);
+        self.page.notify(say(command));
+    }
+
+    fn show_branch(&mut self, branch: usize) {
+        self.pause();
+        if self.run.session_mut().show_branch(branch) {
+            self.refresh(RefreshCause::Replaced);
+        }
+    }
+
+    fn record_edit(&mut self, cause: RefreshCause) {
+        self.run.is_changed = true;
+        self.refresh(cause);
+    }
+
+    /// Saves a finished search with the scenario, if it searched the open run.
+    fn report_check(&mut self, id: u32, state: CheckState) {
+        let is_about_run = self.page.checks.iter().any(|entry| {
+            let is_example = matches!(&entry.task, CheckTask::Schedules(search) if search.example.is_some());
+            entry.id == id && entry.run == self.run.id && !is_example
+        });
+        let kept = if let CheckState::Done(search) = &state { search.kept.clone() } else { None };
+        self.page.update_check(id, state);
+        let Some(kept) = kept.filter(|_| is_about_run) else { return };
+        let result = self.run.session_mut().keep_check(kept);
+        match result {
+            Ok(()) => self.record_edit(RefreshCause::Moved),
+            Err(error) => self.page.notify(Notice::Refused(error)),
+        }
+    }
+
+    /// Opens a run in the playground. The address does not contain the run, so it must be saved.
+    fn open_own(&mut self, session: Session) {
+        self.leave_course();
+        self.replace_run(session);
+        self.run.is_changed = true;
+    }
+
+    fn open_saved(&mut self, saved: &SavedRun) {
+        let (session, problem) = open_link(&saved.link, false);
+        if let Some(session) = session {
+            self.open_own(session);
+            self.run.saved_at = saved.at;
+        }
+        self.report_link(problem);
+    }
+
+    pub(super) fn report_link(&mut self, problem: Option<LinkProblem>) {
+        if let Some(problem) = problem {
+            self.update_page(PageAction::Dialog(Some(Dialog::LinkTrouble(Rc::new(problem)))));
+        }
+    }
+
+    /// Opens a run, and offers to return to the current one.
+    pub(super) fn replace_run(&mut self, session: Session) {
+        self.swap_run(session, true);
+        self.page.notify(Notice::Opened);
+        // Focus the stage after the closing dialog has restored the focus. Otherwise Space would reopen the dialog
+        // instead of playing.
+        self.emit(Effect::StartTimer(Timer::Focus, FOCUS_AFTER_MILLISECONDS));
+    }
+
+    pub(super) fn swap_run(&mut self, session: Session, keep_old: bool) {
+        self.stop_run();
+        self.touring = Touring::default();
+        let old = self.run.session.0.replace(session);
+        self.run.previous = keep_old.then_some(old);
+        self.run.id += 1;
+        self.run.saved_at = 0;
+        self.refresh(RefreshCause::Replaced);
+    }
+
+    /// Brings the run to rest. This can finish a lesson, so it must precede a change of the screen.
+    pub(super) fn stop_run(&mut self) {
+        self.pause();
+        self.end_detour();
+    }
+}
+
+/// Opens a link. Returns both a session and a problem if the replay differs from the recorded run.
+pub fn open_link(link: &str, is_saved_run: bool) -> (Option<Session>, Option<LinkProblem>) {
+    let problem = |error| Some(LinkProblem { link: link.to_owned(), error, is_saved_run });
+    match Session::open(link) {
+        Ok(opened) if opened.faithful => (Some(opened.session), None),
+        Ok(opened) => (Some(opened.session), problem(None)),
+        Err(error) => (None, problem(Some(error))),
+    }
+}

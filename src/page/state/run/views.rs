@@ -1,0 +1,69 @@
+//! Builds the views and metadata that the page displays from the session.
+
+use crate::page::state::history_source::{ComparisonHistory, RunningSession};
+use crate::page::state::model::{HistoryHandle, HistorySource, Shared};
+use crate::page::state::{DisplayedComparison, DisplayedRun, RunMetadata};
+use crate::scenario::Statement;
+use crate::session::{EventView, Session, View};
+use std::rc::Rc;
+
+/// With more messages than this, the stage draws a sample.
+pub(crate) const MAX_DRAWN_MESSAGES: usize = 500;
+
+/// Adds the comparison run, if any. `stamp` is the main history's stamp. `old` is the previous state, if its views can
+/// be reused.
+pub(crate) fn with_comparison(
+    session: &Rc<RunningSession>,
+    shown: DisplayedRun,
+    stamp: u64,
+    old: Option<&DisplayedRun>,
+) -> DisplayedRun {
+    let running = session.0.borrow();
+    if running.comparison().is_none() {
+        return shown;
+    }
+    let source = Rc::new(ComparisonHistory(session.clone()));
+    let beside = build_comparison(&running, source, &shown, stamp, old.and_then(|old| old.beside.as_deref()));
+    DisplayedRun { beside, ..shown }
+}
+
+/// Builds the displayed state of the comparison run, copying shared fields from `run`. `stamp` is the main history's
+/// stamp. `old` is the previous state, if it belongs to the same run.
+#[inline(never)]
+fn build_comparison(
+    session: &Session,
+    source: Rc<dyn HistorySource>,
+    run: &DisplayedRun,
+    stamp: u64,
+    old: Option<&DisplayedComparison>,
+) -> Option<Rc<DisplayedComparison>> {
+    let (other, beside) = (session.comparison()?, session.scenario().settings.beside?);
+    let (view, before, event) = views_at_cursor(other, old.map(|old| &old.shown.view));
+    // Add the comparison run's event count to the stamp, because this run can gain events while the main run does not.
+    let history = HistoryHandle::new(source, (stamp << 24).wrapping_add(view.event_count as u64));
+    let shown = Rc::new(DisplayedRun { view, before, event, history, beside: None, ..run.clone() });
+    let differences = session.differences(&run.view, &shown.view);
+    Some(Rc::new(DisplayedComparison { shown, beside, differences }))
+}
+
+/// Returns the view at the cursor, the view before the last event, and that event. `old` is the previously displayed
+/// view and must belong to the same history. After a single step, reusing it avoids a replay.
+pub fn views_at_cursor(
+    session: &Session,
+    old: Option<&Shared<View>>,
+) -> (Shared<View>, Option<Shared<View>>, Option<Shared<EventView>>) {
+    let view = Shared::new(session.sampled_view(None, MAX_DRAWN_MESSAGES));
+    let Some(last) = view.position.checked_sub(1) else { return (view, None, None) };
+    let event = session.history().event(last).map(Shared::from);
+    let before = match old {
+        Some(old) if old.position == last => old.clone(),
+        _ => Shared::new(session.sampled_view(Some(last), MAX_DRAWN_MESSAGES)),
+    };
+    (view, Some(before), event)
+}
+
+pub(crate) fn metadata_of(session: &Session, run: u32) -> RunMetadata {
+    let scenario = session.scenario();
+    let captioned = scenario.body.iter().any(|item| matches!(item.what, Statement::Caption(_) | Statement::Ask(_)));
+    RunMetadata { run, title: scenario.title.clone(), about: scenario.about.clone(), captioned }
+}

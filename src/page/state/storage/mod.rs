@@ -1,0 +1,195 @@
+//! What the page keeps in the browser: runs, the learner's progress and settings.
+//!
+//! Other tabs write to the same storage, and any write can fail. The state therefore keeps no copy of it. It sends a
+//! [`StoreRequest`], and the [`Store`] carries that out on a [`Storage`], which is the browser's or a test's.
+
+pub mod progress;
+pub mod runs;
+pub mod settings;
+pub mod tab;
+
+use super::embed::{Embed, can_continue};
+use super::{LinkProblem, RouteAction, SaveProblem, Theme};
+use crate::i18n::Lang;
+use progress::{Progress, ProgressChange, ProgressStore};
+use runs::SavedRun;
+use settings::Setting;
+use tab::{TabEntry, TabRun};
+
+/// The browser's storage and this tab's history.
+pub trait Storage {
+    fn get(&self, area: Area, key: &str) -> Option<String>;
+    fn set(&self, area: Area, key: &str, text: &str) -> Result<(), StorageError>;
+    fn remove(&self, area: Area, key: &str);
+    fn keys(&self, area: Area) -> Vec<String>;
+    /// Returns the current history entry.
+    fn entry(&self) -> TabEntry;
+    /// Overwrites the current history entry. The browser may refuse silently.
+    fn replace_entry(&self, entry: &TabEntry);
+    /// Adds an empty history entry.
+    fn push_entry(&self);
+    fn unix_milliseconds(&self) -> u64;
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Area {
+    /// Local storage, which all tabs share.
+    Local,
+    /// This tab's session storage.
+    Tab,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum StorageError {
+    /// Storage is unavailable because of a sandbox, a private window or a browser setting.
+    NoStorage,
+    Full,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub enum StoreRequest {
+    /// Saves a run with its history entry and, if the user changed it, for new tabs too.
+    SaveRun(TabEntry, TabRun),
+    /// Saves a run only with its history entry.
+    CopyToTab(TabEntry, TabRun),
+    /// Removes an entry's run, and keeps new tabs from opening the copy with this timestamp.
+    RemoveRun(TabEntry, u64),
+    /// Forgets a link that failed to open, and makes this entry the current one.
+    DiscardLink(TabEntry, LinkProblem),
+    PushEntry,
+    ReadLastRun,
+    Progress(ProgressChange),
+    Set(Setting),
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct SaveOutcome {
+    /// The entry that the request named.
+    pub old_entry: TabEntry,
+    /// The same entry after saving, which can give it a number and take its link.
+    pub entry: TabEntry,
+    /// The timestamp of the run's copy in local storage, or 0 if there is none.
+    pub at: u64,
+    pub problem: Option<SaveProblem>,
+}
+
+/// The history entry at which the browser has arrived.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Visit {
+    pub entry: TabEntry,
+    /// The run that the entry showed before.
+    pub saved_run: Option<TabRun>,
+    /// Whether the user has chosen Just play in this tab.
+    pub skips_welcome: bool,
+}
+
+impl Visit {
+    pub fn linked_run(&self) -> Option<TabRun> {
+        self.entry.link.clone().map(|link| TabRun { at: 0, changed: false, link })
+    }
+}
+
+/// Everything that the page reads before it starts.
+pub struct Startup {
+    pub visit: Visit,
+    pub last: Option<SavedRun>,
+    pub is_embedded: bool,
+    pub lang: Lang,
+    pub theme: Theme,
+    pub pause_at_captions: bool,
+}
+
+pub struct Store {
+    storage: Box<dyn Storage>,
+    /// An embedded page restores no runs, because its host chooses the run.
+    embed: Option<Embed>,
+    progress: ProgressStore,
+}
+
+impl Store {
+    pub fn new(storage: Box<dyn Storage>, embed: Option<Embed>) -> Self {
+        Self { storage, embed, progress: ProgressStore::default() }
+    }
+
+    /// `languages` are the browser's language tags, most preferred first.
+    pub fn startup(&self, languages: &[String]) -> Startup {
+        let (storage, embed) = (&*self.storage, self.embed);
+        Startup {
+            visit: self.visit(),
+            last: runs::last(storage).filter(|_| embed.is_none()),
+            is_embedded: embed.is_some(),
+            lang: embed.and_then(|embed| embed.lang).unwrap_or_else(|| settings::lang(storage, languages)),
+            theme: embed.map_or_else(|| settings::theme(storage), |embed| embed.theme),
+            pause_at_captions: can_continue(embed) && settings::pauses_at_captions(storage),
+        }
+    }
+
+    pub fn visit(&self) -> Visit {
+        let (storage, entry) = (&*self.storage, self.storage.entry());
+        let saved_run = entry.saved_run(storage).filter(|_| self.embed.is_none());
+        Visit { entry, saved_run, skips_welcome: settings::skips_welcome(storage) }
+    }
+
+    pub fn progress(&self) -> Progress {
+        self.progress.load(&*self.storage)
+    }
+
+    /// Whether any progress is stored. The first screen can call this without loading the course.
+    pub fn has_progress(&self) -> bool {
+        progress::exists(&*self.storage)
+    }
+
+    /// Returns all saved runs except the one with this timestamp, newest first.
+    pub fn other_runs(&self, own_timestamp: u64) -> Vec<SavedRun> {
+        runs::others(&*self.storage, own_timestamp)
+    }
+
+    /// Carries out a request. Returns the answer, if the request has one.
+    pub fn perform(&mut self, request: StoreRequest) -> Option<RouteAction> {
+        let storage = &*self.storage;
+        match request {
+            StoreRequest::SaveRun(entry, run) => return Some(RouteAction::Saved(save_run(storage, entry, run))),
+            StoreRequest::CopyToTab(old_entry, run) => {
+                let mut entry = old_entry.clone();
+                // The next save reports the problem.
+                let _ = entry.save_run(storage, &run);
+                return Some(RouteAction::Saved(SaveOutcome { old_entry, entry, at: run.at, problem: None }));
+            }
+            StoreRequest::ReadLastRun => return Some(RouteAction::LastRunRead(runs::last(storage))),
+            StoreRequest::RemoveRun(entry, at) => {
+                entry.clear(storage);
+                runs::retire(storage, |last| at != 0 && last.at == at);
+            }
+            StoreRequest::DiscardLink(entry, problem) => discard_link(storage, &entry, &problem),
+            StoreRequest::PushEntry => storage.push_entry(),
+            StoreRequest::Progress(change) => self.progress.change(storage, change),
+            StoreRequest::Set(setting) => setting.save(storage),
+        }
+        None
+    }
+}
+
+fn save_run(storage: &dyn Storage, old_entry: TabEntry, mut run: TabRun) -> SaveOutcome {
+    let in_browser = if run.changed { runs::save(storage, &run.link, run.at) } else { Ok(run.at) };
+    run.at = in_browser.unwrap_or(run.at);
+    let (mut entry, is_current) = (old_entry.clone(), storage.entry().has_same_run(&old_entry));
+    let in_tab = entry.save_run(storage, &run);
+    // The link in the URL would reopen the unchanged run.
+    if run.changed && entry.link.is_some() && is_current && (in_tab.is_ok() || in_browser.is_ok()) {
+        entry.link = None;
+        storage.replace_entry(&entry);
+    }
+    let problem = |error| if in_tab.is_ok() { SaveProblem::OnlyHere } else { SaveProblem::Browser(error) };
+    SaveOutcome { old_entry, entry, at: run.at, problem: in_browser.err().map(problem) }
+}
+
+fn discard_link(storage: &dyn Storage, entry: &TabEntry, problem: &LinkProblem) {
+    if problem.is_saved_run {
+        // Keep the run among the earlier runs, because another version of this page may be able to open it.
+        runs::retire(storage, |last| last.link == problem.link);
+    }
+    if entry.saved_run(storage).is_some_and(|run| run.link == problem.link) {
+        entry.clear(storage);
+    }
+    storage.replace_entry(entry);
+}

@@ -1,0 +1,157 @@
+//! Stores the learner's progress in local storage.
+//!
+//! Each line is one fact: `done ID`, `right ID KEY` or `wrong ID KEY` for a first answer, or `at ID` for the place
+//! visited last. Unknown ids are kept, because they may belong to another version of the course.
+
+use super::{Area, Storage};
+use crate::course::lessons;
+use crate::page::state::route::Place;
+use std::collections::{BTreeMap, BTreeSet};
+
+const KEY: &str = "paxos-course-1";
+/// The names of the finished steps of [`PATH`](crate::scenario::PATH), which preceded the course. It is only read.
+const PATH_KEY: &str = "paxos-path";
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct FirstAnswer {
+    /// See [`answer_key`](crate::page::state::tour::answer_key).
+    pub key: u64,
+    pub is_right: bool,
+}
+
+impl FirstAnswer {
+    pub const SKIPPED: Self = Self { key: 0, is_right: false };
+}
+
+#[derive(Clone, PartialEq, Default, Debug)]
+pub struct Progress {
+    done: BTreeSet<String>,
+    answers: BTreeMap<String, FirstAnswer>,
+    last: Option<String>,
+}
+
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub enum ProgressChange {
+    Visit(Place),
+    /// Records an answer, unless the place already has one.
+    Answer(Place, FirstAnswer),
+    Finish(Place),
+    ResetQuiz,
+}
+
+#[derive(Default)]
+pub(super) struct ProgressStore {
+    /// The progress that the browser refused to store. It lasts until the next reload.
+    unsaved: Option<String>,
+}
+
+impl ProgressStore {
+    pub fn load(&self, storage: &dyn Storage) -> Progress {
+        let text = self.unsaved.clone().or_else(|| storage.get(Area::Local, KEY));
+        Progress::read(&text.unwrap_or_default(), &storage.get(Area::Local, PATH_KEY).unwrap_or_default())
+    }
+
+    /// Changes the stored progress. Reading it afresh preserves the changes of other tabs.
+    pub fn change(&mut self, storage: &dyn Storage, change: ProgressChange) {
+        let mut progress = self.load(storage);
+        progress.apply(change);
+        let text = progress.text();
+        self.unsaved = storage.set(Area::Local, KEY, &text).is_err().then_some(text);
+    }
+}
+
+pub(super) fn exists(storage: &dyn Storage) -> bool {
+    [KEY, PATH_KEY].iter().any(|key| storage.get(Area::Local, key).is_some())
+}
+
+impl Progress {
+    fn read(text: &str, path: &str) -> Self {
+        let inherited = lessons().filter(|lesson| path.split_whitespace().any(|step| lesson.inherits() == Some(step)));
+        let mut progress = Self { done: inherited.map(|lesson| lesson.id.to_owned()).collect(), ..Self::default() };
+        for line in text.lines() {
+            match line.split(' ').collect::<Vec<_>>()[..] {
+                ["done", id] => _ = progress.done.insert(id.to_owned()),
+                ["at", id] => progress.last = Some(id.to_owned()),
+                [mark @ ("right" | "wrong"), id, key] => {
+                    if let Ok(key) = key.parse() {
+                        progress.answers.insert(id.to_owned(), FirstAnswer { key, is_right: mark == "right" });
+                    }
+                }
+                _ => {}
+            }
+        }
+        progress
+    }
+
+    fn text(&self) -> String {
+        let done = self.done.iter().map(|id| format!("done {id}\n"));
+        let mark = |answer: &FirstAnswer| if answer.is_right { "right" } else { "wrong" };
+        let answers = self.answers.iter().map(|(id, answer)| format!("{} {id} {}\n", mark(answer), answer.key));
+        done.chain(answers).chain(self.last.iter().map(|id| format!("at {id}\n"))).collect()
+    }
+
+    pub fn is_done(&self, place: Place) -> bool {
+        self.done.contains(&place.id())
+    }
+
+    pub fn first_answer(&self, place: Place) -> Option<FirstAnswer> {
+        self.answers.get(&place.id()).copied()
+    }
+
+    pub fn is_right(&self, place: Place) -> bool {
+        self.first_answer(place).is_some_and(|answer| answer.is_right)
+    }
+
+    fn apply(&mut self, change: ProgressChange) {
+        match change {
+            ProgressChange::Visit(Place::Contents | Place::Glossary | Place::Placement(..)) => {}
+            ProgressChange::Visit(place) => self.last = Some(place.id()),
+            ProgressChange::Answer(place, answer) => _ = self.answers.entry(place.id()).or_insert(answer),
+            ProgressChange::Finish(place) => _ = self.done.insert(place.id()),
+            ProgressChange::ResetQuiz => {
+                for id in Place::quiz().map(Place::id) {
+                    self.done.remove(&id);
+                    self.answers.remove(&id);
+                }
+            }
+        }
+    }
+
+    /// Returns the first unfinished place, starting from the one visited last.
+    pub fn resume(&self) -> Place {
+        let start = self.last.as_deref().and_then(Place::from_id).or_else(|| Place::main_route().next());
+        let onward = std::iter::successors(start, |place| Some(place.next()));
+        onward
+            .take_while(|place| *place != Place::Contents)
+            .find(|place| !self.is_done(*place))
+            .unwrap_or(Place::Contents)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::PATH;
+
+    #[test]
+    fn every_step_of_the_path_carries_over() {
+        assert_eq!(Progress::read("", &PATH.map(|step| step.name).join(" ")).done.len(), PATH.len());
+        let progress = Progress::read("", "no-quorum {\"odd\": 1} first-run");
+        assert_eq!(progress.text(), "done two-answers\ndone two-of-three\n");
+        assert_eq!(progress.resume().id(), "split-in-half");
+    }
+
+    #[test]
+    fn junk_is_dropped_and_unknown_ids_are_kept() {
+        let text = "done later-lesson\nwrong gap 7\nat gap\n";
+        assert_eq!(Progress::read(&format!("\u{0}\nright lock x\n{text}done"), "").text(), text);
+    }
+
+    #[test]
+    fn only_the_first_answer_counts() {
+        let mut progress = Progress::read("wrong gap 7\nat gap", "");
+        let gap = progress.resume();
+        progress.apply(ProgressChange::Answer(gap, FirstAnswer { key: 8, is_right: true }));
+        assert_eq!(progress.first_answer(gap), Some(FirstAnswer { key: 7, is_right: false }));
+    }
+}

@@ -1,0 +1,54 @@
+//! The user's settings in storage.
+
+use super::{Area, Storage};
+use crate::i18n::Lang;
+use crate::page::state::Theme;
+
+const LANG_KEY: &str = "paxos-lang";
+const THEME_KEY: &str = "paxos-theme";
+/// This key is present if the user has turned off pausing at captions.
+const CAPTIONS_KEY: &str = "paxos-captions";
+/// This key is in session storage once the user has chosen Just play in this tab.
+const JUST_PLAY_KEY: &str = "paxos-just-play";
+
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub enum Setting {
+    Lang(Lang),
+    Theme(Theme),
+    PauseAtCaptions(bool),
+    SkipWelcome,
+}
+
+impl Setting {
+    /// If saving fails, the setting lasts only until the next reload.
+    pub fn save(self, storage: &dyn Storage) {
+        let (area, key, text) = match self {
+            Self::Lang(lang) => (Area::Local, LANG_KEY, Some(lang.tag())),
+            Self::Theme(theme) => (Area::Local, THEME_KEY, (theme != Theme::Auto).then(|| theme.word())),
+            Self::PauseAtCaptions(pause) => (Area::Local, CAPTIONS_KEY, (!pause).then_some("pass")),
+            Self::SkipWelcome => (Area::Tab, JUST_PLAY_KEY, Some("yes")),
+        };
+        match text {
+            Some(text) => _ = storage.set(area, key, text),
+            None => storage.remove(area, key),
+        }
+    }
+}
+
+/// Returns the saved language, or else the first of the browser's `languages` that the page speaks.
+pub fn lang(storage: &dyn Storage, languages: &[String]) -> Lang {
+    let saved = storage.get(Area::Local, LANG_KEY);
+    saved.iter().chain(languages).find_map(|tag| Lang::from_tag(tag)).unwrap_or_default()
+}
+
+pub fn theme(storage: &dyn Storage) -> Theme {
+    storage.get(Area::Local, THEME_KEY).and_then(|word| Theme::from_word(&word)).unwrap_or_default()
+}
+
+pub(super) fn pauses_at_captions(storage: &dyn Storage) -> bool {
+    storage.get(Area::Local, CAPTIONS_KEY).is_none()
+}
+
+pub(super) fn skips_welcome(storage: &dyn Storage) -> bool {
+    storage.get(Area::Tab, JUST_PLAY_KEY).is_some()
+}

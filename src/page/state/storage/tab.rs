@@ -1,0 +1,135 @@
+//! Saves this tab's runs, so that they survive a reload and a discarded or reopened tab.
+//!
+//! Each history entry with a saved run has a number in `history.state`. Session storage holds the run under that
+//! number, so Back also restores it. If session storage is unavailable, `history.state` holds the run itself.
+
+use super::{Area, Storage, StorageError};
+
+/// The key prefix, followed by the number of a history entry. `boot.js` also looks for these keys.
+const KEY: &str = "paxos-run-";
+/// The separator between timestamp and link records whether the run was changed or only viewed.
+const CHANGED: char = '+';
+const SEEN: char = '-';
+
+/// An entry in the tab's history.
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+pub struct TabEntry {
+    /// The value of `history.state`: the entry's number or, as a fallback, the run itself.
+    pub number: Option<String>,
+    /// The link in the entry's URL.
+    pub link: Option<String>,
+}
+
+/// A run saved with a history entry.
+#[derive(Clone, PartialEq, Debug)]
+pub struct TabRun {
+    /// The timestamp of its copy in local storage, or 0 if there is none.
+    pub at: u64,
+    /// Whether the user changed the run.
+    pub changed: bool,
+    pub link: String,
+}
+
+impl TabEntry {
+    /// Whether both entries refer to the same run.
+    pub fn has_same_run(&self, other: &Self) -> bool {
+        if self.number.is_some() { self.number == other.number } else { self == other }
+    }
+
+    pub(super) fn saved_run(&self, storage: &dyn Storage) -> Option<TabRun> {
+        let number = self.number.as_ref()?;
+        TabRun::read(number).or_else(|| TabRun::read(&storage.get(Area::Tab, &key(number))?))
+    }
+
+    /// Saves a run with this entry. Fails if the entry has no number and the browser has already navigated away.
+    pub(super) fn save_run(&mut self, storage: &dyn Storage, run: &TabRun) -> Result<(), StorageError> {
+        let here = storage.entry() == *self;
+        let number = self.number.clone().filter(|number| TabRun::read(number).is_none());
+        let number =
+            number.or_else(|| here.then(|| storage.unix_milliseconds().to_string())).ok_or(StorageError::NoStorage)?;
+        let result = store_with_eviction(storage, &key(&number), &run.text());
+        if result.is_err() {
+            storage.remove(Area::Tab, &key(&number));
+        }
+        if here {
+            // `history.state` has its own quota, so it can take the run if session storage fails.
+            self.set_state(storage, if result.is_ok() { number } else { run.text() })
+        } else {
+            result
+        }
+    }
+
+    fn set_state(&mut self, storage: &dyn Storage, number: String) -> Result<(), StorageError> {
+        if self.number.as_ref() != Some(&number) {
+            self.number = Some(number);
+            storage.replace_entry(self);
+        }
+        if storage.entry().number == self.number { Ok(()) } else { Err(StorageError::Full) }
+    }
+
+    /// Removes this entry's run from session storage.
+    pub(super) fn clear(&self, storage: &dyn Storage) {
+        if let Some(number) = &self.number {
+            storage.remove(Area::Tab, &key(number));
+        }
+    }
+}
+
+fn key(number: &str) -> String {
+    format!("{KEY}{number}")
+}
+
+/// Writes to session storage, evicting the oldest runs if it is full.
+fn store_with_eviction(storage: &dyn Storage, key: &str, text: &str) -> Result<(), StorageError> {
+    loop {
+        let result = storage.set(Area::Tab, key, text);
+        if result != Err(StorageError::Full) {
+            return result;
+        }
+        let others = storage.keys(Area::Tab).into_iter().filter(|other| other.starts_with(KEY) && other != key);
+        storage.remove(Area::Tab, &others.min().ok_or(StorageError::Full)?);
+    }
+}
+
+impl TabRun {
+    fn text(&self) -> String {
+        format!("{}{}{}", self.at, if self.changed { CHANGED } else { SEEN }, self.link)
+    }
+
+    fn read(text: &str) -> Option<Self> {
+        let (at, link) = text.split_once([CHANGED, SEEN])?;
+        let changed = text[at.len()..].starts_with(CHANGED);
+        Some(Self { at: at.parse().ok()?, changed, link: link.to_owned() })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn saved_runs_round_trip() {
+        for changed in [true, false] {
+            let run = TabRun { at: 1_765_000_000_123, changed, link: "p1.a-b_c+".into() };
+            assert_eq!(TabRun::read(&run.text()), Some(run));
+        }
+    }
+
+    #[test]
+    fn an_entry_number_does_not_parse_as_a_run() {
+        assert_eq!(TabRun::read("1765000000123"), None);
+        assert_eq!(TabRun::read("yesterday-p1.a"), None);
+    }
+
+    #[test]
+    fn entries_are_identified_by_number_or_else_by_link() {
+        let entry = |number: Option<&str>, link: Option<&str>| TabEntry {
+            number: number.map(str::to_owned),
+            link: link.map(str::to_owned),
+        };
+        assert!(entry(Some("1"), Some("p1.a")).has_same_run(&entry(Some("1"), None)));
+        assert!(!entry(Some("1"), None).has_same_run(&entry(Some("2"), None)));
+        assert!(!entry(None, None).has_same_run(&entry(None, Some("p1.a"))));
+        assert!(entry(None, Some("p1.a")).has_same_run(&entry(None, Some("p1.a"))));
+    }
+}

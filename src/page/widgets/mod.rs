@@ -1,0 +1,9 @@
+//! Small parts that any component can use.
+
+pub mod deferred_render;
+pub mod glossary;
+pub mod icons;
+pub mod measure;
+pub mod menu;
+
+impl yew::html::ImplicitClone for crate::i18n::Lang {}

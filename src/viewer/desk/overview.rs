@@ -1,0 +1,60 @@
+//! The servers, their files and their damage.
+
+use super::Desk;
+use crate::i18n::fill::fill;
+use crate::protocols::zookeeper::files::advice::advice;
+use crate::protocols::zookeeper::files::remarks;
+use crate::protocols::zookeeper::files::sentences::{self, number, size};
+use crate::viewer::messages::{FileRow, Limited, Overview, RemedyView, ServerView};
+use paxos_playground_data::{LogFile, Server, SnapshotFile, ZxidRange};
+
+const MAX_FINDINGS: usize = 100;
+
+impl Desk {
+    pub(super) fn overview(&self) -> Overview {
+        let servers = self.ensemble.servers.iter().map(|server| self.server_view(server)).collect();
+        Overview {
+            servers,
+            most_recent: self.ensemble.most_recent(),
+            left_out: remarks::left_out(self.lang, self.ensemble),
+        }
+    }
+
+    fn server_view(&self, server: &Server) -> ServerView {
+        let (lang, last) = (self.lang, server.transactions().next_back().map(|step| step.zxid));
+        let logs = server.logs.iter().map(|log| self.log_row(log));
+        ServerView {
+            name: server.name.clone(),
+            last_step: server.steps.len().saturating_sub(1),
+            span: sentences::span(lang, server),
+            starts_well: server.start().is_ok_and(|start| {
+                start.snapshot.is_some()
+                    && server.advice().is_none()
+                    && start.skips.is_none()
+                    && start.partly_holds_to().is_none()
+                    && last <= Some(start.zxid)
+            }),
+            start: sentences::start(lang, server),
+            digests: sentences::digests(lang, server),
+            findings: Limited::new(remarks::problems(lang, server).into_iter(), MAX_FINDINGS, |problem| problem),
+            remedy: advice(lang, server).map(|text| RemedyView { warnings: text.warnings, steps: text.steps }),
+            files: logs.chain(server.snapshots.iter().map(|snapshot| self.snapshot_row(snapshot))).collect(),
+        }
+    }
+
+    fn log_row(&self, log: &LogFile) -> FileRow {
+        let content = log.first.zip(log.last).map_or(self.words().log_empty.to_owned(), |(first, last)| {
+            let range = sentences::range(self.lang, ZxidRange(first, last));
+            fill(self.words().log_content, &[("count", &number(log.transactions)), ("range", &range)])
+        });
+        FileRow { name: log.name.clone(), size: size(log.size), content, is_damaged: log.damage.is_some() }
+    }
+
+    fn snapshot_row(&self, file: &SnapshotFile) -> FileRow {
+        let content = file.holds_to.map_or(self.words().unusable.to_owned(), |zxid| {
+            let [nodes, sessions] = [file.nodes, file.sessions].map(|count| number(count.unwrap_or(0)));
+            fill(self.words().snapshot_content, &[("nodes", &nodes), ("sessions", &sessions), ("zxid", &zxid)])
+        });
+        FileRow { name: file.name.clone(), size: size(file.size), content, is_damaged: file.fault.is_some() }
+    }
+}
