@@ -1,8 +1,8 @@
 //! Released drawing functions that the stage does not need.
 
-use crate::drawing::draw::text_width;
+use crate::compat::drawing_stage_caption::caption_area;
+use crate::drawing::draw::{px, text_width};
 use crate::drawing::palette::{OWNER_CLASSES, owner_color_index};
-use crate::drawing::stage::caption::caption_area;
 use crate::drawing::stage::face::face_in_ring;
 use crate::drawing::stage::geometry::{Detail, Ring};
 use crate::drawing::stage::hulls::{hulls, place_labels};
@@ -65,3 +65,18 @@ pub fn owner_class(node: NodeId) -> &'static str {
 pub fn message_class(label: &Label) -> &'static str {
     message_owner(label).map_or("owner-none", owner_class)
 }
+
+/// Path data for the disk icon, a small cylinder.
+pub const DISK: &str =
+    "M-5-3.2C-5-5.6 5-5.6 5-3.2V3.2C5 5.6-5 5.6-5 3.2ZM-5-3.2C-5-.8 5-.8 5-3.2M-5 0C-5 2.4 5 2.4 5 0";
+
+/// Returns path data for the background of a node's disk contents: the part of a circle below a horizontal line.
+/// `chord` is the line's vertical offset from the centre, as a fraction of the radius.
+pub fn disk_background(radius: f64, chord: f64) -> String {
+    let half = radius * (1.0 - chord * chord).sqrt();
+    let (half, y, r) = (px(half), px(radius * chord), px(radius));
+    format!("M-{half} {y}A{r} {r} 0 1 0 {half} {y}Z")
+}
+
+/// The width of a lane, before lanes lay above each other.
+pub const LANE_WIDTH: f64 = 26.0;

@@ -5,7 +5,9 @@
 #![allow(deprecated)]
 
 mod drawing;
+pub mod drawing_stage_caption;
 pub mod drawing_stage_room;
+pub mod drawing_stage_shapes;
 mod forwards;
 #[cfg(feature = "page")]
 pub mod page;
@@ -33,20 +35,19 @@ pub mod drawing_palette {
     pub use crate::drawing::palette::{client_color_index as client_place, owner_color_index as owner_place};
 }
 pub mod drawing_stage {
+    pub use super::{drawing_stage_caption as caption, drawing_stage_shapes as shapes};
     pub mod zab {
         pub use crate::drawing::stage::links::{arrow, connections};
         pub use crate::protocols::zab::stage::{epochs, quorum_label, server_role};
     }
 }
-pub mod drawing_stage_caption {
-    pub use crate::drawing::stage::caption::max_width as room;
-}
 pub mod drawing_stage_face {
-    pub use crate::compat::drawing::vote_line_text;
+    pub use crate::compat::drawing::{DISK, disk_background, disk_background as plate, vote_line_text};
     pub use crate::compat::forwards::drawing_stage_face_face_of as face_of;
-    pub use crate::drawing::stage::face::{NodeFace as Face, RoleCaption as Role, disk_background as plate};
+    pub use crate::drawing::stage::face::{NodeFace as Face, RoleCaption as Role};
 }
 pub mod drawing_stage_geometry {
+    pub use crate::compat::drawing::LANE_WIDTH;
     pub use crate::drawing::stage::geometry::{MessageRoute as Way, NodePlacement as Site};
 }
 pub mod drawing_stage_hulls {

@@ -82,3 +82,32 @@ catalogue! {
         text_full: "The text of the run has reached its limit of {bytes} bytes." | "此次运行的文本已达到 {bytes} 字节的上限。",
     }
 }
+
+#[cfg(feature = "page")]
+catalogue! {
+    /// The tools beside the stage, and the dock below it.
+    pub(crate) struct ToolWords {
+        tools: "Tools" | "工具",
+        select: "Select" | "选择",
+        deliver: "Deliver" | "送达",
+        deliver_name: "Deliver a message" | "送达一条消息",
+        deliver_hint: "Tap a message to deliver it." | "点一条消息即可送达。",
+        propose: "Propose" | "提出",
+        propose_name: "Propose a value" | "提出一个值",
+        propose_hint: "Tap a server, and it proposes a new value." | "点一台服务器，它就提出一个新值。",
+        request_hint: "Tap a client, and it sends a new request." | "点一个客户端，它就发出一个新请求。",
+        crash: "Crash" | "崩溃",
+        crash_name: "Crash a node" | "使节点崩溃",
+        crash_hint: "Tap a node to crash it, and again to restart it." | "点一个节点使它崩溃，再点一次则重启。",
+        cut: "Cut" | "切断",
+        cut_name: "Cut a link" | "切断一条链路",
+        cut_hint: "Tap a link or a node to cut it off, and again to heal it." | "点一条链路或一个节点将其切断，再点一次则恢复。",
+        drop_it: "Drop" | "丢弃",
+        drop_name: "Drop a message" | "丢弃一条消息",
+        drop_hint: "Tap a message to drop it." | "点一条消息即可丢弃。",
+        log: "Log" | "日志",
+        tree: "Tree and console" | "数据树与控制台",
+        fold: "Fold the panel" | "收起面板",
+        gestures: "Drag a message away to drop it. Circle servers to split them off." | "把消息拖走即可丢弃。圈住几台服务器即可分区。",
+    }
+}

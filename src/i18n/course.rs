@@ -13,6 +13,8 @@ catalogue! {
         resume_about: "Pick up where you left off." | "从上次停下的地方接着学。",
         play: "Just play" | "自由探索",
         play_about: "The whole playground. Drop messages, crash servers and rewind time." | "使用全部功能：丢弃消息、让服务器崩溃、回到过去。",
+        dare: "Can you make three computers disagree?" | "你能让三台计算机产生分歧吗？",
+        dare_about: "A puzzle. You deliver every message, and you may wipe one disk." | "一道谜题：每条消息都由你投递，你还可以清空一块磁盘。",
         course: "Course" | "课程",
     }
 }

@@ -26,6 +26,8 @@ pub mod guide;
 pub mod lab;
 pub(crate) mod marking;
 pub mod naming;
+#[cfg(feature = "page")]
+pub(crate) mod navigation;
 pub mod omission;
 pub mod order;
 pub mod panels;
@@ -41,6 +43,8 @@ pub mod spacetime;
 pub mod stage;
 pub mod storage;
 pub mod terms;
+#[cfg(feature = "page")]
+pub(crate) mod timeline;
 #[cfg(feature = "page")]
 pub(crate) mod verdict;
 pub mod why;

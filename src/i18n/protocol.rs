@@ -75,7 +75,7 @@ pub(crate) struct KindRow {
     /// A symbol of one or two characters.
     pub sign: &'static str,
     pub outline: Outline,
-    /// The CSS class. `kind-accept`, `kind-accepted` and `kind-chosen` are filled, and all others are hollow.
+    /// The CSS class.
     pub class: &'static str,
     pub is_thin: bool,
     pub has_ballot: bool,

@@ -78,3 +78,32 @@ catalogue! {
         mark_down: "receiver down" | "接收方宕机",
     }
 }
+
+catalogue! {
+    /// The words in and around heads, trays and tokens. A role has to fit a head, so it has at most nine letters.
+    pub(crate) struct RoleWords {
+        follower: "follower" | "跟随者",
+        candidate: "candidate" | "候选者",
+        pre_candidate: "pre-vote" | "预投票",
+        leader: "leader" | "领导者",
+        non_voter: "no vote" | "无投票权",
+        observer: "observer" | "观察者",
+        looking: "looking" | "选举中",
+        elected: "elected" | "已当选",
+        acceptor: "acceptor" | "接受者",
+        phase_1: "phase 1" | "阶段一",
+        phase_2: "phase 2" | "阶段二",
+        paused: "paused" | "已暂停",
+        crashed: "crashed" | "已崩溃",
+        knows: "knows" | "已获知",
+        needs: "needs {count} more" | "还差 {count} 个",
+        has_lease: "has the lease" | "持有租约",
+        asks_lease: "asks for a lease" | "请求租约",
+        granted_lease: "granted a lease" | "已授租约",
+        in_ballot: "in {ballot}" | "于 {ballot}",
+        slots: "slots {first}–{last}" | "槽位 {first}–{last}",
+        voted: "voted {ballot}" | "投过 {ballot}",
+        retry: "retry" | "重试",
+        has_waited: "waited {ticks:1 tick|# ticks}" | "已等 {ticks} 拍",
+    }
+}

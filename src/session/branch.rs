@@ -30,6 +30,9 @@ pub(super) struct Branch {
     pub event_index: EventIndex,
     /// The digest of the latest simulated state, cached because hashing a long log is slow.
     digest: Cell<Option<u64>>,
+    /// The cached result of [`Session::outline`](super::Session::outline).
+    #[cfg(feature = "page")]
+    pub outline: std::cell::RefCell<Option<Rc<super::outline::Outline>>>,
     /// For each evaluated expectation, its line index and whether it held.
     pub verdicts: Vec<(usize, bool)>,
     /// The line index and end moment of the `run until` whose goal was met most recently.
@@ -65,6 +68,8 @@ impl Branch {
             timeline,
             event_index: EventIndex::default(),
             digest: Cell::default(),
+            #[cfg(feature = "page")]
+            outline: Default::default(),
             verdicts: Vec::new(),
             goal_met: None,
         };
@@ -78,6 +83,8 @@ impl Branch {
     /// script.
     pub fn rewrite(&mut self, position: usize, moment: Moment, same: usize, lines: Vec<BranchLine>) {
         self.digest.take();
+        #[cfg(feature = "page")]
+        self.outline.take();
         self.timeline.rewrite(position, moment, same, entries(&lines), &mut self.event_index);
         self.lines = lines;
         self.goal_met = None;

@@ -182,6 +182,15 @@ impl<'a> RunHistory<'a> {
         Some((first.tick, &first.vote.value))
     }
 
+    /// Returns each chosen value with the index of the event that chose it. A second value in a slot comes last.
+    #[cfg(feature = "page")]
+    pub(super) fn decisions(self) -> Vec<(usize, &'a Value)> {
+        let is_rival =
+            |(slot, it): &&(Slot, FirstChosen)| self.first_chosen(*slot).is_some_and(|first| *first.1 != it.vote.value);
+        let rivals = self.event_index.chosen_again.iter().filter(is_rival).map(|(_, chosen)| chosen);
+        self.event_index.first_chosen.iter().flatten().chain(rivals).map(|it| (it.place, &it.vote.value)).collect()
+    }
+
     /// Returns the last answer that the client received before the event with this index.
     pub fn last_told(self, client: NodeId, index: usize) -> Option<&'a Option<Value>> {
         self.event_index.responses.last_answer(client, index)
@@ -280,6 +289,8 @@ pub(super) struct EventIndex {
     altered: Vec<(usize, u32)>,
     first_untolerated: Option<usize>,
     noted: Vec<NotableEvent>,
+    /// The indices of the events that do more than keep an idle cluster alive.
+    pub active: Vec<u32>,
     /// The first chosen vote of each slot, indexed by slot.
     first_chosen: Vec<Option<FirstChosen>>,
     /// Votes that became chosen in a slot that had a chosen vote already.
@@ -367,6 +378,10 @@ impl EventIndex {
         self.partial_block.take();
         let EventRecord { event, sent, broken } = record;
         self.note(index, &event);
+        let changes_state = !event.written.is_empty() || !event.decided.is_empty();
+        if event.commanded || changes_state || sent.iter().any(|trace| !trace.name.label.kind.is_keep_alive()) {
+            self.active.push(index as u32);
+        }
         if matches!(event.what, EventKind::Impossible(..)) {
             self.impossible.push((index, event.clone()));
         }
@@ -506,6 +521,7 @@ impl EventIndex {
     pub fn truncate(&mut self, position: usize) {
         self.partial_block.take();
         self.noted.retain(|noted| noted.place < position);
+        self.active.retain(|index| (*index as usize) < position);
         self.altered.retain(|(index, _)| *index < position);
         self.first_untolerated.take_if(|index| *index >= position);
         self.holds.retain(|(index, _)| *index < position);

@@ -35,17 +35,23 @@
 //! - `view` defines the views. `build_view` fills them through each protocol's `viewable` trait, and `sampling` thins
 //!   them for large runs.
 //! - `expectation`, `actual` and `progress` report the script's results, and `comparison` drives the comparison run.
+//! - `outline` looks ahead for the timeline, and `activity` finds the lulls that playback hurries through.
+//! - `breach` lists the commands that led up to a broken property.
 //! - `question` and `exercise` judge the `ask` lines, with help from `judge`. `attempt` replays the moves of a
 //!   solution, and `review` finds the author's errors.
 //! - `check` and `chaos` start searches. `omission` lists a search's gaps, and `example` has a setup for each mistake.
 //! - `goal` searches for the solution of an exercise, and `retry` starts one over.
 //! - `record` converts a run to and from texts and links, and `transcript` prints its events.
 
+#[cfg(feature = "page")]
+mod activity;
 mod actual;
 mod any_search;
 mod any_timeline;
 pub(crate) mod attempt;
 mod branch;
+#[cfg(feature = "page")]
+pub(crate) mod breach;
 mod build_view;
 mod chaos;
 mod check;
@@ -62,6 +68,8 @@ mod judge;
 mod leaders;
 pub(crate) mod lost;
 mod omission;
+#[cfg(feature = "page")]
+pub(crate) mod outline;
 #[cfg(any(feature = "page", feature = "cli"))]
 mod past;
 mod pings;
@@ -82,6 +90,7 @@ mod until;
 pub(crate) mod value_colors;
 pub(crate) mod view;
 pub(crate) mod viewable;
+mod waiting;
 
 pub use crate::engine::sim::digest_text;
 pub use check::{

@@ -62,6 +62,11 @@ impl ResponseIndex {
         &self.answers
     }
 
+    /// Returns the events before `index` in which a client was given a command, newest first.
+    pub fn commands_of(&self, client: NodeId, index: usize) -> impl Iterator<Item = usize> {
+        newest_first(&self.commands, client, index).map(|(at, _)| at)
+    }
+
     pub fn last_answer(&self, client: NodeId, index: usize) -> Option<&Option<Value>> {
         newest_first(&self.answers, client, index).next().map(|(_, answer)| answer)
     }

@@ -1,6 +1,6 @@
 //! Accessibility: axe checks the page in both themes and at two widths, with each menu and dialog open.
 
-use super::person::{close_dialog, open_dialog, open_node, search_says, step_to};
+use super::person::{close_dialog, open_dialog, open_node, search_says, step_to, unfold_check};
 use crate::axe;
 use crate::browser::Preferences;
 use crate::cases;
@@ -128,6 +128,7 @@ async fn look_at_checks(page: &Page, found: &mut Found) -> Result<()> {
     page.click("button", "Start the check").await?;
     search_says(page, "Searched ").await?;
     found.look(page, "with what the search found").await?;
+    unfold_check(page).await?;
     page.click("radio", starts_with("Chaos")).await?;
     found.look(page, "asking chaos").await?;
     // Keep the run count low for browsers that interpret WebAssembly.

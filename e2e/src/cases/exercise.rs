@@ -11,6 +11,7 @@ use std::rc::Rc;
 
 pub const CASES: &[Case] = cases![
     an_exercise_is_solved_by_hand_and_handed_in,
+    the_welcome_puzzle_is_won_and_passed_on,
     timed_exercises_are_missed_retried_and_solved,
     hints_lead_to_the_solution_of_an_exercise,
     the_search_confirms_an_impossible_exercise,
@@ -54,13 +55,37 @@ async fn an_exercise_is_solved_by_hand_and_handed_in(fixture: Fixture) -> Result
     goals_are_met(&page, 3).await?;
     deliver(&page, "from n1 to n2").await?;
     goals_are_met(&page, 4).await?;
-    page.says("Solved in 5 moves. Can you do it in 4?").await?;
+    page.says("Solved in 5 moves. Par is 4.").await?;
     page.click("button", "Hand in").await?;
     let link = value(&page, "Link to hand in").await?;
     expect_no_violation(&page, "with a solved exercise").await?;
     let fragment = link.rsplit('#').next().unwrap_or_default();
     page.goto(&fixture.site.url(&format!("embed.html#{fragment}"))).await?;
     page.says("Solved in 5 moves.").await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn the_welcome_puzzle_is_won_and_passed_on(fixture: Fixture) -> Result<()> {
+    let page = fixture.blank(&Default::default()).await?;
+    page.goto(&fixture.site.url("index.html")).await?;
+    page.click("button", "Can you make three computers disagree?").await?;
+    for (proposer, wish) in [("n1", "blue"), ("n3", "green")] {
+        propose(&page, proposer, wish).await?;
+        for (from, to) in [(proposer, "n2"), ("n2", proposer), (proposer, "n2")] {
+            deliver(&page, &format!("from {from} to {to}")).await?;
+        }
+        if proposer == "n1" {
+            command_node(&page, "n2", "Wipe its disk").await?;
+        }
+    }
+    page.says("Solved in 9 moves. That’s par.").await?;
+    page.click("button", "Challenge a friend").await?;
+    let link = value(&page, "Link to the challenge").await?;
+    expect_no_violation(&page, "with a challenge").await?;
+    let friend = fixture.blank(&Default::default()).await?;
+    friend.goto(&link).await?;
+    friend.says("A friend solved this in 9 moves.").await?;
+    friend.says("0 moves").await?;
     fixture.expect_no_errors(&page).await
 }
 

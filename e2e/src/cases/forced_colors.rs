@@ -18,7 +18,7 @@ const LINE_IS_MARKED: &str = "const line = getComputedStyle(document.querySelect
     const page = getComputedStyle(document.documentElement);
     return line.forcedColorAdjust === 'none' && ![line.color, page.backgroundColor].includes(line.backgroundColor)";
 
-const DRAWINGS_HAVE_SYSTEM_COLORS: &str = "return ['.node-name', '.spacetime-names text'].every((text) =>
+const DRAWINGS_HAVE_SYSTEM_COLORS: &str = "return ['.node .is-strong', '.spacetime-names text'].every((text) =>
     getComputedStyle(document.querySelector(text)).fill === getComputedStyle(document.documentElement).color)";
 
 async fn the_focus_the_current_line_and_the_drawings_stay_visible(fixture: Fixture) -> Result<()> {

@@ -109,14 +109,14 @@ async fn terms_show_definitions(fixture: Fixture) -> Result<()> {
     fixture.expect_no_errors(&page).await
 }
 
-/// Captions warn about the mistake. If the run ends without a violation, the page offers a search.
+/// The captions step aside for a mistake. If the run ends without a violation, the page offers a search.
 async fn a_mistake_without_harm_leads_to_check(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     open_dialog(&page, "Bug lab", "Bug lab").await?;
     page.click("checkbox", "votes counted twice").await?;
     open_run(&page, "Bug lab", "Run with this mistake").await?;
     step_to(&page, "0+1").await?;
-    page.says("Written for a run without this mistake:").await?;
+    page.until("the caption steps aside", "return document.querySelector('.caption .commentary')").await?;
     step_to(&page, super::person::FIRST_END).await?;
     page.says("The mistake broke nothing this time.").await?;
     page.script("document.querySelector('.over .primary').click()", vec![]).await?;

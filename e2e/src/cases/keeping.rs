@@ -1,6 +1,6 @@
 //! Saving runs per tab, and recovering from network and storage failures.
 
-use super::person::{command_node, node_is, open_dialog, shared_link, step_to, until_moment};
+use super::person::{command_node, node_is, open_dialog, shared_link, step_to, unfold_check, until_moment};
 use crate::browser::Preferences;
 use crate::cases;
 use crate::page::{Page, containing, starts_with};
@@ -340,6 +340,7 @@ async fn a_check_after_a_failure_works(fixture: Fixture) -> Result<()> {
         complete(&page, &fixture).await?;
         site.fail(part, Fault::Cut);
         page.click("button", "Check").await?;
+        unfold_check(&page).await?;
         page.click("radio", "It holds").await?;
         page.click("button", "Start the check").await?;
         page.says("The checker could not be loaded.").await?;

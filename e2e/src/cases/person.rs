@@ -242,6 +242,12 @@ pub async fn open_dialog(page: &Page, button: impl Into<Name>, dialog: &str) -> 
     Ok(())
 }
 
+/// Unfolds the options of the open Check dialog.
+pub async fn unfold_check(page: &Page) -> Result<()> {
+    let unfold = "const more = document.querySelector('.check-more'); if (more && !more.open) more.firstChild.click(); return more?.open";
+    page.until("the options are unfolded", unfold).await.map(drop)
+}
+
 /// Opens another run with a button in `dialog`, and waits until the page has moved the focus to the stage.
 pub async fn open_run(page: &Page, dialog: &str, button: impl Into<Name>) -> Result<()> {
     page.click("button", button).await?;

@@ -1,17 +1,17 @@
-//! The stage as rendered: colours, the size and spacing of labels, and bundles of messages.
+//! The stage as rendered: colours, the size and spacing of labels, and piles of messages.
 
 use super::input::paste_text;
 use super::person::{step_to, until_text};
 use crate::axe::expect_no_violation;
 use crate::browser::Preferences;
 use crate::cases;
+use crate::page::starts_with;
 use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
-use fantoccini::Locator;
 
 pub const CASES: &[Case] = cases![
     a_ladder_is_readable_at_every_size,
-    the_label_of_a_bundle_selects_each_message,
+    each_message_of_a_pile_can_be_picked,
     the_first_lesson_shows_only_values_and_never_fades_with_reduced_motion,
 ];
 
@@ -42,15 +42,16 @@ async fn a_ladder_is_readable_at_every_size(fixture: Fixture) -> Result<()> {
     fixture.expect_no_errors(&page).await
 }
 
-async fn the_label_of_a_bundle_selects_each_message(fixture: Fixture) -> Result<()> {
+async fn each_message_of_a_pile_can_be_picked(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     paste_text(&page, "paxos 1\nnodes 2\nmanual\nat 0 propose n1 \"blue\"\nat 10 fire n1\nat 20 fire n1").await?;
     step_to(&page, "20+1").await?;
-    page.says("prepare ×3").await?;
-    for round in [1, 2, 3, 1] {
-        page.browser.client.find(Locator::Css(".message-label text")).await?.click().await?;
-        let selected = "document.querySelector('.message [aria-pressed=true]')?.getAttribute('aria-label')";
-        page.until("the next message is selected", &format!("return {selected}?.includes('{round}.n1')")).await?;
+    page.resize(390, 844).await?;
+    page.click("button", "Select").await?;
+    for round in [1, 2, 3] {
+        page.click("button", starts_with(&format!("Prepare {round}.n1"))).await?;
+        page.find("dialog", &format!("Prepare {round}.n1")).await?;
+        page.click("button", "Close").await?;
     }
     fixture.expect_no_errors(&page).await
 }
@@ -67,7 +68,7 @@ async fn the_first_lesson_shows_only_values_and_never_fades_with_reduced_motion(
     page.until("the question is asked", REACH_QUESTION).await?;
     page.settle().await?;
     let (words, fade) = (page.text_of(WORDS).await?, page.text_of(FADE).await?);
-    ensure!(words == "n1 n2 n3 “blue”", "the stage says {words}");
+    ensure!(words == "blue n1 n2 n3", "the stage says {words}");
     ensure!(fade == "0s", "the text fades in for {fade}");
     fixture.expect_no_errors(&page).await
 }

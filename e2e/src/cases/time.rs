@@ -10,17 +10,18 @@ use crate::cases;
 use crate::page::{Page, containing, starts_with};
 use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
+use fantoccini::Locator;
 
 pub const CASES: &[Case] = cases![
     space_plays_to_the_decision,
     the_button_plays_to_the_decision,
     each_step_is_announced,
     the_scrubber_goes_anywhere,
-    the_scrubber_keeps_its_length_after_the_last_event,
-    the_scrubber_goes_by_events_within_a_tick,
+    the_scrubber_goes_by_events_in_a_manual_run,
     a_phone_has_the_same_buttons_and_says_things_once,
     clicking_the_diagram_seeks,
     the_gallery_opens_and_goes_back,
+    the_header_switches_the_protocol,
     a_new_run_has_the_nodes_asked_for,
     a_text_is_played_or_its_error_shown,
 ];
@@ -120,70 +121,40 @@ async fn each_step_is_announced(fixture: Fixture) -> Result<()> {
     fixture.expect_no_errors(&page).await
 }
 
-/// The scrubber responds to dragging and, once focused, to the arrow keys.
+/// The scrubber covers the unplayed run. It responds to dragging, to the arrow keys and to a click on a mark.
 async fn the_scrubber_goes_anywhere(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    step_to(&page, "84+1").await?;
+    let marks = "return [...document.querySelectorAll('.track-mark text')].map((one) => one.textContent).join(' ') === '1 2 3 value1 4 5 6'";
+    page.until("the captions and the decision are marked", marks).await?;
     let scrubber = page.find("slider", "Point in time").await?;
-    page.drag(&scrubber, (0.98, 0.5), (0.5, 0.5)).await?;
-    page.until("time is in the middle", "const t = parseInt(document.querySelector('output[aria-live=off]').textContent.slice(4)); return t > 30 && t < 55").await?;
+    page.drag(&scrubber, (0.02, 0.5), (0.5, 0.5)).await?;
+    page.until("time is in the middle", "const t = parseInt(document.querySelector('output[aria-live=off]').textContent.slice(4)); return t > 45 && t < 62").await?;
+    page.until("the passed caption gives way", "return document.querySelector('.caption .commentary')?.textContent")
+        .await?;
     let before = tick(&page).await?;
     page.press("ArrowLeft").await?;
-    page.until(
-        "the arrow key steers it",
-        &format!(
-            "return parseInt(document.querySelector('output[aria-live=off]').textContent.slice(4)) === {}",
-            before - 1
-        ),
-    )
-    .await?;
+    until_moment(&page, &(before - 1).to_string()).await?;
     let said = scrubber.attr("aria-valuetext").await?.unwrap_or_default();
-    ensure!(said.starts_with(&format!("t = {}", before - 1)) && said.contains("of 8"), "the slider says “{said}”");
-    // Seeking back keeps the later events.
+    ensure!(said.starts_with(&format!("t = {}", before - 1)), "the slider says “{said}”");
     page.press("End").await?;
-    page.until(
-        "End leads to the end",
-        "return document.querySelector('output[aria-live=off]').textContent.startsWith('t = 84')",
-    )
-    .await?;
+    until_moment(&page, FIRST_END).await?;
     node_is(&page, "n1", "knows “value1”").await?;
+    page.browser.client.find(Locator::Css(".track-bubble")).await?.click().await?;
+    until_moment(&page, "0+1").await?;
+    page.says("Phase 1, prepare").await?;
     fixture.expect_no_errors(&page).await
 }
 
-async fn the_scrubber_keeps_its_length_after_the_last_event(fixture: Fixture) -> Result<()> {
-    const SLOW_MESSAGE: &str = "paxos 1\nnodes 2\nlatency 900\ntimeout 5000\nat 0 propose n1 \"blue\"\n";
+async fn the_scrubber_goes_by_events_in_a_manual_run(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    paste_text(&page, SLOW_MESSAGE).await?;
-    page.click("button", "Play").await?;
-    until_tick(&page, 10).await?;
-    page.click("button", "Pause").await?;
-    page.find("button", "Play").await?;
-    page.settle().await?;
-    let end = moment(&page).await?;
+    paste_text(&page, "paxos 1\nmanual\npropose n1 \"a\"\ndeliver n1->n2 prepare 1.n1").await?;
     page.find("slider", "Point in time").await?.click().await?;
-    page.press("Home").await?;
-    until_moment(&page, "0+1").await?;
-    page.press("End").await?;
-    until_moment(&page, &end).await?;
-    page.press("Control+z").await?;
-    page.until("a changed run has its own length", "return document.querySelector('.scrubber input').disabled").await?;
-    fixture.expect_no_errors(&page).await
-}
-
-/// While all events are in tick 0, the scrubber moves by events.
-async fn the_scrubber_goes_by_events_within_a_tick(fixture: Fixture) -> Result<()> {
-    let page = fixture.open("index.html").await?;
-    let disabled = "return document.querySelector('.scrubber input').disabled";
-    page.until("the scrubber is disabled before the first event", disabled).await?;
-    page.press("ArrowRight").await?;
-    until_moment(&page, "0+1").await?;
-    page.find("slider", "Point in time").await?.click().await?;
-    page.press("Home").await?;
-    until_moment(&page, "0").await?;
-    node_is(&page, "n1", "has promised nothing").await?;
-    page.press("ArrowRight").await?;
-    until_moment(&page, "0+1").await?;
     node_is(&page, "n1", "has promised 1.n1").await?;
+    node_is(&page, "n2", "has promised nothing").await?;
+    page.press("ArrowRight").await?;
+    node_is(&page, "n2", "has promised 1.n1").await?;
+    page.press("Home").await?;
+    node_is(&page, "n1", "has promised nothing").await?;
     fixture.expect_no_errors(&page).await
 }
 
@@ -236,6 +207,8 @@ async fn the_gallery_opens_and_goes_back(fixture: Fixture) -> Result<()> {
     step_to(&page, "41+1").await?;
     open_dialog(&page, "Choose a scenario. Now open: Three nodes agree", "Scenarios").await?;
     page.find("button", containing("Three nodes agree open now")).await?;
+    page.fill("searchbox", "Search the scenarios", "duel ends").await?;
+    page.gone("button", containing("Three nodes agree open now")).await?;
     open_run(&page, "Scenarios", containing("A duel, and how it ends")).await?;
     page.find("button", "Choose a scenario. Now open: A duel, and how it ends").await?;
     page.until("the title says so", "return document.title.startsWith('A duel, and how it ends')").await?;
@@ -251,6 +224,18 @@ async fn the_gallery_opens_and_goes_back(fixture: Fixture) -> Result<()> {
     .await?;
     page.click("button", "Back to the previous run").await?;
     page.find("button", "Choose a scenario. Now open: A duel, and how it ends").await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn the_header_switches_the_protocol(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
+    page.click("button", "Switch to Raft").await?;
+    page.find("button", "Choose a scenario. Now open: Raft elects a leader").await?;
+    page.resize(800, 800).await?;
+    page.find_guessed("combobox", "Protocol on the stage").await?.select_by_label("Paxos").await?;
+    page.find("button", "Choose a scenario. Now open: Three nodes agree").await?;
+    page.click("button", "Back to the previous run").await?;
+    page.until("the list follows the run", "return document.querySelector('.switch-list').value === 'Raft'").await?;
     fixture.expect_no_errors(&page).await
 }
 

@@ -11,10 +11,10 @@ use anyhow::{Result, ensure};
 pub const CASES: &[Case] = cases![
     a_failing_expectation_is_reported_before_playing,
     a_flawed_question_is_reported,
-    a_changed_run_marks_its_captions,
+    captions_and_expectations_step_aside_in_a_changed_run,
     an_unmet_goal_shows_its_no_break_space,
     a_broken_property_stays_broken,
-    a_broken_agreement_is_spelled_out_at_every_width,
+    a_broken_agreement_is_the_headline_at_every_width,
 ];
 
 /// n1 proposes "blue", and the scenario expects "green" at tick 100.
@@ -61,17 +61,18 @@ async fn a_flawed_question_is_reported(fixture: Fixture) -> Result<()> {
     fixture.expect_no_errors(&page).await
 }
 
-async fn a_changed_run_marks_its_captions(fixture: Fixture) -> Result<()> {
+async fn captions_and_expectations_step_aside_in_a_changed_run(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     step_to(&page, "0+1").await?;
     command_node(&page, "n2", "Crash").await?;
     page.press("Escape").await?;
-    page.says("This was written before your change and may no longer be true:").await?;
     step_to(&page, "20+1").await?;
-    page.says("The run was changed: 1 expectation fails.").await?;
-    expect_no_violation(&page, "with an outdated caption").await?;
+    let is_quiet = "return document.querySelector('.caption').textContent.includes('n2') && !document.querySelector('.is-outdated, .alert, .tally')";
+    page.until("the crash is described without a warning", is_quiet).await?;
+    ensure!(!page.text().await?.contains("n2 will refuse"), "the author’s caption is shown");
+    expect_no_violation(&page, "in a changed run").await?;
     page.press("Control+z").await?;
-    page.until("undo takes the warnings back", "return !document.querySelector('.is-outdated, .alert')").await?;
+    page.says("Phase 1, prepare").await?;
     fixture.expect_no_errors(&page).await
 }
 
@@ -90,8 +91,8 @@ async fn a_broken_property_stays_broken(fixture: Fixture) -> Result<()> {
     fixture.expect_no_errors(&page).await
 }
 
-async fn a_broken_agreement_is_spelled_out_at_every_width(fixture: Fixture) -> Result<()> {
-    const WHOLE: &str = "return [...document.querySelectorAll('.verdict-chip span, .alert span')].filter((one) =>
+async fn a_broken_agreement_is_the_headline_at_every_width(fixture: Fixture) -> Result<()> {
+    const WHOLE: &str = "return [...document.querySelectorAll('.headline-title span')].filter((one) =>
         one.textContent === 'Agreement is broken' && one.clientWidth > 0 && one.scrollWidth <= one.clientWidth
         && one.getBoundingClientRect().right <= innerWidth).length === 1";
     let page = fixture.open("index.html").await?;
@@ -103,5 +104,13 @@ async fn a_broken_agreement_is_spelled_out_at_every_width(fixture: Fixture) -> R
         page.resize(width, 800).await?;
         page.until(&format!("the verdict is whole at {width} pixels"), WHOLE).await?;
     }
+    page.says("What led to it:").await?;
+    expect_no_violation(&page, "with a headline").await?;
+    page.click("button", "Share this run").await?;
+    page.until("Share opens", "return document.querySelector('dialog[open]')").await?;
+    page.press("Escape").await?;
+    page.script("new MutationObserver(() => window.wasWhole ||= !document.querySelector('.headline')).observe(document.body, { childList: true, subtree: true })", vec![]).await?;
+    page.click("button", "Watch again").await?;
+    page.until("the run breaks again", "return window.wasWhole && document.querySelector('.headline')").await?;
     fixture.expect_no_errors(&page).await
 }

@@ -8,7 +8,6 @@ use super::time::{LEFT, TimeScale};
 use crate::drawing::draw::{path, text_width};
 use crate::drawing::hues::{DrawnValue, event_hue, stored_hue};
 use crate::drawing::stage::geometry::{Point, Segment};
-use crate::drawing::stage::shapes::is_light;
 use crate::engine::node::NodeId;
 use crate::engine::sim::LossCause;
 use crate::i18n::Lang;
@@ -390,7 +389,7 @@ impl<'a> DiagramBuilder<'a> {
                 // A hidden head costs more than a hidden part of the shaft.
                 let start = way.at((1.0 - HEAD_LENGTH / way.length()).max(0.0));
                 self.placer.avoid(Segment { start, end: way.end }, CROSSING_COST);
-                item(Shape::Path(arrow(way)), if is_light(label.kind) { Ink::Thin } else { Ink::Thick });
+                item(Shape::Path(arrow(way)), if kind_style(label.kind).is_thin { Ink::Thin } else { Ink::Thick });
             }
             Some(end) => {
                 item(Shape::Path(path(&[way.start, way.end], false)), Ink::Lost);

@@ -1,14 +1,16 @@
 //! Places the ladders, the labels of hulls, and the rings where two quorums meet.
 
-use super::bundles::MAX_LABELLED_MESSAGES;
-use super::figure::{Emphasis, Figure, StageText, Stroke};
+use super::brush::Brush;
+use super::figure::{Emphasis, Figure, StageText};
 use super::geometry::{Ring, Segment};
-use super::hulls::{Hull, edges, fit_label, hulls};
+use super::hulls::{Hull, edges, fit_label, hulls, outlines};
 use super::ladder::{Ladder, MAX_LADDERS};
-use super::node_text::PlacedNode;
+use super::node::PlacedNode;
 use super::protocol::Faces;
 use super::room::{Area, rings_width, spot_near};
 use super::scope::StageScope;
+use super::token::MAX_LABELLED_MESSAGES;
+use crate::drawing::draw::path;
 use crate::drawing::hues::DrawnValue;
 use crate::engine::node::NodeId;
 use crate::i18n::Lang;
@@ -49,14 +51,13 @@ impl PlacedAnnotations {
 
     /// Adds a text on a card, which keeps outlines and links from running through the letters.
     fn add_label(&mut self, text: StageText, card: Area) {
-        self.quorums.paths.push((Stroke::Card, card.rounded_path(4.0), None));
+        self.quorums.paths.push((Brush::CARD, card.rounded_path(4.0), None));
         self.quorums.texts.push(StageText { at: card.middle, ..text });
         self.taken.push(card);
     }
 }
 
 impl Annotations {
-    #[inline(never)]
     pub fn new(history: RunHistory<'_>, view: &View, nodes: &[PlacedNode], lang: Lang) -> Self {
         let mut ladders: Vec<Ladder> = Vec::new();
         for node in &view.nodes {
@@ -66,8 +67,14 @@ impl Annotations {
         }
         ladders.truncate(MAX_LADDERS);
         let hulls = hulls(view, lang);
-        let captions = nodes.iter().filter_map(|node| Some(node.caption.as_ref()?.1)).collect();
+        let captions = nodes.iter().filter_map(PlacedNode::label_area).collect();
         Self { shared: shared_servers(&hulls, view), hulls, ladders, captions, colors: history.value_colors() }
+    }
+
+    /// Returns only the hulls, which need no history.
+    #[cfg(feature = "export")]
+    pub fn of_hulls(view: &View, colors: &ValueColors, lang: Lang) -> Self {
+        Self { hulls: hulls(view, lang), colors: colors.clone(), ..Self::default() }
     }
 
     /// Removes the annotations that lie outside a scope.
@@ -82,6 +89,24 @@ impl Annotations {
         self
     }
 
+    /// Returns the bands of the quorums and the outlines of a partition's sides.
+    pub fn bands(&self, ring: &Ring) -> Figure {
+        let mut figure = Figure::default();
+        for hull in &self.hulls {
+            let (outlines, value) = (outlines(ring, hull), self.value_of(hull));
+            let layers: &[(Brush, f64)] = match hull.ballot {
+                Some(_) => &[(Brush::QUORUM, 0.0)],
+                None => &[(Brush::SIDE, 0.0), (Brush::SIDE_GROUND, 3.0)],
+            };
+            for (brush, inset) in layers {
+                for (data, width) in &outlines {
+                    figure.add_colored(brush.wide(width - inset), data.clone(), value.as_ref());
+                }
+            }
+        }
+        figure
+    }
+
     /// Returns the value that a hull's quorum chose.
     pub fn value_of(&self, hull: &Hull) -> Option<DrawnValue> {
         hull.chosen.as_ref().map(|value| DrawnValue::new(value, &self.colors))
@@ -89,7 +114,6 @@ impl Annotations {
 
     /// Places the annotations clear of the tokens of resting messages. They stay put rather than lose a ladder
     /// to a token that only covers a line, or lose the last ladder of a cluster of three.
-    #[inline(never)]
     pub fn place(&self, ring: &Ring, tokens: &[Area], lang: Lang) -> PlacedAnnotations {
         let usual = self.place_among(ring, &[], lang);
         let is_covered = |area: &Area| tokens.iter().any(|token| token.meets(area));
@@ -106,14 +130,14 @@ impl Annotations {
     fn place_among(&self, ring: &Ring, tokens: &[Area], lang: Lang) -> PlacedAnnotations {
         let mut placed = PlacedAnnotations { taken: [tokens, &self.captions].concat(), ..PlacedAnnotations::default() };
         let bands = self.hulls.iter().filter(|hull| hull.ballot.is_some());
-        let outlines: Vec<Segment> = bands.flat_map(|hull| edges(ring, hull)).collect();
+        let rims: Vec<Segment> = bands.flat_map(|hull| edges(ring, hull)).collect();
         for ladder in self.ladders.iter().filter(|_| ring.nodes <= MAX_ANNOTATED_SERVERS) {
             let is_overtaken = ladder.ballot < self.ladders[0].ballot;
-            if let Some((figure, area)) = ladder.place(ring, &placed.taken, &outlines, is_overtaken, &self.colors, lang)
-            {
+            if let Some((figure, area)) = ladder.place(ring, &placed.taken, &rims, is_overtaken, &self.colors, lang) {
                 placed.ladders.push(figure);
                 placed.taken.push(area);
-                placed.ties.extend(area.boxes_to_circle(ring.at(ladder.ballot.node), ring.radius + rings_width(ring)));
+                let radius = ring.radius + rings_width(ring);
+                placed.ties.extend(Area::along(area.tie_to(ring, ring.at(ladder.ballot.node), radius)));
             }
         }
         let with = |chosen: bool| self.hulls.iter().filter(move |hull| hull.chosen.is_some() == chosen);
@@ -136,7 +160,7 @@ impl Annotations {
         let Some(last) = self.shared.last().map(|server| ring.at(*server)) else { return };
         let radius = ring.radius + rings_width(ring);
         let rings = self.shared.iter().map(|server| Area::new(ring.at(*server), radius, radius).rounded_path(radius));
-        placed.quorums.paths.push((Stroke::Shared, rings.collect(), None));
+        placed.quorums.paths.push((Brush::SHARED, rings.collect(), None));
         let words = ChoiceWords::of(lang);
         let template = [words.one_in_both, words.two_in_both, words.many_in_both][self.shared.len().min(3) - 1];
         let label = fill(template, &[("nodes", &node_list(lang, &self.shared)), ("count", &self.shared.len())]);
@@ -146,8 +170,9 @@ impl Annotations {
         if let Some((area, _)) =
             spot_near(ring, last, half_size, &taken, &|area| area.has_clear_line_to(last, ring, &framed))
         {
-            placed.ties.extend(area.boxes_to_circle(last, radius));
-            placed.quorums.paths.push((Stroke::Shared, area.line_to_circle(last, radius), None));
+            let tie = area.tie_to(ring, last, radius);
+            placed.ties.extend(Area::along(tie));
+            placed.quorums.add(Brush::SHARED, path(&[tie.start, tie.end], false));
             placed.add_label(text, area);
         } else if let Some((area, _)) = spot_near(ring, last, half_size, &taken, &|_| true) {
             // The text names its servers, so it can do without a line.

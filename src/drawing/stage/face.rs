@@ -3,7 +3,6 @@
 use super::geometry::Ring;
 use super::log::paused_role;
 use super::protocol::{Faces, client_caption, log_summary};
-use crate::drawing::draw::px;
 use crate::engine::node::{Ballot, NodeId, TimerPurpose, Vote};
 use crate::i18n::Lang;
 use crate::i18n::stage::StageWords;
@@ -105,15 +104,4 @@ fn role(protocol: ProtocolName, node: &NodeView, lang: Lang, need: u8) -> Option
         Some(client) => client_caption(protocol, client, node.up, lang),
         None => with_protocol!(protocol, P => <P as Faces>::caption(node, lang, need)),
     }
-}
-/// Path data for the disk icon, a small cylinder.
-pub const DISK: &str =
-    "M-5-3.2C-5-5.6 5-5.6 5-3.2V3.2C5 5.6-5 5.6-5 3.2ZM-5-3.2C-5-.8 5-.8 5-3.2M-5 0C-5 2.4 5 2.4 5 0";
-
-/// Returns path data for the background of a node's disk contents: the part of a circle below a horizontal line.
-/// `chord` is the line's vertical offset from the centre, as a fraction of the radius.
-pub fn disk_background(radius: f64, chord: f64) -> String {
-    let half = radius * (1.0 - chord * chord).sqrt();
-    let (half, y, r) = (px(half), px(radius * chord), px(radius));
-    format!("M-{half} {y}A{r} {r} 0 1 0 {half} {y}Z")
 }

@@ -1,9 +1,11 @@
-//! Positioned texts and lines, which the page and the pictures render alike.
+//! The list of shapes and texts from which both the page and the pictures draw the stage.
 
+use super::brush::{Brush, Paint};
 use super::geometry::Point;
 use super::room::Area;
-use crate::drawing::draw::text_width;
+use crate::drawing::draw::{px, text_width};
 use crate::drawing::hues::DrawnValue;
+use crate::i18n::naming::shortened;
 
 /// The smallest font size on the stage. A text that does not fit at this size is shortened or omitted.
 pub(crate) const MIN_FONT_SIZE: f64 = 11.0;
@@ -26,15 +28,60 @@ pub(crate) struct StageText {
     pub emphasis: Emphasis,
     /// The value that the text names.
     pub value: Option<DrawnValue>,
+    /// The byte at which the bold end of the text begins. Without it, a quoted value is bold.
+    pub bold_from: Option<usize>,
+    /// The colour of the whole text, if it is not that of its emphasis and its value.
+    pub paint: Option<Paint>,
+    /// Whether the text may lie on lines, and needs a rim in the colour of the background.
+    pub has_halo: bool,
 }
 
 impl StageText {
     pub fn new(at: Point, text: String, size: f64, emphasis: Emphasis) -> Self {
-        Self { at, is_left_aligned: false, text, size, emphasis, value: None }
+        Self {
+            at,
+            is_left_aligned: false,
+            text,
+            size,
+            emphasis,
+            value: None,
+            bold_from: None,
+            paint: None,
+            has_halo: false,
+        }
     }
 
     pub fn naming(self, value: Option<DrawnValue>) -> Self {
         Self { value, ..self }
+    }
+
+    pub fn painted(self, paint: Paint) -> Self {
+        Self { paint: Some(paint), ..self }
+    }
+
+    pub fn left_aligned(self) -> Self {
+        Self { is_left_aligned: true, ..self }
+    }
+
+    pub fn with_halo(self) -> Self {
+        Self { has_halo: true, ..self }
+    }
+
+    /// Returns the colours of the text and of its bold part.
+    pub fn paints(&self) -> (Paint, Paint) {
+        let plain = if self.emphasis == Emphasis::Dim { Paint::Dim } else { Paint::Ink };
+        let bold = if self.value.as_ref().is_some_and(|value| value.hue.is_some()) { Paint::Value } else { plain };
+        self.paint.map_or((plain, bold), |paint| (paint, paint))
+    }
+
+    /// Returns the text before its bold part, that part, and the rest.
+    pub fn parts(&self) -> [&str; 3] {
+        let text = self.text.as_str();
+        match self.bold_from {
+            Some(at) => [&text[..at], &text[at..], ""],
+            None if self.value.is_none() => [text, "", ""],
+            None => around_value(text),
+        }
     }
 
     pub fn baseline(&self) -> Point {
@@ -44,12 +91,6 @@ impl StageText {
     pub fn width(&self) -> f64 {
         let is_bold = self.emphasis == Emphasis::Strong || self.value.is_some();
         text_width(&self.text, self.size) * if is_bold { 1.06 } else { 1.0 }
-    }
-
-    pub fn area(&self) -> Area {
-        let half = self.width() / 2.0;
-        let x = if self.is_left_aligned { self.at.x + half } else { self.at.x };
-        Area::new(Point::new(x, self.at.y), half, self.size * 0.58)
     }
 }
 
@@ -61,23 +102,48 @@ pub(crate) fn around_value(text: &str) -> [&str; 3] {
     [before, value, after]
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Stroke {
-    /// The background and border of a ladder or of a hull's label.
-    Card,
-    /// A ladder's rails and rungs, and the line from a label to its server.
-    Rail,
-    /// The tint behind a value.
-    Tint,
-    /// The arrow from a value to the proposal.
-    Flow,
-    /// The ring around a server that two quorums share.
-    Shared,
-}
-
 /// Paths, given as SVG path data, with texts on top.
 #[derive(Clone, Default, PartialEq, Debug)]
 pub(crate) struct Figure {
-    pub paths: Vec<(Stroke, String, Option<DrawnValue>)>,
+    /// Each path has the value whose colour [`Paint::Value`] stands for.
+    pub paths: Vec<(Brush, String, Option<DrawnValue>)>,
     pub texts: Vec<StageText>,
 }
+
+impl Figure {
+    /// Adds a path, unless its data is empty.
+    pub fn add(&mut self, brush: Brush, data: String) {
+        self.add_colored(brush, data, None);
+    }
+
+    pub fn add_colored(&mut self, brush: Brush, data: String, value: Option<&DrawnValue>) {
+        if !data.is_empty() {
+            self.paths.push((brush, data, value.cloned()));
+        }
+    }
+}
+
+/// Returns path data for a circle.
+pub(super) fn circle(at: Point, radius: f64) -> String {
+    let (x, y, r, across) = (px(at.x - radius), px(at.y), px(radius), px(2.0 * radius));
+    format!("M{x} {y}a{r} {r} 0 0 1 {across} 0a{r} {r} 0 0 1-{across} 0Z")
+}
+
+/// Returns path data for a diagonal cross.
+pub(super) fn cross(at: Point, half: f64) -> String {
+    let side = px(2.0 * half);
+    format!("M{} {}l{side} {side}m0-{side}l-{side} {side}", px(at.x - half), px(at.y - half))
+}
+
+/// Returns path data for a sign whose commands are relative to its centre.
+pub(super) fn sign(at: Point, commands: &str) -> String {
+    format!("M{} {}{commands}", px(at.x), px(at.y))
+}
+
+/// Returns the longest beginning of a text that fits a width in bold type.
+pub(super) fn fitted(text: &str, size: f64, width: f64) -> String {
+    let mut forms = (2..=MAX_FITTED_CELLS).rev().map(|cells| shortened(text, cells));
+    forms.find(|form| text_width(form, size) <= width).unwrap_or_else(|| shortened(text, 2))
+}
+
+const MAX_FITTED_CELLS: usize = 16;

@@ -58,7 +58,6 @@ impl Hull {
 }
 
 /// Returns the hulls of a view's partition sides and quorums, in drawing order.
-#[inline(never)]
 pub fn hulls(view: &View, lang: Lang) -> Vec<Hull> {
     let mut all = sides(view, lang);
     all.extend(lone_clients(view, lang));
@@ -170,7 +169,7 @@ fn quorums(view: &View, lang: Lang) -> Vec<Hull> {
     found.drain(..surplus);
     // Larger hulls go underneath and get more padding, so that every outline is visible.
     found.sort_by_key(|hull| std::cmp::Reverse(hull.members.len()));
-    let mut reach = 12.0;
+    let mut reach = 16.0;
     for hull in found.iter_mut().rev() {
         hull.reach = reach;
         reach += 7.0;
@@ -192,8 +191,7 @@ pub fn outline(ring: &Ring, of: &Hull) -> (String, f64) {
 }
 
 /// Returns the [`outline`] of a hull, and that of the arms that reach out to its clients.
-#[cfg(any(test, feature = "page", feature = "export"))]
-pub(crate) fn outlines(ring: &Ring, of: &Hull) -> Vec<(String, f64)> {
+pub(super) fn outlines(ring: &Ring, of: &Hull) -> Vec<(String, f64)> {
     let arms = if of.clients.is_empty() { String::new() } else { arms::outline(ring, of) };
     [outline(ring, of), (arms, 2.0 * arm_radius(ring))].into_iter().filter(|(data, _)| !data.is_empty()).collect()
 }
@@ -233,7 +231,6 @@ pub fn place_labels<'a>(ring: &Ring, hulls: &'a [Hull], taken: &mut Vec<Area>) -
 }
 
 /// Returns the longest form of a hull's label that fits, and its box. A position that is [`astray`] is the last resort.
-#[cfg_attr(not(any(feature = "page", feature = "export")), allow(dead_code, reason = "nothing draws a stage"))]
 pub(super) fn fit_label<'a>(ring: &Ring, of: &'a Hull, all: &[Hull], taken: &[Area]) -> Option<(&'a str, Area)> {
     let mut last_resort = None;
     for text in [&of.label, &of.short_label] {

@@ -1,6 +1,7 @@
 //! The ladder beside a proposer: the reported votes, highest ballot on top, and the value that flows into the proposal.
 
-use super::figure::{Emphasis, Figure, MIN_FONT_SIZE, StageText, Stroke};
+use super::brush::Brush;
+use super::figure::{Emphasis, Figure, MIN_FONT_SIZE, StageText};
 use super::geometry::{Point, Ring, Segment};
 use super::room::{Area, spot_near};
 use crate::drawing::draw::path;
@@ -148,7 +149,8 @@ impl Ladder {
             }
             let mut figure = card.draw(&area);
             if area.distance(proposer) < ring.radius + MAX_TIE_LENGTH || is_tied(&area) {
-                figure.paths.insert(0, (Stroke::Rail, area.line_to_circle(proposer, ring.radius + 2.0), None));
+                let tie = area.tie_to(ring, proposer, ring.radius + 2.0);
+                figure.paths.insert(0, (Brush::RAIL, path(&[tie.start, tie.end], false), None));
             }
             Some((figure, area))
         })
@@ -174,7 +176,7 @@ impl Card<'_> {
     fn texts(&self, row: &LadderRow<'_>, (left, right): (f64, f64), y: f64) -> [StageText; 2] {
         let emphasis = if row.value.is_some() { Emphasis::Plain } else { Emphasis::Dim };
         let at = Point::new(if row.servers.is_empty() { left } else { left + RAILS_WIDTH }, y);
-        let text = StageText { is_left_aligned: true, ..StageText::new(at, row.text.clone(), self.size, emphasis) };
+        let text = StageText::new(at, row.text.clone(), self.size, emphasis).left_aligned();
         let mut servers = StageText::new(Point::new(right, y), row.servers.clone(), self.size, Emphasis::Dim);
         servers.at.x -= servers.width() / 2.0;
         [text.naming(self.value(row)), servers]
@@ -198,13 +200,13 @@ impl Card<'_> {
             |points: &[(f64, f64)]| path(&points.iter().map(|(x, y)| Point::new(*x, *y)).collect::<Vec<_>>(), false);
         let proposal = self.proposal;
         let source = self.rows[..last].iter().position(|row| row.value.is_some() && row.value == proposal);
-        let mut figure = Figure { paths: vec![(Stroke::Card, area.rounded_path(7.0), None)], texts: Vec::new() };
+        let mut figure = Figure { paths: vec![(Brush::CARD, area.rounded_path(7.0), None)], texts: Vec::new() };
         let mut rails = String::new();
         for (index, row) in self.rows.iter().enumerate() {
             let y = y(index);
             if Some(index) == source || index == last && proposal.is_some() {
                 let band = Area::new(Point::new((left + right) / 2.0, y), (right - left) / 2.0 + 2.5, half_row - 0.5);
-                figure.paths.push((Stroke::Tint, band.rounded_path(4.0), self.value(row)));
+                figure.paths.push((Brush::TINT, band.rounded_path(4.0), self.value(row)));
             }
             if !row.servers.is_empty() {
                 // Draw only one rail, because two rails with rungs would look like a Chinese character.
@@ -213,11 +215,11 @@ impl Card<'_> {
             }
             figure.texts.extend(self.texts(row, (left, right), y).into_iter().filter(|text| !text.text.is_empty()));
         }
-        figure.paths.push((Stroke::Rail, rails, None));
+        figure.paths.push((Brush::RAIL, rails, None));
         if let Some(source) = source {
             let (from, to, near, far) = (y(source), y(last), right + 4.0, right + ARROW_WIDTH + 1.0);
             let shaft = line(&[(near, from), (far, from), (far, to), (near, to)]);
-            figure.paths.push((Stroke::Flow, shaft + "l4-4l-4 4l4 4", self.value(&self.rows[last])));
+            figure.paths.push((Brush::FLOW, shaft + "l4-4l-4 4l4 4", self.value(&self.rows[last])));
         }
         figure
     }

@@ -1,7 +1,8 @@
-//! Positions messages on their network links so that they do not overlap. Messages travel side by side in lanes, except
+//! Positions messages on their network links so that they do not overlap. Messages travel above each other in lanes, except
 //! on an ordered connection, where they queue behind each other.
 
-use super::geometry::{LANE_WIDTH, Ring};
+use super::geometry::Ring;
+use super::room::Area;
 use crate::session::{DeliveryObstacle, MessageView, View};
 use std::collections::BTreeMap;
 
@@ -12,8 +13,6 @@ pub use crate::compat::drawing_stage_lanes::*;
 pub type Lanes = BTreeMap<u32, u8>;
 
 const MAX_LANES: u8 = 4;
-/// The distance between consecutive messages of a queue, in pixels.
-const QUEUE_GAP: f64 = 28.0;
 /// The fraction of a route that lies before the bars of a cut network link.
 pub(super) const BEFORE_CUT: f64 = 0.38;
 
@@ -41,8 +40,14 @@ pub struct MessageQueues {
     behind: Vec<Option<(usize, f64)>>,
 }
 
+/// Returns the fraction of its route that keeps a message clear of the next one in its lane.
+fn spacing(message: &MessageView, ring: &Ring) -> f64 {
+    let (line, size) = (ring.lane(message.name.from, message.name.to, 0).line, ring.size());
+    let room = Area::new(line.start, 2.0 * size.half_message + 12.0, size.message_height() + 4.0);
+    room.reach(line.direction()) / line.length().max(1.0)
+}
+
 /// Returns each message's predecessor and gap. A long queue gets smaller gaps.
-#[inline(never)]
 fn predecessors(messages: &[MessageView], ring: &Ring) -> Vec<Option<(usize, f64)>> {
     let mut ahead: Vec<Option<usize>> = Vec::with_capacity(messages.len());
     let mut longest: Vec<usize> = Vec::with_capacity(messages.len());
@@ -61,10 +66,7 @@ fn predecessors(messages: &[MessageView], ring: &Ring) -> Vec<Option<(usize, f64
     for (index, found) in ahead.iter().enumerate() {
         longest[index] = found.map_or(longest[index], |at| longest[at]);
     }
-    let gap = |index: usize| {
-        let length = ring.lane(messages[index].name.from, messages[index].name.to, 0).length().max(1.0);
-        (QUEUE_GAP / length).min(0.95 / longest[index].max(1) as f64)
-    };
+    let gap = |index: usize| spacing(&messages[index], ring).min(0.95 / longest[index].max(1) as f64);
     ahead.iter().enumerate().map(|(index, found)| found.map(|at| (at, gap(index)))).collect()
 }
 
@@ -115,7 +117,6 @@ impl MessageQueues {
 
 /// Assigns lanes to a view's messages. Also keeps the lanes of recent messages, because a lost message leaves a mark in
 /// its lane.
-#[inline(never)]
 pub fn updated_lanes(before: &Lanes, view: &View, ring: &Ring) -> Lanes {
     let mut lanes = assign(before, &view.messages, view.moment.tick as f64, view.manual, ring);
     for (id, lane) in before.iter().rev().take(64) {
@@ -145,10 +146,9 @@ fn first_free(
     ring: &Ring,
 ) -> u8 {
     let (from, to) = (message.name.from, message.name.to);
-    let length = ring.lane(from, to, 0).length();
     let near = |other: &&MessageView| {
         (other.name.from, other.name.to) == (from, to)
-            && will_overlap(other, message, tick, manual, LANE_WIDTH / length)
+            && will_overlap(other, message, tick, manual, spacing(message, ring))
     };
     let taken: Vec<u8> = earlier.iter().filter(near).filter_map(|other| lanes.get(&other.id).copied()).collect();
     (0..MAX_LANES).find(|lane| !taken.contains(lane)).unwrap_or((message.id % u32::from(MAX_LANES)) as u8)
@@ -220,12 +220,12 @@ mod tests {
         let lanes = assign(&Lanes::new(), &queue, 0.0, false, &ring);
         assert!(queue.iter().all(|message| lanes[&message.id] == 0));
         let queues = MessageQueues::of(&queue, &ring);
-        let length = ring.lane(queue[0].name.from, queue[0].name.to, 0).length();
+        let gap = spacing(&queue[0], &ring);
         for tick in [4.0, 7.0, 10.0] {
             let all = queues.progress(&queue, tick, false);
             for (one, next) in [(0, 2), (2, 3), (3, 4)] {
-                let apart = (all[one] - all[next]) * length;
-                assert!(apart > QUEUE_GAP - 0.01, "{tick}: {apart}");
+                let apart = all[one] - all[next];
+                assert!(gap > 0.1 && apart > gap - 0.001, "{tick}: {apart}");
             }
             // A slow message keeps its own pace.
             assert!(all[4] <= tick / 30.0 + 1e-9);

@@ -1,10 +1,12 @@
 //! The lines of network links, connections and election votes.
 
-use super::geometry::{Detail, MAX_SMALL_CLUSTER, MessageRoute, Point, Ring, Segment};
-use super::hulls::{Hull, edges};
+use super::brush::Brush;
+use super::figure::Figure;
+use super::geometry::{Detail, MessageRoute, Point, Ring, Segment};
+use super::protocol::supported_candidate;
 use crate::drawing::draw::path;
 use crate::engine::node::NodeId;
-use crate::session::View;
+use crate::session::{NodeView, View};
 
 #[doc(hidden)]
 pub use crate::compat::drawing_stage_links::*;
@@ -80,7 +82,6 @@ pub(crate) fn lines_avoiding(
     lines
 }
 
-#[inline(never)]
 fn stubs_avoiding(ring: &Ring, cuts: &[(NodeId, NodeId)], open: &[(NodeId, NodeId)]) -> Vec<Segment> {
     let mut stubs = ring.client_stubs(cuts);
     for &(one, other) in open {
@@ -113,7 +114,19 @@ fn turn_away(stub: Segment, centre: Point, obstacle: Point) -> Segment {
     Segment { start: turn(stub.start), end: turn(stub.end) }
 }
 
+/// With more servers, the lines are faint.
+const MAX_BOLD_LINES: usize = 12;
+
 impl LinkLines {
+    pub(crate) fn into_figure(self, ring: &Ring) -> Figure {
+        let is_many = usize::from(ring.nodes) > MAX_BOLD_LINES;
+        let mut figure = Figure::default();
+        for (brush, data) in [(Brush::LINK, self.whole), (Brush::CUT, self.cut), (Brush::BAR, self.bars)] {
+            figure.add(if is_many { Brush { opacity: ".4", ..brush.wide(1.0) } } else { brush }, data);
+        }
+        figure
+    }
+
     /// Adds a cut line, with a bar at the fraction `part` of it and `right` pixels to its right.
     fn add_cut(&mut self, link_line: Segment, part: f64, right: f64) {
         self.cut.push_str(&path(&[link_line.start, link_line.end], false));
@@ -162,7 +175,6 @@ pub fn connections(ring: &Ring, open: &[(NodeId, NodeId)]) -> String {
 
 /// The pairs of nodes that get a line in addition to the network links between servers.
 #[derive(Clone, Default, PartialEq, Debug)]
-#[cfg_attr(not(any(feature = "page", feature = "export")), allow(dead_code, reason = "nothing draws a stage"))]
 pub(crate) struct ExtraLines {
     /// The open connections on intact links.
     pub open: Vec<(NodeId, NodeId)>,
@@ -172,20 +184,9 @@ pub(crate) struct ExtraLines {
     pub used: Vec<(NodeId, NodeId)>,
 }
 
-/// A straight piece of a link or an outline, with the cost of a label that it runs through.
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub(crate) struct DrawnLine {
-    pub segment: Segment,
-    pub weight: f64,
-    /// The nodes that the link joins. `None` for an outline.
-    pub ends: Option<(NodeId, NodeId)>,
-}
-
-#[cfg_attr(not(any(feature = "page", feature = "export")), allow(dead_code, reason = "nothing draws a stage"))]
 impl ExtraLines {
     /// `messages` are the ends of the resting messages and marks. Without a line, a client's message would seem to
     /// travel on the link between two servers that it happens to cross.
-    #[inline(never)]
     pub fn new(view: &View, messages: &[(NodeId, NodeId)]) -> Self {
         let mut lines = Self::default();
         for (index, &(one, other)) in view.connections.iter().chain(messages).enumerate() {
@@ -203,27 +204,26 @@ impl ExtraLines {
         lines
     }
 
-    /// Returns the links and outlines that labels should keep off. In a large cluster, no position avoids them all.
-    #[inline(never)]
-    pub fn obstacles(&self, ring: &Ring, hulls: &[Hull]) -> Vec<DrawnLine> {
-        let mut lines = Vec::new();
-        if usize::from(ring.nodes) > MAX_SMALL_CLUSTER {
-            return lines;
+    pub fn figure(&self, ring: &Ring) -> Figure {
+        let mut figure = Figure::default();
+        for (brush, pairs) in [(Brush::CONNECTION, &self.open), (Brush::CUT, &self.cut), (Brush::CALL, &self.used)] {
+            figure.add(brush, connections(ring, pairs));
         }
-        let outlines = hulls.iter().flat_map(|hull| edges(ring, hull));
-        lines.extend(outlines.map(|segment| DrawnLine { segment, weight: 1.5, ends: None }));
-        for (links, weight) in [(&pairs(ring.nodes), 1.5), (&self.used, 1.5), (&self.cut, 1.5), (&self.open, 7.0)] {
-            for &(one, other) in links {
-                let corners: Vec<Point> = connection_points(ring, one, other);
-                // Every fifth corner of a curve is close enough.
-                let corners: Vec<Point> =
-                    corners[..corners.len() - 1].iter().step_by(5).chain(corners.last()).copied().collect();
-                let segments = corners.windows(2).map(|pair| Segment { start: pair[0], end: pair[1] });
-                lines.extend(segments.map(|segment| DrawnLine { segment, weight, ends: Some((one, other)) }));
-            }
-        }
-        lines
+        figure
     }
+}
+
+/// Returns an arrow from each electing server to its candidate.
+
+pub(crate) fn votes_figure(ring: &Ring, view: &View) -> Figure {
+    let vote = |node: &NodeView| {
+        let candidate = supported_candidate(view.protocol, node)?;
+        let line = ring.link_route(node.id, candidate).line;
+        Some(path(&[ring.at(node.id), line.end], false) + &barbs(line))
+    };
+    let mut figure = Figure::default();
+    figure.add(Brush::VOTE, view.nodes.iter().filter_map(vote).collect());
+    figure
 }
 
 /// Returns path data for an arrow from the edge of one node to the edge of another.

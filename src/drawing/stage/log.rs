@@ -1,6 +1,4 @@
 //! Captions for the servers, clients and messages of a replicated log.
-//!
-//! Some functions are never inlined, so that their code can load after the first screen, which does not need them.
 
 use super::face::RoleCaption;
 use crate::engine::node::Slot;
@@ -20,7 +18,6 @@ pub use crate::compat::drawing_stage_log::*;
 pub(super) const OPERATION_CELLS: usize = 30;
 
 /// Returns the caption of a crashed server, a follower, a candidate or a leader.
-#[inline(never)]
 pub(crate) fn log_role(server: &ServerView, lang: Lang) -> RoleCaption {
     let words = LogWords::of(lang);
     match &server.role {
@@ -53,7 +50,6 @@ pub(crate) fn log_role(server: &ServerView, lang: Lang) -> RoleCaption {
 }
 
 /// Returns the caption of a paused node.
-#[inline(never)]
 pub fn paused_role(lang: Lang) -> RoleCaption {
     let text = FaultWords::of(lang).role.to_owned();
     RoleCaption { short: text.clone(), text, sign: "‖".to_owned(), owner: None, class: "role-down" }
@@ -103,8 +99,6 @@ pub(crate) fn slot_label(slot: u64, content: &MessageContent, no_op: &str) -> St
 }
 
 /// Returns another entry that is chosen in the same slot as `first`, in a run that has broken agreement.
-#[cfg_attr(not(any(feature = "page", feature = "export")), allow(dead_code, reason = "nothing draws a log"))]
-#[inline(never)]
 pub(crate) fn rival_choice(view: &View, slot: Slot, first: &EntryView) -> Option<EntryView> {
     let mut breaches = view.properties.iter().filter_map(|status| status.breach.as_ref());
     breaches.find(|it| matches!(it, Violation::TwoChosen(..) | Violation::Term(TermViolation::TwoCommitted(..))))?;

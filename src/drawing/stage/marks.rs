@@ -1,12 +1,15 @@
 //! Marks for lost messages and broken connections. They are derived from the history, so they also appear after
 //! seeking.
 
-use super::bundles::MAX_LABELLED_MESSAGES;
+use super::annotations::PlacedAnnotations;
+use super::brush::{Brush, Paint};
+use super::figure::{self, Emphasis, Figure, StageText};
 use super::geometry::{MAX_SMALL_CLUSTER, Point, Ring, SMALL_STAGE, Segment};
 use super::lanes::{BEFORE_CUT, Lanes};
 use super::links::pairs;
 use super::message::kind_name;
 use super::room::Area;
+use super::token::MAX_LABELLED_MESSAGES;
 use crate::drawing::draw::text_width;
 use crate::engine::node::{Kind, NodeId};
 use crate::engine::sim::LossCause;
@@ -39,8 +42,6 @@ pub struct LossMark {
 }
 
 /// Returns the sender and the receiver of each message and mark.
-#[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses it"))]
-#[inline(never)]
 pub(crate) fn message_ends(view: &View, marks: &[LossMark]) -> Vec<(NodeId, NodeId)> {
     let messages = if view.messages.len() <= MAX_LABELLED_MESSAGES { view.messages.as_slice() } else { &[] };
     let ends = messages.iter().map(|message| (message.name.from, message.name.to));
@@ -48,7 +49,6 @@ pub(crate) fn message_ends(view: &View, marks: &[LossMark]) -> Vec<(NodeId, Node
 }
 
 /// Returns the marks that are visible at the cursor.
-#[inline(never)]
 pub fn marks(history: RunHistory<'_>, view: &View) -> Vec<LossMark> {
     let now = view.moment.tick;
     let mut found = Vec::new();
@@ -139,6 +139,33 @@ impl PlacedMark<'_> {
     }
 }
 
+/// Places the marks clear of the annotations. In a pause, they also make way for the `tokens`. Otherwise a label is
+/// hidden while a token passes over it.
+pub(crate) fn place_marks_on_stage<'a>(
+    props: &MarksProps<'a>,
+    placed: &PlacedAnnotations,
+    tokens: &[Area],
+    is_paused: bool,
+) -> Vec<PlacedMark<'a>> {
+    let resting = is_paused.then(|| [tokens, &placed.ties].concat());
+    let mut marks = place_marks_among(props, &placed.taken, resting.as_deref());
+    for mark in &mut marks {
+        mark.word.take_if(|(_, area)| tokens.iter().any(|token| token.meets(area)));
+    }
+    marks
+}
+
+/// Returns the crosses with their labels.
+pub(crate) fn marks_figure(marks: &[PlacedMark<'_>]) -> Figure {
+    let mut drawn = Figure::default();
+    for PlacedMark { at, word, .. } in marks.iter().rev() {
+        drawn.add(Brush::CROSS, figure::cross(*at, 6.0));
+        let text = word.as_ref().map(|(word, area)| StageText::new(area.middle, word.clone(), 12.0, Emphasis::Plain));
+        drawn.texts.extend(text.map(|text| text.painted(Paint::Bad).with_halo()));
+    }
+    drawn
+}
+
 /// Positions the marks, newest first.
 pub fn place_marks<'a>(props: &MarksProps<'a>) -> Vec<PlacedMark<'a>> {
     place_marks_among(props, &[], None)
@@ -150,7 +177,6 @@ const SLIDES: [f64; 12] = [0.0, -8.0, 8.0, -16.0, 16.0, -24.0, 24.0, -32.0, -40.
 /// Like [`place_marks`], but avoids the boxes in `taken`. A cross that would cover a box or a newer cross is omitted.
 ///
 /// In a pause, `resting` has the boxes of tokens and thin lines. A cross then first tries to slide clear of everything.
-#[inline(never)]
 pub(crate) fn place_marks_among<'a>(
     props: &MarksProps<'a>,
     taken: &[Area],

@@ -1,46 +1,42 @@
 //! The layout of the stage, which shows the cluster at one moment.
 //!
-//! Nodes form a ring, with the clients beside it. Each node shows its disk contents and has a caption with its role.
-//! Messages travel in lanes along the network links and leave a mark when they are lost. Hulls enclose quorums and the
-//! sides of a partition. A label is drawn only where it covers nothing else.
+//! Servers form a ring, with the clients beside it. A server is a `head` (its memory) on a `tray` (its disk). A message
+//! is a `token` that travels in a lane along its network link, and leaves a mark when it is lost. Hulls enclose quorums
+//! and the sides of a partition.
 //!
-//! In a pause, `slides` first moves messages off the crossings of links.
+//! Everything ends up in a `figure`, a list of paths and texts with their `brush`. The page and the pictures only
+//! translate figures, so the look is written here alone.
 //!
-//! Texts claim their room in this order: `node_text`, `annotations` (with `ladder`), `marks`, and `bundles` or
-//! `resting`.
+//! Texts claim their room in this order: `node`, `resting` (in a pause), `annotations` (with `ladder`), and `marks`.
+#![cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses every item"))]
 
-#[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses every item"))]
 pub(crate) mod annotations;
-#[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses every item"))]
-pub(crate) mod bundles;
-pub mod caption;
+mod arrangement;
+pub(crate) mod brush;
+mod client;
 pub mod face;
-#[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses every item"))]
 pub(crate) mod figure;
 pub mod geometry;
+pub(crate) mod head;
 pub mod hulls;
-#[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses every item"))]
 pub(crate) mod ladder;
 pub mod lanes;
 pub mod links;
 pub mod log;
 pub mod marks;
 pub mod message;
-#[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses every item"))]
-pub(crate) mod node_text;
+pub(crate) mod node;
 mod points;
 pub(crate) mod protocol;
-#[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses every item"))]
 pub(crate) mod resting;
 pub mod room;
 mod routes;
-#[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses every item"))]
 pub(crate) mod scope;
-pub mod shapes;
-#[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses every item"))]
-pub(crate) mod slides;
+pub(crate) mod size;
 #[cfg(test)]
 mod tests;
+pub(crate) mod token;
+mod tray;
 
 #[doc(hidden)]
 pub use crate::compat::drawing_stage::*;

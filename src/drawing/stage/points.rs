@@ -55,6 +55,12 @@ impl Segment {
         self.start.distance(self.end)
     }
 
+    /// Returns the unit vector from the start to the end.
+    pub(crate) fn direction(self) -> Point {
+        let length = self.length().max(1e-9);
+        Point::new((self.end.x - self.start.x) / length, (self.end.y - self.start.y) / length)
+    }
+
     /// Returns the distance from the nearest point of the segment to `at`.
     pub(super) fn distance(self, at: Point) -> f64 {
         let (x, y) = (self.end.x - self.start.x, self.end.y - self.start.y);

@@ -1,9 +1,10 @@
 //! The hooks through which a protocol shows its nodes on the stage. The defaults suit a replicated log with a leader.
 
 use super::face::{NodeFace, RoleCaption};
+use super::head::{Head, Stance};
 use super::ladder::Ladder;
 use super::log::{aloud, log_role, request_role};
-use crate::engine::node::{Ballot, NodeId, Value};
+use crate::engine::node::{Ballot, NodeId};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::stage::StageWords;
@@ -15,7 +16,6 @@ use crate::session::{
 
 /// Describes how a protocol's nodes appear on the stage. [`ClientFaces`] does the same for clients. In every hook,
 /// `need` is the size of a phase-1 quorum.
-#[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses every item"))]
 pub(crate) trait Faces {
     /// Returns the caption of a node that is not paused. A protocol with a log overrides [`Faces::server_caption`].
     fn caption(node: &NodeView, lang: Lang, need: u8) -> Option<RoleCaption> {
@@ -26,9 +26,15 @@ pub(crate) trait Faces {
         log_role(server, lang)
     }
 
-    /// Returns the value that the caption of a node or a client names.
-    fn caption_value(node: &NodeView) -> Option<&Value> {
-        node.client.as_ref()?.waits_for.as_ref().map(|(_, operation)| operation)
+    /// Returns the head of a server that is up and not paused.
+    fn head(node: &NodeView, lang: Lang, _need: u8) -> Head {
+        node.server.as_ref().map_or_else(|| Head::new(Stance::Follower, ""), |server| Head::of_server(server, lang))
+    }
+
+    /// Returns the line at the foot of a server's tray.
+    fn disk_note(node: &NodeView, lang: Lang) -> String {
+        let words = StageWords::of(lang);
+        node.disk_promised.map_or(words.promised_none.to_owned(), |ballot| fill(words.promised, &[("ballot", &ballot)]))
     }
 
     /// Returns the reported votes from which the node selects, or has just selected, its proposals.
@@ -54,7 +60,6 @@ pub(crate) trait Faces {
     }
 
     /// Describes the node's role and data for screen readers.
-    #[inline(never)]
     fn spoken_state(node: &NodeView, lang: Lang, need: u8) -> Vec<String> {
         let Some(server) = &node.server else { return Vec::new() };
         let words = LogWords::of(lang);
@@ -95,7 +100,6 @@ pub(crate) trait Faces {
 }
 
 /// Shows a protocol's clients. This trait is separate because protocols can share servers and differ in their clients.
-#[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses every item"))]
 pub(crate) trait ClientFaces {
     /// Returns a caption that takes precedence over the client's pending request.
     fn status_caption(_client: &ClientView, _lang: Lang) -> Option<RoleCaption> {
@@ -114,7 +118,6 @@ pub(crate) trait ClientFaces {
 }
 
 /// A protocol's terms for its log.
-#[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses every item"))]
 pub(crate) struct LogTableWords {
     /// The header of the row of slot numbers.
     pub slot: &'static str,
@@ -162,13 +165,11 @@ impl LogTableWords {
     }
 }
 
-#[inline(never)]
 pub(crate) fn log_words(protocol: ProtocolName, lang: Lang) -> LogTableWords {
     with_protocol!(protocol, P => P::log_words(lang))
 }
 
 /// Returns the log summary that appears below a server's promise.
-#[inline(never)]
 pub(crate) fn log_summary(protocol: ProtocolName, server: &ServerView, lang: Lang) -> String {
     let words = log_words(protocol, lang);
     let text = match &server.role {
@@ -181,7 +182,6 @@ pub(crate) fn log_summary(protocol: ProtocolName, server: &ServerView, lang: Lan
 }
 
 /// Returns a client's caption, or `None` for an idle client that has never sent a request.
-#[inline(never)]
 pub(crate) fn client_caption(protocol: ProtocolName, client: &ClientView, up: bool, lang: Lang) -> Option<RoleCaption> {
     if !up {
         return Some(RoleCaption::down(lang));
@@ -190,7 +190,6 @@ pub(crate) fn client_caption(protocol: ProtocolName, client: &ClientView, up: bo
 }
 
 /// Replaces the caption of a running client that is mistaken.
-#[inline(never)]
 pub(crate) fn correct_client_caption(face: &mut NodeFace, node: &NodeView, view: &View, lang: Lang) {
     if let Some(role) = face.role.as_mut().filter(|_| node.up && node.paused_until.is_none())
         && let Some(mistaken) = with_protocol!(view.protocol, P => P::mistaken_caption(node, view, lang))
@@ -200,17 +199,15 @@ pub(crate) fn correct_client_caption(face: &mut NodeFace, node: &NodeView, view:
 }
 
 /// Returns the other server that `node` supports in an ongoing election.
-#[cfg(feature = "export")]
+
 pub(crate) fn supported_candidate(protocol: ProtocolName, node: &NodeView) -> Option<NodeId> {
     with_protocol!(protocol, P => P::supported_candidate(node.server.as_ref()?)).filter(|&other| other != node.id)
 }
 
-#[cfg(feature = "export")]
 pub(crate) fn established_ballot(protocol: ProtocolName, node: &NodeView) -> Option<Ballot> {
     with_protocol!(protocol, P => P::established_ballot(node.server.as_ref()?))
 }
 
-#[cfg(feature = "export")]
 pub(crate) fn entry_id(protocol: ProtocolName, ballot: Ballot, counter: Option<u32>) -> Option<String> {
     with_protocol!(protocol, P => P::entry_id(ballot, counter))
 }

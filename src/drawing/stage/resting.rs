@@ -1,153 +1,124 @@
-//! Places the labels of messages while the run is paused. A label lies next to its message, or has a line to it.
+//! Moves resting messages apart, so that each label can be read and picked. A pile of messages becomes a list.
 
-use super::bundles::{Bundle, Importance, LabelSpot, SIDES};
 use super::geometry::{Point, Ring};
-use super::links::DrawnLine;
-use super::room::Area;
+use super::lanes::{Lanes, MessageQueues, final_progress};
+use super::node::PlacedNode;
+use super::room::{Area, STAGE_MARGIN};
+use super::token::{MAX_LABELLED_MESSAGES, OFFSCREEN, Token, Wording};
+use crate::session::{MessageView, View};
 
-/// The distances from a token at which its label can go. The least one clears the arrowhead and the pause mark.
-const GAPS: [f64; 6] = [4.5, 8.0, 14.0, 24.0, 36.0, 50.0];
-/// The directions between the [`SIDES`]. Trying them during playback would take too long.
-const SLANTS: [(f64, f64); 8] =
-    [(1.0, 0.4), (-1.0, 0.4), (1.0, -0.4), (-1.0, -0.4), (0.5, 1.0), (-0.5, 1.0), (0.5, -1.0), (-0.5, -1.0)];
-/// A label that is farther from its token needs a line to it.
-const MAX_UNTIED_GAP: f64 = 9.0;
-/// The distance from a label with a line to any token.
-const MIN_TIED_GAP: f64 = 5.0;
-/// A label without a line is nearer to its own messages than to any other by this much.
-const NEARER_BY: f64 = 6.0;
-/// The cost of a line, in the unit of [`Bundle::best_spot`], where 4 pixels of distance cost 1.
-const TIE_COST: f64 = 1.5;
-/// The distance from a repeated label to every other text and message.
-const SPARE_GAP: f64 = 14.0;
+/// The distance between the positions that a message tries along its link, and their number in each direction.
+const SLIDE: f64 = 12.0;
+const MAX_SLIDES: i8 = 10;
+/// The number of positions that a message tries above and below its link. Two of them make a row.
+const MAX_LIFTS: i8 = 6;
+/// Leaving the link is this much worse than sliding along it.
+const LIFT_COST: f64 = 3.0;
+/// The cost of a square pixel that a label covers.
+const COVER_COST: f64 = 40.0;
+/// A token with fewer words is better than one that costs more than this.
+const MAX_WORDY_COST: f64 = 400.0;
 
-/// Places each bundle's label. `tokens` has the box of each message's token, followed by those of any crosses.
-///
-/// The most important labels are placed first. If a label would cover something or seem to belong to another message,
-/// it drops rows of text from the bottom until it fits. On a small stage, a label that repeats another comes last, and
-/// is drawn only where there is plenty of room.
-#[inline(never)]
-pub(crate) fn resting_spots(
-    ring: &Ring,
-    bundles: &[Bundle],
-    tokens: &[Area],
-    taken: &[Area],
-    links: &[DrawnLine],
-) -> Vec<Option<LabelSpot>> {
-    let mut room = Room { ring, tokens, links, taken: [tokens, taken].concat() };
-    let mut spots: Vec<Option<LabelSpot>> = vec![None; bundles.len()];
-    let mut repeats = Vec::new();
-    for importance in [Importance::Decisive, Importance::Informative, Importance::Routine] {
-        for (index, bundle) in bundles.iter().enumerate().filter(|(_, bundle)| bundle.importance == importance) {
-            let mut others = bundles.iter().zip(&spots);
-            if bundle.is_optional && others.any(|(other, spot)| spot.is_some() && other.lines == bundle.lines) {
-                repeats.push(index);
-            } else {
-                spots[index] = room.claim(bundle);
+/// The messages of a paused run, in the view's order.
+#[derive(Clone, Default, PartialEq, Debug)]
+pub(crate) struct RestingMessages {
+    /// How far each message is drawn from its place on its route.
+    shifts: Vec<Point>,
+    /// The box of each message's token.
+    pub areas: Vec<Area>,
+}
+
+/// Returns the place of each message on its route at `tick`. A message that waits for room in its queue is
+/// [`OFFSCREEN`].
+pub(crate) fn places(ring: &Ring, view: &View, lanes: &Lanes, tick: u64) -> Vec<Point> {
+    let progress = MessageQueues::of(&view.messages, ring).progress(&view.messages, tick as f64, view.manual);
+    let place = |(message, part): (&MessageView, f64)| match part < 0.0 {
+        true => OFFSCREEN,
+        false => ring.lane_of(message, lanes).at(part),
+    };
+    view.messages.iter().zip(progress).map(place).collect()
+}
+
+impl RestingMessages {
+    /// Finds each token a place that covers no server, no other token and no label of the `nodes`. Where there is
+    /// none, the token loses words.
+    pub fn new(ring: &Ring, view: &View, lanes: &Lanes, tokens: &mut [Token], nodes: &[PlacedNode]) -> Self {
+        let (messages, mut resting) = (&view.messages, Self::default());
+        if messages.len() > MAX_LABELLED_MESSAGES {
+            return resting;
+        }
+        let mut taken: Vec<Area> = node_areas(ring).chain(nodes.iter().filter_map(PlacedNode::label_area)).collect();
+        let mut parts = MessageQueues::of(messages, ring).progress(messages, view.moment.tick as f64, view.manual);
+        for (index, (message, token)) in messages.iter().zip(tokens).enumerate() {
+            let (route, own) = (ring.lane_of(message, lanes), parts[index]);
+            if own < 0.0 {
+                resting.shifts.push(Point::new(0.0, 0.0));
+                resting.areas.push(token.area(OFFSCREEN));
+                continue;
+            }
+            // A message neither crosses a cut nor overtakes on its connection.
+            let ahead = messages[..index].iter().position(|other| Some(other.id) == message.ahead);
+            let last = ahead.map_or(final_progress(message), |ahead| parts[ahead]).max(0.0);
+            let slides = outwards(MAX_SLIDES).map(|step| (step * SLIDE, own + step * SLIDE / route.length().max(1.0)));
+            let slides = slides.filter(|(pixels, part)| *pixels == 0.0 || (0.0..=last).contains(part));
+            let spots: Vec<(f64, f64, Point)> =
+                slides.map(|(pixels, part)| (pixels.abs(), part, route.at(part))).collect();
+            let (part, area) = loop {
+                let (cost, part, area) = best_spot(ring, token, &spots, &taken);
+                match token.wording {
+                    Wording::Full if cost > MAX_WORDY_COST => token.wording = Wording::Short,
+                    Wording::Short if cost > 2.0 * MAX_WORDY_COST => token.wording = Wording::None,
+                    _ => break (part, area),
+                }
+            };
+            parts[index] = part;
+            resting.shifts.push(Point::new(area.middle.x - route.at(own).x, area.middle.y - route.at(own).y));
+            resting.areas.push(area);
+            taken.push(area.padded(1.0));
+        }
+        resting
+    }
+
+    pub fn is_shifted(&self, index: usize) -> bool {
+        self.shifts.get(index).is_some_and(|shift| *shift != Point::new(0.0, 0.0))
+    }
+
+    /// Returns where to draw a message whose place on its route is `at`.
+    pub fn shifted(&self, index: usize, at: Point) -> Point {
+        self.shifts.get(index).map_or(at, |shift| Point::new(at.x + shift.x, at.y + shift.y))
+    }
+}
+
+/// Returns 0, -1, 1, -2, 2 and so on.
+fn outwards(most: i8) -> impl Iterator<Item = f64> {
+    [0].into_iter().chain((1..=most).flat_map(|step| [-step, step])).map(f64::from)
+}
+
+/// Returns the boxes of the heads, trays and clients. A token may cover the corners around a round head.
+fn node_areas(ring: &Ring) -> impl Iterator<Item = Area> + '_ {
+    let heads = ring.servers().iter().map(|at| Area::new(*at, 0.95 * ring.radius, 0.9 * ring.radius));
+    let clients = ring.places[ring.servers().len()..].iter();
+    heads.chain(ring.trays()).chain(clients.map(|at| Area::new(*at, 1.2 * ring.client_radius, ring.client_radius)))
+}
+
+/// Returns the cost, the fraction of the route and the box of the best position at, above or below one of the `spots`.
+fn best_spot(ring: &Ring, token: &Token, spots: &[(f64, f64, Point)], taken: &[Area]) -> (f64, f64, Area) {
+    let shape = token.area(spots[0].2);
+    let mut best = (f64::INFINITY, spots[0].1, shape);
+    for lift in outwards(MAX_LIFTS).map(|step| step * (shape.half_height + 1.0)) {
+        for &(slide, part, at) in spots {
+            let moving = slide + LIFT_COST * lift.abs();
+            if moving >= best.0 {
+                continue;
+            }
+            let edge = shape.half_height + STAGE_MARGIN;
+            let middle = Point::new(at.x, (at.y + lift).min(ring.height - edge).max(edge));
+            let area = Area { middle, ..shape }.moved_inside(ring);
+            let cost = moving + COVER_COST * taken.iter().map(|other| other.overlap(&area)).sum::<f64>();
+            if cost < best.0 {
+                best = (cost, part, area);
             }
         }
     }
-    for index in repeats {
-        spots[index] = room.claim_spare(&bundles[index]);
-    }
-    spots
-}
-
-/// Returns path data for the lines from the labels to their messages.
-#[inline(never)]
-pub(crate) fn ties(bundles: &[Bundle], tokens: &[Area], spots: &[Option<LabelSpot>]) -> String {
-    let tie = |(bundle, spot): (&Bundle, &Option<LabelSpot>)| {
-        let (area, token) = (bundle.area(tokens[bundle.members[0]].middle, (*spot)?), tokens[(*spot)?.tied_to?]);
-        Some(area.line_to_circle(token.middle, 0.75 * token.half_width))
-    };
-    bundles.iter().zip(spots).filter_map(tie).collect()
-}
-
-struct Room<'a> {
-    ring: &'a Ring,
-    tokens: &'a [Area],
-    links: &'a [DrawnLine],
-    /// The tokens, followed by everything else that a label must not cover.
-    taken: Vec<Area>,
-}
-
-impl Room<'_> {
-    fn claim(&mut self, bundle: &Bundle) -> Option<LabelSpot> {
-        let spot = (1..=bundle.lines.len()).rev().find_map(|lines| {
-            // A routine message shows its details only if they fit right beside it.
-            let (count, may_tie) = match bundle.importance {
-                Importance::Routine if lines > 1 => (2, false),
-                Importance::Routine => (4, true),
-                Importance::Decisive | Importance::Informative => (GAPS.len(), true),
-            };
-            let rate =
-                |spot, member| self.rate(bundle, spot, member).filter(|(_, spot)| may_tie || spot.tied_to.is_none());
-            bundle.best_spot(self.tokens, lines, (&GAPS[..count], [SIDES, SLANTS].as_flattened()), &rate)
-        })?;
-        let area = bundle.area(self.tokens[bundle.members[0]].middle, spot);
-        if let Some(token) = spot.tied_to.map(|member| self.tokens[member]) {
-            self.taken.extend(area.boxes_to_circle(token.middle, token.half_width));
-        }
-        // The margin keeps two labels from reading as one.
-        self.taken.push(area.padded(2.5));
-        Some(spot)
-    }
-
-    /// Claims a spot for the whole label right beside its message, if nothing else is near.
-    fn claim_spare(&mut self, bundle: &Bundle) -> Option<LabelSpot> {
-        let area = |spot| bundle.area(self.tokens[bundle.members[0]].middle, spot);
-        let is_spare = |spot: LabelSpot| {
-            let mut others = self.taken.iter().enumerate().filter(|(index, _)| !bundle.members.contains(index));
-            !others.any(|(_, other)| other.meets(&area(spot).padded(SPARE_GAP)))
-        };
-        // Any cost means that the label crosses a link or needs a line.
-        let rate =
-            |spot, member| self.rate(bundle, spot, member).filter(|(cost, spot)| *cost == 0.0 && is_spare(*spot));
-        let spot = bundle.best_spot(self.tokens, bundle.lines.len(), (&GAPS[..2], &SIDES), &rate)?;
-        self.taken.push(area(spot));
-        Some(spot)
-    }
-
-    /// Moves a spot beside the message `member` into the stage, ties it to that message if necessary, and returns its
-    /// cost. Returns `None` if the label or its line would cover something.
-    fn rate(&self, bundle: &Bundle, mut spot: LabelSpot, member: usize) -> Option<(f64, LabelSpot)> {
-        let (first, token) = (self.tokens[bundle.members[0]].middle, self.tokens[member]);
-        let area = bundle.area(first, spot).moved_inside(self.ring);
-        if !area.is_free(self.ring, &self.taken) {
-            return None;
-        }
-        let gap = area.distance(token.middle) - token.half_width;
-        let is_tied = gap > MAX_UNTIED_GAP || !self.is_nearest(bundle, &area);
-        // Even with a line, a label that touches another token seems to name that.
-        let touches_other =
-            || self.tokens.iter().any(|other| *other != token && other.meets(&area.padded(MIN_TIED_GAP)));
-        if is_tied && (gap < MIN_TIED_GAP || touches_other() || !self.has_clear_line(&area, token)) {
-            return None;
-        }
-        let crossed: f64 =
-            self.links.iter().filter(|link| area.is_crossed_by(link.segment)).map(|link| link.weight).sum();
-        spot.offset = Point::new(area.middle.x - first.x, area.middle.y - first.y);
-        spot.tied_to = is_tied.then_some(member);
-        Some((crossed + if is_tied { TIE_COST } else { 0.0 }, spot))
-    }
-
-    /// Whether a reader would take a label in this box to be about the bundle, rather than about another message.
-    fn is_nearest(&self, bundle: &Bundle, area: &Area) -> bool {
-        // A label that spans several tokens belongs to the one at its centre.
-        let remoteness = |token: &Area| area.distance(token.middle) + area.middle.distance(token.middle) / 4.0;
-        let own = bundle.members.iter().map(|index| remoteness(&self.tokens[*index])).fold(f64::INFINITY, f64::min);
-        let mut others = self.tokens.iter().enumerate().filter(|(index, _)| !bundle.members.contains(index));
-        others.all(|(_, token)| remoteness(token) >= own + NEARER_BY)
-    }
-
-    fn has_clear_line(&self, area: &Area, token: Area) -> bool {
-        let servers = &self.ring.places[..usize::from(self.ring.nodes)];
-        // The box of a token already has a margin, unlike that of a text.
-        let (tokens, texts) = self.taken.split_at(self.tokens.len());
-        area.boxes_to_circle(token.middle, token.half_width).all(|step| {
-            servers.iter().all(|at| step.distance(*at) > self.ring.radius)
-                && tokens.iter().all(|other| *other == token || other.distance(step.middle) > 0.0)
-                && !texts.iter().any(|other| other.meets(&step))
-        })
-    }
+    best
 }

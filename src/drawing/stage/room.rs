@@ -1,7 +1,7 @@
 //! Finds free space for labels on the stage, using bounding boxes. A token is the shape that depicts a message.
 
 use super::geometry::{Detail, Point, Ring, Segment};
-use crate::drawing::draw::{path, px};
+use crate::drawing::draw::px;
 
 #[doc(hidden)]
 pub use crate::compat::drawing_stage_room::*;
@@ -17,7 +17,7 @@ pub struct Area {
 /// The minimum distance between a label and the edge of the stage.
 pub(crate) const STAGE_MARGIN: f64 = 3.0;
 /// The distance from a link's centre line to the outer edge of a token in the first lane.
-const TRAFFIC_WIDTH: f64 = 20.0;
+const TRAFFIC_WIDTH: f64 = 24.0;
 /// The preferred distance between a server and a box that belongs to it.
 const PREFERRED_GAP: f64 = 24.0;
 /// The minimum cost of a position that is within [`TRAFFIC_WIDTH`] of a link.
@@ -49,6 +49,24 @@ impl Area {
             && (self.middle.y - other.middle.y).abs() < self.half_height + other.half_height
     }
 
+    /// Returns the distance to another box, which is 0 if they overlap.
+    pub(crate) fn gap_to(&self, other: &Area) -> f64 {
+        let (half_width, half_height) = (self.half_width + other.half_width, self.half_height + other.half_height);
+        Area::new(self.middle, half_width, half_height).distance(other.middle)
+    }
+
+    /// Returns the number of square pixels that the two boxes share.
+    pub(crate) fn overlap(&self, other: &Area) -> f64 {
+        let shared = |apart: f64, one: f64, other: f64| (one + other - apart.abs()).clamp(0.0, 2.0 * one.min(other));
+        shared(self.middle.x - other.middle.x, self.half_width, other.half_width)
+            * shared(self.middle.y - other.middle.y, self.half_height, other.half_height)
+    }
+
+    /// Returns the distance from the centre to the edge, in the direction of a unit vector.
+    pub(crate) fn reach(&self, way: Point) -> f64 {
+        (self.half_width / way.x.abs().max(1e-9)).min(self.half_height / way.y.abs().max(1e-9))
+    }
+
     /// Returns the distance to a point, which is 0 inside the box.
     pub fn distance(&self, to: Point) -> f64 {
         let beyond = |one: f64, other: f64, half: f64| ((one - other).abs() - half).max(0.0);
@@ -71,19 +89,20 @@ impl Area {
         Point::new(within(to.x, self.middle.x, self.half_width), within(to.y, self.middle.y, self.half_height))
     }
 
-    /// Returns path data for the shortest line from the box to a circle.
-    pub(crate) fn line_to_circle(&self, centre: Point, radius: f64) -> String {
-        let start = self.nearest(centre);
-        path(&[start, centre.towards(start, radius / centre.distance(start).max(1.0))], false)
+    /// Returns the shortest line from the box to a circle around a server's head, or to its tray if that is in the way.
+    pub(crate) fn tie_to(&self, ring: &Ring, server: Point, radius: f64) -> Segment {
+        let start = self.nearest(server);
+        let line = Segment { start, end: server.towards(start, radius / server.distance(start).max(1.0)) };
+        let Some(tray) = ring.size().tray(server).filter(|tray| tray.is_crossed_by(line)) else { return line };
+        let start = self.nearest(tray.middle);
+        Segment { start, end: tray.nearest(start) }
     }
 
-    /// Returns small boxes that cover [`Area::line_to_circle`].
-    pub(crate) fn boxes_to_circle(&self, centre: Point, radius: f64) -> impl Iterator<Item = Area> + use<> {
+    /// Returns small boxes that cover a line.
+    pub(crate) fn along(line: Segment) -> impl Iterator<Item = Area> {
         const STEP: f64 = 8.0;
-        let start = self.nearest(centre);
-        let length = start.distance(centre).max(1.0);
-        let at = move |step: u32| start.towards(centre, f64::from(step) * STEP / length);
-        (0..=((length - radius) / STEP) as u32).map(move |step| Area::new(at(step), 2.0, 2.0))
+        let length = line.length().max(1.0);
+        (0..=(length / STEP) as u32).map(move |step| Area::new(line.at(f64::from(step) * STEP / length), 2.0, 2.0))
     }
 
     /// Returns the extra distance that a label should accept in order to stay out of the way of messages.
@@ -113,7 +132,9 @@ impl Area {
     /// Whether the line from the box to a server misses the other servers and the `taken` boxes.
     pub(crate) fn has_clear_line_to(&self, server: Point, ring: &Ring, taken: &[Area]) -> bool {
         let others = discs(ring).filter(|(at, _)| *at != server).map(|(at, reach)| Area::new(at, reach, reach));
-        others.chain(taken.iter().copied()).all(|other| other.gap_to_line(self.nearest(server), server) > 0.0)
+        let trays = ring.trays().filter(|tray| Some(*tray) != ring.size().tray(server));
+        let line = self.tie_to(ring, server, ring.radius);
+        others.chain(trays).chain(taken.iter().copied()).all(|other| other.gap_to_line(line.start, line.end) > 0.0)
     }
 
     /// Returns the widest gap between the box and a line segment: horizontal, vertical or across the line.
@@ -131,6 +152,7 @@ impl Area {
         inside(self.middle.x, self.half_width, ring.width)
             && inside(self.middle.y, self.half_height, ring.height)
             && discs(ring).all(|(at, reach)| self.distance(at) >= reach - 0.01)
+            && !ring.trays().any(|tray| self.meets(&tray.padded(4.0)))
             && !taken.iter().any(|other| self.meets(other))
     }
 }
@@ -140,7 +162,7 @@ pub(crate) fn rings_width(ring: &Ring) -> f64 {
     if ring.detail == Detail::Full { 12.0 } else { 7.5 }
 }
 
-/// Returns the centre and clearance radius of each node and client. The radius includes the leader and timer rings.
+/// Returns the centre and clearance radius of each node and client. The radius includes the timers.
 pub(crate) fn discs(ring: &Ring) -> impl Iterator<Item = (Point, f64)> + '_ {
     let margin = rings_width(ring);
     let reach = |index: usize| if index < usize::from(ring.nodes) { ring.radius } else { ring.client_radius };

@@ -1,32 +1,44 @@
 //! The routes of network links, and of the messages that travel along them.
 
-use super::geometry::{Detail, LANE_OFFSET, LANE_WIDTH, MAX_SMALL_CLUSTER, Ring, SMALL_STAGE};
-use super::points::{MessageRoute, Point};
+use super::geometry::{Detail, LANE_OFFSET, Ring};
+use super::lanes::Lanes;
+use super::points::{MessageRoute, Point, Segment};
 use super::room::Area;
 use crate::engine::node::NodeId;
+use crate::session::MessageView;
 
 /// The number of curvatures to try on each side of a link, and the number of points to sample on each.
 const BEND_STEPS: u8 = 20;
-/// The distance between a link and the caption of a server that it passes.
-const CAPTION_CLEARANCE: f64 = 6.0;
+/// The largest fraction of a link that a message skips at one end.
+const MAX_MARGIN: f64 = 0.42;
+/// The distance between a link and the tray of a server that it passes.
+const TRAY_CLEARANCE: f64 = 20.0;
 
 impl Ring {
-    /// Returns the route of a message from the edge of `from` to the edge of `to`. Lanes are numbered from the centre
-    /// line to the right.
+    /// Returns the route of a message from the edge of `from` to the edge of `to`. Messages keep to the right. Their
+    /// labels are wide and upright, so further lanes lie above or below the first and form a list.
     pub fn lane(&self, from: NodeId, to: NodeId, lane: u8) -> MessageRoute {
-        let (offset, width) = match self.detail {
+        let (offset, height) = match self.detail {
             Detail::Dot => (3.0, 9.0),
-            // On a small stage, full-width lanes would run off the edge.
-            _ if self.width < SMALL_STAGE || self.detail == Detail::Brief => (LANE_OFFSET, LANE_WIDTH * 0.7),
-            _ => (LANE_OFFSET, LANE_WIDTH),
+            _ => (LANE_OFFSET, self.size().message_height() + 2.0),
         };
         let way = self.link_route(from, to);
-        MessageRoute { line: way.line.shifted(offset + f64::from(lane) * width), ..way }
+        let Segment { start, end } = way.line.shifted(offset);
+        let (x, y) = (end.x - start.x, end.y - start.y);
+        // On a steep link, the list trails behind its first message.
+        let down = f64::from(lane) * height.copysign(if 2.0 * x.abs() > y.abs() { x } else { -y });
+        let moved = |at: Point| Point::new(at.x, at.y + down);
+        MessageRoute { line: Segment { start: moved(start), end: moved(end) }, ..way }
+    }
+
+    /// Returns the route of a message in the lane that it was given.
+    pub(crate) fn lane_of(&self, message: &MessageView, lanes: &Lanes) -> MessageRoute {
+        self.lane(message.name.from, message.name.to, lanes.get(&message.id).copied().unwrap_or(0))
     }
 
     /// Returns the route of the link from the edge of `from` to the edge of `to`. Both directions follow the same
     /// curve.
-    pub(super) fn link_route(&self, from: NodeId, to: NodeId) -> MessageRoute {
+    pub(crate) fn link_route(&self, from: NodeId, to: NodeId) -> MessageRoute {
         // Servers form a ring, so none lies between two others.
         if from.is_client() == to.is_client() || self.detail == Detail::Dot {
             self.between_edges(MessageRoute::straight(self.at(from), self.at(to)), from, to)
@@ -37,22 +49,25 @@ impl Ring {
         }
     }
 
-    /// Shortens a route between two centres, to keep a message's token off the nodes, and off their rings if
-    /// there is room.
+    /// Shortens a route between two centres, to keep a typical message off the heads and trays at its ends.
     fn between_edges(&self, route: MessageRoute, from: NodeId, to: NodeId) -> MessageRoute {
-        let length = route.length().max(1.0);
-        let edge = match self.detail {
-            Detail::Full if !from.is_client() && !to.is_client() && self.width >= SMALL_STAGE => 23.0,
-            Detail::Full => 16.0,
-            Detail::Brief | Detail::Dot => 12.0,
+        const STEP: f64 = 4.0;
+        let (length, size) = (route.length().max(1.0), self.size());
+        let margin = |id: NodeId, route: MessageRoute| {
+            let (at, radius) = (self.at(id), self.radius_of(id));
+            let tray = size.tray(at).filter(|_| !id.is_client());
+            let is_clear = |part: &f64| {
+                let message = Area::new(route.at(*part), size.half_message, size.half_message.min(16.0));
+                message.distance(at) >= radius + 6.0 && !tray.is_some_and(|tray| tray.padded(6.0).meets(&message))
+            };
+            let parts = (0..).map(|step| (radius + STEP * f64::from(step)) / length);
+            parts.take_while(|part| *part < MAX_MARGIN).find(is_clear).unwrap_or(MAX_MARGIN)
         };
-        let margin = |id: NodeId| (self.radius_of(id) + edge).min(length * 0.42) / length;
-        route.between(margin(from), 1.0 - margin(to))
+        route.between(margin(from, route), 1.0 - margin(to, route.reversed()))
     }
 
-    /// Bends the link from a client to a server around the other servers and their captions, as little as possible. If
+    /// Bends the link from a client to a server around the other servers and their trays, as little as possible. If
     /// no bend is sufficient, returns the route with the most clearance.
-    #[inline(never)]
     fn bend_around_servers(&self, client: NodeId, server: NodeId) -> MessageRoute {
         let obstacles = Obstacles::new(self, server);
         let straight = MessageRoute::straight(self.at(client), self.at(server));
@@ -80,19 +95,14 @@ impl Ring {
 struct Obstacles<'a> {
     ring: &'a Ring,
     servers: Vec<Point>,
-    captions: Vec<Area>,
+    trays: Vec<Area>,
 }
 
 impl<'a> Obstacles<'a> {
     fn new(ring: &'a Ring, end: NodeId) -> Self {
         let others = || (0..usize::from(ring.nodes)).filter(|index| *index != end.host_index(ring.nodes));
-        // A link must not change its route whenever a caption changes its text, so it avoids a typical caption.
-        let caption = |index: usize| {
-            let at = ring.place(index);
-            Area::new(Point::new(at.x, at.y + ring.caption_way(index).y * (ring.radius + 26.0)), 58.0, 12.0)
-        };
-        let captions = others().filter(|_| usize::from(ring.nodes) <= MAX_SMALL_CLUSTER).map(caption).collect();
-        Self { ring, servers: others().map(|index| ring.place(index)).collect(), captions }
+        let trays = others().filter_map(|index| ring.size().tray(ring.place(index))).collect();
+        Self { ring, servers: others().map(|index| ring.place(index)).collect(), trays }
     }
 
     /// Returns the distance by which a point is too close to an obstacle.
@@ -102,9 +112,8 @@ impl<'a> Obstacles<'a> {
         let clear = radius + LANE_OFFSET + if detail == Detail::Full { 22.0 } else { 14.0 };
         let is_inside = at.x > 13.0 && at.x < width - 13.0 && at.y > 13.0 && at.y < height - 13.0;
         let servers = self.servers.iter().map(|server| clear - server.distance(at));
-        // Crossing a caption is better than touching a server.
-        let captions = self.captions.iter().map(|area| (CAPTION_CLEARANCE - area.distance(at)) / 3.0);
-        if is_inside { servers.chain(captions).fold(0.0, f64::max) } else { clear }
+        let trays = self.trays.iter().map(|area| TRAY_CLEARANCE - area.distance(at));
+        if is_inside { servers.chain(trays).fold(0.0, f64::max) } else { clear }
     }
 
     /// Returns the largest shortfall of a route, and the fraction of the route at which it occurs. Stops at the first

@@ -14,7 +14,6 @@ pub enum StageScope {
 }
 
 /// Returns the part of a view that [`StageScope::Values`] shows.
-#[inline(never)]
 pub(crate) fn values_only(view: &View) -> View {
     let mut view = view.clone();
     view.messages.retain(|message| message.name.label.kind == Kind::Chosen);

@@ -1,26 +1,27 @@
 //! Lays out whole stages, as the page and the pictures do.
 
-use super::annotations::{Annotations, PlacedAnnotations};
-use super::bundles::{Importance, bundles, resting_bundles};
-use super::figure::{Emphasis, StageText, Stroke};
+use super::annotations::Annotations;
+use super::brush::Brush;
+use super::figure::{Figure, StageText};
 use super::geometry::{Point, Ring};
+use super::head::Stance;
 use super::lanes::{Lanes, updated_lanes};
 use super::links::ExtraLines;
-use super::marks::{MarksProps, PlacedMark, marks, message_ends, place_marks_among};
-use super::node_text::{PlacedNode, place_nodes, uncover_captions};
-use super::resting::resting_spots;
-use super::room::{Area, discs};
+use super::marks::{MarksProps, marks, marks_figure, message_ends, place_marks_on_stage};
+use super::node::{NodeBody, place_nodes};
+use super::resting::RestingMessages;
+use super::room::Area;
 use super::scope::{StageScope, values_only};
-use super::slides::{RestingMessages, distance_to_other_links};
+use super::token::{OFFSCREEN, Token, Wording, tokens};
+use super::tray::CellState;
 use crate::course;
 use crate::engine::sim::Moment;
 use crate::i18n::Lang;
 use crate::scenario::{gallery, parse};
 use crate::session::{Session, View};
 
-/// A laptop without and with a log, a phone, one side of a comparison, 200% zoom, and a projector in lecture mode.
-const SIZES: [(f64, f64); 6] =
-    [(947.0, 424.0), (947.0, 290.0), (390.0, 520.0), (473.0, 200.0), (640.0, 260.0), (467.0, 290.0)];
+/// A laptop with the dock folded and open, a phone, one side of a comparison, and a projector in lecture mode.
+const SIZES: [(f64, f64); 5] = [(880.0, 570.0), (880.0, 400.0), (390.0, 450.0), (473.0, 330.0), (584.0, 270.0)];
 
 fn played(text: &str) -> Session {
     let mut session = Session::new(parse(text).expect("a scenario"));
@@ -33,98 +34,55 @@ fn ring(view: &View, (width, height): (f64, f64)) -> Ring {
     Ring::of_cluster(width, height, view.node_count, view.nodes.len() - usize::from(view.node_count))
 }
 
-/// The texts of a stage, and how many of its bundles and ladders found room, each as (placed, all).
+/// The texts of a paused stage, and how many of its messages have words and its ladders room, each as (placed, all).
 struct Layout {
     texts: Vec<(String, Area)>,
-    bundles: (usize, usize),
+    messages: (usize, usize),
     ladders: (usize, usize),
-    /// The number of captions and annotations that a message touches.
-    covered: usize,
-    /// Captions and annotations that are too close to each other or to a server.
-    cramped: Vec<String>,
-    /// The labels of choices, refusals and reported votes that found no room.
-    missing: Vec<String>,
+}
+
+fn layout_within(session: &Session, view: &View, ring: &Ring, scope: StageScope, lang: Lang) -> Layout {
+    let (history, lanes) = (session.history(), updated_lanes(&Lanes::new(), view, ring));
+    let nodes = place_nodes(ring, view, history, scope, lang);
+    let mut tokens = tokens(ring, view, history, scope, lang);
+    let worded = |tokens: &[Token]| tokens.iter().filter(|it| it.wording != Wording::None).count();
+    let wanted = worded(&tokens);
+    let resting = RestingMessages::new(ring, view, &lanes, &mut tokens, &nodes);
+    let annotations = Annotations::new(history, view, &nodes, lang).within(scope);
+    let placed = annotations.place(ring, &resting.areas, lang);
+    let marks = marks(history, view);
+    let props = MarksProps { ring, marks: &marks, lanes: &lanes, manual: view.manual, lang };
+    let marks = marks_figure(&place_marks_on_stage(&props, &placed, &resting.areas, true));
+    let mut figures: Vec<(Figure, Point)> = nodes.iter().map(|node| (node.figure(), node.site.at)).collect();
+    figures.extend(tokens.iter().zip(&resting.areas).map(|(token, area)| (token.figure(), area.middle)));
+    figures.extend(placed.ladders.iter().chain([&placed.quorums, &marks]).map(|it| (it.clone(), Point::new(0.0, 0.0))));
+    let mut texts = Vec::new();
+    for (figure, at) in figures.into_iter().filter(|(_, at)| *at != OFFSCREEN) {
+        for text in figure.texts {
+            assert!(text.size >= 11.0, "{text:?}");
+            let text = StageText { at: Point::new(text.at.x + at.x, text.at.y + at.y), ..text };
+            // The estimate of a text's box errs on the large side.
+            texts.push((text.text.clone(), text.area().padded(-2.5)));
+        }
+    }
+    Layout { texts, messages: (worded(&tokens), wanted), ladders: (placed.ladders.len(), annotations.ladders.len()) }
 }
 
 fn layout(session: &Session, view: &View, ring: &Ring, lang: Lang) -> Layout {
-    let (history, colors) = (session.history(), session.history().value_colors());
-    let lanes = updated_lanes(&Lanes::new(), view, ring);
-    let marks = marks(history, view);
-    let lines = ExtraLines::new(view, &message_ends(view, &marks));
-    let tokens = RestingMessages::new(ring, view, &lanes, &lines).tokens;
-    let mut nodes = place_nodes(ring, view, &colors, lang);
-    uncover_captions(ring, &mut nodes, &tokens);
-    let mut texts = Vec::new();
-    for node in &nodes {
-        let own = node.disk_lines(lang).into_iter().chain([node.name()]).chain(node.caption.clone().map(|it| it.0));
-        texts.extend(
-            own.map(|text| StageText {
-                at: Point::new(text.at.x + node.site.at.x, text.at.y + node.site.at.y),
-                ..text
-            }),
-        );
-    }
-    let annotations = Annotations::new(history, view, &nodes, lang);
-    let mut placed = annotations.place(ring, &tokens, lang);
-    let covered = placed.taken.iter().filter(|area| tokens.iter().any(|token| token.meets(area))).count();
-    let cramped = cramped(ring, &nodes, &placed);
-    texts.extend(placed.ladders.iter().chain([&placed.quorums]).flat_map(|figure| figure.texts.clone()));
-    let links = lines.obstacles(ring, &annotations.hulls);
-    let props = MarksProps { ring, marks: &marks, lanes: &lanes, manual: view.manual, lang };
-    let marks = place_marks_among(&props, &placed.taken, Some(&[tokens.as_slice(), &placed.ties].concat()));
-    placed.taken.extend(marks.iter().flat_map(PlacedMark::areas));
-    let bundles = resting_bundles(ring, view, StageScope::Everything, &colors, lang);
-    let rivals: Vec<Area> = tokens.iter().copied().chain(marks.iter().map(PlacedMark::cross)).collect();
-    let spots = resting_spots(ring, &bundles, &rivals, &placed.obstacles(), &links);
-    let mut missing = Vec::new();
-    for (bundle, spot) in bundles.iter().zip(&spots).filter(|(bundle, _)| bundle.importance == Importance::Decisive) {
-        missing.extend(spot.is_none().then(|| bundle.lines[0].text.clone()));
-    }
-    for hull in annotations.hulls.iter().filter(|hull| hull.chosen.is_some()) {
-        let is_named = placed.quorums.texts.iter().any(|text| text.value == annotations.value_of(hull));
-        missing.extend((!is_named).then(|| hull.label.clone()));
-    }
-    texts.extend(
-        bundles.iter().zip(&spots).flat_map(|(bundle, spot)| bundle.texts(tokens[bundle.members[0]].middle, *spot)),
-    );
-    assert!(texts.iter().all(|text| text.size >= 11.0), "{texts:?}");
-    let words = marks.into_iter().filter_map(|mark| mark.word);
-    Layout {
-        texts: texts.iter().map(|text| (text.text.clone(), text.area())).chain(words).collect(),
-        bundles: (spots.iter().flatten().count(), spots.len()),
-        covered,
-        cramped,
-        missing,
-        ladders: (placed.ladders.len(), annotations.ladders.len()),
-    }
+    layout_within(session, view, ring, StageScope::Everything, lang)
 }
 
-fn cramped(ring: &Ring, nodes: &[PlacedNode], placed: &PlacedAnnotations) -> Vec<String> {
-    let mut found = Vec::new();
-    let captions = || nodes.iter().filter_map(|node| node.caption.as_ref());
-    for (text, area) in nodes.iter().skip(ring.nodes.into()).filter_map(|node| node.caption.as_ref()) {
-        if discs(ring).take(ring.nodes.into()).any(|(at, reach)| area.distance(at) < reach - 0.1) {
-            found.push(format!("{} touches a server", text.text));
-        }
-    }
-    for label in placed.quorums.texts.iter().filter(|text| text.emphasis != Emphasis::Strong) {
-        let frame = label.area().padded(3.0);
-        if captions().map(|(_, area)| area).chain(&placed.ties).any(|other| other.meets(&frame)) {
-            found.push(format!("{} touches a caption or a pointer", label.text));
-        }
-    }
-    found
+fn texts(session: &Session, size: (f64, f64)) -> Vec<String> {
+    let view = session.view();
+    layout(session, &view, &ring(&view, size), Lang::En).texts.into_iter().map(|(text, _)| text).collect()
 }
 
 impl Layout {
     fn defects(&self, servers: u8) -> Vec<String> {
-        let mut defects = self.cramped.clone();
+        let mut defects = Vec::new();
         for (index, (text, area)) in self.texts.iter().enumerate() {
             let covered = self.texts[..index].iter().filter(|(_, other)| other.meets(area));
             defects.extend(covered.map(|(other, _)| format!("{text} covers {other}")));
-        }
-        if self.covered > 0 {
-            defects.push("a message covers a label".to_owned());
         }
         if servers <= 3 && self.ladders.1 > 0 && self.ladders.0 == 0 {
             defects.push("no room for a ladder".to_owned());
@@ -156,11 +114,7 @@ fn labels_are_readable_and_apart_at_every_caption_of_the_course() {
             // A phone with and without a question, one side of a comparison, and a laptop.
             for size in [(390.0, 330.0), (390.0, 416.0), (441.0, 440.0), (814.0, 440.0)] {
                 for lang in [Lang::En, Lang::Zh] {
-                    let layout = layout(&session, &view, &ring(&view, size), lang);
-                    let mut found = layout.defects(view.node_count);
-                    // The first lesson shows only values.
-                    let missing = layout.missing.iter().filter(|_| id != "two-answers");
-                    found.extend(missing.map(|label| format!("no room for {label}")));
+                    let found = layout(&session, &view, &ring(&view, size), lang).defects(view.node_count);
                     defects.extend(found.iter().map(|what| format!("{id} at {}, {size:?}: {what}", view.moment)));
                 }
             }
@@ -182,7 +136,7 @@ fn labels_are_readable_and_apart_at_every_caption_of_the_gallery() {
                     let layout = layout(&session, &view, &ring(&view, size), lang);
                     let found = layout.defects(view.node_count);
                     defects.extend(found.iter().map(|what| format!("{} at {moment}, {size:?}: {what}", entry.name)));
-                    *labelled = (labelled.0 + layout.bundles.0, labelled.1 + layout.bundles.1);
+                    *labelled = (labelled.0 + layout.messages.0, labelled.1 + layout.messages.1);
                 }
             }
         }
@@ -190,7 +144,7 @@ fn labels_are_readable_and_apart_at_every_caption_of_the_gallery() {
     assert!(defects.is_empty(), "{defects:#?}");
     // Omitting labels would avoid overlaps too, so check the percentage that is shown.
     let shown = labelled.map(|(placed, all)| 100 * placed / all);
-    assert!(shown[0] >= 95 && shown.iter().all(|percent| *percent >= 60), "{shown:?}");
+    assert!(shown[0] >= 98 && shown.iter().all(|percent| *percent >= 85), "{shown:?}");
 }
 
 /// Returns the texts of each ladder after a manual run of three servers. A star marks the ends of the arrow.
@@ -200,7 +154,7 @@ fn ladders(head: &str, script: &str) -> Vec<String> {
     let view = session.view();
     let placed = Annotations::new(session.history(), &view, &[], Lang::En).place(&ring(&view, SIZES[0]), &[], Lang::En);
     let describe = placed.ladders.iter().map(|figure| {
-        let flows = figure.paths.iter().find(|(stroke, ..)| *stroke == Stroke::Flow).and_then(|path| path.2.as_ref());
+        let flows = figure.paths.iter().find(|(stroke, ..)| *stroke == Brush::FLOW).and_then(|path| path.2.as_ref());
         let star = |text: &StageText| if flows.is_some() && text.value.as_ref() == flows { "*" } else { "" };
         figure.texts[1..].iter().map(|text| format!("{}{}", star(text), text.text)).collect::<Vec<_>>().join(" ")
     });
@@ -258,87 +212,67 @@ fn a_new_leader_has_a_ladder_for_an_unfinished_slot() {
 #[test]
 fn the_first_lesson_shows_only_values() {
     let session = played(course::lessons().next().expect("a lesson").text);
-    let (history, colors) = (session.history(), session.history().value_colors());
-    let mut texts = Vec::new();
-    for position in 0..=history.event_count() {
+    let mut texts = std::collections::BTreeSet::new();
+    for position in 0..=session.history().event_count() {
         let view = values_only(&session.view_at(position));
-        let ring = ring(&view, SIZES[2]);
-        let mut nodes = place_nodes(&ring, &view, &colors, Lang::En);
-        nodes.iter_mut().for_each(|node| node.show_only_value());
-        let placed =
-            Annotations::new(history, &view, &nodes, Lang::En).within(StageScope::Values).place(&ring, &[], Lang::En);
-        assert_eq!(placed.taken, []);
-        texts.extend(nodes.iter().flat_map(|node| node.disk_lines(Lang::En)));
-        texts.extend(bundles(&ring, &view, StageScope::Values, &colors, Lang::En).into_iter().flat_map(|it| it.lines));
+        let layout = layout_within(&session, &view, &ring(&view, SIZES[2]), StageScope::Values, Lang::En);
+        texts.extend(layout.texts.into_iter().map(|(text, _)| text));
     }
-    let texts: std::collections::BTreeSet<&str> = texts.iter().map(|text| text.text.as_str()).collect();
-    assert_eq!(Vec::from_iter(texts), ["“blue”", "“green”"]);
+    texts.retain(|text| !text.starts_with('n'));
+    assert_eq!(Vec::from_iter(texts), ["blue", "green"]);
 }
 
 #[test]
-fn a_manual_run_lists_the_kinds_of_a_bundle_and_each_line_selects_its_own() {
+fn a_pile_of_messages_becomes_a_list_on_a_phone() {
     let session = played(
         "paxos 1\nnodes 3\nmanual\npropose n1 \"blue\"\ndeliver n1->n2 prepare 1.n1\ndeliver n2->n1 promise 1.n1\n\
         propose n3 \"green\"\ndeliver n3->n1 prepare 1.n3\n",
     );
-    let (view, colors) = (session.view(), session.history().value_colors());
-    let all = bundles(&ring(&view, (390.0, 340.0)), &view, StageScope::Everything, &colors, Lang::En);
-    let bundle = all.iter().find(|bundle| bundle.members.len() == 3).expect("a bundle from n1 to n3");
-    assert_eq!(bundle.lines.iter().map(|line| &line.text).collect::<Vec<_>>(), ["promise", "accept", "prepare"]);
-    for (line, member) in bundle.members.iter().rev().enumerate() {
-        assert_eq!(bundle.next_selected(line, &view.messages, None), view.messages[*member].id);
+    let view = session.view();
+    let layout = layout(&session, &view, &ring(&view, (390.0, 340.0)), Lang::En);
+    assert_eq!((layout.messages, layout.defects(5)), ((5, 5), Vec::new()));
+    for label in ["prepare", "accept blue", "promise blue"] {
+        assert!(layout.texts.iter().any(|(text, _)| text == label), "{label}: {:?}", layout.texts);
     }
 }
 
+/// A Raft cluster whose leader, n1, commits "x=1". Then n3 crashes, and n1 stores "y=2".
+const RAFT: &str = "paxos 1\nprotocol raft\nnodes 3\nclients 1\nlatency 5\nat 0 fire n1\nat 40 propose c1 \"x=1\"\n\
+    at 150 crash n3\nat 150 propose c1 \"y=2\"\n";
+
 #[test]
-fn a_resting_label_is_not_centred_on_another_message() {
-    let session = played("paxos 1\nnodes 3\nmanual\npropose n1 \"blue\"\n");
-    let (view, colors) = (session.view(), session.history().value_colors());
-    let ring = ring(&view, SIZES[0]);
-    let all = bundles(&ring, &view, StageScope::Everything, &colors, Lang::En);
-    for (x, y) in [(30.0, 0.0), (-30.0, 0.0), (0.0, 30.0), (0.0, -30.0), (45.0, 28.0), (-45.0, 28.0)] {
-        let places = [ring.middle(), Point::new(ring.middle().x + x, ring.middle().y + y)];
-        let spots = resting_spots(&ring, &all, &places.map(|at| Area::new(at, 13.0, 13.0)), &[], &[]);
-        for own in 0..2 {
-            let lines = all[own].texts(places[own], spots[own]);
-            let centre = lines[0].at.towards(lines[lines.len() - 1].at, 0.5);
-            assert!(centre.distance(places[own]) < centre.distance(places[1 - own]), "{x} {y}");
+fn heads_show_the_roles_and_trays_the_same_slots() {
+    let mut session = played(RAFT);
+    session.seek(Moment::after_tick(156));
+    let view = session.view();
+    let nodes = place_nodes(&ring(&view, SIZES[0]), &view, session.history(), StageScope::Everything, Lang::En);
+    let described = nodes.iter().filter_map(|node| match &node.body {
+        NodeBody::Server { head, tray } => {
+            Some((head.stance, tray.as_ref()?.cells.iter().map(|it| it.state).collect()))
         }
-    }
+        NodeBody::Client { .. } => None,
+    });
+    let [committed, stored, empty] = [CellState::Committed, CellState::Stored, CellState::Empty];
+    let expected = [
+        (Stance::Leader, vec![committed, committed, stored, empty]),
+        (Stance::Follower, vec![committed, committed, empty, empty]),
+        // A crash empties the head, so the server no longer knows what is committed.
+        (Stance::Crashed, vec![stored, stored, empty, empty]),
+    ];
+    assert_eq!(described.collect::<Vec<(Stance, Vec<CellState>)>>(), expected);
 }
 
 #[test]
-fn a_small_node_shows_a_value_only_with_the_ballot_of_its_vote() {
-    let session = played(&format!("paxos 1\nnodes 3\nmanual\n{TWO_VOTES}"));
-    let (view, colors) = (session.view(), session.history().value_colors());
-    for height in (150..400).step_by(10) {
-        let n2 = &place_nodes(&ring(&view, (390.0, f64::from(height))), &view, &colors, Lang::En)[1];
-        assert!(n2.disk_lines(Lang::En).iter().all(|line| line.text != "2.n1"), "n2 voted in 1.n3: {height}");
-    }
-}
-
-#[test]
-fn five_servers_keep_their_captions_in_a_low_lecture() {
-    let session = played(course::lessons().find(|lesson| lesson.id == "three-copies").expect("a lesson").text);
-    let (view, colors) = (session.view(), session.history().value_colors());
-    for height in (160..200).step_by(10) {
-        let nodes = place_nodes(&ring(&view, (467.0, f64::from(height))), &view, &colors, Lang::En);
-        assert!(nodes[..5].iter().all(|node| node.caption.is_some()), "{height}");
-    }
-}
-
-#[test]
-fn a_count_on_the_stage_keeps_its_words() {
-    for entry in gallery() {
-        let session = played(entry.text);
-        for (position, ..) in session.history().captions() {
-            let view = session.view_at(*position);
-            for node in place_nodes(&ring(&view, (390.0, 380.0)), &view, &session.history().value_colors(), Lang::En) {
-                for StageText { text, .. } in node.disk_lines(Lang::En).into_iter().chain(node.caption.map(|it| it.0)) {
-                    assert!(!text.contains('/') || text.contains(char::is_alphabetic), "{}: {text}", entry.name);
-                }
-            }
-        }
+fn a_client_waits_from_its_first_try_and_a_retry_says_so() {
+    let mut session = played(&RAFT.replace("at 150 crash n3", "at 150 crash n1"));
+    let history = session.history();
+    let tries: Vec<u64> = history.messages().filter(|it| it.name.from.is_client()).map(|it| it.sent.tick).collect();
+    assert_eq!(tries[..2], [40, 150]);
+    for (tick, is_retry) in [(152, false), (tries[2] + 1, true)] {
+        session.seek(Moment::after_tick(tick));
+        let texts = texts(&session, SIZES[0]);
+        assert!(texts.contains(&format!("waited {} ticks", tick - 150)), "{texts:?}");
+        assert_eq!(texts.contains(&"retry y=2".to_owned()), is_retry, "{texts:?}");
     }
 }
 
@@ -358,8 +292,7 @@ fn two_chosen_values_differ_in_colour_even_when_colours_repeat() {
 fn lesson_texts(id: &str, tick: u64) -> Vec<String> {
     let mut session = played(course::lessons().find(|lesson| lesson.id == id).expect("a lesson").text);
     session.seek(Moment::after_tick(tick));
-    let view = session.view();
-    layout(&session, &view, &ring(&view, (390.0, 330.0)), Lang::En).texts.into_iter().map(|(text, _)| text).collect()
+    texts(&session, (390.0, 330.0))
 }
 
 #[test]
@@ -367,12 +300,9 @@ fn a_phone_shows_the_point_of_a_lesson() {
     for (id, tick, part, is_shown) in [
         ("two-proposers", 92, "Reported to n", true),
         ("two-proposers", 95, "refusal", true),
-        ("two-proposers", 95, "+1", false),
-        ("sleeping-holder", 2630, "0…", false),
         ("read-after-write", 784, "PROPOSAL", true),
         ("watch", 730, "1 watch", true),
         ("watch", 900, "1 watch", false),
-        ("counter", 730, "…", false),
         ("sleeping-holder", 917, "thinks it holds", false),
         ("sleeping-holder", 2230, "thinks it holds /lock", true),
     ] {
@@ -405,51 +335,5 @@ fn a_slot_has_a_rival_choice_only_if_agreement_is_broken() {
         };
         assert_eq!(rival(text), None, "{id}");
         assert!(rival(&text.replacen("\nnodes ", &format!("\nvariant {mistake}\nnodes "), 1)).is_some(), "{id}");
-    }
-}
-
-#[test]
-fn a_resting_message_keeps_off_the_crossings_of_links() {
-    let mut session = played(course::lessons().find(|lesson| lesson.id == "tree").expect("a lesson").text);
-    // The request of c2 crosses the link between n1 and n3 on its way to n2.
-    for tick in 642..660 {
-        session.seek(Moment::after_tick(tick));
-        let view = session.view();
-        let lines = ExtraLines::new(&view, &message_ends(&view, &[]));
-        for size in [(390.0, 330.0), (814.0, 440.0), (947.0, 290.0)] {
-            let ring = ring(&view, size);
-            let (links, resting) =
-                (lines.obstacles(&ring, &[]), RestingMessages::new(&ring, &view, &Lanes::new(), &lines));
-            for (message, token) in view.messages.iter().zip(resting.tokens).filter(|(it, _)| it.name.from.is_client())
-            {
-                let gap = distance_to_other_links(token.middle, (message.name.from, message.name.to), &links);
-                assert!(gap > token.half_width, "{tick}, {size:?}: {gap}");
-            }
-        }
-    }
-}
-
-#[test]
-fn a_phone_leaves_out_repeated_labels_unless_the_run_is_manual() {
-    let count = |session: &Session, size| {
-        let view = session.view();
-        layout(session, &view, &ring(&view, size), Lang::En).texts.iter().filter(|(text, _)| text == "prepare").count()
-    };
-    let [mut timed, manual] =
-        ["latency 20", "manual"].map(|mode| played(&format!("paxos 1\nnodes 5\n{mode}\npropose n1 \"a\"\n")));
-    timed.seek(Moment::after_tick(2));
-    assert!((1..=2).contains(&count(&timed, SIZES[2])));
-    assert_eq!([count(&timed, SIZES[0]), count(&manual, SIZES[2])], [4, 4]);
-}
-
-#[test]
-fn a_server_below_a_client_keeps_its_caption_when_a_message_leaves_it() {
-    let session = played(course::lessons().find(|lesson| lesson.id == "three-copies").expect("a lesson").text);
-    for view in views_at_captions(&session) {
-        let ring = ring(&view, (390.0, 390.0));
-        let mut nodes = place_nodes(&ring, &view, &session.history().value_colors(), Lang::En);
-        let resting = RestingMessages::new(&ring, &view, &Lanes::new(), &ExtraLines::default());
-        uncover_captions(&ring, &mut nodes, &resting.tokens);
-        assert!(nodes[4].caption.is_some(), "{}", view.moment);
     }
 }

@@ -1,26 +1,23 @@
 //! The `animation` format, which exports a range of events as one looping SVG.
 
 use super::diagram::stretch;
-use super::figure::draw_text;
+use super::figure::draw_figure;
 use super::keyframes::{CssAnimation, OFF_SCREEN, SharedFragments};
 use super::log::LogTableLayout;
-use super::message;
 use super::moment::slide_layout;
-use super::node::node;
 use super::pen::Pen;
 use super::slide::{HEIGHT, Heading, WIDTH, finish_slide, view_at_end, without_hidden_messages};
-use super::stage::StagePicture;
+use super::stage::{StagePicture, draw_node};
 use crate::drawing::diagram::time::{LEFT, TimeScale};
 use crate::drawing::draw::{px, text_width, translate};
-use crate::drawing::stage::bundles::{LabelSpot, bundles, token_areas, token_scale, update_moving_spots};
-use crate::drawing::stage::figure::Emphasis;
-use crate::drawing::stage::geometry::{Point, Ring};
+use crate::drawing::stage::geometry::Point;
 use crate::drawing::stage::lanes::{Lanes, MessageQueues, updated_lanes};
-use crate::drawing::stage::node_text::place_nodes;
-use crate::drawing::stage::room::Area;
+use crate::drawing::stage::node::{PlacedNode, place_nodes};
+use crate::drawing::stage::resting::RestingMessages;
 use crate::drawing::stage::scope::StageScope;
+use crate::drawing::stage::token::tokens;
 use crate::export::{ExportError, ExportOptions, ExportScope, Format};
-use crate::session::{Session, View};
+use crate::session::{RunHistory, Session, View};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;
@@ -174,26 +171,22 @@ fn render_frames(
             }
         }
         part(pen, STAGE_LAYER, 0, &mut |pen| stage.background(pen, view));
-        let nodes = place_nodes(&stage.ring, view, &pen.colors, pen.lang);
+        let history = session.history();
+        let nodes = place_nodes(&stage.ring, view, history, StageScope::Everything, pen.lang);
         for (index, placed) in nodes.iter().enumerate() {
-            part(pen, STAGE_LAYER + 1, index, &mut |pen| node(pen, placed));
+            part(pen, STAGE_LAYER + 1, index, &mut |pen| draw_node(pen, placed, &[]));
         }
-        let mut taken = Vec::new();
-        part(pen, STAGE_LAYER + 3, 0, &mut |pen| taken = stage.annotations(pen, view, session.history(), &nodes, &[]));
-        part(pen, STAGE_LAYER + 2, 0, &mut |pen| stage.overlays(pen, view, session.history(), &lanes, &mut taken));
-        track_messages(pen, &mut tracks, frame, stage, &lanes);
-        track_labels(pen, &mut tracks, frame, &stage.ring, &lanes, &taken);
+        part(pen, STAGE_LAYER + 2, 0, &mut |pen| stage.overlays(pen, (view, history), &nodes, &lanes, &[]));
+        track_messages(pen, &mut tracks, (frame, history), stage, &lanes, &nodes);
     }
     (parts, tracks)
 }
 
-/// A message's SVG fragment and its positions over time.
+/// A message's positions over time, and its successive looks, each with its start and end in seconds.
+#[derive(Default)]
 struct MessageTrack {
-    drawn: Rc<str>,
     places: Vec<(f64, Point)>,
-    /// The successive labels, each with its start and end in seconds, and the spot of the latest.
-    labels: Vec<(Rc<str>, f64, f64)>,
-    spot: Option<LabelSpot>,
+    looks: Vec<(Rc<str>, f64, f64)>,
 }
 
 /// Writes animated elements and collects their styles and shared definitions.
@@ -225,70 +218,44 @@ impl AnimationWriter {
         let Some(class) = self.keyframes.moving(&track.places) else { return };
         let last = track.places.last().filter(|(second, _)| *second >= self.end).map_or(OFF_SCREEN, |(_, at)| *at);
         pen.svg.open("g", &[("class", &class), ("transform", &translate(last))]);
-        self.fragments.put(&mut pen.svg, &track.drawn);
-        // The message is off screen before and after its flight. Extending its labels over those times lets them share
+        // The message is off screen before and after its flight. Extending its looks over those times lets them share
         // keyframes, or do without.
         let extended = |(drawn, from, until): &(Rc<str>, f64, f64)| {
             let from = if track.places.iter().any(|(second, _)| second < from) { *from } else { 0.0 };
             let until = if track.places.iter().any(|(second, _)| second > until) { *until } else { self.end };
             (Rc::clone(drawn), from, until)
         };
-        let labels: Vec<_> = track.labels.iter().map(extended).collect();
-        self.put(pen, &labels);
+        self.put(pen, &track.looks.iter().map(extended).collect::<Vec<_>>());
         pen.svg.close("g");
     }
 }
 
-/// Records each message's positions during a frame. Messages wait during the caption's pause and then move.
+/// Records each message's positions and look during a frame. Messages wait during the caption's pause and then move.
 fn track_messages(
     pen: &mut Pen,
     tracks: &mut BTreeMap<u32, MessageTrack>,
-    frame: &AnimationFrame,
+    (frame, history): (&AnimationFrame, RunHistory<'_>),
     stage: &StagePicture,
     lanes: &Lanes,
+    nodes: &[PlacedNode],
 ) {
-    let messages = &frame.view.messages;
-    let queues = MessageQueues::of(messages, &stage.ring);
-    let progress = |tick: u64| queues.progress(messages, tick as f64, frame.view.manual);
-    let (now, then) = (progress(frame.view.moment.tick), progress(frame.next_tick));
-    for (index, message) in messages.iter().enumerate().filter(|(index, _)| then[*index] >= 0.0) {
+    let (view, ring) = (&frame.view, &stage.ring);
+    let mut tokens = tokens(ring, view, history, StageScope::Everything, pen.lang);
+    let resting = view.manual.then(|| RestingMessages::new(ring, view, lanes, &mut tokens, nodes)).unwrap_or_default();
+    let queues = MessageQueues::of(&view.messages, ring);
+    let progress = |tick: u64| queues.progress(&view.messages, tick as f64, view.manual);
+    let (now, then) = (progress(view.moment.tick), progress(frame.next_tick));
+    for (index, message) in view.messages.iter().enumerate().filter(|(index, _)| then[*index] >= 0.0) {
         let route = stage.route(message, lanes);
-        let (now, then) = (route.at(now[index].max(0.0)), route.at(then[index]));
-        let scale = token_scale(&stage.ring, messages.len());
-        let track = tracks.entry(message.id).or_insert_with(|| {
-            message::token(pen, message, scale, stage.direction(message));
-            MessageTrack { drawn: pen.svg.take().into(), places: Vec::new(), labels: Vec::new(), spot: None }
-        });
-        track.places.extend([(frame.from, now), (frame.moves, now), (frame.until, then)]);
-    }
-}
-
-/// Records the labels that the messages carry during a frame.
-fn track_labels(
-    pen: &mut Pen,
-    tracks: &mut BTreeMap<u32, MessageTrack>,
-    frame: &AnimationFrame,
-    ring: &Ring,
-    lanes: &Lanes,
-    taken: &[Area],
-) {
-    let view = &frame.view;
-    let mut bundles = bundles(ring, view, StageScope::Everything, &pen.colors, pen.lang);
-    // To keep the file small, keep a second line only if it names a value.
-    for bundle in &mut bundles {
-        bundle.lines.retain(|line| line.emphasis == Emphasis::Strong || line.value.is_some());
-    }
-    let ids: Vec<u32> = bundles.iter().map(|bundle| view.messages[bundle.members[0]].id).collect();
-    let mut spots: Vec<_> = ids.iter().map(|id| tracks.get(id)?.spot).collect();
-    // Prefer the spots that are free at the end of the frame, if they are also free at its start.
-    for tick in [frame.next_tick, view.moment.tick] {
-        update_moving_spots(ring, &bundles, &token_areas(ring, view, lanes, tick), taken, &mut spots);
-    }
-    for ((bundle, spot), id) in bundles.iter().zip(spots).zip(ids) {
-        let Some(track) = tracks.get_mut(&id) else { continue };
-        bundle.texts(Point::new(0.0, 0.0), spot).iter().for_each(|text| draw_text(pen, text, false));
-        show_during(&mut track.labels, pen.svg.take(), frame);
-        track.spot = spot;
+        let at = |part: f64| resting.areas.get(index).map_or(route.at(part.max(0.0)), |area| area.middle);
+        let track = tracks.entry(message.id).or_default();
+        track.places.extend([
+            (frame.from, at(now[index])),
+            (frame.moves, at(now[index])),
+            (frame.until, at(then[index])),
+        ]);
+        draw_figure(pen, &tokens[index].figure());
+        show_during(&mut track.looks, pen.svg.take(), frame);
     }
 }
 

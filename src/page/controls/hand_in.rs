@@ -26,16 +26,21 @@ impl HandInOutcome {
     }
 
     /// Renders the link for copying by hand.
-    pub fn field(&self, lang: Lang) -> Html {
+    pub fn field(&self, label: &'static str) -> Html {
         let (Self::Copied(link) | Self::NotCopied(link)) = self else { return Html::default() };
         let onfocus = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
-        html! { <input type="text" readonly=true aria-label={QuestionWords::of(lang).link} value={link.clone()} {onfocus} /> }
+        html! { <input type="text" readonly=true aria-label={label} value={link.clone()} {onfocus} /> }
     }
 }
 
 /// Copies the link to hand in.
 pub fn copy_link(playground: &RunController, report: Callback<HandInOutcome>) {
-    let Ok(fragment) = playground.read(Session::hand_in) else { return report.emit(HandInOutcome::TooLarge) };
+    copy_fragment(playground.read(Session::hand_in).ok(), report);
+}
+
+/// Copies the page's address with this fragment. `None` stands for a run that is too large for a link.
+pub fn copy_fragment(fragment: Option<String>, report: Callback<HandInOutcome>) {
+    let Some(fragment) = fragment else { return report.emit(HandInOutcome::TooLarge) };
     let link = format!("{}#{fragment}", platform::full_page_url());
     platform::copy(&link.clone(), move |copied| {
         report.emit(if copied { HandInOutcome::Copied(link) } else { HandInOutcome::NotCopied(link) });
@@ -59,7 +64,7 @@ pub fn HandIn(props: &HandInProps) -> Html {
         <div class="hand-in">
             <button type="button" class="button primary" {onclick}>{words.hand_in}</button>
             <span class="dim" role="status">{(*outcome).as_ref().map_or(words.hand_in_about, |it| it.text(props.lang))}</span>
-            {(*outcome).as_ref().map(|it| it.field(props.lang))}
+            {(*outcome).as_ref().map(|it| it.field(words.link))}
         </div>
     }
 }

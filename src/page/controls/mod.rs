@@ -4,6 +4,7 @@ pub mod announcer;
 pub mod dropped;
 pub mod gestures;
 pub mod hand_in;
+pub mod headline;
 pub mod host;
 pub mod lab;
 pub mod notice;

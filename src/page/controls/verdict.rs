@@ -6,6 +6,8 @@ use crate::i18n::fill::fill;
 use crate::i18n::shell::ShellLabels;
 use crate::i18n::verdict::VerdictWords;
 use crate::page::effects::RunController;
+use super::headline::{has_headline, headline};
+use crate::page::state::embed::Embed;
 use crate::page::state::{Dialog, DisplayedRun, PageState};
 use crate::page::widgets::icons::{Icon, icon};
 use yew::{Callback, Html, MouseEvent, classes, html};
@@ -31,10 +33,10 @@ pub fn of_both_runs(shown: &DisplayedRun, lang: Lang) -> (bool, String) {
     of_run(beside.map_or(shown, |beside| &beside.shown), lang)
 }
 
-/// Renders the alerts above the caption. The style sheet hides the violation alert when the header already shows the
-/// verdict.
+/// Renders the headline and the alerts above the caption. An exercise reports a violation in an alert, which the style
+/// sheet hides when the header already shows the verdict.
 #[inline(never)]
-pub fn alerts(playground: &RunController, page: &PageState) -> Html {
+pub fn alerts(playground: &RunController, page: &PageState, embed: Option<Embed>) -> Html {
     let (words, shown, tally) = (VerdictWords::of(page.lang), &page.shown, page.tally());
     let row = |class, text: String, dialog| {
         html! {
@@ -46,18 +48,15 @@ pub fn alerts(playground: &RunController, page: &PageState) -> Html {
         }
     };
     let (holds, verdict) = of_run(shown, page.lang);
-    let (class, failing) = match shown.status.is_changed() {
-        true => ("alert-changed", words.failing_changed),
-        false => ("alert-failed", words.failing),
-    };
     html! {
         <div class="alerts">
-            // With a comparison run, each stage shows its own verdict.
-            if !holds && shown.beside.is_none() {
+            if has_headline(playground, page) {
+                {headline(playground, page, embed)}
+            } else if !holds && shown.beside.is_none() {
                 {row("alert-broken", verdict, Dialog::Properties)}
             }
-            if tally.failed > 0 {
-                {row(class, fill(failing, &[("count", &tally.failed)]), Dialog::Expectations)}
+            if page.fails_as_written() {
+                {row("alert-failed", fill(words.failing, &[("count", &tally.failed)]), Dialog::Expectations)}
             }
             if !page.flaws.is_empty() {
                 {row("alert-failed", fill(words.flawed, &[("count", &page.flaws.len())]), Dialog::Flaws)}
@@ -66,9 +65,12 @@ pub fn alerts(playground: &RunController, page: &PageState) -> Html {
     }
 }
 
-/// Renders the button that opens the list of expectations.
+/// Renders the button that opens the list of expectations, unless the user has changed the run.
 #[inline(never)]
 pub fn tally_button(playground: &RunController, page: &PageState) -> Html {
+    if page.shown.status.is_changed() {
+        return Html::default();
+    }
     let tally = page.tally();
     let text = VerdictWords::of(page.lang).tally;
     html! {

@@ -31,6 +31,10 @@ impl RunController {
         self.0.state.borrow().page().playing
     }
 
+    pub fn pauses_at_captions(&self) -> bool {
+        self.0.state.borrow().pauses_at_captions()
+    }
+
     pub fn clock(&self) -> DisplayClock {
         self.0.clock.clone()
     }

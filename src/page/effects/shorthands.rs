@@ -88,10 +88,6 @@ impl RunController {
         self.dispatch(PlaybackAction::SeekPosition(position));
     }
 
-    pub fn scrub_to(&self, tick: u64) {
-        self.dispatch(PlaybackAction::ScrubTo(tick));
-    }
-
     pub fn set_speed(&self, speed: usize) {
         self.dispatch(PlaybackAction::Speed(speed));
     }

@@ -4,7 +4,7 @@ use super::stage::log::LogStrip;
 use crate::engine::node::{Slot, Variant};
 use crate::engine::sim::Command;
 use crate::i18n::Lang;
-use crate::i18n::actions::ActionLabels;
+use crate::i18n::actions::{ActionLabels, ToolWords};
 use crate::i18n::check::CheckerWords;
 use crate::i18n::protocol::Names;
 use crate::page::state::DisplayedRun;
@@ -15,6 +15,15 @@ use crate::session::value_colors::ValueColors;
 use crate::session::{CheckFrom, View};
 use yew::ContextProvider;
 use yew::{Callback, Html, Properties, html};
+
+/// What the dock below the stage shows.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum DockTab {
+    Folded,
+    Diagram,
+    /// The log, or whatever else the protocol shows below the stage.
+    Panel,
+}
 
 /// A heading in the bug lab and the mistakes below it.
 pub(crate) type MistakeGroup = (&'static str, &'static [Variant]);
@@ -64,6 +73,16 @@ pub(crate) trait PageHooks: Names {
     /// Renders a strip above the stage that shows what the clients use the protocol for.
     fn strip(_props: SubjectProps) -> Html {
         Html::default()
+    }
+
+    /// Returns the name of the panel's tab in the dock.
+    fn panel_name(lang: Lang) -> &'static str {
+        ToolWords::of(lang).log
+    }
+
+    /// Returns what the dock shows at first, for a run that has a log. The trays already show the end of that log.
+    fn first_dock_tab() -> DockTab {
+        DockTab::Folded
     }
 
     /// Renders the panel below the stage, for a run that has a log.

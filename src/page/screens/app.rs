@@ -4,6 +4,7 @@ use super::caption::caption;
 use super::comparison::{StagesProps, inspected_run, inspected_run_name, stages};
 use super::course;
 use super::dialogs::open_dialog;
+use super::dock::{Dock, use_dock};
 use super::exercise::{ExercisePanel, replaces_caption};
 use super::guide::{self, Candidates};
 use super::header::{HeaderProps, header};
@@ -29,6 +30,7 @@ use crate::page::effects::{RunController, look_ahead};
 use crate::page::panels::inspector::{InspectorProps, inspector};
 use crate::page::panels::protocol::{LogPanelProps, above_stage, below_stage};
 use crate::page::panels::spacetime::SpaceTime;
+use crate::page::panels::stage::tools::Tools;
 use crate::page::panels::stage::{Playing, Stage};
 use crate::page::state::embed::{Controls, Embed, can_continue};
 use crate::page::state::model::{CommandValidator, Selection};
@@ -68,8 +70,10 @@ pub fn App(props: &AppProps) -> Html {
     let explained = shown_in(Panel::Why).filter(|_| page.is_why_open || screen.narrated().is_none());
     let panel = use_panel(&playground, &page, &callbacks, read_only, explained);
     let diagram = use_diagram(&playground, &page, &callbacks, shown_in(Panel::Diagram));
+    let dock = Some(use_dock(page.shown.view.protocol));
+    let dock = dock.filter(|_| !embedded && !page.lecture && matches!(screen, Screen::Playground));
     html! {
-        <div class={classes!("app", embedded.then_some("embedded"), layout_class(controls), screen_class(screen))} data-digest={digest}>
+        <div class={classes!("app", embedded.then_some("embedded"), layout_class(controls), screen_class(screen), dock.as_ref().map(Dock::classes))} data-digest={digest}>
             if screen.has_stage() {
                 {skip_link(page.lang)}
             }
@@ -77,7 +81,7 @@ pub fn App(props: &AppProps) -> Html {
                 {top(&playground, &page)}
             }
             if screen.has_stage() {
-                {stage(&playground, &page, &rested, &callbacks, embed)}
+                {stage(&playground, &page, &rested, &callbacks, embed, dock.as_ref())}
                 <Announcer shown={rested.clone()} playing={page.playing} notice={page.notice.clone()} lang={page.lang} />
             }
             if controls == Controls::Full && matches!(screen, Screen::Playground) {
@@ -169,8 +173,10 @@ fn stage(
     rested: &Rc<DisplayedRun>,
     callbacks: &SharedCallbacks,
     embed: Option<Embed>,
+    dock: Option<&Dock>,
 ) -> Html {
     let shown = &page.shown;
+    let dock = dock.map(|dock| dock.render(page.lang));
     let read_only = embed.is_some_and(|embed| embed.read_only) || page.is_watch_only();
     html! {
         <main class="stage-area" aria-label={ShellLabels::of(page.lang).stage}>
@@ -189,8 +195,9 @@ fn stage(
                     refusal: (*callbacks.refusal).clone(),
                     read_only,
                 }, beside)}
+                {dock.clone()}
             } else {
-                {single_stage(playground, page, rested, callbacks, read_only)}
+                {single_stage(playground, page, rested, callbacks, embed, dock.clone())}
             }
             if let Some((tour, question)) = shown.tour.as_ref().and_then(|tour| Some((tour.clone(), tour.asking()?))) {
                 <Candidates playground={playground.clone()} {tour} {question} />
@@ -215,19 +222,25 @@ fn single_stage(
     page: &PageState,
     rested: &DisplayedRun,
     callbacks: &SharedCallbacks,
-    read_only: bool,
+    embed: Option<Embed>,
+    dock: Option<Html>,
 ) -> Html {
     let shown = &page.shown;
+    let read_only = embed.is_some_and(|embed| embed.read_only) || page.is_watch_only();
+    let has_tools = embed.is_none() && !read_only && !page.lecture && page.screen.narrated().is_none();
     html! {
         <>
             <div class="stage-box" id="stage" tabindex="-1">
                 if shown.view.log.is_some() { {above_stage(shown, page.lang)} }
                 <ContextProvider<Playing> context={Playing(page.playing)}>
-                    <Stage view={shown.view.clone()} history={shown.history.clone()} clock={playground.clock()} lang={page.lang}
-                        selection={page.selection.clone()} on_select={callbacks.on_select.clone()} on_command={callbacks.on_command.clone()}
-                        refusal={(*callbacks.refusal).clone()} {read_only} panel_asked={page.panel_asked} scope={page.stage_scope()} />
+                    <Tools is_shown={has_tools} is_manual={shown.view.manual} has_clients={shown.view.log.is_some()} lang={page.lang}>
+                        <Stage view={shown.view.clone()} history={shown.history.clone()} clock={playground.clock()} lang={page.lang}
+                            selection={page.selection.clone()} on_select={callbacks.on_select.clone()} on_command={callbacks.on_command.clone()}
+                            refusal={(*callbacks.refusal).clone()} {read_only} panel_asked={page.panel_asked} scope={page.stage_scope()} />
+                    </Tools>
                 </ContextProvider<Playing>>
             </div>
+            {dock}
             if shown.view.log.is_some() {
                 {below_stage(LogPanelProps {
                     view: shown.view.clone(),
@@ -255,7 +268,7 @@ fn stage_heading(playground: &RunController, page: &PageState, embed: Option<Emb
         <>
             {active_lab_chips(shown, page.lang, embed.is_none_or(Embed::has_lab).then_some(playground))}
             if shown.revision > 0 || shown.status.history_version > 0 {
-                {verdict::alerts(playground, page)}
+                {verdict::alerts(playground, page, embed)}
             }
             if !(is_exercise && replaces_caption(playground, shown)) {
                 {caption(playground, page, embed)}

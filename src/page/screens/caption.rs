@@ -1,15 +1,20 @@
-//! The scenario's caption above the stage, with a continue button and a warning if the run has changed. A run with
+//! The scenario's caption above the stage. It steps aside when the cluster moves on or the user interferes. A run with
 //! captions always reserves the space, so a caption never covers or shifts a node.
 
+use super::commentary::Commentary;
 use super::guide;
+use crate::page::controls::headline::has_headline;
 use crate::i18n::comparison::both_runs;
+use crate::i18n::fill::fill;
 use crate::i18n::guide::GuideWords;
-use crate::i18n::shell::{ShellLabels, bilingual, words};
+use crate::i18n::shell::{bilingual, words};
+use crate::i18n::timeline::TimelineWords;
 use crate::page::effects::RunController;
 use crate::page::state::embed::{Embed, can_continue};
 use crate::page::state::{Departure, DisplayedRun, PageState, PauseReason};
 use crate::page::widgets::glossary::with_glossary;
 use crate::page::widgets::icons::{Icon, icon};
+use crate::session::Session;
 use yew::{Html, classes, html};
 
 /// Renders the current caption, or the scenario's description before the first one.
@@ -18,25 +23,32 @@ pub fn caption(playground: &RunController, page: &PageState, embed: Option<Embed
         return html! { <guide::Narrator playground={playground.clone()} page={page.clone()} tour={tour.clone()} /> };
     }
     let DisplayedRun { view, facts, beside, .. } = &*page.shown;
-    let about = || bilingual(page.lang, &facts.about);
-    let caption = view.caption.as_ref();
-    let Some(text) = caption.map(|caption| words(page.lang, &caption.words)).or_else(about) else {
-        return if facts.captioned {
-            html! { <div class="caption"></div> }
-        } else {
-            Html::default()
+    if view.position > 0 && page.shown.caption().is_none() && has_headline(playground, page) {
+        return Html::default();
+    }
+    let waits = page.rest == Some(PauseReason::Caption) && can_continue(embed);
+    let passed = playground.read(Session::passed_caption_tick).filter(|_| !waits);
+    // Without a pause at each caption, the reader needs the time until the next one.
+    if facts.captioned && (page.shown.has_left_captions() || (passed.is_some() && playground.pauses_at_captions())) {
+        return html! {
+            <div class="caption"><Commentary playground={playground.clone()} shown={page.shown.clone()} lang={page.lang} /></div>
         };
+    }
+    let caption = page.shown.caption().map(|caption| words(page.lang, caption));
+    let Some(text) = caption.or_else(|| bilingual(page.lang, &facts.about)) else {
+        return html! { if facts.captioned { <div class="caption"></div> } };
     };
     // Skip the glossary for the opening caption, because the glossary code loads after the first screen.
     let content = if view.position > 0 || facts.run > 0 { with_glossary(page.lang, text) } else { text.into() };
-    let warning = caption.and_then(|caption| warning(page, caption.run_changed));
-    let waits = page.rest == Some(PauseReason::Caption) && can_continue(embed);
+    let warning = caption.and_then(|_| warning(page));
     html! {
         <div class={classes!("caption", warning.map(|_| "is-outdated"))}>
             // Keyed by its text, so that a new caption replays the entry animation.
-            <p key={text.to_owned()}>
+            <p key={text.to_owned()} class={passed.map(|_| "dim")}>
                 if let Some(warning) = warning {
                     <strong>{icon(Icon::Warning)}{warning}</strong>{" "}
+                } else if let Some(tick) = passed {
+                    <small>{fill(TimelineWords::of(page.lang).earlier, &[("tick", &tick)])}</small>
                 } else if beside.is_some() {
                     <small>{both_runs(page.lang)}</small>
                 }
@@ -47,17 +59,8 @@ pub fn caption(playground: &RunController, page: &PageState, embed: Option<Embed
     }
 }
 
-/// Returns the reason why the caption may not match the run. `commanded` is true if the user gave a command before the
-/// cursor.
-#[inline(never)]
-pub fn warning(page: &PageState, commanded: bool) -> Option<&'static str> {
-    let (words, view) = (GuideWords::of(page.lang), &page.shown.view);
-    let departure = page.shown.status.departure;
-    if commanded || departure == Some(Departure::Undone) {
-        Some(ShellLabels::of(page.lang).before_your_change)
-    } else if departure == Some(Departure::Lab) && guide::has_mistake(view) {
-        Some(words.without_mistake)
-    } else {
-        (departure.is_some() || page.fails_as_written()).then_some(words.other_run)
-    }
+/// Returns a warning for the author, if the scenario's text was edited or fails its own expectations.
+pub fn warning(page: &PageState) -> Option<&'static str> {
+    let is_edited = page.shown.status.departure == Some(Departure::Edited);
+    (is_edited || page.fails_as_written()).then_some(GuideWords::of(page.lang).other_run)
 }

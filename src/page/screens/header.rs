@@ -1,6 +1,7 @@
-//! The page header: the run's title, its verdict, and the buttons that act on the whole run.
+//! The page header: the protocol, the run's title, its verdict, and the buttons that act on the whole run.
 
 use super::course;
+use super::protocol_switch::protocol_switch;
 use super::settings::settings;
 use crate::i18n::Lang;
 use crate::i18n::course::WelcomeWords;
@@ -35,6 +36,7 @@ pub fn header(props: &HeaderProps) -> Html {
     html! {
         <header class="header">
             <h1 class="brand">{words.name}</h1>
+            {protocol_switch(&props.playground, props.shown.view.protocol, props.lang)}
             <button type="button" class="button scenario-button" aria-haspopup="dialog" onclick={opens(Dialog::Gallery)}
                 aria-label={fill(words.choose_scenario, &[("title", &title)])}>
                 <span class="ellipsis">{title}</span>{icon(Icon::Down)}
@@ -43,14 +45,14 @@ pub fn header(props: &HeaderProps) -> Html {
             {verdict_chip(words, props, opens(Dialog::Properties))}
             <span class="grow"></span>
             {undo_buttons(props)}
-            <button type="button" class="button course-button" onclick={|_| course::go(Place::Contents)}>{WelcomeWords::of(props.lang).course}</button>
-            <button type="button" class="button new-button" aria-haspopup="dialog" onclick={opens(Dialog::NewRun)}>
+            <button type="button" class="button quiet course-button" onclick={|_| course::go(Place::Contents)}>{WelcomeWords::of(props.lang).course}</button>
+            <button type="button" class="button quiet new-button" aria-haspopup="dialog" onclick={opens(Dialog::NewRun)}>
                 {words.new_run}
             </button>
-            <button type="button" class="button check-button" aria-haspopup="dialog" title={words.check_title}
+            <button type="button" class="button quiet check-button" aria-haspopup="dialog" title={words.check_title}
                 onclick={opens(Dialog::Check)}>{words.check}</button>
-            <button type="button" class="button lab-button" aria-haspopup="dialog" onclick={opens(Dialog::Lab)}>{words.lab}</button>
-            <button type="button" class="button text-button" aria-haspopup="dialog" title={words.text_title}
+            <button type="button" class="button quiet lab-button" aria-haspopup="dialog" onclick={opens(Dialog::Lab)}>{words.lab}</button>
+            <button type="button" class="button quiet text-button" aria-haspopup="dialog" title={words.text_title}
                 onclick={opens(Dialog::Text)}>{words.text}</button>
             <button type="button" class="button primary" aria-haspopup="dialog" onclick={opens(Dialog::Share)}>{words.share}</button>
             {settings(props)}
@@ -72,7 +74,7 @@ fn verdict_chip(words: &ShellLabels, props: &HeaderProps, onclick: Callback<yew:
     };
     let (class, sign) = if holds { ("ok", Icon::Check) } else { ("bad", Icon::Cross) };
     html! {
-        <button type="button" class={classes!("chip", "verdict-chip", class)} aria-haspopup="dialog" {onclick}
+        <button type="button" class={classes!("chip", "verdict-chip", class)} aria-haspopup="dialog" {onclick} title={text.clone()}
             aria-label={fill(words.details, &[("text", &text)])}>
             {icon(sign)}<span class="ellipsis">{text}</span>
         </button>

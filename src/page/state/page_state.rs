@@ -11,7 +11,7 @@ use crate::engine::sim::{Command, CommandError, Moment};
 use crate::i18n::Lang;
 use crate::scenario::link::LinkError;
 use crate::scenario::{Bilingual, ComparisonMode};
-use crate::session::{EventView, Flaw, RunDifference, Session, View};
+use crate::session::{EventView, Flaw, RunDifference, Session, View, Words};
 use std::rc::Rc;
 
 /// A snapshot of the run for rendering.
@@ -38,6 +38,16 @@ pub struct DisplayedRun {
 }
 
 impl DisplayedRun {
+    /// Whether the user has changed the run up to the cursor, so that the captions no longer apply.
+    pub fn has_left_captions(&self) -> bool {
+        self.status.has_other_rules() || self.view.caption.as_ref().is_some_and(|caption| caption.run_changed)
+    }
+
+    /// Returns the latest caption, unless it no longer applies.
+    pub fn caption(&self) -> Option<&Words> {
+        self.view.caption.as_ref().filter(|_| !self.has_left_captions()).map(|caption| &caption.words)
+    }
+
     /// Whether the comparison run shows the mistake behind a wrong answer.
     pub fn is_detour(&self) -> bool {
         self.tour.as_ref().is_some_and(|tour| tour.detour.is_some())
@@ -91,7 +101,12 @@ pub struct ScenarioStatus {
 impl ScenarioStatus {
     /// Whether the user has changed the run. If so, a failed expectation does not mean that the scenario is wrong.
     pub fn is_changed(&self) -> bool {
-        self.commanded || matches!(self.departure, Some(Departure::Undone | Departure::Lab))
+        self.commanded || self.has_other_rules()
+    }
+
+    /// Whether the user has changed the scenario itself, by a mistake from the bug lab or by undoing one of its commands.
+    pub fn has_other_rules(&self) -> bool {
+        matches!(self.departure, Some(Departure::Undone | Departure::Lab))
     }
 }
 

@@ -14,7 +14,6 @@ use crate::session::reports::MAX_REPORTED_VOTES;
 use crate::session::{CellView, ChosenView, EntryView, LeaseView, NodeView, RoleView, RunHistory, ServerView, View};
 
 impl Faces for MultiPaxos<KeyValue> {
-    #[inline(never)]
     fn server_caption(server: &ServerView, lang: Lang, _need: u8) -> RoleCaption {
         let words = LogWords::of(lang);
         let mut role = log_role(server, lang);
@@ -33,12 +32,10 @@ impl Faces for MultiPaxos<KeyValue> {
         role
     }
 
-    #[inline(never)]
     fn ladders(node: &NodeView, view: &View, history: RunHistory<'_>) -> Vec<Ladder> {
         node.server.as_ref().and_then(|server| inherited_slots(server, view, history)).unwrap_or_default()
     }
 
-    #[inline(never)]
     fn inherited_choice(view: &View) -> Option<&ChosenView> {
         let ballot = view.quorums.iter().map(|quorum| quorum.ballot).max()?;
         let leader = view.nodes.get(ballot.node.index())?.server.as_ref()?;

@@ -3,6 +3,7 @@
 use super::Raft;
 use super::words::RaftWords;
 use crate::drawing::stage::face::{NodeFace, RoleCaption};
+use crate::drawing::stage::head::{Head, Stance};
 use crate::drawing::stage::log::{aloud, log_role};
 use crate::drawing::stage::protocol::{ClientFaces, Faces, LogTableWords};
 use crate::engine::node::Ballot;
@@ -31,26 +32,32 @@ fn role(server: &ServerView, lang: Lang) -> RoleCaption {
     }
 }
 
-#[inline(never)]
 fn term_text(node: &NodeView, lang: Lang) -> Option<String> {
     Some(fill(RaftWords::of(lang).term, &[("term", &node.server.as_ref()?.term())]))
 }
 
+/// A follower shows its vote until it knows the leader.
+fn open_vote(node: &NodeView, lang: Lang) -> Option<String> {
+    node.server.as_ref().filter(|server| server.role == Some(RoleView::Follower) && server.leader.is_none())?;
+    let vote = node.disk_promised.filter(|vote| vote.node != node.id)?;
+    Some(fill(RaftWords::of(lang).voted, &[("candidate", &vote.node)]))
+}
+
 impl Faces for Raft {
-    /// A follower shows its vote until it knows the leader.
-    #[inline(never)]
     fn caption(node: &NodeView, lang: Lang, need: u8) -> Option<RoleCaption> {
-        let server = node.server.as_ref()?;
-        let mut caption = Self::server_caption(server, lang, need);
-        if let (Some(RoleView::Follower), None, Some(vote)) = (&server.role, server.leader, node.disk_promised)
-            && vote.node != node.id
-        {
-            caption.text = fill(RaftWords::of(lang).voted, &[("candidate", &vote.node)]);
-        }
-        Some(caption)
+        let caption = Self::server_caption(node.server.as_ref()?, lang, need);
+        Some(RoleCaption { text: open_vote(node, lang).unwrap_or(caption.text), ..caption })
     }
 
-    #[inline(never)]
+    fn head(node: &NodeView, lang: Lang, _need: u8) -> Head {
+        let head = node.server.as_ref().map_or(Head::new(Stance::Follower, ""), |server| Head::of_server(server, lang));
+        Head { badge: open_vote(node, lang).or(head.badge), ..head }
+    }
+
+    fn disk_note(node: &NodeView, lang: Lang) -> String {
+        term_text(node, lang).unwrap_or_default()
+    }
+
     fn server_caption(server: &ServerView, lang: Lang, _need: u8) -> RoleCaption {
         let (words, mut caption) = (LogWords::of(lang), role(server, lang));
         if server.lease == Some(LeaseView::Held) {
@@ -66,13 +73,11 @@ impl Faces for Raft {
         (face.promised, face.epochs) = (None, term_text(node, lang));
     }
 
-    #[inline(never)]
     fn spoken_promise(node: &NodeView, lang: Lang) -> Option<String> {
         let Some(vote) = node.disk_promised else { return term_text(node, lang) };
         Some(fill(RaftWords::of(lang).spoken_vote, &[("term", &vote.round), ("candidate", &vote.node)]))
     }
 
-    #[inline(never)]
     fn spoken_state(node: &NodeView, lang: Lang, need: u8) -> Vec<String> {
         let Some(server) = &node.server else { return Vec::new() };
         let words = LogWords::of(lang);
@@ -81,7 +86,6 @@ impl Faces for Raft {
         role.into_iter().chain([fill(log, &[("commit", &server.commit), ("end", &server.end)])]).collect()
     }
 
-    #[inline(never)]
     fn quorum_label(quorum: &QuorumView, lang: Lang) -> String {
         let (have, total) = (quorum.members.len(), quorum.voter_count);
         fill(RaftWords::of(lang).quorum, &[("have", &have), ("total", &total), ("term", &quorum.ballot.round)])

@@ -2,14 +2,14 @@
 
 use super::{Phase, Synod};
 use crate::drawing::stage::face::{NodeFace, RoleCaption};
+use crate::drawing::stage::head::{Head, Stance};
 use crate::drawing::stage::ladder::Ladder;
 use crate::drawing::stage::protocol::{ClientFaces, Faces};
-use crate::engine::node::Value;
 use crate::i18n::Lang;
 use crate::i18n::choice::ChoiceWords;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{shortened, vote_text};
-use crate::i18n::stage::StageWords;
+use crate::i18n::stage::{RoleWords, StageWords};
 use crate::session::{MemoryView, NodeView, QuorumView, RunHistory, View};
 
 impl Faces for Synod {
@@ -39,21 +39,27 @@ impl Faces for Synod {
         Some(RoleCaption { text, short, sign, owner: Some(ballot.node), class: "role-leads" })
     }
 
-    fn caption_value(node: &NodeView) -> Option<&Value> {
-        let memory = node.memory.as_ref()?;
-        match (&memory.learned, &memory.phase) {
-            (Some((vote, _)), _) | (None, Phase::Proposing { vote, .. }) => Some(&vote.value),
-            _ => None,
+    fn head(node: &NodeView, lang: Lang, need: u8) -> Head {
+        let (words, memory) = (RoleWords::of(lang), node.memory.as_ref());
+        if let Some((vote, _)) = memory.and_then(|memory| memory.learned.as_ref()) {
+            let head = Head::new(Stance::Knows, vote.value.as_str()).with_badge(Some(words.knows.to_owned()));
+            return Head { knows: Some(vote.value.clone()), ..head };
+        }
+        let caption = || Self::caption(node, lang, need).map(|caption| caption.text);
+        match memory.map(|memory| &memory.phase) {
+            Some(Phase::Preparing { promises, repeats, .. }) => {
+                Head::collecting(words.phase_1, promises.len() + usize::from(*repeats), need, lang)
+            }
+            Some(Phase::Proposing { .. }) => Head::new(Stance::Proposer, words.phase_2).with_badge(caption()),
+            _ => Head::new(Stance::Follower, words.acceptor).with_badge(caption()),
         }
     }
 
-    #[inline(never)]
     fn ladders(node: &NodeView, view: &View, _history: RunHistory<'_>) -> Vec<Ladder> {
         node.memory.as_ref().and_then(|memory| ladder(memory, view)).into_iter().collect()
     }
 
     /// The quorum has only the promises that arrived in time. More servers may have promised.
-    #[inline(never)]
     fn quorum_label(quorum: &QuorumView, lang: Lang) -> String {
         let (have, total) = (quorum.members.len(), quorum.voter_count);
         fill(ChoiceWords::of(lang).got_promises, &[("node", &quorum.ballot.node), ("have", &have), ("total", &total)])
@@ -85,7 +91,6 @@ fn voted_text(node: &NodeView, words: &StageWords, lang: Lang) -> String {
 }
 
 /// Appends the proposer's phase and the learned value.
-#[inline(never)]
 fn describe_proposer(memory: &MemoryView, words: &StageWords, need: u8, parts: &mut Vec<String>) {
     match &memory.phase {
         Phase::Idle => {}

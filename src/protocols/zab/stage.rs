@@ -3,11 +3,13 @@
 use super::words::{ZabWords, zxid_text};
 use super::{FollowerPhase, LeaderPhase, Service, Zab, Zxid};
 use crate::drawing::stage::face::{NodeFace, RoleCaption};
+use crate::drawing::stage::head::{Head, Stance};
 use crate::drawing::stage::log::{aloud, log_role};
 use crate::drawing::stage::protocol::{ClientFaces, Faces, LogTableWords};
 use crate::engine::node::{Ballot, NodeId};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
+use crate::i18n::stage::RoleWords;
 use crate::protocols::log::KeyValue;
 use crate::session::{EpochsView, LeadingView, LearningView, LookingView, NodeView, QuorumView, RoleView, ServerView};
 
@@ -15,12 +17,40 @@ use crate::session::{EpochsView, LeadingView, LearningView, LookingView, NodeVie
 pub use crate::drawing::stage::links::connections;
 
 impl<S: Service> Faces for Zab<S> {
-    #[inline(never)]
     fn server_caption(server: &ServerView, lang: Lang, need: u8) -> RoleCaption {
         server.role.as_ref().and_then(|role| server_role(role, lang, need)).unwrap_or_else(|| log_role(server, lang))
     }
 
-    #[inline(never)]
+    fn head(node: &NodeView, lang: Lang, need: u8) -> Head {
+        let words = RoleWords::of(lang);
+        match node.server.as_ref().and_then(|server| server.role.as_ref()) {
+            Some(RoleView::Looking(looking)) if looking.observes => {
+                Head::new(Stance::Observer, words.observer).with_badge(Some(looking_role(looking, lang, need).text))
+            }
+            Some(RoleView::Looking(looking)) => {
+                Head::new(Stance::Candidate, words.looking).with_badge(Some(looking_role(looking, lang, need).short))
+            }
+            Some(RoleView::Learning(learning)) => {
+                let (stance, word) = if learning.observes {
+                    (Stance::Observer, words.observer)
+                } else {
+                    (Stance::Follower, words.follower)
+                };
+                let is_behind = learning.progress != FollowerPhase::UpToDate;
+                Head::new(stance, word).with_badge(is_behind.then(|| learning_role(learning, lang).text))
+            }
+            Some(RoleView::Leading(leading)) if leading.stage != LeaderPhase::Broadcast => {
+                Head { stance: Stance::Proposer, ..Head::collecting(words.elected, leading.with_it.len(), need, lang) }
+            }
+            Some(RoleView::Leading(_)) => Head::new(Stance::Leader, words.leader),
+            _ => Head::new(Stance::Follower, ""),
+        }
+    }
+
+    fn disk_note(node: &NodeView, lang: Lang) -> String {
+        node.server.as_ref().and_then(|server| Some(epochs(&server.epochs?, lang))).unwrap_or_default()
+    }
+
     fn complete_face(face: &mut NodeFace, node: &NodeView, lang: Lang) {
         let Some(server) = &node.server else { return };
         face.promised = face.promised.or(server.leader);
@@ -31,7 +61,6 @@ impl<S: Service> Faces for Zab<S> {
         None
     }
 
-    #[inline(never)]
     fn spoken_state(node: &NodeView, lang: Lang, need: u8) -> Vec<String> {
         node.server.as_ref().and_then(|server| Some(spoken(server, &server.epochs?, lang, need))).unwrap_or_default()
     }
@@ -141,8 +170,7 @@ fn leading_role(leading: &LeadingView, lang: Lang, need: u8) -> RoleCaption {
     RoleCaption::collecting(counted(text), owner)
 }
 
-/// Formats the epochs on a server's disk. Never inlined, so that the code can load after the first screen.
-#[inline(never)]
+/// Formats the epochs on a server's disk.
 pub fn epochs(epochs: &EpochsView, lang: Lang) -> String {
     let words = ZabWords::of(lang);
     let text = if epochs.accepted == epochs.current { words.epoch } else { words.epoch_accepted };
@@ -150,7 +178,6 @@ pub fn epochs(epochs: &EpochsView, lang: Lang) -> String {
 }
 
 /// Returns the label for an epoch's quorum.
-#[inline(never)]
 pub fn quorum_label(quorum: &QuorumView, lang: Lang) -> String {
     let args: [(&str, &dyn std::fmt::Display); 3] =
         [("have", &quorum.members.len()), ("total", &quorum.voter_count), ("epoch", &quorum.ballot.round)];

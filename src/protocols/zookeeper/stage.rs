@@ -15,7 +15,6 @@ impl ClientFaces for ZooKeeper {
         program_role(client.program.as_ref()?, client.server, lang)
     }
 
-    #[inline(never)]
     fn mistaken_caption(client: &NodeView, view: &View, lang: Lang) -> Option<RoleCaption> {
         let path = &client.client.as_ref()?.program.as_ref()?.runs.as_ref().filter(|runs| runs.holds)?.path;
         let replicas = view.nodes.iter().filter_map(|node| node.server.as_ref()?.tree.as_ref());
@@ -43,7 +42,6 @@ impl ClientFaces for ZooKeeper {
 }
 
 /// Returns a caption with a ZooKeeper client's recipe state or, if the client is idle, its connection state.
-#[inline(never)]
 fn program_role(program: &ZooKeeperClientView, server: Option<NodeId>, lang: Lang) -> Option<RoleCaption> {
     let (connection, is_idle) = (program.connection, program.waiting.is_empty());
     let words = ClientCaptionWords::of(lang);

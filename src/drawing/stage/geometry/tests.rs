@@ -3,6 +3,29 @@ use super::*;
 const WIDE: (f64, f64) = (932.0, 516.0);
 const NARROW: (f64, f64) = (360.0, 420.0);
 
+fn spacing(places: &[Point]) -> f64 {
+    let apart =
+        |(index, one): (usize, &Point)| places[..index].iter().map(|it| it.distance(*one)).fold(f64::MAX, f64::min);
+    places.iter().enumerate().map(apart).fold(f64::MAX, f64::min)
+}
+
+/// The stages are those of a window of 1280 by 800, with the dock folded and open.
+#[test]
+fn the_servers_span_a_quarter_of_the_window_or_a_fifth_beside_the_dock() {
+    for (height, share) in [(570.0, 0.25), (400.0, 0.2)] {
+        for (nodes, clients) in [(3, 0), (5, 0), (3, 1), (5, 2), (3, 3), (5, 3)] {
+            let ring = Ring::of_cluster(880.0, height, nodes, clients);
+            let span = |edge: fn(&Area, f64) -> f64| {
+                let edges = || ring.bodies().flat_map(|body| [edge(&body, -1.0), edge(&body, 1.0)]);
+                edges().fold(f64::MIN, f64::max) - edges().fold(f64::MAX, f64::min)
+            };
+            let area =
+                span(|it, way| it.middle.x + way * it.half_width) * span(|it, way| it.middle.y + way * it.half_height);
+            assert!(area >= share * 1280.0 * 800.0, "{nodes} and {clients} at {height}: {area}");
+        }
+    }
+}
+
 #[test]
 fn nodes_are_inside_the_stage_and_do_not_overlap() {
     for (width, height) in [WIDE, NARROW, (1900.0, 1000.0)] {
@@ -54,7 +77,8 @@ fn a_client_that_is_cut_off_has_a_stub_for_each_link() {
 fn clients_stay_on_their_side_when_a_caption_resizes_a_lesson() {
     for width in [390.0, 441.0] {
         assert!((300..=560).all(|height| has_clients_beside(width, f64::from(height))), "{width}");
-        assert!((300..=560).all(|height| has_clients_in_corners(width, f64::from(height), 3, 2)), "{width}");
+        let is_in_corner = |height| Ring::with_clients_in_corners(width, f64::from(height), 3, 2).is_some();
+        assert!((300..=560).all(is_in_corner), "{width}");
     }
 }
 
@@ -67,7 +91,7 @@ fn crowded_clients_have_no_captions() {
 
 #[test]
 fn small_clusters_are_drawn_in_full() {
-    for count in 1..=9 {
+    for count in 1..=7 {
         assert_eq!(Ring::new(WIDE.0, WIDE.1, count).detail, Detail::Full, "{count} wide");
     }
     for count in 1..=5 {
@@ -81,7 +105,6 @@ fn four_nodes_are_drawn_in_full_on_a_low_stage_too() {
     for clients in [1, 5] {
         let ring = Ring::with_clients(947.0, 272.0, 4, clients);
         assert_eq!(ring.detail, Detail::Full);
-        assert!((0..4).all(|place| ring.caption_way(place).y == [-1.0, -1.0, 1.0, 1.0][place]));
     }
 }
 
@@ -90,21 +113,6 @@ fn the_first_node_is_on_top_and_the_ring_is_symmetric() {
     let ring = Ring::new(WIDE.0, WIDE.1, 5);
     assert!(ring.places.iter().all(|place| place.y >= ring.places[0].y));
     assert!((ring.places[1].x + ring.places[4].x - WIDE.0).abs() < 2.0);
-}
-
-#[test]
-fn captions_point_outwards() {
-    let few = Ring::new(WIDE.0, WIDE.1, 5);
-    assert!((0..5).all(|index| few.caption_way(index).x == 0.0 && few.caption_room > 3.0 * few.radius));
-    for (width, height) in [WIDE, NARROW] {
-        let many = Ring::new(width, height, 25);
-        let middle = many.middle();
-        for (index, place) in many.places.iter().enumerate() {
-            let way = many.caption_way(index);
-            assert!((way.x * (place.x - middle.x) + way.y * (place.y - middle.y)) > 0.0);
-            assert!((way.distance(Point::new(0.0, 0.0)) - 1.0).abs() < 1e-9);
-        }
-    }
 }
 
 #[test]
@@ -121,7 +129,7 @@ fn lanes_of_the_two_directions_lie_on_opposite_sides() {
     let node = |number| NodeId::new(number).expect("a node");
     let (there, back) = (ring.lane(node(2), node(3), 0), ring.lane(node(3), node(2), 0));
     assert!((there.at(0.5).distance(back.at(0.5)) - 2.0 * LANE_OFFSET).abs() < 0.01);
-    assert!(there.at(0.5).distance(ring.lane(node(2), node(3), 1).at(0.5)) >= LANE_WIDTH - 0.01);
+    assert!(there.at(0.5).distance(ring.lane(node(2), node(3), 1).at(0.5)) >= ring.size().message_height());
 }
 
 #[test]
@@ -148,7 +156,7 @@ fn between_clients_and_servers_messages_keep_clear_of_other_servers() {
 }
 
 #[test]
-fn messages_stay_beside_their_link_and_the_link_misses_the_captions() {
+fn messages_stay_beside_their_link() {
     for (width, height) in [WIDE, (390.0, 330.0), (390.0, 440.0), (441.0, 440.0), (844.0, 440.0)] {
         for clients in 1..=4 {
             let ring = Ring::with_clients(width, height, 3, clients.into());
@@ -161,11 +169,6 @@ fn messages_stay_beside_their_link_and_the_link_misses_the_captions() {
                 for way in [ring.lane(client, node, 0), ring.lane(node, client, 0)] {
                     let widest = (0..=20).map(|step| gap(way.at(f64::from(step) / 20.0))).fold(0.0, f64::max);
                     assert!(widest < LANE_OFFSET + 1.0, "{context}: {widest}");
-                }
-                for other in (0..3).filter(|other| ring.place(*other) != ring.at(node)) {
-                    let at = ring.place(other);
-                    let caption = Point::new(at.x, at.y + ring.caption_way(other).y * (ring.radius + 26.0));
-                    assert!(gap(caption) > 12.0, "{context}");
                 }
             }
         }
@@ -201,29 +204,9 @@ fn panels_stay_inside_the_stage_and_avoid_their_anchor() {
 }
 
 #[test]
-fn a_tall_stage_has_room_between_and_below_its_bottom_nodes() {
-    let ring = Ring::new(441.0, 718.0, 3);
-    assert!(ring.place(1).distance(ring.place(2)) - 2.0 * ring.radius > 200.0);
-    assert!(ring.height - ring.place(1).y - ring.radius > 120.0);
-}
-
-#[test]
 fn five_servers_use_the_whole_width_of_a_phone() {
-    for (height, clients) in [(325.0, 1), (325.0, 2), (545.0, 0)] {
+    for (height, clients) in [(420.0, 1), (420.0, 2), (545.0, 0)] {
         let ring = Ring::of_cluster(390.0, height, 5, clients);
         assert!(ring.place(2).distance(ring.place(3)) - 2.0 * ring.radius > 85.0, "{height}");
-    }
-}
-
-#[test]
-fn a_client_in_a_corner_keeps_clear_of_the_servers() {
-    for (width, nodes, height) in [360.0, 390.0].into_iter().flat_map(|width| {
-        [3, 5].into_iter().flat_map(move |nodes| (240..420).map(move |height| (width, nodes, f64::from(height))))
-    }) {
-        let ring = Ring::of_cluster(width, height, nodes, 2);
-        let (servers, clients) = ring.places.split_at(nodes.into());
-        let distances = clients.iter().flat_map(|client| servers.iter().map(|server| server.distance(*client)));
-        let gap = distances.fold(width, f64::min) - ring.radius - ring.client_radius;
-        assert!(!has_clients_in_corners(width, height, nodes, 2) || gap > 16.0, "{width}x{height}, {nodes}: {gap}");
     }
 }

@@ -14,8 +14,6 @@ pub(super) fn arm_radius(ring: &Ring) -> f64 {
 }
 
 /// Returns path data for a side's arms, and for the curves that round off the corners between them.
-#[cfg_attr(not(any(feature = "page", feature = "export")), allow(dead_code, reason = "nothing draws a stage"))]
-#[inline(never)]
 pub(super) fn outline(ring: &Ring, of: &Hull) -> String {
     let (arms, pen) = (arms(ring, of), arm_radius(ring));
     let mut straight: Vec<Segment> = edges(ring, of).into_iter().map(|edge| edge.shifted(pen)).collect();
@@ -69,7 +67,6 @@ pub(super) fn arms(ring: &Ring, of: &Hull) -> Vec<Vec<Point>> {
 /// Returns the centres that each client's arm joins. It ends at the nearest server of its side that it can reach
 /// without touching another side, or else at a client that has an arm. Neighbours that reach the same server share a
 /// triangle, because two arms would look like fingers.
-#[inline(never)]
 fn joints(ring: &Ring, of: &Hull) -> Vec<Vec<Point>> {
     const SAMPLES: u8 = 16;
     let own: Vec<Point> = of.members.iter().chain(&of.clients).map(|id| ring.at(*id)).collect();

@@ -2,10 +2,12 @@
 
 mod branches;
 mod faults;
+mod marks;
 mod moment;
 mod readout;
 mod scrubber;
 mod slider;
+mod track;
 
 pub use readout::Readout;
 
@@ -72,7 +74,7 @@ fn buttons(props: &TransportProps, words: &ShellLabels) -> Html {
         let playground = props.playground.clone();
         let onclick = Callback::from(move |_| call(&playground));
         html! {
-            <button key={name} type="button" class="button icon-button" title={name} aria-label={name} {disabled} {onclick}>
+            <button key={name} type="button" class="button icon-button quiet" title={name} aria-label={name} {disabled} {onclick}>
                 {icon(sign)}
             </button>
         }
@@ -86,8 +88,8 @@ fn buttons(props: &TransportProps, words: &ShellLabels) -> Html {
         <>
             {button(Icon::Start, words.to_start, at_start, RunController::to_start)}
             {button(Icon::Back, words.step_back, at_start, RunController::step_back)}
-            <button type="button" class="button primary play-button" aria-label={name} onclick={toggle}>
-                {icon(sign)}<span>{name}</span>
+            <button type="button" class="button primary play-button" title={name} aria-label={name} onclick={toggle}>
+                {icon(sign)}
             </button>
             {button(Icon::Step, words.step, false, RunController::step)}
             {button(Icon::End, words.to_end, at_end, RunController::to_end)}

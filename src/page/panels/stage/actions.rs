@@ -111,7 +111,7 @@ fn rejoin(id: NodeId, view: &View) -> Vec<Command> {
     others.filter(cut).flat_map(|other| heal_between(id, other, view)).collect()
 }
 
-fn heal_between(from: NodeId, to: NodeId, view: &View) -> Vec<Command> {
+pub(super) fn heal_between(from: NodeId, to: NodeId, view: &View) -> Vec<Command> {
     match (view.cuts.contains(&(from, to)), view.cuts.contains(&(to, from))) {
         (true, true) => vec![Command::Heal(NetworkLink { from, to, both_ways: true })],
         (true, false) => vec![Command::Heal(NetworkLink { from, to, both_ways: false })],

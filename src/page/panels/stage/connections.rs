@@ -1,23 +1,15 @@
 //! Renders open connections and election votes.
 
-use crate::drawing::stage::geometry::{Ring, Segment};
-use crate::drawing::stage::links::{self, ExtraLines, arrow};
-use crate::drawing::stage::protocol::supported_candidate;
+use super::figure::render_decoration;
+use crate::drawing::stage::geometry::Ring;
+use crate::drawing::stage::links::{ExtraLines, votes_figure};
 use crate::page::state::model::Shared;
-use crate::session::{NodeView, View};
+use crate::session::View;
 use yew::prelude::*;
 
 /// Renders an arrow from each electing server to its candidate.
-#[inline(never)]
 pub fn votes(ring: &Ring, view: &View) -> Html {
-    let vote = |node: &NodeView| Some((node.id, supported_candidate(view.protocol, node)?));
-    html! {
-        <g class="votes" aria-hidden="true">
-            for (from, to) in view.nodes.iter().filter_map(vote) {
-                <path key={from.number()} class="vote-line" d={arrow(ring, Segment { start: ring.at(from), end: ring.at(to) })} />
-            }
-        </g>
-    }
+    render_decoration(&votes_figure(ring, view), "votes")
 }
 
 #[derive(Properties, PartialEq)]
@@ -30,16 +22,9 @@ struct ConnectionsProps {
 /// this is a separate component.
 #[component]
 fn Connections(ConnectionsProps { ring, lines }: &ConnectionsProps) -> Html {
-    html! {
-        <g aria-hidden="true">
-            for (class, pairs) in [("connection", &lines.open), ("link-cut", &lines.cut), ("link-used", &lines.used)] {
-                <path {class} d={links::connections(ring, pairs)} />
-            }
-        </g>
-    }
+    render_decoration(&lines.figure(ring), "connections")
 }
 
-#[inline(never)]
 pub(super) fn extra_lines(ring: &Shared<Ring>, lines: ExtraLines) -> Html {
     html! { <Connections ring={ring.clone()} {lines} /> }
 }

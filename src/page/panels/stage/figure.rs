@@ -1,8 +1,10 @@
-//! Renders the texts and lines that `drawing` has placed.
+//! Translates the figures of `drawing` into SVG elements. The style sheet gives each paint its colour.
 
 use crate::drawing::draw::px;
 use crate::drawing::hues::{DrawnValue, hue_class};
-use crate::drawing::stage::figure::{Emphasis, Figure, StageText, Stroke, around_value};
+use crate::drawing::palette::OWNER_CLASSES;
+use crate::drawing::stage::brush::{Brush, Paint};
+use crate::drawing::stage::figure::{Emphasis, Figure, StageText};
 use yew::prelude::*;
 
 /// Returns the classes that give an element the value's colour.
@@ -15,48 +17,72 @@ pub(super) fn data_value(value: Option<&DrawnValue>) -> Option<String> {
     value.map(|value| value.name.as_str().to_owned())
 }
 
-#[inline(never)]
-pub(super) fn render_text(text: &StageText, class: Option<&'static str>) -> Html {
-    let (at, value) = (text.baseline(), text.value.as_ref());
-    let emphasis = match text.emphasis {
-        Emphasis::Dim => Some("is-dim"),
-        Emphasis::Plain => None,
-        Emphasis::Strong => Some("is-strong"),
+/// Returns the classes that use a paint as a fill and as a line.
+fn paint_classes(paint: Paint) -> [Option<&'static str>; 2] {
+    let (fill, line) = match paint {
+        Paint::None => return [None, None],
+        Paint::Ink => ("fill-ink", "line-ink"),
+        Paint::Dim => ("fill-dim", "line-dim"),
+        Paint::Edge => ("fill-edge", "line-edge"),
+        Paint::Ground => ("fill-ground", "line-ground"),
+        Paint::Memory => ("fill-memory", "line-memory"),
+        Paint::Disk => ("fill-disk", "line-disk"),
+        Paint::DiskEdge => ("fill-disk-edge", "line-disk-edge"),
+        Paint::OnFill => ("fill-on-fill", "line-on-fill"),
+        Paint::Bad => ("fill-bad", "line-bad"),
+        Paint::Value => ("fill-value", "line-value"),
+        Paint::Owner(_) => ("fill-owner", "line-owner"),
     };
-    let class = classes!(class, emphasis, text.is_left_aligned.then_some("is-left"), value_class(value));
-    let [before, quoted, after] = around_value(&text.text);
+    [Some(fill), Some(line)]
+}
+
+/// Renders a path. With `is_measured`, dashes count in hundredths of the path.
+pub(super) fn render_path(brush: &Brush, data: &str, value: Option<&DrawnValue>, is_measured: bool) -> Html {
+    let given = |text: &'static str| (!text.is_empty()).then_some(text);
+    let owner = if let Paint::Owner(index) = brush.line { Some(OWNER_CLASSES[index]) } else { None };
+    let (fill, line) = (paint_classes(brush.fill)[0], paint_classes(brush.line)[1]);
+    html! {
+        <path
+            class={classes!(given(brush.name), fill, line, owner, value_class(value))} d={data.to_owned()}
+            stroke-width={line.map(|_| px(brush.width))} stroke-dasharray={given(brush.dash)} opacity={given(brush.opacity)}
+            pathLength={is_measured.then_some("100")}
+        />
+    }
+}
+
+fn render_text(text: &StageText) -> Html {
+    let (at, value, (plain, bold)) = (text.baseline(), text.value.as_ref(), text.paints());
+    let class = classes!(
+        paint_classes(plain)[0],
+        (text.emphasis == Emphasis::Strong).then_some("is-strong"),
+        text.is_left_aligned.then_some("is-left"),
+        text.has_halo.then_some("has-halo"),
+        value_class(value),
+    );
+    let [before, named, after] = text.parts().map(str::to_owned);
     html! {
         <text {class} x={px(at.x)} y={px(at.y)} font-size={px(text.size)} data-value={data_value(value)}>
-            if value.is_some() {
-                { before }<tspan>{ quoted }</tspan>{ after }
-            } else {
-                { &text.text }
+            { before }
+            if !named.is_empty() {
+                <tspan class={paint_classes(bold)[0]}>{ named }</tspan>{ after }
             }
         </text>
     }
 }
 
+pub(super) fn render_shapes(figure: &Figure) -> Html {
+    let paths = figure.paths.iter().map(|(brush, data, value)| render_path(brush, data, value.as_ref(), false));
+    paths.chain(figure.texts.iter().map(render_text)).collect()
+}
+
+/// Renders a figure that screen readers skip.
+pub(super) fn render_decoration(figure: &Figure, class: &'static str) -> Html {
+    html! { <g {class} aria-hidden="true">{ render_shapes(figure) }</g> }
+}
+
 /// Renders a figure as an image whose accessible name is its texts.
-#[inline(never)]
 pub(super) fn render_figure(figure: &Figure, class: &'static str) -> Html {
     let spoken = figure.texts.iter().map(|text| text.text.as_str()).collect::<Vec<_>>().join(", ");
     let spoken = Some(spoken).filter(|spoken| !spoken.is_empty());
-    html! {
-        <g {class} role={spoken.is_some().then_some("img")} aria-label={spoken.clone()}>
-            for (stroke, data, value) in &figure.paths {
-                <path class={classes!(stroke_class(*stroke), value_class(value.as_ref()))} d={data.clone()} data-value={data_value(value.as_ref())} />
-            }
-            { for figure.texts.iter().map(|text| render_text(text, None)) }
-        </g>
-    }
-}
-
-fn stroke_class(stroke: Stroke) -> &'static str {
-    match stroke {
-        Stroke::Card => "ladder-card",
-        Stroke::Rail => "ladder-rail",
-        Stroke::Tint => "ladder-tint",
-        Stroke::Flow => "ladder-flow",
-        Stroke::Shared => "shared-ring",
-    }
+    html! { <g {class} role={spoken.is_some().then_some("img")} aria-label={spoken.clone()}>{ render_shapes(figure) }</g> }
 }

@@ -1,8 +1,9 @@
 //! Renders network links, solid if intact and broken if cut, and their click targets.
 
+use super::figure::render_shapes;
 use crate::drawing::draw::{path, px};
-use crate::drawing::stage::geometry::{Ring, Segment};
-use crate::drawing::stage::links::{self, LinkLines, MAX_NODES_WITH_LINKS, pairs};
+use crate::drawing::stage::geometry::Ring;
+use crate::drawing::stage::links::{self, MAX_NODES_WITH_LINKS, pairs};
 use crate::engine::node::NodeId;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
@@ -36,17 +37,12 @@ pub fn Links(LinksProps { ring, cuts, open, selection, .. }: &LinksProps) -> Htm
             || picked(from, to)
             || matches!(selection, Some(Selection::Node(node)) if *node == from || *node == to)
     };
-    let LinkLines { whole, cut, bars } = links::lines_avoiding(ring, cuts, open, wanted);
-    let chosen = match selection {
-        Some(Selection::Link(from, to)) => path(&[ring.at(*from), ring.at(*to)], false),
-        _ => String::new(),
-    };
-    let drawn = [("link", whole), ("link-cut", cut), ("link-bar", bars), ("link-picked", chosen)];
-    let class = classes!("links", (count > MAX_NODES_FOR_LINK_SELECTION).then_some("is-many"));
+    let figure = links::lines_avoiding(ring, cuts, open, wanted).into_figure(ring);
     html! {
-        <g {class} aria-hidden="true">
-            for (class, data) in drawn.into_iter().filter(|(_, data)| !data.is_empty()) {
-                <path key={class} {class} d={data} />
+        <g class="links" aria-hidden="true">
+            { render_shapes(&figure) }
+            if let Some(Selection::Link(from, to)) = selection {
+                <path class="link-picked" d={path(&[ring.at(*from), ring.at(*to)], false)} />
             }
         </g>
     }
@@ -61,7 +57,7 @@ pub fn LinkHandles(LinksProps { ring, cuts, selection, lang, .. }: &LinksProps) 
         return Html::default();
     }
     let words = StageWords::of(lang);
-    let ways = pairs(ring.nodes).into_iter().map(|(from, to)| (from, to, handle(ring, from, to))).enumerate();
+    let ways = pairs(ring.nodes).into_iter().map(|(from, to)| (from, to, ring.link_route(from, to).line)).enumerate();
     html! {
         <g role="group" aria-label={words.links} class="link-handles">
             for (index, (from, to, way)) in ways {
@@ -74,12 +70,6 @@ pub fn LinkHandles(LinksProps { ring, cuts, selection, lang, .. }: &LinksProps) 
             }
         </g>
     }
-}
-
-fn handle(ring: &Ring, from: NodeId, to: NodeId) -> Segment {
-    let (start, end) = (ring.at(from), ring.at(to));
-    let margin = (ring.radius + 16.0) / start.distance(end).max(1.0);
-    Segment { start: start.towards(end, margin.min(0.4)), end: start.towards(end, 1.0 - margin.min(0.4)) }
 }
 
 fn accessible_name(words: &StageWords, cuts: &[(NodeId, NodeId)], from: NodeId, to: NodeId) -> String {

@@ -1,11 +1,9 @@
-//! Renders a message in flight. Its shape and label show its kind, and its colour shows the value that it carries.
+//! Renders a message in flight, and describes it for screen readers.
 
-use super::figure::{data_value, render_text, value_class};
+use super::figure::{data_value, render_shapes};
 use crate::drawing::draw::px;
-use crate::drawing::hues::DrawnValue;
-use crate::drawing::stage::figure::StageText;
 use crate::drawing::stage::geometry::Point;
-use crate::drawing::stage::shapes::{arrowhead, kind_class, outline, overlay};
+use crate::drawing::stage::token::Token;
 use crate::i18n::Lang;
 use crate::i18n::connections::ConnectionWords;
 use crate::i18n::fill::fill;
@@ -18,15 +16,7 @@ use yew::prelude::*;
 #[derive(Clone, Properties, PartialEq)]
 pub struct MessageMarkProps {
     pub message: MessageView,
-    pub value: Option<DrawnValue>,
-    /// The factor by which the token is scaled.
-    pub scale: f64,
-    /// The vector from the sender to the receiver. Omitted, with the arrowhead, if there are many messages.
-    pub direction: Option<Point>,
-    /// Whether other messages travel right next to this one.
-    pub is_bundled: bool,
-    /// The lines of the label, if this message carries one, each with the ID of the message that a click selects.
-    pub label: Vec<(StageText, u32)>,
+    pub token: Token,
     /// The current tick, if the description should include the time until delivery.
     pub now: Option<u64>,
     /// Whether the message is selected.
@@ -74,25 +64,16 @@ pub fn status_phrases(message: &MessageView, lang: Lang, now: Option<u64>) -> Ve
 /// A message on the stage. [`motion`](super::motion) positions it.
 #[component]
 pub fn MessageMark(props: &MessageMarkProps) -> Html {
-    let MessageMarkProps { message, picked, .. } = props;
-    let (kind, held) = (message.name.label.kind, message.held_since_tick.is_some());
-    let class = classes!(
-        "message",
-        kind_class(kind),
-        held.then_some("is-held"),
-        message.copy.then_some("is-copy"),
-        matches!(message.undeliverable, Some(DeliveryObstacle::LinkCut | DeliveryObstacle::ReceiverDown))
-            .then_some("is-doomed"),
-        picked.then_some("is-picked"),
-    );
-    let body = MessageMarkProps { now: None, ..props.clone() };
+    let MessageMarkProps { message, token, picked, .. } = props;
+    let area = token.area(Point::new(0.0, 0.0)).padded(2.5);
     // The outer group has no class, which keeps moving it cheap. It stays off-screen until it is first positioned.
     html! {
         <g transform="translate(-999 -999)">
-            <g {class}>
-                <MessageBody ..body />
-                <circle
-                    class="hit" r="13" data-value={data_value(props.value.as_ref())} role="button" tabindex={if props.tabbable { "0" } else { "-1" }}
+            <g class={classes!("message", picked.then_some("is-picked"))}>
+                <TokenFigure token={token.clone()} />
+                <rect
+                    class="hit" x={px(-area.half_width)} y={px(-area.half_height)} width={px(2.0 * area.half_width)} height={px(2.0 * area.half_height)} rx="8"
+                    data-value={data_value(token.value.as_ref())} role="button" tabindex={if props.tabbable { "0" } else { "-1" }}
                     data-pick={format!("m{}", message.id)} aria-label={accessible_name(message, props.lang, props.now)} aria-pressed={picked.to_string()}
                 />
             </g>
@@ -100,41 +81,13 @@ pub fn MessageMark(props: &MessageMarkProps) -> Html {
     }
 }
 
-/// The visible part of a message. Unlike the description, it does not change with every tick.
-#[component]
-fn MessageBody(props: &MessageMarkProps) -> Html {
-    html! {
-        <>
-            { token(props) }
-            for (line, selects) in &props.label {
-                <g class="message-label" transform="translate(-999 -999)" data-selects={format!("m{selects}")} aria-hidden="true">
-                    { render_text(line, None) }
-                </g>
-            }
-        </>
-    }
+#[derive(Properties, PartialEq)]
+struct TokenFigureProps {
+    token: Token,
 }
 
-fn token(props: &MessageMarkProps) -> Html {
-    let (kind, held) = (props.message.name.label.kind, props.message.held_since_tick.is_some());
-    html! {
-        <g class={classes!("token", value_class(props.value.as_ref()))} transform={format!("scale({})", px(props.scale))}>
-            if props.is_bundled {
-                <circle class="bundle-band" r="23" />
-            }
-            if held || props.picked {
-                <circle class="message-ring" r="19" />
-            }
-            <path class="shape" d={outline(kind)} />
-            if let Some(over) = overlay(kind) {
-                <path class="cross" d={over} />
-            }
-            if let Some(direction) = props.direction.filter(|_| !held) {
-                <path class="arrowhead" d={arrowhead(direction)} />
-            }
-            if held {
-                <path class="pause" d="M17-27V-11M25-27V-11" />
-            }
-        </g>
-    }
+/// The visible part of a message. Unlike the description, it does not change with every tick.
+#[component]
+fn TokenFigure(TokenFigureProps { token }: &TokenFigureProps) -> Html {
+    html! { <g class="token" aria-hidden="true">{ render_shapes(&token.figure()) }</g> }
 }

@@ -1,45 +1,45 @@
 //! The stage shows the nodes on a ring, the network links between them, and the messages in flight.
 //!
-//! [`drawing`](crate::drawing) computes positions and labels. `node`, `message`, `links`, `hulls` and `marks` each
-//! render one kind of element, once per event. `motion` animates them between events. `pick` turns clicks and keys into
+//! [`drawing`](crate::drawing) makes the figures, and `figure` translates them. `node`, `message`, `links` and
+//! `hulls` add what the user can pick, once per event. `motion` animates them between events. `pick` turns clicks and keys into
 //! a selection, and `popover` offers the `actions` for it.
 
 pub mod actions;
 pub(crate) mod connections;
 mod figure;
 mod hulls;
-mod labels;
 mod links;
 pub mod log;
-mod marks;
 mod message;
 mod motion;
 mod node;
 pub(crate) mod pick;
 pub mod popover;
+pub(crate) mod tools;
 
 use crate::drawing::stage::lanes;
 use crate::page::state::MAX_DRAWN_MESSAGES;
 
-use self::labels::LabelPlan;
+use self::figure::render_decoration;
+use self::hulls::{Bands, Labels};
 use self::links::{LinkHandles, Links, LinksProps};
 use self::message::MessageMark;
 use self::motion::StageAnimator;
 use self::node::{NodeProps, accessible_name, render_node};
 use self::popover::{InitialFocus, Popover};
+use self::tools::Tool;
 use crate::drawing::draw::px;
-use crate::drawing::hues::DrawnValue;
 use crate::drawing::stage::annotations::{Annotations, PlacedAnnotations};
-use crate::drawing::stage::bundles::{Bundle, MAX_LABELLED_MESSAGES, bundles, resting_bundles, token_scale};
 use crate::drawing::stage::figure::MIN_FONT_SIZE;
 use crate::drawing::stage::geometry::{Detail, Point, Ring};
 use crate::drawing::stage::lanes::{Lanes, MessageQueues};
-use crate::drawing::stage::links::{DrawnLine, ExtraLines};
-use crate::drawing::stage::marks::{MarksProps, PlacedMark, marks, message_ends};
-use crate::drawing::stage::node_text::{PlacedNode, place_nodes, uncover_captions};
+use crate::drawing::stage::links::ExtraLines;
+use crate::drawing::stage::marks::{MarksProps, marks, marks_figure, message_ends, place_marks_on_stage};
+use crate::drawing::stage::node::{PlacedNode, place_nodes, wait_text};
+use crate::drawing::stage::resting::{RestingMessages, places};
 use crate::drawing::stage::room::Area;
 use crate::drawing::stage::scope::{StageScope, values_only};
-use crate::drawing::stage::slides::RestingMessages;
+use crate::drawing::stage::token::{MAX_LABELLED_MESSAGES, Token, tokens};
 use crate::engine::node::NodeId;
 use crate::engine::sim::Command;
 use crate::i18n::Lang;
@@ -50,7 +50,6 @@ use crate::page::browser::clock::DisplayClock;
 use crate::page::state::model::{CommandValidator, HistoryHandle, Selection, Shared};
 use crate::page::widgets::measure::use_size;
 use crate::session::View;
-use crate::session::value_colors::ValueColors;
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::Element;
@@ -130,8 +129,8 @@ fn zoom((width, height): (f64, f64), nodes: usize, is_paired: bool, root: &NodeR
     // On a phone, large type would leave no room for the servers.
     let least = if is_large { (LARGE_TYPE / MIN_FONT_SIZE).min(width / 360.0).min(height / 160.0) } else { 1.0 };
     let (needed_width, needed_height) = match nodes {
-        ..=7 if is_paired => (540.0, 440.0),
-        ..=7 => (760.0, 440.0),
+        ..=7 if is_paired => (600.0, 560.0),
+        ..=7 => (860.0, 560.0),
         _ => (1200.0, 600.0),
     };
     (width / needed_width).min(height / needed_height).max(least).max(1.0)
@@ -141,11 +140,14 @@ fn zoom((width, height): (f64, f64), nodes: usize, is_paired: bool, root: &NodeR
 struct SelectionHandlers {
     /// Takes the new selection, whether it extends the old one, and whether it came from the keyboard.
     choose: Callback<(Option<Selection>, bool, bool)>,
+    /// Like `choose`, but lets the chosen tool act instead if it can.
+    tap: Callback<(Option<Selection>, bool, bool)>,
     close: Callback<()>,
 }
 
 #[hook]
 fn use_pick(props: &StageProps, open: &UseStateHandle<Option<OpenPopover>>) -> SelectionHandlers {
+    let tool = use_context::<Tool>().unwrap_or_default();
     let choose = {
         let (before, on_select, open) = (props.selection.clone(), props.on_select.clone(), open.setter());
         Callback::from(move |(new, adding, by_key): (Option<Selection>, bool, bool)| {
@@ -162,7 +164,22 @@ fn use_pick(props: &StageProps, open: &UseStateHandle<Option<OpenPopover>>) -> S
         let open = open.setter();
         Callback::from(move |()| open.set(None))
     };
-    SelectionHandlers { choose, close }
+    let tap = {
+        let (view, refusal, lang) = (props.view.clone(), props.refusal.clone(), props.lang);
+        let (on_command, choose) = (props.on_command.clone(), choose.clone());
+        Callback::from(move |(target, adding, by_key): (Option<Selection>, bool, bool)| {
+            let commands = target.as_ref().filter(|_| !adding).map(|it| tool.commands(it, &view, lang));
+            // If the tool can't act, the target's menu says why, and offers what can be done.
+            match commands.filter(|all| all.first().is_some_and(|first| refusal.of(first).is_none())) {
+                Some(commands) => {
+                    choose.emit((None, false, false));
+                    commands.into_iter().for_each(|command| on_command.emit(command));
+                }
+                None => choose.emit((target, adding, by_key)),
+            }
+        })
+    };
+    SelectionHandlers { choose, tap, close }
 }
 
 /// Opens the selection's popover and focuses its input when a keyboard shortcut asks for it. Selecting with a digit key
@@ -179,7 +196,7 @@ fn use_requested_popover(props: &StageProps, open: &UseStateHandle<Option<OpenPo
 
 #[hook]
 fn use_click(pick: &SelectionHandlers) -> Callback<MouseEvent> {
-    let choose = pick.choose.clone();
+    let choose = pick.tap.clone();
     Callback::from(move |event: MouseEvent| {
         let within = |selector: &str| {
             let target = event.target_dyn_into::<Element>();
@@ -224,7 +241,10 @@ fn use_keys(
                 true
             }
             ("Enter" | " ", Some(element)) => {
-                pick.choose.emit((pick::selection_of(&element), event.shift_key(), true));
+                let target = pick::selection_of(&element);
+                // A message that is delivered or dropped takes the focus with it.
+                popover::restore_focus(root.cast::<Element>(), target.as_ref().and_then(pick::name));
+                pick.tap.emit((target, event.shift_key(), true));
                 true
             }
             ("ArrowDown", Some(element)) => {
@@ -287,38 +307,23 @@ fn Scene(props: &SceneProps) -> Html {
     let ring = Shared::from(ring);
     let is_playing = use_context::<Playing>() == Some(Playing(true));
     let lanes = use_lanes(props, &ring, is_playing);
-    let colors = props.history.read(|history| history.value_colors());
-    let mut placed_nodes = place_nodes(&ring, view, &colors, lang);
-    if props.scope == StageScope::Values {
-        placed_nodes.iter_mut().for_each(PlacedNode::show_only_value);
-    }
-    let marks = match view.position {
-        0 => Vec::new(),
-        _ => props.history.read(|history| marks(history, view)),
-    };
+    let placed_nodes = props.history.read(|history| place_nodes(&ring, view, history, props.scope, lang));
+    let marks = props.history.read(|history| marks(history, view));
     let ends = if is_playing || clients == 0 { Vec::new() } else { message_ends(view, &marks) };
-    let lines = if ends.is_empty() && view.connections.is_empty() {
-        ExtraLines::default()
-    } else {
-        ExtraLines::new(view, &ends)
-    };
-    let mut resting = RestingMessages::default();
-    if !is_playing && (1..=MAX_LABELLED_MESSAGES).contains(&view.messages.len()) {
-        resting = RestingMessages::new(&ring, view, &lanes, &lines);
-        uncover_captions(&ring, &mut placed_nodes, &resting.tokens);
-    }
-    let (annotations, placed) = use_annotations(props, &ring, &placed_nodes, resting.tokens.clone());
-    let tokens = (!is_playing).then_some(resting.tokens.as_slice());
+    let lines = ExtraLines::new(view, &ends);
+    let mut tokens = props.history.read(|history| tokens(&ring, view, history, props.scope, lang));
+    // The messages of a manual run never move, even while it plays.
+    let resting = (!view.messages.is_empty() && (!is_playing || view.manual))
+        .then(|| RestingMessages::new(&ring, view, &lanes, &mut tokens, &placed_nodes));
+    let resting = Rc::new(resting.unwrap_or_default());
+    let (annotations, placed) = use_annotations(props, &ring, &placed_nodes, resting.areas.clone());
     let marks = MarksProps { ring: &ring, marks: &marks, lanes: &lanes, manual: view.manual, lang };
-    let marks = if marks.marks.is_empty() { Vec::new() } else { marks::place(&marks, view, &placed, tokens) };
-    let plan = match view.messages.is_empty() {
-        true => Rc::default(),
-        false => {
-            let links = (!is_playing).then(|| lines.obstacles(&ring, &annotations.hulls));
-            label_plan(props, &ring, &colors, &placed, &marks, links, resting.slides)
-        }
-    };
-    use_motion(props, &ring, &lanes, &plan);
+    let marks = (!marks.marks.is_empty()).then(|| {
+        let areas =
+            if resting.areas.is_empty() { moving_areas(&ring, view, &lanes, &tokens) } else { resting.areas.clone() };
+        marks_figure(&place_marks_on_stage(&marks, &placed, &areas, !is_playing))
+    });
+    use_motion(props, &ring, &lanes, &resting);
     let links = LinksProps {
         ring: ring.clone(),
         cuts: drawn_cuts(view),
@@ -329,31 +334,26 @@ fn Scene(props: &SceneProps) -> Html {
     html! {
         <>
             <svg
-                class={classes!("stage-drawing", detail_class(ring.detail))} viewBox={format!("0 0 {} {}", px(*width), px(*height))}
+                class="stage-drawing" viewBox={format!("0 0 {} {}", px(*width), px(*height))}
                 role="group" aria-label={words.stage}
             >
                 if !annotations.hulls.is_empty() {
-                    { hulls::shapes(&ring, &annotations) }
+                    <Bands ring={ring.clone()} annotations={Rc::clone(&annotations)} />
                 }
                 <Links ..links.clone() />
                 if lines != ExtraLines::default() {
                     { connections::extra_lines(&ring, lines) }
                 }
-                <g role="group" aria-label={words.nodes} class="nodes">{ nodes(props, placed_nodes) }</g>
-                <LinkHandles ..links />
                 if view.log.is_some() {
                     { connections::votes(&ring, view) }
                 }
-                if !marks.is_empty() {
-                    { marks::render_marks(&marks) }
-                }
+                <g role="group" aria-label={words.nodes} class="nodes">{ nodes(props, placed_nodes) }</g>
+                <LinkHandles ..links />
+                { for marks.map(|marks| render_decoration(&marks, "losses")) }
                 if view.position > 0 {
-                    { hulls::figures(&placed) }
+                    <Labels {placed} />
                 }
-                if !is_playing && !plan.bundles.is_empty() {
-                    <path class="label-ties" />
-                }
-                <g role="group" aria-label={words.messages} class="messages">{ for messages(props, &ring, &plan.bundles, &colors) }</g>
+                <g role="group" aria-label={words.messages} class="messages">{ for messages(props, &ring, tokens) }</g>
             </svg>
             // Skip the note for short lists. A sample has roughly half of `MAX_DRAWN_MESSAGES` or more, so a much
             // shorter list is complete.
@@ -361,7 +361,7 @@ fn Scene(props: &SceneProps) -> Html {
                 { sample_note(props) }
             }
             if props.open.is_some() {
-                { popover(props, &ring, &lanes, &plan) }
+                { popover(props, &ring, &lanes, &resting) }
             }
         </>
     }
@@ -376,12 +376,12 @@ fn drawn_cuts(view: &View) -> Vec<(NodeId, NodeId)> {
     cuts
 }
 
-fn detail_class(detail: Detail) -> &'static str {
-    match detail {
-        Detail::Full => "detail-full",
-        Detail::Brief => "detail-brief",
-        Detail::Dot => "detail-dot",
+/// Returns the boxes of the tokens at the last event, unless there are too many.
+fn moving_areas(ring: &Ring, view: &View, lanes: &Lanes, tokens: &[Token]) -> Vec<Area> {
+    if tokens.len() > MAX_LABELLED_MESSAGES {
+        return Vec::new();
     }
+    tokens.iter().zip(places(ring, view, lanes, view.moment.tick)).map(|(token, at)| token.area(at)).collect()
 }
 
 /// Keeps the lanes between renders, so that a message does not jump sideways when another one disappears. In a
@@ -422,39 +422,16 @@ fn use_annotations(
     (annotations, Shared::from(placed))
 }
 
-/// `resting_links` is `None` while the run plays.
-#[inline(never)]
-fn label_plan(
-    props: &SceneProps,
-    ring: &Ring,
-    colors: &ValueColors,
-    placed: &PlacedAnnotations,
-    marks: &[PlacedMark<'_>],
-    resting_links: Option<Vec<DrawnLine>>,
-    slides: Vec<f64>,
-) -> Rc<LabelPlan> {
-    let is_playing = resting_links.is_none();
-    // A moving label only brushes a ladder's line, which is not worth the time to avoid.
-    let mut taken = if is_playing { placed.taken.clone() } else { placed.obstacles() };
-    taken.extend(marks.iter().flat_map(PlacedMark::areas));
-    let SceneProps { view, scope, lang, .. } = props;
-    let (bundles, crosses) = match is_playing {
-        true => (bundles(ring, view, *scope, colors, *lang), Vec::new()),
-        false => (resting_bundles(ring, view, *scope, colors, *lang), marks.iter().map(PlacedMark::cross).collect()),
-    };
-    Rc::new(LabelPlan { bundles, taken, links: resting_links.unwrap_or_default(), crosses, slides, is_playing })
-}
-
 #[hook]
-fn use_motion(props: &SceneProps, ring: &Shared<Ring>, lanes: &Shared<Lanes>, plan: &Rc<LabelPlan>) {
+fn use_motion(props: &SceneProps, ring: &Shared<Ring>, lanes: &Shared<Lanes>, resting: &Rc<RestingMessages>) {
     let animator = use_mut_ref(|| None::<StageAnimator>);
     // Position new elements before the browser paints them.
-    use_effect_with((props.view.clone(), ring.clone(), lanes.clone(), Rc::clone(plan)), {
+    use_effect_with((props.view.clone(), ring.clone(), lanes.clone(), Rc::clone(resting)), {
         let (animator, clock, root) = (Rc::clone(&animator), props.clock.clone(), props.root.clone());
-        move |(view, ring, lanes, plan)| {
+        move |(view, ring, lanes, resting)| {
             if let Some(root) = root.cast::<Element>() {
                 let before = animator.take();
-                let mut found = StageAnimator::find(&root, view, (ring, lanes), plan, before);
+                let mut found = StageAnimator::find(&root, view, (ring, lanes), resting, before);
                 found.paint(clock.time());
                 animator.replace(Some(found));
             }
@@ -473,15 +450,19 @@ fn use_motion(props: &SceneProps, ring: &Shared<Ring>, lanes: &Shared<Lanes>, pl
 
 fn nodes(props: &SceneProps, placed: Vec<PlacedNode>) -> Html {
     let SceneProps { view, lang, selection, .. } = props;
-    let need = view.quorum_sizes.phase1;
+    let spoken = |node| {
+        let name = accessible_name(view.protocol, node, *lang, view.quorum_sizes.phase1, countdown_tick(view));
+        let wait = props.history.read(|history| wait_text(node, view, history, *lang));
+        [name].into_iter().chain(wait).collect::<Vec<_>>().join(StageWords::of(*lang).separator)
+    };
     html! {
         for (index, (node, placed)) in view.nodes.iter().zip(placed).enumerate() {
             { render_node(NodeProps {
                 node: placed,
+                is_up: node.up,
                 picked: selection.as_ref().is_some_and(|picked| picked.has_node(node.id)),
                 tabbable: index == 0,
-                spoken: accessible_name(view.protocol, node, *lang, need, countdown_tick(view)),
-                lang: *lang,
+                spoken: spoken(node),
             }) }
         }
     }
@@ -504,32 +485,12 @@ fn sample_note(props: &SceneProps) -> Html {
 /// With more messages than this, their descriptions omit the due time, which makes them render again at every tick.
 const MAX_TIMED_MESSAGES: usize = 24;
 
-fn messages<'a>(
-    props: &'a SceneProps,
-    ring: &'a Ring,
-    bundles: &'a [Bundle],
-    colors: &'a ValueColors,
-) -> impl Iterator<Item = Html> + 'a {
+fn messages<'a>(props: &'a SceneProps, ring: &Ring, tokens: Vec<Token>) -> impl Iterator<Item = Html> + use<'a> {
     let SceneProps { view, lang, selection, .. } = props;
-    let scale = token_scale(ring, view.messages.len());
     let now = countdown_tick(view).filter(|_| view.messages.len() <= MAX_TIMED_MESSAGES && ring.detail == Detail::Full);
-    let selected = if let Some(Selection::Message(id)) = selection { Some(*id) } else { None };
-    view.messages.iter().enumerate().map(move |(index, message)| {
-        let bundle = bundles.iter().find(|bundle| bundle.members.contains(&index));
-        let label = bundle.filter(|bundle| bundle.members[0] == index).map(|bundle| {
-            let selects = (0..).map(|line| bundle.next_selected(line, &view.messages, selected));
-            bundle.lines.iter().cloned().zip(selects).collect::<Vec<_>>()
-        });
-        let (from, to) = (ring.at(message.name.from), ring.at(message.name.to));
-        html! {
-            <MessageMark
-                key={message.id} message={message.clone()} value={DrawnValue::of_message(&message.content, colors)} {scale}
-                direction={bundle.map(|_| Point::new(to.x - from.x, to.y - from.y))}
-                is_bundled={bundle.is_some_and(|bundle| bundle.is_crowded)}
-                label={label.unwrap_or_default()}
-                {now} picked={selected == Some(message.id)} tabbable={index == 0} lang={*lang}
-            />
-        }
+    view.messages.iter().zip(tokens).enumerate().map(move |(index, (message, token))| {
+        let picked = *selection == Some(Selection::Message(message.id));
+        html! { <MessageMark key={message.id} message={message.clone()} {token} {now} {picked} tabbable={index == 0} lang={*lang} /> }
     })
 }
 
@@ -538,10 +499,9 @@ fn countdown_tick(view: &View) -> Option<u64> {
     (!view.manual).then_some(view.moment.tick)
 }
 
-#[inline(never)]
-fn popover(props: &SceneProps, ring: &Shared<Ring>, lanes: &Lanes, plan: &LabelPlan) -> Html {
+fn popover(props: &SceneProps, ring: &Shared<Ring>, lanes: &Lanes, resting: &RestingMessages) -> Html {
     let open = props.open.as_ref().filter(|open| props.selection.as_ref() == Some(&open.selection));
-    let spot = open.and_then(|open| anchor(&open.selection, props, ring, lanes, plan));
+    let spot = open.and_then(|open| anchor(&open.selection, props, ring, lanes, resting));
     let (Some(open), Some((at, reach))) = (open, spot) else {
         return Html::default();
     };
@@ -554,31 +514,29 @@ fn popover(props: &SceneProps, ring: &Shared<Ring>, lanes: &Lanes, plan: &LabelP
     }
 }
 
-/// The distance at which a popover leaves the other messages of a bundle, and their label, free to click.
-const BUNDLE_REACH: f64 = 90.0;
-
 /// Returns the centre and radius of the selection, or `None` if it no longer exists.
 fn anchor(
     selection: &Selection,
     props: &SceneProps,
     ring: &Ring,
     lanes: &Lanes,
-    plan: &LabelPlan,
+    resting: &RestingMessages,
 ) -> Option<(Point, f64)> {
+    let around = |server: NodeId| {
+        let body = ring.size().body(ring.at(server));
+        (body.middle, body.half_width.max(body.half_height))
+    };
     match selection {
-        Selection::Node(node) => Some((ring.at(*node), ring.radius_of(*node) + 12.0)),
-        Selection::Nodes(nodes) => nodes.last().map(|node| (ring.at(*node), ring.radius + 12.0)),
+        Selection::Node(node) if node.is_client() => Some((ring.at(*node), ring.client_radius + 12.0)),
+        Selection::Node(node) => Some(around(*node)),
+        Selection::Nodes(nodes) => nodes.last().copied().map(around),
         Selection::Link(from, to) => Some((ring.at(*from).towards(ring.at(*to), 0.5), 16.0)),
         Selection::Message(id) => {
             let messages = &props.view.messages;
             let index = messages.iter().position(|message| message.id == *id)?;
             let progress = MessageQueues::of(messages, ring).progress(messages, props.clock.tick(), props.view.manual);
-            let (message, progress) = (&messages[index], progress[index] + plan.slide(index));
-            let lane = lanes.get(id).copied().unwrap_or(0);
-            let ends = (message.name.from, message.name.to);
-            let shares_link = messages.iter().any(|other| other.id != *id && (other.name.from, other.name.to) == ends);
-            let route = ring.lane(message.name.from, message.name.to, lane);
-            Some((route.at(progress.max(0.0)), if shares_link { BUNDLE_REACH } else { 22.0 }))
+            let at = ring.lane_of(&messages[index], lanes).at(progress[index].max(0.0));
+            Some((resting.shifted(index, at), resting.areas.get(index).map_or(40.0, |area| area.half_width)))
         }
     }
 }

@@ -1,15 +1,15 @@
-//! Animates messages, their labels and timer arcs between events. This works outside the virtual DOM and matches
+//! Animates messages and timer arcs between events. This works outside the virtual DOM and matches
 //! elements to the view by their render order.
 //!
-//! While time runs at a constant rate, messages and labels use browser animations. Otherwise their `transform` is set
+//! While time runs at a constant rate, messages use browser animations. Otherwise their `transform` is set
 //! directly. Arcs are updated whenever the clock paints.
 
-use super::labels::{LabelPlan, MessageLabels};
 use crate::drawing::draw::px;
-use crate::drawing::stage::bundles::OFFSCREEN;
-use crate::drawing::stage::face::TIMERS_SHOWN;
 use crate::drawing::stage::geometry::{MessageRoute, Point, Ring};
 use crate::drawing::stage::lanes::{Lanes, MessageQueues};
+use crate::drawing::stage::node::shown_timers;
+use crate::drawing::stage::resting::RestingMessages;
+use crate::drawing::stage::token::OFFSCREEN;
 use crate::page::browser::clock::{Flow, Time};
 use crate::page::browser::platform::{self, elements};
 use crate::page::browser::web_animation::{RunningAnimation, Track, animate_along};
@@ -24,7 +24,7 @@ pub struct StageAnimator {
     ring: Shared<Ring>,
     /// One per message, in the view's order.
     messages: Vec<AnimatedMessage>,
-    labels: MessageLabels,
+    resting: Rc<RestingMessages>,
     files: MessageQueues,
     arcs: Vec<TimerArc>,
     /// The time mapping of the running animations.
@@ -75,10 +75,10 @@ impl StageAnimator {
         root: &Element,
         view: &Shared<View>,
         (ring, lanes): (&Shared<Ring>, &Lanes),
-        plan: &Rc<LabelPlan>,
+        resting: &Rc<RestingMessages>,
         before: Option<StageAnimator>,
     ) -> StageAnimator {
-        let timers = view.nodes.iter().flat_map(|node| node.timers.iter().take(TIMERS_SHOWN));
+        let timers = view.nodes.iter().flat_map(shown_timers);
         let arcs = elements(root, ".timer-arc").into_iter().zip(timers);
         let arcs = arcs.map(|(element, timer)| TimerArc {
             element,
@@ -90,27 +90,24 @@ impl StageAnimator {
             view: view.clone(),
             ring: ring.clone(),
             messages: Vec::new(),
-            labels: MessageLabels::default(),
+            resting: Rc::clone(resting),
             files: MessageQueues::default(),
             arcs: arcs.collect(),
             flow: None,
         };
         // This check keeps the message code out of the first screen, which has no messages.
         if !view.messages.is_empty() {
-            found.find_messages(root, lanes, plan, before);
+            found.find_messages(root, lanes, before);
         }
         found
     }
 
-    #[inline(never)]
-    fn find_messages(&mut self, root: &Element, lanes: &Lanes, plan: &Rc<LabelPlan>, before: Option<StageAnimator>) {
+    fn find_messages(&mut self, root: &Element, lanes: &Lanes, before: Option<StageAnimator>) {
         let drawn = root.query_selector(".messages").ok().flatten().map(|group| group.children());
         let element = |place: usize| drawn.as_ref()?.item(place as u32);
-        let (before, labels) = before.map(|before| (before.messages, before.labels)).unwrap_or_default();
-        let mut before = before.into_iter().peekable();
+        let mut before = before.into_iter().flat_map(|before| before.messages).peekable();
         for (place, message) in self.view.messages.iter().enumerate() {
-            let lane = lanes.get(&message.id).copied().unwrap_or(0);
-            let way = self.ring.lane(message.name.from, message.name.to, lane);
+            let way = self.ring.lane_of(message, lanes);
             // Both lists are sorted by id.
             while before.next_if(|gone| gone.id < message.id).is_some() {}
             let kept = before.next_if(|kept| kept.id == message.id);
@@ -119,9 +116,6 @@ impl StageAnimator {
             self.messages.push(animated);
         }
         self.files = MessageQueues::of(&self.view.messages, &self.ring);
-        let messages = &self.messages;
-        self.labels =
-            MessageLabels::find(root, plan, labels, |index| (messages[index].id, messages[index].element.as_ref()));
     }
 
     /// Positions all elements for `time`, or animates them if time is running. Skips negligible movements.
@@ -149,23 +143,20 @@ impl StageAnimator {
     fn positions(&self, tick: f64) -> Vec<Point> {
         let progress = self.files.progress(&self.view.messages, tick, self.view.manual);
         let place = |(index, progress): (usize, f64)| {
-            let part = (progress + self.labels.plan.slide(index)).clamp(0.0, 1.0);
-            if progress < 0.0 { OFFSCREEN } else { self.messages[index].way.at(part) }
+            let at = self.messages[index].way.at(progress.clamp(0.0, 1.0));
+            if progress < 0.0 { OFFSCREEN } else { self.resting.shifted(index, at) }
         };
         progress.into_iter().enumerate().map(place).collect()
     }
 
-    #[inline(never)]
     fn paint_messages(&mut self, tick: f64) {
         let places = self.positions(tick);
         for (animated, at) in self.messages.iter_mut().zip(&places) {
             animated.move_to(*at);
         }
-        self.labels.place(&self.ring, &[places], None);
     }
 
-    /// Starts browser animations for all messages and labels.
-    #[inline(never)]
+    /// Starts browser animations for all messages.
     fn animate_messages(&mut self, tick: f64, flow: &Flow) {
         let until = flow.until.max(tick);
         let now = self.positions(tick);
@@ -177,7 +168,7 @@ impl StageAnimator {
         };
         for place in 0..self.messages.len() {
             let message = &self.view.messages[place];
-            if self.files.follows(place) || self.labels.plan.slide(place) != 0.0 {
+            if self.files.follows(place) || self.resting.is_shifted(place) {
                 let points: Vec<Point> = moments.iter().map(|places| places[place]).collect();
                 let track = Track { from: tick, to: until, points: &points, jump: JUMP_DISTANCE };
                 self.messages[place].animate(&track, flow, None);
@@ -185,7 +176,6 @@ impl StageAnimator {
                 self.messages[place].animate_to_receiver(message, tick, flow);
             }
         }
-        self.labels.place(&self.ring, &moments, Some((tick, until, flow)));
     }
 }
 

@@ -61,7 +61,7 @@ const SHEET_WIDTH: f64 = 520.0;
 
 /// Restores the focus after the popover closes, unless the user has moved it elsewhere. It goes to the selected element
 /// or, if that is gone, to the first one on the stage.
-fn restore_focus(stage: Option<Element>, name: Option<String>) {
+pub(super) fn restore_focus(stage: Option<Element>, name: Option<String>) {
     platform::soon(move || {
         if platform::has_focus() {
             return;
@@ -206,63 +206,31 @@ fn describe_selection(selection: &Selection, view: &View, lang: Lang) -> (String
     }
 }
 
-/// Returns the reason why the selected node refuses the suggested request.
-fn form_refusal(props: &PopoverProps) -> Option<String> {
-    let (node, protocol) = (request_target(props)?, props.view.protocol);
-    let reader = ProposalReader { node, protocol, refusal: props.refusal.clone(), lang: props.lang };
-    reader.read(&suggestion(&props.view, props.lang)).err()
-}
-
 fn buttons(props: &PopoverProps) -> Html {
     let mut all = actions_for(&props.selection, &props.view, props.lang);
     all.extend(deliver_and_crash(&props.selection, &props.view, &props.refusal, props.lang));
-    let refusals: Vec<Option<String>> = all
-        .iter()
-        .map(|offer| offer.commands.first().and_then(|command| props.refusal.of(command)))
-        .map(|error| error.map(|error| refusal_text(props.lang, &error)))
-        .collect();
-    let mut reasons: Vec<&String> = refusals.iter().flatten().collect();
-    reasons.sort_unstable();
-    reasons.dedup();
-    // The form above the buttons shows its own refusal.
-    let in_form = form_refusal(props);
-    reasons.retain(|text| Some(*text) != in_form.as_ref());
+    let refusal = |offer: &SelectionAction| offer.commands.first().and_then(|command| props.refusal.of(command));
+    // Users expect to be able to deliver a message, so the menu says why they can't.
+    let obstacle = all.first().filter(|_| matches!(props.selection, Selection::Message(_))).and_then(refusal);
+    all.retain(|offer| refusal(offer).is_none());
     html! {
         <>
-            <div class="popover-row">
-                for (offer, refused) in all.iter().zip(&refusals) {
-                    { button(props, offer, refused.clone()) }
-                }
-            </div>
-            for text in reasons {
-                <p class="popover-why">{ text }</p>
+            <div class="popover-row">{ for all.iter().map(|offer| button(props, offer)) }</div>
+            if let Some(error) = obstacle {
+                <p class="popover-why">{ refusal_text(props.lang, &error) }</p>
             }
         </>
     }
 }
 
-fn button(props: &PopoverProps, offer: &SelectionAction, refused: Option<String>) -> Html {
-    let disabled = refused.is_some();
-    let onclick = {
-        let (on_command, on_close) = (props.on_command.clone(), props.on_close.clone());
-        let commands = offer.commands.clone();
-        // Close the popover after these commands, because they may remove the selected element.
-        let ends = matches!(commands.first(), Some(Command::Deliver { .. } | Command::Drop(_) | Command::Break(..)));
-        Callback::from(move |_: MouseEvent| {
-            if !disabled {
-                commands.iter().for_each(|command| on_command.emit(command.clone()));
-                if ends {
-                    on_close.emit(());
-                }
-            }
-        })
+fn button(props: &PopoverProps, offer: &SelectionAction) -> Html {
+    let (on_command, on_close, commands) = (props.on_command.clone(), props.on_close.clone(), offer.commands.clone());
+    let onclick = move |_: MouseEvent| {
+        commands.iter().for_each(|command| on_command.emit(command.clone()));
+        on_close.emit(());
     };
-    html! {
-        <button
-            key={offer.label.clone()} type="button" class={classes!("popover-button", offer.harsh.then_some("is-harsh"))}
-            aria-disabled={disabled.then_some("true")} title={refused} {onclick}
-        >{ &offer.label }</button>
-    }
+    let class = classes!("popover-button", offer.harsh.then_some("is-harsh"));
+    html! { <button key={offer.label.clone()} type="button" {class} {onclick}>{ &offer.label }</button> }
 }
 
 /// Detects text that looks like a command but that the key-value store would interpret differently.

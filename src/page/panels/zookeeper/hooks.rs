@@ -5,8 +5,10 @@ use super::subject::Subject;
 use crate::engine::node::Variant;
 use crate::i18n::Lang;
 use crate::i18n::actions::ActionLabels;
+use crate::i18n::actions::ToolWords;
 use crate::i18n::lab::LabDialogWords;
 use crate::page::panels::protocol::{BudgetWords, LogPanelProps, MistakeGroup, PageHooks, SubjectProps};
+use crate::page::panels::protocol::DockTab;
 use crate::protocols::zookeeper::words::ZooKeeperDialogWords;
 use crate::protocols::zookeeper::{BroadcastLayer, ZooKeeper};
 use crate::scenario::Settings;
@@ -14,6 +16,14 @@ use crate::session::CheckFrom;
 use yew::{Html, html};
 
 impl PageHooks for ZooKeeper {
+    fn panel_name(lang: Lang) -> &'static str {
+        ToolWords::of(lang).tree
+    }
+
+    fn first_dock_tab() -> DockTab {
+        DockTab::Panel
+    }
+
     fn mistake_groups(lang: Lang) -> Vec<MistakeGroup> {
         use Variant::*;
         let words = LabDialogWords::of(lang);

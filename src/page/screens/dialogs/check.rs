@@ -1,4 +1,4 @@
-//! The Check dialog: the forms for exhaustive and chaos searches, and the list of checks.
+//! The Check dialog: one question and its button, the folded forms for both kinds of search, and the list of checks.
 
 use super::chaos_form::{ChaosForm, chaos_form};
 use super::check_entry::{ListedCheck, asked_text, check_entry};
@@ -16,6 +16,7 @@ use crate::i18n::check::CheckerWords;
 use crate::i18n::fill::fill;
 use crate::i18n::lab::LabDialogWords;
 use crate::i18n::naming::with_thousands_separators;
+use crate::i18n::navigation::NavigationWords;
 use crate::page::controls::lab::quorums_about;
 use crate::page::effects::RunController;
 use crate::page::panels::protocol::{PageHooks, budget_words};
@@ -83,18 +84,15 @@ pub fn CheckDialog(props: &CheckDialogProps) -> Html {
     };
     html! {
         <Modal title={words.title} lang={*lang} on_close={on_close.clone()} class="modal-wide">
-            <p class="dim">{about(*lang, *with_chaos, playground.keeps_log())}</p>
             <div class="form">
-                {choices(&with_chaos, "check-how", chaos_words.how, vec![
-                    (chaos_words.how_schedules.to_owned(), !*with_chaos, |_| false),
-                    (chaos_words.how_chaos.to_owned(), *with_chaos, |_| true),
-                ])}
-                if *with_chaos {
-                    {chaos_form(playground, *lang, &chaos)}
-                } else {
-                    {cluster_field(*lang, &run, &question, replace(&question, &typed))}
-                    {schedules_form(&props.dialog, &run, &question, &typed)}
-                }
+                <div class="check-question">
+                    if *with_chaos {
+                        <p>{chaos_words.how_chaos}</p>
+                    } else {
+                        {question_field(*lang, &question, askable(playground, &run, &question), playground.keeps_log())}
+                    }
+                    <button type="button" class="button primary" data-first="" {disabled} onclick={on_check}>{words.start}</button>
+                </div>
                 if let Some(sizes) = run.settings.disjoint_quorums().filter(|_| *with_chaos || question.example.is_none()) {
                     <p class="warning" role="note">{quorums_about(*lang, sizes, run.settings.node_count)}</p>
                 }
@@ -104,7 +102,21 @@ pub fn CheckDialog(props: &CheckDialogProps) -> Html {
                 if *too_large {
                     <p class="wrong" role="alert">{words.too_large}</p>
                 }
-                <div class="modal-buttons">{lab_button(playground, *lang)}<button type="button" class="button primary" data-first="" {disabled} onclick={on_check}>{words.start}</button></div>
+                // The bug lab invites a guess, and may have chosen another cluster.
+                <details class="check-more" open={props.for_mistake}>
+                    <summary>{NavigationWords::of(*lang).more}</summary>
+                    <div class="form">
+                        {method_choices(*lang, &with_chaos)}
+                        <p class="dim">{about(*lang, *with_chaos, playground.keeps_log())}</p>
+                        if *with_chaos {
+                            {chaos_form(playground, *lang, &chaos)}
+                        } else {
+                            {cluster_field(*lang, &run, &question, replace(&question, &typed))}
+                            {schedules_form(&props.dialog, &run, &question, &typed)}
+                        }
+                        <div>{lab_button(playground, *lang)}</div>
+                    </div>
+                </details>
             </div>
             if !props.checks.is_empty() {
                 <h3>{words.checks}</h3>
@@ -117,6 +129,19 @@ pub fn CheckDialog(props: &CheckDialogProps) -> Html {
             {kept_checks(&props.dialog, &props.checks, question.max_states, (!full).then_some(&ask))}
         </Modal>
     }
+}
+
+fn method_choices(lang: Lang, with_chaos: &UseStateHandle<bool>) -> Html {
+    let words = ChaosWords::of(lang);
+    choices(
+        with_chaos,
+        "check-how",
+        words.how,
+        vec![
+            (words.how_schedules.to_owned(), !**with_chaos, |_| false),
+            (words.how_chaos.to_owned(), **with_chaos, |_| true),
+        ],
+    )
 }
 
 /// Returns a callback that fills the whole form from new search parameters.
@@ -156,8 +181,6 @@ fn schedules_form(
     let protocol = searched.settings.protocol;
     let note =
         with_protocol!(protocol, P => <P as PageHooks>::search_note(&searched.settings, question.from, props.lang));
-    let proposals =
-        if example.is_some() { to_come.clone() } else { props.playground.upcoming_commands(CheckFrom::Start) };
     let is_connected = protocol.has_connections();
     let legend = match question.from {
         CheckFrom::Start => words.allowed_legend,
@@ -170,7 +193,6 @@ fn schedules_form(
     let here = fill(words.from_here, &[("moment", &props.shown.view.moment)]);
     html! {
         <>
-            {question_field(props.lang, question, askable(searched, &proposals), props.playground.keeps_log())}
             if let Some(example) = question.example {
                 {about_example(props.lang, example)}
             } else {
@@ -214,19 +236,19 @@ fn requests(props: &DialogProps, params: &SearchParams) -> Vec<(NodeId, Value)> 
 fn lab_button(playground: &RunController, lang: Lang) -> Html {
     let playground = playground.clone();
     let onclick = Callback::from(move |_| playground.open_dialog(Dialog::Lab));
-    html! {
-        <>
-            <button type="button" class="button" aria-haspopup="dialog" {onclick}>{LabDialogWords::of(lang).to_lab}</button>
-            <span class="grow"></span>
-        </>
-    }
+    html! { <button type="button" class="button" aria-haspopup="dialog" {onclick}>{LabDialogWords::of(lang).to_lab}</button> }
 }
 
 /// Returns the questions on offer: the main safety property, all properties, the property that each enabled mistake
 /// violates, and whether each proposed value can be chosen.
-fn askable(searched: &Scenario, commands: &[Command]) -> Vec<CheckedQuestion> {
+fn askable(playground: &RunController, run: &Scenario, params: &SearchParams) -> Vec<CheckedQuestion> {
+    let example = params.example.map(Example::session);
+    let (searched, commands) = match &example {
+        Some(session) => (session.scenario(), session.remaining_commands(params.from)),
+        None => (run, playground.upcoming_commands(CheckFrom::Start)),
+    };
     let mut values: Vec<Value> = Vec::new();
-    for (_, value) in requests_of(commands) {
+    for (_, value) in requests_of(&commands) {
         if !values.contains(&value) {
             values.push(value);
         }

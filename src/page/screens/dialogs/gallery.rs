@@ -1,9 +1,13 @@
-//! The gallery: a link to the course, followed by all built-in scenarios.
+//! The gallery: a search field, a link to the course, and all built-in scenarios.
 
+use super::gallery_search::Listed;
 use super::saved_runs::{saved_runs, saved_runs_jump};
 use super::{DialogProps, Modal};
+use crate::i18n::Lang;
 use crate::i18n::course::WelcomeWords;
 use crate::i18n::dialogs::DialogLabels;
+use crate::i18n::fill::fill;
+use crate::i18n::navigation::NavigationWords;
 use crate::i18n::profile::ProfileWords;
 use crate::i18n::shell::bilingual;
 use crate::page::browser::platform;
@@ -12,31 +16,45 @@ use crate::page::panels::protocol_table::protocol_table;
 use crate::page::state::route::Place;
 use crate::page::state::{Dialog, PageAction};
 use crate::protocols::{ProtocolName, with_protocol};
-use crate::scenario::{Scenario, gallery_of, parse};
-use yew::{Callback, Html, html};
+use crate::scenario::Scenario;
+use web_sys::HtmlInputElement;
+use yew::{Callback, Html, InputEvent, TargetCast, component, html, use_memo, use_state};
 
 const TABLE_ID: &str = "gallery-protocols";
 
-pub fn gallery_dialog(props: &DialogProps) -> Html {
-    let words = DialogLabels::of(props.lang);
-    let welcome = WelcomeWords::of(props.lang);
-    // Tests ensure that every gallery scenario parses.
-    let entries = |protocol| gallery_of(protocol).filter_map(|entry| Some((entry.name, parse(entry.text).ok()?)));
-    let new_run = {
-        let playground = props.playground.clone();
-        Callback::from(move |_| playground.dispatch(PageAction::Dialog(Some(Dialog::NewRun))))
-    };
-    let yours = saved_runs(props);
-    let sections = ProtocolName::ALL
-        .map(|protocol| (protocol, with_protocol!(protocol, P => <P as PageHooks>::gallery_heading(props.lang))));
+#[component]
+pub fn Gallery(props: &DialogProps) -> Html {
+    let (words, navigation) = (DialogLabels::of(props.lang), NavigationWords::of(props.lang));
+    let (all, query) = (use_memo((), |()| Listed::all()), use_state(String::new));
+    let found: Vec<&Listed> = all.iter().filter(|listed| listed.matches(&query)).collect();
+    let is_searching = !query.trim().is_empty();
+    let setter = query.setter();
+    let oninput = move |event: InputEvent| setter.set(event.target_unchecked_into::<HtmlInputElement>().value());
+    let new_run = props.playground.callback(|playground| playground.dispatch(PageAction::Dialog(Some(Dialog::NewRun))));
     html! {
-        <Modal key="gallery" title={words.gallery} lang={props.lang} on_close={props.on_close.clone()} class="modal-wide">
-            <p class="dim">{words.gallery_about}</p>
-            <nav class="gallery-jump" aria-label={words.gallery}>
-                for (protocol, heading) in sections {
-                    {jump(heading, heading_id(protocol))}
+        <Modal title={words.gallery} lang={props.lang} on_close={props.on_close.clone()} class="modal-wide modal-tall">
+            <input type="search" class="gallery-search" aria-label={navigation.search} placeholder={navigation.search} {oninput} />
+            <p class="dim" role="status">
+                {if is_searching { fill(navigation.found, &[("count", &found.len())]) } else { words.gallery_about.to_owned() }}
+            </p>
+            {if is_searching { sections(props, &found) } else { everything(props, &found) }}
+            <div class="modal-buttons">
+                <button type="button" class="button" onclick={new_run}>{words.gallery_new}</button>
+            </div>
+        </Modal>
+    }
+}
+
+/// Renders the scenarios with the course, the table of protocols and the user's saved runs.
+fn everything(props: &DialogProps, all: &[&Listed]) -> Html {
+    let (welcome, table, yours) = (WelcomeWords::of(props.lang), ProfileWords::of(props.lang).title, saved_runs(props));
+    html! {
+        <>
+            <nav class="gallery-jump" aria-label={DialogLabels::of(props.lang).gallery}>
+                for protocol in ProtocolName::ALL {
+                    {jump(heading(protocol, props.lang), heading_id(protocol))}
                 }
-                {jump(ProfileWords::of(props.lang).title, TABLE_ID.to_owned())}
+                {jump(table, TABLE_ID.to_owned())}
                 if yours.is_some() {
                     {saved_runs_jump(props.lang)}
                 }
@@ -44,22 +62,31 @@ pub fn gallery_dialog(props: &DialogProps) -> Html {
             <a class="gallery-entry gallery-course" href={Place::Contents.href()}>
                 <strong>{welcome.course}</strong><span class="dim">{welcome.start_about}</span>
             </a>
-            for (protocol, heading) in sections {
-                <h3 key={format!("{heading} of")} id={heading_id(protocol)} tabindex="-1">{heading}</h3>
-                <ul key={heading} class="gallery">
-                    for (name, scenario) in entries(protocol) {
-                        <li key={name}>{entry(props, name, &scenario)}</li>
-                    }
-                </ul>
-            }
-            <h3 id={TABLE_ID} tabindex="-1">{ProfileWords::of(props.lang).title}</h3>
+            {sections(props, all)}
+            <h3 id={TABLE_ID} tabindex="-1">{table}</h3>
             {protocol_table(props.lang, &ProtocolName::ALL)}
             {yours}
-            <div class="modal-buttons">
-                <button type="button" class="button" onclick={new_run}>{words.gallery_new}</button>
-            </div>
-        </Modal>
+        </>
     }
+}
+
+/// Renders the scenarios, which are sorted by protocol, under a heading for each protocol.
+fn sections(props: &DialogProps, scenarios: &[&Listed]) -> Html {
+    let protocol_of = |listed: &Listed| listed.scenario.settings.protocol;
+    html! {
+        for section in scenarios.chunk_by(|one, other| protocol_of(one) == protocol_of(other)) {
+            <h3 id={heading_id(protocol_of(section[0]))} tabindex="-1">{heading(protocol_of(section[0]), props.lang)}</h3>
+            <ul class="gallery">
+                for listed in section {
+                    <li key={listed.name}>{entry(props, listed.name, &listed.scenario)}</li>
+                }
+            </ul>
+        }
+    }
+}
+
+fn heading(protocol: ProtocolName, lang: Lang) -> &'static str {
+    with_protocol!(protocol, P => <P as PageHooks>::gallery_heading(lang))
 }
 
 fn jump(heading: &'static str, id: String) -> Html {

@@ -12,6 +12,7 @@ mod flaws;
 mod formats;
 mod frame_code;
 mod gallery;
+mod gallery_search;
 mod keys;
 mod lab;
 mod lab_form;
@@ -67,7 +68,7 @@ pub fn open_dialog(playground: &RunController, page: &PageState) -> Html {
 
 fn dialog_of(dialog: &Dialog, props: DialogProps, page: &PageState) -> Html {
     match dialog {
-        Dialog::Gallery => gallery::gallery_dialog(&props),
+        Dialog::Gallery => html! { <gallery::Gallery ..props /> },
         Dialog::NewRun => html! { <new_run::NewRun ..props /> },
         Dialog::Text => html! { <text::TextDialog dialog={props} /> },
         Dialog::DroppedText(text) => html! { <text::TextDialog dialog={props} dropped={text.clone()} /> },

@@ -1,20 +1,23 @@
 //! The panel above the stage of an exercise. `hints` answers the learner's requests for help, `note` words the answers,
-//! and `render` draws the panel.
+//! `render` draws the panel, and `challenge` passes a solved exercise on.
 
+mod challenge;
 mod hints;
 mod note;
 mod render;
 
+use crate::page::controls::headline::watch_again;
 use crate::engine::sim::Command;
 use crate::i18n::Lang;
 use crate::page::browser::platform;
-use crate::page::controls::hand_in::{HandInOutcome, copy_link};
+use crate::page::controls::hand_in::{HandInOutcome, copy_fragment, copy_link};
 use crate::page::effects::RunController;
 use crate::page::effects::checker::goal::GoalSearchReport;
 use crate::page::state::DisplayedRun;
 use crate::page::state::run::ExerciseAction;
 use crate::scenario::{AskKind, Statement};
 use crate::session::{ExerciseView, Session, TimedMove};
+use challenge::challenge_link;
 use hints::{HelpRequest, PendingHelp};
 use note::PanelNote;
 use std::rc::Rc;
@@ -46,12 +49,15 @@ pub enum PanelButton {
     Skip,
     Retry,
     HandIn,
+    WatchAgain,
+    Challenge,
 }
 
 pub enum PanelMessage {
     Pressed(PanelButton),
     Report(GoalSearchReport),
     HandedIn(HandInOutcome),
+    Challenged(HandInOutcome),
 }
 
 #[derive(Default)]
@@ -109,6 +115,7 @@ impl Component for ExercisePanel {
             PanelMessage::Pressed(button) => self.press(context, button),
             PanelMessage::Report(report) => self.on_report(context, report),
             PanelMessage::HandedIn(outcome) => self.note = Some(PanelNote::HandedIn(outcome)),
+            PanelMessage::Challenged(outcome) => self.note = Some(PanelNote::Challenged(outcome)),
         }
         true
     }
@@ -156,7 +163,7 @@ impl ExercisePanel {
         let playground = &context.props().playground;
         playground.pause();
         self.pending = None;
-        if !matches!(button, PanelButton::Hint | PanelButton::Retry | PanelButton::HandIn) {
+        if !matches!(button, PanelButton::Hint | PanelButton::Retry | PanelButton::HandIn | PanelButton::Challenge) {
             platform::focus(NOTE_ID);
         }
         match (button, self.note.take()) {
@@ -174,6 +181,13 @@ impl ExercisePanel {
                 playground.dispatch(ExerciseAction::Retry);
             }
             (PanelButton::HandIn, _) => copy_link(playground, context.link().callback(PanelMessage::HandedIn)),
+            (PanelButton::WatchAgain, _) => {
+                let start = self.exercise.as_ref().and_then(|exercise| exercise.asked_at);
+                watch_again(playground, start.map_or(0, |(position, _)| position));
+            }
+            (PanelButton::Challenge, _) => {
+                copy_fragment(playground.read(challenge_link), context.link().callback(PanelMessage::Challenged));
+            }
         }
     }
 }

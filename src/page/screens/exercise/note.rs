@@ -11,6 +11,7 @@ use crate::i18n::{Lang, facts};
 use crate::page::controls::hand_in::HandInOutcome;
 use crate::scenario::{Expectation, Settings};
 use crate::session::{ExerciseView, GoalTiming, GoalView, TimedMove};
+use std::cmp::Ordering;
 
 /// Each `f64` counts states, and each `usize` counts moves.
 pub enum PanelNote {
@@ -26,6 +27,7 @@ pub enum PanelNote {
     Undecided(f64),
     Failed(Option<String>),
     HandedIn(HandInOutcome),
+    Challenged(HandInOutcome),
     TooLarge,
 }
 
@@ -52,7 +54,9 @@ impl PanelNote {
             Self::Undecided(states) => fill(words.undecided, &[("count", &with_thousands_separators(*states))]),
             Self::Failed(Some(reason)) => fill(words.search_error, &[("reason", reason)]),
             Self::Failed(None) => words.search_failed.to_owned(),
-            Self::HandedIn(outcome) => outcome.text(lang).to_owned(),
+            Self::Challenged(HandInOutcome::Copied(_)) => words.challenge_copied.to_owned(),
+            Self::Challenged(HandInOutcome::NotCopied(_)) => words.challenge_not_copied.to_owned(),
+            Self::HandedIn(outcome) | Self::Challenged(outcome) => outcome.text(lang).to_owned(),
             Self::TooLarge => words.too_large.to_owned(),
         }
     }
@@ -67,14 +71,21 @@ impl PanelNote {
     }
 }
 
-/// Reports the outcome of the attempt, or explains how to make moves.
+fn against_par(lang: Lang, count: usize, par: usize) -> String {
+    let words = ExerciseWords::of(lang);
+    let text = match count.cmp(&par) {
+        Ordering::Less => words.under_par,
+        Ordering::Equal => words.at_par,
+        Ordering::Greater => words.over_par,
+    };
+    fill(text, &[("par", &par)])
+}
+
+/// Rates a solution, reports a missed goal, or explains how to make moves.
 pub fn standing_text(lang: Lang, settings: &Settings, exercise: &ExerciseView) -> String {
     let (words, count) = (ExerciseWords::of(lang), exercise.moves.len());
     if exercise.solved {
-        return match exercise.moves_allowed.filter(|target| count > *target as usize) {
-            Some(target) => fill(words.solved_long, &[("count", &count), ("target", &target)]),
-            None => fill(words.solved, &[("count", &count)]),
-        };
+        return exercise.moves_allowed.map(|par| against_par(lang, count, par as usize)).unwrap_or_default();
     }
     if let Some(goal) = exercise.goals.iter().find(|goal| is_missed(goal)) {
         return fill(words.missed, &[("facts", &reason(lang, settings, goal))]);
@@ -116,5 +127,16 @@ fn move_name(lang: Lang, command: &Command) -> String {
         | Command::FireOf { crash_after: Some(_), .. }
         | Command::Notice { crash_after: Some(_), .. } => fill(ExerciseWords::of(lang).crashing, &[("move", &name)]),
         _ => name,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_solution_is_rated_against_par() {
+        let rated = [3, 4, 5].map(|count| against_par(Lang::En, count, 4));
+        assert_eq!(rated, ["That beats par, which is 4.", "That’s par.", "Par is 4. Can you get there?"]);
     }
 }

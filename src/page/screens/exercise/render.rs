@@ -6,6 +6,7 @@ use crate::i18n::course::QuestionWords;
 use crate::i18n::exercise::ExerciseWords;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::with_thousands_separators;
+use crate::i18n::verdict::VerdictWords;
 use crate::i18n::{Lang, facts, shell};
 use crate::page::widgets::glossary::without_terms;
 use crate::page::widgets::icons::{Icon, icon};
@@ -55,22 +56,31 @@ impl ExercisePanel {
             None => (standing_text(props.lang, settings, exercise), exercise.missed.then_some("is-missed")),
         };
         let is_solved = self.is_solved(props);
+        let has_won = is_solved && exercise.solved;
         let is_pending = exercise.goals.iter().any(|goal| matches!(goal.timing, GoalTiming::Pending(_)));
         let buttons = match self.note.as_ref().map(PanelNote::buttons).unwrap_or_default() {
+            [] if has_won => &[PanelButton::WatchAgain, PanelButton::Challenge][..],
             [] if is_pending => &[PanelButton::Skip],
             buttons => buttons,
         };
         html! {
             <div id={NOTE_ID} tabindex="-1" class={classes!("exercise-note", is_solved.then_some("is-solved").or(tone))}>
                 <p>
-                    <span role="status">{text}</span>
+                    <span role="status">
+                        if has_won {
+                            <strong>{icon(Icon::Check)}{fill(words.solved, &[("count", &exercise.moves.len())])}</strong>{" "}
+                        }
+                        {text}
+                    </span>
                     // The count stays out of the live region, because it changes five times a second.
                     if let Some(PanelNote::Searching(states)) = self.note {
                         {fill(words.states, &[("count", &with_thousands_separators(states))])}
                     }
                 </p>
                 if let Some(PanelNote::HandedIn(outcome)) = &self.note {
-                    {outcome.field(props.lang)}
+                    {outcome.field(QuestionWords::of(props.lang).link)}
+                } else if let Some(PanelNote::Challenged(outcome)) = &self.note {
+                    {outcome.field(words.challenge_link)}
                 }
                 {self.buttons(context, buttons)}
                 if is_solved {
@@ -93,6 +103,8 @@ impl ExercisePanel {
                 PanelButton::Stop => words.stop,
                 PanelButton::Skip => words.skip,
                 PanelButton::Retry => words.retry,
+                PanelButton::WatchAgain => VerdictWords::of(context.props().lang).watch_again,
+                PanelButton::Challenge => words.challenge,
                 PanelButton::HandIn => QuestionWords::of(context.props().lang).hand_in,
             };
             let is_over = self.is_proved || self.exercise.as_ref().is_some_and(|exercise| exercise.solved);

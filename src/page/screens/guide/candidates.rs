@@ -23,7 +23,7 @@ const PADDING: f64 = 2.0;
 const BADGE_RADII: [f64; 3] = [9.0, 12.0, 15.0];
 const WIDE_WINDOW: f64 = 1700.0;
 /// The places that can take a ring, least crowded first.
-const RING_PLACES: [&str; 6] = ["td, td *", ".nodes text", ".ladder text", ".role, .node-hit", "text", "*"];
+const RING_PLACES: [&str; 6] = ["td, td *", ".nodes text", ".ladder text", ".node-hit", "text", "*"];
 /// Table cells have frames that mean something. Those serve as the rings, because a second frame would blur them.
 const FRAMED: &str = ".log-cell, .znode > button";
 

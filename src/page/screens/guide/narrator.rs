@@ -8,6 +8,7 @@ use crate::i18n::shell::{bilingual, words};
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::screens::caption::warning;
+use crate::page::screens::commentary::Commentary;
 use crate::page::screens::comparison::names;
 use crate::page::state::TourAction;
 use crate::page::state::tour::{Reply, StopKind, Tour, display_order};
@@ -97,22 +98,32 @@ fn keep_focus(asks: bool) {
     }
 }
 
+/// Whether the learner has had time to read the stop's text, and the cluster has moved on since.
+fn has_passed(NarratorProps { playground, page, tour, .. }: &NarratorProps) -> bool {
+    let (stop, shown) = (tour.stop(), &page.shown);
+    matches!(stop.kind, StopKind::Caption | StopKind::Verdict(_))
+        && (page.screen.narrated().is_some() || playground.pauses_at_captions())
+        && shown.history.read(|history| history.has_moved_on(stop.moment.tick, shown.view.position))
+}
+
 fn stop_content(props: &NarratorProps) -> Html {
     let NarratorProps { playground, page, tour, .. } = props;
     if let Some(detour) = tour.detour {
         return detour_text(playground, page, tour, detour);
     }
+    if has_passed(props) {
+        return html! { <p class="dim">{QuestionWords::of(page.lang).watch}</p> };
+    }
     let (lang, stop) = (page.lang, tour.stop());
     let about = bilingual(lang, &page.shown.facts.about).filter(|_| tour.at == 0);
-    let caption = stop.caption.as_ref().map(|caption| words(lang, caption));
-    let commanded = page.shown.view.caption.as_ref().is_some_and(|caption| caption.run_changed);
+    let caption = stop.caption.as_ref().filter(|_| !page.shown.has_left_captions()).map(|it| words(lang, it));
     let paragraph = |text: &str| html! { <p>{with_glossary(lang, text)}</p> };
     html! {
         <>
             if let Some(about) = about {
                 <p class={caption.map(|_| "narrator-about")}>{with_glossary(lang, about)}</p>
             }
-            if let Some(warning) = caption.and_then(|_| warning(page, commanded)) {
+            if let Some(warning) = caption.and_then(|_| warning(page)) {
                 <p class="narrator-warning">{icon(Icon::Warning)}{warning}</p>
             }
             {match (stop.kind, &props.ending) {
@@ -121,6 +132,9 @@ fn stop_content(props: &NarratorProps) -> Html {
                 (StopKind::Verdict(question), _) => verdict(playground, lang, tour, question, caption.map(paragraph)),
                 (StopKind::End, Some(ending)) => ending.content.clone(),
                 (StopKind::End, None) => score(playground, lang, tour),
+                (StopKind::Caption, _) if caption.is_none() => html! {
+                    <Commentary playground={playground.clone()} shown={page.shown.clone()} {lang} />
+                },
                 _ => caption.map(paragraph).unwrap_or_default(),
             }}
             if tour.at == 0 {

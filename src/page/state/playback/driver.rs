@@ -274,8 +274,8 @@ impl Playground {
     fn schedule_next_frame(&mut self, now: f64) {
         let (shown, speed) = (self.page.shown.clone(), self.page.speed_factor());
         let Driver { time, held, waited, .. } = self.playback.driver;
-        let rate = TICKS_PER_MILLISECOND * speed * shown.tempo.speedup;
-        self.playback.driver.tempo_factor = shown.tempo.speedup;
+        self.playback.driver.tempo_factor = self.speedup();
+        let rate = TICKS_PER_MILLISECOND * speed * self.playback.driver.tempo_factor;
         self.playback.driver.clock_running = false;
         if speed > MAX_ANIMATED_SPEED {
             return self.emit(Effect::RequestFrame);

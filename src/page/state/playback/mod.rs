@@ -33,8 +33,6 @@ pub enum PlaybackAction {
     Seek(Moment),
     /// Seeks to the state after this many events.
     SeekPosition(usize),
-    /// Seeks to the end of this tick.
-    ScrubTo(u64),
     /// Sets the speed to an index into [`SPEEDS`](super::SPEEDS).
     Speed(usize),
     PauseAtCaptions(bool),
@@ -72,7 +70,6 @@ impl Playground {
                     self.move_cursor(|session| session.seek_position(position));
                 }
             }
-            PlaybackAction::ScrubTo(tick) => self.move_cursor(|session| session.play_to(tick)),
             PlaybackAction::Speed(speed) => self.set_speed(speed),
             PlaybackAction::PauseAtCaptions(pause) => {
                 self.page.pause_at_captions = pause;

@@ -1,7 +1,7 @@
 //! Paces playback for reading. Playback waits briefly at important events, and pauses at captions and at the end of the
 //! scenario.
 
-use super::tempo::{CaptionTimes, TICKS_PER_SECOND, Tempo, tempo_after};
+use super::tempo::{CaptionTimes, TICKS_PER_SECOND, Tempo, lull_speedup, tempo_after};
 use crate::page::state::{DisplayedRun, Effect, MAX_ANIMATED_SPEED, PauseReason, Playground, Timer};
 use std::rc::Rc;
 
@@ -32,7 +32,7 @@ impl Playground {
     }
 
     /// Whether playback pauses at captions. A scenario can override the user's setting.
-    pub(in crate::page::state) fn pauses_at_captions(&self) -> bool {
+    pub fn pauses_at_captions(&self) -> bool {
         self.page.pause_at_captions && !self.session().scenario().settings.captions_pass
     }
 
@@ -68,6 +68,14 @@ impl Playground {
         if pauses_soon { Tempo { hold_milliseconds: 0.0, ..tempo } } else { tempo }
     }
 
+    /// Returns the speed factor until the next event.
+    pub(super) fn speedup(&self) -> f64 {
+        let shown = &*self.page.shown;
+        let views = std::iter::once(&*shown.view).chain(shown.beside.as_ref().map(|beside| &*beside.shown.view));
+        let is_reading = shown.caption().is_some() && !self.pauses_at_captions();
+        shown.tempo.speedup.max(lull_speedup(&self.session(), views, is_reading))
+    }
+
     /// Sets the clock after the cursor has left `old`. Pauses if a caption has appeared or the scenario has ended.
     pub(in crate::page::state) fn follow_cursor(&mut self, old: &DisplayedRun) {
         if !self.page.playing || !self.conditions.animates {
@@ -83,6 +91,7 @@ impl Playground {
         } else if has_new_caption(old, &new) && self.pauses_at_captions() {
             self.pause_for_caption(&new);
         } else if let Some(end) = self.stops(new.facts.run).end
+            && !new.status.commanded
             && new.view.moment.tick <= end
             && new.view.next_tick.is_some_and(|due| due > end)
         {
@@ -99,7 +108,7 @@ impl Playground {
         if ticks < 1.0 || !self.conditions.animates {
             return self.wait_for_reader();
         }
-        let milliseconds = ticks / (TICKS_PER_SECOND / 1_000.0 * self.page.speed_factor() * shown.tempo.speedup);
+        let milliseconds = ticks / (TICKS_PER_SECOND / 1_000.0 * self.page.speed_factor() * self.speedup());
         self.playback.pacing.is_pause_due = true;
         self.emit(Effect::StartTimer(Timer::Caption, milliseconds.min(CAPTION_DELAY_MILLISECONDS)));
     }
@@ -134,6 +143,6 @@ fn least_speedup(shown: &DisplayedRun) -> Option<f64> {
 
 /// Whether a new caption has appeared.
 fn has_new_caption(old: &DisplayedRun, new: &DisplayedRun) -> bool {
-    let caption_of = |shown: &DisplayedRun| shown.view.caption.as_ref().map(|caption| caption.words.clone());
+    let caption_of = |shown: &DisplayedRun| shown.caption().cloned();
     caption_of(new).is_some() && caption_of(new) != caption_of(old)
 }

@@ -9,7 +9,7 @@ use crate::explain::sentences;
 use crate::i18n::Lang;
 use crate::page::state::MAX_DRAWN_MESSAGES;
 use crate::scenario::{Scenario, Statement};
-use crate::session::{RunHistory, View};
+use crate::session::{RunHistory, Session, View};
 
 /// The pace of playback after an event.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -52,6 +52,8 @@ const SHORTEST_SECONDS: f64 = 2.8;
 const FULL_HOLD_TICKS: f64 = 40.0;
 /// The speed factor while only keep-alive messages are in flight.
 const IDLE_SPEEDUP: f64 = 3.0;
+/// The maximum duration of a stretch with only timers and heartbeats.
+const LULL_SECONDS: f64 = 1.2;
 /// Pairs of a minimum event weight and its hold in milliseconds.
 const HOLDS: [(u8, f64); 4] = [(100, 2_200.0), (76, 1_600.0), (55, 450.0), (40, 200.0)];
 
@@ -139,6 +141,15 @@ pub fn tempo_after(
     stops.tempo(view.moment.tick, hold, is_idle(view))
 }
 
+/// Returns the speed factor that gets through the present lull in time, or 0 if there is none. `views` shows the run
+/// and its comparison run. `is_reading` means that a caption is up and playback has not paused for it.
+pub fn lull_speedup<'a>(session: &Session, mut views: impl Iterator<Item = &'a View> + Clone, is_reading: bool) -> f64 {
+    let (Some(view), true) = (views.clone().next(), views.all(is_idle)) else { return 0.0 };
+    let until_next_event = || Some(session.last_moment(view.position).tick..view.next_tick?);
+    let ticks = session.lull().or_else(until_next_event).map_or(0, |lull| lull.end.saturating_sub(lull.start));
+    ticks as f64 / TICKS_PER_SECOND / if is_reading { SHORTEST_SECONDS } else { LULL_SECONDS }
+}
+
 /// Whether every message in flight is held or is a keep-alive.
 fn is_idle(view: &View) -> bool {
     view.messages.iter().all(|message| message.held_since_tick.is_some() || message.label().kind.is_keep_alive())
@@ -148,7 +159,6 @@ fn is_idle(view: &View) -> bool {
 mod tests {
     use super::*;
     use crate::scenario::{GalleryEntry, gallery, parse};
-    use crate::session::Session;
 
     /// Returns the duration of each section at speed 1, in seconds.
     fn section_seconds(entry: &GalleryEntry) -> Vec<f64> {
@@ -174,6 +184,34 @@ mod tests {
         }
         taken.push(seconds);
         taken
+    }
+
+    /// Returns the longest time in which only timers and heartbeats are on the stage, before tick `end`.
+    fn longest_lull_seconds(text: &str, end: u64) -> f64 {
+        let mut session = Session::new(parse(text).expect("a scenario"));
+        let (mut longest, mut seconds, mut lull) = (0.0_f64, 0.0, None);
+        loop {
+            let view = session.view();
+            let Some(due) = view.next_tick.filter(|due| *due <= end) else { return longest };
+            if std::mem::replace(&mut lull, session.lull()) != lull {
+                seconds = 0.0;
+            }
+            if is_idle(&view) {
+                let speedup = lull_speedup(&session, [&view].into_iter(), false).max(1.0);
+                seconds += (due - view.moment.tick) as f64 / TICKS_PER_SECOND / speedup;
+            }
+            longest = longest.max(seconds);
+            session.play_to(due);
+        }
+    }
+
+    #[test]
+    fn no_protocol_keeps_the_user_waiting_for_an_election_or_a_later_command() {
+        for protocol in crate::protocols::ProtocolName::ALL {
+            let text = format!("paxos 1\nprotocol {}\ntimeout 200\nat 2000 crash n1", protocol.word());
+            let seconds = longest_lull_seconds(&text, 2_000);
+            assert!(seconds > 0.0 && seconds < 1.5, "{}: {seconds}", protocol.word());
+        }
     }
 
     #[test]

@@ -32,7 +32,9 @@ pub(crate) fn after_move(session: &Session, view: &View, old: ScenarioStatus) ->
 }
 
 fn has_ended(session: &Session, view: &View) -> bool {
-    view.position > 0 && view.caption.is_some() && (view.next_tick.is_none() || session.is_past_last_line())
+    let Some(caption) = view.caption.as_ref().filter(|_| view.position > 0) else { return false };
+    // After the user's command, the run no longer ends where the author's story does.
+    view.next_tick.is_none() || (!caption.run_changed && session.is_past_last_line())
 }
 
 fn departure(session: &Session) -> Option<Departure> {

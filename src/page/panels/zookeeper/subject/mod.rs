@@ -36,7 +36,7 @@ pub fn Subject(props: &SubjectProps) -> Html {
     let lost = use_memo((*history_version, tree.map(DataTree::last)), |_| {
         history.read(|history| last_lost_write(history, view.position, &recipes))
     });
-    let queues = queue::queues(view, &recipes);
+    let queues = history.read(|history| queue::queues(view, history, &recipes));
     let woken = history.read(|history| wake_ups(history, view.position));
     if queues.is_empty() && woken == 0 && lost.is_none() {
         return Html::default();

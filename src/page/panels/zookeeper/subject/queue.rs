@@ -3,9 +3,10 @@
 use super::super::tree::owner_of;
 use super::{newest_tree, replicas};
 use crate::engine::node::NodeId;
-use crate::protocols::zookeeper::console::{Recipe, sequence_number};
-use crate::protocols::zookeeper::tree::{Owner, Text, WatchTable, Znode};
-use crate::session::{NodeView, View, ZooKeeperClientView};
+use crate::protocols::zookeeper::console::{Recipe, ZkRequest, sequence_number};
+use crate::protocols::zookeeper::tree::{Owner, Text, WatchTable, WriteOp, WriteRequest, Znode, parent_of};
+use crate::protocols::zookeeper::{PendingRequest, ZooKeeper};
+use crate::session::{NodeView, RunHistory, View, ZooKeeperClientView};
 
 const MAX_QUEUES: usize = 2;
 pub const MAX_PLACES: usize = 6;
@@ -47,14 +48,14 @@ pub enum PlaceStatus {
     Abandoned,
 }
 
-pub fn queues(view: &View, recipes: &[(NodeId, Recipe)]) -> Vec<LockQueue> {
+pub fn queues(view: &View, history: RunHistory<'_>, recipes: &[(NodeId, Recipe)]) -> Vec<LockQueue> {
     let mut queues: Vec<LockQueue> = Vec::new();
     for (_, recipe) in
         recipes.iter().filter(|(_, recipe)| matches!(recipe, Recipe::Lock { .. } | Recipe::Election { .. }))
     {
         match queues.iter().position(|queue| queue.path == *recipe.path()) {
             Some(known) => queues[known].contenders += 1,
-            None if queues.len() < MAX_QUEUES => queues.push(queue(view, recipe)),
+            None if queues.len() < MAX_QUEUES => queues.push(queue(view, history, recipe)),
             None => {}
         }
     }
@@ -62,7 +63,7 @@ pub fn queues(view: &View, recipes: &[(NodeId, Recipe)]) -> Vec<LockQueue> {
     queues
 }
 
-fn queue(view: &View, recipe: &Recipe) -> LockQueue {
+fn queue(view: &View, history: RunHistory<'_>, recipe: &Recipe) -> LockQueue {
     let (path, tree) = (recipe.path(), newest_tree(view));
     let parent = tree.and_then(|tree| tree.node(path));
     let mut names: Vec<&Text> = parent.into_iter().flat_map(|parent| parent.children.iter()).collect();
@@ -70,7 +71,7 @@ fn queue(view: &View, recipe: &Recipe) -> LockQueue {
     let place = |(index, name)| {
         let znode = format!("{path}/{name}");
         let node = tree?.node(&znode)?;
-        Some(QueuePlace { znode, client: owner_of(node), status: status(view, path, node, index == 0) })
+        Some(QueuePlace { znode, client: owner_of(node), status: status(view, history, path, node, index == 0) })
     };
     let places: Vec<QueuePlace> = names.iter().take(MAX_PLACES).enumerate().filter_map(place).collect();
     let first = places.first().and_then(|place| place.client);
@@ -94,18 +95,27 @@ fn believes_it_holds(node: &NodeView, path: &Text) -> bool {
     program(node).and_then(|program| program.runs.as_ref()).is_some_and(|runs| runs.holds && runs.path == *path)
 }
 
-fn status(view: &View, path: &Text, znode: &Znode, is_first: bool) -> PlaceStatus {
+/// Whether the client waits for the deletion of a child of `path`. The view has its requests only as text, so this
+/// reads the client itself.
+fn is_deleting(view: &View, history: RunHistory<'_>, client: NodeId, path: &Text) -> bool {
+    let deletes = |pending: &PendingRequest| match &pending.request {
+        ZkRequest::Write(WriteRequest::One(WriteOp::Delete { path: child, .. })) => parent_of(child) == &**path,
+        _ => false,
+    };
+    let world = view.position.checked_sub(1).and_then(|last| history.world_after::<ZooKeeper>(last));
+    let program = world.as_ref().and_then(|world| world.host(client)?.running.as_ref()?.node.client());
+    program.is_some_and(|program| program.waiting().iter().any(deletes))
+}
+
+fn status(view: &View, history: RunHistory<'_>, path: &Text, znode: &Znode, is_first: bool) -> PlaceStatus {
     let Some(client) = owner_of(znode).and_then(|client| view.node(client)) else { return PlaceStatus::Abandoned };
     let session = program(client).and_then(|program| program.session);
-    let is_deleting = |program: &ZooKeeperClientView| {
-        program.waiting.iter().any(|request| request.starts_with(&format!("delete {path}/")))
-    };
     match is_first {
         _ if !client.up => PlaceStatus::Down,
         _ if session.is_none_or(|session| znode.owner != Owner::Session(session.0)) => PlaceStatus::Abandoned,
         _ if client.paused_until.is_some() => PlaceStatus::Paused,
         true if believes_it_holds(client, path) => PlaceStatus::Holds,
-        true if program(client).is_some_and(is_deleting) => PlaceStatus::Releases,
+        true if is_deleting(view, history, client.id, path) => PlaceStatus::Releases,
         true => PlaceStatus::First,
         false => PlaceStatus::Waits,
     }

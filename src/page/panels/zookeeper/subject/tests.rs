@@ -13,7 +13,7 @@ fn played(settings: &str, script: &str, tick: u64) -> Session {
 
 fn described(run: &Session) -> String {
     let view = run.view();
-    picture::description(&queue::queues(&view, &recipes(run.history(), view.position))[0], Lang::En)
+    picture::description(&queue::queues(&view, run.history(), &recipes(run.history(), view.position))[0], Lang::En)
 }
 
 fn lost(run: &Session) -> Option<String> {
@@ -32,6 +32,20 @@ fn a_paused_holder_loses_the_lock_and_overwrites_only_without_fencing() {
     let end = at(2900);
     assert_eq!(lost(&end), None);
     assert_eq!(end.comparison().and_then(lost).as_deref(), Some("c1 over c2 at /data"));
+}
+
+#[test]
+fn the_first_client_finds_out_holds_the_lock_and_releases_it() {
+    use queue::PlaceStatus::{First, Holds, Releases};
+    let mut run = played("", "at 440 propose c1 \"run lock /lock 100\"", 440);
+    let mut statuses = Vec::new();
+    while run.step() && run.moment().tick < 1_500 {
+        let (view, history) = (run.view(), run.history());
+        let queues = queue::queues(&view, history, &recipes(history, view.position));
+        statuses.extend(queues[0].places.first().map(|place| place.status));
+    }
+    statuses.dedup();
+    assert_eq!(statuses, [First, Holds, Releases]);
 }
 
 #[test]

@@ -1,7 +1,5 @@
-//! The shape of each kind of message, centred on the origin.
+//! The released shape of each kind of message, centred on the origin.
 
-use super::geometry::Point;
-use crate::drawing::draw::px;
 use crate::engine::node::Kind;
 use crate::i18n::protocol::{Outline, kind_style};
 
@@ -35,16 +33,4 @@ pub fn is_light(kind: Kind) -> bool {
 /// Returns the CSS class for a kind of message.
 pub fn kind_class(kind: Kind) -> &'static str {
     kind_style(kind).class
-}
-
-/// Returns path data for an open arrowhead in front of the token. Any corner of a triangle could pass for its tip.
-#[cfg_attr(not(feature = "export"), allow(dead_code, reason = "only the page and the pictures draw tokens"))]
-pub(crate) fn arrowhead(direction: Point) -> String {
-    let length = direction.distance(Point::new(0.0, 0.0)).max(1e-9);
-    let (dx, dy) = (direction.x / length, direction.y / length);
-    let corner = |along: f64, aside: f64| {
-        let (x, y) = (dx * along - dy * aside, dy * along + dx * aside);
-        format!("{} {}", px(x), px(y))
-    };
-    format!("M{}L{}L{}", corner(20.0, 5.5), corner(28.5, 0.0), corner(20.0, -5.5))
 }

@@ -1,14 +1,14 @@
-//! Sizes and positions the caption that shows a node's current role.
+//! The released placement of a caption with a node's role.
 
-use super::face::RoleCaption;
-use super::figure::MIN_FONT_SIZE;
-use super::geometry::{Detail, LARGEST_CLIENT_RADIUS, NodePlacement, Point, Ring};
-use super::room::Area;
 use crate::drawing::draw::text_width;
+use crate::drawing::stage::face::RoleCaption;
+use crate::drawing::stage::figure::MIN_FONT_SIZE;
+use crate::drawing::stage::geometry::{Detail, NodePlacement, Point, Ring};
+use crate::drawing::stage::room::Area;
 
-#[doc(hidden)]
-pub use crate::compat::drawing_stage_caption::*;
+pub use max_width as room;
 
+const LARGEST_CLIENT_RADIUS: f64 = 23.0;
 /// The minimum distance between a caption and the edge of the stage.
 const EDGE_MARGIN: f64 = 5.0;
 /// The width of the rings around a node.
@@ -81,64 +81,4 @@ fn height(detail: Detail) -> f64 {
 /// Returns the distance between a node and its caption.
 fn gap(detail: Detail) -> f64 {
     if detail == Detail::Full { 18.0 } else { 11.0 }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn role(text: &str) -> RoleCaption {
-        RoleCaption {
-            text: format!("follows 1.n1{text}"),
-            short: "follows 1.n1".to_owned(),
-            sign: "↑".to_owned(),
-            owner: None,
-            class: "",
-        }
-    }
-
-    /// Returns small clusters, with and without clients, on stages of many sizes.
-    fn stages() -> impl Iterator<Item = Ring> {
-        let sizes = (300..1_000).step_by(10).flat_map(|width| [220.0, 290.0, 440.0].map(|height| (width, height)));
-        let counts = || (1..=6).flat_map(|nodes| [(nodes, 0), (nodes, 4)]);
-        sizes.flat_map(move |(width, height)| {
-            counts().map(move |(nodes, clients)| Ring::with_clients(f64::from(width), height, nodes, clients))
-        })
-    }
-
-    #[test]
-    fn captions_of_few_nodes_keep_clear_of_each_other_and_of_nodes() {
-        for (ring, text) in
-            stages().flat_map(|ring| ["", " · granted", " · granted a lease"].map(|text| (ring.clone(), text)))
-        {
-            let role = role(text);
-            let areas: Vec<Area> =
-                (0..usize::from(ring.nodes)).map(|host_index| caption_area(&role, &ring.site(host_index)).1).collect();
-            for (host_index, one) in areas.iter().enumerate() {
-                let clear = |other: usize| !one.meets(&areas[other]) && one.distance(ring.places[other]) >= ring.radius;
-                assert!(
-                    (0..areas.len()).all(|other| other == host_index || clear(other)),
-                    "{text:?} at {host_index}: {ring:?}"
-                );
-            }
-        }
-    }
-
-    #[test]
-    fn a_caption_is_nearer_to_its_client_than_to_the_next() {
-        for (height, clients) in (280..=500).step_by(10).flat_map(|height| [(height, 3), (height, 4)]) {
-            let ring = Ring::with_clients(390.0, f64::from(height), 3, clients);
-            let area = caption_area(&role(""), &ring.site(3)).1;
-            let [own, next] = [3, 4].map(|index| area.distance(ring.place(index)));
-            assert!(ring.crowded_clients || own < next, "{clients} clients, {height} high: {own} and {next}");
-        }
-    }
-
-    /// Nodes in other rows do not limit a caption's width.
-    #[test]
-    fn uses_the_full_caption_if_it_fits() {
-        let role = role(" · granted a lease");
-        let ring = Ring::with_clients(947.0, 290.0, 3, 1);
-        assert!((0..3).all(|host_index| caption_area(&role, &ring.site(host_index)).0 == role.text), "{ring:?}");
-    }
 }

@@ -1,0 +1,76 @@
+//! The headline above the stage once a property is broken: what broke, and the commands that led to it.
+
+use crate::explain::breach_text;
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::naming::command_name;
+use crate::i18n::verdict::VerdictWords;
+use crate::page::browser::platform;
+use super::verdict::{first_broken, of_run};
+use crate::page::effects::RunController;
+use crate::page::state::embed::{Embed, can_continue};
+use crate::page::state::{Dialog, PageState};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::session::breach::LeadUp;
+use yew::{Html, html};
+
+/// Whether the headline is up. Each of two runs shows its own verdict instead, and an exercise reports on its goals.
+pub fn has_headline(playground: &RunController, page: &PageState) -> bool {
+    page.shown.beside.is_none() && first_broken(&page.shown).is_some() && !playground.is_exercise()
+}
+
+/// Renders the headline. It stays brief while the scenario's captions tell the story.
+pub fn headline(playground: &RunController, page: &PageState, embed: Option<Embed>) -> Option<Html> {
+    let (words, shown, property) = (VerdictWords::of(page.lang), &page.shown, first_broken(&page.shown)?);
+    let lead_up = playground.read(|session| session.lead_up(property))?;
+    let breach = shown.view.properties.iter().find(|it| it.property == property).and_then(|it| it.breach.as_ref());
+    let opens = |dialog: Dialog| playground.callback(move |playground| playground.open_dialog(dialog.clone()));
+    let start = lead_up.start;
+    Some(html! {
+        <div class="headline">
+            <div class="headline-text">
+                <p class="headline-title" role="status">{icon(Icon::Bolt)}<span>{of_run(shown, page.lang).1}</span></p>
+                if shown.caption().is_none() {
+                    {breach.map(|breach| html! { <p>{breach_text(page.lang, breach)}</p> })}
+                    {commands(&lead_up, page.lang)}
+                }
+            </div>
+            <div class="headline-buttons">
+                if can_continue(embed) {
+                    <button type="button" class="button" onclick={playground.callback(move |it| watch_again(it, start))}>
+                        {icon(Icon::Replay)}{words.watch_again}
+                    </button>
+                }
+                if embed.is_none() {
+                    <button type="button" class="button primary" aria-haspopup="dialog" onclick={opens(Dialog::Share)}>{words.share}</button>
+                } else {
+                    <button type="button" class="button" aria-haspopup="dialog" onclick={opens(Dialog::Properties)}>{words.details}</button>
+                }
+            </div>
+        </div>
+    })
+}
+
+/// Replays the run from `position`. The stage takes the focus, because the button disappears.
+pub fn watch_again(playground: &RunController, position: usize) {
+    playground.seek_position(position);
+    playground.play();
+    platform::focus("stage");
+}
+
+fn commands(lead_up: &LeadUp, lang: Lang) -> Html {
+    let words = VerdictWords::of(lang);
+    html! {
+        if !lead_up.listed.is_empty() {
+            <p class="headline-moves">
+                <b>{if lead_up.is_by_user { words.your_moves } else { words.scripted_moves }}</b>
+                for command in &lead_up.listed {
+                    {" "}<span>{command_name(lang, command)}</span>
+                }
+                if lead_up.omitted > 0 {
+                    {" "}{fill(words.more_moves, &[("count", &lead_up.omitted)])}
+                }
+            </p>
+        }
+    }
+}

@@ -1,0 +1,34 @@
+//! The sentence that stands in for a caption that no longer describes the stage.
+
+use crate::explain::sentence;
+use crate::i18n::Lang;
+use crate::page::effects::RunController;
+use crate::page::state::{DisplayedRun, MAX_DRAWN_MESSAGES};
+use crate::session::{Session, View};
+use std::rc::Rc;
+use yew::{Html, Properties, component, html, use_memo};
+
+#[derive(Properties, PartialEq)]
+pub struct CommentaryProps {
+    pub playground: RunController,
+    pub shown: Rc<DisplayedRun>,
+    pub lang: Lang,
+}
+
+/// Says what the cluster did last, apart from its timers and heartbeats.
+#[component]
+pub fn Commentary(props: &CommentaryProps) -> Html {
+    let CommentaryProps { playground, shown, lang } = props;
+    let last = shown.history.read(|history| history.last_active(shown.view.position)).map(|(index, _)| index);
+    let text = use_memo((shown.status.history_version, last, *lang), |_| {
+        playground.read(|session| describe(session, last?, &shown.view, *lang))
+    });
+    html! { <p class="commentary">{text.as_deref().unwrap_or_default().to_owned()}</p> }
+}
+
+/// `now` is the view at the cursor, which saves a replay if it directly follows the event.
+fn describe(session: &Session, index: usize, now: &View, lang: Lang) -> Option<String> {
+    let (history, position) = (session.history(), index + 1);
+    let then = (now.position != position).then(|| session.sampled_view(Some(position), MAX_DRAWN_MESSAGES));
+    Some(sentence(lang, &*history.event(index)?, history, then.as_ref().unwrap_or(now)).0)
+}

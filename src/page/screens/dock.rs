@@ -1,0 +1,65 @@
+//! The dock below the stage. It shows the diagram or the protocol's panel, or is folded to leave the room to the stage.
+
+use crate::i18n::Lang;
+use crate::i18n::actions::ToolWords;
+use crate::i18n::shell::ShellLabels;
+use crate::page::panels::protocol::{DockTab, PageHooks};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::protocols::{ProtocolName, with_protocol};
+use yew::prelude::*;
+
+#[derive(Clone, PartialEq)]
+pub(crate) struct Dock {
+    protocol: ProtocolName,
+    /// The user's choice, and the protocol for which it holds.
+    chosen: UseStateHandle<Option<(ProtocolName, DockTab)>>,
+}
+
+#[hook]
+pub(crate) fn use_dock(protocol: ProtocolName) -> Dock {
+    Dock { protocol, chosen: use_state_eq(|| None) }
+}
+
+impl Dock {
+    fn tab(&self) -> DockTab {
+        match *self.chosen {
+            Some((protocol, tab)) if protocol == self.protocol => tab,
+            _ if !self.protocol.keeps_log() => DockTab::Diagram,
+            _ => with_protocol!(self.protocol, P => P::first_dock_tab()),
+        }
+    }
+
+    /// Returns the classes by which the style sheet hides the other tabs. A narrow window has no dock and shows all.
+    pub fn classes(&self) -> &'static str {
+        match self.tab() {
+            DockTab::Folded => "has-dock",
+            DockTab::Diagram => "has-dock shows-diagram",
+            DockTab::Panel => "has-dock shows-panel",
+        }
+    }
+
+    pub fn render(&self, lang: Lang) -> Html {
+        let (words, open) = (ToolWords::of(lang), self.tab());
+        let choose = |tab: DockTab| {
+            let (chosen, protocol) = (self.chosen.setter(), self.protocol);
+            move |_: MouseEvent| chosen.set(Some((protocol, if tab == open { DockTab::Folded } else { tab })))
+        };
+        let tab = |tab: DockTab, name: &'static str| {
+            html! { <button type="button" class="dock-tab" aria-expanded={(tab == open).to_string()} onclick={choose(tab)}>{name}</button> }
+        };
+        html! {
+            <div class="dock">
+                {tab(DockTab::Diagram, ShellLabels::of(lang).diagram_short)}
+                if self.protocol.keeps_log() {
+                    {tab(DockTab::Panel, with_protocol!(self.protocol, P => P::panel_name(lang)))}
+                }
+                <span class="dock-hint ellipsis">{words.gestures}</span>
+                if open != DockTab::Folded {
+                    <button type="button" class="button quiet icon-button" aria-label={words.fold} title={words.fold} onclick={choose(open)}>
+                        {icon(Icon::Down)}
+                    </button>
+                }
+            </div>
+        }
+    }
+}

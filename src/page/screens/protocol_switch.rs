@@ -1,0 +1,55 @@
+//! The header's switch between the protocols. It opens a protocol's first scenario.
+
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::naming::protocol_title;
+use crate::i18n::navigation::NavigationWords;
+use crate::page::effects::RunController;
+use crate::protocols::ProtocolName;
+use crate::scenario::{gallery_of, parse};
+use web_sys::HtmlSelectElement;
+use yew::{Event, Html, TargetCast, html};
+
+/// Renders a row of buttons for wide windows and a list for narrow ones. The style sheet shows one of them.
+pub fn protocol_switch(playground: &RunController, current: ProtocolName, lang: Lang) -> Html {
+    let words = NavigationWords::of(lang);
+    let title = |protocol| short_title(lang, protocol);
+    let onchange = {
+        let playground = playground.clone();
+        move |event: Event| {
+            let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
+            if let Some(protocol) = usize::try_from(index).ok().and_then(|index| ProtocolName::ALL.get(index)) {
+                switch_to(&playground, *protocol);
+            }
+        }
+    };
+    html! {
+        <>
+            <div key="buttons" class="switch" role="group" aria-label={words.protocol}>
+                for protocol in ProtocolName::ALL {
+                    <button type="button" aria-current={(protocol == current).then_some("true")}
+                        aria-label={fill(words.switch_to, &[("protocol", &title(protocol))])}
+                        onclick={playground.callback(move |playground| switch_to(playground, protocol))}>{title(protocol)}</button>
+                }
+            </div>
+            // A list ignores `selected` once the user has picked from it, so each protocol gets a new list.
+            <select key={current.word()} class="button switch-list" aria-label={words.protocol} {onchange}>
+                for protocol in ProtocolName::ALL {
+                    <option selected={protocol == current}>{title(protocol)}</option>
+                }
+            </select>
+        </>
+    }
+}
+
+/// Next to Multi-Paxos, the protocol without a log needs no longer name than Paxos.
+fn short_title(lang: Lang, protocol: ProtocolName) -> &'static str {
+    if protocol.keeps_log() { protocol_title(lang, protocol) } else { "Paxos" }
+}
+
+fn switch_to(playground: &RunController, protocol: ProtocolName) {
+    let first = gallery_of(protocol).next().filter(|_| protocol != playground.shown().view.protocol);
+    if let Some(scenario) = first.and_then(|entry| parse(entry.text).ok()) {
+        playground.open_scenario(scenario);
+    }
+}
