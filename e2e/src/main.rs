@@ -34,8 +34,8 @@
 //! ## Modules
 //!
 //! `suite` runs the cases, `page` drives a page, `browser` starts the engines, `process` stops them, `server` serves
-//! the files and `axe` checks accessibility. `shot`, `measure`, `bench`, `soak`, `data_files` and `record` are the
-//! other commands.
+//! the files and `axe` checks accessibility. `shot`, `screens`, `measure`, `bench`, `soak`, `data_files` and
+//! `record` are the other commands.
 
 mod axe;
 mod bench;
@@ -51,6 +51,7 @@ mod page;
 mod playgrounds;
 mod process;
 mod record;
+mod screens;
 mod search;
 mod server;
 mod shot;
@@ -66,6 +67,7 @@ const USAGE: &str = "\
 e2e test    [--engine chromium|firefox|webkit] [--cases quick|release|all] [--filter TEXT,…] [--at-a-time N]
             [--dir dist] [--out target/e2e]
 e2e shot    [FILE][#LINK] [--actions '…'] [--out shot.png] …   takes a screenshot (`e2e shot --help`)
+e2e screens [TEXT,…] [--dir dist]                              takes the fixed set of screenshots
 e2e measure [FILE][#LINK] [--seconds N] …                      main-thread time and frame rate (`e2e measure --help`)
 e2e bench   [--stateright N] [--largest] …                     the checker's speed in the page (`e2e bench --help`)
 e2e soak    [--minutes N] [--seed N] …                         plays for an hour in one tab (`e2e soak --help`)
@@ -105,6 +107,7 @@ async fn run() -> Result<bool> {
     match options.word().as_deref() {
         Some("test") => suite::run(options).await,
         Some("shot") => shot::run(options).await.map(|()| true),
+        Some("screens") => screens::run(options).await.map(|()| true),
         Some("measure") => measure::run(options).await.map(|()| true),
         Some("bench") => bench::run(options).await.map(|()| true),
         Some("soak") => soak::run(options).await.map(|()| true),

@@ -63,7 +63,7 @@ fn run(args: &[&str]) -> Result<()> {
         ["release", parts @ ..] => jobs::release::run(parts),
         ["lint"] => jobs::test::run(args),
         ["fmt"] => jobs::lint::format(&[]),
-        ["shot" | "measure", ..] => jobs::e2e::tool(args),
+        ["shot" | "screens" | "measure", ..] => jobs::e2e::tool(args),
         ["bench", "files"] => jobs::bench_files::run(),
         ["bench", options @ ..] => jobs::bench::run(options),
         ["tla"] => jobs::tla::run(""),

@@ -2,7 +2,6 @@
 
 use super::brush::{Brush, Paint};
 use super::geometry::Point;
-use super::room::Area;
 use crate::drawing::draw::{px, text_width};
 use crate::drawing::hues::DrawnValue;
 use crate::i18n::naming::shortened;

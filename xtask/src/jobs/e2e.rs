@@ -28,7 +28,7 @@ pub fn built_harness(engine: &str) -> Result<Command> {
     Ok(harness)
 }
 
-/// `./dev shot` and `./dev measure`.
+/// `./dev shot`, `./dev screens` and `./dev measure`.
 pub fn tool(args: &[&str]) -> Result<()> {
     let engine = args.windows(2).find(|pair| pair[0] == "--engine").map_or("chromium", |pair| pair[1]);
     harness(engine)?.args(args).run()
