@@ -19,7 +19,7 @@ const LINK: &str = "const [text, moment] = arguments;
         return run.link(true);
     })";
 
-const SHARE_OF_WINDOW: &str = "const servers = [...document.querySelectorAll('.node-hit[data-pick^=n]')];
+const SHARE_OF_WINDOW: &str = "const servers = [...document.querySelectorAll('.node-hit[data-pick^=n], .tray')];
     const span = (low, high) => {
         const boxes = servers.map((server) => server.getBoundingClientRect());
         return Math.max(...boxes.map((box) => box[high])) - Math.min(...boxes.map((box) => box[low]));

@@ -104,6 +104,7 @@ catalogue! {
         slots: "slots {first}–{last}" | "槽位 {first}–{last}",
         voted: "voted {ballot}" | "投过 {ballot}",
         retry: "retry" | "重试",
+        took: "took {ticks:1 tick|# ticks}" | "用时 {ticks} 拍",
         has_waited: "waited {ticks:1 tick|# ticks}" | "已等 {ticks} 拍",
     }
 }

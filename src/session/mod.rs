@@ -36,7 +36,7 @@
 //!   them for large runs.
 //! - `expectation`, `actual` and `progress` report the script's results, and `comparison` drives the comparison run.
 //! - `outline` looks ahead for the timeline, and `activity` finds the lulls that playback hurries through.
-//! - `breach` lists the commands that led up to a broken property.
+//! - `breach` lists the commands that led up to a broken property, and `narration` the texts that the run has reached.
 //! - `question` and `exercise` judge the `ask` lines, with help from `judge`. `attempt` replays the moves of a
 //!   solution, and `review` finds the author's errors.
 //! - `check` and `chaos` start searches. `omission` lists a search's gaps, and `example` has a setup for each mistake.
@@ -67,6 +67,8 @@ mod history;
 mod judge;
 mod leaders;
 pub(crate) mod lost;
+#[cfg(feature = "page")]
+pub(crate) mod narration;
 mod omission;
 #[cfg(feature = "page")]
 pub(crate) mod outline;
@@ -90,7 +92,7 @@ mod until;
 pub(crate) mod value_colors;
 pub(crate) mod view;
 pub(crate) mod viewable;
-mod waiting;
+pub(crate) mod waiting;
 
 pub use crate::engine::sim::digest_text;
 pub use check::{

@@ -5,6 +5,7 @@
 
 use super::Session;
 use super::branch::Branch;
+use super::narration::{NarratedText, TextKind};
 use crate::engine::node::{NodeId, Value};
 use crate::engine::sim::{Command, Moment, RunLength};
 use crate::engine::world::Property;
@@ -165,12 +166,11 @@ fn command_kind(command: &Command, is_fault: bool) -> MarkKind {
 /// Returns the questions, and the captions that precede the user's first command.
 fn text_marks(branch: &Branch) -> Vec<Mark> {
     let first_move = branch.moves().next().map_or(usize::MAX, |(index, _)| index);
-    let lines = branch.lines.iter().enumerate().filter(|(_, line)| line.item.what.caption().is_some());
     let (mut marks, mut number) = (Vec::new(), 0);
-    for ((index, line), &(position, moment, _)) in lines.zip(branch.history().captions()) {
-        if matches!(line.item.what, Statement::Ask(_)) {
+    for NarratedText { kind, line, position, moment, .. } in branch.narration() {
+        if kind != TextKind::Caption {
             marks.push(Mark { position, moment, kind: MarkKind::Question });
-        } else if index < first_move {
+        } else if line < first_move {
             number += 1;
             marks.push(Mark { position, moment, kind: MarkKind::Caption(number) });
         }

@@ -31,6 +31,14 @@ impl<'a> super::RunHistory<'a> {
         before(&self.event_index.responses.commands, index).iter().rev().map(|(_, client, line)| (*client, line))
     }
 
+    /// Returns the client that last got a command, an answer or a notification before event `index`.
+    pub(crate) fn last_served_client(self, index: usize) -> Option<NodeId> {
+        let ResponseIndex { answers, notifications, commands, .. } = &self.event_index.responses;
+        let texts = [notifications, commands].map(|list| before(list, index).last().map(|(at, to, _)| (*at, *to)));
+        let answer = before(answers, index).last().map(|(at, to, _)| (*at, *to));
+        texts.into_iter().chain([answer]).flatten().max().map(|(_, client)| client)
+    }
+
     /// Returns the watch events and session states that clients received before event `index`.
     pub(crate) fn notifications(self, index: usize) -> impl Iterator<Item = &'a Value> {
         before(&self.event_index.responses.notifications, index).iter().map(|(.., text)| text)
@@ -65,6 +73,11 @@ impl ResponseIndex {
     /// Returns the events before `index` in which a client was given a command, newest first.
     pub fn commands_of(&self, client: NodeId, index: usize) -> impl Iterator<Item = usize> {
         newest_first(&self.commands, client, index).map(|(at, _)| at)
+    }
+
+    /// Returns the last event before `index` in which a client got an answer.
+    pub fn last_answered(&self, client: NodeId, index: usize) -> Option<usize> {
+        newest_first(&self.answers, client, index).next().map(|(at, _)| at)
     }
 
     pub fn last_answer(&self, client: NodeId, index: usize) -> Option<&Option<Value>> {

@@ -95,6 +95,8 @@ impl Annotations {
         for hull in &self.hulls {
             let (outlines, value) = (outlines(ring, hull), self.value_of(hull));
             let layers: &[(Brush, f64)] = match hull.ballot {
+                // Only a quorum of all servers is solid, because any other might enclose a server that is not in it.
+                Some(_) if hull.members.len() == ring.servers().len() => &[(Brush::WHOLE_QUORUM, 0.0)],
                 Some(_) => &[(Brush::QUORUM, 0.0)],
                 None => &[(Brush::SIDE, 0.0), (Brush::SIDE_GROUND, 3.0)],
             };

@@ -122,7 +122,8 @@ impl LinkLines {
         let is_many = usize::from(ring.nodes) > MAX_BOLD_LINES;
         let mut figure = Figure::default();
         for (brush, data) in [(Brush::LINK, self.whole), (Brush::CUT, self.cut), (Brush::BAR, self.bars)] {
-            figure.add(if is_many { Brush { opacity: ".4", ..brush.wide(1.0) } } else { brush }, data);
+            let opacity = if brush == Brush::LINK { ".16" } else { ".4" };
+            figure.add(if is_many { Brush { opacity, ..brush.wide(1.0) } } else { brush }, data);
         }
         figure
     }

@@ -19,6 +19,7 @@ use crate::i18n::fill::fill;
 use crate::i18n::stage::RoleWords;
 use crate::protocols::with_protocol;
 use crate::session::value_colors::ValueColors;
+use crate::session::waiting::Wait;
 use crate::session::{NodeView, RunHistory, TimerView, View};
 
 #[derive(Clone, PartialEq, Debug)]
@@ -120,9 +121,11 @@ fn client_body(
 
 /// Says for how long a client has waited since its first try.
 pub(crate) fn wait_text(node: &NodeView, view: &View, history: RunHistory<'_>, lang: Lang) -> Option<String> {
-    let first_try = history.first_try(node, view.position)?;
-    let ticks = view.moment.tick - history.moments()[first_try].tick;
-    (ticks > 0).then(|| fill(RoleWords::of(lang).has_waited, &[("ticks", &ticks)]))
+    let (template, ticks) = match history.wait(node, view)? {
+        Wait::Pending(ticks) => (RoleWords::of(lang).has_waited, ticks),
+        Wait::Ended(ticks) => (RoleWords::of(lang).took, ticks),
+    };
+    (ticks > 0).then(|| fill(template, &[("ticks", &ticks)]))
 }
 
 impl PlacedNode {

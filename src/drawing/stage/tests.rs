@@ -2,7 +2,7 @@
 
 use super::annotations::Annotations;
 use super::brush::Brush;
-use super::figure::{Figure, StageText};
+use super::figure::Figure;
 use super::geometry::{Point, Ring};
 use super::head::Stance;
 use super::lanes::{Lanes, updated_lanes};
@@ -60,9 +60,10 @@ fn layout_within(session: &Session, view: &View, ring: &Ring, scope: StageScope,
     for (figure, at) in figures.into_iter().filter(|(_, at)| *at != OFFSCREEN) {
         for text in figure.texts {
             assert!(text.size >= 11.0, "{text:?}");
-            let text = StageText { at: Point::new(text.at.x + at.x, text.at.y + at.y), ..text };
+            let half = text.width() / 2.0;
+            let middle = Point::new(text.at.x + at.x + if text.is_left_aligned { half } else { 0.0 }, text.at.y + at.y);
             // The estimate of a text's box errs on the large side.
-            texts.push((text.text.clone(), text.area().padded(-2.5)));
+            texts.push((text.text.clone(), Area::new(middle, half, 0.58 * text.size).padded(-2.5)));
         }
     }
     Layout { texts, messages: (worded(&tokens), wanted), ladders: (placed.ladders.len(), annotations.ladders.len()) }

@@ -1,6 +1,5 @@
 //! The pictures of a run. Each takes a view and reports clicks through callbacks, so it works for any run.
 
-pub mod captioned_client;
 pub mod inspector;
 pub mod proposal;
 pub mod protocol;

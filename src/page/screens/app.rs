@@ -7,7 +7,7 @@ use super::dialogs::open_dialog;
 use super::dock::{Dock, use_dock};
 use super::exercise::{ExercisePanel, replaces_caption};
 use super::guide::{self, Candidates};
-use super::header::{HeaderProps, header};
+use super::header::{HeaderProps, header, run_bar};
 use super::keyboard::use_keyboard;
 use super::lecture::lecture;
 use crate::course::Panel;
@@ -135,13 +135,7 @@ fn screen_class(screen: Screen) -> Option<&'static str> {
 
 /// Renders everything that precedes the stage. For a screen without a stage, that is the whole screen.
 fn top(playground: &RunController, page: &PageState) -> Html {
-    let props = HeaderProps {
-        playground: playground.clone(),
-        shown: page.shown.clone(),
-        lang: page.lang,
-        theme: page.theme,
-        pause_at_captions: page.pause_at_captions,
-    };
+    let props = HeaderProps::new(playground, page);
     match page.screen {
         Screen::Welcome => course::welcome(playground, page.lang),
         Screen::Playground => header(&props),
@@ -183,6 +177,9 @@ fn stage(
             if embed.is_some() {
                 <h1 class="visually-hidden">{ShellLabels::of(page.lang).name}</h1>
             }
+            if embed.is_none() && page.screen == Screen::Playground {
+                {run_bar(&HeaderProps::new(playground, page))}
+            }
             if page.screen.narrated().is_none() {
                 {stage_heading(playground, page, embed, read_only)}
             }
@@ -194,6 +191,7 @@ fn stage(
                     on_command: callbacks.on_command.clone(),
                     refusal: (*callbacks.refusal).clone(),
                     read_only,
+                    has_tools: has_tools(page, embed),
                 }, beside)}
                 {dock.clone()}
             } else {
@@ -216,6 +214,10 @@ fn stage(
     }
 }
 
+fn has_tools(page: &PageState, embed: Option<Embed>) -> bool {
+    embed.is_none() && !page.is_watch_only() && !page.lecture
+}
+
 /// Renders the stage and the log of a run that has no comparison run.
 fn single_stage(
     playground: &RunController,
@@ -227,13 +229,12 @@ fn single_stage(
 ) -> Html {
     let shown = &page.shown;
     let read_only = embed.is_some_and(|embed| embed.read_only) || page.is_watch_only();
-    let has_tools = embed.is_none() && !read_only && !page.lecture && page.screen.narrated().is_none();
     html! {
         <>
             <div class="stage-box" id="stage" tabindex="-1">
                 if shown.view.log.is_some() { {above_stage(shown, page.lang)} }
                 <ContextProvider<Playing> context={Playing(page.playing)}>
-                    <Tools is_shown={has_tools} is_manual={shown.view.manual} has_clients={shown.view.log.is_some()} lang={page.lang}>
+                    <Tools is_shown={has_tools(page, embed)} view={shown.view.clone()} lang={page.lang}>
                         <Stage view={shown.view.clone()} history={shown.history.clone()} clock={playground.clock()} lang={page.lang}
                             selection={page.selection.clone()} on_select={callbacks.on_select.clone()} on_command={callbacks.on_command.clone()}
                             refusal={(*callbacks.refusal).clone()} {read_only} panel_asked={page.panel_asked} scope={page.stage_scope()} />

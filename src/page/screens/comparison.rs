@@ -10,8 +10,8 @@ use crate::i18n::fill::fill;
 use crate::i18n::naming::protocol_title;
 use crate::page::controls::verdict;
 use crate::page::effects::RunController;
-use crate::page::panels::captioned_client::client_in_captions;
 use crate::page::panels::protocol::{LogPanelProps, above_stage, below_stage};
+use crate::page::panels::stage::tools::Tools;
 use crate::page::panels::stage::{Playing, Stage};
 use crate::page::state::model::{CommandValidator, Selection};
 use crate::page::state::{DisplayedComparison, DisplayedRun, PageAction, PageState};
@@ -38,6 +38,7 @@ pub struct StagesProps<'a> {
     pub on_command: Callback<Command>,
     pub refusal: CommandValidator,
     pub read_only: bool,
+    pub has_tools: bool,
 }
 
 /// Renders both stages, their logs and the first difference.
@@ -48,15 +49,22 @@ pub fn stages(props: &StagesProps<'_>, beside: &DisplayedComparison) -> Html {
     let [name, other] = names(lang, shown.view.protocol, beside);
     let (here, there) = differing_slots(&shown.view, beside);
     let rested = props.rested.beside.as_ref().map_or(&*beside.shown, |beside| &beside.shown);
+    let sides = html! {
+        <div class="stages">
+            { side(props, [shown, props.rested], false, &name, here) }
+            { side(props, [&beside.shown, rested], true, &other, there) }
+        </div>
+    };
     html! {
         <>
             <div class={classes!("difference", (!beside.differences.is_empty()).then_some("is-different"))} role="status">
                 { difference_lines(props.page, beside, [&name, &other]) }
             </div>
-            <div class="stages">
-                { side(props, [shown, props.rested], false, &name, here) }
-                { side(props, [&beside.shown, rested], true, &other, there) }
-            </div>
+            if props.has_tools {
+                <Tools is_shown=true view={shown.view.clone()} {lang}>{sides}</Tools>
+            } else {
+                {sides}
+            }
         </>
     }
 }
@@ -84,11 +92,11 @@ fn side(
     };
     let (holds, verdict) = verdict::of_run(shown, page.lang);
     let selection = page.selection.clone().filter(|_| looks);
-    // The comparison run has no captions, so its console follows those of the main run.
+    // Both consoles show the same client, so that they can be compared.
     let narrated = || {
         let main =
             Some(&page.shown).filter(|_| is_beside && *read_only && shown.view.protocol.has_setting("session"))?;
-        main.history.read(|history| client_in_captions(&main.view, history)).map(Selection::Node)
+        main.history.read(|history| history.last_served_client(main.view.position)).map(Selection::Node)
     };
     html! {
         <section class={classes!("stage-side", looks.then_some("is-looked-at"))} aria-label={name.to_owned()}>

@@ -1,4 +1,4 @@
-//! The page header: the protocol, the run's title, its verdict, and the buttons that act on the whole run.
+//! The page header: the protocol and the buttons that act on the whole run. Below it, the run's title and verdict.
 
 use super::course;
 use super::protocol_switch::protocol_switch;
@@ -11,11 +11,11 @@ use crate::i18n::shell::{ShellLabels, bilingual};
 use crate::page::controls::verdict;
 use crate::page::effects::RunController;
 use crate::page::state::route::Place;
-use crate::page::state::{Dialog, DisplayedRun, Theme};
+use crate::page::state::{Dialog, DisplayedRun, PageState, Theme};
 use crate::page::widgets::glossary::with_glossary;
 use crate::page::widgets::icons::{Icon, icon};
 use std::rc::Rc;
-use yew::{Callback, Html, classes, html};
+use yew::{Callback, Html, MouseEvent, classes, html};
 
 #[derive(Clone)]
 pub struct HeaderProps {
@@ -26,23 +26,20 @@ pub struct HeaderProps {
     pub pause_at_captions: bool,
 }
 
+impl HeaderProps {
+    pub fn new(playground: &RunController, page: &PageState) -> Self {
+        let PageState { lang, theme, pause_at_captions, .. } = *page;
+        Self { playground: playground.clone(), shown: page.shown.clone(), lang, theme, pause_at_captions }
+    }
+}
+
 pub fn header(props: &HeaderProps) -> Html {
     let words = ShellLabels::of(props.lang);
-    let title = bilingual(props.lang, &props.shown.facts.title).unwrap_or(words.untitled).to_owned();
-    let opens = |dialog: Dialog| {
-        let playground = props.playground.clone();
-        Callback::from(move |_| playground.open_dialog(dialog.clone()))
-    };
+    let opens = |dialog| opens(props, dialog);
     html! {
         <header class="header">
             <h1 class="brand">{words.name}</h1>
             {protocol_switch(&props.playground, props.shown.view.protocol, props.lang)}
-            <button type="button" class="button scenario-button" aria-haspopup="dialog" onclick={opens(Dialog::Gallery)}
-                aria-label={fill(words.choose_scenario, &[("title", &title)])}>
-                <span class="ellipsis">{title}</span>{icon(Icon::Down)}
-            </button>
-            <span class="chip cluster-chip">{cluster_text(words, props)}</span>
-            {verdict_chip(words, props, opens(Dialog::Properties))}
             <span class="grow"></span>
             {undo_buttons(props)}
             <button type="button" class="button quiet course-button" onclick={|_| course::go(Place::Contents)}>{WelcomeWords::of(props.lang).course}</button>
@@ -60,13 +57,33 @@ pub fn header(props: &HeaderProps) -> Html {
     }
 }
 
+/// Renders the first row of the stage.
+pub fn run_bar(props: &HeaderProps) -> Html {
+    let words = ShellLabels::of(props.lang);
+    let title = bilingual(props.lang, &props.shown.facts.title).unwrap_or(words.untitled).to_owned();
+    html! {
+        <div class="run-bar">
+            <button type="button" class="button quiet scenario-button" aria-haspopup="dialog" onclick={opens(props, Dialog::Gallery)}
+                aria-label={fill(words.choose_scenario, &[("title", &title)])}>
+                <span class="ellipsis">{title}</span>{icon(Icon::Down)}
+            </button>
+            <span class="cluster-chip ellipsis">{cluster_text(words, props)}</span>
+            {verdict_chip(words, props, opens(props, Dialog::Properties))}
+        </div>
+    }
+}
+
+fn opens(props: &HeaderProps, dialog: Dialog) -> Callback<MouseEvent> {
+    props.playground.callback(move |playground| playground.open_dialog(dialog.clone()))
+}
+
 /// Summarizes the cluster. Glossary terms are marked only after the first event.
 fn cluster_text(words: &ShellLabels, props: &HeaderProps) -> Html {
     let text = words.cluster_text(&props.shown.view, props.lang);
     if props.shown.view.position > 0 { with_glossary(props.lang, &text) } else { text.into() }
 }
 
-fn verdict_chip(words: &ShellLabels, props: &HeaderProps, onclick: Callback<yew::MouseEvent>) -> Html {
+fn verdict_chip(words: &ShellLabels, props: &HeaderProps, onclick: Callback<MouseEvent>) -> Html {
     // Before the first event, use only the view. This keeps the code that reads the history out of the first screen.
     let (holds, text) = match props.shown.view.position {
         0 => words.verdict(&props.shown.view, props.lang),

@@ -1,4 +1,4 @@
-//! The names and shapes of Synod's messages. Phase 1 messages are drawn hollow, and phase 2 messages are filled.
+//! The names and shapes of Synod's messages.
 
 use super::Synod;
 use super::words::glossary::TERMS;

@@ -1,7 +1,6 @@
 //! The names and shapes of Zab's messages.
 //!
-//! Messages from the leader are square, messages to the leader are round, and election votes are diamonds. Election
-//! and discovery messages are hollow.
+//! Messages from the leader and election votes are square, and messages to the leader are round.
 
 use super::Zab;
 use super::words::glossary::TERMS;

@@ -5,7 +5,7 @@ use crate::engine::node::Value;
 use crate::engine::sim::{Command, NetworkLink};
 use crate::i18n::Lang;
 use crate::i18n::actions::ToolWords;
-use crate::page::state::model::Selection;
+use crate::page::state::model::{Selection, Shared};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::session::View;
 use yew::prelude::*;
@@ -66,8 +66,7 @@ impl Tool {
 pub(crate) struct ToolsProps {
     /// Whether the user may act on the stage here.
     pub is_shown: bool,
-    pub is_manual: bool,
-    pub has_clients: bool,
+    pub view: Shared<View>,
     pub lang: Lang,
     /// The stage, which reads the chosen [`Tool`] from its context.
     pub children: Html,
@@ -76,11 +75,12 @@ pub(crate) struct ToolsProps {
 #[component]
 pub(crate) fn Tools(props: &ToolsProps) -> Html {
     let chosen = use_state_eq(|| None);
-    let is_offered = |tool: &Tool| props.is_shown && (props.is_manual || *tool != Tool::Deliver);
+    let has_clients = props.view.log.is_some();
+    let is_offered = |tool: &Tool| props.is_shown && (props.view.manual || *tool != Tool::Deliver);
     // In a manual run, most taps deliver a message.
     let tool = chosen.iter().copied().chain([Tool::Deliver]).find(is_offered).unwrap_or_default();
     let button = |own: Tool| {
-        let (sign, [label, name, _]) = own.look(props.has_clients, props.lang);
+        let (sign, [label, name, _]) = own.look(has_clients, props.lang);
         let chosen = chosen.setter();
         let onclick = move |_| chosen.set(Some(if own == tool { Tool::Select } else { own }));
         html! { <button type="button" aria-label={name} aria-pressed={(own == tool).to_string()} {onclick}>{icon(sign)}{label}</button> }
@@ -93,7 +93,9 @@ pub(crate) fn Tools(props: &ToolsProps) -> Html {
                 <div class="tools" role="group" aria-label={ToolWords::of(props.lang).tools}>
                     {for all.into_iter().filter(is_offered).map(button)}
                 </div>
-                <p class="tool-hint">{tool.look(props.has_clients, props.lang).1[2]}</p>
+                if tool != Tool::Deliver || !props.view.messages.is_empty() {
+                    <p class="tool-hint">{tool.look(has_clients, props.lang).1[2]}</p>
+                }
             }
         </div>
     }

@@ -8,7 +8,6 @@ use crate::engine::sim::Command;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::page::browser::platform;
-use crate::page::panels::captioned_client::client_in_captions;
 use crate::page::panels::proposal::ProposalReader;
 use crate::page::state::model::{CommandValidator, HistoryHandle, Selection, Shared};
 use crate::page::widgets::measure::use_size;
@@ -36,10 +35,11 @@ pub fn Console(props: &ConsoleProps) -> Html {
     let ConsoleProps { view, lang, selection, .. } = props;
     let words = TreePanelWords::of(*lang);
     let client = use_state_eq(|| NodeId::clients(1).next());
-    // Follow the client that is selected on the stage or named in the caption, until the user picks another one here.
+    // Follow the client that is selected on the stage or, in a lesson, the last one with news. The user can
+    // still pick another one here.
     let on_stage = match selection {
         Some(Selection::Node(node)) if node.is_client() => Some(*node),
-        _ if props.read_only => props.history.read(|history| client_in_captions(view, history)),
+        _ if props.read_only => props.history.read(|history| history.last_served_client(view.position)),
         _ => None,
     };
     use_effect_with(on_stage, {

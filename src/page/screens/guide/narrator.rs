@@ -1,7 +1,6 @@
 //! Replaces the caption in a run with questions. Shows the current stop of the tour, with Back and Go on.
 
 use super::question::{answers, detour_text, score, verdict};
-use crate::i18n::Lang;
 use crate::i18n::course::QuestionWords;
 use crate::i18n::guide::GuideWords;
 use crate::i18n::shell::{bilingual, words};
@@ -9,13 +8,11 @@ use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::screens::caption::warning;
 use crate::page::screens::commentary::Commentary;
-use crate::page::screens::comparison::names;
 use crate::page::state::TourAction;
 use crate::page::state::tour::{Reply, StopKind, Tour, display_order};
 use crate::page::state::{PageAction, PageState};
 use crate::page::widgets::glossary::with_glossary;
 use crate::page::widgets::icons::{Icon, icon};
-use crate::scenario::Expectation;
 use std::rc::Rc;
 use yew::{Callback, Html, Properties, classes, component, html, use_effect_with};
 
@@ -46,7 +43,8 @@ pub fn Narrator(props: &NarratorProps) -> Html {
     let place = (page.shown.facts.run, tour.at, tour.detour.is_some());
     use_effect_with((place, tour.awaits_answer()), |(_, asks)| keep_focus(*asks));
     // A narrow screen shows only one of two runs, which must be the one that the text is about.
-    use_effect_with((props.playground.clone(), place, is_about_comparison(page, tour)), |(playground, _, beside)| {
+    let beside = page.shown.beside.as_ref().and(tour.is_about_comparison());
+    use_effect_with((props.playground.clone(), place, beside), |(playground, _, beside)| {
         if let Some(beside) = *beside {
             playground.dispatch(PageAction::LookBeside(beside));
         }
@@ -68,21 +66,6 @@ pub fn Narrator(props: &NarratorProps) -> Html {
             {buttons(props)}
         </section>
     }
-}
-
-/// Whether the current stop is about the comparison run or the main run. A caption is about the run that it names
-/// first.
-fn is_about_comparison(page: &PageState, tour: &Tour) -> Option<bool> {
-    let beside = page.shown.beside.as_ref()?;
-    if let StopKind::Ask(question) | StopKind::Verdict(question) = tour.stop().kind {
-        return Some(
-            tour.questions[question].answers.iter().all(|it| matches!(it.expectation, Expectation::Beside(_))),
-        );
-    }
-    let caption = tour.stop().caption.as_ref()?.en.to_lowercase();
-    let [main, other] = names(Lang::En, page.shown.view.protocol, beside)
-        .map(|name| caption.find(&name.to_lowercase()).unwrap_or(usize::MAX));
-    (main != other).then_some(other < main)
 }
 
 /// Moves the focus to a new question, and otherwise to Go on, unless the user is working elsewhere.

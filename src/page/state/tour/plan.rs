@@ -3,7 +3,8 @@
 use crate::engine::node::Variant;
 use crate::engine::sim::Moment;
 use crate::page::state::MAX_LOOK_AHEAD_EVENTS;
-use crate::scenario::AnswerTarget;
+use crate::scenario::{AnswerTarget, Expectation};
+use crate::session::narration::TextKind;
 use crate::session::{QuestionView, Session, View, Words};
 use siphasher::sip::SipHasher;
 use std::rc::Rc;
@@ -35,6 +36,8 @@ pub enum StopKind {
 pub struct Stop {
     pub kind: StopKind,
     pub caption: Option<Words>,
+    /// Which of two runs the caption's expectations are about, if it has any.
+    is_about_comparison: Option<bool>,
     /// When the stop's text appears.
     pub moment: Moment,
     /// Where playback pauses. No event lies between `moment` and this.
@@ -43,7 +46,7 @@ pub struct Stop {
 
 impl Stop {
     fn new(kind: StopKind, moment: Moment) -> Self {
-        Self { kind, caption: None, moment, rest: moment }
+        Self { kind, caption: None, is_about_comparison: None, moment, rest: moment }
     }
 }
 
@@ -142,6 +145,14 @@ impl Tour {
         &self.stops[self.at]
     }
 
+    /// Whether the current stop is about the comparison run or the main run, if its answers or expectations tell.
+    pub fn is_about_comparison(&self) -> Option<bool> {
+        let (StopKind::Ask(question) | StopKind::Verdict(question)) = self.stop().kind else {
+            return self.stop().is_about_comparison;
+        };
+        Some(self.questions[question].answers.iter().all(|it| matches!(it.expectation, Expectation::Beside(_))))
+    }
+
     pub fn is_at_last_stop(&self) -> bool {
         self.at + 1 == self.stops.len()
     }
@@ -213,19 +224,12 @@ fn exercise_start(played: &Session) -> Option<Moment> {
 
 /// Returns a stop for each caption, question and verdict. A verdict shares its stop with the caption that explains it.
 fn caption_stops(played: &Session, questions: &[QuestionView]) -> Vec<Stop> {
-    let task = played.exercise().map(|exercise| exercise.words);
-    let captions = played.history().captions().iter().take_while(|(.., words)| Some(words) != task.as_ref());
-    let mut stops: Vec<_> = captions
-        .map(|(_, moment, words)| Stop { caption: Some(words.clone()), ..Stop::new(StopKind::Caption, *moment) })
-        .collect();
-    let mut asks = Vec::new();
-    for (index, question) in questions.iter().enumerate() {
-        let as_caption =
-            Stop { caption: Some(question.words.clone()), ..Stop::new(StopKind::Caption, question.asked_at.1) };
-        if let Some(ask) = stops.iter().position(|stop| *stop == as_caption) {
-            stops[ask].kind = StopKind::Ask(index);
-            asks.push((index, ask));
-        }
+    let (mut stops, mut asks) = (Vec::new(), Vec::new());
+    for text in played.narration().into_iter().take_while(|text| text.kind != TextKind::Exercise) {
+        let asked = questions.iter().position(|question| text.kind == TextKind::Question(question.number));
+        asks.extend(asked.map(|question| (question, stops.len())));
+        let stop = Stop::new(asked.map_or(StopKind::Caption, StopKind::Ask), text.moment);
+        stops.push(Stop { caption: Some(text.words.clone()), is_about_comparison: text.is_about_comparison, ..stop });
     }
     // Going backwards keeps the remaining indices valid.
     for (index, ask) in asks.into_iter().rev() {
