@@ -171,7 +171,7 @@ fn user_text_is_escaped_and_fits_the_picture() {
 /// letters.
 #[test]
 fn a_halo_is_a_separate_text_under_its_label() {
-    let session = played("paxos 1\nnodes 3\nlatency 10\nat 0 propose n1 \"blue\"\nrun\n");
+    let session = played("paxos 1\nprotocol raft\nlatency 10\nat 0 propose c1 \"x=1\"\nrun to 40\n");
     for word in ["stage", "animation"] {
         let svg = picture(&session, word, &export_options(0, 35, false)).expect("a picture");
         assert!(!svg.contains("paint-order"), "{word}");

@@ -66,7 +66,8 @@ mod tests {
         let mut session = Session::new(parse(text).expect("a scenario"));
         session.play_to(1);
         let parts: Vec<_> = session.narration().iter().map(|text| (text.kind, text.is_about_comparison)).collect();
-        let expected = [(TextKind::Caption, Some(true)), (TextKind::Question(0), None), (TextKind::Caption, Some(false))];
+        let expected =
+            [(TextKind::Caption, Some(true)), (TextKind::Question(0), None), (TextKind::Caption, Some(false))];
         assert_eq!(parts, expected);
     }
 }

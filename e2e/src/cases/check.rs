@@ -1,7 +1,7 @@
 //! The Check dialog: searches and chaos, with and without a worker.
 
 use super::input::paste_text;
-use super::person::{close_dialog, moment, open_dialog, search_says, shared_link, shared_text, until_tick};
+use super::person::{unfold_check, close_dialog, moment, open_dialog, search_says, shared_link, shared_text, until_tick};
 use crate::browser::Preferences;
 use crate::cases;
 use crate::page::{Page, containing, starts_with};
@@ -43,6 +43,11 @@ propose c2 \"x=2\"
 const LARGE: &str =
     "paxos 1\nnodes 3\nallow ballots 2 crashes 1\n\nat 0 propose n1 \"red\"\nat 0 propose n2 \"blue\"\n";
 
+async fn open_check(page: &Page) -> Result<()> {
+    open_dialog(page, "Check", DIALOG).await?;
+    unfold_check(page).await
+}
+
 async fn ask(page: &Page, guess: &str) -> Result<()> {
     page.click("radio", guess).await?;
     page.click("button", "Start the check").await
@@ -61,7 +66,7 @@ async fn ask_chaos(page: &Page, runs: &str, guess: &str) -> Result<()> {
 async fn a_mistake_is_found_and_played(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     paste_text(&page, HALVES).await?;
-    open_dialog(&page, "Check", DIALOG).await?;
+    open_check(&page).await?;
     page.says("n1 \"red\", n2 \"blue\"").await?;
     ask(&page, "It holds").await?;
     search_says(&page, "“Agreement” can be broken. The shortest way takes 8 steps.").await?;
@@ -86,7 +91,7 @@ async fn a_mistake_is_found_and_played(fixture: Fixture) -> Result<()> {
 async fn results_are_saved_with_the_scenario(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     paste_text(&page, TWO).await?;
-    open_dialog(&page, "Check", DIALOG).await?;
+    open_check(&page).await?;
     page.click("button", "Start the check").await?;
     search_says(&page, "It holds.").await?;
     ensure!(!page.text().await?.contains("Saved with this scenario"), "the result is shown twice");
@@ -100,7 +105,7 @@ async fn results_are_saved_with_the_scenario(fixture: Fixture) -> Result<()> {
     page.until("the run is kept", "return (localStorage.getItem('paxos-run') ?? '') !== ''").await?;
     page.reload().await?;
     page.mounted().await?;
-    open_dialog(&page, "Check", DIALOG).await?;
+    open_check(&page).await?;
     page.says("Saved with this scenario").await?;
     page.says("This result is from an earlier check of").await?;
     page.click("button", "Check again").await?;
@@ -109,14 +114,14 @@ async fn results_are_saved_with_the_scenario(fixture: Fixture) -> Result<()> {
     close_dialog(&page, DIALOG).await?;
 
     paste_text(&page, &text.replace("\"blue\"", "\"green\"")).await?;
-    open_dialog(&page, "Check", DIALOG).await?;
+    open_check(&page).await?;
     page.says("The cluster or its proposals have changed since").await?;
     fixture.expect_no_errors(&page).await
 }
 
 /// Plays one of the sample runs of a search, then returns to the previous run.
 async fn a_covered_run_plays(page: &Page) -> Result<()> {
-    open_dialog(page, "Check", DIALOG).await?;
+    open_check(page).await?;
     let open = "document.querySelector('.check-entry details').open = true; return document.querySelectorAll('.check-sample li').length === 5";
     page.until("five sample runs are listed", open).await?;
     page.click("button", starts_with("Play it: Run 2")).await?;
@@ -133,7 +138,7 @@ async fn a_covered_run_plays(page: &Page) -> Result<()> {
 async fn a_correct_cluster_holds(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     paste_text(&page, TWO).await?;
-    open_dialog(&page, "Check", DIALOG).await?;
+    open_check(&page).await?;
     ask(&page, "It holds").await?;
     search_says(&page, "You guessed right.").await?;
     page.says("states within the bounds, up to").await?;
@@ -142,7 +147,7 @@ async fn a_correct_cluster_holds(fixture: Fixture) -> Result<()> {
     // The result stays listed after another run opens, and names its own run.
     page.click("button", starts_with("Choose a scenario")).await?;
     page.click("button", containing("A minority")).await?;
-    open_dialog(&page, "Check", DIALOG).await?;
+    open_check(&page).await?;
     page.says("for another run: Your own run").await?;
     page.click("button", "Remove").await?;
     page.until("the result is removed", "return !document.querySelector('.check-entry')").await?;
@@ -156,7 +161,7 @@ async fn the_verdict_lists_omissions(fixture: Fixture) -> Result<()> {
         "paxos 1\nlatency 10\npropose n1 \"blue\"\nat 25 alter n1->n2 accept 1.n1\nalter n1->n3 accept 1.n1\n",
     )
     .await?;
-    open_dialog(&page, "Check", DIALOG).await?;
+    open_check(&page).await?;
     ask(&page, "It holds").await?;
     search_says(&page, "Found nothing within these bounds; not searched: “Validity”, which the scenario’s own run breaks; altered messages (alter).").await?;
     page.says("This doesn’t settle your guess.").await?;
@@ -177,7 +182,7 @@ async fn the_verdict_lists_omissions(fixture: Fixture) -> Result<()> {
 async fn a_search_shows_how_a_value_can_be_chosen(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     paste_text(&page, TWO).await?;
-    open_dialog(&page, "Check", DIALOG).await?;
+    open_check(&page).await?;
     page.find_guessed("combobox", "Question").await?.select_by_label("Can “blue” be chosen?").await?;
     ask(&page, "It can be chosen").await?;
     search_says(&page, "It can be chosen. The shortest way takes").await?;
@@ -186,7 +191,7 @@ async fn a_search_shows_how_a_value_can_be_chosen(fixture: Fixture) -> Result<()
     page.gone("dialog", DIALOG).await?;
     let text = shared_text(&page).await?;
     ensure!(text.ends_with("expect chosen \"blue\"\n"), "the text is {text}");
-    open_dialog(&page, "Check", DIALOG).await?;
+    open_check(&page).await?;
     page.click("radio", starts_with("The state on the stage")).await?;
     page.click("button", "Start the check").await?;
     search_says(&page, "It holds.").await?;
@@ -202,7 +207,7 @@ async fn a_search_from_the_stage_visits_fewer_states(fixture: Fixture) -> Result
     // Wait for all three steps.
     page.says("t = 8+1").await?;
     let here = moment(&page).await?;
-    open_dialog(&page, "Check", DIALOG).await?;
+    open_check(&page).await?;
     ask(&page, "It holds").await?;
     search_says(&page, "It holds.").await?;
     page.click("radio", starts_with("The state on the stage")).await?;
@@ -218,7 +223,7 @@ async fn a_search_from_the_stage_visits_fewer_states(fixture: Fixture) -> Result
 async fn a_long_search_can_be_paused_and_cancelled(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     paste_text(&page, LARGE).await?;
-    open_dialog(&page, "Check", DIALOG).await?;
+    open_check(&page).await?;
     // Use the guessed role, because WebKit computes a different role for `<select>`.
     page.find_guessed("combobox", "States").await?.select_by_label("20,000,000").await?;
     page.click("button", "Start the check").await?;
@@ -235,7 +240,7 @@ async fn a_long_search_can_be_paused_and_cancelled(fixture: Fixture) -> Result<(
     page.find("button", starts_with("Agreement holds")).await?;
     until_tick(&page, 45).await?;
     page.press("Space").await?;
-    open_dialog(&page, "Check", DIALOG).await?;
+    open_check(&page).await?;
     page.click("button", "Cancel").await?;
     page.says("Canceled.").await?;
     page.says("The rest were not searched.").await?;
@@ -245,7 +250,7 @@ async fn a_long_search_can_be_paused_and_cancelled(fixture: Fixture) -> Result<(
 async fn checks_wait_for_each_other(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     paste_text(&page, LARGE).await?;
-    open_dialog(&page, "Check", DIALOG).await?;
+    open_check(&page).await?;
     page.find_guessed("combobox", "States").await?.select_by_label("20,000,000").await?;
     page.click("button", "Start the check").await?;
     page.find("button", "Pause").await?;
@@ -278,7 +283,7 @@ async fn checks_wait_for_each_other(fixture: Fixture) -> Result<()> {
 async fn chaos_finds_a_mistake_shrinks_it_and_plays_it(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     paste_text(&page, HALVES).await?;
-    open_dialog(&page, "Check", DIALOG).await?;
+    open_check(&page).await?;
     page.click("radio", starts_with("Chaos")).await?;
     let drawn = "return document.getElementById('chaos-seed').value";
     let seed = page.text_of(drawn).await?;
@@ -319,7 +324,7 @@ async fn chaos_finds_a_mistake_shrinks_it_and_plays_it(fixture: Fixture) -> Resu
 async fn chaos_reports_its_run_count(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     paste_text(&page, TWO).await?;
-    open_dialog(&page, "Check", DIALOG).await?;
+    open_check(&page).await?;
     page.click("radio", starts_with("Chaos")).await?;
     page.says("must learn a decision within 6,128 ticks.").await?;
     ask_chaos(&page, "1,000", "It holds").await?;
@@ -342,7 +347,7 @@ async fn chaos_reports_its_run_count(fixture: Fixture) -> Result<()> {
 async fn chaos_can_be_paused_and_cancelled(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     paste_text(&page, TWO).await?;
-    open_dialog(&page, "Check", DIALOG).await?;
+    open_check(&page).await?;
     ask_chaos(&page, "1,000,000", "It can go wrong").await?;
     page.says("a second").await?;
     page.click("button", "Pause").await?;
@@ -415,6 +420,7 @@ async fn checks_run_without_a_worker(fixture: Fixture) -> Result<()> {
     page.enter_frame("Paxos").await?;
     page.mounted().await?;
     page.click_guessed("button", "Check").await?;
+    unfold_check(&page).await?;
     page.click_guessed("radio", "It holds").await?;
     page.until("the search starts", "document.querySelector('.modal .button.primary').click(); return true").await?;
     search_says(&page, "not searched: runs with 2 servers that propose different values.").await?;
@@ -428,7 +434,7 @@ async fn checks_run_without_a_worker(fixture: Fixture) -> Result<()> {
 async fn logs_are_searched_too(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     paste_text(&page, DISJOINT_QUORUMS).await?;
-    open_dialog(&page, "Check", DIALOG).await?;
+    open_check(&page).await?;
     page.says("Commands may start at any time").await?;
     ask(&page, "It can go wrong").await?;
     search_says(&page, "“Agreement” can be broken. The shortest way takes 10 steps.").await?;

@@ -16,6 +16,7 @@ pub const CASES: &[Case] = cases![
     a_crashed_node_comes_back_with_its_disk,
     a_wiped_disk_breaks_agreement,
     a_cut_link_loses_messages,
+    a_tool_acts_with_one_tap,
     a_held_message_waits,
 ];
 
@@ -135,13 +136,10 @@ async fn a_crashed_node_comes_back_with_its_disk(fixture: Fixture) -> Result<()>
     why_says(&page, "Down: its memory is lost.").await?;
     let disk = page.find("table", containing("On disk")).await?.text().await?;
     ensure!(disk.contains("1.n1 “value1”"), "the disk holds: {disk}");
-    // A disabled command shows the reason.
-    let fire = page.find("button", "Fire its timer").await?;
-    ensure!(
-        fire.attr("aria-disabled").await?.as_deref() == Some("true"),
-        "the timer of a node that is down can be fired"
-    );
-    page.says("n2 is down.").await?;
+    // The menu has closed, and now offers only what a crashed node can do.
+    page.gone("dialog", "n2").await?;
+    open_node(&page, "n2").await?;
+    ensure!(!page.has("button", "Fire its timer").await?, "the timer of a node that is down can be fired");
     command_node(&page, "n2", "Restart").await?;
     node_is(&page, "n2", "n2, up, has promised 1.n1, has accepted 1.n1 “value1”").await?;
     until_announced(&page, "n2 restarts and reads its disk.").await?;
@@ -187,7 +185,8 @@ async fn a_cut_link_loses_messages(fixture: Fixture) -> Result<()> {
     page.click("button", "Link n2 – n3, working").await?;
     page.find("dialog", "Link n2 – n3").await?;
     page.click("button", "Cut n2 → n3").await?;
-    page.find("button", "Link n2 – n3, cut from n2 to n3").await?;
+    page.gone("dialog", "Link n2 – n3").await?;
+    page.click("button", "Link n2 – n3, cut from n2 to n3").await?;
     page.click("button", "Heal n2 → n3").await?;
     page.find("button", "Link n2 – n3, working").await?;
     page.press("Escape").await?;
@@ -207,6 +206,25 @@ async fn a_cut_link_loses_messages(fixture: Fixture) -> Result<()> {
     fixture.expect_no_errors(&page).await
 }
 
+async fn a_tool_acts_with_one_tap(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
+    step_to(&page, "0+1").await?;
+    for (tool, target, undo) in [
+        ("Drop", "Prepare 1.n1 from n1 to n2", "Undo: drop Prepare 1.n1 from n1 to n2"),
+        ("Cut", "Link n2 – n3", "Undo: cut "),
+        ("Propose", "n3, ", "Undo: "),
+        ("Crash", "n2, ", "Undo: crash n2"),
+    ] {
+        let tools = page.find("group", "Tools").await?;
+        page.click_in(Some(&tools), "button", starts_with(tool)).await?;
+        page.click("button", starts_with(target)).await?;
+        page.find("button", starts_with(undo)).await?;
+    }
+    node_is(&page, "n3", "prepares 1.n3").await?;
+    ensure!(page.names("dialog").await?.is_empty(), "a menu has opened");
+    fixture.expect_no_errors(&page).await
+}
+
 async fn a_held_message_waits(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     listen(&page).await?;
@@ -223,7 +241,7 @@ async fn a_held_message_waits(fixture: Fixture) -> Result<()> {
     page.press("Escape").await?;
     page.click("button", "Prepare 1.n1 from n1 to n2, held").await?;
     page.click("button", "Duplicate").await?;
-    page.find("button", containing("a copy")).await?;
+    page.click("button", containing("a copy")).await?;
     page.click("button", "Deliver now").await?;
     until_announced(&page, "n2 promises 1.n1.").await?;
     fixture.expect_no_errors(&page).await

@@ -16,6 +16,7 @@ const QUICK: &[&str] = &[
     "branches::a_command_in_the_past_opens_a_branch",
     // The user drops, holds and forges messages, cuts links, crashes nodes and wipes disks.
     "faults::dropped_requests_choose_nothing",
+    "faults::a_tool_acts_with_one_tap",
     "faults::a_held_message_waits",
     "zookeeper::a_message_is_forged",
     "faults::a_cut_link_loses_messages",

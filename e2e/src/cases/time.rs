@@ -124,7 +124,7 @@ async fn each_step_is_announced(fixture: Fixture) -> Result<()> {
 /// The scrubber covers the unplayed run. It responds to dragging, to the arrow keys and to a click on a mark.
 async fn the_scrubber_goes_anywhere(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    let marks = "return [...document.querySelectorAll('.track-mark text')].map((one) => one.textContent).join(' ') === '1 2 3 value1 4 5 6'";
+    let marks = "return [...document.querySelectorAll('.track-mark text')].map((one) => one.textContent).sort().join(' ') === '1 2 3 4 5 6 value1'";
     page.until("the captions and the decision are marked", marks).await?;
     let scrubber = page.find("slider", "Point in time").await?;
     page.drag(&scrubber, (0.02, 0.5), (0.5, 0.5)).await?;

@@ -101,13 +101,15 @@ impl Ring {
         let mut ring = Ring::new(width - strip_x, height - strip_y, nodes.into());
         (ring.width, ring.height) = (width, height);
         ring.places.iter_mut().for_each(|place| *place = Point::new(place.x + strip_x, place.y + strip_y));
-        let room = if beside { height - 24.0 } else { width } / clients.max(1) as f64;
+        let room = (if beside { height } else { width } - 24.0) / clients.max(1) as f64;
         // If one row would be too crowded, the clients alternate between two or three rows.
         let rows = (1_u8..3).find(|rows| room * f64::from(*rows) >= CLIENT_SPACING).unwrap_or(3);
         let largest = if rows > 1 { (room / 2.0).max(11.0) } else { ring.usual_client_radius() };
         ring.client_radius = (room * f64::from(rows) * 0.3).clamp(11.0, largest);
         ring.crowded_clients = room < if beside { 1.6 * ring.client_radius + CAPTION_HEIGHT } else { 80.0 };
-        let along = |place: usize| (place as f64 + 0.5) * room;
+        // A column keeps its spare room at the bottom, for the last caption.
+        let start = if beside && !ring.crowded_clients { 0.0 } else { 12.0 };
+        let along = |place: usize| start + (place as f64 + 0.5) * room;
         let across = |place: usize| (place % usize::from(rows)) as f64 * CLIENT_SPACING;
         let first = (CLIENTS_WIDTH - across(usize::from(rows) - 1)) / 2.0;
         let top = ring.client_radius + if ring.crowded_clients { 8.0 } else { CAPTION_HEIGHT };

@@ -2,7 +2,7 @@
 
 use super::annotations::Annotations;
 use super::brush::Brush;
-use super::figure::Figure;
+use super::figure::{Figure, StageText};
 use super::geometry::{Point, Ring};
 use super::head::Stance;
 use super::lanes::{Lanes, updated_lanes};
@@ -265,7 +265,7 @@ fn heads_show_the_roles_and_trays_the_same_slots() {
 
 #[test]
 fn a_client_waits_from_its_first_try_and_a_retry_says_so() {
-    let mut session = played(&RAFT.replace("at 150 crash n3", "at 150 crash n1"));
+    let mut session = played(&format!("{}run to 600", RAFT.replace("crash n3", "crash n1")));
     let history = session.history();
     let tries: Vec<u64> = history.messages().filter(|it| it.name.from.is_client()).map(|it| it.sent.tick).collect();
     assert_eq!(tries[..2], [40, 150]);

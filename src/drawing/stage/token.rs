@@ -129,8 +129,14 @@ fn labels(
         (None, None) => format!("{name} {}", message.name.label.ballot),
     };
     let short = shortened(&value, 8);
-    let is_long = text_width(&name, 1.0) + text_width(&short, 1.0) > 8.0;
-    [(full, shortened(&value, 18)), (if is_long && !view.manual { String::new() } else { name }, short)]
+    let is_long = !view.manual && text_width(&name, 1.0) + text_width(&short, 1.0) > 8.0;
+    // Half a value says less than the message's name.
+    let brief = match is_long {
+        true if short == value => (String::new(), short),
+        true => (name, String::new()),
+        false => (name, short),
+    };
+    [(full, shortened(&value, 18)), brief]
 }
 
 impl Token {

@@ -1,12 +1,12 @@
 //! The headline above the stage once a property is broken: what broke, and the commands that led to it.
 
+use super::verdict::{first_broken, of_run};
 use crate::explain::breach_text;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::command_name;
 use crate::i18n::verdict::VerdictWords;
 use crate::page::browser::platform;
-use super::verdict::{first_broken, of_run};
 use crate::page::effects::RunController;
 use crate::page::state::embed::{Embed, can_continue};
 use crate::page::state::{Dialog, PageState};

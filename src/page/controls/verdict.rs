@@ -1,12 +1,12 @@
 //! Reports violated properties, failed expectations and flawed questions outside the dialogs.
 
+use super::headline::{has_headline, headline};
 use crate::engine::world::Property;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::shell::ShellLabels;
 use crate::i18n::verdict::VerdictWords;
 use crate::page::effects::RunController;
-use super::headline::{has_headline, headline};
 use crate::page::state::embed::Embed;
 use crate::page::state::{Dialog, DisplayedRun, PageState};
 use crate::page::widgets::icons::{Icon, icon};

@@ -3,12 +3,12 @@
 
 use super::commentary::Commentary;
 use super::guide;
-use crate::page::controls::headline::has_headline;
 use crate::i18n::comparison::both_runs;
 use crate::i18n::fill::fill;
 use crate::i18n::guide::GuideWords;
 use crate::i18n::shell::{bilingual, words};
 use crate::i18n::timeline::TimelineWords;
+use crate::page::controls::headline::has_headline;
 use crate::page::effects::RunController;
 use crate::page::state::embed::{Embed, can_continue};
 use crate::page::state::{Departure, DisplayedRun, PageState, PauseReason};

@@ -86,7 +86,7 @@ fn clients_stay_on_their_side_when_a_caption_resizes_a_lesson() {
 fn crowded_clients_have_no_captions() {
     let crowded = |(width, height), clients| Ring::with_clients(width, height, 3, clients).crowded_clients;
     assert!(!crowded(WIDE, 3) && crowded(WIDE, 9));
-    assert!(!crowded(NARROW, 2) && crowded(NARROW, 6));
+    assert!(!crowded(NARROW, 2) && crowded(NARROW, 7));
 }
 
 #[test]

@@ -113,7 +113,9 @@ mod tests {
     #[test]
     fn a_blocked_client_joins_its_side_through_another_client() {
         let all = hulls_at("paxos 1\nprotocol multipaxos\nnodes 3\nclients 2\nat 0 partition n1 c1 c2 | n2 n3\n", 1);
-        let ring = Ring::with_clients(800.0, 440.0, 3, 2);
+        let mut ring = Ring::with_clients(800.0, 440.0, 3, 2);
+        // n3 stands between c2 and n1.
+        (ring.places[2], ring.places[4]) = (Point::new(250.0, 230.0), Point::new(100.0, 394.0));
         assert_eq!(joints(&ring, &all[0]), [[3, 0], [4, 3]].map(|ends| ends.map(|index| ring.place(index))));
     }
 

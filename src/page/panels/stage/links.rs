@@ -1,8 +1,8 @@
 //! Renders network links, solid if intact and broken if cut, and their click targets.
 
 use super::figure::render_shapes;
-use crate::drawing::draw::{path, px};
-use crate::drawing::stage::geometry::Ring;
+use crate::drawing::draw::path;
+use crate::drawing::stage::geometry::{Ring, Segment};
 use crate::drawing::stage::links::{self, MAX_NODES_WITH_LINKS, pairs};
 use crate::engine::node::NodeId;
 use crate::i18n::Lang;
@@ -61,15 +61,21 @@ pub fn LinkHandles(LinksProps { ring, cuts, selection, lang, .. }: &LinksProps) 
     html! {
         <g role="group" aria-label={words.links} class="link-handles">
             for (index, (from, to, way)) in ways {
-                <line
+                <path
                     key={index} class="link-handle" role="button" tabindex={if index == 0 { "0" } else { "-1" }}
                     data-pick={format!("{from}-{to}")} aria-label={accessible_name(words, cuts, from, to)}
                     aria-pressed={(selection == Some(&Selection::Link(from, to))).to_string()}
-                    x1={px(way.start.x)} y1={px(way.start.y)} x2={px(way.end.x)} y2={px(way.end.y)}
+                    d={sliver(way)}
                 />
             }
         </g>
     }
+}
+
+/// Returns a thin rectangle along a line. A level line has no height, so tools that click elements take it for hidden.
+fn sliver(line: Segment) -> String {
+    let (left, right) = (line.shifted(-0.5), line.shifted(0.5));
+    path(&[left.start, left.end, right.end, right.start], true)
 }
 
 fn accessible_name(words: &StageWords, cuts: &[(NodeId, NodeId)], from: NodeId, to: NodeId) -> String {

@@ -6,11 +6,11 @@ mod hints;
 mod note;
 mod render;
 
-use crate::page::controls::headline::watch_again;
 use crate::engine::sim::Command;
 use crate::i18n::Lang;
 use crate::page::browser::platform;
 use crate::page::controls::hand_in::{HandInOutcome, copy_fragment, copy_link};
+use crate::page::controls::headline::watch_again;
 use crate::page::effects::RunController;
 use crate::page::effects::checker::goal::GoalSearchReport;
 use crate::page::state::DisplayedRun;
