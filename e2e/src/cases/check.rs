@@ -1,7 +1,9 @@
 //! The Check dialog: searches and chaos, with and without a worker.
 
 use super::input::paste_text;
-use super::person::{unfold_check, close_dialog, moment, open_dialog, search_says, shared_link, shared_text, until_tick};
+use super::person::{
+    close_dialog, moment, open_dialog, search_says, shared_link, shared_text, unfold_check, until_tick,
+};
 use crate::browser::Preferences;
 use crate::cases;
 use crate::page::{Page, containing, starts_with};

@@ -30,8 +30,7 @@ async fn opened(fixture: &Fixture, text: &str) -> Result<Rc<Page>> {
 }
 
 async fn deliver(page: &Page, route: &str) -> Result<()> {
-    page.click("button", containing(route)).await?;
-    page.click("button", "Deliver now").await
+    page.click("button", containing(route)).await
 }
 
 async fn goals_are_met(page: &Page, count: usize) -> Result<()> {

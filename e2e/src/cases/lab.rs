@@ -1,6 +1,6 @@
 //! The bug lab: mistakes are switched on, shown, searched for, played, and switched off.
 
-use super::person::{
+use super::person::{unfold_check, 
     close_dialog, listen, open_dialog, open_run, search_says, shared_link, shared_text, step_to, tab_to,
     until_announced, until_moment,
 };
@@ -135,6 +135,7 @@ async fn switching_on_a_mistake_keeps_commands(fixture: Fixture) -> Result<()> {
     page.find("button", "Undo: crash n2").await?;
     page.press("Escape").await?;
     open_dialog(&page, "Check", CHECK).await?;
+    unfold_check(&page).await?;
     page.click("button", "Switch on a mistake…").await?;
     page.gone("dialog", CHECK).await?;
     page.find("dialog", LAB).await?;

@@ -45,7 +45,7 @@ impl Brush {
     pub const VOTE: Self = Self::line(Paint::Ink, 2.0).named("vote-line");
     pub const CROSS: Self = Self::line(Paint::Bad, 3.0);
     pub const QUORUM: Self = Self::line(Paint::Value, 1.0).faint(".12").named("quorum");
-    pub const WHOLE_QUORUM: Self = Self { fill: Paint::Value, ..Self::QUORUM };
+    pub const WHOLE_QUORUM: Self = Self { fill: Paint::Value, ..Self::QUORUM.faint(".07") };
     /// A side of a partition is a red area, of which its ground leaves only the rim.
     pub const SIDE: Self = Self::shape(Paint::Bad, Paint::Bad, 1.0).faint(".4").named("side-rim");
     pub const SIDE_GROUND: Self = Self::shape(Paint::Ground, Paint::Ground, 1.0);

@@ -66,9 +66,10 @@ pub fn status_phrases(message: &MessageView, lang: Lang, now: Option<u64>) -> Ve
 pub fn MessageMark(props: &MessageMarkProps) -> Html {
     let MessageMarkProps { message, token, picked, .. } = props;
     let area = token.area(Point::new(0.0, 0.0)).padded(2.5);
-    // The outer group has no class, which keeps moving it cheap. It stays off-screen until it is first positioned.
+    // The outer group has no class, which keeps moving it cheap. It is hidden until it is first positioned.
+    // If it waited off-screen instead, Chromium would sometimes fail to paint it afterwards.
     html! {
-        <g transform="translate(-999 -999)">
+        <g transform="translate(0 0)" visibility="hidden">
             <g class={classes!("message", picked.then_some("is-picked"))}>
                 <TokenFigure token={token.clone()} />
                 <rect

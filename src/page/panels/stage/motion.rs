@@ -185,6 +185,9 @@ const JUMP_DISTANCE: f64 = 1_400.0;
 
 impl AnimatedMessage {
     fn new(id: u32, element: Option<Element>, way: MessageRoute) -> AnimatedMessage {
+        if let Some(element) = &element {
+            drop(element.remove_attribute("visibility"));
+        }
         let place = element.clone().and_then(platform::first_transform);
         AnimatedMessage { id, element, transform: place, way, shown: None, animation: None }
     }
