@@ -26,6 +26,8 @@ mod playground;
 pub mod route;
 pub mod run;
 pub mod storage;
+#[cfg(test)]
+mod tests;
 pub mod tour;
 
 pub use effect::{Effect, Timer};

@@ -14,7 +14,7 @@ impl Default for ClockSetting {
 }
 
 impl ClockSetting {
-    pub(super) fn tick_at(self, now: f64) -> f64 {
+    pub(in crate::page::state) fn tick_at(self, now: f64) -> f64 {
         match self {
             Self::Still(tick) => tick,
             Self::Running(flow) => flow.tick_at(now),

@@ -1,0 +1,76 @@
+//! What the exercise panel does to the run and to the learner's progress.
+
+use super::tab::Tab;
+use super::user::place;
+use crate::page::state::run::ExerciseAction;
+use crate::page::state::storage::progress::Progress;
+use crate::page::state::{Notice, RunAction};
+use crate::session::ExerciseView;
+
+/// The leader has crashed, and firing n2's timer solves the exercise.
+const EXERCISE: &str = "ex-go-on";
+
+fn started() -> Tab {
+    let mut tab = Tab::open(&place(EXERCISE).href());
+    tab.send(ExerciseAction::Start);
+    tab
+}
+
+fn exercise(tab: &Tab) -> ExerciseView {
+    tab.state.session().exercise().expect("the run is an exercise")
+}
+
+#[test]
+fn a_move_before_the_start_is_refused() {
+    let mut tab = Tab::open(&place(EXERCISE).href());
+    tab.send(RunAction::Command(tab.move_of("fire n2").1));
+    assert!(matches!(tab.notice(), Some(Notice::Refused(_))));
+}
+
+#[test]
+fn a_missed_exercise_is_retried_in_a_new_branch_and_solved() {
+    let mut tab = started();
+    let start = tab.moment();
+    tab.send(ExerciseAction::MakeHintedMove(tab.view().moment, tab.move_of("at 590 fire n2")));
+    tab.send(ExerciseAction::SkipToOutcome);
+    assert!(exercise(&tab).missed);
+    tab.send(ExerciseAction::Retry);
+    assert_eq!((tab.moment(), exercise(&tab).moves.len(), tab.view().branches.len()), (start, 0, 2));
+    tab.command("fire n2");
+    tab.send(ExerciseAction::SkipToOutcome);
+    assert_eq!((exercise(&tab).solved, exercise(&tab).moves.len()), (true, 1));
+}
+
+#[test]
+fn a_solved_exercise_is_remembered_and_leads_to_the_next() {
+    let mut tab = started();
+    tab.send(ExerciseAction::Solved);
+    tab.go(&place(EXERCISE).next().href());
+    tab.reload();
+    let next = tab.page().screen.place().expect("a place in the course");
+    assert_eq!([place(EXERCISE), next].map(|it| tab.store.progress().is_done(it)), [true, false]);
+}
+
+#[test]
+fn the_same_exercise_in_the_playground_records_no_progress() {
+    let mut tab = Tab::with_text(place(EXERCISE).text().expect("a text"));
+    tab.send(ExerciseAction::Solved);
+    assert_eq!(tab.store.progress(), Progress::default());
+}
+
+#[test]
+fn a_shown_solution_plays_from_the_start_and_earns_no_credit() {
+    let mut tab = started();
+    tab.send(ExerciseAction::SkipToOutcome);
+    tab.send(ExerciseAction::PlaySolution(vec![tab.move_of("fire n2")]));
+    assert!(tab.page().playing && !exercise(&tab).solved);
+    tab.wait_until(|tab| exercise(tab).solved);
+    assert!(!tab.store.progress().is_done(place(EXERCISE)));
+}
+
+#[test]
+fn an_impossible_solution_is_refused_and_does_not_play() {
+    let mut tab = started();
+    tab.send(ExerciseAction::PlaySolution(vec![tab.move_of("fire n1")]));
+    assert!(matches!(tab.notice(), Some(Notice::Refused(_))) && !tab.page().playing);
+}

@@ -1,0 +1,12 @@
+//! Plays the page as a user would, in a fake browser. `storage` and `tab` are that browser, and `user` has the steps
+//! that tests share.
+
+mod exercise;
+mod playback;
+mod route;
+mod run;
+mod saving;
+mod storage;
+mod tab;
+mod tour;
+mod user;

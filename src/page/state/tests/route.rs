@@ -1,0 +1,182 @@
+//! Addresses, Back and Forward.
+
+use super::storage::MemoryStorage;
+use super::tab::Tab;
+use super::user::{link_to_41, place, screen, with_n3_down};
+use crate::course::{Panel, lessons};
+use crate::i18n::Lang;
+use crate::page::state::embed::Embed;
+use crate::page::state::route::Screen;
+use crate::page::state::storage::{Area, Storage};
+use crate::page::state::{Notice, PlaybackAction, RouteAction, RunAction, TourAction};
+
+const BROKEN_LINK: &str = "#p1.broken";
+
+#[test]
+fn each_tab_shows_the_welcome_screen_until_the_user_chooses_just_play() {
+    let mut tab = Tab::open("");
+    tab.reload();
+    assert_eq!(tab.page().screen, Screen::Welcome);
+    tab.send(RouteAction::JustPlay);
+    tab.reload();
+    assert_eq!((tab.page().screen, tab.title()), (Screen::Playground, "Three nodes agree"));
+    assert_eq!(tab.new_tab("").page().screen, Screen::Welcome);
+}
+
+#[test]
+fn a_link_opens_at_its_moment_without_the_welcome_screen() {
+    let tab = Tab::open(&link_to_41());
+    assert_eq!((tab.page().screen, &*tab.moment(), &tab.page().dialog), (Screen::Playground, "41+1", &None));
+}
+
+#[test]
+fn back_leaves_a_pasted_link_and_forward_returns_to_it() {
+    let mut tab = with_n3_down();
+    tab.go(&link_to_41());
+    assert_eq!((&*tab.moment(), &*tab.down(), tab.notice()), ("41+1", "", Some(&Notice::Opened)));
+    tab.back();
+    assert_eq!((&*tab.moment(), &*tab.down()), ("20+2", "n3"));
+    tab.forward();
+    assert_eq!((&*tab.moment(), &*tab.down()), ("41+1", ""));
+}
+
+#[test]
+fn changing_a_linked_run_clears_the_address_and_back_still_works_after_a_reload() {
+    let mut tab = with_n3_down();
+    tab.go(&link_to_41());
+    tab.command("crash n2");
+    tab.idle();
+    assert_eq!(tab.fragment(), "");
+    tab.reload();
+    assert_eq!(tab.down(), "n2");
+    tab.back();
+    assert_eq!(tab.down(), "n3");
+}
+
+#[test]
+fn following_a_link_saves_the_last_change_with_the_entry_that_it_leaves() {
+    let mut tab = with_n3_down();
+    tab.command("crash n2");
+    tab.go(&link_to_41());
+    tab.idle();
+    assert_eq!(tab.fragment(), link_to_41());
+    assert_eq!(tab.new_tab("").down(), "n2 n3");
+    tab.back();
+    assert_eq!(tab.down(), "n2 n3");
+}
+
+#[test]
+fn a_broken_link_keeps_the_open_run_and_leaves_the_address_with_its_dialog() {
+    let mut tab = with_n3_down();
+    tab.go(BROKEN_LINK);
+    assert_eq!((&*tab.down(), &*tab.fragment()), ("n3", BROKEN_LINK));
+    tab.close_link_dialog();
+    tab.reload();
+    assert_eq!((&*tab.down(), &*tab.fragment(), &tab.page().dialog), ("n3", "", &None));
+}
+
+#[test]
+fn a_broken_link_in_a_new_tab_opens_the_saved_run() {
+    let mut tab = with_n3_down().new_tab(BROKEN_LINK);
+    assert_eq!((tab.page().screen, &*tab.down()), (Screen::Playground, "n3"));
+    tab.close_link_dialog();
+    tab.reload();
+    assert_eq!((&*tab.down(), &*tab.fragment(), &tab.page().dialog), ("n3", "", &None));
+}
+
+#[test]
+fn every_lesson_is_open_and_brings_its_panels() {
+    let mut tab = Tab::open("#course");
+    for (id, label, panels) in [
+        ("job-queue", "Lesson 6.5", [true, false, true]),
+        ("leader-crash", "Lesson 2.3", [true, false, false]),
+        ("two-proposers", "Lesson 2.1", [false, true, false]),
+        ("after-a-crash", "Lesson 1.6", [false, false, false]),
+    ] {
+        tab.go(&place(id).href());
+        assert_eq!((tab.page().screen, tab.title()), (screen(id), &*place(id).title(Lang::En)));
+        assert_eq!(place(id).label(Lang::En).as_deref(), Some(label));
+        let shown = [Panel::Transport, Panel::Diagram, Panel::Tree].map(|panel| tab.page().screen.shows(panel));
+        assert_eq!(shown, panels, "{id}");
+        tab.back();
+        assert_eq!(tab.page().screen, screen("contents"));
+    }
+}
+
+#[test]
+fn progress_on_the_path_carries_over() {
+    let mut tab = Tab::open("");
+    assert!(!tab.store.has_progress());
+    tab.storage.set(Area::Local, "paxos-path", "first-run {\"odd\": 1} no-quorum duel").expect("there is room");
+    tab.reload();
+    assert!(tab.store.has_progress());
+    tab.go(&tab.store.progress().resume().href());
+    assert_eq!(tab.page().screen.place().and_then(|it| it.label(Lang::En)).as_deref(), Some("Lesson 1.3"));
+    assert_eq!(lessons().filter(|it| tab.store.progress().is_done(place(it.id))).count(), 3);
+}
+
+#[test]
+fn leaving_the_course_opens_the_users_own_run_and_back_returns() {
+    let mut tab = with_n3_down();
+    tab.go("#course/leader-crash");
+    tab.idle();
+    tab.send(RouteAction::LeaveCourse);
+    tab.idle();
+    assert_eq!((tab.page().screen, &*tab.down(), &*tab.fragment()), (Screen::Playground, "n3", ""));
+    assert!(tab.page().shown.tour.is_none());
+    assert_eq!(tab.store.other_runs(tab.state.saved_at()), []);
+    tab.back();
+    assert_eq!(tab.page().screen, screen("leader-crash"));
+}
+
+#[test]
+fn leaving_the_course_without_a_saved_run_opens_the_first_scenario() {
+    let mut tab = Tab::open("#course/leader-crash");
+    tab.send(RouteAction::LeaveCourse);
+    tab.reload();
+    assert_eq!((tab.page().screen, tab.title()), (Screen::Playground, "Three nodes agree"));
+}
+
+#[test]
+fn exploring_a_lesson_moves_its_run_to_the_playground() {
+    let mut tab = Tab::open("#course/leader-crash");
+    let (title, text) = (tab.title().to_owned(), tab.state.session().text(true));
+    tab.paste(&text);
+    tab.reload();
+    assert_eq!((tab.page().screen, tab.title(), &*tab.fragment()), (Screen::Playground, &*title, ""));
+    tab.back();
+    assert_eq!(tab.page().screen, screen("leader-crash"));
+}
+
+#[test]
+fn a_page_without_a_stage_stops_playback() {
+    let mut tab = Tab::open("#course/leader-crash");
+    tab.send(TourAction::GoOn);
+    assert!(tab.page().playing);
+    tab.go("#course/glossary");
+    assert_eq!((tab.page().screen, tab.page().playing), (screen("glossary"), false));
+}
+
+#[test]
+fn the_previous_run_comes_back_at_its_moment() {
+    let mut tab = Tab::playground();
+    tab.step_to("41+1");
+    tab.paste("paxos 1\ntitle \"Other\"\nat 0 propose n1 \"tea\"");
+    assert_eq!((tab.title(), &*tab.moment(), tab.notice()), ("Other", "0", Some(&Notice::Opened)));
+    tab.idle();
+    assert!(tab.is_stage_focused);
+    tab.send(RunAction::BackToPrevious);
+    assert_eq!((tab.title(), &*tab.moment(), tab.notice()), ("Three nodes agree", "41+1", Some(&Notice::Opened)));
+    tab.send(RunAction::BackToPrevious);
+    tab.send(PlaybackAction::Step);
+    tab.idle();
+    assert_eq!((tab.title(), tab.notice(), tab.state.has_previous()), ("Other", None, true));
+}
+
+#[test]
+fn an_embedded_page_has_no_course() {
+    let embed = Some(Embed::from_parameters(|_| None));
+    for fragment in ["", "#course"] {
+        assert_eq!(Tab::open_with(MemoryStorage::default(), fragment, embed).page().screen, Screen::Playground);
+    }
+}

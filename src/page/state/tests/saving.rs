@@ -1,0 +1,208 @@
+//! What survives a reload or reaches another tab, even if storage fails.
+
+use super::tab::Tab;
+use super::user::{link_to_41, place, with_n3_down};
+use crate::i18n::Lang;
+use crate::page::state::embed::Embed;
+use crate::page::state::run::ExerciseAction;
+use crate::page::state::storage::{Area, Storage, StorageError};
+use crate::page::state::{Notice, PageAction, PlaybackAction, RouteAction, RunAction, SaveProblem, Theme};
+
+/// Opens the newest entry of "Your runs".
+fn open_other_run(tab: &mut Tab) {
+    let saved = tab.store.other_runs(tab.state.saved_at()).into_iter().next().expect("another run is listed");
+    assert!(saved.at > 0, "the list cannot say when the run was changed");
+    tab.send(RunAction::OpenSaved(saved));
+}
+
+#[test]
+fn a_reload_right_after_a_command_keeps_the_state_the_moment_and_the_branches() {
+    let mut tab = Tab::playground();
+    tab.step_to("63+1");
+    tab.send(PlaybackAction::ToStart);
+    tab.step_to("41+1");
+    tab.command("crash n2");
+    tab.reload();
+    assert_eq!((&*tab.down(), &*tab.moment(), tab.title()), ("n2", "41+2", "Three nodes agree"));
+    assert_eq!(tab.view().nodes[1].disk_promised.map(|ballot| ballot.to_string()).as_deref(), Some("1.n1"));
+    assert_eq!((tab.view().branch, tab.view().branches.len()), (1, 2));
+    assert_eq!(tab.view().undo, Some(tab.move_of("crash n2").1));
+    let other_browser = Tab::playground();
+    assert_eq!((&*other_browser.down(), &*other_browser.moment()), ("", "0"));
+}
+
+#[test]
+fn each_tab_gets_back_its_own_run_and_a_new_tab_the_one_changed_last() {
+    let mut first = with_n3_down();
+    let mut second = first.new_tab("");
+    assert_eq!(second.down(), "n3");
+    second.command("crash n2");
+    second.idle();
+    first.reload();
+    assert_eq!(first.down(), "n3");
+    first.command("restart n3");
+    first.reload();
+    second.reload();
+    assert_eq!((&*first.down(), &*second.down()), ("", "n2 n3"));
+    let mut third = first.new_tab("");
+    assert_eq!((&*third.down(), third.moment()), ("", first.moment()));
+    open_other_run(&mut third);
+    assert_eq!(third.down(), "n2 n3");
+}
+
+#[test]
+fn viewing_a_link_keeps_the_saved_run() {
+    let mut viewer = with_n3_down().new_tab(&link_to_41());
+    assert_eq!(viewer.moment(), "41+1");
+    viewer.step_to("42+1");
+    viewer.reload();
+    assert_eq!((&*viewer.moment(), &*viewer.down(), viewer.fragment()), ("42+1", "", link_to_41()));
+    assert_eq!(viewer.new_tab("").down(), "n3");
+}
+
+#[test]
+fn a_run_has_one_copy_however_often_it_is_saved() {
+    let mut tab = with_n3_down();
+    tab.command("crash n2");
+    tab.reload();
+    tab.command("crash n1");
+    tab.idle();
+    assert_eq!(tab.store.other_runs(0).len(), 1);
+    tab.paste("paxos 1\nnodes 5");
+    tab.idle();
+    open_other_run(&mut tab);
+    tab.idle();
+    assert_eq!((&*tab.down(), tab.store.other_runs(0).len()), ("n1 n2 n3", 2));
+}
+
+#[test]
+fn an_untouched_page_stores_nothing() {
+    let mut tab = Tab::open("");
+    tab.idle();
+    tab.reload();
+    assert!([Area::Local, Area::Tab].iter().all(|area| tab.storage.keys(*area).is_empty()));
+}
+
+#[test]
+fn saving_waits_for_playback_to_stop_unless_the_user_leaves() {
+    let mut tab = Tab::playground();
+    tab.send(PlaybackAction::PauseAtCaptions(false));
+    tab.send(PlaybackAction::Play);
+    tab.wait_until(|tab| tab.view().moment.tick >= 41);
+    assert_eq!(tab.rescue_link, None);
+    let moment = tab.moment();
+    tab.reload();
+    assert_eq!((tab.moment(), tab.page().playing), (moment, false));
+}
+
+#[test]
+fn full_storage_does_not_restore_a_stale_run() {
+    let mut tab = with_n3_down();
+    tab.storage.leave_room(Area::Local, 0);
+    for line in ["crash n2", "crash n1", "restart n1", "crash n1", "restart n1", "crash n1"] {
+        tab.command(line);
+    }
+    tab.idle();
+    assert_eq!(tab.notice(), Some(&Notice::NotKept(SaveProblem::OnlyHere)));
+    tab.reload();
+    assert_eq!(tab.down(), "n1 n2 n3");
+    let mut other = tab.new_tab("");
+    assert_eq!(other.down(), "");
+    open_other_run(&mut other);
+    assert_eq!(other.down(), "n3");
+}
+
+#[test]
+fn full_session_storage_gives_up_the_oldest_run() {
+    let mut tab = with_n3_down();
+    let oldest = tab.storage.keys(Area::Tab).into_iter().find(|key| key.starts_with("paxos-run-")).expect("a run");
+    tab.storage.leave_room(Area::Tab, 100);
+    tab.go(&link_to_41());
+    tab.step_to("42+1");
+    tab.reload();
+    assert_eq!((&*tab.moment(), tab.storage.get(Area::Tab, &oldest)), ("42+1", None));
+}
+
+#[test]
+fn without_storage_the_history_keeps_the_run_and_the_user_is_told_once() {
+    let mut tab = Tab::playground();
+    tab.storage.block();
+    tab.command("crash n3");
+    tab.idle();
+    let (number, notice) = tab.page().notice.clone().expect("a notice");
+    assert_eq!(notice, Notice::NotKept(SaveProblem::OnlyHere));
+    tab.send(PageAction::Dismiss(number));
+    tab.command("crash n2");
+    tab.idle();
+    assert_eq!(tab.notice(), None);
+    tab.reload();
+    assert_eq!(tab.down(), "n2 n3");
+}
+
+#[test]
+fn a_run_that_no_place_can_keep_is_reported() {
+    let mut tab = Tab::playground();
+    tab.storage.block();
+    tab.command("crash n3");
+    // The browser stays at the broken link's entry, so the run's own entry is out of reach.
+    tab.go("#p1.broken");
+    tab.idle();
+    assert_eq!(tab.notice(), Some(&Notice::NotKept(SaveProblem::Browser(StorageError::NoStorage))));
+}
+
+#[test]
+fn without_storage_progress_lasts_until_the_next_reload() {
+    let mut tab = Tab::open("");
+    tab.storage.block();
+    tab.go("#course/gap");
+    tab.go("#course");
+    assert_eq!(tab.store.progress().resume(), place("gap"));
+    tab.reload();
+    assert_eq!(tab.store.progress().resume(), place("two-answers"));
+}
+
+#[test]
+fn a_saved_run_that_fails_to_open_is_reported_once_and_stays_listed() {
+    let mut tab = Tab::open("");
+    tab.storage.set(Area::Local, "paxos-run", "p1.broken").expect("there is room");
+    tab.reload();
+    tab.close_link_dialog();
+    tab.reload();
+    assert_eq!((tab.title(), &tab.page().dialog), ("Three nodes agree", &None));
+    assert_eq!(tab.store.other_runs(0).iter().map(|run| &*run.link).collect::<Vec<_>>(), ["p1.broken"]);
+}
+
+#[test]
+fn settings_reach_a_new_tab() {
+    let mut tab = Tab::playground();
+    tab.send(PageAction::Lang(Lang::Zh));
+    tab.send(PageAction::Theme(Theme::Dark));
+    tab.send(PlaybackAction::PauseAtCaptions(false));
+    let page = tab.new_tab("").page().clone();
+    assert_eq!((page.lang, page.theme, page.pause_at_captions), (Lang::Zh, Theme::Dark, false));
+}
+
+#[test]
+fn an_embedded_page_neither_restores_nor_saves() {
+    let (owner, embed) = (with_n3_down(), Some(Embed::from_parameters(|_| None)));
+    let mut frame = Tab::open_with(owner.storage.for_new_tab(), "", embed);
+    assert_eq!(frame.down(), "");
+    frame.command("crash n2");
+    frame.send(PageAction::Lang(Lang::Zh));
+    frame.send(PageAction::Theme(Theme::Dark));
+    frame.idle();
+    assert_eq!(frame.rescue_link.as_deref(), frame.share().strip_prefix('#'));
+    let tab = owner.new_tab("");
+    assert_eq!((&*tab.down(), tab.page().lang, tab.page().theme), ("n3", Lang::En, Theme::Auto));
+}
+
+#[test]
+fn a_run_of_the_course_is_kept_only_in_its_tab() {
+    let mut tab = Tab::open("#course/ex-go-on");
+    tab.send(ExerciseAction::Start);
+    tab.command("fire n2");
+    tab.reload();
+    assert_eq!((tab.view().undo.clone(), &*tab.fragment()), (Some(tab.move_of("fire n2").1), "#course/ex-go-on"));
+    tab.send(RouteAction::LeaveCourse);
+    assert_eq!(tab.title(), "Three nodes agree");
+}

@@ -1,0 +1,194 @@
+//! A tab of the fake browser. It performs effects as `page/effects/mod.rs` does, and its time passes only on request.
+
+use super::storage::MemoryStorage;
+use crate::page::state::embed::Embed;
+use crate::page::state::playback::ClockSetting;
+use crate::page::state::storage::tab::TabEntry;
+use crate::page::state::storage::{Storage, Store};
+use crate::page::state::{Action, Conditions, Effect, PlaybackAction, Playground, RouteAction, Timer};
+use std::cell::Cell;
+
+const FRAME_MILLISECONDS: f64 = 16.0;
+/// A page that is still busy after this much page time counts as stuck.
+const PATIENCE_MILLISECONDS: f64 = 120_000.0;
+
+pub struct Tab {
+    pub state: Playground,
+    pub store: Store,
+    pub storage: MemoryStorage,
+    /// False stands for reduced motion.
+    pub animates: bool,
+    pub clock: ClockSetting,
+    /// The link that the error screen would offer.
+    pub rescue_link: Option<String>,
+    pub is_stage_focused: bool,
+    embed: Option<Embed>,
+    /// The running timers, with the page times at which they fire.
+    timers: Vec<(Timer, f64)>,
+    next_frame: Option<f64>,
+}
+
+impl Tab {
+    /// Opens an address in a browser that has never seen the page. `fragment` is empty or begins with `#`.
+    pub fn open(fragment: &str) -> Self {
+        Self::open_with(MemoryStorage::default(), fragment, None)
+    }
+
+    /// Opens an address in another tab of the same browser.
+    pub fn new_tab(&self, fragment: &str) -> Self {
+        Self::open_with(self.storage.for_new_tab(), fragment, None)
+    }
+
+    pub fn open_with(storage: MemoryStorage, fragment: &str, embed: Option<Embed>) -> Self {
+        storage.replace_entry(&entry_of(fragment));
+        Self::load(storage, embed)
+    }
+
+    fn load(storage: MemoryStorage, embed: Option<Embed>) -> Self {
+        let store = Store::new(Box::new(storage.clone()), embed);
+        let conditions = Conditions { now: take_a_moment(&storage), animates: true, stopwatch };
+        let (state, effects) = Playground::start(store.startup(&[]), conditions);
+        let mut tab = Self {
+            state,
+            store,
+            storage,
+            animates: true,
+            clock: ClockSetting::default(),
+            rescue_link: None,
+            is_stage_focused: false,
+            embed,
+            timers: Vec::new(),
+            next_frame: None,
+        };
+        effects.into_iter().for_each(|effect| tab.perform(effect));
+        tab
+    }
+
+    /// Reloads at once, without waiting for any timer.
+    pub fn reload(&mut self) {
+        if self.state.needs_saving() {
+            self.send(RouteAction::Leaving);
+        }
+        *self = Self { animates: self.animates, ..Self::load(self.storage.clone(), self.embed) };
+    }
+
+    /// Follows a link within the page.
+    pub fn go(&mut self, fragment: &str) {
+        self.storage.push(entry_of(fragment));
+        self.report_navigation();
+    }
+
+    pub fn back(&mut self) {
+        self.storage.travel(-1);
+        self.report_navigation();
+    }
+
+    pub fn forward(&mut self) {
+        self.storage.travel(1);
+        self.report_navigation();
+    }
+
+    /// A browser reports a new fragment twice, as `popstate` and as `hashchange`.
+    fn report_navigation(&mut self) {
+        for _ in 0..2 {
+            self.send(RouteAction::Navigated(self.store.visit()));
+        }
+    }
+
+    /// Sends an action of the user.
+    pub fn send(&mut self, action: impl Into<Action>) {
+        take_a_moment(&self.storage);
+        self.update(action.into());
+    }
+
+    pub fn now(&self) -> f64 {
+        self.storage.clock.get()
+    }
+
+    pub fn wait(&mut self, milliseconds: f64) {
+        let end = self.now() + milliseconds;
+        while self.fire_next(end) {}
+        self.storage.clock.set(end);
+    }
+
+    /// Waits until no timer and no frame is left.
+    #[track_caller]
+    pub fn idle(&mut self) {
+        self.wait_until(|tab| tab.timers.is_empty() && tab.next_frame.is_none());
+    }
+
+    /// Returns the milliseconds that it took.
+    #[track_caller]
+    pub fn wait_until(&mut self, is_done: impl Fn(&Self) -> bool) -> f64 {
+        let start = self.now();
+        while !is_done(self) {
+            assert!(self.fire_next(start + PATIENCE_MILLISECONDS), "still waiting at t = {}", self.moment());
+        }
+        self.now() - start
+    }
+
+    /// Runs the next timer or frame. Returns false if none is due by `end`.
+    fn fire_next(&mut self, end: f64) -> bool {
+        let timers = self.timers.iter().map(|(timer, due)| (Some(*timer), *due));
+        let next = timers.chain(self.next_frame.map(|due| (None, due))).min_by(|a, b| a.1.total_cmp(&b.1));
+        let Some((timer, due)) = next.filter(|(_, due)| *due <= end) else { return false };
+        self.storage.clock.set(due.max(self.now()));
+        if let Some(timer) = timer {
+            self.cancel_timer(timer);
+            self.update(Action::TimerFired(timer));
+        } else {
+            self.next_frame = None;
+            self.update(PlaybackAction::Frame(self.now()).into());
+        }
+        true
+    }
+
+    fn update(&mut self, action: Action) {
+        let conditions = Conditions { now: self.now(), animates: self.animates, stopwatch };
+        self.state.update(action, conditions).into_iter().for_each(|effect| self.perform(effect));
+    }
+
+    fn perform(&mut self, effect: Effect) {
+        match effect {
+            Effect::SetClock(setting) => self.clock = setting,
+            Effect::RequestFrame => {
+                let next = ((self.now() / FRAME_MILLISECONDS).floor() + 1.0) * FRAME_MILLISECONDS;
+                self.next_frame.get_or_insert(next);
+            }
+            Effect::StartTimer(timer, milliseconds) => {
+                self.cancel_timer(timer);
+                self.timers.push((timer, self.now() + milliseconds.trunc()));
+            }
+            Effect::CancelTimer(timer) => self.cancel_timer(timer),
+            Effect::Store(request) => {
+                if let Some(answer) = self.store.perform(request) {
+                    self.update(answer.into());
+                }
+            }
+            Effect::KeepForRescue(link) => self.rescue_link = Some(link),
+            Effect::FocusStage => self.is_stage_focused = true,
+            Effect::Paint | Effect::ScrollToTop => {}
+        }
+    }
+
+    fn cancel_timer(&mut self, timer: Timer) {
+        self.timers.retain(|(running, _)| *running != timer);
+    }
+}
+
+fn entry_of(fragment: &str) -> TabEntry {
+    TabEntry { number: None, link: fragment.strip_prefix('#').map(str::to_owned) }
+}
+
+/// Lets a millisecond pass, because timestamps identify saved runs and history entries. Returns the new time.
+fn take_a_moment(storage: &MemoryStorage) -> f64 {
+    storage.clock.set(storage.clock.get() + 1.0);
+    storage.clock.get()
+}
+
+/// Advances with every reading, so that a frame of fast-forward ends after the same work on every computer.
+fn stopwatch() -> f64 {
+    thread_local!(static READINGS: Cell<f64> = const { Cell::new(0.0) });
+    READINGS.set(READINGS.get() + 1.0);
+    READINGS.get()
+}

@@ -1,0 +1,251 @@
+//! Lessons, the quiz, and the questions in a teacher's run.
+
+use super::tab::Tab;
+use super::user::{place, screen};
+use crate::page::state::route::Place;
+use crate::page::state::storage::progress::FirstAnswer;
+use crate::page::state::tour::{Reply, StopKind, Tour};
+use crate::page::state::{PlaybackAction, RouteAction, RunAction, TourAction};
+use crate::session::QuestionView;
+use std::rc::Rc;
+
+const QUESTION: &str = r#"paxos 1
+proposers n1 n3
+seed 7
+latency 16..24
+timeout 250
+at 0 propose n1 "blue"
+at 74 drop n2->n1 accepted 1.n1
+at 78 drop n3->n1 accepted 1.n1
+at 100 propose n3 "green"
+at 138 ask "Whose value does n3 propose?"
+at 138+1 answer n1 expect n3 accepted 2.n3 "blue"
+answer n3 expect n3 accepted 2.n3 "green" with ignore-promises"#;
+
+const VALUES: &str = r#"paxos 1
+proposers n1 n3
+latency 20
+at 0 propose n1 "blue"
+at 50 propose n3 "green"
+ask "Which value does n3 propose?"
+at 95 answer value "blue" expect n3 accepted 2.n3 "blue"
+answer value "green" expect n3 accepted 2.n3 "green""#;
+
+const MESSAGES: &str = r#"paxos 1
+proposers n1
+latency 20
+at 0 propose n1 "blue"
+at 10 ask "Which message arrives?"
+at 15 drop n1->n2 prepare 1.n1
+at 30 answer n1->n2 prepare 1.n1 expect n2 promised 1.n1
+answer n1->n3 prepare 1.n1 expect n3 promised 1.n1"#;
+
+impl Tab {
+    fn tour(&self) -> Rc<Tour> {
+        self.page().shown.tour.clone().expect("the run has a tour")
+    }
+
+    fn stop(&self) -> StopKind {
+        self.tour().stop().kind
+    }
+
+    /// Sends an action, and watches playback until the next stop.
+    fn watch(&mut self, action: TourAction) {
+        self.send(action);
+        self.idle();
+    }
+
+    /// Presses Go on without waiting for playback until the tour ends. Returns the stops on the way.
+    fn hurry(&mut self, reply_to: fn(&QuestionView) -> Reply) -> Vec<StopKind> {
+        let mut seen = Vec::new();
+        while self.stop() != StopKind::End {
+            assert!(seen.len() < 100, "{} does not end", self.title());
+            let tour = self.tour();
+            let asked = tour.asking().filter(|_| tour.awaits_answer());
+            self.send(asked.map_or(TourAction::GoOn, |it| TourAction::Reply(it, reply_to(&tour.questions[it]))));
+            seen.push(self.stop());
+        }
+        seen
+    }
+}
+
+fn right(question: &QuestionView) -> Reply {
+    Reply::Picked(question.right.expect("one answer is right"))
+}
+
+/// Prefers an answer that stands for a mistake.
+fn wrong(question: &QuestionView) -> Reply {
+    let answers = question.answers.iter().enumerate().filter(|(_, answer)| !answer.holds);
+    Reply::Picked(answers.max_by_key(|(_, answer)| answer.mistake.is_some()).expect("an answer is wrong").0)
+}
+
+fn skip(_: &QuestionView) -> Reply {
+    Reply::Skipped
+}
+
+fn first_chapter() -> impl Iterator<Item = Place> {
+    Place::main_route().take_while(|place| matches!(place, Place::Lesson(..)))
+}
+
+/// Opens a teacher's run, and plays it to its question.
+fn asked(text: &str) -> Tab {
+    let mut tab = Tab::with_text(text);
+    assert_eq!(tab.stop(), StopKind::Intro);
+    tab.watch(TourAction::GoOn);
+    assert_eq!(tab.stop(), StopKind::Ask(0));
+    tab
+}
+
+#[test]
+fn right_answers_finish_every_lesson_and_the_quiz() {
+    let mut tab = Tab::open("");
+    for place in Place::main_route().filter(|place| place.text().is_some()) {
+        tab.go(&place.href());
+        assert!(!tab.store.progress().is_done(place), "{}", place.id());
+        tab.hurry(right);
+        let progress = tab.store.progress();
+        assert!(progress.is_done(place) && progress.is_right(place), "{}", place.id());
+        assert!(!tab.page().fails_as_written(), "{}", place.id());
+    }
+}
+
+#[test]
+fn playback_waits_at_every_stop_of_a_lesson_even_without_caption_pauses() {
+    for place in first_chapter().chain([place("leader-crash"), place("file-and-folder")]) {
+        let mut tab = Tab::open(&place.href());
+        tab.send(PlaybackAction::PauseAtCaptions(false));
+        for (index, stop) in tab.tour().stops.iter().enumerate().skip(1) {
+            tab.watch(TourAction::GoOn);
+            assert_eq!((tab.tour().at, tab.view().moment), (index, stop.rest), "{}", place.id());
+        }
+        assert!(tab.store.progress().is_done(place), "{}", place.id());
+    }
+}
+
+#[test]
+fn the_second_caption_of_the_first_lesson_appears_without_playback() {
+    let mut tab = Tab::open("#course/two-answers");
+    tab.send(TourAction::GoOn);
+    let caption = tab.tour().stop().caption.clone().unwrap_or_default().en;
+    assert!(caption.contains("are called clients"), "{caption}");
+}
+
+#[test]
+fn wrong_answers_show_their_harm_and_stay_the_first_answers() {
+    let (mut tab, mut seen) = (Tab::open(""), Vec::new());
+    for reply_to in [wrong, right] {
+        for place in first_chapter() {
+            tab.go(&place.href());
+            seen.extend(tab.hurry(reply_to));
+        }
+    }
+    assert!(seen.contains(&StopKind::Harm));
+    tab.reload();
+    let progress = tab.store.progress();
+    assert!(first_chapter().all(|place| progress.first_answer(place).is_some_and(|answer| !answer.is_right)));
+}
+
+#[test]
+fn skipping_counts_in_the_quiz_until_it_is_retaken_but_not_in_a_lesson() {
+    let (mut tab, lesson, question) = (Tab::open(""), place("two-answers"), place("holder-cut-off"));
+    for place in [lesson, question] {
+        tab.go(&place.href());
+        tab.hurry(skip);
+    }
+    assert_eq!([lesson, question].map(|it| tab.store.progress().first_answer(it)), [None, Some(FirstAnswer::SKIPPED)]);
+    tab.go("#course/result");
+    tab.send(RouteAction::ResetQuiz);
+    assert_eq!([lesson, question].map(|it| tab.store.progress().is_done(it)), [true, false]);
+    tab.go(&question.href());
+    tab.hurry(right);
+    assert!(tab.store.progress().is_right(question));
+}
+
+#[test]
+fn playing_past_the_end_of_a_lesson_keeps_its_ending() {
+    let mut tab = Tab::open("#course/leader-crash");
+    tab.hurry(skip);
+    let end = tab.view().moment.tick;
+    tab.send(PlaybackAction::Play);
+    tab.wait_until(|tab| tab.view().moment.tick >= end + 30);
+    assert_eq!(tab.stop(), StopKind::End);
+    tab.go(&place("leader-crash").next().href());
+    assert_eq!((tab.page().screen, &*tab.fragment()), (screen("gap"), "#course/gap"));
+    assert_eq!((tab.tour().at, tab.page().playing), (0, false));
+    assert_eq!([place("leader-crash"), place("gap")].map(|it| tab.store.progress().is_done(it)), [true, false]);
+}
+
+#[test]
+fn a_reload_keeps_the_place_in_a_lesson() {
+    let mut tab = Tab::open("#course/leader-crash");
+    while !tab.tour().awaits_answer() {
+        tab.watch(TourAction::GoOn);
+    }
+    let moment = tab.moment();
+    tab.reload();
+    assert_eq!((tab.page().screen, tab.moment()), (screen("leader-crash"), moment));
+}
+
+#[test]
+fn an_answer_plays_to_its_verdict() {
+    for (text, is_right, moment) in [(VALUES, true, "95"), (MESSAGES, false, "30")] {
+        let mut tab = asked(text);
+        tab.watch(TourAction::Reply(0, Reply::Picked(0)));
+        let question = &tab.tour().questions[0];
+        assert_eq!((tab.stop(), &*tab.moment()), (StopKind::Verdict(0), moment));
+        assert_eq!((question.picked, question.right == Some(0)), (Some(0), is_right));
+    }
+}
+
+#[test]
+fn no_control_passes_an_open_question() {
+    let mut tab = asked(QUESTION);
+    for action in [PlaybackAction::Step, PlaybackAction::Play, PlaybackAction::ToEnd] {
+        tab.send(action);
+        tab.idle();
+        assert_eq!((&*tab.moment(), tab.tour().awaits_answer()), ("138", true), "{action:?}");
+    }
+}
+
+#[test]
+fn a_late_click_on_go_on_does_not_skip_the_question() {
+    let mut tab = asked(QUESTION);
+    tab.watch(TourAction::GoOnFrom { stop: 0, detour: None });
+    assert!(tab.tour().awaits_answer());
+}
+
+#[test]
+fn going_back_to_a_question_asks_it_again() {
+    let mut tab = asked(VALUES);
+    tab.watch(TourAction::Reply(0, Reply::Picked(0)));
+    tab.watch(TourAction::GoBack);
+    assert!(tab.tour().awaits_answer());
+}
+
+#[test]
+fn a_wrong_answer_plays_beside_the_run_and_is_handed_in_despite_a_retry() {
+    let mut tab = asked(QUESTION);
+    tab.watch(TourAction::Reply(0, Reply::Picked(1)));
+    for stop in [StopKind::Divergence, StopKind::Harm] {
+        tab.watch(TourAction::GoOn);
+        assert_eq!(tab.stop(), stop);
+        assert!(tab.page().is_watch_only() && tab.page().looks_beside && tab.page().shown.beside.is_some());
+    }
+    tab.watch(TourAction::Retry(0));
+    assert!(tab.tour().awaits_answer() && !tab.page().looks_beside && tab.page().shown.beside.is_none());
+    tab.hurry(right);
+    assert_eq!((tab.tour().replies[0], tab.tour().questions[0].picked), (Reply::Picked(0), Some(1)));
+    let teacher = Tab::open(&format!("#{}", tab.state.session().hand_in().expect("a link")));
+    assert_eq!(teacher.tour().replies, [Reply::Picked(1)]);
+}
+
+#[test]
+fn a_detour_is_neither_saved_nor_kept_as_the_previous_run() {
+    let mut tab = asked(QUESTION);
+    tab.watch(TourAction::Reply(0, Reply::Picked(1)));
+    tab.watch(TourAction::GoOn);
+    assert!(tab.new_tab("").page().shown.beside.is_none());
+    tab.paste("paxos 1");
+    tab.send(RunAction::BackToPrevious);
+    assert!(tab.page().shown.beside.is_none() && !tab.page().is_watch_only());
+}
