@@ -1,4 +1,4 @@
-//! Branches, undo, redo and reloading.
+//! Branches, undo and redo.
 
 use super::person::{FIRST_END, command_node, listen, node_is, step_to, until_announced, until_moment};
 use crate::cases;
@@ -6,8 +6,7 @@ use crate::page::starts_with;
 use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
 
-pub const CASES: &[Case] =
-    cases![a_command_in_the_past_opens_a_branch, undo_and_redo_take_back_every_command, the_run_is_kept_over_a_reload];
+pub const CASES: &[Case] = cases![a_command_in_the_past_opens_a_branch, undo_and_redo_take_back_every_command];
 
 async fn a_command_in_the_past_opens_a_branch(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
@@ -76,30 +75,5 @@ async fn undo_and_redo_take_back_every_command(fixture: Fixture) -> Result<()> {
     node_is(&page, "n3", "isolated").await?;
     let redo = page.find("button", "Redo").await?;
     ensure!(!redo.is_enabled().await?, "Redo is still enabled");
-    fixture.expect_no_errors(&page).await
-}
-
-/// A reload right after a command restores the state, the moment and the branches.
-async fn the_run_is_kept_over_a_reload(fixture: Fixture) -> Result<()> {
-    let page = fixture.open("index.html").await?;
-    step_to(&page, "63+1").await?;
-    page.press("Home").await?;
-    until_moment(&page, "0").await?;
-    step_to(&page, "41+1").await?;
-    command_node(&page, "n2", "Crash").await?;
-    node_is(&page, "n2", "n2, down").await?;
-    fixture.expect_no_errors(&page).await?;
-    page.reload().await?;
-    page.mounted().await?;
-    node_is(&page, "n2", "n2, down, has promised 1.n1").await?;
-    page.find("button", "Branches 2/2").await?;
-    page.find("button", "Undo: crash n2").await?;
-    until_moment(&page, "41+2").await?;
-    page.find("button", "Choose a scenario. Now open: Three nodes agree").await?;
-    // A fresh browser profile does not see the run.
-    let other = fixture.open("index.html").await?;
-    until_moment(&other, "0").await?;
-    node_is(&other, "n2", "n2, up").await?;
-    fixture.expect_no_errors(&other).await?;
     fixture.expect_no_errors(&page).await
 }

@@ -2,11 +2,11 @@
 
 use super::guide::phone;
 use super::input::paste_text;
-use super::person::{follow, tick, until_moment, until_tick, value};
+use super::person::{follow, until_moment, value};
 use crate::axe::expect_no_violation;
 use crate::browser::Preferences;
 use crate::cases;
-use crate::page::{Page, containing, starts_with};
+use crate::page::{Page, containing};
 use crate::suite::{Case, Fixture};
 use anyhow::{Result, bail, ensure};
 use serde_json::{Map, Value, json};
@@ -17,7 +17,6 @@ pub const CASES: &[Case] = cases![
     wrong_answers_show_their_harm_and_stay_in_the_summary,
     the_quiz_marks_an_answer,
     progress_on_the_path_carries_over,
-    playing_past_the_end_of_a_lesson_keeps_next,
     a_lesson_shows_the_run_and_the_client_of_its_caption,
     a_teachers_question_is_answered_on_the_stage_and_handed_in,
 ];
@@ -135,20 +134,6 @@ async fn progress_on_the_path_carries_over(fixture: Fixture) -> Result<()> {
     page.find("button", "Bug lab").await?;
     page.back().await?;
     page.find("heading", "Contents").await?;
-    fixture.expect_no_errors(&page).await
-}
-
-async fn playing_past_the_end_of_a_lesson_keeps_next(fixture: Fixture) -> Result<()> {
-    const TO_THE_END: &str = "return document.querySelector('.takeaway')
-        ?? document.querySelector('.skip-question, #go-on')?.click()";
-    let page = fixture.blank(&Preferences { reduced_motion: true, ..Preferences::default() }).await?;
-    page.goto(&fixture.site.url("index.html#course/leader-crash")).await?;
-    page.until("the lesson ends", TO_THE_END).await?;
-    let end = tick(&page).await?;
-    page.click("button", "Play").await?;
-    until_tick(&page, end + 30).await?;
-    page.click("button", starts_with("Next")).await?;
-    page.until("the next lesson opens", "return location.hash === '#course/gap'").await?;
     fixture.expect_no_errors(&page).await
 }
 

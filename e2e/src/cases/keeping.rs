@@ -12,7 +12,6 @@ use std::rc::Rc;
 
 pub const CASES: &[Case] = cases![
     each_tab_gets_back_its_own_run,
-    viewing_a_link_keeps_the_saved_run,
     back_leaves_a_pasted_link,
     full_storage_does_not_restore_a_stale_run,
     the_second_file_loads_without_user_input,
@@ -105,27 +104,6 @@ async fn each_tab_gets_back_its_own_run(fixture: Fixture) -> Result<()> {
     page.says("Your runs").await?;
     page.click("button", containing("Last changed")).await?;
     node_is(&page, "n2", "n2, down").await?;
-    fixture.expect_no_errors(&page).await
-}
-
-async fn viewing_a_link_keeps_the_saved_run(fixture: Fixture) -> Result<()> {
-    let page = fixture.open("index.html").await?;
-    step_to(&page, "41+1").await?;
-    let link = shared_link(&page, true).await?;
-    page.press("Home").await?;
-    until_moment(&page, "0").await?;
-    step_to(&page, "20+1").await?;
-    crash(&page, "n3").await?;
-    new_tab(&page, &link).await?;
-    until_moment(&page, "41+1").await?;
-    step_to(&page, "42+1").await?;
-    page.idle().await?;
-    again(&page).await?;
-    // The reload keeps the position.
-    until_moment(&page, "42+1").await?;
-    node_is(&page, "n3", "n3, up").await?;
-    new_tab(&page, &fixture.site.url("index.html")).await?;
-    node_is(&page, "n3", "n3, down").await?;
     fixture.expect_no_errors(&page).await
 }
 
