@@ -1,7 +1,7 @@
 //! The bug lab: mistakes are switched on, shown, searched for, played, and switched off.
 
-use super::person::{unfold_check, 
-    close_dialog, listen, open_dialog, open_run, search_says, shared_link, shared_text, step_to, tab_to,
+use super::person::{
+    close_dialog, listen, open_dialog, open_run, search_says, shared_link, shared_text, step_to, tab_to, unfold_check,
     until_announced, until_moment,
 };
 use crate::browser::Preferences;

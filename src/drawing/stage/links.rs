@@ -215,7 +215,6 @@ impl ExtraLines {
 }
 
 /// Returns an arrow from each electing server to its candidate.
-
 pub(crate) fn votes_figure(ring: &Ring, view: &View) -> Figure {
     let vote = |node: &NodeView| {
         let candidate = supported_candidate(view.protocol, node)?;

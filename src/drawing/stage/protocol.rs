@@ -199,7 +199,6 @@ pub(crate) fn correct_client_caption(face: &mut NodeFace, node: &NodeView, view:
 }
 
 /// Returns the other server that `node` supports in an ongoing election.
-
 pub(crate) fn supported_candidate(protocol: ProtocolName, node: &NodeView) -> Option<NodeId> {
     with_protocol!(protocol, P => P::supported_candidate(node.server.as_ref()?)).filter(|&other| other != node.id)
 }
