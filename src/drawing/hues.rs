@@ -53,7 +53,6 @@ pub(crate) struct DrawnValue {
 }
 
 impl DrawnValue {
-    #[inline(never)]
     pub fn new(value: &Value, colors: &ValueColors) -> Self {
         let hue = colors.of(value.as_str());
         match hue.is_none().then(|| LogEntry::of_value(value)).flatten() {

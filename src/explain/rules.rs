@@ -43,7 +43,6 @@ pub(crate) fn lines_of(lines: &[(impl Pseudocode, u8)]) -> Vec<RuleLine> {
 
 /// Returns the lines of the protocol's pseudocode that a mistake breaks, the main one first.
 #[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page marks broken lines"))]
-#[inline(never)]
 pub(crate) fn broken_lines(protocol: ProtocolName, mistake: Variant) -> Vec<RuleLine> {
     with_protocol!(protocol, P => <P as Explain>::broken_lines(mistake))
 }

@@ -5,7 +5,6 @@ use crate::engine::sim::ExerciseRule;
 use crate::scenario::{AskProblem, MAX_ANSWERS, MAX_ASKS};
 
 /// Says why an exercise forbids a command.
-#[inline(never)]
 pub(super) fn rule_text(lang: Lang, rule: ExerciseRule) -> String {
     if lang == Lang::En {
         return super::problems::sentence_case(&format!("{rule}."));

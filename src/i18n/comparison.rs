@@ -61,7 +61,6 @@ pub(crate) fn run_name(lang: Lang, variant: Variant, is_on: bool) -> String {
 
 /// Returns the topic and the description of a difference between two protocols, given the names of the main run and the
 /// comparison run. Returns `None` for differing events, which `explain` describes.
-#[inline(never)]
 pub fn describe_difference(lang: Lang, difference: &RunDifference, names: [&str; 2]) -> Option<(&'static str, String)> {
     let (labels, words, tick) = (ComparisonLabels::of(lang), DifferenceWords::of(lang), &difference.tick);
     let text = |entry| entry_text(entry, lang);
@@ -134,13 +133,11 @@ fn lacked_sentence(lang: Lang, leader: &ElectedLeader) -> Option<String> {
 }
 
 /// Returns the label for a caption that applies to both runs.
-#[inline(never)]
 pub fn both_runs(lang: Lang) -> &'static str {
     ComparisonLabels::of(lang).both
 }
 
 /// Explains why a command cannot name a message when two protocols are compared.
-#[inline(never)]
 pub fn no_messages(lang: Lang) -> &'static str {
     ComparisonLabels::of(lang).no_messages
 }

@@ -31,19 +31,16 @@ catalogue! {
 }
 
 /// Formats the command that breaks a connection.
-#[inline(never)]
 pub fn command_break(lang: Lang, one: &NodeId, other: &NodeId) -> String {
     fill(ConnectionWords::of(lang).command_break, &[("one", one), ("other", other)])
 }
 
 /// Says that there is no connection to break.
-#[inline(never)]
 pub fn no_connection(lang: Lang, one: &NodeId, other: &NodeId) -> String {
     fill(ConnectionWords::of(lang).no_connection, &[("one", one), ("other", other)])
 }
 
 /// Formats the command that fires a named timer.
-#[inline(never)]
 pub fn command_fire_of(lang: Lang, node: &NodeId, timer: TimerName) -> String {
     match timer {
         TimerName::Naming(leader) => {
@@ -54,13 +51,11 @@ pub fn command_fire_of(lang: Lang, node: &NodeId, timer: TimerName) -> String {
 }
 
 /// Formats the command that makes a node notice a closed connection.
-#[inline(never)]
 pub fn command_notice(lang: Lang, node: &NodeId, peer: &NodeId) -> String {
     fill(ConnectionWords::of(lang).command_notice, &[("node", node), ("peer", peer)])
 }
 
 /// Says that the named timer is not running.
-#[inline(never)]
 pub fn no_such_timer(lang: Lang, node: &NodeId, timer: TimerName) -> String {
     match timer {
         TimerName::Naming(_) => fill(ConnectionWords::of(lang).no_naming, &[("node", node)]),
@@ -69,19 +64,16 @@ pub fn no_such_timer(lang: Lang, node: &NodeId, timer: TimerName) -> String {
 }
 
 /// Says that the node has no closed connection to notice.
-#[inline(never)]
 pub fn nothing_to_notice(lang: Lang, node: &NodeId, peer: &NodeId) -> String {
     fill(ConnectionWords::of(lang).nothing_to_notice, &[("node", node), ("peer", peer)])
 }
 
 /// Returns the marker shown where a message was lost with its connection.
-#[inline(never)]
 pub fn mark_disconnected(lang: Lang) -> &'static str {
     ConnectionWords::of(lang).mark_disconnected
 }
 
 /// Returns the label for breaking a connection.
-#[inline(never)]
 pub fn break_word(lang: Lang) -> &'static str {
     ConnectionWords::of(lang).break_connection
 }

@@ -83,7 +83,6 @@ fn is_implied(fact: &Expectation, facts: &[Expectation]) -> bool {
 }
 
 /// States one fact without a full stop. If the scenario has a comparison run, says which run the fact is about.
-#[inline(never)]
 pub fn clause(lang: Lang, settings: &Settings, fact: &Expectation) -> String {
     let words = FactWords::of(lang);
     let is_beside = matches!(fact, Expectation::Beside(_));

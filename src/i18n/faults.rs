@@ -75,7 +75,6 @@ pub struct FaultDescription {
 
 /// Describes the command for a less common fault. Fills in only the name if the fault has its own kind of event,
 /// because that event supplies the other texts.
-#[inline(never)]
 pub fn describe(lang: Lang, command: &Command) -> FaultDescription {
     let words = FaultWords::of(lang);
     let named = |name| FaultDescription { name, ..FaultDescription::default() };
@@ -145,13 +144,11 @@ pub(crate) fn message_menu(lang: Lang, message: MessageName) -> Vec<(String, Com
 }
 
 /// Formats the command for a less common fault as a short phrase.
-#[inline(never)]
 pub fn command_name(lang: Lang, command: &Command) -> String {
     describe(lang, command).name
 }
 
 /// Explains why a command was refused, for errors that involve a less common fault.
-#[inline(never)]
 pub fn refusal_text(lang: Lang, error: &CommandError) -> String {
     let words = FaultWords::of(lang);
     match error {
@@ -175,7 +172,6 @@ pub fn alter_word(lang: Lang) -> &'static str {
 }
 
 /// Returns the marker shown where a forged message was discarded.
-#[inline(never)]
 pub fn forged_mark(lang: Lang) -> &'static str {
     FaultWords::of(lang).mark_forged
 }

@@ -48,8 +48,7 @@ fn push_value<'a>(filled: &mut String, value: &str, rest: &'a str) -> &'a str {
     }
 }
 
-/// Selects the plural form for `count`. `inline(never)` keeps this code out of the page's initial download.
-#[inline(never)]
+/// Selects the plural form for `count`.
 fn plural_form(forms: &str, count: &str) -> String {
     let more = forms.rsplit('|').next().unwrap_or_default();
     let form = match count {

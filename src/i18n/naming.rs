@@ -21,7 +21,6 @@ use std::fmt::Display;
 pub use crate::compat::i18n_naming::*;
 
 /// Returns a protocol's display name.
-#[inline(never)]
 pub fn protocol_title(lang: Lang, protocol: ProtocolName) -> &'static str {
     with_protocol!(protocol, P => <P as Names>::title(lang))
 }

@@ -51,7 +51,6 @@ catalogue! {
 }
 
 /// Returns the short verdict, which either names the broken property or says that all properties hold.
-#[inline(never)]
 pub fn order_verdict(lang: Lang, broken: Option<PrimaryOrder>) -> String {
     let words = OrderWords::of(lang);
     match broken {
@@ -61,7 +60,6 @@ pub fn order_verdict(lang: Lang, broken: Option<PrimaryOrder>) -> String {
 }
 
 /// Returns an ordering property's name and definition.
-#[inline(never)]
 pub fn order_name(lang: Lang, property: PrimaryOrder) -> (&'static str, &'static str) {
     let words = OrderWords::of(lang);
     match property {

@@ -46,7 +46,6 @@ pub(crate) struct ProtocolTable {
 }
 
 impl ProtocolTable {
-    #[inline(never)]
     pub fn of(lang: Lang, included: &[ProtocolName]) -> Self {
         let column = |protocol| {
             let profile = with_protocol!(protocol, P => <P as Names>::profile())?;

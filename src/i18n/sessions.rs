@@ -43,7 +43,6 @@ pub fn promise(lang: Lang, promise: SessionGuarantee) -> (&'static str, &'static
 }
 
 /// Returns the short verdict for a violated guarantee.
-#[inline(never)]
 pub fn guarantee_verdict(lang: Lang, broken: SessionGuarantee) -> String {
     fill(PromiseWords::of(lang).broken, &[("name", &promise(lang, broken).0)])
 }

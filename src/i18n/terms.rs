@@ -28,7 +28,6 @@ catalogue! {
 }
 
 /// Returns a property's name and definition.
-#[inline(never)]
 pub(crate) fn term_property(lang: Lang, property: TermSafety) -> (&'static str, &'static str) {
     let words = TermSafetyWords::of(lang);
     match property {
@@ -39,13 +38,11 @@ pub(crate) fn term_property(lang: Lang, property: TermSafety) -> (&'static str, 
     }
 }
 
-#[inline(never)]
 pub(super) fn term_verdict(lang: Lang, broken: TermSafety) -> String {
     fill(OrderWords::of(lang).broken, &[("property", &term_property(lang, broken).0)])
 }
 
 /// Describes the evidence that a property is violated.
-#[inline(never)]
 pub fn term_violation_text(lang: Lang, violation: &TermViolation) -> String {
     let words = TermSafetyWords::of(lang);
     let name = |value| entry_name(lang, value);

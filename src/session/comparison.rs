@@ -128,7 +128,6 @@ impl Session {
     /// Returns how the runs differ up to the current tick, earliest first, given the current views of both.
     ///
     /// Two protocols have at most one difference each in who leads, what the log keeps and what a client is told.
-    #[inline(never)]
     pub fn differences(&self, here: &View, beside: &View) -> Vec<RunDifference> {
         let mut all = Vec::new();
         all.extend(self.difference());
@@ -161,7 +160,6 @@ impl Session {
         }
     }
 
-    #[inline(never)]
     fn build_comparison(&mut self) {
         let Some(settings) = self.scenario.settings.comparison_settings() else { return };
         let (lines, goals) = (self.branch().lines.iter().enumerate(), self.goal_indices());
@@ -185,7 +183,6 @@ impl Session {
         }
     }
 
-    #[inline(never)]
     fn advance_comparison(&mut self, mut other: ComparisonRun) {
         match self.cursor.moment == Moment::default() && self.cursor.position == 0 {
             true => other.session.seek_position(0),

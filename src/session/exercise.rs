@@ -114,7 +114,6 @@ impl Session {
         self.exercise_view(self.branch().exercise_index()?)
     }
 
-    #[inline(never)]
     fn exercise_view(&self, ask: usize) -> Option<ExerciseView> {
         let (branch, done) = (self.branch(), self.cursor.state.next_entry());
         let item = &branch.lines[ask].item;
@@ -183,7 +182,6 @@ impl Session {
     // ----- the rules
 
     /// Returns the rule that forbids `command` at the cursor. `ask` is the index of the exercise's line.
-    #[inline(never)]
     pub(super) fn broken_rule(&self, ask: usize, command: &Command) -> Option<ExerciseRule> {
         let goals = self.goal_lines();
         match command {

@@ -221,7 +221,6 @@ impl<'a> RunHistory<'a> {
         if self.broken().is_empty() { colors.clone() } else { self.separated_colors(colors) }
     }
 
-    #[inline(never)]
     fn separated_colors(self, of_script: &ValueColors) -> ValueColors {
         let mut cached = self.event_index.separated_colors.borrow_mut();
         cached.take_if(|(source, _)| *source != *of_script);

@@ -22,7 +22,6 @@ pub(super) struct LeaderTracker {
 
 impl LeaderTracker {
     /// Records an event, given its index and the state after it.
-    #[inline(never)]
     pub fn note<P: Viewable>(&mut self, index: usize, event: &Event<P>, world: &World<P>) {
         let Some(server) = event.node.filter(|node| !node.is_client()) else { return };
         if !leads(server, world) {
@@ -34,7 +33,6 @@ impl LeaderTracker {
     }
 
     /// Forgets the events from this index on. `world` is the state after the remaining events.
-    #[inline(never)]
     pub fn truncate<P: Viewable>(&mut self, index: usize, world: &World<P>) {
         self.takeovers.retain(|takeover| takeover.event < index);
         self.leading = NodeId::all(world.node_count()).filter(|server| leads(*server, world)).collect();

@@ -21,7 +21,7 @@ const TIMEOUTS_AHEAD: u64 = 5;
 /// Longer lists of one kind of mark are sampled.
 const MAX_MARKS_OF_A_KIND: usize = 200;
 
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, Default, PartialEq, Debug)]
 pub(crate) struct Outline {
     /// The last tick.
     pub end: u64,

@@ -61,7 +61,6 @@ impl Session {
         last.map_or_else(Vec::new, |last| self.judge_questions(last))
     }
 
-    #[inline(never)]
     fn judge_questions(&self, last_answer: usize) -> Vec<QuestionView> {
         let mut played = self.clone();
         played.play_past(last_answer, MAX_TASK_EVENTS);

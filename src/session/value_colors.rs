@@ -41,7 +41,6 @@ pub(crate) struct Hue {
 pub(crate) struct ValueColors(Rc<Vec<(Value, Hue)>>);
 
 impl ValueColors {
-    #[inline(never)]
     pub(super) fn of_script(script: &[ScriptEntry]) -> Self {
         Self::assign(script.iter().filter_map(|entry| match &entry.act {
             ScriptAction::Command(Command::Propose { value, .. }) => Some(value.clone()),

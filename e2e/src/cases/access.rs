@@ -73,6 +73,8 @@ async fn every_state(fixture: &Fixture, size: (u32, u32), dark: bool) -> Result<
     open_node(&page, "n2").await?;
     found.look(&page, "with a node's panel").await?;
     page.click("button", "Crash").await?;
+    page.gone("dialog", "n2").await?;
+    open_node(&page, "n2").await?;
     page.find("button", "Restart").await?;
     found.look(&page, "with a node down").await?;
     page.press("Escape").await?;

@@ -206,6 +206,7 @@ async fn blocks_of_every_tool_are_read_as_they_were_written(fixture: Fixture) ->
 
 /// Only the first playground fetches and compiles the second WebAssembly file.
 async fn elements_share_the_compiled_module(fixture: Fixture) -> Result<()> {
+    fixture.needs_split_build()?;
     let playground = playground(&fixture).await?;
     let elements = (3..6).map(|nodes| format!("<paxos-playground><pre>{}</pre></paxos-playground>", scenario(nodes)));
     let page = page_with(&fixture, &playground, &elements.collect::<String>()).await?;

@@ -43,7 +43,7 @@ async fn everything_by_keys(fixture: Fixture) -> Result<()> {
     focus_is(&page, "button n2, up").await?;
     page.press("Enter").await?;
     page.find("dialog", "n2").await?;
-    focus_is(&page, "button Fire").await?;
+    focus_is(&page, "button Crash").await?;
     page.press("Escape").await?;
     page.gone("dialog", "n2").await?;
     focus_is(&page, "button n2, up").await?;

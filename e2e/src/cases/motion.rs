@@ -130,6 +130,7 @@ async fn a_paused_message_matches_the_clock(fixture: Fixture) -> Result<()> {
     ensure!((0.5..1.0).contains(&speed), "{first}: {at_first}, {second}: {at_second}");
     let scrubber = page.find("slider", "Point in time").await?;
     scrubber.click().await?;
+    page.press("Home").await?;
     for _ in 0..60 {
         page.settle().await?;
         let now = tick(&page).await?;

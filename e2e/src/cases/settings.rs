@@ -57,6 +57,7 @@ async fn chinese_is_chinese_throughout(fixture: Fixture) -> Result<()> {
     page.find("button", "崩溃").await?;
     only_chinese(&page, "with a panel").await?;
     page.click("button", "崩溃").await?;
+    page.click("button", starts_with("n2，")).await?;
     page.find("button", "重启").await?;
     page.press("Escape").await?;
     only_chinese(&page, "after a crash").await?;

@@ -68,12 +68,10 @@ pub fn label_of(event: &EventView, lang: Lang) -> Option<EventLabel> {
     event.reasons.iter().filter_map(|reason| reason_label(reason, event.node, lang)).min_by_key(|label| label.rank)
 }
 
-#[inline(never)]
 fn setting_label(command: &Command, lang: Lang) -> Option<EventLabel> {
     label(describe(lang, command).mark.unwrap_or_else(|| command_name(lang, command)), Tone::Bad, 1)
 }
 
-#[inline(never)]
 fn broken_label(one: NodeId, other: NodeId, lang: Lang) -> Option<EventLabel> {
     label(fill(ConnectionWords::of(lang).label_broken, &[("one", &one), ("other", &other)]), Tone::Bad, 1)
 }

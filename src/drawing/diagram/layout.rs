@@ -211,7 +211,6 @@ impl<'a> DiagramBuilder<'a> {
         events
     }
 
-    #[inline(never)]
     fn draw_events(&mut self) {
         let events = self.events();
         self.messages();

@@ -80,7 +80,6 @@ pub(crate) fn chosen_value_text(value: &Value, lang: Lang) -> String {
     fill(SpaceTimeWords::of(lang).chosen, &[("value", &short_value(value.as_str()))])
 }
 
-#[inline(never)]
 pub(crate) fn chosen_entry_text(slot: Slot, value: &Value, lang: Lang) -> String {
     fill(LogWords::of(lang).label_chosen, &[("slot", &slot), ("value", &short_value(&entry_name(lang, value)))])
 }

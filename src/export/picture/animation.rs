@@ -241,7 +241,11 @@ fn track_messages(
 ) {
     let (view, ring) = (&frame.view, &stage.ring);
     let mut tokens = tokens(ring, view, history, StageScope::Everything, pen.lang);
-    let resting = if view.manual { RestingMessages::new(ring, view, lanes, &mut tokens, nodes) } else { RestingMessages::default() };
+    let resting = if view.manual {
+        RestingMessages::new(ring, view, lanes, &mut tokens, nodes)
+    } else {
+        RestingMessages::default()
+    };
     let queues = MessageQueues::of(&view.messages, ring);
     let progress = |tick: u64| queues.progress(&view.messages, tick as f64, view.manual);
     let (now, then) = (progress(view.moment.tick), progress(frame.next_tick));

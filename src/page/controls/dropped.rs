@@ -15,7 +15,6 @@ pub const MAX_FILE_MEGABYTES: u32 = 4;
 type OnRead = Callback<Result<String, DroppedFileError>>;
 
 /// Handles `dragover` and `drop`. Dragged text is left to the browser, which drops it into fields.
-#[inline(never)]
 pub fn on_drag(playground: &RunController, event: &Event) {
     if !has_files(event) {
         return;

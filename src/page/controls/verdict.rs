@@ -27,7 +27,6 @@ pub fn of_run(shown: &DisplayedRun, lang: Lang) -> (bool, String) {
 
 /// Returns one verdict for both runs. It is the comparison run's verdict if there is such a run and the main run is
 /// free of violations. Otherwise it is the main run's.
-#[inline(never)]
 pub fn of_both_runs(shown: &DisplayedRun, lang: Lang) -> (bool, String) {
     let beside = shown.beside.as_ref().filter(|_| first_broken(shown).is_none());
     of_run(beside.map_or(shown, |beside| &beside.shown), lang)
@@ -35,7 +34,6 @@ pub fn of_both_runs(shown: &DisplayedRun, lang: Lang) -> (bool, String) {
 
 /// Renders the headline and the alerts above the caption. An exercise reports a violation in an alert, which the style
 /// sheet hides when the header already shows the verdict.
-#[inline(never)]
 pub fn alerts(playground: &RunController, page: &PageState, embed: Option<Embed>) -> Html {
     let (words, shown, tally) = (VerdictWords::of(page.lang), &page.shown, page.tally());
     let row = |class, text: String, dialog| {
@@ -66,7 +64,6 @@ pub fn alerts(playground: &RunController, page: &PageState, embed: Option<Embed>
 }
 
 /// Renders the button that opens the list of expectations, unless the user has changed the run.
-#[inline(never)]
 pub fn tally_button(playground: &RunController, page: &PageState) -> Html {
     if page.shown.status.is_changed() {
         return Html::default();

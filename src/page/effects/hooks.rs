@@ -28,6 +28,15 @@ pub fn use_appearance(lang: Lang, theme: Theme) {
     use_effect_with(theme, |theme| platform::set_page_theme((*theme != Theme::Auto).then(|| theme.word())));
 }
 
+/// Whether the code that the first screen does without has arrived.
+#[hook]
+pub fn use_is_loaded() -> bool {
+    let is_loaded = use_state_eq(|| false);
+    let setter = is_loaded.setter();
+    use_effect_with((), move |()| platform::after_background_load(move || setter.set(true)));
+    *is_loaded
+}
+
 fn listen_to_tab(playground: &RunController) -> Option<[Listener; 4]> {
     let (window, document) = platform::window().zip(platform::document())?;
     let calls = |act: fn(&RunController)| {

@@ -18,7 +18,6 @@ thread_local! {
 }
 
 /// Reviews a new run's questions. Looks ahead unless the user has changed the run or no expectations are left.
-#[inline(never)]
 pub fn start(playground: &RunController) {
     let shown = playground.shown();
     let status = shown.status;

@@ -48,7 +48,6 @@ pub fn inspector(props: &InspectorProps) -> Html {
 }
 
 /// Renders earlier violations with their evidence. The "Why" section covers those that `event` caused.
-#[inline(never)]
 fn breaches(props: &InspectorProps, event: &EventView) -> Html {
     let old = props.view.properties.iter().filter(|status| !event.newly_broken.contains(&status.property));
     old.filter_map(|status| breach_section(props, status)).collect()
@@ -90,8 +89,7 @@ fn why(props: &InspectorProps) -> Html {
     event_explanation(props, event)
 }
 
-/// Renders the explanation of an event. Not inlined, so that the first screen does not load this code.
-#[inline(never)]
+/// Renders the explanation of an event.
 fn event_explanation(props: &InspectorProps, event: &EventView) -> Html {
     let words = WhyWords::of(props.lang);
     let (occasion, sentences) = props
@@ -134,8 +132,6 @@ fn event_explanation(props: &InspectorProps, event: &EventView) -> Html {
 }
 
 /// Renders the sentence's rule, with the executed line highlighted and the lines that mistakes break crossed off.
-/// Not inlined, so that the first screen does not load this code.
-#[inline(never)]
 fn rule(sentence: &Sentence, view: &View, lang: Lang, marks: &mut GlossaryMarker) -> Html {
     let words = WhyWords::of(lang);
     let mut mistakes: Vec<_> = view.variants.iter().map(|it| (*it, broken_lines(view.protocol, *it))).collect();
@@ -185,7 +181,6 @@ fn selection_state(props: &InspectorProps) -> Html {
     }
 }
 
-#[inline(never)]
 fn node_state(props: &InspectorProps, id: NodeId) -> Html {
     let words = StateLabels::of(props.lang);
     let Some(node) = props.view.node(id) else {
@@ -243,7 +238,6 @@ fn rows(rows: &[StateRow]) -> Html {
     }
 }
 
-#[inline(never)]
 fn message_state(props: &InspectorProps, id: u32) -> Html {
     let Some(trace) = props.history.read(|history| history.message_at(id, props.view.position)) else {
         return Html::default();

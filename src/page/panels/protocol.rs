@@ -131,15 +131,13 @@ pub struct SubjectProps {
     pub lang: Lang,
 }
 
-#[inline(never)]
 pub(crate) fn above_stage(shown: &DisplayedRun, lang: Lang) -> Html {
     let (view, history) = (shown.view.clone(), shown.history.clone());
     let props = SubjectProps { view, history, history_version: shown.status.history_version, lang };
     with_protocol!(shown.view.protocol, P => P::strip(props))
 }
 
-/// Renders the protocol's panel. Not inlined, because the first screen has no log.
-#[inline(never)]
+/// Renders the protocol's panel.
 pub(crate) fn below_stage(props: LogPanelProps) -> Html {
     let colors = props.history.read(|history| history.value_colors());
     let panel = with_protocol!(props.view.protocol, P => P::panel(props));

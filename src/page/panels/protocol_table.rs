@@ -5,7 +5,6 @@ use crate::i18n::profile::{ProfileWords, ProtocolTable};
 use crate::protocols::ProtocolName;
 use yew::{Html, html};
 
-#[inline(never)]
 pub fn protocol_table(lang: Lang, included: &[ProtocolName]) -> Html {
     let (ProtocolTable { protocols, rows }, words) = (ProtocolTable::of(lang, included), ProfileWords::of(lang));
     html! {

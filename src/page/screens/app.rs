@@ -283,7 +283,6 @@ fn stage_heading(playground: &RunController, page: &PageState, embed: Option<Emb
     }
 }
 
-#[inline(never)]
 fn notices(playground: &RunController, page: &PageState, embed: Option<Embed>) -> Html {
     let end = if can_continue(embed) { guide::end_of_run_notice(playground, page, embed) } else { Html::default() };
     html! { <Notices playground={playground.clone()} notice={page.notice.clone()} lang={page.lang} {end} /> }

@@ -42,7 +42,6 @@ pub struct StagesProps<'a> {
 }
 
 /// Renders both stages, their logs and the first difference.
-#[inline(never)]
 pub fn stages(props: &StagesProps<'_>, beside: &DisplayedComparison) -> Html {
     let lang = props.page.lang;
     let shown = &props.page.shown;
@@ -133,7 +132,6 @@ fn side(
 }
 
 /// Returns the label of the run that the inspector and the diagram show.
-#[inline(never)]
 pub fn inspected_run_name(page: &PageState, beside: &DisplayedComparison) -> String {
     let [name, other] = names(page.lang, page.shown.view.protocol, beside);
     let name = if page.looks_beside { other } else { name };

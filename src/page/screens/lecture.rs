@@ -25,7 +25,6 @@ struct LectureProps {
 }
 
 /// Renders the lecturer's controls. The page is in lecture mode for as long as they are mounted.
-#[inline(never)]
 pub fn lecture(playground: &RunController, page: &PageState) -> Html {
     let time = html! { <Readout clock={playground.clock()} shown={page.shown.clone()} playing={page.playing} lang={page.lang} /> };
     html! { <Lecture {time} playground={playground.clone()} screen={page.screen} lang={page.lang} /> }

@@ -21,7 +21,6 @@ pub fn settings(props: &HeaderProps) -> Html {
     }
 }
 
-#[inline(never)]
 fn panel(props: &HeaderProps) -> Html {
     let words = ShellLabels::of(props.lang);
     let panels = PanelWords::of(props.lang);

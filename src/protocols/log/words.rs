@@ -176,13 +176,11 @@ pub fn granted(lang: Lang) -> &'static str {
 }
 
 /// Returns the hint shown before the first event.
-#[inline(never)]
 pub fn nothing_yet(lang: Lang) -> &'static str {
     LogStepWords::of(lang).nothing_yet
 }
 
 /// Returns the templates for a server's or client's timer: one with the due tick and one with the remaining time.
-#[inline(never)]
 pub(crate) fn log_timer_words(lang: Lang, node: &NodeView, timer: &TimerView) -> (&'static str, &'static str) {
     let words = LogWords::of(lang);
     match timer.waits {
@@ -208,7 +206,6 @@ pub fn log_property(lang: Lang, property: Property) -> (&'static str, &'static s
 }
 
 /// Returns the text of the chip that summarizes the cluster.
-#[inline(never)]
 pub fn cluster_text(lang: Lang, view: &View) -> String {
     let words = LogWords::of(lang);
     let protocol = protocol_title(lang, view.protocol);

@@ -19,7 +19,6 @@ impl Marks for MultiPaxos<KeyValue> {
         if let ReasonView::MultiPaxos(reason) = reason { Some(reason) } else { None }
     }
 
-    #[inline(never)]
     fn reason_label(reason: &Reason, _node: Option<NodeId>, lang: Lang) -> Option<EventLabel> {
         let (words, log) = (SpaceTimeWords::of(lang), LogWords::of(lang));
         match reason {
@@ -54,7 +53,6 @@ impl Marks for MultiPaxos<KeyValue> {
         }
     }
 
-    #[inline(never)]
     fn marker(reason: &Reason) -> Option<Marker> {
         match reason {
             Reason::Leads { ballot, .. } => Some((0, Ink::Star, Some(ballot.node))),

@@ -34,7 +34,6 @@ impl Names for MultiPaxos<KeyValue> {
         MultiPaxosWords::of(lang).name
     }
 
-    #[inline(never)]
     fn kind_row(kind: Kind, lang: Lang) -> Option<KindRow> {
         let words = StageWords::of(lang);
         Some(match kind {

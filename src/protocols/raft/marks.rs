@@ -19,7 +19,6 @@ impl Marks for Raft {
         if let ReasonView::Raft(reason) = reason { Some(reason) } else { None }
     }
 
-    #[inline(never)]
     fn reason_label(reason: &Reason, _node: Option<NodeId>, lang: Lang) -> Option<EventLabel> {
         match reason {
             Reason::Election(reason) => election_label(reason, lang),
@@ -32,7 +31,6 @@ impl Marks for Raft {
         }
     }
 
-    #[inline(never)]
     fn marker(reason: &Reason) -> Option<Marker> {
         Some(match reason {
             Reason::Election(ElectionReason::Leads { ballot, .. }) => (0, Ink::Star, Some(ballot.node)),
@@ -45,7 +43,6 @@ impl Marks for Raft {
         })
     }
 
-    #[inline(never)]
     fn chosen_text(_event: &EventView, slot: Slot, value: &Value, lang: Lang) -> String {
         fill(RaftWords::of(lang).label_committed, &[("slot", &slot), ("value", &short_value(&entry_name(lang, value)))])
     }

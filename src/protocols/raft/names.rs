@@ -40,7 +40,6 @@ impl Names for Raft {
         "Raft"
     }
 
-    #[inline(never)]
     fn kind_row(kind: Kind, lang: Lang) -> Option<KindRow> {
         let words = RaftWords::of(lang);
         let refusal = |name| KindRow::new(name, "✕", CrossedOctagon, "kind-refuse").thin();
@@ -62,7 +61,6 @@ impl Names for Raft {
         })
     }
 
-    #[inline(never)]
     fn subject(label: &Label, lang: Lang) -> Option<String> {
         let (words, term) = (RaftWords::of(lang), label.ballot.round);
         Some(match label.slot {
@@ -71,7 +69,6 @@ impl Names for Raft {
         })
     }
 
-    #[inline(never)]
     fn short_subject(label: &Label, lang: Lang) -> Option<String> {
         Some(fill(RaftWords::of(lang).term, &[("term", &label.ballot.round)]))
     }
@@ -88,7 +85,6 @@ impl Names for Raft {
         mistake_words(variant, lang)
     }
 
-    #[inline(never)]
     fn timer_words(node: &NodeView, timer: &TimerView, lang: Lang) -> (&'static str, &'static str) {
         let words = RaftWords::of(lang);
         match timer.name {
@@ -100,7 +96,6 @@ impl Names for Raft {
     }
 
     /// Counts the current voters, because the membership can change.
-    #[inline(never)]
     fn cluster_text(view: &View, lang: Lang) -> String {
         let voters = view.nodes.iter().flat_map(|node| &node.server).filter(|server| server.votes).count() as u8;
         fill(

@@ -19,7 +19,6 @@ impl Marks for Zab<KeyValue> {
         if let ReasonView::Zab(reason) = reason { Some(reason) } else { None }
     }
 
-    #[inline(never)]
     fn reason_label(reason: &Reason, node: Option<NodeId>, lang: Lang) -> Option<EventLabel> {
         let words = ZabWords::of(lang);
         let own = node.map_or(Tone::Dim, Tone::Owner);
@@ -46,7 +45,6 @@ impl Marks for Zab<KeyValue> {
         }
     }
 
-    #[inline(never)]
     fn marker(reason: &Reason) -> Option<Marker> {
         match reason {
             Reason::Established { .. } => Some((0, Ink::Star, None)),
@@ -62,7 +60,6 @@ impl Marks for Zab<KeyValue> {
         }
     }
 
-    #[inline(never)]
     fn chosen_text(event: &EventView, slot: Slot, value: &Value, lang: Lang) -> String {
         let Some(zxid) = delivered_at(event, slot) else { return chosen_entry_text(slot, value, lang) };
         fill(ZabWords::of(lang).label_committed, &[("zxid", &zxid), ("value", &short_value(&entry_name(lang, value)))])

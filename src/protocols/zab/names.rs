@@ -42,7 +42,6 @@ impl Names for Zab<KeyValue> {
         ZabWords::of(lang).name
     }
 
-    #[inline(never)]
     fn kind_row(kind: Kind, lang: Lang) -> Option<KindRow> {
         Some(match kind {
             Kind::Notification => {
@@ -69,7 +68,6 @@ impl Names for Zab<KeyValue> {
         subject_text(lang, label)
     }
 
-    #[inline(never)]
     fn short_subject(label: &Label, lang: Lang) -> Option<String> {
         // An election vote only has space for its candidate. The message's title has the details.
         if label.kind == Kind::Notification { Some(label.ballot.node.to_string()) } else { subject_text(lang, label) }

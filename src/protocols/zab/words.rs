@@ -325,7 +325,6 @@ catalogue! {
 }
 
 /// Formats the last zxid of a history, and marks zero as empty.
-#[inline(never)]
 pub fn zxid_text(lang: Lang, zxid: Zxid) -> String {
     match zxid {
         Zxid::ZERO => fill(ZabWords::of(lang).zxid_none, &[("zxid", &zxid)]),
@@ -334,7 +333,6 @@ pub fn zxid_text(lang: Lang, zxid: Zxid) -> String {
 }
 
 /// Names the vote, epoch or transaction that a Zab message refers to. Returns `None` for other messages.
-#[inline(never)]
 pub fn subject_text(lang: Lang, label: &Label) -> Option<String> {
     let words = ZabWords::of(lang);
     let (epoch, leader) = (label.ballot.round, label.ballot.node);
@@ -349,7 +347,6 @@ pub fn subject_text(lang: Lang, label: &Label) -> Option<String> {
 }
 
 /// Returns the zxid that the event delivers in this slot, if any.
-#[inline(never)]
 pub fn delivered_at(event: &EventView, slot: Slot) -> Option<Zxid> {
     event.reasons.iter().find_map(|reason| match reason {
         ReasonView::Zab(Reason::Delivered { place: at, txn, .. }) if *at == slot => Some(txn.zxid),
@@ -358,7 +355,6 @@ pub fn delivered_at(event: &EventView, slot: Slot) -> Option<Zxid> {
 }
 
 /// Returns the templates for a server's timer: one with the due tick and one with the remaining time.
-#[inline(never)]
 pub fn timer_words(lang: Lang, name: Option<TimerName>) -> (&'static str, &'static str) {
     let words = ZabWords::of(lang);
     match name {

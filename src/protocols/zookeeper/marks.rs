@@ -22,7 +22,6 @@ impl Marks for ZooKeeper {
         reason.zookeeper()
     }
 
-    #[inline(never)]
     fn reason_label(reason: &Reason, _node: Option<NodeId>, lang: Lang) -> Option<EventLabel> {
         let words = ClientHistoryWords::of(lang);
         match reason {
@@ -51,7 +50,6 @@ impl Marks for ZooKeeper {
         }
     }
 
-    #[inline(never)]
     fn marker(reason: &Reason) -> Option<Marker> {
         match reason {
             Reason::Runs { says: RecipeReport::Has(_), .. } => Some((0, Ink::Star, None)),

@@ -17,7 +17,6 @@ impl Names for ZooKeeper {
         ZooKeeperWords::of(lang).name
     }
 
-    #[inline(never)]
     fn kind_row(kind: Kind, lang: Lang) -> Option<KindRow> {
         let words = ZooKeeperWords::of(lang);
         Some(match kind {

@@ -224,7 +224,6 @@ catalogue! {
 }
 
 /// Returns the templates for a client or session timer: one with the due tick and one with the remaining time.
-#[inline(never)]
 pub fn timer_words(lang: Lang, name: Option<TimerName>, waits: TimerPurpose) -> (&'static str, &'static str) {
     let words = ZooKeeperWords::of(lang);
     match (waits, name) {
@@ -238,14 +237,12 @@ pub fn timer_words(lang: Lang, name: Option<TimerName>, waits: TimerPurpose) -> 
 }
 
 /// Describes the status of a client's recipe, such as holding or waiting for a lock.
-#[inline(never)]
 pub fn recipe_status_text(runs: &RecipeView, lang: Lang) -> String {
     let words = ZooKeeperWords::of(lang);
     fill(if runs.holds { words.runs_has } else { words.runs_waits }, &[("path", &runs.path)])
 }
 
-/// Describes a client's connection state. Not inlined, so that the texts load only for ZooKeeper runs.
-#[inline(never)]
+/// Describes a client's connection state.
 pub fn connection_text(connection: Connection, server: Option<NodeId>, lang: Lang) -> String {
     let words = ZooKeeperWords::of(lang);
     let text = match connection {

@@ -17,6 +17,10 @@ const DEBIAN_PACKAGES: [&str; 4] = ["rustc-web", "cargo-web", "rust-web-src", "r
 const DEBIAN_RUSTC: &str = "/usr/bin/rustc";
 /// A symbolic link into the package `lld-N`, where N is the compiler's LLVM version.
 const DEBIAN_LINKER: &str = "/usr/bin/rust-lld";
+/// LLVM inlines almost every function that has one caller. The splitter moves only whole functions, so the first screen
+/// would then load code that it never runs. At this cost, only functions of up to 60 instructions are inlined that way.
+const LIMIT_INLINING: &str =
+    "profile.small.package.paxos-playground.rustflags = ['-Cllvm-args=-inline-instr-cost=250']";
 
 /// A toolchain that can compile to WebAssembly.
 pub struct Toolchain {
@@ -56,6 +60,7 @@ impl Toolchain {
         if self.small_std {
             cargo.env("CARGO_UNSTABLE_BUILD_STD_FEATURES", "optimize_for_size");
             cargo.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", "-Zunstable-options -Cpanic=immediate-abort");
+            cargo.env("CARGO_UNSTABLE_PROFILE_RUSTFLAGS", "true").args(["--config", LIMIT_INLINING]);
         }
         Ok(cargo)
     }

@@ -61,7 +61,6 @@ fn listen_once_loaded(context: Rc<GestureContext>) -> Rc<Cell<Vec<Listener>>> {
     listeners
 }
 
-#[inline(never)]
 fn overlay(feedback: Rc<Feedback>) -> Html {
     html! { <Overlay {feedback} /> }
 }

@@ -26,7 +26,6 @@ pub fn branches(props: &TransportProps) -> Html {
     }
 }
 
-#[inline(never)]
 fn panel(props: &TransportProps) -> Html {
     let panels = PanelWords::of(props.lang);
     html! {

@@ -30,7 +30,6 @@ pub fn faults(props: &TransportProps) -> Html {
     }
 }
 
-#[inline(never)]
 fn panel(props: &TransportProps) -> Html {
     let panels = PanelWords::of(props.lang);
     let view = &props.shown.view;

@@ -23,7 +23,6 @@ pub fn moment(props: &TransportProps) -> Html {
     }
 }
 
-#[inline(never)]
 fn panel(playground: RunController, lang: Lang) -> Html {
     let onclick = move |_| copy_link(playground.clone());
     html! { <button type="button" class="menu-item" data-closes="" {onclick}>{GestureWords::of(lang).copy_link}</button> }

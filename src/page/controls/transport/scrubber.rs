@@ -8,6 +8,7 @@ use crate::i18n::fill::fill;
 use crate::i18n::shell::ShellLabels;
 use crate::page::browser::clock::DisplayClock;
 use crate::page::effects::RunController;
+use crate::page::effects::hooks::use_is_loaded;
 use crate::page::state::DisplayedRun;
 use crate::page::state::model::Shared;
 use crate::page::widgets::measure::use_size;
@@ -30,7 +31,9 @@ pub struct ScrubberProps {
 pub fn Scrubber(props: &ScrubberProps) -> Html {
     let ScrubberProps { playground, shown, lang } = props;
     let (words, view) = (ShellLabels::of(*lang), &shown.view);
-    let outline = Shared::from(playground.read(Session::outline));
+    // The simulator is not part of the first screen, so the opening scenario gets its marks a moment later.
+    let can_look_ahead = use_is_loaded() || shown.revision > 0 || shown.status.history_version > 0;
+    let outline = Shared::from(if can_look_ahead { playground.read(Session::outline) } else { Rc::default() });
     let (by_events, end) = (outline.steps.is_some(), length(&outline));
     let now = if by_events { view.position as u64 } else { view.moment.tick };
     let (track, done, slider) = (use_node_ref(), use_node_ref(), use_node_ref());

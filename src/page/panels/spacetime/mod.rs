@@ -103,7 +103,6 @@ fn use_zoom(inputs: &DiagramInputs, is_lesson: bool, seen: f64, apart: f64) -> (
 
 /// Returns the highest zoom level at which a viewport `seen` pixels wide shows the whole run, or else
 /// [`SCROLLING_LESSON_SCALE`].
-#[inline(never)]
 fn lesson_scale(history: RunHistory<'_>, seen: f64, apart: f64) -> f64 {
     let events = history.event_count().min(MAX_FITTED_EVENTS);
     let fits = |level: &f64| {
@@ -235,7 +234,6 @@ fn use_seek(
 }
 
 /// Keeps the id of the message under the mouse in `data-hovered`, for the hover tip and the style sheet.
-#[inline(never)]
 fn on_hover(
     props: &SpaceTimeProps,
     scale: &Rc<TimeScale>,

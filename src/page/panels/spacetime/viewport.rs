@@ -317,7 +317,6 @@ impl DiagramCursor {
         has_moved
     }
 
-    #[inline(never)]
     fn animate(&mut self, element: &Element, tick: f64, flow: Flow, ends: [f64; 2], at: &dyn Fn(f64) -> f64) {
         let moment = |number: usize| tick + (flow.until - tick) * number as f64 / CURSOR_SEGMENTS as f64;
         let points: Vec<Point> = (0..=CURSOR_SEGMENTS).map(|number| Point::new(at(moment(number)), 0.0)).collect();

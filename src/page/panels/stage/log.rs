@@ -22,7 +22,6 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// Describes a client for screen readers.
-#[inline(never)]
 pub(crate) fn spoken_client(protocol: ProtocolName, client: &ClientView, lang: Lang) -> Vec<String> {
     let words = LogWords::of(lang);
     let mut parts = with_protocol!(protocol, P => <P as ClientFaces>::spoken_status(client, lang));
@@ -190,7 +189,6 @@ impl RowCellsProps {
     }
 
     /// Renders a second entry that is chosen in the same slot.
-    #[inline(never)]
     fn rival(&self, entry: &EntryView) -> Html {
         let value = DrawnValue::of_entry(entry, &self.colors);
         html! {

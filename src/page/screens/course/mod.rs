@@ -21,7 +21,6 @@ use reading::ReadingPage;
 use yew::{Html, html};
 
 /// Renders the course's header, followed by the text of a page or a lesson.
-#[inline(never)]
 pub fn content(header: &HeaderProps, page: &PageState, place: Place) -> Html {
     html! {
         <>

@@ -46,7 +46,6 @@ pub fn welcome(playground: &RunController, lang: Lang) -> Html {
     }
 }
 
-#[inline(never)]
 fn resume(playground: &RunController) {
     go(playground.progress().resume());
 }

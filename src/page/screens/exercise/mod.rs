@@ -79,7 +79,6 @@ pub struct ExercisePanel {
 }
 
 /// Whether the current caption is the exercise's task, which the panel shows instead.
-#[inline(never)]
 pub fn replaces_caption(playground: &RunController, shown: &DisplayedRun) -> bool {
     let task = playground.read(Session::exercise).map(|exercise| exercise.words);
     task.is_some_and(|task| shown.view.caption.as_ref().is_none_or(|caption| caption.words == task))

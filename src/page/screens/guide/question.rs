@@ -49,7 +49,6 @@ pub fn answers(playground: &RunController, lang: Lang, tour: &Tour, index: usize
 }
 
 /// Renders the note that hides the Why panel at an open question, because the panel quotes the protocol's rules.
-#[inline(never)]
 pub fn spoiler_cover(tour: &Tour, page: &PageState) -> Option<Html> {
     // In a lesson, hide the panel from the start, because any event could give the answer away.
     let is_open =

@@ -80,7 +80,6 @@ impl Place {
     }
 
     /// Reads a URL fragment without its `#`. An unknown place in the course leads to the contents.
-    #[inline(never)]
     pub fn from_fragment(fragment: &str) -> Option<Self> {
         let (root, id) = fragment.split_once('/').unwrap_or((fragment, ""));
         (root == ADDRESS).then(|| Self::from_id(id).unwrap_or(Self::Contents))
@@ -122,7 +121,6 @@ impl Place {
     }
 
     /// Returns how much the stage shows. The first lesson comes before ballots are explained.
-    #[inline(never)]
     pub fn scope(self) -> StageScope {
         match self {
             Self::Lesson(_, lesson) if lessons().next().is_some_and(|first| first.id == lesson.id) => {

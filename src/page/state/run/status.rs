@@ -6,7 +6,6 @@ use crate::scenario::{Bilingual, Scenario, Settings, Statement, gallery, parse};
 use crate::session::{Session, View};
 
 /// Returns the status after a run was opened or its commands changed. `previous` is the previously open run.
-#[inline(never)]
 pub(crate) fn after_edit(
     session: &Session,
     previous: Option<&Session>,
@@ -24,7 +23,6 @@ pub(crate) fn after_edit(
 }
 
 /// Returns the status after the cursor moved.
-#[inline(never)]
 pub(crate) fn after_move(session: &Session, view: &View, old: ScenarioStatus) -> ScenarioStatus {
     let is_current = session.verdict_count() == old.tally.judged;
     let tally = if is_current { old.tally } else { ExpectationCounts::of(session) };

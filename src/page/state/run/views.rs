@@ -29,7 +29,6 @@ pub(crate) fn with_comparison(
 
 /// Builds the displayed state of the comparison run, copying shared fields from `run`. `stamp` is the main history's
 /// stamp. `old` is the previous state, if it belongs to the same run.
-#[inline(never)]
 fn build_comparison(
     session: &Session,
     source: Rc<dyn HistorySource>,

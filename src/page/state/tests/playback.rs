@@ -72,13 +72,13 @@ fn a_step_ends_the_pause_at_a_caption() {
 
 #[test]
 fn without_caption_pauses_every_speed_plays_to_the_decision() {
-    for speed in NORMAL_SPEED..SPEEDS.len() {
+    for (speed, factor) in SPEEDS.iter().enumerate().skip(NORMAL_SPEED) {
         let mut tab = Tab::playground();
         tab.send(PlaybackAction::PauseAtCaptions(false));
         tab.reload();
         tab.send(PlaybackAction::Speed(speed));
         tab.play();
-        assert_eq!((tab.page().rest, tab.view().next_tick), (Some(PauseReason::Over), None), "{:?}", SPEEDS[speed]);
+        assert_eq!((tab.page().rest, tab.view().next_tick), (Some(PauseReason::Over), None), "{factor:?}");
         assert_eq!(tab.view().chosen.iter().map(|it| it.vote.value.as_str()).collect::<Vec<_>>(), ["value1"]);
         assert_eq!(tab.clock, ClockSetting::Still(tab.view().moment.tick as f64));
     }

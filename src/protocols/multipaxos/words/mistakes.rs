@@ -20,7 +20,6 @@ catalogue! {
     }
 }
 
-#[inline(never)]
 pub(crate) fn mistake_words(variant: Variant, lang: Lang) -> Option<(&'static str, &'static str)> {
     let words = MultiPaxosMistakeWords::of(lang);
     Some(match variant {

@@ -32,7 +32,6 @@ catalogue! {
 }
 
 /// Returns a mistake's name and origin.
-#[inline(never)]
 pub(crate) fn mistake_words(variant: Variant, lang: Lang) -> Option<(&'static str, &'static str)> {
     let words = RaftMistakeWords::of(lang);
     Some(match variant {

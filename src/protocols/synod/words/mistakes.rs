@@ -42,7 +42,6 @@ catalogue! {
     }
 }
 
-#[inline(never)]
 pub(crate) fn mistake_words(variant: Variant, lang: Lang) -> Option<(&'static str, &'static str)> {
     let words = SynodMistakeWords::of(lang);
     Some(match variant {

@@ -28,7 +28,6 @@ catalogue! {
     }
 }
 
-#[inline(never)]
 pub(crate) fn mistake_words(variant: Variant, lang: Lang) -> Option<(&'static str, &'static str)> {
     let words = ZooKeeperMistakeWords::of(lang);
     Some(match variant {

@@ -32,7 +32,6 @@ catalogue! {
 
 /// Describes the client's latest output or, with `times`, how often it has had this output. Returns `None` for data
 /// and other lines that need no explanation.
-#[inline(never)]
 pub(crate) fn output_in_words(lang: Lang, client: NodeId, line: &str, times: Option<u32>) -> Option<String> {
     let words = OutputWords::of(lang);
     let Some((event, value)) = event_of(words, line) else {

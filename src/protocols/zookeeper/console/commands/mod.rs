@@ -10,7 +10,6 @@ macro_rules! commands {
     ($($file:ident,)*) => {
         $(mod $file;)*
 
-        #[inline(never)]
         pub(super) fn all() -> &'static [Definition] {
             &[$($file::COMMAND),*]
         }
