@@ -73,6 +73,14 @@ mod tests {
     }
 
     #[test]
+    fn entries_that_are_resent_to_a_crashed_follower_do_not_end_a_lull() {
+        let text = "paxos 1\nprotocol raft\ntimeout 120\ncrash n2\nat 1 fire n1\nat 3000 crash n1";
+        let mut session = Session::new(parse(text).expect("a scenario"));
+        session.play_to(1_000);
+        assert!(session.lull().is_some_and(|lull| lull.start < 200 && lull.end == 3_000), "{:?}", session.lull());
+    }
+
+    #[test]
     fn a_caption_passes_with_the_next_activity_unless_it_is_the_last() {
         let mut session = Session::new(first_scenario());
         let passed = [19, 20, 40, 41, 110].map(|tick| {

@@ -10,7 +10,7 @@ use super::responses::ResponseIndex;
 use super::value_colors::ValueColors;
 use super::{EventKind, EventView, TraceEnd, TraceHold, TraceView, Words};
 use crate::engine::node::{Map, NodeId, Slot, Value, Vote};
-use crate::engine::sim::{KEYFRAME_EVENTS, LossCause, Moment};
+use crate::engine::sim::{KEYFRAME_EVENTS, LossCause, MessageName, Moment};
 use crate::engine::world::Property;
 use std::cell::RefCell;
 use std::collections::VecDeque;
@@ -377,8 +377,10 @@ impl EventIndex {
         self.partial_block.take();
         let EventRecord { event, sent, broken } = record;
         self.note(index, &event);
+        let is_timer = matches!(event.what, EventKind::Fired(..));
         let changes_state = !event.written.is_empty() || !event.decided.is_empty();
-        if event.commanded || changes_state || sent.iter().any(|trace| !trace.name.label.kind.is_keep_alive()) {
+        let is_routine = |name: &MessageName| name.label.kind.is_keep_alive() || is_timer && name.is_resent();
+        if event.commanded || changes_state || !sent.iter().all(|trace| is_routine(&trace.name)) {
             self.active.push(index as u32);
         }
         if matches!(event.what, EventKind::Impossible(..)) {

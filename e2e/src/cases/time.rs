@@ -127,8 +127,8 @@ async fn the_scrubber_goes_anywhere(fixture: Fixture) -> Result<()> {
     let marks = "return [...document.querySelectorAll('.track-mark text')].map((one) => one.textContent).sort().join(' ') === '1 2 3 4 5 6 value1'";
     page.until("the captions and the decision are marked", marks).await?;
     let scrubber = page.find("slider", "Point in time").await?;
-    page.drag(&scrubber, (0.02, 0.5), (0.5, 0.5)).await?;
-    page.until("time is in the middle", "const t = parseInt(document.querySelector('output[aria-live=off]').textContent.slice(4)); return t > 45 && t < 62").await?;
+    page.drag(&scrubber, (0.02, 0.5), (0.29, 0.5)).await?;
+    page.until("time is between two captions", "const t = parseInt(document.querySelector('output[aria-live=off]').textContent.slice(4)); return t > 23 && t < 40").await?;
     page.until("the passed caption gives way", "return document.querySelector('.caption .commentary')?.textContent")
         .await?;
     let before = tick(&page).await?;

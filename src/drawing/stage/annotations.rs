@@ -1,8 +1,8 @@
 //! Places the ladders, the labels of hulls, and the rings where two quorums meet.
 
 use super::brush::Brush;
-use super::figure::{Emphasis, Figure, StageText};
-use super::geometry::{Ring, Segment};
+use super::figure::{Emphasis, Figure, StageText, circle};
+use super::geometry::{Point, Ring, Segment};
 use super::hulls::{Hull, edges, fit_label, hulls, outlines};
 use super::ladder::{Ladder, MAX_LADDERS};
 use super::node::PlacedNode;
@@ -10,7 +10,7 @@ use super::protocol::Faces;
 use super::room::{Area, rings_width, spot_near};
 use super::scope::StageScope;
 use super::token::MAX_LABELLED_MESSAGES;
-use crate::drawing::draw::path;
+use crate::drawing::draw::{path, px};
 use crate::drawing::hues::DrawnValue;
 use crate::engine::node::NodeId;
 use crate::i18n::Lang;
@@ -161,7 +161,7 @@ impl Annotations {
     fn ring_shared_servers(&self, ring: &Ring, lang: Lang, placed: &mut PlacedAnnotations) {
         let Some(last) = self.shared.last().map(|server| ring.at(*server)) else { return };
         let radius = ring.radius + rings_width(ring);
-        let rings = self.shared.iter().map(|server| Area::new(ring.at(*server), radius, radius).rounded_path(radius));
+        let rings = self.shared.iter().map(|server| halo(ring, ring.at(*server), radius));
         placed.quorums.paths.push((Brush::SHARED, rings.collect(), None));
         let words = ChoiceWords::of(lang);
         let template = [words.one_in_both, words.two_in_both, words.many_in_both][self.shared.len().min(3) - 1];
@@ -181,6 +181,15 @@ impl Annotations {
             placed.add_label(text, area);
         }
     }
+}
+
+/// Returns path data for a ring around a server's head, which ends at its tray.
+fn halo(ring: &Ring, at: Point, radius: f64) -> String {
+    let Some(tray) = ring.size().tray(at) else { return circle(at, radius) };
+    let y = tray.middle.y - tray.half_height;
+    let half = (radius * radius - (y - at.y) * (y - at.y)).sqrt();
+    let (left, right, y, r) = (px(at.x - half), px(at.x + half), px(y), px(radius));
+    format!("M{left} {y}A{r} {r} 0 1 1 {right} {y}")
 }
 
 /// Larger clusters get no ladders and no rings, because the search for free space grows with the number of servers.

@@ -112,8 +112,7 @@ impl<'a> Obstacles<'a> {
         let clear = radius + LANE_OFFSET + if detail == Detail::Full { 22.0 } else { 14.0 };
         let is_inside = at.x > 13.0 && at.x < width - 13.0 && at.y > 13.0 && at.y < height - 13.0;
         let servers = self.servers.iter().map(|server| clear - server.distance(at));
-        // On a low stage, a message has to cover something, and a tray's edge is the smaller loss.
-        let trays = self.trays.iter().map(|area| (TRAY_CLEARANCE - area.distance(at)) / 2.0);
+        let trays = self.trays.iter().map(|area| TRAY_CLEARANCE - area.distance(at));
         if is_inside { servers.chain(trays).fold(0.0, f64::max) } else { clear }
     }
 

@@ -17,6 +17,13 @@ pub struct MessageName {
     pub occurrence: u32,
 }
 
+impl MessageName {
+    /// Whether one server has sent another a message with this label before.
+    pub(crate) fn is_resent(&self) -> bool {
+        self.occurrence > 1 && !self.from.is_client() && !self.to.is_client()
+    }
+}
+
 impl fmt::Display for MessageName {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}->{} {}", self.from, self.to, self.label)?;

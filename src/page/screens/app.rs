@@ -70,7 +70,7 @@ pub fn App(props: &AppProps) -> Html {
     let explained = shown_in(Panel::Why).filter(|_| page.is_why_open || screen.narrated().is_none());
     let panel = use_panel(&playground, &page, &callbacks, read_only, explained);
     let diagram = use_diagram(&playground, &page, &callbacks, shown_in(Panel::Diagram));
-    let dock = Some(use_dock(page.shown.view.protocol));
+    let dock = Some(use_dock(&page.shown, playground.is_exercise()));
     let dock = dock.filter(|_| !embedded && !page.lecture && matches!(screen, Screen::Playground));
     html! {
         <div class={classes!("app", embedded.then_some("embedded"), layout_class(controls), screen_class(screen), dock.as_ref().map(Dock::classes))} data-digest={digest}>

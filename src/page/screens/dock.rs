@@ -4,6 +4,7 @@ use crate::i18n::Lang;
 use crate::i18n::actions::ToolWords;
 use crate::i18n::shell::ShellLabels;
 use crate::page::panels::protocol::{DockTab, PageHooks};
+use crate::page::state::DisplayedRun;
 use crate::page::widgets::icons::{Icon, icon};
 use crate::protocols::{ProtocolName, with_protocol};
 use yew::prelude::*;
@@ -11,21 +12,30 @@ use yew::prelude::*;
 #[derive(Clone, PartialEq)]
 pub(crate) struct Dock {
     protocol: ProtocolName,
+    first_tab: DockTab,
     /// The user's choice, and the protocol for which it holds.
     chosen: UseStateHandle<Option<(ProtocolName, DockTab)>>,
 }
 
 #[hook]
-pub(crate) fn use_dock(protocol: ProtocolName) -> Dock {
-    Dock { protocol, chosen: use_state_eq(|| None) }
+pub(crate) fn use_dock(shown: &DisplayedRun, is_exercise: bool) -> Dock {
+    let protocol = shown.view.protocol;
+    let first_tab = match protocol.keeps_log() {
+        // An exercise's task needs the room.
+        false if is_exercise => DockTab::Folded,
+        false => DockTab::Diagram,
+        // The logs show where two runs differ.
+        true if shown.beside.is_some() => DockTab::Panel,
+        true => with_protocol!(protocol, P => P::first_dock_tab()),
+    };
+    Dock { protocol, first_tab, chosen: use_state_eq(|| None) }
 }
 
 impl Dock {
     fn tab(&self) -> DockTab {
         match *self.chosen {
             Some((protocol, tab)) if protocol == self.protocol => tab,
-            _ if !self.protocol.keeps_log() => DockTab::Diagram,
-            _ => with_protocol!(self.protocol, P => P::first_dock_tab()),
+            _ => self.first_tab,
         }
     }
 

@@ -135,7 +135,7 @@ fn lanes_of_the_two_directions_lie_on_opposite_sides() {
 #[test]
 fn between_clients_and_servers_messages_keep_clear_of_other_servers() {
     // The last size is that of a stage above a log table.
-    for (width, height) in [WIDE, NARROW, (947.0, 290.0)] {
+    for (width, height) in [WIDE, NARROW, (880.0, 400.0)] {
         for (nodes, clients) in [(3, 2), (3, 5), (4, 1), (5, 3)] {
             let ring = Ring::with_clients(width, height, nodes, clients);
             let client = |number| NodeId::client(number).expect("a client");

@@ -3,9 +3,9 @@
 //! An arm is a convex polygon that is drawn with a round pen of [`arm_radius`]. It widens towards its server, so that
 //! its edges are tangent to the outline of the servers.
 
-use super::{Hull, edges, outline_radius, polygon_edges};
+use super::{distance_to_edge, Hull, edges, outline_radius, polygon_edges};
 use crate::drawing::draw::{path, px};
-use crate::drawing::stage::geometry::{Point, Ring, Segment, hull};
+use crate::drawing::stage::geometry::{hull, Point, Ring, Segment, hull};
 use crate::drawing::stage::room::rings_width;
 
 /// Returns the distance from a client's centre to the outline of its arm.
@@ -75,11 +75,13 @@ fn joints(ring: &Ring, of: &Hull) -> Vec<Vec<Point>> {
     let reach = |at: Point| if all_servers.contains(&at) { outline_radius(ring, of) } else { pen };
     let others: Vec<(Point, f64)> =
         ring.places.iter().filter(|at| !own.contains(at)).map(|at| (*at, reach(*at))).collect();
+    let other_side = hull(&all_servers.iter().copied().filter(|at| !own.contains(at)).collect::<Vec<_>>());
     let is_clear = |start: Point, end: Point| {
         let widening = (reach(end) - pen).max(0.0);
         (0..SAMPLES).map(|step| f64::from(step) / f64::from(SAMPLES)).all(|part| {
             let (at, half_width) = (start.towards(end, part), pen + widening * part);
             others.iter().all(|(place, reach)| place.distance(at) >= reach + half_width)
+                && (other_side.len() < 2 || distance_to_edge(&other_side, at) >= half_width)
         })
     };
     let nearest = |client: Point, ends: &[Point]| {

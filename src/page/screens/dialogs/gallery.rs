@@ -26,7 +26,8 @@ const TABLE_ID: &str = "gallery-protocols";
 pub fn Gallery(props: &DialogProps) -> Html {
     let (words, navigation) = (DialogLabels::of(props.lang), NavigationWords::of(props.lang));
     let (all, query) = (use_memo((), |()| Listed::all()), use_state(String::new));
-    let found: Vec<&Listed> = all.iter().filter(|listed| listed.matches(&query)).collect();
+    let mut found: Vec<&Listed> = all.iter().filter(|listed| listed.matches(&query)).collect();
+    found.sort_by_key(|listed| listed.scenario.settings.protocol != props.shown.view.protocol);
     let is_searching = !query.trim().is_empty();
     let setter = query.setter();
     let oninput = move |event: InputEvent| setter.set(event.target_unchecked_into::<HtmlInputElement>().value());
@@ -70,7 +71,7 @@ fn everything(props: &DialogProps, all: &[&Listed]) -> Html {
     }
 }
 
-/// Renders the scenarios, which are sorted by protocol, under a heading for each protocol.
+/// Renders the scenarios, which are grouped by protocol, under a heading for each protocol.
 fn sections(props: &DialogProps, scenarios: &[&Listed]) -> Html {
     let protocol_of = |listed: &Listed| listed.scenario.settings.protocol;
     html! {

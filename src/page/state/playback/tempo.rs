@@ -150,9 +150,12 @@ pub fn lull_speedup<'a>(session: &Session, mut views: impl Iterator<Item = &'a V
     ticks as f64 / TICKS_PER_SECOND / if is_reading { SHORTEST_SECONDS } else { LULL_SECONDS }
 }
 
-/// Whether every message in flight is held or is a keep-alive.
+/// Whether every message in flight is held, is a keep-alive, or is one more try to reach a server that can't get it.
 fn is_idle(view: &View) -> bool {
-    view.messages.iter().all(|message| message.held_since_tick.is_some() || message.label().kind.is_keep_alive())
+    view.messages.iter().all(|message| {
+        let is_futile = message.name.is_resent() && message.undeliverable.is_some();
+        message.held_since_tick.is_some() || message.label().kind.is_keep_alive() || is_futile
+    })
 }
 
 #[cfg(test)]
