@@ -165,7 +165,7 @@ async fn the_verdict_lists_omissions(fixture: Fixture) -> Result<()> {
     .await?;
     open_check(&page).await?;
     ask(&page, "It holds").await?;
-    search_says(&page, "Found nothing within these bounds; not searched: “Validity”, which the scenario’s own run breaks; altered messages (alter).").await?;
+    search_says(&page, "Found nothing within these bounds; not searched: “Validity”, which the scenario’s own run breaks; altered messages (alter); runs with 2 servers").await?;
     page.says("This doesn’t settle your guess.").await?;
     page.find_guessed("combobox", "Question").await?.select_by_label("Can any property fail?").await?;
     ask(&page, "It holds").await?;
@@ -196,7 +196,7 @@ async fn a_search_shows_how_a_value_can_be_chosen(fixture: Fixture) -> Result<()
     open_check(&page).await?;
     page.click("radio", starts_with("The state on the stage")).await?;
     page.click("button", "Start the check").await?;
-    search_says(&page, "It holds.").await?;
+    search_says(&page, "not searched: runs with 2 servers that propose different values.").await?;
     fixture.expect_no_errors(&page).await
 }
 

@@ -12,12 +12,13 @@ use crate::drawing::diagram::time::{LEFT, TimeScale};
 use crate::drawing::draw::{px, text_width, translate};
 use crate::drawing::stage::geometry::Point;
 use crate::drawing::stage::lanes::{Lanes, MessageQueues, updated_lanes};
-use crate::drawing::stage::node::{PlacedNode, place_nodes};
+use crate::drawing::stage::node::place_nodes;
 use crate::drawing::stage::resting::RestingMessages;
 use crate::drawing::stage::scope::StageScope;
-use crate::drawing::stage::token::tokens;
+use crate::drawing::stage::token::{Token, tokens};
+use crate::drawing::stage::room::Area;
 use crate::export::{ExportError, ExportOptions, ExportScope, Format};
-use crate::session::{RunHistory, Session, View};
+use crate::session::{Session, View};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;
@@ -176,8 +177,13 @@ fn render_frames(
         for (index, placed) in nodes.iter().enumerate() {
             part(pen, STAGE_LAYER + 1, index, &mut |pen| draw_node(pen, placed, &[]));
         }
-        part(pen, STAGE_LAYER + 2, 0, &mut |pen| stage.overlays(pen, (view, history), &nodes, &lanes, &[]));
-        track_messages(pen, &mut tracks, (frame, history), stage, &lanes, &nodes);
+        let mut tokens = tokens(&stage.ring, view, history, StageScope::Everything, pen.lang);
+        let resting = match view.manual || frame.moves > frame.from {
+            true => RestingMessages::new(&stage.ring, view, &lanes, &mut tokens, &nodes).areas,
+            false => Vec::new(),
+        };
+        part(pen, STAGE_LAYER + 2, 0, &mut |pen| stage.overlays(pen, (view, history), &nodes, &lanes, &resting));
+        track_messages(pen, &mut tracks, frame, stage, &lanes, (&tokens, &resting));
     }
     (parts, tracks)
 }
@@ -234,30 +240,21 @@ impl AnimationWriter {
 fn track_messages(
     pen: &mut Pen,
     tracks: &mut BTreeMap<u32, MessageTrack>,
-    (frame, history): (&AnimationFrame, RunHistory<'_>),
+    frame: &AnimationFrame,
     stage: &StagePicture,
     lanes: &Lanes,
-    nodes: &[PlacedNode],
+    (tokens, resting): (&[Token], &[Area]),
 ) {
     let (view, ring) = (&frame.view, &stage.ring);
-    let mut tokens = tokens(ring, view, history, StageScope::Everything, pen.lang);
-    let resting = if view.manual {
-        RestingMessages::new(ring, view, lanes, &mut tokens, nodes)
-    } else {
-        RestingMessages::default()
-    };
     let queues = MessageQueues::of(&view.messages, ring);
     let progress = |tick: u64| queues.progress(&view.messages, tick as f64, view.manual);
     let (now, then) = (progress(view.moment.tick), progress(frame.next_tick));
     for (index, message) in view.messages.iter().enumerate().filter(|(index, _)| then[*index] >= 0.0) {
         let route = stage.route(message, lanes);
-        let at = |part: f64| resting.areas.get(index).map_or(route.at(part.max(0.0)), |area| area.middle);
+        let start = resting.get(index).map_or(route.at(now[index].max(0.0)), |area| area.middle);
+        let end = if view.manual && !resting.is_empty() { start } else { route.at(then[index]) };
         let track = tracks.entry(message.id).or_default();
-        track.places.extend([
-            (frame.from, at(now[index])),
-            (frame.moves, at(now[index])),
-            (frame.until, at(then[index])),
-        ]);
+        track.places.extend([(frame.from, start), (frame.moves, start), (frame.until, end)]);
         draw_figure(pen, &tokens[index].figure());
         show_during(&mut track.looks, pen.svg.take(), frame);
     }

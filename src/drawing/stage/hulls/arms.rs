@@ -3,9 +3,9 @@
 //! An arm is a convex polygon that is drawn with a round pen of [`arm_radius`]. It widens towards its server, so that
 //! its edges are tangent to the outline of the servers.
 
-use super::{distance_to_edge, Hull, edges, outline_radius, polygon_edges};
+use super::{Hull, distance_to_edge, edges, outline_radius, polygon_edges};
 use crate::drawing::draw::{path, px};
-use crate::drawing::stage::geometry::{hull, Point, Ring, Segment, hull};
+use crate::drawing::stage::geometry::{Point, Ring, Segment, hull};
 use crate::drawing::stage::room::rings_width;
 
 /// Returns the distance from a client's centre to the outline of its arm.
