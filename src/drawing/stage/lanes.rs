@@ -1,5 +1,5 @@
-//! Positions messages on their network links so that they do not overlap. Messages travel above each other in lanes, except
-//! on an ordered connection, where they queue behind each other.
+//! Positions messages on their network links so that they do not overlap. Messages travel above each other in lanes,
+//! except on an ordered connection, where they queue behind each other.
 
 use super::geometry::Ring;
 use super::room::Area;

@@ -104,7 +104,7 @@ impl ScenarioStatus {
         self.commanded || self.has_other_rules()
     }
 
-    /// Whether the user has changed the scenario itself, by a mistake from the bug lab or by undoing one of its commands.
+    /// Whether the user has changed the scenario itself: switched on a mistake, or undone one of its commands.
     pub fn has_other_rules(&self) -> bool {
         matches!(self.departure, Some(Departure::Undone | Departure::Lab))
     }

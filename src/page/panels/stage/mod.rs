@@ -1,8 +1,8 @@
 //! The stage shows the nodes on a ring, the network links between them, and the messages in flight.
 //!
 //! [`drawing`](crate::drawing) makes the figures, and `figure` translates them. `node`, `message`, `links` and
-//! `hulls` add what the user can pick, once per event. `motion` animates them between events. `pick` turns clicks and keys into
-//! a selection, and `popover` offers the `actions` for it.
+//! `hulls` add what the user can pick, once per event. `motion` animates them between events. `pick` turns clicks and
+//! keys into a selection, and `popover` offers the `actions` for it.
 
 pub mod actions;
 pub(crate) mod connections;
