@@ -286,11 +286,15 @@ async fn seen_after(page: &Page, before: &str) -> Result<Value> {
     }
 }
 
-/// Clicks the scrubber at a position from 0 to 1. Returns the tick and the visible state.
+/// Sets the scrubber to a position from 0 to 1. Returns the tick and the visible state. A click would be too coarse,
+/// because fast-forward leaves a long tail of heartbeats.
 async fn go_to(page: &Page, place: f64) -> Result<(u64, Value)> {
     let before = moment(page).await?;
-    let scrubber = page.find("slider", "Point in time").await?;
-    page.drag(&scrubber, (place, 0.5), (place, 0.5)).await?;
+    let set = "const slider = document.querySelector('.scrubber input');
+        slider.focus();
+        slider.value = Math.round(arguments[0] * slider.max);
+        slider.dispatchEvent(new Event('input', { bubbles: true }))";
+    page.script(set, vec![json!(place)]).await?;
     let seen = seen_after(page, &before).await?;
     Ok((tick(page).await?, seen))
 }
@@ -324,8 +328,6 @@ async fn busy_part(page: &Page) -> Result<f64> {
 /// Seeks back and forth, and checks that revisited moments look the same. Returns the visited states, sorted by tick.
 async fn to_and_fro(page: &Page) -> Result<Vec<(u64, Value)>> {
     let busy = busy_part(page).await?;
-    // A time with five digits narrows the scrubber, so both rounds start from the same place.
-    go_to(page, PLACES[PLACES.len() - 1] * busy).await?;
     let mut visits = Vec::new();
     for place in PLACES {
         visits.push(go_to(page, place * busy).await?);
