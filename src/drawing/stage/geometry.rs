@@ -123,7 +123,7 @@ impl Ring {
 
     /// Lays out the nodes across the whole stage, if the corners beside the top node have room for the clients.
     fn with_clients_in_corners(width: f64, height: f64, nodes: u8, clients: usize) -> Option<Ring> {
-        if !matches!((nodes, clients), (3 | 5, 1 | 2)) {
+        if !matches!((nodes, clients), (3..=5, 1 | 2)) {
             return None;
         }
         let mut ring = Ring::new(width, height, nodes.into());
