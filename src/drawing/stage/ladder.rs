@@ -150,7 +150,10 @@ impl Ladder {
             let mut figure = card.draw(&area);
             if area.distance(proposer) < ring.radius + MAX_TIE_LENGTH || is_tied(&area) {
                 let tie = area.tie_to(ring, proposer, ring.radius + 2.0);
-                figure.paths.insert(0, (Brush::RAIL, path(&[tie.start, tie.end], false), None));
+                // The line ends at the server's badge, if that is in its way.
+                let is_free = |at: &Point| taken.iter().all(|other| other.distance(*at) > 0.0);
+                let end = (0..=32).map(|step| tie.at(f64::from(step) / 32.0)).take_while(is_free).last();
+                figure.paths.insert(0, (Brush::RAIL, path(&[tie.start, end.unwrap_or(tie.start)], false), None));
             }
             Some((figure, area))
         })
