@@ -104,14 +104,15 @@ impl StageAnimator {
 
     fn find_messages(&mut self, root: &Element, lanes: &Lanes, before: Option<StageAnimator>) {
         let drawn = root.query_selector(".messages").ok().flatten().map(|group| group.children());
-        let element = |place: usize| drawn.as_ref()?.item(place as u32);
         let mut before = before.into_iter().flat_map(|before| before.messages).peekable();
         for (place, message) in self.view.messages.iter().enumerate() {
             let way = self.ring.lane_of(message, lanes);
             // Both lists are sorted by id.
             while before.next_if(|gone| gone.id < message.id).is_some() {}
-            let kept = before.next_if(|kept| kept.id == message.id);
-            let mut animated = kept.unwrap_or_else(|| AnimatedMessage::new(message.id, element(place), way));
+            // Two quick seeks can remove a message and bring it back as another element.
+            let element = drawn.as_ref().and_then(|drawn| drawn.item(place as u32));
+            let kept = before.next_if(|kept| kept.id == message.id).filter(|kept| kept.element == element);
+            let mut animated = kept.unwrap_or_else(|| AnimatedMessage::new(message.id, element, way));
             animated.way = way;
             self.messages.push(animated);
         }
