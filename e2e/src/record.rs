@@ -68,7 +68,7 @@ async fn visit(page: &Page) -> Result<Vec<u32>> {
     page.press("Tab").await?;
     page.settle().await?;
     page.mounted().await?;
-    page.until("the stage is drawn", "return document.querySelector('#stage svg')").await?;
+    page.until("the stage is drawn", "return document.querySelector('.stage-drawing')").await?;
     tokio::time::sleep(SETTLE).await;
     for key in ["Tab", "Tab", "Tab", "+"] {
         page.press(key).await?;

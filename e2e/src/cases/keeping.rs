@@ -332,17 +332,16 @@ async fn a_check_after_a_failure_works(fixture: Fixture) -> Result<()> {
 /// The redraw waits for the second file without blocking the page on a synchronous request.
 async fn resizing_during_loading_does_not_block(fixture: Fixture) -> Result<()> {
     fixture.needs_split_build()?;
-    const WIDTH: &str = "return document.querySelector('#stage svg').getBoundingClientRect().width";
+    const WIDTH: &str = "document.querySelector('.stage-drawing')?.viewBox.baseVal.width";
     let site = own_site(&fixture).await?;
     site.fail("app_second.wasm", Fault::Held);
     let page = open(&fixture, &site).await?;
     // The stage is drawn only once its size is known.
-    page.until("the stage is drawn", "return document.querySelector('#stage svg')").await?;
-    let before = page.script(WIDTH, vec![]).await?.as_f64().unwrap_or_default();
+    let before = page.until("the stage is drawn", &format!("return {WIDTH}")).await?;
     page.resize(1000, 700).await?;
     page.settle().await?;
     site.clear_faults();
-    page.until("the drawing follows", &format!("return (() => {{ {WIDTH} }})() < {before} - 100")).await?;
+    page.until("the drawing follows", &format!("return {WIDTH} < {before} - 100")).await?;
     ensure!(!page.has_blocked().await?, "the page blocked on deferred code; run ./dev record");
     Ok(())
 }
