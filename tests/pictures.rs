@@ -138,7 +138,7 @@ fn the_animation_of_every_lesson_has_a_bounded_size() {
         let session = played(entry.text);
         let svg = picture(&session, "animation", &export_options(0, 400, false)).expect("a picture");
         assert_eq!(check(&svg), (1280.0, 720.0));
-        assert!(svg.len() < 250_000, "{}: {} bytes", session.scenario().title.en.as_deref().unwrap_or(""), svg.len());
+        assert!(svg.len() < 200_000, "{}: {} bytes", session.scenario().title.en.as_deref().unwrap_or(""), svg.len());
         assert!(svg.contains("prefers-reduced-motion"));
     }
 }

@@ -462,7 +462,8 @@ mod tests {
         let area = label_spot(&ring, &hull, &[], &[]).expect("the label fits");
         assert!(area.is_free(&ring, &[]), "{nodes}: {members:?}");
         let lowest = members.iter().map(|member| ring.place(usize::from(*member) - 1).y).fold(f64::MIN, f64::max);
-        area.middle.y > lowest + ring.radius
+        // The label moves down beside the trays if they leave it no room right below the heads.
+        (ring.radius + 2.99..ring.size().below()).contains(&(area.middle.y - lowest))
     }
 
     #[test]

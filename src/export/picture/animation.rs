@@ -207,13 +207,11 @@ impl AnimationWriter {
     fn put(&mut self, pen: &mut Pen, part: &[(Rc<str>, f64, f64)]) {
         for (drawn, from, until) in part.iter().filter(|(drawn, ..)| !drawn.is_empty()) {
             match self.keyframes.shown(*from, *until) {
-                Some(class) if class.is_empty() => self.fragments.put(&mut pen.svg, drawn),
+                Some(class) if class.is_empty() => self.fragments.put(&mut pen.svg, drawn, &[]),
                 Some(class) => {
                     // Hide fragments that end early, so that viewers without animation show the last frame.
                     let hidden = if *until < self.end { "hidden" } else { "" };
-                    pen.svg.open("g", &[("class", &class), ("visibility", hidden)]);
-                    self.fragments.put(&mut pen.svg, drawn);
-                    pen.svg.close("g");
+                    self.fragments.put(&mut pen.svg, drawn, &[("class", &class), ("visibility", hidden)]);
                 }
                 None => {}
             }

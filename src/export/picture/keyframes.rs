@@ -108,14 +108,19 @@ pub struct SharedFragments(BTreeMap<Rc<str>, usize>);
 const MIN_SHARED_BYTES: usize = 100;
 
 impl SharedFragments {
-    /// Writes a reference to a fragment, or the fragment itself if it is short.
-    pub fn put(&mut self, svg: &mut Svg, drawn: &Rc<str>) {
-        if drawn.len() < MIN_SHARED_BYTES {
-            return svg.put(drawn);
+    /// Writes a reference to a fragment, or the fragment itself if it is short. The attributes apply to all of it.
+    pub fn put(&mut self, svg: &mut Svg, drawn: &Rc<str>, attributes: &[(&str, &str)]) {
+        if drawn.len() >= MIN_SHARED_BYTES {
+            let next = self.0.len();
+            let target = format!("#u{}", self.0.entry(Rc::clone(drawn)).or_insert(next));
+            svg.element("use", &[&[("href", target.as_str())], attributes].concat(), None);
+        } else if attributes.is_empty() {
+            svg.put(drawn);
+        } else {
+            svg.open("g", attributes);
+            svg.put(drawn);
+            svg.close("g");
         }
-        let next = self.0.len();
-        let number = self.0.entry(Rc::clone(drawn)).or_insert(next);
-        svg.element("use", &[("href", &format!("#u{number}"))], None);
     }
 
     /// Writes the `<defs>` element with all referenced fragments.

@@ -86,12 +86,12 @@ fn clients_stay_on_their_side_when_a_caption_resizes_a_lesson() {
 fn crowded_clients_have_no_captions() {
     let crowded = |(width, height), clients| Ring::with_clients(width, height, 3, clients).crowded_clients;
     assert!(!crowded(WIDE, 3) && crowded(WIDE, 9));
-    assert!(!crowded(NARROW, 2) && crowded(NARROW, 7));
+    assert!(!crowded(NARROW, 2) && !crowded(NARROW, 6) && crowded(NARROW, 7));
 }
 
 #[test]
 fn small_clusters_are_drawn_in_full() {
-    for count in 1..=7 {
+    for count in 1..=9 {
         assert_eq!(Ring::new(WIDE.0, WIDE.1, count).detail, Detail::Full, "{count} wide");
     }
     for count in 1..=5 {
@@ -134,9 +134,10 @@ fn lanes_of_the_two_directions_lie_on_opposite_sides() {
 
 #[test]
 fn between_clients_and_servers_messages_keep_clear_of_other_servers() {
-    // The last size is that of a stage above a log table.
-    for (width, height) in [WIDE, NARROW, (880.0, 400.0)] {
-        for (nodes, clients) in [(3, 2), (3, 5), (4, 1), (5, 3)] {
+    const CLUSTERS: [(u8, usize); 4] = [(3, 2), (3, 5), (4, 1), (5, 3)];
+    // On the lowest stage, no single curve passes between five servers and their trays.
+    for ((width, height), count) in [(WIDE, 4), (NARROW, 4), ((880.0, 400.0), 4), ((947.0, 290.0), 3)] {
+        for (nodes, clients) in CLUSTERS.into_iter().take(count) {
             let ring = Ring::with_clients(width, height, nodes, clients);
             let client = |number| NodeId::client(number).expect("a client");
             for (client, node) in (1..=clients as u8).flat_map(|c| NodeId::all(nodes).map(move |n| (client(c), n))) {
@@ -205,8 +206,30 @@ fn panels_stay_inside_the_stage_and_avoid_their_anchor() {
 
 #[test]
 fn five_servers_use_the_whole_width_of_a_phone() {
-    for (height, clients) in [(420.0, 1), (420.0, 2), (545.0, 0)] {
+    for (height, clients) in [(325.0, 1), (325.0, 2), (420.0, 1), (420.0, 2), (545.0, 0)] {
         let ring = Ring::of_cluster(390.0, height, 5, clients);
         assert!(ring.place(2).distance(ring.place(3)) - 2.0 * ring.radius > 85.0, "{height}");
     }
+}
+
+#[test]
+fn a_tall_stage_has_room_between_and_below_its_bottom_nodes() {
+    let ring = Ring::new(441.0, 718.0, 3);
+    assert!(ring.place(1).distance(ring.place(2)) - 2.0 * ring.radius > 200.0);
+    assert!(ring.height - ring.place(1).y - ring.radius > 120.0);
+}
+
+#[test]
+fn a_client_in_a_corner_keeps_clear_of_the_servers() {
+    let mut checked = 0;
+    for (width, nodes) in [(360.0, 3), (360.0, 5), (390.0, 3), (390.0, 5)] {
+        for ring in (240..420).filter_map(|height| Ring::with_clients_in_corners(width, f64::from(height), nodes, 2)) {
+            let (servers, clients) = ring.places.split_at(nodes.into());
+            let distances = clients.iter().flat_map(|client| servers.iter().map(|server| server.distance(*client)));
+            let gap = distances.fold(width, f64::min) - ring.radius - ring.client_radius;
+            assert!(gap > 16.0, "{width}x{}, {nodes}: {gap}", ring.height);
+            checked += 1;
+        }
+    }
+    assert!(checked > 0);
 }
