@@ -43,7 +43,7 @@ pub(super) fn place_caption(
         let value = value.clone().filter(|value| text.contains('“') && text.contains(&start(value)));
         let first = StageText::new(site.at, text.clone(), size, Emphasis::Dim).naming(value);
         let first = if role.class == "role-down" { first.painted(Paint::Bad) } else { first };
-        let second = wait.clone().map(|wait| StageText::new(site.at, wait, MIN_FONT_SIZE, Emphasis::Strong));
+        let second = wait.clone().map(|wait| StageText::new(site.at, wait, size, Emphasis::Strong));
         let mut lines: Vec<StageText> = [first].into_iter().chain(second).map(StageText::with_halo).collect();
         let half_width = lines.iter().map(StageText::width).fold(0.0, f64::max) / 2.0;
         let half_height = lines.len() as f64 * LINE_HEIGHT / 2.0;

@@ -6,6 +6,7 @@ use crate::scenario::{Lessons, lessons};
 impl Lessons for Node {
     const LESSONS: &[(&str, &str)] = lessons![
         "raft-election",
+        "raft-leader-crash",
         "raft-split-vote",
         "raft-repair",
         "raft-read-index",
