@@ -11,7 +11,7 @@ catalogue! {
         met: "Met: " | "已达成：",
         not_met: "Not met yet: " | "尚未达成：",
         failed: "Missed: " | "未达成：",
-        moves_of: "{count} of {target:1 move|# moves}" | "操作 {count}/{target}",
+        moves_of: "{count:1 move|# moves}, par {target}" | "{count} 次操作，标准 {target} 次",
         moves: "{count:1 move|# moves}" | "{count} 次操作",
         start: "Start the exercise" | "开始练习",
         hint: "Hint" | "提示",

@@ -116,7 +116,7 @@ async fn hints_lead_to_the_solution_of_an_exercise(fixture: Fixture) -> Result<(
     page.says("one more vote chooses the value").await?;
     page.click("button", "Next hint").await?;
     page.click("button", "Make this move").await?;
-    page.says("1 of 4 moves").await?;
+    page.says("1 move, par 4").await?;
     page.click("button", "Next hint").await?;
     page.says("This solution takes 3 more moves.").await?;
     page.click("button", "Show the solution").await?;
