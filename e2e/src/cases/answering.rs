@@ -9,23 +9,8 @@ use anyhow::{Result, ensure};
 
 pub const CASES: &[Case] = cases![a_click_on_a_value_answers, a_click_on_a_message_answers];
 
-const VALUES: &str = r#"paxos 1
-proposers n1 n3
-latency 20
-at 0 propose n1 "blue"
-at 50 propose n3 "green"
-ask "Which value does n3 propose?"
-at 95 answer value "blue" expect n3 accepted 2.n3 "blue"
-answer value "green" expect n3 accepted 2.n3 "green""#;
-
-const MESSAGES: &str = r#"paxos 1
-proposers n1
-latency 20
-at 0 propose n1 "blue"
-at 10 ask "Which message arrives?"
-at 15 drop n1->n2 prepare 1.n1
-at 30 answer n1->n2 prepare 1.n1 expect n2 promised 1.n1
-answer n1->n3 prepare 1.n1 expect n3 promised 1.n1"#;
+const VALUES: &str = include_str!("../../../src/page/state/tests/questions/which-value.paxos");
+const MESSAGES: &str = include_str!("../../../src/page/state/tests/questions/which-message.paxos");
 
 /// Clicks whatever lies on top of the thing that `selector` names, and checks the verdict and its moment.
 async fn answer(fixture: &Fixture, text: &str, selector: &str, tick: &str, verdict: [&str; 2]) -> Result<()> {

@@ -151,18 +151,7 @@ async fn a_lesson_shows_the_run_and_the_client_of_its_caption(fixture: Fixture) 
     fixture.expect_no_errors(&page).await
 }
 
-const QUESTION: &str = r#"paxos 1
-proposers n1 n3
-seed 7
-latency 16..24
-timeout 250
-at 0 propose n1 "blue"
-at 74 drop n2->n1 accepted 1.n1
-at 78 drop n3->n1 accepted 1.n1
-at 100 propose n3 "green"
-at 138 ask "Whose value does n3 propose?"
-at 138+1 answer n1 expect n3 accepted 2.n3 "blue"
-answer n3 expect n3 accepted 2.n3 "green" with ignore-promises"#;
+const QUESTION: &str = include_str!("../../../src/page/state/tests/questions/whose-value.paxos");
 
 async fn a_teachers_question_is_answered_on_the_stage_and_handed_in(fixture: Fixture) -> Result<()> {
     const RING_OF_N3: &str = "const box = document.querySelector('[data-pick=n3]').getBoundingClientRect();

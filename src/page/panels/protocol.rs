@@ -106,7 +106,7 @@ pub(crate) fn budget_words(protocol: ProtocolName, lang: Lang) -> BudgetWords {
     with_protocol!(protocol, P => P::budget_words(lang))
 }
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, PartialEq, Clone)]
 pub struct LogPanelProps {
     pub view: Shared<View>,
     /// A copy of `view` that updates with a short delay after a large jump.

@@ -9,7 +9,8 @@ use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::page::browser::platform;
 use crate::page::panels::proposal::ProposalReader;
-use crate::page::state::model::{CommandValidator, HistoryHandle, Selection, Shared};
+use crate::page::panels::protocol::LogPanelProps;
+use crate::page::state::model::{CommandValidator, Selection, Shared};
 use crate::page::widgets::measure::use_size;
 use crate::protocols::zookeeper::ConsoleLine;
 use crate::protocols::zookeeper::tree::DataTree;
@@ -19,20 +20,9 @@ use crate::session::{ClientView, View, ZooKeeperClientView};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-#[derive(Properties, PartialEq)]
-pub struct ConsoleProps {
-    pub view: Shared<View>,
-    pub history: HistoryHandle,
-    pub lang: Lang,
-    pub selection: Option<Selection>,
-    pub on_command: Callback<Command>,
-    pub refusal: CommandValidator,
-    pub read_only: bool,
-}
-
 #[component]
-pub fn Console(props: &ConsoleProps) -> Html {
-    let ConsoleProps { view, lang, selection, .. } = props;
+pub fn Console(props: &LogPanelProps) -> Html {
+    let LogPanelProps { view, lang, selection, .. } = props;
     let words = TreePanelWords::of(*lang);
     let client = use_state_eq(|| NodeId::clients(1).next());
     // Follow the client that is selected on the stage or, in a lesson, the last one with news. The user can

@@ -49,12 +49,7 @@ pub fn ZooKeeperPanel(props: &LogPanelProps) -> Html {
             <button type="button" role="tab" class="chip" aria-selected={(shown == to).to_string()} onclick={move |_| set.set(to)}>{ name }</button>
         }
     };
-    let console = || {
-        html! {
-            <Console view={view.clone()} history={props.history.clone()} lang={*lang} selection={props.selection.clone()}
-                on_command={props.on_command.clone()} refusal={props.refusal.clone()} read_only={props.read_only} />
-        }
-    };
+    let console = || html! { <Console ..props.clone() /> };
     html! {
         <div class={classes!("realm", is_stacked.then_some("is-stacked"))} ref={root}>
             <section class="realm-part">

@@ -9,36 +9,9 @@ use crate::page::state::{PlaybackAction, RouteAction, RunAction, TourAction};
 use crate::session::QuestionView;
 use std::rc::Rc;
 
-const QUESTION: &str = r#"paxos 1
-proposers n1 n3
-seed 7
-latency 16..24
-timeout 250
-at 0 propose n1 "blue"
-at 74 drop n2->n1 accepted 1.n1
-at 78 drop n3->n1 accepted 1.n1
-at 100 propose n3 "green"
-at 138 ask "Whose value does n3 propose?"
-at 138+1 answer n1 expect n3 accepted 2.n3 "blue"
-answer n3 expect n3 accepted 2.n3 "green" with ignore-promises"#;
-
-const VALUES: &str = r#"paxos 1
-proposers n1 n3
-latency 20
-at 0 propose n1 "blue"
-at 50 propose n3 "green"
-ask "Which value does n3 propose?"
-at 95 answer value "blue" expect n3 accepted 2.n3 "blue"
-answer value "green" expect n3 accepted 2.n3 "green""#;
-
-const MESSAGES: &str = r#"paxos 1
-proposers n1
-latency 20
-at 0 propose n1 "blue"
-at 10 ask "Which message arrives?"
-at 15 drop n1->n2 prepare 1.n1
-at 30 answer n1->n2 prepare 1.n1 expect n2 promised 1.n1
-answer n1->n3 prepare 1.n1 expect n3 promised 1.n1"#;
+const QUESTION: &str = include_str!("questions/whose-value.paxos");
+const VALUES: &str = include_str!("questions/which-value.paxos");
+const MESSAGES: &str = include_str!("questions/which-message.paxos");
 
 impl Tab {
     fn tour(&self) -> Rc<Tour> {
