@@ -80,8 +80,7 @@ fn release() -> Result<Vec<Outcome>> {
 /// `./dev test full`: the long forms of the native tests, and every browser case in every engine.
 fn full() -> Result<Vec<Outcome>> {
     let mut outcomes = lint_and_build("long build")?;
-    outcomes.extend(test_release_build("all")?);
-    outcomes.push(foreground("long tests", &[])?);
+    outcomes.extend(side_by_side(&[&|| test_release_build("all"), &|| Ok(vec![background("long tests")?])])?);
     Ok(outcomes)
 }
 
