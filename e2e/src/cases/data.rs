@@ -99,9 +99,10 @@ async fn a_deleted_znode_is_found_by_its_data_and_saved(fixture: Fixture) -> Res
     expect_no_violation(&page, "with an export").await?;
 
     page.click("button", "Activity").await?;
-    page.fill("textbox", "From", "2026-03-02 17:19 Asia/Shanghai\u{e007}").await?;
+    // WebKit adds the placeholder to the name.
+    page.fill("textbox", starts_with("From"), "2026-03-02 17:19 Asia/Shanghai\u{e007}").await?;
     page.says("from 2026-03-02 09:19:00.000 UTC").await?;
-    page.fill("textbox", "Path and below", "/shop/config\u{e007}").await?;
+    page.fill("textbox", starts_with("Path and below"), "/shop/config\u{e007}").await?;
     page.click("button", "Busiest writers").await?;
     page.says("2 writes, 49 B").await?;
     expect_no_violation(&page, "with the writers").await?;

@@ -139,7 +139,8 @@ async fn the_scrubber_goes_anywhere(fixture: Fixture) -> Result<()> {
     page.press("End").await?;
     until_moment(&page, FIRST_END).await?;
     node_is(&page, "n1", "knows “value1”").await?;
-    page.browser.client.find(Locator::Css(".track-bubble")).await?.click().await?;
+    // Only Chromium's driver can click an SVG group.
+    page.browser.client.find(Locator::Css(".track-bubble text")).await?.click().await?;
     until_moment(&page, "0+1").await?;
     page.says("Phase 1, prepare").await?;
     fixture.expect_no_errors(&page).await
