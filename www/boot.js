@@ -73,7 +73,21 @@
   const checker = module("./checker.js");
   const picture = module("./picture.js");
 
+  // Browsers refuse modules and WebAssembly from a disk, rescue.js too.
+  function explainFile() {
+    const [en, zh] = hint.children;
+    en.textContent = "Browsers don’t run this page straight from a file. Put its folder on a web server, or run “python3 -m http.server” in the folder and open localhost:8000.";
+    zh.textContent = "浏览器不允许直接从文件运行此页面。请把它所在的文件夹放到网页服务器上，或在该文件夹中运行“python3 -m http.server”，再打开 localhost:8000。";
+    hint.style.animationDelay = "0s";
+    for (const loading of root.querySelectorAll(".boot > p:not([class], [id])")) loading.remove();
+    root.firstElementChild.removeAttribute("aria-busy");
+  }
+
   function start() {
+    if (location.protocol === "file:" && hint) {
+      explainFile();
+      return;
+    }
     if (typeof WebAssembly !== "object") {
       stop("old", "");
       return;

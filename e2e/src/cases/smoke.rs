@@ -15,6 +15,7 @@ pub const CASES: &[Case] = cases![
     loads_only_what_is_weighed,
     the_second_file_loads_once,
     an_early_click_waits_for_the_second_file,
+    opened_from_a_file_the_page_names_the_remedy,
     without_the_second_file_the_page_says_so,
     browser_options_take_effect,
     embed_loads_in_a_sandbox_of_another_origin,
@@ -249,5 +250,14 @@ async fn a_page_that_cannot_load_says_so(fixture: Fixture) -> Result<()> {
     page.says("Part of the page could not be loaded.").await?;
     let field = page.find("textbox", "Link to this run").await?;
     ensure!(field.prop("value").await?.unwrap_or_default().ends_with("#1-kept"), "the link was lost");
+    Ok(())
+}
+
+async fn opened_from_a_file_the_page_names_the_remedy(fixture: Fixture) -> Result<()> {
+    let page = fixture.blank(&Preferences::default()).await?;
+    page.goto(&format!("file://{}", fixture.dist.join("index.html").canonicalize()?.display())).await?;
+    page.says("Put its folder on a web server").await?;
+    let text = page.text().await?;
+    ensure!(!text.contains("Loading") && !text.contains("connection"), "the page says: {text}");
     Ok(())
 }
