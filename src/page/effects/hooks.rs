@@ -37,7 +37,7 @@ pub fn use_is_loaded() -> bool {
     *is_loaded
 }
 
-fn listen_to_tab(playground: &RunController) -> Option<[Listener; 4]> {
+fn listen_to_tab(playground: &RunController) -> Option<[Listener; 5]> {
     let (window, document) = platform::window().zip(platform::document())?;
     let calls = |act: fn(&RunController)| {
         let playground = playground.clone();
@@ -47,6 +47,8 @@ fn listen_to_tab(playground: &RunController) -> Option<[Listener; 4]> {
         Listener::new(&window, "pagehide", calls(on_leave)),
         // The browser may discard a hidden tab without another event.
         Listener::new(&document, "visibilitychange", calls(on_leave)),
+        // The user may be about to copy the address while the run plays.
+        Listener::new(&window, "blur", calls(on_leave)),
         Listener::new(&window, "popstate", calls(on_navigation)),
         Listener::new(&window, "hashchange", calls(on_navigation)),
     ])

@@ -25,12 +25,14 @@ pub enum RouteAction {
     ResetQuiz,
     /// The user has closed the dialog that explains this problem.
     DiscardLink(Rc<LinkProblem>),
-    /// The page is about to be hidden or closed.
+    /// The page is about to be hidden or closed, or it has lost the focus, perhaps to the address bar.
     Leaving,
     /// The answer to [`StoreRequest::ReadLastRun`].
     LastRunRead(Option<SavedRun>),
     /// The answer to a request that saves the run.
     Saved(SaveOutcome),
+    /// The answer to [`StoreRequest::ReplaceLink`]: the entry as it is now.
+    LinkReplaced(TabEntry),
 }
 
 /// [`PageState`](super::PageState) holds the screen.
@@ -59,7 +61,9 @@ impl Playground {
             RouteAction::LastRunRead(last) => self.reopen_own_run(last),
             RouteAction::ResetQuiz => self.store(StoreRequest::Progress(ProgressChange::ResetQuiz)),
             RouteAction::DiscardLink(problem) => self.discard_link(&problem),
-            RouteAction::Leaving => self.save_if_needed(),
+            RouteAction::Leaving if self.needs_saving() => self.save_run(),
+            RouteAction::Leaving => {}
+            RouteAction::LinkReplaced(entry) => self.route.entry = entry,
             RouteAction::Saved(outcome) => self.record_save(outcome),
         }
     }

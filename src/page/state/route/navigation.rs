@@ -54,6 +54,7 @@ impl Playground {
         if source.changed {
             // Save a copy for this tab, so that other tabs cannot displace it.
             self.store(StoreRequest::CopyToTab(self.route.entry.clone(), source));
+            self.show_own_run_in_address();
         }
         if self.session().scenario().has_questions() {
             self.refresh(RefreshCause::Replaced);
@@ -89,7 +90,10 @@ impl Playground {
     }
 
     fn enter(&mut self, entry: TabEntry) {
-        self.save_if_needed();
+        // The address already belongs to the new entry.
+        if self.needs_saving() {
+            self.store_run();
+        }
         self.route.entry = entry;
     }
 
@@ -137,6 +141,7 @@ impl Playground {
     pub(super) fn just_play(&mut self) {
         self.store(StoreRequest::Set(Setting::SkipWelcome));
         self.page.set_screen(Screen::Playground);
+        self.show_own_run_in_address();
     }
 }
 

@@ -1,5 +1,6 @@
-//! Decides when the run is saved, and tells the user if that fails.
+//! Decides when the run is saved and put into the address, and tells the user if saving fails.
 
+use super::Screen;
 use crate::page::state::storage::runs::MAX_SAVED_CHARS;
 use crate::page::state::storage::tab::TabRun;
 use crate::page::state::storage::{SaveOutcome, StoreRequest};
@@ -22,21 +23,40 @@ impl Playground {
         self.page.shown.revision > self.route.saved_revision
     }
 
-    pub(super) fn save_if_needed(&mut self) {
-        if self.needs_saving() {
-            self.save_run();
+    pub(in crate::page::state) fn save_run(&mut self) {
+        let link = self.store_run();
+        self.show_in_address(link);
+    }
+
+    /// Puts a restored run into the address, which is empty in a new tab.
+    pub(super) fn show_own_run_in_address(&mut self) {
+        if self.run.is_changed {
+            let link = self.keep_for_rescue();
+            self.show_in_address(link);
         }
     }
 
-    /// A run of the course, or one that is only viewed, is saved only for this tab.
-    pub(in crate::page::state) fn save_run(&mut self) {
+    /// Lets the address reproduce what the user sees. `whole` is the link with all branches, if the run fits into one.
+    fn show_in_address(&mut self, whole: Option<String>) {
+        if self.route.is_embedded || self.page.screen != Screen::Playground || self.page.shown.is_detour() {
+            return;
+        }
+        // The other branches of an exercise may be model solutions.
+        let new = if self.session().scenario().is_exercise() { self.session().hand_in().ok() } else { whole };
+        if new != self.route.entry.link {
+            self.store(StoreRequest::ReplaceLink { old: self.route.entry.link.clone(), new });
+        }
+    }
+
+    /// Returns the run's link. A run of the course, or one that is only viewed, is stored only for this tab.
+    pub(super) fn store_run(&mut self) -> Option<String> {
         self.route.saved_revision = self.page.shown.revision;
         let link = self.keep_for_rescue();
         if self.route.is_embedded || self.page.shown.is_detour() {
-            return;
+            return link;
         }
         let (entry, at) = (self.route.entry.clone(), self.run.saved_at);
-        if let Some(link) = link.filter(|link| link.len() <= MAX_SAVED_CHARS) {
+        if let Some(link) = link.clone().filter(|link| link.len() <= MAX_SAVED_CHARS) {
             let changed = self.run.is_changed && self.page.screen.place().is_none();
             self.store(StoreRequest::SaveRun(entry, TabRun { at, changed, link }));
         } else {
@@ -44,6 +64,7 @@ impl Playground {
             self.store(StoreRequest::RemoveRun(entry, at));
             self.warn_once(self.run.is_changed.then_some(SaveProblem::TooLarge));
         }
+        link
     }
 
     fn keep_for_rescue(&mut self) -> Option<String> {
@@ -74,6 +95,9 @@ impl Playground {
         }
         self.route.entry.link.take_if(|link| *link == problem.link);
         self.store(StoreRequest::DiscardLink(self.route.entry.clone(), problem.clone()));
-        self.keep_for_rescue();
+        let link = self.keep_for_rescue();
+        if self.run.is_changed {
+            self.show_in_address(link);
+        }
     }
 }

@@ -178,7 +178,7 @@ impl Playground {
         }
     }
 
-    /// Opens a run in the playground. The address does not contain the run, so it must be saved.
+    /// Opens a run in the playground, as one that new tabs open too.
     fn open_own(&mut self, session: Session) {
         self.leave_course();
         self.replace_run(session);

@@ -56,6 +56,11 @@ pub enum StoreRequest {
     RemoveRun(TabEntry, u64),
     /// Forgets a link that failed to open, and makes this entry the current one.
     DiscardLink(TabEntry, LinkProblem),
+    /// Replaces the link in the address, unless the browser has left the entry with the `old` one.
+    ReplaceLink {
+        old: Option<String>,
+        new: Option<String>,
+    },
     PushEntry,
     ReadLastRun,
     Progress(ProgressChange),
@@ -66,7 +71,7 @@ pub enum StoreRequest {
 pub struct SaveOutcome {
     /// The entry that the request named.
     pub old_entry: TabEntry,
-    /// The same entry after saving, which can give it a number and take its link.
+    /// The same entry after saving, which can give it a number.
     pub entry: TabEntry,
     /// The timestamp of the run's copy in local storage, or 0 if there is none.
     pub at: u64,
@@ -161,6 +166,11 @@ impl Store {
                 runs::retire(storage, |last| at != 0 && last.at == at);
             }
             StoreRequest::DiscardLink(entry, problem) => discard_link(storage, &entry, &problem),
+            StoreRequest::ReplaceLink { old, new } => {
+                let entry = Some(storage.entry()).filter(|entry| entry.link == old)?;
+                storage.replace_entry(&TabEntry { link: new, ..entry });
+                return Some(RouteAction::LinkReplaced(storage.entry()));
+            }
             StoreRequest::PushEntry => storage.push_entry(),
             StoreRequest::Progress(change) => self.progress.change(storage, change),
             StoreRequest::Set(setting) => setting.save(storage),
@@ -172,13 +182,8 @@ impl Store {
 fn save_run(storage: &dyn Storage, old_entry: TabEntry, mut run: TabRun) -> SaveOutcome {
     let in_browser = if run.changed { runs::save(storage, &run.link, run.at) } else { Ok(run.at) };
     run.at = in_browser.unwrap_or(run.at);
-    let (mut entry, is_current) = (old_entry.clone(), storage.entry().has_same_run(&old_entry));
+    let mut entry = old_entry.clone();
     let in_tab = entry.save_run(storage, &run);
-    // The link in the URL would reopen the unchanged run.
-    if run.changed && entry.link.is_some() && is_current && (in_tab.is_ok() || in_browser.is_ok()) {
-        entry.link = None;
-        storage.replace_entry(&entry);
-    }
     let problem = |error| if in_tab.is_ok() { SaveProblem::OnlyHere } else { SaveProblem::Browser(error) };
     SaveOutcome { old_entry, entry, at: run.at, problem: in_browser.err().map(problem) }
 }

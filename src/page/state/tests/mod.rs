@@ -1,6 +1,7 @@
 //! Plays the page as a user would, in a fake browser. `storage` and `tab` are that browser, and `user` has the steps
 //! that tests share.
 
+mod address;
 mod exercise;
 mod playback;
 mod route;

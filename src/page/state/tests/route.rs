@@ -41,12 +41,12 @@ fn back_leaves_a_pasted_link_and_forward_returns_to_it() {
 }
 
 #[test]
-fn changing_a_linked_run_clears_the_address_and_back_still_works_after_a_reload() {
+fn changing_a_linked_run_changes_the_address_and_back_still_works_after_a_reload() {
     let mut tab = with_n3_down();
     tab.go(&link_to_41());
     tab.command("crash n2");
     tab.idle();
-    assert_eq!(tab.fragment(), "");
+    assert_eq!(tab.fragment(), tab.share());
     tab.reload();
     assert_eq!(tab.down(), "n2");
     tab.back();
@@ -72,7 +72,7 @@ fn a_broken_link_keeps_the_open_run_and_leaves_the_address_with_its_dialog() {
     assert_eq!((&*tab.down(), &*tab.fragment()), ("n3", BROKEN_LINK));
     tab.close_link_dialog();
     tab.reload();
-    assert_eq!((&*tab.down(), &*tab.fragment(), &tab.page().dialog), ("n3", "", &None));
+    assert_eq!((&*tab.down(), tab.fragment(), &tab.page().dialog), ("n3", tab.share(), &None));
 }
 
 #[test]
@@ -81,7 +81,7 @@ fn a_broken_link_in_a_new_tab_opens_the_saved_run() {
     assert_eq!((tab.page().screen, &*tab.down()), (Screen::Playground, "n3"));
     tab.close_link_dialog();
     tab.reload();
-    assert_eq!((&*tab.down(), &*tab.fragment(), &tab.page().dialog), ("n3", "", &None));
+    assert_eq!((&*tab.down(), tab.fragment(), &tab.page().dialog), ("n3", tab.share(), &None));
 }
 
 #[test]
@@ -122,7 +122,7 @@ fn leaving_the_course_opens_the_users_own_run_and_back_returns() {
     tab.idle();
     tab.send(RouteAction::LeaveCourse);
     tab.idle();
-    assert_eq!((tab.page().screen, &*tab.down(), &*tab.fragment()), (Screen::Playground, "n3", ""));
+    assert_eq!((tab.page().screen, &*tab.down(), tab.fragment()), (Screen::Playground, "n3", tab.share()));
     assert!(tab.page().shown.tour.is_none());
     assert_eq!(tab.store.other_runs(tab.state.saved_at()), []);
     tab.back();
@@ -143,7 +143,7 @@ fn exploring_a_lesson_moves_its_run_to_the_playground() {
     let (title, text) = (tab.title().to_owned(), tab.state.session().text(true));
     tab.paste(&text);
     tab.reload();
-    assert_eq!((tab.page().screen, tab.title(), &*tab.fragment()), (Screen::Playground, &*title, ""));
+    assert_eq!((tab.page().screen, tab.title(), tab.fragment()), (Screen::Playground, &*title, tab.share()));
     tab.back();
     assert_eq!(tab.page().screen, screen("leader-crash"));
 }

@@ -71,6 +71,10 @@ impl MemoryStorage {
         history.entries.push(entry);
     }
 
+    pub fn entry_count(&self) -> usize {
+        self.history.borrow().entries.len()
+    }
+
     pub fn travel(&self, steps: isize) {
         let history = &mut *self.history.borrow_mut();
         let target = history.current.checked_add_signed(steps).filter(|target| *target < history.entries.len());
