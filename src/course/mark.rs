@@ -10,6 +10,8 @@ mod cells;
 mod class_list;
 mod csv;
 mod header;
+#[cfg(feature = "page")]
+pub(crate) mod overview;
 
 pub use class_list::{MAX_LIST_BYTES, MAX_ROWS, Submission, read_class_list};
 pub use csv::to_csv;
@@ -19,7 +21,7 @@ use crate::i18n::marking::{MarkingWords, flaw_text};
 use crate::i18n::naming::refusal_text;
 use crate::i18n::problems::link_problem_text;
 use crate::i18n::{Lang, facts};
-use crate::scenario::link::RunLink;
+use crate::scenario::link::{RunLink, encode};
 use crate::scenario::{Ask, QuestionLines, Scenario, Settings, Statement, format, format_command};
 use crate::session::attempt::{Attempt, AttemptError, LinkedBranch};
 use crate::session::{Flaw, MAX_TASK_EVENTS, QuestionView, Session};
@@ -104,6 +106,8 @@ pub struct Mark {
     pub answers: Vec<Option<(String, bool)>>,
     /// The reason for the outcome, unless it is flawless. If the name appears twice, also the line in the list.
     pub note: String,
+    /// The link that was marked, without `#`. `None` if it is missing, broken, or the task as it was handed out.
+    pub(crate) attempt: Option<String>,
 }
 
 impl Mark {
@@ -169,6 +173,8 @@ impl ClassMarker {
 
     pub fn mark(&self, submission: &Submission) -> Mark {
         let unnamed = || fill(self.words().unnamed, &[("line", &submission.line)]);
+        let link = self.link_of(submission);
+        let attempt = link.as_ref().ok().filter(|link| !self.is_untouched(link)).and_then(|link| encode(link).ok());
         let blank = Mark {
             name: submission
                 .name
@@ -183,9 +189,10 @@ impl ClassMarker {
             moves: None,
             answers: Vec::new(),
             note: String::new(),
+            attempt,
         };
-        let mut mark =
-            self.judge(submission, blank.clone()).unwrap_or_else(|(outcome, note)| Mark { outcome, note, ..blank });
+        let judged = link.and_then(|link| self.judge(link, blank.clone()));
+        let mut mark = judged.unwrap_or_else(|(outcome, note)| Mark { outcome, note, ..blank });
         if submission.is_repeated {
             let repeated = fill(self.words().repeated_name, &[("line", &submission.line)]);
             mark.note = [repeated, mark.note].join(self.lang.pick(" ", "")).trim_end().to_owned();
@@ -219,8 +226,7 @@ impl ClassMarker {
         MarkingWords::of(self.lang)
     }
 
-    fn judge(&self, submission: &Submission, mut mark: Mark) -> Result<Mark, Rejection> {
-        let link = self.link_of(submission)?;
+    fn judge(&self, link: RunLink, mut mark: Mark) -> Result<Mark, Rejection> {
         self.check_settings(&link.scenario.settings)?;
         let mut branch = LinkedBranch::open(&link, self.max_events).map_err(|error| self.rejection(error))?;
         let script = Scenario { body: branch.lines(), ..Scenario::new(link.scenario.settings) };

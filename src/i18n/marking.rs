@@ -54,7 +54,7 @@ pub(crate) fn flaw_text(lang: Lang, flaw: &Flaw) -> &str {
 catalogue! {
     pub(crate) struct MarkDialogWords {
         title: "Mark a class" | "批改作业",
-        invitation: "For teachers: send the link to your class, then mark the links that come back." | "教师可以把链接发给学生，再批改他们交回的链接。",
+        invitation: "Students hand in links, which you can mark here." | "学生交回链接后，可以在这里批改。",
         task: "Task: {title}" | "题目：{title}",
         list: "Names and links" | "姓名和链接",
         about: "Paste one row for each learner, typed or copied from a spreadsheet, or drop a CSV file here. The list stays in your browser." | "每名学生一行，可以手动输入，也可以从表格中粘贴，或把 CSV 文件拖到这里。名单不会离开你的浏览器。",
@@ -72,5 +72,12 @@ catalogue! {
         note: "Note" | "说明",
         yes: "Yes" | "是",
         no: "No" | "否",
+        open: "Opens this attempt in a new tab" | "在新标签页中打开这份作答",
+        open_about: "Click a name to open that attempt." | "点击姓名可以打开该学生的作答。",
+        same_link: "Same link as {name}" | "与 {name} 的链接相同",
+        same_link_and_more: "Same link as {name} and {count:1 other|# others}" | "与 {name} 及另外 {count} 人的链接相同",
+        same_link_about: "The same answers and moves give the same link, so equal links don’t prove copying." | "相同的作答和操作会得到相同的链接，所以链接相同并不能证明抄袭。",
+        right_answer: "right answer" | "正确答案",
+        no_answer: "No answer" | "未作答",
     }
 }

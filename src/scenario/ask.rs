@@ -97,6 +97,11 @@ impl Scenario {
         self.body.iter().any(|item| item.what.is_question())
     }
 
+    #[cfg(feature = "page")]
+    pub(crate) fn asks_anything(&self) -> bool {
+        self.has_questions() || self.is_exercise()
+    }
+
     /// Whether the body has an `ask … moves` line.
     pub fn is_exercise(&self) -> bool {
         self.body.iter().any(|item| item.what.is_exercise())

@@ -1,7 +1,8 @@
 //! The tutorial, embedded frames and their parameters.
 
 use super::person::{
-    close_dialog, moment, node_is, open_dialog, open_node, slow_down, step_to, tick, until_moment, until_tick, value,
+    close_dialog, copied_by, moment, node_is, open_dialog, open_node, slow_down, step_to, tick, until_moment,
+    until_tick,
 };
 use crate::browser::Preferences;
 use crate::cases;
@@ -198,7 +199,8 @@ async fn a_shared_frame_links_to_its_run(fixture: Fixture) -> Result<()> {
     page.mounted().await?;
     step_to(&page, "20+1").await?;
     open_dialog(&page, "Share", "Share").await?;
-    let code = value(&page, "For a web page").await?;
+    page.click("tab", "Embed").await?;
+    let code = copied_by(&page, "Copy embed code").await?;
     close_dialog(&page, "Share").await?;
     let host = fixture.elsewhere.put(
         "/article.html",

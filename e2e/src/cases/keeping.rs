@@ -1,6 +1,8 @@
 //! Saving runs per tab, and recovering from network and storage failures.
 
-use super::person::{command_node, node_is, open_dialog, shared_link, step_to, unfold_check, until_moment};
+use super::person::{
+    command_node, node_is, open_dialog, shared_link, step_to, unfold_check, until_address_leaves, until_moment,
+};
 use crate::browser::Preferences;
 use crate::cases;
 use crate::page::{Page, containing, starts_with};
@@ -126,7 +128,7 @@ async fn back_leaves_a_pasted_link(fixture: Fixture) -> Result<()> {
     until_moment(&page, "41+1").await?;
     // Back also works after the user has changed the linked run.
     crash(&page, "n2").await?;
-    page.until("the URL fragment is cleared", "return location.hash === ''").await?;
+    until_address_leaves(&page, &format!("#{hash}")).await?;
     again(&page).await?;
     node_is(&page, "n2", "n2, down").await?;
     page.back().await?;

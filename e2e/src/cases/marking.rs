@@ -44,12 +44,22 @@ async fn an_exercise_is_handed_in_and_marked(fixture: Fixture) -> Result<()> {
     open_dialog(&page, "Share", "Share").await?;
     open_dialog(&page, "Mark a class", "Mark a class").await?;
     let cut_off = &solved[..solved.len() - 9];
-    let list = format!("Name\tLink\n=s 01\t{solved}\n<b>s02</b>\t{untouched}\ns03\t{cut_off}\ns04\t{changed}");
+    let list =
+        format!("Name\tLink\n=s 01\t{solved}\n<b>s02</b>\t{untouched}\ns03\t{cut_off}\ns04\t{changed}\ns06\t{solved}");
     page.script(PASTE, vec![json!(list)]).await?;
     page.click("button", "Mark").await?;
-    for text in ["1 of 4 solved it", "<b>s02</b>", "n1 has made no promise.", "is cut off", "settings: quorums 1 1"] {
+    for text in [
+        "2 of 5 solved it",
+        "Same link as s06",
+        "<b>s02</b>",
+        "n1 has made no promise.",
+        "is cut off",
+        "settings: quorums 1 1",
+    ] {
         region_says(&page, "dialog", "Mark a class", text).await?;
     }
+    let attempt = page.find("link", "s06").await?.prop("href").await?;
+    ensure!(attempt.as_deref() == Some(solved), "the row opens {attempt:?}");
     expect_no_violation(&page, "with marks").await?;
     page.click("button", "Download CSV").await?;
     let saved = page.until("the marks are saved", "return window.saved").await?;

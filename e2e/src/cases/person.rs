@@ -291,18 +291,30 @@ pub async fn expect_all_properties_hold(page: &Page, chosen: &str) -> Result<()>
 pub async fn shared_link(page: &Page, here: bool) -> Result<String> {
     open_dialog(page, "Share", "Share").await?;
     if here {
-        page.click("radio", starts_with("This moment, t = ")).await?;
+        page.click("radio", starts_with("This moment, ")).await?;
     } else {
         page.click("radio", "The start").await?;
     }
-    let link = value(page, "Link").await?;
+    let link = copied_by(page, "Copy link").await?;
     close_dialog(page, "Share").await?;
     Ok(link)
+}
+
+/// Returns the text that this button of the Share dialog would copy.
+pub async fn copied_by(page: &Page, button: &str) -> Result<String> {
+    Ok(page.find("button", button).await?.prop("value").await?.unwrap_or_default())
+}
+
+/// Waits until the address holds another run than it did with this fragment, which starts with `#`.
+pub async fn until_address_leaves(page: &Page, fragment: &str) -> Result<()> {
+    let has_left = format!("return location.hash.startsWith('#p1.') && location.hash !== '{fragment}'");
+    page.until("the address follows the run", &has_left).await.map(drop)
 }
 
 /// The run's text in the share dialog.
 pub async fn shared_text(page: &Page) -> Result<String> {
     open_dialog(page, "Share", "Share").await?;
+    page.click("tab", "File").await?;
     let text = value(page, "Scenario text").await?;
     close_dialog(page, "Share").await?;
     Ok(text)

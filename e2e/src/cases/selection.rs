@@ -51,6 +51,7 @@ const QUICK: &[&str] = &[
     "data::the_example_has_every_view",
     // Runs are exported as pictures and in other formats.
     "api::a_picture_becomes_a_png",
+    "share::the_link_and_the_code_for_students_hold_no_solution",
     "share::tla_files_are_named_after_their_module",
     // Tutorials embed it, and scripts use its API.
     "smoke::embed_loads_in_a_sandbox_of_another_origin",

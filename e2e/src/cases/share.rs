@@ -2,14 +2,15 @@
 
 use super::input::paste_text;
 use super::person::{
-    close_dialog, command_node, digest, follow, moment, node_is, open_dialog, open_with_api, press_and_advance,
-    propose, shared_link, shared_text, state, step_to, until_moment, until_text, value,
+    close_dialog, command_node, copied_by, digest, follow, moment, node_is, open_dialog, open_with_api,
+    press_and_advance, propose, shared_link, shared_text, state, step_to, until_moment, until_text, value,
 };
+use crate::axe::expect_no_violation;
 use crate::browser::Preferences;
 use crate::cases;
 use crate::page::{Page, containing, starts_with};
 use crate::suite::{Case, Fixture};
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result, ensure};
 use serde_json::json;
 
 pub const CASES: &[Case] = cases![
@@ -17,6 +18,8 @@ pub const CASES: &[Case] = cases![
     a_reload_shows_as_much_as_was_played,
     a_link_to_the_start_opens_at_the_start,
     the_copy_button_says_that_it_copied,
+    the_other_tabs_give_code_and_pictures,
+    the_link_and_the_code_for_students_hold_no_solution,
     tla_files_are_named_after_their_module,
     a_broken_link_is_explained_and_kept,
     a_broken_link_pasted_into_an_open_page_loses_nothing,
@@ -120,12 +123,22 @@ async fn a_link_to_the_start_opens_at_the_start(fixture: Fixture) -> Result<()> 
     node_is(&other, "n3", "n3, up").await?;
     step_to(&other, "20+2").await?;
     node_is(&other, "n3", "n3, down").await?;
-    // Changing the run clears the link from the URL.
+    // The address follows the run, and the history gets no longer.
     command_node(&other, "n3", "Restart").await?;
-    other.until("the URL fragment is cleared", "return location.hash === ''").await?;
+    node_is(&other, "n3", "n3, up").await?;
+    let (entries, now) = (other.script("return history.length", vec![]).await?, shared_link(&other, true).await?);
+    let fragment = now.split_once('#').unwrap_or_default().1;
+    other.until("the address holds the run", &format!("return location.hash === '#{fragment}'")).await?;
+    ensure!(other.script("return history.length", vec![]).await? == entries, "the history has grown");
     fixture.expect_no_errors(&page).await?;
     fixture.expect_no_errors(&other).await
 }
+
+/// WebDriver cannot read the clipboard, so this replaces it. It refuses while `window.refuses` is set.
+const CLIPBOARD: &str =
+    "const writeText = async (text) => { if (window.refuses) throw new Error(); window.copied = text };
+    Object.defineProperty(navigator.clipboard, 'writeText', { value: writeText });
+    document.execCommand = () => false";
 
 async fn the_copy_button_says_that_it_copied(fixture: Fixture) -> Result<()> {
     // The page records the names, because the confirmation may be over before the driver looks.
@@ -133,32 +146,88 @@ async fn the_copy_button_says_that_it_copied(fixture: Fixture) -> Result<()> {
         window.names = [];
         new MutationObserver(() => names.push(button.ariaLabel)).observe(button, { attributeFilter: ['aria-label'] })";
     let page = fixture.open("index.html").await?;
+    page.script(CLIPBOARD, vec![]).await?;
     open_dialog(&page, "Share", "Share").await?;
-    let button = page.find("button", "Copy: Link").await?;
-    page.script(RECORD_NAMES, vec![json!(button)]).await?;
-    page.click("button", "Copy: Link").await?;
-    until_text(&page, "the button’s names", "return names.join()", "Copied: Link,Copy: Link").await?;
-    page.find("button", "Copy: Link").await?;
-    let embed = value(&page, "For a web page").await?;
-    ensure!(
-        embed.starts_with("<iframe")
-            && embed.contains(&fixture.site.url("embed.html#p1."))
-            && !embed.contains("sandbox"),
-        "the code is {embed}"
-    );
-    page.find("button", "Save as a file").await?;
-    close_dialog(&page, "Share").await?;
+    let link = copied_by(&page, "Copy link").await?;
+    page.script(RECORD_NAMES, vec![json!(page.find("button", "Copy link").await?)]).await?;
+    page.click("button", "Copy link").await?;
+    until_text(&page, "the button’s names", "return names.join()", "Copied,Copy link").await?;
+    until_text(&page, "the clipboard", "return window.copied", &link).await?;
+    page.script("window.refuses = true", vec![]).await?;
+    page.click("button", "Copy link").await?;
+    ensure!(value(&page, "Select the text and copy it manually").await? == link, "the field has another link");
     fixture.expect_no_errors(&page).await
 }
 
+async fn the_other_tabs_give_code_and_pictures(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
+    page.script(RECORD_DOWNLOAD, vec![]).await?;
+    open_dialog(&page, "Share", "Share").await?;
+    let (link, entries) = (copied_by(&page, "Copy link").await?, page.script("return history.length", vec![]).await?);
+    page.click("tab", "Embed").await?;
+    page.click("radio", "Playback only").await?;
+    let address = fixture.site.url("embed.html?controls=min#p1.");
+    page.until("the preview follows", &format!("return document.querySelector('iframe').src.startsWith('{address}')"))
+        .await?;
+    let code = copied_by(&page, "Copy embed code").await?;
+    ensure!(code.starts_with("<iframe") && code.contains(&address) && !code.contains("sandbox"), "the code is {code}");
+    page.click("radio", "Markdown link").await?;
+    let markdown = copied_by(&page, "Copy Markdown link").await?;
+    ensure!(markdown == format!("[Three nodes agree]({link})"), "the Markdown is {markdown}");
+    ensure!(page.script("return history.length", vec![]).await? == entries, "the preview has added to the history");
+    page.click("tab", "Picture").await?;
+    page.until("the preview shows", "return document.querySelector('dialog img')?.naturalWidth").await?;
+    for (choice, name) in [("Stage", "run.png"), ("Animation", "run.svg")] {
+        page.click("radio", choice).await?;
+        page.click("button", "Save picture").await?;
+        until_text(&page, "the saved file", "return window.saved ?? ''", name).await?;
+    }
+    expect_no_violation(&page, "on the Picture tab").await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn the_link_and_the_code_for_students_hold_no_solution(fixture: Fixture) -> Result<()> {
+    const TASK: &str =
+        "paxos 1\nallow crashes 1\nmanual\nask \"Stop n1.\" moves 1\nexpect n1 down\nbranch from 1 at 0\ncrash n1";
+    let page = fixture.open("index.html").await?;
+    paste_text(&page, TASK).await?;
+    command_node(&page, "n1", "Crash").await?;
+    open_dialog(&page, "Share", "Share").await?;
+    let (own, link) = (copied_by(&page, "Copy link").await?, copied_by(&page, "Copy link for students").await?);
+    until_text(&page, "the main button", "return document.querySelector('dialog .primary').value", &link).await?;
+    expect_no_violation(&page, "with a link for students").await?;
+    open_dialog(&page, "Show large", "Paxos Playground").await?;
+    page.settle().await?;
+    let scanned = scan(&page.browser.client.screenshot().await?)?;
+    ensure!(scanned == link, "the QR code holds {scanned}");
+    page.press("Escape").await?;
+    page.find("dialog", "Share").await?;
+    fixture.expect_no_errors(&page).await?;
+    let runs = open_with_api(&fixture, &page, &[&own, &link]).await?;
+    ensure!(runs[0].text.contains("crash n1") && !runs[1].text.contains("crash n1"), "{runs:?}");
+    Ok(())
+}
+
+/// Reads the QR code in a screenshot.
+fn scan(screenshot: &[u8]) -> Result<String> {
+    let mut reader = png::Decoder::new(std::io::Cursor::new(screenshot)).read_info()?;
+    let mut pixels = vec![0; reader.output_buffer_size().context("the screenshot is too large")?];
+    let frame = reader.next_frame(&mut pixels)?;
+    let red = |x: usize, y: usize| pixels[y * frame.line_size + x * frame.color_type.samples()];
+    let mut image = rqrr::PreparedImage::prepare_from_greyscale(frame.width as usize, frame.height as usize, red);
+    Ok(image.detect_grids().first().context("the screenshot has no QR code")?.decode()?.1)
+}
+
+/// WebDriver cannot see a download.
+const RECORD_DOWNLOAD: &str = "HTMLAnchorElement.prototype.click = function () { window.saved = this.download }";
+
 /// TLC refuses a module whose file has another name.
 async fn tla_files_are_named_after_their_module(fixture: Fixture) -> Result<()> {
-    // WebDriver cannot see a download.
-    const RECORD: &str = "HTMLAnchorElement.prototype.click = function () { window.saved = this.download }";
     let page = fixture.open("index.html").await?;
     paste_text(&page, "paxos 1\nprotocol raft").await?;
-    page.script(RECORD, vec![]).await?;
+    page.script(RECORD_DOWNLOAD, vec![]).await?;
     open_dialog(&page, "Share", "Share").await?;
+    page.click("tab", "File").await?;
     for (format, name) in [("tla", "Raft.tla"), ("tla-cfg", "Raft.cfg"), ("json", "run.json")] {
         page.find_guessed("combobox", "In another format").await?.select_by_value(format).await?;
         page.click("button", "Generate").await?;

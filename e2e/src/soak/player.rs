@@ -120,7 +120,9 @@ impl<'a> Player<'a> {
     }
 
     async fn open_link(&self, link: &str) -> Result<()> {
-        let script = "location.hash = new URL(arguments[0]).hash;
+        // The address may hold this link already, and would then not change.
+        let script = "history.replaceState(history.state, '', location.pathname);
+            location.hash = new URL(arguments[0]).hash;
             await new Promise((then) => addEventListener('hashchange', then, { once: true }))";
         self.controls.script(script, json!([link])).await?;
         self.controls.settle().await?;

@@ -21,14 +21,14 @@ pub struct Export {
 impl Export {
     pub async fn take(controls: Controls<'_>) -> Result<Self> {
         controls.click(".header .primary", 0.0).await?;
-        controls.click("dialog h2", 0.0).await?;
         // These options exist only if the run has several branches.
-        controls.try_click("input[name=share-what]", 0.5).await?;
-        let link = controls.read("dialog textarea[aria-label=Link]", "value").await?;
-        controls.try_click("input[name=share-what]", 0.0).await?;
+        controls.try_click("input[name=Include]", 0.5).await?;
+        let link = controls.read("dialog button[aria-label='Copy link']", "value").await?;
+        controls.try_click("input[name=Include]", 0.0).await?;
+        controls.click(".share-tabs :last-child[role=tab]", 0.0).await?;
         let text = controls.read("dialog textarea[aria-label='Scenario text']", "value").await?;
         let digest = controls.read("dialog p code", "textContent").await?;
-        controls.click(".modal-head button", 0.0).await?;
+        controls.click(".modal-head > button", 0.0).await?;
         controls.until_no_dialog().await?;
         Ok(Self { link, text, digest })
     }

@@ -1,5 +1,6 @@
 //! The dialog that marks a pasted or dropped class list against the open scenario.
 
+use super::mark_table::marks_and_tallies;
 use super::{DialogProps, Modal};
 use crate::course::mark::{ClassMarker, MAX_LIST_BYTES, Mark, MarkError, Submission, read_class_list, to_csv};
 use crate::i18n::Lang;
@@ -45,11 +46,8 @@ impl Marking {
     }
 }
 
-/// Renders the button that opens the dialog, if the scenario asks anything.
+/// Renders the button that opens the dialog.
 pub fn invitation(props: &DialogProps) -> Html {
-    if !props.playground.read(|session| session.scenario().is_exercise() || session.scenario().has_questions()) {
-        return html! {};
-    }
     let (words, playground) = (MarkDialogWords::of(props.lang), props.playground.clone());
     let onclick = Callback::from(move |_| playground.open_dialog(Dialog::Mark));
     html! {
@@ -112,7 +110,7 @@ pub fn MarkDialog(props: &DialogProps) -> Html {
                     autocomplete="off" placeholder="s01  https://…#p1.…" aria-describedby="marking-about" data-first="" />
             </div>
             <div class="marking-status" role="status">{(*state).as_ref().map(|state| status(props, state))}</div>
-            {done.map(|marking| table(words, &marking))}
+            {done.map(|marking| marks_and_tallies(words, &marking.marker, &marking.marks.borrow()))}
         </Modal>
     }
 }
@@ -168,27 +166,4 @@ fn download_button(words: &MarkDialogWords, marking: Rc<Marking>) -> Html {
         platform::save_file("marks.csv", "text/csv;charset=utf-8", &csv);
     });
     html! { <button type="button" class="button" {onclick}>{words.download}</button> }
-}
-
-fn table(words: &MarkDialogWords, Marking { marker, marks, .. }: &Marking) -> Html {
-    let scores = [(marker.question_count() > 0).then_some(words.answers), marker.moves_allowed().map(|_| words.moves)];
-    let titles = [words.name, words.solved].into_iter().chain(scores.into_iter().flatten()).chain([words.note]);
-    let row = |mark: &Mark| {
-        let (class, verdict) = if mark.is_solved() { ("marking-yes", words.yes) } else { ("marking-no", words.no) };
-        html! {
-            <tr>
-                <th scope="row">{mark.learner()}</th>
-                <td {class}>{verdict}</td>
-                {for marker.scores(mark).into_iter().map(|score| html! { <td>{score}</td> })}
-                <td>{mark.note.clone()}</td>
-            </tr>
-        }
-    };
-    let rows: Html = marks.borrow().iter().map(row).collect();
-    html! {
-        <table aria-label={words.marks}>
-            <thead><tr>{for titles.map(|title| html! { <th scope="col">{title}</th> })}</tr></thead>
-            <tbody>{rows}</tbody>
-        </table>
-    }
 }

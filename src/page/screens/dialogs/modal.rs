@@ -23,6 +23,9 @@ pub struct ModalProps {
     /// Buttons that stay visible below the scrolling body.
     #[prop_or_default]
     pub foot: Option<Html>,
+    /// Tabs that take the place of the title, which screen readers still get.
+    #[prop_or_default]
+    pub tabs: Option<Html>,
 }
 
 /// A dialog that is open for as long as it is mounted.
@@ -87,7 +90,8 @@ pub fn Modal(props: &ModalProps) -> Html {
             onclose={on_closed} onmousedown={on_press}>
             <div class="modal-frame">
                 <div class="modal-head">
-                    <h2 id="modal-title" tabindex="-1">{props.title.clone()}</h2>
+                    <h2 id="modal-title" tabindex="-1" class={props.tabs.is_some().then_some("visually-hidden")}>{props.title.clone()}</h2>
+                    {props.tabs.clone()}
                     <button type="button" class="button icon-button quiet" aria-label={words.close} title={words.close} onclick={close}>
                         {icon(Icon::Close)}
                     </button>

@@ -1,17 +1,23 @@
-//! Generates the `<iframe>` code that embeds a run, with options and a preview.
+//! The Embed tab: the `<iframe>` code with its options and a preview, or a Markdown link.
 
-use super::choice::choice;
-use super::copy_field::CopyField;
+use super::Sharing;
+use super::link::length_warning;
+use super::links::markdown_link;
+use super::segments::{changes, labelled, row};
 use crate::i18n::Lang;
 use crate::i18n::dialogs::DialogLabels;
+use crate::i18n::fill::fill;
 use crate::i18n::panels::PanelWords;
-use crate::i18n::sharing::SharingWords;
+use crate::i18n::sharing::{ShareWords, SharingWords};
 use crate::page::browser::platform::{self, Listener};
+use crate::page::screens::dialogs::choice::choice;
+use crate::page::screens::dialogs::copy_field::{CopyButton, CopyField};
+use crate::page::widgets::icons::Icon;
 use js_sys::{Object, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Element, Event, HtmlInputElement, InputEvent, Window};
+use web_sys::{Element, Event, HtmlElement, HtmlInputElement, InputEvent, Window};
 use yew::{
-    AttrValue, Callback, Html, NodeRef, Properties, TargetCast, UseStateHandle, component, hook, html, use_effect_with,
+    Callback, Html, NodeRef, Properties, TargetCast, UseStateHandle, component, hook, html, use_effect_with,
     use_node_ref, use_state,
 };
 
@@ -27,10 +33,8 @@ const MAX_HEIGHT: u32 = 4_000;
 const BORDER: &str = "box-sizing: border-box; border: 1px solid #8886; border-radius: 8px";
 
 #[derive(Properties, PartialEq)]
-pub struct FrameCodeProps {
-    /// The URL fragment that encodes the run, without the `#`.
-    pub link: AttrValue,
-    pub lang: Lang,
+pub(super) struct EmbedProps {
+    pub sharing: Sharing,
 }
 
 /// The frame's options. An empty string omits the parameter, so the default applies.
@@ -42,11 +46,13 @@ struct FrameOptions {
     /// The height that the user entered. `None` uses the height that the frame reports.
     height: Option<u32>,
     sandbox: bool,
+    autoplay: bool,
 }
 
 impl FrameOptions {
     fn address(&self, page: &str, link: &str) -> String {
-        let all = [("theme", self.theme), ("lang", self.lang), ("controls", self.controls)];
+        let autoplay = if self.autoplay { "1" } else { "" };
+        let all = [("theme", self.theme), ("lang", self.lang), ("controls", self.controls), ("autoplay", autoplay)];
         let asked: Vec<String> =
             all.iter().filter(|(_, value)| !value.is_empty()).map(|(name, value)| format!("{name}={value}")).collect();
         let query = if asked.is_empty() { String::new() } else { format!("?{}", asked.join("&amp;")) };
@@ -65,53 +71,102 @@ impl FrameOptions {
 }
 
 #[component]
-pub fn FrameCode(props: &FrameCodeProps) -> Html {
-    let (words, sharing_words) = (DialogLabels::of(props.lang), SharingWords::of(props.lang));
-    let options = use_state(FrameOptions::default);
-    let frame = use_node_ref();
-    let asked = use_reported_height(&frame);
-    let height = options.height.unwrap_or(asked);
-    let page = platform::address_of("embed.html");
-    let code = options.code(&page, &props.link, words.share_embed_title, height);
-    let src = options.address(&page, &props.link).replace("&amp;", "&");
+pub(super) fn EmbedTab(EmbedProps { sharing }: &EmbedProps) -> Html {
+    let (lang, words, audience) = (sharing.lang, sharing.words(), sharing.choices.audience);
+    let is_markdown = use_state(|| false);
+    let formats = [(false, words.html_frame), (true, words.markdown_link)];
+    let choose = changes(&is_markdown, |is_markdown, chosen| *is_markdown = chosen);
     html! {
-        <section class="frame-code">
-            <CopyField name={words.share_embed} text={code} rows={3} lang={props.lang} />
-            <div class="share-options">
-                {choices(props.lang, &options)}
-                {height_field(sharing_words, &options, height)}
-                {sandbox_box(sharing_words, &options)}
-            </div>
-            if options.sandbox {
-                <p class="dim">{sharing_words.sandbox_needs}</p>
+        <section>
+            {labelled(SharingWords::of(lang).format, &formats, *is_markdown, &choose)}
+            if sharing.links.is_task {
+                {row(words.holds, sharing.audience_switch(words.holds))}
             }
-            <h3>{sharing_words.preview}</h3>
-            <iframe ref={frame.clone()} {src} title={sharing_words.preview} height={height.to_string()} loading="lazy" onload={greet(frame)} />
+            if let (Some(address), true) = (sharing.address(audience), *is_markdown) {
+                <CopyButton name={words.copy_markdown} text={markdown_link(&sharing.title, &address)} main={Icon::Link} {lang} />
+                <p class="dim share-hint">{fill(words.markdown_about, &[("title", &sharing.title)])}</p>
+            } else if let Some(link) = sharing.links.of(audience) {
+                <FrameCode link={link.to_owned()} {lang} />
+            } else {
+                {length_warning(sharing, audience)}
+            }
         </section>
     }
 }
 
-fn choices(lang: Lang, options: &UseStateHandle<FrameOptions>) -> Html {
+#[derive(Properties, PartialEq)]
+struct FrameCodeProps {
+    /// The URL fragment that encodes the run, without the `#`.
+    link: String,
+    lang: Lang,
+}
+
+#[component]
+fn FrameCode(FrameCodeProps { link, lang }: &FrameCodeProps) -> Html {
+    let (labels, words, sharing_words) = (DialogLabels::of(*lang), ShareWords::of(*lang), SharingWords::of(*lang));
+    let options = use_state(FrameOptions::default);
+    let frame = use_node_ref();
+    let asked = use_reported_height(&frame);
+    let height = options.height.unwrap_or(asked);
+    let preview = use_frame_height(height);
+    let page = platform::address_of("embed.html");
+    let code = options.code(&page, link, labels.share_embed_title, height);
+    let src = options.address(&page, link).replace("&amp;", "&");
+    let controls =
+        [("", sharing_words.controls_full), ("min", sharing_words.controls_min), ("none", sharing_words.controls_none)];
+    let starts = [(false, words.on_click), (true, words.at_once)];
+    html! {
+        <>
+            // A new address for the same frame would add an entry to the tab's history.
+            <div class="share-preview" ref={preview}>
+                <iframe key={src.clone()} ref={frame.clone()} src={src.clone()} title={sharing_words.preview} onload={greet(frame)} />
+            </div>
+            {labelled(sharing_words.controls, &controls, options.controls, &changes(&options, |it, word| it.controls = word))}
+            {labelled(words.plays, &starts, options.autoplay, &changes(&options, |it, autoplay| it.autoplay = autoplay))}
+            <CopyButton name={words.copy_embed} text={code.clone()} main={Icon::Code} lang={*lang} />
+            <details class="check-more">
+                <summary>{words.more}</summary>
+                <div class="form">
+                    {more_options(*lang, &options, height)}
+                    <CopyField name={labels.share_embed} text={code} rows={3} lang={*lang} />
+                </div>
+            </details>
+        </>
+    }
+}
+
+fn more_options(lang: Lang, options: &UseStateHandle<FrameOptions>, height: u32) -> Html {
     let (sharing_words, settings) = (SharingWords::of(lang), PanelWords::of(lang));
     let set = |change: fn(&mut FrameOptions, &'static str)| {
-        let options = options.clone();
-        move |value| {
-            let mut next = *options;
-            change(&mut next, value);
-            options.set(next);
-        }
+        let callback = changes(options, change);
+        move |value| callback.emit(value)
     };
     let themes = [("", sharing_words.as_reader), ("light", settings.theme_light), ("dark", settings.theme_dark)];
     let languages = [("", sharing_words.as_reader), ("en", "English"), ("zh", "简体中文")];
-    let controls =
-        [("", sharing_words.controls_full), ("min", sharing_words.controls_min), ("none", sharing_words.controls_none)];
     html! {
-        <>
+        <div class="share-fields">
             {choice("frame-theme", sharing_words.colours, &themes, options.theme, set(|options, theme| options.theme = theme))}
             {choice("frame-lang", sharing_words.language, &languages, options.lang, set(|options, lang| options.lang = lang))}
-            {choice("frame-controls", sharing_words.controls, &controls, options.controls, set(|options, controls| options.controls = controls))}
-        </>
+            {height_field(sharing_words, options, height)}
+            {sandbox_box(sharing_words, options)}
+            if options.sandbox {
+                <p class="dim">{sharing_words.sandbox_needs}</p>
+            }
+        </div>
     }
+}
+
+/// Returns the reference for the preview's box, and tells the style sheet the frame's height. The content security
+/// policy forbids a `style` attribute.
+#[hook]
+fn use_frame_height(height: u32) -> NodeRef {
+    let preview = use_node_ref();
+    use_effect_with((preview.clone(), height), |(preview, height)| {
+        if let Some(preview) = preview.cast::<HtmlElement>() {
+            let _ = preview.style().set_property("--frame-height", &format!("{height}px"));
+        }
+    });
+    preview
 }
 
 fn height_field(sharing_words: &SharingWords, options: &UseStateHandle<FrameOptions>, height: u32) -> Html {
@@ -132,7 +187,7 @@ fn height_field(sharing_words: &SharingWords, options: &UseStateHandle<FrameOpti
 fn sandbox_box(sharing_words: &SharingWords, options: &UseStateHandle<FrameOptions>) -> Html {
     let (setter, now) = (options.setter(), **options);
     let onchange = Callback::from(move |_: Event| setter.set(FrameOptions { sandbox: !now.sandbox, ..now }));
-    html! { <label class="frame-sandbox"><input type="checkbox" checked={now.sandbox} {onchange} />{" "}{sharing_words.sandbox}</label> }
+    html! { <label class="check"><input type="checkbox" checked={now.sandbox} {onchange} />{sharing_words.sandbox}</label> }
 }
 
 /// Sends `hello` on load, because the frame reports only to a host that has contacted it.
@@ -189,9 +244,10 @@ mod tests {
             plain,
             "<iframe src=\"https://example.org/embed.html#p1.x\" title=\"Run\" width=\"100%\" height=\"480\" style=\"box-sizing: border-box; border: 1px solid #8886; border-radius: 8px\" loading=\"lazy\" allow=\"clipboard-write\"></iframe>"
         );
-        let options = FrameOptions { theme: "dark", controls: "min", sandbox: true, ..FrameOptions::default() };
+        let options =
+            FrameOptions { theme: "dark", controls: "min", sandbox: true, autoplay: true, ..FrameOptions::default() };
         let code = options.code("embed.html", "p1.x", "Run", 300);
-        assert!(code.contains("src=\"embed.html?theme=dark&amp;controls=min#p1.x\""), "{code}");
+        assert!(code.contains("src=\"embed.html?theme=dark&amp;controls=min&amp;autoplay=1#p1.x\""), "{code}");
         assert!(code.contains("sandbox=\"allow-scripts allow-popups allow-popups-to-escape-sandbox\""), "{code}");
     }
 }

@@ -1,0 +1,101 @@
+//! The File tab: the scenario's text, and the exports that are not pictures.
+
+use super::Sharing;
+use super::link::branch_switch;
+use crate::export::{ExportOptions, FORMATS, Format, tla};
+use crate::i18n::Lang;
+use crate::i18n::dialogs::DialogLabels;
+use crate::i18n::fill::fill;
+use crate::i18n::sharing::SharingWords;
+use crate::page::browser::platform;
+use crate::page::effects::RunController;
+use crate::page::screens::dialogs::DialogProps;
+use crate::page::screens::dialogs::choice::choice;
+use crate::page::screens::dialogs::copy_field::CopyField;
+use crate::session::digest_text;
+use yew::{Callback, Html, component, html, use_state};
+
+pub(super) fn files_tab(props: &DialogProps, sharing: &Sharing) -> Html {
+    let words = DialogLabels::of(props.lang);
+    let text = props.playground.text(sharing.choices.options.all_branches);
+    let (before, after) = words.share_end_state.split_once("{digest}").unwrap_or((words.share_end_state, ""));
+    html! {
+        <>
+            <section>
+                {branch_switch(props, sharing)}
+                <CopyField name={words.share_text} text={text.clone()} rows={6} lang={props.lang}>
+                    {save_button(props.lang, "run.paxos".to_owned(), "text/plain;charset=utf-8", text.clone())}
+                </CopyField>
+                <p class="dim">{before}<code>{digest_text(props.playground.end_digest())}</code>{after}</p>
+            </section>
+            <Formats playground={props.playground.clone()} shown={props.shown.clone()} lang={props.lang} on_close={props.on_close.clone()} />
+        </>
+    }
+}
+
+/// Exports the run up to the cursor, in the page's colours and language.
+pub(super) fn export(playground: &RunController, format: &Format, lang: Lang) -> Result<String, String> {
+    let adjust = |defaults| ExportOptions { dark: platform::is_dark(), chinese: lang == Lang::Zh, ..defaults };
+    playground.export(format, adjust).map_err(|error| error.to_string())
+}
+
+pub(super) fn file_name(playground: &RunController, format: &Format) -> String {
+    let stem = playground.read(|session| tla::file_stem(format, session)).unwrap_or("run");
+    format!("{stem}.{}", format.ending)
+}
+
+fn format_label(format: &Format, words: &SharingWords) -> &'static str {
+    match format.word {
+        "mermaid" => words.format_mermaid,
+        "plantuml" => words.format_plantuml,
+        "shiviz" => words.format_shiviz,
+        "json" => words.format_json,
+        "tla" => words.format_tla,
+        "tla-cfg" => words.format_tla_cfg,
+        _ => format.summary,
+    }
+}
+
+/// The format selector and its output. The export starts only on a click, because exporting a long run is slow.
+#[component]
+fn Formats(props: &DialogProps) -> Html {
+    let words = SharingWords::of(props.lang);
+    let texts = FORMATS.iter().filter(|format| format.ending != "svg");
+    let options: Vec<_> = texts.map(|format| (format.word, format_label(format, words))).collect();
+    let chosen = use_state(|| options[0].0);
+    let written = use_state(|| None::<Result<String, String>>);
+    let format = Format::of(*chosen).expect("the list offers only formats that exist");
+    let choose = {
+        let (chosen, written) = (chosen.setter(), written.setter());
+        move |word| {
+            chosen.set(word);
+            written.set(None);
+        }
+    };
+    let write = {
+        let (playground, lang, written) = (props.playground.clone(), props.lang, written.setter());
+        Callback::from(move |_| written.set(Some(export(&playground, format, lang))))
+    };
+    html! {
+        <section class="formats">
+            <div class="share-fields">
+                {choice("format", words.formats, &options, *chosen, choose)}
+                <button type="button" class="button" onclick={write}>{words.write}</button>
+            </div>
+            <p class="dim">{fill(words.up_to_here, &[("moment", &props.shown.view.moment)])}</p>
+            if let Some(Err(error)) = &*written {
+                <p class="warning" role="alert" lang="en">{error.clone()}</p>
+            }
+            if let Some(Ok(text)) = &*written {
+                <CopyField name={format_label(format, words)} text={text.clone()} rows={5} lang={props.lang}>
+                    {save_button(props.lang, file_name(&props.playground, format), format.media, text.clone())}
+                </CopyField>
+            }
+        </section>
+    }
+}
+
+fn save_button(lang: Lang, name: String, media: &'static str, text: String) -> Html {
+    let onclick = move |_| _ = platform::save_file(&name, media, &text);
+    html! { <button type="button" class="button" {onclick}>{DialogLabels::of(lang).save_file}</button> }
+}

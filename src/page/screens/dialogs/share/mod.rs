@@ -1,0 +1,109 @@
+//! The Share dialog, which has one tab for each form in which a run can leave the page.
+
+mod embed;
+mod files;
+mod link;
+mod links;
+mod picture;
+mod qr;
+mod segments;
+
+use super::{DialogProps, Modal};
+use crate::i18n::Lang;
+use crate::i18n::dialogs::DialogLabels;
+use crate::i18n::sharing::ShareWords;
+use crate::i18n::shell::{ShellLabels, bilingual};
+use crate::page::browser::platform;
+use crate::page::widgets::icons::{Icon, icon};
+use links::{Audience, LinkChoices, SharedLinks};
+use std::rc::Rc;
+use yew::{Callback, Html, UseStateHandle, component, html, use_memo, use_state};
+
+#[derive(Clone, Copy, PartialEq)]
+enum ShareTab {
+    Link,
+    Embed,
+    Picture,
+    Files,
+}
+
+/// What the tabs have in common.
+#[derive(Clone, PartialEq)]
+struct Sharing {
+    choices: UseStateHandle<LinkChoices>,
+    links: Rc<SharedLinks>,
+    title: String,
+    lang: Lang,
+}
+
+impl Sharing {
+    fn words(&self) -> &'static ShareWords {
+        ShareWords::of(self.lang)
+    }
+
+    /// Returns the full page's address for this audience, or `None` if the run is too large for a link.
+    fn address(&self, audience: Audience) -> Option<String> {
+        self.links.of(audience).map(|link| format!("{}#{link}", platform::full_page_url()))
+    }
+
+    /// Renders the choice of the link that the QR code and the embed code hold.
+    fn audience_switch(&self, name: &'static str) -> Html {
+        let options = [(Audience::Anyone, self.words().own_run), (Audience::Students, self.words().for_students)];
+        let choose = segments::changes(&self.choices, |choices, audience| choices.audience = audience);
+        segments::segments(name, &options, self.choices.audience, &choose)
+    }
+}
+
+#[component]
+pub fn ShareDialog(props: &DialogProps) -> Html {
+    let (lang, words) = (props.lang, DialogLabels::of(props.lang));
+    let tab = use_state(|| ShareTab::Link);
+    let is_code_large = use_state(|| false);
+    let choices = use_state(|| props.playground.read(LinkChoices::usual_for));
+    let links = use_memo((props.shown.revision, choices.options), |(_, options)| {
+        props.playground.read(|session| SharedLinks::new(session, *options))
+    });
+    let title = bilingual(lang, &props.shown.facts.title).unwrap_or(ShellLabels::of(lang).name).to_owned();
+    let sharing = Sharing { choices, links, title, lang };
+    let show_large = |is_large| {
+        let setter = is_code_large.setter();
+        Callback::from(move |()| setter.set(is_large))
+    };
+    if *is_code_large {
+        return html! {
+            <Modal key="code" title={sharing.title.clone()} {lang} on_close={show_large(false)} class="share-code">
+                {sharing.address(sharing.choices.audience).and_then(|address| qr::render(&address, lang)).unwrap_or_default()}
+            </Modal>
+        };
+    }
+    let content = match *tab {
+        ShareTab::Link => link::link_tab(props, &sharing, show_large(true)),
+        ShareTab::Embed => html! { <embed::EmbedTab {sharing} /> },
+        ShareTab::Picture => html! { <picture::PictureTab playground={props.playground.clone()} {lang} /> },
+        ShareTab::Files => files::files_tab(props, &sharing),
+    };
+    html! {
+        <Modal key="tabs" title={words.share} {lang} on_close={props.on_close.clone()} class="share" tabs={tabs(lang, &tab)}>
+            {content}
+        </Modal>
+    }
+}
+
+fn tabs(lang: Lang, shown: &UseStateHandle<ShareTab>) -> Html {
+    let words = ShareWords::of(lang);
+    let all = [
+        (ShareTab::Link, Icon::Link, DialogLabels::of(lang).share_link),
+        (ShareTab::Embed, Icon::Code, words.embed),
+        (ShareTab::Picture, Icon::Picture, words.picture),
+        (ShareTab::Files, Icon::Save, words.file),
+    ];
+    let button = |(tab, sign, name): (ShareTab, Icon, &'static str)| {
+        let setter = shown.setter();
+        html! {
+            <button type="button" role="tab" aria-selected={(**shown == tab).to_string()} onclick={move |_| setter.set(tab)}>
+                {icon(sign)}{name}
+            </button>
+        }
+    };
+    html! { <div class="share-tabs" role="tablist" aria-labelledby="modal-title">{for all.into_iter().map(button)}</div> }
+}
