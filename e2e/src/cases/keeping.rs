@@ -288,6 +288,8 @@ async fn a_failed_load_keeps_the_saved_run(fixture: Fixture) -> Result<()> {
     site.fail("app_bg.wasm", Fault::Cut);
     page.reload().await?;
     page.find("alertdialog", "The playground could not be loaded").await?;
+    page.says("Your run is saved in this link").await?;
+    page.goto(&site.url("index.html")).await?;
     page.says("this browser keeps your last run").await?;
     ensure!(!page.has("button", "Open without this run").await?, "a network failure offers to discard the run");
     site.clear_faults();
