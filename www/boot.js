@@ -73,7 +73,7 @@
   const checker = module("./checker.js");
   const picture = module("./picture.js");
 
-  // Browsers refuse modules and WebAssembly from a disk, rescue.js too.
+  // Browsers load no modules from file://, so rescue.js cannot show this message.
   function explainFile() {
     const [en, zh] = hint.children;
     en.textContent = "Browsers don’t run this page straight from a file. Put its folder on a web server, or run “python3 -m http.server” in the folder and open localhost:8000.";

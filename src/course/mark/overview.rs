@@ -44,8 +44,7 @@ pub(crate) struct SameLink {
     pub more: usize,
 }
 
-/// Returns, for each mark, the other rows with the same link. The teacher's untouched link is nobody's work, and does
-/// not count.
+/// For each mark, finds another row with the same link. Ignores links without a move or an answer.
 pub(crate) fn same_links(marks: &[Mark]) -> Vec<Option<SameLink>> {
     let mut rows: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
     for (row, mark) in marks.iter().enumerate() {

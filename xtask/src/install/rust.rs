@@ -18,8 +18,8 @@ const DEBIAN_RUSTC: &str = "/usr/bin/rustc";
 /// A symbolic link into the package `lld-N`, where N is the compiler's LLVM version.
 const DEBIAN_LINKER: &str = "/usr/bin/rust-lld";
 /// LLVM inlines almost every function that has one caller. The splitter moves only whole functions, so the first screen
-/// would then load code that it never runs. No option sets that bonus, so these make all other costs and the threshold
-/// 50 times their defaults. Only functions of up to 60 instructions are then inlined for having one caller.
+/// would then load code that it never runs. No option lowers the bonus for having one caller, so these options multiply
+/// the other costs and the threshold by 50. The bonus then applies only to functions of up to 60 instructions.
 const LIMIT_INLINING: &str = "profile.small.package.paxos-playground.rustflags = [
     '-Cllvm-args=-inline-instr-cost=250', '-Cllvm-args=-inline-call-penalty=1250', '-Cllvm-args=-inline-threshold=250'
 ]";

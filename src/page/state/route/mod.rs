@@ -25,7 +25,7 @@ pub enum RouteAction {
     ResetQuiz,
     /// The user has closed the dialog that explains this problem.
     DiscardLink(Rc<LinkProblem>),
-    /// The page is about to be hidden or closed, or it has lost the focus, perhaps to the address bar.
+    /// The page has lost the focus, or is about to be hidden or closed.
     Leaving,
     /// The answer to [`StoreRequest::ReadLastRun`].
     LastRunRead(Option<SavedRun>),

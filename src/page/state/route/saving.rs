@@ -36,7 +36,7 @@ impl Playground {
         }
     }
 
-    /// Lets the address reproduce what the user sees. `whole` is the link with all branches, if the run fits into one.
+    /// Puts the run's link into the address. `whole` is the link with all branches, or `None` if the run is too large.
     fn show_in_address(&mut self, whole: Option<String>) {
         if self.route.is_embedded || self.page.screen != Screen::Playground || self.page.shown.is_detour() {
             return;

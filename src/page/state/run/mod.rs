@@ -178,7 +178,7 @@ impl Playground {
         }
     }
 
-    /// Opens a run in the playground, as one that new tabs open too.
+    /// Opens a run in the playground. It counts as changed, so that new tabs open it too.
     fn open_own(&mut self, session: Session) {
         self.leave_course();
         self.replace_run(session);

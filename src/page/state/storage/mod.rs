@@ -56,7 +56,7 @@ pub enum StoreRequest {
     RemoveRun(TabEntry, u64),
     /// Forgets a link that failed to open, and makes this entry the current one.
     DiscardLink(TabEntry, LinkProblem),
-    /// Replaces the link in the address, unless the browser has left the entry with the `old` one.
+    /// Replaces the link in the address. Does nothing if the address no longer has the `old` link.
     ReplaceLink {
         old: Option<String>,
         new: Option<String>,

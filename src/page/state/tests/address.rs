@@ -1,4 +1,4 @@
-//! Whoever copies the address shares what they see.
+//! The address bar holds a link to the current run.
 
 use super::storage::MemoryStorage;
 use super::tab::Tab;

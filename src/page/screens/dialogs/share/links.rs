@@ -7,7 +7,7 @@ use crate::session::{LinkOptions, Session};
 pub enum Audience {
     /// Gets the run as the user played it.
     Anyone,
-    /// Get only the task.
+    /// Gets only the task.
     Students,
 }
 
