@@ -46,6 +46,11 @@ fn is_stale(history: &[Operation], read: &Operation) -> bool {
     !has_order(&known, "", &|operation| is_consistent || operation.sent == read.sent)
 }
 
+/// Whether the replies have no order, although those to writes alone have one.
+fn has_contradicted_read(history: &[Operation]) -> bool {
+    !has_order(history, "", &|_| true) && has_order(history, "", &|operation| operation.writes.is_some())
+}
+
 const MAX_OPERATIONS: usize = 7;
 
 struct Walk<P: ClientProtocol> {
@@ -109,6 +114,7 @@ impl<P: ClientProtocol + ScenarioProtocol> Walk<P> {
             }
             if node == client {
                 self.history[index] = answered;
+                self.has_stale_read |= has_contradicted_read(&self.history);
             }
             has_reply = true;
         }
@@ -135,7 +141,8 @@ impl<P: ClientProtocol + ScenarioProtocol> Walk<P> {
 /// Returns the numbers of walks with a stale read, with another history that has no order, and with a correct history.
 fn walk<P: ClientProtocol + ScenarioProtocol>(protocol: &str, settings: &[&str]) -> [usize; 3] {
     let mut counts = [0; 3];
-    for seed in 0..usual_or_long(120, 20_000) {
+    // These walks have rare histories: a read that only a later reply exposes, and two commands with one number.
+    for seed in (0..usual_or_long(120, 20_000)).chain([14_895, 16_469, 19_722]) {
         let (setting, wipes) = (settings[seed as usize / 2 % settings.len()], seed % 2 == 1);
         let mut walk = Walk::<P>::new(&format!("protocol {protocol}\n{setting}"), seed);
         let mut slow = NodeId::FIRST;

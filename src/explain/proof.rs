@@ -133,6 +133,9 @@ fn order_violation_text(lang: Lang, violation: &OrderViolation) -> String {
         OrderViolation::Reordered(one, other) => two(words.reordered, one, other),
         OrderViolation::Diverged(one, other) => two(words.diverged, one, other),
         OrderViolation::EpochsReversed(one, other) => two(words.epochs_reversed, one, other),
+        OrderViolation::DoneTwice(one, other) if one.transaction.value != other.transaction.value => {
+            two(ReplyWords::of(lang).number_twice, one, other)
+        }
         OrderViolation::DoneTwice(one, other) if one.server != other.server => {
             two(ReplyWords::of(lang).done_again, one, other)
         }

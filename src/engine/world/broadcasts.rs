@@ -133,6 +133,11 @@ impl Broadcasts {
         all.filter(move |(_, done, _)| done == value).map(|(server, _, slot)| (*server, *slot))
     }
 
+    /// Like [`Self::executions`], but includes the other commands with the same client and number.
+    pub(super) fn executions_of_number(&self, value: &Value) -> impl Iterator<Item = (NodeId, &Value, Slot)> {
+        self.done.of(number_of_command(value)).map(|(server, done, slot)| (*server, done, *slot))
+    }
+
     /// Whether the server has installed a snapshot with one of these numbers of entries.
     pub(super) fn has_installed(&self, server: NodeId, lengths: RangeInclusive<Slot>) -> bool {
         self.snapshots.iter().any(|snapshot| snapshot.server == server && lengths.contains(&snapshot.up_to))

@@ -1,6 +1,6 @@
 //! Records what clients sent and were told, and the first reply that breaks each promise to them.
 
-use super::key_history::KeyHistory;
+use super::key_history::{KeyHistory, ReplyName};
 use super::{Broadcasts, Delivered, LocalRead};
 use crate::engine::node::{Access, ClientStep, Effect, Map, NodeId, Protocol, Renamed, Slot, Transaction, Value};
 use rpds::{RedBlackTreeMapSync, RedBlackTreeSetSync};
@@ -68,6 +68,9 @@ pub(super) struct ClientHistory {
     executed_before: RedBlackTreeSetSync<(Value, Slot)>,
     /// The first stale read. Its slot is for the [`Ledger`](super::Ledger) to look up.
     stale: Option<(Value, NodeId)>,
+    /// The first read that only a later reply showed to be stale.
+    #[renamed(keep)]
+    contradicted: Option<ReplyName>,
     /// The first command that was confirmed although no server executed it after the client had sent it.
     unexecuted: Option<(Value, NodeId)>,
 }
@@ -78,12 +81,13 @@ impl ClientHistory {
     }
 
     pub fn has_violation(&self) -> bool {
-        self.stale.is_some() || self.unexecuted.is_some()
+        self.stale.is_some() || self.contradicted.is_some() || self.unexecuted.is_some()
     }
 
     /// Returns the first stale read. `place_of` looks up how many entries its server had applied.
     pub fn stale(&self, place_of: impl FnOnce(&Value, NodeId) -> Slot) -> Option<LocalRead> {
-        let (value, server) = self.stale.clone()?;
+        let contradicted = self.contradicted.clone().map(|read| (read.command, read.server));
+        let (value, server) = contradicted.or_else(|| self.stale.clone())?;
         Some(LocalRead { place: place_of(&value, server), value, server })
     }
 
@@ -123,16 +127,23 @@ impl ClientHistory {
                     self.check_read(server, number, &answer);
                 }
                 self.reading.remove(&node);
-                self.key(key).receive(node, answer);
+                self.receive(key, node, answer, ReplyName { command, server });
             }
             ClientFact::Received { command, access, server, answer } => {
                 if execution(&command).is_none_or(|execution| self.executed_before.contains(&execution)) {
-                    self.unexecuted.get_or_insert((command, server));
+                    self.unexecuted.get_or_insert((command.clone(), server));
                 }
                 if let Access::Write { key, .. } = access {
-                    self.key(key).receive(node, answer);
+                    self.receive(key, node, answer, ReplyName { command, server });
                 }
             }
+        }
+    }
+
+    fn receive(&mut self, key: Value, client: NodeId, answer: Option<Value>, name: ReplyName) {
+        self.key(key.clone()).receive(client, answer, name);
+        if self.stale.is_none() && self.contradicted.is_none() {
+            self.contradicted = self.keys[&key].contradicted_read().cloned();
         }
     }
 

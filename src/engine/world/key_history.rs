@@ -2,12 +2,14 @@
 //!
 //! Linearizability (M. Herlihy and J. Wing, 1990) lets each operation take effect at one moment between its request and
 //! its reply. A write without a reply may take effect at any later moment, or never. A read is fresh if it can follow,
-//! in such an order, all operations that were answered before it was sent.
+//! in such an order, all operations that were answered before it was sent. A later reply can still show that a read was
+//! stale, by ruling out the last order that explained it.
 //!
 //! Time is counted in replies: an operation follows exactly those that had been answered when it was sent.
 
 use crate::engine::node::{Map, NodeId, Value};
 use std::collections::{BTreeSet, VecDeque};
+use std::hash::{Hash, Hasher};
 
 /// The number of recent replies that the search for orders covers.
 const MAX_REPLIES: usize = u64::BITS as usize;
@@ -24,6 +26,26 @@ struct Write {
     value: Content,
 }
 
+/// Names a reply in the explanation of a violation. All names count as equal, so that a search does not tell apart
+/// states that differ only in them. The explanation comes from a replay, which has the right names.
+#[derive(Clone, Debug)]
+pub(super) struct ReplyName {
+    pub command: Value,
+    pub server: NodeId,
+}
+
+impl PartialEq for ReplyName {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+impl Eq for ReplyName {}
+
+impl Hash for ReplyName {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
+}
+
 /// An operation whose client has the reply.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 struct Answered {
@@ -32,6 +54,7 @@ struct Answered {
     found: Content,
     /// `None` for a read.
     wrote: Option<Content>,
+    name: ReplyName,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -86,7 +109,7 @@ impl KeyHistory {
     }
 
     /// Records the reply to a client's latest operation.
-    pub fn receive(&mut self, client: NodeId, found: Content) {
+    pub fn receive(&mut self, client: NodeId, found: Content, name: ReplyName) {
         let (sent, wrote) = match self.pending.remove(&client) {
             Some(Pending::Read { sent, .. }) => (sent, None),
             Some(Pending::Write(Write { sent, value })) => {
@@ -99,8 +122,24 @@ impl KeyHistory {
         if self.answered.len() == MAX_REPLIES {
             self.answered.pop_front();
         }
-        self.answered.push_back(Answered { sent, found, wrote });
+        self.answered.push_back(Answered { sent, found, wrote, name });
         self.now += 1;
+    }
+
+    /// Returns the first read that leaves no order, given the replies to all writes. If those alone leave none, no read
+    /// is at fault.
+    pub fn contradicted_read(&self) -> Option<&ReplyName> {
+        self.answered.iter().find(|operation| operation.wrote.is_none())?;
+        let has_no_order = |reads_before: u64| {
+            let mut search = OrderSearch::of(self);
+            search.required.retain(|(at, operation)| operation.wrote.is_some() || *at < reads_before);
+            search.final_values().is_some_and(|ends| ends.is_empty())
+        };
+        if !has_no_order(self.now) || has_no_order(0) {
+            return None;
+        }
+        let mut reads = OrderSearch::of(self).required.into_iter().filter(|(_, operation)| operation.wrote.is_none());
+        reads.find(|(at, _)| has_no_order(at + 1)).map(|(_, read)| &read.name)
     }
 
     fn unanswered_writes(&self) -> impl Iterator<Item = (u64, &Content)> {
@@ -211,6 +250,11 @@ mod tests {
         Some(Value::new_unchecked(&number.to_string()))
     }
 
+    fn receive(history: &mut KeyHistory, client: NodeId, found: Content) {
+        let command = Value::new_unchecked(&client.to_string());
+        history.receive(client, found, ReplyName { command, server: NodeId::FIRST });
+    }
+
     fn is_stale(history: &KeyHistory, found: Content) -> bool {
         let mut history = history.clone();
         history.send_read(client(20));
@@ -224,22 +268,51 @@ mod tests {
             let before = if round == 0 { None } else { content(2 * round - 1) };
             history.send_write(client(1), content(2 * round));
             history.send_write(client(2), content(2 * round + 1));
-            history.receive(client(2), content(2 * round));
-            history.receive(client(1), before);
+            receive(&mut history, client(2), content(2 * round));
+            receive(&mut history, client(1), before);
             assert!(is_stale(&history, content(2 * round)) && is_stale(&history, None), "{round}");
             assert!(!is_stale(&history, content(2 * round + 1)), "{round}");
         }
     }
 
     #[test]
+    fn a_later_reply_exposes_a_read_that_an_unanswered_write_excused() {
+        let mut history = KeyHistory::default();
+        history.send_write(client(1), content(1));
+        receive(&mut history, client(1), None);
+        history.send_read(client(4));
+        receive(&mut history, client(4), content(1));
+        history.send_write(client(2), None);
+        assert!(!is_stale(&history, None));
+        history.send_read(client(3));
+        receive(&mut history, client(3), None);
+        assert!(history.contradicted_read().is_none());
+        history.send_write(client(1), content(2));
+        receive(&mut history, client(1), content(1));
+        assert_eq!(history.contradicted_read().map(|read| read.command.as_str()), Some("c3"));
+    }
+
+    #[test]
+    fn no_read_is_at_fault_for_a_lost_write() {
+        let mut history = KeyHistory::default();
+        history.send_write(client(1), content(1));
+        receive(&mut history, client(1), None);
+        history.send_read(client(2));
+        receive(&mut history, client(2), content(1));
+        history.send_write(client(1), content(2));
+        receive(&mut history, client(1), None);
+        assert!(history.contradicted_read().is_none());
+    }
+
+    #[test]
     fn a_write_is_remembered_after_any_number_of_reads() {
         let mut history = KeyHistory::default();
         history.send_write(client(1), content(1));
-        history.receive(client(1), None);
+        receive(&mut history, client(1), None);
         for _ in 0..2 * MAX_REPLIES {
             history.send_read(client(1));
             assert!(!history.is_stale(client(1), &content(1)));
-            history.receive(client(1), content(1));
+            receive(&mut history, client(1), content(1));
         }
         assert!(is_stale(&history, None));
     }
@@ -248,9 +321,9 @@ mod tests {
     fn a_search_that_gives_up_still_finds_an_overwritten_value() {
         let mut history = KeyHistory::default();
         history.send_write(client(1), content(1));
-        history.receive(client(1), None);
+        receive(&mut history, client(1), None);
         (1..20).for_each(|number| history.send_write(client(number), content(1)));
-        (1..20).for_each(|number| history.receive(client(number), content(1)));
+        (1..20).for_each(|number| receive(&mut history, client(number), content(1)));
         assert_eq!(OrderSearch::of(&history).final_values(), None);
         assert!(is_stale(&history, None) && !is_stale(&history, content(1)));
     }

@@ -78,6 +78,9 @@ pub struct Ledger {
     /// See [`Protocol::HAS_KEYS`].
     #[renamed(keep)]
     has_keys: bool,
+    /// See [`Protocol::WIPES_CLIENTS`].
+    #[renamed(keep)]
+    reuses_numbers: bool,
     /// The servers with higher numbers are observers.
     acceptor_count: u8,
 }
@@ -101,6 +104,7 @@ impl Default for Ledger {
             term_logs: None,
             clients: None,
             has_keys: false,
+            reuses_numbers: false,
             acceptor_count: MAX_NODES,
         }
     }
@@ -196,7 +200,16 @@ impl Ledger {
 
     /// Creates the empty ledger of a cluster.
     pub(super) fn for_cluster<P: Protocol>(config: &P::Config) -> Self {
-        Self { has_keys: P::HAS_KEYS, acceptor_count: P::acceptor_count(config), ..Self::of(P::membership(config)) }
+        Self {
+            has_keys: P::HAS_KEYS,
+            reuses_numbers: P::WIPES_CLIENTS,
+            acceptor_count: P::acceptor_count(config),
+            ..Self::of(P::membership(config))
+        }
+    }
+
+    pub(super) fn reuses_numbers(&self) -> bool {
+        self.reuses_numbers
     }
 
     pub(super) fn is_observer(&self, server: NodeId) -> bool {

@@ -5,7 +5,7 @@
 //! Installing a snapshot leaves a gap in a server's deliveries. The checks cover only recorded deliveries.
 
 use super::{Broadcast, Broadcasts, Delivered, Established};
-use crate::engine::node::{NodeId, Transaction, majority};
+use crate::engine::node::{NodeId, Transaction, Value, majority};
 use std::fmt;
 
 /// An invariant of atomic broadcast. Below, `a` and `b` are transactions.
@@ -91,7 +91,7 @@ impl PrimaryOrder {
             PrimaryOrder::PrimaryIntegrity => primary_integrity(slot, facts),
             PrimaryOrder::OnePrimary => (slot == 0).then(|| one_primary(facts)).flatten(),
             PrimaryOrder::QuorumLogged => quorum_logged(slot, facts, voters),
-            PrimaryOrder::DoneOnce => done_once(slot, facts),
+            PrimaryOrder::DoneOnce => done_once(slot, facts, false),
             PrimaryOrder::AnsweredKept => answered_kept(slot, facts),
         }
     }
@@ -123,7 +123,8 @@ pub enum OrderViolation {
     TwoPrimaries(u32, NodeId, NodeId),
     /// The transaction was delivered although only these servers ever persisted it.
     NoQuorum(Delivered, Vec<NodeId>),
-    /// One command was executed in two slots. If the servers differ, a snapshot gave the second the first execution.
+    /// One command, or two with the same number, were executed in two slots. If the servers differ, a snapshot gave the
+    /// second the first execution.
     DoneTwice(Delivered, Delivered),
     /// The first transaction was acknowledged, but the second was delivered in its slot.
     Overwritten(Delivered, Delivered),
@@ -154,6 +155,9 @@ impl fmt::Display for OrderViolation {
             }
             OrderViolation::NoQuorum(one, servers) => {
                 write!(f, "{one}, but it reached the disks of only {} of the servers", servers.len())
+            }
+            OrderViolation::DoneTwice(one, other) if one.transaction.value != other.transaction.value => {
+                write!(f, "{one}, and {other}, so two requests with one number are applied")
             }
             OrderViolation::DoneTwice(one, other) => write!(f, "{one}, and {other}, so one request is applied twice"),
             OrderViolation::Overwritten(one, other) => write!(f, "{one} and confirms it to the client, but {other}"),
@@ -259,15 +263,18 @@ fn quorum_logged(slot: u64, facts: &Broadcasts, voters: u8) -> Option<OrderViola
     })
 }
 
-fn done_once(slot: u64, facts: &Broadcasts) -> Option<OrderViolation> {
+/// With `by_number`, commands with one client and number count as one. A wiped client sends such commands, and cannot
+/// tell their replies apart.
+pub(super) fn done_once(slot: u64, facts: &Broadcasts, by_number: bool) -> Option<OrderViolation> {
     facts.delivered().of(slot).filter(|delivered| delivered.done).find_map(|delivered| {
         let value = &delivered.transaction.value;
         let is_inherited =
             |first| facts.has_installed(delivered.server, first + 1..=slot) && conflict_in_slot(first, facts).is_none();
-        let others = || facts.executions(value).filter(|(_, other)| *other != slot);
-        let own = others().find(|(server, _)| *server == delivered.server);
-        let (server, first) = own.or_else(|| others().find(|(_, first)| is_inherited(*first)))?;
-        let is_same = |other: &&Delivered| other.done && other.transaction.value == *value;
+        let counts = |other: &Value| other == value || (by_number && value.command_number().is_some());
+        let others = || facts.executions_of_number(value).filter(|(_, done, other)| *other != slot && counts(done));
+        let own = others().find(|(server, ..)| *server == delivered.server);
+        let (server, done, first) = own.or_else(|| others().find(|(.., first)| is_inherited(*first)))?;
+        let is_same = |other: &&Delivered| other.done && other.transaction.value == *done;
         let other = deliveries_at(facts, server, Some(first)).find(is_same)?;
         let (one, two) = if first < slot { (other, delivered) } else { (delivered, other) };
         Some(OrderViolation::DoneTwice(one.clone(), two.clone()))

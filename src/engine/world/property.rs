@@ -2,6 +2,7 @@
 //! `Voting.tla` in the TLA+ Examples. [`PrimaryOrder`] follows the Zab paper, and [`SessionGuarantee`] covers
 //! ZooKeeper's session guarantees.
 
+use super::primary_order::done_once;
 use super::{
     CastVote, Delivered, Electorate, LearnedValue, Ledger, LocalRead, OrderViolation, PrimaryOrder, SessionGuarantee,
     SessionViolation, TermSafety, TermViolation,
@@ -125,6 +126,9 @@ impl Property {
             Property::VotesSafe => votes_safe(slot, ledger, quorums, acceptor_count),
             Property::LearnedChosen => learned_chosen(slot, ledger, quorums),
             Property::Order(PrimaryOrder::AnsweredKept) => answered_kept(slot, ledger, acceptor_count),
+            Property::Order(PrimaryOrder::DoneOnce) => {
+                done_once(slot, ledger.broadcasts(), ledger.reuses_numbers()).map(Violation::Order)
+            }
             Property::Order(order) => order.check_slot(slot, ledger.broadcasts(), acceptor_count).map(Violation::Order),
             Property::NothingSkipped => nothing_skipped(slot, ledger),
             Property::FreshReads => fresh_reads(slot, ledger),

@@ -166,6 +166,7 @@ catalogue! {
         outcome_why: "It sends the stored outcome of the client’s command with this number." | "它发送为该客户端这个序号的命令保存的结果。",
         impossible_value: "{node} answered “{entry}” with a value that the key could not have, given what clients had sent and been told." | "{node} 对“{entry}”的答复是该键不可能有的值：它与客户端此前发送的请求和收到的答复矛盾。",
         done_again: "{server} applied a command as {one}. {second} got the result in a snapshot and applied the command again, as {other}." | "{server} 执行了 {one}。{second} 通过快照得到其结果后，又把这条命令执行了一次：{other}。",
+        number_twice: "{server} applied {one}, and {second} applied {other}. A wiped client gave both commands the same number, so it cannot tell their replies apart." | "{server} 执行了 {one}，{second} 执行了 {other}。被清空的客户端给这两条命令用了同一个序号，因此无法区分它们的答复。",
         unexecuted: "{node} confirmed “{entry}” to a client, but no server applied it after the client had sent it." | "{node} 已向客户端确认“{entry}”，但客户端发送它之后，没有任何服务器执行过它。",
     }
 }

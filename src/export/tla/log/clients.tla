@@ -4,7 +4,7 @@
                  and the writes that crashed clients abandoned. `sent` is the number of replies before the request
      reading     each client's latest request, if that is a read without a reply
      before      commands that had been applied when a wiped client sent them again, with their slots
-     stale       the first stale read
+     stale       the first stale read, or a no-op if only a later reply exposed it
      unexecuted  the first command that was confirmed although no server applied it after it was sent *)
 
 Idle == [sent |-> -1, reads |-> TRUE, value |-> ""]
@@ -46,6 +46,14 @@ FreshValues(history, count) ==
       ends == FinalValues(history.answered, 1 .. count, "", spare)
   IN IF ends # {} THEN ends ELSE {w.value : w \in last \cup spare} \cup (IF confirmed = {} THEN {""} ELSE {})
 
+(* Whether the replies leave no order, although those to writes alone do. A later reply can so expose a stale read. *)
+HasContradictedRead(history) ==
+  LET Writes(name, all) ==
+        {[id |-> <<name, i>>, sent |-> all[i].sent, value |-> all[i].value] : i \in {i \in DOMAIN all : ~ all[i].reads}}
+      spare == Writes("pending", history.pending) \cup Writes("abandoned", history.abandoned)
+      HasOrder(open) == FinalValues(history.answered, open, "", spare) # {}
+  IN ~ HasOrder(DOMAIN history.answered) /\ HasOrder({i \in DOMAIN history.answered : ~ history.answered[i].reads})
+
 (* A reply to a read is checked when it is sent, since it could arrive at once, and again when it arrives. *)
 CheckedRead(clients, server, c, reply) ==
   LET read == clients.reading[c]
@@ -80,6 +88,8 @@ ClientReceived(l, command, server, reply) ==
       checked == [l EXCEPT !.clients = CheckedRead(@, server, command.client, reply)]
   IN [checked EXCEPT !.clients.keys[request.key] = IF IsRecorded(request) THEN ended ELSE @,
                      !.clients.reading[command.client] = NoOp,
+                     !.clients.stale = IF @ = {} /\ IsRecorded(request) /\ HasContradictedRead(ended)
+                                       THEN {[entry |-> NoOp, by |-> server]} ELSE @,
                      !.clients.unexecuted = IF @ = {} /\ isUnexecuted THEN {[entry |-> command, by |-> server]} ELSE @]
 
 (* The client receives its answer and sends future requests to the server that replied. *)

@@ -15,10 +15,12 @@ DeliveryAgreement == \A one, other \in Done : Differ(one, other) => AreReordered
 (* total-order: if one server applies a before b, any server that applies b applies a first. *)
 TotalOrder == \A one, other \in Done : Differ(one, other) => ~ AreReordered(one, other)
 
-(* done-once: a server's store includes each command at most once. *)
+(* done-once: a server's store includes at most one command for each client and number. *)
 DoneOnce ==
   \A one, other \in Done :
-    one.entry = other.entry /\ one.isNew /\ other.isNew /\ one.slot < other.slot =>
+    /\ one.isNew /\ other.isNew /\ one.slot < other.slot
+    /\ one.entry.client = other.entry.client /\ one.entry.number = other.entry.number
+    =>
       /\ one.by # other.by
 \*: if snapshots
       /\ \/ \E fact \in Done : Differ(one, fact)
