@@ -140,6 +140,9 @@ pub fn states_around<P: ScenarioProtocol>(
     away: usize,
 ) -> BTreeSet<(Fingerprint, usize, usize)> {
     let mut model = model::<P>(scenario, Vec::new());
+    if view_of(&exported(scenario, "tla").expect("a module")) == "Everything" {
+        model = model.unreduced();
+    }
     let first = model.initial_states().remove(0);
     let mut seen = BTreeSet::from([(model.fingerprint(&first), 0, 0)]);
     let mut ahead = vec![(first, 0, 0)];
@@ -189,12 +192,17 @@ pub fn assert_tlc_finds_violation<P: ScenarioProtocol>(scenario: &str, way: &Wal
     );
 }
 
+/// Returns the module's finest view. `Everything` keeps the messages that no longer matter.
+fn view_of(module: &str) -> &'static str {
+    if module.contains("\nEverything ==") { "Everything" } else { "View" }
+}
+
 /// Runs TLC on the states within `away` steps of a schedule and returns its output.
 fn run_tlc_near(scenario: &str, way: &[String], away: usize, check_properties: bool) -> String {
     let way: Vec<String> = way.iter().map(|line| format!("\"{}\"", line.replace('"', "\\\""))).collect();
     let module = exported(scenario, "tla").expect("a module");
     let name = module.split_whitespace().nth(2).expect("its name");
-    let view = if module.contains("\nEverything ==") { "Everything" } else { "View" };
+    let view = view_of(&module);
     // Limit the distance in the next-state relation. A state constraint would not work, because TLC also checks
     // properties on states that fail the constraint.
     let around = format!(
