@@ -19,6 +19,7 @@
 //! | [`session`] | one run with its cursor, branches and undo: commands go in, plain-data views come out |
 //! | [`i18n`] | the shared texts, in English and Chinese |
 //! | [`course`] | the chapters, with their lessons, exercises and quiz questions; the marking of a class |
+//! | `authoring` | completion, fixes, and the lines that the editor writes for an author |
 //! | `explain` | the sentences that say why an event happened |
 //! | [`drawing`] | the geometry of the stage (the picture of the cluster) and of the space-time diagram |
 //! | `export` | one module per file format |
@@ -29,9 +30,10 @@
 //! A folder imports only folders above it in this table, except for the protocols' [adapters](#a-protocol). `compat`
 //! keeps released names alive for other people's programs; don't use it.
 //!
-//! Outside `src/`, `www/` has the styles and scripts, `derive/` the derive macros, `data/` the reader of a real
-//! ZooKeeper's files, `xtask/` the program behind `./dev`, `e2e/` the browser tests, `fuzz/` the fuzz targets,
-//! `compare/` the comparisons with other implementations and `npm/` the package of the API.
+//! Outside `src/`, `www/` has the styles and scripts, `editor/` the code editor, `site/` the program that writes the
+//! lessons and the manual as plain pages, `derive/` the derive macros, `data/` the reader of a real ZooKeeper's files,
+//! `xtask/` the program behind `./dev`, `e2e/` the browser tests, `fuzz/` the fuzz targets, `compare/` the comparisons
+//! with other implementations and `npm/` the package of the API.
 //!
 //! # Terms
 //!
@@ -99,7 +101,8 @@
 //!
 //! The build splits the page's WebAssembly in two, so that the first screen loads quickly. If the first screen exceeds
 //! its size limit or waits for the second file, run `./dev record`. Return large texts from functions instead of
-//! storing them in statics, because the first screen includes everything that its statics point to.
+//! storing them in statics, because the first screen includes everything that its statics point to. A frame has
+//! a split of its own, by the list of modules in `xtask/src/split/frame.rs`.
 //!
 #![doc = include_str!("extending.md")]
 
@@ -108,6 +111,8 @@ extern crate self as paxos_playground;
 
 #[cfg(any(feature = "api", feature = "checker"))]
 pub mod api;
+#[cfg(feature = "page")]
+mod authoring;
 pub mod chaos;
 mod compat;
 pub mod course;

@@ -3,6 +3,10 @@
 //
 //   <script defer src="https://…/www/blocks.js"></script>
 //
+// A comment in the scenario sets the element's attributes, because most tools drop the words after a block's language:
+//
+//   # embed: show=diagram end=200 loop
+//
 // The build prepends embed.js, so one URL loads both.
 //
 // Frameworks expect their DOM to stay intact, so no node is moved or removed. A wrapper <div> gets a shadow root that
@@ -13,6 +17,30 @@
   const MARKED = ".language-paxos,.lang-paxos,.highlight-paxos,.highlight-source-paxos,pre.paxos,pre>.paxos,pre[lang=paxos],pre[data-language=paxos]";
   // Wrappers that tools add for line numbers and buttons.
   const AROUND = "div.highlight,div.language-paxos,div.highlight-paxos,div.highlight-source-paxos";
+
+  const OPTIONS = ["show", "moment", "end", "speed", "loop", "autoplay", "readonly", "controls", "theme", "lang", "height"];
+
+  /** The options that each playground has been given. @type {WeakMap<Element, string>} */
+  const applied = new WeakMap();
+
+  /** @param {Element} playground @param {Element} block */
+  function applyOptions(playground, block) {
+    // Highlighters that put each line into an element of its own may leave out the line breaks.
+    const found = [...block.querySelectorAll("*"), block].map((element) => /#\s*embed:(.*\S)/.exec(element.textContent ?? "")?.[1] ?? "");
+    const line = found.filter(Boolean).toSorted((one, other) => one.length - other.length)[0] ?? "";
+    if ((applied.get(playground) ?? "") === line) return;
+    applied.set(playground, line);
+    const given = new Map([...line.matchAll(/([^\s,=]+)(?:\s*=\s*["']?([^\s,"']*)["']?)?/g)].map(([, name, value]) => [name, value ?? ""]));
+    for (const name of given.keys()) {
+      if (!OPTIONS.includes(name)) console.warn(`Paxos Playground: the option ${name} is ignored. Expected one of ${OPTIONS.join(", ")}.`);
+    }
+    for (const name of OPTIONS) {
+      const value = given.get(name);
+      const isOff = ["loop", "autoplay", "readonly"].includes(name) && ["0", "false"].includes(value ?? "");
+      if (value === undefined || isOff) playground.removeAttribute(name);
+      else playground.setAttribute(name, value);
+    }
+  }
 
   /** Maps each hidden <pre> to its playground. @type {Map<Element, HTMLElement>} */
   const behind = new Map();
@@ -35,12 +63,13 @@
 
   /** @param {Element} block */
   function showInside(block) {
+    const playground = block.shadowRoot?.querySelector("paxos-playground") ?? document.createElement("paxos-playground");
+    applyOptions(playground, block);
     if (block.shadowRoot) return;
-    const playground = document.createElement("paxos-playground");
     playground.append(document.createElement("slot"));
     const room = block.attachShadow({ mode: "open" });
     // The shadow root is still empty, so any height comes from the page's styles.
-    if (block.clientHeight > 99) playground.style.height = "100%";
+    if (block.clientHeight > 99 && !playground.hasAttribute("height")) playground.style.height = "100%";
     playground.style.margin = "0";
     room.append(playground);
   }
@@ -59,6 +88,7 @@
       pre.after(playground);
       /** @type {HTMLElement} */ (pre).style.setProperty("display", "none", "important");
     }
+    applyOptions(playground, pre);
     playground.replaceChildren(copy);
   }
 

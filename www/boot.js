@@ -9,6 +9,7 @@
 //   paxosPanicked(message) from the panic hook: the panic's own words (the trap that follows is caught anyway)
 //   paxosCheck(message, report)  to the checker (checker.js), which is loaded at the first; its news go to the first `report`
 //   paxosSavePng(svg, name, failed)  draws a picture as a PNG, and offers it as a file
+//   paxosLoadEditor()      returns a promise of the scenario editor's module
 //   paxosLoadSecond()      from a function that is in the second file of the WebAssembly, while that is not there
 //   paxosWhenWhole(act)    to do something, soon, that is worth no standing still for that file
 //   paxosAfterLoad(act)    to do something once that file has loaded, without starting its download
@@ -19,7 +20,7 @@
   "use strict";
 
   const script = new URL(document.currentScript.src);
-  const secondFile = document.currentScript.dataset.second;
+  const { first: firstFile = "../app_bg.wasm", second: secondFile } = document.currentScript.dataset;
   const page = document.documentElement;
   const root = document.getElementById("paxos-app");
   // What the page says by itself where this script does not come (boot.css shows it after a while).
@@ -93,10 +94,10 @@
       return;
     }
     // What is wrong with a link stands in a dialog.
-    Promise.all([import(beside("../app.js")), readsAtOnce() && fetchRest()])
+    Promise.all([import(beside("../app.js")), embedded ? styleRest() : readsAtOnce() && fetchRest()])
       .then(([found]) => {
         app = found;
-        const first = beside("../app_bg.wasm");
+        const first = beside(firstFile);
         return app.default({ module_or_path: compiled?.(first) ?? first });
       })
       .then(() => {
@@ -107,15 +108,15 @@
       .catch((error) => stop(isTrap(error) ? "trap" : "load", String(error)));
   }
 
-  // A link, the address of a frame, or a kept run is read as the page opens, which the second file does.
+  // A link or a kept run is read as the page opens, which the second file does.
   function readsAtOnce() {
-    return embedded || location.hash.length > 1 || (stored(`paxos-run-${history.state}`) ?? stored("paxos-run")) !== null;
+    return location.hash.length > 1 || (stored(`paxos-run-${history.state}`) ?? stored("paxos-run")) !== null;
   }
 
   // ----- the second file
   //
   // The WebAssembly comes in two files: what the first screen needs, and the rest (xtask/src/split says how). Where the build was not
-  // split, the page's own script element names no second one.
+  // split, the page's own script element names no second one. A frame's first file plays by itself, so its second loads only on request.
 
   let second = null;
   let asked = null;
@@ -143,7 +144,7 @@
   const waitingForLoad = [];
   /** @param {() => void} act */
   function afterLoad(act) {
-    if (joined) setTimeout(act);
+    if (joined || embedded) setTimeout(act);
     else waitingForLoad.push(act);
   }
 
@@ -177,7 +178,12 @@
     styleRest();
     if (!ready) return;
     // What says that the network is gone has to be there before it goes. Whoever needs the rest will ask again, and is told then.
-    ahead ??= rescue().then(loadAhead).catch(() => setTimeout(() => (ahead = null), 2000));
+    ahead ??= rescue().then(() => embedded || loadAhead().then(workOffline)).catch(() => setTimeout(() => (ahead = null), 2000));
+  }
+
+  // Only a release build has a service worker. A page inside another site's frame installs nothing.
+  function workOffline() {
+    if (secondFile && parent === self && navigator.serviceWorker) module("./offline.js")().then((found) => found.install()).catch(() => {});
   }
 
   // The page has called what is in the second file, and cannot go on without it: the request waits in place. (What a person does
@@ -223,7 +229,7 @@
   // when it can be.
   const held = [];
   function hold(event) {
-    if (joined || !ready || !event.isTrusted) return;
+    if (joined || embedded || !ready || !event.isTrusted) return;
     const acts = isAct(event);
     // (What the browser does with a key by itself, like Tab, is nothing to the app, which would stand still to find that out.)
     if (acts || event.type === "keydown") event.stopImmediatePropagation();
@@ -308,6 +314,7 @@
     );
   };
   globalThis.paxosSavePng = (svg, name, failed) => picture().then((found) => found.save(svg, name)).catch((error) => failed(error.message));
+  globalThis.paxosLoadEditor = module("./editor.js");
   globalThis.paxosLoadSecond = loadSecond;
   globalThis.paxosAfterLoad = afterLoad;
   globalThis.paxosWhenWhole = whenWhole;

@@ -7,7 +7,7 @@
  * It shows the file at `src` (relative to the page), or else the run in `link`, or else its own text. `theme` (`light`,
  * `dark`, or `auto` for the system's) and `lang` (`en`, `zh`) follow the page by default. `height` is in pixels
  * (default 480), or `auto` to fit the content. The other attributes are `controls` (`full`, `min`, `none`), `autoplay`,
- * `readonly` and `moment`.
+ * `readonly`, `show` (`stage`, `diagram`, `log`, `tree`), `moment`, `end`, `speed` and `loop`.
  *
  * It fires `ready`, `moved`, `decided`, `broken` and `failed`, with their data in `detail`.
  *

@@ -29,6 +29,9 @@
   const PATIENCE = 20000;
   const SOON = 1000;
 
+  // The frame reads these attributes from its address, and warns of unknown values.
+  const PASSED_ON = ["show", "end", "speed", "loop"];
+
   const ENGLISH = {
     load: "This could not be loaded: ",
     stopped: "The playground has stopped: ",
@@ -169,7 +172,7 @@
 
   /** @implements {Declared} */
   class PaxosPlayground extends HTMLElement {
-    static observedAttributes = ["src", "link", "theme", "lang", "controls", "readonly", "autoplay", "moment", "height"];
+    static observedAttributes = ["src", "link", "theme", "lang", "controls", "readonly", "autoplay", "moment", "height", ...PASSED_ON];
 
     /** @type {CSSStyleSheet | undefined} */
     #style;
@@ -262,10 +265,13 @@
      */
     attributeChangedCallback(name, before, now) {
       if (before === now) return;
+      if (name === "height" && now && now !== "auto" && !parseFloat(now)) {
+        console.warn(`Paxos Playground: height="${now}" is ignored. Expected pixels or auto.`);
+      }
       if (name === "height") this.#setHeight();
       // Until the frame answers, changes can wait: the attributes are read then.
       if (!this.#frame) return;
-      if (name === "controls" || name === "readonly") this.#restart();
+      if (["controls", "readonly", ...PASSED_ON].includes(name)) this.#restart();
       if (!this.#answers) return;
       if (name === "theme") this.#postTheme();
       if (name === "lang" && this.#language()) this.#post("language", { language: this.#language() });
@@ -336,6 +342,10 @@
       if (language) address.searchParams.set("lang", language);
       address.searchParams.set("controls", this.getAttribute("controls") ?? "full");
       if (this.hasAttribute("readonly")) address.searchParams.set("readonly", "1");
+      for (const name of [...PASSED_ON, "moment"]) {
+        const value = this.getAttribute(name);
+        if (value !== null && (value || name === "loop")) address.searchParams.set(name, name === "loop" ? "1" : value);
+      }
       frame.src = address.href;
       frame.allow = "clipboard-write";
       frame.part.add("frame");

@@ -93,6 +93,8 @@
     },
     moved(moment, tick, position, eventCount, playing) {
       moved = { moment, tick: Number(tick), position: Number(position), eventCount: Number(eventCount), playing: playing === "true" };
+      // Another run may have longer captions.
+      if (!moved.playing) measure();
       tell("moved", moved);
     },
     decided: (slot, moment, ...value) => tell("decided", { slot: slot === "" ? null : Number(slot), value: value.join("\t"), moment }),
@@ -112,23 +114,12 @@
 
   // ----- frame height
 
-  /** Returns the height that fits all content with a readable stage. @param {HTMLElement} app */
+  /** Returns the height that leaves the view a good share of the width. @param {HTMLElement} app */
   function needed(app) {
-    const stage = Math.ceil(Math.max(innerWidth * 0.56, 300));
-    const rest = [...app.children].filter((part) => !part.matches(".stage-area") && getComputedStyle(part).position !== "absolute");
-    // Use fixed heights for the diagram, which stretches, and the panel, whose changing text must not resize the frame.
-    const heights = rest.map((part) => (part.matches(".diagram") ? 260 : part.matches(".side") ? 320 : part instanceof HTMLElement ? part.offsetHeight : 0));
-    const sum = heights.reduce((all, height) => all + height, 0);
-    const area = app.querySelector(".stage-area");
-    const below = area?.querySelector(":scope > :is(.log, .realm)");
-    // The side-by-side layout fits any height. Only the diagram and ZooKeeper's trees need extra space.
-    if (innerWidth >= 900 || !app.matches(".controls-full")) {
-      const transport = app.querySelector(".transport")?.clientHeight ?? 0;
-      return Math.min(stage, 440) + transport + (app.querySelector(".diagram") ? 220 : 0) + (below?.matches(".controls-full .realm") ? 300 : 0);
-    }
-    // Add the log or trees below the stage.
-    const isBelow = below instanceof HTMLElement && (below.matches(".realm") || innerWidth < 600);
-    return stage + sum + (isBelow ? below.offsetHeight + 100 : 0);
+    const heightOf = (/** @type {string} */ part) => app.querySelector(part)?.scrollHeight ?? 0;
+    const view = Math.round(Math.min(Math.max(innerWidth * 0.49, 320), 440));
+    const words = Math.max(44, heightOf(".frame-room"), app.querySelector(".exercise") ? heightOf(".frame-text > :last-child") + 3 : 0);
+    return heightOf(".frame-title") + words + view + (app.querySelector(".frame-controls") ? 56 : 0);
   }
 
   function measure() {
@@ -142,7 +133,7 @@
 
   // ----- scrolling
 
-  // The frame scrolls only while it has the focus (frame.css), so it does not trap readers scrolling the host page.
+  // Panels scroll only while the frame has the focus (frame.css), so they do not trap readers scrolling the host page.
   function noteReader() {
     document.documentElement.dataset.reader = document.hasFocus() ? "here" : "passes";
   }

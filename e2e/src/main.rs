@@ -57,6 +57,7 @@ mod server;
 mod shot;
 mod soak;
 mod suite;
+mod typing;
 mod znodes;
 
 use anyhow::{Result, bail};

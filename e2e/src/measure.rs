@@ -7,7 +7,7 @@ use crate::options::Options;
 use crate::page::Page;
 use crate::server::Site;
 use crate::shot;
-use crate::{playgrounds, znodes};
+use crate::{playgrounds, typing, znodes};
 use anyhow::{Context, Result};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -29,6 +29,7 @@ ten frames, and 25 nodes with about 300 messages in flight. Bare pages with 12 a
   --profile FILE       with --long: saves a CPU profile of the seeks (build with WASM_NAMES=1 for function names)
   --playgrounds        measures load time, size and frame rate of pages with 1, 3 and 10 playgrounds (needs Node.js)
   --mermaid FOLDER     with --playgrounds: also measures Mermaid diagrams, using the npm package in FOLDER
+  --typing             measures the time from a key in the editor to the stage, for each scenario of the gallery
   --znodes N           measures scrolling through a ZooKeeper tree with N nodes
   --actions 'A; B'     with FILE: the actions that start the run, as in `e2e shot`
   --dir DIR            the folder that is served (dist)
@@ -56,7 +57,7 @@ pub async fn run(mut options: Options) -> Result<()> {
     anyhow::ensure!(clients > 0, "--clients must be at least 1");
     let profile = options.value("--profile")?.map(PathBuf::from);
     let (is_lesson, mermaid) = (options.flag("--playgrounds"), options.value("--mermaid")?.map(PathBuf::from));
-    let znodes = options.value("--znodes")?;
+    let (znodes, is_typing) = (options.value("--znodes")?, options.flag("--typing"));
     let file = options.word();
     options.done()?;
     if is_lesson {
@@ -67,6 +68,7 @@ pub async fn run(mut options: Options) -> Result<()> {
     let browsers = Browsers::new(Path::new("target/e2e"))?;
     let page = Page { browser: browsers.start(Engine::Chromium, &wanted).await? };
     let outcome = match file {
+        _ if is_typing => typing::run(&page, &site.url("index.html")).await,
         _ if znodes.is_some() => {
             let count = znodes.unwrap_or_default().parse().context("--znodes needs a number of nodes")?;
             znodes::run(&page, &site.url("index.html"), count, slow).await
@@ -108,7 +110,7 @@ async fn all(page: &Page, site: &Site, time: Duration, slow: f64) -> Result<()> 
 
     println!("the same, while every schedule of it is searched");
     open(page, url, slow).await?;
-    load_text(page, &FIVE.replace("nodes 5", "nodes 5\nallow ballots 3 crashes 3")).await?;
+    page.drop_file(&FIVE.replace("nodes 5", "nodes 5\nallow ballots 3 crashes 3")).await?;
     start_check(page).await?;
     play(page).await?;
     tokio::time::sleep(Duration::from_millis(500)).await;
@@ -184,7 +186,7 @@ async fn long_log(
     let text = format!(
         "paxos 1\nprotocol {protocol}\nnodes 3\nclients {clients}\nload {each} pause 1\nlatency 1..3\ntimeout 200\n"
     );
-    load_text(page, &text).await?;
+    page.drop_file(&text).await?;
     page.script(FASTEST, vec![]).await?;
     let started = Instant::now();
     play(page).await?;
@@ -294,18 +296,8 @@ async fn throttle(page: &Page, slow: f64) -> Result<()> {
 /// Opens and plays a scenario. It avoids role queries, because they make Chromium maintain an accessibility tree, which
 /// would distort the measurement.
 async fn play_text(page: &Page, text: &str) -> Result<()> {
-    load_text(page, text).await?;
+    page.drop_file(text).await?;
     play(page).await
-}
-
-pub async fn load_text(page: &Page, text: &str) -> Result<()> {
-    page.script("document.querySelector('.text-button').click()", vec![]).await?;
-    let fill = "const field = document.querySelector('.scenario-text'); if (!field) return false;
-        field.value = arguments[0];
-        field.closest('dialog').querySelector('.primary').click();
-        return true";
-    once_true(page, "the dialog with the run's text opens", fill, vec![json!(text)]).await?;
-    page.until("the dialog is gone", "return !document.querySelector('dialog')").await.map(drop)
 }
 
 pub async fn play(page: &Page) -> Result<()> {

@@ -2,7 +2,7 @@
 //! and each action waits until it is possible.
 
 use crate::browser::{Browser, Endpoint, Engine};
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 use fantoccini::actions::{InputSource, KeyAction, KeyActions, MouseActions, PointerAction, WheelAction, WheelActions};
 use fantoccini::elements::Element;
 use fantoccini::error::CmdError;
@@ -331,6 +331,25 @@ impl Page {
             keys = keys.then(KeyAction::Down { value }).then(KeyAction::Up { value });
         }
         Ok(self.browser.client.perform_actions(keys).await?)
+    }
+
+    /// Drops a file with this text on the page, and waits until the page has read it.
+    pub async fn drop_file(&self, text: &str) -> Result<()> {
+        const DROP: &str = "const [text, done] = arguments, dataTransfer = new DataTransfer();
+            dataTransfer.items.add(new File([text], 'run.paxos'));
+            const { readAsText } = FileReader.prototype;
+            FileReader.prototype.readAsText = function (file) {
+                FileReader.prototype.readAsText = readAsText;
+                this.addEventListener('loadend', () => setTimeout(done, 0, true));
+                readAsText.call(this, file);
+            };
+            for (const kind of ['dragover', 'drop']) {
+                const event = Object.assign(new Event(kind, { bubbles: true, cancelable: true }), { dataTransfer });
+                if (document.querySelector('.app').dispatchEvent(event)) done(false);
+            }";
+        let is_taken = self.browser.client.execute_async(DROP, vec![json!(text)]).await?;
+        ensure!(is_taken == true, "the page leaves the file to the browser");
+        Ok(())
     }
 
     /// Presses a key, with modifiers: `Space`, `ArrowLeft`, `Shift+Tab`, `Control+z`, `?`.

@@ -39,6 +39,8 @@ struct Shared {
     faults: Mutex<Vec<(String, Fault)>>,
     /// Whether `Access-Control-Allow-Origin` is sent.
     cors: AtomicBool,
+    /// Whether pages with the probe can install the service worker, which would hide the faults of other cases.
+    service_worker: AtomicBool,
 }
 
 /// A way in which a request fails.
@@ -69,6 +71,7 @@ impl Site {
             asked: Mutex::default(),
             faults: Mutex::default(),
             cors: AtomicBool::new(true),
+            service_worker: AtomicBool::new(false),
         });
         let task = tokio::spawn(accept(listener, shared.clone()));
         Ok(Self { shared, origin, task })
@@ -101,6 +104,10 @@ impl Site {
     /// Stops sending `Access-Control-Allow-Origin`, which most hosts do not send.
     pub fn disable_cors(&self) {
         self.shared.cors.store(false, Ordering::Relaxed);
+    }
+
+    pub fn allow_service_worker(&self) {
+        self.shared.service_worker.store(true, Ordering::Relaxed);
     }
 
     /// Returns the paths and queries requested so far, in order.
@@ -176,10 +183,13 @@ impl Shared {
         let path = request.uri().path();
         lock(&self.asked).push(request.uri().to_string());
         if path == PROBE_PATH {
-            return respond(StatusCode::OK, "text/javascript; charset=utf-8", PROBE.into());
+            let allowed = self.service_worker.load(Ordering::Relaxed);
+            let removal = if allowed { "" } else { "delete Navigator.prototype.serviceWorker;" };
+            return respond(StatusCode::OK, "text/javascript; charset=utf-8", [PROBE, removal].concat().into());
         }
-        if let Some(bytes) = lock(&self.extra).get(path) {
-            return self.page_or_file(Path::new(path), bytes.clone());
+        let file = if path.ends_with('/') { format!("{path}index.html") } else { path.to_owned() };
+        if let Some(bytes) = lock(&self.extra).get(&file) {
+            return self.page_or_file(Path::new(&file), bytes.clone());
         }
         self.file(path).unwrap_or_else(not_found)
     }

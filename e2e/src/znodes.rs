@@ -1,6 +1,6 @@
 //! `e2e measure --znodes N`: measures scrolling through a ZooKeeper tree with N nodes.
 
-use crate::measure::{FASTEST, load_text, open, play};
+use crate::measure::{FASTEST, open, play};
 use crate::page::Page;
 use anyhow::{Context, Result};
 use serde_json::json;
@@ -34,7 +34,7 @@ pub async fn run(page: &Page, url: &str, count: u32, slow: f64) -> Result<()> {
         "paxos 1\nprotocol zookeeper\nnodes 3\nclients 1\nlatency 1..3\ntimeout 200\nload {} keys {count} pause 1\n",
         2 * count
     );
-    load_text(page, &text).await?;
+    page.drop_file(&text).await?;
     page.script(FASTEST, vec![]).await?;
     play(page).await?;
     let rows = format!("return document.querySelector('.trees').scrollHeight / 24 > {count}");

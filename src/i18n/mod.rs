@@ -15,10 +15,14 @@ pub mod connections;
 pub(crate) mod course;
 pub mod dialogs;
 #[cfg(feature = "page")]
+pub(crate) mod editor;
+#[cfg(feature = "page")]
 pub(crate) mod exercise;
 pub mod facts;
 pub mod faults;
 pub mod fill;
+#[cfg(feature = "page")]
+pub(crate) mod frame;
 #[cfg(feature = "page")]
 pub(crate) mod gestures;
 pub mod glossary;
@@ -42,6 +46,8 @@ pub mod shell;
 pub mod spacetime;
 pub mod stage;
 pub mod storage;
+#[cfg(feature = "page")]
+pub(crate) mod syntax;
 pub mod terms;
 #[cfg(feature = "page")]
 pub(crate) mod timeline;

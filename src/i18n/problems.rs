@@ -22,7 +22,19 @@ pub fn link_problem_text(lang: Lang, error: &LinkError) -> String {
     }
 }
 
-pub(super) fn sentence_case(text: &str) -> String {
+/// Describes a scenario error without its place.
+#[cfg(feature = "page")]
+pub(crate) fn problem_sentence(lang: Lang, what: &Problem) -> String {
+    let text = what.to_string();
+    match lang {
+        // The name of a node keeps its small letter.
+        Lang::En if text.chars().nth(1).is_some_and(|second| second.is_ascii_digit()) => text,
+        Lang::En => sentence_case(&text),
+        Lang::Zh => problem(what),
+    }
+}
+
+pub(crate) fn sentence_case(text: &str) -> String {
     let mut chars = text.chars();
     chars.next().map(|first| first.to_uppercase().chain(chars).collect()).unwrap_or_default()
 }

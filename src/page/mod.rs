@@ -10,7 +10,7 @@
 //! | `widgets` | icons, menus and other small parts |
 //! | `panels` | the stage, the diagram, the inspector and the protocols' own panels: pictures of a view |
 //! | `controls` | the playback bar, gestures, notices and the host of an embedded page |
-//! | `screens` | the root component `app`, and the header, dialogs, course and exercises that it lays out |
+//! | `screens` | the root components `app` and `frame`, and the header, editor, dialogs and course that they lay out |
 //!
 //! The page renders once per event. Between events the browser animates elements outside the virtual DOM, and
 //! playback wakes only at whole ticks and when the next event is due.
@@ -30,16 +30,21 @@ pub(crate) mod widgets;
 pub use crate::compat::page::*;
 
 use browser::platform;
-use screens::app::{App, AppProps};
+use screens::app::App;
+use screens::frame::{Frame, FrameProps};
 use state::embed::Embed;
 
 /// Mounts the page. Does nothing without a root element, as in a worker or a page that uses only the JavaScript API.
 pub fn mount() {
     let Some(root) = platform::root() else { return };
-    let embed = root.has_attribute("data-embed").then(|| Embed::from_parameters(platform::query_parameter));
     // Remove the loading placeholder.
     root.set_text_content(None);
-    yew::Renderer::<App>::with_root_and_props(root, AppProps { embed }).render();
+    if root.has_attribute("data-embed") {
+        let embed = Embed::from_parameters(&platform::query_parameter, &platform::warn);
+        yew::Renderer::<Frame>::with_root_and_props(root, FrameProps { embed }).render();
+    } else {
+        yew::Renderer::<App>::with_root(root).render();
+    }
 }
 
 /// Forwards panic messages to boot.js, which shows the error screen.

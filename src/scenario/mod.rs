@@ -8,13 +8,16 @@
 //! - `ast` defines a [`Scenario`], `ask` its questions and exercises, and `limits` bounds its size.
 //! - `parse` reads a text line by line. `spelling` normalizes characters, `lexer` makes tokens, and `cursor` turns them
 //!   into values. `settings` and `checked` parse the header, and `body` parses the script.
-//! - `error`, `expected` and `suggest` build the parser's error messages.
+//! - `error`, `expected` and `suggest` build the parser's error messages, and `assist` answers an editor.
+//! - `markup` finds bold text, code and links in a caption.
 //! - `format` writes the canonical text, and `link` packs that text into a URL fragment.
 //! - `expectation` defines [`ScenarioProtocol`], which every protocol implements. `visitor` dispatches on it.
 //! - `model` turns a scenario into the input of a search, and `schedule` turns the result back into a scenario.
 //! - `gallery` lists the built-in scenarios, `path` orders some as a course, and `first` builds the opening one.
 
 mod ask;
+#[cfg(feature = "page")]
+pub(crate) mod assist;
 mod ast;
 mod body;
 mod checked;
@@ -28,6 +31,7 @@ mod gallery;
 mod lexer;
 mod limits;
 pub mod link;
+mod markup;
 mod model;
 mod options;
 mod parse;
@@ -50,6 +54,9 @@ pub use format::*;
 pub use gallery::{GalleryEntry, gallery, gallery_of};
 pub(crate) use gallery::{Lessons, lessons};
 pub use limits::*;
+#[cfg(feature = "export")]
+pub(crate) use markup::plain_text;
+pub use markup::{Inline, inlines};
 pub use model::{allowance_of, requests_of};
 pub use parse::*;
 pub use path::{PATH, PathStep, next_step};

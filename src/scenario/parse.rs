@@ -364,7 +364,7 @@ impl ParsedScript {
 }
 
 /// Whether a line that starts with this word belongs to the body.
-fn starts_body_line(first: &str) -> bool {
+pub(super) fn starts_body_line(first: &str) -> bool {
     first == "at" || first == "branch" || body_word(first).is_some()
 }
 

@@ -471,7 +471,7 @@ fn expected_mistakes(protocol: ProtocolName) -> &'static [ExpectedInput] {
 }
 
 /// Whether the protocol supports this setting or mistake.
-fn is_supported(word: &str, protocol: ProtocolName) -> bool {
+pub(super) fn is_supported(word: &str, protocol: ProtocolName) -> bool {
     match Variant::from_word(word) {
         Some(variant) => protocol.makes(variant),
         // A setting that no protocol lists as its own is common to all of them.

@@ -28,17 +28,25 @@ impl Session {
     }
 
     pub(super) fn actual_values_at(&self, expectation: &Expectation, position: usize) -> Option<Vec<Expectation>> {
+        match expectation {
+            Expectation::Beside(inner) => {
+                let found = self.comparison()?.actual_values_at(inner, position)?;
+                Some(found.into_iter().map(|found| Expectation::Beside(Box::new(found))).collect())
+            }
+            _ => self.actual_values_in(expectation, &self.view_at(position)),
+        }
+    }
+
+    /// The view is this run's, so an expectation about the comparison run gives `None`.
+    pub(super) fn actual_values_in(&self, expectation: &Expectation, view: &View) -> Option<Vec<Expectation>> {
         use Expectation::*;
-        let view = self.view_at(position);
+        let position = view.position;
         let server = |id: NodeId| view.node(id)?.server.as_ref();
         let found = match *expectation {
-            Beside(ref inner) => {
-                let found = self.comparison()?.actual_values_at(inner, position)?;
-                return Some(found.into_iter().map(|found| Beside(Box::new(found))).collect());
-            }
-            Chosen(_) | NothingChosen => return Some(chosen(&view)),
+            Beside(_) => return None,
+            Chosen(_) | NothingChosen => return Some(chosen(view)),
             Slot(slot, _) => {
-                let first = self.history().first_chosen(slot).filter(|_| !self.is_slot_empty(slot, &view));
+                let first = self.history().first_chosen(slot).filter(|_| !self.is_slot_empty(slot, view));
                 Slot(slot, first.map_or(SlotContent::Nothing, |(_, value)| slot_content(value)))
             }
             Learned(id, _) | Leads(id, _) | Applied(id, _) | Store(id, _) | Exists(id, ..) | Answered(id, _)

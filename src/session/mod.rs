@@ -41,6 +41,7 @@
 //!   solution, and `review` finds the author's errors.
 //! - `check` and `chaos` start searches. `omission` lists a search's gaps, and `example` has a setup for each mistake.
 //! - `goal` searches for the solution of an exercise, and `retry` starts one over.
+//! - `script` edits the scenario for its author, and `proposals` finds the expectations for a question or a goal.
 //! - `record` converts a run to and from texts and links, and `transcript` prints its events.
 
 #[cfg(feature = "page")]
@@ -78,6 +79,8 @@ mod pings;
 #[cfg(feature = "page")]
 mod progress;
 mod property_tracker;
+#[cfg(feature = "page")]
+pub(crate) mod proposals;
 mod question;
 mod record;
 pub(crate) mod reports;
@@ -85,6 +88,8 @@ mod responses;
 mod retry;
 mod review;
 mod sampling;
+#[cfg(feature = "page")]
+pub(crate) mod script;
 mod shortfall;
 mod transcript;
 mod undo;
@@ -400,13 +405,17 @@ impl Session {
 
     /// Returns the branch's lines with `command` inserted at the cursor.
     fn lines_with(&self, command: Command, keep_later_manual: bool) -> Vec<BranchLine> {
+        self.lines_with_statement(Statement::Command(command), keep_later_manual)
+    }
+
+    fn lines_with_statement(&self, what: Statement, keep_later_manual: bool) -> Vec<BranchLine> {
         let (branch, state, now) = (self.branch(), &self.cursor.state, self.cursor.moment);
         let done = state.next_entry();
         let mut lines = branch.lines[..done].to_vec();
         // At the end of a manual run, a command needs no time: it follows the previous one after a fixed delay.
         let paced =
             self.scenario.settings.manual && done == branch.lines.len() && now == state.now().max(state.entry_base());
-        let item = ScriptLine { at: (!paced).then_some(now), what: Statement::Command(command), line: 0 };
+        let item = ScriptLine { at: (!paced).then_some(now), what, line: 0 };
         lines.push(BranchLine { item, is_manual: true, interrupted_run: None });
         let later = branch.lines[done..].iter().filter(|line| keep_later_manual || !line.is_manual);
         lines.extend(later.cloned());

@@ -33,6 +33,16 @@ pub(crate) struct Outline {
     pub(super) cues: Vec<u64>,
 }
 
+impl Outline {
+    /// Returns the outline of a run that ends at `end`.
+    pub fn until(&self, end: Moment) -> Self {
+        let mut cut = Self { end: end.tick, ..self.clone() };
+        cut.marks.retain(|mark| mark.moment <= end);
+        cut.steps.iter_mut().for_each(|steps| steps.retain(|step| *step <= end));
+        cut
+    }
+}
+
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Mark {
     /// The number of events up to and including this mark.

@@ -11,6 +11,15 @@ impl Session {
         remaining.all(|line| line.is_manual) && self.comparison().is_none_or(Session::is_past_last_line)
     }
 
+    pub(crate) fn branch_index(&self) -> usize {
+        self.current_branch
+    }
+
+    /// Returns the tick of the next event after the cursor.
+    pub(crate) fn next_event_tick(&self) -> Option<u64> {
+        self.next_tick(self.cursor.position)
+    }
+
     /// Whether the user has given a command in the current branch.
     pub(crate) fn has_manual_commands(&self) -> bool {
         self.branch().lines.iter().any(|line| line.is_manual)

@@ -41,7 +41,7 @@ impl Session {
         self.export_with(all_branches, lines_with_frontier)
     }
 
-    fn export_with(&self, all_branches: bool, export: LineExporter) -> Scenario {
+    pub(super) fn export_with(&self, all_branches: bool, export: LineExporter) -> Scenario {
         let mut scenario = (*self.scenario).clone();
         scenario.branches = Vec::new();
         scenario.body = export(if all_branches { &self.branches[0] } else { self.branch() }, 0);
@@ -242,7 +242,7 @@ fn frontier_digest(branches: &[Branch]) -> u64 {
     }
 }
 
-fn lines(branch: &Branch, first: usize) -> Vec<ScriptLine> {
+pub(super) fn lines(branch: &Branch, first: usize) -> Vec<ScriptLine> {
     branch.lines.iter().skip(first).map(|line| line.item.clone()).collect()
 }
 

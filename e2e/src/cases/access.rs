@@ -1,5 +1,6 @@
 //! Accessibility: axe checks the page in both themes and at two widths, with each menu and dialog open.
 
+use super::editor;
 use super::person::{close_dialog, open_dialog, open_node, search_says, step_to, unfold_check};
 use crate::axe;
 use crate::browser::Preferences;
@@ -16,6 +17,7 @@ pub const CASES: &[Case] = cases![
     axe_narrow_dark,
     axe_tutorial,
     axe_frame,
+    axe_plain_pages,
     nothing_overflows_at_any_width,
 ];
 
@@ -93,7 +95,6 @@ async fn every_state(fixture: &Fixture, size: (u32, u32), dark: bool) -> Result<
     ];
     if !narrow {
         dialogs.push(("New run".into(), "New run"));
-        dialogs.push(("Text".into(), "The run as text"));
     }
     dialogs.push(("Bug lab".into(), "Bug lab"));
     for (button, dialog) in &dialogs {
@@ -102,12 +103,10 @@ async fn every_state(fixture: &Fixture, size: (u32, u32), dark: bool) -> Result<
         close_dialog(&page, dialog).await?;
     }
     if narrow {
-        for (entry, dialog) in [("New run", "New run"), ("The run as text", "The run as text")] {
-            page.click("button", "Settings").await?;
-            open_dialog(&page, entry, dialog).await?;
-            found.look(&page, &format!("in the dialog “{dialog}”")).await?;
-            close_dialog(&page, dialog).await?;
-        }
+        page.click("button", "Settings").await?;
+        open_dialog(&page, "New run", "New run").await?;
+        found.look(&page, "in the dialog “New run”").await?;
+        close_dialog(&page, "New run").await?;
     }
     look_at_checks(&page, &mut found).await?;
     page.press("?").await?;
@@ -118,8 +117,22 @@ async fn every_state(fixture: &Fixture, size: (u32, u32), dark: bool) -> Result<
     page.find("dialog", "This link could not be opened").await?;
     found.look(&page, "with a broken link").await?;
     close_dialog(&page, "This link could not be opened").await?;
+    look_at_editor(&page, &mut found).await?;
     found.none()?;
     fixture.expect_no_errors(&page).await
+}
+
+async fn look_at_editor(page: &Page, found: &mut Found) -> Result<()> {
+    page.drop_file("paxos 1\n# A comment\nat 0 propose n1 \"blue\"\nat 50 crsh n2").await?;
+    editor::until_problem(page, 4, "crash").await?;
+    found.look(page, "in the editor, with an error").await?;
+    editor::click(page, ".problem button").await?;
+    for form in ["Add caption here", "Ask here", "Make this an exercise", "Edit the title"] {
+        page.click("button", form).await?;
+        found.look(page, &format!("in the form “{form}”")).await?;
+        page.click("button", "Cancel").await?;
+    }
+    Ok(())
 }
 
 /// Runs axe on the forms and results of the search and of chaos.
@@ -171,6 +184,22 @@ async fn axe_frame(fixture: Fixture) -> Result<()> {
         step_to(&page, "42+1").await?;
         found.look(&page, "in a frame, in the middle").await?;
         fixture.expect_no_errors(&page).await?;
+    }
+    found.none()
+}
+
+async fn axe_plain_pages(fixture: Fixture) -> Result<()> {
+    fixture.needs_split_build()?;
+    let mut found = Found::default();
+    for (dark, size) in [(false, WIDE), (true, NARROW)] {
+        let page = fixture.blank(&Preferences { size, dark, ..Preferences::default() }).await?;
+        for file in ["lessons/", "lessons/zh/two-proposers.html", "manual/", "manual/scenarios.html"] {
+            page.goto(&fixture.site.url(file)).await?;
+            found.look(&page, &format!("on {file} at {} pixels", size.0)).await?;
+            let fits = page.script("return document.documentElement.scrollWidth <= innerWidth", vec![]).await?;
+            ensure!(fits == true, "{file} is wider than {} pixels", size.0);
+            fixture.expect_no_errors(&page).await?;
+        }
     }
     found.none()
 }

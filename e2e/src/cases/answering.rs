@@ -1,6 +1,6 @@
 //! Answering a question with a click on a value or a message.
 
-use super::input::paste_text;
+use super::input::open_text;
 use super::person::until_moment;
 use crate::browser::Preferences;
 use crate::cases;
@@ -20,7 +20,7 @@ async fn answer(fixture: &Fixture, text: &str, selector: &str, tick: &str, verdi
             .find((it) => it?.closest('.candidate'))"
     );
     let page = fixture.open_as(&Preferences { reduced_motion: true, ..Preferences::default() }, "index.html").await?;
-    paste_text(&page, text).await?;
+    open_text(&page, text).await?;
     page.click("button", "Go on").await?;
     page.find("button", "Skip the question").await?;
     page.element(page.until("the answer is on the stage", &on_top).await?)?.click().await?;

@@ -1,6 +1,6 @@
 //! The Check dialog: searches and chaos, with and without a worker.
 
-use super::input::paste_text;
+use super::input::open_text;
 use super::person::{
     close_dialog, moment, open_dialog, search_says, shared_link, shared_text, unfold_check, until_tick,
 };
@@ -67,7 +67,7 @@ async fn ask_chaos(page: &Page, runs: &str, guess: &str) -> Result<()> {
 /// The shortest counterexample plays on the stage and can be shared.
 async fn a_mistake_is_found_and_played(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    paste_text(&page, HALVES).await?;
+    open_text(&page, HALVES).await?;
     open_check(&page).await?;
     page.says("n1 \"red\", n2 \"blue\"").await?;
     ask(&page, "It holds").await?;
@@ -92,7 +92,7 @@ async fn a_mistake_is_found_and_played(fixture: Fixture) -> Result<()> {
 /// A result survives a reload, and is marked as outdated when the scenario changes.
 async fn results_are_saved_with_the_scenario(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    paste_text(&page, TWO).await?;
+    open_text(&page, TWO).await?;
     open_check(&page).await?;
     page.click("button", "Start the check").await?;
     search_says(&page, "It holds.").await?;
@@ -115,7 +115,7 @@ async fn results_are_saved_with_the_scenario(fixture: Fixture) -> Result<()> {
     page.until("the result is shown once", "return document.querySelectorAll('.check-entry').length === 1").await?;
     close_dialog(&page, DIALOG).await?;
 
-    paste_text(&page, &text.replace("\"blue\"", "\"green\"")).await?;
+    open_text(&page, &text.replace("\"blue\"", "\"green\"")).await?;
     open_check(&page).await?;
     page.says("The cluster or its proposals have changed since").await?;
     fixture.expect_no_errors(&page).await
@@ -139,7 +139,7 @@ async fn a_covered_run_plays(page: &Page) -> Result<()> {
 
 async fn a_correct_cluster_holds(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    paste_text(&page, TWO).await?;
+    open_text(&page, TWO).await?;
     open_check(&page).await?;
     ask(&page, "It holds").await?;
     search_says(&page, "You guessed right.").await?;
@@ -158,7 +158,7 @@ async fn a_correct_cluster_holds(fixture: Fixture) -> Result<()> {
 
 async fn the_verdict_lists_omissions(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    paste_text(
+    open_text(
         &page,
         "paxos 1\nlatency 10\npropose n1 \"blue\"\nat 25 alter n1->n2 accept 1.n1\nalter n1->n3 accept 1.n1\n",
     )
@@ -183,7 +183,7 @@ async fn the_verdict_lists_omissions(fixture: Fixture) -> Result<()> {
 
 async fn a_search_shows_how_a_value_can_be_chosen(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    paste_text(&page, TWO).await?;
+    open_text(&page, TWO).await?;
     open_check(&page).await?;
     page.find_guessed("combobox", "Question").await?.select_by_label("Can “blue” be chosen?").await?;
     ask(&page, "It can be chosen").await?;
@@ -202,7 +202,7 @@ async fn a_search_shows_how_a_value_can_be_chosen(fixture: Fixture) -> Result<()
 
 async fn a_search_from_the_stage_visits_fewer_states(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    paste_text(&page, TWO).await?;
+    open_text(&page, TWO).await?;
     page.press("ArrowRight").await?;
     page.press("ArrowRight").await?;
     page.press("ArrowRight").await?;
@@ -224,7 +224,7 @@ async fn a_search_from_the_stage_visits_fewer_states(fixture: Fixture) -> Result
 
 async fn a_long_search_can_be_paused_and_cancelled(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    paste_text(&page, LARGE).await?;
+    open_text(&page, LARGE).await?;
     open_check(&page).await?;
     // Use the guessed role, because WebKit computes a different role for `<select>`.
     page.find_guessed("combobox", "States").await?.select_by_label("20,000,000").await?;
@@ -251,7 +251,7 @@ async fn a_long_search_can_be_paused_and_cancelled(fixture: Fixture) -> Result<(
 
 async fn checks_wait_for_each_other(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    paste_text(&page, LARGE).await?;
+    open_text(&page, LARGE).await?;
     open_check(&page).await?;
     page.find_guessed("combobox", "States").await?.select_by_label("20,000,000").await?;
     page.click("button", "Start the check").await?;
@@ -284,7 +284,7 @@ async fn checks_wait_for_each_other(fixture: Fixture) -> Result<()> {
 
 async fn chaos_finds_a_mistake_shrinks_it_and_plays_it(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    paste_text(&page, HALVES).await?;
+    open_text(&page, HALVES).await?;
     open_check(&page).await?;
     page.click("radio", starts_with("Chaos")).await?;
     let drawn = "return document.getElementById('chaos-seed').value";
@@ -325,7 +325,7 @@ async fn chaos_finds_a_mistake_shrinks_it_and_plays_it(fixture: Fixture) -> Resu
 
 async fn chaos_reports_its_run_count(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    paste_text(&page, TWO).await?;
+    open_text(&page, TWO).await?;
     open_check(&page).await?;
     page.click("radio", starts_with("Chaos")).await?;
     page.says("must learn a decision within 6,128 ticks.").await?;
@@ -348,7 +348,7 @@ async fn chaos_reports_its_run_count(fixture: Fixture) -> Result<()> {
 
 async fn chaos_can_be_paused_and_cancelled(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    paste_text(&page, TWO).await?;
+    open_text(&page, TWO).await?;
     open_check(&page).await?;
     ask_chaos(&page, "1,000,000", "It can go wrong").await?;
     page.says("a second").await?;
@@ -396,7 +396,7 @@ async fn chaos_on_workers(page: &Page, link: &str, runs: u32, workers: u32) -> R
 
 async fn chaos_has_the_same_result_on_several_workers(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    paste_text(&page, &TWO.replace("nodes 3", "nodes 3\nvariant lowest-ballot-value")).await?;
+    open_text(&page, &TWO.replace("nodes 3", "nodes 3\nvariant lowest-ballot-value")).await?;
     let link = shared_link(&page, false).await?;
     for (runs, verdict) in [(30, "found-nothing"), (1_000, "found")] {
         let alone = chaos_on_workers(&page, &link, runs, 1).await?;
@@ -435,7 +435,7 @@ async fn checks_run_without_a_worker(fixture: Fixture) -> Result<()> {
 /// The search and chaos both find a violation in Multi-Paxos. The bug lab offers only Multi-Paxos mistakes.
 async fn logs_are_searched_too(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    paste_text(&page, DISJOINT_QUORUMS).await?;
+    open_text(&page, DISJOINT_QUORUMS).await?;
     open_check(&page).await?;
     page.says("Commands may start at any time").await?;
     ask(&page, "It can go wrong").await?;

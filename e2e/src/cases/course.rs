@@ -1,7 +1,7 @@
 //! The course from the welcome screen to the quiz result, and questions in a teacher's run.
 
 use super::guide::phone;
-use super::input::paste_text;
+use super::input::open_text;
 use super::person::{follow, until_moment, value};
 use crate::axe::expect_no_violation;
 use crate::browser::Preferences;
@@ -157,7 +157,7 @@ async fn a_teachers_question_is_answered_on_the_stage_and_handed_in(fixture: Fix
     const RING_OF_N3: &str = "const box = document.querySelector('[data-pick=n3]').getBoundingClientRect();
         return document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2).closest('.is-marked rect')";
     let page = fixture.open_as(&Preferences { reduced_motion: true, ..Preferences::default() }, "index.html").await?;
-    paste_text(&page, QUESTION).await?;
+    open_text(&page, QUESTION).await?;
     page.click("button", "Go on").await?;
     page.says("Whose value does n3 propose?").await?;
     page.press("ArrowRight").await?;

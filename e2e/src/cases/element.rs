@@ -19,7 +19,7 @@ pub const CASES: &[Case] = cases![
     blocks_of_every_tool_are_read_as_they_were_written,
     elements_share_the_compiled_module,
     a_wheel_over_the_element_scrolls_the_page,
-    a_frame_scrolls_only_when_focused,
+    a_panel_scrolls_only_in_a_focused_frame,
 ];
 
 /// Defines `all`: the page's playgrounds, including those in shadow roots.
@@ -204,7 +204,7 @@ async fn blocks_of_every_tool_are_read_as_they_were_written(fixture: Fixture) ->
     expect_no_errors(&page).await
 }
 
-/// Only the first playground fetches and compiles the second WebAssembly file.
+/// Only the first playground fetches and compiles the WebAssembly file.
 async fn elements_share_the_compiled_module(fixture: Fixture) -> Result<()> {
     fixture.needs_split_build()?;
     let playground = playground(&fixture).await?;
@@ -213,7 +213,7 @@ async fn elements_share_the_compiled_module(fixture: Fixture) -> Result<()> {
     for (number, nodes) in (0..).zip(3..6) {
         has_nodes(&page, number, nodes).await?;
     }
-    let fetched = playground.requests().iter().filter(|path| path.contains("app_second.wasm")).count();
+    let fetched = playground.requests().iter().filter(|path| path.contains("frame_bg.wasm")).count();
     ensure!(fetched == 1, "the module was fetched {fetched} times");
     expect_no_errors(&page).await
 }
@@ -252,7 +252,7 @@ async fn a_wheel_over_the_element_scrolls_the_page(fixture: Fixture) -> Result<(
     Ok(())
 }
 
-async fn a_frame_scrolls_only_when_focused(fixture: Fixture) -> Result<()> {
+async fn a_panel_scrolls_only_in_a_focused_frame(fixture: Fixture) -> Result<()> {
     ensure!(fixture.engine != Engine::Webkit, NO_WHEEL);
     let playground = playground(&fixture).await?;
     let lesson = "<p>The lesson goes on.</p>".repeat(100);
@@ -262,26 +262,23 @@ async fn a_frame_scrolls_only_when_focused(fixture: Fixture) -> Result<()> {
     shows(&page, 0).await?;
     page.script("scrollTo(0, 0)", vec![]).await?;
     let (x, y, width, height) = frame(&page, 0).await?.rectangle().await?;
-    let (x, y) = (x + width * 0.5, y + height * 0.3);
+    let (x, y) = (x + width * 0.8, y + height * 0.5);
+    frame(&page, 0).await?.enter_frame().await?;
+    // Click by script, so that the frame does not get the focus.
+    for button in ["One step", "Why"] {
+        page.script("arguments[0].click()", vec![json!(page.find_guessed("button", button).await?)]).await?;
+    }
+    let panel = "const panel = document.querySelector('.side');";
+    page.until("the panel overflows", &format!("{panel} return panel?.scrollHeight > panel?.clientHeight")).await?;
+    page.leave_frame().await?;
     page.wheel(x, y, 100).await?;
     page.until("the page scrolls", "return scrollY > 0").await?;
     page.script("scrollTo(0, 0)", vec![]).await?;
     frame(&page, 0).await?.enter_frame().await?;
-    ensure!(page.script("return scrollY", vec![]).await? == 0, "the frame has scrolled too");
-    page.click_guessed("button", "One step").await?;
+    ensure!(page.script(&format!("{panel} return panel.scrollTop"), vec![]).await? == 0, "the panel has scrolled too");
+    page.click_guessed("button", "Why").await?;
     page.leave_frame().await?;
-    page.wheel(x, y, 100).await?;
+    page.wheel(x, y, 20).await?;
     frame(&page, 0).await?.enter_frame().await?;
-    page.until("the frame scrolls", "return scrollY > 0").await?;
-    // Click by script, because the driver would scroll the button into view.
-    let way = json!(page.find_guessed("button", "Diagram").await?);
-    page.script("arguments[0].click()", vec![way]).await?;
-    page.until(
-        "the diagram is there",
-        "return document.querySelector('#diagram').getBoundingClientRect().top < innerHeight / 2",
-    )
-    .await?;
-    page.leave_frame().await?;
-    ensure!(page.script("return scrollY", vec![]).await? == 0, "a jump within the frame scrolled the page");
-    Ok(())
+    page.until("the panel scrolls", &format!("{panel} return panel.scrollTop > 0")).await.map(drop)
 }

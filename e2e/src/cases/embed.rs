@@ -167,8 +167,11 @@ async fn frame_parameters_take_effect(fixture: Fixture) -> Result<()> {
     fixture.expect_no_errors(&page).await?;
 
     let page = fixture.open("embed.html?controls=min&autoplay=1&lang=zh").await?;
-    // Playback waits at the first caption.
-    page.find("button", "继续").await?;
+    page.until(
+        "playback waits at the first caption",
+        "return document.querySelector('.go-on')?.textContent === '继续'",
+    )
+    .await?;
     slow_down(&page).await?;
     until_tick(&page, tick(&page).await? + 1).await?;
     page.click("button", "暂停").await?;

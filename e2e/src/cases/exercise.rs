@@ -1,6 +1,6 @@
 //! Solving exercises, with and without help.
 
-use super::input::paste_text;
+use super::input::open_text;
 use super::person::{command_node, propose, search_says, value};
 use crate::axe::expect_no_violation;
 use crate::cases;
@@ -24,7 +24,7 @@ const TWO_HOLDERS: &str = include_str!("../../../src/course/exercises/ex-two-hol
 
 async fn opened(fixture: &Fixture, text: &str) -> Result<Rc<Page>> {
     let page = fixture.open("index.html").await?;
-    paste_text(&page, text).await?;
+    open_text(&page, text).await?;
     page.find("button", "Hint").await?;
     Ok(page)
 }

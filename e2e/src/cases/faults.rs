@@ -2,7 +2,7 @@
 
 use super::person::{
     command_node, expect_all_properties_hold, listen, node_is, open_dialog, open_node, open_run, play_past,
-    press_and_advance, propose, state, step_to, until_announced, until_moment, until_tick, value, why_says,
+    press_and_advance, propose, shared_text, state, step_to, until_announced, until_moment, until_tick, why_says,
 };
 use crate::cases;
 use crate::page::{containing, starts_with};
@@ -49,8 +49,7 @@ async fn dropped_requests_choose_nothing(fixture: Fixture) -> Result<()> {
     node_is(&page, "n3", "has accepted nothing").await?;
     expect_all_properties_hold(&page, "Nothing is chosen yet.").await?;
     // The scenario text records both drops.
-    open_dialog(&page, "Text", "The run as text").await?;
-    let text = value(&page, "Scenario").await?;
+    let text = shared_text(&page).await?;
     ensure!(
         text.contains("drop n1->n2 accept 1.n1") && text.contains("drop n1->n3 accept 1.n1"),
         "the text is:\n{text}"

@@ -1,6 +1,6 @@
 //! Gestures, menus and lecture mode, driven by real pointer and key input.
 
-use super::input::paste_text;
+use super::input::open_text;
 use super::person::{
     digest, moment, node_is, open_dialog, shared_link, shared_text, step_to, until_moment, until_text,
 };
@@ -51,15 +51,15 @@ at 2900 caption "Both have written.""#;
 
 type Point = (f64, f64);
 
-async fn open_text(fixture: &Fixture, text: &str) -> Result<Rc<Page>> {
+async fn start_with(fixture: &Fixture, text: &str) -> Result<Rc<Page>> {
     let page = fixture.open_as(&Preferences { reduced_motion: true, ..Preferences::default() }, "index.html").await?;
-    paste_text(&page, text).await?;
+    open_text(&page, text).await?;
     page.until("the stage has the focus", "return document.activeElement.id === 'stage'").await?;
     Ok(page)
 }
 
 async fn halfway(fixture: &Fixture) -> Result<Rc<Page>> {
-    let page = open_text(fixture, HALFWAY).await?;
+    let page = start_with(fixture, HALFWAY).await?;
     step_to(&page, "40+1").await?;
     Ok(page)
 }
@@ -146,7 +146,7 @@ async fn a_large_window_magnifies_the_diagram_and_its_clicks(fixture: Fixture) -
     const HAS_LARGE_TYPE: &str = "const label = document.querySelector('.spacetime-drawing text');
         return parseFloat(getComputedStyle(label).fontSize) * label.getScreenCTM().a > 13.5";
     let one_message = "paxos 1\nnodes 2\nlatency 80\ntimeout 900\nat 0 propose n1 \"blue\"\nat 10 crash n1";
-    let page = open_text(&fixture, one_message).await?;
+    let page = start_with(&fixture, one_message).await?;
     step_to(&page, "10+1").await?;
     page.resize(1920, 1080).await?;
     page.until("the labels have grown", HAS_LARGE_TYPE).await?;
@@ -205,7 +205,7 @@ async fn frame_url(fixture: &Fixture, page: &Page, query: &str) -> Result<String
 async fn gestures_and_forms_in_frames(fixture: Fixture) -> Result<()> {
     let page = halfway(&fixture).await?;
     let read_only = frame_url(&fixture, &page, "?readonly=1").await?;
-    paste_text(&page, "paxos 1\nprotocol zookeeper\nclients 1").await?;
+    open_text(&page, "paxos 1\nprotocol zookeeper\nclients 1").await?;
     let editable = frame_url(&fixture, &page, "").await?;
     page.goto(&read_only).await?;
     until_moment(&page, "40+1").await?;
@@ -231,7 +231,7 @@ async fn gestures_and_forms_in_frames(fixture: Fixture) -> Result<()> {
 }
 
 async fn the_lab_compares_and_keys_follow_the_selection(fixture: Fixture) -> Result<()> {
-    let page = open_text(&fixture, HALFWAY).await?;
+    let page = start_with(&fixture, HALFWAY).await?;
     open_dialog(&page, "Bug lab", "Bug lab").await?;
     page.element(page.script("return document.querySelector('.lab-group input')", vec![]).await?)?.click().await?;
     page.click("button", "Run both side by side").await?;
@@ -253,7 +253,7 @@ async fn page_down_to(page: &Page, caption: &str) -> Result<()> {
 }
 
 async fn a_lecture_shows_a_lost_write(fixture: Fixture) -> Result<()> {
-    let page = open_text(&fixture, SLEEPING_HOLDER).await?;
+    let page = start_with(&fixture, SLEEPING_HOLDER).await?;
     page.press("l").await?;
     page.gone("button", "Share").await?;
     page_down_to(&page, "Two holders.").await?;

@@ -1,6 +1,7 @@
 //! Fields, pasted text, dropped files, and links that were mangled on their way.
 
-use super::person::{open_dialog, open_from_gallery, open_node, open_run, shared_text, value};
+use super::editor;
+use super::person::{open_dialog, open_from_gallery, open_node, shared_text};
 use crate::cases;
 use crate::page::Page;
 use crate::suite::{Case, Fixture};
@@ -10,23 +11,18 @@ use serde_json::json;
 pub const CASES: &[Case] = cases![
     enter_submits_what_the_field_holds,
     a_long_value_is_refused_whole,
-    the_text_dialog_reads_markdown_and_links,
+    the_editor_reads_markdown_and_links,
     a_dropped_file_opens,
     the_address_bar_reads_mangled_links,
 ];
 
-const TEXT_DIALOG: &str = "The run as text";
 /// A link to a scenario titled "Found again".
 const LINK: &str = "p1.ABzYgqgMy9DKesM8KjwPutsA5wgVxCIDLgAK0Gt_";
 
-/// Pastes a text into the Text dialog and plays it.
-pub async fn paste_text(page: &Page, text: &str) -> Result<()> {
-    const PASTE: &str = "const field = document.querySelector('.scenario-text');
-        field.value = arguments[0];
-        field.dispatchEvent(new InputEvent('input', { bubbles: true }))";
-    open_dialog(page, "Text", TEXT_DIALOG).await?;
-    page.script(PASTE, vec![json!(text)]).await?;
-    open_run(page, TEXT_DIALOG, "Play this text").await
+/// Opens the run of a text, and waits until the page has moved the focus to the stage.
+pub async fn open_text(page: &Page, text: &str) -> Result<()> {
+    page.drop_file(text).await?;
+    page.idle().await
 }
 
 /// Types and submits each text within one task, so that the page cannot render in between.
@@ -81,36 +77,28 @@ async fn a_long_value_is_refused_whole(fixture: Fixture) -> Result<()> {
     fixture.expect_no_errors(&page).await
 }
 
-async fn the_text_dialog_reads_markdown_and_links(fixture: Fixture) -> Result<()> {
+async fn the_editor_reads_markdown_and_links(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    paste_text(&page, "Try this:\n\n```paxos\npaxos 1\ntitle \"A café duel\"\n```\n").await?;
+    editor::open(&page).await?;
+    editor::paste(&page, "Try this:\n\n```paxos\npaxos 1\ntitle \"A café duel\"\n```\n").await?;
+    page.click("button", "Line 3: A café duel").await?;
     is_open(&page, "A café duel").await?;
-    paste_text(&page, &format!("https://example.org/paxos/#{LINK}\n")).await?;
+    editor::paste(&page, &format!("https://example.org/paxos/#{LINK}\n")).await?;
+    page.click("button", "Open the run of this link").await?;
     is_open(&page, "Found again").await?;
     fixture.expect_no_errors(&page).await
 }
 
-async fn drop_file(page: &Page, text: &str) -> Result<()> {
-    const DROP: &str = "const dataTransfer = new DataTransfer();
-        dataTransfer.items.add(new File([arguments[0]], 'run.paxos'));
-        return ['dragover', 'drop'].every((kind) => {
-            const event = Object.assign(new Event(kind, { bubbles: true, cancelable: true }), { dataTransfer });
-            return !document.querySelector('#stage').dispatchEvent(event);
-        })";
-    ensure!(page.script(DROP, vec![json!(text)]).await? == true, "the page leaves the file to the browser");
-    Ok(())
-}
-
 async fn a_dropped_file_opens(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    drop_file(&page, "paxos 1\ntitle \"Dropped\"\n").await?;
+    page.drop_file("paxos 1\ntitle \"Dropped\"\n").await?;
     is_open(&page, "Dropped").await?;
-    drop_file(&page, "PNG\u{fffd}").await?;
+    page.drop_file("PNG\u{fffd}").await?;
     page.says("The file could not be read as text.").await?;
-    drop_file(&page, "paxos 1\nnodes many\n").await?;
-    page.says("Line 2, column 7").await?;
-    ensure!(value(&page, "Scenario").await? == "paxos 1\nnodes many\n", "the file is not there to be corrected");
-    drop_file(&page, "```paxos\npaxos 1\n```\n```paxos\npaxos 1\ntitle \"Second\"\n```\n").await?;
+    page.drop_file("paxos 1\nnodes many\n").await?;
+    editor::until_text_is(&page, "paxos 1\nnodes many").await?;
+    editor::until_problem(&page, 2, "many").await?;
+    page.drop_file("```paxos\npaxos 1\n```\n```paxos\npaxos 1\ntitle \"Second\"\n```\n").await?;
     page.click("button", "Line 4: Second").await?;
     is_open(&page, "Second").await?;
     fixture.expect_no_errors(&page).await

@@ -167,7 +167,6 @@ async fn focus_returns_from_every_dialog(fixture: Fixture) -> Result<()> {
         ("button Choose a scenario", "Scenarios"),
         ("button Agreement holds so far: details", "Is it still correct?"),
         ("button New run", "New run"),
-        ("button Text", "The run as text"),
         ("button Share", "Share"),
     ] {
         tab_to(&page, button).await?;

@@ -81,7 +81,7 @@ async fn a_mistake_is_switched_on_found_played_and_switched_off(fixture: Fixture
 async fn a_mistake_presets_bounds_that_expose_it(fixture: Fixture) -> Result<()> {
     for with_rival in [false, true] {
         let page = fixture.open("index.html").await?;
-        super::input::paste_text(&page, "paxos 1\nat 0 propose n1 \"value1\"\n").await?;
+        super::input::open_text(&page, "paxos 1\nat 0 propose n1 \"value1\"\n").await?;
         open_dialog(&page, "Bug lab", LAB).await?;
         page.click("checkbox", "the lowest ballot’s value").await?;
         if with_rival {

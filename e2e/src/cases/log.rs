@@ -1,6 +1,6 @@
 //! Replicated logs: elections, the log table, leader failures, requests and comparison runs.
 
-use super::input::paste_text;
+use super::input::open_text;
 use super::person::{
     call_api, command_node, digest, follow, moment, node_is, open_from_gallery, open_node, propose, shared_link,
     step_to, tick, until_moment, why_says,
@@ -380,7 +380,7 @@ async fn until_fastest(page: &Page) -> Result<()> {
 /// Plays a scenario at top speed until every server has the last command, then pauses.
 async fn played_to_the_end(fixture: &Fixture, text: &str) -> Result<Rc<Page>> {
     let page = fixture.open("index.html").await?;
-    paste_text(&page, text).await?;
+    open_text(&page, text).await?;
     until_fastest(&page).await?;
     page.press("Space").await?;
     let all = format!(

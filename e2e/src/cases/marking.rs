@@ -1,6 +1,6 @@
 //! An exercise goes from the teacher to a learner and back.
 
-use super::input::paste_text;
+use super::input::open_text;
 use super::person::{open_dialog, propose, region_says, shared_link};
 use crate::axe::expect_no_violation;
 use crate::cases;
@@ -31,9 +31,9 @@ const DROP: &str = "const dataTransfer = new DataTransfer();
 
 async fn an_exercise_is_handed_in_and_marked(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    paste_text(&page, "paxos 1\nquorums 1 1\nmanual\npropose n1 \"blue\"").await?;
+    open_text(&page, "paxos 1\nquorums 1 1\nmanual\npropose n1 \"blue\"").await?;
     let changed = shared_link(&page, false).await?;
-    paste_text(&page, TASK).await?;
+    open_text(&page, TASK).await?;
     let untouched = shared_link(&page, false).await?;
     page.script(RECORD, vec![]).await?;
     propose(&page, "n1", "blue").await?;

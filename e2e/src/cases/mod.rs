@@ -8,11 +8,13 @@ mod chapters;
 mod check;
 mod course;
 mod data;
+mod editor;
 mod element;
 mod embed;
 mod exercise;
 mod faults;
 mod forced_colors;
+mod frame;
 mod gestures;
 mod guide;
 mod hosts;
@@ -23,6 +25,7 @@ mod lab;
 mod log;
 mod marking;
 mod motion;
+mod offline;
 mod person;
 mod recipes;
 mod selection;
@@ -51,6 +54,7 @@ fn all() -> impl Iterator<Item = &'static Case> {
         answering::CASES,
         verdicts::CASES,
         input::CASES,
+        editor::CASES,
         gestures::CASES,
         faults::CASES,
         branches::CASES,
@@ -66,8 +70,10 @@ fn all() -> impl Iterator<Item = &'static Case> {
         keyboard::CASES,
         settings::CASES,
         embed::CASES,
+        frame::CASES,
         element::CASES,
         hosts::CASES,
+        offline::CASES,
         access::CASES,
         forced_colors::CASES,
         // `./dev test recipes` builds the pages for these.

@@ -1,6 +1,6 @@
 //! Browser-driven animations must agree with the simulation clock.
 
-use super::input::paste_text;
+use super::input::open_text;
 use super::person::{moment, slow_down, tick, until_moment, until_tick};
 use crate::cases;
 use crate::page::Page;
@@ -52,7 +52,7 @@ impl Line {
     /// Pauses twice, and extends the line through the two positions.
     async fn measure(fixture: &Fixture) -> Result<Self> {
         let page = fixture.open("index.html").await?;
-        paste_text(&page, TEXT).await?;
+        open_text(&page, TEXT).await?;
         slow_down(&page).await?;
         let (first, at_first) = pause_after(&page, 2).await?;
         let (second, at_second) = pause_after(&page, first + 8).await?;
@@ -120,7 +120,7 @@ async fn expect_on(line: &Line, page: &Page) -> Result<()> {
 /// Pausing and seeking give the same position, and distance is proportional to time.
 async fn a_paused_message_matches_the_clock(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    paste_text(&page, TEXT).await?;
+    open_text(&page, TEXT).await?;
     slow_down(&page).await?;
     let (first, at_first) = pause_after(&page, 12).await?;
     let shown = moment(&page).await?;
@@ -149,7 +149,7 @@ async fn two_playing_pages_show_the_same_moment_at_the_same_place(fixture: Fixtu
     let line = Line::measure(&fixture).await?;
     for _ in 0..2 {
         let page = fixture.open("index.html").await?;
-        paste_text(&page, TEXT).await?;
+        open_text(&page, TEXT).await?;
         record(&page).await?;
         page.click("button", "Play").await?;
         until_tick(&page, LATENCY).await?;
@@ -162,7 +162,7 @@ async fn two_playing_pages_show_the_same_moment_at_the_same_place(fixture: Fixtu
 async fn a_change_of_speed_does_not_make_anything_jump(fixture: Fixture) -> Result<()> {
     let line = Line::measure(&fixture).await?;
     let page = fixture.open("index.html").await?;
-    paste_text(&page, TEXT).await?;
+    open_text(&page, TEXT).await?;
     slow_down(&page).await?;
     record(&page).await?;
     page.click("button", "Play").await?;

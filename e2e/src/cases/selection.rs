@@ -12,7 +12,6 @@ const QUICK: &[&str] = &[
     "guide::playback_pauses_at_captions",
     "time::each_step_is_announced",
     "time::the_scrubber_goes_anywhere",
-    "time::a_text_is_played_or_its_error_shown",
     "branches::a_command_in_the_past_opens_a_branch",
     // The user drops, holds and forges messages, cuts links, crashes nodes and wipes disks.
     "faults::dropped_requests_choose_nothing",
@@ -35,6 +34,9 @@ const QUICK: &[&str] = &[
     "answering::a_click_on_a_value_answers",
     "exercise::an_exercise_is_solved_by_hand_and_handed_in",
     "settings::the_language_is_switched_and_kept",
+    // Authors write a scenario beside the stage.
+    "editor::the_stage_follows_the_text",
+    "editor::the_forms_write_captions_and_questions",
     // Teachers hand out exercises and mark a class.
     "marking::an_exercise_is_handed_in_and_marked",
     // A link reproduces a run, and an expectation makes it a test.
@@ -56,6 +58,7 @@ const QUICK: &[&str] = &[
     // Tutorials embed it, and scripts use its API.
     "smoke::embed_loads_in_a_sandbox_of_another_origin",
     "embed::frame_parameters_take_effect",
+    "frame::a_code_block_sets_the_options",
     "element::the_element_shows_a_file_a_text_or_a_link",
     "api::the_first_scenario_plays_to_its_decision",
     // It works by keyboard and on a phone.
@@ -86,12 +89,19 @@ const RELEASE: &[&str] = &[
     "embed::the_tutorial_on_another_origin",
     "element::scripts_control_the_element",
     "hosts::the_element_plays_in_a_sandboxed_page",
+    "frame::a_frame_that_plays_loads_only_the_player",
+    "frame::nothing_is_cut_off_while_a_question_is_open",
+    // The service worker, and the pages that the build writes.
+    "offline::everything_works_without_a_network",
+    "offline::a_new_build_is_offered_and_never_mixed_in",
+    "frame::a_lesson_page_reads_and_plays",
     // Links, history and storage.
     "share::a_link_reproduces_the_run",
     "keeping::back_leaves_a_pasted_link",
     "input::a_dropped_file_opens",
     // Input, animation, layout and accessibility.
     "time::space_plays_to_the_decision",
+    "editor::the_stage_follows_the_text",
     "gestures::gestures_drop_partition_and_pan",
     "keyboard::focus_returns_from_every_dialog",
     "motion::a_paused_message_matches_the_clock",

@@ -1,6 +1,6 @@
 //! Sharing links, and opening broken ones.
 
-use super::input::paste_text;
+use super::input::open_text;
 use super::person::{
     close_dialog, command_node, copied_by, digest, follow, moment, node_is, open_dialog, open_with_api,
     press_and_advance, propose, shared_link, shared_text, state, step_to, until_moment, until_text, value,
@@ -190,7 +190,7 @@ async fn the_link_and_the_code_for_students_hold_no_solution(fixture: Fixture) -
     const TASK: &str =
         "paxos 1\nallow crashes 1\nmanual\nask \"Stop n1.\" moves 1\nexpect n1 down\nbranch from 1 at 0\ncrash n1";
     let page = fixture.open("index.html").await?;
-    paste_text(&page, TASK).await?;
+    open_text(&page, TASK).await?;
     command_node(&page, "n1", "Crash").await?;
     open_dialog(&page, "Share", "Share").await?;
     let (own, link) = (copied_by(&page, "Copy link").await?, copied_by(&page, "Copy link for students").await?);
@@ -224,7 +224,7 @@ const RECORD_DOWNLOAD: &str = "HTMLAnchorElement.prototype.click = function () {
 /// TLC refuses a module whose file has another name.
 async fn tla_files_are_named_after_their_module(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    paste_text(&page, "paxos 1\nprotocol raft").await?;
+    open_text(&page, "paxos 1\nprotocol raft").await?;
     page.script(RECORD_DOWNLOAD, vec![]).await?;
     open_dialog(&page, "Share", "Share").await?;
     page.click("tab", "File").await?;

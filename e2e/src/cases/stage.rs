@@ -1,6 +1,6 @@
 //! The stage as rendered: colours, the size and spacing of labels, and piles of messages.
 
-use super::input::paste_text;
+use super::input::open_text;
 use super::person::{step_to, until_text};
 use crate::axe::expect_no_violation;
 use crate::browser::Preferences;
@@ -28,7 +28,7 @@ async fn a_ladder_is_readable_at_every_size(fixture: Fixture) -> Result<()> {
         const { width, height } = stage.viewBox.baseVal;
         return Math.abs(box.width / box.height - width / height) < 0.02 && !!stage.querySelector('.ladder-flow')";
     let page = fixture.open("index.html").await?;
-    paste_text(&page, TEXT).await?;
+    open_text(&page, TEXT).await?;
     step_to(&page, "100+1").await?;
     until_text(&page, "the strongest channels of green and blue", STRONGEST_CHANNELS, "gb").await?;
     expect_no_violation(&page, "a ladder").await?;
@@ -44,7 +44,7 @@ async fn a_ladder_is_readable_at_every_size(fixture: Fixture) -> Result<()> {
 
 async fn each_message_of_a_pile_can_be_picked(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    paste_text(&page, "paxos 1\nnodes 2\nmanual\nat 0 propose n1 \"blue\"\nat 10 fire n1\nat 20 fire n1").await?;
+    open_text(&page, "paxos 1\nnodes 2\nmanual\nat 0 propose n1 \"blue\"\nat 10 fire n1\nat 20 fire n1").await?;
     step_to(&page, "20+1").await?;
     page.resize(390, 844).await?;
     page.click("button", "Select").await?;

@@ -1,9 +1,9 @@
 //! Time: playing to the decision, pausing, stepping, the scrubber, the speed, the gallery.
 
-use super::input::paste_text;
+use super::input::open_text;
 use super::person::{
-    FIRST_END, announcements, expect_all_properties_hold, listen, moment, node_is, open_dialog, open_run, play_past,
-    slow_down, step_to, tick, until_announced, until_moment, until_tick, why_says,
+    FIRST_END, announcements, expect_all_properties_hold, listen, moment, node_is, open_dialog, open_run, slow_down,
+    step_to, tick, until_announced, until_moment, until_tick, why_says,
 };
 use crate::browser::Preferences;
 use crate::cases;
@@ -23,7 +23,6 @@ pub const CASES: &[Case] = cases![
     the_gallery_opens_and_goes_back,
     the_header_switches_the_protocol,
     a_new_run_has_the_nodes_asked_for,
-    a_text_is_played_or_its_error_shown,
 ];
 
 async fn decided(page: &Page) -> Result<()> {
@@ -148,7 +147,7 @@ async fn the_scrubber_goes_anywhere(fixture: Fixture) -> Result<()> {
 
 async fn the_scrubber_goes_by_events_in_a_manual_run(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    paste_text(&page, "paxos 1\nmanual\npropose n1 \"a\"\ndeliver n1->n2 prepare 1.n1").await?;
+    open_text(&page, "paxos 1\nmanual\npropose n1 \"a\"\ndeliver n1->n2 prepare 1.n1").await?;
     page.find("slider", "Point in time").await?.click().await?;
     node_is(&page, "n1", "has promised 1.n1").await?;
     node_is(&page, "n2", "has promised nothing").await?;
@@ -268,21 +267,5 @@ async fn a_new_run_has_the_nodes_asked_for(fixture: Fixture) -> Result<()> {
     node_is(&page, "n1", "prepares 1.n1").await?;
     node_is(&page, "n2", "prepares 1.n2").await?;
     node_is(&page, "n5", "has promised nothing").await?;
-    fixture.expect_no_errors(&page).await
-}
-
-async fn a_text_is_played_or_its_error_shown(fixture: Fixture) -> Result<()> {
-    let page = fixture.open("index.html").await?;
-    open_dialog(&page, "Text", "The run as text").await?;
-    // Send the Enter key, because WebKit's driver drops line breaks.
-    page.fill("textbox", "Scenario", "paxos 1\u{E007}nodes 4\u{E007}at 0 propse n2 \"tea\"").await?;
-    page.click("button", "Play this text").await?;
-    page.until("the error is shown", "return [...document.querySelectorAll('[role=alert]')].some((alert) => /line 3/i.test(alert.textContent) && alert.textContent.includes('propose'))").await?;
-    page.find("dialog", "The run as text").await?;
-    page.fill("textbox", "Scenario", "paxos 1\u{E007}nodes 4\u{E007}at 0 propose n2 \"tea\"").await?;
-    open_run(&page, "The run as text", "Play this text").await?;
-    play_past(&page, 2).await?;
-    node_is(&page, "n2", "prepares 1.n2").await?;
-    node_is(&page, "n4", "up").await?;
     fixture.expect_no_errors(&page).await
 }

@@ -1,6 +1,6 @@
 //! Failed expectations, broken properties, and captions that no longer fit.
 
-use super::input::paste_text;
+use super::input::open_text;
 use super::person::{command_node, press_and_advance, step_to, until_moment, verdict, why_says};
 use crate::axe::expect_no_violation;
 use crate::cases;
@@ -41,7 +41,7 @@ async fn a_failing_expectation_is_reported_before_playing(fixture: Fixture) -> R
 
 async fn an_unmet_goal_shows_its_no_break_space(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    paste_text(&page, "paxos 1\npropose n1 \"a\u{a0}b\"\nrun until chosen \"a b\"").await?;
+    open_text(&page, "paxos 1\npropose n1 \"a\u{a0}b\"\nrun until chosen \"a b\"").await?;
     page.click("button", containing("1 expectation fails.")).await?;
     page.says("run until chosen \"a b\"").await?;
     page.says("Found: chosen \"a<U+00A0 no-break space>b\"").await?;
@@ -51,12 +51,12 @@ async fn an_unmet_goal_shows_its_no_break_space(fixture: Fixture) -> Result<()> 
 
 async fn a_flawed_question_is_reported(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    paste_text(&page, "paxos 1\npropose n1 \"blue\"\nask \"What is chosen?\"\nanswer \"blue\"\nrun 50").await?;
+    open_text(&page, "paxos 1\npropose n1 \"blue\"\nask \"What is chosen?\"\nanswer \"blue\"\nrun 50").await?;
     page.click("button", containing("1 flaw.")).await?;
     page.says("Line 3: a question needs at least two").await?;
     expect_no_violation(&page, "with a flaw").await?;
     page.press("Escape").await?;
-    paste_text(&page, "paxos 1").await?;
+    open_text(&page, "paxos 1").await?;
     page.until("another run has no flaw", "return !document.querySelector('.alert')").await?;
     fixture.expect_no_errors(&page).await
 }
@@ -78,7 +78,7 @@ async fn captions_and_expectations_step_aside_in_a_changed_run(fixture: Fixture)
 
 async fn a_broken_property_stays_broken(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    paste_text(&page, LEARNED_TOO_EARLY).await?;
+    open_text(&page, LEARNED_TOO_EARLY).await?;
     step_to(&page, "100+1").await?;
     page.says("Expectations: 2 met").await?;
     page.find("button", "Learned, but not chosen: details").await?;
@@ -98,7 +98,7 @@ async fn a_broken_agreement_is_the_headline_at_every_width(fixture: Fixture) -> 
     let page = fixture.open("index.html").await?;
     let title = "A very long title. ".repeat(6);
     let text = format!("paxos 1\ntitle \"{title}\"\nquorums 1 1\nat 0 propose n1 \"a\"\nat 1 propose n2 \"b\"");
-    paste_text(&page, &text).await?;
+    open_text(&page, &text).await?;
     step_to(&page, "1+1").await?;
     for width in [1280, 900, 720, 390] {
         page.resize(width, 800).await?;

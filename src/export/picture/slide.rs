@@ -6,6 +6,7 @@ use crate::drawing::draw::{px, text_width};
 use crate::drawing::stage::geometry::Point;
 use crate::export::ExportOptions;
 use crate::i18n::shell::{bilingual, words};
+use crate::scenario::plain_text;
 use crate::session::{Session, View};
 
 /// The size of a 16:9 slide, in pixels.
@@ -48,7 +49,7 @@ impl Heading {
         Self {
             title: truncated(title, TITLE, room - beside),
             moment,
-            caption: wrapped(caption.unwrap_or_default(), CAPTION, room, MAX_CAPTION_LINES),
+            caption: wrapped(&plain_text(caption.unwrap_or_default()), CAPTION, room, MAX_CAPTION_LINES),
             width,
         }
     }

@@ -20,6 +20,10 @@ extern "C" {
     #[wasm_bindgen(js_name = paxosLoadSecond)]
     pub fn load_second();
 
+    /// Loads the module of the code editor. Defined in `boot.js`.
+    #[wasm_bindgen(js_name = paxosLoadEditor)]
+    pub fn load_editor() -> js_sys::Promise;
+
     #[wasm_bindgen(js_name = paxosAfterLoad)]
     fn js_after_load(then: &JsValue);
 
@@ -57,12 +61,7 @@ pub fn root() -> Option<Element> {
 /// Scrolls the element to the top and focuses it, so that keyboard navigation continues from there.
 pub fn bring_into_view(id: &str) {
     if let Some(element) = document().and_then(|document| document.get_element_by_id(id)) {
-        if is_embedded() {
-            // `scroll_into_view` would also scroll the host page.
-            scroll_within(&element);
-        } else {
-            element.scroll_into_view();
-        }
+        element.scroll_into_view();
         if let Some(element) = element.dyn_ref::<HtmlElement>() {
             let options = FocusOptions::new();
             options.set_prevent_scroll(true);
@@ -74,15 +73,6 @@ pub fn bring_into_view(id: &str) {
 pub fn scroll_to_top() {
     if let Some(window) = window() {
         window.scroll_to_with_x_and_y(0.0, 0.0);
-    }
-}
-
-/// Scrolls only this document, until the element is just below the navigation bar.
-fn scroll_within(element: &Element) {
-    const NAV_BAR_HEIGHT: f64 = 45.0;
-    if let Some(window) = window() {
-        let top = element.get_bounding_client_rect().top() + window.scroll_y().unwrap_or_default();
-        window.scroll_to_with_x_and_y(0.0, top - NAV_BAR_HEIGHT);
     }
 }
 
@@ -157,6 +147,11 @@ pub fn address_of(page: &str) -> String {
 /// Returns the URL of the full playground. This is the directory URL, for which web servers serve the index page.
 pub fn full_page_url() -> String {
     address_of("./")
+}
+
+/// Tells the author of the host page about a mistake, in the console.
+pub fn warn(sentence: String) {
+    web_sys::console::warn_1(&format!("Paxos Playground: {sentence}").into());
 }
 
 pub fn query_parameter(name: &str) -> Option<String> {

@@ -2,7 +2,7 @@
 
 use crate::page::effects::RunController;
 use crate::page::state::import::Import;
-use crate::page::state::{Dialog, DroppedFileError, Notice, PageAction, RunAction};
+use crate::page::state::{DroppedFileError, EditorAction, Notice, PageAction, RunAction};
 use js_sys::{Array, Reflect};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -76,7 +76,7 @@ fn open(playground: &RunController, text: &str) {
             playground.dispatch(PageAction::Dialog(None));
             playground.dispatch(RunAction::Import(Box::new(import)));
         }
-        Err(_) => playground.open_dialog(Dialog::DroppedText(text.into())),
+        Err(_) => playground.dispatch(EditorAction::Replace(text.to_owned())),
     }
 }
 

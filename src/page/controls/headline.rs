@@ -8,7 +8,6 @@ use crate::i18n::naming::command_name;
 use crate::i18n::verdict::VerdictWords;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
-use crate::page::state::embed::{Embed, can_continue};
 use crate::page::state::{Dialog, PageState};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::session::breach::LeadUp;
@@ -20,7 +19,7 @@ pub fn has_headline(playground: &RunController, page: &PageState) -> bool {
 }
 
 /// Renders the headline. It stays brief while the scenario's captions tell the story.
-pub fn headline(playground: &RunController, page: &PageState, embed: Option<Embed>) -> Option<Html> {
+pub fn headline(playground: &RunController, page: &PageState) -> Option<Html> {
     let (words, shown, property) = (VerdictWords::of(page.lang), &page.shown, first_broken(&page.shown)?);
     let lead_up = playground.read(|session| session.lead_up(property))?;
     let breach = shown.view.properties.iter().find(|it| it.property == property).and_then(|it| it.breach.as_ref());
@@ -36,16 +35,10 @@ pub fn headline(playground: &RunController, page: &PageState, embed: Option<Embe
                 }
             </div>
             <div class="headline-buttons">
-                if can_continue(embed) {
-                    <button type="button" class="button" onclick={playground.callback(move |it| watch_again(it, start))}>
-                        {icon(Icon::Replay)}{words.watch_again}
-                    </button>
-                }
-                if embed.is_none() {
-                    <button type="button" class="button primary" aria-haspopup="dialog" onclick={opens(Dialog::Share)}>{words.share}</button>
-                } else {
-                    <button type="button" class="button" aria-haspopup="dialog" onclick={opens(Dialog::Properties)}>{words.details}</button>
-                }
+                <button type="button" class="button" onclick={playground.callback(move |it| watch_again(it, start))}>
+                    {icon(Icon::Replay)}{words.watch_again}
+                </button>
+                <button type="button" class="button primary" aria-haspopup="dialog" onclick={opens(Dialog::Share)}>{words.share}</button>
             </div>
         </div>
     })

@@ -7,9 +7,10 @@ use crate::engine::sim::Moment;
 use crate::i18n::Lang;
 use crate::page::browser::platform::{self, Listener};
 use crate::page::effects::RunController;
+use crate::page::state::embed::host_moment;
 use crate::page::state::run::open_link;
 use crate::page::state::{DisplayedRun, PageAction, RunAction, Theme};
-use crate::scenario::{parse, parse_moment};
+use crate::scenario::parse;
 use crate::session::Session;
 use js_sys::Reflect;
 use std::cell::RefCell;
@@ -127,10 +128,9 @@ fn handle_request(playground: &RunController, line: &str) {
         "pause" => playground.pause(),
         "step" => playground.step(),
         "back" => playground.step_back(),
-        "go" => match parse_moment(rest) {
-            Ok(moment) if rest.contains('+') => playground.seek(moment),
-            Ok(moment) => playground.seek(Moment::after_tick(moment.tick)),
-            Err(error) => send_to_host("failed", &[&"moment", &"", &"", &error.problem]),
+        "go" => match host_moment(rest) {
+            Ok(moment) => playground.seek(moment),
+            Err(problem) => send_to_host("failed", &[&"moment", &"", &"", &problem]),
         },
         "theme" => Theme::from_word(rest).into_iter().for_each(|theme| playground.dispatch(PageAction::Theme(theme))),
         "language" => Lang::from_tag(rest).into_iter().for_each(|lang| playground.dispatch(PageAction::Lang(lang))),

@@ -3,6 +3,7 @@
 use super::dropped::MAX_FILE_MEGABYTES;
 use super::lab::lab_sentences;
 use crate::i18n::Lang;
+use crate::i18n::editor::EditorWords;
 use crate::i18n::fill::fill;
 use crate::i18n::gestures::GestureWords;
 use crate::i18n::naming::{command_name, refusal_text};
@@ -109,6 +110,7 @@ pub fn notice_text(lang: Lang, notice: &Notice, shown: &DisplayedRun) -> String 
             if *branched { [&done, panels.branched].join(lang.pick(" ", "")) } else { done }
         }
         Notice::LinkCopied(moment) => fill(GestureWords::of(lang).link_copied, &[("moment", moment)]),
+        Notice::TextHasErrors => EditorWords::of(lang).fix_first.to_owned(),
         Notice::Checked => panels.checked.to_owned(),
         Notice::Branched => panels.branched.to_owned(),
         Notice::NothingDue => panels.nothing_due.to_owned(),

@@ -6,8 +6,8 @@ use crate::page::effects::RunController;
 use crate::page::state::Dialog;
 use yew::{Callback, Html, MouseEvent, html};
 
-/// Renders the bar. `with_dialogs` adds the Check and bug lab buttons, which do not fit in a narrow header.
-pub fn section_nav(playground: &RunController, words: &ShellLabels, with_dialogs: bool) -> Html {
+/// Renders the bar. It also has the Check and bug lab buttons, which do not fit in a narrow header.
+pub fn section_nav(playground: &RunController, words: &ShellLabels) -> Html {
     let scroll_to = |id: &'static str| Callback::from(move |_: MouseEvent| platform::bring_into_view(id));
     let opens = |dialog: Dialog| {
         let playground = playground.clone();
@@ -19,10 +19,8 @@ pub fn section_nav(playground: &RunController, words: &ShellLabels, with_dialogs
             {button(words.stage, scroll_to("stage"))}
             {button(words.why_short, scroll_to("why"))}
             {button(words.diagram_short, scroll_to("diagram"))}
-            if with_dialogs {
-                {button(words.check, opens(Dialog::Check))}
-                {button(words.lab, opens(Dialog::Lab))}
-            }
+            {button(words.check, opens(Dialog::Check))}
+            {button(words.lab, opens(Dialog::Lab))}
         </nav>
     }
 }

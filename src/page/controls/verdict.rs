@@ -7,7 +7,6 @@ use crate::i18n::fill::fill;
 use crate::i18n::shell::ShellLabels;
 use crate::i18n::verdict::VerdictWords;
 use crate::page::effects::RunController;
-use crate::page::state::embed::Embed;
 use crate::page::state::{Dialog, DisplayedRun, PageState};
 use crate::page::widgets::icons::{Icon, icon};
 use yew::{Callback, Html, MouseEvent, classes, html};
@@ -34,7 +33,7 @@ pub fn of_both_runs(shown: &DisplayedRun, lang: Lang) -> (bool, String) {
 
 /// Renders the headline and the alerts above the caption. An exercise reports a violation in an alert, which the style
 /// sheet hides when the header already shows the verdict.
-pub fn alerts(playground: &RunController, page: &PageState, embed: Option<Embed>) -> Html {
+pub fn alerts(playground: &RunController, page: &PageState) -> Html {
     let (words, shown, tally) = (VerdictWords::of(page.lang), &page.shown, page.tally());
     let row = |class, text: String, dialog| {
         html! {
@@ -49,7 +48,7 @@ pub fn alerts(playground: &RunController, page: &PageState, embed: Option<Embed>
     html! {
         <div class="alerts">
             if has_headline(playground, page) {
-                {headline(playground, page, embed)}
+                {headline(playground, page)}
             } else if !holds && shown.beside.is_none() {
                 {row("alert-broken", verdict, Dialog::Properties)}
             }

@@ -33,7 +33,7 @@ fn observe(
         // The entries are in time order, so the last one is current.
         let Ok(entry) = entries.pop().dyn_into::<IntersectionObserverEntry>() else { return };
         if !entry.is_intersecting() {
-            play_when_visible |= playground.is_playing();
+            play_when_visible |= playground.keeps_playing();
             playground.pause();
         } else if std::mem::take(&mut play_when_visible) {
             playground.play();

@@ -4,6 +4,7 @@ use crate::i18n::Lang;
 use crate::i18n::shell::ShellLabels;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
+use crate::page::widgets::icons::{Icon, icon};
 use web_sys::HtmlAnchorElement;
 use yew::{Callback, Html, NodeRef, Properties, component, html, use_node_ref};
 
@@ -24,9 +25,9 @@ pub fn WholePageLink(props: &WholePageProps) -> Html {
         update_href(&props.playground, &link),
     );
     html! {
-        <a ref={link} class="whole-page-link" href={platform::full_page_url()} target="_blank" rel="noopener"
+        <a ref={link} class="whole-page-link" title={words.open_in_playground} href={platform::full_page_url()} target="_blank" rel="noopener"
             onpointerdown={on_press} oncontextmenu={on_menu} onclick={on_click}>
-            {words.open_in_playground}<span class="visually-hidden">{" "}{words.opens_new_tab}</span>
+            <span>{words.open_in_playground}</span>{icon(Icon::Outside)}<span class="visually-hidden">{" "}{words.opens_new_tab}</span>
         </a>
     }
 }

@@ -48,7 +48,7 @@ impl RunController {
     fn start(embed: Option<Embed>) -> Self {
         let store = Store::new(Box::new(BrowserStorage), embed);
         let startup = store.startup(&platform::preferred_languages());
-        if startup.visit.entry != TabEntry::default() || startup.last.is_some() {
+        if embed.is_none() && (startup.visit.entry != TabEntry::default() || startup.last.is_some()) {
             platform::load_second();
         }
         let (state, effects) = Playground::start(startup, conditions());

@@ -31,6 +31,10 @@ impl RunController {
         self.0.state.borrow().page().playing
     }
 
+    pub fn keeps_playing(&self) -> bool {
+        self.0.state.borrow().keeps_playing()
+    }
+
     pub fn pauses_at_captions(&self) -> bool {
         self.0.state.borrow().pauses_at_captions()
     }
@@ -53,9 +57,14 @@ impl RunController {
         self.0.state.borrow().has_previous()
     }
 
-    /// Returns the scenario text that the user has typed but not yet played.
+    /// Returns the last valid text of this tab's editor.
     pub fn draft(&self) -> Option<String> {
-        self.0.state.borrow().draft().map(str::to_owned)
+        self.0.store.borrow().draft()
+    }
+
+    /// Whether the open run comes from this tab's editor.
+    pub fn is_authored(&self) -> bool {
+        self.0.state.borrow().is_authored()
     }
 
     pub fn progress(&self) -> Progress {

@@ -2,8 +2,9 @@
 
 use super::RunController;
 use crate::engine::sim::{Command, Moment};
+use crate::page::state::editor::Form;
 use crate::page::state::model::Selection;
-use crate::page::state::{Dialog, Notice, PageAction, PlaybackAction, RunAction};
+use crate::page::state::{Dialog, EditorAction, Notice, PageAction, PlaybackAction, RunAction};
 use crate::scenario::Scenario;
 use crate::session::Session;
 
@@ -14,6 +15,10 @@ impl RunController {
 
     pub fn open_dialog(&self, dialog: Dialog) {
         self.dispatch(PageAction::Dialog(Some(dialog)));
+    }
+
+    pub fn open_editor(&self, form: Option<Form>) {
+        self.dispatch(EditorAction::Open { form, draft: self.draft() });
     }
 
     pub fn notify(&self, notice: Notice) {

@@ -23,6 +23,7 @@ pub(crate) enum DockTab {
     Diagram,
     /// The log, or whatever else the protocol shows below the stage.
     Panel,
+    Why,
 }
 
 /// A heading in the bug lab and the mistakes below it.
@@ -139,7 +140,15 @@ pub(crate) fn above_stage(shown: &DisplayedRun, lang: Lang) -> Html {
 
 /// Renders the protocol's panel.
 pub(crate) fn below_stage(props: LogPanelProps) -> Html {
-    let colors = props.history.read(|history| history.value_colors());
-    let panel = with_protocol!(props.view.protocol, P => P::panel(props));
+    in_colors(props.history.clone(), with_protocol!(props.view.protocol, P => P::panel(props)))
+}
+
+/// Renders only the servers' logs, whatever else the protocol's panel has.
+pub(crate) fn logs(LogPanelProps { view, rested, lang, different, history, .. }: LogPanelProps) -> Html {
+    in_colors(history, html! { <LogStrip {view} {rested} {lang} {different} /> })
+}
+
+fn in_colors(history: HistoryHandle, panel: Html) -> Html {
+    let colors = history.read(|history| history.value_colors());
     html! { <ContextProvider<ValueColors> context={colors}>{ panel }</ContextProvider<ValueColors>> }
 }

@@ -10,23 +10,28 @@ use crate::i18n::shell::{bilingual, words};
 use crate::i18n::timeline::TimelineWords;
 use crate::page::controls::headline::has_headline;
 use crate::page::effects::RunController;
-use crate::page::state::embed::{Embed, can_continue};
 use crate::page::state::{Departure, DisplayedRun, PageState, PauseReason};
-use crate::page::widgets::glossary::with_glossary;
 use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::markup::authored;
 use crate::session::Session;
 use yew::{Html, classes, html};
 
 /// Renders the current caption, or the scenario's description before the first one.
-pub fn caption(playground: &RunController, page: &PageState, embed: Option<Embed>) -> Html {
+pub fn caption(playground: &RunController, page: &PageState) -> Html {
     if let Some(tour) = &page.shown.tour {
         return html! { <guide::Narrator playground={playground.clone()} page={page.clone()} tour={tour.clone()} /> };
     }
-    let DisplayedRun { view, facts, beside, .. } = &*page.shown;
-    if view.position > 0 && page.shown.caption().is_none() && has_headline(playground, page) {
+    if page.shown.view.position > 0 && page.shown.caption().is_none() && has_headline(playground, page) {
         return Html::default();
     }
-    let waits = page.rest == Some(PauseReason::Caption) && can_continue(embed);
+    let waits = page.rest == Some(PauseReason::Caption);
+    caption_with(playground, page, waits.then(|| guide::continue_button(playground, page.lang)))
+}
+
+/// Renders the caption of a run without questions, followed by `button`.
+pub fn caption_with(playground: &RunController, page: &PageState, button: Option<Html>) -> Html {
+    let DisplayedRun { view, facts, beside, .. } = &*page.shown;
+    let waits = page.rest == Some(PauseReason::Caption);
     let passed = playground.read(Session::passed_caption_tick).filter(|_| !waits);
     // Without a pause at each caption, the reader needs the time until the next one.
     if facts.captioned && (page.shown.has_left_captions() || (passed.is_some() && playground.pauses_at_captions())) {
@@ -39,7 +44,11 @@ pub fn caption(playground: &RunController, page: &PageState, embed: Option<Embed
         return html! { if facts.captioned { <div class="caption"></div> } };
     };
     // Skip the glossary for the opening caption, because the glossary code loads after the first screen.
-    let content = if view.position > 0 || facts.run > 0 { with_glossary(page.lang, text) } else { text.into() };
+    let content = if view.position > 0 || page.shown.status.history_version > 0 {
+        authored(page.lang, text)
+    } else {
+        text.into()
+    };
     let warning = caption.and_then(|_| warning(page));
     html! {
         <div class={classes!("caption", warning.map(|_| "is-outdated"))}>
@@ -54,7 +63,7 @@ pub fn caption(playground: &RunController, page: &PageState, embed: Option<Embed
                 }
                 {content}
             </p>
-            if waits { {guide::continue_button(playground, page.lang)} }
+            {button}
         </div>
     }
 }
@@ -62,5 +71,6 @@ pub fn caption(playground: &RunController, page: &PageState, embed: Option<Embed
 /// Returns a warning for the author, if the scenario's text was edited or fails its own expectations.
 pub fn warning(page: &PageState) -> Option<&'static str> {
     let is_edited = page.shown.status.departure == Some(Departure::Edited);
-    (is_edited || page.fails_as_written()).then_some(GuideWords::of(page.lang).other_run)
+    // The editor shows the lines that fail, and the warning would push the stage down at every keystroke.
+    ((is_edited || page.fails_as_written()) && page.editor.is_none()).then_some(GuideWords::of(page.lang).other_run)
 }

@@ -13,28 +13,31 @@ use yew::prelude::*;
 pub(crate) struct Dock {
     protocol: ProtocolName,
     first_tab: DockTab,
+    /// Beside the editor, the Why panel is one of the tabs.
+    has_why: bool,
     /// The user's choice, and the protocol for which it holds.
     chosen: UseStateHandle<Option<(ProtocolName, DockTab)>>,
 }
 
 #[hook]
-pub(crate) fn use_dock(shown: &DisplayedRun, is_exercise: bool) -> Dock {
+pub(crate) fn use_dock(shown: &DisplayedRun, is_exercise: bool, has_why: bool) -> Dock {
     let protocol = shown.view.protocol;
     let first_tab = match protocol.keeps_log() {
-        // An exercise's task needs the room.
+        // The editor or an exercise's task needs the room.
+        _ if has_why => DockTab::Folded,
         false if is_exercise => DockTab::Folded,
         false => DockTab::Diagram,
         // The logs show where two runs differ.
         true if shown.beside.is_some() => DockTab::Panel,
         true => with_protocol!(protocol, P => P::first_dock_tab()),
     };
-    Dock { protocol, first_tab, chosen: use_state_eq(|| None) }
+    Dock { protocol, first_tab, has_why, chosen: use_state_eq(|| None) }
 }
 
 impl Dock {
     fn tab(&self) -> DockTab {
         match *self.chosen {
-            Some((protocol, tab)) if protocol == self.protocol => tab,
+            Some((protocol, tab)) if protocol == self.protocol && (tab != DockTab::Why || self.has_why) => tab,
             _ => self.first_tab,
         }
     }
@@ -45,6 +48,7 @@ impl Dock {
             DockTab::Folded => "has-dock",
             DockTab::Diagram => "has-dock shows-diagram",
             DockTab::Panel => "has-dock shows-panel",
+            DockTab::Why => "has-dock shows-why",
         }
     }
 
@@ -59,6 +63,9 @@ impl Dock {
         };
         html! {
             <div class="dock">
+                if self.has_why {
+                    {tab(DockTab::Why, ShellLabels::of(lang).why_short)}
+                }
                 {tab(DockTab::Diagram, ShellLabels::of(lang).diagram_short)}
                 if self.protocol.keeps_log() {
                     {tab(DockTab::Panel, with_protocol!(self.protocol, P => P::panel_name(lang)))}

@@ -1,10 +1,11 @@
 //! The page header: the protocol and the buttons that act on the whole run. Below it, the run's title and verdict.
 
-use super::course;
 use super::protocol_switch::protocol_switch;
 use super::settings::settings;
+use super::{course, editor};
 use crate::i18n::Lang;
 use crate::i18n::course::WelcomeWords;
+use crate::i18n::editor::EditorLabels;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::command_name;
 use crate::i18n::shell::{ShellLabels, bilingual};
@@ -24,18 +25,26 @@ pub struct HeaderProps {
     pub lang: Lang,
     pub theme: Theme,
     pub pause_at_captions: bool,
+    pub is_writing: bool,
 }
 
 impl HeaderProps {
     pub fn new(playground: &RunController, page: &PageState) -> Self {
         let PageState { lang, theme, pause_at_captions, .. } = *page;
-        Self { playground: playground.clone(), shown: page.shown.clone(), lang, theme, pause_at_captions }
+        Self {
+            playground: playground.clone(),
+            shown: page.shown.clone(),
+            lang,
+            theme,
+            pause_at_captions,
+            is_writing: page.editor.is_some(),
+        }
     }
 }
 
 pub fn header(props: &HeaderProps) -> Html {
     let words = ShellLabels::of(props.lang);
-    let opens = |dialog| opens(props, dialog);
+    let (opens, editor_labels) = (|dialog| opens(props, dialog), EditorLabels::of(props.lang));
     html! {
         <header class="header">
             <h1 class="brand">{words.name}</h1>
@@ -49,8 +58,8 @@ pub fn header(props: &HeaderProps) -> Html {
             <button type="button" class="button quiet check-button" aria-haspopup="dialog" title={words.check_title}
                 onclick={opens(Dialog::Check)}>{words.check}</button>
             <button type="button" class="button quiet lab-button" aria-haspopup="dialog" onclick={opens(Dialog::Lab)}>{words.lab}</button>
-            <button type="button" class="button quiet text-button" aria-haspopup="dialog" title={words.text_title}
-                onclick={opens(Dialog::Text)}>{words.text}</button>
+            <button type="button" class="button quiet text-button" aria-pressed={props.is_writing.to_string()} title={editor_labels.about}
+                onclick={props.playground.callback(editor::toggle)}>{icon(Icon::Script)}<span>{editor_labels.scenario}</span></button>
             <button type="button" class="button primary" aria-haspopup="dialog" onclick={opens(Dialog::Share)}>{words.share}</button>
             {settings(props)}
         </header>

@@ -99,7 +99,7 @@ fn is_within(element: &Element, selectors: &str) -> bool {
 
 pub fn takes_text(element: &Element) -> bool {
     const NO_TEXT: &str = "input[type=range], input[type=checkbox], input[type=radio]";
-    is_within(element, "input, textarea, select, [contenteditable]") && !is_within(element, NO_TEXT)
+    is_within(element, "input, textarea, select, [contenteditable], .code-editor") && !is_within(element, NO_TEXT)
 }
 
 /// Whether the focused element, such as a button or slider, handles this key itself.

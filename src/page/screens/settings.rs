@@ -1,7 +1,9 @@
 //! The settings menu: language, theme, pausing at captions, and the list of shortcuts.
 
+use super::editor;
 use super::header::HeaderProps;
 use crate::i18n::Lang;
+use crate::i18n::editor::{EditorLabels, EditorWords};
 use crate::i18n::gestures::LectureWords;
 use crate::i18n::panels::PanelWords;
 use crate::i18n::shell::ShellLabels;
@@ -64,15 +66,14 @@ fn panel(props: &HeaderProps) -> Html {
                 if props.playground.has_previous() {
                     <button type="button" class="menu-item" data-closes="" onclick={go_back}>{panels.go_back}</button>
                 }
-                for (name, dialog) in [
-                    (words.new_run, Dialog::NewRun),
-                    (words.text_title, Dialog::Text),
-                ] {
-                    <button key={name} type="button" class="menu-item narrow-only" data-closes="" onclick={opens(dialog)}>{name}</button>
-                }
+                <button type="button" class="menu-item narrow-only" data-closes="" onclick={opens(Dialog::NewRun)}>{words.new_run}</button>
+                <button type="button" class="menu-item narrow-only" data-closes="" onclick={props.playground.callback(editor::toggle)}>
+                    {EditorLabels::of(props.lang).scenario}
+                </button>
                 <button type="button" class="menu-item" data-closes="" onclick={lecture}>
                     {LectureWords::of(props.lang).name}<kbd>{"L"}</kbd>
                 </button>
+                <a class="menu-item" href="./manual/" target="_blank" rel="noopener">{EditorWords::of(props.lang).manual}</a>
                 <button type="button" class="menu-item" data-closes="" onclick={opens(Dialog::Keys)}>
                     {panels.keys}<kbd>{"?"}</kbd>
                 </button>

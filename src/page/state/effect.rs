@@ -29,6 +29,10 @@ pub enum Timer {
     /// Pauses playback shortly after a caption has appeared.
     Caption,
     Save,
+    /// Starts the next round of a frame that loops.
+    Loop,
+    /// Looks for the problems of the editor's text.
+    Review,
     /// Focuses the stage after a dialog has closed.
     Focus,
 }

@@ -1,32 +1,75 @@
 //! The query parameters that configure the page when it is embedded in an iframe.
 
-use super::Theme;
+use super::{MAX_ANIMATED_SPEED, NORMAL_SPEED, SPEEDS, Theme};
+use crate::engine::sim::Moment;
 use crate::i18n::Lang;
+use crate::protocols::ProtocolName;
+use crate::scenario::{Problem, parse_moment};
 
-/// The controls that a frame shows next to the stage.
+/// The controls that a frame has.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum Controls {
-    /// The playback controls, the space-time diagram and the "Why" panel.
+    /// The playback controls, the choice of a view, and the menus for faults, branches and checks.
     #[default]
     Full,
     /// Only the playback controls.
     Min,
-    /// Only the stage. Keyboard shortcuts still work.
+    /// No controls. Keyboard shortcuts still work.
     None,
+}
+
+/// What a frame shows between its words and its controls.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub enum FrameView {
+    #[default]
+    Stage,
+    Diagram,
+    Log,
+    Tree,
+    /// The stage, with the explanation of the last step.
+    Why,
+}
+
+impl FrameView {
+    const WORDS: [(&str, Self); 4] =
+        [("stage", Self::Stage), ("diagram", Self::Diagram), ("log", Self::Log), ("tree", Self::Tree)];
+
+    /// Returns the value of `show`, or the empty text for the default.
+    pub fn word(self) -> &'static str {
+        Self::WORDS.iter().skip(1).find(|(_, view)| *view == self).map_or("", |(word, _)| word)
+    }
+
+    pub fn exists_in(self, protocol: ProtocolName) -> bool {
+        match self {
+            Self::Log => protocol.keeps_log(),
+            Self::Tree => protocol.keeps_tree(),
+            Self::Stage | Self::Diagram | Self::Why => true,
+        }
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Embed {
-    /// `theme=light|dark|auto`.
     pub theme: Theme,
-    /// `lang=en|zh`. `None` uses the user's language.
+    /// `None` uses the user's language.
     pub lang: Option<Lang>,
-    /// `controls=full|min|none`.
     pub controls: Controls,
-    /// `autoplay=1`: plays when it comes into view.
+    /// Whether the run plays when it comes into view.
     pub autoplay: bool,
-    /// `readonly=1`: the user can play the run but not change it.
+    /// Whether the user can only play the run, and not change it.
     pub read_only: bool,
+    pub show: FrameView,
+    pub stretch: Stretch,
+    /// An index into [`SPEEDS`].
+    pub speed: usize,
+}
+
+/// The part of the run that a frame plays.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub struct Stretch {
+    pub start: Option<Moment>,
+    pub end: Option<Moment>,
+    pub loops: bool,
 }
 
 impl Embed {
@@ -36,48 +79,106 @@ impl Embed {
         self.controls == Controls::Full && !self.read_only
     }
 
-    /// Reads the query string and ignores unknown values.
-    pub fn from_parameters(parameter: impl Fn(&str) -> Option<String>) -> Self {
-        let flag = |name| matches!(parameter(name).as_deref(), Some("1" | "true" | ""));
+    /// Reads the query string. An unknown value is ignored, and `warn` gets a sentence about it.
+    pub fn from_parameters(parameter: &dyn Fn(&str) -> Option<String>, warn: &dyn Fn(String)) -> Self {
+        let query = Query { parameter, warn };
+        let controls = [("full", Controls::Full), ("min", Controls::Min), ("none", Controls::None)];
+        let moment = |name| query.read(name, "a tick, or a moment such as 58+2", |text| host_moment(text).ok());
         Self {
-            theme: parameter("theme").and_then(|word| Theme::from_word(&word)).unwrap_or_default(),
-            lang: parameter("lang").and_then(|tag| Lang::from_tag(&tag)),
-            controls: match parameter("controls").as_deref() {
-                Some("min") => Controls::Min,
-                Some("none") => Controls::None,
-                _ => Controls::Full,
-            },
-            autoplay: flag("autoplay"),
-            read_only: flag("readonly"),
+            theme: query.read("theme", "light, dark or auto", Theme::from_word).unwrap_or_default(),
+            lang: query.read("lang", "en or zh", Lang::from_tag),
+            controls: query.read("controls", "full, min or none", |word| lookup(&controls, word)).unwrap_or_default(),
+            autoplay: query.flag("autoplay"),
+            read_only: query.flag("readonly"),
+            show: query
+                .read("show", "stage, diagram, log or tree", |it| lookup(&FrameView::WORDS, it))
+                .unwrap_or_default(),
+            stretch: Stretch { start: moment("moment"), end: moment("end"), loops: query.flag("loop") },
+            speed: query.read("speed", "a number from 0.05 to 20", nearest_speed).unwrap_or(NORMAL_SPEED),
         }
     }
 }
 
-/// Whether the user can resume paused playback. An embedded page without controls has no button for that.
-pub fn can_continue(embed: Option<Embed>) -> bool {
-    embed.is_none_or(|embed| embed.controls != Controls::None)
+struct Query<'a> {
+    parameter: &'a dyn Fn(&str) -> Option<String>,
+    warn: &'a dyn Fn(String),
+}
+
+impl Query<'_> {
+    fn read<T>(&self, name: &str, expected: &str, parse: impl Fn(&str) -> Option<T>) -> Option<T> {
+        let text = (self.parameter)(name)?;
+        let value = parse(text.trim());
+        if value.is_none() {
+            (self.warn)(format!("{name}=\"{text}\" is ignored. Expected {expected}."));
+        }
+        value
+    }
+
+    fn flag(&self, name: &str) -> bool {
+        let words = [("1", true), ("true", true), ("", true), ("0", false), ("false", false)];
+        self.read(name, "1 or 0", |word| lookup(&words, word)).unwrap_or_default()
+    }
+}
+
+fn lookup<T: Copy>(table: &[(&str, T)], word: &str) -> Option<T> {
+    table.iter().find(|(known, _)| *known == word).map(|(_, value)| *value)
+}
+
+/// Reads a moment that a host page names. A bare tick means the end of that tick.
+pub fn host_moment(text: &str) -> Result<Moment, Problem> {
+    // In a query string, a plus sign stands for a space.
+    let text = text.trim().replace(' ', "+");
+    let moment = parse_moment(&text).map_err(|error| error.problem)?;
+    Ok(if text.contains('+') { moment } else { Moment::after_tick(moment.tick) })
+}
+
+/// Reads a number with up to three decimals. Rust's parser for floats would add 20 KB to a frame.
+fn nearest_speed(text: &str) -> Option<usize> {
+    let (whole, decimals) =
+        text.trim_end_matches(['x', '×']).split_once('.').unwrap_or((text.trim_end_matches(['x', '×']), ""));
+    let thousandths: u32 = format!("{whole}{decimals:0<3}").parse().ok().filter(|_| decimals.len() <= 3)?;
+    let distance =
+        |index: &usize| (u32::from(SPEEDS[*index].0) * 1_000 / u32::from(SPEEDS[*index].1)).abs_diff(thousandths);
+    (0..SPEEDS.len()).min_by_key(distance).filter(|_| (50..=MAX_ANIMATED_SPEED as u32 * 1_000).contains(&thousandths))
+}
+
+#[cfg(test)]
+impl Embed {
+    /// Returns the options of a query string, and the warnings.
+    pub fn of_query(query: &str) -> (Self, Vec<String>) {
+        let warnings = std::cell::RefCell::new(Vec::new());
+        let pairs = || query.split('&').filter_map(|pair| pair.split_once('='));
+        let parameter = |name: &str| pairs().find(|(given, _)| *given == name).map(|(_, value)| value.to_owned());
+        (Self::from_parameters(&parameter, &|warning| warnings.borrow_mut().push(warning)), warnings.take())
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn parsed(pairs: &[(&str, &str)]) -> Embed {
-        Embed::from_parameters(|name| {
-            pairs.iter().find(|(given, _)| *given == name).map(|(_, value)| (*value).to_owned())
-        })
+    #[test]
+    fn parses_the_query_parameters() {
+        let (plain, _) = Embed::of_query("");
+        assert_eq!((plain.theme, plain.lang, plain.controls), (Theme::Auto, None, Controls::Full));
+        assert!(!plain.autoplay && !plain.read_only);
+        let (all, warnings) = Embed::of_query(
+            "theme=dark&lang=zh-CN&controls=min&autoplay=1&readonly=1&show=log&moment=58 2&end=90&loop=&speed=.5",
+        );
+        assert_eq!((all.theme, all.lang, all.controls), (Theme::Dark, Some(Lang::Zh), Controls::Min));
+        assert!(all.autoplay && all.read_only && warnings.is_empty());
+        let (start, end) = (Some(Moment { tick: 58, events: 2 }), Some(Moment::after_tick(90)));
+        assert_eq!(
+            (all.show, all.stretch, SPEEDS[all.speed]),
+            (FrameView::Log, Stretch { start, end, loops: true }, (1, 2))
+        );
     }
 
     #[test]
-    fn parses_the_query_parameters() {
-        let plain = parsed(&[]);
-        assert_eq!((plain.theme, plain.lang, plain.controls), (Theme::Auto, None, Controls::Full));
-        assert!(!plain.autoplay && !plain.read_only);
-        let all =
-            parsed(&[("theme", "dark"), ("lang", "zh-CN"), ("controls", "min"), ("autoplay", "1"), ("readonly", "1")]);
-        assert_eq!((all.theme, all.lang, all.controls), (Theme::Dark, Some(Lang::Zh), Controls::Min));
-        assert!(all.autoplay && all.read_only);
-        let odd = parsed(&[("theme", "sepia"), ("lang", "tlh"), ("controls", "some"), ("autoplay", "0")]);
-        assert_eq!(odd, plain);
+    fn an_unknown_value_is_ignored_with_a_warning() {
+        let (odd, warnings) =
+            Embed::of_query("theme=sepia&lang=tlh&controls=some&autoplay=0&show=all&end=soon&speed=99&loop=2");
+        assert_eq!((odd, warnings.len()), (Embed::of_query("").0, 7));
+        assert_eq!(warnings[3], "show=\"all\" is ignored. Expected stage, diagram, log or tree.");
     }
 }

@@ -9,12 +9,14 @@
 //! | `run` | which session is open, and what commands, undo and branches do to it |
 //! | `playback` | where the cursor goes, how fast time passes, and when playback pauses |
 //! | `tour` | where a run with questions stops, and what an answer leads to |
+//! | `editor` | how the author's text and the run follow each other |
 //! | `route` | which screen and run an address opens, and when the run is saved |
 //! | `storage` | how runs, progress and settings are laid out in the browser's storage |
 //!
 //! Components draw the [`PageState`], which is the only part that they see.
 
 pub mod checks;
+pub mod editor;
 mod effect;
 pub mod embed;
 mod history_source;
@@ -30,6 +32,7 @@ pub mod storage;
 mod tests;
 pub mod tour;
 
+pub use editor::EditorAction;
 pub use effect::{Effect, Timer};
 pub use page_state::*;
 pub use playback::PlaybackAction;

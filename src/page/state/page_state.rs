@@ -1,6 +1,8 @@
 //! The part of the state that components draw, and the actions that change only this part.
 
 use super::checks::{CheckEntry, CheckState};
+use super::editor::Editor;
+use super::embed::Stretch;
 use super::model::{HistoryHandle, Selection, Shared};
 use super::playback::tempo::Tempo;
 use super::route::Screen;
@@ -156,10 +158,8 @@ pub struct Forecast {
 pub enum Dialog {
     Gallery,
     NewRun,
-    /// The scenario text editor.
-    Text,
-    /// The editor for a dropped file that has errors or contains several scenarios.
-    DroppedText(Rc<str>),
+    /// Asks a learner whether to leave the exercise for the editor.
+    Editor,
     Share,
     /// Marks the links that a class handed in.
     Mark,
@@ -213,6 +213,8 @@ pub enum Notice {
     Opened,
     /// The run could not be saved.
     NotKept(SaveProblem),
+    /// The editor cannot write a line, because its text has an error.
+    TextHasErrors,
     /// A dropped file was not opened.
     FileRefused(DroppedFileError),
 }
@@ -334,6 +336,9 @@ pub struct PageState {
     pub theme: Theme,
     /// Whether lecture mode is on.
     pub lecture: bool,
+    /// Present while the scenario editor is open.
+    pub editor: Option<Rc<Editor>>,
+    pub stretch: Stretch,
 }
 
 impl PageState {
@@ -357,6 +362,8 @@ impl PageState {
             lang,
             theme,
             lecture: false,
+            editor: None,
+            stretch: Stretch::default(),
         }
     }
 

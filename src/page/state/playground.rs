@@ -7,7 +7,7 @@ use super::run::{OpenRun, RunAction};
 use super::storage::StoreRequest;
 use super::storage::settings::Setting;
 use super::tour::{TourAction, Touring};
-use super::{Effect, PageAction, PageState, Timer};
+use super::{EditorAction, Effect, PageAction, PageState, Timer};
 
 pub struct Playground {
     pub(super) page: PageState,
@@ -27,6 +27,7 @@ pub enum Action {
     Playback(PlaybackAction),
     Tour(TourAction),
     Route(RouteAction),
+    Editor(EditorAction),
     TimerFired(Timer),
 }
 
@@ -40,7 +41,14 @@ macro_rules! into_action {
     };
 }
 
-into_action!(Page(PageAction), Run(RunAction), Playback(PlaybackAction), Tour(TourAction), Route(RouteAction));
+into_action!(
+    Page(PageAction),
+    Run(RunAction),
+    Playback(PlaybackAction),
+    Tour(TourAction),
+    Route(RouteAction),
+    Editor(EditorAction)
+);
 
 /// The facts about the browser that an update may depend on.
 #[derive(Clone, Copy)]
@@ -64,10 +72,19 @@ impl Playground {
             Action::Playback(action) => self.update_playback(action),
             Action::Tour(action) => self.update_tour(action),
             Action::Route(action) => self.update_route(action),
+            Action::Editor(action) => self.update_editor(action),
+            Action::TimerFired(Timer::Loop) => self.start_next_round(),
+            Action::TimerFired(Timer::Review) => self.review_text(),
             Action::TimerFired(Timer::Wake) => self.emit(Effect::RequestFrame),
             Action::TimerFired(Timer::Caption) => self.wait_for_reader(),
             Action::TimerFired(Timer::Save) => self.save_run(),
             Action::TimerFired(Timer::Focus) => self.emit(Effect::FocusStage),
+        }
+        if self.page.editor.is_some() {
+            self.let_editor_follow();
+        }
+        if before.1 && !self.page.playing {
+            self.loop_soon();
         }
         if before != (self.page.shown.revision, self.page.playing) {
             self.save_soon();
@@ -85,7 +102,10 @@ impl Playground {
             PageAction::Select(Some(Selection::Message(_))) | PageAction::Dialog(Some(_)) => self.pause(),
             // The host of an embedded page chooses its language and theme anew each time.
             _ if self.route.is_embedded => {}
-            PageAction::Lang(lang) if lang != self.page.lang => self.store(StoreRequest::Set(Setting::Lang(lang))),
+            PageAction::Lang(lang) if lang != self.page.lang => {
+                self.store(StoreRequest::Set(Setting::Lang(lang)));
+                self.emit(Effect::StartTimer(Timer::Review, 0.0));
+            }
             PageAction::Theme(theme) => self.store(StoreRequest::Set(Setting::Theme(theme))),
             _ => {}
         }

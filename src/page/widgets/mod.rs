@@ -3,6 +3,7 @@
 pub mod deferred_render;
 pub mod glossary;
 pub mod icons;
+pub mod markup;
 pub mod measure;
 pub mod menu;
 

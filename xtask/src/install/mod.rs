@@ -28,7 +28,7 @@ fn cache() -> Result<PathBuf> {
 }
 
 /// Locks an installer such as apt until the result is dropped, so that parallel test stages take turns using it.
-fn lock(installer: &str) -> Result<File> {
+pub fn lock(installer: &str) -> Result<File> {
     let file = File::create(cache()?.join(format!("{installer}.lock")))?;
     file.lock()?;
     Ok(file)

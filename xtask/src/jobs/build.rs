@@ -21,6 +21,7 @@ pub fn run(options: &[&str]) -> Result<()> {
     let toolchain = Toolchain::install(true)?;
     // Fetch wasm-opt now, so that a failed download is reported before the long compilation.
     tools::wasm_opt()?;
+    site::pages::address()?;
     timed("building the page for release", 480, || site::build(&plan, &plan.programs, &toolchain, dist))?;
     let within_limit = weigh(dist);
     if toolchain.small_std { within_limit } else { Ok(()) }

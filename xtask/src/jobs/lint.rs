@@ -4,6 +4,7 @@ use crate::files;
 use crate::install::{rust, tools};
 use crate::process::{Run, command, have};
 use crate::progress::note;
+use crate::site::editor;
 use anyhow::{Result, ensure};
 
 /// The maximum width of a comment line. It equals `max_width` in `rustfmt.toml`, but rustfmt does not check comments.
@@ -51,9 +52,10 @@ pub fn run_linters() -> Result<()> {
         }
     }
     let oxlint = tools::npm_package("oxlint")?.join("bin/oxlint");
-    tools::node()?.arg(oxlint).args(["--deny-warnings", "www", "e2e", "npm"]).run()?;
+    tools::node()?.arg(oxlint).args(["--deny-warnings", "www", "editor", "e2e", "npm"]).run()?;
     let tsc = tools::npm_package("typescript")?.join("bin/tsc");
     tools::node()?.arg(&tsc).args(["--project", "e2e"]).run()?;
+    tools::node()?.arg(&tsc).arg("--project").arg(editor::workspace()?).run()?;
     let mut types = tools::npm_package("@types/node")?;
     types.pop();
     tools::node()?.arg(&tsc).args(["--project", "npm", "--typeRoots"]).arg(types).run()

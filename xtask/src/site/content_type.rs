@@ -11,6 +11,7 @@ pub fn content_type(file: &Path) -> &'static str {
         Some("svg") => "image/svg+xml",
         Some("png") => "image/png",
         Some("json" | "map") => "application/json",
+        Some("xml") => "application/xml",
         Some("webmanifest") => "application/manifest+json",
         Some("txt" | "paxos" | "ts" | "md") => "text/plain; charset=utf-8",
         _ => "application/octet-stream",

@@ -5,6 +5,9 @@
 
 pub mod compile;
 mod content_type;
+pub mod editor;
+mod offline;
+pub mod pages;
 pub mod plan;
 pub mod serve;
 pub mod stamp;
@@ -17,8 +20,20 @@ use std::path::Path;
 
 /// Builds the pages and `programs` into `dist`. The previous build stays in place until the new one is complete.
 pub fn build(plan: &Plan, programs: &[Program], toolchain: &Toolchain, dist: &Path) -> Result<()> {
+    build_with(plan, programs, toolchain, dist, editor::bundle)
+}
+
+/// Like [`build`], but `add` decides what joins the programs and the static files.
+fn build_with(
+    plan: &Plan,
+    programs: &[Program],
+    toolchain: &Toolchain,
+    dist: &Path,
+    add: fn(&Path) -> Result<()>,
+) -> Result<()> {
     let (staging, old) = (files::with_suffix(dist, ".part"), files::with_suffix(dist, ".old"));
     assemble(plan, programs, toolchain, &staging)?;
+    add(&staging)?;
     stamp::finish(&staging, toolchain.release)?;
     files::remove_folder(&old)?;
     if dist.exists() {

@@ -1,10 +1,10 @@
 //! Serves the page on this machine and rebuilds it after each change.
 //!
-//! The page is built first. Requests for the other programs wait until those are built too.
+//! The page is built first. Requests for the editor, the other programs and the plain pages wait until those are built too.
 
-use super::compile;
 use super::content_type::content_type;
 use super::plan::{Plan, Program};
+use super::{compile, editor, pages};
 use crate::files;
 use crate::install::rust::Toolchain;
 use crate::progress::{note, timed};
@@ -20,6 +20,9 @@ use tiny_http::{Header, Request, Response, Server};
 
 /// How often the watched files are checked for changes.
 const POLL_INTERVAL: Duration = Duration::from_millis(700);
+
+/// Stands for the plain pages among the programs that are being built.
+const PAGES: &str = "plain pages";
 
 /// The served folder, and the names of the programs that are still being built.
 struct Site {
@@ -59,7 +62,8 @@ fn is_free(port: u16) -> bool {
 fn serve(plan: &Plan, toolchain: &Toolchain, folder: &Path, port: u16) -> Result<()> {
     let server = Server::http((plan.address.as_str(), port))
         .map_err(|error| anyhow::anyhow!("cannot listen on port {port}: {error}"))?;
-    let all = plan.programs.iter().map(|program| program.name.clone()).collect();
+    let programs = plan.programs.iter().map(|program| program.name.as_str());
+    let all = programs.chain([editor::FILE.trim_end_matches(".js"), PAGES]).map(str::to_owned).collect();
     let header = |(name, value): (&String, &String)| header(name, value);
     let headers = plan.headers.iter().map(header).collect::<Result<_>>()?;
     let site = Arc::new(Site { folder: folder.to_owned(), headers, building: Mutex::new(all), built: Condvar::new() });
@@ -87,14 +91,18 @@ impl Site {
     fn build(&self, plan: &Plan, toolchain: &Toolchain, address: &str) -> Result<()> {
         let (page, others) = plan.programs.split_at(1);
         timed("building the page", usual_seconds(page, toolchain), || {
-            super::build(plan, page, toolchain, &self.folder)
+            super::build_with(plan, page, toolchain, &self.folder, |_| Ok(()))
         })?;
         self.finish(&page[0].name);
         note(&format!("The page is at  {address}  (edits are rebuilt; reload to see them; Ctrl-C stops the server)"));
+        let bundled = editor::bundle(&self.folder);
+        self.finish(editor::FILE.trim_end_matches(".js"));
         timed("building the other programs", usual_seconds(others, toolchain), || {
             compile::all(others, toolchain, &self.folder, |program| self.finish(program))
         })?;
-        Ok(())
+        let written = timed("writing the lessons and the manual", 120, || pages::write(&self.folder));
+        self.finish(PAGES);
+        bundled.and(written)
     }
 
     fn finish(&self, program: &str) {
@@ -104,7 +112,8 @@ impl Site {
 
     /// Blocks while the program that produces `file` is being built.
     fn wait_for(&self, file: &str) {
-        let program = file.trim_end_matches("_bg.wasm").trim_end_matches(".js");
+        let is_page = file.starts_with("lessons") || file.starts_with("manual");
+        let program = if is_page { PAGES } else { file.trim_end_matches("_bg.wasm").trim_end_matches(".js") };
         let building = self.building.lock().unwrap_or_else(PoisonError::into_inner);
         drop(self.built.wait_while(building, |building| building.contains(program)));
     }
@@ -112,7 +121,8 @@ impl Site {
     fn answer(&self, request: Request) -> Result<()> {
         let path = request.url().split(['?', '#']).next().unwrap_or_default().trim_start_matches('/').to_owned();
         self.wait_for(&path);
-        let file = self.folder.join(if path.is_empty() { "index.html" } else { &path });
+        let file = self.folder.join(&path);
+        let file = if file.is_dir() { file.join("index.html") } else { file };
         let inside = !path.split('/').any(|part| part.starts_with('.'));
         let mut answer = match fs::read(&file).ok().filter(|_| inside) {
             Some(bytes) => Response::from_data(bytes).with_header(header("Content-Type", content_type(&file))?),

@@ -2,6 +2,7 @@
 
 use super::compile::{keeps_names, linker_output, wasm_opt};
 use super::plan::Plan;
+use super::{editor, offline, pages};
 use crate::process::{Run, in_parallel};
 use crate::{files, split};
 use anyhow::{Context, Result, ensure};
@@ -14,9 +15,12 @@ const FEATURES: [&str; 6] =
 /// `./dev stamp`: finishes a build that Trunk has made.
 pub fn trunk_hook() -> Result<()> {
     let folder = std::env::var_os("TRUNK_STAGING_DIR").context("TRUNK_STAGING_DIR is not set; Trunk sets it")?;
-    finish(Path::new(&folder), std::env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release"))
+    let release = std::env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
+    editor::bundle(Path::new(&folder))?;
+    finish(Path::new(&folder), release)
 }
 
+/// A release build also gets its service worker and its plain pages.
 pub fn finish(folder: &Path, release: bool) -> Result<()> {
     if release {
         split_and_optimize(folder)?;
@@ -24,13 +28,18 @@ pub fn finish(folder: &Path, release: bool) -> Result<()> {
             files::edit(&folder.join(script), strip_script)?;
         }
     }
-    bundle(folder, release)
+    let id = bundle(folder, release)?;
+    if release {
+        offline::complete_worker(folder, &id)?;
+        pages::write(folder)?;
+    }
+    Ok(())
 }
 
-/// Splits the page's WebAssembly and optimizes both files for size.
+/// Splits the page's WebAssembly and optimizes the files for size.
 fn split_and_optimize(folder: &Path) -> Result<()> {
     split::split(folder, &linker_output(Plan::read(Path::new("."))?.program("app")?, true))?;
-    in_parallel([split::FIRST_FILE, split::SECOND_FILE], |file| {
+    in_parallel([[split::FIRST_FILE, split::SECOND_FILE], split::FRAME_FILES].concat(), |file| {
         let mut command = wasm_opt(&folder.join(file))?;
         command.arg("-Oz").args(FEATURES.map(|feature| format!("--enable-{feature}")));
         // `--converge` repeats the passes. It is slow and saves little, so only the first file uses it.
@@ -39,20 +48,24 @@ fn split_and_optimize(folder: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Joins files to save requests, and adds the build's id to every URL so that no cache mixes two builds.
-pub fn bundle(folder: &Path, is_split: bool) -> Result<()> {
+/// Joins files to save requests, and adds the build's id to every URL so that no cache mixes two builds. Returns
+/// that id.
+pub fn bundle(folder: &Path, is_split: bool) -> Result<String> {
     let www = folder.join("www");
     files::edit(&www.join("blocks.js"), |blocks| Ok(files::read_text(www.join("embed.js"))? + blocks))?;
     for sheet in ["style.css", "rest.css"] {
         files::edit(&www.join(sheet), |text| inline_imports(text, &www))?;
     }
+    let address = pages::address()?.unwrap_or_default();
     let pages = files::find(folder, "html");
-    let assets = files::walk(folder).into_iter().filter(|path| path.is_file() && !pages.contains(path));
-    let id = format!("{:08x}", files::fingerprint(&assets.map(files::read).collect::<Result<Vec<_>>>()?.concat()));
+    pages.iter().try_for_each(|page| files::edit(page, |text| Ok(text.replace("__SITE__", &address))))?;
+    let all = files::walk(folder).into_iter().filter(|path| path.is_file());
+    let id = format!("{:08x}", files::fingerprint(&all.map(files::read).collect::<Result<Vec<_>>>()?.concat()));
     for script in files::find(&www, "js") {
         files::edit(&script, |text| Ok(stamp_imports(text, &id)))?;
     }
-    pages.iter().try_for_each(|page| files::edit(page, |text| Ok(stamp_page(text, &id, is_split))))
+    pages.iter().try_for_each(|page| files::edit(page, |text| Ok(stamp_page(text, &id, is_split))))?;
+    Ok(id)
 }
 
 /// Removes indentation and comment lines. Rejects multi-line template literals, because stripping could change their
@@ -88,7 +101,12 @@ fn stamp_page(page: &str, id: &str, is_split: bool) -> String {
     let is_comment = |line: &str| line.trim_start().starts_with("<!--") && line.trim_end().ends_with("-->");
     let lines = page.split_inclusive('\n').filter(|line| !line.contains("data-trunk") && !is_comment(line));
     let page = lines.collect::<String>().replace("__BUILD__", id);
-    if is_split { page } else { page.replace(&format!(" data-second=\"../{}\"", split::SECOND_FILE), "") }
+    if is_split {
+        return page;
+    }
+    let [frame_first, frame_second] = split::FRAME_FILES;
+    let without = |page: String, second| page.replace(&format!(" data-second=\"../{second}\""), "");
+    [split::SECOND_FILE, frame_second].into_iter().fold(page, without).replace(frame_first, split::FIRST_FILE)
 }
 
 #[cfg(test)]
@@ -110,8 +128,8 @@ mod tests {
     #[test]
     fn only_a_split_build_names_the_second_file() {
         for page in [include_str!("../../../index.html"), include_str!("../../../embed.html")] {
-            assert!(stamp_page(page, "7", true).contains("boot.js?v=7\" data-second"));
-            assert!(!stamp_page(page, "7", false).contains("data-second"));
+            assert!(stamp_page(page, "7", true).contains(" data-second"));
+            assert!(["data-second", "frame_bg"].iter().all(|name| !stamp_page(page, "7", false).contains(name)));
         }
     }
 }

@@ -44,7 +44,7 @@ pub(super) fn resolve(module: &Module<'_>, list: &str) -> BTreeSet<u32> {
 
 /// Whether deferring an unused function saves more than [`MIN_SAVED_BYTES`]. Counts the function, the unused functions
 /// that it can reach, and their data.
-fn is_worth_deferring(index: u32, module: &Module<'_>, linked: &Linked, unused: &BTreeSet<u32>) -> bool {
+pub(super) fn is_worth_deferring(index: u32, module: &Module<'_>, linked: &Linked, unused: &BTreeSet<u32>) -> bool {
     let (mut functions, mut statics) = (vec![index], Vec::<usize>::new());
     let (mut seen_functions, mut seen_statics) = (BTreeSet::new(), BTreeSet::new());
     let mut bytes = 0;

@@ -12,12 +12,14 @@
 //! to wait. Normally `www/boot.js` has fetched the file by then.
 //!
 //! The recorded list in [`deferred`] decides which functions move. Code and data that only they can reach move too.
+//! A frame gets its own pair of files, split by the rule in [`frame`], so that its first file can play a run.
 
 mod choice;
 pub mod coverage;
 mod data;
 pub mod deferred;
 mod first;
+mod frame;
 mod glue;
 mod linked;
 mod module;
@@ -34,22 +36,30 @@ use std::path::Path;
 
 pub const FIRST_FILE: &str = "app_bg.wasm";
 pub const SECOND_FILE: &str = "app_second.wasm";
+pub const FRAME_FILES: [&str; 2] = ["frame_bg.wasm", "frame_second.wasm"];
 const LOAD_IMPORT: &str = "paxosLoadSecond";
 
 /// Splits wasm-bindgen's output in `folder`. `linker_output` is wasm-bindgen's input, linked with `--emit-relocs`.
 pub fn split(folder: &Path, linker_output: &Path) -> Result<()> {
     let (bytes, list) = (files::read(folder.join(FIRST_FILE))?, files::read_text(deferred::FILE)?);
     let mut module = Module::read(&bytes).with_context(|| format!("cannot split {FIRST_FILE}"))?;
-    module.build = files::fingerprint(bytes.iter().chain(list.as_bytes()));
     let linked = Linked::read(&files::read(linker_output)?).with_context(|| linker_output.display().to_string())?;
-    let choice = Choice::new(&module, &deferred::resolve(&module, &list));
-    let data = data::divide(&module, &choice, &linked);
     let names = Names::of(&module);
     let load = module.imported(LOAD_IMPORT)?;
-    write_validated(&folder.join(FIRST_FILE), &first::encode(&module, &choice, &data, &names, load)?)?;
-    write_validated(&folder.join(SECOND_FILE), &second::encode(&module, &choice, &data)?)?;
-    files::edit(&folder.join("app.js"), |script| names.shorten(script))?;
-    files::write(files::target().join("split-report.txt"), report::text(&module, &choice, &data))
+    let pairs = [
+        ([FIRST_FILE, SECOND_FILE], deferred::resolve(&module, &list), "split-report.txt"),
+        (FRAME_FILES, frame::deferred(&module, &linked), "split-report-frame.txt"),
+    ];
+    for ([first, second], deferred, report) in pairs {
+        let indices: Vec<_> = deferred.iter().flat_map(|index| index.to_le_bytes()).collect();
+        module.build = files::fingerprint(bytes.iter().chain(&indices));
+        let choice = Choice::new(&module, &deferred);
+        let data = data::divide(&module, &choice, &linked);
+        write_validated(&folder.join(first), &first::encode(&module, &choice, &data, &names, load)?)?;
+        write_validated(&folder.join(second), &second::encode(&module, &choice, &data)?)?;
+        files::write(files::target().join(report), report::text(&module, &choice, &data))?;
+    }
+    files::edit(&folder.join("app.js"), |script| names.shorten(script))
 }
 
 fn write_validated(file: &Path, bytes: &[u8]) -> Result<()> {

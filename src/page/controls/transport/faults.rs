@@ -30,7 +30,7 @@ pub fn faults(props: &TransportProps) -> Html {
     }
 }
 
-fn panel(props: &TransportProps) -> Html {
+pub(super) fn panel(props: &TransportProps) -> Html {
     let panels = PanelWords::of(props.lang);
     let view = &props.shown.view;
     let network = &view.network;

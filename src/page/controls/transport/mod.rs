@@ -1,6 +1,7 @@
 //! The playback bar: play and step buttons, scrubber, speed, and the menus for branches and network faults.
 
 mod branches;
+mod compact;
 mod faults;
 mod marks;
 mod moment;
@@ -9,14 +10,15 @@ mod scrubber;
 mod slider;
 mod track;
 
+pub use compact::compact_transport;
 pub use readout::Readout;
 
+use crate::engine::sim::Moment;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::shell::{ShellLabels, speed_text};
 use crate::page::effects::RunController;
-use crate::page::state::embed::Controls;
-use crate::page::state::{Dialog, DisplayedRun, NORMAL_SPEED, SPEEDS};
+use crate::page::state::{DisplayedRun, NORMAL_SPEED, PageState, SPEEDS};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::menu::{Menu, MenuPanel};
 use branches::branches;
@@ -33,81 +35,85 @@ pub struct TransportProps {
     /// An index into [`SPEEDS`].
     pub speed: usize,
     pub lang: Lang,
-    pub controls: Controls,
-    pub read_only: bool,
-    /// The course shows the Branches menu once there is an earlier attempt to return to.
-    pub in_course: bool,
-    /// Whether this bar shows the Check button, as it does on pages without a header.
-    pub without_header: bool,
+    /// The course has only the playback controls, and the Branches menu once there is an earlier attempt to return to.
+    in_course: bool,
+    read_only: bool,
+    end: Option<Moment>,
 }
 
-pub fn transport(props: &TransportProps) -> Html {
+impl TransportProps {
+    pub fn new(playground: &RunController, page: &PageState) -> Self {
+        let PageState { playing, speed, lang, .. } = *page;
+        let (in_course, read_only, end) = (page.screen.place().is_some(), page.is_watch_only(), page.stretch.end);
+        Self {
+            playground: playground.clone(),
+            shown: page.shown.clone(),
+            playing,
+            speed,
+            lang,
+            in_course,
+            read_only,
+            end,
+        }
+    }
+}
+
+/// `add_menu` offers what an author can add at the cursor.
+pub fn transport(props: &TransportProps, add_menu: Option<Html>) -> Html {
     let words = ShellLabels::of(props.lang);
-    let TransportProps { playground, shown, lang, .. } = props;
-    let full = props.controls == Controls::Full;
+    let (at_start, view) = (is_at_start(props), &props.shown.view);
+    let at_end = view.position >= view.event_count && view.moment >= view.frontier;
     html! {
         <section class="transport" aria-label={words.time}>
-            <div class="transport-buttons">{buttons(props, words)}</div>
+            <div class="transport-buttons">
+                {button(props, Icon::Start, words.to_start, at_start, RunController::to_start)}
+                {button(props, Icon::Back, words.step_back, at_start, RunController::step_back)}
+                {play_button(props)}
+                {button(props, Icon::Step, words.step, false, RunController::step)}
+                {button(props, Icon::End, words.to_end, at_end, RunController::to_end)}
+            </div>
             {moment::moment(props)}
-            <Scrubber playground={playground.clone()} shown={shown.clone()} lang={*lang} />
+            {scrubber(props)}
             <div class="transport-more">
                 {speed(props)}
-                if full || (props.in_course && shown.view.branches.len() > 1) {
+                if !props.in_course || view.branches.len() > 1 {
                     {branches(props)}
                 }
-                if full && !props.read_only {
+                if !props.in_course && !props.read_only {
                     {faults(props)}
-                    if props.without_header {
-                        {check_button(props, words)}
-                    }
                 }
+                {add_menu}
             </div>
         </section>
     }
 }
 
-fn buttons(props: &TransportProps, words: &ShellLabels) -> Html {
-    let view = &props.shown.view;
-    let at_start = view.position == 0 && view.moment.tick == 0;
-    let at_end = view.position >= view.event_count && view.moment >= view.frontier;
-    let button = |sign: Icon, name: &'static str, disabled: bool, call: fn(&RunController)| {
-        let playground = props.playground.clone();
-        let onclick = Callback::from(move |_| call(&playground));
-        html! {
-            <button key={name} type="button" class="button icon-button quiet" title={name} aria-label={name} {disabled} {onclick}>
-                {icon(sign)}
-            </button>
-        }
-    };
+fn is_at_start(props: &TransportProps) -> bool {
+    props.shown.view.position == 0 && props.shown.view.moment.tick == 0
+}
+
+fn button(props: &TransportProps, sign: Icon, name: &'static str, disabled: bool, call: fn(&RunController)) -> Html {
+    html! {
+        <button type="button" class="button icon-button quiet" title={name} aria-label={name} {disabled}
+            onclick={props.playground.callback(call)}>{icon(sign)}</button>
+    }
+}
+
+fn play_button(props: &TransportProps) -> Html {
+    let words = ShellLabels::of(props.lang);
     let (sign, name) = if props.playing { (Icon::Pause, words.pause) } else { (Icon::Play, words.play) };
-    let toggle = {
-        let playground = props.playground.clone();
-        Callback::from(move |_| playground.toggle())
-    };
     html! {
-        <>
-            {button(Icon::Start, words.to_start, at_start, RunController::to_start)}
-            {button(Icon::Back, words.step_back, at_start, RunController::step_back)}
-            <button type="button" class="button primary play-button" title={name} aria-label={name} onclick={toggle}>
-                {icon(sign)}
-            </button>
-            {button(Icon::Step, words.step, false, RunController::step)}
-            {button(Icon::End, words.to_end, at_end, RunController::to_end)}
-        </>
+        <button type="button" class="button primary play-button" title={name} aria-label={name}
+            onclick={props.playground.callback(RunController::toggle)}>{icon(sign)}</button>
     }
 }
 
-fn check_button(props: &TransportProps, words: &ShellLabels) -> Html {
-    let playground = props.playground.clone();
-    let onclick = Callback::from(move |_| playground.open_dialog(Dialog::Check));
-    html! {
-        <button type="button" class="button" aria-haspopup="dialog" title={words.check_title} aria-label={words.check} {onclick}>
-            {icon(Icon::Check)}<span>{words.check}</span>
-        </button>
-    }
+fn scrubber(TransportProps { playground, shown, lang, end, .. }: &TransportProps) -> Html {
+    html! { <Scrubber playground={playground.clone()} shown={shown.clone()} lang={*lang} end={*end} /> }
 }
 
-fn speed(props: &TransportProps) -> Html {
+/// Returns the slider for the speed, and the speed as text.
+fn speed_slider(props: &TransportProps) -> (Html, String) {
     let words = ShellLabels::of(props.lang);
     let text = speed_text(SPEEDS.get(props.speed).copied().unwrap_or(SPEEDS[NORMAL_SPEED]));
     let oninput = {
@@ -121,6 +127,11 @@ fn speed(props: &TransportProps) -> Html {
         <input type="range" min="0" max={(SPEEDS.len() - 1).to_string()} step="1" value={props.speed.to_string()}
             aria-label={words.speed} aria-valuetext={fill(words.speed_value, &[("speed", &text.trim_end_matches('×'))])} {oninput} />
     };
+    (slider, text)
+}
+
+fn speed(props: &TransportProps) -> Html {
+    let (words, (slider, text)) = (ShellLabels::of(props.lang), speed_slider(props));
     html! {
         <>
             <label class="speed" title={words.speed}>{slider.clone()}<span class="speed-text">{text.clone()}</span></label>

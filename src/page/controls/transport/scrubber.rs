@@ -25,15 +25,19 @@ pub struct ScrubberProps {
     pub playground: RunController,
     pub shown: Rc<DisplayedRun>,
     pub lang: Lang,
+    /// Where a frame ends the run.
+    pub end: Option<Moment>,
 }
 
 #[component]
 pub fn Scrubber(props: &ScrubberProps) -> Html {
-    let ScrubberProps { playground, shown, lang } = props;
+    let ScrubberProps { playground, shown, lang, .. } = props;
     let (words, view) = (ShellLabels::of(*lang), &shown.view);
     // The simulator is not part of the first screen, so the opening scenario gets its marks a moment later.
     let can_look_ahead = use_is_loaded() || shown.revision > 0 || shown.status.history_version > 0;
     let outline = Shared::from(if can_look_ahead { playground.read(Session::outline) } else { Rc::default() });
+    let cut = use_memo((outline.clone(), props.end), |(outline, end)| end.map(|end| Shared::new(outline.until(end))));
+    let outline = (*cut).clone().unwrap_or(outline);
     let (by_events, end) = (outline.steps.is_some(), length(&outline));
     let now = if by_events { view.position as u64 } else { view.moment.tick };
     let (track, done, slider) = (use_node_ref(), use_node_ref(), use_node_ref());
@@ -74,7 +78,7 @@ fn seek(playground: &RunController, moment: Moment) {
 
 #[hook]
 fn use_marks(props: &ScrubberProps, outline: &Shared<Outline>, width: Option<f64>) -> Shared<Vec<PlacedMark>> {
-    let ScrubberProps { playground, shown, lang } = props;
+    let ScrubberProps { playground, shown, lang, .. } = props;
     let secrets = Secrets {
         question: shown.tour.as_ref().and_then(|tour| Some(tour.stops[tour.first_open_question()?].moment)),
         played: playground.is_exercise().then_some(shown.view.event_count),

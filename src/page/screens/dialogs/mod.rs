@@ -24,7 +24,6 @@ mod properties;
 mod saved_checks;
 mod saved_runs;
 mod share;
-mod text;
 
 use crate::page::state::RouteAction;
 use leave_exercise::LeaveExercise;
@@ -34,7 +33,7 @@ use crate::i18n::Lang;
 use crate::page::effects::RunController;
 use crate::page::state::{Dialog, DisplayedRun, PageAction, PageState};
 use std::rc::Rc;
-use yew::{Callback, Html, Properties, html};
+use yew::{Callback, Html, Properties, component, html, use_effect_with};
 
 /// The properties common to all dialogs.
 #[derive(Properties, PartialEq)]
@@ -58,7 +57,7 @@ pub fn open_dialog(playground: &RunController, page: &PageState) -> Html {
         })
     };
     let props = DialogProps { playground: playground.clone(), shown: page.shown.clone(), lang: page.lang, on_close };
-    if matches!(dialog, Dialog::NewRun | Dialog::Lab | Dialog::Text) && playground.is_exercise() {
+    if matches!(dialog, Dialog::NewRun | Dialog::Lab | Dialog::Editor) && playground.is_exercise() {
         let (lang, on_close) = (page.lang, props.on_close.clone());
         return html! { <LeaveExercise {lang} {on_close}>{dialog_of(dialog, props, page)}</LeaveExercise> };
     }
@@ -69,8 +68,7 @@ fn dialog_of(dialog: &Dialog, props: DialogProps, page: &PageState) -> Html {
     match dialog {
         Dialog::Gallery => html! { <gallery::Gallery ..props /> },
         Dialog::NewRun => html! { <new_run::NewRun ..props /> },
-        Dialog::Text => html! { <text::TextDialog dialog={props} /> },
-        Dialog::DroppedText(text) => html! { <text::TextDialog dialog={props} dropped={text.clone()} /> },
+        Dialog::Editor => html! { <OpenEditor ..props /> },
         Dialog::Check | Dialog::CheckMistake => {
             let for_mistake = *dialog == Dialog::CheckMistake;
             html! { <check::CheckDialog checks={page.checks.clone()} {for_mistake} dialog={props} /> }
@@ -84,4 +82,11 @@ fn dialog_of(dialog: &Dialog, props: DialogProps, page: &PageState) -> Html {
         Dialog::Flaws => flaws::flaws_dialog(&props, &page.flaws),
         Dialog::LinkTrouble(problem) => link_problem::link_problem_dialog(&props, problem),
     }
+}
+
+/// Stands in for a dialog, and opens the editor in its place.
+#[component]
+fn OpenEditor(props: &DialogProps) -> Html {
+    use_effect_with(props.playground.clone(), |playground| playground.open_editor(None));
+    Html::default()
 }

@@ -33,6 +33,8 @@ pub struct ExercisePanelProps {
     pub lang: Lang,
     #[prop_or_default]
     pub read_only: bool,
+    /// Whether the editor is open. Its author decides where the cursor goes.
+    pub is_edited: bool,
     /// Shown once the exercise is solved.
     #[prop_or_default]
     pub children: Html,
@@ -126,10 +128,10 @@ impl Component for ExercisePanel {
     fn rendered(&mut self, context: &Context<Self>, _first_render: bool) {
         let (props, is_decided) = (context.props(), self.is_decided());
         let is_new = !std::mem::replace(&mut self.has_opened, true);
-        if is_new && props.shown.view.position == 0 && props.playground.read(opens_with_task) {
+        if is_new && !props.is_edited && props.shown.view.position == 0 && props.playground.read(opens_with_task) {
             props.playground.dispatch(ExerciseAction::Start);
         }
-        if !std::mem::replace(&mut self.was_decided, is_decided) && is_decided {
+        if !std::mem::replace(&mut self.was_decided, is_decided) && is_decided && !props.is_edited {
             props.playground.pause();
             props.playground.select(None);
         }

@@ -8,8 +8,8 @@ use crate::i18n::fill::fill;
 use crate::i18n::naming::with_thousands_separators;
 use crate::i18n::verdict::VerdictWords;
 use crate::i18n::{Lang, facts, shell};
-use crate::page::widgets::glossary::without_terms;
 use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::markup::authored_without_terms;
 use crate::scenario::Settings;
 use crate::session::{ExerciseView, GoalTiming, GoalView};
 use yew::{Context, Html, classes, html};
@@ -30,9 +30,9 @@ impl ExercisePanel {
                 <div class="exercise-task">
                     <span class="exercise-moves">{moves}</span>
                     if let Some(about) = shell::bilingual(lang, &props.shown.facts.about) {
-                        <p class="dim">{about}</p>
+                        <p class="dim">{authored_without_terms(about)}</p>
                     }
-                    <p><strong>{words.exercise}</strong>{" "}{without_terms(shell::words(lang, &exercise.words))}</p>
+                    <p><strong>{words.exercise}</strong>{" "}{authored_without_terms(shell::words(lang, &exercise.words))}</p>
                 </div>
                 {goal_list(lang, &settings, &exercise.goals)}
                 <div class="exercise-actions">

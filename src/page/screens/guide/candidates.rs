@@ -24,8 +24,9 @@ const BADGE_RADII: [f64; 3] = [9.0, 12.0, 15.0];
 const WIDE_WINDOW: f64 = 1700.0;
 /// The places that can take a ring, least crowded first.
 const RING_PLACES: [&str; 6] = ["td, td *", ".nodes text", ".ladder text", ".node-hit", "text", "*"];
-/// Table cells have frames that mean something. Those serve as the rings, because a second frame would blur them.
-const FRAMED: &str = ".log-cell, .znode > button";
+/// Table cells and nodes have frames that mean something. Those serve as the rings, because a second frame would blur
+/// them.
+const FRAMED: &str = ".log-cell, .znode > button, .node-hit";
 
 #[derive(Properties, PartialEq)]
 pub struct CandidatesProps {

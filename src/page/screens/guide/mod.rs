@@ -5,14 +5,13 @@ mod narrator;
 mod question;
 
 pub use candidates::Candidates;
-pub use narrator::{Ending, Narrator, answer_by_key};
-pub use question::spoiler_cover;
+pub use narrator::{Ending, Narrator, answer_by_key, way_on};
+pub use question::{answer_buttons, spoiler_cover};
 
 use crate::i18n::Lang;
 use crate::i18n::guide::GuideWords;
 use crate::i18n::shell::ShellLabels;
 use crate::page::effects::RunController;
-use crate::page::state::embed::Embed;
 use crate::page::state::{Departure, Dialog, DisplayedRun, PageAction, PageState, PauseReason};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::session::View;
@@ -26,13 +25,13 @@ pub fn continue_button(playground: &RunController, lang: Lang) -> Html {
     }
 }
 
-/// Renders the notice at the end of a run. The course has endings of its own.
-pub fn end_of_run_notice(playground: &RunController, page: &PageState, embed: Option<Embed>) -> Html {
+/// Renders the notice at the end of a run. The course has endings of its own, and an author needs none.
+pub fn end_of_run_notice(playground: &RunController, page: &PageState) -> Html {
     let (words, shown) = (GuideWords::of(page.lang), &page.shown);
-    if page.rest != Some(PauseReason::Over) || page.screen.place().is_some() {
+    if page.rest != Some(PauseReason::Over) || page.screen.place().is_some() || page.editor.is_some() {
         return Html::default();
     }
-    let checks = did_no_harm(shown) && embed.is_none_or(Embed::has_lab);
+    let checks = did_no_harm(shown);
     let headline = if shown.view.next_tick.is_none() { words.over } else { words.told };
     let opens = |dialog: Dialog| playground.callback(move |playground| playground.open_dialog(dialog.clone()));
     let why = if shown.view.manual { words.over_manual } else { words.over_why };
@@ -49,9 +48,7 @@ pub fn end_of_run_notice(playground: &RunController, page: &PageState, embed: Op
                     <button type="button" class="button primary" aria-haspopup="dialog" onclick={opens(Dialog::CheckMistake)}>{words.check}</button>
                 }
                 <button type="button" class="button" onclick={playground.callback(RunController::play_again)}>{words.again}</button>
-                if embed.is_none() {
-                    <button type="button" class="button over-all" aria-haspopup="dialog" onclick={opens(Dialog::Gallery)}>{words.scenarios}</button>
-                }
+                <button type="button" class="button over-all" aria-haspopup="dialog" onclick={opens(Dialog::Gallery)}>{words.scenarios}</button>
             </div>
             <button type="button" class="button icon-button quiet" aria-label={dismiss} title={dismiss}
                 onclick={playground.callback(|playground| playground.dispatch(PageAction::DismissRest))}>{icon(Icon::Close)}</button>

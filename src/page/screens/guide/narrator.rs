@@ -1,7 +1,9 @@
 //! Replaces the caption in a run with questions. Shows the current stop of the tour, with Back and Go on.
 
 use super::question::{answers, detour_text, score, verdict};
+use crate::i18n::Lang;
 use crate::i18n::course::QuestionWords;
+use crate::i18n::frame::FrameWords;
 use crate::i18n::guide::GuideWords;
 use crate::i18n::shell::{bilingual, words};
 use crate::page::browser::platform;
@@ -11,10 +13,10 @@ use crate::page::screens::commentary::Commentary;
 use crate::page::state::TourAction;
 use crate::page::state::tour::{Reply, StopKind, Tour, display_order};
 use crate::page::state::{PageAction, PageState};
-use crate::page::widgets::glossary::with_glossary;
 use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::markup::{authored, authored_without_terms};
 use std::rc::Rc;
-use yew::{Callback, Html, Properties, classes, component, html, use_effect_with};
+use yew::{Callback, Html, MouseEvent, Properties, classes, component, html, use_effect_with};
 
 /// The last stop of a lesson.
 #[derive(Clone, PartialEq)]
@@ -35,6 +37,9 @@ pub struct NarratorProps {
     /// Without an ending, the last stop shows the score and Hand in.
     #[prop_or_default]
     pub ending: Option<Ending>,
+    /// Replaces the invitation at the first stop. A frame has one, and shows the buttons and the answers elsewhere.
+    #[prop_or_default]
+    pub in_frame: Option<Html>,
 }
 
 #[component]
@@ -63,7 +68,9 @@ pub fn Narrator(props: &NarratorProps) -> Html {
                 // The key replays the entry animation at each stop.
                 <div key={format!("{place:?}")} class="narrator-stop">{stop_content(props)}</div>
             </div>
-            {buttons(props)}
+            if props.in_frame.is_none() {
+                {buttons(props)}
+            }
         </section>
     }
 }
@@ -100,17 +107,25 @@ fn stop_content(props: &NarratorProps) -> Html {
     let (lang, stop) = (page.lang, tour.stop());
     let about = bilingual(lang, &page.shown.facts.about).filter(|_| tour.at == 0);
     let caption = stop.caption.as_ref().filter(|_| !page.shown.has_left_captions()).map(|it| words(lang, it));
-    let paragraph = |text: &str| html! { <p>{with_glossary(lang, text)}</p> };
+    let paragraph = |text: &str| html! { <p>{authored(lang, text)}</p> };
     html! {
         <>
             if let Some(about) = about {
-                <p class={caption.map(|_| "narrator-about")}>{with_glossary(lang, about)}</p>
+                <p class={caption.map(|_| "narrator-about")}>{authored(lang, about)}</p>
             }
             if let Some(warning) = caption.and_then(|_| warning(page)) {
                 <p class="narrator-warning">{icon(Icon::Warning)}{warning}</p>
             }
             {match (stop.kind, &props.ending) {
-                (StopKind::Intro, _) if about.is_none() => paragraph(QuestionWords::of(lang).intro),
+                (StopKind::Intro, _) if about.is_none() => {
+                    props.in_frame.clone().unwrap_or_else(|| paragraph(QuestionWords::of(lang).intro))
+                }
+                (StopKind::Ask(question), _) if props.in_frame.is_some() => html! {
+                    <p>
+                        <span class="question" id="question">{authored_without_terms(words(lang, &tour.questions[question].words))}</span>
+                        if tour.awaits_answer() { {" "}<span class="stage-hint">{FrameWords::of(lang).on_stage}</span> }
+                    </p>
+                },
                 (StopKind::Ask(question), _) => answers(playground, lang, tour, question),
                 (StopKind::Verdict(question), _) => verdict(playground, lang, tour, question, caption.map(paragraph)),
                 (StopKind::End, Some(ending)) => ending.content.clone(),
@@ -127,17 +142,25 @@ fn stop_content(props: &NarratorProps) -> Html {
     }
 }
 
+/// Returns the label of the button that leads to the next stop, and its action unless the tour has to stay.
+pub fn way_on(playground: &RunController, lang: Lang, tour: &Tour) -> (&'static str, Option<Callback<MouseEvent>>) {
+    let action = TourAction::GoOnFrom { stop: tour.at, detour: tour.detour };
+    let go_on = playground.callback(move |playground| playground.dispatch(action));
+    match tour.offered_detour() {
+        Some(_) => (QuestionWords::of(lang).your_way, Some(go_on)),
+        None => {
+            (GuideWords::of(lang).go_on, (tour.stop().kind != StopKind::End && !tour.awaits_answer()).then_some(go_on))
+        }
+    }
+}
+
 fn buttons(props: &NarratorProps) -> Html {
     let NarratorProps { playground, page, tour, ending, .. } = props;
     let words = QuestionWords::of(page.lang);
     let sends = |action: TourAction| playground.callback(move |playground| playground.dispatch(action));
-    let go_on = sends(TourAction::GoOnFrom { stop: tour.at, detour: tour.detour });
     let (label, forward) = match (tour.stop().kind, ending) {
         (StopKind::End, Some(ending)) => (ending.label, Some(ending.on_next.reform(|_| ()))),
-        _ if tour.offered_detour().is_some() => (words.your_way, Some(go_on)),
-        (kind, _) => {
-            (GuideWords::of(page.lang).go_on, (kind != StopKind::End && !tour.awaits_answer()).then_some(go_on))
-        }
+        _ => way_on(playground, page.lang, tour),
     };
     let is_at_start = tour.at == 0 && tour.detour.is_none() && !tour.is_travelling();
     // Unlike `disabled`, `aria-disabled` lets a button keep the focus.

@@ -15,6 +15,7 @@ use crate::page::state::tour::{Detour, Reply, StopKind, Tour, display_order};
 use crate::page::state::{DisplayedRun, PageState};
 use crate::page::widgets::glossary::{with_glossary, without_terms};
 use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::markup::authored_without_terms;
 use crate::scenario::Expectation;
 use crate::session::{AnswerView, QuestionView};
 use yew::{Html, classes, html};
@@ -23,28 +24,36 @@ use yew::{Html, classes, html};
 pub fn answers(playground: &RunController, lang: Lang, tour: &Tour, index: usize) -> Html {
     let (labels, question) = (QuestionWords::of(lang), &tour.questions[index]);
     let is_closed = tour.asking().is_none();
-    let replies = |reply| playground.callback(move |playground| playground.dispatch(TourAction::Reply(index, reply)));
+    let skip = playground.callback(move |playground| playground.dispatch(TourAction::Reply(index, Reply::Skipped)));
     html! {
         <>
-            <p class="question" id="question">{words(lang, &question.words)}</p>
-            <div class="answers" role="group" aria-labelledby="question">
-                for (place, answer) in display_order(question).into_iter().enumerate() {
-                    <button type="button" class={classes!("answer", (tour.replies[index] == Reply::Picked(answer)).then_some("is-picked"))}
-                        aria-keyshortcuts={(place + 1).to_string()} aria-disabled={is_closed.to_string()}
-                        onclick={(!is_closed).then(|| replies(Reply::Picked(answer)))}>
-                        <kbd aria-hidden="true">{place + 1}</kbd><span>{words(lang, &question.answers[answer].words)}</span>
-                    </button>
-                }
-            </div>
+            <p class="question" id="question">{authored_without_terms(words(lang, &question.words))}</p>
+            {answer_buttons(playground, lang, tour, index)}
             <p class="narrator-links">
                 if is_closed {
                     <span>{labels.watch}</span>
                 } else {
                     <span class="stage-hint">{labels.on_stage}</span>
-                    <button type="button" class="link-button skip-question" onclick={replies(Reply::Skipped)}>{labels.skip}</button>
+                    <button type="button" class="link-button skip-question" onclick={skip}>{labels.skip}</button>
                 }
             </p>
         </>
+    }
+}
+
+pub fn answer_buttons(playground: &RunController, lang: Lang, tour: &Tour, index: usize) -> Html {
+    let (question, is_closed) = (&tour.questions[index], tour.asking().is_none());
+    let replies = |reply| playground.callback(move |playground| playground.dispatch(TourAction::Reply(index, reply)));
+    html! {
+        <div class="answers" role="group" aria-labelledby="question">
+            for (place, answer) in display_order(question).into_iter().enumerate() {
+                <button type="button" class={classes!("answer", (tour.replies[index] == Reply::Picked(answer)).then_some("is-picked"))}
+                    aria-keyshortcuts={(place + 1).to_string()} aria-disabled={is_closed.to_string()}
+                    onclick={(!is_closed).then(|| replies(Reply::Picked(answer)))}>
+                    <kbd aria-hidden="true">{place + 1}</kbd><span>{words(lang, &question.answers[answer].words)}</span>
+                </button>
+            }
+        </div>
     }
 }
 

@@ -12,6 +12,8 @@ pub struct Import {
     pub(super) session: Session,
     /// Set if the link's replay differs from the run that it recorded.
     pub(super) problem: Option<LinkProblem>,
+    /// The scenario as it was written.
+    pub(super) text: Option<String>,
 }
 
 /// The reason why a text cannot be opened directly.
@@ -21,20 +23,20 @@ pub enum ImportError {
     Errors(Vec<ScenarioError>),
     /// The text is a link that cannot be decoded.
     Link(LinkError),
-    /// The user must choose one of these scenarios. Each comes with the line of its opening fence.
-    Several(Vec<(u32, Scenario)>),
+    /// The user must choose one of its [`Import::blocks`].
+    Several,
 }
 
 impl Import {
     /// Detects the kind of text and parses it.
     pub fn read(text: &str) -> Result<Self, ImportError> {
         let errors = match parse_all(text) {
-            Ok(scenario) => return Ok(scenario.into()),
+            Ok(scenario) => return Ok(Self { text: Some(text.to_owned()), ..scenario.into() }),
             Err(errors) => errors,
         };
         let mut scenarios = fences::scenarios(text).map_err(ImportError::Errors)?;
         if scenarios.len() > 1 {
-            return Err(ImportError::Several(scenarios));
+            return Err(ImportError::Several);
         }
         if let Some((_, scenario)) = scenarios.pop() {
             return Ok(scenario.into());
@@ -47,17 +49,22 @@ impl Import {
         match Session::open(text) {
             Ok(opened) => {
                 let problem = LinkProblem { link: text.to_owned(), error: None, is_saved_run: false };
-                Ok(Self { session: opened.session, problem: (!opened.faithful).then_some(problem) })
+                Ok(Self { session: opened.session, problem: (!opened.faithful).then_some(problem), text: None })
             }
             Err(LinkError::Empty | LinkError::NotOurs { .. }) => Err(ImportError::Errors(errors)),
             Err(error) => Err(ImportError::Link(error)),
         }
     }
+
+    /// Returns the scenarios of a Markdown text, each with the line of its opening fence.
+    pub fn blocks(text: &str) -> Vec<(u32, Scenario)> {
+        fences::scenarios(text).unwrap_or_default()
+    }
 }
 
 impl From<Scenario> for Import {
     fn from(scenario: Scenario) -> Self {
-        Self { session: Session::new(scenario), problem: None }
+        Self { session: Session::new(scenario), problem: None, text: None }
     }
 }
 
@@ -111,9 +118,9 @@ mod tests {
 
     #[test]
     fn several_blocks_leave_the_choice_to_the_user() {
-        let Err(ImportError::Several(found)) = node_count(&"```paxos\npaxos 1\n```\n".repeat(2)) else {
-            panic!("no choice")
-        };
+        let text = "```paxos\npaxos 1\n```\n".repeat(2);
+        assert_eq!(node_count(&text), Err(ImportError::Several));
+        let found = Import::blocks(&text);
         assert_eq!(found.iter().map(|(line, _)| *line).collect::<Vec<_>>(), [1, 4]);
     }
 }

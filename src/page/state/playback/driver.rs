@@ -220,7 +220,7 @@ impl Playground {
 
     /// Executes one slice of the events up to `tick`. Returns whether it reached `tick`.
     fn play_towards(&mut self, tick: u64) -> bool {
-        let arrived = match self.touring.destination().filter(|stop| stop.tick <= tick) {
+        let arrived = match self.destination().filter(|stop| stop.tick <= tick) {
             Some(stop) => {
                 self.run.session_mut().seek(stop);
                 true
@@ -239,7 +239,7 @@ impl Playground {
         let (stopwatch, (least, most)) = (self.conditions.stopwatch, FAST_FORWARD_MILLISECONDS);
         let drawing = stopwatch() - self.playback.driver.fast_forwarded_at;
         let deadline = stopwatch() + (drawing * FAST_FORWARD_RATIO).clamp(least, most);
-        let goes_on = self.simulate_until(target as u64, deadline) || self.touring.destination().is_some();
+        let goes_on = self.simulate_until(target as u64, deadline) || self.destination().is_some();
         self.refresh(RefreshCause::Moved);
         self.playback.driver.fast_forwarded_at = stopwatch();
         let reached = self.page.shown.view.moment.tick as f64;

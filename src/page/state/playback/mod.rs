@@ -1,9 +1,10 @@
 //! Moves the cursor: play, pause, step and seek. `driver` advances playback from frame to frame, `pacing` slows and
-//! pauses it for reading, and `tempo` weighs the events.
+//! pauses it for reading, `tempo` weighs the events, and `stretch` ends and repeats a frame's playback.
 
 mod driver;
 mod flow;
 mod pacing;
+mod stretch;
 pub mod tempo;
 
 pub use flow::{ClockSetting, Flow};
@@ -47,18 +48,20 @@ pub(super) struct Playback {
     clock: ClockSetting,
     driver: Driver,
     pacing: Pacing,
+    /// Whether a loop shows its last picture, and is about to start again.
+    is_between_rounds: bool,
 }
 
 impl Playground {
     pub(super) fn update_playback(&mut self, action: PlaybackAction) {
         match action {
-            PlaybackAction::Pause => self.pause(),
+            PlaybackAction::Pause => {
+                self.playback.is_between_rounds = false;
+                self.pause();
+            }
             PlaybackAction::Toggle if self.page.playing => self.pause(),
             PlaybackAction::Play | PlaybackAction::Toggle => self.play(),
-            PlaybackAction::PlayAgain => {
-                self.seek(Moment::default());
-                self.play();
-            }
+            PlaybackAction::PlayAgain => self.play_again(),
             PlaybackAction::Step => self.step(),
             PlaybackAction::StepBack => self.step_back(),
             PlaybackAction::ToStart => self.seek(Moment::default()),
@@ -79,8 +82,22 @@ impl Playground {
         }
     }
 
+    fn play_again(&mut self) {
+        let start = if self.route.is_embedded { self.run.opened_at } else { Moment::default() };
+        self.seek(self.page.stretch.start.unwrap_or(start));
+        // A run that was shared at its end has nothing to repeat from there.
+        let has_ended = self.page.shown.status.ended && self.page.stretch.end.is_none();
+        if self.page.rest.is_some() || has_ended || self.page.shown.view.next_tick.is_none() {
+            self.seek(Moment::default());
+        }
+        self.page.rest = None;
+        self.play();
+    }
+
     pub(super) fn play(&mut self) {
-        if let Some(tour) = self.page.shown.tour.clone().filter(|tour| !tour.is_at_last_stop()) {
+        if self.has_played_stretch() {
+            self.play_again();
+        } else if let Some(tour) = self.page.shown.tour.clone().filter(|tour| !tour.is_at_last_stop()) {
             self.play_tour(&tour);
         } else if self.page.shown.view.next_tick.is_none() {
             self.report_nothing_due();
@@ -109,6 +126,7 @@ impl Playground {
         self.pause();
         match self.page.shown.view.next_tick {
             None => self.report_nothing_due(),
+            Some(tick) if let Some(end) = self.page.stretch.end.filter(|end| end.tick < tick) => self.seek(end),
             Some(tick) => self.glide_to(tick),
         }
     }
@@ -152,9 +170,9 @@ impl Playground {
         }
     }
 
-    /// Returns the tick of the next event, or of the tour's stop if that comes first.
+    /// Returns the tick of the next event, or of playback's destination if that comes first.
     fn next_due(&self) -> Option<u64> {
-        self.page.shown.view.next_tick.into_iter().chain(self.touring.destination().map(|moment| moment.tick)).min()
+        self.page.shown.view.next_tick.into_iter().chain(self.destination().map(|moment| moment.tick)).min()
     }
 
     fn report_nothing_due(&mut self) {

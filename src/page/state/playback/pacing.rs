@@ -86,12 +86,15 @@ impl Playground {
         if !self.is_readable() || new.tour.is_some() {
             return;
         }
-        if self.playback.pacing.is_pause_due || (new.status.ended && !old.status.ended) {
+        // A frame's own end takes the place of the scenario's.
+        let has_end = self.page.stretch.end.is_some();
+        if self.playback.pacing.is_pause_due || (new.status.ended && !old.status.ended && !has_end) {
             self.wait_for_reader();
         } else if has_new_caption(old, &new) && self.pauses_at_captions() {
             self.pause_for_caption(&new);
         } else if let Some(end) = self.stops(new.facts.run).end
             && !new.status.commanded
+            && !has_end
             && new.view.moment.tick <= end
             && new.view.next_tick.is_some_and(|due| due > end)
         {
@@ -124,7 +127,9 @@ impl Playground {
         if self.page.playing {
             self.pause();
             // There may be nothing left to play after the last caption.
-            let over = self.page.shown.status.ended || self.page.shown.view.next_tick.is_none();
+            let is_told = self.page.shown.status.ended || self.page.shown.view.next_tick.is_none();
+            let over =
+                if self.page.stretch.end.is_some() { self.page.rest == Some(PauseReason::Over) } else { is_told };
             self.page.rest_because(if over { PauseReason::Over } else { PauseReason::Caption });
         }
     }

@@ -10,6 +10,7 @@
 //! The URL can also name a screen of the course, so links, reloads and the Back button work there as on any site.
 
 use super::{Place, Route, Screen};
+use crate::page::state::embed::Stretch;
 use crate::page::state::run::{OpenRun, RefreshCause, open_link};
 use crate::page::state::storage::progress::ProgressChange;
 use crate::page::state::storage::runs::SavedRun;
@@ -24,14 +25,18 @@ use std::rc::Rc;
 impl Playground {
     /// Returns the state with which the page starts, and the effects that complete the start.
     pub fn start(startup: Startup, conditions: Conditions) -> (Self, Vec<Effect>) {
-        let Startup { visit, last, is_embedded, lang, theme, pause_at_captions } = startup;
+        let Startup { visit, last, embed, lang, theme, pause_at_captions } = startup;
+        let is_embedded = embed.is_some();
         let screen = screen_of(&visit, is_embedded);
         let (restored, problem) = if screen.place().is_none() { restore_run(&visit, last) } else { (None, None) };
         let (session, source) = restored.unzip();
         let run = OpenRun::new(session.unwrap_or_else(|| Session::new(first_scenario())));
-        let mut page = PageState::new(Rc::new(run.display_at_start(source.is_none())), lang, theme);
+        let mut page = PageState::new(Rc::new(run.display_at_start(source.is_none(), !is_embedded)), lang, theme);
         page.screen = if problem.is_some() { Screen::Playground } else { screen };
         page.pause_at_captions = pause_at_captions;
+        if let Some(embed) = embed {
+            (page.stretch, page.speed) = (embed.stretch, embed.speed);
+        }
         let route = Route::new(visit.entry, is_embedded);
         let (playback, touring, effects) = Default::default();
         let mut playground = Self { page, run, playback, touring, route, conditions, effects };
@@ -58,6 +63,9 @@ impl Playground {
         }
         if self.session().scenario().has_questions() {
             self.refresh(RefreshCause::Replaced);
+        }
+        if self.page.stretch != Stretch::default() {
+            self.seek(self.page.stretch.start.unwrap_or(self.run.opened_at));
         }
     }
 

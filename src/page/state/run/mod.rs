@@ -9,12 +9,13 @@ pub use exercise::ExerciseAction;
 pub(super) use refresh::RefreshCause;
 
 use super::checks::{CheckState, CheckTask};
+use super::editor::Editor;
 use super::history_source::RunningSession;
 use super::import::Import;
 use super::storage::runs::SavedRun;
 use super::tour::Touring;
 use super::{Dialog, Effect, LinkProblem, Notice, PageAction, Playground, Timer};
-use crate::engine::sim::Command;
+use crate::engine::sim::{Command, Moment};
 use crate::scenario::Checked;
 use crate::session::Session;
 use std::cell::{Ref, RefCell, RefMut};
@@ -38,8 +39,6 @@ pub enum RunAction {
     /// Opens a run at the host page's request. Shows no notice and discards the previous run.
     Load(Box<Session>),
     BackToPrevious,
-    /// Keeps or discards scenario text that the user has typed but not yet played.
-    Draft(Option<String>),
     /// The check with this id has a new state.
     CheckReported(u32, CheckState),
     /// Removes a check's result from the scenario.
@@ -59,13 +58,31 @@ pub(super) struct OpenRun {
     /// The timestamp of the run's copy in local storage, or 0 if there is none. The next save replaces that copy.
     pub saved_at: u64,
     previous: Option<Session>,
-    draft: Option<String>,
+    /// The editor as it was closed, whose text keeps the author's layout.
+    pub closed_editor: Option<Rc<Editor>>,
+    /// The text of the dropped file that this run comes from, until the editor shows it.
+    pub imported_text: Option<String>,
+    /// The id of the last run that came from the editor.
+    pub authored: Option<u32>,
+    /// The moment at which the run opened.
+    pub opened_at: Moment,
 }
 
 impl OpenRun {
     pub fn new(session: Session) -> Self {
-        let session = Rc::new(RunningSession(RefCell::new(session)));
-        Self { session, id: 0, stamp: 0, is_changed: false, saved_at: 0, previous: None, draft: None }
+        let (opened_at, session) = (session.moment(), Rc::new(RunningSession(RefCell::new(session))));
+        Self {
+            session,
+            id: 0,
+            stamp: 0,
+            is_changed: false,
+            saved_at: 0,
+            previous: None,
+            closed_editor: None,
+            imported_text: None,
+            authored: None,
+            opened_at,
+        }
     }
 
     pub fn session_mut(&mut self) -> RefMut<'_, Session> {
@@ -80,10 +97,6 @@ impl Playground {
 
     pub fn has_previous(&self) -> bool {
         self.run.previous.is_some()
-    }
-
-    pub fn draft(&self) -> Option<&str> {
-        self.run.draft.as_deref()
     }
 
     /// Returns the timestamp of the open run's saved copy, or 0 if there is none.
@@ -101,6 +114,7 @@ impl Playground {
             RunAction::OpenSaved(saved) => self.open_saved(&saved),
             RunAction::Import(import) => {
                 self.open_own(import.session);
+                self.run.imported_text = import.text;
                 self.report_link(import.problem);
             }
             RunAction::Load(session) => self.swap_run(*session, false),
@@ -109,7 +123,6 @@ impl Playground {
                     self.open_own(session);
                 }
             }
-            RunAction::Draft(text) => self.run.draft = text,
             RunAction::CheckReported(id, state) => self.report_check(id, state),
             RunAction::ForgetCheck(checked) => {
                 self.run.session_mut().forget_check(&checked);
@@ -123,6 +136,9 @@ impl Playground {
         if self.page.playing {
             // Catch up with the clock, so that the command applies at the time that the user sees.
             self.play_to(self.displayed_tick().floor() as u64);
+        }
+        if self.page.editor.is_some() {
+            return self.write_command(command);
         }
         let branches = self.page.shown.view.branches.len();
         let result = self.run.session_mut().execute(command);
@@ -212,11 +228,31 @@ impl Playground {
     pub(super) fn swap_run(&mut self, session: Session, keep_old: bool) {
         self.stop_run();
         self.touring = Touring::default();
+        (self.run.opened_at, self.run.imported_text) = (session.moment(), None);
         let old = self.run.session.0.replace(session);
         self.run.previous = keep_old.then_some(old);
         self.run.id += 1;
         self.run.saved_at = 0;
         self.refresh(RefreshCause::Replaced);
+    }
+
+    /// Replaces the run with an edited version. The run from before the first edit stays within reach.
+    pub(super) fn rewrite_run(&mut self, session: Session) {
+        self.stop_run();
+        self.touring = Touring::default();
+        let old = self.run.session.0.replace(session);
+        if !self.is_authored() {
+            (self.run.previous, self.run.saved_at) = (Some(old), 0);
+        }
+        self.run.id += 1;
+        self.run.authored = Some(self.run.id);
+        self.record_edit(RefreshCause::Replaced);
+    }
+
+    /// Displays the session after its cursor has moved, possibly into another branch.
+    pub(super) fn refresh_branch(&mut self) {
+        let is_same = self.session().branch_index() == self.page.shown.view.branch;
+        self.refresh(if is_same { RefreshCause::Moved } else { RefreshCause::Replaced });
     }
 
     /// Brings the run to rest. This can finish a lesson, so it must precede a change of the screen.

@@ -5,7 +5,7 @@ use super::{OpenRun, status};
 use crate::page::state::model::HistoryHandle;
 use crate::page::state::playback::tempo::Tempo;
 use crate::page::state::tour::Tour;
-use crate::page::state::{DisplayedRun, Playground, ScenarioStatus};
+use crate::page::state::{DisplayedRun, PauseReason, Playground, ScenarioStatus};
 use std::rc::Rc;
 
 /// What has happened to the session.
@@ -22,23 +22,27 @@ pub enum RefreshCause {
 impl Playground {
     /// Lets the tour, the display and playback follow a change of the session, in that order.
     pub(in crate::page::state) fn refresh(&mut self, cause: RefreshCause) {
+        let is_at_end = self.keep_within_end();
         self.follow_tour(cause);
         let old = self.page.shown.clone();
-        let mut new = self.run.display(&old, self.touring.snapshot(), cause);
+        let mut new = self.run.display(&old, self.touring.snapshot(), cause, !self.route.is_embedded);
         new.tempo = self.tempo(&old, &new);
         self.page.show(Rc::new(new));
         self.follow_cursor(&old);
+        if is_at_end {
+            self.page.rest_because(PauseReason::Over);
+        }
     }
 }
 
 impl OpenRun {
     /// Displays the run with which the page starts. `is_first` must be true only for the built-in first scenario.
-    pub fn display_at_start(&self, is_first: bool) -> DisplayedRun {
+    pub fn display_at_start(&self, is_first: bool, has_gallery: bool) -> DisplayedRun {
         let session = self.session.0.borrow();
         let (view, before, event) = views_at_cursor(&session, None);
         let status = match is_first {
             true => ScenarioStatus::default(),
-            false => status::after_edit(&session, None, &view, ScenarioStatus::default()),
+            false => status::after_edit(&session, None, &view, ScenarioStatus::default(), has_gallery),
         };
         let shown = DisplayedRun {
             view,
@@ -56,7 +60,13 @@ impl OpenRun {
     }
 
     /// Displays the session at its cursor, and reuses what is still true of `old`.
-    fn display(&mut self, old: &DisplayedRun, tour: Option<Rc<Tour>>, cause: RefreshCause) -> DisplayedRun {
+    fn display(
+        &mut self,
+        old: &DisplayedRun,
+        tour: Option<Rc<Tour>>,
+        cause: RefreshCause,
+        has_gallery: bool,
+    ) -> DisplayedRun {
         let session = self.session.0.borrow();
         let (view, before, event) = views_at_cursor(&session, (cause != RefreshCause::Replaced).then_some(&old.view));
         let grown = view.event_count != old.view.event_count || view.branch != old.view.branch;
@@ -65,7 +75,7 @@ impl OpenRun {
         }
         let status = match cause {
             RefreshCause::Moved => status::after_move(&session, &view, old.status),
-            _ => status::after_edit(&session, self.previous.as_ref(), &view, old.status),
+            _ => status::after_edit(&session, self.previous.as_ref(), &view, old.status, has_gallery),
         };
         let shown = DisplayedRun {
             view,

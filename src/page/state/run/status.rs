@@ -5,19 +5,22 @@ use crate::page::state::{Departure, ExpectationCounts, ScenarioStatus};
 use crate::scenario::{Bilingual, Scenario, Settings, Statement, gallery, parse};
 use crate::session::{Session, View};
 
-/// Returns the status after a run was opened or its commands changed. `previous` is the previously open run.
+/// Returns the status after a run was opened or its commands changed. `previous` is the previously open run. A
+/// frame has no gallery to compare with, which saves its download.
 pub(crate) fn after_edit(
     session: &Session,
     previous: Option<&Session>,
     view: &View,
     old: ScenarioStatus,
+    has_gallery: bool,
 ) -> ScenarioStatus {
-    let from_lab = previous.is_some_and(|previous| adds_mistake(previous.scenario(), session.scenario()));
+    let original = has_gallery.then(|| original_of(session.scenario())).flatten();
+    let from_lab = original.is_none() && previous.is_some_and(|it| adds_mistake(it.scenario(), session.scenario()));
     ScenarioStatus {
         history_version: old.history_version + 1,
         ended: has_ended(session, view),
         commanded: session.has_manual_commands(),
-        departure: departure(session).or(from_lab.then_some(Departure::Lab)),
+        departure: departure_from(session, original).or(from_lab.then_some(Departure::Lab)),
         tally: ExpectationCounts::of(session),
     }
 }
@@ -35,12 +38,12 @@ fn has_ended(session: &Session, view: &View) -> bool {
     view.next_tick.is_none() || (!caption.run_changed && session.is_past_last_line())
 }
 
-fn departure(session: &Session) -> Option<Departure> {
+fn departure_from(session: &Session, original: Option<Scenario>) -> Option<Departure> {
     if session.has_undone_written_command() {
         return Some(Departure::Undone);
     }
     let scenario = session.scenario();
-    let (settings, original) = (&scenario.settings, original_of(scenario)?);
+    let (settings, original) = (&scenario.settings, original?);
     if (settings.variants, settings.quorums) != (original.settings.variants, original.settings.quorums)
         && settings.node_count == original.settings.node_count
     {
@@ -56,7 +59,7 @@ fn departure(session: &Session) -> Option<Departure> {
 }
 
 /// Whether the second scenario appears to be the first with different mistakes or quorum sizes from the bug lab.
-/// Applies only to captioned scenarios that are not from the gallery.
+/// Applies only to captioned scenarios.
 fn adds_mistake(before: &Scenario, after: &Scenario) -> bool {
     let Settings { variants, quorums, node_count, .. } = after.settings;
     (!variants.is_empty() || quorums != Quorums::majorities(node_count))
@@ -64,10 +67,10 @@ fn adds_mistake(before: &Scenario, after: &Scenario) -> bool {
         && (&after.title, node_count) == (&before.title, before.settings.node_count)
         && captions(after).next().is_some()
         && captions(after).eq(captions(before))
-        && original_of(after).is_none()
 }
 
-/// Returns the gallery scenario with the same title.
+/// Returns the gallery scenario with the same title. As a function of its own, it stays out of a frame's first file.
+#[inline(never)]
 fn original_of(scenario: &Scenario) -> Option<Scenario> {
     let title = scenario.title.en.as_deref()?;
     let candidates = gallery().iter().filter(|entry| entry.text.contains(title));
@@ -90,6 +93,10 @@ mod tests {
 
     fn ended(session: &Session) -> bool {
         has_ended(session, &session.view())
+    }
+
+    fn departure(session: &Session) -> Option<Departure> {
+        departure_from(session, original_of(session.scenario()))
     }
 
     fn reloaded(session: &Session) -> Session {

@@ -8,13 +8,15 @@ pub mod runs;
 pub mod settings;
 pub mod tab;
 
-use super::embed::{Embed, can_continue};
+use super::embed::{Controls, Embed};
 use super::{LinkProblem, RouteAction, SaveProblem, Theme};
 use crate::i18n::Lang;
 use progress::{Progress, ProgressChange, ProgressStore};
 use runs::SavedRun;
 use settings::Setting;
 use tab::{TabEntry, TabRun};
+
+const DRAFT_KEY: &str = "paxos-draft";
 
 /// The browser's storage and this tab's history.
 pub trait Storage {
@@ -65,6 +67,8 @@ pub enum StoreRequest {
     ReadLastRun,
     Progress(ProgressChange),
     Set(Setting),
+    /// Keeps the editor's text for this tab, because a link has no room for the author's layout.
+    KeepDraft(String),
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -98,7 +102,7 @@ impl Visit {
 pub struct Startup {
     pub visit: Visit,
     pub last: Option<SavedRun>,
-    pub is_embedded: bool,
+    pub embed: Option<Embed>,
     pub lang: Lang,
     pub theme: Theme,
     pub pause_at_captions: bool,
@@ -119,13 +123,15 @@ impl Store {
     /// `languages` are the browser's language tags, most preferred first.
     pub fn startup(&self, languages: &[String]) -> Startup {
         let (storage, embed) = (&*self.storage, self.embed);
+        // Nobody could continue a frame without controls, and a loop should not need a hand.
+        let waits_for_reader = embed.is_none_or(|embed| embed.controls != Controls::None && !embed.stretch.loops);
         Startup {
             visit: self.visit(),
             last: runs::last(storage).filter(|_| embed.is_none()),
-            is_embedded: embed.is_some(),
+            embed,
             lang: embed.and_then(|embed| embed.lang).unwrap_or_else(|| settings::lang(storage, languages)),
             theme: embed.map_or_else(|| settings::theme(storage), |embed| embed.theme),
-            pause_at_captions: can_continue(embed) && settings::pauses_at_captions(storage),
+            pause_at_captions: waits_for_reader && settings::pauses_at_captions(storage),
         }
     }
 
@@ -133,6 +139,10 @@ impl Store {
         let (storage, entry) = (&*self.storage, self.storage.entry());
         let saved_run = entry.saved_run(storage).filter(|_| self.embed.is_none());
         Visit { entry, saved_run, skips_welcome: settings::skips_welcome(storage) }
+    }
+
+    pub fn draft(&self) -> Option<String> {
+        self.storage.get(Area::Tab, DRAFT_KEY)
     }
 
     pub fn progress(&self) -> Progress {
@@ -174,6 +184,7 @@ impl Store {
             StoreRequest::PushEntry => storage.push_entry(),
             StoreRequest::Progress(change) => self.progress.change(storage, change),
             StoreRequest::Set(setting) => setting.save(storage),
+            StoreRequest::KeepDraft(text) => _ = storage.set(Area::Tab, DRAFT_KEY, &text),
         }
         None
     }

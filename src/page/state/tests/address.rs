@@ -61,7 +61,7 @@ fn a_lesson_keeps_its_address() {
 
 #[test]
 fn a_frame_keeps_its_address() {
-    let mut tab = Tab::open_with(MemoryStorage::default(), &link_to_41(), Some(Embed::from_parameters(|_| None)));
+    let mut tab = Tab::open_with(MemoryStorage::default(), &link_to_41(), Some(Embed::of_query("").0));
     tab.command("crash n1");
     tab.idle();
     assert_eq!(tab.fragment(), link_to_41());

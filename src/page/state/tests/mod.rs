@@ -2,7 +2,9 @@
 //! that tests share.
 
 mod address;
+mod editor;
 mod exercise;
+mod frame;
 mod playback;
 mod route;
 mod run;

@@ -175,7 +175,7 @@ fn the_previous_run_comes_back_at_its_moment() {
 
 #[test]
 fn an_embedded_page_has_no_course() {
-    let embed = Some(Embed::from_parameters(|_| None));
+    let embed = Some(Embed::of_query("").0);
     for fragment in ["", "#course"] {
         assert_eq!(Tab::open_with(MemoryStorage::default(), fragment, embed).page().screen, Screen::Playground);
     }

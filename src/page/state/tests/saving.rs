@@ -184,7 +184,7 @@ fn settings_reach_a_new_tab() {
 
 #[test]
 fn an_embedded_page_neither_restores_nor_saves() {
-    let (owner, embed) = (with_n3_down(), Some(Embed::from_parameters(|_| None)));
+    let (owner, embed) = (with_n3_down(), Some(Embed::of_query("").0));
     let mut frame = Tab::open_with(owner.storage.for_new_tab(), "", embed);
     assert_eq!(frame.down(), "");
     frame.command("crash n2");

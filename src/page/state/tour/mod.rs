@@ -46,6 +46,12 @@ impl Touring {
         Some(tour.stops[tour.target?].rest)
     }
 
+    /// Lets the cursor pass every question, as an author needs it to.
+    fn skip_open_questions(&mut self) {
+        let replies = self.tour_mut().into_iter().flat_map(|tour| &mut tour.replies);
+        replies.filter(|reply| **reply == Reply::Open).for_each(|reply| *reply = Reply::Skipped);
+    }
+
     fn tour_mut(&mut self) -> Option<&mut Tour> {
         self.tour.as_mut().map(Rc::make_mut)
     }
@@ -95,7 +101,11 @@ impl Playground {
     /// progress keeps the first answer of all visits.
     fn reply(&mut self, index: usize, reply: Reply) {
         let Some(tour) = self.touring.tour_mut() else { return };
-        tour.reply(&mut self.run.session_mut(), index, reply);
+        // An author who tries a question leaves no answer in the text.
+        match self.page.editor {
+            Some(_) => tour.replies[index] = reply,
+            None => tour.reply(&mut self.run.session_mut(), index, reply),
+        }
         let question = &tour.questions[index];
         let counted = match reply {
             Reply::Picked(answer) => {
@@ -110,6 +120,13 @@ impl Playground {
         }
         self.refresh(RefreshCause::Moved);
         self.play();
+    }
+
+    pub(super) fn skip_open_questions(&mut self) {
+        if self.touring.tour.is_some() {
+            self.touring.skip_open_questions();
+            self.refresh(RefreshCause::Moved);
+        }
     }
 
     fn retry(&mut self, question: usize) {
@@ -188,6 +205,9 @@ impl Playground {
         if cause != RefreshCause::Moved && self.touring.parked.is_none() {
             let planned = Tour::plan(&self.session(), self.course_place().is_some());
             self.touring.tour = planned.map(|new| Rc::new(new.continuing(self.touring.tour.as_deref())));
+            if self.page.editor.is_some() {
+                self.touring.skip_open_questions();
+            }
         }
         let Some(tour) = self.touring.tour_mut() else { return };
         let arrived = tour.follow(&mut self.run.session_mut());

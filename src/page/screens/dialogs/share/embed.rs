@@ -12,7 +12,10 @@ use crate::i18n::sharing::{ShareWords, SharingWords};
 use crate::page::browser::platform::{self, Listener};
 use crate::page::screens::dialogs::choice::choice;
 use crate::page::screens::dialogs::copy_field::{CopyButton, CopyField};
+use crate::page::screens::frame::view_name;
+use crate::page::state::embed::FrameView;
 use crate::page::widgets::icons::Icon;
+use crate::protocols::ProtocolName;
 use js_sys::{Object, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, Event, HtmlElement, HtmlInputElement, InputEvent, Window};
@@ -35,6 +38,7 @@ const BORDER: &str = "box-sizing: border-box; border: 1px solid #8886; border-ra
 #[derive(Properties, PartialEq)]
 pub(super) struct EmbedProps {
     pub sharing: Sharing,
+    pub protocol: ProtocolName,
 }
 
 /// The frame's options. An empty string omits the parameter, so the default applies.
@@ -43,16 +47,25 @@ struct FrameOptions {
     theme: &'static str,
     lang: &'static str,
     controls: &'static str,
+    show: FrameView,
     /// The height that the user entered. `None` uses the height that the frame reports.
     height: Option<u32>,
     sandbox: bool,
     autoplay: bool,
+    loops: bool,
 }
 
 impl FrameOptions {
     fn address(&self, page: &str, link: &str) -> String {
-        let autoplay = if self.autoplay { "1" } else { "" };
-        let all = [("theme", self.theme), ("lang", self.lang), ("controls", self.controls), ("autoplay", autoplay)];
+        let flag = |is_set| if is_set { "1" } else { "" };
+        let all = [
+            ("theme", self.theme),
+            ("lang", self.lang),
+            ("controls", self.controls),
+            ("show", self.show.word()),
+            ("autoplay", flag(self.autoplay)),
+            ("loop", flag(self.loops)),
+        ];
         let asked: Vec<String> =
             all.iter().filter(|(_, value)| !value.is_empty()).map(|(name, value)| format!("{name}={value}")).collect();
         let query = if asked.is_empty() { String::new() } else { format!("?{}", asked.join("&amp;")) };
@@ -71,7 +84,7 @@ impl FrameOptions {
 }
 
 #[component]
-pub(super) fn EmbedTab(EmbedProps { sharing }: &EmbedProps) -> Html {
+pub(super) fn EmbedTab(EmbedProps { sharing, protocol }: &EmbedProps) -> Html {
     let (lang, words, audience) = (sharing.lang, sharing.words(), sharing.choices.audience);
     let is_markdown = use_state(|| false);
     let formats = [(false, words.html_frame), (true, words.markdown_link)];
@@ -86,7 +99,7 @@ pub(super) fn EmbedTab(EmbedProps { sharing }: &EmbedProps) -> Html {
                 <CopyButton name={words.copy_markdown} text={markdown_link(&sharing.title, &address)} main={Icon::Link} {lang} />
                 <p class="dim share-hint">{fill(words.markdown_about, &[("title", &sharing.title)])}</p>
             } else if let Some(link) = sharing.links.of(audience) {
-                <FrameCode link={link.to_owned()} {lang} />
+                <FrameCode link={link.to_owned()} protocol={*protocol} {lang} />
             } else {
                 {length_warning(sharing, audience)}
             }
@@ -98,11 +111,12 @@ pub(super) fn EmbedTab(EmbedProps { sharing }: &EmbedProps) -> Html {
 struct FrameCodeProps {
     /// The URL fragment that encodes the run, without the `#`.
     link: String,
+    protocol: ProtocolName,
     lang: Lang,
 }
 
 #[component]
-fn FrameCode(FrameCodeProps { link, lang }: &FrameCodeProps) -> Html {
+fn FrameCode(FrameCodeProps { link, protocol, lang }: &FrameCodeProps) -> Html {
     let (labels, words, sharing_words) = (DialogLabels::of(*lang), ShareWords::of(*lang), SharingWords::of(*lang));
     let options = use_state(FrameOptions::default);
     let frame = use_node_ref();
@@ -114,15 +128,19 @@ fn FrameCode(FrameCodeProps { link, lang }: &FrameCodeProps) -> Html {
     let src = options.address(&page, link).replace("&amp;", "&");
     let controls =
         [("", sharing_words.controls_full), ("min", sharing_words.controls_min), ("none", sharing_words.controls_none)];
-    let starts = [(false, words.on_click), (true, words.at_once)];
+    let starts = [((false, false), words.on_click), ((true, false), words.at_once), ((true, true), words.in_a_loop)];
+    let views = [FrameView::Stage, FrameView::Diagram, FrameView::Log, FrameView::Tree].into_iter();
+    let views: Vec<_> =
+        views.filter(|view| view.exists_in(*protocol)).map(|view| (view, view_name(view, *lang))).collect();
     html! {
         <>
             // A new address for the same frame would add an entry to the tab's history.
             <div class="share-preview" ref={preview}>
                 <iframe key={src.clone()} ref={frame.clone()} src={src.clone()} title={sharing_words.preview} onload={greet(frame)} />
             </div>
+            {labelled(words.shows, &views, options.show, &changes(&options, |it, view| it.show = view))}
             {labelled(sharing_words.controls, &controls, options.controls, &changes(&options, |it, word| it.controls = word))}
-            {labelled(words.plays, &starts, options.autoplay, &changes(&options, |it, autoplay| it.autoplay = autoplay))}
+            {labelled(words.plays, &starts, (options.autoplay, options.loops), &changes(&options, |it, plays| (it.autoplay, it.loops) = plays))}
             <CopyButton name={words.copy_embed} text={code.clone()} main={Icon::Code} lang={*lang} />
             <details class="check-more">
                 <summary>{words.more}</summary>

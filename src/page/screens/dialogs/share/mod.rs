@@ -78,7 +78,7 @@ pub fn ShareDialog(props: &DialogProps) -> Html {
     }
     let content = match *tab {
         ShareTab::Link => link::link_tab(props, &sharing, show_large(true)),
-        ShareTab::Embed => html! { <embed::EmbedTab {sharing} /> },
+        ShareTab::Embed => html! { <embed::EmbedTab {sharing} protocol={props.shown.view.protocol} /> },
         ShareTab::Picture => html! { <picture::PictureTab playground={props.playground.clone()} {lang} /> },
         ShareTab::Files => files::files_tab(props, &sharing),
     };

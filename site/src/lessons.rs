@@ -1,0 +1,173 @@
+//! A page for each lesson in each language, and their lists.
+
+use crate::Site;
+use crate::page::{PREVIEW, Page, escaped, root_of};
+use anyhow::{Context, Result};
+use paxos_playground::course::{Lesson, chapters, lessons};
+use paxos_playground::export::{ExportOptions, Format};
+use paxos_playground::i18n::Lang;
+use paxos_playground::i18n::shell::{bilingual, words};
+use paxos_playground::scenario::{Bilingual, Inline, Scenario, ScriptLine, Statement, first_scenario, inlines, parse};
+use paxos_playground::session::{QuestionView, Session};
+
+pub fn folder(lang: Lang) -> &'static str {
+    lang.pick("lessons/", "lessons/zh/")
+}
+
+fn translation(lang: Lang, file: &str) -> Option<String> {
+    Some(format!("{}{file}", folder(if lang == Lang::En { Lang::Zh } else { Lang::En })))
+}
+
+/// A lesson, played up to its question so that its picture gives nothing away.
+struct Played {
+    lesson: &'static Lesson,
+    run: Session,
+    questions: Vec<QuestionView>,
+}
+
+pub fn pages(site: &Site) -> Result<Vec<Page>> {
+    let mut opening = Session::new(first_scenario());
+    opening.play_to(70);
+    site.write_png(PREVIEW, &halved(&picture(&opening, Lang::En)?)?)?;
+    let all = lessons().map(play).collect::<Result<Vec<_>>>()?;
+    std::thread::scope(|scope| {
+        // Sessions cannot move between threads, but their pictures can.
+        let pictures =
+            all.iter().map(|it| Ok((it.lesson.id, picture(&it.run, Lang::En)?))).collect::<Result<Vec<_>>>()?;
+        let write = |(id, svg): (&str, String)| site.write_png(&format!("lessons/{id}.png"), &halved(&svg)?);
+        let threads: Vec<_> = pictures.into_iter().map(|one| scope.spawn(move || write(one))).collect();
+        threads.into_iter().try_for_each(|thread| thread.join().ok().context("a picture could not be drawn")?)
+    })?;
+    let mut pages = Vec::from(Lang::ALL.map(|lang| list(&all, lang)));
+    for (index, played) in all.iter().enumerate() {
+        site.write(&format!("lessons/{}.paxos", played.lesson.id), played.lesson.text)?;
+        for lang in Lang::ALL {
+            site.write(&format!("{}{}.svg", folder(lang), played.lesson.id), picture(&played.run, lang)?)?;
+            pages.push(lesson_page(played, all.get(index + 1), lang));
+        }
+    }
+    Ok(pages)
+}
+
+fn play(lesson: &'static Lesson) -> Result<Played> {
+    let mut run = Session::new(parse(lesson.text)?);
+    let questions = run.questions();
+    run.seek(questions.first().with_context(|| format!("{} has no question", lesson.id))?.asked_at.1);
+    Ok(Played { lesson, run, questions })
+}
+
+fn picture(run: &Session, lang: Lang) -> Result<String> {
+    let options = ExportOptions { chinese: lang == Lang::Zh, ..ExportOptions::up_to_here(run) };
+    Ok(Format::of("stage").context("there is no format for pictures")?.write(run, &options)?)
+}
+
+/// Scales a picture to the size of a link preview, which the renderer doubles.
+fn halved(svg: &str) -> Result<String> {
+    let (_, root) = svg.split_once("<svg ").context("the picture is no SVG")?;
+    let (size, _) =
+        root.split_once("viewBox=\"").and_then(|(_, rest)| rest.split_once('"')).context("it has no size")?;
+    Ok(format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"600\" height=\"338\" viewBox=\"{size}\"><svg {root}</svg>"
+    ))
+}
+
+fn text(lang: Lang, text: &Bilingual) -> &str {
+    bilingual(lang, text).unwrap_or_default()
+}
+
+fn markup(text: &str) -> String {
+    let piece = |piece| match piece {
+        Inline::Bold(text) => format!("<b>{}</b>", escaped(text)),
+        Inline::Code(text) => format!("<code>{}</code>", escaped(text)),
+        Inline::Link { text, address, .. } => {
+            format!("<a href=\"{}\">{}</a>", escaped(address), escaped(text.unwrap_or(address)))
+        }
+        Inline::Text(text) => escaped(text),
+        _ => String::new(),
+    };
+    inlines(text).into_iter().map(piece).collect()
+}
+
+fn list(all: &[Played], lang: Lang) -> Page {
+    let title = lang.pick("Lessons on consensus", "共识课程");
+    let description = lang.pick(
+        "Short lessons on Paxos, Multi-Paxos, Raft, Zab and ZooKeeper. Each plays a real cluster and asks one question.",
+        "关于 Paxos、Multi-Paxos、Raft、Zab 和 ZooKeeper 的短课。每一课运行一个真实的集群，并提出一个问题。",
+    );
+    let mut body = format!("<h1>{title}</h1>\n<p class=\"lead\">{description}</p>\n");
+    for chapter in chapters() {
+        body += &format!("<h2>{}. {}</h2>\n<ol class=\"lessons\">\n", chapter.number, escaped(chapter.title.get(lang)));
+        for played in all.iter().filter(|played| chapter.lessons.contains(played.lesson)) {
+            let Scenario { title, about, .. } = played.run.scenario();
+            let (title, about) = (escaped(text(lang, title)), markup(text(lang, about)));
+            body += &format!("<li><a href=\"{}.html\">{title}</a> {about}</li>\n", played.lesson.id);
+        }
+        body += "</ol>\n";
+    }
+    let (path, translation) = (format!("{}index.html", folder(lang)), translation(lang, "index.html"));
+    Page {
+        path,
+        lang,
+        title: title.into(),
+        description: description.into(),
+        preview: PREVIEW.into(),
+        translation,
+        body,
+    }
+}
+
+fn lesson_page(played: &Played, next: Option<&Played>, lang: Lang) -> Page {
+    let (id, scenario) = (played.lesson.id, played.run.scenario());
+    let (path, title, about) =
+        (format!("{}{id}.html", folder(lang)), text(lang, &scenario.title), text(lang, &scenario.about));
+    let root = root_of(&path);
+    let next = next.map(|next| {
+        let title = escaped(text(lang, &next.run.scenario().title));
+        format!("<a href=\"{}.html\">{}{title}</a>", next.lesson.id, lang.pick("Next: ", "下一课："))
+    });
+    let body = format!(
+        "<h1>{title}</h1>\n<p class=\"lead\">{about}</p>\n\
+         <paxos-playground src=\"{root}lessons/{id}.paxos\" height=\"auto\" readonly><p>{needs_scripts}</p></paxos-playground>\n\
+         <h2>{steps}</h2>\n{story}<p class=\"takeaway\">{takeaway}</p>\n\
+         <p class=\"onwards\"><a href=\"{root}#course/{id}\">{in_course}</a>{next}</p>\n",
+        title = escaped(title),
+        about = markup(about),
+        needs_scripts = lang.pick("With JavaScript, the lesson plays here.", "启用 JavaScript 后，本课会在这里播放。"),
+        steps = lang.pick("Step by step", "逐步回顾"),
+        story = story(played, lang),
+        takeaway = escaped(played.lesson.takeaway.get(lang)),
+        in_course = lang.pick("Open this lesson in the course", "在课程中打开本课"),
+        next = next.unwrap_or_default(),
+    );
+    let (preview, translation) = (format!("lessons/{id}.png"), translation(lang, &format!("{id}.html")));
+    Page { path, lang, title: title.into(), description: about.into(), preview, translation, body }
+}
+
+/// Returns the captions in their order, with the question and its picture among them.
+fn story(played: &Played, lang: Lang) -> String {
+    let part = |line: &ScriptLine| match &line.what {
+        Statement::Caption(caption) => Some(format!("<p>{}</p>\n", markup(text(lang, caption)))),
+        Statement::Ask(_) => {
+            played.questions.iter().find(|it| it.line == line.line).map(|it| question(played, it, lang))
+        }
+        _ => None,
+    };
+    played.run.scenario().body.iter().filter_map(part).collect()
+}
+
+fn question(played: &Played, question: &QuestionView, lang: Lang) -> String {
+    let answer = |index: usize| escaped(words(lang, &question.answers[index].words));
+    // Authors tend to write the right answer first.
+    let mut choices: Vec<_> = (0..question.answers.len()).map(|index| format!("<li>{}</li>", answer(index))).collect();
+    choices.sort();
+    format!(
+        "<img src=\"{id}.svg\" alt=\"{alt}\" loading=\"lazy\">\n<div class=\"question\"><p><b>{asked}</b></p><ul>{choices}</ul>\
+         <details><summary>{show}</summary><p>{right}</p></details></div>\n",
+        id = played.lesson.id,
+        alt = lang.pick("The cluster at the moment of the question", "提问时的集群"),
+        asked = markup(words(lang, &question.words)),
+        choices = choices.concat(),
+        show = lang.pick("The answer", "答案"),
+        right = question.right.map(answer).unwrap_or_default(),
+    )
+}

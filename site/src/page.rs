@@ -1,0 +1,87 @@
+//! The head and the navigation that all pages share.
+
+use paxos_playground::i18n::Lang;
+
+/// The picture of pages that have none of their own.
+pub const PREVIEW: &str = "www/preview.png";
+
+pub struct Page {
+    /// The file, relative to the site.
+    pub path: String,
+    pub lang: Lang,
+    pub title: String,
+    pub description: String,
+    /// The picture for link previews, relative to the site.
+    pub preview: String,
+    /// The path of the same page in the other language.
+    pub translation: Option<String>,
+    pub body: String,
+}
+
+pub fn escaped(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+}
+
+/// Returns the way from a page to the top of the site.
+pub fn root_of(path: &str) -> String {
+    "../".repeat(path.matches('/').count())
+}
+
+/// A folder's page goes by the folder's address.
+pub fn public_path(path: &str) -> &str {
+    path.strip_suffix("index.html").unwrap_or(path)
+}
+
+impl Page {
+    pub fn html(&self, address: Option<&str>) -> String {
+        let (lang, root, body) = (self.lang, root_of(&self.path), &self.body);
+        let other = if lang == Lang::En { Lang::Zh } else { Lang::En };
+        let (title, description) = (escaped(&self.title), escaped(&self.description));
+        // Previews and search engines want whole addresses, which only a published site has.
+        let base = address.unwrap_or(&root);
+        let canonical =
+            address.map(|_| format!("<link rel=\"canonical\" href=\"{base}{}\">\n", public_path(&self.path)));
+        let translation = self.translation.as_deref().map(public_path);
+        let alternate = translation
+            .map(|it| format!("<link rel=\"alternate\" hreflang=\"{}\" href=\"{base}{it}\">\n", other.tag()));
+        let switch = translation.map(|it| {
+            format!("<a href=\"{root}{it}\" lang=\"{}\">{}</a>", other.tag(), other.pick("English", "简体中文"))
+        });
+        let script = body
+            .contains("</paxos-playground>")
+            .then(|| format!("<script defer src=\"{root}www/embed.js\"></script>\n"));
+        format!(
+            r#"<!doctype html>
+<html lang="{tag}">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="default-src 'self'; base-uri 'none'; form-action 'none'">
+<title>{title} · Paxos Playground</title>
+<meta name="description" content="{description}">
+<meta property="og:site_name" content="Paxos Playground">
+<meta property="og:title" content="{title}">
+<meta property="og:description" content="{description}">
+<meta property="og:image" content="{base}{preview}">
+<meta name="twitter:card" content="summary_large_image">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<link rel="icon" type="image/svg+xml" href="{root}www/icon.svg">
+<link rel="stylesheet" href="{root}www/tutorial.css">
+<link rel="stylesheet" href="{root}www/site.css">
+{head}</head>
+<body>
+<nav class="site"><a href="{root}">Paxos Playground</a><a href="{root}{lessons}">{lessons_name}</a><a href="{root}manual/">{manual}</a>{switch}</nav>
+<main>
+{body}</main>
+</body>
+</html>
+"#,
+            tag = lang.tag(),
+            preview = self.preview,
+            head = [canonical, alternate, script].into_iter().flatten().collect::<String>(),
+            lessons = crate::lessons::folder(lang),
+            lessons_name = lang.pick("Lessons", "课程"),
+            manual = lang.pick("Manual", "手册（英文）"),
+            switch = switch.unwrap_or_default(),
+        )
+    }
+}

@@ -1,0 +1,70 @@
+//! Writes what the author adds at the cursor, so that nobody has to type a moment.
+
+use crate::engine::sim::Moment;
+use crate::i18n::Lang;
+use crate::scenario::{Answer, AnswerLabel, Ask, AskKind, Bilingual, Expectation, Statement};
+use crate::session::Session;
+use crate::session::proposals::Proposal;
+use crate::session::script::Script;
+
+#[derive(Clone, PartialEq, Debug)]
+pub enum Addition {
+    Title {
+        title: String,
+        about: String,
+    },
+    Caption(String),
+    /// The labels are in the order of the proposal's expectations.
+    Question {
+        text: String,
+        labels: Vec<AnswerLabel>,
+        proposal: Proposal,
+    },
+    Exercise {
+        text: String,
+        start: Moment,
+        goals: Vec<Expectation>,
+    },
+}
+
+/// Returns a text that readers of both languages see.
+pub fn untranslated(text: &str) -> Bilingual {
+    Bilingual { en: Some(text.trim().to_owned()).filter(|text| !text.is_empty()), zh: None }
+}
+
+/// Replaces the text that a reader of `lang` sees, and keeps its translation.
+fn replaced(old: &Bilingual, text: &str, lang: Lang) -> Bilingual {
+    let new = untranslated(text).en;
+    let is_chinese = old.zh.is_some() && (lang == Lang::Zh || old.en.is_none());
+    if is_chinese { Bilingual { zh: new, ..old.clone() } } else { Bilingual { en: new, ..old.clone() } }
+}
+
+/// Returns the script with the addition, and the moment that shows it.
+pub fn add(run: &Session, addition: Addition, lang: Lang) -> (Script, Moment) {
+    let now = run.moment();
+    match addition {
+        Addition::Title { title, about } => {
+            let mut script = run.script();
+            script.scenario.title = replaced(&script.scenario.title, &title, lang);
+            script.scenario.about = replaced(&script.scenario.about, &about, lang);
+            (script, now)
+        }
+        Addition::Caption(text) => (run.script_with(vec![Statement::Caption(untranslated(&text))]), now),
+        Addition::Question { text, labels, proposal } => {
+            let answer =
+                |(label, expectation)| Statement::Answer(Box::new(Answer { label, expectation, mistake: None }));
+            let answers = labels.into_iter().zip(proposal.expectations).map(answer).collect();
+            let answered = run.script().open(proposal.moment).script_with(answers);
+            let ask = Statement::Ask(Ask { text: untranslated(&text), kind: AskKind::Question });
+            (answered.open(now).script_with(vec![ask]), now)
+        }
+        Addition::Exercise { text, start, goals } => {
+            let exercise = |due| run.as_exercise(start, untranslated(&text), &goals, due);
+            // Goals without a time are kinder to the learner, unless the run would meet them by itself.
+            let open = exercise(None);
+            let due = Moment::at_tick(now.tick + u64::from(now.events > 0));
+            let is_sound = Session::new(open.clone()).review().flaws.is_empty();
+            (Script { scenario: if is_sound { open } else { exercise(Some(due)) }, branch: 0 }, start)
+        }
+    }
+}

@@ -1,0 +1,115 @@
+//! Finds what is wrong with a text: errors of the parser, and lines that fail when the run reaches them.
+
+use crate::i18n::editor::EditorWords;
+use crate::i18n::fill::fill;
+use crate::i18n::marking::flaw_text;
+use crate::i18n::naming::refusal_text;
+use crate::i18n::problems::{problem_sentence, sentence_case};
+use crate::i18n::{Lang, facts};
+use crate::scenario::assist::{LinePart, PartRole, line_parts};
+use crate::scenario::{FoundInput, Problem, ScenarioError, ScriptLine, Statement, format_expectation, lines};
+use crate::session::script::Script;
+use crate::session::{EventKind, EventView, MAX_TASK_EVENTS, Session};
+use serde::Serialize;
+use std::ops::Range;
+
+#[derive(Clone, PartialEq, Debug, Serialize)]
+pub struct LineProblem {
+    /// Counts from 1.
+    pub line: u32,
+    /// The characters to underline.
+    pub columns: Range<usize>,
+    pub text: String,
+    /// Whether the problem keeps the text from being played.
+    pub is_error: bool,
+    pub fix: Option<Fix>,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize)]
+pub struct Fix {
+    pub label: String,
+    /// The characters of the line to replace.
+    pub columns: Range<usize>,
+    pub text: String,
+}
+
+fn line_of(text: &str, number: u32) -> &str {
+    lines(text).nth((number as usize).saturating_sub(1)).unwrap_or_default()
+}
+
+pub fn of_errors(text: &str, errors: &[ScenarioError], lang: Lang) -> Vec<LineProblem> {
+    let problem = |error: &ScenarioError| {
+        let (parts, column) = (line_parts(line_of(text, error.line)), error.column as usize - 1);
+        let word = parts.iter().find(|part| part.columns.contains(&column));
+        let columns = word.map_or(column..column, |word| word.columns.clone());
+        let fix = replacement(&error.problem, &parts, columns.clone()).map(|(columns, text)| fix(columns, text, lang));
+        LineProblem { line: error.line, columns, text: problem_sentence(lang, &error.problem), is_error: true, fix }
+    };
+    errors.iter().map(problem).collect()
+}
+
+fn fix(columns: Range<usize>, text: String, lang: Lang) -> Fix {
+    let words = EditorWords::of(lang);
+    let label = fill(if columns.is_empty() { words.fix_add } else { words.fix_change }, &[("text", &text.trim())]);
+    Fix { label, columns, text }
+}
+
+/// Returns the likely fix. `word` is the place of the error among the line's `parts`.
+fn replacement(problem: &Problem, parts: &[LinePart], word: Range<usize>) -> Option<(Range<usize>, String)> {
+    let named = |name: String| parts.iter().find(|part| part.text == name).map(|part| part.columns.clone());
+    Some(match problem {
+        Problem::Unexpected { found: FoundInput::Word(_), suggestion, .. } => (word, suggestion.clone()?),
+        Problem::NoSuchNode { found, node_count } if named(found.clone()).is_some() => (word, format!("n{node_count}")),
+        Problem::NoSuchClient { found, client_count: last @ 1.. } => (named(found.clone())?, format!("c{last}")),
+        Problem::WrongRole { found, suggestion } => (named(found.to_string())?, suggestion.to_string()),
+        Problem::WrongSender { suggestion, .. } | Problem::WrongReceiver { suggestion, .. } => {
+            let arrow = parts.iter().position(|part| part.text == "->")?;
+            let columns = parts.get(arrow.checked_sub(1)?)?.columns.start..parts.get(arrow + 1)?.columns.end;
+            (columns, format!("{}->{}", suggestion.from, suggestion.to))
+        }
+        Problem::RangeBackwards { start_ticks, end_ticks } => (word, format!("{end_ticks}..{start_ticks}")),
+        Problem::BackInTime { reached, .. } => (word, reached.to_string()),
+        Problem::BranchOfNone { at } => (word, format!("1 at {at}")),
+        Problem::TextNotClosed => (word.end..word.end, "\"".to_owned()),
+        Problem::NoVersion { .. } => (0..0, "paxos 1\n".to_owned()),
+        _ => return None,
+    })
+}
+
+/// Plays the script, which must be parsed from `text`. Returns its impossible commands, failing expectations and flaws.
+pub fn of_run(text: &str, script: &Script, lang: Lang) -> Vec<LineProblem> {
+    let mut run = script.clone().open(Default::default());
+    let flaws = run.review().flaws;
+    while run.history().event_count() < MAX_TASK_EVENTS && run.simulate_step() {}
+    let warning = |line: u32, sentence: String| {
+        let mut parts = line_parts(line_of(text, line));
+        parts.retain(|part| !matches!(part.role, PartRole::Time | PartRole::Comment));
+        let columns = parts.first().zip(parts.last()).map_or(0..0, |(one, last)| one.columns.start..last.columns.end);
+        LineProblem { line, columns, text: sentence, is_error: false, fix: None }
+    };
+    let flawed = flaws.iter().map(|it| warning(it.line, sentence_case(flaw_text(lang, it)) + lang.pick(".", "。")));
+    let mut found: Vec<_> = flawed.collect();
+    found.extend(impossible_commands(&run, lang).into_iter().map(|(line, reason)| warning(line, reason)));
+    for failed in run.expectations().iter().filter(|expected| expected.held == Some(false)) {
+        let actual = run.actual_values(failed);
+        let facts = facts::sentence(lang, &script.scenario.settings, &actual);
+        let mut problem = warning(failed.line, fill(EditorWords::of(lang).not_met, &[("facts", &facts)]));
+        if let ([fact], true) = (&actual[..], failed.text.starts_with("expect")) {
+            problem.fix = Some(fix(problem.columns.clone(), format_expectation(fact), lang));
+        }
+        found.push(problem);
+    }
+    found.sort_by_key(|problem| problem.line);
+    found
+}
+
+fn impossible_commands(run: &Session, lang: Lang) -> Vec<(u32, String)> {
+    let (history, body) = (run.history(), run.to_scenario(false).body);
+    let commands = body.iter().filter(|item| matches!(item.what, Statement::Command(_)));
+    let events: Vec<(usize, &ScriptLine)> = history.commanded().map(|event| event.place).zip(commands).collect();
+    let problem = |(place, event): (usize, &EventView)| {
+        let EventKind::Impossible(_, error) = &event.what else { return None };
+        Some((events.iter().find(|(other, _)| *other == place)?.1.line, refusal_text(lang, error)))
+    };
+    history.impossible().filter_map(problem).collect()
+}

@@ -1,0 +1,131 @@
+//! Mounts the code editor of `editor/`, and answers its questions. `editor/page.d.ts` describes what the two exchange.
+
+use crate::authoring::complete::{completions, help};
+use crate::drawing::hues::hue_class;
+use crate::i18n::Lang;
+use crate::i18n::editor::EditorWords;
+use crate::page::browser::platform;
+use crate::page::effects::RunController;
+use crate::page::state::EditorAction;
+use crate::page::state::editor::Editor;
+use crate::scenario::assist::{LinePart, PartRole, line_parts};
+use js_sys::{Function, Reflect};
+use serde_json::{Value, json};
+use std::rc::Rc;
+use wasm_bindgen::closure::Closure;
+use wasm_bindgen::{JsCast, JsValue};
+use yew::{Html, Properties, component, hook, html, use_effect_with, use_memo, use_node_ref, use_state};
+
+#[derive(Properties)]
+pub struct CodeProps {
+    pub playground: RunController,
+    pub editor: Rc<Editor>,
+    pub lang: Lang,
+}
+
+/// The page renders after every event of the run, and comparing two editors' scripts would slow that down.
+impl PartialEq for CodeProps {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.editor, &other.editor) && self.lang == other.lang
+    }
+}
+
+type Ask = Closure<dyn Fn(String, String, String) -> String>;
+
+#[component]
+pub fn Code(CodeProps { playground, editor, lang }: &CodeProps) -> Html {
+    let (host, attempt, words) = (use_node_ref(), use_state(|| 0_u32), EditorWords::of(*lang));
+    let module = use_module(*attempt);
+    let ask = use_memo(playground.clone(), |playground| {
+        let playground = playground.clone();
+        Ask::new(move |kind: String, first: String, second: String| {
+            answer(&playground, &kind, first, &second).to_string()
+        })
+    });
+    let loaded = module.clone().and_then(Result::ok);
+    use_effect_with((loaded.clone(), host.clone()), move |(module, host)| {
+        let mounted = module.clone().zip(host.get());
+        mounted.iter().for_each(|(module, host)| call(module, "mount", host, (*ask).as_ref()));
+        move || {
+            mounted.iter().for_each(|(module, host)| call(module, "unmount", host, &JsValue::UNDEFINED));
+            drop(ask);
+        }
+    });
+    let shown = json!({
+        "text": &*editor.text,
+        "rewrites": editor.rewrites,
+        "isValid": editor.is_valid,
+        "problems": *editor.problems,
+        "currentLine": editor.current_line,
+        "label": words.field,
+        "here": words.here,
+    });
+    use_effect_with((loaded, host.clone(), shown.to_string()), |(module, host, shown)| {
+        module.iter().zip(host.get()).for_each(|(module, host)| call(module, "show", &host, &shown.into()));
+    });
+    html! {
+        <>
+            if module.is_none() {
+                <p class="editor-note dim">{words.loading}</p>
+            } else if let Some(Err(())) = module {
+                <p class="editor-note" role="alert">
+                    {words.not_loaded}{" "}
+                    <button type="button" class="button" onclick={move |_| attempt.set(*attempt + 1)}>{words.try_again}</button>
+                </p>
+            }
+            <div class="code-editor" ref={host}></div>
+        </>
+    }
+}
+
+/// Loads the editor's script. Returns `None` while that takes.
+#[hook]
+fn use_module(attempt: u32) -> Option<Result<JsValue, ()>> {
+    let module = use_state(|| None);
+    let setter = module.setter();
+    use_effect_with(attempt, move |_| {
+        let failed = setter.clone();
+        let on_load = Closure::once(move |module| setter.set(Some(Ok(module))));
+        let on_error = Closure::once(move |_| failed.set(Some(Err(()))));
+        let _ = platform::load_editor().then2(&on_load, &on_error);
+        // The promise may settle after the pane has closed.
+        on_load.forget();
+        on_error.forget();
+    });
+    (*module).clone()
+}
+
+fn call(module: &JsValue, name: &str, host: &JsValue, argument: &JsValue) {
+    if let Some(function) = Reflect::get(module, &name.into()).ok().and_then(|it| it.dyn_into::<Function>().ok()) {
+        let _ = function.call2(module, host, argument);
+    }
+}
+
+fn answer(playground: &RunController, kind: &str, first: String, second: &str) -> Value {
+    let lang = playground.page().lang;
+    match kind {
+        "parts" => return parts(playground, &first),
+        "complete" => return json!(playground.read(|run| completions(&first, run, lang))),
+        "help" => return json!(playground.read(|run| help(&first, second, &run.scenario().settings, lang))),
+        "typed" => playground.dispatch(EditorAction::Typed(first)),
+        "go" => first.parse().into_iter().for_each(|line| playground.dispatch(EditorAction::GoToLine(line))),
+        _ => {}
+    }
+    Value::Null
+}
+
+/// Returns the columns and the class of each part of a line that has a colour. Values have their colour on the stage.
+fn parts(playground: &RunController, line: &str) -> Value {
+    let colors = playground.read(|run| run.history().value_colors());
+    let part = |part: LinePart| {
+        let class = match part.role {
+            PartRole::Time => "time",
+            PartRole::Keyword => "keyword",
+            PartRole::Comment => "comment",
+            PartRole::Text => colors.of(&part.text).map_or("text", |hue| hue_class(hue)[0]),
+            PartRole::Argument => return None,
+        };
+        Some(json!([part.columns.start, part.columns.end, class]))
+    };
+    line_parts(line).into_iter().filter_map(part).collect()
+}

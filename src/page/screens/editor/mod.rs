@@ -1,0 +1,121 @@
+//! The pane in which an author writes the scenario, beside the stage. `code` holds the text, and the forms write lines.
+
+mod code;
+mod exercise;
+mod form;
+mod question;
+mod texts;
+
+use crate::i18n::Lang;
+use crate::i18n::dialogs::DialogLabels;
+use crate::i18n::editor::{EditorLabels, EditorWords};
+use crate::i18n::fill::fill;
+use crate::i18n::shell::{ShellLabels, bilingual};
+use crate::page::effects::RunController;
+use crate::page::state::editor::{Editor, Form, Quoted};
+use crate::page::state::import::Import;
+use crate::page::state::route::Screen;
+use crate::page::state::{Dialog, EditorAction, PageState, RunAction};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::menu::{Menu, MenuPanel};
+use crate::scenario::format;
+use form::FormProps;
+use std::rc::Rc;
+use yew::{Html, html};
+
+/// Opens or closes the editor. A learner is first asked whether to leave the exercise.
+pub fn toggle(playground: &RunController) {
+    match playground.page().editor {
+        Some(_) => playground.dispatch(EditorAction::Close),
+        None if playground.is_exercise() && !playground.is_authored() => playground.open_dialog(Dialog::Editor),
+        None => playground.open_editor(None),
+    }
+}
+
+pub fn editor_pane(playground: &RunController, page: &PageState, editor: &Rc<Editor>) -> Html {
+    let (labels, words) = (EditorLabels::of(page.lang), EditorWords::of(page.lang));
+    let props =
+        FormProps { playground: playground.clone(), shown: page.shown.clone(), playing: page.playing, lang: page.lang };
+    html! {
+        <section class="editor" aria-label={labels.scenario}>
+            <div class="editor-bar">
+                <h2>{labels.scenario}</h2>
+                <span class="grow dim ellipsis">{words.follows}</span>
+                <a class="button quiet" href="./manual/scenarios.html" target="_blank" rel="noopener">{icon(Icon::Question)}{words.syntax}</a>
+                <button type="button" class="button quiet icon-button" title={words.close} aria-label={words.close}
+                    onclick={playground.callback(toggle)}>{icon(Icon::Close)}</button>
+            </div>
+            {match editor.form {
+                None => html! { <div class="editor-add">{additions(playground, page.lang, "button")}</div> },
+                Some(Form::Title) => html! { <texts::TitleForm ..props /> },
+                Some(Form::Caption) => html! { <texts::CaptionForm ..props /> },
+                Some(Form::Question) => html! { <question::QuestionForm ..props /> },
+                Some(Form::Exercise(start)) => html! { <exercise::ExerciseForm form={props} {start} selection={page.selection.clone()} /> },
+            }}
+            <code::Code playground={playground.clone()} editor={editor.clone()} lang={page.lang} />
+            <div class="editor-status" role="status">{status(playground, editor, page.lang)}</div>
+        </section>
+    }
+}
+
+/// Renders the menu of the playback bar that adds something at the cursor. Learners don't get it.
+pub fn add_menu(playground: &RunController, page: &PageState) -> Option<Html> {
+    let is_learning = page.screen != Screen::Playground || (page.editor.is_none() && playground.is_exercise());
+    let (name, inside, lang) = (EditorLabels::of(page.lang).add, playground.clone(), page.lang);
+    (!is_learning && !page.is_watch_only()).then(|| {
+        html! {
+            <Menu id="add" {name} face={html! { <>{icon(Icon::Caption)}<span>{name}</span></> }} upwards=true
+                panel={MenuPanel::new(move || additions(&inside, lang, "menu-item"))} />
+        }
+    })
+}
+
+fn additions(playground: &RunController, lang: Lang, class: &'static str) -> Html {
+    let words = EditorWords::of(lang);
+    let button = |name: &'static str, form: fn(&RunController) -> Form| {
+        let onclick = playground.callback(move |playground| {
+            // Playback stops on a whole tick, which is the moment that the form is about.
+            playground.pause();
+            playground.open_editor(Some(form(playground)));
+        });
+        html! { <button type="button" {class} data-closes="" {onclick}>{name}</button> }
+    };
+    html! {
+        <>
+            {button(words.add_caption, |_| Form::Caption)}
+            {button(words.add_question, |_| Form::Question)}
+            {button(words.add_exercise, |playground| Form::Exercise(playground.shown().view.moment))}
+            {button(words.edit_title, |_| Form::Title)}
+        </>
+    }
+}
+
+fn status(playground: &RunController, editor: &Editor, lang: Lang) -> Html {
+    let words = EditorWords::of(lang);
+    let count = fill(words.problems, &[("count", &editor.problems.len())]);
+    match &*editor.quoted {
+        Quoted::Link => {
+            let text = editor.text.clone();
+            let open = move |playground: &RunController| {
+                Import::read(&text).into_iter().for_each(|run| playground.dispatch(RunAction::Import(Box::new(run))));
+            };
+            html! { <button type="button" class="button primary" onclick={playground.callback(open)}>{words.open_link}</button> }
+        }
+        Quoted::Blocks(blocks) => {
+            let choices = blocks.iter().map(|(line, scenario)| {
+                let title = bilingual(lang, &scenario.title).unwrap_or(ShellLabels::of(lang).untitled);
+                let name = fill(DialogLabels::of(lang).text_choice, &[("line", line), ("title", &title)]);
+                let text = format(scenario);
+                let onclick = playground.callback(move |it| it.dispatch(EditorAction::Replace(text.clone())));
+                html! { <button type="button" class="button" {onclick}><span class="ellipsis">{name}</span></button> }
+            });
+            html! { <><span>{words.use_block}</span>{for choices}</> }
+        }
+        Quoted::Nothing if editor.problems.is_empty() => {
+            html! { <><span class="ok">{icon(Icon::Check)}{words.sound}</span><span class="dim">{words.hint}</span></> }
+        }
+        Quoted::Nothing => html! {
+            <><b class="bad">{count}</b>if !editor.is_valid { <span class="dim">{words.last_good}</span> }</>
+        },
+    }
+}

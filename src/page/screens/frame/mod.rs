@@ -1,0 +1,151 @@
+//! The root component of an embedded playground. It has four rows: the title, the words, one view of the run, and the
+//! controls. The answers of an open question take the place of the controls.
+
+mod title;
+mod words;
+
+pub use title::view_name;
+
+use super::dialogs::open_dialog;
+use super::guide::{answer_buttons, way_on};
+use super::keyboard::use_keyboard;
+use super::parts::{Parts, use_diagram, use_panel, use_parts};
+use crate::i18n::frame::FrameWords;
+use crate::i18n::guide::GuideWords;
+use crate::i18n::shell::ShellLabels;
+use crate::page::browser::platform;
+use crate::page::controls::announcer::Announcer;
+use crate::page::controls::host::Host;
+use crate::page::controls::notice::Notices;
+use crate::page::controls::transport::{TransportProps, compact_transport};
+use crate::page::effects::RunController;
+use crate::page::effects::hooks::use_playground;
+use crate::page::panels::protocol::{below_stage, logs};
+use crate::page::state::embed::{Controls, Embed, FrameView};
+use crate::page::state::tour::StopKind;
+use crate::page::state::{PageState, PauseReason, TourAction};
+use crate::page::widgets::icons::{Icon, icon};
+use yew::{Html, Properties, classes, component, hook, html, use_effect_with, use_state_eq};
+
+#[derive(Properties, PartialEq)]
+pub struct FrameProps {
+    pub embed: Embed,
+}
+
+#[component]
+pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
+    let (playground, page) = use_playground(Some(embed));
+    use_keyboard(&playground, &page, embed.read_only, embed.has_lab());
+    use_view_warning(embed.show, &page);
+    let (parts, chosen) = (use_parts(&playground, &page, embed.read_only), use_state_eq(|| embed.show));
+    let view = Some(*chosen).filter(|view| view.exists_in(page.shown.view.protocol)).unwrap_or_default();
+    let why = use_panel(&parts, &page, (view == FrameView::Why).then_some(&page.shown));
+    let diagram = use_diagram(&parts, &page, (view == FrameView::Diagram).then_some(&page.shown));
+    let can_open_dialog = use_whole_program(page.dialog.is_some());
+    let views = (embed.controls == Controls::Full).then(|| title::views(&page, view, chosen.setter()));
+    html! {
+        <div class="app frame" data-digest={parts.digest.clone()}>
+            <main class="stage-area" aria-label={ShellLabels::of(page.lang).stage}>
+                {title::title(&playground, &page, embed, views.clone())}
+                {words::words(&parts, &page)}
+                <div class={classes!("frame-view", view_class(view))}>
+                    {picture(&parts, &page, view)}{(*diagram).clone()}{(*why).clone()}
+                </div>
+                if page.notice.is_some() {
+                    <Notices playground={playground.clone()} notice={page.notice.clone()} lang={page.lang} end={Html::default()} />
+                }
+                {parts.overlays(&page)}
+            </main>
+            <Announcer shown={parts.rested.clone()} playing={page.playing} notice={page.notice.clone()} lang={page.lang} />
+            {controls(&playground, &page, embed, views)}
+            if page.dialog.is_some() && can_open_dialog {
+                {open_dialog(&playground, &page)}
+            }
+            <Host playground={playground.clone()} shown={page.shown.clone()} playing={page.playing} autoplay={embed.autoplay} />
+        </div>
+    }
+}
+
+fn view_class(view: FrameView) -> &'static str {
+    match view {
+        FrameView::Stage | FrameView::Diagram => "shows-picture",
+        FrameView::Log | FrameView::Tree => "shows-tables",
+        FrameView::Why => "shows-picture shows-why",
+    }
+}
+
+fn picture(parts: &Parts, page: &PageState, view: FrameView) -> Html {
+    match (view, &page.shown.beside) {
+        (FrameView::Diagram, _) => Html::default(),
+        (_, Some(beside)) => parts.both_stages(page, beside, false),
+        (FrameView::Stage | FrameView::Why, None) => parts.stage(page, false),
+        (FrameView::Log, None) => logs(parts.log_panel(page)),
+        (FrameView::Tree, None) => below_stage(parts.log_panel(page)),
+    }
+}
+
+fn controls(playground: &RunController, page: &PageState, embed: Embed, views: Option<Html>) -> Html {
+    let tour = page.shown.tour.as_ref();
+    if let Some((tour, question)) = tour.filter(|tour| tour.awaits_answer()).and_then(|it| Some((it, it.asking()?))) {
+        let answers = answer_buttons(playground, page.lang, tour, question);
+        return html! { <section class="frame-controls" aria-labelledby="question">{answers}</section> };
+    }
+    match embed.controls {
+        // Without this button, nobody would reach the question.
+        Controls::None if tour.is_some() => html! { <div class="frame-controls">{lead(playground, page)}</div> },
+        Controls::None => Html::default(),
+        _ => compact_transport(&TransportProps::new(playground, page), embed, lead(playground, page), views),
+    }
+}
+
+/// Renders the button that leads from caption to caption, and starts the run again at its end.
+fn lead(playground: &RunController, page: &PageState) -> Option<Html> {
+    let shown = &page.shown;
+    let is_over = match &shown.tour {
+        Some(tour) if tour.stop().kind == StopKind::End => !playground.is_exercise(),
+        Some(_) => page.rest == Some(PauseReason::Over) && page.stretch.end.is_some(),
+        None => page.rest == Some(PauseReason::Over),
+    };
+    let go_on = playground.callback(|playground| playground.dispatch(TourAction::GoOn));
+    let (sign, (label, onclick)) = match &shown.tour {
+        _ if is_over => {
+            (Icon::Replay, (FrameWords::of(page.lang).again, Some(playground.callback(RunController::play_again))))
+        }
+        Some(tour) => (Icon::Arrow, way_on(playground, page.lang, tour)),
+        None if shown.facts.captioned && playground.pauses_at_captions() && !playground.is_exercise() => {
+            (Icon::Arrow, (GuideWords::of(page.lang).go_on, Some(go_on)))
+        }
+        None => return None,
+    };
+    let waits = page.rest == Some(PauseReason::Caption);
+    Some(html! {
+        <button type="button" id="go-on" class={classes!("button", "frame-lead", waits.then_some("go-on"))} onclick={onclick?}>
+            <span>{label}</span>{icon(sign)}
+        </button>
+    })
+}
+
+/// Warns the author if the run's protocol lacks the view that the frame should show.
+#[hook]
+fn use_view_warning(view: FrameView, page: &PageState) {
+    // The element starts its frame with the built-in scenario, and loads its own afterwards.
+    let protocol = Some(page.shown.view.protocol).filter(|_| page.shown.status.history_version > 0);
+    use_effect_with(protocol, move |protocol| {
+        if let Some(protocol) = protocol.filter(|protocol| !view.exists_in(*protocol)) {
+            platform::warn(format!("show=\"{}\" is ignored. The protocol {} has none.", view.word(), protocol.word()));
+        }
+    });
+}
+
+/// A frame downloads the code of its dialogs only when it needs one. Returns whether that code has arrived.
+#[hook]
+fn use_whole_program(is_needed: bool) -> bool {
+    let is_loaded = use_state_eq(|| false);
+    let setter = is_loaded.setter();
+    use_effect_with(is_needed, move |is_needed| {
+        if *is_needed {
+            platform::when_fully_loaded(move || setter.set(true));
+        }
+    });
+    *is_loaded
+}

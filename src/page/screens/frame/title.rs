@@ -1,0 +1,92 @@
+//! A frame's first row: what the run is, what is wrong with it, and the way to the whole playground.
+
+use crate::i18n::Lang;
+use crate::i18n::actions::ToolWords;
+use crate::i18n::fill::fill;
+use crate::i18n::frame::FrameWords;
+use crate::i18n::naming::protocol_title;
+use crate::i18n::shell::{ShellLabels, bilingual};
+use crate::i18n::verdict::VerdictWords;
+use crate::page::controls::verdict;
+use crate::page::controls::whole_page::WholePageLink;
+use crate::page::effects::RunController;
+use crate::page::screens::parts::active_lab_chips;
+use crate::page::state::embed::{Embed, FrameView};
+use crate::page::state::{Dialog, PageState, TourAction};
+use crate::page::widgets::icons::{Icon, icon};
+use yew::{Html, UseStateSetter, html};
+
+pub fn title(playground: &RunController, page: &PageState, embed: Embed, views: Option<Html>) -> Html {
+    let (lang, shown) = (page.lang, &page.shown);
+    let protocol = protocol_title(lang, shown.view.protocol);
+    let title = bilingual(lang, &shown.facts.title);
+    let skip = playground.callback(|playground| playground.dispatch(TourAction::GoOn));
+    html! {
+        <div class="frame-title">
+            <h1 class="ellipsis" title={title.map(str::to_owned)}>{title.unwrap_or(protocol).to_owned()}</h1>
+            if title.is_some() {
+                <span class="chip frame-protocol">{protocol}</span>
+            }
+            {active_lab_chips(shown, lang, embed.has_lab().then_some(playground))}
+            {alert(playground, page)}
+            <span class="grow"></span>
+            {views}
+            if shown.tour.as_ref().is_some_and(|tour| tour.awaits_answer()) {
+                <button type="button" class="frame-skip" onclick={skip}>{FrameWords::of(lang).skip}</button>
+            }
+            <WholePageLink playground={playground.clone()} {lang} />
+        </div>
+    }
+}
+
+/// Renders the most important of a broken property, a failed expectation and a flawed question.
+fn alert(playground: &RunController, page: &PageState) -> Option<Html> {
+    let (words, (holds, broken)) = (VerdictWords::of(page.lang), verdict::of_run(&page.shown, page.lang));
+    let (text, dialog) = if !holds && page.shown.beside.is_none() {
+        (broken, Dialog::Properties)
+    } else if page.fails_as_written() {
+        (fill(words.failing, &[("count", &page.tally().failed)]), Dialog::Expectations)
+    } else if !page.flaws.is_empty() {
+        (fill(words.flawed, &[("count", &page.flaws.len())]), Dialog::Flaws)
+    } else {
+        return None;
+    };
+    let onclick = playground.callback(move |playground| playground.open_dialog(dialog.clone()));
+    Some(html! {
+        <span class="frame-alert" role="status">
+            <button type="button" class="chip bad" aria-haspopup="dialog" title={text.clone()} {onclick}>
+                {icon(Icon::Warning)}<span class="ellipsis">{text}</span>
+            </button>
+        </span>
+    })
+}
+
+pub fn view_name(view: FrameView, lang: Lang) -> &'static str {
+    match view {
+        FrameView::Stage => ShellLabels::of(lang).stage,
+        FrameView::Diagram => ShellLabels::of(lang).diagram_short,
+        FrameView::Log => ToolWords::of(lang).log,
+        FrameView::Tree => FrameWords::of(lang).tree,
+        FrameView::Why => ShellLabels::of(lang).why_short,
+    }
+}
+
+/// Renders the switch between the views. A narrow frame shows it in its menu.
+pub fn views(page: &PageState, current: FrameView, choose: UseStateSetter<FrameView>) -> Html {
+    let protocol = page.shown.view.protocol;
+    let table = if protocol.keeps_tree() && current != FrameView::Log { FrameView::Tree } else { FrameView::Log };
+    let button = |view: FrameView| {
+        let choose = choose.clone();
+        html! {
+            <button type="button" data-closes="" aria-pressed={(view == current).to_string()} onclick={move |_| choose.set(view)}>
+                {view_name(view, page.lang)}
+            </button>
+        }
+    };
+    let all = [FrameView::Stage, FrameView::Diagram, table, FrameView::Why].into_iter();
+    html! {
+        <div class="frame-views" role="group" aria-label={FrameWords::of(page.lang).views}>
+            {for all.filter(|view| view.exists_in(protocol)).map(button)}
+        </div>
+    }
+}

@@ -1,0 +1,55 @@
+//! A frame's second row: the caption, the question or the task.
+
+use crate::i18n::fill::fill;
+use crate::i18n::frame::FrameWords;
+use crate::i18n::naming::protocol_title;
+use crate::i18n::shell::bilingual;
+use crate::page::screens::caption::caption_with;
+use crate::page::screens::commentary::Commentary;
+use crate::page::screens::guide::Narrator;
+use crate::page::screens::parts::Parts;
+use crate::page::state::PageState;
+use crate::page::widgets::markup::authored_without_terms;
+use crate::session::Session;
+use yew::{Html, html};
+
+pub fn words(parts: &Parts, page: &PageState) -> Html {
+    // The longest text lies invisibly behind the current one, so that the stage keeps its size for the whole run.
+    let longest = parts.playground.read(|session| longest_text(session, page));
+    html! {
+        <div class="frame-words">
+            <p class="frame-room" aria-hidden="true">{longest}</p>
+            <div class="frame-text" tabindex="0">{parts.caption_and_exercise(page, || text(parts, page), None)}</div>
+        </div>
+    }
+}
+
+fn longest_text(session: &Session, page: &PageState) -> Option<Html> {
+    let scenario = session.scenario();
+    let told = scenario.body.iter().filter(|line| !line.what.is_exercise()).filter_map(|line| line.what.caption());
+    let texts = told.chain([&scenario.about]).filter_map(|text| bilingual(page.lang, text));
+    texts.max_by_key(|text| text.len()).filter(|_| !scenario.is_exercise()).map(authored_without_terms)
+}
+
+fn text(parts: &Parts, page: &PageState) -> Html {
+    let (playground, shown, lang) = (&parts.playground, &page.shown, page.lang);
+    if let Some(tour) = &shown.tour {
+        return html! { <Narrator playground={playground.clone()} page={page.clone()} tour={tour.clone()} in_frame={introduction(page)} /> };
+    }
+    let has_about = bilingual(lang, &shown.facts.about).is_some();
+    match (shown.view.caption.is_some() || has_about, shown.view.position) {
+        (true, _) => caption_with(playground, page, None),
+        (false, 0) => introduction(page),
+        (false, _) => html! { <Commentary playground={playground.clone()} shown={shown.clone()} {lang} /> },
+    }
+}
+
+/// Says what a run without a description is.
+fn introduction(page: &PageState) -> Html {
+    let (words, view) = (FrameWords::of(page.lang), &page.shown.view);
+    let cluster = fill(
+        words.introduction,
+        &[("protocol", &protocol_title(page.lang, view.protocol)), ("count", &view.node_count)],
+    );
+    html! { <p>{cluster}{page.lang.pick(" ", "")}{words.press_play}</p> }
+}

@@ -1,0 +1,260 @@
+//! The parts that both the whole page and a frame lay out, and the hooks that feed them.
+
+use super::comparison::{StagesProps, inspected_run, inspected_run_name, stages};
+use super::exercise::{ExercisePanel, replaces_caption};
+use super::guide::{self, Candidates};
+use crate::engine::node::Quorums;
+use crate::engine::sim::Command;
+use crate::i18n::Lang;
+use crate::i18n::shell::{ShellLabels, bilingual};
+use crate::page::browser::platform;
+use crate::page::controls::gestures::Gestures;
+use crate::page::controls::lab::lab_chips;
+use crate::page::controls::verdict;
+use crate::page::effects::{RunController, look_ahead};
+use crate::page::panels::inspector::{InspectorProps, inspector};
+use crate::page::panels::protocol::{LogPanelProps, above_stage};
+use crate::page::panels::spacetime::SpaceTime;
+use crate::page::panels::stage::tools::Tools;
+use crate::page::panels::stage::{Playing, Stage};
+use crate::page::state::model::{CommandValidator, Selection};
+use crate::page::state::{DisplayedComparison, DisplayedRun, PageState};
+use crate::page::widgets::deferred_render::{JUMP_DELAY_MILLISECONDS, is_long_jump, use_render_delay};
+use crate::page::widgets::glossary::TermTip;
+use crate::session::digest_text;
+use std::rc::Rc;
+use yew::{Callback, ContextProvider, Html, hook, html, use_callback, use_effect_with, use_memo, use_mut_ref};
+
+/// What every part needs. The callbacks never change, so they never cause a render.
+pub struct Parts {
+    pub playground: RunController,
+    /// The displayed run, briefly delayed after a large jump.
+    pub rested: Rc<DisplayedRun>,
+    pub digest: Option<String>,
+    pub read_only: bool,
+    on_select: Callback<Option<Selection>>,
+    on_command: Callback<Command>,
+    on_seek: Callback<usize>,
+    refusal: Rc<CommandValidator>,
+}
+
+#[hook]
+pub fn use_parts(playground: &RunController, page: &PageState, read_only: bool) -> Parts {
+    use_title(page);
+    use_look_ahead(playground, page.shown.status.history_version);
+    use_settled_clock(playground, page);
+    Parts {
+        playground: playground.clone(),
+        rested: use_deferred_run(&page.shown),
+        digest: use_digest(playground, page),
+        read_only: read_only || page.is_watch_only(),
+        on_select: use_callback(playground.clone(), |selection, playground| playground.select(selection)),
+        on_command: use_callback(playground.clone(), |command, playground| playground.command(command)),
+        on_seek: use_callback(playground.clone(), |position, playground| playground.seek_position(position)),
+        refusal: use_memo(playground.clone(), |playground| playground.command_validator()),
+    }
+}
+
+impl Parts {
+    pub fn stage(&self, page: &PageState, has_tools: bool) -> Html {
+        let shown = &page.shown;
+        html! {
+            <div class="stage-box" id="stage" tabindex="-1">
+                if shown.view.log.is_some() { {above_stage(shown, page.lang)} }
+                <ContextProvider<Playing> context={Playing(page.playing)}>
+                    <Tools is_shown={has_tools} view={shown.view.clone()} lang={page.lang}>
+                        <Stage view={shown.view.clone()} history={shown.history.clone()} clock={self.playground.clock()} lang={page.lang}
+                            selection={page.selection.clone()} on_select={self.on_select.clone()} on_command={self.on_command.clone()}
+                            refusal={(*self.refusal).clone()} read_only={self.read_only} panel_asked={page.panel_asked} scope={page.stage_scope()} />
+                    </Tools>
+                </ContextProvider<Playing>>
+            </div>
+        }
+    }
+
+    /// Renders the stages and logs of a run and its comparison run.
+    pub fn both_stages(&self, page: &PageState, beside: &DisplayedComparison, has_tools: bool) -> Html {
+        let (on_command, refusal) = (self.on_command.clone(), (*self.refusal).clone());
+        let (playground, rested, read_only) = (&self.playground, &*self.rested, self.read_only);
+        stages(&StagesProps { playground, page, rested, on_command, refusal, read_only, has_tools }, beside)
+    }
+
+    pub fn log_panel(&self, page: &PageState) -> LogPanelProps {
+        LogPanelProps {
+            view: page.shown.view.clone(),
+            rested: self.rested.view.clone(),
+            history: page.shown.history.clone(),
+            lang: page.lang,
+            selection: page.selection.clone(),
+            on_command: self.on_command.clone(),
+            refusal: (*self.refusal).clone(),
+            read_only: self.read_only,
+            different: None,
+        }
+    }
+
+    /// Renders what lies over the stage: the rings of a question, a term's definition and the gestures' feedback.
+    pub fn overlays(&self, page: &PageState) -> Html {
+        let (playground, shown) = (&self.playground, &page.shown);
+        let is_picking = page.editor.as_ref().is_some_and(|editor| editor.form.is_some());
+        let asking = shown.tour.as_ref().and_then(|tour| Some((tour.clone(), tour.asking()?))).filter(|_| !is_picking);
+        html! {
+            <>
+                if let Some((tour, question)) = asking {
+                    <Candidates playground={playground.clone()} {tour} {question} />
+                }
+                if shown.revision > 0 {
+                    <TermTip lang={page.lang} revision={shown.revision} />
+                }
+                <Gestures playground={playground.clone()} lang={page.lang} looks_beside={page.looks_beside} />
+            </>
+        }
+    }
+
+    /// Renders `caption` and the exercise, if there is one. `solved` appears once that is solved.
+    pub fn caption_and_exercise(&self, page: &PageState, caption: impl FnOnce() -> Html, solved: Option<Html>) -> Html {
+        let (playground, shown) = (&self.playground, &page.shown);
+        // An exercise begins after the run's questions.
+        let is_touring = shown.is_detour() || shown.tour.as_ref().is_some_and(|tour| !tour.is_at_last_stop());
+        let is_exercise = shown.status.history_version > 0 && !is_touring && playground.is_exercise();
+        html! {
+            <>
+                if !(is_exercise && replaces_caption(playground, shown)) {
+                    {caption()}
+                }
+                if is_exercise {
+                    <ExercisePanel playground={playground.clone()} shown={shown.clone()} lang={page.lang} read_only={self.read_only}
+                        is_edited={page.editor.is_some()}>
+                        {solved}
+                    </ExercisePanel>
+                }
+            </>
+        }
+    }
+}
+
+#[hook]
+fn use_look_ahead(playground: &RunController, history_version: u32) {
+    let playground = playground.clone();
+    use_effect_with(history_version, move |history_version| {
+        if *history_version > 0 {
+            look_ahead::start(&playground);
+        }
+    });
+}
+
+/// Renders the active bug lab settings, if any. If a controller is given, a click on them opens the lab.
+pub fn active_lab_chips(shown: &DisplayedRun, lang: Lang, playground: Option<&RunController>) -> Html {
+    let view = &shown.view;
+    let node_count = view.voter_count;
+    if view.variants.is_empty() && view.quorum_sizes == Quorums::majorities(node_count) {
+        return Html::default();
+    }
+    lab_chips(lang, view, node_count, playground)
+}
+
+/// Returns `shown`, but briefly keeps the previous value after a large jump in a long run. Announcements and off-screen
+/// content use this to keep seeking fast.
+#[hook]
+fn use_deferred_run(shown: &Rc<DisplayedRun>) -> Rc<DisplayedRun> {
+    let rested = use_mut_ref(|| shown.clone());
+    let is_far = is_long_jump(rested.borrow().view.position, shown.view.position, shown.view.event_count);
+    if !use_render_delay(is_far.then_some(JUMP_DELAY_MILLISECONDS)) {
+        rested.replace(shown.clone());
+    }
+    rested.borrow().clone()
+}
+
+/// Memoizes the inspector panel. `shown` is `None` in layouts without one.
+#[hook]
+pub fn use_panel(parts: &Parts, page: &PageState, shown: Option<&Rc<DisplayedRun>>) -> Rc<Html> {
+    // The callbacks never change, so they are not dependencies.
+    let of = (shown.cloned(), page.looks_beside, page.lang, page.selection.clone(), page.tally(), parts.read_only);
+    use_memo(of, |(shown, ..)| shown.as_ref().map(|shown| panel(parts, page, shown)).unwrap_or_default())
+}
+
+fn panel(parts: &Parts, page: &PageState, shown: &Rc<DisplayedRun>) -> Html {
+    let shown = inspected_run(page, shown);
+    html! {
+        <aside class="side" id="why" tabindex="0" aria-label={ShellLabels::of(page.lang).why}>
+            {shown.tour.as_ref().and_then(|tour| guide::spoiler_cover(tour, page))}
+            {run_name(page)}
+            {inspector(&InspectorProps {
+                view: shown.view.clone(),
+                before: shown.before.clone(),
+                event: shown.event.clone(),
+                history: shown.history.clone(),
+                lang: page.lang,
+                selection: page.selection.clone(),
+                on_select: parts.on_select.clone(),
+                read_only: parts.read_only,
+            })}
+            if page.tally().total > 0 {
+                {verdict::tally_button(&parts.playground, page)}
+            }
+        </aside>
+    }
+}
+
+/// Memoizes the space-time diagram. `shown` is `None` in layouts without one.
+#[hook]
+pub fn use_diagram(parts: &Parts, page: &PageState, shown: Option<&Rc<DisplayedRun>>) -> Rc<Html> {
+    // The playground and callbacks never change, so they are not dependencies.
+    let of = (shown.cloned(), page.looks_beside, page.lang, page.selection.clone());
+    use_memo(of, |(shown, ..)| shown.as_ref().map(|shown| diagram(parts, page, shown)).unwrap_or_default())
+}
+
+fn diagram(parts: &Parts, page: &PageState, shown: &Rc<DisplayedRun>) -> Html {
+    let shown = inspected_run(page, shown);
+    html! {
+        <section class="diagram" id="diagram" tabindex="-1" aria-label={ShellLabels::of(page.lang).diagram}>
+            {run_name(page)}
+            <SpaceTime view={shown.view.clone()} history={shown.history.clone()} lang={page.lang}
+                selection={page.selection.clone()} on_select={parts.on_select.clone()} on_seek={parts.on_seek.clone()}
+                clock={parts.playground.clock()} />
+        </section>
+    }
+}
+
+/// Names the inspected run when there is a comparison run.
+fn run_name(page: &PageState) -> Option<Html> {
+    let run = page.shown.beside.as_ref().map(|beside| inspected_run_name(page, beside))?;
+    Some(html! { <p class="run-name">{run}</p> })
+}
+
+/// The page publishes no state digest for runs with more events than this.
+const MAX_DIGESTED_EVENTS: usize = 10_000;
+
+/// Returns the digest of the current state. Programs use it to compare two pages.
+///
+/// Returns `None` before the first event, so the first screen needs no hashing code. Also returns `None` during
+/// playback and for a long run, because hashing the state costs more than rendering it. Links and the Share dialog
+/// always include a digest.
+#[hook]
+fn use_digest(playground: &RunController, page: &PageState) -> Option<String> {
+    let digest = use_memo((page.shown.revision, page.playing), |(_, playing)| {
+        let (begun, long) = (page.shown.view.event_count > 0, page.shown.view.event_count > MAX_DIGESTED_EVENTS);
+        (begun && !playing && !long).then(|| digest_text(playground.digest()))
+    });
+    (*digest).clone()
+}
+
+/// Runs the clock's painters after everything has rendered, so that the browser computes the layout only once.
+#[hook]
+fn use_settled_clock(playground: &RunController, page: &PageState) {
+    let clock = playground.clock();
+    use_effect_with(page.shown.revision, move |_| clock.settle());
+}
+
+#[hook]
+fn use_title(page: &PageState) {
+    let words = ShellLabels::of(page.lang);
+    let title = match page.screen.has_stage() {
+        true => bilingual(page.lang, &page.shown.facts.title).map(str::to_owned),
+        false => page.screen.place().map(|place| place.title(page.lang)),
+    };
+    use_effect_with((title, page.lang), move |(title, _)| match title {
+        Some(title) => platform::set_page_title(&format!("{title} · {}", words.name)),
+        None => platform::set_page_title(words.name),
+    });
+}

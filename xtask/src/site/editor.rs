@@ -1,0 +1,39 @@
+//! Bundles `editor/` and its npm packages into one module, which the page loads when the editor opens.
+
+use crate::files;
+use crate::install::{lock, tools};
+use crate::process::{Run, command};
+use crate::progress::heading;
+use anyhow::{Context, Result};
+use std::path::{Path, PathBuf};
+
+const SOURCES: &str = "editor";
+/// The bundle, relative to the site.
+pub const FILE: &str = "www/editor.js";
+
+/// Returns a folder with the current sources and their packages. It keeps `node_modules` out of the repository.
+pub fn workspace() -> Result<PathBuf> {
+    let packages = files::read(Path::new(SOURCES).join("package-lock.json"))?;
+    let folder = files::target().join(format!("editor-{:08x}", files::fingerprint(&packages)));
+    let _lock = lock("npm")?;
+    files::copy(Path::new(SOURCES), &folder)?;
+    if !folder.join("node_modules/.package-lock.json").is_file() {
+        tools::node()?;
+        heading("fetching CodeMirror and esbuild from npm");
+        let mut npm = command("npm ci --ignore-scripts --no-audit --no-fund --loglevel=error");
+        npm.current_dir(&folder)
+            .read()
+            .context("cannot fetch the editor's packages (if the network failed, try again)")?;
+    }
+    Ok(folder)
+}
+
+pub fn bundle(site: &Path) -> Result<()> {
+    let folder = workspace()?;
+    let mut esbuild = tools::node()?;
+    esbuild.arg(folder.join("node_modules/esbuild/bin/esbuild")).arg(folder.join("main.js"));
+    let code =
+        esbuild.args(["--bundle", "--minify", "--format=esm", "--target=es2022", "--log-level=warning"]).read()?;
+    let licence = files::read_text(folder.join("node_modules/@codemirror/view/LICENSE"))?;
+    files::write(site.join(FILE), format!("/*! Contains CodeMirror and its dependencies.\n\n{licence}*/\n{code}"))
+}
