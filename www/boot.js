@@ -94,11 +94,10 @@
       return;
     }
     // What is wrong with a link stands in a dialog.
-    Promise.all([import(beside("../app.js")), embedded ? styleRest() : readsAtOnce() && fetchRest()])
-      .then(([found]) => {
+    Promise.all([import(beside("../app.js")), compiled?.(beside(firstFile)), embedded ? styleRest() : readsAtOnce() && fetchRest()])
+      .then(([found, shared]) => {
         app = found;
-        const first = beside(firstFile);
-        return app.default({ module_or_path: compiled?.(first) ?? first });
+        return app.default({ module_or_path: shared ?? beside(firstFile) });
       })
       .then(() => {
         ready = true;

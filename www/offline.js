@@ -10,8 +10,8 @@ const WORDS = {
 const CHECK_EVERY_MILLISECONDS = 60 * 60 * 1000;
 
 export async function install() {
-  const manifest = Object.assign(document.createElement("link"), { rel: "manifest", href: new URL("manifest.webmanifest", import.meta.url).href });
-  document.head.append(manifest);
+  const href = import.meta.url.replace(/offline\.js(?=\?|$)/, "manifest.webmanifest");
+  document.head.append(Object.assign(document.createElement("link"), { rel: "manifest", href }));
   const address = new URL("../sw.js", import.meta.url).href;
   const policy = Reflect.get(globalThis, "trustedTypes")?.createPolicy("paxos-offline", { createScriptURL: () => address });
   const workers = navigator.serviceWorker;

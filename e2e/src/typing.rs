@@ -45,7 +45,7 @@ fn gallery() -> Result<Vec<PathBuf>> {
 async fn median_of_keys(page: &Page) -> Result<f64> {
     let text = "document.querySelector('.code-editor')?.shadowRoot?.querySelector('.cm-content')";
     page.until("the editor is there", &format!("return !!{text}")).await?;
-    page.script("document.querySelector('#stage').focus()", vec![]).await?;
+    page.script("document.querySelector('.scrubber input').focus()", vec![]).await?;
     page.press("End").await?;
     page.script(&format!("{text}.focus()"), vec![]).await?;
     page.press("Control+Home").await?;

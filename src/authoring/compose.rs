@@ -2,6 +2,7 @@
 
 use crate::engine::sim::Moment;
 use crate::i18n::Lang;
+use crate::i18n::shell::bilingual;
 use crate::scenario::{Answer, AnswerLabel, Ask, AskKind, Bilingual, Expectation, Statement};
 use crate::session::Session;
 use crate::session::proposals::Proposal;
@@ -32,11 +33,9 @@ pub fn untranslated(text: &str) -> Bilingual {
     Bilingual { en: Some(text.trim().to_owned()).filter(|text| !text.is_empty()), zh: None }
 }
 
-/// Replaces the text that a reader of `lang` sees, and keeps its translation.
+/// Replaces the text that a reader of `lang` sees. A changed text loses its translation, which would no longer match.
 fn replaced(old: &Bilingual, text: &str, lang: Lang) -> Bilingual {
-    let new = untranslated(text).en;
-    let is_chinese = old.zh.is_some() && (lang == Lang::Zh || old.en.is_none());
-    if is_chinese { Bilingual { zh: new, ..old.clone() } } else { Bilingual { en: new, ..old.clone() } }
+    if bilingual(lang, old) == Some(text.trim()) { old.clone() } else { untranslated(text) }
 }
 
 /// Returns the script with the addition, and the moment that shows it.

@@ -145,6 +145,8 @@ pub struct Session {
     comparison: Option<comparison::ComparisonRun>,
     /// See [`Session::without_pings`].
     hides_pings: bool,
+    /// See [`Session::set_draft`].
+    is_draft: bool,
 }
 
 /// The point of the current branch that views show.
@@ -176,6 +178,7 @@ impl Session {
             undone: Vec::new(),
             comparison: None,
             hides_pings: false,
+            is_draft: false,
             scenario: Rc::new(scenario),
         };
         session.open_sections(manual_flags);

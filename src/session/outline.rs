@@ -89,9 +89,20 @@ impl Session {
         Rc::clone(outline)
     }
 
+    /// A draft does not end at its last line, because its author needs to see what happens next.
+    pub(crate) fn set_draft(&mut self, is_draft: bool) {
+        self.is_draft = is_draft;
+        self.branches.iter().for_each(|branch| drop(branch.outline.take()));
+    }
+
+    pub(crate) fn is_draft(&self) -> bool {
+        self.is_draft
+    }
+
     fn new_outline(&self, now: u64) -> Outline {
         let (branch, settings) = (self.branch(), &self.scenario.settings);
-        let ahead = (work(branch) <= MAX_WORK_BEHIND).then(|| look_ahead(branch, now, settings.timeout_ticks.into()));
+        let look = || look_ahead(branch, now, settings.timeout_ticks.into(), self.is_draft);
+        let ahead = (work(branch) <= MAX_WORK_BEHIND).then(look);
         let (played, end) = ahead.as_ref().map_or((branch, now), |(copy, end)| (copy, *end));
         let (marks, moments) = (marks(played), played.timeline.moments());
         let active = played.history().active_since(branch.event_count()).map(|index| moments[index].tick);
@@ -107,13 +118,13 @@ fn work(branch: &Branch) -> usize {
 }
 
 /// Plays a copy of the branch, whose user has come as far as tick `now`. Returns the copy and the outline's last tick.
-fn look_ahead(branch: &Branch, now: u64, timeout: u64) -> (Branch, u64) {
+fn look_ahead(branch: &Branch, now: u64, timeout: u64, is_draft: bool) -> (Branch, u64) {
     let (mut copy, limit) = (branch.clone(), work(branch) + MAX_WORK_AHEAD);
     let advance = |copy: &mut Branch, tick| work(copy) < limit && copy.advance(Moment::after_tick(tick));
     let scripted = branch.lines.iter().rposition(|line| shapes_the_run(&line.item)).map_or(0, |last| last + 1);
     while copy.timeline.frontier().next_entry() < scripted && advance(&mut copy, MAX_TICK) {}
     let told = script_end(&copy);
-    let runs_on = branch.lines[scripted..].iter().any(|line| matches!(line.item.what, Statement::Run(_)));
+    let runs_on = is_draft || branch.lines[scripted..].iter().any(|line| matches!(line.item.what, Statement::Run(_)));
     let horizon = match is_narrated(branch) && !runs_on && now <= told {
         true => told,
         false => (told.max(now) + TIMEOUTS_AHEAD * timeout).max(now + now / 2).min(MAX_TICK),

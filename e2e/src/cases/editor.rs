@@ -1,8 +1,8 @@
 //! The scenario editor: its wiring to the stage, and its forms. The native tests cover what the forms write.
 
-use super::person::{command_node, node_is, until_moment, until_text};
+use super::person::{command_node, node_is, step_to, until_moment, until_text};
 use crate::cases;
-use crate::page::{Page, starts_with};
+use crate::page::{Page, containing, starts_with};
 use crate::server::Fault;
 use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
@@ -130,7 +130,7 @@ async fn the_forms_write_captions_and_questions(fixture: Fixture) -> Result<()> 
     for node in ["n2, ", "n3, "] {
         page.click("button", starts_with(node)).await?;
     }
-    page.says("expect n").await?;
+    page.click("radio", containing(" leads, at ")).await?;
     page.click("button", "Add the question").await?;
     until_marked(&page, "at 200+1 ask \"Who leads next?\"").await?;
     page.says("No problems").await?;
@@ -144,7 +144,7 @@ async fn an_exercise_is_made_on_the_stage(fixture: Fixture) -> Result<()> {
     page.click("button", "Make this an exercise").await?;
     page.fill("textbox", starts_with("Exercise from"), "Stop n2.").await?;
     command_node(&page, "n2", "Crash").await?;
-    page.click("checkbox", crate::page::containing("n2 down")).await?;
+    page.click("checkbox", containing("n2 down")).await?;
     page.click("button", "Make the exercise").await?;
     page.gone("button", "Make the exercise").await?;
     page.idle().await?;
@@ -159,7 +159,7 @@ async fn an_exercise_is_made_on_the_stage(fixture: Fixture) -> Result<()> {
 
 async fn the_editor_loads_when_it_opens_and_after_a_network_failure(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    page.press("End").await?;
+    step_to(&page, "20+1").await?;
     page.idle().await?;
     ensure!(!fixture.site.requests().iter().any(|path| path.contains("editor.js")), "playing loads the editor");
     fixture.site.fail("editor.js", Fault::Cut);

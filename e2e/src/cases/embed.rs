@@ -212,7 +212,7 @@ async fn a_shared_frame_links_to_its_run(fixture: Fixture) -> Result<()> {
     page.goto(&host).await?;
     let article = page.browser.client.window().await?;
     for (moment, by_key) in [("21+1", false), ("41+1", true)] {
-        page.enter_frame("Paxos Playground").await?;
+        page.enter_frame("Three nodes agree").await?;
         framed(&page).await?;
         // Click first, so that the frame receives keys.
         page.click_guessed("button", "One step").await?;

@@ -139,6 +139,9 @@ async fn a_frame_that_plays_loads_only_the_player(fixture: Fixture) -> Result<()
     let loaded: Vec<_> = requests.iter().filter(|path| unwanted.iter().any(|part| path.contains(part))).collect();
     ensure!(loaded.is_empty(), "a frame that only plays loads {loaded:?}");
     enter(&page).await?;
+    page.click_guessed("button", "Diagram").await?;
+    page.until("the diagram is shown", "return document.querySelector('.diagram svg')").await?;
+    ensure!(!page.has_blocked().await?, "the frame stood still while it loaded the rest");
     page.click_guessed("button", "More").await?;
     page.click_guessed("button", "Check").await?;
     page.says("Can it ever go wrong?").await?;
@@ -158,7 +161,7 @@ async fn a_lesson_page_reads_and_plays(fixture: Fixture) -> Result<()> {
     enter(&page).await?;
     page.says(first).await?;
     page.leave_frame().await?;
-    page.click("link", "中文").await?;
+    page.click("link", "简体中文").await?;
     page.says("逐步回顾").await?;
     enter(&page).await?;
     page.find_guessed("button", "播放").await?;

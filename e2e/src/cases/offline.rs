@@ -2,7 +2,7 @@
 
 use super::editor;
 use super::input::open_text;
-use super::person::{FIRST_END, open_dialog, search_says, until_moment, until_text};
+use super::person::{open_dialog, search_says, step_to, until_text};
 use crate::cases;
 use crate::page::Page;
 use crate::server::Fault;
@@ -33,8 +33,7 @@ async fn everything_works_without_a_network(fixture: Fixture) -> Result<()> {
     fixture.site.fail(FOLDER, Fault::Cut);
     page.reload().await?;
     page.mounted().await?;
-    page.press("End").await?;
-    until_moment(&page, FIRST_END).await?;
+    step_to(&page, "20+1").await?;
     open_dialog(&page, "Check", "Can it ever go wrong?").await?;
     page.click("button", "Start the check").await?;
     search_says(&page, "Searched ").await?;

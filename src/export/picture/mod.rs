@@ -13,6 +13,6 @@ mod pen;
 mod slide;
 pub(crate) mod stage;
 mod strip;
-mod svg;
+pub(crate) mod svg;
 
 pub use strip::{SvgOptions, spacetime_svg};

@@ -25,7 +25,8 @@ pub struct HeaderProps {
     pub lang: Lang,
     pub theme: Theme,
     pub pause_at_captions: bool,
-    pub is_writing: bool,
+    /// While the editor is open: whether its text offers undo, and redo.
+    pub text_history: Option<[bool; 2]>,
 }
 
 impl HeaderProps {
@@ -37,7 +38,7 @@ impl HeaderProps {
             lang,
             theme,
             pause_at_captions,
-            is_writing: page.editor.is_some(),
+            text_history: page.editor.as_ref().map(|editor| editor.history.offers()),
         }
     }
 }
@@ -58,7 +59,7 @@ pub fn header(props: &HeaderProps) -> Html {
             <button type="button" class="button quiet check-button" aria-haspopup="dialog" title={words.check_title}
                 onclick={opens(Dialog::Check)}>{words.check}</button>
             <button type="button" class="button quiet lab-button" aria-haspopup="dialog" onclick={opens(Dialog::Lab)}>{words.lab}</button>
-            <button type="button" class="button quiet text-button" aria-pressed={props.is_writing.to_string()} title={editor_labels.about}
+            <button type="button" class="button quiet text-button" aria-pressed={props.text_history.is_some().to_string()} title={editor_labels.about}
                 onclick={props.playground.callback(editor::toggle)}>{icon(Icon::Script)}<span>{editor_labels.scenario}</span></button>
             <button type="button" class="button primary" aria-haspopup="dialog" onclick={opens(Dialog::Share)}>{words.share}</button>
             {settings(props)}
@@ -112,19 +113,20 @@ pub fn undo_buttons(props: &HeaderProps) -> Html {
     let words = ShellLabels::of(props.lang);
     let view = &props.shown.view;
     let name = |command: &Option<crate::engine::sim::Command>, of: &str, plain: &str| match command {
-        Some(command) => fill(of, &[("command", &command_name(props.lang, command))]),
-        None => plain.to_owned(),
+        Some(command) if props.text_history.is_none() => fill(of, &[("command", &command_name(props.lang, command))]),
+        _ => plain.to_owned(),
     };
     let (undo, redo) = (name(&view.undo, words.undo_of, words.undo), name(&view.redo, words.redo_of, words.redo));
+    let [can_undo, can_redo] = props.text_history.unwrap_or([view.undo.is_some(), view.redo.is_some()]);
     let calls = |call: fn(&RunController)| {
         let playground = props.playground.clone();
         Callback::from(move |_| call(&playground))
     };
     html! {
         <span class="button-pair">
-            <button type="button" class="button icon-button" title={undo.clone()} aria-label={undo} disabled={view.undo.is_none()}
+            <button type="button" class="button icon-button" title={undo.clone()} aria-label={undo} disabled={!can_undo}
                 onclick={calls(RunController::undo)}>{icon(Icon::Undo)}</button>
-            <button type="button" class="button icon-button" title={redo.clone()} aria-label={redo} disabled={view.redo.is_none()}
+            <button type="button" class="button icon-button" title={redo.clone()} aria-label={redo} disabled={!can_redo}
                 onclick={calls(RunController::redo)}>{icon(Icon::Redo)}</button>
         </span>
     }

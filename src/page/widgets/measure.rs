@@ -25,7 +25,8 @@ pub fn use_size(element: &NodeRef) -> Option<(f64, f64)> {
                     let setter = setter.clone();
                     // Defer the update. Rendering may resize the element again, which is an error inside an observer's
                     // callback.
-                    platform::when_fully_loaded(move || setter.set(now));
+                    let update = move || setter.set(now);
+                    if platform::is_embedded() { platform::soon(update) } else { platform::when_fully_loaded(update) }
                 }
             })
         };

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 /// What the page, the course and Check need. The worker stores any other file when it is first used.
-const STORED: [&str; 18] = [
+const STORED: [&str; 19] = [
     "app.js",
     "app_bg.wasm",
     "app_second.wasm",
@@ -21,6 +21,7 @@ const STORED: [&str; 18] = [
     "www/checker.js",
     "www/checking.js",
     "www/icon.svg",
+    "www/manifest.webmanifest",
     "www/offline.js",
     "www/panic.css",
     "www/picture.js",
@@ -34,7 +35,9 @@ pub fn complete_worker(site: &Path, id: &str) -> Result<()> {
     let template = files::read_text(site.join("www/sw.js"))?;
     std::fs::remove_file(site.join("www/sw.js"))?;
     let mut hashes = BTreeMap::new();
-    for file in ["js", "css", "wasm", "svg"].into_iter().flat_map(|extension| files::find(site, extension)) {
+    for file in
+        ["js", "css", "wasm", "svg", "webmanifest"].into_iter().flat_map(|extension| files::find(site, extension))
+    {
         let name = file.strip_prefix(site)?.to_string_lossy().replace('\\', "/");
         hashes.insert(name, format!("sha256-{}", data_encoding::BASE64.encode(&Sha256::digest(files::read(&file)?))));
     }

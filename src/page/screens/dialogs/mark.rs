@@ -15,12 +15,18 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::HtmlTextAreaElement;
 use yew::{
-    Callback, Event, Html, InputEvent, TargetCast, component, hook, html, use_effect, use_force_update, use_state,
+    Callback, Event, Html, InputEvent, TargetCast, component, hook, html, use_effect, use_effect_with,
+    use_force_update, use_state,
 };
 
 /// How long to mark before yielding to the browser.
 const SLICE_MILLISECONDS: f64 = 20.0;
 const LIST_MEGABYTES: u32 = (MAX_LIST_BYTES >> 20) as u32;
+
+thread_local! {
+    /// Keeps the list while the dialog is closed, until the page is left.
+    static LAST_LIST: RefCell<String> = const { RefCell::new(String::new()) };
+}
 
 /// A class list and its marks so far.
 struct Marking {
@@ -62,7 +68,8 @@ pub fn invitation(props: &DialogProps) -> Html {
 pub fn MarkDialog(props: &DialogProps) -> Html {
     let (words, lang) = (MarkDialogWords::of(props.lang), props.lang);
     let redraw = use_force_update();
-    let text = use_state(String::new);
+    let text = use_state(|| LAST_LIST.with_borrow(String::clone));
+    use_effect_with(text.clone(), |text| LAST_LIST.set(text.to_string()));
     let state = use_state(|| None::<Result<Rc<Marking>, String>>);
     let marking = (*state).clone().and_then(Result::ok);
     let (running, done) = (marking.clone().filter(|one| !one.is_done()), marking.filter(|one| one.is_done()));

@@ -30,6 +30,7 @@ use leave_exercise::LeaveExercise;
 use modal::Modal;
 
 use crate::i18n::Lang;
+use crate::i18n::editor::EditorWords;
 use crate::page::effects::RunController;
 use crate::page::state::{Dialog, DisplayedRun, PageAction, PageState};
 use std::rc::Rc;
@@ -68,7 +69,8 @@ fn dialog_of(dialog: &Dialog, props: DialogProps, page: &PageState) -> Html {
     match dialog {
         Dialog::Gallery => html! { <gallery::Gallery ..props /> },
         Dialog::NewRun => html! { <new_run::NewRun ..props /> },
-        Dialog::Editor => html! { <OpenEditor ..props /> },
+        Dialog::Editor if props.playground.is_exercise() => html! { <OpenEditor ..props /> },
+        Dialog::Editor => reveal_dialog(&props),
         Dialog::Check | Dialog::CheckMistake => {
             let for_mistake = *dialog == Dialog::CheckMistake;
             html! { <check::CheckDialog checks={page.checks.clone()} {for_mistake} dialog={props} /> }
@@ -82,6 +84,18 @@ fn dialog_of(dialog: &Dialog, props: DialogProps, page: &PageState) -> Html {
         Dialog::Flaws => flaws::flaws_dialog(&props, &page.flaws),
         Dialog::LinkTrouble(problem) => link_problem::link_problem_dialog(&props, problem),
     }
+}
+
+/// Asks before the editor shows the answers to open questions.
+fn reveal_dialog(props: &DialogProps) -> Html {
+    let (words, lang) = (EditorWords::of(props.lang), props.lang);
+    let foot = html! {
+        <>
+            <button type="button" class="button" data-first="" onclick={props.on_close.reform(|_| ())}>{words.cancel}</button>
+            <button type="button" class="button primary" onclick={props.playground.callback(|it| it.open_editor(None))}>{words.reveal}</button>
+        </>
+    };
+    html! { <Modal title={words.reveal_title} {lang} on_close={props.on_close.clone()} {foot}><p>{words.reveal_text}</p></Modal> }
 }
 
 /// Stands in for a dialog, and opens the editor in its place.

@@ -23,12 +23,18 @@ use form::FormProps;
 use std::rc::Rc;
 use yew::{Html, html};
 
-/// Opens or closes the editor. A learner is first asked whether to leave the exercise.
 pub fn toggle(playground: &RunController) {
-    match playground.page().editor {
-        Some(_) => playground.dispatch(EditorAction::Close),
-        None if playground.is_exercise() && !playground.is_authored() => playground.open_dialog(Dialog::Editor),
-        None => playground.open_editor(None),
+    if playground.page().editor.is_some() { playground.dispatch(EditorAction::Close) } else { open(playground, None) }
+}
+
+/// A learner is asked first, because the text ends an exercise and gives answers away.
+fn open(playground: &RunController, form: Option<Form>) {
+    let page = playground.page();
+    let has_open_question = page.shown.tour.as_ref().is_some_and(|tour| tour.first_open_question().is_some());
+    if page.editor.is_none() && !playground.is_authored() && (playground.is_exercise() || has_open_question) {
+        playground.open_dialog(Dialog::Editor);
+    } else {
+        playground.open_editor(form);
     }
 }
 
@@ -76,7 +82,7 @@ fn additions(playground: &RunController, lang: Lang, class: &'static str) -> Htm
         let onclick = playground.callback(move |playground| {
             // Playback stops on a whole tick, which is the moment that the form is about.
             playground.pause();
-            playground.open_editor(Some(form(playground)));
+            open(playground, Some(form(playground)));
         });
         html! { <button type="button" {class} data-closes="" {onclick}>{name}</button> }
     };

@@ -19,7 +19,7 @@ const MAX_BUTTONS: usize = 12;
 #[component]
 pub fn QuestionForm(props: &FormProps) -> Html {
     let FormProps { playground, shown, playing, lang } = props;
-    let (words, picked, chosen) = (EditorWords::of(*lang), use_state(Vec::new), use_state_eq(|| 0));
+    let (words, picked, chosen) = (EditorWords::of(*lang), use_state(Vec::new), use_state_eq(|| None));
     let toggle = {
         let (picked, chosen, playground) = (picked.clone(), chosen.setter(), playground.clone());
         Callback::from(move |target| {
@@ -29,7 +29,7 @@ pub fn QuestionForm(props: &FormProps) -> Html {
             nodes.sort_unstable();
             playground.select(Some(nodes).filter(|nodes| !nodes.is_empty()).map(Selection::Nodes));
             picked.set(targets);
-            chosen.set(0);
+            chosen.set(None);
         })
     };
     use_stage_picks(toggle.clone());
@@ -46,12 +46,13 @@ pub fn QuestionForm(props: &FormProps) -> Html {
             if is_inside_task {
                 <p class="wrong">{words.inside_task}</p>
             } else if let Some(proposals) = &*proposals {
-                {proposal_choices(props, proposals, &chosen)}
+                {proposal_choices(props, proposals, &picked, &chosen)}
                 {answer_texts(props, &picked)}
             }
         </>
     };
-    let (proposal, targets) = (proposals.iter().flatten().nth(*chosen).cloned(), (*picked).clone());
+    let (proposal, targets) =
+        (chosen.and_then(|index| proposals.iter().flatten().nth(index).cloned()), (*picked).clone());
     let label = |target: &AnswerTarget| AnswerLabel {
         text: untranslated(&typed(&field_id(target))),
         target: Some(target.clone()),
@@ -98,18 +99,27 @@ fn answer_buttons(props: &FormProps, picked: &[AnswerTarget], toggle: &Callback<
     }
 }
 
-fn proposal_choices(props: &FormProps, proposals: &[Proposal], chosen: &UseStateHandle<usize>) -> Html {
+/// Nothing is chosen at first, because only the author knows which fact the question is about.
+fn proposal_choices(
+    props: &FormProps,
+    proposals: &[Proposal],
+    picked: &[AnswerTarget],
+    chosen: &UseStateHandle<Option<usize>>,
+) -> Html {
     let words = EditorWords::of(props.lang);
     let choice = |(index, proposal): (usize, &Proposal)| {
         let (right, choose) = (&proposal.expectations[proposal.right], chosen.setter());
         let fact = props.playground.read(|run| clause(props.lang, &run.scenario().settings, right));
-        let text = fill(words.fact_at, &[("fact", &fact), ("tick", &proposal.moment.tick)]);
+        let text = fill(
+            words.fact_at,
+            &[("answer", &picked[proposal.right]), ("fact", &fact), ("tick", &proposal.moment.tick)],
+        );
         fact_choice(
             "radio",
             text,
             format_expectation(right),
-            index == **chosen,
-            Callback::from(move |_| choose.set(index)),
+            Some(index) == **chosen,
+            Callback::from(move |_| choose.set(Some(index))),
         )
     };
     html! {

@@ -39,9 +39,9 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
     use_view_warning(embed.show, &page);
     let (parts, chosen) = (use_parts(&playground, &page, embed.read_only), use_state_eq(|| embed.show));
     let view = Some(*chosen).filter(|view| view.exists_in(page.shown.view.protocol)).unwrap_or_default();
-    let why = use_panel(&parts, &page, (view == FrameView::Why).then_some(&page.shown));
-    let diagram = use_diagram(&parts, &page, (view == FrameView::Diagram).then_some(&page.shown));
-    let can_open_dialog = use_whole_program(page.dialog.is_some());
+    let is_whole = use_whole_program(needs_whole_program(&page, view));
+    let why = use_panel(&parts, &page, (view == FrameView::Why && is_whole).then_some(&page.shown));
+    let diagram = use_diagram(&parts, &page, (view == FrameView::Diagram && is_whole).then_some(&page.shown));
     let views = (embed.controls == Controls::Full).then(|| title::views(&page, view, chosen.setter()));
     html! {
         <div class="app frame" data-digest={parts.digest.clone()}>
@@ -49,7 +49,7 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
                 {title::title(&playground, &page, embed, views.clone())}
                 {words::words(&parts, &page)}
                 <div class={classes!("frame-view", view_class(view))}>
-                    {picture(&parts, &page, view)}{(*diagram).clone()}{(*why).clone()}
+                    {picture(&parts, &page, view, is_whole)}{(*diagram).clone()}{(*why).clone()}
                 </div>
                 if page.notice.is_some() {
                     <Notices playground={playground.clone()} notice={page.notice.clone()} lang={page.lang} end={Html::default()} />
@@ -58,7 +58,7 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
             </main>
             <Announcer shown={parts.rested.clone()} playing={page.playing} notice={page.notice.clone()} lang={page.lang} />
             {controls(&playground, &page, embed, views)}
-            if page.dialog.is_some() && can_open_dialog {
+            if page.dialog.is_some() && is_whole {
                 {open_dialog(&playground, &page)}
             }
             <Host playground={playground.clone()} shown={page.shown.clone()} playing={page.playing} autoplay={embed.autoplay} />
@@ -74,9 +74,15 @@ fn view_class(view: FrameView) -> &'static str {
     }
 }
 
-fn picture(parts: &Parts, page: &PageState, view: FrameView) -> Html {
+fn picture(parts: &Parts, page: &PageState, view: FrameView, is_whole: bool) -> Html {
+    if !is_whole && page.selection.is_some() {
+        let mut without_menu = page.clone();
+        without_menu.selection = None;
+        return picture(parts, &without_menu, view, false);
+    }
     match (view, &page.shown.beside) {
         (FrameView::Diagram, _) => Html::default(),
+        _ if !is_whole && draws_trees(page, view) => Html::default(),
         (_, Some(beside)) => parts.both_stages(page, beside, false),
         (FrameView::Stage | FrameView::Why, None) => parts.stage(page, false),
         (FrameView::Log, None) => logs(parts.log_panel(page)),
@@ -137,7 +143,17 @@ fn use_view_warning(view: FrameView, page: &PageState) {
     });
 }
 
-/// A frame downloads the code of its dialogs only when it needs one. Returns whether that code has arrived.
+fn draws_trees(page: &PageState, view: FrameView) -> bool {
+    view == FrameView::Tree || (page.shown.beside.is_some() && page.shown.view.protocol.keeps_tree())
+}
+
+/// Whether the frame shows something that its first WebAssembly file lacks. `xtask/src/split/frame.rs` lists those parts.
+fn needs_whole_program(page: &PageState, view: FrameView) -> bool {
+    let has_other_view = matches!(view, FrameView::Diagram | FrameView::Why) || draws_trees(page, view);
+    has_other_view || page.dialog.is_some() || page.selection.is_some()
+}
+
+/// Downloads the second WebAssembly file once it is needed. Returns whether it has arrived.
 #[hook]
 fn use_whole_program(is_needed: bool) -> bool {
     let is_loaded = use_state_eq(|| false);

@@ -3,6 +3,7 @@
 use super::question::{answers, detour_text, score, verdict};
 use crate::i18n::Lang;
 use crate::i18n::course::QuestionWords;
+use crate::i18n::editor::EditorWords;
 use crate::i18n::frame::FrameWords;
 use crate::i18n::guide::GuideWords;
 use crate::i18n::shell::{bilingual, words};
@@ -129,6 +130,7 @@ fn stop_content(props: &NarratorProps) -> Html {
                 (StopKind::Ask(question), _) => answers(playground, lang, tour, question),
                 (StopKind::Verdict(question), _) => verdict(playground, lang, tour, question, caption.map(paragraph)),
                 (StopKind::End, Some(ending)) => ending.content.clone(),
+                (StopKind::End, None) if page.editor.is_some() => html! { <p class="dim">{EditorWords::of(lang).score_here}</p> },
                 (StopKind::End, None) => score(playground, lang, tour),
                 (StopKind::Caption, _) if caption.is_none() => html! {
                     <Commentary playground={playground.clone()} shown={page.shown.clone()} {lang} />

@@ -36,6 +36,8 @@ impl Playground {
         let has_other_checks = self.session().scenario().checked != editor.script.scenario.checked;
         if is_another_run {
             let imported = self.run.imported_text.take();
+            self.run.session_mut().set_draft(true);
+            self.remember_text(false);
             self.show_run_as_text(imported.or_else(|| Some(editor.text.to_string())));
         } else if editor.seen != self.run_version() || has_other_checks {
             self.follow_edit(&editor.script.scenario);

@@ -2,8 +2,10 @@
 //! changes the run is written into the text.
 
 mod follow;
+mod history;
 
 use super::import::{Import, ImportError};
+use super::run::RefreshCause;
 use super::storage::StoreRequest;
 use super::{Effect, Notice, Playground, Timer};
 use crate::authoring::compose::{Addition, add};
@@ -14,6 +16,7 @@ use crate::i18n::problems::link_problem_text;
 use crate::scenario::{Scenario, format, lines, parse};
 use crate::session::Session;
 use crate::session::script::Script;
+pub use history::TextHistory;
 use std::rc::Rc;
 
 /// The pause in typing after which the whole run is played to find its problems.
@@ -67,6 +70,7 @@ pub struct Editor {
     /// The line that has run last.
     pub current_line: Option<u32>,
     pub form: Option<Form>,
+    pub history: TextHistory,
     /// The script of the last valid text.
     script: Rc<Script>,
     /// The id of the run that the text was compared with last, and that run's history version.
@@ -77,12 +81,19 @@ impl Playground {
     pub(super) fn update_editor(&mut self, action: EditorAction) {
         match action {
             EditorAction::Open { form, draft } => self.open_editor(form, draft),
-            EditorAction::Close => self.close_editor(),
+            EditorAction::Close => {
+                self.close_editor();
+                self.refresh(RefreshCause::Moved);
+            }
             EditorAction::CloseForm => self.change_editor(|editor| editor.form = None),
-            EditorAction::Typed(text) => self.play_text(text, self.cursor_now()),
+            EditorAction::Typed(text) => {
+                self.remember_text(true);
+                self.play_text(text, self.cursor_now());
+            }
             EditorAction::Replace(text) => {
                 self.leave_course();
                 self.open_editor(None, None);
+                self.remember_text(false);
                 self.change_editor(|editor| editor.rewrites += 1);
                 self.play_text(lines(&text).collect::<Vec<_>>().join("\n"), Moment::default());
             }
@@ -99,6 +110,7 @@ impl Playground {
                 let (script, moment) = add(&self.session(), addition, self.page.lang);
                 if self.write(&script, moment) {
                     self.change_editor(|editor| editor.form = None);
+                    self.show_last_text_here();
                 }
             }
         }
@@ -125,6 +137,7 @@ impl Playground {
                 let imported = self.run.imported_text.take();
                 self.show_run_as_text(imported.or(closed.map(|editor| editor.text.to_string())).or(draft));
             }
+            self.run.session_mut().set_draft(true);
             self.skip_open_questions();
         }
         self.change_editor(|editor| editor.form = form);
@@ -133,6 +146,7 @@ impl Playground {
     pub(super) fn close_editor(&mut self) {
         if let Some(editor) = self.page.editor.take() {
             self.run.closed_editor = Some(editor);
+            self.run.session_mut().set_draft(false);
         }
     }
 
@@ -159,7 +173,8 @@ impl Playground {
 
     /// Records that the run is that of `text`.
     fn accept_text(&mut self, text: String, script: Script, problems: Rc<Vec<LineProblem>>) {
-        let (rewrites, form) = self.page.editor.as_ref().map_or((0, None), |old| (old.rewrites, old.form));
+        let kept = self.page.editor.as_ref().map(|old| (old.rewrites, old.form, old.history.clone()));
+        let (rewrites, form, history) = kept.unwrap_or_default();
         let current_line = self.session().last_executed_line(&script);
         self.page.editor = Some(Rc::new(Editor {
             text: text.as_str().into(),
@@ -169,6 +184,7 @@ impl Playground {
             quoted: Rc::new(Quoted::Nothing),
             current_line,
             form,
+            history,
             script: Rc::new(script),
             seen: self.run_version(),
         }));
@@ -211,6 +227,7 @@ impl Playground {
             self.page.notify(Notice::TextHasErrors);
             return false;
         };
+        self.remember_text(false);
         self.change_editor(|editor| editor.rewrites += 1);
         self.play_branch_of(merge(&editor.text, &script.scenario), script.branch, moment);
         true

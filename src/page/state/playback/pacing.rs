@@ -86,15 +86,15 @@ impl Playground {
         if !self.is_readable() || new.tour.is_some() {
             return;
         }
-        // A frame's own end takes the place of the scenario's.
-        let has_end = self.page.stretch.end.is_some();
-        if self.playback.pacing.is_pause_due || (new.status.ended && !old.status.ended && !has_end) {
+        // A frame's own end takes the place of the scenario's, and an author plays on beyond it.
+        let passes_end = self.page.stretch.end.is_some() || self.page.editor.is_some();
+        if self.playback.pacing.is_pause_due || (new.status.ended && !old.status.ended && !passes_end) {
             self.wait_for_reader();
         } else if has_new_caption(old, &new) && self.pauses_at_captions() {
             self.pause_for_caption(&new);
         } else if let Some(end) = self.stops(new.facts.run).end
             && !new.status.commanded
-            && !has_end
+            && !passes_end
             && new.view.moment.tick <= end
             && new.view.next_tick.is_some_and(|due| due > end)
         {

@@ -107,6 +107,8 @@ impl Playground {
     pub(super) fn update_run(&mut self, action: RunAction) {
         match action {
             RunAction::Command(command) => self.execute(command),
+            RunAction::Undo if self.page.editor.is_some() => self.undo_or_redo_text(true),
+            RunAction::Redo if self.page.editor.is_some() => self.undo_or_redo_text(false),
             RunAction::Undo => self.undo(),
             RunAction::Redo => self.undo_or_redo(Session::redo, Notice::Redone),
             RunAction::ShowBranch(branch) => self.show_branch(branch),
@@ -237,10 +239,12 @@ impl Playground {
     }
 
     /// Replaces the run with an edited version. The run from before the first edit stays within reach.
-    pub(super) fn rewrite_run(&mut self, session: Session) {
+    pub(super) fn rewrite_run(&mut self, mut session: Session) {
         self.stop_run();
         self.touring = Touring::default();
-        let old = self.run.session.0.replace(session);
+        session.set_draft(true);
+        let mut old = self.run.session.0.replace(session);
+        old.set_draft(false);
         if !self.is_authored() {
             (self.run.previous, self.run.saved_at) = (Some(old), 0);
         }

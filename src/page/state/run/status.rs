@@ -35,7 +35,7 @@ pub(crate) fn after_move(session: &Session, view: &View, old: ScenarioStatus) ->
 fn has_ended(session: &Session, view: &View) -> bool {
     let Some(caption) = view.caption.as_ref().filter(|_| view.position > 0) else { return false };
     // After the user's command, the run no longer ends where the author's story does.
-    view.next_tick.is_none() || (!caption.run_changed && session.is_past_last_line())
+    view.next_tick.is_none() || (!caption.run_changed && !session.is_draft() && session.is_past_last_line())
 }
 
 fn departure_from(session: &Session, original: Option<Scenario>) -> Option<Departure> {

@@ -121,3 +121,35 @@ fn markdown_and_links_are_recognized() {
     tab.type_text(&format!("Look:\n```paxos\n{TEXT}```"));
     assert!(matches!(&*tab.editor().quoted, Quoted::Blocks(blocks) if blocks.len() == 1));
 }
+
+#[test]
+fn undo_and_redo_walk_through_all_changes_of_the_text() {
+    let mut tab = Tab::writing(TEXT, 15);
+    tab.command("crash n2");
+    tab.send(EditorAction::Add(Addition::Caption("Down".to_owned())));
+    let captioned = tab.editor().text.to_string();
+    tab.type_text(&format!("{captioned}ru"));
+    tab.type_text(&format!("{captioned}run"));
+    tab.send(RunAction::Undo);
+    assert_eq!(*tab.editor().text, captioned);
+    tab.send(RunAction::Undo);
+    assert_eq!((tab.editor().text.contains("Down"), tab.down().as_str()), (false, "n2"));
+    tab.send(RunAction::Redo);
+    assert_eq!((&*tab.editor().text, tab.editor().history.offers()), (captioned.as_str(), [true, true]));
+}
+
+#[test]
+fn an_author_sees_and_plays_beyond_the_last_line() {
+    let mut tab = Tab::writing("paxos 1\nprotocol raft\ncaption \"Nobody leads.\"\n", 0);
+    let end = tab.state.session().outline().end;
+    tab.send(PlaybackAction::Play);
+    tab.wait_until(|tab| tab.view().moment.tick > 200 || !tab.page().playing);
+    assert!(end > 100 && tab.page().playing, "the timeline ends at {end}, and playback at {}", tab.moment());
+}
+
+#[test]
+fn a_new_title_loses_the_old_translation() {
+    let mut tab = Tab::writing("paxos 1\ntitle \"Old\" zh \"旧\"\nabout \"Kept\" zh \"留\"\n", 0);
+    tab.send(EditorAction::Add(Addition::Title { title: "New".to_owned(), about: "Kept".to_owned() }));
+    assert_eq!(&*tab.editor().text, "paxos 1\ntitle \"New\"\nabout \"Kept\" zh \"留\"\n");
+}

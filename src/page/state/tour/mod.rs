@@ -123,10 +123,17 @@ impl Playground {
     }
 
     pub(super) fn skip_open_questions(&mut self) {
-        if self.touring.tour.is_some() {
-            self.touring.skip_open_questions();
-            self.refresh(RefreshCause::Moved);
-        }
+        self.touring.skip_open_questions();
+        self.refresh(RefreshCause::Moved);
+    }
+
+    /// Shows the last of the captions and questions at the cursor, which is the one that an author has just added.
+    pub(super) fn show_last_text_here(&mut self) {
+        let Some(tour) = self.touring.tour_mut() else { return };
+        let moment = tour.stop().moment;
+        let last = tour.stops.iter().rposition(|stop| stop.moment == moment && stop.caption.is_some());
+        tour.at = last.unwrap_or(tour.at);
+        self.refresh(RefreshCause::Moved);
     }
 
     fn retry(&mut self, question: usize) {
@@ -212,6 +219,11 @@ impl Playground {
         let Some(tour) = self.touring.tour_mut() else { return };
         let arrived = tour.follow(&mut self.run.session_mut());
         tour.target = tour.target.filter(|_| self.page.playing);
+        // An author who edits a caption at the start should see that caption, and not the description.
+        let is_edited = self.page.editor.is_some() && cause == RefreshCause::Replaced;
+        if is_edited && tour.stop().kind == StopKind::Intro && tour.stops[1].moment == Moment::default() {
+            tour.at = 1;
+        }
         if tour.stop().kind == StopKind::End && !std::mem::replace(&mut self.touring.has_reached_end, true) {
             self.record_progress(ProgressChange::Finish);
         }

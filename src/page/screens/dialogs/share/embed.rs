@@ -4,6 +4,7 @@ use super::Sharing;
 use super::link::length_warning;
 use super::links::markdown_link;
 use super::segments::{changes, labelled, row};
+use crate::export::picture::svg::escape;
 use crate::i18n::Lang;
 use crate::i18n::dialogs::DialogLabels;
 use crate::i18n::fill::fill;
@@ -99,7 +100,7 @@ pub(super) fn EmbedTab(EmbedProps { sharing, protocol }: &EmbedProps) -> Html {
                 <CopyButton name={words.copy_markdown} text={markdown_link(&sharing.title, &address)} main={Icon::Link} {lang} />
                 <p class="dim share-hint">{fill(words.markdown_about, &[("title", &sharing.title)])}</p>
             } else if let Some(link) = sharing.links.of(audience) {
-                <FrameCode link={link.to_owned()} protocol={*protocol} {lang} />
+                <FrameCode link={link.to_owned()} title={sharing.title.clone()} protocol={*protocol} {lang} />
             } else {
                 {length_warning(sharing, audience)}
             }
@@ -111,12 +112,13 @@ pub(super) fn EmbedTab(EmbedProps { sharing, protocol }: &EmbedProps) -> Html {
 struct FrameCodeProps {
     /// The URL fragment that encodes the run, without the `#`.
     link: String,
+    title: String,
     protocol: ProtocolName,
     lang: Lang,
 }
 
 #[component]
-fn FrameCode(FrameCodeProps { link, protocol, lang }: &FrameCodeProps) -> Html {
+fn FrameCode(FrameCodeProps { link, title, protocol, lang }: &FrameCodeProps) -> Html {
     let (labels, words, sharing_words) = (DialogLabels::of(*lang), ShareWords::of(*lang), SharingWords::of(*lang));
     let options = use_state(FrameOptions::default);
     let frame = use_node_ref();
@@ -124,7 +126,9 @@ fn FrameCode(FrameCodeProps { link, protocol, lang }: &FrameCodeProps) -> Html {
     let height = options.height.unwrap_or(asked);
     let preview = use_frame_height(height);
     let page = platform::address_of("embed.html");
-    let code = options.code(&page, link, labels.share_embed_title, height);
+    let mut name = String::new();
+    escape(&mut name, if title.is_empty() { labels.share_embed_title } else { title });
+    let code = options.code(&page, link, &name, height);
     let src = options.address(&page, link).replace("&amp;", "&");
     let controls =
         [("", sharing_words.controls_full), ("min", sharing_words.controls_min), ("none", sharing_words.controls_none)];

@@ -11,8 +11,11 @@ mod segments;
 use super::{DialogProps, Modal};
 use crate::i18n::Lang;
 use crate::i18n::dialogs::DialogLabels;
+use crate::i18n::editor::EditorWords;
+use crate::i18n::fill::fill;
 use crate::i18n::sharing::ShareWords;
 use crate::i18n::shell::{ShellLabels, bilingual};
+use crate::i18n::verdict::VerdictWords;
 use crate::page::browser::platform;
 use crate::page::widgets::icons::{Icon, icon};
 use links::{Audience, LinkChoices, SharedLinks};
@@ -84,9 +87,20 @@ pub fn ShareDialog(props: &DialogProps) -> Html {
     };
     html! {
         <Modal key="tabs" title={words.share} {lang} on_close={props.on_close.clone()} class="share" tabs={tabs(lang, &tab)}>
-            {content}
+            {problem_warning(props)}{content}
         </Modal>
     }
+}
+
+/// Warns an author who is about to hand out a broken question, or a run that lacks the last edit.
+fn problem_warning(props: &DialogProps) -> Option<Html> {
+    let page = props.playground.page();
+    let text = match &page.editor {
+        Some(editor) if !editor.is_valid => EditorWords::of(props.lang).shares_last_good.to_owned(),
+        _ if page.flaws.is_empty() => return None,
+        _ => fill(VerdictWords::of(props.lang).flawed, &[("count", &page.flaws.len())]),
+    };
+    Some(html! { <p class="wrong share-problem">{text}</p> })
 }
 
 fn tabs(lang: Lang, shown: &UseStateHandle<ShareTab>) -> Html {

@@ -1,0 +1,51 @@
+//! Undo and redo while the editor is open. They take back changes of the text, whoever made them.
+
+use crate::page::state::Playground;
+use std::rc::Rc;
+
+const MAX_UNDO_STEPS: usize = 100;
+
+#[derive(Clone, Default, PartialEq, Debug)]
+pub struct TextHistory {
+    past: Vec<Rc<str>>,
+    future: Vec<Rc<str>>,
+    /// Whether the last change was typed. A run of keys is one step.
+    is_typing: bool,
+}
+
+impl TextHistory {
+    /// Returns whether there is something to undo, and something to redo.
+    pub fn offers(&self) -> [bool; 2] {
+        [!self.past.is_empty(), !self.future.is_empty()]
+    }
+}
+
+impl Playground {
+    /// Call this before the text changes.
+    pub(super) fn remember_text(&mut self, is_typed: bool) {
+        self.change_editor(|editor| {
+            let history = &mut editor.history;
+            if !(is_typed && history.is_typing) {
+                history.past.drain(..(history.past.len() + 1).saturating_sub(MAX_UNDO_STEPS));
+                history.past.push(editor.text.clone());
+            }
+            history.future.clear();
+            history.is_typing = is_typed;
+        });
+    }
+
+    pub(in crate::page::state) fn undo_or_redo_text(&mut self, is_undo: bool) {
+        let mut restored = None;
+        self.change_editor(|editor| {
+            let TextHistory { past, future, is_typing } = &mut editor.history;
+            let (from, to) = if is_undo { (past, future) } else { (future, past) };
+            restored = from.pop();
+            to.extend(restored.is_some().then(|| editor.text.clone()));
+            (*is_typing, editor.rewrites) = (false, editor.rewrites + 1);
+        });
+        if let Some(text) = restored {
+            self.page.notice = None;
+            self.play_text(text.to_string(), self.cursor_now());
+        }
+    }
+}
