@@ -64,7 +64,7 @@ catalogue! {
         inside_task: "Another question or an exercise is open at this moment. Move before it, or past its answer." | "此时已有另一个问题或练习尚未结束。请移到它之前，或移到答案揭晓之后。",
         save_question: "Add the question" | "添加问题",
 
-        task_at: "Exercise from t = {moment}" | "从 t = {moment} 开始的练习",
+        task_at: "Exercise from t = {moment}: what should learners do?" | "从 t = {moment} 开始的练习：要学生做什么？",
         solve_it: "Now solve it on the stage, and play on until the goal is reached." | "现在请在舞台上完成它，并继续播放到目标达成。",
         solution: "{count:1 command|# commands} up to t = {moment} will be the model solution. Learners get as many crashes and elections as you used. Other lines after the start become comments." | "到 t = {moment} 为止的 {count} 条命令将成为参考解法。学生可用的崩溃和选举次数与你所用的相同。开始之后的其他行会变成注释。",
         goals: "Goals. Pick a node with Select to see what is true of it." | "目标。用“选择”工具点击节点，可查看关于它的事实。",

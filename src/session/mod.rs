@@ -145,7 +145,8 @@ pub struct Session {
     comparison: Option<comparison::ComparisonRun>,
     /// See [`Session::without_pings`].
     hides_pings: bool,
-    /// See [`Session::set_draft`].
+    /// See `Session::set_draft`.
+    #[cfg(feature = "page")]
     is_draft: bool,
 }
 
@@ -178,6 +179,7 @@ impl Session {
             undone: Vec::new(),
             comparison: None,
             hides_pings: false,
+            #[cfg(feature = "page")]
             is_draft: false,
             scenario: Rc::new(scenario),
         };

@@ -129,8 +129,9 @@ impl Tray {
         lang: Lang,
     ) -> Self {
         let cell = |slot: Slot| log.slots.get(usize::try_from(slot - log.from).ok()?)?.servers.get(server);
-        // A single cell shows the server's own last entry. An empty one would look like an empty log.
-        let own_last = (log.from..slots.end).rfind(|slot| cell(*slot).and_then(entry_of).is_some());
+        // A single cell shows the server's own last command. An empty cell or a no-op would look like an empty log.
+        let is_command = |slot: &Slot| matches!(cell(*slot).and_then(entry_of), Some(EntryView::Command { .. }));
+        let own_last = (log.from..slots.end).rfind(is_command);
         let slots = own_last.filter(|_| slots.end == slots.start + 1).map_or(slots, |last| last..last + 1);
         let range = fill(RoleWords::of(lang).slots, &[("first", &slots.start), ("last", &slots.end.saturating_sub(1))]);
         let cells = slots.map(|slot| cell(slot).map_or(Cell::EMPTY, |cell| Cell::of(cell, colors))).collect();

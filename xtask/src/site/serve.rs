@@ -1,6 +1,7 @@
 //! Serves the page on this machine and rebuilds it after each change.
 //!
-//! The page is built first. Requests for the editor, the other programs and the plain pages wait until those are built too.
+//! The page is built first. Requests for the editor, the other programs and the plain pages wait until those
+//! are built too.
 
 use super::content_type::content_type;
 use super::plan::{Plan, Program};

@@ -58,7 +58,7 @@ pub fn length(outline: &Outline) -> u64 {
 /// Places the marks on a track of `width` pixels, in the order of time. Where marks collide, the more important stays.
 pub fn place(outline: &Outline, secrets: Secrets, width: f64, colors: &ValueColors, lang: Lang) -> Vec<PlacedMark> {
     let mut marks: Vec<&Mark> = outline.marks.iter().filter(|mark| !secrets.hide(mark)).collect();
-    marks.sort_by_key(|mark| rank(&mark.kind));
+    marks.sort_by_key(|mark| rank(&mark.kind, colors));
     let mut placed: Vec<PlacedMark> = Vec::new();
     for mark in marks {
         let at = if outline.steps.is_some() { mark.position as u64 } else { mark.moment.tick };
@@ -83,13 +83,13 @@ pub fn place(outline: &Outline, secrets: Secrets, width: f64, colors: &ValueColo
 }
 
 /// Lower ranks are more important.
-fn rank(kind: &MarkKind) -> u8 {
+fn rank(kind: &MarkKind, colors: &ValueColors) -> u8 {
     match kind {
         MarkKind::Question | MarkKind::Broken(_) => 0,
         MarkKind::Caption(_) | MarkKind::Fault(_) => 1,
-        MarkKind::Decision(_) => 2,
+        MarkKind::Decision(value) if DrawnValue::new(value, colors).hue.is_some() => 2,
         MarkKind::Leader(_) => 3,
-        MarkKind::Repair(_) => 4,
+        MarkKind::Decision(_) | MarkKind::Repair(_) => 4,
         MarkKind::Step(_) => 5,
     }
 }

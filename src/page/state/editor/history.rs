@@ -9,7 +9,7 @@ const MAX_UNDO_STEPS: usize = 100;
 pub struct TextHistory {
     past: Vec<Rc<str>>,
     future: Vec<Rc<str>>,
-    /// Whether the last change was typed. A run of keys is one step.
+    /// Whether the last change was typed. Keys without a pause between them are one step.
     is_typing: bool,
 }
 
@@ -32,6 +32,10 @@ impl Playground {
             history.future.clear();
             history.is_typing = is_typed;
         });
+    }
+
+    pub(super) fn end_typed_step(&mut self) {
+        self.change_editor(|editor| editor.history.is_typing = false);
     }
 
     pub(in crate::page::state) fn undo_or_redo_text(&mut self, is_undo: bool) {

@@ -89,6 +89,7 @@ impl Playground {
             EditorAction::Typed(text) => {
                 self.remember_text(true);
                 self.play_text(text, self.cursor_now());
+                self.emit(Effect::StartTimer(Timer::Review, REVIEW_AFTER_MILLISECONDS));
             }
             EditorAction::Replace(text) => {
                 self.leave_course();
@@ -213,6 +214,7 @@ impl Playground {
 
     /// Finds the problems of the text anew, in the page's language.
     pub(super) fn review_text(&mut self) {
+        self.end_typed_step();
         let Some(editor) = self.page.editor.clone() else { return };
         if !editor.is_valid {
             return self.show_errors(editor.text.to_string());

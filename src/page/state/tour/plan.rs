@@ -3,7 +3,7 @@
 use crate::engine::node::Variant;
 use crate::engine::sim::Moment;
 use crate::page::state::MAX_LOOK_AHEAD_EVENTS;
-use crate::scenario::{AnswerTarget, Expectation};
+use crate::scenario::{AnswerTarget, Bilingual, Expectation};
 use crate::session::narration::TextKind;
 use crate::session::{QuestionView, Session, View, Words};
 use siphasher::sip::SipHasher;
@@ -97,7 +97,11 @@ impl Tour {
             stops.push(Stop::new(StopKind::End, last));
         } else {
             let end = exercise_start(&played).unwrap_or_else(|| played.view().frontier);
-            stops.insert(0, Stop::new(StopKind::Intro, Moment::default()));
+            // Without a description, a caption at the start is the introduction.
+            let opens_with_caption = (stops[0].kind, stops[0].moment) == (StopKind::Caption, Moment::default());
+            if !opens_with_caption || session.scenario().about != Bilingual::default() {
+                stops.insert(0, Stop::new(StopKind::Intro, Moment::default()));
+            }
             stops.push(Stop::new(StopKind::End, end.max(last)));
         }
         // Don't delay the stops if there is a comparison run, because a delay could pass one of its events.
