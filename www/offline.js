@@ -40,9 +40,9 @@ function buildOf(worker) {
 async function offerIfNewer(registration) {
   const newest = registration.waiting ?? registration.active;
   if (!newest || registration.installing) return;
-  if ((await buildOf(newest)) !== new URL(import.meta.url).searchParams.get("v")) offer(registration);
-  // A forced reload has already fetched the build that waits.
-  else registration.waiting?.postMessage("take over", []);
+  // A forced reload bypasses the worker, so that page is already the newest build.
+  if ((await buildOf(newest)) === new URL(import.meta.url).searchParams.get("v")) registration.waiting?.postMessage("take over", []);
+  else if (navigator.serviceWorker.controller) offer(registration);
 }
 
 /** @param {ServiceWorkerRegistration} registration */

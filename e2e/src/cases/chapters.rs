@@ -168,8 +168,9 @@ async fn a_console_keeps_its_command_in_view_and_marks_errors(fixture: Fixture) 
 async fn an_answer_in_a_table_has_one_frame(fixture: Fixture) -> Result<()> {
     const RINGS: &str = "return String([...document.querySelectorAll('.is-ringed rect')]
         .filter((it) => getComputedStyle(it).stroke !== 'none').length)";
-    // The answers are znodes, log cells and servers.
-    for (lesson, expected) in [("read-after-write", "0"), ("two-leaders", "0"), ("next-leader", "2")] {
+    // The answers are znodes, log cells, servers, and values that have no frame of their own.
+    let lessons = [("read-after-write", "0"), ("two-leaders", "0"), ("next-leader", "0"), ("two-reports", "2")];
+    for (lesson, expected) in lessons {
         let page = visit(&fixture, &format!("#course/{lesson}")).await?;
         page.until("the lesson asks", &walk_to(".skip-question")).await?;
         page.until("the answers are marked", "return document.querySelector('.candidates.is-marked')").await?;

@@ -421,6 +421,7 @@ async fn checks_run_without_a_worker(fixture: Fixture) -> Result<()> {
     page.goto(&host).await?;
     page.enter_frame("Paxos").await?;
     page.mounted().await?;
+    page.click_guessed("button", "More").await?;
     page.click_guessed("button", "Check").await?;
     unfold_check(&page).await?;
     page.click_guessed("radio", "It holds").await?;

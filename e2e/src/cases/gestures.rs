@@ -218,16 +218,18 @@ async fn gestures_and_forms_in_frames(fixture: Fixture) -> Result<()> {
     );
     page.goto(&fixture.elsewhere.put("/forms.html", &host)).await?;
     page.enter_frame("Paxos").await?;
-    count_is(&page, ".console-form", 1).await?;
-    page.click_guessed("button", starts_with("c1,")).await?;
-    for (typed, form) in [(1, ".popover-form"), (2, ".console-form")] {
+    let submit = async |form: &str| -> Result<()> {
         let field = page.until("the field is there", &format!("return document.querySelector('{form} input')")).await?;
         let field = page.element(field)?;
         field.clear().await?;
-        field.send_keys("ls /\u{E007}").await?;
-        count_is(&page, ".console-lines .is-typed", typed).await?;
-    }
-    Ok(())
+        Ok(field.send_keys("ls /\u{E007}").await?)
+    };
+    page.click_guessed("button", starts_with("c1,")).await?;
+    submit(".popover-form").await?;
+    page.click_guessed("button", "Tree").await?;
+    count_is(&page, ".console-lines .is-typed", 1).await?;
+    submit(".console-form").await?;
+    count_is(&page, ".console-lines .is-typed", 2).await
 }
 
 async fn the_lab_compares_and_keys_follow_the_selection(fixture: Fixture) -> Result<()> {

@@ -130,7 +130,7 @@ async fn tab_reaches_every_control(fixture: Fixture) -> Result<()> {
         "button Agreement holds so far: details",
         "button Undo",
         "button New run",
-        "button Text",
+        "button Scenario",
         "button Share",
         "button Settings",
         "button n1, up",

@@ -26,12 +26,18 @@ async fn visit(fixture: &Fixture) -> Result<Rc<Page>> {
     Ok(page)
 }
 
+/// Firefox's driver forces its reloads, and those bypass the service worker.
+async fn reload(page: &Page) -> Result<()> {
+    page.script("window.__probe.isOld = true; setTimeout(() => location.reload())", vec![]).await?;
+    page.until("the page has reloaded", "return window.__probe && !window.__probe.isOld").await.map(drop)
+}
+
 async fn everything_works_without_a_network(fixture: Fixture) -> Result<()> {
     let page = visit(&fixture).await?;
     let manifest = "return fetch(document.querySelector('link[rel=manifest]').href).then((it) => it.json()).then((it) => it.display)";
     ensure!(page.text_of(manifest).await? == "standalone", "the page cannot be installed");
     fixture.site.fail(FOLDER, Fault::Cut);
-    page.reload().await?;
+    reload(&page).await?;
     page.mounted().await?;
     step_to(&page, "20+1").await?;
     open_dialog(&page, "Check", "Can it ever go wrong?").await?;
@@ -47,7 +53,7 @@ async fn a_new_build_is_offered_and_never_mixed_in(fixture: Fixture) -> Result<(
     open_text(&page, "paxos 1\ntitle \"My run\"").await?;
     let old = page.text_of(BUILD).await?;
     deploy_next_build(&fixture, &old)?;
-    page.reload().await?;
+    reload(&page).await?;
     page.says("A new version of the playground is ready.").await?;
     until_text(&page, "the build before the update", BUILD, &old).await?;
     // The worker has not stored the editor, and the host now has only that of the next build.

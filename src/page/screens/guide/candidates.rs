@@ -96,7 +96,7 @@ pub fn Candidates(props: &CandidatesProps) -> Html {
     }
 }
 
-/// Puts each candidate's badge on the side of its ring where the badge covers the least text.
+/// Puts each candidate's badge on the side of its ring where it is not cut off and covers the least text.
 fn badges(root: &Element, candidates: &[AnswerRing]) -> Vec<ViewportRect> {
     let (frame, is_lecture) = (ViewportRect::of(root), root.matches("[data-large-type] *").unwrap_or_default());
     let radius = BADGE_RADII[if is_lecture { 2 } else { usize::from(frame.width >= WIDE_WINDOW) }];
@@ -113,7 +113,7 @@ fn badges(root: &Element, candidates: &[AnswerRing]) -> Vec<ViewportRect> {
         };
         let cost = |badge: &ViewportRect| {
             let outside = badge.width * badge.height - frame.overlap(*badge);
-            (outside + taken.iter().map(|other| other.overlap(*badge)).sum::<f64>()) as u32
+            (outside as u32, taken.iter().map(|other| other.overlap(*badge)).sum::<f64>() as u32)
         };
         let sides = [(1.0, 0.0), (-1.0, 0.0), (1.0, 0.3), (1.0, -0.3), (0.0, 1.0), (0.0, -1.0)].map(beside);
         let badge = sides.into_iter().min_by_key(cost).unwrap_or(sides[0]);
