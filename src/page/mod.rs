@@ -39,7 +39,7 @@ pub fn mount() {
     let Some(root) = platform::root() else { return };
     // Remove the loading placeholder.
     root.set_text_content(None);
-    if root.has_attribute("data-embed") {
+    if platform::is_embedded() {
         let embed = Embed::from_parameters(&platform::query_parameter, &platform::warn);
         yew::Renderer::<Frame>::with_root_and_props(root, FrameProps { embed }).render();
     } else {

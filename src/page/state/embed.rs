@@ -132,14 +132,12 @@ pub fn host_moment(text: &str) -> Result<Moment, Problem> {
     Ok(if text.contains('+') { moment } else { Moment::after_tick(moment.tick) })
 }
 
-/// Reads a number with up to three decimals. Rust's parser for floats would add 20 KB to a frame.
+/// Returns the index of the speed that is closest to the number in `text`.
 fn nearest_speed(text: &str) -> Option<usize> {
-    let (whole, decimals) =
-        text.trim_end_matches(['x', '×']).split_once('.').unwrap_or((text.trim_end_matches(['x', '×']), ""));
-    let thousandths: u32 = format!("{whole}{decimals:0<3}").parse().ok().filter(|_| decimals.len() <= 3)?;
-    let distance =
-        |index: &usize| (u32::from(SPEEDS[*index].0) * 1_000 / u32::from(SPEEDS[*index].1)).abs_diff(thousandths);
-    (0..SPEEDS.len()).min_by_key(distance).filter(|_| (50..=MAX_ANIMATED_SPEED as u32 * 1_000).contains(&thousandths))
+    let wanted: f64 = text.trim_end_matches(['x', '×']).parse().ok()?;
+    let distance = |index: &usize| (f64::from(SPEEDS[*index].0) / f64::from(SPEEDS[*index].1) - wanted).abs();
+    let nearest = (0..SPEEDS.len()).min_by(|one, other| distance(one).total_cmp(&distance(other)));
+    nearest.filter(|_| (0.05..=MAX_ANIMATED_SPEED).contains(&wanted))
 }
 
 #[cfg(test)]
