@@ -14,7 +14,7 @@ import { theme } from "./theme.js";
 /** @typedef {import("./page.d.ts").Ask} Ask */
 /** @typedef {import("./page.d.ts").Shown} Shown */
 
-/** A half-typed line is always wrong, so its problem waits for a pause. */
+/** Problems appear only after a pause, because a half-typed line is usually invalid. */
 const PROBLEMS_AFTER_MILLISECONDS = 700;
 /** If playing the text takes longer than this, the stage waits for a pause in typing. */
 const INSTANT_MILLISECONDS = 80;

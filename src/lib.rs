@@ -102,7 +102,7 @@
 //! The build splits the page's WebAssembly in two, so that the first screen loads quickly. If the first screen exceeds
 //! its size limit or waits for the second file, run `./dev record`. Return large texts from functions instead of
 //! storing them in statics, because the first screen includes everything that its statics point to. A frame has
-//! a split of its own, by the list of modules in `xtask/src/split/frame.rs`.
+//! its own split; `xtask/src/split/frame.rs` lists the modules that it loads later.
 //!
 #![doc = include_str!("extending.md")]
 

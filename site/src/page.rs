@@ -22,12 +22,12 @@ pub fn escaped(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
-/// Returns the way from a page to the top of the site.
+/// Returns the relative path from a page to the site's root.
 pub fn root_of(path: &str) -> String {
     "../".repeat(path.matches('/').count())
 }
 
-/// A folder's page goes by the folder's address.
+/// Drops `index.html`, so that a folder's page has the folder's address.
 pub fn public_path(path: &str) -> &str {
     path.strip_suffix("index.html").unwrap_or(path)
 }

@@ -1,4 +1,4 @@
-//! Writes what the author adds at the cursor, so that nobody has to type a moment.
+//! Adds a title, caption, question or exercise to a scenario. New lines get the cursor's moment.
 
 use crate::engine::sim::Moment;
 use crate::i18n::Lang;
@@ -59,7 +59,7 @@ pub fn add(run: &Session, addition: Addition, lang: Lang) -> (Script, Moment) {
         }
         Addition::Exercise { text, start, goals } => {
             let exercise = |due| run.as_exercise(start, untranslated(&text), &goals, due);
-            // Goals without a time are kinder to the learner, unless the run would meet them by itself.
+            // Give the goals a deadline only if the exercise is flawed without one.
             let open = exercise(None);
             let due = Moment::at_tick(now.tick + u64::from(now.events > 0));
             let is_sound = Session::new(open.clone()).review().flaws.is_empty();

@@ -1,4 +1,4 @@
-//! Changes the author's text so that it says what another scenario says. Comments, blank lines and the spelling of
+//! Updates the author's text to match a changed scenario. Comments, blank lines and the spelling of
 //! unchanged lines stay.
 
 use crate::scenario::assist::{PartRole, is_script_line, line_parts};

@@ -158,7 +158,7 @@ pub struct Forecast {
 pub enum Dialog {
     Gallery,
     NewRun,
-    /// Asks a learner whether to leave the exercise for the editor.
+    /// Asks for confirmation before the editor ends an exercise or reveals answers.
     Editor,
     Share,
     /// Marks the links that a class handed in.

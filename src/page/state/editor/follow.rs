@@ -6,7 +6,7 @@ use crate::page::state::route::Screen;
 use crate::scenario::{Bilingual, Scenario, Statement};
 use std::rc::Rc;
 
-/// Whether a text of `old` is a fitting layout for `new`, as it is after a change in the bug lab.
+/// Whether `new` is a version of `old` that can keep its layout, for example after a change in the bug lab.
 pub(super) fn is_same_story(old: &Scenario, new: &Scenario) -> bool {
     fn comments(scenario: &Scenario) -> Vec<&String> {
         let lines = scenario.body.iter().chain(scenario.branches.iter().flat_map(|section| &section.body));

@@ -1,4 +1,4 @@
-//! Undo and redo while the editor is open. They take back changes of the text, whoever made them.
+//! Undo and redo for the editor's text. The history covers typing, the forms and actions on the stage.
 
 use crate::page::state::Playground;
 use std::rc::Rc;

@@ -131,7 +131,7 @@ impl Playground {
         (self.page.dialog, self.page.notice) = (None, None);
         self.stop_run();
         if self.page.editor.is_none() {
-            // A text with errors waits for its author for as long as the run stays the same.
+            // Restore the closed editor's text, even with errors, unless the run has changed since.
             let closed = self.run.closed_editor.take();
             self.page.editor = closed.clone().filter(|editor| editor.seen == self.run_version());
             if self.page.editor.is_none() {

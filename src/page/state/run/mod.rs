@@ -238,7 +238,7 @@ impl Playground {
         self.refresh(RefreshCause::Replaced);
     }
 
-    /// Replaces the run with an edited version. The run from before the first edit stays within reach.
+    /// Replaces the run with an edited version. The user can go back to the unedited run.
     pub(super) fn rewrite_run(&mut self, mut session: Session) {
         self.stop_run();
         self.touring = Touring::default();

@@ -123,7 +123,7 @@ impl Store {
     /// `languages` are the browser's language tags, most preferred first.
     pub fn startup(&self, languages: &[String]) -> Startup {
         let (storage, embed) = (&*self.storage, self.embed);
-        // Nobody could continue a frame without controls, and a loop should not need a hand.
+        // Don't pause at captions in a frame that has no controls or that loops.
         let waits_for_reader = embed.is_none_or(|embed| embed.controls != Controls::None && !embed.stretch.loops);
         Startup {
             visit: self.visit(),
