@@ -1,0 +1,79 @@
+//! Runs the handlers of a node that is written in JavaScript.
+//!
+//! [`answer`] is a pure function of a script and a request. The script sees only its arguments: the realm has no I/O,
+//! clock or randomness, its built-in objects are frozen, and every call evaluates the script afresh.
+//!
+//! The command line links this crate. A browser loads it as a WebAssembly file of its own, so requests and answers are
+//! texts. Tabs separate their fields. *Data* is JSON with sorted keys, plus `undefined`.
+//!
+//! A request has these fields: the handler's name, the node's id, the number of nodes, the memory, the disk, the sender
+//! (0 if there is none), the last argument, and `1` if the answer should have source lines.
+//!
+//! An answer has one line for each effect, in order. Each starts with a keyword and a source line, or 0:
+//!
+//! | keyword | further fields |
+//! | --- | --- |
+//! | `save` | the saved fields, and the whole disk afterwards |
+//! | `send` | the receiver (0 for a broadcast), the type and the message |
+//! | `set`, `set-short`, `cancel` | the timer's name |
+//! | `decide` | the slot and the value |
+//! | `lead` | the term |
+//! | `note` | the text, as data |
+//! | `memory`, or `no-handler` | the memory afterwards; its source line is that of the handler |
+//! | `work` | the work of an unusually heavy call, in units of 10,000 operations |
+//! | `refused` | the column, a keyword for the cause, and a detail as data; this is then the only line |
+
+mod data;
+#[cfg(target_arch = "wasm32")]
+mod exports;
+mod limits;
+mod realm;
+
+use realm::Realm;
+use std::cell::RefCell;
+
+thread_local! {
+    /// The realm of the latest script. Building one takes as long as a hundred calls.
+    static REALM: RefCell<Option<Realm>> = const { RefCell::new(None) };
+}
+
+/// Calls one handler of `source`.
+pub fn answer(source: &str, request: &str) -> String {
+    let answer = answer_as_written(source, request);
+    if !is_endless_loop(&answer) {
+        return answer;
+    }
+    Some(answer_as_written(&with_calls_in_loops(source), request)).filter(|it| is_endless_loop(it)).unwrap_or(answer)
+}
+
+fn answer_as_written(source: &str, request: &str) -> String {
+    let realm = match REALM.take().filter(|realm| realm.source() == source).map_or_else(|| Realm::load(source), Ok) {
+        Ok(realm) => realm,
+        Err(refusal) => return refusal,
+    };
+    let answer = realm.answer(request);
+    // A refused call may have left garbage or pending jobs behind.
+    REALM.set((!answer.starts_with("refused")).then_some(realm));
+    answer
+}
+
+fn is_endless_loop(answer: &str) -> bool {
+    answer.starts_with("refused") && answer.split('\t').nth(3) == Some("endless-loop")
+}
+
+/// Adds a call to the condition of each loop. QuickJS reports an interrupt at the latest call, which otherwise lies
+/// before a loop that calls nothing.
+fn with_calls_in_loops(source: &str) -> String {
+    let marked = source.lines().map(|line| {
+        let line = line.replace("while (", "while (isNaN(), ").replace("while(", "while(isNaN(), ");
+        let Some(start) = line.find("for (").or_else(|| line.find("for(")) else { return line };
+        match line[start..].splitn(3, ';').collect::<Vec<_>>()[..] {
+            [first, condition, rest] if !first.contains(" of ") && !first.contains(" in ") => {
+                let condition = if condition.trim().is_empty() { "true" } else { condition };
+                format!("{}{first}; isNaN(), {condition};{rest}", &line[..start])
+            }
+            _ => line,
+        }
+    });
+    marked.collect::<Vec<_>>().join("\n")
+}

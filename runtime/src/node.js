@@ -1,0 +1,247 @@
+// @ts-check
+// Builds the object `node`, and calls a script's handlers. `lib.rs` describes requests and answers.
+
+/**
+ * @typedef {{ encode(value: unknown): string, decode(text: string): any, compile(source: string): any }} Host
+ * @typedef {{ handlers: Record<string, Function & { lineNumber?: number } | false>, variables(): unknown[] }} Copy
+ */
+
+/**
+ * @param {Host} host
+ * @param {Function} seal
+ */
+(function start({ encode, decode, compile }, seal) {
+  const HANDLERS = ["onStart", "onRequest", "onMessage", "onTimer"];
+  const MAX_EFFECTS = 1000;
+  const MAX_NOTE = 500;
+  const MAX_SLOT = 100_000;
+  const MAX_SPENT = 1_000_000;
+  const WORD = /^(?!.*--)[A-Za-z0-9][\w-]{0,23}$/;
+
+  // The script.
+  let source = "";
+  /** @type {() => Copy} */
+  let evaluate;
+  /** @type {string[]} */
+  let names = [];
+  /** @type {string[]} */
+  let initial = [];
+  /** @type {Set<unknown>} */
+  const words = new Set();
+
+  // The current call.
+  let size = 0;
+  let isTraced = false;
+  let spent = 0;
+  let effects = "";
+  let count = 0;
+  /** @type {Record<string, unknown>} */
+  let disk = {};
+  /** The first refusal. A script cannot escape it by catching the exception. */
+  let refused = "";
+
+  /** Returns the line and column of the innermost place in the script. @param {unknown} stack */
+  function placeIn(stack) {
+    const [, line = "0", column = "0"] = /\bcode:(\d+):(\d+)/.exec(typeof stack === "string" ? stack : "") ?? [];
+    return `${line}\t${column}`;
+  }
+
+  /** @param {string} place @param {string} cause @param {string} detail */
+  const refusalAt = (place, cause, detail) => `refused\t${place}\t${cause}\t${JSON.stringify(detail.slice(0, 200))}`;
+
+  /** @param {string} cause @param {string} detail @param {number} [line] @returns {never} */
+  function refuse(cause, detail, line) {
+    const error = new Error(cause);
+    refused ||= refusalAt(line ? `${line}\t0` : placeIn(error.stack), cause, detail);
+    throw error;
+  }
+
+  /** @param {unknown} value @param {string} name @param {number} [line] */
+  function data(value, name, line) {
+    const text = encode(value);
+    if (text[0] !== "!") return text;
+    const tab = text.indexOf("\t");
+    return refuse(text.slice(1, tab), name + text.slice(tab + 1), line);
+  }
+
+  /** @param {unknown} value */
+  const shown = (value) => JSON.stringify(value) ?? String(value);
+
+  /** @param {unknown} name @param {string} cause */
+  function word(name, cause) {
+    if (words.has(name)) return name;
+    if (typeof name !== "string" || !WORD.test(name)) refuse(cause, shown(name));
+    if (words.size < 100) words.add(name);
+    return name;
+  }
+
+  /** @param {string} keyword @param {string} fields */
+  function emit(keyword, fields) {
+    if (++count > MAX_EFFECTS) refuse("too-many-effects", "");
+    effects += `${keyword}\t${isTraced ? parseInt(placeIn(new Error().stack)) : 0}\t${fields}\n`;
+  }
+
+  /** @template T @param {T} value @returns {T} */
+  function frozen(value) {
+    if (typeof value !== "object" || value === null) return value;
+    for (const key in value) frozen(value[key]);
+    return Object.freeze(value);
+  }
+
+  /** @param {unknown} value @returns {value is object} */
+  const isRecord = (value) => typeof value === "object" && value !== null && !Array.isArray(value);
+  /** @param {any} value @param {number} most */
+  const isWhole = (value, most) => Number.isInteger(value) && value >= 0 && value <= most;
+  /** @param {number} to @param {any} message */
+  const post = (to, message) => emit("send", `${to}\t${word(message?.type, "bad-type")}\t${data(message, "message")}`);
+  const readOnly = () => refuse("disk-read-only", "");
+  const DISK_TRAPS = { set: readOnly, deleteProperty: readOnly, defineProperty: readOnly };
+
+  const METHODS = {
+    /** @param {unknown} fields */
+    save(fields) {
+      if (!isRecord(fields)) refuse("bad-save", shown(fields));
+      const text = data(fields, "node.disk");
+      emit("save", `${text}\t${data(Object.assign(disk, frozen(decode(text))), "node.disk")}`);
+    },
+    /** @param {number} to @param {unknown} message */
+    send(to, message) {
+      if (to === 0 || !isWhole(to, size)) refuse("bad-node", shown(to));
+      post(to, message);
+    },
+    /** @param {unknown} message */
+    broadcast(message) {
+      count += size - 1;
+      post(0, message);
+    },
+    /** @param {unknown} name @param {unknown} length */
+    setTimer(name, length) {
+      if (length !== undefined && length !== "short") refuse("bad-length", shown(length));
+      emit(length ? "set-short" : "set", `${word(name, "bad-timer")}`);
+    },
+    /** @param {unknown} name */
+    cancelTimer: (name) => emit("cancel", `${word(name, "bad-timer")}`),
+    /** @param {unknown} value */
+    decide(value, slot = 0) {
+      if (!isWhole(slot, MAX_SLOT)) refuse("bad-slot", shown(slot));
+      emit("decide", `${slot}\t${data(value, "value")}`);
+    },
+    /** @param {unknown} term */
+    lead(term) {
+      if (!isWhole(term, Number.MAX_SAFE_INTEGER)) refuse("bad-term", shown(term));
+      emit("lead", `${term}`);
+    },
+    /** @param {unknown} note */
+    note(note) {
+      const text = typeof note === "object" ? shown(note) : String(note);
+      emit("note", encode(text.length > MAX_NOTE ? `${text.slice(0, MAX_NOTE)}…` : text));
+    },
+  };
+  Object.values(METHODS).forEach(Object.freeze);
+
+  /** @type {unknown} */
+  let diskView;
+  /** Every call gets this object. Only `memory` can be assigned, and each call replaces that. */
+  const node = { id: 0, all: [0], memory: {}, ...METHODS };
+  Object.defineProperty(node, "disk", { get: Object.freeze(() => diskView), set: Object.freeze(readOnly), enumerable: true });
+  for (const name in METHODS) Object.defineProperty(node, name, { writable: false });
+  Object.seal(node);
+
+  seal(refuse, (/** @type {number} */ work) => (spent += work) > MAX_SPENT && refuse("endless-loop", ""), METHODS.note);
+
+  /** Describes a top-level variable in enough detail to notice a change. @param {unknown} value @returns {string} */
+  function describe(value, seen = new Set()) {
+    if (typeof value === "function" || seen.has(value)) return typeof value;
+    if (typeof value !== "object" || value === null) return typeof value + String(value);
+    const parts = value instanceof Map || value instanceof Set ? [...value] : Object.entries(value);
+    return `[${parts.flat().map((part) => describe(part, seen.add(value)))}]`;
+  }
+
+  /** Returns the first line that has this word. @param {string} name */
+  const lineOf = (name) => source.split("\n").findIndex((line) => line.split("//")[0].split(/[^\p{L}\w$]+/u).includes(name)) + 1;
+
+  /** @param {Copy} copy */
+  function checkVariables(copy) {
+    // Helpers may keep the current `node` in a variable, to save passing it around.
+    const changed = copy.variables().findIndex((value, index) => value !== node && describe(value) !== initial[index]);
+    if (changed >= 0) refuse("changing-variable", names[changed], lineOf(names[changed]));
+  }
+
+  /** @param {Copy} copy @param {string[]} request */
+  function call({ handlers }, [name, id, , memory, saved, from, argument]) {
+    const handler = handlers[name];
+    if (!handler) return `no-handler\t0\t${memory}`;
+    effects = "";
+    count = 0;
+    disk = decode(saved);
+    for (const key in disk) frozen(disk[key]);
+    diskView = new Proxy(disk, DISK_TRAPS);
+    node.id = +id;
+    node.all = [];
+    for (let other = 1; other <= size; other++) node.all.push(other);
+    node.memory = decode(memory);
+    const result = from === "0" ? handler(node, decode(argument)) : handler(node, +from, decode(argument));
+    const line = handler.lineNumber;
+    if (result instanceof Promise) refuse("async", "", line);
+    if (typeof node.memory !== "object" || node.memory === null) refuse("bad-memory", shown(node.memory), line);
+    return `${effects}memory\t${line ?? 0}\t${data(node.memory, "node.memory", line)}`;
+  }
+
+  /** Finds the top-level variables that hold no function. A closure over all of them would slow every call. */
+  function findVariables() {
+    const read = compile(`(function () { ${source}\n; return function () { return eval(arguments[0]); }; })`)();
+    return [...new Set(source.match(/[\p{L}_$][\p{L}\w$]*/gu))].filter((name) => {
+      try {
+        if (/^(this|arguments|true|false|null|debugger)$/.test(name)) return false;
+        const value = read(name);
+        return typeof value !== "function" && !(name in globalThis && Object.is(value, Reflect.get(globalThis, name)));
+      } catch {
+        return false;
+      }
+    });
+  }
+
+  return {
+    /** Returns a refusal, or nothing. @param {string} text */
+    load(text) {
+      source = text;
+      names = findVariables();
+      const handlers = HANDLERS.map((name) => `${name}: typeof ${name} === "function" && ${name}`);
+      const variables = names.length > 0 ? `() => [${names}]` : "null";
+      evaluate = compile(`(function () { ${source}\n; return { handlers: { ${handlers} }, variables: ${variables} }; })`);
+      initial = names.length > 0 ? evaluate().variables().map((value) => describe(value)) : [];
+      return refused;
+    },
+
+    /** @param {string} text */
+    answer(text) {
+      const request = text.split("\t");
+      size = +request[2];
+      isTraced = request[7] === "1";
+      spent = 0;
+      const copy = evaluate();
+      const answer = call(copy, request);
+      if (names.length > 0) checkVariables(copy);
+      // A closure can hide a variable. A second call shows it, but doubles the work, so only a sample gets one.
+      if (answer.length % 8 === 0 || request[0] === "onStart") {
+        spent = 0;
+        if (call(copy, request) !== answer) refuse("changing-variable", "", Reflect.get(Object(copy.handlers[request[0]]), "lineNumber"));
+      }
+      return refused || (spent < 20_000 ? answer : `${answer}\nwork\t0\t${Math.floor(spent / 10_000)}`);
+    },
+
+    /** @param {any} thrown @param {string | undefined} limit the limit that the call has exceeded */
+    refusal(thrown, limit) {
+      if (refused) return refused;
+      const place = placeIn(thrown?.stack);
+      if (limit) return refusalAt(place, limit, "");
+      if (!(thrown instanceof Error)) return refusalAt(place, "exception", shown(thrown));
+      if (/call stack size|stack overflow/i.test(thrown.message)) return refusalAt(place, "stack", "");
+      if (source === "" && thrown instanceof SyntaxError) return refusalAt(place, "syntax", thrown.message);
+      const isFrozen = thrown instanceof TypeError && /read-only|not extensible/.test(thrown.message);
+      return refusalAt(place, isFrozen ? "read-only" : "exception", `${thrown.name}: ${thrown.message}`);
+    },
+
+    idle() {},
+  };
+});

@@ -1,0 +1,144 @@
+//! The contract, seen from a script.
+
+use paxos_playground_runtime::answer;
+
+/// Calls `onRequest` at n1 of three. The body starts in line 2.
+fn requested(body: &str) -> String {
+    of_script(&format!("function onRequest(node, value) {{\n{body}\n}}"))
+}
+
+fn of_script(source: &str) -> String {
+    answer(source, "onRequest\t1\t3\t{\"seen\":[undefined,\"undefined\"]}\t{\"vote\":{\"ballot\":1}}\t0\t\"red\"\t1")
+}
+
+/// Returns the line, the cause and the detail.
+fn refusal(answer: &str) -> String {
+    match answer.split('\t').collect::<Vec<_>>()[..] {
+        ["refused", line, _, cause, detail] => format!("{line} {cause} {detail}"),
+        _ => format!("not refused: {answer}"),
+    }
+}
+
+#[test]
+fn effects_keep_their_order_and_their_lines() {
+    let body = "node.save({ b: 1.5, a: value });\nnode.broadcast({ type: 'Ask', a: node.disk.a });\n\
+        node.setTimer('beat', 'short'); node.cancelTimer('retry');\nnode.decide(value, 2); node.lead(7);\n\
+        console.log('é\\n', { x: 1 }); node.memory.all = node.all;";
+    let expected = [
+        r#"save|2|{"a":"red","b":1.5}|{"a":"red","b":1.5,"vote":{"ballot":1}}"#,
+        r#"send|3|0|Ask|{"a":"red","type":"Ask"}"#,
+        "set-short|4|beat",
+        "cancel|4|retry",
+        r#"decide|5|2|"red""#,
+        "lead|5|7",
+        r#"note|6|"é\n {\"x\":1}""#,
+        r#"memory|1|{"all":[1,2,3],"seen":[undefined,"undefined"]}"#,
+    ];
+    assert_eq!(requested(body).replace('\t', "|"), expected.join("\n"));
+}
+
+#[test]
+fn each_breach_is_refused_with_its_line() {
+    for (body, expected) in [
+        ("null.x;", r#"2 exception "TypeError: cannot read property 'x' of null""#),
+        ("throw 'no';", r#"0 exception "\"no\"""#),
+        ("let = ;", "2 syntax"),
+        ("}); (function () {", "2 syntax"),
+        ("let i = 0;\nwhile (true) { try { i += 1; } catch {} }", "3 endless-loop"),
+        ("node.note(1);\n\nfor (;;) {}", "4 endless-loop"),
+        ("/(a+)+$/.test('a'.repeat(60) + 'b');", "2 endless-loop"),
+        ("new Array(2 ** 32 - 1).join('');", "2 endless-loop"),
+        ("'a'.repeat(1e6).indexOf('a'.repeat(5e5) + 'b');", "2 endless-loop"),
+        ("const all = []; for (;;) all.push('x'.repeat(1e5) + all.length);", "2 out-of-memory"),
+        ("let text = 'x'; for (;;) text = [text, text].map(String).toString();", "2 out-of-memory"),
+        ("let list = null; for (;;) list = { list, a: 1, b: 2, c: 3, d: 4 };", "2 out-of-memory"),
+        ("const f = () => 1 + f(); f();", "2 stack"),
+        ("try { Math.random(); } catch {}", r#"2 not-repeatable "Math.random""#),
+        ("Date.now();", r#"2 not-repeatable "Date""#),
+        ("new Date();", r#"2 not-repeatable "Date""#),
+        ("setTimeout(() => {}, 1);", r#"2 not-repeatable "setTimeout""#),
+        ("Promise.resolve().then(() => {});", "0 async"),
+        ("node.memory.votes = { a: [new Set()] };", r#"1 not-data "node.memory.votes.a[0]: Set""#),
+        ("node.save({ x: 0 / 0 });", r#"2 not-data "node.disk.x: NaN""#),
+        ("node.send(2, { type: 'a', x: [, 1] });", r#"2 not-data "message.x: [ , ]""#),
+        ("node.send(2, { type: 'a', f() {} });", r#"2 not-data "message.f: function""#),
+        ("class Vote {} node.decide(new Vote());", r#"2 not-data "value: Vote""#),
+        ("node.memory.me = node.memory;", "1 not-data"),
+        ("node.save({ x: 'x'.repeat(17000) });", r#"2 too-large "node.disk""#),
+        ("for (;;) node.send(2, { type: 'a' });", "2 too-many-effects"),
+        ("node.send('2', { type: 'a' });", r#"2 bad-node "\"2\"""#),
+        ("node.send(4, { type: 'a' });", r#"2 bad-node "4""#),
+        ("node.broadcast('prepare');", r#"2 bad-type "undefined""#),
+        ("node.broadcast({ type: 'two words' });", "2 bad-type"),
+        ("node.setTimer('retry', 100);", r#"2 bad-length "100""#),
+        ("node.setTimer();", "2 bad-timer"),
+        ("node.save('x', 1);", "2 bad-save"),
+        ("node.decide(1, -1);", "2 bad-slot"),
+        ("node.lead();", "2 bad-term"),
+        ("node.memory = 3;", "1 bad-memory"),
+        ("node.disk.x = 1;", "2 disk-read-only"),
+        ("node.disk = {};", "2 disk-read-only"),
+        ("node.disk.vote.ballot = 2;", "2 read-only"),
+        ("node.promised = 2;", "2 read-only"),
+        ("globalThis.count = 1;", "2 read-only"),
+        ("Array.prototype.count = 1;", "2 read-only"),
+        ("Object.getPrototypeOf([].values()).count = 1;", "2 read-only"),
+        ("node.send.count = 1;", "2 read-only"),
+    ] {
+        let found = refusal(&requested(body));
+        assert!(found.starts_with(expected), "{body}\ngave {found}");
+    }
+}
+
+#[test]
+fn a_handler_cannot_be_async_or_keep_state_outside_the_node() {
+    for (source, expected) in [
+        ("\nasync function onRequest() {}", "2 async"),
+        ("// count\nlet count = 0;\nfunction onRequest() { count += 1; }", r#"2 changing-variable "count""#),
+        ("const seen = new Map();\nfunction onRequest() { seen.set(1, 2); }", r#"1 changing-variable "seen""#),
+        ("const all = { a: {} };\nfunction onRequest() { all.a.b = 1; }", r#"1 changing-variable "all""#),
+        ("\nfor (;;) Math.abs(1);", "2 endless-loop"),
+    ] {
+        let found = refusal(&of_script(source));
+        assert!(found.starts_with(expected), "{source}\ngave {found}");
+    }
+    let hidden = "const next = ((n) => () => ++n)(0); function onStart(node) { node.note(next()); }";
+    assert_eq!(refusal(&answer(hidden, "onStart\t1\t3\t{}\t{}\t0\tundefined\t0")), r#"1 changing-variable """#);
+}
+
+#[test]
+fn ordinary_styles_are_accepted() {
+    for source in [
+        "const N = 3, NAMES = { a: [1] }; const onRequest = (node) => { node.memory.ok = N + NAMES.a[0] === 4; };",
+        "let me; function onRequest(node) { me = node; me.memory.ok = true; }",
+        "class Oops extends Error { constructor() { super(); this.name = 'Oops'; } }\n\
+         function onRequest({ memory }) { memory.ok = new Oops().name === 'Oops'; }",
+        "function onRequest(node) { const { disk, save } = node; save({ x: 1 }); node.memory.ok = disk.x === 1; }",
+        "function onRequest(node) { node.memory = { ok: new Set([2, 1, 2]).size === [2, 1].sort().length }; }",
+        "function onRequest(node) { node.memory.ok = Object.keys({ ...node.disk }).join() === 'vote'; node.save({ all: node.disk }); }",
+        "const f = (n) => n && f(n - 1) + 1; function onRequest(node) { node.memory.ok = f(200) === 200; }",
+    ] {
+        let answer = of_script(source);
+        assert!(answer.contains(r#""ok":true"#), "{source}\ngave {answer}");
+    }
+}
+
+#[test]
+fn a_script_reaches_nothing_outside() {
+    let names = "['fetch', 'window', 'document', 'require', 'process', 'std', 'os', 'WeakRef', 'Atomics', 'print']";
+    let answer =
+        requested(&format!("node.memory = {names}.filter((name) => name in Function('return globalThis')());"));
+    assert_eq!(answer, "memory\t1\t[]");
+}
+
+#[test]
+fn the_work_of_a_heavy_call_does_not_depend_on_earlier_calls() {
+    let source = "function onRequest(node, value) { for (let i = 0; i < value; i++); }";
+    let call = |turns: u32| answer(source, &format!("onRequest\t1\t3\t{{}}\t{{}}\t0\t{turns}\t0"));
+    let heavy = call(52_500);
+    assert!(heavy.contains("\nwork\t0\t"), "{heavy}");
+    for light in (0..4_000).step_by(137) {
+        assert!(!call(light).contains("work"));
+        assert_eq!(call(52_500), heavy);
+    }
+}
