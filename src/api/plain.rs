@@ -100,6 +100,21 @@ struct NodeObject {
     client: Option<PerProtocol<session::ClientView>>,
     /// The tick at which the node's next timer fires.
     timer_due_tick: Option<f64>,
+    /// With `protocol script`, the state of the code.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional, inline))]
+    code: Option<CodeObject>,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+struct CodeObject {
+    /// `node.memory` as JSON, in which `undefined` may stand for a value. Null while the node is down.
+    memory: Option<String>,
+    /// `node.disk`, in the same form.
+    disk: String,
+    /// The latest term that the node has led since it started.
+    term: Option<f64>,
 }
 
 #[derive(Serialize)]
@@ -240,7 +255,7 @@ impl ViewObject {
     }
 
     fn without_comparison(session: &session::Session, view: &session::View) -> Self {
-        let keeps_log = view.protocol.keeps_log();
+        let keeps_log = view.protocol.keeps_log() || view.protocol.runs_code();
         Self {
             moment: view.moment.to_string(),
             tick: js_number(view.moment.tick),
@@ -300,6 +315,7 @@ fn vote(vote: &Vote) -> VoteObject {
 impl NodeObject {
     fn of(node: &session::NodeView, protocol: ProtocolName) -> Self {
         let memory = node.memory.as_ref();
+        let learned = memory.and_then(|memory| memory.learned.as_ref()).map(|(vote, _)| &vote.value);
         let (phase, leads) = with_protocol!(protocol, P => P::proposer_phase(node)).unzip();
         Self {
             id: name(node.id),
@@ -311,8 +327,17 @@ impl NodeObject {
             phase,
             leads: leads.flatten().map(|ballot| ballot.to_string()),
             wants: memory.and_then(|memory| memory.wants.as_ref()).map(|value| value.to_string()),
-            learned: memory.and_then(|memory| memory.learned.as_ref()).map(|(vote, _)| vote.value.to_string()),
-            server: node.server.as_ref().map(|server| ServerObject::of(server, protocol)),
+            learned: learned.or_else(|| Some(&node.custom()?.decided.as_ref()?.1)).map(|value| value.to_string()),
+            server: node
+                .server
+                .as_ref()
+                .filter(|_| protocol.keeps_log())
+                .map(|server| ServerObject::of(server, protocol)),
+            code: node.custom().map(|state| CodeObject {
+                memory: state.memory.as_ref().map(|memory| memory.as_str().to_owned()),
+                disk: state.disk.as_str().to_owned(),
+                term: state.leads.map(js_number),
+            }),
             client: node.client.clone().map(|client| PerProtocol(protocol, client)),
             timer_due_tick: node.timers.first().map(|timer| js_number(timer.due_tick)),
         }
@@ -321,13 +346,14 @@ impl NodeObject {
 
 impl From<&session::MessageView> for MessageObject {
     fn from(message: &session::MessageView) -> Self {
+        let (label, custom) = (message.name.label, message.name.label.custom_type());
         Self {
             name: message.name.to_string(),
             from: name(message.name.from),
             to: name(message.name.to),
-            kind: message.name.label.kind.word(),
-            ballot: message.name.label.ballot.to_string(),
-            slot: message.name.label.slot.map(js_number),
+            kind: custom.unwrap_or(label.kind.word()),
+            ballot: custom.map_or_else(|| label.ballot.to_string(), |_| String::new()),
+            slot: label.slot.filter(|_| custom.is_none()).map(js_number),
             value: message.content.value.as_ref().map(|value| value.to_string()),
             sent_tick: js_number(message.sent_tick),
             due_tick: js_number(message.due_tick),

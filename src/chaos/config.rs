@@ -44,6 +44,8 @@ impl ChaosConfig {
         let requests = scenario.requests();
         let mut asked = scenario.settings.request_targets();
         asked.extend(requests.iter().map(|(node, _)| *node));
+        // A user's code that gets no request elects a leader, and would never decide.
+        asked.retain(|_| !scenario.settings.protocol.runs_code() || !requests.is_empty());
         asked.sort_unstable();
         asked.dedup();
         let values = requests.into_iter().map(|(_, value)| value).collect();
@@ -89,9 +91,9 @@ impl ChaosConfig {
     }
 
     /// Whether runs must make progress. False with `election oracle`, where each server is assigned a leader and the
-    /// assignments may never agree.
+    /// assignments may never agree. Also false if nobody is asked.
     pub fn demands_progress(&self) -> bool {
-        self.settings.election != Election::Oracle
+        self.settings.election != Election::Oracle && !self.asked.is_empty()
     }
 
     /// Returns the highest message latency that a run may set.

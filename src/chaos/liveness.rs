@@ -1,7 +1,7 @@
 //! The progress that each protocol must make once all faults have healed.
 
 use super::ChaosFailure;
-use crate::engine::node::NodeId;
+use crate::engine::node::{NodeId, Value};
 use crate::engine::world::World;
 use crate::scenario::{Expectation, ScenarioProtocol};
 
@@ -24,6 +24,11 @@ pub(crate) trait Liveness: ScenarioProtocol {
 
     /// Returns the most active nodes. About half of all node faults target them.
     fn busy(world: &World<Self>, asked: &[NodeId]) -> Vec<NodeId>;
+
+    /// Whether a disk may hold the value. A test looks harder at a decision that few disks hold.
+    fn stores(_disk: &Self::Durable, _value: &Value) -> bool {
+        true
+    }
 
     /// Whether the given node's request has completed.
     fn is_answered(world: &World<Self>, asked: NodeId) -> bool;

@@ -23,10 +23,12 @@
 //!
 //! `search` tries seeds, and `run` plays the three phases of one seed with a `runner`. `faults` draws commands from
 //! `rng` within the limits of `config`, and `liveness` defines progress. `shrink` minimizes the `script` of a failure.
+//! `majorities` is the strategy of [`NodeTest`], which ignores time and aims its faults.
 
 mod config;
 mod faults;
 pub(crate) mod liveness;
+mod majorities;
 mod rng;
 mod run;
 mod runner;
@@ -35,6 +37,7 @@ mod search;
 mod shrink;
 
 pub use config::ChaosConfig;
+pub use majorities::{NodeTest, TEST_WORK, TestFailure, TestFinding, TestProgress, TestVerdict};
 pub use rng::SeededRng;
 pub use run::{ChaosRun, run};
 pub use script::Script;

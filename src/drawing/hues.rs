@@ -1,6 +1,6 @@
 //! The colours of values. Everything else on the stage and in the diagram is neutral, except faults, which are red.
 
-use crate::engine::node::Value;
+use crate::engine::node::{Data, Value};
 use crate::protocols::log::LogEntry;
 use crate::session::value_colors::{FAMILIES, Hue, SHADES, ValueColors};
 use crate::session::{EntryView, EventView, MessageContent, WrittenView};
@@ -71,7 +71,19 @@ impl DrawnValue {
     }
 
     pub fn of_message(content: &MessageContent, colors: &ValueColors) -> Option<Self> {
-        content.value.as_ref().map(|value| Self::new(value, colors))
+        let value = content.value.as_ref()?;
+        match Self::new(value, colors) {
+            Self { hue: None, .. } if value.as_str().starts_with('{') => {
+                Self::of_data(&Data::new(value.as_str()), colors)
+            }
+            drawn => Some(drawn),
+        }
+    }
+
+    /// Returns the first requested value within the data of a user's code.
+    pub fn of_data(data: &Data, colors: &ValueColors) -> Option<Self> {
+        let mut strings = data.as_str().split('"').skip(1).step_by(2);
+        strings.find_map(|text| Some(Self { name: Value::new(text).ok()?, hue: Some(colors.of(text)?) }))
     }
 }
 

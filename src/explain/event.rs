@@ -51,6 +51,7 @@ pub fn sentences(lang: Lang, event: &EventView, history: RunHistory<'_>, view: &
     let quorums = view.quorum_sizes;
     let faults = UntoleratedFaults::up_to(event, history);
     let guarantees_apply = variants.is_empty()
+        && !view.protocol.runs_code()
         && quorums.intersect(view.voter_count)
         && !faults.server_wiped
         && !faults.forged

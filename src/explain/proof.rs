@@ -4,6 +4,7 @@ use super::event::Placeholders;
 use crate::engine::node::{Value, Vote};
 use crate::engine::world::{CastVote, Delivered, OrderViolation, Violation};
 use crate::i18n::Lang;
+use crate::i18n::code::code_violation_text;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{entry_name, node_list};
 use crate::i18n::order::{OrderWords, transaction_number};
@@ -75,6 +76,7 @@ pub fn breach_text(lang: Lang, breach: &Violation) -> String {
             format!("{lead}{}{cast}", lang.pick(" ", ""))
         }
         Violation::Term(violation) => term_violation_text(lang, violation),
+        Violation::Code(violation) => code_violation_text(lang, violation),
         Violation::Promise(broken) => broken_text(lang, broken),
         Violation::Skipped(_) | Violation::Stale { .. } | Violation::TwoStates { .. } => log_breach(lang, breach),
     }

@@ -15,6 +15,12 @@ pub(crate) trait Explain {
     /// already covers it.
     fn reason(context: &EventExplainer<'_>, reason: &ReasonView) -> Option<Sentence>;
 
+    /// Describes one step of a user's code: a call of a handler, or one of its effects.
+    #[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page lists the steps"))]
+    fn code_step(_reason: &ReasonView, _lang: Lang) -> Option<String> {
+        None
+    }
+
     /// Returns the lines of pseudocode that a node with this mistake does not follow, the main one first.
     fn broken_lines(mistake: Variant) -> Vec<RuleLine>;
 

@@ -1,6 +1,7 @@
 //! Builds the table of a node's state, with the changes since the previous event.
 
 use super::protocol::Explain;
+use crate::engine::node::TimerName;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::protocol::Names;
@@ -32,9 +33,9 @@ pub struct StateTable {
 impl StateTable {
     /// Builds the table for `node`. `before` is the same node one event earlier.
     pub fn of(protocol: ProtocolName, node: &NodeView, before: Option<&NodeView>, lang: Lang) -> StateTable {
-        let disk = compared(disk(protocol, node, lang), before.map(|node| texts(disk(protocol, node, lang))));
+        let disk = compared(disk(protocol, node, lang), before.map(|node| disk(protocol, node, lang)));
         let memory = memory(protocol, node, lang).map(|rows| {
-            let earlier = before.and_then(|before| memory(protocol, before, lang)).map(texts);
+            let earlier = before.and_then(|before| memory(protocol, before, lang));
             let rows = compared(rows, earlier);
             // Hide rows that are empty and unchanged.
             rows.into_iter().filter(|row| !row.now.is_empty() || row.before.is_some()).collect::<Vec<_>>()
@@ -46,18 +47,19 @@ impl StateTable {
 
 pub(crate) type Rows = Vec<(&'static str, String)>;
 
-fn texts(rows: Rows) -> Vec<String> {
-    rows.into_iter().map(|(_, text)| text).collect()
-}
-
-fn compared(rows: Rows, before: Option<Vec<String>>) -> Vec<StateRow> {
-    let mut before = before.map(Vec::into_iter);
-    rows.into_iter()
-        .map(|(head, now)| {
-            let earlier = before.as_mut().and_then(Iterator::next);
-            StateRow { head, before: earlier.filter(|text| *text != now), now }
-        })
-        .collect()
+/// A user's code adds and removes rows, so rows are matched by their heads.
+fn compared(mut rows: Rows, before: Option<Rows>) -> Vec<StateRow> {
+    let find = |rows: &Rows, head| rows.iter().find(|(other, _)| *other == head).map(|(_, text)| text.clone());
+    for (head, _) in before.iter().flatten() {
+        if find(&rows, *head).is_none() {
+            rows.push((head, String::new()));
+        }
+    }
+    let row = |(head, now): (&'static str, String)| {
+        let earlier = before.as_ref().map(|before| find(before, head).unwrap_or_default());
+        StateRow { head, before: earlier.filter(|text| *text != now), now }
+    };
+    rows.into_iter().map(row).collect()
 }
 
 fn disk(protocol: ProtocolName, node: &NodeView, lang: Lang) -> Rows {
@@ -93,7 +95,8 @@ pub(crate) fn message_rows(protocol: ProtocolName, message: &TraceView, lang: La
 fn timers(protocol: ProtocolName, node: &NodeView, lang: Lang) -> String {
     let one = |timer: &TimerView| {
         let (text, _) = with_protocol!(protocol, P => <P as Names>::timer_words(node, timer, lang));
-        fill(text, &[("tick", &timer.due_tick), ("client", &timer.about(node))])
+        let name = timer.name.map_or("onStart", TimerName::word);
+        fill(text, &[("tick", &timer.due_tick), ("client", &timer.about(node)), ("name", &name)])
     };
     node.timers.iter().map(one).collect::<Vec<_>>().join(WhyWords::of(lang).comma)
 }

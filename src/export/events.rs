@@ -142,7 +142,7 @@ fn wait_word(wait: TimerPurpose) -> &'static str {
         TimerPurpose::Grant => "grant",
         TimerPurpose::Work => "work",
         TimerPurpose::Disk => "disk",
-        TimerPurpose::Begin => "begin",
+        TimerPurpose::Begin | TimerPurpose::Start => "begin",
         TimerPurpose::Session => "session",
         TimerPurpose::SessionPing => "session-ping",
         TimerPurpose::SessionSilence => "session-silence",

@@ -101,6 +101,7 @@ pub(super) fn of_node(event: &EventView, has_terms: bool, chinese: bool) -> Opti
 /// Returns the note for an expired timer, or `None` for a routine timer.
 fn fired(wait: TimerPurpose, timer: Option<TimerName>, words: &SequenceWords) -> Option<String> {
     let text = match wait {
+        _ if let Some(TimerName::Custom(name)) = timer => return Some(format!("⏱ {name}")),
         TimerPurpose::Timeout => words.no_answers,
         TimerPurpose::BackOff => words.backed_off,
         TimerPurpose::Election => words.no_leader,
@@ -113,6 +114,7 @@ fn fired(wait: TimerPurpose, timer: Option<TimerName>, words: &SequenceWords) ->
         TimerPurpose::Work
         | TimerPurpose::Disk
         | TimerPurpose::Begin
+        | TimerPurpose::Start
         | TimerPurpose::SessionPing
         | TimerPurpose::Heartbeat => return None,
     };

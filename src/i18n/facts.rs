@@ -22,6 +22,8 @@ catalogue! {
         slot_committed: "“{value}” is committed in slot {slot}" | "槽位 {slot} 提交了“{value}”",
         slot_no_op_committed: "A no-op is committed in slot {slot}" | "槽位 {slot} 提交了空操作",
         slot_uncommitted: "Nothing is committed in slot {slot}" | "槽位 {slot} 还没有提交任何内容",
+        progress: "The cluster makes progress" | "集群取得了进展",
+        no_progress: "The cluster makes no progress" | "集群没有取得进展",
         learned: "{node} has learned “{value}”" | "{node} 已获知“{value}”",
         not_learned: "{node} has not learned any value" | "{node} 没有获知任何值",
         promised: "{node} has promised ballot {value}" | "{node} 已承诺编号 {value}",
@@ -110,8 +112,9 @@ fn state(lang: Lang, protocol: ProtocolName, fact: &Expectation) -> String {
     use Expectation::*;
     let words = FactWords::of(lang);
     // Only the Paxos family has this setting. The other protocols say "committed" for "chosen".
-    let term = |chosen, committed| if protocol.has_setting("quorums") { chosen } else { committed };
-    let has_epochs = !protocol.has_setting("quorums") && !protocol.has_terms();
+    let chooses = protocol.has_setting("quorums") || protocol.runs_code();
+    let term = |chosen, committed| if chooses { chosen } else { committed };
+    let has_epochs = !chooses && !protocol.has_terms();
     let output = |client: &NodeId, line: &Value, times: Option<u32>| with_protocol!(protocol, P => <P as Names>::output_in_words(lang, *client, line.as_str(), times));
     let of = |text, node: &NodeId, value: &dyn Display| fill(text, &[("node", node), ("value", value)]);
     match fact {
@@ -127,6 +130,7 @@ fn state(lang: Lang, protocol: ProtocolName, fact: &Expectation) -> String {
         }
         Slot(slot, SlotContent::NoOp) => fill(term(words.slot_no_op, words.slot_no_op_committed), &[("slot", slot)]),
         Slot(slot, SlotContent::Nothing) => fill(term(words.slot_open, words.slot_uncommitted), &[("slot", slot)]),
+        Progress(holds) => if *holds { words.progress } else { words.no_progress }.to_owned(),
         Learned(node, Some(value)) => of(words.learned, node, value),
         Learned(node, None) => of(words.not_learned, node, &""),
         Term(node, term) => of(words.in_term, node, term),

@@ -9,6 +9,7 @@ mod ask;
 pub mod chaos;
 pub mod check;
 pub(crate) mod choice;
+pub mod code;
 pub mod comparison;
 pub mod connections;
 #[cfg(feature = "page")]

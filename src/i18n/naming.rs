@@ -1,6 +1,7 @@
 //! Display names for messages, commands, refusals and properties.
 
 use super::actions::ActionLabels;
+use super::code::CodeWords;
 use super::fill::fill;
 use super::order::order_name;
 use super::protocol::{Names, kind_row, kind_style, subject};
@@ -8,7 +9,7 @@ use super::stage::StageWords;
 use super::terms::term_property;
 use super::why::{EventWords, MessageMention, WhyWords};
 use super::{Lang, connections, faults};
-use crate::engine::node::{Kind, Label, NodeId, Value, Vote};
+use crate::engine::node::{Data, Kind, Label, NodeId, Value, Vote};
 use crate::engine::sim::{Command, CommandError, LossCause, MessageName, NetworkLink};
 use crate::engine::world::Property;
 use crate::protocols::log::LogEntry;
@@ -51,6 +52,11 @@ pub fn entry_name(lang: Lang, value: &Value) -> String {
 
 /// Summarizes a message, as in `Accept 1.n1 “blue”`.
 pub fn message_title(lang: Lang, name: &MessageName, content: &MessageContent) -> String {
+    if let Some(kind) = name.label.custom_type() {
+        let fields = content.custom_fields(&name.label).filter(|fields| *fields != Data::default());
+        return fields
+            .map_or_else(|| kind.to_owned(), |fields| format!("{kind} {}", shortened(&fields.to_string(), 60)));
+    }
     let words = StageWords::of(lang);
     let kind = kind_word(lang, name.label.kind);
     if !kind_style(name.label.kind).has_ballot {
@@ -114,13 +120,18 @@ pub fn with_thousands_separators(number: f64) -> String {
 
 /// Formats nodes as `n1, n2 and n3`.
 pub fn node_list(lang: Lang, nodes: &[NodeId]) -> String {
+    word_list(lang, nodes)
+}
+
+/// Formats items as `one, two and three`.
+pub(crate) fn word_list(lang: Lang, items: &[impl Display]) -> String {
     let words = WhyWords::of(lang);
     let mut text = String::new();
-    for (index, node) in nodes.iter().enumerate() {
+    for (index, item) in items.iter().enumerate() {
         if index > 0 {
-            text.push_str(if index + 1 == nodes.len() { words.and } else { words.comma });
+            text.push_str(if index + 1 == items.len() { words.and } else { words.comma });
         }
-        text.push_str(&node.to_string());
+        text.push_str(&item.to_string());
     }
     text
 }
@@ -230,6 +241,7 @@ pub fn refusal_text(lang: Lang, error: &CommandError) -> String {
         CommandError::NothingToNotice(node, peer) => connections::nothing_to_notice(lang, node, peer),
         CommandError::AlreadyCut(from, to) => link(labels.already_cut, from, to),
         CommandError::NotCut(from, to) => link(labels.not_cut, from, to),
+        CommandError::CodeRefused => CodeWords::of(lang).stopped.to_owned(),
         CommandError::NothingCut => labels.nothing_cut.to_owned(),
         CommandError::SelfLink(which) => node(labels.self_link, which),
         CommandError::NamedTwice(which) => node(labels.named_twice, which),
@@ -264,6 +276,8 @@ pub fn property_name(lang: Lang, property: Property) -> &'static str {
         Property::OneValuePerBallot => words.property_one_value,
         Property::VotesSafe => words.property_votes_safe,
         Property::LearnedChosen => words.property_learned_chosen,
+        Property::OneLeader => CodeWords::of(lang).one_leader,
+        Property::Contract => CodeWords::of(lang).contract,
         Property::Term(safety) => term_property(lang, safety).0,
         Property::Order(order) => order_name(lang, order).0,
         Property::NothingSkipped | Property::FreshReads | Property::EqualStates | Property::Session(_) => {

@@ -121,6 +121,8 @@ fn expected_text(expected: ExpectedInput) -> String {
         ExpectedInput::Span => "拍数范围",
         ExpectedInput::Text => "双引号中的文本",
         ExpectedInput::Occurrence => "第几条",
+        ExpectedInput::MessageType => "消息类型",
+        ExpectedInput::TimerName => "定时器",
         _ => "",
     };
     match (expected.example(), expected.words()) {
@@ -173,6 +175,7 @@ fn cluster_problem(problem: &Problem) -> String {
 
 fn form_problem(problem: &Problem) -> String {
     match problem {
+        Problem::CodeTooLarge { limit_bytes } => format!("代码太大：上限为 {limit_bytes} 字节。"),
         Problem::TextTooLarge { limit_bytes } => format!("场景太大：上限为 {limit_bytes} 字节。"),
         Problem::NoVersion { .. } => "场景的第一行应为“paxos 1”，即格式的版本。".to_owned(),
         Problem::NewerVersion { found, newest } => {

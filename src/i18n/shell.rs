@@ -93,6 +93,7 @@ impl ShellLabels {
     pub(crate) fn verdict_on(&self, broken: Option<Property>, view: &View, lang: Lang) -> (bool, String) {
         let text = match broken {
             None if view.protocol.keeps_log() => return (true, order_verdict(lang, None)),
+            None if view.protocol.runs_code() => return (true, super::code::CodeWords::of(lang).holds.to_owned()),
             None => return (true, self.agreement_holds.to_owned()),
             Some(Property::Agreement) => self.broken_agreement,
             Some(Property::Validity) => self.broken_validity,
@@ -102,6 +103,8 @@ impl ShellLabels {
             Some(Property::NothingSkipped) => self.broken_skipped,
             Some(Property::FreshReads) => self.broken_stale,
             Some(Property::EqualStates) => self.broken_states,
+            Some(Property::OneLeader) => super::code::CodeWords::of(lang).one_leader_broken,
+            Some(Property::Contract) => super::code::CodeWords::of(lang).contract_broken,
             Some(Property::Session(promise)) => {
                 return (false, guarantee_verdict(lang, promise));
             }

@@ -100,6 +100,8 @@ catalogue! {
         has_lease: "has the lease" | "持有租约",
         asks_lease: "asks for a lease" | "请求租约",
         granted_lease: "granted a lease" | "已授租约",
+        memory: "memory" | "内存",
+        disk: "disk" | "磁盘",
         in_ballot: "in {ballot}" | "于 {ballot}",
         slots: "slots {first}–{last}" | "槽位 {first}–{last}",
         voted: "voted {ballot}" | "投过 {ballot}",

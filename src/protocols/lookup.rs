@@ -3,7 +3,7 @@
 use super::ProtocolName;
 use super::spec::Workload;
 use crate::engine::node::{Kind, TimerName, Variant};
-use crate::engine::search::Question;
+use crate::engine::search::{Question, SearchBudget};
 use crate::engine::world::Property;
 
 impl ProtocolName {
@@ -13,7 +13,7 @@ impl ProtocolName {
     }
 
     /// Whether the protocol replicates a log of client commands.
-    pub fn keeps_log(self) -> bool {
+    pub const fn keeps_log(self) -> bool {
         !matches!(self.spec().workload, Workload::OneValue)
     }
 
@@ -37,6 +37,21 @@ impl ProtocolName {
         self.spec().has_terms
     }
 
+    /// Whether the nodes run the scenario's code.
+    pub const fn runs_code(self) -> bool {
+        self.spec().runs_code
+    }
+
+    /// Returns the protocol whose nodes run the scenario's code.
+    pub fn of_code() -> Self {
+        Self::ALL.into_iter().find(|protocol| protocol.runs_code()).unwrap_or_default()
+    }
+
+    /// Returns the protocols that come with their own implementation.
+    pub fn built_in() -> impl Iterator<Item = Self> + Clone {
+        Self::ALL.into_iter().filter(|protocol| !protocol.runs_code())
+    }
+
     /// Returns the maximum length of a request in characters.
     pub fn longest_value(self) -> usize {
         self.spec().longest_value
@@ -56,6 +71,15 @@ impl ProtocolName {
     /// Whether a search's budget of ballots counts elections.
     pub(crate) fn limits_elections(self) -> bool {
         self.has_leader_oracle() || self.has_terms()
+    }
+
+    /// Returns the keyword of `allow` that sets [`SearchBudget::ballots`].
+    pub fn budget_word(self) -> &'static str {
+        if self.runs_code() { "timeouts" } else { "ballots" }
+    }
+
+    pub(crate) fn default_allowance(self) -> SearchBudget {
+        SearchBudget { ballots: if self.runs_code() { 2 } else { 1 }, ..SearchBudget::NOTHING }
     }
 
     /// Whether the protocol's spec lists this setting.
@@ -122,7 +146,8 @@ impl Question {
         match self {
             Question::Holds(property) => Property::of(protocol).contains(property),
             Question::VotingStep => protocol.spec().refines_voting,
-            Question::CanChoose(_) | Question::CanDecide => !protocol.keeps_log(),
+            Question::CanChoose(_) => !protocol.keeps_log(),
+            Question::CanDecide => !protocol.keeps_log() && !protocol.runs_code(),
         }
     }
 
@@ -134,8 +159,8 @@ impl Question {
     /// Returns all questions for this protocol that take no argument.
     pub fn without_argument(protocol: ProtocolName) -> Vec<Question> {
         let mut questions = Self::all_of(protocol);
-        // Log protocols omit `CanDecide`, because chaos runs check their liveness.
-        questions.extend((!protocol.keeps_log()).then_some(Question::CanDecide));
+        // The other protocols omit `CanDecide`, because random runs check their liveness.
+        questions.extend(Some(Question::CanDecide).filter(|question| question.is_of(protocol)));
         questions
     }
 

@@ -6,6 +6,7 @@ pub mod log;
 mod lookup;
 pub mod multipaxos;
 pub mod raft;
+pub mod script;
 pub(crate) mod spec;
 pub mod synod;
 pub mod zab;
@@ -57,6 +58,8 @@ registry! {
     ZooKeeper in zookeeper,
     /// A leader with an up-to-date log replicates that log.
     Raft in raft,
+    /// Every node runs the JavaScript of the scenario.
+    Script in script,
 }
 
 /// A protocol's explanation of a node's action.
@@ -67,4 +70,5 @@ pub enum ReasonView {
     /// A reason from Zab, or from ZooKeeper, which runs on Zab.
     Zab(zab::Reason),
     Raft(raft::Reason),
+    Script(script::Reason),
 }

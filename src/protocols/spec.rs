@@ -54,6 +54,8 @@ pub(crate) struct Spec {
     pub first_round: u32,
     /// Whether servers count terms, and entries keep the term in which a leader created them.
     pub has_terms: bool,
+    /// Whether the nodes run the scenario's code, which also names their messages and timers.
+    pub runs_code: bool,
 }
 
 impl Spec {
@@ -71,5 +73,6 @@ impl Spec {
         refines_voting: false,
         first_round: 1,
         has_terms: false,
+        runs_code: false,
     };
 }

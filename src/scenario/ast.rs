@@ -216,6 +216,9 @@ pub enum Expectation {
     ///
     /// A list that starts with 0 stands for `expect n1 leads`, or with the voters' numbers for `expect n1 voters …`.
     Log(NodeId, Vec<u32>),
+    /// `expect progress holds`, for a user's code: the node that was asked last has decided. If none was asked, a
+    /// running node has led the highest term for five timeouts.
+    Progress(bool),
 }
 
 /// The expected content of a slot.
@@ -262,7 +265,7 @@ impl Settings {
             backoff: span(10, 40),
             learning: Learning::Notification,
             variants: Variants::default(),
-            allow: SearchBudget::DEFAULT,
+            allow: protocol.default_allowance(),
             manual: false,
             captions_pass: false,
             beside: None,

@@ -127,19 +127,7 @@ impl<'s> BodyReader<'s> {
             return Err(ColumnError { column: from_column, problem: Problem::MessageOfTwo });
         }
         let (link, to_column) = rest.link(self.nodes(), &[ExpectedInput::Message])?;
-        let protocol = self.settings.protocol;
-        let kinds: &[ExpectedInput] = with_protocol!(protocol, P => &[ExpectedInput::Kind(P::NAME)]);
-        let kind = rest.choice(kinds, |word| Kind::from_word(protocol, word))?;
-        let least = protocol.spec().first_round;
-        let label = if protocol.keeps_log() && kind.has_slot() {
-            let (ballot, slot) = rest.word(ADDRESS)?.ballot_and_slot(least, self.nodes(), ADDRESS)?;
-            Label { kind, ballot, slot: Some(slot) }
-        } else {
-            Label::of_ballot(
-                kind,
-                rest.word(&[ExpectedInput::Ballot])?.ballot_from(least, self.nodes(), &[ExpectedInput::Ballot])?,
-            )
-        };
+        let label = self.label(rest)?;
         let occurrence = rest.occurrence()?;
         let message = MessageName { from: link.from, to: link.to, label, occurrence: occurrence.unwrap_or(1) };
         match self.wrong_end(message) {
@@ -147,6 +135,22 @@ impl<'s> BodyReader<'s> {
             Some(problem) => Err(ColumnError { column: to_column, problem }),
             None => Ok((message, occurrence.is_some())),
         }
+    }
+
+    fn label(self, rest: &mut TokenCursor<'_>) -> ParseResult<Label> {
+        let protocol = self.settings.protocol;
+        if protocol.runs_code() {
+            return Ok(Label::custom(rest.custom_name(&[ExpectedInput::MessageType])?));
+        }
+        let kinds: &[ExpectedInput] = with_protocol!(protocol, P => &[ExpectedInput::Kind(P::NAME)]);
+        let kind = rest.choice(kinds, |word| Kind::from_word(protocol, word))?;
+        let least = protocol.spec().first_round;
+        if protocol.keeps_log() && kind.has_slot() {
+            let (ballot, slot) = rest.word(ADDRESS)?.ballot_and_slot(least, self.nodes(), ADDRESS)?;
+            return Ok(Label { kind, ballot, slot: Some(slot) });
+        }
+        let ballot = rest.word(&[ExpectedInput::Ballot])?.ballot_from(least, self.nodes(), &[ExpectedInput::Ballot])?;
+        Ok(Label::of_ballot(kind, ballot))
     }
 
     /// Parses a message name that must end the line.
@@ -205,6 +209,12 @@ impl<'s> BodyReader<'s> {
         let node = rest.node(self.nodes())?;
         let is_named = rest.peek_word().is_some_and(|word| word.text != "crashing");
         let protocol = self.settings.protocol;
+        let mut ahead = rest.clone();
+        let is_crash = ahead.accept("crashing") && ahead.accept("after");
+        if protocol.runs_code() && !rest.is_at_end() && !is_crash {
+            let timer = TimerName::Custom(rest.custom_name(&[ExpectedInput::TimerName])?);
+            return Ok(Command::FireOf { node, timer, crash_after: crash_after(rest, AFTER_STEP)? });
+        }
         // Timer names are protocol-specific, so a comparison of two protocols cannot use them.
         if !is_named || !protocol.keeps_log() || self.settings.compares_protocols() {
             return Ok(Command::Fire { node, crash_after: crash_after(rest, AFTER_STEP)? });

@@ -203,7 +203,7 @@ impl fmt::Display for Checked {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Checked { asked, from, allow, of, seen, outcome } = self;
         let from = from.map_or_else(|| "start".to_owned(), |moment| moment.to_string());
-        let (allow, of) = (allowance_words(*allow), digest_text(*of));
+        let (allow, of) = (allowance_words(*allow, ProtocolName::default()), digest_text(*of));
         write!(f, "{asked} from {from} allow {allow} of {of} seen {seen} {outcome}")
     }
 }

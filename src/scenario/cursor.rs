@@ -6,7 +6,7 @@ use super::error::{ExpectedInput, FoundInput, Problem, Quantity, TextRole};
 use super::lexer::{SourceToken, TokenKind, TokenizedLine};
 use super::limits::{MAX_EVENTS, MAX_ROUND, MAX_SLOT, MAX_TICK};
 use super::suggest::{closest, command_for};
-use crate::engine::node::{Ballot, MAX_NODES, MAX_VALUE_CHARS, NodeId, Roster, Slot, Value};
+use crate::engine::node::{Ballot, InternedText, MAX_NODES, MAX_VALUE_CHARS, NodeId, Roster, Slot, Value};
 use crate::engine::sim::{MAX_SPAN_TICKS, Moment, NetworkLink, Percentage, Span};
 
 /// The maximum number of characters that an error quotes from the input.
@@ -338,7 +338,7 @@ impl<'a> TokenCursor<'a> {
 
     pub fn peek_word(&self) -> Option<SourceWord<'a>> {
         match self.peek()? {
-            SourceToken { kind: TokenKind::Word, text, column } => Some(SourceWord { text, column: *column }),
+            SourceToken { kind: TokenKind::Word, text, column, .. } => Some(SourceWord { text, column: *column }),
             _ => None,
         }
     }
@@ -429,10 +429,20 @@ impl<'a> TokenCursor<'a> {
         self.word(expected)?.ballot(roster, expected)
     }
 
+    /// Parses the name that a user's code has given to a message or a timer. Unlike keywords, it keeps its capitals.
+    pub fn custom_name(&mut self, expected: &'static [ExpectedInput]) -> ParseResult<InternedText> {
+        let token = self.peek().filter(|token| token.kind == TokenKind::Word);
+        let name = token.map(|token| if token.typed.is_ascii() { token.typed } else { &token.text });
+        let is_word = |name: &&str| name.bytes().all(|it| it.is_ascii_alphanumeric() || matches!(it, b'_' | b'-'));
+        let name = name.filter(is_word).and_then(InternedText::new).ok_or_else(|| self.unexpected(expected))?;
+        self.skip();
+        Ok(name)
+    }
+
     /// Parses an optional `#2`.
     pub fn occurrence(&mut self) -> ParseResult<Option<u32>> {
         match self.peek() {
-            Some(SourceToken { kind: TokenKind::Occurrence, text, column }) => {
+            Some(SourceToken { kind: TokenKind::Occurrence, text, column, .. }) => {
                 let digits = SourceWord { text: text.trim_start_matches('#'), column: column.saturating_add(1) };
                 let whole = SourceWord { text, column: *column };
                 if !digits.is_digits() {

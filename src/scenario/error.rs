@@ -27,6 +27,9 @@ pub enum Problem {
     TextTooLarge {
         limit_bytes: usize,
     },
+    CodeTooLarge {
+        limit_bytes: usize,
+    },
     /// The first line other than blanks and comments is not `paxos 1`.
     NoVersion {
         found: FoundInput,
@@ -357,6 +360,9 @@ impl Problem {
     /// Formats problems with syntax, settings and limits.
     fn fmt_form(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            Problem::CodeTooLarge { limit_bytes } => {
+                write!(f, "The code is too large: the limit is {limit_bytes} bytes.")
+            }
             Problem::TextTooLarge { limit_bytes } => {
                 write!(f, "the scenario is too large: the limit is {limit_bytes} bytes.")
             }

@@ -2,6 +2,7 @@
 
 use super::{Expectation, Problem, Settings, SlotContent};
 use crate::engine::node::{NodeId, Protocol, Quorums, Slot, Value};
+use crate::engine::sim::Simulation;
 use crate::engine::world::{self, Chosen, Ledger, World};
 use crate::protocols::ProtocolName;
 use crate::protocols::log::LogEntry;
@@ -38,6 +39,11 @@ pub trait ScenarioProtocol: Protocol<Request = Value> + 'static {
     /// Returns false for `told`, which needs the run's history. Also returns false for expectations that belong to
     /// other protocols; the parser rejects those.
     fn holds(expectation: &Expectation, world: &World<Self>) -> bool;
+
+    /// Like [`ScenarioProtocol::holds`], and also judges the expectations that need a clock. `tick` is the time now.
+    fn holds_at(expectation: &Expectation, state: &Simulation<Self>, _tick: u64) -> bool {
+        Self::holds(expectation, state.world())
+    }
 
     /// For a server, returns the number of applied entries. For a client, returns the number of answered requests.
     fn progress(_node: NodeId, _world: &World<Self>) -> Option<u64> {

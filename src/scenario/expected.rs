@@ -49,6 +49,10 @@ pub enum ExpectedInput {
     Occurrence,
     /// The end of the line, or a comment.
     EndOfLine,
+    /// The `type` of a message that a user's code sends.
+    MessageType,
+    /// The name of a timer that a user's code sets.
+    TimerName,
 }
 
 /// Returns the keywords of the shared settings, then those that protocols declare for themselves.
@@ -151,7 +155,8 @@ impl ExpectedInput {
             ExpectedInput::Property(_) => "property",
             ExpectedInput::Variant(_) => "mistake",
             ExpectedInput::Allowance => "search limit",
-            ExpectedInput::Timer(_) => "timer",
+            ExpectedInput::Timer(_) | ExpectedInput::TimerName => "timer",
+            ExpectedInput::MessageType => "message type",
             ExpectedInput::Node => "node",
             ExpectedInput::Link => "link",
             ExpectedInput::Connection => "connection",
@@ -191,6 +196,8 @@ impl ExpectedInput {
             ExpectedInput::Span => "10 or 8..12",
             ExpectedInput::Text => "\"blue\"",
             ExpectedInput::Occurrence => "#2",
+            ExpectedInput::MessageType => "prepare",
+            ExpectedInput::TimerName => "retry",
             _ => return None,
         })
     }

@@ -6,6 +6,7 @@
 use super::ask::{AnswerLabel, AnswerTarget, Ask, AskKind};
 use super::ast::{Bilingual, Expectation, Scenario, ScriptLine, Settings, SlotContent, Statement};
 use super::body::commands;
+use super::code::CODE;
 use super::parse::FORMAT_VERSION;
 use super::settings::{allowance_words, election_word, learning_word};
 use crate::engine::node::{Ballot, Membership, NodeId};
@@ -32,6 +33,9 @@ pub fn format(scenario: &Scenario) -> String {
     for branch in &scenario.branches {
         push_line(&mut text, &format!("\nbranch from {} at {}", branch.parent, branch.from));
         push_items(&mut text, &branch.body);
+    }
+    if scenario.settings.protocol.runs_code() {
+        push_line(&mut text, format!("\n{CODE}\n{}", scenario.settings.code()).trim_end());
     }
     text
 }
@@ -142,6 +146,7 @@ pub fn format_expectation(expectation: &Expectation) -> String {
         Expectation::Exists(node, path, exists) => {
             format!("expect {node} {} {}", if *exists { "exists" } else { "absent" }, quoted(path.as_str()))
         }
+        Expectation::Progress(holds) => format!("expect progress {}", if *holds { "holds" } else { "broken" }),
         Expectation::Property(property, holds) => {
             format!("expect {} {}", property.word(), if *holds { "holds" } else { "broken" })
         }
@@ -239,7 +244,8 @@ fn push_settings(text: &mut String, settings: &Settings) {
     for variant in settings.variants.iter() {
         push_line(text, &format!("variant {}", variant.word()));
     }
-    push_unless_default(text, "allow", &allowance_words(settings.allow), &allowance_words(defaults.allow));
+    let allowed = |allow| allowance_words(allow, settings.protocol);
+    push_unless_default(text, "allow", &allowed(settings.allow), &allowed(defaults.allow));
     if let Some(beside) = settings.beside {
         push_line(text, &format!("beside {}", beside.word()));
     }

@@ -14,6 +14,8 @@ pub(super) struct SourceToken<'a> {
     pub column: u32,
     /// The normalized source text (see [`normalize_word`]). Empty for strings.
     pub text: Cow<'a, str>,
+    /// The text as it was typed.
+    pub typed: &'a str,
     pub kind: TokenKind,
 }
 
@@ -125,7 +127,8 @@ impl<'a> Scanner<'a> {
             Some(stray) if bytes == 0 => (stray.len_utf8(), TokenKind::Bad(Problem::WrongQuote(stray))),
             _ => (bytes, kind),
         };
-        SourceToken { column, text: normalize_word(self.take(bytes)), kind }
+        let typed = self.take(bytes);
+        SourceToken { column, text: normalize_word(typed), typed, kind }
     }
 
     /// Consumes a string. If it opens with `"` and has no closing `"`, a typographic quote may close it.
@@ -149,7 +152,7 @@ impl<'a> Scanner<'a> {
     /// the string is not closed.
     fn text_in(&mut self, quotes: Quotes) -> SourceToken<'a> {
         let column = self.column;
-        let token = |column, kind| SourceToken { column, text: Cow::Borrowed(""), kind };
+        let token = |column, kind| SourceToken { column, text: Cow::Borrowed(""), typed: "", kind };
         let mut text = String::new();
         let opening = self.rest.chars().next().unwrap_or('"');
         self.take(opening.len_utf8());

@@ -2,6 +2,8 @@
 
 /// The maximum size of a scenario's text. Applies to both the input and its canonical form.
 pub const MAX_TEXT_BYTES: usize = 64 * 1024;
+/// The maximum size of the code. The rest of the text is for the moves of a failing run.
+pub const MAX_CODE_BYTES: usize = 48 * 1024;
 /// The maximum number of lines in the body and all branches together, including comments.
 pub const MAX_ITEMS: usize = 2_000;
 /// The maximum number of `branch` sections. The body does not count.

@@ -7,7 +7,7 @@
 //!
 //! - `ast` defines a [`Scenario`], `ask` its questions and exercises, and `limits` bounds its size.
 //! - `parse` reads a text line by line. `spelling` normalizes characters, `lexer` makes tokens, and `cursor` turns them
-//!   into values. `settings` and `checked` parse the header, and `body` parses the script.
+//!   into values. `settings` and `checked` parse the header, `body` the script, and `code` the JavaScript.
 //! - `error`, `expected` and `suggest` build the parser's error messages, and `assist` answers an editor.
 //! - `markup` finds bold text, code and links in a caption.
 //! - `format` writes the canonical text, and `link` packs that text into a URL fragment.
@@ -21,6 +21,7 @@ pub(crate) mod assist;
 mod ast;
 mod body;
 mod checked;
+mod code;
 mod cursor;
 mod error;
 mod expectation;
@@ -47,6 +48,7 @@ pub(crate) use ask::QuestionLines;
 pub use ask::{Answer, AnswerLabel, AnswerTarget, Ask, AskKind, AskProblem};
 pub use ast::*;
 pub use checked::{Checked, CheckedOutcome, CheckedQuestion, Limit};
+pub use code::{CodeSection, code_section};
 pub use error::*;
 pub use expectation::ScenarioProtocol;
 pub use first::first_scenario;

@@ -7,6 +7,7 @@ use super::ask::check_order;
 use super::ast::{BranchSection, Scenario, ScriptLine, Settings, Statement};
 use super::body::{BodyReader, body_word};
 use super::checked::Checked;
+use super::code::{CodeSection, code_section};
 use super::cursor::{ColumnError, ParseResult, SourceWord, TokenCursor};
 use super::error::{ExpectedInput, FoundInput, Problem, ScenarioError};
 use super::format::format;
@@ -26,14 +27,19 @@ pub const FORMAT_VERSION: u32 = 1;
 /// Returns the first error.
 pub fn parse(text: &str) -> Result<Scenario, ScenarioError> {
     check_size(text)?;
-    let mut parser = Parser::for_text(text);
+    let section = code_section(text);
+    let above_code = section.map_or(text, |section| section.before);
+    let mut parser = Parser::for_text(above_code);
     let mut last_line = 1;
-    for (index, line) in lines(text).enumerate() {
+    for (index, line) in lines(above_code).enumerate() {
         last_line = u32::try_from(index + 1).unwrap_or(u32::MAX);
         let read = TokenizedLine::read(line);
         parser.line(last_line, &read)?;
     }
-    let scenario = parser.finish(last_line)?;
+    let mut scenario = parser.finish(last_line)?;
+    if let Some(CodeSection { line, code, .. }) = section {
+        scenario.settings.set_code(code).map_err(|problem| ScenarioError { line, column: 1, problem })?;
+    }
     check_order(&scenario)?;
     // Links store the canonical text, so that text must fit the size limit too. Short inputs need no check, because
     // formatting at most doubles the length and adds a header.
@@ -57,6 +63,7 @@ pub fn parse_all(text: &str) -> Result<Scenario, Vec<ScenarioError>> {
 /// Returns the given first error and all further errors, except those that merely follow from an earlier one.
 fn all_errors(text: &str, first: ScenarioError) -> Vec<ScenarioError> {
     let mut errors = vec![first];
+    let text = code_section(text).map_or(text, |section| section.before);
     let mut parser = Parser::for_text(text);
     for (number, line) in (1..).zip(lines(text)) {
         let read = TokenizedLine::read(line);

@@ -10,7 +10,7 @@ use super::limits::MAX_ITEMS;
 use crate::engine::node::{NodeId, TimerName};
 use crate::engine::search::Question;
 use crate::engine::sim::{
-    Command, CommandError, MessageName, Moment, NetworkLink, ScriptAction, ScriptEntry, Simulation,
+    Command, CommandError, MessageName, Moment, NetworkLink, RunLength, ScriptAction, ScriptEntry, Simulation,
 };
 use crate::engine::world::{Action, Envelope, Step};
 use std::collections::BTreeSet;
@@ -75,6 +75,8 @@ impl Scenario {
         };
         let item = |what| ScriptLine { at: None, what, line: 0 };
         let mut body: Vec<ScriptLine> = commands.into_iter().map(|command| item(Statement::Command(command))).collect();
+        // The first start of a user's code can break a property, and that event must precede the expectation.
+        body.extend((P::RUNS_CODE && body.is_empty()).then(|| item(Statement::Run(RunLength::Ticks(1)))));
         body.extend(end.map(|end| item(Statement::Expect(end))));
         if body.len() > MAX_ITEMS {
             return Err(Unplayable::TooLong(body.len()));
@@ -163,7 +165,9 @@ struct Player<P: ScenarioProtocol> {
 
 impl<P: ScenarioProtocol> Player<P> {
     fn new(settings: &Settings) -> Self {
-        let simulation = Simulation::new(P::config(settings), Arc::new(settings.setup()));
+        let mut simulation = Simulation::new(P::config(settings), Arc::new(settings.setup()));
+        // A schedule begins once all nodes have started.
+        while simulation.advance(&[], Moment::after_tick(0)).is_some() {}
         Self { simulation, script: Vec::new(), commands: Vec::new() }
     }
 
@@ -202,10 +206,12 @@ impl<P: ScenarioProtocol> Player<P> {
     /// Returns the command that fires `timer`.
     ///
     /// A bare `fire` means the timer that is due first, so any other timer must be named. Returns `None` if such a
-    /// timer has no name. Zab's `naming` timer, which picks a leader, is always named.
+    /// timer has no name. Zab's `naming` timer, which picks a leader, and the timers of users' code are always named.
     fn fire(&self, node: NodeId, timer: P::Timer, crash_after: Option<u16>) -> Option<Command> {
         match P::timer_name(timer) {
-            Some(timer @ TimerName::Naming(_)) => Some(Command::FireOf { node, timer, crash_after }),
+            Some(timer @ (TimerName::Naming(_) | TimerName::Custom(_))) => {
+                Some(Command::FireOf { node, timer, crash_after })
+            }
             _ if self.simulation.first_timer(node) == Some(timer) => Some(Command::Fire { node, crash_after }),
             Some(timer) => Some(Command::FireOf { node, timer, crash_after }),
             None => None,

@@ -118,7 +118,7 @@ impl ScenarioHeader {
             "election" => self.election = Some(rest.choice(ELECTIONS, election)?),
             "learning" => self.learning = Some(rest.choice(&[ExpectedInput::Learning], learning)?),
             "allow" => {
-                let (allow, breaks_column) = allowance(rest)?;
+                let (allow, breaks_column) = allowance(rest, self.protocol)?;
                 self.allow = Some(allow);
                 self.given.extend(breaks_column.map(|column| ("breaks", line, column)));
             }
@@ -497,14 +497,17 @@ fn load(rest: &mut TokenCursor<'_>) -> ParseResult<Load> {
 
 /// Parses pairs such as `ballots 2 crashes 1`, in any order. Also returns the column of `breaks`, which only protocols
 /// with connections support.
-fn allowance(rest: &mut TokenCursor<'_>) -> ParseResult<(SearchBudget, Option<u32>)> {
-    let mut allow = SearchBudget::DEFAULT;
+fn allowance(rest: &mut TokenCursor<'_>, protocol: ProtocolName) -> ParseResult<(SearchBudget, Option<u32>)> {
+    const OF_CODE: &[ExpectedInput] =
+        &[ExpectedInput::Word("timeouts"), ExpectedInput::Word("crashes"), ExpectedInput::Word("wipes")];
+    let expected = if protocol.runs_code() { OF_CODE } else { &[ExpectedInput::Allowance] };
+    let mut allow = protocol.default_allowance();
     let mut given = Vec::new();
     let mut breaks_column = None;
     while given.is_empty() || !rest.is_at_end() {
         let column = rest.column();
-        let known = |word: &str| SearchBudget::WORDS.into_iter().find(|known| *known == word);
-        let word = rest.choice(&[ExpectedInput::Allowance], known)?;
+        let known = |word: &str| expected.iter().flat_map(|one| one.words()).find(|known| *known == word);
+        let word = rest.choice(expected, known)?;
         if given.contains(&word) {
             return Err(ColumnError { column, problem: Problem::AllowedTwice(word) });
         }
@@ -514,7 +517,7 @@ fn allowance(rest: &mut TokenCursor<'_>) -> ParseResult<(SearchBudget, Option<u3
         }
         let number =
             rest.word(&[ExpectedInput::Number])?.small_number(Quantity::Allowed, 0, SearchBudget::MAX.into())?;
-        if let Some(allowed) = allow.of_mut(word) {
+        if let Some(allowed) = allow.of_mut(if word == protocol.budget_word() { "ballots" } else { word }) {
             *allowed = u8::try_from(number).unwrap_or(SearchBudget::MAX);
         }
     }
@@ -522,10 +525,10 @@ fn allowance(rest: &mut TokenCursor<'_>) -> ParseResult<(SearchBudget, Option<u3
 }
 
 /// Formats an allowance, omitting `breaks 0`.
-pub(super) fn allowance_words(allow: SearchBudget) -> String {
+pub(super) fn allowance_words(allow: SearchBudget, protocol: ProtocolName) -> String {
     let SearchBudget { ballots, crashes, wipes, breaks } = allow;
     let breaks = if breaks > 0 { format!(" breaks {breaks}") } else { String::new() };
-    format!("ballots {ballots} crashes {crashes} wipes {wipes}{breaks}")
+    format!("{} {ballots} crashes {crashes} wipes {wipes}{breaks}", protocol.budget_word())
 }
 
 const CAPTIONS: &[ExpectedInput] = &[ExpectedInput::Word("pause"), ExpectedInput::Word("pass")];

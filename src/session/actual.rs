@@ -49,6 +49,10 @@ impl Session {
                 let first = self.history().first_chosen(slot).filter(|_| !self.is_slot_empty(slot, view));
                 Slot(slot, first.map_or(SlotContent::Nothing, |(_, value)| slot_content(value)))
             }
+            Learned(id, _) if view.protocol.runs_code() => {
+                Learned(id, view.chosen.iter().find(|it| it.voters.contains(&id)).map(|it| it.vote.value.clone()))
+            }
+            Leads(id, _) if view.node(id)?.custom().is_some_and(|it| it.leads.is_some()) => RoleFact::Leads(id).into(),
             Learned(id, _) | Leads(id, _) | Applied(id, _) | Store(id, _) | Exists(id, ..) | Answered(id, _)
                 if !view.node(id)?.up =>
             {
@@ -86,6 +90,7 @@ impl Session {
                 return Some(responses);
             }
             Up(id, up) => Up(id, !up),
+            Progress(holds) => Progress(!holds),
             Property(property, holds) => Property(property, !holds),
         };
         Some(vec![found])

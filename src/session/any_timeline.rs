@@ -404,7 +404,7 @@ impl<P: Viewable> AnyState for Simulation<P> {
     }
 
     fn holds(&self, expectation: &Expectation) -> bool {
-        P::holds(expectation, self.world())
+        P::holds_at(expectation, self, Simulation::now(self).max(Simulation::entry_base(self)).tick)
     }
 
     fn commands_accepted(&self, client: NodeId) -> Option<u32> {

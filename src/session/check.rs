@@ -254,6 +254,9 @@ fn project_cluster(settings: &Settings, out: &mut Projection) {
         out.u8(settings.membership.map_or(0, |membership| membership.first));
         settings.option_lines().for_each(|line| out.text(&line));
     }
+    if settings.protocol.runs_code() {
+        out.text(settings.code());
+    }
     let quorums = settings.effective_quorums();
     out.u8(settings.node_count);
     out.u8(quorums.phase1);

@@ -40,7 +40,7 @@
 //! - `question` and `exercise` judge the `ask` lines, with help from `judge`. `attempt` replays the moves of a
 //!   solution, and `review` finds the author's errors.
 //! - `check` and `chaos` start searches. `omission` lists a search's gaps, and `example` has a setup for each mistake.
-//! - `goal` searches for the solution of an exercise, and `retry` starts one over.
+//! - `goal` searches for the solution of an exercise, and `retry` starts one over. `testing` plays a test's finding.
 //! - `script` edits the scenario for its author, and `proposals` finds the expectations for a question or a goal.
 //! - `record` converts a run to and from texts and links, and `transcript` prints its events.
 
@@ -91,6 +91,7 @@ mod sampling;
 #[cfg(feature = "page")]
 pub(crate) mod script;
 mod shortfall;
+mod testing;
 mod transcript;
 mod undo;
 mod until;
@@ -118,6 +119,7 @@ pub use retry::TimedMove;
 pub use review::{Flaw, Review};
 pub(crate) use sampling::Sample;
 pub use shortfall::Shortfall;
+pub use testing::TestEvidence;
 pub use view::*;
 
 use crate::engine::node::Projection;

@@ -186,7 +186,7 @@ impl Session {
 fn rank(fact: &Expectation) -> u8 {
     use Expectation::*;
     match fact {
-        Property(..) | Chosen(_) | NothingChosen | Log(..) => 0,
+        Property(..) | Progress(_) | Chosen(_) | NothingChosen | Log(..) => 0,
         Learned(..) | Store(..) | Exists(..) | Up(..) => 1,
         Slot(..) => 2,
         Accepted(..) | Answered(..) => 3,

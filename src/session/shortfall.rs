@@ -117,6 +117,9 @@ impl Trial {
         Some(Shortfall::Lacks(match question {
             Question::CanChoose(_) => return None,
             Question::CanDecide if !self.requests.is_empty() => return None,
+            // What a user's code needs is unknown. Without a request, it may be an election.
+            _ if self.protocol.runs_code() && self.requests.is_empty() => return None,
+            _ if self.protocol.runs_code() => return self.missing_values(needed).map(Shortfall::Lacks),
             // With an oracle, the first election is free.
             _ if self.allowance.ballots == 0 && !self.protocol.has_leader_oracle() => Need::Ballots(1),
             _ if !self.protocol.keeps_log() => return self.missing_values(needed).map(Shortfall::Lacks),

@@ -81,7 +81,8 @@ fn line(text: &mut String, content: &str) {
 }
 
 fn describe(text: &mut String, history: RunHistory<'_>, event: &EventView, protocol: ProtocolName) {
-    let in_slot = |slot: Slot| if protocol.keeps_log() { format!(" in slot {slot}") } else { String::new() };
+    let in_slot =
+        |slot: Slot| if protocol.keeps_log() || slot > 0 { format!(" in slot {slot}") } else { String::new() };
     let marker = if event.commanded { "!" } else { " " };
     let what = history.headline(event);
     line(text, &format!("{:>8} {marker}{what}", event.moment.to_string()));
@@ -102,6 +103,7 @@ fn describe(text: &mut String, history: RunHistory<'_>, event: &EventView, proto
                 let all: Vec<_> = entries.iter().map(|(term, value)| format!("\"{value}\" of term {term}")).collect();
                 format!("disk: log from slot {slot} is [{}]", all.join(", "))
             }
+            WrittenView::Custom(disk) => format!("disk: {disk}"),
             WrittenView::Asked(sequence) => format!("disk: command {sequence}"),
         });
     }
@@ -120,6 +122,7 @@ fn describe(text: &mut String, history: RunHistory<'_>, event: &EventView, proto
     }
     for (slot, vote) in &event.newly_chosen {
         detail(match protocol.has_terms() {
+            _ if protocol.runs_code() => format!("DECIDED \"{}\"{}", vote.value, in_slot(*slot)),
             true => format!("COMMITTED \"{}\" in slot {slot}, in term {}", vote.value, vote.ballot.round),
             false => format!("CHOSEN {}{}", vote_text(vote), in_slot(*slot)),
         });
@@ -179,6 +182,10 @@ impl RunHistory<'_> {
             EventKind::Duplicated(id, copy) => format!("{} is copied as {}", name(id), name(copy)),
             EventKind::Held(id) => format!("{} is held", name(id)),
             EventKind::Released(id) => format!("{} is released", name(id)),
+            EventKind::Fired(_) if let Some(TimerName::Custom(name)) = event.timer => {
+                format!("the timer {name} of {node} fires")
+            }
+            EventKind::Fired(TimerPurpose::Start) => format!("{node} starts"),
             EventKind::Fired(TimerPurpose::Timeout) => format!("{node} has waited long enough for answers"),
             EventKind::Fired(TimerPurpose::BackOff) => format!("{node} has backed off long enough"),
             EventKind::Fired(TimerPurpose::Election) => format!("{node} has waited long enough for a leader"),

@@ -3,6 +3,7 @@
 //! A [`View`] describes the state at the cursor. [`EventView`] and [`TraceView`] describe the events and messages of a
 //! [`RunHistory`](super::RunHistory).
 
+mod custom;
 mod log;
 mod terms;
 
@@ -10,9 +11,10 @@ pub use crate::protocols::ReasonView;
 pub use crate::protocols::synod::view::MemoryView;
 pub use crate::protocols::zab::view::{EpochsView, LeadingView, LearningView, LookingView};
 pub use crate::protocols::zookeeper::view::{RecipeView, TreeView, ZooKeeperClientView};
+pub use custom::*;
 pub use log::*;
 
-use crate::engine::node::{Ballot, Label, NodeId, Quorums, Slot, TimerName, TimerPurpose, Value, Variant, Vote};
+use crate::engine::node::{Ballot, Data, Label, NodeId, Quorums, Slot, TimerName, TimerPurpose, Value, Variant, Vote};
 use crate::engine::sim::{Command, LossCause, MessageName, Moment, Percentage, Span};
 use crate::engine::world::{Property, Violation};
 use crate::protocols::ProtocolName;
@@ -106,7 +108,7 @@ pub struct NodeView {
     pub disk_vote: Option<Vote>,
     /// The volatile state of a running Synod node.
     pub memory: Option<MemoryView>,
-    /// Present for servers of log protocols.
+    /// Present for servers of log protocols. For a user's code, see [`NodeView::custom`].
     pub server: Option<ServerView>,
     /// Present for clients.
     pub client: Option<ClientView>,
@@ -293,6 +295,8 @@ pub enum WrittenView {
     Term(u32, Option<NodeId>),
     /// Entries with their terms. They replace the log from this slot on.
     Entries(Slot, Vec<(u32, Value)>),
+    /// The whole disk of a node that runs a user's code.
+    Custom(Data),
 }
 
 /// The kind of an event. Every `u32` is a message ID.
@@ -338,7 +342,8 @@ pub enum EventKind {
 /// A message's payload.
 #[derive(Clone, Default, PartialEq, Debug)]
 pub struct MessageContent {
-    /// The value. In a Synod promise, this is the value of the reported vote.
+    /// The value. In a Synod promise, this is the value of the reported vote. For a user's code, see
+    /// [`MessageContent::custom_fields`].
     pub value: Option<Value>,
     /// The vote reported by a Synod promise.
     pub reported: Option<Vote>,

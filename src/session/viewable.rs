@@ -49,6 +49,11 @@ pub(crate) trait Viewable: ScenarioProtocol {
     fn is_keep_alive(_reason: &ReasonView) -> bool {
         false
     }
+    /// Returns the lines of a user's code that acted in an event, in order.
+    #[cfg(feature = "page")]
+    fn code_steps(_config: &Self::Config, _event: &EventView) -> Vec<super::CodeStep> {
+        Vec::new()
+    }
     /// Returns the number of commands that this client has accepted. Only protocols in which a command can take several
     /// requests need to override this.
     fn commands_accepted(&self) -> Option<u32> {

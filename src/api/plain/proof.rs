@@ -3,8 +3,11 @@
 use super::{js_number, name, names, slot};
 use crate::engine::node::{NodeId, Transaction, Vote};
 use crate::engine::world::{
-    CastVote, Chosen, Delivered, MisorderedObservation, OrderViolation, SessionViolation, TermViolation, Violation,
+    CastVote, Chosen, CodeViolation, Delivered, MisorderedObservation, OrderViolation, SessionViolation, TermViolation,
+    Violation,
 };
+use crate::i18n::Lang;
+use crate::i18n::code::contract_error_text;
 use serde::Serialize;
 
 /// A vote and the acceptor that cast it.
@@ -47,6 +50,8 @@ pub(super) struct CastVoteObject {
 /// - `incomplete-leader`: `leader` won `term` without an entry that was committed earlier.
 /// - `two-applied`: two servers applied different entries in one slot.
 /// - `logs-differ`: two logs have an entry of the same slot and term, but differ up to that entry.
+/// - `two-decided`, `never-requested`: a script decided two values in one slot, or a value that nobody requested.
+/// - `refused`: a script broke its contract. `line` counts from the line after `code`, and is 0 if it is unknown.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ProofView"))]
 #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
@@ -76,10 +81,13 @@ pub(super) enum ProofObject {
     LateEvent { client: String, change: String, before: String },
     Torn { delivery: DeliveryObject },
     Outlives { delivery: DeliveryObject },
-    TwoLeaders { term: u32, leaders: [String; 2] },
+    TwoLeaders { term: f64, leaders: [String; 2] },
     IncompleteLeader { leader: String, term: u32, slot: f64, value: String },
     TwoApplied { slot: f64, servers: [String; 2], values: [String; 2] },
     LogsDiffer { slot: f64, term: u32, servers: [String; 2] },
+    TwoDecided { slot: f64, servers: [String; 2], values: [String; 2] },
+    NeverRequested { slot: f64, server: String, value: String },
+    Refused { server: String, rule: &'static str, line: u32, message: String },
 }
 
 /// An entry that a server applied, or confirmed to a client, in the slot `place`.
@@ -118,6 +126,7 @@ impl ProofObject {
             Violation::Order(violation) => violation.into(),
             Violation::Promise(violation) => violation.into(),
             Violation::Term(violation) => violation.into(),
+            Violation::Code(violation) => violation.into(),
             Violation::Skipped(done) => ProofObject::Skipped { delivery: done.into() },
             Violation::Stale { read, told } => ProofObject::Stale {
                 server: name(read.server),
@@ -128,6 +137,32 @@ impl ProofObject {
             Violation::TwoStates { place, servers } => {
                 ProofObject::TwoStates { servers: servers.map(name), place: js_number(*place) }
             }
+        }
+    }
+}
+
+impl From<&CodeViolation> for ProofObject {
+    fn from(violation: &CodeViolation) -> Self {
+        match violation {
+            CodeViolation::TwoDecided(one, other) => Self::TwoDecided {
+                slot: js_number(one.slot),
+                servers: [name(one.node), name(other.node)],
+                values: [one.value.to_string(), other.value.to_string()],
+            },
+            CodeViolation::NeverRequested(decided) => Self::NeverRequested {
+                slot: js_number(decided.slot),
+                server: name(decided.node),
+                value: decided.value.to_string(),
+            },
+            CodeViolation::TwoLeaders { term, leaders } => {
+                Self::TwoLeaders { term: js_number(*term), leaders: leaders.map(name) }
+            }
+            CodeViolation::Refused(node, error) => Self::Refused {
+                server: name(*node),
+                rule: error.rule.word(),
+                line: error.line,
+                message: contract_error_text(Lang::En, error),
+            },
         }
     }
 }
@@ -194,7 +229,9 @@ impl From<&SessionViolation> for ProofObject {
 impl From<&TermViolation> for ProofObject {
     fn from(violation: &TermViolation) -> Self {
         match violation {
-            TermViolation::TwoLeaders { term, leaders } => Self::TwoLeaders { term: *term, leaders: leaders.map(name) },
+            TermViolation::TwoLeaders { term, leaders } => {
+                Self::TwoLeaders { term: (*term).into(), leaders: leaders.map(name) }
+            }
             TermViolation::IncompleteLeader { leader, slot, value, .. } => Self::IncompleteLeader {
                 leader: name(leader.node),
                 term: leader.round,
@@ -257,6 +294,7 @@ pub(super) fn votes(violation: &Violation, keeps_log: bool) -> Vec<CastVoteObjec
         Violation::Order(_)
         | Violation::Promise(_)
         | Violation::Term(_)
+        | Violation::Code(_)
         | Violation::Skipped(_)
         | Violation::Stale { .. }
         | Violation::TwoStates { .. } => Vec::new(),

@@ -158,6 +158,8 @@ struct CliChaosReport {
     /// The report's wording for the progress that is required after healing, or `None` if no progress is required.
     #[serde(skip)]
     required: Option<&'static str>,
+    #[serde(skip)]
+    has_no_request: bool,
 }
 
 #[derive(Serialize)]
@@ -199,6 +201,7 @@ impl CliChaosReport {
             disjoint_quorums: chaos.terms().settings().disjoint_quorums().map(|sizes| [sizes.phase1, sizes.phase2]),
             cancelled,
             required,
+            has_no_request: chaos.terms().asked().is_empty(),
         })
     }
 
@@ -221,6 +224,7 @@ impl CliChaosReport {
         };
         let required = match required {
             Some(what) => format!("{what} required within {within} ticks"),
+            None if self.has_no_request => "no progress was required; “test” checks that a leader lasts".to_owned(),
             None => "no answers were required, because an oracle picks the leader".to_owned(),
         };
         let seeds = match runs {

@@ -1,9 +1,11 @@
 //! Describes states and schedules in sentences.
 
+use super::output::printable;
 use paxos_playground::engine::node::{NodeId, Quorums, Value, Vote};
 use paxos_playground::engine::search::Question;
 use paxos_playground::engine::world::{CastVote, Property, Violation};
 use paxos_playground::i18n::Lang;
+use paxos_playground::i18n::code::code_violation_text;
 use paxos_playground::i18n::terms::term_violation_text;
 use paxos_playground::scenario::{Bilingual, Expectation, Settings, format_expectation, quoted};
 use paxos_playground::session::{ChosenView, ExpectationView, Session, View};
@@ -43,6 +45,11 @@ pub fn disjoint_quorums(settings: &Settings) -> String {
 
 /// Describes one chosen value, with its slot if the protocol has a log.
 pub fn one_chosen(chosen: &ChosenView, view: &View) -> String {
+    if view.protocol.runs_code() {
+        let nodes: Vec<String> = chosen.voters.iter().map(NodeId::to_string).collect();
+        let slot = if chosen.slot > 0 { format!("slot {}: ", chosen.slot) } else { String::new() };
+        return format!("{slot}{} is decided by {}", printable(&value(&chosen.vote.value)), nodes.join(" "));
+    }
     if view.protocol.has_terms() {
         let ChosenView { slot, vote, .. } = chosen;
         return format!("slot {slot}: {} is committed in term {}", value(&vote.value), vote.ballot.round);
@@ -66,7 +73,7 @@ pub fn property(asked: Property, view: &View) -> String {
     }
 }
 
-fn breach(breach: &Violation) -> String {
+pub fn breach(breach: &Violation) -> String {
     match breach {
         Violation::TwoChosen(one, other) => {
             format!("{}, and {}", by_voters(&one.vote, &one.voters), by_voters(&other.vote, &other.voters))
@@ -82,6 +89,7 @@ fn breach(breach: &Violation) -> String {
         }
         Violation::Order(disorder) => disorder.to_string(),
         Violation::Term(violation) => term_violation_text(Lang::En, violation).trim_end_matches('.').to_owned(),
+        Violation::Code(violation) => printable(code_violation_text(Lang::En, violation).trim_end_matches('.')),
         Violation::Promise(broken) => broken.to_string(),
         Violation::NotChosen { learned, votes } => {
             let votes: Vec<String> = votes.iter().map(cast).collect();

@@ -158,6 +158,7 @@ impl GoalReport {
 pub fn ballots_name(protocol: ProtocolName) -> &'static str {
     match protocol.has_connections() {
         true => "new elections per server",
+        false if protocol.runs_code() => "timeouts in all",
         false if protocol.has_terms() => "elections per server",
         false => "ballots per node",
     }

@@ -33,6 +33,7 @@ mod review;
 mod run;
 mod search_report;
 mod spec;
+mod test;
 mod text;
 mod threads;
 mod values;
@@ -82,6 +83,7 @@ enum Verb {
     Run(run::RunArgs),
     Check(check::CheckArgs),
     Chaos(chaos::ChaosArgs),
+    Test(test::TestArgs),
     Spec(spec::SpecArgs),
     Link(link::LinkArgs),
     Text(text::TextArgs),
@@ -120,6 +122,7 @@ fn dispatch(cli: Cli) -> Result<CliOutcome, CliError> {
         Verb::Run(args) => run::main(&args),
         Verb::Check(args) => check::main(&args),
         Verb::Chaos(args) => chaos::main(&args),
+        Verb::Test(args) => test::main(&args),
         Verb::Spec(args) => spec::main(&args),
         Verb::Link(args) => link::main(&args),
         Verb::Text(args) => text::main(&args),

@@ -12,14 +12,15 @@ const INNER_RING: f64 = 0.8;
 const MAX_FULL_SERVERS: usize = 9;
 
 /// Returns the size of the servers and their centres, clockwise from the top.
-pub(super) fn arrange(width: f64, height: f64, count: usize) -> (ServerSize, Vec<Point>) {
-    let mut radius = match count {
-        _ if count > MAX_FULL_SERVERS => ServerSize::TINY.radius,
-        _ if width < SMALL_STAGE => ServerSize::SMALL.radius,
-        _ => ServerSize::LARGE.radius,
+pub(super) fn arrange(width: f64, height: f64, count: usize, has_cards: bool) -> (ServerSize, Vec<Point>) {
+    let cards = ServerSize::CARDS.into_iter().filter(|_| has_cards && count <= MAX_FULL_SERVERS);
+    let largest = match count {
+        _ if has_cards || count > MAX_FULL_SERVERS => ServerSize::TINY,
+        _ if width < SMALL_STAGE => ServerSize::SMALL,
+        _ => ServerSize::LARGE,
     };
-    loop {
-        let size = ServerSize::of(radius);
+    let mut sizes = cards.chain(std::iter::successors(Some(largest), |size| Some(ServerSize::of(size.radius - 1.0))));
+    let place = |size: ServerSize| {
         let (middle, half) = frame(width, height, &size, count);
         let scaled = |unit: Vec<Point>| -> Vec<Point> {
             unit.iter().map(|at| Point::new(middle.x + at.x * half.x, middle.y + at.y * half.y)).collect()
@@ -27,11 +28,9 @@ pub(super) fn arrange(width: f64, height: f64, count: usize) -> (ServerSize, Vec
         let mut candidates = outlines(count, half, &size).into_iter().map(scaled);
         let is_last = size.radius <= SMALLEST_RADIUS;
         let is_inside = height >= size.above() + size.below();
-        if let Some(places) = candidates.find(|places| is_last || is_inside && has_room(places, &size)) {
-            return (size, places);
-        }
-        radius = size.radius - 1.0;
-    }
+        Some((size, candidates.find(|places| is_last || is_inside && has_room(places, &size))?))
+    };
+    sizes.find_map(place).expect("the smallest size always fits")
 }
 
 /// Returns the centre of the box that holds the heads' centres, and its half width and half height.
@@ -76,6 +75,8 @@ fn has_room(places: &[Point], size: &ServerSize) -> bool {
     let is_apart = |(index, one): (usize, &Point)| places[..index].iter().all(|other| gap(*one, *other) >= least);
     // A small server with a link behind its tray still shows more than a tiny one.
     let drop = match places {
+        [top, side, _] if size.rows > 0 => side.y - top.y - size.below() - 20.0,
+        _ if size.rows > 0 => 0.0,
         [top, side, _] if size.radius > ServerSize::SMALL.radius => side.y - top.y - size.below() - size.gap,
         [top, side, _] => side.y - top.y - size.below() - 12.0,
         [top, side, _, _, _] if size.radius > ServerSize::SMALL.radius => side.y - top.y - size.below() - 16.0,

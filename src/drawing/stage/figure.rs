@@ -141,8 +141,10 @@ pub(super) fn sign(at: Point, commands: &str) -> String {
 
 /// Returns the longest beginning of a text that fits a width in bold type.
 pub(super) fn fitted(text: &str, size: f64, width: f64) -> String {
-    let mut forms = (2..=MAX_FITTED_CELLS).rev().map(|cells| shortened(text, cells));
-    forms.find(|form| text_width(form, size) <= width).unwrap_or_else(|| shortened(text, 2))
+    fitted_up_to(16, text, size, width)
 }
 
-const MAX_FITTED_CELLS: usize = 16;
+pub(super) fn fitted_up_to(max_cells: usize, text: &str, size: f64, width: f64) -> String {
+    let mut forms = (2..=max_cells).rev().map(|cells| shortened(text, cells));
+    forms.find(|form| text_width(form, size) <= width).unwrap_or_else(|| shortened(text, 2))
+}

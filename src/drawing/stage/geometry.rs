@@ -78,15 +78,19 @@ pub const SMALL_STAGE: f64 = 520.0;
 impl Ring {
     /// Lays out `count` nodes in the largest size that leaves space for messages between them.
     pub fn new(width: f64, height: f64, count: usize) -> Ring {
-        let (ServerSize { radius, detail, .. }, places) = arrange(width, height, count);
+        Ring::of_servers(width, height, count, false)
+    }
+
+    fn of_servers(width: f64, height: f64, count: usize, has_cards: bool) -> Ring {
+        let (ServerSize { radius, detail, .. }, places) = arrange(width, height, count, has_cards);
         let (nodes, caption_room) = (u8::try_from(count).unwrap_or(u8::MAX), (0.38 * width).min(200.0));
         Ring { width, height, nodes, radius, client_radius: 0.0, detail, places, caption_room, crowded_clients: false }
     }
 
-    /// Lays out a cluster that may or may not have clients.
-    pub(crate) fn of_cluster(width: f64, height: f64, nodes: u8, clients: usize) -> Ring {
+    /// Lays out a cluster that may or may not have clients. Servers that run a user's code have cards.
+    pub(crate) fn of_cluster(width: f64, height: f64, nodes: u8, clients: usize, has_cards: bool) -> Ring {
         match clients {
-            0 => Ring::new(width, height, nodes.into()),
+            0 => Ring::of_servers(width, height, nodes.into(), has_cards),
             _ => Ring::with_clients(width, height, nodes, clients),
         }
     }

@@ -1,6 +1,7 @@
 //! Places the servers and clients of a view, with everything that their drawings depend on.
 
 use super::brush::{Brush, Paint};
+use super::card::Card;
 use super::client::{self, ClientCaption};
 use super::face::{TIMERS_SHOWN, face_in_ring};
 use super::figure::Figure;
@@ -35,7 +36,7 @@ pub(crate) struct PlacedNode {
 
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) enum NodeBody {
-    Server { head: Head, tray: Option<Tray> },
+    Server { head: Head, tray: Option<Tray>, card: Option<Box<Card>> },
     Client { is_up: bool, owns: bool, caption: Option<ClientCaption> },
 }
 
@@ -71,13 +72,14 @@ pub(crate) fn place_nodes(
             continue;
         }
         let note = with_protocol!(view.protocol, P => <P as Faces>::disk_note(node, lang));
-        let tray = (scope != StageScope::Values).then(|| match &slots {
+        let card = node.custom().map(|state| Box::new(Card::of(state, ring.size().rows.max(1), &colors, lang)));
+        let tray = (scope != StageScope::Values && card.is_none()).then(|| match &slots {
             Some((log, slots)) => Tray::of_log(log, index, slots.clone(), note, &colors, lang),
             None => Tray::of_vote(node, note, &colors, lang),
         });
         let head = head_of(node, view, scope, lang);
-        let value = value_of(&head, tray.as_ref(), &colors);
-        placed.push(PlacedNode { id: node.id, site, body: NodeBody::Server { head, tray }, value, timers });
+        let value = value_of(&head, tray.as_ref(), &colors).or_else(|| card.as_ref()?.value().cloned());
+        placed.push(PlacedNode { id: node.id, site, body: NodeBody::Server { head, tray, card }, value, timers });
     }
     placed
 }
@@ -144,11 +146,12 @@ impl PlacedNode {
     pub fn figure(&self) -> Figure {
         let (mut figure, size) = (Figure::default(), ServerSize::of(self.site.radius));
         match &self.body {
-            NodeBody::Server { head, tray } => {
+            NodeBody::Server { head, tray, card } => {
                 // A dot has no tray, so its ring takes the colour of the vote.
                 let is_colored = head.knows.is_some() || size.detail == Detail::Dot;
                 head.draw(&mut figure, self.id, &size, self.value.as_ref().filter(|_| is_colored));
                 tray.iter().for_each(|tray| tray.draw(&mut figure, &size));
+                card.iter().for_each(|card| card.draw(&mut figure, &size));
                 head.draw_crest(&mut figure, &size);
             }
             NodeBody::Client { is_up, owns, caption } => {

@@ -11,6 +11,8 @@ pub(crate) struct ServerSize {
     pub detail: Detail,
     /// The number of log cells on the tray. A server without cells has no tray.
     pub cells: usize,
+    /// The number of rows on a card, which takes the tray's place and has a single cell in each row.
+    pub rows: usize,
     /// The width and height of a cell.
     pub cell: (f64, f64),
     /// The distance from the tray's edge to its cells.
@@ -39,6 +41,7 @@ impl ServerSize {
         radius: 42.0,
         detail: Detail::Full,
         cells: 4,
+        rows: 0,
         cell: (37.0, 24.0),
         padding: 8.0,
         foot: 15.0,
@@ -73,8 +76,24 @@ impl ServerSize {
         ..Self::SMALL
     };
 
+    /// The sizes of servers with a card, the largest first. No other size has one of these radii.
+    pub const CARDS: [Self; 5] = [
+        Self { text: 12.0, name: 20.0, gap: 48.0, ..Self::card(36.5, 8, (166.0, 16.5)) },
+        Self::card(31.5, 8, (142.0, 14.0)),
+        Self::card(29.5, 6, (134.0, 14.0)),
+        Self::card(28.5, 4, (118.0, 14.0)),
+        Self { gap: 16.0, ..Self::card(26.5, 3, (98.0, 13.0)) },
+    ];
+
+    const fn card(radius: f64, rows: usize, cell: (f64, f64)) -> Self {
+        Self { radius, cells: 1, rows, cell, padding: 4.0, foot: 8.0, half_message: 40.0, ..Self::SMALL }
+    }
+
     /// Returns the size of a server whose head has this radius. Below the tiny size, a server is a numbered dot.
     pub fn of(radius: f64) -> Self {
+        if let Some(card) = Self::CARDS.into_iter().find(|card| card.radius == radius) {
+            return card;
+        }
         let dot = Self { radius, detail: Detail::Dot, cells: 0, name: 11.0, half_message: 8.0, ..Self::TINY };
         [Self::LARGE, Self::MEDIUM, Self::SMALL, Self::TINY].into_iter().find(|it| radius >= it.radius).unwrap_or(dot)
     }
@@ -82,7 +101,7 @@ impl ServerSize {
     /// Returns the box of the tray below a head at `at`.
     pub fn tray(&self, at: Point) -> Option<Area> {
         let width = self.cells as f64 * (self.cell.0 + CELL_GAP) - CELL_GAP + 2.0 * self.padding;
-        let height = self.cell.1 + 2.0 * self.padding + self.foot;
+        let height = self.rows.max(1) as f64 * self.cell.1 + 2.0 * self.padding + self.foot;
         let middle = Point::new(at.x, at.y + self.radius - TRAY_OVERLAP + height / 2.0);
         (self.cells > 0).then(|| Area::new(middle, width / 2.0, height / 2.0))
     }

@@ -9,6 +9,7 @@ use super::scope::StageScope;
 use super::size::ServerSize;
 use crate::drawing::draw::{path, text_width};
 use crate::drawing::hues::DrawnValue;
+use crate::engine::node::Data;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{entry_name, shortened};
@@ -112,6 +113,12 @@ fn labels(
     scope: StageScope,
     lang: Lang,
 ) -> [(String, String); 2] {
+    if let (Some(name), Some(fields)) = (message.label().custom_type(), message.content.custom_fields(&message.label()))
+    {
+        let values = if fields == Data::default() { String::new() } else { fields.brief() };
+        let short = if name.len() + values.len() <= 14 { values.clone() } else { String::new() };
+        return [(shortened(name, 16), shortened(&values, 16)), (shortened(name, 12), short)];
+    }
     let name = match history.is_retry(message, view) {
         true => RoleWords::of(lang).retry.to_owned(),
         false => kind_name(message.name.label.kind, lang),

@@ -17,7 +17,7 @@ use crate::session::{CellView, EntryView, LogView, NodeView};
 use std::ops::Range;
 
 /// A small cylinder.
-const DISK_SIGN: &str = "m-4-2.8c0-2.2 8-2.2 8 0s-8 2.2-8 0v5.6c0 2.2 8 2.2 8 0v-5.6m-8 2.8c0 2.2 8 2.2 8 0";
+pub(super) const DISK_SIGN: &str = "m-4-2.8c0-2.2 8-2.2 8 0s-8 2.2-8 0v5.6c0 2.2 8 2.2 8 0v-5.6m-8 2.8c0 2.2 8 2.2 8 0";
 /// The text of a cell that holds a no-op.
 const NO_OP: &str = "∅";
 

@@ -1,6 +1,6 @@
 //! The labels that identify messages in scenarios and on the page.
 
-use super::{Ballot, Canonical, Kind, Projection, Slot};
+use super::{Ballot, Canonical, InternedText, Kind, NodeId, Projection, Slot};
 use std::fmt;
 
 /// A message's kind, ballot and optional slot, written `accept 2.n1` or `accept 2.n1@5`. Scenarios identify a message
@@ -10,7 +10,7 @@ pub struct Label {
     pub kind: Kind,
     /// The message's ballot. A refusal uses the refused ballot. A client command uses its sequence number and client.
     pub ballot: Ballot,
-    /// The log slot that the message refers to.
+    /// The log slot that the message refers to. With [`Kind::Custom`], this number stands for the message's type.
     pub slot: Option<Slot>,
 }
 
@@ -18,6 +18,16 @@ impl Label {
     /// Creates a label without a slot.
     pub fn of_ballot(kind: Kind, ballot: Ballot) -> Self {
         Self { kind, ballot, slot: None }
+    }
+
+    /// Creates the label of a message that a user's code sends. Such a message has a type and no ballot.
+    pub(crate) fn custom(name: InternedText) -> Self {
+        Self { kind: Kind::Custom, ballot: Ballot::new(0, NodeId::FIRST), slot: Some(name.digest()) }
+    }
+
+    /// Returns the `type` of a message that a user's code sent.
+    pub fn custom_type(&self) -> Option<&'static str> {
+        self.slot.filter(|_| self.kind == Kind::Custom).map(|digest| InternedText::of_digest(digest).as_str())
     }
 
     /// Formats the ballot and slot, as in `2.n1` or `2.n1@5`.
@@ -28,7 +38,10 @@ impl Label {
 
 impl fmt::Display for Label {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} {}", self.kind.word(), self.ballot_and_slot())
+        match self.custom_type() {
+            Some(name) => f.write_str(name),
+            None => write!(f, "{} {}", self.kind.word(), self.ballot_and_slot()),
+        }
     }
 }
 

@@ -1,6 +1,6 @@
 //! The facts that property checks read. The [`Ledger`](crate::engine::world::Ledger) records them for the whole run.
 
-use super::{Ballot, Slot, TermObservation, Transaction, Value, Vote};
+use super::{Ballot, ContractRule, Slot, TermObservation, Transaction, Value, Vote};
 
 /// An inconsistency within one server's replicated state.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -86,4 +86,27 @@ pub enum Observation {
     },
     /// An election or a write in a log with terms.
     Term(TermObservation),
+    /// A user's code says that its node leads this term.
+    Leads(u64),
+    /// A user's code broke its contract. The run ends here.
+    Refused(ContractError),
+}
+
+/// The reason why a user's code is refused.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
+pub struct ContractError {
+    pub rule: ContractRule,
+    /// The line within the code, counted from 1, or 0 if no line is to blame.
+    pub line: u32,
+    /// The column, counted from 1, or 0 if it is unknown.
+    pub column: u32,
+    /// What the code did, such as an exception's message or a bad argument.
+    pub detail: String,
+}
+
+impl ContractError {
+    pub(crate) fn of(rule: ContractRule) -> Self {
+        Self { rule, line: 0, column: 0, detail: String::new() }
+    }
 }

@@ -38,19 +38,23 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Canonical + Renamed {
     fn handle(&mut self, config: &Self::Config, input: Input<Self>, out: &mut Effects<Self>);
 
     /// Applies a write to the disk.
+    #[doc(alias = "apply_write")]
     fn fold(disk: &mut Self::Durable, write: &Self::Write);
 
     /// Returns the label that identifies the message in scenarios and on the page.
     fn label(from: NodeId, to: NodeId, message: &Self::Message) -> Label;
 
     /// Returns the purpose of the timer, which determines its duration.
+    #[doc(alias = "timer_purpose")]
     fn wait(timer: Self::Timer) -> TimerPurpose;
 
     /// Returns the fact that this effect contributes to the property checks. A vote counts as soon as it is either
     /// persisted or sent.
+    #[doc(alias = "observation")]
     fn testimony(effect: &Effect<Self>) -> Option<Observation>;
 
     /// Returns the ballot that this effect starts. The search limits the number of ballots per node.
+    #[doc(alias = "started_ballot")]
     fn begun(effect: &Effect<Self>) -> Option<Ballot>;
 
     // Quorums and membership.
@@ -122,6 +126,7 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Canonical + Renamed {
     /// Generates a client's next request for a scenario with the `load` setting. After the client, the arguments are
     /// the index of the key, whether the client uses that key for the first time, and the request number, starting
     /// at 1.
+    #[doc(alias = "load_request")]
     fn demand(_client: NodeId, about: u32, _fresh: bool, asked: u32) -> String {
         format!("k{about}={asked}")
     }
@@ -175,6 +180,7 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Canonical + Renamed {
 
     /// Returns the first violated invariant of this node. No fault may violate an invariant; only an enabled mistake
     /// may. Builds with debug assertions call this after every step.
+    #[doc(alias = "violated_invariant")]
     fn doubt(&self, _config: &Self::Config) -> Option<&'static str> {
         None
     }
@@ -201,10 +207,27 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Canonical + Renamed {
         None
     }
 
+    // Users' code.
+
+    /// Whether the nodes run a user's code. Their votes are then unknown, so a value counts as chosen once a node
+    /// decides it. A search limits their timeouts instead of their ballots, and a run limits their work.
+    const RUNS_CODE: bool = false;
+
+    /// Starts a node for the first time. It may only write to its disk and set timers.
+    fn first_boot(id: NodeId, config: &Self::Config, out: &mut Effects<Self>) -> Self {
+        Self::boot(id, config, &Self::Durable::default(), out)
+    }
+
+    /// Returns the work that this effect stands for, in ordinary calls of a handler.
+    fn work(_effect: &Effect<Self>) -> u32 {
+        0
+    }
+
     // Search reductions. The defaults reduce nothing; a wrong override can hide a counterexample.
 
     /// Clears state that can no longer affect other nodes or the property checks. This lets the search merge equivalent
     /// states. The last argument says whether the node has started its last ballot.
+    #[doc(alias = "normalize")]
     fn settle(&mut self, _config: &Self::Config, _timers: &mut Set<Self::Timer>, _spent: bool) {}
 
     /// Whether the message is irrelevant in every possible future, so that the search can discard it. Returning `false`
@@ -313,6 +336,9 @@ pub enum TimerPurpose {
     Disk,
     /// The time for which a server honours a lease that it granted. It outlasts [`TimerPurpose::Lease`].
     Grant,
+    /// No delay: the node finishes its first start, which does more than [`Protocol::first_boot`] allows. The timer
+    /// fires in a manual run too.
+    Start,
 }
 
 /// A client's attempt to connect. During the attempt, these fields determine the duration of

@@ -3,7 +3,7 @@
 //! Add new entries at the end of their enum: digests depend on the order. A protocol lists the entries that it uses in
 //! its `spec.rs`.
 
-use super::NodeId;
+use super::{InternedText, NodeId};
 use std::fmt;
 
 /// Defines an enum whose variants have keywords.
@@ -116,6 +116,8 @@ keywords! {
         TimeoutNow = "timeoutnow",
         /// A server answers a request of an older term with its own term.
         Outdated = "outdated",
+        /// A message of a user's code. [`Label::custom_type`](super::Label::custom_type) returns its type.
+        Custom = "message",
     }
 }
 
@@ -170,6 +172,8 @@ pub enum TimerName {
     Session(NodeId),
     /// `transfer`: a leader gives up handing over to another server.
     Transfer,
+    /// A timer that a user's code has named.
+    Custom(InternedText),
 }
 
 impl TimerName {
@@ -192,6 +196,7 @@ impl TimerName {
             TimerName::Disk => "disk",
             TimerName::Silence => "silence",
             TimerName::Transfer => "transfer",
+            TimerName::Custom(name) => name.as_str(),
             TimerName::Naming(_) => Self::NAMING,
             TimerName::Session(_) => Self::SESSION,
         }
@@ -347,5 +352,44 @@ impl Variant {
     /// Parses a scenario keyword.
     pub fn from_word(word: &str) -> Option<Variant> {
         Self::ALL.into_iter().find(|variant| variant.word() == word)
+    }
+}
+
+keywords! {
+    /// The ways in which a user's code can break its contract. The runtime reports them by these keywords.
+    #[non_exhaustive]
+    pub enum ContractRule {
+        Syntax = "syntax",
+        Exception = "exception",
+        EndlessLoop = "endless-loop",
+        OutOfMemory = "out-of-memory",
+        Stack = "stack",
+        Async = "async",
+        /// The code used a clock or randomness.
+        NotRepeatable = "not-repeatable",
+        ChangingVariable = "changing-variable",
+        /// The code stored or sent something other than [`Data`](super::Data).
+        NotData = "not-data",
+        TooLarge = "too-large",
+        TooManyEffects = "too-many-effects",
+        DiskReadOnly = "disk-read-only",
+        /// The code changed another frozen object.
+        ReadOnly = "read-only",
+        BadNode = "bad-node",
+        BadType = "bad-type",
+        BadTimer = "bad-timer",
+        BadLength = "bad-length",
+        BadSave = "bad-save",
+        BadSlot = "bad-slot",
+        BadTerm = "bad-term",
+        BadMemory = "bad-memory",
+        /// A node sent itself too many messages in one step.
+        SelfMessages = "self-messages",
+        /// Too many messages and timers are pending.
+        Flood = "flood",
+        /// The whole run took too much work.
+        TooMuchWork = "too-much-work",
+        /// The runtime could not be loaded, which is not the code's fault.
+        NoRuntime = "no-runtime",
     }
 }

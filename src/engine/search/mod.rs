@@ -24,6 +24,6 @@ pub use cluster::{
     Cluster, MAX_QUESTIONS, MAX_REQUESTS, Move, PackedState, Question, Saturated, ScheduleLimits, SearchBudget,
     ThreadSafe,
 };
-pub(crate) use cluster::{GoalCondition, GoalModel, StateDetail};
+pub(crate) use cluster::{GoalCondition, GoalModel, Interner, Memo, StateDetail};
 pub use fingerprint::{Fingerprint, collision_chance, mix};
 pub use model::{Claim, Model, ModelProperty, NeedsWriteAccess, SharedModel};

@@ -53,6 +53,8 @@ pub enum CommandError {
     AlreadyCut(NodeId, NodeId),
     NotCut(NodeId, NodeId),
     NothingCut,
+    /// A user's code has broken its contract, which ends the run.
+    CodeRefused,
     /// A node has no network link to itself.
     SelfLink(NodeId),
     /// A node is named twice in a partition.
@@ -170,6 +172,7 @@ error_codes! {
     AlreadyCut => "already-cut",
     NotCut => "not-cut",
     NothingCut => "nothing-cut",
+    CodeRefused => "code-refused",
     SelfLink => "self-link",
     NamedTwice => "named-twice",
     TooManyEvents => "too-many-events",
@@ -224,6 +227,7 @@ impl fmt::Display for CommandError {
             }
             CommandError::AlreadyCut(from, to) => write!(f, "the link from {from} to {to} is already cut"),
             CommandError::NotCut(from, to) => write!(f, "the link from {from} to {to} is not cut"),
+            CommandError::CodeRefused => f.write_str("the code was refused, so the run has stopped"),
             CommandError::NothingCut => f.write_str("no link is cut"),
             CommandError::SelfLink(node) => write!(f, "{node} has no link to itself"),
             CommandError::NamedTwice(node) => write!(f, "{node} is named twice"),

@@ -43,6 +43,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
 
     fn check(&self, command: &Command) -> Result<(), CommandError> {
         match command {
+            _ if P::RUNS_CODE && self.world.ledger().refusal().is_some() => Err(CommandError::CodeRefused),
             Command::Propose { node, .. } if !P::may_be_asked(self.world().config(), *node) => {
                 self.require_node(*node)?;
                 Err(CommandError::NotAsked(*node))

@@ -13,6 +13,7 @@ mod execute;
 mod flight;
 mod load;
 mod moment;
+pub(crate) mod oversight;
 mod profile;
 mod script;
 mod sends;
@@ -33,3 +34,4 @@ pub use timeline::{KEYFRAME_EVENTS, MAX_EVENTS, Reached, ReplayedStep, Timeline,
 
 #[cfg(test)]
 mod tests;
+pub(crate) use simulation::timers::HEARTBEATS_IN_A_TIMEOUT;

@@ -1,25 +1,21 @@
 //! The discrete-event simulator: a world, a clock and the scheduled events.
 
 mod canonical;
+pub(super) mod timers;
 
-use super::draw::{self, DrawPurpose};
 use super::event_queue::{Due, EventQueue};
 use super::flight::{self, Flight};
 use super::load::LoadGenerator;
+use super::oversight::Oversight;
 use super::sends::{Description, SendCounters};
 use super::streams::StreamQueues;
 use super::{
     Event, FaultProfile, LossCause, MANUAL_PACE_TICKS, MessageName, Moment, QUIET_LIMIT_TICKS, RunLength, ScriptAction,
-    ScriptEntry, Setup, SimEventKind, Span,
+    ScriptEntry, Setup, SimEventKind,
 };
-use crate::engine::node::{
-    Canonical, Channel, ChunkedMap, Effect, Label, Map, NodeId, Projection, Protocol, TimerPurpose, Value,
-};
+use crate::engine::node::{Channel, ChunkedMap, ContractError, Effect, Label, Map, NodeId, Protocol, Value};
 use crate::engine::world::{Action, Envelope, NetworkKind, NotEnabled, Performed, Step, StepOutcome, World};
 use std::sync::{Arc, OnceLock};
-
-/// The number of heartbeats that a leader sends within the shortest election timeout.
-const HEARTBEATS_IN_A_TIMEOUT: u32 = 4;
 
 type SharedFlight<P> = Arc<Flight<<P as Protocol>::Message>>;
 
@@ -59,6 +55,7 @@ pub struct Simulation<P: Protocol> {
     pub(super) event_queue: EventQueue<P::Timer>,
     pub(super) stream_queues: StreamQueues,
     pub(super) load_generator: LoadGenerator,
+    pub(crate) oversight: Oversight,
     /// The index of the next script entry.
     next_entry: usize,
     /// The moment at which the previous script entry completed.
@@ -82,6 +79,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
             event_queue: EventQueue::default(),
             stream_queues: StreamQueues::default(),
             load_generator: LoadGenerator::default(),
+            oversight: Oversight::default(),
             next_entry: 0,
             entry_base: Moment::default(),
         };
@@ -231,6 +229,12 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
     }
 
     fn next_due(&self) -> Option<(u64, Due<P::Timer>)> {
+        if P::RUNS_CODE && self.world.ledger().refusal().is_some() {
+            return None;
+        }
+        if P::RUNS_CODE && self.setup.manual && self.now.tick == 0 {
+            return self.world.pending_start().map(|(id, timer)| (0, Due::Timer(id, timer)));
+        }
         // An event that waited for a paused node is due now.
         let first = self.event_queue.first().filter(|_| !self.setup.manual);
         first.map(|(tick, due)| (tick.max(self.now.tick), due))
@@ -345,6 +349,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
     }
 
     pub(super) fn request(&mut self, id: NodeId, value: Value, crash_after: Option<u16>) -> StepOutcome<P> {
+        self.oversight.asked = Some(id);
         self.apply_enabled_step(Action::Request(id, value), crash_after)
     }
 
@@ -430,6 +435,12 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
                 self.disarm_all(id);
             }
             self.schedule_load(id, moment.tick);
+            let pending = self.flights.len() + self.timers.len();
+            if P::RUNS_CODE
+                && let Some(rule) = self.oversight.count(&outcome.performed, &self.world, moment.tick, pending)
+            {
+                self.world.refuse(id, ContractError::of(rule));
+            }
         }
         let lost = self.sync_streams((node, &what, &outcome), moment.tick);
         let StepOutcome { performed, crashed_after } = outcome;
@@ -475,111 +486,6 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         }
         self.schedule(number);
         (number, fate.duplicated && !on_stream)
-    }
-
-    fn arm(&mut self, id: NodeId, timer: P::Timer, attempt: u32, tick: u64) {
-        self.disarm(id, timer);
-        let count = self.timer_counts.entry((id, timer)).or_default();
-        *count += 1;
-        let count = *count;
-        let drawn = |span| {
-            let mut key = Projection::default();
-            id.project(&mut key);
-            timer.project(&mut key);
-            key.u32(count);
-            draw::ticks_within(draw::draw(self.setup.seed, DrawPurpose::BackOff, &key), span)
-        };
-        let timeout_ticks = self.setup.timeout_ticks;
-        let ticks = match P::wait(timer) {
-            TimerPurpose::Timeout => u64::from(timeout_ticks),
-            TimerPurpose::BackOff => drawn(self.backoff_span(attempt)),
-            TimerPurpose::Election => {
-                drawn(Span { low_ticks: timeout_ticks, high_ticks: timeout_ticks.saturating_mul(2) })
-            }
-            TimerPurpose::Heartbeat => u64::from(timeout_ticks / HEARTBEATS_IN_A_TIMEOUT),
-            TimerPurpose::Lease => self.lease_ticks(),
-            TimerPurpose::Disk => drawn(self.profile.disk_of(id)),
-            TimerPurpose::Work => u64::from(attempt),
-            TimerPurpose::Begin => u64::from(timeout_ticks) * 2,
-            TimerPurpose::Session => u64::from(self.setup.session_ticks),
-            TimerPurpose::SessionPing => u64::from(self.setup.session_ticks / 3),
-            TimerPurpose::SessionSilence => self.silence_ticks(id),
-            // The extra tick makes a grant outlast a lease that starts in the same tick, even without drift.
-            TimerPurpose::Grant => u64::from(timeout_ticks) + 1,
-        };
-        // Disk latency ignores clock drift.
-        let ticks = if P::wait(timer) == TimerPurpose::Disk { ticks } else { self.apply_drift(id, ticks) };
-        // Wait at least one tick. Otherwise a timer that rearms itself could keep time from advancing.
-        let due_tick = tick.saturating_add(ticks.max(1));
-        self.timers.insert((id, timer), ArmedTimer { set_tick: tick, due_tick });
-        self.event_queue.insert((due_tick, Due::Timer(id, timer)));
-    }
-
-    /// How long a client waits for its server (`readTimeout` and `connectTimeout` in ZooKeeper's `ClientCnxn`).
-    fn silence_ticks(&self, id: NodeId) -> u64 {
-        /// Client to follower, follower to leader, proposal, acknowledgement, commit, and the reply to the client.
-        const HOPS_TO_OPEN_A_SESSION: u64 = 6;
-        /// Client to follower, to leader, and back.
-        const HOPS_TO_RECONNECT: u64 = 4;
-        let session = u64::from(self.setup.session_ticks);
-        let connected = session * 2 / 3;
-        let dialing = self.world.host(id).and_then(|place| place.running.as_ref()?.node.dialing());
-        let Some(dialing) = dialing else { return connected };
-        let share = session / u64::from(dialing.servers.max(1));
-        // Leave time for the handshake. A real session lasts thousands of round trips, but ours only a dozen. With
-        // seven servers and default settings, one server's share of it is too short for a healthy cluster to answer.
-        let handshake = if dialing.opens_session {
-            let writes = self.profile.disk.map_or(0, |disk| 2 * u64::from(disk.high_ticks));
-            HOPS_TO_OPEN_A_SESSION * u64::from(self.profile.latency.high_ticks) + writes
-        } else {
-            // Use the initial latency, so that slowing the network later can still make the session expire.
-            HOPS_TO_RECONNECT * u64::from(self.setup.profile.latency.high_ticks)
-        };
-        share.max(connected.min(handshake))
-    }
-
-    /// Returns the time for which a leader relies on its lease, by its own clock. With the margin, the lease ends no
-    /// later than the grant even if the leader has the slowest clock and the grantor the fastest.
-    fn lease_ticks(&self) -> u64 {
-        let (granted, max_drift) = (u64::from(self.setup.timeout_ticks), u64::from(self.setup.drift.basis_points()));
-        match P::has_lease_margin(self.world.config()) {
-            true => granted * (10_000 - max_drift) / (10_000 + max_drift),
-            false => granted,
-        }
-    }
-
-    /// Converts a duration on the node's drifting clock to ticks of virtual time.
-    fn apply_drift(&self, id: NodeId, ticks: u64) -> u64 {
-        let max_drift = u64::from(self.setup.drift.basis_points());
-        if max_drift == 0 {
-            return ticks;
-        }
-        let mut key = Projection::default();
-        id.project(&mut key);
-        // The rate is uniform in 10,000 ± `max_drift` basis points.
-        let rate =
-            10_000 - max_drift + draw::scale(draw::draw(self.setup.seed, DrawPurpose::Drift, &key), 2 * max_drift + 1);
-        ticks.saturating_mul(rate) / 10_000
-    }
-
-    /// Returns the back-off range for an attempt. Attempts start at 1.
-    fn backoff_span(&self, attempt: u32) -> Span {
-        let doublings = attempt.saturating_sub(1).min(3);
-        let Span { low_ticks, high_ticks } = self.setup.backoff;
-        Span { low_ticks, high_ticks: high_ticks << doublings }
-    }
-
-    fn disarm(&mut self, id: NodeId, timer: P::Timer) {
-        if let Some(armed) = self.timers.remove(&(id, timer)) {
-            self.event_queue.remove(&(armed.due_tick, Due::Timer(id, timer)));
-        }
-    }
-
-    fn disarm_all(&mut self, id: NodeId) {
-        let armed: Vec<_> = self.timers.keys().filter(|(node, _)| *node == id).copied().collect();
-        for (node, timer) in armed {
-            self.disarm(node, timer);
-        }
     }
 }
 

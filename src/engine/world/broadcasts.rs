@@ -326,6 +326,8 @@ impl Broadcasts {
             | Observation::AskedToRead(_)
             | Observation::Read { .. }
             | Observation::Term(_)
+            | Observation::Leads(_)
+            | Observation::Refused(_)
             | Observation::Shown(_) => {}
         }
     }

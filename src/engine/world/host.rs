@@ -23,17 +23,21 @@ pub struct VolatileState<P: Protocol> {
 }
 
 impl<P: Protocol> NodeHost<P> {
-    /// Boots a node for the first time. The only effect allowed here is setting a timer.
+    /// Boots a node for the first time. It may only write to its disk and set timers.
     pub fn boot(id: NodeId, config: &P::Config) -> Self {
-        let (disk, mut out) = (P::Durable::default(), Effects::default());
-        let node = P::boot(id, config, &disk, &mut out);
+        let (mut disk, mut out) = (P::Durable::default(), Effects::default());
+        let node = P::first_boot(id, config, &mut out);
         let mut timers = Set::default();
         for effect in out.into_vec() {
             match effect {
                 Effect::SetTimer { timer, .. } => {
                     timers.insert(timer);
                 }
-                other => debug_assert!(false, "the first boot may only set timers: {other:?}"),
+                Effect::CancelTimer(timer) => {
+                    timers.remove(&timer);
+                }
+                Effect::Persist(write) => P::fold(&mut disk, &write),
+                other => debug_assert!(false, "the first boot may only write and set timers: {other:?}"),
             }
         }
         Self { disk, running: Some(VolatileState { node, timers }) }

@@ -4,11 +4,12 @@
 //! Properties are checked on the ledger because a mistake can corrupt the nodes' own state.
 
 use super::client_history::{ClientFact, ClientHistory};
+use super::decisions::Reports;
 use super::numbered::{SequenceNumber, number_of_command};
 use super::{Broadcasts, Chosen, LocalRead, LostEntry, NumberedSet, OfSlot, Reads, SessionViews, SlotSet, TermLogs};
 use crate::engine::node::{
-    Ballot, Canonical, Effect, MAX_NODES, Map, Membership, MembershipChange, NodeId, Observation, Projection, Protocol,
-    Quorums, Relabeling, Renamed, Set, Slot, TermObservation, Value, Vote, VoterHistory,
+    Ballot, Canonical, ContractError, Effect, MAX_NODES, Map, Membership, MembershipChange, NodeId, Observation,
+    Projection, Protocol, Quorums, Relabeling, Renamed, Set, Slot, TermObservation, Value, Vote, VoterHistory,
 };
 
 /// A vote with the acceptor that cast it.
@@ -75,6 +76,9 @@ pub struct Ledger {
     /// Present once a client has done something that a property must remember.
     #[renamed(with = relabel_boxed)]
     clients: Option<Box<ClientHistory>>,
+    /// Present if the nodes run a user's code.
+    #[renamed(keep)]
+    reports: Option<Box<Reports>>,
     /// See [`Protocol::HAS_KEYS`].
     #[renamed(keep)]
     has_keys: bool,
@@ -103,6 +107,7 @@ impl Default for Ledger {
             membership_slots: Set::default(),
             term_logs: None,
             clients: None,
+            reports: None,
             has_keys: false,
             reuses_numbers: false,
             acceptor_count: MAX_NODES,
@@ -199,8 +204,9 @@ impl Ledger {
     }
 
     /// Creates the empty ledger of a cluster.
-    pub(super) fn for_cluster<P: Protocol>(config: &P::Config) -> Self {
+    pub(crate) fn for_cluster<P: Protocol>(config: &P::Config) -> Self {
         Self {
+            reports: P::RUNS_CODE.then(Box::default),
             has_keys: P::HAS_KEYS,
             reuses_numbers: P::WIPES_CLIENTS,
             acceptor_count: P::acceptor_count(config),
@@ -310,8 +316,20 @@ impl Ledger {
         self.term_logs.get_or_insert_default().record(server, observation);
     }
 
-    /// Returns one past the highest slot in which a value was voted for or stored.
+    pub(crate) fn reports(&self) -> Option<&Reports> {
+        self.reports.as_deref()
+    }
+
+    /// Returns the first breach of the contract by a user's code, with its node.
+    pub fn refusal(&self) -> Option<&(NodeId, ContractError)> {
+        self.reports()?.refusal.as_ref()
+    }
+
+    /// Returns one past the highest slot in which a value can be chosen already.
     pub(super) fn proposals_end(&self) -> Slot {
+        if self.reports.is_some() {
+            return self.learned.end();
+        }
         self.term_logs().map_or(self.votes.end(), |logs| logs.entries.end())
     }
 
@@ -355,6 +373,11 @@ impl Ledger {
             }
             Observation::Shown(shown) => return self.session_views.record(acceptor, shown),
             Observation::Term(observation) => return self.record_term(acceptor, observation),
+            Observation::Leads(term) => return self.reports.get_or_insert_default().record_leader(acceptor, term),
+            Observation::Refused(error) => {
+                self.reports.get_or_insert_default().refusal.get_or_insert((acceptor, error));
+                return;
+            }
             Observation::Promised(ballot) => ballot,
             Observation::Voted(slot, vote) => {
                 let ballot = vote.ballot;

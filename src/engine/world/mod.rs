@@ -7,6 +7,7 @@
 
 mod broadcasts;
 mod client_history;
+mod decisions;
 mod host;
 mod key_history;
 mod ledger;
@@ -28,6 +29,7 @@ mod voting;
 
 pub use broadcasts::{Broadcast, Broadcasts, Delivered, Established, LostEntry, delivered_in};
 pub(crate) use client_history::{Cause, ClientFact};
+pub use decisions::CodeViolation;
 pub use host::{NodeHost, VolatileState};
 pub(crate) use ledger::LedgerFact;
 pub use ledger::{CastVote, Electorate, LearnedValue, Ledger};
@@ -48,7 +50,9 @@ pub use term_safety::{TermSafety, TermViolation};
 pub use touched::slots_touched;
 pub use voting::{IllegalVote, VOTING_STEP, misvote};
 
-use crate::engine::node::{Canonical, Channel, Effect, Input, NodeId, Protocol, Set, Slot};
+use crate::engine::node::{
+    Canonical, Channel, ContractError, Effect, Input, NodeId, Observation, Protocol, Set, Slot, TimerPurpose,
+};
 use std::sync::Arc;
 
 /// The state of a whole cluster. Cloning is cheap because hosts, network and ledger are copied on write.
@@ -66,20 +70,40 @@ pub struct World<P: Protocol> {
 }
 
 impl<P: Protocol> World<P> {
-    /// Creates a cluster with all nodes running, blank disks and an empty network.
+    /// Creates a cluster whose nodes have just started with blank disks.
     pub fn new(config: P::Config, kind: NetworkKind) -> Self {
         let boot = |id| Arc::new(NodeHost::boot(id, &config));
         let ledger = Arc::new(Ledger::for_cluster::<P>(&config));
         let nodes = NodeId::all(P::node_count(&config));
         let places = nodes.chain(NodeId::clients(P::client_count(&config))).map(boot).collect();
-        Self {
+        let mut world = Self {
             config: Arc::new(config),
             hosts: places,
             network: Arc::new(Network::new(kind)),
             cuts: Arc::default(),
             ledger,
             forgery_delivered: false,
+        };
+        // A simulation shows these steps as events. For a search, they have already happened.
+        if P::RUNS_CODE && kind == NetworkKind::Set {
+            while let Some((id, timer)) = world.pending_start() {
+                world.handle(id, Input::Fire(timer), None);
+            }
         }
+        world
+    }
+
+    /// Returns the first armed timer of the purpose [`TimerPurpose::Start`].
+    pub(crate) fn pending_start(&self) -> Option<(NodeId, P::Timer)> {
+        self.ids().zip(&self.hosts).find_map(|(id, host)| {
+            let mut timers = host.running.as_ref()?.timers.iter();
+            Some((id, *timers.find(|timer| P::wait(**timer) == TimerPurpose::Start)?))
+        })
+    }
+
+    /// Refuses a user's code for exceeding a limit of the whole run.
+    pub(crate) fn refuse(&mut self, id: NodeId, error: ContractError) {
+        Arc::make_mut(&mut self.ledger).record(id, Observation::Refused(error));
     }
 
     /// Assembles a world with a [`NetworkKind::Set`] network and no cut network links.

@@ -2,6 +2,7 @@
 //! `Voting.tla` in the TLA+ Examples. [`PrimaryOrder`] follows the Zab paper, and [`SessionGuarantee`] covers
 //! ZooKeeper's session guarantees.
 
+use super::decisions::{self, CodeViolation};
 use super::primary_order::done_once;
 use super::{
     CastVote, Delivered, Electorate, LearnedValue, Ledger, LocalRead, OrderViolation, PrimaryOrder, SessionGuarantee,
@@ -41,6 +42,10 @@ pub enum Property {
     Session(SessionGuarantee),
     /// A property of a log with terms.
     Term(TermSafety),
+    /// No two nodes of a user's code lead one term.
+    OneLeader,
+    /// A user's code keeps its contract: it throws nothing, stays within its limits, and is repeatable.
+    Contract,
 }
 
 impl Property {
@@ -84,8 +89,8 @@ impl Property {
         let of_logs =
             Self::LOG.into_iter().filter(|property| !Self::VOTES.contains(property) && !Self::ORDER.contains(property));
         let of_sessions = SessionGuarantee::ALL.into_iter().map(Property::Session);
-        let of_terms = TermSafety::ALL.map(Property::Term);
-        Self::VOTES.into_iter().chain(Self::ORDER).chain(of_logs).chain(of_sessions).chain(of_terms)
+        let (of_terms, of_code) = (TermSafety::ALL.map(Property::Term), [Property::OneLeader, Property::Contract]);
+        Self::VOTES.into_iter().chain(Self::ORDER).chain(of_logs).chain(of_sessions).chain(of_terms).chain(of_code)
     }
 
     /// Returns the keyword used in scenarios.
@@ -102,6 +107,8 @@ impl Property {
             Property::EqualStates => "equal-states",
             Property::Session(promise) => promise.word(),
             Property::Term(safety) => safety.word(),
+            Property::OneLeader => "one-leader",
+            Property::Contract => "contract",
         }
     }
 
@@ -120,6 +127,12 @@ impl Property {
     /// spans several slots is checked in each of them.
     pub fn check_slot(self, slot: Slot, ledger: &Ledger, quorums: Quorums, acceptor_count: u8) -> Option<Violation> {
         match self {
+            Property::Agreement if ledger.reports().is_some() => {
+                decisions::agreement(slot, ledger).map(Violation::Code)
+            }
+            Property::Validity if ledger.reports().is_some() => decisions::validity(slot, ledger).map(Violation::Code),
+            Property::OneLeader => decisions::one_leader(slot, ledger).map(Violation::Code),
+            Property::Contract => decisions::contract(slot, ledger).map(Violation::Code),
             Property::Agreement => agreement(slot, ledger, quorums),
             Property::Validity => validity(slot, ledger, quorums),
             Property::OneValuePerBallot => one_value_per_ballot(slot, ledger),
@@ -188,6 +201,8 @@ pub enum Violation {
     },
     /// A property of a log with terms is violated.
     Term(TermViolation),
+    /// A user's code has violated a property.
+    Code(CodeViolation),
 }
 
 /// A value that is chosen: a quorum has voted for it in one ballot (`ChosenAt`).
@@ -208,6 +223,7 @@ pub fn chosen(ledger: &Ledger, quorums: Quorums) -> Vec<Chosen> {
 pub fn chosen_in(slot: Slot, ledger: &Ledger, quorums: Quorums) -> Vec<Chosen> {
     match ledger.term_logs() {
         Some(logs) => logs.chosen_in(slot),
+        None if ledger.reports().is_some() => decisions::decided_in(slot, ledger),
         None => ledger.electorate(slot, quorums).chosen(ledger.votes().of(slot)),
     }
 }

@@ -47,8 +47,10 @@ pub fn slots_touched<P: Protocol>(performed: &[Performed<P>], ledger: &Ledger) -
                 // A snapshot records a state for the last slot that it covers. The next slot's check for diverging
                 // states reads that state too.
                 Some(Observation::TookOver { up_to, .. }) => slots.extend(up_to.saturating_sub(1)..=up_to),
+                Some(Observation::Leads(_)) => slots.push(0),
                 Some(
-                    Observation::Promised(_)
+                    Observation::Refused(_)
+                    | Observation::Promised(_)
                     | Observation::Asked(_)
                     | Observation::AskedToRead(_)
                     | Observation::Shown(_)
@@ -63,6 +65,7 @@ pub fn slots_touched<P: Protocol>(performed: &[Performed<P>], ledger: &Ledger) -
     if ledger.clients().is_some_and(ClientHistory::has_violation) && is_clients_step() {
         slots.push(0);
     }
+    slots.extend(ledger.refusal().map(|_| 0));
     slots.extend(facts.lost().map(|lost| lost.place));
     slots.sort_unstable();
     slots.dedup();

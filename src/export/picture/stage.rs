@@ -32,7 +32,9 @@ impl StagePicture {
     /// texts, but leaves less room for the servers' details.
     pub fn new(view: &View, corner: Point, width: f64, height: f64) -> Self {
         let clients = view.nodes.len() - usize::from(view.node_count);
-        let ring = |zoom: f64| Ring::of_cluster(width / zoom, height / zoom, view.node_count, clients);
+        let ring = |zoom: f64| {
+            Ring::of_cluster(width / zoom, height / zoom, view.node_count, clients, view.protocol.runs_code())
+        };
         let keeping = |size: ServerSize| ZOOMS.into_iter().find(|zoom| ring(*zoom).radius >= size.radius);
         let zoom = keeping(ServerSize::MEDIUM).or_else(|| keeping(ServerSize::SMALL)).unwrap_or(1.0);
         Self { ring: ring(zoom), zoom, corner }

@@ -265,7 +265,9 @@ fn message_state(props: &InspectorProps, id: u32) -> Html {
     if let Some(higher) = trace.content.higher {
         rows.push((words.message_higher, higher.to_string()));
     }
-    if let Some(value) = trace.content.value.as_ref().filter(|_| trace.content.reported.is_none()) {
+    if let Some(value) =
+        trace.content.value.as_ref().filter(|_| trace.content.reported.is_none() && !props.view.protocol.runs_code())
+    {
         rows.push((words.message_value, fill(why.quoted, &[("value", &entry_name(lang, value))])));
     }
     rows.extend(message_rows(props.view.protocol, &trace, lang));

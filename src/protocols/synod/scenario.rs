@@ -77,6 +77,7 @@ impl ScenarioProtocol for Synod {
             | Expectation::Term(..)
             | Expectation::Log(..)
             | Expectation::Exists(..)
+            | Expectation::Progress(_)
             | Expectation::Beside(_) => false,
         }
     }

@@ -25,6 +25,14 @@ impl BodyReader<'_> {
             &[Word("chosen"), Word("nothing"), Node, ExpectedInput::Property(P::NAME)],
             &[Word("chosen"), Word("nothing"), Word("slot"), Node, ExpectedInput::Property(P::NAME)],
         ));
+        let runs_code = self.settings.protocol.runs_code();
+        let of_code = with_protocol!(self.settings.protocol, P => {
+            &[Word("chosen"), Word("nothing"), Word("slot"), Node, ExpectedInput::Property(P::NAME), Word("progress")]
+        });
+        let subject_words = if runs_code { of_code } else { subject_words };
+        if runs_code && rest.accept("progress") {
+            return Ok(Expectation::Progress(holds_or_broken(rest)?));
+        }
         if accept_chosen(rest) {
             return Ok(Expectation::Chosen(self.value(rest, &[ExpectedInput::Text])?));
         }
@@ -34,7 +42,9 @@ impl BodyReader<'_> {
         }
         let column = rest.column();
         if rest.accept("slot") {
-            self.require_log("slot", column)?;
+            if !runs_code {
+                self.require_log("slot", column)?;
+            }
             return self.expected_slot(rest);
         }
         let subject = rest.peek_word().ok_or_else(|| rest.unexpected(subject_words))?;
@@ -43,13 +53,7 @@ impl BodyReader<'_> {
                 return Err(self.unsupported(property.word(), column));
             }
             rest.word(subject_words)?;
-            let holds =
-                rest.choice(&[ExpectedInput::Word("holds"), ExpectedInput::Word("broken")], |word| match word {
-                    "holds" => Some(true),
-                    "broken" => Some(false),
-                    _ => None,
-                })?;
-            return Ok(Expectation::Property(property, holds));
+            return Ok(Expectation::Property(property, holds_or_broken(rest)?));
         }
         let node = subject.named_node(subject_words)?.within(self.nodes())?;
         rest.word(subject_words)?;
@@ -157,8 +161,25 @@ impl BodyReader<'_> {
         Ok(path)
     }
 
+    /// Parses the rest of `expect n2 …` for a node that runs a user's code. `learned` means the same as `decided`.
+    fn expectation_of_code(self, node: NodeId, rest: &mut TokenCursor<'_>) -> ParseResult<Expectation> {
+        use ExpectedInput::{Text, Word};
+        let verb = |word: &str| ["decided", "learned", "leads", "up", "down"].into_iter().find(|verb| *verb == word);
+        Ok(match rest.choice(&[Word("learned"), Word("leads"), Word("up"), Word("down")], verb)? {
+            "up" => Expectation::Up(node, true),
+            "down" => Expectation::Up(node, false),
+            "leads" if rest.accept("nothing") => Expectation::Leads(node, None),
+            "leads" => RoleFact::Leads(node).into(),
+            _ if rest.accept("nothing") => Expectation::Learned(node, None),
+            _ => Expectation::Learned(node, Some(self.value(rest, &[Text, Word("nothing")])?)),
+        })
+    }
+
     /// Parses the rest of `expect n2 …`.
     fn expectation_of(self, node: NodeId, rest: &mut TokenCursor<'_>) -> ParseResult<Expectation> {
+        if self.settings.protocol.runs_code() {
+            return self.expectation_of_code(node, rest);
+        }
         let column = rest.column();
         let verb =
             |word: &str| VERBS.iter().chain(ALL_LOG_VERBS).flat_map(|verb| verb.words()).find(|verb| *verb == word);
@@ -198,6 +219,14 @@ impl BodyReader<'_> {
             }
         })
     }
+}
+
+fn holds_or_broken(rest: &mut TokenCursor<'_>) -> ParseResult<bool> {
+    rest.choice(&[ExpectedInput::Word("holds"), ExpectedInput::Word("broken")], |word| match word {
+        "holds" => Some(true),
+        "broken" => Some(false),
+        _ => None,
+    })
 }
 
 /// Whether the expectation ends here. In an answer, `with` and a mistake may follow.

@@ -27,7 +27,7 @@ pub(super) fn reads(goal: &Expectation) -> Option<(Option<NodeId>, StateDetail)>
         | E::Store(node, _)
         | E::Answered(node, _)
         | E::Exists(node, ..) => (Some(node), StateDetail::Lasting),
-        E::Told(..) | E::ToldTimes(..) | E::Beside(_) => return None,
+        E::Told(..) | E::ToldTimes(..) | E::Progress(_) | E::Beside(_) => return None,
     })
 }
 

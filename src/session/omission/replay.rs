@@ -1,7 +1,7 @@
 //! Replays a scenario's own runs, and notes each step that the search could not take.
 
 use super::{MAX_EVENTS, Omission, OwnRun, Scope};
-use crate::engine::node::{Channel, NodeId, Value};
+use crate::engine::node::{Channel, NodeId, TimerPurpose, Value};
 use crate::engine::sim::{Advance, Event, LossCause, Moment, QUIET_LIMIT_TICKS, SimEventKind, Simulation};
 use crate::engine::world::{Property, World, slots_touched};
 use crate::scenario::ScenarioProtocol;
@@ -129,6 +129,9 @@ impl<P: ScenarioProtocol> Replay<'_, P> {
         if let Some(node) = event.node {
             let begun = event.performed.iter().filter_map(|performed| P::begun(&performed.effect));
             *usage.ballots.entry(node).or_default() += begun.count();
+            // For a user's code, the same bound limits the timeouts of all nodes together.
+            let is_timeout = matches!(event.what, SimEventKind::Fired(timer) if P::wait(timer) != TimerPurpose::Start);
+            *usage.ballots.entry(NodeId::FIRST).or_default() += usize::from(P::RUNS_CODE && is_timeout);
             usage.down.remove(&node);
             usage.down.extend(is_down(state.world(), node).then_some(node));
         }

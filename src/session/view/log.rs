@@ -1,6 +1,6 @@
 //! Views of the servers and entries of a replicated log.
 
-use super::{EpochsView, LeadingView, LearningView, LookingView, TreeView};
+use super::{CustomState, EpochsView, LeadingView, LearningView, LookingView, TreeView};
 use crate::engine::node::{Ballot, NodeId, Slot, Value};
 use crate::protocols::log::{ClientCommand, LogEntry};
 
@@ -70,6 +70,8 @@ pub enum RoleView {
     Leading(LeadingView),
     /// The server asks whether it could win the ballot's term, without starting that term.
     PreCandidate(CandidateView),
+    /// The server runs a user's code. It has this role while it is down too.
+    Custom(CustomState),
 }
 
 /// A server that wants to lead.

@@ -41,11 +41,13 @@ impl<P: Protocol> Cluster<P> {
 
     /// Like [`Cluster::successor`], but also returns `None` if the move exceeds the limits.
     pub(super) fn limited_successor(&self, state: &PackedState, a_move: &Move) -> OrUnstored<Option<PackedState>, P> {
-        if self.limits.allow_all() {
+        if self.limits.allow_all() && !P::RUNS_CODE {
             return self.successor(state, a_move);
         }
         let (count, action) = (self.node_count(), self.tables.actions.get(a_move.action));
-        let max_timeouts = self.limits.max_timeouts.filter(|_| matches!(action, Action::Fire(..)));
+        let allowed = P::RUNS_CODE.then_some(self.allowance.ballots);
+        let max_timeouts =
+            self.limits.max_timeouts.into_iter().chain(allowed).min().filter(|_| matches!(action, Action::Fire(..)));
         if max_timeouts.is_some_and(|max| state.timeouts(count) >= max) {
             return Ok(None);
         }

@@ -223,14 +223,17 @@ impl<P: Protocol> Tables<P> {
         let lasting = performed.iter().filter(|performed| performed.lasts()).count();
         let writes_and_sends = u16::try_from(lasting).unwrap_or(u16::MAX);
         let is_request = matches!(action, Action::Request(..));
-        let is_no_op = host == key.0 && sent.is_empty() && stream_ops.is_empty() && !is_request;
+        let ledger_update = self.ledger_update(action, &performed, client_facts);
+        // A user's code can decide without changing its state.
+        let reports = P::RUNS_CODE && ledger_update.is_some();
+        let is_no_op = host == key.0 && sent.is_empty() && stream_ops.is_empty() && !is_request && !reports;
         let local = LocalTransition {
             host,
             sent: sent.into(),
             stream_ops: stream_ops.into(),
             leads_with: effects().find_map(P::leads_with),
             begun: u8::try_from(effects().filter_map(P::begun).count()).unwrap_or(u8::MAX),
-            ledger_update: self.ledger_update(action, &performed, client_facts),
+            ledger_update,
         };
         let push = || u32::try_from(self.locals.push(local)).expect("the limit on states keeps ids within u32");
         Ok(self.by_key.insert(key, || TransitionSummary { id: push(), is_no_op, writes_and_sends }))

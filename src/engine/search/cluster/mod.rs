@@ -34,6 +34,7 @@ pub use self::question::Question;
 use self::relevance::Relevance;
 pub use self::saturation::Saturated;
 use self::shared::ById;
+pub(crate) use self::shared::{Interner, Memo};
 use self::steps::HostActions;
 use self::symmetry::Symmetry;
 use super::{Fingerprint, Model, ModelProperty, NeedsWriteAccess, SharedModel, mix};
@@ -46,7 +47,7 @@ use std::hash::{BuildHasher, Hash};
 /// unlimited, because a sent datagram stays deliverable.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct SearchBudget {
-    /// The number of ballots that each node may start.
+    /// The number of ballots that each node may start. For a user's code, this is the total number of timeouts.
     pub ballots: u8,
     /// The total number of crashes, between or within steps. Restarting from the disk is always allowed.
     pub crashes: u8,

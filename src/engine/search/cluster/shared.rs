@@ -62,7 +62,7 @@ impl<T: Copy> SharedTable<T> {
 
 /// The cached results of a function.
 #[derive(Clone, Debug)]
-pub(super) struct Memo<K, V>(SharedTable<(K, V)>);
+pub(crate) struct Memo<K, V>(SharedTable<(K, V)>);
 
 impl<K, V> Default for Memo<K, V> {
     fn default() -> Self {
@@ -122,7 +122,7 @@ impl<K: Copy + Eq + Hash, V: Copy> Memo<K, V> {
 /// Stores each distinct value once and identifies it by a number. With several threads, the numbers depend on which
 /// thread comes first, so no result of a search may depend on them.
 #[derive(Clone, Debug)]
-pub(super) struct Interner<T> {
+pub(crate) struct Interner<T> {
     values: boxcar::Vec<(u64, T)>,
     ids: SharedTable<u32>,
 }

@@ -301,8 +301,9 @@ fn Scene(props: &SceneProps) -> Html {
     let lang = *lang;
     let words = StageWords::of(lang);
     let clients = view.nodes.len() - usize::from(view.node_count);
-    let ring = use_memo((*width, *height, view.node_count, clients), |(width, height, nodes, clients)| {
-        Ring::of_cluster(*width, *height, *nodes, *clients)
+    let cluster = (view.node_count, clients, view.protocol.runs_code());
+    let ring = use_memo((*width, *height, cluster), |&(width, height, (nodes, clients, has_cards))| {
+        Ring::of_cluster(width, height, nodes, clients, has_cards)
     });
     let ring = Shared::from(ring);
     let is_playing = use_context::<Playing>() == Some(Playing(true));

@@ -4,6 +4,7 @@ use super::expectations::{expectation_list, go_to};
 use super::{DialogProps, Modal};
 use crate::engine::world::Property;
 use crate::explain::breach_text;
+use crate::i18n::code::CodeWords;
 use crate::i18n::dialogs::DialogLabels;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{node_list, vote_text};
@@ -80,7 +81,12 @@ fn run(props: &DialogProps, name: Option<String>, shown: &DisplayedRun) -> Html 
 
 fn property(props: &DialogProps, shown: &DisplayedRun, status: &PropertyView) -> Html {
     let (lang, words) = (props.lang, DialogLabels::of(props.lang));
+    let of_code = CodeWords::of(lang);
     let (name, about) = match status.property {
+        Property::Agreement if shown.view.protocol.runs_code() => (words.agreement, of_code.agreement_about),
+        Property::Validity if shown.view.protocol.runs_code() => (words.validity, of_code.validity_about),
+        Property::OneLeader => (of_code.one_leader, of_code.one_leader_about),
+        Property::Contract => (of_code.contract, of_code.contract_about),
         Property::Agreement => (words.agreement, words.agreement_about),
         Property::Validity => (words.validity, words.validity_about),
         Property::OneValuePerBallot => (words.one_value, words.one_value_about),

@@ -1,0 +1,235 @@
+//! `test FILE` plays short random runs of a node that is written in JavaScript, until one fails.
+
+use super::cancellation::{self, is_cancelled};
+use super::color::{BAD, CAUTION, GOOD, paint};
+use super::input::{self, InputFile, LocatedScenario};
+use super::link::PageArgs;
+use super::output::{self, CliError, CliOutcome, printable};
+use super::progress::Progress;
+use super::report::{LocatedReport, counted, duration, grouped, print_json};
+use super::values::number;
+use super::{describe, help};
+use clap::{Args, ValueHint};
+use paxos_playground::chaos::{NodeTest, TEST_WORK, TestFailure, TestFinding, TestProgress, TestVerdict};
+use paxos_playground::engine::world::{CodeViolation, Property, Violation};
+use paxos_playground::i18n::Lang;
+use paxos_playground::i18n::code::{contract_error_text, stall_text};
+use paxos_playground::scenario::{Scenario, code_section, format};
+use paxos_playground::session::TestEvidence;
+use serde::Serialize;
+use std::ffi::OsString;
+
+const EXAMPLES: &[&str] = &[
+    "paxos-playground examples article-as-meant | paxos-playground test -",
+    "paxos-playground test own-paxos.paxos --code node.js",
+];
+
+const DETAILS: &str = r##"The scenario says “protocol script”, and its JavaScript follows the line “code”. Each run has three
+to five nodes, and its broadcasts reach bare majorities. Messages are lost, late or repeated, and
+nodes crash, even between two effects. Every step is checked for agreement, validity and one-leader.
+
+One run in ten also checks progress. The faults end, though a minority may stay down. If the
+scenario has a “propose”, one node is asked and must decide within 100 timeouts. Otherwise a leader
+must last five timeouts. The scenario's other lines and settings do not matter.
+
+A scenario of “protocol synod” keeps its settings and mistakes, and is only checked for safety.
+
+The work is counted, so every machine and the page find the same run. It is shrunk, and printed as a
+scenario and a link. Finding nothing is not a proof.
+
+JSON:
+  {"verdict": "fails", "runs": 12, "progress_checks": 1, "work": 9313, "seconds": 0.01,
+   "found": {"property": "agreement", "why": "…", "nodes": 3, "moves": 10,
+             "scenario": "paxos 1\n…", "link": "#p1.…"}}
+  verdict is "passes" if nothing was found, "fails", "refused" or "cancelled". For refused code,
+  property is "contract", and found also has "rule" and the "line" within the code.
+
+Exit status:
+  0    nothing was found
+  1    a run failed
+  2    the code is refused, or the input or usage is invalid
+  130  cancelled with Ctrl-C, after printing the partial result"##;
+
+/// The work between checks for Ctrl-C and progress messages.
+const WORK_PER_BATCH: u64 = TEST_WORK / 100;
+
+/// Test a node that is written in JavaScript with short random runs
+#[derive(Args)]
+#[command(before_help = help::examples(EXAMPLES), after_long_help = help::details(&[input::HELP, DETAILS]))]
+pub struct TestArgs {
+    #[arg(help = input::SUMMARY, value_hint = ValueHint::FilePath)]
+    file: OsString,
+    /// Use this JavaScript file in place of the scenario's code
+    #[arg(long, value_name = "FILE.js", value_hint = ValueHint::FilePath)]
+    code: Option<OsString>,
+    /// Draw other runs than the page does
+    #[arg(long, value_name = "S", default_value_t = 1, value_parser = number(0, u64::MAX))]
+    seed: u64,
+    #[command(flatten)]
+    page: PageArgs,
+    /// Print one JSON object
+    #[arg(long)]
+    json: bool,
+}
+
+pub fn main(args: &TestArgs) -> Result<CliOutcome, CliError> {
+    let input = input::read(&args.file)?;
+    let code = args.code.as_deref().map(input::text).transpose()?;
+    let (mut outcome, mut reports, mut refusals) = (CliOutcome::Success, Vec::new(), Vec::new());
+    cancellation::listen();
+    // A document may show other protocols beside its scripts.
+    let has_code = input.scenarios.iter().any(|located| located.scenario.settings.protocol.runs_code());
+    for located in input.scenarios.iter().filter(|it| it.scenario.settings.protocol.runs_code() || !has_code) {
+        let (location, mut scenario) = (input.location(located), located.scenario.clone());
+        if let Some((name, code)) = &code {
+            scenario.settings.set_code(code).map_err(|problem| CliError(format!("{name}: {problem}")))?;
+        }
+        let report = play(args, &scenario).map_err(|error| CliError(format!("{location}: {error}")))?;
+        if let Some(FailedRun { line: Some(line), why, .. }) = &report.found {
+            let place = match &code {
+                Some((name, _)) => at_line(name, *line, Some(0)),
+                None => at_line(&location, *line, code_line(args, &input, located)),
+            };
+            refusals.push(format!("{place}: the code is refused. {why}"));
+        }
+        outcome = outcome.and(report.outcome());
+        if !args.json {
+            output::print(&format!("{}: {}", printable(&location), report.to_text(&scenario, &args.page)))?;
+        }
+        reports.push(LocatedReport { line: located.line, report });
+    }
+    if args.json {
+        print_json(&input, reports)?;
+    }
+    if refusals.is_empty() { Ok(outcome) } else { Err(CliError(refusals.join("\n"))) }
+}
+
+/// Names a line of the code. `above` is the number of the file's lines above the code, if it is known.
+fn at_line(file: &str, line: u32, above: Option<u32>) -> String {
+    match above {
+        _ if line == 0 => file.to_owned(),
+        Some(above) => format!("{file}:{}", above + line),
+        None => format!("{file}: line {line} of the code"),
+    }
+}
+
+/// Returns the number of the line `code` in a plain scenario file.
+fn code_line(args: &TestArgs, input: &InputFile, located: &LocatedScenario) -> Option<u32> {
+    let is_plain = !input.is_document && located.linked_run.is_none() && args.file != input::STDIN;
+    let (_, text) = is_plain.then(|| input::text(&args.file).ok()).flatten()?;
+    Some(code_section(&text)?.line)
+}
+
+fn play(args: &TestArgs, scenario: &Scenario) -> Result<TestReport, String> {
+    let protocol = scenario.settings.protocol.word();
+    let mut test = NodeTest::new(scenario, args.seed)
+        .ok_or_else(|| format!("“test” needs “protocol script” or “protocol synod”. For {protocol}, use “chaos”."))?;
+    let mut progress = Progress::start(Some(TEST_WORK));
+    let verdict = loop {
+        match test.advance(WORK_PER_BATCH) {
+            None if !is_cancelled() => {
+                progress.update(test.progress().work, &format!("{} runs", grouped(test.progress().runs)))
+            }
+            verdict => break verdict,
+        }
+    };
+    let (verdict, found) = match verdict {
+        None => ("cancelled", None),
+        Some(TestVerdict::FoundNothing) => ("passes", None),
+        Some(TestVerdict::Found(finding)) => {
+            let is_refused = finding.failure == TestFailure::Broken(Property::Contract);
+            (if is_refused { "refused" } else { "fails" }, Some(FailedRun::new(&finding, &args.page)))
+        }
+    };
+    let TestProgress { runs, healed, work, .. } = test.progress();
+    Ok(TestReport { verdict, runs, progress_checks: healed, work, seconds: progress.elapsed().as_secs_f64(), found })
+}
+
+/// The result for one scenario, as `--json` prints it.
+#[derive(Serialize)]
+struct TestReport {
+    verdict: &'static str,
+    runs: u64,
+    progress_checks: u64,
+    work: u64,
+    seconds: f64,
+    found: Option<FailedRun>,
+}
+
+#[derive(Serialize)]
+struct FailedRun {
+    property: &'static str,
+    why: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    rule: Option<&'static str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    line: Option<u32>,
+    nodes: u8,
+    moves: usize,
+    scenario: String,
+    /// `None` if the scenario is too large for a link.
+    link: Option<String>,
+}
+
+impl FailedRun {
+    fn new(finding: &TestFinding, page: &PageArgs) -> Self {
+        let (why, error) = match TestEvidence::of(&finding.scenario, finding.failure) {
+            Some(TestEvidence::Violation(Violation::Code(CodeViolation::Refused(_, error)))) => {
+                (contract_error_text(Lang::En, &error), Some(error))
+            }
+            Some(TestEvidence::Violation(violation)) => (format!("{}.", describe::breach(&violation)), None),
+            Some(TestEvidence::Stalled { asked, down }) => (stall_text(Lang::En, asked, &down), None),
+            None => unreachable!("the scenario of a finding fails:\n{}", format(&finding.scenario)),
+        };
+        Self {
+            property: finding.failure.word(),
+            why,
+            rule: error.as_ref().map(|error| error.rule.word()),
+            line: error.map(|error| error.line),
+            nodes: finding.scenario.settings.node_count,
+            moves: finding.moves,
+            scenario: format(&finding.scenario),
+            link: page.link(&finding.scenario).ok(),
+        }
+    }
+}
+
+impl TestReport {
+    fn outcome(&self) -> CliOutcome {
+        match self.found {
+            Some(_) => CliOutcome::Refuted,
+            None if self.verdict == "cancelled" => CliOutcome::Cancelled,
+            None => CliOutcome::Success,
+        }
+    }
+
+    fn to_text(&self, scenario: &Scenario, page: &PageArgs) -> String {
+        let runs = format!("{} {}", grouped(self.runs), if self.runs == 1 { "run" } else { "runs" });
+        let time = duration(self.seconds);
+        let Some(found) = &self.found else {
+            let verdict = match self.verdict {
+                "cancelled" => paint(CAUTION, &format!("cancelled: found nothing in {runs}.")),
+                _ => paint(GOOD, &format!("found nothing in {runs}. That is no proof.")),
+            };
+            return format!("{verdict}\n{}, in {time}.\n", self.tried(scenario));
+        };
+        let verdict = match found.line {
+            Some(0) => "the code is refused.".to_owned(),
+            Some(line) => format!("the code is refused at its line {line}."),
+            None => format!("{} is broken.", found.property),
+        };
+        let (why, moves) = (printable(&found.why), counted(found.moves, "move"));
+        let text = found.scenario.lines().map(|line| printable(&line.replace('\t', "    ")) + "\n").collect::<String>();
+        let link = page.paragraph(&found.scenario);
+        format!("{}\n{why}\nFound in {runs} and {time}, and shrunk to {moves}:\n\n{text}{link}", paint(BAD, &verdict))
+    }
+
+    fn tried(&self, scenario: &Scenario) -> String {
+        let faults = "lost, late and repeated messages, and crashes within steps";
+        if !scenario.settings.protocol.runs_code() {
+            return format!("Tried {faults}; checked only safety");
+        }
+        let goal = if scenario.requests().is_empty() { "a lasting leader" } else { "a decision" };
+        format!("Tried 3 to 5 nodes with {faults}; {} runs also required {goal}", grouped(self.progress_checks))
+    }
+}

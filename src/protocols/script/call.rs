@@ -1,0 +1,92 @@
+//! Writes the runtime's requests and reads its answers. `runtime/src/lib.rs` describes both.
+
+use super::{Call, Config, Deed, Handler, Message, ScriptNode, runtime};
+use crate::engine::node::{ContractError, ContractRule, Data, InternedText, NodeId, Value};
+
+/// The runtime's unit of heavy work takes as long as this many ordinary calls.
+const CALLS_IN_A_UNIT: u32 = 10;
+/// Copying this much data takes as long as an ordinary call.
+const BYTES_IN_A_CALL: usize = 1_000;
+
+pub(super) struct Answer {
+    /// Each deed has its source line, or 0 if the request asked for none.
+    pub deeds: Vec<(u32, Deed)>,
+    pub memory: Data,
+    /// The line in which the handler begins.
+    pub handler_line: u32,
+    is_defined: bool,
+    work: u32,
+}
+
+pub(super) fn call(config: &Config, node: &ScriptNode, handler: Handler) -> (Call, Result<Answer, ContractError>) {
+    let (from, last) = handler.arguments();
+    let last = last.as_ref().map_or("undefined", Data::as_str);
+    let (id, count, memory, disk) = (node.id.number(), config.node_count, node.memory.as_str(), node.disk.as_str());
+    let request = format!("{}\t{id}\t{count}\t{memory}\t{disk}\t{from}\t{last}\t", handler.name());
+    let answer = ask(config.code, &request);
+    let (is_defined, work) = answer.as_ref().map_or((true, 0), |answer| (answer.is_defined, answer.work));
+    (Call { handler, is_defined, request: request.into(), work: 1 + work }, answer)
+}
+
+/// Repeats a call, and asks for the source lines.
+#[cfg(feature = "page")]
+pub(super) fn traced(code: &'static str, call: &Call) -> Option<Answer> {
+    ask(code, &format!("{}1", call.request)).ok()
+}
+
+fn ask(code: &'static str, request: &str) -> Result<Answer, ContractError> {
+    let text = runtime::answer(code, request).ok_or(ContractError::of(ContractRule::NoRuntime))?;
+    if let Some(refusal) = text.strip_prefix("refused\t") {
+        return Err(read_refusal(refusal).expect("a well-formed refusal"));
+    }
+    let work = ((request.len() + text.len()) / BYTES_IN_A_CALL) as u32;
+    let mut answer = Answer { deeds: Vec::new(), memory: Data::default(), handler_line: 0, is_defined: true, work };
+    // Only a name that finds no more room can make a line unreadable.
+    let read = text.split('\n').try_for_each(|line| answer.read(line));
+    read.map(|()| answer).ok_or(ContractError::of(ContractRule::OutOfMemory))
+}
+
+fn read_refusal(text: &str) -> Option<ContractError> {
+    let mut fields = text.split('\t');
+    let (line, column, word) = (fields.next()?.parse().ok()?, fields.next()?.parse().ok()?, fields.next()?);
+    let rule = ContractRule::ALL.into_iter().find(|rule| rule.word() == word)?;
+    Some(ContractError { rule, line, column, detail: Data::new(fields.next()?).to_text()? })
+}
+
+impl Answer {
+    fn read(&mut self, text: &str) -> Option<()> {
+        let mut fields = text.split('\t');
+        let (keyword, line, first) = (fields.next()?, fields.next()?.parse().ok()?, fields.next()?);
+        let deed = match keyword {
+            "memory" | "no-handler" => {
+                (self.memory, self.handler_line, self.is_defined) = (Data::new(first), line, keyword == "memory");
+                return Some(());
+            }
+            "work" => {
+                self.work += CALLS_IN_A_UNIT * first.parse::<u32>().ok()?;
+                return Some(());
+            }
+            "save" => Deed::Saved { fields: Data::new(first), disk: Data::new(fields.next()?) },
+            "send" => {
+                let message = Message { kind: InternedText::new(fields.next()?)?, body: Data::new(fields.next()?) };
+                Deed::Sent(NodeId::new(first.parse().ok()?), message)
+            }
+            "set" | "set-short" => Deed::SetTimer { name: InternedText::new(first)?, is_short: keyword != "set" },
+            "cancel" => Deed::CancelledTimer(InternedText::new(first)?),
+            "decide" => Deed::Decided(first.parse().ok()?, decided_value(&Data::new(fields.next()?))),
+            "lead" => Deed::Led(first.parse().ok()?),
+            "note" => Deed::Noted(Data::new(first).to_text()?),
+            _ => return None,
+        };
+        self.deeds.push((line, deed));
+        Some(())
+    }
+}
+
+/// Requests are plain strings. Brackets keep anything else apart from them, such as the number 1 from the text "1".
+fn decided_value(data: &Data) -> Value {
+    match data.to_text().filter(|text| Data::of_string(text) == *data) {
+        Some(text) if !text.is_empty() => Value::new_unchecked(&text),
+        _ => Value::new_unchecked(&format!("‹{}›", data.as_str())),
+    }
+}

@@ -1,0 +1,164 @@
+//! Says what a user's code did. Why it did so, only its own notes can say.
+
+use super::words::ScriptWords;
+use super::{Call, Deed, Handler, Reason, ScriptNode};
+use crate::engine::node::{Data, InternedText, Slot, Variant, Vote};
+use crate::explain::event::{EventExplainer, Sentence};
+use crate::explain::protocol::{Explain, FaultReasons};
+use crate::explain::rules::RuleLine;
+use crate::explain::state::Rows;
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::naming::{shortened, word_list};
+use crate::session::{EventKind, NodeView, ReasonView, TraceView};
+
+/// The width at which data is cut off in a sentence. The table of the node's state has all of it.
+const DATA_CELLS: usize = 160;
+/// The number of acts that the summary of a step names.
+const MAX_SUMMARIZED: usize = 3;
+
+impl Explain for ScriptNode {
+    fn reason(context: &EventExplainer<'_>, reason: &ReasonView) -> Option<Sentence> {
+        let is_first = context.event.reasons.first().is_some_and(|first| std::ptr::eq(first, reason));
+        match reason {
+            ReasonView::Script(Reason::Called(call)) if is_first => Some(summary(context, call)),
+            _ => None,
+        }
+    }
+
+    fn code_step(reason: &ReasonView, lang: Lang) -> Option<String> {
+        match reason {
+            ReasonView::Script(Reason::Called(call)) => Some(shortened(&call.handler.to_string(), DATA_CELLS)),
+            ReasonView::Script(Reason::Did(deed)) => Some(deed_text(deed, lang)),
+            _ => None,
+        }
+    }
+
+    fn broken_lines(_mistake: Variant) -> Vec<RuleLine> {
+        Vec::new()
+    }
+
+    fn chosen(context: &EventExplainer<'_>, _slot: Slot, vote: &Vote) -> Sentence {
+        let words = ScriptWords::of(context.lang);
+        let lead = fill(words.first_decision, &[("value", &vote.value)]);
+        Sentence { lead, why: words.first_decision_why.to_owned(), line: None, weight: 40, bad: false }
+    }
+
+    fn fault_reasons(context: &EventExplainer<'_>) -> FaultReasons {
+        let words = ScriptWords::of(context.lang);
+        FaultReasons {
+            crashed: words.crashed_why,
+            wiped: words.kept_nothing,
+            healed: words.healed_why,
+            ..FaultReasons::of_log(context)
+        }
+    }
+
+    fn disk_summary(node: &NodeView, lang: Lang) -> Option<String> {
+        let (words, disk) = (ScriptWords::of(lang), &node.custom()?.disk);
+        Some(fill(if *disk == Data::default() { words.kept_nothing } else { words.kept }, &[("disk", &cut(disk))]))
+    }
+
+    fn disk_rows(node: &NodeView, _lang: Lang) -> Option<Rows> {
+        Some(rows(&node.custom()?.disk))
+    }
+
+    fn memory_rows(node: &NodeView, timers: String, lang: Lang) -> Option<Rows> {
+        let mut rows = rows(node.custom()?.memory.as_ref()?);
+        rows.push((ScriptWords::of(lang).row_timers, timers));
+        Some(rows)
+    }
+
+    fn message_rows(message: &TraceView, _lang: Lang) -> Rows {
+        message.content.custom_fields(&message.name.label).map(|fields| rows(&fields)).unwrap_or_default()
+    }
+}
+
+fn rows(data: &Data) -> Rows {
+    let row = |(name, value): (String, Data)| Some((InternedText::new(&name)?.as_str(), value.to_string()));
+    data.fields().into_iter().filter_map(row).collect()
+}
+
+fn cut(data: &Data) -> String {
+    shortened(&data.to_string(), DATA_CELLS)
+}
+
+/// Names the cause of a step and its most visible acts.
+fn summary(context: &EventExplainer<'_>, call: &Call) -> Sentence {
+    let (lang, words, event) = (context.lang, ScriptWords::of(context.lang), context.event);
+    let node = event.node.map(|node| node.to_string()).unwrap_or_default();
+    let cause = match &call.handler {
+        Handler::Start if event.what == EventKind::Restarted => words.restarts.to_owned(),
+        Handler::Start => words.starts.to_owned(),
+        Handler::Request(value) => fill(words.is_asked, &[("value", value), ("node", &node)]),
+        Handler::Message(from, message) => {
+            fill(words.receives, &[("type", &message.kind), ("from", from), ("node", &node)])
+        }
+        Handler::Timer(name) => fill(words.times_out, &[("name", name), ("node", &node)]),
+    };
+    let cause = if call.handler == Handler::Start { fill(&cause, &[("node", &node)]) } else { cause };
+    let deeds = event.reasons.iter().filter_map(|reason| match reason {
+        ReasonView::Script(Reason::Did(deed)) => Some(deed),
+        _ => None,
+    });
+    let mut acts: Vec<(u8, String)> = Vec::new();
+    for act in deeds.clone().filter_map(|deed| short_text(deed, context)) {
+        acts.extend(Some(act).filter(|act| !acts.contains(act)));
+    }
+    while let Some(least) = (0..acts.len()).min_by_key(|index| acts[*index].0).filter(|_| acts.len() > MAX_SUMMARIZED) {
+        acts.remove(least);
+    }
+    let acts: Vec<_> = acts.into_iter().map(|(_, text)| text).collect();
+    let is_refused = event.reasons.iter().any(|reason| matches!(reason, ReasonView::Script(Reason::Refused(_))));
+    let template = match call.handler {
+        Handler::Start if acts.is_empty() => words.summary_alone,
+        _ if acts.is_empty() && (is_refused || event.crashed_after.is_some()) => words.summary_alone,
+        _ => words.summary,
+    };
+    let acts = if acts.is_empty() { words.sends_nothing.to_owned() } else { word_list(lang, &acts) };
+    let notes = deeds.filter_map(|deed| if let Deed::Noted(text) = deed { Some(text.clone()) } else { None });
+    let why = match call.is_defined || call.handler == Handler::Start {
+        true => shortened(&context.joined(&notes.collect::<Vec<_>>()), 2 * DATA_CELLS),
+        false => fill(words.not_defined, &[("handler", &call.handler.name())]),
+    };
+    Sentence { lead: fill(template, &[("cause", &cause), ("deeds", &acts)]), why, line: None, weight: 50, bad: false }
+}
+
+/// Returns an act in a few words, with its importance.
+fn short_text(deed: &Deed, context: &EventExplainer<'_>) -> Option<(u8, String)> {
+    let words = ScriptWords::of(context.lang);
+    Some(match deed {
+        Deed::Saved { fields, .. } => {
+            let names: Vec<_> = fields.fields().into_iter().map(|(name, _)| name).collect();
+            (0, fill(words.short_saves, &[("names", &shortened(&names.join(", "), 30))]))
+        }
+        Deed::Sent(to, message) if *to != context.node => (1, fill(words.short_sends, &[("type", &message.kind)])),
+        Deed::Decided(_, value) => (2, fill(words.decides, &[("value", &shortened(value.as_str(), 40))])),
+        Deed::Led(term) => (2, fill(words.leads, &[("term", term)])),
+        _ => return None,
+    })
+}
+
+fn deed_text(deed: &Deed, lang: Lang) -> String {
+    let words = ScriptWords::of(lang);
+    match deed {
+        Deed::Saved { fields, .. } => fill(words.saves, &[("fields", &cut(fields))]),
+        Deed::Sent(to, message) => {
+            let fields = Some(message.body.without_type()).filter(|fields| *fields != Data::default());
+            let named = fields.map_or_else(|| message.kind.to_string(), |it| format!("{} {}", message.kind, cut(&it)));
+            match to {
+                Some(to) => fill(words.sends, &[("message", &named), ("to", to)]),
+                None => fill(words.broadcasts, &[("message", &named)]),
+            }
+        }
+        Deed::SetTimer { name, is_short: false } => fill(words.sets_timer, &[("name", name)]),
+        Deed::SetTimer { name, is_short: true } => fill(words.sets_short_timer, &[("name", name)]),
+        Deed::CancelledTimer(name) => fill(words.cancels_timer, &[("name", name)]),
+        Deed::Decided(slot, value) => {
+            let template = if *slot > 0 { words.decides_in } else { words.decides };
+            fill(template, &[("value", &shortened(value.as_str(), DATA_CELLS)), ("slot", slot)])
+        }
+        Deed::Led(term) => fill(words.leads, &[("term", term)]),
+        Deed::Noted(text) => fill(words.notes, &[("text", text)]),
+    }
+}

@@ -1,0 +1,80 @@
+//! Builds the views of a user's code.
+
+use super::{Config, Message, Reason, ScriptNode};
+use crate::engine::node::{Data, Kind, NodeId, Value};
+use crate::engine::world::{NodeHost, World};
+use crate::session::viewable::{NodeDetails, Viewable};
+#[cfg(feature = "page")]
+use crate::session::{CodeStep, EventView};
+use crate::session::{CustomState, LogView, MessageContent, QuorumView, ReasonView, RoleView, ServerView, WrittenView};
+
+impl Viewable for ScriptNode {
+    type Lost = ();
+
+    fn node_details(_id: NodeId, host: &NodeHost<Self>, _config: &Config, _voters: &[NodeId]) -> NodeDetails {
+        let node = host.running.as_ref().map(|running| &running.node);
+        let state = CustomState {
+            memory: node.map(|node| node.memory.clone()),
+            disk: host.disk.clone(),
+            decided: node.and_then(|node| node.decided.clone()),
+            leads: node.and_then(|node| node.leads),
+        };
+        let server = ServerView {
+            role: Some(RoleView::Custom(state)),
+            first: 0,
+            end: 0,
+            commit: 0,
+            leader: None,
+            store: Vec::new(),
+            tree: None,
+            epochs: None,
+            votes: true,
+            voters: Vec::new(),
+            lease: None,
+        };
+        NodeDetails { server: Some(server), ..NodeDetails::default() }
+    }
+
+    fn content(message: &Message) -> MessageContent {
+        let fields = Value::new_unchecked(message.body.without_type().as_str());
+        MessageContent { value: Some(fields), ..MessageContent::default() }
+    }
+
+    fn transcribe(_kind: Kind, content: &MessageContent) -> Option<String> {
+        let fields = Data::new(content.value.as_ref()?.as_str());
+        Some(if fields == Data::default() { String::new() } else { format!(" {fields}") })
+    }
+
+    fn reason(reason: &Reason) -> ReasonView {
+        ReasonView::Script(reason.clone())
+    }
+
+    fn written(disk: &Data) -> Option<WrittenView> {
+        Some(WrittenView::Custom(disk.clone()))
+    }
+
+    fn leader_quorums(_world: &World<Self>) -> Vec<QuorumView> {
+        Vec::new()
+    }
+
+    fn log(_world: &World<Self>) -> Option<LogView> {
+        None
+    }
+
+    #[cfg(feature = "page")]
+    fn code_steps(config: &Config, event: &EventView) -> Vec<CodeStep> {
+        let mut lines = Vec::new().into_iter();
+        let step = |(reason, view): (usize, &ReasonView)| {
+            let line = match view {
+                ReasonView::Script(Reason::Called(call)) => super::call::traced(config.code, call).map(|answer| {
+                    lines = answer.deeds.into_iter();
+                    answer.handler_line
+                }),
+                ReasonView::Script(Reason::Refused(error)) => Some(error.line),
+                _ => lines.next().map(|(line, _)| line),
+            };
+            CodeStep { line: line.unwrap_or_default(), reason }
+        };
+        event.reasons.iter().enumerate().map(step).collect()
+    }
+}

@@ -1,0 +1,8 @@
+//! The protocol's scenarios in the gallery.
+
+use super::spec::Node;
+use crate::scenario::{Lessons, lessons};
+
+impl Lessons for Node {
+    const LESSONS: &[(&str, &str)] = lessons![];
+}

@@ -1,0 +1,251 @@
+//! Nodes that run a user's JavaScript. `docs/scripts.md` states the contract.
+//!
+//! A node is only its memory and a copy of its disk, both as [`Data`]. For each input, `call` sends them to the
+//! `runtime` with the handler's arguments, and reads the effects from the answer. The runtime is a pure function, so
+//! replays, searches and digests work as for any other protocol.
+
+mod call;
+mod chaos;
+mod examples;
+#[cfg(any(feature = "page", feature = "cli"))]
+mod explain;
+mod inspect;
+#[cfg(feature = "api")]
+mod json;
+mod lessons;
+mod marks;
+mod names;
+#[cfg(feature = "page")]
+mod page;
+mod reason;
+mod runtime;
+mod scenario;
+pub(crate) mod spec;
+mod stage;
+#[cfg(feature = "export")]
+mod tla;
+mod words;
+
+pub use reason::{Call, Deed, Handler, Reason};
+
+use crate::engine::node::{
+    Ballot, Canonical, ContractError, ContractRule, Data, Effect, Effects, Input, InternedText, Label, NodeId,
+    Observation, Protocol, Renamed, Slot, TimerName, TimerPurpose, Value,
+};
+
+/// The number of handlers that one step may call. All but the first handle messages from the node to itself.
+const MAX_CALLS: u32 = 100;
+/// The work that one step may take, in ordinary calls.
+const MAX_STEP_WORK: u32 = 5_000;
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Config {
+    node_count: u8,
+    code: &'static str,
+}
+
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical, Renamed)]
+#[renamed(keep)]
+pub struct Message {
+    /// The field `type` of the body.
+    kind: InternedText,
+    body: Data,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Canonical)]
+pub enum Timer {
+    /// Calls `onStart` for the first time, if that sends or reports something.
+    Start,
+    Long(InternedText),
+    Short(InternedText),
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Canonical, Renamed)]
+#[renamed(keep)]
+pub struct ScriptNode {
+    id: NodeId,
+    has_started: bool,
+    memory: Data,
+    /// What the disk holds once the effects so far have been performed.
+    disk: Data,
+    /// The latest decision and the latest term led, since the node started. The code cannot read them.
+    decided: Option<(Slot, Value)>,
+    leads: Option<u64>,
+}
+
+impl ScriptNode {
+    fn new(id: NodeId, disk: Data) -> Self {
+        Self { id, has_started: false, memory: Data::default(), disk, decided: None, leads: None }
+    }
+
+    fn start(&mut self, config: &Config, out: &mut Effects<Self>) {
+        self.has_started = true;
+        self.step(config, Handler::Start, out);
+    }
+
+    /// Calls a handler, and then `onMessage` for each message to the node itself, depth first.
+    fn step(&mut self, config: &Config, first: Handler, out: &mut Effects<Self>) {
+        let (mut pending, mut calls, mut work) = (vec![first], 0, 0);
+        while let Some(handler) = pending.pop() {
+            let (call, answer) = call::call(config, self, handler);
+            (calls, work) = (calls + 1, work + call.work);
+            out.explain(Reason::Called(call));
+            let answer = answer.and_then(|answer| {
+                let exceeded = |rule| Err(ContractError { line: answer.handler_line, ..ContractError::of(rule) });
+                match (calls > MAX_CALLS, work > MAX_STEP_WORK) {
+                    (true, _) => exceeded(ContractRule::SelfMessages),
+                    (_, true) => exceeded(ContractRule::TooMuchWork),
+                    _ => Ok(answer),
+                }
+            });
+            let answer = match answer {
+                Ok(answer) => answer,
+                Err(error) => return out.explain(Reason::Refused(error)),
+            };
+            self.memory = answer.memory;
+            let to_itself = answer.deeds.iter().rev().filter_map(|(_, deed)| match deed {
+                Deed::Sent(to, message) if to.is_none_or(|to| to == self.id) => Some(message.clone()),
+                _ => None,
+            });
+            pending.extend(to_itself.map(|message| Handler::Message(self.id, message)));
+            answer.deeds.into_iter().for_each(|(_, deed)| self.perform(config, deed, out));
+        }
+    }
+
+    /// The explanation follows its effect, so that a crash before the effect leaves it out too.
+    fn perform(&mut self, config: &Config, deed: Deed, out: &mut Effects<Self>) {
+        let id = self.id;
+        match &deed {
+            Deed::Saved { disk, .. } => {
+                self.disk = disk.clone();
+                out.persist(disk.clone());
+            }
+            Deed::Sent(Some(to), _) if *to == id => {}
+            Deed::Sent(Some(to), message) => out.send(*to, message.clone()),
+            Deed::Sent(None, message) => {
+                let mut others = NodeId::all(config.node_count).filter(|to| *to != id);
+                others.next().into_iter().for_each(|to| out.send(to, message.clone()));
+                out.explain(Reason::Did(deed.clone()));
+                return others.for_each(|to| out.send(to, message.clone()));
+            }
+            Deed::SetTimer { name, is_short } => {
+                let (long, short) = (Timer::Long(*name), Timer::Short(*name));
+                out.cancel_timer(if *is_short { long } else { short });
+                out.set_timer(if *is_short { short } else { long }, 1);
+            }
+            Deed::CancelledTimer(name) => {
+                out.cancel_timer(Timer::Long(*name));
+                out.cancel_timer(Timer::Short(*name));
+            }
+            Deed::Decided(slot, value) => {
+                self.decided = Some((*slot, value.clone()));
+                out.decide(*slot, value.clone());
+            }
+            Deed::Led(term) => self.leads = Some(*term),
+            Deed::Noted(_) => {}
+        }
+        out.explain(Reason::Did(deed));
+    }
+}
+
+impl Protocol for ScriptNode {
+    type Config = Config;
+    type Message = Message;
+    type Request = Value;
+    type Timer = Timer;
+    type Durable = Data;
+    /// The whole disk, which holds 16 KB at most.
+    type Write = Data;
+    type Reason = Reason;
+
+    const RUNS_CODE: bool = true;
+
+    fn node_count(config: &Config) -> u8 {
+        config.node_count
+    }
+
+    fn boot(id: NodeId, config: &Config, disk: &Data, out: &mut Effects<Self>) -> Self {
+        let mut node = Self::new(id, disk.clone());
+        node.start(config, out);
+        node
+    }
+
+    fn first_boot(id: NodeId, config: &Config, out: &mut Effects<Self>) -> Self {
+        let mut tried = Effects::default();
+        let started = Self::boot(id, config, &Data::default(), &mut tried);
+        let effects = tried.into_vec();
+        let is_visible = |it: &Effect<Self>| {
+            matches!(it, Effect::Send { .. } | Effect::Decide { .. }) || Self::testimony(it).is_some()
+        };
+        if effects.iter().any(is_visible) {
+            out.set_timer(Timer::Start, 1);
+            return Self::new(id, Data::default());
+        }
+        for effect in effects {
+            match effect {
+                Effect::Persist(disk) => out.persist(disk),
+                Effect::SetTimer { timer, attempt } => out.set_timer(timer, attempt),
+                Effect::CancelTimer(timer) => out.cancel_timer(timer),
+                _ => {}
+            }
+        }
+        started
+    }
+
+    fn handle(&mut self, config: &Config, input: Input<Self>, out: &mut Effects<Self>) {
+        // A command at tick 0 can come before the timer.
+        if !self.has_started {
+            out.cancel_timer(Timer::Start);
+            self.start(config, out);
+        }
+        match input {
+            Input::Deliver { from, message } => self.step(config, Handler::Message(from, message), out),
+            Input::Fire(Timer::Long(name) | Timer::Short(name)) => self.step(config, Handler::Timer(name), out),
+            Input::Request(value) => self.step(config, Handler::Request(value), out),
+            Input::Fire(Timer::Start) | Input::Closed { .. } => {}
+        }
+    }
+
+    fn fold(disk: &mut Data, write: &Data) {
+        disk.clone_from(write);
+    }
+
+    fn label(_from: NodeId, _to: NodeId, message: &Message) -> Label {
+        Label::custom(message.kind)
+    }
+
+    fn wait(timer: Timer) -> TimerPurpose {
+        match timer {
+            Timer::Start => TimerPurpose::Start,
+            Timer::Long(_) => TimerPurpose::Election,
+            Timer::Short(_) => TimerPurpose::Heartbeat,
+        }
+    }
+
+    fn testimony(effect: &Effect<Self>) -> Option<Observation> {
+        match effect {
+            Effect::Explain(Reason::Did(Deed::Led(term))) => Some(Observation::Leads(*term)),
+            Effect::Explain(Reason::Refused(error)) => Some(Observation::Refused(error.clone())),
+            _ => None,
+        }
+    }
+
+    fn begun(_effect: &Effect<Self>) -> Option<Ballot> {
+        None
+    }
+
+    fn timer_name(timer: Timer) -> Option<TimerName> {
+        match timer {
+            Timer::Start => None,
+            Timer::Long(name) | Timer::Short(name) => Some(TimerName::Custom(name)),
+        }
+    }
+
+    fn asked_value(request: &Value) -> Option<Value> {
+        Some(request.clone())
+    }
+
+    fn work(effect: &Effect<Self>) -> u32 {
+        if let Effect::Explain(Reason::Called(call)) = effect { call.work } else { 0 }
+    }
+}

@@ -1,0 +1,28 @@
+//! The name of the protocol, and the look of its messages.
+
+use super::ScriptNode;
+use super::words::ScriptWords;
+use crate::engine::node::Kind;
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::protocol::{KindRow, Names, Outline};
+use crate::session::{NodeView, TimerView, View};
+
+impl Names for ScriptNode {
+    fn title(lang: Lang) -> &'static str {
+        ScriptWords::of(lang).name
+    }
+
+    fn kind_row(kind: Kind, lang: Lang) -> Option<KindRow> {
+        let row = || KindRow::new(ScriptWords::of(lang).message, "•", Outline::Square, "kind-request");
+        (kind == Kind::Custom).then(|| row().without_ballot().leaderless())
+    }
+
+    fn timer_words(_node: &NodeView, _timer: &TimerView, lang: Lang) -> (&'static str, &'static str) {
+        (ScriptWords::of(lang).timer, ScriptWords::of(lang).timer_left)
+    }
+
+    fn cluster_text(view: &View, lang: Lang) -> String {
+        fill(ScriptWords::of(lang).cluster, &[("nodes", &view.node_count)])
+    }
+}

@@ -1,0 +1,85 @@
+//! What a node reports about its code: the handlers that ran, and what they did.
+
+use super::Message;
+use crate::engine::node::{ContractError, Data, InternedText, NodeId, Slot, Value};
+use std::fmt;
+use std::sync::Arc;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Reason {
+    Called(Call),
+    /// The handler of the preceding [`Reason::Called`] did this.
+    Did(Deed),
+    Refused(ContractError),
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Call {
+    pub handler: Handler,
+    /// Whether the code defines the handler.
+    pub is_defined: bool,
+    /// The request to the runtime. Repeating it yields the source lines, which cost too much to collect in every call.
+    pub(super) request: Arc<str>,
+    /// See [`Protocol::work`](crate::engine::node::Protocol::work).
+    pub(super) work: u32,
+}
+
+/// A handler with its arguments after `node`.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Handler {
+    Start,
+    Request(Value),
+    Message(NodeId, Message),
+    Timer(InternedText),
+}
+
+/// A call of one of `node`'s methods.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Deed {
+    Saved {
+        fields: Data,
+        disk: Data,
+    },
+    /// A message without a receiver is a broadcast.
+    Sent(Option<NodeId>, Message),
+    SetTimer {
+        name: InternedText,
+        is_short: bool,
+    },
+    CancelledTimer(InternedText),
+    Decided(Slot, Value),
+    Led(u64),
+    Noted(String),
+}
+
+impl Handler {
+    pub fn name(&self) -> &'static str {
+        match self {
+            Self::Start => "onStart",
+            Self::Request(_) => "onRequest",
+            Self::Message(..) => "onMessage",
+            Self::Timer(_) => "onTimer",
+        }
+    }
+
+    /// Returns the sender's number or 0, and the last argument.
+    pub(super) fn arguments(&self) -> (u8, Option<Data>) {
+        match self {
+            Self::Start => (0, None),
+            Self::Request(value) => (0, Some(Data::of_string(value.as_str()))),
+            Self::Message(from, message) => (from.number(), Some(message.body.clone())),
+            Self::Timer(name) => (0, Some(Data::of_string(name.as_str()))),
+        }
+    }
+}
+
+/// Writes the call as JavaScript.
+impl fmt::Display for Handler {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.arguments() {
+            (_, None) => write!(f, "{}(node)", self.name()),
+            (0, Some(last)) => write!(f, "{}(node, {last})", self.name()),
+            (from, Some(last)) => write!(f, "{}(node, {from}, {last})", self.name()),
+        }
+    }
+}

@@ -1,0 +1,45 @@
+//! Reaches the JavaScript runtime, and remembers its latest answers. Replays and searches repeat most calls.
+
+#[cfg(all(any(target_arch = "wasm32", clippy), any(feature = "page", feature = "api", feature = "checker")))]
+#[cfg_attr(not(target_arch = "wasm32"), expect(dead_code, reason = "compiled natively only to be linted"))]
+mod browser;
+
+use foldhash::fast::FixedState;
+use std::cell::RefCell;
+use std::hash::BuildHasher;
+use std::rc::Rc;
+
+/// The number of remembered answers. A new one replaces the answer whose request has the same hash.
+const REMEMBERED: usize = 1 << 15;
+/// The size of the longest request and answer that are remembered.
+const MAX_REMEMBERED_BYTES: usize = 2_000;
+
+/// A request with its code and its answer. Code is interned, so its address identifies it.
+type Remembered = (&'static str, Box<str>, Rc<str>);
+
+thread_local! {
+    static ANSWERS: RefCell<Vec<Option<Remembered>>> = RefCell::new(vec![None; REMEMBERED]);
+}
+
+/// Returns `None` if the runtime cannot be loaded.
+pub(super) fn answer(code: &'static str, request: &str) -> Option<Rc<str>> {
+    ANSWERS.with_borrow_mut(|answers| {
+        let place = &mut answers[FixedState::default().hash_one(request) as usize % REMEMBERED];
+        if let Some((_, _, answer)) = place.as_ref().filter(|it| std::ptr::eq(it.0, code) && *it.1 == *request) {
+            return Some(answer.clone());
+        }
+        let answer: Rc<str> = ask(code, request)?.into();
+        if request.len() + answer.len() <= MAX_REMEMBERED_BYTES {
+            *place = Some((code, request.into(), answer.clone()));
+        }
+        Some(answer)
+    })
+}
+
+fn ask(_code: &'static str, _request: &str) -> Option<String> {
+    cfg_select! {
+        not(target_arch = "wasm32") => Some(paxos_playground_runtime::answer(_code, _request)),
+        any(feature = "page", feature = "api", feature = "checker") => browser::answer(_code, _request),
+        _ => None,
+    }
+}

@@ -1,0 +1,56 @@
+//! The JavaScript that follows the line `code`, up to the end of a scenario.
+
+use super::cursor::TokenCursor;
+use super::lexer::TokenizedLine;
+use super::limits::MAX_CODE_BYTES;
+use super::spelling::lines;
+use super::{Problem, Settings};
+use crate::engine::node::InternedText;
+
+pub(super) const CODE: &str = "code";
+
+/// A scenario's text, split at its line `code`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct CodeSection<'a> {
+    /// The text above that line.
+    pub before: &'a str,
+    /// The number of that line.
+    pub line: u32,
+    pub code: &'a str,
+}
+
+/// Finds the code in a scenario's text.
+pub fn code_section(text: &str) -> Option<CodeSection<'_>> {
+    let offset = |part: &str| part.as_ptr().addr() - text.as_ptr().addr();
+    let starts_code = |line: &str| {
+        let tokens = TokenizedLine::read(line);
+        let mut cursor = TokenCursor::new(&tokens);
+        cursor.accept(CODE) && cursor.is_at_end()
+    };
+    let mut all = (1..).zip(lines(text));
+    let (line, keyword) = all.find(|(_, line)| starts_code(line))?;
+    let start = all.next().map_or(text.len(), |(_, first)| offset(first));
+    Some(CodeSection { before: &text[..offset(keyword)], line, code: &text[start..] })
+}
+
+impl Settings {
+    /// Returns the JavaScript that the nodes run, without a final line break. Most protocols have none.
+    pub fn code(&self) -> &'static str {
+        self.variants.code.filter(|_| self.protocol.runs_code()).map_or("", InternedText::as_str)
+    }
+
+    /// Replaces the code. All its line breaks become line feeds.
+    ///
+    /// # Errors
+    /// Fails if the code is too long, or the protocol runs none.
+    pub fn set_code(&mut self, code: &str) -> Result<(), Problem> {
+        if !self.protocol.runs_code() {
+            return Err(Problem::NotOfProtocol { word: CODE, protocol: self.protocol });
+        }
+        let code = code.trim_start_matches('\u{feff}').trim_end().replace("\r\n", "\n").replace('\r', "\n");
+        let interned = (code.len() <= MAX_CODE_BYTES).then(|| InternedText::new(&code)).flatten();
+        let interned = interned.ok_or(Problem::CodeTooLarge { limit_bytes: MAX_CODE_BYTES })?;
+        self.variants.code = Some(interned).filter(|_| !code.is_empty());
+        Ok(())
+    }
+}

@@ -1,0 +1,40 @@
+//! The view of a node that runs a user's code.
+
+use super::{MessageContent, NodeView, RoleView};
+use crate::engine::node::{Data, Label, Slot, Value};
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct CustomState {
+    /// `None` while the node is down.
+    pub memory: Option<Data>,
+    pub disk: Data,
+    /// The latest decision since the node started.
+    pub decided: Option<(Slot, Value)>,
+    /// The latest term that the node has led since it started.
+    pub leads: Option<u64>,
+}
+
+impl NodeView {
+    /// Returns the state of a node that runs a user's code.
+    pub fn custom(&self) -> Option<&CustomState> {
+        if let RoleView::Custom(state) = self.server.as_ref()?.role.as_ref()? { Some(state) } else { None }
+    }
+}
+
+impl MessageContent {
+    /// Returns the fields of a message that a user's code sent, apart from its type.
+    pub fn custom_fields(&self, label: &Label) -> Option<Data> {
+        label.custom_type().and(self.value.as_ref()).map(|fields| Data::new(fields.as_str()))
+    }
+}
+
+/// A line of a user's code that acted in an event.
+#[cfg(feature = "page")]
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct CodeStep {
+    /// The line within the code, or 0 if it is unknown.
+    pub line: u32,
+    /// The index of the event's reason that describes the act.
+    pub reason: usize,
+}
