@@ -3,3 +3,5 @@ export const Playground: import("../www/playground.js").Core["Playground"];
 export function initSync(given: { module: BufferSource | WebAssembly.Module }): unknown;
 /** The WebAssembly, in hexadecimal digits. */
 export const WASM: string;
+export const RUNTIME: string;
+export function supplyRuntime(bytes: () => Uint8Array): void;

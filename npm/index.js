@@ -1,6 +1,6 @@
 // @ts-check
 // The npm entry point. The WebAssembly is inlined in a module, so it loads synchronously in Node, browsers and bundles.
-import { Playground as Run, WASM, initSync } from "./core.js";
+import { Playground as Run, RUNTIME, WASM, initSync, supplyRuntime } from "./core.js";
 import { png } from "../www/picture.js";
 import { Playground, bring, frameAt } from "../www/playground.js";
 
@@ -9,6 +9,7 @@ export { Playground, png };
 /** @param {BufferSource | WebAssembly.Module} module */
 function start(module) {
   initSync({ module });
+  supplyRuntime(() => bytes(RUNTIME));
   const core = { Playground: Run };
   bring(() => core);
   return core;
@@ -17,9 +18,9 @@ function start(module) {
 /** @param {number} code the code of a digit, 0 to 9 or a to f */
 const digit = (code) => (code < 58 ? code - 48 : code - 87);
 
-function bytes() {
-  const read = new Uint8Array(WASM.length / 2);
-  for (let at = 0; at < read.length; at += 1) read[at] = (digit(WASM.charCodeAt(2 * at)) << 4) | digit(WASM.charCodeAt(2 * at + 1));
+function bytes(hex = WASM) {
+  const read = new Uint8Array(hex.length / 2);
+  for (let at = 0; at < read.length; at += 1) read[at] = (digit(hex.charCodeAt(2 * at)) << 4) | digit(hex.charCodeAt(2 * at + 1));
   return read;
 }
 

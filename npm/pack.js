@@ -3,7 +3,7 @@
 //
 //     node npm/pack.js BUILD FOLDER
 //
-// BUILD holds api.js and api_bg.wasm from a release build. FOLDER is recreated.
+// BUILD holds api.js, api_bg.wasm and runtime.wasm from a release build. FOLDER is recreated.
 import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
@@ -27,7 +27,10 @@ mkdirSync(folder, { recursive: true });
 // Remove the .wasm URL, which bundlers would try to resolve, and inline the bytes. Hex is longer than base64 but
 // compresses a quarter smaller, because it keeps byte boundaries.
 const glue = replaced(read(join(build, "api.js")), "module_or_path = new URL('api_bg.wasm', import.meta.url);", "");
-put("core.js", `${glue}\nexport const WASM = "${readFileSync(join(build, "api_bg.wasm")).toString("hex")}";\n`);
+const hex = (/** @type {string} */ file) => readFileSync(join(build, file)).toString("hex");
+// The runtime is supplied too, so the script's own address is never read. Some bundlers reject `import.meta`.
+const core = replaced(glue, "import.meta.url", '""');
+put("core.js", `${core}\nexport const WASM = "${hex("api_bg.wasm")}";\nexport const RUNTIME = "${hex("runtime.wasm")}";\n`);
 const index = replaced(read("npm/index.js"), '"../www/picture.js"', '"./picture.js"');
 put("index.js", replaced(index, '"../www/playground.js"', '"./playground.js"'));
 

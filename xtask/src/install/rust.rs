@@ -47,10 +47,10 @@ impl Toolchain {
         Ok(Self { release, small_std, debian })
     }
 
-    /// Returns a `cargo build` command for WebAssembly.
-    pub fn cargo_build(&self) -> Result<Command> {
-        let mut cargo = command("cargo build --target");
-        cargo.arg(WASM_TARGET).env("RUST_BACKTRACE", "0");
+    /// Returns a cargo command, such as `build`, for WebAssembly.
+    pub fn cargo(&self, verb: &str) -> Result<Command> {
+        let mut cargo = command("cargo");
+        cargo.args([verb, "--target", WASM_TARGET]).env("RUST_BACKTRACE", "0");
         if let Some(folder) = &self.debian {
             let path = std::env::var_os("PATH").unwrap_or_default();
             let folders = [folder.clone()].into_iter().chain(std::env::split_paths(&path));

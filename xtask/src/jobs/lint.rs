@@ -52,9 +52,11 @@ pub fn run_linters() -> Result<()> {
         }
     }
     let oxlint = tools::npm_package("oxlint")?.join("bin/oxlint");
-    tools::node()?.arg(oxlint).args(["--deny-warnings", "www", "editor", "e2e", "npm"]).run()?;
+    tools::node()?.arg(oxlint).args(["--deny-warnings", "www", "editor", "runtime", "e2e", "npm"]).run()?;
     let tsc = tools::npm_package("typescript")?.join("bin/tsc");
-    tools::node()?.arg(&tsc).args(["--project", "e2e"]).run()?;
+    ["e2e", "runtime"]
+        .into_iter()
+        .try_for_each(|project| tools::node()?.arg(&tsc).args(["--project", project]).run())?;
     tools::node()?.arg(&tsc).arg("--project").arg(editor::workspace()?).run()?;
     let mut types = tools::npm_package("@types/node")?;
     types.pop();

@@ -4,7 +4,7 @@ use crate::files;
 use crate::install::{browsers, rust::Toolchain, tools};
 use crate::process::{Run, command};
 use crate::progress::{heading, timed};
-use crate::site::{compile, plan::Plan};
+use crate::site::{compile, plan::Plan, runtime};
 use anyhow::{Context, Result};
 use std::path::{Path, PathBuf};
 
@@ -20,6 +20,7 @@ pub fn pack(dist: Option<&Path>) -> Result<PathBuf> {
         let (plan, toolchain) = (Plan::read(Path::new("."))?, Toolchain::install(true)?);
         files::create_folder(&build)?;
         timed("building the API for release", 240, || compile::for_release(plan.program("api")?, &toolchain, &build))?;
+        timed("building the JavaScript runtime", 60, || runtime::build(&toolchain, &build))?;
     }
     node.arg("npm/pack.js").arg(build).arg(folder.join("content")).run()?;
     let output = command("npm pack --loglevel=error ./content").current_dir(folder).read()?;

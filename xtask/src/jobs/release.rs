@@ -12,7 +12,7 @@ use std::process::Command;
 const FOLDER: &str = "target/downloads";
 const PROGRAM: &str = "paxos-playground";
 /// The crates, in the order in which they must be published.
-const CRATES: [&str; 3] = ["paxos-playground-derive", "paxos-playground-data", PROGRAM];
+const CRATES: [&str; 4] = ["paxos-playground-derive", "paxos-playground-data", "paxos-playground-runtime", PROGRAM];
 const LICENCES: [&str; 2] = ["LICENSE-MIT", "LICENSE-APACHE"];
 /// Each shell, and the name under which it looks for completions.
 const COMPLETIONS: [(&str, &str); 4] = [

@@ -22,7 +22,7 @@ pub fn all(programs: &[Program], toolchain: &Toolchain, folder: &Path, on_done: 
                 .try_for_each(|program| for_release(program, toolchain, folder).map(|()| on_done(&program.name)))
         })?;
     } else {
-        let mut cargo = toolchain.cargo_build()?;
+        let mut cargo = toolchain.cargo("build")?;
         programs.iter().for_each(|program| select(&mut cargo, program, &program.debug_features));
         cargo
             .args(programs.iter().all(|program| !program.default_features).then_some("--no-default-features"))
@@ -34,7 +34,7 @@ pub fn all(programs: &[Program], toolchain: &Toolchain, folder: &Path, on_done: 
 
 /// Compiles and optimizes a program into `folder`.
 pub fn for_release(program: &Program, toolchain: &Toolchain, folder: &Path) -> Result<()> {
-    let mut cargo = toolchain.cargo_build()?;
+    let mut cargo = toolchain.cargo("build")?;
     select(&mut cargo, program, &program.features);
     cargo.args((!program.default_features).then_some("--no-default-features"));
     cargo.args(["--profile", &program.release_profile]).run()?;

@@ -9,6 +9,7 @@ pub mod editor;
 mod offline;
 pub mod pages;
 pub mod plan;
+pub mod runtime;
 pub mod serve;
 pub mod stamp;
 
@@ -20,7 +21,9 @@ use std::path::Path;
 
 /// Builds the pages and `programs` into `dist`. The previous build stays in place until the new one is complete.
 pub fn build(plan: &Plan, programs: &[Program], toolchain: &Toolchain, dist: &Path) -> Result<()> {
-    build_with(plan, programs, toolchain, dist, editor::bundle)
+    build_with(plan, programs, toolchain, dist, |site| {
+        editor::bundle(site).and_then(|()| runtime::build(toolchain, site))
+    })
 }
 
 /// Like [`build`], but `add` decides what joins the programs and the static files.
@@ -29,7 +32,7 @@ fn build_with(
     programs: &[Program],
     toolchain: &Toolchain,
     dist: &Path,
-    add: fn(&Path) -> Result<()>,
+    add: impl Fn(&Path) -> Result<()>,
 ) -> Result<()> {
     let (staging, old) = (files::with_suffix(dist, ".part"), files::with_suffix(dist, ".old"));
     assemble(plan, programs, toolchain, &staging)?;

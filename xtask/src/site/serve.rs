@@ -1,11 +1,11 @@
 //! Serves the page on this machine and rebuilds it after each change.
 //!
-//! The page is built first. Requests for the editor, the other programs and the plain pages wait until those
-//! are built too.
+//! The page is built first. Requests for the editor, the runtime, the other programs and the plain pages wait until
+//! those are built too.
 
 use super::content_type::content_type;
 use super::plan::{Plan, Program};
-use super::{compile, editor, pages};
+use super::{compile, editor, pages, runtime};
 use crate::files;
 use crate::install::rust::Toolchain;
 use crate::progress::{note, timed};
@@ -64,7 +64,7 @@ fn serve(plan: &Plan, toolchain: &Toolchain, folder: &Path, port: u16) -> Result
     let server = Server::http((plan.address.as_str(), port))
         .map_err(|error| anyhow::anyhow!("cannot listen on port {port}: {error}"))?;
     let programs = plan.programs.iter().map(|program| program.name.as_str());
-    let all = programs.chain([editor::FILE.trim_end_matches(".js"), PAGES]).map(str::to_owned).collect();
+    let all = programs.chain([editor::FILE.trim_end_matches(".js"), runtime::FILE, PAGES]).map(str::to_owned).collect();
     let header = |(name, value): (&String, &String)| header(name, value);
     let headers = plan.headers.iter().map(header).collect::<Result<_>>()?;
     let site = Arc::new(Site { folder: folder.to_owned(), headers, building: Mutex::new(all), built: Condvar::new() });
@@ -98,12 +98,14 @@ impl Site {
         note(&format!("The page is at  {address}  (edits are rebuilt; reload to see them; Ctrl-C stops the server)"));
         let bundled = editor::bundle(&self.folder);
         self.finish(editor::FILE.trim_end_matches(".js"));
+        let has_runtime = timed("building the JavaScript runtime", 40, || runtime::build(toolchain, &self.folder));
+        self.finish(runtime::FILE);
         timed("building the other programs", usual_seconds(others, toolchain), || {
             compile::all(others, toolchain, &self.folder, |program| self.finish(program))
         })?;
         let written = timed("writing the lessons and the manual", 120, || pages::write(&self.folder));
         self.finish(PAGES);
-        bundled.and(written)
+        bundled.and(has_runtime).and(written)
     }
 
     fn finish(&self, program: &str) {

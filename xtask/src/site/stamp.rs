@@ -2,14 +2,15 @@
 
 use super::compile::{keeps_names, linker_output, wasm_opt};
 use super::plan::Plan;
-use super::{editor, offline, pages};
+use super::{editor, offline, pages, runtime};
+use crate::install::rust::Toolchain;
 use crate::process::{Run, in_parallel};
 use crate::{files, split};
 use anyhow::{Context, Result, ensure};
 use std::path::Path;
 
 /// The WebAssembly features that rustc uses. wasm-opt needs them as flags, because the split files do not list them.
-const FEATURES: [&str; 6] =
+pub const FEATURES: [&str; 6] =
     ["bulk-memory", "multivalue", "mutable-globals", "nontrapping-float-to-int", "reference-types", "sign-ext"];
 
 /// `./dev stamp`: finishes a build that Trunk has made.
@@ -17,6 +18,7 @@ pub fn trunk_hook() -> Result<()> {
     let folder = std::env::var_os("TRUNK_STAGING_DIR").context("TRUNK_STAGING_DIR is not set; Trunk sets it")?;
     let release = std::env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
     editor::bundle(Path::new(&folder))?;
+    runtime::build(&Toolchain::install(release)?, Path::new(&folder))?;
     finish(Path::new(&folder), release)
 }
 
