@@ -40,10 +40,18 @@ thread_local! {
 /// Calls one handler of `source`.
 pub fn answer(source: &str, request: &str) -> String {
     let answer = answer_as_written(source, request);
+    if answer.ends_with("\tsyntax\t\"unexpected token in expression: ''\"")
+        && let Some(line) = unclosed_line(source)
+    {
+        return format!("refused\t{line}\t0\tsyntax\t\"\"");
+    }
     if !is_endless_loop(&answer) {
         return answer;
     }
-    Some(answer_as_written(&with_calls_in_loops(source), request)).filter(|it| is_endless_loop(it)).unwrap_or(answer)
+    // An interrupt at a loop's jump is reported above the loop. With two tries and many calls, that is unlikely.
+    let retried = [6, 7].map(|calls| answer_as_written(&with_calls_in_loops(source, calls), request));
+    let line = |answer: &String| answer.split('\t').nth(1).and_then(|line| line.parse::<u32>().ok());
+    retried.into_iter().filter(|it| is_endless_loop(it)).max_by_key(line).unwrap_or(answer)
 }
 
 fn answer_as_written(source: &str, request: &str) -> String {
@@ -57,20 +65,34 @@ fn answer_as_written(source: &str, request: &str) -> String {
     answer
 }
 
+/// Guesses the first unindented line whose block is still open when the next function starts, or at the end.
+fn unclosed_line(source: &str) -> Option<usize> {
+    let (mut depth, mut opened) = (0, None);
+    for (number, line) in (1..).zip(source.lines()) {
+        if depth > 0 && line.starts_with("function") {
+            break;
+        }
+        opened = if depth <= 0 { Some(number) } else { opened };
+        let code = line.split("//").next().unwrap_or_default();
+        depth += code.matches(['{', '(']).count() as isize - code.matches(['}', ')']).count() as isize;
+    }
+    opened.filter(|_| depth > 0)
+}
+
 fn is_endless_loop(answer: &str) -> bool {
     answer.starts_with("refused") && answer.split('\t').nth(3) == Some("endless-loop")
 }
 
-/// Adds a call to the condition of each loop. QuickJS reports an interrupt at the latest call, which otherwise lies
-/// before a loop that calls nothing.
-fn with_calls_in_loops(source: &str) -> String {
+/// Adds calls to the condition of each loop, because QuickJS knows the line of an interrupt only at a call.
+fn with_calls_in_loops(source: &str, count: usize) -> String {
+    let calls = "isNaN(), ".repeat(count);
     let marked = source.lines().map(|line| {
-        let line = line.replace("while (", "while (isNaN(), ").replace("while(", "while(isNaN(), ");
+        let line = line.replace("while (", "while(").replace("while(", &format!("while({calls}"));
         let Some(start) = line.find("for (").or_else(|| line.find("for(")) else { return line };
         match line[start..].splitn(3, ';').collect::<Vec<_>>()[..] {
             [first, condition, rest] if !first.contains(" of ") && !first.contains(" in ") => {
                 let condition = if condition.trim().is_empty() { "true" } else { condition };
-                format!("{}{first}; isNaN(), {condition};{rest}", &line[..start])
+                format!("{}{first}; {calls}{condition};{rest}", &line[..start])
             }
             _ => line,
         }

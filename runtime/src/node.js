@@ -238,6 +238,9 @@
       if (!(thrown instanceof Error)) return refusalAt(place, "exception", shown(thrown));
       if (/call stack size|stack overflow/i.test(thrown.message)) return refusalAt(place, "stack", "");
       if (source === "" && thrown instanceof SyntaxError) return refusalAt(place, "syntax", thrown.message);
+      const called = [...(source.split("\n")[parseInt(place) - 1] ?? "").matchAll(/\bnode\.(\w+)\(/g)].map(([, name]) => name);
+      const unknown = thrown.message === "not a function" && called.find((name) => !(name in METHODS));
+      if (unknown) return refusalAt(place, "exception", `TypeError: node.${unknown} is not a function; node has ${Object.keys(METHODS).join(", ")}`);
       const isFrozen = thrown instanceof TypeError && /read-only|not extensible/.test(thrown.message);
       return refusalAt(place, isFrozen ? "read-only" : "exception", `${thrown.name}: ${thrown.message}`);
     },

@@ -43,6 +43,8 @@ fn each_breach_is_refused_with_its_line() {
         ("null.x;", r#"2 exception "TypeError: cannot read property 'x' of null""#),
         ("throw 'no';", r#"0 exception "\"no\"""#),
         ("let = ;", "2 syntax"),
+        ("}\nfunction open() {\nif (true) {\n}\nfunction next() {", r#"3 syntax """#),
+        ("node.sned(1, {});", r#"2 exception "TypeError: node.sned is not a function; node has save, send,"#),
         ("}); (function () {", "2 syntax"),
         ("let i = 0;\nwhile (true) { try { i += 1; } catch {} }", "3 endless-loop"),
         ("node.note(1);\n\nfor (;;) {}", "4 endless-loop"),
