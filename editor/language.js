@@ -11,18 +11,19 @@ import { positionOf } from "./columns.js";
 /** A word may have hyphens, but ends at an arrow. */
 const WORD = /(?:[^\s"|#>-]|-(?![->]))*$/;
 
-/** @param {Ask} ask */
-export function language(ask) {
-  return [highlighting(ask), completion(ask), help(ask)];
+/** @param {Ask} ask @param {(line: number) => boolean} isCode whether a line belongs to a node's code */
+export function language(ask, isCode) {
+  return [highlighting(ask, isCode), completion(ask, isCode), help(ask, isCode)];
 }
 
-/** @param {Ask} ask */
-function highlighting(ask) {
+/** @param {Ask} ask @param {(line: number) => boolean} isCode */
+function highlighting(ask, isCode) {
   /** @param {EditorView} view */
   const decorate = ({ state, viewport }) => {
     const ranges = [];
     for (let at = viewport.from; at <= viewport.to; at = state.doc.lineAt(at).to + 1) {
       const line = state.doc.lineAt(at);
+      if (isCode(line.number)) break;
       for (const [start, end, kind] of ask("parts", line.text).filter((part) => part[0] < part[1])) {
         ranges.push(Decoration.mark({ class: kind }).range(positionOf(line, start), positionOf(line, end)));
       }
@@ -43,15 +44,22 @@ function highlighting(ask) {
 }
 
 /** @param {string} name @param {string} className @param {string} text */
-function element(name, className, text) {
+export function element(name, className, text) {
   return Object.assign(document.createElement(name), { className, textContent: text });
 }
 
-/** @param {Ask} ask */
-function completion(ask) {
+/** Shows the field `about` of each completion. */
+export const aboutColumn = {
+  render: (/** @type {object} */ option) => element("span", "about", Reflect.get(option, "about") ?? ""),
+  position: 90,
+};
+
+/** @param {Ask} ask @param {(line: number) => boolean} isCode */
+function completion(ask, isCode) {
   /** @type {import("@codemirror/autocomplete").CompletionSource} */
   const source = ({ state, pos, explicit }) => {
     const line = state.doc.lineAt(pos);
+    if (isCode(line.number)) return null;
     const start = state.sliceDoc(line.from, pos);
     const from = pos - (WORD.exec(start)?.[0].length ?? 0);
     const offered = explicit || start.trim() !== "" ? ask("complete", state.sliceDoc(0, from)) : [];
@@ -66,23 +74,22 @@ function completion(ask) {
     }));
     return { from, options };
   };
-  const about = (/** @type {object} */ option) => element("span", "about", Reflect.get(option, "about") ?? "");
   return autocompletion({
     override: [source],
     icons: false,
     activateOnCompletion: (option) => option.detail !== undefined,
-    addToOptions: [{ render: about, position: 90 }],
+    addToOptions: [aboutColumn],
   });
 }
 
-/** @param {Ask} ask */
-function help(ask) {
+/** @param {Ask} ask @param {(line: number) => boolean} isCode */
+function help(ask, isCode) {
   return hoverTooltip(({ state }, at) => {
     const line = state.doc.lineAt(at);
     const from = at - (WORD.exec(state.sliceDoc(line.from, at))?.[0].length ?? 0);
     const word = /^[\w-]*\w/.exec(state.sliceDoc(from, line.to))?.[0];
     const text = word && ask("help", state.sliceDoc(line.from, from), word);
-    if (!word || !text) return null;
+    if (!word || !text || isCode(line.number)) return null;
     return { pos: from, end: from + word.length, above: true, create: () => ({ dom: element("div", "help", text) }) };
   });
 }

@@ -1,5 +1,5 @@
 // @ts-check
-// The scenario editor. It knows nothing of the scenario format, and asks the page about every word.
+// The editor of a scenario, or only of its code. It knows nothing of the scenario format, and asks the page about every word.
 //
 // It lives in a shadow root. There CodeMirror adopts its style sheets, which the content security policy allows.
 
@@ -7,9 +7,10 @@ import { acceptCompletion } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap, isolateHistory, toggleLineComment } from "@codemirror/commands";
 import { Annotation, Compartment, EditorState, Transaction } from "@codemirror/state";
 import { EditorView, highlightActiveLine, keymap, lineNumbers } from "@codemirror/view";
+import { javascript } from "./javascript.js";
 import { language } from "./language.js";
-import { marks, setCurrentLine, setProblems } from "./marks.js";
-import { theme } from "./theme.js";
+import { marks, setCurrentLines, setProblems } from "./marks.js";
+import { hangingLines, theme } from "./theme.js";
 
 /** @typedef {import("./page.d.ts").Ask} Ask */
 /** @typedef {import("./page.d.ts").Shown} Shown */
@@ -18,6 +19,9 @@ import { theme } from "./theme.js";
 const PROBLEMS_AFTER_MILLISECONDS = 700;
 /** If playing the text takes longer than this, the stage waits for a pause in typing. */
 const INSTANT_MILLISECONDS = 80;
+
+/** Half-typed code usually throws, so the stage always waits for a pause in typing it. */
+const CODE_AFTER_MILLISECONDS = 600;
 
 /** Marks a change that the page has made. */
 const byPage = Annotation.define();
@@ -35,6 +39,7 @@ function typeOverSelection(event, view) {
 class ScenarioEditor {
   #view;
   #ask;
+  #showsCode;
   #label = new Compartment();
   /** @type {Shown | null} */
   #shown = null;
@@ -44,15 +49,20 @@ class ScenarioEditor {
   #sending = 0;
   #reporting = 0;
 
-  /** @param {ShadowRoot} root @param {Ask} ask */
-  constructor(root, ask) {
+  /** @param {ShadowRoot} root @param {Ask} ask @param {boolean} showsCode */
+  constructor(root, ask, showsCode) {
     this.#ask = ask;
+    this.#showsCode = showsCode;
     const keys = [{ key: "Tab", run: acceptCompletion }, { key: "Mod-/", run: toggleLineComment }];
+    const ofScenario = () => [
+      language(ask, (line) => line >= (this.#shown?.codeFrom ?? Infinity)),
+      EditorState.languageData.of(() => [{ commentTokens: { line: "#" } }]),
+    ];
     const extensions = [
+      showsCode ? [javascript(ask), hangingLines, keymap.of([{ key: "Mod-Enter", run: () => this.#test() }])] : ofScenario(),
       [lineNumbers({ domEventHandlers: { click: (_, line) => this.#go(line.from) } }), highlightActiveLine()],
       [history(), keymap.of([...keys, ...defaultKeymap, ...historyKeymap]), EditorView.lineWrapping],
-      [language(ask), marks, theme, this.#label.of([])],
-      EditorState.languageData.of(() => [{ commentTokens: { line: "#" } }]),
+      [marks, theme, this.#label.of([])],
       EditorView.domEventHandlers({ click: () => this.#clicked(), blur: () => this.#flush(), beforeinput: typeOverSelection }),
       EditorView.updateListener.of(({ transactions }) => {
         if (transactions.some((change) => change.docChanged && !change.annotation(byPage))) this.#typed();
@@ -67,14 +77,19 @@ class ScenarioEditor {
     this.#shown = shown;
     if (old?.rewrites !== shown.rewrites) this.#replaceText(shown.text, old !== null);
     if (old?.label !== shown.label) {
-      view.dispatch({ effects: this.#label.reconfigure(EditorView.contentAttributes.of({ "aria-label": shown.label })) });
+      view.dispatch({ effects: this.#label.reconfigure(EditorView.contentAttributes.of({ "aria-label": shown.label, tabindex: "0" })) });
     }
     if (shown.isValid && this.#isCurrent()) {
-      const line = shown.currentLine && view.state.doc.line(Math.min(shown.currentLine, view.state.doc.lines));
-      const follows = line && !view.hasFocus && old?.currentLine !== shown.currentLine;
-      const scroll = follows ? [EditorView.scrollIntoView(line.from, { yMargin: 48 })] : [];
-      view.dispatch({ effects: [setCurrentLine.of(line ? { from: line.from, note: shown.here } : null), ...scroll] });
+      const { doc } = view.state;
+      const lines = shown.marks.map(([line, note]) => ({ from: doc.line(Math.min(line, doc.lines)).from, note, showsNote: this.#showsCode }));
+      const follows = lines.length > 0 && !view.hasFocus && String(old?.marks) !== String(shown.marks);
+      view.dispatch({ effects: setCurrentLines.of(lines) });
+      if (follows) this.#reveal(lines[0].from);
     }
+    if (shown.refusedLine && old?.refusedLine !== shown.refusedLine && this.#isCurrent()) {
+      this.#reveal(view.state.doc.line(shown.refusedLine).from);
+    }
+    if (old === null && shown.start) this.#reveal(Math.max(shown.text.indexOf(shown.start), 0), 0.2);
     clearTimeout(this.#reporting);
     const wait = shown.problems.length > 0 ? this.#typedAt + PROBLEMS_AFTER_MILLISECONDS - Date.now() : 0;
     const report = () => this.#isCurrent() && view.dispatch({ effects: setProblems.of(shown.problems) });
@@ -86,6 +101,22 @@ class ScenarioEditor {
     clearTimeout(this.#sending);
     clearTimeout(this.#reporting);
     this.#view.destroy();
+  }
+
+  /**
+   * Scrolls a position into view. CodeMirror's own method would scroll the page too, away from the stage.
+   * @param {number} position @param {number} [height] where to put it, as a share of the visible height
+   */
+  #reveal(position, height) {
+    const read = (/** @type {EditorView} */ view) => {
+      const [{ top, bottom }, { scrollTop, clientHeight }] = [view.lineBlockAt(position), view.scrollDOM];
+      const isVisible = top >= scrollTop && bottom + Math.min(72, clientHeight / 4) <= scrollTop + clientHeight;
+      return isVisible && !height ? scrollTop : top - (height ?? 0.35) * clientHeight;
+    };
+    const measure = () => this.#view.requestMeasure({ read, write: (top, view) => (view.scrollDOM.scrollTop = top) });
+    measure();
+    // The heights of lines that were out of sight are only estimates, so aim again once they are drawn.
+    requestAnimationFrame(() => requestAnimationFrame(measure));
   }
 
   /** Whether the page has the text that the author sees. */
@@ -108,7 +139,8 @@ class ScenarioEditor {
   #typed() {
     this.#typedAt = Date.now();
     clearTimeout(this.#sending);
-    this.#sending = setTimeout(() => this.#flush(), this.#cost < INSTANT_MILLISECONDS ? 0 : Math.min(3 * this.#cost, 1000));
+    const wait = this.#cost < INSTANT_MILLISECONDS ? 0 : Math.min(3 * this.#cost, 1000);
+    this.#sending = setTimeout(() => this.#flush(), this.#showsCode ? Math.max(wait, CODE_AFTER_MILLISECONDS) : wait);
   }
 
   /** Sends the text, if the page does not have it yet. */
@@ -117,8 +149,14 @@ class ScenarioEditor {
     clearTimeout(this.#sending);
     this.#sending = 0;
     const start = performance.now();
-    this.#ask("typed", this.#view.state.doc.toString());
+    this.#ask(this.#showsCode ? "typed-code" : "typed", this.#view.state.doc.toString());
     this.#cost = performance.now() - start;
+  }
+
+  #test() {
+    this.#flush();
+    document.getElementById("test-code")?.click();
+    return true;
   }
 
   #clicked() {
@@ -129,7 +167,7 @@ class ScenarioEditor {
   /** @param {number} position */
   #go(position) {
     this.#flush();
-    this.#ask("go", String(this.#view.state.doc.lineAt(position).number));
+    if (!this.#showsCode) this.#ask("go", String(this.#view.state.doc.lineAt(position).number));
     return false;
   }
 }
@@ -140,7 +178,9 @@ const editors = new WeakMap();
 /** @param {Element} host @param {(kind: string, first: string, second: string) => string} page answers in JSON */
 export function mount(host, page) {
   const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
-  editors.set(host, new ScenarioEditor(root, (kind, first, second = "") => JSON.parse(page(kind, first, second))));
+  /** @type {Ask} */
+  const ask = (kind, first, second = "") => JSON.parse(page(kind, first, second));
+  editors.set(host, new ScenarioEditor(root, ask, host.hasAttribute("data-code")));
 }
 
 /** @param {Element} host @param {string} shown a {@link Shown} in JSON */

@@ -1,5 +1,5 @@
 // @ts-check
-// Marks the line that has just run, and shows each problem under its line.
+// Marks the lines that have just run, and shows each problem under its line.
 
 import { StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, WidgetType } from "@codemirror/view";
@@ -9,8 +9,8 @@ import { positionOf } from "./columns.js";
 /** @typedef {import("@codemirror/state").Text} Text */
 /** @typedef {import("@codemirror/view").DecorationSet} DecorationSet */
 
-/** @type {import("@codemirror/state").StateEffectType<{ from: number, note: string } | null>} */
-export const setCurrentLine = StateEffect.define();
+/** @type {import("@codemirror/state").StateEffectType<{ from: number, note: string, showsNote: boolean }[]>} */
+export const setCurrentLines = StateEffect.define();
 /** @type {import("@codemirror/state").StateEffectType<Problem[]>} */
 export const setProblems = StateEffect.define();
 
@@ -76,7 +76,13 @@ function field(effect, decorate) {
 
 export const marks = [
   field(setProblems, problemMarks),
-  field(setCurrentLine, (current) =>
-    Decoration.set(current ? [Decoration.line({ class: "current", attributes: { title: current.note } }).range(current.from)] : []),
+  field(setCurrentLines, (lines) =>
+    Decoration.set(
+      lines.map(({ from, note, showsNote }) => {
+        const attributes = { title: note, ...(showsNote && { "data-note": note }) };
+        return Decoration.line({ class: "current", attributes }).range(from);
+      }),
+      true,
+    ),
   ),
 ];

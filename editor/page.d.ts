@@ -20,10 +20,16 @@ export interface Shown {
   rewrites: number;
   isValid: boolean;
   problems: Problem[];
-  currentLine: number | null;
-  /** The accessible name of the text, and the note on the current line. */
+  /** The lines that have just run, each with a note. */
+  marks: [number, string][];
+  /** In a whole scenario, the first line of its code. */
+  codeFrom?: number | null;
+  /** In code alone, the line at which the last test refused it. */
+  refusedLine?: number | null;
+  /** The text at which the editor opens. */
+  start?: string | null;
+  /** The accessible name of the text. */
   label: string;
-  here: string;
 }
 
 export interface Answers {
@@ -35,6 +41,10 @@ export interface Answers {
   help: string | null;
   /** Takes the whole text. */
   typed: null;
+  /** Takes the whole code. */
+  "typed-code": null;
+  /** Returns the name, the parameters and the meaning of each member of `node`. */
+  members: [string, string, string][];
   /** Takes the number of a line that was clicked. */
   go: null;
 }

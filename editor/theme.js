@@ -17,8 +17,13 @@ export const theme = EditorView.theme({
   ".cm-activeLine": { backgroundColor: "transparent" },
   "&.cm-focused .cm-activeLine:not(.current)": { backgroundColor: "color-mix(in srgb, var(--ink) 5%, transparent)" },
   ".cm-line.current": { backgroundColor: "var(--hl)", boxShadow: "inset 3px 0 var(--owner-5)" },
+  ".cm-line[data-note]::after": {
+    content: "attr(data-note)", display: "block", overflow: "hidden", paddingBottom: "2px", font: `600 12px/1.4 ${SANS}`,
+    textAlign: "right", textOverflow: "ellipsis", whiteSpace: "nowrap",
+  },
+  "&.cm-focused .cm-matchingBracket": { backgroundColor: "var(--accent-soft)", outline: "1px solid var(--edge)" },
   ".keyword": { fontWeight: "700" },
-  ".time": { color: "var(--accent)" },
+  ".time, .name": { color: "var(--accent)" },
   ".text": { color: "var(--owner-5)" },
   ".comment": { color: "var(--dim)", fontStyle: "italic" },
   ...Object.fromEntries(hues),
@@ -47,3 +52,6 @@ export const theme = EditorView.theme({
   ".cm-completionDetail": { overflow: "hidden", color: "var(--dim)", textOverflow: "ellipsis" },
   ".about": { flex: "1 1 40%", paddingLeft: "14px", color: "var(--dim)", font: `12px/1.3 ${SANS}`, textAlign: "right", whiteSpace: "normal" },
 });
+
+/** Indents the rest of a wrapped line, which would otherwise look like a new statement. */
+export const hangingLines = EditorView.theme({ ".cm-content .cm-line": { paddingLeft: "calc(8px + 4ch)", textIndent: "-4ch" } });

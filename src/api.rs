@@ -21,6 +21,8 @@ mod goal;
 pub(crate) mod plain;
 #[cfg(feature = "api")]
 mod run;
+#[cfg(feature = "checker")]
+mod testing;
 #[cfg(all(test, feature = "api"))]
 pub(crate) mod typescript;
 
@@ -32,6 +34,8 @@ pub use checking::Check;
 pub use goal::GoalCheck;
 #[cfg(feature = "api")]
 pub use run::Playground;
+#[cfg(feature = "checker")]
+pub use testing::Test;
 
 use crate::scenario::link::LinkError;
 use serde::Serialize;

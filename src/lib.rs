@@ -15,10 +15,10 @@
 //! | [`engine::search`] | the model checker, a breadth-first search of all schedules |
 //! | [`protocols`] | the registry and one folder per protocol; start with [`protocols::synod`] |
 //! | [`scenario`] | the text format, links and the gallery |
-//! | [`chaos`] | random runs with faults, and the shrinking of a failed run |
+//! | [`chaos`] | random runs with faults, *Test*, and the shrinking of a failed run |
 //! | [`session`] | one run with its cursor, branches and undo: commands go in, plain-data views come out |
 //! | [`i18n`] | the shared texts, in English and Chinese |
-//! | [`course`] | the chapters, with their lessons, exercises and quiz questions; the marking of a class |
+//! | [`course`] | the chapters, with their lessons, exercises and quiz questions; the levels; the marking of a class |
 //! | `authoring` | completion, fixes, and the lines that the editor writes for an author |
 //! | `explain` | the sentences that say why an event happened |
 //! | [`drawing`] | the geometry of the stage (the picture of the cluster) and of the space-time diagram |
@@ -32,8 +32,8 @@
 //!
 //! Outside `src/`, `www/` has the styles and scripts, `editor/` the code editor, `site/` the program that writes the
 //! lessons and the manual as plain pages, `derive/` the derive macros, `data/` the reader of a real ZooKeeper's files,
-//! `xtask/` the program behind `./dev`, `e2e/` the browser tests, `fuzz/` the fuzz targets, `compare/` the comparisons
-//! with other implementations and `npm/` the package of the API.
+//! `runtime/` the sandbox for users' JavaScript, `xtask/` the program behind `./dev`, `e2e/` the browser tests, `fuzz/`
+//! the fuzz targets, `compare/` the comparisons with other implementations and `npm/` the package of the API.
 //!
 //! # Terms
 //!

@@ -3,6 +3,7 @@
 //
 // In:  { id, op: "start", search: "schedules", link, here, asked, value, allow: [ballots, crashes, wipes, breaks], maxStates, maxMegabytes, plain },
 //      { id, op: "start", search: "goal", link, maxStates, maxMegabytes },
+//      { id, op: "start", search: "test", text },
 //      { id, op: "start", search: "chaos", link, wipes, firstSeed, runs, workers?, paused? }, { id, op: "pause" | "resume" | "cancel" }
 // Out: { kind: "ready" }, and for each check { id, kind: "progress", … }, then { id, kind: "result", … } or { id, kind: "error", message },
 //      or { id, kind: "unloaded" } where its files could not be fetched
@@ -31,6 +32,7 @@ const SEARCHES = {
     first: 50,
     least: 10,
   },
+  test: { make: ({ Test }, asked) => new Test(asked.text), first: 5000, least: 500 },
   chaos: {
     async make({ Chaos }, asked) {
       // Without the pool, this thread plays every run.

@@ -165,13 +165,13 @@ export type ExportFormat =
 
 /** Why a command is not possible now. */
 export type RefusalReason =
-  | "against-rules" | "already-cut" | "already-held" | "bound-by-lease" | "disks-at-once"
-  | "link-cut" | "message-of-two" | "named-twice" | "needs-setting" | "no-connection"
-  | "no-such-message" | "no-such-node" | "no-such-timer" | "no-timer" | "node-down"
-  | "node-up" | "not-asked" | "not-cut" | "not-held" | "not-next"
-  | "nothing-cut" | "nothing-to-alter" | "nothing-to-notice" | "on-connection" | "paused"
-  | "refused" | "self-link" | "text-full" | "too-many-branches" | "too-many-commands"
-  | "too-many-events";
+  | "against-rules" | "already-cut" | "already-held" | "bound-by-lease" | "code-refused"
+  | "disks-at-once" | "link-cut" | "message-of-two" | "named-twice" | "needs-setting"
+  | "no-connection" | "no-such-message" | "no-such-node" | "no-such-timer" | "no-timer"
+  | "node-down" | "node-up" | "not-asked" | "not-cut" | "not-held"
+  | "not-next" | "nothing-cut" | "nothing-to-alter" | "nothing-to-notice" | "on-connection"
+  | "paused" | "refused" | "self-link" | "text-full" | "too-many-branches"
+  | "too-many-commands" | "too-many-events";
 
 /** A possible answer to a question. */
 export interface Answer {
@@ -401,6 +401,21 @@ export interface NodeView {
   client: AnyClientView | null;
   /** The tick at which the node's next timer fires. */
   timerDueTick: number | null;
+  /** With `protocol script`, the state of the code. */
+  code?:
+    | { 
+/**
+ * `node.memory` as JSON, in which `undefined` may stand for a value. Null while the node is down.
+ */
+memory: string | null, 
+/**
+ * `node.disk`, in the same form.
+ */
+disk: string, 
+/**
+ * The latest term that the node has led since it started.
+ */
+term: number | null };
 }
 
 /**
@@ -434,6 +449,8 @@ export interface NodeView {
  * - `incomplete-leader`: `leader` won `term` without an entry that was committed earlier.
  * - `two-applied`: two servers applied different entries in one slot.
  * - `logs-differ`: two logs have an entry of the same slot and term, but differ up to that entry.
+ * - `two-decided`, `never-requested`: a script decided two values in one slot, or a value that nobody requested.
+ * - `refused`: a script broke its contract. `line` counts from the line after `code`, and is 0 if it is unknown.
  */
 export type ProofView =
   | { kind: "two-chosen" }
@@ -464,7 +481,10 @@ export type ProofView =
   | { kind: "two-leaders", term: number, leaders: [string, string] }
   | { kind: "incomplete-leader", leader: string, term: number, slot: number, value: string }
   | { kind: "two-applied", slot: number, servers: [string, string], values: [string, string] }
-  | { kind: "logs-differ", slot: number, term: number, servers: [string, string] };
+  | { kind: "logs-differ", slot: number, term: number, servers: [string, string] }
+  | { kind: "two-decided", slot: number, servers: [string, string], values: [string, string] }
+  | { kind: "never-requested", slot: number, server: string, value: string }
+  | { kind: "refused", server: string, rule: string, line: number, message: string };
 
 /** A safety property and whether it holds at the cursor. */
 export interface PropertyView {
@@ -640,26 +660,26 @@ export type RoleView =
 
 type AnyClientView = ClientView | ZooKeeperClientView;
 
-type ProtocolName = "multipaxos" | "raft" | "synod" | "zab" | "zookeeper";
+type ProtocolName = "multipaxos" | "raft" | "script" | "synod" | "zab" | "zookeeper";
 
 type MessageKind =
   | "accept" | "accepted" | "ack" | "ackepoch" | "alive"
   | "append" | "appended" | "chosen" | "commit" | "connect"
   | "connected" | "deny" | "diff" | "event" | "fetch"
   | "followerinfo" | "granted" | "heartbeat" | "inform" | "install"
-  | "leaderinfo" | "newleader" | "notification" | "outdated" | "ping"
-  | "prepare" | "prevote" | "promise" | "proposal" | "refuse"
-  | "reject" | "reply" | "request" | "requestprevote" | "requestvote"
-  | "revalidate" | "snap" | "sync" | "timeoutnow" | "trunc"
-  | "uptodate" | "vote";
+  | "leaderinfo" | "message" | "newleader" | "notification" | "outdated"
+  | "ping" | "prepare" | "prevote" | "promise" | "proposal"
+  | "refuse" | "reject" | "reply" | "request" | "requestprevote"
+  | "requestvote" | "revalidate" | "snap" | "sync" | "timeoutnow"
+  | "trunc" | "uptodate" | "vote";
 
 type PropertyName =
-  | "agreement" | "answered-kept" | "delivery-agreement" | "done-once" | "election-safety"
-  | "equal-states" | "event-first" | "fresh-reads" | "global-primary-order" | "integrity"
-  | "leader-completeness" | "learned-chosen" | "local-primary-order" | "log-matching" | "multi-whole"
-  | "never-older" | "nothing-outlives" | "nothing-skipped" | "one-primary" | "one-value-per-ballot"
-  | "primary-integrity" | "quorum-logged" | "session-order" | "state-machine-safety" | "total-order"
-  | "validity" | "votes-safe";
+  | "agreement" | "answered-kept" | "contract" | "delivery-agreement" | "done-once"
+  | "election-safety" | "equal-states" | "event-first" | "fresh-reads" | "global-primary-order"
+  | "integrity" | "leader-completeness" | "learned-chosen" | "local-primary-order" | "log-matching"
+  | "multi-whole" | "never-older" | "nothing-outlives" | "nothing-skipped" | "one-leader"
+  | "one-primary" | "one-value-per-ballot" | "primary-integrity" | "quorum-logged" | "session-order"
+  | "state-machine-safety" | "total-order" | "validity" | "votes-safe";
 
 type NodeCommand = "crash" | "isolate" | "restart" | "wipe";
 type MessageCommand = "alter" | "drop" | "duplicate" | "hold" | "release";

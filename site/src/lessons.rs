@@ -52,7 +52,10 @@ pub fn pages(site: &Site) -> Result<Vec<Page>> {
 fn play(lesson: &'static Lesson) -> Result<Played> {
     let mut run = Session::new(parse(lesson.text)?);
     let questions = run.questions();
-    run.seek(questions.first().with_context(|| format!("{} has no question", lesson.id))?.asked_at.1);
+    match lesson.is_exercise() {
+        true => _ = run.seek_exercise(),
+        false => _ = run.seek(questions.first().with_context(|| format!("{} has no question", lesson.id))?.asked_at.1),
+    }
     Ok(Played { lesson, run, questions })
 }
 
@@ -91,8 +94,8 @@ fn markup(text: &str) -> String {
 fn list(all: &[Played], lang: Lang) -> Page {
     let title = lang.pick("Lessons on consensus", "共识课程");
     let description = lang.pick(
-        "Short lessons on Paxos, Multi-Paxos, Raft, Zab and ZooKeeper. Each plays a real cluster and asks one question.",
-        "关于 Paxos、Multi-Paxos、Raft、Zab 和 ZooKeeper 的短课。每一课运行一个真实的集群，并提出一个问题。",
+        "Short lessons on Paxos, Multi-Paxos, Raft, Zab and ZooKeeper. Each plays a real cluster and sets one question or task.",
+        "关于 Paxos、Multi-Paxos、Raft、Zab 和 ZooKeeper 的短课。每一课运行一个真实的集群，并提出一个问题或任务。",
     );
     let mut body = format!("<h1>{title}</h1>\n<p class=\"lead\">{description}</p>\n");
     for chapter in chapters() {
@@ -127,11 +130,12 @@ fn lesson_page(played: &Played, next: Option<&Played>, lang: Lang) -> Page {
     });
     let body = format!(
         "<h1>{title}</h1>\n<p class=\"lead\">{about}</p>\n\
-         <paxos-playground src=\"{root}lessons/{id}.paxos\" height=\"auto\" readonly><p>{needs_scripts}</p></paxos-playground>\n\
+         <paxos-playground src=\"{root}lessons/{id}.paxos\" height=\"auto\"{readonly}><p>{needs_scripts}</p></paxos-playground>\n\
          <h2>{steps}</h2>\n{story}<p class=\"takeaway\">{takeaway}</p>\n\
          <p class=\"onwards\"><a href=\"{root}#course/{id}\">{in_course}</a>{next}</p>\n",
         title = escaped(title),
         about = markup(about),
+        readonly = if played.lesson.is_exercise() { "" } else { " readonly" },
         needs_scripts = lang.pick("With JavaScript, the lesson plays here.", "启用 JavaScript 后，本课会在这里播放。"),
         steps = lang.pick("Step by step", "逐步回顾"),
         story = story(played, lang),
@@ -147,6 +151,9 @@ fn lesson_page(played: &Played, next: Option<&Played>, lang: Lang) -> Page {
 fn story(played: &Played, lang: Lang) -> String {
     let part = |line: &ScriptLine| match &line.what {
         Statement::Caption(caption) => Some(format!("<p>{}</p>\n", markup(text(lang, caption)))),
+        Statement::Ask(ask) if played.lesson.is_exercise() => {
+            Some(format!("<p>{}</p>\n", markup(text(lang, &ask.text))))
+        }
         Statement::Ask(_) => {
             played.questions.iter().find(|it| it.line == line.line).map(|it| question(played, it, lang))
         }

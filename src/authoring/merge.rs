@@ -2,12 +2,18 @@
 //! unchanged lines stay.
 
 use crate::scenario::assist::{PartRole, is_script_line, line_parts};
-use crate::scenario::{Scenario, Statement, format, lines, parse};
+use crate::scenario::{Scenario, Statement, code_section, format, lines, parse, with_code};
 use similar::{Algorithm, DiffTag, capture_diff_slices};
 
 /// Returns `text` with the statements of `wanted`. A statement that `wanted` has only as a comment becomes one. If
 /// `text` is invalid, returns the canonical text.
 pub fn merge(text: &str, wanted: &Scenario) -> String {
+    let (code, text) = (wanted.settings.code(), code_section(text).map_or(text, |section| section.before));
+    if !code.is_empty() {
+        let mut bare = wanted.clone();
+        bare.settings.set_code("").expect("the protocol runs code");
+        return with_code(&merge(text, &bare), &format!("{code}\n"));
+    }
     let merged = parse(text).ok().map(|old| patched(text, &without_comments(&old), wanted));
     let is_right = |merged: &String| parse(merged).is_ok_and(|it| says_the_same(&it, wanted));
     merged.filter(is_right).unwrap_or_else(|| format(wanted))

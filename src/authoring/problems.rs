@@ -1,5 +1,7 @@
 //! Finds what is wrong with a text: errors of the parser, and lines that fail when the run reaches them.
 
+use crate::engine::node::{ContractError, ContractRule};
+use crate::i18n::code::contract_error_text;
 use crate::i18n::editor::EditorWords;
 use crate::i18n::fill::fill;
 use crate::i18n::marking::flaw_text;
@@ -7,7 +9,10 @@ use crate::i18n::naming::refusal_text;
 use crate::i18n::problems::{problem_sentence, sentence_case};
 use crate::i18n::{Lang, facts};
 use crate::scenario::assist::{LinePart, PartRole, line_parts};
-use crate::scenario::{FoundInput, Problem, ScenarioError, ScriptLine, Statement, format_expectation, lines};
+use crate::scenario::{
+    FoundInput, Problem, Scenario, ScenarioError, ScriptLine, Settings, Statement, code_section, format_expectation,
+    lines,
+};
 use crate::session::script::Script;
 use crate::session::{EventKind, EventView, MAX_TASK_EVENTS, Session};
 use serde::Serialize;
@@ -99,8 +104,28 @@ pub fn of_run(text: &str, script: &Script, lang: Lang) -> Vec<LineProblem> {
         }
         found.push(problem);
     }
+    found.extend(run.code_refusal().map(|error| of_refusal(text, &error, lang)));
     found.sort_by_key(|problem| problem.line);
     found
+}
+
+/// Returns the syntax error of the code, if the settings have code. `text` is the scenario with these settings.
+pub fn of_syntax(text: &str, settings: &Settings, lang: Lang) -> Option<LineProblem> {
+    let mut run = settings.protocol.runs_code().then(|| Session::new(Scenario::new(settings.clone())))?;
+    run.step();
+    let error = run.code_refusal().filter(|error| error.rule == ContractRule::Syntax)?;
+    Some(of_refusal(text, &error, lang))
+}
+
+/// Places the reason for refusing a user's code at its line in `text`.
+pub fn of_refusal(text: &str, error: &ContractError, lang: Lang) -> LineProblem {
+    // The runtime finds a missing brace only after the last line.
+    let last = lines(text.trim_end()).count() as u32;
+    let line = code_section(text).map_or(last, |section| last.min(section.line + error.line.max(1)));
+    let source = line_of(text, line).trim_end();
+    let (length, indentation) = (source.chars().count(), source.chars().take_while(|it| it.is_whitespace()).count());
+    let columns = if error.line == 0 { 0..0 } else { indentation..length };
+    LineProblem { line, columns, text: contract_error_text(lang, error), is_error: true, fix: None }
 }
 
 fn impossible_commands(run: &Session, lang: Lang) -> Vec<(u32, String)> {

@@ -37,7 +37,7 @@ mod search;
 mod shrink;
 
 pub use config::ChaosConfig;
-pub use majorities::{NodeTest, TEST_WORK, TestFailure, TestFinding, TestProgress, TestVerdict};
+pub use majorities::{NodeTest, TEST_SEED, TEST_WORK, TestFailure, TestFinding, TestProgress, TestVerdict};
 pub use rng::SeededRng;
 pub use run::{ChaosRun, run};
 pub use script::Script;

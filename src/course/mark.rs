@@ -1,6 +1,6 @@
 //! Marks the links that a class hands in.
 //!
-//! A link is not trusted. It supplies only the learner's answers and commands, which are judged in the teacher's own
+//! A link is not trusted. It supplies only the learner's answers, commands or code, which are judged in the teacher's own
 //! scenario. Its goals, its digest and its record of who entered each line never earn a mark.
 //!
 //! [`read_class_list`] finds the names and links, a [`ClassMarker`] marks one row at a time, and [`to_csv`] exports the
@@ -8,14 +8,17 @@
 
 mod cells;
 mod class_list;
+mod code;
 mod csv;
 mod header;
 #[cfg(feature = "page")]
 pub(crate) mod overview;
 
 pub use class_list::{MAX_LIST_BYTES, MAX_ROWS, Submission, read_class_list};
+pub(crate) use code::PendingMark;
 pub use csv::to_csv;
 
+use crate::chaos::TEST_WORK;
 use crate::i18n::fill::fill;
 use crate::i18n::marking::{MarkingWords, flaw_text};
 use crate::i18n::naming::refusal_text;
@@ -155,7 +158,9 @@ impl ClassMarker {
         }
         let moves_allowed = match review.untouched {
             Some(exercise) => Some(exercise.moves_allowed.ok_or(MarkError::Unsolvable)?),
-            None if review.questions.is_empty() => return Err(MarkError::NothingAsked),
+            None if review.questions.is_empty() && !handout.settings.protocol.runs_code() => {
+                return Err(MarkError::NothingAsked);
+            }
             None => None,
         };
         let max_events = (SPARE_EVENTS + EVENT_FACTOR * Attempt::untouched_events(&handout)).min(MAX_TASK_EVENTS);
@@ -172,6 +177,10 @@ impl ClassMarker {
     }
 
     pub fn mark(&self, submission: &Submission) -> Mark {
+        self.begin(submission).advance(TEST_WORK).expect("a test ends within its work")
+    }
+
+    pub(crate) fn begin(&self, submission: &Submission) -> PendingMark {
         let unnamed = || fill(self.words().unnamed, &[("line", &submission.line)]);
         let link = self.link_of(submission);
         let attempt = link.as_ref().ok().filter(|link| !self.is_untouched(link)).and_then(|link| encode(link).ok());
@@ -191,13 +200,16 @@ impl ClassMarker {
             note: String::new(),
             attempt,
         };
-        let judged = link.and_then(|link| self.judge(link, blank.clone()));
-        let mut mark = judged.unwrap_or_else(|(outcome, note)| Mark { outcome, note, ..blank });
+        let judged = link.and_then(|link| match self.tests_code() {
+            true => Ok((blank.clone(), Some(self.test_of(&link.scenario)?))),
+            false => Ok((self.judge(link, blank.clone())?, None)),
+        });
+        let (mut mark, test) = judged.unwrap_or_else(|(outcome, note)| (Mark { outcome, note, ..blank }, None));
         if submission.is_repeated {
             let repeated = fill(self.words().repeated_name, &[("line", &submission.line)]);
             mark.note = [repeated, mark.note].join(self.lang.pick(" ", "")).trim_end().to_owned();
         }
-        mark
+        PendingMark { mark, test, lang: self.lang }
     }
 
     /// Whether the row has a link other than the one that the teacher handed out.
@@ -241,7 +253,9 @@ impl ClassMarker {
     /// Decodes the row's link. A form may collect several tasks in one row, and may repeat the teacher's link in each.
     fn link_of(&self, submission: &Submission) -> Result<RunLink, Rejection> {
         let rank = |link: &Result<RunLink, _>, is_in_every_row: bool| match link {
-            Ok(link) if !asks(&link.scenario).eq(asks(&self.handout)) => Some(4),
+            Ok(link) if !asks(&link.scenario).eq(asks(&self.handout)) || self.is_other_code_task(&link.scenario) => {
+                Some(4)
+            }
             Ok(link) if self.is_untouched(link) => (!is_in_every_row).then_some(3),
             Err(_) => Some(2),
             Ok(_) => Some(u8::from(is_in_every_row)),
@@ -253,8 +267,11 @@ impl ClassMarker {
         link.map_err(|error| (Outcome::BrokenLink, link_problem_text(self.lang, &error)))
     }
 
-    /// Whether the link shows the task without any move or answer.
+    /// Whether the link shows the task without any move, answer or change to the code.
     fn is_untouched(&self, link: &RunLink) -> bool {
+        if self.tests_code() {
+            return link.scenario.settings.code() == self.handout.settings.code();
+        }
         let has_answer = QuestionLines::all(link.scenario.body.iter()).iter().any(|question| question.pick().is_some());
         link.branch == 0 && !has_answer && link.scenario.commands().eq(self.handout.commands())
     }

@@ -4,9 +4,11 @@
 //! the texts in order. To add one, write its `.paxos` file and list it. `tests/course.rs` then judges its answers.
 
 mod exercises;
+mod levels;
 pub mod mark;
 mod outline;
 
+pub use levels::{Level, levels};
 pub use outline::chapters;
 
 use crate::i18n::Lang;
@@ -58,7 +60,7 @@ impl Chapter {
     }
 }
 
-/// A captioned run with one question.
+/// A captioned run with one question, or a short exercise.
 #[derive(PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Lesson {
@@ -72,9 +74,16 @@ pub struct Lesson {
     pub panels: &'static [Panel],
     /// The index of the step in [`PATH`] that teaches the same point.
     path_step: Option<usize>,
+    /// The first hint, if the lesson is an exercise.
+    pub(crate) hint: Option<Translated>,
 }
 
 impl Lesson {
+    /// Whether the lesson sets an exercise in place of its question.
+    pub fn is_exercise(&self) -> bool {
+        self.hint.is_some()
+    }
+
     /// Returns the name of the step in [`PATH`] whose stored progress counts for this lesson.
     pub fn inherits(&self) -> Option<&'static str> {
         Some(PATH.get(self.path_step?)?.name)

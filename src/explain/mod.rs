@@ -3,10 +3,13 @@
 //! - `event` turns an event into sentences. Start reading at [`sentences`].
 //! - `protocol` defines the `Explain` trait, which each protocol implements for its own steps and state.
 //! - `faults` explains pauses and forged messages, and `log` explains the steps that replicated logs share.
+//! - `code` lists the steps of a user's code.
 //! - `proof` describes the evidence for a violation.
 //! - `rules` identifies the line of pseudocode that a sentence highlights.
 //! - `state` builds the table of a node's disk and memory.
 
+#[cfg(feature = "page")]
+pub(crate) mod code;
 pub(crate) mod event;
 mod faults;
 mod log;

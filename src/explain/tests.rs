@@ -22,6 +22,10 @@ fn leads(text: &str, lang: Lang) -> Vec<String> {
     session.play_to(400);
     session.play_out();
     let history = session.history();
+    // A user's code has objects, written as `{ a: 1 }` or `{}`, and gives no reasons unless it makes notes.
+    let has_code = session.scenario().settings.protocol.runs_code();
+    let has_placeholder =
+        |text: &str| text.split('{').skip(1).any(|rest| !(has_code && rest.starts_with([' ', '}', '…'])));
     let mut all = Vec::new();
     for (index, event) in history.events().enumerate() {
         let explained = sentences(lang, &event, history, &session.view_at(index + 1));
@@ -29,14 +33,19 @@ fn leads(text: &str, lang: Lang) -> Vec<String> {
         assert!(explained.iter().all(|sentence| sentence.why != EventWords::of(lang).delivered_none), "{explained:?}");
         for sentence in &explained {
             for text in [&sentence.lead, &sentence.why] {
-                assert!(!text.contains('{') && !text.is_empty(), "{sentence:?} in {:?}", event.what);
+                let may_be_empty = has_code && *text == sentence.why;
+                assert!(
+                    !has_placeholder(text) && (may_be_empty || !text.is_empty()),
+                    "{sentence:?} in {:?}",
+                    event.what
+                );
                 assert!(!is_clumsy(text), "{text}");
             }
             let lines = sentence.line.map(|line| (usize::from(line.line), line.rule.text(lang).lines().count()));
             assert!(lines.is_none_or(|(line, count)| line < count), "{sentence:?}");
         }
         assert!(explained.iter().all(|sentence| sentence.weight <= explained[0].weight));
-        assert!(occasion(lang, &event, history).is_none_or(|text| !text.contains('{')));
+        assert!(occasion(lang, &event, history).is_none_or(|text| !has_placeholder(&text)));
         all.push(explained[0].lead.clone());
     }
     all

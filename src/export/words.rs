@@ -7,6 +7,7 @@ use crate::engine::world::Property;
 use crate::i18n::Lang;
 use crate::i18n::faults::describe;
 use crate::i18n::fill::fill;
+use crate::i18n::naming::message_title;
 use crate::i18n::sequence::{SequenceWords, TermSequenceWords};
 use crate::protocols::log::LogEntry;
 use crate::scenario::format_command;
@@ -24,6 +25,7 @@ fn words(chinese: bool) -> &'static SequenceWords {
 pub(super) fn message(trace: &TraceView, keeps_log: bool, chinese: bool) -> String {
     let (words, label, content) = (words(chinese), trace.name.label, &trace.content);
     let text = match (&content.reported, &content.higher, &content.value) {
+        _ if label.custom_type().is_some() => message_title(lang(chinese), &trace.name, content),
         (Some(vote), ..) => fill(words.reports, &[("label", &label), ("ballot", &vote.ballot), ("value", &vote.value)]),
         (None, Some(higher), _) => fill(words.has_promised, &[("label", &label), ("ballot", higher)]),
         (None, None, Some(value)) => format!("{label} “{}”", entry(value, keeps_log, chinese)),

@@ -3,8 +3,9 @@
 use super::Lang;
 use super::fill::{catalogue, fill};
 use super::naming::{node_list, shortened};
-use crate::engine::node::{ContractError, ContractRule, NodeId, Value};
+use crate::engine::node::{ContractError, ContractRule, Value};
 use crate::engine::world::CodeViolation;
+use crate::session::Stall;
 
 catalogue! {
     pub(crate) struct CodeWords {
@@ -26,8 +27,15 @@ catalogue! {
         two_leaders: "{one} and {other} both lead term {term}." | "{one} 和 {other} 都领导任期 {term}。",
         never_decides: "{asked} never decides, although the network loses nothing any more and {up}." | "网络已不再丢消息，{up}，{asked} 却始终没有作出决定。",
         no_leader: "No leader lasts five timeouts, although the network loses nothing any more and {up}." | "网络已不再丢消息，{up}，却没有一个领导者能维持五个超时周期。",
+        is_idle: "In the end, no message is in flight and no timer is set." | "到最后，既没有在途的消息，也没有设置任何定时器。",
+        ignored: "No “{type}” ever has an effect: is it handled, and spelled alike everywhere?" | "“{type}”消息从未产生任何效果：代码处理它了吗？各处的拼写一致吗？",
         all_up: "all servers are up" | "所有服务器都在运行",
-        only_down: "only {nodes} {count:is|are} down" | "只有 {nodes} 宕机",
+        only_down: "only {nodes} {count:is|are} down" | "只有 {nodes} 这 {count} 台宕机",
+        steps: "What the code did" | "代码做了什么",
+        line: "line {line}" | "第 {line} 行",
+        crashes_first: "crashes before this takes effect" | "还没执行到这里就崩溃了",
+        other_run: "With this code, the run takes another course: {text}" | "代码改了，运行也就不同了：{text}",
+        more_steps: "and {count} more" | "还有 {count} 项",
         at_line: "Line {line}: {text}" | "第 {line} 行：{text}",
     }
 }
@@ -59,15 +67,18 @@ pub fn code_violation_text(lang: Lang, violation: &CodeViolation) -> String {
     }
 }
 
-/// Describes a run without progress. Without a node that was asked, the nodes had to elect a leader.
-pub fn stall_text(lang: Lang, asked: Option<NodeId>, down: &[NodeId]) -> String {
-    let words = CodeWords::of(lang);
+/// Describes a run without progress.
+pub fn stall_text(lang: Lang, stall: &Stall) -> String {
+    let (words, Stall { asked, down, is_idle, ignored }) = (CodeWords::of(lang), stall);
     let up = if down.is_empty() { words.all_up } else { words.only_down };
     let up = fill(up, &[("nodes", &node_list(lang, down)), ("count", &down.len())]);
-    match asked {
+    let verdict = match asked {
         Some(asked) => fill(words.never_decides, &[("asked", &asked), ("up", &up)]),
         None => fill(words.no_leader, &[("up", &up)]),
-    }
+    };
+    let ignored = ignored.map(|kind| fill(words.ignored, &[("type", &kind)]));
+    let clue = ignored.or(is_idle.then(|| words.is_idle.to_owned()));
+    [verdict].into_iter().chain(clue).collect::<Vec<_>>().join(lang.pick(" ", ""))
 }
 
 /// Says what the code did wrong and what to do instead, without the line.
@@ -78,6 +89,10 @@ pub fn contract_error_text(lang: Lang, error: &ContractError) -> String {
             "This handler acts differently when it is repeated. Keep all state in node.memory, or use node.save.",
             "这个处理函数重复执行时行为不同。请把所有状态放在 node.memory 里，或使用 node.save。",
         ),
+        ContractRule::Syntax if detail.is_empty() => (
+            "Syntax error: a { or ( is never closed, probably from this line on.",
+            "语法错误：有一个 { 或 ( 没有闭合，很可能就在从这一行开始的代码里。",
+        ),
         ContractRule::NotData if detail.ends_with(": …") => (
             "An object contains itself, or is nested more than 32 deep, so it cannot be stored or sent.",
             "有个对象包含了它自己，或者嵌套超过 32 层，因此不能存储或发送。",
@@ -85,6 +100,10 @@ pub fn contract_error_text(lang: Lang, error: &ContractError) -> String {
         ContractRule::NotData if detail.ends_with(": [ , ]") => (
             "An array with gaps cannot be stored or sent ({detail}). To keep something for each node, use an object: {}.",
             "有空位的数组不能存储或发送（{detail}）。要为每个节点各存一项，请使用对象：{}。",
+        ),
+        ContractRule::NotData if detail.starts_with("node.memory") => (
+            "When this handler ends, the memory holds something that cannot be stored ({detail}). Use plain objects, arrays, strings, finite numbers and booleans.",
+            "这个处理函数结束时，内存里有不能存储的值（{detail}）。请使用普通对象、数组、字符串、有限的数字和布尔值。",
         ),
         rule => rule_words(rule),
     };
@@ -94,8 +113,8 @@ pub fn contract_error_text(lang: Lang, error: &ContractError) -> String {
 #[rustfmt::skip]
 fn rule_words(rule: ContractRule) -> (&'static str, &'static str) {
     match rule {
-        ContractRule::Syntax => ("Syntax error: {detail}", "语法错误：{detail}"),
-        ContractRule::Exception => ("The code threw {detail}", "代码抛出了 {detail}"),
+        ContractRule::Syntax => ("Syntax error: {detail}.", "语法错误：{detail}。"),
+        ContractRule::Exception => ("The code threw “{detail}”.", "代码抛出了“{detail}”。"),
         ContractRule::EndlessLoop => ("This looks like an endless loop. One call may take a million steps.", "这像是死循环。一次调用最多执行一百万步。"),
         ContractRule::OutOfMemory => ("The code uses too much memory. It may use 16 MB, and 2 MB for one string or array.", "代码占用的内存太多。总共最多 16 MB，单个字符串或数组最多 2 MB。"),
         ContractRule::Stack => ("This looks like endless recursion. Calls may nest a few hundred deep.", "这像是无穷递归。调用最多嵌套几百层。"),

@@ -7,6 +7,8 @@ catalogue! {
     pub(crate) struct EditorLabels {
         scenario: "Scenario" | "场景",
         about: "Write the scenario beside the stage" | "在舞台旁编写场景",
+        code: "Code" | "代码",
+        code_about: "Write your own node in JavaScript" | "用 JavaScript 自己写节点",
         add: "Add" | "添加",
     }
 }

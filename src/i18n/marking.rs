@@ -26,6 +26,8 @@ catalogue! {
         too_long: "The run is too long: the limit for this task is {count} events." | "运行太长：本题最多允许 {count} 个事件。",
         wrong_answer: "Question {number}: “{answer}” is wrong." | "第 {number} 题错选了“{answer}”。",
         no_answer: "Question {number} has no answer." | "第 {number} 题未作答。",
+        other_code: "The link has another title or no code, so it belongs to another task." | "链接的标题不同或没有代码，属于另一道题。",
+        found_nothing: "No failure in {runs} runs." | "{runs} 次运行均未出错。",
         fewer_moves: "Fewer moves would do." | "还可以用更少的操作完成。",
     }
 }

@@ -51,6 +51,8 @@ pub mod storage;
 pub(crate) mod syntax;
 pub mod terms;
 #[cfg(feature = "page")]
+pub(crate) mod testing;
+#[cfg(feature = "page")]
 pub(crate) mod timeline;
 #[cfg(feature = "page")]
 pub(crate) mod verdict;

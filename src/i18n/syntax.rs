@@ -84,6 +84,9 @@ fn statement(word: &str) -> Help {
         "at" => {
             ("A moment: a tick, or 58+2 for after its second event", "时刻：某一拍，或用 58+2 表示该拍第二个事件之后")
         }
+        "code" => {
+            ("The rest of the text is the JavaScript that each server runs", "其后的文本是每台服务器运行的 JavaScript")
+        }
         "branch" => ("Starts another future of an earlier branch", "从先前的分支开始另一种未来"),
         "propose" => ("Proposes a value, or sends a client’s request", "提议一个值，或发送客户端请求"),
         "deliver" => ("The message arrives now", "消息立即到达"),
@@ -117,6 +120,11 @@ fn statement(word: &str) -> Help {
 
 fn fact(word: &str) -> Help {
     Some(match word {
+        "decided" => ("The server’s code has decided this value", "服务器的代码已决定这个值"),
+        "progress" => (
+            "The server that was asked has decided, or a leader has lasted",
+            "收到请求的服务器已作出决定，或有领导者维持了下来",
+        ),
         "chosen" | "committed" => ("The value is chosen or committed", "该值已被选定或提交"),
         "nothing" => ("There is none", "没有"),
         "no-op" => ("An entry without a command", "不含命令的条目"),
@@ -160,6 +168,7 @@ fn argument(word: &str) -> Help {
         "keys" => ("The number of keys that the requests use", "请求所用的键的数量"),
         "pause" => ("Waits after each answer, or at each caption", "在每次答复后或每段解说处等待"),
         "pass" => ("Plays on at captions", "在解说处继续播放"),
+        "timeouts" => ("Timers that may fire, in all", "定时器总共可以触发的次数"),
         "ballots" => ("Ballots or elections for each server", "每台服务器的提案或选举次数"),
         "crashes" => ("Crashes in all", "宕机总次数"),
         "wipes" => ("Wiped disks in all", "清空磁盘的总次数"),

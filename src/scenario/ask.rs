@@ -97,7 +97,6 @@ impl Scenario {
         self.body.iter().any(|item| item.what.is_question())
     }
 
-    #[cfg(feature = "page")]
     pub(crate) fn asks_anything(&self) -> bool {
         self.has_questions() || self.is_exercise()
     }

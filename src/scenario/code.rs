@@ -33,6 +33,15 @@ pub fn code_section(text: &str) -> Option<CodeSection<'_>> {
     Some(CodeSection { before: &text[..offset(keyword)], line, code: &text[start..] })
 }
 
+/// Returns a scenario's text with other code.
+#[cfg(feature = "page")]
+pub(crate) fn with_code(text: &str, code: &str) -> String {
+    match code_section(text) {
+        Some(section) => format!("{}{CODE}\n{code}", section.before),
+        None => format!("{}\n\n{CODE}\n{code}", text.trim_end()),
+    }
+}
+
 impl Settings {
     /// Returns the JavaScript that the nodes run, without a final line break. Most protocols have none.
     pub fn code(&self) -> &'static str {

@@ -48,6 +48,8 @@ pub(crate) use ask::QuestionLines;
 pub use ask::{Answer, AnswerLabel, AnswerTarget, Ask, AskKind, AskProblem};
 pub use ast::*;
 pub use checked::{Checked, CheckedOutcome, CheckedQuestion, Limit};
+#[cfg(feature = "page")]
+pub(crate) use code::with_code;
 pub use code::{CodeSection, code_section};
 pub use error::*;
 pub use expectation::ScenarioProtocol;

@@ -2,7 +2,9 @@
 //! activity, and a caption lasts until the next activity.
 
 use super::{RunHistory, Session};
+use crate::engine::sim::Command;
 use crate::engine::sim::Moment;
+use crate::scenario::Statement;
 use std::ops::Range;
 
 impl<'a> RunHistory<'a> {
@@ -41,6 +43,14 @@ impl Session {
         let last = history.last_active(position).map(|(_, moment)| moment.tick);
         let next = history.active_since(position).next().map(|index| history.moments()[index].tick);
         (last.max(passed.last().copied()).unwrap_or(0), next.into_iter().chain(ahead.first().copied()).min())
+    }
+
+    /// Returns the commands of the branch that come after the cursor.
+    pub(crate) fn commands_ahead(&self) -> Vec<&Command> {
+        let ahead = self.branch().lines.iter().skip(self.cursor.state.next_entry());
+        ahead
+            .filter_map(|line| if let Statement::Command(command) = &line.item.what { Some(command) } else { None })
+            .collect()
     }
 
     /// Returns the tick of the caption at the cursor, if the cluster has moved on since. The last caption is the

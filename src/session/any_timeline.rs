@@ -95,6 +95,8 @@ pub(super) trait AnyState {
     fn ballots_started_by(&self, command: &Command) -> u8;
     #[cfg(feature = "page")]
     fn writes_before_answer(&self, message: u32) -> Option<u16>;
+    #[cfg(feature = "page")]
+    fn code_steps(&self, event: &EventView) -> Vec<super::CodeStep>;
     /// Appends the whole state to a digest.
     fn project(&self, out: &mut Projection);
     fn holds(&self, expectation: &Expectation) -> bool;
@@ -397,6 +399,11 @@ impl<P: Viewable> AnyState for Simulation<P> {
     #[cfg(feature = "page")]
     fn writes_before_answer(&self, message: u32) -> Option<u16> {
         super::crash_point::writes_before_answer(self, message)
+    }
+
+    #[cfg(feature = "page")]
+    fn code_steps(&self, event: &EventView) -> Vec<super::CodeStep> {
+        P::code_steps(self.world().config(), event)
     }
 
     fn project(&self, out: &mut Projection) {

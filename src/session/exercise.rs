@@ -209,6 +209,9 @@ impl Session {
         if after.breaks > allowed.breaks.max(used.breaks) {
             return Some(ExerciseRule::Breaks(allowed.breaks));
         }
+        if self.is_timeout(command) && self.timeouts_used() >= allowed.ballots {
+            return Some(ExerciseRule::Timeouts(allowed.ballots));
+        }
         let node = self.ballot_starter(command)?;
         let started = self.cursor.state.ballots_started_by(command);
         let is_exceeded = started > 0 && self.ballots_used(node).saturating_add(started) > allowed.ballots;
@@ -221,7 +224,17 @@ impl Session {
         let (allowed, used) = (allowance_of(self.scenario.settings.allow, []), self.faults_used());
         let wipes = allowed.wipes.saturating_sub(used.wipes);
         let crashes = allowed.crashes.saturating_sub(used.crashes).saturating_sub(wipes);
-        SearchBudget { crashes, wipes, breaks: allowed.breaks.saturating_sub(used.breaks), ..allowed }
+        let ballots = allowed.ballots.saturating_sub(self.timeouts_used());
+        SearchBudget { ballots, crashes, wipes, breaks: allowed.breaks.saturating_sub(used.breaks) }
+    }
+
+    /// A user's code has no ballots that could be counted, so its allowance limits the timers that fire.
+    fn is_timeout(&self, command: &Command) -> bool {
+        self.scenario.settings.protocol.runs_code() && matches!(command, Command::Fire { .. } | Command::FireOf { .. })
+    }
+
+    fn timeouts_used(&self) -> u8 {
+        self.past_moves().filter(|(_, command)| self.is_timeout(command)).count().try_into().unwrap_or(u8::MAX)
     }
 
     /// Returns the number of ballots that the moves before the cursor made `node` start.

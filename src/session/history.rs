@@ -64,6 +64,12 @@ impl<'a> RunHistory<'a> {
         self.timeline.moments()
     }
 
+    /// Returns the lines of a user's code that acted in an event, in order.
+    #[cfg(feature = "page")]
+    pub(crate) fn code_steps(self, event: &EventView) -> Vec<super::CodeStep> {
+        self.timeline.frontier().code_steps(event)
+    }
+
     /// Returns the event with this index.
     pub fn event(self, index: usize) -> Option<Rc<EventView>> {
         // After a seek, callers often need only the last event, which is available without replaying its block.

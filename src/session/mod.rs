@@ -119,7 +119,7 @@ pub use retry::TimedMove;
 pub use review::{Flaw, Review};
 pub(crate) use sampling::Sample;
 pub use shortfall::Shortfall;
-pub use testing::TestEvidence;
+pub use testing::{Stall, TestEvidence};
 pub use view::*;
 
 use crate::engine::node::Projection;

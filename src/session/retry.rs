@@ -2,7 +2,7 @@
 
 use super::{GoalTiming, MAX_BRANCHES, Session};
 use crate::engine::sim::{Command, CommandError, Moment};
-use crate::scenario::{Scenario, ScriptLine, Statement, format, parse};
+use crate::scenario::{Scenario, ScriptLine, Statement, code_section, format, parse};
 
 /// A command and the moment at which the learner gives it.
 pub type TimedMove = (Moment, Command);
@@ -111,6 +111,7 @@ impl Session {
     /// Parses script lines as moves in this run's cluster. A line without a time follows the previous move at once.
     pub fn parse_moves(&self, lines: &str) -> Option<Vec<TimedMove>> {
         let head = format(&Scenario::new(self.scenario.settings.clone()));
+        let head = code_section(&head).map_or(&*head, |section| section.before).to_owned();
         let timed = |line: ScriptLine| match line.what {
             Statement::Command(command) => Some((line.at.unwrap_or_default(), command)),
             _ => None,

@@ -5,6 +5,7 @@ use super::color::{BAD, GOOD, paint};
 use super::help;
 use super::input::{self, STDIN};
 use super::output::{self, CliError, CliOutcome};
+use super::progress::Progress;
 use clap::{Args, ValueHint};
 use encoding_rs::Encoding;
 use paxos_playground::course::mark::{ClassMarker, MAX_ROWS, Mark, MarkError, Submission, read_class_list, to_csv};
@@ -12,6 +13,8 @@ use paxos_playground::i18n::Lang;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::{OsStr, OsString};
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::thread;
 use unicode_width::UnicodeWidthStr;
 
 const EXAMPLES: &[&str] =
@@ -22,6 +25,9 @@ A header row, other columns and empty rows are fine.
 
 Each row of the table has the name, whether the task is solved, the right answers or the moves used,
 and a note. Every link is replayed in TASK, so changed settings or goals solve nothing.
+
+If TASK has code and no “ask”, as a level of the course does, each learner's code must pass “test”.
+The link must have TASK's title. “paxos-playground examples” prints the levels.
 
 JSON:
   {"solved": 1, "total": 1, "questions": 0, "moves_allowed": 4,
@@ -65,7 +71,7 @@ pub fn main(args: &MarkArgs) -> Result<CliOutcome, CliError> {
     let marker = read_task(&args.task)?;
     let (name, content) = class_file::read(&args.answers, args.encoding)?;
     let marks = match content {
-        ClassFile::Text(text) => read_class_list(&text).map(|rows| rows.iter().map(|row| marker.mark(row)).collect()),
+        ClassFile::Text(text) => read_class_list(&text).map(|rows| mark_rows(&marker, &rows)),
         ClassFile::Workbook(sheets) => learners_by_sheet(&marker, &name, &sheets).map(|all| mark_sheets(&marker, &all)),
     };
     let marks: Vec<Mark> = marks.map_err(|error| CliError(format!("{name}: {}", error.text(Lang::En))))?;
@@ -74,6 +80,22 @@ pub fn main(args: &MarkArgs) -> Result<CliOutcome, CliError> {
         (_, true) => output::write(to_csv(&marker, &marks).as_bytes()),
         _ => output::print(&to_table(&marker, &marks)),
     }
+}
+
+/// Testing a learner's code takes seconds, so all cores share the rows.
+fn mark_rows(marker: &ClassMarker, rows: &[Submission]) -> Vec<Mark> {
+    let (next, progress) = (AtomicUsize::new(0), Progress::start(marker.tests_code().then_some(rows.len() as u64)));
+    let work = || {
+        let claimed = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
+        let marked = claimed.map_while(|index| Some((index, marker.mark(rows.get(index)?))));
+        marked.inspect(|(index, _)| progress.update_terminal(*index as u64, "marking")).collect::<Vec<_>>()
+    };
+    let cores = thread::available_parallelism().map_or(1, usize::from);
+    let marks: BTreeMap<_, _> = thread::scope(|scope| {
+        let others: Vec<_> = (1..cores).filter(|_| marker.tests_code()).map(|_| scope.spawn(work)).collect();
+        work().into_iter().chain(others.into_iter().flat_map(|other| other.join().expect("marking ends"))).collect()
+    });
+    marks.into_values().collect()
 }
 
 fn read_task(file: &OsStr) -> Result<ClassMarker, CliError> {
@@ -125,7 +147,7 @@ fn mark_sheets(marker: &ClassMarker, sheets: &[SheetRows<'_>]) -> Vec<Mark> {
     let mut marks = Vec::new();
     let mut places = BTreeMap::<String, BTreeSet<&str>>::new();
     for (sheet, rows) in sheets {
-        for mark in rows.iter().map(|row| marker.mark(row)) {
+        for mark in mark_rows(marker, rows) {
             places.entry(mark.learner().to_lowercase()).or_default().insert(sheet);
             marks.push((sheet, mark));
         }

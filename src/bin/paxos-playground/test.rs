@@ -10,7 +10,7 @@ use super::report::{LocatedReport, counted, duration, grouped, print_json};
 use super::values::number;
 use super::{describe, help};
 use clap::{Args, ValueHint};
-use paxos_playground::chaos::{NodeTest, TEST_WORK, TestFailure, TestFinding, TestProgress, TestVerdict};
+use paxos_playground::chaos::{NodeTest, TEST_SEED, TEST_WORK, TestFailure, TestFinding, TestProgress, TestVerdict};
 use paxos_playground::engine::world::{CodeViolation, Property, Violation};
 use paxos_playground::i18n::Lang;
 use paxos_playground::i18n::code::{contract_error_text, stall_text};
@@ -63,7 +63,7 @@ pub struct TestArgs {
     #[arg(long, value_name = "FILE.js", value_hint = ValueHint::FilePath)]
     code: Option<OsString>,
     /// Draw other runs than the page does
-    #[arg(long, value_name = "S", default_value_t = 1, value_parser = number(0, u64::MAX))]
+    #[arg(long, value_name = "S", default_value_t = TEST_SEED, value_parser = number(0, u64::MAX))]
     seed: u64,
     #[command(flatten)]
     page: PageArgs,
@@ -178,7 +178,7 @@ impl FailedRun {
                 (contract_error_text(Lang::En, &error), Some(error))
             }
             Some(TestEvidence::Violation(violation)) => (format!("{}.", describe::breach(&violation)), None),
-            Some(TestEvidence::Stalled { asked, down }) => (stall_text(Lang::En, asked, &down), None),
+            Some(TestEvidence::Stalled(stall)) => (stall_text(Lang::En, &stall), None),
             None => unreachable!("the scenario of a finding fails:\n{}", format(&finding.scenario)),
         };
         Self {

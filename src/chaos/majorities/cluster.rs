@@ -11,7 +11,7 @@ use crate::scenario::{Scenario, Settings};
 /// The cluster sizes for a user's code. Most runs have three nodes, because their steps are soon cached.
 const SIZES: [u8; 13] = [3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5, 5];
 /// Each request brings another value, so that two decisions differ whenever they can.
-const VALUES: [&str; 5] = ["red", "blue", "green", "gold", "pink"];
+const VALUES: [&str; 5] = ["green", "blue", "pink", "gold", "purple"];
 /// The work of a handler's call, of an uncached step that repeats such calls, and of a new ledger.
 const CALL_WORK: u64 = 20;
 const REPEAT_WORK: u64 = 4;

@@ -14,6 +14,8 @@ use crate::scenario::{Bilingual, Expectation, MAX_ITEMS, Scenario, ScriptLine, S
 
 /// The simulator draws other delays than the test did, so a lack of progress may show only with another seed.
 const SEEDS: u64 = 6;
+/// A run in which nothing can happen any more ends this long after its last event.
+const IDLE_TICKS: u64 = 20;
 /// The work of one simulated event.
 const EVENT_WORK: u64 = 10;
 
@@ -34,10 +36,11 @@ pub fn confirm<P: Liveness>(run: &Run, cluster: &mut CachedCluster<P>) -> Option
     };
     let request = |node| Command::Propose { node, value: value.clone(), crash_after: None };
     if failure != TestFailure::NoProgress {
-        // Code that fails at its start needs no request, but a scenario without one would be tested as an election.
-        if moves == 0 && cluster.has_requests && failure == TestFailure::Broken(Property::Contract) {
-            let what = Statement::Command(request(NodeId::FIRST));
-            scenario.body.insert(0, ScriptLine { at: Some(Moment::default()), what, line: 0 });
+        let moves = scenario.commands().count();
+        // Code may fail before any request, but a scenario without one would be tested as an election.
+        if cluster.has_requests && scenario.requests().is_empty() {
+            let (at, what) = ((moves == 0).then(Moment::default), Statement::Command(request(NodeId::FIRST)));
+            scenario.body.insert(if moves == 0 { 0 } else { scenario.body.len() }, ScriptLine { at, what, line: 0 });
         }
         return Some(TestFinding { failure, moves, scenario });
     }
@@ -61,7 +64,7 @@ pub fn confirm<P: Liveness>(run: &Run, cluster: &mut CachedCluster<P>) -> Option
     })
 }
 
-/// Plays the faults and the ending. Returns the deadline if it passes without progress.
+/// Plays the faults and the ending. If the deadline passes without progress, returns the tick at which to end.
 fn play<P: Liveness>(
     runner: &mut Runner<P>,
     faults: &[Command],
@@ -91,7 +94,9 @@ fn play<P: Liveness>(
     let deadline = tick + u64::from(PATIENCE_TIMEOUTS * runner.state().setup().timeout_ticks);
     let has_progress = |state: &Simulation<P>, tick| P::holds_at(&Expectation::Progress(true), state, tick);
     runner.run_until(deadline, |state| has_progress(state, state.now().tick))?;
-    Ok((!has_progress(runner.state(), deadline) && !runner.hit_event_limit()).then_some(deadline))
+    let state = runner.state();
+    let end = if state.next_tick(&[]).is_some() { deadline } else { deadline.min(state.now().tick + IDLE_TICKS) };
+    Ok((!has_progress(state, deadline) && !runner.hit_event_limit()).then_some(end))
 }
 
 fn with_ending(mut scenario: Scenario, ending: &Ending, has_request: bool, deadline: u64) -> Scenario {
@@ -101,22 +106,23 @@ fn with_ending(mut scenario: Scenario, ending: &Ending, has_request: bool, deadl
         [one] => (format!(", but {one} stays down"), format!("，但 {one} 一直宕机")),
         all => (format!(", but {} stay down", all.join(" and ")), format!("，但 {} 一直宕机", all.join(" 和 "))),
     };
-    let (en, zh) = match has_request {
-        true => (
-            format!("{} should decide, and never does.", ending.asked),
-            format!("{} 本该作出决定，却始终没有。", ending.asked),
+    let (goal, outcome) = match (has_request, ending.asked) {
+        (true, asked) => (
+            (format!("{asked} should decide."), format!("{asked} 应当作出决定。")),
+            (format!("{asked} has not decided."), format!("{asked} 仍未作出决定。")),
         ),
-        false => (
-            "One leader should last five timeouts, and none does.".to_owned(),
-            "本该有一个领导者维持五个超时周期，却始终没有。".to_owned(),
+        (false, _) => (
+            ("One leader should last five timeouts.".into(), "应当有一个领导者维持五个超时周期。".into()),
+            ("No leader has lasted five timeouts.".into(), "没有一个领导者维持了五个超时周期。".into()),
         ),
     };
-    let caption = Bilingual {
-        en: Some(format!("From now on the network loses nothing{en_down}. {en}")),
-        zh: Some(format!("从现在起网络不再丢消息{zh_down}。{zh}")),
-    };
+    let caption = |(en, zh)| Statement::Caption(Bilingual { en: Some(en), zh: Some(zh) });
+    let start = (
+        format!("From now on the network loses nothing{en_down}. {}", goal.0),
+        format!("从现在起网络不再丢消息{zh_down}。{}", goal.1),
+    );
     let run = Statement::Run(RunLength::To(Moment::at_tick(deadline)));
-    let lines = [Statement::Caption(caption), run, Statement::Expect(Expectation::Progress(false))];
+    let lines = [caption(start), run, caption(outcome), Statement::Expect(Expectation::Progress(false))];
     scenario.body.extend(lines.map(|what| ScriptLine { at: None, what, line: 0 }));
     scenario
 }

@@ -26,8 +26,12 @@ use crate::scenario::{Bilingual, Scenario};
 
 /// The work after which a test gives up. A cached step costs 1, and a call of a handler 20.
 pub const TEST_WORK: u64 = 5_000_000;
-/// The work for shrinking a failure, and again for finding it with fewer nodes.
+/// The seed of the page and of marking, and the default of the command line.
+pub const TEST_SEED: u64 = 1;
+/// The most work for shrinking a failure, and again for finding a shorter one.
 const SHRINK_WORK: u64 = TEST_WORK / 10;
+/// A failure with this many moves is short enough.
+const FEW_MOVES: usize = 8;
 /// The share of runs that check progress, in percent.
 const HEALED_SHARE: u32 = 10;
 /// The number of different endings for a run that has decided a value which most disks lack.
@@ -186,15 +190,30 @@ impl<P: Liveness> Test<P> {
     }
 
     fn report(&mut self, run: Run) -> Option<TestFinding> {
-        let mut short = shrink::shrink(run, &mut self.cluster, SHRINK_WORK);
-        // Shrinking can seldom remove a node, so look for the same failure in the smallest cluster too.
-        let (smallest, until) = (self.cluster.sizes()[0], self.cluster.work + SHRINK_WORK / 2);
-        while short.size > smallest && self.cluster.work < until {
-            if let Some(small) = self.failing_run(smallest).filter(|small| small.failure == short.failure) {
-                short = shrink::shrink(small, &mut self.cluster, SHRINK_WORK);
+        let short = shrink::shrink(run, &mut self.cluster, SHRINK_WORK);
+        let shorter = self.shorter_run(&short).and_then(|run| confirm::confirm(&run, &mut self.cluster));
+        let finding = shorter.or_else(|| confirm::confirm(&short, &mut self.cluster))?;
+        Some(TestFinding { scenario: Scenario { title: self.title.clone(), ..finding.scenario }, ..finding })
+    }
+
+    /// Shrinking can seldom remove a node or a whole attempt, so this looks for other runs that fail in the same way.
+    fn shorter_run(&mut self, found: &Run) -> Option<Run> {
+        let (smallest, start) = (self.cluster.sizes()[0], self.cluster.work);
+        let length = |run: &Run| (run.size, run.needed_moves().len());
+        let until = |best: &Run| match length(best) {
+            (size, ..=FEW_MOVES) if size == smallest => start,
+            (size, _) if size == smallest => start + (start + SHRINK_WORK / 10).min(SHRINK_WORK / 2),
+            _ => start + (4 * start + SHRINK_WORK / 5).min(SHRINK_WORK),
+        };
+        let mut best = found.clone();
+        while self.cluster.work < until(&best) {
+            let size = self.dice.pick(&[smallest, smallest, smallest, best.size]);
+            let Some(run) = self.failing_run(size).filter(|run| run.failure == found.failure) else { continue };
+            let run = shrink::shrink(run, &mut self.cluster, SHRINK_WORK / 10);
+            if length(&run) < length(&best) {
+                best = run;
             }
         }
-        let finding = confirm::confirm(&short, &mut self.cluster)?;
-        Some(TestFinding { scenario: Scenario { title: self.title.clone(), ..finding.scenario }, ..finding })
+        (length(&best) < length(found)).then_some(best)
     }
 }

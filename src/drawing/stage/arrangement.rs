@@ -55,6 +55,10 @@ fn outlines(count: usize, half: Point, size: &ServerSize) -> Vec<Vec<Point>> {
         2 if half.y > 1.2 * half.x => vec![points(&[(0.0, -1.0), (0.0, 1.0)])],
         2 => vec![points(&[(-1.0, 0.0), (1.0, 0.0)])],
         3 => vec![points(&[(0.0, -1.0), (1.0, 1.0), (-1.0, 1.0)])],
+        // In a diamond, the card of the first server would hide the link between its neighbours.
+        4 if size.rows > 0 => {
+            [0.45, 0.7, 1.0].map(|top| points(&[(-top, -1.0), (top, -1.0), (1.0, 1.0), (-1.0, 1.0)])).to_vec()
+        }
         4 => vec![
             points(&[(0.0, -1.0), (1.0, 0.0), (0.0, 1.0), (-1.0, 0.0)]),
             points(&[(-0.4, -1.0), (1.0, -1.0), (0.4, 1.0), (-1.0, 1.0)]),

@@ -37,8 +37,9 @@ impl Card {
     /// `capacity` is the number of rows that the card has.
     pub(super) fn of(state: &CustomState, capacity: usize, colors: &ValueColors, lang: Lang) -> Self {
         let (memory, disk) = (state.memory.as_ref().map(Data::fields).unwrap_or_default(), state.disk.fields());
-        // The disk matters most, so it gives way only down to half of the rows.
-        let disk_rows = disk.len().min((capacity.saturating_sub(memory.len().max(1))).max(capacity.div_ceil(2))).max(1);
+        // The disk matters most. It gives way only down to half of the rows, or to three if that leaves one.
+        let least = capacity.div_ceil(2).max(capacity.saturating_sub(1).min(3));
+        let disk_rows = disk.len().min(capacity.saturating_sub(memory.len().max(1)).max(least)).max(1);
         let memory_rows = capacity.saturating_sub(disk_rows);
         let words = RoleWords::of(lang);
         Self {
@@ -55,7 +56,9 @@ impl Card {
 
     /// Draws the card below a head at the origin.
     pub(super) fn draw(&self, figure: &mut Figure, size: &ServerSize) {
-        let Some(area) = size.tray(Point::new(0.0, 0.0)) else { return };
+        // The stage keeps room for all rows, so that servers stay in place when the card grows.
+        let rows = size.rows.min(self.memory.len().max(1) + self.disk.len().max(1));
+        let Some(area) = (ServerSize { rows, ..*size }).tray(Point::new(0.0, 0.0)) else { return };
         let (top, bottom) = (area.middle.y - area.half_height, area.middle.y + area.half_height);
         let disk_top = (bottom - self.disk.len().max(1) as f64 * size.cell.1 - 2.0 * size.padding).max(top);
         let disk = Area::new(Point::new(0.0, (disk_top + bottom) / 2.0), area.half_width, (bottom - disk_top) / 2.0);

@@ -31,7 +31,13 @@ fn played(text: &str) -> Session {
 }
 
 fn ring(view: &View, (width, height): (f64, f64)) -> Ring {
-    Ring::of_cluster(width, height, view.node_count, view.nodes.len() - usize::from(view.node_count))
+    Ring::of_cluster(
+        width,
+        height,
+        view.node_count,
+        view.nodes.len() - usize::from(view.node_count),
+        view.protocol.runs_code(),
+    )
 }
 
 /// The texts of a paused stage, and how many of its messages have words and its ladders room, each as (placed, all).
@@ -248,7 +254,7 @@ fn heads_show_the_roles_and_trays_the_same_slots() {
     let view = session.view();
     let nodes = place_nodes(&ring(&view, SIZES[0]), &view, session.history(), StageScope::Everything, Lang::En);
     let described = nodes.iter().filter_map(|node| match &node.body {
-        NodeBody::Server { head, tray } => {
+        NodeBody::Server { head, tray, .. } => {
             Some((head.stance, tray.as_ref()?.cells.iter().map(|it| it.state).collect()))
         }
         NodeBody::Client { .. } => None,

@@ -87,6 +87,8 @@ pub enum ExerciseRule {
     Crashes(u8),
     Wipes(u8),
     Breaks(u8),
+    /// The timers that may fire in all, if the nodes run a user's code.
+    Timeouts(u8),
 }
 
 impl fmt::Display for ExerciseRule {
@@ -103,6 +105,7 @@ impl fmt::Display for ExerciseRule {
             Self::NoProposer(node) => write!(f, "in this exercise, {node} is not a proposer"),
             Self::Moves(most) => write!(f, "an attempt can have at most {most} moves"),
             Self::Ballots(node, most) => write!(f, "{} for {node}", allows(most, "new ballot", "new ballots")),
+            Self::Timeouts(most) => f.write_str(&allows(most, "timeout", "timeouts")),
             Self::Crashes(most) => f.write_str(&allows(most, "crash", "crashes")),
             Self::Wipes(most) => f.write_str(&allows(most, "wiped disk", "wiped disks")),
             Self::Breaks(most) => {

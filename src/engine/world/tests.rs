@@ -201,6 +201,7 @@ impl Walk {
             Violation::TwoChosen(one, other) => {
                 is_chosen(one) && is_chosen(other) && one.slot == other.slot && one.vote.value != other.vote.value
             }
+            Violation::Code(_) => panic!("these nodes run no code"),
             Violation::NeverAsked(chosen) => is_chosen(chosen) && !ledger.is_asked(&chosen.vote.value),
             Violation::TwoValues(one, other) => {
                 let same_ballot = one.slot == other.slot && one.vote.ballot == other.vote.ballot;

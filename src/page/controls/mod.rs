@@ -9,6 +9,7 @@ pub mod host;
 pub mod lab;
 pub mod notice;
 pub mod section_nav;
+pub mod test_card;
 pub mod transport;
 pub mod verdict;
 mod visible;

@@ -1,11 +1,13 @@
 //! Renders the inspector panel.
 
 use crate::engine::node::NodeId;
+use crate::explain::code::code_steps;
 use crate::explain::event::{Sentence, occasion, sentences};
 use crate::explain::proof::breach_text;
 use crate::explain::rules::{RuleLine, broken_lines};
 use crate::explain::state::{StateRow, StateTable, message_rows};
 use crate::i18n::Lang;
+use crate::i18n::code::CodeWords;
 use crate::i18n::fill::fill;
 use crate::i18n::lab::variant_name;
 use crate::i18n::naming::{entry_name, loss_word, property_name, trace_title, vote_text};
@@ -18,6 +20,9 @@ use crate::page::widgets::icons::{Icon, icon};
 use crate::protocols::log::words::nothing_yet;
 use crate::session::{EventView, PropertyView, View};
 use yew::prelude::*;
+
+/// The most steps of a user's code that one event lists.
+const MAX_CODE_STEPS: usize = 40;
 
 pub struct InspectorProps {
     /// The state at the cursor.
@@ -116,6 +121,9 @@ fn event_explanation(props: &InspectorProps, event: &EventView) -> Html {
                 <p class={classes!(first.bad.then_some("is-bad"))}><b>{ marks.explain(&first.lead) }</b>{ between }{ marks.explain(&first.why) }</p>
                 { rule(first, &props.view, props.lang, &mut marks) }
             }
+            if props.view.protocol.runs_code() {
+                { steps_of_code(props, event) }
+            }
             if sentences.len() > 1 {
                 <h3>{ words.also }</h3>
                 <ul class="why-also">
@@ -128,6 +136,27 @@ fn event_explanation(props: &InspectorProps, event: &EventView) -> Html {
                 <p class="why-occasion">{ words.manual }</p>
             }
         </section>
+    }
+}
+
+/// Renders the handlers that ran and their effects, each with its line.
+fn steps_of_code(props: &InspectorProps, event: &EventView) -> Html {
+    let words = CodeWords::of(props.lang);
+    let steps = props.history.read(|history| code_steps(props.lang, event, history));
+    html! {
+        if !steps.is_empty() {
+            <ol class="code-steps" aria-label={words.steps}>
+                for (step, text) in steps.iter().take(MAX_CODE_STEPS) {
+                    <li class={step.is_call.then_some("is-call")}>
+                        <small>if step.line > 0 { { fill(words.line, &[("line", &step.line)]) } }</small>
+                        <span>{ text }</span>
+                    </li>
+                }
+                if steps.len() > MAX_CODE_STEPS {
+                    <li><small></small><span>{ fill(words.more_steps, &[("count", &(steps.len() - MAX_CODE_STEPS))]) }</span></li>
+                }
+            </ol>
+        }
     }
 }
 

@@ -23,7 +23,7 @@ use crate::page::effects::RunController;
 use crate::page::effects::hooks::use_playground;
 use crate::page::panels::protocol::below_stage;
 use crate::page::state::route::Screen;
-use crate::page::state::{PageState, PauseReason};
+use crate::page::state::{EditorAction, PageState, PauseReason};
 use yew::{Callback, Html, MouseEvent, classes, component, hook, html, use_effect_with};
 
 #[component]
@@ -31,6 +31,7 @@ pub fn App() -> Html {
     let (playground, page) = use_playground(None);
     use_keyboard(&playground, &page, false, true);
     use_dropped_files(&playground);
+    use_code_beside_its_run(&playground, &page);
     let (parts, screen) = (use_parts(&playground, &page, false), page.screen);
     let shown_in = |panel| screen.shows(panel).then_some(&page.shown);
     let explained = shown_in(Panel::Why).filter(|_| page.is_why_open || screen.narrated().is_none());
@@ -38,7 +39,7 @@ pub fn App() -> Html {
     let diagram = use_diagram(&parts, &page, shown_in(Panel::Diagram));
     let editor = page.editor.as_ref().filter(|_| !page.lecture);
     let dock = Some(use_dock(&page.shown, playground.is_exercise(), editor.is_some()));
-    let dock = dock.filter(|_| !page.lecture && screen == Screen::Playground);
+    let dock = dock.filter(|_| !page.lecture && (screen == Screen::Playground || screen.level().is_some()));
     let class = classes!("app", screen_class(screen), dock.as_ref().map(Dock::classes), editor.map(|_| "is-writing"));
     html! {
         <div {class} data-digest={parts.digest.clone()}>
@@ -75,6 +76,7 @@ fn screen_class(screen: Screen) -> Option<&'static str> {
     match screen {
         Screen::Playground => None,
         _ if !screen.has_stage() => Some("is-document"),
+        _ if screen.level().is_some() => Some("in-course in-level"),
         _ if screen.narrated().is_none() => Some("in-course in-exercise"),
         _ if screen.shows(Panel::Tree) => Some("in-course in-lesson"),
         _ => Some("in-course in-lesson hides-tree"),
@@ -125,7 +127,7 @@ fn stage(parts: &Parts, page: &PageState, dock: Option<&Dock>) -> Html {
 /// Renders the rows above the stage: the bug lab's settings, alerts, and the caption or the exercise.
 fn stage_heading(parts: &Parts, page: &PageState) -> Html {
     let (playground, shown) = (&parts.playground, &page.shown);
-    let next = page.screen.place().map(|place| course::next_link(place, page.lang));
+    let next = page.screen.place().map(|place| course::after_exercise(playground, place, page.lang));
     html! {
         <>
             {active_lab_chips(shown, page.lang, Some(playground))}
@@ -135,6 +137,22 @@ fn stage_heading(parts: &Parts, page: &PageState) -> Html {
             {parts.caption_and_exercise(page, || caption(playground, page), next)}
         </>
     }
+}
+
+/// Opens the code of each new run that has some, if there is room beside the stage and no answer to give away.
+#[hook]
+fn use_code_beside_its_run(playground: &RunController, page: &PageState) {
+    let has_code = page.shown.view.protocol.runs_code() && page.screen == Screen::Playground;
+    let playground = playground.clone();
+    use_effect_with(has_code.then_some(page.shown.facts.run), move |run| {
+        if run.is_some()
+            && playground.page().editor.is_none()
+            && platform::media_matches("(min-width: 900px)")
+            && !playground.read(|session| session.scenario().asks_anything())
+        {
+            playground.dispatch(EditorAction::OpenCode);
+        }
+    });
 }
 
 #[hook]

@@ -34,14 +34,19 @@ pub fn caption_with(playground: &RunController, page: &PageState, button: Option
     let waits = page.rest == Some(PauseReason::Caption);
     let passed = playground.read(Session::passed_caption_tick).filter(|_| !waits);
     // Without a pause at each caption, the reader needs the time until the next one.
-    if facts.captioned && (page.shown.has_left_captions() || (passed.is_some() && playground.pauses_at_captions())) {
+    let has_moved_on = page.shown.has_left_captions() || (passed.is_some() && playground.pauses_at_captions());
+    // A user's code rarely has captions, and its author wants to know what each step did.
+    let is_commented = view.protocol.runs_code();
+    if (facts.captioned && has_moved_on)
+        || (is_commented && view.position > 0 && (passed.is_some() || page.shown.caption().is_none()))
+    {
         return html! {
             <div class="caption"><Commentary playground={playground.clone()} shown={page.shown.clone()} lang={page.lang} /></div>
         };
     }
     let caption = page.shown.caption().map(|caption| words(page.lang, caption));
     let Some(text) = caption.or_else(|| bilingual(page.lang, &facts.about)) else {
-        return html! { if facts.captioned { <div class="caption"></div> } };
+        return html! { if facts.captioned || is_commented { <div class="caption"></div> } };
     };
     // Skip the glossary for the opening caption, because the glossary code loads after the first screen.
     let content = if view.position > 0 || page.shown.status.history_version > 0 {

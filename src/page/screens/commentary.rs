@@ -2,9 +2,11 @@
 
 use crate::explain::sentence;
 use crate::i18n::Lang;
+use crate::i18n::code::CodeWords;
+use crate::i18n::fill::fill;
 use crate::page::effects::RunController;
 use crate::page::state::{DisplayedRun, MAX_DRAWN_MESSAGES};
-use crate::session::{Session, View};
+use crate::session::{EventKind, Session, View};
 use std::rc::Rc;
 use yew::{Html, Properties, component, html, use_memo};
 
@@ -30,5 +32,8 @@ pub fn Commentary(props: &CommentaryProps) -> Html {
 fn describe(session: &Session, index: usize, now: &View, lang: Lang) -> Option<String> {
     let (history, position) = (session.history(), index + 1);
     let then = (now.position != position).then(|| session.sampled_view(Some(position), MAX_DRAWN_MESSAGES));
-    Some(sentence(lang, &*history.event(index)?, history, then.as_ref().unwrap_or(now)).0)
+    let event = history.event(index)?;
+    let text = sentence(lang, &event, history, then.as_ref().unwrap_or(now)).0;
+    let has_other_code = now.protocol.runs_code() && matches!(event.what, EventKind::Impossible(..));
+    Some(if has_other_code { fill(CodeWords::of(lang).other_run, &[("text", &text)]) } else { text })
 }

@@ -27,6 +27,8 @@ pub struct HeaderProps {
     pub pause_at_captions: bool,
     /// While the editor is open: whether its text offers undo, and redo.
     pub text_history: Option<[bool; 2]>,
+    /// While the editor is open: whether it shows only the code.
+    pub shows_code: Option<bool>,
 }
 
 impl HeaderProps {
@@ -39,6 +41,7 @@ impl HeaderProps {
             theme,
             pause_at_captions,
             text_history: page.editor.as_ref().map(|editor| editor.history.offers()),
+            shows_code: page.editor.as_ref().map(|editor| editor.shows_code),
         }
     }
 }
@@ -59,11 +62,22 @@ pub fn header(props: &HeaderProps) -> Html {
             <button type="button" class="button quiet check-button" aria-haspopup="dialog" title={words.check_title}
                 onclick={opens(Dialog::Check)}>{words.check}</button>
             <button type="button" class="button quiet lab-button" aria-haspopup="dialog" onclick={opens(Dialog::Lab)}>{words.lab}</button>
-            <button type="button" class="button quiet text-button" aria-pressed={props.text_history.is_some().to_string()} title={editor_labels.about}
+            <button type="button" class="button quiet text-button" aria-pressed={(props.shows_code == Some(false)).to_string()} title={editor_labels.about}
                 onclick={props.playground.callback(editor::toggle)}>{icon(Icon::Script)}<span>{editor_labels.scenario}</span></button>
+            {code_button(props, "text-button")}
             <button type="button" class="button primary" aria-haspopup="dialog" onclick={opens(Dialog::Share)}>{words.share}</button>
             {settings(props)}
         </header>
+    }
+}
+
+fn code_button(props: &HeaderProps, class: &'static str) -> Html {
+    let words = EditorLabels::of(props.lang);
+    html! {
+        <button type="button" class={classes!("button", "quiet", "code-button", class)} title={words.code_about}
+            aria-pressed={(props.shows_code == Some(true)).to_string()} onclick={props.playground.callback(editor::toggle_code)}>
+            {icon(Icon::Code)}<span>{words.code}</span>
+        </button>
     }
 }
 
@@ -78,6 +92,9 @@ pub fn run_bar(props: &HeaderProps) -> Html {
                 <span class="ellipsis">{title}</span>{icon(Icon::Down)}
             </button>
             <span class="cluster-chip ellipsis">{cluster_text(words, props)}</span>
+            if props.shown.view.protocol.runs_code() && props.shows_code.is_none() {
+                {code_button(props, "in-run-bar")}
+            }
             {verdict_chip(words, props, opens(props, Dialog::Properties))}
         </div>
     }

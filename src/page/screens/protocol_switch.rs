@@ -26,7 +26,7 @@ pub fn protocol_switch(playground: &RunController, current: ProtocolName, lang: 
     html! {
         <>
             <div key="buttons" class="switch" role="group" aria-label={words.protocol}>
-                for protocol in ProtocolName::ALL {
+                for protocol in ProtocolName::built_in() {
                     <button type="button" aria-current={(protocol == current).then_some("true")}
                         aria-label={fill(words.switch_to, &[("protocol", &title(protocol))])}
                         onclick={playground.callback(move |playground| switch_to(playground, protocol))}>{title(protocol)}</button>
@@ -34,7 +34,8 @@ pub fn protocol_switch(playground: &RunController, current: ProtocolName, lang: 
             </div>
             // A list ignores `selected` once the user has picked from it, so each protocol gets a new list.
             <select key={current.word()} class="button switch-list" aria-label={words.protocol} {onchange}>
-                for protocol in ProtocolName::ALL {
+                // The list is as wide as its longest entry, and the Code button already leads to a user's code.
+                for protocol in ProtocolName::ALL.into_iter().filter(|it| !it.runs_code() || *it == current) {
                     <option selected={protocol == current}>{title(protocol)}</option>
                 }
             </select>
@@ -44,7 +45,7 @@ pub fn protocol_switch(playground: &RunController, current: ProtocolName, lang: 
 
 /// Next to Multi-Paxos, the protocol without a log needs no longer name than Paxos.
 fn short_title(lang: Lang, protocol: ProtocolName) -> &'static str {
-    if protocol.keeps_log() { protocol_title(lang, protocol) } else { "Paxos" }
+    if protocol.keeps_log() || protocol.runs_code() { protocol_title(lang, protocol) } else { "Paxos" }
 }
 
 fn switch_to(playground: &RunController, protocol: ProtocolName) {

@@ -70,6 +70,9 @@ fn panel(props: &HeaderProps) -> Html {
                 <button type="button" class="menu-item narrow-only" data-closes="" onclick={props.playground.callback(editor::toggle)}>
                     {EditorLabels::of(props.lang).scenario}
                 </button>
+                <button type="button" class="menu-item narrow-only" data-closes="" onclick={props.playground.callback(editor::toggle_code)}>
+                    {EditorLabels::of(props.lang).code}
+                </button>
                 <button type="button" class="menu-item" data-closes="" onclick={lecture}>
                     {LectureWords::of(props.lang).name}<kbd>{"L"}</kbd>
                 </button>

@@ -39,6 +39,7 @@ pub enum Icon {
     Caption,
     Question,
     More,
+    Flask,
 }
 
 impl Icon {
@@ -83,6 +84,9 @@ impl Icon {
             Icon::Script => "M4 2h5.5l3 3v9H4zM6.3 8h4M6.3 11h4",
             Icon::Caption => "M2.5 3h11v8H7.5l-3 2.5V11h-2zM8 5.2v3.6M6.2 7h3.6",
             Icon::Question => "M8 1.8a6.2 6.2 0 1 0 .01 0zM6.2 6.4a1.8 1.8 0 1 1 2.6 1.6c-.5.3-.8.6-.8 1.2M8 11.3h.01",
+            Icon::Flask => {
+                "M5.8 2.2h4.4M6.6 2.2v4L2.9 12.6a.9.9 0 0 0 .8 1.3h8.6a.9.9 0 0 0 .8-1.3L9.4 6.2v-4M4.6 10h6.8"
+            }
             Icon::More => "M3 7.5v1M8 7.5v1M13 7.5v1",
             Icon::Large => "M9.6 2.8h3.6v3.6M6.4 13.2H2.8V9.6M13.2 2.8 9.6 6.4M2.8 13.2l3.6-3.6",
         }

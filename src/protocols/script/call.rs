@@ -25,7 +25,9 @@ pub(super) fn call(config: &Config, node: &ScriptNode, handler: Handler) -> (Cal
     let request = format!("{}\t{id}\t{count}\t{memory}\t{disk}\t{from}\t{last}\t", handler.name());
     let answer = ask(config.code, &request);
     let (is_defined, work) = answer.as_ref().map_or((true, 0), |answer| (answer.is_defined, answer.work));
-    (Call { handler, is_defined, request: request.into(), work: 1 + work }, answer)
+    let deeds = answer.iter().flat_map(|answer| &answer.deeds);
+    let saves = deeds.filter_map(|(_, deed)| deed.saved_fields().cloned()).collect();
+    (Call { handler, is_defined, saves, request: request.into(), work: 1 + work }, answer)
 }
 
 /// Repeats a call, and asks for the source lines.

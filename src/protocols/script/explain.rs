@@ -10,10 +10,13 @@ use crate::explain::state::Rows;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{shortened, word_list};
-use crate::session::{EventKind, NodeView, ReasonView, TraceView};
+use crate::session::{EventKind, EventView, NodeView, ReasonView, TraceView};
+use std::collections::BTreeMap;
 
 /// The width at which data is cut off in a sentence. The table of the node's state has all of it.
 const DATA_CELLS: usize = 160;
+/// The width at which data is cut off in the summary of a step.
+const SUMMARY_CELLS: usize = 56;
 /// The number of acts that the summary of a step names.
 const MAX_SUMMARIZED: usize = 3;
 
@@ -101,42 +104,74 @@ fn summary(context: &EventExplainer<'_>, call: &Call) -> Sentence {
         ReasonView::Script(Reason::Did(deed)) => Some(deed),
         _ => None,
     });
-    let mut acts: Vec<(u8, String)> = Vec::new();
-    for act in deeds.clone().filter_map(|deed| short_text(deed, context)) {
-        acts.extend(Some(act).filter(|act| !acts.contains(act)));
-    }
-    while let Some(least) = (0..acts.len()).min_by_key(|index| acts[*index].0).filter(|_| acts.len() > MAX_SUMMARIZED) {
-        acts.remove(least);
-    }
-    let acts: Vec<_> = acts.into_iter().map(|(_, text)| text).collect();
+    let mut acts = acts(&deeds.clone().collect::<Vec<_>>(), context);
+    acts.extend(event.crashed_after.map(|_| match prevented_save(event) {
+        Some(fields) => fill(words.crashes_before, &[("fields", &shortened(&fields.to_string(), SUMMARY_CELLS))]),
+        None => words.crashes.to_owned(),
+    }));
     let is_refused = event.reasons.iter().any(|reason| matches!(reason, ReasonView::Script(Reason::Refused(_))));
     let template = match call.handler {
         Handler::Start if acts.is_empty() => words.summary_alone,
-        _ if acts.is_empty() && (is_refused || event.crashed_after.is_some()) => words.summary_alone,
+        _ if acts.is_empty() && is_refused => words.summary_alone,
         _ => words.summary,
     };
-    let acts = if acts.is_empty() { words.sends_nothing.to_owned() } else { word_list(lang, &acts) };
+    // Chinese has no “and” between clauses.
+    let acts = match lang {
+        _ if acts.is_empty() => words.sends_nothing.to_owned(),
+        Lang::Zh => acts.join("，"),
+        Lang::En => word_list(lang, &acts),
+    };
     let notes = deeds.filter_map(|deed| if let Deed::Noted(text) = deed { Some(text.clone()) } else { None });
     let why = match call.is_defined || call.handler == Handler::Start {
         true => shortened(&context.joined(&notes.collect::<Vec<_>>()), 2 * DATA_CELLS),
         false => fill(words.not_defined, &[("handler", &call.handler.name())]),
     };
-    Sentence { lead: fill(template, &[("cause", &cause), ("deeds", &acts)]), why, line: None, weight: 50, bad: false }
+    // With a crash, this sentence says more than the general one about a crash within a step.
+    let (weight, bad) = if event.crashed_after.is_some() { (93, true) } else { (50, false) };
+    Sentence { lead: fill(template, &[("cause", &cause), ("deeds", &acts)]), why, line: None, weight, bad }
 }
 
-/// Returns an act in a few words, with its importance.
-fn short_text(deed: &Deed, context: &EventExplainer<'_>) -> Option<(u8, String)> {
-    let words = ScriptWords::of(context.lang);
-    Some(match deed {
-        Deed::Saved { fields, .. } => {
-            let names: Vec<_> = fields.fields().into_iter().map(|(name, _)| name).collect();
-            (0, fill(words.short_saves, &[("names", &shortened(&names.join(", "), 30))]))
+/// Returns the fields of the first save that the event's last handler asked for and that did not happen.
+fn prevented_save(event: &EventView) -> Option<&Data> {
+    let mut pending = [].iter();
+    for reason in &event.reasons {
+        match reason {
+            ReasonView::Script(Reason::Called(call)) => pending = call.saves.iter(),
+            ReasonView::Script(Reason::Did(Deed::Saved { .. })) => _ = pending.next(),
+            _ => {}
         }
-        Deed::Sent(to, message) if *to != context.node => (1, fill(words.short_sends, &[("type", &message.kind)])),
-        Deed::Decided(_, value) => (2, fill(words.decides, &[("value", &shortened(value.as_str(), 40))])),
-        Deed::Led(term) => (2, fill(words.leads, &[("term", term)])),
-        _ => return None,
-    })
+    }
+    pending.next()
+}
+
+/// Returns the most important acts in a few words each. One act stands for all saves.
+fn acts(deeds: &[&Deed], context: &EventExplainer<'_>) -> Vec<String> {
+    let words = ScriptWords::of(context.lang);
+    let saved: BTreeMap<_, _> = deeds.iter().filter_map(|deed| deed.saved_fields()).flat_map(Data::fields).collect();
+    let saved: Vec<_> = saved.iter().map(|(name, value)| format!("{name}: {value}")).collect();
+    let saved = shortened(&format!("{{ {} }}", saved.join(", ")), SUMMARY_CELLS);
+    let ranked = |deed: &Deed| match deed {
+        Deed::SetTimer { .. } | Deed::CancelledTimer(_) => Some((0, deed_text(deed, context.lang))),
+        Deed::Saved { .. } => Some((1, fill(words.saves, &[("fields", &saved)]))),
+        Deed::Sent(to, message) if *to != context.node => {
+            Some((2, fill(words.short_sends, &[("type", &message.kind)])))
+        }
+        Deed::Decided(_, value) => Some((3, fill(words.decides, &[("value", &shortened(value.as_str(), 40))]))),
+        Deed::Led(term) => Some((3, fill(words.leads, &[("term", term)]))),
+        _ => None,
+    };
+    let mut acts: Vec<(u8, String)> = Vec::new();
+    for act in deeds.iter().filter_map(|deed| ranked(deed)) {
+        acts.extend(Some(act).filter(|act| !acts.contains(act)));
+    }
+    // Timers matter only in a step that does nothing else.
+    if acts.iter().any(|(importance, _)| *importance > 0) {
+        acts.retain(|(importance, _)| *importance > 0);
+    }
+    while let Some(least) = (0..acts.len()).min_by_key(|index| acts[*index].0).filter(|_| acts.len() > MAX_SUMMARIZED) {
+        acts.remove(least);
+    }
+    acts.into_iter().map(|(_, text)| text).collect()
 }
 
 fn deed_text(deed: &Deed, lang: Lang) -> String {

@@ -73,8 +73,12 @@ impl Viewable for ScriptNode {
                 ReasonView::Script(Reason::Refused(error)) => Some(error.line),
                 _ => lines.next().map(|(line, _)| line),
             };
-            CodeStep { line: line.unwrap_or_default(), reason }
+            let is_call = matches!(view, ReasonView::Script(Reason::Called(_)));
+            CodeStep { line: line.unwrap_or_default(), reason: Some(reason), is_call }
         };
-        event.reasons.iter().enumerate().map(step).collect()
+        let mut steps: Vec<_> = event.reasons.iter().enumerate().map(step).collect();
+        let prevented = event.crashed_after.and(lines.next());
+        steps.extend(prevented.map(|(line, _)| CodeStep { line, reason: None, is_call: false }));
+        steps
     }
 }

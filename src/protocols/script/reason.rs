@@ -18,6 +18,8 @@ pub struct Call {
     pub handler: Handler,
     /// Whether the code defines the handler.
     pub is_defined: bool,
+    /// The fields of each save, including those that a crash prevents.
+    pub(super) saves: Vec<Data>,
     /// The request to the runtime. Repeating it yields the source lines, which cost too much to collect in every call.
     pub(super) request: Arc<str>,
     /// See [`Protocol::work`](crate::engine::node::Protocol::work).
@@ -50,6 +52,12 @@ pub enum Deed {
     Decided(Slot, Value),
     Led(u64),
     Noted(String),
+}
+
+impl Deed {
+    pub(super) fn saved_fields(&self) -> Option<&Data> {
+        if let Self::Saved { fields, .. } = self { Some(fields) } else { None }
+    }
 }
 
 impl Handler {

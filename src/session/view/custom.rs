@@ -35,6 +35,8 @@ impl MessageContent {
 pub(crate) struct CodeStep {
     /// The line within the code, or 0 if it is unknown.
     pub line: u32,
-    /// The index of the event's reason that describes the act.
-    pub reason: usize,
+    /// The index of the event's reason that describes the act. `None` stands for the first act that a crash prevents.
+    pub reason: Option<usize>,
+    /// Whether a handler starts here. Otherwise this is one of its effects.
+    pub is_call: bool,
 }

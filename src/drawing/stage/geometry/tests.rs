@@ -14,7 +14,7 @@ fn spacing(places: &[Point]) -> f64 {
 fn the_servers_span_a_quarter_of_the_window_or_a_fifth_beside_the_dock() {
     for (height, share) in [(570.0, 0.25), (400.0, 0.2)] {
         for (nodes, clients) in [(3, 0), (5, 0), (3, 1), (5, 2), (3, 3), (5, 3)] {
-            let ring = Ring::of_cluster(880.0, height, nodes, clients);
+            let ring = Ring::of_cluster(880.0, height, nodes, clients, false);
             let span = |edge: fn(&Area, f64) -> f64| {
                 let edges = || ring.bodies().flat_map(|body| [edge(&body, -1.0), edge(&body, 1.0)]);
                 edges().fold(f64::MIN, f64::max) - edges().fold(f64::MAX, f64::min)
@@ -207,7 +207,7 @@ fn panels_stay_inside_the_stage_and_avoid_their_anchor() {
 #[test]
 fn five_servers_use_the_whole_width_of_a_phone() {
     for (height, clients) in [(325.0, 1), (325.0, 2), (420.0, 1), (420.0, 2), (545.0, 0)] {
-        let ring = Ring::of_cluster(390.0, height, 5, clients);
+        let ring = Ring::of_cluster(390.0, height, 5, clients, false);
         assert!(ring.place(2).distance(ring.place(3)) - 2.0 * ring.radius > 85.0, "{height}");
     }
 }

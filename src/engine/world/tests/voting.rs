@@ -60,6 +60,8 @@ pub fn holds(property: Property, world: &SynodWorld) -> bool {
         }
         Property::Order(order) => panic!("{} is not a property of votes", order.word()),
         Property::NothingSkipped
+        | Property::OneLeader
+        | Property::Contract
         | Property::FreshReads
         | Property::EqualStates
         | Property::Session(_)

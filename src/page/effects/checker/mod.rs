@@ -3,6 +3,10 @@
 
 mod chaos;
 pub mod goal;
+mod handle;
+pub mod testing;
+
+pub use handle::CheckHandle;
 
 use super::RunController;
 use crate::engine::search::SearchBudget;
@@ -159,7 +163,7 @@ fn lines(object: &JsValue, name: &str) -> Vec<String> {
 }
 
 fn handle_report(playground: &RunController, report: &JsValue) {
-    if goal::deliver(report) {
+    if handle::deliver(report) {
         return;
     }
     let state = match text(report, "kind").as_deref() {

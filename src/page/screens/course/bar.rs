@@ -9,12 +9,13 @@ use crate::page::screens::header::{HeaderProps, undo_buttons};
 use crate::page::screens::lecture::lecture_button;
 use crate::page::state::PageAction;
 use crate::page::state::RouteAction;
-use crate::page::state::route::Place;
+use crate::page::state::route::{Place, Screen};
 use crate::page::widgets::icons::{Icon, icon};
 use yew::{Html, classes, html};
 
 pub fn bar(props: &HeaderProps, place: Place, is_why_open: bool) -> Html {
     let (lang, words) = (props.lang, CourseWords::of(props.lang));
+    let is_narrated = Screen::Course(place).narrated().is_some();
     html! {
         <header class="header course-bar">
             if place != Place::Contents {
@@ -27,15 +28,15 @@ pub fn bar(props: &HeaderProps, place: Place, is_why_open: bool) -> Html {
             } else {
                 <b class="ellipsis">{ShellLabels::of(lang).name}</b>
             }
-            if matches!(place, Place::Exercise(..)) {
+            if place.text().is_some() && !is_narrated {
                 {undo_buttons(props)}
                 <a class="button quiet skip-exercise" href={place.next().href()}>{words.skip_exercise}</a>
             }
-            if matches!(place, Place::Lesson(..)) && place.shows(Panel::Why) {
+            if is_narrated && matches!(place, Place::Lesson(..)) && place.shows(Panel::Why) {
                 <button type="button" class={classes!("button", "toggle-why", is_why_open.then_some("is-on"))} aria-pressed={is_why_open.to_string()}
                     onclick={props.playground.callback(|playground| playground.dispatch(PageAction::ToggleWhy))}>{words.explain_steps}</button>
             }
-            if place.text().is_some() {
+            if place.text().is_some() && !matches!(place, Place::Level(_)) {
                 {lecture_button(&props.playground, lang)}
             }
             {language_button(&props.playground, lang)}

@@ -5,6 +5,7 @@ use crate::i18n::Lang;
 use crate::i18n::course::{CourseWords, WelcomeWords};
 use crate::i18n::fill::fill;
 use crate::i18n::guide::GuideWords;
+use crate::i18n::testing::LevelWords;
 use crate::page::state::route::Place;
 use crate::page::state::storage::progress::Progress;
 use crate::page::widgets::icons::{Icon, icon};
@@ -29,7 +30,10 @@ pub fn contents(progress: &Progress, lang: Lang) -> Html {
                     {if *progress == Progress::default() { welcome.start } else { welcome.resume }}{icon(Icon::Play)}
                 </a>
             </div>
-            <div class="course-cards">{for chapters().iter().map(|chapter| chapter_card(chapter, progress, lang))}</div>
+            <div class="course-cards">
+                {for chapters().iter().map(|chapter| chapter_card(chapter, progress, lang))}
+                {levels_card(progress, lang)}
+            </div>
             <div class="course-cards">
                 <a class="course-card" href={quiz.href()}>
                     <h2>{words.quiz}</h2><p class="dim">{fill(words.quiz_about, &[("count", &Place::quiz().count())])}</p>
@@ -65,6 +69,19 @@ fn chapter_card(chapter: &'static Chapter, progress: &Progress, lang: Lang) -> H
             if chapter.offers_data_viewer() {
                 <a class="place-link" href={DATA_VIEWER}><span class="place-mark">{icon(Icon::Branch)}</span>{words.data_viewer}</a>
             }
+        </section>
+    }
+}
+
+fn levels_card(progress: &Progress, lang: Lang) -> Html {
+    let (words, number) = (LevelWords::of(lang), chapters().len() + 1);
+    html! {
+        <section class="course-card levels-card">
+            <div class="reading-row">
+                <h2><small>{fill(CourseWords::of(lang).chapter, &[("number", &number)])}</small>{" "}{words.chapter}</h2>
+            </div>
+            <p class="dim">{words.chapter_about}</p>
+            {place_list(Place::levels(), progress, lang)}
         </section>
     }
 }

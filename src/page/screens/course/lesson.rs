@@ -9,7 +9,7 @@ use crate::page::effects::RunController;
 use crate::page::screens::guide::{Ending, Narrator};
 use crate::page::state::PageState;
 use crate::page::state::TourAction;
-use crate::page::state::route::Place;
+use crate::page::state::route::{Place, Screen};
 use crate::page::state::storage::progress::Progress;
 use crate::page::state::tour::{StopKind, Tour};
 use crate::page::widgets::glossary::without_terms;
@@ -39,9 +39,10 @@ fn is_right(tour: &Tour) -> bool {
 /// Introduces the controls that no earlier lesson has.
 fn new_controls(place: Place, lang: Lang) -> Html {
     let words = CourseWords::of(lang);
+    let narrated = || Place::main_route().filter(|place| Screen::Course(*place).narrated().is_some());
     [(Panel::Transport, words.new_transport), (Panel::Why, words.new_why)]
         .into_iter()
-        .filter(|(panel, _)| Place::main_route().find(|other| other.shows(*panel)) == Some(place))
+        .filter(|(panel, _)| narrated().find(|other| other.shows(*panel)) == Some(place))
         .map(|(_, text)| html! { <p class="narrator-links new-controls">{text}</p> })
         .collect()
 }
@@ -90,7 +91,7 @@ fn ending(props: &LessonProps) -> Ending {
     let next = next_place(props.place, &props.tour);
     let content = html! {
         <>
-            <div class="takeaway"><strong>{heading}</strong><p>{without_terms(&text)}</p></div>
+            {takeaway(heading, &text)}
             <p class="narrator-links">
                 <span>{fill(words.up_next, &[("title", &next.title(lang))])}</span>
                 if props.place.shows(Panel::Transport) {
@@ -100,6 +101,10 @@ fn ending(props: &LessonProps) -> Ending {
         </>
     };
     Ending { content, label: next_label(next, lang), on_next: Callback::from(move |()| go(next)) }
+}
+
+pub(super) fn takeaway(heading: &'static str, text: &str) -> Html {
+    html! { <div class="takeaway"><strong>{heading}</strong><p>{without_terms(text)}</p></div> }
 }
 
 fn explore(playground: &RunController) {

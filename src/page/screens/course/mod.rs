@@ -12,10 +12,13 @@ pub use welcome::welcome;
 
 use super::header::HeaderProps;
 use crate::i18n::Lang;
-use crate::i18n::course::QuestionWords;
+use crate::i18n::course::{CourseWords, QuestionWords};
+use crate::i18n::testing::LevelWords;
 use crate::page::browser::platform;
-use crate::page::state::PageState;
+use crate::page::effects::RunController;
 use crate::page::state::route::Place;
+use crate::page::state::{EditorAction, PageState};
+use crate::scenario::{Scenario, Statement};
 use lesson::LessonNarrator;
 use reading::ReadingPage;
 use yew::{Html, html};
@@ -34,8 +37,24 @@ pub fn content(header: &HeaderProps, page: &PageState, place: Place) -> Html {
     }
 }
 
-pub fn next_link(place: Place, lang: Lang) -> Html {
-    html! { <a class="button primary" href={place.next().href()}>{next_label(place.next(), lang)}</a> }
+/// Renders what follows a solved exercise: the way on and, in a lesson, its takeaway.
+pub fn after_exercise(playground: &RunController, place: Place, lang: Lang) -> Html {
+    let show_code = playground.callback(|playground| {
+        let mut scenario = Scenario { branches: Vec::new(), ..playground.scenario() };
+        scenario.body = scenario.body.into_iter().take_while(|line| !matches!(line.what, Statement::Ask(_))).collect();
+        scenario.settings.manual = false;
+        playground.open_scenario(scenario);
+        playground.dispatch(EditorAction::OpenCode);
+    });
+    html! {
+        <>
+            if let Place::Lesson(_, lesson) = place {
+                {lesson::takeaway(CourseWords::of(lang).takeaway, lesson.takeaway.get(lang))}
+                <button type="button" class="button" onclick={show_code}>{LevelWords::of(lang).show_code}</button>
+            }
+            <a class="button primary" href={place.next().href()}>{next_label(place.next(), lang)}</a>
+        </>
+    }
 }
 
 fn next_label(next: Place, lang: Lang) -> &'static str {

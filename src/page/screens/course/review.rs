@@ -9,6 +9,7 @@ use crate::i18n::fill::fill;
 use crate::i18n::guide::GuideWords;
 use crate::i18n::profile::ProfileWords;
 use crate::i18n::shell::words;
+use crate::i18n::testing::LevelWords;
 use crate::page::effects::RunController;
 use crate::page::panels::protocol_table::protocol_table;
 use crate::page::state::RouteAction;
@@ -46,6 +47,9 @@ pub fn summary(chapter: &'static Chapter, progress: &Progress, lang: Lang) -> Ht
             }
             <p class="button-pair summary-links">
                 <a class="button" href={Place::Glossary.href()}>{labels.glossary}</a>
+                if let Some(level) = Place::levels().next().filter(|_| chapter.number == 1) {
+                    <a class="button" href={level.href()}>{LevelWords::of(lang).chapter}</a>
+                }
                 if chapter.offers_data_viewer() {
                     <a class="button" href={DATA_VIEWER}>{labels.data_viewer}</a>
                 }
@@ -104,7 +108,7 @@ fn card(place: Place, progress: &Progress, lang: Lang) -> Html {
                 if let (Place::Quiz(chapter, _), false) = (place, first.is_right) {
                     <a href={Place::Summary(chapter).href()}>{fill(labels.review, &[("number", &chapter.number)])}</a>
                 }
-            } else {
+            } else if !matches!(place, Place::Lesson(_, lesson) if lesson.is_exercise()) {
                 <p class="dim">{labels.unanswered}</p>
             }
         </li>

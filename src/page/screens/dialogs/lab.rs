@@ -10,10 +10,12 @@ use crate::i18n::gestures::GestureWords;
 use crate::i18n::lab::{LabDialogWords, variant_about, variant_name};
 use crate::i18n::problems::problem_text;
 use crate::i18n::shell::ShellLabels;
+use crate::i18n::testing::{CodePaneWords, LevelWords, TestWords};
 use crate::i18n::why::WhyWords;
 use crate::page::controls::lab::quorums_about;
+use crate::page::controls::test_card::{Tester, use_tester};
 use crate::page::panels::protocol::{MistakeGroup, PageHooks};
-use crate::page::state::Dialog;
+use crate::page::state::{Dialog, EditorAction};
 use crate::protocols::{ProtocolName, with_protocol};
 use crate::scenario::{Scenario, Settings};
 use web_sys::HtmlInputElement;
@@ -26,12 +28,15 @@ pub fn LabDialog(props: &DialogProps) -> Html {
     let words = LabDialogWords::of(*lang);
     let run = use_memo(shown.revision, |_| playground.scenario());
     let form = use_state(|| LabForm::of(&run.settings));
-    let changed = form.scenario(&run);
+    let (changed, tester) = (form.scenario(&run), use_tester(playground));
+    if run.settings.protocol.runs_code() {
+        return without_mistakes(props);
+    }
     // Whether to warn that the captions assume majority quorums and no mistakes.
     let unaware = shown.facts.captioned && LabForm::of(&run.settings) == LabForm::none(run.settings.node_count);
     let makes = |variant: &Variant| is_offered(&run.settings, *variant);
     html! {
-        <Modal title={ShellLabels::of(*lang).lab} lang={*lang} on_close={on_close.clone()} class="modal-wide" foot={buttons(props, &form, &run, &changed)}>
+        <Modal title={ShellLabels::of(*lang).lab} lang={*lang} on_close={on_close.clone()} class="modal-wide" foot={buttons(props, &form, &run, &changed, &tester)}>
             <p class="dim">{words.about}if unaware {{lang.pick(" ", "")}{words.captions}}</p>
             {more_proposals(*lang, &form, &run)}
             for (name, variants) in groups(run.settings.protocol, *lang).into_iter().filter(|(_, variants)| variants.iter().any(makes)) {
@@ -52,6 +57,32 @@ pub fn LabDialog(props: &DialogProps) -> Html {
     }
 }
 
+/// A user's code has no switches, so this leads to the code.
+fn without_mistakes(props: &DialogProps) -> Html {
+    let (lang, open) =
+        (props.lang, props.playground.callback(|playground| playground.dispatch(EditorAction::OpenCode)));
+    let foot =
+        html! { <button type="button" class="button primary" onclick={open}>{LevelWords::of(lang).show_code}</button> };
+    html! {
+        <Modal title={ShellLabels::of(lang).lab} {lang} on_close={props.on_close.clone()} {foot}>
+            <p>{CodePaneWords::of(lang).no_mistakes}</p>
+        </Modal>
+    }
+}
+
+/// Renders the verdict of the last test, unless the switches have changed since, and the button that starts a test.
+fn test(props: &DialogProps, changed: &Result<Scenario, LabFormError>, tester: &Tester) -> (Option<Html>, Html) {
+    let (words, scenario, starter) = (TestWords::of(props.lang), changed.clone().ok(), tester.clone());
+    let is_current = tester.latest().map(|(tested, _)| &tested.settings) == scenario.as_ref().map(|it| &it.settings);
+    let onclick = move |_| scenario.clone().into_iter().for_each(|it| starter.start(it, Callback::noop()));
+    let button = html! {
+        if !props.shown.view.protocol.keeps_log() {
+            <button type="button" class="button" title={words.about} disabled={changed.is_err()} {onclick}>{words.test}</button>
+        }
+    };
+    (tester.card(props.lang, !is_current, Html::default()), button)
+}
+
 /// Whether the mistake applies to these settings. With changing membership, quorum sizes cannot be overridden.
 fn is_offered(settings: &Settings, variant: Variant) -> bool {
     settings.protocol.makes(variant) && !(variant == Variant::HalfQuorum && settings.membership.is_some())
@@ -62,8 +93,9 @@ fn buttons(
     form: &UseStateHandle<LabForm>,
     run: &Scenario,
     changed: &Result<Scenario, LabFormError>,
+    tester: &Tester,
 ) -> Html {
-    let words = LabDialogWords::of(props.lang);
+    let (words, (verdict, test)) = (LabDialogWords::of(props.lang), test(props, changed, tester));
     let node_count = run.settings.node_count;
     let none = LabForm::none(node_count);
     let off = {
@@ -74,11 +106,13 @@ fn buttons(
     let (compares, on_both) = side_by_side(props, form, run);
     html! {
         <>
+            {verdict}
             <p id="lab-compares" class="lab-compares">{compares}</p>
             if **form != none {
                 <button type="button" class="button" onclick={off}>{words.none}</button>
             }
             <span class="grow"></span>
+            {test}
             <button type="button" class="button" aria-haspopup="dialog" {disabled} onclick={on_apply(props, run, form, true)}>{words.check}</button>
             <button type="button" class="button" aria-describedby="lab-compares" disabled={disabled || on_both.is_none()} onclick={on_both.clone()}>
                 {GestureWords::of(props.lang).run_both}

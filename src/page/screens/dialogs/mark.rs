@@ -2,7 +2,9 @@
 
 use super::mark_table::marks_and_tallies;
 use super::{DialogProps, Modal};
-use crate::course::mark::{ClassMarker, MAX_LIST_BYTES, Mark, MarkError, Submission, read_class_list, to_csv};
+use crate::course::mark::{
+    ClassMarker, MAX_LIST_BYTES, Mark, MarkError, PendingMark, Submission, read_class_list, to_csv,
+};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::marking::MarkDialogWords;
@@ -21,6 +23,8 @@ use yew::{
 
 /// How long to mark before yielding to the browser.
 const SLICE_MILLISECONDS: f64 = 20.0;
+/// The work of testing a learner's code between two looks at the clock.
+const TEST_WORK_AT_ONCE: u64 = 1_000;
 const LIST_MEGABYTES: u32 = (MAX_LIST_BYTES >> 20) as u32;
 
 thread_local! {
@@ -33,11 +37,18 @@ struct Marking {
     marker: ClassMarker,
     list: Vec<Submission>,
     marks: RefCell<Vec<Mark>>,
+    /// The row that is being marked.
+    pending: RefCell<Option<PendingMark>>,
 }
 
 impl Marking {
     fn new(marker: ClassMarker, text: &str) -> Result<Rc<Self>, MarkError> {
-        Ok(Rc::new(Self { marker, list: read_class_list(text)?, marks: RefCell::default() }))
+        Ok(Rc::new(Self {
+            marker,
+            list: read_class_list(text)?,
+            marks: RefCell::default(),
+            pending: RefCell::default(),
+        }))
     }
 
     fn is_done(&self) -> bool {
@@ -47,7 +58,11 @@ impl Marking {
     fn mark_slice(&self) {
         let (deadline, mut marks) = (platform::now() + SLICE_MILLISECONDS, self.marks.borrow_mut());
         while let Some(row) = self.list.get(marks.len()).filter(|_| platform::now() < deadline) {
-            marks.push(self.marker.mark(row));
+            let mut pending = self.pending.take().unwrap_or_else(|| self.marker.begin(row));
+            match pending.advance(TEST_WORK_AT_ONCE) {
+                Some(mark) => marks.push(mark),
+                None => _ = self.pending.replace(Some(pending)),
+            }
         }
     }
 }

@@ -1,14 +1,17 @@
 //! Mounts the code editor of `editor/`, and answers its questions. `editor/page.d.ts` describes what the two exchange.
 
 use crate::authoring::complete::{completions, help};
+use crate::authoring::problems::LineProblem;
 use crate::drawing::hues::hue_class;
 use crate::i18n::Lang;
 use crate::i18n::editor::EditorWords;
+use crate::i18n::testing::{CodePaneWords, node_members};
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::state::EditorAction;
 use crate::page::state::editor::Editor;
 use crate::scenario::assist::{LinePart, PartRole, line_parts};
+use crate::scenario::code_section;
 use js_sys::{Function, Reflect};
 use serde_json::{Value, json};
 use std::rc::Rc;
@@ -21,19 +24,32 @@ pub struct CodeProps {
     pub playground: RunController,
     pub editor: Rc<Editor>,
     pub lang: Lang,
+    /// Present if the editor shows only the code. It must stay present or absent for the life of the component.
+    #[prop_or_default]
+    pub view: Option<CodeView>,
+}
+
+#[derive(Clone, PartialEq)]
+pub struct CodeView {
+    /// The lines that have just acted, each with a note.
+    pub acts: Rc<Vec<(u32, String)>>,
+    /// The reason for which the last test refused the code.
+    pub refused: Option<LineProblem>,
+    /// The text at which the editor opens.
+    pub start: Option<&'static str>,
 }
 
 /// The page renders after every event of the run, and comparing two editors' scripts would slow that down.
 impl PartialEq for CodeProps {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.editor, &other.editor) && self.lang == other.lang
+        Rc::ptr_eq(&self.editor, &other.editor) && self.lang == other.lang && self.view == other.view
     }
 }
 
 type Ask = Closure<dyn Fn(String, String, String) -> String>;
 
 #[component]
-pub fn Code(CodeProps { playground, editor, lang }: &CodeProps) -> Html {
+pub fn Code(CodeProps { playground, editor, lang, view }: &CodeProps) -> Html {
     let (host, attempt, words) = (use_node_ref(), use_state(|| 0_u32), EditorWords::of(*lang));
     let module = use_module(*attempt);
     let ask = use_memo(playground.clone(), |playground| {
@@ -51,15 +67,7 @@ pub fn Code(CodeProps { playground, editor, lang }: &CodeProps) -> Html {
             drop(ask);
         }
     });
-    let shown = json!({
-        "text": &*editor.text,
-        "rewrites": editor.rewrites,
-        "isValid": editor.is_valid,
-        "problems": *editor.problems,
-        "currentLine": editor.current_line,
-        "label": words.field,
-        "here": words.here,
-    });
+    let shown = view.as_ref().map_or_else(|| shown_text(editor, words), |view| shown_code(editor, view, *lang));
     use_effect_with((loaded, host.clone(), shown.to_string()), |(module, host, shown)| {
         module.iter().zip(host.get()).for_each(|(module, host)| call(module, "show", &host, &shown.into()));
     });
@@ -73,9 +81,35 @@ pub fn Code(CodeProps { playground, editor, lang }: &CodeProps) -> Html {
                     <button type="button" class="button" onclick={move |_| attempt.set(*attempt + 1)}>{words.try_again}</button>
                 </p>
             }
-            <div class="code-editor" ref={host}></div>
+            <div class="code-editor" data-code={view.as_ref().map(|_| "")} ref={host}></div>
         </>
     }
+}
+
+fn shown_text(editor: &Editor, words: &EditorWords) -> Value {
+    json!({
+        "text": &*editor.text,
+        "rewrites": editor.rewrites,
+        "isValid": editor.is_valid,
+        "problems": *editor.problems,
+        "marks": Vec::from_iter(editor.current_line.map(|line| (line, words.here))),
+        "codeFrom": code_section(&editor.text).map(|section| section.line + 1),
+        "label": words.field,
+    })
+}
+
+fn shown_code(editor: &Editor, view: &CodeView, lang: Lang) -> Value {
+    let refused = view.refused.iter().filter(|refused| !editor.problems.contains(refused));
+    json!({
+        "text": editor.code(),
+        "rewrites": editor.rewrites,
+        "isValid": editor.is_valid,
+        "problems": editor.problems.iter().chain(refused).filter_map(|it| editor.within_code(it)).collect::<Vec<_>>(),
+        "marks": *view.acts,
+        "start": view.start,
+        "refusedLine": view.refused.as_ref().and_then(|it| editor.within_code(it)).map(|it| it.line),
+        "label": CodePaneWords::of(lang).field,
+    })
 }
 
 /// Loads the editor's script. Returns `None` while that takes.
@@ -108,6 +142,8 @@ fn answer(playground: &RunController, kind: &str, first: String, second: &str) -
         "complete" => return json!(playground.read(|run| completions(&first, run, lang))),
         "help" => return json!(playground.read(|run| help(&first, second, &run.scenario().settings, lang))),
         "typed" => playground.dispatch(EditorAction::Typed(first)),
+        "members" => return node_members(lang).map(|it| json!([it.name, it.parameters, it.help])).into(),
+        "typed-code" => playground.dispatch(EditorAction::TypedCode(first)),
         "go" => first.parse().into_iter().for_each(|line| playground.dispatch(EditorAction::GoToLine(line))),
         _ => {}
     }

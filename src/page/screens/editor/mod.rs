@@ -3,6 +3,8 @@
 mod code;
 mod exercise;
 mod form;
+mod level;
+mod node;
 mod question;
 mod texts;
 
@@ -24,7 +26,22 @@ use std::rc::Rc;
 use yew::{Html, html};
 
 pub fn toggle(playground: &RunController) {
-    if playground.page().editor.is_some() { playground.dispatch(EditorAction::Close) } else { open(playground, None) }
+    match playground.page().editor {
+        Some(editor) if !editor.shows_code => playground.dispatch(EditorAction::Close),
+        _ => open(playground, None),
+    }
+}
+
+pub fn toggle_code(playground: &RunController) {
+    match playground.page().editor {
+        Some(editor) if editor.shows_code => playground.dispatch(EditorAction::Close),
+        _ => playground.dispatch(EditorAction::OpenCode),
+    }
+}
+
+fn close_button(playground: &RunController, lang: Lang) -> Html {
+    let (name, onclick) = (EditorWords::of(lang).close, playground.callback(|it| it.dispatch(EditorAction::Close)));
+    html! { <button type="button" class="button quiet icon-button" title={name} aria-label={name} {onclick}>{icon(Icon::Close)}</button> }
 }
 
 /// A learner is asked first, because the text ends an exercise and gives answers away.
@@ -39,6 +56,14 @@ fn open(playground: &RunController, form: Option<Form>) {
 }
 
 pub fn editor_pane(playground: &RunController, page: &PageState, editor: &Rc<Editor>) -> Html {
+    if editor.shows_code {
+        // Another run starts without a verdict, but a failing run keeps the title of the run that was tested.
+        let key = page.shown.facts.title.en.clone().unwrap_or_default();
+        return html! {
+            <node::NodePane {key} playground={playground.clone()} editor={editor.clone()} shown={page.shown.clone()}
+                level={page.screen.level()} lang={page.lang} />
+        };
+    }
     let (labels, words) = (EditorLabels::of(page.lang), EditorWords::of(page.lang));
     let props =
         FormProps { playground: playground.clone(), shown: page.shown.clone(), playing: page.playing, lang: page.lang };
@@ -48,8 +73,7 @@ pub fn editor_pane(playground: &RunController, page: &PageState, editor: &Rc<Edi
                 <h2>{labels.scenario}</h2>
                 <span class="grow dim ellipsis">{words.follows}</span>
                 <a class="button quiet" href="./manual/scenarios.html" target="_blank" rel="noopener">{icon(Icon::Question)}{words.syntax}</a>
-                <button type="button" class="button quiet icon-button" title={words.close} aria-label={words.close}
-                    onclick={playground.callback(toggle)}>{icon(Icon::Close)}</button>
+                {close_button(playground, page.lang)}
             </div>
             {match editor.form {
                 None => html! { <div class="editor-add">{additions(playground, page.lang, "button")}</div> },

@@ -5,9 +5,10 @@
 
 use super::note::PanelNote;
 use super::{ExercisePanel, PanelMessage};
-use crate::course::{self, Task};
+use crate::course::{self, Task, Translated};
 use crate::engine::sim::Moment;
-use crate::page::effects::checker::goal::{GoalSearchHandle, GoalSearchReport};
+use crate::page::effects::checker::CheckHandle;
+use crate::page::effects::checker::goal::{GoalSearchReport, search_goal};
 use crate::page::state::Notice;
 use crate::page::state::run::ExerciseAction;
 use crate::scenario::parse;
@@ -28,14 +29,21 @@ pub struct PendingHelp {
     run: Session,
     /// Set during the second search: whether the first one was complete.
     dead_end: Option<bool>,
-    search: Option<GoalSearchHandle>,
+    search: Option<CheckHandle>,
 }
 
-/// Returns the exercise of the course that the run shows. It may have come as a link or a text.
+/// Whether the run shows the exercise with this text. It may have come as a link or a text.
+fn shows(session: &Session, text: &str) -> bool {
+    parse(text).is_ok_and(|it| it.title == session.scenario().title && it.goals() == session.scenario().goals())
+}
+
 fn course_task(session: &Session) -> Option<&'static Task> {
-    let shown = session.scenario();
-    course::exercises()
-        .find(|task| parse(task.text).is_ok_and(|it| it.title == shown.title && it.goals() == shown.goals()))
+    course::exercises().find(|task| shows(session, task.text))
+}
+
+fn course_hint(session: &Session) -> Option<Translated> {
+    let of_lesson = course::lessons().find(|lesson| lesson.is_exercise() && shows(session, lesson.text));
+    of_lesson.map_or_else(|| course_task(session)?.hint(), |lesson| lesson.hint)
 }
 
 fn fresh_attempt(session: &Session) -> Session {
@@ -52,7 +60,7 @@ impl ExercisePanel {
     /// Gives the course's hint first, if it has one, and then the next move.
     pub(super) fn hint(&mut self, context: &Context<Self>) {
         let is_first = !std::mem::replace(&mut self.has_had_hint, true);
-        match context.props().playground.read(course_task).and_then(Task::hint) {
+        match context.props().playground.read(course_hint) {
             Some(idea) if is_first => self.note = Some(PanelNote::Idea(idea)),
             _ if self.exercise.as_ref().is_some_and(|exercise| exercise.missed) => self.note = Some(PanelNote::TooLate),
             _ => self.ask(context, HelpRequest::NextMove),
@@ -80,7 +88,7 @@ impl ExercisePanel {
             return;
         };
         let receiver = context.link().callback(PanelMessage::Report);
-        pending.search = Some(GoalSearchHandle::start(&context.props().playground, &link, receiver));
+        pending.search = Some(search_goal(&context.props().playground, &link, receiver));
         (self.note, self.pending) = (Some(PanelNote::Searching(0.0)), Some(pending));
     }
 

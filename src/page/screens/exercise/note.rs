@@ -113,7 +113,11 @@ pub fn is_missed(goal: &GoalView) -> bool {
 fn allowance(lang: Lang, settings: &Settings) -> String {
     let SearchBudget { ballots, crashes, wipes, .. } = settings.allow;
     let words = ExerciseWords::of(lang);
-    let text = if settings.protocol.keeps_log() { words.allowance_of_log } else { words.allowance };
+    let text = match settings.protocol {
+        protocol if protocol.keeps_log() => words.allowance_of_log,
+        protocol if protocol.runs_code() => words.allowance_of_code,
+        _ => words.allowance,
+    };
     let crashes = crashes.saturating_add(wipes);
     fill(text, &[("ballots", &ballots), ("crashes", &crashes), ("wipes", &wipes)])
 }

@@ -1,6 +1,7 @@
 //! The scenario editor. While it is open, the text is the source of the run: typing replaces the run, and whatever
 //! changes the run is written into the text.
 
+mod code;
 mod follow;
 mod history;
 
@@ -28,10 +29,18 @@ pub enum EditorAction {
         form: Option<Form>,
         draft: Option<String>,
     },
+    /// Opens the editor on the code of the run. A run without code gives way to the last with code, or an example.
+    OpenCode,
     Close,
     CloseForm,
     /// The author has changed the text.
     Typed(String),
+    /// The author has changed the code, which is the only part of the text that they see.
+    TypedCode(String),
+    /// Brings back the code with which the open level starts.
+    RestartLevel,
+    /// Opens the failing run of a test, if it has one.
+    ShowFailure(Option<Box<Scenario>>),
     /// Replaces the text, and opens the editor if it is closed.
     Replace(String),
     /// Moves the cursor to the moment of this line.
@@ -71,6 +80,8 @@ pub struct Editor {
     pub current_line: Option<u32>,
     pub form: Option<Form>,
     pub history: TextHistory,
+    /// Whether the editor shows only the code of the text.
+    pub shows_code: bool,
     /// The script of the last valid text.
     script: Rc<Script>,
     /// The id of the run that the text was compared with last, and that run's history version.
@@ -81,6 +92,10 @@ impl Playground {
     pub(super) fn update_editor(&mut self, action: EditorAction) {
         match action {
             EditorAction::Open { form, draft } => self.open_editor(form, draft),
+            EditorAction::OpenCode => self.open_code(),
+            EditorAction::TypedCode(code) => self.type_code(&code),
+            EditorAction::RestartLevel => self.restart_level(),
+            EditorAction::ShowFailure(failing) => self.show_failure(failing.map(|scenario| *scenario)),
             EditorAction::Close => {
                 self.close_editor();
                 self.refresh(RefreshCause::Moved);
@@ -141,7 +156,7 @@ impl Playground {
             self.run.session_mut().set_draft(true);
             self.skip_open_questions();
         }
-        self.change_editor(|editor| editor.form = form);
+        self.change_editor(|editor| (editor.form, editor.shows_code) = (form, false));
     }
 
     pub(super) fn close_editor(&mut self) {
@@ -165,6 +180,10 @@ impl Playground {
     fn play_branch_of(&mut self, text: String, branch: usize, moment: Moment) {
         let Some(old) = self.page.editor.clone() else { return };
         let Ok(scenario) = parse(&text) else { return self.show_errors(text) };
+        if problems::of_syntax(&text, &scenario.settings, self.page.lang).is_some() {
+            self.keep_level_code(&text);
+            return self.show_errors(text);
+        }
         let script = Script { branch: branch.min(scenario.branches.len()), scenario };
         self.rewrite_run(script.clone().open(moment));
         // The old warnings stay until the review, so that the lines below them do not jump.
@@ -174,9 +193,12 @@ impl Playground {
 
     /// Records that the run is that of `text`.
     fn accept_text(&mut self, text: String, script: Script, problems: Rc<Vec<LineProblem>>) {
-        let kept = self.page.editor.as_ref().map(|old| (old.rewrites, old.form, old.history.clone()));
-        let (rewrites, form, history) = kept.unwrap_or_default();
+        let kept = self.page.editor.as_ref().map(|old| (old.rewrites, old.form, old.history.clone(), old.shows_code));
+        let (rewrites, form, history, shows_code) = kept.unwrap_or_default();
         let current_line = self.session().last_executed_line(&script);
+        if script.scenario.settings.protocol.runs_code() && self.page.screen.level().is_none() {
+            self.run.last_with_code = Some(text.as_str().into());
+        }
         self.page.editor = Some(Rc::new(Editor {
             text: text.as_str().into(),
             rewrites,
@@ -186,16 +208,20 @@ impl Playground {
             current_line,
             form,
             history,
+            shows_code: shows_code && script.scenario.settings.protocol.runs_code(),
             script: Rc::new(script),
             seen: self.run_version(),
         }));
+        self.keep_level_code(&text);
         self.store(StoreRequest::KeepDraft(text));
         self.emit(Effect::StartTimer(Timer::Review, REVIEW_AFTER_MILLISECONDS));
     }
 
     fn show_errors(&mut self, text: String) {
         let lang = self.page.lang;
+        let syntax = parse(&text).ok().and_then(|scenario| problems::of_syntax(&text, &scenario.settings, lang));
         let (problems, quoted) = match Import::read(&text) {
+            _ if let Some(problem) = syntax => (vec![problem], Quoted::Nothing),
             Err(ImportError::Errors(errors)) => (problems::of_errors(&text, &errors, lang), Quoted::Nothing),
             Err(ImportError::Link(error)) => {
                 let text = link_problem_text(lang, &error);

@@ -9,9 +9,9 @@ pub use place::Place;
 use super::storage::progress::ProgressChange;
 use super::storage::runs::SavedRun;
 use super::storage::tab::TabEntry;
-use super::storage::{SaveOutcome, StoreRequest, Visit};
-use super::{LinkProblem, Playground};
-use crate::course::Panel;
+use super::storage::{SaveOutcome, StorageError, StoreRequest, Visit};
+use super::{LinkProblem, Playground, SaveProblem};
+use crate::course::{Level, Panel};
 use std::rc::Rc;
 
 pub enum RouteAction {
@@ -29,6 +29,10 @@ pub enum RouteAction {
     Leaving,
     /// The answer to [`StoreRequest::ReadLastRun`].
     LastRunRead(Option<SavedRun>),
+    /// The answer to [`StoreRequest::ReadCode`].
+    CodeRead(Option<String>),
+    /// The answer to [`StoreRequest::KeepCode`], if it fails.
+    CodeNotKept(StorageError),
     /// The answer to a request that saves the run.
     Saved(SaveOutcome),
     /// The answer to [`StoreRequest::ReplaceLink`]: the entry as it is now.
@@ -59,6 +63,8 @@ impl Playground {
             RouteAction::JustPlay => self.just_play(),
             RouteAction::LeaveCourse => self.store(StoreRequest::ReadLastRun),
             RouteAction::LastRunRead(last) => self.reopen_own_run(last),
+            RouteAction::CodeRead(code) => self.open_level(code.as_deref()),
+            RouteAction::CodeNotKept(error) => self.warn_once(Some(SaveProblem::Browser(error))),
             RouteAction::ResetQuiz => self.store(StoreRequest::Progress(ProgressChange::ResetQuiz)),
             RouteAction::DiscardLink(problem) => self.discard_link(&problem),
             RouteAction::Leaving if self.needs_saving() => self.save_run(),
@@ -108,8 +114,15 @@ impl Screen {
         matches!(self, Self::Playground) || self.place().is_some_and(|place| place.text().is_some())
     }
 
-    /// Returns the place if it is a lesson or a quiz question. Learners watch those runs and cannot change them.
+    pub fn level(self) -> Option<&'static Level> {
+        if let Self::Course(Place::Level(level)) = self { Some(level) } else { None }
+    }
+
+    /// Returns the place if learners watch its run and cannot change it: a quiz question, and most lessons.
     pub fn narrated(self) -> Option<Place> {
-        self.place().filter(|place| matches!(place, Place::Lesson(..) | Place::Placement(..) | Place::Quiz(..)))
+        self.place().filter(|place| match place {
+            Place::Lesson(_, lesson) => !lesson.is_exercise(),
+            _ => matches!(place, Place::Placement(..) | Place::Quiz(..)),
+        })
     }
 }

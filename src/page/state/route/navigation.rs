@@ -115,6 +115,10 @@ impl Playground {
         };
         self.stop_run();
         self.page.set_screen(Screen::Course(place));
+        if let Place::Level(level) = place {
+            self.close_editor();
+            return self.store(StoreRequest::ReadCode(level.id));
+        }
         let saved = saved.and_then(|run| Session::open(&run.link).ok()).filter(|opened| opened.faithful);
         self.run.is_changed = false;
         self.swap_run(saved.map_or_else(|| Session::new(scenario), |opened| opened.session), false);

@@ -1,11 +1,12 @@
 //! The screens of the course, with their addresses and their order.
 
-use crate::course::{Chapter, Lesson, Panel, Task, chapters, lessons, quiz};
+use crate::course::{Chapter, Lesson, Level, Panel, Task, chapters, lessons, levels, quiz};
 use crate::drawing::stage::scope::StageScope;
 use crate::i18n::Lang;
 use crate::i18n::course::CourseWords;
 use crate::i18n::fill::fill;
 use crate::i18n::shell::bilingual;
+use crate::i18n::testing::LevelWords;
 use crate::scenario::{Scenario, parse};
 
 /// The URL fragment of the contents. Other places append `/` and their id.
@@ -21,6 +22,7 @@ pub enum Place {
     Placement(&'static Chapter, &'static Task),
     Quiz(&'static Chapter, &'static Task),
     QuizResult,
+    Level(&'static Level),
     Glossary,
 }
 
@@ -47,6 +49,10 @@ impl Place {
         chapters().iter().flat_map(|chapter| chapter.quiz.iter().map(move |task| Self::Quiz(chapter, task)))
     }
 
+    pub fn levels() -> impl Iterator<Item = Self> {
+        levels().iter().map(Self::Level)
+    }
+
     /// Returns the places that Next leads through. Exercises branch off from the summaries.
     pub fn main_route() -> impl Iterator<Item = Self> {
         let taught = chapters().iter().flat_map(|chapter| Self::lessons(chapter).chain([Self::Summary(chapter)]));
@@ -55,7 +61,7 @@ impl Place {
 
     fn all() -> impl Iterator<Item = Self> {
         let optional = chapters().iter().flat_map(|chapter| Self::exercises(chapter).chain(Self::placement(chapter)));
-        Self::main_route().chain(optional).chain([Self::Contents, Self::Glossary])
+        Self::main_route().chain(optional).chain(Self::levels()).chain([Self::Contents, Self::Glossary])
     }
 
     /// Returns the name used in addresses and stored progress.
@@ -63,6 +69,7 @@ impl Place {
         match self {
             Self::Contents => "contents".to_owned(),
             Self::Lesson(_, lesson) => lesson.id.to_owned(),
+            Self::Level(level) => level.id.to_owned(),
             Self::Exercise(_, task) | Self::Quiz(_, task) => task.id.to_owned(),
             Self::Summary(chapter) => format!("chapter-{}", chapter.number),
             Self::Placement(chapter, _) => format!("know-{}", chapter.number),
@@ -92,6 +99,7 @@ impl Place {
                 Self::exercises(chapter).skip_while(is_other).nth(1).unwrap_or(Self::Summary(chapter))
             }
             Self::Placement(chapter, _) => Self::lessons(chapter).next().unwrap_or(Self::Contents),
+            Self::Level(_) => Self::levels().skip_while(is_other).nth(1).unwrap_or(Self::Contents),
             _ => Self::main_route().skip_while(is_other).nth(1).unwrap_or(Self::Contents),
         }
     }
@@ -100,6 +108,7 @@ impl Place {
     pub fn text(self) -> Option<&'static str> {
         match self {
             Self::Lesson(_, lesson) => Some(lesson.text),
+            Self::Level(level) => Some(level.text),
             Self::Exercise(_, task) | Self::Placement(_, task) | Self::Quiz(_, task) => Some(task.text),
             Self::Contents | Self::Summary(_) | Self::QuizResult | Self::Glossary => None,
         }
@@ -112,6 +121,7 @@ impl Place {
     pub fn shows(self, panel: Panel) -> bool {
         match self {
             Self::Lesson(_, lesson) => lesson.panels.contains(&panel),
+            Self::Level(_) => true,
             Self::Placement(chapter, _) | Self::Quiz(chapter, _) => {
                 panel != Panel::Why && chapter.lessons.last().is_some_and(|lesson| lesson.panels.contains(&panel))
             }
@@ -152,6 +162,10 @@ impl Place {
         let is_self = |place| place == self;
         let (text, chapter, index) = match self {
             Self::Lesson(chapter, _) => (words.lesson, chapter, Self::lessons(chapter).position(is_self)?),
+            Self::Level(_) => {
+                let number = Self::levels().position(is_self)? + 1;
+                return Some(fill(LevelWords::of(lang).level, &[("number", &number), ("count", &levels().len())]));
+            }
             Self::Exercise(chapter, _) => (words.exercise, chapter, Self::exercises(chapter).position(is_self)?),
             Self::Quiz(chapter, _) => (words.quiz_question, chapter, Self::quiz().position(is_self)?),
             Self::Summary(chapter) | Self::Placement(chapter, _) => {

@@ -81,7 +81,7 @@ impl Playground {
         }
     }
 
-    fn warn_once(&mut self, problem: Option<SaveProblem>) {
+    pub(super) fn warn_once(&mut self, problem: Option<SaveProblem>) {
         let has_warned = std::mem::replace(&mut self.route.has_warned, problem.is_some());
         if let Some(problem) = problem.filter(|_| !has_warned) {
             self.page.notify(Notice::NotKept(problem));

@@ -62,6 +62,8 @@ pub(super) struct OpenRun {
     pub closed_editor: Option<Rc<Editor>>,
     /// The text of the dropped file that this run comes from, until the editor shows it.
     pub imported_text: Option<String>,
+    /// The latest text with code that the playground's editor has shown.
+    pub last_with_code: Option<Rc<str>>,
     /// The id of the last run that came from the editor.
     pub authored: Option<u32>,
     /// The moment at which the run opened.
@@ -80,6 +82,7 @@ impl OpenRun {
             previous: None,
             closed_editor: None,
             imported_text: None,
+            last_with_code: None,
             authored: None,
             opened_at,
         }
@@ -197,7 +200,7 @@ impl Playground {
     }
 
     /// Opens a run in the playground. It counts as changed, so that new tabs open it too.
-    fn open_own(&mut self, session: Session) {
+    pub(super) fn open_own(&mut self, session: Session) {
         self.leave_course();
         self.replace_run(session);
         self.run.is_changed = true;

@@ -1,6 +1,6 @@
 //! Turns the session into the [`DisplayedRun`] that components draw.
 
-use super::views::{metadata_of, views_at_cursor, with_comparison};
+use super::views::{metadata_of, views_at_cursor, with_comparison, without_stray_messages};
 use super::{OpenRun, status};
 use crate::page::state::model::HistoryHandle;
 use crate::page::state::playback::tempo::Tempo;
@@ -40,6 +40,7 @@ impl OpenRun {
     pub fn display_at_start(&self, is_first: bool, has_gallery: bool) -> DisplayedRun {
         let session = self.session.0.borrow();
         let (view, before, event) = views_at_cursor(&session, None);
+        let view = if is_first { view } else { without_stray_messages(&session, view) };
         let status = match is_first {
             true => ScenarioStatus::default(),
             false => status::after_edit(&session, None, &view, ScenarioStatus::default(), has_gallery),
@@ -69,6 +70,8 @@ impl OpenRun {
     ) -> DisplayedRun {
         let session = self.session.0.borrow();
         let (view, before, event) = views_at_cursor(&session, (cause != RefreshCause::Replaced).then_some(&old.view));
+        // An edited run may need any message.
+        let view = if self.authored == Some(self.id) { view } else { without_stray_messages(&session, view) };
         let grown = view.event_count != old.view.event_count || view.branch != old.view.branch;
         if cause != RefreshCause::Moved || grown {
             self.stamp += 1;

@@ -1,9 +1,10 @@
 //! Builds the views and metadata that the page displays from the session.
 
+use crate::engine::sim::{Command, MessageName};
 use crate::page::state::history_source::{ComparisonHistory, RunningSession};
 use crate::page::state::model::{HistoryHandle, HistorySource, Shared};
 use crate::page::state::{DisplayedComparison, DisplayedRun, RunMetadata};
-use crate::scenario::Statement;
+use crate::scenario::{Expectation, ScriptLine, Statement};
 use crate::session::{EventView, Session, View};
 use std::rc::Rc;
 
@@ -59,6 +60,30 @@ pub fn views_at_cursor(
         _ => Shared::new(session.sampled_view(Some(last), MAX_DRAWN_MESSAGES)),
     };
     (view, Some(before), event)
+}
+
+/// Leaves out the older messages that a failing run of a user's code never delivers, because they would bury the rest.
+pub(crate) fn without_stray_messages(session: &Session, view: Shared<View>) -> Shared<View> {
+    if !(view.protocol.runs_code() && view.manual)
+        || session.has_manual_commands()
+        || session.scenario().asks_anything()
+    {
+        return view;
+    }
+    let fails = |line: &ScriptLine| matches!(line.what, Statement::Expect(Expectation::Property(_, false)));
+    if !session.scenario().body.iter().any(fails) {
+        return view;
+    }
+    let (upcoming, mut tidy) = (session.commands_ahead(), View::clone(&view));
+    let is_named = |name: &MessageName| {
+        upcoming.iter().any(|command| match command {
+            Command::Deliver { message, .. } | Command::Duplicate(message) | Command::Drop(message) => message == name,
+            _ => false,
+        })
+    };
+    let first_fresh = session.history().sent_before(view.position.saturating_sub(1));
+    tidy.messages.retain(|message| message.id as usize >= first_fresh || is_named(&message.name));
+    Shared::new(tidy)
 }
 
 pub(crate) fn metadata_of(session: &Session, run: u32) -> RunMetadata {

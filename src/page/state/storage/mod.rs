@@ -17,6 +17,8 @@ use settings::Setting;
 use tab::{TabEntry, TabRun};
 
 const DRAFT_KEY: &str = "paxos-draft";
+/// The start of the key of a level's code in local storage. The level's id follows, and the value is the code itself.
+const CODE_KEY: &str = "paxos-code-1/";
 
 /// The browser's storage and this tab's history.
 pub trait Storage {
@@ -69,6 +71,9 @@ pub enum StoreRequest {
     Set(Setting),
     /// Keeps the editor's text for this tab, because a link has no room for the author's layout.
     KeepDraft(String),
+    /// Keeps the learner's code for the level with this id. `None` stands for the code with which the level starts.
+    KeepCode(&'static str, Option<String>),
+    ReadCode(&'static str),
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -184,6 +189,16 @@ impl Store {
             StoreRequest::PushEntry => storage.push_entry(),
             StoreRequest::Progress(change) => self.progress.change(storage, change),
             StoreRequest::Set(setting) => setting.save(storage),
+            StoreRequest::KeepCode(level, None) => storage.remove(Area::Local, &[CODE_KEY, level].concat()),
+            StoreRequest::KeepCode(level, Some(code)) => {
+                return storage
+                    .set(Area::Local, &[CODE_KEY, level].concat(), &code)
+                    .err()
+                    .map(RouteAction::CodeNotKept);
+            }
+            StoreRequest::ReadCode(level) => {
+                return Some(RouteAction::CodeRead(storage.get(Area::Local, &[CODE_KEY, level].concat())));
+            }
             StoreRequest::KeepDraft(text) => _ = storage.set(Area::Tab, DRAFT_KEY, &text),
         }
         None

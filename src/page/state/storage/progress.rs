@@ -138,7 +138,7 @@ mod tests {
         assert_eq!(Progress::read("", &PATH.map(|step| step.name).join(" ")).done.len(), PATH.len());
         let progress = Progress::read("", "no-quorum {\"odd\": 1} first-run");
         assert_eq!(progress.text(), "done two-answers\ndone two-of-three\n");
-        assert_eq!(progress.resume().id(), "split-in-half");
+        assert_eq!(progress.resume().id(), "first-value-wins");
     }
 
     #[test]

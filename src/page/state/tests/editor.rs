@@ -18,7 +18,7 @@ impl Tab {
         tab
     }
 
-    fn open_editor(&mut self) {
+    pub fn open_editor(&mut self) {
         self.send(EditorAction::Open { form: None, draft: self.store.draft() });
     }
 
@@ -26,7 +26,7 @@ impl Tab {
         self.send(EditorAction::Typed(text.to_owned()));
     }
 
-    fn editor(&self) -> &Editor {
+    pub fn editor(&self) -> &Editor {
         self.page().editor.as_ref().expect("the editor is open")
     }
 }

@@ -2,6 +2,7 @@
 //! that tests share.
 
 mod address;
+mod code;
 mod editor;
 mod exercise;
 mod frame;

@@ -39,7 +39,9 @@ fn every_protocol_of_the_header_sends_a_message_within_two_seconds() {
 fn every_protocol_sends_a_message_within_two_seconds_without_captions() {
     assert_all_within_two_seconds(|protocol| {
         let start = if protocol.keeps_log() { "timeout 120" } else { "at 0 propose n1 \"value1\"" };
-        wait_for_a_message(&format!("paxos 1\nprotocol {}\n{start}", protocol.word()))
+        let code =
+            "\ncode\nfunction onRequest(node) { node.broadcast({ type: 'go' }); }".repeat(protocol.runs_code().into());
+        wait_for_a_message(&format!("paxos 1\nprotocol {}\n{start}{code}", protocol.word()))
     });
 }
 

@@ -91,7 +91,7 @@ fn every_lesson_is_open_and_brings_its_panels() {
         ("job-queue", "Lesson 6.5", [true, false, true]),
         ("leader-crash", "Lesson 2.3", [true, false, false]),
         ("two-proposers", "Lesson 2.1", [false, true, false]),
-        ("after-a-crash", "Lesson 1.6", [false, false, false]),
+        ("after-a-crash", "Lesson 1.9", [false, false, false]),
     ] {
         tab.go(&place(id).href());
         assert_eq!((tab.page().screen, tab.title()), (screen(id), &*place(id).title(Lang::En)));
@@ -111,7 +111,7 @@ fn progress_on_the_path_carries_over() {
     tab.reload();
     assert!(tab.store.has_progress());
     tab.go(&tab.store.progress().resume().href());
-    assert_eq!(tab.page().screen.place().and_then(|it| it.label(Lang::En)).as_deref(), Some("Lesson 1.3"));
+    assert_eq!(tab.page().screen.place().and_then(|it| it.label(Lang::En)).as_deref(), Some("Lesson 1.2"));
     assert_eq!(lessons().filter(|it| tab.store.progress().is_done(place(it.id))).count(), 3);
 }
 

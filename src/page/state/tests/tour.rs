@@ -2,7 +2,7 @@
 
 use super::tab::Tab;
 use super::user::{place, screen};
-use crate::page::state::route::Place;
+use crate::page::state::route::{Place, Screen};
 use crate::page::state::storage::progress::FirstAnswer;
 use crate::page::state::tour::{Reply, StopKind, Tour};
 use crate::page::state::{PlaybackAction, RouteAction, RunAction, TourAction};
@@ -57,7 +57,11 @@ fn skip(_: &QuestionView) -> Reply {
 }
 
 fn first_chapter() -> impl Iterator<Item = Place> {
-    Place::main_route().take_while(|place| matches!(place, Place::Lesson(..)))
+    Place::main_route().take_while(|place| matches!(place, Place::Lesson(..))).filter(is_narrated)
+}
+
+fn is_narrated(place: &Place) -> bool {
+    Screen::Course(*place).narrated().is_some()
 }
 
 /// Opens a teacher's run, and plays it to its question.
@@ -72,7 +76,7 @@ fn asked(text: &str) -> Tab {
 #[test]
 fn right_answers_finish_every_lesson_and_the_quiz() {
     let mut tab = Tab::open("");
-    for place in Place::main_route().filter(|place| place.text().is_some()) {
+    for place in Place::main_route().filter(is_narrated) {
         tab.go(&place.href());
         assert!(!tab.store.progress().is_done(place), "{}", place.id());
         tab.hurry(right);

@@ -375,7 +375,7 @@ mod tests {
 
     #[test]
     fn settling_passes_no_event_in_any_lesson() {
-        for lesson in lessons() {
+        for lesson in lessons().filter(|lesson| !lesson.is_exercise()) {
             let mut session = Session::new(parse(lesson.text).expect(lesson.id));
             for stop in Tour::plan(&session, true).expect(lesson.id).stops.iter() {
                 let [shown, rested] = [stop.moment, stop.rest].map(|moment| {

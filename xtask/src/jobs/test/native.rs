@@ -60,5 +60,5 @@ fn small_packages(option: &str) -> Result<()> {
         cargo.args([package, option, "--"]).args((package == READER && has_recordings).then_some("--include-ignored"));
         cargo.run()
     };
-    ["xtask", READER, "paxos-playground-derive"].map(test).into_iter().collect()
+    ["xtask", READER, "paxos-playground-derive", "paxos-playground-runtime"].map(test).into_iter().collect()
 }

@@ -40,6 +40,7 @@ pub(super) fn link_tab(props: &DialogProps, sharing: &Sharing, show_large: Callb
                 </section>
                 <section>
                     {offer(Icon::Students, words.students_link, words.students_about, button(Audience::Students, false))}
+                    if props.shown.view.protocol.runs_code() { {mark::invitation(props)} }
                 </section>
             }
             {code_section(sharing, &show_large)}

@@ -1,0 +1,142 @@
+//! Texts of the pane in which users write and test their own node, and of the course's levels.
+
+use super::Lang;
+use super::fill::catalogue;
+
+catalogue! {
+    pub(crate) struct CodePaneWords {
+        heading: "Your node" | "你的节点",
+        field: "The JavaScript of your node" | "节点的 JavaScript 代码",
+        examples: "Examples" | "示例",
+        empty: "An empty node" | "空白节点",
+        help: "Help" | "帮助",
+        help_lead: "Every server runs this code. It may define these four functions:" | "每台服务器都运行这段代码。代码可以定义下面四个函数：",
+        help_node: "They can do nothing but use `node`. Effects happen in order, and a crash can follow any save or send. A message to oneself arrives within the same step. A timeout lasts a few round trips." | "这些函数只能通过 `node` 行事。各个动作按顺序发生，任何一次保存或发送之后都可能崩溃。发给自己的消息在同一步之内送达。一个超时周期相当于几次消息往返。",
+        help_test: "**Test** checks that no two decisions differ, that each was requested, and that no term has two leaders. Some runs also end the faults, though a minority may stay down. Then a server that is asked must decide; in a scenario without requests, a leader must last."
+            | "**测试**会检查：任意两次决定都相同，被决定的值都曾被请求过，同一任期没有两个领导者。部分运行还会停止制造故障（少数服务器可能一直宕机），此后收到请求的服务器必须作出决定；如果场景里没有请求，则必须有一个领导者维持下去。",
+        manual: "The full contract and its limits" | "完整的约定与限制（英文）",
+        invitation: "Change a line, then press Test. It looks for a run that breaks your node." | "改一行代码，然后点“测试”，它会寻找让你的节点出错的运行。",
+        no_mistakes: "These servers run your own code, so the mistakes are yours to make. Change a line, and press Test." | "这些服务器运行的是你自己的代码，所以错误也由你来写。改一行代码，然后点“测试”。",
+        syntax_error: "The code has a syntax error. The stage shows the last version without one." | "代码有语法错误。舞台显示的是最近一份没有错误的版本。",
+        scenario_error: "The scenario has an error. Open Scenario to correct it." | "场景有错误，请打开“场景”改正。",
+    }
+}
+
+catalogue! {
+    pub(crate) struct TestWords {
+        test: "Test" | "测试",
+        about: "Look for a short run that fails" | "寻找一次简短的出错运行",
+        shortcut: "Look for a failing run (Ctrl+Enter)" | "寻找出错的运行（Ctrl+Enter）",
+        testing: "Testing …" | "正在测试……",
+        runs: "{runs} runs so far" | "已运行 {runs} 次",
+        cancel: "Cancel" | "取消",
+        cancelled: "Cancelled" | "已取消",
+        cancelled_about: "None of the {runs} runs so far failed." | "此前的 {runs} 次运行都没有出错。",
+        not_loaded: "The test could not be loaded. Check your connection, and try again." | "测试未能加载。请检查网络连接后重试。",
+        crashed: "The test stopped with an error: {error}" | "测试因错误而中止：{error}",
+        outdated: "Before your last change" | "上次修改之前",
+
+        nothing_found: "No failure in {runs} runs" | "{runs} 次运行均未出错",
+        tried: "They had 3 to 5 servers, crashes, and lost, late and repeated messages. {healed} of them also had to {goal}."
+            | "这些运行有 3 到 5 台服务器，包含崩溃以及消息的丢失、延迟和重复。其中 {healed} 次还必须{goal}。",
+        tried_built_in: "They had crashes, and lost, late and repeated messages." | "这些运行包含崩溃以及消息的丢失、延迟和重复。",
+        must_decide: "decide in the end" | "最终作出决定",
+        must_elect: "keep a leader in the end" | "最终维持一个领导者",
+        no_proof: "That is no proof: a rarer run may still fail." | "这并不是证明：更罕见的运行仍可能出错。",
+
+        breaks: "{property} breaks in {moves:1 move|# moves}" | "{moves} 步之后，{property}被破坏",
+        breaks_clause: "“{property}” breaks in {moves:1 move|# moves}" | "{moves} 步之后，“{property}”被破坏",
+        two_leaders: "Two leaders after {moves:1 move|# moves}" | "{moves} 步之后出现两个领导者",
+        stalls: "The cluster makes no progress" | "集群没有进展",
+        found: "This run has {nodes} servers." | "这次运行有 {nodes} 台服务器。",
+        watch: "Watch it" | "看看经过",
+        found_tidied_run: "Test found this run. {why} Messages that never arrive leave the picture." | "这是“测试”找到的运行。{why}始终没有送达的消息会从图中消失。",
+        found_run: "Test found this run. {why}" | "这是“测试”找到的运行。{why}",
+    }
+}
+
+catalogue! {
+    pub(crate) struct LevelWords {
+        chapter: "Write your own node" | "自己写节点",
+        chapter_about: "Repair and write Paxos and an election in JavaScript, and watch your version fail. You need only chapter 1."
+            | "用 JavaScript 修补并编写 Paxos 和选举，再看看你的版本如何出错。只需先学完第 1 章。",
+        in_course: "Ten levels in the course" | "课程里的十个关卡",
+        level: "Level {number} of {count}" | "第 {number} 关，共 {count} 关",
+        sample: "This is a calm run of your code. Test looks for one that goes wrong." | "这是你的代码在没有故障时的一次运行。“测试”会寻找出错的运行。",
+        task: "Task" | "任务",
+        hint: "Hint" | "提示",
+        next_hint: "Another hint" | "再给一个提示",
+        hint_number: "Hint {number} of {count}" | "提示 {number}/{count}",
+        more: "More" | "更多",
+        restart: "Reset the code" | "重置代码",
+        next: "Next level" | "下一关",
+        rare: "Random runs can miss a mistake. See one that they seldom find" | "随机运行可能漏掉错误。看一个很难被发现的例子",
+        show_code: "See the code" | "查看代码",
+    }
+}
+
+/// A handler or a member of `node`.
+pub(crate) struct ContractItem {
+    pub name: &'static str,
+    /// The parameters in parentheses, or nothing for a field.
+    pub parameters: &'static str,
+    pub help: &'static str,
+}
+
+pub(crate) fn handlers(lang: Lang) -> [ContractItem; 4] {
+    let item = |name, parameters, en, zh| ContractItem { name, parameters, help: lang.pick(en, zh) };
+    [
+        item("onStart", "(node)", "At the start, and after each crash", "启动时，以及每次崩溃重启后"),
+        item("onRequest", "(node, value)", "A client asks for a value", "客户端请求一个值"),
+        item(
+            "onMessage",
+            "(node, from, message)",
+            "A message arrives from the server with this id",
+            "收到来自这个编号的服务器的消息",
+        ),
+        item("onTimer", "(node, name)", "A timer fires", "定时器触发"),
+    ]
+}
+
+pub(crate) fn node_members(lang: Lang) -> [ContractItem; 12] {
+    let item = |name, parameters, en, zh| ContractItem { name, parameters, help: lang.pick(en, zh) };
+    [
+        item("id", "", "This server’s number, from 1", "本服务器的编号，从 1 开始"),
+        item("all", "", "Every server’s number, including this one’s", "所有服务器的编号，包括自己"),
+        item("memory", "", "An object for plain data; a crash empties it", "存放普通数据的对象；崩溃后清空"),
+        item("disk", "", "What was saved; read-only, and survives a crash", "已保存的内容；只读，崩溃后仍在"),
+        item(
+            "save",
+            "({ name: value })",
+            "Writes these fields to the disk, all or none",
+            "把这些字段写入磁盘，要么全写，要么不写",
+        ),
+        item(
+            "send",
+            "(to, { type: \"word\" })",
+            "Sends a message, which may be lost, late or repeated",
+            "发送消息；消息可能丢失、延迟或重复",
+        ),
+        item(
+            "broadcast",
+            "({ type: \"word\" })",
+            "Sends to every server, including this one",
+            "发给所有服务器，包括自己",
+        ),
+        item(
+            "setTimer",
+            "(name, \"short\"?)",
+            "Fires once, after 1 to 2 timeouts, or a quarter if short",
+            "1 到 2 个超时周期后触发一次；short 为四分之一个",
+        ),
+        item("cancelTimer", "(name)", "Stops that timer", "取消这个定时器"),
+        item(
+            "decide",
+            "(value, slot?)",
+            "Announces a final decision; a log has one for each slot",
+            "宣布决定，不能收回；日志的每个槽位各有一个",
+        ),
+        item("lead", "(term)", "Announces that this server leads the term", "宣布本服务器领导这个任期"),
+        item("note", "(text)", "Shows a text under Why, as console.log does", "在“解释”里显示文字，console.log 也一样"),
+    ]
+}

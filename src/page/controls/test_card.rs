@@ -1,0 +1,177 @@
+//! Runs *Test*, and renders its progress and verdict.
+
+use crate::chaos::{TEST_WORK, TestFailure, TestFinding, TestProgress};
+use crate::engine::world::Property;
+use crate::explain::breach_text;
+use crate::i18n::Lang;
+use crate::i18n::code::{CodeWords, stall_text};
+use crate::i18n::fill::fill;
+use crate::i18n::naming::{property_name, shortened, with_thousands_separators};
+use crate::i18n::testing::TestWords;
+use crate::page::browser::platform;
+use crate::page::effects::RunController;
+use crate::page::effects::checker::CheckHandle;
+use crate::page::effects::checker::testing::{TestReport, start_test};
+use crate::page::state::EditorAction;
+use crate::page::widgets::icons::{Icon, icon};
+use crate::scenario::{Bilingual, MAX_ABOUT_CHARS, Scenario};
+use crate::session::TestEvidence;
+use std::cell::RefCell;
+use std::rc::Rc;
+use yew::{Callback, Html, UseStateHandle, classes, hook, html, use_effect_with, use_mut_ref, use_state};
+
+/// The latest test of a component.
+#[derive(Clone)]
+pub struct Tester {
+    playground: RunController,
+    latest: UseStateHandle<Option<(Rc<Scenario>, TestReport)>>,
+    job: Rc<RefCell<Option<CheckHandle>>>,
+}
+
+#[hook]
+pub fn use_tester(playground: &RunController) -> Tester {
+    let job = use_mut_ref(|| None);
+    // Event handlers may outlive the component, and with them the job.
+    let ended = job.clone();
+    use_effect_with((), move |()| move || drop(ended.take()));
+    Tester { playground: playground.clone(), latest: use_state(|| None), job }
+}
+
+impl Tester {
+    /// Replaces the latest test. `on_verdict` gets its failing run, or `None` if it finds nothing.
+    pub fn start(&self, scenario: Scenario, on_verdict: Callback<Option<Scenario>>) {
+        let (scenario, latest) = (Rc::new(scenario), self.latest.setter());
+        latest.set(Some((scenario.clone(), TestReport::Running(TestProgress::default()))));
+        let tested = scenario.clone();
+        let receiver = Callback::from(move |report| {
+            match &report {
+                TestReport::FoundNothing(_) => on_verdict.emit(None),
+                TestReport::Found(found) => on_verdict.emit(Some(described(&found.0, &found.1))),
+                _ => {}
+            }
+            latest.set(Some((tested.clone(), report)));
+        });
+        drop(self.job.take());
+        self.job.replace(Some(start_test(&self.playground, &scenario, receiver)));
+    }
+
+    pub fn latest(&self) -> Option<(&Scenario, &TestReport)> {
+        self.latest.as_ref().map(|(scenario, report)| (&**scenario, report))
+    }
+
+    fn cancel(&self) {
+        drop(self.job.take());
+        if let Some((scenario, TestReport::Running(progress))) = &*self.latest {
+            self.latest.set(Some((scenario.clone(), TestReport::Cancelled(*progress))));
+        }
+    }
+
+    /// Renders the latest test. `passed` follows a verdict that found nothing.
+    pub fn card(&self, lang: Lang, is_outdated: bool, passed: Html) -> Option<Html> {
+        let (words, (scenario, report)) = (TestWords::of(lang), self.latest()?);
+        let is_outdated = is_outdated && !matches!(report, TestReport::Running(_));
+        let (tone, title, button, body) = match report {
+            TestReport::Running(progress) => {
+                (None, words.testing.to_owned(), Some(self.cancel_button(words)), bar(words, progress))
+            }
+            TestReport::Cancelled(progress) => {
+                (None, words.cancelled.to_owned(), None, html! { <p>{with_runs(words.cancelled_about, progress)}</p> })
+            }
+            TestReport::Failed(None) => (Some("is-bad"), words.not_loaded.to_owned(), None, Html::default()),
+            TestReport::Failed(Some(error)) => {
+                (Some("is-bad"), fill(words.crashed, &[("error", error)]), None, Html::default())
+            }
+            TestReport::FoundNothing(progress) => {
+                let body = html! { <><p class="dim">{tried(lang, scenario, progress)}</p>{passed}</> };
+                (Some("is-ok"), with_runs(words.nothing_found, progress), None, body)
+            }
+            TestReport::Found(found) => {
+                let (finding, evidence) = &**found;
+                let is_refused = finding.failure == TestFailure::Broken(Property::Contract);
+                let size = fill(words.found, &[("nodes", &finding.scenario.settings.node_count)]);
+                let body = html! { <p>{evidence_text(lang, evidence)}if !is_refused { {lang.pick(" ", "")}<span class="dim">{size}</span> }</p> };
+                let watch = (finding.moves > 0 || !is_refused).then(|| self.watch_button(words, found.clone()));
+                (Some("is-bad"), failure_title(lang, finding), watch, body)
+            }
+        };
+        Some(html! {
+            <div class={classes!("test-card", if is_outdated { Some("is-outdated") } else { tone })}>
+                <div class="test-title">
+                    <h3 aria-live="polite">if is_outdated { <small>{words.outdated}</small> }{title}</h3>
+                    if !is_outdated { {button} }
+                </div>
+                if !is_outdated { {body} }
+            </div>
+        })
+    }
+
+    fn cancel_button(&self, words: &TestWords) -> Html {
+        let tester = self.clone();
+        html! { <button type="button" class="button" onclick={move |_| tester.cancel()}>{words.cancel}</button> }
+    }
+
+    fn watch_button(&self, words: &TestWords, found: Box<(TestFinding, TestEvidence)>) -> Html {
+        let onclick = self.playground.callback(move |playground| {
+            playground.dispatch(EditorAction::ShowFailure(Some(Box::new(described(&found.0, &found.1)))));
+            playground.play();
+            platform::focus("stage");
+        });
+        html! { <button type="button" class="button" {onclick}>{icon(Icon::Play)}{words.watch}</button> }
+    }
+}
+
+/// Returns the failing run with a description that says how it ends.
+fn described(finding: &TestFinding, evidence: &TestEvidence) -> Scenario {
+    let [en, zh] = Lang::ALL.map(|lang| {
+        let words = TestWords::of(lang);
+        let is_tidied = finding.scenario.settings.manual && finding.scenario.settings.protocol.runs_code();
+        let why = shortened(&evidence_text(lang, evidence), MAX_ABOUT_CHARS - 100).replace(char::is_control, " ");
+        Some(fill(if is_tidied { words.found_tidied_run } else { words.found_run }, &[("why", &why)]))
+    });
+    Scenario { about: Bilingual { en, zh }, ..finding.scenario.clone() }
+}
+
+fn with_runs(text: &str, progress: &TestProgress) -> String {
+    text.replace("{runs}", &with_thousands_separators(progress.runs as f64))
+}
+
+fn bar(words: &TestWords, progress: &TestProgress) -> Html {
+    html! {
+        <label class="test-progress dim">
+            <progress max={TEST_WORK.to_string()} value={progress.work.to_string()} />{with_runs(words.runs, progress)}
+        </label>
+    }
+}
+
+fn tried(lang: Lang, scenario: &Scenario, progress: &TestProgress) -> String {
+    let words = TestWords::of(lang);
+    let goal = if scenario.requests().is_empty() { words.must_elect } else { words.must_decide };
+    let tried = if scenario.settings.protocol.runs_code() { words.tried } else { words.tried_built_in };
+    let tried = fill(tried, &[("healed", &with_thousands_separators(progress.healed as f64)), ("goal", &goal)]);
+    [&tried, words.no_proof].join(lang.pick(" ", ""))
+}
+
+fn failure_title(lang: Lang, finding: &TestFinding) -> String {
+    let words = TestWords::of(lang);
+    match finding.failure {
+        TestFailure::NoProgress => words.stalls.to_owned(),
+        TestFailure::Broken(Property::Contract) => CodeWords::of(lang).contract_broken.to_owned(),
+        TestFailure::Broken(Property::OneLeader) => fill(words.two_leaders, &[("moves", &finding.moves)]),
+        TestFailure::Broken(property) => {
+            // The names of the other properties are whole clauses.
+            let text = if matches!(property, Property::Agreement | Property::Validity) {
+                words.breaks
+            } else {
+                words.breaks_clause
+            };
+            fill(text, &[("property", &property_name(lang, property)), ("moves", &finding.moves)])
+        }
+    }
+}
+
+fn evidence_text(lang: Lang, evidence: &TestEvidence) -> String {
+    match evidence {
+        TestEvidence::Violation(violation) => breach_text(lang, violation),
+        TestEvidence::Stalled(stall) => stall_text(lang, stall),
+    }
+}

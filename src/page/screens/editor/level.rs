@@ -1,0 +1,129 @@
+//! What a level of the course adds to the pane: its task and hints, Hand in, and the sentence that ends it.
+
+use super::node::with_current_code;
+use crate::course::Level;
+use crate::i18n::Lang;
+use crate::i18n::course::{CourseWords, QuestionWords};
+use crate::i18n::fill::fill;
+use crate::i18n::marking::MarkDialogWords;
+use crate::i18n::shell::bilingual;
+use crate::i18n::testing::LevelWords;
+use crate::page::controls::hand_in::{HandInOutcome, copy_fragment};
+use crate::page::effects::RunController;
+use crate::page::state::route::Place;
+use crate::page::state::{Dialog, EditorAction};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::markup::authored_without_terms;
+use crate::page::widgets::menu::{Menu, MenuPanel};
+use crate::scenario::{gallery, parse};
+use crate::session::{LinkOptions, Session};
+use yew::{Callback, Html, Properties, component, html, use_memo, use_state};
+
+#[derive(Properties, PartialEq)]
+pub struct TaskProps {
+    pub level: &'static Level,
+    pub lang: Lang,
+}
+
+#[component]
+pub fn Task(&TaskProps { level, lang }: &TaskProps) -> Html {
+    let (words, given) = (LevelWords::of(lang), use_state(|| 0));
+    let about = use_memo(level.id, |_| parse(level.text).map(|scenario| scenario.about).unwrap_or_default());
+    let (count, number) = (level.hints.len(), *given);
+    html! {
+        <div class="level-task">
+            <p>
+                <strong>{words.task}</strong>{" "}{authored_without_terms(bilingual(lang, &about).unwrap_or_default())}
+            </p>
+            <div role="status">
+                for (index, hint) in level.hints[..number].iter().enumerate() {
+                    <p class="level-hint">
+                        <small>{fill(words.hint_number, &[("number", &(index + 1)), ("count", &count)])}</small>{" "}
+                        {authored_without_terms(hint.get(lang))}
+                    </p>
+                }
+            </div>
+            if number < count {
+                <button type="button" class="link-button" onclick={move |_| given.set(number + 1)}>
+                    {if number == 0 { words.hint } else { words.next_hint }}
+                </button>
+            }
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct ActionsProps {
+    pub playground: RunController,
+    pub level: &'static Level,
+    pub lang: Lang,
+}
+
+#[component]
+pub fn Actions(props: &ActionsProps) -> Html {
+    let (playground, level, lang) = (props.playground.clone(), props.level, props.lang);
+    let (words, labels) = (LevelWords::of(lang), QuestionWords::of(lang));
+    let panel = MenuPanel::new(move || {
+        html! {
+            <>
+                <button type="button" class="menu-item" data-closes="" onclick={playground.callback(|it| it.dispatch(EditorAction::RestartLevel))}>
+                    {words.restart}
+                </button>
+                <button type="button" class="menu-item" data-closes="" onclick={playground.callback(|it| it.open_dialog(Dialog::Mark))}>
+                    {MarkDialogWords::of(lang).title}
+                </button>
+                <HandIn playground={playground.clone()} {level} {lang} />
+            </>
+        }
+    });
+    let name = format!("{}: {}, {}", words.more, words.restart, labels.hand_in);
+    html! { <Menu id="level-actions" {name} class="quiet" face={html! { <>{words.more}{icon(Icon::Down)}</> }} {panel} /> }
+}
+
+/// Copies a link to the level with the learner's code.
+#[component]
+fn HandIn(props: &ActionsProps) -> Html {
+    let (words, level, outcome) = (QuestionWords::of(props.lang), props.level, use_state(|| None::<HandInOutcome>));
+    let setter = outcome.setter();
+    let report = Callback::from(move |outcome| setter.set(Some(outcome)));
+    let onclick = props.playground.callback(move |playground| {
+        let run = with_current_code(playground, Some(level)).map(Session::new);
+        copy_fragment(run.and_then(|run| run.link(LinkOptions::default()).ok()), report.clone());
+    });
+    html! {
+        <>
+            <button type="button" class="menu-item" {onclick}>{words.hand_in}</button>
+            <div class="level-link" role="status">
+                if let Some(outcome) = &*outcome { <p>{outcome.text(props.lang)}</p>{outcome.field(words.link)} }
+            </div>
+        </>
+    }
+}
+
+/// Renders the level's sentence and the way on.
+pub fn ending(playground: &RunController, level: &'static Level, lang: Lang) -> Html {
+    let (words, next) = (LevelWords::of(lang), Place::Level(level).next());
+    let sequel = gallery().iter().find(|entry| Some(entry.name) == level.sequel);
+    let open = |text: &'static str| {
+        playground.callback(move |playground| parse(text).into_iter().for_each(|it| playground.open_scenario(it)))
+    };
+    html! {
+        <>
+            <div class="level-ending">
+                <p><strong>{CourseWords::of(lang).takeaway}</strong>{" "}{level.takeaway.get(lang)}</p>
+                <a class="button primary" href={next.href()}>
+                    {if next == Place::Contents { CourseWords::of(lang).contents } else { words.next }}
+                </a>
+            </div>
+            if let Some(sequel) = sequel {
+                <button type="button" class="link-button" onclick={open(sequel.text)}>{words.rare}</button>
+            }
+        </>
+    }
+}
+
+/// Renders the entry of the playground's examples that leads to the first level.
+pub fn menu_link(lang: Lang) -> Option<Html> {
+    let first = Place::levels().next()?;
+    Some(html! { <a class="menu-item" data-closes="" href={first.href()}>{LevelWords::of(lang).in_course}</a> })
+}

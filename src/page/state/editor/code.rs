@@ -1,0 +1,90 @@
+//! The editor while it shows only a user's code, in the playground or in a level of the course.
+
+use super::{Editor, EditorAction};
+use crate::authoring::problems::LineProblem;
+use crate::engine::sim::Moment;
+use crate::i18n::Lang;
+use crate::i18n::testing::LevelWords;
+use crate::page::state::storage::StoreRequest;
+use crate::page::state::{Effect, Playground, Timer};
+use crate::protocols::ProtocolName;
+use crate::scenario::{Bilingual, Scenario, code_section, format, gallery_of, parse, with_code};
+use crate::session::Session;
+
+impl Editor {
+    pub fn code(&self) -> &str {
+        code_section(&self.text).map_or("", |section| section.code)
+    }
+
+    /// Returns the problem with its line counted within the code, unless it lies above the code.
+    pub fn within_code(&self, problem: &LineProblem) -> Option<LineProblem> {
+        let above = code_section(&self.text)?.line;
+        (problem.line >= above).then(|| LineProblem { line: (problem.line - above).max(1), ..problem.clone() })
+    }
+}
+
+/// Returns the run that a level shows before a test. The level's own description stands above the code.
+fn sample_run(mut level: Scenario) -> Scenario {
+    let [en, zh] = Lang::ALL.map(|lang| Some(LevelWords::of(lang).sample.to_owned()));
+    level.about = Bilingual { en, zh };
+    level
+}
+
+impl Playground {
+    pub(in crate::page::state) fn open_code(&mut self) {
+        if !self.page.shown.view.protocol.runs_code() {
+            let (last, example) = (self.run.last_with_code.clone(), gallery_of(ProtocolName::of_code()).next());
+            let text = last.as_deref().or(example.map(|entry| entry.text)).expect("the gallery has code");
+            self.open_own(Session::new(parse(text).expect("both texts have been played")));
+            // On a phone, the stage would scroll the code out of sight.
+            self.emit(Effect::CancelTimer(Timer::Focus));
+        }
+        self.open_editor(None, None);
+        self.let_editor_follow();
+        self.change_editor(|editor| editor.shows_code = true);
+        self.emit(Effect::ScrollToTop);
+    }
+
+    pub(super) fn type_code(&mut self, code: &str) {
+        let Some(editor) = &self.page.editor else { return };
+        self.update_editor(EditorAction::Typed(with_code(&editor.text, code)));
+    }
+
+    /// Opens the level of the current screen, with the code that the learner left there.
+    pub(in crate::page::state) fn open_level(&mut self, kept: Option<&str>) {
+        let Some(mut scenario) = self.page.screen.level().and_then(|level| parse(level.text).ok()) else { return };
+        // Only code that fits a scenario is ever kept.
+        let _ = kept.map(|code| scenario.settings.set_code(code));
+        (self.page.editor, self.run.closed_editor) = (None, None);
+        self.swap_run(Session::new(sample_run(scenario)), false);
+        self.open_code();
+    }
+
+    pub(super) fn restart_level(&mut self) {
+        let Some(scenario) = self.page.screen.level().and_then(|level| parse(level.text).ok()) else { return };
+        self.remember_text(false);
+        self.change_editor(|editor| editor.rewrites += 1);
+        self.play_text(format(&sample_run(scenario)), Moment::default());
+    }
+
+    pub(super) fn keep_level_code(&mut self, text: &str) {
+        let Some(level) = self.page.screen.level() else { return };
+        let code_of = |text| code_section(text).map_or("", |section| section.code.trim_end());
+        let code = Some(code_of(text)).filter(|code| *code != code_of(level.text));
+        self.store(StoreRequest::KeepCode(level.id, code.map(str::to_owned)));
+    }
+
+    /// Opens the failing run of a test. Without one, a level returns to its calm run.
+    pub(super) fn show_failure(&mut self, failing: Option<Scenario>) {
+        self.page.dialog = None;
+        match (self.page.screen.level(), failing) {
+            (Some(_), Some(scenario)) => self.swap_run(Session::new(scenario), false),
+            (None, Some(scenario)) => self.open_own(Session::new(scenario)),
+            (Some(level), None) => {
+                let (Some(editor), Ok(scenario)) = (&self.page.editor, parse(level.text)) else { return };
+                self.play_text(with_code(&format(&sample_run(scenario)), editor.code()), Moment::default());
+            }
+            (None, None) => {}
+        }
+    }
+}
