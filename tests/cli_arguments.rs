@@ -3,8 +3,21 @@
 
 use crate::common::program::*;
 
-const VERBS: [&str; 12] =
-    ["examples", "run", "check", "chaos", "spec", "link", "text", "export", "mark", "zookeeper", "data", "completions"];
+const VERBS: [&str; 13] = [
+    "examples",
+    "run",
+    "check",
+    "chaos",
+    "test",
+    "spec",
+    "link",
+    "text",
+    "export",
+    "mark",
+    "zookeeper",
+    "data",
+    "completions",
+];
 
 fn run_words(words: &str) -> CliOutput {
     let duel = gallery_file("duel");

@@ -16,11 +16,16 @@ fn parsed(id: &'static str, text: &str) -> (&'static str, Scenario) {
 }
 
 fn lessons_and_quiz() -> impl Iterator<Item = (&'static str, Scenario)> {
-    lessons().map(|lesson| parsed(lesson.id, lesson.text)).chain(quiz().map(|task| parsed(task.id, task.text)))
+    let narrated = lessons().filter(|lesson| !lesson.is_exercise());
+    narrated.map(|lesson| parsed(lesson.id, lesson.text)).chain(quiz().map(|task| parsed(task.id, task.text)))
+}
+
+fn lessons_by_hand() -> impl Iterator<Item = (&'static str, Scenario)> {
+    lessons().filter(|lesson| lesson.is_exercise()).map(|lesson| parsed(lesson.id, lesson.text))
 }
 
 fn all_scenarios() -> impl Iterator<Item = (&'static str, Scenario)> {
-    lessons_and_quiz().chain(exercises().map(|task| parsed(task.id, task.text)))
+    lessons_and_quiz().chain(lessons_by_hand()).chain(exercises().map(|task| parsed(task.id, task.text)))
 }
 
 fn played_out(scenario: Scenario) -> Session {
@@ -63,6 +68,24 @@ fn each_lesson_and_quiz_question_asks_once_and_explains_the_answer() {
         assert!(moments.is_sorted_by(|earlier, later| earlier < later), "{id}: one caption hides another");
         assert!(moments[0] < question.asked_at.1, "{id}: no caption introduces the question");
         assert!(moments.contains(&question.decided_at.1), "{id}: no caption explains the answer");
+    }
+}
+
+#[test]
+fn each_lesson_by_hand_is_solved_by_its_moves_at_par() {
+    assert_eq!(lessons_by_hand().count(), 3);
+    for (id, scenario) in lessons_by_hand() {
+        let moves =
+            fs::read_to_string(format!("{}/src/course/lessons/{id}.moves", env!("CARGO_MANIFEST_DIR"))).expect(id);
+        let mut session = Session::new(scenario);
+        session.seek_exercise();
+        for (moment, command) in session.parse_moves(&moves).expect(id) {
+            session.seek(moment.max(session.moment()));
+            session.execute(command).expect(id);
+        }
+        session.play_to_outcome();
+        let exercise = session.exercise().expect(id);
+        assert!(exercise.solved && exercise.moves_allowed == Some(exercise.moves.len() as u32), "{id}");
     }
 }
 

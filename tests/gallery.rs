@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The size limits for one lesson and for all lessons, which are downloaded with the page.
+/// The size limits for one lesson and for all lessons without code, which are downloaded with the page.
 const MAX_BYTES_EACH: usize = 3 * 1024;
 const MAX_BYTES_TOGETHER: usize = 128 * 1024;
 const MIN_SCENARIOS: usize = 80;
@@ -99,11 +99,12 @@ fn every_file_of_the_folder_belongs_to_a_scenario() {
 
 #[test]
 fn texts_are_small_enough_for_the_page() {
-    check_each(|entry| {
-        ensure(entry.text.len() <= MAX_BYTES_EACH, || format!("{} bytes of {MAX_BYTES_EACH}", entry.text.len()))
-    });
-    let together: usize = gallery().iter().map(|entry| entry.text.len()).sum();
-    assert!(together <= MAX_BYTES_TOGETHER, "{together} bytes of {MAX_BYTES_TOGETHER}");
+    for (has_code, each, all) in [(false, MAX_BYTES_EACH, MAX_BYTES_TOGETHER), (true, 5 * 1024, 20 * 1024)] {
+        let size = |entry: &GalleryEntry| if entry.protocol.runs_code() == has_code { entry.text.len() } else { 0 };
+        check_each(|entry| ensure(size(entry) <= each, || format!("{} bytes of {each}", size(entry))));
+        let together: usize = gallery().iter().map(size).sum();
+        assert!(together <= all, "{together} bytes of {all}");
+    }
 }
 
 #[test]

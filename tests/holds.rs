@@ -29,6 +29,8 @@ const WIPED: [&str; ProtocolName::ALL.len()] = [
     "paxos 1\nprotocol zab\nnodes 1\nallow wipes 1\nat 0 propose c1 \"x=1\"\n",
     "paxos 1\nprotocol zookeeper\nnodes 1\nallow wipes 1\nat 0 propose c1 \"create /a 1\"\n",
     "paxos 1\nprotocol raft\nnodes 1\nallow wipes 1\nat 0 propose c1 \"x=1\"\n",
+    "paxos 1\nprotocol script\nnodes 1\nallow wipes 1\nat 0 propose n1 \"a\"\npropose n1 \"b\"\ncode\n\
+     function onRequest(node, value) { node.save({ value: node.disk.value ?? value }); node.decide(node.disk.value); }",
 ];
 
 fn first_line(arguments: &[&str], text: &str) -> String {
@@ -53,7 +55,12 @@ fn an_allowed_wipe_includes_its_crash() {
         assert!(found["verdict"] == "violated" && found["script"].to_string().contains("wipe "), "{text}{found}");
         let found = object(&["chaos", "--seeds", "2000"], text);
         assert!(found["found"]["scenario"].to_string().contains(" wipe n"), "{text}{found}");
-        assert!(exported(text, "tla-cfg").expect("a configuration").contains("Crashes = 1\n  Wipes = 1\n"), "{text}");
+        if !text.contains("protocol script") {
+            assert!(
+                exported(text, "tla-cfg").expect("a configuration").contains("Crashes = 1\n  Wipes = 1\n"),
+                "{text}"
+            );
+        }
     }
     let agreement = first_line(&["check", "--property", "agreement"], WIPED[0]);
     assert_eq!(agreement, "agreement is violated, after 9 steps (the shortest schedule):");
@@ -275,10 +282,10 @@ fn random_head(protocol: ProtocolName, dice: &mut SeededRng) -> String {
     let nodes = 1 + dice.below(2) + u64::from(!protocol.keeps_log());
     let mut head = format!("paxos 1\nprotocol {}\nnodes {nodes}\nseed {}\n", protocol.word(), dice.below(1_000));
     let mistakes: Vec<_> = Variant::ALL.into_iter().filter(|variant| protocol.makes(*variant)).collect();
-    let mistake = format!("variant {}\n", dice.pick(&mistakes).expect("every protocol has some").word());
+    let mistake = dice.pick(&mistakes).map(|it| format!("variant {}\n", it.word())).unwrap_or_default();
     let options = [
         (true, mistake.as_str()),
-        (true, "allow ballots 0\n"),
+        (!protocol.runs_code(), "allow ballots 0\n"),
         (protocol.keeps_log(), "load 2\n"),
         (matches!(protocol, ProtocolName::MultiPaxos | ProtocolName::Raft), "lease\n"),
     ];
@@ -289,7 +296,9 @@ fn random_head(protocol: ProtocolName, dice: &mut SeededRng) -> String {
 /// Generates a short run with the faults of chaos plus alterations, wipes and pauses. Some commands open new branches.
 fn random_run(protocol: ProtocolName, seed: u64) -> String {
     let mut dice = SeededRng::new(seed);
-    let mut played = session(&random_head(protocol, &mut dice));
+    let code = include_str!("scripts/first-value-wins.paxos").split_once("\ncode\n").filter(|_| protocol.runs_code());
+    let code = code.map(|(_, code)| format!("at 0 propose n1 \"a\"\ncode\n{code}")).unwrap_or_default();
+    let mut played = session(&(random_head(protocol, &mut dice) + &code));
     let terms = ChaosConfig::of(played.scenario());
     let faults: Vec<Command> = run(&terms, seed).script.to_scenario(None).commands().cloned().collect();
     let nodes: Vec<_> = NodeId::all(terms.settings().node_count).collect();

@@ -128,10 +128,11 @@ PROPERTY VotingStep
 
 /// Exports the lessons of all protocols, not only Synod.
 #[test]
-fn every_lesson_can_be_written() {
+fn every_lesson_without_code_can_be_written() {
     for lesson in gallery() {
         for word in ["tla", "tla-cfg"] {
-            exported(lesson.text, word).unwrap_or_else(|why| panic!("{}: {why}", lesson.name));
+            let written = exported(lesson.text, word);
+            assert_eq!(written.is_err(), lesson.protocol.runs_code(), "{}: {written:?}", lesson.name);
         }
     }
 }

@@ -58,6 +58,7 @@ mod shot;
 mod soak;
 mod suite;
 mod typing;
+mod verdict_times;
 mod znodes;
 
 use anyhow::{Result, bail};

@@ -18,7 +18,7 @@ pub const CASES: &[Case] = cases![
 ];
 
 /// A prefix for scripts. WebDriver's queries do not reach into the editor's shadow root.
-const ROOT: &str = "const root = document.querySelector('.code-editor')?.shadowRoot;
+pub const ROOT: &str = "const root = document.querySelector('.code-editor')?.shadowRoot;
     const lines = [...root?.querySelectorAll('.cm-line') ?? []];";
 
 const RAFT: &str =

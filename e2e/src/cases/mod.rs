@@ -6,6 +6,7 @@ mod api;
 mod branches;
 mod chapters;
 mod check;
+mod code;
 mod course;
 mod data;
 mod editor;
@@ -55,6 +56,7 @@ fn all() -> impl Iterator<Item = &'static Case> {
         verdicts::CASES,
         input::CASES,
         editor::CASES,
+        code::CASES,
         gestures::CASES,
         faults::CASES,
         branches::CASES,

@@ -37,6 +37,9 @@ const QUICK: &[&str] = &[
     // Authors write a scenario beside the stage.
     "editor::the_stage_follows_the_text",
     "editor::the_forms_write_captions_and_questions",
+    // Users write their own node, and watch it fail.
+    "code::the_editor_completes_marks_and_refuses",
+    "code::a_test_finds_the_run_that_it_finds_natively",
     // Teachers hand out exercises and mark a class.
     "marking::an_exercise_is_handed_in_and_marked",
     // A link reproduces a run, and an expectation makes it a test.
@@ -84,7 +87,10 @@ const RELEASE: &[&str] = &[
     "check::a_mistake_is_found_and_played",
     "check::chaos_has_the_same_result_on_several_workers",
     "data::a_dropped_folder_shows_who_deleted_a_znode",
+    "code::a_test_finds_the_run_that_it_finds_natively",
+    "code::each_limit_refuses_with_its_line",
     // Frames, sandboxes and other origins.
+    "code::a_sandboxed_frame_and_the_api_run_code",
     "smoke::embed_loads_in_a_sandbox_of_another_origin",
     "embed::the_tutorial_on_another_origin",
     "element::scripts_control_the_element",

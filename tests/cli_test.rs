@@ -1,0 +1,48 @@
+//! `test`, and the other verbs on a user's code.
+
+use crate::common::program::{BAD_INPUT, EXPECTATION_FAILED, SUCCESS, one_object, run_cli_with};
+
+const ANY_VALUE: &str = include_str!("scripts/paxos-any-value.paxos");
+const FIRST_WINS: &str = include_str!("scripts/first-value-wins.paxos");
+
+#[test]
+fn a_failing_run_is_printed_as_a_scenario_and_a_link_that_both_play() {
+    let output = run_cli_with(&["test", "-", "--json"], ANY_VALUE.as_bytes());
+    let report = one_object(&output.stdout);
+    assert!(output.status == Some(EXPECTATION_FAILED) && report["found"]["property"] == "agreement", "{report}");
+    let [text, link] = ["scenario", "link"].map(|field| report["found"][field].as_str().expect(field));
+    let played = [run_cli_with(&["run", "-", "--json"], text.as_bytes()), run_cli_with(&["run", link, "--json"], b"")];
+    assert!(played.iter().all(|it| it.status == Some(SUCCESS)));
+    assert_eq!(one_object(&played[0].stdout)["digest"], one_object(&played[1].stdout)["digest"]);
+}
+
+#[test]
+fn code_from_a_file_replaces_that_of_the_scenario_and_a_pass_claims_no_proof() {
+    let level = run_cli_with(&["examples", "level-09-one-vote"], b"").stdout;
+    let solution = concat!(env!("CARGO_MANIFEST_DIR"), "/src/course/levels/level-09-one-vote.js");
+    let output = run_cli_with(&["test", "-", "--code", solution], level.as_bytes());
+    assert_eq!(output.status, Some(SUCCESS), "{}", output.stdout);
+    assert!(output.stdout.contains("That is no proof") && !output.stdout.contains("correct"), "{}", output.stdout);
+}
+
+#[test]
+fn refused_code_is_named_with_its_line() {
+    let text = "paxos 1\nprotocol script\npropose n1 \"blue\"\ncode\nfunction onRequest() {\n  Math.random();\n}";
+    let output = run_cli_with(&["test", "-"], text.as_bytes());
+    assert_eq!(output.status, Some(BAD_INPUT));
+    assert!(output.stderr.contains("line 2 of the code") && output.stderr.contains("Math.random"), "{}", output.stderr);
+    let played = run_cli_with(&["run", "-"], text.as_bytes());
+    assert!(played.status == Some(EXPECTATION_FAILED) && played.stdout.contains("Math.random"), "{}", played.stdout);
+}
+
+#[test]
+fn check_and_chaos_find_a_disagreement() {
+    for verb in ["check", "chaos"] {
+        let output = run_cli_with(&[verb, "-"], FIRST_WINS.as_bytes());
+        assert!(
+            output.status == Some(EXPECTATION_FAILED) && output.stdout.contains("expect agreement broken"),
+            "{}",
+            output.stdout
+        );
+    }
+}
