@@ -45,7 +45,12 @@ fn split_and_optimize(folder: &Path) -> Result<()> {
         let mut command = wasm_opt(&folder.join(file))?;
         command.arg("-Oz").args(FEATURES.map(|feature| format!("--enable-{feature}")));
         // `--converge` repeats the passes. It is slow and saves little, so only the first file uses it.
-        command.args((file == split::FIRST_FILE).then_some("--converge")).args(keeps_names().then_some("-g")).run()
+        command.args((file == split::FIRST_FILE).then_some("--converge")).args(keeps_names().then_some("-g")).run()?;
+        // A name section has to stay in the order of its functions.
+        match keeps_names() {
+            true => Ok(()),
+            false => files::write(folder.join(file), split::order::by_similarity(&files::read(folder.join(file))?)?),
+        }
     })?;
     Ok(())
 }

@@ -23,6 +23,7 @@ mod frame;
 mod glue;
 mod linked;
 mod module;
+pub mod order;
 mod report;
 mod second;
 
