@@ -54,7 +54,7 @@ fn play(lesson: &'static Lesson) -> Result<Played> {
     let questions = run.questions();
     match lesson.is_exercise() {
         true => _ = run.seek_exercise(),
-        false => _ = run.seek(questions.first().with_context(|| format!("{} has no question", lesson.id))?.asked_at.1),
+        false => run.seek(questions.first().with_context(|| format!("{} has no question", lesson.id))?.asked_at.1),
     }
     Ok(Played { lesson, run, questions })
 }

@@ -1,7 +1,7 @@
 //! Marks the links that a class hands in.
 //!
-//! A link is not trusted. It supplies only the learner's answers, commands or code, which are judged in the teacher's own
-//! scenario. Its goals, its digest and its record of who entered each line never earn a mark.
+//! A link is not trusted. It supplies only the learner's answers, commands or code, which are judged in the teacher's
+//! own scenario. Its goals, its digest and its record of who entered each line never earn a mark.
 //!
 //! [`read_class_list`] finds the names and links, a [`ClassMarker`] marks one row at a time, and [`to_csv`] exports the
 //! marks.

@@ -8,6 +8,7 @@ use crate::engine::world::CodeViolation;
 use crate::session::Stall;
 
 catalogue! {
+    #[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses every text"))]
     pub(crate) struct CodeWords {
         agreement_about: "All decisions for one slot are equal." | "对同一槽位的所有决定都相同。",
         validity_about: "Every decided value was requested." | "每个被决定的值都曾被请求过。",

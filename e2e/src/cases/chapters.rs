@@ -59,7 +59,7 @@ async fn every_lesson_is_open_and_brings_its_panels(fixture: Fixture) -> Result<
         ("job-queue", "Lesson 6.5", ".transport,.trees"),
         ("leader-crash", "Lesson 2.3", ".transport"),
         ("two-proposers", "Lesson 2.1", ".diagram"),
-        ("after-a-crash", "Lesson 1.6", ""),
+        ("after-a-crash", "Lesson 1.9", ""),
     ] {
         let link = format!("return document.querySelector('.place-link[href$={lesson}]')");
         page.element(page.until("the contents list the lesson", &link).await?)?.click().await?;

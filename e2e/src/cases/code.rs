@@ -1,7 +1,7 @@
 //! A user's own node: the editor, *Test*, the levels and the runtime in a browser. Native tests cover the verdicts.
 
 use super::editor::{ROOT, click, paste, until_problem};
-use super::person::{call_api, copied_by, follow, region_says, step_to, until_text, why_says};
+use super::person::{call_api, follow, region_says, step_to, until_text, value, why_says};
 use crate::axe::expect_no_violation;
 use crate::browser::Preferences;
 use crate::cases;
@@ -108,7 +108,8 @@ async fn a_level_is_failed_kept_solved_and_handed_in(fixture: Fixture) -> Result
     page.click("button", "Test").await?;
     until_verdict(&page, "One saved vote per term").await?;
     page.click("button", starts_with("More")).await?;
-    let handed_in = follow(&fixture, &copied_by(&page, "Hand in").await?).await?;
+    page.click("button", "Hand in").await?;
+    let handed_in = follow(&fixture, &value(&page, "Link to hand in").await?).await?;
     until_text(&handed_in, "the code", &format!("{ROOT} return lines[0]?.textContent"), "// Mine.").await?;
     fixture.expect_no_errors(&page).await
 }

@@ -45,6 +45,19 @@ function checkScreen() {
   if (one(".narrator-warning")) throw new Error(`${location.hash} does not play as written`);
 }
 
+/** Solves the exercise of a lesson by following its hints. */
+async function followHints() {
+  while (!one(".takeaway")) {
+    const skip = one(".exercise-moves")?.textContent?.match(/\d+/)?.[0] === "0" ? [] : ["Skip to the result", "快进到结束"];
+    const labels = ["Make this move", "执行这一步", ...skip, "Next hint", "下一条提示", "Hint", "提示"];
+    const buttons = [...document.querySelectorAll(".exercise button")];
+    const [next] = labels.flatMap((label) => buttons.filter((button) => button.textContent === label));
+    const isSearching = buttons.some((button) => ["Stop searching", "停止搜索"].includes(button.textContent ?? ""));
+    if (next instanceof HTMLElement && !isSearching) await press(next);
+    await new Promise((done) => setTimeout(done, 50));
+  }
+}
+
 /**
  * @param {Record<string, number>} picks For each address, the index of the answer button. Other questions are skipped.
  * @returns {Promise<{address: string, right: number | null, marked: boolean, harm: string, next: string}>}
@@ -57,6 +70,7 @@ async function visit(picks) {
   let right = null;
   let marked = false;
   let harm = "";
+  if (one(".exercise")) await followHints();
   for (let presses = 0; !one(".takeaway, .reading"); presses++) {
     if (presses > 100) throw new Error(`${address} does not end`);
     checkScreen();
@@ -72,7 +86,7 @@ async function visit(picks) {
   }
   const ending = one(".takeaway, .reading");
   const navigated = new Promise((done) => addEventListener("hashchange", done, { once: true }));
-  await press(one("#go-on, .reading .primary"));
+  await press(one("#go-on, .reading .primary, .exercise .primary"));
   await navigated;
   while (ending?.isConnected) await new Promise((done) => setTimeout(done));
   return { address, right, marked, harm, next: location.hash };

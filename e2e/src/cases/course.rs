@@ -123,7 +123,8 @@ async fn progress_on_the_path_carries_over(fixture: Fixture) -> Result<()> {
     page.script("localStorage.setItem('paxos-path', 'first-run {\"odd\": 1} no-quorum duel')", vec![]).await?;
     page.reload().await?;
     page.click("button", "Continue the course").await?;
-    page.says("Lesson 1.3").await?;
+    page.says("Lesson 1.2").await?;
+    page.script("location.hash = '#course/split-in-half'", vec![]).await?;
     page.until("chapter 1 has no panels", "return !document.querySelector('#why, .diagram, .transport')").await?;
     expect_no_violation(&page, "in a lesson").await?;
     page.click("link", "Contents").await?;

@@ -3,6 +3,7 @@
 use crate::i18n::fill::catalogue;
 
 catalogue! {
+    #[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses every text"))]
     pub(crate) struct ScriptWords {
         name: "Your own node" | "自己写节点",
         cluster: "{nodes:1 server|# servers}" | "{nodes} 台服务器",
