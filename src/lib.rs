@@ -19,6 +19,7 @@
 //! | [`session`] | one run with its cursor, branches and undo: commands go in, plain-data views come out |
 //! | [`i18n`] | the shared texts, in English and Chinese |
 //! | [`course`] | the chapters, with their lessons, exercises and quiz questions; the levels; the marking of a class |
+//! | `plan` | the outages that a layout of sites survives: *Plan a cluster* and `survive` |
 //! | `authoring` | completion, fixes, and the lines that the editor writes for an author |
 //! | `explain` | the sentences that say why an event happened |
 //! | [`drawing`] | the geometry of the stage (the picture of the cluster) and of the space-time diagram |
@@ -128,6 +129,9 @@ pub mod i18n;
 mod long;
 #[cfg(feature = "page")]
 pub mod page;
+#[cfg(any(feature = "page", feature = "cli"))]
+#[doc(hidden)]
+pub mod plan;
 pub mod protocols;
 pub mod scenario;
 pub mod session;

@@ -150,7 +150,9 @@ fn lesson_page(played: &Played, next: Option<&Played>, lang: Lang) -> Page {
 /// Returns the captions in their order, with the question and its picture among them.
 fn story(played: &Played, lang: Lang) -> String {
     let part = |line: &ScriptLine| match &line.what {
-        Statement::Caption(caption) => Some(format!("<p>{}</p>\n", markup(text(lang, caption)))),
+        Statement::Caption(caption) | Statement::Prompt(caption) => {
+            Some(format!("<p>{}</p>\n", markup(text(lang, caption))))
+        }
         Statement::Ask(ask) if played.lesson.is_exercise() => {
             Some(format!("<p>{}</p>\n", markup(text(lang, &ask.text))))
         }

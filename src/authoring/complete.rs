@@ -1,6 +1,7 @@
 //! Completes and explains the words of a line.
 
 use crate::engine::node::NodeId;
+use crate::engine::sim::Place;
 use crate::i18n::Lang;
 use crate::i18n::syntax::word_help;
 use crate::scenario::assist::{PartRole, expected_after, is_script_line, line_parts, may_follow};
@@ -19,6 +20,9 @@ pub struct Completion {
     pub help: Option<String>,
 }
 
+/// The settings that a header may have several times.
+const REPEATABLE: [&str; 3] = ["variant", "site", "between"];
+
 /// Returns what may follow `before`, which is the text up to the start of a word. The run supplies the settings, the
 /// current moment and the messages in flight.
 pub fn completions(before: &str, run: &Session, lang: Lang) -> Vec<Completion> {
@@ -32,7 +36,9 @@ pub fn completions(before: &str, run: &Session, lang: Lang) -> Vec<Completion> {
     let given: Vec<_> = lines(above).filter_map(|line| Some(line_parts(line).into_iter().next()?.text)).collect();
     let mut found = Vec::new();
     for &kind in expected_after(start, settings) {
-        let is_taken = |word: &String| has_script || word == "checked" || (word != "variant" && given.contains(word));
+        let is_taken = |word: &String| {
+            has_script || word == "checked" || (!REPEATABLE.contains(&word.as_str()) && given.contains(word))
+        };
         let words = words_of(kind, run).into_iter().filter(|word| kind != ExpectedInput::Setting || !is_taken(word));
         found.extend(words.filter(|word| may_follow(start, word, settings)).map(|word| Completion {
             argument: argument_after(&format!("{start}{word} "), settings),
@@ -45,10 +51,12 @@ pub fn completions(before: &str, run: &Session, lang: Lang) -> Vec<Completion> {
 
 fn words_of(kind: ExpectedInput, run: &Session) -> Vec<String> {
     let settings = &run.scenario().settings;
+    let site_names = || settings.sites().all.into_iter().map(|site| site.name().to_owned());
     match kind {
+        ExpectedInput::Site => site_names().collect(),
         ExpectedInput::Node | ExpectedInput::Link | ExpectedInput::Connection => {
             let nodes = NodeId::all(settings.node_count).chain(NodeId::clients(settings.client_count));
-            nodes.map(|node| node.to_string()).collect()
+            nodes.map(|node| node.to_string()).chain(site_names()).chain([Place::LEADER.to_owned()]).collect()
         }
         ExpectedInput::Message => run.view().messages.iter().take(MAX_OFFERED).map(|it| it.name.to_string()).collect(),
         ExpectedInput::Moment => vec![run.moment().to_string()],

@@ -296,12 +296,19 @@ impl EventExplainer<'_> {
     fn rewired(&self, command: &Command, cut: &[(NodeId, NodeId)], healed: &[(NodeId, NodeId)]) -> Sentence {
         let words = self.words;
         let mut lead = Vec::new();
+        let of_site = match command {
+            Command::OfPlace(command) if cut.len() + healed.len() > 0 => {
+                crate::i18n::sites::rewired(self.lang, command)
+            }
+            _ => None,
+        };
         match command {
             Command::Partition(groups) => lead.push(fill(words.partitioned, &[("groups", &group_list(groups))])),
+            _ if let Some(sentence) = &of_site => lead.push(sentence.clone()),
             _ if !cut.is_empty() => lead.push(fill(words.cut, &[("links", &link_list(self.lang, cut))])),
             _ => {}
         }
-        if !healed.is_empty() {
+        if !healed.is_empty() && of_site.is_none() {
             lead.push(fill(words.healed, &[("links", &link_list(self.lang, healed))]));
         }
         if lead.is_empty() {

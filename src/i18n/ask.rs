@@ -36,6 +36,7 @@ pub(super) fn problem_in_chinese(problem: AskProblem) -> String {
         }
         AskProblem::AnswerTwice => "这个问题已经有一个文字相同或指向同一对象的答案。",
         AskProblem::EmptyText => "问题和答案不能为空。",
+        AskProblem::NoAnswer => "“because”用来解释一个答案：请把它写在那个答案的下面。",
         AskProblem::MistakeBeside => "“with”自带对照运行，不能与“expect beside”一起使用。",
         AskProblem::TooManyAnswers => return format!("答案太多：每个问题最多 {MAX_ANSWERS} 个。"),
         AskProblem::TooManyAsks => return format!("“ask”太多：上限为 {MAX_ASKS} 行。"),

@@ -6,6 +6,7 @@
 use super::Lang;
 use super::fill::{catalogue, fill};
 use super::naming::{link_text, message_title};
+use super::sites::SiteWords;
 use super::why::StepWords;
 use crate::engine::node::NodeId;
 use crate::engine::sim::{Command, CommandError, Span};
@@ -96,6 +97,7 @@ pub fn describe(lang: Lang, command: &Command) -> FaultDescription {
             let (lead, why) = disk_set(lang, *node, *ticks);
             FaultDescription { name, lead, why, mark: None }
         }
+        Command::OfPlace(command) => named(super::sites::command_name(lang, command)),
         // The `naming` module handles these commands. They are listed one by one so that a new fault fails to compile
         // until it has texts.
         Command::Propose { .. }
@@ -157,6 +159,8 @@ pub fn refusal_text(lang: Lang, error: &CommandError) -> String {
         CommandError::NeedsSetting(setting) => fill(SettingWords::of(lang).needed, &[("setting", setting)]),
         CommandError::NothingToAlter(_) => words.nothing_to_alter.to_owned(),
         CommandError::DisksAtOnce => words.disks_at_once.to_owned(),
+        CommandError::NoLeader => SiteWords::of(lang).no_leader.to_owned(),
+        CommandError::MidCommand => SiteWords::of(lang).mid_command.to_owned(),
         other => other.to_string(),
     }
 }

@@ -36,6 +36,8 @@ pub(crate) mod navigation;
 pub mod omission;
 pub mod order;
 pub mod panels;
+#[cfg(any(feature = "page", feature = "cli"))]
+pub(crate) mod plan;
 pub mod problems;
 #[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page shows the table"))]
 pub(crate) mod profile;
@@ -44,6 +46,7 @@ pub mod sequence;
 pub mod sessions;
 pub mod sharing;
 pub mod shell;
+pub(crate) mod sites;
 pub mod spacetime;
 pub mod stage;
 pub mod storage;

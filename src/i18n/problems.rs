@@ -79,6 +79,7 @@ fn problem(problem: &Problem) -> String {
             format!("范围 {start_ticks}..{end_ticks} 的终点早于起点。是否想写“{end_ticks}..{start_ticks}”？")
         }
         Problem::Ask(problem) => super::ask::problem_in_chinese(*problem),
+        Problem::Site(problem) => super::sites::problem_in_chinese(problem),
         _ => cluster_problem(problem),
     }
 }
@@ -108,6 +109,7 @@ fn expected_text(expected: ExpectedInput) -> String {
         ExpectedInput::Variant(_) => "错误",
         ExpectedInput::Allowance => "搜索范围",
         ExpectedInput::Timer(_) => "定时器",
+        ExpectedInput::Site => "站点名",
         ExpectedInput::Node => "节点",
         ExpectedInput::Link => "链路",
         ExpectedInput::Connection => "连接",

@@ -50,6 +50,8 @@ fn setting(word: &str) -> Help {
         "proposers" => ("The servers that may propose", "可以提议的服务器"),
         "seed" => ("Decides every latency, loss and back-off", "决定每一次延迟、丢失和退避"),
         "latency" => ("How many ticks a message travels", "消息在途中的拍数"),
+        "site" => ("Names the servers and clients that can fail together", "为可能一起故障的服务器和客户端命名"),
+        "between" => ("The one-way latency between two sites", "两个站点之间的单向延迟"),
         "loss" => ("The share of messages that are lost", "丢失消息的比例"),
         "duplication" => ("The share of messages that arrive twice", "重复到达的消息比例"),
         "signed" => ("Receivers discard altered messages", "接收方丢弃被篡改的消息"),
@@ -110,6 +112,8 @@ fn statement(word: &str) -> Help {
         "run" => ("Lets time pass", "让时间流逝"),
         "ask" => ("Stops the run at a question or an exercise", "让运行停在一个问题或练习处"),
         "answer" => ("A possible answer to the question above", "上面问题的一个备选答案"),
+        "because" => ("Tells the learner why the answer above is wrong", "告诉学习者上面的答案为什么不对"),
+        "prompt" => ("Lets the learner give the next command", "让学习者亲手执行下一条命令"),
         "caption" => {
             ("Shows a text, with **bold**, `code` and https links", "显示一段文字，可含 **粗体**、`代码` 和 https 链接")
         }
@@ -164,6 +168,7 @@ fn argument(word: &str) -> Help {
         "crashing" | "after" => {
             ("Crashes the node after this many writes and sends", "节点在这么多次写入和发送之后宕机")
         }
+        "leader" => ("The server that leads at that moment", "当时的领导者"),
         "lost" => ("The other end of the connection", "连接的另一端"),
         "keys" => ("The number of keys that the requests use", "请求所用的键的数量"),
         "pause" => ("Waits after each answer, or at each caption", "在每次答复后或每段解说处等待"),

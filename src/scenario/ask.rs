@@ -77,7 +77,7 @@ impl Statement {
     /// Returns the text that the page shows from this line on.
     pub(crate) fn caption(&self) -> Option<&Bilingual> {
         match self {
-            Statement::Caption(text) | Statement::Ask(Ask { text, .. }) => Some(text),
+            Statement::Caption(text) | Statement::Prompt(text) | Statement::Ask(Ask { text, .. }) => Some(text),
             _ => None,
         }
     }
@@ -121,6 +121,8 @@ pub(crate) struct QuestionLines<'a> {
     pub index: usize,
     pub text: &'a Bilingual,
     pub answers: Vec<(usize, &'a Answer)>,
+    /// The text of each `because` line, with the number of its answer.
+    pub reasons: Vec<(usize, &'a Bilingual)>,
     /// The learner's answers. Only the first one counts.
     pub picks: Vec<(usize, &'a AnswerLabel)>,
 }
@@ -132,9 +134,12 @@ impl<'a> QuestionLines<'a> {
         for (index, item) in script.enumerate() {
             match (&item.what, questions.last_mut()) {
                 (Statement::Ask(Ask { text, kind: AskKind::Question }), _) => {
-                    questions.push(Self { index, text, answers: Vec::new(), picks: Vec::new() });
+                    questions.push(Self { index, text, answers: Vec::new(), reasons: Vec::new(), picks: Vec::new() });
                 }
                 (Statement::Answer(answer), Some(question)) => question.answers.push((index, answer)),
+                (Statement::Because(text), Some(question)) => {
+                    question.reasons.extend(question.answers.len().checked_sub(1).map(|answer| (answer, text)));
+                }
                 (Statement::Pick(label), Some(question)) => question.picks.push((index, label)),
                 _ => {}
             }
@@ -181,6 +186,8 @@ pub enum AskProblem {
     MistakeBeside,
     TooManyAnswers,
     TooManyAsks,
+    /// A `because` line has no answer of its own above it.
+    NoAnswer,
 }
 
 impl fmt::Display for AskProblem {
@@ -194,6 +201,7 @@ impl fmt::Display for AskProblem {
                 "this answer needs “expect …” to say when it is right. Without “expect”, the line is a learner’s answer and must repeat one of the question’s answers."
             }
             Self::AnswerTwice => "the question already has an answer with the same text or the same target on the stage.",
+            Self::NoAnswer => "“because” explains one answer: put it below that answer’s line.",
             Self::EmptyText => "a question or an answer cannot be empty.",
             Self::MistakeBeside => "“with” plays its own comparison run, so it cannot follow “expect beside”.",
             Self::TooManyAnswers => return write!(f, "too many answers: the limit is {MAX_ANSWERS} for each question."),
@@ -219,8 +227,14 @@ pub(super) fn check_order(scenario: &Scenario) -> Result<(), ScenarioError> {
 
 fn check_section(lines: &[ScriptLine], has_question: &mut bool) -> Result<(), (usize, AskProblem)> {
     let (mut asks, mut is_exercise) = (0, false);
+    // A branch may fork between an answer and its reason.
+    let mut may_explain = *has_question;
     for (index, item) in lines.iter().enumerate() {
+        let follows_answer = may_explain;
+        may_explain &= !matches!(item.what, Statement::Ask(_) | Statement::Because(_));
+        may_explain |= matches!(item.what, Statement::Answer(_));
         match item.what {
+            Statement::Because(_) if !follows_answer => return Err((index, AskProblem::NoAnswer)),
             Statement::Ask(_) | Statement::Answer(_) | Statement::Pick(_) if is_exercise => {
                 return Err((index, AskProblem::AfterExercise));
             }

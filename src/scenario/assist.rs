@@ -101,7 +101,11 @@ fn error_in(line: &str, settings: &Settings) -> Option<ScenarioError> {
     }
     let context = [("protocol", settings.protocol.word().to_owned()), ("nodes", settings.node_count.to_string())];
     let others = context.iter().filter(|(word, _)| *word != first);
-    parse(&(others.fold("paxos 1\n".to_owned(), |text, (word, value)| format!("{text}{word} {value}\n")) + line)).err()
+    let mut header = others.fold("paxos 1\n".to_owned(), |text, (word, value)| format!("{text}{word} {value}\n"));
+    if first == "site" && settings.client_count > 0 {
+        header += &format!("clients {}\n", settings.client_count);
+    }
+    parse(&(header + line)).err()
 }
 
 #[cfg(test)]

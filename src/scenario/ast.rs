@@ -172,6 +172,10 @@ pub enum Statement {
     Answer(Box<Answer>),
     /// `answer "blue"`: the learner's answer to the question above.
     Pick(AnswerLabel),
+    /// `because "…"`: why the answer above is wrong, for the learner who picks it.
+    Because(Bilingual),
+    /// `prompt "…"`: a caption that invites the learner to give the script's next command.
+    Prompt(Bilingual),
 }
 
 /// An assertion about the state of a run.

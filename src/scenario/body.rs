@@ -3,6 +3,7 @@
 mod ask;
 pub(super) mod commands;
 mod expect;
+mod places;
 
 use super::Learning;
 use super::ast::{Settings, Statement};
@@ -19,7 +20,7 @@ const ADDRESS: &[ExpectedInput] = &[ExpectedInput::BallotAndSlot];
 
 /// Returns the keywords that start a script line, after its optional time.
 pub(super) fn body_words() -> impl Iterator<Item = &'static str> {
-    commands::WORDS.iter().copied().chain(["run", "ask", "answer", "caption", "expect"])
+    commands::WORDS.iter().copied().chain(["run", "ask", "answer", "because", "caption", "prompt", "expect"])
 }
 
 /// Returns the keyword if `word` can start a script line.
@@ -56,6 +57,8 @@ impl<'s> BodyReader<'s> {
             "run" if rest.accept("until") => Statement::RunUntil(self.own_expectation(rest)?),
             "run" => Statement::Run(self.run(rest)?),
             "caption" => Statement::Caption(rest.bilingual(TextRole::Caption, MAX_CAPTION_CHARS)?),
+            "prompt" => Statement::Prompt(rest.bilingual(TextRole::Caption, MAX_CAPTION_CHARS)?),
+            "because" => Statement::Because(rest.bilingual(TextRole::Caption, MAX_CAPTION_CHARS)?),
             "ask" => self.ask(rest)?,
             "answer" => self.answer(rest)?,
             "expect" => Statement::Expect(self.expectation(rest)?),
@@ -92,20 +95,6 @@ impl<'s> BodyReader<'s> {
         let (message, counted) = self.message(rest)?;
         let also = if counted { AFTER_STEP } else { AFTER_UNCOUNTED_DELIVERY };
         Ok(Command::Deliver { message, crash_after: crash_after(rest, also)? })
-    }
-
-    /// Parses the rest of `heal` or `heal n1--n2`.
-    fn heal_command(self, rest: &mut TokenCursor<'_>) -> ParseResult<Command> {
-        if rest.is_at_end() {
-            return Ok(Command::HealAll);
-        }
-        let mut ahead = rest.clone();
-        if let Ok(node) = ahead.node(self.nodes())
-            && ahead.is_at_end()
-        {
-            return Err(rest.error(Problem::HealOfNode(node)));
-        }
-        Ok(Command::Heal(rest.link(self.nodes(), &[ExpectedInput::Link, ExpectedInput::EndOfLine])?.0))
     }
 
     /// Parses the target of a request. In a log protocol, the target must be a client.
@@ -268,31 +257,6 @@ impl<'s> BodyReader<'s> {
         }
         let (NetworkLink { from, to, .. }, _) = rest.link(self.nodes(), &[ExpectedInput::Connection])?;
         Ok(Command::Break(from, to))
-    }
-
-    fn partition(self, rest: &mut TokenCursor<'_>) -> ParseResult<Command> {
-        const MORE: &[ExpectedInput] = &[ExpectedInput::Node, ExpectedInput::Word("|"), ExpectedInput::EndOfLine];
-        let mut groups: Vec<Vec<NodeId>> = Vec::new();
-        let mut named: Vec<NodeId> = Vec::new();
-        loop {
-            let mut group = Vec::new();
-            while group.is_empty() || rest.peek_word().is_some() {
-                let column = rest.column();
-                let node = rest.node(self.nodes())?;
-                if named.contains(&node) {
-                    return Err(ColumnError { column, problem: Problem::NamedTwice(node) });
-                }
-                named.push(node);
-                group.push(node);
-            }
-            groups.push(group);
-            if rest.is_at_end() {
-                return Ok(Command::Partition(groups));
-            }
-            if !rest.accept_bar() {
-                return Err(rest.unexpected(MORE));
-            }
-        }
     }
 
     /// Parses the rest of `set …`.

@@ -407,6 +407,14 @@ impl<'a> TokenCursor<'a> {
     /// the second node.
     pub fn link(&mut self, roster: Roster, expected: &'static [ExpectedInput]) -> ParseResult<(NetworkLink, u32)> {
         let from = self.word(expected)?.named_node(expected)?.within(roster)?;
+        let both_ways = self.arrow(expected)?;
+        let to = self.word(&[ExpectedInput::Node])?;
+        let link = NetworkLink { from, to: to.node(roster)?, both_ways };
+        if link.from == link.to { Err(to.error(Problem::ToItself(link.to))) } else { Ok((link, to.column)) }
+    }
+
+    /// Parses the sign between the ends of a link, and returns whether it goes both ways.
+    pub fn arrow(&mut self, expected: &[ExpectedInput]) -> ParseResult<bool> {
         let (allows_one_way, allows_both_ways) = match expected {
             // A connection goes both ways.
             [ExpectedInput::Connection] => (false, true),
@@ -419,9 +427,7 @@ impl<'a> TokenCursor<'a> {
             _ => return Err(self.unexpected(if allows_both_ways { ARROW_OR_BOTH_WAYS } else { ARROW })),
         };
         self.skip();
-        let to = self.word(&[ExpectedInput::Node])?;
-        let link = NetworkLink { from, to: to.node(roster)?, both_ways };
-        if link.from == link.to { Err(to.error(Problem::ToItself(link.to))) } else { Ok((link, to.column)) }
+        Ok(both_ways)
     }
 
     /// Parses `2.n1`.

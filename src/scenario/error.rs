@@ -3,6 +3,7 @@
 use super::ask::AskProblem;
 use super::expected::expected_sentence;
 pub use super::expected::{BODY_WORDS, ExpectedInput, Quantity, SETTING_WORDS, TextRole};
+use super::sites::SiteProblem;
 use super::suggest::command_for;
 use crate::engine::node::{NodeId, ValueError};
 use crate::engine::sim::{MessageName, Moment};
@@ -182,6 +183,7 @@ pub enum Problem {
         limit: usize,
     },
     Ask(AskProblem),
+    Site(SiteProblem),
 }
 
 /// The input at the location of an error.
@@ -264,6 +266,7 @@ impl fmt::Display for Problem {
                 "the range {start_ticks}..{end_ticks} ends before it starts. Did you mean “{end_ticks}..{start_ticks}”?"
             ),
             Problem::Ask(problem) => problem.fmt(f),
+            Problem::Site(problem) => problem.fmt(f),
             _ => self.fmt_cluster(f),
         }
     }
@@ -281,6 +284,7 @@ impl Problem {
                 | Problem::WrongReceiver { .. }
                 | Problem::NotOfProtocol { .. }
                 | Problem::MessageOfTwo
+                | Problem::Site(SiteProblem::Unknown { .. })
         )
     }
 

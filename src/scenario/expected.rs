@@ -53,14 +53,16 @@ pub enum ExpectedInput {
     MessageType,
     /// The name of a timer that a user's code sets.
     TimerName,
+    /// The name of a site.
+    Site,
 }
 
 /// Returns the keywords of the shared settings, then those that protocols declare for themselves.
 pub(super) fn setting_words() -> impl Iterator<Item = &'static str> {
-    SETTING_WORDS.into_iter().chain(super::options::all().map(|option| option.word))
+    SETTING_WORDS.into_iter().chain(super::sites::SITE_WORDS).chain(super::options::all().map(|option| option.word))
 }
 
-/// The shared settings, in canonical order.
+/// The shared settings of the first release, in canonical order. The array's length is part of its public type.
 pub const SETTING_WORDS: [&str; 31] = [
     "title",
     "about",
@@ -157,6 +159,7 @@ impl ExpectedInput {
             ExpectedInput::Allowance => "search limit",
             ExpectedInput::Timer(_) | ExpectedInput::TimerName => "timer",
             ExpectedInput::MessageType => "message type",
+            ExpectedInput::Site => "site name",
             ExpectedInput::Node => "node",
             ExpectedInput::Link => "link",
             ExpectedInput::Connection => "connection",
@@ -183,6 +186,7 @@ impl ExpectedInput {
     /// Returns an example of free-form input.
     pub fn example(self) -> Option<&'static str> {
         Some(match self {
+            ExpectedInput::Site => "east",
             ExpectedInput::Node => "n1",
             ExpectedInput::Link => "n1->n2 or n1--n2",
             ExpectedInput::Connection => "n1--n2",

@@ -57,6 +57,8 @@ pub fn format_what(what: &Statement) -> String {
         Statement::Run(RunLength::To(moment)) => format!("run to {moment}"),
         Statement::RunUntil(goal) => format_expectation(goal).replacen("expect", "run until", 1),
         Statement::Caption(words) => format!("caption {}", bilingual(words)),
+        Statement::Prompt(words) => format!("prompt {}", bilingual(words)),
+        Statement::Because(words) => format!("because {}", bilingual(words)),
         Statement::Expect(expectation) => format_expectation(expectation),
         Statement::Ask(ask) => format_ask(ask),
         Statement::Answer(answer) => {
@@ -216,6 +218,7 @@ fn push_settings(text: &mut String, settings: &Settings) {
     push_unless_default(text, "proposers", &proposers, &nodes(&defaults.proposers));
     push_line(text, &format!("seed {}", settings.seed));
     push_unless_default(text, "latency", &settings.latency, &defaults.latency);
+    text.push_str(&settings.sites().text());
     push_unless_default(text, "loss", &settings.loss, &defaults.loss);
     push_unless_default(text, "duplication", &settings.duplication, &defaults.duplication);
     if settings.signed {

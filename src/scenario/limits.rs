@@ -36,3 +36,5 @@ pub const MAX_SNAPSHOT_EVERY: u32 = 1_000_000;
 pub const MAX_LOAD: u32 = 100_000;
 /// The highest round of a ballot.
 pub const MAX_ROUND: u32 = 1_000_000_000;
+pub(crate) const MAX_SITES: usize = 9;
+pub(crate) const MAX_SITE_NAME_CHARS: usize = 20;

@@ -7,7 +7,7 @@
 //!
 //! - `ast` defines a [`Scenario`], `ask` its questions and exercises, and `limits` bounds its size.
 //! - `parse` reads a text line by line. `spelling` normalizes characters, `lexer` makes tokens, and `cursor` turns them
-//!   into values. `settings` and `checked` parse the header, `body` the script, and `code` the JavaScript.
+//!   into values. `settings`, `sites` and `checked` parse the header, `body` the script, and `code` the JavaScript.
 //! - `error`, `expected` and `suggest` build the parser's error messages, and `assist` answers an editor.
 //! - `markup` finds bold text, code and links in a caption.
 //! - `format` writes the canonical text, and `link` packs that text into a URL fragment.
@@ -40,6 +40,7 @@ mod path;
 mod role_fact;
 mod schedule;
 mod settings;
+mod sites;
 mod spelling;
 mod suggest;
 mod visitor;
@@ -67,6 +68,7 @@ pub use path::{PATH, PathStep, next_step};
 pub(crate) use role_fact::RoleFact;
 pub(crate) use schedule::command_for_step;
 pub use schedule::{Scheduled, Unplayable};
+pub use sites::SiteProblem;
 #[cfg(any(feature = "page", test))]
 pub(crate) use spelling::lines;
 pub use spelling::reveal_blanks;

@@ -17,6 +17,7 @@ impl Settings {
                 loss: self.loss,
                 duplication: self.duplication,
                 disk: self.disk,
+                link_latency: self.sites().link_latencies(),
                 ..FaultProfile::steady(self.latency)
             },
             timeout_ticks: self.timeout_ticks,
@@ -45,19 +46,20 @@ pub fn allowance_of<'a>(allow: SearchBudget, commands: impl IntoIterator<Item = 
     let mut allowance = SearchBudget { crashes: allow.crashes.saturating_add(allow.wipes), ..allow };
     for command in commands {
         allowance.breaks = allowance.breaks.saturating_add(u8::from(matches!(command, Command::Break(..))));
-        let (crashes, wiped) = match command {
-            Command::Crash(_) => (true, false),
+        let (crashes, wipes) = match command {
+            Command::Crash(_) => (1, 0),
             // A node that is up crashes first.
-            Command::Wipe(_) => (true, true),
+            Command::Wipe(_) => (1, 1),
+            Command::OfPlace(command) => command.crashes_and_wipes(),
             Command::Propose { crash_after, .. }
             | Command::Deliver { crash_after, .. }
             | Command::Fire { crash_after, .. }
             | Command::FireOf { crash_after, .. }
-            | Command::Notice { crash_after, .. } => (crash_after.is_some(), false),
-            _ => (false, false),
+            | Command::Notice { crash_after, .. } => (crash_after.is_some().into(), 0),
+            _ => (0, 0),
         };
-        allowance.crashes = allowance.crashes.saturating_add(u8::from(crashes));
-        allowance.wipes = allowance.wipes.saturating_add(u8::from(wiped));
+        allowance.crashes = allowance.crashes.saturating_add(crashes);
+        allowance.wipes = allowance.wipes.saturating_add(wipes);
     }
     allowance
 }

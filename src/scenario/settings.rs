@@ -1,5 +1,5 @@
 //! Parses and validates a scenario's header. Settings may appear in any order. Each may appear once, except for
-//! `variant` (once per mistake) and `checked`. A `checked` line must follow `protocol`, which defines its properties.
+//! `variant`, `site`, `between` and `checked`. A `checked` line must follow `protocol`, which defines its properties.
 
 use super::ast::{Bilingual, ComparisonMode, Settings};
 use super::checked::Checked;
@@ -8,6 +8,7 @@ use super::error::{ExpectedInput, FoundInput, Problem, Quantity, ScenarioError, 
 use super::expected::setting_words;
 use super::limits::{MAX_ABOUT_CHARS, MAX_CHECKED, MAX_LOAD, MAX_SNAPSHOT_EVERY, MAX_TITLE_CHARS};
 use super::options::{self, OptionLine};
+use super::sites::{SITE_WORDS, SiteLines};
 use super::{Election, Learning};
 use crate::engine::node::{MAX_CLIENTS, MAX_NODES, Membership, NodeId, Quorums, Roster, Variant, Variants};
 use crate::engine::search::SearchBudget;
@@ -64,6 +65,7 @@ pub(super) struct ScenarioHeader {
     learning: Option<Learning>,
     variants: Variants,
     options: Vec<OptionLine>,
+    sites: SiteLines,
     allow: Option<SearchBudget>,
     beside: Option<UncheckedComparison>,
     manual: bool,
@@ -88,6 +90,9 @@ impl ScenarioHeader {
         if setting == "variant" {
             self.read_variant(line, rest)?;
             return rest.end(&[ExpectedInput::EndOfLine]);
+        }
+        if SITE_WORDS.contains(&setting) {
+            return self.sites.read(setting, line, rest);
         }
         if setting == "checked" {
             if self.checked.len() == MAX_CHECKED {
@@ -252,7 +257,7 @@ impl ScenarioHeader {
             problem: error.problem,
         };
         let named = self.proposers(defaults.node_count).map_err(at)?;
-        Ok(Settings {
+        let mut settings = Settings {
             proposers: if named.is_empty() { defaults.proposers } else { named },
             seed: self.seed.unwrap_or(defaults.seed),
             latency: self.latency.unwrap_or(defaults.latency),
@@ -280,18 +285,22 @@ impl ScenarioHeader {
             snapshot_every: self.snapshot_every.or(defaults.snapshot_every),
             load: self.load,
             ..defaults
-        })
+        };
+        settings.set_sites(&self.sites.checked(settings.roster())?);
+        Ok(settings)
     }
 
     /// Returns settings for the largest possible cluster, so that the body can be checked despite an invalid header.
     pub fn fallback_settings(&self) -> Settings {
         let defaults = Settings::defaults_of(self.protocol, MAX_NODES);
-        Settings {
+        let mut settings = Settings {
             client_count: MAX_CLIENTS,
             learning: self.learning.unwrap_or(defaults.learning),
             beside: self.beside().ok().flatten(),
             ..defaults
-        }
+        };
+        settings.set_sites(&self.sites.fallback());
+        settings
     }
 
     /// Rejects settings that the protocol does not support.

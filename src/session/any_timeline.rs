@@ -14,7 +14,7 @@ use super::{
 use crate::engine::node::{Canonical, NodeId, Projection, Slot, Value};
 use crate::engine::sim::{
     Command, CommandError, Event, KEYFRAME_EVENTS, LossCause, Moment, Reached, ReplayedStep, ScriptEntry, SimEventKind,
-    Simulation, Timeline, block_before,
+    Simulation, Site, Timeline, block_before,
 };
 use crate::engine::world::Property;
 use crate::protocols::{ProtocolName, with_protocol};
@@ -48,6 +48,7 @@ pub(super) trait AnyTimeline {
     fn takeovers(&self) -> &[Takeover];
     fn elections(&self) -> &ElectionNotes;
     fn value_colors(&self) -> &ValueColors;
+    fn sites(&self) -> &[Site];
     /// Returns the tick of the first event or line that has not been simulated yet.
     fn next_tick(&self) -> Option<u64>;
     /// Returns the moment right after each event.
@@ -93,6 +94,7 @@ pub(super) trait AnyState {
     /// Returns the error that `command` would cause, if any.
     fn refusal(&self, command: &Command) -> Option<CommandError>;
     fn ballots_started_by(&self, command: &Command) -> u8;
+    fn is_mid_command(&self) -> bool;
     #[cfg(feature = "page")]
     fn writes_before_answer(&self, message: u32) -> Option<u16>;
     #[cfg(feature = "page")]
@@ -163,6 +165,7 @@ pub(super) struct TrackedTimeline<P: Viewable> {
     elections: ElectionNotes,
     /// Computed on demand, and cleared when the script changes.
     colors: OnceCell<ValueColors>,
+    sites: Vec<Site>,
 }
 
 impl<P: Viewable> TrackedTimeline<P> {
@@ -178,6 +181,7 @@ impl<P: Viewable> TrackedTimeline<P> {
             leaders: LeaderTracker::default(),
             elections: ElectionNotes::default(),
             colors: OnceCell::new(),
+            sites: settings.sites().all,
         })
     }
 
@@ -294,6 +298,10 @@ impl<P: Viewable> AnyTimeline for TrackedTimeline<P> {
         self.colors.get_or_init(|| ValueColors::of_script(self.timeline.script()))
     }
 
+    fn sites(&self) -> &[Site] {
+        &self.sites
+    }
+
     fn next_tick(&self) -> Option<u64> {
         self.timeline.next_tick()
     }
@@ -394,6 +402,10 @@ impl<P: Viewable> AnyState for Simulation<P> {
 
     fn ballots_started_by(&self, command: &Command) -> u8 {
         Simulation::ballots_started_by(self, command)
+    }
+
+    fn is_mid_command(&self) -> bool {
+        Simulation::is_mid_command(self)
     }
 
     #[cfg(feature = "page")]

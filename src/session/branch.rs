@@ -4,7 +4,7 @@ use super::any_timeline::{self, Advanced, AnyState, AnyTimeline};
 use super::history::{EventIndex, RunHistory};
 use super::{build_view, digest_of};
 use crate::engine::sim::{Moment, Reached, RunLength, ScriptAction, ScriptEntry};
-use crate::scenario::{Ask, Expectation, ScriptLine, Settings, Statement};
+use crate::scenario::{Expectation, ScriptLine, Settings, Statement};
 use std::cell::Cell;
 use std::rc::Rc;
 
@@ -54,6 +54,7 @@ pub(super) fn entries(lines: &[BranchLine]) -> Vec<ScriptEntry> {
         Statement::RunUntil(_) => ScriptAction::Run(RunLength::Quiet),
         Statement::Caption(_) | Statement::Expect(_) | Statement::Comment(_) => ScriptAction::Mark,
         Statement::Ask(_) | Statement::Answer(_) | Statement::Pick(_) => ScriptAction::Mark,
+        Statement::Because(_) | Statement::Prompt(_) => ScriptAction::Mark,
     };
     lines.iter().map(|line| ScriptEntry { at: line.item.at, act: act(&line.item.what) }).collect()
 }
@@ -167,7 +168,7 @@ impl Branch {
             return;
         };
         match self.lines.get(index).map(|line| &line.item.what) {
-            Some(Statement::Caption(words) | Statement::Ask(Ask { text: words, .. })) => {
+            Some(statement) if let Some(words) = statement.caption() => {
                 let caption = (events_before, moment, build_view::words(words));
                 self.event_index.captions.push(caption);
             }

@@ -367,6 +367,8 @@ fn comparison_item(item: &ScriptLine, is_goal: bool) -> ScriptLine {
         Statement::Expect(Expectation::Beside(expectation)) if !is_goal => Statement::Expect((**expectation).clone()),
         Statement::Expect(_)
         | Statement::Caption(_)
+        | Statement::Prompt(_)
+        | Statement::Because(_)
         | Statement::Ask(_)
         | Statement::Answer(_)
         | Statement::Pick(_) => Statement::Comment(String::new()),

@@ -10,7 +10,7 @@ use super::responses::ResponseIndex;
 use super::value_colors::ValueColors;
 use super::{EventKind, EventView, TraceEnd, TraceHold, TraceView, Words};
 use crate::engine::node::{Map, NodeId, Slot, Value, Vote};
-use crate::engine::sim::{KEYFRAME_EVENTS, LossCause, MessageName, Moment};
+use crate::engine::sim::{KEYFRAME_EVENTS, LossCause, MessageName, Moment, Site};
 use crate::engine::world::Property;
 use std::cell::RefCell;
 use std::collections::VecDeque;
@@ -216,6 +216,10 @@ impl<'a> RunHistory<'a> {
     /// Returns the commands that vanished from every disk at some point.
     pub(super) fn lost(self) -> &'a [LostCommand] {
         self.timeline.lost()
+    }
+
+    pub(crate) fn sites(self) -> &'a [Site] {
+        self.timeline.sites()
     }
 
     pub(crate) fn elections(self) -> &'a ElectionNotes {

@@ -385,7 +385,7 @@ impl Session {
         }
         self.undone.clear();
         debug_assert!(self.branches_are_consistent(), "{}", self.text(true));
-        self.step();
+        while self.step() && self.cursor.state.is_mid_command() {}
         self.restart_comparison();
         Ok(())
     }

@@ -2,7 +2,7 @@
 
 use super::branch::Branch;
 use super::{Session, Words};
-use crate::engine::sim::Moment;
+use crate::engine::sim::{Command, Moment};
 use crate::scenario::{Expectation, Statement};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -23,6 +23,8 @@ pub(crate) struct NarratedText<'a> {
     pub moment: Moment,
     /// Whether the first expectation after the text is about the comparison run. `None` if the next text comes first.
     pub is_about_comparison: Option<bool>,
+    /// The command that a `prompt` leaves to the learner.
+    pub prompted: Option<&'a Command>,
 }
 
 impl Session {
@@ -43,12 +45,16 @@ impl Branch {
                 Ok(number) => TextKind::Question(number),
                 Err(_) => TextKind::Caption,
             };
-            let mut following = statements().skip(line + 1).take_while(|statement| statement.caption().is_none());
-            let is_about_comparison = following.find_map(|statement| match statement {
+            let following = || statements().skip(line + 1).take_while(|statement| statement.caption().is_none());
+            let prompted = following().find_map(|next| match (statement, next) {
+                (Statement::Prompt(_), Statement::Command(command)) => Some(command),
+                _ => None,
+            });
+            let is_about_comparison = following().find_map(|statement| match statement {
                 Statement::Expect(expectation) => Some(matches!(expectation, Expectation::Beside(_))),
                 _ => None,
             });
-            NarratedText { kind, words, line, position: *position, moment: *moment, is_about_comparison }
+            NarratedText { kind, words, line, position: *position, moment: *moment, is_about_comparison, prompted }
         });
         texts.collect()
     }

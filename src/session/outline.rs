@@ -180,6 +180,7 @@ fn command_kind(command: &Command, is_fault: bool) -> MarkKind {
     match command {
         _ if is_fault => MarkKind::Fault(command.clone()),
         Command::Restart(_) | Command::Heal(_) | Command::HealAll => MarkKind::Repair(command.clone()),
+        Command::OfPlace(of_place) if of_place.is_repair() => MarkKind::Repair(command.clone()),
         _ => MarkKind::Step(command.clone()),
     }
 }

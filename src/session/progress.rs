@@ -53,7 +53,11 @@ impl Session {
         remaining.any(|line| {
             !matches!(
                 line.item.what,
-                Statement::Command(_) | Statement::Run(_) | Statement::Caption(_) | Statement::Comment(_)
+                Statement::Command(_)
+                    | Statement::Run(_)
+                    | Statement::Caption(_)
+                    | Statement::Prompt(_)
+                    | Statement::Comment(_)
             )
         }) || self.comparison().is_some_and(Session::has_lines_to_judge)
     }

@@ -106,6 +106,12 @@ impl Session {
         })
     }
 
+    /// Returns the author's reasons for the answers to a question, each with the index of its answer.
+    pub fn reasons(&self, question: usize) -> Vec<(usize, Words)> {
+        let reasons = self.branch().questions().into_iter().nth(question).into_iter().flat_map(|asked| asked.reasons);
+        reasons.map(|(answer, text)| (answer, build_view::words(text))).collect()
+    }
+
     /// Records the learner's answer as a line below the question, so that texts and links carry it. Clears the redo
     /// stack.
     ///
@@ -152,13 +158,15 @@ impl Session {
 /// Replaces a line that belongs to a question or to the old comparison run with a line that only keeps its time.
 fn without_question(item: &ScriptLine) -> ScriptLine {
     match item.what {
-        Statement::Ask(_) | Statement::Answer(_) | Statement::Pick(_) | Statement::Expect(Expectation::Beside(_)) => {
-            ScriptLine {
-                at: None,
-                what: Statement::Run(item.at.map_or(RunLength::Ticks(0), RunLength::To)),
-                line: item.line,
-            }
-        }
+        Statement::Ask(_)
+        | Statement::Answer(_)
+        | Statement::Because(_)
+        | Statement::Pick(_)
+        | Statement::Expect(Expectation::Beside(_)) => ScriptLine {
+            at: None,
+            what: Statement::Run(item.at.map_or(RunLength::Ticks(0), RunLength::To)),
+            line: item.line,
+        },
         _ => item.clone(),
     }
 }

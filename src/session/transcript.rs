@@ -194,7 +194,11 @@ impl RunHistory<'_> {
                 format!("{node} no longer assumes that a leader is alive")
             }
             EventKind::Fired(TimerPurpose::Grant) => format!("{node} has waited as long as it is bound by a lease"),
-            EventKind::Fired(TimerPurpose::Work) => format!("{node} has done its work"),
+            EventKind::Fired(TimerPurpose::Work) => match event.timer {
+                Some(TimerName::Housekeeping) => format!("{node} looks for empty containers and expired znodes"),
+                Some(TimerName::Ttl) => format!("{node} notes that a TTL has passed"),
+                _ => format!("{node} has done its work"),
+            },
             EventKind::Fired(TimerPurpose::Disk) => format!("the disk of {node} has written"),
             EventKind::Fired(TimerPurpose::Session) => match event.timer {
                 Some(TimerName::Session(client)) => {

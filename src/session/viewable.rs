@@ -5,7 +5,7 @@ use super::reports::ElectionNote;
 use super::{
     ClientView, EventView, LogView, MemoryView, MessageContent, QuorumView, ReasonView, ServerView, WrittenView,
 };
-use crate::engine::node::{Ballot, Kind, NodeId, Value, Vote};
+use crate::engine::node::{Ballot, ClientStep, Effect, Kind, NodeId, Value, Vote};
 use crate::engine::world::{NodeHost, World};
 use crate::protocols::{ProtocolName, with_protocol};
 use crate::scenario::ScenarioProtocol;
@@ -44,6 +44,10 @@ pub(crate) trait Viewable: ScenarioProtocol {
     /// Returns a message that a client received without asking, such as a watch event, if the reason reports one.
     fn notification(_reason: &ReasonView) -> Option<Value> {
         None
+    }
+    /// Returns what an effect means for a client that only writes.
+    fn client_news(effect: &Effect<Self>) -> Option<ClientNews> {
+        matches!(Self::client_step(effect)?, ClientStep::Receives { .. }).then_some(ClientNews::Answered)
     }
     /// Whether the reason reports only a routine liveness check. `--no-pings` hides such events.
     fn is_keep_alive(_reason: &ReasonView) -> bool {
@@ -85,4 +89,13 @@ pub(crate) struct NodeDetails {
     pub memory: Option<MemoryView>,
     pub server: Option<ServerView>,
     pub client: Option<ClientView>,
+}
+
+pub(crate) enum ClientNews {
+    /// The cluster has answered the write of the client that takes the step.
+    Answered,
+    /// The cluster has committed the end of this client's session.
+    SessionEnded(NodeId),
+    /// The client that takes the step has learned that its session is over. It needs this request to go on.
+    MustRequest(&'static str),
 }

@@ -17,7 +17,7 @@ const LAYERS: &[&[&str]] = &[
     &["chaos"],
     &["session"],
     &["i18n"],
-    &["course", "authoring"],
+    &["course", "authoring", "plan"],
     &["explain", "drawing"],
     &["export"],
     &["page/state", "api"],

@@ -55,10 +55,14 @@ pub fn main(args: &LinkArgs) -> Result<CliOutcome, CliError> {
 impl PageArgs {
     /// Returns the link that opens the scenario at its start, or the reason why there is none.
     pub fn link(&self, scenario: &Scenario) -> Result<String, String> {
+        let link = Session::new(scenario.clone()).link(LinkOptions { all_branches: true, here: false });
+        link.map(|link| self.address(&link)).map_err(|error| error.to_string())
+    }
+
+    pub fn address(&self, fragment: &str) -> String {
         // Remove any fragment, because a URL copied from the page may already have one.
         let page = self.base.as_deref().and_then(|base| base.split('#').next()).unwrap_or_default();
-        let link = Session::new(scenario.clone()).link(LinkOptions { all_branches: true, here: false });
-        link.map(|link| format!("{page}#{link}")).map_err(|error| error.to_string())
+        format!("{page}#{fragment}")
     }
 
     /// Returns a paragraph with the link to a scenario that a search found. The result stands even without a link.

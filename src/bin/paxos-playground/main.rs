@@ -33,6 +33,7 @@ mod review;
 mod run;
 mod search_report;
 mod spec;
+mod survive;
 mod test;
 mod text;
 mod threads;
@@ -84,6 +85,7 @@ enum Verb {
     Check(check::CheckArgs),
     Chaos(chaos::ChaosArgs),
     Test(test::TestArgs),
+    Survive(survive::SurviveArgs),
     Spec(spec::SpecArgs),
     Link(link::LinkArgs),
     Text(text::TextArgs),
@@ -123,6 +125,7 @@ fn dispatch(cli: Cli) -> Result<CliOutcome, CliError> {
         Verb::Check(args) => check::main(&args),
         Verb::Chaos(args) => chaos::main(&args),
         Verb::Test(args) => test::main(&args),
+        Verb::Survive(args) => survive::main(&args),
         Verb::Spec(args) => spec::main(&args),
         Verb::Link(args) => link::main(&args),
         Verb::Text(args) => text::main(&args),

@@ -87,6 +87,9 @@ fn network_change_label(
         Command::Partition(groups) => {
             label(fill(words.partition, &[("groups", &shortened(&group_list(groups), 30))]), Tone::Bad, 1)
         }
+        Command::OfPlace(_) => {
+            label(command_name(lang, command), if cut.is_empty() { Tone::Dim } else { Tone::Bad }, 1)
+        }
         _ if cut.is_empty() => label(fill(words.healed, &[("links", &link_list(lang, healed))]), Tone::Dim, 2),
         _ => label(fill(words.cut, &[("links", &link_list(lang, cut))]), Tone::Bad, 1),
     }

@@ -196,6 +196,11 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Canonical + Renamed {
         None
     }
 
+    /// Returns the round, term or epoch that this node leads now. `leader` in a command names the node with the highest.
+    fn led_round(&self) -> Option<u64> {
+        None
+    }
+
     /// Whether the disk holds the entry of this slot, either in the log or in a snapshot. A protocol that
     /// acknowledges commands must override this, or its entries are reported as lost.
     fn has_entry(_disk: &Self::Durable, _slot: Slot) -> bool {

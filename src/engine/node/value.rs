@@ -69,8 +69,10 @@ impl Value {
     /// Extracts the client and sequence number that [`Value::numbered`] appended.
     pub(crate) fn command_number(&self) -> Option<(NodeId, u32)> {
         let (_, number) = self.0.rsplit_once(" #")?;
-        let (client, sequence) = number.strip_prefix('c')?.split_once('.')?;
-        Some((NodeId::client(client.parse().ok()?)?, sequence.parse().ok()?))
+        // A server numbers the commands that it issues by itself.
+        let id = if number.starts_with('n') { NodeId::new } else { NodeId::client };
+        let (client, sequence) = number.strip_prefix(['c', 'n'])?.split_once('.')?;
+        Some((id(client.parse().ok()?)?, sequence.parse().ok()?))
     }
 }
 

@@ -5,14 +5,16 @@ use std::fmt;
 
 /// A set of enabled mistakes. The default is empty.
 ///
-/// The set also carries the values of the protocols' own settings, called options, and a user's code. Programs build a
-/// scenario's settings with struct literals, so that struct cannot get fields for them.
+/// The set also carries the values of the protocols' own settings, called options, a user's code and the sites. Programs
+/// build a scenario's settings with struct literals, so that struct cannot get fields for them.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Variants {
     mistakes: u64,
     /// The value of each option, or 0 if the option is not set.
     options: [u8; Self::MAX_OPTIONS],
     pub(crate) code: Option<InternedText>,
+    /// The lines `site` and `between`.
+    pub(crate) sites: Option<InternedText>,
 }
 
 const _: () = assert!(Variant::ALL.len() <= u64::BITS as usize, "each mistake needs a bit");

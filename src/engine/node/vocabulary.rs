@@ -174,6 +174,10 @@ pub enum TimerName {
     Transfer,
     /// A timer that a user's code has named.
     Custom(InternedText),
+    /// `housekeeping`: the leader removes empty containers and expired znodes.
+    Housekeeping,
+    /// `ttl`: a znode's time to live passes.
+    Ttl,
 }
 
 impl TimerName {
@@ -196,6 +200,8 @@ impl TimerName {
             TimerName::Disk => "disk",
             TimerName::Silence => "silence",
             TimerName::Transfer => "transfer",
+            TimerName::Housekeeping => "housekeeping",
+            TimerName::Ttl => "ttl",
             TimerName::Custom(name) => name.as_str(),
             TimerName::Naming(_) => Self::NAMING,
             TimerName::Session(_) => Self::SESSION,

@@ -2,6 +2,7 @@
 //!
 //! To add a fault, follow `src/extending.md`.
 
+use super::PlaceCommand;
 use crate::engine::node::{Canonical, Label, NodeId, TimerName, Value};
 use std::fmt;
 
@@ -180,6 +181,8 @@ pub enum Command {
         /// The write latency.
         ticks: Span,
     },
+    /// `crash east`, `isolate leader`: a command that names a site or the leader.
+    OfPlace(Box<PlaceCommand>),
 }
 
 /// The part of a run that a command acts on.
@@ -189,7 +192,7 @@ pub(crate) enum CommandTarget {
     Message,
     NamedTimer,
     Connection,
-    /// Network links, or the settings of the network and the disks.
+    /// Network links, a site, the leader, or the settings of the network and the disks.
     Environment,
 }
 
@@ -247,6 +250,11 @@ impl Command {
             | Self::SetDuplication(_) => CommandFacts::covered_fault(Environment),
             Self::Wipe(node) => CommandFacts { is_tolerated: false, ..CommandFacts::covered_fault(Node(node)) },
             Self::Alter(_) => CommandFacts::fault(Message),
+            Self::OfPlace(ref command) if command.is_repair() => CommandFacts::ordinary(Environment),
+            Self::OfPlace(ref command) => CommandFacts {
+                is_tolerated: command.crashes_and_wipes().1 == 0,
+                ..CommandFacts::covered_fault(Environment)
+            },
         }
     }
 
@@ -258,15 +266,19 @@ impl Command {
     /// Whether a learner may use the command in an exercise. Changes of settings, and faults that a search does not
     /// cover, are not allowed.
     pub(crate) fn is_move(&self) -> bool {
-        let is_setting = matches!(
+        self.facts().is_searched && !self.is_setting()
+    }
+
+    /// Whether the command changes a setting of the network or the disks.
+    pub(crate) fn is_setting(&self) -> bool {
+        matches!(
             self,
             Self::SetLoss(_)
                 | Self::SetLinkLoss(..)
                 | Self::SetDuplication(_)
                 | Self::SetLatency { .. }
                 | Self::SetDisk { .. }
-        );
-        self.facts().is_searched && !is_setting
+        )
     }
 
     /// Whether the command names a message.

@@ -55,6 +55,10 @@ pub enum CommandError {
     NothingCut,
     /// A user's code has broken its contract, which ends the run.
     CodeRefused,
+    /// The command names the leader, and no running server leads.
+    NoLeader,
+    /// The previous command has reached only some members of its site.
+    MidCommand,
     /// A node has no network link to itself.
     SelfLink(NodeId),
     /// A node is named twice in a partition.
@@ -176,6 +180,8 @@ error_codes! {
     NotCut => "not-cut",
     NothingCut => "nothing-cut",
     CodeRefused => "code-refused",
+    NoLeader => "no-leader",
+    MidCommand => "mid-command",
     SelfLink => "self-link",
     NamedTwice => "named-twice",
     TooManyEvents => "too-many-events",
@@ -231,6 +237,8 @@ impl fmt::Display for CommandError {
             CommandError::AlreadyCut(from, to) => write!(f, "the link from {from} to {to} is already cut"),
             CommandError::NotCut(from, to) => write!(f, "the link from {from} to {to} is not cut"),
             CommandError::CodeRefused => f.write_str("the code was refused, so the run has stopped"),
+            CommandError::NoLeader => f.write_str("no server leads at this moment"),
+            CommandError::MidCommand => f.write_str("the last command has not reached its whole site: step forward first"),
             CommandError::NothingCut => f.write_str("no link is cut"),
             CommandError::SelfLink(node) => write!(f, "{node} has no link to itself"),
             CommandError::NamedTwice(node) => write!(f, "{node} is named twice"),

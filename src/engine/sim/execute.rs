@@ -1,5 +1,6 @@
 //! Validation and execution of commands.
 
+use super::expand::Expansion;
 use super::{
     Command, CommandError, CommandTarget, Event, LossCause, MessageName, Moment, NetworkLink, SimEventKind, Simulation,
     Span,
@@ -9,9 +10,9 @@ use crate::engine::world::{StepOutcome, StreamItem};
 
 /// The directed network links to cut and to heal.
 #[derive(Default)]
-struct Rewiring {
-    cut: Vec<(NodeId, NodeId)>,
-    healed: Vec<(NodeId, NodeId)>,
+pub(super) struct Rewiring {
+    pub cut: Vec<(NodeId, NodeId)>,
+    pub healed: Vec<(NodeId, NodeId)>,
 }
 
 impl<P: Protocol<Request = Value>> Simulation<P> {
@@ -44,6 +45,8 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
     fn check(&self, command: &Command) -> Result<(), CommandError> {
         match command {
             _ if P::RUNS_CODE && self.world.ledger().refusal().is_some() => Err(CommandError::CodeRefused),
+            _ if self.is_mid_command() => Err(CommandError::MidCommand),
+            Command::OfPlace(command) => self.expand(command).map(|_| ()),
             Command::Propose { node, .. } if !P::may_be_asked(self.world().config(), *node) => {
                 self.require_node(*node)?;
                 Err(CommandError::NotAsked(*node))
@@ -130,9 +133,17 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
     }
 
     /// Applies a validated command.
-    fn apply_command(&mut self, command: &Command, moment: Moment) -> Event<P> {
+    pub(super) fn apply_command(&mut self, command: &Command, moment: Moment) -> Event<P> {
         let tick = moment.tick;
         match command {
+            Command::OfPlace(of_place) => match self.expand(of_place) {
+                Ok(Expansion::Commands(commands)) => {
+                    self.unfinished = commands;
+                    self.go_on_with_command(moment)
+                }
+                Ok(Expansion::Links(rewiring)) => self.rewire_all(command, rewiring, moment),
+                Err(error) => self.impossible(command, error, moment),
+            },
             Command::Propose { node, value, crash_after } => {
                 let outcome = self.request(*node, value.clone(), *crash_after);
                 self.event(moment, Some(*node), SimEventKind::Requested(value.clone()), outcome)
@@ -202,7 +213,10 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
                 self.event(moment, Some(*node), SimEventKind::Wiped, outcome)
             }
             Command::Cut(_) | Command::Heal(_) | Command::HealAll | Command::Partition(_) | Command::Isolate(_) => {
-                self.rewire_all(command, moment)
+                match self.rewiring(command) {
+                    Ok(rewiring) => self.rewire_all(command, rewiring, moment),
+                    Err(error) => self.impossible(command, error, moment),
+                }
             }
             Command::Break(one, other) => {
                 self.break_stream(*one, *other);
@@ -259,11 +273,13 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         self.event(moment, None, SimEventKind::Impossible(command.clone(), error), StepOutcome::default())
     }
 
-    fn rewire_all(&mut self, command: &Command, moment: Moment) -> Event<P> {
-        let Rewiring { cut, healed } = match self.rewiring(command) {
-            Ok(rewiring) => rewiring,
-            Err(error) => return self.impossible(command, error, moment),
-        };
+    /// Applies the next part of a command that acts on each member of a site.
+    pub(super) fn go_on_with_command(&mut self, moment: Moment) -> Event<P> {
+        let part = self.unfinished.remove(0);
+        self.apply_command(&part, moment)
+    }
+
+    fn rewire_all(&mut self, command: &Command, Rewiring { cut, healed }: Rewiring, moment: Moment) -> Event<P> {
         for (from, to) in &cut {
             self.rewire(*from, *to, true);
         }
@@ -328,7 +344,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
 
     /// Plans which directed network links to cut and heal. For each network link, the callback returns whether it
     /// should be intact, or `None` to leave it unchanged.
-    fn plan_rewiring(&self, intact: impl Fn(NodeId, NodeId) -> Option<bool>) -> Rewiring {
+    pub(super) fn plan_rewiring(&self, intact: impl Fn(NodeId, NodeId) -> Option<bool>) -> Rewiring {
         let mut rewiring = Rewiring::default();
         for from in self.world().ids() {
             for to in self.world().ids().filter(|to| *to != from) {
@@ -366,7 +382,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         Ok(link_directions(link).collect())
     }
 
-    fn require_node(&self, node: NodeId) -> Result<(), CommandError> {
+    pub(super) fn require_node(&self, node: NodeId) -> Result<(), CommandError> {
         self.is_up(node).map(|_| ())
     }
 

@@ -10,8 +10,8 @@ use super::oversight::Oversight;
 use super::sends::{Description, SendCounters};
 use super::streams::StreamQueues;
 use super::{
-    Event, FaultProfile, LossCause, MANUAL_PACE_TICKS, MessageName, Moment, QUIET_LIMIT_TICKS, RunLength, ScriptAction,
-    ScriptEntry, Setup, SimEventKind,
+    Command, Event, FaultProfile, LossCause, MANUAL_PACE_TICKS, MessageName, Moment, QUIET_LIMIT_TICKS, RunLength,
+    ScriptAction, ScriptEntry, Setup, SimEventKind,
 };
 use crate::engine::node::{Channel, ChunkedMap, ContractError, Effect, Label, Map, NodeId, Protocol, Value};
 use crate::engine::world::{Action, Envelope, NetworkKind, NotEnabled, Performed, Step, StepOutcome, World};
@@ -56,6 +56,8 @@ pub struct Simulation<P: Protocol> {
     pub(super) stream_queues: StreamQueues,
     pub(super) load_generator: LoadGenerator,
     pub(crate) oversight: Oversight,
+    /// The remaining parts of a command that acts on each member of a site. They precede everything else.
+    pub(super) unfinished: Vec<Command>,
     /// The index of the next script entry.
     next_entry: usize,
     /// The moment at which the previous script entry completed.
@@ -80,6 +82,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
             stream_queues: StreamQueues::default(),
             load_generator: LoadGenerator::default(),
             oversight: Oversight::default(),
+            unfinished: Vec::new(),
             next_entry: 0,
             entry_base: Moment::default(),
         };
@@ -141,8 +144,16 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         self.sends.occurrences((from, to, label))
     }
 
+    /// Whether a command has reached only some members of its site.
+    pub(crate) fn is_mid_command(&self) -> bool {
+        !self.unfinished.is_empty()
+    }
+
     /// Returns the tick of the next scheduled event or script entry.
     pub fn next_tick(&self, script: &[ScriptEntry]) -> Option<u64> {
+        if self.is_mid_command() {
+            return Some(self.now.tick);
+        }
         let entry = self.entry_due(script).map(|moment| moment.tick);
         let timed = self.next_due().map(|(tick, _)| tick);
         match (entry, timed) {
@@ -154,6 +165,12 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
 
     /// Processes the next event or script entry. Returns `None` if there is none up to and including `until`.
     pub fn advance(&mut self, script: &[ScriptEntry], until: Moment) -> Option<Advance<P>> {
+        if self.is_mid_command() {
+            return (self.moment_after(self.now.tick) <= until).then(|| {
+                self.entry_base = self.advance_clock(self.now.tick);
+                Advance::Event(self.go_on_with_command(self.now))
+            });
+        }
         let entry = self.entry_due(script);
         let timed = self.next_due();
         match (entry, timed) {
@@ -210,7 +227,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
 
     /// Returns the moment at which the next script entry is due. An overdue entry is due now.
     fn entry_due(&self, script: &[ScriptEntry]) -> Option<Moment> {
-        let entry = script.get(self.next_entry)?;
+        let entry = script.get(self.next_entry).filter(|_| !self.is_mid_command())?;
         let start = entry.at.unwrap_or(self.entry_base);
         let due = match &entry.act {
             ScriptAction::Command(_) if entry.at.is_none() && self.setup.manual => {

@@ -194,6 +194,11 @@ impl<S: StateMachine> Protocol for MultiPaxos<S> {
     type Write = Write<S>;
     type Reason = Reason;
 
+    fn led_round(&self) -> Option<u64> {
+        let MultiPaxosRole::Leader(leader) = self.server()?.role() else { return None };
+        Some(leader.ballot.round.into())
+    }
+
     fn boot(id: NodeId, config: &Config, disk: &Durable<S>, out: &mut Effects<Self>) -> Self {
         match id.is_client() {
             true => MultiPaxos::Client(LogClient::boot(id, config.servers, disk.asked)),

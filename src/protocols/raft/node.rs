@@ -119,6 +119,10 @@ impl Protocol for Raft {
 
     const CLOCKS: bool = true;
 
+    fn led_round(&self) -> Option<u64> {
+        self.server().filter(|server| server.leading().is_some()).map(|server| server.ballot().round.into())
+    }
+
     fn node_count(config: &Config) -> u8 {
         config.servers
     }

@@ -160,6 +160,10 @@ impl Protocol for ScriptNode {
 
     const RUNS_CODE: bool = true;
 
+    fn led_round(&self) -> Option<u64> {
+        self.leads
+    }
+
     fn node_count(config: &Config) -> u8 {
         config.node_count
     }

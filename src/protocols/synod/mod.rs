@@ -158,6 +158,14 @@ impl Protocol for Synod {
     type Write = Write;
     type Reason = Reason;
 
+    fn led_round(&self) -> Option<u64> {
+        match self.proposer().phase() {
+            Phase::Preparing { ballot, .. } => Some(ballot.round.into()),
+            Phase::Proposing { vote, .. } => Some(vote.ballot.round.into()),
+            Phase::Idle | Phase::BackingOff { .. } => None,
+        }
+    }
+
     fn boot(id: NodeId, _config: &Config, disk: &Durable, out: &mut Effects<Self>) -> Self {
         if *disk != Durable::default() {
             out.explain(Reason::Recovered { promised: disk.promised, vote: disk.vote.clone() });

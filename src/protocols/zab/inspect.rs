@@ -4,7 +4,7 @@ use super::{
     Config, Durable, KeyValue, LeaderPhase, Leading, Message, Reason, Server, StoreMessage, Write, Zab, ZabRole,
     ZabTxn, Zxid,
 };
-use crate::engine::node::{Ballot, NodeId, Protocol, Slot, Transaction, Value};
+use crate::engine::node::{Ballot, Effect, NodeId, Protocol, Slot, Transaction, Value};
 use crate::engine::world::{Broadcasts, NodeHost, World};
 use crate::protocols::log::inspect::{self as log, store};
 use crate::protocols::log::{Applied, ClientReason, LogClient};
@@ -12,7 +12,7 @@ use crate::protocols::zab::scenario::ScenarioService;
 use crate::scenario::ScenarioProtocol;
 use crate::session::lost::{KeepsLog, LogLossTracker};
 use crate::session::view::first_shown;
-use crate::session::viewable::{NodeDetails, Viewable};
+use crate::session::viewable::{ClientNews, NodeDetails, Viewable};
 use crate::session::{
     CellView, ClientView, EntryView, EpochsView, LeadingView, LearningView, LogView, LookingView, MessageContent,
     QuorumView, ReasonView, RoleView, ServerView, SlotView, TreeView, WrittenView,
@@ -29,6 +29,10 @@ pub(crate) trait ViewableService: ScenarioService {
     /// See [`Viewable::notification`].
     fn notification(_reason: &ReasonView) -> Option<Value> {
         None
+    }
+    /// See [`Viewable::client_news`].
+    fn client_news(reason: &Reason) -> Option<ClientNews> {
+        matches!(reason, Reason::Client(ClientReason::Answered { .. })).then_some(ClientNews::Answered)
     }
     /// See [`Viewable::commands_accepted`].
     fn commands_accepted(_client: &Self::Client) -> Option<u32> {
@@ -170,6 +174,10 @@ impl<S: ViewableService> Viewable for Zab<S> {
 
     fn notification(reason: &ReasonView) -> Option<Value> {
         S::notification(reason)
+    }
+
+    fn client_news(effect: &Effect<Self>) -> Option<ClientNews> {
+        if let Effect::Explain(reason) = effect { S::client_news(reason) } else { None }
     }
 
     fn is_keep_alive(reason: &ReasonView) -> bool {

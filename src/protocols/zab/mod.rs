@@ -197,6 +197,10 @@ pub enum Timer {
     Hush,
     /// A ZooKeeper client's recipe finishes its simulated work.
     Work,
+    /// A ZooKeeper leader looks for empty containers and expired znodes.
+    Housekeeping,
+    /// The TTL of a znode passes, which the transaction `zxid` created or changed.
+    Ttl { zxid: u64, ticks: u32 },
 }
 
 impl<S: Service> Zab<S> {
@@ -240,6 +244,11 @@ impl<S: Service> Protocol for Zab<S> {
     type Reason = Reason;
 
     const STREAMS: bool = true;
+
+    fn led_round(&self) -> Option<u64> {
+        let ZabRole::Leading(leading) = self.server()?.role() else { return None };
+        leading.epoch.filter(|_| leading.stage == LeaderPhase::Broadcast).map(u64::from)
+    }
 
     fn boot(id: NodeId, config: &Config, disk: &Durable<S>, out: &mut Effects<Self>) -> Self {
         match id.is_client() {
@@ -313,7 +322,7 @@ impl<S: Service> Protocol for Zab<S> {
             Timer::Connect => TimerPurpose::BackOff,
             Timer::Alive => TimerPurpose::SessionPing,
             Timer::Hush => TimerPurpose::SessionSilence,
-            Timer::Work => TimerPurpose::Work,
+            Timer::Work | Timer::Housekeeping | Timer::Ttl { .. } => TimerPurpose::Work,
             Timer::Disk => TimerPurpose::Disk,
         }
     }
@@ -328,6 +337,8 @@ impl<S: Service> Protocol for Zab<S> {
             Timer::Quorum => Some(TimerName::Quorum),
             Timer::Disk => Some(TimerName::Disk),
             Timer::Hush => Some(TimerName::Silence),
+            Timer::Housekeeping => Some(TimerName::Housekeeping),
+            Timer::Ttl { .. } => Some(TimerName::Ttl),
             Timer::Silence | Timer::Retry | Timer::Begin | Timer::Connect | Timer::Work => None,
         }
     }
@@ -491,6 +502,12 @@ impl Canonical for Timer {
             Timer::Hush | Timer::Session(_) => (12, None),
             Timer::Work => (14, None),
             Timer::Disk => (13, None),
+            Timer::Housekeeping => (15, None),
+            Timer::Ttl { zxid, ticks } => {
+                out.u8(16);
+                out.u64(*zxid);
+                return out.u32(*ticks);
+            }
         };
         out.u8(tag);
         node.project(out);

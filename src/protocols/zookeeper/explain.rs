@@ -20,9 +20,25 @@ use crate::session::{
     ClientView, NodeView, ReasonView, RoleView, ServerView, TraceView, TreeView, ZooKeeperClientView,
 };
 
+/// Explains the leader's own removals, which have no line in the pseudocode.
+fn housekeeping(context: &EventExplainer<'_>, reason: &Reason) -> Option<Sentence> {
+    let words = super::words::housekeeping::HousekeepingWords::of(context.lang);
+    let (lead, why, path) = match reason {
+        Reason::TtlPasses => (words.ttl_passes, words.ttl_passes_why, ""),
+        Reason::RemovesNothing => (words.nothing, words.nothing_why, ""),
+        Reason::Removes { path, fails: true, .. } => (words.fails, words.fails_why, &**path),
+        Reason::Removes { path, is_container: true, .. } => (words.removes_container, words.removes_why, &**path),
+        Reason::Removes { path, .. } => (words.removes_expired, words.removes_why, &**path),
+        _ => return None,
+    };
+    let lead = fill(lead, &[("node", &context.node?), ("path", &path)]);
+    Some(Sentence { lead, why: why.to_owned(), line: None, weight: 95, bad: false })
+}
+
 impl Explain for ZooKeeper {
     fn reason(context: &EventExplainer<'_>, reason: &ReasonView) -> Option<Sentence> {
         match reason.zookeeper() {
+            Some(reason) if let Some(sentence) = housekeeping(context, reason) => Some(sentence),
             Some(reason) => Some(ZooKeeperExplainer(context).explain(reason)),
             None => Self::explain_broadcast(context, reason),
         }

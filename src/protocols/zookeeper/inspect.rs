@@ -1,12 +1,13 @@
 //! Builds the views of ZooKeeper's tree and clients.
 
 use super::broadcast::{ServiceData, ViewableService};
-use super::tree::{Text, Watches};
+use super::tree::{Text, TreeTxn, Watches};
 use super::{
     BroadcastReason, PendingRequest, Reason, ReplicatedState, ServerSessions, ZooKeeperClient, ZooKeeperMessage,
     ZooKeeperService,
 };
 use crate::engine::node::Value;
+use crate::session::viewable::ClientNews;
 use crate::session::{ClientView, MessageContent, ReasonView, RecipeView, TreeView, ZooKeeperClientView};
 
 impl ReasonView {
@@ -50,6 +51,21 @@ impl ViewableService for ZooKeeperService {
     fn notification(reason: &ReasonView) -> Option<Value> {
         let Reason::IsTold { event, .. } = reason.zookeeper()? else { return None };
         Some(Value::new_unchecked(event))
+    }
+
+    fn client_news(reason: &BroadcastReason) -> Option<ClientNews> {
+        match reason {
+            BroadcastReason::Delivered { txn, .. } => {
+                let ends_session = matches!(txn.command.prepared()?.txn, TreeTxn::CloseSession { .. });
+                ends_session.then_some(ClientNews::SessionEnded(txn.command.client))
+            }
+            BroadcastReason::ZooKeeper(reason) => match **reason {
+                Reason::IsAnswered { .. } => Some(ClientNews::Answered),
+                Reason::IsOver { .. } => Some(ClientNews::MustRequest("connect")),
+                _ => None,
+            },
+            _ => None,
+        }
     }
 
     fn commands_accepted(client: &ZooKeeperClient) -> Option<u32> {

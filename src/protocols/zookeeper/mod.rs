@@ -23,8 +23,8 @@
 //! transaction, and the client's own server replies. That server answers reads from its local tree, which may be stale,
 //! after it has answered the session's earlier requests.
 //!
-//! Not modelled: timestamps in Stat, automatic removal of container and TTL znodes, quotas, local sessions and
-//! read-only servers. A session expires exactly at its timeout rather than at the next tick.
+//! Not modelled: timestamps in Stat, quotas, local sessions and read-only servers. A session expires exactly at its
+//! timeout rather than at the next tick.
 
 mod broadcast;
 mod chaos;
@@ -37,6 +37,7 @@ mod explain;
 #[doc(hidden)]
 pub mod files;
 mod hosts;
+mod housekeeping;
 mod inspect;
 #[cfg(feature = "api")]
 mod json;
@@ -171,6 +172,7 @@ impl Service for ZooKeeperService {
 
     fn open(server: &mut Server<ZooKeeperService>, out: &mut Out) {
         server.start_session_tracking(out);
+        server.start_housekeeping(out);
     }
 
     fn shut(server: &mut Server<ZooKeeperService>, out: &mut Out) {
@@ -182,8 +184,10 @@ impl Service for ZooKeeperService {
     }
 
     fn fire(server: &mut Server<ZooKeeperService>, config: &Config, timer: Timer, out: &mut Out) {
-        if let Timer::Session(session) = timer {
-            server.expire(config, session, out);
+        match timer {
+            Timer::Session(session) => server.expire(config, session, out),
+            Timer::Housekeeping | Timer::Ttl { .. } => server.on_housekeeping_timer(config, timer, out),
+            _ => {}
         }
     }
 

@@ -42,7 +42,7 @@ impl Names for ZooKeeper {
     }
 
     fn timer_words(node: &NodeView, timer: &TimerView, lang: Lang) -> (&'static str, &'static str) {
-        if node.client.is_some() || timer.waits == TimerPurpose::Session {
+        if node.client.is_some() || matches!(timer.waits, TimerPurpose::Session | TimerPurpose::Work) {
             timer_words(lang, timer.name, timer.waits)
         } else {
             BroadcastLayer::timer_words(node, timer, lang)

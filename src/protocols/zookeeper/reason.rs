@@ -155,6 +155,12 @@ pub enum Reason {
     HearsOf { sessions: Vec<SessionId> },
     /// The leader expires a session that has timed out.
     Expires { session: SessionId },
+    /// The TTL that began with a znode's creation or change has passed.
+    TtlPasses,
+    /// The leader proposes to delete an empty container or an expired znode. That `fails` if a pending write prevents it.
+    Removes { path: Text, is_container: bool, fails: bool },
+    /// The leader's check finds no empty container and no expired znode.
+    RemovesNothing,
     /// The leader receives a sync from a learner.
     SyncAsked {
         learner: NodeId,

@@ -4,6 +4,7 @@
 //! waits only for the session's earlier requests. Watch events are sent before any reply that reflects the change.
 
 use super::console::{Requester, ZkReply, ZkRequest, auth_ids};
+use super::housekeeping::HousekeepingTimers;
 use super::message::ForwardedWrite;
 use super::tree::{
     ErrorCode, OutstandingChanges, Perms, Text, TreeTxn, TxnHeader, TxnResult, Watches, WriteRequest, ZnodeChange,
@@ -35,6 +36,7 @@ pub struct ServerSessions {
     pub(super) tracked: Map<SessionId, TrackedSession>,
     /// Leader only: the pending syncs, as `(zxid to wait for, learner, (client, sequence number))`.
     pub(super) syncs: Vec<(Zxid, NodeId, (NodeId, u32))>,
+    pub(super) housekeeping: HousekeepingTimers,
 }
 
 /// A server's state for one connected client.
@@ -66,6 +68,7 @@ impl Default for ServerSessions {
             outstanding: OutstandingChanges::default(),
             tracked: Map::new_vec(),
             syncs: Vec::new(),
+            housekeeping: HousekeepingTimers::default(),
         }
     }
 }
@@ -255,6 +258,7 @@ impl Server<ZooKeeperService> {
         }
         clients.into_iter().for_each(|client| out.close(client));
         self.cancel_session_timers(out);
+        self.stop_housekeeping(out);
         self.frontend = ServerSessions::default();
     }
 
@@ -420,6 +424,7 @@ impl Server<ZooKeeperService> {
         }
         if self.leads() {
             self.answer_syncs(txn.zxid, out);
+            changes.iter().for_each(|change| self.note_for_housekeeping(change, out));
         }
     }
 

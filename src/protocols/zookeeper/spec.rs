@@ -20,6 +20,8 @@ pub(crate) const SPEC: Spec = Spec {
         TimerName::Quorum,
         TimerName::Disk,
         TimerName::Silence,
+        TimerName::Housekeeping,
+        TimerName::Ttl,
     ],
     properties: &Property::ZOOKEEPER,
     settings: &["clients", "load", "snapshots", "observers", "election", "breaks", "disk", "session"],

@@ -8,6 +8,7 @@
 //! | to prepare, to apply | 预处理、执行 |
 
 pub(crate) mod glossary;
+pub(super) mod housekeeping;
 pub(crate) mod mistakes;
 pub mod observed;
 pub(crate) mod outputs;
@@ -226,10 +227,13 @@ catalogue! {
 /// Returns the templates for a client or session timer: one with the due tick and one with the remaining time.
 pub fn timer_words(lang: Lang, name: Option<TimerName>, waits: TimerPurpose) -> (&'static str, &'static str) {
     let words = ZooKeeperWords::of(lang);
+    let housekeeping = housekeeping::HousekeepingWords::of(lang);
     match (waits, name) {
         (TimerPurpose::Session, _) => (words.timer_session, words.timer_session_in),
         (TimerPurpose::Begin, _) => (words.timer_begin, words.timer_begin_in),
         (TimerPurpose::SessionPing, _) => (words.timer_ping, words.timer_ping_in),
+        (_, Some(TimerName::Housekeeping)) => (housekeeping.timer_check, housekeeping.timer_check_in),
+        (_, Some(TimerName::Ttl)) => (housekeeping.timer_ttl, housekeeping.timer_ttl_in),
         (TimerPurpose::Work, _) => (words.timer_work, words.timer_work_in),
         (TimerPurpose::SessionSilence, _) => (words.timer_hush, words.timer_hush_in),
         _ => (words.timer_connect, words.timer_connect_in),

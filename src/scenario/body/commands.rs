@@ -4,10 +4,10 @@
 //! - `names_message` marks commands that take a message. On their lines, `#2` is an occurrence number, not a comment.
 //! - `parse` reads the text after the keyword, and `print` writes that text.
 
-use super::BodyReader;
-use crate::engine::sim::{Command, MAX_SPAN_TICKS};
+use super::{BodyReader, places};
+use crate::engine::sim::{Command, PlaceCommand};
 use crate::scenario::cursor::{ParseResult, TokenCursor};
-use crate::scenario::error::{ExpectedInput, Quantity};
+use crate::scenario::error::ExpectedInput;
 use crate::scenario::format::{nodes, quoted};
 
 /// Generates an exhaustive `match` for printing, so that a command without a row does not compile.
@@ -43,6 +43,7 @@ macro_rules! commands {
         pub(crate) fn print(command: &Command) -> (&'static str, String) {
             match command {
                 $($($pattern => ($word, $print),)+)*
+                Command::OfPlace(command) => places::print(command),
             }
         }
     };
@@ -95,30 +96,27 @@ commands! { |reader, rest|
     }
     "crash" {
         synonyms: ["kill", "stop", "fail", "down", "shutdown", "halt"],
-        parse: Command::Crash(rest.node(reader.nodes())?),
+        parse: reader.at_place(rest, Command::Crash, PlaceCommand::Crash)?,
         print: Command::Crash(node) => node.to_string(),
     }
     "restart" {
         synonyms: ["start", "reboot", "recover", "revive", "resume", "up"],
-        parse: Command::Restart(rest.node(reader.nodes())?),
+        parse: reader.at_place(rest, Command::Restart, PlaceCommand::Restart)?,
         print: Command::Restart(node) => node.to_string(),
     }
     "wipe" {
         synonyms: ["erase", "reset", "format"],
-        parse: Command::Wipe(rest.node(reader.nodes())?),
+        parse: reader.at_place(rest, Command::Wipe, PlaceCommand::Wipe)?,
         print: Command::Wipe(node) => node.to_string(),
     }
     "pause" {
         synonyms: ["freeze", "hang", "suspend", "stall"],
-        parse: Command::Pause {
-            node: rest.node(reader.nodes())?,
-            ticks: rest.word(&[ExpectedInput::Number])?.small_number(Quantity::Pause, 1, MAX_SPAN_TICKS)?,
-        },
+        parse: reader.pause_command(rest)?,
         print: Command::Pause { node, ticks } => format!("{node} {ticks}"),
     }
     "cut" {
         synonyms: ["block", "sever"],
-        parse: Command::Cut(rest.link(reader.nodes(), &[ExpectedInput::Link])?.0),
+        parse: reader.cut_command(rest)?,
         print: Command::Cut(link) => link.to_string(),
     }
     "heal" {
@@ -134,7 +132,7 @@ commands! { |reader, rest|
     }
     "isolate" {
         synonyms: ["disconnect", "unplug"],
-        parse: Command::Isolate(rest.node(reader.nodes())?),
+        parse: reader.at_place(rest, Command::Isolate, PlaceCommand::Isolate)?,
         print: Command::Isolate(node) => node.to_string(),
     }
     "break" {

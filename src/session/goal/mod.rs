@@ -217,7 +217,9 @@ impl GoalSearch {
         };
         let mut scenario = run.to_scenario(false);
         scenario.body.retain(|line| !matches!(&line.what, Statement::Expect(goal) if open.contains(goal)));
-        scenario.body.retain(|line| !matches!(line.what, Statement::Answer(_) | Statement::Pick(_)));
+        scenario
+            .body
+            .retain(|line| !matches!(line.what, Statement::Answer(_) | Statement::Because(_) | Statement::Pick(_)));
         for line in &mut scenario.body {
             if let Statement::Ask(ask) = &line.what {
                 line.what = Statement::Caption(ask.text.clone());

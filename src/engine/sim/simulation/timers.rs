@@ -62,12 +62,14 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         let share = session / u64::from(dialing.servers.max(1));
         // Leave time for the handshake. A real session lasts thousands of round trips, but ours only a dozen. With
         // seven servers and default settings, one server's share of it is too short for a healthy cluster to answer.
+        let between_sites = self.setup.profile.link_latency.values().map(|latency| latency.high_ticks).max();
+        let hop = |usual: Span| u64::from(usual.high_ticks.max(between_sites.unwrap_or(0)));
         let handshake = if dialing.opens_session {
             let writes = self.profile.disk.map_or(0, |disk| 2 * u64::from(disk.high_ticks));
-            HOPS_TO_OPEN_A_SESSION * u64::from(self.profile.latency.high_ticks) + writes
+            HOPS_TO_OPEN_A_SESSION * hop(self.profile.latency) + writes
         } else {
             // Use the initial latency, so that slowing the network later can still make the session expire.
-            HOPS_TO_RECONNECT * u64::from(self.setup.profile.latency.high_ticks)
+            HOPS_TO_RECONNECT * hop(self.setup.profile.latency)
         };
         share.max(connected.min(handshake))
     }

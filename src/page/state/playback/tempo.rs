@@ -74,7 +74,7 @@ impl CaptionTimes {
         for item in &scenario.body {
             reached = item.reaches(reached);
             match item.what {
-                Statement::Caption(_) | Statement::Ask(_) => stops.captions.push(reached.tick),
+                Statement::Caption(_) | Statement::Prompt(_) | Statement::Ask(_) => stops.captions.push(reached.tick),
                 Statement::Run(RunLength::Quiet) | Statement::RunUntil(_) => return stops,
                 _ => {}
             }

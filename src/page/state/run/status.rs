@@ -79,7 +79,7 @@ fn original_of(scenario: &Scenario) -> Option<Scenario> {
 
 fn captions(scenario: &Scenario) -> impl Iterator<Item = &Bilingual> {
     scenario.body.iter().filter_map(|item| match &item.what {
-        Statement::Caption(words) => Some(words),
+        Statement::Caption(words) | Statement::Prompt(words) => Some(words),
         _ => None,
     })
 }

@@ -65,6 +65,24 @@ impl OutstandingChanges {
         }
     }
 
+    /// Prepares the leader's own deletion of a container or a znode with a TTL (`deleteContainer`), which ignores ACLs.
+    pub(crate) fn prepare_removal(&mut self, tree: &DataTree, header: &TxnHeader, path: &Text) -> TreeTxn {
+        let (node, parent) = (self.future_znode(tree, path), self.future_znode(tree, parent_of(path)));
+        let code = match node.zip(parent) {
+            None => ErrorCode::NoNode,
+            Some((node, _)) if node.children > 0 => ErrorCode::NotEmpty,
+            Some((FutureZnode { owner: Owner::Session(_), .. }, _)) => ErrorCode::BadVersion,
+            Some((_, parent)) => return self.record_deletion(path, header, parent),
+        };
+        TreeTxn::Error(Some(code))
+    }
+
+    fn record_deletion(&mut self, path: &Text, header: &TxnHeader, parent: FutureZnode) -> TreeTxn {
+        self.record_change(parent_of(path), header, Some(FutureZnode { children: parent.children - 1, ..parent }));
+        self.record_change(path, header, None);
+        TreeTxn::Delete { path: path.clone() }
+    }
+
     /// Returns the zxid of the newest pending transaction that changes the request's znodes or, for a create or delete,
     /// their parents. Such a transaction can affect the request's result.
     pub fn depends_on(&self, request: &WriteRequest) -> Option<u64> {
@@ -199,17 +217,13 @@ impl OutstandingChanges {
         if !path.contains('/') || path.contains('\0') || BUILT_IN.contains(&&**path) {
             return Err(ErrorCode::BadArguments);
         }
-        let parent_path = parent_of(path);
-        let mut parent = self.authorized_znode(tree, parent_path, Perms::DELETE, known)?;
+        let parent = self.authorized_znode(tree, parent_of(path), Perms::DELETE, known)?;
         let node = self.future_znode(tree, path).ok_or(ErrorCode::NoNode)?;
         next_version(node.version, version)?;
         if node.children > 0 {
             return Err(ErrorCode::NotEmpty);
         }
-        parent.children -= 1;
-        self.record_change(parent_path, header, Some(parent));
-        self.record_change(path, header, None);
-        Ok(TreeTxn::Delete { path: path.clone() })
+        Ok(self.record_deletion(path, header, parent))
     }
 
     /// Prepares the deletion of a session's ephemeral znodes, including pending ones. The paths are sorted, whereas

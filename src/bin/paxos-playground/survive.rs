@@ -1,0 +1,231 @@
+//! `survive FILE` plays the outages of a cluster's servers, sites and links.
+
+use super::cancellation::{self, is_cancelled};
+use super::color::{BAD, CAUTION, GOOD, LINK, paint};
+use super::link::PageArgs;
+use super::output::{self, CliError, CliOutcome, printable};
+use super::progress::Progress;
+use super::report::{LocatedReport, print_json};
+use super::values::number;
+use super::{help, input};
+use clap::{Args, ValueHint};
+use paxos_playground::engine::node::NodeId;
+use paxos_playground::engine::sim::Site;
+use paxos_playground::i18n::Lang;
+use paxos_playground::plan::{DEFAULT_SEEDS, MAX_SEEDS, Row, SiteOutcome, Spread, Survey, Table};
+use paxos_playground::scenario::Scenario;
+use serde::Serialize;
+use std::ffi::OsString;
+use unicode_width::UnicodeWidthStr;
+
+const EXAMPLES: &[&str] = &[
+    "paxos-playground examples three-sites | paxos-playground survive -",
+    "paxos-playground survive cluster.paxos --seeds 20 --json",
+];
+
+const DETAILS: &str = r##"The scenario's “site” and “between” lines describe the layout. The outages are the loss of each
+server, each site, and each site plus one server, each cut between two sites, and each isolated
+site. A site without a client gets one. Times are in ticks, which you may read as milliseconds.
+
+JSON:
+  {"layout": "2+2+1", "sites": [{"name": "east", "servers": ["n1", "n2"], "clients": ["c1"]}, …],
+   "leaders": ["n1", …], "advice": "…", "notes": ["…"],
+   "rows": [{"failure": "crash east", "commands": ["crash east"], "kind": "site", "available": true,
+             "runs": 9, "runs_available": 9, "expired": ["c1"], "link": "#p1.…",
+             "clients": [{"site": "west", "down": false, "runs_unserved": 0,
+                          "wait": {"least": 70, "median": 130, "most": 2400},
+                          "write_before": 128, "write_after": 66}, …]}, …]}
+  available says that some client kept getting answers in every run. failure joins the commands with
+  “; ”. kind is "site", "isolated-site", "cut", "server" or "site-and-server". wait and write_after
+  are null if the site's clients were never served again. link opens the worst run.
+
+Exit status:
+  0    the table was printed, whatever it says
+  2    invalid input or usage, or the cluster fails even without an outage
+  130  cancelled with Ctrl-C"##;
+
+/// Play the outages of a cluster's servers, sites and links, and report which ones it survives
+#[derive(Args)]
+#[command(before_help = help::examples(EXAMPLES), after_long_help = help::details(&[input::HELP, DETAILS]))]
+pub struct SurviveArgs {
+    #[arg(help = input::SUMMARY, value_hint = ValueHint::FilePath)]
+    file: OsString,
+    /// Play this many seeds with the leader in each site
+    #[arg(long, value_name = "N", default_value_t = DEFAULT_SEEDS, value_parser = number(1, MAX_SEEDS))]
+    seeds: u32,
+    #[command(flatten)]
+    page: PageArgs,
+    /// Print one JSON object
+    #[arg(long)]
+    json: bool,
+}
+
+pub fn main(args: &SurviveArgs) -> Result<CliOutcome, CliError> {
+    let (input, mut reports) = (input::read(&args.file)?, Vec::new());
+    cancellation::listen();
+    for located in &input.scenarios {
+        let location = input.location(located);
+        let table = play(&located.scenario, args.seeds).map_err(|error| CliError(format!("{location}: {error}")))?;
+        let Some(table) = table else { return Ok(CliOutcome::Cancelled) };
+        let report = TableReport::new(&table, &args.page);
+        if !args.json {
+            output::print(&format!("{}: {}", printable(&location), report.to_text(table.has_sessions())))?;
+        }
+        reports.push(LocatedReport { line: located.line, report });
+    }
+    if args.json { print_json(&input, reports) } else { Ok(CliOutcome::Success) }
+}
+
+/// Returns `None` after Ctrl-C.
+fn play(scenario: &Scenario, seeds: u32) -> Result<Option<Table>, String> {
+    let mut survey = Survey::new(scenario, seeds).map_err(|error| error.text(Lang::En))?;
+    let mut progress = Progress::start(Some(survey.progress().1 as u64));
+    while survey.advance() {
+        if is_cancelled() {
+            return Ok(None);
+        }
+        progress.update(survey.progress().0 as u64, &format!("{} runs", survey.progress().0));
+    }
+    survey.finish().map(Some).map_err(|error| error.text(Lang::En))
+}
+
+#[derive(Serialize)]
+struct TableReport {
+    layout: String,
+    sites: Vec<SiteReport>,
+    leaders: Vec<String>,
+    advice: String,
+    notes: Vec<String>,
+    rows: Vec<RowReport>,
+}
+
+#[derive(Serialize)]
+struct SiteReport {
+    name: &'static str,
+    servers: Vec<String>,
+    clients: Vec<String>,
+}
+
+#[derive(Serialize)]
+struct RowReport {
+    failure: String,
+    commands: Vec<String>,
+    kind: &'static str,
+    available: bool,
+    runs: usize,
+    runs_available: usize,
+    clients: Vec<ClientsReport>,
+    expired: Vec<String>,
+    /// `None` if the run is too large for a link.
+    link: Option<String>,
+}
+
+#[derive(Serialize)]
+struct ClientsReport {
+    site: &'static str,
+    down: bool,
+    runs_unserved: usize,
+    wait: Option<WaitReport>,
+    write_before: u64,
+    write_after: Option<u64>,
+}
+
+#[derive(Serialize)]
+struct WaitReport {
+    least: u64,
+    median: u64,
+    most: u64,
+}
+
+fn names(ids: impl IntoIterator<Item = NodeId>) -> Vec<String> {
+    ids.into_iter().map(|id| id.to_string()).collect()
+}
+
+impl TableReport {
+    fn new(table: &Table, page: &PageArgs) -> Self {
+        let site = |site: &Site| {
+            let (clients, servers): (Vec<_>, Vec<_>) = site.members().partition(|id| id.is_client());
+            SiteReport { name: site.name(), servers: names(servers), clients: names(clients) }
+        };
+        Self {
+            layout: table.layout(),
+            sites: table.sites().iter().map(site).collect(),
+            leaders: names(table.leaders.iter().copied()),
+            advice: table.advice(Lang::En),
+            notes: table.notes(Lang::En),
+            rows: table.rows.iter().map(|row| RowReport::new(row, table, page)).collect(),
+        }
+    }
+
+    fn to_text(&self, has_sessions: bool) -> String {
+        let site =
+            |it: &SiteReport| format!("{} ({})", it.name, [it.servers.clone(), it.clients.clone()].concat().join(" "));
+        let sites = self.sites.iter().map(site).collect::<Vec<_>>().join(", ");
+        let mut head = vec!["failure".to_owned(), "goes on".to_owned()];
+        head.extend(self.sites.iter().map(|site| format!("clients in {}", site.name)));
+        head.extend(has_sessions.then(|| "expired sessions".to_owned()));
+        let cells: Vec<_> = [head].into_iter().chain(self.rows.iter().map(RowReport::cells)).collect();
+        let width =
+            |column: usize| cells.iter().filter_map(|row| row.get(column)).map(|it| it.width()).max().unwrap_or(0);
+        let mut text = format!("{} voters in {sites}\n\n", self.layout);
+        for row in &cells {
+            let padded = row.iter().enumerate().map(|(column, cell)| {
+                let shown = match cell.as_str() {
+                    "yes" => paint(GOOD, cell),
+                    "no" => paint(BAD, cell),
+                    _ if column == 1 && cell.starts_with("in ") => paint(CAUTION, cell),
+                    _ => cell.clone(),
+                };
+                shown + &" ".repeat(width(column) - cell.width() + 3)
+            });
+            text += &format!("{}\n", padded.collect::<String>().trim_end());
+        }
+        text += "\nA cell has the wait in ticks (least/median/most), and the time of a write (before→after).\n";
+        text += &format!("{}\n\n{}\n\nThe worst run of each row:\n", self.notes.join("\n"), self.advice);
+        let links =
+            self.rows.iter().filter_map(|row| Some(format!("{}: {}\n", row.failure, paint(LINK, row.link.as_ref()?))));
+        text + &links.collect::<String>()
+    }
+}
+
+impl RowReport {
+    fn new(row: &Row, table: &Table, page: &PageArgs) -> Self {
+        let clients = |(site, outcome): (&Site, &SiteOutcome)| ClientsReport {
+            site: site.name(),
+            down: outcome.is_down,
+            runs_unserved: outcome.runs_unserved,
+            wait: outcome.wait.map(|Spread { least, median, most }| WaitReport { least, median, most }),
+            write_before: outcome.write_before,
+            write_after: outcome.write_after,
+        };
+        Self {
+            failure: row.outage.lines().join("; "),
+            commands: row.outage.lines(),
+            kind: row.outage.kind().word(),
+            available: row.is_available(),
+            runs: row.runs,
+            runs_available: row.runs_going_on,
+            clients: table.sites().iter().zip(&row.sites).map(clients).collect(),
+            expired: names(row.expired.iter().copied()),
+            link: table.link(row).ok().map(|fragment| page.address(&fragment)),
+        }
+    }
+
+    fn cells(&self) -> Vec<String> {
+        let goes_on = match self.runs_available {
+            0 => "no".to_owned(),
+            _ if self.available => "yes".to_owned(),
+            some => format!("in {some} of {}", self.runs),
+        };
+        let cell = |it: &ClientsReport| match (&it.wait, it.write_after) {
+            (Some(WaitReport { least, median, most }), Some(after)) => {
+                let stuck =
+                    if it.runs_unserved > 0 { format!(", stuck in {}", it.runs_unserved) } else { String::new() };
+                format!("{least}/{median}/{most} {}→{after}{stuck}", it.write_before)
+            }
+            _ => if it.down { "down" } else { "stuck" }.to_owned(),
+        };
+        let sites = self.clients.iter().map(cell);
+        [self.failure.clone(), goes_on].into_iter().chain(sites).chain([self.expired.join(" ")]).collect()
+    }
+}

@@ -1,0 +1,31 @@
+//! The texts of *Plan a cluster* and of `survive`.
+
+use super::fill::catalogue;
+
+catalogue! {
+    pub(crate) struct PlanWords {
+        no_log: "Outages need a cluster whose clients keep writing. Choose a protocol with a log, such as “protocol raft”." | "模拟故障需要客户端不断写入。请选择带日志的协议，例如“protocol raft”。",
+        no_site: "{server} is in no site. Add it to a “site” line." | "{server} 不属于任何站点。请把它加到某一行“site”中。",
+        too_large: "The cluster is too large. The limits are {sites} sites, {voters} voters, {servers} servers and {clients} clients." | "集群太大。上限是 {sites} 个站点、{voters} 个投票者、{servers} 台服务器和 {clients} 个客户端。",
+        never_steady: "Even without an outage, this cluster does not keep answering all its clients. The longest round trip takes {round_trip}, so the timeout should be about {timeout} or more." | "即使没有故障，这个集群也无法持续答复所有客户端。最长的往返需要 {round_trip}，超时时间应在 {timeout} 左右或更长。",
+        fails: "{place} goes down" | "{place} 宕机",
+        both_fail: "{site} and {server} go down" | "{site} 和 {server} 宕机",
+        link_fails: "{one} loses its link to {other}" | "{one} 与 {other} 之间断网",
+        is_cut_off: "{site} is cut off" | "{site} 被隔离",
+        run_title: "{layout}: {outage}" | "{layout}：{outage}",
+        run_caption: "{leader} leads, and every client keeps writing. Now {outage}." | "{leader} 是领导者，每个客户端都在不断写入。现在 {outage}。",
+        simulated: "These are simulated times of the playground’s own implementations, not a benchmark of etcd or ZooKeeper." | "这些时间来自对本站自己的实现所做的模拟，不是 etcd 或 ZooKeeper 的性能测试。",
+        method: "Each row sums up {runs:1 run|# runs}, with the leader in each site in turn. A client in every site writes four times per timeout. Its wait is the longest that one write took after the failure." | "每一行汇总 {runs} 次运行，领导者轮流位于各个站点。每个站点都有客户端，每个超时周期写入四次。等待时间是故障之后单次写入的最长用时。",
+        never_led: "No run got a leader in {site}, so that case was not tried." | "没有一次运行的领导者位于 {site}，所以这种情况没有试过。",
+        session: "The session timeout is {ticks}. A client whose session has expired opens a new one." | "会话超时时间是 {ticks}。会话过期后，客户端会打开新的会话。",
+        unused_lines: "Only the settings and the opening “set” lines were used, not the rest of the script." | "只用到了设置和开头的“set”行，脚本的其余部分没有执行。",
+        advice_quorums: "These quorums are not majorities, so choose their sizes by the rows that stop." | "这里的法定人数不是多数派，请根据会停止服务的各行来调整它们的大小。",
+        advice_one_site: "All voters are in one site; to survive its loss, spread them over three sites as {layout}." | "所有投票者都在一个站点；要想在它宕机时继续服务，请按 {layout} 分布到三个站点。",
+        advice_spread: "Losing {site} stops the cluster, because it holds {held} of the {voters} voters; use {layout} in {sites} sites." | "{site} 一宕机，集群就会停止服务，因为 {voters} 个投票者中有 {held} 个在那里；请改用 {sites} 个站点，按 {layout} 分布。",
+        advice_remedy: "The cluster can stall when {outage}, although a majority can still talk; switch on pre-vote and check-quorum." | "当 {outage} 时，虽然多数派仍能互相联系，集群却可能停滞；请开启 pre-vote 和 check-quorum。",
+        advice_stalls: "The cluster can stall when {outage}, although a majority can still talk; open that row to see why." | "当 {outage} 时，虽然多数派仍能互相联系，集群却可能停滞；打开那一行看看原因。",
+        advice_even: "This layout survives the loss of any site, but {voters} voters tolerate no more failures than {fewer}; remove one from the largest site." | "任何一个站点宕机，这个布局都能继续服务；但 {voters} 个投票者能容忍的故障并不比 {fewer} 个多，可以从最大的站点去掉一个。",
+        advice_grow: "This layout survives the loss of any site; to survive one more server on top of that, use {layout}." | "任何一个站点宕机，这个布局都能继续服务；要想再多容忍一台服务器宕机，请改用 {layout}。",
+        advice_nothing: "This layout survives every outage that was tried, so it needs no change." | "在试过的所有故障下，这个布局都能继续服务，无需改动。",
+    }
+}

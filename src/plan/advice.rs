@@ -1,0 +1,122 @@
+//! Chooses the one change that a table calls for.
+
+use super::outage::{Outage, OutageKind};
+use super::table::{Row, Table};
+use crate::engine::node::Quorums;
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::plan::PlanWords;
+
+/// With both of these settings, a server that has lost only some of its links cannot depose a leader.
+pub(crate) const STABLE_LEADER: [&str; 2] = ["pre-vote", "check-quorum"];
+
+/// A layout is the number of voters in each site.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(super) enum Advice {
+    /// Only the sizes of the quorums decide, and they are no majorities.
+    OwnQuorums,
+    /// All voters are in one site.
+    OneSite {
+        layout: Vec<usize>,
+    },
+    /// The loss of this site stops the cluster.
+    Spread {
+        site: &'static str,
+        held: usize,
+        voters: usize,
+        layout: Vec<usize>,
+    },
+    /// The outage leaves a majority that can talk, and stops the cluster in some run all the same.
+    Stalls {
+        outage: Outage,
+        has_remedy: bool,
+    },
+    /// One voter less tolerates as many failures.
+    Even {
+        voters: usize,
+    },
+    /// The cluster survives every site, but not every site plus a server.
+    Grow {
+        layout: Vec<usize>,
+    },
+    Nothing,
+}
+
+impl Advice {
+    pub fn of(table: &Table) -> Self {
+        let (deployment, settings) = (&table.deployment, &table.deployment.settings);
+        let voters = deployment.voters.len();
+        let held = |site| deployment.voters_in(site).len();
+        let sites = table.sites().iter().filter(|site| held(**site) > 0).count();
+        let stops = |row: &&Row| !row.is_available();
+        let first_stop =
+            |kind| table.rows.iter().filter(stops).map(|row| row.outage).find(|outage| outage.kind() == kind);
+        if settings.effective_quorums() != Quorums::majorities(settings.voter_count()) {
+            return Self::OwnQuorums;
+        }
+        if sites == 1 {
+            return Self::OneSite { layout: even_layout(voters, sites, 0) };
+        }
+        if let Some(site) = table.sites().iter().find(|site| 2 * held(**site) >= voters) {
+            return Self::Spread {
+                site: site.name(),
+                held: held(*site),
+                voters,
+                layout: even_layout(voters, sites, 0),
+            };
+        }
+        if let Some(outage) =
+            table.rows.iter().filter(stops).map(|row| row.outage).find(|it| it.kind() != OutageKind::SiteAndServer)
+        {
+            let is_missing = |word: &&str| settings.protocol.has_option(word) && settings.option(word).is_none();
+            return Self::Stalls {
+                outage,
+                has_remedy: outage.kind() == OutageKind::Cut && STABLE_LEADER.iter().any(is_missing),
+            };
+        }
+        match first_stop(OutageKind::SiteAndServer) {
+            _ if voters % 2 == 0 => Self::Even { voters },
+            Some(_) => Self::Grow { layout: even_layout(voters, sites, 1) },
+            None => Self::Nothing,
+        }
+    }
+
+    pub fn text(&self, lang: Lang) -> String {
+        let words = PlanWords::of(lang);
+        let text = |layout: &[usize]| layout_text(layout.iter().copied());
+        match self {
+            Self::OwnQuorums => words.advice_quorums.to_owned(),
+            Self::OneSite { layout } => fill(words.advice_one_site, &[("layout", &text(layout))]),
+            Self::Spread { site, held, voters, layout } => fill(
+                words.advice_spread,
+                &[
+                    ("site", site),
+                    ("held", held),
+                    ("voters", voters),
+                    ("layout", &text(layout)),
+                    ("sites", &layout.len()),
+                ],
+            ),
+            Self::Stalls { outage, has_remedy } => fill(
+                if *has_remedy { words.advice_remedy } else { words.advice_stalls },
+                &[("outage", &outage.text(lang))],
+            ),
+            Self::Even { voters } => fill(words.advice_even, &[("voters", voters), ("fewer", &(voters - 1))]),
+            Self::Grow { layout } => fill(words.advice_grow, &[("layout", &text(layout))]),
+            Self::Nothing => words.advice_nothing.to_owned(),
+        }
+    }
+}
+
+pub(super) fn layout_text(voters: impl Iterator<Item = usize>) -> String {
+    voters.map(|count| count.to_string()).collect::<Vec<_>>().join("+")
+}
+
+/// Returns the smallest layout over at least three sites that survives the loss of any site and `extra` more voters.
+/// It tolerates as many lost servers as `voters` do.
+fn even_layout(voters: usize, sites: usize, extra: usize) -> Vec<usize> {
+    let sites = sites.max(3);
+    let survives = |count: &usize| count.div_ceil(sites) + extra <= count / 2;
+    let count = ((voters - 1) / 2 * 2 + 1..).step_by(2).find(survives).expect("enough voters survive");
+    (0..sites.min(count)).map(|site| (count - site).div_ceil(sites)).collect()
+}

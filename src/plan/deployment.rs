@@ -1,0 +1,136 @@
+//! The cluster that a survey plays: a scenario's settings, with a writing client in each site.
+
+use crate::engine::node::{InternedText, MAX_CLIENTS, NodeId};
+use crate::engine::sim::{Command, Load, Site};
+use crate::engine::world::{NetworkKind, World};
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::plan::PlanWords;
+use crate::protocols::with_protocol;
+use crate::scenario::{Scenario, ScenarioProtocol, Settings, Statement};
+use crate::session::viewable::Viewable;
+
+pub const MAX_SITES: usize = 5;
+pub const MAX_VOTERS: usize = 9;
+/// This includes observers.
+pub(crate) const MAX_SERVERS: u8 = 15;
+
+/// The site of all servers in a scenario without sites.
+const ONLY_SITE: &str = "cluster";
+/// A client writes this often within a timeout, so its wait can be that much shorter than the outage.
+const WRITES_IN_A_TIMEOUT: u32 = 4;
+/// More writes than the longest trial needs.
+const WRITES: u32 = 1_000;
+
+#[derive(Clone, Debug)]
+pub(super) struct Deployment {
+    pub settings: Settings,
+    pub sites: Vec<Site>,
+    pub voters: Vec<NodeId>,
+    /// The `set` commands that open the script. They describe the network as much as the settings do.
+    pub network: Vec<Command>,
+    /// Whether the script has further lines, which no trial plays.
+    pub has_unused_lines: bool,
+}
+
+impl Deployment {
+    pub fn of(scenario: &Scenario) -> Result<Self, PlanError> {
+        let given = &scenario.settings;
+        if !given.protocol.keeps_log() {
+            return Err(PlanError::NoLog);
+        }
+        let mut settings = Settings { manual: false, beside: None, ..given.clone() };
+        let pause_ticks = (given.timeout_ticks / WRITES_IN_A_TIMEOUT).max(1);
+        settings.load = Some(Load { commands: WRITES, keys: None, pause_ticks });
+        let defaults = Settings::defaults_of(given.protocol, given.node_count);
+        if given.protocol.has_setting("session") && given.session_ticks == defaults.session_ticks {
+            // The default session suits only the default timeout.
+            let ticks = given.timeout_ticks * (defaults.session_ticks / defaults.timeout_ticks);
+            settings.session_ticks = ticks.min(crate::engine::sim::MAX_SPAN_TICKS);
+        }
+        let sites = place_clients(&mut settings)?;
+        let voters = with_protocol!(settings.protocol, P => {
+            <P as Viewable>::voters(&World::new(<P as ScenarioProtocol>::config(&settings), NetworkKind::Bag))
+        });
+        if sites.len() > MAX_SITES || voters.len() > MAX_VOTERS || settings.node_count > MAX_SERVERS {
+            return Err(PlanError::TooLarge);
+        }
+        let mut lines = scenario.body.iter().filter(|line| !matches!(line.what, Statement::Comment(_))).peekable();
+        let mut network = Vec::new();
+        while let Some(Statement::Command(command)) = lines.peek().map(|line| &line.what)
+            && command.is_setting()
+            && lines.next_if(|line| line.at.is_none_or(|at| at.tick == 0)).is_some()
+        {
+            network.push(command.clone());
+        }
+        Ok(Self { settings, sites, voters, network, has_unused_lines: lines.next().is_some() })
+    }
+
+    pub fn voters_in(&self, site: Site) -> Vec<NodeId> {
+        self.voters.iter().copied().filter(|voter| site.has(*voter)).collect()
+    }
+
+    pub fn longest_round_trip(&self) -> u32 {
+        let between = self.settings.sites().latencies.into_iter().map(|(_, latency)| latency);
+        let set = self.network.iter().filter_map(|command| match command {
+            Command::SetLatency { latency, .. } => Some(*latency),
+            _ => None,
+        });
+        2 * between.chain(set).chain([self.settings.latency]).map(|latency| latency.high_ticks()).max().unwrap_or(0)
+    }
+}
+
+/// Gives each site a client, and each client a site. Returns the sites.
+fn place_clients(settings: &mut Settings) -> Result<Vec<Site>, PlanError> {
+    let mut sites = settings.sites();
+    if sites.all.is_empty() {
+        sites.all.extend(InternedText::new(ONLY_SITE).map(|name| Site::new(name, NodeId::all(settings.node_count))));
+    }
+    let mut unplaced: Vec<_> =
+        settings.roster().ids().filter(|id| !sites.all.iter().any(|site| site.has(*id))).collect();
+    if let Some(server) = unplaced.first().filter(|id| !id.is_client()) {
+        return Err(PlanError::NoSite(*server));
+    }
+    for site in sites.all.iter_mut().filter(|site| !site.members().any(NodeId::is_client)) {
+        if unplaced.is_empty() {
+            settings.client_count += 1;
+            unplaced.push(NodeId::client(settings.client_count).ok_or(PlanError::TooLarge)?);
+        }
+        *site = site.with(unplaced.remove(0));
+    }
+    sites.all[0] = unplaced.into_iter().fold(sites.all[0], Site::with);
+    settings.set_sites(&sites);
+    Ok(sites.all)
+}
+
+/// Why a scenario has no table.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum PlanError {
+    /// The protocol has no clients that keep writing.
+    NoLog,
+    /// Other servers have a site, and this one has none.
+    NoSite(NodeId),
+    TooLarge,
+    /// Even without an outage, no leader lasts or a client gets no answers.
+    NeverSteady {
+        round_trip: u32,
+    },
+}
+
+impl PlanError {
+    pub fn text(self, lang: Lang) -> String {
+        let words = PlanWords::of(lang);
+        match self {
+            Self::NoLog => words.no_log.to_owned(),
+            Self::NoSite(server) => fill(words.no_site, &[("server", &server)]),
+            Self::TooLarge => fill(
+                words.too_large,
+                &[("sites", &MAX_SITES), ("voters", &MAX_VOTERS), ("servers", &MAX_SERVERS), ("clients", &MAX_CLIENTS)],
+            ),
+            Self::NeverSteady { round_trip } => {
+                fill(words.never_steady, &[("round_trip", &round_trip), ("timeout", &(10 * round_trip))])
+            }
+        }
+    }
+}

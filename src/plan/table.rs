@@ -1,0 +1,194 @@
+//! Sums up the trials of each outage.
+
+use super::advice::Advice;
+use super::deployment::Deployment;
+use super::outage::Outage;
+use super::trial::{ClientResult, TrialResult};
+use crate::engine::node::NodeId;
+use crate::engine::sim::{Moment, RunLength, ScriptAction, Site};
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::plan::PlanWords;
+use crate::scenario::link::LinkError;
+use crate::scenario::{Bilingual, Scenario, ScriptLine, Settings, Statement};
+use crate::session::{LinkOptions, Session};
+
+/// The result of a survey. All times are in ticks.
+#[derive(Clone, Debug)]
+pub struct Table {
+    pub(super) deployment: Deployment,
+    /// The servers that led before an outage, in order.
+    pub leaders: Vec<NodeId>,
+    pub rows: Vec<Row>,
+}
+
+#[derive(Clone, Debug)]
+pub struct Row {
+    pub outage: Outage,
+    pub runs: usize,
+    /// The number of runs in which some client keeps getting answers.
+    pub runs_going_on: usize,
+    /// In the order of [`Table::sites`].
+    pub sites: Vec<SiteOutcome>,
+    /// The clients that lost their session in some run.
+    pub expired: Vec<NodeId>,
+    worst: TrialResult,
+}
+
+/// What the clients of one site see of an outage.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct SiteOutcome {
+    /// Whether the clients crashed with their site.
+    pub is_down: bool,
+    /// The number of runs in which a running client was not served again.
+    pub runs_unserved: usize,
+    /// The longest wait for a write in each of the other runs.
+    pub wait: Option<Spread>,
+    /// The median time of a write.
+    pub write_before: u64,
+    pub write_after: Option<u64>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Spread {
+    pub least: u64,
+    pub median: u64,
+    pub most: u64,
+}
+
+impl Spread {
+    /// `values` must not be empty.
+    pub(super) fn of(mut values: Vec<u64>) -> Self {
+        values.sort_unstable();
+        Self { least: values[0], median: values[values.len() / 2], most: values[values.len() - 1] }
+    }
+}
+
+impl SiteOutcome {
+    fn of(site: Site, results: &[TrialResult]) -> Self {
+        let clients = |result: &TrialResult| -> Vec<ClientResult> {
+            site.members().filter(|id| id.is_client()).map(|id| result.clients[id.index()]).collect()
+        };
+        let runs: Vec<_> = results.iter().map(clients).collect();
+        let slowest =
+            |run: &Vec<ClientResult>| run.iter().map(|it| it.served).collect::<Option<Vec<_>>>()?.into_iter().max();
+        let (waits, writes): (Vec<_>, Vec<_>) = runs.iter().filter_map(slowest).unzip();
+        let is_down = runs.iter().flatten().all(|client| client.is_down);
+        Self {
+            is_down,
+            runs_unserved: if is_down { 0 } else { runs.len() - waits.len() },
+            write_before: Spread::of(runs.iter().flatten().map(|client| client.write_before).collect()).median,
+            write_after: (!writes.is_empty()).then(|| Spread::of(writes).median),
+            wait: (!waits.is_empty()).then(|| Spread::of(waits)),
+        }
+    }
+}
+
+impl Row {
+    fn new(outage: Outage, results: Vec<TrialResult>, sites: &[Site]) -> Self {
+        let mut expired: Vec<_> = results.iter().flat_map(|result| &result.expired).copied().collect();
+        expired.sort_unstable();
+        expired.dedup();
+        let harm = |result: &&TrialResult| {
+            let waits = || result.clients.iter().map(|client| client.served.map(|(wait, _)| wait));
+            (waits().filter(Option::is_none).count(), waits().max())
+        };
+        Self {
+            outage,
+            runs: results.len(),
+            runs_going_on: results.iter().filter(|result| result.goes_on()).count(),
+            sites: sites.iter().map(|site| SiteOutcome::of(*site, &results)).collect(),
+            expired,
+            worst: results.iter().max_by_key(harm).expect("every outage has a run").clone(),
+        }
+    }
+
+    /// Whether the cluster went on in every run.
+    pub fn is_available(&self) -> bool {
+        self.runs_going_on == self.runs
+    }
+}
+
+impl Table {
+    pub(super) fn new(deployment: Deployment, results: impl Iterator<Item = (Outage, Vec<TrialResult>)>) -> Self {
+        let mut leaders = Vec::new();
+        let row = |(outage, results): (Outage, Vec<TrialResult>)| {
+            leaders.extend(results.iter().map(|result| result.leader));
+            Row::new(outage, results, &deployment.sites)
+        };
+        let rows = results.map(row).collect();
+        leaders.sort_unstable();
+        leaders.dedup();
+        Self { deployment, leaders, rows }
+    }
+
+    /// Returns the sites, with the clients that the survey has given them.
+    pub fn sites(&self) -> &[Site] {
+        &self.deployment.sites
+    }
+
+    pub fn has_sessions(&self) -> bool {
+        self.deployment.settings.protocol.has_setting("session")
+    }
+
+    /// Returns the number of voters in each site, as in `2+2+1`.
+    pub fn layout(&self) -> String {
+        super::advice::layout_text(self.sites().iter().map(|site| self.deployment.voters_in(*site).len()))
+    }
+
+    /// Returns the sentence that says what to change.
+    pub fn advice(&self, lang: Lang) -> String {
+        Advice::of(self).text(lang)
+    }
+
+    /// Returns the sentences that say what the figures are, and what was left out.
+    pub fn notes(&self, lang: Lang) -> Vec<String> {
+        let (words, deployment) = (PlanWords::of(lang), &self.deployment);
+        let runs = self.rows.first().map_or(0, |row| row.runs);
+        let mut notes = vec![words.simulated.to_owned(), fill(words.method, &[("runs", &runs)])];
+        let never_led =
+            |site: &&Site| !deployment.voters_in(**site).is_empty() && !self.leaders.iter().any(|it| site.has(*it));
+        notes
+            .extend(self.sites().iter().filter(never_led).map(|site| fill(words.never_led, &[("site", &site.name())])));
+        if self.has_sessions() {
+            notes.push(fill(words.session, &[("ticks", &deployment.settings.negotiated_session_ticks())]));
+        }
+        notes.extend(deployment.has_unused_lines.then(|| words.unused_lines.to_owned()));
+        notes
+    }
+
+    /// Returns the row's worst run: the one that serves the fewest clients, or else has the longest wait.
+    pub fn worst_run(&self, row: &Row) -> Scenario {
+        let TrialResult { seed, script, outage_tick, end_tick, leader, .. } = &row.worst;
+        let both = |text: &dyn Fn(Lang) -> String| Bilingual { en: Some(text(Lang::En)), zh: Some(text(Lang::Zh)) };
+        let line = |at, what| ScriptLine { at, what, line: 0 };
+        let mut scenario = Scenario::new(Settings { seed: *seed, ..self.deployment.settings.clone() });
+        scenario.title = both(&|lang| {
+            fill(PlanWords::of(lang).run_title, &[("layout", &self.layout()), ("outage", &row.outage.text(lang))])
+        });
+        for entry in script {
+            if let ScriptAction::Command(command) = &entry.act {
+                scenario.body.push(line(entry.at, Statement::Command(command.clone())));
+            }
+        }
+        let outage = Some(Moment::at_tick(*outage_tick));
+        let caption = both(&|lang| {
+            fill(PlanWords::of(lang).run_caption, &[("leader", leader), ("outage", &row.outage.text(lang))])
+        });
+        scenario
+            .body
+            .insert(scenario.body.partition_point(|line| line.at < outage), line(outage, Statement::Caption(caption)));
+        scenario.body.push(line(None, Statement::Run(RunLength::To(Moment::at_tick(*end_tick)))));
+        scenario
+    }
+
+    /// Returns the link, without `#`, that opens the row's worst run just before the outage.
+    ///
+    /// # Errors
+    /// Fails if the scenario is too large for a link.
+    pub fn link(&self, row: &Row) -> Result<String, LinkError> {
+        let mut session = Session::new(self.worst_run(row));
+        session.seek(Moment::at_tick(row.worst.outage_tick));
+        session.link(LinkOptions { all_branches: false, here: true })
+    }
+}
