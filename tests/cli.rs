@@ -26,8 +26,8 @@ fn bad_input_prints_only_one_error() {
     let settings = paxos_playground::scenario::ExpectedInput::Setting.words().join(", ");
     let words = format!(
         "Expected a setting ({settings}), at, branch, propose, deliver, drop, duplicate, alter, hold, release, fire, \
-         crash, restart, wipe, pause, cut, heal, partition, isolate, break, notice, set, run, ask, answer, caption or \
-         expect."
+         crash, restart, wipe, pause, cut, heal, partition, isolate, break, notice, set, run, ask, answer, because, \
+         caption, prompt or expect."
     );
     let no_scenario = "the file has no scenario. In Markdown, put each scenario in a fenced block marked “paxos”.";
     let table = [

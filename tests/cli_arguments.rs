@@ -3,12 +3,13 @@
 
 use crate::common::program::*;
 
-const VERBS: [&str; 13] = [
+const VERBS: [&str; 14] = [
     "examples",
     "run",
     "check",
     "chaos",
     "test",
+    "survive",
     "spec",
     "link",
     "text",

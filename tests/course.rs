@@ -37,7 +37,7 @@ fn played_out(scenario: Scenario) -> Session {
 /// Returns the captions, questions and answers, except for answers that only name something on the stage.
 fn body_texts(scenario: &Scenario) -> impl Iterator<Item = &Bilingual> {
     scenario.body.iter().filter_map(|line| match &line.what {
-        Statement::Caption(text) => Some(text),
+        Statement::Caption(text) | Statement::Prompt(text) | Statement::Because(text) => Some(text),
         Statement::Ask(ask) => Some(&ask.text),
         Statement::Answer(answer) => Some(&answer.label.text).filter(|text| text.en.is_some() || text.zh.is_some()),
         _ => None,
@@ -72,6 +72,38 @@ fn each_lesson_and_quiz_question_asks_once_and_explains_the_answer() {
 }
 
 #[test]
+fn every_wrong_answer_has_a_reason_of_its_own() {
+    for (id, scenario) in lessons_and_quiz() {
+        let session = played_out(scenario);
+        let (question, reasons) = (session.questions().remove(0), session.reasons(0));
+        let wrong: Vec<_> = (0..question.answers.len()).filter(|answer| Some(*answer) != question.right).collect();
+        assert_eq!(reasons.iter().map(|(answer, _)| *answer).collect::<Vec<_>>(), wrong, "{id}");
+        assert_eq!(reasons.iter().map(|(_, text)| &text.en).collect::<BTreeSet<_>>().len(), wrong.len(), "{id}");
+    }
+}
+
+#[test]
+fn no_question_comes_after_more_than_eight_screens() {
+    for (id, scenario) in lessons_and_quiz() {
+        let before = scenario.body.iter().take_while(|line| !matches!(line.what, Statement::Ask(_)));
+        let screens = before.filter(|line| matches!(line.what, Statement::Caption(_) | Statement::Prompt(_))).count();
+        assert!(screens <= 8, "{id} has {screens}");
+    }
+}
+
+#[test]
+fn the_learner_makes_a_move_in_most_lessons() {
+    let prompts = |scenario: &Scenario| scenario.body.iter().any(|line| matches!(line.what, Statement::Prompt(_)));
+    let count = lessons_and_quiz().filter(|(_, scenario)| prompts(scenario)).count() + lessons_by_hand().count();
+    assert!(2 * count >= lessons().count(), "only in {count}");
+    for (id, scenario) in lessons_and_quiz() {
+        for pair in scenario.body.windows(2).filter(|pair| matches!(pair[0].what, Statement::Prompt(_))) {
+            assert!(matches!(pair[1].what, Statement::Command(_)), "{id}: no command follows line {}", pair[0].line);
+        }
+    }
+}
+
+#[test]
 fn each_lesson_by_hand_is_solved_by_its_moves_at_par() {
     assert_eq!(lessons_by_hand().count(), 3);
     for (id, scenario) in lessons_by_hand() {
@@ -100,7 +132,8 @@ fn every_text_exists_in_both_languages() {
     }
     let headings = chapters().iter().flat_map(|chapter| [chapter.title, chapter.summary]);
     let hints = exercises().map(|task| task.hint().unwrap_or_else(|| panic!("{} has no hint", task.id)));
-    for text in headings.chain(lessons().map(|lesson| lesson.takeaway)).chain(hints) {
+    let rules = chapters().iter().flat_map(|chapter| chapter.algorithm().rules).flat_map(|rule| [rule.when, rule.then]);
+    for text in headings.chain(rules).chain(lessons().map(|lesson| lesson.takeaway)).chain(hints) {
         let both = Bilingual { en: Some(text.en.to_owned()), zh: Some(text.zh.to_owned()) };
         assert_eq!(in_both_languages(text.en, &both), Ok(()));
     }

@@ -166,12 +166,12 @@ export type ExportFormat =
 /** Why a command is not possible now. */
 export type RefusalReason =
   | "against-rules" | "already-cut" | "already-held" | "bound-by-lease" | "code-refused"
-  | "disks-at-once" | "link-cut" | "message-of-two" | "named-twice" | "needs-setting"
-  | "no-connection" | "no-such-message" | "no-such-node" | "no-such-timer" | "no-timer"
-  | "node-down" | "node-up" | "not-asked" | "not-cut" | "not-held"
-  | "not-next" | "nothing-cut" | "nothing-to-alter" | "nothing-to-notice" | "on-connection"
-  | "paused" | "refused" | "self-link" | "text-full" | "too-many-branches"
-  | "too-many-commands" | "too-many-events";
+  | "disks-at-once" | "link-cut" | "message-of-two" | "mid-command" | "named-twice"
+  | "needs-setting" | "no-connection" | "no-leader" | "no-such-message" | "no-such-node"
+  | "no-such-timer" | "no-timer" | "node-down" | "node-up" | "not-asked"
+  | "not-cut" | "not-held" | "not-next" | "nothing-cut" | "nothing-to-alter"
+  | "nothing-to-notice" | "on-connection" | "paused" | "refused" | "self-link"
+  | "text-full" | "too-many-branches" | "too-many-commands" | "too-many-events";
 
 /** A possible answer to a question. */
 export interface Answer {

@@ -48,6 +48,7 @@ mod data_files;
 mod measure;
 mod options;
 mod page;
+mod plan_times;
 mod playgrounds;
 mod process;
 mod record;

@@ -7,7 +7,7 @@ use crate::options::Options;
 use crate::page::Page;
 use crate::server::Site;
 use crate::shot;
-use crate::{playgrounds, typing, verdict_times, znodes};
+use crate::{plan_times, playgrounds, typing, verdict_times, znodes};
 use anyhow::{Context, Result};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -29,6 +29,7 @@ ten frames, and 25 nodes with about 300 messages in flight. Bare pages with 12 a
   --profile FILE       with --long: saves a CPU profile of the seeks (build with WASM_NAMES=1 for function names)
   --playgrounds        measures load time, size and frame rate of pages with 1, 3 and 10 playgrounds (needs Node.js)
   --mermaid FOLDER     with --playgrounds: also measures Mermaid diagrams, using the npm package in FOLDER
+  --plan               measures the time that Plan a cluster takes for a 2+2+1 table, for each protocol
   --scripts            measures the time from Test to its verdict, for each script of tests/scripts
   --typing             measures the time from a key in the editor to the stage, for each scenario of the gallery
   --znodes N           measures scrolling through a ZooKeeper tree with N nodes
@@ -58,7 +59,7 @@ pub async fn run(mut options: Options) -> Result<()> {
     anyhow::ensure!(clients > 0, "--clients must be at least 1");
     let profile = options.value("--profile")?.map(PathBuf::from);
     let (is_lesson, mermaid) = (options.flag("--playgrounds"), options.value("--mermaid")?.map(PathBuf::from));
-    let tests_scripts = options.flag("--scripts");
+    let (tests_scripts, plans) = (options.flag("--scripts"), options.flag("--plan"));
     let (znodes, is_typing) = (options.value("--znodes")?, options.flag("--typing"));
     let file = options.word();
     options.done()?;
@@ -71,6 +72,7 @@ pub async fn run(mut options: Options) -> Result<()> {
     let page = Page { browser: browsers.start(Engine::Chromium, &wanted).await? };
     let outcome = match file {
         _ if tests_scripts => verdict_times::run(&page, &site.url("index.html")).await,
+        _ if plans => plan_times::run(&page, &site.url("index.html")).await,
         _ if is_typing => typing::run(&page, &site.url("index.html")).await,
         _ if znodes.is_some() => {
             let count = znodes.unwrap_or_default().parse().context("--znodes needs a number of nodes")?;

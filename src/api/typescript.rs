@@ -144,7 +144,7 @@ fn simple_commands(hand_written: &str) -> String {
     let commands = ExpectedInput::BodyLine
         .words()
         .into_iter()
-        .filter(|word| !["run", "ask", "answer", "caption", "expect"].contains(word));
+        .filter(|word| !["run", "ask", "answer", "because", "caption", "prompt", "expect"].contains(word));
     let undeclared = commands.filter(|word| !hand_written.contains(&format!("command: {word:?}")));
     let (on_nodes, on_messages): (Vec<_>, Vec<_>) = undeclared.partition(|word| takes(word, "n1"));
     for word in &on_messages {

@@ -134,6 +134,7 @@ fn every_keyword_that_is_offered_in_the_gallery_has_help_in_both_languages() {
     let mut seen = std::collections::BTreeSet::new();
     for entry in gallery() {
         let run = run_at(entry.text, 0);
+        let sites = run.scenario().settings.sites();
         let more =
             ["load 1 ", "allow ", "alpha 2 ", "captions ", "election ", "learning ", "variant ", "beside ", "set "];
         let starts = entry.text.lines().flat_map(|line| {
@@ -145,7 +146,8 @@ fn every_keyword_that_is_offered_in_the_gallery_has_help_in_both_languages() {
             let is_new = seen.insert((run.scenario().settings.protocol.word(), shape));
             for lang in Lang::ALL.into_iter().filter(|_| is_new) {
                 let mut words = completions(&start, &run, lang).into_iter();
-                let bare = words.find(|it| it.help.is_none() && !it.word.contains(|it: char| it.is_ascii_digit()));
+                let is_name = |word: &str| word.contains(|it: char| it.is_ascii_digit()) || sites.find(word).is_ok();
+                let bare = words.find(|it| it.help.is_none() && !is_name(&it.word));
                 assert_eq!(bare, None, "after “{start}”");
             }
         }

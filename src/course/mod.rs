@@ -3,6 +3,7 @@
 //! Each of these is a scenario text, which holds its own title, introduction, captions and question. `outline.rs` puts
 //! the texts in order. To add one, write its `.paxos` file and list it. `tests/course.rs` then judges its answers.
 
+mod algorithms;
 mod exercises;
 mod levels;
 pub mod mark;
@@ -52,12 +53,37 @@ impl Chapter {
 
     /// Whether the chapter links to the viewer of a real server's files.
     pub fn offers_data_viewer(&self) -> bool {
-        self.number > outline::BROADCAST.number
+        self.number > outline::BROADCAST.number && !self.offers_planner()
+    }
+
+    /// Whether the chapter links to *Plan a cluster*.
+    pub fn offers_planner(&self) -> bool {
+        self.number == outline::OPERATIONS.number
     }
 
     pub fn exercises(&self) -> &'static [Task] {
         exercises::of_chapter(self.number)
     }
+
+    pub fn algorithm(&self) -> Algorithm {
+        algorithms::of_chapter(self.number)
+    }
+}
+
+/// The rules that a chapter has taught.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Algorithm {
+    pub title: Translated,
+    pub rules: &'static [Rule],
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Rule {
+    /// The occasion, in a few words.
+    pub when: Translated,
+    pub then: Translated,
 }
 
 /// A captioned run with one question, or a short exercise.

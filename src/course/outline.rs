@@ -5,7 +5,7 @@ use super::{Chapter, Lesson, Panel, Translated, tasks};
 /// Returns the chapters in order. A function keeps their texts out of the page's first screen.
 #[inline(never)]
 pub fn chapters() -> &'static [Chapter] {
-    &[ONE_DECISION, LOG, COMPARISON, BROADCAST, CLIENTS, RECIPES]
+    &[ONE_DECISION, LOG, COMPARISON, BROADCAST, CLIENTS, RECIPES, OPERATIONS]
 }
 
 macro_rules! lessons {
@@ -30,8 +30,8 @@ const ONE_DECISION: Chapter = Chapter {
     },
     lessons: lessons![
         "two-answers", panels: [], path_step: Some(1),
-            "If a server decides alone, two clients can get different answers, and nobody can take those answers back."
-            | "如果一台服务器就能独自决定，两个客户端就可能得到不同的答复，而且答复无法收回。";
+            "If a server decides alone, two clients can get different answers. Consensus means that they never do."
+            | "如果一台服务器就能独自决定，两个客户端就可能得到不同的答复。共识要保证这种事绝不发生。";
         "first-value-wins", panels: [Transport], path_step: None,
             "Messages can reach two servers in different orders, so the servers can disagree about which value came first."
             | "消息到达两台服务器的顺序可能不同，所以哪个值“先到”，它们的看法也可能不同。",
@@ -96,17 +96,26 @@ const LOG: Chapter = Chapter {
             "A client can safely retry, because the servers recognize the request’s number and apply it only once."
             | "客户端可以放心重试，因为服务器认得请求的序号，只会执行一次。";
     ],
-    quiz: tasks!["quiz": "reply-then-crash", "lease"],
+    quiz: tasks!["quiz": "reply-then-crash"],
 };
 
 pub(super) const COMPARISON: Chapter = Chapter {
     number: 3,
-    title: Translated { en: "Raft and Multi-Paxos compared", zh: "Raft 与 Multi-Paxos 的异同" },
+    title: Translated { en: "Raft, and how it differs", zh: "Raft 及其与 Multi-Paxos 的异同" },
     summary: Translated {
-        en: "Both keep a log with a leader and a majority. They differ in who may lead, and in what a new leader does with old commands.",
-        zh: "两者都靠领导者和多数派维护日志。区别在于谁能当领导者，以及新领导者如何处理旧命令。",
+        en: "Raft elects one leader for each term, and that leader repairs the other logs. It differs from Multi-Paxos in who may lead, and in what a new leader does with old commands.",
+        zh: "Raft 每个任期选出一个领导者，由它修复其他服务器的日志。它与 Multi-Paxos 的区别在于谁能当领导者，以及新领导者如何处理旧命令。",
     },
     lessons: lessons![
+        "new-term", panels: [Transport], path_step: None,
+            "When the heartbeats stop, a follower times out and starts a new term. Votes from a majority make it the leader."
+            | "心跳一停，跟随者就会超时并发起新的任期；得到多数派的选票，它就成为领导者。";
+        "one-vote", panels: [Transport], path_step: None,
+            "Each server votes once per term and saves that vote to disk, so a term has at most one leader. A split vote only costs time."
+            | "每台服务器在一个任期里只投一票，并把它写入磁盘，所以一个任期最多只有一个领导者。选票被瓜分只会耽误时间。";
+        "log-repair", panels: [Transport], path_step: None,
+            "The leader steps back until a follower’s log matches its own. The follower then deletes any conflicting entry and all entries after it."
+            | "领导者不断往回退，直到跟随者的日志与自己的相符；跟随者再删除冲突的条目及其后的所有条目。";
         "who-may-lead", panels: [Transport], path_step: None,
             "In Raft, only a server that has every committed command can lead. In Multi-Paxos, any server can, and it then catches up."
             | "在 Raft 中，拥有全部已提交命令的服务器才能当领导者；在 Multi-Paxos 中，谁都可以当，缺的内容再补。";
@@ -205,4 +214,34 @@ const RECIPES: Chapter = Chapter {
             | "谁删掉任务的 znode，任务就归谁。如果它随后崩溃，任务就丢了。";
     ],
     quiz: tasks!["quiz": "holder-cut-off"],
+};
+
+pub(super) const OPERATIONS: Chapter = Chapter {
+    number: 7,
+    title: Translated { en: "Running a cluster", zh: "运维一个集群" },
+    summary: Translated {
+        en: "Majorities decide how many servers and sites you need, and how to replace a server. Timeouts bring progress, and correct reads have a price.",
+        zh: "需要几台服务器、几个站点，以及怎样替换服务器，都由多数派决定。超时带来进展，正确的读取则有代价。",
+    },
+    lessons: lessons![
+        "four-servers", panels: [Transport], path_step: None,
+            "Four servers need three for a majority, so they survive only one failure, as three servers do. Surviving two takes five."
+            | "四台服务器的多数派是三台，所以和三台一样，只能承受一台故障。要承受两台故障，需要五台。";
+        "two-sites", panels: [Transport], path_step: None,
+            "With two sites, there is always one whose loss stops the cluster. One voter in a third site fixes that, but writes wait for a round trip between sites."
+            | "只有两个站点时，总有一个站点一旦失去，集群就会停下。在第三个站点放一个投票者即可解决，但写入要等待跨站点的往返。";
+        "dead-disk", panels: [Transport], path_step: None,
+            "A server that has lost its disk must not return as if nothing had happened. Remove it, then add a new server, one change at a time."
+            | "丢了磁盘的服务器不能若无其事地回来。先移除它，再添加新服务器，每次只做一项变更。";
+        "no-promise", panels: [Transport], path_step: None,
+            "If delays have no limit, a slow server looks like a dead one, so no protocol can promise to finish. Timeouts bring progress once the network is calm."
+            | "延迟没有上限时，慢的服务器和宕机的服务器看起来一样，所以没有协议能保证一定完成。网络平稳后，超时能带来进展。";
+        "leases", panels: [Transport], path_step: None,
+            "A lease lets a leader answer reads alone, but not writes. In return, its successor must wait, and correct reads depend on clocks."
+            | "租约让领导者可以独自处理读取，但写入不行。代价是继任者必须等待，而且读取是否正确要依赖时钟。";
+        "linearizable", panels: [Transport], path_step: None,
+            "Linearizable means that each operation appears to take effect at one instant between its request and its reply. So a read sees every write answered before it began."
+            | "可线性化是指每个操作看起来都在请求与答复之间的某一瞬间生效。所以读取能看到在它开始之前已得到答复的所有写入。";
+    ],
+    quiz: tasks!["quiz": "lease", "three-and-two"],
 };

@@ -71,21 +71,33 @@ pub(crate) const EVERYDAY_TERMS: &[Term] = glossary![
     ["apply"] ["执行"]
         "To carry out a chosen command on a server’s own copy of the data."
         | "服务器在自己的数据副本上运行一条已选定的命令。",
+    ["consensus"] ["共识"]
+        "The problem of making several computers agree on one value, although some may fail."
+        | "让多台计算机就一个值达成一致的问题，其中一些计算机可能出故障。",
     ["follower"] ["跟随者"]
         "A server that stores what its leader proposes."
         | "保存领导者所提内容的服务器。",
     ["learn"] ["获知"]
         "To find out which value is chosen. A value can be chosen before any server learns it."
         | "得知哪个值已被选定。一个值可能已被选定，却还没有服务器获知。",
+    ["linearizable"] ["可线性化"]
+        "Each operation appears to take effect at one instant between its request and its reply."
+        | "每个操作看起来都在请求与答复之间的某一瞬间生效。",
     ["lock"] ["锁"]
         "A way for clients to take turns: only the holder may go ahead, and the others wait."
         | "让客户端轮流工作的办法：只有持有者可以继续，其余的等待。",
     ["log"] ["日志"]
         "A numbered list of commands. Every server applies them in the same order."
         | "带编号的命令列表。每台服务器都按相同的顺序执行。",
+    ["observer"] ["观察者"]
+        "A ZooKeeper server that keeps a copy and serves clients, but has no vote."
+        | "保存副本并服务客户端、但没有投票权的 ZooKeeper 服务器。",
     ["property"] ["性质"]
         "A guarantee that must hold in every run, such as agreement."
         | "在每次运行中都必须成立的保证，例如一致性。",
+    ["site"] ["站点"]
+        "A group of computers that can fail together, such as a data center."
+        | "可能一起出故障的一组计算机，例如一个数据中心。",
     ["tick"] ["拍"]
         "The unit of simulated time. t = 40 is 40 ticks after the start."
         | "模拟时间的单位。t = 40 表示开始后的第 40 拍。",
@@ -95,6 +107,9 @@ pub(crate) const EVERYDAY_TERMS: &[Term] = glossary![
     ["version"] ["版本号"]
         "The number of times that a znode’s data has been set since its creation."
         | "znode 创建以来，其数据被修改的次数。",
+    ["voter"] ["投票者"]
+        "A server that counts towards a majority."
+        | "计入多数派的服务器。",
 ];
 
 /// Returns the common terms, those of each protocol, and the basic ones. If two terms overlap in a text, the page marks

@@ -38,6 +38,8 @@ pub mod order;
 pub mod panels;
 #[cfg(any(feature = "page", feature = "cli"))]
 pub(crate) mod plan;
+#[cfg(feature = "page")]
+pub(crate) mod planner;
 pub mod problems;
 #[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page shows the table"))]
 pub(crate) mod profile;

@@ -1,4 +1,4 @@
-//! The texts of *Plan a cluster* and of `survive`.
+//! The texts that *Plan a cluster* shares with `survive`.
 
 use super::fill::catalogue;
 
@@ -13,16 +13,20 @@ catalogue! {
         link_fails: "{one} loses its link to {other}" | "{one} 与 {other} 之间断网",
         is_cut_off: "{site} is cut off" | "{site} 被隔离",
         run_title: "{layout}: {outage}" | "{layout}：{outage}",
-        run_caption: "{leader} leads, and every client keeps writing. Now {outage}." | "{leader} 是领导者，每个客户端都在不断写入。现在 {outage}。",
+        run_caption: "{leader} leads, and every client keeps writing. Now {outage}. Play on to see the effect." | "{leader} 是领导者，每个客户端都在不断写入。现在 {outage}。继续播放，看看会怎样。",
+        run_goes_on: "The cluster went on. The longest wait for a write was {ticks} ticks." | "集群继续服务。单次写入最长等待了 {ticks} 拍。",
+        run_leaves_out: "The cluster went on, but stopped answering {clients}." | "集群继续服务，但 {clients} 再也得不到答复。",
+        run_stops: "The cluster has stopped: no client gets answers any more." | "集群停止了服务：没有客户端还能得到答复。",
         simulated: "These are simulated times of the playground’s own implementations, not a benchmark of etcd or ZooKeeper." | "这些时间来自对本站自己的实现所做的模拟，不是 etcd 或 ZooKeeper 的性能测试。",
-        method: "Each row sums up {runs:1 run|# runs}, with the leader in each site in turn. A client in every site writes four times per timeout. Its wait is the longest that one write took after the failure." | "每一行汇总 {runs} 次运行，领导者轮流位于各个站点。每个站点都有客户端，每个超时周期写入四次。等待时间是故障之后单次写入的最长用时。",
+        method: "Each row sums up {runs:1 run|# runs}, with the leader in each site in turn. A client in every site writes four times per timeout. Its wait is the longest that one write took after the failure. The time of a write is measured without the other clients." | "每一行汇总 {runs} 次运行，领导者轮流位于各个站点。每个站点都有客户端，每个超时周期写入四次。等待时间是故障之后单次写入的最长用时。写入用时是在没有其他客户端时测得的。",
         never_led: "No run got a leader in {site}, so that case was not tried." | "没有一次运行的领导者位于 {site}，所以这种情况没有试过。",
-        session: "The session timeout is {ticks}. A client whose session has expired opens a new one." | "会话超时时间是 {ticks}。会话过期后，客户端会打开新的会话。",
+        session: "The session timeout is {ticks} ticks. A client whose session has expired opens a new one." | "会话超时时间是 {ticks} 拍。会话过期后，客户端会打开新的会话。",
+        connections: "Here a crash or a lost message closes a connection at once. A real ensemble can take up to its timeout longer to notice a silent server." | "在这里，崩溃或丢失一条消息会立即断开连接。真实的集群要察觉一台没有动静的服务器，最多还要再等一个超时时间。",
+        direct_replies: "Here the leader replies to clients directly, so a client that cannot reach it gets no answer. etcd would relay the reply through a follower." | "在这里，领导者直接答复客户端，所以联系不上它的客户端得不到答复。etcd 会通过跟随者转交答复。",
         unused_lines: "Only the settings and the opening “set” lines were used, not the rest of the script." | "只用到了设置和开头的“set”行，脚本的其余部分没有执行。",
         advice_quorums: "These quorums are not majorities, so choose their sizes by the rows that stop." | "这里的法定人数不是多数派，请根据会停止服务的各行来调整它们的大小。",
         advice_one_site: "All voters are in one site; to survive its loss, spread them over three sites as {layout}." | "所有投票者都在一个站点；要想在它宕机时继续服务，请按 {layout} 分布到三个站点。",
         advice_spread: "Losing {site} stops the cluster, because it holds {held} of the {voters} voters; use {layout} in {sites} sites." | "{site} 一宕机，集群就会停止服务，因为 {voters} 个投票者中有 {held} 个在那里；请改用 {sites} 个站点，按 {layout} 分布。",
-        advice_remedy: "The cluster can stall when {outage}, although a majority can still talk; switch on pre-vote and check-quorum." | "当 {outage} 时，虽然多数派仍能互相联系，集群却可能停滞；请开启 pre-vote 和 check-quorum。",
         advice_stalls: "The cluster can stall when {outage}, although a majority can still talk; open that row to see why." | "当 {outage} 时，虽然多数派仍能互相联系，集群却可能停滞；打开那一行看看原因。",
         advice_even: "This layout survives the loss of any site, but {voters} voters tolerate no more failures than {fewer}; remove one from the largest site." | "任何一个站点宕机，这个布局都能继续服务；但 {voters} 个投票者能容忍的故障并不比 {fewer} 个多，可以从最大的站点去掉一个。",
         advice_grow: "This layout survives the loss of any site; to survive one more server on top of that, use {layout}." | "任何一个站点宕机，这个布局都能继续服务；要想再多容忍一台服务器宕机，请改用 {layout}。",

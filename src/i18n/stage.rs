@@ -107,6 +107,8 @@ catalogue! {
         voted: "voted {ballot}" | "投过 {ballot}",
         retry: "retry" | "重试",
         took: "took {ticks:1 tick|# ticks}" | "用时 {ticks} 拍",
+        a_client: "client" | "客户端",
+        was_told: "was told “{value}”" | "答复是“{value}”",
         has_waited: "waited {ticks:1 tick|# ticks}" | "已等 {ticks} 拍",
     }
 }

@@ -7,9 +7,6 @@ use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::plan::PlanWords;
 
-/// With both of these settings, a server that has lost only some of its links cannot depose a leader.
-pub(crate) const STABLE_LEADER: [&str; 2] = ["pre-vote", "check-quorum"];
-
 /// A layout is the number of voters in each site.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum Advice {
@@ -27,10 +24,7 @@ pub(super) enum Advice {
         layout: Vec<usize>,
     },
     /// The outage leaves a majority that can talk, and stops the cluster in some run all the same.
-    Stalls {
-        outage: Outage,
-        has_remedy: bool,
-    },
+    Stalls(Outage),
     /// One voter less tolerates as many failures.
     Even {
         voters: usize,
@@ -68,11 +62,7 @@ impl Advice {
         if let Some(outage) =
             table.rows.iter().filter(stops).map(|row| row.outage).find(|it| it.kind() != OutageKind::SiteAndServer)
         {
-            let is_missing = |word: &&str| settings.protocol.has_option(word) && settings.option(word).is_none();
-            return Self::Stalls {
-                outage,
-                has_remedy: outage.kind() == OutageKind::Cut && STABLE_LEADER.iter().any(is_missing),
-            };
+            return Self::Stalls(outage);
         }
         match first_stop(OutageKind::SiteAndServer) {
             _ if voters % 2 == 0 => Self::Even { voters },
@@ -97,10 +87,7 @@ impl Advice {
                     ("sites", &layout.len()),
                 ],
             ),
-            Self::Stalls { outage, has_remedy } => fill(
-                if *has_remedy { words.advice_remedy } else { words.advice_stalls },
-                &[("outage", &outage.text(lang))],
-            ),
+            Self::Stalls(outage) => fill(words.advice_stalls, &[("outage", &outage.text(lang))]),
             Self::Even { voters } => fill(words.advice_even, &[("voters", voters), ("fewer", &(voters - 1))]),
             Self::Grow { layout } => fill(words.advice_grow, &[("layout", &text(layout))]),
             Self::Nothing => words.advice_nothing.to_owned(),

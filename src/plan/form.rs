@@ -1,1 +1,291 @@
+//! The form of *Plan a cluster*. Its fields hold what the user typed, and a tick stands for a millisecond.
 
+use super::deployment::{MAX_SERVERS, MAX_SITES, MAX_VOTERS};
+use crate::engine::sim::{MAX_SPAN_TICKS, Span};
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::planner::PlannerWords;
+use crate::i18n::problems::problem_text;
+use crate::protocols::ProtocolName;
+use crate::scenario::link::{self, RunLink};
+use crate::scenario::{Problem, Scenario, Settings, SiteProblem, is_site_name, parse};
+use std::fmt::Write;
+
+/// The voters in each site of the usual layouts.
+pub const PRESETS: [&[u8]; 4] = [&[2, 1], &[3, 2], &[1, 1, 1], &[2, 2, 1]];
+/// A plan's fragment is this word, and then a link for each layout. Slashes separate them.
+pub const ADDRESS: &str = "plan";
+pub const MAX_LAYOUTS: usize = 2;
+
+/// With both of these settings, a server that has lost only some of its links cannot depose a leader.
+const STABLE_LEADER: [&str; 2] = ["pre-vote", "check-quorum"];
+const NAMES: [&str; MAX_SITES] = ["east", "west", "north", "south", "central"];
+const DEFAULT_ROUND_TRIP: u32 = 30;
+const MAX_ROUND_TRIP: u32 = 10_000;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct PlanForm {
+    pub protocol: ProtocolName,
+    pub sites: Vec<SiteForm>,
+    /// The round trip within a site.
+    pub local_round_trip: String,
+    pub timeout: String,
+    pub session: String,
+    /// Whether to switch on [`STABLE_LEADER`], if the protocol has those settings.
+    pub has_stable_leader: bool,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct SiteForm {
+    pub name: String,
+    pub voters: String,
+    pub observers: String,
+    /// The round trip to each earlier site.
+    pub round_trips: Vec<String>,
+}
+
+impl Default for PlanForm {
+    fn default() -> Self {
+        let protocol = Self::protocols().find(|protocol| protocol.has_terms()).expect("a protocol has terms");
+        let (local_round_trip, timeout, session) = ("1".to_owned(), "1000".to_owned(), "4000".to_owned());
+        let mut form =
+            Self { protocol, sites: Vec::new(), local_round_trip, timeout, session, has_stable_leader: true };
+        form.set_voters(PRESETS[3]);
+        form
+    }
+}
+
+impl PlanForm {
+    pub fn protocols() -> impl Iterator<Item = ProtocolName> {
+        ProtocolName::ALL.into_iter().filter(|protocol| protocol.keeps_log())
+    }
+
+    pub fn offers_stable_leader(&self) -> bool {
+        STABLE_LEADER.iter().all(|word| self.protocol.has_option(word))
+    }
+
+    pub fn has_voters(&self, voters: &[u8]) -> bool {
+        self.sites.iter().map(|site| site.voters.trim().parse().ok()).eq(voters.iter().copied().map(Some))
+    }
+
+    /// Keeps the names and round trips of the sites that remain.
+    pub fn set_voters(&mut self, voters: &[u8]) {
+        self.sites.truncate(voters.len());
+        (self.sites.len()..voters.len()).for_each(|_| self.add_site());
+        self.sites.iter_mut().zip(voters).for_each(|(site, count)| site.voters = count.to_string());
+    }
+
+    /// The new site is as far away as the farthest known one, so that it does not flatter the layout.
+    pub fn add_site(&mut self) {
+        let Some(name) = NAMES.iter().find(|name| self.sites.iter().all(|site| site.name != **name)) else { return };
+        let known = self.sites.iter().flat_map(|site| &site.round_trips);
+        let longest = known.filter_map(|text| number("", text, (1, MAX_ROUND_TRIP), Lang::En).ok()).max();
+        let round_trips = vec![longest.unwrap_or(DEFAULT_ROUND_TRIP).to_string(); self.sites.len()];
+        self.sites.push(SiteForm {
+            name: (*name).to_owned(),
+            voters: "1".to_owned(),
+            observers: "0".to_owned(),
+            round_trips,
+        });
+    }
+
+    /// Whether the timeouts are the same, and the round trips between the sites that both have.
+    pub fn has_same_times(&self, other: &Self) -> bool {
+        let times = |form: &Self| {
+            let sites = form.sites.iter().take(self.sites.len().min(other.sites.len()));
+            let session =
+                Some(&form.session).filter(|_| [self, other].iter().all(|it| it.protocol.has_setting("session")));
+            let fields = [&form.local_round_trip, &form.timeout].into_iter().chain(session);
+            fields.chain(sites.flat_map(|site| &site.round_trips)).map(|it| it.trim().to_owned()).collect::<Vec<_>>()
+        };
+        times(self) == times(other)
+    }
+
+    pub fn remove_site(&mut self, index: usize) {
+        self.sites.remove(index);
+        self.sites[index..].iter_mut().for_each(|later| drop(later.round_trips.remove(index)));
+    }
+
+    /// Returns the scenario that the form describes, or a sentence about the first wrong field.
+    pub fn scenario(&self, lang: Lang) -> Result<Scenario, String> {
+        let words = PlannerWords::of(lang);
+        let one_way = |field: &str, text: &str| number(field, text, (1, MAX_ROUND_TRIP), lang).map(one_way_latency);
+        let mut text = format!("paxos 1\nprotocol {}\n{}", self.protocol.word(), self.site_lines(lang)?);
+        let _ = writeln!(text, "latency {}", one_way(words.within_site, &self.local_round_trip)?);
+        for (index, site) in self.sites.iter().enumerate() {
+            for (other, round_trip) in self.sites[..index].iter().zip(&site.round_trips) {
+                let field = format!("{} ↔ {}", other.name, site.name);
+                let _ = writeln!(text, "between {} {} {}", other.word(), site.word(), one_way(&field, round_trip)?);
+            }
+        }
+        let timeout = number(words.timeout, &self.timeout, (10, MAX_SPAN_TICKS), lang)?;
+        let _ = writeln!(text, "timeout {timeout}");
+        if self.protocol.has_setting("session") {
+            // A server would clamp a session outside these bounds.
+            let bounds = (timeout, MAX_SPAN_TICKS.min(10 * timeout));
+            let _ = writeln!(text, "session {}", number(words.session, &self.session, bounds, lang)?);
+        }
+        if self.has_stable_leader && self.offers_stable_leader() {
+            text += &STABLE_LEADER.join("\n");
+        }
+        parse(&text).map_err(|error| match error.problem {
+            Problem::Site(SiteProblem::NameTwice) => words.name_twice.to_owned(),
+            _ => problem_text(lang, &error),
+        })
+    }
+
+    /// Returns the lines that number the servers and put them into sites. Observers have the highest numbers.
+    fn site_lines(&self, lang: Lang) -> Result<String, String> {
+        let (words, has_observers) = (PlannerWords::of(lang), self.protocol.has_setting("observers"));
+        let count = |field, site: &SiteForm, text| {
+            number(&fill(field, &[("site", &site.name)]), text, (0, MAX_VOTERS as u32), lang)
+        };
+        let mut counts = Vec::new();
+        for site in &self.sites {
+            if !is_site_name(&site.word()) {
+                return Err(fill(words.bad_name, &[("name", &site.name)]));
+            }
+            let observers = if has_observers { count(words.observers_in, site, &site.observers)? } else { 0 };
+            counts.push((count(words.voters_in, site, &site.voters)?, observers));
+        }
+        let (voters, observers) = counts.iter().fold((0, 0), |sum, count| (sum.0 + count.0, sum.1 + count.1));
+        if !(1..=MAX_VOTERS as u32).contains(&voters) || voters + observers > MAX_SERVERS.into() {
+            return Err(fill(words.bad_size, &[("voters", &MAX_VOTERS), ("servers", &MAX_SERVERS)]));
+        }
+        let mut text = format!("nodes {}\nclients {}\n", voters + observers, self.sites.len());
+        if has_observers {
+            let _ = writeln!(text, "observers {observers}");
+        }
+        let (mut voter_numbers, mut observer_numbers) = (1.., voters + 1..);
+        for ((client, site), (voters, observers)) in (1..).zip(&self.sites).zip(counts) {
+            let numbers =
+                voter_numbers.by_ref().take(voters as usize).chain(observer_numbers.by_ref().take(observers as usize));
+            let _ = writeln!(
+                text,
+                "site {} {}c{client}",
+                site.word(),
+                numbers.map(|it| format!("n{it} ")).collect::<String>()
+            );
+        }
+        Ok(text)
+    }
+
+    fn of_settings(settings: &Settings) -> Option<Self> {
+        let sites = settings.sites();
+        let round_trip = |latency: Span| (latency.low_ticks() + latency.high_ticks()).to_string();
+        let site_form = |(index, site): (usize, &crate::engine::sim::Site)| {
+            let voters = site.servers().filter(|server| server.number() <= settings.voter_count()).count();
+            SiteForm {
+                name: site.name().to_owned(),
+                voters: voters.to_string(),
+                observers: (site.servers().count() - voters).to_string(),
+                round_trips: (0..index)
+                    .map(|other| round_trip(sites.latency(other, index).unwrap_or(settings.latency)))
+                    .collect(),
+            }
+        };
+        let mut form = Self {
+            protocol: settings.protocol,
+            sites: sites.all.iter().enumerate().map(site_form).collect(),
+            local_round_trip: round_trip(settings.latency),
+            timeout: settings.timeout_ticks.to_string(),
+            ..Self::default()
+        };
+        if settings.protocol.has_setting("session") {
+            form.session = settings.session_ticks.to_string();
+        }
+        form.has_stable_leader =
+            !form.offers_stable_leader() || STABLE_LEADER.iter().all(|word| settings.option(word).is_some());
+        ((1..=MAX_SITES).contains(&form.sites.len()) && settings.protocol.keeps_log()).then_some(form)
+    }
+}
+
+impl SiteForm {
+    /// Returns the name as a scenario spells it.
+    fn word(&self) -> String {
+        self.name.split_whitespace().collect::<Vec<_>>().join("-").to_lowercase()
+    }
+}
+
+/// Rounds up, because people measure fractions of a millisecond within a data centre.
+fn number(field: &str, text: &str, (low, high): (u32, u32), lang: Lang) -> Result<u32, String> {
+    let number = text.trim().parse::<f64>().ok().map(f64::ceil).filter(|it| (low.into()..=high.into()).contains(it));
+    let problem = || fill(PlannerWords::of(lang).bad_number, &[("field", &field), ("low", &low), ("high", &high)]);
+    number.map(|number| number as u32).ok_or_else(problem)
+}
+
+/// Returns a range of about 10% either way, whose ends add up to the round trip.
+fn one_way_latency(round_trip: u32) -> Span {
+    let low = round_trip * 45 / 100;
+    Span::new(low, round_trip - low).expect("a round trip is within the limit")
+}
+
+pub fn is_address(fragment: &str) -> bool {
+    fragment.split('/').next() == Some(ADDRESS)
+}
+
+/// Returns the fragment of a plan, or `None` while a field is wrong.
+pub fn address(forms: &[&PlanForm]) -> Option<String> {
+    let link = |form: &&PlanForm| link::encode(&RunLink::unplayed(form.scenario(Lang::En).ok()?, 0)).ok();
+    let links: Vec<_> = forms.iter().map(link).collect::<Option<_>>()?;
+    Some(format!("{ADDRESS}/{}", links.join("/")))
+}
+
+/// Returns the layouts in a plan's fragment, or `None` if it is damaged.
+pub fn forms_in(fragment: &str) -> Option<Vec<PlanForm>> {
+    let form = |part| PlanForm::of_settings(&link::decode(part).ok()?.scenario.settings);
+    let forms: Vec<_> = fragment.split('/').skip(1).filter(|part| !part.is_empty()).map(form).collect::<Option<_>>()?;
+    (forms.len() <= MAX_LAYOUTS).then_some(forms)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::format;
+
+    #[test]
+    fn a_plan_survives_its_link() {
+        let protocol = PlanForm::protocols().find(|it| it.has_setting("session")).expect("a protocol with sessions");
+        let mut other = PlanForm { protocol, session: "9000".to_owned(), ..PlanForm::default() };
+        (other.sites[0].observers, other.sites[2].name) = ("2".to_owned(), "上海".to_owned());
+        other.sites[2].round_trips[1] = "141".to_owned();
+        let plain = PlanForm { has_stable_leader: false, ..PlanForm::default() };
+        let fragment = address(&[&plain, &other]).expect("valid forms");
+        assert_eq!(forms_in(&fragment), Some(vec![plain, other.clone()]));
+        assert_eq!(forms_in(&fragment[..fragment.len() - 5]), None);
+        let text = format(&other.scenario(Lang::En).expect("a valid form"));
+        assert!(text.contains("site east n1 n2 n6 n7 c1\n") && text.contains("between west 上海 63..78\n"), "{text}");
+    }
+
+    #[test]
+    fn removing_a_site_keeps_the_round_trips_of_the_others() {
+        let mut form = PlanForm::default();
+        form.sites[2].round_trips = vec!["7".to_owned(), "8".to_owned()];
+        form.remove_site(1);
+        assert_eq!((&*form.sites[1].name, &form.sites[1].round_trips[..]), ("north", &["7".to_owned()][..]));
+    }
+
+    #[test]
+    fn an_added_site_is_no_nearer_than_the_others_and_changes_no_other_time() {
+        let mut form = PlanForm::default();
+        form.sites[2].round_trips[1] = "140".to_owned();
+        let mut larger = form.clone();
+        larger.add_site();
+        assert_eq!(larger.sites[3].round_trips, ["140"; 3]);
+        assert!(larger.has_same_times(&form) && !larger.has_same_times(&PlanForm::default()));
+    }
+
+    #[test]
+    fn a_wrong_field_is_named() {
+        let problem = |change: fn(&mut PlanForm)| {
+            let mut form = PlanForm::default();
+            change(&mut form);
+            form.scenario(Lang::En).err().unwrap_or_default()
+        };
+        assert_eq!(problem(|form| (form.sites[0].name, form.local_round_trip) = ("US East".into(), "0.3".into())), "");
+        assert!(problem(|form| form.sites[1].round_trips[0].clear()).contains("east ↔ west"));
+        assert!(problem(|form| form.sites[0].name = "n1".into()).contains("“n1”"));
+        assert!(problem(|form| form.sites[0].name = "West".into()).contains("same name"));
+        assert!(problem(|form| form.sites[0].voters = "7".into()).contains("9 voters"));
+    }
+}

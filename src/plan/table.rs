@@ -5,7 +5,7 @@ use super::deployment::Deployment;
 use super::outage::Outage;
 use super::trial::{ClientResult, TrialResult};
 use crate::engine::node::NodeId;
-use crate::engine::sim::{Moment, RunLength, ScriptAction, Site};
+use crate::engine::sim::{Moment, ScriptAction, Site};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::plan::PlanWords;
@@ -141,7 +141,7 @@ impl Table {
         Advice::of(self).text(lang)
     }
 
-    /// Returns the sentences that say what the figures are, and what was left out.
+    /// Returns the sentences that say what the figures are, and what was left out. The first says that they are simulated.
     pub fn notes(&self, lang: Lang) -> Vec<String> {
         let (words, deployment) = (PlanWords::of(lang), &self.deployment);
         let runs = self.rows.first().map_or(0, |row| row.runs);
@@ -150,6 +150,8 @@ impl Table {
             |site: &&Site| !deployment.voters_in(**site).is_empty() && !self.leaders.iter().any(|it| site.has(*it));
         notes
             .extend(self.sites().iter().filter(never_led).map(|site| fill(words.never_led, &[("site", &site.name())])));
+        let has_connections = deployment.settings.protocol.has_setting("breaks");
+        notes.push(if has_connections { words.connections } else { words.direct_replies }.to_owned());
         if self.has_sessions() {
             notes.push(fill(words.session, &[("ticks", &deployment.settings.negotiated_session_ticks())]));
         }
@@ -178,7 +180,8 @@ impl Table {
         scenario
             .body
             .insert(scenario.body.partition_point(|line| line.at < outage), line(outage, Statement::Caption(caption)));
-        scenario.body.push(line(None, Statement::Run(RunLength::To(Moment::at_tick(*end_tick)))));
+        let ending = both(&|lang| row.worst.ending(lang));
+        scenario.body.push(line(Some(Moment::at_tick(*end_tick)), Statement::Caption(ending)));
         scenario
     }
 

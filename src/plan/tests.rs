@@ -1,1 +1,181 @@
+use super::advice::Advice;
+use super::*;
+use crate::i18n::Lang;
+use crate::protocols::ProtocolName;
+use crate::scenario::parse;
+use crate::session::{EventKind, Session};
 
+const NAMES: [&str; 5] = ["east", "west", "north", "south", "central"];
+
+fn log_protocols() -> impl Iterator<Item = ProtocolName> {
+    ProtocolName::ALL.into_iter().filter(|protocol| protocol.keeps_log())
+}
+
+/// The one-way latency between two sites. No two pairs have the same.
+fn latency(one: usize, other: usize) -> u64 {
+    if one == other { 1 } else { (5 * one.max(other) + 3 * one.min(other)) as u64 }
+}
+
+fn scenario(protocol: ProtocolName, layout: &[usize], more: &str) -> Scenario {
+    let mut text = format!(
+        "paxos 1\nprotocol {}\nnodes {}\nlatency 1\ntimeout 400\n",
+        protocol.word(),
+        layout.iter().sum::<usize>()
+    );
+    let mut servers = (1..).map(|number| format!(" n{number}"));
+    for (index, size) in layout.iter().enumerate() {
+        text += &format!("site {}{}\n", NAMES[index], servers.by_ref().take(*size).collect::<String>());
+        text.extend(
+            (0..index).map(|other| format!("between {} {} {}\n", NAMES[other], NAMES[index], latency(other, index))),
+        );
+    }
+    parse(&(text + more)).expect("a layout")
+}
+
+fn table(protocol: ProtocolName, layout: &[usize], more: &str) -> Table {
+    Survey::new(&scenario(protocol, layout, more), 1).and_then(Survey::finish).expect("a table")
+}
+
+#[test]
+fn where_only_servers_are_lost_a_cluster_goes_on_with_a_majority_of_its_voters() {
+    let layouts: [&[usize]; 5] = [&[2, 1], &[3, 2], &[1, 1, 1], &[2, 2, 1], &[2, 2]];
+    for (protocol, layout) in log_protocols().flat_map(|protocol| layouts.map(|layout| (protocol, layout))) {
+        let (table, voters) = (table(protocol, layout, ""), layout.iter().sum::<usize>());
+        for row in &table.rows {
+            let lost = match row.outage {
+                Outage::Server(_) => 1,
+                Outage::Site(site) => site.servers().count(),
+                Outage::SiteAndServer(site, _) => site.servers().count() + 1,
+                Outage::Cut(..) | Outage::Isolated(_) => continue,
+            };
+            let expected = if 2 * (voters - lost) > voters { row.runs } else { 0 };
+            assert_eq!(row.runs_going_on, expected, "{protocol:?} {layout:?} {:?}", row.outage.lines());
+            assert!(expected == 0 || row.sites.iter().all(|site| site.runs_unserved == 0), "{protocol:?} {row:?}");
+        }
+        assert!(
+            table.sites().iter().all(|site| table.leaders.iter().any(|it| site.has(*it))),
+            "{protocol:?} {layout:?}"
+        );
+        assert!(voters % 2 == 0 || table.leaders.len() == voters, "{protocol:?} {layout:?}: {:?}", table.leaders);
+    }
+}
+
+#[test]
+fn observers_do_not_count() {
+    for protocol in log_protocols().filter(|protocol| protocol.has_setting("observers")) {
+        let table = table(protocol, &[2, 3], "observers 2");
+        let available = |line: &str| table.rows.iter().find(|row| row.outage.lines() == [line]).map(Row::is_available);
+        assert_eq!(
+            (&*table.layout(), available("crash east"), available("crash west")),
+            ("2+1", Some(false), Some(true))
+        );
+    }
+}
+
+/// With one server in each site, the leader's own client asks it directly.
+#[test]
+fn a_write_takes_the_leaders_round_trip_to_its_nearest_quorum() {
+    for protocol in log_protocols() {
+        let deployment = Deployment::of(&scenario(protocol, &[1; 5], "")).expect("a deployment");
+        for leader in NodeId::all(5) {
+            let mut round_trips: Vec<_> =
+                (0..5).filter(|it| *it != leader.index()).map(|it| 2 * latency(leader.index(), it)).collect();
+            round_trips.sort_unstable();
+            let nearest = (0..5).filter(|it| *it != leader.index()).min_by_key(|it| latency(leader.index(), *it));
+            let outage = Outage::Site(deployment.sites[nearest.expect("another site")]);
+            let result = trial::steady(&deployment, leader, 1).expect("a steady cluster").suffer(&outage, &deployment);
+            let own = result.clients[leader.index()];
+            let times = (result.leader, own.write_before, own.served.map(|(_, write)| write));
+            assert_eq!(times, (leader, 2 + round_trips[1], Some(2 + round_trips[2])), "{protocol:?}");
+        }
+    }
+}
+
+/// If c2 kept a connection to n2 in east, each of its writes would cross between the sites four times.
+#[test]
+fn a_client_connects_to_a_server_in_its_own_site() {
+    for protocol in log_protocols() {
+        let deployment = Deployment::of(&scenario(protocol, &[2, 3], "")).expect("a deployment");
+        let (leader, outage) = (deployment.voters[2], Outage::Server(NodeId::FIRST));
+        let result = trial::steady(&deployment, leader, 1).expect("a steady cluster").suffer(&outage, &deployment);
+        assert_eq!((result.leader, result.clients[1].write_before), (leader, 4), "{protocol:?}");
+    }
+}
+
+#[test]
+fn a_rows_link_replays_its_worst_wait() {
+    for protocol in log_protocols() {
+        let table = table(protocol, &[2, 2, 1], "");
+        let row = &table.rows[0];
+        let mut opened = Session::open(&table.link(row).expect("a link")).expect("a run");
+        let outage = opened.session.view().position;
+        assert!(opened.faithful && opened.session.view().nodes.iter().all(|node| node.up));
+        opened.session.play_out();
+        let (history, mut last, mut longest) = (opened.session.history(), [0; 3], 0);
+        for (index, event) in history.events().enumerate() {
+            assert!(!matches!(event.what, EventKind::Impossible(..)), "{protocol:?}: {event:?}");
+            let is_answer =
+                matches!(event.what, EventKind::Delivered(_)) && event.reasons.iter().any(|it| it.told().is_some());
+            if let Some(client) = event.node.filter(|node| node.is_client() && is_answer) {
+                let gap = event.moment.tick - std::mem::replace(&mut last[client.index()], event.moment.tick);
+                longest = if index >= outage { longest.max(gap - 100) } else { 0 };
+            }
+        }
+        assert_eq!(
+            Some(longest),
+            row.sites.iter().filter_map(|site| site.wait).map(|wait| wait.most).max(),
+            "{protocol:?}"
+        );
+    }
+}
+
+#[test]
+fn only_the_sessions_of_lost_clients_expire() {
+    let protocol = log_protocols().find(|protocol| protocol.has_setting("session")).expect("a protocol with sessions");
+    for row in table(protocol, &[2, 2, 1], "").rows {
+        match row.outage {
+            Outage::Site(site) | Outage::Isolated(site) => {
+                assert_eq!(row.expired, Vec::from_iter(site.members().last()))
+            }
+            Outage::Server(_) => assert_eq!(row.expired, []),
+            _ => {}
+        }
+    }
+}
+
+#[test]
+fn following_the_advice_has_the_promised_effect() {
+    let protocol = log_protocols().find(|protocol| protocol.has_terms()).expect("a protocol with terms");
+    let survives =
+        |table: &Table, kind| table.rows.iter().filter(|row| row.outage.kind() == kind).all(Row::is_available);
+    let advice = |layout: &[usize]| Advice::of(&table(protocol, layout, ""));
+    for given in [&[3][..], &[2, 1], &[3, 2], &[2, 2], &[3, 1, 1]] {
+        let (Advice::OneSite { layout } | Advice::Spread { layout, .. }) = advice(given) else { panic!("{given:?}") };
+        assert!(survives(&table(protocol, &layout, ""), OutageKind::Site), "{given:?} to {layout:?}");
+    }
+    assert_eq!(advice(&[2, 2, 2]), Advice::Even { voters: 6 });
+    assert_eq!(advice(&[2, 2, 1]), Advice::Grow { layout: vec![3, 3, 3] });
+    assert_eq!(advice(&[3, 3, 3]), Advice::Nothing);
+}
+
+#[test]
+fn a_scenario_without_sites_keeps_its_latency_lines() {
+    let protocol = log_protocols().find(|protocol| protocol.has_terms()).expect("a protocol with terms").word();
+    let lines = "set latency n1--n2 30\nset latency n1--n3 30\nset latency n2--n3 30\nfire n1";
+    let scenario =
+        parse(&format!("paxos 1\nprotocol {protocol}\nlatency 1\ntimeout 400\n{lines}")).expect("a scenario");
+    let table = Survey::new(&scenario, 1).and_then(Survey::finish).expect("a table");
+    assert_eq!((table.rows.len(), table.rows[0].sites[0].write_before), (3, 62));
+    assert!(table.notes(Lang::En).last().is_some_and(|note| note.contains("not the rest of the script")));
+}
+
+#[test]
+fn a_cluster_without_a_table_is_told_why() {
+    let protocol = log_protocols().next().expect("a protocol").word();
+    let error =
+        |lines: &str| Survey::new(&parse(&format!("paxos 1\n{lines}")).expect(lines), 1).and_then(Survey::finish).err();
+    assert_eq!(error(""), Some(PlanError::NoLog));
+    assert_eq!(error(&format!("protocol {protocol}\nsite east n2 n3")), Some(PlanError::NoSite(NodeId::FIRST)));
+    assert_eq!(error(&format!("protocol {protocol}\nnodes 10")), Some(PlanError::TooLarge));
+    assert_eq!(error(&format!("protocol {protocol}\nlatency 500")), Some(PlanError::NeverSteady { round_trip: 1000 }));
+}

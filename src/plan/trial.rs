@@ -4,12 +4,16 @@ use super::deployment::Deployment;
 use super::outage::Outage;
 use crate::engine::node::{NodeId, Value};
 use crate::engine::sim::{Advance, Command, Event, Moment, ScriptAction, ScriptEntry, Simulation};
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::naming::node_list;
+use crate::i18n::plan::PlanWords;
 use crate::protocols::with_protocol;
 use crate::scenario::Settings;
 use crate::session::viewable::{ClientNews, Viewable};
 use std::sync::Arc;
 
-/// A client is served steadily after this many answers. The last of them give the time of a write.
+/// A client is served steadily after this many answers.
 const STEADY_WRITES: usize = 4;
 /// The limit for an election or for the first writes, in timeouts.
 const START_TIMEOUTS: u64 = 30;
@@ -44,6 +48,17 @@ impl TrialResult {
     pub fn goes_on(&self) -> bool {
         self.clients.iter().any(|client| client.served.is_some())
     }
+
+    /// Returns the caption at the end of the run.
+    pub fn ending(&self, lang: Lang) -> String {
+        let (words, all) = (PlanWords::of(lang), NodeId::clients(self.clients.len() as u8).zip(&self.clients));
+        let unserved: Vec<_> = all.filter(|(_, it)| !it.is_down && it.served.is_none()).map(|(id, _)| id).collect();
+        match self.clients.iter().filter_map(|client| client.served).max() {
+            None => words.run_stops.to_owned(),
+            Some((wait, _)) if unserved.is_empty() => fill(words.run_goes_on, &[("ticks", &wait)]),
+            Some(_) => fill(words.run_leaves_out, &[("clients", &node_list(lang, &unserved))]),
+        }
+    }
 }
 
 /// A cluster that runs steadily.
@@ -66,6 +81,8 @@ struct Trial<P: Viewable> {
     /// The ticks at which each client got its answers.
     answers: Vec<Vec<u64>>,
     expired: Vec<NodeId>,
+    /// The time of each client's write in the steady cluster.
+    steady_writes: Vec<u64>,
 }
 
 impl<P: Viewable> Trial<P> {
@@ -76,6 +93,7 @@ impl<P: Viewable> Trial<P> {
             tick: 0,
             answers: vec![Vec::new(); settings.client_count.into()],
             expired: Vec::new(),
+            steady_writes: Vec::new(),
         };
         start.give(deployment.network.iter().cloned());
         let site = deployment.sites.iter().find(|site| site.has(wanted))?;
@@ -95,7 +113,7 @@ impl<P: Viewable> Trial<P> {
     /// Makes `wanted` win an election that ranks servers by their history and then by their numbers. It takes part in
     /// a first majority, and so has a newer history than the others in a second one.
     fn elect_by_history(&mut self, wanted: NodeId, voters: &[NodeId]) {
-        let clients = NodeId::clients(self.answers.len() as u8);
+        let clients = self.clients();
         let others: Vec<_> = voters.iter().copied().filter(|voter| *voter != wanted).collect();
         let (first, fresh) = others.split_at(voters.len() / 2);
         self.give(fresh.iter().copied().chain(clients.clone()).map(Command::Crash));
@@ -120,11 +138,23 @@ impl<P: Viewable> Trial<P> {
         // The first answer includes the wait for a leader.
         let is_steady = |trial: &Self| trial.answers.iter().all(|ticks| ticks.len() > STEADY_WRITES);
         self.play_until(START_TIMEOUTS, is_steady);
-        (is_steady(&self) && self.simulation.leader().is_some()).then_some(self)
+        if !is_steady(&self) || self.simulation.leader().is_none() {
+            return None;
+        }
+        self.steady_writes = self.clients().map(|client| self.lone_write_time(client)).collect();
+        Some(self)
+    }
+
+    fn clients(&self) -> impl Iterator<Item = NodeId> + Clone + use<P> {
+        NodeId::clients(self.answers.len() as u8)
     }
 
     fn timeout(&self) -> u64 {
         self.simulation.setup().timeout_ticks.into()
+    }
+
+    fn pause(&self) -> u64 {
+        self.simulation.setup().load.map_or(0, |load| load.pause_ticks.into())
     }
 
     fn give(&mut self, commands: impl IntoIterator<Item = Command>) {
@@ -172,11 +202,23 @@ impl<P: Viewable> Trial<P> {
 
     /// Returns the time of each write of a client, from its `first` answer on. A failed attempt adds to the next write.
     fn write_times(&self, client: NodeId, first: usize) -> Vec<u64> {
-        let pause = self.simulation.setup().load.map_or(0, |load| load.pause_ticks.into());
         self.answers[client.index()][first - 1..]
             .windows(2)
-            .map(|pair| (pair[1] - pair[0]).saturating_sub(pause))
+            .map(|pair| (pair[1] - pair[0]).saturating_sub(self.pause()))
             .collect()
+    }
+
+    /// Times a write in a copy of the run without the other clients, whose writes could queue ahead of it. If the copy
+    /// serves the client no more, this is the time of its last write.
+    fn lone_write_time(&self, client: NodeId) -> u64 {
+        let mut copy = self.clone();
+        copy.give(self.clients().filter(|other| *other != client && !self.is_down(*other)).map(Command::Crash));
+        // The first of the two answers can still belong to a write that queued.
+        let (wanted, end) = (self.answers[client.index()].len() + 2, self.tick + CUT_TIMEOUTS * self.timeout());
+        while copy.answers[client.index()].len() < wanted && copy.tick < end {
+            copy.play(self.pause().div_ceil(2));
+        }
+        copy.write_times(client, 1).pop().expect("a served client has had several answers")
     }
 
     /// Whether the client has had several answers since `before`, the last of them within `timeouts`.
@@ -186,13 +228,12 @@ impl<P: Viewable> Trial<P> {
     }
 
     fn client_result(&self, client: NodeId, before: &Self) -> ClientResult {
-        let usual = |times: &[u64]| super::Spread::of(times[times.len() - (STEADY_WRITES - 1)..].to_vec()).median;
         let after = self.write_times(client, before.answers[client.index()].len());
         let is_served = !self.is_down(client) && self.is_served(client, before, CUT_TIMEOUTS);
         ClientResult {
             is_down: self.is_down(client),
-            write_before: usual(&before.write_times(client, 1)),
-            served: is_served.then(|| (after.iter().copied().max().unwrap_or(0), usual(&after))),
+            write_before: self.steady_writes[client.index()],
+            served: is_served.then(|| (after.iter().copied().max().unwrap_or(0), self.lone_write_time(client))),
         }
     }
 }
@@ -200,7 +241,7 @@ impl<P: Viewable> Trial<P> {
 impl<P: Viewable> AnyTrial for Trial<P> {
     fn suffer(&self, outage: &Outage, deployment: &Deployment) -> TrialResult {
         let mut trial = Self { expired: Vec::new(), ..self.clone() };
-        let (settings, clients) = (&deployment.settings, NodeId::clients(self.answers.len() as u8));
+        let (settings, clients) = (&deployment.settings, self.clients());
         let watched =
             if matches!(outage, Outage::Cut(..) | Outage::Isolated(_)) { CUT_TIMEOUTS } else { CRASH_TIMEOUTS };
         let may_expire = settings.protocol.has_setting("session") && !matches!(outage, Outage::Server(_));

@@ -69,6 +69,8 @@ pub(crate) use role_fact::RoleFact;
 pub(crate) use schedule::command_for_step;
 pub use schedule::{Scheduled, Unplayable};
 pub use sites::SiteProblem;
+#[cfg(feature = "page")]
+pub(crate) use sites::is_site_name;
 #[cfg(any(feature = "page", test))]
 pub(crate) use spelling::lines;
 pub use spelling::reveal_blanks;

@@ -51,7 +51,7 @@ impl Sites {
     }
 
     /// Returns the index of the site with this name.
-    pub(super) fn find(&self, name: &str) -> Result<usize, Problem> {
+    pub(crate) fn find(&self, name: &str) -> Result<usize, Problem> {
         let names: Vec<_> = self.all.iter().map(|site| site.name()).collect();
         names.iter().position(|known| *known == name).ok_or_else(|| {
             let suggestion = closest(name, &names);
@@ -68,6 +68,12 @@ impl Settings {
 
     pub(crate) fn set_sites(&mut self, sites: &Sites) {
         self.variants.sites = InternedText::new(&sites.text()).filter(|_| !sites.all.is_empty());
+        self.variants.near_servers = Default::default();
+        for site in &sites.all {
+            for (client, server) in site.members().filter(|id| id.is_client()).zip(site.servers().cycle()) {
+                self.variants.near_servers[client.index()] = server.number();
+            }
+        }
     }
 }
 
@@ -171,14 +177,19 @@ impl SiteLines {
     }
 }
 
+pub(crate) fn is_site_name(text: &str) -> bool {
+    let is_plain = text.chars().all(|it| it.is_alphanumeric() || matches!(it, '-' | '_')) && !text.contains("--");
+    let is_taken = text == Place::LEADER || SourceWord { text, column: 1 }.named_node(&[]).is_ok();
+    let has_ends = text.starts_with(char::is_alphabetic) && !text.ends_with('-');
+    is_plain && has_ends && !is_taken && text.chars().count() <= MAX_SITE_NAME_CHARS
+}
+
 fn site_name<'a>(rest: &mut TokenCursor<'a>) -> ParseResult<SourceWord<'a>> {
     let word = rest.word(&[ExpectedInput::Site])?;
     if !word.text.starts_with(char::is_alphabetic) {
         return Err(word.unexpected(&[ExpectedInput::Site], None));
     }
-    let is_plain = word.text.chars().all(|it| it.is_alphanumeric() || matches!(it, '-' | '_'));
-    let is_taken = word.text == Place::LEADER || word.named_node(&[]).is_ok();
-    match is_plain && !is_taken && !word.text.ends_with('-') && word.text.chars().count() <= MAX_SITE_NAME_CHARS {
+    match is_site_name(word.text) {
         true => Ok(word),
         false => {
             Err(ColumnError { column: word.column, problem: Problem::Site(SiteProblem::Name(shortened(word.text))) })

@@ -385,9 +385,15 @@ impl Session {
         }
         self.undone.clear();
         debug_assert!(self.branches_are_consistent(), "{}", self.text(true));
-        while self.step() && self.cursor.state.is_mid_command() {}
+        self.step();
+        self.finish_command();
         self.restart_comparison();
         Ok(())
+    }
+
+    /// Steps through the remaining events of a command on a site.
+    fn finish_command(&mut self) {
+        while self.cursor.state.is_mid_command() && self.step() {}
     }
 
     /// Whether a simulated event or a fork lies after the cursor.

@@ -83,6 +83,7 @@ impl Session {
             }
         };
         debug_assert!(self.branches_are_consistent(), "{}", self.text(true));
+        self.finish_command();
         self.restart_comparison();
         Some(redone)
     }

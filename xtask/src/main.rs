@@ -19,6 +19,7 @@ mod jobs {
     pub mod compare_advice;
     pub mod compare_export;
     pub mod compare_raft;
+    pub mod compare_sites;
     pub mod e2e;
     pub mod formats;
     pub mod fuzz;
@@ -70,6 +71,7 @@ fn run(args: &[&str]) -> Result<()> {
         ["tla", filter] => jobs::tla::run(filter),
         ["compare", "export", options @ ..] => jobs::compare_export::run(options),
         ["compare", "raft", options @ ..] => jobs::compare_raft::run(options),
+        ["compare", "sites"] => jobs::compare_sites::run(),
         ["compare", "advice", options @ ..] => jobs::compare_advice::run(options),
         ["compare", options @ ..] => jobs::compare::run(options),
         ["formats"] => jobs::formats::run(),

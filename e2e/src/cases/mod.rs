@@ -32,6 +32,7 @@ mod recipes;
 mod selection;
 mod settings;
 mod share;
+mod sites;
 mod smoke;
 mod stage;
 mod time;
@@ -57,6 +58,7 @@ fn all() -> impl Iterator<Item = &'static Case> {
         input::CASES,
         editor::CASES,
         code::CASES,
+        sites::CASES,
         gestures::CASES,
         faults::CASES,
         branches::CASES,

@@ -39,6 +39,7 @@ const QUICK: &[&str] = &[
     "editor::the_forms_write_captions_and_questions",
     // Users write their own node, and watch it fail.
     "code::the_editor_completes_marks_and_refuses",
+    "sites::one_tap_crashes_or_cuts_off_a_site",
     "code::a_test_finds_the_run_that_it_finds_natively",
     // Teachers hand out exercises and mark a class.
     "marking::an_exercise_is_handed_in_and_marked",
@@ -89,6 +90,7 @@ const RELEASE: &[&str] = &[
     "data::a_dropped_folder_shows_who_deleted_a_znode",
     "code::a_test_finds_the_run_that_it_finds_natively",
     "code::each_limit_refuses_with_its_line",
+    "sites::a_plan_is_compared_shared_and_watched",
     // Frames, sandboxes and other origins.
     "code::a_sandboxed_frame_and_the_api_run_code",
     "smoke::embed_loads_in_a_sandbox_of_another_origin",

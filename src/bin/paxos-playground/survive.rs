@@ -19,7 +19,7 @@ use std::ffi::OsString;
 use unicode_width::UnicodeWidthStr;
 
 const EXAMPLES: &[&str] = &[
-    "paxos-playground examples three-sites | paxos-playground survive -",
+    "paxos-playground examples raft-three-sites | paxos-playground survive -",
     "paxos-playground survive cluster.paxos --seeds 20 --json",
 ];
 
@@ -44,7 +44,7 @@ Exit status:
   2    invalid input or usage, or the cluster fails even without an outage
   130  cancelled with Ctrl-C"##;
 
-/// Play the outages of a cluster's servers, sites and links, and report which ones it survives
+/// Play a cluster's outages, and report which ones it survives
 #[derive(Args)]
 #[command(before_help = help::examples(EXAMPLES), after_long_help = help::details(&[input::HELP, DETAILS]))]
 pub struct SurviveArgs {

@@ -5,7 +5,9 @@ pub use super::points::{MessageRoute, Point, Segment};
 use super::arrangement::arrange;
 use super::room::Area;
 use super::size::ServerSize;
-use crate::engine::node::NodeId;
+use crate::engine::node::{NodeId, Roster};
+use crate::engine::sim;
+use crate::session::View;
 
 #[doc(hidden)]
 pub use crate::compat::drawing_stage_geometry::*;
@@ -81,10 +83,20 @@ impl Ring {
         Ring::of_servers(width, height, count, false)
     }
 
-    fn of_servers(width: f64, height: f64, count: usize, has_cards: bool) -> Ring {
+    pub(super) fn of_servers(width: f64, height: f64, count: usize, has_cards: bool) -> Ring {
         let (ServerSize { radius, detail, .. }, places) = arrange(width, height, count, has_cards);
         let (nodes, caption_room) = (u8::try_from(count).unwrap_or(u8::MAX), (0.38 * width).min(200.0));
         Ring { width, height, nodes, radius, client_radius: 0.0, detail, places, caption_room, crowded_clients: false }
+    }
+
+    /// Lays out the nodes and clients of a view.
+    pub(crate) fn of_view(width: f64, height: f64, view: &View, sites: &[sim::Site]) -> Ring {
+        let (nodes, has_cards) = (view.node_count, view.protocol.runs_code());
+        let clients = view.nodes.len() - usize::from(nodes);
+        match sites {
+            [] => Ring::of_cluster(width, height, nodes, clients, has_cards),
+            _ => super::sites::ring_of_sites(width, height, Roster { nodes, clients: clients as u8 }, sites, has_cards),
+        }
     }
 
     /// Lays out a cluster that may or may not have clients. Servers that run a user's code have cards.
@@ -140,7 +152,7 @@ impl Ring {
         is_clear.then_some(ring)
     }
 
-    fn usual_client_radius(&self) -> f64 {
+    pub(super) fn usual_client_radius(&self) -> f64 {
         if self.radius >= ServerSize::LARGE.radius { LARGE_CLIENT_RADIUS } else { CLIENT_RADIUS }
     }
 

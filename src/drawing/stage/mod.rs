@@ -33,6 +33,7 @@ pub(crate) mod resting;
 pub mod room;
 mod routes;
 pub(crate) mod scope;
+pub(crate) mod sites;
 pub(crate) mod size;
 #[cfg(test)]
 mod tests;

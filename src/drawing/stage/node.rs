@@ -3,13 +3,13 @@
 use super::brush::{Brush, Paint};
 use super::card::Card;
 use super::client::{self, ClientCaption};
-use super::face::{TIMERS_SHOWN, face_in_ring};
+use super::face::{RoleCaption, TIMERS_SHOWN, face_in_ring};
 use super::figure::Figure;
 use super::geometry::{Detail, NodePlacement, Point, Ring};
 use super::head::{Head, Stance};
 use super::protocol::{Faces, correct_client_caption};
 use super::room::Area;
-use super::scope::StageScope;
+use super::scope::{StageScope, told_value};
 use super::size::ServerSize;
 use super::tray::{Tray, shown_slots};
 use crate::drawing::draw::{path, px};
@@ -113,9 +113,16 @@ fn client_body(
 ) -> NodeBody {
     let mut face = face_in_ring(view.protocol, node, lang, view.quorum_sizes.phase1, ring);
     correct_client_caption(&mut face, node, view, lang);
+    let told = told_value(node, view);
+    if view.log.is_none() {
+        let text = told.map_or(RoleWords::of(lang).a_client.to_owned(), |value| {
+            fill(RoleWords::of(lang).was_told, &[("value", value)])
+        });
+        face.role = Some(RoleCaption { short: text.clone(), sign: text.clone(), text, owner: None, class: "" });
+    }
     let caption = face.role.as_ref().and_then(|role| {
-        let request = node.client.as_ref().and_then(|client| client.waits_for.as_ref());
-        let value = request.map(|(_, operation)| DrawnValue::new(operation, &history.value_colors()));
+        let request = node.client.as_ref().and_then(|client| client.waits_for.as_ref()).map(|(_, operation)| operation);
+        let value = request.or(told).map(|value| DrawnValue::new(value, &history.value_colors()));
         client::place_caption((role, wait_text(node, view, history, lang)), value, (ring, site), taken)
     });
     NodeBody::Client { is_up: node.up, owns: face.owns, caption }

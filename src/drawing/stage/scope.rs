@@ -1,12 +1,13 @@
 //! Leaves out the parts of the stage that would distract from a lesson's point.
 
-use crate::engine::node::Kind;
-use crate::session::View;
+use crate::engine::node::{Kind, NodeId, Value};
+use crate::session::{ClientView, NodeView, View};
 
 /// How much the stage shows, from least to most.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum StageScope {
-    /// The value that each server has learned, and the messages that announce a chosen value. No ballots.
+    /// The value that each server has learned, the messages that announce a chosen value, and a client for each
+    /// proposer. No ballots.
     Values,
     /// Everything but the outlines of quorums.
     WithoutQuorums,
@@ -18,5 +19,17 @@ pub(crate) fn values_only(view: &View) -> View {
     let mut view = view.clone();
     view.messages.retain(|message| message.name.label.kind == Kind::Chosen);
     view.nodes.iter_mut().for_each(|node| node.timers.clear());
+    for (id, server) in NodeId::clients(u8::MAX).zip(view.proposers.clone()) {
+        let client = ClientView { asked: 0, waits_for: None, server: Some(server), asks_again: false, program: None };
+        let up = NodeView { id, up: true, client: Some(client), memory: None, ..view.nodes[server.index()].clone() };
+        view.nodes.push(NodeView { disk_promised: None, disk_vote: None, ..up });
+        view.connections.push((server, id));
+    }
     view
+}
+
+/// Returns the value that the server of such a client has been asked for and has decided.
+pub(crate) fn told_value<'a>(client: &NodeView, view: &'a View) -> Option<&'a Value> {
+    let memory = view.node(client.client.as_ref()?.server?)?.memory.as_ref().filter(|_| view.log.is_none())?;
+    memory.learned.as_ref().map(|(vote, _)| &vote.value)
 }

@@ -217,7 +217,7 @@ fn a_new_leader_has_a_ladder_for_an_unfinished_slot() {
 }
 
 #[test]
-fn the_first_lesson_shows_only_values() {
+fn the_first_lesson_shows_only_values_and_what_its_clients_are_told() {
     let session = played(course::lessons().next().expect("a lesson").text);
     let mut texts = std::collections::BTreeSet::new();
     for position in 0..=session.history().event_count() {
@@ -226,7 +226,7 @@ fn the_first_lesson_shows_only_values() {
         texts.extend(layout.texts.into_iter().map(|(text, _)| text));
     }
     texts.retain(|text| !text.starts_with('n'));
-    assert_eq!(Vec::from_iter(texts), ["blue", "green"]);
+    assert_eq!(Vec::from_iter(texts), ["blue", "c1", "c2", "client", "green", "was told “blue”", "was told “green”"]);
 }
 
 #[test]

@@ -44,6 +44,11 @@ impl NodeId {
         usize::from(self.number()) - 1
     }
 
+    /// Returns a server for this client, so that the clients are spread evenly over the servers.
+    pub(crate) fn spread_over(self, servers: u8) -> Self {
+        Self::all(servers).cycle().nth(self.index()).unwrap_or(self)
+    }
+
     /// Returns the index in a list of `node_count` nodes followed by the clients. The index of an unknown node is out
     /// of range.
     pub fn host_index(self, node_count: u8) -> usize {

@@ -1,6 +1,6 @@
 //! The set of mistakes that the bug lab has switched on.
 
-use super::{InternedText, Variant};
+use super::{InternedText, MAX_CLIENTS, NodeId, Variant};
 use std::fmt;
 
 /// A set of enabled mistakes. The default is empty.
@@ -15,6 +15,8 @@ pub struct Variants {
     pub(crate) code: Option<InternedText>,
     /// The lines `site` and `between`.
     pub(crate) sites: Option<InternedText>,
+    /// The number of a server in each client's site, or 0 if there is none.
+    pub(crate) near_servers: [u8; MAX_CLIENTS as usize],
 }
 
 const _: () = assert!(Variant::ALL.len() <= u64::BITS as usize, "each mistake needs a bit");
@@ -51,6 +53,12 @@ impl Variants {
     pub(crate) fn with_option(mut self, index: usize, value: u8) -> Self {
         self.options[index] = value;
         self
+    }
+
+    /// Returns the server that a client connects to first: one in its site, or else the one with its own number.
+    pub(crate) fn first_server(self, client: NodeId, servers: u8) -> NodeId {
+        let near = self.near_servers.get(client.index()).filter(|number| **number <= servers);
+        near.and_then(|number| NodeId::new(*number)).unwrap_or_else(|| client.spread_over(servers))
     }
 
     /// Whether no mistake is enabled.

@@ -1,6 +1,6 @@
 //! A set of facts indexed by transaction number or command number.
 
-use crate::engine::node::{BlockMap, Relabeling, Renamed, Set, Value};
+use crate::engine::node::{BlockMap, MAX_CLIENTS, NodeId, Relabeling, Renamed, Set, Value};
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
@@ -12,7 +12,9 @@ const BLOCK: u32 = 4;
 
 /// Parses the client and sequence number of a command. Returns the unused number `(0, 0)` for any other value.
 pub fn number_of_command(value: &Value) -> SequenceNumber {
-    value.command_number().map_or((0, 0), |(client, sequence)| (client.number().into(), sequence))
+    // A server's own commands must not pass for those of the client with its number.
+    let issuer = |id: NodeId| u32::from(id.number()) + if id.is_client() { 0 } else { MAX_CLIENTS.into() };
+    value.command_number().map_or((0, 0), |(id, sequence)| (issuer(id), sequence))
 }
 
 /// A sorted, grow-only set of facts. Cloning takes constant time, as does inserting near the previous number.
@@ -149,7 +151,8 @@ mod tests {
         let number = |text| number_of_command(&Value::new(text).expect("a value"));
         assert_eq!(number("x=1 #c2.17"), (2, 17));
         assert_eq!(number("a #c1.1 #c3.4000000000"), (3, 4_000_000_000));
-        for no_command in ["no-op", "x=1", "x #c0.1", "x #n1.1", "x #c1.", "x #c1.2 ", "#c1.1"] {
+        assert_eq!(number("deleteContainer /a #n2.17"), (22, 17));
+        for no_command in ["no-op", "x=1", "x #c0.1", "x #m1.1", "x #c1.", "x #c1.2 ", "#c1.1"] {
             assert_eq!(number(no_command), (0, 0), "{no_command}");
         }
     }

@@ -4,7 +4,7 @@ use super::diagram::stretch;
 use super::figure::draw_figure;
 use super::keyframes::{CssAnimation, OFF_SCREEN, SharedFragments};
 use super::log::LogTableLayout;
-use super::moment::slide_layout;
+use super::moment::site_slide_layout;
 use super::pen::Pen;
 use super::slide::{HEIGHT, Heading, WIDTH, finish_slide, view_at_end, without_hidden_messages};
 use super::stage::{StagePicture, draw_node};
@@ -73,7 +73,7 @@ fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportErr
     let last = session.view_at(stretch.end);
     let frames = timed_frames(&pen, session, stretch, view_at_end(session, options));
     let lines = frames.iter().map(|frame| frame.heading.caption.len()).max().unwrap_or_default();
-    let (stage, table) = slide_layout(&last, Heading::height(lines));
+    let (stage, table) = site_slide_layout(&last, session.history().sites(), Heading::height(lines));
     let (parts, tracks) = render_frames(&mut pen, session, &frames, &stage, table.as_ref());
     let end = frames.last().map_or(END_SECONDS, |frame| frame.until);
     let mut writer = AnimationWriter { keyframes: CssAnimation::new(end), fragments: SharedFragments::default(), end };

@@ -6,6 +6,7 @@ use super::slide::{HEIGHT, Heading, MARGIN, WIDTH, finish_slide, view_at_end};
 use super::stage::StagePicture;
 use crate::drawing::stage::geometry::Point;
 use crate::drawing::stage::lanes::{Lanes, updated_lanes};
+use crate::engine::sim::Site;
 use crate::export::{ExportError, ExportOptions, ExportScope, Format};
 use crate::session::{Session, View};
 
@@ -28,7 +29,7 @@ fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportErr
     heading.draw_title(&mut pen);
     heading.draw_moment(&mut pen);
     heading.draw_caption(&mut pen);
-    let (stage, table) = slide_layout(&view, Heading::height(heading.caption.len()));
+    let (stage, table) = site_slide_layout(&view, session.history().sites(), Heading::height(heading.caption.len()));
     if let Some(table) = table {
         for cell in table.cells() {
             table.cell(&mut pen, &view, cell);
@@ -41,10 +42,14 @@ fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportErr
 
 /// Lays out the stage below `top`, and the log table below the stage if the log has entries.
 pub fn slide_layout(view: &View, top: f64) -> (StagePicture, Option<LogTableLayout>) {
+    site_slide_layout(view, &[], top)
+}
+
+pub(super) fn site_slide_layout(view: &View, sites: &[Site], top: f64) -> (StagePicture, Option<LogTableLayout>) {
     let width = WIDTH - 2.0 * MARGIN;
     let log = view.log.as_ref().filter(|log| !log.slots.is_empty());
     let table = log.map(|log| LogTableLayout::at_the_bottom(view, log, MARGIN, width, HEIGHT - MARGIN * 0.7));
     let bottom = table.as_ref().map_or(HEIGHT - MARGIN * 0.5, |table| table.top() - 8.0);
     let top = top + 8.0;
-    (StagePicture::new(view, Point::new(MARGIN * 0.5, top), WIDTH - MARGIN, bottom - top), table)
+    (StagePicture::with_sites(view, sites, Point::new(MARGIN * 0.5, top), WIDTH - MARGIN, bottom - top), table)
 }

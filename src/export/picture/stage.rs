@@ -12,8 +12,10 @@ use crate::drawing::stage::node::{PlacedNode, place_nodes, shown_timers};
 use crate::drawing::stage::resting::{RestingMessages, places};
 use crate::drawing::stage::room::Area;
 use crate::drawing::stage::scope::StageScope;
+use crate::drawing::stage::sites::regions;
 use crate::drawing::stage::size::ServerSize;
 use crate::drawing::stage::token::{OFFSCREEN, tokens};
+use crate::engine::sim::Site;
 use crate::session::{MessageView, RunHistory, View};
 
 /// The zoom factors to try, relative to the page.
@@ -23,6 +25,7 @@ const ZOOMS: [f64; 9] = [1.9, 1.75, 1.6, 1.5, 1.4, 1.3, 1.2, 1.1, 1.0];
 pub struct StagePicture {
     /// The layout in stage coordinates, before zooming.
     pub ring: Ring,
+    sites: Vec<Site>,
     zoom: f64,
     corner: Point,
 }
@@ -31,13 +34,19 @@ impl StagePicture {
     /// Lays out the view's nodes and clients in a rectangle whose top left is `corner`. A higher zoom enlarges the
     /// texts, but leaves less room for the servers' details.
     pub fn new(view: &View, corner: Point, width: f64, height: f64) -> Self {
-        let clients = view.nodes.len() - usize::from(view.node_count);
-        let ring = |zoom: f64| {
-            Ring::of_cluster(width / zoom, height / zoom, view.node_count, clients, view.protocol.runs_code())
-        };
+        Self::with_sites(view, &[], corner, width, height)
+    }
+
+    pub(super) fn with_sites(view: &View, sites: &[Site], corner: Point, width: f64, height: f64) -> Self {
+        let ring = |zoom: f64| Ring::of_view(width / zoom, height / zoom, view, sites);
         let keeping = |size: ServerSize| ZOOMS.into_iter().find(|zoom| ring(*zoom).radius >= size.radius);
         let zoom = keeping(ServerSize::MEDIUM).or_else(|| keeping(ServerSize::SMALL)).unwrap_or(1.0);
-        Self { ring: ring(zoom), zoom, corner }
+        Self { ring: ring(zoom), sites: sites.to_vec(), zoom, corner }
+    }
+
+    /// As on the page, a cluster with sites has no bands for its quorums.
+    fn scope(&self) -> StageScope {
+        if self.sites.is_empty() { StageScope::Everything } else { StageScope::WithoutQuorums }
     }
 
     /// Opens an SVG group that uses stage coordinates. The caller must close it.
@@ -49,12 +58,15 @@ impl StagePicture {
 
     /// Draws the hulls (outlines around groups of nodes), network links and connections.
     pub fn background(&self, pen: &mut Pen, view: &View) {
-        draw_figure(pen, &Annotations::of_hulls(view, &pen.colors, pen.lang).bands(&self.ring));
+        let regions = regions(&self.ring, view, &self.sites, &[]);
+        regions.iter().for_each(|region| draw_figure(pen, &region.ground));
+        draw_figure(pen, &Annotations::of_hulls(view, &pen.colors, pen.lang).within(self.scope()).bands(&self.ring));
         let shows_intact = view.node_count as usize <= MAX_NODES_WITH_LINKS;
         let lines = links::lines_avoiding(&self.ring, &view.cuts, &view.connections, |_, _| shows_intact);
         draw_figure(pen, &lines.into_figure(&self.ring));
         draw_figure(pen, &ExtraLines::new(view, &[]).figure(&self.ring));
         draw_figure(pen, &links::votes_figure(&self.ring, view));
+        regions.iter().for_each(|region| draw_figure(pen, &region.label));
     }
 
     /// Draws the ladders, the labels of hulls and the loss marks, clear of the `tokens`.
@@ -66,7 +78,8 @@ impl StagePicture {
         lanes: &Lanes,
         tokens: &[Area],
     ) {
-        let placed = Annotations::new(history, view, nodes, pen.lang).place(&self.ring, tokens, pen.lang);
+        let placed =
+            Annotations::new(history, view, nodes, pen.lang).within(self.scope()).place(&self.ring, tokens, pen.lang);
         [&placed.quorums].into_iter().chain(&placed.ladders).for_each(|figure| draw_figure(pen, figure));
         let marks = marks::marks(history, view);
         let props = MarksProps { ring: &self.ring, marks: &marks, lanes, manual: view.manual, lang: pen.lang };

@@ -388,3 +388,10 @@ pub(crate) fn elements(root: &Element, selector: &str) -> Vec<Element> {
     };
     (0..list.length()).filter_map(|at| list.item(at)?.dyn_into().ok()).collect()
 }
+
+/// Navigates to a fragment, as a click on a link would.
+pub(crate) fn go_to(fragment: &str) {
+    if let Some(window) = window() {
+        let _ = window.location().set_hash(fragment);
+    }
+}

@@ -198,6 +198,7 @@ fn selection_state(props: &InspectorProps) -> Html {
                 { node_state(props, *node) }
             }
         },
+        Some(Selection::Site(site)) => site.members().map(|node| node_state(props, node)).collect(),
         Some(Selection::Message(id)) => message_state(props, *id),
         Some(Selection::Link(from, to)) => html! {
             <>{ node_state(props, *from) }{ node_state(props, *to) }</>

@@ -89,6 +89,7 @@ fn top(playground: &RunController, page: &PageState) -> Html {
     match page.screen {
         Screen::Welcome => course::welcome(playground, page.lang),
         Screen::Playground => header(&props),
+        Screen::Plan => super::planner::planner(playground, page),
         Screen::Course(place) => course::content(&props, page, place),
     }
 }

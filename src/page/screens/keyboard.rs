@@ -175,6 +175,7 @@ fn act_on_selection(playground: &RunController, page: &PageState, key: &str) -> 
             commands.into_iter().for_each(|command| playground.command(command));
             return any;
         }
+        Some(Selection::Site(_)) => None,
         Some(Selection::Message(id)) => view
             .messages
             .iter()

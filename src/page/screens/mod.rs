@@ -15,5 +15,6 @@ mod header;
 mod keyboard;
 mod lecture;
 mod parts;
+mod planner;
 mod protocol_switch;
 mod settings;

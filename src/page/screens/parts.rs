@@ -6,6 +6,7 @@ use super::guide::{self, Candidates};
 use crate::engine::node::Quorums;
 use crate::engine::sim::Command;
 use crate::i18n::Lang;
+use crate::i18n::course::WelcomeWords;
 use crate::i18n::shell::{ShellLabels, bilingual};
 use crate::page::browser::platform;
 use crate::page::controls::gestures::Gestures;
@@ -18,6 +19,7 @@ use crate::page::panels::spacetime::SpaceTime;
 use crate::page::panels::stage::tools::Tools;
 use crate::page::panels::stage::{Playing, Stage};
 use crate::page::state::model::{CommandValidator, Selection};
+use crate::page::state::route::Screen;
 use crate::page::state::{DisplayedComparison, DisplayedRun, PageState};
 use crate::page::widgets::deferred_render::{JUMP_DELAY_MILLISECONDS, is_long_jump, use_render_delay};
 use crate::page::widgets::glossary::TermTip;
@@ -102,6 +104,9 @@ impl Parts {
             <>
                 if let Some((tour, question)) = asking {
                     <Candidates playground={playground.clone()} {tour} {question} />
+                }
+                if let Some(tour) = shown.tour.clone().filter(|tour| tour.awaited_move().is_some() && page.editor.is_none()) {
+                    <super::guide::MoveRings playground={playground.clone()} {tour} />
                 }
                 if shown.revision > 0 {
                     <TermTip lang={page.lang} revision={shown.revision} />
@@ -251,6 +256,7 @@ fn use_title(page: &PageState) {
     let words = ShellLabels::of(page.lang);
     let title = match page.screen.has_stage() {
         true => bilingual(page.lang, &page.shown.facts.title).map(str::to_owned),
+        false if page.screen == Screen::Plan => Some(WelcomeWords::of(page.lang).plan.to_owned()),
         false => page.screen.place().map(|place| place.title(page.lang)),
     };
     use_effect_with((title, page.lang), move |(title, _)| match title {

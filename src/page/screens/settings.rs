@@ -3,14 +3,17 @@
 use super::editor;
 use super::header::HeaderProps;
 use crate::i18n::Lang;
+use crate::i18n::course::WelcomeWords;
 use crate::i18n::editor::{EditorLabels, EditorWords};
 use crate::i18n::gestures::LectureWords;
 use crate::i18n::panels::PanelWords;
 use crate::i18n::shell::ShellLabels;
+use crate::page::browser::platform;
 use crate::page::state::PlaybackAction;
 use crate::page::state::{Dialog, PageAction, Theme};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::menu::{Menu, MenuPanel};
+use crate::plan::form::ADDRESS;
 use yew::{Callback, Event, Html, TargetCast, html};
 
 pub fn settings(props: &HeaderProps) -> Html {
@@ -66,6 +69,7 @@ fn panel(props: &HeaderProps) -> Html {
                 if props.playground.has_previous() {
                     <button type="button" class="menu-item" data-closes="" onclick={go_back}>{panels.go_back}</button>
                 }
+                <button type="button" class="menu-item" data-closes="" onclick={|_| platform::go_to(ADDRESS)}>{WelcomeWords::of(props.lang).plan}</button>
                 <button type="button" class="menu-item narrow-only" data-closes="" onclick={opens(Dialog::NewRun)}>{words.new_run}</button>
                 <button type="button" class="menu-item narrow-only" data-closes="" onclick={props.playground.callback(editor::toggle)}>
                     {EditorLabels::of(props.lang).scenario}

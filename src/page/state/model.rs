@@ -1,7 +1,7 @@
 //! Types that the components share: the selection, and handles that are cheap to compare.
 
 use crate::engine::node::NodeId;
-use crate::engine::sim::{Command, CommandError};
+use crate::engine::sim::{Command, CommandError, Site};
 use crate::session::RunHistory;
 use std::ops::Deref;
 use std::rc::Rc;
@@ -16,6 +16,7 @@ pub enum Selection {
     Message(u32),
     /// A network link, lower node first.
     Link(NodeId, NodeId),
+    Site(Site),
 }
 
 impl Selection {
@@ -24,7 +25,7 @@ impl Selection {
         match self {
             Selection::Node(one) => *one == node,
             Selection::Nodes(several) => several.contains(&node),
-            Selection::Message(_) | Selection::Link(..) => false,
+            Selection::Message(_) | Selection::Link(..) | Selection::Site(_) => false,
         }
     }
 }

@@ -310,6 +310,8 @@ pub const NORMAL_SPEED: usize = 9;
 #[derive(Clone, PartialEq)]
 pub struct PageState {
     pub screen: Screen,
+    /// How often *Plan a cluster* has been opened, and the fragment that opened it last.
+    pub(crate) plan: (u32, Rc<str>),
     pub shown: Rc<DisplayedRun>,
     forecast: Option<Forecast>,
     /// The flaws of the scenario's questions and exercise.
@@ -345,6 +347,7 @@ impl PageState {
     pub fn new(shown: Rc<DisplayedRun>, lang: Lang, theme: Theme) -> Self {
         Self {
             screen: Screen::Playground,
+            plan: Default::default(),
             shown,
             forecast: None,
             flaws: Rc::default(),

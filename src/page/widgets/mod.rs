@@ -8,3 +8,4 @@ pub mod measure;
 pub mod menu;
 
 impl yew::html::ImplicitClone for crate::i18n::Lang {}
+pub(crate) mod segments;

@@ -71,10 +71,8 @@ pub struct LogClient {
 }
 
 impl LogClient {
-    /// Starts a client whose last used sequence number is `sequence`.
-    pub(crate) fn boot(id: NodeId, servers: u8, sequence: u32) -> Self {
-        // Spread the clients across the servers.
-        let server = NodeId::all(servers).cycle().nth(id.index()).unwrap_or(id);
+    /// Starts a client that asks `server` first, and whose last used sequence number is `sequence`.
+    pub(crate) fn boot(id: NodeId, server: NodeId, sequence: u32) -> Self {
         Self { id, sequence, server, waits_for: None, attempts: 0 }
     }
 

@@ -201,7 +201,7 @@ impl<S: StateMachine> Protocol for MultiPaxos<S> {
 
     fn boot(id: NodeId, config: &Config, disk: &Durable<S>, out: &mut Effects<Self>) -> Self {
         match id.is_client() {
-            true => MultiPaxos::Client(LogClient::boot(id, config.servers, disk.asked)),
+            true => MultiPaxos::Client(LogClient::boot(id, id.spread_over(config.servers), disk.asked)),
             false => MultiPaxos::Server(Box::new(Server::boot(id, config, disk, out))),
         }
     }

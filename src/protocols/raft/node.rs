@@ -133,7 +133,7 @@ impl Protocol for Raft {
 
     fn boot(id: NodeId, config: &Config, disk: &Durable, out: &mut Effects<Self>) -> Self {
         match id.is_client() {
-            true => Self::Client(LogClient::boot(id, config.servers, disk.asked)),
+            true => Self::Client(LogClient::boot(id, id.spread_over(config.servers), disk.asked)),
             false => Self::Server(Box::new(Server::boot(id, config, disk, out))),
         }
     }

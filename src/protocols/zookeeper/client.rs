@@ -95,16 +95,15 @@ pub struct ZooKeeperClient {
 
 impl ZooKeeperClient {
     /// Starts a client whose last used sequence number is `number`. It leaves time for an election before connecting.
-    pub(super) fn boot(id: NodeId, servers: u8, number: u32, out: &mut Out) -> Self {
+    pub(super) fn boot(id: NodeId, config: &Config, number: u32, out: &mut Out) -> Self {
         out.set_timer(Timer::Begin, 1);
         Self {
             id,
-            servers,
+            servers: config.servers,
             hosts: Vec::new(),
             typed: 0,
             number,
-            // Spread the clients across the servers.
-            server: NodeId::all(servers).cycle().nth(id.index()).unwrap_or(id),
+            server: config.variants.first_server(id, config.servers),
             connection: Connection::Resting,
             handle: ClientHandle::new(0),
             console: Console::default(),

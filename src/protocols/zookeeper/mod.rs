@@ -109,7 +109,7 @@ impl Service for ZooKeeperService {
     }
 
     fn boot(id: NodeId, config: &Config, asked: u32, out: &mut Out) -> ZooKeeperClient {
-        ZooKeeperClient::boot(id, config.servers, asked, out)
+        ZooKeeperClient::boot(id, config, asked, out)
     }
 
     fn handle(client: &mut ZooKeeperClient, config: &Config, input: Input<ZooKeeper>, out: &mut Out) {

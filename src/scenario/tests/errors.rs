@@ -155,8 +155,8 @@ fn header_keywords() {
     let settings = crate::scenario::ExpectedInput::Setting.words().join(", ");
     let all = format!(
         "Expected a setting ({settings}), at, branch, propose, deliver, drop, duplicate, alter, hold, release, fire, \
-         crash, restart, wipe, pause, cut, heal, partition, isolate, break, notice, set, run, ask, answer, caption or \
-         expect."
+         crash, restart, wipe, pause, cut, heal, partition, isolate, break, notice, set, run, ask, answer, \
+         because, caption, prompt or expect."
     );
     check_head("node 5", &format!("column 1: “node” is not expected here. Did you mean “nodes”? {all}"));
     check_head("\"nodes\" 5", &format!("column 1: the string \"nodes\" is not expected here. {all}"));
@@ -238,7 +238,7 @@ fn values() {
 fn script_keywords() {
     let all = "propose, deliver, drop, duplicate, alter, hold, release, fire, crash, restart, wipe, pause, cut, heal, partition, isolate, break, notice, \
                set, run, ask, answer, \
-               caption or expect.";
+               because, caption, prompt or expect.";
     let typo = format!("“porpose” is not expected here. Did you mean “propose”? Expected at, branch, {all}");
     check("paxos 1\nrun\nporpose n1 \"a\"", &format!("line 3, column 1: {typo}"));
     check_body(

@@ -71,7 +71,7 @@ impl Hover {
             match subject {
                 Selection::Message(id) => cause::of_message(context.lang.get(), run, id, position),
                 Selection::Node(node) => cause::of_last_step(context.lang.get(), run, node, position),
-                Selection::Nodes(_) | Selection::Link(..) => None,
+                Selection::Nodes(_) | Selection::Link(..) | Selection::Site(_) => None,
             }
         })
     }

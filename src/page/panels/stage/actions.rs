@@ -41,6 +41,7 @@ pub fn actions_for(selection: &Selection, view: &View, lang: Lang) -> Vec<Select
         Selection::Node(node) => view.node(*node).map(|node| node_actions(node, view, lang)).unwrap_or_default(),
         Selection::Link(from, to) => link_actions(*from, *to, view, lang),
         Selection::Nodes(nodes) => group_actions(nodes, view, lang),
+        Selection::Site(site) => super::sites::actions(*site, view, lang),
     }
 }
 

@@ -15,6 +15,7 @@ mod motion;
 mod node;
 pub(crate) mod pick;
 pub mod popover;
+mod sites;
 pub(crate) mod tools;
 
 use crate::drawing::stage::lanes;
@@ -39,9 +40,10 @@ use crate::drawing::stage::node::{PlacedNode, place_nodes, wait_text};
 use crate::drawing::stage::resting::{RestingMessages, places};
 use crate::drawing::stage::room::Area;
 use crate::drawing::stage::scope::{StageScope, values_only};
+use crate::drawing::stage::sites::{SiteRegion, regions};
 use crate::drawing::stage::token::{MAX_LABELLED_MESSAGES, Token, tokens};
 use crate::engine::node::NodeId;
-use crate::engine::sim::Command;
+use crate::engine::sim::{Command, Site};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::with_thousands_separators;
@@ -301,14 +303,14 @@ fn Scene(props: &SceneProps) -> Html {
     let lang = *lang;
     let words = StageWords::of(lang);
     let clients = view.nodes.len() - usize::from(view.node_count);
-    let cluster = (view.node_count, clients, view.protocol.runs_code());
-    let ring = use_memo((*width, *height, cluster), |&(width, height, (nodes, clients, has_cards))| {
-        Ring::of_cluster(width, height, nodes, clients, has_cards)
-    });
+    let sites = props.history.read(|history| history.sites().to_vec());
+    let cluster = (view.node_count, clients, view.protocol.runs_code(), sites.clone());
+    let ring = use_memo((*width, *height, cluster), |&(width, height, _)| Ring::of_view(width, height, view, &sites));
     let ring = Shared::from(ring);
     let is_playing = use_context::<Playing>() == Some(Playing(true));
     let lanes = use_lanes(props, &ring, is_playing);
     let placed_nodes = props.history.read(|history| place_nodes(&ring, view, history, props.scope, lang));
+    let regions = if sites.is_empty() { Vec::new() } else { site_regions(&ring, view, &sites, &placed_nodes) };
     let marks = props.history.read(|history| marks(history, view));
     let ends = if is_playing || clients == 0 { Vec::new() } else { message_ends(view, &marks) };
     let lines = ExtraLines::new(view, &ends);
@@ -338,6 +340,9 @@ fn Scene(props: &SceneProps) -> Html {
                 class="stage-drawing" viewBox={format!("0 0 {} {}", px(*width), px(*height))}
                 role="group" aria-label={words.stage}
             >
+                if !regions.is_empty() {
+                    { sites::grounds(&regions) }
+                }
                 if !annotations.hulls.is_empty() {
                     <Bands ring={ring.clone()} annotations={Rc::clone(&annotations)} />
                 }
@@ -350,6 +355,9 @@ fn Scene(props: &SceneProps) -> Html {
                 }
                 <g role="group" aria-label={words.nodes} class="nodes">{ nodes(props, placed_nodes) }</g>
                 <LinkHandles ..links />
+                if !regions.is_empty() {
+                    { sites::labels(&regions, selection.as_ref(), lang) }
+                }
                 { for marks.map(|marks| render_decoration(&marks, "losses")) }
                 if view.position > 0 {
                     <Labels {placed} />
@@ -366,6 +374,10 @@ fn Scene(props: &SceneProps) -> Html {
             }
         </>
     }
+}
+
+fn site_regions(ring: &Ring, view: &View, sites: &[Site], nodes: &[PlacedNode]) -> Vec<SiteRegion> {
+    regions(ring, view, sites, &nodes.iter().filter_map(PlacedNode::label_area).collect::<Vec<_>>())
 }
 
 /// Returns the cut links, without those of crashed clients, whose stubs would only clutter the stage.
@@ -415,7 +427,10 @@ fn use_annotations(
 ) -> (Rc<Annotations>, Shared<PlacedAnnotations>) {
     let has_begun = props.view.position > 0;
     let read = || props.history.read(|history| Annotations::new(history, &props.view, nodes, props.lang));
-    let annotations = Rc::new(if has_begun { read().within(props.scope) } else { Annotations::default() });
+    // The band of a quorum would look like one more site.
+    let has_sites = props.history.read(|history| !history.sites().is_empty());
+    let scope = if has_sites { props.scope.min(StageScope::WithoutQuorums) } else { props.scope };
+    let annotations = Rc::new(if has_begun { read().within(scope) } else { Annotations::default() });
     let placed =
         use_memo((Rc::clone(&annotations), ring.clone(), tokens, props.lang), |(annotations, ring, tokens, lang)| {
             if has_begun { annotations.place(ring, tokens, *lang) } else { PlacedAnnotations::default() }
@@ -531,6 +546,7 @@ fn anchor(
         Selection::Node(node) if node.is_client() => Some((ring.at(*node), ring.client_radius + 12.0)),
         Selection::Node(node) => Some(around(*node)),
         Selection::Nodes(nodes) => nodes.last().copied().map(around),
+        Selection::Site(site) => site.members().next().map(around),
         Selection::Link(from, to) => Some((ring.at(*from).towards(ring.at(*to), 0.5), 16.0)),
         Selection::Message(id) => {
             let messages = &props.view.messages;

@@ -1,6 +1,7 @@
 //! Maps stage elements to selections, and moves the focus between them.
 
-use crate::engine::node::NodeId;
+use crate::engine::node::{InternedText, NodeId};
+use crate::engine::sim::Site;
 use crate::page::state::model::Selection;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, EventTarget, SvgElement};
@@ -10,13 +11,16 @@ pub fn picked_element(target: Option<EventTarget>) -> Option<Element> {
     target?.dyn_into::<Element>().ok()?.closest("[data-pick], [data-selects]").ok().flatten()
 }
 
-/// Parses an element's `data-pick`: `n3` is a node, `m17` a message, and `n1-n2` a network link. A label, which
-/// cannot take the focus, has `data-selects` instead.
+/// Parses an element's `data-pick`: `n3` is a node, `m17` a message, `n1-n2` a network link, and `sn1-c1_east` a site.
+/// A label, which cannot take the focus, has `data-selects` instead.
 pub fn selection_of(element: &Element) -> Option<Selection> {
     parse(&element.get_attribute("data-pick").or_else(|| element.get_attribute("data-selects"))?)
 }
 
 fn parse(name: &str) -> Option<Selection> {
+    if let Some((members, name)) = name.strip_prefix('s').and_then(|site| site.split_once('_')) {
+        return Some(Selection::Site(Site::new(InternedText::new(name)?, members.split('-').filter_map(node))));
+    }
     if let Some(number) = name.strip_prefix('m') {
         return number.parse().ok().map(Selection::Message);
     }
@@ -40,6 +44,9 @@ pub fn name(selection: &Selection) -> Option<String> {
         Selection::Nodes(nodes) => nodes.last().map(NodeId::to_string),
         Selection::Message(id) => Some(format!("m{id}")),
         Selection::Link(from, to) => Some(format!("{from}-{to}")),
+        Selection::Site(site) => {
+            Some(format!("s{}_{}", site.members().map(|id| id.to_string()).collect::<Vec<_>>().join("-"), site.name()))
+        }
     }
 }
 
@@ -96,7 +103,8 @@ mod tests {
 
     #[test]
     fn names_round_trip() {
-        let all = [Selection::Node(n(3)), Selection::Message(17), Selection::Link(n(1), n(12))];
+        let site = Site::new(InternedText::new("us_east-1").expect("room"), [n(2), n(10)]);
+        let all = [Selection::Node(n(3)), Selection::Message(17), Selection::Link(n(1), n(12)), Selection::Site(site)];
         for selection in all {
             assert_eq!(name(&selection).and_then(|name| parse(&name)), Some(selection));
         }

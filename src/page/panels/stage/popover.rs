@@ -11,6 +11,7 @@ use crate::i18n::actions::ActionLabels;
 use crate::i18n::comparison::ComparisonLabels;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{message_view_title, node_list, refusal_text};
+use crate::i18n::sites::SiteWords;
 use crate::i18n::stage::StageWords;
 use crate::page::browser::platform;
 use crate::page::panels::proposal::ProposalReader;
@@ -197,6 +198,10 @@ fn describe_selection(selection: &Selection, view: &View, lang: Lang) -> (String
         Selection::Link(from, to) => {
             let title = fill(words.link_name, &[("from", from), ("to", to)]);
             (title, vec![links::state(words, &view.cuts, *from, *to)])
+        }
+        Selection::Site(site) => {
+            let members = node_list(lang, &site.members().collect::<Vec<_>>());
+            (super::sites::title(*site, lang), vec![fill(SiteWords::of(lang).members, &[("members", &members)])])
         }
         Selection::Nodes(nodes) => {
             let names = node_list(lang, nodes);

@@ -38,6 +38,8 @@ impl Tool {
             (Self::Crash, Selection::Node(id)) => Vec::from_iter(
                 view.node(*id).map(|node| if node.up { Command::Crash(*id) } else { Command::Restart(*id) }),
             ),
+            (Self::Crash, Selection::Site(site)) => vec![super::sites::crash_or_restart(*site, view)],
+            (Self::Cut, Selection::Site(site)) => vec![super::sites::isolate_or_rejoin(*site, view)],
             (Self::Cut, Selection::Node(id)) => isolate_or_rejoin(*id, view),
             (Self::Cut, &Selection::Link(from, to)) => match heal_between(from, to, view) {
                 heals if heals.is_empty() => vec![Command::Cut(NetworkLink { from, to, both_ways: true })],

@@ -39,6 +39,7 @@ pub fn contents(progress: &Progress, lang: Lang) -> Html {
                     <h2>{words.quiz}</h2><p class="dim">{fill(words.quiz_about, &[("count", &Place::quiz().count())])}</p>
                 </a>
                 <a class="course-card" href={Place::Glossary.href()}><h2>{words.glossary}</h2><p class="dim">{words.glossary_about}</p></a>
+                <a class="course-card" href="#plan"><h2>{welcome.plan}</h2><p class="dim">{welcome.plan_about}</p></a>
             </div>
         </>
     }

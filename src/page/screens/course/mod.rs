@@ -7,6 +7,7 @@ mod reading;
 mod review;
 mod welcome;
 
+pub use bar::language_button;
 pub use lesson::on_key;
 pub use welcome::welcome;
 
@@ -64,7 +65,5 @@ fn next_label(next: Place, lang: Lang) -> &'static str {
 
 /// Navigates to a place, as a click on a link would.
 pub fn go(place: Place) {
-    if let Some(window) = platform::window() {
-        let _ = window.location().set_hash(&place.href());
-    }
+    platform::go_to(&place.href());
 }

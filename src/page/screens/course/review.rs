@@ -2,9 +2,9 @@
 
 use super::contents::{DATA_VIEWER, place_list};
 use super::go;
-use crate::course::{Chapter, chapters};
+use crate::course::{Algorithm, Chapter, chapters};
 use crate::i18n::Lang;
-use crate::i18n::course::{CourseWords, QuestionWords};
+use crate::i18n::course::{CourseWords, QuestionWords, WelcomeWords};
 use crate::i18n::fill::fill;
 use crate::i18n::guide::GuideWords;
 use crate::i18n::profile::ProfileWords;
@@ -31,6 +31,7 @@ pub fn summary(chapter: &'static Chapter, progress: &Progress, lang: Lang) -> Ht
     html! {
         <>
             <p class="reading-lead">{chapter.summary.get(lang)}</p>
+            {algorithm(chapter.algorithm(), lang)}
             <h2>{labels.takeaways}</h2>
             <ul class="course-cards">{for Place::lessons(chapter).map(|place| card(place, progress, lang))}</ul>
             if chapter.compares_protocols() {
@@ -53,14 +54,28 @@ pub fn summary(chapter: &'static Chapter, progress: &Progress, lang: Lang) -> Ht
                 if chapter.offers_data_viewer() {
                     <a class="button" href={DATA_VIEWER}>{labels.data_viewer}</a>
                 }
+                if chapter.offers_planner() {
+                    <a class="button" href="#plan">{WelcomeWords::of(lang).plan}</a>
+                }
             </p>
             <div class="reading-row summary-actions">
                 if let Some(exercise) = Place::exercises(chapter).find(|place| !progress.is_done(*place)) {
-                    <a class="button" href={exercise.href()}>{labels.start_exercises}</a>
+                    <a class="button next-chapter" href={next.href()}>{next_label}</a>
+                    <a class="button primary" href={exercise.href()}>{labels.start_exercises}{icon(Icon::Play)}</a>
+                } else {
+                    <a class="button primary next-chapter" href={next.href()}>{next_label}{icon(Icon::Play)}</a>
                 }
-                <a class="button primary" href={next.href()}>{next_label}{icon(Icon::Play)}</a>
             </div>
         </>
+    }
+}
+
+fn algorithm(algorithm: Algorithm, lang: Lang) -> Html {
+    html! {
+        <section class="course-card algorithm">
+            <h2>{algorithm.title.get(lang)}</h2>
+            <dl>for rule in algorithm.rules { <div><dt>{rule.when.get(lang)}</dt><dd>{rule.then.get(lang)}</dd></div> }</dl>
+        </section>
     }
 }
 

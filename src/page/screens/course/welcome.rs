@@ -41,6 +41,7 @@ pub fn welcome(playground: &RunController, lang: Lang) -> Html {
                     {choice("button just-play", "about-play", words.play, words.play_about, just_play)}
                     {choice("button dare", "about-dare", words.dare, words.dare_about, open_puzzle)}
                 </div>
+                <p class="welcome-plan"><a href="#plan">{words.plan}</a>{" "}{words.plan_about}</p>
             </main>
         </div>
     }

@@ -13,7 +13,7 @@ use crate::session::{QuestionView, View};
 use std::cmp::Reverse;
 use std::rc::Rc;
 use web_sys::Element;
-use yew::{Html, Properties, classes, component, html, use_effect, use_force_update, use_node_ref};
+use yew::{Html, NodeRef, Properties, classes, component, hook, html, use_effect, use_force_update, use_node_ref};
 
 /// The interval between measurements. Candidates move when a panel scrolls, resizes or changes its tab.
 const MEASURE_MILLISECONDS: i32 = 150;
@@ -37,15 +37,15 @@ pub struct CandidatesProps {
 
 /// A rectangle in the viewport.
 #[derive(Clone, Copy)]
-struct ViewportRect {
-    x: f64,
-    y: f64,
-    width: f64,
-    height: f64,
+pub(super) struct ViewportRect {
+    pub x: f64,
+    pub y: f64,
+    pub width: f64,
+    pub height: f64,
 }
 
 impl ViewportRect {
-    fn of(element: &Element) -> Self {
+    pub fn of(element: &Element) -> Self {
         let rect = element.get_bounding_client_rect();
         Self { x: rect.x(), y: rect.y(), width: rect.width(), height: rect.height() }
     }
@@ -75,14 +75,21 @@ struct AnswerRing {
     is_framed: bool,
 }
 
-#[component]
-pub fn Candidates(props: &CandidatesProps) -> Html {
+/// Renders the component again at intervals. Returns the reference for its layer, and the element under that layer.
+#[hook]
+pub(super) fn use_measuring() -> (NodeRef, Option<Element>) {
     let (layer, render) = (use_node_ref(), use_force_update());
     use_effect(move || {
         let timer = Timeout::new(MEASURE_MILLISECONDS, move || render.force_update());
         move || drop(timer)
     });
     let root = layer.cast::<Element>().and_then(|layer| layer.parent_element());
+    (layer, root)
+}
+
+#[component]
+pub fn Candidates(props: &CandidatesProps) -> Html {
+    let (layer, root) = use_measuring();
     let (question, shown) = (&props.tour.questions[props.question], props.playground.shown());
     let found = root.as_ref().map(|root| find(root, question, &shown.view)).unwrap_or_default();
     // Marking the only answer that is on the stage would suggest that answer.
@@ -175,7 +182,7 @@ fn areas_of(root: &Element, target: &AnswerTarget, view: &View) -> Option<Vec<(V
 }
 
 /// Returns `None` if the element is hidden or scrolled out of its panel.
-fn visible_area(element: &Element) -> Option<ViewportRect> {
+pub(super) fn visible_area(element: &Element) -> Option<ViewportRect> {
     let (area, panel) = (ViewportRect::of(element), element.closest(".log-scroll, .trees, .stage-area").ok()??);
     // The box of a text includes the space between lines, but none beside the letters.
     // A ladder's rows are closer than other lines, so a ring there must be tighter.

@@ -2,10 +2,12 @@
 
 mod candidates;
 mod narrator;
+mod prompt;
 mod question;
 
 pub use candidates::Candidates;
 pub use narrator::{Ending, Narrator, answer_by_key, way_on};
+pub use prompt::MoveRings;
 pub use question::{answer_buttons, spoiler_cover};
 
 use crate::i18n::Lang;

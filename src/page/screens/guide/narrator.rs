@@ -92,7 +92,7 @@ fn keep_focus(asks: bool) {
 /// Whether the learner has had time to read the stop's text, and the cluster has moved on since.
 fn has_passed(NarratorProps { playground, page, tour, .. }: &NarratorProps) -> bool {
     let (stop, shown) = (tour.stop(), &page.shown);
-    matches!(stop.kind, StopKind::Caption | StopKind::Verdict(_))
+    matches!(stop.kind, StopKind::Caption | StopKind::Move | StopKind::Verdict(_))
         && (page.screen.narrated().is_some() || playground.pauses_at_captions())
         && shown.history.read(|history| history.has_moved_on(stop.moment.tick, shown.view.position))
 }
@@ -127,12 +127,25 @@ fn stop_content(props: &NarratorProps) -> Html {
                         if tour.awaits_answer() { {" "}<span class="stage-hint">{FrameWords::of(lang).on_stage}</span> }
                     </p>
                 },
-                (StopKind::Ask(question), _) => answers(playground, lang, tour, question),
+                (StopKind::Ask(question), _) => html! {
+                    <>
+                        if let Some((premise, is_done)) = tour.premise().filter(|_| caption.is_some()) {
+                            <p class="narrator-premise">{authored_without_terms(words(lang, premise))}{is_done.then(|| icon(Icon::Check))}</p>
+                        }
+                        {answers(playground, lang, tour, question)}
+                    </>
+                },
+                (StopKind::Move, _) if let Some(caption) = caption => html! {
+                    <>
+                        {paragraph(caption)}
+                        if tour.awaited_move().is_some() { <p class="your-move">{QuestionWords::of(lang).tap_to_move}</p> }
+                    </>
+                },
                 (StopKind::Verdict(question), _) => verdict(playground, lang, tour, question, caption.map(paragraph)),
                 (StopKind::End, Some(ending)) => ending.content.clone(),
                 (StopKind::End, None) if page.editor.is_some() => html! { <p class="dim">{EditorWords::of(lang).score_here}</p> },
                 (StopKind::End, None) => score(playground, lang, tour),
-                (StopKind::Caption, _) if caption.is_none() => html! {
+                (StopKind::Caption | StopKind::Move, _) if caption.is_none() => html! {
                     <Commentary playground={playground.clone()} shown={page.shown.clone()} {lang} />
                 },
                 _ => caption.map(paragraph).unwrap_or_default(),
@@ -150,6 +163,7 @@ pub fn way_on(playground: &RunController, lang: Lang, tour: &Tour) -> (&'static 
     let go_on = playground.callback(move |playground| playground.dispatch(action));
     match tour.offered_detour() {
         Some(_) => (QuestionWords::of(lang).your_way, Some(go_on)),
+        None if tour.awaited_move().is_some() => (QuestionWords::of(lang).do_it_for_me, Some(go_on)),
         None => {
             (GuideWords::of(lang).go_on, (tour.stop().kind != StopKind::End && !tour.awaits_answer()).then_some(go_on))
         }
@@ -171,7 +185,7 @@ fn buttons(props: &NarratorProps) -> Html {
             <button type="button" class="button narrator-back" aria-disabled={is_at_start.to_string()}
                 onclick={sends(TourAction::GoBack)}>{words.back}</button>
             <progress max={tour.stops.len().to_string()} value={(tour.at + 1).to_string()} aria-label={words.progress} />
-            <button type="button" id="go-on" class="button primary" aria-disabled={forward.is_none().to_string()} onclick={forward}>
+            <button type="button" id="go-on" class={classes!("button", tour.awaited_move().is_none().then_some("primary"))} aria-disabled={forward.is_none().to_string()} onclick={forward}>
                 {label}{icon(if tour.is_travelling() { Icon::End } else { Icon::Play })}
             </button>
         </div>

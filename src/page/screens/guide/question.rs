@@ -80,7 +80,14 @@ pub fn verdict(playground: &RunController, lang: Lang, tour: &Tour, index: usize
         (.., None) => ("is-right", Some(Icon::Check), labels.right),
         (.., Some(_)) => ("is-wrong", Some(Icon::Cross), labels.wrong),
     };
-    let reason = describe(playground, lang, &deciding_facts(question, right.into_iter().chain(picked)));
+    let reasons = playground.read(|session| session.reasons(question.number));
+    let authored = reasons.iter().find(|(answer, _)| tour.replies[index] == Reply::Picked(*answer));
+    let reason = match authored {
+        Some((_, text)) => words(lang, text).to_owned(),
+        // An author who explains the wrong answers has a caption for the right one.
+        None if wrong.is_none() && caption.is_some() && !reasons.is_empty() => String::new(),
+        None => describe(playground, lang, &deciding_facts(question, right.into_iter().chain(picked))),
+    };
     html! {
         <>
             <div class={classes!("marking", class)}>
@@ -93,7 +100,7 @@ pub fn verdict(playground: &RunController, lang: Lang, tour: &Tour, index: usize
                         <dt>{labels.answer}</dt><dd class="right-answer">{words(lang, &right.words)}</dd>
                     }
                     if !reason.is_empty() {
-                        <dt>{labels.reason}</dt><dd class="reason">{without_terms(&reason)}</dd>
+                        <dt>{if authored.is_some() { labels.why } else { labels.reason }}</dt><dd class="reason">{without_terms(&reason)}</dd>
                     }
                 </dl>
             </div>

@@ -21,6 +21,8 @@ pub enum RouteAction {
     JustPlay,
     /// Leaves the course for the playground, with the run that the user changed last.
     LeaveCourse,
+    /// The user has changed a plan, which now has this fragment.
+    PlanChanged(String),
     /// Forgets the answers to the quiz.
     ResetQuiz,
     /// The user has closed the dialog that explains this problem.
@@ -60,6 +62,9 @@ impl Playground {
     pub(super) fn update_route(&mut self, action: RouteAction) {
         match action {
             RouteAction::Navigated(visit) => self.navigate(visit),
+            RouteAction::PlanChanged(fragment) => {
+                self.store(StoreRequest::ReplaceLink { old: self.route.entry.link.clone(), new: Some(fragment) });
+            }
             RouteAction::JustPlay => self.just_play(),
             RouteAction::LeaveCourse => self.store(StoreRequest::ReadLastRun),
             RouteAction::LastRunRead(last) => self.reopen_own_run(last),
@@ -92,19 +97,26 @@ pub enum Screen {
     Welcome,
     Playground,
     Course(Place),
+    /// *Plan a cluster*.
+    Plan,
 }
 
 impl Screen {
     pub fn place(self) -> Option<Place> {
         match self {
             Self::Course(place) => Some(place),
-            Self::Welcome | Self::Playground => None,
+            Self::Welcome | Self::Playground | Self::Plan => None,
         }
+    }
+
+    /// Whether the address names this screen, and no run.
+    fn has_own_address(self) -> bool {
+        matches!(self, Self::Course(_) | Self::Plan)
     }
 
     pub fn shows(self, panel: Panel) -> bool {
         match self {
-            Self::Welcome => false,
+            Self::Welcome | Self::Plan => false,
             Self::Playground => true,
             Self::Course(place) => place.shows(panel),
         }

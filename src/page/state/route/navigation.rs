@@ -28,7 +28,7 @@ impl Playground {
         let Startup { visit, last, embed, lang, theme, pause_at_captions } = startup;
         let is_embedded = embed.is_some();
         let screen = screen_of(&visit, is_embedded);
-        let (restored, problem) = if screen.place().is_none() { restore_run(&visit, last) } else { (None, None) };
+        let (restored, problem) = if screen.has_own_address() { (None, None) } else { restore_run(&visit, last) };
         let (session, source) = restored.unzip();
         let run = OpenRun::new(session.unwrap_or_else(|| Session::new(first_scenario())));
         let mut page = PageState::new(Rc::new(run.display_at_start(source.is_none(), !is_embedded)), lang, theme);
@@ -44,6 +44,8 @@ impl Playground {
         playground.emit(Effect::Paint);
         if let Some(place) = screen.place() {
             playground.show_place(place, visit.saved_run);
+        } else if screen == Screen::Plan {
+            playground.show_plan();
         } else if let Some(source) = source {
             playground.resume_run(source);
         }
@@ -80,6 +82,10 @@ impl Playground {
             self.enter(visit.entry);
             return self.show_place(place, visit.saved_run);
         }
+        if screen == Screen::Plan {
+            self.enter(visit.entry);
+            return self.show_plan();
+        }
         let source = visit.saved_run.clone().or_else(|| visit.linked_run());
         let (session, problem) = match &source {
             Some(source) => open_link(&source.link, visit.saved_run.is_some()),
@@ -103,6 +109,14 @@ impl Playground {
             self.store_run();
         }
         self.route.entry = entry;
+    }
+
+    fn show_plan(&mut self) {
+        self.emit(Effect::ScrollToTop);
+        self.pause();
+        self.close_editor();
+        self.page.plan = (self.page.plan.0 + 1, self.route.entry.link.as_deref().unwrap_or_default().into());
+        self.page.set_screen(Screen::Plan);
     }
 
     /// Shows a screen of the course. A run opens at its first caption, or where this history entry left it.
@@ -130,7 +144,7 @@ impl Playground {
     /// Switches to the playground. The browser's Back button returns to the course.
     pub(in crate::page::state) fn leave_course(&mut self) {
         self.stop_run();
-        if self.page.screen.place().is_some() {
+        if self.page.screen.has_own_address() {
             self.route.entry = TabEntry::default();
             self.store(StoreRequest::PushEntry);
         }
@@ -160,6 +174,7 @@ impl Playground {
 fn screen_of(visit: &Visit, is_embedded: bool) -> Screen {
     match visit.entry.link.as_deref() {
         _ if is_embedded => Screen::Playground,
+        Some(fragment) if crate::plan::form::is_address(fragment) => Screen::Plan,
         Some(fragment) => Place::from_fragment(fragment).map_or(Screen::Playground, Screen::Course),
         None if visit.entry == TabEntry::default() && !visit.skips_welcome => Screen::Welcome,
         None => Screen::Playground,

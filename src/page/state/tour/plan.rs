@@ -1,7 +1,7 @@
 //! The tour of a run with questions: the stops at which playback waits, and the learner's replies so far.
 
 use crate::engine::node::Variant;
-use crate::engine::sim::Moment;
+use crate::engine::sim::{Command, Moment};
 use crate::page::state::MAX_LOOK_AHEAD_EVENTS;
 use crate::scenario::{AnswerTarget, Bilingual, Expectation};
 use crate::session::narration::TextKind;
@@ -19,6 +19,8 @@ pub enum StopKind {
     /// The scenario's description.
     Intro,
     Caption,
+    /// A `prompt`: the learner gives the next command.
+    Move,
     /// The question with this index.
     Ask(usize),
     /// The moment that decides the question with this index.
@@ -36,6 +38,8 @@ pub enum StopKind {
 pub struct Stop {
     pub kind: StopKind,
     pub caption: Option<Words>,
+    /// The command of a [`StopKind::Move`].
+    pub command: Option<Command>,
     /// Which of two runs the caption's expectations are about, if it has any.
     is_about_comparison: Option<bool>,
     /// When the stop's text appears.
@@ -46,7 +50,7 @@ pub struct Stop {
 
 impl Stop {
     fn new(kind: StopKind, moment: Moment) -> Self {
-        Self { kind, caption: None, is_about_comparison: None, moment, rest: moment }
+        Self { kind, caption: None, command: None, is_about_comparison: None, moment, rest: moment }
     }
 }
 
@@ -169,6 +173,18 @@ impl Tour {
         }
     }
 
+    /// Returns the command that the learner is invited to give now.
+    pub fn awaited_move(&self) -> Option<&Command> {
+        self.stop().command.as_ref().filter(|_| !self.is_travelling())
+    }
+
+    /// Returns the text that leads up to the question on display, and whether it asked for a move.
+    pub fn premise(&self) -> Option<(&Words, bool)> {
+        let before = self.stops.get(self.at.checked_sub(1)?)?;
+        let text = before.caption.as_ref().filter(|_| matches!(before.kind, StopKind::Caption | StopKind::Move))?;
+        Some((text, before.kind == StopKind::Move))
+    }
+
     /// Whether playback is on its way to a later stop.
     pub fn is_travelling(&self) -> bool {
         self.target.is_some_and(|target| target > self.at)
@@ -232,8 +248,13 @@ fn caption_stops(played: &Session, questions: &[QuestionView]) -> Vec<Stop> {
     for text in played.narration().into_iter().take_while(|text| text.kind != TextKind::Exercise) {
         let asked = questions.iter().position(|question| text.kind == TextKind::Question(question.number));
         asks.extend(asked.map(|question| (question, stops.len())));
-        let stop = Stop::new(asked.map_or(StopKind::Caption, StopKind::Ask), text.moment);
-        stops.push(Stop { caption: Some(text.words.clone()), is_about_comparison: text.is_about_comparison, ..stop });
+        let told = if text.prompted.is_some() { StopKind::Move } else { StopKind::Caption };
+        stops.push(Stop {
+            caption: Some(text.words.clone()),
+            command: text.prompted.cloned(),
+            is_about_comparison: text.is_about_comparison,
+            ..Stop::new(asked.map_or(told, StopKind::Ask), text.moment)
+        });
     }
     // Going backwards keeps the remaining indices valid.
     for (index, ask) in asks.into_iter().rev() {

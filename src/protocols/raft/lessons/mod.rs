@@ -10,6 +10,7 @@ impl Lessons for Node {
         "raft-split-vote",
         "raft-repair",
         "raft-read-index",
+        "raft-three-sites",
         "raft-who-leads",
         "raft-found-entry",
         "raft-figure-eight",

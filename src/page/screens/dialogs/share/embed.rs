@@ -3,7 +3,6 @@
 use super::Sharing;
 use super::link::length_warning;
 use super::links::markdown_link;
-use super::segments::{changes, labelled, row};
 use crate::export::picture::svg::escape;
 use crate::i18n::Lang;
 use crate::i18n::dialogs::DialogLabels;
@@ -16,6 +15,7 @@ use crate::page::screens::dialogs::copy_field::{CopyButton, CopyField};
 use crate::page::screens::frame::view_name;
 use crate::page::state::embed::FrameView;
 use crate::page::widgets::icons::Icon;
+use crate::page::widgets::segments::{changes, labelled, row};
 use crate::protocols::ProtocolName;
 use js_sys::{Object, Reflect};
 use wasm_bindgen::{JsCast, JsValue};

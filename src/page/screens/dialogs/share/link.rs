@@ -1,7 +1,6 @@
 //! The Link tab. Its main button copies the link for students if the run asks something, and otherwise the run's own.
 
 use super::links::Audience;
-use super::segments::{changes, labelled};
 use super::{Sharing, qr};
 use crate::i18n::dialogs::DialogLabels;
 use crate::i18n::fill::fill;
@@ -9,6 +8,7 @@ use crate::i18n::naming::with_thousands_separators;
 use crate::page::screens::dialogs::copy_field::CopyButton;
 use crate::page::screens::dialogs::{DialogProps, mark};
 use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::segments::{changes, labelled};
 use yew::{Callback, Html, html};
 
 /// The link length above which the dialog shows a warning. Discord truncates messages at this length.

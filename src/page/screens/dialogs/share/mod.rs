@@ -6,7 +6,6 @@ mod link;
 mod links;
 mod picture;
 mod qr;
-mod segments;
 
 use super::{DialogProps, Modal};
 use crate::i18n::Lang;
@@ -18,6 +17,7 @@ use crate::i18n::shell::{ShellLabels, bilingual};
 use crate::i18n::verdict::VerdictWords;
 use crate::page::browser::platform;
 use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::segments;
 use links::{Audience, LinkChoices, SharedLinks};
 use std::rc::Rc;
 use yew::{Callback, Html, UseStateHandle, component, html, use_memo, use_state};

@@ -1,13 +1,13 @@
 //! The Picture tab: a preview of the run up to this moment, and a button that saves it.
 
 use super::files::{export, file_name};
-use super::segments::{changes, labelled};
 use crate::export::Format;
 use crate::i18n::Lang;
 use crate::i18n::sharing::{ShareWords, SharingWords};
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::segments::{changes, labelled};
 use yew::{Html, Properties, component, html, use_memo, use_state};
 
 /// The only picture that cannot become a PNG.

@@ -1,0 +1,107 @@
+//! Sites on the stage, *Plan a cluster*, and the lessons' moves by hand.
+
+use super::person::value;
+use crate::axe::expect_no_violation;
+use crate::browser::Preferences;
+use crate::cases;
+use crate::page::{Page, starts_with};
+use crate::suite::{Case, Fixture};
+use anyhow::{Result, ensure};
+use serde_json::json;
+
+pub const CASES: &[Case] = cases![
+    a_plan_is_compared_shared_and_watched,
+    a_pasted_configuration_fills_the_form,
+    one_tap_crashes_or_cuts_off_a_site,
+    the_learner_makes_the_move_and_hears_why_an_answer_is_wrong,
+];
+
+/// Replaces the text of the field with this accessible name, as a paste would.
+async fn enter(page: &Page, name: &str, text: &str) -> Result<()> {
+    const ENTER: &str = "const field = document.querySelector(`[aria-label='${arguments[0]}']`);
+        field.value = arguments[1];
+        field.dispatchEvent(new InputEvent('input', { bubbles: true }))";
+    page.script(ENTER, vec![json!(name), json!(text)]).await.map(drop)
+}
+
+async fn a_plan_is_compared_shared_and_watched(fixture: Fixture) -> Result<()> {
+    let page = fixture.blank(&Preferences::default()).await?;
+    page.goto(&fixture.site.url("index.html")).await?;
+    page.click("link", "Plan a cluster").await?;
+    page.click("button", "1+1+1").await?;
+    enter(&page, "east ↔ west", "many").await?;
+    page.says("“east ↔ west” needs a number").await?;
+    enter(&page, "east ↔ west", "44").await?;
+    page.says("This layout survives the loss of any site").await?;
+    page.click("button", "Compare with another layout").await?;
+    page.says("Losing east stops the cluster, because it holds 3 of the 5 voters").await?;
+    page.says("not a benchmark of etcd or ZooKeeper").await?;
+    expect_no_violation(&page, "with two plans").await?;
+    page.click("button", "Copy the plan’s link").await?;
+    let shared = fixture.blank(&Preferences::default()).await?;
+    shared.goto(&value(&page, "Link to the plan").await?).await?;
+    shared.says("Every outage of Layout B · 3+2").await?;
+    page.script("document.querySelector('.plan-table .link-button').click()", vec![]).await?;
+    page.says("Now east goes down").await?;
+    page.find("button", "Site north").await?;
+    page.back().await?;
+    page.says("Every outage of Layout A · 1+1+1").await?;
+    let typed = page.text_of("return document.querySelector('[aria-label=\"east ↔ west\"]').value").await?;
+    ensure!(typed == "44", "after Back, the round trip is {typed}");
+    fixture.expect_no_errors(&page).await
+}
+
+async fn a_pasted_configuration_fills_the_form(fixture: Fixture) -> Result<()> {
+    const CONFIGURATION: &str = "tickTime=200\nsyncLimit=5\nmaxSessionTimeout=3000\nserver.1=zk1.fra.example.org:2888:3888\n\
+        server.2=zk2.fra.example.org:2888:3888\nserver.3=zk1.ams.example.org:2888:3888";
+    let page = fixture.blank(&Preferences::default()).await?;
+    page.goto(&fixture.site.url("index.html#plan/p1.cut")).await?;
+    page.says("This link is damaged").await?;
+    page.script("document.querySelector('details').open = true", vec![]).await?;
+    enter(&page, "Paste a zoo.cfg", CONFIGURATION).await?;
+    page.says("fra (server.1, server.2); ams (server.3)").await?;
+    page.says("Losing fra stops the cluster").await?;
+    page.says("Expired sessions").await?;
+    page.click("button", "Just play").await?;
+    page.find("button", "Bug lab").await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn one_tap_crashes_or_cuts_off_a_site(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
+    page.drop_file("paxos 1\nnodes 5\nsite east n1 n2\nsite west n3 n4 n5").await?;
+    page.find("button", "Site east").await?;
+    expect_no_violation(&page, "with sites").await?;
+    page.click("button", "Site west").await?;
+    page.click("button", "Cut the site off").await?;
+    page.until("six links are cut", "return document.querySelector('.link-cut')").await?;
+    page.script(
+        "[...document.querySelectorAll('.tools button')].find((it) => it.textContent === 'Crash').click()",
+        vec![],
+    )
+    .await?;
+    for down in [2, 0] {
+        page.click("button", "Site east").await?;
+        let count = format!("return document.querySelectorAll('.node.is-down').length === {down}");
+        page.until(&format!("{down} servers are down"), &count).await?;
+    }
+    fixture.expect_no_errors(&page).await
+}
+
+async fn the_learner_makes_the_move_and_hears_why_an_answer_is_wrong(fixture: Fixture) -> Result<()> {
+    const TO_THE_MOVE: &str =
+        "return document.querySelector('.your-move') ?? document.querySelector('#go-on')?.click()";
+    let page = fixture.blank(&Preferences { reduced_motion: true, ..Preferences::default() }).await?;
+    page.goto(&fixture.site.url("index.html#course/two-sites")).await?;
+    page.until("the lesson waits for a move", TO_THE_MOVE).await?;
+    page.find("button", "Do it for me").await?;
+    page.element(page.until("the site has a ring", "return document.querySelector('.move-ring')").await?)?
+        .click()
+        .await?;
+    page.until("east is down", "return document.querySelectorAll('.node.is-down').length === 2").await?;
+    page.says("n3 starts an election. How does it end?").await?;
+    page.says("Now east loses power").await?;
+    page.click("button", starts_with("n4 refuses")).await?;
+    page.says("n4 has no reason to refuse").await?;
+    fixture.expect_no_errors(&page).await
+}
