@@ -16,7 +16,7 @@ catalogue! {
         run_caption: "{leader} leads, and every client keeps writing. Now {outage}. Play on to see the effect." | "{leader} 是领导者，每个客户端都在不断写入。现在 {outage}。继续播放，看看会怎样。",
         run_goes_on: "The cluster went on. The longest wait for a write was {ticks} ticks." | "集群继续服务。单次写入最长等待了 {ticks} 拍。",
         run_leaves_out: "The cluster went on, but stopped answering {clients}." | "集群继续服务，但 {clients} 再也得不到答复。",
-        run_stops: "The cluster has stopped: no client gets answers any more." | "集群停止了服务：没有客户端还能得到答复。",
+        run_stops: "The cluster has stopped: no client gets answers any more. Waiting breaks none of the properties." | "集群停止了服务：没有客户端还能得到答复。等待本身不会破坏任何性质。",
         simulated: "These are simulated times of the playground’s own implementations, not a benchmark of etcd or ZooKeeper." | "这些时间来自对本站自己的实现所做的模拟，不是 etcd 或 ZooKeeper 的性能测试。",
         method: "Each row sums up {runs:1 run|# runs}, with the leader in each site in turn. A client in every site writes four times per timeout. Its wait is the longest that one write took after the failure. The time of a write is measured without the other clients." | "每一行汇总 {runs} 次运行，领导者轮流位于各个站点。每个站点都有客户端，每个超时周期写入四次。等待时间是故障之后单次写入的最长用时。写入用时是在没有其他客户端时测得的。",
         never_led: "No run got a leader in {site}, so that case was not tried." | "没有一次运行的领导者位于 {site}，所以这种情况没有试过。",

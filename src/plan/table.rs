@@ -44,12 +44,13 @@ pub struct SiteOutcome {
     pub runs_unserved: usize,
     /// The longest wait for a write in each of the other runs.
     pub wait: Option<Spread>,
-    /// The median time of a write.
-    pub write_before: u64,
-    pub write_after: Option<u64>,
+    /// The time of a write, which depends mostly on the leader's site.
+    pub write_before: Spread,
+    pub write_after: Option<Spread>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "cli", derive(serde::Serialize))]
 pub struct Spread {
     pub least: u64,
     pub median: u64,
@@ -58,9 +59,14 @@ pub struct Spread {
 
 impl Spread {
     /// `values` must not be empty.
-    pub(super) fn of(mut values: Vec<u64>) -> Self {
+    pub(crate) fn of(mut values: Vec<u64>) -> Self {
         values.sort_unstable();
         Self { least: values[0], median: values[values.len() / 2], most: values[values.len() - 1] }
+    }
+
+    /// Returns the least and the most, as in `3–56`, or one number if they are equal.
+    pub fn range_text(self) -> String {
+        if self.least == self.most { self.most.to_string() } else { format!("{}–{}", self.least, self.most) }
     }
 }
 
@@ -77,8 +83,8 @@ impl SiteOutcome {
         Self {
             is_down,
             runs_unserved: if is_down { 0 } else { runs.len() - waits.len() },
-            write_before: Spread::of(runs.iter().flatten().map(|client| client.write_before).collect()).median,
-            write_after: (!writes.is_empty()).then(|| Spread::of(writes).median),
+            write_before: Spread::of(runs.iter().flatten().map(|client| client.write_before).collect()),
+            write_after: (!writes.is_empty()).then(|| Spread::of(writes)),
             wait: (!waits.is_empty()).then(|| Spread::of(waits)),
         }
     }

@@ -165,7 +165,7 @@ fn a_scenario_without_sites_keeps_its_latency_lines() {
     let scenario =
         parse(&format!("paxos 1\nprotocol {protocol}\nlatency 1\ntimeout 400\n{lines}")).expect("a scenario");
     let table = Survey::new(&scenario, 1).and_then(Survey::finish).expect("a table");
-    assert_eq!((table.rows.len(), table.rows[0].sites[0].write_before), (3, 62));
+    assert_eq!((table.rows.len(), table.rows[0].sites[0].write_before.median), (3, 62));
     assert!(table.notes(Lang::En).last().is_some_and(|note| note.contains("not the rest of the script")));
 }
 

@@ -34,7 +34,7 @@ JSON:
              "runs": 9, "runs_available": 9, "expired": ["c1"], "link": "#p1.…",
              "clients": [{"site": "west", "down": false, "runs_unserved": 0,
                           "wait": {"least": 70, "median": 130, "most": 2400},
-                          "write_before": 128, "write_after": 66}, …]}, …]}
+                          "write_before": {…}, "write_after": {…}}, …]}, …]}
   available says that some client kept getting answers in every run. failure joins the commands with
   “; ”. kind is "site", "isolated-site", "cut", "server" or "site-and-server". wait and write_after
   are null if the site's clients were never served again. link opens the worst run.
@@ -125,16 +125,9 @@ struct ClientsReport {
     site: &'static str,
     down: bool,
     runs_unserved: usize,
-    wait: Option<WaitReport>,
-    write_before: u64,
-    write_after: Option<u64>,
-}
-
-#[derive(Serialize)]
-struct WaitReport {
-    least: u64,
-    median: u64,
-    most: u64,
+    wait: Option<Spread>,
+    write_before: Spread,
+    write_after: Option<Spread>,
 }
 
 fn names(ids: impl IntoIterator<Item = NodeId>) -> Vec<String> {
@@ -194,7 +187,7 @@ impl RowReport {
             site: site.name(),
             down: outcome.is_down,
             runs_unserved: outcome.runs_unserved,
-            wait: outcome.wait.map(|Spread { least, median, most }| WaitReport { least, median, most }),
+            wait: outcome.wait,
             write_before: outcome.write_before,
             write_after: outcome.write_after,
         };
@@ -218,10 +211,10 @@ impl RowReport {
             some => format!("in {some} of {}", self.runs),
         };
         let cell = |it: &ClientsReport| match (&it.wait, it.write_after) {
-            (Some(WaitReport { least, median, most }), Some(after)) => {
+            (Some(Spread { least, median, most }), Some(after)) => {
                 let stuck =
                     if it.runs_unserved > 0 { format!(", stuck in {}", it.runs_unserved) } else { String::new() };
-                format!("{least}/{median}/{most} {}→{after}{stuck}", it.write_before)
+                format!("{least}/{median}/{most} {}→{}{stuck}", it.write_before.range_text(), after.range_text())
             }
             _ => if it.down { "down" } else { "stuck" }.to_owned(),
         };

@@ -87,6 +87,10 @@ impl Task {
                 "c1 must write after c2 does. Freeze c1 for so long that its session expires and c2 finishes.",
                 "c1 必须在 c2 之后写入。让 c1 暂停得足够久，等它的会话过期、c2 也做完。",
             ),
+            "ex-replace" => (
+                "A dead voter still counts. Remove it with -n3, wait for the answer, and then add the spare.",
+                "坏掉的投票者仍然计入总数。先用 -n3 移除它，等到答复，再添加备用机器。",
+            ),
             _ => return None,
         };
         Some(Translated { en, zh })

@@ -15,6 +15,7 @@ pub(super) fn of_chapter(number: u8) -> &'static [Task] {
         4 => tasks![".": "ex-lowest-leads", "ex-cuts"],
         5 => tasks![".": "ex-old-read", "ex-one-wish"],
         6 => tasks![".": "ex-two-holders", "ex-overwrite"],
+        7 => tasks![".": "ex-replace"],
         _ => &[],
     }
 }
@@ -27,6 +28,7 @@ impl Task {
             "ex-lowest" => Some(include_str!("ex-lowest.moves")),
             "ex-lowest-leads" => Some(include_str!("ex-lowest-leads.moves")),
             "ex-cuts" => Some(include_str!("ex-cuts.moves")),
+            "ex-replace" => Some(include_str!("ex-replace.moves")),
             _ => None,
         }
     }

@@ -59,14 +59,15 @@ pub(crate) fn regions(ring: &Ring, view: &View, sites: &[Site], taken: &[Area]) 
             [(-1.0, -1.0), (1.0, -1.0), (1.0, 1.0), (-1.0, 1.0)]
                 .map(|(x, y)| Point::new(middle.x + x * half_width, middle.y + y * half_height))
         };
-        let outline = hull(&site.members().flat_map(corners).collect::<Vec<_>>());
+        let around = |ids: &[NodeId]| hull(&ids.iter().copied().flat_map(corners).collect::<Vec<_>>());
+        let members = client_in_the_middle(*site);
+        let outline = around(&members);
+        // The ground follows the ring from member to member. A single hull could cut across to another site's servers.
+        let band: String = members.windows(members.len().min(2)).map(|pair| path(&around(pair), true)).collect();
         let is_down = site.members().all(|id| view.node(id).is_some_and(|node| !node.up));
         let paint = if is_down { Paint::Bad } else { Paint::Dim };
         let mut ground = Figure::default();
-        ground.add(
-            Brush::shape(paint, paint, 2.0 * (RIM + ROUNDING)).faint(".11").named("site-ground"),
-            path(&outline, true),
-        );
+        ground.add(Brush::shape(paint, paint, 2.0 * (RIM + ROUNDING)).faint(".11").named("site-ground"), band);
         let name = fitted_up_to(20, site.name(), LABEL_SIZE, ring.width / 4.0);
         let mut text = StageText::new(Point::new(0.0, 0.0), name, LABEL_SIZE, Emphasis::Strong);
         let label_area = label_spot(ring, &outline, text.width() / 2.0 + 9.0, &taken);

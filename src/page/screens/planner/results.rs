@@ -10,7 +10,7 @@ use crate::i18n::planner::PlannerWords;
 use crate::page::browser::platform;
 use crate::page::widgets::icons::{Icon, icon};
 use crate::plan::form::PlanForm;
-use crate::plan::{OutageKind, Row, SiteOutcome, Table};
+use crate::plan::{OutageKind, Row, SiteOutcome, Spread, Table};
 use crate::scenario::format;
 use std::rc::Rc;
 use yew::{Html, classes, html};
@@ -56,10 +56,10 @@ fn summary(tables: &[NamedTable<'_>], lang: Lang) -> Html {
     let has_rows =
         |kind: &OutageKind| tables.iter().any(|(_, table, _)| table.rows.iter().any(|row| row.outage.kind() == *kind));
     let write = |table: &Table| {
-        let times = || table.rows.iter().take(1).flat_map(|row| &row.sites).map(|site| site.write_before);
-        let (least, most) = (times().min().unwrap_or(0), times().max().unwrap_or(0));
-        let range = if least == most { format!("{most} ms") } else { format!("{least}–{most} ms") };
-        fill(words.write_takes, &[("time", &range)])
+        let times = table.rows.iter().take(1).flat_map(|row| &row.sites).map(|site| site.write_before);
+        let range = Spread::of(times.flat_map(|it| [it.least, it.most]).collect()).range_text();
+        // The word joiner keeps a narrow column from breaking the range at its dash.
+        fill(words.write_takes, &[("time", &range.replace('–', "–\u{2060}"))])
     };
     html! {
         <>
@@ -182,7 +182,7 @@ fn clients_cell(outcome: &SiteOutcome, row: &Row, words: &PlannerWords) -> Html 
     html! {
         <>
             {words.wait}{" "}{duration(wait.least)}{" · "}<b>{duration(wait.median)}</b>{" · "}{duration(wait.most)}
-            <small>{fill(words.write, &[("before", &outcome.write_before), ("after", &after)])}</small>
+            <small>{fill(words.write, &[("before", &outcome.write_before.range_text()), ("after", &after.range_text())])}</small>
             if outcome.runs_unserved > 0 {
                 <small class="bad">{fill(words.stuck_in_runs, &[("some", &outcome.runs_unserved), ("all", &row.runs)])}</small>
             }
