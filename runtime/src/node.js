@@ -1,4 +1,5 @@
 // @ts-check
+// oxlint-disable no-unused-expressions -- The host evaluates this file, and takes its value.
 // Builds the object `node`, and calls a script's handlers. `lib.rs` describes requests and answers.
 
 /**

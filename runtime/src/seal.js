@@ -1,4 +1,5 @@
 // @ts-check
+// oxlint-disable no-unused-expressions -- The host evaluates this file, and takes its value.
 // Prepares the realm's built-in objects for a stranger's script. The file's value is this function.
 
 /**

@@ -147,7 +147,7 @@ impl Table {
         Advice::of(self).text(lang)
     }
 
-    /// Returns the sentences that say what the figures are, and what was left out. The first says that they are simulated.
+    /// Returns sentences on what the figures are, and what was left out. The first says that they are simulated.
     pub fn notes(&self, lang: Lang) -> Vec<String> {
         let (words, deployment) = (PlanWords::of(lang), &self.deployment);
         let runs = self.rows.first().map_or(0, |row| row.runs);

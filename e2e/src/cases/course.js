@@ -86,7 +86,7 @@ async function visit(picks) {
   }
   const ending = one(".takeaway, .reading");
   const navigated = new Promise((done) => addEventListener("hashchange", done, { once: true }));
-  await press(one("#go-on, .reading .primary, .exercise .primary"));
+  await press(one(".next-chapter") ?? one("#go-on, .reading .primary, .exercise .primary"));
   await navigated;
   while (ending?.isConnected) await new Promise((done) => setTimeout(done));
   return { address, right, marked, harm, next: location.hash };

@@ -196,7 +196,7 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Canonical + Renamed {
         None
     }
 
-    /// Returns the round, term or epoch that this node leads now. `leader` in a command names the node with the highest.
+    /// Returns the round, term or epoch that this node leads. In a command, `leader` is the node with the highest.
     fn led_round(&self) -> Option<u64> {
         None
     }

@@ -5,8 +5,8 @@ use std::fmt;
 
 /// A set of enabled mistakes. The default is empty.
 ///
-/// The set also carries the values of the protocols' own settings, called options, a user's code and the sites. Programs
-/// build a scenario's settings with struct literals, so that struct cannot get fields for them.
+/// The set also carries the values of the protocols' own settings, called options, a user's code and the sites.
+/// Programs build a scenario's settings with struct literals, so that struct cannot get fields for them.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Variants {
     mistakes: u64,

@@ -157,7 +157,7 @@ pub enum Reason {
     Expires { session: SessionId },
     /// The TTL that began with a znode's creation or change has passed.
     TtlPasses,
-    /// The leader proposes to delete an empty container or an expired znode. That `fails` if a pending write prevents it.
+    /// The leader proposes to delete an empty container or an expired znode. A pending write can make that fail.
     Removes { path: Text, is_container: bool, fails: bool },
     /// The leader's check finds no empty container and no expired znode.
     RemovesNothing,
