@@ -7,11 +7,7 @@
  * @typedef {{ handlers: Record<string, Function & { lineNumber?: number } | false>, variables(): unknown[] }} Copy
  */
 
-/**
- * @param {Host} host
- * @param {Function} seal
- */
-(function start({ encode, decode, compile }, seal) {
+(function start(/** @type {Host} */ { encode, decode, compile }, /** @type {Function} */ seal) {
   const HANDLERS = ["onStart", "onRequest", "onMessage", "onTimer"];
   const MAX_EFFECTS = 1000;
   const MAX_NOTE = 500;

@@ -2,12 +2,11 @@
 // oxlint-disable no-unused-expressions -- The host evaluates this file, and takes its value.
 // Prepares the realm's built-in objects for a stranger's script. The file's value is this function.
 
-/**
- * @param {(cause: string, detail: string) => never} refuse
- * @param {(work: number) => void} spend
- * @param {(text: string) => void} note
- */
-(function seal(refuse, spend, note) {
+(function seal(
+  /** @type {(cause: string, detail: string) => never} */ refuse,
+  /** @type {(work: number) => void} */ spend,
+  /** @type {(text: string) => void} */ note,
+) {
   /** @type {any} */
   const globals = globalThis;
 
@@ -68,7 +67,7 @@
   meter(String.prototype, searches, (length, args) => (length * (1 + sizeOf(args[0]))) / 32);
 
   // These accessors keep their values in the context, where they would outlast a call.
-  Error.stackTraceLimit = 24;
+  globals.Error.stackTraceLimit = 24;
   delete globals.Error.stackTraceLimit;
   delete globals.Error.prepareStackTrace;
   delete globals.queueMicrotask;
