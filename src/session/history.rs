@@ -218,6 +218,7 @@ impl<'a> RunHistory<'a> {
         self.timeline.lost()
     }
 
+    #[cfg_attr(not(any(feature = "page", feature = "export")), allow(dead_code, reason = "nothing draws the stage"))]
     pub(crate) fn sites(self) -> &'a [Site] {
         self.timeline.sites()
     }

@@ -46,6 +46,7 @@ pub(crate) trait Viewable: ScenarioProtocol {
         None
     }
     /// Returns what an effect means for a client that only writes.
+    #[cfg_attr(not(any(feature = "page", feature = "cli")), allow(dead_code, reason = "only a survey asks"))]
     fn client_news(effect: &Effect<Self>) -> Option<ClientNews> {
         matches!(Self::client_step(effect)?, ClientStep::Receives { .. }).then_some(ClientNews::Answered)
     }
@@ -91,6 +92,7 @@ pub(crate) struct NodeDetails {
     pub client: Option<ClientView>,
 }
 
+#[cfg_attr(not(any(feature = "page", feature = "cli")), allow(dead_code, reason = "only a survey asks"))]
 pub(crate) enum ClientNews {
     /// The cluster has answered the write of the client that takes the step.
     Answered,

@@ -291,8 +291,8 @@ async fn a_lecture_shows_a_lost_write(fixture: Fixture) -> Result<()> {
 
 /// Checks the most crowded lesson of each chapter, on a small and a large projector.
 async fn lessons_have_large_type(fixture: &Fixture) -> Result<()> {
-    const LESSONS: [&str; 6] =
-        ["two-reports", "gap", "three-copies", "file-and-folder", "connection-loss", "sleeping-holder"];
+    const LESSONS: [&str; 7] =
+        ["two-reports", "gap", "three-copies", "file-and-folder", "connection-loss", "sleeping-holder", "two-sites"];
     // A window in full screen cannot be resized.
     const STAY_IN_WINDOW: &str = "Element.prototype.requestFullscreen = () => Promise.reject()";
     let page = fixture.blank(&Preferences { reduced_motion: true, ..Preferences::default() }).await?;

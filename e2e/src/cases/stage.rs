@@ -68,7 +68,7 @@ async fn the_first_lesson_shows_only_values_and_never_fades_with_reduced_motion(
     page.until("the question is asked", REACH_QUESTION).await?;
     page.settle().await?;
     let (words, fade) = (page.text_of(WORDS).await?, page.text_of(FADE).await?);
-    ensure!(words == "blue n1 n2 n3", "the stage says {words}");
+    ensure!(words == "blue c1 c2 client n1 n2 n3 was told “blue”", "the stage says {words}");
     ensure!(fade == "0s", "the text fades in for {fade}");
     fixture.expect_no_errors(&page).await
 }

@@ -34,6 +34,7 @@ impl Site {
         self.members().filter(|id| !id.is_client())
     }
 
+    #[cfg(any(feature = "page", feature = "cli"))]
     pub(crate) fn with(self, id: NodeId) -> Self {
         Self::new(self.name, self.members().chain([id]))
     }
