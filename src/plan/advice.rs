@@ -1,5 +1,6 @@
 //! Chooses the one change that a table calls for.
 
+use super::deployment::ample_timeout;
 use super::outage::{Outage, OutageKind};
 use super::table::{Row, Table};
 use crate::engine::node::Quorums;
@@ -10,6 +11,12 @@ use crate::i18n::plan::PlanWords;
 /// A layout is the number of voters in each site.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum Advice {
+    /// The protocol has a mistake, or quorums that need not intersect. Going on may then mean a split brain.
+    Unsafe,
+    /// Runs fail that a majority should survive, and the timeout is the likely cause.
+    Timeout {
+        round_trip: u32,
+    },
     /// Only the sizes of the quorums decide, and they are no majorities.
     OwnQuorums,
     /// All voters are in one site.
@@ -45,6 +52,13 @@ impl Advice {
         let stops = |row: &&Row| !row.is_available();
         let first_stop =
             |kind| table.rows.iter().filter(stops).map(|row| row.outage).find(|outage| outage.kind() == kind);
+        if !settings.variants.is_empty() || settings.disjoint_quorums().is_some() {
+            return Self::Unsafe;
+        }
+        let is_erratic = table.lost_runs > 0 || table.rows.iter().filter(stops).any(|row| row.runs_going_on > 0);
+        if is_erratic && deployment.has_tight_timeout() {
+            return Self::Timeout { round_trip: deployment.longest_round_trip() };
+        }
         if settings.effective_quorums() != Quorums::majorities(settings.voter_count()) {
             return Self::OwnQuorums;
         }
@@ -75,6 +89,10 @@ impl Advice {
         let words = PlanWords::of(lang);
         let text = |layout: &[usize]| layout_text(layout.iter().copied());
         match self {
+            Self::Unsafe => words.advice_unsafe.to_owned(),
+            Self::Timeout { round_trip } => {
+                fill(words.advice_timeout, &[("round_trip", round_trip), ("timeout", &ample_timeout(*round_trip))])
+            }
             Self::OwnQuorums => words.advice_quorums.to_owned(),
             Self::OneSite { layout } => fill(words.advice_one_site, &[("layout", &text(layout))]),
             Self::Spread { site, held, voters, layout } => fill(

@@ -1,7 +1,7 @@
 //! The cluster that a survey plays: a scenario's settings, with a writing client in each site.
 
 use crate::engine::node::{InternedText, MAX_CLIENTS, NodeId};
-use crate::engine::sim::{Command, Load, Site};
+use crate::engine::sim::{Command, Load, MAX_SPAN_TICKS, Site};
 use crate::engine::world::{NetworkKind, World};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
@@ -21,16 +21,26 @@ const ONLY_SITE: &str = "cluster";
 const WRITES_IN_A_TIMEOUT: u32 = 4;
 /// More writes than the longest trial needs.
 const WRITES: u32 = 1_000;
+/// Elections often fail with a timeout of fewer round trips than this.
+const TIGHT_TIMEOUT: u32 = 3;
+/// The number of round trips in a timeout that we advise. etcd's guide to tuning advises the same.
+const AMPLE_TIMEOUT: u32 = 10;
 
 #[derive(Clone, Debug)]
 pub(super) struct Deployment {
     pub settings: Settings,
     pub sites: Vec<Site>,
+    /// Whether the scenario names the sites.
+    pub has_sites: bool,
     pub voters: Vec<NodeId>,
     /// The `set` commands that open the script. They describe the network as much as the settings do.
     pub network: Vec<Command>,
     /// Whether the script has further lines, which no trial plays.
     pub has_unused_lines: bool,
+    /// Whether it has settings that suit only a search or a run by hand.
+    pub has_unused_settings: bool,
+    /// Whether the survey has replaced the default timeout, which is too short for the round trips.
+    pub has_raised_timeout: bool,
 }
 
 impl Deployment {
@@ -39,15 +49,9 @@ impl Deployment {
         if !given.protocol.keeps_log() {
             return Err(PlanError::NoLog);
         }
-        let mut settings = Settings { manual: false, beside: None, ..given.clone() };
-        let pause_ticks = (given.timeout_ticks / WRITES_IN_A_TIMEOUT).max(1);
-        settings.load = Some(Load { commands: WRITES, keys: None, pause_ticks });
         let defaults = Settings::defaults_of(given.protocol, given.node_count);
-        if given.protocol.has_setting("session") && given.session_ticks == defaults.session_ticks {
-            // The default session suits only the default timeout.
-            let ticks = given.timeout_ticks * (defaults.session_ticks / defaults.timeout_ticks);
-            settings.session_ticks = ticks.min(crate::engine::sim::MAX_SPAN_TICKS);
-        }
+        let mut settings = Settings { manual: false, beside: None, election: defaults.election, ..given.clone() };
+        let has_unused_settings = settings != *given;
         let sites = place_clients(&mut settings)?;
         let voters = with_protocol!(settings.protocol, P => {
             <P as Viewable>::voters(&World::new(<P as ScenarioProtocol>::config(&settings), NetworkKind::Bag))
@@ -63,7 +67,39 @@ impl Deployment {
         {
             network.push(command.clone());
         }
-        Ok(Self { settings, sites, voters, network, has_unused_lines: lines.next().is_some() })
+        let has_sites = !given.sites().all.is_empty();
+        let (has_unused_lines, has_raised_timeout) = (lines.next().is_some(), false);
+        let mut deployment = Self {
+            settings,
+            sites,
+            has_sites,
+            voters,
+            network,
+            has_unused_lines,
+            has_unused_settings,
+            has_raised_timeout,
+        };
+        deployment.scale_times(&defaults);
+        Ok(deployment)
+    }
+
+    /// The default timeout and session suit only the default latency.
+    fn scale_times(&mut self, defaults: &Settings) {
+        self.has_raised_timeout = self.settings.timeout_ticks == defaults.timeout_ticks && self.has_tight_timeout();
+        if self.has_raised_timeout {
+            self.settings.timeout_ticks = ample_timeout(self.longest_round_trip());
+        }
+        let settings = &mut self.settings;
+        let pause_ticks = (settings.timeout_ticks / WRITES_IN_A_TIMEOUT).max(1);
+        settings.load = Some(Load { commands: WRITES, keys: None, pause_ticks });
+        if settings.protocol.has_setting("session") && settings.session_ticks == defaults.session_ticks {
+            let ticks = settings.timeout_ticks * (defaults.session_ticks / defaults.timeout_ticks);
+            settings.session_ticks = ticks.min(MAX_SPAN_TICKS);
+        }
+    }
+
+    pub fn has_tight_timeout(&self) -> bool {
+        self.settings.timeout_ticks < TIGHT_TIMEOUT * self.longest_round_trip()
     }
 
     pub fn voters_in(&self, site: Site) -> Vec<NodeId> {
@@ -78,6 +114,10 @@ impl Deployment {
         });
         2 * between.chain(set).chain([self.settings.latency]).map(|latency| latency.high_ticks()).max().unwrap_or(0)
     }
+}
+
+pub(super) fn ample_timeout(round_trip: u32) -> u32 {
+    (AMPLE_TIMEOUT * round_trip).min(MAX_SPAN_TICKS)
 }
 
 /// Gives each site a client, and each client a site. Returns the sites.
@@ -129,7 +169,7 @@ impl PlanError {
                 &[("sites", &MAX_SITES), ("voters", &MAX_VOTERS), ("servers", &MAX_SERVERS), ("clients", &MAX_CLIENTS)],
             ),
             Self::NeverSteady { round_trip } => {
-                fill(words.never_steady, &[("round_trip", &round_trip), ("timeout", &(10 * round_trip))])
+                fill(words.never_steady, &[("round_trip", &round_trip), ("timeout", &ample_timeout(round_trip))])
             }
         }
     }

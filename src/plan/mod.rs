@@ -93,6 +93,6 @@ impl Survey {
         if self.results.iter().all(Vec::is_empty) {
             return Err(PlanError::NeverSteady { round_trip: self.deployment.longest_round_trip() });
         }
-        Ok(Table::new(self.deployment, self.outages.into_iter().zip(self.results)))
+        Ok(Table::new(self.deployment, self.start_count, self.outages.into_iter().zip(self.results)))
     }
 }

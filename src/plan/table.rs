@@ -17,6 +17,8 @@ use crate::session::{LinkOptions, Session};
 #[derive(Clone, Debug)]
 pub struct Table {
     pub(super) deployment: Deployment,
+    /// The number of runs of each outage that did not take place, because the cluster never settled.
+    pub(super) lost_runs: usize,
     /// The servers that led before an outage, in order.
     pub leaders: Vec<NodeId>,
     pub rows: Vec<Row>,
@@ -116,16 +118,20 @@ impl Row {
 }
 
 impl Table {
-    pub(super) fn new(deployment: Deployment, results: impl Iterator<Item = (Outage, Vec<TrialResult>)>) -> Self {
+    pub(super) fn new(
+        deployment: Deployment,
+        runs: usize,
+        results: impl Iterator<Item = (Outage, Vec<TrialResult>)>,
+    ) -> Self {
         let mut leaders = Vec::new();
         let row = |(outage, results): (Outage, Vec<TrialResult>)| {
             leaders.extend(results.iter().map(|result| result.leader));
             Row::new(outage, results, &deployment.sites)
         };
-        let rows = results.map(row).collect();
+        let rows: Vec<_> = results.map(row).collect();
         leaders.sort_unstable();
         leaders.dedup();
-        Self { deployment, leaders, rows }
+        Self { deployment, lost_runs: runs - rows[0].runs, leaders, rows }
     }
 
     /// Returns the sites, with the clients that the survey has given them.
@@ -152,15 +158,23 @@ impl Table {
         let (words, deployment) = (PlanWords::of(lang), &self.deployment);
         let runs = self.rows.first().map_or(0, |row| row.runs);
         let mut notes = vec![words.simulated.to_owned(), fill(words.method, &[("runs", &runs)])];
+        if deployment.has_raised_timeout {
+            notes.push(fill(words.raised_timeout, &[("timeout", &deployment.settings.timeout_ticks)]));
+        }
+        notes.extend((self.lost_runs > 0).then(|| fill(words.lost_runs, &[("runs", &self.lost_runs)])));
         let never_led =
             |site: &&Site| !deployment.voters_in(**site).is_empty() && !self.leaders.iter().any(|it| site.has(*it));
         notes
             .extend(self.sites().iter().filter(never_led).map(|site| fill(words.never_led, &[("site", &site.name())])));
         let has_connections = deployment.settings.protocol.has_setting("breaks");
-        notes.push(if has_connections { words.connections } else { words.direct_replies }.to_owned());
+        notes.extend(has_connections.then(|| words.connections.to_owned()));
         if self.has_sessions() {
             notes.push(fill(words.session, &[("ticks", &deployment.settings.negotiated_session_ticks())]));
+        } else {
+            notes.push(words.direct_replies.to_owned());
         }
+        notes.extend((!deployment.has_sites).then(|| words.no_sites.to_owned()));
+        notes.extend(deployment.has_unused_settings.then(|| words.unused_settings.to_owned()));
         notes.extend(deployment.has_unused_lines.then(|| words.unused_lines.to_owned()));
         notes
     }

@@ -166,7 +166,8 @@ fn a_scenario_without_sites_keeps_its_latency_lines() {
         parse(&format!("paxos 1\nprotocol {protocol}\nlatency 1\ntimeout 400\n{lines}")).expect("a scenario");
     let table = Survey::new(&scenario, 1).and_then(Survey::finish).expect("a table");
     assert_eq!((table.rows.len(), table.rows[0].sites[0].write_before.median), (3, 62));
-    assert!(table.notes(Lang::En).last().is_some_and(|note| note.contains("not the rest of the script")));
+    let notes = table.notes(Lang::En).join(" ");
+    assert!(notes.contains("no “site” lines") && notes.contains("not the rest of the script"), "{notes}");
 }
 
 #[test]
@@ -177,5 +178,35 @@ fn a_cluster_without_a_table_is_told_why() {
     assert_eq!(error(""), Some(PlanError::NoLog));
     assert_eq!(error(&format!("protocol {protocol}\nsite east n2 n3")), Some(PlanError::NoSite(NodeId::FIRST)));
     assert_eq!(error(&format!("protocol {protocol}\nnodes 10")), Some(PlanError::TooLarge));
-    assert_eq!(error(&format!("protocol {protocol}\nlatency 500")), Some(PlanError::NeverSteady { round_trip: 1000 }));
+    let slow = format!("protocol {protocol}\nlatency 500\ntimeout 50");
+    assert_eq!(error(&slow), Some(PlanError::NeverSteady { round_trip: 1000 }));
+}
+
+fn three_distant_sites(protocol: ProtocolName, more: &str) -> Table {
+    let sites = "site a n1\nsite b n2\nsite c n3\nbetween a b 30..34\nbetween a c 30..34\nbetween b c 30..34";
+    let scenario = parse(&format!("paxos 1\nprotocol {}\n{sites}\n{more}", protocol.word())).expect("a scenario");
+    Survey::new(&scenario, DEFAULT_SEEDS).and_then(Survey::finish).expect("a table")
+}
+
+#[test]
+fn the_default_timeout_grows_with_the_round_trips() {
+    for protocol in log_protocols() {
+        let table = three_distant_sites(protocol, "");
+        assert!(table.rows.iter().all(|row| row.is_available() == (row.outage.kind() != OutageKind::SiteAndServer)));
+        assert!(table.lost_runs == 0 && table.notes(Lang::En).join(" ").contains("use 680 ticks"), "{protocol:?}");
+    }
+}
+
+#[test]
+fn a_timeout_that_is_too_short_gets_the_blame() {
+    let protocol = log_protocols().find(|protocol| protocol.has_setting("session")).expect("a protocol with sessions");
+    let table = three_distant_sites(protocol, "timeout 61");
+    assert_eq!(Advice::of(&table), Advice::Timeout { round_trip: 68 });
+    assert!(table.notes(Lang::En).join(" ").contains("left out"));
+}
+
+#[test]
+fn a_split_brain_is_not_sold_as_availability() {
+    let protocol = log_protocols().find(|protocol| protocol.has_setting("quorums")).expect("a protocol with quorums");
+    assert_eq!(Advice::of(&table(protocol, &[2, 2], "quorums 2 2")), Advice::Unsafe);
 }

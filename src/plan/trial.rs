@@ -253,6 +253,12 @@ impl<P: Viewable> AnyTrial for Trial<P> {
             // A client may have to try every server, and wait a timeout for each.
             trial.play_until(CUT_TIMEOUTS + 2 * u64::from(settings.node_count), is_over);
         }
+        let running = deployment.voters.iter().filter(|voter| !trial.is_down(**voter)).count();
+        let serves = |trial: &Self| clients.clone().any(|it| trial.is_served(it, self, 2));
+        if 2 * running > deployment.voters.len() && !serves(&trial) {
+            // A majority is up, so its elections may only have been unlucky so far.
+            trial.play_until(START_TIMEOUTS, is_over);
+        }
         TrialResult {
             seed: self.simulation.setup().seed,
             leader: self.simulation.leader().expect("a steady cluster has a leader"),
