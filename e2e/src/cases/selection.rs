@@ -90,7 +90,7 @@ const RELEASE: &[&str] = &[
     "data::a_dropped_folder_shows_who_deleted_a_znode",
     "code::a_test_finds_the_run_that_it_finds_natively",
     "code::each_limit_refuses_with_its_line",
-    "sites::a_plan_is_compared_shared_and_watched",
+    "sites::the_first_screen_leads_to_a_plan_and_its_run",
     // Frames, sandboxes and other origins.
     "code::a_sandboxed_frame_and_the_api_run_code",
     "smoke::embed_loads_in_a_sandbox_of_another_origin",

@@ -10,6 +10,7 @@ use anyhow::{Result, ensure};
 use serde_json::json;
 
 pub const CASES: &[Case] = cases![
+    the_first_screen_leads_to_a_plan_and_its_run,
     a_plan_is_compared_shared_and_watched,
     a_pasted_configuration_fills_the_form,
     one_tap_crashes_or_cuts_off_a_site,
@@ -22,6 +23,19 @@ async fn enter(page: &Page, name: &str, text: &str) -> Result<()> {
         field.value = arguments[1];
         field.dispatchEvent(new InputEvent('input', { bubbles: true }))";
     page.script(ENTER, vec![json!(name), json!(text)]).await.map(drop)
+}
+
+/// The layout is tiny, so that the slowest browser has its table at once.
+async fn the_first_screen_leads_to_a_plan_and_its_run(fixture: Fixture) -> Result<()> {
+    let page = fixture.blank(&Preferences::default()).await?;
+    page.goto(&fixture.site.url("index.html")).await?;
+    page.click("link", "Plan a cluster").await?;
+    page.click("button", "2+1").await?;
+    page.click("button", "Remove east").await?;
+    page.says("All voters are in one site").await?;
+    page.click("button", "n1 goes down").await?;
+    page.says("Now n1 goes down").await?;
+    fixture.expect_no_errors(&page).await
 }
 
 async fn a_plan_is_compared_shared_and_watched(fixture: Fixture) -> Result<()> {

@@ -21,6 +21,8 @@ use yew::{Component, Context, Html, Properties, html};
 /// A survey waits for a pause in the typing, and then runs in slices that leave the form responsive.
 const TYPING_MILLISECONDS: i32 = 250;
 const SLICE_MILLISECONDS: f64 = 40.0;
+/// The progress bar moves in this many steps, because painting can take longer than a slice.
+const PROGRESS_STEPS: usize = 10;
 
 pub fn planner(playground: &RunController, page: &PageState) -> Html {
     let ((visit, fragment), lang) = (page.plan.clone(), page.lang);
@@ -183,14 +185,15 @@ impl Planner {
         address(&self.layouts.iter().map(|layout| &layout.form).collect::<Vec<_>>())
     }
 
-    /// Plays one slice of the first unfinished survey. Returns whether there was one.
+    /// Plays one slice of the first unfinished survey. Returns whether the screen changes.
     fn work(&mut self, context: &Context<Self>) -> bool {
         let mut outcomes = self.layouts.iter_mut().map(|layout| &mut layout.outcome);
         let Some(outcome) = outcomes.find(|outcome| matches!(outcome, Outcome::Playing(_))) else { return false };
         let Outcome::Playing(mut survey) = std::mem::replace(outcome, Outcome::Refused(String::new())) else {
             return false;
         };
-        let end = platform::now() + SLICE_MILLISECONDS;
+        let step = |(done, all): (usize, usize)| PROGRESS_STEPS * done / all.max(1);
+        let (end, before) = (platform::now() + SLICE_MILLISECONDS, step(survey.progress()));
         *outcome = loop {
             if !survey.advance() {
                 let refuse = |error: crate::plan::PlanError| Outcome::Refused(error.text(context.props().lang));
@@ -201,7 +204,7 @@ impl Planner {
             }
         };
         self.timer = work_after(0, context);
-        true
+        !matches!(outcome, Outcome::Playing(survey) if step(survey.progress()) == before)
     }
 }
 
