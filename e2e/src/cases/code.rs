@@ -174,6 +174,7 @@ async fn a_simple_rule_is_broken_by_hand(fixture: Fixture) -> Result<()> {
 async fn the_bug_lab_tests_a_mistake(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     page.click("button", "Bug lab").await?;
+    page.until("the lab is open", "return document.getElementById('lab-lose-vote-name')").await?;
     page.script("document.getElementById('lab-lose-vote-name').click()", vec![]).await?;
     page.click("button", "Test").await?;
     until_verdict(&page, "breaks in").await?;
