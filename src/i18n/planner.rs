@@ -58,7 +58,7 @@ catalogue! {
         waits_up_to: "clients wait up to {time}" | "客户端最多等待 {time}",
         some_stuck: "some clients get no answer" | "有些客户端得不到答复",
         details: "Every outage of {layout}" | "{layout} 的各种故障",
-        details_about: "Each cell has the shortest, median and longest wait over the runs, and the time of a write before → after the failure. That time depends on where the leader is. Click a failure to watch its worst run, in which a tick is a millisecond." | "每个格子依次是各次运行中等待时间的最短值、中位数和最长值，以及故障前 → 故障后一次写入的用时。写入用时取决于领导者在哪个站点。点击一种故障，可以观看它最糟的一次运行，其中一拍就是一毫秒。",
+        details_about: "A cell shows the shortest, median and longest wait. Below that is the time of a write before and after the failure; it varies with the leader’s site. Click a failure to watch its worst run, in which a tick is a millisecond." | "每个格子依次是各次运行中等待时间的最短值、中位数和最长值，以及故障前 → 故障后一次写入的用时。写入用时取决于领导者在哪个站点。点击一种故障，可以观看它最糟的一次运行，其中一拍就是一毫秒。",
         cluster: "Cluster" | "集群",
         clients_in: "Clients in {site}" | "{site} 的客户端",
         expired: "Expired sessions" | "过期的会话",

@@ -23,7 +23,7 @@ const WRITES_IN_A_TIMEOUT: u32 = 4;
 const WRITES: u32 = 1_000;
 /// Elections often fail with a timeout of fewer round trips than this.
 const TIGHT_TIMEOUT: u32 = 3;
-/// The number of round trips in a timeout that we advise. etcd's guide to tuning advises the same.
+/// We advise a timeout of this many round trips.
 const AMPLE_TIMEOUT: u32 = 10;
 
 #[derive(Clone, Debug)]

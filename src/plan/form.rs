@@ -207,7 +207,7 @@ impl SiteForm {
     }
 }
 
-/// Rounds up, because people measure fractions of a millisecond within a data centre.
+/// Rounds up, because people measure fractions of a millisecond within a data center.
 fn number(field: &str, text: &str, (low, high): (u32, u32), lang: Lang) -> Result<u32, String> {
     let number = text.trim().parse::<f64>().ok().map(f64::ceil).filter(|it| (low.into()..=high.into()).contains(it));
     let problem = || fill(PlannerWords::of(lang).bad_number, &[("field", &field), ("low", &low), ("high", &high)]);

@@ -208,8 +208,8 @@ impl<P: Viewable> Trial<P> {
             .collect()
     }
 
-    /// Times a write in a copy of the run without the other clients, whose writes could queue ahead of it. If the copy
-    /// serves the client no more, this is the time of its last write.
+    /// Times a write in a copy of the run without the other clients, whose writes could queue ahead of it. If the
+    /// client gets no more answers there, returns the time of its last write.
     fn lone_write_time(&self, client: NodeId) -> u64 {
         let mut copy = self.clone();
         copy.give(self.clients().filter(|other| *other != client && !self.is_down(*other)).map(Command::Crash));

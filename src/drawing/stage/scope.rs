@@ -28,7 +28,7 @@ pub(crate) fn values_only(view: &View) -> View {
     view
 }
 
-/// Returns the value that the server of such a client has been asked for and has decided.
+/// Returns the value that a client of [`values_only`] is told: the one that its server has learned.
 pub(crate) fn told_value<'a>(client: &NodeView, view: &'a View) -> Option<&'a Value> {
     let memory = view.node(client.client.as_ref()?.server?)?.memory.as_ref().filter(|_| view.log.is_none())?;
     memory.learned.as_ref().map(|(vote, _)| &vote.value)

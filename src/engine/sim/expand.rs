@@ -50,7 +50,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         Ok(members)
     }
 
-    /// Keeps the commands that are possible. If none is, fails with the error of the first.
+    /// Keeps the commands that are possible. If none is, fails with the first command's error.
     fn possible(&self, mut commands: Vec<Command>) -> Result<Expansion, CommandError> {
         let first_error = commands.iter().find_map(|command| self.refusal(command));
         commands.retain(|command| self.refusal(command).is_none());

@@ -4,7 +4,7 @@ use super::Command;
 use crate::engine::node::{InternedText, MAX_CLIENTS, MAX_NODES, NodeId, Roster};
 use std::fmt;
 
-/// A named group of servers and clients that can fail together, such as a data centre.
+/// A named group of servers and clients that can fail together, such as a data center.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Site {
     name: InternedText,
@@ -79,7 +79,7 @@ impl fmt::Display for PlaceLink {
 
 /// A command that names a site or the leader.
 ///
-/// The first four act on each member that allows it, with one event for each. Nothing happens between those events.
+/// Crashing, restarting, wiping or pausing a site makes one event per member. Nothing happens between those events.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum PlaceCommand {
