@@ -31,10 +31,10 @@
 //! A folder imports only folders above it in this table, except for the protocols' [adapters](#a-protocol). `compat`
 //! keeps released names alive for other people's programs; don't use it.
 //!
-//! Outside `src/`, `www/` has the styles and scripts, `editor/` the code editor, `site/` the program that writes the
-//! lessons and the manual as plain pages, `derive/` the derive macros, `data/` the reader of a real ZooKeeper's files,
-//! `runtime/` the sandbox for users' JavaScript, `xtask/` the program behind `./dev`, `e2e/` the browser tests, `fuzz/`
-//! the fuzz targets, `compare/` the comparisons with other implementations and `npm/` the package of the API.
+//! Outside `src/`, `www/` has the styles and scripts, `editor/` the code editor, `crates/plain-pages/` the program that writes the
+//! lessons and the manual as plain pages, `crates/derive/` the derive macros, `crates/zookeeper-files/` the reader of a real ZooKeeper's files,
+//! `crates/script-runtime/` the sandbox for users' JavaScript, `crates/xtask/` the program behind `./dev`, `crates/browser-tests/` the browser tests, `crates/fuzz/`
+//! the fuzz targets, `tests/real-zookeeper/` the comparisons with other implementations and `npm/` the package of the API.
 //!
 //! # Terms
 //!
@@ -103,7 +103,7 @@
 //! The build splits the page's WebAssembly in two, so that the first screen loads quickly. If the first screen exceeds
 //! its size limit or waits for the second file, run `./dev record`. Return large texts from functions instead of
 //! storing them in statics, because the first screen includes everything that its statics point to. A frame has
-//! its own split; `xtask/src/split/frame.rs` lists the modules that it loads later.
+//! its own split; `crates/xtask/src/split/frame.rs` lists the modules that it loads later.
 //!
 #![doc = include_str!("extending.md")]
 

@@ -1,4 +1,4 @@
-//! Black-box tests of `data FOLDER`. The tests in `data/` cover the reader itself.
+//! Black-box tests of `data FOLDER`. The tests in `crates/zookeeper-files/` cover the reader itself.
 #![cfg(feature = "cli")]
 
 use crate::common::program::{check_error, check_usage_error, one_object, run_cli};

@@ -114,7 +114,7 @@
 
   // ----- the second file
   //
-  // The WebAssembly comes in two files: what the first screen needs, and the rest (xtask/src/split says how). Where the build was not
+  // The WebAssembly comes in two files: what the first screen needs, and the rest (crates/xtask/src/split says how). Where the build was not
   // split, the page's own script element names no second one. A frame's first file plays by itself, so its second loads only on request.
 
   let second = null;

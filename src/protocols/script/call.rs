@@ -1,4 +1,4 @@
-//! Writes the runtime's requests and reads its answers. `runtime/src/lib.rs` describes both.
+//! Writes the runtime's requests and reads its answers. `crates/script-runtime/src/lib.rs` describes both.
 
 use super::{Call, Config, Deed, Handler, Message, ScriptNode, runtime};
 use crate::engine::node::{ContractError, ContractRule, Data, InternedText, NodeId, Value};

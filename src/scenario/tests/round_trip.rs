@@ -4,6 +4,7 @@ use super::arbitrary::{nearly_a_scenario, scenario};
 use super::arbitrary_log;
 use crate::scenario::{format, lines, parse};
 use proptest::prelude::*;
+use proptest::test_runner::FileFailurePersistence;
 
 /// Asserts that an error points into the text, or that a valid text round-trips through its canonical form.
 fn check_any_text(text: &str) -> Result<(), TestCaseError> {
@@ -31,6 +32,8 @@ fn check_any_text(text: &str) -> Result<(), TestCaseError> {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_failure_persistence(FileFailurePersistence::WithSource("regressions")))]
+
     #[test]
     fn scenarios_round_trip_through_text(scenario in prop_oneof![2 => scenario(), 1 => arbitrary_log::scenario()]) {
         let text = format(&scenario);

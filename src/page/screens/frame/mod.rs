@@ -147,7 +147,7 @@ fn draws_trees(page: &PageState, view: FrameView) -> bool {
     view == FrameView::Tree || (page.shown.beside.is_some() && page.shown.view.protocol.keeps_tree())
 }
 
-/// Whether the frame shows something that its first WebAssembly file lacks. `xtask/src/split/frame.rs` lists
+/// Whether the frame shows something that its first WebAssembly file lacks. `crates/xtask/src/split/frame.rs` lists
 /// those parts.
 fn needs_whole_program(page: &PageState, view: FrameView) -> bool {
     let has_other_view = matches!(view, FrameView::Diagram | FrameView::Why) || draws_trees(page, view);

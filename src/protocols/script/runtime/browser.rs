@@ -66,7 +66,7 @@ fn bytes() -> Result<JsValue, JsValue> {
     Ok(Uint8Array::from(&bytes[..]).into())
 }
 
-/// The exports of `runtime/src/exports.rs`.
+/// The exports of `crates/script-runtime/src/exports.rs`.
 struct Runtime {
     memory: Memory,
     buffer: Function,

@@ -1,0 +1,158 @@
+//! The cases that `./dev test` and `./dev test release` run. `./dev test full` runs all of them.
+
+use crate::suite::Case;
+use anyhow::{Context, Result};
+use std::str::FromStr;
+
+/// At least one case for each thing that README says the page does. They run in Chromium on a debug build, so they
+/// must not search or simulate much.
+const QUICK: &[&str] = &[
+    // It loads from any folder, plays, explains each step and steps back.
+    "smoke::loads_under_a_subpath",
+    "guide::playback_pauses_at_captions",
+    "time::each_step_is_announced",
+    "time::the_scrubber_goes_anywhere",
+    "branches::a_command_in_the_past_opens_a_branch",
+    // The user drops, holds and forges messages, cuts links, crashes nodes and wipes disks.
+    "faults::dropped_requests_choose_nothing",
+    "faults::a_tool_acts_with_one_tap",
+    "faults::a_held_message_waits",
+    "zookeeper::a_message_is_forged",
+    "faults::a_cut_link_loses_messages",
+    "faults::a_crashed_node_comes_back_with_its_disk",
+    "faults::a_wiped_disk_breaks_agreement",
+    // It plays Multi-Paxos, Raft, Zab and ZooKeeper, and two protocols side by side.
+    "log::an_election_makes_a_leader",
+    "log::raft_elects_a_leader_and_commits",
+    "log::zab_elects_synchronizes_and_broadcasts",
+    "zookeeper::a_console_write_reaches_every_tree",
+    "log::two_runs_share_one_clock",
+    // The course has lessons, exercises and a quiz in two languages.
+    "chapters::the_first_lesson_is_bare_and_ends_with_its_sentence",
+    "chapters::a_summary_leads_to_exercises_and_remembers_them",
+    "course::the_quiz_marks_an_answer",
+    "answering::a_click_on_a_value_answers",
+    "exercise::an_exercise_is_solved_by_hand_and_handed_in",
+    "settings::the_language_is_switched_and_kept",
+    // Authors write a scenario beside the stage.
+    "editor::the_stage_follows_the_text",
+    "editor::the_forms_write_captions_and_questions",
+    // Users write their own node, and watch it fail.
+    "code::the_editor_completes_marks_and_refuses",
+    "sites::one_tap_crashes_or_cuts_off_a_site",
+    "code::a_test_finds_the_run_that_it_finds_natively",
+    // Teachers hand out exercises and mark a class.
+    "marking::an_exercise_is_handed_in_and_marked",
+    // A link reproduces a run, and an expectation makes it a test.
+    "share::a_link_to_the_start_opens_at_the_start",
+    "api::a_link_brings_the_same_state",
+    "verdicts::a_failing_expectation_is_reported_before_playing",
+    // The bug lab switches on mistakes. Check searches every schedule or plays random runs.
+    "guide::a_mistake_without_harm_leads_to_check",
+    "check::a_mistake_is_found_and_played",
+    "check::chaos_finds_a_mistake_shrinks_it_and_plays_it",
+    // ZooKeeper's files show who deleted a znode and why servers differ.
+    "data::a_dropped_folder_shows_who_deleted_a_znode",
+    "data::a_deleted_znode_is_found_by_its_data_and_saved",
+    "data::the_example_has_every_view",
+    // Runs are exported as pictures and in other formats.
+    "api::a_picture_becomes_a_png",
+    "share::the_link_and_the_code_for_students_hold_no_solution",
+    "share::tla_files_are_named_after_their_module",
+    // Tutorials embed it, and scripts use its API.
+    "smoke::embed_loads_in_a_sandbox_of_another_origin",
+    "embed::frame_parameters_take_effect",
+    "frame::a_code_block_sets_the_options",
+    "element::the_element_shows_a_file_a_text_or_a_link",
+    "api::the_first_scenario_plays_to_its_decision",
+    // It works by keyboard and on a phone.
+    "keyboard::everything_by_keys",
+    "guide::every_panel_is_one_tap_away_on_a_phone",
+];
+
+/// The cases that depend most on the release build or on the engine. They run in all three engines.
+const RELEASE: &[&str] = &[
+    // The split into two files, and their loading.
+    "smoke::loads_only_what_is_weighed",
+    "smoke::the_second_file_loads_once",
+    "smoke::an_early_click_waits_for_the_second_file",
+    "smoke::a_trap_shows_the_panel",
+    "keeping::the_page_waits_for_the_network_and_goes_on",
+    "keeping::a_slow_network_stops_nothing",
+    "keeping::resizing_during_loading_does_not_block",
+    // The optimized programs compute what the native one does.
+    "api::draws_and_digests_are_the_golden_ones",
+    "api::a_search_comes_to_what_it_comes_to_natively",
+    "api::the_module_exports_what_is_declared",
+    "api::a_picture_becomes_a_png",
+    "check::a_mistake_is_found_and_played",
+    "check::chaos_has_the_same_result_on_several_workers",
+    "data::a_dropped_folder_shows_who_deleted_a_znode",
+    "code::a_test_finds_the_run_that_it_finds_natively",
+    "code::each_limit_refuses_with_its_line",
+    "sites::the_first_screen_leads_to_a_plan_and_its_run",
+    // Frames, sandboxes and other origins.
+    "code::a_sandboxed_frame_and_the_api_run_code",
+    "smoke::embed_loads_in_a_sandbox_of_another_origin",
+    "embed::the_tutorial_on_another_origin",
+    "element::scripts_control_the_element",
+    "hosts::the_element_plays_in_a_sandboxed_page",
+    "frame::a_frame_that_plays_loads_only_the_player",
+    "frame::nothing_is_cut_off_while_a_question_is_open",
+    // The service worker, and the pages that the build writes.
+    "offline::everything_works_without_a_network",
+    "offline::a_new_build_is_offered_and_never_mixed_in",
+    "frame::a_lesson_page_reads_and_plays",
+    // Links, history and storage.
+    "share::a_link_reproduces_the_run",
+    "keeping::back_leaves_a_pasted_link",
+    "input::a_dropped_file_opens",
+    // Input, animation, layout and accessibility.
+    "time::space_plays_to_the_decision",
+    "editor::the_stage_follows_the_text",
+    "gestures::gestures_drop_partition_and_pan",
+    "keyboard::focus_returns_from_every_dialog",
+    "motion::a_paused_message_matches_the_clock",
+    "zookeeper::a_client_runs_a_lock",
+    "course::wrong_answers_show_their_harm_and_stay_in_the_summary",
+    "settings::chinese_is_chinese_throughout",
+    "access::nothing_overflows_at_any_width",
+    "access::axe_narrow_dark",
+];
+
+#[derive(Clone, Copy)]
+pub enum Selection {
+    Quick,
+    Release,
+    All,
+}
+
+impl Selection {
+    pub fn cases(self) -> Result<Vec<&'static Case>> {
+        let names = match self {
+            Self::Quick => QUICK,
+            Self::Release => RELEASE,
+            Self::All => return Ok(super::all().collect()),
+        };
+        let find = |name: &&str| {
+            let case = super::all().find(|case| case.short_name() == *name);
+            case.with_context(|| {
+                format!("crates/browser-tests/src/cases/selection.rs names {name}, which is not a case")
+            })
+        };
+        names.iter().map(find).collect()
+    }
+}
+
+impl FromStr for Selection {
+    type Err = ();
+
+    fn from_str(name: &str) -> Result<Self, ()> {
+        match name {
+            "quick" => Ok(Self::Quick),
+            "release" => Ok(Self::Release),
+            "all" => Ok(Self::All),
+            _ => Err(()),
+        }
+    }
+}

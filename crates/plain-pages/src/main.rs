@@ -1,0 +1,61 @@
+//! `site FOLDER [ADDRESS]` adds plain pages to a built playground: the lessons in both languages, and the manual.
+//! Search engines and readers without scripts can read them. With the site's address, it also writes a sitemap.
+//!
+//! `./dev build` runs this in the repository's root. It fails if a page links to something that does not exist.
+
+mod lessons;
+mod links;
+mod manual;
+mod page;
+// The command line renders its pictures in the same way.
+#[path = "../../../src/bin/paxos-playground/png.rs"]
+mod png;
+
+use anyhow::{Context, Result};
+use page::Page;
+use std::path::PathBuf;
+
+pub struct Site {
+    folder: PathBuf,
+    /// Ends with a slash.
+    address: Option<String>,
+}
+
+impl Site {
+    fn write(&self, path: &str, content: impl AsRef<[u8]>) -> Result<()> {
+        let file = self.folder.join(path);
+        file.parent().map(std::fs::create_dir_all).transpose()?;
+        std::fs::write(&file, content).with_context(|| format!("cannot write {}", file.display()))
+    }
+
+    /// Writes an SVG as a PNG. A machine without fonts gets a warning, because the pages work without their previews.
+    fn write_png(&self, path: &str, svg: &str) -> Result<()> {
+        match png::render(svg) {
+            Ok(bytes) => self.write(path, bytes)?,
+            Err(why) => eprintln!("{path} is left out: {why}"),
+        }
+        Ok(())
+    }
+}
+
+fn main() -> Result<()> {
+    let mut arguments = std::env::args().skip(1);
+    let site =
+        Site { folder: arguments.next().context("usage: site FOLDER [ADDRESS]")?.into(), address: arguments.next() };
+    let icon = std::fs::read_to_string("www/icon.svg")?;
+    site.write_png("www/icon-512.png", &icon.replacen("<svg ", "<svg width=\"256\" height=\"256\" ", 1))?;
+    let pages = [lessons::pages(&site)?, manual::pages(&site)?].into_iter().flatten().collect::<Vec<_>>();
+    pages.iter().try_for_each(|page| site.write(&page.path, page.html(site.address.as_deref())))?;
+    if let Some(address) = &site.address {
+        site.write("sitemap.xml", sitemap(address, &pages))?;
+    }
+    links::check(&site.folder, &pages)
+}
+
+fn sitemap(address: &str, pages: &[Page]) -> String {
+    let paths = [""].into_iter().chain(pages.iter().map(|page| page::public_path(&page.path)));
+    let entries: String = paths.map(|path| format!("<url><loc>{address}{path}</loc></url>\n")).collect();
+    format!(
+        "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n{entries}</urlset>\n"
+    )
+}

@@ -1,0 +1,57 @@
+//! `./dev build` and `./dev weight`.
+
+use crate::files;
+use crate::install::rust::Toolchain;
+use crate::install::{pinned, tools};
+use crate::process::{Run, command, have};
+use crate::progress::{note, timed};
+use crate::site::{self, plan::Plan};
+use anyhow::{Result, bail, ensure};
+use std::path::{Path, PathBuf};
+
+pub fn run(options: &[&str]) -> Result<()> {
+    let plan = Plan::read(Path::new("."))?;
+    let options: Vec<_> = options.iter().copied().filter(|option| *option != "--release").collect();
+    let dist = match options[..] {
+        [] => &plan.dist,
+        ["--dist", folder] => Path::new(folder),
+        ["--debug", ref names @ ..] => return debug(names, None),
+        _ => bail!("usage: ./dev build [--dist FOLDER | --debug [PROGRAM…]]"),
+    };
+    let toolchain = Toolchain::install(true)?;
+    // Fetch wasm-opt now, so that a failed download is reported before the long compilation.
+    tools::wasm_opt()?;
+    site::pages::address()?;
+    timed("building the page for release", 480, || site::build(&plan, &plan.programs, &toolchain, dist))?;
+    let within_limit = weigh(dist);
+    if toolchain.small_std { within_limit } else { Ok(()) }
+}
+
+/// Builds the named programs, or all of them, without optimization. The default folder is `dist/`.
+pub fn debug(names: &[&str], folder: Option<&Path>) -> Result<()> {
+    let mut plan = Plan::read(Path::new("."))?;
+    names.iter().try_for_each(|name| plan.program(name).map(drop))?;
+    plan.programs.retain(|program| names.is_empty() || names.contains(&program.name.as_str()));
+    site::build(&plan, &plan.programs, &Toolchain::install(false)?, folder.unwrap_or(&plan.dist))
+}
+
+/// Builds the command line as `cargo install` does, and returns the program.
+pub fn command_line() -> Result<PathBuf> {
+    timed("building the command line", 240, || command("cargo build --quiet --release").run())?;
+    Ok(files::target().join("release/paxos-playground").with_extension(std::env::consts::EXE_EXTENSION))
+}
+
+/// Whether `dist/` contains a build.
+pub fn exists() -> bool {
+    Path::new("dist/index.html").is_file()
+}
+
+/// Prints the download size of the first screen, and fails above the limit.
+pub fn weigh(dist: &Path) -> Result<()> {
+    ensure!(dist.join("index.html").is_file(), "{} contains no build; run ./dev build first", dist.display());
+    if !have("node") && !have("apt-get") {
+        note("Skipping the size check, which needs Node.js.");
+        return Ok(());
+    }
+    tools::node()?.arg("crates/browser-tests/weight.mjs").arg(dist).arg(pinned("WEIGHT_LIMIT")?).run()
+}

@@ -1,0 +1,76 @@
+//! `./dev fmt` and `./dev lint`.
+
+use crate::files;
+use crate::install::{rust, tools};
+use crate::process::{Run, command, have};
+use crate::progress::note;
+use crate::site::editor;
+use anyhow::{Result, ensure};
+
+/// The maximum width of a comment line. It equals `max_width` in `rustfmt.toml`, but rustfmt does not check comments.
+const MAX_COLUMNS: usize = 120;
+
+pub fn format(options: &[&str]) -> Result<()> {
+    rust::component("fmt", "rustfmt")?;
+    command("cargo fmt --all").args(options).run()?;
+    for manifest in [super::compare_raft::MANIFEST, super::fuzz::MANIFEST] {
+        command("cargo fmt --manifest-path").arg(manifest).args(options).run()?;
+    }
+    // A macro declares these modules, so `cargo fmt` does not find them.
+    let commands = files::find("src/protocols/zookeeper/console/commands", "rs");
+    command("rustfmt --edition 2024").args(options).args(commands).run()
+}
+
+pub fn check_formatting() -> Result<()> {
+    let formatted = format(&["--check"]);
+    let mut count = 0;
+    let roots = std::fs::read_dir(".")?.flatten().map(|entry| entry.file_name());
+    let roots = roots.filter(|name| name != "target" && !name.to_string_lossy().starts_with('.'));
+    for file in roots.flat_map(|root| files::find(root, "rs")) {
+        for (index, _) in files::read_text(&file)?.lines().enumerate().filter(|(_, line)| is_long_comment(line)) {
+            println!("{}:{}: comment is wider than {MAX_COLUMNS} columns", file.display(), index + 1);
+            count += 1;
+        }
+    }
+    ensure!(count == 0, "{count} comment lines are too long");
+    formatted
+}
+
+fn is_long_comment(line: &str) -> bool {
+    line.trim_start().starts_with("//") && line.chars().count() > MAX_COLUMNS
+}
+
+pub fn run_linters() -> Result<()> {
+    rust::component("clippy", "clippy")?;
+    command("cargo clippy --workspace --all-targets --all-features -- -D warnings").run()?;
+    // Lint with the default features too. They exclude the page, which can leave other code unused.
+    command("cargo clippy -- -D warnings").run()?;
+    for (linter, files) in [("shellcheck", &["dev", ".ci/run"][..]), ("actionlint", &[])] {
+        match have(linter) {
+            true => command(linter).args(files).run()?,
+            false => note(&format!("Skipping {linter}, which is not installed.")),
+        }
+    }
+    let oxlint = tools::npm_package("oxlint")?.join("bin/oxlint");
+    tools::node()?.arg(oxlint).args(["--deny-warnings", "www", "editor", "crates", "npm"]).run()?;
+    let tsc = tools::npm_package("typescript")?.join("bin/tsc");
+    ["crates/browser-tests", "crates/script-runtime"]
+        .into_iter()
+        .try_for_each(|project| tools::node()?.arg(&tsc).args(["--project", project]).run())?;
+    tools::node()?.arg(&tsc).arg("--project").arg(editor::workspace()?).run()?;
+    let mut types = tools::npm_package("@types/node")?;
+    types.pop();
+    tools::node()?.arg(&tsc).args(["--project", "npm", "--typeRoots"]).arg(types).run()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_long_comment;
+
+    #[test]
+    fn comments_are_measured_in_characters_with_their_indentation() {
+        assert!(!is_long_comment(&format!("    /// {}", "é".repeat(112))));
+        assert!(is_long_comment(&format!("    /// {}", "e".repeat(113))));
+        assert!(!is_long_comment(&format!("\"http://{}\"", "e".repeat(120))));
+    }
+}

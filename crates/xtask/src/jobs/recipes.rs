@@ -1,0 +1,62 @@
+//! `./dev test recipes`: builds each recipe of `docs/embedding.md` with its real tool and plays it in Chromium.
+
+use super::e2e;
+use crate::files;
+use crate::install::tools;
+use crate::process::Run;
+use crate::site::serve::free_port;
+use anyhow::Result;
+#[cfg(unix)]
+use std::os::unix::fs::symlink;
+#[cfg(windows)]
+use std::os::windows::fs::symlink_dir as symlink;
+use std::path::Path;
+use std::process::Command;
+
+pub fn test() -> Result<()> {
+    let port = free_port(18300)?;
+    let sources = std::path::absolute("target/recipes")?;
+    let built = sources.join("built");
+    build(&sources, &built, &format!("http://127.0.0.1:{port}/paxos/"))?;
+    e2e::harness("chromium")?
+        .args(["test", "--engine", "chromium", "--filter", "recipes"])
+        .env("E2E_RECIPES", built)
+        .env("E2E_RECIPES_PORT", port.to_string())
+        .run()
+}
+
+fn build(sources: &Path, built: &Path, playground_url: &str) -> Result<()> {
+    let reveal = tools::npm_package("reveal.js")?;
+    files::remove_folder(sources)?;
+    files::create_folder(&built.join("jupyter"))?;
+    tools::node()?
+        .arg("crates/browser-tests/recipes/sources.mjs")
+        .arg(sources)
+        .arg(playground_url)
+        .arg(reveal.join("index.html"))
+        .run()?;
+    files::rename(&sources.join("page"), &built.join("page"))?;
+    files::rename(&sources.join("reveal"), &built.join("reveal"))?;
+    files::copy(&reveal.join("dist"), &built.join("reveal/dist"))?;
+
+    let mut mdbook = Command::new(tools::cargo_program("mdbook", &["--no-default-features"])?);
+    mdbook.arg("build").arg(sources.join("mdbook")).arg("--dest-dir").arg(built.join("mdbook")).run()?;
+
+    let vitepress = tools::npm_package("vitepress")?;
+    symlink(vitepress.join(".."), sources.join("vitepress/node_modules"))?;
+    tools::node()?
+        .arg(vitepress.join("bin/vitepress.js"))
+        .arg("build")
+        .arg(sources.join("vitepress"))
+        .arg("--outDir")
+        .arg(built.join("vitepress"))
+        .run()?;
+
+    // The empty URLs keep the page from loading scripts from other hosts.
+    Command::new(tools::nbconvert()?)
+        .arg(sources.join("jupyter/lesson.ipynb"))
+        .args(["--to", "html", "--execute", "--output", "index", "--output-dir"])
+        .arg(built.join("jupyter"))
+        .args(["require_js", "jquery", "mathjax"].map(|script| format!("--HTMLExporter.{script}_url=")))
+        .run()
+}

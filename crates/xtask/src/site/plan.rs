@@ -1,0 +1,190 @@
+//! Reads the build's description from `Trunk.toml` and the `<link data-trunk>` elements of the page.
+//!
+//! Unsupported settings are errors. This ensures that this program and Trunk build the same page.
+
+use anyhow::{Context, Result, bail, ensure};
+use html5gum::{Token, Tokenizer};
+use serde::Deserialize;
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+#[derive(Debug)]
+pub struct Plan {
+    /// The HTML file with the `<link data-trunk>` elements.
+    pub page: PathBuf,
+    pub dist: PathBuf,
+    pub programs: Vec<Program>,
+    /// Files and folders that are copied unchanged.
+    pub copied: Vec<PathBuf>,
+    /// A change in these paths makes the server rebuild.
+    pub watched: Vec<PathBuf>,
+    /// The IP address that the server listens on.
+    pub address: String,
+    pub headers: BTreeMap<String, String>,
+}
+
+/// A program that becomes WebAssembly.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Program {
+    pub name: String,
+    pub features: Option<String>,
+    /// The features of all programs together. Debug builds use them, so that they compile the library only once.
+    pub debug_features: Option<String>,
+    pub default_features: bool,
+    pub release_profile: String,
+    /// The wasm-opt level for a release build. `0` skips wasm-opt.
+    pub optimize: String,
+    pub optimize_options: Vec<String>,
+    pub demangles: bool,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Settings {
+    build: Build,
+    /// Only Trunk uses this table.
+    #[serde(rename = "tools")]
+    _tools: toml::Table,
+    #[serde(default)]
+    hooks: Vec<Hook>,
+    watch: Watch,
+    serve: Serve,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Build {
+    target: PathBuf,
+    dist: PathBuf,
+    public_url: String,
+    inject_scripts: bool,
+    filehash: bool,
+    no_sri: bool,
+}
+
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Hook {
+    stage: String,
+    command: String,
+    #[serde(default)]
+    command_arguments: Vec<String>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Watch {
+    watch: Vec<PathBuf>,
+}
+
+#[derive(Debug, Deserialize)]
+struct Serve {
+    addresses: Vec<String>,
+    #[serde(default)]
+    headers: BTreeMap<String, String>,
+}
+
+impl Plan {
+    pub fn read(folder: &Path) -> Result<Self> {
+        let text = |file: &Path| crate::files::read_text(folder.join(file));
+        let settings: Settings = toml::from_str(&text(Path::new("Trunk.toml"))?).context("Trunk.toml")?;
+        let Settings { build, hooks, watch, serve, .. } = settings;
+        ensure!(
+            build.public_url == "./" && !build.inject_scripts && !build.filehash && build.no_sri,
+            "Trunk.toml: public_url, inject_scripts, filehash or no_sri has an unsupported value"
+        );
+        let is_stamp =
+            |hook: &Hook| hook.stage == "post_build" && hook.command == "./dev" && hook.command_arguments == ["stamp"];
+        ensure!(matches!(&hooks[..], [hook] if is_stamp(hook)), "Trunk.toml: the only supported hook is ./dev stamp");
+        let (mut programs, mut copied) = (Vec::new(), Vec::new());
+        for link in links(&text(&build.target)?) {
+            match link.get("rel").map(String::as_str) {
+                Some("rust") => programs.push(Program::of(link)?),
+                Some("copy-dir" | "copy-file") => {
+                    copied.push(link.get("href").context("a copy link has no href")?.into())
+                }
+                other => bail!("{}: a link of the kind {other:?} is not supported", build.target.display()),
+            }
+        }
+        ensure!(!programs.is_empty(), "{} names no program", build.target.display());
+        let features: Vec<_> = programs.iter().filter_map(|program| program.features.clone()).collect();
+        programs.iter_mut().for_each(|program| program.debug_features = Some(features.join(",")));
+        let Serve { addresses, headers } = serve;
+        let address = addresses.into_iter().next().context("Trunk.toml: no address to serve at")?;
+        let (page, dist, watched) = (build.target, build.dist, watch.watch);
+        Ok(Self { page, dist, programs, copied, watched, address, headers })
+    }
+
+    pub fn program(&self, name: &str) -> Result<&Program> {
+        self.programs
+            .iter()
+            .find(|program| program.name == name)
+            .with_context(|| format!("the page has no program {name}"))
+    }
+}
+
+impl Program {
+    fn of(mut link: BTreeMap<String, String>) -> Result<Self> {
+        let mut take = |name: &str| link.remove(name);
+        let program = Program {
+            name: take("data-bin").context("a program without data-bin")?,
+            features: take("data-cargo-features"),
+            debug_features: None,
+            default_features: take("data-cargo-no-default-features").is_none(),
+            release_profile: take("data-cargo-profile-release").unwrap_or_else(|| "release".into()),
+            optimize: take("data-wasm-opt").unwrap_or_else(|| "0".into()),
+            optimize_options: take("data-wasm-opt-params")
+                .map(|options| options.split_whitespace().map(str::to_owned).collect())
+                .unwrap_or_default(),
+            demangles: take("data-no-demangle").is_none(),
+        };
+        // Accept module workers too, because wasm-bindgen writes the same ES module for them as for a page.
+        let (kind, target) = (take("data-type"), take("data-bindgen-target"));
+        ensure!(
+            kind.is_none() || (kind.as_deref() == Some("worker") && target.as_deref() == Some("web")),
+            "{}: only main programs and module workers are supported",
+            program.name
+        );
+        link.retain(|name, _| name != "data-trunk" && name != "rel");
+        ensure!(link.is_empty(), "{}: unsupported attributes: {:?}", program.name, link.keys());
+        Ok(program)
+    }
+}
+
+/// The attributes of every `<link data-trunk>`.
+fn links(page: &str) -> Vec<BTreeMap<String, String>> {
+    let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
+    Tokenizer::new(page)
+        .filter_map(|token| match token {
+            Ok(Token::StartTag(tag)) if *tag.name == b"link"[..] => Some(tag.attributes),
+            _ => None,
+        })
+        .map(|attributes| attributes.iter().map(|(name, value)| (text(name), text(value))).collect())
+        .filter(|link: &BTreeMap<_, _>| link.contains_key("data-trunk"))
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_plan_of_this_repository_is_read() {
+        let plan = Plan::read(Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../..")))
+            .unwrap_or_else(|error| panic!("{error:#}"));
+        let names: Vec<_> = plan.programs.iter().map(|program| program.name.as_str()).collect();
+        assert_eq!(names, ["app", "data", "api", "checker"]);
+        assert_eq!(plan.programs[0].release_profile, "small");
+        assert!(plan.programs.iter().all(|program| !program.default_features && program.features.is_some()));
+        assert_eq!(plan.copied, ["./www", "./embed.html", "./data.html"].map(PathBuf::from));
+    }
+
+    #[test]
+    fn unsupported_links_are_rejected() {
+        let link = |more: &str| links(&format!("<!doctype html><link data-trunk rel=\"rust\" {more}>")).remove(0);
+        assert!(Program::of(link("data-bin=\"app\"")).is_ok());
+        assert!(Program::of(link("data-bin=\"app\" data-weak-refs")).is_err());
+        assert!(Program::of(link("data-bin=\"app\" data-type=\"worker\"")).is_err());
+        assert!(Program::of(link("")).is_err());
+    }
+}

@@ -1,0 +1,26 @@
+//! Builds `crates/script-runtime/` as a WebAssembly file of its own. Only a run with `protocol script` loads it.
+
+use super::compile::wasm_opt;
+use super::stamp::FEATURES;
+use crate::files;
+use crate::install::rust::{Toolchain, WASM_TARGET};
+use crate::install::tools;
+use crate::process::Run;
+use anyhow::Result;
+use std::path::Path;
+
+/// The file, relative to the site.
+pub const FILE: &str = "runtime.wasm";
+
+pub fn build(toolchain: &Toolchain, site: &Path) -> Result<()> {
+    let (profile, folder) = if toolchain.release { ("fast", "fast") } else { ("dev", "debug") };
+    let mut cargo = toolchain.cargo("rustc")?;
+    cargo.args(["--package", "paxos-playground-runtime", "--lib", "--crate-type", "cdylib", "--profile", profile]);
+    cargo.envs(tools::c_for_wasm()?).run()?;
+    let file = site.join(FILE);
+    files::copy(&files::target().join(WASM_TARGET).join(folder).join("paxos_playground_runtime.wasm"), &file)?;
+    if toolchain.release {
+        wasm_opt(&file)?.arg("-O2").args(FEATURES.map(|feature| format!("--enable-{feature}"))).run()?;
+    }
+    Ok(())
+}
