@@ -1,4 +1,5 @@
-//! Keeps the relocations in the page's WebAssembly. `crates/xtask/src/split` uses them to divide the data between two files.
+//! Keeps the relocations in the page's WebAssembly. `crates/xtask/src/split` uses them to divide the data between two
+//! files.
 
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");

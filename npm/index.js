@@ -1,8 +1,8 @@
 // @ts-check
 // The npm entry point. The WebAssembly is inlined in a module, so it loads synchronously in Node, browsers and bundles.
 import { Playground as Run, RUNTIME, WASM, initSync, supplyRuntime } from "./core.js";
-import { png } from "../www/picture.js";
-import { Playground, bring, frameAt } from "../www/playground.js";
+import { png } from "../www/api/picture.js";
+import { Playground, bring, frameAt } from "../www/api/playground.js";
 
 export { Playground, png };
 
@@ -26,10 +26,10 @@ function bytes(hex = WASM) {
 
 bring(() => start(bytes()));
 
-/** @type {ReturnType<typeof import("../www/paxos.js").load> | undefined} */
+/** @type {ReturnType<typeof import("../www/api/paxos.js").load> | undefined} */
 let loading;
 
-/** Compiles the WebAssembly once, in the background. @type {typeof import("../www/paxos.js").load} */
+/** Compiles the WebAssembly once, in the background. @type {typeof import("../www/api/paxos.js").load} */
 export function load() {
   loading ??= WebAssembly.compile(bytes()).then((module) => {
     start(module);
@@ -38,7 +38,7 @@ export function load() {
   return loading;
 }
 
-/** @type {typeof import("../www/paxos.js").frameAddress} */
+/** @type {typeof import("../www/api/paxos.js").frameAddress} */
 export function frameAddress(link, parameters = {}, page) {
   if (page === undefined) {
     throw new TypeError('The npm package does not include the page: pass the URL of a hosted page, as in frameAddress(link, {}, "https://example.org/paxos/").');

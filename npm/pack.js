@@ -31,13 +31,13 @@ const hex = (/** @type {string} */ file) => readFileSync(join(build, file)).toSt
 // The runtime is supplied too, so the script's own address is never read. Some bundlers reject `import.meta`.
 const core = replaced(glue, "import.meta.url", '""');
 put("core.js", `${core}\nexport const WASM = "${hex("api_bg.wasm")}";\nexport const RUNTIME = "${hex("runtime.wasm")}";\n`);
-const index = replaced(read("npm/index.js"), '"../www/picture.js"', '"./picture.js"');
-put("index.js", replaced(index, '"../www/playground.js"', '"./playground.js"'));
+const index = replaced(read("npm/index.js"), '"../www/api/picture.js"', '"./picture.js"');
+put("index.js", replaced(index, '"../www/api/playground.js"', '"./playground.js"'));
 
 const [, version] = /^version = "(.*)"$/m.exec(read("Cargo.toml")) ?? [];
 const { name, ...rest } = JSON.parse(read("npm/package.json"));
 put("package.json", `${JSON.stringify({ name, version, ...rest }, null, 2)}\n`);
 
-const copies = { "www/picture.js": "picture.js", "www/playground.js": "playground.js", "www/paxos.d.ts": "index.d.ts", "npm/README.md": "README.md" };
+const copies = { "www/api/picture.js": "picture.js", "www/api/playground.js": "playground.js", "www/api/paxos.d.ts": "index.d.ts", "npm/README.md": "README.md" };
 for (const [from, to] of Object.entries(copies)) copyFileSync(from, join(folder, to));
 for (const licence of ["LICENSE-MIT", "LICENSE-APACHE"]) copyFileSync(licence, join(folder, licence));

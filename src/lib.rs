@@ -31,10 +31,17 @@
 //! A folder imports only folders above it in this table, except for the protocols' [adapters](#a-protocol). `compat`
 //! keeps released names alive for other people's programs; don't use it.
 //!
-//! Outside `src/`, `www/` has the styles and scripts, `editor/` the code editor, `crates/plain-pages/` the program that writes the
-//! lessons and the manual as plain pages, `crates/derive/` the derive macros, `crates/zookeeper-files/` the reader of a real ZooKeeper's files,
-//! `crates/script-runtime/` the sandbox for users' JavaScript, `crates/xtask/` the program behind `./dev`, `crates/browser-tests/` the browser tests, `crates/fuzz/`
-//! the fuzz targets, `tests/real-zookeeper/` the comparisons with other implementations and `npm/` the package of the API.
+//! | outside `src/` | contents |
+//! | --- | --- |
+//! | `www` | styles, scripts and the code editor; the site serves `www/api/paxos.js` as `www/paxos.js` |
+//! | `npm` | the package of the JavaScript API |
+//! | `crates/derive` | the derive macros |
+//! | `crates/script-runtime` | the sandbox for users' JavaScript |
+//! | `crates/zookeeper-files` | the reader of a real ZooKeeper's files |
+//! | `crates/plain-pages` | the program that writes the lessons and the manual as HTML |
+//! | `crates/xtask` | the program behind `./dev` |
+//! | `crates/browser-tests`, `crates/fuzz` | the browser tests and the fuzz targets |
+//! | `crates/compare-raft`, `tests/real-zookeeper` | the comparisons with other implementations |
 //!
 //! # Terms
 //!
@@ -75,7 +82,7 @@
 //!
 //! # Following an opened link
 //!
-//! 1. `www/boot.js` loads the page. `page/state/route/navigation.rs` passes the address's fragment to
+//! 1. `www/page/boot.js` loads the page. `page/state/route/navigation.rs` passes the address's fragment to
 //!    [`Session::open`](session::Session::open) in `session/record.rs`, unless the fragment names a screen of the
 //!    course or the tab has a saved run to restore.
 //! 2. [`scenario::link`] verifies the checksum and inflates the text, and [`scenario::parse()`] reads it.

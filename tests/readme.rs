@@ -72,8 +72,8 @@ fn the_docs_scenarios_pass() {
 #[test]
 fn the_tutorial_scenarios_pass() {
     for (name, page) in [
-        ("tutorial.html", include_str!("../www/tutorial.html")),
-        ("tutorial.zh.html", include_str!("../www/tutorial.zh.html")),
+        ("tutorial.html", include_str!("../www/articles/tutorial.html")),
+        ("tutorial.zh.html", include_str!("../www/articles/tutorial.zh.html")),
     ] {
         let blocks: Vec<_> = between(page, "<pre class=\"paxos\"", "</pre>").collect();
         assert_eq!(blocks.len(), 2, "{name}");

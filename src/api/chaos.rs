@@ -1,5 +1,5 @@
 //! Chaos testing for the page's worker. Like [`Check`](super::Check), it advances in batches of limited size.
-//! `www/chaos-pool.js` spreads the seeds over further workers.
+//! `www/checker/chaos-pool.js` spreads the seeds over further workers.
 
 use super::{error, link_error, to_js};
 use crate::chaos::MAX_EVENTS;

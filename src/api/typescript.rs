@@ -1,4 +1,4 @@
-//! Generates the data types in `www/paxos.d.ts` and the word lists in `docs/run.schema.json`.
+//! Generates the data types in `www/api/paxos.d.ts` and the word lists in `docs/run.schema.json`.
 //!
 //! The tests fail if a file is stale. `UPDATE_TYPES=1 cargo test --features api --lib typescript` rewrites both files.
 
@@ -148,7 +148,7 @@ fn simple_commands(hand_written: &str) -> String {
     let undeclared = commands.filter(|word| !hand_written.contains(&format!("command: {word:?}")));
     let (on_nodes, on_messages): (Vec<_>, Vec<_>) = undeclared.partition(|word| takes(word, "n1"));
     for word in &on_messages {
-        assert!(takes(word, "n1->n2 accept 1.n1"), "declare the fields of `{word}` in `Command` in www/paxos.d.ts");
+        assert!(takes(word, "n1->n2 accept 1.n1"), "declare the fields of `{word}` in `Command` in www/api/paxos.d.ts");
     }
     word_union("NodeCommand", on_nodes) + &word_union("MessageCommand", on_messages)
 }
@@ -202,7 +202,7 @@ fn check_current(file: &str, regenerate: impl Fn(&str) -> String) {
 
 #[test]
 fn the_declarations_are_current() {
-    check_current("www/paxos.d.ts", |text| generate(text.split_once(MARKER).expect("the file has the marker").0));
+    check_current("www/api/paxos.d.ts", |text| generate(text.split_once(MARKER).expect("the file has the marker").0));
 }
 
 #[test]

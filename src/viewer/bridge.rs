@@ -1,4 +1,4 @@
-//! The page's calls to `www/data-page.js`, which owns the worker and the dropped files.
+//! The page's calls to `www/viewer/data-page.js`, which owns the worker and the dropped files.
 
 use super::messages::{Question, Topic};
 use super::state::use_viewer;

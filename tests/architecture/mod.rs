@@ -243,7 +243,7 @@ fn the_core_uses_no_browser_clock_chance_or_hash_order() {
 
 #[test]
 fn files_are_short_and_finished() {
-    for folder in ["src", "tests", "benches", "crates", "editor", "www", "npm"] {
+    for folder in ["src", "tests", "benches", "crates", "www", "npm"] {
         for path in files(&root().join(folder), &["rs", "js", "mjs", "ts"]) {
             let problems = untidy(&fs::read_to_string(&path).expect("a text"));
             assert_none(problems.iter().map(|problem| format!("{}: {problem}", path.display())));

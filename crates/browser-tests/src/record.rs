@@ -2,8 +2,8 @@
 //!
 //! The first screen includes the welcome screen and the playground behind Just play.
 //!
-//! Embedded frames, links and restored runs are not recorded. For those, `www/boot.js` fetches the second WebAssembly
-//! file before it starts the app.
+//! Embedded frames, links and restored runs are not recorded. For those, `www/page/boot.js` fetches the second
+//! WebAssembly file before it starts the app.
 
 use crate::browser::{Browsers, Engine, Preferences};
 use crate::options::Options;

@@ -42,7 +42,7 @@ fn main() -> Result<()> {
     let mut arguments = std::env::args().skip(1);
     let site =
         Site { folder: arguments.next().context("usage: site FOLDER [ADDRESS]")?.into(), address: arguments.next() };
-    let icon = std::fs::read_to_string("www/icon.svg")?;
+    let icon = std::fs::read_to_string("www/page/icon.svg")?;
     site.write_png("www/icon-512.png", &icon.replacen("<svg ", "<svg width=\"256\" height=\"256\" ", 1))?;
     let pages = [lessons::pages(&site)?, manual::pages(&site)?].into_iter().flatten().collect::<Vec<_>>();
     pages.iter().try_for_each(|page| site.write(&page.path, page.html(site.address.as_deref())))?;

@@ -91,8 +91,14 @@ fn anchor(heading: &str) -> String {
 
 /// Returns a link's target on the site, or `None` for a file that only the repository has.
 fn target(link: &str) -> Option<String> {
-    if link.starts_with('#') || link.contains("://") || link.starts_with("../www/") {
+    if link.starts_with('#') || link.contains("://") {
         return Some(link.to_owned());
+    }
+    // The build flattens the folders of `www/`, and moves its other files to the top of the site.
+    if let Some(source) = link.trim_start_matches("../").strip_prefix("www/") {
+        return Some(
+            source.rsplit_once('/').map_or_else(|| format!("../{source}"), |(_, name)| format!("../www/{name}")),
+        );
     }
     let local = link.strip_prefix("docs/").unwrap_or(link).replace("../README.md", "index.md");
     let is_in_docs = std::path::Path::new("docs").join(local.split('#').next()?).is_file() && !local.contains('/');

@@ -1,7 +1,8 @@
 //! Damages recorded folders, follows the advice, and lets a real ZooKeeper load the result. `./dev compare advice` runs
 //! this program.
 //!
-//! Usage: `advice RECORDINGS SCRATCH CASES SEED LOADER…`, where LOADER is the command that runs `tests/real-zookeeper/Loader.java`.
+//! Usage: `advice RECORDINGS SCRATCH CASES SEED LOADER…`, where LOADER is the command that runs
+//! `tests/real-zookeeper/Loader.java`.
 
 #[path = "../tests/reader/harm.rs"]
 mod harm;

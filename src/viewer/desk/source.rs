@@ -1,4 +1,4 @@
-//! Reads the user's files through `www/data-worker.js`.
+//! Reads the user's files through `www/viewer/data-worker.js`.
 
 use paxos_playground_data::{Ensemble, FileEntry, Limits, ReadError, Source};
 use std::ops::Range;

@@ -2,7 +2,7 @@
 // The JavaScript API as another page's script meets it, and the core's golden values once more: the very files that are sent to browsers have to
 // come to the same as the native program. Each export is a case (see api.rs); it fails by throwing.
 
-/** @typedef {import("../../../../www/paxos.js")} Api */
+/** @typedef {import("../../../../www/api/paxos.js")} Api */
 /** @typedef {{ load: Api["load"], base: string, first: string, declarations: string, golden: Golden }} Given */
 /** What natively came of some runs: see tests/common/golden.rs. @typedef {{ due: [string, number][], runs: { link: string, digest: string }[], chaos: { link: string, runs: number, text: string } }} Golden */
 
@@ -17,7 +17,7 @@ function ensure(holds, what) {
   if (!holds) throw new Error(String(what));
 }
 
-/** What `act` throws. @param {() => unknown} act @returns {import("../../../../www/paxos.js").PlaygroundError} */
+/** What `act` throws. @param {() => unknown} act @returns {import("../../../../www/api/paxos.js").PlaygroundError} */
 function refusal(act) {
   try {
     act();
@@ -28,7 +28,7 @@ function refusal(act) {
   throw new Error(`${act} was not refused`);
 }
 
-/** @param {import("../../../../www/paxos.js").Playground} run */
+/** @param {import("../../../../www/api/paxos.js").Playground} run */
 function all_expected(run) {
   for (const { held, text } of run.expectations()) same(held, true, text);
 }

@@ -35,7 +35,7 @@ scripted![
 
 const SCRIPT: &str = include_str!("api.js");
 const FIRST: &str = include_str!("../../../../src/protocols/synod/lessons/first-run.paxos");
-const DECLARATIONS: &str = include_str!("../../../../www/paxos.d.ts");
+const DECLARATIONS: &str = include_str!("../../../../www/api/paxos.d.ts");
 
 /// The file of expected values. The native test `determinism::golden_values_are_handed_to_the_browsers` writes it.
 const GOLDEN: &str = "tmp/golden.json";

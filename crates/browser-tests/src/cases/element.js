@@ -1,7 +1,7 @@
 // @ts-check
 // Calls the element's methods and returns their results. Leaves it dark, in Chinese, with a new scenario.
 
-/** @typedef {import("../../../../www/embed.d.ts").Failure} Failure */
+/** @typedef {import("../../../../www/embed/embed.d.ts").Failure} Failure */
 
 /** @param {string} scenario */
 export async function command(scenario) {

@@ -1,7 +1,7 @@
 // @ts-check
 // The author's side of the cases in hosts.rs.
 
-/** @typedef {import("../../../../www/embed.d.ts").PlaygroundError} PlaygroundError */
+/** @typedef {import("../../../../www/embed/embed.d.ts").PlaygroundError} PlaygroundError */
 
 const SCENARIO = 'paxos 1\nnodes 3\nat 0 propose n1 "teal"';
 const playground = document.createElement("paxos-playground");
@@ -74,7 +74,7 @@ export async function commandEarly(src) {
 
 /** @param {string} address of paxos.js */
 export async function playWithApi(address) {
-  const { load } = /** @type {typeof import("../../../../www/paxos.js")} */ (await import(address));
+  const { load } = /** @type {typeof import("../../../../www/api/paxos.js")} */ (await import(address));
   const api = await load().catch(() => null);
   if (!api) return "not loaded";
   const run = new api.Playground(SCENARIO);

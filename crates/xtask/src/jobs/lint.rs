@@ -52,7 +52,7 @@ pub fn run_linters() -> Result<()> {
         }
     }
     let oxlint = tools::npm_package("oxlint")?.join("bin/oxlint");
-    tools::node()?.arg(oxlint).args(["--deny-warnings", "www", "editor", "crates", "npm"]).run()?;
+    tools::node()?.arg(oxlint).args(["--deny-warnings", "www", "crates", "npm"]).run()?;
     let tsc = tools::npm_package("typescript")?.join("bin/tsc");
     ["crates/browser-tests", "crates/script-runtime"]
         .into_iter()

@@ -1,4 +1,4 @@
-//! Bundles `editor/` and its npm packages into one module, which the page loads when the editor opens.
+//! Bundles `www/editor/` and its npm packages into one module, which the page loads when the editor opens.
 
 use crate::files;
 use crate::install::{lock, tools};
@@ -7,7 +7,7 @@ use crate::progress::heading;
 use anyhow::{Context, Result};
 use std::path::{Path, PathBuf};
 
-const SOURCES: &str = "editor";
+pub const SOURCES: &str = "www/editor";
 /// The bundle, relative to the site.
 pub const FILE: &str = "www/editor.js";
 

@@ -12,6 +12,7 @@ pub mod plan;
 pub mod runtime;
 pub mod serve;
 pub mod stamp;
+mod www;
 
 use crate::files;
 use crate::install::rust::Toolchain;
@@ -46,9 +47,10 @@ fn build_with(
     files::remove_folder(&old)
 }
 
-/// Fills `folder` with the compiled programs and the static files, as Trunk does before it calls its hook.
+/// Fills `folder` with the compiled programs and the static files.
 pub fn assemble(plan: &Plan, programs: &[Program], toolchain: &Toolchain, folder: &Path) -> Result<()> {
     files::empty_folder(folder)?;
     compile::all(programs, toolchain, folder, |_| ())?;
-    plan.copied.iter().chain([&plan.page]).try_for_each(|path| files::copy_into(path, folder))
+    files::copy_into(&plan.page, folder)?;
+    www::copy(folder)
 }

@@ -14,8 +14,6 @@ pub struct Plan {
     pub page: PathBuf,
     pub dist: PathBuf,
     pub programs: Vec<Program>,
-    /// Files and folders that are copied unchanged.
-    pub copied: Vec<PathBuf>,
     /// A change in these paths makes the server rebuild.
     pub watched: Vec<PathBuf>,
     /// The IP address that the server listens on.
@@ -96,13 +94,10 @@ impl Plan {
         let is_stamp =
             |hook: &Hook| hook.stage == "post_build" && hook.command == "./dev" && hook.command_arguments == ["stamp"];
         ensure!(matches!(&hooks[..], [hook] if is_stamp(hook)), "Trunk.toml: the only supported hook is ./dev stamp");
-        let (mut programs, mut copied) = (Vec::new(), Vec::new());
+        let mut programs = Vec::new();
         for link in links(&text(&build.target)?) {
             match link.get("rel").map(String::as_str) {
                 Some("rust") => programs.push(Program::of(link)?),
-                Some("copy-dir" | "copy-file") => {
-                    copied.push(link.get("href").context("a copy link has no href")?.into())
-                }
                 other => bail!("{}: a link of the kind {other:?} is not supported", build.target.display()),
             }
         }
@@ -112,7 +107,7 @@ impl Plan {
         let Serve { addresses, headers } = serve;
         let address = addresses.into_iter().next().context("Trunk.toml: no address to serve at")?;
         let (page, dist, watched) = (build.target, build.dist, watch.watch);
-        Ok(Self { page, dist, programs, copied, watched, address, headers })
+        Ok(Self { page, dist, programs, watched, address, headers })
     }
 
     pub fn program(&self, name: &str) -> Result<&Program> {
@@ -176,7 +171,6 @@ mod tests {
         assert_eq!(names, ["app", "data", "api", "checker"]);
         assert_eq!(plan.programs[0].release_profile, "small");
         assert!(plan.programs.iter().all(|program| !program.default_features && program.features.is_some()));
-        assert_eq!(plan.copied, ["./www", "./embed.html", "./data.html"].map(PathBuf::from));
     }
 
     #[test]

@@ -2,7 +2,7 @@
 
 use super::compile::{keeps_names, linker_output, wasm_opt};
 use super::plan::Plan;
-use super::{editor, offline, pages, runtime};
+use super::{editor, offline, pages, runtime, www};
 use crate::install::rust::Toolchain;
 use crate::process::{Run, in_parallel};
 use crate::{files, split};
@@ -17,6 +17,7 @@ pub const FEATURES: [&str; 6] =
 pub fn trunk_hook() -> Result<()> {
     let folder = std::env::var_os("TRUNK_STAGING_DIR").context("TRUNK_STAGING_DIR is not set; Trunk sets it")?;
     let release = std::env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
+    www::copy(Path::new(&folder))?;
     editor::bundle(Path::new(&folder))?;
     runtime::build(&Toolchain::install(release)?, Path::new(&folder))?;
     finish(Path::new(&folder), release)
@@ -134,7 +135,7 @@ mod tests {
 
     #[test]
     fn only_a_split_build_names_the_second_file() {
-        for page in [include_str!("../../../../index.html"), include_str!("../../../../embed.html")] {
+        for page in [include_str!("../../../../index.html"), include_str!("../../../../www/embed.html")] {
             assert!(stamp_page(page, "7", true).contains(" data-second"));
             assert!(["data-second", "frame_bg"].iter().all(|name| !stamp_page(page, "7", false).contains(name)));
         }

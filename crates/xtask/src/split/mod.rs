@@ -9,7 +9,7 @@
 //!
 //! The second file imports the memory, tables, globals and functions of the first. Instantiating it fills its table
 //! slots, writes its data and sets `ready`. A call to a moved function is therefore always correct, and at worst has
-//! to wait. Normally `www/boot.js` has fetched the file by then.
+//! to wait. Normally `www/page/boot.js` has fetched the file by then.
 //!
 //! The recorded list in [`deferred`] decides which functions move. Code and data that only they can reach move too.
 //! A frame gets its own pair of files, split by the rule in [`frame`], so that its first file can play a run.

@@ -19,7 +19,7 @@ pub struct CheckHandle {
 }
 
 impl CheckHandle {
-    /// `www/checking.js` lists the fields of each kind of job.
+    /// `www/checker/checking.js` lists the fields of each kind of job.
     pub(super) fn start(playground: &RunController, fields: &[(&str, JsValue)], receiver: Callback<JsValue>) -> Self {
         let id = next_id();
         let message = message(id, "start");

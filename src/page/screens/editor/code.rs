@@ -1,4 +1,4 @@
-//! Mounts the code editor of `editor/`, and answers its questions. `editor/page.d.ts` describes what the two exchange.
+//! Mounts the code editor of `www/editor/`, and answers its questions. Its `page.d.ts` describes what the two exchange.
 
 use crate::authoring::complete::{completions, help};
 use crate::authoring::problems::LineProblem;

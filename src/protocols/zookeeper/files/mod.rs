@@ -1,4 +1,4 @@
-//! What the page and the command line share about a real ZooKeeper's files. The crate in `crates/zookeeper-files/` reads them.
+//! What the page and the command line share about a real ZooKeeper's files. `crates/zookeeper-files` reads them.
 
 pub mod advice;
 pub mod answers;
