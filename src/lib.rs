@@ -66,9 +66,9 @@
 //!    name and calls `lose` in `engine/sim/simulation.rs`.
 //! 4. `lose` applies `Action::Drop` to the world, which removes the message and tells no node. If the message was on a
 //!    connection, the action is `Action::Break`: the whole connection breaks, and both ends notice later.
-//! 5. `session/build_view.rs` turns the resulting `SimEventKind::Lost` into an [`EventView`](session::EventView), and
-//!    `Session::view` returns the new state as a [`View`](session::View). The page renders both. `explain` supplies the
-//!    sentence, and `drawing` places the cross.
+//! 5. `session/views/build_view.rs` turns the resulting `SimEventKind::Lost` into an [`EventView`](session::EventView),
+//!    and `Session::view` returns the new state as a [`View`](session::View). The page renders both. `explain` supplies
+//!    the sentence, and `drawing` places the cross.
 //!
 //! # Following a click on an answer
 //!
@@ -86,8 +86,8 @@
 //!    [`Session::open`](session::Session::open) in `session/record.rs`, unless the fragment names a screen of the
 //!    course or the tab has a saved run to restore.
 //! 2. [`scenario::link`] verifies the checksum and inflates the text, and [`scenario::parse()`] reads it.
-//! 3. `session/any_timeline.rs` creates a timeline for the scenario's protocol. The rest of the session uses it through
-//!    a trait object.
+//! 3. `session/history/any_timeline.rs` creates a timeline for the scenario's protocol. The rest of the session uses it
+//!    through a trait object.
 //! 4. The session replays each branch and shows the moment in the link. It reports a digest that differs from the
 //!    link's. The timeline keeps occasional copies of the state, called keyframes, so a later seek replays only from
 //!    the nearest one.

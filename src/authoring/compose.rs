@@ -5,8 +5,8 @@ use crate::i18n::Lang;
 use crate::i18n::shell::bilingual;
 use crate::scenario::{Answer, AnswerLabel, Ask, AskKind, Bilingual, Expectation, Statement};
 use crate::session::Session;
-use crate::session::proposals::Proposal;
-use crate::session::script::Script;
+use crate::session::exercises::proposals::Proposal;
+use crate::session::exercises::script::Script;
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum Addition {

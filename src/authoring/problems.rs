@@ -13,7 +13,7 @@ use crate::scenario::{
     FoundInput, Problem, Scenario, ScenarioError, ScriptLine, Settings, Statement, code_section, format_expectation,
     lines,
 };
-use crate::session::script::Script;
+use crate::session::exercises::script::Script;
 use crate::session::{EventKind, EventView, MAX_TASK_EVENTS, Session};
 use serde::Serialize;
 use std::ops::Range;

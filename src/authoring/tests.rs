@@ -8,7 +8,7 @@ use crate::i18n::Lang;
 use crate::scenario::assist::{PartRole, line_parts};
 use crate::scenario::*;
 use crate::session::Session;
-use crate::session::script::Script;
+use crate::session::exercises::script::Script;
 
 fn script(text: &str) -> Script {
     Script { scenario: parse(text).unwrap_or_else(|error| panic!("{error}\n{text}")), branch: 0 }

@@ -356,7 +356,7 @@ pub mod scenario_link {
 }
 pub mod session {
     pub use crate::protocols::zookeeper::view::{RecipeView as RunsView, ZooKeeperClientView as ProgramView};
-    pub use crate::session::view::{DeliveryObstacle as Obstacle, EventKind as Happening};
+    pub use crate::session::views::data::{DeliveryObstacle as Obstacle, EventKind as Happening};
     pub use crate::session::{
         DifferenceKind as Differing, NotableEvent as Noted, OpenedLink as Opened, RunDifference as Difference,
         RunHistory as History, SessionCheck as Check,

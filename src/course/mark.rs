@@ -26,7 +26,7 @@ use crate::i18n::problems::link_problem_text;
 use crate::i18n::{Lang, facts};
 use crate::scenario::link::{RunLink, encode};
 use crate::scenario::{Ask, QuestionLines, Scenario, Settings, Statement, format, format_command};
-use crate::session::attempt::{Attempt, AttemptError, LinkedBranch};
+use crate::session::exercises::attempt::{Attempt, AttemptError, LinkedBranch};
 use crate::session::{Flaw, MAX_TASK_EVENTS, QuestionView, Session};
 
 /// A link may cause this many events, plus [`EVENT_FACTOR`] times as many as the teacher's run. The limit keeps an

@@ -2,7 +2,7 @@
 
 use crate::engine::node::{Data, Value};
 use crate::protocols::log::LogEntry;
-use crate::session::value_colors::{FAMILIES, Hue, SHADES, ValueColors};
+use crate::session::views::value_colors::{FAMILIES, Hue, SHADES, ValueColors};
 use crate::session::{EntryView, EventView, MessageContent, WrittenView};
 
 /// The shades of each family. The style sheet has the first as `--hue-N`, and mixes the others from it and the ink.

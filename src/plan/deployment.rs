@@ -8,7 +8,7 @@ use crate::i18n::fill::fill;
 use crate::i18n::plan::PlanWords;
 use crate::protocols::with_protocol;
 use crate::scenario::{Scenario, ScenarioProtocol, Settings, Statement};
-use crate::session::viewable::Viewable;
+use crate::session::views::viewable::Viewable;
 
 pub const MAX_SITES: usize = 5;
 pub const MAX_VOTERS: usize = 9;

@@ -10,7 +10,7 @@ use crate::i18n::naming::node_list;
 use crate::i18n::plan::PlanWords;
 use crate::protocols::with_protocol;
 use crate::scenario::Settings;
-use crate::session::viewable::{ClientNews, Viewable};
+use crate::session::views::viewable::{ClientNews, Viewable};
 use std::sync::Arc;
 
 /// A client is served steadily after this many answers.

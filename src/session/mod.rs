@@ -29,106 +29,50 @@
 //!
 //! # Modules
 //!
-//! - `branch` holds one branch, and `until` evaluates its goals. `forks` and `undo` edit the tree of branches.
-//! - `any_timeline` and `any_search` hide the protocol type behind trait objects.
-//! - `history` indexes a branch's events, with help from `property_tracker`, `responses`, `lost` and `past`.
-//! - `view` defines the views. `build_view` fills them through each protocol's `viewable` trait, and `sampling` thins
-//!   them for large runs.
-//! - `expectation`, `actual` and `progress` report the script's results, and `comparison` drives the comparison run.
-//! - `outline` looks ahead for the timeline, and `activity` finds the lulls that playback hurries through.
-//! - `breach` lists the commands that led up to a broken property, and `narration` the texts that the run has reached.
-//! - `question` and `exercise` judge the `ask` lines, with help from `judge`. `attempt` replays the moves of a
-//!   solution, and `review` finds the author's errors.
-//! - `check` and `chaos` start searches. `omission` lists a search's gaps, and `example` has a setup for each mistake.
-//! - `goal` searches for the solution of an exercise, and `retry` starts one over. `testing` plays a test's finding.
-//! - `script` edits the scenario for its author, and `proposals` finds the expectations for a question or a goal.
-//! - `record` converts a run to and from texts and links, and `transcript` prints its events.
+//! - `branches` has the tree of branches and its edits. `record` converts a run to and from texts and links.
+//! - `history` simulates one branch under any protocol, and indexes its events.
+//! - `views` turns states and events into plain data, and `comparison` drives the comparison run.
+//! - `expectations` judges the `expect` lines, and `exercises` the `ask` lines.
+//! - `checking` starts searches and random runs, and says what they leave out.
 
-#[cfg(feature = "page")]
-mod activity;
-mod actual;
-mod any_search;
-mod any_timeline;
-pub(crate) mod attempt;
-mod branch;
-#[cfg(feature = "page")]
-pub(crate) mod breach;
-mod build_view;
-mod chaos;
-mod check;
+mod branches;
+pub(crate) mod checking;
 mod comparison;
-#[cfg(feature = "page")]
-mod crash_point;
-pub(crate) mod example;
-mod exercise;
-mod expectation;
-mod forks;
-mod goal;
-mod history;
-mod judge;
-mod leaders;
-pub(crate) mod lost;
-#[cfg(feature = "page")]
-pub(crate) mod narration;
-mod omission;
-#[cfg(feature = "page")]
-pub(crate) mod outline;
-#[cfg(any(feature = "page", feature = "cli"))]
-mod past;
-mod pings;
-#[cfg(feature = "page")]
-mod progress;
-mod property_tracker;
-#[cfg(feature = "page")]
-pub(crate) mod proposals;
-mod question;
+pub(crate) mod exercises;
+mod expectations;
+pub(crate) mod history;
 mod record;
-pub(crate) mod reports;
-mod responses;
-mod retry;
-mod review;
-mod sampling;
-#[cfg(feature = "page")]
-pub(crate) mod script;
-mod shortfall;
-mod testing;
-mod transcript;
-mod undo;
-mod until;
-pub(crate) mod value_colors;
-pub(crate) mod view;
-pub(crate) mod viewable;
-pub(crate) mod waiting;
+pub(crate) mod views;
 
 pub use crate::engine::sim::digest_text;
-pub use check::{
+pub use checking::check::{
     COVERED, CheckFrom, CheckProgress, CheckRefusal, CheckResult, CheckSchedule, CheckVerdict, SAMPLE_RUNS,
     SessionCheck,
 };
+pub use checking::example::{Example, Need};
+pub use checking::omission::Omission;
+pub use checking::shortfall::Shortfall;
+pub use checking::testing::{Stall, TestEvidence};
 pub use comparison::{DifferenceKind, ElectedLeader, RunDifference};
-pub use example::{Example, Need};
-pub use exercise::{ExerciseView, GoalTiming, GoalView};
-pub use expectation::ExpectationView;
-pub use goal::{GoalOptions, GoalRefusal, GoalScope, GoalSearch, GoalSolution, GoalVerdict};
-pub use history::{NotableEvent, RunHistory};
-pub use judge::MAX_TASK_EVENTS;
-pub use omission::Omission;
-pub use question::{AnswerView, QuestionView};
+pub use exercises::exercise::{ExerciseView, GoalTiming, GoalView};
+pub use exercises::goal::{GoalOptions, GoalRefusal, GoalScope, GoalSearch, GoalSolution, GoalVerdict};
+pub use exercises::question::{AnswerView, QuestionView};
+pub use exercises::retry::TimedMove;
+pub use exercises::review::{Flaw, Review};
+pub use expectations::expectation::ExpectationView;
+pub use expectations::judge::MAX_TASK_EVENTS;
+pub use history::index::{NotableEvent, RunHistory};
 pub use record::{LinkOptions, OpenedLink};
-pub use retry::TimedMove;
-pub use review::{Flaw, Review};
-pub(crate) use sampling::Sample;
-pub use shortfall::Shortfall;
-pub use testing::{Stall, TestEvidence};
-pub use view::*;
+pub use views::data::*;
+pub(crate) use views::sampling::Sample;
 
 use crate::engine::node::Projection;
 use crate::engine::sim::{self, Command, CommandError, Moment, RunLength};
 use crate::scenario::{Bilingual, ComparisonMode, MAX_TICK, Scenario, ScriptLine, Statement};
-use any_timeline::{AnyState, StateView};
-use branch::{Branch, BranchLine};
+use branches::branch::{Branch, BranchLine};
+use branches::undo::Undone;
+use history::any_timeline::{AnyState, StateView};
 use std::rc::Rc;
-use undo::Undone;
 
 #[doc(hidden)]
 pub use crate::compat::session::*;

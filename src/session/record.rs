@@ -1,6 +1,6 @@
 //! Converts a run to and from scenarios, texts and links.
 
-use super::branch::{Branch, BranchLine};
+use super::branches::branch::{Branch, BranchLine};
 use super::{Session, digest_of};
 use crate::engine::sim::{CommandError, MANUAL_PACE_TICKS, Moment, RunLength};
 use crate::scenario::link::{LinkError, RunLink, decode, encode};

@@ -41,7 +41,7 @@ const REGISTRY: &str = "protocols/mod.rs";
 /// protocol.
 const EXCEPTIONS: &[(&str, &[&str])] = &[
     // Public fields and variants in these files were released with protocol-specific types.
-    ("session/view.rs", &["synod", "zab", "zookeeper"]),
+    ("session/views/data/mod.rs", &["synod", "zab", "zookeeper"]),
     ("scenario/ast.rs", &["synod", "zab"]),
     ("protocols/zab/reason.rs", &["zookeeper"]),
     // ZooKeeper runs on Zab.

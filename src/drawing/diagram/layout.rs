@@ -15,7 +15,7 @@ use crate::i18n::fill::fill;
 use crate::i18n::naming::{loss_word, with_thousands_separators};
 use crate::i18n::protocol::{kind_style, message_owner};
 use crate::i18n::spacetime::SpaceTimeWords;
-use crate::session::value_colors::Hue;
+use crate::session::views::value_colors::Hue;
 use crate::session::{EventKind, EventView, RunHistory, Sample, TraceView};
 use std::rc::Rc;
 

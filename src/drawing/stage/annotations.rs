@@ -18,7 +18,7 @@ use crate::i18n::choice::ChoiceWords;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::node_list;
 use crate::protocols::with_protocol;
-use crate::session::value_colors::ValueColors;
+use crate::session::views::value_colors::ValueColors;
 use crate::session::{RunHistory, View};
 
 /// What there is to annotate. This rarely changes between events, so the page can reuse a placement.

@@ -13,7 +13,7 @@ use crate::i18n::Lang;
 use crate::i18n::naming::shortened;
 use crate::i18n::stage::RoleWords;
 use crate::session::CustomState;
-use crate::session::value_colors::ValueColors;
+use crate::session::views::value_colors::ValueColors;
 
 /// The width of the column for the signs of memory and disk.
 const SIGN_WIDTH: f64 = 14.0;

@@ -12,7 +12,7 @@ use crate::i18n::choice::ChoiceWords;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{entry_name, shortened};
 use crate::protocols::log::LogEntry;
-use crate::session::value_colors::ValueColors;
+use crate::session::views::value_colors::ValueColors;
 
 /// The stage shows at most this many ladders, those of the highest ballots.
 pub(crate) const MAX_LADDERS: usize = 2;

@@ -19,8 +19,8 @@ use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::stage::RoleWords;
 use crate::protocols::with_protocol;
-use crate::session::value_colors::ValueColors;
-use crate::session::waiting::Wait;
+use crate::session::views::value_colors::ValueColors;
+use crate::session::views::waiting::Wait;
 use crate::session::{NodeView, RunHistory, TimerView, View};
 
 #[derive(Clone, PartialEq, Debug)]

@@ -12,7 +12,7 @@ use crate::i18n::Lang;
 use crate::i18n::choice::ChoiceWords;
 use crate::i18n::fill::fill;
 use crate::i18n::stage::RoleWords;
-use crate::session::value_colors::ValueColors;
+use crate::session::views::value_colors::ValueColors;
 use crate::session::{CellView, EntryView, LogView, NodeView};
 use std::ops::Range;
 

@@ -9,7 +9,7 @@ use crate::engine::node::NodeId;
 use crate::export::ExportOptions;
 use crate::i18n::Lang;
 use crate::session::Session;
-use crate::session::value_colors::ValueColors;
+use crate::session::views::value_colors::ValueColors;
 
 /// An SVG writer with a palette and a language.
 pub struct Pen {

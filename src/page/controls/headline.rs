@@ -10,7 +10,7 @@ use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::state::{Dialog, PageState};
 use crate::page::widgets::icons::{Icon, icon};
-use crate::session::breach::LeadUp;
+use crate::session::views::breach::LeadUp;
 use yew::{Html, html};
 
 /// Whether the headline is up. Each of two runs shows its own verdict instead, and an exercise reports on its goals.

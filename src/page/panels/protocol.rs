@@ -11,7 +11,7 @@ use crate::page::state::DisplayedRun;
 use crate::page::state::model::{CommandValidator, HistoryHandle, Selection, Shared};
 use crate::protocols::{ProtocolName, with_protocol};
 use crate::scenario::Settings;
-use crate::session::value_colors::ValueColors;
+use crate::session::views::value_colors::ValueColors;
 use crate::session::{CheckFrom, View};
 use yew::ContextProvider;
 use yew::{Callback, Html, Properties, html};

@@ -5,7 +5,7 @@ use crate::engine::node::Variant;
 use crate::engine::world::PrimaryOrder::DoneOnce;
 use crate::engine::world::Property::{Agreement, FreshReads, LearnedChosen, NothingSkipped, Order};
 use crate::protocols::ProtocolName;
-use crate::session::example::{Example, MistakeExamples, ONE_WRITE, TWO_WRITES, example};
+use crate::session::checking::example::{Example, MistakeExamples, ONE_WRITE, TWO_WRITES, example};
 
 impl MistakeExamples for MultiPaxos<KeyValue> {
     fn examples() -> impl Iterator<Item = &'static Example> {

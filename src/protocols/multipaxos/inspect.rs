@@ -8,10 +8,10 @@ use crate::engine::node::{Ballot, NodeId, Slot, Value, majority};
 use crate::engine::world::{self, Ledger, NodeHost, World};
 use crate::protocols::log::ClientReason;
 use crate::protocols::log::inspect::{client, store};
-use crate::session::lost::{KeepsLog, LogLossTracker};
-use crate::session::reports::{ElectionNote, MAX_REPORTED_VOTES};
-use crate::session::view::first_shown;
-use crate::session::viewable::{NodeDetails, Viewable};
+use crate::session::history::lost::{KeepsLog, LogLossTracker};
+use crate::session::history::reports::{ElectionNote, MAX_REPORTED_VOTES};
+use crate::session::views::data::first_shown;
+use crate::session::views::viewable::{NodeDetails, Viewable};
 use crate::session::{
     CandidateView, CellView, EntryView, EventView, LeaseView, LogView, MessageContent, QuorumView, ReasonView,
     RoleView, ServerView, SlotView, WrittenView,

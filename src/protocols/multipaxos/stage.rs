@@ -10,7 +10,7 @@ use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::protocols::log::words::LogWords;
 use crate::protocols::log::{ClientCommand, KeyValue, LogEntry};
-use crate::session::reports::MAX_REPORTED_VOTES;
+use crate::session::history::reports::MAX_REPORTED_VOTES;
 use crate::session::{CellView, ChosenView, EntryView, LeaseView, NodeView, RoleView, RunHistory, ServerView, View};
 
 impl Faces for MultiPaxos<KeyValue> {

@@ -7,7 +7,7 @@ use crate::engine::world::PrimaryOrder::DoneOnce;
 use crate::engine::world::Property::{FreshReads, LearnedChosen, Order, Term};
 use crate::engine::world::TermSafety::{Election, LeaderCompleteness};
 use crate::protocols::ProtocolName;
-use crate::session::example::{Example, MistakeExamples, ONE_WRITE, example};
+use crate::session::checking::example::{Example, MistakeExamples, ONE_WRITE, example};
 
 impl MistakeExamples for Raft {
     fn examples() -> impl Iterator<Item = &'static Example> {

@@ -6,9 +6,9 @@ use crate::engine::node::{Ballot, Kind, LogEnd, NodeId, Protocol, Slot, Value};
 use crate::engine::world::{self, NodeHost, World};
 use crate::protocols::log::inspect::{client, store};
 use crate::protocols::log::{ClientReason, LogEntry};
-use crate::session::lost::{KeepsLog, LogLossTracker};
-use crate::session::view::first_shown;
-use crate::session::viewable::{NodeDetails, Viewable};
+use crate::session::history::lost::{KeepsLog, LogLossTracker};
+use crate::session::views::data::first_shown;
+use crate::session::views::viewable::{NodeDetails, Viewable};
 use crate::session::{
     CandidateView, CellView, EntryView, LeaseView, LogView, MessageContent, QuorumView, ReasonView, RoleView,
     ServerView, SlotView, WrittenView,

@@ -1,7 +1,7 @@
 //! The bug lab has no mistakes for a user's code.
 
 use super::ScriptNode;
-use crate::session::example::{Example, MistakeExamples};
+use crate::session::checking::example::{Example, MistakeExamples};
 
 impl MistakeExamples for ScriptNode {
     fn examples() -> impl Iterator<Item = &'static Example> {

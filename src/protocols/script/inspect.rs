@@ -3,7 +3,7 @@
 use super::{Config, Message, Reason, ScriptNode};
 use crate::engine::node::{Data, Kind, NodeId, Value};
 use crate::engine::world::{NodeHost, World};
-use crate::session::viewable::{NodeDetails, Viewable};
+use crate::session::views::viewable::{NodeDetails, Viewable};
 #[cfg(feature = "page")]
 use crate::session::{CodeStep, EventView};
 use crate::session::{CustomState, LogView, MessageContent, QuorumView, ReasonView, RoleView, ServerView, WrittenView};

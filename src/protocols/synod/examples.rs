@@ -4,7 +4,7 @@ use super::Synod;
 use crate::engine::node::Variant;
 use crate::engine::world::Property::{Agreement, LearnedChosen};
 use crate::protocols::ProtocolName;
-use crate::session::example::{Example, ExampleRequests, MistakeExamples, example};
+use crate::session::checking::example::{Example, ExampleRequests, MistakeExamples, example};
 
 impl MistakeExamples for Synod {
     fn examples() -> impl Iterator<Item = &'static Example> {

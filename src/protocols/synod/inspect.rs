@@ -3,7 +3,7 @@
 use super::{Message, Phase, Reason, Synod, Write};
 use crate::engine::node::NodeId;
 use crate::engine::world::{NodeHost, World};
-use crate::session::viewable::{NodeDetails, Viewable};
+use crate::session::views::viewable::{NodeDetails, Viewable};
 use crate::session::{LogView, MemoryView, MessageContent, QuorumView, ReasonView, WrittenView};
 
 impl ReasonView {

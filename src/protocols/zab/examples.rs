@@ -7,7 +7,7 @@ use crate::engine::world::PrimaryOrder::{
 };
 use crate::engine::world::Property::Order;
 use crate::protocols::ProtocolName;
-use crate::session::example::{Example, MistakeExamples, ONE_WRITE, example};
+use crate::session::checking::example::{Example, MistakeExamples, ONE_WRITE, example};
 
 impl MistakeExamples for Zab<KeyValue> {
     fn examples() -> impl Iterator<Item = &'static Example> {

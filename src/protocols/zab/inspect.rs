@@ -10,9 +10,9 @@ use crate::protocols::log::inspect::{self as log, store};
 use crate::protocols::log::{Applied, ClientReason, LogClient};
 use crate::protocols::zab::scenario::ScenarioService;
 use crate::scenario::ScenarioProtocol;
-use crate::session::lost::{KeepsLog, LogLossTracker};
-use crate::session::view::first_shown;
-use crate::session::viewable::{ClientNews, NodeDetails, Viewable};
+use crate::session::history::lost::{KeepsLog, LogLossTracker};
+use crate::session::views::data::first_shown;
+use crate::session::views::viewable::{ClientNews, NodeDetails, Viewable};
 use crate::session::{
     CellView, ClientView, EntryView, EpochsView, LeadingView, LearningView, LogView, LookingView, MessageContent,
     QuorumView, ReasonView, RoleView, ServerView, SlotView, TreeView, WrittenView,

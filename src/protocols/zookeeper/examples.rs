@@ -8,7 +8,7 @@ use crate::engine::node::{Value, Variant};
 use crate::engine::world::Property::{self, EqualStates, Session};
 use crate::engine::world::SessionGuarantee::{EventFirst, MultiWhole, NeverOlder, NothingOutlives, SessionOrder};
 use crate::protocols::ProtocolName;
-use crate::session::example::{Example, MistakeExamples, example};
+use crate::session::checking::example::{Example, MistakeExamples, example};
 
 impl MistakeExamples for ZooKeeper {
     fn examples() -> impl Iterator<Item = &'static Example> {

@@ -7,7 +7,7 @@ use super::{
     ZooKeeperService,
 };
 use crate::engine::node::Value;
-use crate::session::viewable::ClientNews;
+use crate::session::views::viewable::ClientNews;
 use crate::session::{ClientView, MessageContent, ReasonView, RecipeView, TreeView, ZooKeeperClientView};
 
 impl ReasonView {

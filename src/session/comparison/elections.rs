@@ -3,7 +3,7 @@
 use super::{DifferenceKind, ElectedLeader, RunDifference, state_before};
 use crate::engine::node::Slot;
 use crate::protocols::log::LogEntry;
-use crate::session::leaders::Takeover;
+use crate::session::history::leaders::Takeover;
 use crate::session::{EntryView, RunHistory};
 
 /// The number of differing elections in which the winners' logs are examined. Each takes a short replay.

@@ -47,11 +47,11 @@ const UNNEEDED: &[&str] = &[
     "page::state::storage::progress::",
     "scenario::assist::",
     "scenario::gallery::",
-    "session::check::",
-    "session::example::",
-    "session::omission::",
-    "session::proposals::",
-    "session::shortfall::",
+    "session::checking::check::",
+    "session::checking::example::",
+    "session::checking::omission::",
+    "session::exercises::proposals::",
+    "session::checking::shortfall::",
 ];
 
 pub(super) fn deferred(module: &Module<'_>, linked: &Linked) -> BTreeSet<u32> {

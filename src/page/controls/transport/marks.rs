@@ -6,8 +6,8 @@ use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{command_name, property_name, shortened};
 use crate::i18n::timeline::TimelineWords;
-use crate::session::outline::{Mark, MarkKind, Outline};
-use crate::session::value_colors::{Hue, ValueColors};
+use crate::session::views::outline::{Mark, MarkKind, Outline};
+use crate::session::views::value_colors::{Hue, ValueColors};
 
 /// The minimum distance between two bubbles, and between two symbols, in pixels.
 const BUBBLE_PITCH: f64 = 20.0;

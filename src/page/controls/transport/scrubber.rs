@@ -13,7 +13,7 @@ use crate::page::state::DisplayedRun;
 use crate::page::state::model::Shared;
 use crate::page::widgets::measure::use_size;
 use crate::session::Session;
-use crate::session::outline::Outline;
+use crate::session::views::outline::Outline;
 use std::cell::Cell;
 use std::rc::Rc;
 use web_sys::{HtmlElement, HtmlInputElement};

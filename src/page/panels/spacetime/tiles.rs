@@ -7,7 +7,7 @@ use crate::drawing::diagram::placer::plate;
 use crate::drawing::draw::{px, text_width};
 use crate::drawing::hues::hue_class;
 use crate::drawing::stage::figure::around_value;
-use crate::session::value_colors::Hue;
+use crate::session::views::value_colors::Hue;
 use std::rc::Rc;
 use yew::prelude::*;
 

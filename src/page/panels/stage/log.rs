@@ -15,7 +15,7 @@ use crate::page::widgets::glossary::with_glossary;
 use crate::page::widgets::measure::use_size;
 use crate::protocols::log::words::{LogWords, entry_text};
 use crate::protocols::{ProtocolName, with_protocol};
-use crate::session::value_colors::ValueColors;
+use crate::session::views::value_colors::ValueColors;
 use crate::session::{CellView, ClientView, EntryView, NodeView, SlotView, View};
 use std::ops::Range;
 use web_sys::Element;

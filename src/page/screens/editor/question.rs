@@ -10,7 +10,7 @@ use crate::scenario::{
     AnswerLabel, AnswerTarget, MAX_ANSWER_CHARS, MAX_ANSWERS, MAX_CAPTION_CHARS, format_expectation,
 };
 use crate::session::Session;
-use crate::session::proposals::Proposal;
+use crate::session::exercises::proposals::Proposal;
 use yew::prelude::*;
 
 /// The most nodes, and the most values, that get a button. Any of them can be picked on the stage.

@@ -16,7 +16,7 @@ use crate::engine::sim::{Command, Moment};
 use crate::i18n::problems::link_problem_text;
 use crate::scenario::{Scenario, format, lines, parse};
 use crate::session::Session;
-use crate::session::script::Script;
+use crate::session::exercises::script::Script;
 pub use history::TextHistory;
 use std::rc::Rc;
 

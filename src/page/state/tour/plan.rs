@@ -4,7 +4,7 @@ use crate::engine::node::Variant;
 use crate::engine::sim::{Command, Moment};
 use crate::page::state::MAX_LOOK_AHEAD_EVENTS;
 use crate::scenario::{AnswerTarget, Bilingual, Expectation};
-use crate::session::narration::TextKind;
+use crate::session::views::narration::TextKind;
 use crate::session::{QuestionView, Session, View, Words};
 use siphasher::sip::SipHasher;
 use std::rc::Rc;

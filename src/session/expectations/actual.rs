@@ -1,0 +1,197 @@
+//! The actual values behind a failed expectation, expressed as expectations that would have held.
+
+use crate::engine::node::{Ballot, NodeId, Value};
+use crate::protocols::log::LogEntry;
+use crate::scenario::{Expectation, RoleFact, SlotContent};
+use crate::session::{ExpectationView, NodeView, RoleView, ServerView, Session, View};
+
+/// The maximum number of values listed. A run may have thousands of chosen commands or watch events.
+const MAX_LISTED: usize = 8;
+
+impl Session {
+    /// Returns the actual values at the moment when an expectation failed, written as expectations. The list is empty
+    /// unless the expectation failed.
+    pub fn actual_values(&self, expected: &ExpectationView) -> Vec<Expectation> {
+        match (expected.held, expected.judged_at) {
+            (Some(false), Some((position, _))) => {
+                self.actual_values_at(&expected.expectation, position).unwrap_or_default()
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    /// Returns how many commands the client has completed and accepted after `position` events, or `None` if the client
+    /// is down.
+    pub fn commands_answered(&self, client: NodeId, position: usize) -> Option<(u64, u32)> {
+        let state = self.branch().timeline.state_at(position, self.last_moment(position));
+        Some((state.progress(client)?, state.commands_accepted(client)?))
+    }
+
+    pub(super) fn actual_values_at(&self, expectation: &Expectation, position: usize) -> Option<Vec<Expectation>> {
+        match expectation {
+            Expectation::Beside(inner) => {
+                let found = self.comparison()?.actual_values_at(inner, position)?;
+                Some(found.into_iter().map(|found| Expectation::Beside(Box::new(found))).collect())
+            }
+            _ => self.actual_values_in(expectation, &self.view_at(position)),
+        }
+    }
+
+    /// The view is this run's, so an expectation about the comparison run gives `None`.
+    pub(in crate::session) fn actual_values_in(
+        &self,
+        expectation: &Expectation,
+        view: &View,
+    ) -> Option<Vec<Expectation>> {
+        use Expectation::*;
+        let position = view.position;
+        let server = |id: NodeId| view.node(id)?.server.as_ref();
+        let found = match *expectation {
+            Beside(_) => return None,
+            Chosen(_) | NothingChosen => return Some(chosen(view)),
+            Slot(slot, _) => {
+                let first = self.history().first_chosen(slot).filter(|_| !self.is_slot_empty(slot, view));
+                Slot(slot, first.map_or(SlotContent::Nothing, |(_, value)| slot_content(value)))
+            }
+            Learned(id, _) if view.protocol.runs_code() => {
+                Learned(id, view.chosen.iter().find(|it| it.voters.contains(&id)).map(|it| it.vote.value.clone()))
+            }
+            Leads(id, _) if view.node(id)?.custom().is_some_and(|it| it.leads.is_some()) => RoleFact::Leads(id).into(),
+            Learned(id, _) | Leads(id, _) | Applied(id, _) | Store(id, _) | Exists(id, ..) | Answered(id, _)
+                if !view.node(id)?.up =>
+            {
+                Up(id, false)
+            }
+            Log(id, _) if let Some(role) = RoleFact::of(expectation) => match role {
+                _ if !view.node(id)?.up => Up(id, false),
+                RoleFact::Leads(_) => Leads(id, led_ballot(view.node(id)?)),
+                RoleFact::Voters(..) => {
+                    let latest = server(id)?.voters.last().map(|(_, latest)| latest.clone());
+                    RoleFact::Voters(id, latest.unwrap_or_else(|| NodeId::all(view.voter_count).collect())).into()
+                }
+            },
+            Learned(id, _) => {
+                Learned(id, view.node(id)?.memory.as_ref()?.learned.as_ref().map(|(vote, _)| vote.value.clone()))
+            }
+            Term(id, _) => Term(id, server(id)?.term()),
+            Log(id, _) => Log(id, view.log_terms(id)?),
+            Promised(id, _) if view.protocol.has_terms() => Promised(id, view.node(id)?.disk_promised),
+            Promised(id, expected) => Promised(id, promised(view.node(id)?, expected)),
+            Accepted(id, _) => Accepted(id, view.node(id)?.disk_vote.clone().map(|vote| (vote.ballot, vote.value))),
+            Leads(id, _) => Leads(id, led_ballot(view.node(id)?)),
+            Applied(id, _) => Applied(id, server(id)?.commit),
+            Store(id, ref pair) => Store(id, stored(server(id)?, pair)),
+            Answered(id, _) => Answered(id, self.commands_answered(id, position)?.0.try_into().ok()?),
+            Exists(id, ref path, exists) => Exists(id, path.clone(), !exists),
+            ToldTimes(id, ref text, _) => {
+                ToldTimes(id, text.clone(), self.history().times_told(id, text, position).try_into().ok()?)
+            }
+            Told(id, _) => {
+                let mut responses = self.recent_responses(id, position);
+                if responses.is_empty() {
+                    responses = self.actual_values_at(&Answered(id, 0), position)?;
+                }
+                return Some(responses);
+            }
+            Up(id, up) => Up(id, !up),
+            Progress(holds) => Progress(!holds),
+            Property(property, holds) => Property(property, !holds),
+        };
+        Some(vec![found])
+    }
+
+    /// Returns the client's last answer, followed by its recent notifications.
+    fn recent_responses(&self, client: NodeId, position: usize) -> Vec<Expectation> {
+        let answer = self.history().last_told(client, position).cloned();
+        let events = self.history().recent_notifications(client, position).cloned().map(Some);
+        answer.into_iter().chain(events).take(MAX_LISTED).map(|text| Expectation::Told(client, text)).collect()
+    }
+
+    /// Whether the slot is undecided. Reads the full state, because views omit the older slots of a long log.
+    fn is_slot_empty(&self, slot: crate::engine::node::Slot, view: &View) -> bool {
+        self.branch()
+            .timeline
+            .state_at(view.position, view.moment)
+            .holds(&Expectation::Slot(slot, SlotContent::Nothing))
+    }
+}
+
+fn chosen(view: &View) -> Vec<Expectation> {
+    let all = view.chosen.iter().map(|chosen| match view.log {
+        Some(_) => Expectation::Slot(chosen.slot, slot_content(&chosen.vote.value)),
+        None => Expectation::Chosen(chosen.vote.value.clone()),
+    });
+    let mut all: Vec<_> = all.collect();
+    all.dedup();
+    if all.is_empty() { vec![Expectation::NothingChosen] } else { all.split_off(all.len().saturating_sub(MAX_LISTED)) }
+}
+
+fn slot_content(value: &Value) -> SlotContent {
+    match LogEntry::of_value(value) {
+        Some(LogEntry::Command(command)) => SlotContent::Operation(command.operation),
+        Some(LogEntry::NoOp) => SlotContent::NoOp,
+        None => SlotContent::Operation(value.clone()),
+    }
+}
+
+/// Returns the node's promise. Zab stores only the accepted epoch, so the owner is copied from the expected ballot.
+fn promised(node: &NodeView, expected: Option<Ballot>) -> Option<Ballot> {
+    let Some(epochs) = node.server.as_ref().and_then(|server| server.epochs) else { return node.disk_promised };
+    let ballot = expected.unwrap_or(Ballot::new(1, node.id));
+    (epochs.accepted > 0).then_some(Ballot { round: epochs.accepted, ..ballot })
+}
+
+fn led_ballot(node: &NodeView) -> Option<Ballot> {
+    if let Some(server) = &node.server {
+        return match server.role.as_ref()? {
+            RoleView::Leader(ballot, _) => Some(*ballot),
+            RoleView::Leading(leading) => leading.established_ballot(),
+            _ => None,
+        };
+    }
+    node.memory.as_ref()?.active_ballot()
+}
+
+/// Takes an expected `key=value` pair and returns the same key with the value that the server actually stores.
+fn stored(server: &ServerView, pair: &Value) -> Value {
+    let key = pair.as_str().split('=').next().unwrap_or_default().trim();
+    let value = match &server.tree {
+        Some(held) => held.tree.node(key).and_then(|node| node.data.as_deref()),
+        None => server.store.iter().find(|(known, _)| known.as_str() == key).map(|(_, value)| value.as_str()),
+    };
+    Value::new_unchecked(&format!("{key}={}", value.unwrap_or_default()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::{Scenario, Statement, gallery, parse};
+
+    fn played(scenario: Scenario) -> Session {
+        let mut session = Session::new(scenario);
+        session.play_out();
+        session
+    }
+
+    /// Slows the network so that many expectations of the gallery fail.
+    #[test]
+    fn the_actual_value_holds_in_place_of_the_failed_expectation() {
+        let mut replaced = 0;
+        for entry in gallery() {
+            let mut scenario = parse(entry.text).expect("a scenario");
+            scenario.settings.latency = crate::engine::sim::Span::new(25, 40).expect("a span");
+            let session = played(scenario.clone());
+            for failed in session.expectations().iter().filter(|expected| expected.held == Some(false)) {
+                let found =
+                    session.actual_values(failed).pop().unwrap_or_else(|| panic!("{}: {}", entry.name, failed.text));
+                let item = scenario.body.iter_mut().find(|item| item.line == failed.line).expect("its line");
+                item.what = Statement::Expect(found);
+                replaced += 1;
+            }
+            for expected in played(scenario).expectations() {
+                assert_eq!(expected.held, Some(true), "{}: {}", entry.name, expected.text);
+            }
+        }
+        assert!(replaced > 100, "only {replaced} expectations failed");
+    }
+}

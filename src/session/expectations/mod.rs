@@ -1,0 +1,5 @@
+//! Judges expectations.
+
+mod actual;
+pub(super) mod expectation;
+pub(super) mod judge;

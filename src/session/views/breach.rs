@@ -1,0 +1,80 @@
+//! The commands that led up to a broken property.
+
+use crate::engine::sim::Command;
+use crate::engine::world::Property;
+use crate::session::Session;
+
+/// The maximum number of commands that a [`LeadUp`] lists.
+const MAX_LISTED: usize = 5;
+
+#[derive(Clone, PartialEq, Debug)]
+pub(crate) struct LeadUp {
+    /// Whether the commands are the user's. If the user gave none before the violation, they are the scenario's.
+    pub is_by_user: bool,
+    /// The last commands, in order. A long list omits its deliveries first.
+    pub listed: Vec<Command>,
+    pub omitted: usize,
+    /// The number of events before the first command, listed or not.
+    pub start: usize,
+}
+
+impl Session {
+    /// Returns the commands up to the first violation of `property`, or `None` if the branch has not violated it.
+    pub(crate) fn lead_up(&self, property: Property) -> Option<LeadUp> {
+        let (branch, history) = (self.branch(), self.history());
+        let &(broken_by, ..) = history.broken().iter().find(|(_, broken, _)| *broken == property)?;
+        let given = history.commanded().zip(branch.commands()).take_while(|(event, _)| event.place <= broken_by);
+        let mut given: Vec<_> =
+            given.map(|(event, (line, it))| (event.place, branch.lines[line].is_manual, it)).collect();
+        let is_by_user = given.iter().any(|(_, is_manual, _)| *is_manual);
+        given.retain(|(_, is_manual, _)| *is_manual == is_by_user);
+        let (start, count) = (given.first().map_or(0, |(event, ..)| *event), given.len());
+        given.retain(|(.., command)| count <= MAX_LISTED || !matches!(command, Command::Deliver { .. }));
+        let last = &given[given.len().saturating_sub(MAX_LISTED)..];
+        let listed: Vec<Command> = last.iter().map(|&(.., command)| command.clone()).collect();
+        Some(LeadUp { is_by_user, omitted: count - listed.len(), listed, start })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::parse;
+
+    const WIPE: &str = "propose n1 \"blue\"\ndeliver n1->n2 prepare 1.n1\ndeliver n2->n1 promise 1.n1\n\
+        deliver n1->n2 accept 1.n1\nwipe n2\npropose n3 \"green\"\ndeliver n3->n2 prepare 1.n3\n\
+        deliver n2->n3 promise 1.n3\ndeliver n3->n2 accept 1.n3\ncrash n1";
+
+    fn played(script: &str) -> Session {
+        let mut session = Session::new(parse(&format!("paxos 1\nmanual\n{script}")).expect("a scenario"));
+        while session.step() {}
+        session
+    }
+
+    fn commands(session: &Session, lines: &str) -> Vec<Command> {
+        session.parse_moves(lines).expect("moves").into_iter().map(|(_, command)| command).collect()
+    }
+
+    #[test]
+    fn a_long_list_omits_deliveries_and_ends_with_the_violation() {
+        let session = played(WIPE);
+        let listed = commands(&session, "propose n1 \"blue\"\nwipe n2\npropose n3 \"green\"");
+        assert_eq!(
+            session.lead_up(Property::Agreement),
+            Some(LeadUp { is_by_user: false, listed, omitted: 6, start: 0 })
+        );
+        assert_eq!(session.lead_up(Property::Validity), None);
+    }
+
+    #[test]
+    fn the_commands_of_the_user_replace_those_of_the_scenario() {
+        let (written, own) = WIPE.split_at(WIPE.find("wipe").expect("a wipe"));
+        let mut session = played(written);
+        let own = commands(&session, own);
+        for command in &own {
+            session.execute(command.clone()).expect("a possible command");
+        }
+        let expected = LeadUp { is_by_user: true, listed: own[..5].to_vec(), omitted: 0, start: 4 };
+        assert_eq!(session.lead_up(Property::Agreement), Some(expected));
+    }
+}
