@@ -141,7 +141,7 @@ pub fn states_around<P: ScenarioProtocol>(
 ) -> BTreeSet<(Fingerprint, usize, usize)> {
     let mut model = model::<P>(scenario, Vec::new());
     if view_of(&exported(scenario, "tla").expect("a module")) == "Everything" {
-        model = model.unreduced();
+        model = model.only_normalizing_nodes();
     }
     let first = model.initial_states().remove(0);
     let mut seen = BTreeSet::from([(model.fingerprint(&first), 0, 0)]);

@@ -72,6 +72,8 @@ pub fn tlc_with(
     let mut java = Command::new("java");
     // Give each TLC process its own temporary folder, because concurrent processes clash in a shared one.
     java.arg(format!("-Djava.io.tmpdir={}", folder.display()));
+    // Most runs take seconds, so Java's optimizing compiler would cost more time than it saves.
+    java.arg("-XX:TieredStopAtLevel=1");
     java.args(["-XX:+UseParallelGC", "-cp"]).arg(jar).args(["tlc2.TLC", "-workers", "1", &main_module]);
     let output = java.current_dir(&folder).stdin(Stdio::null()).output().expect("java starts");
     String::from_utf8_lossy(&output.stdout).into_owned()

@@ -96,6 +96,7 @@ pub struct Cluster<P: Protocol> {
     limits: ScheduleLimits,
     reduced: bool,
     merges_outdated: bool,
+    only_normalizes_nodes: bool,
     may_permute: bool,
     start: World<P>,
     properties: Vec<ModelProperty>,
@@ -165,6 +166,7 @@ impl<P: Protocol> Cluster<P> {
             limits: ScheduleLimits::default(),
             reduced: true,
             merges_outdated: true,
+            only_normalizes_nodes: false,
             may_permute: true,
             property_cache: PropertyCache::new(Vec::new(), quorums, start.acceptor_count()),
             symmetry: Symmetry::default(),
@@ -226,6 +228,13 @@ impl<P: Protocol> Cluster<P> {
     #[must_use]
     pub fn keeping_outdated_messages(self) -> Self {
         Self { merges_outdated: false, ..self }
+    }
+
+    /// Like [`Cluster::unreduced`], but still [clears](Protocol::settle) the node state that is irrelevant under any
+    /// budget, such as attempt counters. The TLA+ export of Multi-Paxos has no variables for that state.
+    #[must_use]
+    pub fn only_normalizing_nodes(self) -> Self {
+        Self { only_normalizes_nodes: true, ..self.unreduced() }
     }
 
     /// Disables symmetry reduction.

@@ -186,6 +186,8 @@ impl<P: Protocol> Cluster<P> {
         }
         if self.is_reduced() {
             self.normalize(&mut change, state, a_move.node, local);
+        } else if self.only_normalizes_nodes {
+            change.set_host(a_move.node, self.tables.normalized(&self.config, local.host, false), &self.tables);
         } else {
             change.set_host(a_move.node, local.host, &self.tables);
         }
