@@ -392,15 +392,17 @@ impl<S: StateMachine> Protocol for MultiPaxos<S> {
     }
 
     /// Resets the attempt counters, which only affect timer durations, and the fetch in progress, which any heartbeat
-    /// can restart. Once a server has started its last ballot, it needs neither its election timer nor the rounds of
-    /// other servers.
-    fn settle(&mut self, _config: &Config, timers: &mut Set<Timer>, spent: bool) {
+    /// can restart. Once a server has started its last ballot, it no longer needs the rounds of other servers. It
+    /// needs its election timer only if it can be removed, because a non-voter fetches state when that timer fires.
+    fn settle(&mut self, config: &Config, timers: &mut Set<Timer>, spent: bool) {
         match self {
             MultiPaxos::Server(server) => (server.attempts, server.fetch_end) = (0, None),
             MultiPaxos::Client(client) => client.normalize(),
         }
         if spent {
-            timers.remove(&Timer::Election);
+            if config.alpha.is_none() {
+                timers.remove(&Timer::Election);
+            }
             if let MultiPaxos::Server(server) = self {
                 server.highest_round = server.role.ballot().map_or(0, |own| own.round);
             }

@@ -428,7 +428,11 @@ AskAgain(c) ==
 MissLeader(n) ==
   /\ memory[n].up
   /\ memory[n].role.is # "leader"
+\*: if alpha
+  /\ n \in VotersIn(memory[n].voters, memory[n].commit) => begun[n] < Ballots  \* A non-voter begins no ballot.
+\*: else
   /\ begun[n] < Ballots
+\*: end
   /\ Take(Begin(Step(n)), "fire " \o Name(n) \o " election")
   /\ UNCHANGED <<asked, wipes>>
 
