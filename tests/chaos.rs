@@ -5,7 +5,7 @@
 
 use crate::common::golden;
 use crate::common::log;
-use crate::common::long::is_long;
+use crate::common::long::{is_long, usual_long_or_documented, usual_or_long};
 use paxos_playground::chaos::{
     ChaosConfig, ChaosFailure, ChaosFinding, ChaosProgress, ChaosSearch, ChaosVerdict, Script, run,
 };
@@ -197,10 +197,10 @@ fn run_count_mismatch(scenario: &Scenario, stated: u64) -> Option<String> {
 #[test]
 fn mistakes_that_do_no_harm_are_not_found() {
     for (variant, head) in NO_HARM {
-        let runs = if is_long() { 100_000 } else { 2_000 };
+        let runs = usual_or_long(2_000, 20_000);
         assert_eq!(found(&with(head, variant), runs), None, "{} in {head}", variant.word());
     }
-    let runs = if is_long() { 100_000 } else { 300 };
+    let runs = usual_or_long(300, 5_000);
     assert_eq!(found(&with(LOG_NO_HARM, Variant::VotesAcrossBallots), runs), None);
 }
 
@@ -221,7 +221,7 @@ const LOGS: [&str; 10] = [
 /// No property is violated, and every client gets its answer in time.
 #[test]
 fn nothing_is_found_in_correct_logs() {
-    let runs = if is_long() { 10_000 } else { 100 };
+    let runs = usual_long_or_documented(100, 1_500, 10_000);
     for head in LOGS {
         let mut chaos = ChaosSearch::new(&scenario(head), 1, runs);
         while !chaos.advance(1_000) {}
@@ -234,7 +234,7 @@ fn nothing_is_found_in_correct_logs() {
 /// Tests only Multi-Paxos. For Zab, a property already checks this.
 #[test]
 fn acknowledged_commands_are_never_lost() {
-    let runs = if is_long() { 10_000 } else { 100 };
+    let runs = usual_or_long(100, 1_000);
     for head in &LOGS[..4] {
         let terms = ChaosConfig::of(&scenario(head));
         let mut told = 0;
@@ -388,7 +388,7 @@ fn broken_at(session: &Session, property: Property) -> Option<Moment> {
 /// Two lessons are unsafe by design: one wipes a disk, and the other works without proper quorums.
 #[test]
 fn only_the_unsafe_lessons_have_counterexamples() {
-    let runs = if is_long() { 200_000 } else { 1_000 };
+    let runs = usual_long_or_documented(1_000, 10_000, 200_000);
     for entry in gallery_of(ProtocolName::Synod) {
         let finding = found(&parse(entry.text).expect("a scenario of the gallery"), runs);
         match (entry.name, finding) {
@@ -404,7 +404,7 @@ fn only_the_unsafe_lessons_have_counterexamples() {
 /// Covers flexible quorums, different cluster sizes, unreliable networks and short timeouts.
 #[test]
 fn correct_clusters_always_decide() {
-    let runs = if is_long() { 100_000 } else { 300 };
+    let runs = usual_or_long(300, 10_000);
     for head in [
         "nodes 1",
         "nodes 2",

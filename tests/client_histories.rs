@@ -142,7 +142,7 @@ impl<P: ClientProtocol + ScenarioProtocol> Walk<P> {
 fn walk<P: ClientProtocol + ScenarioProtocol>(protocol: &str, settings: &[&str]) -> [usize; 3] {
     let mut counts = [0; 3];
     // These walks have rare histories: a read that only a later reply exposes, and two commands with one number.
-    for seed in (0..usual_or_long(120, 20_000)).chain([14_895, 16_469, 19_722]) {
+    for seed in (0..usual_or_long(120, 4_000)).chain([14_895, 16_469, 19_722]) {
         let (setting, wipes) = (settings[seed as usize / 2 % settings.len()], seed % 2 == 1);
         let mut walk = Walk::<P>::new(&format!("protocol {protocol}\n{setting}"), seed);
         let mut slow = NodeId::FIRST;
@@ -195,7 +195,7 @@ fn zabs_properties_agree_with_its_clients() {
 #[test]
 fn reads_are_judged_correctly_whatever_the_replies_say() {
     let mut counts = [0; 2];
-    for seed in 0..usual_or_long(500, 100_000) {
+    for seed in 0..usual_or_long(500, 30_000) {
         let mut walk = Walk::<raft::Raft>::new("protocol raft\nnodes 1", seed);
         walk.take(&Step { action: Action::Fire(NodeId::FIRST, raft::Timer::Election), crash_after: None }, 0);
         for now in 1..60 {

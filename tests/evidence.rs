@@ -1,7 +1,7 @@
-//! Repeats the searches in the tables of docs/evidence.md. `PAXOS_LONG=1` includes the large ones.
+//! Repeats the searches in the tables of docs/evidence.md. `PAXOS_LONG=evidence` includes the largest.
 #![cfg(feature = "cli")]
 
-use crate::common::long::usual_or_long;
+use crate::common::long::usual_long_or_documented;
 use crate::common::program::{one_object, passing_transcript, run_cli_with};
 use paxos_playground::engine::node::Variant;
 use paxos_playground::protocols::ProtocolName;
@@ -32,7 +32,7 @@ fn quick_rows(header: &str, column: usize) -> Vec<Vec<&'static str>> {
 }
 
 fn is_quick(states: &str) -> bool {
-    number(states) <= usual_or_long(105_000, u64::MAX)
+    number(states) <= usual_long_or_documented(105_000, 1_000_000, u64::MAX)
 }
 
 /// Converts a cell with settings and requests to a scenario. The clients take turns to make the requests.
@@ -100,7 +100,7 @@ fn the_listed_logs_hold() {
             searches += 1;
         }
     }
-    assert_eq!(searches, usual_or_long(5, 16));
+    assert_eq!(searches, usual_long_or_documented(5, 9, 16));
 }
 
 const COMPLETE: &str = "| mistake | settings and requests | property |";

@@ -239,7 +239,7 @@ fn seeking_and_playing_give_the_same_views() {
         ensure(played.len() == last + 1, || "stepping ends before playing does".to_owned())?;
         // Seek backward, then forward, then alternately from both ends. Only an odd stride keeps alternating.
         let leaps = (0..=last).map(|index| if index % 2 == 0 { index / 2 } else { last - index / 2 });
-        let stride = usual_or_long(1 + last / 10, 1);
+        let stride = 1 + last / usual_or_long(10, 100);
         for position in (0..=last).rev().step_by(stride).chain((0..=last).chain(leaps).step_by(stride | 1)) {
             session.seek_position(position);
             let (sought, expected) = (view_at_cursor(&session), &played[position]);

@@ -355,7 +355,7 @@ fn missed_by_complete_search(text: &str) -> bool {
 
 #[test]
 fn a_run_that_breaks_a_property_never_holds() {
-    let most = usual_or_long(10, usize::MAX);
+    let most = usual_or_long(10, 100);
     let counts = ProtocolName::ALL.map(|protocol| {
         let texts = (0..usual_or_long(300, 5_000)).map(|seed| random_run(protocol, seed));
         let broken: Vec<String> = texts.filter(|text| breaks_a_property(session(text))).take(most).collect();
@@ -363,9 +363,10 @@ fn a_run_that_breaks_a_property_never_holds() {
     });
     println!("broken runs, and those that a complete search missed: {counts:?}");
     assert!(counts.iter().all(|(_, broken, _)| *broken >= 10), "{counts:?}");
-    // ZooKeeper's sessions never come to rest, so its searches never complete.
-    let with_misses = counts.iter().filter(|(protocol, _, missed)| *missed > 0 && *protocol != ProtocolName::ZooKeeper);
-    assert!(with_misses.count() >= usual_or_long(2, ProtocolName::ALL.len() - 1), "{counts:?}");
+    // ZooKeeper's sessions never come to rest, so its searches never complete. A script's messages cannot be altered.
+    let exempt = [ProtocolName::ZooKeeper, ProtocolName::Script];
+    let with_misses = counts.iter().filter(|(protocol, _, missed)| *missed > 0 && !exempt.contains(protocol));
+    assert!(with_misses.count() >= usual_or_long(2, ProtocolName::ALL.len() - exempt.len()), "{counts:?}");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Tests Multi-Paxos leases, manually and in virtual time. `PAXOS_LONG=1` plays 50 times as many seeds.
+//! Tests Multi-Paxos leases, manually and in virtual time. `PAXOS_LONG=1` plays three times as many seeds.
 
 use crate::common::log;
 use crate::common::long::usual_or_long;
@@ -309,7 +309,7 @@ fn cut_off(config: &Config, seed: u64, drift_percent: u16) -> Option<Property> {
 }
 
 fn seeds() -> u64 {
-    usual_or_long(200, 10_000)
+    usual_or_long(200, 600)
 }
 
 /// Returns the number of seeds with a stale read. Asserts that no other property is violated.

@@ -1,9 +1,9 @@
 //! Runs Multi-Paxos in virtual time under random faults, then heals the cluster. Every property must hold, every
-//! acknowledged command must survive, and recovery must finish in time. `PAXOS_LONG=1` plays 10,000 seeds.
+//! acknowledged command must survive, and recovery must finish in time. `PAXOS_LONG=1` plays 3,000 seeds.
 
 use crate::common::faults;
 use crate::common::log;
-use crate::common::long::usual_or_long;
+use crate::common::long::usual_long_or_documented;
 use faults::{Faults, applied_counts};
 use log::{Node, acknowledged};
 use paxos_playground::engine::node::Quorums;
@@ -62,7 +62,7 @@ fn play(seed: u64, config: &Config) -> (u64, u64) {
 
 #[test]
 fn the_cluster_is_safe_under_faults_and_recovers_in_time() {
-    let seeds = usual_or_long(100, 10_000);
+    let seeds = usual_long_or_documented(100, 3_000, 10_000);
     let plain = Config::majorities(SERVERS, CLIENTS);
     let small = Config { window: 2, snapshot_every: Some(5), ..plain.clone() };
     let leased = Config { lease: true, ..plain.clone() };

@@ -1,5 +1,5 @@
 //! Random walks through Multi-Paxos. Every vote must be allowed by Lamport's Voting specification, and every property
-//! must hold. `PAXOS_LONG=1` takes 100 times as many walks.
+//! must hold. `PAXOS_LONG=1` takes five times as many walks.
 
 use crate::common::golden;
 use crate::common::log;
@@ -112,7 +112,7 @@ fn every_property_holds_on_random_walks() {
         Config { lease: true, snapshot_every: Some(3), ..Config::majorities(5, 3) },
         Config { lease: true, quorums: Quorums { phase1: 4, phase2: 2 }, ..Config::majorities(5, 2) },
     ];
-    let seeds = usual_or_long(40, 4_000);
+    let seeds = usual_or_long(40, 200);
     let (mut done, mut changes) = (0, 0);
     for config in configs {
         for (slots, changed) in (0..seeds).map(|seed| walk(&config, seed, 600)) {

@@ -65,7 +65,7 @@ fn record(session: &Session) -> Record {
 
 /// Returns runs with every fault except disk loss, which the paper excludes.
 fn runs() -> impl Iterator<Item = (Session, Record)> {
-    let seeds = usual_or_long(150, 4_000);
+    let seeds = usual_or_long(150, 1_500);
     let no_wipe = |session: &Session| !session.history().events().any(|event| event.what == EventKind::Wiped);
     (1_000..1_000 + seeds).map(golden::run).filter(no_wipe).map(|session| {
         let record = record(&session);

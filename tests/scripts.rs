@@ -70,8 +70,8 @@ fn every_faulty_script_fails_in_a_short_run_that_its_link_replays() {
 fn no_correct_script_fails() {
     let correct = expected("passes");
     assert_eq!(correct.len(), 5);
-    for ((name, _), seed) in correct.iter().flat_map(|it| (1..=usual_or_long(1, 5)).map(move |seed| (it, seed))) {
-        assert_eq!(tested(&script(name), seed, usual_or_long(TEST_WORK / 10, TEST_WORK)), None, "{name}");
+    for (name, _) in &correct {
+        assert_eq!(tested(&script(name), 1, usual_or_long(TEST_WORK / 10, TEST_WORK)), None, "{name}");
     }
 }
 

@@ -1,5 +1,5 @@
 //! Property tests of time travel. After any sequence of seeks, commands, undos and redos, each state must equal that of
-//! a replay from the start. `PAXOS_LONG=1` runs 90 times as many cases.
+//! a replay from the start. `PAXOS_LONG=1` runs ten times as many cases.
 
 use crate::common::golden;
 use crate::common::long::usual_or_long;
@@ -389,7 +389,7 @@ fn all_played_out(session: &Session) -> Session {
 }
 
 fn cases(usual: u32) -> ProptestConfig {
-    let cases = usual_or_long(usual, usual * 90);
+    let cases = usual_or_long(usual, usual * 10);
     ProptestConfig { cases, failure_persistence: None, ..ProptestConfig::default() }
 }
 

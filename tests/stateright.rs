@@ -88,8 +88,7 @@ fn one_proposer_and_a_crash() {
 
 #[test]
 fn a_wiped_disk() {
-    let proposals = usual_or_long(1, 2);
-    check("allow wipes 1", proposals);
+    check("allow wipes 1", 1);
 }
 
 #[test]

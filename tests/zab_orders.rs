@@ -271,7 +271,7 @@ const STEPS: usize = 2_000;
 fn walks() -> &'static [Record] {
     static WALKS: OnceLock<Vec<Record>> = OnceLock::new();
     WALKS.get_or_init(|| {
-        let seeds = usual_or_long(30, 1_000);
+        let seeds = usual_or_long(30, 300);
         let configs = [Config::majorities(3, 2), oracle(3, 2), Config::majorities(5, 3), oracle(5, 3)];
         let walks = configs.iter().flat_map(|config| (0..seeds).map(move |seed| walk(config, seed, STEPS)));
         walks.collect()

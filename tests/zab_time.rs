@@ -1,8 +1,8 @@
 //! Runs Zab in virtual time under random faults, then heals the cluster. Every property must hold, every acknowledged
-//! command must survive, and recovery must finish in time. `PAXOS_LONG=1` plays 10,000 seeds.
+//! command must survive, and recovery must finish in time. `PAXOS_LONG=1` plays 3,000 seeds.
 
 use crate::common::faults;
-use crate::common::long::usual_or_long;
+use crate::common::long::usual_long_or_documented;
 use crate::common::zab;
 use faults::{Faults, applied_counts};
 use paxos_playground::engine::node::{Effect, NodeId, Quorums};
@@ -90,7 +90,7 @@ fn play(faults: &Faults, seed: u64, config: &Config) -> (u64, Run, u64) {
 
 #[test]
 fn the_cluster_is_safe_under_faults_and_recovers_in_time() {
-    let seeds = usual_or_long(100, 10_000);
+    let seeds = usual_long_or_documented(100, 3_000, 10_000);
     let plain = Config::majorities(SERVERS, CLIENTS);
     let small = Config { committed_log: 3, snapshot_every: Some(5), ..plain.clone() };
     let observed = Config { observers: 2, ..small.clone() };
@@ -113,7 +113,7 @@ fn the_cluster_is_safe_under_faults_and_recovers_in_time() {
 /// Disk writes can be slower than messages, and pauses can exceed the timeout.
 #[test]
 fn the_cluster_is_safe_with_slow_disks_and_pauses() {
-    let seeds = usual_or_long(60, 10_000);
+    let seeds = usual_long_or_documented(60, 3_000, 10_000);
     let faults = Faults { disk_ticks: 100, weights: [24, 1, 3, 4, 1, 1, 1, 4, 1], ..FAULTS };
     let plain = Config { late_disks: true, ..Config::majorities(SERVERS, CLIENTS) };
     let small = Config { committed_log: 3, snapshot_every: Some(5), observers: 1, ..plain.clone() };

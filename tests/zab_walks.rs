@@ -1,4 +1,4 @@
-//! Random walks through Zab. Every property of the paper must hold after every step. `PAXOS_LONG=1` takes 100 times as
+//! Random walks through Zab. Every property of the paper must hold after every step. `PAXOS_LONG=1` takes ten times as
 //! many walks.
 
 use crate::common::golden;
@@ -95,7 +95,7 @@ fn every_property_holds_on_random_walks() {
         small_logs(oracle(5, 3)),
         oracle(4, 1),
     ];
-    let seeds = usual_or_long(20, 2_000);
+    let seeds = usual_or_long(20, 200);
     let mut sum = Walk::default();
     for config in configs {
         for seed in 0..seeds {

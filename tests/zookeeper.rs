@@ -1,6 +1,6 @@
 //! Tests that ZooKeeper keeps its guarantees to clients, and that each mistake violates the corresponding guarantee.
 
-use crate::common::long::usual_or_long;
+use crate::common::long::{usual_long_or_documented, usual_or_long};
 use paxos_playground::chaos::{ChaosSearch, ChaosVerdict};
 use paxos_playground::engine::node::{NodeId, Transaction, Value, Variant};
 use paxos_playground::engine::world::{Delivered, SessionViolation};
@@ -81,7 +81,7 @@ const CLUSTERS: [&str; 3] = [
 fn every_property_holds_under_random_faults() {
     for head in CLUSTERS {
         let scenario = scenario(&format!("paxos 1\nprotocol zookeeper\n{head}"));
-        let mut chaos = ChaosSearch::new(&scenario, 1, usual_or_long(60, 10_000));
+        let mut chaos = ChaosSearch::new(&scenario, 1, usual_long_or_documented(60, 1_500, 10_000));
         while !chaos.advance(1_000) {}
         if let Some(ChaosVerdict::Found(finding)) = chaos.verdict() {
             panic!("{head}: {finding:?}");
