@@ -317,5 +317,5 @@ fn two_servers_with_one_removed() {
         let (verdict, _) = run(cluster(config.clone(), &[(1, "-n2"), (1, "x=1")], ONE_BALLOT), 22);
         assert!(matches!(verdict, SearchVerdict::HoldsWithin(Bound::Depth(22))), "{verdict:?}");
     }
-    holds(config, &[(1, "-n2")], ONE_BALLOT, 7_316);
+    holds(config, &[(1, "-n2")], ONE_BALLOT, 26_428);
 }
