@@ -6,7 +6,7 @@ use crate::common::long::usual_or_long;
 use paxos_playground::engine::sim::Moment;
 use paxos_playground::engine::world::Property;
 use paxos_playground::scenario::{
-    Bilingual, Expectation, GalleryEntry, Scenario, ScriptLine, Statement, format, gallery, parse,
+    Bilingual, Expectation, GalleryEntry, Scenario, ScriptLine, Statement, code_section, format, gallery, parse,
 };
 use paxos_playground::session::{EventKind, Session, View};
 use std::collections::BTreeSet;
@@ -100,7 +100,8 @@ fn every_file_of_the_folder_belongs_to_a_scenario() {
 #[test]
 fn texts_are_small_enough_for_the_page() {
     for (has_code, each, all) in [(false, MAX_BYTES_EACH, MAX_BYTES_TOGETHER), (true, 5 * 1024, 20 * 1024)] {
-        let size = |entry: &GalleryEntry| if entry.protocol.runs_code() == has_code { entry.text.len() } else { 0 };
+        let size =
+            |entry: &GalleryEntry| if code_section(entry.text).is_some() == has_code { entry.text.len() } else { 0 };
         check_each(|entry| ensure(size(entry) <= each, || format!("{} bytes of {each}", size(entry))));
         let together: usize = gallery().iter().map(size).sum();
         assert!(together <= all, "{together} bytes of {all}");

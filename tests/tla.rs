@@ -8,7 +8,7 @@ use paxos_playground::engine::node::Variant;
 use paxos_playground::engine::search::Question;
 use paxos_playground::engine::world::Property;
 use paxos_playground::protocols::synod::Synod;
-use paxos_playground::scenario::gallery;
+use paxos_playground::scenario::{code_section, gallery};
 
 /// A cluster that exposes most mistakes, as (settings, proposers).
 const CRASHING: (&str, &[u8]) = ("nodes 2\nallow ballots 2 crashes 1", &[1]);
@@ -132,7 +132,7 @@ fn every_lesson_without_code_can_be_written() {
     for lesson in gallery() {
         for word in ["tla", "tla-cfg"] {
             let written = exported(lesson.text, word);
-            assert_eq!(written.is_err(), lesson.protocol.runs_code(), "{}: {written:?}", lesson.name);
+            assert_eq!(written.is_err(), code_section(lesson.text).is_some(), "{}: {written:?}", lesson.name);
         }
     }
 }

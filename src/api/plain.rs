@@ -255,7 +255,7 @@ impl ViewObject {
     }
 
     fn without_comparison(session: &session::Session, view: &session::View) -> Self {
-        let keeps_log = view.protocol.keeps_log() || view.protocol.runs_code();
+        let has_slots = view.protocol.spec().has_slots;
         Self {
             moment: view.moment.to_string(),
             tick: js_number(view.moment.tick),
@@ -269,8 +269,8 @@ impl ViewObject {
             cuts: view.cuts.iter().map(|(from, to)| format!("{from}->{to}")).collect(),
             connections: view.connections.iter().map(|(one, other)| format!("{one}--{other}")).collect(),
             log: view.log.as_ref().map(LogObject::from),
-            chosen: view.chosen.iter().map(|chosen| ChosenObject::of(chosen, keeps_log)).collect(),
-            properties: view.properties.iter().map(|property| PropertyObject::of(property, keeps_log)).collect(),
+            chosen: view.chosen.iter().map(|chosen| ChosenObject::of(chosen, has_slots)).collect(),
+            properties: view.properties.iter().map(|property| PropertyObject::of(property, has_slots)).collect(),
             variants: view.variants.iter().map(|variant| variant.word()).collect(),
             quorums: QuorumsObject { promises: view.quorum_sizes.phase1, votes: view.quorum_sizes.phase2 },
             network: NetworkObject {
@@ -303,9 +303,9 @@ pub(crate) fn names(nodes: &[NodeId]) -> Vec<String> {
     nodes.iter().map(|node| name(*node)).collect()
 }
 
-/// Returns the slot, or `None` if the protocol has no log.
-fn slot(slot: Slot, keeps_log: bool) -> Option<f64> {
-    keeps_log.then(|| js_number(slot))
+/// Returns the slot, or `None` if the protocol has no slots.
+fn slot(slot: Slot, has_slots: bool) -> Option<f64> {
+    has_slots.then(|| js_number(slot))
 }
 
 fn vote(vote: &Vote) -> VoteObject {
@@ -376,10 +376,10 @@ impl From<&session::CaptionView> for CaptionObject {
 }
 
 impl ChosenObject {
-    fn of(chosen: &session::ChosenView, keeps_log: bool) -> Self {
+    fn of(chosen: &session::ChosenView, has_slots: bool) -> Self {
         let Vote { ballot, value } = &chosen.vote;
         Self {
-            slot: slot(chosen.slot, keeps_log),
+            slot: slot(chosen.slot, has_slots),
             ballot: ballot.to_string(),
             value: value.to_string(),
             voters: names(&chosen.voters),
@@ -388,13 +388,13 @@ impl ChosenObject {
 }
 
 impl PropertyObject {
-    fn of(property: &session::PropertyView, keeps_log: bool) -> Self {
+    fn of(property: &session::PropertyView, has_slots: bool) -> Self {
         let breach = property.breach.as_ref();
         Self {
             name: property.property.word(),
             holds: breach.is_none(),
-            votes: breach.map(|breach| proof::votes(breach, keeps_log)).unwrap_or_default(),
-            proof: breach.map(|breach| ProofObject::of(breach, keeps_log)),
+            votes: breach.map(|breach| proof::votes(breach, has_slots)).unwrap_or_default(),
+            proof: breach.map(|breach| ProofObject::of(breach, has_slots)),
         }
     }
 }

@@ -111,7 +111,7 @@ pub fn of_run(text: &str, script: &Script, lang: Lang) -> Vec<LineProblem> {
 
 /// Returns the syntax error of the code, if the settings have code. `text` is the scenario with these settings.
 pub fn of_syntax(text: &str, settings: &Settings, lang: Lang) -> Option<LineProblem> {
-    let mut run = settings.protocol.runs_code().then(|| Session::new(Scenario::new(settings.clone())))?;
+    let mut run = (!settings.code().is_empty()).then(|| Session::new(Scenario::new(settings.clone())))?;
     run.step();
     let error = run.code_refusal().filter(|error| error.rule == ContractRule::Syntax)?;
     Some(of_refusal(text, &error, lang))

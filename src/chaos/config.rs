@@ -44,8 +44,7 @@ impl ChaosConfig {
         let requests = scenario.requests();
         let mut asked = scenario.settings.request_targets();
         asked.extend(requests.iter().map(|(node, _)| *node));
-        // A user's code that gets no request elects a leader, and would never decide.
-        asked.retain(|_| !scenario.settings.protocol.runs_code() || !requests.is_empty());
+        asked.retain(|_| scenario.settings.protocol.spec().needs_requests || !requests.is_empty());
         asked.sort_unstable();
         asked.dedup();
         let values = requests.into_iter().map(|(_, value)| value).collect();

@@ -3,7 +3,7 @@
 use super::ChaosFailure;
 use crate::engine::node::{NodeId, Value};
 use crate::engine::world::World;
-use crate::scenario::{Expectation, ScenarioProtocol};
+use crate::scenario::{Expectation, ScenarioProtocol, Settings};
 
 /// The protocol-specific part of a chaos run. The defaults suit a log in which every client must get its answer.
 pub(crate) trait Liveness: ScenarioProtocol {
@@ -16,6 +16,19 @@ pub(crate) trait Liveness: ScenarioProtocol {
 
     /// The minimum number of distinct requests in a run. Disagreement needs two.
     const SAMPLE_REQUESTS: u32 = 2;
+
+    /// Whether *Test* also heals some of its runs and requires progress.
+    const TESTS_PROGRESS: bool = false;
+
+    /// Returns the cluster sizes from which *Test* draws.
+    fn test_sizes(settings: &Settings) -> Vec<u8> {
+        vec![settings.node_count]
+    }
+
+    /// Returns the settings with which *Test* plays one of those sizes.
+    fn test_settings(settings: &Settings, _size: u8) -> Settings {
+        settings.clone()
+    }
 
     /// Generates a request when the scenario has too few. Numbers start at 1.
     fn sample_request(number: u32) -> String {

@@ -51,7 +51,7 @@ pub fn sentences(lang: Lang, event: &EventView, history: RunHistory<'_>, view: &
     let quorums = view.quorum_sizes;
     let faults = UntoleratedFaults::up_to(event, history);
     let guarantees_apply = variants.is_empty()
-        && !view.protocol.runs_code()
+        && with_protocol!(view.protocol, P => P::HAS_GUARANTEES)
         && quorums.intersect(view.voter_count)
         && !faults.server_wiped
         && !faults.forged

@@ -11,6 +11,9 @@ use crate::session::{ClientView, NodeView, ReasonView, TraceView};
 
 /// Explains a protocol's steps and state. The defaults suit a replicated log with key-value clients.
 pub(crate) trait Explain {
+    /// Whether the protocol is known to be safe, so that an explanation may say what cannot happen.
+    const HAS_GUARANTEES: bool = true;
+
     /// Turns the reason that a node gave for an action into a sentence. Returns `None` if another sentence of the event
     /// already covers it.
     fn reason(context: &EventExplainer<'_>, reason: &ReasonView) -> Option<Sentence>;

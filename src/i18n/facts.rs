@@ -111,8 +111,8 @@ fn protocol_of(settings: &Settings, fact: &Expectation) -> ProtocolName {
 fn state(lang: Lang, protocol: ProtocolName, fact: &Expectation) -> String {
     use Expectation::*;
     let words = FactWords::of(lang);
-    // Only the Paxos family has this setting. The other protocols say "committed" for "chosen".
-    let chooses = protocol.has_setting("quorums") || protocol.runs_code();
+    // Only the Paxos family has this setting. The other logs say "committed" for "chosen".
+    let chooses = protocol.has_setting("quorums") || !protocol.keeps_log();
     let term = |chosen, committed| if chooses { chosen } else { committed };
     let has_epochs = !chooses && !protocol.has_terms();
     let output = |client: &NodeId, line: &Value, times: Option<u32>| with_protocol!(protocol, P => <P as Names>::output_in_words(lang, *client, line.as_str(), times));

@@ -6,7 +6,7 @@ use super::lab::variant_name;
 use super::naming::property_name;
 use crate::engine::node::Variant;
 use crate::engine::world::{Property, SessionGuarantee};
-use crate::protocols::ProtocolName;
+use crate::protocols::{BudgetUnit, ProtocolName};
 use crate::session::{Need, Omission, Shortfall};
 
 catalogue! {
@@ -80,9 +80,11 @@ impl Wording {
             Omission::Alter => words.alter.to_owned(),
             Omission::Fault(word) => fill(words.fault, &[("word", word)]),
             Omission::Clocks => words.clocks.to_owned(),
-            Omission::Ballots(count) if self.protocol.runs_code() => counted(words.timeouts, *count),
-            Omission::Ballots(count) if self.protocol.limits_elections() => counted(words.elections, *count),
-            Omission::Ballots(count) => counted(words.ballots, *count),
+            Omission::Ballots(count) => match self.protocol.budget_unit() {
+                BudgetUnit::Ballots => counted(words.ballots, *count),
+                BudgetUnit::Elections => counted(words.elections, *count),
+                BudgetUnit::Timeouts => counted(words.timeouts, *count),
+            },
             Omission::Crashes(count) => counted(words.crashes, *count),
             Omission::Wipes(count) => counted(words.wipes, *count),
             Omission::Breaks(count) => counted(words.breaks, *count),
@@ -130,7 +132,9 @@ impl Wording {
             Need::SecondValue => words.need_second_value.to_owned(),
             Need::Commands(count) => counted(words.need_commands, count),
             Need::Setting(word) => fill(words.need_setting, &[("word", &word)]),
-            Need::Ballots(count) if self.protocol.limits_elections() => counted(words.need_elections, count),
+            Need::Ballots(count) if self.protocol.budget_unit() == BudgetUnit::Elections => {
+                counted(words.need_elections, count)
+            }
             Need::Ballots(count) => counted(words.need_ballots, count),
             Need::Crashes(count) => counted(words.need_crashes, count),
             Need::Breaks(count) => counted(words.need_breaks, count),

@@ -57,6 +57,11 @@ pub(crate) trait Names {
     fn cluster_text(view: &View, lang: Lang) -> String {
         cluster_text(lang, view)
     }
+
+    /// Returns the verdict on a run without a log that breaks nothing, if it should not speak of agreement.
+    fn good_verdict(_lang: Lang) -> Option<&'static str> {
+        None
+    }
 }
 
 /// The outline of a message on the stage. By convention, requests are square and replies are round.

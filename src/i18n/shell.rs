@@ -93,8 +93,10 @@ impl ShellLabels {
     pub(crate) fn verdict_on(&self, broken: Option<Property>, view: &View, lang: Lang) -> (bool, String) {
         let text = match broken {
             None if view.protocol.keeps_log() => return (true, order_verdict(lang, None)),
-            None if view.protocol.runs_code() => return (true, super::code::CodeWords::of(lang).holds.to_owned()),
-            None => return (true, self.agreement_holds.to_owned()),
+            None => {
+                let own = with_protocol!(view.protocol, P => P::good_verdict(lang));
+                return (true, own.unwrap_or(self.agreement_holds).to_owned());
+            }
             Some(Property::Agreement) => self.broken_agreement,
             Some(Property::Validity) => self.broken_validity,
             Some(Property::OneValuePerBallot) => self.broken_one_value,

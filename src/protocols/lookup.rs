@@ -1,7 +1,7 @@
 //! Looks up facts in a protocol's spec.
 
 use super::ProtocolName;
-use super::spec::Workload;
+use super::spec::{BudgetUnit, Workload};
 use crate::engine::node::{Kind, TimerName, Variant};
 use crate::engine::search::{Question, SearchBudget};
 use crate::engine::world::Property;
@@ -68,18 +68,25 @@ impl ProtocolName {
         self.has_setting("election")
     }
 
-    /// Whether a search's budget of ballots counts elections.
-    pub(crate) fn limits_elections(self) -> bool {
-        self.has_leader_oracle() || self.has_terms()
+    /// Returns what reports call a value that is final, such as "chosen".
+    pub fn decision_word(self) -> &'static str {
+        self.spec().decision_word
+    }
+
+    pub fn budget_unit(self) -> BudgetUnit {
+        self.spec().budget_unit
     }
 
     /// Returns the keyword of `allow` that sets [`SearchBudget::ballots`].
     pub fn budget_word(self) -> &'static str {
-        if self.runs_code() { "timeouts" } else { "ballots" }
+        match self.budget_unit() {
+            BudgetUnit::Ballots | BudgetUnit::Elections => "ballots",
+            BudgetUnit::Timeouts => "timeouts",
+        }
     }
 
     pub(crate) fn default_allowance(self) -> SearchBudget {
-        SearchBudget { ballots: if self.runs_code() { 2 } else { 1 }, ..SearchBudget::NOTHING }
+        SearchBudget { ballots: self.spec().default_budget, ..SearchBudget::NOTHING }
     }
 
     /// Whether the protocol's spec lists this setting.
@@ -147,7 +154,7 @@ impl Question {
             Question::Holds(property) => Property::of(protocol).contains(property),
             Question::VotingStep => protocol.spec().refines_voting,
             Question::CanChoose(_) => !protocol.keeps_log(),
-            Question::CanDecide => !protocol.keeps_log() && !protocol.runs_code(),
+            Question::CanDecide => !protocol.spec().has_slots,
         }
     }
 

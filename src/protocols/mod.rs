@@ -12,6 +12,8 @@ pub mod synod;
 pub mod zab;
 pub mod zookeeper;
 
+pub use spec::BudgetUnit;
+
 macro_rules! registry {
     ($($(#[$about:meta])* $variant:ident in $folder:ident,)*) => {
         #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -45,7 +47,7 @@ macro_rules! registry {
     };
 }
 
-// Add a new protocol at the end: users see the protocols in this order.
+// Users see the protocols in this order.
 registry! {
     /// Single-decree Paxos: one value is chosen, once.
     #[default]

@@ -14,6 +14,18 @@ pub(crate) enum Workload {
     Tree,
 }
 
+/// What [`SearchBudget::ballots`](crate::engine::search::SearchBudget::ballots) counts.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum BudgetUnit {
+    /// The ballots that each node starts.
+    Ballots,
+    /// The elections that each server starts.
+    Elections,
+    /// The timers that fire, on all nodes together.
+    Timeouts,
+}
+
 /// A setting that a protocol declares for itself. Scenarios parse, check and print it without knowing its meaning.
 pub(crate) struct ProtocolOption {
     /// The keyword, which must differ from those of all other settings.
@@ -35,9 +47,21 @@ pub(crate) struct Spec {
     pub workload: Workload,
     /// The maximum length of a request, in characters.
     pub longest_value: usize,
+    /// Whether the nodes need a request to have work. Otherwise a scenario without requests is an election.
+    pub needs_requests: bool,
+    /// Whether decisions are numbered.
+    pub has_slots: bool,
+    /// What reports call a value that is final.
+    pub decision_word: &'static str,
+    pub budget_unit: BudgetUnit,
+    /// How many of those units a scenario without `allow` gets.
+    pub default_budget: u8,
+    /// With [`Kind::Custom`], every word that names no other kind in this list is the type of a message.
     pub kinds: &'static [Kind],
     /// The timers that `fire` can name without an argument.
     pub timers: &'static [TimerName],
+    /// Whether `fire` reads every other word as a [`TimerName::Custom`].
+    pub has_custom_timers: bool,
     pub mistakes: &'static [Variant],
     /// The safety properties, most important first.
     pub properties: &'static [Property],
@@ -54,7 +78,7 @@ pub(crate) struct Spec {
     pub first_round: u32,
     /// Whether servers count terms, and entries keep the term in which a leader created them.
     pub has_terms: bool,
-    /// Whether the nodes run the scenario's code, which also names their messages and timers.
+    /// Whether the nodes run the scenario's code.
     pub runs_code: bool,
 }
 
@@ -63,8 +87,14 @@ impl Spec {
     pub const LOG: Self = Self {
         workload: Workload::KeyValue,
         longest_value: MAX_VALUE_CHARS,
+        needs_requests: true,
+        has_slots: true,
+        decision_word: "chosen",
+        budget_unit: BudgetUnit::Ballots,
+        default_budget: 1,
         kinds: &[],
         timers: &[],
+        has_custom_timers: false,
         mistakes: &[],
         properties: &Property::LOG,
         settings: &["clients", "load"],

@@ -128,7 +128,8 @@ impl<'s> BodyReader<'s> {
 
     fn label(self, rest: &mut TokenCursor<'_>) -> ParseResult<Label> {
         let protocol = self.settings.protocol;
-        if protocol.runs_code() {
+        let listed = rest.peek_word().and_then(|word| Kind::from_word(protocol, word.text));
+        if Kind::of(protocol).contains(&Kind::Custom) && matches!(listed, None | Some(Kind::Custom)) {
             return Ok(Label::custom(rest.custom_name(&[ExpectedInput::MessageType])?));
         }
         let kinds: &[ExpectedInput] = with_protocol!(protocol, P => &[ExpectedInput::Kind(P::NAME)]);
@@ -200,7 +201,8 @@ impl<'s> BodyReader<'s> {
         let protocol = self.settings.protocol;
         let mut ahead = rest.clone();
         let is_crash = ahead.accept("crashing") && ahead.accept("after");
-        if protocol.runs_code() && !rest.is_at_end() && !is_crash {
+        let is_listed = rest.peek_word().is_some_and(|word| TimerName::words(protocol).contains(&word.text));
+        if protocol.spec().has_custom_timers && !rest.is_at_end() && !is_crash && !is_listed {
             let timer = TimerName::Custom(rest.custom_name(&[ExpectedInput::TimerName])?);
             return Ok(Command::FireOf { node, timer, crash_after: crash_after(rest, AFTER_STEP)? });
         }

@@ -45,7 +45,12 @@ pub(crate) fn with_code(text: &str, code: &str) -> String {
 impl Settings {
     /// Returns the JavaScript that the nodes run, without a final line break. Most protocols have none.
     pub fn code(&self) -> &'static str {
-        self.variants.code.filter(|_| self.protocol.runs_code()).map_or("", InternedText::as_str)
+        self.optional_code().unwrap_or_default()
+    }
+
+    /// Like [`Self::code`], but tells empty code from a protocol that takes none.
+    pub(crate) fn optional_code(&self) -> Option<&'static str> {
+        self.protocol.runs_code().then(|| self.variants.code.map_or("", InternedText::as_str))
     }
 
     /// Replaces the code. All its line breaks become line feeds.

@@ -34,8 +34,8 @@ pub fn format(scenario: &Scenario) -> String {
         push_line(&mut text, &format!("\nbranch from {} at {}", branch.parent, branch.from));
         push_items(&mut text, &branch.body);
     }
-    if scenario.settings.protocol.runs_code() {
-        push_line(&mut text, format!("\n{CODE}\n{}", scenario.settings.code()).trim_end());
+    if let Some(code) = scenario.settings.optional_code() {
+        push_line(&mut text, format!("\n{CODE}\n{code}").trim_end());
     }
     text
 }

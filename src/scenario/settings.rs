@@ -13,8 +13,8 @@ use super::{Election, Learning};
 use crate::engine::node::{MAX_CLIENTS, MAX_NODES, Membership, NodeId, Quorums, Roster, Variant, Variants};
 use crate::engine::search::SearchBudget;
 use crate::engine::sim::{Load, MAX_SPAN_TICKS, Percentage, Span};
-use crate::protocols::ProtocolName;
 use crate::protocols::with_protocol;
+use crate::protocols::{BudgetUnit, ProtocolName};
 use crate::scenario::ScenarioProtocol;
 
 const DEFAULT_NODE_COUNT: u8 = 3;
@@ -507,9 +507,12 @@ fn load(rest: &mut TokenCursor<'_>) -> ParseResult<Load> {
 /// Parses pairs such as `ballots 2 crashes 1`, in any order. Also returns the column of `breaks`, which only protocols
 /// with connections support.
 fn allowance(rest: &mut TokenCursor<'_>, protocol: ProtocolName) -> ParseResult<(SearchBudget, Option<u32>)> {
-    const OF_CODE: &[ExpectedInput] =
+    const WITH_TIMEOUTS: &[ExpectedInput] =
         &[ExpectedInput::Word("timeouts"), ExpectedInput::Word("crashes"), ExpectedInput::Word("wipes")];
-    let expected = if protocol.runs_code() { OF_CODE } else { &[ExpectedInput::Allowance] };
+    let expected = match protocol.budget_unit() {
+        BudgetUnit::Timeouts => WITH_TIMEOUTS,
+        BudgetUnit::Ballots | BudgetUnit::Elections => &[ExpectedInput::Allowance],
+    };
     let mut allow = protocol.default_allowance();
     let mut given = Vec::new();
     let mut breaks_column = None;

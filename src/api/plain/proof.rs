@@ -110,7 +110,7 @@ pub(super) struct TransactionObject {
 
 impl ProofObject {
     /// Converts all the evidence except the votes. Slots are included only if the protocol has a log.
-    pub(super) fn of(violation: &Violation, keeps_log: bool) -> Self {
+    pub(super) fn of(violation: &Violation, has_slots: bool) -> Self {
         match violation {
             Violation::TwoChosen(..) => ProofObject::TwoChosen,
             Violation::NeverAsked(_) => ProofObject::NeverAsked,
@@ -120,7 +120,7 @@ impl ProofObject {
             }
             Violation::NotChosen { learned, .. } => ProofObject::NotChosen {
                 node: name(learned.node),
-                slot: slot(learned.slot, keeps_log),
+                slot: slot(learned.slot, has_slots),
                 value: learned.value.to_string(),
             },
             Violation::Order(violation) => violation.into(),
@@ -271,10 +271,10 @@ impl From<&Transaction> for TransactionObject {
 }
 
 /// Returns the votes that prove a violation. The list is empty if the evidence is of another kind.
-pub(super) fn votes(violation: &Violation, keeps_log: bool) -> Vec<CastVoteObject> {
+pub(super) fn votes(violation: &Violation, has_slots: bool) -> Vec<CastVoteObject> {
     let vote = |acceptor: NodeId, at: u64, vote: &Vote| CastVoteObject {
         acceptor: name(acceptor),
-        slot: slot(at, keeps_log),
+        slot: slot(at, has_slots),
         ballot: vote.ballot.to_string(),
         value: vote.value.to_string(),
     };

@@ -9,7 +9,7 @@ use super::output::{self, CliError, CliOutcome};
 use super::progress::Progress;
 use super::report::{LocatedReport, counted, duration, grouped, numbered, print_json};
 use paxos_playground::engine::search::SearchBudget;
-use paxos_playground::protocols::ProtocolName;
+use paxos_playground::protocols::{BudgetUnit, ProtocolName};
 use paxos_playground::scenario::{format, format_expectation, quoted};
 use paxos_playground::session::{CheckFrom, GoalOptions, GoalScope, GoalSearch, GoalVerdict, Session};
 use serde::Serialize;
@@ -156,11 +156,11 @@ impl GoalReport {
 
 /// Names what the `ballots` of a [`SearchBudget`] count under a protocol.
 pub fn ballots_name(protocol: ProtocolName) -> &'static str {
-    match protocol.has_connections() {
-        true => "new elections per server",
-        false if protocol.runs_code() => "timeouts in all",
-        false if protocol.has_terms() => "elections per server",
-        false => "ballots per node",
+    match protocol.budget_unit() {
+        BudgetUnit::Elections if protocol.has_connections() => "new elections per server",
+        BudgetUnit::Elections => "elections per server",
+        BudgetUnit::Timeouts => "timeouts in all",
+        _ => "ballots per node",
     }
 }
 

@@ -229,9 +229,7 @@ fn chosen_lines(view: &View, chosen_at: &[Option<Moment>], in_full: bool) -> Vec
         format!("{}{since}", describe::one_chosen(&view.chosen[index], view))
     };
     match view.chosen.len() {
-        0 if view.protocol.has_terms() => vec!["nothing is committed".to_owned()],
-        0 if view.protocol.runs_code() => vec!["nothing is decided".to_owned()],
-        0 => vec!["nothing is chosen".to_owned()],
+        0 => vec![format!("nothing is {}", view.protocol.decision_word())],
         count if in_full || count <= MAX_LISTED_VALUES => (0..count).map(line).collect(),
         count => {
             let each_end = MAX_LISTED_VALUES / 4;

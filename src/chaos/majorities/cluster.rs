@@ -8,8 +8,6 @@ use crate::engine::search::{Interner, Memo};
 use crate::engine::world::{Action, Ledger, LedgerFact, NetworkKind, NodeHost, Performed, Property, World};
 use crate::scenario::{Scenario, Settings};
 
-/// The cluster sizes for a user's code. Most runs have three nodes, because their steps are soon cached.
-const SIZES: [u8; 13] = [3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5, 5];
 /// Each request brings another value, so that two decisions differ whenever they can.
 const VALUES: [&str; 5] = ["green", "blue", "pink", "gold", "purple"];
 /// The work of a handler's call, of an uncached step that repeats such calls, and of a new ledger.
@@ -72,11 +70,11 @@ pub struct CachedCluster<P: Liveness> {
 impl<P: Liveness> CachedCluster<P> {
     pub fn new(scenario: &Scenario) -> Self {
         let mut cluster = Self {
-            has_requests: !P::RUNS_CODE || !scenario.requests().is_empty(),
+            has_requests: P::NAME.spec().needs_requests || !scenario.requests().is_empty(),
             work: 0,
             settings: scenario.settings.clone(),
             starts: Vec::new(),
-            sizes: if P::RUNS_CODE { SIZES.to_vec() } else { vec![scenario.settings.node_count] },
+            sizes: P::test_sizes(&scenario.settings),
             hosts: Interner::default(),
             host_info: Vec::new(),
             actions: Interner::default(),
@@ -97,10 +95,7 @@ impl<P: Liveness> CachedCluster<P> {
     }
 
     pub fn settings(&self, size: u8) -> Settings {
-        match P::RUNS_CODE {
-            true => Settings { variants: self.settings.variants, ..Settings::defaults_of(P::NAME, size) },
-            false => self.settings.clone(),
-        }
+        P::test_settings(&self.settings, size)
     }
 
     pub fn begin_run(&mut self) {

@@ -167,7 +167,7 @@ impl<P: Liveness> Test<P> {
                 }
             }
         }
-        if run.failure.is_none() && P::RUNS_CODE && self.dice.chance(HEALED_SHARE) {
+        if run.failure.is_none() && P::TESTS_PROGRESS && self.dice.chance(HEALED_SHARE) {
             self.progress.healed += 1;
             let ending = healing::Ending::draw(&run, &mut self.dice);
             healing::heal(&mut run, &mut self.cluster, ending);

@@ -3,10 +3,12 @@
 pub use super::points::{MessageRoute, Point, Segment};
 
 use super::arrangement::arrange;
+use super::protocol::Faces;
 use super::room::Area;
 use super::size::ServerSize;
 use crate::engine::node::{NodeId, Roster};
 use crate::engine::sim;
+use crate::protocols::with_protocol;
 use crate::session::View;
 
 #[doc(hidden)]
@@ -91,7 +93,7 @@ impl Ring {
 
     /// Lays out the nodes and clients of a view.
     pub(crate) fn of_view(width: f64, height: f64, view: &View, sites: &[sim::Site]) -> Ring {
-        let (nodes, has_cards) = (view.node_count, view.protocol.runs_code());
+        let (nodes, has_cards) = (view.node_count, with_protocol!(view.protocol, P => P::HAS_CARDS));
         let clients = view.nodes.len() - usize::from(nodes);
         match sites {
             [] => Ring::of_cluster(width, height, nodes, clients, has_cards),
@@ -99,7 +101,7 @@ impl Ring {
         }
     }
 
-    /// Lays out a cluster that may or may not have clients. Servers that run a user's code have cards.
+    /// Lays out a cluster that may or may not have clients.
     pub(crate) fn of_cluster(width: f64, height: f64, nodes: u8, clients: usize, has_cards: bool) -> Ring {
         match clients {
             0 => Ring::of_servers(width, height, nodes.into(), has_cards),

@@ -17,6 +17,13 @@ use crate::session::{
 /// Describes how a protocol's nodes appear on the stage. [`ClientFaces`] does the same for clients. In every hook,
 /// `need` is the size of a phase-1 quorum.
 pub(crate) trait Faces {
+    /// Whether a server is a card with rows of data, in place of a head and a tray.
+    const HAS_CARDS: bool = false;
+
+    /// Whether a failing run hides the older messages that it never delivers.
+    #[cfg(feature = "page")]
+    const HIDES_STRAY_MESSAGES: bool = false;
+
     /// Returns the caption of a node that is not paused. A protocol with a log overrides [`Faces::server_caption`].
     fn caption(node: &NodeView, lang: Lang, need: u8) -> Option<RoleCaption> {
         Some(Self::server_caption(node.server.as_ref()?, lang, need))
@@ -163,6 +170,11 @@ impl LogTableWords {
             gone: words.cell_gone,
         }
     }
+}
+
+#[cfg(feature = "page")]
+pub(crate) fn hides_stray_messages(protocol: ProtocolName) -> bool {
+    with_protocol!(protocol, P => P::HIDES_STRAY_MESSAGES)
 }
 
 pub(crate) fn log_words(protocol: ProtocolName, lang: Lang) -> LogTableWords {

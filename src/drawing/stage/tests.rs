@@ -31,13 +31,7 @@ fn played(text: &str) -> Session {
 }
 
 fn ring(view: &View, (width, height): (f64, f64)) -> Ring {
-    Ring::of_cluster(
-        width,
-        height,
-        view.node_count,
-        view.nodes.len() - usize::from(view.node_count),
-        view.protocol.runs_code(),
-    )
+    Ring::of_view(width, height, view, &[])
 }
 
 /// The texts of a paused stage, and how many of its messages have words and its ladders room, each as (placed, all).

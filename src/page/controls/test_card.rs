@@ -1,6 +1,7 @@
 //! Runs *Test*, and renders its progress and verdict.
 
 use crate::chaos::{TEST_WORK, TestFailure, TestFinding, TestProgress};
+use crate::drawing::stage::protocol::hides_stray_messages;
 use crate::engine::world::Property;
 use crate::explain::breach_text;
 use crate::i18n::Lang;
@@ -12,8 +13,10 @@ use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::effects::checker::CheckHandle;
 use crate::page::effects::checker::testing::{TestReport, start_test};
+use crate::page::panels::protocol::PageHooks;
 use crate::page::state::EditorAction;
 use crate::page::widgets::icons::{Icon, icon};
+use crate::protocols::with_protocol;
 use crate::scenario::{Bilingual, MAX_ABOUT_CHARS, Scenario};
 use crate::session::TestEvidence;
 use std::cell::RefCell;
@@ -124,7 +127,7 @@ impl Tester {
 fn described(finding: &TestFinding, evidence: &TestEvidence) -> Scenario {
     let [en, zh] = Lang::ALL.map(|lang| {
         let words = TestWords::of(lang);
-        let is_tidied = finding.scenario.settings.manual && finding.scenario.settings.protocol.runs_code();
+        let is_tidied = finding.scenario.settings.manual && hides_stray_messages(finding.scenario.settings.protocol);
         let why = shortened(&evidence_text(lang, evidence), MAX_ABOUT_CHARS - 100).replace(char::is_control, " ");
         Some(fill(if is_tidied { words.found_tidied_run } else { words.found_run }, &[("why", &why)]))
     });
@@ -146,7 +149,7 @@ fn bar(words: &TestWords, progress: &TestProgress) -> Html {
 fn tried(lang: Lang, scenario: &Scenario, progress: &TestProgress) -> String {
     let words = TestWords::of(lang);
     let goal = if scenario.requests().is_empty() { words.must_elect } else { words.must_decide };
-    let tried = if scenario.settings.protocol.runs_code() { words.tried } else { words.tried_built_in };
+    let tried = with_protocol!(scenario.settings.protocol, P => P::test_summary(lang));
     let tried = fill(tried, &[("healed", &with_thousands_separators(progress.healed as f64)), ("goal", &goal)]);
     [&tried, words.no_proof].join(lang.pick(" ", ""))
 }

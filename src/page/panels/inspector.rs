@@ -121,9 +121,7 @@ fn event_explanation(props: &InspectorProps, event: &EventView) -> Html {
                 <p class={classes!(first.bad.then_some("is-bad"))}><b>{ marks.explain(&first.lead) }</b>{ between }{ marks.explain(&first.why) }</p>
                 { rule(first, &props.view, props.lang, &mut marks) }
             }
-            if props.view.protocol.runs_code() {
-                { steps_of_code(props, event) }
-            }
+            { steps_of_code(props, event) }
             if sentences.len() > 1 {
                 <h3>{ words.also }</h3>
                 <ul class="why-also">
@@ -295,8 +293,11 @@ fn message_state(props: &InspectorProps, id: u32) -> Html {
     if let Some(higher) = trace.content.higher {
         rows.push((words.message_higher, higher.to_string()));
     }
-    if let Some(value) =
-        trace.content.value.as_ref().filter(|_| trace.content.reported.is_none() && !props.view.protocol.runs_code())
+    if let Some(value) = trace
+        .content
+        .value
+        .as_ref()
+        .filter(|_| trace.content.reported.is_none() && trace.name.label.custom_type().is_none())
     {
         rows.push((words.message_value, fill(why.quoted, &[("value", &entry_name(lang, value))])));
     }

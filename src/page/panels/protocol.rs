@@ -3,10 +3,13 @@
 use super::stage::log::LogStrip;
 use crate::engine::node::{Slot, Variant};
 use crate::engine::sim::Command;
+use crate::engine::world::Property;
 use crate::i18n::Lang;
 use crate::i18n::actions::{ActionLabels, ToolWords};
 use crate::i18n::check::CheckerWords;
+use crate::i18n::exercise::ExerciseWords;
 use crate::i18n::protocol::Names;
+use crate::i18n::testing::TestWords;
 use crate::page::state::DisplayedRun;
 use crate::page::state::model::{CommandValidator, HistoryHandle, Selection, Shared};
 use crate::protocols::{ProtocolName, with_protocol};
@@ -34,8 +37,16 @@ pub(crate) type MistakeGroup = (&'static str, &'static [Variant]);
 /// A protocol implements this trait in its own folder. If the protocol has a panel, the implementation lives with the
 /// panel, in a subfolder of the page.
 pub(crate) trait PageHooks: Names {
+    /// Whether a step without a caption gets a sentence, even in a run that has no captions at all.
+    const COMMENTS_EVERY_STEP: bool = false;
+
     /// Groups the protocol's mistakes by topic. Each mistake must appear exactly once.
     fn mistake_groups(lang: Lang) -> Vec<MistakeGroup>;
+
+    /// Returns the name in the header's switch.
+    fn short_title(lang: Lang) -> &'static str {
+        Self::title(lang)
+    }
 
     fn gallery_heading(lang: Lang) -> &'static str {
         Self::title(lang)
@@ -49,6 +60,31 @@ pub(crate) trait PageHooks: Names {
     /// Returns a note to show while that radio button is selected.
     fn new_run_note(_lang: Lang) -> Option<&'static str> {
         None
+    }
+
+    /// Returns the code with which a new run starts.
+    fn starting_code() -> Option<&'static str> {
+        None
+    }
+
+    /// Describes a property, if the general description does not fit.
+    fn property_about(_property: Property, _lang: Lang) -> Option<&'static str> {
+        None
+    }
+
+    /// Returns the template, with `{text}`, around the sentence about a line that could not be played.
+    fn impossible_line(_lang: Lang) -> Option<&'static str> {
+        None
+    }
+
+    /// Returns the limits of an exercise, with `{ballots}`, `{crashes}` and `{wipes}`.
+    fn exercise_limits(lang: Lang) -> &'static str {
+        ExerciseWords::of(lang).allowance_of_log
+    }
+
+    /// Says what the runs of *Test* contained. The template may use `{healed}` and `{goal}`.
+    fn test_summary(lang: Lang) -> &'static str {
+        TestWords::of(lang).tried_built_in
     }
 
     fn budget_words(lang: Lang) -> BudgetWords {

@@ -10,9 +10,11 @@ use crate::i18n::shell::{bilingual, words};
 use crate::i18n::timeline::TimelineWords;
 use crate::page::controls::headline::has_headline;
 use crate::page::effects::RunController;
+use crate::page::panels::protocol::PageHooks;
 use crate::page::state::{Departure, DisplayedRun, PageState, PauseReason};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::markup::authored;
+use crate::protocols::with_protocol;
 use crate::session::Session;
 use yew::{Html, classes, html};
 
@@ -35,8 +37,7 @@ pub fn caption_with(playground: &RunController, page: &PageState, button: Option
     let passed = playground.read(Session::passed_caption_tick).filter(|_| !waits);
     // Without a pause at each caption, the reader needs the time until the next one.
     let has_moved_on = page.shown.has_left_captions() || (passed.is_some() && playground.pauses_at_captions());
-    // A user's code rarely has captions, and its author wants to know what each step did.
-    let is_commented = view.protocol.runs_code();
+    let is_commented = with_protocol!(view.protocol, P => P::COMMENTS_EVERY_STEP);
     if (facts.captioned && has_moved_on)
         || (is_commented && view.position > 0 && (passed.is_some() || page.shown.caption().is_none()))
     {

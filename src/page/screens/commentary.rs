@@ -2,10 +2,11 @@
 
 use crate::explain::sentence;
 use crate::i18n::Lang;
-use crate::i18n::code::CodeWords;
 use crate::i18n::fill::fill;
 use crate::page::effects::RunController;
+use crate::page::panels::protocol::PageHooks;
 use crate::page::state::{DisplayedRun, MAX_DRAWN_MESSAGES};
+use crate::protocols::with_protocol;
 use crate::session::{EventKind, Session, View};
 use std::rc::Rc;
 use yew::{Html, Properties, component, html, use_memo};
@@ -34,6 +35,8 @@ fn describe(session: &Session, index: usize, now: &View, lang: Lang) -> Option<S
     let then = (now.position != position).then(|| session.sampled_view(Some(position), MAX_DRAWN_MESSAGES));
     let event = history.event(index)?;
     let text = sentence(lang, &event, history, then.as_ref().unwrap_or(now)).0;
-    let has_other_code = now.protocol.runs_code() && matches!(event.what, EventKind::Impossible(..));
-    Some(if has_other_code { fill(CodeWords::of(lang).other_run, &[("text", &text)]) } else { text })
+    Some(match with_protocol!(now.protocol, P => P::impossible_line(lang)) {
+        Some(template) if matches!(event.what, EventKind::Impossible(..)) => fill(template, &[("text", &text)]),
+        _ => text,
+    })
 }

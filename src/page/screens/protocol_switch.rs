@@ -2,10 +2,10 @@
 
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
-use crate::i18n::naming::protocol_title;
 use crate::i18n::navigation::NavigationWords;
 use crate::page::effects::RunController;
-use crate::protocols::ProtocolName;
+use crate::page::panels::protocol::PageHooks;
+use crate::protocols::{ProtocolName, with_protocol};
 use crate::scenario::{gallery_of, parse};
 use web_sys::HtmlSelectElement;
 use yew::{Event, Html, TargetCast, html};
@@ -13,7 +13,8 @@ use yew::{Event, Html, TargetCast, html};
 /// Renders a row of buttons for wide windows and a list for narrow ones. The style sheet shows one of them.
 pub fn protocol_switch(playground: &RunController, current: ProtocolName, lang: Lang) -> Html {
     let words = NavigationWords::of(lang);
-    let title = |protocol| short_title(lang, protocol);
+    let title = |protocol: ProtocolName| with_protocol!(protocol, P => P::short_title(lang));
+    let has_button = |protocol| ProtocolName::built_in().any(|it| it == protocol);
     let onchange = {
         let playground = playground.clone();
         move |event: Event| {
@@ -35,17 +36,12 @@ pub fn protocol_switch(playground: &RunController, current: ProtocolName, lang: 
             // A list ignores `selected` once the user has picked from it, so each protocol gets a new list.
             <select key={current.word()} class="button switch-list" aria-label={words.protocol} {onchange}>
                 // The list is as wide as its longest entry, and the Code button already leads to a user's code.
-                for protocol in ProtocolName::ALL.into_iter().filter(|it| !it.runs_code() || *it == current) {
+                for protocol in ProtocolName::ALL.into_iter().filter(|it| has_button(*it) || *it == current) {
                     <option selected={protocol == current}>{title(protocol)}</option>
                 }
             </select>
         </>
     }
-}
-
-/// Next to Multi-Paxos, the protocol without a log needs no longer name than Paxos.
-fn short_title(lang: Lang, protocol: ProtocolName) -> &'static str {
-    if protocol.keeps_log() || protocol.runs_code() { protocol_title(lang, protocol) } else { "Paxos" }
 }
 
 fn switch_to(playground: &RunController, protocol: ProtocolName) {

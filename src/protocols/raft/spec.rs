@@ -2,7 +2,7 @@
 
 use crate::engine::node::{Kind, TimerName, Variant};
 use crate::engine::world::{PrimaryOrder, Property, TermSafety};
-use crate::protocols::spec::{OptionKind, ProtocolOption, Spec};
+use crate::protocols::spec::{BudgetUnit, OptionKind, ProtocolOption, Spec};
 
 pub(crate) type Node = super::Raft;
 
@@ -74,5 +74,7 @@ pub(crate) const SPEC: Spec = Spec {
     settings: &["clients", "load", "snapshots", "lease"],
     options: &[MEMBERS, BATCH, PRE_VOTE, CHECK_QUORUM, TRANSFER, READ_INDEX],
     has_terms: true,
+    decision_word: "committed",
+    budget_unit: BudgetUnit::Elections,
     ..Spec::LOG
 };

@@ -6,11 +6,21 @@ use crate::chaos::ChaosFailure;
 use crate::chaos::liveness::Liveness;
 use crate::engine::node::{Data, NodeId, Value};
 use crate::engine::world::World;
-use crate::scenario::Expectation;
+use crate::scenario::{Expectation, Settings};
 
 /// The node that received the last request must decide.
 impl Liveness for ScriptNode {
     const STALLED: ChaosFailure = ChaosFailure::NoDecision;
+    const TESTS_PROGRESS: bool = true;
+
+    /// The cluster sizes for a user's code. Most runs have three nodes, because their steps are soon cached.
+    fn test_sizes(_settings: &Settings) -> Vec<u8> {
+        vec![3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5, 5]
+    }
+
+    fn test_settings(settings: &Settings, size: u8) -> Settings {
+        Settings { variants: settings.variants, ..Settings::defaults_of(settings.protocol, size) }
+    }
 
     fn sample_request(number: u32) -> String {
         format!("value{number}")

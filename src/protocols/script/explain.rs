@@ -21,6 +21,8 @@ const SUMMARY_CELLS: usize = 56;
 const MAX_SUMMARIZED: usize = 3;
 
 impl Explain for ScriptNode {
+    const HAS_GUARANTEES: bool = false;
+
     fn reason(context: &EventExplainer<'_>, reason: &ReasonView) -> Option<Sentence> {
         let is_first = context.event.reasons.first().is_some_and(|first| std::ptr::eq(first, reason));
         match reason {

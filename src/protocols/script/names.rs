@@ -4,6 +4,7 @@ use super::ScriptNode;
 use super::words::ScriptWords;
 use crate::engine::node::Kind;
 use crate::i18n::Lang;
+use crate::i18n::code::CodeWords;
 use crate::i18n::fill::fill;
 use crate::i18n::protocol::{KindRow, Names, Outline};
 use crate::session::{NodeView, TimerView, View};
@@ -24,5 +25,9 @@ impl Names for ScriptNode {
 
     fn cluster_text(view: &View, lang: Lang) -> String {
         fill(ScriptWords::of(lang).cluster, &[("nodes", &view.node_count)])
+    }
+
+    fn good_verdict(lang: Lang) -> Option<&'static str> {
+        Some(CodeWords::of(lang).holds)
     }
 }

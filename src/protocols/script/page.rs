@@ -2,10 +2,18 @@
 
 use super::ScriptNode;
 use super::words::ScriptWords;
+use crate::engine::world::Property;
 use crate::i18n::Lang;
+use crate::i18n::code::CodeWords;
+use crate::i18n::exercise::ExerciseWords;
+use crate::i18n::testing::TestWords;
 use crate::page::panels::protocol::{BudgetWords, MistakeGroup, PageHooks};
+use crate::scenario::{ScenarioProtocol, code_section, gallery_of};
 
 impl PageHooks for ScriptNode {
+    /// A user's code rarely has captions, and its author wants to know what each step did.
+    const COMMENTS_EVERY_STEP: bool = true;
+
     fn mistake_groups(_lang: Lang) -> Vec<MistakeGroup> {
         Vec::new()
     }
@@ -17,5 +25,29 @@ impl PageHooks for ScriptNode {
     fn budget_words(lang: Lang) -> BudgetWords {
         let words = ScriptWords::of(lang);
         BudgetWords { ballots: words.timeouts, summary: words.allowed, advice: words.advice }
+    }
+
+    fn starting_code() -> Option<&'static str> {
+        Some(code_section(gallery_of(Self::NAME).next()?.text)?.code)
+    }
+
+    fn property_about(property: Property, lang: Lang) -> Option<&'static str> {
+        match property {
+            Property::Agreement => Some(CodeWords::of(lang).agreement_about),
+            Property::Validity => Some(CodeWords::of(lang).validity_about),
+            _ => None,
+        }
+    }
+
+    fn impossible_line(lang: Lang) -> Option<&'static str> {
+        Some(CodeWords::of(lang).other_run)
+    }
+
+    fn exercise_limits(lang: Lang) -> &'static str {
+        ExerciseWords::of(lang).allowance_of_code
+    }
+
+    fn test_summary(lang: Lang) -> &'static str {
+        TestWords::of(lang).tried
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::engine::node::Kind;
 use crate::engine::world::Property;
-use crate::protocols::spec::{Spec, Workload};
+use crate::protocols::spec::{BudgetUnit, Spec, Workload};
 
 pub(crate) type Node = super::ScriptNode;
 
@@ -12,5 +12,10 @@ pub(crate) const SPEC: Spec = Spec {
     properties: &[Property::Agreement, Property::Validity, Property::OneLeader, Property::Contract],
     settings: &["proposers"],
     runs_code: true,
+    has_custom_timers: true,
+    needs_requests: false,
+    decision_word: "decided",
+    budget_unit: BudgetUnit::Timeouts,
+    default_budget: 2,
     ..Spec::LOG
 };

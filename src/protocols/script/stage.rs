@@ -10,6 +10,10 @@ use crate::i18n::fill::fill;
 use crate::session::{CustomState, NodeView};
 
 impl Faces for ScriptNode {
+    const HAS_CARDS: bool = true;
+    #[cfg(feature = "page")]
+    const HIDES_STRAY_MESSAGES: bool = true;
+
     fn caption(node: &NodeView, lang: Lang, _need: u8) -> Option<RoleCaption> {
         (!node.up).then(|| RoleCaption::down(lang))
     }

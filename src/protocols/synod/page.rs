@@ -4,6 +4,7 @@ use super::Synod;
 use crate::engine::node::Variant;
 use crate::i18n::Lang;
 use crate::i18n::dialogs::DialogLabels;
+use crate::i18n::exercise::ExerciseWords;
 use crate::i18n::lab::LabDialogWords;
 use crate::page::panels::protocol::{MistakeGroup, PageHooks};
 
@@ -27,5 +28,14 @@ impl PageHooks for Synod {
 
     fn new_run_choice(lang: Lang) -> &'static str {
         DialogLabels::of(lang).new_single
+    }
+
+    /// Next to Multi-Paxos, it needs no longer name.
+    fn short_title(_lang: Lang) -> &'static str {
+        "Paxos"
+    }
+
+    fn exercise_limits(lang: Lang) -> &'static str {
+        ExerciseWords::of(lang).allowance
     }
 }

@@ -13,6 +13,7 @@ pub(crate) const SPEC: Spec = Spec {
     properties: &Property::VOTES,
     settings: &["proposers", "learning", "quorums"],
     refines_voting: true,
+    has_slots: false,
     ..Spec::LOG
 };
 

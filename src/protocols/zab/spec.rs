@@ -3,7 +3,7 @@
 use crate::engine::node::{Kind, TimerName, Variant};
 use crate::engine::search::Question;
 use crate::engine::world::Property;
-use crate::protocols::spec::Spec;
+use crate::protocols::spec::{BudgetUnit, Spec};
 
 pub(crate) type Node = super::Zab<super::KeyValue>;
 
@@ -15,6 +15,7 @@ pub(crate) const SPEC: Spec = Spec {
     settings: &["clients", "load", "snapshots", "observers", "election", "breaks", "disk"],
     connections_except: Some(&[Kind::Notification, Kind::Request, Kind::Reply]),
     first_round: 0,
+    budget_unit: BudgetUnit::Elections,
     ..Spec::LOG
 };
 

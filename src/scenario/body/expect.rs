@@ -42,8 +42,8 @@ impl BodyReader<'_> {
         }
         let column = rest.column();
         if rest.accept("slot") {
-            if !runs_code {
-                self.require_log("slot", column)?;
+            if !self.settings.protocol.spec().has_slots {
+                return Err(self.unsupported("slot", column));
             }
             return self.expected_slot(rest);
         }

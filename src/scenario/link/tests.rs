@@ -136,7 +136,7 @@ fn the_dictionary_is_frozen() {
 fn the_gallery_makes_short_links() {
     for entry in crate::scenario::gallery() {
         let encoded = encode(&link(entry.text)).unwrap_or_else(|error| panic!("{}: {error}", entry.name));
-        let most = if entry.protocol.runs_code() { 2_500 } else { 1_500 };
+        let most = if crate::scenario::code_section(entry.text).is_some() { 2_500 } else { 1_500 };
         assert!(encoded.len() < most, "{}: {} characters", entry.name, encoded.len());
         assert_eq!(
             decode(&encoded).map(|link| link.scenario.without_lines()),

@@ -304,7 +304,7 @@ fn Scene(props: &SceneProps) -> Html {
     let words = StageWords::of(lang);
     let clients = view.nodes.len() - usize::from(view.node_count);
     let sites = props.history.read(|history| history.sites().to_vec());
-    let cluster = (view.node_count, clients, view.protocol.runs_code(), sites.clone());
+    let cluster = (view.node_count, clients, view.protocol, sites.clone());
     let ring = use_memo((*width, *height, cluster), |&(width, height, _)| Ring::of_view(width, height, view, &sites));
     let ring = Shared::from(ring);
     let is_playing = use_context::<Playing>() == Some(Playing(true));

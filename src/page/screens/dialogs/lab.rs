@@ -29,7 +29,7 @@ pub fn LabDialog(props: &DialogProps) -> Html {
     let run = use_memo(shown.revision, |_| playground.scenario());
     let form = use_state(|| LabForm::of(&run.settings));
     let (changed, tester) = (form.scenario(&run), use_tester(playground));
-    if run.settings.protocol.runs_code() {
+    if run.settings.protocol.spec().mistakes.is_empty() {
         return without_mistakes(props);
     }
     // Whether to warn that the captions assume majority quorums and no mistakes.

@@ -13,7 +13,7 @@ use crate::page::browser::platform;
 use crate::page::panels::protocol::PageHooks;
 use crate::page::widgets::icons::{Icon, icon};
 use crate::protocols::{ProtocolName, with_protocol};
-use crate::scenario::{Bilingual, ComparisonMode, Scenario, ScriptLine, Settings, Statement, gallery_of, parse};
+use crate::scenario::{Bilingual, ComparisonMode, Scenario, ScriptLine, Settings, Statement};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, SubmitEvent, TargetCast, UseStateHandle, component, html, use_state};
 
@@ -161,9 +161,8 @@ impl NewRunForm {
         let (nodes, requesters, seed) = (self.nodes?, self.requesters?, self.seed?);
         let mut settings = Settings::defaults_of(self.protocol, nodes);
         settings.seed = seed;
-        if self.protocol.runs_code() {
-            let example = parse(gallery_of(self.protocol).next()?.text).ok()?;
-            settings.set_code(example.settings.code()).ok()?;
+        if let Some(code) = with_protocol!(self.protocol, P => P::starting_code()) {
+            settings.set_code(code).ok()?;
         }
         if self.protocol.keeps_log() {
             settings.client_count = requesters;

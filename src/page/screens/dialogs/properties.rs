@@ -12,10 +12,12 @@ use crate::i18n::order::order_name;
 use crate::i18n::terms::term_property;
 use crate::i18n::verdict::VerdictWords;
 use crate::page::controls::verdict::first_broken;
+use crate::page::panels::protocol::PageHooks;
 use crate::page::screens::comparison::names;
 use crate::page::state::{DisplayedRun, PageState};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::protocols::log::words::log_property;
+use crate::protocols::with_protocol;
 use crate::session::PropertyView;
 use yew::{Html, classes, html};
 
@@ -83,8 +85,6 @@ fn property(props: &DialogProps, shown: &DisplayedRun, status: &PropertyView) ->
     let (lang, words) = (props.lang, DialogLabels::of(props.lang));
     let of_code = CodeWords::of(lang);
     let (name, about) = match status.property {
-        Property::Agreement if shown.view.protocol.runs_code() => (words.agreement, of_code.agreement_about),
-        Property::Validity if shown.view.protocol.runs_code() => (words.validity, of_code.validity_about),
         Property::OneLeader => (of_code.one_leader, of_code.one_leader_about),
         Property::Contract => (of_code.contract, of_code.contract_about),
         Property::Agreement => (words.agreement, words.agreement_about),
@@ -98,6 +98,7 @@ fn property(props: &DialogProps, shown: &DisplayedRun, status: &PropertyView) ->
             log_property(lang, status.property)
         }
     };
+    let about = with_protocol!(shown.view.protocol, P => P::property_about(status.property, lang)).unwrap_or(about);
     let broken_at = shown.history.read(|history| history.broken_at(status.property, shown.view.position));
     let holds = status.breach.is_none() && broken_at.is_none();
     let (class, sign, verdict) = match holds {

@@ -9,6 +9,8 @@ use crate::i18n::fill::fill;
 use crate::i18n::naming::{command_name, with_thousands_separators};
 use crate::i18n::{Lang, facts};
 use crate::page::controls::hand_in::HandInOutcome;
+use crate::page::panels::protocol::PageHooks;
+use crate::protocols::with_protocol;
 use crate::scenario::{Expectation, Settings};
 use crate::session::{ExerciseView, GoalTiming, GoalView, TimedMove};
 use std::cmp::Ordering;
@@ -112,12 +114,7 @@ pub fn is_missed(goal: &GoalView) -> bool {
 
 fn allowance(lang: Lang, settings: &Settings) -> String {
     let SearchBudget { ballots, crashes, wipes, .. } = settings.allow;
-    let words = ExerciseWords::of(lang);
-    let text = match settings.protocol {
-        protocol if protocol.keeps_log() => words.allowance_of_log,
-        protocol if protocol.runs_code() => words.allowance_of_code,
-        _ => words.allowance,
-    };
+    let text = with_protocol!(settings.protocol, P => P::exercise_limits(lang));
     let crashes = crashes.saturating_add(wipes);
     fill(text, &[("ballots", &ballots), ("crashes", &crashes), ("wipes", &wipes)])
 }

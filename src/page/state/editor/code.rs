@@ -31,6 +31,11 @@ fn sample_run(mut level: Scenario) -> Scenario {
 }
 
 impl Playground {
+    /// Whether the editor shows code, although the run has none any more.
+    pub(super) fn has_lost_code(&self) -> bool {
+        self.page.editor.as_ref().is_some_and(|editor| editor.shows_code) && !self.page.shown.view.protocol.runs_code()
+    }
+
     pub(in crate::page::state) fn open_code(&mut self) {
         if !self.page.shown.view.protocol.runs_code() {
             let (last, example) = (self.run.last_with_code.clone(), gallery_of(ProtocolName::of_code()).next());

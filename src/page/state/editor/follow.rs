@@ -26,8 +26,7 @@ impl Playground {
     /// Brings the editor up to date after an action that has changed what the page shows.
     pub(in crate::page::state) fn let_editor_follow(&mut self) {
         let Some(editor) = self.page.editor.clone() else { return };
-        let has_lost_code = editor.shows_code && !self.page.shown.view.protocol.runs_code();
-        if has_lost_code || (self.page.screen != Screen::Playground && self.page.screen.level().is_none()) {
+        if self.has_lost_code() || (self.page.screen != Screen::Playground && self.page.screen.level().is_none()) {
             return self.close_editor();
         }
         let is_another_run = editor.seen.0 != self.run_version().0;

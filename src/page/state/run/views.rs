@@ -1,5 +1,6 @@
 //! Builds the views and metadata that the page displays from the session.
 
+use crate::drawing::stage::protocol::hides_stray_messages;
 use crate::engine::sim::{Command, MessageName};
 use crate::page::state::history_source::{ComparisonHistory, RunningSession};
 use crate::page::state::model::{HistoryHandle, HistorySource, Shared};
@@ -62,9 +63,9 @@ pub fn views_at_cursor(
     (view, Some(before), event)
 }
 
-/// Leaves out the older messages that a failing run of a user's code never delivers, because they would bury the rest.
+/// Leaves out the older messages that a failing run never delivers, because they would bury the rest.
 pub(crate) fn without_stray_messages(session: &Session, view: Shared<View>) -> Shared<View> {
-    if !(view.protocol.runs_code() && view.manual)
+    if !(hides_stray_messages(view.protocol) && view.manual)
         || session.has_manual_commands()
         || session.scenario().asks_anything()
     {
