@@ -3,8 +3,8 @@
 use super::Lang;
 use super::actions::ActionLabels;
 use super::fill::{catalogue, fill};
-use crate::engine::sim::{Place, PlaceCommand, PlaceLink};
-use crate::scenario::{MAX_SITE_NAME_CHARS, MAX_SITES, SiteProblem, format_command};
+use crate::engine::sim::{ExtendedCommand, Place, PlaceLink};
+use crate::scenario::{ExtendedProblem, MAX_SITE_NAME_CHARS, MAX_SITES, format_command};
 
 catalogue! {
     #[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses every text"))]
@@ -37,21 +37,21 @@ fn link_name(lang: Lang, link: &PlaceLink) -> String {
 }
 
 /// Formats the command as a short phrase.
-pub(super) fn command_name(lang: Lang, command: &PlaceCommand) -> String {
+pub(super) fn command_name(lang: Lang, command: &ExtendedCommand) -> String {
     let (labels, words) = (ActionLabels::of(lang), SiteWords::of(lang));
     let at = |text, place| fill(text, &[("node", &place_name(lang, place))]);
     match command {
-        PlaceCommand::Crash(place) => at(labels.command_crash, place),
-        PlaceCommand::Restart(place) => at(labels.command_restart, place),
-        PlaceCommand::Wipe(place) => at(labels.command_wipe, place),
-        PlaceCommand::Pause(place, ticks) => {
+        ExtendedCommand::Crash(place) => at(labels.command_crash, place),
+        ExtendedCommand::Restart(place) => at(labels.command_restart, place),
+        ExtendedCommand::Wipe(place) => at(labels.command_wipe, place),
+        ExtendedCommand::Pause(place, ticks) => {
             fill(words.command_pause, &[("node", &place_name(lang, place)), ("ticks", ticks)])
         }
-        PlaceCommand::Isolate(place) => at(labels.command_isolate, place),
-        PlaceCommand::Rejoin(place) => at(words.command_rejoin, place),
-        PlaceCommand::Cut(link) => fill(labels.command_cut, &[("link", &link_name(lang, link))]),
-        PlaceCommand::Heal(link) => fill(labels.command_heal, &[("link", &link_name(lang, link))]),
-        PlaceCommand::Partition(_) => {
+        ExtendedCommand::Isolate(place) => at(labels.command_isolate, place),
+        ExtendedCommand::Rejoin(place) => at(words.command_rejoin, place),
+        ExtendedCommand::Cut(link) => fill(labels.command_cut, &[("link", &link_name(lang, link))]),
+        ExtendedCommand::Heal(link) => fill(labels.command_heal, &[("link", &link_name(lang, link))]),
+        ExtendedCommand::Partition(_) => {
             let line = format_command(&command.clone().into());
             fill(labels.command_partition, &[("groups", &line.split_once(' ').unwrap_or_default().1)])
         }
@@ -60,33 +60,33 @@ pub(super) fn command_name(lang: Lang, command: &PlaceCommand) -> String {
 
 /// Returns the sentence for a command that has changed the links of a whole site.
 #[cfg(any(feature = "page", feature = "cli"))]
-pub(crate) fn rewired(lang: Lang, command: &PlaceCommand) -> Option<String> {
+pub(crate) fn rewired(lang: Lang, command: &ExtendedCommand) -> Option<String> {
     let words = SiteWords::of(lang);
     Some(match command {
-        PlaceCommand::Isolate(place @ Place::Site(_)) => fill(words.isolated, &[("place", place)]),
-        PlaceCommand::Rejoin(place @ Place::Site(_)) => fill(words.rejoined, &[("place", place)]),
-        PlaceCommand::Cut(link) => fill(words.cut, &[("link", &link_name(lang, link))]),
-        PlaceCommand::Heal(link) => fill(words.healed, &[("link", &link_name(lang, link))]),
+        ExtendedCommand::Isolate(place @ Place::Site(_)) => fill(words.isolated, &[("place", place)]),
+        ExtendedCommand::Rejoin(place @ Place::Site(_)) => fill(words.rejoined, &[("place", place)]),
+        ExtendedCommand::Cut(link) => fill(words.cut, &[("link", &link_name(lang, link))]),
+        ExtendedCommand::Heal(link) => fill(words.healed, &[("link", &link_name(lang, link))]),
         _ => return None,
     })
 }
 
-pub(super) fn problem_in_chinese(problem: &SiteProblem) -> String {
+pub(super) fn problem_in_chinese(problem: &ExtendedProblem) -> String {
     match problem {
-        SiteProblem::Name(found) => format!(
+        ExtendedProblem::Name(found) => format!(
             "“{found}”不能用作站点名。请使用不超过 {MAX_SITE_NAME_CHARS} 个字母、汉字、数字或连字符，且不能是“leader”或节点的名字。"
         ),
-        SiteProblem::Unknown { found, known, .. } if known.is_empty() => {
+        ExtendedProblem::Unknown { found, known, .. } if known.is_empty() => {
             format!("没有站点“{found}”。请先用“site {found} n1 n2”这样的一行定义它。")
         }
-        SiteProblem::Unknown { found, suggestion: Some(meant), .. } => {
+        ExtendedProblem::Unknown { found, suggestion: Some(meant), .. } => {
             format!("没有站点“{found}”。是否想写“{meant}”？")
         }
-        SiteProblem::Unknown { found, known, .. } => format!("没有站点“{found}”。现有的站点是 {known}。"),
-        SiteProblem::NameTwice => "已经有同名的站点。".to_owned(),
-        SiteProblem::PlacedTwice(node) => format!("{node} 已经属于一个站点。"),
-        SiteProblem::LatencyTwice => "这两个站点之间的延迟已经设置过，它对两个方向都有效。".to_owned(),
-        SiteProblem::ToItself => "这条链路的两端相同：请指定不同的两端。".to_owned(),
-        SiteProblem::TooMany => format!("站点太多：上限为 {MAX_SITES} 个。"),
+        ExtendedProblem::Unknown { found, known, .. } => format!("没有站点“{found}”。现有的站点是 {known}。"),
+        ExtendedProblem::NameTwice => "已经有同名的站点。".to_owned(),
+        ExtendedProblem::PlacedTwice(node) => format!("{node} 已经属于一个站点。"),
+        ExtendedProblem::LatencyTwice => "这两个站点之间的延迟已经设置过，它对两个方向都有效。".to_owned(),
+        ExtendedProblem::ToItself => "这条链路的两端相同：请指定不同的两端。".to_owned(),
+        ExtendedProblem::TooMany => format!("站点太多：上限为 {MAX_SITES} 个。"),
     }
 }

@@ -8,7 +8,7 @@ use crate::i18n::planner::PlannerWords;
 use crate::i18n::problems::problem_text;
 use crate::protocols::ProtocolName;
 use crate::scenario::link::{self, RunLink};
-use crate::scenario::{Problem, Scenario, Settings, SiteProblem, is_site_name, parse};
+use crate::scenario::{ExtendedProblem, Problem, Scenario, Settings, is_site_name, parse};
 use std::fmt::Write;
 
 /// The voters in each site of the usual layouts.
@@ -129,7 +129,7 @@ impl PlanForm {
             text += &STABLE_LEADER.join("\n");
         }
         parse(&text).map_err(|error| match error.problem {
-            Problem::Site(SiteProblem::NameTwice) => words.name_twice.to_owned(),
+            Problem::Site(ExtendedProblem::NameTwice) => words.name_twice.to_owned(),
             _ => problem_text(lang, &error),
         })
     }

@@ -2,7 +2,7 @@
 
 use super::deployment::Deployment;
 use crate::engine::node::NodeId;
-use crate::engine::sim::{Command, Place, PlaceCommand, PlaceLink, Site};
+use crate::engine::sim::{Command, ExtendedCommand, Place, PlaceLink, Site};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::plan::PlanWords;
@@ -55,16 +55,16 @@ impl Outage {
     }
 
     pub(super) fn commands(self) -> Vec<Command> {
-        let crash = |site| PlaceCommand::Crash(Place::Site(site)).into();
+        let crash = |site| ExtendedCommand::Crash(Place::Site(site)).into();
         match self {
             Self::Server(server) => vec![Command::Crash(server)],
             Self::Site(site) => vec![crash(site)],
             Self::SiteAndServer(site, server) => vec![crash(site), Command::Crash(server)],
             Self::Cut(one, other) => {
                 let link = PlaceLink { from: Place::Site(one), to: Place::Site(other), both_ways: true };
-                vec![PlaceCommand::Cut(link).into()]
+                vec![ExtendedCommand::Cut(link).into()]
             }
-            Self::Isolated(site) => vec![PlaceCommand::Isolate(Place::Site(site)).into()],
+            Self::Isolated(site) => vec![ExtendedCommand::Isolate(Place::Site(site)).into()],
         }
     }
 

@@ -3,7 +3,7 @@
 use super::ask::AskProblem;
 use super::expected::expected_sentence;
 pub use super::expected::{BODY_WORDS, ExpectedInput, Quantity, SETTING_WORDS, TextRole};
-use super::sites::SiteProblem;
+use super::extended_problem::ExtendedProblem;
 use super::suggest::command_for;
 use crate::engine::node::{NodeId, ValueError};
 use crate::engine::sim::{MessageName, Moment};
@@ -183,7 +183,8 @@ pub enum Problem {
         limit: usize,
     },
     Ask(AskProblem),
-    Site(SiteProblem),
+    /// Any other problem, such as one with a site.
+    Site(ExtendedProblem),
 }
 
 /// The input at the location of an error.
@@ -284,7 +285,7 @@ impl Problem {
                 | Problem::WrongReceiver { .. }
                 | Problem::NotOfProtocol { .. }
                 | Problem::MessageOfTwo
-                | Problem::Site(SiteProblem::Unknown { .. })
+                | Problem::Site(ExtendedProblem::Unknown { .. })
         )
     }
 

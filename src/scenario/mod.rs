@@ -8,7 +8,7 @@
 //! - `ast` defines a [`Scenario`], `ask` its questions and exercises, and `limits` bounds its size.
 //! - `parse` reads a text line by line. `spelling` normalizes characters, `lexer` makes tokens, and `cursor` turns them
 //!   into values. `settings`, `sites` and `checked` parse the header, `body` the script, and `code` the JavaScript.
-//! - `error`, `expected` and `suggest` build the parser's error messages, and `assist` answers an editor.
+//! - `error`, `extended_problem`, `expected` and `suggest` build the error messages, and `assist` answers an editor.
 //! - `markup` finds bold text, code and links in a caption.
 //! - `format` writes the canonical text, and `link` packs that text into a URL fragment.
 //! - `expectation` defines [`ScenarioProtocol`], which every protocol implements. `visitor` dispatches on it.
@@ -26,6 +26,7 @@ mod cursor;
 mod error;
 mod expectation;
 mod expected;
+mod extended_problem;
 mod first;
 mod format;
 mod gallery;
@@ -54,6 +55,7 @@ pub(crate) use code::with_code;
 pub use code::{CodeSection, code_section};
 pub use error::*;
 pub use expectation::ScenarioProtocol;
+pub use extended_problem::{ExtendedProblem, ExtendedProblem as SiteProblem};
 pub use first::first_scenario;
 pub use format::*;
 pub use gallery::{GalleryEntry, gallery, gallery_of};
@@ -68,7 +70,6 @@ pub use path::{PATH, PathStep, next_step};
 pub(crate) use role_fact::RoleFact;
 pub(crate) use schedule::command_for_step;
 pub use schedule::{Scheduled, Unplayable};
-pub use sites::SiteProblem;
 #[cfg(feature = "page")]
 pub(crate) use sites::is_site_name;
 #[cfg(any(feature = "page", test))]

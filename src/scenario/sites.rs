@@ -4,10 +4,9 @@ use super::cursor::{ColumnError, ParseResult, SourceWord, TokenCursor, Unchecked
 use super::format::nodes;
 use super::lexer::TokenizedLine;
 use super::limits::{MAX_SITE_NAME_CHARS, MAX_SITES};
-use super::{ExpectedInput, Problem, ScenarioError, Settings, closest};
+use super::{ExpectedInput, ExtendedProblem, Problem, ScenarioError, Settings, closest};
 use crate::engine::node::{InternedText, MAX_CLIENTS, MAX_NODES, Map, NodeId, Roster};
 use crate::engine::sim::{Place, Site, Span};
-use std::fmt;
 
 pub(super) const SITE_WORDS: [&str; 2] = ["site", "between"];
 
@@ -55,7 +54,7 @@ impl Sites {
         let names: Vec<_> = self.all.iter().map(|site| site.name()).collect();
         names.iter().position(|known| *known == name).ok_or_else(|| {
             let suggestion = closest(name, &names);
-            Problem::Site(SiteProblem::Unknown { found: shortened(name), known: names.join(", "), suggestion })
+            Problem::Site(ExtendedProblem::Unknown { found: shortened(name), known: names.join(", "), suggestion })
         })
     }
 }
@@ -125,16 +124,16 @@ impl SiteLines {
             let new = BetweenLine { names, latency: rest.word(&[ExpectedInput::Span])?.span()?, line };
             let covers = |one: &BetweenLine, other: &BetweenLine| one.names.iter().all(|(name, _)| has(other, name));
             if self.latencies.iter().any(|old| covers(old, &new) && covers(&new, old)) {
-                return refuse(SiteProblem::LatencyTwice);
+                return refuse(ExtendedProblem::LatencyTwice);
             }
             self.latencies.push(new);
             return rest.end(&[ExpectedInput::EndOfLine]);
         }
         let Some(name) = InternedText::new(first.text).filter(|_| self.sites.len() < MAX_SITES) else {
-            return refuse(SiteProblem::TooMany);
+            return refuse(ExtendedProblem::TooMany);
         };
         if self.sites.iter().any(|site| site.name == name) {
-            return refuse(SiteProblem::NameTwice);
+            return refuse(ExtendedProblem::NameTwice);
         }
         let mut members = Vec::new();
         while members.is_empty() || !rest.is_at_end() {
@@ -153,7 +152,7 @@ impl SiteLines {
             for member in members {
                 let id = member.within(roster).map_err(located)?;
                 if placed.contains(&id) {
-                    let problem = Problem::Site(SiteProblem::PlacedTwice(id));
+                    let problem = Problem::Site(ExtendedProblem::PlacedTwice(id));
                     return Err(located(ColumnError { column: member.column(), problem }));
                 }
                 placed.push(id);
@@ -191,51 +190,9 @@ fn site_name<'a>(rest: &mut TokenCursor<'a>) -> ParseResult<SourceWord<'a>> {
     }
     match is_site_name(word.text) {
         true => Ok(word),
-        false => {
-            Err(ColumnError { column: word.column, problem: Problem::Site(SiteProblem::Name(shortened(word.text))) })
-        }
-    }
-}
-
-/// An error in a line that defines or names a site.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub enum SiteProblem {
-    /// This word cannot be a site's name.
-    Name(String),
-    /// `known` lists the names of all sites.
-    Unknown {
-        found: String,
-        known: String,
-        suggestion: Option<&'static str>,
-    },
-    NameTwice,
-    PlacedTwice(NodeId),
-    LatencyTwice,
-    /// A link leads from a site or the leader to itself.
-    ToItself,
-    TooMany,
-}
-
-impl fmt::Display for SiteProblem {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Name(found) => write!(
-                f,
-                "“{found}” cannot name a site. Use up to {MAX_SITE_NAME_CHARS} letters, digits and hyphens, other than “leader” or a node’s name."
-            ),
-            Self::Unknown { found, known, .. } if known.is_empty() => {
-                write!(f, "there is no site “{found}”. Define it with a line such as “site {found} n1 n2”.")
-            }
-            Self::Unknown { found, suggestion: Some(meant), .. } => {
-                write!(f, "there is no site “{found}”. Did you mean “{meant}”?")
-            }
-            Self::Unknown { found, known, .. } => write!(f, "there is no site “{found}”. The sites are {known}."),
-            Self::NameTwice => f.write_str("another site already has this name."),
-            Self::PlacedTwice(node) => write!(f, "{node} is already in a site."),
-            Self::LatencyTwice => f.write_str("the latency between these sites is already set, for both directions."),
-            Self::ToItself => f.write_str("both ends of this link are the same: name two different ones."),
-            Self::TooMany => write!(f, "too many sites: the limit is {MAX_SITES}."),
-        }
+        false => Err(ColumnError {
+            column: word.column,
+            problem: Problem::Site(ExtendedProblem::Name(shortened(word.text))),
+        }),
     }
 }

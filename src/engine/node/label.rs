@@ -20,12 +20,12 @@ impl Label {
         Self { kind, ballot, slot: None }
     }
 
-    /// Creates the label of a message that a user's code sends. Such a message has a type and no ballot.
+    /// Creates the label of a [`Kind::Custom`] message. Such a message has a type and no ballot.
     pub(crate) fn custom(name: InternedText) -> Self {
         Self { kind: Kind::Custom, ballot: Ballot::new(0, NodeId::FIRST), slot: Some(name.digest()) }
     }
 
-    /// Returns the `type` of a message that a user's code sent.
+    /// Returns the type of a [`Kind::Custom`] message.
     pub fn custom_type(&self) -> Option<&'static str> {
         self.slot.filter(|_| self.kind == Kind::Custom).map(|digest| InternedText::of_digest(digest).as_str())
     }

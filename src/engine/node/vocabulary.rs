@@ -1,7 +1,7 @@
 //! The message kinds, timers and mistakes of all protocols, with their keywords in scenarios.
 //!
-//! Add new entries at the end of their enum: digests depend on the order. A protocol lists the entries that it uses in
-//! its `spec.rs`.
+//! Only [`ContractRule`] may grow, at its end: digests depend on the order. A protocol lists the entries that it uses
+//! in its `spec.rs`.
 
 use super::{InternedText, NodeId};
 use std::fmt;
@@ -116,7 +116,7 @@ keywords! {
         TimeoutNow = "timeoutnow",
         /// A server answers a request of an older term with its own term.
         Outdated = "outdated",
-        /// A message of a user's code. [`Label::custom_type`](super::Label::custom_type) returns its type.
+        /// Any other message, such as one of a user's code. See [`Label::custom_type`](super::Label::custom_type).
         Custom = "message",
     }
 }
@@ -172,7 +172,7 @@ pub enum TimerName {
     Session(NodeId),
     /// `transfer`: a leader gives up handing over to another server.
     Transfer,
-    /// A timer that a user's code has named.
+    /// Any other timer, such as one that a user's code has named.
     Custom(InternedText),
     /// `housekeeping`: the leader removes empty containers and expired znodes.
     Housekeeping,

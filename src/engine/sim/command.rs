@@ -2,7 +2,7 @@
 //!
 //! To add a fault, follow `src/extending.md`.
 
-use super::PlaceCommand;
+use super::ExtendedCommand;
 use crate::engine::node::{Canonical, Label, NodeId, TimerName, Value};
 use std::fmt;
 
@@ -181,8 +181,8 @@ pub enum Command {
         /// The write latency.
         ticks: Span,
     },
-    /// `crash east`, `isolate leader`: a command that names a site or the leader.
-    OfPlace(Box<PlaceCommand>),
+    /// Any other command, such as `crash east` or `isolate leader`.
+    OfPlace(Box<ExtendedCommand>),
 }
 
 /// The part of a run that a command acts on.
@@ -213,15 +213,15 @@ pub(crate) struct CommandFacts {
 
 impl CommandFacts {
     /// The cautious default for a new fault: it is not tolerated, not searched and not part of chaos runs.
-    fn fault(target: CommandTarget) -> Self {
+    pub(super) fn fault(target: CommandTarget) -> Self {
         Self { target, is_fault: true, is_tolerated: false, is_searched: false, is_in_chaos: false }
     }
 
-    fn covered_fault(target: CommandTarget) -> Self {
+    pub(super) fn covered_fault(target: CommandTarget) -> Self {
         Self { target, is_fault: true, is_tolerated: true, is_searched: true, is_in_chaos: true }
     }
 
-    fn ordinary(target: CommandTarget) -> Self {
+    pub(super) fn ordinary(target: CommandTarget) -> Self {
         Self { is_fault: false, ..Self::covered_fault(target) }
     }
 }
@@ -250,11 +250,7 @@ impl Command {
             | Self::SetDuplication(_) => CommandFacts::covered_fault(Environment),
             Self::Wipe(node) => CommandFacts { is_tolerated: false, ..CommandFacts::covered_fault(Node(node)) },
             Self::Alter(_) => CommandFacts::fault(Message),
-            Self::OfPlace(ref command) if command.is_repair() => CommandFacts::ordinary(Environment),
-            Self::OfPlace(ref command) => CommandFacts {
-                is_tolerated: command.crashes_and_wipes().1 == 0,
-                ..CommandFacts::covered_fault(Environment)
-            },
+            Self::OfPlace(ref command) => command.facts(),
         }
     }
 

@@ -40,7 +40,7 @@ pub enum CommandError {
     /// The command names a message, timer or connection in a scenario with a comparison run. Both runs execute the same
     /// commands, but these names differ between them.
     MessageOfTwo,
-    /// The protocol rejected the request with this error message.
+    /// Any other refusal, such as a protocol's rejection of a request, with its reason in English.
     Refused(String),
     /// The request needs the setting with this keyword.
     NeedsSetting(&'static str),

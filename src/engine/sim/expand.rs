@@ -1,7 +1,7 @@
 //! Turns a command that names a site or the leader into what it means at this moment.
 
 use super::execute::Rewiring;
-use super::{Command, CommandError, NetworkLink, Place, PlaceCommand, PlaceLink, Simulation};
+use super::{Command, CommandError, ExtendedCommand, NetworkLink, Place, PlaceLink, Simulation};
 use crate::engine::node::{NodeId, Protocol, Value};
 
 pub(super) enum Expansion {
@@ -17,26 +17,26 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         NodeId::all(self.world().node_count()).filter_map(led).max().map(|(_, id)| id)
     }
 
-    pub(super) fn expand(&self, command: &PlaceCommand) -> Result<Expansion, CommandError> {
+    pub(super) fn expand(&self, command: &ExtendedCommand) -> Result<Expansion, CommandError> {
         let each = |place: &Place, command: &dyn Fn(NodeId) -> Command| {
             self.possible(self.members(*place)?.into_iter().map(command).collect())
         };
         match command {
-            PlaceCommand::Crash(place) => each(place, &Command::Crash),
-            PlaceCommand::Restart(place) => each(place, &Command::Restart),
-            PlaceCommand::Wipe(Place::Site(site)) if site.servers().next().is_some() => {
+            ExtendedCommand::Crash(place) => each(place, &Command::Crash),
+            ExtendedCommand::Restart(place) => each(place, &Command::Restart),
+            ExtendedCommand::Wipe(Place::Site(site)) if site.servers().next().is_some() => {
                 self.possible(site.servers().map(Command::Wipe).collect())
             }
-            PlaceCommand::Wipe(place) => each(place, &Command::Wipe),
-            PlaceCommand::Pause(place, ticks) => each(place, &|node| Command::Pause { node, ticks: *ticks }),
-            PlaceCommand::Isolate(place @ (Place::Node(_) | Place::Leader)) => each(place, &Command::Isolate),
-            PlaceCommand::Isolate(place) | PlaceCommand::Rejoin(place) => {
+            ExtendedCommand::Wipe(place) => each(place, &Command::Wipe),
+            ExtendedCommand::Pause(place, ticks) => each(place, &|node| Command::Pause { node, ticks: *ticks }),
+            ExtendedCommand::Isolate(place @ (Place::Node(_) | Place::Leader)) => each(place, &Command::Isolate),
+            ExtendedCommand::Isolate(place) | ExtendedCommand::Rejoin(place) => {
                 let inside = self.members(*place)?;
                 let crosses = |from, to| inside.contains(&from) != inside.contains(&to);
                 Ok(Expansion::Links(self.plan_rewiring(|from, to| crosses(from, to).then_some(command.is_repair()))))
             }
-            PlaceCommand::Cut(link) | PlaceCommand::Heal(link) => self.expand_link(link, command.is_repair()),
-            PlaceCommand::Partition(groups) => self.possible(vec![Command::Partition(self.expand_groups(groups)?)]),
+            ExtendedCommand::Cut(link) | ExtendedCommand::Heal(link) => self.expand_link(link, command.is_repair()),
+            ExtendedCommand::Partition(groups) => self.possible(vec![Command::Partition(self.expand_groups(groups)?)]),
         }
     }
 

@@ -1,6 +1,5 @@
-//! Sites, and the commands that name a site or the leader in place of a node.
+//! Sites, and the places that a command can name: a node, a site or the leader.
 
-use super::Command;
 use crate::engine::node::{InternedText, MAX_CLIENTS, MAX_NODES, NodeId, Roster};
 use std::fmt;
 
@@ -74,48 +73,5 @@ pub struct PlaceLink {
 impl fmt::Display for PlaceLink {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}{}{}", self.from, if self.both_ways { "--" } else { "->" }, self.to)
-    }
-}
-
-/// A command that names a site or the leader.
-///
-/// Crashing, restarting, wiping or pausing a site makes one event per member. Nothing happens between those events.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub enum PlaceCommand {
-    Crash(Place),
-    Restart(Place),
-    /// Leaves a site's clients alone.
-    Wipe(Place),
-    Pause(Place, u32),
-    /// `isolate east`: cuts the links between the place and all others. The links within it stay as they are.
-    Isolate(Place),
-    /// `heal east`: heals the links between the place and all others.
-    Rejoin(Place),
-    Cut(PlaceLink),
-    Heal(PlaceLink),
-    /// A server that is named by itself, or as the leader, leaves its site's group.
-    Partition(Vec<Vec<Place>>),
-}
-
-impl From<PlaceCommand> for Command {
-    fn from(command: PlaceCommand) -> Self {
-        Self::OfPlace(Box::new(command))
-    }
-}
-
-impl PlaceCommand {
-    pub(crate) fn is_repair(&self) -> bool {
-        matches!(self, Self::Restart(_) | Self::Rejoin(_) | Self::Heal(_))
-    }
-
-    /// Returns the most crashes and wiped disks that the command can cause.
-    pub(crate) fn crashes_and_wipes(&self) -> (u8, u8) {
-        let size = |place: &Place| if let Place::Site(site) = place { site.members.count_ones() as u8 } else { 1 };
-        match self {
-            Self::Crash(place) => (size(place), 0),
-            Self::Wipe(place) => (size(place), size(place)),
-            _ => (0, 0),
-        }
     }
 }

@@ -5,7 +5,7 @@
 //! - `parse` reads the text after the keyword, and `print` writes that text.
 
 use super::{BodyReader, places};
-use crate::engine::sim::{Command, PlaceCommand};
+use crate::engine::sim::{Command, ExtendedCommand};
 use crate::scenario::cursor::{ParseResult, TokenCursor};
 use crate::scenario::error::ExpectedInput;
 use crate::scenario::format::{nodes, quoted};
@@ -96,17 +96,17 @@ commands! { |reader, rest|
     }
     "crash" {
         synonyms: ["kill", "stop", "fail", "down", "shutdown", "halt"],
-        parse: reader.at_place(rest, Command::Crash, PlaceCommand::Crash)?,
+        parse: reader.at_place(rest, Command::Crash, ExtendedCommand::Crash)?,
         print: Command::Crash(node) => node.to_string(),
     }
     "restart" {
         synonyms: ["start", "reboot", "recover", "revive", "resume", "up"],
-        parse: reader.at_place(rest, Command::Restart, PlaceCommand::Restart)?,
+        parse: reader.at_place(rest, Command::Restart, ExtendedCommand::Restart)?,
         print: Command::Restart(node) => node.to_string(),
     }
     "wipe" {
         synonyms: ["erase", "reset", "format"],
-        parse: reader.at_place(rest, Command::Wipe, PlaceCommand::Wipe)?,
+        parse: reader.at_place(rest, Command::Wipe, ExtendedCommand::Wipe)?,
         print: Command::Wipe(node) => node.to_string(),
     }
     "pause" {
@@ -132,7 +132,7 @@ commands! { |reader, rest|
     }
     "isolate" {
         synonyms: ["disconnect", "unplug"],
-        parse: reader.at_place(rest, Command::Isolate, PlaceCommand::Isolate)?,
+        parse: reader.at_place(rest, Command::Isolate, ExtendedCommand::Isolate)?,
         print: Command::Isolate(node) => node.to_string(),
     }
     "break" {

@@ -2,9 +2,9 @@
 
 use super::BodyReader;
 use crate::engine::node::NodeId;
-use crate::engine::sim::{Command, MAX_SPAN_TICKS, NetworkLink, Place, PlaceCommand, PlaceLink};
+use crate::engine::sim::{Command, ExtendedCommand, MAX_SPAN_TICKS, NetworkLink, Place, PlaceLink};
 use crate::scenario::cursor::{ColumnError, ParseResult, TokenCursor};
-use crate::scenario::{ExpectedInput, Problem, Quantity, SiteProblem, closest};
+use crate::scenario::{ExpectedInput, ExtendedProblem, Problem, Quantity, closest};
 
 const NODE: &[ExpectedInput] = &[ExpectedInput::Node];
 
@@ -32,7 +32,7 @@ impl BodyReader<'_> {
         self,
         rest: &mut TokenCursor<'_>,
         of_node: fn(NodeId) -> Command,
-        of_place: fn(Place) -> PlaceCommand,
+        of_place: fn(Place) -> ExtendedCommand,
     ) -> ParseResult<Command> {
         Ok(match self.place(rest, NODE)? {
             Place::Node(node) => of_node(node),
@@ -45,13 +45,13 @@ impl BodyReader<'_> {
         let ticks = rest.word(&[ExpectedInput::Number])?.small_number(Quantity::Pause, 1, MAX_SPAN_TICKS)?;
         Ok(match place {
             Place::Node(node) => Command::Pause { node, ticks },
-            place => PlaceCommand::Pause(place, ticks).into(),
+            place => ExtendedCommand::Pause(place, ticks).into(),
         })
     }
 
     pub(super) fn cut_command(self, rest: &mut TokenCursor<'_>) -> ParseResult<Command> {
         let link = self.place_link(rest, &[ExpectedInput::Link])?;
-        Ok(between_nodes(link).map_or_else(|| PlaceCommand::Cut(link).into(), Command::Cut))
+        Ok(between_nodes(link).map_or_else(|| ExtendedCommand::Cut(link).into(), Command::Cut))
     }
 
     /// Parses the rest of `heal`, `heal east` or `heal n1--n2`.
@@ -62,10 +62,10 @@ impl BodyReader<'_> {
         let mut ahead = rest.clone();
         match self.place(&mut ahead, NODE).ok().filter(|_| ahead.is_at_end()) {
             Some(Place::Node(node)) => Err(rest.error(Problem::HealOfNode(node))),
-            Some(_) => Ok(PlaceCommand::Rejoin(self.place(rest, NODE)?).into()),
+            Some(_) => Ok(ExtendedCommand::Rejoin(self.place(rest, NODE)?).into()),
             None => {
                 let link = self.place_link(rest, &[ExpectedInput::Link, ExpectedInput::EndOfLine])?;
-                Ok(between_nodes(link).map_or_else(|| PlaceCommand::Heal(link).into(), Command::Heal))
+                Ok(between_nodes(link).map_or_else(|| ExtendedCommand::Heal(link).into(), Command::Heal))
             }
         }
     }
@@ -76,7 +76,7 @@ impl BodyReader<'_> {
         match to {
             _ if from != to => Ok(PlaceLink { from, to, both_ways }),
             Place::Node(node) => Err(ColumnError { column, problem: Problem::ToItself(node) }),
-            _ => Err(ColumnError { column, problem: Problem::Site(SiteProblem::ToItself) }),
+            _ => Err(ColumnError { column, problem: Problem::Site(ExtendedProblem::ToItself) }),
         }
     }
 
@@ -97,7 +97,7 @@ impl BodyReader<'_> {
         }
         rest.end(MORE)?;
         let nodes: Option<_> = groups.iter().map(|group| group.iter().map(node_of).collect()).collect();
-        Ok(nodes.map_or_else(|| PlaceCommand::Partition(groups).into(), Command::Partition))
+        Ok(nodes.map_or_else(|| ExtendedCommand::Partition(groups).into(), Command::Partition))
     }
 }
 
@@ -110,17 +110,17 @@ fn between_nodes(PlaceLink { from, to, both_ways }: PlaceLink) -> Option<Network
 }
 
 /// Returns a command's keyword and the text after it.
-pub(super) fn print(command: &PlaceCommand) -> (&'static str, String) {
+pub(super) fn print(command: &ExtendedCommand) -> (&'static str, String) {
     match command {
-        PlaceCommand::Crash(place) => ("crash", place.to_string()),
-        PlaceCommand::Restart(place) => ("restart", place.to_string()),
-        PlaceCommand::Wipe(place) => ("wipe", place.to_string()),
-        PlaceCommand::Pause(place, ticks) => ("pause", format!("{place} {ticks}")),
-        PlaceCommand::Isolate(place) => ("isolate", place.to_string()),
-        PlaceCommand::Rejoin(place) => ("heal", place.to_string()),
-        PlaceCommand::Cut(link) => ("cut", link.to_string()),
-        PlaceCommand::Heal(link) => ("heal", link.to_string()),
-        PlaceCommand::Partition(groups) => {
+        ExtendedCommand::Crash(place) => ("crash", place.to_string()),
+        ExtendedCommand::Restart(place) => ("restart", place.to_string()),
+        ExtendedCommand::Wipe(place) => ("wipe", place.to_string()),
+        ExtendedCommand::Pause(place, ticks) => ("pause", format!("{place} {ticks}")),
+        ExtendedCommand::Isolate(place) => ("isolate", place.to_string()),
+        ExtendedCommand::Rejoin(place) => ("heal", place.to_string()),
+        ExtendedCommand::Cut(link) => ("cut", link.to_string()),
+        ExtendedCommand::Heal(link) => ("heal", link.to_string()),
+        ExtendedCommand::Partition(groups) => {
             let names = |group: &Vec<Place>| group.iter().map(Place::to_string).collect::<Vec<_>>().join(" ");
             ("partition", groups.iter().map(names).collect::<Vec<_>>().join(" | "))
         }

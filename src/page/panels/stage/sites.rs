@@ -4,7 +4,7 @@ use super::actions::SelectionAction;
 use super::figure::render_shapes;
 use super::pick;
 use crate::drawing::stage::sites::SiteRegion;
-use crate::engine::sim::{Command, Place, PlaceCommand, Site};
+use crate::engine::sim::{Command, ExtendedCommand, Place, Site};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::sites::SiteWords;
@@ -37,26 +37,27 @@ pub(super) fn title(site: Site, lang: Lang) -> String {
 /// Crashes the site, or restarts it if it is all down.
 pub(super) fn crash_or_restart(site: Site, view: &View) -> Command {
     let is_up = site.members().any(|id| view.node(id).is_some_and(|node| node.up));
-    if is_up { PlaceCommand::Crash(Place::Site(site)) } else { PlaceCommand::Restart(Place::Site(site)) }.into()
+    if is_up { ExtendedCommand::Crash(Place::Site(site)) } else { ExtendedCommand::Restart(Place::Site(site)) }.into()
 }
 
 /// Cuts the site off, or reconnects it if it is cut off.
 pub(super) fn isolate_or_rejoin(site: Site, view: &View) -> Command {
     let mut outside = view.nodes.iter().map(|node| node.id).filter(|id| !site.has(*id));
     let is_cut_off = outside.all(|other| site.members().all(|id| view.cuts.contains(&(id, other))));
-    if is_cut_off { PlaceCommand::Rejoin(Place::Site(site)) } else { PlaceCommand::Isolate(Place::Site(site)) }.into()
+    if is_cut_off { ExtendedCommand::Rejoin(Place::Site(site)) } else { ExtendedCommand::Isolate(Place::Site(site)) }
+        .into()
 }
 
 pub(super) fn actions(site: Site, view: &View, lang: Lang) -> Vec<SelectionAction> {
     let (words, place) = (SiteWords::of(lang), Place::Site(site));
-    let mut all = vec![(words.crash, PlaceCommand::Crash(place)), (words.restart, PlaceCommand::Restart(place))];
-    if isolate_or_rejoin(site, view) == PlaceCommand::Isolate(place).into() {
-        all.push((words.isolate, PlaceCommand::Isolate(place)));
+    let mut all = vec![(words.crash, ExtendedCommand::Crash(place)), (words.restart, ExtendedCommand::Restart(place))];
+    if isolate_or_rejoin(site, view) == ExtendedCommand::Isolate(place).into() {
+        all.push((words.isolate, ExtendedCommand::Isolate(place)));
     }
     if view.cuts.iter().any(|(from, to)| site.has(*from) != site.has(*to)) {
-        all.push((words.rejoin, PlaceCommand::Rejoin(place)));
+        all.push((words.rejoin, ExtendedCommand::Rejoin(place)));
     }
-    let action = |(label, command): (&str, PlaceCommand)| SelectionAction {
+    let action = |(label, command): (&str, ExtendedCommand)| SelectionAction {
         label: label.to_owned(),
         harsh: !command.is_repair(),
         commands: vec![command.into()],

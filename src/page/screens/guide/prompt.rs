@@ -3,7 +3,7 @@
 use super::candidates::{ViewportRect, use_measuring, visible_area};
 use crate::drawing::draw::px;
 use crate::engine::node::NodeId;
-use crate::engine::sim::{Command, Place, PlaceCommand};
+use crate::engine::sim::{Command, ExtendedCommand, Place};
 use crate::page::browser::platform::elements;
 use crate::page::effects::RunController;
 use crate::page::panels::stage::pick;
@@ -90,10 +90,10 @@ fn targets(command: &Command, view: &View) -> Vec<Vec<Selection>> {
         Command::Break(one, other) => link(*one, *other),
         Command::Partition(groups) => groups.iter().map(|group| nodes(group)).collect(),
         Command::OfPlace(command) => match &**command {
-            PlaceCommand::Crash(at) | PlaceCommand::Restart(at) | PlaceCommand::Wipe(at) => place(at),
-            PlaceCommand::Pause(at, _) | PlaceCommand::Isolate(at) | PlaceCommand::Rejoin(at) => place(at),
-            PlaceCommand::Cut(ends) | PlaceCommand::Heal(ends) => place(&ends.from),
-            PlaceCommand::Partition(groups) => groups.iter().flatten().flat_map(place).collect(),
+            ExtendedCommand::Crash(at) | ExtendedCommand::Restart(at) | ExtendedCommand::Wipe(at) => place(at),
+            ExtendedCommand::Pause(at, _) | ExtendedCommand::Isolate(at) | ExtendedCommand::Rejoin(at) => place(at),
+            ExtendedCommand::Cut(ends) | ExtendedCommand::Heal(ends) => place(&ends.from),
+            ExtendedCommand::Partition(groups) => groups.iter().flatten().flat_map(place).collect(),
         },
         _ => Vec::new(),
     };
