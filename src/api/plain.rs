@@ -353,7 +353,7 @@ impl From<&session::MessageView> for MessageObject {
             to: name(message.name.to),
             kind: custom.unwrap_or(label.kind.word()),
             ballot: custom.map_or_else(|| label.ballot.to_string(), |_| String::new()),
-            slot: label.slot.filter(|_| custom.is_none()).map(js_number),
+            slot: label.log_slot().map(js_number),
             value: message.content.value.as_ref().map(|value| value.to_string()),
             sent_tick: js_number(message.sent_tick),
             due_tick: js_number(message.due_tick),

@@ -7,7 +7,7 @@ use super::naming::{property_name, protocol_title};
 use super::protocol::Names;
 use crate::engine::node::{NodeId, Value};
 use crate::protocols::{ProtocolName, with_protocol};
-use crate::scenario::{ComparisonMode, Expectation, RoleFact, Settings, SlotContent};
+use crate::scenario::{Assertion, ComparisonMode, Expectation, Settings, SlotContent};
 use std::fmt::Display;
 
 catalogue! {
@@ -109,7 +109,7 @@ fn protocol_of(settings: &Settings, fact: &Expectation) -> ProtocolName {
 }
 
 fn state(lang: Lang, protocol: ProtocolName, fact: &Expectation) -> String {
-    use Expectation::*;
+    use Assertion::*;
     let words = FactWords::of(lang);
     // Only the Paxos family has this setting. The other logs say "committed" for "chosen".
     let chooses = protocol.has_setting("quorums") || !protocol.keeps_log();
@@ -117,7 +117,7 @@ fn state(lang: Lang, protocol: ProtocolName, fact: &Expectation) -> String {
     let has_epochs = !chooses && !protocol.has_terms();
     let output = |client: &NodeId, line: &Value, times: Option<u32>| with_protocol!(protocol, P => <P as Names>::output_in_words(lang, *client, line.as_str(), times));
     let of = |text, node: &NodeId, value: &dyn Display| fill(text, &[("node", node), ("value", value)]);
-    match fact {
+    match fact.assertion() {
         Beside(inner) => state(lang, protocol, inner),
         Chosen(value) => fill(term(words.chosen, words.committed), &[("value", value)]),
         NothingChosen => term(words.nothing_chosen, words.nothing_committed).to_owned(),
@@ -134,14 +134,14 @@ fn state(lang: Lang, protocol: ProtocolName, fact: &Expectation) -> String {
         Learned(node, Some(value)) => of(words.learned, node, value),
         Learned(node, None) => of(words.not_learned, node, &""),
         Term(node, term) => of(words.in_term, node, term),
-        _ if let Some(RoleFact::Leads(node)) = &RoleFact::of(fact) => of(words.leads_any, node, &""),
-        _ if let Some(RoleFact::Voters(node, voters)) = &RoleFact::of(fact) => of(
+        IsLeader(node) => of(words.leads_any, node, &""),
+        Voters(node, voters) => of(
             words.voters,
             node,
             &voters.iter().map(NodeId::to_string).collect::<Vec<_>>().join(lang.pick(", ", "、")),
         ),
-        Log(node, terms) if terms.is_empty() => of(words.empty_log, node, &""),
-        Log(node, terms) => of(words.log, node, &terms.iter().map(u32::to_string).collect::<Vec<_>>().join(" ")),
+        LogTerms(node, terms) if terms.is_empty() => of(words.empty_log, node, &""),
+        LogTerms(node, terms) => of(words.log, node, &terms.iter().map(u32::to_string).collect::<Vec<_>>().join(" ")),
         Leads(node, Some(ballot)) if protocol.has_terms() => of(words.leads_term, node, &ballot.round),
         Promised(node, Some(ballot)) if protocol.has_terms() => {
             fill(words.elected, &[("node", node), ("value", &ballot.node), ("term", &ballot.round)])

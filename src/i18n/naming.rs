@@ -72,7 +72,7 @@ pub fn message_title(lang: Lang, name: &MessageName, content: &MessageContent) -
             fill(words.message_higher, &[("kind", &kind), ("ballot", &ballot), ("higher", higher)])
         }
         (None, None, Some(value)) => {
-            let value = if name.label.slot.is_some() { entry_name(lang, value) } else { value.to_string() };
+            let value = if name.label.log_slot().is_some() { entry_name(lang, value) } else { value.to_string() };
             fill(words.message_value, &[("kind", &kind), ("ballot", &ballot), ("value", &value)])
         }
         (None, None, None) => fill(words.message_plain, &[("kind", &kind), ("ballot", &ballot)]),

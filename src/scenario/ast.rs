@@ -2,7 +2,9 @@
 
 use super::ask::{Answer, AnswerLabel, Ask};
 use super::checked::Checked;
-use crate::engine::node::{Ballot, Membership, NodeId, Quorums, Roster, Slot, Value, Variant, Variants};
+use crate::engine::node::{
+    Ballot, Membership, NodeId, Quorums, Roster, Slot, Value, Variant, Variants, extra_settings_in,
+};
 use crate::engine::search::SearchBudget;
 use crate::engine::sim::{Command, Load, Moment, Percentage, RunLength, Span};
 use crate::engine::world::Property;
@@ -86,7 +88,7 @@ pub struct Settings {
     pub backoff: Span,
     /// How nodes learn the decision.
     pub learning: Learning,
-    /// The enabled mistakes, and the values behind [`Settings::option`].
+    /// The enabled mistakes. Replace them with [`Variants::with_mistakes`].
     pub variants: Variants,
     /// The ballots and faults that a search may add to the script.
     pub allow: SearchBudget,
@@ -97,6 +99,8 @@ pub struct Settings {
     /// The comparison run, if any.
     pub beside: Option<ComparisonMode>,
 }
+
+extra_settings_in!(Settings);
 
 /// How the comparison run differs from the main run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -218,7 +222,7 @@ pub enum Expectation {
     Term(NodeId, u32),
     /// `expect n1 log "1 1 2"`: the terms of the entries on the server's disk, after any snapshot.
     ///
-    /// A list that starts with 0 stands for `expect n1 leads`, or with the voters' numbers for `expect n1 voters …`.
+    /// Terms start at 1. Other lists are reserved; [`format_expectation`](super::format_expectation) prints them too.
     Log(NodeId, Vec<u32>),
     /// `expect progress holds`, for a user's code: the node that was asked last has decided. If none was asked, a
     /// running node has led the highest term for five timeouts.

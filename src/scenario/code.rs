@@ -50,7 +50,7 @@ impl Settings {
 
     /// Like [`Self::code`], but tells empty code from a protocol that takes none.
     pub(crate) fn optional_code(&self) -> Option<&'static str> {
-        self.protocol.runs_code().then(|| self.variants.code.map_or("", InternedText::as_str))
+        self.protocol.runs_code().then(|| self.extra().code.map_or("", InternedText::as_str))
     }
 
     /// Replaces the code. All its line breaks become line feeds.
@@ -64,7 +64,7 @@ impl Settings {
         let code = code.trim_start_matches('\u{feff}').trim_end().replace("\r\n", "\n").replace('\r', "\n");
         let interned = (code.len() <= MAX_CODE_BYTES).then(|| InternedText::new(&code)).flatten();
         let interned = interned.ok_or(Problem::CodeTooLarge { limit_bytes: MAX_CODE_BYTES })?;
-        self.variants.code = Some(interned).filter(|_| !code.is_empty());
+        self.extra_mut().code = Some(interned).filter(|_| !code.is_empty());
         Ok(())
     }
 }

@@ -11,7 +11,7 @@ use super::parse::FORMAT_VERSION;
 use super::settings::{allowance_words, election_word, learning_word};
 use crate::engine::node::{Ballot, Membership, NodeId};
 use crate::engine::sim::{Command, Load, RunLength};
-use crate::scenario::RoleFact;
+use crate::scenario::Assertion;
 use std::fmt::{Display, Write};
 
 /// Returns the canonical text, which parses back to the same scenario.
@@ -106,50 +106,50 @@ pub(crate) fn command_word(command: &Command) -> &'static str {
 /// Formats an expectation, such as `expect n2 promised 3.n1`.
 pub fn format_expectation(expectation: &Expectation) -> String {
     let ballot = |ballot: &Option<Ballot>| ballot.map_or_else(|| "nothing".to_owned(), |ballot| ballot.to_string());
-    match expectation {
-        Expectation::Chosen(value) => format!("expect chosen {}", quoted(value.as_str())),
-        Expectation::NothingChosen => "expect nothing chosen".to_owned(),
-        Expectation::Learned(node, None) => format!("expect {node} learned nothing"),
-        Expectation::Learned(node, Some(value)) => format!("expect {node} learned {}", quoted(value.as_str())),
-        Expectation::Promised(node, promised) => format!("expect {node} promised {}", ballot(promised)),
-        Expectation::Accepted(node, None) => format!("expect {node} accepted nothing"),
-        Expectation::Accepted(node, Some((ballot, value))) => {
+    match expectation.assertion() {
+        Assertion::Chosen(value) => format!("expect chosen {}", quoted(value.as_str())),
+        Assertion::NothingChosen => "expect nothing chosen".to_owned(),
+        Assertion::Learned(node, None) => format!("expect {node} learned nothing"),
+        Assertion::Learned(node, Some(value)) => format!("expect {node} learned {}", quoted(value.as_str())),
+        Assertion::Promised(node, promised) => format!("expect {node} promised {}", ballot(promised)),
+        Assertion::Accepted(node, None) => format!("expect {node} accepted nothing"),
+        Assertion::Accepted(node, Some((ballot, value))) => {
             format!("expect {node} accepted {ballot} {}", quoted(value.as_str()))
         }
-        Expectation::Leads(node, leads) => format!("expect {node} leads {}", ballot(leads)),
-        _ if let Some(RoleFact::Leads(node)) = RoleFact::of(expectation) => format!("expect {node} leads"),
-        _ if let Some(RoleFact::Voters(node, voters)) = RoleFact::of(expectation) => {
+        Assertion::Leads(node, leads) => format!("expect {node} leads {}", ballot(leads)),
+        Assertion::IsLeader(node) => format!("expect {node} leads"),
+        Assertion::Voters(node, voters) => {
             format!("expect {node} voters {}", voters.iter().map(ToString::to_string).collect::<Vec<_>>().join(" "))
         }
-        Expectation::Up(node, up) => format!("expect {node} {}", if *up { "up" } else { "down" }),
-        Expectation::Slot(slot, SlotContent::Nothing) => format!("expect slot {slot} chosen nothing"),
-        Expectation::Slot(slot, SlotContent::NoOp) => format!("expect slot {slot} chosen no-op"),
-        Expectation::Slot(slot, SlotContent::Operation(value)) => {
+        Assertion::Up(node, up) => format!("expect {node} {}", if *up { "up" } else { "down" }),
+        Assertion::Slot(slot, SlotContent::Nothing) => format!("expect slot {slot} chosen nothing"),
+        Assertion::Slot(slot, SlotContent::NoOp) => format!("expect slot {slot} chosen no-op"),
+        Assertion::Slot(slot, SlotContent::Operation(value)) => {
             format!("expect slot {slot} chosen {}", quoted(value.as_str()))
         }
-        Expectation::Term(node, term) => format!("expect {node} term {term}"),
-        Expectation::Log(node, terms) => {
+        Assertion::Term(node, term) => format!("expect {node} term {term}"),
+        Assertion::LogTerms(node, terms) => {
             format!("expect {node} log {}", quoted(&terms.iter().map(u32::to_string).collect::<Vec<_>>().join(" ")))
         }
-        Expectation::Applied(node, slots) => format!("expect {node} applied {slots}"),
-        Expectation::Store(node, pair) => format!("expect {node} store {}", quoted(pair.as_str())),
-        Expectation::Beside(expectation) => {
+        Assertion::Applied(node, slots) => format!("expect {node} applied {slots}"),
+        Assertion::Store(node, pair) => format!("expect {node} store {}", quoted(pair.as_str())),
+        Assertion::Beside(expectation) => {
             let text = format_expectation(expectation);
             text.replacen("expect ", "expect beside ", 1)
         }
-        Expectation::Answered(client, commands) => format!("expect {client} answered {commands}"),
-        Expectation::Told(client, None) => format!("expect {client} told nothing"),
-        Expectation::Told(client, Some(answer)) => format!("expect {client} told {}", quoted(answer.as_str())),
-        Expectation::ToldTimes(client, text, count) => format!(
+        Assertion::Answered(client, commands) => format!("expect {client} answered {commands}"),
+        Assertion::Told(client, None) => format!("expect {client} told nothing"),
+        Assertion::Told(client, Some(answer)) => format!("expect {client} told {}", quoted(answer.as_str())),
+        Assertion::ToldTimes(client, text, count) => format!(
             "expect {client} told {} {count} {}",
             quoted(text.as_str()),
             if *count == 1 { "time" } else { "times" }
         ),
-        Expectation::Exists(node, path, exists) => {
+        Assertion::Exists(node, path, exists) => {
             format!("expect {node} {} {}", if *exists { "exists" } else { "absent" }, quoted(path.as_str()))
         }
-        Expectation::Progress(holds) => format!("expect progress {}", if *holds { "holds" } else { "broken" }),
-        Expectation::Property(property, holds) => {
+        Assertion::Progress(holds) => format!("expect progress {}", if *holds { "holds" } else { "broken" }),
+        Assertion::Property(property, holds) => {
             format!("expect {} {}", property.word(), if *holds { "holds" } else { "broken" })
         }
     }

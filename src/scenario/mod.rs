@@ -9,6 +9,7 @@
 //! - `parse` reads a text line by line. `spelling` normalizes characters, `lexer` makes tokens, and `cursor` turns them
 //!   into values. `settings`, `sites` and `checked` parse the header, `body` the script, and `code` the JavaScript.
 //! - `error`, `extended_problem`, `expected` and `suggest` build the error messages, and `assist` answers an editor.
+//! - `assertion` says what an expectation asserts.
 //! - `markup` finds bold text, code and links in a caption.
 //! - `format` writes the canonical text, and `link` packs that text into a URL fragment.
 //! - `expectation` defines [`ScenarioProtocol`], which every protocol implements. `visitor` dispatches on it.
@@ -16,6 +17,7 @@
 //! - `gallery` lists the built-in scenarios, `path` orders some as a course, and `first` builds the opening one.
 
 mod ask;
+mod assertion;
 #[cfg(feature = "page")]
 pub(crate) mod assist;
 mod ast;
@@ -38,7 +40,6 @@ mod model;
 mod options;
 mod parse;
 mod path;
-mod role_fact;
 mod schedule;
 mod settings;
 mod sites;
@@ -48,6 +49,7 @@ mod visitor;
 
 pub(crate) use ask::QuestionLines;
 pub use ask::{Answer, AnswerLabel, AnswerTarget, Ask, AskKind, AskProblem};
+pub(crate) use assertion::Assertion;
 pub use ast::*;
 pub use checked::{Checked, CheckedOutcome, CheckedQuestion, Limit};
 #[cfg(feature = "page")]
@@ -67,7 +69,6 @@ pub use markup::{Inline, inlines};
 pub use model::{allowance_of, requests_of};
 pub use parse::*;
 pub use path::{PATH, PathStep, next_step};
-pub(crate) use role_fact::RoleFact;
 pub(crate) use schedule::command_for_step;
 pub use schedule::{Scheduled, Unplayable};
 #[cfg(feature = "page")]

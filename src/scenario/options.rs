@@ -2,7 +2,7 @@
 
 use super::cursor::{ColumnError, ParseResult, TokenCursor, UncheckedNumber};
 use super::{ComparisonMode, ExpectedInput, Quantity, ScenarioError, Settings};
-use crate::engine::node::Variants;
+use crate::engine::node::ExtraSettings;
 use crate::protocols::ProtocolName;
 use crate::protocols::spec::{OptionKind, ProtocolOption};
 
@@ -12,10 +12,10 @@ const _: () = {
         count += ProtocolName::ALL[index].spec().options.len();
         index += 1;
     }
-    assert!(count <= Variants::MAX_OPTIONS, "each option needs a byte");
+    assert!(count <= ExtraSettings::MAX_OPTIONS, "each option needs a byte");
 };
 
-/// Returns the options of all protocols. An option's position is its index in [`Variants`].
+/// Returns the options of all protocols. An option's position is its index in [`ExtraSettings`].
 pub(super) fn all() -> impl Iterator<Item = &'static ProtocolOption> {
     ProtocolName::ALL.into_iter().flat_map(|protocol| protocol.spec().options)
 }
@@ -40,14 +40,15 @@ impl OptionLine {
         Ok(Some(Self { index, kind: option.kind, number, line }))
     }
 
-    pub fn add_to(&self, variants: Variants, node_count: u8) -> Result<Variants, ScenarioError> {
+    pub fn add_to(&self, settings: &mut Settings) -> Result<(), ScenarioError> {
         let value = match (&self.number, self.kind) {
             (None, _) => Ok(1),
-            (Some(number), OptionKind::Voters) => number.up_to(Quantity::Members, node_count),
+            (Some(number), OptionKind::Voters) => number.up_to(Quantity::Members, settings.node_count),
             (Some(number), _) => number.up_to(Quantity::SettingValue, u8::MAX),
         };
         let located = |ColumnError { column, problem }| ScenarioError { line: self.line, column, problem };
-        Ok(variants.with_option(self.index, value.map_err(located)?))
+        settings.extra_mut().options[self.index] = value.map_err(located)?;
+        Ok(())
     }
 }
 
@@ -64,12 +65,12 @@ pub(super) fn sets_voters(word: &str) -> bool {
 impl Settings {
     /// Returns the value of a protocol's own setting, or `None` if the scenario omits it. A flag has the value 1.
     pub fn option(&self, word: &str) -> Option<u8> {
-        self.variants.option(all().position(|option| option.word == word)?)
+        self.extra().option(all().position(|option| option.word == word)?)
     }
 
     /// Returns the options that are set and that apply to the main run or the comparison run.
     pub(crate) fn options(&self) -> impl Iterator<Item = (&'static ProtocolOption, u8)> {
-        let set = all().enumerate().filter_map(|(index, option)| Some((option, self.variants.option(index)?)));
+        let set = all().enumerate().filter_map(|(index, option)| Some((option, self.extra().option(index)?)));
         set.filter(|(option, _)| self.protocol.has_option(option.word) || is_of_comparison(option.word, self.beside))
     }
 

@@ -270,22 +270,23 @@ impl ScenarioHeader {
             backoff: self.backoff.unwrap_or(defaults.backoff),
             learning: self.learning.unwrap_or(defaults.learning),
             quorums: self.quorums(defaults.node_count)?.unwrap_or(defaults.quorums),
-            variants: self.options.iter().try_fold(self.variants, |all, one| one.add_to(all, defaults.node_count))?,
+            variants: self.variants,
             allow: self.allow.unwrap_or(defaults.allow),
             manual: self.manual,
             captions_pass: self.captions_pass,
             beside,
-            membership: self.membership(defaults.node_count)?,
             lease: self.lease,
             drift: self.drift.unwrap_or(defaults.drift),
             client_count: self.client_count.unwrap_or(defaults.client_count),
-            observer_count: self.observers(defaults.node_count)?,
             election: self.election.unwrap_or(defaults.election),
             window: self.window.unwrap_or(defaults.window),
             snapshot_every: self.snapshot_every.or(defaults.snapshot_every),
             load: self.load,
             ..defaults
         };
+        self.options.iter().try_for_each(|option| option.add_to(&mut settings))?;
+        settings.membership = self.membership(settings.node_count)?;
+        settings.observer_count = self.observers(settings.node_count)?;
         settings.set_sites(&self.sites.checked(settings.roster())?);
         Ok(settings)
     }

@@ -62,15 +62,15 @@ impl Sites {
 impl Settings {
     /// Returns the sites. A program may have shrunk the cluster since they were set, so missing nodes are left out.
     pub(crate) fn sites(&self) -> Sites {
-        self.variants.sites.map_or_else(Sites::default, |text| stored_sites(text.as_str(), self.roster()))
+        self.extra().sites.map_or_else(Sites::default, |text| stored_sites(text.as_str(), self.roster()))
     }
 
     pub(crate) fn set_sites(&mut self, sites: &Sites) {
-        self.variants.sites = InternedText::new(&sites.text()).filter(|_| !sites.all.is_empty());
-        self.variants.near_servers = Default::default();
+        self.extra_mut().sites = InternedText::new(&sites.text()).filter(|_| !sites.all.is_empty());
+        self.extra_mut().near_servers = Default::default();
         for site in &sites.all {
             for (client, server) in site.members().filter(|id| id.is_client()).zip(site.servers().cycle()) {
-                self.variants.near_servers[client.index()] = server.number();
+                self.extra_mut().near_servers[client.index()] = server.number();
             }
         }
     }

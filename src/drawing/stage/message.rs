@@ -15,7 +15,7 @@ pub fn label(message: &MessageView, lang: Lang) -> String {
     if !kind_style(message.name.label.kind).has_ballot {
         return String::new();
     }
-    if let Some(slot) = message.name.label.slot {
+    if let Some(slot) = message.name.label.log_slot() {
         return log::slot_label(slot, &message.content, LogWords::of(lang).no_op);
     }
     if let Some(subject) = short_subject(&message.name.label, lang) {

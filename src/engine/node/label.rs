@@ -30,6 +30,11 @@ impl Label {
         self.slot.filter(|_| self.kind == Kind::Custom).map(|digest| InternedText::of_digest(digest).as_str())
     }
 
+    /// Returns the log slot that the message refers to, whatever its kind is.
+    pub(crate) fn log_slot(&self) -> Option<Slot> {
+        self.slot.filter(|_| self.kind != Kind::Custom)
+    }
+
     /// Formats the ballot and slot, as in `2.n1` or `2.n1@5`.
     pub fn ballot_and_slot(&self) -> String {
         self.slot.map_or_else(|| self.ballot.to_string(), |slot| format!("{}@{slot}", self.ballot))

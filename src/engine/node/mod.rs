@@ -32,6 +32,7 @@ mod client_step;
 mod collections;
 mod data;
 mod effects;
+mod extra_settings;
 mod interned;
 pub(crate) mod invariants;
 mod label;
@@ -57,6 +58,7 @@ pub use client_step::{Access, ClientStep};
 pub use collections::{Map, Set};
 pub use data::Data;
 pub use effects::{Effect, Effects};
+pub(crate) use extra_settings::ExtraSettings;
 pub use interned::InternedText;
 pub use label::Label;
 pub use membership::{Membership, MembershipChange, VoterHistory};
@@ -71,6 +73,7 @@ pub use term::{LogEnd, TermObservation};
 pub use transaction::Transaction;
 pub use value::{MAX_VALUE_CHARS, Value, ValueError};
 pub use variant::Variants;
+pub(crate) use variant::extra_settings_in;
 pub use vocabulary::{ContractRule, Kind, TimerName, Variant};
 
 /// A position in the log. Single-decree protocols use only slot 0.

@@ -1,6 +1,6 @@
 //! The set of mistakes that the bug lab has switched on.
 
-use super::{InternedText, MAX_CLIENTS, NodeId, Variant};
+use super::{ExtraSettings, Variant};
 use std::fmt;
 
 /// A set of enabled mistakes. The default is empty.
@@ -10,20 +10,30 @@ use std::fmt;
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Variants {
     mistakes: u64,
-    /// The value of each option, or 0 if the option is not set.
-    options: [u8; Self::MAX_OPTIONS],
-    pub(crate) code: Option<InternedText>,
-    /// The lines `site` and `between`.
-    pub(crate) sites: Option<InternedText>,
-    /// The number of a server in each client's site, or 0 if there is none.
-    pub(crate) near_servers: [u8; MAX_CLIENTS as usize],
+    /// Only `extra_settings_in!` uses this field.
+    pub(crate) carried_settings: ExtraSettings,
 }
+
+/// Defines the accessors of the [`ExtraSettings`] in a struct that has the field `variants`.
+macro_rules! extra_settings_in {
+    ($owner:ty) => {
+        impl $owner {
+            pub(crate) fn extra(&self) -> &$crate::engine::node::ExtraSettings {
+                &self.variants.carried_settings
+            }
+
+            #[allow(dead_code, reason = "a protocol only reads them")]
+            pub(crate) fn extra_mut(&mut self) -> &mut $crate::engine::node::ExtraSettings {
+                &mut self.variants.carried_settings
+            }
+        }
+    };
+}
+pub(crate) use extra_settings_in;
 
 const _: () = assert!(Variant::ALL.len() <= u64::BITS as usize, "each mistake needs a bit");
 
 impl Variants {
-    pub(crate) const MAX_OPTIONS: usize = 16;
-
     pub fn has(self, variant: Variant) -> bool {
         self.mistakes & Self::bit(variant) != 0
     }
@@ -40,25 +50,10 @@ impl Variants {
         Self { mistakes: self.mistakes & !Self::bit(variant), ..self }
     }
 
-    /// Replaces the mistakes and keeps the options.
+    /// Replaces the mistakes and keeps the settings that the set carries.
     #[must_use]
     pub fn with_mistakes(self, mistakes: impl IntoIterator<Item = Variant>) -> Self {
         mistakes.into_iter().fold(Self { mistakes: 0, ..self }, Self::with)
-    }
-
-    pub(crate) fn option(self, index: usize) -> Option<u8> {
-        Some(self.options[index]).filter(|value| *value > 0)
-    }
-
-    pub(crate) fn with_option(mut self, index: usize, value: u8) -> Self {
-        self.options[index] = value;
-        self
-    }
-
-    /// Returns the server that a client connects to first: one in its site, or else the one with its own number.
-    pub(crate) fn first_server(self, client: NodeId, servers: u8) -> NodeId {
-        let near = self.near_servers.get(client.index()).filter(|number| **number <= servers);
-        near.and_then(|number| NodeId::new(*number)).unwrap_or_else(|| client.spread_over(servers))
     }
 
     /// Whether no mistake is enabled.

@@ -293,11 +293,7 @@ fn message_state(props: &InspectorProps, id: u32) -> Html {
     if let Some(higher) = trace.content.higher {
         rows.push((words.message_higher, higher.to_string()));
     }
-    if let Some(value) = trace
-        .content
-        .value
-        .as_ref()
-        .filter(|_| trace.content.reported.is_none() && trace.name.label.custom_type().is_none())
+    if let Some(value) = trace.content.carried_value(trace.name.label.kind).filter(|_| trace.content.reported.is_none())
     {
         rows.push((words.message_value, fill(why.quoted, &[("value", &entry_name(lang, value))])));
     }

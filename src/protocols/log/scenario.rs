@@ -3,25 +3,23 @@
 use crate::engine::node::{Slot, Value};
 use crate::engine::world::World;
 use crate::protocols::log::{Applied, KeyValue, LogClient, LogEntry};
-use crate::scenario::{Expectation, RoleFact, ScenarioProtocol, SlotContent};
+use crate::scenario::{Assertion, Expectation, ScenarioProtocol, SlotContent};
 
 pub(crate) fn holds_of_log<P: ScenarioProtocol>(expectation: &Expectation, world: &World<P>) -> bool {
     let slots = || 0..world.ledger().end();
-    match expectation {
-        Expectation::Chosen(value) => slots().any(|slot| is_chosen(world, slot, Some(value))),
-        Expectation::Applied(server, count) => !server.is_client() && P::progress(*server, world) == Some(*count),
-        Expectation::Answered(client, count) => {
+    match expectation.assertion() {
+        Assertion::Chosen(value) => slots().any(|slot| is_chosen(world, slot, Some(value))),
+        Assertion::Applied(server, count) => !server.is_client() && P::progress(*server, world) == Some(*count),
+        Assertion::Answered(client, count) => {
             client.is_client() && P::progress(*client, world) == Some((*count).into())
         }
-        Expectation::NothingChosen => !slots().any(|slot| is_chosen(world, slot, None)),
-        Expectation::Slot(slot, SlotContent::Nothing) => !is_chosen(world, *slot, None),
-        Expectation::Slot(slot, SlotContent::NoOp) => chosen_entries(world, *slot).contains(&Some(LogEntry::NoOp)),
-        Expectation::Slot(slot, SlotContent::Operation(value)) => is_chosen(world, *slot, Some(value)),
-        _ if let Some(RoleFact::Leads(server)) = RoleFact::of(expectation) => {
-            !P::holds(&Expectation::Leads(server, None), world)
-        }
-        Expectation::Up(node, up) => world.running_node(*node).is_some() == *up,
-        Expectation::Property(property, holds) => {
+        Assertion::NothingChosen => !slots().any(|slot| is_chosen(world, slot, None)),
+        Assertion::Slot(slot, SlotContent::Nothing) => !is_chosen(world, *slot, None),
+        Assertion::Slot(slot, SlotContent::NoOp) => chosen_entries(world, *slot).contains(&Some(LogEntry::NoOp)),
+        Assertion::Slot(slot, SlotContent::Operation(value)) => is_chosen(world, *slot, Some(value)),
+        Assertion::IsLeader(&server) => !P::holds(&Expectation::Leads(server, None), world),
+        Assertion::Up(node, up) => world.running_node(*node).is_some() == *up,
+        Assertion::Property(property, holds) => {
             let (quorums, acceptors) = (P::quorums(world.config()), world.acceptor_count());
             property.check(world.ledger(), quorums, acceptors).is_none() == *holds
         }

@@ -7,7 +7,7 @@ use crate::engine::world::World;
 use crate::protocols::ProtocolName;
 use crate::protocols::log::KeyValue;
 use crate::protocols::log::scenario::{answered, holds_of_log, stores};
-use crate::scenario::{Expectation, RoleFact, ScenarioProtocol, Settings};
+use crate::scenario::{Assertion, Expectation, ScenarioProtocol, Settings};
 
 impl Settings {
     /// Returns the node configuration for Multi-Paxos.
@@ -44,23 +44,23 @@ impl ScenarioProtocol for MultiPaxos<KeyValue> {
 
     fn holds(expectation: &Expectation, world: &World<Self>) -> bool {
         let server = |id: NodeId| world.running_node(id).and_then(Self::server);
-        match expectation {
-            Expectation::Promised(node, ballot) => world.disk(*node).is_some_and(|disk| disk.promised == *ballot),
-            Expectation::Leads(node, ballot) => {
+        match expectation.assertion() {
+            Assertion::Promised(node, ballot) => world.disk(*node).is_some_and(|disk| disk.promised == *ballot),
+            Assertion::Leads(node, ballot) => {
                 let leads = server(*node).and_then(|server| match server.role() {
                     MultiPaxosRole::Leader(leader) => Some(leader.ballot),
                     MultiPaxosRole::Follower | MultiPaxosRole::Candidate(_) => None,
                 });
                 leads == *ballot
             }
-            _ if let Some(RoleFact::Voters(node, voters)) = RoleFact::of(expectation) => {
+            Assertion::Voters(&node, voters) => {
                 server(node).is_some_and(|server| match server.voters().iter().last() {
                     Some((_, latest)) => *latest == voters,
                     None => NodeId::all(world.acceptor_count()).eq(voters.iter().copied()),
                 })
             }
-            Expectation::Store(node, pair) => server(*node).is_some_and(|server| stores(server.applied(), pair)),
-            other => holds_of_log(other, world),
+            Assertion::Store(node, pair) => server(*node).is_some_and(|server| stores(server.applied(), pair)),
+            _ => holds_of_log(expectation, world),
         }
     }
 }

@@ -7,7 +7,7 @@ use crate::engine::sim::Percentage;
 use crate::engine::world::World;
 use crate::protocols::ProtocolName;
 use crate::protocols::log::scenario::{answered, holds_of_log, stores};
-use crate::scenario::{Expectation, RoleFact, ScenarioProtocol, Settings};
+use crate::scenario::{Assertion, Expectation, ScenarioProtocol, Settings};
 
 impl ScenarioProtocol for Raft {
     const NAME: ProtocolName = ProtocolName::Raft;
@@ -38,20 +38,20 @@ impl ScenarioProtocol for Raft {
 
     fn holds(expectation: &Expectation, world: &World<Self>) -> bool {
         let server = |id: &NodeId| world.running_node(*id).and_then(Self::server);
-        match expectation {
-            Expectation::Term(id, term) => world.disk(*id).is_some_and(|disk| disk.term == *term),
-            Expectation::Promised(id, vote) => world.disk(*id).is_some_and(|disk| disk.vote() == *vote),
-            Expectation::Log(id, terms) if RoleFact::of(expectation).is_none() => {
+        match expectation.assertion() {
+            Assertion::Term(id, term) => world.disk(*id).is_some_and(|disk| disk.term == *term),
+            Assertion::Promised(id, vote) => world.disk(*id).is_some_and(|disk| disk.vote() == *vote),
+            Assertion::LogTerms(id, terms) => {
                 world.disk(*id).is_some_and(|disk| disk.entries_from(0).map(|entry| &entry.term).eq(terms))
             }
-            Expectation::Leads(id, ballot) => {
+            Assertion::Leads(id, ballot) => {
                 server(id).filter(|server| server.leading().is_some()).map(Server::ballot) == *ballot
             }
-            _ if let Some(RoleFact::Voters(id, voters)) = RoleFact::of(expectation) => {
-                server(&id).is_some_and(|server| server.voters(world.config()).to_vec() == voters)
+            Assertion::Voters(id, voters) => {
+                server(id).is_some_and(|server| server.voters(world.config()).to_vec() == voters)
             }
-            Expectation::Store(id, pair) => server(id).is_some_and(|server| stores(&server.applied, pair)),
-            other => holds_of_log(other, world),
+            Assertion::Store(id, pair) => server(id).is_some_and(|server| stores(&server.applied, pair)),
+            _ => holds_of_log(expectation, world),
         }
     }
 }

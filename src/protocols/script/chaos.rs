@@ -19,7 +19,9 @@ impl Liveness for ScriptNode {
     }
 
     fn test_settings(settings: &Settings, size: u8) -> Settings {
-        Settings { variants: settings.variants, ..Settings::defaults_of(settings.protocol, size) }
+        let mut resized = Settings::defaults_of(settings.protocol, size);
+        *resized.extra_mut() = *settings.extra();
+        resized
     }
 
     fn sample_request(number: u32) -> String {

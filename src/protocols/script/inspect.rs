@@ -3,13 +3,17 @@
 use super::{Config, Message, Reason, ScriptNode};
 use crate::engine::node::{Data, Kind, NodeId, Value};
 use crate::engine::world::{NodeHost, World};
+use crate::scenario::Expectation;
 use crate::session::views::viewable::{NodeDetails, Viewable};
 #[cfg(feature = "page")]
 use crate::session::{CodeStep, EventView};
-use crate::session::{CustomState, LogView, MessageContent, QuorumView, ReasonView, RoleView, ServerView, WrittenView};
+use crate::session::{
+    CustomState, LogView, MessageContent, QuorumView, ReasonView, RoleView, ServerView, View, WrittenView,
+};
 
 impl Viewable for ScriptNode {
     type Lost = ();
+    const KNOWS_VOTES: bool = false;
 
     fn node_details(_id: NodeId, host: &NodeHost<Self>, _config: &Config, _voters: &[NodeId]) -> NodeDetails {
         let node = host.running.as_ref().map(|running| &running.node);
@@ -36,13 +40,27 @@ impl Viewable for ScriptNode {
     }
 
     fn content(message: &Message) -> MessageContent {
-        let fields = Value::new_unchecked(message.body.without_type().as_str());
-        MessageContent { value: Some(fields), ..MessageContent::default() }
+        MessageContent::of_fields(&message.body.without_type())
     }
 
-    fn transcribe(_kind: Kind, content: &MessageContent) -> Option<String> {
-        let fields = Data::new(content.value.as_ref()?.as_str());
+    fn transcribe(kind: Kind, content: &MessageContent) -> Option<String> {
+        let fields = content.fields(kind)?;
         Some(if fields == Data::default() { String::new() } else { format!(" {fields}") })
+    }
+
+    fn transcribe_decision(value: &Value, in_slot: &str) -> Option<String> {
+        Some(format!("DECIDED \"{value}\"{in_slot}"))
+    }
+
+    fn actual_value(expected: &Expectation, view: &View) -> Option<Expectation> {
+        match *expected {
+            Expectation::Learned(id, _) => {
+                let decided = view.chosen.iter().find(|it| it.voters.contains(&id));
+                Some(Expectation::Learned(id, decided.map(|it| it.vote.value.clone())))
+            }
+            Expectation::Leads(id, _) => view.node(id)?.custom()?.leads.map(|_| Expectation::leader(id)),
+            _ => None,
+        }
     }
 
     fn reason(reason: &Reason) -> ReasonView {

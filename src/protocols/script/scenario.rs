@@ -6,7 +6,7 @@ use crate::engine::sim::Simulation;
 use crate::engine::sim::oversight::LASTING_TIMEOUTS;
 use crate::engine::world::World;
 use crate::protocols::ProtocolName;
-use crate::scenario::{Expectation, RoleFact, ScenarioProtocol, Settings, SlotContent};
+use crate::scenario::{Assertion, Expectation, ScenarioProtocol, Settings, SlotContent};
 
 impl ScenarioProtocol for ScriptNode {
     const NAME: ProtocolName = ProtocolName::Script;
@@ -24,17 +24,17 @@ impl ScenarioProtocol for ScriptNode {
         let decided = world.ledger().learned();
         let in_slot = |slot: &Slot, value: &Value| decided.of(*slot).any(|it| it.value == *value);
         let leads = |node: NodeId| world.running_node(node).is_some_and(|node| node.leads.is_some());
-        match expectation {
-            Expectation::Chosen(value) => decided.iter().any(|it| it.value == *value),
-            Expectation::NothingChosen => decided.is_empty(),
-            Expectation::Slot(slot, SlotContent::Operation(value)) => in_slot(slot, value),
-            Expectation::Slot(slot, SlotContent::Nothing) => decided.of(*slot).next().is_none(),
-            Expectation::Learned(node, None) => !has_decided(world, *node),
-            Expectation::Learned(node, Some(value)) => decided.iter().any(|it| it.node == *node && it.value == *value),
-            Expectation::Leads(node, None) => !leads(*node),
-            _ if let Some(RoleFact::Leads(node)) = RoleFact::of(expectation) => leads(node),
-            Expectation::Up(node, up) => world.running_node(*node).is_some() == *up,
-            Expectation::Property(property, holds) => {
+        match expectation.assertion() {
+            Assertion::Chosen(value) => decided.iter().any(|it| it.value == *value),
+            Assertion::NothingChosen => decided.is_empty(),
+            Assertion::Slot(slot, SlotContent::Operation(value)) => in_slot(slot, value),
+            Assertion::Slot(slot, SlotContent::Nothing) => decided.of(*slot).next().is_none(),
+            Assertion::Learned(node, None) => !has_decided(world, *node),
+            Assertion::Learned(node, Some(value)) => decided.iter().any(|it| it.node == *node && it.value == *value),
+            Assertion::Leads(node, None) => !leads(*node),
+            Assertion::IsLeader(&node) => leads(node),
+            Assertion::Up(node, up) => world.running_node(*node).is_some() == *up,
+            Assertion::Property(property, holds) => {
                 property.check(world.ledger(), Self::quorums(world.config()), world.node_count()).is_none() == *holds
             }
             _ => false,

@@ -4,7 +4,7 @@ use super::{Config, Phase, Synod};
 use crate::engine::search::Cluster;
 use crate::engine::world::{self, World};
 use crate::protocols::ProtocolName;
-use crate::scenario::{Expectation, RoleFact, Scenario, ScenarioProtocol, Settings};
+use crate::scenario::{Assertion, Expectation, Scenario, ScenarioProtocol, Settings};
 
 impl Settings {
     /// Returns the node configuration for Synod.
@@ -39,20 +39,20 @@ impl ScenarioProtocol for Synod {
 
     fn holds(expectation: &Expectation, world: &World<Self>) -> bool {
         let all_chosen = || world::chosen(world.ledger(), world.config().quorums).into_iter();
-        match expectation {
-            Expectation::Chosen(value) => all_chosen().any(|chosen| chosen.vote.value == *value),
-            Expectation::NothingChosen => all_chosen().next().is_none(),
-            Expectation::Learned(node, value) => {
+        match expectation.assertion() {
+            Assertion::Chosen(value) => all_chosen().any(|chosen| chosen.vote.value == *value),
+            Assertion::NothingChosen => all_chosen().next().is_none(),
+            Assertion::Learned(node, value) => {
                 let learner = world.running_node(*node).map(|node| node.learner());
                 let learned = learner.and_then(|learner| learner.learned()).map(|learned| &learned.vote.value);
                 learned == value.as_ref()
             }
-            Expectation::Promised(node, ballot) => world.disk(*node).is_some_and(|disk| disk.promised == *ballot),
-            Expectation::Accepted(node, vote) => world.disk(*node).is_some_and(|disk| {
+            Assertion::Promised(node, ballot) => world.disk(*node).is_some_and(|disk| disk.promised == *ballot),
+            Assertion::Accepted(node, vote) => world.disk(*node).is_some_and(|disk| {
                 let held = disk.vote.as_ref().map(|vote| (vote.ballot, &vote.value));
                 held == vote.as_ref().map(|(ballot, value)| (*ballot, value))
             }),
-            Expectation::Leads(node, ballot) => {
+            Assertion::Leads(node, ballot) => {
                 let led = world.running_node(*node).and_then(|node| match node.proposer().phase() {
                     Phase::Preparing { ballot, .. } => Some(*ballot),
                     Phase::Proposing { vote, .. } => Some(vote.ballot),
@@ -60,25 +60,24 @@ impl ScenarioProtocol for Synod {
                 });
                 led == *ballot
             }
-            _ if let Some(RoleFact::Leads(node)) = RoleFact::of(expectation) => {
-                !Self::holds(&Expectation::Leads(node, None), world)
-            }
-            Expectation::Up(node, up) => world.running_node(*node).is_some() == *up,
-            Expectation::Property(property, holds) => {
+            Assertion::IsLeader(&node) => !Self::holds(&Expectation::Leads(node, None), world),
+            Assertion::Up(node, up) => world.running_node(*node).is_some() == *up,
+            Assertion::Property(property, holds) => {
                 let breach = property.check(world.ledger(), world.config().quorums, world.node_count());
                 breach.is_none() == *holds
             }
-            Expectation::Slot(..)
-            | Expectation::Applied(..)
-            | Expectation::Store(..)
-            | Expectation::Answered(..)
-            | Expectation::Told(..)
-            | Expectation::ToldTimes(..)
-            | Expectation::Term(..)
-            | Expectation::Log(..)
-            | Expectation::Exists(..)
-            | Expectation::Progress(_)
-            | Expectation::Beside(_) => false,
+            Assertion::Slot(..)
+            | Assertion::Applied(..)
+            | Assertion::Store(..)
+            | Assertion::Answered(..)
+            | Assertion::Told(..)
+            | Assertion::ToldTimes(..)
+            | Assertion::Term(..)
+            | Assertion::LogTerms(..)
+            | Assertion::Voters(..)
+            | Assertion::Exists(..)
+            | Assertion::Progress(_)
+            | Assertion::Beside(_) => false,
         }
     }
 }

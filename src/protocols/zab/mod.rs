@@ -126,6 +126,8 @@ pub struct Config {
     pub variants: Variants,
 }
 
+crate::engine::node::extra_settings_in!(Config);
+
 impl Config {
     /// Returns a configuration with fast leader election, 500 cached transactions, no observers and no snapshots.
     pub fn majorities(servers: u8, clients: u8) -> Self {

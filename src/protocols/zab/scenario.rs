@@ -6,7 +6,7 @@ use crate::engine::world::{self, Chosen, Ledger, World};
 use crate::protocols::ProtocolName;
 use crate::protocols::log::scenario::{answered, holds_of_log, stores};
 use crate::protocols::log::{Applied, KeyValue, LogClient};
-use crate::scenario::{Expectation, Problem, RoleFact, ScenarioProtocol, Settings};
+use crate::scenario::{Assertion, Expectation, Problem, ScenarioProtocol, Settings};
 
 impl Settings {
     /// Returns the node configuration for Zab and ZooKeeper.
@@ -83,26 +83,24 @@ impl<S: ScenarioService> ScenarioProtocol for Zab<S> {
     /// with `acceptedEpoch` and ignores the ballot's node.
     fn holds(expectation: &Expectation, world: &World<Self>) -> bool {
         let server = |id: NodeId| world.running_node(id).and_then(Self::server);
-        match expectation {
-            Expectation::Promised(node, ballot) => world.disk(*node).is_some_and(|disk| {
+        match expectation.assertion() {
+            Assertion::Promised(node, ballot) => world.disk(*node).is_some_and(|disk| {
                 let wanted = ballot.map_or(0, |ballot| ballot.round);
                 disk.accepted_epoch == wanted
             }),
-            Expectation::Leads(node, ballot) => {
+            Assertion::Leads(node, ballot) => {
                 let leads = server(*node).and_then(|server| match server.role() {
                     ZabRole::Leading(leading) if leading.stage == LeaderPhase::Broadcast => leading.epoch,
                     _ => None,
                 });
                 leads.map(|epoch| Ballot::new(epoch, *node)) == *ballot
             }
-            Expectation::Exists(node, path, exists) => {
+            Assertion::Exists(node, path, exists) => {
                 server(*node).is_some_and(|server| S::has_node(server.applied(), path) == *exists)
             }
-            _ if let Some(RoleFact::Voters(node, voters)) = RoleFact::of(expectation) => {
-                server(node).is_some() && world.config().all_voters().eq(voters)
-            }
-            Expectation::Store(node, pair) => server(*node).is_some_and(|server| S::stores(server.applied(), pair)),
-            other => holds_of_log(other, world),
+            Assertion::Voters(&node, voters) => server(node).is_some() && world.config().all_voters().eq(voters),
+            Assertion::Store(node, pair) => server(*node).is_some_and(|server| S::stores(server.applied(), pair)),
+            _ => holds_of_log(expectation, world),
         }
     }
 

@@ -103,7 +103,7 @@ impl ZooKeeperClient {
             hosts: Vec::new(),
             typed: 0,
             number,
-            server: config.variants.first_server(id, config.servers),
+            server: config.extra().first_server(id, config.servers),
             connection: Connection::Resting,
             handle: ClientHandle::new(0),
             console: Console::default(),

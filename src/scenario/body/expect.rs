@@ -6,7 +6,7 @@ use crate::engine::world::Property;
 use crate::protocols::with_protocol;
 use crate::scenario::ScenarioProtocol;
 use crate::scenario::cursor::{ColumnError, ParseResult, SourceWord, TokenCursor};
-use crate::scenario::{Expectation, ExpectedInput, MAX_SLOT, Problem, Quantity, RoleFact, SlotContent};
+use crate::scenario::{Expectation, ExpectedInput, MAX_SLOT, Problem, Quantity, SlotContent};
 
 impl BodyReader<'_> {
     /// Parses the rest of `expect …`.
@@ -110,8 +110,8 @@ impl BodyReader<'_> {
             "term" => {
                 Expectation::Term(id, rest.word(&[ExpectedInput::Number])?.small_number(Quantity::Term, 0, u32::MAX)?)
             }
-            "log" => Expectation::Log(id, terms(rest)?),
-            "voters" => RoleFact::Voters(id, self.voters(rest)?).into(),
+            "log" => Expectation::log_terms(id, terms(rest)?),
+            "voters" => Expectation::voters(id, self.voters(rest)?),
             "store" => Expectation::Store(id, self.value(rest, &[ExpectedInput::Text])?),
             "told" if rest.accept("nothing") || rest.accept_empty_text() => Expectation::Told(id, None),
             "told" => self.expected_told(id, rest)?,
@@ -169,7 +169,7 @@ impl BodyReader<'_> {
             "up" => Expectation::Up(node, true),
             "down" => Expectation::Up(node, false),
             "leads" if rest.accept("nothing") => Expectation::Leads(node, None),
-            "leads" => RoleFact::Leads(node).into(),
+            "leads" => Expectation::leader(node),
             _ if rest.accept("nothing") => Expectation::Learned(node, None),
             _ => Expectation::Learned(node, Some(self.value(rest, &[Text, Word("nothing")])?)),
         })
@@ -199,7 +199,7 @@ impl BodyReader<'_> {
             "learned" | "accepted" if self.settings.protocol.keeps_log() => {
                 return Err(self.unsupported(verb, column));
             }
-            "leads" if is_complete(rest) => RoleFact::Leads(node).into(),
+            "leads" if is_complete(rest) => Expectation::leader(node),
             "learned" if rest.accept("nothing") => Expectation::Learned(node, None),
             "learned" => Expectation::Learned(
                 node,

@@ -252,10 +252,10 @@ fn project_cluster(settings: &Settings, out: &mut Projection) {
         out.u8(u8::from(drifts));
         out.u8(settings.membership.map_or(0, |membership| membership.alpha));
         out.u8(settings.membership.map_or(0, |membership| membership.first));
-        settings.option_lines().for_each(|line| out.text(&line));
     }
-    if settings.protocol.runs_code() {
-        out.text(settings.code());
+    settings.option_lines().for_each(|line| out.text(&line));
+    if let Some(code) = settings.optional_code() {
+        out.text(code);
     }
     let quorums = settings.effective_quorums();
     out.u8(settings.node_count);

@@ -8,7 +8,7 @@ use crate::engine::sim::Command;
 use crate::engine::world::{PrimaryOrder, Property, SessionGuarantee, TermSafety};
 use crate::protocols::log::{KeyValue, StateMachine};
 use crate::protocols::spec::Workload;
-use crate::protocols::{ProtocolName, with_protocol};
+use crate::protocols::{BudgetUnit, ProtocolName, with_protocol};
 use crate::scenario::{Scenario, ScriptLine, Statement, allowance_of, requests_of};
 use crate::session::{CheckFrom, Session};
 use std::borrow::Cow;
@@ -114,14 +114,13 @@ impl Trial {
                 with_protocol!(self.protocol, P => self.requests.iter().any(|(_, value)| P::exercises(property, value)))
             }
         };
+        // With an oracle, the first election is free, and a request needs no timeout.
+        let starts_free = self.protocol.has_leader_oracle() || self.protocol.budget_unit() == BudgetUnit::Timeouts;
         Some(Shortfall::Lacks(match question {
             Question::CanChoose(_) => return None,
             Question::CanDecide if !self.requests.is_empty() => return None,
-            // What a user's code needs is unknown. Without a request, it may be an election.
-            _ if self.protocol.runs_code() && self.requests.is_empty() => return None,
-            _ if self.protocol.runs_code() => return self.missing_values(needed).map(Shortfall::Lacks),
-            // With an oracle, the first election is free.
-            _ if self.allowance.ballots == 0 && !self.protocol.has_leader_oracle() => Need::Ballots(1),
+            _ if self.requests.is_empty() && !self.protocol.spec().needs_requests => return None,
+            _ if self.allowance.ballots == 0 && !starts_free => Need::Ballots(1),
             _ if !self.protocol.keeps_log() => return self.missing_values(needed).map(Shortfall::Lacks),
             Question::Holds(property) if needed > 0 && !is_exercised(*property) && !self.requests.is_empty() => {
                 return Some(Shortfall::Unexercised(*property));

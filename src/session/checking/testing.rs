@@ -64,9 +64,11 @@ impl Session {
     /// Returns the reason for which the run has refused the user's code so far.
     #[cfg(feature = "page")]
     pub(crate) fn code_refusal(&self) -> Option<crate::engine::node::ContractError> {
-        let properties = self.scenario.settings.protocol.runs_code().then(|| self.view_at(usize::MAX).properties)?;
+        use crate::engine::world::{CodeViolation, Property};
+        let has_contract = Property::of(self.scenario.settings.protocol).contains(&Property::Contract);
+        let properties = has_contract.then(|| self.view_at(usize::MAX).properties)?;
         properties.into_iter().find_map(|status| match status.breach? {
-            Violation::Code(crate::engine::world::CodeViolation::Refused(_, error)) => Some(error),
+            Violation::Code(CodeViolation::Refused(_, error)) => Some(error),
             _ => None,
         })
     }

@@ -3,6 +3,7 @@
 use crate::engine::node::NodeId;
 use crate::engine::search::SearchBudget;
 use crate::engine::sim::{Command, ExerciseRule, Moment, RunLength};
+use crate::protocols::BudgetUnit;
 use crate::scenario::link::LinkError;
 use crate::scenario::{Ask, AskKind, Expectation, MAX_MOVES, Scenario, Statement, allowance_of};
 use crate::session::branches::branch::Branch;
@@ -229,9 +230,10 @@ impl Session {
         SearchBudget { ballots, crashes, wipes, breaks: allowed.breaks.saturating_sub(used.breaks) }
     }
 
-    /// A user's code has no ballots that could be counted, so its allowance limits the timers that fire.
+    /// Whether the command uses up one of the allowed timeouts.
     fn is_timeout(&self, command: &Command) -> bool {
-        self.scenario.settings.protocol.runs_code() && matches!(command, Command::Fire { .. } | Command::FireOf { .. })
+        self.scenario.settings.protocol.budget_unit() == BudgetUnit::Timeouts
+            && matches!(command, Command::Fire { .. } | Command::FireOf { .. })
     }
 
     fn timeouts_used(&self) -> u8 {

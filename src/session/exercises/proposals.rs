@@ -184,9 +184,9 @@ impl Session {
 
 /// Outcomes come first, and the protocol's bookkeeping last.
 fn rank(fact: &Expectation) -> u8 {
-    use Expectation::*;
-    match fact {
-        Property(..) | Progress(_) | Chosen(_) | NothingChosen | Log(..) => 0,
+    use crate::scenario::Assertion::*;
+    match fact.assertion() {
+        Property(..) | Progress(_) | Chosen(_) | NothingChosen | LogTerms(..) | IsLeader(_) | Voters(..) => 0,
         Learned(..) | Store(..) | Exists(..) | Up(..) => 1,
         Slot(..) => 2,
         Accepted(..) | Answered(..) => 3,

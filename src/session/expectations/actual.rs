@@ -2,7 +2,9 @@
 
 use crate::engine::node::{Ballot, NodeId, Value};
 use crate::protocols::log::LogEntry;
-use crate::scenario::{Expectation, RoleFact, SlotContent};
+use crate::protocols::with_protocol;
+use crate::scenario::{Assertion, Expectation, SlotContent};
+use crate::session::views::viewable::Viewable;
 use crate::session::{ExpectationView, NodeView, RoleView, ServerView, Session, View};
 
 /// The maximum number of values listed. A run may have thousands of chosen commands or watch events.
@@ -43,59 +45,60 @@ impl Session {
         expectation: &Expectation,
         view: &View,
     ) -> Option<Vec<Expectation>> {
+        use Assertion as A;
         use Expectation::*;
         let position = view.position;
         let server = |id: NodeId| view.node(id)?.server.as_ref();
-        let found = match *expectation {
-            Beside(_) => return None,
-            Chosen(_) | NothingChosen => return Some(chosen(view)),
-            Slot(slot, _) => {
+        let found = match expectation.assertion() {
+            _ if let Some(own) = with_protocol!(view.protocol, P => P::actual_value(expectation, view)) => own,
+            A::Beside(_) => return None,
+            A::Chosen(_) | A::NothingChosen => return Some(chosen(view)),
+            A::Slot(&slot, _) => {
                 let first = self.history().first_chosen(slot).filter(|_| !self.is_slot_empty(slot, view));
                 Slot(slot, first.map_or(SlotContent::Nothing, |(_, value)| slot_content(value)))
             }
-            Learned(id, _) if view.protocol.runs_code() => {
-                Learned(id, view.chosen.iter().find(|it| it.voters.contains(&id)).map(|it| it.vote.value.clone()))
-            }
-            Leads(id, _) if view.node(id)?.custom().is_some_and(|it| it.leads.is_some()) => RoleFact::Leads(id).into(),
-            Learned(id, _) | Leads(id, _) | Applied(id, _) | Store(id, _) | Exists(id, ..) | Answered(id, _)
+            A::Learned(&id, _)
+            | A::Leads(&id, _)
+            | A::IsLeader(&id)
+            | A::Voters(&id, _)
+            | A::Applied(&id, _)
+            | A::Store(&id, _)
+            | A::Exists(&id, ..)
+            | A::Answered(&id, _)
                 if !view.node(id)?.up =>
             {
                 Up(id, false)
             }
-            Log(id, _) if let Some(role) = RoleFact::of(expectation) => match role {
-                _ if !view.node(id)?.up => Up(id, false),
-                RoleFact::Leads(_) => Leads(id, led_ballot(view.node(id)?)),
-                RoleFact::Voters(..) => {
-                    let latest = server(id)?.voters.last().map(|(_, latest)| latest.clone());
-                    RoleFact::Voters(id, latest.unwrap_or_else(|| NodeId::all(view.voter_count).collect())).into()
-                }
-            },
-            Learned(id, _) => {
+            A::Voters(&id, _) => {
+                let latest = server(id)?.voters.last().map(|(_, latest)| latest.clone());
+                Expectation::voters(id, latest.unwrap_or_else(|| NodeId::all(view.voter_count).collect()))
+            }
+            A::Learned(&id, _) => {
                 Learned(id, view.node(id)?.memory.as_ref()?.learned.as_ref().map(|(vote, _)| vote.value.clone()))
             }
-            Term(id, _) => Term(id, server(id)?.term()),
-            Log(id, _) => Log(id, view.log_terms(id)?),
-            Promised(id, _) if view.protocol.has_terms() => Promised(id, view.node(id)?.disk_promised),
-            Promised(id, expected) => Promised(id, promised(view.node(id)?, expected)),
-            Accepted(id, _) => Accepted(id, view.node(id)?.disk_vote.clone().map(|vote| (vote.ballot, vote.value))),
-            Leads(id, _) => Leads(id, led_ballot(view.node(id)?)),
-            Applied(id, _) => Applied(id, server(id)?.commit),
-            Store(id, ref pair) => Store(id, stored(server(id)?, pair)),
-            Answered(id, _) => Answered(id, self.commands_answered(id, position)?.0.try_into().ok()?),
-            Exists(id, ref path, exists) => Exists(id, path.clone(), !exists),
-            ToldTimes(id, ref text, _) => {
+            A::Term(&id, _) => Term(id, server(id)?.term()),
+            A::LogTerms(&id, _) => Expectation::log_terms(id, view.log_terms(id)?),
+            A::Promised(&id, _) if view.protocol.has_terms() => Promised(id, view.node(id)?.disk_promised),
+            A::Promised(&id, &expected) => Promised(id, promised(view.node(id)?, expected)),
+            A::Accepted(&id, _) => Accepted(id, view.node(id)?.disk_vote.clone().map(|vote| (vote.ballot, vote.value))),
+            A::Leads(&id, _) | A::IsLeader(&id) => Leads(id, led_ballot(view.node(id)?)),
+            A::Applied(&id, _) => Applied(id, server(id)?.commit),
+            A::Store(&id, pair) => Store(id, stored(server(id)?, pair)),
+            A::Answered(&id, _) => Answered(id, self.commands_answered(id, position)?.0.try_into().ok()?),
+            A::Exists(&id, path, &exists) => Exists(id, path.clone(), !exists),
+            A::ToldTimes(&id, text, _) => {
                 ToldTimes(id, text.clone(), self.history().times_told(id, text, position).try_into().ok()?)
             }
-            Told(id, _) => {
+            A::Told(&id, _) => {
                 let mut responses = self.recent_responses(id, position);
                 if responses.is_empty() {
                     responses = self.actual_values_at(&Answered(id, 0), position)?;
                 }
                 return Some(responses);
             }
-            Up(id, up) => Up(id, !up),
-            Progress(holds) => Progress(!holds),
-            Property(property, holds) => Property(property, !holds),
+            A::Up(&id, &up) => Up(id, !up),
+            A::Progress(&holds) => Progress(!holds),
+            A::Property(&property, &holds) => Property(property, !holds),
         };
         Some(vec![found])
     }

@@ -98,8 +98,8 @@ pub(crate) fn state<P: Viewable>(state: &Simulation<P>, max_messages: usize) -> 
     let world = state.world();
     let chosen = chosen(world);
     let log = P::log(world);
-    // A log's view already shows the votes of each slot, and the votes of a user's code are unknown.
-    let votes = chosen.iter().filter(|_| log.is_none() && !P::RUNS_CODE);
+    // A log's view already shows the votes of each slot.
+    let votes = chosen.iter().filter(|_| log.is_none() && P::KNOWS_VOTES);
     let votes = votes.map(|chosen| QuorumView {
         ballot: chosen.vote.ballot,
         votes: true,

@@ -123,8 +123,9 @@ fn describe(text: &mut String, history: RunHistory<'_>, event: &EventView, proto
         detail(format!("crashes after {after} of its writes and sends"));
     }
     for (slot, vote) in &event.newly_chosen {
+        let own = with_protocol!(protocol, P => P::transcribe_decision(&vote.value, &in_slot(*slot)));
         detail(match protocol.has_terms() {
-            _ if protocol.runs_code() => format!("DECIDED \"{}\"{}", vote.value, in_slot(*slot)),
+            _ if let Some(own) = own => own,
             true => format!("COMMITTED \"{}\" in slot {slot}, in term {}", vote.value, vote.ballot.round),
             false => format!("CHOSEN {}{}", vote_text(vote), in_slot(*slot)),
         });

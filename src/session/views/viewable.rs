@@ -3,17 +3,19 @@
 use crate::engine::node::{Ballot, ClientStep, Effect, Kind, NodeId, Value, Vote};
 use crate::engine::world::{NodeHost, World};
 use crate::protocols::{ProtocolName, with_protocol};
-use crate::scenario::ScenarioProtocol;
+use crate::scenario::{Expectation, ScenarioProtocol};
 use crate::session::history::lost::LossTracker;
 use crate::session::history::reports::ElectionNote;
 use crate::session::{
-    ClientView, EventView, LogView, MemoryView, MessageContent, QuorumView, ReasonView, ServerView, WrittenView,
+    ClientView, EventView, LogView, MemoryView, MessageContent, QuorumView, ReasonView, ServerView, View, WrittenView,
 };
 
 /// A protocol that can be displayed.
 pub(crate) trait Viewable: ScenarioProtocol {
     /// The tracker of lost commands, or `()` for a protocol without a log.
     type Lost: LossTracker<Self>;
+    /// Whether the votes behind a decision are known, so that the stage can outline their quorum.
+    const KNOWS_VOTES: bool = true;
     /// Returns the voting nodes. If membership can change, these are the voters of the next slot.
     fn voters(world: &World<Self>) -> Vec<NodeId> {
         NodeId::all(world.node_count()).collect()
@@ -24,6 +26,14 @@ pub(crate) trait Viewable: ScenarioProtocol {
     fn content(message: &Self::Message) -> MessageContent;
     /// Describes a payload in a transcript, or returns `None` if the general description fits.
     fn transcribe(_kind: Kind, _content: &MessageContent) -> Option<String> {
+        None
+    }
+    /// Describes a decision in a transcript, or returns `None` if the general description fits.
+    fn transcribe_decision(_value: &Value, _in_slot: &str) -> Option<String> {
+        None
+    }
+    /// Returns what holds in place of an expectation, or `None` if the shared fields of the view tell.
+    fn actual_value(_expected: &Expectation, _view: &View) -> Option<Expectation> {
         None
     }
     fn reason(reason: &Self::Reason) -> ReasonView;

@@ -4,6 +4,7 @@ use super::{MAX_EVENTS, Omission, OwnRun, Scope};
 use crate::engine::node::{Channel, NodeId, TimerPurpose, Value};
 use crate::engine::sim::{Advance, Event, LossCause, Moment, QUIET_LIMIT_TICKS, SimEventKind, Simulation};
 use crate::engine::world::{Property, World, slots_touched};
+use crate::protocols::BudgetUnit;
 use crate::scenario::ScenarioProtocol;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -129,9 +130,10 @@ impl<P: ScenarioProtocol> Replay<'_, P> {
         if let Some(node) = event.node {
             let begun = event.performed.iter().filter_map(|performed| P::begun(&performed.effect));
             *usage.ballots.entry(node).or_default() += begun.count();
-            // For a user's code, the same bound limits the timeouts of all nodes together.
+            // Timeouts count for all nodes together.
             let is_timeout = matches!(event.what, SimEventKind::Fired(timer) if P::wait(timer) != TimerPurpose::Start);
-            *usage.ballots.entry(NodeId::FIRST).or_default() += usize::from(P::RUNS_CODE && is_timeout);
+            *usage.ballots.entry(NodeId::FIRST).or_default() +=
+                usize::from(P::NAME.budget_unit() == BudgetUnit::Timeouts && is_timeout);
             usage.down.remove(&node);
             usage.down.extend(is_down(state.world(), node).then_some(node));
         }

@@ -6,28 +6,27 @@ use crate::engine::search::{Cluster, GoalCondition, GoalModel, Search, SearchVer
 use crate::engine::sim::{Command, CommandError, Simulation};
 use crate::engine::world::{Action, Property, Step};
 use crate::protocols::with_protocol;
-use crate::scenario::{Expectation, RoleFact, ScenarioProtocol, command_for_step};
+use crate::scenario::{Assertion, Expectation, ScenarioProtocol, command_for_step};
 use crate::session::{Session, TimedMove};
 
 /// Returns the node and the detail that a goal reads, or `None` if the goal needs more than the cluster's state.
 pub(super) fn reads(goal: &Expectation) -> Option<(Option<NodeId>, StateDetail)> {
-    use Expectation as E;
-    Some(match *goal {
-        E::Property(Property::LearnedChosen, _) => (None, StateDetail::Learning),
-        E::Chosen(_) | E::NothingChosen | E::Slot(..) | E::Property(..) => (None, StateDetail::Lasting),
-        E::Learned(node, _) => (Some(node), StateDetail::Learning),
-        E::Leads(node, _) => (Some(node), StateDetail::Everything),
-        E::Log(node, _) if RoleFact::of(goal).is_some() => (Some(node), StateDetail::Everything),
-        E::Promised(node, _)
-        | E::Term(node, _)
-        | E::Log(node, _)
-        | E::Accepted(node, _)
-        | E::Up(node, _)
-        | E::Applied(node, _)
-        | E::Store(node, _)
-        | E::Answered(node, _)
-        | E::Exists(node, ..) => (Some(node), StateDetail::Lasting),
-        E::Told(..) | E::ToldTimes(..) | E::Progress(_) | E::Beside(_) => return None,
+    use Assertion as A;
+    Some(match goal.assertion() {
+        A::Property(Property::LearnedChosen, _) => (None, StateDetail::Learning),
+        A::Chosen(_) | A::NothingChosen | A::Slot(..) | A::Property(..) => (None, StateDetail::Lasting),
+        A::Learned(node, _) => (Some(*node), StateDetail::Learning),
+        A::Leads(node, _) | A::IsLeader(node) | A::Voters(node, _) => (Some(*node), StateDetail::Everything),
+        A::Promised(node, _)
+        | A::Term(node, _)
+        | A::LogTerms(node, _)
+        | A::Accepted(node, _)
+        | A::Up(node, _)
+        | A::Applied(node, _)
+        | A::Store(node, _)
+        | A::Answered(node, _)
+        | A::Exists(node, ..) => (Some(*node), StateDetail::Lasting),
+        A::Told(..) | A::ToldTimes(..) | A::Progress(_) | A::Beside(_) => return None,
     })
 }
 

@@ -1,7 +1,7 @@
 //! The view of a node that runs a user's code.
 
 use super::{MessageContent, NodeView, RoleView};
-use crate::engine::node::{Data, Label, Slot, Value};
+use crate::engine::node::{Data, Kind, Label, Slot, Value};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
@@ -22,10 +22,25 @@ impl NodeView {
     }
 }
 
+// This struct is closed, so the fields of a custom message are stored as its `value`.
 impl MessageContent {
+    pub(crate) fn of_fields(fields: &Data) -> Self {
+        Self { value: Some(Value::new_unchecked(fields.as_str())), ..Self::default() }
+    }
+
+    pub(crate) fn fields(&self, kind: Kind) -> Option<Data> {
+        self.value.as_ref().filter(|_| kind == Kind::Custom).map(|fields| Data::new(fields.as_str()))
+    }
+
+    /// Returns the value or command in a message of this kind.
+    #[cfg(feature = "page")]
+    pub(crate) fn carried_value(&self, kind: Kind) -> Option<&Value> {
+        self.value.as_ref().filter(|_| kind != Kind::Custom)
+    }
+
     /// Returns the fields of a message that a user's code sent, apart from its type.
     pub fn custom_fields(&self, label: &Label) -> Option<Data> {
-        label.custom_type().and(self.value.as_ref()).map(|fields| Data::new(fields.as_str()))
+        label.custom_type().and(self.fields(label.kind))
     }
 }
 
