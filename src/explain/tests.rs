@@ -23,9 +23,9 @@ fn leads(text: &str, lang: Lang) -> Vec<String> {
     session.play_out();
     let history = session.history();
     // A user's code has objects, written as `{ a: 1 }` or `{}`, and gives no reasons unless it makes notes.
-    let has_objects = session.scenario().settings.code().contains('{');
+    let has_code = !session.scenario().settings.code().is_empty();
     let has_placeholder =
-        |text: &str| text.split('{').skip(1).any(|rest| !(has_objects && rest.starts_with([' ', '}', '…'])));
+        |text: &str| text.split('{').skip(1).any(|rest| !(has_code && rest.starts_with([' ', '}', '…'])));
     let mut all = Vec::new();
     for (index, event) in history.events().enumerate() {
         let explained = sentences(lang, &event, history, &session.view_at(index + 1));
@@ -33,7 +33,7 @@ fn leads(text: &str, lang: Lang) -> Vec<String> {
         assert!(explained.iter().all(|sentence| sentence.why != EventWords::of(lang).delivered_none), "{explained:?}");
         for sentence in &explained {
             for text in [&sentence.lead, &sentence.why] {
-                let may_be_empty = has_objects && *text == sentence.why;
+                let may_be_empty = has_code && *text == sentence.why;
                 assert!(
                     !has_placeholder(text) && (may_be_empty || !text.is_empty()),
                     "{sentence:?} in {:?}",

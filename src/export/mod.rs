@@ -1,7 +1,7 @@
 //! Exports a run, or part of it, to other file formats.
 //!
-//! The page, the JavaScript API and the command line offer every format in [`FORMATS`]. To add a format, write a module
-//! for it and add it to that list. Each format must escape user-supplied text by its own rules.
+//! The page, the JavaScript API and the command line offer every format in [`FORMATS`]. Each format must escape
+//! user-supplied text by its own rules.
 
 pub(crate) mod events;
 mod json;

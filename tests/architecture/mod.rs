@@ -56,6 +56,14 @@ const EXCEPTIONS: &[(&str, &[&str])] = &[
 /// The maximum number of files outside a protocol's folder that may name it, including the registry.
 const MAX_FILES_NAMING_A_PROTOCOL: usize = 5;
 
+/// Asking whether a protocol runs code names the script protocol by another word. These are the most files outside its
+/// folder that may ask, tests included. The constant is for the engine, which has no adapters. Never raise a limit.
+const MAX_FILES_ASKING_FOR_CODE: [(&str, usize); 2] = [("runs_code", 15), ("RUNS_CODE", 8)];
+
+/// The ways to reach a value that poses as another, each with the only file that may do so.
+const DISGUISES: [(&str, &str); 2] =
+    [("Expectation::Log", "src/scenario/assertion.rs"), ("carried_settings", "src/engine/node/variant.rs")];
+
 /// The runtime of a user's code is a pure function, but a browser has to fetch it.
 const RUNTIME_LOADER: &str = "protocols/script/runtime/browser.rs";
 const BROWSER: &[&str] = &["yew", "web_sys", "js_sys", "wasm_bindgen", "wasm_bindgen_futures", "serde_wasm_bindgen"];
@@ -102,6 +110,14 @@ fn sources() -> Vec<Source> {
         Source::parse(&file, &fs::read_to_string(path).expect("a text"))
     };
     files(&src, &["rs"]).iter().map(read).filter(|source| !source.file.contains("tests")).collect()
+}
+
+/// Returns the Rust files of `src/` and `tests/` that contain `text`, apart from these rules.
+fn files_containing(text: &str) -> Vec<PathBuf> {
+    let all = ["src", "tests"].into_iter().flat_map(|folder| files(&root().join(folder), &["rs"]));
+    all.filter(|path| !path.starts_with(root().join("tests/architecture")))
+        .filter(|path| fs::read_to_string(path).expect("a text").contains(text))
+        .collect()
 }
 
 /// Returns the names of the folders that have a `spec.rs`.
@@ -233,6 +249,22 @@ fn only_the_listed_files_name_a_protocol_outside_its_folder() {
             allowed.difference(&found).map(|file| format!("{file} no longer needs its exception for {protocol}")),
         );
         assert!(allowed.len() <= MAX_FILES_NAMING_A_PROTOCOL, "{protocol} has too many exceptions");
+    }
+}
+
+#[test]
+fn few_files_ask_whether_a_protocol_runs_code() {
+    for (question, limit) in MAX_FILES_ASKING_FOR_CODE {
+        let mut asking = files_containing(question);
+        asking.retain(|path| !path.starts_with(root().join("src/protocols/script")));
+        assert!((1..=limit).contains(&asking.len()), "ask the spec or an adapter instead of {question}: {asking:#?}");
+    }
+}
+
+#[test]
+fn only_one_file_knows_that_a_value_poses_as_another() {
+    for (text, file) in DISGUISES {
+        assert_eq!(files_containing(text), [root().join(file)], "{text}");
     }
 }
 

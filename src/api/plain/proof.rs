@@ -109,7 +109,7 @@ pub(super) struct TransactionObject {
 }
 
 impl ProofObject {
-    /// Converts all the evidence except the votes. Slots are included only if the protocol has a log.
+    /// Converts all the evidence except the votes. Slots are included only if the protocol has them.
     pub(super) fn of(violation: &Violation, has_slots: bool) -> Self {
         match violation {
             Violation::TwoChosen(..) => ProofObject::TwoChosen,

@@ -16,7 +16,7 @@ macro_rules! commands {
         $(synonyms: [$($synonym:literal),+],)?
         $(names_message: $names_message:literal,)?
         parse: $parse:expr,
-        $(print: $pattern:pat => $print:expr,)+
+        $(print: $pattern:pat => $print:expr,)*
     })*) => {
         /// The keywords, in the order in which error messages list them.
         pub(crate) const WORDS: &[&str] = &[$($word),*];
@@ -42,7 +42,7 @@ macro_rules! commands {
         /// Returns a command's keyword and the text after it.
         pub(crate) fn print(command: &Command) -> (&'static str, String) {
             match command {
-                $($($pattern => ($word, $print),)+)*
+                $($($pattern => ($word, $print),)*)*
                 Command::OfPlace(command) => places::print(command),
             }
         }
