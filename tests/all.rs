@@ -15,6 +15,7 @@ mod common {
     #[cfg(feature = "cli")]
     pub mod program;
     pub mod raft;
+    pub mod scripts;
     pub mod talk;
     pub mod tasks;
     pub mod tlc;

@@ -1,13 +1,13 @@
 //! `test`, and the other verbs on a user's code.
 
-use crate::common::program::{BAD_INPUT, EXPECTATION_FAILED, SUCCESS, one_object, run_cli_with};
+use crate::common::program::{BAD_INPUT, EXPECTATION_FAILED, SUCCESS, file, one_object, run_cli_with};
+use crate::common::scripts::read;
 
-const ANY_VALUE: &str = include_str!("scripts/paxos-any-value.paxos");
 const FIRST_WINS: &str = include_str!("scripts/first-value-wins.paxos");
 
 #[test]
 fn a_failing_run_is_printed_as_a_scenario_and_a_link_that_both_play() {
-    let output = run_cli_with(&["test", "-", "--json"], ANY_VALUE.as_bytes());
+    let output = run_cli_with(&["test", "-", "--json"], read("tests/scripts/paxos-any-value.paxos").as_bytes());
     let report = one_object(&output.stdout);
     assert!(output.status == Some(EXPECTATION_FAILED) && report["found"]["property"] == "agreement", "{report}");
     let [text, link] = ["scenario", "link"].map(|field| report["found"][field].as_str().expect(field));
@@ -19,8 +19,8 @@ fn a_failing_run_is_printed_as_a_scenario_and_a_link_that_both_play() {
 #[test]
 fn code_from_a_file_replaces_that_of_the_scenario_and_a_pass_claims_no_proof() {
     let level = run_cli_with(&["examples", "level-09-one-vote"], b"").stdout;
-    let solution = concat!(env!("CARGO_MANIFEST_DIR"), "/src/course/levels/level-09-one-vote.js");
-    let output = run_cli_with(&["test", "-", "--code", solution], level.as_bytes());
+    let solution = file("one-vote.js", read("src/course/levels/level-09-one-vote.js"));
+    let output = run_cli_with(&["test", "-", "--code", &solution], level.as_bytes());
     assert_eq!(output.status, Some(SUCCESS), "{}", output.stdout);
     assert!(output.stdout.contains("That is no proof") && !output.stdout.contains("correct"), "{}", output.stdout);
 }

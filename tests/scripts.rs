@@ -1,6 +1,8 @@
 //! `protocol script` and *Test*. `scripts/expected.tsv` has the true verdict of each script.
+//! `src/course/levels/edits.rs` describes the `.edits` files.
 
 use crate::common::long::{is_long, usual_or_long};
+use crate::common::scripts::read;
 use paxos_playground::chaos::{NodeTest, TEST_SEED, TEST_WORK, TestFailure, TestFinding, TestVerdict};
 use paxos_playground::course::levels;
 use paxos_playground::course::mark::{ClassMarker, Outcome, read_class_list};
@@ -9,12 +11,6 @@ use paxos_playground::engine::world::{CodeViolation, Property, Violation};
 use paxos_playground::i18n::Lang;
 use paxos_playground::scenario::{Scenario, format, gallery, parse};
 use paxos_playground::session::{EventKind, LinkOptions, Session, TestEvidence, digest_text};
-use std::fs;
-use std::path::Path;
-
-fn read(path: &str) -> String {
-    fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(path)).expect(path)
-}
 
 fn script(name: &str) -> Scenario {
     parse(&read(&format!("tests/scripts/{name}"))).expect(name)

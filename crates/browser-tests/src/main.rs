@@ -53,6 +53,7 @@ mod playgrounds;
 mod process;
 mod record;
 mod screens;
+mod scripts;
 mod search;
 mod server;
 mod shot;

@@ -3,10 +3,8 @@
 //! Each script gets a fresh page, so the time includes starting the worker and loading the checker.
 
 use crate::page::Page;
+use crate::scripts;
 use anyhow::{Context, Result, ensure};
-use std::path::Path;
-
-const FOLDER: &str = "tests/scripts";
 
 /// Leaves the milliseconds and the verdict's title in `timed`.
 const TEST: &str = "const start = performance.now();
@@ -18,9 +16,9 @@ const TEST: &str = "const start = performance.now();
 
 pub async fn run(page: &Page, url: &str) -> Result<()> {
     let mut failures = Vec::new();
-    for row in std::fs::read_to_string(Path::new(FOLDER).join("expected.tsv"))?.lines().skip(1) {
+    for row in scripts::read("tests/scripts/expected.tsv")?.lines().skip(1) {
         let (file, verdict) = row.split_once('\t').context("a row has no verdict")?;
-        let (seconds, title) = test(page, url, &std::fs::read_to_string(Path::new(FOLDER).join(file))?).await?;
+        let (seconds, title) = test(page, url, &scripts::read(&format!("tests/scripts/{file}"))?).await?;
         let name = file.rsplit('/').next().unwrap_or(file);
         println!("{seconds:5.1} s  {name:34}{title}");
         ensure!(title.starts_with("No failure") == verdict.starts_with("passes"), "{name} has the wrong verdict");

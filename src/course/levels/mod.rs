@@ -1,7 +1,8 @@
 //! The levels, in which a learner repairs or writes a node until *Test* finds no failure.
 //!
-//! `NAME.paxos` has the task and the code that learners start with. `NAME.js` is a model solution, which only
-//! `tests/scripts.rs` reads.
+//! `NAME.paxos` has the task and the code that learners start with. `NAME.js` is a model solution, which only tests
+//! read. Most are stored as edits (see `edits.rs`): a solution edits `paxos.js` or `election.js`, and a task edits its
+//! solution. `build.rs` writes out the tasks.
 
 use super::Translated;
 
@@ -27,7 +28,7 @@ macro_rules! levels {
         hints: [$($hint_en:literal | $hint_zh:literal,)*];)*) => {
         &[$(Level {
             id: $id,
-            text: include_str!(concat!($id, ".paxos")),
+            text: include_str!(concat!(env!("OUT_DIR"), "/", $id, ".paxos")),
             start: $start,
             takeaway: Translated { en: $en, zh: $zh },
             hints: &[$(Translated { en: $hint_en, zh: $hint_zh }),*],

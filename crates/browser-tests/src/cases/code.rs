@@ -6,6 +6,7 @@ use crate::axe::expect_no_violation;
 use crate::browser::Preferences;
 use crate::cases;
 use crate::page::{Page, starts_with};
+use crate::scripts;
 use crate::server::Fault;
 use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
@@ -23,10 +24,8 @@ pub const CASES: &[Case] = cases![
     a_missing_runtime_is_named,
 ];
 
-const HALF_QUORUM: &str = include_str!("../../../../tests/scripts/paxos-half-quorum.paxos");
 const GOLDEN_DIGEST: &str = include_str!("../../../../tests/scripts/golden.txt");
 const DIGEST: &str = "return document.querySelector('[data-digest]')?.dataset.digest";
-const ONE_VOTE: &str = include_str!("../../../../src/course/levels/level-09-one-vote.js");
 const ECHO: &str = "function onRequest(node, value) {\n  node.save({ value });\n  node.note('<b>text</b>');\n}";
 
 async fn until_editor(page: &Page) -> Result<()> {
@@ -76,7 +75,7 @@ async fn the_editor_completes_marks_and_refuses(fixture: Fixture) -> Result<()> 
 
 async fn a_test_finds_the_run_that_it_finds_natively(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    page.drop_file(HALF_QUORUM).await?;
+    page.drop_file(&scripts::read("tests/scripts/paxos-half-quorum.paxos")?).await?;
     until_editor(&page).await?;
     page.click("button", "Test").await?;
     until_verdict(&page, "Agreement breaks in").await?;
@@ -97,7 +96,8 @@ async fn a_level_is_failed_kept_solved_and_handed_in(fixture: Fixture) -> Result
     page.click("button", "Test").await?;
     until_verdict(&page, "Two leaders after").await?;
     expect_no_violation(&page, "in a level").await?;
-    paste(&page, &format!("// Mine.\n{ONE_VOTE}")).await?;
+    let solution = scripts::read("src/course/levels/level-09-one-vote.js")?;
+    paste(&page, &format!("// Mine.\n{solution}")).await?;
     page.says("Before your last change").await?;
     page.reload().await?;
     page.mounted().await?;
