@@ -28,8 +28,8 @@
 //! | `viewer` | the page that opens a real ZooKeeper's files |
 //! | `bin` | the entry points of four WebAssembly files, and the command line |
 //!
-//! A folder imports only folders above it in this table, except for the protocols' [adapters](#a-protocol). `compat`
-//! keeps released names alive for other people's programs; don't use it.
+//! A folder imports only folders above it in this table, except for the protocols' [adapters](#a-protocol). `chaos`
+//! may also import `i18n/captions.rs`. `compat` keeps released names alive for other people's programs; don't use it.
 //!
 //! | outside `src/` | contents |
 //! | --- | --- |
@@ -99,9 +99,10 @@
 //!   must never change.
 //! - Properties are checked on the [`Ledger`](engine::world::Ledger), which records every vote even if a node forgets.
 //! - Shared code names no protocol. It asks the protocol's spec, or calls a trait through `with_protocol!`.
+//! - Translated texts are in `i18n`, in the `words` of a protocol or the viewer, or with their lesson.
 //! - Everything that can grow has a limit, and a message for the user who reaches it.
 //!
-//! `tests/architecture` checks the imports, the purity and the naming of protocols.
+//! `tests/architecture` checks the imports, the purity, the naming of protocols and where the texts are.
 //!
 //! # After an edit
 //!

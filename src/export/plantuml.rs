@@ -52,7 +52,8 @@ const COLUMNS: usize = 60;
 /// Escapes a title. PlantUML rejects titles that have no letter or digit, and drops a leading colon. Such titles get an
 /// escaped zero-width space in front, which prevents both problems.
 fn quoted_title(title: &str) -> String {
-    let has_letter = title.chars().any(|sign| sign.is_ascii_alphanumeric() || ('一'..='龥').contains(&sign));
+    let chinese = '\u{4E00}'..='\u{9FA5}';
+    let has_letter = title.chars().any(|sign| sign.is_ascii_alphanumeric() || chinese.contains(&sign));
     let guard = if has_letter && !title.trim_start().starts_with(':') { "" } else { "<U+200B>" };
     format!("{guard}{}", quoted(title))
 }

@@ -6,10 +6,12 @@
 
 pub mod actions;
 mod ask;
+pub mod captions;
 pub mod chaos;
 pub mod check;
 pub(crate) mod choice;
 pub mod code;
+pub(crate) mod columns;
 pub mod comparison;
 pub mod connections;
 #[cfg(feature = "page")]

@@ -176,3 +176,10 @@ catalogue! {
         pass_over: "if a message is outdated,\n  already counted or no longer needed:\n    ignore it" | "若消息已过时、已计入，\n  或已不再需要：\n    忽略",
     }
 }
+
+#[cfg(any(feature = "page", feature = "cli"))]
+catalogue! {
+    pub(crate) struct CaveatWords {
+        untolerated: "But this run had a fault that the protocol does not tolerate, so that is not guaranteed." | "但此次运行中出现了协议无法容忍的故障，所以不能保证如此。",
+    }
+}

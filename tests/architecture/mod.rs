@@ -14,6 +14,7 @@ const LAYERS: &[&[&str]] = &[
     &["engine/world"],
     &["engine/sim", "engine/search"],
     &["scenario"],
+    &["i18n/captions.rs"],
     &["chaos"],
     &["session"],
     &["i18n"],
@@ -83,6 +84,18 @@ const IMPURE: &[&str] = &[
     "eprint!",
     "dbg!",
 ];
+
+/// The files that hold the texts of lessons, beside the lessons' scenarios.
+const LESSON_TEXTS: &[&str] = &[
+    "course/algorithms.rs",
+    "course/exercises/hints.rs",
+    "course/levels/mod.rs",
+    "course/outline.rs",
+    "scenario/first.rs",
+    "scenario/path.rs",
+];
+/// This module recognizes the names of colours in a user's values, and shows none of them.
+const COLOR_NAMES: &str = "value_colors";
 
 const MAX_LINES: usize = 600;
 
@@ -202,6 +215,19 @@ fn misplaced_words(source: &Source) -> Vec<String> {
     source.words.iter().filter(is_misplaced).map(|word| format!("{} uses {word}", source.file)).collect()
 }
 
+/// Finds translated texts by their Chinese half. Punctuation does not count, because parsers and layouts need it.
+fn misplaced_texts(source: &Source) -> Vec<String> {
+    let may_have_texts = LESSON_TEXTS.contains(&source.file.as_str())
+        || match &source.module.iter().map(String::as_str).collect::<Vec<_>>()[..] {
+            ["i18n", ..] | ["session", .., COLOR_NAMES] => true,
+            ["protocols" | "viewer", rest @ ..] => rest.contains(&"words"),
+            _ => false,
+        };
+    let is_chinese = |letter| ('\u{3400}'..='\u{9FFF}').contains(&letter);
+    let texts = source.words.iter().filter(|word| !may_have_texts && word.contains(is_chinese));
+    texts.map(|text| format!("{} has {text}: move it to i18n/ or to its protocol's words", source.file)).collect()
+}
+
 /// Reports markers of unfinished work and excessive length. The markers are split so that this file passes the check.
 fn untidy(text: &str) -> Vec<String> {
     let markers = [["TO", "DO"], ["FIX", "ME"], ["XX", "X"]].map(|parts| parts.concat());
@@ -274,6 +300,11 @@ fn the_core_uses_no_browser_clock_chance_or_hash_order() {
 }
 
 #[test]
+fn texts_are_in_i18n_or_with_their_protocol_or_lesson() {
+    assert_none(sources().iter().flat_map(misplaced_texts));
+}
+
+#[test]
 fn files_are_short_and_finished() {
     for folder in ["src", "tests", "benches", "crates", "www", "npm"] {
         for path in files(&root().join(folder), &["rs", "js", "mjs", "ts"]) {
@@ -300,6 +331,8 @@ fn each_rule_finds_a_violation() {
     let page = page.map(|(file, text)| Source::parse(file, text));
     assert_eq!(upward_imports(&page), ["page/state/mod.rs imports page/effects/mod.rs"]);
     assert_eq!(misplaced_words(&page[0]), ["page/state/mod.rs uses yew"]);
+    let texts = |file| misplaced_texts(&Source::parse(file, r#"f("承诺", "。"); mod tests { "蓝色" }"#)).len();
+    assert_eq!(["chaos/words.rs", "protocols/toy/names.rs", "protocols/toy/words.rs"].map(texts), [1, 1, 0]);
     assert!(mentions("OfZab", "zab") && mentions("\"Multi-Paxos\"", "multipaxos") && !mentions("linearizable", "zab"));
     assert_eq!(untidy(&["// TO", "DO"].concat()).len(), 1);
     assert_eq!([MAX_LINES, MAX_LINES + 1].map(|lines| untidy(&"\n".repeat(lines)).len()), [0, 1]);

@@ -18,6 +18,7 @@ use paxos_playground::engine::search::{
     Cluster, MAX_REQUESTS, Question, Saturated, ScheduleLimits, SearchBudget, ThreadSafe,
 };
 use paxos_playground::engine::world::Step;
+use paxos_playground::i18n::captions::closing_caption;
 use paxos_playground::i18n::omission::Wording;
 use paxos_playground::protocols::ProtocolName;
 use paxos_playground::scenario::{
@@ -236,7 +237,7 @@ impl CheckArgs {
         let describe = |property: &str, steps: Vec<Step<P>>| {
             let question = find_question(questions, property);
             let end = question.and_then(Expectation::answering);
-            describe_schedule(scenario.of_schedule(&[], &steps, end), question.and_then(describe::closing_caption))
+            describe_schedule(scenario.of_schedule(&[], &steps, end), question.and_then(closing_caption))
         };
         // Saturation changes what a step is, so it cannot honour a bound on the depth.
         let saturates = P::NAME.keeps_log() && !self.no_reduction && bounds.max_depth == u32::MAX;

@@ -2,12 +2,11 @@
 
 use super::output::printable;
 use paxos_playground::engine::node::{NodeId, Quorums, Value, Vote};
-use paxos_playground::engine::search::Question;
 use paxos_playground::engine::world::{CastVote, Property, Violation};
 use paxos_playground::i18n::Lang;
 use paxos_playground::i18n::code::code_violation_text;
 use paxos_playground::i18n::terms::term_violation_text;
-use paxos_playground::scenario::{Bilingual, Expectation, Settings, format_expectation, quoted};
+use paxos_playground::scenario::{Expectation, Settings, format_expectation, quoted};
 use paxos_playground::session::{ChosenView, ExpectationView, Session, View};
 
 /// Explains why an expectation failed after `position` events.
@@ -132,22 +131,6 @@ fn cast(cast: &CastVote) -> String {
 
 fn value(value: &Value) -> String {
     quoted(value.as_str())
-}
-
-/// Returns a closing caption for a counterexample whose violation is not visible in any single state.
-pub fn closing_caption(question: &Question) -> Option<Bilingual> {
-    let said = |en: &str, zh: &str| Some(Bilingual { en: Some(en.to_owned()), zh: Some(zh.to_owned()) });
-    match question {
-        Question::Holds(_) | Question::CanChoose(_) => None,
-        Question::VotingStep => said(
-            "This step casts a vote that Lamport's Voting specification does not allow (voting-step). All state invariants may still hold.",
-            "这一步投出了 Lamport 的 Voting 规约不允许的一票（voting-step）。关于状态的各条性质此时可能都还成立。",
-        ),
-        Question::CanDecide => said(
-            "From here, none of the schedules tried reaches a decision, even with all nodes up, all links healed and fresh ballots (can-decide).",
-            "从这里出发，即使节点全部启动、链路全部恢复、提案编号不受限制，试过的调度也都达不成决议（can-decide）。",
-        ),
-    }
 }
 
 #[cfg(test)]

@@ -10,7 +10,8 @@ use crate::chaos::{ChaosFailure, Script, TimedFailure};
 use crate::engine::node::NodeId;
 use crate::engine::sim::{Command, Moment, RunLength, Simulation};
 use crate::engine::world::{Action, Property, Step};
-use crate::scenario::{Bilingual, Expectation, MAX_ITEMS, Scenario, ScriptLine, Settings, Statement};
+use crate::i18n::captions::no_progress;
+use crate::scenario::{Expectation, MAX_ITEMS, Scenario, ScriptLine, Settings, Statement};
 
 /// The simulator draws other delays than the test did, so a lack of progress may show only with another seed.
 const SEEDS: u64 = 6;
@@ -100,29 +101,9 @@ fn play<P: Liveness>(
 }
 
 fn with_ending(mut scenario: Scenario, ending: &Ending, has_request: bool, deadline: u64) -> Scenario {
-    let names: Vec<_> = ending.down.iter().map(NodeId::to_string).collect();
-    let (en_down, zh_down) = match &names[..] {
-        [] => (String::new(), String::new()),
-        [one] => (format!(", but {one} stays down"), format!("，但 {one} 一直宕机")),
-        all => (format!(", but {} stay down", all.join(" and ")), format!("，但 {} 一直宕机", all.join(" 和 "))),
-    };
-    let (goal, outcome) = match (has_request, ending.asked) {
-        (true, asked) => (
-            (format!("{asked} should decide."), format!("{asked} 应当作出决定。")),
-            (format!("{asked} has not decided."), format!("{asked} 仍未作出决定。")),
-        ),
-        (false, _) => (
-            ("One leader should last five timeouts.".into(), "应当有一个领导者维持五个超时周期。".into()),
-            ("No leader has lasted five timeouts.".into(), "没有一个领导者维持了五个超时周期。".into()),
-        ),
-    };
-    let caption = |(en, zh)| Statement::Caption(Bilingual { en: Some(en), zh: Some(zh) });
-    let start = (
-        format!("From now on the network loses nothing{en_down}. {}", goal.0),
-        format!("从现在起网络不再丢消息{zh_down}。{}", goal.1),
-    );
+    let [start, outcome] = no_progress(&ending.down, has_request.then_some(ending.asked)).map(Statement::Caption);
     let run = Statement::Run(RunLength::To(Moment::at_tick(deadline)));
-    let lines = [caption(start), run, caption(outcome), Statement::Expect(Expectation::Progress(false))];
+    let lines = [start, run, outcome, Statement::Expect(Expectation::Progress(false))];
     scenario.body.extend(lines.map(|what| ScriptLine { at: None, what, line: 0 }));
     scenario
 }

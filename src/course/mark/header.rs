@@ -1,32 +1,13 @@
 //! Finds the header row of a class list, and the columns that hold the names and student numbers.
 
 use super::cells::{Row, has_address, is_email, is_timestamp};
+use crate::i18n::columns::{
+    FOREIGN_QUALIFIERS, ID_PHRASES, ID_TITLES, LEARNER_TITLES, LINK_WORDS, NAME_WORDS, OTHER_TITLES, PART_QUALIFIERS,
+    PART_WORDS, SOLUTION_PHRASES,
+};
 
 /// The number of rows that may precede the header.
 pub(super) const MAX_TITLE_ROWS: usize = 20;
-
-/// A column whose title contains one of these words holds a name or a part of one.
-const NAME_WORDS: &str = "name names fullname nom nombre nome naam фио 姓名 名字 氏名 名前 이름 성명";
-/// A column whose title contains one of these words holds a part of a name.
-const PART_WORDS: &str = "surname firstname lastname vorname nachname prénom apellido apellidos cognome sobrenome \
-    voornaam achternaam имя фамилия 姓 名 姓氏";
-/// Beside one of the [`NAME_WORDS`], these words mean a part of the name.
-const PART_QUALIFIERS: &str = "first last given family middle";
-/// Beside one of the [`NAME_WORDS`], these words mean the name of something else.
-const FOREIGN_QUALIFIERS: &str = "user group team course file points feedback";
-const LINK_WORDS: &str = "link links url answer answers solution submission 链接 答案";
-/// These titles name the learner if no column has a name.
-const LEARNER_TITLES: &str = "student learner pupil participant who username user studentid id 学生 学号";
-const OTHER_TITLES: &str = "timestamp email emailaddress score status 邮箱 提交时间";
-/// A title that contains one of these, apart from spaces and punctuation, stands above student numbers.
-const ID_PHRASES: &str = "studentid studentnumber studentno idnumber matricul matrícul matrikel rollnumber rollno \
-    candidatenumber registrationnumber enrollmentnumber orgdefinedid matricola numéroétudiant numérodétudiant \
-    studentnummer 学号 學號 学籍番号 학번";
-/// These titles stand above student numbers if no other does.
-const ID_TITLES: &str = "sisid sisuserid sid uid netid userid id";
-
-/// A title that begins with one of these, apart from spaces and punctuation, stands above the teacher's solution.
-const SOLUTION_PHRASES: &str = "rightanswer correctanswer modelanswer richtigeantwort 正确答案 标准答案 参考答案";
 
 /// What a column's title says about its cells.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -4,17 +4,12 @@
 use super::{EventExplainer, Placeholders, Sentence};
 use crate::engine::node::{Ballot, Slot, Variant, Vote};
 use crate::explain::rules::CommonRule;
-use crate::i18n::fill::{catalogue, fill};
+use crate::i18n::fill::fill;
 use crate::i18n::lab::{LabLabels, variant_name};
 use crate::i18n::naming::{entry_name, node_list};
+use crate::i18n::why::CaveatWords;
 use crate::protocols::log::words::LogStepWords;
 use crate::session::{EventView, RunHistory, WrittenView};
-
-catalogue! {
-    pub(crate) struct CaveatWords {
-        untolerated: "But this run had a fault that the protocol does not tolerate, so that is not guaranteed." | "但此次运行中出现了协议无法容忍的故障，所以不能保证如此。",
-    }
-}
 
 /// Records which untolerated faults have occurred up to and including an event. These faults void the guarantees of
 /// every protocol here.

@@ -8,6 +8,7 @@ use crate::drawing::stage::log::rival_choice;
 use crate::drawing::stage::protocol::{entry_id, established_ballot, log_words};
 use crate::engine::node::Slot;
 use crate::i18n::naming::shortened;
+use crate::i18n::why::WhyWords;
 use crate::protocols::ProtocolName;
 use crate::protocols::log::words::LogWords;
 use crate::session::{CellView, EntryView, LogView, View};
@@ -92,7 +93,7 @@ impl LogTableLayout {
                     let (text, color) = match rival_choice(view, slot, entry) {
                         Some(rival) => {
                             let both = [entry, &rival].map(|entry| entry_text(pen, entry));
-                            (both.join(pen.lang.pick(" and ", " 和 ")), pen.palette.bad)
+                            (both.join(WhyWords::of(pen.lang).and), pen.palette.bad)
                         }
                         None => (entry_text(pen, entry), entry_color(pen, entry)),
                     };

@@ -1,9 +1,9 @@
 //! The names and shapes of the messages that Multi-Paxos adds to single-decree Paxos.
 
 use super::MultiPaxos;
-use super::words::MultiPaxosWords;
 use super::words::glossary::TERMS;
 use super::words::mistakes::mistake_words;
+use super::words::{MultiPaxosWords, PROFILE};
 use crate::engine::node::{Kind, Variant};
 use crate::i18n::Lang;
 use crate::i18n::glossary::Term;
@@ -13,21 +13,6 @@ use crate::i18n::protocol::{KindRow, Names};
 use crate::i18n::stage::StageWords;
 use crate::protocols::log::KeyValue;
 use crate::protocols::log::words::granted;
-
-const PROFILE: Profile = Profile {
-    numbers: ["Ballot, such as 2.n3; a slot for each entry", "提案编号，如 2.n3；条目按槽位排列"],
-    who_leads: ["Any server. It catches up from the others.", "任何服务器，缺少的内容向其他服务器补齐。"],
-    old_entries: [
-        "It proposes them again in its own ballot, and fills gaps with no-ops.",
-        "用自己的编号重新提出，并用空操作填补空洞。",
-    ],
-    command_cost: ["1: accept", "1 次：请求接受"],
-    takeover_cost: ["1 for promises, and 1 to get old entries chosen", "收集承诺 1 次，选定旧条目 1 次"],
-    promise: [
-        "All servers apply the same commands in the same order. A command can survive without the one proposed before it.",
-        "所有服务器按相同顺序执行相同的命令。后提出的命令可能保留，而前一条丢失。",
-    ],
-};
 
 impl Names for MultiPaxos<KeyValue> {
     fn title(lang: Lang) -> &'static str {

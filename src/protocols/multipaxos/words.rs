@@ -4,6 +4,7 @@ pub(crate) mod glossary;
 pub(crate) mod mistakes;
 
 use crate::i18n::fill::catalogue;
+use crate::i18n::profile::Profile;
 
 catalogue! {
     /// The protocol's name and its entries in dialogs.
@@ -185,3 +186,18 @@ catalogue! {
         request: "on a client’s command:\n  if I lead and applied it: reply again\n  if I lead and it is pending: ignore it\n  if I lead: give it the next slot\n  if I know a leader: forward it, once\n  otherwise: ignore it" | "收到客户端的命令：\n  若是领导者且已执行：再次答复\n  若是领导者且正在处理：忽略\n  若是领导者：分配下一个槽位\n  知道谁是领导者：转发一次\n  否则：什么都不做",
     }
 }
+
+pub(super) const PROFILE: Profile = Profile {
+    numbers: ["Ballot, such as 2.n3; a slot for each entry", "提案编号，如 2.n3；条目按槽位排列"],
+    who_leads: ["Any server. It catches up from the others.", "任何服务器，缺少的内容向其他服务器补齐。"],
+    old_entries: [
+        "It proposes them again in its own ballot, and fills gaps with no-ops.",
+        "用自己的编号重新提出，并用空操作填补空洞。",
+    ],
+    command_cost: ["1: accept", "1 次：请求接受"],
+    takeover_cost: ["1 for promises, and 1 to get old entries chosen", "收集承诺 1 次，选定旧条目 1 次"],
+    promise: [
+        "All servers apply the same commands in the same order. A command can survive without the one proposed before it.",
+        "所有服务器按相同顺序执行相同的命令。后提出的命令可能保留，而前一条丢失。",
+    ],
+};

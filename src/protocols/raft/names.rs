@@ -1,9 +1,9 @@
 //! The names and shapes of Raft's messages and timers.
 
 use super::Raft;
-use super::words::RaftWords;
 use super::words::glossary::TERMS;
 use super::words::mistakes::mistake_words;
+use super::words::{PROFILE, RaftWords};
 use crate::engine::node::{Kind, Label, TimerName, Variant, majority};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
@@ -13,27 +13,6 @@ use crate::i18n::protocol::Outline::{CrossedOctagon, Diamond, Round, Square};
 use crate::i18n::protocol::{KindRow, Names};
 use crate::protocols::log::words::{LogWords, log_timer_words};
 use crate::session::{NodeView, TimerView, View};
-
-const PROFILE: Profile = Profile {
-    numbers: ["Term, such as 2; an index (here: slot) for each entry", "任期，如 2；条目按索引（这里称槽位）排列"],
-    who_leads: [
-        "Only a server whose log is at least as up to date as those of a majority.",
-        "日志至少和某个多数派一样新的服务器。",
-    ],
-    old_entries: [
-        "It keeps the entries in its own log, with their old terms, and commits them by adding a new entry.",
-        "保留自己的条目及其原有任期，再追加一个新条目，连带提交它们。",
-    ],
-    command_cost: ["1: append", "1 次：追加"],
-    takeover_cost: [
-        "1 for votes (2 with pre-vote), and at least 1 to commit old entries",
-        "投票 1 次（启用预投票则 2 次），提交旧条目至少 1 次",
-    ],
-    promise: [
-        "The same commands in the same order. An entry survives only with all entries before it.",
-        "命令相同，顺序相同。一个条目要保留，它之前的条目必须都保留。",
-    ],
-};
 
 impl Names for Raft {
     fn title(_lang: Lang) -> &'static str {

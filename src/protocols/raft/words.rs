@@ -6,6 +6,7 @@ pub(super) mod mistakes;
 pub(super) mod steps;
 
 use crate::i18n::fill::catalogue;
+use crate::i18n::profile::Profile;
 
 catalogue! {
     #[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses every text"))]
@@ -76,3 +77,24 @@ catalogue! {
         advice: "Try more elections or crashes, or switch on a mistake and find out what it breaks." | "可以增加选举或崩溃次数，或者启用一个错误，看看它会破坏什么。",
     }
 }
+
+pub(super) const PROFILE: Profile = Profile {
+    numbers: ["Term, such as 2; an index (here: slot) for each entry", "任期，如 2；条目按索引（这里称槽位）排列"],
+    who_leads: [
+        "Only a server whose log is at least as up to date as those of a majority.",
+        "日志至少和某个多数派一样新的服务器。",
+    ],
+    old_entries: [
+        "It keeps the entries in its own log, with their old terms, and commits them by adding a new entry.",
+        "保留自己的条目及其原有任期，再追加一个新条目，连带提交它们。",
+    ],
+    command_cost: ["1: append", "1 次：追加"],
+    takeover_cost: [
+        "1 for votes (2 with pre-vote), and at least 1 to commit old entries",
+        "投票 1 次（启用预投票则 2 次），提交旧条目至少 1 次",
+    ],
+    promise: [
+        "The same commands in the same order. An entry survives only with all entries before it.",
+        "命令相同，顺序相同。一个条目要保留，它之前的条目必须都保留。",
+    ],
+};

@@ -3,7 +3,7 @@
 use super::Synod;
 use super::words::glossary::TERMS;
 use super::words::mistakes::mistake_words;
-use super::words::{SynodStateWords, SynodWords};
+use super::words::{PROFILE, SynodStateWords, SynodWords};
 use crate::engine::node::{Kind, TimerPurpose, Variant};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
@@ -13,18 +13,6 @@ use crate::i18n::protocol::Outline::{CrossedOctagon, Round, Square, Star};
 use crate::i18n::protocol::{KindRow, Names};
 use crate::i18n::stage::StageWords;
 use crate::session::{NodeView, TimerView, View};
-
-const PROFILE: Profile = Profile {
-    numbers: ["Ballot, such as 2.n3", "提案编号，如 2.n3"],
-    who_leads: ["There is no leader. Any proposer may start a ballot.", "没有领导者，任何提案者都能发起提案。"],
-    old_entries: [
-        "A proposer adopts the value of the highest reported ballot.",
-        "提案者沿用报告中编号最高的那一票的值。",
-    ],
-    command_cost: ["2: prepare, then accept", "2 次：先准备，再请求接受"],
-    takeover_cost: ["None extra: every ballot starts with a prepare.", "无需额外往返：每次提案都从准备开始。"],
-    promise: ["At most one value is chosen, and it is a proposed value.", "最多选定一个值，而且它一定被提出过。"],
-};
 
 impl Names for Synod {
     fn title(lang: Lang) -> &'static str {

@@ -4,6 +4,7 @@ pub(crate) mod glossary;
 pub(crate) mod mistakes;
 
 use crate::i18n::fill::catalogue;
+use crate::i18n::profile::Profile;
 
 catalogue! {
     /// The protocol's name and the summary of its cluster.
@@ -187,3 +188,15 @@ catalogue! {
         rule_timer: "when my timer fires:\n  if leading or backing off: new ballot\n  otherwise: do nothing" | "定时器到期时：\n  若仍在主持或退避：重新发起提案\n  否则：什么都不做",
     }
 }
+
+pub(super) const PROFILE: Profile = Profile {
+    numbers: ["Ballot, such as 2.n3", "提案编号，如 2.n3"],
+    who_leads: ["There is no leader. Any proposer may start a ballot.", "没有领导者，任何提案者都能发起提案。"],
+    old_entries: [
+        "A proposer adopts the value of the highest reported ballot.",
+        "提案者沿用报告中编号最高的那一票的值。",
+    ],
+    command_cost: ["2: prepare, then accept", "2 次：先准备，再请求接受"],
+    takeover_cost: ["None extra: every ballot starts with a prepare.", "无需额外往返：每次提案都从准备开始。"],
+    promise: ["At most one value is chosen, and it is a proposed value.", "最多选定一个值，而且它一定被提出过。"],
+};

@@ -5,7 +5,7 @@
 use super::Zab;
 use super::words::glossary::TERMS;
 use super::words::mistakes::mistake_words;
-use super::words::{ZabWords, subject_text, timer_words};
+use super::words::{PROFILE, ZabWords, subject_text, timer_words};
 use crate::engine::node::{Kind, Label, Variant};
 use crate::i18n::Lang;
 use crate::i18n::glossary::Term;
@@ -15,27 +15,6 @@ use crate::i18n::protocol::{KindRow, Names};
 use crate::protocols::log::KeyValue;
 use crate::protocols::log::words::log_timer_words;
 use crate::session::{NodeView, TimerView};
-
-const PROFILE: Profile = Profile {
-    numbers: ["Epoch, such as 2; a zxid, such as 2:1, for each entry", "纪元，如 2；条目用 zxid 标识，如 2:1"],
-    who_leads: [
-        "The server with the newest history in a majority. The higher server number breaks a tie.",
-        "多数派中历史最新的服务器；一样新时，序号大的当选。",
-    ],
-    old_entries: [
-        "It copies its whole history to a majority before it proposes anything new.",
-        "先把自己的整份历史同步给多数派，然后才提出新的写入。",
-    ],
-    command_cost: ["1: proposal", "1 次：提案"],
-    takeover_cost: [
-        "An election, then 1 for the epoch and 1 for the history",
-        "先选举，再确定纪元 1 次、同步历史 1 次",
-    ],
-    promise: [
-        "The same writes in the same order, with no gaps. A leader also applies all surviving older writes before it proposes its own (primary order).",
-        "写入相同，顺序相同，没有空洞。此外，领导者先执行完所有保留下来的旧写入，才提出自己的写入（主服务器顺序）。",
-    ],
-};
 
 impl Names for Zab<KeyValue> {
     fn title(lang: Lang) -> &'static str {

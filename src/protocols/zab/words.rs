@@ -14,6 +14,7 @@ pub(crate) mod mistakes;
 
 use crate::engine::node::{Kind, Label, Slot, TimerName};
 use crate::i18n::fill::{catalogue, fill};
+use crate::i18n::profile::Profile;
 use crate::i18n::{Lang, faults};
 use crate::protocols::zab::{Reason, Zxid};
 use crate::session::{EventView, ReasonView};
@@ -379,3 +380,24 @@ catalogue! {
         budget_advice: "Try more elections or crashes, or switch on a mistake and find out what it breaks." | "可以增加选举或崩溃次数，或者启用一个错误，看看它会破坏什么。",
     }
 }
+
+pub(super) const PROFILE: Profile = Profile {
+    numbers: ["Epoch, such as 2; a zxid, such as 2:1, for each entry", "纪元，如 2；条目用 zxid 标识，如 2:1"],
+    who_leads: [
+        "The server with the newest history in a majority. The higher server number breaks a tie.",
+        "多数派中历史最新的服务器；一样新时，序号大的当选。",
+    ],
+    old_entries: [
+        "It copies its whole history to a majority before it proposes anything new.",
+        "先把自己的整份历史同步给多数派，然后才提出新的写入。",
+    ],
+    command_cost: ["1: proposal", "1 次：提案"],
+    takeover_cost: [
+        "An election, then 1 for the epoch and 1 for the history",
+        "先选举，再确定纪元 1 次、同步历史 1 次",
+    ],
+    promise: [
+        "The same writes in the same order, with no gaps. A leader also applies all surviving older writes before it proposes its own (primary order).",
+        "写入相同，顺序相同，没有空洞。此外，领导者先执行完所有保留下来的旧写入，才提出自己的写入（主服务器顺序）。",
+    ],
+};

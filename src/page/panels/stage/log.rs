@@ -10,6 +10,7 @@ use crate::i18n::choice::LogColorWords;
 use crate::i18n::course::QuestionWords;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::shortened;
+use crate::i18n::why::WhyWords;
 use crate::page::state::model::Shared;
 use crate::page::widgets::glossary::with_glossary;
 use crate::page::widgets::measure::use_size;
@@ -193,7 +194,7 @@ impl RowCellsProps {
         let value = DrawnValue::of_entry(entry, &self.colors);
         html! {
             <>
-                <span class="log-and">{ self.lang.pick(" and ", " 和 ") }</span>
+                <span class="log-and">{ WhyWords::of(self.lang).and }</span>
                 <span class={classes!("log-rival", value_class(Some(&value)))}>{ self.short(entry) }</span>
             </>
         }

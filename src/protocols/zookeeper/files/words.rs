@@ -132,3 +132,86 @@ catalogue! {
         over: "{size}, {percent}% of the limit: too much for a client with the default settings" | "{size}，占上限的 {percent}%：默认设置的客户端无法读取",
     }
 }
+
+catalogue! {
+    pub(super) struct AdviceWords {
+        unseen_peers: "These files come from a member of an ensemble. Open the other servers’ folders together with this one. If they have everything, ZooKeeper’s own remedy is best: back up this server, make sure that the others form a quorum, and start it empty."
+            | "这些文件来自集群中的一台服务器。请把其他服务器的文件夹一起打开。如果它们的数据齐全，最好用 ZooKeeper 自己的办法：备份这台服务器，确认其他服务器已组成法定人数，再清空它并启动。",
+        no_remedy: "These files hold no remedy. Look for the missing files in dataDir, in dataLogDir, in a backup or on another server."
+            | "这些文件里没有补救办法。请到 dataDir、dataLogDir、备份或其他服务器上寻找缺少的文件。",
+        do_not_trust: "Do not set snapshot.trust.empty: the logs begin at {zxid}, so ZooKeeper would start without the znodes of all earlier transactions."
+            | "不要设置 snapshot.trust.empty：日志从 {zxid} 才开始，ZooKeeper 启动后会缺少此前所有事务创建的 znode。",
+        loses_nothing: "This remedy loses no transaction that the files show a trace of. It brings the server to {zxid}."
+            | "凡是在文件中留有痕迹的事务，这个办法都不会丢失。完成后服务器位于 {zxid}。",
+        loses: "This remedy brings the server to {zxid}, but loses {count:1 transaction|# transactions}: {ranges}."
+            | "这个办法能把服务器恢复到 {zxid}，但会丢失 {count} 个事务：{ranges}。",
+        start_loses: "Starting the server loses {count:1 transaction|# transactions}: {ranges}." | "直接启动会丢失 {count} 个事务：{ranges}。",
+        znodes: " That affects {paths}." | "受影响的 znode 有 {paths}。",
+        unreadable: " No file has a whole record of {count:1 lost transaction|# lost transactions}, so any znode that {count:it|they} changed may be wrong."
+            | "其中 {count} 个事务在任何文件中都没有完整的记录，它们修改过的任何 znode 都可能不正确。",
+        and_more: "{list} and {count} more" | "{list} 等（另有 {count} 个）",
+        extract: "Keep {name} as a backup, and unpack it." | "保留 {name} 作为备份，然后解压。",
+        back_up: "Stop {server}, and back up its files. Go on only if that worked." | "停止 {server}，备份它的文件。备份成功后再继续。",
+        await_quorum: "Make sure that the other servers form a quorum that includes {other}: zkServer.sh status must show {other} as leader or follower. Without {other}, a quorum could discard transactions."
+            | "确认其他服务器已组成法定人数，并且其中有 {other}：zkServer.sh status 必须显示 {other} 是 leader 或 follower。缺少 {other} 的法定人数可能会丢弃事务。",
+        await_repair: "Repair {other} first, as its own remedy says." | "先按 {other} 的补救办法修复 {other}。",
+        empty: "Empty {server}: move its logs, snapshots and epoch files to the backup." | "清空 {server}：把它的日志、快照和纪元文件移到备份中。",
+        take_over: "Copy the files of {other}." | "复制 {other} 的文件。",
+        move_aside: "Move {name} out of the folder." | "把 {name} 移出文件夹。",
+        rename: "Rename {name} to {to}." | "把 {name} 改名为 {to}。",
+        copy: "Copy {path}." | "复制 {path}。",
+        unpack: "Unpack {name}." | "解压 {name}。",
+        mend_header: "Restore the header of {name}." | "恢复 {name} 的文件头。",
+        mend: "Restore the record {zxid} in {name}. Its checksum shows what was changed; zkTxnLogToolkit -r would not undo that."
+            | "恢复 {name} 中的记录 {zxid}。校验和表明了哪里被改动；zkTxnLogToolkit -r 不会撤销这处改动。",
+        recover: "Let ZooKeeper’s toolkit accept the damaged records of {name}, and put its result in place of the log. The records keep their damaged content."
+            | "用 ZooKeeper 的工具让 {name} 中损坏的记录通过校验，并用它的输出替换该日志。这些记录的内容仍然是损坏的。",
+        cut: "Cut off the damaged end of {name}." | "截去 {name} 损坏的末尾。",
+        assemble: "Write {name} again without its damaged parts." | "去掉损坏的部分，重写 {name}。",
+        assemble_from: "Write {name} anew, with {ranges} from another file." | "重新写出 {name}，其中的 {ranges} 取自别的文件。",
+        write_epoch: "Write {epoch} into {name}." | "把 {epoch} 写入 {name}。",
+        raise_max_buffer: "Add -Djute.maxbuffer={bytes} to the Java options of all servers, and of the clients that read the large znode."
+            | "在所有服务器以及要读取这个大 znode 的客户端的 Java 选项中加上 -Djute.maxbuffer={bytes}。",
+        trust_empty: "Set snapshot.trust.empty=true until the server has written a snapshot. That is safe here, because the logs go back to the first start."
+            | "设置 snapshot.trust.empty=true，直到服务器写出快照为止。日志可以追溯到首次启动，所以这样做是安全的。",
+        start: "Start {server}." | "启动 {server}。",
+        start_after: "Start {server} only when {other} is running, because {other} has more." | "等 {other} 运行起来再启动 {server}，因为 {other} 的数据更多。",
+        start_first: "Start {server} before the other servers. A quorum without it could discard transactions."
+            | "先于其他服务器启动 {server}。缺少它的法定人数可能会丢弃事务。",
+    }
+}
+
+catalogue! {
+    pub(super) struct RemarkWords {
+        no_logs: "There are no logs, so any changes after {zxid} are missing. If the server has a dataLogDir, open that folder too."
+            | "没有日志，因此 {zxid} 之后的修改全都缺失。如果服务器设置了 dataLogDir，请把那个文件夹也一起打开。",
+        lost: "{count:1 transaction is|# transactions are} lost: a later leader’s history lacks {range}. A snapshot shows that the cluster had committed up to {zxid} at least, so that leader had lost part of its files."
+            | "丢失了 {count} 个事务：后来的领导者的历史中没有 {range}。快照表明集群至少已经提交到 {zxid}，可见那个领导者丢失了部分文件。",
+        at_risk: "Start this server first. The others could form a quorum without {range}, and would then discard that for good."
+            | "请先启动这台服务器。其他服务器可能在没有 {range} 的情况下组成法定人数，那样这些事务就会被永久丢弃。",
+        used_twice: "The logs use {range} for two different transactions. ZooKeeper applies both."
+            | "日志把 {range} 用在了两批不同的事务上。ZooKeeper 会把两批都应用。",
+        abandoned: "{name} also holds {range}, but the server went on without them and used their zxids again. They are not part of the history."
+            | "{name} 中还有 {range}，但服务器没有读入它们就继续运行，并重新使用了这些 zxid。它们不属于历史。",
+        stray: "{name} begins at {zxid} and belongs to another history, so it was left out." | "{name} 从 {zxid} 开始，属于另一段历史，因此没有计入。",
+        without_abandoned: "This answer leaves out {range} in {name} of {server}. The server went on without those records, and used their zxids again."
+            | "这个结果不包含 {server} 的 {name} 中的 {range}。服务器没有读入这些记录就继续运行，并重新使用了它们的 zxid。",
+        without_stray: "This answer leaves out {name} of {server}, which belongs to another history." | "这个结果不包含 {server} 的 {name}，它属于另一段历史。",
+        packed: "ZooKeeper cannot read {name} until it is unpacked." | "{name} 解压之后 ZooKeeper 才能读取。",
+        twins: "ZooKeeper takes {name} and {other} for the same log. Which one it reads can depend on the order in which the system lists them."
+            | "ZooKeeper 把 {name} 和 {other} 当作同一个日志。读取哪一个，可能取决于系统列出文件的顺序。",
+        unlisted: "ZooKeeper ignores a file named {name}. It is read here as the file for {zxid}." | "ZooKeeper 会忽略名为 {name} 的文件。这里把它当作 {zxid} 的文件读取。",
+        wrong_zxid: "The name {name} does not fit the file’s content. It is read here as the file for {zxid}, but ZooKeeper goes by the name."
+            | "{name} 这个名字与文件内容不符。这里把它当作 {zxid} 的文件读取，而 ZooKeeper 只看名字。",
+        wrong_extension: "ZooKeeper skips {name}, because its extension does not match how it is packed." | "{name} 的扩展名与它的压缩方式不符，ZooKeeper 会跳过它。",
+        long_data: "{name} has a znode of {size}. ZooKeeper reports “Unreasonable length” unless jute.maxbuffer is raised."
+            | "{name} 中有一个 {size} 的 znode。不调大 jute.maxbuffer，ZooKeeper 就会报“Unreasonable length”。",
+        unreadable: "Left out, or read only in part ({message}): {paths}" | "未读取或只读取了一部分（{message}）：{paths}",
+        other_format: "Left out, because only zip, tar and gzip are read, and no archive within another. Unpack first: {paths}"
+            | "未读取：只支持 zip、tar 和 gzip，也不读取压缩包里的压缩包。请先解压：{paths}",
+        encrypted: "Left out as encrypted: {paths}" | "已加密，未读取：{paths}",
+        not_opened: "Left out unopened, because there are so many files: {paths}" | "文件太多，以下文件没有打开：{paths}",
+        not_zookeeper: "Left out, because {count:it is no log or snapshot|they are no logs or snapshots}: {paths}"
+            | "以下 {count} 个文件不是日志或快照，未读取：{paths}",
+    }
+}

@@ -9,6 +9,7 @@ use crate::i18n::dialogs::DialogLabels;
 use crate::i18n::fill::fill;
 use crate::i18n::panels::PanelWords;
 use crate::i18n::sharing::{ShareWords, SharingWords};
+use crate::i18n::shell::ShellLabels;
 use crate::page::browser::platform::{self, Listener};
 use crate::page::screens::dialogs::choice::choice;
 use crate::page::screens::dialogs::copy_field::{CopyButton, CopyField};
@@ -164,7 +165,8 @@ fn more_options(lang: Lang, options: &UseStateHandle<FrameOptions>, height: u32)
         move |value| callback.emit(value)
     };
     let themes = [("", sharing_words.as_reader), ("light", settings.theme_light), ("dark", settings.theme_dark)];
-    let languages = [("", sharing_words.as_reader), ("en", "English"), ("zh", "简体中文")];
+    let languages =
+        [("", sharing_words.as_reader), ("en", ShellLabels::EN.language_name), ("zh", ShellLabels::ZH.language_name)];
     html! {
         <div class="share-fields">
             {choice("frame-theme", sharing_words.colours, &themes, options.theme, set(|options, theme| options.theme = theme))}
