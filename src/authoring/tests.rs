@@ -8,6 +8,7 @@ use crate::i18n::Lang;
 use crate::scenario::assist::{PartRole, line_parts};
 use crate::scenario::*;
 use crate::session::Session;
+use crate::session::exercises::proposals::{answer_proposals, goal_proposals};
 use crate::session::exercises::script::Script;
 
 fn script(text: &str) -> Script {
@@ -65,7 +66,7 @@ const RAFT: &str =
 #[track_caller]
 fn ask(text: &str, tick: u64, targets: Vec<AnswerTarget>) -> String {
     let run = run_at(text, tick);
-    let proposals = run.answer_proposals(&targets);
+    let proposals = answer_proposals(&run, &targets);
     assert!(!proposals.is_empty());
     let labels: Vec<_> =
         targets.into_iter().map(|it| AnswerLabel { target: Some(it), text: Bilingual::default() }).collect();
@@ -101,7 +102,7 @@ fn every_proposed_question_has_exactly_one_right_answer() {
 fn the_commands_after_the_start_become_a_model_solution() {
     let text = format!("{RAFT}at 310 fire n2\nat 500 caption \"Later\"\n");
     let (run, start) = (run_at(&text, 400), Moment::at_tick(250));
-    let goals = run.goal_proposals(start, None);
+    let goals = goal_proposals(&run, start, None);
     assert_eq!(format_expectation(&goals[0]), "expect n2 leads");
     let written =
         added(&text, &run, Addition::Exercise { text: "Depose n1.".to_owned(), start, goals: goals[..1].to_vec() });

@@ -29,7 +29,7 @@
 //!
 //! # Modules
 //!
-//! - `branches` has the tree of branches and its edits. `record` converts a run to and from texts and links.
+//! - `branches` owns the branches, the cursor and undo. `record` converts a run to and from texts and links.
 //! - `history` simulates one branch under any protocol, and indexes its events.
 //! - `views` turns states and events into plain data, and `comparison` drives the comparison run.
 //! - `expectations` judges the `expect` lines, and `exercises` the `ask` lines.
@@ -59,19 +59,20 @@ pub use exercises::goal::{GoalOptions, GoalRefusal, GoalScope, GoalSearch, GoalS
 pub use exercises::question::{AnswerView, QuestionView};
 pub use exercises::retry::TimedMove;
 pub use exercises::review::{Flaw, Review};
-pub use expectations::expectation::ExpectationView;
-pub use expectations::judge::MAX_TASK_EVENTS;
+pub use expectations::{ExpectationView, MAX_TASK_EVENTS};
 pub use history::index::{NotableEvent, RunHistory};
 pub use record::{LinkOptions, OpenedLink};
 pub use views::data::*;
 pub(crate) use views::sampling::Sample;
 
 use crate::engine::node::Projection;
-use crate::engine::sim::{self, Command, CommandError, Moment, RunLength};
-use crate::scenario::{Bilingual, ComparisonMode, MAX_TICK, Scenario, ScriptLine, Statement};
-use branches::branch::{Branch, BranchLine};
-use branches::undo::Undone;
-use history::any_timeline::{AnyState, StateView};
+use crate::engine::sim::{self, Command, CommandError, Moment};
+use crate::scenario::{Bilingual, ComparisonMode, MAX_TICK, Scenario};
+use branches::branch::Branch;
+use branches::{BranchTree, RunCursor};
+use comparison::ComparisonRun;
+use exercises::rules::Rules;
+use history::any_timeline::AnyState;
 use std::rc::Rc;
 
 #[doc(hidden)]
@@ -84,26 +85,13 @@ pub const MAX_BRANCHES: usize = crate::scenario::MAX_BRANCHES + 1;
 #[derive(Clone, Debug)]
 pub struct Session {
     scenario: Rc<Scenario>,
-    branches: Vec<Branch>,
-    current_branch: usize,
-    cursor: RunCursor,
-    undone: Vec<Undone>,
-    comparison: Option<comparison::ComparisonRun>,
+    tree: BranchTree,
+    comparison: Option<ComparisonRun>,
     /// See [`Session::without_pings`].
     hides_pings: bool,
     /// See `Session::set_draft`.
     #[cfg(feature = "page")]
     is_draft: bool,
-}
-
-/// The point of the current branch that views show.
-#[derive(Clone, Debug)]
-struct RunCursor {
-    /// The current time, between the previous event (inclusive) and the next.
-    moment: Moment,
-    /// The number of events before the cursor.
-    position: usize,
-    state: Rc<dyn AnyState>,
 }
 
 impl Session {
@@ -114,23 +102,14 @@ impl Session {
 
     /// Like [`Session::new`], with one flag per line that says whether the user entered it.
     fn with_manual_lines(scenario: Scenario, manual_flags: &[bool]) -> Self {
-        let manual_flags = &mut manual_flags.iter().copied();
-        let lines = record::lines_of(&scenario.body, manual_flags);
-        let main = Branch::new(&scenario.settings, lines);
-        let start = main.timeline.state_at(0, Moment::default());
         let mut session = Self {
-            branches: vec![main],
-            current_branch: 0,
-            cursor: RunCursor { moment: Moment::default(), position: 0, state: start },
-            undone: Vec::new(),
+            tree: BranchTree::new(&scenario, manual_flags),
             comparison: None,
             hides_pings: false,
             #[cfg(feature = "page")]
             is_draft: false,
             scenario: Rc::new(scenario),
         };
-        session.open_sections(manual_flags);
-        session.seek_position(0);
         session.restart_comparison();
         session
     }
@@ -149,66 +128,12 @@ impl Session {
 
     /// Returns the time at the cursor.
     pub fn moment(&self) -> Moment {
-        self.cursor.moment
-    }
-
-    /// Returns the state at the cursor.
-    pub fn view(&self) -> View {
-        self.view_from(&self.cursor, usize::MAX)
-    }
-
-    /// Returns the state after `position` events, clamped to the frontier, without moving the cursor.
-    pub fn view_at(&self, position: usize) -> View {
-        self.view_from(&self.cursor_at(position), usize::MAX)
-    }
-
-    fn cursor_at(&self, position: usize) -> RunCursor {
-        let position = position.min(self.branch().event_count());
-        let moment = self.last_moment(position);
-        let state = self.branch().timeline.state_at(position, moment);
-        RunCursor { moment, position, state }
-    }
-
-    fn view_from(&self, cursor: &RunCursor, max_messages: usize) -> View {
-        let branch = self.branch();
-        let settings = &self.scenario.settings;
-        let StateView { nodes, messages, cuts, connections, groups, chosen, quorums, network, log } =
-            cursor.state.view(max_messages);
-        View {
-            moment: cursor.moment,
-            position: cursor.position,
-            frontier: self.frontier(),
-            event_count: branch.event_count(),
-            next_tick: self.next_tick(cursor.position).into_iter().chain(self.next_comparison_tick()).min(),
-            protocol: settings.protocol,
-            node_count: settings.node_count,
-            voter_count: settings.voter_count(),
-            quorum_sizes: settings.effective_quorums(),
-            variants: settings.variants.iter().collect(),
-            caption: self.caption(cursor),
-            manual: settings.manual,
-            voters_fixed: settings.voters_fixed(),
-            proposers: settings.request_targets(),
-            undo: self.undoable().map(|(_, command)| command.clone()),
-            redo: self.undone.last().map(|undone| undone.command().clone()),
-            branches: self.branches.iter().map(branch_view).collect(),
-            branch: self.current_branch,
-            properties: cursor.state.property_views(&branch.event_index),
-            nodes,
-            messages,
-            cuts,
-            connections,
-            groups,
-            chosen,
-            quorums,
-            network,
-            log,
-        }
+        self.cursor().moment
     }
 
     /// Returns a platform-independent digest of the state at the cursor. Each call hashes the whole state.
     pub fn digest(&self) -> u64 {
-        digest_of([&*self.cursor.state])
+        digest_of([&*self.cursor().state])
     }
 
     /// Returns the digest of the current branch's latest simulated state.
@@ -216,9 +141,137 @@ impl Session {
         self.branch().end_digest()
     }
 
-    /// Returns the history of the current branch, including events after the cursor.
-    pub fn history(&self) -> RunHistory<'_> {
-        RunHistory { hides_pings: self.hides_pings, ..self.branch().history() }
+    /// Returns the comparison run, if the scenario has one. Its cursor is at the end of this run's current tick.
+    pub fn comparison(&self) -> Option<&Session> {
+        self.comparison.as_ref().map(ComparisonRun::session)
+    }
+
+    /// Whether both the current branch and the comparison run have no events left to simulate.
+    pub fn is_at_rest(&self) -> bool {
+        self.branch().timeline.next_tick().is_none() && self.comparison().is_none_or(Session::is_at_rest)
+    }
+
+    /// Whether anything is due after the cursor.
+    pub fn is_anything_due(&self) -> bool {
+        self.next_event_tick().is_some() || self.next_comparison_tick().is_some()
+    }
+
+    // ----- moving the cursor
+
+    /// Moves to the next event of this run or the comparison run, whichever comes first. Returns false if nothing is
+    /// due.
+    pub fn step(&mut self) -> bool {
+        let own = self.next_event_tick();
+        if let Some(tick) = self.next_comparison_tick().filter(|tick| own.is_none_or(|own| *tick < own)) {
+            self.seek(Moment::after_tick(tick));
+            return true;
+        }
+        let target = self.cursor().position + 1;
+        while self.branch().event_count() < target {
+            if !self.tree.branch_mut().advance(Moment::after_tick(MAX_TICK)) {
+                // A final `run` line can advance time without an event.
+                let moment = self.tree.frontier();
+                let moved = moment > self.moment();
+                self.set_cursor(self.cursor().position, moment);
+                return moved;
+            }
+        }
+        self.seek_position(target);
+        true
+    }
+
+    /// Moves back by one event. Returns false at the start.
+    pub fn step_back(&mut self) -> bool {
+        let moved = self.cursor().position > 0 || self.moment() > Moment::default();
+        self.seek_position(self.cursor().position.saturating_sub(1));
+        moved
+    }
+
+    /// Moves to the end of `tick`. Returns whether anything is due later.
+    pub fn play_to(&mut self, tick: u64) -> bool {
+        self.seek(Moment::after_tick(tick));
+        self.is_anything_due()
+    }
+
+    /// Like [`Session::play_to`], but stops early, even within a tick, once the new events and sent messages add up to
+    /// `max_work`. Returns whether the cursor reached the end of `tick`.
+    pub fn play_towards(&mut self, tick: u64, max_work: usize) -> bool {
+        let work = |session: &Self| session.history().event_count() + session.history().message_count();
+        let (goal, before) = (Moment::after_tick(tick), work(self));
+        while self.tree.branch_mut().advance(goal) {
+            if work(self) - before >= max_work.max(1) {
+                self.seek_position(usize::MAX);
+                return false;
+            }
+        }
+        self.seek(goal);
+        true
+    }
+
+    /// Moves to `moment`, simulating beyond the frontier if necessary. If the tick has fewer events than `moment`
+    /// specifies, the cursor stops after the last one.
+    pub fn seek(&mut self, moment: Moment) {
+        self.tree.seek(moment);
+        self.sync_comparison();
+    }
+
+    /// Moves to the state after `position` events, clamped to the frontier.
+    pub fn seek_position(&mut self, position: usize) {
+        self.tree.seek_position(position);
+        self.sync_comparison();
+    }
+
+    /// Switches branches. The cursor keeps its moment, clamped to the new branch's frontier. Returns false if the
+    /// branch does not exist.
+    pub fn show_branch(&mut self, branch: usize) -> bool {
+        let Some(shown) = self.tree.branches().get(branch) else { return false };
+        self.tree.show(branch, self.moment().min(shown.frontier()));
+        self.restart_comparison();
+        true
+    }
+
+    /// Plays the current branch and the comparison run to the end of the script, without moving the cursor. Returns
+    /// false if the event limit is reached first.
+    pub fn play_out(&mut self) -> bool {
+        let comparison_ended = self.comparison.as_mut().is_none_or(|other| other.session_mut().play_out());
+        self.tree.branch_mut().play_out() && comparison_ended
+    }
+
+    /// Applies [`Branch::play_past`] to this run and to the comparison run, which has the same line indices.
+    fn play_past(&mut self, index: usize, max_events: usize) -> bool {
+        self.tree.branch_mut().play_past(index, max_events)
+            && self.comparison.as_mut().is_none_or(|other| other.session_mut().play_past(index, max_events))
+    }
+
+    /// Moves the cursor to a line other than a command. Returns false if the line lies beyond [`MAX_TASK_EVENTS`].
+    fn seek_line(&mut self, index: usize) -> bool {
+        self.tree.branch_mut().play_past(index, MAX_TASK_EVENTS);
+        let Some((position, moment)) = self.branch().reached_at(index) else { return false };
+        self.set_cursor(position, moment);
+        true
+    }
+
+    // ----- changing the run
+
+    /// Executes a command at the cursor. If the cursor is in the past, opens a branch and switches to it.
+    ///
+    /// # Errors
+    /// Fails without changing the run if the command is impossible in this state or the run has reached a limit.
+    pub fn execute(&mut self, command: Command) -> Result<(), CommandError> {
+        if let Some(error) = self.refusal(&command) {
+            return Err(error);
+        }
+        self.tree.insert(command);
+        debug_assert!(self.tree.is_consistent(), "{}", self.text(true));
+        self.step();
+        self.finish_command();
+        self.restart_comparison();
+        Ok(())
+    }
+
+    /// Steps through the remaining events of a command on a site.
+    fn finish_command(&mut self) {
+        while self.cursor().state.is_mid_command() && self.step() {}
     }
 
     /// Returns the error that [`Session::execute`] would return for `command`, if any.
@@ -233,260 +286,103 @@ impl Session {
             Some(ComparisonMode::Variant(_)) => command.names_message(),
             None => false,
         };
-        let error = is_ambiguous.then_some(CommandError::MessageOfTwo).or_else(|| self.cursor.state.refusal(command));
-        error.or_else(|| self.broken_rule(self.branch().exercise_index()?, command).map(CommandError::AgainstRules))
-    }
-
-    // ----- moving the cursor
-
-    /// Moves to the next event of this run or the comparison run, whichever comes first. Returns false if nothing is
-    /// due.
-    pub fn step(&mut self) -> bool {
-        let own = self.next_tick(self.cursor.position);
-        if let Some(tick) = self.next_comparison_tick().filter(|tick| own.is_none_or(|own| *tick < own)) {
-            self.seek(Moment::after_tick(tick));
-            return true;
-        }
-        let target = self.cursor.position + 1;
-        while self.branch().event_count() < target {
-            if !self.branch_mut().advance(Moment::after_tick(MAX_TICK)) {
-                // A final `run` line can advance time without an event.
-                let moment = self.frontier();
-                let moved = moment > self.cursor.moment;
-                self.set_cursor(self.cursor.position, moment);
-                return moved;
-            }
-        }
-        self.seek_position(target);
-        true
-    }
-
-    /// Moves back by one event. Returns false at the start.
-    pub fn step_back(&mut self) -> bool {
-        match self.cursor.position.checked_sub(1) {
-            Some(position) => {
-                self.seek_position(position);
-                true
-            }
-            None => {
-                let moved = self.cursor.moment > Moment::default();
-                self.set_cursor(0, Moment::default());
-                moved
-            }
-        }
-    }
-
-    /// Moves to the end of `tick`. Returns whether anything is due later.
-    pub fn play_to(&mut self, tick: u64) -> bool {
-        self.seek(Moment::after_tick(tick));
-        self.is_anything_due()
-    }
-
-    /// Moves to `moment`, simulating beyond the frontier if necessary. If the tick has fewer events than `moment`
-    /// specifies, the cursor stops after the last one.
-    pub fn seek(&mut self, moment: Moment) {
-        // Clamp the tick, because the scenario format cannot express later ones.
-        let moment = Moment { tick: moment.tick.min(MAX_TICK), ..moment };
-        while self.branch_mut().advance(moment) {}
-        let position = self.branch().timeline.position_at(moment);
-        let last = self.last_moment(position);
-        let events = if last.tick == moment.tick { last.events } else { 0 };
-        self.set_cursor(position, Moment { tick: moment.tick, events });
-    }
-
-    /// Moves to the state after `position` events, clamped to the frontier.
-    pub fn seek_position(&mut self, position: usize) {
-        let position = position.min(self.branch().event_count());
-        self.set_cursor(position, self.last_moment(position));
-    }
-
-    /// Switches branches. The cursor keeps its moment, clamped to the new branch's frontier. Returns false if the
-    /// branch does not exist.
-    pub fn show_branch(&mut self, branch: usize) -> bool {
-        if branch >= self.branches.len() {
-            return false;
-        }
-        self.current_branch = branch;
-        self.seek(self.cursor.moment.min(self.branch().frontier()));
-        self.restart_comparison();
-        true
-    }
-
-    // ----- changing the run
-
-    /// Executes a command at the cursor. If the cursor is in the past, opens a branch and switches to it.
-    ///
-    /// # Errors
-    /// Fails without changing the run if the command is impossible in this state or the run has reached a limit.
-    pub fn execute(&mut self, command: Command) -> Result<(), CommandError> {
-        if let Some(error) = self.refusal(&command) {
-            return Err(error);
-        }
-        if self.in_the_past() {
-            self.open_branch(command);
-        } else {
-            self.add_line(command);
-        }
-        self.undone.clear();
-        debug_assert!(self.branches_are_consistent(), "{}", self.text(true));
-        self.step();
-        self.finish_command();
-        self.restart_comparison();
-        Ok(())
-    }
-
-    /// Steps through the remaining events of a command on a site.
-    fn finish_command(&mut self) {
-        while self.cursor.state.is_mid_command() && self.step() {}
-    }
-
-    /// Whether a simulated event or a fork lies after the cursor.
-    fn in_the_past(&self) -> bool {
-        let now = self.cursor.moment;
-        let forks_later =
-            |branch: &Branch| branch.parent.is_some_and(|fork| fork.0 == self.current_branch && fork.1 > now);
-        self.cursor.position < self.branch().event_count()
-            || self.branch().parent.is_some_and(|(_, fork)| fork > now)
-            || self.branches.iter().any(forks_later)
+        let broken_rule = || Rules::of(self).broken_by(command, self.branch().exercise_index()?);
+        let error = is_ambiguous.then_some(CommandError::MessageOfTwo).or_else(|| self.cursor().state.refusal(command));
+        error.or_else(|| broken_rule().map(CommandError::AgainstRules))
     }
 
     fn check_limits(&self) -> Result<(), CommandError> {
-        if self.branch().event_count() >= sim::MAX_EVENTS && !self.in_the_past() {
+        if self.branch().event_count() >= sim::MAX_EVENTS && !self.tree.in_the_past() {
             return Err(CommandError::TooManyEvents(sim::MAX_EVENTS));
         }
-        if self.in_the_past() && self.branches.len() >= MAX_BRANCHES {
+        if self.tree.in_the_past() && self.tree.branches().len() >= MAX_BRANCHES {
             return Err(CommandError::TooManyBranches(MAX_BRANCHES));
         }
         self.check_text_capacity()
     }
 
-    /// Returns the branch's lines with `command` inserted at the cursor.
-    fn lines_with(&self, command: Command, keep_later_manual: bool) -> Vec<BranchLine> {
-        self.lines_with_statement(Statement::Command(command), keep_later_manual)
+    /// Removes the last executed command from the current branch and rewinds to before it. If the branch exists only
+    /// because of that command, the branch is closed.
+    ///
+    /// Returns the command, or `None` if there is none or [`Session::undo_refusal`] returns an error.
+    pub fn undo(&mut self) -> Option<Command> {
+        let command = if self.undo_refusal().is_some() { None } else { self.tree.undo() }?;
+        debug_assert!(self.tree.is_consistent(), "{}", self.text(true));
+        self.restart_comparison();
+        Some(command)
     }
 
-    fn lines_with_statement(&self, what: Statement, keep_later_manual: bool) -> Vec<BranchLine> {
-        let (branch, state, now) = (self.branch(), &self.cursor.state, self.cursor.moment);
-        let done = state.next_entry();
-        let mut lines = branch.lines[..done].to_vec();
-        // At the end of a manual run, a command needs no time: it follows the previous one after a fixed delay.
-        let paced =
-            self.scenario.settings.manual && done == branch.lines.len() && now == state.now().max(state.entry_base());
-        let item = ScriptLine { at: (!paced).then_some(now), what, line: 0 };
-        lines.push(BranchLine { item, is_manual: true, interrupted_run: None });
-        let later = branch.lines[done..].iter().filter(|line| keep_later_manual || !line.is_manual);
-        lines.extend(later.cloned());
-        if let Some(next) = lines.get_mut(done + 1) {
-            let before = next.item.clone();
-            fix_end_of_run(&mut next.item, state.entry_base(), now);
-            lines[done].interrupted_run = (lines[done + 1].item != before).then_some(before);
+    /// Returns an error if undo would exceed a size limit. Undoing a shared command can grow the text, because each
+    /// branch then needs its own copy of the lines that are no longer shared.
+    pub fn undo_refusal(&self) -> Option<CommandError> {
+        let (index, _) = self.tree.undoable()?;
+        let shared = index < self.branch().shared || self.tree.has_children();
+        if !shared || self.is_far_from_full() {
+            return None;
         }
-        lines
+        let mut undone = self.clone();
+        undone.tree.undo();
+        undone.check_text_capacity().err()
     }
 
-    fn add_line(&mut self, command: Command) {
-        let (position, moment) = (self.cursor.position, self.cursor.moment);
-        self.clamp_executed_lines(self.current_branch, self.cursor.state.next_entry(), moment);
-        let lines = self.retime_own_lines(self.current_branch, self.lines_with(command, true));
-        self.branch_mut().rewrite(position, moment, usize::MAX, lines);
-    }
-
-    fn open_branch(&mut self, command: Command) {
-        self.clamp_executed_lines(self.current_branch, self.cursor.state.next_entry(), self.cursor.moment);
-        self.fork_with(self.lines_with(command, false));
-    }
-
-    /// Switches to a new branch with these lines, which forks at the cursor.
-    fn fork_with(&mut self, lines: Vec<BranchLine>) {
-        let (position, moment, done) = (self.cursor.position, self.cursor.moment, self.cursor.state.next_entry());
-        let mut branch = self.branch().clone();
-        branch.parent = Some((self.current_branch, moment));
-        branch.shared = if moment == Moment::default() { 0 } else { done };
-        self.branches.push(branch);
-        self.current_branch = self.branches.len() - 1;
-        let lines = self.retime_own_lines(self.current_branch, lines);
-        self.branch_mut().rewrite(position, moment, usize::MAX, lines);
+    /// Restores and returns the most recently undone command.
+    pub fn redo(&mut self) -> Option<Command> {
+        let command = self.tree.redo()?;
+        debug_assert!(self.tree.is_consistent(), "{}", self.text(true));
+        self.sync_comparison();
+        self.finish_command();
+        self.restart_comparison();
+        Some(command)
     }
 
     // ----- helpers
 
     fn branch(&self) -> &Branch {
-        &self.branches[self.current_branch]
+        self.tree.branch()
     }
 
-    fn branch_mut(&mut self) -> &mut Branch {
-        &mut self.branches[self.current_branch]
+    fn cursor(&self) -> &RunCursor {
+        self.tree.cursor()
     }
 
-    /// Returns the later of the branch's frontier and the cursor's moment.
-    fn frontier(&self) -> Moment {
-        self.branch().frontier().max(self.cursor.moment)
-    }
-
-    fn next_tick(&self, position: usize) -> Option<u64> {
-        match self.branch().timeline.moments().get(position) {
-            Some(moment) => Some(moment.tick),
-            None => self.branch().timeline.next_tick(),
-        }
+    /// Returns the number of lines executed before the cursor.
+    fn lines_done(&self) -> usize {
+        self.cursor().state.next_entry()
     }
 
     /// Returns the moment right after the first `position` events.
     pub(crate) fn last_moment(&self, position: usize) -> Moment {
-        let moments = self.branch().timeline.moments();
-        position.checked_sub(1).and_then(|last| moments.get(last)).copied().unwrap_or_default()
+        self.branch().last_moment(position)
+    }
+
+    /// Returns the tick of the next event after the cursor.
+    pub(crate) fn next_event_tick(&self) -> Option<u64> {
+        self.branch().next_tick(self.cursor().position)
     }
 
     fn set_cursor(&mut self, position: usize, moment: Moment) {
-        if position == self.branch().event_count() {
-            self.branch_mut().execute_due_lines(moment);
-        }
-        let branch = self.branch();
-        // The start and the frontier need no replay, so there are no event views to cache.
-        let state = match (1..branch.event_count()).contains(&position) {
-            true => branch.timeline.state_at_caching_views(position, moment, &branch.event_index),
-            false => branch.timeline.state_at(position, moment),
-        };
-        self.cursor = RunCursor { moment, position, state };
+        self.tree.set_cursor(position, moment);
         self.sync_comparison();
     }
 
-    fn caption(&self, cursor: &RunCursor) -> Option<CaptionView> {
-        let mut captions = self.branch().event_index.captions.iter().rev();
-        let (_, _, words) =
-            captions.find(|(position, moment, _)| *position <= cursor.position && *moment <= cursor.moment)?;
-        let run_changed = self.branch().lines[..cursor.state.next_entry()].iter().any(|line| line.is_manual);
-        Some(CaptionView { words: words.clone(), run_changed })
+    fn next_comparison_tick(&self) -> Option<u64> {
+        self.comparison()?.next_event_tick()
     }
-}
 
-/// Rewrites an interrupted `run` line to keep its end time. `now` is the moment of the interrupting command, and `base`
-/// is the moment at which the previous line finished.
-fn fix_end_of_run(item: &mut ScriptLine, base: Moment, now: Moment) {
-    if matches!(item.what, Statement::RunUntil(_)) {
-        item.at = item.at.filter(|at| *at > now);
-    }
-    if let Statement::Run(run) = &mut item.what {
-        let start = item.at.unwrap_or(base);
-        if start <= now {
-            item.at = None;
-            if let RunLength::Ticks(ticks) = *run {
-                *run = RunLength::To(Moment::at_tick(start.tick.saturating_add(ticks)).max(now));
-            }
+    /// Rebuilds the comparison run from the lines of the current branch.
+    fn restart_comparison(&mut self) {
+        if self.scenario.settings.beside.is_some() {
+            self.comparison = ComparisonRun::new(self);
+            self.sync_comparison();
         }
     }
-}
 
-fn branch_view(branch: &Branch) -> BranchView {
-    let own = branch.lines.iter().skip(branch.shared);
-    let commands = |line: &BranchLine| matches!(line.item.what, Statement::Command(_));
-    BranchView {
-        parent: branch.parent,
-        command_count: branch.lines.iter().filter(|line| commands(line)).count(),
-        first_command: own.clone().find_map(|line| match &line.item.what {
-            Statement::Command(command) => Some(command.clone()),
-            _ => None,
-        }),
-        frontier: branch.frontier(),
+    /// Moves the comparison run to the current tick.
+    fn sync_comparison(&mut self) {
+        if let Some(mut other) = self.comparison.take() {
+            other.follow(self);
+            self.comparison = Some(other);
+        }
     }
 }
 

@@ -21,7 +21,7 @@ pub fn has_headline(playground: &RunController, page: &PageState) -> bool {
 /// Renders the headline. It stays brief while the scenario's captions tell the story.
 pub fn headline(playground: &RunController, page: &PageState) -> Option<Html> {
     let (words, shown, property) = (VerdictWords::of(page.lang), &page.shown, first_broken(&page.shown)?);
-    let lead_up = playground.read(|session| session.lead_up(property))?;
+    let lead_up = playground.read(|session| LeadUp::of(session, property))?;
     let breach = shown.view.properties.iter().find(|it| it.property == property).and_then(|it| it.breach.as_ref());
     let opens = |dialog: Dialog| playground.callback(move |playground| playground.open_dialog(dialog.clone()));
     let start = lead_up.start;

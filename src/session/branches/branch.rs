@@ -1,6 +1,6 @@
 //! One branch of a run: its script lines, its timeline and its history.
 
-use crate::engine::sim::{Moment, Reached, RunLength, ScriptAction, ScriptEntry};
+use crate::engine::sim::{Command, Moment, Reached, RunLength, ScriptAction, ScriptEntry};
 use crate::scenario::{Expectation, ScriptLine, Settings, Statement};
 use crate::session::digest_of;
 use crate::session::history::any_timeline::{self, Advanced, AnyState, AnyTimeline};
@@ -156,12 +156,61 @@ impl Branch {
 
     /// Plays to the end of the script. Returns false if the event limit is reached first.
     pub fn play_out(&mut self) -> bool {
-        while self.timeline.frontier().next_entry() < self.lines.len() {
-            if !self.advance(Moment::END) {
+        self.lines.len().checked_sub(1).is_none_or(|last| self.play_past(last, usize::MAX))
+    }
+
+    /// Returns the event count and moment at which a line other than a command was executed.
+    pub fn reached_at(&self, index: usize) -> Option<(usize, Moment)> {
+        let reached = self.timeline.reached().iter().find(|reached| reached.place == index)?;
+        Some((reached.events_before, reached.moment))
+    }
+
+    /// Simulates until the line has been executed. Returns false if that needs more than `max_events` events.
+    pub fn play_past(&mut self, index: usize, max_events: usize) -> bool {
+        while self.timeline.frontier().next_entry() <= index {
+            if self.event_count() > max_events || !self.advance(Moment::END) {
                 return false;
             }
         }
         true
+    }
+
+    /// Simulates up to `moment`. Returns false if that needs more than `max_events` events.
+    pub fn play_within(&mut self, moment: Moment, max_events: usize) -> bool {
+        while self.event_count() <= max_events && self.advance(moment) {}
+        self.event_count() <= max_events
+    }
+
+    /// Iterates over the commands and their line indices.
+    pub fn commands(&self) -> impl DoubleEndedIterator<Item = (usize, &Command)> {
+        self.lines.iter().enumerate().filter_map(|(index, line)| match &line.item.what {
+            Statement::Command(command) => Some((index, command)),
+            _ => None,
+        })
+    }
+
+    /// Iterates over the learner's commands and their line indices.
+    pub fn moves(&self) -> impl DoubleEndedIterator<Item = (usize, &Command)> {
+        self.commands().filter(|(index, _)| self.lines[*index].is_manual)
+    }
+
+    /// For an executed command line, returns the index of its event and the moment right before that event.
+    pub fn event_of_line(&self, index: usize) -> Option<(usize, Moment)> {
+        let earlier = self.commands().take_while(|(line, _)| *line < index).count();
+        let position = self.history().commanded().nth(earlier)?.place;
+        let moment = self.timeline.moments()[position];
+        let before = Moment { tick: moment.tick, events: moment.events.saturating_sub(1) };
+        Some((position, before))
+    }
+
+    /// Returns the moment right after the first `position` events.
+    pub fn last_moment(&self, position: usize) -> Moment {
+        let moments = self.timeline.moments();
+        position.checked_sub(1).and_then(|last| moments.get(last)).copied().unwrap_or_default()
+    }
+
+    pub fn next_tick(&self, position: usize) -> Option<u64> {
+        self.timeline.moments().get(position).map(|moment| moment.tick).or_else(|| self.timeline.next_tick())
     }
 
     fn record_reached(&mut self) {

@@ -10,15 +10,14 @@
 //!
 //! A branch that forks at the start shares nothing.
 
+use super::BranchTree;
 use super::branch::{Branch, BranchLine};
-use crate::engine::sim::{Moment, RunLength};
+use crate::engine::sim::{MANUAL_PACE_TICKS, Moment, RunLength};
 use crate::scenario::{ScriptLine, Statement};
-use crate::session::Session;
-use crate::session::record::{anchor_first_line, make_times_monotonic};
 
 /// The data that redo needs to restore a branch that undo has changed.
 #[derive(Clone, Debug)]
-pub(crate) struct BranchPatch {
+pub(super) struct BranchPatch {
     branch: usize,
     parent: Option<(usize, Moment)>,
     shared: usize,
@@ -29,9 +28,9 @@ pub(crate) struct BranchPatch {
 }
 
 /// The parent, shared line count and lines of every branch.
-pub(crate) type Outlines = Vec<(Option<(usize, Moment)>, usize, Vec<BranchLine>)>;
+pub(super) type Outlines = Vec<(Option<(usize, Moment)>, usize, Vec<BranchLine>)>;
 
-impl Session {
+impl BranchTree {
     pub(super) fn outlines(&self) -> Outlines {
         self.branches.iter().map(|branch| (branch.parent, branch.shared, branch.lines.clone())).collect()
     }
@@ -59,10 +58,15 @@ impl Session {
             let branch = &mut self.branches[change.branch];
             branch.lines.splice(change.start..change.start + change.replaced_count, change.lines.iter().cloned());
             (branch.parent, branch.shared) = (change.parent, change.shared);
-            if change.branch != self.current_branch {
+            if change.branch != self.current {
                 branch.sync_script();
             }
         }
+    }
+
+    /// Clamps the times of the lines before the cursor to `now`.
+    pub fn clamp_past(&mut self, now: Moment) {
+        self.clamp_executed_lines(self.current, self.cursor.state.next_entry(), now);
     }
 
     /// Clamps the times of the executed lines to `now`, in every branch that shares them. `done` is the number of
@@ -70,7 +74,7 @@ impl Session {
     ///
     /// A line can run before its stated time: one timed `58+5` does so if tick 58 has fewer than five events. Clamping
     /// keeps the times in order when a new line follows at the current moment.
-    pub(in crate::session) fn clamp_executed_lines(&mut self, branch: usize, done: usize, now: Moment) {
+    pub(super) fn clamp_executed_lines(&mut self, branch: usize, done: usize, now: Moment) {
         let (mut next, mut done) = (Some(branch), done);
         while let Some(number) = next {
             let branch = &mut self.branches[number];
@@ -101,16 +105,12 @@ impl Session {
     pub(super) fn move_child_forks_back(&mut self, position: usize, before: Moment, line_index: usize) {
         let current = self.branch();
         let forks_later = |branch: &Branch| {
-            let (_, fork) = branch.parent.filter(|(parent, _)| *parent == self.current_branch)?;
+            let Some((_, fork)) = branch.parent.filter(|(parent, _)| *parent == self.current) else { return false };
             // A fork at the command's own moment moves too if later lines, such as captions, now run at that moment.
-            (fork > before
-                || fork == before
-                    && fork > Moment::default()
-                    && current.state_at_moment(fork).next_entry() > branch.shared)
-                .then_some(())
+            let runs_more = || fork > Moment::default() && current.state_at_moment(fork).next_entry() > branch.shared;
+            fork > before || fork == before && runs_more()
         };
-        let children = (0..self.branches.len()).filter(|child| forks_later(&self.branches[*child]).is_some());
-        let children: Vec<usize> = children.collect();
+        let children: Vec<_> = (0..self.branches.len()).filter(|child| forks_later(&self.branches[*child])).collect();
         if children.is_empty() {
             return;
         }
@@ -118,9 +118,9 @@ impl Session {
         for child in &children {
             // Update every child first, because propagating shared lines relies on correct `shared` counts.
             self.branches[*child].shared = shared;
-            self.branches[*child].parent = Some((self.current_branch, fork));
+            self.branches[*child].parent = Some((self.current, fork));
         }
-        self.clamp_executed_lines(self.current_branch, shared, fork);
+        self.clamp_executed_lines(self.current, shared, fork);
         for child in children {
             let lines = self.retime_own_lines(child, self.branches[child].lines.clone());
             self.branches[child].lines = lines;
@@ -133,7 +133,7 @@ impl Session {
     /// Returns the moment and the number of lines executed by then.
     fn fork_before(&self, mut position: usize, mut line_index: usize) -> (Moment, usize) {
         loop {
-            let fork = self.last_moment(position);
+            let fork = self.branch().last_moment(position);
             if fork == Moment::default() {
                 return (fork, 0);
             }
@@ -143,9 +143,9 @@ impl Session {
             }
             // A later line, such as a caption, runs at the same moment and would count as shared. Try a fork before the
             // previous command.
-            let lines = &self.branch().lines[..line_index];
-            let last = lines.iter().rposition(|line| matches!(line.item.what, Statement::Command(_)));
-            let Some((command, event)) = last.and_then(|last| Some((last, self.event_of_line(last)?.0))) else {
+            let last = self.branch().commands().map(|(index, _)| index).rfind(|index| *index < line_index);
+            let Some((command, event)) = last.and_then(|last| Some((last, self.branch().event_of_line(last)?.0)))
+            else {
                 return (Moment::default(), 0);
             };
             (position, line_index) = (event, command);
@@ -153,7 +153,7 @@ impl Session {
     }
 
     /// Retimes the branch's own lines in `lines` so that they form a valid `branch` section.
-    pub(in crate::session) fn retime_own_lines(&self, branch: usize, mut lines: Vec<BranchLine>) -> Vec<BranchLine> {
+    pub fn retime_own_lines(&self, branch: usize, mut lines: Vec<BranchLine>) -> Vec<BranchLine> {
         let branch = &self.branches[branch];
         let (parent, fork) = branch.parent.unwrap_or_default();
         let base = match fork == Moment::default() {
@@ -162,14 +162,14 @@ impl Session {
         };
         let own = &mut lines[branch.shared..];
         let mut items: Vec<ScriptLine> = own.iter().map(|line| line.item.clone()).collect();
-        anchor_first_line(&mut items, base, base, fork, self.scenario.settings.manual);
+        anchor_first_line(&mut items, base, base, fork, self.is_manual);
         make_times_monotonic(&mut items, fork);
         own.iter_mut().zip(items).for_each(|(line, item)| line.item = item);
         lines
     }
 
     /// Whether every branch meets the invariants of this module.
-    pub(in crate::session) fn branches_are_consistent(&self) -> bool {
+    pub fn is_consistent(&self) -> bool {
         (0..self.branches.len()).all(|number| {
             let branch = &self.branches[number];
             let words = |lines: &[BranchLine]| lines.iter().map(|line| line.item.clone()).collect::<Vec<_>>();
@@ -205,6 +205,41 @@ impl Session {
                 branch.sync_script();
             }
         }
+    }
+}
+
+/// Adjusts the lines so that their times never decrease, as the parser requires. `reached` is the earliest allowed
+/// time.
+///
+/// Undo can leave a line timed before its predecessor. Such a line moves to right after the predecessor, and a `run`
+/// line keeps its end time.
+pub(super) fn make_times_monotonic(items: &mut [ScriptLine], mut reached: Moment) {
+    for item in items {
+        if let (Some(at), Statement::Run(RunLength::Ticks(ticks))) = (item.at.filter(|at| *at < reached), &item.what) {
+            let end = Moment::at_tick(at.tick.saturating_add(*ticks));
+            (item.at, item.what) = (None, Statement::Run(RunLength::To(end)));
+        }
+        item.at = item.at.map(|at| at.max(reached));
+        if let Statement::Run(RunLength::To(moment)) = &mut item.what {
+            *moment = reached.max(*moment);
+        }
+        reached = item.reaches(reached);
+    }
+}
+
+/// Gives a branch's untimed first line an explicit time, no earlier than the fork.
+///
+/// Does nothing unless `base`, the moment at which the preceding line ended, is before the fork. `start` is the moment
+/// from which durations count.
+pub(super) fn anchor_first_line(items: &mut [ScriptLine], base: Moment, start: Moment, fork: Moment, manual: bool) {
+    let first = items.iter_mut().find(|item| !matches!(item.what, Statement::Comment(_)));
+    let Some(first) = first.filter(|first| first.at.is_none() && base < fork) else { return };
+    let after = |ticks: u64| Moment::at_tick(start.tick.saturating_add(ticks)).max(fork);
+    match &mut first.what {
+        Statement::Run(RunLength::To(_)) => {}
+        Statement::Run(RunLength::Ticks(ticks)) => first.what = Statement::Run(RunLength::To(after(*ticks))),
+        Statement::Command(_) if manual => first.at = Some(after(MANUAL_PACE_TICKS)),
+        _ => first.at = Some(fork),
     }
 }
 

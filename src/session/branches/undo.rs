@@ -1,71 +1,37 @@
 //! Undo and redo of commands.
 
+use super::BranchTree;
 use super::branch::{Branch, BranchLine};
 use super::forks::BranchPatch;
-use crate::engine::sim::{Command, CommandError, MANUAL_PACE_TICKS, Moment, RunLength};
+use crate::engine::sim::{Command, MANUAL_PACE_TICKS, Moment, RunLength};
 use crate::scenario::{ScriptLine, Statement};
-use crate::session::Session;
 
 /// An entry of the redo stack.
 #[derive(Clone, Debug)]
-pub(crate) enum Undone {
+pub(super) enum Undone {
     /// A removed line, with the patches that restore every affected branch.
     Line { branch: usize, place: usize, changes: Vec<BranchPatch>, command: Command, moment: Moment },
     /// A closed branch, with the command that opened it.
     Branch { at: usize, branch: Box<Branch>, command: Command, moment: Moment },
 }
 
-impl Undone {
-    pub fn command(&self) -> &Command {
-        match self {
-            Undone::Line { command, .. } | Undone::Branch { command, .. } => command,
-        }
-    }
-}
-
-impl Session {
-    /// Removes the last executed command from the current branch and rewinds to before it. If the branch exists only
-    /// because of that command, the branch is closed.
-    ///
-    /// Returns the command, or `None` if there is none or [`Session::undo_refusal`] returns an error.
+impl BranchTree {
     pub fn undo(&mut self) -> Option<Command> {
-        if self.undo_refusal().is_some() { None } else { self.undo_unchecked() }
-    }
-
-    /// Returns an error if undo would exceed a size limit. Undoing a shared command can grow the text, because each
-    /// branch then needs its own copy of the lines that are no longer shared.
-    pub fn undo_refusal(&self) -> Option<CommandError> {
-        let (index, _) = self.undoable()?;
-        let shares = |branch: &Branch| branch.parent.is_some_and(|(parent, _)| parent == self.current_branch);
-        let shared = index < self.branch().shared || self.branches.iter().any(shares);
-        if !shared || self.is_far_from_full() {
-            return None;
-        }
-        let mut undone = self.clone();
-        undone.undo_unchecked();
-        undone.check_text_capacity().err()
-    }
-
-    fn undo_unchecked(&mut self) -> Option<Command> {
         let (index, command) = self.undoable().map(|(index, command)| (index, command.clone()))?;
-        let (position, before) = self.event_of_line(index)?;
+        let (position, before) = self.branch().event_of_line(index)?;
         let moment = self.branch().timeline.moments()[position];
         if self.undo_closes_branch(index) {
             self.close_branch(command.clone(), moment);
         } else {
             self.remove_line(index, position, before, command.clone(), moment);
         }
-        debug_assert!(self.branches_are_consistent(), "{}", self.text(true));
-        self.restart_comparison();
         Some(command)
     }
 
-    /// Restores and returns the most recently undone command.
     pub fn redo(&mut self) -> Option<Command> {
-        let redone = match self.undone.pop()? {
+        Some(match self.undone.pop()? {
             Undone::Line { branch, place: index, changes, command, moment } => {
-                self.current_branch = branch;
-                self.seek(Moment { tick: moment.tick, events: moment.events.saturating_sub(1) });
+                self.show(branch, Moment { tick: moment.tick, events: moment.events.saturating_sub(1) });
                 let (position, now) = (self.cursor.position, self.cursor.moment);
                 self.apply_patches(&changes);
                 let lines = self.branch().lines.clone();
@@ -77,35 +43,28 @@ impl Session {
                 let at = at.min(self.branches.len());
                 self.renumber(|parent| if parent >= at { parent + 1 } else { parent });
                 self.branches.insert(at, *branch);
-                self.current_branch = at;
-                self.seek(moment);
+                self.show(at, moment);
                 command
             }
-        };
-        debug_assert!(self.branches_are_consistent(), "{}", self.text(true));
-        self.finish_command();
-        self.restart_comparison();
-        Some(redone)
+        })
+    }
+
+    /// Iterates over the undone commands, the most recent first.
+    pub fn undone(&self) -> impl Iterator<Item = &Command> {
+        self.undone.iter().rev().map(|(Undone::Line { command, .. } | Undone::Branch { command, .. })| command)
     }
 
     /// Returns the last executed command of the current branch, with its line index. In an exercise, only the
     /// learner's moves can be undone.
-    pub(in crate::session) fn undoable(&self) -> Option<(usize, &Command)> {
+    pub fn undoable(&self) -> Option<(usize, &Command)> {
         let branch = self.branch();
         let done = branch.timeline.frontier().next_entry().min(branch.lines.len());
         let is_exercise = branch.exercise_index().is_some();
         branch.commands().rfind(|(index, _)| *index < done && (branch.lines[*index].is_manual || !is_exercise))
     }
 
-    /// For an executed command line, returns the index of its event and the moment right before that event.
-    pub(in crate::session) fn event_of_line(&self, index: usize) -> Option<(usize, Moment)> {
-        let branch = self.branch();
-        let is_command = |line: &&BranchLine| matches!(line.item.what, Statement::Command(_));
-        let earlier = branch.lines[..index].iter().filter(is_command).count();
-        let position = branch.history().commanded().nth(earlier)?.place;
-        let moment = branch.timeline.moments()[position];
-        let before = Moment { tick: moment.tick, events: moment.events.saturating_sub(1) };
-        Some((position, before))
+    pub fn has_children(&self) -> bool {
+        self.branches.iter().any(|other| other.parent.is_some_and(|(parent, _)| parent == self.current))
     }
 
     /// Whether undoing this line should close the branch. All of these must hold:
@@ -116,8 +75,7 @@ impl Session {
     fn undo_closes_branch(&self, index: usize) -> bool {
         let branch = self.branch();
         let Some((parent, _)) = branch.parent.filter(|_| index >= branch.shared) else { return false };
-        let is_command = |line: &BranchLine| matches!(line.item.what, Statement::Command(_));
-        if branch.lines[branch.shared..index].iter().any(is_command) {
+        if branch.commands().any(|(other, _)| (branch.shared..index).contains(&other)) {
             return false;
         }
         let others = branch.lines.iter().enumerate().skip(branch.shared).filter(|(other, _)| *other != index);
@@ -127,40 +85,33 @@ impl Session {
             Statement::Run(_) => None,
             what => Some(what.clone()),
         };
-        let has_children =
-            self.branches.iter().any(|other| other.parent.is_some_and(|(parent, _)| parent == self.current_branch));
-        !has_children && others.map(|(_, line)| what(line)).eq(scripted.map(what))
+        !self.has_children() && others.map(|(_, line)| what(line)).eq(scripted.map(what))
     }
 
     fn close_branch(&mut self, command: Command, moment: Moment) {
-        let at = self.current_branch;
+        let at = self.current;
         let branch = self.branches.remove(at);
         let (parent, fork) = branch.parent.unwrap_or_default();
         self.renumber(|other| if other > at { other - 1 } else { other });
-        self.current_branch = if parent > at { parent - 1 } else { parent };
+        self.current = if parent > at { parent - 1 } else { parent };
         self.undone.push(Undone::Branch { at, branch: Box::new(branch), command, moment });
         self.seek(fork);
     }
 
     fn remove_line(&mut self, index: usize, position: usize, before: Moment, command: Command, moment: Moment) {
-        let (current, cursor, outlines) = (self.current_branch, self.cursor.moment, self.outlines());
+        let (current, cursor, outlines) = (self.current, self.cursor.moment, self.outlines());
         if index < self.branch().shared {
             self.move_fork_back(current, before, index);
         }
         let base = self.branch().timeline.state_at(position, before).entry_base();
         let mut lines = self.branch().lines.clone();
         let line = lines.remove(index);
-        let next = lines[index..]
-            .iter_mut()
-            .map(|next| &mut next.item)
-            .find(|next| !matches!(next.what, Statement::Comment(_)));
-        match (next, line.interrupted_run) {
+        let next = lines[index..].iter_mut().find(|next| !matches!(next.item.what, Statement::Comment(_)));
+        match (next.map(|next| &mut next.item), line.interrupted_run) {
             (Some(next), Some(run)) if next.at.is_none() && matches!(next.what, Statement::Run(RunLength::To(_))) => {
                 *next = run
             }
-            (Some(next), _) if !line.is_manual => {
-                retime_after_removal(next, base, before, self.scenario.settings.manual)
-            }
+            (Some(next), _) if !line.is_manual => retime_after_removal(next, base, before, self.is_manual),
             _ => {}
         }
         let lines = self.retime_own_lines(current, lines);
@@ -174,10 +125,8 @@ impl Session {
     }
 
     fn renumber(&mut self, new_number: impl Fn(usize) -> usize) {
-        for branch in &mut self.branches {
-            if let Some((parent, _)) = &mut branch.parent {
-                *parent = new_number(*parent);
-            }
+        for (parent, _) in self.branches.iter_mut().filter_map(|branch| branch.parent.as_mut()) {
+            *parent = new_number(*parent);
         }
     }
 }

@@ -7,18 +7,16 @@ use crate::engine::node::{Canonical, NodeId, Projection, Variant};
 use crate::engine::search::{
     Bound, Bounds, Coverage, MAX_REQUESTS, Move, Question, SearchBudget, SearchVerdict, collision_chance,
 };
-use crate::engine::sim::{Command, CommandError, Moment, Percentage};
+use crate::engine::sim::{Command, Moment, Percentage};
 use crate::engine::world::{NetworkKind, Property, World};
-use crate::protocols::ProtocolName;
-use crate::protocols::with_protocol;
+use crate::protocols::{ProtocolName, with_protocol};
 use crate::scenario::{
-    Checked, CheckedOutcome, CheckedQuestion, Expectation, Limit, MAX_CHECKED, Scenario, ScenarioProtocol, Scheduled,
-    Settings, Statement, Unplayable, allowance_of,
+    Checked, CheckedOutcome, CheckedQuestion, Expectation, Limit, Scenario, ScenarioProtocol, Scheduled, Settings,
+    Unplayable, allowance_of,
 };
-use crate::session::branches::branch::{Branch, BranchLine};
+use crate::session::branches::branch::Branch;
 use crate::session::{EventKind, EventView, Session, Shortfall};
 use std::cell::OnceCell;
-use std::rc::Rc;
 
 /// The number of sample runs in the result of a search that finds nothing.
 pub const SAMPLE_RUNS: usize = 5;
@@ -116,120 +114,31 @@ pub struct CheckSchedule {
 /// The [`CheckSchedule::word`] of a sample run.
 pub const COVERED: &str = "covered";
 
-impl Session {
-    /// Returns the commands of the current branch that remain after `from`. A search may make their requests at any
-    /// time, and adds their faults to its allowance.
-    pub fn remaining_commands(&self, from: CheckFrom) -> Vec<Command> {
-        let command = |line: &BranchLine| match &line.item.what {
-            Statement::Command(command) => Some(command.clone()),
-            _ => None,
-        };
-        let done = if from == CheckFrom::Start { 0 } else { self.cursor.state.next_entry() };
-        self.branch().lines[done..].iter().filter_map(command).collect()
+pub(super) fn search_digest(run: &Session, from: CheckFrom) -> u64 {
+    let remaining = run.remaining_commands(from);
+    let mut out = Projection::default();
+    project_cluster(&run.scenario.settings, &mut out);
+    match from {
+        CheckFrom::Start => project_start(&run.scenario.settings, &mut out),
+        CheckFrom::Here => run.cursor().state.project_world(&mut out),
     }
-
-    /// Returns a digest that identifies a search's input: the cluster and its mistakes, the starting state, and the
-    /// remaining requests and faults.
-    pub fn search_digest(&self, from: CheckFrom) -> u64 {
-        let remaining = self.remaining_commands(from);
-        let mut out = Projection::default();
-        project_cluster(&self.scenario.settings, &mut out);
-        match from {
-            CheckFrom::Start => project_start(&self.scenario.settings, &mut out),
-            CheckFrom::Here => self.cursor.state.project_world(&mut out),
-        }
-        for (node, value) in self.searched_requests(from, &Question::all_of(self.scenario.settings.protocol)) {
-            node.project(&mut out);
-            value.project(&mut out);
-        }
-        let SearchBudget { crashes, wipes, breaks, .. } = allowance_of(SearchBudget::NOTHING, &remaining);
-        out.u8(crashes);
-        out.u8(wipes);
-        if self.scenario.settings.protocol.has_leader_oracle() {
-            out.u8(breaks);
-        }
-        // Include the number of properties, so that adding one invalidates saved results. Synod omits the number
-        // because its properties have never changed.
-        let count = Property::of(self.scenario.settings.protocol).len();
-        if self.scenario.settings.protocol.keeps_log() {
-            out.u32(u32::try_from(count).unwrap_or(u32::MAX));
-        }
-        out.digest()
+    for (node, value) in run.searched_requests(from, &Question::all_of(run.scenario.settings.protocol)) {
+        node.project(&mut out);
+        value.project(&mut out);
     }
-
-    /// Saves a search result in the scenario. It replaces an earlier result of the same search, or the oldest result if
-    /// the list is full.
-    ///
-    /// # Errors
-    /// Fails without changing the scenario if its text would grow too large.
-    pub fn keep_check(&mut self, checked: Checked) -> Result<(), CommandError> {
-        let before = Rc::clone(&self.scenario);
-        let saved = &mut Rc::make_mut(&mut self.scenario).checked;
-        let asked = |checked: &Checked| (checked.asked.clone(), checked.from, checked.allow, checked.of);
-        saved.retain(|known| asked(known) != asked(&checked));
-        if saved.len() >= MAX_CHECKED {
-            saved.remove(0);
-        }
-        saved.push(checked);
-        self.check_text_capacity().inspect_err(|_| self.scenario = before)
+    let SearchBudget { crashes, wipes, breaks, .. } = allowance_of(SearchBudget::NOTHING, &remaining);
+    out.u8(crashes);
+    out.u8(wipes);
+    if run.scenario.settings.protocol.has_leader_oracle() {
+        out.u8(breaks);
     }
-
-    /// Removes a saved search result from the scenario.
-    pub fn forget_check(&mut self, checked: &Checked) {
-        Rc::make_mut(&mut self.scenario).checked.retain(|known| known != checked);
+    // Include the number of properties, so that adding one invalidates saved results. Synod omits the number
+    // because its properties have never changed.
+    let count = Property::of(run.scenario.settings.protocol).len();
+    if run.scenario.settings.protocol.keeps_log() {
+        out.u32(u32::try_from(count).unwrap_or(u32::MAX));
     }
-
-    /// Prepares a search. `allow` replaces the scenario's allowance. Each crash, wipe or break among the remaining
-    /// commands allows one more fault of its kind.
-    ///
-    /// # Errors
-    /// Fails if the run has too many requests or a question does not apply to its protocol.
-    pub fn check(
-        &self,
-        from: CheckFrom,
-        questions: Vec<Question>,
-        allow: SearchBudget,
-        bounds: Bounds,
-    ) -> Result<SessionCheck, CheckRefusal> {
-        let protocol = self.scenario.settings.protocol;
-        if !questions.iter().all(|question| question.is_of(protocol)) {
-            return Err(CheckRefusal::NotAsked(protocol));
-        }
-        let mut scenario = (*self.scenario).clone();
-        scenario.settings.allow = allow;
-        let (moment, earlier_commands, state) = match from {
-            CheckFrom::Start => (None, Vec::new(), None),
-            CheckFrom::Here => {
-                let earlier_commands = commands_of(self.branch(), self.cursor.position);
-                (Some(self.cursor.moment), earlier_commands, Some(&*self.cursor.state))
-            }
-        };
-        if from == CheckFrom::Start {
-            scenario = scenario.searched().into_owned();
-        }
-        let requests = self.searched_requests(from, &questions);
-        if requests.len() > MAX_REQUESTS {
-            return Err(CheckRefusal::TooManyProposals(requests.len()));
-        }
-        let allowance = allowance_of(allow, &self.remaining_commands(from));
-        let asked = questions.clone();
-        let search =
-            new_search(SearchInput { scenario: &scenario, state, requests, allowance, questions: asked }, bounds);
-        let (subject, scope) = (self.search_digest(from), self.scope(from, &questions, allow));
-        Ok(SessionCheck {
-            search,
-            shortfalls: self.shortfalls(from, &questions, allow),
-            questions,
-            bounds,
-            scenario,
-            earlier_commands,
-            from: moment,
-            subject,
-            allow,
-            scope,
-            omissions: OnceCell::new(),
-        })
-    }
+    out.digest()
 }
 
 /// Appends the initial state to the digest.
@@ -267,6 +176,53 @@ fn project_cluster(settings: &Settings, out: &mut Projection) {
 }
 
 impl SessionCheck {
+    pub(super) fn new(
+        run: &Session,
+        from: CheckFrom,
+        questions: Vec<Question>,
+        allow: SearchBudget,
+        bounds: Bounds,
+    ) -> Result<Self, CheckRefusal> {
+        let protocol = run.scenario.settings.protocol;
+        if !questions.iter().all(|question| question.is_of(protocol)) {
+            return Err(CheckRefusal::NotAsked(protocol));
+        }
+        let mut scenario = (*run.scenario).clone();
+        scenario.settings.allow = allow;
+        let (moment, earlier_commands, state) = match from {
+            CheckFrom::Start => (None, Vec::new(), None),
+            CheckFrom::Here => {
+                let earlier_commands = commands_of(run.branch(), run.cursor().position);
+                (Some(run.moment()), earlier_commands, Some(&*run.cursor().state))
+            }
+        };
+        if from == CheckFrom::Start {
+            scenario = scenario.searched().into_owned();
+        }
+        let requests = run.searched_requests(from, &questions);
+        if requests.len() > MAX_REQUESTS {
+            return Err(CheckRefusal::TooManyProposals(requests.len()));
+        }
+        let allowance = allowance_of(allow, &run.remaining_commands(from));
+        let asked = questions.clone();
+        let search =
+            new_search(SearchInput { scenario: &scenario, state, requests, allowance, questions: asked }, bounds);
+        let (subject, scope) = (run.search_digest(from), Scope::new(run, from, &questions, allow));
+        Ok(Self {
+            search,
+            shortfalls: run.shortfalls(from, &questions, allow),
+            questions,
+            bounds,
+            scenario,
+            earlier_commands,
+            from: moment,
+            subject,
+            allow,
+            scope,
+            omissions: OnceCell::new(),
+        })
+    }
+
     /// Restarts the search without state reductions, so that its state count and speed are comparable with other model
     /// checkers.
     #[must_use]

@@ -56,34 +56,22 @@ impl Scenario {
     }
 }
 
-impl Session {
-    /// Returns the shortfalls that [`Session::check`] would have with the same arguments.
-    pub fn shortfalls(&self, from: CheckFrom, questions: &[Question], allow: SearchBudget) -> Vec<Shortfall> {
-        let settings = &self.scenario.settings;
-        let mut allowance = allowance_of(allow, &self.remaining_commands(from));
-        let requests = match from {
-            CheckFrom::Start => self.searched_requests(from, questions),
-            // Earlier requests and ballots live on in the state.
-            CheckFrom::Here => {
-                allowance.ballots = allowance.ballots.saturating_add(u8::from(self.cursor.position > 0));
-                requests_of(&self.remaining_commands(CheckFrom::Start))
-            }
-        };
-        let trial = Trial { protocol: settings.protocol, node_count: settings.node_count, requests, allowance };
-        let is_about_safety = questions.iter().any(|asked| matches!(asked, Question::Holds(_) | Question::VotingStep));
-        let quorums = settings.disjoint_quorums().filter(|_| is_about_safety);
-        let quorums = quorums.map(|sizes| Shortfall::Quorums(sizes, settings.node_count));
-        quorums.into_iter().chain(trial.shortfall(questions)).collect()
-    }
-
-    /// Returns the requests that a search of these questions may make.
-    pub(crate) fn searched_requests(&self, from: CheckFrom, questions: &[Question]) -> Vec<(NodeId, Value)> {
-        let own = requests_of(&self.remaining_commands(from));
-        if !own.is_empty() || from == CheckFrom::Here {
-            return own;
+pub(super) fn find(run: &Session, from: CheckFrom, questions: &[Question], allow: SearchBudget) -> Vec<Shortfall> {
+    let settings = &run.scenario.settings;
+    let mut allowance = allowance_of(allow, &run.remaining_commands(from));
+    let requests = match from {
+        CheckFrom::Start => run.searched_requests(from, questions),
+        // Earlier requests and ballots live on in the state.
+        CheckFrom::Here => {
+            allowance.ballots = allowance.ballots.saturating_add(u8::from(run.cursor().position > 0));
+            requests_of(&run.remaining_commands(CheckFrom::Start))
         }
-        Scenario::new(self.scenario.settings.clone()).with_requests_for(questions).requests()
-    }
+    };
+    let trial = Trial { protocol: settings.protocol, node_count: settings.node_count, requests, allowance };
+    let is_about_safety = questions.iter().any(|asked| matches!(asked, Question::Holds(_) | Question::VotingStep));
+    let quorums = settings.disjoint_quorums().filter(|_| is_about_safety);
+    let quorums = quorums.map(|sizes| Shortfall::Quorums(sizes, settings.node_count));
+    quorums.into_iter().chain(trial.shortfall(questions)).collect()
 }
 
 /// What a search asks of the cluster.

@@ -40,36 +40,22 @@ impl TestEvidence {
             TestFailure::NoProgress => {
                 let down = view.nodes.iter().filter(|node| !node.up).map(|node| node.id).collect();
                 let asked = scenario.requests().pop().map(|(node, _)| node);
-                let stall = Stall { asked, down, is_idle: view.next_tick.is_none(), ignored: session.ignored_type() };
+                let stall = Stall { asked, down, is_idle: view.next_tick.is_none(), ignored: ignored_type(&session) };
                 session.expectations().iter().all(|it| it.held == Some(true)).then_some(Self::Stalled(stall))
             }
         }
     }
 }
 
-impl Session {
-    fn ignored_type(&self) -> Option<&'static str> {
-        let (history, mut matters) = (self.history(), BTreeMap::new());
-        let state = |position, node| self.view_at(position).node(node).and_then(|it| it.custom().cloned());
-        for (index, event) in history.events().enumerate() {
-            let EventKind::Delivered(id) = event.what else { continue };
-            let name = history.message(id)?.name;
-            let known = matters.entry(name.label.custom_type()?).or_insert(false);
-            // The first reason is the call of the handler.
-            *known = *known || event.reasons.len() > 1 || state(index, name.to) != state(index + 1, name.to);
-        }
-        matters.into_iter().find(|(_, matters)| !matters).map(|(kind, _)| kind)
+fn ignored_type(run: &Session) -> Option<&'static str> {
+    let (history, mut matters) = (run.history(), BTreeMap::new());
+    let state = |position, node| run.view_at(position).node(node).and_then(|it| it.custom().cloned());
+    for (index, event) in history.events().enumerate() {
+        let EventKind::Delivered(id) = event.what else { continue };
+        let name = history.message(id)?.name;
+        let known = matters.entry(name.label.custom_type()?).or_insert(false);
+        // The first reason is the call of the handler.
+        *known = *known || event.reasons.len() > 1 || state(index, name.to) != state(index + 1, name.to);
     }
-
-    /// Returns the reason for which the run has refused the user's code so far.
-    #[cfg(feature = "page")]
-    pub(crate) fn code_refusal(&self) -> Option<crate::engine::node::ContractError> {
-        use crate::engine::world::{CodeViolation, Property};
-        let has_contract = Property::of(self.scenario.settings.protocol).contains(&Property::Contract);
-        let properties = has_contract.then(|| self.view_at(usize::MAX).properties)?;
-        properties.into_iter().find_map(|status| match status.breach? {
-            Violation::Code(CodeViolation::Refused(_, error)) => Some(error),
-            _ => None,
-        })
-    }
+    matters.into_iter().find(|(_, matters)| !matters).map(|(kind, _)| kind)
 }

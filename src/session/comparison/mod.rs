@@ -19,7 +19,7 @@ use std::rc::Rc;
 /// The comparison run, and how much of it has been compared with the main run.
 #[derive(Clone, Debug)]
 pub(super) struct ComparisonRun {
-    pub session: Box<Session>,
+    session: Box<Session>,
     /// The number of leading events that are equal in both runs.
     equal_events: usize,
     /// The common prefix of chosen commands, in the main run and in the comparison run.
@@ -109,152 +109,103 @@ pub struct ElectedLeader {
     pub lacked: Option<(Slot, EntryView)>,
 }
 
-impl Session {
-    /// Returns the comparison run, if the scenario has one. Its cursor is at the end of this run's current tick.
-    pub fn comparison(&self) -> Option<&Session> {
-        self.comparison.as_ref().map(|other| &*other.session)
+impl ComparisonRun {
+    pub fn new(main: &Session) -> Option<Self> {
+        let settings = main.scenario.settings.comparison_settings()?;
+        let (lines, goals) = (main.branch().lines.iter().enumerate(), main.goal_indices());
+        let body = lines.map(|(index, line)| comparison_item(&line.item, goals.contains(&index))).collect();
+        let session = Box::new(Session::new(Scenario { body, ..Scenario::new(settings) }));
+        let (common_prefix, elections, replies) = Default::default();
+        Some(Self { session, equal_events: 0, common_prefix, divergence: None, elections, replies })
     }
 
-    /// Returns the first difference up to the current tick: in the logs of two protocols, or else in the events.
-    pub fn difference(&self) -> Option<RunDifference> {
-        let other = self.comparison.as_ref()?;
-        let difference = match self.scenario.settings.beside? {
-            ComparisonMode::Protocol(_) => other.divergence.clone().or_else(|| self.first_command_difference(other)),
-            ComparisonMode::Variant(_) => self.first_event_difference(other),
+    pub fn session(&self) -> &Session {
+        &self.session
+    }
+
+    pub fn session_mut(&mut self) -> &mut Session {
+        &mut self.session
+    }
+
+    pub fn difference(&self, main: &Session) -> Option<RunDifference> {
+        let difference = match main.scenario.settings.beside? {
+            ComparisonMode::Protocol(_) => self.divergence.clone().or_else(|| self.first_command_difference(main)),
+            ComparisonMode::Variant(_) => self.first_event_difference(main),
         };
-        difference.filter(|difference| difference.tick <= self.cursor.moment.tick)
+        difference.filter(|difference| difference.tick <= main.moment().tick)
     }
 
-    /// Returns how the runs differ up to the current tick, earliest first, given the current views of both.
-    ///
-    /// Two protocols have at most one difference each in who leads, what the log keeps and what a client is told.
-    pub fn differences(&self, here: &View, beside: &View) -> Vec<RunDifference> {
-        let mut all = Vec::new();
-        all.extend(self.difference());
-        if let Some(other) = self.comparison.as_ref().filter(|_| self.scenario.settings.compares_protocols()) {
-            let now = self.cursor.moment.tick;
+    pub fn differences(&self, main: &Session, here: &View, beside: &View) -> Vec<RunDifference> {
+        let mut all = Vec::from_iter(self.difference(main));
+        if main.scenario.settings.compares_protocols() {
+            let now = main.moment().tick;
             let past = |found: Option<&RunDifference>| found.filter(|difference| difference.tick <= now).cloned();
-            all.extend(other.elections.difference_by(now, [self.history(), other.session.history()]));
-            let told = past(other.replies.first_other_answer()).or_else(|| self.unanswered(here, beside));
-            all.extend(told.or_else(|| past(other.replies.first_delay())));
+            all.extend(self.elections.difference_by(now, [main.history(), self.session.history()]));
+            let told = past(self.replies.first_other_answer()).or_else(|| self.unanswered(main, here, beside));
+            all.extend(told.or_else(|| past(self.replies.first_delay())));
         }
         all.sort_by_key(|difference| difference.tick);
         all
     }
 
-    /// Whether both the current branch and the comparison run have no events left to simulate.
-    pub fn is_at_rest(&self) -> bool {
-        self.branch().timeline.next_tick().is_none() && self.comparison().is_none_or(Session::is_at_rest)
-    }
-
-    /// Returns the tick of the comparison run's next event.
-    pub(super) fn next_comparison_tick(&self) -> Option<u64> {
-        let beside = self.comparison()?;
-        beside.next_tick(beside.cursor.position)
-    }
-
-    /// Rebuilds the comparison run from the lines of the current branch.
-    pub(super) fn restart_comparison(&mut self) {
-        if self.scenario.settings.beside.is_some() {
-            self.build_comparison();
+    /// Moves to the main run's tick, and compares the new events.
+    pub fn follow(&mut self, main: &Session) {
+        match main.moment() == Moment::default() && main.cursor().position == 0 {
+            true => self.session.seek_position(0),
+            false => _ = self.session.play_to(main.moment().tick),
         }
-    }
-
-    fn build_comparison(&mut self) {
-        let Some(settings) = self.scenario.settings.comparison_settings() else { return };
-        let (lines, goals) = (self.branch().lines.iter().enumerate(), self.goal_indices());
-        let body = lines.map(|(index, line)| comparison_item(&line.item, goals.contains(&index))).collect();
-        let session = Box::new(Session::new(Scenario { body, ..Scenario::new(settings) }));
-        self.comparison = Some(ComparisonRun {
-            session,
-            equal_events: 0,
-            common_prefix: Default::default(),
-            divergence: None,
-            elections: ElectionComparison::default(),
-            replies: ReplyComparison::default(),
-        });
-        self.sync_comparison();
-    }
-
-    /// Moves the comparison run to the current tick.
-    pub(super) fn sync_comparison(&mut self) {
-        if let Some(other) = self.comparison.take() {
-            self.advance_comparison(other);
-        }
-    }
-
-    fn advance_comparison(&mut self, mut other: ComparisonRun) {
-        match self.cursor.moment == Moment::default() && self.cursor.position == 0 {
-            true => other.session.seek_position(0),
-            false => _ = other.session.play_to(self.cursor.moment.tick),
-        }
-        other.session.simulate_next_event();
-        let (here, beside) = (self.history(), other.session.history());
+        // Simulate one event ahead, so that `next_tick` gives the same answer on first play and on replay.
+        let (position, branch) = (self.session.cursor().position, self.session.tree.branch_mut());
+        while branch.event_count() <= position && branch.advance(Moment::after_tick(MAX_TICK)) {}
+        let (here, beside) = (main.history(), self.session.history());
         let both = here.event_count().min(beside.event_count());
         let same = |index: &usize| here.event(*index) == beside.event(*index);
-        other.equal_events += (other.equal_events..both).take_while(same).count();
-        if self.scenario.settings.compares_protocols() {
-            other.elections.advance([here, beside]);
-            other.replies.advance([here, beside], self.scenario.settings.timeout_ticks.into());
+        self.equal_events += (self.equal_events..both).take_while(same).count();
+        if main.scenario.settings.compares_protocols() {
+            self.elections.advance([here, beside]);
+            self.replies.advance([here, beside], main.scenario.settings.timeout_ticks.into());
         }
-        if self.scenario.settings.compares_protocols() && other.divergence.is_none() {
-            let pair = [self.history(), other.session.history()];
-            while let Some(next) = same_command(pair, other.common_prefix) {
-                other.common_prefix = next;
+        if main.scenario.settings.compares_protocols() && self.divergence.is_none() {
+            while let Some(next) = same_command([here, beside], self.common_prefix) {
+                self.common_prefix = next;
             }
             // The current tick may have more events to come, so only an earlier difference is final.
-            let is_settled = |difference: &RunDifference| difference.tick < self.cursor.moment.tick;
-            other.divergence = self.first_command_difference(&other).filter(is_settled);
+            let is_settled = |difference: &RunDifference| difference.tick < main.moment().tick;
+            self.divergence = self.first_command_difference(main).filter(is_settled);
         }
-        self.comparison = Some(other);
     }
 
-    /// Simulates one event ahead without moving the cursor. This makes `next_tick` give the same answer on first play
-    /// and on replay.
-    fn simulate_next_event(&mut self) {
-        while self.branch().event_count() <= self.cursor.position
-            && self.branch_mut().advance(Moment::after_tick(MAX_TICK))
-        {}
-    }
-
-    fn first_event_difference(&self, other: &ComparisonRun) -> Option<RunDifference> {
-        let events = |session: &Session| session.history().event(other.equal_events);
-        let (here, beside) = (events(self), events(&other.session));
+    fn first_event_difference(&self, main: &Session) -> Option<RunDifference> {
+        let events = |session: &Session| session.history().event(self.equal_events);
+        let (here, beside) = (events(main), events(&self.session));
         let tick = |event: &Option<Rc<EventView>>| event.as_ref().map(|event| event.moment.tick);
         let first = tick(&here).into_iter().chain(tick(&beside)).min()?;
         // A missing event does not count as a difference while the run may still produce it.
         let known = |session: &Session, event: &Option<Rc<EventView>>| {
-            event.is_some()
-                || session.cursor.moment.tick > first
-                || session.next_tick(session.cursor.position).is_none()
+            event.is_some() || session.moment().tick > first || session.next_event_tick().is_none()
         };
-        let is_known = known(self, &here) && known(&other.session, &beside);
+        let is_known = known(main, &here) && known(&self.session, &beside);
         is_known.then_some(RunDifference { tick: first, what: DifferenceKind::Event(here, beside) })
     }
 
-    /// Finds a client that has its answer in one run and still waits in the other, given the current views of both.
-    ///
-    /// This applies only to runs of different protocols. For a toggled mistake, [`Session::difference`] reports the
-    /// first differing event.
-    pub fn unanswered(&self, here: &View, beside: &View) -> Option<RunDifference> {
-        let other = self.comparison().filter(|_| self.scenario.settings.compares_protocols())?;
+    pub fn unanswered(&self, main: &Session, here: &View, beside: &View) -> Option<RunDifference> {
         let waits = |waiting: &View, answered: &View, other_state: &dyn AnyState, beside: bool| {
             let mut clients = waiting.nodes.iter().zip(&answered.nodes);
             clients.find_map(|(one, other)| unanswered_request(one, other, other_state, beside))
         };
-        let what = waits(here, beside, &*other.cursor.state, false)
-            .or_else(|| waits(beside, here, &*self.cursor.state, true))?;
+        let what = waits(here, beside, &*self.session.cursor().state, false)
+            .or_else(|| waits(beside, here, &*main.cursor().state, true))?;
         Some(RunDifference { tick: here.moment.tick, what })
     }
 
     /// Finds the first command that differs between the runs, or that one run has lost.
-    fn first_command_difference(&self, other: &ComparisonRun) -> Option<RunDifference> {
-        let pair = [self.history(), other.session.history()];
+    fn first_command_difference(&self, main: &Session) -> Option<RunDifference> {
+        let pair = [main.history(), self.session.history()];
         let lost = |beside: bool| {
             let [losing, choosing] = if beside { [pair[1], pair[0]] } else { pair };
             lost_commands(losing, choosing, beside)
         };
-        let all = differing_command(pair, other.common_prefix).into_iter().chain(lost(false)).chain(lost(true));
+        let all = differing_command(pair, self.common_prefix).into_iter().chain(lost(false)).chain(lost(true));
         all.min_by_key(|difference| difference.tick)
     }
 }
@@ -363,15 +314,10 @@ fn lost_commands<'a>(
 /// Translates a line for the comparison run. Lines that do not apply become comments, which preserves line indices and
 /// relative times.
 fn comparison_item(item: &ScriptLine, is_goal: bool) -> ScriptLine {
+    use Statement::*;
     let what = match &item.what {
-        Statement::Expect(Expectation::Beside(expectation)) if !is_goal => Statement::Expect((**expectation).clone()),
-        Statement::Expect(_)
-        | Statement::Caption(_)
-        | Statement::Prompt(_)
-        | Statement::Because(_)
-        | Statement::Ask(_)
-        | Statement::Answer(_)
-        | Statement::Pick(_) => Statement::Comment(String::new()),
+        Expect(Expectation::Beside(expectation)) if !is_goal => Expect((**expectation).clone()),
+        Expect(_) | Caption(_) | Prompt(_) | Because(_) | Ask(_) | Answer(_) | Pick(_) => Comment(String::new()),
         other => other.clone(),
     };
     ScriptLine { what, ..item.clone() }

@@ -5,18 +5,16 @@
 
 use crate::engine::sim::{Command, CommandError, Moment, QUIET_LIMIT_TICKS};
 use crate::scenario::link::RunLink;
-use crate::scenario::{Scenario, ScriptLine, Settings};
+use crate::scenario::{Scenario, ScriptLine, Settings, Statement};
+use crate::session::branches::BranchTree;
 use crate::session::branches::branch::Branch;
-use crate::session::{ExerciseView, GoalTiming, MAX_TASK_EVENTS, Session};
-
-/// A command and the moment right before it.
-pub(crate) type TimedCommand = (Moment, Command);
+use crate::session::{ExerciseView, GoalTiming, MAX_TASK_EVENTS, Session, TimedMove};
 
 /// The result of a replayed attempt.
 pub(crate) struct Attempt {
     /// The exercise at the moment when it was solved, or at the end.
     pub exercise: ExerciseView,
-    pub moves: Vec<TimedCommand>,
+    pub moves: Vec<TimedMove>,
     event_count: usize,
 }
 
@@ -31,7 +29,7 @@ pub(crate) enum AttemptError {
 
 impl Branch {
     /// Plays the branch to its last command and returns all commands.
-    pub fn timed_commands(&mut self, max_events: usize) -> Result<Vec<TimedCommand>, AttemptError> {
+    pub fn timed_commands(&mut self, max_events: usize) -> Result<Vec<TimedMove>, AttemptError> {
         let last = self.commands().next_back().map(|(index, _)| index);
         if last.is_some_and(|last| !self.play_past(last, max_events)) {
             return Err(AttemptError::TooLong);
@@ -51,49 +49,40 @@ impl LinkedBranch {
     pub fn open(link: &RunLink, max_events: usize) -> Result<Self, AttemptError> {
         let section = |branch: usize| link.scenario.branches.get(branch.checked_sub(1)?);
         let ancestry = std::iter::successors(section(link.branch), |child| section(child.parent.checked_sub(1)?));
-        let ancestry: Vec<_> = ancestry.collect();
+        let mut ancestry: Vec<_> = ancestry.collect();
+        ancestry.reverse();
         let settings = Settings { beside: None, ..link.scenario.settings.clone() };
-        let mut session = Session::new(Scenario { body: link.scenario.body.clone(), ..Scenario::new(settings) });
-        let mut events_left = max_events;
-        for (parent, section) in ancestry.iter().rev().enumerate() {
-            let branch = &mut session.branches[parent];
-            let limit = branch.event_count() + events_left;
-            if !branch.play_within(section.from, limit) {
-                return Err(AttemptError::TooLong);
-            }
-            events_left = limit - branch.event_count();
-            session.open_section(parent, section, &mut std::iter::empty());
-        }
-        Ok(Self(session.branches.swap_remove(ancestry.len())))
+        let root = BranchTree::new(&Scenario { body: link.scenario.body.clone(), ..Scenario::new(settings) }, &[]);
+        root.into_descendant(&ancestry, max_events).map(Self).ok_or(AttemptError::TooLong)
     }
 
     pub fn lines(&self) -> Vec<ScriptLine> {
         self.0.lines.iter().map(|line| line.item.clone()).collect()
     }
 
-    pub fn commands(&mut self, max_events: usize) -> Result<Vec<TimedCommand>, AttemptError> {
+    pub fn commands(&mut self, max_events: usize) -> Result<Vec<TimedMove>, AttemptError> {
         self.0.timed_commands(max_events)
     }
 }
 
 impl Attempt {
     /// Replays `commands` in `handout`, which must be an exercise, until the goals are decided.
-    pub fn replay(handout: &Scenario, commands: &[TimedCommand], max_events: usize) -> Result<Self, AttemptError> {
+    pub fn replay(handout: &Scenario, commands: &[TimedMove], max_events: usize) -> Result<Self, AttemptError> {
         // Every move would restart the comparison run, so add that run after the last move.
         let mut session = Session { comparison: None, ..Session::new(handout.clone()) };
         let mut moves = Vec::new();
         for (number, (moment, command)) in commands.iter().enumerate() {
             let moment = session.moment().max(*moment);
-            if !session.branch_mut().play_within(moment, max_events) {
+            if !session.tree.branch_mut().play_within(moment, max_events) {
                 return Err(AttemptError::TooLong);
             }
             session.seek(moment);
-            if !session.has_just_scripted(number - moves.len(), command) && !session.step_if_scripted(command) {
+            if !has_just_scripted(&session, number - moves.len(), command) && !step_if_scripted(&mut session, command) {
                 moves.push((session.moment(), command.clone()));
-                session.make_move(command).map_err(|error| AttemptError::Refused(command.clone(), error))?;
+                make_move(&mut session, command).map_err(|error| AttemptError::Refused(command.clone(), error))?;
             }
         }
-        let exercise = session.decide(max_events).ok_or(AttemptError::TooLong)?;
+        let exercise = decide(&mut session, max_events).ok_or(AttemptError::TooLong)?;
         Ok(Self { exercise, moves, event_count: session.branch().event_count() })
     }
 
@@ -107,80 +96,70 @@ impl Attempt {
     }
 }
 
-impl Session {
-    /// Returns the moves of the first model solution that solves the exercise, each with the moment at which to execute
-    /// it. A model solution is a branch of the scenario's text.
-    pub fn model_solution(&self) -> Option<Vec<(Moment, Command)>> {
-        let mut attempts = self.model_attempts().filter_map(|(_, attempt)| attempt.ok());
-        attempts.find(|attempt| attempt.exercise.solved).map(|attempt| attempt.moves)
-    }
+/// Replays each branch that has moves, unless the learner made it. Also yields the branch's index.
+pub(super) fn model_attempts(run: &Session) -> impl Iterator<Item = (usize, Result<Attempt, AttemptError>)> {
+    let is_written = |branch: &Branch| run.scenario.is_exercise() && branch.moves().next().is_none();
+    let written = run.tree.branches().iter().enumerate().skip(1).filter(move |(_, branch)| is_written(branch));
+    let attempts = written.map(|(number, branch)| (number, replay_branch(run, branch)));
+    attempts.filter(|(_, attempt)| !attempt.as_ref().is_ok_and(|attempt| attempt.moves.is_empty()))
+}
 
-    /// Replays each branch that has moves, unless the learner made it. Also yields the branch's index.
-    pub(super) fn model_attempts(&self) -> impl Iterator<Item = (usize, Result<Attempt, AttemptError>)> {
-        let is_written = |branch: &Branch| self.scenario.is_exercise() && branch.moves().next().is_none();
-        let written = self.branches.iter().enumerate().skip(1).filter(move |(_, branch)| is_written(branch));
-        let attempts = written.map(|(number, branch)| (number, self.replay_branch(branch)));
-        attempts.filter(|(_, attempt)| !attempt.as_ref().is_ok_and(|attempt| attempt.moves.is_empty()))
-    }
+pub(super) fn replay_branch(run: &Session, branch: &Branch) -> Result<Attempt, AttemptError> {
+    Attempt::replay(&run.handout(), &branch.clone().timed_commands(MAX_TASK_EVENTS)?, MAX_TASK_EVENTS)
+}
 
-    pub(super) fn replay_branch(&self, branch: &Branch) -> Result<Attempt, AttemptError> {
-        Attempt::replay(&self.handout(), &branch.clone().timed_commands(MAX_TASK_EVENTS)?, MAX_TASK_EVENTS)
-    }
+/// Whether the script's command with this number is `command`, and ran earlier in the current tick. A move that was
+/// undone can leave a scripted line slightly later than its author put it.
+fn has_just_scripted(run: &Session, number: usize, command: &Command) -> bool {
+    let mut scripted = run.branch().commands().filter(|(index, _)| !run.branch().lines[*index].is_manual);
+    let line = scripted.nth(number).filter(|(_, scripted)| *scripted == command);
+    line.and_then(|(index, _)| run.branch().event_of_line(index)).is_some_and(|(_, at)| at.tick == run.moment().tick)
+}
 
-    /// Whether the script's command with this number is `command`, and ran earlier in the current tick. A move that was
-    /// undone can leave a scripted line slightly later than its author put it.
-    fn has_just_scripted(&self, number: usize, command: &Command) -> bool {
-        let mut scripted = self.branch().commands().filter(|(index, _)| !self.branch().lines[*index].is_manual);
-        let line = scripted.nth(number).filter(|(_, scripted)| *scripted == command);
-        line.and_then(|(index, _)| self.event_of_line(index)).is_some_and(|(_, at)| at.tick == self.moment().tick)
+/// Steps over the next event if it is the script's own `command`, due now.
+fn step_if_scripted(run: &mut Session, command: &Command) -> bool {
+    let (done, now) = (run.lines_done(), run.moment());
+    let next = run.branch().commands().find(|(index, _)| *index >= done);
+    let Some((index, _)) = next.filter(|(_, scripted)| *scripted == command) else { return false };
+    let after = Moment { events: now.events + 1, ..now };
+    let is_due = run.branch().state_at_moment(after).next_entry() > index;
+    if is_due {
+        run.seek(after);
     }
+    is_due
+}
 
-    /// Steps over the next event if it is the script's own `command`, due now.
-    fn step_if_scripted(&mut self, command: &Command) -> bool {
-        let (done, now) = (self.cursor.state.next_entry(), self.moment());
-        let next = self.branch().commands().find(|(index, _)| *index >= done);
-        let Some((index, _)) = next.filter(|(_, scripted)| *scripted == command) else { return false };
-        let after = Moment { events: now.events + 1, ..now };
-        let is_due = self.branch().state_at_moment(after).next_entry() > index;
-        if is_due {
-            self.seek(after);
-        }
-        is_due
+/// Executes a command at the frontier. Unlike [`Session::execute`], adds no delay in a manual run.
+fn make_move(run: &mut Session, command: &Command) -> Result<(), CommandError> {
+    if let Some(error) = run.command_refusal(command) {
+        return Err(error);
     }
+    let mut lines = run.tree.lines_with(Statement::Command(command.clone()), true);
+    lines[run.lines_done()].item.at = Some(run.moment());
+    run.tree.rewrite(lines);
+    run.step();
+    Ok(())
+}
 
-    /// Executes a command at the frontier. Unlike [`Session::execute`], adds no delay in a manual run.
-    fn make_move(&mut self, command: &Command) -> Result<(), CommandError> {
-        if let Some(error) = self.command_refusal(command) {
-            return Err(error);
-        }
-        let (position, now, done) = (self.cursor.position, self.cursor.moment, self.cursor.state.next_entry());
-        let mut lines = self.lines_with(command.clone(), true);
-        lines[done].item.at = Some(now);
-        self.branch_mut().rewrite(position, now, usize::MAX, lines);
-        self.step();
-        Ok(())
-    }
-
-    /// Plays on until the goals are decided. Goals without a time get as long as a bare `run` to hold together. Returns
-    /// `None` if the limit comes before the last goal with a time.
-    fn decide(&mut self, max_events: usize) -> Option<ExerciseView> {
-        let (open, timed): (Vec<_>, Vec<_>) =
-            self.goal_lines().into_iter().partition(|goal| goal.timing == GoalTiming::Open);
-        let last_line = timed.last().map(|goal| goal.index).or(self.branch().exercise_index())?;
-        let open: Vec<_> = open.iter().map(|goal| goal.expectation.clone()).collect();
-        let last_move = self.branch().moves().next_back().and_then(|(index, _)| self.event_of_line(index));
-        self.seek_position(0);
-        self.restart_comparison();
-        self.play_past(last_line, max_events).then_some(())?;
-        let runs = std::iter::once(&*self).chain(self.comparison());
-        let judged = runs.filter_map(|run| run.branch().reached_at(last_line)).map(|(_, moment)| moment).max()?;
-        self.seek(last_move.map_or(judged, |(position, _)| judged.max(self.last_moment(position + 1))));
-        let deadline = self.moment().tick + QUIET_LIMIT_TICKS;
-        while !open.iter().all(|goal| self.holds_at(goal, self.run_of(goal).cursor.position))
-            && self.moment().tick < deadline
-            && self.cursor.position < max_events
-            && self.step()
-        {}
-        self.exercise()
-    }
+/// Plays on until the goals are decided. Goals without a time get as long as a bare `run` to hold together. Returns
+/// `None` if the limit comes before the last goal with a time.
+fn decide(run: &mut Session, max_events: usize) -> Option<ExerciseView> {
+    let (open, timed): (Vec<_>, Vec<_>) =
+        run.goal_lines().into_iter().partition(|goal| goal.timing == GoalTiming::Open);
+    let last_line = timed.last().map(|goal| goal.index).or(run.branch().exercise_index())?;
+    let open: Vec<_> = open.iter().map(|goal| goal.expectation.clone()).collect();
+    let last_move = run.branch().moves().next_back().and_then(|(index, _)| run.branch().event_of_line(index));
+    run.seek_position(0);
+    run.restart_comparison();
+    run.play_past(last_line, max_events).then_some(())?;
+    let runs = std::iter::once(&*run).chain(run.comparison());
+    let judged = runs.filter_map(|run| run.branch().reached_at(last_line)).map(|(_, moment)| moment).max()?;
+    run.seek(last_move.map_or(judged, |(position, _)| judged.max(run.last_moment(position + 1))));
+    let deadline = run.moment().tick + QUIET_LIMIT_TICKS;
+    while !open.iter().all(|goal| run.holds_at(goal, run.run_of(goal).cursor().position))
+        && run.moment().tick < deadline
+        && run.cursor().position < max_events
+        && run.step()
+    {}
+    run.exercise()
 }

@@ -16,10 +16,10 @@ impl Session {
     /// # Errors
     /// Fails if the run has no room for another branch.
     pub fn retry_exercise(&mut self) -> Result<(), CommandError> {
-        if !self.seek_exercise() || !self.has_later_moves() {
+        if !self.seek_exercise() || !self.tree.has_later_moves() {
             return Ok(());
         }
-        if self.branches.len() >= MAX_BRANCHES {
+        if self.tree.branches().len() >= MAX_BRANCHES {
             return Err(CommandError::TooManyBranches(MAX_BRANCHES));
         }
         self.check_text_capacity()?;
@@ -27,18 +27,8 @@ impl Session {
         Ok(())
     }
 
-    fn has_later_moves(&self) -> bool {
-        self.branch().lines[self.cursor.state.next_entry()..].iter().any(|line| line.is_manual)
-    }
-
     fn fork_without_later_moves(&mut self) {
-        let (position, moment, done) = (self.cursor.position, self.cursor.moment, self.cursor.state.next_entry());
-        self.clamp_executed_lines(self.current_branch, done, moment);
-        let (earlier, later) = self.branch().lines.split_at(done);
-        let lines = earlier.iter().chain(later.iter().filter(|line| !line.is_manual)).cloned().collect();
-        self.fork_with(lines);
-        self.undone.clear();
-        self.set_cursor(position, moment);
+        self.tree.fork_without_later_moves();
         self.restart_comparison();
     }
 
@@ -49,16 +39,14 @@ impl Session {
             copy.seek_exercise();
         }
         copy.fork_without_later_moves();
-        copy.branches.drain(..copy.current_branch);
-        copy.current_branch = 0;
-        (copy.branch_mut().parent, copy.branch_mut().shared) = (None, 0);
+        copy.tree.drop_other_branches();
         copy
     }
 
     /// Plays on to the move's moment, unless it has passed, and makes the move. Returns the actual moment.
     pub(crate) fn play_move(&mut self, (moment, command): &TimedMove) -> Result<Moment, CommandError> {
         if *moment > self.moment() {
-            if self.has_later_moves() && self.branches.len() < MAX_BRANCHES {
+            if self.tree.has_later_moves() && self.tree.branches().len() < MAX_BRANCHES {
                 self.fork_without_later_moves();
             }
             self.seek(*moment);
@@ -67,16 +55,10 @@ impl Session {
         self.execute(command.clone()).map(|()| now)
     }
 
-    /// Whether the run has yet to reach the line of a goal.
-    pub(super) fn has_pending_goals(&self) -> bool {
-        self.last_pending_goal().is_some()
-    }
-
-    fn last_pending_goal(&self) -> Option<usize> {
-        self.goal_lines()
-            .pop()
-            .filter(|goal| goal.timing != GoalTiming::Open && !self.is_past(goal))
-            .map(|goal| goal.index)
+    /// Returns the line of the last goal, if the run has yet to reach it.
+    pub(super) fn last_pending_goal(&self) -> Option<usize> {
+        let last = self.goal_lines().pop()?;
+        (last.timing != GoalTiming::Open && !last.is_past(self.lines_done())).then_some(last.index)
     }
 
     /// Plays on without further moves until the exercise is decided. Returns whether it is solved.

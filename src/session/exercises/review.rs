@@ -1,6 +1,6 @@
 //! Checks the questions and the exercise of a scenario for its author.
 
-use super::attempt::{Attempt, AttemptError};
+use super::attempt::{Attempt, AttemptError, model_attempts, replay_branch};
 use crate::engine::node::Variant;
 use crate::engine::sim::{CommandError, ExerciseRule};
 use crate::scenario::{ComparisonMode, Expectation, Scenario, Settings, format_command, format_expectation};
@@ -39,32 +39,29 @@ impl fmt::Display for Flaw {
     }
 }
 
-impl Session {
-    /// Judges the author's questions, exercise and model solutions. The learner's moves do not affect the flaws.
-    pub fn review(&self) -> Review {
-        let mut review = Review::default();
-        if self.scenario.has_questions() {
-            review.check_questions(&self.handout());
-            let asked = self.branch().questions();
+impl Review {
+    pub(super) fn of(run: &Session) -> Self {
+        let mut review = Self::default();
+        if run.scenario.has_questions() {
+            review.check_questions(&run.handout());
+            let asked = run.branch().questions();
             for question in &mut review.questions {
                 question.picked = asked.get(question.number).and_then(|lines| lines.find(lines.pick()?));
             }
         }
-        if let Some(ask) = self.scenario.body.iter().find(|item| item.what.is_exercise()) {
-            review.check_untouched(ask.line, &self.handout());
-            for (branch, attempt) in self.model_attempts() {
-                let line = self.scenario.branches.get(branch - 1).map_or(ask.line, |section| section.line);
+        if let Some(ask) = run.scenario.body.iter().find(|item| item.what.is_exercise()) {
+            review.check_untouched(ask.line, &run.handout());
+            for (branch, attempt) in model_attempts(run) {
+                let line = run.scenario.branches.get(branch - 1).map_or(ask.line, |section| section.line);
                 review.check_solution(line, branch, attempt);
             }
-            if self.branch().moves().next().is_some() {
-                review.attempt = self.replay_branch(self.branch()).ok().map(|attempt| attempt.exercise);
+            if run.branch().moves().next().is_some() {
+                review.attempt = replay_branch(run, run.branch()).ok().map(|attempt| attempt.exercise);
             }
         }
         review
     }
-}
 
-impl Review {
     fn flaw(&mut self, line: u32, kind: &'static str, text: impl Into<String>) {
         self.flaws.push(Flaw { line, kind, text: text.into() });
     }

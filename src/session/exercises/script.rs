@@ -33,8 +33,8 @@ fn is_statement(item: &ScriptLine) -> bool {
 impl Session {
     /// A branch that the user opened on the stage becomes the whole scenario, because it is the story that they see.
     pub(crate) fn script(&self) -> Script {
-        let is_alone = self.current_branch > 0 && self.has_manual_commands() && !self.scenario.is_exercise();
-        Script { scenario: self.export_with(!is_alone, lines), branch: if is_alone { 0 } else { self.current_branch } }
+        let is_alone = self.tree.current() > 0 && self.has_manual_commands() && !self.scenario.is_exercise();
+        Script { scenario: self.export_with(!is_alone, lines), branch: if is_alone { 0 } else { self.tree.current() } }
     }
 
     /// Returns the script with more lines at the cursor. Unlike [`Session::execute`], never opens a branch.
@@ -44,15 +44,15 @@ impl Session {
         while let Some((parent, _)) = copy.branch().parent.filter(|(_, fork)| copy.moment() < *fork) {
             copy.show_branch(parent);
         }
-        let (owner, done) = (copy.current_branch, copy.cursor.state.next_entry());
-        copy.clamp_executed_lines(owner, done, copy.moment());
+        let (owner, done) = (copy.tree.current(), copy.lines_done());
+        copy.tree.clamp_past(copy.moment());
         let mut statements = statements.into_iter();
         if let Some(first) = statements.next() {
-            let mut edited = copy.lines_with_statement(first, true);
+            let mut edited = copy.tree.lines_with(first, true);
             let template = edited[done].clone();
             let untimed = |what| BranchLine { item: ScriptLine { at: None, what, line: 0 }, ..template.clone() };
             edited.splice(done + 1..done + 1, statements.map(untimed));
-            copy.branch_mut().lines = copy.retime_own_lines(owner, edited);
+            copy.tree.branch_mut().lines = copy.tree.retime_own_lines(owner, edited);
         }
         Script { scenario: copy.export_with(true, lines), branch }
     }
@@ -60,7 +60,7 @@ impl Session {
     /// Returns the script with a command at the cursor. In an exercise, the command starts a model solution.
     pub(crate) fn script_with_command(&self, command: Command) -> Script {
         let what = Statement::Command(command);
-        if self.current_branch > 0 || self.branch().exercise_index().is_none_or(|ask| !self.has_executed(ask)) {
+        if self.tree.current() > 0 || self.branch().exercise_index().is_none_or(|ask| !self.has_executed(ask)) {
             return self.script_with(vec![what]);
         }
         let (mut scenario, from) = (self.script().scenario, self.moment());
@@ -74,7 +74,7 @@ impl Session {
     }
 
     fn has_executed(&self, index: usize) -> bool {
-        index < self.cursor.state.next_entry()
+        index < self.lines_done()
     }
 
     /// Whether the cursor lies between a question and its last answer, or in an exercise.
@@ -95,17 +95,17 @@ impl Session {
     /// Returns the commands from `start` up to the cursor, each with the moment right before it.
     pub(crate) fn commands_since(&self, start: Moment) -> Vec<(Moment, Command)> {
         let done = self.branch().commands().filter(|(index, _)| self.has_executed(*index));
-        let timed = done.filter_map(|(index, command)| Some((self.event_of_line(index)?.1, command.clone())));
+        let timed = done.filter_map(|(index, command)| Some((self.branch().event_of_line(index)?.1, command.clone())));
         timed.filter(|(moment, _)| *moment >= start).collect()
     }
 
     /// Returns the current branch's lines up to `start` as a scenario, and its remaining lines.
-    pub(in crate::session) fn split_at(&self, start: Moment) -> (Scenario, Vec<ScriptLine>) {
+    pub(super) fn split_at(&self, start: Moment) -> (Scenario, Vec<ScriptLine>) {
         let mut copy = self.clone();
         copy.seek(start);
-        copy.clamp_executed_lines(copy.current_branch, copy.cursor.state.next_entry(), start);
+        copy.tree.clamp_past(start);
         let mut scenario = copy.export_with(false, lines);
-        let rest = scenario.body.split_off(copy.cursor.state.next_entry());
+        let rest = scenario.body.split_off(copy.lines_done());
         (scenario, rest)
     }
 
@@ -143,11 +143,10 @@ impl Session {
     /// Returns the line number of the last executed statement in `written`, which is this run's [`Session::script`].
     pub(crate) fn last_executed_line(&self, written: &Script) -> Option<u32> {
         let executed = |lines: &[BranchLine]| lines.iter().filter(|line| is_statement(&line.item)).count();
-        let (mut owner, mut done) =
-            (self.current_branch, self.cursor.state.next_entry().min(self.branch().lines.len()));
+        let (mut owner, mut done) = (self.tree.current(), self.lines_done().min(self.branch().lines.len()));
         let mut first = 0;
         while written.branch > 0 && owner > 0 {
-            let Branch { shared, parent, lines, .. } = &self.branches[owner];
+            let Branch { shared, parent, lines, .. } = &self.tree.branches()[owner];
             if done > *shared && executed(&lines[*shared..done]) > 0 {
                 first = *shared;
                 break;
@@ -156,7 +155,7 @@ impl Session {
         }
         let section = owner.checked_sub(1).filter(|_| written.branch > 0);
         let body = section.map_or(Some(&written.scenario.body), |it| Some(&written.scenario.branches.get(it)?.body))?;
-        let last = executed(self.branches[owner].lines.get(first..done)?).checked_sub(1)?;
+        let last = executed(self.tree.branches()[owner].lines.get(first..done)?).checked_sub(1)?;
         Some(body.iter().filter(|item| is_statement(item)).nth(last)?.line)
     }
 
@@ -175,8 +174,8 @@ impl Session {
         if !matches!(self.branch().lines[index].item.what, Statement::Command(_)) {
             return self.seek_line(index);
         }
-        self.branch_mut().play_past(index, MAX_TASK_EVENTS);
-        self.event_of_line(index).map(|(position, _)| self.seek_position(position + 1)).is_some()
+        self.tree.branch_mut().play_past(index, MAX_TASK_EVENTS);
+        self.branch().event_of_line(index).map(|(position, _)| self.seek_position(position + 1)).is_some()
     }
 }
 

@@ -5,118 +5,81 @@ use crate::protocols::log::LogEntry;
 use crate::protocols::with_protocol;
 use crate::scenario::{Assertion, Expectation, SlotContent};
 use crate::session::views::viewable::Viewable;
-use crate::session::{ExpectationView, NodeView, RoleView, ServerView, Session, View};
+use crate::session::{NodeView, RoleView, ServerView, Session, View};
 
 /// The maximum number of values listed. A run may have thousands of chosen commands or watch events.
 const MAX_LISTED: usize = 8;
 
-impl Session {
-    /// Returns the actual values at the moment when an expectation failed, written as expectations. The list is empty
-    /// unless the expectation failed.
-    pub fn actual_values(&self, expected: &ExpectationView) -> Vec<Expectation> {
-        match (expected.held, expected.judged_at) {
-            (Some(false), Some((position, _))) => {
-                self.actual_values_at(&expected.expectation, position).unwrap_or_default()
-            }
-            _ => Vec::new(),
+/// The view is this run's, so an expectation about the comparison run gives `None`.
+pub(crate) fn actual_values_in(run: &Session, expectation: &Expectation, view: &View) -> Option<Vec<Expectation>> {
+    use Assertion as A;
+    use Expectation::*;
+    let position = view.position;
+    let server = |id: NodeId| view.node(id)?.server.as_ref();
+    let found = match expectation.assertion() {
+        _ if let Some(own) = with_protocol!(view.protocol, P => P::actual_value(expectation, view)) => own,
+        A::Beside(_) => return None,
+        A::Chosen(_) | A::NothingChosen => return Some(chosen(view)),
+        A::Slot(&slot, _) => {
+            let first = run.history().first_chosen(slot).filter(|_| !is_slot_empty(run, slot, view));
+            Slot(slot, first.map_or(SlotContent::Nothing, |(_, value)| slot_content(value)))
         }
-    }
-
-    /// Returns how many commands the client has completed and accepted after `position` events, or `None` if the client
-    /// is down.
-    pub fn commands_answered(&self, client: NodeId, position: usize) -> Option<(u64, u32)> {
-        let state = self.branch().timeline.state_at(position, self.last_moment(position));
-        Some((state.progress(client)?, state.commands_accepted(client)?))
-    }
-
-    pub(super) fn actual_values_at(&self, expectation: &Expectation, position: usize) -> Option<Vec<Expectation>> {
-        match expectation {
-            Expectation::Beside(inner) => {
-                let found = self.comparison()?.actual_values_at(inner, position)?;
-                Some(found.into_iter().map(|found| Expectation::Beside(Box::new(found))).collect())
-            }
-            _ => self.actual_values_in(expectation, &self.view_at(position)),
+        A::Learned(&id, _)
+        | A::Leads(&id, _)
+        | A::IsLeader(&id)
+        | A::Voters(&id, _)
+        | A::Applied(&id, _)
+        | A::Store(&id, _)
+        | A::Exists(&id, ..)
+        | A::Answered(&id, _)
+            if !view.node(id)?.up =>
+        {
+            Up(id, false)
         }
-    }
+        A::Voters(&id, _) => {
+            let latest = server(id)?.voters.last().map(|(_, latest)| latest.clone());
+            Expectation::voters(id, latest.unwrap_or_else(|| NodeId::all(view.voter_count).collect()))
+        }
+        A::Learned(&id, _) => {
+            Learned(id, view.node(id)?.memory.as_ref()?.learned.as_ref().map(|(vote, _)| vote.value.clone()))
+        }
+        A::Term(&id, _) => Term(id, server(id)?.term()),
+        A::LogTerms(&id, _) => Expectation::log_terms(id, view.log_terms(id)?),
+        A::Promised(&id, _) if view.protocol.has_terms() => Promised(id, view.node(id)?.disk_promised),
+        A::Promised(&id, &expected) => Promised(id, promised(view.node(id)?, expected)),
+        A::Accepted(&id, _) => Accepted(id, view.node(id)?.disk_vote.clone().map(|vote| (vote.ballot, vote.value))),
+        A::Leads(&id, _) | A::IsLeader(&id) => Leads(id, led_ballot(view.node(id)?)),
+        A::Applied(&id, _) => Applied(id, server(id)?.commit),
+        A::Store(&id, pair) => Store(id, stored(server(id)?, pair)),
+        A::Answered(&id, _) => Answered(id, run.commands_answered(id, position)?.0.try_into().ok()?),
+        A::Exists(&id, path, &exists) => Exists(id, path.clone(), !exists),
+        A::ToldTimes(&id, text, _) => {
+            ToldTimes(id, text.clone(), run.history().times_told(id, text, position).try_into().ok()?)
+        }
+        A::Told(&id, _) => {
+            let mut responses = recent_responses(run, id, position);
+            if responses.is_empty() {
+                responses = run.actual_values_at(&Answered(id, 0), position)?;
+            }
+            return Some(responses);
+        }
+        A::Up(&id, &up) => Up(id, !up),
+        A::Progress(&holds) => Progress(!holds),
+        A::Property(&property, &holds) => Property(property, !holds),
+    };
+    Some(vec![found])
+}
 
-    /// The view is this run's, so an expectation about the comparison run gives `None`.
-    pub(in crate::session) fn actual_values_in(
-        &self,
-        expectation: &Expectation,
-        view: &View,
-    ) -> Option<Vec<Expectation>> {
-        use Assertion as A;
-        use Expectation::*;
-        let position = view.position;
-        let server = |id: NodeId| view.node(id)?.server.as_ref();
-        let found = match expectation.assertion() {
-            _ if let Some(own) = with_protocol!(view.protocol, P => P::actual_value(expectation, view)) => own,
-            A::Beside(_) => return None,
-            A::Chosen(_) | A::NothingChosen => return Some(chosen(view)),
-            A::Slot(&slot, _) => {
-                let first = self.history().first_chosen(slot).filter(|_| !self.is_slot_empty(slot, view));
-                Slot(slot, first.map_or(SlotContent::Nothing, |(_, value)| slot_content(value)))
-            }
-            A::Learned(&id, _)
-            | A::Leads(&id, _)
-            | A::IsLeader(&id)
-            | A::Voters(&id, _)
-            | A::Applied(&id, _)
-            | A::Store(&id, _)
-            | A::Exists(&id, ..)
-            | A::Answered(&id, _)
-                if !view.node(id)?.up =>
-            {
-                Up(id, false)
-            }
-            A::Voters(&id, _) => {
-                let latest = server(id)?.voters.last().map(|(_, latest)| latest.clone());
-                Expectation::voters(id, latest.unwrap_or_else(|| NodeId::all(view.voter_count).collect()))
-            }
-            A::Learned(&id, _) => {
-                Learned(id, view.node(id)?.memory.as_ref()?.learned.as_ref().map(|(vote, _)| vote.value.clone()))
-            }
-            A::Term(&id, _) => Term(id, server(id)?.term()),
-            A::LogTerms(&id, _) => Expectation::log_terms(id, view.log_terms(id)?),
-            A::Promised(&id, _) if view.protocol.has_terms() => Promised(id, view.node(id)?.disk_promised),
-            A::Promised(&id, &expected) => Promised(id, promised(view.node(id)?, expected)),
-            A::Accepted(&id, _) => Accepted(id, view.node(id)?.disk_vote.clone().map(|vote| (vote.ballot, vote.value))),
-            A::Leads(&id, _) | A::IsLeader(&id) => Leads(id, led_ballot(view.node(id)?)),
-            A::Applied(&id, _) => Applied(id, server(id)?.commit),
-            A::Store(&id, pair) => Store(id, stored(server(id)?, pair)),
-            A::Answered(&id, _) => Answered(id, self.commands_answered(id, position)?.0.try_into().ok()?),
-            A::Exists(&id, path, &exists) => Exists(id, path.clone(), !exists),
-            A::ToldTimes(&id, text, _) => {
-                ToldTimes(id, text.clone(), self.history().times_told(id, text, position).try_into().ok()?)
-            }
-            A::Told(&id, _) => {
-                let mut responses = self.recent_responses(id, position);
-                if responses.is_empty() {
-                    responses = self.actual_values_at(&Answered(id, 0), position)?;
-                }
-                return Some(responses);
-            }
-            A::Up(&id, &up) => Up(id, !up),
-            A::Progress(&holds) => Progress(!holds),
-            A::Property(&property, &holds) => Property(property, !holds),
-        };
-        Some(vec![found])
-    }
+/// Returns the client's last answer, followed by its recent notifications.
+fn recent_responses(run: &Session, client: NodeId, position: usize) -> Vec<Expectation> {
+    let answer = run.history().last_told(client, position).cloned();
+    let events = run.history().recent_notifications(client, position).cloned().map(Some);
+    answer.into_iter().chain(events).take(MAX_LISTED).map(|text| Expectation::Told(client, text)).collect()
+}
 
-    /// Returns the client's last answer, followed by its recent notifications.
-    fn recent_responses(&self, client: NodeId, position: usize) -> Vec<Expectation> {
-        let answer = self.history().last_told(client, position).cloned();
-        let events = self.history().recent_notifications(client, position).cloned().map(Some);
-        answer.into_iter().chain(events).take(MAX_LISTED).map(|text| Expectation::Told(client, text)).collect()
-    }
-
-    /// Whether the slot is undecided. Reads the full state, because views omit the older slots of a long log.
-    fn is_slot_empty(&self, slot: crate::engine::node::Slot, view: &View) -> bool {
-        self.branch()
-            .timeline
-            .state_at(view.position, view.moment)
-            .holds(&Expectation::Slot(slot, SlotContent::Nothing))
-    }
+/// Whether the slot is undecided. Reads the full state, because views omit the older slots of a long log.
+fn is_slot_empty(run: &Session, slot: crate::engine::node::Slot, view: &View) -> bool {
+    run.branch().timeline.state_at(view.position, view.moment).holds(&Expectation::Slot(slot, SlotContent::Nothing))
 }
 
 fn chosen(view: &View) -> Vec<Expectation> {

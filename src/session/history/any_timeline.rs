@@ -408,9 +408,15 @@ impl<P: Viewable> AnyState for Simulation<P> {
         Simulation::is_mid_command(self)
     }
 
+    /// Delivers the message to a copy of its receiver, and counts the disk writes before the first send.
     #[cfg(feature = "page")]
     fn writes_before_answer(&self, message: u32) -> Option<u16> {
-        super::crash_point::writes_before_answer(self, message)
+        use crate::engine::node::{Effect, Input};
+        let envelope = &self.flights().get(&message)?.envelope;
+        let input = Input::Deliver { from: envelope.from, message: envelope.message.clone() };
+        let outcome = self.world().host(envelope.to)?.clone().handle(envelope.to, self.world().config(), input, None);
+        let lasting = outcome.performed.iter().filter(|performed| performed.lasts());
+        lasting.take_while(|performed| matches!(performed.effect, Effect::Persist(_))).count().try_into().ok()
     }
 
     #[cfg(feature = "page")]

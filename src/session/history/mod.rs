@@ -1,8 +1,6 @@
 //! What has happened in a branch.
 
 pub(super) mod any_timeline;
-#[cfg(feature = "page")]
-mod crash_point;
 pub(super) mod index;
 pub(super) mod leaders;
 pub(crate) mod lost;

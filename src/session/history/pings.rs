@@ -1,15 +1,7 @@
 //! Finds the pings and heartbeats that change nothing, so that transcripts and exports can leave them out.
 
 use crate::engine::node::TimerName;
-use crate::session::{EventKind, EventView, RunHistory, Session};
-
-impl Session {
-    /// Makes this run's exports leave out the pings and heartbeats that change nothing. The run itself stays the same.
-    #[must_use]
-    pub fn without_pings(self) -> Self {
-        Self { hides_pings: true, ..self }
-    }
-}
+use crate::session::{EventKind, EventView, RunHistory};
 
 // The page never hides pings. These methods are inlined so that its first screen doesn't need the code behind them.
 impl RunHistory<'_> {

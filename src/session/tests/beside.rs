@@ -1,8 +1,9 @@
 //! Tests of the comparison run.
 
+use super::operation;
 use crate::engine::sim::{Command, CommandError, Moment};
 use crate::scenario::{format, gallery, parse};
-use crate::session::{DifferenceKind, EntryView, LinkOptions, Session, View};
+use crate::session::{DifferenceKind, LinkOptions, Session, View};
 
 /// Multi-Paxos and Zab each elect a leader, and a client sends a request at tick 500.
 const PAIR: &str = "paxos 1\nprotocol multipaxos\nnodes 3\nseed 42\nlatency 20..28\ntimeout 400\nbeside zab\n\n\
@@ -61,13 +62,6 @@ fn expect_beside_is_evaluated_in_the_comparison_run() {
     assert_eq!(held, [Some(true), Some(true), Some(true), Some(false)]);
 }
 
-fn operation(entry: &EntryView) -> String {
-    match entry {
-        EntryView::Command { operation, .. } => operation.to_string(),
-        EntryView::NoOp => String::new(),
-    }
-}
-
 /// The two protocols choose different commands for slot 0.
 const ANOTHER: &str = "paxos 1\nprotocol multipaxos\nnodes 3\nclients 2\nseed 42\nlatency 20..28\ntimeout 400\nbeside zab\n\n\
                        at 10 fire n3\nat 40 propose c1 \"x=1\"\nat 110 propose c2 \"y=1\"\nrun to 900\n";
@@ -79,7 +73,7 @@ fn two_protocols_diverge_at_the_first_differing_command() {
     let difference = session.difference().expect("a retry reorders the commands");
     let DifferenceKind::Command { number, here, beside } = &difference.what else { panic!("{difference:?}") };
     assert_eq!((*number, here.0, beside.0), (0, 0, 0));
-    assert_eq!((operation(&here.1), operation(&beside.1)), ("y=1".to_owned(), "x=1".to_owned()));
+    assert_eq!((operation(&here.1), operation(&beside.1)), ("y=1", "x=1"));
     session.play_to(difference.tick - 1);
     assert_eq!(session.difference(), None, "the runs have not diverged yet");
     session.play_to(difference.tick);
@@ -97,7 +91,7 @@ fn two_protocols_diverge_when_one_loses_a_command_that_the_other_chose() {
     let DifferenceKind::Lost { beside: true, entry, done: 1, stood: 1 } = &difference.what else {
         panic!("{difference:?}")
     };
-    assert_eq!((difference.tick, operation(entry)), (1_407, "b=a+1".to_owned()));
+    assert_eq!((difference.tick, operation(entry)), (1_407, "b=a+1"));
     for tick in [1_820, 1_407, 2_000] {
         session.play_to(tick);
         assert_eq!(session.difference().as_ref(), Some(&difference), "the first difference changed at {tick}");
@@ -122,7 +116,7 @@ fn a_client_answered_in_only_one_run_is_a_difference() {
     let DifferenceKind::Unanswered { beside: false, client, entry, done: 0 } = &difference.what else {
         panic!("{difference:?}")
     };
-    assert_eq!((client.to_string(), operation(entry)), ("c3".to_owned(), "x=1".to_owned()));
+    assert_eq!((client.to_string(), operation(entry)), ("c3".to_owned(), "x=1"));
     session.play_to(1_200);
     assert_eq!(now(&session), None, "the network has healed");
 }

@@ -229,11 +229,6 @@ fn only_results_that_a_checked_line_can_express_are_saved() {
     assert_eq!((kept.seen, kept.outcome), (100, CheckedOutcome::Within(Limit::States, 100)));
 }
 
-fn log_session(protocol: &str, settings: &str, body: &str) -> Session {
-    let text = format!("paxos 1\nprotocol {protocol}\n{settings}\n\n{body}\n");
-    Session::new(parse(&text).unwrap_or_else(|error| panic!("{error:?}\n{text}")))
-}
-
 /// The sample runs include crashes, broken connections and `notice` steps.
 #[test]
 fn log_protocols_pass_and_yield_playable_sample_runs() {
@@ -245,7 +240,7 @@ fn log_protocols_pass_and_yield_playable_sample_runs() {
         ("zab", "nodes 2\nallow ballots 0 crashes 1 breaks 1", 8_179),
         ("zab", "nodes 3\nallow ballots 0 breaks 1", 246_582),
     ] {
-        let session = log_session(protocol, settings, asked);
+        let session = session_under(protocol, settings, asked);
         let result = checked(&session, CheckFrom::Start);
         assert_eq!(result.verdict, CheckVerdict::Holds, "{settings}");
         assert_eq!(result.covered.distinct, states, "{settings}");
@@ -268,7 +263,7 @@ fn log_protocols_pass_and_yield_playable_sample_runs() {
 #[test]
 fn logs_are_searched_from_the_cursor() {
     let body = "at 0 propose c1 \"x=1\"\nat 5000 propose c1 \"x=2\"";
-    let mut session = log_session("zab", "nodes 3\nvariant apply-twice\nallow ballots 0", body);
+    let mut session = session_under("zab", "nodes 3\nvariant apply-twice\nallow ballots 0", body);
     session.play_to(400);
     give(&mut session, "break n1--n3");
     session.play_to(700);
@@ -277,7 +272,7 @@ fn logs_are_searched_from_the_cursor() {
     let played = play(&breach);
     assert!(played.history().event_count() > 100);
 
-    let mut session = log_session("multipaxos", "nodes 2", body);
+    let mut session = session_under("multipaxos", "nodes 2", body);
     session.play_to(200);
     let result = checked(&session, CheckFrom::Here);
     assert_eq!(result.verdict, CheckVerdict::Holds);
@@ -286,7 +281,7 @@ fn logs_are_searched_from_the_cursor() {
 
 #[test]
 fn questions_of_other_protocols_are_refused() {
-    let session = log_session("zab", "nodes 3", "at 0 propose c1 \"x=1\"");
+    let session = session_under("zab", "nodes 3", "at 0 propose c1 \"x=1\"");
     let check = |questions| {
         session.check(CheckFrom::Start, questions, session.scenario().settings.allow, Bounds::default()).err()
     };
@@ -332,7 +327,7 @@ fn a_schedule_names_the_timer_that_is_not_due_first() {
     let settings = "nodes 3\nclients 2\nlease\nvariant long-lease\nmanual";
     let body = "fire n1\ndeliver n1->n2 prepare 1.n1\ndeliver n2->n1 promise 1.n1\ndeliver n1->n2 heartbeat 1.n1\n\
                 deliver n2->n1 granted 1.n1\npropose c2 \"x=1\"\npropose c1 \"x?\"";
-    let mut session = log_session("multipaxos", settings, body);
+    let mut session = session_under("multipaxos", settings, body);
     session.play_to(60);
     let (fresh, allow) = (Question::Holds(Property::FreshReads), session.scenario().settings.allow);
     let bounds = Bounds { max_states: 3_000_000, ..Bounds::default() };

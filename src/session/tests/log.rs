@@ -1,10 +1,10 @@
 //! Tests of log protocols: lease timers, broken connections, membership changes and removed entries.
 
-use super::{command, give};
+use super::{command, give, operation};
 use crate::engine::node::{Kind, NodeId};
 use crate::engine::sim::CommandError;
 use crate::scenario::parse;
-use crate::session::{CellView, EntryView, EventView, Session, WrittenView};
+use crate::session::{CellView, EventView, Session, WrittenView};
 use std::rc::Rc;
 
 fn session(text: &str) -> Session {
@@ -95,13 +95,6 @@ fn cell(session: &Session, slot: u64, server: u8) -> CellView {
     let log = session.view().log.expect("a log");
     let slot = log.slots.get((slot - log.from) as usize).expect("a visible slot");
     slot.servers[usize::from(server) - 1].clone()
-}
-
-fn operation(entry: &EntryView) -> &str {
-    match entry {
-        EntryView::Command { operation, .. } => operation.as_str(),
-        EntryView::NoOp => "",
-    }
 }
 
 #[test]

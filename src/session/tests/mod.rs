@@ -1,6 +1,6 @@
 //! Tests of the cursor, branches and text export, and helpers for the other session tests.
 
-use super::{EventKind, Session, View};
+use super::{EntryView, EventKind, Session, View};
 use crate::engine::sim::{Command, CommandError, Moment};
 use crate::scenario::{Problem, Statement, parse, parse_line};
 
@@ -42,6 +42,13 @@ fn give(session: &mut Session, text: &str) {
     let command = command(session, text);
     if let Err(error) = session.execute(command) {
         panic!("{text} at {}: {error:?}\n{}", session.moment(), session.text(true));
+    }
+}
+
+fn operation(entry: &EntryView) -> &str {
+    match entry {
+        EntryView::Command { operation, .. } => operation.as_str(),
+        EntryView::NoOp => "",
     }
 }
 

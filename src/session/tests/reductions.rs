@@ -16,7 +16,7 @@ fn model_of<P: ScenarioProtocol>(example: &Example) -> (World<P>, Cluster<P>) {
     let session = example.session();
     let config = P::config(&session.scenario().settings);
     let quorums = P::quorums(&config);
-    let here = session.cursor.state.as_any().downcast_ref::<Simulation<P>>().expect("the example's protocol");
+    let here = session.cursor().state.as_any().downcast_ref::<Simulation<P>>().expect("the example's protocol");
     let start = match example.from() {
         CheckFrom::Start => World::new(config, NetworkKind::Set),
         CheckFrom::Here => here.world().clone(),

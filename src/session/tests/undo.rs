@@ -364,7 +364,7 @@ fn a_link_with_a_fork_beyond_the_parents_frontier_opens_unchanged() {
     session.seek(at(30, 0));
     give(&mut session, "crash n3");
     let record = shown(&mut session, 1);
-    session.branches[0].truncate_to(at(20, 0));
+    session.tree.set_frontiers(&[at(20, 0)]);
     session.show_branch(0);
     let mut again = opened(&session);
     let (frontier, fork) = frontier_and_fork(&again);
@@ -413,7 +413,7 @@ fn undo_of_a_shared_command_in_the_child_moves_its_fork_back() {
     for _ in 0..2 {
         assert!(session.undo().is_some());
     }
-    assert_eq!(session.branches[1].shared, 1, "only the first line is still shared");
+    assert_eq!(session.tree.branches()[1].shared, 1, "only the first line is still shared");
     let expected = shown(&mut session, 1);
     let text = session.text(true);
     let mut again = Session::new(parse(&text).unwrap_or_else(|error| panic!("{error:?}\n{text}")));

@@ -1,11 +1,8 @@
 //! Tells a cluster's activity from its routine of timers and heartbeats. Playback hurries through the lulls between
 //! activity, and a caption lasts until the next activity.
 
-use crate::engine::sim::Command;
 use crate::engine::sim::Moment;
-use crate::scenario::Statement;
 use crate::session::{RunHistory, Session};
-use std::ops::Range;
 
 impl<'a> RunHistory<'a> {
     /// Iterates over the indices of the active events after the first `position` events.
@@ -29,40 +26,12 @@ impl<'a> RunHistory<'a> {
     }
 }
 
-impl Session {
-    /// Returns the ticks from the last activity or caption to the next, in this run or the comparison run. Returns
-    /// `None` if neither is in sight.
-    pub(crate) fn lull(&self) -> Option<Range<u64>> {
-        let runs = || std::iter::once(self).chain(self.comparison()).map(Session::activity_around_cursor);
-        Some(runs().map(|(last, _)| last).max()?..runs().filter_map(|(_, next)| next).min()?)
-    }
-
-    fn activity_around_cursor(&self) -> (u64, Option<u64>) {
-        let (history, outline, position) = (self.history(), self.outline(), self.cursor.position);
-        let (passed, ahead) = outline.cues.split_at(outline.cues.partition_point(|cue| *cue <= self.moment().tick));
-        let last = history.last_active(position).map(|(_, moment)| moment.tick);
-        let next = history.active_since(position).next().map(|index| history.moments()[index].tick);
-        (last.max(passed.last().copied()).unwrap_or(0), next.into_iter().chain(ahead.first().copied()).min())
-    }
-
-    /// Returns the commands of the branch that come after the cursor.
-    pub(crate) fn commands_ahead(&self) -> Vec<&Command> {
-        let ahead = self.branch().lines.iter().skip(self.cursor.state.next_entry());
-        ahead
-            .filter_map(|line| if let Statement::Command(command) = &line.item.what { Some(command) } else { None })
-            .collect()
-    }
-
-    /// Returns the tick of the caption at the cursor, if the cluster has moved on since. The last caption is the
-    /// scenario's conclusion, so it never passes.
-    pub(crate) fn passed_caption_tick(&self) -> Option<u64> {
-        let (history, cursor) = (self.history(), &self.cursor);
-        let is_reached = |(position, moment, _): &&_| *position <= cursor.position && *moment <= cursor.moment;
-        let (_, moment, _) = history.captions().iter().rfind(is_reached)?;
-        let mut later_lines = self.branch().lines.iter().skip(cursor.state.next_entry());
-        let has_successor = later_lines.any(|line| line.item.what.caption().is_some());
-        (has_successor && history.has_moved_on(moment.tick, cursor.position)).then_some(moment.tick)
-    }
+pub(super) fn activity_around_cursor(run: &Session) -> (u64, Option<u64>) {
+    let (history, outline, position) = (run.history(), run.outline(), run.cursor().position);
+    let (passed, ahead) = outline.cues.split_at(outline.cues.partition_point(|cue| *cue <= run.moment().tick));
+    let last = history.last_active(position).map(|(_, moment)| moment.tick);
+    let next = history.active_since(position).next().map(|index| history.moments()[index].tick);
+    (last.max(passed.last().copied()).unwrap_or(0), next.into_iter().chain(ahead.first().copied()).min())
 }
 
 #[cfg(test)]

@@ -18,10 +18,10 @@ pub(crate) struct LeadUp {
     pub start: usize,
 }
 
-impl Session {
+impl LeadUp {
     /// Returns the commands up to the first violation of `property`, or `None` if the branch has not violated it.
-    pub(crate) fn lead_up(&self, property: Property) -> Option<LeadUp> {
-        let (branch, history) = (self.branch(), self.history());
+    pub fn of(run: &Session, property: Property) -> Option<LeadUp> {
+        let (branch, history) = (run.branch(), run.history());
         let &(broken_by, ..) = history.broken().iter().find(|(_, broken, _)| *broken == property)?;
         let given = history.commanded().zip(branch.commands()).take_while(|(event, _)| event.place <= broken_by);
         let mut given: Vec<_> =
@@ -60,10 +60,10 @@ mod tests {
         let session = played(WIPE);
         let listed = commands(&session, "propose n1 \"blue\"\nwipe n2\npropose n3 \"green\"");
         assert_eq!(
-            session.lead_up(Property::Agreement),
+            LeadUp::of(&session, Property::Agreement),
             Some(LeadUp { is_by_user: false, listed, omitted: 6, start: 0 })
         );
-        assert_eq!(session.lead_up(Property::Validity), None);
+        assert_eq!(LeadUp::of(&session, Property::Validity), None);
     }
 
     #[test]
@@ -75,6 +75,6 @@ mod tests {
             session.execute(command.clone()).expect("a possible command");
         }
         let expected = LeadUp { is_by_user: true, listed: own[..5].to_vec(), omitted: 0, start: 4 };
-        assert_eq!(session.lead_up(Property::Agreement), Some(expected));
+        assert_eq!(LeadUp::of(&session, Property::Agreement), Some(expected));
     }
 }

@@ -6,11 +6,10 @@ use crate::engine::node::{Effect, NodeId, Protocol, Value};
 use crate::engine::sim::{Event, Flight, Moment, SimEventKind, Simulation};
 use crate::engine::world::World;
 use crate::scenario::Bilingual;
-use crate::session::Sample;
 use crate::session::history::any_timeline::StateView;
 use crate::session::{
-    ChosenView, DeliveryObstacle, EventKind, EventView, MessageView, NetworkView, NodeView, QuorumView, TimerView,
-    TraceView, Words,
+    ChosenView, DeliveryObstacle, EventKind, EventView, MessageView, NetworkView, NodeView, QuorumView, Sample,
+    TimerView, TraceView, Words,
 };
 
 /// Fills in a missing language from the other one.

@@ -2,8 +2,8 @@
 
 use crate::engine::sim::{Command, Moment};
 use crate::scenario::{Expectation, Statement};
+use crate::session::Words;
 use crate::session::branches::branch::Branch;
-use crate::session::{Session, Words};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum TextKind {
@@ -25,13 +25,6 @@ pub(crate) struct NarratedText<'a> {
     pub is_about_comparison: Option<bool>,
     /// The command that a `prompt` leaves to the learner.
     pub prompted: Option<&'a Command>,
-}
-
-impl Session {
-    /// Returns the texts up to the frontier, in order.
-    pub(crate) fn narration(&self) -> Vec<NarratedText<'_>> {
-        self.branch().narration()
-    }
 }
 
 impl Branch {
@@ -64,6 +57,7 @@ impl Branch {
 mod tests {
     use super::*;
     use crate::scenario::parse;
+    use crate::session::Session;
 
     #[test]
     fn texts_with_the_same_words_keep_their_parts() {

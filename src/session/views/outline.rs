@@ -7,10 +7,8 @@ use super::narration::{NarratedText, TextKind};
 use crate::engine::node::{NodeId, Value};
 use crate::engine::sim::{Command, Moment, RunLength};
 use crate::engine::world::Property;
-use crate::scenario::{MAX_TICK, ScriptLine, Statement};
-use crate::session::Session;
+use crate::scenario::{MAX_TICK, ScriptLine, Settings, Statement};
 use crate::session::branches::branch::Branch;
-use std::rc::Rc;
 
 /// The number of events and sent messages that one look ahead may simulate.
 const MAX_WORK_AHEAD: usize = 20_000;
@@ -34,6 +32,18 @@ pub(crate) struct Outline {
 }
 
 impl Outline {
+    pub(super) fn new(branch: &Branch, settings: &Settings, now: u64, is_draft: bool) -> Self {
+        let look = || look_ahead(branch, now, settings.timeout_ticks.into(), is_draft);
+        let ahead = (work(branch) <= MAX_WORK_BEHIND).then(look);
+        let (played, end) = ahead.as_ref().map_or((branch, now), |(copy, end)| (copy, *end));
+        let (marks, moments) = (marks(played), played.timeline.moments());
+        let active = played.history().active_since(branch.event_count()).map(|index| moments[index].tick);
+        let texts = marks.iter().filter(|mark| mark.kind.is_text()).map(|mark| mark.moment.tick);
+        let mut cues: Vec<u64> = active.chain(texts).chain(is_narrated(played).then(|| script_end(played))).collect();
+        cues.sort_unstable();
+        Self { end, steps: (settings.manual || end == 0).then(|| moments.to_vec()), marks, cues }
+    }
+
     /// Returns the outline of a run that ends at `end`.
     pub fn until(&self, end: Moment) -> Self {
         let mut cut = Self { end: end.tick, ..self.clone() };
@@ -76,40 +86,6 @@ impl MarkKind {
     /// Whether the cluster causes the mark, as opposed to the script.
     pub fn is_outcome(&self) -> bool {
         matches!(self, Self::Leader(_) | Self::Decision(_) | Self::Broken(_))
-    }
-}
-
-impl Session {
-    /// Returns the outline of the current branch. It stays the same until the script changes or the run passes its end.
-    pub(crate) fn outline(&self) -> Rc<Outline> {
-        let (branch, now) = (self.branch(), self.frontier().tick);
-        let mut cached = branch.outline.borrow().clone().filter(|outline| outline.end >= now);
-        let outline = cached.get_or_insert_with(|| Rc::new(self.new_outline(now)));
-        branch.outline.replace(Some(Rc::clone(outline)));
-        Rc::clone(outline)
-    }
-
-    /// A draft does not end at its last line, because its author needs to see what happens next.
-    pub(crate) fn set_draft(&mut self, is_draft: bool) {
-        self.is_draft = is_draft;
-        self.branches.iter().for_each(|branch| drop(branch.outline.take()));
-    }
-
-    pub(crate) fn is_draft(&self) -> bool {
-        self.is_draft
-    }
-
-    fn new_outline(&self, now: u64) -> Outline {
-        let (branch, settings) = (self.branch(), &self.scenario.settings);
-        let look = || look_ahead(branch, now, settings.timeout_ticks.into(), self.is_draft);
-        let ahead = (work(branch) <= MAX_WORK_BEHIND).then(look);
-        let (played, end) = ahead.as_ref().map_or((branch, now), |(copy, end)| (copy, *end));
-        let (marks, moments) = (marks(played), played.timeline.moments());
-        let active = played.history().active_since(branch.event_count()).map(|index| moments[index].tick);
-        let texts = marks.iter().filter(|mark| mark.kind.is_text()).map(|mark| mark.moment.tick);
-        let mut cues: Vec<u64> = active.chain(texts).chain(is_narrated(played).then(|| script_end(played))).collect();
-        cues.sort_unstable();
-        Outline { end, steps: (settings.manual || end == 0).then(|| moments.to_vec()), marks, cues }
     }
 }
 
@@ -204,7 +180,7 @@ fn text_marks(branch: &Branch) -> Vec<Mark> {
 mod tests {
     use super::*;
     use crate::scenario::{first_scenario, gallery, parse};
-    use crate::session::LinkOptions;
+    use crate::session::{LinkOptions, Session};
 
     fn open(text: &str) -> Session {
         Session::new(parse(text).expect("a scenario"))

@@ -1,7 +1,4 @@
-//! Sampling and incremental playback for large runs. An election of 99 servers has about 100,000 messages in flight.
-
-use crate::engine::sim::Moment;
-use crate::session::{Session, View};
+//! Samples the messages of large runs. An election of 99 servers has about 100,000 messages in flight.
 
 /// A uniform sample of messages. Messages are selected by ID, so the same ones stay visible when the page redraws.
 #[derive(Clone, Copy)]
@@ -22,39 +19,10 @@ impl Sample {
     }
 }
 
-impl Session {
-    /// Returns the view after `position` events, or at the cursor if `position` is `None`. The view's messages are
-    /// sampled down to about `max_messages`.
-    pub fn sampled_view(&self, position: Option<usize>, max_messages: usize) -> View {
-        let other = position.map(|position| self.cursor_at(position));
-        self.view_from(other.as_ref().unwrap_or(&self.cursor), max_messages)
-    }
-
-    /// Like [`Session::play_to`], but stops early, even within a tick, once the new events and sent messages add up to
-    /// `max_work`. Returns whether the cursor reached the end of `tick`.
-    pub fn play_towards(&mut self, tick: u64, max_work: usize) -> bool {
-        let work = |session: &Self| session.history().event_count() + session.history().message_count();
-        let (goal, before) = (Moment::after_tick(tick), work(self));
-        while self.branch_mut().advance(goal) {
-            if work(self) - before >= max_work.max(1) {
-                self.seek_position(usize::MAX);
-                return false;
-            }
-        }
-        self.seek(goal);
-        true
-    }
-
-    /// Whether anything is due after the cursor.
-    pub fn is_anything_due(&self) -> bool {
-        self.next_tick(self.cursor.position).is_some() || self.next_comparison_tick().is_some()
-    }
-}
-
 #[cfg(test)]
 mod tests {
-    use super::*;
     use crate::scenario::parse;
+    use crate::session::Session;
 
     #[test]
     fn the_recent_past_of_a_large_run_is_replayed_exactly() {

@@ -1,6 +1,7 @@
 //! Formats a run as text, with one block per event. Tests compare each gallery scenario with its stored transcript, so
 //! that any change in behaviour shows up as a diff.
 
+use super::Explainer;
 use super::viewable::Viewable;
 use crate::engine::node::{Kind, Slot, TimerName, TimerPurpose, Vote};
 use crate::engine::sim::LossCause;
@@ -12,69 +13,47 @@ use crate::session::{
 };
 use std::fmt::Write;
 
-/// Returns extra lines for the event with the given index.
-type Explainer = fn(&Session, usize, &EventView) -> Vec<String>;
-
-impl Session {
-    /// Returns the transcript of all simulated events in the current branch, with expectation results and the final
-    /// digest.
-    pub fn transcript(&self) -> String {
-        self.transcript_with(usize::MAX, |_, _, _| Vec::new())
-    }
-
-    /// Like [`Session::transcript`], but limited to `max_events` events. `explain` receives each event with its index
-    /// and returns extra lines to print.
-    pub fn transcript_with(&self, max_events: usize, explain: Explainer) -> String {
-        self.transcript_of(max_events, explain, true)
-    }
-
-    /// Like [`Session::transcript_with`], without the pings and heartbeats that change nothing.
-    pub fn transcript_without_pings(&self, max_events: usize, explain: Explainer) -> String {
-        self.transcript_of(max_events, explain, false)
-    }
-
-    fn transcript_of(&self, max_events: usize, explain: Explainer, with_pings: bool) -> String {
-        let history = self.history();
-        let mut text = String::new();
-        let mut captions = history.captions().iter().peekable();
-        let mut pings = 0;
-        let shown = history.events().enumerate().filter(|(_, event)| {
-            let is_hidden = !with_pings && is_ping(history, event);
-            pings += usize::from(is_hidden);
-            !is_hidden
-        });
-        for (position, event) in shown.take(max_events) {
-            while let Some((_, moment, words)) = captions.next_if(|(before, _, _)| *before <= position) {
-                line(&mut text, &format!("{:>8}  “{}”", moment.to_string(), words.en));
-            }
-            describe(&mut text, history, &event, self.scenario.settings.protocol);
-            explain(self, position, &event).iter().for_each(|extra| line(&mut text, &format!("{:>10}{extra}", "")));
-        }
-        if pings > 0 {
-            line(&mut text, &format!("{:>10}keep-alive events left out: {pings}", ""));
-        }
-        if let more @ 1.. = (history.event_count() - pings).saturating_sub(max_events) {
-            line(&mut text, &format!("{:>10}… and {more} more events", ""));
-        }
-        for (_, moment, words) in captions {
+pub(super) fn transcript_of(run: &Session, max_events: usize, explain: Explainer, with_pings: bool) -> String {
+    let history = run.history();
+    let mut text = String::new();
+    let mut captions = history.captions().iter().peekable();
+    let mut pings = 0;
+    let shown = history.events().enumerate().filter(|(_, event)| {
+        let is_hidden = !with_pings && is_ping(history, event);
+        pings += usize::from(is_hidden);
+        !is_hidden
+    });
+    for (position, event) in shown.take(max_events) {
+        while let Some((_, moment, words)) = captions.next_if(|(before, _, _)| *before <= position) {
             line(&mut text, &format!("{:>8}  “{}”", moment.to_string(), words.en));
         }
-        let own = |expectation: &ExpectationView| !matches!(expectation.expectation, Expectation::Beside(_));
-        for expectation in self.expectations().into_iter().filter(own) {
-            let verdict = match expectation.held {
-                Some(true) => "held",
-                Some(false) => "FAILED",
-                None => "NOT REACHED",
-            };
-            line(&mut text, &format!("{}: {verdict}", expectation.text));
-        }
-        line(&mut text, &format!("digest {}", digest_text(self.end_digest())));
-        if let (Some(beside), Some(other)) = (self.scenario.settings.beside, self.comparison()) {
-            line(&mut text, &format!("\nbeside {}", beside.word()));
-            text += &other.transcript_of(max_events, explain, with_pings);
-        }
-        text
+        describe(&mut text, history, &event, run.scenario.settings.protocol);
+        explain(run, position, &event).iter().for_each(|extra| line(&mut text, &format!("{:>10}{extra}", "")));
     }
+    if pings > 0 {
+        line(&mut text, &format!("{:>10}keep-alive events left out: {pings}", ""));
+    }
+    if let more @ 1.. = (history.event_count() - pings).saturating_sub(max_events) {
+        line(&mut text, &format!("{:>10}… and {more} more events", ""));
+    }
+    for (_, moment, words) in captions {
+        line(&mut text, &format!("{:>8}  “{}”", moment.to_string(), words.en));
+    }
+    let own = |expectation: &ExpectationView| !matches!(expectation.expectation, Expectation::Beside(_));
+    for expectation in run.expectations().into_iter().filter(own) {
+        let verdict = match expectation.held {
+            Some(true) => "held",
+            Some(false) => "FAILED",
+            None => "NOT REACHED",
+        };
+        line(&mut text, &format!("{}: {verdict}", expectation.text));
+    }
+    line(&mut text, &format!("digest {}", digest_text(run.end_digest())));
+    if let (Some(beside), Some(other)) = (run.scenario.settings.beside, run.comparison()) {
+        line(&mut text, &format!("\nbeside {}", beside.word()));
+        text += &transcript_of(other, max_events, explain, with_pings);
+    }
+    text
 }
 
 fn line(text: &mut String, content: &str) {

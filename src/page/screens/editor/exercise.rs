@@ -8,6 +8,7 @@ use crate::i18n::facts::clause;
 use crate::i18n::fill::fill;
 use crate::page::state::model::Selection;
 use crate::scenario::{Expectation, MAX_CAPTION_CHARS, format_expectation};
+use crate::session::exercises::proposals::goal_proposals;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -27,7 +28,7 @@ pub fn ExerciseForm(ExerciseProps { form: props, start, selection }: &ExercisePr
     let moves = playground.read(|run| run.commands_since(start).len());
     let node = if let Some(Selection::Node(node)) = selection { Some(*node) } else { None };
     let place = (!playing && moves > 0).then_some((shown.status.history_version, now, node));
-    let offered = use_memo(place, |place| place.map(|_| playground.read(|run| run.goal_proposals(start, node))));
+    let offered = use_memo(place, |place| place.map(|_| playground.read(|run| goal_proposals(run, start, node))));
     // A goal that no longer holds at the cursor would make the model solution fail.
     let kept: Vec<Expectation> =
         playground.read(|run| goals.iter().filter(|goal| run.holds_here(goal)).cloned().collect());

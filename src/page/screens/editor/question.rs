@@ -10,7 +10,7 @@ use crate::scenario::{
     AnswerLabel, AnswerTarget, MAX_ANSWER_CHARS, MAX_ANSWERS, MAX_CAPTION_CHARS, format_expectation,
 };
 use crate::session::Session;
-use crate::session::exercises::proposals::Proposal;
+use crate::session::exercises::proposals::{Proposal, answer_proposals};
 use yew::prelude::*;
 
 /// The most nodes, and the most values, that get a button. Any of them can be picked on the stage.
@@ -36,7 +36,7 @@ pub fn QuestionForm(props: &FormProps) -> Html {
     let is_inside_task = playground.read(Session::is_inside_task);
     let place = (!playing && !is_inside_task).then_some((shown.status.history_version, shown.view.moment));
     let proposals = use_memo((place, (*picked).clone()), |(place, picked)| {
-        place.filter(|_| picked.len() >= 2).map(|_| playground.read(|run| run.answer_proposals(picked)))
+        place.filter(|_| picked.len() >= 2).map(|_| playground.read(|run| answer_proposals(run, picked)))
     });
     let label = fill(words.question_at, &[("moment", &shown.view.moment)]);
     let fields = html! {

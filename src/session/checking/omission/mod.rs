@@ -102,46 +102,13 @@ struct OwnRun {
     played: usize,
 }
 
-impl Session {
-    /// Returns the omissions that [`Session::check`] would have with the same arguments.
-    pub fn omissions(&self, from: CheckFrom, questions: &[Question], allow: SearchBudget) -> Vec<Omission> {
-        self.scope(from, questions, allow).omissions(questions)
-    }
-
-    pub(super) fn scope(&self, from: CheckFrom, questions: &[Question], allow: SearchBudget) -> Scope {
-        let (branches, state, position) = match from {
-            CheckFrom::Start => (&self.branches[..], None, 0),
-            CheckFrom::Here => {
-                (std::slice::from_ref(self.branch()), Some(Rc::clone(&self.cursor.state)), self.cursor.position)
-            }
-        };
-        let run = |branch: &Branch| OwnRun {
-            script: timed_script(branch, position + MAX_EVENTS / branches.len()),
-            played: branch.event_count() - position,
-        };
-        let remaining = self.remaining_commands(from);
-        let own = self.to_scenario(false);
-        Scope {
-            scenario: if from == CheckFrom::Start { own.with_requests_for(questions).into_owned() } else { own },
-            state,
-            requests: self.searched_requests(from, questions),
-            allowance: allowance_of(allow, &remaining),
-            unsearched: unsearched_faults(branches),
-            runs: branches.iter().map(run).collect(),
-        }
-    }
-}
-
 /// Returns the keywords of scripted faults that no search covers. Faults before the start of the search count too,
 /// because their effects may last.
 fn unsearched_faults(branches: &[Branch]) -> Vec<&'static str> {
-    let lines = branches.iter().flat_map(|branch| branch.lines.iter());
-    let mut words = Vec::from_iter(lines.filter_map(|line| match &line.item.what {
-        // The replay decides whether an altered message matters.
-        Statement::Command(Command::Alter(_)) => None,
-        Statement::Command(command) if !command.facts().is_searched => Some(command_word(command)),
-        _ => None,
-    }));
+    let commands = branches.iter().flat_map(Branch::commands).map(|(_, command)| command);
+    // The replay decides whether an altered message matters.
+    let faults = commands.filter(|command| !matches!(command, Command::Alter(_)) && !command.facts().is_searched);
+    let mut words = Vec::from_iter(faults.map(command_word));
     words.sort_unstable();
     words.dedup();
     words
@@ -161,6 +128,29 @@ fn timed_script(branch: &Branch, max_events: usize) -> Vec<ScriptEntry> {
 }
 
 impl Scope {
+    pub fn new(run: &Session, from: CheckFrom, questions: &[Question], allow: SearchBudget) -> Self {
+        let (branches, state, position) = match from {
+            CheckFrom::Start => (run.tree.branches(), None, 0),
+            CheckFrom::Here => {
+                (std::slice::from_ref(run.branch()), Some(Rc::clone(&run.cursor().state)), run.cursor().position)
+            }
+        };
+        let own_run = |branch: &Branch| OwnRun {
+            script: timed_script(branch, position + MAX_EVENTS / branches.len()),
+            played: branch.event_count() - position,
+        };
+        let remaining = run.remaining_commands(from);
+        let own = run.to_scenario(false);
+        Self {
+            scenario: if from == CheckFrom::Start { own.with_requests_for(questions).into_owned() } else { own },
+            state,
+            requests: run.searched_requests(from, questions),
+            allowance: allowance_of(allow, &remaining),
+            unsearched: unsearched_faults(branches),
+            runs: branches.iter().map(own_run).collect(),
+        }
+    }
+
     /// Returns all omissions, most serious first.
     pub fn omissions(&self, questions: &[Question]) -> Vec<Omission> {
         let settings = &self.scenario.settings;

@@ -8,6 +8,7 @@ mod requests;
 mod schedules;
 mod trials;
 
+use super::rules::Rules;
 use crate::engine::node::{NodeId, Value};
 use crate::engine::search::{Bounds, MAX_REQUESTS, SearchBudget};
 use crate::scenario::{
@@ -92,81 +93,74 @@ pub struct GoalSearch {
     verdict: GoalVerdict,
 }
 
-impl Session {
-    /// Prepares a search for the exercise's goals. Without an exercise, the goal is a state that meets all
-    /// expectations. In an exercise, [`CheckFrom::Start`] means the `ask` line.
-    ///
-    /// # Errors
-    /// Fails if the run has no goal that can be searched for.
-    pub fn search_goal(&self, from: CheckFrom, options: GoalOptions) -> Result<GoalSearch, GoalRefusal> {
-        let (start, scope) = match self.scenario.is_exercise() {
-            true => self.exercise_scope(from),
-            false => self.script_scope(from)?,
+fn exercise_scope(run: &Session, from: CheckFrom) -> (Session, GoalScope) {
+    let start = match from {
+        CheckFrom::Start => Session::new(run.handout()).scratch_copy(),
+        CheckFrom::Here => run.scratch_copy(),
+    };
+    let goals = run.scenario.goals();
+    let requests = requests::for_exercise(&start.to_scenario(false), &goals);
+    // The learner may have used the crash that comes with a wipe, which `allowance_left` cannot express.
+    let used = Rules::of(&start).faults_used();
+    let crashes = allowance_of(run.scenario.settings.allow, []).crashes.saturating_sub(used.crashes);
+    let allowance = SearchBudget { crashes, ..start.allowance_left() };
+    (start, GoalScope { goals, requests, allowance, is_exercise: true })
+}
+
+fn script_scope(run: &Session, from: CheckFrom) -> Result<(Session, GoalScope), GoalRefusal> {
+    let goal = |statement: &Statement| match statement {
+        Statement::Expect(expectation) => Some(expectation.clone()),
+        _ => None,
+    };
+    let goals: Vec<_> = run.branch().lines.iter().filter_map(|line| goal(&line.item.what)).collect();
+    if let Some(goal) = goals.iter().find(|goal| schedules::reads(goal).is_none()) {
+        return Err(GoalRefusal::NeedsExercise(goal.clone()));
+    }
+    let remaining = run.remaining_commands(from);
+    let (requests, allowance) = (requests_of(&remaining), allowance_of(run.scenario.settings.allow, &remaining));
+    if requests.len() > MAX_REQUESTS {
+        return Err(GoalRefusal::TooManyRequests);
+    }
+    let start = match from {
+        CheckFrom::Here => run.scratch_copy(),
+        CheckFrom::Start => {
+            let mut settings = run.scenario.searched().settings.clone();
+            settings.manual = true;
+            (settings.load, settings.beside, settings.loss, settings.duplication) = Default::default();
+            Session::new(Scenario { title: run.scenario.title.clone(), ..Scenario::new(settings) })
+        }
+    };
+    Ok((start, GoalScope { goals, requests, allowance, is_exercise: false }))
+}
+
+/// Whether the exercise is decided by the cluster's state alone, and the script has no commands left.
+fn has_timeless_goals(run: &Session) -> bool {
+    let mut goals = run.exercise().into_iter().flat_map(|exercise| exercise.goals);
+    goals.all(|goal| goal.timing == GoalTiming::Open && schedules::reads(&goal.expectation).is_some())
+        && run.remaining_commands(CheckFrom::Here).is_empty()
+        && run.comparison.is_none()
+}
+
+impl GoalSearch {
+    pub(super) fn new(run: &Session, from: CheckFrom, options: GoalOptions) -> Result<Self, GoalRefusal> {
+        let (start, scope) = match run.scenario.is_exercise() {
+            true => exercise_scope(run, from),
+            false => script_scope(run, from)?,
         };
         if scope.goals.is_empty() {
             return Err(GoalRefusal::NoGoal);
         }
-        let by_schedules = !scope.is_exercise || start.has_timeless_goals();
+        let by_schedules = !scope.is_exercise || has_timeless_goals(&start);
         let mut strategies: VecDeque<Box<dyn GoalStrategy>> = VecDeque::new();
-        if scope.is_exercise && !(by_schedules && self.scenario.settings.manual) {
+        if scope.is_exercise && !(by_schedules && run.scenario.settings.manual) {
             strategies.push_back(Box::new(trials::TrialSearch::new(&start, &scope, options.bounds)));
         }
         if by_schedules {
             strategies.push_back(schedules::search(&start, &scope, options));
         }
-        Ok(GoalSearch { start, scope, strategies, finished_states: 0, verdict: GoalVerdict::Undecided })
+        Ok(Self { start, scope, strategies, finished_states: 0, verdict: GoalVerdict::Undecided })
     }
 
-    fn exercise_scope(&self, from: CheckFrom) -> (Session, GoalScope) {
-        let start = match from {
-            CheckFrom::Start => Session::new(self.handout()).scratch_copy(),
-            CheckFrom::Here => self.scratch_copy(),
-        };
-        let goals = self.scenario.goals();
-        let requests = requests::for_exercise(&start.to_scenario(false), &goals);
-        // The learner may have used the crash that comes with a wipe, which `allowance_left` cannot express.
-        let crashes =
-            allowance_of(self.scenario.settings.allow, []).crashes.saturating_sub(start.faults_used().crashes);
-        let allowance = SearchBudget { crashes, ..start.allowance_left() };
-        (start, GoalScope { goals, requests, allowance, is_exercise: true })
-    }
-
-    fn script_scope(&self, from: CheckFrom) -> Result<(Session, GoalScope), GoalRefusal> {
-        let goal = |statement: &Statement| match statement {
-            Statement::Expect(expectation) => Some(expectation.clone()),
-            _ => None,
-        };
-        let goals: Vec<_> = self.branch().lines.iter().filter_map(|line| goal(&line.item.what)).collect();
-        if let Some(goal) = goals.iter().find(|goal| schedules::reads(goal).is_none()) {
-            return Err(GoalRefusal::NeedsExercise(goal.clone()));
-        }
-        let remaining = self.remaining_commands(from);
-        let (requests, allowance) = (requests_of(&remaining), allowance_of(self.scenario.settings.allow, &remaining));
-        if requests.len() > MAX_REQUESTS {
-            return Err(GoalRefusal::TooManyRequests);
-        }
-        let start = match from {
-            CheckFrom::Here => self.scratch_copy(),
-            CheckFrom::Start => {
-                let mut settings = self.scenario.searched().settings.clone();
-                settings.manual = true;
-                (settings.load, settings.beside, settings.loss, settings.duplication) = Default::default();
-                Session::new(Scenario { title: self.scenario.title.clone(), ..Scenario::new(settings) })
-            }
-        };
-        Ok((start, GoalScope { goals, requests, allowance, is_exercise: false }))
-    }
-
-    /// Whether the exercise is decided by the cluster's state alone, and the script has no commands left.
-    fn has_timeless_goals(&self) -> bool {
-        let mut goals = self.exercise().into_iter().flat_map(|exercise| exercise.goals);
-        goals.all(|goal| goal.timing == GoalTiming::Open && schedules::reads(&goal.expectation).is_some())
-            && self.remaining_commands(CheckFrom::Here).is_empty()
-            && self.comparison.is_none()
-    }
-}
-
-impl GoalSearch {
     /// Explores about `budget` states. Returns the verdict once the search has ended.
     pub fn advance(&mut self, budget: usize) -> Option<&GoalVerdict> {
         if let Some(strategy) = self.strategies.front_mut() {
@@ -195,7 +189,7 @@ impl GoalSearch {
 
     /// Formats moves as script lines, with their times if those matter. [`Session::parse_moves`] reads them.
     pub fn script(&self, moves: &[TimedMove]) -> Vec<String> {
-        let is_timeless = self.start.scenario.settings.manual && self.start.has_timeless_goals();
+        let is_timeless = self.start.scenario.settings.manual && has_timeless_goals(&self.start);
         let line = |(moment, command): &TimedMove| match is_timeless {
             true => format_command(command),
             false => format!("at {moment} {}", format_command(command)),

@@ -41,7 +41,7 @@ struct ScheduleSearch<P: ScenarioProtocol> {
 }
 
 fn simulation<P: ScenarioProtocol>(session: &Session) -> &Simulation<P> {
-    session.cursor.state.as_any().downcast_ref().expect("the search uses the session's protocol")
+    session.cursor().state.as_any().downcast_ref().expect("the search uses the session's protocol")
 }
 
 impl<P: ScenarioProtocol> ScheduleSearch<P> {
@@ -76,7 +76,8 @@ impl<P: ScenarioProtocol> ScheduleSearch<P> {
         let mut run = self.start.clone();
         let moves = play(&mut run, &steps)?;
         let is_shortest = moves.len() == steps.len() && self.covers_every_move();
-        self.scope.goals.iter().all(|goal| run.cursor.state.holds(goal)).then_some(GoalSolution { moves, is_shortest })
+        let is_reached = self.scope.goals.iter().all(|goal| run.cursor().state.holds(goal));
+        is_reached.then_some(GoalSolution { moves, is_shortest })
     }
 }
 

@@ -44,7 +44,7 @@ impl Sweep {
         for a_move in &moves {
             run.play_move(a_move).expect("the move was made before, in the same state");
         }
-        let last_position = if run.has_pending_goals() { 0 } else { run.cursor.position + PATIENCE_EVENTS };
+        let last_position = if run.last_pending_goal().is_some() { 0 } else { run.cursor().position + PATIENCE_EVENTS };
         let mut sweep = Self { moves, run, candidates: VecDeque::new(), next_message: 0, last_position };
         sweep.collect_candidates(requests);
         sweep
@@ -60,8 +60,8 @@ impl Sweep {
 
     fn next_move(&mut self, requests: &[(NodeId, Value)]) -> Option<Command> {
         if self.candidates.is_empty() {
-            self.run.play_to(self.run.next_tick(self.run.cursor.position)?);
-            if self.run.has_pending_goals() || self.run.cursor.position < self.last_position {
+            self.run.play_to(self.run.next_event_tick()?);
+            if self.run.last_pending_goal().is_some() || self.run.cursor().position < self.last_position {
                 self.collect_candidates(requests);
             }
         }
@@ -107,7 +107,7 @@ fn digest(run: &Session) -> u64 {
         return run.digest();
     }
     let mut projection = Projection::default();
-    run.cursor.state.project_world(&mut projection);
+    run.cursor().state.project_world(&mut projection);
     projection.digest()
 }
 
@@ -132,7 +132,7 @@ impl TrialSearch {
                 self.sweep = Some(Sweep::new(&self.start, moves, &self.requests));
                 continue;
             };
-            if sweep.run.cursor.state.refusal(&command).is_some() {
+            if sweep.run.cursor().state.refusal(&command).is_some() {
                 continue;
             }
             let mut run = sweep.run.clone();
@@ -150,10 +150,10 @@ impl GoalStrategy for TrialSearch {
             let attempt = self.next_attempt().filter(|_| self.events < u64::from(self.bounds.max_states));
             let Some((moves, mut run)) = attempt else { return Some(GoalVerdict::Undecided) };
             let is_kept = self.seen.len() < MAX_KEPT_ATTEMPTS && self.seen.insert(digest(&run));
-            let position = run.cursor.position;
+            let position = run.cursor().position;
             let is_solved = run.play_to_outcome();
-            let beside = run.comparison().map_or(0, |beside| beside.cursor.position);
-            self.events += (1 + run.cursor.position - position + beside) as u64;
+            let beside = run.comparison().map_or(0, |beside| beside.cursor().position);
+            self.events += (1 + run.cursor().position - position + beside) as u64;
             if is_solved {
                 return Some(GoalVerdict::Reached(GoalSolution { is_shortest: moves.len() <= 1, moves }));
             }
