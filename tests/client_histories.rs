@@ -280,3 +280,15 @@ fn a_lagging_server_may_answer_a_read_of_a_key_that_has_not_changed() {
     assert_eq!(broken_by(&format!("{run}; propose c1 'x?'; run until c1 answered 1")), [""; 0]);
     assert_eq!(broken_by(&format!("{run}; propose c1 'y?'; run until c1 answered 1")), ["fresh-reads"]);
 }
+
+#[test]
+fn a_stale_read_is_found_long_after_the_write_that_it_misses() {
+    let reads: String = (2..100).map(|count| format!("propose c2 'k?'; run until c2 answered {count};")).collect();
+    let broken = broken_by(&format!(
+        "protocol raft; clients 3; variant read-unconfirmed; snapshots 10; latency 5; timeout 400; fire n1; run 50
+         propose c1 'k=1'; run 7; crash c1; run 200; partition n1 c3 | n2 n3 c2; fire n2; run 50
+         propose c2 'k=2'; run until c2 answered 1; {reads} expect fresh-reads holds
+         propose c3 'k?'; run until c3 answered 1; expect c3 told '1'"
+    ));
+    assert_eq!(broken, ["fresh-reads"]);
+}

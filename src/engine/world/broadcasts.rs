@@ -2,13 +2,10 @@
 
 use super::numbered::{SequenceNumber, number_of_command};
 use super::{Chosen, Ledger, NumberedSet, OfSlot, SlotSet};
-use crate::engine::node::{Ballot, NodeId, Observation, Renamed, Slot, StateFlaw, Transaction, Value, Vote};
+use crate::engine::node::{Ballot, Map, NodeId, Observation, Renamed, Slot, StateFlaw, Transaction, Value, Vote};
 use rpds::RedBlackTreeSetSync;
 use std::fmt;
 use std::ops::RangeInclusive;
-
-/// An upper bound on the number of servers.
-const MAX_SERVERS: usize = 100;
 
 /// A transaction that a server delivered, or acknowledged to a client.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Renamed)]
@@ -71,7 +68,7 @@ pub struct Broadcast {
 }
 
 /// All primaries, and all transactions that were broadcast, persisted, delivered or acknowledged, without order or
-/// time. Cloning takes constant time.
+/// time. Cloning is cheap however long the run is.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Renamed)]
 pub struct Broadcasts {
     /// Indexed by epoch and counter.
@@ -82,6 +79,8 @@ pub struct Broadcasts {
     answered: SlotSet<Delivered>,
     /// The slots in which servers executed each command, indexed by client and sequence number.
     done: NumberedSet<(NodeId, Value, u64)>,
+    /// The highest sequence number that each server executed for each client, among transactions of primaries.
+    highest_done: Map<(NodeId, u32), u32>,
     snapshots: RedBlackTreeSetSync<InstalledSnapshot>,
     established: RedBlackTreeSetSync<Established>,
     /// Epochs whose primary was established more than once.
@@ -97,6 +96,7 @@ impl Default for Broadcasts {
             delivered: SlotSet::default(),
             answered: SlotSet::default(),
             done: NumberedSet::default(),
+            highest_done: Map::new_vec(),
             snapshots: RedBlackTreeSetSync::new_sync(),
             established: RedBlackTreeSetSync::new_sync(),
             established_again: RedBlackTreeSetSync::new_sync(),
@@ -143,13 +143,17 @@ impl Broadcasts {
         self.snapshots.iter().any(|snapshot| snapshot.server == server && lengths.contains(&snapshot.up_to))
     }
 
-    /// Looks up two commands on one server: the one with this number, and the next one that the server executed for the
-    /// same client. Returns the value and slot of each execution.
-    pub(super) fn same_and_next_executions(&self, server: NodeId, number: SequenceNumber) -> Vec<(&Value, u64)> {
-        let its = |facts: &(NodeId, Value, u64)| facts.0 == server;
-        // Each server executes a command once, or twice with a mistake, which bounds the scan.
-        let next = self.done.above_within(number).take(2 * MAX_SERVERS).find(|fact| its(fact));
-        self.done.of(number).filter(|fact| its(fact)).chain(next).map(|(_, value, slot)| (value, *slot)).collect()
+    /// Returns the value and slot of each command with a higher number that the server executed for the same client.
+    pub(super) fn executions_above(
+        &self,
+        server: NodeId,
+        number: SequenceNumber,
+    ) -> impl Iterator<Item = (&Value, Slot)> {
+        // Without this bound, a server that catches up would scan the rest of the log at each step.
+        let highest = self.highest_done.get(&(server, number.0)).copied().unwrap_or_default();
+        let above =
+            self.done.above_within(number).take_while(move |(_, value, _)| number_of_command(value).1 <= highest);
+        above.filter(move |(other, ..)| *other == server).map(|(_, value, slot)| (value, *slot))
     }
 
     /// Returns the epoch and id of each server that was established as primary or has broadcast. May contain
@@ -298,7 +302,12 @@ impl Broadcasts {
             Observation::Delivered { place: slot, transaction, done, state, flaw } => {
                 if done {
                     let value = transaction.value.clone();
-                    self.done.insert(number_of_command(&value), (server, value, slot));
+                    let (client, sequence) = number_of_command(&value);
+                    self.done.insert((client, sequence), (server, value, slot));
+                    if transaction.epoch > 0 {
+                        let highest = self.highest_done.entry((server, client)).or_default();
+                        *highest = sequence.max(*highest);
+                    }
                 }
                 self.delivered.insert(Delivered { place: slot, transaction, server, done, state, flaw });
             }

@@ -1,6 +1,6 @@
 //! Records what clients sent and were told, and the first reply that breaks each promise to them.
 
-use super::key_history::{KeyHistory, ReplyName};
+use super::key_history::{KeyHistory, ReplyName, Uncompared};
 use super::{Broadcasts, Delivered, LocalRead};
 use crate::engine::node::{Access, ClientStep, Effect, Map, NodeId, Protocol, Renamed, Slot, Transaction, Value};
 use rpds::{RedBlackTreeMapSync, RedBlackTreeSetSync};
@@ -86,7 +86,7 @@ impl ClientHistory {
 
     /// Returns the first stale read. `place_of` looks up how many entries its server had applied.
     pub fn stale(&self, place_of: impl FnOnce(&Value, NodeId) -> Slot) -> Option<LocalRead> {
-        let contradicted = self.contradicted.clone().map(|read| (read.command, read.server));
+        let contradicted = self.contradicted.clone().map(|read| read.0);
         let (value, server) = contradicted.or_else(|| self.stale.clone())?;
         Some(LocalRead { place: place_of(&value, server), value, server })
     }
@@ -127,14 +127,14 @@ impl ClientHistory {
                     self.check_read(server, number, &answer);
                 }
                 self.reading.remove(&node);
-                self.receive(key, node, answer, ReplyName { command, server });
+                self.receive(key, node, answer, Uncompared((command, server)));
             }
             ClientFact::Received { command, access, server, answer } => {
                 if execution(&command).is_none_or(|execution| self.executed_before.contains(&execution)) {
                     self.unexecuted.get_or_insert((command.clone(), server));
                 }
                 if let Access::Write { key, .. } = access {
-                    self.receive(key, node, answer, ReplyName { command, server });
+                    self.receive(key, node, answer, Uncompared((command, server)));
                 }
             }
         }
@@ -150,9 +150,9 @@ impl ClientHistory {
     /// A reply is checked when it is sent, since nothing can stop it from arriving at once. It is checked again when it
     /// arrives, since it may be forged or meant for the earlier request of a wiped client.
     fn check_read(&mut self, server: NodeId, (client, sequence): (NodeId, u32), answer: &Option<Value>) {
-        let Some((read, key)) = self.reading.get(&client) else { return };
+        let Some((read, key)) = self.reading.get(&client).filter(|_| self.stale.is_none()) else { return };
         if read.command_number() == Some((client, sequence)) && self.keys[key].is_stale(client, answer) {
-            self.stale.get_or_insert((read.clone(), server));
+            self.stale = Some((read.clone(), server));
         }
     }
 

@@ -7,70 +7,68 @@
 //!
 //! Time is counted in replies: an operation follows exactly those that had been answered when it was sent.
 
-use crate::engine::node::{Map, NodeId, Value};
-use std::collections::{BTreeSet, VecDeque};
+use super::linearization::{Content, Linearization, Operation, OrderSearch};
+use crate::engine::node::{Map, NodeId, PersistentVec, Value};
+use std::collections::BTreeSet;
 use std::hash::{Hash, Hasher};
 
-/// The number of recent replies that the search for orders covers.
-const MAX_REPLIES: usize = u64::BITS as usize;
+/// Data that always counts as equal, so that the model checker does not tell apart states that differ only in it.
+#[derive(Clone, Default, Debug)]
+pub(super) struct Uncompared<T>(pub T);
 
-/// The number of partial orders at which that search gives up. Only many concurrent writes of equal values need more.
-const MAX_PREFIXES: usize = 10_000;
-
-/// The value of the key, or `None` while it has none.
-type Content = Option<Value>;
-
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
-struct Write {
-    sent: u64,
-    value: Content,
-}
-
-/// Names a reply in the explanation of a violation. All names count as equal, so that a search does not tell apart
-/// states that differ only in them. The explanation comes from a replay, which has the right names.
-#[derive(Clone, Debug)]
-pub(super) struct ReplyName {
-    pub command: Value,
-    pub server: NodeId,
-}
-
-impl PartialEq for ReplyName {
+impl<T> PartialEq for Uncompared<T> {
     fn eq(&self, _: &Self) -> bool {
         true
     }
 }
 
-impl Eq for ReplyName {}
+impl<T> Eq for Uncompared<T> {}
 
-impl Hash for ReplyName {
+impl<T> Hash for Uncompared<T> {
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
-/// An operation whose client has the reply.
+/// A reply's command and server, which explain a violation. The explanation comes from a replay, so it has the right
+/// names.
+pub(super) type ReplyName = Uncompared<(Value, NodeId)>;
+
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-struct Answered {
-    sent: u64,
-    /// The value that the operation found.
-    found: Content,
-    /// `None` for a read.
-    wrote: Option<Content>,
-    name: ReplyName,
+struct Write {
+    sent: usize,
+    value: Content,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 enum Pending {
     Write(Write),
-    Read { sent: u64, fresh_values: BTreeSet<Content> },
+    Read {
+        sent: usize,
+        /// The values of [`KeyHistory::last_writes`] at the request.
+        confirmed: BTreeSet<Content>,
+        /// The verdict at the request.
+        verdict: Uncompared<OrderVerdict>,
+    },
+}
+
+/// Whether the answered operations have an order.
+#[derive(Clone, Default, Debug)]
+enum OrderVerdict {
+    /// No client has read the key, so no order is needed yet.
+    #[default]
+    Unread,
+    Ordered(Linearization),
+    /// Has the index of the read that is at fault, if one is. No later reply can bring an order back.
+    Contradicted(Option<usize>),
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) struct KeyHistory {
-    /// The number of replies so far.
-    now: u64,
-    /// The last [`MAX_REPLIES`] answered operations, in the order of their replies.
-    answered: VecDeque<Answered>,
+    /// The answered operations, in the order of their replies.
+    answered: PersistentVec<Operation>,
+    names: PersistentVec<ReplyName>,
+    verdict: Uncompared<OrderVerdict>,
     /// The confirmed writes that no other confirmed write follows, each with the time after its reply.
-    last_writes: Vec<(u64, Content)>,
+    last_writes: Vec<(usize, Content)>,
     pending: Map<NodeId, Pending>,
     /// The writes whose clients crashed before the reply and have moved on.
     abandoned: Vec<Write>,
@@ -78,23 +76,27 @@ pub(super) struct KeyHistory {
 
 impl Default for KeyHistory {
     fn default() -> Self {
-        let last_writes = vec![(0, None)];
-        Self { now: 0, answered: VecDeque::new(), last_writes, pending: Map::new_vec(), abandoned: Vec::new() }
+        let (answered, names, verdict, abandoned) = Default::default();
+        Self { answered, names, verdict, last_writes: vec![(0, None)], pending: Map::new_vec(), abandoned }
     }
 }
 
 impl KeyHistory {
+    fn now(&self) -> usize {
+        self.answered.len()
+    }
+
     pub fn send_read(&mut self, client: NodeId) {
-        self.start(client, Pending::Read { sent: self.now, fresh_values: self.possible_values() });
+        if matches!(self.verdict.0, OrderVerdict::Unread) {
+            let order = self.search().repair(Linearization::default());
+            self.verdict.0 = order.map_or(OrderVerdict::Contradicted(None), OrderVerdict::Ordered);
+        }
+        let confirmed = self.last_writes.iter().map(|(_, value)| value.clone()).collect();
+        self.start(client, Pending::Read { sent: self.now(), confirmed, verdict: self.verdict.clone() });
     }
 
     pub fn send_write(&mut self, client: NodeId, value: Content) {
-        for (_, pending) in self.pending.iter_mut() {
-            if let Pending::Read { fresh_values, .. } = pending {
-                fresh_values.insert(value.clone());
-            }
-        }
-        self.start(client, Pending::Write(Write { sent: self.now, value }));
+        self.start(client, Pending::Write(Write { sent: self.now(), value }));
     }
 
     fn start(&mut self, client: NodeId, operation: Pending) {
@@ -105,7 +107,21 @@ impl KeyHistory {
 
     /// Whether the client's latest operation is a read that must not return this value.
     pub fn is_stale(&self, client: NodeId, found: &Content) -> bool {
-        matches!(self.pending.get(&client), Some(Pending::Read { fresh_values, .. }) if !fresh_values.contains(found))
+        let Some(Pending::Read { sent, confirmed, verdict }) = self.pending.get(&client) else { return false };
+        // The replies that came after the request don't bind the read.
+        let mut known = self.answered.clone();
+        let later: Vec<_> = (*sent..self.now()).filter_map(|_| known.pop()).collect();
+        let writes = || {
+            let answered_later = later.iter().filter_map(|one| Some((one.sent, one.wrote.as_ref()?)));
+            self.unanswered_writes().chain(answered_later).map(|(at, value)| (at.min(*sent), value))
+        };
+        if !confirmed.contains(found) && writes().all(|(_, value)| value != found) {
+            return true;
+        }
+        // Replies that already contradict each other, as after a lost write, are not the fault of this read.
+        let OrderVerdict::Ordered(order) = &verdict.0 else { return false };
+        known.push(Operation { sent: *sent, found: found.clone(), wrote: None });
+        OrderSearch::new(&known, writes()).repair(order.clone()).is_none()
     }
 
     /// Records the reply to a client's latest operation.
@@ -114,133 +130,64 @@ impl KeyHistory {
             Some(Pending::Read { sent, .. }) => (sent, None),
             Some(Pending::Write(Write { sent, value })) => {
                 self.last_writes.retain(|(answered, _)| *answered > sent);
-                self.last_writes.push((self.now + 1, value.clone()));
+                self.last_writes.push((self.now() + 1, value.clone()));
                 (sent, Some(value))
             }
             None => return,
         };
-        if self.answered.len() == MAX_REPLIES {
-            self.answered.pop_front();
-        }
-        self.answered.push_back(Answered { sent, found, wrote, name });
-        self.now += 1;
+        self.answered.push(Operation { sent, found, wrote });
+        self.names.push(name);
+        self.verdict.0 = match std::mem::take(&mut self.verdict.0) {
+            OrderVerdict::Ordered(previous) => match self.search().repair(previous) {
+                Some(order) => OrderVerdict::Ordered(order),
+                None => OrderVerdict::Contradicted(self.read_at_fault()),
+            },
+            unchanged => unchanged,
+        };
     }
 
     /// Returns the first read that leaves no order, given the replies to all writes. If those alone leave none, no read
     /// is at fault.
     pub fn contradicted_read(&self) -> Option<&ReplyName> {
-        self.answered.iter().find(|operation| operation.wrote.is_none())?;
-        let has_no_order = |reads_before: u64| {
-            let mut search = OrderSearch::of(self);
-            search.required.retain(|(at, operation)| operation.wrote.is_some() || *at < reads_before);
-            search.final_values().is_some_and(|ends| ends.is_empty())
-        };
-        if !has_no_order(self.now) || has_no_order(0) {
-            return None;
-        }
-        let mut reads = OrderSearch::of(self).required.into_iter().filter(|(_, operation)| operation.wrote.is_none());
-        reads.find(|(at, _)| has_no_order(at + 1)).map(|(_, read)| &read.name)
+        let OrderVerdict::Contradicted(read) = self.verdict.0 else { return None };
+        self.names.get(read?)
     }
 
-    fn unanswered_writes(&self) -> impl Iterator<Item = (u64, &Content)> {
+    /// Finds that read once the latest reply has ruled out the last order.
+    fn read_at_fault(&self) -> Option<usize> {
+        if self.answered.last()?.wrote.is_none() {
+            return Some(self.now() - 1);
+        }
+        let mut search = self.search();
+        let mut has_order_before = |read: &usize| {
+            search.ignores_reads_from = *read;
+            search.repair(Linearization::default()).is_some()
+        };
+        if !has_order_before(&0) {
+            return None;
+        }
+        let reads: Vec<_> = (0..).zip(self.answered.iter()).filter(|(_, one)| one.wrote.is_none()).collect();
+        reads[..reads.partition_point(|(read, _)| has_order_before(read))].last().map(|(read, _)| *read)
+    }
+
+    fn search(&self) -> OrderSearch<'_> {
+        OrderSearch::new(&self.answered, self.unanswered_writes())
+    }
+
+    fn unanswered_writes(&self) -> impl Iterator<Item = (usize, &Content)> {
         let pending = self.pending.iter().filter_map(|(_, pending)| match pending {
             Pending::Write(write) => Some(write),
             Pending::Read { .. } => None,
         });
         pending.chain(&self.abandoned).map(|write| (write.sent, &write.value))
     }
-
-    /// Returns the values that the key can have now.
-    ///
-    /// Each is the value of a write that no confirmed write follows. The replies narrow these down, unless they already
-    /// contradict each other, as after a lost write. That contradiction is not the fault of the next read.
-    fn possible_values(&self) -> BTreeSet<Content> {
-        let confirmed = self.last_writes.iter().map(|(_, value)| value);
-        let values = confirmed.chain(self.unanswered_writes().map(|(_, value)| value));
-        let ends = OrderSearch::of(self).final_values().filter(|ends| !ends.is_empty());
-        values.filter(|value| ends.as_ref().is_none_or(|ends| ends.contains(value))).cloned().collect()
-    }
-}
-
-/// A search of all orders in which each recent operation finds the value that its reply reported.
-struct OrderSearch<'a> {
-    /// The operations that every order has, each with the time of its reply, earliest first.
-    required: Vec<(u64, &'a Answered)>,
-    /// The writes that an order may have, each with the time of its request.
-    optional: Vec<(u64, &'a Content)>,
-    /// Whether the recent operations are all that there were.
-    is_complete: bool,
-}
-
-/// The beginning of an order.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-struct Prefix<'a> {
-    /// The bit set of required operations that it has.
-    placed: u64,
-    /// The indices of the optional writes that it has.
-    used: BTreeSet<usize>,
-    /// The value after it. `None` stands for the unknown result of the operations that are no longer recent.
-    value: Option<&'a Content>,
-}
-
-impl<'a> OrderSearch<'a> {
-    fn of(history: &'a KeyHistory) -> Self {
-        let start = history.now - history.answered.len() as u64;
-        // An operation that was under way at the start may have taken effect before it.
-        let (required, early): (Vec<_>, Vec<_>) =
-            (start..).zip(&history.answered).partition(|(_, operation)| operation.sent >= start);
-        let early = early.into_iter().filter_map(|(_, operation)| Some((operation.sent, operation.wrote.as_ref()?)));
-        Self { required, optional: history.unanswered_writes().chain(early).collect(), is_complete: start == 0 }
-    }
-
-    /// Returns the values with which an order can end, or `None` if the search cannot tell.
-    fn final_values(&self) -> Option<BTreeSet<&'a Content>> {
-        let mut stack = vec![Prefix { placed: 0, used: BTreeSet::new(), value: self.is_complete.then_some(&None) }];
-        let (mut seen, mut values) = (BTreeSet::new(), BTreeSet::new());
-        while let Some(prefix) = stack.pop() {
-            if prefix.placed.count_ones() as usize == self.required.len() {
-                values.insert(prefix.value?);
-                values.extend(self.unused(&prefix).map(|(_, (_, value))| value));
-            }
-            stack.extend(self.extensions(&prefix).into_iter().filter(|longer| seen.insert(longer.clone())));
-            if seen.len() > MAX_PREFIXES {
-                return None;
-            }
-        }
-        Some(values)
-    }
-
-    fn unused(&self, prefix: &Prefix<'a>) -> impl Iterator<Item = (usize, (u64, &'a Content))> {
-        self.optional.iter().copied().enumerate().filter(|(index, _)| !prefix.used.contains(index))
-    }
-
-    /// Returns the ways to append one required operation. An optional write matters only directly before an operation
-    /// that finds its value, or at the very end.
-    fn extensions(&self, prefix: &Prefix<'a>) -> Vec<Prefix<'a>> {
-        let open = || self.required.iter().enumerate().filter(|(index, _)| prefix.placed & 1 << index == 0);
-        let Some((_, &(deadline, _))) = open().next() else { return Vec::new() };
-        let ready =
-            || open().map(|(index, (_, operation))| (index, *operation)).filter(|(_, one)| one.sent <= deadline);
-        let append = |(index, operation): (usize, &'a Answered)| {
-            let mut used = prefix.used.clone();
-            if prefix.value.is_some_and(|value| *value != operation.found) {
-                let explains = |(sent, value): (u64, &Content)| sent <= deadline && *value == operation.found;
-                used.insert(self.unused(prefix).find(|(_, write)| explains(*write))?.0);
-            }
-            let value = Some(operation.wrote.as_ref().unwrap_or(&operation.found));
-            Some(Prefix { placed: prefix.placed | 1 << index, used, value })
-        };
-        // A read of the current value rules out no order, so there is no need to try anything else first.
-        match ready().find(|(_, operation)| operation.wrote.is_none() && prefix.value == Some(&operation.found)) {
-            Some(read) => append(read).into_iter().collect(),
-            None => ready().filter_map(append).collect(),
-        }
-    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use foldhash::quality::FixedState;
+    use std::hash::BuildHasher;
 
     fn client(number: u8) -> NodeId {
         NodeId::client(number).expect("a client")
@@ -252,7 +199,7 @@ mod tests {
 
     fn receive(history: &mut KeyHistory, client: NodeId, found: Content) {
         let command = Value::new_unchecked(&client.to_string());
-        history.receive(client, found, ReplyName { command, server: NodeId::FIRST });
+        history.receive(client, found, Uncompared((command, NodeId::FIRST)));
     }
 
     fn is_stale(history: &KeyHistory, found: Content) -> bool {
@@ -289,7 +236,7 @@ mod tests {
         assert!(history.contradicted_read().is_none());
         history.send_write(client(1), content(2));
         receive(&mut history, client(1), content(1));
-        assert_eq!(history.contradicted_read().map(|read| read.command.as_str()), Some("c3"));
+        assert_eq!(history.contradicted_read().map(|Uncompared((read, _))| read.as_str()), Some("c3"));
     }
 
     #[test]
@@ -305,26 +252,67 @@ mod tests {
     }
 
     #[test]
-    fn a_write_is_remembered_after_any_number_of_reads() {
+    fn a_reply_exposes_a_read_after_any_number_of_operations() {
         let mut history = KeyHistory::default();
-        history.send_write(client(1), content(1));
-        receive(&mut history, client(1), None);
-        for _ in 0..2 * MAX_REPLIES {
-            history.send_read(client(1));
-            assert!(!history.is_stale(client(1), &content(1)));
-            receive(&mut history, client(1), content(1));
+        history.send_write(client(1), content(0));
+        history.send_read(client(2));
+        receive(&mut history, client(2), content(0));
+        for number in 0..500 {
+            history.send_write(client(3), content(number + 1));
+            receive(&mut history, client(3), content(number));
         }
-        assert!(is_stale(&history, None));
+        history.send_write(client(4), content(0));
+        history.send_read(client(5));
+        receive(&mut history, client(5), content(0));
+        for _ in 0..500 {
+            history.send_read(client(3));
+            receive(&mut history, client(3), content(0));
+        }
+        assert!(history.contradicted_read().is_none());
+        history.send_write(client(3), content(1));
+        receive(&mut history, client(3), content(500));
+        assert_eq!(history.contradicted_read().map(|Uncompared((read, _))| read.as_str()), Some("c5"));
+    }
+
+    /// Lets clients use a correct register, which holds 0, in a random schedule. Some never get their replies.
+    fn use_at_random(history: &mut KeyHistory, clients: u32, values: u32, steps: u64) {
+        let (mut held, mut requests) = (content(0), vec![None; clients as usize]);
+        for step in 0..steps {
+            let draw =
+                |purpose: u8, count: u32| (FixedState::default().hash_one((step, purpose)) % u64::from(count)) as u32;
+            let index = draw(0, clients) as usize;
+            let id = client(index as u8 + 1);
+            requests[index] = match requests[index].take().filter(|_| draw(1, 100) > 0) {
+                None if draw(2, 3) == 0 => {
+                    history.send_read(id);
+                    Some((None, None))
+                }
+                None => {
+                    history.send_write(id, content(draw(3, values)));
+                    Some((Some(draw(3, values)), None))
+                }
+                Some((Some(value), None)) => Some((None, Some(std::mem::replace(&mut held, content(value))))),
+                Some((None, None)) => Some((None, Some(held.clone()))),
+                Some((_, Some(found))) => {
+                    assert!(!history.is_stale(id, &found), "step {step}");
+                    receive(history, id, found);
+                    None
+                }
+            };
+        }
     }
 
     #[test]
-    fn a_search_that_gives_up_still_finds_an_overwritten_value() {
-        let mut history = KeyHistory::default();
-        history.send_write(client(1), content(1));
-        receive(&mut history, client(1), None);
-        (1..20).for_each(|number| history.send_write(client(number), content(1)));
-        (1..20).for_each(|number| receive(&mut history, client(number), content(1)));
-        assert_eq!(OrderSearch::of(&history).final_values(), None);
-        assert!(is_stale(&history, None) && !is_stale(&history, content(1)));
+    fn an_unanswered_write_takes_effect_once_however_busy_the_key_is() {
+        let cases = [(1, 2, 3_000), (4, 3, 3_000), (18, 1, 1_000), (18, 2, 600), (18, 1_000_000, 1_000)];
+        for (clients, values, steps) in cases {
+            let mut history = KeyHistory::default();
+            history.send_write(client(19), content(values));
+            history.send_write(client(1), content(0));
+            receive(&mut history, client(1), content(values));
+            use_at_random(&mut history, clients, values, steps);
+            assert!(matches!(history.verdict.0, OrderVerdict::Ordered(_)), "{clients} clients, {values} values");
+            assert!(is_stale(&history, content(values)), "{clients} clients, {values} values");
+        }
     }
 }

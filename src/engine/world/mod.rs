@@ -11,6 +11,7 @@ mod decisions;
 mod host;
 mod key_history;
 mod ledger;
+mod linearization;
 mod lost;
 mod network;
 mod numbered;

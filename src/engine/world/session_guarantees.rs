@@ -86,10 +86,12 @@ fn session_order(slot: Slot, ledger: &Ledger) -> Option<SessionViolation> {
     let facts = ledger.broadcasts();
     let is_write = |one: &&Delivered| !is_session_lifecycle(&one.transaction.value);
     facts.delivered().of(slot).filter(is_write).find_map(|delivered| {
-        let number = number_of_command(&delivered.transaction.value);
-        let executions = facts.same_and_next_executions(delivered.server, number);
-        let (_, before) =
-            executions.into_iter().find(|(value, other)| *other < slot && !is_session_lifecycle(value))?;
+        let (server, command) = (delivered.server, &delivered.transaction.value);
+        let same =
+            facts.executions_of_number(command).filter(|(by, value, _)| *by == server && !is_session_lifecycle(value));
+        let next =
+            facts.executions_above(server, number_of_command(command)).find(|(value, _)| !is_session_lifecycle(value));
+        let before = same.map(|(.., other)| other).chain(next.map(|(_, other)| other)).find(|other| *other < slot)?;
         let first = facts.delivered().of(before).find(|other| other.server == delivered.server)?;
         Some(SessionViolation::OutOfOrder(first.clone(), delivered.clone()))
     })
@@ -132,6 +134,29 @@ impl fmt::Display for SessionViolation {
             }
             SessionViolation::Torn(done) => write!(f, "{done}, but applies only part of it"),
             SessionViolation::Outlives(done) => write!(f, "{done}, but some of the session's state remains"),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::engine::node::{NodeId, Observation, Transaction};
+
+    #[test]
+    fn reversed_writes_are_found_whatever_is_numbered_between_them() {
+        for (server, between) in [(2, "set /a"), (1, "createSession")] {
+            let mut ledger = Ledger::default();
+            let mut deliver = |server, place, command: &str, counter: u32| {
+                let value = Value::new_unchecked(&format!("{command} #c1.{counter}"));
+                let transaction = Transaction { epoch: 1, counter, value };
+                let delivered = Observation::Delivered { place, transaction, done: true, state: 0, flaw: None };
+                ledger.record(NodeId::new(server).expect("a server"), delivered);
+            };
+            (2..500).for_each(|number: u32| deliver(server, Slot::from(number), between, number));
+            deliver(1, 500, "set /a", 500);
+            deliver(1, 501, "set /a", 1);
+            assert!(session_order(500, &ledger).is_none() && session_order(501, &ledger).is_some(), "{between}");
         }
     }
 }
