@@ -85,3 +85,38 @@ fn only_a_leader_with_a_quorum_removes_and_a_new_one_takes_over() {
          expect n1 absent '/c'; expect n1 absent '/t'; heal; run 400; expect n3 absent '/c'"
     ));
 }
+
+#[test]
+fn a_ttl_keeps_running_through_elections_restarts_and_snapshots() {
+    let (stop, start) = ("crash n1; crash n2; crash n3", "restart n1; restart n2; restart n3");
+    for faults in [
+        "at 2000 crash n3".to_owned(),
+        "at 1000 crash n3; at 1500 restart n3; at 2500 crash n2".to_owned(),
+        "at 1000 wipe n2; at 2000 crash n3".to_owned(),
+        format!("run 100; {stop}; run 2000; {start}"),
+        // The followers have logged the znode, but no server has committed it.
+        format!("run 7; {stop}; run 2000; {start}"),
+    ] {
+        for settings in ["", "snapshots 1\n"] {
+            let end = "at 3850 expect n1 exists '/t'; at 3950 expect n1 absent '/t'";
+            holds_with(settings, &format!("propose c1 'create -t 300000 /t'; {faults}; {end}"));
+        }
+    }
+}
+
+#[test]
+fn a_new_leader_counts_from_the_last_change_of_the_data() {
+    holds(
+        "propose c1 'create -t 200000 /kept'; propose c1 'create -t 200000 /left'; at 2000 propose c1 'set /kept 1'; \
+         at 2500 crash n3; at 3500 expect n1 absent '/left'; at 4550 expect n1 exists '/kept'; \
+         at 4650 expect n1 absent '/kept'",
+    );
+}
+
+#[test]
+fn children_and_acls_renew_no_ttl() {
+    holds(
+        "propose c1 'create -t 200000 /t'; propose c1 'create /t/x'; run 2500; propose c1 'delete /t/x'; \
+         propose c1 'setAcl /t world:anyone:r'; run 700; expect n1 absent '/t'",
+    );
+}

@@ -153,6 +153,17 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Canonical + Renamed {
         None
     }
 
+    /// Returns the epoch and counter of a transaction that this effect stamps with the current time. Nodes have no
+    /// clock, so the simulator keeps the timestamps.
+    fn stamps(_effect: &Effect<Self>) -> Option<(u32, u32)> {
+        None
+    }
+
+    /// Returns the [stamped](Protocol::stamps) transaction from which the timer counts, unless it counts from now.
+    fn counts_from(&self, _timer: Self::Timer) -> Option<(u32, u32)> {
+        None
+    }
+
     /// Whether the protocol relies on bounded clock drift. If not, the drivers skip [`Protocol::may_run_out`].
     const CLOCKS: bool = false;
 

@@ -52,6 +52,7 @@ pub struct Simulation<P: Protocol> {
     sends: SendCounters,
     pub(super) timers: Map<(NodeId, P::Timer), ArmedTimer>,
     timer_counts: Map<(NodeId, P::Timer), u32>,
+    timestamps: timers::Timestamps,
     pub(super) event_queue: EventQueue<P::Timer>,
     pub(super) stream_queues: StreamQueues,
     pub(super) load_generator: LoadGenerator,
@@ -78,6 +79,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
             sends: SendCounters::default(),
             timers: Map::new_vec(),
             timer_counts: Map::new_vec(),
+            timestamps: timers::Timestamps::default(),
             event_queue: EventQueue::default(),
             stream_queues: StreamQueues::default(),
             load_generator: LoadGenerator::default(),
@@ -445,6 +447,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
                     }
                     Effect::SetTimer { timer, attempt } => self.arm(id, *timer, *attempt, moment.tick),
                     Effect::CancelTimer(timer) => self.disarm(id, *timer),
+                    _ if let Some(transaction) = P::stamps(effect) => self.timestamps.set(transaction, moment.tick),
                     _ => {}
                 }
             }

@@ -329,6 +329,18 @@ impl<S: Service> Protocol for Zab<S> {
         }
     }
 
+    fn stamps(effect: &Effect<Self>) -> Option<(u32, u32)> {
+        let Effect::Explain(Reason::Proposes { txn, .. }) = effect else { return None };
+        Some((txn.zxid.epoch, txn.zxid.counter))
+    }
+
+    /// A leader starts the TTL of its own transaction at the commit. An inherited TTL has been running since `mtime`.
+    fn counts_from(&self, timer: Timer) -> Option<(u32, u32)> {
+        let Timer::Ttl { zxid, .. } = timer else { return None };
+        let Zxid { epoch, counter } = zxid.into();
+        (self.led_round() != Some(epoch.into())).then_some((epoch, counter))
+    }
+
     fn timer_name(timer: Timer) -> Option<TimerName> {
         match timer {
             Timer::Notify => Some(TimerName::Notify),

@@ -2,7 +2,7 @@
 //!
 //! ZooKeeper's leader checks its tree once a minute. Ours starts that minute only when there is something to remove,
 //! so that an idle cluster has no such timer. Nodes have no clock, so a timer for each TTL stands in for the znode's
-//! `mtime`, and a new leader starts every TTL afresh.
+//! `mtime`. The simulator shortens a new leader's timers by the time that has passed since then.
 
 use super::tree::{Owner, Text, TreeTxn, TxnHeader, Znode, ZnodeChange, parent_of};
 use super::{Config, Out, Prepared, Reason, Server, ServerRole, Timer, ZooKeeperService, because};

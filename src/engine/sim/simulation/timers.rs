@@ -1,13 +1,30 @@
 //! Arms and disarms timers, and derives their durations.
 
 use super::{ArmedTimer, Simulation};
-use crate::engine::node::{Canonical, NodeId, Projection, Protocol, TimerPurpose, Value};
+use crate::engine::node::{BlockMap, Canonical, NodeId, Projection, Protocol, TimerPurpose, Value};
 use crate::engine::sim::Span;
 use crate::engine::sim::draw::{self, DrawPurpose};
 use crate::engine::sim::event_queue::Due;
 
 /// The number of heartbeats that a leader sends within the shortest election timeout.
 pub(crate) const HEARTBEATS_IN_A_TIMEOUT: u32 = 4;
+
+/// The number of consecutive transactions in a block of timestamps.
+const BLOCK: u32 = 32;
+
+/// The tick of each [stamped](Protocol::stamps) transaction, by epoch and counter.
+#[derive(Clone, Default, Debug)]
+pub(super) struct Timestamps(BlockMap<u32, [u64; BLOCK as usize]>);
+
+impl Timestamps {
+    pub fn set(&mut self, (epoch, counter): (u32, u32), tick: u64) {
+        self.0.change(epoch, (counter / BLOCK).into(), |ticks| ticks[(counter % BLOCK) as usize] = tick);
+    }
+
+    fn get(&self, (epoch, counter): (u32, u32)) -> Option<u64> {
+        self.0.get(epoch, (counter / BLOCK).into()).map(|ticks| ticks[(counter % BLOCK) as usize])
+    }
+}
 
 impl<P: Protocol<Request = Value>> Simulation<P> {
     pub(super) fn arm(&mut self, id: NodeId, timer: P::Timer, attempt: u32, tick: u64) {
@@ -43,10 +60,16 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         };
         // Disk latency ignores clock drift.
         let ticks = if P::wait(timer) == TimerPurpose::Disk { ticks } else { self.apply_drift(id, ticks) };
+        let ticks = ticks.saturating_sub(self.start_of(id, timer).map_or(0, |start| tick - start));
         // Wait at least one tick. Otherwise a timer that rearms itself could keep time from advancing.
         let due_tick = tick.saturating_add(ticks.max(u64::from(P::wait(timer) != TimerPurpose::Start)));
         self.timers.insert((id, timer), ArmedTimer { set_tick: tick, due_tick });
         self.event_queue.insert((due_tick, Due::Timer(id, timer)));
+    }
+
+    /// Returns the earlier tick from which the timer counts, if it has one.
+    fn start_of(&self, id: NodeId, timer: P::Timer) -> Option<u64> {
+        self.timestamps.get(self.world.running_node(id)?.counts_from(timer)?)
     }
 
     /// How long a client waits for its server (`readTimeout` and `connectTimeout` in ZooKeeper's `ClientCnxn`).
