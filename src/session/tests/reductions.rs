@@ -73,8 +73,7 @@ fn no_reduction_hides_a_mistake_of_raft() {
     compare_every_mistake(ProtocolName::Raft);
 }
 
-/// Without reductions, a client counts its attempts and the states never end. Such a search stops after the depth at
-/// which it has this many.
+/// A search stops after the depth at which it has this many states.
 const MAX_STATES: usize = 30_000;
 
 /// Returns each reachable ledger with the fewest steps that lead to it, and the number of states.
@@ -137,6 +136,17 @@ fn the_reductions_of_a_log_reach_the_same_ledgers() {
         let text = format!("protocol {protocol}; {nodes}{lines}");
         let scenario = scenario(&text);
         with_protocol!(scenario.settings.protocol, P => compare_ledgers(&text, scenario.model_of::<P>().expect("a model")));
+    }
+}
+
+#[test]
+fn a_search_without_reductions_ends_although_clients_retry() {
+    for protocol in ["multipaxos", "multipaxos; lease", "raft", "raft; read-index", "zab"] {
+        let scenario = scenario(&format!("protocol {protocol}; nodes 1; propose c1 'x=1'; propose c1 'x?'"));
+        let (_, states) = with_protocol!(scenario.settings.protocol, P => {
+            ledgers(scenario.model_of::<P>().expect("a model").unreduced(), |_, _| Ledger::default())
+        });
+        assert!(states < MAX_STATES, "{protocol}");
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::shared::{ById, Interner, Memo};
 use super::streams::{PeerOp, QueuePair, StreamOp};
-use crate::engine::node::{Channel, Effect, Input, NodeId, Observation, Protocol, Slot};
+use crate::engine::node::{Channel, Effect, Input, NodeId, Observation, Protocol, Relabeling, Slot};
 use crate::engine::world::{
     Action, Cause, ClientFact, Envelope, Ledger, LedgerFact, NodeHost, Performed, StreamQueue, find_lost_entry,
 };
@@ -78,6 +78,7 @@ pub(super) struct Tables<P: Protocol> {
     by_key: Memo<TransitionKey, TransitionSummary>,
     /// The normalized id of each host state. The second table is for nodes that have started their last ballot.
     normalized: [ById<u32>; 2],
+    without_attempts: ById<u32>,
     ledger_updates: Interner<LedgerUpdate>,
     /// Maps a ledger and an update to the resulting ledger.
     ledger_transitions: Memo<(u32, u32), u32>,
@@ -99,6 +100,7 @@ impl<P: Protocol> Tables<P> {
             locals: boxcar::Vec::new(),
             by_key: Memo::default(),
             normalized: Default::default(),
+            without_attempts: ById::default(),
             ledger_updates: Interner::default(),
             ledger_transitions: Memo::default(),
         }
@@ -162,6 +164,17 @@ impl<P: Protocol> Tables<P> {
             let (index, mut after) = self.hosts.get(host_id).clone();
             if let Some(running) = &mut after.running {
                 running.node.settle(config, &mut running.timers, spent);
+            }
+            self.hosts.intern((index, after))
+        })
+    }
+
+    /// Returns the id of the host state with its attempt counters reset.
+    pub fn without_attempts(&self, host_id: u32) -> u32 {
+        *self.without_attempts.get_or_compute(host_id, || {
+            let (index, mut after) = self.hosts.get(host_id).clone();
+            if let Some(running) = &mut after.running {
+                running.node = running.node.renamed(&Relabeling::of_rounds(self.node_count, 0));
             }
             self.hosts.intern((index, after))
         })

@@ -188,6 +188,9 @@ impl<P: Protocol> Cluster<P> {
             self.normalize(&mut change, state, a_move.node, local);
         } else if self.only_normalizes_nodes {
             change.set_host(a_move.node, self.tables.normalized(&self.config, local.host, false), &self.tables);
+        } else if a_move.node >= self.tables.node_count {
+            // No budget limits a client's retries, so counting them would make the states endless.
+            change.set_host(a_move.node, self.tables.without_attempts(local.host), &self.tables);
         } else {
             change.set_host(a_move.node, local.host, &self.tables);
         }
