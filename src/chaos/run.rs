@@ -64,7 +64,7 @@ fn inject_faults<P: Liveness>(
     // Give the last faults time to take effect before healing.
     tick += rng.below(2 * u64::from(config.settings().timeout_ticks));
     runner.run_until(tick, |_| false)?;
-    // A paused node cannot take a request, so wait until all have resumed.
+    // A paused node cannot take a request, so wait for the tick in which the last one resumes.
     let state = runner.state();
     let awake = state.world().ids().filter_map(|node| state.paused_until(node)).fold(tick, u64::max);
     runner.run_until(awake, |state| state.world().ids().all(|node| state.paused_until(node).is_none()))?;
@@ -88,6 +88,9 @@ fn require_progress<P: Liveness>(
     let (Some(node), Some(value)) = (rng.pick(candidates).copied(), rng.pick(config.values()).cloned()) else {
         return Ok(false);
     };
+    // Commands come first in their tick, so a node that resumes in this tick would still refuse the request.
+    let tick = runner.state().paused_until(node).map_or(tick, |resumes| resumes + 1);
+    runner.run_until(tick, |_| false)?;
     runner.execute(tick, Command::Propose { node, value, crash_after: None })?;
     runner.run_until(tick + config.patience_ticks(), |state| P::is_done(state.world(), node))?;
     let decided = P::is_done(runner.state().world(), node);

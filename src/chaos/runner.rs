@@ -3,7 +3,9 @@
 use super::liveness::Liveness;
 use super::{ChaosFailure, MAX_EVENTS, Script};
 use crate::engine::node::{NodeId, Protocol};
-use crate::engine::sim::{Advance, Command, Event, Moment, Percentage, ScriptAction, ScriptEntry, Simulation};
+use crate::engine::sim::{
+    Advance, Command, Event, Moment, Percentage, ScriptAction, ScriptEntry, SimEventKind, Simulation,
+};
 use crate::engine::world::{Property, World, slots_touched};
 use crate::scenario::{ScenarioProtocol, Settings};
 use std::sync::Arc;
@@ -13,6 +15,8 @@ pub struct Runner<P: Liveness> {
     entries: Vec<ScriptEntry>,
     watched: Vec<Property>,
     events: usize,
+    /// Whether the latest command was impossible.
+    pub was_refused: bool,
 }
 
 impl<P: Liveness> Runner<P> {
@@ -24,6 +28,7 @@ impl<P: Liveness> Runner<P> {
             entries: entries.clone(),
             watched: watched.to_vec(),
             events: 0,
+            was_refused: false,
         }
     }
 
@@ -83,12 +88,13 @@ impl<P: Liveness> Runner<P> {
         }
         let Some(advance) = self.state.advance(&self.entries, until) else { return Ok(false) };
         self.events += 1;
-        match advance {
-            Advance::Event(event) => match violated_property(&self.watched, &event, self.state.world()) {
-                Some(property) => Err(ChaosFailure::Broken(property)),
-                None => Ok(true),
-            },
-            Advance::Reached(_) => Ok(true),
+        let Advance::Event(event) = advance else { return Ok(true) };
+        if event.commanded {
+            self.was_refused = matches!(event.what, SimEventKind::Impossible(..));
+        }
+        match violated_property(&self.watched, &event, self.state.world()) {
+            Some(property) => Err(ChaosFailure::Broken(property)),
+            None => Ok(true),
         }
     }
 }

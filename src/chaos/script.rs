@@ -22,7 +22,7 @@ impl Script {
     ///
     /// The replay continues for `patience_ticks` after the last command. Missing progress counts as a failure only if:
     ///
-    /// - the last command is a request,
+    /// - the last command is a request, which a node that must decide has received,
     /// - all faults are healed at the deadline, and
     /// - a request is still pending at the deadline.
     pub fn replay(&self, failure: ChaosFailure, patience_ticks: u64) -> Option<(Moment, usize)> {
@@ -40,6 +40,7 @@ impl Script {
         let fails = match failure {
             ChaosFailure::Broken(_) => broken,
             _ if runner.hit_event_limit() => false,
+            ChaosFailure::NoDecision if runner.was_refused => false,
             ChaosFailure::NoDecision | ChaosFailure::NoAnswer => {
                 let healed = || healing_commands(state, &self.settings).is_empty();
                 self.last_request_target().is_some_and(|node| !P::is_done(state.world(), node) && healed())

@@ -508,3 +508,32 @@ fn cancelling_keeps_a_partly_shrunk_counterexample() {
     chaos.stop();
     assert_eq!(chaos.verdict(), Some(&ChaosVerdict::Found(finding)), "a second stop changes nothing");
 }
+
+/// A node of this code decides as soon as it gets a request.
+const DECIDES_AT_ONCE: &str = "protocol script\nnodes 1\npropose n1 \"a\"\ncode\nfunction onMessage() {}\n\
+    function onRequest(node, value) { node.save({ value: node.disk.value ?? value }); node.decide(node.disk.value); }";
+
+#[test]
+fn the_last_request_waits_for_a_paused_node() {
+    for head in [DECIDES_AT_ONCE, "protocol raft\nnodes 1"] {
+        let config = config_of(head);
+        for seed in 0..60 {
+            let ChaosRun { script, failed, .. } = run(&config, seed);
+            let end = Moment::after_tick(runner::deadline(&script.entries, 0));
+            crate::protocols::with_protocol!(script.settings.protocol, P => {
+                play::<P>(&script, end, |_, what| assert!(!matches!(what, SimEventKind::Impossible(..)), "{seed}"));
+            });
+            assert_eq!(failed, None, "{seed}");
+        }
+    }
+}
+
+#[test]
+fn shrinking_does_not_blame_a_node_for_a_request_that_it_never_got() {
+    let (config, node) = (config_of(DECIDES_AT_ONCE), NodeId::FIRST);
+    let request = Command::Propose { node, value: config.values()[0].clone(), crash_after: None };
+    let entries = [Command::Pause { node, ticks: 5 }, request]
+        .map(|command| ScriptEntry { at: Some(Moment::at_tick(1)), act: ScriptAction::Command(command) });
+    let script = Script { settings: config.settings().clone(), entries: entries.into() };
+    assert_eq!(script.replay(ChaosFailure::NoDecision, config.patience_ticks()), None);
+}
