@@ -168,6 +168,49 @@ fn exports_of_forms_give_one_name_for_each_learner() {
 }
 
 #[test]
+fn a_blind_worksheet_is_read_in_any_language() {
+    for (titles, learner, date) in [
+        (
+            "Identifier;Status;Grade;Maximum grade;Last modified;Online text",
+            "Participant ",
+            "Friday, 6 March 2026, 9:05 AM",
+        ),
+        (
+            "ID;Status;Bewertung;Bestwertung;Zuletzt geändert;Texteingabe",
+            "Teilnehmer/in",
+            "Freitag, 6. März 2026, 09:05",
+        ),
+        ("Identifiant;Statut;Note;Note maximale;Modification;Texte", "Participant", "vendredi 6 mars 2026, 09:05"),
+        (
+            "Tunniste;Tila;Arvosana;Maksimi;Muokattu;Verkkoteksti",
+            "Osallistuja ",
+            "perjantai 6. maaliskuuta 2026, 09.05",
+        ),
+        ("标识符;状态;成绩;最高成绩;最后修改;在线文本", "参与者", "2026年03月6日 星期五 09:05"),
+    ] {
+        let one = format!("{titles}\n{learner}7;none;;20,00;-;\n{learner}8;done;;20,00;{date};<p>LINK</p>");
+        assert_eq!(names_and_marks(&one), format!("{learner}7-|{learner}8+"));
+        let two = format!("{one}\n{learner}9;late;5,50;20,00;{date};<p>TASK</p>");
+        assert_eq!(names_and_marks(&two), format!("{learner}7-|{learner}8+|{learner}9-"));
+    }
+}
+
+#[test]
+fn statuses_dates_and_grades_are_no_part_of_a_name() {
+    for (list, expected) in [
+        ("Tunniste,Koko nimi,Osoite,Tila,Maksimi,Teksti\nOsallistuja 7,Aino,a@example.org,ok,20.00,LINK", "Aino+"),
+        ("Kto,Stan,Kiedy,Praca\nOla,ok,6 marca 2026 09:05,LINK\nJan,ok,7 marca 2026 09:05,LINK", "Ola+|Jan+"),
+        ("Assignment name,Anonymous ID,State,Text\nPaxos,x7Kq2,graded,LINK", "x7Kq2+"),
+        ("Kandidat,Svar\nKandidat 1,LINK\nKandidat 2,TASK", "Kandidat 1+|Kandidat 2-"),
+        ("Kiedy,Kto,Praca\n6.3.2026,Ola,TASK\n7.3.2026,Ola,LINK", "Ola-|Ola+"),
+        ("Student,ID,Answer\n    Points Possible,,10\ns01,55,LINK", "s01+"),
+        ("Status,Grade,Text\ndone,1.5,<p>LINK</p>", "(line 2)+"),
+    ] {
+        assert_eq!(names_and_marks(list), expected, "{list}");
+    }
+}
+
+#[test]
 fn the_teachers_link_is_neither_a_learner_nor_a_learners_work() {
     for (list, expected) in [
         ("Name,Question 1,Response 1\ns01,Solve TASK and paste.,LINK\ns02,Solve TASK and paste.,TASK", "s01+|s02-"),

@@ -8,11 +8,14 @@ pub const PART_WORDS: &str = "surname firstname lastname vorname nachname préno
 /// Beside one of the [`NAME_WORDS`], these words mean a part of the name.
 pub const PART_QUALIFIERS: &str = "first last given family middle";
 /// Beside one of the [`NAME_WORDS`], these words mean the name of something else.
-pub const FOREIGN_QUALIFIERS: &str = "user group team course file points feedback";
+pub const FOREIGN_QUALIFIERS: &str =
+    "user group team course file points feedback assignment quiz section marker grader";
 pub const LINK_WORDS: &str = "link links url answer answers solution submission 链接 答案";
 /// These titles name the learner if no column has a name.
-pub const LEARNER_TITLES: &str = "student learner pupil participant who username user studentid id 学生 学号";
-pub const OTHER_TITLES: &str = "timestamp email emailaddress score status 邮箱 提交时间";
+pub const LEARNER_TITLES: &str = "student learner pupil participant who username user studentid \
+    anonymousid anonymousidentifier pseudonym candidate candidatenumber examnumber id identifier submissionid 学生 学号";
+pub const OTHER_TITLES: &str = "timestamp email emailaddress score grade status attempt section sectionid \
+    邮箱 提交时间 状态 成绩";
 /// A title that contains one of these, apart from spaces and punctuation, stands above student numbers.
 pub const ID_PHRASES: &str = "studentid studentnumber studentno idnumber matricul matrícul matrikel rollnumber rollno \
     candidatenumber registrationnumber enrollmentnumber orgdefinedid matricola numéroétudiant numérodétudiant \

@@ -84,6 +84,22 @@ pub(super) fn is_timestamp(cell: &str) -> bool {
     cell.split(' ').all(is_date) || (has_clock && cell.matches(char::is_alphabetic).count() <= "PM GMT".len())
 }
 
+/// Whether the cell is a date or a time, even one with words: "Monday, 2 March 2026, 10:10 AM".
+pub(super) fn is_date_in_any_form(cell: &str) -> bool {
+    let numbers = || cell.split(|other: char| !other.is_numeric()).filter(|number| !number.is_empty());
+    let has_year = numbers().any(|number| number.chars().count() == 4);
+    is_timestamp(cell) || (has_year && numbers().count() >= 4 && cell.contains(' ') && !has_address(cell))
+}
+
+/// Whether the cell is a grade such as `100.00`, `7,5` or `80%`. A whole number could be a student number.
+pub(super) fn is_grade(cell: &str) -> bool {
+    let is_short_number = |part: &str| (1..=5).contains(&part.len()) && part.parse::<u32>().is_ok();
+    let is_fraction = |text: &str| {
+        text.split_once(['.', ',']).is_some_and(|(a, b)| a.len() <= 3 && is_short_number(a) && is_short_number(b))
+    };
+    is_fraction(cell) || cell.strip_suffix('%').is_some_and(|number| is_short_number(number) || is_fraction(number))
+}
+
 /// Iterates over the rows, including empty ones.
 pub(super) fn rows<'a>(lines: &'a [&'a str]) -> impl Iterator<Item = Row> + 'a {
     let table = SEPARATORS.into_iter().find_map(|separator| Some((separator, table_width(lines, separator)?)));

@@ -134,9 +134,10 @@ fn flag_repeated_names(list: &mut [Submission]) {
     rows_by_name.into_values().filter(|rows| rows.len() > 1).flatten().for_each(|row| row.is_repeated = true);
 }
 
-/// Whether the row is more than separators, a ruler, a comment or Excel's `sep=;`.
+/// Whether the row is more than separators, a ruler, a comment, Excel's `sep=;` or Canvas's row of points.
 fn has_content(row: &Row) -> bool {
-    let is_remark = |first: &String| first.starts_with("# ") || first.starts_with("sep=");
+    let is_remark =
+        |first: &String| first.starts_with("# ") || first.starts_with("sep=") || first.as_str() == "Points Possible";
     row.filled().next().is_some_and(|first| !is_remark(first) || row.filled().any(|cell| has_address(cell)))
 }
 
@@ -186,7 +187,8 @@ fn guessed_name(cells: &[String], columns: &[Column]) -> Option<String> {
         None => {
             let others = cells[link..].iter().map(|cell| without_address(cell));
             let mut others = others.enumerate().filter(|(index, cell)| *index == 0 || !is_timestamp(cell));
-            others.find_map(|(_, cell)| joined(name_words(cell)))
+            // The HTML around a link is no name.
+            others.find_map(|(_, cell)| joined(name_words(cell)).filter(|name| !name.starts_with('<')))
         }
     }
 }

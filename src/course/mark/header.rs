@@ -1,13 +1,17 @@
 //! Finds the header row of a class list, and the columns that hold the names and student numbers.
 
-use super::cells::{Row, has_address, is_email, is_timestamp};
+use super::cells::{Row, has_address, is_date_in_any_form, is_email, is_grade, is_timestamp};
 use crate::i18n::columns::{
     FOREIGN_QUALIFIERS, ID_PHRASES, ID_TITLES, LEARNER_TITLES, LINK_WORDS, NAME_WORDS, OTHER_TITLES, PART_QUALIFIERS,
     PART_WORDS, SOLUTION_PHRASES,
 };
+use std::collections::BTreeSet;
 
 /// The number of rows that may precede the header.
 pub(super) const MAX_TITLE_ROWS: usize = 20;
+
+/// A grading worksheet has at least an identifier, a status, a grade, a date and the learner's text.
+const MIN_WORKSHEET_COLUMNS: usize = 5;
 
 /// What a column's title says about its cells.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -89,17 +93,72 @@ fn has_known_titles(row: &Row) -> bool {
     let has = |words| row.cells.iter().any(|cell| mentions(cell, words));
     let starts_with_title =
         row.filled().next().is_some_and(|first| is_known(first) || first.split_whitespace().all(is_known));
-    starts_with_title || ((has(NAME_WORDS) || has(PART_WORDS)) && (has(LINK_WORDS) || row.filled().count() > 1))
+    let has_several = row.filled().filter(|cell| is_known(cell)).count() > 1;
+    starts_with_title
+        || has_several
+        || ((has(NAME_WORDS) || has(PART_WORDS)) && (has(LINK_WORDS) || row.filled().count() > 1))
 }
 
-/// Whether the row has a word where every row with a link has a time, an e-mail address or a number. This finds the
-/// header of a form in any language.
+/// Whether the row has a word where every row with a link has a time, an e-mail address, a number or a pseudonym.
+/// This finds the header of a form in any language.
 fn stands_above_data(row: &Row, linked: &[&Row]) -> bool {
-    let is_data = |cell: &String| is_email(cell) || is_timestamp(cell) || cell.parse::<u64>().is_ok();
+    let is_data =
+        |cell: &String| is_email(cell) || is_date_in_any_form(cell) || is_grade(cell) || cell.parse::<u64>().is_ok();
     let is_word = |cell: &str| cell.contains(char::is_alphabetic) && !cell.contains(char::is_numeric);
-    let has_data = |column: usize| linked.iter().all(|row| row.cells.get(column).is_some_and(is_data));
+    let has_data = |column: usize| {
+        linked.iter().all(|row| row.cells.get(column).is_some_and(is_data))
+            || (linked.len() > 1 && has_pseudonyms(linked, column))
+    };
     row.filled().count() == row.cells.len()
         && row.cells.iter().enumerate().any(|(column, cell)| is_word(cell) && has_data(column))
+}
+
+fn cells_of<'a>(rows: &'a [&Row], column: usize) -> impl Iterator<Item = &'a str> {
+    rows.iter().map(move |row| row.cells.get(column).map_or("", String::as_str))
+}
+
+/// Whether all cells of the column are the same word with a number, as in "Participant 11".
+fn has_pseudonyms(rows: &[&Row], column: usize) -> bool {
+    let words: BTreeSet<_> = cells_of(rows, column).map(|cell| cell.trim_matches(char::is_numeric)).collect();
+    let is_word = |word: &&str| word.matches(char::is_alphabetic).count() > 1 && !word.contains(char::is_numeric);
+    let numbered: BTreeSet<_> = cells_of(rows, column).filter(|cell| cell.contains(char::is_numeric)).collect();
+    words.len() == 1 && words.iter().all(is_word) && numbered.len() == rows.len()
+}
+
+/// Finds the names in a grading worksheet of any language. It begins with a pseudonym. Unless the marking is blind, the
+/// name follows, and later the e-mail address.
+fn worksheet_names(width: usize, linked: &[&Row]) -> Option<usize> {
+    let find = |is_it: fn(&str) -> bool| (0..width).find(|column| cells_of(linked, *column).all(is_it));
+    find(is_grade)
+        .or(find(is_date_in_any_form))
+        .filter(|_| width >= MIN_WORKSHEET_COLUMNS && has_pseudonyms(linked, 0))?;
+    Some(usize::from(find(is_email).is_some_and(|column| column > 1)))
+}
+
+/// Keeps dates, grades and statuses out of a name that has to be guessed. A status is a text that many learners share,
+/// while another column tells them apart.
+fn rule_out_by_content(columns: &mut [Column], linked: &[&Row]) {
+    let Some(link_column) = linked.first().and_then(|row| row.link_column()) else { return };
+    // Visiting only the columns that every row has keeps the work within the size of the list.
+    let width = linked.iter().map(|row| row.cells.len()).fold(columns.len(), usize::min);
+    let columns = &mut columns[..width];
+    let is_no_name = |cell: &str| is_date_in_any_form(cell) || is_grade(cell) || is_email(cell) || cell == "-";
+    let has_no_names = |index: usize| {
+        cells_of(linked, index).any(is_no_name)
+            && cells_of(linked, index).all(|cell| cell.is_empty() || is_no_name(cell))
+    };
+    let distinct = |index: usize| cells_of(linked, index).collect::<BTreeSet<_>>().len();
+    // A short number may only count the responses of one learner.
+    let is_counter = |index: usize| cells_of(linked, index).all(|cell| cell.len() < 4 && cell.parse::<u16>().is_ok());
+    let is_shared = |index: usize| 2 * distinct(index) <= linked.len();
+    let mut before_link =
+        columns.iter().enumerate().take(link_column).filter(|(_, column)| **column == Column::Unknown);
+    let has_names = before_link.any(|(index, _)| !has_no_names(index) && !is_counter(index) && !is_shared(index));
+    for (index, column) in columns.iter_mut().enumerate() {
+        if has_no_names(index) || (has_names && index < link_column && is_shared(index)) {
+            *column = Column::NoName;
+        }
+    }
 }
 
 pub(super) fn columns(titles: &[String], rows: &[Row]) -> Vec<Column> {
@@ -114,7 +173,9 @@ pub(super) fn columns(titles: &[String], rows: &[Row]) -> Vec<Column> {
         }
     };
     let mut columns: Vec<_> = titles.iter().map(column).collect();
-    let learner = LEARNER_TITLES.split(' ').find_map(|word| titles.iter().position(|title| is_one_of(title, word)));
+    let linked: Vec<_> = rows.iter().filter(|row| row.link_column().is_some()).collect();
+    let titled = |word| titles.iter().position(|title| is_one_of(title, word));
+    let learner = LEARNER_TITLES.split(' ').find_map(titled);
     if let Some(learner) = learner.filter(|_| !columns.iter().any(|column| column.has_name())) {
         columns[learner] = Column::Name;
     }
@@ -122,6 +183,12 @@ pub(super) fn columns(titles: &[String], rows: &[Row]) -> Vec<Column> {
     for (index, column) in columns.iter_mut().enumerate().filter(|(_, column)| column.has_name()) {
         if rows.iter().all(|row| row.cells.get(index).is_none_or(String::is_empty)) {
             *column = Column::NoName;
+        }
+    }
+    if !columns.iter().any(|column| column.has_name()) {
+        match worksheet_names(titles.len(), &linked).filter(|column| columns[*column] == Column::Unknown) {
+            Some(column) => columns[column] = Column::Name,
+            None => rule_out_by_content(&mut columns, &linked),
         }
     }
     columns
