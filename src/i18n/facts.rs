@@ -140,7 +140,7 @@ fn state(lang: Lang, protocol: ProtocolName, fact: &Expectation) -> String {
             node,
             &voters.iter().map(NodeId::to_string).collect::<Vec<_>>().join(lang.pick(", ", "、")),
         ),
-        LogTerms(node, terms) if terms.is_empty() => of(words.empty_log, node, &""),
+        LogTerms(node, []) => of(words.empty_log, node, &""),
         LogTerms(node, terms) => of(words.log, node, &terms.iter().map(u32::to_string).collect::<Vec<_>>().join(" ")),
         Leads(node, Some(ballot)) if protocol.has_terms() => of(words.leads_term, node, &ballot.round),
         Promised(node, Some(ballot)) if protocol.has_terms() => {
