@@ -110,7 +110,7 @@ fn build(targets: &[&Target], folder: &Path) -> Result<PathBuf> {
         // Sanitizers need nightly Rust, and the code under test has no `unsafe`. Tracing comparisons slows every input
         // down, and the dictionary already supplies the keywords.
         Command::new(&cargo_fuzz)
-            .args(["build", "--dev", "--sanitizer", "none", "--no-trace-compares"])
+            .args(["build", "--fuzz-dir", "crates/fuzz", "--dev", "--sanitizer", "none", "--no-trace-compares"])
             .args(["--features", feature, "--target", host.trim(), "--target-dir"])
             .arg(folder)
             .run()?;
