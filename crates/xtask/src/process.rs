@@ -1,8 +1,9 @@
 //! Running other programs.
 
 use anyhow::{Context, Result, bail, ensure};
+use std::ffi::OsString;
 use std::io::{BufRead, BufReader};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Command, ExitStatus, Stdio};
 use std::thread;
 
@@ -67,6 +68,12 @@ fn check(command: &Command, status: ExitStatus) -> Result<()> {
 /// Looks for a program in PATH.
 pub fn which(program: &str) -> Option<PathBuf> {
     std::env::split_paths(&std::env::var_os("PATH")?).map(|folder| folder.join(program)).find(|file| file.is_file())
+}
+
+/// Returns PATH with these folders in front.
+pub fn path_with<'a>(folders: impl IntoIterator<Item = &'a Path>) -> Result<OsString> {
+    let path = std::env::var_os("PATH").unwrap_or_default();
+    Ok(std::env::join_paths(folders.into_iter().map(Path::to_owned).chain(std::env::split_paths(&path)))?)
 }
 
 pub fn have(program: &str) -> bool {

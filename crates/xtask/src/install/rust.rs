@@ -5,7 +5,7 @@
 
 use super::{apt, cache, installed_version, parse_version};
 use crate::files;
-use crate::process::{Run, command, have};
+use crate::process::{Run, command, have, path_with};
 use crate::progress::{heading, note};
 use anyhow::{Context, Result, ensure};
 use std::path::{Path, PathBuf};
@@ -47,17 +47,21 @@ impl Toolchain {
         Ok(Self { release, small_std, debian })
     }
 
+    /// Returns the variables that select the compiler and its standard library.
+    pub fn variables(&self) -> Vec<(&'static str, &'static str)> {
+        let mut variables = Vec::from_iter(self.debian.is_some().then_some(("RUSTC", DEBIAN_RUSTC)));
+        if self.debian.is_some() || self.small_std {
+            variables.extend([("RUSTC_BOOTSTRAP", "1"), ("CARGO_UNSTABLE_BUILD_STD", "std,panic_abort")]);
+        }
+        variables
+    }
+
     /// Returns a cargo command, such as `build`, for WebAssembly.
     pub fn cargo(&self, verb: &str) -> Result<Command> {
         let mut cargo = command("cargo");
-        cargo.args([verb, "--target", WASM_TARGET]).env("RUST_BACKTRACE", "0");
+        cargo.args([verb, "--target", WASM_TARGET]).env("RUST_BACKTRACE", "0").envs(self.variables());
         if let Some(folder) = &self.debian {
-            let path = std::env::var_os("PATH").unwrap_or_default();
-            let folders = [folder.clone()].into_iter().chain(std::env::split_paths(&path));
-            cargo.env("PATH", std::env::join_paths(folders)?).env("RUSTC", DEBIAN_RUSTC);
-        }
-        if self.debian.is_some() || self.small_std {
-            cargo.env("RUSTC_BOOTSTRAP", "1").env("CARGO_UNSTABLE_BUILD_STD", "std,panic_abort");
+            cargo.env("PATH", path_with([folder.as_path()])?);
         }
         if self.small_std {
             cargo.env("CARGO_UNSTABLE_BUILD_STD_FEATURES", "optimize_for_size");

@@ -11,13 +11,14 @@ use std::process::Command;
 /// Returns the program of the crate `name`. `options` go to `cargo install`.
 pub fn cargo_program(name: &str, options: &[&str]) -> Result<PathBuf> {
     let version = pinned(name)?;
-    if let Some(program) = which(name)
+    let file = name.trim_end_matches("-cli");
+    if let Some(program) = which(file)
         && installed_version(&program) == Some(parse_version(&version))
     {
         return Ok(program);
     }
     let folder = cache()?.join(format!("{name}-{version}"));
-    let program = folder.join("bin").join(name);
+    let program = folder.join("bin").join(file);
     let _lock = lock("cargo")?;
     if !program.exists() {
         let install = || cargo_install(&format!("{name}@{version}"), options, &folder);
@@ -132,21 +133,12 @@ pub fn nbconvert() -> Result<PathBuf> {
 /// Returns the variables that tell the `cc` crate how to compile C to WebAssembly. The runtime, QuickJS, is C.
 pub fn c_for_wasm() -> Result<Vec<(&'static str, String)>> {
     const COMPILER: &str = "CC_wasm32_unknown_unknown";
+    // `./dev` sets the variable if it finds a suitable clang.
     if std::env::var_os(COMPILER).is_some() {
         return Ok(Vec::new());
     }
-    // Apple's clang has no such target. Homebrew's has, and is not in PATH.
-    let find = || {
-        let versioned = (14..=30).rev().map(|version| format!("clang-{version}"));
-        let homebrew = ["/opt/homebrew", "/usr/local"].map(|prefix| format!("{prefix}/opt/llvm/bin/clang"));
-        let has_target = |clang: &String| {
-            Command::new(clang).arg("--print-targets").probe().is_some_and(|all| all.contains("wasm32"))
-        };
-        ["clang".to_owned()].into_iter().chain(versioned).chain(homebrew).find(has_target)
-    };
-    if find().is_none() {
-        let newer = have("apt-get") && apt::candidate("clang-19").is_some_and(|version| version != "(none)");
-        apt::install("compiling QuickJS to WebAssembly", &[if newer { "clang-19" } else { "clang" }])?;
-    }
-    Ok(vec![(COMPILER, find().context("no clang here compiles to WebAssembly; on macOS, run: brew install llvm")?)])
+    let has_newer = have("apt-get") && apt::candidate("clang-19").is_some_and(|version| version != "(none)");
+    let clang = if has_newer { "clang-19" } else { "clang" };
+    apt::install("compiling QuickJS to WebAssembly", &[clang])?;
+    Ok(vec![(COMPILER, clang.to_owned())])
 }

@@ -3,8 +3,8 @@
 use crate::files;
 use crate::install::rust::Toolchain;
 use crate::install::{pinned, tools};
-use crate::process::{Run, command, have};
-use crate::progress::{note, timed};
+use crate::process::{Run, command};
+use crate::progress::timed;
 use crate::site::{self, plan::Plan};
 use anyhow::{Result, bail, ensure};
 use std::path::{Path, PathBuf};
@@ -49,9 +49,5 @@ pub fn exists() -> bool {
 /// Prints the download size of the first screen, and fails above the limit.
 pub fn weigh(dist: &Path) -> Result<()> {
     ensure!(dist.join("index.html").is_file(), "{} contains no build; run ./dev build first", dist.display());
-    if !have("node") && !have("apt-get") {
-        note("Skipping the size check, which needs Node.js.");
-        return Ok(());
-    }
     tools::node()?.arg("crates/browser-tests/weight.mjs").arg(dist).arg(pinned("WEIGHT_LIMIT")?).run()
 }
