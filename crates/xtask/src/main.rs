@@ -25,6 +25,7 @@ mod jobs {
     pub mod fuzz;
     pub mod lint;
     pub mod mutants;
+    pub mod notices;
     pub mod package;
     pub mod recipes;
     pub mod record;
@@ -58,6 +59,7 @@ fn run(args: &[&str]) -> Result<()> {
         ["serve", options @ ..] => site::serve::run(options),
         ["test", options @ ..] => jobs::test::run(options),
         ["build", options @ ..] => jobs::build::run(options),
+        ["notices"] => jobs::notices::run(),
         ["record"] => jobs::record::run(),
         ["weight"] => jobs::build::weigh(Path::new("dist")),
         ["package"] => jobs::package::pack(None).map(drop),

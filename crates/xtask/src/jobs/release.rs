@@ -1,6 +1,6 @@
 //! `./dev release`: makes the files that people download, and their checksums.
 
-use super::{build, package};
+use super::{build, notices, package};
 use crate::process::{Run, command};
 use crate::progress::{heading, note, timed};
 use crate::{archive, files};
@@ -12,8 +12,8 @@ use std::process::Command;
 const FOLDER: &str = "target/downloads";
 const PROGRAM: &str = "paxos-playground";
 /// The crates, in the order in which they must be published.
-const CRATES: [&str; 4] = ["paxos-playground-derive", "paxos-playground-data", "paxos-playground-runtime", PROGRAM];
-const LICENCES: [&str; 2] = ["LICENSE-MIT", "LICENSE-APACHE"];
+pub const CRATES: [&str; 4] = ["paxos-playground-derive", "paxos-playground-data", "paxos-playground-runtime", PROGRAM];
+const LICENCES: [&str; 3] = ["LICENSE-MIT", "LICENSE-APACHE", notices::FILE];
 /// Each shell, and the name under which it looks for completions.
 const COMPLETIONS: [(&str, &str); 4] = [
     ("bash", "paxos-playground.bash"),
@@ -40,6 +40,7 @@ pub fn run(names: &[&str]) -> Result<()> {
         let usage = || format!("no such part: {name}; usage: ./dev release [crates] [site] [npm] [cli]");
         PARTS.iter().find(|(part, _)| part == name).with_context(usage)?;
     }
+    notices::check_current()?;
     let is_wanted = |part: &str| names.is_empty() || names.contains(&part);
     let release = Release { stem: format!("{PROGRAM}-{}", version()?), has_site: is_wanted("site") };
     files::empty_folder(Path::new(FOLDER))?;

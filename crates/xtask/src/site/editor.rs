@@ -34,6 +34,5 @@ pub fn bundle(site: &Path) -> Result<()> {
     esbuild.arg(folder.join("node_modules/esbuild/bin/esbuild")).arg(folder.join("main.js"));
     let code =
         esbuild.args(["--bundle", "--minify", "--format=esm", "--target=es2022", "--log-level=warning"]).read()?;
-    let licence = files::read_text(folder.join("node_modules/@codemirror/view/LICENSE"))?;
-    files::write(site.join(FILE), format!("/*! Contains CodeMirror and its dependencies.\n\n{licence}*/\n{code}"))
+    files::write(site.join(FILE), format!("/*! Contains CodeMirror. See ../THIRD-PARTY-NOTICES.txt. */\n{code}"))
 }
