@@ -30,6 +30,7 @@ mod jobs {
     pub mod recipes;
     pub mod record;
     pub mod release;
+    pub mod released_api;
     pub mod test;
     pub mod tla;
 }

@@ -41,11 +41,14 @@ fn is_long_comment(line: &str) -> bool {
 }
 
 pub fn run_linters() -> Result<()> {
+    super::notices::check_current()?;
     rust::component("clippy", "clippy")?;
     command("cargo clippy --workspace --all-targets --all-features -- -D warnings").run()?;
     // Lint with the default features too. They exclude the page, which can leave other code unused.
     command("cargo clippy -- -D warnings").run()?;
-    for (linter, files) in [("shellcheck", &["dev", ".ci/run"][..]), ("actionlint", &[])] {
+    for (linter, files) in
+        [("shellcheck", &["dev", ".ci/run", "crates/xtask/released-api/rustdoc"][..]), ("actionlint", &[])]
+    {
         match have(linter) {
             true => command(linter).args(files).run()?,
             false => note(&format!("Skipping {linter}, which is not installed.")),
@@ -60,7 +63,9 @@ pub fn run_linters() -> Result<()> {
     tools::node()?.arg(&tsc).arg("--project").arg(editor::workspace()?).run()?;
     let mut types = tools::npm_package("@types/node")?;
     types.pop();
-    tools::node()?.arg(&tsc).args(["--project", "npm", "--typeRoots"]).arg(types).run()
+    ["npm", super::released_api::SCRIPTS]
+        .into_iter()
+        .try_for_each(|project| tools::node()?.arg(&tsc).args(["--project", project, "--typeRoots"]).arg(&types).run())
 }
 
 #[cfg(test)]

@@ -40,6 +40,7 @@ pub fn run(args: &[&str]) -> Result<()> {
         ["release"] => release()?,
         ["full" | "all"] => full()?,
         ["lint"] => vec![foreground("formatting", &[])?, foreground("lints", &[])?],
+        ["api"] => vec![foreground("released API", &[])?],
         ["native"] => vec![foreground("native tests", &[])?],
         ["long"] => vec![foreground("long tests", &[])?],
         ["build"] => vec![foreground("release build", &[])?],
@@ -77,7 +78,7 @@ fn release() -> Result<Vec<Outcome>> {
     Ok(outcomes)
 }
 
-/// `./dev test full`: the long forms of the native tests, and every browser case in every engine.
+/// `./dev test full`: the long forms of the native tests, every browser case in every engine, and Trunk.
 fn full() -> Result<Vec<Outcome>> {
     let mut outcomes = lint_and_build("long build")?;
     outcomes.extend(side_by_side(&[&|| test_release_build("all"), &|| Ok(vec![background("long tests")?])])?);
@@ -93,7 +94,7 @@ fn lint_and_build(native_build: &str) -> Result<Vec<Outcome>> {
     // The release build gets priority, because it is a long chain of single-threaded steps.
     outcomes.extend(side_by_side(&[
         &|| Ok(vec![foreground("release build", &[])?]),
-        &|| Ok(vec![background(native_build)?, background("harness")?, background("lints")?]),
+        &|| [native_build, "harness", "lints", "released API"].into_iter().map(background).collect(),
         &|| Ok(vec![background("test tools")?]),
     ])?);
     Ok(outcomes)

@@ -6,7 +6,7 @@ use super::summary::{Counts, Outcome};
 use crate::files;
 use crate::install::browsers::{self, ENGINES};
 use crate::install::tools;
-use crate::jobs::{build, e2e, lint, package, recipes};
+use crate::jobs::{build, e2e, lint, package, recipes, released_api};
 use crate::process::{Run, command};
 use crate::progress::{duration, heading, note};
 use anyhow::{Context, Result};
@@ -32,6 +32,7 @@ const fn stage(name: &'static str, seconds: Option<u64>, counts: Counts, run: fn
 const STAGES: &[Stage] = &[
     stage("formatting", Some(5), Counts::OneTest, |_| lint::check_formatting()),
     stage("lints", Some(120), Counts::OneTest, |_| lint::run_linters()),
+    stage("released API", Some(240), Counts::OneTest, |_| released_api::test()),
     stage("chromium", Some(60), Counts::Nothing, |_| e2e::built_harness("chromium").map(drop)),
     stage("harness", Some(45), Counts::OneTest, |_| e2e::build_harness()),
     stage("test tools", Some(180), Counts::Nothing, |_| install_test_tools()),
