@@ -33,6 +33,7 @@ mod jobs {
     pub mod released_api;
     pub mod test;
     pub mod tla;
+    pub mod trunk;
 }
 
 use anyhow::{Result, bail};

@@ -149,7 +149,9 @@ async fn a_frame_that_plays_loads_only_the_player(fixture: Fixture) -> Result<()
 }
 
 async fn a_lesson_page_reads_and_plays(fixture: Fixture) -> Result<()> {
-    fixture.needs_split_build()?;
+    if !fixture.dist.join("lessons").is_dir() {
+        fixture.needs_split_build()?;
+    }
     let page = fixture.blank(&Preferences::default()).await?;
     page.goto(&fixture.site.url("lessons/")).await?;
     page.click("link", "Deciding together").await?;

@@ -12,6 +12,7 @@ use serde_json::json;
 
 pub const CASES: &[Case] = cases![
     loads_under_a_subpath,
+    the_readme_plays,
     loads_only_what_is_weighed,
     the_second_file_loads_once,
     an_early_click_waits_for_the_second_file,
@@ -33,6 +34,17 @@ async fn loads_under_a_subpath(fixture: Fixture) -> Result<()> {
     // The directory URL works too.
     page.goto(&fixture.site.url("")).await?;
     page.mounted().await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn the_readme_plays(fixture: Fixture) -> Result<()> {
+    const TO_THE_END: &str = "if (document.body.innerText.includes('n2 refuses the late request')) return true;
+        document.querySelector('#go-on')?.click()";
+    let page = fixture.open("index.html").await?;
+    page.drop_file(include_str!("../../../../README.md")).await?;
+    page.says("A late message from a dead ballot").await?;
+    page.click("button", "Play").await?;
+    page.until("the last caption appears", TO_THE_END).await?;
     fixture.expect_no_errors(&page).await
 }
 

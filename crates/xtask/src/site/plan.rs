@@ -91,9 +91,9 @@ impl Plan {
             build.public_url == "./" && !build.inject_scripts && !build.filehash && build.no_sri,
             "Trunk.toml: public_url, inject_scripts, filehash or no_sri has an unsupported value"
         );
-        let is_stamp =
-            |hook: &Hook| hook.stage == "post_build" && hook.command == "./dev" && hook.command_arguments == ["stamp"];
-        ensure!(matches!(&hooks[..], [hook] if is_stamp(hook)), "Trunk.toml: the only supported hook is ./dev stamp");
+        let hooks =
+            hooks.iter().map(|hook| format!("{} {} {}", hook.stage, hook.command, hook.command_arguments.join(" ")));
+        ensure!(hooks.eq(["pre_build ./dev prerequisites", "post_build ./dev stamp"]), "Trunk.toml: unsupported hooks");
         let mut programs = Vec::new();
         for link in links(&text(&build.target)?) {
             match link.get("rel").map(String::as_str) {

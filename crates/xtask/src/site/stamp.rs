@@ -20,7 +20,9 @@ pub fn trunk_hook() -> Result<()> {
     www::copy(Path::new(&folder))?;
     editor::bundle(Path::new(&folder))?;
     runtime::build(&Toolchain::install(release)?, Path::new(&folder))?;
-    finish(Path::new(&folder), release)
+    finish(Path::new(&folder), release)?;
+    // Trunk cannot add the plain pages while it serves, as `./dev serve` does.
+    if release { Ok(()) } else { pages::write(Path::new(&folder)) }
 }
 
 /// A release build also gets its service worker and its plain pages.

@@ -41,6 +41,7 @@ pub fn run(args: &[&str]) -> Result<()> {
         ["full" | "all"] => full()?,
         ["lint"] => vec![foreground("formatting", &[])?, foreground("lints", &[])?],
         ["api"] => vec![foreground("released API", &[])?],
+        ["trunk", options @ ..] => vec![foreground("trunk", options)?],
         ["native"] => vec![foreground("native tests", &[])?],
         ["long"] => vec![foreground("long tests", &[])?],
         ["build"] => vec![foreground("release build", &[])?],
@@ -82,6 +83,7 @@ fn release() -> Result<Vec<Outcome>> {
 fn full() -> Result<Vec<Outcome>> {
     let mut outcomes = lint_and_build("long build")?;
     outcomes.extend(side_by_side(&[&|| test_release_build("all"), &|| Ok(vec![background("long tests")?])])?);
+    outcomes.push(foreground("trunk", &[])?);
     Ok(outcomes)
 }
 

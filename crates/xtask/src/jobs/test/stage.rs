@@ -6,7 +6,7 @@ use super::summary::{Counts, Outcome};
 use crate::files;
 use crate::install::browsers::{self, ENGINES};
 use crate::install::tools;
-use crate::jobs::{build, e2e, lint, package, recipes, released_api};
+use crate::jobs::{build, e2e, lint, package, recipes, released_api, trunk};
 use crate::process::{Run, command};
 use crate::progress::{duration, heading, note};
 use anyhow::{Context, Result};
@@ -43,6 +43,7 @@ const STAGES: &[Stage] = &[
     stage("long build", Some(1320), Counts::OneTest, |_| native::build(Size::Long)),
     stage("long tests", Some(3600), Counts::Suite, |_| native::test(Size::Long)),
     stage("npm package", Some(30), Counts::Suite, |dist| package::test(dist.first().map(Path::new))),
+    stage("trunk", Some(1500), Counts::Suite, trunk::test),
     stage("recipes", Some(300), Counts::Suite, |_| recipes::test()),
     stage("e2e chromium", None, Counts::Suite, |options| e2e::test("chromium", options)),
     stage("e2e firefox", None, Counts::Suite, |options| e2e::test("firefox", options)),
