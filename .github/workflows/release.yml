@@ -9,6 +9,7 @@ permissions:
   contents: read
 
 jobs:
+  # This also makes the command line for macOS and Windows.
   test:
     uses: ./.github/workflows/test.yml
 
@@ -17,6 +18,8 @@ jobs:
     container: rust:1.95-bookworm
     steps:
       - uses: actions/checkout@v5
+      # Git refuses a checkout that belongs to another user, and the container runs as root (actions/checkout#766).
+      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - name: Check that the tag names the version in Cargo.toml
         run: grep --line-regexp --fixed-strings "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
       - uses: actions/setup-node@v5
@@ -28,22 +31,8 @@ jobs:
           name: downloads-linux
           path: target/downloads/
 
-  command-line:
-    strategy:
-      matrix:
-        os: [macos-latest, windows-latest]
-    runs-on: ${{ matrix.os }}
-    steps:
-      - uses: actions/checkout@v5
-      - run: ./dev release cli
-        shell: bash
-      - uses: actions/upload-artifact@v4
-        with:
-          name: downloads-${{ matrix.os }}
-          path: target/downloads/
-
   publish:
-    needs: [test, linux, command-line]
+    needs: [test, linux]
     runs-on: ubuntu-latest
     permissions:
       contents: write

@@ -1,9 +1,12 @@
+# Tests every change, and runs `./dev test full` once a week.
 name: Test
 
 on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 3 * * 1"
   workflow_call:
   workflow_dispatch:
     inputs:
@@ -27,12 +30,17 @@ jobs:
       HOME: /root
     steps:
       - uses: actions/checkout@v5
+        with:
+          # `./dev test api` reads the released commit.
+          fetch-depth: 0
+      # Git refuses a checkout that belongs to another user, and the container runs as root (actions/checkout#766).
+      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       # The bundlers need a newer Node.js than Debian's.
       - uses: actions/setup-node@v5
         with:
           node-version: 22
       - run: ./dev test
-      - run: ./dev test ${{ inputs.full && 'full' || 'release' }}
+      - run: ./dev test ${{ (inputs.full || github.event_name == 'schedule') && 'full' || 'release' }}
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
@@ -40,3 +48,18 @@ jobs:
           path: |
             target/dev-logs/
             target/e2e/*.png
+
+  command-line:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    steps:
+      - uses: actions/checkout@v5
+      - run: ./dev release cli
+        shell: bash
+      - uses: actions/upload-artifact@v4
+        with:
+          name: downloads-${{ matrix.os }}
+          path: target/downloads/
