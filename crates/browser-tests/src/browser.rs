@@ -1,5 +1,6 @@
 //! Starts browsers, each with its own profile and driver. Also resets them for reuse, which is faster than a restart.
 
+use crate::page::TIMEOUT;
 use crate::process::{self, ProcessTree};
 use anyhow::{Context, Result, bail};
 use fantoccini::{Client, ClientBuilder};
@@ -14,9 +15,6 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::{Duration, Instant};
-
-/// How long a driver or a browser may take to start.
-const START: Duration = Duration::from_secs(40);
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Engine {
@@ -109,7 +107,7 @@ impl Browsers {
         let number = self.started.fetch_add(1, Ordering::Relaxed);
         let log = self.out.join(format!("driver-{engine}-{number}.log"));
         let (mut screen, mut settings) = (None, None);
-        let (command, capabilities) = match engine {
+        let (command, mut capabilities) = match engine {
             Engine::Chromium => chromium(port, wanted)?,
             Engine::Firefox => firefox(port)?,
             Engine::Webkit => {
@@ -123,10 +121,11 @@ impl Browsers {
         wait_for(port, &mut driver, &log).await?;
         let address = format!("http://127.0.0.1:{port}");
         let mut builder = ClientBuilder::new(HttpConnector::new());
+        capabilities.insert("timeouts".into(), json!({ "script": TIMEOUT.as_millis() }));
         builder.capabilities(capabilities);
-        let client = match tokio::time::timeout(START, builder.connect(&address)).await {
+        let client = match tokio::time::timeout(TIMEOUT, builder.connect(&address)).await {
             Ok(connected) => connected.map_err(anyhow::Error::from),
-            Err(_) => Err(anyhow::anyhow!("no answer in {START:?}")),
+            Err(_) => Err(anyhow::anyhow!("no answer in {TIMEOUT:?}")),
         };
         let client =
             client.with_context(|| format!("{engine} gave no session; its driver's log is {}", log.display()))?;
@@ -481,7 +480,7 @@ fn free_port() -> Result<u16> {
 }
 
 async fn wait_for(port: u16, driver: &mut ProcessTree, log: &Path) -> Result<()> {
-    let deadline = Instant::now() + START;
+    let deadline = Instant::now() + TIMEOUT;
     while TcpStream::connect(("127.0.0.1", port)).is_err() {
         if driver.ended() || Instant::now() > deadline {
             let said = std::fs::read_to_string(log).unwrap_or_default();

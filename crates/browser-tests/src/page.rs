@@ -11,8 +11,9 @@ use std::fmt;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-/// How long a query waits before it fails.
-pub const TIMEOUT: Duration = Duration::from_secs(30);
+/// How long a query or a script waits before it fails. It must outlast a search on a busy machine in WebKit, which the
+/// tests run without its WebAssembly compilers.
+pub const TIMEOUT: Duration = Duration::from_secs(120);
 
 /// Sleeps between two polls. The delay grows as `deadline` approaches, because polls cost processor time.
 pub async fn poll_delay(deadline: Instant) {

@@ -1,7 +1,7 @@
 //! Accessibility: axe checks the page in both themes and at two widths, with each menu and dialog open.
 
 use super::editor;
-use super::person::{close_dialog, open_dialog, open_node, search_says, step_to, unfold_check};
+use super::person::{close_dialog, open_dialog, open_node, step_to, unfold_check};
 use crate::axe;
 use crate::browser::Preferences;
 use crate::cases;
@@ -141,7 +141,7 @@ async fn look_at_checks(page: &Page, found: &mut Found) -> Result<()> {
     open_dialog(page, "Check", DIALOG).await?;
     found.look(page, "asking the search").await?;
     page.click("button", "Start the check").await?;
-    search_says(page, "Searched ").await?;
+    page.says("Searched ").await?;
     found.look(page, "with what the search found").await?;
     unfold_check(page).await?;
     page.click("radio", starts_with("Chaos")).await?;
@@ -149,7 +149,7 @@ async fn look_at_checks(page: &Page, found: &mut Found) -> Result<()> {
     // Keep the run count low for browsers that interpret WebAssembly.
     page.find_guessed("combobox", "Maximum runs").await?.select_by_label("1,000").await?;
     page.click("button", "Start the check").await?;
-    search_says(page, "Found nothing in 1,000 runs.").await?;
+    page.says("Found nothing in 1,000 runs.").await?;
     found.look(page, "with what chaos found").await?;
     close_dialog(page, DIALOG).await
 }

@@ -1,9 +1,7 @@
 //! The Check dialog: searches and chaos, with and without a worker.
 
 use super::input::open_text;
-use super::person::{
-    close_dialog, moment, open_dialog, search_says, shared_link, shared_text, unfold_check, until_tick,
-};
+use super::person::{close_dialog, moment, open_dialog, shared_link, shared_text, unfold_check, until_tick};
 use crate::browser::Preferences;
 use crate::cases;
 use crate::page::{Page, containing, starts_with};
@@ -71,7 +69,7 @@ async fn a_mistake_is_found_and_played(fixture: Fixture) -> Result<()> {
     open_check(&page).await?;
     page.says("n1 \"red\", n2 \"blue\"").await?;
     ask(&page, "It holds").await?;
-    search_says(&page, "“Agreement” can be broken. The shortest way takes 8 steps.").await?;
+    page.says("“Agreement” can be broken. The shortest way takes 8 steps.").await?;
     page.says("That isn’t what you guessed.").await?;
     page.says("Searched ").await?;
     let link = page.text_of("return document.querySelector('.check-entry textarea').value").await?;
@@ -95,7 +93,7 @@ async fn results_are_saved_with_the_scenario(fixture: Fixture) -> Result<()> {
     open_text(&page, TWO).await?;
     open_check(&page).await?;
     page.click("button", "Start the check").await?;
-    search_says(&page, "It holds.").await?;
+    page.says("It holds.").await?;
     ensure!(!page.text().await?.contains("Saved with this scenario"), "the result is shown twice");
     close_dialog(&page, DIALOG).await?;
     let text = shared_text(&page).await?;
@@ -111,7 +109,7 @@ async fn results_are_saved_with_the_scenario(fixture: Fixture) -> Result<()> {
     page.says("Saved with this scenario").await?;
     page.says("This result is from an earlier check of").await?;
     page.click("button", "Check again").await?;
-    search_says(&page, "states within the bounds, up to").await?;
+    page.says("states within the bounds, up to").await?;
     page.until("the result is shown once", "return document.querySelectorAll('.check-entry').length === 1").await?;
     close_dialog(&page, DIALOG).await?;
 
@@ -142,7 +140,7 @@ async fn a_correct_cluster_holds(fixture: Fixture) -> Result<()> {
     open_text(&page, TWO).await?;
     open_check(&page).await?;
     ask(&page, "It holds").await?;
-    search_says(&page, "You guessed right.").await?;
+    page.says("You guessed right.").await?;
     page.says("states within the bounds, up to").await?;
     close_dialog(&page, DIALOG).await?;
     a_covered_run_plays(&page).await?;
@@ -165,17 +163,14 @@ async fn the_verdict_lists_omissions(fixture: Fixture) -> Result<()> {
     .await?;
     open_check(&page).await?;
     ask(&page, "It holds").await?;
-    search_says(&page, "Found nothing within these bounds; not searched: “Validity”, which the scenario’s own run breaks; altered messages (alter); runs with 2 servers").await?;
+    page.says("Found nothing within these bounds; not searched: “Validity”, which the scenario’s own run breaks; altered messages (alter); runs with 2 servers").await?;
     page.says("This doesn’t settle your guess.").await?;
     page.find_guessed("combobox", "Question").await?.select_by_label("Can any property fail?").await?;
     ask(&page, "It holds").await?;
-    search_says(
-        &page,
-        "Found nothing within these bounds; not searched: the scenario’s own run, which breaks “Validity”",
-    )
-    .await?;
+    page.says("Found nothing within these bounds; not searched: the scenario’s own run, which breaks “Validity”")
+        .await?;
     ask_chaos(&page, "1,000", "No guess").await?;
-    search_says(&page, "Found nothing in 1,000 runs; not tried: alter.").await?;
+    page.says("Found nothing in 1,000 runs; not tried: alter.").await?;
     close_dialog(&page, DIALOG).await?;
     ensure!(!shared_text(&page).await?.contains("checked"), "the verdict is saved without its omissions");
     fixture.expect_no_errors(&page).await
@@ -187,7 +182,7 @@ async fn a_search_shows_how_a_value_can_be_chosen(fixture: Fixture) -> Result<()
     open_check(&page).await?;
     page.find_guessed("combobox", "Question").await?.select_by_label("Can “blue” be chosen?").await?;
     ask(&page, "It can be chosen").await?;
-    search_says(&page, "It can be chosen. The shortest way takes").await?;
+    page.says("It can be chosen. The shortest way takes").await?;
     page.says("You guessed right.").await?;
     page.click("button", "Play it").await?;
     page.gone("dialog", DIALOG).await?;
@@ -196,7 +191,7 @@ async fn a_search_shows_how_a_value_can_be_chosen(fixture: Fixture) -> Result<()
     open_check(&page).await?;
     page.click("radio", starts_with("The state on the stage")).await?;
     page.click("button", "Start the check").await?;
-    search_says(&page, "not searched: runs with 2 servers that propose different values.").await?;
+    page.says("not searched: runs with 2 servers that propose different values.").await?;
     fixture.expect_no_errors(&page).await
 }
 
@@ -211,11 +206,11 @@ async fn a_search_from_the_stage_visits_fewer_states(fixture: Fixture) -> Result
     let here = moment(&page).await?;
     open_check(&page).await?;
     ask(&page, "It holds").await?;
-    search_says(&page, "It holds.").await?;
+    page.says("It holds.").await?;
     page.click("radio", starts_with("The state on the stage")).await?;
     page.fill("textbox", "Ballots per server", "0").await?;
     page.click("button", "Start the check").await?;
-    search_says(&page, &format!("From t = {here}")).await?;
+    page.says(&format!("From t = {here}")).await?;
     let counts = "const seen = [...document.querySelectorAll('.check-entry')].map((entry) => entry.innerText.match(/Searched all ([\\d,]+) states/));
         return seen.length === 2 && seen.every(Boolean) && Number(seen[0][1].replace(',', '')) < Number(seen[1][1].replace(',', ''))";
     page.until("fewer states", counts).await?;
@@ -296,7 +291,7 @@ async fn chaos_finds_a_mistake_shrinks_it_and_plays_it(fixture: Fixture) -> Resu
     page.until("Start is enabled", "return !document.querySelector('.modal .button.primary').disabled").await?;
 
     ask_chaos(&page, "1,000", "It holds").await?;
-    search_says(&page, "was broken in run").await?;
+    page.says("was broken in run").await?;
     page.says("That isn’t what you guessed.").await?;
     page.says("none can be left out.").await?;
     page.says("Chaos: up to 1,000 runs · from seed 1").await?;
@@ -330,7 +325,7 @@ async fn chaos_reports_its_run_count(fixture: Fixture) -> Result<()> {
     page.click("radio", starts_with("Chaos")).await?;
     page.says("must learn a decision within 6,128 ticks.").await?;
     ask_chaos(&page, "1,000", "It holds").await?;
-    search_says(&page, "Found nothing in 1,000 runs.").await?;
+    page.says("Found nothing in 1,000 runs.").await?;
     page.says("1,000 of 1,000 decided within 6,128 ticks.").await?;
     page.says("This proves nothing about other runs").await?;
     page.says("This doesn’t settle your guess.").await?;
@@ -340,7 +335,7 @@ async fn chaos_reports_its_run_count(fixture: Fixture) -> Result<()> {
     page.fill("textbox", "Wiped disks in each run", "1").await?;
     page.find_guessed("combobox", "Maximum runs").await?.select_by_label("100,000").await?;
     page.click("button", "Start the check").await?;
-    search_says(&page, "was broken in run").await?;
+    page.says("was broken in run").await?;
     let steps = page.text_of("return document.querySelector('.check-steps').innerText").await?;
     ensure!(steps.contains(" wipe n"), "without a wiped disk: {steps}");
     fixture.expect_no_errors(&page).await
@@ -426,11 +421,11 @@ async fn checks_run_without_a_worker(fixture: Fixture) -> Result<()> {
     unfold_check(&page).await?;
     page.click_guessed("radio", "It holds").await?;
     page.until("the search starts", "document.querySelector('.modal .button.primary').click(); return true").await?;
-    search_says(&page, "not searched: runs with 2 servers that propose different values.").await?;
+    page.says("not searched: runs with 2 servers that propose different values.").await?;
     page.click_guessed("radio", "Chaos: random runs with every fault").await?;
     page.find_guessed("combobox", "Maximum runs").await?.select_by_label("1,000").await?;
     page.until("chaos starts", "document.querySelector('.modal .button.primary').click(); return true").await?;
-    search_says(&page, "Found nothing in 1,000 runs.").await
+    page.says("Found nothing in 1,000 runs.").await
 }
 
 /// The search and chaos both find a violation in Multi-Paxos. The bug lab offers only Multi-Paxos mistakes.
@@ -440,9 +435,9 @@ async fn logs_are_searched_too(fixture: Fixture) -> Result<()> {
     open_check(&page).await?;
     page.says("Commands may start at any time").await?;
     ask(&page, "It can go wrong").await?;
-    search_says(&page, "“Agreement” can be broken. The shortest way takes 10 steps.").await?;
+    page.says("“Agreement” can be broken. The shortest way takes 10 steps.").await?;
     ask_chaos(&page, "1,000", "It can go wrong").await?;
-    search_says(&page, "was broken in run").await?;
+    page.says("was broken in run").await?;
     page.click("button", "Play it").await?;
     page.gone("dialog", DIALOG).await?;
     page.says("“Confirmed commands survive” broken by chaos, seed 10").await?;

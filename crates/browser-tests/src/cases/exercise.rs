@@ -1,7 +1,7 @@
 //! Solving exercises, with and without help.
 
 use super::input::open_text;
-use super::person::{command_node, propose, search_says, value};
+use super::person::{command_node, propose, value};
 use crate::axe::expect_no_violation;
 use crate::cases;
 use crate::page::{Page, containing};
@@ -110,7 +110,7 @@ async fn hints_lead_to_the_solution_of_an_exercise(fixture: Fixture) -> Result<(
     let page = opened(&fixture, UNKNOWN).await?;
     propose(&page, "n1", "red").await?;
     page.click("button", "It can’t be done").await?;
-    search_says(&page, "The goal can’t be reached from here, but 4 moves are enough from the start.").await?;
+    page.says("The goal can’t be reached from here, but 4 moves are enough from the start.").await?;
     page.click("button", "Retry").await?;
     page.click("button", "Hint").await?;
     page.says("one more vote chooses the value").await?;
@@ -130,7 +130,7 @@ async fn hints_lead_to_the_solution_of_an_exercise(fixture: Fixture) -> Result<(
 async fn the_search_confirms_an_impossible_exercise(fixture: Fixture) -> Result<()> {
     let page = opened(&fixture, CORRECT).await?;
     page.click("button", "It can’t be done").await?;
-    search_says(&page, "You’re right.").await?;
+    page.says("You’re right.").await?;
     page.says("1 new ballot per server, no crash").await?;
     fixture.expect_no_errors(&page).await
 }

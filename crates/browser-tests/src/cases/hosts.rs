@@ -1,7 +1,7 @@
 //! Difficult hosts: odd content types, sandboxes, network failures, and pages that move the element. hosts.js is the
 //! script of the embedding page.
 
-use super::person::{open_dialog, search_says, unfold_check, until_text};
+use super::person::{open_dialog, unfold_check, until_text};
 use crate::browser::Preferences;
 use crate::cases;
 use crate::page::Page;
@@ -75,7 +75,7 @@ async fn webassembly_loads_with_a_charset_in_its_content_type(fixture: Fixture) 
     unfold_check(page).await?;
     page.click("radio", "It holds").await?;
     page.click("button", "Start the check").await?;
-    search_says(page, "not searched: runs with 2 servers that propose different values.").await
+    page.says("not searched: runs with 2 servers that propose different values.").await
 }
 
 async fn the_element_plays_in_a_sandboxed_page(fixture: Fixture) -> Result<()> {

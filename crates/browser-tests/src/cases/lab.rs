@@ -1,7 +1,7 @@
 //! The bug lab: mistakes are switched on, shown, searched for, played, and switched off.
 
 use super::person::{
-    close_dialog, listen, open_dialog, open_run, search_says, shared_link, shared_text, step_to, tab_to, unfold_check,
+    close_dialog, listen, open_dialog, open_run, shared_link, shared_text, step_to, tab_to, unfold_check,
     until_announced, until_moment,
 };
 use crate::browser::Preferences;
@@ -55,7 +55,7 @@ async fn a_mistake_is_switched_on_found_played_and_switched_off(fixture: Fixture
     page.find("dialog", CHECK).await?;
     page.click("radio", "It can go wrong").await?;
     page.click("button", "Start the check").await?;
-    search_says(&page, "“Agreement” can be broken. The shortest way takes").await?;
+    page.says("“Agreement” can be broken. The shortest way takes").await?;
     page.says("You guessed right.").await?;
     let in_view = "const bottom = (selector) => document.querySelector(selector).getBoundingClientRect().bottom;
         return bottom('.check-entry .primary') <= bottom('.modal-body')";
@@ -92,10 +92,10 @@ async fn a_mistake_presets_bounds_that_expose_it(fixture: Fixture) -> Result<()>
         page.says(if with_rival { "Each of these is proposed once" } else { "The example has 3 servers." }).await?;
         page.click("radio", "It holds").await?;
         page.click("button", "Start the check").await?;
-        search_says(&page, "“Agreement” can be broken. The shortest way takes 11 steps.").await?;
+        page.says("“Agreement” can be broken. The shortest way takes 11 steps.").await?;
         page.fill("textbox", "Ballots per server", "1").await?;
         page.click("button", "Start the check").await?;
-        search_says(&page, "Found nothing within these bounds; not searched: the case in which the mistake “the lowest ballot’s value” shows, with 2 ballots per server.").await?;
+        page.says("Found nothing within these bounds; not searched: the case in which the mistake “the lowest ballot’s value” shows, with 2 ballots per server.").await?;
         page.says("This doesn’t settle your guess.").await?;
         fixture.expect_no_errors(&page).await?;
     }

@@ -387,7 +387,7 @@ async fn played_to_the_end(fixture: &Fixture, text: &str) -> Result<Rc<Page>> {
         "const rows = [...document.querySelectorAll('.log tbody tr')]; \
          return rows.length === 4 && rows.every((row) => [...row.cells].some((cell) => cell.textContent.endsWith('={COMMANDS}')))"
     );
-    let deadline = Instant::now() + 10 * TIMEOUT;
+    let deadline = Instant::now() + 3 * TIMEOUT;
     while page.script(&all, vec![]).await? != json!(true) {
         ensure!(Instant::now() < deadline, "the log is incomplete at {}", moment(&page).await?);
         poll_delay(deadline).await;

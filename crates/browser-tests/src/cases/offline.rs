@@ -2,7 +2,7 @@
 
 use super::editor;
 use super::input::open_text;
-use super::person::{open_dialog, search_says, step_to, until_text};
+use super::person::{open_dialog, step_to, until_text};
 use crate::cases;
 use crate::page::Page;
 use crate::server::Fault;
@@ -42,7 +42,7 @@ async fn everything_works_without_a_network(fixture: Fixture) -> Result<()> {
     step_to(&page, "20+1").await?;
     open_dialog(&page, "Check", "Can it ever go wrong?").await?;
     page.click("button", "Start the check").await?;
-    search_says(&page, "Searched ").await?;
+    page.says("Searched ").await?;
     page.goto(&fixture.site.url("index.html#course/two-of-three")).await?;
     page.says("Paxos is a set of rules for agreeing on a value.").await?;
     fixture.expect_no_errors(&page).await

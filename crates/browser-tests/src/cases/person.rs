@@ -76,7 +76,7 @@ pub async fn step_to(page: &Page, wanted: &str) -> Result<()> {
 
 /// Waits for this tick, clicking Go on at each caption.
 pub async fn until_tick(page: &Page, wanted: u64) -> Result<()> {
-    let deadline = Instant::now() + 2 * TIMEOUT;
+    let deadline = Instant::now() + TIMEOUT;
     let script = "const tick = parseInt(document.querySelector('output[aria-live=off]').textContent.slice(4));
         if (tick < arguments[0]) document.querySelector('.go-on')?.click();
         return tick >= arguments[0]";
@@ -318,17 +318,6 @@ pub async fn shared_text(page: &Page) -> Result<String> {
     let text = value(page, "Scenario text").await?;
     close_dialog(page, "Share").await?;
     Ok(text)
-}
-
-/// Waits up to four times [`TIMEOUT`] for the result of a search. The tests run WebKit without its WebAssembly
-/// compilers, so its searches are slow.
-pub async fn search_says(page: &Page, text: &str) -> Result<()> {
-    for _ in 0..3 {
-        if page.says(text).await.is_ok() {
-            return Ok(());
-        }
-    }
-    page.says(text).await
 }
 
 // ----- digests

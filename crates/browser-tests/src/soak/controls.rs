@@ -57,7 +57,7 @@ impl Controls<'_> {
     pub async fn script(self, body: &str, arguments: Value) -> Result<Value> {
         let expression = format!("(async function () {{ {body} }})(...{arguments})");
         let asked = json!({ "expression": expression, "returnByValue": true, "awaitPromise": true });
-        let answer = tokio::time::timeout(2 * TIMEOUT, self.0.browser.devtools("Runtime.evaluate", asked));
+        let answer = tokio::time::timeout(TIMEOUT, self.0.browser.devtools("Runtime.evaluate", asked));
         let mut answer = answer.await.context("the page does not answer")??;
         ensure!(answer["exceptionDetails"].is_null(), "in a script: {}", answer["result"]["description"]);
         Ok(answer["result"]["value"].take())

@@ -288,7 +288,7 @@ impl<'a> Player<'a> {
         let controls = self.controls;
         controls.try_click(TO_END, 0.0).await?;
         let mut status = controls.status().await?;
-        let deadline = Instant::now() + 4 * TIMEOUT;
+        let deadline = Instant::now() + TIMEOUT;
         controls.set_speed(if tick > status.tick()? + 2_000 { FASTER } else { FAST }).await?;
         while status.tick()? <= tick {
             ensure!(Instant::now() < deadline, "playback does not get past tick {tick}");
