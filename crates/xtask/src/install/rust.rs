@@ -1,13 +1,15 @@
 //! The Rust toolchain for WebAssembly, and rustup components.
 //!
 //! Usually rustup provides the standard library for WebAssembly. On a machine that reaches only package registries,
-//! Debian's compiler builds it from source.
+//! conda-forge provides the same binaries. The last resort is Debian's compiler, which is much slower and has to build
+//! the library from source.
 
-use super::{apt, cache, installed_version, parse_version};
+use super::{apt, cache, installed_version, lock, parse_version, pinned};
 use crate::files;
 use crate::process::{Run, command, have, path_with};
 use crate::progress::{heading, note};
 use anyhow::{Context, Result, ensure};
+use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -30,28 +32,33 @@ pub struct Toolchain {
     /// Whether the standard library is rebuilt for size. This makes the output a fifth smaller, but panics lose their
     /// messages.
     pub small_std: bool,
-    /// A folder with links to Debian's cargo and rustc, if those are used.
-    debian: Option<PathBuf>,
+    has_wasm_std: bool,
+    /// The folder with cargo and rustc, unless those in PATH are used.
+    folder: Option<PathBuf>,
 }
 
 impl Toolchain {
     pub fn install(release: bool) -> Result<Self> {
+        let has_substitute = || conda_prefix().is_ok_and(|prefix| prefix.exists()) || has_debian_rust();
+        let default = Path::new("rustc");
         let uses_default =
-            has_wasm_std() || (!has_debian_rust() && rustup_add("target", WASM_TARGET) && has_wasm_std());
-        let debian = if uses_default { None } else { Some(install_debian_rust()?) };
+            has_wasm_std(default) || (!has_substitute() && rustup_add("target", WASM_TARGET) && has_wasm_std(default));
+        let folder =
+            if uses_default { None } else { Some(install_conda_rust()?.map_or_else(install_debian_rust, Ok)?) };
+        let has_wasm_std = folder.as_ref().is_none_or(|folder| has_wasm_std(&folder.join("rustc")));
         let small_std = release
-            && (debian.is_some() || has_std_source() || (rustup_add("component", "rust-src") && has_std_source()));
+            && (folder.is_some() || has_std_source() || (rustup_add("component", "rust-src") && has_std_source()));
         if release && !small_std {
             note("The standard library's source is missing. The page will be larger, and may exceed its size limit.");
         }
-        Ok(Self { release, small_std, debian })
+        Ok(Self { release, small_std, has_wasm_std, folder })
     }
 
     /// Returns the variables that select the compiler and its standard library.
-    pub fn variables(&self) -> Vec<(&'static str, &'static str)> {
-        let mut variables = Vec::from_iter(self.debian.is_some().then_some(("RUSTC", DEBIAN_RUSTC)));
-        if self.debian.is_some() || self.small_std {
-            variables.extend([("RUSTC_BOOTSTRAP", "1"), ("CARGO_UNSTABLE_BUILD_STD", "std,panic_abort")]);
+    pub fn variables(&self) -> Vec<(&'static str, OsString)> {
+        let mut variables = Vec::from_iter(self.folder.as_ref().map(|folder| ("RUSTC", folder.join("rustc").into())));
+        if !self.has_wasm_std || self.small_std {
+            variables.extend([("RUSTC_BOOTSTRAP", "1".into()), ("CARGO_UNSTABLE_BUILD_STD", "std,panic_abort".into())]);
         }
         variables
     }
@@ -60,7 +67,7 @@ impl Toolchain {
     pub fn cargo(&self, verb: &str) -> Result<Command> {
         let mut cargo = command("cargo");
         cargo.args([verb, "--target", WASM_TARGET]).env("RUST_BACKTRACE", "0").envs(self.variables());
-        if let Some(folder) = &self.debian {
+        if let Some(folder) = &self.folder {
             cargo.env("PATH", path_with([folder.as_path()])?);
         }
         if self.small_std {
@@ -87,8 +94,8 @@ fn rustup_add(kind: &str, name: &str) -> bool {
     command("rustup").args([kind, "add", name]).run().is_ok()
 }
 
-fn has_wasm_std() -> bool {
-    let folder = command("rustc --print target-libdir --target").arg(WASM_TARGET).probe();
+fn has_wasm_std(rustc: &Path) -> bool {
+    let folder = Command::new(rustc).args(["--print", "target-libdir", "--target", WASM_TARGET]).probe();
     let is_std = |file: &PathBuf| file.file_name().is_some_and(|name| name.to_string_lossy().starts_with("libstd-"));
     folder.is_some_and(|folder| files::find(folder, "rlib").iter().any(is_std))
 }
@@ -96,6 +103,29 @@ fn has_wasm_std() -> bool {
 fn has_std_source() -> bool {
     let sysroot = command("rustc --print sysroot").probe();
     sysroot.is_some_and(|sysroot| Path::new(&sysroot).join("lib/rustlib/src/rust/library/Cargo.lock").is_file())
+}
+
+fn conda_prefix() -> Result<PathBuf> {
+    Ok(cache()?.join(format!("rust-{}", pinned("rust")?)))
+}
+
+/// Installs conda-forge's Rust if micromamba can, and returns the folder of its programs.
+fn install_conda_rust() -> Result<Option<PathBuf>> {
+    let (prefix, version) = (conda_prefix()?, pinned("rust")?);
+    let _lock = lock("conda")?;
+    let is_installed = || has_wasm_std(&prefix.join("bin/rustc"));
+    if !is_installed() && have("micromamba") {
+        heading(&format!("installing Rust {version} for WebAssembly into {}", prefix.display()));
+        let host = command("rustc --print host-tuple").read()?;
+        let packages = ["rust", "rust-src", &format!("rust-std-{}", host.trim()), &format!("rust-std-{WASM_TARGET}")];
+        // The dependencies would only add a second C compiler.
+        let mut create = command("micromamba create --quiet --yes --no-deps --override-channels --channel conda-forge");
+        if create.arg("--prefix").arg(&prefix).args(packages.map(|name| format!("{name}={version}"))).run().is_err() {
+            note("micromamba could not install it. Trying Debian's Rust instead.");
+            files::remove_folder(&prefix)?;
+        }
+    }
+    Ok(is_installed().then(|| prefix.join("bin")))
 }
 
 fn has_debian_rust() -> bool {
