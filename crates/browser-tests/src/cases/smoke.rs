@@ -38,13 +38,12 @@ async fn loads_under_a_subpath(fixture: Fixture) -> Result<()> {
 }
 
 async fn the_readme_plays(fixture: Fixture) -> Result<()> {
-    const TO_THE_END: &str = "if (document.body.innerText.includes('n2 refuses the late request')) return true;
-        document.querySelector('#go-on')?.click()";
     let page = fixture.open("index.html").await?;
     page.drop_file(include_str!("../../../../README.md")).await?;
     page.says("A late message from a dead ballot").await?;
     page.click("button", "Play").await?;
-    page.until("the last caption appears", TO_THE_END).await?;
+    until_tick(&page, 110).await?;
+    page.says("n2 refuses the late request").await?;
     fixture.expect_no_errors(&page).await
 }
 
