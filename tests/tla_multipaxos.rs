@@ -1,10 +1,12 @@
 //! Tests the text of the Multi-Paxos TLA+ module, and compares TLC's results with our search. `./dev tla` includes the
 //! tests that need TLC.
 
-use crate::common::around::{Walk, agree_around, agree_around_walks, assert_tlc_finds_violation, states_around, walk};
+use crate::common::around::{
+    Walk, agree_around, agree_around_walks, assert_tlc_finds_violation, model, states_around, walk,
+};
 use crate::common::log::Node;
 use crate::common::long::usual_or_long;
-use crate::common::tlc::{SearchOutcome, check, exported, parse_tlc_output, replay_schedule, schedule, tlc};
+use crate::common::tlc::{SearchOutcome, check, exported, outcome, parse_tlc_output, replay_schedule, schedule, tlc};
 use paxos_playground::engine::node::Variant;
 use paxos_playground::engine::search::Question;
 use paxos_playground::protocols::ProtocolName;
@@ -20,7 +22,7 @@ const IN_MODULE: [Variant; 6] = [
     Variant::SkipGap,
 ];
 
-/// The settings and requests of clusters that cover the basic protocol. Each has at most a few thousand states.
+/// The settings and requests of clusters that cover the basic protocol.
 const CLUSTERS: [(&str, &[&str]); 8] = [
     ("nodes 2\nallow ballots 1 crashes 1", &[]),
     ("nodes 2", &["c1 \"x=1\""]),
@@ -74,13 +76,10 @@ fn scenario(head: &str, asked: &[&str], variants: &[Variant]) -> String {
     format!("paxos 1\nprotocol multipaxos\n{head}\n{variants}{asked}")
 }
 
-/// Counts the states with our search, without checking properties. Returns `None` if there are too many.
+/// Counts the states that the module's view `Everything` tells apart. Returns `None` if there are too many.
 fn count_states(scenario: &str) -> Option<SearchOutcome> {
-    check::<Node>(scenario, true, Vec::new(), 4_000)
+    outcome(model::<Node>(scenario, Vec::new()).only_normalizing_nodes(), &[], 50_000)
 }
-
-/// The state limit for [`EXTENDED_CLUSTERS`].
-const MAX_EXTENDED_STATES: u32 = 20_000;
 
 /// Asserts that TLC gets the same result as our search.
 fn agree(scenario: &str, ours: &SearchOutcome) {
@@ -96,16 +95,9 @@ fn agree(scenario: &str, ours: &SearchOutcome) {
 #[test]
 #[ignore = "needs TLC: ./dev tla"]
 fn tlc_sees_as_many_states() {
-    for (head, asked) in CLUSTERS {
+    for (head, asked) in CLUSTERS.into_iter().chain(EXTENDED_CLUSTERS) {
         let scenario = scenario(head, asked, &[]);
         agree(&scenario, &count_states(&scenario).expect("few states"));
-    }
-    for (head, asked) in EXTENDED_CLUSTERS {
-        let scenario = scenario(head, asked, &[]);
-        agree(
-            &scenario,
-            &check::<Node>(&scenario, true, Vec::new(), MAX_EXTENDED_STATES).expect("not too many states"),
-        );
     }
 }
 

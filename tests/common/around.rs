@@ -52,7 +52,7 @@ impl<P: ScenarioProtocol> Walk<P> {
     }
 }
 
-fn model<P: ScenarioProtocol>(scenario: &str, questions: Vec<Question>) -> Cluster<P> {
+pub fn model<P: ScenarioProtocol>(scenario: &str, questions: Vec<Question>) -> Cluster<P> {
     let model = parse(scenario).expect("a scenario").model_of::<P>().expect("the scenario uses this protocol");
     model.without_symmetry().keeping_outdated_messages().with_questions(questions)
 }

@@ -1,6 +1,6 @@
 //! Runs TLC on exported modules, and runs our own search for comparison.
 
-use paxos_playground::engine::search::{Bounds, Question, Search, SearchVerdict};
+use paxos_playground::engine::search::{Bounds, Cluster, Question, Search, SearchVerdict};
 use paxos_playground::export::{ExportOptions, Format};
 use paxos_playground::scenario::{ScenarioProtocol, parse};
 use paxos_playground::session::{EventKind, Session};
@@ -117,8 +117,16 @@ pub fn check<P: ScenarioProtocol>(
 ) -> Option<SearchOutcome> {
     let model = parse(scenario).expect("a scenario").model_of::<P>().expect("the scenario uses this protocol");
     let model = model.without_symmetry().keeping_outdated_messages().with_questions(questions.clone());
-    let bounds = Bounds { max_states, ..Bounds::default() };
-    let mut search = Search::new(if reduced { model } else { model.unreduced() }, bounds);
+    outcome(if reduced { model } else { model.unreduced() }, &questions, max_states)
+}
+
+/// Searches a model that has these questions. Returns `None` if it exceeds `max_states`.
+pub fn outcome<P: ScenarioProtocol>(
+    model: Cluster<P>,
+    questions: &[Question],
+    max_states: u32,
+) -> Option<SearchOutcome> {
+    let mut search = Search::new(model, Bounds { max_states, ..Bounds::default() });
     match search.run().clone() {
         SearchVerdict::Holds => {
             Some(SearchOutcome::Complete { states: search.covered().distinct, depth: search.covered().depth })
