@@ -28,9 +28,7 @@ mkdirSync(folder, { recursive: true });
 // compresses a quarter smaller, because it keeps byte boundaries.
 const glue = replaced(read(join(build, "api.js")), "module_or_path = new URL('api_bg.wasm', import.meta.url);", "");
 const hex = (/** @type {string} */ file) => readFileSync(join(build, file)).toString("hex");
-// The runtime is supplied too, so the script's own address is never read. Some bundlers reject `import.meta`.
-const core = replaced(glue, "import.meta.url", '""');
-put("core.js", `${core}\nexport const WASM = "${hex("api_bg.wasm")}";\nexport const RUNTIME = "${hex("runtime.wasm")}";\n`);
+put("core.js", `${glue}\nexport const WASM = "${hex("api_bg.wasm")}";\nexport const RUNTIME = "${hex("runtime.wasm")}";\n`);
 const index = replaced(read("npm/index.js"), '"../www/api/picture.js"', '"./picture.js"');
 put("index.js", replaced(index, '"../www/api/playground.js"', '"./playground.js"'));
 

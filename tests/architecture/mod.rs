@@ -65,7 +65,7 @@ const MAX_FILES_ASKING_FOR_CODE: [(&str, usize); 2] = [("runs_code", 15), ("RUNS
 const DISGUISES: [(&str, &str); 2] =
     [("Expectation::Log", "src/scenario/assertion.rs"), ("carried_settings", "src/engine/node/variant.rs")];
 
-/// The runtime of a user's code is a pure function, but a browser has to fetch it.
+/// The runtime of a user's code is a pure function, but in a browser it is a module of its own.
 const RUNTIME_LOADER: &str = "protocols/script/runtime/browser.rs";
 const BROWSER: &[&str] = &["yew", "web_sys", "js_sys", "wasm_bindgen", "wasm_bindgen_futures", "serde_wasm_bindgen"];
 

@@ -7,7 +7,7 @@
  */
 
 /**
- * Loads the WebAssembly once. If the network fails, the promise rejects and the next call tries again.
+ * Loads the WebAssembly once, with the runtime for `protocol script`. If that fails, the next call tries again.
  * With the npm package this call is optional: it compiles in the background what the first run would compile itself.
  */
 export function load(): Promise<{ Playground: typeof Playground }>;

@@ -5,33 +5,21 @@
 //   const run = new Playground('paxos 1\nnodes 3\nat 0 propose n1 "blue"');
 //
 // Types and documentation: paxos.d.ts beside this file. Importing this touches nothing of the page that it is imported into.
+import { loadProgram, loadRuntime } from "./download.js";
 import { png } from "./picture.js";
 import { Playground, bring, frameAt } from "./playground.js";
 
 export { Playground, png };
 
 let loaded;
-let attempt = 0;
 
-// The address of a file of the build that this file belongs to, so that no cache can mix two builds.
-function beside(path) {
-  const here = new URL(import.meta.url);
-  const url = new URL(path, here);
-  url.search = here.search;
-  // Browsers remember a failed import, so each new attempt needs a new address.
-  if (attempt > 0) url.searchParams.set("retry", attempt);
-  return url;
-}
-
-/** Loads the WebAssembly once, and gives the API. */
+/** Loads the WebAssembly once, and gives the API. Its calls are synchronous, so they cannot load the runtime later. */
 export function load() {
-  loaded ??= import(beside("../api.js").href).then(async (api) => {
-    await api.default({ module_or_path: beside("../api_bg.wasm") });
+  loaded ??= Promise.all([loadProgram("api"), loadRuntime()]).then(([api]) => {
     bring(() => api);
     return { Playground };
   }).catch((error) => {
     loaded = undefined;
-    attempt += 1;
     throw error;
   });
   return loaded;

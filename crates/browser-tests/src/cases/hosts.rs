@@ -92,13 +92,14 @@ async fn a_sandboxed_element_names_the_header_that_it_needs(fixture: Fixture) ->
 }
 
 async fn the_api_loads_after_a_network_failure(fixture: Fixture) -> Result<()> {
-    let hosts = Hosts::start(&fixture).await?;
     for file in ["/api.js", "/api_bg.wasm"] {
+        let hosts = Hosts::start(&fixture).await?;
         hosts.playground.fail(file, Fault::Cut);
         hosts.expect(&hosts.api_call(), json!("not loaded")).await?;
         hosts.playground.clear_faults();
+        hosts.expect(&hosts.api_call(), json!("teal")).await?;
     }
-    hosts.expect(&hosts.api_call(), json!("teal")).await
+    Ok(())
 }
 
 async fn the_element_loads_after_a_network_failure(fixture: Fixture) -> Result<()> {

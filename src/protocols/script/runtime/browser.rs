@@ -1,7 +1,7 @@
-//! Loads the runtime's WebAssembly file at the first call, and passes texts to it.
+//! Starts the runtime's WebAssembly module at the first call, and passes texts to it.
 //!
-//! A run cannot wait for a promise, so the download blocks. The file has its own memory, and its only import is a
-//! clock that always reads zero.
+//! A run cannot wait for a download, so the program's host first sets `globalThis.paxosRuntime` to the compiled
+//! `runtime.wasm`. The module has its own memory, and its only import is a clock that always reads zero.
 
 use js_sys::WebAssembly::{Instance, Memory, Module};
 use js_sys::{Function, Object, Reflect, Uint8Array};
@@ -11,32 +11,13 @@ use wasm_bindgen::prelude::*;
 /// The answer if the runtime itself dies. Only the browser's own stack is smaller than the runtime assumes.
 const OVERFLOW: &str = "refused\t0\t0\tstack\t\"\"";
 
-#[wasm_bindgen]
-extern "C" {
-    /// The address of this program's JavaScript. The runtime lies beside it, and the query names the build.
-    #[wasm_bindgen(thread_local_v2, js_namespace = ["import", "meta"], js_name = url)]
-    static ADDRESS: String;
-
-    type XMLHttpRequest;
-    #[wasm_bindgen(constructor, catch)]
-    fn new() -> Result<XMLHttpRequest, JsValue>;
-    #[wasm_bindgen(method, catch)]
-    fn open(this: &XMLHttpRequest, method: &str, url: &str, is_async: bool) -> Result<(), JsValue>;
-    #[wasm_bindgen(method, js_name = overrideMimeType)]
-    fn override_mime_type(this: &XMLHttpRequest, mime: &str);
-    #[wasm_bindgen(method, catch)]
-    fn send(this: &XMLHttpRequest) -> Result<(), JsValue>;
-    #[wasm_bindgen(method, getter, js_name = responseText)]
-    fn response_text(this: &XMLHttpRequest) -> String;
-}
-
 thread_local! {
     static SUPPLIER: RefCell<Option<Function>> = const { RefCell::new(None) };
     static MODULE: RefCell<Option<Module>> = const { RefCell::new(None) };
     static RUNTIME: RefCell<Option<Runtime>> = const { RefCell::new(None) };
 }
 
-/// Names a function that returns the runtime's bytes, in place of the download. The npm package has them inlined.
+/// Names a function that returns the runtime's bytes, in place of `paxosRuntime`. The npm package has them inlined.
 #[cfg(feature = "api")]
 #[wasm_bindgen(js_name = supplyRuntime)]
 pub fn supply_runtime(bytes: Function) {
@@ -50,20 +31,15 @@ pub(super) fn answer(code: &'static str, request: &str) -> Option<String> {
     Some(answer.unwrap_or_else(|_| OVERFLOW.to_owned()))
 }
 
-fn bytes() -> Result<JsValue, JsValue> {
-    if let Some(supplier) = SUPPLIER.with_borrow(Clone::clone) {
-        return supplier.call0(&JsValue::UNDEFINED);
+fn find_module() -> Result<Module, JsValue> {
+    match SUPPLIER.with_borrow(Clone::clone) {
+        Some(supplier) => Module::new(&supplier.call0(&JsValue::UNDEFINED)?),
+        None => {
+            // `instanceof` would refuse a module that another frame has compiled.
+            let module = Reflect::get(&js_sys::global(), &"paxosRuntime".into())?;
+            if module.is_object() { Ok(module.into()) } else { Err(module) }
+        }
     }
-    let address = ADDRESS.with(Clone::clone);
-    let (path, query) = address.split_at(address.find('?').unwrap_or(address.len()));
-    let folder = path.rsplit_once('/').map_or(".", |(folder, _)| folder);
-    let request = XMLHttpRequest::new()?;
-    request.open("GET", &format!("{folder}/runtime.wasm{query}"), false)?;
-    // A blocking request returns only text. In this encoding, the low byte of each character is a byte of the file.
-    request.override_mime_type("text/plain; charset=x-user-defined");
-    request.send()?;
-    let bytes: Vec<u8> = request.response_text().chars().map(|character| character as u8).collect();
-    Ok(Uint8Array::from(&bytes[..]).into())
 }
 
 /// The exports of `crates/script-runtime/src/exports.rs`.
@@ -77,7 +53,7 @@ struct Runtime {
 
 impl Runtime {
     fn start() -> Result<Self, JsValue> {
-        let module = MODULE.take().map_or_else(|| Module::new(&bytes()?), Ok)?;
+        let module = MODULE.take().map_or_else(find_module, Ok)?;
         MODULE.set(Some(module.clone()));
         let (imports, env) = (Object::new(), Object::new());
         // Without arguments, `Number` returns 0.

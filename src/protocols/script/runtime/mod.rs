@@ -21,7 +21,7 @@ thread_local! {
     static ANSWERS: RefCell<Vec<Option<Remembered>>> = RefCell::new(vec![None; REMEMBERED]);
 }
 
-/// Returns `None` if the runtime cannot be loaded.
+/// Returns `None` if the host has not provided the runtime.
 pub(super) fn answer(code: &'static str, request: &str) -> Option<Rc<str>> {
     ANSWERS.with_borrow_mut(|answers| {
         let place = &mut answers[FixedState::default().hash_one(request) as usize % REMEMBERED];
