@@ -30,6 +30,10 @@ extern "C" {
     #[wasm_bindgen(js_namespace = paxosData, js_name = openExample)]
     pub fn open_example();
 
+    /// Opens the latest files again.
+    #[wasm_bindgen(js_namespace = paxosData)]
+    pub fn retry();
+
     /// Stops the worker, which cancels the reading or frees its result.
     #[wasm_bindgen(js_namespace = paxosData)]
     pub fn close();
@@ -54,6 +58,8 @@ pub enum ReaderStatus {
     Crashed {
         message: String,
     },
+    /// The worker could not be downloaded.
+    Unloaded,
 }
 
 /// Reports each new status, for as long as the page lives.

@@ -2,6 +2,8 @@
 // Starts data.html. It collects the files that the user chooses or drops, and passes them and the page's questions to a
 // worker (data-worker.js). The Rust side of these calls is in src/viewer/bridge.rs.
 
+import { loadProgram } from "./download.js";
+
 /** @typedef {{ path: string, file: File }} NamedFile */
 /** @typedef {{ question: string, reply: (answer?: string) => void }} Asked */
 
@@ -12,6 +14,11 @@ const TOO_MANY_ENTRIES = [
   "This folder has more than 200,000 entries. Drop only the servers’ folders.",
   "这个文件夹中的条目超过 200,000 个。请只拖入各台服务器的文件夹。",
 ];
+
+const NOT_LOADED = {
+  en: ["The viewer could not be downloaded. Check your connection.", "Try again"],
+  "zh-Hans": ["查看器未能下载。请检查网络连接。", "重试"],
+};
 
 const policy = Reflect.get(globalThis, "trustedTypes")?.createPolicy("paxos-worker", {
   createScriptURL: (/** @type {string} */ address) => address,
@@ -25,16 +32,16 @@ let opening = 0;
 let listener = () => {};
 /** For each channel, the question under way and at most one that waits. @type {Map<number, Asked[]>} */
 const channels = new Map();
+/** The latest files, for another attempt. Null is the example. @type {NamedFile[] | null} */
+let lastFiles = null;
+let retries = 0;
 
-/** Returns the address of a file of this build. @param {string} path */
-function beside(path) {
-  const url = new URL(path, import.meta.url);
-  url.search = new URL(import.meta.url).search;
+/** The query names the build. A retry has its own address, so that no cache repeats a failure. */
+function workerAddress() {
+  const url = new URL(`./data-worker.js${new URL(import.meta.url).search}`, import.meta.url);
+  if (retries > 0) url.searchParams.append("retry", String(retries));
   return url.href;
 }
-
-/** The page and its worker run the same program. */
-const addresses = { script: beside("../data.js"), wasm: beside("../data_bg.wasm") };
 
 /** Stops the worker and shows a new status. @param {object} status */
 function reset(status) {
@@ -54,14 +61,16 @@ async function open(collect) {
   try {
     const files = await collect();
     if (number !== opening) return;
-    const address = beside("./data-worker.js");
+    lastFiles = files;
+    const address = workerAddress();
     worker = new Worker(policy?.createScriptURL(address) ?? address, { type: "module", name: "paxos-data" });
     worker.addEventListener("message", ({ data }) => number === opening && hear(data, files === null));
     worker.addEventListener("error", (event) => {
       event.preventDefault();
-      if (number === opening) reset({ kind: "crashed", message: event.message ?? address });
+      // Once its script has arrived, the worker reports its own errors.
+      if (number === opening) reset({ kind: "unloaded" });
     });
-    worker.postMessage({ addresses, files });
+    worker.postMessage({ files });
   } catch (error) {
     if (number === opening) reset({ kind: "crashed", message: String(error) });
   }
@@ -78,7 +87,7 @@ function hear(news, example) {
     if (queue.length > 0) worker?.postMessage({ channel: news.channel, question: queue[0].question });
     else channels.delete(news.channel);
     answered?.reply(news.answer);
-  } else if (news.kind === "refused" || news.kind === "crashed") {
+  } else if (["refused", "crashed", "unloaded"].includes(news.kind)) {
     reset(news);
   } else {
     listener(JSON.stringify({ ...news, number: opening, example }));
@@ -161,6 +170,11 @@ Reflect.set(globalThis, "paxosData", {
   openExample: () => void open(async () => null),
   close: () => reset({ kind: "closed" }),
 
+  retry() {
+    retries += 1;
+    void open(async () => lastFiles);
+  },
+
   /**
    * @param {number} channel
    * @param {string} question
@@ -180,11 +194,11 @@ Reflect.set(globalThis, "paxosData", {
    */
   async link(scenario, done) {
     try {
-      const { Playground } = await (await import(beside("./paxos.js"))).load();
+      const { Playground } = await loadProgram("api");
       const run = new Playground(scenario);
       // The scenario ends with an expectation. The page may draw between two slices of the run.
       while (run.expectations().at(-1).held === null && run.advance(200)) await new Promise((go) => setTimeout(go));
-      const link = run.link(true);
+      const link = run.link(true, false);
       run.free();
       done(link, "");
     } catch (error) {
@@ -193,5 +207,22 @@ Reflect.set(globalThis, "paxosData", {
   },
 });
 
-const program = await import(addresses.script);
-await program.default({ module_or_path: addresses.wasm });
+/** Shows that the program is missing, until the user asks for another attempt. */
+async function offerRetry() {
+  const root = /** @type {HTMLElement} */ (document.getElementById("paxos-data"));
+  const loading = [...root.children];
+  const panel = Object.assign(document.createElement("main"), { className: "files-start" });
+  await new Promise((onclick) => {
+    for (const [lang, [text, label]] of Object.entries(NOT_LOADED)) {
+      const line = Object.assign(document.createElement("p"), { lang, role: "alert" });
+      const button = Object.assign(document.createElement("button"), { className: "button", onclick });
+      button.append(label);
+      line.append(text, " ", button);
+      panel.append(line);
+    }
+    root.replaceChildren(panel);
+  });
+  root.replaceChildren(...loading);
+}
+
+while (!(await loadProgram("data").catch(console.warn))) await offerRetry();

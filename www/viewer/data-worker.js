@@ -1,6 +1,6 @@
 // @ts-check
-// The worker of data.html. The first message brings the program's addresses and the files, and each later one a
-// question. The Rust side is in src/viewer/desk.
+// The worker of data.html. The first message brings the files, and each later one a question. The Rust side is in
+// src/viewer/desk.
 
 /** @type {File[]} */
 let files = [];
@@ -43,19 +43,15 @@ Reflect.set(globalThis, "paxosFiles", {
   },
 });
 
-/** @param {{ script: string, wasm: string }} addresses */
-async function load({ script, wasm }) {
-  const program = await import(script);
-  await program.default({ module_or_path: wasm });
-  return program;
-}
-
-/** @type {ReturnType<typeof load> | undefined} */
-let loading;
+// The query names the build.
+const loading = import(`./download.js${new URL(import.meta.url).search}`)
+  .then(({ loadProgram }) => loadProgram("data"))
+  .catch(() => postMessage({ kind: "unloaded" }));
 
 addEventListener("message", async ({ data }) => {
   try {
-    const program = await (loading ??= load(data.addresses));
+    const program = await loading;
+    if (!program) return;
     if ("question" in data) {
       postMessage({ kind: "answer", channel: data.channel, answer: program.answer(data.question) });
       return;

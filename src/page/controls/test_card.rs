@@ -8,6 +8,7 @@ use crate::i18n::Lang;
 use crate::i18n::code::{CodeWords, stall_text};
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{property_name, shortened, with_thousands_separators};
+use crate::i18n::storage::StorageWords;
 use crate::i18n::testing::TestWords;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
@@ -29,6 +30,8 @@ pub struct Tester {
     playground: RunController,
     latest: UseStateHandle<Option<(Rc<Scenario>, TestReport)>>,
     job: Rc<RefCell<Option<CheckHandle>>>,
+    /// Kept for another attempt after a failed download.
+    on_verdict: Rc<RefCell<Callback<Option<Scenario>>>>,
 }
 
 #[hook]
@@ -37,7 +40,7 @@ pub fn use_tester(playground: &RunController) -> Tester {
     // Event handlers may outlive the component, and with them the job.
     let ended = job.clone();
     use_effect_with((), move |()| move || drop(ended.take()));
-    Tester { playground: playground.clone(), latest: use_state(|| None), job }
+    Tester { playground: playground.clone(), latest: use_state(|| None), job, on_verdict: use_mut_ref(Callback::noop) }
 }
 
 impl Tester {
@@ -45,6 +48,7 @@ impl Tester {
     pub fn start(&self, scenario: Scenario, on_verdict: Callback<Option<Scenario>>) {
         let (scenario, latest) = (Rc::new(scenario), self.latest.setter());
         latest.set(Some((scenario.clone(), TestReport::Running(TestProgress::default()))));
+        self.on_verdict.replace(on_verdict.clone());
         let tested = scenario.clone();
         let receiver = Callback::from(move |report| {
             match &report {
@@ -80,7 +84,9 @@ impl Tester {
             TestReport::Cancelled(progress) => {
                 (None, words.cancelled.to_owned(), None, html! { <p>{with_runs(words.cancelled_about, progress)}</p> })
             }
-            TestReport::Failed(None) => (Some("is-bad"), words.not_loaded.to_owned(), None, Html::default()),
+            TestReport::Failed(None) => {
+                (None, words.not_loaded.to_owned(), Some(self.retry_button(lang, scenario)), Html::default())
+            }
             TestReport::Failed(Some(error)) => {
                 (Some("is-bad"), fill(words.crashed, &[("error", error)]), None, Html::default())
             }
@@ -111,6 +117,12 @@ impl Tester {
     fn cancel_button(&self, words: &TestWords) -> Html {
         let tester = self.clone();
         html! { <button type="button" class="button" onclick={move |_| tester.cancel()}>{words.cancel}</button> }
+    }
+
+    fn retry_button(&self, lang: Lang, scenario: &Scenario) -> Html {
+        let (tester, scenario, on_verdict) = (self.clone(), scenario.clone(), self.on_verdict.borrow().clone());
+        let onclick = move |_| tester.start(scenario.clone(), on_verdict.clone());
+        html! { <button type="button" class="button" {onclick}>{StorageWords::of(lang).again}</button> }
     }
 
     fn watch_button(&self, words: &TestWords, found: Box<(TestFinding, TestEvidence)>) -> Html {

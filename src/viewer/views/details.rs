@@ -138,8 +138,10 @@ fn RunDetail(&StepProps { step }: &StepProps) -> Html {
     let (viewer, link) = (use_viewer(), use_state(|| None));
     let view = use_answer::<RunView>(Topic::Run { step, focus: viewer.state.selected().unwrap_or(NodeId::ROOT) });
     let (words, setter) = (viewer.words(), link.setter());
-    use_effect_with(view.as_ref().map(|view| view.scenario.clone()), move |scenario| {
+    let attempt = use_state(|| 0_u32);
+    use_effect_with((view.as_ref().map(|view| view.scenario.clone()), *attempt), move |(scenario, _)| {
         if let Some(scenario) = scenario {
+            setter.set(None);
             bridge::link(scenario, move |result| setter.set(Some(result)));
         }
     });
@@ -151,7 +153,12 @@ fn RunDetail(&StepProps { step }: &StepProps) -> Html {
                 Some(Ok(link)) => html! {
                     <p><a class="button primary" href={format!("./index.html#{link}")} target="_blank" rel="noopener">{words.open_run}</a></p>
                 },
-                Some(Err(message)) => html! { <p class="files-warning" role="alert">{fill(words.run_failed, &[("message", message)])}</p> },
+                Some(Err(message)) => html! {
+                    <>
+                        <p class="files-warning" role="alert">{fill(words.run_failed, &[("message", message)])}</p>
+                        <p><button type="button" class="button" onclick={move |_| attempt.set(*attempt + 1)}>{words.try_again}</button></p>
+                    </>
+                },
             }}
         </>
     }

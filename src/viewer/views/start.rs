@@ -13,6 +13,7 @@ pub fn start_screen(lang: Lang, status: &ReaderStatus) -> Html {
     let failure = match status {
         ReaderStatus::Refused { reasons } => reasons.get(lang.pick(0, 1)).cloned(),
         ReaderStatus::Crashed { message } => Some(fill(words.crashed, &[("message", message)])),
+        ReaderStatus::Unloaded => Some(words.not_loaded.to_owned()),
         _ => None,
     };
     html! {
@@ -33,6 +34,9 @@ pub fn start_screen(lang: Lang, status: &ReaderStatus) -> Html {
             </div>
             if let Some(failure) = failure {
                 <p class="files-warning" role="alert">{failure}</p>
+            }
+            if matches!(status, ReaderStatus::Unloaded) {
+                <p><button type="button" class="button" onclick={|_| bridge::retry()}>{words.try_again}</button></p>
             }
             <p>{words.private}</p>
             <p class="dim">{fill(words.limits, &[("file", &size(file_bytes)), ("memory", &size(memory_bytes))])}</p>

@@ -98,10 +98,11 @@ impl ExercisePanel {
             GoalSearchReport::Progress(states) => {
                 (self.note, self.pending) = (Some(PanelNote::Searching(states)), Some(pending))
             }
-            GoalSearchReport::Failed(reason) => self.note = Some(PanelNote::Failed(reason)),
+            GoalSearchReport::Failed(None) => self.note = Some(PanelNote::NotLoaded(pending.request)),
+            GoalSearchReport::Failed(Some(reason)) => self.note = Some(PanelNote::Failed(reason)),
             GoalSearchReport::Reached(script) => match pending.run.parse_moves(&script) {
                 Some(moves) => self.on_solution(context, &pending, moves),
-                None => self.note = Some(PanelNote::Failed(Some(script))),
+                None => self.note = Some(PanelNote::Failed(script)),
             },
             GoalSearchReport::Unreachable(states) => self.on_no_solution(context, pending, states, true),
             GoalSearchReport::Undecided(states) => {

@@ -48,6 +48,7 @@ pub enum PanelButton {
     ShowSolution,
     MakeMove,
     Stop,
+    SearchAgain,
     Skip,
     Retry,
     HandIn,
@@ -175,7 +176,8 @@ impl ExercisePanel {
             (PanelButton::MakeMove, Some(PanelNote::NextMove { from, next, .. })) => {
                 playground.dispatch(ExerciseAction::MakeHintedMove(from, next))
             }
-            (PanelButton::MakeMove | PanelButton::Stop, _) => {}
+            (PanelButton::SearchAgain, Some(PanelNote::NotLoaded(request))) => self.ask(context, request),
+            (PanelButton::MakeMove | PanelButton::SearchAgain | PanelButton::Stop, _) => {}
             (PanelButton::Skip, _) => playground.dispatch(ExerciseAction::SkipToOutcome),
             (PanelButton::Retry, _) => {
                 (self.is_proved, self.route) = (false, Vec::new());

@@ -1,6 +1,7 @@
 //! The sentence at the bottom of the panel, and the buttons that belong to it.
 
 use super::PanelButton;
+use super::hints::HelpRequest;
 use crate::course::Translated;
 use crate::engine::search::SearchBudget;
 use crate::engine::sim::{Command, Moment};
@@ -27,7 +28,8 @@ pub enum PanelNote {
     NoRoute,
     Proved(f64),
     Undecided(f64),
-    Failed(Option<String>),
+    Failed(String),
+    NotLoaded(HelpRequest),
     HandedIn(HandInOutcome),
     Challenged(HandInOutcome),
     TooLarge,
@@ -54,8 +56,8 @@ impl PanelNote {
                 fill(words.proved, &[("count", &count), ("allowance", &allowance(lang, settings))])
             }
             Self::Undecided(states) => fill(words.undecided, &[("count", &with_thousands_separators(*states))]),
-            Self::Failed(Some(reason)) => fill(words.search_error, &[("reason", reason)]),
-            Self::Failed(None) => words.search_failed.to_owned(),
+            Self::Failed(reason) => fill(words.search_error, &[("reason", reason)]),
+            Self::NotLoaded(_) => words.search_failed.to_owned(),
             Self::Challenged(HandInOutcome::Copied(_)) => words.challenge_copied.to_owned(),
             Self::Challenged(HandInOutcome::NotCopied(_)) => words.challenge_not_copied.to_owned(),
             Self::HandedIn(outcome) | Self::Challenged(outcome) => outcome.text(lang).to_owned(),
@@ -66,6 +68,7 @@ impl PanelNote {
     pub fn buttons(&self) -> &'static [PanelButton] {
         match self {
             Self::Searching(_) => &[PanelButton::Stop],
+            Self::NotLoaded(_) => &[PanelButton::SearchAgain],
             Self::NextMove { .. } => &[PanelButton::MakeMove, PanelButton::ShowSolution],
             Self::DeadEnd { .. } | Self::TooLate => &[PanelButton::ShowSolution],
             _ => &[],

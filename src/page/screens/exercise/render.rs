@@ -101,6 +101,7 @@ impl ExercisePanel {
                 PanelButton::ShowSolution => words.show_solution,
                 PanelButton::MakeMove => words.make_move,
                 PanelButton::Stop => words.stop,
+                PanelButton::SearchAgain => words.search_again,
                 PanelButton::Skip => words.skip,
                 PanelButton::Retry => words.retry,
                 PanelButton::WatchAgain => VerdictWords::of(context.props().lang).watch_again,
