@@ -4,8 +4,8 @@
 //! A test generates `paxos.d.ts` from these types. Scripts call the API through `playground.js`, which rejects
 //! arguments of the wrong type. Every failure is an `Error` object, and parse errors have a `line` and a `column`.
 //!
-//! Two WebAssembly files are built from this module. `api` lets external scripts drive a run. `checker` runs searches
-//! and chaos tests in the page's worker and is optimized for speed.
+//! Two WebAssembly files are built from this module. `api` lets external scripts drive a run. `checker` runs searches,
+//! tests, plans and the marking of code in the page's worker and is optimized for speed.
 
 #[cfg(feature = "api")]
 pub(crate) mod adapter;
@@ -17,6 +17,8 @@ mod checking;
 mod command;
 #[cfg(feature = "checker")]
 mod goal;
+#[cfg(feature = "checker")]
+mod job;
 #[cfg(feature = "api")]
 pub(crate) mod plain;
 #[cfg(feature = "api")]
@@ -32,6 +34,8 @@ pub use chaos::Chaos;
 pub use checking::Check;
 #[cfg(feature = "checker")]
 pub use goal::GoalCheck;
+#[cfg(feature = "checker")]
+pub use job::{Job, needs_runtime};
 #[cfg(feature = "api")]
 pub use run::Playground;
 #[cfg(feature = "checker")]

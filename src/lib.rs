@@ -137,7 +137,7 @@ pub mod i18n;
 mod long;
 #[cfg(feature = "page")]
 pub mod page;
-#[cfg(any(feature = "page", feature = "cli"))]
+#[cfg(any(feature = "page", feature = "cli", feature = "checker"))]
 #[doc(hidden)]
 pub mod plan;
 pub mod protocols;

@@ -15,7 +15,7 @@ mod header;
 pub(crate) mod overview;
 
 pub use class_list::{MAX_LIST_BYTES, MAX_ROWS, Submission, read_class_list};
-pub(crate) use code::PendingMark;
+pub(crate) use code::{CodeTest, CodeVerdict};
 pub use csv::to_csv;
 
 use crate::chaos::TEST_WORK;
@@ -158,7 +158,7 @@ impl ClassMarker {
         }
         let moves_allowed = match review.untouched {
             Some(exercise) => Some(exercise.moves_allowed.ok_or(MarkError::Unsolvable)?),
-            None if review.questions.is_empty() && !handout.settings.protocol.runs_code() => {
+            None if review.questions.is_empty() && !code::is_code_task(&handout) => {
                 return Err(MarkError::NothingAsked);
             }
             None => None,
@@ -177,10 +177,19 @@ impl ClassMarker {
     }
 
     pub fn mark(&self, submission: &Submission) -> Mark {
-        self.begin(submission).advance(TEST_WORK).expect("a test ends within its work")
+        let (mark, untested) = self.begin(submission);
+        let Some(scenario) = untested else { return mark };
+        let verdict = CodeTest::new(&scenario, self.lang).and_then(|mut test| test.advance(TEST_WORK));
+        self.with_verdict(mark, verdict.expect("code has a test, which ends within its work"))
     }
 
-    pub(crate) fn begin(&self, submission: &Submission) -> PendingMark {
+    pub(crate) fn with_verdict(&self, mark: Mark, CodeVerdict { passes, note }: CodeVerdict) -> Mark {
+        let note = [mark.note.as_str(), note.as_str()].join(self.lang.pick(" ", "")).trim_start().to_owned();
+        Mark { outcome: if passes { Outcome::Solved } else { Outcome::Unsolved }, note, ..mark }
+    }
+
+    /// Marks everything but code. If this returns a scenario, the mark still needs the verdict of its [`CodeTest`].
+    pub(crate) fn begin(&self, submission: &Submission) -> (Mark, Option<Scenario>) {
         let unnamed = || fill(self.words().unnamed, &[("line", &submission.line)]);
         let link = self.link_of(submission);
         let attempt = link.as_ref().ok().filter(|link| !self.is_untouched(link)).and_then(|link| encode(link).ok());
@@ -201,15 +210,15 @@ impl ClassMarker {
             attempt,
         };
         let judged = link.and_then(|link| match self.tests_code() {
-            true => Ok((blank.clone(), Some(self.test_of(&link.scenario)?))),
+            true => Ok((blank.clone(), Some(self.with_code_of(&link.scenario)?))),
             false => Ok((self.judge(link, blank.clone())?, None)),
         });
-        let (mut mark, test) = judged.unwrap_or_else(|(outcome, note)| (Mark { outcome, note, ..blank }, None));
+        let (mut mark, untested) = judged.unwrap_or_else(|(outcome, note)| (Mark { outcome, note, ..blank }, None));
         if submission.is_repeated {
             let repeated = fill(self.words().repeated_name, &[("line", &submission.line)]);
             mark.note = [repeated, mark.note].join(self.lang.pick(" ", "")).trim_end().to_owned();
         }
-        PendingMark { mark, test, lang: self.lang }
+        (mark, untested)
     }
 
     /// Whether the row has a link other than the one that the teacher handed out.

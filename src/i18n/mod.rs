@@ -38,7 +38,7 @@ pub(crate) mod navigation;
 pub mod omission;
 pub mod order;
 pub mod panels;
-#[cfg(any(feature = "page", feature = "cli"))]
+#[cfg(any(feature = "page", feature = "cli", feature = "checker"))]
 pub(crate) mod plan;
 #[cfg(feature = "page")]
 pub(crate) mod planner;

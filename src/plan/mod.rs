@@ -2,13 +2,18 @@
 //!
 //! A [`Survey`] takes a `deployment` from a scenario's settings and lists its `outage`s. Each `trial` brings a leader
 //! to power in one site, lets every client write, and then suffers one outage. The `table` sums up the trials, and
-//! `advice` says what to change. The page's `form` and `zoo_cfg` produce such settings.
+//! `advice` says what to change. The page's `form` and `zoo_cfg` produce such settings, and a `job` in its worker
+//! answers with a `report`.
 
 mod advice;
 mod deployment;
 #[cfg(feature = "page")]
 pub(crate) mod form;
+#[cfg(feature = "checker")]
+pub(crate) mod job;
 mod outage;
+#[cfg(any(feature = "page", feature = "checker"))]
+pub(crate) mod report;
 mod table;
 #[cfg(test)]
 mod tests;

@@ -22,7 +22,7 @@ pub enum Outage {
 }
 
 /// In the order of a table.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, serde::Serialize, serde::Deserialize)]
 pub enum OutageKind {
     Site,
     Isolated,

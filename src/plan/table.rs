@@ -38,7 +38,7 @@ pub struct Row {
 }
 
 /// What the clients of one site see of an outage.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, serde::Serialize, serde::Deserialize)]
 pub struct SiteOutcome {
     /// Whether the clients crashed with their site.
     pub is_down: bool,
@@ -51,8 +51,7 @@ pub struct SiteOutcome {
     pub write_after: Option<Spread>,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "cli", derive(serde::Serialize))]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, serde::Serialize, serde::Deserialize)]
 pub struct Spread {
     pub least: u64,
     pub median: u64,

@@ -26,7 +26,7 @@ const BATCH_TIMEOUT = 10_000;
  */
 /** @typedef {{ runs: number }} Passed The counters of a batch, up to its first failing run. */
 /** @typedef {{ end: number, done: boolean, passed?: Passed }} Batch `end` counts the runs from the first seed. */
-/** @typedef {{ text: string, firstSeed: string, runs: number }} Setup */
+/** @typedef {{ text: string, firstSeed: string, runs: number, runtime?: WebAssembly.Module }} Setup */
 
 // A host may send its content security policy with scripts too. Then it requires Trusted Types here as on the page.
 const policy = /** @type {any} */ (globalThis).trustedTypes?.createPolicy("paxos-worker", {
@@ -52,7 +52,8 @@ export class ChaosPool {
   constructor(chaos, { firstSeed, runs, workers = navigator.hardwareConcurrency }, slice) {
     this.#chaos = chaos;
     this.#slice = slice;
-    const start = () => this.#start(Math.min(workers, MAX_WORKERS), { text: chaos.text(), firstSeed, runs });
+    const runtime = Reflect.get(globalThis, "paxosRuntime");
+    const start = () => this.#start(Math.min(workers, MAX_WORKERS), { text: chaos.text(), firstSeed, runs, runtime });
     this.#starting = workers > 1 ? setTimeout(start, START_DELAY) : undefined;
   }
 

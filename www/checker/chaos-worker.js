@@ -1,11 +1,12 @@
 // @ts-check
 // Plays batches of chaos runs for chaos-pool.js.
 //
-// In:  { text, firstSeed, runs } once, then { start, runs } for each batch
+// In:  { text, firstSeed, runs, runtime } once, then { start, runs } for each batch
 // Out: { kind: "ready" } or { kind: "failed" }, then { kind: "batch", passed, took } for each batch
 
 /** @param {import("./chaos-pool.js").Setup} setup */
-async function serve({ text, firstSeed, runs }) {
+async function serve({ text, firstSeed, runs, runtime }) {
+  Reflect.set(globalThis, "paxosRuntime", runtime);
   // The query names the build.
   const beside = (/** @type {string} */ path) => new URL(path + new URL(import.meta.url).search, import.meta.url).href;
   const checker = await import(beside("../checker.js"));

@@ -94,11 +94,14 @@ class Checker {
   async #withoutWorker() {
     try {
       const { onThisThread } = await import(beside("./checking.js", this.#attempt));
+      // A later job may have found a checker during the download.
+      if (this.#here || this.#worker) return;
       this.#here = onThisThread((news) => this.#hear(news));
       for (const message of this.#open.values()) this.#here.receive(message);
     } catch {
       // Nothing can be fetched: the next check tries again.
       this.#attempt += 1;
+      if (this.#here || this.#worker) return;
       for (const id of this.#open.keys()) this.#hear({ id, kind: "unloaded" });
     }
   }

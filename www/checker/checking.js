@@ -1,9 +1,9 @@
-// Searches every schedule of a run, or plays random ones with every fault, one check after the other: in a worker where there can be one, else in slices on
-// the page's own thread.
+// Runs the page's long jobs in slices: in a worker, or on the page's own thread where no worker is allowed.
 //
 // In:  { id, op: "start", search: "schedules", link, here, asked, value, allow: [ballots, crashes, wipes, breaks], maxStates, maxMegabytes, plain },
 //      { id, op: "start", search: "goal", link, maxStates, maxMegabytes },
 //      { id, op: "start", search: "test", text },
+//      { id, op: "start", search: "plan", text }, { id, op: "start", search: "mark", text, lang },
 //      { id, op: "start", search: "chaos", link, wipes, firstSeed, runs, workers?, paused? }, { id, op: "pause" | "resume" | "cancel" }
 // Out: { kind: "ready" }, and for each check { id, kind: "progress", … }, then { id, kind: "result", … } or { id, kind: "error", message },
 //      or { id, kind: "unloaded" } where its files could not be fetched
@@ -33,10 +33,10 @@ const SEARCHES = {
     least: 10,
   },
   test: { make: ({ Test }, asked) => new Test(asked.text), first: 5000, least: 500 },
+  plan: { make: ({ Job }, asked) => Job.plan(asked.text), first: 1, least: 1, hasOwnQueue: true },
+  mark: { make: ({ Job }, asked) => Job.mark(asked.text, asked.lang), first: 1, least: 1, hasOwnQueue: true },
   chaos: {
-    async make({ Chaos }, asked) {
-      // Without the pool, this thread plays every run.
-      const pool = IN_WORKER ? await import(beside("./chaos-pool.js", attempt)).catch(() => null) : null;
+    make({ Chaos, pool }, asked) {
       const chaos = new Chaos(asked.link, asked.wipes, asked.firstSeed, asked.runs);
       return pool ? new pool.ChaosPool(chaos, asked, WORKER_SLICE) : chaos;
     },
@@ -45,34 +45,37 @@ const SEARCHES = {
   },
 };
 
-// The address of a file of the build that this file belongs to, so that no cache can mix two builds. What could not be fetched is asked for
-// anew under another address: browsers remember that it failed.
-function beside(path, attempt) {
-  const here = new URL(import.meta.url);
-  const url = new URL(path, here);
-  url.search = here.search;
-  if (attempt > 0) url.searchParams.set("retry", attempt);
-  return url.href;
-}
-
 class Unloaded extends Error {}
 
-let loaded;
-let attempt = 0;
-function load() {
-  loaded ??= import(beside("../checker.js", attempt))
-    .then(async (checker) => {
-      await checker.default({ module_or_path: beside("../checker_bg.wasm", attempt) });
-      return checker;
-    })
-    .catch((error) => {
-      loaded = undefined;
-      attempt += 1;
-      throw new Unloaded(String(error));
-    });
-  return loaded;
+/** @type {typeof import("../api/download.js") | undefined} */
+let download;
+let attempts = 0;
+
+/** A static import would not do: browsers remember that an address has failed. */
+async function importDownload() {
+  // The query names the build.
+  const url = new URL(`./download.js${new URL(import.meta.url).search}`, import.meta.url);
+  if (attempts++ > 0) url.searchParams.append("retry", String(attempts));
+  const found = await import(url.href);
+  return (download ??= found);
 }
 
+/** Downloads all that a job needs. @param {{ search: string, link?: string, text?: string }} asked */
+async function load({ search, link, text }) {
+  const { loadProgram, loadRuntime, loadScript } = download ?? (await importDownload().catch(unloaded));
+  // Without the pool, this thread plays every run.
+  const pool = IN_WORKER && search === "chaos" ? loadScript("./chaos-pool.js").catch(() => null) : null;
+  const checker = await loadProgram("checker").catch(unloaded);
+  if (checker.needsRuntime(link ?? text)) await loadRuntime().catch(unloaded);
+  return { ...checker, pool: await pool };
+}
+
+/** @param {Error} error @returns {never} */
+function unloaded(error) {
+  throw new Unloaded(error.message);
+}
+
+/** Runs one job after the other. */
 export class Checking {
   #queue = [];
   #report;
@@ -123,7 +126,11 @@ export class Checking {
 
   async #search(entry) {
     const search = SEARCHES[entry.search];
-    const check = await search.make(await load(), entry);
+    // Cancel does not wait for the download, which goes on for the next job.
+    const cancelled = new Promise((resolve) => (entry.wake = () => entry.called && resolve()));
+    const loaded = await Promise.race([load(entry), cancelled]);
+    if (!loaded) return { verdict: "stopped" };
+    const check = search.make(loaded, entry);
     try {
       return await this.#advance(entry, check, search);
     } finally {
@@ -162,13 +169,28 @@ export class Checking {
   }
 }
 
+/**
+ * A check can take minutes or be paused, so plans and marks have a queue of their own.
+ * @param {(news: object) => void} report @param {number} slice
+ */
+function twoQueues(report, slice) {
+  const queues = [new Checking(report, slice), new Checking(report, slice)];
+  return {
+    /** @param {{ op: string, search?: string }} message */
+    receive(message) {
+      if (message.op === "start") queues[SEARCHES[message.search]?.hasOwnQueue ? 1 : 0].receive(message);
+      else for (const queue of queues) queue.receive(message);
+    },
+  };
+}
+
 /** A checker on this thread. */
 export function onThisThread(report) {
-  return new Checking(report, PAGE_SLICE);
+  return twoQueues(report, PAGE_SLICE);
 }
 
 if (IN_WORKER) {
-  const checking = new Checking((news) => postMessage(news), WORKER_SLICE);
+  const checking = twoQueues((news) => postMessage(news), WORKER_SLICE);
   addEventListener("message", (event) => checking.receive(event.data));
   postMessage({ kind: "ready" });
 }

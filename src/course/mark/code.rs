@@ -1,6 +1,6 @@
 //! Marks a learner's code with *Test*, which takes seconds for each learner and can be done in slices.
 
-use super::{ClassMarker, Mark, Outcome, Rejection};
+use super::{ClassMarker, Outcome, Rejection};
 use crate::chaos::{NodeTest, TEST_SEED, TestVerdict};
 use crate::engine::world::Violation;
 use crate::i18n::Lang;
@@ -11,17 +11,26 @@ use crate::i18n::naming::with_thousands_separators;
 use crate::scenario::Scenario;
 use crate::session::TestEvidence;
 
-/// A mark that may still wait for the test of the learner's code.
-pub(crate) struct PendingMark {
-    pub(super) mark: Mark,
-    pub(super) test: Option<NodeTest>,
-    pub(super) lang: Lang,
+/// The test of one learner's code. The page runs it in the checker's worker.
+pub(crate) struct CodeTest {
+    test: NodeTest,
+    lang: Lang,
+}
+
+#[cfg_attr(any(feature = "page", feature = "checker"), derive(serde::Serialize, serde::Deserialize))]
+pub(crate) struct CodeVerdict {
+    pub(super) passes: bool,
+    pub(super) note: String,
+}
+
+pub(super) fn is_code_task(handout: &Scenario) -> bool {
+    handout.settings.protocol.runs_code() && !handout.asks_anything()
 }
 
 impl ClassMarker {
     /// Whether the task is to write code that passes *Test*.
     pub fn tests_code(&self) -> bool {
-        self.handout.settings.protocol.runs_code() && !self.handout.asks_anything()
+        is_code_task(&self.handout)
     }
 
     /// Whether the scenario belongs to another task. Only the title tells two tasks of writing code apart.
@@ -29,36 +38,71 @@ impl ClassMarker {
         self.tests_code() && !(scenario.settings.protocol.runs_code() && scenario.title == self.handout.title)
     }
 
-    /// Prepares the test of the learner's code in the teacher's scenario.
-    pub(super) fn test_of(&self, handed_in: &Scenario) -> Result<NodeTest, Rejection> {
+    /// Returns the teacher's scenario with the learner's code.
+    pub(super) fn with_code_of(&self, handed_in: &Scenario) -> Result<Scenario, Rejection> {
         let mut scenario = self.handout.clone();
         let is_ours =
             !self.is_other_code_task(handed_in) && scenario.settings.set_code(handed_in.settings.code()).is_ok();
-        let test = is_ours.then(|| NodeTest::new(&scenario, TEST_SEED)).flatten();
-        test.ok_or_else(|| (Outcome::ChangedTask, self.words().other_code.to_owned()))
+        if is_ours { Ok(scenario) } else { Err((Outcome::ChangedTask, self.words().other_code.to_owned())) }
     }
 }
 
-impl PendingMark {
-    /// Does about this much of the test's work. Returns the mark once it is final.
-    pub fn advance(&mut self, work: u64) -> Option<Mark> {
-        let mut mark = self.mark.clone();
-        let Some(test) = &mut self.test else { return Some(mark) };
-        let note = match test.advance(work)? {
+impl CodeTest {
+    pub fn new(scenario: &Scenario, lang: Lang) -> Option<Self> {
+        Some(Self { test: NodeTest::new(scenario, TEST_SEED)?, lang })
+    }
+
+    /// Does about this much work. Returns the verdict once there is one.
+    pub fn advance(&mut self, work: u64) -> Option<CodeVerdict> {
+        let verdict = self.test.advance(work)?;
+        let note = match &verdict {
             TestVerdict::FoundNothing => {
-                let runs = with_thousands_separators(test.progress().runs as f64);
+                let runs = with_thousands_separators(self.test.progress().runs as f64);
                 fill(MarkingWords::of(self.lang).found_nothing, &[("runs", &runs)])
             }
-            TestVerdict::Found(finding) => {
-                mark.outcome = Outcome::Unsolved;
-                match TestEvidence::of(&finding.scenario, finding.failure) {
-                    Some(TestEvidence::Violation(Violation::Code(found))) => code_violation_text(self.lang, &found),
-                    Some(TestEvidence::Stalled(stall)) => stall_text(self.lang, &stall),
-                    _ => finding.failure.word().to_owned(),
-                }
-            }
+            TestVerdict::Found(finding) => match TestEvidence::of(&finding.scenario, finding.failure) {
+                Some(TestEvidence::Violation(Violation::Code(found))) => code_violation_text(self.lang, &found),
+                Some(TestEvidence::Stalled(stall)) => stall_text(self.lang, &stall),
+                _ => finding.failure.word().to_owned(),
+            },
         };
-        mark.note = [mark.note, note].join(self.lang.pick(" ", "")).trim_start().to_owned();
-        Some(mark)
+        Some(CodeVerdict { passes: matches!(verdict, TestVerdict::FoundNothing), note })
+    }
+
+    /// Returns the share of the work that is done.
+    #[cfg(feature = "checker")]
+    pub fn share(&self) -> f64 {
+        self.test.progress().work as f64 / crate::chaos::TEST_WORK as f64
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::course::levels;
+    use crate::course::mark::read_class_list;
+    use crate::scenario::link::{RunLink, encode};
+    use crate::scenario::{format, parse};
+    use crate::session::Session;
+
+    #[test]
+    fn code_that_is_sent_as_text_and_tested_in_slices_gets_the_mark_of_the_command_line() {
+        let level = &levels()[0];
+        let mut scenario = parse(level.text).expect("a level");
+        let marker = ClassMarker::new(&Session::new(scenario.clone()), Lang::Zh).expect("a task");
+        let unsolved = format!("// Mine.\n{}", scenario.settings.code());
+        let solved = include_str!("../levels/paxos.js");
+        for (code, is_solved) in [(solved, true), (unsolved.as_str(), false), ("\n\nfunction (", false)] {
+            scenario.settings.set_code(code).expect("short code");
+            let link = encode(&RunLink::unplayed(scenario.clone(), 0)).expect("a link");
+            let rows = read_class_list(&format!("s01\thttps://example.org/#{link}")).expect("a list");
+            let (mark, untested) = marker.begin(&rows[0]);
+            let sent = parse(&format(&untested.expect("code to test"))).expect("a scenario");
+            let mut test = CodeTest::new(&sent, Lang::Zh).expect("a test");
+            let verdict = std::iter::repeat_with(|| test.advance(500)).flatten().next().expect("a verdict");
+            let mark = marker.with_verdict(mark, verdict);
+            assert_eq!(mark.is_solved(), is_solved, "{}", mark.note);
+            assert_eq!(mark, marker.mark(&rows[0]));
+        }
     }
 }

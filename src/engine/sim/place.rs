@@ -33,7 +33,7 @@ impl Site {
         self.members().filter(|id| !id.is_client())
     }
 
-    #[cfg(any(feature = "page", feature = "cli"))]
+    #[cfg(any(feature = "page", feature = "cli", feature = "checker"))]
     pub(crate) fn with(self, id: NodeId) -> Self {
         Self::new(self.name, self.members().chain([id]))
     }

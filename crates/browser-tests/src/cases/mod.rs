@@ -37,6 +37,7 @@ mod smoke;
 mod stage;
 mod time;
 mod verdicts;
+mod workers;
 mod zookeeper;
 
 use crate::suite::Case;
@@ -71,6 +72,7 @@ fn all() -> impl Iterator<Item = &'static Case> {
         log::CASES,
         zookeeper::CASES,
         data::CASES,
+        workers::CASES,
         keyboard::CASES,
         settings::CASES,
         embed::CASES,

@@ -4,6 +4,7 @@
 mod chaos;
 pub mod goal;
 mod handle;
+pub mod job;
 pub mod testing;
 
 pub use handle::CheckHandle;

@@ -3,7 +3,7 @@
 use super::mark_table::marks_and_tallies;
 use super::{DialogProps, Modal};
 use crate::course::mark::{
-    ClassMarker, MAX_LIST_BYTES, Mark, MarkError, PendingMark, Submission, read_class_list, to_csv,
+    ClassMarker, CodeVerdict, MAX_LIST_BYTES, Mark, MarkError, Submission, read_class_list, to_csv,
 };
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
@@ -12,19 +12,20 @@ use crate::i18n::panels::PanelWords;
 use crate::i18n::shell::{ShellLabels, bilingual};
 use crate::page::browser::platform::{self, Listener, Timeout};
 use crate::page::controls::dropped;
+use crate::page::effects::RunController;
+use crate::page::effects::checker::job::{JobFailure, JobReport, start_marking};
 use crate::page::state::{Dialog, DroppedFileError};
-use std::cell::RefCell;
+use crate::scenario::Scenario;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use web_sys::HtmlTextAreaElement;
 use yew::{
-    Callback, Event, Html, InputEvent, TargetCast, component, hook, html, use_effect, use_effect_with,
-    use_force_update, use_state,
+    Callback, Event, Html, InputEvent, TargetCast, UseForceUpdateHandle, component, hook, html, use_effect,
+    use_effect_with, use_force_update, use_state,
 };
 
 /// How long to mark before yielding to the browser.
 const SLICE_MILLISECONDS: f64 = 20.0;
-/// The work of testing a learner's code between two looks at the clock.
-const TEST_WORK_AT_ONCE: u64 = 1_000;
 const LIST_MEGABYTES: u32 = (MAX_LIST_BYTES >> 20) as u32;
 
 thread_local! {
@@ -37,8 +38,11 @@ struct Marking {
     marker: ClassMarker,
     list: Vec<Submission>,
     marks: RefCell<Vec<Mark>>,
-    /// The row that is being marked.
-    pending: RefCell<Option<PendingMark>>,
+    /// The next row, while the worker tests its code.
+    untested: RefCell<Option<(Mark, Scenario)>>,
+    /// The share of that test that is done.
+    share: Cell<f64>,
+    failure: RefCell<Option<JobFailure>>,
 }
 
 impl Marking {
@@ -47,7 +51,9 @@ impl Marking {
             marker,
             list: read_class_list(text)?,
             marks: RefCell::default(),
-            pending: RefCell::default(),
+            untested: RefCell::default(),
+            share: Cell::default(),
+            failure: RefCell::default(),
         }))
     }
 
@@ -58,13 +64,60 @@ impl Marking {
     fn mark_slice(&self) {
         let (deadline, mut marks) = (platform::now() + SLICE_MILLISECONDS, self.marks.borrow_mut());
         while let Some(row) = self.list.get(marks.len()).filter(|_| platform::now() < deadline) {
-            let mut pending = self.pending.take().unwrap_or_else(|| self.marker.begin(row));
-            match pending.advance(TEST_WORK_AT_ONCE) {
-                Some(mark) => marks.push(mark),
-                None => _ = self.pending.replace(Some(pending)),
+            let (mark, untested) = self.marker.begin(row);
+            if let Some(scenario) = untested {
+                self.untested.replace(Some((mark, scenario)));
+                return;
+            }
+            marks.push(mark);
+        }
+    }
+
+    fn on_report(&self, report: JobReport<CodeVerdict>) {
+        self.share.set(0.0);
+        match report {
+            JobReport::Progress(share) => self.share.set(share),
+            JobReport::Failed(failure) => _ = self.failure.replace(Some(failure)),
+            JobReport::Done(verdict) => {
+                let mark = self.untested.take().map(|(mark, _)| self.marker.with_verdict(mark, verdict));
+                self.marks.borrow_mut().extend(mark);
             }
         }
     }
+}
+
+/// Marks the next rows after each render, until one has code to test. Closing the dialog ends the work.
+#[hook]
+fn use_slices(running: Option<Rc<Marking>>) {
+    let redraw = use_force_update();
+    use_effect(move || {
+        let timeout = running.filter(|marking| marking.untested.borrow().is_none()).and_then(|marking| {
+            Timeout::new(0, move || {
+                marking.mark_slice();
+                redraw.force_update();
+            })
+        });
+        move || drop(timeout)
+    });
+}
+
+/// Has the worker test the next row's code.
+#[hook]
+fn use_code_test(playground: RunController, lang: Lang, running: Option<Rc<Marking>>) {
+    let redraw = use_force_update();
+    let testing = running.filter(|marking| marking.untested.borrow().is_some() && marking.failure.borrow().is_none());
+    let row = testing.as_ref().map(|marking| marking.marks.borrow().len());
+    use_effect_with(row, move |_| {
+        let job = testing.and_then(|marking| {
+            let (_, scenario) = marking.untested.borrow().clone()?;
+            let receiver = Callback::from(move |report| {
+                marking.on_report(report);
+                redraw.force_update();
+            });
+            Some(start_marking(&playground, &scenario, lang, receiver))
+        });
+        move || drop(job)
+    });
 }
 
 /// Renders the button that opens the dialog.
@@ -88,19 +141,8 @@ pub fn MarkDialog(props: &DialogProps) -> Html {
     let state = use_state(|| None::<Result<Rc<Marking>, String>>);
     let marking = (*state).clone().and_then(Result::ok);
     let (running, done) = (marking.clone().filter(|one| !one.is_done()), marking.filter(|one| one.is_done()));
-    // Each render schedules the next slice, so closing the dialog ends the work.
-    use_effect({
-        let slice = running.clone().map(|marking| {
-            move || {
-                marking.mark_slice();
-                redraw.force_update();
-            }
-        });
-        move || {
-            let timeout = slice.and_then(|slice| Timeout::new(0, slice));
-            move || drop(timeout)
-        }
-    });
+    use_slices(running.clone());
+    use_code_test(props.playground.clone(), lang, running.clone());
     let on_list = {
         let (text, state) = (text.setter(), state.setter());
         Callback::from(move |list: Result<String, DroppedFileError>| {
@@ -119,7 +161,8 @@ pub fn MarkDialog(props: &DialogProps) -> Html {
     let foot = html! {
         <>
             {done.clone().map(|marking| download_button(words, marking))}
-            <button type="button" class="button primary" {onclick}>{if running.is_some() { words.stop } else { words.start }}</button>
+            {running.clone().and_then(|marking| retry_button(words, marking, redraw))}
+            <button type="button" class="button primary" {onclick}>{if running.is_some() { words.cancel } else { words.start }}</button>
         </>
     };
     html! {
@@ -174,11 +217,31 @@ fn status(props: &DialogProps, state: &Result<Rc<Marking>, String>) -> Html {
         Ok(marking) if marking.is_done() => {
             html! { <strong>{marking.marker.summary(&marking.marks.borrow())}</strong> }
         }
-        Ok(marking) => {
-            let (label, done) = (MarkDialogWords::of(props.lang).progress, marking.marks.borrow().len());
-            html! { <>{label}<progress aria-label={label} max={marking.list.len().to_string()} value={done.to_string()} /></> }
-        }
+        Ok(marking) => progress(MarkDialogWords::of(props.lang), marking),
     }
+}
+
+fn progress(words: &MarkDialogWords, marking: &Marking) -> Html {
+    let row = marking.marks.borrow().len();
+    let problem = match &*marking.failure.borrow() {
+        Some(JobFailure::NotLoaded) => words.not_loaded.to_owned(),
+        Some(JobFailure::Crashed(error)) => fill(words.crashed, &[("line", &marking.list[row].line), ("error", error)]),
+        None => {
+            let (label, done) = (words.progress, row as f64 + marking.share.get());
+            return html! { <>{label}<progress aria-label={label} max={marking.list.len().to_string()} value={done.to_string()} /></> };
+        }
+    };
+    html! { <p class="wrong">{problem}</p> }
+}
+
+/// After a failure, goes on with the row that was being tested.
+fn retry_button(words: &MarkDialogWords, marking: Rc<Marking>, redraw: UseForceUpdateHandle) -> Option<Html> {
+    let has_failed = marking.failure.borrow().is_some();
+    let onclick = Callback::from(move |_| {
+        marking.failure.replace(None);
+        redraw.force_update();
+    });
+    has_failed.then(|| html! { <button type="button" class="button" {onclick}>{words.try_again}</button> })
 }
 
 fn download_button(words: &MarkDialogWords, marking: Rc<Marking>) -> Html {

@@ -6,23 +6,25 @@ mod results;
 use super::course::language_button;
 use crate::i18n::Lang;
 use crate::i18n::course::WelcomeWords;
+use crate::i18n::fill::fill;
 use crate::i18n::planner::PlannerWords;
 use crate::i18n::shell::ShellLabels;
 use crate::page::browser::platform::{self, Timeout};
 use crate::page::controls::hand_in::{HandInOutcome, copy_fragment};
 use crate::page::effects::RunController;
+use crate::page::effects::checker::CheckHandle;
+use crate::page::effects::checker::job::{JobFailure, JobReport, start_plan};
 use crate::page::state::route::Place;
 use crate::page::state::{PageState, RouteAction};
 use crate::plan::form::{MAX_LAYOUTS, PRESETS, PlanForm, address, forms_in};
-use crate::plan::{DEFAULT_SEEDS, Survey, Table, zoo_cfg};
+use crate::plan::report::{PlanReport, PlanResult};
+use crate::plan::zoo_cfg;
+use crate::scenario::Scenario;
 use std::rc::Rc;
 use yew::{Component, Context, Html, Properties, html};
 
-/// A survey waits for a pause in the typing, and then runs in slices that leave the form responsive.
+/// A survey waits for a pause in the typing.
 const TYPING_MILLISECONDS: i32 = 250;
-const SLICE_MILLISECONDS: f64 = 40.0;
-/// The progress bar moves in this many steps, because painting can take longer than a slice.
-const PROGRESS_STEPS: usize = 10;
 
 pub fn planner(playground: &RunController, page: &PageState) -> Html {
     let ((visit, fragment), lang) = (page.plan.clone(), page.lang);
@@ -49,8 +51,8 @@ struct PlannerProps {
 }
 
 enum Outcome {
-    Playing(Box<Survey>),
-    Done(Rc<Table>),
+    Unplayed(Box<Scenario>),
+    Done(PlanReport),
     /// A sentence that says why there is no table.
     Refused(String),
 }
@@ -69,8 +71,15 @@ impl Layout {
 }
 
 fn start(form: &PlanForm, lang: Lang) -> Outcome {
-    let survey = form.scenario(lang).and_then(|it| Survey::new(&it, DEFAULT_SEEDS).map_err(|error| error.text(lang)));
-    survey.map_or_else(Outcome::Refused, |survey| Outcome::Playing(Box::new(survey)))
+    form.scenario(lang).map_or_else(Outcome::Refused, |scenario| Outcome::Unplayed(Box::new(scenario)))
+}
+
+/// The work on the first unplayed layout. Replacing it cancels its timer or job.
+enum SurveyWork {
+    Waiting { _timer: Option<Timeout> },
+    Playing { _job: CheckHandle, index: usize, share: f64 },
+    Stopped,
+    Failed(JobFailure),
 }
 
 /// Most messages name a layout by its index.
@@ -80,6 +89,8 @@ enum PlannerMessage {
     Compare,
     Remove(usize),
     Work,
+    Report(JobReport<PlanResult>),
+    Cancel,
     Copied(HandInOutcome),
 }
 
@@ -87,7 +98,7 @@ struct Planner {
     layouts: Vec<Layout>,
     is_link_damaged: bool,
     copied: Option<HandInOutcome>,
-    timer: Option<Timeout>,
+    work: SurveyWork,
 }
 
 impl Component for Planner {
@@ -99,23 +110,29 @@ impl Component for Planner {
         let is_link_damaged = found.is_none();
         let forms = found.filter(|forms| !forms.is_empty()).unwrap_or_else(|| vec![PlanForm::default()]);
         let layouts = forms.into_iter().map(|form| Layout::new(form, context.props().lang)).collect();
-        Self { layouts, is_link_damaged, copied: None, timer: work_after(0, context) }
+        Self { layouts, is_link_damaged, copied: None, work: work_after(0, context) }
     }
 
     /// Translates the sentences about wrong fields.
-    fn changed(&mut self, context: &Context<Self>, _old: &PlannerProps) -> bool {
-        for layout in self.layouts.iter_mut().filter(|layout| matches!(layout.outcome, Outcome::Refused(_))) {
-            layout.outcome = start(&layout.form, context.props().lang);
+    fn changed(&mut self, context: &Context<Self>, old: &PlannerProps) -> bool {
+        let lang = context.props().lang;
+        for layout in &mut self.layouts {
+            if lang != old.lang && matches!(layout.outcome, Outcome::Refused(_)) {
+                layout.outcome = start(&layout.form, lang);
+                self.work = work_after(0, context);
+            }
         }
-        self.timer = work_after(0, context);
         true
     }
 
     fn update(&mut self, context: &Context<Self>, message: PlannerMessage) -> bool {
-        let lang = context.props().lang;
+        use PlannerMessage::{Compare, Edit, Paste, Remove};
+        let (lang, is_edit) = (context.props().lang, matches!(message, Edit(..) | Paste(..) | Compare | Remove(_)));
         match message {
-            PlannerMessage::Work => return self.work(context),
-            PlannerMessage::Copied(outcome) => return self.copied.replace(outcome).is_none(),
+            PlannerMessage::Work => self.play_next(context),
+            PlannerMessage::Report(report) => self.on_report(context, report),
+            PlannerMessage::Cancel => self.work = SurveyWork::Stopped,
+            PlannerMessage::Copied(outcome) => self.copied = Some(outcome),
             PlannerMessage::Edit(index, change) => {
                 let layout = &mut self.layouts[index];
                 change(&mut layout.form);
@@ -133,9 +150,8 @@ impl Component for Planner {
             }
             PlannerMessage::Remove(index) => drop(self.layouts.remove(index)),
         }
-        (self.is_link_damaged, self.copied, self.timer) = (false, None, work_after(TYPING_MILLISECONDS, context));
-        if let Some(fragment) = self.address() {
-            context.props().playground.dispatch(RouteAction::PlanChanged(fragment));
+        if is_edit {
+            self.on_edit(context);
         }
         true
     }
@@ -163,7 +179,7 @@ impl Component for Planner {
                     <span role="status">{matches!(self.copied, Some(HandInOutcome::Copied(_))).then_some(words.copied)}</span>
                     {self.copied.as_ref().map(|outcome| outcome.field(words.link))}
                 </div>
-                {results::results(&self.layouts, lang)}
+                {results::results(&self.layouts, self.status(context), self.share().is_some(), lang)}
             </main>
         }
     }
@@ -175,9 +191,9 @@ impl Component for Planner {
     }
 }
 
-fn work_after(milliseconds: i32, context: &Context<Planner>) -> Option<Timeout> {
+fn work_after(milliseconds: i32, context: &Context<Planner>) -> SurveyWork {
     let link = context.link().clone();
-    Timeout::new(milliseconds, move || link.send_message(PlannerMessage::Work))
+    SurveyWork::Waiting { _timer: Timeout::new(milliseconds, move || link.send_message(PlannerMessage::Work)) }
 }
 
 impl Planner {
@@ -185,35 +201,79 @@ impl Planner {
         address(&self.layouts.iter().map(|layout| &layout.form).collect::<Vec<_>>())
     }
 
-    /// Plays one slice of the first unfinished survey. Returns whether the screen changes.
-    fn work(&mut self, context: &Context<Self>) -> bool {
-        let mut outcomes = self.layouts.iter_mut().map(|layout| &mut layout.outcome);
-        let Some(outcome) = outcomes.find(|outcome| matches!(outcome, Outcome::Playing(_))) else { return false };
-        let Outcome::Playing(mut survey) = std::mem::replace(outcome, Outcome::Refused(String::new())) else {
-            return false;
-        };
-        let step = |(done, all): (usize, usize)| PROGRESS_STEPS * done / all.max(1);
-        let (end, before) = (platform::now() + SLICE_MILLISECONDS, step(survey.progress()));
-        *outcome = loop {
-            if !survey.advance() {
-                let refuse = |error: crate::plan::PlanError| Outcome::Refused(error.text(context.props().lang));
-                break survey.finish().map_or_else(refuse, |table| Outcome::Done(Rc::new(table)));
+    fn on_edit(&mut self, context: &Context<Self>) {
+        (self.is_link_damaged, self.copied, self.work) = (false, None, work_after(TYPING_MILLISECONDS, context));
+        if let Some(fragment) = self.address() {
+            context.props().playground.dispatch(RouteAction::PlanChanged(fragment));
+        }
+    }
+
+    fn first_unplayed(&self) -> Option<(usize, &Scenario)> {
+        self.layouts.iter().enumerate().find_map(|(index, layout)| match &layout.outcome {
+            Outcome::Unplayed(scenario) => Some((index, &**scenario)),
+            _ => None,
+        })
+    }
+
+    fn play_next(&mut self, context: &Context<Self>) {
+        let (playground, receiver) = (&context.props().playground, context.link().callback(PlannerMessage::Report));
+        self.work = match self.first_unplayed() {
+            Some((index, scenario)) => {
+                SurveyWork::Playing { _job: start_plan(playground, scenario, receiver), index, share: 0.0 }
             }
-            if platform::now() > end {
-                break Outcome::Playing(survey);
-            }
+            None => SurveyWork::Stopped,
         };
-        self.timer = work_after(0, context);
-        !matches!(outcome, Outcome::Playing(survey) if step(survey.progress()) == before)
+    }
+
+    fn on_report(&mut self, context: &Context<Self>, report: JobReport<PlanResult>) {
+        let SurveyWork::Playing { index, share, .. } = &mut self.work else { return };
+        match report {
+            JobReport::Progress(done) => *share = done,
+            JobReport::Failed(failure) => self.work = SurveyWork::Failed(failure),
+            JobReport::Done(result) => {
+                self.layouts[*index].outcome =
+                    result.map_or_else(|reason| Outcome::Refused(reason.get(context.props().lang)), Outcome::Done);
+                self.play_next(context);
+            }
+        }
+    }
+
+    /// Returns the progress of the survey, if one is under way.
+    fn share(&self) -> Option<f64> {
+        match &self.work {
+            SurveyWork::Waiting { .. } => self.first_unplayed().map(|_| 0.0),
+            SurveyWork::Playing { share, .. } => Some(*share),
+            SurveyWork::Stopped | SurveyWork::Failed(_) => None,
+        }
+    }
+
+    /// Renders the progress, or the reason why a layout is still unplayed.
+    fn status(&self, context: &Context<Self>) -> Option<Html> {
+        self.first_unplayed()?;
+        let (words, share) = (PlannerWords::of(context.props().lang), self.share());
+        let reason = match &self.work {
+            SurveyWork::Failed(JobFailure::NotLoaded) => words.not_loaded.to_owned(),
+            SurveyWork::Failed(JobFailure::Crashed(error)) => fill(words.crashed, &[("error", error)]),
+            _ => words.cancelled.to_owned(),
+        };
+        let onclick = context
+            .link()
+            .callback(move |_| if share.is_some() { PlannerMessage::Cancel } else { PlannerMessage::Work });
+        Some(html! {
+            <div class="plan-actions">
+                if let Some(share) = share {
+                    <label class="course-progress">{words.playing}<progress value={share.to_string()} /></label>
+                } else {
+                    <p role="alert">{reason}</p>
+                }
+                <button type="button" class="button" {onclick}>{if share.is_some() { words.cancel } else { words.try_again }}</button>
+            </div>
+        })
     }
 }
 
 /// Names a layout if there are two.
 fn layout_name(index: usize, count: usize, lang: Lang) -> String {
     let words = PlannerWords::of(lang);
-    if count > 1 {
-        crate::i18n::fill::fill(words.layout_named, &[("letter", &["A", "B"][index])])
-    } else {
-        words.layout.to_owned()
-    }
+    if count > 1 { fill(words.layout_named, &[("letter", &["A", "B"][index])]) } else { words.layout.to_owned() }
 }

@@ -1,42 +1,38 @@
 //! The summary that compares the layouts, and the table of each layout's outages.
 
 use super::{Layout, Outcome, layout_name};
-use crate::engine::sim::Site;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
-use crate::i18n::naming::node_list;
 use crate::i18n::plan::PlanWords;
 use crate::i18n::planner::PlannerWords;
 use crate::page::browser::platform;
 use crate::page::widgets::icons::{Icon, icon};
 use crate::plan::form::PlanForm;
-use crate::plan::{OutageKind, Row, SiteOutcome, Spread, Table};
+use crate::plan::report::{PlanReport, ReportRow, ReportSite};
+use crate::plan::{OutageKind, SiteOutcome, Spread};
 use crate::scenario::format;
-use std::rc::Rc;
 use yew::{Html, classes, html};
 
 const KINDS: [OutageKind; 5] =
     [OutageKind::Site, OutageKind::Isolated, OutageKind::Cut, OutageKind::Server, OutageKind::SiteAndServer];
 
-pub(super) fn results(layouts: &[Layout], lang: Lang) -> Html {
+pub(super) fn results(layouts: &[Layout], status: Option<Html>, is_busy: bool, lang: Lang) -> Html {
     let words = PlannerWords::of(lang);
-    let (mut tables, mut progress) = (Vec::new(), None);
+    let mut tables = Vec::new();
     for (index, layout) in layouts.iter().enumerate() {
         match &layout.outcome {
-            Outcome::Done(table) if layouts.len() == 1 => tables.push((table.layout(), table, &layout.form)),
+            Outcome::Done(table) if layouts.len() == 1 => tables.push((table.layout.clone(), table, &layout.form)),
             Outcome::Done(table) => {
-                let name = format!("{} · {}", layout_name(index, layouts.len(), lang), table.layout());
+                let name = format!("{} · {}", layout_name(index, layouts.len(), lang), table.layout);
                 tables.push((name, table, &layout.form));
             }
-            Outcome::Playing(survey) => progress = progress.or(Some(survey.progress())),
-            Outcome::Refused(_) => {}
+            Outcome::Unplayed(_) | Outcome::Refused(_) => {}
         }
     }
     html! {
-        <div class="plan-results" aria-busy={progress.is_some().to_string()}>
-            if let Some((done, all)) = progress {
-                <label class="course-progress">{words.playing}<progress max={all.to_string()} value={done.to_string()} /></label>
-            } else if !tables.is_empty() {
+        <div class="plan-results" aria-busy={is_busy.to_string()}>
+            {status}
+            if !is_busy && !tables.is_empty() {
                 <h2>{words.summary}</h2>
                 <p class="dim">{PlanWords::of(lang).simulated}</p>
                 {summary(&tables, lang)}
@@ -49,13 +45,13 @@ pub(super) fn results(layouts: &[Layout], lang: Lang) -> Html {
     }
 }
 
-type NamedTable<'a> = (String, &'a Rc<Table>, &'a PlanForm);
+type NamedTable<'a> = (String, &'a PlanReport, &'a PlanForm);
 
 fn summary(tables: &[NamedTable<'_>], lang: Lang) -> Html {
     let words = PlannerWords::of(lang);
     let has_rows =
-        |kind: &OutageKind| tables.iter().any(|(_, table, _)| table.rows.iter().any(|row| row.outage.kind() == *kind));
-    let write = |table: &Table| {
+        |kind: &OutageKind| tables.iter().any(|(_, table, _)| table.rows.iter().any(|row| row.kind == *kind));
+    let write = |table: &PlanReport| {
         let times = table.rows.iter().take(1).flat_map(|row| &row.sites).map(|site| site.write_before);
         let range = Spread::of(times.flat_map(|it| [it.least, it.most]).collect()).range_text();
         // The word joiner keeps a narrow column from breaking the range at its dash.
@@ -64,7 +60,7 @@ fn summary(tables: &[NamedTable<'_>], lang: Lang) -> Html {
     html! {
         <>
             for (name, table, _) in tables {
-                <p class="plan-advice">if tables.len() > 1 { <b>{name.clone()}</b> }{table.advice(lang)}</p>
+                <p class="plan-advice">if tables.len() > 1 { <b>{name.clone()}</b> }{table.advice.get(lang)}</p>
             }
             <table class="plan-summary">
                 <thead><tr><th>{words.failure}</th>for (name, ..) in tables { <th>{name.clone()}</th> }</tr></thead>
@@ -89,9 +85,9 @@ fn kind_name(kind: OutageKind, words: &PlannerWords) -> &'static str {
     }
 }
 
-fn kind_summary(table: &Table, kind: OutageKind, words: &PlannerWords) -> Html {
-    let rows: Vec<_> = table.rows.iter().filter(|row| row.outage.kind() == kind).collect();
-    let stopped = rows.iter().filter(|row| !row.is_available()).count();
+fn kind_summary(table: &PlanReport, kind: OutageKind, words: &PlannerWords) -> Html {
+    let rows: Vec<_> = table.rows.iter().filter(|row| row.kind == kind).collect();
+    let stopped = rows.iter().filter(|row| row.runs_going_on < row.runs).count();
     let longest = rows.iter().flat_map(|row| &row.sites).filter_map(|site| site.wait).map(|wait| wait.most).max();
     html! {
         if rows.is_empty() {
@@ -128,11 +124,11 @@ fn duration(milliseconds: u64) -> String {
 
 fn details((name, table, form): &NamedTable<'_>, lang: Lang) -> Html {
     let words = PlannerWords::of(lang);
-    let (text, file) = (form.scenario(lang).map(|scenario| format(&scenario)).unwrap_or_default(), table.layout());
+    let (text, file) =
+        (form.scenario(lang).map(|scenario| format(&scenario)).unwrap_or_default(), table.layout.clone());
     let download = move |_| _ = platform::save_file(&format!("cluster-{file}.paxos"), "text/plain", &text);
-    let head = |site: &Site| {
-        let members: Vec<_> = site.members().map(|id| id.to_string()).collect();
-        html! { <th>{fill(words.clients_in, &[("site", &site.name())])}<small>{site.name()}{": "}{members.join(" ")}</small></th> }
+    let head = |site: &ReportSite| {
+        html! { <th>{fill(words.clients_in, &[("site", &site.name)])}<small>{site.name.clone()}{": "}{site.members.join(" ")}</small></th> }
     };
     html! {
         <>
@@ -141,41 +137,41 @@ fn details((name, table, form): &NamedTable<'_>, lang: Lang) -> Html {
             <table class="plan-table">
                 <thead>
                     <tr>
-                        <th>{words.failure}</th><th>{words.cluster}</th>{for table.sites().iter().map(head)}
-                        if table.has_sessions() { <th>{words.expired}</th> }
+                        <th>{words.failure}</th><th>{words.cluster}</th>{for table.sites.iter().map(head)}
+                        if table.has_sessions { <th>{words.expired}</th> }
                     </tr>
                 </thead>
                 <tbody>{for (0..table.rows.len()).map(|index| table_row(table, index, lang))}</tbody>
             </table>
-            <p class="dim plan-notes">{table.notes(lang)[1..].join(lang.pick(" ", ""))}</p>
+            <p class="dim plan-notes">{table.notes.get(lang)}</p>
             <p><button type="button" class="link-button" onclick={download}>{words.download}</button></p>
         </>
     }
 }
 
-fn table_row(table: &Rc<Table>, index: usize, lang: Lang) -> Html {
-    let (words, row, whole) = (PlannerWords::of(lang), &table.rows[index], Rc::clone(table));
-    // Making a link replays the run, so only a click does that.
-    let onclick = move |_| whole.link(&whole.rows[index]).iter().for_each(|fragment| platform::go_to(fragment));
-    let starts_kind = index > 0 && table.rows[index - 1].outage.kind() != row.outage.kind();
-    let cell = |(site, outcome): (&Site, &SiteOutcome)| {
-        html! { <td data-label={fill(words.clients_in, &[("site", &site.name())])}><div>{clients_cell(outcome, row, words)}</div></td> }
+fn table_row(table: &PlanReport, index: usize, lang: Lang) -> Html {
+    let (words, row) = (PlannerWords::of(lang), &table.rows[index]);
+    let link = row.link.clone();
+    let onclick = move |_| link.iter().for_each(|fragment| platform::go_to(fragment));
+    let starts_kind = index > 0 && table.rows[index - 1].kind != row.kind;
+    let cell = |(site, outcome): (&ReportSite, &SiteOutcome)| {
+        html! { <td data-label={fill(words.clients_in, &[("site", &site.name)])}><div>{clients_cell(outcome, row, words)}</div></td> }
     };
     html! {
         <tr class={starts_kind.then_some("starts-kind")}>
-            <th><button type="button" class="link-button" {onclick}>{icon(Icon::Play)}{row.outage.text(lang)}</button></th>
+            <th><button type="button" class="link-button" {onclick}>{icon(Icon::Play)}{row.outage.get(lang)}</button></th>
             <td>{verdict((row.runs - row.runs_going_on, row.runs), words.stops_in_runs, words)}</td>
-            {for table.sites().iter().zip(&row.sites).map(cell)}
-            if table.has_sessions() {
+            {for table.sites.iter().zip(&row.sites).map(cell)}
+            if table.has_sessions {
                 <td data-label={words.expired}>
-                    if row.expired.is_empty() { <span class="dim">{words.none}</span> } else { {node_list(lang, &row.expired)} }
+                    if let Some(clients) = &row.expired { {clients.get(lang)} } else { <span class="dim">{words.none}</span> }
                 </td>
             }
         </tr>
     }
 }
 
-fn clients_cell(outcome: &SiteOutcome, row: &Row, words: &PlannerWords) -> Html {
+fn clients_cell(outcome: &SiteOutcome, row: &ReportRow, words: &PlannerWords) -> Html {
     let Some((wait, after)) = outcome.wait.zip(outcome.write_after) else {
         return html! { <span class={if outcome.is_down { "dim" } else { "bad" }}>{if outcome.is_down { words.down } else { words.stuck }}</span> };
     };
