@@ -3,8 +3,16 @@
 use super::platform::{now, window};
 use crate::page::state::storage::tab::TabEntry;
 use crate::page::state::storage::{Area, Storage, StorageError};
+use js_sys::{Array, Reflect};
 use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::History;
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_namespace = performance, js_name = getEntriesByType)]
+    fn performance_entries(kind: &str) -> Array;
+}
 
 pub struct BrowserStorage;
 
@@ -49,6 +57,10 @@ impl Storage for BrowserStorage {
             let _ = history.push_state(&JsValue::NULL, "");
         }
         self.replace_entry(&TabEntry::default());
+    }
+
+    fn was_reloaded(&self) -> bool {
+        Reflect::get(&performance_entries("navigation").get(0), &"type".into()).is_ok_and(|kind| kind == "reload")
     }
 
     fn unix_milliseconds(&self) -> u64 {

@@ -4,6 +4,7 @@
 //! [`StoreRequest`], and the [`Store`] carries that out on a [`Storage`], which is the browser's or a test's.
 
 pub mod progress;
+mod reload;
 pub mod runs;
 pub mod settings;
 pub mod tab;
@@ -14,6 +15,8 @@ use crate::i18n::Lang;
 use progress::{Progress, ProgressChange, ProgressStore};
 use runs::SavedRun;
 use settings::Setting;
+use siphasher::sip::SipHasher13;
+use std::hash::Hasher;
 use tab::{TabEntry, TabRun};
 
 const DRAFT_KEY: &str = "paxos-draft";
@@ -32,7 +35,16 @@ pub trait Storage {
     fn replace_entry(&self, entry: &TabEntry);
     /// Adds an empty history entry.
     fn push_entry(&self);
+    /// Whether a reload has started this page.
+    fn was_reloaded(&self) -> bool;
     fn unix_milliseconds(&self) -> u64;
+}
+
+/// Stands for a long text in storage.
+fn fingerprint(text: &str) -> u64 {
+    let mut hasher = SipHasher13::new();
+    hasher.write(text.as_bytes());
+    hasher.finish()
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -122,6 +134,9 @@ pub struct Store {
 
 impl Store {
     pub fn new(storage: Box<dyn Storage>, embed: Option<Embed>) -> Self {
+        if embed.is_none() {
+            reload::restore_number(&*storage);
+        }
         Self { storage, embed, progress: ProgressStore::default() }
     }
 
@@ -142,6 +157,9 @@ impl Store {
 
     pub fn visit(&self) -> Visit {
         let (storage, entry) = (&*self.storage, self.storage.entry());
+        if self.embed.is_none() {
+            reload::forget(storage);
+        }
         let saved_run = entry.saved_run(storage).filter(|_| self.embed.is_none());
         Visit { entry, saved_run, skips_welcome: settings::skips_welcome(storage) }
     }

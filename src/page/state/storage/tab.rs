@@ -3,7 +3,7 @@
 //! Each history entry with a saved run has a number in `history.state`. Session storage holds the run under that
 //! number, so Back also restores it. If session storage is unavailable, `history.state` holds the run itself.
 
-use super::{Area, Storage, StorageError};
+use super::{Area, Storage, StorageError, reload};
 
 /// The key prefix, followed by the number of a history entry. `boot.js` also looks for these keys.
 const KEY: &str = "paxos-run-";
@@ -50,6 +50,8 @@ impl TabEntry {
         let result = store_with_eviction(storage, &key(&number), &run.text());
         if result.is_err() {
             storage.remove(Area::Tab, &key(&number));
+        } else if here {
+            reload::remember(storage, self, &number);
         }
         if here {
             // `history.state` has its own quota, so it can take the run if session storage fails.

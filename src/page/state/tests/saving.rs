@@ -5,6 +5,7 @@ use super::user::{link_to_41, place, with_n3_down};
 use crate::i18n::Lang;
 use crate::page::state::embed::Embed;
 use crate::page::state::run::ExerciseAction;
+use crate::page::state::storage::tab::TabEntry;
 use crate::page::state::storage::{Area, Storage, StorageError};
 use crate::page::state::{Notice, PageAction, PlaybackAction, RouteAction, RunAction, SaveProblem, Theme};
 
@@ -205,4 +206,25 @@ fn a_run_of_the_course_is_kept_only_in_its_tab() {
     assert_eq!((tab.view().undo.clone(), &*tab.fragment()), (Some(tab.move_of("fire n2").1), "#course/ex-go-on"));
     tab.send(RouteAction::LeaveCourse);
     assert_eq!(tab.title(), "Three nodes agree");
+}
+
+#[test]
+fn a_reload_that_returns_to_an_older_address_keeps_the_last_commands() {
+    let mut tab = with_n3_down();
+    let reloaded = TabEntry { number: None, ..tab.storage.entry() };
+    for line in ["crash n2", "crash n1"] {
+        tab.command(line);
+        tab.idle();
+    }
+    tab.storage.replace_entry(&reloaded);
+    tab.reload();
+    assert_eq!(tab.down(), "n1 n2 n3");
+}
+
+#[test]
+fn a_link_that_is_opened_again_is_not_mistaken_for_a_reload() {
+    let mut tab = Tab::open(&link_to_41());
+    tab.command("crash n2");
+    tab.idle();
+    assert_eq!(Tab::open_with(tab.storage.clone(), &link_to_41(), None).down(), "");
 }

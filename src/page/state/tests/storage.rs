@@ -40,6 +40,7 @@ pub struct MemoryStorage {
     local: Rc<RefCell<Shelf>>,
     session: Rc<RefCell<Shelf>>,
     history: Rc<RefCell<History>>,
+    pub was_reloaded: Rc<Cell<bool>>,
     /// The page time in milliseconds.
     pub clock: Rc<Cell<f64>>,
 }
@@ -127,6 +128,10 @@ impl Storage for MemoryStorage {
 
     fn push_entry(&self) {
         self.push(TabEntry::default());
+    }
+
+    fn was_reloaded(&self) -> bool {
+        self.was_reloaded.get()
     }
 
     fn unix_milliseconds(&self) -> u64 {

@@ -69,6 +69,12 @@ impl Tab {
         if self.state.needs_saving() {
             self.send(RouteAction::Leaving);
         }
+        self.kill_and_reload();
+    }
+
+    /// Reloads without telling the page, as a browser does with a frozen tab.
+    pub fn kill_and_reload(&mut self) {
+        self.storage.was_reloaded.set(true);
         *self = Self { animates: self.animates, ..Self::load(self.storage.clone(), self.embed) };
     }
 
