@@ -31,6 +31,8 @@ pub(crate) mod gestures;
 pub mod glossary;
 pub mod guide;
 pub mod lab;
+#[cfg(feature = "page")]
+pub(crate) mod library;
 pub(crate) mod marking;
 pub mod naming;
 #[cfg(feature = "page")]

@@ -5,6 +5,7 @@
 pub mod log;
 mod lookup;
 pub mod multipaxos;
+pub(crate) mod observer;
 pub mod raft;
 pub mod script;
 pub(crate) mod spec;

@@ -98,7 +98,7 @@ class ScenarioEditor {
   }
 
   destroy() {
-    clearTimeout(this.#sending);
+    this.#cancelSending();
     clearTimeout(this.#reporting);
     this.#view.destroy();
   }
@@ -126,6 +126,7 @@ class ScenarioEditor {
 
   /** Replaces only what differs, so that the selection and the scroll position stay. @param {string} text @param {boolean} canUndo */
   #replaceText(text, canUndo) {
+    this.#cancelSending();
     const old = this.#view.state.doc.toString();
     const most = Math.min(old.length, text.length);
     let [from, tail] = [0, 0];
@@ -138,16 +139,21 @@ class ScenarioEditor {
 
   #typed() {
     this.#typedAt = Date.now();
-    clearTimeout(this.#sending);
+    this.#ask("typing", this.#view.state.doc.toString());
+    this.#cancelSending();
     const wait = this.#cost < INSTANT_MILLISECONDS ? 0 : Math.min(3 * this.#cost, 1000);
     this.#sending = setTimeout(() => this.#flush(), this.#showsCode ? Math.max(wait, CODE_AFTER_MILLISECONDS) : wait);
   }
 
-  /** Sends the text, if the page does not have it yet. */
-  #flush() {
-    if (!this.#sending) return;
+  #cancelSending() {
     clearTimeout(this.#sending);
     this.#sending = 0;
+  }
+
+  /** Lets the page play the text, if it has not done so yet. */
+  #flush() {
+    if (!this.#sending) return;
+    this.#cancelSending();
     const start = performance.now();
     this.#ask(this.#showsCode ? "typed-code" : "typed", this.#view.state.doc.toString());
     this.#cost = performance.now() - start;

@@ -39,6 +39,8 @@ export interface Answers {
   complete: { word: string; argument: string | null; help: string | null }[];
   /** Takes the start of a line, and the word after it. */
   help: string | null;
+  /** Takes the whole text or code after every key, and only saves it. */
+  typing: null;
   /** Takes the whole text. */
   typed: null;
   /** Takes the whole code. */

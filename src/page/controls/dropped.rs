@@ -2,7 +2,9 @@
 
 use crate::page::effects::RunController;
 use crate::page::state::import::Import;
-use crate::page::state::{DroppedFileError, EditorAction, Notice, PageAction, RunAction};
+use crate::page::state::library::LibraryChange;
+use crate::page::state::library::archive::is_archive;
+use crate::page::state::{Dialog, DroppedFileError, EditorAction, Notice, PageAction, RunAction};
 use js_sys::{Array, Reflect};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -41,6 +43,14 @@ pub fn read(event: &Event, max_megabytes: u32, on_read: &OnRead) {
     }
 }
 
+/// Reads the file that the user has chosen in an `<input type="file">` as text.
+pub fn read_chosen(input: &JsValue, max_megabytes: u32, on_read: &OnRead) {
+    let files = Reflect::get(input, &"files".into()).map(|list| Array::from(&list).to_vec()).unwrap_or_default();
+    if let Err(problem) = start_reading(&files, max_megabytes, on_read) {
+        on_read.emit(Err(problem));
+    }
+}
+
 /// Returns the named list from the event's `dataTransfer`.
 fn transferred(event: &Event, list: &str) -> Vec<JsValue> {
     let list = Reflect::get(event, &"dataTransfer".into()).and_then(|transfer| Reflect::get(&transfer, &list.into()));
@@ -71,6 +81,10 @@ fn start_reading(files: &[JsValue], max_megabytes: u32, on_read: &OnRead) -> Res
 }
 
 fn open(playground: &RunController, text: &str) {
+    if is_archive(text) {
+        playground.open_dialog(Dialog::Gallery);
+        return playground.dispatch(EditorAction::ChangeLibrary(LibraryChange::Import(text.to_owned())));
+    }
     match Import::read(text) {
         Ok(import) => {
             playground.dispatch(PageAction::Dialog(None));

@@ -1,6 +1,6 @@
 //! The hooks through which a root component gets the state and applies it to the document.
 
-use super::RunController;
+use super::{RunController, code_marks};
 use crate::i18n::Lang;
 use crate::page::browser::platform::{self, Listener, Timeout};
 use crate::page::state::embed::Embed;
@@ -68,6 +68,7 @@ fn on_leave(playground: &RunController) {
     if playground.0.state.borrow().needs_saving() {
         playground.dispatch(RouteAction::Leaving);
     }
+    code_marks::remove_all();
 }
 
 fn on_navigation(playground: &RunController) {

@@ -4,6 +4,7 @@
 //! `checker` and `look_ahead` run jobs in the background, which report through actions too.
 
 pub mod checker;
+pub mod code_marks;
 pub mod hooks;
 pub mod look_ahead;
 mod queries;
@@ -46,6 +47,9 @@ struct Runtime {
 
 impl RunController {
     fn start(embed: Option<Embed>) -> Self {
+        if embed.is_none() {
+            crate::protocols::observer::observe_code(code_marks::mark_running);
+        }
         let store = Store::new(Box::new(BrowserStorage), embed);
         let startup = store.startup(&platform::preferred_languages());
         if embed.is_none() && (startup.visit.entry != TabEntry::default() || startup.last.is_some()) {

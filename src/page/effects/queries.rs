@@ -10,6 +10,7 @@ use crate::page::browser::clock::DisplayClock;
 use crate::page::state::model::CommandValidator;
 use crate::page::state::storage::progress::Progress;
 use crate::page::state::storage::runs::SavedRun;
+use crate::page::state::storage::scenarios::OwnScenario;
 use crate::page::state::{DisplayedRun, PageState};
 use crate::protocols::ProtocolName;
 use crate::scenario::link::LinkError;
@@ -57,7 +58,16 @@ impl RunController {
         self.0.state.borrow().has_previous()
     }
 
-    /// Returns the last valid text of this tab's editor.
+    pub fn own_scenarios(&self) -> Vec<OwnScenario> {
+        self.0.store.borrow().own_scenarios()
+    }
+
+    /// Returns the file that holds the user's scenarios, code and progress.
+    pub fn archive(&self) -> String {
+        self.0.store.borrow().archive()
+    }
+
+    /// Returns the text that the user wrote last.
     pub fn draft(&self) -> Option<String> {
         self.0.store.borrow().draft()
     }

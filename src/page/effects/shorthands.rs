@@ -49,6 +49,10 @@ impl RunController {
         self.dispatch(RunAction::Open(Box::new(Session::new(scenario))));
     }
 
+    pub fn open_example(&self, scenario: Scenario) {
+        self.dispatch(RunAction::OpenExample(Box::new(Session::new(scenario))));
+    }
+
     pub fn back_to_previous(&self) {
         self.dispatch(RunAction::BackToPrevious);
     }

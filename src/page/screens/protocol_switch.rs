@@ -47,6 +47,6 @@ pub fn protocol_switch(playground: &RunController, current: ProtocolName, lang: 
 fn switch_to(playground: &RunController, protocol: ProtocolName) {
     let first = gallery_of(protocol).next().filter(|_| protocol != playground.shown().view.protocol);
     if let Some(scenario) = first.and_then(|entry| parse(entry.text).ok()) {
-        playground.open_scenario(scenario);
+        playground.open_example(scenario);
     }
 }

@@ -10,6 +10,7 @@
 //! | `playback` | where the cursor goes, how fast time passes, and when playback pauses |
 //! | `tour` | where a run with questions stops, and what an answer leads to |
 //! | `editor` | how the author's text and the run follow each other |
+//! | `library` | what *My scenarios* keeps, and what an import adds |
 //! | `route` | which screen and run an address opens, and when the run is saved |
 //! | `storage` | how runs, progress and settings are laid out in the browser's storage |
 //!
@@ -21,6 +22,7 @@ mod effect;
 pub mod embed;
 mod history_source;
 pub mod import;
+pub mod library;
 pub mod model;
 mod page_state;
 pub mod playback;

@@ -3,6 +3,7 @@
 use super::checks::{CheckEntry, CheckState};
 use super::editor::Editor;
 use super::embed::Stretch;
+use super::library::LibraryReport;
 use super::model::{HistoryHandle, Selection, Shared};
 use super::playback::tempo::Tempo;
 use super::route::Screen;
@@ -340,6 +341,8 @@ pub struct PageState {
     pub lecture: bool,
     /// Present while the scenario editor is open.
     pub editor: Option<Rc<Editor>>,
+    /// The outcome of the last change to *My scenarios* in the open gallery.
+    pub library_report: Option<Shared<LibraryReport>>,
     pub stretch: Stretch,
 }
 
@@ -366,6 +369,7 @@ impl PageState {
             theme,
             lecture: false,
             editor: None,
+            library_report: None,
             stretch: Stretch::default(),
         }
     }
@@ -447,7 +451,7 @@ impl PageState {
             }
             PageAction::Select(selection) => self.selection = selection,
             PageAction::AskPanel => self.panel_asked = self.panel_asked.wrapping_add(1),
-            PageAction::Dialog(dialog) => self.dialog = dialog,
+            PageAction::Dialog(dialog) => (self.dialog, self.library_report) = (dialog, None),
             PageAction::Asked(entry) => Rc::make_mut(&mut self.checks).push(entry),
             PageAction::Forget(id) => Rc::make_mut(&mut self.checks).retain(|entry| entry.id != id),
             PageAction::Notify(notice) => self.notify(notice),

@@ -98,7 +98,6 @@ async fn the_stage_follows_the_text(fixture: Fixture) -> Result<()> {
     page.idle().await?;
     page.reload().await?;
     page.mounted().await?;
-    open(&page).await?;
     until_text_is(&page, &written).await?;
     fixture.expect_no_errors(&page).await
 }

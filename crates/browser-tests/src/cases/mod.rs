@@ -38,6 +38,7 @@ mod stage;
 mod time;
 mod verdicts;
 mod workers;
+mod writing;
 mod zookeeper;
 
 use crate::suite::Case;
@@ -66,6 +67,7 @@ fn all() -> impl Iterator<Item = &'static Case> {
         share::CASES,
         marking::CASES,
         keeping::CASES,
+        writing::CASES,
         check::CASES,
         exercise::CASES,
         lab::CASES,

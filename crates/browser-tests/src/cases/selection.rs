@@ -108,6 +108,8 @@ const RELEASE: &[&str] = &[
     // Links, history and storage.
     "share::a_link_reproduces_the_run",
     "keeping::back_leaves_a_pasted_link",
+    "writing::a_typo_survives_a_reload_and_back",
+    "writing::a_save_during_a_reload_is_found",
     "input::a_dropped_file_opens",
     // Input, animation, layout and accessibility.
     "time::space_plays_to_the_decision",

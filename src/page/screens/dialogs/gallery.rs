@@ -1,6 +1,7 @@
-//! The gallery: a search field, a link to the course, and all built-in scenarios.
+//! The gallery: a search field, the user's scenarios, a link to the course, and all built-in scenarios.
 
 use super::gallery_search::Listed;
+use super::own_scenarios::{OwnScenarios, use_own_scenarios};
 use super::saved_runs::{saved_runs, saved_runs_jump};
 use super::{DialogProps, Modal};
 use crate::i18n::Lang;
@@ -13,30 +14,43 @@ use crate::i18n::shell::bilingual;
 use crate::page::browser::platform;
 use crate::page::panels::protocol::PageHooks;
 use crate::page::panels::protocol_table::protocol_table;
+use crate::page::state::library::LibraryReport;
+use crate::page::state::model::Shared;
 use crate::page::state::route::Place;
 use crate::page::state::{Dialog, PageAction};
 use crate::protocols::{ProtocolName, with_protocol};
 use crate::scenario::Scenario;
 use web_sys::HtmlInputElement;
-use yew::{Callback, Html, InputEvent, TargetCast, component, html, use_memo, use_state};
+use yew::{Callback, Html, InputEvent, Properties, TargetCast, component, html, use_memo, use_state};
 
 const TABLE_ID: &str = "gallery-protocols";
 
+#[derive(Properties, PartialEq)]
+pub struct GalleryProps {
+    pub dialog: DialogProps,
+    pub report: Option<Shared<LibraryReport>>,
+}
+
 #[component]
-pub fn Gallery(props: &DialogProps) -> Html {
+pub fn Gallery(GalleryProps { dialog: props, report }: &GalleryProps) -> Html {
     let (words, navigation) = (DialogLabels::of(props.lang), NavigationWords::of(props.lang));
     let (all, query) = (use_memo((), |()| Listed::all()), use_state(String::new));
     let mut found: Vec<&Listed> = all.iter().filter(|listed| listed.matches(&query)).collect();
     found.sort_by_key(|listed| listed.scenario.settings.protocol != props.shown.view.protocol);
     let is_searching = !query.trim().is_empty();
+    let own = use_own_scenarios(props.playground.clone(), report.clone(), query.to_lowercase());
+    let (count, shows_own) = (found.len() + own.len(), !(is_searching && own.is_empty()));
     let setter = query.setter();
     let oninput = move |event: InputEvent| setter.set(event.target_unchecked_into::<HtmlInputElement>().value());
     let new_run = props.playground.callback(|playground| playground.dispatch(PageAction::Dialog(Some(Dialog::NewRun))));
     html! {
         <Modal title={words.gallery} lang={props.lang} on_close={props.on_close.clone()} class="modal-wide modal-tall">
             <input type="search" class="gallery-search" aria-label={navigation.search} placeholder={navigation.search} {oninput} />
+            if shows_own && !platform::is_embedded() {
+                <OwnScenarios playground={props.playground.clone()} scenarios={own} report={report.clone()} lang={props.lang} />
+            }
             <p class="dim" role="status">
-                {if is_searching { fill(navigation.found, &[("count", &found.len())]) } else { words.gallery_about.to_owned() }}
+                {if is_searching { fill(navigation.found, &[("count", &count)]) } else { words.gallery_about.to_owned() }}
             </p>
             {if is_searching { sections(props, &found) } else { everything(props, &found) }}
             <div class="modal-buttons">
@@ -105,7 +119,7 @@ fn entry(props: &DialogProps, name: &'static str, scenario: &Scenario) -> Html {
         let (playground, scenario, on_close) = (props.playground.clone(), scenario.clone(), props.on_close.clone());
         Callback::from(move |_| {
             on_close.emit(());
-            playground.open_scenario(scenario.clone());
+            playground.open_example(scenario.clone());
         })
     };
     let title = bilingual(props.lang, &scenario.title).unwrap_or(name);

@@ -20,6 +20,8 @@ mod mark;
 mod mark_table;
 mod modal;
 mod new_run;
+mod own_scenario;
+mod own_scenarios;
 mod properties;
 mod saved_checks;
 mod saved_runs;
@@ -67,7 +69,7 @@ pub fn open_dialog(playground: &RunController, page: &PageState) -> Html {
 
 fn dialog_of(dialog: &Dialog, props: DialogProps, page: &PageState) -> Html {
     match dialog {
-        Dialog::Gallery => html! { <gallery::Gallery ..props /> },
+        Dialog::Gallery => html! { <gallery::Gallery report={page.library_report.clone()} dialog={props} /> },
         Dialog::NewRun => html! { <new_run::NewRun ..props /> },
         Dialog::Editor if props.playground.is_exercise() => html! { <OpenEditor ..props /> },
         Dialog::Editor => reveal_dialog(&props),

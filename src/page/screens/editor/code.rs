@@ -1,5 +1,6 @@
 //! Mounts the code editor of `www/editor/`, and answers its questions. Its `page.d.ts` describes what the two exchange.
 
+use super::warnings::warnings;
 use crate::authoring::complete::{completions, help};
 use crate::authoring::problems::LineProblem;
 use crate::drawing::hues::hue_class;
@@ -7,11 +8,11 @@ use crate::i18n::Lang;
 use crate::i18n::editor::EditorWords;
 use crate::i18n::testing::{CodePaneWords, node_members};
 use crate::page::browser::platform;
-use crate::page::effects::RunController;
+use crate::page::effects::{RunController, code_marks};
 use crate::page::state::EditorAction;
 use crate::page::state::editor::Editor;
 use crate::scenario::assist::{LinePart, PartRole, line_parts};
-use crate::scenario::code_section;
+use crate::scenario::{code_section, with_code};
 use js_sys::{Function, Reflect};
 use serde_json::{Value, json};
 use std::rc::Rc;
@@ -82,6 +83,7 @@ pub fn Code(CodeProps { playground, editor, lang, view }: &CodeProps) -> Html {
                 </p>
             }
             <div class="code-editor" data-code={view.as_ref().map(|_| "")} ref={host}></div>
+            {warnings(playground, editor, *lang)}
         </>
     }
 }
@@ -141,6 +143,7 @@ fn answer(playground: &RunController, kind: &str, first: String, second: &str) -
         "parts" => return parts(playground, &first),
         "complete" => return json!(playground.read(|run| completions(&first, run, lang))),
         "help" => return json!(playground.read(|run| help(&first, second, &run.scenario().settings, lang))),
+        "typing" => keep_typed(playground, first),
         "typed" => playground.dispatch(EditorAction::Typed(first)),
         "members" => return node_members(lang).map(|it| json!([it.name, it.parameters, it.help])).into(),
         "typed-code" => playground.dispatch(EditorAction::TypedCode(first)),
@@ -148,6 +151,15 @@ fn answer(playground: &RunController, kind: &str, first: String, second: &str) -
         _ => {}
     }
     Value::Null
+}
+
+fn keep_typed(playground: &RunController, typed: String) {
+    let Some(editor) = playground.page().editor else { return };
+    let text = if editor.shows_code { with_code(&editor.text, &typed) } else { typed };
+    if let Some(section) = code_section(&text) {
+        code_marks::mark_typed(section.code);
+    }
+    playground.dispatch(EditorAction::Typing(text));
 }
 
 /// Returns the columns and the class of each part of a line that has a colour. Values have their colour on the stage.

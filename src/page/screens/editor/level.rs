@@ -105,7 +105,7 @@ pub fn ending(playground: &RunController, level: &'static Level, lang: Lang) -> 
     let (words, next) = (LevelWords::of(lang), Place::Level(level).next());
     let sequel = gallery().iter().find(|entry| Some(entry.name) == level.sequel);
     let open = |text: &'static str| {
-        playground.callback(move |playground| parse(text).into_iter().for_each(|it| playground.open_scenario(it)))
+        playground.callback(move |playground| parse(text).into_iter().for_each(|it| playground.open_example(it)))
     };
     html! {
         <>

@@ -7,6 +7,7 @@ mod level;
 mod node;
 mod question;
 mod texts;
+pub mod warnings;
 
 use crate::i18n::Lang;
 use crate::i18n::dialogs::DialogLabels;
@@ -141,6 +142,7 @@ fn status(playground: &RunController, editor: &Editor, lang: Lang) -> Html {
             });
             html! { <><span>{words.use_block}</span>{for choices}</> }
         }
+        Quoted::Nothing if editor.is_stuck => Html::default(),
         Quoted::Nothing if editor.problems.is_empty() => {
             html! { <><span class="ok">{icon(Icon::Check)}{words.sound}</span><span class="dim">{words.hint}</span></> }
         }

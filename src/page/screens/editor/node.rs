@@ -138,7 +138,7 @@ fn examples(playground: &RunController, lang: Lang) -> Html {
     let (name, playground) = (CodePaneWords::of(lang).examples, playground.clone());
     let item = move |scenario: Scenario| {
         let title = bilingual(lang, &scenario.title).unwrap_or_default().to_owned();
-        let onclick = playground.callback(move |playground| playground.open_scenario(scenario.clone()));
+        let onclick = playground.callback(move |playground| playground.open_example(scenario.clone()));
         html! { <button type="button" class="menu-item" data-closes="" {onclick}>{title}</button> }
     };
     let panel = MenuPanel::new(move || {

@@ -5,7 +5,7 @@ use crate::authoring::problems::LineProblem;
 use crate::engine::sim::Moment;
 use crate::i18n::Lang;
 use crate::i18n::testing::LevelWords;
-use crate::page::state::storage::StoreRequest;
+use crate::page::state::storage::stuck::Mark;
 use crate::page::state::{Effect, Playground, Timer};
 use crate::protocols::ProtocolName;
 use crate::scenario::{Bilingual, Scenario, code_section, format, gallery_of, parse, with_code};
@@ -40,7 +40,8 @@ impl Playground {
         if !self.page.shown.view.protocol.runs_code() {
             let (last, example) = (self.run.last_with_code.clone(), gallery_of(ProtocolName::of_code()).next());
             let text = last.as_deref().or(example.map(|entry| entry.text)).expect("the gallery has code");
-            self.open_own(Session::new(parse(text).expect("both texts have been played")));
+            self.open_unchanged(Session::new(parse(text).expect("both texts have been played")));
+            self.run.imported_text = last.as_deref().map(str::to_owned);
             // On a phone, the stage would scroll the code out of sight.
             self.emit(Effect::CancelTimer(Timer::Focus));
         }
@@ -58,11 +59,23 @@ impl Playground {
     /// Opens the level of the current screen, with the code that the learner left there.
     pub(in crate::page::state) fn open_level(&mut self, kept: Option<&str>) {
         let Some(mut scenario) = self.page.screen.level().and_then(|level| parse(level.text).ok()) else { return };
-        // Only code that fits a scenario is ever kept.
-        let _ = kept.map(|code| scenario.settings.set_code(code));
+        let unplayed = kept.filter(|code| self.route.stuck.contains(code) || scenario.settings.set_code(code).is_err());
         (self.page.editor, self.run.closed_editor) = (None, None);
         self.swap_run(Session::new(sample_run(scenario)), false);
         self.open_code();
+        if let Some((code, editor)) = unplayed.zip(self.page.editor.clone()) {
+            self.show_errors(with_code(&editor.text, code));
+        }
+    }
+
+    pub(super) fn is_stuck(&self, text: &str) -> bool {
+        code_section(text).is_some_and(|section| self.route.stuck.contains(section.code))
+    }
+
+    pub(super) fn run_anyway(&mut self) {
+        let Some(editor) = self.page.editor.clone() else { return };
+        self.route.stuck.remove(Mark::of(editor.code()));
+        self.play_text(editor.text.to_string(), self.cursor_now());
     }
 
     pub(super) fn restart_level(&mut self) {
@@ -72,17 +85,12 @@ impl Playground {
         self.play_text(format(&sample_run(scenario)), Moment::default());
     }
 
-    pub(super) fn keep_level_code(&mut self, text: &str) {
-        let Some(level) = self.page.screen.level() else { return };
-        let code_of = |text| code_section(text).map_or("", |section| section.code.trim_end());
-        let code = Some(code_of(text)).filter(|code| *code != code_of(level.text));
-        self.store(StoreRequest::KeepCode(level.id, code.map(str::to_owned)));
-    }
-
     /// Opens the failing run of a test. Without one, a level returns to its calm run.
     pub(super) fn show_failure(&mut self, failing: Option<Scenario>) {
         self.page.dialog = None;
         match (self.page.screen.level(), failing) {
+            // The tested code would replace what the learner has typed since.
+            (Some(_), _) if self.run.writing.unplayed.is_some() => {}
             (Some(_), Some(scenario)) => self.swap_run(Session::new(scenario), false),
             (None, Some(scenario)) => self.open_own(Session::new(scenario)),
             (Some(level), None) => {

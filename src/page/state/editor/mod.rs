@@ -4,13 +4,16 @@
 mod code;
 mod follow;
 mod history;
+mod keeping;
 
 use super::import::{Import, ImportError};
+use super::library::{KeepError, LibraryChange, LibraryReport, Version};
 use super::run::RefreshCause;
 use super::storage::StoreRequest;
+use super::storage::scenarios::OwnScenario;
 use super::{Effect, Notice, Playground, Timer};
 use crate::authoring::compose::{Addition, add};
-use crate::authoring::merge::merge;
+use crate::authoring::merge::{merge, says_the_same};
 use crate::authoring::problems::{self, LineProblem};
 use crate::engine::sim::{Command, Moment};
 use crate::i18n::problems::link_problem_text;
@@ -24,15 +27,21 @@ use std::rc::Rc;
 const REVIEW_AFTER_MILLISECONDS: f64 = 350.0;
 
 pub enum EditorAction {
-    /// Opens the editor, with a form if one is given. `draft` is the text that this tab stored last.
+    /// Opens the editor, with a form if one is given. `draft` is the text that the user wrote last.
     Open {
         form: Option<Form>,
         draft: Option<String>,
     },
     /// Opens the editor on the code of the run. A run without code gives way to the last with code, or an example.
     OpenCode,
+    /// Opens one of *My scenarios*.
+    OpenOwn(OwnScenario),
+    /// The answer to [`StoreRequest::ReadDraft`].
+    Reopen(u32, Option<OwnScenario>),
     Close,
     CloseForm,
+    /// The author has pressed a key. Saves the whole text, which [`Self::Typed`] or [`Self::TypedCode`] plays later.
+    Typing(String),
     /// The author has changed the text.
     Typed(String),
     /// The author has changed the code, which is the only part of the text that they see.
@@ -46,6 +55,13 @@ pub enum EditorAction {
     /// Moves the cursor to the moment of this line.
     GoToLine(u32),
     Add(Addition),
+    /// Runs the code although its last run never ended.
+    RunAnyway,
+    /// The answer to [`StoreRequest::KeepEdit`].
+    Kept(Result<Version, KeepError>),
+    ChangeLibrary(LibraryChange),
+    /// The answer to [`StoreRequest::ChangeLibrary`].
+    LibraryChanged(LibraryReport),
 }
 
 /// A form that writes lines for the author.
@@ -74,6 +90,10 @@ pub struct Editor {
     pub rewrites: u32,
     /// Whether the run is that of `text`. If not, it is that of the last valid text.
     pub is_valid: bool,
+    /// Whether the text is not played because the last run of its code never ended.
+    pub is_stuck: bool,
+    /// The reason why the last change was not saved.
+    pub not_kept: Option<KeepError>,
     pub problems: Rc<Vec<LineProblem>>,
     pub quoted: Rc<Quoted>,
     /// The line that has run last.
@@ -85,7 +105,7 @@ pub struct Editor {
     /// The script of the last valid text.
     script: Rc<Script>,
     /// The id of the run that the text was compared with last, and that run's history version.
-    seen: (u32, u32),
+    pub(super) seen: (u32, u32),
 }
 
 impl Playground {
@@ -93,6 +113,13 @@ impl Playground {
         match action {
             EditorAction::Open { form, draft } => self.open_editor(form, draft),
             EditorAction::OpenCode => self.open_code(),
+            EditorAction::OpenOwn(scenario) => self.open_own_scenario(scenario),
+            EditorAction::Reopen(run, stored) => self.reopen(run, stored),
+            EditorAction::RunAnyway => self.run_anyway(),
+            EditorAction::Kept(outcome) => self.record_kept(outcome),
+            EditorAction::ChangeLibrary(change) => self.store(StoreRequest::ChangeLibrary(change)),
+            EditorAction::LibraryChanged(report) => self.report_library(report),
+            EditorAction::Typing(text) => self.keep_unplayed(&text),
             EditorAction::TypedCode(code) => self.type_code(&code),
             EditorAction::RestartLevel => self.restart_level(),
             EditorAction::ShowFailure(failing) => self.show_failure(failing.map(|scenario| *scenario)),
@@ -102,33 +129,46 @@ impl Playground {
             }
             EditorAction::CloseForm => self.change_editor(|editor| editor.form = None),
             EditorAction::Typed(text) => {
+                self.begin_writing();
                 self.remember_text(true);
                 self.play_text(text, self.cursor_now());
                 self.emit(Effect::StartTimer(Timer::Review, REVIEW_AFTER_MILLISECONDS));
             }
-            EditorAction::Replace(text) => {
-                self.leave_course();
-                self.open_editor(None, None);
-                self.remember_text(false);
-                self.change_editor(|editor| editor.rewrites += 1);
-                self.play_text(lines(&text).collect::<Vec<_>>().join("\n"), Moment::default());
-            }
-            EditorAction::GoToLine(line) => {
-                let Some(editor) = self.page.editor.clone().filter(|editor| editor.is_valid) else { return };
-                self.pause();
-                let has_moved = self.run.session_mut().seek_written_line(&editor.script, line);
-                if has_moved {
-                    self.refresh_branch();
-                }
-            }
-            EditorAction::Add(addition) => {
-                self.pause();
-                let (script, moment) = add(&self.session(), addition, self.page.lang);
-                if self.write(&script, moment) {
-                    self.change_editor(|editor| editor.form = None);
-                    self.show_last_text_here();
-                }
-            }
+            EditorAction::Replace(text) => self.replace_text(&text),
+            EditorAction::GoToLine(line) => self.go_to_line(line),
+            EditorAction::Add(addition) => self.write_addition(addition),
+        }
+        if self.needs_saving() {
+            self.save_soon();
+        }
+    }
+
+    /// The new text comes from elsewhere, so it joins *My scenarios* only once the author changes it.
+    fn replace_text(&mut self, text: &str) {
+        self.leave_course();
+        (self.run.writing.restored, self.run.writing.saved) = (None, None);
+        self.open_editor(None, None);
+        self.remember_text(false);
+        self.change_editor(|editor| editor.rewrites += 1);
+        self.play_text(lines(text).collect::<Vec<_>>().join("\n"), Moment::default());
+    }
+
+    fn go_to_line(&mut self, line: u32) {
+        let Some(editor) = self.page.editor.clone().filter(|editor| editor.is_valid) else { return };
+        self.pause();
+        let has_moved = self.run.session_mut().seek_written_line(&editor.script, line);
+        if has_moved {
+            self.refresh_branch();
+        }
+    }
+
+    fn write_addition(&mut self, addition: Addition) {
+        self.pause();
+        self.begin_writing();
+        let (script, moment) = add(&self.session(), addition, self.page.lang);
+        if self.write(&script, moment) {
+            self.change_editor(|editor| editor.form = None);
+            self.show_last_text_here();
         }
     }
 
@@ -146,9 +186,10 @@ impl Playground {
         (self.page.dialog, self.page.notice) = (None, None);
         self.stop_run();
         if self.page.editor.is_none() {
-            // Restore the closed editor's text, even with errors, unless the run has changed since.
-            let closed = self.run.closed_editor.take();
-            self.page.editor = closed.clone().filter(|editor| editor.seen == self.run_version());
+            // A text with errors comes back even if the run has changed since, because the run lacks what was typed.
+            let (closed, version) = (self.run.closed_editor.take(), self.run_version());
+            self.page.editor =
+                closed.clone().filter(|it| it.seen == version || (!it.is_valid && it.seen.0 == version.0));
             if self.page.editor.is_none() {
                 let imported = self.run.imported_text.take();
                 self.show_run_as_text(imported.or(closed.map(|editor| editor.text.to_string())).or(draft));
@@ -156,6 +197,7 @@ impl Playground {
             self.run.session_mut().set_draft(true);
             self.skip_open_questions();
         }
+        self.show_waiting_text();
         self.change_editor(|editor| (editor.form, editor.shows_code) = (form, false));
     }
 
@@ -179,9 +221,10 @@ impl Playground {
 
     fn play_branch_of(&mut self, text: String, branch: usize, moment: Moment) {
         let Some(old) = self.page.editor.clone() else { return };
+        self.run.writing.unplayed = None;
+        self.keep_text(&text);
         let Ok(scenario) = parse(&text) else { return self.show_errors(text) };
-        if problems::of_syntax(&text, &scenario.settings, self.page.lang).is_some() {
-            self.keep_level_code(&text);
+        if self.is_stuck(&text) || problems::of_syntax(&text, &scenario.settings, self.page.lang).is_some() {
             return self.show_errors(text);
         }
         let script = Script { branch: branch.min(scenario.branches.len()), scenario };
@@ -195,6 +238,8 @@ impl Playground {
     fn accept_text(&mut self, text: String, script: Script, problems: Rc<Vec<LineProblem>>) {
         let kept = self.page.editor.as_ref().map(|old| (old.rewrites, old.form, old.history.clone(), old.shows_code));
         let (rewrites, form, history, shows_code) = kept.unwrap_or_default();
+        let is_saving = self.run.writing.saved.is_some() || self.page.screen.level().is_some();
+        let not_kept = self.page.editor.as_ref().and_then(|old| old.not_kept).filter(|_| is_saving);
         let current_line = self.session().last_executed_line(&script);
         if script.scenario.settings.protocol.runs_code() && self.page.screen.level().is_none() {
             self.run.last_with_code = Some(text.as_str().into());
@@ -203,6 +248,8 @@ impl Playground {
             text: text.as_str().into(),
             rewrites,
             is_valid: true,
+            is_stuck: false,
+            not_kept,
             problems,
             quoted: Rc::new(Quoted::Nothing),
             current_line,
@@ -212,30 +259,34 @@ impl Playground {
             script: Rc::new(script),
             seen: self.run_version(),
         }));
-        self.keep_level_code(&text);
-        self.store(StoreRequest::KeepDraft(text));
+        self.store(StoreRequest::KeepLayout(text));
         self.emit(Effect::StartTimer(Timer::Review, REVIEW_AFTER_MILLISECONDS));
     }
 
     fn show_errors(&mut self, text: String) {
+        let is_stuck = self.is_stuck(&text);
+        let (problems, quoted) = if is_stuck { (Vec::new(), Quoted::Nothing) } else { self.errors_of(&text) };
+        self.change_editor(|editor| {
+            (editor.text, editor.is_valid, editor.is_stuck) = (text.into(), false, is_stuck);
+            (editor.problems, editor.quoted) = (Rc::new(problems), Rc::new(quoted));
+        });
+    }
+
+    fn errors_of(&self, text: &str) -> (Vec<LineProblem>, Quoted) {
         let lang = self.page.lang;
-        let syntax = parse(&text).ok().and_then(|scenario| problems::of_syntax(&text, &scenario.settings, lang));
-        let (problems, quoted) = match Import::read(&text) {
+        let syntax = parse(text).ok().and_then(|scenario| problems::of_syntax(text, &scenario.settings, lang));
+        match Import::read(text) {
             _ if let Some(problem) = syntax => (vec![problem], Quoted::Nothing),
-            Err(ImportError::Errors(errors)) => (problems::of_errors(&text, &errors, lang), Quoted::Nothing),
+            Err(ImportError::Errors(errors)) => (problems::of_errors(text, &errors, lang), Quoted::Nothing),
             Err(ImportError::Link(error)) => {
                 let text = link_problem_text(lang, &error);
                 (vec![LineProblem { line: 1, columns: 0..0, text, is_error: true, fix: None }], Quoted::Nothing)
             }
             Ok(_) | Err(ImportError::Several) => {
-                let blocks = Import::blocks(&text);
+                let blocks = Import::blocks(text);
                 (Vec::new(), if blocks.is_empty() { Quoted::Link } else { Quoted::Blocks(blocks) })
             }
-        };
-        self.change_editor(|editor| {
-            (editor.text, editor.is_valid) = (text.into(), false);
-            (editor.problems, editor.quoted) = (Rc::new(problems), Rc::new(quoted));
-        });
+        }
     }
 
     /// Finds the problems of the text anew, in the page's language.
@@ -281,8 +332,14 @@ impl Playground {
     /// Shows the open run in the editor, in the layout of `earlier` if that text tells the same story.
     fn show_run_as_text(&mut self, earlier: Option<String>) {
         let Script { scenario, branch } = self.session().script();
-        let is_same_story = |text: &String| parse(text).is_ok_and(|old| follow::is_same_story(&old, &scenario));
-        let text = earlier.filter(is_same_story).map_or_else(|| format(&scenario), |text| merge(&text, &scenario));
+        let old = earlier.as_deref().and_then(|text| parse(text).ok());
+        let text = match earlier.zip(old).filter(|(_, old)| follow::is_same_story(old, &scenario)) {
+            Some((text, old)) if says_the_same(&old, &scenario) && !text.contains(['\r', '\u{feff}']) => text,
+            Some((text, _)) => merge(&text, &scenario),
+            None => format(&scenario),
+        };
+        // The run may have lost lines of the saved text, so further changes go to a new scenario.
+        self.run.writing.saved.take_if(|saved| *saved.text != *text);
         let scenario = parse(&text).unwrap_or(scenario);
         self.change_editor(|editor| editor.rewrites += 1);
         self.accept_text(text, Script { scenario, branch }, Rc::default());

@@ -3,14 +3,17 @@
 mod navigation;
 mod place;
 mod saving;
+pub(super) mod writing;
 
 pub use place::Place;
 
+use super::storage::draft::Draft;
 use super::storage::progress::ProgressChange;
 use super::storage::runs::SavedRun;
+use super::storage::stuck::StuckCode;
 use super::storage::tab::TabEntry;
-use super::storage::{SaveOutcome, StorageError, StoreRequest, Visit};
-use super::{LinkProblem, Playground, SaveProblem};
+use super::storage::{SaveOutcome, StoreRequest, Visit};
+use super::{LinkProblem, Playground};
 use crate::course::{Level, Panel};
 use std::rc::Rc;
 
@@ -33,11 +36,9 @@ pub enum RouteAction {
     LastRunRead(Option<SavedRun>),
     /// The answer to [`StoreRequest::ReadCode`].
     CodeRead(Option<String>),
-    /// The answer to [`StoreRequest::KeepCode`], if it fails.
-    CodeNotKept(StorageError),
     /// The answer to a request that saves the run.
     Saved(SaveOutcome),
-    /// The answer to [`StoreRequest::ReplaceLink`]: the entry as it is now.
+    /// The answer to [`StoreRequest::ReplaceLink`] and [`StoreRequest::PushEntry`]: the entry as it is now.
     LinkReplaced(TabEntry),
 }
 
@@ -48,13 +49,15 @@ pub(super) struct Route {
     entry: TabEntry,
     /// The revision of the run that was saved last.
     saved_revision: u64,
+    saved_draft: Option<Draft>,
+    pub stuck: StuckCode,
     /// Whether the user was already told that saving fails.
     has_warned: bool,
 }
 
 impl Route {
-    fn new(entry: TabEntry, is_embedded: bool) -> Self {
-        Self { is_embedded, entry, saved_revision: 0, has_warned: false }
+    fn new(entry: TabEntry, stuck: StuckCode, is_embedded: bool) -> Self {
+        Self { is_embedded, entry, saved_revision: 0, saved_draft: None, stuck, has_warned: false }
     }
 }
 
@@ -69,7 +72,6 @@ impl Playground {
             RouteAction::LeaveCourse => self.store(StoreRequest::ReadLastRun),
             RouteAction::LastRunRead(last) => self.reopen_own_run(last),
             RouteAction::CodeRead(code) => self.open_level(code.as_deref()),
-            RouteAction::CodeNotKept(error) => self.warn_once(Some(SaveProblem::Browser(error))),
             RouteAction::ResetQuiz => self.store(StoreRequest::Progress(ProgressChange::ResetQuiz)),
             RouteAction::DiscardLink(problem) => self.discard_link(&problem),
             RouteAction::Leaving if self.needs_saving() => self.save_run(),

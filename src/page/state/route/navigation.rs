@@ -9,9 +9,10 @@
 //!
 //! The URL can also name a screen of the course, so links, reloads and the Back button work there as on any site.
 
+use super::writing::open_unless_stuck;
 use super::{Place, Route, Screen};
 use crate::page::state::embed::Stretch;
-use crate::page::state::run::{OpenRun, RefreshCause, open_link};
+use crate::page::state::run::{OpenRun, RefreshCause};
 use crate::page::state::storage::progress::ProgressChange;
 use crate::page::state::storage::runs::SavedRun;
 use crate::page::state::storage::settings::Setting;
@@ -37,7 +38,7 @@ impl Playground {
         if let Some(embed) = embed {
             (page.stretch, page.speed) = (embed.stretch, embed.speed);
         }
-        let route = Route::new(visit.entry, is_embedded);
+        let route = Route::new(visit.entry, visit.stuck, is_embedded);
         let (playback, touring, effects) = Default::default();
         let mut playground = Self { page, run, playback, touring, route, conditions, effects };
         playground.set_clock_to_cursor();
@@ -58,6 +59,7 @@ impl Playground {
     /// Continues the run that the page has restored at its start.
     fn resume_run(&mut self, source: TabRun) {
         (self.run.is_changed, self.run.saved_at) = (source.changed, source.at);
+        self.resume_writing(&source.link, source.draft.clone());
         if source.changed {
             // Save a copy for this tab, so that other tabs cannot displace it.
             self.store(StoreRequest::CopyToTab(self.route.entry.clone(), source));
@@ -77,6 +79,7 @@ impl Playground {
             self.route.entry = visit.entry;
             return;
         }
+        self.route.stuck = visit.stuck.clone();
         let screen = screen_of(&visit, self.route.is_embedded);
         if let Some(place) = screen.place() {
             self.enter(visit.entry);
@@ -88,7 +91,7 @@ impl Playground {
         }
         let source = visit.saved_run.clone().or_else(|| visit.linked_run());
         let (session, problem) = match &source {
-            Some(source) => open_link(&source.link, visit.saved_run.is_some()),
+            Some(source) => open_unless_stuck(&source.link, visit.saved_run.is_some(), &visit.stuck),
             None => (Some(Session::new(first_scenario())), None),
         };
         if let Some(session) = session {
@@ -97,6 +100,9 @@ impl Playground {
             self.page.set_screen(Screen::Playground);
             self.replace_run(session);
             self.page.set_screen(screen);
+            if let Some(source) = &source {
+                self.resume_writing(&source.link, source.draft.clone());
+            }
             let changed = source.filter(|source| source.changed);
             (self.run.is_changed, self.run.saved_at) = changed.map_or((false, 0), |source| (true, source.at));
         }
@@ -108,7 +114,7 @@ impl Playground {
         if self.needs_saving() {
             self.store_run();
         }
-        self.route.entry = entry;
+        (self.route.entry, self.route.saved_draft) = (entry, None);
     }
 
     fn show_plan(&mut self) {
@@ -154,10 +160,11 @@ impl Playground {
     /// Leaves the course for the run that the user changed last, or else for the first scenario.
     pub(super) fn reopen_own_run(&mut self, last: Option<SavedRun>) {
         self.leave_course();
-        match last.and_then(|last| Some((open_link(&last.link, true).0?, last.at))) {
-            Some((session, at)) => {
+        match last.and_then(|last| Some((open_unless_stuck(&last.link, true, &self.route.stuck).0?, last))) {
+            Some((session, last)) => {
                 self.swap_run(session, false);
-                (self.run.is_changed, self.run.saved_at) = (true, at);
+                (self.run.is_changed, self.run.saved_at) = (true, last.at);
+                self.resume_writing(&last.link, None);
             }
             None => self.swap_run(Session::new(first_scenario()), false),
         }
@@ -168,6 +175,7 @@ impl Playground {
         self.store(StoreRequest::Set(Setting::SkipWelcome));
         self.page.set_screen(Screen::Playground);
         self.show_own_run_in_address();
+        self.ask_for_editor();
     }
 }
 
@@ -183,11 +191,11 @@ fn screen_of(visit: &Visit, is_embedded: bool) -> Screen {
 
 /// Opens the first that works of the tab's run, the linked run and the last saved run. Also returns the first problem.
 fn restore_run(visit: &Visit, last: Option<SavedRun>) -> (Option<(Session, TabRun)>, Option<LinkProblem>) {
-    let last = last.map(|last| TabRun { at: last.at, changed: true, link: last.link });
+    let last = last.map(|last| TabRun { at: last.at, changed: true, link: last.link, draft: None });
     let mut problem = None;
     for (source, is_saved_run) in [(visit.saved_run.clone(), true), (visit.linked_run(), false), (last, true)] {
         let Some(source) = source else { continue };
-        let (session, found) = open_link(&source.link, is_saved_run);
+        let (session, found) = open_unless_stuck(&source.link, is_saved_run, &visit.stuck);
         problem = problem.or(found);
         if let Some(session) = session {
             return (Some((session, source)), problem);

@@ -2,7 +2,7 @@
 
 use super::Screen;
 use crate::page::state::storage::runs::MAX_SAVED_CHARS;
-use crate::page::state::storage::tab::TabRun;
+use crate::page::state::storage::tab::{TabEntry, TabRun};
 use crate::page::state::storage::{SaveOutcome, StoreRequest};
 use crate::page::state::{Effect, LinkProblem, Notice, Playground, SaveProblem, Timer};
 use crate::session::LinkOptions;
@@ -13,14 +13,14 @@ const SAVE_DELAY_MILLISECONDS: f64 = 400.0;
 impl Playground {
     /// During playback, saving waits until playback stops or the user leaves.
     pub(in crate::page::state) fn save_soon(&mut self) {
-        if self.page.shown.revision > 0 && !self.page.playing {
+        if !self.page.playing && (self.page.shown.revision > 0 || self.needs_saving()) {
             self.emit(Effect::StartTimer(Timer::Save, SAVE_DELAY_MILLISECONDS));
         }
     }
 
-    /// Whether the run or its cursor has changed since the last save.
+    /// Whether the run, its cursor or its draft has changed since the last save.
     pub fn needs_saving(&self) -> bool {
-        self.page.shown.revision > self.route.saved_revision
+        self.page.shown.revision > self.route.saved_revision || self.current_draft() != self.route.saved_draft
     }
 
     pub(in crate::page::state) fn save_run(&mut self) {
@@ -50,7 +50,25 @@ impl Playground {
 
     /// Returns the run's link. A run of the course, or one that is only viewed, is stored only for this tab.
     pub(super) fn store_run(&mut self) -> Option<String> {
-        self.route.saved_revision = self.page.shown.revision;
+        self.store_run_with(StoreRequest::SaveRun)
+    }
+
+    /// Leaves the open run in its history entry, to which Back returns, and adds an entry for the next run.
+    pub(in crate::page::state) fn leave_run(&mut self) {
+        if self.page.screen != Screen::Playground || self.route.is_embedded {
+            return self.leave_course();
+        }
+        self.stop_run();
+        if self.needs_saving() || self.route.entry.number.is_none() {
+            self.store_run_with(StoreRequest::SaveLeftRun);
+        }
+        self.route.entry = TabEntry::default();
+        self.store(StoreRequest::PushEntry);
+    }
+
+    fn store_run_with(&mut self, request: fn(TabEntry, TabRun) -> StoreRequest) -> Option<String> {
+        let draft = self.current_draft();
+        (self.route.saved_revision, self.route.saved_draft) = (self.page.shown.revision, draft.clone());
         let link = self.keep_for_rescue();
         if self.route.is_embedded || self.page.shown.is_detour() {
             return link;
@@ -58,7 +76,7 @@ impl Playground {
         let (entry, at) = (self.route.entry.clone(), self.run.saved_at);
         if let Some(link) = link.clone().filter(|link| link.len() <= MAX_SAVED_CHARS) {
             let changed = self.run.is_changed && self.page.screen.place().is_none();
-            self.store(StoreRequest::SaveRun(entry, TabRun { at, changed, link }));
+            self.store(request(entry, TabRun { at, changed, link, draft }));
         } else {
             // A reload would present the older copy as the current state.
             self.store(StoreRequest::RemoveRun(entry, at));
@@ -68,7 +86,8 @@ impl Playground {
     }
 
     fn keep_for_rescue(&mut self) -> Option<String> {
-        let link = self.session().link(LinkOptions { all_branches: true, here: true }).ok()?;
+        let stuck = self.run.writing.stuck_link.clone();
+        let link = stuck.or_else(|| self.session().link(LinkOptions { all_branches: true, here: true }).ok())?;
         self.emit(Effect::KeepForRescue(link.clone()));
         Some(link)
     }
@@ -81,7 +100,7 @@ impl Playground {
         }
     }
 
-    pub(super) fn warn_once(&mut self, problem: Option<SaveProblem>) {
+    fn warn_once(&mut self, problem: Option<SaveProblem>) {
         let has_warned = std::mem::replace(&mut self.route.has_warned, problem.is_some());
         if let Some(problem) = problem.filter(|_| !has_warned) {
             self.page.notify(Notice::NotKept(problem));

@@ -12,6 +12,7 @@ use super::checks::{CheckState, CheckTask};
 use super::editor::Editor;
 use super::history_source::RunningSession;
 use super::import::Import;
+use super::route::writing::{Writing, open_unless_stuck};
 use super::storage::runs::SavedRun;
 use super::tour::Touring;
 use super::{Dialog, Effect, LinkProblem, Notice, PageAction, Playground, Timer};
@@ -32,6 +33,8 @@ pub enum RunAction {
     ShowBranch(usize),
     /// Opens a run that no address contains, and keeps the current one for [`Self::BackToPrevious`].
     Open(Box<Session>),
+    /// Like [`Self::Open`], for a built-in scenario. It joins the saved runs only once the user changes it.
+    OpenExample(Box<Session>),
     /// Like [`Self::Open`], for a run from the list of saved runs.
     OpenSaved(SavedRun),
     /// Like [`Self::Open`], for pasted or dropped text.
@@ -60,7 +63,8 @@ pub(super) struct OpenRun {
     previous: Option<Session>,
     /// The editor as it was closed, whose text keeps the author's layout.
     pub closed_editor: Option<Rc<Editor>>,
-    /// The text of the dropped file that this run comes from, until the editor shows it.
+    pub writing: Writing,
+    /// The text that this run comes from, such as a dropped file, until the editor shows it.
     pub imported_text: Option<String>,
     /// The latest text with code that the playground's editor has shown.
     pub last_with_code: Option<Rc<str>>,
@@ -81,6 +85,7 @@ impl OpenRun {
             saved_at: 0,
             previous: None,
             closed_editor: None,
+            writing: Writing::default(),
             imported_text: None,
             last_with_code: None,
             authored: None,
@@ -116,6 +121,7 @@ impl Playground {
             RunAction::Redo => self.undo_or_redo(Session::redo, Notice::Redone),
             RunAction::ShowBranch(branch) => self.show_branch(branch),
             RunAction::Open(session) => self.open_own(*session),
+            RunAction::OpenExample(session) => self.open_unchanged(*session),
             RunAction::OpenSaved(saved) => self.open_saved(&saved),
             RunAction::Import(import) => {
                 self.open_own(import.session);
@@ -201,16 +207,22 @@ impl Playground {
 
     /// Opens a run in the playground. It counts as changed, so that new tabs open it too.
     pub(super) fn open_own(&mut self, session: Session) {
-        self.leave_course();
-        self.replace_run(session);
+        self.open_unchanged(session);
         self.run.is_changed = true;
     }
 
+    pub(super) fn open_unchanged(&mut self, session: Session) {
+        self.leave_run();
+        self.replace_run(session);
+        self.run.is_changed = false;
+    }
+
     fn open_saved(&mut self, saved: &SavedRun) {
-        let (session, problem) = open_link(&saved.link, false);
+        let (session, problem) = open_unless_stuck(&saved.link, false, &self.route.stuck);
         if let Some(session) = session {
             self.open_own(session);
             self.run.saved_at = saved.at;
+            self.resume_writing(&saved.link, None);
         }
         self.report_link(problem);
     }
@@ -237,7 +249,7 @@ impl Playground {
         let old = self.run.session.0.replace(session);
         self.run.previous = keep_old.then_some(old);
         self.run.id += 1;
-        self.run.saved_at = 0;
+        (self.run.saved_at, self.run.writing) = (0, Writing::default());
         self.refresh(RefreshCause::Replaced);
     }
 
@@ -252,7 +264,7 @@ impl Playground {
             (self.run.previous, self.run.saved_at) = (Some(old), 0);
         }
         self.run.id += 1;
-        self.run.authored = Some(self.run.id);
+        (self.run.authored, self.run.writing.stuck_link) = (Some(self.run.id), None);
         self.record_edit(RefreshCause::Replaced);
     }
 

@@ -1,27 +1,34 @@
-//! What the page keeps in the browser: runs, the learner's progress and settings.
+//! What the page keeps in the browser: runs, texts, the learner's progress and settings.
 //!
 //! Other tabs write to the same storage, and any write can fail. The state therefore keeps no copy of it. It sends a
 //! [`StoreRequest`], and the [`Store`] carries that out on a [`Storage`], which is the browser's or a test's.
 
+pub mod draft;
 pub mod progress;
 mod reload;
 pub mod runs;
+pub mod scenarios;
 pub mod settings;
+pub mod stuck;
 pub mod tab;
 
 use super::embed::{Controls, Embed};
-use super::{LinkProblem, RouteAction, SaveProblem, Theme};
+use super::library::{self, Edit, LibraryChange};
+use super::{Action, EditorAction, LinkProblem, RouteAction, SaveProblem, Theme};
 use crate::i18n::Lang;
 use progress::{Progress, ProgressChange, ProgressStore};
 use runs::SavedRun;
+use scenarios::OwnScenario;
 use settings::Setting;
 use siphasher::sip::SipHasher13;
 use std::hash::Hasher;
+use stuck::StuckCode;
 use tab::{TabEntry, TabRun};
 
-const DRAFT_KEY: &str = "paxos-draft";
+/// The last valid text of this tab's editor.
+const LAYOUT_KEY: &str = "paxos-draft";
 /// The start of the key of a level's code in local storage. The level's id follows, and the value is the code itself.
-const CODE_KEY: &str = "paxos-code-1/";
+pub(super) const CODE_KEY: &str = "paxos-code-1/";
 
 /// The browser's storage and this tab's history.
 pub trait Storage {
@@ -66,6 +73,8 @@ pub enum StorageError {
 pub enum StoreRequest {
     /// Saves a run with its history entry and, if the user changed it, for new tabs too.
     SaveRun(TabEntry, TabRun),
+    /// Like [`Self::SaveRun`] without an answer, for a run that another is about to replace.
+    SaveLeftRun(TabEntry, TabRun),
     /// Saves a run only with its history entry.
     CopyToTab(TabEntry, TabRun),
     /// Removes an entry's run, and keeps new tabs from opening the copy with this timestamp.
@@ -82,9 +91,12 @@ pub enum StoreRequest {
     Progress(ProgressChange),
     Set(Setting),
     /// Keeps the editor's text for this tab, because a link has no room for the author's layout.
-    KeepDraft(String),
-    /// Keeps the learner's code for the level with this id. `None` stands for the code with which the level starts.
-    KeepCode(&'static str, Option<String>),
+    KeepLayout(String),
+    /// Keeps the editor's text in *My scenarios*, or as a level's code.
+    KeepEdit(Edit),
+    /// Asks for [`EditorAction::Reopen`] for the run with this id, and for the text of the scenario with that id.
+    ReadDraft(u32, Option<u64>),
+    ChangeLibrary(LibraryChange),
     ReadCode(&'static str),
 }
 
@@ -105,13 +117,14 @@ pub struct Visit {
     pub entry: TabEntry,
     /// The run that the entry showed before.
     pub saved_run: Option<TabRun>,
+    pub stuck: StuckCode,
     /// Whether the user has chosen Just play in this tab.
     pub skips_welcome: bool,
 }
 
 impl Visit {
     pub fn linked_run(&self) -> Option<TabRun> {
-        self.entry.link.clone().map(|link| TabRun { at: 0, changed: false, link })
+        self.entry.link.clone().map(|link| TabRun { at: 0, changed: false, link, draft: None })
     }
 }
 
@@ -161,11 +174,23 @@ impl Store {
             reload::forget(storage);
         }
         let saved_run = entry.saved_run(storage).filter(|_| self.embed.is_none());
-        Visit { entry, saved_run, skips_welcome: settings::skips_welcome(storage) }
+        let stuck = if self.embed.is_none() { StuckCode::read(storage) } else { StuckCode::default() };
+        Visit { entry, stuck, saved_run, skips_welcome: settings::skips_welcome(storage) }
     }
 
+    /// Returns the text that the user wrote last, whose layout may fit the open run.
     pub fn draft(&self) -> Option<String> {
-        self.storage.get(Area::Tab, DRAFT_KEY)
+        let newest = || self.own_scenarios().into_iter().max_by_key(|it| it.at).map(|it| it.text.to_string());
+        self.storage.get(Area::Tab, LAYOUT_KEY).or_else(newest)
+    }
+
+    pub fn own_scenarios(&self) -> Vec<OwnScenario> {
+        scenarios::all(&*self.storage)
+    }
+
+    /// Returns the file that holds the user's scenarios, code and progress.
+    pub fn archive(&self) -> String {
+        library::archive::export(&*self.storage, &self.progress())
     }
 
     pub fn progress(&self) -> Progress {
@@ -183,17 +208,18 @@ impl Store {
     }
 
     /// Carries out a request. Returns the answer, if the request has one.
-    pub fn perform(&mut self, request: StoreRequest) -> Option<RouteAction> {
+    pub fn perform(&mut self, request: StoreRequest) -> Option<Action> {
         let storage = &*self.storage;
         match request {
-            StoreRequest::SaveRun(entry, run) => return Some(RouteAction::Saved(save_run(storage, entry, run))),
+            StoreRequest::SaveRun(entry, run) => return Some(RouteAction::Saved(save_run(storage, entry, run)).into()),
+            StoreRequest::SaveLeftRun(entry, run) => _ = save_run(storage, entry, run),
             StoreRequest::CopyToTab(old_entry, run) => {
                 let mut entry = old_entry.clone();
                 // The next save reports the problem.
                 let _ = entry.save_run(storage, &run);
-                return Some(RouteAction::Saved(SaveOutcome { old_entry, entry, at: run.at, problem: None }));
+                return Some(RouteAction::Saved(SaveOutcome { old_entry, entry, at: run.at, problem: None }).into());
             }
-            StoreRequest::ReadLastRun => return Some(RouteAction::LastRunRead(runs::last(storage))),
+            StoreRequest::ReadLastRun => return Some(RouteAction::LastRunRead(runs::last(storage)).into()),
             StoreRequest::RemoveRun(entry, at) => {
                 entry.clear(storage);
                 runs::retire(storage, |last| at != 0 && last.at == at);
@@ -202,22 +228,22 @@ impl Store {
             StoreRequest::ReplaceLink { old, new } => {
                 let entry = Some(storage.entry()).filter(|entry| entry.link == old)?;
                 storage.replace_entry(&TabEntry { link: new, ..entry });
-                return Some(RouteAction::LinkReplaced(storage.entry()));
+                return Some(RouteAction::LinkReplaced(storage.entry()).into());
             }
-            StoreRequest::PushEntry => storage.push_entry(),
+            StoreRequest::PushEntry => return Some(RouteAction::LinkReplaced(tab::push(storage)).into()),
             StoreRequest::Progress(change) => self.progress.change(storage, change),
             StoreRequest::Set(setting) => setting.save(storage),
-            StoreRequest::KeepCode(level, None) => storage.remove(Area::Local, &[CODE_KEY, level].concat()),
-            StoreRequest::KeepCode(level, Some(code)) => {
-                return storage
-                    .set(Area::Local, &[CODE_KEY, level].concat(), &code)
-                    .err()
-                    .map(RouteAction::CodeNotKept);
+            StoreRequest::KeepEdit(edit) => return Some(EditorAction::Kept(edit.keep(storage)).into()),
+            StoreRequest::ReadDraft(run, id) => {
+                return Some(EditorAction::Reopen(run, id.and_then(|id| scenarios::read(storage, id))).into());
+            }
+            StoreRequest::ChangeLibrary(change) => {
+                return Some(EditorAction::LibraryChanged(change.apply(storage, &mut self.progress)).into());
             }
             StoreRequest::ReadCode(level) => {
-                return Some(RouteAction::CodeRead(storage.get(Area::Local, &[CODE_KEY, level].concat())));
+                return Some(RouteAction::CodeRead(storage.get(Area::Local, &[CODE_KEY, level].concat())).into());
             }
-            StoreRequest::KeepDraft(text) => _ = storage.set(Area::Tab, DRAFT_KEY, &text),
+            StoreRequest::KeepLayout(text) => _ = storage.set(Area::Tab, LAYOUT_KEY, &text),
         }
         None
     }

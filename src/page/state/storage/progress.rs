@@ -3,7 +3,7 @@
 //! Each line is one fact: `done ID`, `right ID KEY` or `wrong ID KEY` for a first answer, or `at ID` for the place
 //! visited last. Unknown ids are kept, because they may belong to another version of the course.
 
-use super::{Area, Storage};
+use super::{Area, Storage, StorageError};
 use crate::course::lessons;
 use crate::page::state::route::Place;
 use std::collections::{BTreeMap, BTreeSet};
@@ -40,7 +40,7 @@ pub enum ProgressChange {
 }
 
 #[derive(Default)]
-pub(super) struct ProgressStore {
+pub struct ProgressStore {
     /// The progress that the browser refused to store. It lasts until the next reload.
     unsaved: Option<String>,
 }
@@ -57,6 +57,18 @@ impl ProgressStore {
         progress.apply(change);
         let text = progress.text();
         self.unsaved = storage.set(Area::Local, KEY, &text).is_err().then_some(text);
+    }
+
+    /// Adds the facts of another browser's [`Progress::text`]. Returns whether any was new.
+    pub fn merge(&mut self, storage: &dyn Storage, other: &str) -> Result<bool, StorageError> {
+        let own = self.load(storage).text();
+        // The later of two lines about the same thing counts.
+        let merged = Progress::read(&format!("{other}\n{own}"), "").text();
+        if merged != own {
+            storage.set(Area::Local, KEY, &merged)?;
+            self.unsaved = None;
+        }
+        Ok(merged != own)
     }
 }
 
@@ -83,7 +95,7 @@ impl Progress {
         progress
     }
 
-    fn text(&self) -> String {
+    pub fn text(&self) -> String {
         let done = self.done.iter().map(|id| format!("done {id}\n"));
         let mark = |answer: &FirstAnswer| if answer.is_right { "right" } else { "wrong" };
         let answers = self.answers.iter().map(|(id, answer)| format!("{} {id} {}\n", mark(answer), answer.key));

@@ -4,7 +4,6 @@
 //! Each run has one copy, identified by the time when it was saved. A tab replaces only the copy of its own run.
 
 use super::{Area, Storage, StorageError};
-use crate::scenario::{Scenario, gallery, link, parse};
 
 /// The key for the last run's link. The timestamp has its own key, for compatibility with existing storage.
 const RUN_KEY: &str = "paxos-run";
@@ -107,7 +106,7 @@ fn write_what_fits(storage: &dyn Storage, mut runs: Vec<SavedRun>) {
 /// Removes the run whose timestamp is `outdated`, puts the added run first, and enforces the size limits.
 fn updated_list(mut runs: Vec<SavedRun>, added: Option<SavedRun>, outdated: u64) -> Vec<SavedRun> {
     runs.retain(|run| outdated == 0 || run.at != outdated);
-    if let Some(added) = added.filter(|added| !is_gallery_scenario(&added.link)) {
+    if let Some(added) = added {
         runs.retain(|run| run.link != added.link);
         runs.insert(0, added);
     }
@@ -116,14 +115,6 @@ fn updated_list(mut runs: Vec<SavedRun>, added: Option<SavedRun>, outdated: u64)
         runs.pop();
     }
     runs
-}
-
-/// Whether the link is an unchanged gallery scenario, which needs no saving.
-fn is_gallery_scenario(link: &str) -> bool {
-    let bare = |scenario: Scenario| Scenario { checked: Vec::new(), ..scenario };
-    let Ok(link) = link::decode(link) else { return false };
-    let scenario = bare(link.scenario);
-    gallery().iter().any(|entry| parse(entry.text).is_ok_and(|known| bare(known) == scenario))
 }
 
 fn read(text: &str) -> Vec<SavedRun> {
@@ -142,7 +133,6 @@ fn write(runs: &[SavedRun]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::session::{LinkOptions, Session};
 
     fn run(at: u64, link: &str) -> SavedRun {
         SavedRun { at, link: link.to_owned() }
@@ -166,15 +156,5 @@ mod tests {
         let long = "x".repeat(MAX_SAVED_CHARS);
         assert_eq!(updated_list(vec![run(1, &long); 12], None, 0).len(), 2);
         assert_eq!(updated_list(vec![run(1, "x"); 12], None, 0).len(), MAX_EARLIER);
-    }
-
-    #[test]
-    fn recognizes_unchanged_gallery_scenarios() {
-        let mut session = Session::new(parse(gallery()[0].text).expect("gallery scenarios parse"));
-        session.play_to(30);
-        let link = session.link(LinkOptions::default()).expect("the run fits in a link");
-        assert!(is_gallery_scenario(&link));
-        session.execute(crate::engine::sim::Command::Crash(crate::engine::node::NodeId::FIRST)).expect("n1 is up");
-        assert!(!is_gallery_scenario(&session.link(LinkOptions::default()).expect("the run fits in a link")));
     }
 }

@@ -3,6 +3,7 @@
 //! Each history entry with a saved run has a number in `history.state`. Session storage holds the run under that
 //! number, so Back also restores it. If session storage is unavailable, `history.state` holds the run itself.
 
+use super::draft::Draft;
 use super::{Area, Storage, StorageError, reload};
 
 /// The key prefix, followed by the number of a history entry. `boot.js` also looks for these keys.
@@ -28,6 +29,7 @@ pub struct TabRun {
     /// Whether the user changed the run.
     pub changed: bool,
     pub link: String,
+    pub draft: Option<Draft>,
 }
 
 impl TabEntry {
@@ -45,8 +47,7 @@ impl TabEntry {
     pub(super) fn save_run(&mut self, storage: &dyn Storage, run: &TabRun) -> Result<(), StorageError> {
         let here = storage.entry() == *self;
         let number = self.number.clone().filter(|number| TabRun::read(number).is_none());
-        let number =
-            number.or_else(|| here.then(|| storage.unix_milliseconds().to_string())).ok_or(StorageError::NoStorage)?;
+        let number = number.or_else(|| here.then(|| unused_number(storage))).ok_or(StorageError::NoStorage)?;
         let result = store_with_eviction(storage, &key(&number), &run.text());
         if result.is_err() {
             storage.remove(Area::Tab, &key(&number));
@@ -77,6 +78,21 @@ impl TabEntry {
     }
 }
 
+/// Adds a history entry. It gets its number at once, so that its run can still be saved after Back has left it.
+pub(super) fn push(storage: &dyn Storage) -> TabEntry {
+    storage.push_entry();
+    storage.replace_entry(&TabEntry { number: Some(unused_number(storage)), link: None });
+    storage.entry()
+}
+
+fn unused_number(storage: &dyn Storage) -> String {
+    let mut number = storage.unix_milliseconds();
+    while storage.get(Area::Tab, &key(&number.to_string())).is_some() {
+        number += 1;
+    }
+    number.to_string()
+}
+
 fn key(number: &str) -> String {
     format!("{KEY}{number}")
 }
@@ -95,13 +111,15 @@ fn store_with_eviction(storage: &dyn Storage, key: &str, text: &str) -> Result<(
 
 impl TabRun {
     fn text(&self) -> String {
-        format!("{}{}{}", self.at, if self.changed { CHANGED } else { SEEN }, self.link)
+        let draft = self.draft.as_ref().map(|draft| format!("\n{}", draft.write())).unwrap_or_default();
+        format!("{}{}{}{draft}", self.at, if self.changed { CHANGED } else { SEEN }, self.link)
     }
 
     fn read(text: &str) -> Option<Self> {
+        let (text, draft) = text.split_once('\n').unwrap_or((text, ""));
         let (at, link) = text.split_once([CHANGED, SEEN])?;
         let changed = text[at.len()..].starts_with(CHANGED);
-        Some(Self { at: at.parse().ok()?, changed, link: link.to_owned() })
+        Some(Self { at: at.parse().ok()?, changed, link: link.to_owned(), draft: Draft::read(draft) })
     }
 }
 
@@ -112,7 +130,7 @@ mod tests {
     #[test]
     fn saved_runs_round_trip() {
         for changed in [true, false] {
-            let run = TabRun { at: 1_765_000_000_123, changed, link: "p1.a-b_c+".into() };
+            let run = TabRun { at: 1_765_000_000_123, changed, link: "p1.a-b_c+".into(), draft: None };
             assert_eq!(TabRun::read(&run.text()), Some(run));
         }
     }

@@ -8,17 +8,17 @@ use crate::page::state::storage::{Area, Storage};
 use crate::page::state::{EditorAction, PlaybackAction, RunAction};
 use crate::scenario::parse;
 
-const LEVEL: &str = "level-02-promise";
-const DECIDES: &str = "function onRequest(node, value) {\n  node.decide(value);\n}";
+pub const LEVEL: &str = "level-02-promise";
+pub const DECIDES: &str = "function onRequest(node, value) {\n  node.decide(value);\n}";
 
 impl Tab {
-    fn coding() -> Self {
+    pub fn coding() -> Self {
         let mut tab = Self::playground();
         tab.send(EditorAction::OpenCode);
         tab
     }
 
-    fn type_code(&mut self, code: &str) {
+    pub fn type_code(&mut self, code: &str) {
         self.send(EditorAction::TypedCode(code.to_owned()));
         self.idle();
     }

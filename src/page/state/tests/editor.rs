@@ -10,7 +10,7 @@ const TEXT: &str =
     "paxos 1\ntitle \"Mine\"\nlatency 10   # even\n\nat 0 propose n1 \"blue\"\n\n# The end.\nat 90 caption \"Done\"\n";
 
 impl Tab {
-    fn writing(text: &str, tick: u64) -> Self {
+    pub fn writing(text: &str, tick: u64) -> Self {
         let mut tab = Self::playground();
         tab.open_editor();
         tab.type_text(text);
@@ -22,8 +22,14 @@ impl Tab {
         self.send(EditorAction::Open { form: None, draft: self.store.draft() });
     }
 
-    fn type_text(&mut self, text: &str) {
+    pub fn type_text(&mut self, text: &str) {
+        self.press_key(text);
         self.send(EditorAction::Typed(text.to_owned()));
+    }
+
+    /// Changes the text, which the editor has not sent to be played yet.
+    pub fn press_key(&mut self, text: &str) {
+        self.send(EditorAction::Typing(text.to_owned()));
     }
 
     pub fn editor(&self) -> &Editor {
@@ -107,7 +113,6 @@ fn the_layout_survives_a_reload_and_another_run_replaces_it() {
     let mut tab = Tab::writing(TEXT, 15);
     tab.idle();
     tab.reload();
-    tab.open_editor();
     assert_eq!(&*tab.editor().text, TEXT);
     tab.send(RunAction::Open(Box::new(crate::session::Session::new(crate::scenario::first_scenario()))));
     assert!(tab.editor().text.contains("Three nodes agree") && !tab.editor().text.contains('#'));

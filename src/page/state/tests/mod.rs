@@ -3,14 +3,17 @@
 
 mod address;
 mod code;
+mod drafts;
 mod editor;
 mod exercise;
 mod frame;
+mod library;
 mod playback;
 mod route;
 mod run;
 mod saving;
 mod storage;
+mod stuck;
 mod tab;
 mod tour;
 mod user;

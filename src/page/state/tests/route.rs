@@ -180,3 +180,22 @@ fn an_embedded_page_has_no_course() {
         assert_eq!(Tab::open_with(MemoryStorage::default(), fragment, embed).page().screen, Screen::Playground);
     }
 }
+
+#[test]
+fn back_and_forward_walk_through_the_examples_however_fast_they_were_opened() {
+    let mut tab = Tab::playground();
+    tab.command("crash n3");
+    let titles = [1, 2].map(|index| {
+        tab.open_example(index);
+        tab.title().to_owned()
+    });
+    tab.back();
+    assert_eq!(tab.title(), titles[0]);
+    tab.back();
+    assert_eq!((tab.title(), &*tab.down()), ("Three nodes agree", "n3"));
+    tab.forward();
+    tab.forward();
+    tab.idle();
+    assert_eq!((tab.title(), tab.fragment()), (&*titles[1], tab.share()));
+    assert_eq!(tab.store.other_runs(0).len(), 1, "an unchanged example was saved");
+}

@@ -228,3 +228,33 @@ fn a_link_that_is_opened_again_is_not_mistaken_for_a_reload() {
     tab.idle();
     assert_eq!(Tab::open_with(tab.storage.clone(), &link_to_41(), None).down(), "");
 }
+
+#[test]
+fn storage_without_drafts_and_own_scenarios_opens_whole() {
+    const NEWER: &str = "p1.ASUAANuQGWAlqp1yg1mmDGqJpcLs9EsFjl7gHKKCzAxxAQAfOdUC";
+    const LAYOUT: &str = "paxos 1\ntitle \"Newer\"   # mine\n";
+    let (mut tab, in_tab) = (Tab::open(""), format!("1700000000002+{NEWER}"));
+    for (area, key, text) in [
+        (Area::Local, "paxos-run", NEWER),
+        (Area::Local, "paxos-run-at", "1700000000002"),
+        (Area::Local, "paxos-old", "1700000000000 p1.AR4AANuQGWAlqp1yQ7PMPycltQjn2BRkSogLALZlNms"),
+        (Area::Local, "paxos-code-1/level-02-promise", "// Mine."),
+        (Area::Local, "paxos-course-1", "done two-answers\nwrong gap 7\nat gap\n"),
+        (Area::Local, "paxos-theme", "dark"),
+        (Area::Tab, "paxos-draft", LAYOUT),
+        (Area::Tab, "paxos-run-1700000000001", in_tab.as_str()),
+    ] {
+        tab.storage.set(area, key, text).expect("there is room");
+    }
+    tab.storage.replace_entry(&TabEntry { number: Some("1700000000001".to_owned()), link: None });
+    assert_eq!(tab.store.visit().saved_run.map(|run| run.link).as_deref(), Some(NEWER));
+    tab.reload();
+    assert_eq!((tab.title(), &tab.page().dialog, tab.page().theme), ("Newer", &None, Theme::Dark));
+    assert!(tab.store.progress().is_done(place("two-answers")) && tab.store.progress().resume() == place("gap"));
+    tab.open_editor();
+    assert_eq!(&*tab.editor().text, LAYOUT);
+    open_other_run(&mut tab);
+    assert_eq!(tab.title(), "Older");
+    tab.go("#course/level-02-promise");
+    assert_eq!(tab.editor().code().trim_end(), "// Mine.");
+}

@@ -168,7 +168,7 @@ impl Tab {
             Effect::CancelTimer(timer) => self.cancel_timer(timer),
             Effect::Store(request) => {
                 if let Some(answer) = self.store.perform(request) {
-                    self.update(answer.into());
+                    self.update(answer);
                 }
             }
             Effect::KeepForRescue(link) => self.rescue_link = Some(link),

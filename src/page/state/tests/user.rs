@@ -5,7 +5,7 @@ use crate::page::state::import::Import;
 use crate::page::state::route::{Place, Screen};
 use crate::page::state::storage::Storage;
 use crate::page::state::{Dialog, Notice, PageAction, PageState, PlaybackAction, RouteAction, RunAction};
-use crate::scenario::first_scenario;
+use crate::scenario::{first_scenario, gallery, parse};
 use crate::session::{LinkOptions, Session, TimedMove, View};
 
 /// The moment of the first scenario's last event.
@@ -28,6 +28,16 @@ impl Tab {
 
     pub fn paste(&mut self, text: &str) {
         self.send(RunAction::Import(Box::new(Import::read(text).expect("the text opens"))));
+    }
+
+    pub fn open_example(&mut self, index: usize) {
+        let scenario = parse(gallery()[index].text).expect("the gallery parses");
+        self.send(RunAction::OpenExample(Box::new(Session::new(scenario))));
+    }
+
+    /// Returns the texts of *My scenarios*, in the order of their creation.
+    pub fn own_texts(&self) -> Vec<String> {
+        self.store.own_scenarios().iter().map(|it| it.text.to_string()).collect()
     }
 
     #[track_caller]

@@ -4,6 +4,7 @@
 #[cfg_attr(not(target_arch = "wasm32"), expect(dead_code, reason = "compiled natively only to be linted"))]
 mod browser;
 
+use crate::protocols::observer::announce_code;
 use foldhash::fast::FixedState;
 use std::cell::RefCell;
 use std::hash::BuildHasher;
@@ -23,6 +24,7 @@ thread_local! {
 
 /// Returns `None` if the host has not provided the runtime.
 pub(super) fn answer(code: &'static str, request: &str) -> Option<Rc<str>> {
+    announce_code(code);
     ANSWERS.with_borrow_mut(|answers| {
         let place = &mut answers[FixedState::default().hash_one(request) as usize % REMEMBERED];
         if let Some((_, _, answer)) = place.as_ref().filter(|it| std::ptr::eq(it.0, code) && *it.1 == *request) {
