@@ -13,7 +13,7 @@ fn main() -> io::Result<()> {
     write_levels()
 }
 
-/// `crates/xtask/src/split` uses the relocations to divide the page's data between two files.
+/// `crates/xtask/src/split` uses the relocations to follow pointers when it divides the page into parts.
 fn keep_relocations() {
     let is = |name: &str, value: &str| env::var(name).is_ok_and(|found| found == value);
     if is("CARGO_CFG_TARGET_ARCH", "wasm32") && is("PROFILE", "release") && env::var_os("CARGO_FEATURE_PAGE").is_some()

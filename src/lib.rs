@@ -108,10 +108,9 @@
 //!
 //! `./dev test src/engine/sim/sends.rs` runs the tests of one file. `CONTRIBUTING.md` lists the other test commands.
 //!
-//! The build splits the page's WebAssembly in two, so that the first screen loads quickly. If the first screen exceeds
-//! its size limit or waits for the second file, run `./dev record`. Return large texts from functions instead of
-//! storing them in statics, because the first screen includes everything that its statics point to. A frame has
-//! its own split; `crates/xtask/src/split/frame.rs` lists the modules that it loads later.
+//! A release build splits the page's WebAssembly into a core and parts: one for each protocol, and those in `part.rs`.
+//! `page/state/parts.rs` says which parts an address or an action needs. If a download exceeds its limit,
+//! `target/split-report.txt` shows why each function is in its part.
 //!
 #![doc = include_str!("extending.md")]
 
@@ -137,6 +136,7 @@ pub mod i18n;
 mod long;
 #[cfg(feature = "page")]
 pub mod page;
+mod part;
 #[cfg(any(feature = "page", feature = "cli", feature = "checker"))]
 #[doc(hidden)]
 pub mod plan;

@@ -62,7 +62,7 @@ impl Chapter {
     }
 
     pub fn exercises(&self) -> &'static [Task] {
-        exercises::of_chapter(self.number)
+        crate::part::course(|| exercises::of_chapter(self.number))
     }
 
     pub fn algorithm(&self) -> Algorithm {

@@ -2,10 +2,9 @@
 
 use super::{Chapter, Lesson, Panel, Translated, tasks};
 
-/// Returns the chapters in order. A function keeps their texts out of the page's first screen.
-#[inline(never)]
+/// Returns the chapters in order.
 pub fn chapters() -> &'static [Chapter] {
-    &[ONE_DECISION, LOG, COMPARISON, BROADCAST, CLIENTS, RECIPES, OPERATIONS]
+    crate::part::course(|| &[ONE_DECISION, LOG, COMPARISON, BROADCAST, CLIENTS, RECIPES, OPERATIONS])
 }
 
 macro_rules! lessons {

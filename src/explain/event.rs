@@ -18,7 +18,7 @@ use crate::i18n::naming::{
 use crate::i18n::why::{EventWords, MessageMention};
 use crate::i18n::{Lang, faults};
 use crate::protocols::log::words::LogStepWords;
-use crate::protocols::with_protocol;
+use crate::protocols::{with_protocol, with_running};
 use crate::session::{EventKind, EventView, RunHistory, TraceView, View};
 use std::fmt::Display;
 
@@ -74,11 +74,11 @@ pub fn sentences(lang: Lang, event: &EventView, history: RunHistory<'_>, view: &
     let mut all = Vec::with_capacity(event.reasons.len() + 2);
     all.extend(explainer.explain_event(event, view));
     for reason in &event.reasons {
-        all.extend(with_protocol!(view.protocol, P => <P as Explain>::reason(&explainer, reason)));
+        all.extend(with_running!(view.protocol, P => <P as Explain>::reason(&explainer, reason)));
     }
     all.extend(event.vanished.iter().map(|(to, label)| explainer.vanished(*to, *label)));
     for (slot, vote) in &event.newly_chosen {
-        all.push(with_protocol!(view.protocol, P => <P as Explain>::chosen(&explainer, *slot, vote)));
+        all.push(with_running!(view.protocol, P => <P as Explain>::chosen(&explainer, *slot, vote)));
     }
     for property in &event.newly_broken {
         let breach = view.properties.iter().find(|status| status.property == *property);
@@ -200,7 +200,7 @@ impl EventExplainer<'_> {
             // Skip a step that a crash cut short, because the crash gets its own sentence.
             EventKind::Delivered(_) | EventKind::Fired(_) if event.crashed_after.is_some() => return None,
             EventKind::Delivered(_) | EventKind::Fired(_) => {
-                return with_protocol!(view.protocol, P => <P as Explain>::routine_step(self))
+                return with_running!(view.protocol, P => <P as Explain>::routine_step(self))
                     .or_else(|| self.idle_step());
             }
             EventKind::Lost(id, cause) => self.lost(&*trace(*id)?, *cause),
@@ -254,7 +254,7 @@ impl EventExplainer<'_> {
     }
 
     fn fault_reasons(&self) -> FaultReasons {
-        with_protocol!(self.view.protocol, P => <P as Explain>::fault_reasons(self))
+        with_running!(self.view.protocol, P => <P as Explain>::fault_reasons(self))
     }
 
     fn disk_summary(&self) -> Option<String> {
@@ -262,7 +262,7 @@ impl EventExplainer<'_> {
         if node.client.is_some() {
             return Some(LogStepWords::of(self.lang).crashed_client.to_owned());
         }
-        with_protocol!(self.view.protocol, P => <P as Explain>::disk_summary(node, self.lang))
+        with_running!(self.view.protocol, P => <P as Explain>::disk_summary(node, self.lang))
     }
 
     fn message(&self, trace: &TraceView) -> String {

@@ -63,7 +63,6 @@ catalogue! {
 }
 
 catalogue! {
-    /// The only text of this module that the first screen shows.
     pub struct MomentLabels {
         menu: "This moment" | "此刻",
     }

@@ -14,9 +14,6 @@
 //!
 //! The page renders once per event. Between events the browser animates elements outside the virtual DOM, and
 //! playback wakes only at whole ticks and when the next event is due.
-//!
-//! "The first screen" in comments is the page as it first appears. The build moves all code that this screen does not
-//! need into a second WebAssembly file, which loads later.
 
 pub(crate) mod browser;
 mod controls;
@@ -29,21 +26,31 @@ pub(crate) mod widgets;
 #[doc(hidden)]
 pub use crate::compat::page::*;
 
-use browser::platform;
+use crate::part;
+use browser::{loader, platform};
 use screens::app::App;
 use screens::frame::{Frame, FrameProps};
 use state::embed::Embed;
+use state::parts::PartSet;
 
 /// Mounts the page. Does nothing without a root element, as in a worker or a page that uses only the JavaScript API.
 pub fn mount() {
     let Some(root) = platform::root() else { return };
+    let embed = platform::is_embedded().then(|| Embed::from_parameters(&platform::query_parameter, &platform::warn));
+    mount_when_loaded(root, embed);
+}
+
+/// Reads the address anew after each download, because the user may have moved on.
+fn mount_when_loaded(root: web_sys::Element, embed: Option<Embed>) {
+    let missing = PartSet::missing_at_start(&effects::read_startup(embed).1, loader::loaded());
+    if missing != PartSet::NONE {
+        return loader::load(missing, move || mount_when_loaded(root, embed));
+    }
     // Remove the loading placeholder.
     root.set_text_content(None);
-    if platform::is_embedded() {
-        let embed = Embed::from_parameters(&platform::query_parameter, &platform::warn);
-        yew::Renderer::<Frame>::with_root_and_props(root, FrameProps { embed }).render();
-    } else {
-        yew::Renderer::<App>::with_root(root).render();
+    match embed {
+        Some(embed) => drop(yew::Renderer::<Frame>::with_root_and_props(root, FrameProps { embed }).render()),
+        None => part::page(|| drop(yew::Renderer::<App>::with_root(root).render())),
     }
 }
 

@@ -45,6 +45,24 @@ macro_rules! registry {
             };
         }
         pub(crate) use with_protocol;
+
+        pub(crate) mod part {
+            $crate::part::gates!($($folder,)*);
+        }
+
+        /// Like `with_protocol!`, but only for the protocol of an open run. The page downloads the code behind the
+        /// expression together with that protocol.
+        macro_rules! with_running {
+            ($name:expr, $protocol:ident => $body:expr) => {
+                match $name {
+                    $($crate::protocols::ProtocolName::$variant => {
+                        type $protocol = $crate::protocols::$folder::spec::Node;
+                        $crate::protocols::part::$folder(|| $body)
+                    })*
+                }
+            };
+        }
+        pub(crate) use with_running;
     };
 }
 

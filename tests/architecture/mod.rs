@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 
 /// A folder may import only the folders of earlier rows. `protocols` and `compat` have rules of their own.
 const LAYERS: &[&[&str]] = &[
-    &["engine/node"],
+    &["engine/node", "part.rs"],
     &["engine/world"],
     &["engine/sim", "engine/search"],
     &["scenario"],

@@ -366,6 +366,7 @@
       this.#seen?.disconnect();
       clearInterval(this.#knocking);
       clearTimeout(this.#patience);
+      for (const tell of this.#waiting.splice(0)) tell(null);
       this.#frame?.remove();
       this.#frame = null;
       this.#answers = this.#shows = this.#dead = this.#fallback.hidden = false;
@@ -393,7 +394,7 @@
       this.#given = "";
       clearInterval(this.#knocking);
       // Use "*", because a failed frame shows the browser's error page, which has another origin.
-      const hello = () => this.#post("hello", {}, "*");
+      const hello = () => this.#post("hello", { knowsRun: !this.hasAttribute("src") }, "*");
       hello();
       this.#knocking = setInterval(hello, 200);
     }
@@ -406,6 +407,7 @@
       if (origin !== home.origin && !isSandboxed) return;
       this.#targetOrigin = isSandboxed ? "*" : home.origin;
       const { [NAME]: _, type, ...detail } = data;
+      if (type === "which-run") this.#content().then((content) => this.#post("expect", { ...content }), () => {});
       if (type === "ready" && !this.#answers) {
         goOn();
         this.#answers = true;
@@ -457,7 +459,8 @@
     #askNow(type, more) {
       this.#post(type, more);
       return new Promise((resolve, reject) => {
-        const timer = setTimeout(() => resolve(this.#state), SOON);
+        // A `load` always gets an answer, but may first download a protocol.
+        const timer = type === "load" ? 0 : setTimeout(() => resolve(this.#state), SOON);
         this.#waiting.push((failure) => {
           clearTimeout(timer);
           if (failure) reject(errorOf(failure));

@@ -15,11 +15,14 @@
   let host = null;
   /** Whether the app has started. */
   let here = false;
-  /** Commands received before the app started. @type {string[]} */
+  /** Whether the app waits for the parts that a command needs. */
+  let busy = false;
+  /** Commands received before the app started, or while it is busy. @type {string[]} */
   const early = [];
   /** The run's latest position. @type {Record<string, unknown>} */
   let moved = {};
   let height = 0;
+  let isReady = false;
   /** Why the app cannot run. It may fail before the host says hello. @type {Record<string, unknown> | null} */
   let fatal = null;
   // The script of an element that moved to another document still posts from its first window, which is not this frame's parent.
@@ -39,23 +42,28 @@
     const isHost = source === parent || (key !== null && data?.key === key);
     if (!isHost || data?.[NAME] !== VERSION || (host !== null && origin !== host)) return;
     if (data.type === "hello") {
+      const isFirst = host === null;
       host = origin;
+      // The element can name its run early, so that the app starts with the right protocol.
+      if (isFirst && !here && data.knowsRun) tell("which-run", {});
       if (fatal) tell("failed", fatal);
       else if (here) beReady();
       return;
     }
+    if (data.type === "expect" && !here) root?.setAttribute("data-expected", asked({ ...data, type: "load" }) ?? "");
     const line = host === null ? null : asked(data);
     if (line !== null) ask(line);
   }
 
   function beReady() {
+    isReady = true;
     measure();
     tell("ready", { moment: moved.moment, height });
   }
 
   /** @param {string} line */
   function ask(line) {
-    if (here) root?.dispatchEvent(new CustomEvent("paxos-asked", { detail: line }));
+    if (here && !busy) root?.dispatchEvent(new CustomEvent("paxos-asked", { detail: line }));
     else early.push(line);
   }
 
@@ -87,15 +95,28 @@
   const told = {
     here() {
       here = true;
+      root.removeAttribute("data-expected");
+      told.free();
+    },
+    busy(...line) {
+      busy = true;
+      early.push(line.join("\t"));
+    },
+    free() {
+      const wasReady = isReady && !fatal;
+      [busy, fatal] = [false, null];
       early.splice(0).forEach(ask);
       // Let the app draw first.
-      requestAnimationFrame(beReady);
+      if (!busy && !wasReady) requestAnimationFrame(beReady);
     },
+    // The host hears only of a failure that keeps its run from opening.
+    unloaded: () => (!here || busy) && !fatal && told.failed("load", "", "", "Part of the playground could not be downloaded."),
     moved(moment, tick, position, eventCount, playing) {
       moved = { moment, tick: Number(tick), position: Number(position), eventCount: Number(eventCount), playing: playing === "true" };
       // Another run may have longer captions.
       if (!moved.playing) measure();
-      tell("moved", moved);
+      // The host would take this for the answer to the command that waits.
+      if (!busy) tell("moved", moved);
     },
     decided: (slot, moment, ...value) => tell("decided", { slot: slot === "" ? null : Number(slot), value: value.join("\t"), moment }),
     broken: (property, moment) => tell("broken", { property, moment }),
@@ -157,25 +178,15 @@
     });
   }
 
-  /** @param {string} url */
-  async function compiled(url) {
+  /** @param {string} url @param {() => Promise<WebAssembly.Module>} download */
+  async function shared(url, download) {
     const found = shelves().find((one) => one.paxosModules?.[url])?.paxosModules?.[url];
-    if (found) {
-      // Consume the preload, or the browser warns that it was unused.
-      const preloaded = document.querySelector("link[rel=preload]");
-      if (preloaded instanceof HTMLLinkElement && preloaded.href === url) fetch(url).then(({ body }) => body?.cancel(), () => {});
-      return found;
-    }
-    const answer = await fetch(url);
-    if (!answer.ok) throw new Error(`${answer.status} ${url}`);
-    // Browsers refuse to stream any other content type, even this one with a parameter such as a charset.
-    const canStream = answer.headers.get("content-type") === "application/wasm";
-    const module = await (canStream ? WebAssembly.compileStreaming(answer) : WebAssembly.compile(await answer.arrayBuffer()));
+    const module = found ?? (await download());
     for (const one of shelves()) (one.paxosModules ??= {})[url] = module;
     return module;
   }
 
-  Reflect.set(globalThis, "paxosCompiled", compiled);
+  Reflect.set(globalThis, "paxosShared", shared);
 
   // ----- sandboxes without CORS headers
 

@@ -1,14 +1,9 @@
-// Error messages for network and app failures. boot.js loads this early, while the network still works. It uses plain
+// The panel that appears if the app stops or cannot run. boot.js loads this early, while the network still works. It uses plain
 // DOM elements, because the app and its styles may be unavailable.
 
 const TEXTS = {
   en: {
-    waiting: "Loading the rest of the playground … Your action will run when it’s ready.",
-    offline: "There is no connection. Loading will resume when you’re back online.",
-    missing: "Part of the page could not be loaded. Trying again may help.",
-    renewed: "There is a new version of this page. Reload to continue.",
-    retry: "Try again",
-    title: { trap: "The playground has stopped", load: "The playground could not be loaded", old: "The playground needs another browser" },
+    title: { trap: "The playground has stopped", old: "The playground needs another browser" },
     trap: "An internal error occurred.",
     old: "This browser lacks the WebAssembly support that the playground needs. Please open it in Chrome 115, Firefox 121, Safari 16.4 or newer.",
     link: "Your run is saved in this link:",
@@ -24,12 +19,7 @@ const TEXTS = {
     details: "Technical details",
   },
   zh: {
-    waiting: "正在加载页面的其余部分……随后会执行你刚才的操作。",
-    offline: "没有网络连接。连接恢复后会自动继续。",
-    missing: "页面的一部分无法加载。请重试。",
-    renewed: "本页面已有新版本，请重新加载后继续。",
-    retry: "重试",
-    title: { trap: "页面已停止运行", load: "页面未能加载", old: "需要换用其他浏览器" },
+    title: { trap: "页面已停止运行", old: "需要换用其他浏览器" },
     trap: "内部出现了错误，无法继续。",
     old: "此浏览器缺少所需的 WebAssembly 支持。请用 Chrome 115、Firefox 121、Safari 16.4 或更新的版本打开。",
     link: "你的运行已保存在下面的链接中：",
@@ -45,11 +35,6 @@ const TEXTS = {
     details: "技术细节",
   },
 };
-
-// Shorter waits show no message.
-const SHORT_MILLISECONDS = 400;
-// The interval between automatic retries.
-const RETRY_MILLISECONDS = 5000;
 
 const here = new URL(import.meta.url);
 
@@ -77,67 +62,11 @@ function button(label, action) {
   return made;
 }
 
-// Checks which build the server has now: "same", "new", or null if it is unreachable.
-async function served() {
-  try {
-    const response = await fetch(location.href, { cache: "no-store" });
-    const text = await response.text();
-    const build = here.searchParams.get("v");
-    return response.ok && text.includes("boot.js?v=") && !text.includes(`boot.js?v=${build}`) ? "new" : "same";
-  } catch {
-    return null;
-  }
-}
-
-// Resolves after the retry interval, when the network returns, or when `asked` is clicked.
-function nextTry(asked) {
-  return new Promise((resolve) => {
-    addEventListener("online", resolve, { once: true });
-    asked.addEventListener("click", resolve, { once: true });
-    setTimeout(resolve, RETRY_MILLISECONDS);
-  });
-}
-
-/** Shows a status bar until `waited` resolves. Calls `again` to retry after each failure. */
-export async function wait(waited, again) {
-  const say = texts();
-  const bar = element("div", { id: "paxos-wait", role: "status" });
-  const retry = button(say.retry, () => {});
-  const tell = (text, ...buttons) => {
-    // Skip unchanged text, which a screen reader would repeat.
-    if (bar.firstChild?.textContent === text) return;
-    bar.replaceChildren(element("p", { textContent: text }), ...buttons);
-    document.body.append(bar);
-  };
-  const late = setTimeout(tell, SHORT_MILLISECONDS, say.waiting);
-  for (;;) {
-    try {
-      await waited;
-      break;
-    } catch {
-      clearTimeout(late);
-      const answer = await served();
-      if (answer === "new") {
-        tell(say.renewed, button(say.reload, () => location.reload()));
-        // Only a reload can help, so stop retrying.
-        await new Promise(() => {});
-      }
-      tell(answer === null ? say.offline : say.missing, retry);
-      await nextTry(retry);
-      waited = again();
-    }
-  }
-  clearTimeout(late);
-  bar.remove();
-}
-
-/** Shows the fatal error panel with recovery options. `cause` is trap, load or old. */
+/** Shows the fatal error panel with recovery options. `cause` is trap or old. */
 export function showPanel(boot, cause, detail) {
   const say = texts();
-  // A compile error means an old browser, unless the file is not WebAssembly at all.
-  if (/^CompileError(?!.*(magic|asm))/.test(detail)) cause = "old";
   const link = boot.link();
-  const about = element("p", { id: "paxos-panic-text", textContent: say[cause] ?? say.missing });
+  const about = element("p", { id: "paxos-panic-text", textContent: say[cause] });
   const status = element("p", { role: "status", className: "panic-status" });
   const again = button(say.reload, () => reload(boot, status));
   again.className = "panic-primary";
@@ -162,7 +91,6 @@ export function showPanel(boot, cause, detail) {
   // A frame must not steal the host's focus. It notifies the host instead (frame.js).
   if (!boot.embedded || document.hasFocus()) again.focus();
   globalThis.paxosTell?.(["failed", cause === "trap" ? "stopped" : "load", "", "", about.textContent].join("\t"));
-  if (cause === "load") goOnWhenServed(boot, about);
 }
 
 function open({ root, embedded }, panel) {
@@ -179,20 +107,11 @@ function open({ root, embedded }, panel) {
   else panel.setAttribute("open", "");
 }
 
-// Reloads once an unreachable server is back. If the server is up but lacks a file, reloading would loop forever.
-async function goOnWhenServed(boot, about) {
-  if ((await served()) !== null) return;
-  about.textContent = texts().offline;
-  const never = new EventTarget();
-  do await nextTry(never);
-  while ((await served()) === null);
-  toLink(boot);
-}
-
 async function reload(boot, status) {
   // Reloading while offline would replace this panel with the browser's error page.
-  if ((await served()) === null) status.textContent = texts().silent;
-  else toLink(boot);
+  const canReload = navigator.serviceWorker?.controller || (await fetch(location.href, { cache: "no-store" }).catch(() => null));
+  if (canReload) toLink(boot);
+  else status.textContent = texts().silent;
 }
 
 function toLink({ embedded, link }) {

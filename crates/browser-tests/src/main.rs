@@ -51,7 +51,6 @@ mod page;
 mod plan_times;
 mod playgrounds;
 mod process;
-mod record;
 mod screens;
 mod scripts;
 mod search;
@@ -76,7 +75,6 @@ e2e measure [FILE][#LINK] [--seconds N] …                      main-thread tim
 e2e bench   [--stateright N] [--largest] …                     the checker's speed in the page (`e2e bench --help`)
 e2e soak    [--minutes N] [--seed N] …                         plays for an hour in one tab (`e2e soak --help`)
 e2e files   FOLDER [--dir dist]                                time and memory of opening ZooKeeper's files
-e2e record  FOLDER                                             the browser half of `./dev record`
 e2e serve   [--dir dist] [--prefix /some/where/] [--port N]    serves files as the tests do
 
 Browsers come from PATH, or from E2E_CHROMIUM, E2E_CHROMEDRIVER, E2E_FIREFOX, E2E_GECKODRIVER,
@@ -116,7 +114,6 @@ async fn run() -> Result<bool> {
         Some("bench") => bench::run(options).await.map(|()| true),
         Some("soak") => soak::run(options).await.map(|()| true),
         Some("files") => data_files::run(options).await.map(|()| true),
-        Some("record") => record::run(options).await.map(|()| true),
         Some("serve") => server::run(options).await.map(|()| true),
         _ => {
             print!("{USAGE}");

@@ -28,7 +28,6 @@ mod jobs {
     pub mod notices;
     pub mod package;
     pub mod recipes;
-    pub mod record;
     pub mod release;
     pub mod released_api;
     pub mod test;
@@ -62,7 +61,6 @@ fn run(args: &[&str]) -> Result<()> {
         ["test", options @ ..] => jobs::test::run(options),
         ["build", options @ ..] => jobs::build::run(options),
         ["notices"] => jobs::notices::run(),
-        ["record"] => jobs::record::run(),
         ["weight"] => jobs::build::weigh(Path::new("dist")),
         ["package"] => jobs::package::pack(None).map(drop),
         ["release", parts @ ..] => jobs::release::run(parts),

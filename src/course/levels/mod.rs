@@ -37,10 +37,9 @@ macro_rules! levels {
     };
 }
 
-/// Returns the levels in order. A function keeps their texts out of the page's first screen.
-#[inline(never)]
+/// Returns the levels in order.
 pub fn levels() -> &'static [Level] {
-    LEVELS
+    crate::part::course(|| LEVELS)
 }
 
 const LEVELS: &[Level] = levels![

@@ -17,7 +17,7 @@ use crate::i18n::Lang;
 use crate::i18n::choice::ChoiceWords;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::node_list;
-use crate::protocols::with_protocol;
+use crate::protocols::with_running;
 use crate::session::views::value_colors::ValueColors;
 use crate::session::{RunHistory, View};
 
@@ -61,7 +61,7 @@ impl Annotations {
     pub fn new(history: RunHistory<'_>, view: &View, nodes: &[PlacedNode], lang: Lang) -> Self {
         let mut ladders: Vec<Ladder> = Vec::new();
         for node in &view.nodes {
-            for ladder in with_protocol!(view.protocol, P => <P as Faces>::ladders(node, view, history)) {
+            for ladder in with_running!(view.protocol, P => <P as Faces>::ladders(node, view, history)) {
                 ladders.insert(ladders.partition_point(|other| other.ballot >= ladder.ballot), ladder);
             }
         }

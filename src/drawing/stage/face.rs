@@ -6,7 +6,7 @@ use super::protocol::{Faces, client_caption, log_summary};
 use crate::engine::node::{Ballot, NodeId, TimerPurpose, Vote};
 use crate::i18n::Lang;
 use crate::i18n::stage::StageWords;
-use crate::protocols::{ProtocolName, with_protocol};
+use crate::protocols::{ProtocolName, with_running};
 use crate::session::{NodeView, ServerView};
 
 #[doc(hidden)]
@@ -84,7 +84,7 @@ impl NodeFace {
             owns: node.client.as_ref().is_some_and(|client| client.program.is_some()),
             timers: node.timers.iter().take(TIMERS_SHOWN).map(|timer| timer.waits).collect(),
         };
-        with_protocol!(protocol, P => <P as Faces>::complete_face(&mut face, node, lang));
+        with_running!(protocol, P => <P as Faces>::complete_face(&mut face, node, lang));
         face
     }
 }
@@ -102,6 +102,6 @@ fn role(protocol: ProtocolName, node: &NodeView, lang: Lang, need: u8) -> Option
     match &node.client {
         _ if node.paused_until.is_some() => Some(paused_role(lang)),
         Some(client) => client_caption(protocol, client, node.up, lang),
-        None => with_protocol!(protocol, P => <P as Faces>::caption(node, lang, need)),
+        None => with_running!(protocol, P => <P as Faces>::caption(node, lang, need)),
     }
 }

@@ -13,7 +13,7 @@ use crate::i18n::choice::ChoiceWords;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{entry_name, node_list, shortened};
 use crate::i18n::stage::StageWords;
-use crate::protocols::with_protocol;
+use crate::protocols::with_running;
 use crate::session::{QuorumView, View};
 
 #[doc(hidden)]
@@ -117,7 +117,7 @@ fn lone_clients(view: &View, lang: Lang) -> Vec<Hull> {
 fn quorums(view: &View, lang: Lang) -> Vec<Hull> {
     let words = StageWords::of(lang);
     let voted = |quorum: &QuorumView| view.quorums.iter().any(|other| other.votes && other.ballot == quorum.ballot);
-    let inherited = with_protocol!(view.protocol, P => <P as Faces>::inherited_choice(view));
+    let inherited = with_running!(view.protocol, P => <P as Faces>::inherited_choice(view));
     let earlier = inherited.map(|chosen| QuorumView {
         ballot: chosen.vote.ballot,
         votes: true,
@@ -139,7 +139,7 @@ fn quorums(view: &View, lang: Lang) -> Vec<Hull> {
                         [("have", &have), ("total", &total), ("value", &value), ("ballot", &quorum.ballot)];
                     [words.quorum_voted, ChoiceWords::of(lang).chose].map(|template| fill(template, &gaps))
                 }
-                None => [with_protocol!(view.protocol, P => <P as Faces>::quorum_label(quorum, lang)), String::new()],
+                None => [with_running!(view.protocol, P => <P as Faces>::quorum_label(quorum, lang)), String::new()],
             };
             let class = if quorum.votes { "quorum is-votes" } else { "quorum is-promises" };
             Hull {

@@ -18,7 +18,7 @@ use crate::engine::node::NodeId;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::stage::RoleWords;
-use crate::protocols::with_protocol;
+use crate::protocols::with_running;
 use crate::session::views::value_colors::ValueColors;
 use crate::session::views::waiting::Wait;
 use crate::session::{NodeView, RunHistory, TimerView, View};
@@ -71,7 +71,7 @@ pub(crate) fn place_nodes(
             placed.push(PlacedNode { id: node.id, site, body, value: None, timers });
             continue;
         }
-        let note = with_protocol!(view.protocol, P => <P as Faces>::disk_note(node, lang));
+        let note = with_running!(view.protocol, P => <P as Faces>::disk_note(node, lang));
         let card = node.custom().map(|state| Box::new(Card::of(state, ring.size().rows.max(1), &colors, lang)));
         let tray = (scope != StageScope::Values && card.is_none()).then(|| match &slots {
             Some((log, slots)) => Tray::of_log(log, index, slots.clone(), note, &colors, lang),
@@ -96,7 +96,7 @@ fn head_of(node: &NodeView, view: &View, scope: StageScope, lang: Lang) -> Head 
     if node.paused_until.is_some() {
         return Head::new(Stance::Paused, words.paused);
     }
-    match with_protocol!(view.protocol, P => <P as Faces>::head(node, lang, view.quorum_sizes.phase1)) {
+    match with_running!(view.protocol, P => <P as Faces>::head(node, lang, view.quorum_sizes.phase1)) {
         head if scope != StageScope::Values => head,
         head if head.knows.is_some() => head.with_badge(None),
         _ => Head::new(Stance::Follower, ""),

@@ -9,7 +9,7 @@ use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::stage::StageWords;
 use crate::protocols::log::words::LogWords;
-use crate::protocols::{ProtocolName, with_protocol};
+use crate::protocols::{ProtocolName, with_protocol, with_running};
 use crate::session::{
     CandidateView, ChosenView, ClientView, NodeView, QuorumView, RoleView, RunHistory, ServerView, View,
 };
@@ -204,7 +204,7 @@ pub(crate) fn client_caption(protocol: ProtocolName, client: &ClientView, up: bo
 /// Replaces the caption of a running client that is mistaken.
 pub(crate) fn correct_client_caption(face: &mut NodeFace, node: &NodeView, view: &View, lang: Lang) {
     if let Some(role) = face.role.as_mut().filter(|_| node.up && node.paused_until.is_none())
-        && let Some(mistaken) = with_protocol!(view.protocol, P => P::mistaken_caption(node, view, lang))
+        && let Some(mistaken) = with_running!(view.protocol, P => P::mistaken_caption(node, view, lang))
     {
         *role = mistaken;
     }

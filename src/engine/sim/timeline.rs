@@ -174,7 +174,7 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         if self.moments.len() >= MAX_EVENTS {
             return false;
         }
-        // The first keyframe is created lazily, because the page's first screen does not need it.
+        // The first keyframe is created lazily, because many timelines never need it.
         if self.keyframes.is_empty() {
             self.keyframes.push((0, Arc::new(self.frontier.clone())));
         }

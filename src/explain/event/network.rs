@@ -7,12 +7,12 @@ use crate::explain::protocol::Explain;
 use crate::explain::rules::CommonRule;
 use crate::i18n::connections::ConnectionWords;
 use crate::i18n::naming::label_title;
-use crate::protocols::with_protocol;
+use crate::protocols::with_running;
 use crate::session::TraceView;
 
 impl EventExplainer<'_> {
     pub(super) fn released(&self, trace: &TraceView) -> Sentence {
-        if let Some(sentence) = with_protocol!(self.view.protocol, P => <P as Explain>::released(self, trace)) {
+        if let Some(sentence) = with_running!(self.view.protocol, P => <P as Explain>::released(self, trace)) {
             return sentence;
         }
         let words = self.words;

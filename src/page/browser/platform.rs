@@ -15,23 +15,12 @@ use web_sys::{
 
 #[wasm_bindgen]
 extern "C" {
-    /// Loads the second WebAssembly file, which holds the code that the first screen does not need. Defined in
-    /// `boot.js`. An explicit call is optional, because calling any function in that file also loads it.
-    #[wasm_bindgen(js_name = paxosLoadSecond)]
-    pub fn load_second();
-
     /// Loads the module of the code editor. Defined in `boot.js`.
     #[wasm_bindgen(js_name = paxosLoadEditor)]
     pub fn load_editor() -> js_sys::Promise;
 
-    #[wasm_bindgen(js_name = paxosAfterLoad)]
-    fn js_after_load(then: &JsValue);
-
     #[wasm_bindgen(js_name = paxosSavePng)]
     fn js_save_png(svg: &str, name: &str, failed: &JsValue);
-
-    #[wasm_bindgen(js_name = paxosWhenWhole)]
-    fn js_when_whole(then: &JsValue);
 }
 
 /// Returns the browser window, or `None` outside a page, for example in a worker.
@@ -266,16 +255,6 @@ pub fn focus_field(selectors: &str) -> bool {
 /// Returns the current text of an input, which may be newer than the last render.
 pub fn field_value(id: &str) -> Option<String> {
     Some(document()?.get_element_by_id(id)?.dyn_into::<HtmlInputElement>().ok()?.value())
-}
-
-/// Runs the callback asynchronously, once the second WebAssembly file is loaded.
-pub fn when_fully_loaded(then: impl FnOnce() + 'static) {
-    js_when_whole(&Closure::once_into_js(then));
-}
-
-/// Like [`when_fully_loaded`], but does not start the download.
-pub fn after_background_load(then: impl FnOnce() + 'static) {
-    js_after_load(&Closure::once_into_js(then));
 }
 
 /// Copies `text` to the clipboard and tells the callback whether that succeeded.

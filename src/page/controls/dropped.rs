@@ -1,10 +1,13 @@
 //! Opens a file that is dropped on the page.
 
+use crate::page::browser::loader;
 use crate::page::effects::RunController;
 use crate::page::state::import::Import;
 use crate::page::state::library::LibraryChange;
 use crate::page::state::library::archive::is_archive;
 use crate::page::state::{Dialog, DroppedFileError, EditorAction, Notice, PageAction, RunAction};
+use crate::page::state::parts::PartSet;
+use crate::part;
 use js_sys::{Array, Reflect};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -25,7 +28,10 @@ pub fn on_drag(playground: &RunController, event: &Event) {
     if event.type_() == "drop" {
         let playground = playground.clone();
         let on_read = Callback::from(move |text: Result<String, _>| match text {
-            Ok(text) => open(&playground, &text),
+            Ok(text) => {
+                let playground = playground.clone();
+                loader::load(PartSet::ALL, move || part::tools(|| open(&playground, &text)));
+            }
             Err(problem) => refuse(&playground, problem),
         });
         read(event, MAX_FILE_MEGABYTES, &on_read);

@@ -5,9 +5,11 @@ use super::visible::use_pause_when_hidden;
 use crate::engine::node::Slot;
 use crate::engine::sim::Moment;
 use crate::i18n::Lang;
+use crate::page::browser::loader;
 use crate::page::browser::platform::{self, Listener};
 use crate::page::effects::RunController;
-use crate::page::state::embed::host_moment;
+use crate::page::state::embed::{host_moment, requested_scenario};
+use crate::page::state::parts::PartSet;
 use crate::page::state::run::open_link;
 use crate::page::state::{DisplayedRun, PageAction, RunAction, Theme};
 use crate::scenario::parse;
@@ -76,8 +78,15 @@ impl Cursor {
 fn listen_to_host(playground: RunController, loaded: Rc<RefCell<Cursor>>) -> Option<Listener> {
     let on_request = move |event: Event| {
         let detail = Reflect::get(&event, &"detail".into()).ok().and_then(|detail| detail.as_string());
+        let request = detail.unwrap_or_default();
+        let parts = requested_scenario(&request).map_or(PartSet::NONE, |scenario| PartSet::of_scenario(&scenario));
+        if !loader::loaded().contains(parts) {
+            // frame.js keeps this request and all later ones, and sends them again when the parts have arrived.
+            send_to_host("busy", &[&request]);
+            return loader::load(parts, || send_to_host("free", &[]));
+        }
         let run = playground.shown().facts.run;
-        handle_request(&playground, &detail.unwrap_or_default());
+        handle_request(&playground, &request);
         let cursor = Cursor::of(&playground.shown());
         if cursor.run != run {
             loaded.replace(cursor);

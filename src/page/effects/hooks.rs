@@ -2,7 +2,7 @@
 
 use super::{RunController, code_marks};
 use crate::i18n::Lang;
-use crate::page::browser::platform::{self, Listener, Timeout};
+use crate::page::browser::platform::{self, Listener};
 use crate::page::state::embed::Embed;
 use crate::page::state::{PageState, RouteAction, Theme};
 use yew::{UseStateHandle, hook, use_effect_with, use_memo, use_state_eq};
@@ -28,20 +28,11 @@ pub fn use_appearance(lang: Lang, theme: Theme) {
     use_effect_with(theme, |theme| platform::set_page_theme((*theme != Theme::Auto).then(|| theme.word())));
 }
 
-/// Whether the code that the first screen does without has arrived.
-#[hook]
-pub fn use_is_loaded() -> bool {
-    let is_loaded = use_state_eq(|| false);
-    let setter = is_loaded.setter();
-    use_effect_with((), move |()| platform::after_background_load(move || setter.set(true)));
-    *is_loaded
-}
-
 fn listen_to_tab(playground: &RunController) -> Option<[Listener; 5]> {
     let (window, document) = platform::window().zip(platform::document())?;
     let calls = |act: fn(&RunController)| {
         let playground = playground.clone();
-        move |_| when_free(&playground, act)
+        move |_| act(&playground)
     };
     Some([
         Listener::new(&window, "pagehide", calls(on_leave)),
@@ -52,15 +43,6 @@ fn listen_to_tab(playground: &RunController) -> Option<[Listener; 5]> {
         Listener::new(&window, "popstate", calls(on_navigation)),
         Listener::new(&window, "hashchange", calls(on_navigation)),
     ])
-}
-
-/// Firefox delivers the tab's events even during a blocking download, which can be in the middle of an update.
-fn when_free(playground: &RunController, act: fn(&RunController)) {
-    if playground.0.state.try_borrow_mut().is_ok() && playground.0.store.try_borrow_mut().is_ok() {
-        return act(playground);
-    }
-    let playground = playground.clone();
-    std::mem::forget(Timeout::new(0, move || when_free(&playground, act)));
 }
 
 fn on_leave(playground: &RunController) {

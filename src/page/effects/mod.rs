@@ -11,12 +11,12 @@ mod queries;
 mod shorthands;
 
 use super::browser::clock::{DisplayClock, page_now};
+use super::browser::loader;
 use super::browser::platform::{self, Timeout};
 use super::browser::storage::BrowserStorage;
-use super::state::embed::Embed;
+use super::state::embed::{Embed, requested_scenario};
 use super::state::playback::ClockSetting;
-use super::state::storage::Store;
-use super::state::storage::tab::TabEntry;
+use super::state::storage::{Startup, Store};
 use super::state::{Action, Conditions, Effect, PageState, PlaybackAction, Playground, Timer};
 use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::Rc;
@@ -50,11 +50,7 @@ impl RunController {
         if embed.is_none() {
             crate::protocols::observer::observe_code(code_marks::mark_running);
         }
-        let store = Store::new(Box::new(BrowserStorage), embed);
-        let startup = store.startup(&platform::preferred_languages());
-        if embed.is_none() && (startup.visit.entry != TabEntry::default() || startup.last.is_some()) {
-            platform::load_second();
-        }
+        let (store, startup) = read_startup(embed);
         let (state, effects) = Playground::start(startup, conditions());
         let controller = Self(Rc::new(Runtime {
             state: RefCell::new(state),
@@ -101,6 +97,10 @@ impl RunController {
                     self.dispatch(answer);
                 }
             }
+            Effect::Load(parts) => {
+                let controller = self.clone();
+                loader::load(parts, move || controller.update(Action::PartsArrived));
+            }
             Effect::KeepForRescue(link) => platform::call_boot("paxosKeepLink", &link),
             Effect::FocusStage => platform::focus("stage"),
             Effect::ScrollToTop => platform::scroll_to_top(),
@@ -131,7 +131,15 @@ impl RunController {
     }
 }
 
+pub fn read_startup(embed: Option<Embed>) -> (Store, Startup) {
+    let store = Store::new(Box::new(BrowserStorage), embed);
+    let request = platform::root().and_then(|root| root.get_attribute("data-expected"));
+    let expected = request.as_deref().and_then(requested_scenario);
+    let startup = Startup { expected, ..store.startup(&platform::preferred_languages()) };
+    (store, startup)
+}
+
 fn conditions() -> Conditions {
     let animates = !platform::is_hidden() && !platform::prefers_reduced_motion();
-    Conditions { now: page_now(), animates, stopwatch: platform::now }
+    Conditions { now: page_now(), animates, stopwatch: platform::now, loaded: loader::loaded() }
 }

@@ -46,7 +46,7 @@ impl RunController {
     }
 
     pub fn open_scenario(&self, scenario: Scenario) {
-        self.dispatch(RunAction::Open(Box::new(Session::new(scenario))));
+        self.dispatch(RunAction::OpenScenario(Box::new(scenario)));
     }
 
     pub fn open_example(&self, scenario: Scenario) {

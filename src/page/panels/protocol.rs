@@ -12,7 +12,7 @@ use crate::i18n::protocol::Names;
 use crate::i18n::testing::TestWords;
 use crate::page::state::DisplayedRun;
 use crate::page::state::model::{CommandValidator, HistoryHandle, Selection, Shared};
-use crate::protocols::{ProtocolName, with_protocol};
+use crate::protocols::{ProtocolName, with_protocol, with_running};
 use crate::scenario::Settings;
 use crate::session::views::value_colors::ValueColors;
 use crate::session::{CheckFrom, View};
@@ -171,12 +171,12 @@ pub struct SubjectProps {
 pub(crate) fn above_stage(shown: &DisplayedRun, lang: Lang) -> Html {
     let (view, history) = (shown.view.clone(), shown.history.clone());
     let props = SubjectProps { view, history, history_version: shown.status.history_version, lang };
-    with_protocol!(shown.view.protocol, P => P::strip(props))
+    with_running!(shown.view.protocol, P => P::strip(props))
 }
 
 /// Renders the protocol's panel.
 pub(crate) fn below_stage(props: LogPanelProps) -> Html {
-    in_colors(props.history.clone(), with_protocol!(props.view.protocol, P => P::panel(props)))
+    in_colors(props.history.clone(), with_running!(props.view.protocol, P => P::panel(props)))
 }
 
 /// Renders only the servers' logs, whatever else the protocol's panel has.

@@ -24,6 +24,7 @@ use crate::page::effects::hooks::use_playground;
 use crate::page::panels::protocol::below_stage;
 use crate::page::state::route::Screen;
 use crate::page::state::{EditorAction, PageState, PauseReason};
+use crate::part;
 use yew::{Callback, Html, MouseEvent, classes, component, hook, html, use_effect_with};
 
 #[component]
@@ -48,7 +49,7 @@ pub fn App() -> Html {
             }
             {top(&playground, &page)}
             if let Some(editor) = editor {
-                {editor_pane(&playground, &page, editor)}
+                {part::editor(|| editor_pane(&playground, &page, editor))}
             }
             if screen.has_stage() {
                 {stage(&parts, &page, dock.as_ref())}
@@ -89,8 +90,8 @@ fn top(playground: &RunController, page: &PageState) -> Html {
     match page.screen {
         Screen::Welcome => course::welcome(playground, page.lang),
         Screen::Playground => header(&props),
-        Screen::Plan => super::planner::planner(playground, page),
-        Screen::Course(place) => course::content(&props, page, place),
+        Screen::Plan => part::tools(|| super::planner::planner(playground, page)),
+        Screen::Course(place) => part::course(|| course::content(&props, page, place)),
     }
 }
 
@@ -128,7 +129,7 @@ fn stage(parts: &Parts, page: &PageState, dock: Option<&Dock>) -> Html {
 /// Renders the rows above the stage: the bug lab's settings, alerts, and the caption or the exercise.
 fn stage_heading(parts: &Parts, page: &PageState) -> Html {
     let (playground, shown) = (&parts.playground, &page.shown);
-    let next = page.screen.place().map(|place| course::after_exercise(playground, place, page.lang));
+    let next = page.screen.place().map(|place| part::course(|| course::after_exercise(playground, place, page.lang)));
     html! {
         <>
             {active_lab_chips(shown, page.lang, Some(playground))}

@@ -111,7 +111,6 @@ fn cluster_text(words: &ShellLabels, props: &HeaderProps) -> Html {
 }
 
 fn verdict_chip(words: &ShellLabels, props: &HeaderProps, onclick: Callback<MouseEvent>) -> Html {
-    // Before the first event, use only the view. This keeps the code that reads the history out of the first screen.
     let (holds, text) = match props.shown.view.position {
         0 => words.verdict(&props.shown.view, props.lang),
         _ => verdict::of_both_runs(&props.shown, props.lang),

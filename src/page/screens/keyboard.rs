@@ -11,6 +11,7 @@ use crate::page::panels::stage::actions::{isolate_or_rejoin, partition};
 use crate::page::panels::stage::popover::focus_value;
 use crate::page::state::model::Selection;
 use crate::page::state::{Dialog, PageAction, PageState};
+use crate::part;
 use crate::session::View;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -122,7 +123,7 @@ fn on_control_key(playground: &RunController, key: &str, shift: bool) -> bool {
 
 fn on_plain_key(playground: &RunController, page: &PageState, context: &KeyContext, key: &str) -> bool {
     if guide::answer_by_key(playground, key)
-        || page.screen.narrated().is_some_and(|place| course::on_key(playground, place, key))
+        || page.screen.narrated().is_some_and(|place| part::course(|| course::on_key(playground, place, key)))
     {
         return true;
     }

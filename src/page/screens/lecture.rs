@@ -11,6 +11,7 @@ use crate::page::state::TourAction;
 use crate::page::state::route::Screen;
 use crate::page::state::{PageAction, PageState};
 use crate::page::widgets::icons::{Icon, icon};
+use crate::part;
 use js_sys::{Function, Promise, Reflect};
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
@@ -87,7 +88,7 @@ fn leave(playground: &RunController) {
 /// Moves by one caption. At the end of a lesson, the course opens the next one.
 fn turn_page(playground: &RunController, screen: Screen, key: &str) {
     match key {
-        _ if screen.narrated().is_some_and(|place| course::on_key(playground, place, key)) => {}
+        _ if screen.narrated().is_some_and(|place| part::course(|| course::on_key(playground, place, key))) => {}
         "PageUp" => playground.dispatch(TourAction::GoBack),
         _ => playground.dispatch(TourAction::GoOn),
     }

@@ -23,6 +23,7 @@ use crate::page::state::route::Screen;
 use crate::page::state::{DisplayedComparison, DisplayedRun, PageState};
 use crate::page::widgets::deferred_render::{JUMP_DELAY_MILLISECONDS, is_long_jump, use_render_delay};
 use crate::page::widgets::glossary::TermTip;
+use crate::part;
 use crate::session::digest_text;
 use std::rc::Rc;
 use yew::{Callback, ContextProvider, Html, hook, html, use_callback, use_effect_with, use_memo, use_mut_ref};
@@ -122,16 +123,21 @@ impl Parts {
         // An exercise begins after the run's questions.
         let is_touring = shown.is_detour() || shown.tour.as_ref().is_some_and(|tour| !tour.is_at_last_stop());
         let is_exercise = shown.status.history_version > 0 && !is_touring && playground.is_exercise();
+        let exercise = || {
+            html! {
+                <ExercisePanel playground={playground.clone()} shown={shown.clone()} lang={page.lang} read_only={self.read_only}
+                    is_edited={page.editor.is_some()}>
+                    {solved}
+                </ExercisePanel>
+            }
+        };
         html! {
             <>
-                if !(is_exercise && replaces_caption(playground, shown)) {
+                if !(is_exercise && part::course(|| replaces_caption(playground, shown))) {
                     {caption()}
                 }
                 if is_exercise {
-                    <ExercisePanel playground={playground.clone()} shown={shown.clone()} lang={page.lang} read_only={self.read_only}
-                        is_edited={page.editor.is_some()}>
-                        {solved}
-                    </ExercisePanel>
+                    {part::course(exercise)}
                 }
             </>
         }
@@ -175,7 +181,9 @@ fn use_deferred_run(shown: &Rc<DisplayedRun>) -> Rc<DisplayedRun> {
 pub fn use_panel(parts: &Parts, page: &PageState, shown: Option<&Rc<DisplayedRun>>) -> Rc<Html> {
     // The callbacks never change, so they are not dependencies.
     let of = (shown.cloned(), page.looks_beside, page.lang, page.selection.clone(), page.tally(), parts.read_only);
-    use_memo(of, |(shown, ..)| shown.as_ref().map(|shown| panel(parts, page, shown)).unwrap_or_default())
+    use_memo(of, |(shown, ..)| {
+        shown.as_ref().map(|shown| part::panels(|| panel(parts, page, shown))).unwrap_or_default()
+    })
 }
 
 fn panel(parts: &Parts, page: &PageState, shown: &Rc<DisplayedRun>) -> Html {
@@ -206,7 +214,9 @@ fn panel(parts: &Parts, page: &PageState, shown: &Rc<DisplayedRun>) -> Html {
 pub fn use_diagram(parts: &Parts, page: &PageState, shown: Option<&Rc<DisplayedRun>>) -> Rc<Html> {
     // The playground and callbacks never change, so they are not dependencies.
     let of = (shown.cloned(), page.looks_beside, page.lang, page.selection.clone());
-    use_memo(of, |(shown, ..)| shown.as_ref().map(|shown| diagram(parts, page, shown)).unwrap_or_default())
+    use_memo(of, |(shown, ..)| {
+        shown.as_ref().map(|shown| part::panels(|| diagram(parts, page, shown))).unwrap_or_default()
+    })
 }
 
 fn diagram(parts: &Parts, page: &PageState, shown: &Rc<DisplayedRun>) -> Html {
@@ -232,9 +242,8 @@ const MAX_DIGESTED_EVENTS: usize = 10_000;
 
 /// Returns the digest of the current state. Programs use it to compare two pages.
 ///
-/// Returns `None` before the first event, so the first screen needs no hashing code. Also returns `None` during
-/// playback and for a long run, because hashing the state costs more than rendering it. Links and the Share dialog
-/// always include a digest.
+/// Returns `None` before the first event. Also returns `None` during playback and for a long run, because hashing the
+/// state costs more than rendering it. Links and the Share dialog always include a digest.
 #[hook]
 fn use_digest(playground: &RunController, page: &PageState) -> Option<String> {
     let digest = use_memo((page.shown.revision, page.playing), |(_, playing)| {

@@ -1,5 +1,6 @@
 //! What the state asks the browser to do.
 
+use super::parts::PartSet;
 use super::playback::ClockSetting;
 use super::storage::StoreRequest;
 
@@ -14,6 +15,8 @@ pub enum Effect {
     /// Starts or restarts a timer with this many milliseconds.
     StartTimer(Timer, f64),
     CancelTimer(Timer),
+    /// Downloads parts of the program, and ends in [`Action::PartsArrived`](super::Action::PartsArrived).
+    Load(PartSet),
     Store(StoreRequest),
     /// Gives `boot.js` the run's link, which the error screen offers after a crash.
     KeepForRescue(String),

@@ -4,7 +4,7 @@ use super::{MAX_ANIMATED_SPEED, NORMAL_SPEED, SPEEDS, Theme};
 use crate::engine::sim::Moment;
 use crate::i18n::Lang;
 use crate::protocols::ProtocolName;
-use crate::scenario::{Problem, parse_moment};
+use crate::scenario::{Problem, Scenario, link, parse, parse_moment};
 
 /// The controls that a frame has.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
@@ -31,6 +31,11 @@ pub enum FrameView {
 }
 
 impl FrameView {
+    /// Whether the view belongs to the part `panels`.
+    pub(crate) fn is_panel(self) -> bool {
+        matches!(self, Self::Diagram | Self::Why)
+    }
+
     const WORDS: [(&str, Self); 4] =
         [("stage", Self::Stage), ("diagram", Self::Diagram), ("log", Self::Log), ("tree", Self::Tree)];
 
@@ -122,6 +127,15 @@ impl Query<'_> {
 
 fn lookup<T: Copy>(table: &[(&str, T)], word: &str) -> Option<T> {
     table.iter().find(|(known, _)| *known == word).map(|(_, value)| *value)
+}
+
+/// Returns the scenario that a request of the host would load. A request is a word, a tab and the word's argument.
+pub fn requested_scenario(request: &str) -> Option<Scenario> {
+    match request.split_once('\t')? {
+        ("scenario", text) => parse(text).ok(),
+        ("link", text) => link::decode(text).ok().map(|link| link.scenario),
+        _ => None,
+    }
 }
 
 /// Reads a moment that a host page names. A bare tick means the end of that tick.

@@ -12,6 +12,7 @@
 //! | `editor` | how the author's text and the run follow each other |
 //! | `library` | what *My scenarios* keeps, and what an import adds |
 //! | `route` | which screen and run an address opens, and when the run is saved |
+//! | `parts` | which downloads an address or an action has to wait for |
 //! | `storage` | how runs, progress and settings are laid out in the browser's storage |
 //!
 //! Components draw the [`PageState`], which is the only part that they see.
@@ -25,6 +26,7 @@ pub mod import;
 pub mod library;
 pub mod model;
 mod page_state;
+pub mod parts;
 pub mod playback;
 mod playground;
 pub mod route;

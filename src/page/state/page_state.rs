@@ -88,8 +88,7 @@ pub struct RunMetadata {
 /// The state of a run relative to its scenario.
 #[derive(Clone, Copy, Default, Debug)]
 pub struct ScenarioStatus {
-    /// Incremented when the run, the branch or its commands change. It is 0 for the untouched first scenario. The page
-    /// skips the analysis in that case, which keeps the analysis code out of the first screen.
+    /// Incremented when the run, the branch or its commands change. It is 0 for the untouched first scenario.
     pub history_version: u32,
     /// Whether the scenario has captions and the cursor is at or past its end.
     pub ended: bool,

@@ -1,6 +1,7 @@
 //! The whole state of the page, and the only function that changes it.
 
 use super::model::Selection;
+use super::parts::PartSet;
 use super::playback::{Playback, PlaybackAction};
 use super::route::{Route, RouteAction};
 use super::run::{OpenRun, RunAction};
@@ -8,6 +9,7 @@ use super::storage::StoreRequest;
 use super::storage::settings::Setting;
 use super::tour::{TourAction, Touring};
 use super::{EditorAction, Effect, PageAction, PageState, Timer};
+use crate::part;
 
 pub struct Playground {
     pub(super) page: PageState,
@@ -15,6 +17,8 @@ pub struct Playground {
     pub(super) playback: Playback,
     pub(super) touring: Touring,
     pub(super) route: Route,
+    /// The actions that wait for parts of the program, oldest first.
+    pub(super) waiting: Vec<Action>,
     /// The conditions of the current update.
     pub(super) conditions: Conditions,
     /// The effects of the current update so far.
@@ -29,6 +33,7 @@ pub enum Action {
     Route(RouteAction),
     Editor(EditorAction),
     TimerFired(Timer),
+    PartsArrived,
 }
 
 macro_rules! into_action {
@@ -59,12 +64,20 @@ pub struct Conditions {
     pub animates: bool,
     /// Returns a time in milliseconds that goes on during the update. Fast-forward ends its frame by it.
     pub stopwatch: fn() -> f64,
+    /// The parts of the program that have arrived.
+    pub loaded: PartSet,
 }
 
 impl Playground {
     /// Applies an action. The caller must perform the effects in their order.
     pub fn update(&mut self, action: Action, conditions: Conditions) -> Vec<Effect> {
         self.conditions = conditions;
+        self.apply(action);
+        std::mem::take(&mut self.effects)
+    }
+
+    fn apply(&mut self, action: Action) {
+        let Some(action) = self.admit(action) else { return };
         let before = (self.page.shown.revision, self.page.playing);
         match action {
             Action::Page(action) => self.update_page(action),
@@ -72,16 +85,18 @@ impl Playground {
             Action::Playback(action) => self.update_playback(action),
             Action::Tour(action) => self.update_tour(action),
             Action::Route(action) => self.update_route(action),
-            Action::Editor(action) => self.update_editor(action),
+            Action::Editor(action) => part::editor(|| self.update_editor(action)),
+            Action::PartsArrived => std::mem::take(&mut self.waiting).into_iter().for_each(|action| self.apply(action)),
             Action::TimerFired(Timer::Loop) => self.start_next_round(),
-            Action::TimerFired(Timer::Review) => self.review_text(),
+            Action::TimerFired(Timer::Review) if self.page.editor.is_none() => {}
+            Action::TimerFired(Timer::Review) => part::editor(|| self.review_text()),
             Action::TimerFired(Timer::Wake) => self.emit(Effect::RequestFrame),
             Action::TimerFired(Timer::Caption) => self.wait_for_reader(),
             Action::TimerFired(Timer::Save) => self.save_run(),
             Action::TimerFired(Timer::Focus) => self.emit(Effect::FocusStage),
         }
         if self.page.editor.is_some() {
-            self.let_editor_follow();
+            part::editor(|| self.let_editor_follow());
         }
         if before.1 && !self.page.playing {
             self.loop_soon();
@@ -89,7 +104,6 @@ impl Playground {
         if before != (self.page.shown.revision, self.page.playing) {
             self.save_soon();
         }
-        std::mem::take(&mut self.effects)
     }
 
     pub fn page(&self) -> &PageState {

@@ -25,8 +25,7 @@ pub fn use_size(element: &NodeRef) -> Option<(f64, f64)> {
                     let setter = setter.clone();
                     // Defer the update. Rendering may resize the element again, which is an error inside an observer's
                     // callback.
-                    let update = move || setter.set(now);
-                    if platform::is_embedded() { platform::soon(update) } else { platform::when_fully_loaded(update) }
+                    platform::soon(move || setter.set(now));
                 }
             })
         };

@@ -24,7 +24,7 @@ pub struct MenuProps {
     pub panel: MenuPanel,
 }
 
-/// Renders a panel's content only while it is open, which keeps that code out of the first screen.
+/// Renders a panel's content only while it is open.
 #[derive(Clone)]
 pub struct MenuPanel(Rc<dyn Fn() -> Html>);
 

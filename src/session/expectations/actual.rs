@@ -2,7 +2,7 @@
 
 use crate::engine::node::{Ballot, NodeId, Value};
 use crate::protocols::log::LogEntry;
-use crate::protocols::with_protocol;
+use crate::protocols::with_running;
 use crate::scenario::{Assertion, Expectation, SlotContent};
 use crate::session::views::viewable::Viewable;
 use crate::session::{NodeView, RoleView, ServerView, Session, View};
@@ -17,7 +17,7 @@ pub(crate) fn actual_values_in(run: &Session, expectation: &Expectation, view: &
     let position = view.position;
     let server = |id: NodeId| view.node(id)?.server.as_ref();
     let found = match expectation.assertion() {
-        _ if let Some(own) = with_protocol!(view.protocol, P => P::actual_value(expectation, view)) => own,
+        _ if let Some(own) = with_running!(view.protocol, P => P::actual_value(expectation, view)) => own,
         A::Beside(_) => return None,
         A::Chosen(_) | A::NothingChosen => return Some(chosen(view)),
         A::Slot(&slot, _) => {

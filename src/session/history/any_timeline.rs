@@ -11,7 +11,7 @@ use crate::engine::sim::{
     Simulation, Site, Timeline, block_before,
 };
 use crate::engine::world::Property;
-use crate::protocols::{ProtocolName, with_protocol};
+use crate::protocols::{ProtocolName, with_running};
 use crate::scenario::{Expectation, Settings};
 use crate::session::views::build_view;
 use crate::session::views::value_colors::ValueColors;
@@ -152,7 +152,7 @@ impl Clone for Box<dyn AnyTimeline> {
 
 /// Creates an unplayed timeline for the scenario's protocol.
 pub(crate) fn new_timeline(settings: &Settings, script: Vec<ScriptEntry>) -> Box<dyn AnyTimeline> {
-    with_protocol!(settings.protocol, P => TrackedTimeline::<P>::boxed(settings, script))
+    with_running!(settings.protocol, P => TrackedTimeline::<P>::boxed(settings, script))
 }
 
 /// A timeline with the trackers that detect what each event changes.
@@ -169,8 +169,6 @@ pub(crate) struct TrackedTimeline<P: Viewable> {
 }
 
 impl<P: Viewable> TrackedTimeline<P> {
-    // Not inlined, so that the first screen loads only the protocol that it shows.
-    #[inline(never)]
     fn boxed(settings: &Settings, script: Vec<ScriptEntry>) -> Box<dyn AnyTimeline> {
         let timeline = Timeline::new(P::config(settings), settings.setup(), script);
         let properties = PropertyTracker::new(timeline.frontier().world());

@@ -3,7 +3,7 @@
 use crate::engine::node::TimerName;
 use crate::session::{EventKind, EventView, RunHistory};
 
-// The page never hides pings. These methods are inlined so that its first screen doesn't need the code behind them.
+// The page never hides pings. These methods are inlined so that it doesn't need the code behind them.
 impl RunHistory<'_> {
     #[cfg(feature = "export")]
     pub(crate) fn hides_pings(self) -> bool {

@@ -19,12 +19,6 @@ const DEBIAN_PACKAGES: [&str; 4] = ["rustc-web", "cargo-web", "rust-web-src", "r
 const DEBIAN_RUSTC: &str = "/usr/bin/rustc";
 /// A symbolic link into the package `lld-N`, where N is the compiler's LLVM version.
 const DEBIAN_LINKER: &str = "/usr/bin/rust-lld";
-/// LLVM inlines almost every function that has one caller. The splitter moves only whole functions, so the first screen
-/// would then load code that it never runs. No option lowers the bonus for having one caller, so these options multiply
-/// the other costs and the threshold by 50. The bonus then applies only to functions of up to 60 instructions.
-const LIMIT_INLINING: &str = "profile.small.package.paxos-playground.rustflags = [
-    '-Cllvm-args=-inline-instr-cost=250', '-Cllvm-args=-inline-call-penalty=1250', '-Cllvm-args=-inline-threshold=250'
-]";
 
 /// A toolchain that can compile to WebAssembly.
 pub struct Toolchain {
@@ -73,7 +67,6 @@ impl Toolchain {
         if self.small_std {
             cargo.env("CARGO_UNSTABLE_BUILD_STD_FEATURES", "optimize_for_size");
             cargo.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", "-Zunstable-options -Cpanic=immediate-abort");
-            cargo.env("CARGO_UNSTABLE_PROFILE_RUSTFLAGS", "true").args(["--config", LIMIT_INLINING]);
         }
         Ok(cargo)
     }

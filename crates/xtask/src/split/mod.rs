@@ -1,69 +1,74 @@
-//! Splits the page's WebAssembly into the code that the first screen needs and the code that can load later.
+//! Splits the page's WebAssembly into a core and parts that load later.
 //!
-//! The page's source does not know about the split. A function that moves to the second file leaves a stub behind:
+//! The source marks each entrance to a part with a gate, such as `part::editor(|| …)`; see `src/part.rs`. Three rules
+//! decide where a function or a static goes:
 //!
-//! ```text
-//! if not ready { call load }        `load` is an import that fetches the second file synchronously
-//! call_indirect SLOT (parameters)   SLOT is the function's index in the function table
-//! ```
+//! 1. The core has everything that the program can reach without passing a gate.
+//! 2. The core also has what all protocols need, because every run needs one.
+//! 3. A part has everything that its gates can reach, except for what the core and the part's [`bases`] have.
 //!
-//! The second file imports the memory, tables, globals and functions of the first. Instantiating it fills its table
-//! slots, writes its data and sets `ready`. A call to a moved function is therefore always correct, and at worst has
-//! to wait. Normally `www/page/boot.js` has fetched the file by then.
+//! Two parts may therefore each carry a copy of a function or a constant. Only a gate can ever call missing code.
 //!
-//! The recorded list in [`deferred`] decides which functions move. Code and data that only they can reach move too.
-//! A frame gets its own pair of files, split by the rule in [`frame`], so that its first file can play a run.
+//! A gate becomes an indirect call through an empty slot of the function table. A part imports the core's memory and
+//! tables, so instantiating it fills its slots and writes its data.
 
-mod choice;
-pub mod coverage;
-mod data;
-pub mod deferred;
-mod first;
-mod frame;
-mod glue;
+mod divide;
+mod encode;
 mod linked;
 mod module;
 pub mod order;
-mod report;
-mod second;
 
 use crate::files;
 use anyhow::{Context, Result};
-use choice::Choice;
-use glue::Names;
 use linked::Linked;
 use module::Module;
 use std::path::Path;
 
-pub const FIRST_FILE: &str = "app_bg.wasm";
-pub const SECOND_FILE: &str = "app_second.wasm";
-pub const FRAME_FILES: [&str; 2] = ["frame_bg.wasm", "frame_second.wasm"];
-const LOAD_IMPORT: &str = "paxosLoadSecond";
+const CORE: &str = "core";
 
-/// Splits wasm-bindgen's output in `folder`. `linker_output` is wasm-bindgen's input, linked with `--emit-relocs`.
-pub fn split(folder: &Path, linker_output: &Path) -> Result<()> {
-    let (bytes, list) = (files::read(folder.join(FIRST_FILE))?, files::read_text(deferred::FILE)?);
-    let mut module = Module::read(&bytes).with_context(|| format!("cannot split {FIRST_FILE}"))?;
-    let linked = Linked::read(&files::read(linker_output)?).with_context(|| linker_output.display().to_string())?;
-    let names = Names::of(&module);
-    let load = module.imported(LOAD_IMPORT)?;
-    let pairs = [
-        ([FIRST_FILE, SECOND_FILE], deferred::resolve(&module, &list), "split-report.txt"),
-        (FRAME_FILES, frame::deferred(&module, &linked), "split-report-frame.txt"),
-    ];
-    for ([first, second], deferred, report) in pairs {
-        let indices: Vec<_> = deferred.iter().flat_map(|index| index.to_le_bytes()).collect();
-        module.build = files::fingerprint(bytes.iter().chain(&indices));
-        let choice = Choice::new(&module, &deferred);
-        let data = data::divide(&module, &choice, &linked);
-        write_validated(&folder.join(first), &first::encode(&module, &choice, &data, &names, load)?)?;
-        write_validated(&folder.join(second), &second::encode(&module, &choice, &data)?)?;
-        files::write(files::target().join(report), report::text(&module, &choice, &data))?;
+/// Returns the parts that load before this one, and that it may call. The page never needs the part without them.
+fn bases<'a>(part: &str, all: &[&'a str]) -> Vec<&'a str> {
+    match part {
+        CORE => vec![],
+        "page" => vec![CORE, "panels"],
+        "editor" => vec![CORE, "panels", "page", "course"],
+        "tools" => all.iter().copied().filter(|other| *other != part).collect(),
+        _ => vec![CORE],
     }
-    files::edit(&folder.join("app.js"), |script| names.shorten(script))
 }
 
-fn write_validated(file: &Path, bytes: &[u8]) -> Result<()> {
-    wasmparser::Validator::new().validate_all(bytes).with_context(|| format!("{} would be invalid", file.display()))?;
-    files::write(file, bytes)
+/// A file of the program, as the loader sees it.
+pub struct PartFile {
+    pub name: String,
+    pub file: String,
+    pub bases: Vec<String>,
+}
+
+impl PartFile {
+    pub fn core() -> Self {
+        Self::new(CORE, &[])
+    }
+
+    fn new(name: &str, bases: &[&str]) -> Self {
+        let file = if name == CORE { "app_bg.wasm".to_owned() } else { format!("part-{name}.wasm") };
+        Self { name: name.to_owned(), file, bases: bases.iter().map(|base| (*base).to_owned()).collect() }
+    }
+}
+
+/// Splits wasm-bindgen's output in `folder`. `linker_output` is wasm-bindgen's input, linked with `--emit-relocs`.
+pub fn split(folder: &Path, linker_output: &Path) -> Result<Vec<PartFile>> {
+    let bytes = files::read(folder.join(PartFile::core().file))?;
+    let mut module = Module::read(&bytes).context("cannot split the page")?;
+    let linked = Linked::read(&files::read(linker_output)?).with_context(|| linker_output.display().to_string())?;
+    let gates = divide::cut_at_gates(&mut module);
+    let graph = divide::Graph { module: &module, linked: &linked };
+    let parts = graph.divide(&gates);
+    files::write(files::target().join("split-report.txt"), graph.report(&parts))?;
+    let encoder = encode::Encoder::new(graph, &parts, files::fingerprint(&bytes));
+    let write = |part: &divide::Part<'_>| {
+        let (listed, bytes) = (PartFile::new(part.name, &part.bases), encoder.encode(part)?);
+        wasmparser::Validator::new().validate_all(&bytes).with_context(|| format!("{} is invalid", listed.file))?;
+        files::write(folder.join(&listed.file), bytes).map(|()| listed)
+    };
+    parts.iter().map(write).collect()
 }

@@ -3,14 +3,9 @@
 use anyhow::{Context, Result, bail, ensure};
 use std::collections::{BTreeMap, BTreeSet};
 use wasmparser::{
-    ConstExpr, DataKind, ElementItems, ElementKind, Export, FuncType, FunctionBody, GlobalType, Import, KnownCustom,
+    ConstExpr, DataKind, ElementItems, ElementKind, Export, FuncType, FunctionBody, Global, Import, KnownCustom,
     MemoryType, Name, Operator, Parser, Payload, TableType, TypeRef,
 };
-
-pub struct Global<'a> {
-    pub ty: GlobalType,
-    pub start: ConstExpr<'a>,
-}
 
 /// An active data segment.
 #[derive(Clone, Copy)]
@@ -20,25 +15,22 @@ pub struct Data<'a> {
 }
 
 /// A function that the module defines.
+#[derive(Default)]
 pub struct Function<'a> {
-    pub body: FunctionBody<'a>,
+    pub body: Vec<u8>,
     /// The mangled name.
     pub symbol: &'a str,
     /// The demangled name, without hashes.
     pub name: String,
-    /// The size in bytes.
-    pub size: usize,
     /// The targets of direct calls.
     pub calls: BTreeSet<u32>,
-    /// The constants that could be addresses.
+    /// The constants that could be pointers.
     pub numbers: BTreeSet<u32>,
 }
 
 /// A module as wasm-bindgen writes it: one memory, function pointers in table 0, and only functions as imports.
 #[derive(Default)]
 pub struct Module<'a> {
-    /// A hash that identifies this build.
-    pub build: u32,
     pub types: Vec<FuncType>,
     pub imports: Vec<Import<'a>>,
     /// The type of each function, imported ones first.
@@ -66,6 +58,8 @@ impl<'a> Module<'a> {
             }
         }
         ensure!(!module.names.is_empty(), "the module has no function names (was it stripped?)");
+        let exports_table = |export: &Export<'_>| export.kind == wasmparser::ExternalKind::Table && export.index == 0;
+        ensure!(!module.exports.iter().any(exports_table), "JavaScript could call any function through the table");
         for (place, body) in bodies.into_iter().enumerate() {
             let index = (module.imports.len() + place) as u32;
             let symbol = module.names.get(&index).copied().unwrap_or_default();
@@ -105,21 +99,11 @@ impl<'a> Module<'a> {
                     ensure!(self.memory.replace(memory?).is_none(), "multiple memories are not supported");
                 }
             }
-            Payload::GlobalSection(section) => {
-                for global in section {
-                    let global = global?;
-                    self.globals.push(Global { ty: global.ty, start: global.init_expr });
-                }
-            }
-            Payload::ExportSection(section) => {
-                for export in section {
-                    self.exports.push(export?);
-                }
-            }
+            Payload::GlobalSection(section) => self.globals = section.into_iter().collect::<Result<_, _>>()?,
+            Payload::ExportSection(section) => self.exports = section.into_iter().collect::<Result<_, _>>()?,
             Payload::ElementSection(section) => {
                 for element in section {
-                    let element = element?;
-                    self.fill_slots(element)?;
+                    self.slots.extend(slots_of(element?)?);
                 }
             }
             Payload::DataSection(section) => {
@@ -147,19 +131,6 @@ impl<'a> Module<'a> {
         Ok(())
     }
 
-    fn fill_slots(&mut self, element: wasmparser::Element<'a>) -> Result<()> {
-        let ElementKind::Active { table_index, offset_expr } = element.kind else {
-            bail!("only active element segments are supported")
-        };
-        let ElementItems::Functions(functions) = element.items else { bail!("element expressions are not supported") };
-        ensure!(table_index.unwrap_or(0) == 0, "function pointers must be in table 0");
-        let first = constant(&offset_expr)?;
-        for (place, function) in functions.into_iter().enumerate() {
-            self.slots.insert(first + place as u32, function?);
-        }
-        Ok(())
-    }
-
     /// Returns the function with this index, or `None` if it is imported.
     pub fn function(&self, index: u32) -> Option<&Function<'a>> {
         self.functions.get((index as usize).checked_sub(self.imports.len())?)
@@ -170,20 +141,15 @@ impl<'a> Module<'a> {
         self.imports.len() as u32..self.function_types.len() as u32
     }
 
-    pub fn type_of(&self, index: u32) -> &FuncType {
-        &self.types[self.function_types[index as usize] as usize]
-    }
-
-    /// Returns the imported function whose name contains `part`. Its type must be `() -> ()`.
-    pub fn imported(&self, part: &str) -> Result<u32> {
-        let found = self.imports.iter().position(|import| import.name.contains(part));
-        let index = found.with_context(|| format!("no imported function's name has {part:?} in it"))? as u32;
-        let ty = self.type_of(index);
-        ensure!(
-            ty.params().is_empty() && ty.results().is_empty(),
-            "the imported function {part:?} has parameters or a result"
-        );
-        Ok(index)
+    /// Appends a function to the function table, and returns its slot.
+    pub fn add_slot(&mut self, function: u32) -> u32 {
+        let slot = self.slots.last_key_value().map_or(1, |(last, _)| last + 1);
+        self.slots.insert(slot, function);
+        if let Some(table) = self.tables.first_mut() {
+            table.initial = table.initial.max(u64::from(slot) + 1);
+            table.maximum = Some(table.initial);
+        }
+        slot
     }
 }
 
@@ -203,10 +169,9 @@ fn function<'a>(body: FunctionBody<'a>, symbol: &'a str) -> Result<Function<'a>>
             operator => numbers.extend(offset(&operator)),
         }
     }
-    let size = body.range().len();
     // The alternate format omits hashes.
     let name = format!("{:#}", rustc_demangle::demangle(symbol));
-    Ok(Function { body, symbol, name, size, calls, numbers })
+    Ok(Function { body: body.as_bytes().to_vec(), symbol, name, calls, numbers })
 }
 
 /// Returns the constant offset of a load or store, which may be an absolute address.
@@ -218,6 +183,15 @@ fn offset(operator: &Operator<'_>) -> Option<u32> {
         I32Load I64Load F32Load F64Load I32Load8S I32Load8U I32Load16S I32Load16U I64Load8S I64Load8U I64Load16S I64Load16U I64Load32S
         I64Load32U I32Store I64Store F32Store F64Store I32Store8 I32Store16 I64Store8 I64Store16 I64Store32
     )
+}
+
+/// Returns the slots that a segment fills, each with its function.
+pub fn slots_of(element: wasmparser::Element<'_>) -> Result<Vec<(u32, u32)>> {
+    let ElementKind::Active { table_index: None | Some(0), offset_expr } = element.kind else {
+        bail!("only active segments of table 0 are supported")
+    };
+    let ElementItems::Functions(functions) = element.items else { bail!("element expressions are not supported") };
+    (constant(&offset_expr)?..).zip(functions).map(|(slot, function)| Ok((slot, function?))).collect()
 }
 
 /// Evaluates the offset of a segment.

@@ -1,6 +1,5 @@
 //! Reorders the functions of an optimized file so that similar ones stand together, which compresses better.
 
-use super::first::encoded;
 use anyhow::Result;
 use wasm_encoder::reencode::{Error, Reencode};
 use wasm_encoder::{CodeSection, FunctionSection};
@@ -35,14 +34,14 @@ pub fn by_similarity(wasm: &[u8]) -> Result<Vec<u8>> {
         new_positions[*old] = new;
     }
     let mut module = wasm_encoder::Module::new();
-    encoded(Order { imports, old_positions, new_positions }.parse_core_module(&mut module, Parser::new(0), wasm))?;
+    Order { imports, old_positions, new_positions }.parse_core_module(&mut module, Parser::new(0), wasm)?;
     Ok(module.finish())
 }
 
 impl Reencode for Order {
-    type Error = anyhow::Error;
+    type Error = std::convert::Infallible;
 
-    fn function_index(&mut self, index: u32) -> Result<u32, Error<anyhow::Error>> {
+    fn function_index(&mut self, index: u32) -> Result<u32, Error> {
         Ok(index.checked_sub(self.imports).map_or(index, |old| self.imports + self.new_positions[old as usize]))
     }
 
@@ -50,7 +49,7 @@ impl Reencode for Order {
         &mut self,
         functions: &mut FunctionSection,
         section: FunctionSectionReader<'_>,
-    ) -> Result<(), Error<anyhow::Error>> {
+    ) -> Result<(), Error> {
         let types: Vec<_> = section.into_iter().collect::<Result<_, _>>()?;
         for old in &self.old_positions {
             functions.function(types[*old]);
@@ -58,11 +57,7 @@ impl Reencode for Order {
         Ok(())
     }
 
-    fn parse_code_section(
-        &mut self,
-        code: &mut CodeSection,
-        section: CodeSectionReader<'_>,
-    ) -> Result<(), Error<anyhow::Error>> {
+    fn parse_code_section(&mut self, code: &mut CodeSection, section: CodeSectionReader<'_>) -> Result<(), Error> {
         let bodies: Vec<_> = section.into_iter().collect::<Result<_, _>>()?;
         self.old_positions.clone().into_iter().try_for_each(|old| self.parse_function_body(code, bodies[old].clone()))
     }

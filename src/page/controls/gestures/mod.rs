@@ -44,21 +44,10 @@ pub fn Gestures(props: &GesturesProps) -> Html {
         looks_beside: Cell::default(),
         feedback: feedback.setter(),
     });
-    let _listeners = use_memo((), |()| listen_once_loaded(context.clone()));
+    let _listeners = use_memo((), |()| (hover::listen(&context), pointer::listen(&context)));
     context.lang.set(props.lang);
     context.looks_beside.set(props.looks_beside);
     (*feedback).clone().map(overlay).unwrap_or_default()
-}
-
-/// Listens until the result is dropped. Listening before the second WebAssembly file has loaded would block the page as
-/// soon as the mouse moves.
-fn listen_once_loaded(context: Rc<GestureContext>) -> Rc<Cell<Vec<Listener>>> {
-    let listeners = Rc::new(Cell::new(Vec::new()));
-    let slot = listeners.clone();
-    platform::after_background_load(move || {
-        slot.set(hover::listen(&context).into_iter().chain(pointer::listen(&context)).flatten().collect());
-    });
-    listeners
 }
 
 fn overlay(feedback: Rc<Feedback>) -> Html {

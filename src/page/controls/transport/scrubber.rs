@@ -8,7 +8,6 @@ use crate::i18n::fill::fill;
 use crate::i18n::shell::ShellLabels;
 use crate::page::browser::clock::DisplayClock;
 use crate::page::effects::RunController;
-use crate::page::effects::hooks::use_is_loaded;
 use crate::page::state::DisplayedRun;
 use crate::page::state::model::Shared;
 use crate::page::widgets::measure::use_size;
@@ -33,9 +32,7 @@ pub struct ScrubberProps {
 pub fn Scrubber(props: &ScrubberProps) -> Html {
     let ScrubberProps { playground, shown, lang, .. } = props;
     let (words, view) = (ShellLabels::of(*lang), &shown.view);
-    // The simulator is not part of the first screen, so the opening scenario gets its marks a moment later.
-    let can_look_ahead = use_is_loaded() || shown.revision > 0 || shown.status.history_version > 0;
-    let outline = Shared::from(if can_look_ahead { playground.read(Session::outline) } else { Rc::default() });
+    let outline = Shared::from(playground.read(Session::outline));
     let cut = use_memo((outline.clone(), props.end), |(outline, end)| end.map(|end| Shared::new(outline.until(end))));
     let outline = (*cut).clone().unwrap_or(outline);
     let (by_events, end) = (outline.steps.is_some(), length(&outline));

@@ -15,7 +15,7 @@ use crate::page::state::model::Shared;
 use crate::page::widgets::glossary::with_glossary;
 use crate::page::widgets::measure::use_size;
 use crate::protocols::log::words::{LogWords, entry_text};
-use crate::protocols::{ProtocolName, with_protocol};
+use crate::protocols::{ProtocolName, with_running};
 use crate::session::views::value_colors::ValueColors;
 use crate::session::{CellView, ClientView, EntryView, NodeView, SlotView, View};
 use std::ops::Range;
@@ -25,7 +25,7 @@ use yew::prelude::*;
 /// Describes a client for screen readers.
 pub(crate) fn spoken_client(protocol: ProtocolName, client: &ClientView, lang: Lang) -> Vec<String> {
     let words = LogWords::of(lang);
-    let mut parts = with_protocol!(protocol, P => <P as ClientFaces>::spoken_status(client, lang));
+    let mut parts = with_running!(protocol, P => <P as ClientFaces>::spoken_status(client, lang));
     parts.push(match &client.waits_for {
         Some((_, operation)) => fill(words.spoken_client, &[("operation", operation)]),
         None => words.spoken_idle.to_owned(),

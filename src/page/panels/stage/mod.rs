@@ -20,6 +20,7 @@ pub(crate) mod tools;
 
 use crate::drawing::stage::lanes;
 use crate::page::state::MAX_DRAWN_MESSAGES;
+use crate::part;
 
 use self::figure::render_decoration;
 use self::hulls::{Bands, Labels};
@@ -370,7 +371,7 @@ fn Scene(props: &SceneProps) -> Html {
                 { sample_note(props) }
             }
             if props.open.is_some() {
-                { popover(props, &ring, &lanes, &resting) }
+                if props.selection.is_some() { { part::panels(|| popover(props, &ring, &lanes, &resting)) } }
             }
         </>
     }
@@ -408,7 +409,6 @@ fn use_lanes(props: &SceneProps, ring: &Shared<Ring>, is_playing: bool) -> Share
         if !keeps && !kept.is_empty() {
             kept.clear();
         }
-        // This check keeps the lane code out of the first screen, which has no messages.
         if !view.messages.is_empty() {
             *kept = lanes::updated_lanes(&kept, view, ring);
         }

@@ -95,10 +95,7 @@ impl StageAnimator {
             arcs: arcs.collect(),
             flow: None,
         };
-        // This check keeps the message code out of the first screen, which has no messages.
-        if !view.messages.is_empty() {
-            found.find_messages(root, lanes, before);
-        }
+        found.find_messages(root, lanes, before);
         found
     }
 

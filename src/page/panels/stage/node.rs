@@ -11,7 +11,7 @@ use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::protocol::Names;
 use crate::i18n::stage::StageWords;
-use crate::protocols::{ProtocolName, with_protocol};
+use crate::protocols::{ProtocolName, with_running};
 use crate::session::{NodeView, TimerView};
 use yew::prelude::*;
 
@@ -27,8 +27,8 @@ pub fn accessible_name(protocol: ProtocolName, node: &NodeView, lang: Lang, need
     if let Some(client) = &node.client {
         parts.extend(spoken_client(protocol, client, lang));
     } else {
-        parts.extend(with_protocol!(protocol, P => <P as Faces>::spoken_promise(node, lang)));
-        parts.extend(with_protocol!(protocol, P => <P as Faces>::spoken_state(node, lang, need)));
+        parts.extend(with_running!(protocol, P => <P as Faces>::spoken_promise(node, lang)));
+        parts.extend(with_running!(protocol, P => <P as Faces>::spoken_state(node, lang, need)));
     }
     if node.isolated {
         parts.push(words.node_isolated.to_owned());
@@ -41,7 +41,7 @@ pub fn accessible_name(protocol: ProtocolName, node: &NodeView, lang: Lang, need
 
 /// Describes a timer's purpose and remaining time.
 fn timer_text(protocol: ProtocolName, node: &NodeView, timer: &TimerView, lang: Lang, now: u64) -> String {
-    let (_, text) = with_protocol!(protocol, P => <P as Names>::timer_words(node, timer, lang));
+    let (_, text) = with_running!(protocol, P => <P as Names>::timer_words(node, timer, lang));
     fill(text, &[("ticks", &timer.due_tick.saturating_sub(now)), ("client", &timer.about(node))])
 }
 

@@ -28,6 +28,7 @@ mod saved_runs;
 mod share;
 
 use crate::page::state::RouteAction;
+use crate::part;
 use leave_exercise::LeaveExercise;
 use modal::Modal;
 
@@ -60,14 +61,21 @@ pub fn open_dialog(playground: &RunController, page: &PageState) -> Html {
         })
     };
     let props = DialogProps { playground: playground.clone(), shown: page.shown.clone(), lang: page.lang, on_close };
-    if matches!(dialog, Dialog::NewRun | Dialog::Lab | Dialog::Editor) && playground.is_exercise() {
-        let (lang, on_close) = (page.lang, props.on_close.clone());
-        return html! { <LeaveExercise {lang} {on_close}>{dialog_of(dialog, props, page)}</LeaveExercise> };
-    }
-    dialog_of(dialog, props, page)
+    part::panels(|| match dialog {
+        Dialog::Keys => keys::keys_dialog(&props),
+        Dialog::Properties => properties::properties_dialog(&props, page),
+        Dialog::Expectations => expectations::expectations_dialog(&props, page),
+        Dialog::Flaws => flaws::flaws_dialog(&props, &page.flaws),
+        Dialog::LinkTrouble(problem) => link_problem::link_problem_dialog(&props, problem),
+        Dialog::NewRun | Dialog::Lab | Dialog::Editor if playground.is_exercise() => part::tools(|| {
+            let (lang, on_close) = (page.lang, props.on_close.clone());
+            html! { <LeaveExercise {lang} {on_close}>{tool(dialog, props, page)}</LeaveExercise> }
+        }),
+        _ => part::tools(|| tool(dialog, props, page)),
+    })
 }
 
-fn dialog_of(dialog: &Dialog, props: DialogProps, page: &PageState) -> Html {
+fn tool(dialog: &Dialog, props: DialogProps, page: &PageState) -> Html {
     match dialog {
         Dialog::Gallery => html! { <gallery::Gallery report={page.library_report.clone()} dialog={props} /> },
         Dialog::NewRun => html! { <new_run::NewRun ..props /> },
@@ -80,11 +88,7 @@ fn dialog_of(dialog: &Dialog, props: DialogProps, page: &PageState) -> Html {
         Dialog::Lab => html! { <lab::LabDialog ..props /> },
         Dialog::Share => html! { <share::ShareDialog ..props /> },
         Dialog::Mark => html! { <mark::MarkDialog ..props /> },
-        Dialog::Keys => keys::keys_dialog(&props),
-        Dialog::Properties => properties::properties_dialog(&props, page),
-        Dialog::Expectations => expectations::expectations_dialog(&props, page),
-        Dialog::Flaws => flaws::flaws_dialog(&props, &page.flaws),
-        Dialog::LinkTrouble(problem) => link_problem::link_problem_dialog(&props, problem),
+        _ => unreachable!("the other dialogs are no tools"),
     }
 }
 

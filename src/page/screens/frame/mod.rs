@@ -13,7 +13,7 @@ use super::parts::{Parts, use_diagram, use_panel, use_parts};
 use crate::i18n::frame::FrameWords;
 use crate::i18n::guide::GuideWords;
 use crate::i18n::shell::ShellLabels;
-use crate::page::browser::platform;
+use crate::page::browser::{loader, platform};
 use crate::page::controls::announcer::Announcer;
 use crate::page::controls::host::Host;
 use crate::page::controls::notice::Notices;
@@ -22,10 +22,11 @@ use crate::page::effects::RunController;
 use crate::page::effects::hooks::use_playground;
 use crate::page::panels::protocol::{below_stage, logs};
 use crate::page::state::embed::{Controls, Embed, FrameView};
+use crate::page::state::parts::PartSet;
 use crate::page::state::tour::StopKind;
 use crate::page::state::{PageState, PauseReason, TourAction};
 use crate::page::widgets::icons::{Icon, icon};
-use yew::{Html, Properties, classes, component, hook, html, use_effect_with, use_state_eq};
+use yew::{Html, Properties, classes, component, hook, html, use_effect_with, use_force_update, use_state_eq};
 
 #[derive(Properties, PartialEq)]
 pub struct FrameProps {
@@ -39,9 +40,9 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
     use_view_warning(embed.show, &page);
     let (parts, chosen) = (use_parts(&playground, &page, embed.read_only), use_state_eq(|| embed.show));
     let view = Some(*chosen).filter(|view| view.exists_in(page.shown.view.protocol)).unwrap_or_default();
-    let is_whole = use_whole_program(needs_whole_program(&page, view));
-    let why = use_panel(&parts, &page, (view == FrameView::Why && is_whole).then_some(&page.shown));
-    let diagram = use_diagram(&parts, &page, (view == FrameView::Diagram && is_whole).then_some(&page.shown));
+    let has_panels = use_panels(view.is_panel() || page.dialog.is_some() || page.selection.is_some());
+    let why = use_panel(&parts, &page, (view == FrameView::Why && has_panels).then_some(&page.shown));
+    let diagram = use_diagram(&parts, &page, (view == FrameView::Diagram && has_panels).then_some(&page.shown));
     let views = (embed.controls == Controls::Full).then(|| title::views(&page, view, chosen.setter()));
     html! {
         <div class="app frame" data-digest={parts.digest.clone()}>
@@ -49,7 +50,7 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
                 {title::title(&playground, &page, embed, views.clone())}
                 {words::words(&parts, &page)}
                 <div class={classes!("frame-view", view_class(view))}>
-                    {picture(&parts, &page, view, is_whole)}{(*diagram).clone()}{(*why).clone()}
+                    {picture(&parts, &page, view, has_panels)}{(*diagram).clone()}{(*why).clone()}
                 </div>
                 if page.notice.is_some() {
                     <Notices playground={playground.clone()} notice={page.notice.clone()} lang={page.lang} end={Html::default()} />
@@ -58,7 +59,7 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
             </main>
             <Announcer shown={parts.rested.clone()} playing={page.playing} notice={page.notice.clone()} lang={page.lang} />
             {controls(&playground, &page, embed, views)}
-            if page.dialog.is_some() && is_whole {
+            if page.dialog.is_some() && has_panels {
                 {open_dialog(&playground, &page)}
             }
             <Host playground={playground.clone()} shown={page.shown.clone()} playing={page.playing} autoplay={embed.autoplay} />
@@ -74,15 +75,14 @@ fn view_class(view: FrameView) -> &'static str {
     }
 }
 
-fn picture(parts: &Parts, page: &PageState, view: FrameView, is_whole: bool) -> Html {
-    if !is_whole && page.selection.is_some() {
+fn picture(parts: &Parts, page: &PageState, view: FrameView, has_panels: bool) -> Html {
+    if !has_panels && page.selection.is_some() {
         let mut without_menu = page.clone();
         without_menu.selection = None;
         return picture(parts, &without_menu, view, false);
     }
     match (view, &page.shown.beside) {
         (FrameView::Diagram, _) => Html::default(),
-        _ if !is_whole && draws_trees(page, view) => Html::default(),
         (_, Some(beside)) => parts.both_stages(page, beside, false),
         (FrameView::Stage | FrameView::Why, None) => parts.stage(page, false),
         (FrameView::Log, None) => logs(parts.log_panel(page)),
@@ -143,26 +143,15 @@ fn use_view_warning(view: FrameView, page: &PageState) {
     });
 }
 
-fn draws_trees(page: &PageState, view: FrameView) -> bool {
-    view == FrameView::Tree || (page.shown.beside.is_some() && page.shown.view.protocol.keeps_tree())
-}
-
-/// Whether the frame shows something that its first WebAssembly file lacks. `crates/xtask/src/split/frame.rs` lists
-/// those parts.
-fn needs_whole_program(page: &PageState, view: FrameView) -> bool {
-    let has_other_view = matches!(view, FrameView::Diagram | FrameView::Why) || draws_trees(page, view);
-    has_other_view || page.dialog.is_some() || page.selection.is_some()
-}
-
-/// Downloads the second WebAssembly file once it is needed. Returns whether it has arrived.
+/// Downloads the part `panels` once it is needed. Returns whether it has arrived.
 #[hook]
-fn use_whole_program(is_needed: bool) -> bool {
-    let is_loaded = use_state_eq(|| false);
-    let setter = is_loaded.setter();
-    use_effect_with(is_needed, move |is_needed| {
-        if *is_needed {
-            platform::when_fully_loaded(move || setter.set(true));
+fn use_panels(is_needed: bool) -> bool {
+    let (panels, render) = (PartSet::named(["panels"]), use_force_update());
+    let is_loaded = loader::loaded().contains(panels);
+    use_effect_with(is_needed && !is_loaded, move |is_missing| {
+        if *is_missing {
+            loader::load(panels, move || render.force_update());
         }
     });
-    *is_loaded
+    is_loaded
 }

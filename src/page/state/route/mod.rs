@@ -15,6 +15,7 @@ use super::storage::tab::TabEntry;
 use super::storage::{SaveOutcome, StoreRequest, Visit};
 use super::{LinkProblem, Playground};
 use crate::course::{Level, Panel};
+use crate::part;
 use std::rc::Rc;
 
 pub enum RouteAction {
@@ -71,7 +72,7 @@ impl Playground {
             RouteAction::JustPlay => self.just_play(),
             RouteAction::LeaveCourse => self.store(StoreRequest::ReadLastRun),
             RouteAction::LastRunRead(last) => self.reopen_own_run(last),
-            RouteAction::CodeRead(code) => self.open_level(code.as_deref()),
+            RouteAction::CodeRead(code) => part::editor(|| self.open_level(code.as_deref())),
             RouteAction::ResetQuiz => self.store(StoreRequest::Progress(ProgressChange::ResetQuiz)),
             RouteAction::DiscardLink(problem) => self.discard_link(&problem),
             RouteAction::Leaving if self.needs_saving() => self.save_run(),

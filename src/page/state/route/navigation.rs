@@ -19,19 +19,21 @@ use crate::page::state::storage::settings::Setting;
 use crate::page::state::storage::tab::{TabEntry, TabRun};
 use crate::page::state::storage::{Startup, StoreRequest, Visit};
 use crate::page::state::{Conditions, Effect, LinkProblem, PageState, Playground};
-use crate::scenario::first_scenario;
+use crate::scenario::{Scenario, first_scenario};
 use crate::session::Session;
 use std::rc::Rc;
 
 impl Playground {
     /// Returns the state with which the page starts, and the effects that complete the start.
     pub fn start(startup: Startup, conditions: Conditions) -> (Self, Vec<Effect>) {
-        let Startup { visit, last, embed, lang, theme, pause_at_captions } = startup;
+        let Startup { visit, last, embed, expected, lang, theme, pause_at_captions } = startup;
         let is_embedded = embed.is_some();
         let screen = screen_of(&visit, is_embedded);
         let (restored, problem) = if screen.has_own_address() { (None, None) } else { restore_run(&visit, last) };
         let (session, source) = restored.unzip();
-        let run = OpenRun::new(session.unwrap_or_else(|| Session::new(first_scenario())));
+        // An empty run stands in for the one that is about to open, so that no other protocol has to load.
+        let stand_in = screen.place().and_then(Place::scenario).or(expected).map(|it| Scenario::new(it.settings));
+        let run = OpenRun::new(session.unwrap_or_else(|| Session::new(stand_in.unwrap_or_else(first_scenario))));
         let mut page = PageState::new(Rc::new(run.display_at_start(source.is_none(), !is_embedded)), lang, theme);
         page.screen = if problem.is_some() { Screen::Playground } else { screen };
         page.pause_at_captions = pause_at_captions;
@@ -39,8 +41,8 @@ impl Playground {
             (page.stretch, page.speed) = (embed.stretch, embed.speed);
         }
         let route = Route::new(visit.entry, visit.stuck, is_embedded);
-        let (playback, touring, effects) = Default::default();
-        let mut playground = Self { page, run, playback, touring, route, conditions, effects };
+        let (playback, touring, waiting, effects) = Default::default();
+        let mut playground = Self { page, run, playback, touring, route, waiting, conditions, effects };
         playground.set_clock_to_cursor();
         playground.emit(Effect::Paint);
         if let Some(place) = screen.place() {

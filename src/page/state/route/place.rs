@@ -7,6 +7,7 @@ use crate::i18n::course::CourseWords;
 use crate::i18n::fill::fill;
 use crate::i18n::shell::bilingual;
 use crate::i18n::testing::LevelWords;
+use crate::part;
 use crate::scenario::{Scenario, parse};
 
 /// The URL fragment of the contents. Other places append `/` and their id.
@@ -59,7 +60,7 @@ impl Place {
         taught.chain(Self::quiz()).chain([Self::QuizResult])
     }
 
-    fn all() -> impl Iterator<Item = Self> {
+    pub fn all() -> impl Iterator<Item = Self> {
         let optional = chapters().iter().flat_map(|chapter| Self::exercises(chapter).chain(Self::placement(chapter)));
         Self::main_route().chain(optional).chain(Self::levels()).chain([Self::Contents, Self::Glossary])
     }
@@ -79,17 +80,21 @@ impl Place {
     }
 
     pub fn from_id(id: &str) -> Option<Self> {
-        Self::all().find(|place| place.id() == id)
+        part::course(|| Self::all().find(|place| place.id() == id))
     }
 
     pub fn href(self) -> String {
         if self == Self::Contents { format!("#{ADDRESS}") } else { format!("#{ADDRESS}/{}", self.id()) }
     }
 
+    pub fn is_address(fragment: &str) -> bool {
+        fragment.split('/').next() == Some(ADDRESS)
+    }
+
     /// Reads a URL fragment without its `#`. An unknown place in the course leads to the contents.
     pub fn from_fragment(fragment: &str) -> Option<Self> {
-        let (root, id) = fragment.split_once('/').unwrap_or((fragment, ""));
-        (root == ADDRESS).then(|| Self::from_id(id).unwrap_or(Self::Contents))
+        let (_, id) = fragment.split_once('/').unwrap_or_default();
+        Self::is_address(fragment).then(|| Self::from_id(id).unwrap_or(Self::Contents))
     }
 
     pub fn next(self) -> Self {

@@ -17,7 +17,8 @@ use super::storage::runs::SavedRun;
 use super::tour::Touring;
 use super::{Dialog, Effect, LinkProblem, Notice, PageAction, Playground, Timer};
 use crate::engine::sim::{Command, Moment};
-use crate::scenario::Checked;
+use crate::part;
+use crate::scenario::{Checked, Scenario};
 use crate::session::Session;
 use std::cell::{Ref, RefCell, RefMut};
 use std::rc::Rc;
@@ -33,6 +34,8 @@ pub enum RunAction {
     ShowBranch(usize),
     /// Opens a run that no address contains, and keeps the current one for [`Self::BackToPrevious`].
     Open(Box<Session>),
+    /// Like [`Self::Open`], for a run whose protocol may not have loaded yet.
+    OpenScenario(Box<Scenario>),
     /// Like [`Self::Open`], for a built-in scenario. It joins the saved runs only once the user changes it.
     OpenExample(Box<Session>),
     /// Like [`Self::Open`], for a run from the list of saved runs.
@@ -115,12 +118,13 @@ impl Playground {
     pub(super) fn update_run(&mut self, action: RunAction) {
         match action {
             RunAction::Command(command) => self.execute(command),
-            RunAction::Undo if self.page.editor.is_some() => self.undo_or_redo_text(true),
-            RunAction::Redo if self.page.editor.is_some() => self.undo_or_redo_text(false),
+            RunAction::Undo if self.page.editor.is_some() => part::editor(|| self.undo_or_redo_text(true)),
+            RunAction::Redo if self.page.editor.is_some() => part::editor(|| self.undo_or_redo_text(false)),
             RunAction::Undo => self.undo(),
             RunAction::Redo => self.undo_or_redo(Session::redo, Notice::Redone),
             RunAction::ShowBranch(branch) => self.show_branch(branch),
             RunAction::Open(session) => self.open_own(*session),
+            RunAction::OpenScenario(scenario) => self.open_own(Session::new(*scenario)),
             RunAction::OpenExample(session) => self.open_unchanged(*session),
             RunAction::OpenSaved(saved) => self.open_saved(&saved),
             RunAction::Import(import) => {
@@ -149,7 +153,7 @@ impl Playground {
             self.play_to(self.displayed_tick().floor() as u64);
         }
         if self.page.editor.is_some() {
-            return self.write_command(command);
+            return part::editor(|| self.write_command(command));
         }
         let branches = self.page.shown.view.branches.len();
         let result = self.run.session_mut().execute(command);

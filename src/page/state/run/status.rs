@@ -2,6 +2,7 @@
 
 use crate::engine::node::Quorums;
 use crate::page::state::{Departure, ExpectationCounts, ScenarioStatus};
+use crate::part;
 use crate::scenario::{Bilingual, Scenario, Settings, Statement, gallery, parse};
 use crate::session::{Session, View};
 
@@ -14,7 +15,7 @@ pub(crate) fn after_edit(
     old: ScenarioStatus,
     has_gallery: bool,
 ) -> ScenarioStatus {
-    let original = has_gallery.then(|| original_of(session.scenario())).flatten();
+    let original = has_gallery.then(|| part::page(|| original_of(session.scenario()))).flatten();
     let from_lab = original.is_none() && previous.is_some_and(|it| adds_mistake(it.scenario(), session.scenario()));
     ScenarioStatus {
         history_version: old.history_version + 1,
@@ -54,7 +55,9 @@ fn departure_from(session: &Session, original: Option<Scenario>) -> Option<Depar
     let same_captions = captions(scenario).eq(captions(&original));
     let Settings { allow, captions_pass, beside, .. } = original.settings;
     let same_run = Settings { allow, captions_pass, beside, ..settings.clone() } == original.settings
-        && session.written_commands().eq(Session::new(original).written_commands());
+        && session
+            .written_commands()
+            .eq(Session::new(Scenario { settings: settings.clone(), ..original }).written_commands());
     (same_captions && !same_run).then_some(Departure::Edited)
 }
 
@@ -69,8 +72,7 @@ fn adds_mistake(before: &Scenario, after: &Scenario) -> bool {
         && captions(after).eq(captions(before))
 }
 
-/// Returns the gallery scenario with the same title. As a function of its own, it stays out of a frame's first file.
-#[inline(never)]
+/// Returns the gallery scenario with the same title.
 fn original_of(scenario: &Scenario) -> Option<Scenario> {
     let title = scenario.title.en.as_deref()?;
     let candidates = gallery().iter().filter(|entry| entry.text.contains(title));

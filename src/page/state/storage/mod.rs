@@ -16,6 +16,8 @@ use super::embed::{Controls, Embed};
 use super::library::{self, Edit, LibraryChange};
 use super::{Action, EditorAction, LinkProblem, RouteAction, SaveProblem, Theme};
 use crate::i18n::Lang;
+use crate::part;
+use crate::scenario::Scenario;
 use progress::{Progress, ProgressChange, ProgressStore};
 use runs::SavedRun;
 use scenarios::OwnScenario;
@@ -133,6 +135,8 @@ pub struct Startup {
     pub visit: Visit,
     pub last: Option<SavedRun>,
     pub embed: Option<Embed>,
+    /// The scenario that a frame's host is about to load.
+    pub expected: Option<Scenario>,
     pub lang: Lang,
     pub theme: Theme,
     pub pause_at_captions: bool,
@@ -162,6 +166,7 @@ impl Store {
             visit: self.visit(),
             last: runs::last(storage).filter(|_| embed.is_none()),
             embed,
+            expected: None,
             lang: embed.and_then(|embed| embed.lang).unwrap_or_else(|| settings::lang(storage, languages)),
             theme: embed.map_or_else(|| settings::theme(storage), |embed| embed.theme),
             pause_at_captions: waits_for_reader && settings::pauses_at_captions(storage),
@@ -231,7 +236,7 @@ impl Store {
                 return Some(RouteAction::LinkReplaced(storage.entry()).into());
             }
             StoreRequest::PushEntry => return Some(RouteAction::LinkReplaced(tab::push(storage)).into()),
-            StoreRequest::Progress(change) => self.progress.change(storage, change),
+            StoreRequest::Progress(change) => part::course(|| self.progress.change(storage, change)),
             StoreRequest::Set(setting) => setting.save(storage),
             StoreRequest::KeepEdit(edit) => return Some(EditorAction::Kept(edit.keep(storage)).into()),
             StoreRequest::ReadDraft(run, id) => {

@@ -2,6 +2,7 @@
 
 use super::storage::MemoryStorage;
 use crate::page::state::embed::Embed;
+use crate::page::state::parts::PartSet;
 use crate::page::state::playback::ClockSetting;
 use crate::page::state::storage::tab::TabEntry;
 use crate::page::state::storage::{Storage, Store};
@@ -22,6 +23,10 @@ pub struct Tab {
     /// The link that the error screen would offer.
     pub rescue_link: Option<String>,
     pub is_stage_focused: bool,
+    pub loaded: PartSet,
+    /// Whether downloads wait for [`Tab::go_online`].
+    pub is_offline: bool,
+    requested: PartSet,
     embed: Option<Embed>,
     /// The running timers, with the page times at which they fire.
     timers: Vec<(Timer, f64)>,
@@ -46,8 +51,13 @@ impl Tab {
 
     fn load(storage: MemoryStorage, embed: Option<Embed>) -> Self {
         let store = Store::new(Box::new(storage.clone()), embed);
-        let conditions = Conditions { now: take_a_moment(&storage), animates: true, stopwatch };
-        let (state, effects) = Playground::start(store.startup(&[]), conditions);
+        let (startup, mut loaded) = (store.startup(&[]), PartSet::NONE);
+        // The course tells what its place needs, so there are at most two rounds.
+        for _ in 0..2 {
+            loaded = loaded | with_only(loaded, || PartSet::missing_at_start(&startup, loaded));
+        }
+        let conditions = Conditions { now: take_a_moment(&storage), animates: true, stopwatch, loaded };
+        let (state, effects) = with_only(loaded, || Playground::start(startup, conditions));
         let mut tab = Self {
             state,
             store,
@@ -56,6 +66,9 @@ impl Tab {
             clock: ClockSetting::default(),
             rescue_link: None,
             is_stage_focused: false,
+            loaded,
+            is_offline: false,
+            requested: PartSet::NONE,
             embed,
             timers: Vec::new(),
             next_frame: None,
@@ -107,6 +120,11 @@ impl Tab {
         self.update(action.into());
     }
 
+    pub fn go_online(&mut self) {
+        (self.is_offline, self.loaded) = (false, self.loaded | self.requested);
+        self.update(Action::PartsArrived);
+    }
+
     pub fn now(&self) -> f64 {
         self.storage.clock.get()
     }
@@ -150,8 +168,10 @@ impl Tab {
     }
 
     fn update(&mut self, action: Action) {
-        let conditions = Conditions { now: self.now(), animates: self.animates, stopwatch };
-        self.state.update(action, conditions).into_iter().for_each(|effect| self.perform(effect));
+        let conditions = Conditions { now: self.now(), animates: self.animates, stopwatch, loaded: self.loaded };
+        with_only(self.loaded, || self.state.update(action, conditions))
+            .into_iter()
+            .for_each(|effect| self.perform(effect));
     }
 
     fn perform(&mut self, effect: Effect) {
@@ -167,8 +187,14 @@ impl Tab {
             }
             Effect::CancelTimer(timer) => self.cancel_timer(timer),
             Effect::Store(request) => {
-                if let Some(answer) = self.store.perform(request) {
+                if let Some(answer) = with_only(self.loaded, || self.store.perform(request)) {
                     self.update(answer);
+                }
+            }
+            Effect::Load(parts) => {
+                self.requested = self.requested | parts;
+                if !self.is_offline {
+                    self.go_online();
                 }
             }
             Effect::KeepForRescue(link) => self.rescue_link = Some(link),
@@ -180,6 +206,14 @@ impl Tab {
     fn cancel_timer(&mut self, timer: Timer) {
         self.timers.retain(|(running, _)| *running != timer);
     }
+}
+
+/// Makes the gates to all other parts panic.
+fn with_only<R>(parts: PartSet, act: impl FnOnce() -> R) -> R {
+    crate::part::MISSING.set(PartSet::ALL.without(parts).names());
+    let result = act();
+    crate::part::MISSING.take();
+    result
 }
 
 fn entry_of(fragment: &str) -> TabEntry {

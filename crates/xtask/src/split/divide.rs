@@ -1,0 +1,181 @@
+//! Decides what each part contains, by following calls and pointers from its gates.
+
+use super::linked::{Item, Linked};
+use super::module::{Function, Module};
+use super::{CORE, bases};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use wasmparser::ExternalKind;
+
+/// The gates of one part.
+#[derive(Default)]
+pub struct Gates {
+    slots: Vec<Item>,
+    is_protocol: bool,
+}
+
+pub struct Part<'a> {
+    pub name: &'a str,
+    pub bases: Vec<&'a str>,
+    /// Each item, with the function through which the search found it.
+    pub items: BTreeMap<Item, Option<u32>>,
+}
+
+impl Part<'_> {
+    pub fn functions(&self) -> impl Iterator<Item = u32> {
+        self.items.keys().filter_map(|item| if let Item::Function(index) = item { Some(*index) } else { None })
+    }
+}
+
+/// Moves the body of each gate into a new function, which the gate calls through a new slot of the table.
+pub fn cut_at_gates(module: &mut Module<'_>) -> BTreeMap<String, Gates> {
+    let mut all = BTreeMap::<String, Gates>::new();
+    for (position, index) in module.own().enumerate() {
+        let Some((part, is_protocol)) = part_of_gate(&module.functions[position].name) else { continue };
+        let (slot, ty) = (module.add_slot(module.own().end), module.function_types[index as usize]);
+        let mut call = wasm_encoder::Function::new([]);
+        for parameter in 0..module.types[ty as usize].params().len() as u32 {
+            call.instructions().local_get(parameter);
+        }
+        call.instructions().i32_const(slot as i32).call_indirect(0, ty).end();
+        let gate = Function { body: call.into_raw_body(), name: format!("gate to {part}"), ..Function::default() };
+        let behind = std::mem::replace(&mut module.functions[position], gate);
+        module.functions.push(behind);
+        module.function_types.push(ty);
+        all.entry(part).or_insert(Gates { is_protocol, ..Gates::default() }).slots.push(Item::Slot(slot));
+    }
+    all
+}
+
+/// Returns the part that a function is a gate to, and whether that part is a protocol.
+fn part_of_gate(function: &str) -> Option<(String, bool)> {
+    // Generic arguments or LLVM's number may follow the path.
+    let path = function.split(['<', '.']).next()?.trim_end_matches(':');
+    match path.split("::").collect::<Vec<_>>()[..] {
+        ["paxos_playground", "part", name] => Some((name.to_owned(), false)),
+        ["paxos_playground", "protocols", "part", name] => Some((name.to_owned(), true)),
+        _ => None,
+    }
+}
+
+#[derive(Clone, Copy)]
+pub struct Graph<'a> {
+    pub module: &'a Module<'a>,
+    pub linked: &'a Linked,
+}
+
+impl Graph<'_> {
+    /// Returns the core and the parts. Each comes after its bases.
+    pub fn divide<'g>(self, gates: &'g BTreeMap<String, Gates>) -> Vec<Part<'g>> {
+        let all: Vec<_> = [CORE].into_iter().chain(gates.keys().map(String::as_str)).collect();
+        let mut ordered: Vec<_> = gates.iter().map(|(name, gates)| (name, gates, bases(name, &all))).collect();
+        ordered.sort_by_key(|(.., bases)| bases.len());
+        let mut parts = vec![Part { name: CORE, bases: Vec::new(), items: self.core(gates) }];
+        for (name, gates, bases) in ordered {
+            let mut items = self.reach(&gates.slots);
+            for base in parts.iter().filter(|part| bases.contains(&part.name)) {
+                items.retain(|item, _| !base.items.contains_key(item));
+            }
+            parts.push(Part { name, bases, items });
+        }
+        parts
+    }
+
+    fn core(self, gates: &BTreeMap<String, Gates>) -> BTreeMap<Item, Option<u32>> {
+        let exports = self.module.exports.iter().filter(|export| export.kind == ExternalKind::Func);
+        let functions = exports.map(|export| export.index).chain(0..self.module.own().start).map(Item::Function);
+        let roots: Vec<_> = functions.chain(self.linked.roots.iter().copied()).collect();
+        let protocols = gates.values().filter(|gates| gates.is_protocol).map(|gates| self.reach(&gates.slots));
+        let common = protocols.reduce(|all, one| all.into_iter().filter(|(item, _)| one.contains_key(item)).collect());
+        common.into_iter().flatten().chain(self.reach(&roots)).collect()
+    }
+
+    fn reach(self, roots: &[Item]) -> BTreeMap<Item, Option<u32>> {
+        let mut pending: VecDeque<_> = roots.iter().map(|root| (*root, None)).collect();
+        let mut reached = BTreeMap::new();
+        while let Some((item, through)) = pending.pop_front() {
+            reached.entry(item).or_insert_with(|| {
+                let user = if let Item::Function(index) = item { Some(index) } else { through };
+                pending.extend(self.used_by(item).into_iter().map(|used| (used, user)));
+                through
+            });
+        }
+        reached
+    }
+
+    pub fn used_by(self, item: Item) -> Vec<Item> {
+        match item {
+            Item::Slot(slot) => Vec::from_iter(self.module.slots.get(&slot).copied().map(Item::Function)),
+            Item::Static(index) => self.linked.statics[index].points_at.clone(),
+            Item::Function(index) => {
+                let Some(function) = self.module.function(index) else { return Vec::new() };
+                let pointers = self.linked.used_by.get(function.symbol).cloned();
+                let pointers = pointers.unwrap_or_else(|| self.possible_pointers(&function.numbers));
+                function.calls.iter().copied().map(Item::Function).chain(pointers).collect()
+            }
+        }
+    }
+
+    /// A function that wasm-bindgen wrote or renamed has no relocations, so any of its constants may be a pointer.
+    fn possible_pointers(self, numbers: &BTreeSet<u32>) -> Vec<Item> {
+        let statics = numbers.iter().flat_map(|number| self.linked.statics_at(*number)).map(Item::Static);
+        statics.chain(numbers.range(..self.linked.slot_count).copied().map(Item::Slot)).collect()
+    }
+
+    /// Lists the functions and statics of each part by size, each with a function that uses it.
+    pub fn report(self, parts: &[Part<'_>]) -> String {
+        let mut lines = Vec::new();
+        for part in parts {
+            for (item, user) in &part.items {
+                let (size, name) = match *item {
+                    Item::Static(index) => (self.linked.statics[index].addresses.len(), "data"),
+                    Item::Function(index) if let Some(own) = self.module.function(index) => {
+                        (own.body.len(), &*own.name)
+                    }
+                    _ => continue,
+                };
+                let user = user.and_then(|user| self.module.function(user)).map_or("", |user| &user.name);
+                lines.push(format!("{}\t{size:>6}\t{name}\t{user}\n", part.name));
+            }
+        }
+        lines.sort_by(|a, b| b.cmp(a));
+        lines.concat()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Function `i` calls the listed functions. The first is the entry point.
+    const PROGRAM: [(&str, &[u32]); 9] = [
+        ("main", &[1, 2, 3, 4]),
+        ("paxos_playground::protocols::part::raft::<main::{closure#0}>", &[5, 6]),
+        ("paxos_playground::protocols::part::zab.12", &[5]),
+        ("paxos_playground::part::panels", &[6, 7]),
+        ("paxos_playground::part::page", &[7, 8]),
+        ("engine", &[]),
+        ("log", &[]),
+        ("diagram", &[]),
+        ("header::<paxos_playground::part::tools>", &[]),
+    ];
+
+    #[test]
+    fn each_function_goes_where_the_three_rules_say() {
+        let function = |(name, calls): (&str, &[u32])| Function {
+            name: name.to_owned(),
+            calls: calls.iter().copied().collect(),
+            ..Function::default()
+        };
+        let mut module = Module::default();
+        (module.functions, module.function_types) = (PROGRAM.map(function).into(), vec![0; PROGRAM.len()]);
+        module.types.push(wasmparser::FuncType::new([], []));
+        let gates = cut_at_gates(&mut module);
+        let linked = Linked { roots: vec![Item::Function(0)], ..Linked::default() };
+        let parts = Graph { module: &module, linked: &linked }.divide(&gates);
+        let holders = |index| {
+            let holders = parts.iter().filter(|part| part.items.contains_key(&Item::Function(index)));
+            holders.map(|part| part.name).collect::<Vec<_>>().join(" ")
+        };
+        assert_eq!([0, 1, 5, 6, 7, 8].map(holders), ["core", "core", "core", "panels raft", "panels", "page"]);
+    }
+}

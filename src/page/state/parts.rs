@@ -1,0 +1,168 @@
+//! Which parts of the program a run, an address or an action needs. [`crate::part`] has the gates to them.
+//!
+//! An action that lacks a part waits for it, while the open run stays usable. So whatever the page shows has its parts.
+
+use super::route::{Place, RouteAction};
+use super::storage::{Startup, Visit};
+use super::{Action, Dialog, EditorAction, Effect, PageAction, Playground, RunAction};
+use crate::protocols::ProtocolName;
+use crate::scenario::{Scenario, link};
+use std::ops::BitOr;
+
+/// The parts besides the protocols.
+const NAMES: [&str; 6] = ["panels", "page", "course", "editor", "tools", "runtime"];
+/// If more actions wait, the oldest is dropped.
+const MAX_WAITING_ACTIONS: usize = 32;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct PartSet(u32);
+
+impl PartSet {
+    pub const NONE: Self = Self(0);
+    pub const ALL: Self = Self((1 << (NAMES.len() + ProtocolName::ALL.len())) - 1);
+
+    fn all_names() -> impl Iterator<Item = &'static str> {
+        NAMES.into_iter().chain(ProtocolName::ALL.map(ProtocolName::word))
+    }
+
+    pub fn named<'a>(names: impl IntoIterator<Item = &'a str>) -> Self {
+        let indices = names.into_iter().filter_map(|name| Self::all_names().position(|known| known == name));
+        Self(indices.fold(0, |bits, index| bits | 1 << index))
+    }
+
+    pub fn names(self) -> Vec<&'static str> {
+        Self::all_names().zip(0..).filter(|(_, index)| self.0 & 1 << index != 0).map(|(name, _)| name).collect()
+    }
+
+    pub fn without(self, other: Self) -> Self {
+        Self(self.0 & !other.0)
+    }
+
+    pub fn contains(self, other: Self) -> bool {
+        other.without(self) == Self::NONE
+    }
+
+    fn when(self, condition: bool) -> Self {
+        if condition { self } else { Self::NONE }
+    }
+
+    fn of_protocol(protocol: ProtocolName) -> Self {
+        Self::named([protocol.word()]) | Self::named(["runtime"]).when(protocol == ProtocolName::of_code())
+    }
+
+    pub fn of_scenario(scenario: &Scenario) -> Self {
+        let beside = scenario.settings.comparison_settings().map_or(Self::NONE, |it| Self::of_protocol(it.protocol));
+        Self::of_protocol(scenario.settings.protocol) | beside | Self::named(["course"]).when(scenario.is_exercise())
+    }
+
+    /// Returns `None` if the link is broken.
+    fn of_link(link: &str) -> Option<Self> {
+        link::decode(link).ok().map(|link| Self::of_scenario(&link.scenario))
+    }
+
+    /// Returns the parts of the first link that works, or else those of the first scenario.
+    fn of_first_link<'a>(links: impl IntoIterator<Item = Option<&'a String>>) -> Self {
+        let parts = links.into_iter().flatten().find_map(|link| Self::of_link(link));
+        parts.unwrap_or_else(|| Self::of_protocol(ProtocolName::default()))
+    }
+
+    /// The editor while it shows only code, which cannot choose another protocol.
+    fn of_code_editor() -> Self {
+        Self::named(["editor", "course"]) | Self::of_protocol(ProtocolName::of_code())
+    }
+
+    fn of_place(place: Place) -> Self {
+        match place {
+            // These pages replay the questions of earlier lessons.
+            Place::Summary(_) | Place::QuizResult => Self::ALL.without(Self::named(["editor", "tools"])),
+            Place::Level(_) => Self::of_code_editor(),
+            _ => place.scenario().map_or(Self::of_protocol(ProtocolName::default()), |it| Self::of_scenario(&it)),
+        }
+    }
+
+    /// Returns `None` unless the address names a screen. Only the course knows what its places need.
+    fn of_screen(visit: &Visit, loaded: Self) -> Option<Self> {
+        let (fragment, course) = (visit.entry.link.as_deref()?, Self::named(["course"]));
+        if crate::plan::form::is_address(fragment) {
+            return Some(Self::ALL);
+        }
+        if Place::is_address(fragment) && !loaded.contains(course) {
+            return Some(course);
+        }
+        let place = Place::from_fragment(fragment)?;
+        let saved = visit.saved_run.as_ref().and_then(|run| Self::of_link(&run.link));
+        Some(Self::of_place(place) | saved.unwrap_or(Self::NONE))
+    }
+
+    /// Returns what the page lacks before it can start. Ask again once that has loaded.
+    pub fn missing_at_start(startup: &Startup, loaded: Self) -> Self {
+        let Startup { visit, last, embed, expected, .. } = startup;
+        let saved = visit.saved_run.as_ref().map(|run| &run.link);
+        let run = || Self::of_first_link([saved, visit.entry.link.as_ref(), last.as_ref().map(|run| &run.link)]);
+        let needed = match (embed, expected) {
+            (None, _) => Self::named(["panels", "page"]) | Self::of_screen(visit, loaded).unwrap_or_else(run),
+            (Some(_), Some(scenario)) => Self::of_scenario(scenario) | run().when(visit.entry.link.is_some()),
+            (Some(_), None) => run(),
+        };
+        (needed | Self::named(["panels"]).when(embed.is_some_and(|embed| embed.show.is_panel()))).without(loaded)
+    }
+}
+
+impl BitOr for PartSet {
+    type Output = Self;
+
+    fn bitor(self, other: Self) -> Self {
+        Self(self.0 | other.0)
+    }
+}
+
+impl Dialog {
+    /// Whether the dialog can play other runs than the open one.
+    pub(crate) fn is_tool(&self) -> bool {
+        !matches!(self, Self::Keys | Self::Properties | Self::Expectations | Self::Flaws | Self::LinkTrouble(_))
+    }
+}
+
+impl Playground {
+    fn parts_for(&self, action: &Action) -> PartSet {
+        match action {
+            Action::Route(RouteAction::Navigated(visit)) => {
+                let screen = (!self.route.is_embedded).then(|| PartSet::of_screen(visit, self.conditions.loaded));
+                let link = visit.saved_run.as_ref().map(|run| &run.link).or(visit.entry.link.as_ref());
+                screen.flatten().unwrap_or_else(|| PartSet::of_first_link([link]))
+            }
+            Action::Route(RouteAction::LastRunRead(last)) => {
+                PartSet::of_first_link([last.as_ref().map(|run| &run.link)])
+            }
+            Action::Run(RunAction::OpenScenario(scenario)) => PartSet::of_scenario(scenario),
+            Action::Run(RunAction::Open(session)) => PartSet::of_scenario(session.scenario()),
+            Action::Run(RunAction::Import(_) | RunAction::OpenSaved(_)) => PartSet::ALL,
+            Action::Page(PageAction::Dialog(Some(dialog))) => PartSet::ALL.when(dialog.is_tool()),
+            Action::Editor(EditorAction::Open { .. } | EditorAction::Replace(_)) => PartSet::ALL,
+            Action::Editor(_) => PartSet::of_code_editor(),
+            _ => PartSet::NONE,
+        }
+    }
+
+    /// Returns the action if its parts are there. Otherwise asks for them, and keeps the action until they arrive.
+    pub(super) fn admit(&mut self, action: Action) -> Option<Action> {
+        if matches!(action, Action::Route(RouteAction::Navigated(_)) | Action::Run(RunAction::OpenScenario(_))) {
+            // What waits was meant for the run that the user now leaves.
+            self.waiting.clear();
+        }
+        let loaded = self.conditions.loaded;
+        if loaded == PartSet::ALL {
+            return Some(action);
+        }
+        let missing = self.parts_for(&action).without(loaded);
+        if missing == PartSet::NONE {
+            return Some(action);
+        }
+        self.emit(Effect::Load(missing));
+        if self.waiting.len() == MAX_WAITING_ACTIONS {
+            self.waiting.remove(0);
+        }
+        self.waiting.push(action);
+        None
+    }
+}

@@ -1,0 +1,98 @@
+//! Loading the program in parts. In all tests, a tab has only the parts that it has asked for, and passing the gate to
+//! another part panics.
+
+use super::storage::MemoryStorage;
+use super::tab::Tab;
+use super::user::screen;
+use crate::page::state::embed::Embed;
+use crate::page::state::route::{Place, Screen};
+use crate::page::state::{Dialog, PageAction, PlaybackAction, RunAction};
+use crate::scenario::{gallery, parse};
+use crate::session::{LinkOptions, Session};
+
+const RAFT: &str = "paxos 1\nprotocol raft\nnodes 5";
+
+fn fragment(text: &str) -> String {
+    format!("#{}", Session::new(parse(text).expect("a scenario")).link(LinkOptions::default()).expect("a link"))
+}
+
+fn frame(fragment: &str) -> Tab {
+    Tab::open_with(MemoryStorage::default(), fragment, Some(Embed::of_query("").0))
+}
+
+fn parts(tab: &Tab) -> String {
+    tab.loaded.names().join(" ")
+}
+
+/// Plays a little, and then jumps to the end. Neither may ask for another part.
+fn play(mut tab: Tab) {
+    let at_start = parts(&tab);
+    tab.send(PlaybackAction::Play);
+    tab.wait(2_000.0);
+    tab.send(PlaybackAction::ToEnd);
+    assert_eq!(parts(&tab), at_start, "{}", tab.title());
+}
+
+#[test]
+fn an_address_loads_only_what_it_shows() {
+    assert_eq!(parts(&frame(&fragment(RAFT))), "raft");
+    assert_eq!(parts(&frame(&fragment(&format!("{RAFT}\nbeside zab")))), "zab raft");
+    assert_eq!(parts(&Tab::open(&fragment(RAFT))), "panels page raft");
+    assert_eq!(parts(&Tab::open("#p1.broken")), "panels page synod");
+    assert_eq!(parts(&Tab::open("#course/two-answers")), "panels page course synod");
+    assert_eq!(parts(&Tab::open("#course/level-01-majority")), "panels page course editor runtime script");
+}
+
+#[test]
+fn the_gallery_plays_with_the_parts_that_it_asks_for() {
+    for fragment in gallery().iter().map(|entry| fragment(entry.text)) {
+        play(frame(&fragment));
+        play(Tab::open(&fragment));
+    }
+}
+
+#[test]
+fn the_course_plays_with_the_parts_that_it_asks_for() {
+    Place::all().for_each(|place| play(Tab::open(&place.href())));
+}
+
+#[test]
+#[should_panic(expected = "the part raft has not loaded")]
+fn the_tests_notice_a_missing_part() {
+    let session = Session::new(parse(RAFT).expect("a scenario"));
+    let mut tab = frame("");
+    tab.send(RunAction::Load(Box::new(session)));
+    play(tab);
+}
+
+#[test]
+fn an_early_click_waits_while_the_run_stays_usable() {
+    let mut tab = Tab::playground();
+    tab.is_offline = true;
+    tab.send(PageAction::Dialog(Some(Dialog::Share)));
+    tab.step_to("20+1");
+    assert!(tab.page().dialog.is_none());
+    tab.go_online();
+    assert!(tab.page().dialog == Some(Dialog::Share));
+}
+
+#[test]
+fn only_the_last_address_opens() {
+    let mut tab = Tab::playground();
+    tab.is_offline = true;
+    tab.go(&fragment(RAFT));
+    tab.go("#course/level-01-majority");
+    assert_eq!(tab.page().screen, Screen::Playground);
+    tab.go_online();
+    assert_eq!(tab.page().screen, screen("level-01-majority"));
+}
+
+#[test]
+fn back_cancels_an_address_that_waits() {
+    let mut tab = Tab::playground();
+    tab.is_offline = true;
+    tab.go(&fragment(RAFT));
+    tab.back();
+    tab.go_online();
+    assert_eq!(tab.title(), "Three nodes agree");
+}

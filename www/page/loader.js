@@ -1,0 +1,185 @@
+// @ts-check
+// Downloads the parts of the program. It shows the progress while somebody waits, and offers to retry after a failure.
+// src/page/state/parts.rs decides which parts are needed when, and crates/xtask/src/split explains the files.
+(() => {
+  "use strict";
+
+  /** The build fills this in. A debug build has only the core and the runtime.
+   * @type {Record<string, { file: string, bytes: number, bases: string[] }>} */
+  const PARTS = JSON.parse("__PARTS__");
+  /** A shorter wait shows nothing. */
+  const SHORT_MILLISECONDS = 400;
+  const RETRY_MILLISECONDS = 5000;
+  /** Downloads count as failed if none of them receives a byte for this long. */
+  const STALL_MILLISECONDS = 30_000;
+  /** Only the core can tell which protocol a run needs, so the progress bar keeps room for a typical one. */
+  const PROTOCOL_BYTES = 300_000;
+
+  const script = new URL(/** @type {HTMLScriptElement} */ (document.currentScript).src);
+  const box = /** @type {HTMLElement} */ (document.getElementById("paxos-loading"));
+  const inBox = (/** @type {string} */ selector) => /** @type {HTMLElement} */ (box.querySelector(selector));
+  const bar = /** @type {HTMLProgressElement} */ (inBox("#paxos-progress"));
+
+  const missing = new Set(Object.keys(PARTS));
+  /** The bytes of each part that have arrived. @type {Record<string, number>} */
+  const received = {};
+  /** The parts that the progress bar counts. @type {Set<string>} */
+  const counted = new Set();
+  /** The exports of all loaded files, which later parts import. @type {WebAssembly.ModuleImports} */
+  const program = {};
+  /** The work that somebody waits for. @type {Set<Promise<unknown>>} */
+  const waits = new Set();
+  let downloads = new AbortController();
+  let stallTimer = 0;
+
+  /** Browsers remember that a module failed to load, so each attempt has its own address. @param {string} path */
+  function address(path, attempt = 0) {
+    const url = new URL(path, script);
+    url.search = script.search;
+    if (attempt > 0) url.searchParams.set("attempt", String(attempt));
+    return url.href;
+  }
+
+  /** Remembers the result for each key. After a failure, the next call tries again.
+   * @template T @param {(key: string, attempt: number) => Promise<T>} get @returns {(key: string) => Promise<T>} */
+  function once(get) {
+    /** @type {Record<string, { attempt: number, result?: Promise<T> }>} */
+    const known = {};
+    return (key) => {
+      const entry = (known[key] ??= { attempt: 0 });
+      return (entry.result ??= get(key, entry.attempt++).catch((error) => {
+        delete entry.result;
+        throw error;
+      }));
+    };
+  }
+
+  const module = once((path, attempt) => import(address(path, attempt)));
+
+  const style = once((path) => new Promise((resolve, reject) => {
+    const sheet = Object.assign(document.createElement("link"), { rel: "stylesheet", href: address(path) });
+    sheet.addEventListener("load", resolve);
+    sheet.addEventListener("error", () => reject(sheet.remove()));
+    // While a sheet in the head loads, WebKit draws no new element.
+    document.body.append(sheet);
+  }));
+
+  const compiled = once((name, attempt) => {
+    const url = address(`../${PARTS[name].file}`);
+    // The failed attempt may have cached something else, such as the login page of a network.
+    const get = () => download(name, url, attempt > 0 ? "reload" : "default");
+    return /** @type {Promise<WebAssembly.Module>} */ (Reflect.get(globalThis, "paxosShared")?.(url, get) ?? get());
+  });
+
+  /** @param {string} name @param {string} url @param {RequestCache} cache */
+  async function download(name, url, cache) {
+    noteProgress(name, 0);
+    const response = await fetch(url, { cache, signal: downloads.signal });
+    const reader = response.clone().body?.getReader();
+    if (!response.ok || !reader) throw new Error(`${response.status} ${url}`);
+    const count = async () => {
+      for (let chunk; (chunk = (await reader.read()).value); ) noteProgress(name, received[name] + chunk.length);
+    };
+    // Browsers refuse to stream any other content type, even this one with a parameter such as a charset.
+    const canStream = response.headers.get("content-type") === "application/wasm";
+    const result = canStream ? WebAssembly.compileStreaming(response) : response.arrayBuffer().then(WebAssembly.compile);
+    return (await Promise.all([result, count()]))[0];
+  }
+
+  /** @param {string} name @param {number} bytes */
+  function noteProgress(name, bytes) {
+    received[name] = bytes;
+    const sum = (/** @type {(name: string) => number} */ size) => [...counted].reduce((all, one) => all + size(one), 0);
+    const total = sum((one) => PARTS[one].bytes) + (missing.has("core") ? PROTOCOL_BYTES : 0);
+    if (total > 0) bar.value = Math.max(bar.value, sum((one) => received[one] ?? 0) / total);
+    clearTimeout(stallTimer);
+    stallTimer = setTimeout(() => {
+      downloads.abort();
+      downloads = new AbortController();
+    }, STALL_MILLISECONDS);
+  }
+
+  /** @type {(name: string) => Promise<void>} */
+  const part = once(async (name) => {
+    const glue = name === "core" && Promise.all([module("../app.js"), style("rest.css")]);
+    const [code, scripts] = await Promise.all([compiled(name), glue, ...PARTS[name].bases.map(part)]);
+    if (scripts) Object.assign(program, await scripts[0].default({ module_or_path: code }));
+    else if (name === "runtime") Reflect.set(globalThis, "paxosRuntime", code);
+    else Object.assign(program, (await WebAssembly.instantiate(code, { program })).exports);
+    missing.delete(name);
+    if (missing.size === 0) performance.mark("paxos-complete");
+  });
+
+  /** Loads parts that somebody waits for. Rejects only if no further attempt can help. @param {string[]} names */
+  async function load(names) {
+    const wanted = names.filter((name) => missing.has(name));
+    wanted.forEach((name) => counted.add(name));
+    // The editor's pane reports a failure of its script by itself.
+    const editor = wanted.includes("editor") && module("editor.js").catch(() => {});
+    const done = Promise.all([insist(wanted), editor]);
+    const timer = setTimeout(() => (box.hidden = false), SHORT_MILLISECONDS);
+    waits.add(done);
+    try {
+      await done;
+    } finally {
+      clearTimeout(timer);
+      waits.delete(done);
+      // The caller may ask for more parts at once.
+      setTimeout(hideIfDone);
+    }
+  }
+
+  function hideIfDone() {
+    if (waits.size > 0) return;
+    box.hidden = inBox("#paxos-failed").hidden = true;
+    bar.value = 0;
+    counted.clear();
+  }
+
+  /** @param {string[]} names */
+  async function insist(names) {
+    for (;;) {
+      try {
+        return await Promise.all(names.map(part));
+      } catch (error) {
+        const isComplete = received.core === PARTS.core.bytes && missing.has("core");
+        if (error instanceof WebAssembly.RuntimeError || (error instanceof WebAssembly.CompileError && isComplete)) throw error;
+        await explainFailure(error instanceof WebAssembly.LinkError);
+      }
+    }
+  }
+
+  /** Resolves when it is time for another attempt. @param {boolean} isOfAnotherBuild */
+  function explainFailure(isOfAnotherBuild) {
+    const [failed, offline, outdated] = ["#paxos-failed", ".is-offline", ".is-outdated"].map(inBox);
+    const offerReload = () => ([offline.hidden, outdated.hidden] = [true, false]);
+    box.hidden = failed.hidden = false;
+    if (isOfAnotherBuild) offerReload();
+    else servesAnotherBuild().then((does) => does && offerReload(), () => {});
+    Reflect.get(globalThis, "paxosTell")?.("unloaded");
+    return new Promise((resolve) => {
+      addEventListener("online", resolve, { once: true });
+      inBox("[name=retry]").addEventListener("click", () => resolve((failed.hidden = true)), { once: true });
+      setTimeout(resolve, RETRY_MILLISECONDS);
+    });
+  }
+
+  async function servesAnotherBuild() {
+    const page = await (await fetch(location.href, { cache: "no-store" })).text();
+    return page.includes("loader.js?v=") && !page.includes(`loader.js${script.search}`);
+  }
+
+  /** Resolves once nobody waits. */
+  async function settled() {
+    do await Promise.allSettled([...waits, new Promise((resolve) => setTimeout(resolve))]);
+    while (waits.size > 0);
+  }
+
+  /** Loads one part at a time, which leaves the line free for those that somebody waits for. */
+  async function loadRest() {
+    for (const name of missing) await settled().then(() => part(name));
+  }
+
+  inBox("[name=reload]").addEventListener("click", () => location.reload());
+  Reflect.set(globalThis, "paxosLoader", { load, loadRest, settled, module, missing: () => [...missing].join(" ") });
+})();
