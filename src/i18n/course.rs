@@ -3,20 +3,14 @@
 use super::fill::catalogue;
 
 catalogue! {
+    /// The build also writes these into `index.html`.
     pub(crate) struct WelcomeWords {
-        headline: "How do computers agree?" | "多台计算机如何达成一致？",
-        lead: "Messages get lost and servers crash, yet every client must get the same answer. Watch how Paxos, Raft and ZooKeeper manage it, then try to break them."
-            | "消息会丢失，服务器会崩溃，但每个客户端都必须得到同一个答案。看看 Paxos、Raft 和 ZooKeeper 如何做到，再试着让它们出错。",
         start: "Start the course" | "开始课程",
         start_about: "Short lessons. You predict, and the cluster answers. No background needed." | "每课只需几分钟：你来预测，集群揭晓答案。无需任何基础。",
         resume: "Continue the course" | "继续课程",
-        resume_about: "Pick up where you left off." | "从上次停下的地方接着学。",
         play: "Just play" | "自由探索",
-        play_about: "The whole playground. Drop messages, crash servers and rewind time." | "使用全部功能：丢弃消息、让服务器崩溃、回到过去。",
         plan: "Plan a cluster" | "规划集群",
         plan_about: "See which outages your layout survives." | "看看你的部署方案能扛住哪些故障。",
-        dare: "Can you make three computers disagree?" | "你能让三台计算机产生分歧吗？",
-        dare_about: "A puzzle. You deliver every message, and you may wipe one disk." | "一道谜题：每条消息都由你投递，你还可以清空一块磁盘。",
         course: "Course" | "课程",
     }
 }

@@ -30,6 +30,8 @@ pub(crate) mod frame;
 pub(crate) mod gestures;
 pub mod glossary;
 pub mod guide;
+#[cfg(test)]
+mod html;
 pub mod lab;
 #[cfg(feature = "page")]
 pub(crate) mod library;

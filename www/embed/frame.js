@@ -193,20 +193,10 @@
   // With an opaque origin, the frame needs CORS headers to fetch its own files. Classic scripts like this one still
   // load.
   const script = document.currentScript instanceof HTMLScriptElement ? document.currentScript.src : "";
-  const cause = {
-    en: "This frame cannot load. Either add “allow-same-origin” to its sandbox, or have the playground’s server send “Access-Control-Allow-Origin: *”.",
-    "zh-Hans": "此 iframe 无法加载：它的 sandbox 没有 “allow-same-origin”，而 Playground 所在的服务器也没有发送 “Access-Control-Allow-Origin: *”。两者至少需要满足一项。",
-  };
 
   function explainSandbox() {
-    const hint = document.getElementById("paxos-boot-hint");
-    if (hint === null) return;
-    for (const [lang, text] of Object.entries(cause)) {
-      const words = hint.querySelector(`[lang="${lang}"]`);
-      if (words) words.textContent = text;
-    }
-    hint.style.animationDelay = "0s";
-    told.failed("load", "", "", cause.en);
+    document.documentElement.dataset.trouble = "sandbox";
+    told.failed("load", "", "", document.querySelector(".is-sandbox > .in-en")?.textContent ?? "");
   }
 
   if (self.origin === "null") fetch(script).catch(() => fetch(script, { mode: "no-cors" }).then(explainSandbox, () => {}));

@@ -484,8 +484,10 @@ impl Page {
     pub async fn mounted(&self) -> Result<()> {
         self.until(
             "the app is mounted",
-            "document.querySelector('.just-play')?.click();
-            return document.readyState === 'complete' && !document.querySelector('#paxos-app > .boot, .just-play')",
+            "const isWelcome = document.documentElement.dataset.screen === 'welcome';
+            if (isWelcome) document.querySelector('.just-play').click();
+            const isLoading = document.querySelector('#paxos-app:empty, #paxos-app > :is(.boot, .is-welcome)');
+            return document.readyState === 'complete' && !isWelcome && !isLoading",
         )
         .await
         .map(|_| ())

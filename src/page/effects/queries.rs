@@ -81,10 +81,6 @@ impl RunController {
         self.0.store.borrow().progress()
     }
 
-    pub fn has_progress(&self) -> bool {
-        self.0.store.borrow().has_progress()
-    }
-
     /// Returns all saved runs except the open one, newest first.
     pub fn other_saved_runs(&self) -> Vec<SavedRun> {
         self.0.store.borrow().other_runs(self.0.state.borrow().saved_at())

@@ -10,6 +10,7 @@ use super::header::{HeaderProps, header, run_bar};
 use super::keyboard::use_keyboard;
 use super::lecture::lecture;
 use super::parts::{Parts, active_lab_chips, use_diagram, use_panel, use_parts};
+use super::welcome::use_welcome;
 use crate::course::Panel;
 use crate::i18n::Lang;
 use crate::i18n::shell::ShellLabels;
@@ -32,6 +33,7 @@ pub fn App() -> Html {
     let (playground, page) = use_playground(None);
     use_keyboard(&playground, &page, false, true);
     use_dropped_files(&playground);
+    use_welcome(&playground, page.screen);
     use_code_beside_its_run(&playground, &page);
     let (parts, screen) = (use_parts(&playground, &page, false), page.screen);
     let shown_in = |panel| screen.shows(panel).then_some(&page.shown);
@@ -76,6 +78,7 @@ pub fn App() -> Html {
 fn screen_class(screen: Screen) -> Option<&'static str> {
     match screen {
         Screen::Playground => None,
+        Screen::Welcome => Some("is-welcome"),
         _ if !screen.has_stage() => Some("is-document"),
         _ if screen.level().is_some() => Some("in-course in-level"),
         _ if screen.narrated().is_none() => Some("in-course in-exercise"),
@@ -88,7 +91,7 @@ fn screen_class(screen: Screen) -> Option<&'static str> {
 fn top(playground: &RunController, page: &PageState) -> Html {
     let props = HeaderProps::new(playground, page);
     match page.screen {
-        Screen::Welcome => course::welcome(playground, page.lang),
+        Screen::Welcome => Html::default(),
         Screen::Playground => header(&props),
         Screen::Plan => part::tools(|| super::planner::planner(playground, page)),
         Screen::Course(place) => part::course(|| course::content(&props, page, place)),

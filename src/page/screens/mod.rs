@@ -18,3 +18,4 @@ mod parts;
 mod planner;
 mod protocol_switch;
 mod settings;
+mod welcome;

@@ -299,18 +299,20 @@ async fn a_failed_load_keeps_the_saved_run(fixture: Fixture) -> Result<()> {
     node_is(&page, "n3", "n3, down").await
 }
 
-/// If the page's script fails to load, a hint in both languages appears after a delay.
+/// If the page's script fails to load, a hint appears after a delay.
 async fn without_its_script_the_page_says_what_to_do(fixture: Fixture) -> Result<()> {
     let site = own_site(&fixture).await?;
     site.fail("boot.js", Fault::Cut);
-    for file in ["index.html", "embed.html"] {
+    for (file, hint) in [
+        ("index.html#course", "Please check your connection, then reload the page."),
+        ("embed.html?lang=zh", "请检查网络连接，然后重新加载页面。"),
+    ] {
         let page = fixture.blank(&Preferences::default()).await?;
         page.goto(&site.url(file)).await?;
         // Skip the hint's delay.
         let later = "return document.getAnimations().filter((one) => one.animationName === 'boot-hint').map((one) => (one.currentTime = 12_000)).length";
         ensure!(page.script(later, vec![]).await? == 1, "{file} has no delayed hint");
-        page.says("Please check your connection, then reload the page.").await?;
-        page.says("请检查网络连接，然后重新加载页面。").await?;
+        page.says(hint).await?;
     }
     Ok(())
 }

@@ -12,6 +12,7 @@ pub mod plan;
 pub mod runtime;
 pub mod serve;
 pub mod stamp;
+mod texts;
 mod www;
 
 use crate::files;

@@ -2,6 +2,7 @@
 
 use super::compile::{keeps_names, linker_output, wasm_opt};
 use super::plan::Plan;
+use super::texts::Texts;
 use super::{editor, offline, pages, runtime, www};
 use crate::install::rust::Toolchain;
 use crate::process::{Run, in_parallel};
@@ -68,7 +69,8 @@ pub fn bundle(folder: &Path, is_split: bool) -> Result<String> {
     }
     let address = pages::address()?.unwrap_or_default();
     let pages = files::find(folder, "html");
-    pages.iter().try_for_each(|page| files::edit(page, |text| Ok(text.replace("__SITE__", &address))))?;
+    let texts = Texts::read(Path::new("."))?;
+    pages.iter().try_for_each(|page| files::edit(page, |text| texts.fill(&text.replace("__SITE__", &address))))?;
     let all = files::walk(folder).into_iter().filter(|path| path.is_file());
     let id = format!("{:08x}", files::fingerprint(&all.map(files::read).collect::<Result<Vec<_>>>()?.concat()));
     for script in files::find(&www, "js") {

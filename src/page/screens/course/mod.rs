@@ -5,11 +5,9 @@ mod contents;
 mod lesson;
 mod reading;
 mod review;
-mod welcome;
 
 pub use bar::language_button;
 pub use lesson::on_key;
-pub use welcome::welcome;
 
 use super::header::HeaderProps;
 use crate::i18n::Lang;

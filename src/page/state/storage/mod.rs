@@ -202,11 +202,6 @@ impl Store {
         self.progress.load(&*self.storage)
     }
 
-    /// Whether any progress is stored. The first screen can call this without loading the course.
-    pub fn has_progress(&self) -> bool {
-        progress::exists(&*self.storage)
-    }
-
     /// Returns all saved runs except the one with this timestamp, newest first.
     pub fn other_runs(&self, own_timestamp: u64) -> Vec<SavedRun> {
         runs::others(&*self.storage, own_timestamp)

@@ -8,6 +8,7 @@ use crate::course::lessons;
 use crate::page::state::route::Place;
 use std::collections::{BTreeMap, BTreeSet};
 
+/// `shell.js` also looks for this key and the next.
 const KEY: &str = "paxos-course-1";
 /// The names of the finished steps of [`PATH`](crate::scenario::PATH), which preceded the course. It is only read.
 const PATH_KEY: &str = "paxos-path";
@@ -70,10 +71,6 @@ impl ProgressStore {
         }
         Ok(merged != own)
     }
-}
-
-pub(super) fn exists(storage: &dyn Storage) -> bool {
-    [KEY, PATH_KEY].iter().any(|key| storage.get(Area::Local, key).is_some())
 }
 
 impl Progress {

@@ -106,10 +106,8 @@ fn every_lesson_is_open_and_brings_its_panels() {
 #[test]
 fn progress_on_the_path_carries_over() {
     let mut tab = Tab::open("");
-    assert!(!tab.store.has_progress());
     tab.storage.set(Area::Local, "paxos-path", "first-run {\"odd\": 1} no-quorum duel").expect("there is room");
     tab.reload();
-    assert!(tab.store.has_progress());
     tab.go(&tab.store.progress().resume().href());
     assert_eq!(tab.page().screen.place().and_then(|it| it.label(Lang::En)).as_deref(), Some("Lesson 1.2"));
     assert_eq!(lessons().filter(|it| tab.store.progress().is_done(place(it.id))).count(), 3);

@@ -1,0 +1,110 @@
+// @ts-check
+// Runs before the first paint. It chooses the language, the theme and the screen, and operates the welcome screen.
+//
+// The style sheets follow these attributes of <html>:
+//   data-screen   welcome, or the outline to show: workbench, lesson, document or frame; "app" once the app draws
+//   data-learner  present if the user has begun the course
+//   data-trouble  why the page cannot load: file, or sandbox (frame.js)
+//
+// The storage keys and the rule for the welcome screen are those of src/page/state.
+(() => {
+  "use strict";
+
+  const page = document.documentElement;
+  const isFrame = page.dataset.screen === "frame";
+  let hasApp = false;
+  /** The choices made before the app arrived. Storage may have refused them. @type {{ lang?: string, play?: boolean }} */
+  const early = {};
+
+  /** @typedef {"localStorage" | "sessionStorage"} Area */
+
+  /** @param {Area} area @param {string} key */
+  function read(area, key) {
+    try {
+      return window[area].getItem(key);
+    } catch {
+      return null;
+    }
+  }
+
+  /** @param {Area} area @param {string} key @param {string} value */
+  function write(area, key, value) {
+    try {
+      window[area].setItem(key, value);
+    } catch {
+      // The choice then lasts until the next reload.
+    }
+  }
+
+  function setAppearance() {
+    const query = new URLSearchParams(isFrame ? location.search : "");
+    const tags = [query.get("lang"), read("localStorage", "paxos-lang"), ...navigator.languages];
+    const known = tags.find((tag) => /^(en|zh)([-_]|$)/i.test(tag ?? ""));
+    page.lang = /^zh/i.test(known ?? "") ? "zh-Hans" : "en";
+    const theme = isFrame ? query.get("theme") : read("localStorage", "paxos-theme");
+    if (theme === "light" || theme === "dark") page.dataset.theme = theme;
+  }
+
+  function screenOfAddress() {
+    const { hash } = location;
+    if (/^#(plan(\/|$)|course(\/(contents|glossary|result|chapter-\d+)?)?$)/.test(hash)) return "document";
+    if (/^#course\/(?!level-|ex-)/.test(hash)) return "lesson";
+    const hasPlayed = early.play || typeof history.state === "string" || read("sessionStorage", "paxos-just-play");
+    return hash || hasPlayed ? "workbench" : "welcome";
+  }
+
+  /** @param {string} screen */
+  function show(screen) {
+    page.dataset.screen = screen;
+    page.toggleAttribute("data-learner", ["paxos-course-1", "paxos-path"].some((key) => read("localStorage", key) !== null));
+  }
+
+  /** Shows the outline of what the user has chosen, and has boot.js load it. */
+  function follow() {
+    if (!hasApp) show(screenOfAddress());
+    dispatchEvent(new Event("paxos-wanted"));
+  }
+
+  /** @param {string} choice "play", or a language tag */
+  function tellApp(choice) {
+    dispatchEvent(new CustomEvent("paxos-chosen", { detail: choice }));
+  }
+
+  /** @param {MouseEvent} event */
+  function choose({ target }) {
+    const button = target instanceof Element && target.closest("#paxos-welcome button");
+    if (!(button instanceof HTMLButtonElement)) return;
+    if (button.lang) {
+      page.lang = early.lang = button.lang;
+      write("localStorage", "paxos-lang", button.lang);
+      tellApp(button.lang);
+      /** @type {HTMLElement | null} */ (document.querySelector(`#paxos-welcome button[lang]:not(:lang(${page.lang}))`))?.focus();
+    } else if (button.value) {
+      location.hash = button.value;
+    } else {
+      early.play = true;
+      write("sessionStorage", "paxos-just-play", "yes");
+      follow();
+      tellApp("play");
+    }
+  }
+
+  /** The app calls this at its start, and whenever it enters or leaves the welcome screen. @param {"welcome" | "app"} screen */
+  function followApp(screen) {
+    const isStart = !hasApp;
+    hasApp = true;
+    if (isStart && early.lang) tellApp(early.lang);
+    if (isStart && early.play && screen === "welcome") tellApp("play");
+    else show(screen);
+  }
+
+  setAppearance();
+  if (location.protocol === "file:") {
+    page.dataset.trouble = "file";
+  } else if (!isFrame) {
+    show(screenOfAddress());
+    Reflect.set(globalThis, "paxosShowScreen", followApp);
+    addEventListener("click", choose);
+    addEventListener("hashchange", () => page.dataset.screen !== "app" && follow());
+  }
+})();
