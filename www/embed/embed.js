@@ -4,8 +4,8 @@
 //   <script defer src="https://…/www/embed.js"></script>
 //
 // This is a classic script, so it loads without CORS headers; with them, `import` works too. The element wraps a frame
-// from the same build and controls it with messages. Its own content is the fallback while the frame loads and after a
-// failure. See embed.d.ts for types and documentation.
+// from the same build and controls it with messages. It shows the scenario's title while the frame loads, and its own
+// content after a failure. See embed.d.ts for types and documentation.
 //
 // Styles are set by script, so the page's policy only needs this host in script-src and frame-src.
 (() => {
@@ -40,6 +40,7 @@
     moment: "There is no such moment: ",
     line: "line #: ",
     again: "Try again",
+    loading: "Loading …",
   };
   const CHINESE = {
     load: "未能加载：",
@@ -49,6 +50,7 @@
     moment: "没有这个时刻：",
     line: "第 # 行：",
     again: "重试",
+    loading: "正在加载……",
   };
 
   const STYLE = [
@@ -56,7 +58,8 @@
     ":host([hidden]), [hidden] { display: none !important }",
     "div { height: 100%; overflow: auto }",
     "p { margin: 0 0 .5em }",
-    "iframe { position: absolute; inset: 0; box-sizing: border-box; width: 100%; height: 100%; border: 1px solid #8886; border-radius: 8px }",
+    "label { display: grid; place-content: center; justify-items: center; gap: .8em; padding: 1em; font: 600 1rem system-ui; text-align: center }",
+    "iframe, label { position: absolute; inset: 0; box-sizing: border-box; width: 100%; height: 100%; border: 1px solid #8886; border-radius: 8px }",
     // Hide with opacity, because browsers stall frames that have no layout.
     "[inert] { opacity: 0; pointer-events: none }",
   ].join("");
@@ -108,13 +111,18 @@
   }
 
   /**
-   * Returns the frame's title, so that screen reader users can tell several playgrounds apart.
+   * Returns the scenario's title, or "" if it has none.
    * @param {Content | null} content
+   * @param {string} [language]
    */
-  function titleOf(content) {
-    const title = content && "scenario" in content && /^\s*title +"(.+?)"/m.exec(content.scenario)?.[1];
-    return title ? `Paxos Playground: ${title}` : "Paxos Playground";
+  function titleOf(content, language) {
+    const scenario = content && "scenario" in content ? content.scenario : "";
+    const [, title = "", chinese] = /^[ \t]*title +"((?:\\.|[^"\\])*)"(?: +zh +"((?:\\.|[^"\\])*)")?/m.exec(scenario) ?? [];
+    return ((language === "zh" && chinese) || title).replace(/\\(["\\])/g, "$1");
   }
+
+  /** Matches a scenario with a question, whose text gives the answer away. */
+  const ASKS = /^[ \t]*(at +\S+ +)?ask /m;
 
   /**
    * Fetches a text file in UTF-8 or, with a byte order mark, UTF-16.
@@ -180,6 +188,8 @@
     #fallback = document.createElement("div");
     #cause = document.createElement("p");
     #slot = document.createElement("slot");
+    #placeholder = document.createElement("label");
+    #heading = document.createElement("span");
 
     /** @type {HTMLIFrameElement | null} */
     #frame = null;
@@ -218,7 +228,9 @@
       super();
       this.#cause.setAttribute("role", "status");
       this.#fallback.append(this.#cause, this.#slot);
-      this.#room.append(this.#fallback);
+      this.#placeholder.append(this.#heading, document.createElement("progress"));
+      this.#room.append(this.#fallback, this.#placeholder);
+      this.#slot.hidden = true;
       this.#slot.addEventListener("slotchange", () => this.#textChanged());
     }
 
@@ -353,6 +365,7 @@
       // This also fires when the frame reloads itself.
       frame.addEventListener("load", () => this.#knock());
       this.#frame = frame;
+      this.#showTitle();
       inTurn(this.ownerDocument, () => {
         if (this.#frame !== frame) return;
         this.#room.append(frame);
@@ -369,7 +382,8 @@
       for (const tell of this.#waiting.splice(0)) tell(null);
       this.#frame?.remove();
       this.#frame = null;
-      this.#answers = this.#shows = this.#dead = this.#fallback.hidden = false;
+      this.#answers = this.#shows = this.#dead = this.#fallback.hidden = this.#placeholder.hidden = false;
+      this.#slot.hidden = true;
       this.#given = this.#cause.textContent = "";
       this.#turn += 1;
     }
@@ -390,6 +404,8 @@
     }
 
     #knock() {
+      // The new document will not answer what the previous one was asked.
+      for (const tell of this.#waiting.splice(0)) tell(null);
       this.#answers = false;
       this.#given = "";
       clearInterval(this.#knocking);
@@ -492,6 +508,14 @@
       return scenario.trim() ? { scenario } : null;
     }
 
+    async #showTitle() {
+      const language = this.#language();
+      this.#heading.textContent ||= this.title || (language === "zh" ? CHINESE : ENGLISH).loading;
+      // `#open` reports a file that cannot be fetched.
+      const title = this.title || titleOf(await this.#content().catch(() => null), language);
+      if (title) this.#heading.textContent = title;
+    }
+
     async #open() {
       const turn = (this.#turn += 1);
       let given = "";
@@ -499,7 +523,9 @@
         const content = await this.#content();
         if (turn !== this.#turn || JSON.stringify(content) === this.#given) return;
         this.#given = given = JSON.stringify(content);
-        if (this.#frame) this.#frame.title = this.title || titleOf(content);
+        // Screen reader users tell several playgrounds apart by their titles.
+        const title = titleOf(content, this.#language());
+        if (this.#frame) this.#frame.title = this.title || (title ? `Paxos Playground: ${title}` : "Paxos Playground");
         if (content) await this.#ask("load", content);
         if (given !== this.#given) return;
         this.#goToMoment();
@@ -515,7 +541,7 @@
     #reveal() {
       if (!this.#frame) return;
       this.#cause.textContent = "";
-      this.#fallback.hidden = this.#shows = true;
+      this.#fallback.hidden = this.#placeholder.hidden = this.#shows = true;
       this.#frame.inert = false;
     }
 
@@ -528,6 +554,8 @@
       const words = this.#language() === "zh" ? CHINESE : ENGLISH;
       if (this.#frame) this.#frame.inert = true;
       this.#fallback.hidden = this.#shows = false;
+      this.#placeholder.hidden = true;
+      this.#slot.hidden = canRetry(failure) && ASKS.test(scenarioIn(this.#slot.assignedNodes({ flatten: true })));
       const line = failure.line ? words.line.replace("#", String(failure.line)) : "";
       this.#cause.textContent = `${words[failure.reason]}${line}${failure.message} `;
       if (canRetry(failure)) {
