@@ -28,7 +28,7 @@ const GOLDEN_DIGEST: &str = include_str!("../../../../tests/scripts/golden.txt")
 const DIGEST: &str = "return document.querySelector('[data-digest]')?.dataset.digest";
 const ECHO: &str = "function onRequest(node, value) {\n  node.save({ value });\n  node.note('<b>text</b>');\n}";
 
-async fn until_editor(page: &Page) -> Result<()> {
+pub async fn until_editor(page: &Page) -> Result<()> {
     page.until("the editor is there", &format!("{ROOT} return lines.length")).await.map(drop)
 }
 
@@ -42,7 +42,7 @@ async fn coding(fixture: &Fixture) -> Result<Rc<Page>> {
 }
 
 /// Waits as long as the test reports progress, because its duration depends on the machine.
-async fn until_verdict(page: &Page, words: &str) -> Result<()> {
+pub async fn until_verdict(page: &Page, words: &str) -> Result<()> {
     const CARD: &str = "const card = document.querySelector('.test-card:not(.is-outdated)')?.textContent;";
     let mut seen = String::new();
     while seen.is_empty() || seen.starts_with("Testing") {

@@ -16,6 +16,7 @@ pub const CASES: &[Case] = cases![
     the_element_shows_a_file_a_text_or_a_link,
     scripts_control_the_element,
     the_element_explains_failures,
+    a_quiz_shows_only_its_title_until_it_plays,
     blocks_of_every_tool_are_read_as_they_were_written,
     elements_share_the_compiled_module,
     a_wheel_over_the_element_scrolls_the_page,
@@ -175,6 +176,21 @@ async fn the_element_explains_failures(fixture: Fixture) -> Result<()> {
     page.script("document.querySelector('pre').firstChild.data = arguments[0]", vec![json!(scenario(4))]).await?;
     page.script(&format!("{ALL} all[0].shadowRoot.querySelector('button').click()"), vec![]).await?;
     has_nodes(&page, 0, 4).await
+}
+
+async fn a_quiz_shows_only_its_title_until_it_plays(fixture: Fixture) -> Result<()> {
+    let playground = playground(&fixture).await?;
+    playground.fail("app_bg.wasm", Fault::Held);
+    let quiz = include_str!("../../../../src/course/exercises/ex-wipe.paxos");
+    let page =
+        page_with(&fixture, &playground, &format!("<paxos-playground><pre>{quiz}</pre></paxos-playground>")).await?;
+    let title = format!("{ALL} const title = all[0].shadowRoot.querySelector('label');");
+    page.until("the title shows", &format!("{title} return title.textContent === 'One blank disk'")).await?;
+    let height = page.script("return document.querySelector('pre').offsetHeight", vec![]).await?;
+    ensure!(height == 0, "the source is visible");
+    playground.clear_faults();
+    shows(&page, 0).await?;
+    page.until("the title is gone", &format!("{title} return title.offsetHeight === 0")).await.map(drop)
 }
 
 /// Tests the code block markup of each publishing tool. A fake playground echoes the text that it receives.

@@ -37,6 +37,7 @@ mod smoke;
 mod stage;
 mod time;
 mod verdicts;
+mod welcome;
 mod workers;
 mod writing;
 mod zookeeper;
@@ -53,6 +54,7 @@ fn all() -> impl Iterator<Item = &'static Case> {
         motion::CASES,
         stage::CASES,
         guide::CASES,
+        welcome::CASES,
         course::CASES,
         chapters::CASES,
         answering::CASES,

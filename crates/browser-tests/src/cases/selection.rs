@@ -9,6 +9,7 @@ use std::str::FromStr;
 const QUICK: &[&str] = &[
     // It loads from any folder, plays, explains each step and steps back.
     "smoke::loads_under_a_subpath",
+    "welcome::choices_work_after_the_app_arrives",
     "guide::playback_pauses_at_captions",
     "time::each_step_is_announced",
     "time::the_scrubber_goes_anywhere",
@@ -63,6 +64,7 @@ const QUICK: &[&str] = &[
     "smoke::embed_loads_in_a_sandbox_of_another_origin",
     "embed::frame_parameters_take_effect",
     "frame::a_code_block_sets_the_options",
+    "element::a_quiz_shows_only_its_title_until_it_plays",
     "element::the_element_shows_a_file_a_text_or_a_link",
     "api::the_first_scenario_plays_to_its_decision",
     // It works by keyboard and on a phone.
@@ -104,6 +106,8 @@ const RELEASE: &[&str] = &[
     // The service worker, and the pages that the build writes.
     "offline::everything_works_without_a_network",
     "offline::a_new_build_is_offered_and_never_mixed_in",
+    "offline::the_released_worker_updates_to_this_build",
+    "welcome::choices_work_before_the_app_arrives",
     "frame::a_lesson_page_reads_and_plays",
     // Links, history and storage.
     "share::a_link_reproduces_the_run",

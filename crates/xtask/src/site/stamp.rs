@@ -36,8 +36,8 @@ pub fn finish(folder: &Path, release: bool) -> Result<()> {
     }
     let id = bundle(folder, release)?;
     if release {
-        offline::complete_worker(folder, &id)?;
         pages::write(folder)?;
+        offline::complete_worker(folder, &id)?;
     }
     Ok(())
 }

@@ -70,7 +70,9 @@ impl Playground {
         let draft = self.current_draft();
         (self.route.saved_revision, self.route.saved_draft) = (self.page.shown.revision, draft.clone());
         let link = self.keep_for_rescue();
-        if self.route.is_embedded || self.page.shown.is_detour() {
+        // Back could not return to the welcome screen if its history entry had a run.
+        let is_unseen = self.page.screen == Screen::Welcome && !self.run.is_changed;
+        if self.route.is_embedded || self.page.shown.is_detour() || is_unseen {
             return link;
         }
         let (entry, at) = (self.route.entry.clone(), self.run.saved_at);

@@ -24,6 +24,17 @@ fn each_tab_shows_the_welcome_screen_until_the_user_chooses_just_play() {
 }
 
 #[test]
+fn back_returns_to_the_welcome_screen_every_time() {
+    let mut tab = Tab::open("");
+    for fragment in ["#course/gap", "#plan", "#course"] {
+        tab.go(fragment);
+        tab.back();
+        tab.idle();
+        assert_eq!(tab.page().screen, Screen::Welcome, "after {fragment}");
+    }
+}
+
+#[test]
 fn a_link_opens_at_its_moment_without_the_welcome_screen() {
     let tab = Tab::open(&link_to_41());
     assert_eq!((tab.page().screen, &*tab.moment(), &tab.page().dialog), (Screen::Playground, "41+1", &None));
