@@ -60,6 +60,7 @@ mod soak;
 mod suite;
 mod typing;
 mod verdict_times;
+mod weight;
 mod znodes;
 
 use anyhow::{Result, bail};
@@ -72,6 +73,7 @@ e2e test    [--engine chromium|firefox|webkit] [--cases quick|release|all] [--fi
 e2e shot    [FILE][#LINK] [--actions '…'] [--out shot.png] …   takes a screenshot (`e2e shot --help`)
 e2e screens [TEXT,…] [--dir dist]                              takes the fixed set of screenshots
 e2e measure [FILE][#LINK] [--seconds N] …                      main-thread time and frame rate (`e2e measure --help`)
+e2e weight  [--bytes] [--files] …                              bytes and seconds of a first visit (`e2e weight --help`)
 e2e bench   [--stateright N] [--largest] …                     the checker's speed in the page (`e2e bench --help`)
 e2e soak    [--minutes N] [--seed N] …                         plays for an hour in one tab (`e2e soak --help`)
 e2e files   FOLDER [--dir dist]                                time and memory of opening ZooKeeper's files
@@ -111,6 +113,7 @@ async fn run() -> Result<bool> {
         Some("shot") => shot::run(options).await.map(|()| true),
         Some("screens") => screens::run(options).await.map(|()| true),
         Some("measure") => measure::run(options).await.map(|()| true),
+        Some("weight") => weight::run(options).await,
         Some("bench") => bench::run(options).await.map(|()| true),
         Some("soak") => soak::run(options).await.map(|()| true),
         Some("files") => data_files::run(options).await.map(|()| true),

@@ -27,8 +27,7 @@ ten frames, and 25 nodes with about 300 messages in flight. Bare pages with 12 a
   --protocol WORD      with --long: multipaxos (default), zab or zookeeper
   --clients N          with --long: the number of clients (1)
   --profile FILE       with --long: saves a CPU profile of the seeks (build with WASM_NAMES=1 for function names)
-  --playgrounds        measures load time, size and frame rate of pages with 1, 3 and 10 playgrounds (needs Node.js)
-  --mermaid FOLDER     with --playgrounds: also measures Mermaid diagrams, using the npm package in FOLDER
+  --playgrounds        measures start time, memory and frame rate of pages with 1, 3 and 10 playgrounds
   --plan               measures the time that Plan a cluster takes for a 2+2+1 table, for each protocol
   --scripts            measures the time from Test to its verdict, for each script of tests/scripts
   --typing             measures the time from a key in the editor to the stage, for each scenario of the gallery
@@ -58,13 +57,13 @@ pub async fn run(mut options: Options) -> Result<()> {
     let clients: u32 = options.parsed("--clients", 1)?;
     anyhow::ensure!(clients > 0, "--clients must be at least 1");
     let profile = options.value("--profile")?.map(PathBuf::from);
-    let (is_lesson, mermaid) = (options.flag("--playgrounds"), options.value("--mermaid")?.map(PathBuf::from));
+    let is_lesson = options.flag("--playgrounds");
     let (tests_scripts, plans) = (options.flag("--scripts"), options.flag("--plan"));
     let (znodes, is_typing) = (options.value("--znodes")?, options.flag("--typing"));
     let file = options.word();
     options.done()?;
     if is_lesson {
-        return playgrounds::run(&folder, mermaid.as_deref(), time).await;
+        return playgrounds::run(&folder, time).await;
     }
 
     let site = Site::start(&folder, "/some/where/", 0, false).await?;

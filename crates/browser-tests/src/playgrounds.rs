@@ -1,4 +1,4 @@
-//! `e2e measure --playgrounds`: measures pages with one, three and ten playgrounds, and with as many Mermaid diagrams.
+//! `e2e measure --playgrounds`: measures pages with one, three and ten playgrounds.
 
 use crate::browser::{Browser, Browsers, Engine, Preferences};
 use crate::measure::{FIVE, FRAMES};
@@ -6,17 +6,13 @@ use crate::page::Page;
 use crate::server::Site;
 use anyhow::{Context, Result};
 use serde_json::json;
-use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::path::Path;
 use std::time::Duration;
 
 const COUNTS: [usize; 3] = [1, 3, 10];
 /// Each page is opened in this many new browsers, and the median is reported.
 const TURNS: usize = 5;
 const PREFIX: &str = "/some/where/";
-/// The run [`FIVE`] as a diagram, exported with `paxos-playground export FILE --as mermaid --to 200`.
-const DIAGRAM: &str = include_str!("five.mermaid");
 
 /// The head of a host page. Its styles fit all drawings on the screen without scrolling.
 const HEAD: &str =
@@ -30,55 +26,33 @@ const ALL_READY: &str = "
     const look = () => (window.readyAt?.length >= count ? done(Math.max(...window.readyAt)) : setTimeout(look, 20));
     look();";
 
-/// A library to measure. `page` returns a host page with a given number of drawings.
-struct Library {
-    name: &'static str,
-    folder: PathBuf,
-    page: fn(&Site, usize) -> String,
-}
-
-/// Measures the build in `dist`. Also measures Mermaid if the folder of its npm package is given.
-pub async fn run(dist: &Path, mermaid: Option<&Path>, time: Duration) -> Result<()> {
-    let ours = Library { name: "playgrounds", folder: dist.to_owned(), page: playgrounds };
-    let theirs =
-        mermaid.map(|folder| Library { name: "Mermaid diagrams", folder: folder.join("dist"), page: diagrams });
-    for library in [Some(ours), theirs].into_iter().flatten() {
-        for count in COUNTS {
-            measure(&library, count, time).await?;
-        }
+pub async fn run(dist: &Path, time: Duration) -> Result<()> {
+    for count in COUNTS {
+        measure(dist, count, time).await?;
     }
     Ok(())
 }
 
-async fn measure(library: &Library, count: usize, time: Duration) -> Result<()> {
+async fn measure(dist: &Path, count: usize, time: Duration) -> Result<()> {
     let browsers = Browsers::new(Path::new("target/e2e"))?;
-    let (mut load_times, mut files, mut last) = (Vec::new(), BTreeSet::new(), None);
+    let (mut load_times, mut last) = (Vec::new(), None);
     for _ in 0..TURNS {
-        let (author, host) = (
-            Site::start(&library.folder, "/none/", 0, false).await?,
-            Site::start(&library.folder, PREFIX, 0, false).await?,
-        );
+        let (author, host) = (Site::start(dist, "/none/", 0, false).await?, Site::start(dist, PREFIX, 0, false).await?);
         let page = Page {
             browser: browsers
                 .start(Engine::Chromium, &Preferences { size: (1280, 800), ..Preferences::default() })
                 .await?,
         };
-        page.goto(&author.put("/lesson.html", &(library.page)(&host, count))).await?;
+        page.goto(&author.put("/lesson.html", &playgrounds(&host, count))).await?;
         let when = page.browser.client.execute_async(ALL_READY, vec![json!(count)]).await?;
         load_times.push(when.as_f64().context("the script returned no time")?);
-        let names = host
-            .requests()
-            .into_iter()
-            .filter_map(|path| Some(path.split('?').next()?.strip_prefix(PREFIX)?.to_owned()));
-        files.extend(names);
         if let Some(page) = last.replace(page) {
             page.browser.close().await;
         }
     }
     load_times.sort_by(f64::total_cmp);
-    println!("{count} {}", library.name);
+    println!("{count} playgrounds");
     println!("  all are ready        after {:.0} ms", load_times[TURNS / 2]);
-    println!("  downloaded files     {}", weight(&library.folder, &files)?);
     let page = last.context("no turn")?;
     println!("  frames               {}", frames(&page.browser, time).await?);
     println!("  the tab              {:.0} MB at most", page.browser.tab_bytes()? as f64 / f64::from(1 << 20));
@@ -95,32 +69,6 @@ fn playgrounds(host: &Site, count: usize) -> String {
         "{HEAD}<script>{listen}</script><script defer src='{script}'></script></head><body>{}</body></html>",
         one.repeat(count)
     )
-}
-
-/// Returns a page with Mermaid diagrams of the same run.
-fn diagrams(host: &Site, count: usize) -> String {
-    let one = format!("<pre class=mermaid>{DIAGRAM}</pre>");
-    let draw = "mermaid.initialize({ startOnLoad: false });
-        mermaid.run().then(() => (window.readyAt = [...document.querySelectorAll('pre svg[role]')].map(() => performance.now())))";
-    let script = host.url("mermaid.min.js");
-    format!(
-        "{HEAD}</head><body>{}<script src='{script}'></script><script>{draw}</script></body></html>",
-        one.repeat(count)
-    )
-}
-
-/// Returns the download size of these files.
-fn weight(folder: &Path, files: &BTreeSet<String>) -> Result<String> {
-    let mut node = Command::new("node");
-    let result = node
-        .arg("crates/browser-tests/weight.mjs")
-        .arg(folder)
-        .arg("0")
-        .args(files)
-        .output()
-        .context("node does not start")?;
-    anyhow::ensure!(result.status.success(), "{}", String::from_utf8_lossy(&result.stderr));
-    Ok(String::from_utf8(result.stdout)?.trim().to_owned())
 }
 
 /// Measures the frame rate.

@@ -7,12 +7,15 @@
 use crate::content_type::content_type;
 use crate::options::Options;
 use anyhow::{Context, Result};
+use flate2::Compression;
+use flate2::write::GzEncoder;
 use http::{Request, Response, StatusCode, header};
 use http_body_util::Full;
 use hyper::body::{Bytes, Incoming};
 use hyper::service::service_fn;
 use hyper_util::rt::TokioIo;
 use std::collections::{BTreeMap, BTreeSet};
+use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
@@ -41,6 +44,8 @@ struct Shared {
     cors: AtomicBool,
     /// Whether pages with the probe can install the service worker, which would hide the faults of other cases.
     service_worker: AtomicBool,
+    /// The files that were compressed so far, or `None` if the site does not compress.
+    compressed: Mutex<Option<BTreeMap<PathBuf, Vec<u8>>>>,
 }
 
 /// A way in which a request fails.
@@ -72,6 +77,7 @@ impl Site {
             faults: Mutex::default(),
             cors: AtomicBool::new(true),
             service_worker: AtomicBool::new(false),
+            compressed: Mutex::default(),
         });
         let task = tokio::spawn(accept(listener, shared.clone()));
         Ok(Self { shared, origin, task })
@@ -108,6 +114,11 @@ impl Site {
 
     pub fn allow_service_worker(&self) {
         self.shared.service_worker.store(true, Ordering::Relaxed);
+    }
+
+    /// Sends every file with gzip, as GitHub Pages does.
+    pub fn compress(&self) {
+        *lock(&self.shared.compressed) = Some(BTreeMap::new());
     }
 
     /// Returns the paths and queries requested so far, in order.
@@ -218,8 +229,18 @@ impl Shared {
             let text = String::from_utf8_lossy(&bytes);
             bytes = text.replacen("<head>", &format!("<head><script src=\"{PROBE_PATH}\"></script>"), 1).into_bytes();
         }
-        respond(StatusCode::OK, kind, bytes)
+        let mut compressed = lock(&self.compressed);
+        let Some(files) = compressed.as_mut() else { return respond(StatusCode::OK, kind, bytes) };
+        let body = files.entry(file.to_owned()).or_insert_with(|| gzip(&bytes)).clone();
+        let mut response = respond(StatusCode::OK, kind, body);
+        response.headers_mut().insert(header::CONTENT_ENCODING, http::HeaderValue::from_static("gzip"));
+        response
     }
+}
+
+fn gzip(bytes: &[u8]) -> Vec<u8> {
+    let mut encoder = GzEncoder::new(Vec::new(), Compression::new(5));
+    encoder.write_all(bytes).and_then(|()| encoder.finish()).expect("writing to memory does not fail")
 }
 
 fn not_found() -> Response<Full<Bytes>> {

@@ -36,7 +36,6 @@ mod jobs {
 }
 
 use anyhow::{Result, bail};
-use std::path::Path;
 use std::process::ExitCode;
 
 const USAGE: &str = include_str!("usage.txt");
@@ -61,7 +60,7 @@ fn run(args: &[&str]) -> Result<()> {
         ["test", options @ ..] => jobs::test::run(options),
         ["build", options @ ..] => jobs::build::run(options),
         ["notices"] => jobs::notices::run(),
-        ["weight"] => jobs::build::weigh(Path::new("dist")),
+        ["weight", options @ ..] => jobs::e2e::weigh(options),
         ["package"] => jobs::package::pack(None).map(drop),
         ["release", parts @ ..] => jobs::release::run(parts),
         ["lint"] => jobs::test::run(args),

@@ -1,12 +1,12 @@
-//! `./dev build` and `./dev weight`.
+//! `./dev build`.
 
 use crate::files;
 use crate::install::rust::Toolchain;
-use crate::install::{pinned, tools};
+use crate::install::tools;
 use crate::process::{Run, command};
 use crate::progress::timed;
 use crate::site::{self, plan::Plan};
-use anyhow::{Result, bail, ensure};
+use anyhow::{Result, bail};
 use std::path::{Path, PathBuf};
 
 pub fn run(options: &[&str]) -> Result<()> {
@@ -22,9 +22,7 @@ pub fn run(options: &[&str]) -> Result<()> {
     // Fetch wasm-opt now, so that a failed download is reported before the long compilation.
     tools::wasm_opt()?;
     site::pages::address()?;
-    timed("building the page for release", 480, || site::build(&plan, &plan.programs, &toolchain, dist))?;
-    let within_limit = weigh(dist);
-    if toolchain.small_std { within_limit } else { Ok(()) }
+    timed("building the page for release", 480, || site::build(&plan, &plan.programs, &toolchain, dist))
 }
 
 /// Builds the named programs, or all of them, without optimization. The default folder is `dist/`.
@@ -44,10 +42,4 @@ pub fn command_line() -> Result<PathBuf> {
 /// Whether `dist/` contains a build.
 pub fn exists() -> bool {
     Path::new("dist/index.html").is_file()
-}
-
-/// Prints the download size of the first screen, and fails above the limit.
-pub fn weigh(dist: &Path) -> Result<()> {
-    ensure!(dist.join("index.html").is_file(), "{} contains no build; run ./dev build first", dist.display());
-    tools::node()?.arg("crates/browser-tests/weight.mjs").arg(dist).arg(pinned("WEIGHT_LIMIT")?).run()
 }

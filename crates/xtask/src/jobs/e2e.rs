@@ -2,6 +2,7 @@
 
 use super::build;
 use crate::files;
+use crate::install::rust::Toolchain;
 use crate::install::{browsers, tools};
 use crate::process::{Run, command};
 use anyhow::Result;
@@ -32,6 +33,17 @@ pub fn built_harness(engine: &str) -> Result<Command> {
 pub fn tool(args: &[&str]) -> Result<()> {
     let engine = args.windows(2).find(|pair| pair[0] == "--engine").map_or("chromium", |pair| pair[1]);
     harness(engine)?.args(args).run()
+}
+
+/// `./dev weight`.
+pub fn weigh(options: &[&str]) -> Result<()> {
+    harness("chromium")?.args(["weight", "--mermaid"]).arg(tools::npm_package("mermaid")?).args(options).run()
+}
+
+/// Fails if a first visit to `dist/` downloads too much. The limits assume the small standard library.
+pub fn limit_weight() -> Result<()> {
+    let within_limits = built_harness("chromium")?.args(["weight", "--bytes"]).run();
+    if Toolchain::install(true)?.small_std { within_limits } else { Ok(()) }
 }
 
 /// `./dev soak`. Builds the page and the command line, unless the options name other builds.

@@ -104,10 +104,10 @@ fn lint_and_build(native_build: &str) -> Result<Vec<Outcome>> {
 
 fn test_release_build(cases: &str) -> Result<Vec<Outcome>> {
     if !build::exists() {
-        note("Skipping the npm package and the browser cases, which need the release build.");
+        note("Skipping the npm package, the weight and the browser cases, which need the release build.");
         return Ok(Vec::new());
     }
-    let mut outcomes = vec![foreground("npm package", &["dist"])?];
+    let mut outcomes = vec![foreground("npm package", &["dist"])?, foreground("weight", &[])?];
     outcomes.extend(in_browsers(ENGINES, &[["--cases", cases], AT_A_TIME].concat())?);
     Ok(outcomes)
 }

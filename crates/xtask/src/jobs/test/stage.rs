@@ -43,6 +43,7 @@ const STAGES: &[Stage] = &[
     stage("long build", Some(1320), Counts::OneTest, |_| native::build(Size::Long)),
     stage("long tests", Some(3600), Counts::Suite, |_| native::test(Size::Long)),
     stage("npm package", Some(30), Counts::Suite, |dist| package::test(dist.first().map(Path::new))),
+    stage("weight", Some(45), Counts::OneTest, |_| e2e::limit_weight()),
     stage("trunk", Some(1500), Counts::Suite, trunk::test),
     stage("recipes", Some(300), Counts::Suite, |_| recipes::test()),
     stage("e2e chromium", None, Counts::Suite, |options| e2e::test("chromium", options)),

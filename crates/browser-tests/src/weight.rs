@@ -1,0 +1,128 @@
+//! `e2e weight`: measures the bytes and seconds of a first visit in Chromium, and limits the bytes.
+
+use crate::browser::{Browsers, Engine, Preferences};
+use crate::options::Options;
+use crate::page::Page;
+use crate::server::Site;
+use anyhow::{Context, Result, ensure};
+use serde_json::json;
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+const USAGE: &str = "\
+e2e weight [options]   the bytes and seconds of a first visit, with gzip at 1.6 Mbit/s and 150 ms
+
+  --bytes              only checks the bytes against their limits
+  --files              lists the files of each visit
+  --mermaid FOLDER     also measures a Mermaid diagram, using the npm package in FOLDER
+  --dir DIR            the folder that is served (dist)
+";
+
+const BYTES_PER_SECOND: u32 = 200_000;
+const LATENCY_MILLISECONDS: u32 = 150;
+
+/// The link of `protocol raft`, `nodes 5`, `clients 1` and `load 3 pause 20`.
+const RAFT: &str = "#p1.ACcwDAA3iAFhZINZBrekCFijwe3IyQe2UYAJKRGcRQ2gc0JcAOjsrD0";
+/// [`FIVE`](crate::measure::FIVE), exported with `paxos-playground export FILE --as mermaid --to 200`.
+const DIAGRAM: &str = include_str!("five.mermaid");
+
+const PLAYABLE: &str = concat!(include_str!("weight.js"), "return untilPlayable()");
+const READABLE: &str = concat!(include_str!("weight.js"), "return untilReadable()");
+
+/// The ways into the site: name, file, fragment, measuring script, and the limit in units of 1,000 bytes.
+const WAYS: [(&str, &str, &str, &str, u64); 5] = [
+    ("a frame with five Raft servers", "embed.html", RAFT, PLAYABLE, 800),
+    ("the same run as a link", "index.html", RAFT, PLAYABLE, 1_100),
+    ("lesson 1.1", "index.html", "#course/two-answers", PLAYABLE, 1_100),
+    ("level 1", "index.html", "#course/level-01-majority", PLAYABLE, 1_700),
+    ("the welcome screen, until it can be read", "index.html", "", READABLE, 40),
+];
+
+/// `e2e weight`. Returns whether every way is within its limit.
+pub async fn run(mut options: Options) -> Result<bool> {
+    if options.flag("--help") {
+        print!("{USAGE}");
+        return Ok(true);
+    }
+    let folder = PathBuf::from(options.value("--dir")?.unwrap_or_else(|| "dist".into()));
+    let mermaid = options.value("--mermaid")?.map(PathBuf::from);
+    let (has_seconds, lists_files) = (!options.flag("--bytes"), options.flag("--files"));
+    options.done()?;
+    ensure!(folder.join("index.html").is_file(), "there is no build in {}: ./dev build first", folder.display());
+    let table = Table { browsers: Browsers::new(Path::new("target/e2e"))?, has_seconds, lists_files };
+    println!("| until it can be played | KB | limit | seconds |\n| --- | --- | --- | --- |");
+    let site = serve(&folder).await?;
+    let mut is_within_limits = true;
+    for (name, file, fragment, script, limit) in WAYS {
+        is_within_limits &= table.print_row(name, &site.url(&[file, fragment].concat()), script, Some(limit)).await?;
+    }
+    if let Some(package) = mermaid {
+        let site = serve(&package.join("dist")).await?;
+        let url = site.put("/diagram.html", &diagram_page());
+        table.print_row("a Mermaid diagram, until it is drawn", &url, PLAYABLE, None).await?;
+    }
+    Ok(is_within_limits)
+}
+
+async fn serve(folder: &Path) -> Result<Site> {
+    let site = Site::start(folder, "/", 0, false).await?;
+    site.compress();
+    Ok(site)
+}
+
+/// Uses Mermaid's lightest form, the module that loads only the kind of diagram that it draws.
+fn diagram_page() -> String {
+    format!(
+        "<!doctype html><meta charset=utf-8><link rel=icon href='data:,'><pre class=mermaid>{DIAGRAM}</pre>
+        <script type=module>import mermaid from './mermaid.esm.min.mjs';
+        mermaid.initialize({{ startOnLoad: false }}); await mermaid.run(); performance.mark('paxos-playable')</script>"
+    )
+}
+
+struct Table {
+    browsers: Browsers,
+    has_seconds: bool,
+    lists_files: bool,
+}
+
+struct Visit {
+    seconds: f64,
+    /// The compressed size of each file.
+    files: BTreeMap<String, u64>,
+}
+
+impl Table {
+    /// Returns whether the bytes are within the limit.
+    async fn print_row(&self, name: &str, url: &str, script: &str, limit: Option<u64>) -> Result<bool> {
+        // The server compresses the files during this visit, so only a second one can be timed.
+        let files = self.visit(url, script, false).await?.files;
+        let seconds = match self.has_seconds {
+            true => format!("{:.1}", self.visit(url, script, true).await?.seconds),
+            false => String::new(),
+        };
+        let kilobytes = files.values().sum::<u64>().div_ceil(1_000);
+        let is_over = limit.is_some_and(|limit| kilobytes > limit);
+        let limit = limit.map(|limit| limit.to_string()).unwrap_or_default();
+        println!("| {name} | {kilobytes} | {limit}{} | {seconds} |", if is_over { ", EXCEEDED" } else { "" });
+        if is_over || self.lists_files {
+            files.iter().for_each(|(file, bytes)| println!("{bytes:>12}  {file}"));
+        }
+        Ok(!is_over)
+    }
+
+    /// Opens `url` in a new browser.
+    async fn visit(&self, url: &str, script: &str, is_throttled: bool) -> Result<Visit> {
+        let page = Page { browser: self.browsers.start(Engine::Chromium, &Preferences::default()).await? };
+        if is_throttled {
+            let network = json!({ "offline": false, "latency": LATENCY_MILLISECONDS,
+                "downloadThroughput": BYTES_PER_SECOND, "uploadThroughput": BYTES_PER_SECOND });
+            page.browser.devtools("Network.enable", json!({})).await?;
+            page.browser.devtools("Network.emulateNetworkConditions", network).await?;
+        }
+        page.goto(url).await?;
+        let mut found = page.script(script, vec![]).await.with_context(|| format!("measuring {url}"))?;
+        page.browser.close().await;
+        let seconds = found["milliseconds"].as_f64().context("the script returned no time")? / 1e3;
+        Ok(Visit { seconds, files: serde_json::from_value(found["files"].take())? })
+    }
+}
