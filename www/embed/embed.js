@@ -251,6 +251,7 @@
       this.#near = new view.IntersectionObserver((all) => all.some((one) => one.isIntersecting) && this.#begin(), margins);
       this.#seen = new view.IntersectionObserver((all) => all.some((one) => one.isIntersecting) && this.#playAlone());
       this.#near.observe(this);
+      this.#showTitle();
       this.#textChanged();
     }
 
@@ -511,6 +512,8 @@
     async #showTitle() {
       const language = this.#language();
       this.#heading.textContent ||= this.title || (language === "zh" ? CHINESE : ENGLISH).loading;
+      // An element far outside the viewport fetches nothing.
+      if (this.hasAttribute("src") && !this.#frame) return;
       // `#open` reports a file that cannot be fetched.
       const title = this.title || titleOf(await this.#content().catch(() => null), language);
       if (title) this.#heading.textContent = title;
