@@ -110,7 +110,10 @@
       if (!busy && !wasReady) requestAnimationFrame(beReady);
     },
     // The host hears only of a failure that keeps its run from opening.
-    unloaded: () => (!here || busy) && !fatal && told.failed("load", "", "", "Part of the playground could not be downloaded."),
+    async unloaded() {
+      await sandboxCheck;
+      if ((!here || busy) && !fatal) told.failed("load", "", "", "Part of the playground could not be downloaded.");
+    },
     moved(moment, tick, position, eventCount, playing) {
       moved = { moment, tick: Number(tick), position: Number(position), eventCount: Number(eventCount), playing: playing === "true" };
       // Another run may have longer captions.
@@ -199,7 +202,7 @@
     told.failed("load", "", "", document.querySelector(".is-sandbox > .in-en")?.textContent ?? "");
   }
 
-  if (self.origin === "null") fetch(script).catch(() => fetch(script, { mode: "no-cors" }).then(explainSandbox, () => {}));
+  const sandboxCheck = self.origin === "null" && fetch(script).catch(() => fetch(script, { mode: "no-cors" }).then(explainSandbox, () => {}));
 
   noteReader();
   addEventListener("focus", noteReader);

@@ -99,12 +99,12 @@ impl Fixture {
 
     /// Whether the page's WebAssembly is split into two files, as in a release build.
     pub fn is_split(&self) -> Result<bool> {
-        Ok(std::fs::read_to_string(self.dist.join("index.html"))?.contains("data-second"))
+        Ok(self.dist.join("part-page.wasm").try_exists()?)
     }
 
     /// Ends the case as ignored unless the build is split.
     pub fn needs_split_build(&self) -> Result<()> {
-        ensure!(self.is_split()?, Ignored("only a release build has a second WebAssembly file"));
+        ensure!(self.is_split()?, Ignored("only a release build is split into parts"));
         Ok(())
     }
 

@@ -2,7 +2,7 @@
 //! root.
 //!
 //! Each file in [`jobs`] implements a command. [`install`] provides the tools, [`site`] builds and serves the page, and
-//! [`split`] divides the page's WebAssembly into two files.
+//! [`split`] divides the page's WebAssembly into parts.
 
 mod archive;
 mod files;

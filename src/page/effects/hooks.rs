@@ -46,10 +46,7 @@ fn listen_to_tab(playground: &RunController) -> Option<[Listener; 5]> {
 }
 
 fn on_leave(playground: &RunController) {
-    // The code that handles actions may not be loaded yet, and a page that is closing must not wait for it.
-    if playground.0.state.borrow().needs_saving() {
-        playground.dispatch(RouteAction::Leaving);
-    }
+    playground.dispatch(RouteAction::Leaving);
     code_marks::remove_all();
 }
 

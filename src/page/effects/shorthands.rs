@@ -50,7 +50,7 @@ impl RunController {
     }
 
     pub fn open_example(&self, scenario: Scenario) {
-        self.dispatch(RunAction::OpenExample(Box::new(Session::new(scenario))));
+        self.dispatch(RunAction::OpenExample(Box::new(scenario)));
     }
 
     pub fn back_to_previous(&self) {

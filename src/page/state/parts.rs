@@ -2,6 +2,7 @@
 //!
 //! An action that lacks a part waits for it, while the open run stays usable. So whatever the page shows has its parts.
 
+use super::storage::stuck::StuckCode;
 use super::route::{Place, RouteAction};
 use super::storage::{Startup, Visit};
 use super::{Action, Dialog, EditorAction, Effect, PageAction, Playground, RunAction};
@@ -94,6 +95,11 @@ impl PartSet {
         Some(Self::of_place(place) | saved.unwrap_or(Self::NONE))
     }
 
+    /// An empty run of the default protocol stands in for one with stuck code.
+    fn of_stuck_code(visit: &Visit) -> Self {
+        Self::of_protocol(ProtocolName::default()).when(visit.stuck != StuckCode::default())
+    }
+
     /// Returns what the page lacks before it can start. Ask again once that has loaded.
     pub fn missing_at_start(startup: &Startup, loaded: Self) -> Self {
         let Startup { visit, last, embed, expected, .. } = startup;
@@ -104,7 +110,8 @@ impl PartSet {
             (Some(_), Some(scenario)) => Self::of_scenario(scenario) | run().when(visit.entry.link.is_some()),
             (Some(_), None) => run(),
         };
-        (needed | Self::named(["panels"]).when(embed.is_some_and(|embed| embed.show.is_panel()))).without(loaded)
+        let panels = Self::named(["panels"]).when(embed.is_some_and(|embed| embed.show.is_panel()));
+        (needed | panels | Self::of_stuck_code(visit)).without(loaded)
     }
 }
 
@@ -126,19 +133,21 @@ impl Dialog {
 impl Playground {
     fn parts_for(&self, action: &Action) -> PartSet {
         match action {
+            Action::Route(RouteAction::Navigated(visit)) if visit.entry.has_same_run(&self.route.entry) => PartSet::NONE,
             Action::Route(RouteAction::Navigated(visit)) => {
                 let screen = (!self.route.is_embedded).then(|| PartSet::of_screen(visit, self.conditions.loaded));
                 let link = visit.saved_run.as_ref().map(|run| &run.link).or(visit.entry.link.as_ref());
-                screen.flatten().unwrap_or_else(|| PartSet::of_first_link([link]))
+                screen.flatten().unwrap_or_else(|| PartSet::of_first_link([link])) | PartSet::of_stuck_code(visit)
             }
             Action::Route(RouteAction::LastRunRead(last)) => {
                 PartSet::of_first_link([last.as_ref().map(|run| &run.link)])
             }
-            Action::Run(RunAction::OpenScenario(scenario)) => PartSet::of_scenario(scenario),
+            Action::Run(RunAction::OpenScenario(scenario) | RunAction::OpenExample(scenario)) => PartSet::of_scenario(scenario),
             Action::Run(RunAction::Open(session)) => PartSet::of_scenario(session.scenario()),
             Action::Run(RunAction::Import(_) | RunAction::OpenSaved(_)) => PartSet::ALL,
             Action::Page(PageAction::Dialog(Some(dialog))) => PartSet::ALL.when(dialog.is_tool()),
-            Action::Editor(EditorAction::Open { .. } | EditorAction::Replace(_)) => PartSet::ALL,
+            Action::Editor(EditorAction::Open { .. } | EditorAction::Replace(_) | EditorAction::Reopen(..) | EditorAction::OpenOwn(_) | EditorAction::ChangeLibrary(_)) => PartSet::ALL,
+            Action::Editor(EditorAction::OpenCode) if self.run.writing.restored.is_some() => PartSet::ALL,
             Action::Editor(_) => PartSet::of_code_editor(),
             _ => PartSet::NONE,
         }
@@ -146,9 +155,14 @@ impl Playground {
 
     /// Returns the action if its parts are there. Otherwise asks for them, and keeps the action until they arrive.
     pub(super) fn admit(&mut self, action: Action) -> Option<Action> {
-        if matches!(action, Action::Route(RouteAction::Navigated(_)) | Action::Run(RunAction::OpenScenario(_))) {
+        match &action {
+            // One navigation fires two events. The user may also have come back from a place that is still loading.
+            Action::Route(RouteAction::Navigated(visit)) if visit.entry.has_same_run(&self.route.entry) => {
+                self.waiting.retain(|waiting| !matches!(waiting, Action::Route(RouteAction::Navigated(_))));
+            }
             // What waits was meant for the run that the user now leaves.
-            self.waiting.clear();
+            Action::Route(RouteAction::Navigated(_)) | Action::Run(RunAction::OpenScenario(_) | RunAction::OpenExample(_)) => self.waiting.clear(),
+            _ => {}
         }
         let loaded = self.conditions.loaded;
         if loaded == PartSet::ALL {

@@ -7,7 +7,6 @@ use crate::browser::Preferences;
 use crate::cases;
 use crate::page::{Page, starts_with};
 use crate::scripts;
-use crate::server::Fault;
 use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
 use serde_json::json;
@@ -21,7 +20,6 @@ pub const CASES: &[Case] = cases![
     a_sandboxed_frame_and_the_api_run_code,
     a_simple_rule_is_broken_by_hand,
     the_bug_lab_tests_a_mistake,
-    a_missing_runtime_is_named,
 ];
 
 const GOLDEN_DIGEST: &str = include_str!("../../../../tests/scripts/golden.txt");
@@ -35,7 +33,6 @@ pub async fn until_editor(page: &Page) -> Result<()> {
 async fn coding(fixture: &Fixture) -> Result<Rc<Page>> {
     let page = fixture.open("index.html").await?;
     step_to(&page, "20+1").await?;
-    ensure!(!fixture.site.requests().iter().any(|path| path.contains("runtime.wasm")), "Paxos loads the runtime");
     page.click("button", "Code").await?;
     until_editor(&page).await?;
     Ok(page)
@@ -183,8 +180,3 @@ async fn the_bug_lab_tests_a_mistake(fixture: Fixture) -> Result<()> {
     fixture.expect_no_errors(&page).await
 }
 
-async fn a_missing_runtime_is_named(fixture: Fixture) -> Result<()> {
-    fixture.site.fail("runtime.wasm", Fault::Cut);
-    let page = coding(&fixture).await?;
-    until_problem(&page, 1, "runtime could not be loaded").await
-}

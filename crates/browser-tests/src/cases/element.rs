@@ -229,7 +229,7 @@ async fn elements_share_the_compiled_module(fixture: Fixture) -> Result<()> {
     for (number, nodes) in (0..).zip(3..6) {
         has_nodes(&page, number, nodes).await?;
     }
-    let fetched = playground.requests().iter().filter(|path| path.contains("frame_bg.wasm")).count();
+    let fetched = playground.requests().iter().filter(|path| path.contains("app_bg.wasm")).count();
     ensure!(fetched == 1, "the module was fetched {fetched} times");
     expect_no_errors(&page).await
 }

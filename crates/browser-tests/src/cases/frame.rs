@@ -135,7 +135,7 @@ async fn a_frame_that_plays_loads_only_the_player(fixture: Fixture) -> Result<()
         page.leave_frame().await?;
     }
     let requests = fixture.site.requests();
-    let unwanted = ["app_bg.wasm", "_second.wasm", "editor.js", "sw.js", "manifest", "checker"];
+    let unwanted = ["part-pa", "part-editor", "part-tools", "runtime", "editor.js", "sw.js", "manifest", "checker"];
     let loaded: Vec<_> = requests.iter().filter(|path| unwanted.iter().any(|part| path.contains(part))).collect();
     ensure!(loaded.is_empty(), "a frame that only plays loads {loaded:?}");
     enter(&page).await?;

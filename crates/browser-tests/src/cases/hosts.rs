@@ -131,7 +131,7 @@ async fn the_element_plays_after_moving_to_another_document(fixture: Fixture) ->
 async fn a_slow_frame_reports_the_decision_of_a_run_that_it_has_not_drawn(fixture: Fixture) -> Result<()> {
     fixture.needs_split_build()?;
     let hosts = Hosts::start(&fixture).await?;
-    hosts.playground.fail("frame_bg.wasm", Fault::Held);
+    hosts.playground.fail("app_bg.wasm", Fault::Held);
     hosts.call(&format!("commandEarly({:?})", hosts.playground.url("embed.html"))).await?;
     hosts.playground.clear_faults();
     until_text(&hosts.page, "the decisions", "return cases.decisions.join()", "teal").await

@@ -1,5 +1,6 @@
 //! Saving runs per tab, and recovering from network and storage failures.
 
+use super::parts::retry;
 use super::person::{
     command_node, node_is, open_dialog, shared_link, step_to, unfold_check, until_address_leaves, until_moment,
 };
@@ -16,16 +17,10 @@ pub const CASES: &[Case] = cases![
     each_tab_gets_back_its_own_run,
     back_leaves_a_pasted_link,
     full_storage_does_not_restore_a_stale_run,
-    the_second_file_loads_without_user_input,
-    the_page_waits_for_the_network_and_goes_on,
-    a_slow_network_stops_nothing,
     a_slow_stylesheet_hides_no_new_element,
-    input_during_loading_is_replayed_in_order,
-    a_new_version_is_distinguished_from_a_failure,
     a_failed_load_keeps_the_saved_run,
     without_its_script_the_page_says_what_to_do,
     a_check_after_a_failure_works,
-    resizing_during_loading_does_not_block,
 ];
 
 /// Opens `url` in a new tab and switches to it. Returns the previous tab.
@@ -61,19 +56,6 @@ async fn open(fixture: &Fixture, site: &Site) -> Result<Rc<Page>> {
     page.goto(&site.url("index.html")).await?;
     page.mounted().await?;
     Ok(page)
-}
-
-/// Waits for the second WebAssembly file, if the build has one.
-async fn complete(page: &Page, fixture: &Fixture) -> Result<()> {
-    if fixture.is_split()? {
-        page.until("the second file is there", "return performance.getEntriesByName('paxos-complete').length").await?;
-        page.until(
-            "the error panel's styles have loaded",
-            "return !!document.querySelector('link[href*=\"panic.css\"]')?.sheet",
-        )
-        .await?;
-    }
-    Ok(())
 }
 
 /// Each tab reloads its own run. A new tab opens the most recently changed run.
@@ -166,56 +148,8 @@ async fn full_storage_does_not_restore_a_stale_run(fixture: Fixture) -> Result<(
     fixture.expect_no_errors(&page).await
 }
 
-/// The second WebAssembly file loads right after the first screen, so the page then works offline.
-async fn the_second_file_loads_without_user_input(fixture: Fixture) -> Result<()> {
-    fixture.needs_split_build()?;
-    let site = own_site(&fixture).await?;
-    let page = open(&fixture, &site).await?;
-    complete(&page, &fixture).await?;
-    site.fail("", Fault::Cut);
-    step_to(&page, "20+1").await?;
-    crash(&page, "n3").await?;
-    fixture.expect_no_errors(&page).await
-}
-
-/// While offline, the first action shows a message and waits for the network.
-async fn the_page_waits_for_the_network_and_goes_on(fixture: Fixture) -> Result<()> {
-    fixture.needs_split_build()?;
-    let site = own_site(&fixture).await?;
-    site.fail("app_second.wasm", Fault::Cut);
-    let page = open(&fixture, &site).await?;
-    page.until("the rescue script has loaded", "return document.querySelector('link[href*=\"panic.css\"]')").await?;
-    site.fail("", Fault::Cut);
-    page.press("ArrowRight").await?;
-    page.says("There is no connection.").await?;
-    page.find("button", "Try again").await?;
-    site.clear_faults();
-    page.click("button", "Try again").await?;
-    // The queued key press runs exactly once.
-    until_moment(&page, "0+1").await?;
-    page.gone("button", "Try again").await?;
-    step_to(&page, "20+1").await
-}
-
-/// The page shows a loading message and stays responsive.
-async fn a_slow_network_stops_nothing(fixture: Fixture) -> Result<()> {
-    fixture.needs_split_build()?;
-    let site = own_site(&fixture).await?;
-    site.fail("app_second.wasm", Fault::Held);
-    let page = open(&fixture, &site).await?;
-    page.click("button", "Share").await?;
-    page.says("Loading the rest of the playground").await?;
-    // A blocked page would draw no frame while the server holds the file.
-    page.settle().await?;
-    site.clear_faults();
-    page.find("dialog", "Share").await?;
-    ensure!(!page.has_blocked().await?, "the page blocked on the second file");
-    fixture.expect_no_errors(&page).await
-}
-
 async fn a_slow_stylesheet_hides_no_new_element(fixture: Fixture) -> Result<()> {
-    const ARE_LOADING: &str = "const links = [...document.querySelectorAll('link[rel=stylesheet]')];
-        return links.filter((it) => /rest|panic/.test(it.href) && !it.sheet).length === 2";
+    const IS_LOADING: &str = "return document.querySelector('link[href*=\"panic.css\"]')?.sheet === null";
     // Asking for an element's size would make WebKit style it. An observer sees only what the browser draws.
     const ADD_ELEMENT: &str = "window.drawn = false;
         const added = document.createElement('p');
@@ -223,61 +157,16 @@ async fn a_slow_stylesheet_hides_no_new_element(fixture: Fixture) -> Result<()> 
         new ResizeObserver(([entry]) => (window.drawn ||= entry.contentRect.height > 0)).observe(added);
         document.getElementById('paxos-app').append(added)";
     let site = own_site(&fixture).await?;
-    for sheet in ["rest.css", "panic.css"] {
-        site.fail(sheet, Fault::Held);
-    }
+    site.fail("panic.css", Fault::Held);
     let page = open(&fixture, &site).await?;
-    page.until("both sheets are loading", ARE_LOADING).await?;
+    page.until("the sheet is loading", IS_LOADING).await?;
     // While the page starts, its own measurements can reveal the first elements.
     for _ in 0..5 {
         page.script(ADD_ELEMENT, vec![]).await?;
         page.until("the new element is drawn", "return window.drawn").await?;
     }
-    page.until("both sheets are still loading", ARE_LOADING).await?;
+    page.until("the sheet is still loading", IS_LOADING).await?;
     fixture.expect_no_errors(&page).await
-}
-
-/// Keys pressed during loading run in order. An impatient second Space does not pause playback.
-async fn input_during_loading_is_replayed_in_order(fixture: Fixture) -> Result<()> {
-    fixture.needs_split_build()?;
-    let site = own_site(&fixture).await?;
-    site.fail("app_second.wasm", Fault::Held);
-    let page = open(&fixture, &site).await?;
-    for key in ["+", "+", "Space", "Space"] {
-        page.press(key).await?;
-    }
-    site.clear_faults();
-    // Playback is too short to catch the Pause button. If Space had paused it, there would be no Go on button.
-    page.find("button", "Go on").await?;
-    page.says("2×").await?;
-    fixture.expect_no_errors(&page).await
-}
-
-/// After a deployment, the second file is missing or belongs to another build. The page offers to reload.
-async fn a_new_version_is_distinguished_from_a_failure(fixture: Fixture) -> Result<()> {
-    fixture.needs_split_build()?;
-    let mut other = std::fs::read(fixture.dist.join("app_second.wasm"))?;
-    let mark = other.windows(2).position(|two| two == b"~b").context("the module has no build ID")? + 2;
-    other[mark] = if other[mark] == b'1' { b'2' } else { b'1' };
-    for fault in [Fault::Other(other), Fault::Missing] {
-        let site = own_site(&fixture).await?;
-        site.fail("app_second.wasm", fault);
-        let page = open(&fixture, &site).await?;
-        page.until("the rescue script has loaded", "return document.querySelector('link[href*=\"panic.css\"]')")
-            .await?;
-        page.press("ArrowRight").await?;
-        page.says("Part of the page could not be loaded.").await?;
-        // Now deploy the new HTML too.
-        let index = std::fs::read_to_string(fixture.dist.join("index.html"))?.replace("?v=", "?v=new");
-        site.fail("index.html", Fault::Other(index.into_bytes()));
-        page.says("There is a new version of this page").await?;
-        site.clear_faults();
-        page.click("button", "Reload").await?;
-        page.gone("button", "Reload").await?;
-        page.mounted().await?;
-        step_to(&page, "20+1").await?;
-    }
-    Ok(())
 }
 
 async fn a_failed_load_keeps_the_saved_run(fixture: Fixture) -> Result<()> {
@@ -287,14 +176,8 @@ async fn a_failed_load_keeps_the_saved_run(fixture: Fixture) -> Result<()> {
     crash(&page, "n3").await?;
     site.fail("app_bg.wasm", Fault::Cut);
     page.reload().await?;
-    page.find("alertdialog", "The playground could not be loaded").await?;
-    page.says("Your run is saved in this link").await?;
-    page.goto(&site.url("index.html")).await?;
-    page.says("this browser keeps your last run").await?;
-    ensure!(!page.has("button", "Open without this run").await?, "a network failure offers to discard the run");
-    site.clear_faults();
-    page.click("button", "Reload").await?;
-    page.gone("alertdialog", "The playground could not be loaded").await?;
+    page.says("could not be downloaded").await?;
+    retry(&site, &page).await?;
     page.mounted().await?;
     node_is(&page, "n3", "n3, down").await
 }
@@ -321,7 +204,6 @@ async fn a_check_after_a_failure_works(fixture: Fixture) -> Result<()> {
     for part in ["www/checker.js", "www/checking.js", "/checker.js", "checker_bg.wasm"] {
         let site = own_site(&fixture).await?;
         let page = open(&fixture, &site).await?;
-        complete(&page, &fixture).await?;
         site.fail(part, Fault::Cut);
         page.click("button", "Check").await?;
         unfold_check(&page).await?;
@@ -335,19 +217,3 @@ async fn a_check_after_a_failure_works(fixture: Fixture) -> Result<()> {
     Ok(())
 }
 
-/// The redraw waits for the second file without blocking the page on a synchronous request.
-async fn resizing_during_loading_does_not_block(fixture: Fixture) -> Result<()> {
-    fixture.needs_split_build()?;
-    const WIDTH: &str = "document.querySelector('.stage-drawing')?.viewBox.baseVal.width";
-    let site = own_site(&fixture).await?;
-    site.fail("app_second.wasm", Fault::Held);
-    let page = open(&fixture, &site).await?;
-    // The stage is drawn only once its size is known.
-    let before = page.until("the stage is drawn", &format!("return {WIDTH}")).await?;
-    page.resize(1000, 700).await?;
-    page.settle().await?;
-    site.clear_faults();
-    page.until("the drawing follows", &format!("return {WIDTH} < {before} - 100")).await?;
-    ensure!(!page.has_blocked().await?, "the page blocked on deferred code; run ./dev record");
-    Ok(())
-}

@@ -27,6 +27,7 @@ mod log;
 mod marking;
 mod motion;
 mod offline;
+mod parts;
 mod person;
 mod recipes;
 mod selection;
@@ -69,6 +70,7 @@ fn all() -> impl Iterator<Item = &'static Case> {
         share::CASES,
         marking::CASES,
         keeping::CASES,
+        parts::CASES,
         writing::CASES,
         check::CASES,
         exercise::CASES,

@@ -74,14 +74,13 @@ const QUICK: &[&str] = &[
 
 /// The cases that depend most on the release build or on the engine. They run in all three engines.
 const RELEASE: &[&str] = &[
-    // The split into two files, and their loading.
-    "smoke::loads_only_what_is_weighed",
-    "smoke::the_second_file_loads_once",
-    "smoke::an_early_click_waits_for_the_second_file",
+    // The parts, and their loading.
+    "parts::the_rest_arrives_once_and_by_itself",
+    "parts::an_early_click_waits_while_the_run_goes_on",
+    "parts::every_part_survives_a_stall_and_a_cut",
+    "parts::a_missing_runtime_is_no_verdict",
+    "parts::a_frame_offers_to_retry_its_diagram",
     "smoke::a_trap_shows_the_panel",
-    "keeping::the_page_waits_for_the_network_and_goes_on",
-    "keeping::a_slow_network_stops_nothing",
-    "keeping::resizing_during_loading_does_not_block",
     // The optimized programs compute what the native one does.
     "api::draws_and_digests_are_the_golden_ones",
     "api::a_search_comes_to_what_it_comes_to_natively",

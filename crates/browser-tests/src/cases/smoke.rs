@@ -5,7 +5,6 @@ use crate::axe;
 use crate::browser::Preferences;
 use crate::cases;
 use crate::page::Page;
-use crate::server::{Fault, Site};
 use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
 use serde_json::json;
@@ -13,18 +12,13 @@ use serde_json::json;
 pub const CASES: &[Case] = cases![
     loads_under_a_subpath,
     the_readme_plays,
-    loads_only_what_is_weighed,
-    the_second_file_loads_once,
-    an_early_click_waits_for_the_second_file,
     opened_from_a_file_the_page_names_the_remedy,
-    without_the_second_file_the_page_says_so,
     browser_options_take_effect,
     embed_loads_in_a_sandbox_of_another_origin,
     importing_the_module_mounts_nothing,
     a_trap_shows_the_panel,
     the_panel_speaks_chinese,
     the_panel_is_accessible,
-    a_page_that_cannot_load_says_so,
 ];
 
 async fn loads_under_a_subpath(fixture: Fixture) -> Result<()> {
@@ -45,85 +39,6 @@ async fn the_readme_plays(fixture: Fixture) -> Result<()> {
     until_tick(&page, 110).await?;
     page.says("n2 refuses the late request").await?;
     fixture.expect_no_errors(&page).await
-}
-
-/// The first screen must load only the files named in index.html, because `./dev weight` counts only those. It must
-/// also never block on a later file. Both rules apply in every language, theme and width.
-async fn loads_only_what_is_weighed(fixture: Fixture) -> Result<()> {
-    let chinese = Preferences { dark: true, lang: "zh-CN".into(), ..Preferences::default() };
-    let narrow = Preferences { size: (390, 844), ..Preferences::default() };
-    for wanted in [Preferences::default(), chinese, narrow] {
-        let page = fixture.open_as(&wanted, "index.html").await?;
-        let unnamed = unnamed_requests(&fixture, &page).await?;
-        ensure!(unnamed.is_empty(), "{unnamed:?} are not named in index.html");
-        if fixture.is_split()? {
-            page.until("the second file has loaded", "return performance.getEntriesByName('paxos-complete').length")
-                .await?;
-        }
-        ensure!(
-            !page.has_blocked().await?,
-            "the first screen called deferred code: crates/xtask/deferred.txt is stale, run ./dev record"
-        );
-    }
-    Ok(())
-}
-
-async fn unnamed_requests(fixture: &Fixture, page: &Page) -> Result<Vec<String>> {
-    let named = std::fs::read_to_string(fixture.dist.join("index.html"))?;
-    let base = fixture.site.url("");
-    let is_unnamed = |url: &String| {
-        let file = url.strip_prefix(&base).unwrap_or(url);
-        !url.ends_with("__probe.js") && !named.contains(&format!("\"./{file}\""))
-    };
-    let first = "const [ready] = performance.getEntriesByName('paxos-ready');
-        const first = performance.getEntriesByType('resource').filter((entry) => entry.startTime < ready.startTime);
-        return first.map((entry) => entry.name)";
-    page.until("the first screen is ready", "return performance.getEntriesByName('paxos-ready').length").await?;
-    let asked: Vec<String> = serde_json::from_value(page.script(first, vec![]).await?)?;
-    Ok(asked.into_iter().filter(is_unnamed).collect())
-}
-
-async fn the_second_file_loads_once(fixture: Fixture) -> Result<()> {
-    fixture.needs_split_build()?;
-    let page = fixture.open("index.html").await?;
-    page.press("Tab").await?;
-    page.until("the second file has loaded", &format!("return {SECOND} === 1")).await?;
-    page.click("button", "Play").await?;
-    until_tick(&page, 65).await?;
-    page.says("is chosen").await?;
-    page.until("the file was requested once", &format!("return {SECOND} === 1")).await?;
-    fixture.expect_no_errors(&page).await
-}
-
-/// Counts the requests for the second WebAssembly file.
-const SECOND: &str =
-    "performance.getEntriesByType('resource').filter((entry) => entry.name.includes('app_second.wasm')).length";
-
-/// Clicks by script, so that no pointer movement starts the download early.
-async fn an_early_click_waits_for_the_second_file(fixture: Fixture) -> Result<()> {
-    fixture.needs_split_build()?;
-    let page = fixture.open("index.html").await?;
-    page.script(SHARE, vec![]).await?;
-    page.find("dialog", "Share").await?;
-    fixture.expect_no_errors(&page).await
-}
-
-const SHARE: &str =
-    "[...document.querySelectorAll('button')].find((button) => button.textContent.includes('Share')).click()";
-
-/// A scripted click cannot be queued until the file loads, so the error panel appears. Real input is queued, and the
-/// module `keeping` tests that.
-async fn without_the_second_file_the_page_says_so(fixture: Fixture) -> Result<()> {
-    fixture.needs_split_build()?;
-    let site = Site::start(&fixture.dist, "/cut/off/", 0, true).await?;
-    site.fail("app_second.wasm", Fault::Cut);
-    let page = fixture.blank(&Preferences::default()).await?;
-    page.goto(&site.url("index.html")).await?;
-    page.mounted().await?;
-    // Ignore the result, because the click throws when the app fails.
-    let _ = page.script(SHARE, vec![]).await;
-    page.find("alertdialog", "The playground could not be loaded").await?;
-    page.says("Part of the page could not be loaded.").await
 }
 
 /// Whether all transitions are off.
@@ -249,18 +164,6 @@ async fn the_panel_is_accessible(fixture: Fixture) -> Result<()> {
         .await?;
         axe::expect_no_violation(&page, if dark { "dark" } else { "light" }).await?;
     }
-    Ok(())
-}
-
-async fn a_page_that_cannot_load_says_so(fixture: Fixture) -> Result<()> {
-    let site = Site::start(&fixture.dist, "/broken/", 0, true).await?;
-    site.fail("/app", Fault::Missing);
-    let page = fixture.blank(&Preferences::default()).await?;
-    page.goto(&site.url("index.html#1-kept")).await?;
-    page.find("alertdialog", "The playground could not be loaded").await?;
-    page.says("Part of the page could not be loaded.").await?;
-    let field = page.find("textbox", "Link to this run").await?;
-    ensure!(field.prop("value").await?.unwrap_or_default().ends_with("#1-kept"), "the link was lost");
     Ok(())
 }
 

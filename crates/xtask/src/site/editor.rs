@@ -28,11 +28,14 @@ pub fn workspace() -> Result<PathBuf> {
     Ok(folder)
 }
 
-pub fn bundle(site: &Path) -> Result<()> {
-    let folder = workspace()?;
+/// Returns what esbuild prints for a file. The editor's packages include that tool.
+pub fn minified(file: &Path, options: &[&str]) -> Result<String> {
     let mut esbuild = tools::node()?;
-    esbuild.arg(folder.join("node_modules/esbuild/bin/esbuild")).arg(folder.join("main.js"));
-    let code =
-        esbuild.args(["--bundle", "--minify", "--format=esm", "--target=es2022", "--log-level=warning"]).read()?;
+    esbuild.arg(workspace()?.join("node_modules/esbuild/bin/esbuild")).arg(file).args(options);
+    esbuild.args(["--minify", "--target=es2022", "--log-level=warning"]).read()
+}
+
+pub fn bundle(site: &Path) -> Result<()> {
+    let code = minified(&workspace()?.join("main.js"), &["--bundle", "--format=esm"])?;
     files::write(site.join(FILE), format!("/*! Contains CodeMirror. See ../THIRD-PARTY-NOTICES.txt. */\n{code}"))
 }

@@ -6,13 +6,20 @@ use super::texts::Texts;
 use super::{editor, offline, pages, runtime, www};
 use crate::install::rust::Toolchain;
 use crate::process::{Run, in_parallel};
-use crate::{files, split};
-use anyhow::{Context, Result, ensure};
+use crate::files;
+use crate::split::{self, PartFile};
+use anyhow::{Context, Result};
+use serde_json::json;
 use std::path::Path;
 
 /// The WebAssembly features that rustc uses. wasm-opt needs them as flags, because the split files do not list them.
 pub const FEATURES: [&str; 6] =
     ["bulk-memory", "multivalue", "mutable-globals", "nontrapping-float-to-int", "reference-types", "sign-ext"];
+
+/// The files in `www/` that a first visit waits for.
+const MINIFIED: [&str; 10] = [
+    "../app.js", "blocks.js", "boot.css", "boot.js", "embed.js", "frame.js", "loader.js", "rest.css", "shell.js", "style.css",
+];
 
 /// `./dev stamp`: finishes a build that Trunk has made.
 pub fn trunk_hook() -> Result<()> {
@@ -28,14 +35,12 @@ pub fn trunk_hook() -> Result<()> {
 
 /// A release build also gets its service worker and its plain pages.
 pub fn finish(folder: &Path, release: bool) -> Result<()> {
+    list_parts(folder, if release { split_and_optimize(folder)? } else { vec![PartFile::core()] })?;
+    let id = bundle(folder)?;
     if release {
-        split_and_optimize(folder)?;
-        for script in ["app.js", "www/boot.js", "www/embed.js", "www/blocks.js"] {
-            files::edit(&folder.join(script), strip_script)?;
+        for file in MINIFIED.map(|name| folder.join("www").join(name)) {
+            files::write(&file, editor::minified(&file, &[])?)?;
         }
-    }
-    let id = bundle(folder, release)?;
-    if release {
         pages::write(folder)?;
         offline::complete_worker(folder, &id)?;
     }
@@ -43,25 +48,33 @@ pub fn finish(folder: &Path, release: bool) -> Result<()> {
 }
 
 /// Splits the page's WebAssembly and optimizes the files for size.
-fn split_and_optimize(folder: &Path) -> Result<()> {
-    split::split(folder, &linker_output(Plan::read(Path::new("."))?.program("app")?, true))?;
-    in_parallel([[split::FIRST_FILE, split::SECOND_FILE], split::FRAME_FILES].concat(), |file| {
-        let mut command = wasm_opt(&folder.join(file))?;
+fn split_and_optimize(folder: &Path) -> Result<Vec<PartFile>> {
+    let parts = split::split(folder, &linker_output(Plan::read(Path::new("."))?.program("app")?, true))?;
+    in_parallel(parts.iter().map(|part| folder.join(&part.file)), |file| {
+        let mut command = wasm_opt(&file)?;
         command.arg("-Oz").args(FEATURES.map(|feature| format!("--enable-{feature}")));
-        // `--converge` repeats the passes. It is slow and saves little, so only the first file uses it.
-        command.args((file == split::FIRST_FILE).then_some("--converge")).args(keeps_names().then_some("-g")).run()?;
+        command.args(keeps_names().then_some("-g")).run()?;
         // A name section has to stay in the order of its functions.
-        match keeps_names() {
-            true => Ok(()),
-            false => files::write(folder.join(file), split::order::by_similarity(&files::read(folder.join(file))?)?),
-        }
+        if keeps_names() { Ok(()) } else { files::write(&file, split::order::by_similarity(&files::read(&file)?)?) }
     })?;
-    Ok(())
+    Ok(parts)
+}
+
+/// Tells the loader which files there are.
+fn list_parts(folder: &Path, parts: Vec<PartFile>) -> Result<()> {
+    let runtime = PartFile { name: "runtime".to_owned(), file: runtime::FILE.to_owned(), bases: Vec::new() };
+    let entries = parts.into_iter().chain([runtime]).map(|PartFile { name, file, bases }| {
+        // `./dev serve` builds the runtime later.
+        let bytes = folder.join(&file).metadata().map_or(0, |file| file.len());
+        (name, json!({ "file": file, "bytes": bytes, "bases": bases }))
+    });
+    let list = serde_json::Value::Object(entries.collect()).to_string();
+    files::edit(&folder.join("www/loader.js"), |script| Ok(script.replace("JSON.parse(\"__PARTS__\")", &list)))
 }
 
 /// Joins files to save requests, and adds the build's id to every URL so that no cache mixes two builds. Returns
 /// that id.
-pub fn bundle(folder: &Path, is_split: bool) -> Result<String> {
+fn bundle(folder: &Path) -> Result<String> {
     let www = folder.join("www");
     files::edit(&www.join("blocks.js"), |blocks| Ok(files::read_text(www.join("embed.js"))? + blocks))?;
     for sheet in ["style.css", "rest.css"] {
@@ -76,19 +89,8 @@ pub fn bundle(folder: &Path, is_split: bool) -> Result<String> {
     for script in files::find(&www, "js") {
         files::edit(&script, |text| Ok(stamp_imports(text, &id)))?;
     }
-    pages.iter().try_for_each(|page| files::edit(page, |text| Ok(stamp_page(text, &id, is_split))))?;
+    pages.iter().try_for_each(|page| files::edit(page, |text| Ok(stamp_page(text, &id))))?;
     Ok(id)
-}
-
-/// Removes indentation and comment lines. Rejects multi-line template literals, because stripping could change their
-/// text.
-fn strip_script(script: &str) -> Result<String> {
-    let lines = script.lines().map(str::trim_start).filter(|line| *line != "//" && !line.starts_with("// "));
-    let checked = lines.map(|line| {
-        ensure!(line.matches('`').count() % 2 == 0, "write this template literal on one line, with \\n: {line}");
-        Ok(format!("{line}\n"))
-    });
-    checked.collect()
 }
 
 fn inline_imports(sheet: &str, folder: &Path) -> Result<String> {
@@ -109,16 +111,10 @@ fn stamp_imports(script: &str, id: &str) -> String {
 
 /// Inserts the build's id into a page, and removes comments and Trunk's `<link>` elements. Keeps empty lines, because
 /// they may be part of a scenario.
-fn stamp_page(page: &str, id: &str, is_split: bool) -> String {
+fn stamp_page(page: &str, id: &str) -> String {
     let is_comment = |line: &str| line.trim_start().starts_with("<!--") && line.trim_end().ends_with("-->");
     let lines = page.split_inclusive('\n').filter(|line| !line.contains("data-trunk") && !is_comment(line));
-    let page = lines.collect::<String>().replace("__BUILD__", id);
-    if is_split {
-        return page;
-    }
-    let [frame_first, frame_second] = split::FRAME_FILES;
-    let without = |page: String, second| page.replace(&format!(" data-second=\"../{second}\""), "");
-    [split::SECOND_FILE, frame_second].into_iter().fold(page, without).replace(frame_first, split::FIRST_FILE)
+    lines.collect::<String>().replace("__BUILD__", id)
 }
 
 #[cfg(test)]
@@ -126,22 +122,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn scripts_lose_comments_unless_that_could_change_a_string() {
-        assert_eq!(strip_script("  // a ` comment\n  f(`//`);\n").unwrap(), "f(`//`);\n");
-        assert!(strip_script("f(`a\n  b`);\n").is_err());
-    }
-
-    #[test]
     fn imports_get_the_build_id() {
         let stamped = stamp_imports("import { a } from \"./a.js\";\nf(\"./a.js\");\n", "7");
         assert_eq!(stamped, "import { a } from \"./a.js?v=7\";\nf(\"./a.js\");\n");
-    }
-
-    #[test]
-    fn only_a_split_build_names_the_second_file() {
-        for page in [include_str!("../../../../index.html"), include_str!("../../../../www/embed.html")] {
-            assert!(stamp_page(page, "7", true).contains(" data-second"));
-            assert!(["data-second", "frame_bg"].iter().all(|name| !stamp_page(page, "7", false).contains(name)));
-        }
     }
 }

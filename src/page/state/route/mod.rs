@@ -47,7 +47,7 @@ pub enum RouteAction {
 pub(super) struct Route {
     pub is_embedded: bool,
     /// The history entry of the displayed run. The browser is at another one while it shows a broken link.
-    entry: TabEntry,
+    pub entry: TabEntry,
     /// The revision of the run that was saved last.
     saved_revision: u64,
     saved_draft: Option<Draft>,

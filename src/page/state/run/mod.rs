@@ -37,7 +37,7 @@ pub enum RunAction {
     /// Like [`Self::Open`], for a run whose protocol may not have loaded yet.
     OpenScenario(Box<Scenario>),
     /// Like [`Self::Open`], for a built-in scenario. It joins the saved runs only once the user changes it.
-    OpenExample(Box<Session>),
+    OpenExample(Box<Scenario>),
     /// Like [`Self::Open`], for a run from the list of saved runs.
     OpenSaved(SavedRun),
     /// Like [`Self::Open`], for pasted or dropped text.
@@ -125,7 +125,7 @@ impl Playground {
             RunAction::ShowBranch(branch) => self.show_branch(branch),
             RunAction::Open(session) => self.open_own(*session),
             RunAction::OpenScenario(scenario) => self.open_own(Session::new(*scenario)),
-            RunAction::OpenExample(session) => self.open_unchanged(*session),
+            RunAction::OpenExample(scenario) => self.open_unchanged(Session::new(*scenario)),
             RunAction::OpenSaved(saved) => self.open_saved(&saved),
             RunAction::Import(import) => {
                 self.open_own(import.session);

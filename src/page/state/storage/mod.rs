@@ -233,12 +233,13 @@ impl Store {
             StoreRequest::PushEntry => return Some(RouteAction::LinkReplaced(tab::push(storage)).into()),
             StoreRequest::Progress(change) => part::course(|| self.progress.change(storage, change)),
             StoreRequest::Set(setting) => setting.save(storage),
-            StoreRequest::KeepEdit(edit) => return Some(EditorAction::Kept(edit.keep(storage)).into()),
+            StoreRequest::KeepEdit(edit) => return Some(EditorAction::Kept(part::editor(|| edit.keep(storage))).into()),
             StoreRequest::ReadDraft(run, id) => {
                 return Some(EditorAction::Reopen(run, id.and_then(|id| scenarios::read(storage, id))).into());
             }
             StoreRequest::ChangeLibrary(change) => {
-                return Some(EditorAction::LibraryChanged(change.apply(storage, &mut self.progress)).into());
+                let report = part::tools(|| change.apply(storage, &mut self.progress));
+                return Some(EditorAction::LibraryChanged(report).into());
             }
             StoreRequest::ReadCode(level) => {
                 return Some(RouteAction::CodeRead(storage.get(Area::Local, &[CODE_KEY, level].concat())).into());

@@ -32,7 +32,7 @@ impl Tab {
 
     pub fn open_example(&mut self, index: usize) {
         let scenario = parse(gallery()[index].text).expect("the gallery parses");
-        self.send(RunAction::OpenExample(Box::new(Session::new(scenario))));
+        self.send(RunAction::OpenExample(Box::new(scenario)));
     }
 
     /// Returns the texts of *My scenarios*, in the order of their creation.
