@@ -35,7 +35,7 @@
 //!
 //! `suite` runs the cases, `page` drives a page, `browser` starts the engines, `process` stops them, `server` serves
 //! the files and `axe` checks accessibility. `shot`, `screens`, `measure`, `bench`, `soak`, `data_files` and
-//! `record` are the other commands.
+//! `weight` are the other commands.
 
 mod axe;
 mod bench;

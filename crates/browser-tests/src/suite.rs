@@ -97,14 +97,9 @@ impl Fixture {
         Ok(page)
     }
 
-    /// Whether the page's WebAssembly is split into two files, as in a release build.
-    pub fn is_split(&self) -> Result<bool> {
-        Ok(self.dist.join("part-page.wasm").try_exists()?)
-    }
-
     /// Ends the case as ignored unless the build is split.
     pub fn needs_split_build(&self) -> Result<()> {
-        ensure!(self.is_split()?, Ignored("only a release build is split into parts"));
+        ensure!(self.dist.join("part-page.wasm").exists(), Ignored("only a release build is split into parts"));
         Ok(())
     }
 

@@ -2,8 +2,8 @@
 //!
 //! An action that lacks a part waits for it, while the open run stays usable. So whatever the page shows has its parts.
 
-use super::storage::stuck::StuckCode;
 use super::route::{Place, RouteAction};
+use super::storage::stuck::StuckCode;
 use super::storage::{Startup, Visit};
 use super::{Action, Dialog, EditorAction, Effect, PageAction, Playground, RunAction};
 use crate::protocols::ProtocolName;
@@ -133,7 +133,9 @@ impl Dialog {
 impl Playground {
     fn parts_for(&self, action: &Action) -> PartSet {
         match action {
-            Action::Route(RouteAction::Navigated(visit)) if visit.entry.has_same_run(&self.route.entry) => PartSet::NONE,
+            Action::Route(RouteAction::Navigated(visit)) if visit.entry.has_same_run(&self.route.entry) => {
+                PartSet::NONE
+            }
             Action::Route(RouteAction::Navigated(visit)) => {
                 let screen = (!self.route.is_embedded).then(|| PartSet::of_screen(visit, self.conditions.loaded));
                 let link = visit.saved_run.as_ref().map(|run| &run.link).or(visit.entry.link.as_ref());
@@ -142,11 +144,19 @@ impl Playground {
             Action::Route(RouteAction::LastRunRead(last)) => {
                 PartSet::of_first_link([last.as_ref().map(|run| &run.link)])
             }
-            Action::Run(RunAction::OpenScenario(scenario) | RunAction::OpenExample(scenario)) => PartSet::of_scenario(scenario),
+            Action::Run(RunAction::OpenScenario(scenario) | RunAction::OpenExample(scenario)) => {
+                PartSet::of_scenario(scenario)
+            }
             Action::Run(RunAction::Open(session)) => PartSet::of_scenario(session.scenario()),
             Action::Run(RunAction::Import(_) | RunAction::OpenSaved(_)) => PartSet::ALL,
             Action::Page(PageAction::Dialog(Some(dialog))) => PartSet::ALL.when(dialog.is_tool()),
-            Action::Editor(EditorAction::Open { .. } | EditorAction::Replace(_) | EditorAction::Reopen(..) | EditorAction::OpenOwn(_) | EditorAction::ChangeLibrary(_)) => PartSet::ALL,
+            Action::Editor(
+                EditorAction::Open { .. }
+                | EditorAction::Replace(_)
+                | EditorAction::Reopen(..)
+                | EditorAction::OpenOwn(_)
+                | EditorAction::ChangeLibrary(_),
+            ) => PartSet::ALL,
             Action::Editor(EditorAction::OpenCode) if self.run.writing.restored.is_some() => PartSet::ALL,
             Action::Editor(_) => PartSet::of_code_editor(),
             _ => PartSet::NONE,
@@ -161,7 +171,8 @@ impl Playground {
                 self.waiting.retain(|waiting| !matches!(waiting, Action::Route(RouteAction::Navigated(_))));
             }
             // What waits was meant for the run that the user now leaves.
-            Action::Route(RouteAction::Navigated(_)) | Action::Run(RunAction::OpenScenario(_) | RunAction::OpenExample(_)) => self.waiting.clear(),
+            Action::Route(RouteAction::Navigated(_))
+            | Action::Run(RunAction::OpenScenario(_) | RunAction::OpenExample(_)) => self.waiting.clear(),
             _ => {}
         }
         let loaded = self.conditions.loaded;

@@ -179,4 +179,3 @@ async fn the_bug_lab_tests_a_mistake(fixture: Fixture) -> Result<()> {
     page.until("the run breaks a property", "return document.querySelector('.headline')").await?;
     fixture.expect_no_errors(&page).await
 }
-

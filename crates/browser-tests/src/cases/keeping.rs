@@ -216,4 +216,3 @@ async fn a_check_after_a_failure_works(fixture: Fixture) -> Result<()> {
     }
     Ok(())
 }
-

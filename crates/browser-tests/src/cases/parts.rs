@@ -52,7 +52,8 @@ async fn an_early_click_waits_while_the_run_goes_on(fixture: Fixture) -> Result<
     page.until("a progress bar appears", SHOWS_PROGRESS).await?;
     step_to(&page, "20+1").await?;
     fixture.site.clear_faults();
-    page.until("Raft is open", "return document.querySelector('.switch [aria-current]').textContent === 'Raft'").await?;
+    page.until("Raft is open", "return document.querySelector('.switch [aria-current]').textContent === 'Raft'")
+        .await?;
     page.until("the progress bar is gone", &format!("{SHOWS_PROGRESS} === 0")).await?;
     fixture.expect_no_errors(&page).await
 }
@@ -160,8 +161,10 @@ async fn the_gallery_draws_with_only_its_own_parts(fixture: Fixture) -> Result<(
     fixture.needs_split_build()?;
     let page = fixture.blank(&Preferences::default()).await?;
     let script = fixture.site.url("www/embed.js");
-    page.goto(&fixture.site.put("/gallery.html", &format!("<!doctype html><head><script src={script}></script></head>")))
-        .await?;
+    page.goto(
+        &fixture.site.put("/gallery.html", &format!("<!doctype html><head><script src={script}></script></head>")),
+    )
+    .await?;
     for protocol in PROTOCOLS {
         let files = std::fs::read_dir(format!("src/protocols/{protocol}/lessons"))?.flatten().map(|file| file.path());
         for file in files.filter(|file| file.extension().is_some_and(|extension| extension == "paxos")) {

@@ -4,9 +4,9 @@ use super::compile::{keeps_names, linker_output, wasm_opt};
 use super::plan::Plan;
 use super::texts::Texts;
 use super::{editor, offline, pages, runtime, www};
+use crate::files;
 use crate::install::rust::Toolchain;
 use crate::process::{Run, in_parallel};
-use crate::files;
 use crate::split::{self, PartFile};
 use anyhow::{Context, Result};
 use serde_json::json;
@@ -18,7 +18,16 @@ pub const FEATURES: [&str; 6] =
 
 /// The files in `www/` that a first visit waits for.
 const MINIFIED: [&str; 10] = [
-    "../app.js", "blocks.js", "boot.css", "boot.js", "embed.js", "frame.js", "loader.js", "rest.css", "shell.js", "style.css",
+    "../app.js",
+    "blocks.js",
+    "boot.css",
+    "boot.js",
+    "embed.js",
+    "frame.js",
+    "loader.js",
+    "rest.css",
+    "shell.js",
+    "style.css",
 ];
 
 /// `./dev stamp`: finishes a build that Trunk has made.

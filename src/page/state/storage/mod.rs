@@ -233,7 +233,9 @@ impl Store {
             StoreRequest::PushEntry => return Some(RouteAction::LinkReplaced(tab::push(storage)).into()),
             StoreRequest::Progress(change) => part::course(|| self.progress.change(storage, change)),
             StoreRequest::Set(setting) => setting.save(storage),
-            StoreRequest::KeepEdit(edit) => return Some(EditorAction::Kept(part::editor(|| edit.keep(storage))).into()),
+            StoreRequest::KeepEdit(edit) => {
+                return Some(EditorAction::Kept(part::editor(|| edit.keep(storage))).into());
+            }
             StoreRequest::ReadDraft(run, id) => {
                 return Some(EditorAction::Reopen(run, id.and_then(|id| scenarios::read(storage, id))).into());
             }
