@@ -223,6 +223,8 @@
     #restyled = new MutationObserver(() => this.#lookAround());
     #looking = 0;
     #shownTheme = "";
+    /** The text at `src`. @type {Promise<string> | null} */
+    #file = null;
 
     constructor() {
       super();
@@ -278,6 +280,7 @@
      */
     attributeChangedCallback(name, before, now) {
       if (before === now) return;
+      if (name === "src") this.#file = null;
       if (name === "height" && now && now !== "auto" && !parseFloat(now)) {
         console.warn(`Paxos Playground: height="${now}" is ignored. Expected pixels or auto.`);
       }
@@ -382,7 +385,7 @@
       clearTimeout(this.#patience);
       for (const tell of this.#waiting.splice(0)) tell(null);
       this.#frame?.remove();
-      this.#frame = null;
+      this.#frame = this.#file = null;
       this.#answers = this.#shows = this.#dead = this.#fallback.hidden = this.#placeholder.hidden = false;
       this.#slot.hidden = true;
       this.#given = this.#cause.textContent = "";
@@ -411,7 +414,7 @@
       this.#given = "";
       clearInterval(this.#knocking);
       // Use "*", because a failed frame shows the browser's error page, which has another origin.
-      const hello = () => this.#post("hello", { knowsRun: !this.hasAttribute("src") }, "*");
+      const hello = () => this.#post("hello", { knowsRun: true }, "*");
       hello();
       this.#knocking = setInterval(hello, 200);
     }
@@ -425,8 +428,9 @@
       this.#targetOrigin = isSandboxed ? "*" : home.origin;
       const { [NAME]: _, type, ...detail } = data;
       if (type === "which-run") this.#content().then((content) => this.#post("expect", { ...content }), () => {});
-      if (type === "ready" && !this.#answers) {
+      if (type === "ready" && (!this.#answers || this.#dead)) {
         goOn();
+        this.#given = "";
         this.#answers = true;
         this.#dead = false;
         clearInterval(this.#knocking);
@@ -444,7 +448,9 @@
       if (type !== "moved" && type !== "failed") return;
       const waiting = this.#waiting.splice(0);
       for (const tell of waiting) tell(type === "failed" ? detail : null);
-      if (canRetry(detail)) this.#frameFailed(detail);
+      // After a failed download, the frame keeps its run and offers to retry.
+      if (this.#shows && detail.reason === "load") this.#tell(type, detail);
+      else if (canRetry(detail)) this.#frameFailed(detail);
       else if (type === "failed" && waiting.length === 0) this.#tell(type, detail);
     };
 
@@ -474,6 +480,7 @@
      * @returns {Promise<State | null>}
      */
     #askNow(type, more) {
+      if (!this.#answers) return Promise.resolve(this.#state);
       this.#post(type, more);
       return new Promise((resolve, reject) => {
         // A `load` always gets an answer, but may first download a protocol.
@@ -499,7 +506,7 @@
     /** @returns {Promise<Content | null>} */
     async #content() {
       const src = this.getAttribute("src");
-      if (src) return { scenario: await fileAt(src, this.baseURI) };
+      if (src) return { scenario: await (this.#file ??= fileAt(src, this.baseURI)) };
       const link = this.getAttribute("link");
       if (link) return { link: link.replace(/^.*#/, "") };
       // The element's text may not be fully parsed yet.
@@ -542,7 +549,7 @@
     }
 
     #reveal() {
-      if (!this.#frame) return;
+      if (!this.#frame || !this.#answers) return;
       this.#cause.textContent = "";
       this.#fallback.hidden = this.#placeholder.hidden = this.#shows = true;
       this.#frame.inert = false;

@@ -19,6 +19,8 @@
   let busy = false;
   /** Commands received before the app started, or while it is busy. @type {string[]} */
   const early = [];
+  /** The `load` whose download failed. It runs after a successful retry, unless another follows it. @type {string[]} */
+  let failedLoad = [];
   /** The run's latest position. @type {Record<string, unknown>} */
   let moved = {};
   let height = 0;
@@ -63,6 +65,7 @@
 
   /** @param {string} line */
   function ask(line) {
+    if (/^(scenario|link)\t/.test(line)) failedLoad = [];
     if (here && !busy) root?.dispatchEvent(new CustomEvent("paxos-asked", { detail: line }));
     else early.push(line);
   }
@@ -105,14 +108,18 @@
     free() {
       const wasReady = isReady && !fatal;
       [busy, fatal] = [false, null];
-      early.splice(0).forEach(ask);
+      [...failedLoad, ...early.splice(0)].forEach(ask);
       // Let the app draw first.
       if (!busy && !wasReady) requestAnimationFrame(beReady);
     },
     // The host hears only of a failure that keeps its run from opening.
     async unloaded() {
       await sandboxCheck;
-      if ((!here || busy) && !fatal) told.failed("load", "", "", "Part of the playground could not be downloaded.");
+      if (busy || (!here && !fatal)) told.failed("load", "", "", "Part of the playground could not be downloaded.");
+      if (!busy) return;
+      // The open run goes on taking commands.
+      [busy, failedLoad] = [false, early.splice(0, 1)];
+      early.splice(0).forEach(ask);
     },
     moved(moment, tick, position, eventCount, playing) {
       moved = { moment, tick: Number(tick), position: Number(position), eventCount: Number(eventCount), playing: playing === "true" };

@@ -54,15 +54,25 @@
     };
   }
 
-  const module = once((path, attempt) => import(address(path, attempt)));
+  /** Scripts and style sheets report no progress. They fail when all downloads stall.
+   * @template T @param {Promise<T>} result @returns {Promise<T>} */
+  function unlessStalled(result) {
+    restartStallTimer();
+    return new Promise((resolve, reject) => {
+      downloads.signal.addEventListener("abort", reject);
+      result.then(resolve, reject);
+    });
+  }
 
-  const style = once((path) => new Promise((resolve, reject) => {
-    const sheet = Object.assign(document.createElement("link"), { rel: "stylesheet", href: address(path) });
+  const module = once((path, attempt) => unlessStalled(import(address(path, attempt))));
+
+  const style = once((path, attempt) => unlessStalled(new Promise((resolve, reject) => {
+    const sheet = Object.assign(document.createElement("link"), { rel: "stylesheet", href: address(path, attempt) });
     sheet.addEventListener("load", resolve);
     sheet.addEventListener("error", () => reject(sheet.remove()));
     // While a sheet in the head loads, WebKit draws no new element.
     document.body.append(sheet);
-  }));
+  })));
 
   const compiled = once((name, attempt) => {
     const url = address(`../${PARTS[name].file}`);
@@ -92,6 +102,10 @@
     const sum = (/** @type {(name: string) => number} */ size) => [...counted].reduce((all, one) => all + size(one), 0);
     const total = sum((one) => PARTS[one].bytes) + (missing.has("core") ? PROTOCOL_BYTES : 0);
     if (total > 0) bar.value = Math.max(bar.value, sum((one) => received[one] ?? 0) / total);
+    restartStallTimer();
+  }
+
+  function restartStallTimer() {
     clearTimeout(stallTimer);
     stallTimer = setTimeout(() => {
       downloads.abort();

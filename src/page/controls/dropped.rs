@@ -4,7 +4,7 @@ use crate::page::browser::loader;
 use crate::page::effects::RunController;
 use crate::page::state::import::Import;
 use crate::page::state::library::LibraryChange;
-use crate::page::state::library::archive::is_archive;
+use crate::page::state::library::archive::{MAX_ARCHIVE_MEGABYTES, is_archive};
 use crate::page::state::parts::PartSet;
 use crate::page::state::{Dialog, DroppedFileError, EditorAction, Notice, PageAction, RunAction};
 use crate::part;
@@ -34,7 +34,7 @@ pub fn on_drag(playground: &RunController, event: &Event) {
             }
             Err(problem) => refuse(&playground, problem),
         });
-        read(event, MAX_FILE_MEGABYTES, &on_read);
+        read(event, MAX_ARCHIVE_MEGABYTES, &on_read);
     }
 }
 
@@ -90,6 +90,9 @@ fn open(playground: &RunController, text: &str) {
     if is_archive(text) {
         playground.open_dialog(Dialog::Gallery);
         return playground.dispatch(EditorAction::ChangeLibrary(LibraryChange::Import(text.to_owned())));
+    }
+    if text.len() > (MAX_FILE_MEGABYTES << 20) as usize {
+        return refuse(playground, DroppedFileError::TooLarge);
     }
     match Import::read(text) {
         Ok(import) => {

@@ -14,6 +14,7 @@ use super::welcome::use_welcome;
 use crate::course::Panel;
 use crate::i18n::Lang;
 use crate::i18n::shell::ShellLabels;
+use crate::page::browser::loader;
 use crate::page::browser::platform::{self, Listener};
 use crate::page::controls::announcer::Announcer;
 use crate::page::controls::notice::Notices;
@@ -23,6 +24,7 @@ use crate::page::controls::{dropped, verdict};
 use crate::page::effects::RunController;
 use crate::page::effects::hooks::use_playground;
 use crate::page::panels::protocol::below_stage;
+use crate::page::state::parts::PartSet;
 use crate::page::state::route::Screen;
 use crate::page::state::{EditorAction, PageState, PauseReason};
 use crate::part;
@@ -155,6 +157,21 @@ fn use_code_beside_its_run(playground: &RunController, page: &PageState) {
             && platform::media_matches("(min-width: 900px)")
             && !playground.read(|session| session.scenario().asks_anything())
         {
+            open_code_unasked(playground);
+        }
+    });
+}
+
+/// If the editor has to load first, it interrupts nothing that the user has begun by then.
+fn open_code_unasked(playground: RunController) {
+    let (parts, run) = (PartSet::of_code_editor(), playground.shown().facts.run);
+    if loader::loaded().contains(parts) {
+        return playground.dispatch(EditorAction::OpenCode);
+    }
+    loader::load(parts, move || {
+        let page = playground.page();
+        let is_idle = !page.playing && page.dialog.is_none() && page.editor.is_none();
+        if is_idle && page.screen == Screen::Playground && page.shown.facts.run == run {
             playground.dispatch(EditorAction::OpenCode);
         }
     });

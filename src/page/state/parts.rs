@@ -68,7 +68,7 @@ impl PartSet {
     }
 
     /// The editor while it shows only code, which cannot choose another protocol.
-    fn of_code_editor() -> Self {
+    pub fn of_code_editor() -> Self {
         Self::named(["editor", "course"]) | Self::of_protocol(ProtocolName::of_code())
     }
 
@@ -171,8 +171,10 @@ impl Playground {
                 self.waiting.retain(|waiting| !matches!(waiting, Action::Route(RouteAction::Navigated(_))));
             }
             // What waits was meant for the run that the user now leaves.
-            Action::Route(RouteAction::Navigated(_))
-            | Action::Run(RunAction::OpenScenario(_) | RunAction::OpenExample(_)) => self.waiting.clear(),
+            Action::Route(RouteAction::Navigated(_) | RouteAction::LeaveCourse)
+            | Action::Run(RunAction::BackToPrevious | RunAction::OpenScenario(_) | RunAction::OpenExample(_)) => {
+                self.waiting.clear()
+            }
             _ => {}
         }
         let loaded = self.conditions.loaded;

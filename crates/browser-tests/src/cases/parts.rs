@@ -15,6 +15,7 @@ pub const CASES: &[Case] = cases![
     every_part_survives_a_stall_and_a_cut,
     a_missing_runtime_is_no_verdict,
     a_frame_offers_to_retry_its_diagram,
+    an_element_recovers_and_keeps_its_run,
     a_new_version_is_distinguished_from_a_failure,
     the_course_draws_with_only_its_own_parts,
     the_gallery_draws_with_only_its_own_parts,
@@ -103,6 +104,24 @@ async fn a_frame_offers_to_retry_its_diagram(fixture: Fixture) -> Result<()> {
     page.click("button", "Diagram").await?;
     retry(&fixture.site, &page).await?;
     page.until("the diagram is shown", "return document.querySelector('.diagram svg')").await.map(drop)
+}
+
+async fn an_element_recovers_and_keeps_its_run(fixture: Fixture) -> Result<()> {
+    const LOAD_ZAB: &str = "return run.load('paxos 1\\nprotocol zab').then(() => 'loaded', (error) => error.reason)";
+    const IS_SHOWN: &str = "return !run.shadowRoot.querySelector('iframe').inert";
+    fixture.needs_split_build()?;
+    let (page, site) = (fixture.blank(&Preferences::default()).await?, &fixture.site);
+    let (script, file) = (site.url("www/embed.js"), site.put("/raft.paxos", "paxos 1\nprotocol raft"));
+    let host = format!("<!doctype html><script src={script}></script><paxos-playground id=run src={file}>");
+    site.fail("part-raft.wasm", Fault::Cut);
+    page.goto(&site.put("/cut.html", &host)).await?;
+    page.until("the element offers to retry", "return !!run.shadowRoot.querySelector('button')").await?;
+    site.clear_faults();
+    page.until("the element recovers by itself", IS_SHOWN).await?;
+    site.fail("part-zab.wasm", Fault::Cut);
+    ensure!(page.text_of(LOAD_ZAB).await? == "load", "the host hears of no failure");
+    page.until("the run takes commands", "return run.seek(50).then((state) => state.tick === 50)").await?;
+    page.until("the run is still shown", IS_SHOWN).await.map(drop)
 }
 
 /// After a deployment, a part belongs to another build or is gone.

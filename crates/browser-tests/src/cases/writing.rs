@@ -13,6 +13,7 @@ pub const CASES: &[Case] = cases![
     a_typo_survives_a_reload_and_back,
     a_save_during_a_reload_is_found,
     a_scenario_is_renamed_exported_deleted_and_imported,
+    undo_does_not_reach_into_another_text,
     a_level_keeps_its_last_key_and_holds_back_stuck_code,
 ];
 
@@ -81,6 +82,18 @@ async fn a_scenario_is_renamed_exported_deleted_and_imported(fixture: Fixture) -
     open_run(&page, "Scenarios", starts_with("Homework")).await?;
     until_text_is(&page, TYPO).await?;
     fixture.expect_no_errors(&page).await
+}
+
+async fn undo_does_not_reach_into_another_text(fixture: Fixture) -> Result<()> {
+    let page = with_typo(&fixture).await?;
+    page.click("button", "Switch to Raft").await?;
+    page.says("No problems").await?;
+    page.back().await?;
+    until_text_is(&page, TYPO).await?;
+    editor::click(&page, ".cm-line").await?;
+    page.press("Control+z").await?;
+    page.idle().await?;
+    until_text_is(&page, TYPO).await
 }
 
 async fn a_level_keeps_its_last_key_and_holds_back_stuck_code(fixture: Fixture) -> Result<()> {

@@ -18,7 +18,7 @@ use crate::engine::node::NodeId;
 use crate::engine::sim::Command;
 use crate::i18n::Lang;
 use crate::i18n::naming::refusal_text;
-use crate::page::browser::platform::{Listener};
+use crate::page::browser::platform::Listener;
 use crate::page::effects::RunController;
 use crate::page::state::DisplayedRun;
 use std::cell::Cell;

@@ -60,7 +60,7 @@ pub fn Code(CodeProps { playground, editor, lang, view }: &CodeProps) -> Html {
         })
     });
     let loaded = module.clone().and_then(Result::ok);
-    use_effect_with((loaded.clone(), host.clone()), move |(module, host)| {
+    use_effect_with((loaded.clone(), host.clone(), editor.history.id), move |(module, host, _)| {
         let mounted = module.clone().zip(host.get());
         mounted.iter().for_each(|(module, host)| call(module, "mount", host, (*ask).as_ref()));
         move || {
@@ -69,7 +69,7 @@ pub fn Code(CodeProps { playground, editor, lang, view }: &CodeProps) -> Html {
         }
     });
     let shown = view.as_ref().map_or_else(|| shown_text(editor, words), |view| shown_code(editor, view, *lang));
-    use_effect_with((loaded, host.clone(), shown.to_string()), |(module, host, shown)| {
+    use_effect_with((loaded, host.clone(), shown.to_string(), editor.history.id), |(module, host, shown, _)| {
         module.iter().zip(host.get()).for_each(|(module, host)| call(module, "show", &host, &shown.into()));
     });
     html! {

@@ -7,6 +7,8 @@ const MAX_UNDO_STEPS: usize = 100;
 
 #[derive(Clone, Default, PartialEq, Debug)]
 pub struct TextHistory {
+    /// Differs between the texts that one editor opens. CodeMirror then starts its own history afresh.
+    pub id: u32,
     past: Vec<Rc<str>>,
     future: Vec<Rc<str>>,
     /// Whether the last change was typed. Keys without a pause between them are one step.
@@ -14,6 +16,10 @@ pub struct TextHistory {
 }
 
 impl TextHistory {
+    pub(super) fn restart(&mut self) {
+        *self = Self { id: self.id + 1, ..Self::default() };
+    }
+
     /// Returns whether there is something to undo, and something to redo.
     pub fn offers(&self) -> [bool; 2] {
         [!self.past.is_empty(), !self.future.is_empty()]

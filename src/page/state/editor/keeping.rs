@@ -89,7 +89,7 @@ impl Playground {
         if let Some(Draft { text, is_played, id, .. }) = self.run.writing.restored.take() {
             self.show_run_as_text(is_played.then(|| text.to_string()));
             // Undo would write the text of another run over this one.
-            self.change_editor(|editor| editor.history = Default::default());
+            self.change_editor(|editor| editor.history.restart());
             let is_shown = !is_played || self.page.editor.as_ref().is_some_and(|editor| editor.text == text);
             self.run.writing.saved = (is_shown && id.is_some()).then(|| Version { id, text: Rc::clone(&text) });
             self.run.writing.unplayed = (!is_played).then_some(text);

@@ -17,7 +17,7 @@ use crate::authoring::merge::{merge, says_the_same};
 use crate::authoring::problems::{self, LineProblem};
 use crate::engine::sim::{Command, Moment};
 use crate::i18n::problems::link_problem_text;
-use crate::scenario::{Scenario, format, lines, parse};
+use crate::scenario::{Scenario, format, lines, parse, parse_all};
 use crate::session::Session;
 use crate::session::exercises::script::Script;
 pub use history::TextHistory;
@@ -275,8 +275,14 @@ impl Playground {
     fn errors_of(&self, text: &str) -> (Vec<LineProblem>, Quoted) {
         let lang = self.page.lang;
         let syntax = parse(text).ok().and_then(|scenario| problems::of_syntax(text, &scenario.settings, lang));
+        if let Some(problem) = syntax {
+            return (vec![problem], Quoted::Nothing);
+        }
+        // Code may quote a scenario whose protocol has not loaded.
+        if self.page.editor.as_ref().is_some_and(|editor| editor.shows_code) {
+            return (problems::of_errors(text, &parse_all(text).err().unwrap_or_default(), lang), Quoted::Nothing);
+        }
         match Import::read(text) {
-            _ if let Some(problem) = syntax => (vec![problem], Quoted::Nothing),
             Err(ImportError::Errors(errors)) => (problems::of_errors(text, &errors, lang), Quoted::Nothing),
             Err(ImportError::Link(error)) => {
                 let text = link_problem_text(lang, &error);
