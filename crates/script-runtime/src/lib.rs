@@ -3,6 +3,9 @@
 //! [`answer`] is a pure function of a script and a request. The script sees only its arguments: the realm has no I/O,
 //! clock or randomness, its built-in objects are frozen, and every call evaluates the script afresh.
 //!
+//! Work is counted, never timed. `limits.rs` counts branches, calls and memory. `meter.js` counts the work within one
+//! step: that of built-in functions by the rules of `costs.js`, and that of operators by the hooks of `rewrite.js`.
+//!
 //! The command line links this crate. A browser loads it as a WebAssembly file of its own, so requests and answers are
 //! texts. Tabs separate their fields. *Data* is JSON with sorted keys, plus `undefined`.
 //!
@@ -45,6 +48,10 @@ pub fn answer(source: &str, request: &str) -> String {
     {
         return format!("refused\t{line}\t0\tsyntax\t\"\"");
     }
+    // Unlike an interrupt, `meter.js` knows its line.
+    if let Some(place) = answer.strip_suffix("\toverspent\t\"\"").filter(|it| it.starts_with("refused")) {
+        return format!("{place}\tendless-loop\t\"\"");
+    }
     if !is_endless_loop(&answer) {
         return answer;
     }
@@ -85,7 +92,7 @@ fn is_endless_loop(answer: &str) -> bool {
 
 /// Adds calls to the condition of each loop, because QuickJS knows the line of an interrupt only at a call.
 fn with_calls_in_loops(source: &str, count: usize) -> String {
-    let calls = "isNaN(), ".repeat(count);
+    let calls = "Array(), ".repeat(count);
     let marked = source.lines().map(|line| {
         let line = line.replace("while (", "while(").replace("while(", &format!("while({calls}"));
         let Some(start) = line.find("for (").or_else(|| line.find("for(")) else { return line };

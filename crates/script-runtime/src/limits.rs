@@ -5,7 +5,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 /// QuickJS interrupts a script after every 10,000 branches and calls, so this allows a million of them.
-const MAX_INTERRUPTS: u32 = 100;
+const MAX_INTERRUPTS: i32 = 100;
 const MAX_LIVE_BYTES: usize = 16 << 20;
 /// QuickJS counts an operation on a string or an array as one, whatever its size. This bounds that size.
 const MAX_BLOCK_BYTES: usize = 2 << 20;
@@ -16,7 +16,8 @@ pub const MAX_STACK_BYTES: usize = if cfg!(target_arch = "wasm32") { 96 << 10 } 
 
 #[derive(Default)]
 pub struct Meter {
-    pub interrupts: Cell<u32>,
+    /// A refund may come before its interrupt, so this can be negative.
+    pub interrupts: Cell<i32>,
     live_bytes: Cell<usize>,
     allocated_bytes: Cell<usize>,
     is_out_of_memory: Cell<bool>,
@@ -32,6 +33,13 @@ impl Meter {
     pub fn interrupt(&self) -> bool {
         self.interrupts.set(self.interrupts.get() + 1);
         self.exceeded().is_some()
+    }
+
+    /// Takes back an interrupt, for steps that `meter.js` took. A call that has exceeded a limit stays refused.
+    pub fn refund(&self) {
+        if self.exceeded().is_none() {
+            self.interrupts.set(self.interrupts.get() - 1);
+        }
     }
 
     /// Returns the keyword of the limit that the call has exceeded.

@@ -3,20 +3,32 @@
 // Builds the object `node`, and calls a script's handlers. `lib.rs` describes requests and answers.
 
 /**
- * @typedef {{ encode(value: unknown): string, decode(text: string): any, compile(source: string): any }} Host
+ * @typedef {{ encode(value: unknown): string, decode(text: string): any, compile(source: string): any, refund(): void }} Host
+ * @typedef {Record<"meter" | "rewriter" | "costs" | "seal", Function>} Parts The values of the other files.
  * @typedef {{ handlers: Record<string, Function & { lineNumber?: number } | false>, variables(): unknown[] }} Copy
  */
 
-(function start(/** @type {Host} */ { encode, decode, compile }, /** @type {Function} */ seal) {
+(function start(/** @type {Host} */ { encode, decode, compile, refund }, /** @type {Parts} */ parts) {
+  // The driver keeps these from before the metering. They are faster, and a script does not pay for them.
+  const { Proxy, parseInt, JSON: { stringify }, Object: { assign, entries, freeze } } = globalThis;
+  const { call: invoke } = Function.prototype;
+  const [split, slice] = /** @type {Function[]} */ ([invoke.bind("".split), invoke.bind("".slice)]);
+  const matcher = (/** @type {RegExp} */ pattern) => assign(pattern, { exec: pattern.exec });
+
   const HANDLERS = ["onStart", "onRequest", "onMessage", "onTimer"];
   const MAX_EFFECTS = 1000;
   const MAX_NOTE = 500;
   const MAX_SLOT = 100_000;
-  const MAX_SPENT = 1_000_000;
-  const WORD = /^(?!.*--)[A-Za-z0-9][\w-]{0,23}$/;
+  const WORD = matcher(/^(?!.*--)[A-Za-z0-9][\w-]{0,23}$/);
+  const PLACE = matcher(/\bcode:(\d+):(\d+)/);
+  const NAMES = matcher(/[\p{L}_$][\p{L}\w$]*/gu);
+  const NO_VARIABLE = matcher(/^(this|super|arguments|true|false|null)$/);
+  const OPENING = "(function () { ";
 
   // The script.
   let source = "";
+  /** The start of a function that holds the script, with the meter's hooks. */
+  let code = "";
   /** @type {() => Copy} */
   let evaluate;
   /** @type {string[]} */
@@ -24,12 +36,11 @@
   /** @type {string[]} */
   let initial = [];
   /** @type {Set<unknown>} */
-  const words = new Set();
+  const words = assign(new Set(), { has: Set.prototype.has, add: Set.prototype.add });
 
   // The current call.
   let size = 0;
   let isTraced = false;
-  let spent = 0;
   let effects = "";
   let count = 0;
   /** @type {Record<string, unknown>} */
@@ -39,17 +50,19 @@
 
   /** Returns the line and column of the innermost place in the script. @param {unknown} stack */
   function placeIn(stack) {
-    const [, line = "0", column = "0"] = /\bcode:(\d+):(\d+)/.exec(typeof stack === "string" ? stack : "") ?? [];
-    return `${line}\t${column}`;
+    const [, line = "0", column = "0"] = PLACE.exec(typeof stack === "string" ? stack : "") ?? [];
+    const text = split(code, "\n")[+line - 1];
+    return `${line}\t${text ? columnAsWritten(text, +column) : column}`;
   }
 
   /** @param {string} place @param {string} cause @param {string} detail */
-  const refusalAt = (place, cause, detail) => `refused\t${place}\t${cause}\t${JSON.stringify(detail.slice(0, 200))}`;
+  const refusalAt = (place, cause, detail) => `refused\t${place}\t${cause}\t${stringify(slice(detail, 0, 200))}`;
 
   /** @param {string} cause @param {string} detail @param {number} [line] @returns {never} */
   function refuse(cause, detail, line) {
     const error = new Error(cause);
     refused ||= refusalAt(line ? `${line}\t0` : placeIn(error.stack), cause, detail);
+    meter.stop();
     throw error;
   }
 
@@ -75,14 +88,14 @@
   /** @param {string} keyword @param {string} fields */
   function emit(keyword, fields) {
     if (++count > MAX_EFFECTS) refuse("too-many-effects", "");
-    effects += `${keyword}\t${isTraced ? parseInt(placeIn(new Error().stack)) : 0}\t${fields}\n`;
+    effects += `${keyword}\t${isTraced ? PLACE.exec(`${new Error().stack}`)?.[1] ?? 0 : 0}\t${fields}\n`;
   }
 
   /** @template T @param {T} value @returns {T} */
   function frozen(value) {
     if (typeof value !== "object" || value === null) return value;
     for (const key in value) frozen(value[key]);
-    return Object.freeze(value);
+    return freeze(value);
   }
 
   /** @param {unknown} value @returns {value is object} */
@@ -99,7 +112,7 @@
     save(fields) {
       if (!isRecord(fields)) refuse("bad-save", shown(fields));
       const text = data(fields, "node.disk");
-      emit("save", `${text}\t${data(Object.assign(disk, frozen(decode(text))), "node.disk")}`);
+      emit("save", `${text}\t${data(assign(disk, frozen(decode(text))), "node.disk")}`);
     },
     /** @param {number} to @param {unknown} message */
     send(to, message) {
@@ -144,18 +157,23 @@
   for (const name in METHODS) Object.defineProperty(node, name, { writable: false });
   Object.seal(node);
 
-  seal(refuse, (/** @type {number} */ work) => (spent += work) > MAX_SPENT && refuse("endless-loop", ""), METHODS.note);
+  /** @type {Meter} */
+  const meter = parts.meter(refuse, refund);
+  /** @type {Rewriter} */
+  const rewriter = parts.rewriter(meter);
+  const { keywords, columnAsWritten } = rewriter;
+  parts.seal(refuse, parts.costs(meter, rewriter), meter.hooks, METHODS.note);
 
   /** Describes a top-level variable in enough detail to notice a change. @param {unknown} value @returns {string} */
   function describe(value, seen = new Set()) {
     if (typeof value === "function" || seen.has(value)) return typeof value;
     if (typeof value !== "object" || value === null) return typeof value + String(value);
-    const parts = value instanceof Map || value instanceof Set ? [...value] : Object.entries(value);
+    const parts = value instanceof Map || value instanceof Set ? [...value] : entries(value);
     return `[${parts.flat().map((part) => describe(part, seen.add(value)))}]`;
   }
 
   /** Returns the first line that has this word. @param {string} name */
-  const lineOf = (name) => source.split("\n").findIndex((line) => line.split("//")[0].split(/[^\p{L}\w$]+/u).includes(name)) + 1;
+  const lineOf = (name) => source.split("\n").findIndex((line) => line.split("//")[0].match(NAMES)?.includes(name)) + 1;
 
   /** @param {Copy} copy */
   function checkVariables(copy) {
@@ -186,11 +204,11 @@
 
   /** Finds the top-level variables that hold no function. A closure over all of them would slow every call. */
   function findVariables() {
-    const read = compile(`(function () { ${source}\n; return function () { return eval(arguments[0]); }; })`)();
-    return [...new Set(source.match(/[\p{L}_$][\p{L}\w$]*/gu))].filter((name) => {
+    const words = [...new Set(source.match(NAMES))].filter((name) => !keywords.has(name) && !NO_VARIABLE.exec(name));
+    const readers = compile(`${code}\n; return [${words.map((name) => `() => ${name}`)}]; })`)();
+    return words.filter((name, index) => {
       try {
-        if (/^(this|arguments|true|false|null|debugger)$/.test(name)) return false;
-        const value = read(name);
+        const value = readers[index]();
         return typeof value !== "function" && !(name in globalThis && Object.is(value, Reflect.get(globalThis, name)));
       } catch {
         return false;
@@ -202,34 +220,47 @@
     /** Returns a refusal, or nothing. @param {string} text */
     load(text) {
       source = text;
+      meter.start();
+      code = OPENING + rewriter.rewrite(text);
+      try {
+        compile(`${code}\n})`);
+      } catch {
+        // The rewriter knows only part of the grammar. Valid code that it misreads runs without the hooks.
+        code = OPENING + text;
+      }
+      meter.start();
       names = findVariables();
+      meter.start();
       const handlers = HANDLERS.map((name) => `${name}: typeof ${name} === "function" && ${name}`);
       const variables = names.length > 0 ? `() => [${names}]` : "null";
-      evaluate = compile(`(function () { ${source}\n; return { handlers: { ${handlers} }, variables: ${variables} }; })`);
+      evaluate = compile(`${code}\n; return { handlers: { ${handlers} }, variables: ${variables} }; })`);
       initial = names.length > 0 ? evaluate().variables().map((value) => describe(value)) : [];
       return refused;
     },
 
     /** @param {string} text */
     answer(text) {
-      const request = text.split("\t");
+      if (refused) return refused;
+      const request = split(text, "\t");
       size = +request[2];
       isTraced = request[7] === "1";
-      spent = 0;
+      meter.start();
       const copy = evaluate();
       const answer = call(copy, request);
       if (names.length > 0) checkVariables(copy);
       // A closure can hide a variable. A second call shows it, but doubles the work, so only a sample gets one.
       if (answer.length % 8 === 0 || request[0] === "onStart") {
-        spent = 0;
+        meter.start();
         if (call(copy, request) !== answer) refuse("changing-variable", "", Reflect.get(Object(copy.handlers[request[0]]), "lineNumber"));
       }
+      const spent = meter.spent();
       return refused || (spent < 20_000 ? answer : `${answer}\nwork\t0\t${Math.floor(spent / 10_000)}`);
     },
 
     /** @param {any} thrown @param {string | undefined} limit the limit that the call has exceeded */
     refusal(thrown, limit) {
       if (refused) return refused;
+      meter.start();
       const place = placeIn(thrown?.stack);
       if (limit) return refusalAt(place, limit, "");
       if (!(thrown instanceof Error)) return refusalAt(place, "exception", shown(thrown));

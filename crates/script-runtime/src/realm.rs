@@ -10,6 +10,14 @@ use std::rc::Rc;
 /// The name under which stack traces show the script. `node.js` looks for it.
 const FILE: &std::ffi::CStr = c"code";
 
+/// The functions that `node.js` builds on.
+const PARTS: [(&str, &str); 4] = [
+    ("meter", include_str!("meter.js")),
+    ("rewriter", include_str!("rewrite.js")),
+    ("costs", include_str!("costs.js")),
+    ("seal", include_str!("seal.js")),
+];
+
 pub struct Realm {
     /// The functions that `node.js` returns. They must be dropped before the context.
     driver: Persistent<Object<'static>>,
@@ -48,9 +56,14 @@ impl Realm {
             host.set("encode", Function::new(ctx.clone(), data::encode)?)?;
             host.set("decode", Function::new(ctx.clone(), data::decode)?)?;
             host.set("compile", Function::new(ctx.clone(), compile)?)?;
+            let refunding = meter.clone();
+            host.set("refund", Function::new(ctx.clone(), move || refunding.refund())?)?;
             replace_math(&ctx)?;
-            let seal: Function<'_> = ctx.eval(include_str!("seal.js"))?;
-            let driver = ctx.eval::<Function<'_>, _>(include_str!("node.js"))?.call((host, seal))?;
+            let parts = Object::new(ctx.clone())?;
+            for (name, code) in PARTS {
+                parts.set(name, ctx.eval::<Function<'_>, _>(code)?)?;
+            }
+            let driver = ctx.eval::<Function<'_>, _>(include_str!("node.js"))?.call((host, parts))?;
             rquickjs::Result::Ok(Persistent::<Object<'_>>::save(&ctx, driver))
         })?;
         Ok(Self { driver, context, meter, source: source.to_owned() })

@@ -4,34 +4,52 @@
 
 (function seal(
   /** @type {(cause: string, detail: string) => never} */ refuse,
-  /** @type {(work: number) => void} */ spend,
+  /** @type {Rules} */ rules,
+  /** @type {Meter["hooks"]} */ hooks,
   /** @type {(text: string) => void} */ note,
 ) {
   /** @type {any} */
   const globals = globalThis;
+  const { defineProperty, freeze, getOwnPropertyDescriptor, getPrototypeOf } = Object;
+  const { ownKeys } = Reflect;
 
   /** @param {string} name */
   function forbidden(name) {
     const fail = () => refuse("not-repeatable", name);
-    return new Proxy(function () {}, { apply: fail, construct: fail, get: fail });
+    return new Proxy(freeze(function () {}.bind(null)), { apply: fail, construct: fail, get: fail });
   }
 
-  /** @param {unknown} value */
-  const sizeOf = (value) => (typeof value === "string" || Array.isArray(value) ? value.length : 0);
+  /** Lists every object that properties and prototypes lead to. @param {unknown[]} roots @returns {Set<any>} */
+  function reachable(roots) {
+    const found = new Set(roots);
+    for (const owner of /** @type {Set<any>} */ (found)) {
+      found.add(getPrototypeOf(owner) ?? owner);
+      for (const key of ownKeys(owner)) {
+        const { value, get, set } = /** @type {PropertyDescriptor} */ (getOwnPropertyDescriptor(owner, key));
+        if (typeof value === "function") methods.push({ owner, key, value });
+        if (Object(value) === value) found.add(value);
+        else if (get ?? set) found.add(get ?? set).add(set ?? get);
+      }
+    }
+    return found;
+  }
 
-  /**
-   * QuickJS counts these methods as one operation, however long they take.
-   * @param {any} prototype
-   * @param {string} names
-   * @param {(length: number, args: unknown[]) => number} cost
-   */
-  function meter(prototype, names, cost) {
-    for (const name of names.split(" ")) {
-      const method = prototype[name];
-      prototype[name] = function (/** @type {unknown[]} */ ...args) {
-        spend(cost(Number(this?.length) || 0, args));
-        return Reflect.apply(method, this, args);
-      };
+  /** Replaces each function as its rule says, under all of its names, or deletes it. */
+  function applyRules() {
+    const replaced = new WeakMap([[Function.prototype, Function.prototype]]);
+    for (const { owner, key, value } of methods) {
+      const named = rules.get(owner);
+      const rule = named?.[typeof key === "symbol" ? `${key.description}` : key] ?? (key !== "constructor" && named?.["*"]);
+      if (!rule || replaced.has(value)) continue;
+      const method = rule(value);
+      if (method.name !== value.name) Object.defineProperties(method, { name: { value: value.name }, length: { value: value.length } });
+      replaced.set(value, frozenLater(method));
+    }
+    // The constructors of generators and async functions inherit from `Function`.
+    for (const owner of builtIns) if (getPrototypeOf(owner) === Function) Object.setPrototypeOf(owner, replaced.get(Function) ?? null);
+    for (const { owner, key, value } of methods) {
+      if (replaced.has(value)) defineProperty(owner, key, { value: replaced.get(value) });
+      else delete owner[key];
     }
   }
 
@@ -42,55 +60,36 @@
    */
   function keepAssignable(prototype, names) {
     for (const name of names.split(" ")) {
-      const value = freeze(prototype[name]);
-      Object.defineProperty(prototype, name, {
+      const value = prototype[name];
+      const { get, set } = {
         get: () => value,
-        set(value) {
-          Object.defineProperty(this, name, { value, writable: true, enumerable: true, configurable: true });
+        set(/** @type {unknown} */ value) {
+          defineProperty(this, name, { value, writable: true, enumerable: true, configurable: true });
         },
-      });
+      };
+      defineProperty(prototype, name, { get: freeze(get), set: freeze(set) });
     }
   }
 
-  /** @type {unknown[]} */
-  const unfrozen = [];
-  /** @param {unknown} value */
-  const freeze = (value) => (unfrozen.push(value), value);
-
   const show = (/** @type {unknown} */ part) => (typeof part === "string" ? part : JSON.stringify(part) ?? String(part));
   const log = (/** @type {unknown[]} */ ...parts) => note(parts.map(show).join(" "));
-  globals.console = { log, info: log, warn: log, error: log, debug: log };
-
-  const arrays = "concat copyWithin fill flat flatMap join reverse slice sort splice toReversed toSorted unshift";
-  meter(Array.prototype, arrays, (length, args) => (length + sizeOf(args[0])) / 4);
-  const searches = "includes indexOf lastIndexOf replace replaceAll split";
-  meter(String.prototype, searches, (length, args) => (length * (1 + sizeOf(args[0]))) / 32);
 
   // These accessors keep their values in the context, where they would outlast a call.
   globals.Error.stackTraceLimit = 24;
   delete globals.Error.stackTraceLimit;
   delete globals.Error.prepareStackTrace;
-  delete globals.queueMicrotask;
+
+  /** @type {{ owner: any, key: string | symbol, value: Function }[]} */
+  const methods = [];
+  const builtIns = [...reachable([...rules.keys()])];
+  const frozenLater = (/** @type {Function} */ method) => (builtIns.push(method), method);
+  applyRules();
 
   keepAssignable(Object.prototype, "constructor toString valueOf hasOwnProperty");
   keepAssignable(Error.prototype, "name message");
-
-  const stubs = new Set();
-  for (const name of ["Date", "performance", "setTimeout", "setInterval"]) stubs.add((globals[name] = forbidden(name)));
-  stubs.add((Math.random = /** @type {any} */ (forbidden("Math.random"))));
-
-  // No global name leads to the prototypes of these values.
-  const iterators = [[].values(), ""[Symbol.iterator](), new Map().keys(), new Set().keys(), "".matchAll(/./g)];
-  const helpers = [globals.Iterator.from({ next() {} }), globals.Iterator.prototype.take.call([].values(), 0)];
-  unfrozen.push(globals, iterators, helpers, function* () {}, async function () {}, async function* () {});
-  for (const seen = new Set(stubs); unfrozen.length > 0; ) {
-    const value = unfrozen.pop();
-    if (Object(value) !== value || seen.has(value)) continue;
-    seen.add(value);
-    unfrozen.push(Object.getPrototypeOf(Object.freeze(value)));
-    for (const key of Reflect.ownKeys(Object(value))) {
-      const property = Object.getOwnPropertyDescriptor(value, key);
-      unfrozen.push(property?.value, property?.get, property?.set);
-    }
-  }
+  for (const name in hooks) defineProperty(Number.prototype, `$${name}`, { value: freeze(hooks[name]) });
+  globals.console = freeze({ log: freeze(log), info: log, warn: log, error: log, debug: log });
+  for (const name of ["Date", "performance", "setTimeout", "setInterval"]) globals[name] = forbidden(name);
+  globals.Math.random = forbidden("Math.random");
+  builtIns.forEach(freeze);
 });

@@ -1,0 +1,110 @@
+// @ts-check
+// oxlint-disable no-unused-expressions -- The host evaluates this file, and takes its value.
+// Counts the work that QuickJS does not see. It counts only branches and calls, however long each of them takes.
+
+/**
+ * @typedef {object} Meter
+ * @property {() => void} start Starts a call.
+ * @property {() => void} stop Makes all further work fail.
+ * @property {() => number} spent
+ * @property {(work: number, steps: number) => void} spend Counts work, and gives back the steps that counting took.
+ * @property {(value: unknown) => number} weight The work of reading a primitive. Refuses a BigInt that is too large.
+ * @property {(value: unknown) => number} width The work of listing the keys of a value.
+ * @property {Record<string, (value: any) => unknown>} hooks The functions that `rewrite.js` inserts.
+ */
+
+(/** @returns {Meter} */ function meter(
+  /** @type {(cause: string, detail: string) => never} */ refuse,
+  /** @type {() => void} */ refundInterrupt,
+) {
+  /** A unit of work takes about as long as copying four elements of an array. */
+  const MAX_WORK = 1_000_000;
+  /** Counting takes steps too. They have their own limit, so that the script keeps its million. */
+  const MAX_OWN_STEPS = 12_000_000;
+  const STEPS_IN_AN_INTERRUPT = 10_000;
+  const MAX_BITS = 1024n;
+  const [BIG, HUGE] = [1n << 128n, 1n << MAX_BITS];
+  const { Number, Array: { isArray }, Reflect: { ownKeys } } = globalThis;
+
+  let spent = 0;
+  let ownSteps = 0;
+  let nextRefund = 0;
+
+  function settle() {
+    if (spent > MAX_WORK || ownSteps > MAX_OWN_STEPS) refuse("overspent", "");
+    for (; nextRefund < ownSteps; nextRefund += STEPS_IN_AN_INTERRUPT) refundInterrupt();
+  }
+
+  /** @param {number} work @param {number} steps */
+  function spend(work, steps) {
+    if ((spent += work) > MAX_WORK || (ownSteps += steps + 3) > nextRefund) settle();
+  }
+
+  const refuseBigInt = () => refuse("exception", `RangeError: a BigInt may have ${MAX_BITS} bits at most`);
+
+  /** @param {unknown} value */
+  function weight(value) {
+    ownSteps += 3;
+    if (typeof value === "string") return value.length / 64;
+    if (typeof value !== "bigint") return 0;
+    ownSteps += 3;
+    const size = value < 0n ? -value : value;
+    if (size < BIG) return 1;
+    return size < HUGE ? 16 : refuseBigInt();
+  }
+
+  /** @param {unknown} value */
+  function width(value) {
+    ownSteps += 6;
+    if (typeof value === "string") return value.length;
+    return value && (typeof value === "object" || typeof value === "function") ? ownKeys(value).length : 0;
+  }
+
+  /** @type {Meter["hooks"]} */
+  const hooks = {
+    /** An operand that is compared, hashed or turned into a number. */
+    read(value) {
+      if (typeof value !== "number") spend(weight(value), 2);
+      else if ((ownSteps += 3) > nextRefund) settle();
+      return value;
+    },
+    /** An operand of `+`, which links long strings without reading them. */
+    add(value) {
+      if (typeof value === "bigint") spend(weight(value), 0);
+      if ((ownSteps += 3) > nextRefund) settle();
+      return value;
+    },
+    /** The right operand of a shift. */
+    shift(value) {
+      if (typeof value === "bigint" && (value > MAX_BITS || value < -MAX_BITS)) refuseBigInt();
+      spend(weight(value), 2);
+      return value;
+    },
+    /** An exponent. The base is unknown here, and may be large. */
+    power(value) {
+      hooks.shift(value);
+      spend(typeof value === "bigint" ? Number(value) ** 2 / 4 : 0, 3);
+      return value;
+    },
+    /** A value that is spread, or whose keys `for` lists. */
+    list(value) {
+      spend(isArray(value) ? (value.length >>> 0) / 8 : width(value) / 2, 4);
+      return value;
+    },
+    /** A block of this many tokens. A script can call a hook too, so the number may be anything. */
+    block: (tokens) => spend((tokens >>> 0) / 64, 1),
+  };
+
+  return {
+    start() {
+      spent = ownSteps = 0;
+      nextRefund = STEPS_IN_AN_INTERRUPT / 10;
+    },
+    stop: () => void (spent = Infinity),
+    spent: () => spent + ownSteps / 32,
+    spend,
+    weight,
+    width,
+    hooks,
+  };
+});
