@@ -4,7 +4,7 @@
 
 /**
  * @typedef {(original: any) => Function} Rule Returns the function that a script gets.
- * @typedef {Map<object, Record<string, Rule>>} Rules For each object, the rules by name. `*` stands for the rest.
+ * @typedef {Map<object, Record<string, Rule>>} Rules For each object, the rules by name. `*` meters the rest.
  * @typedef {(self: any, args: any[]) => number} Cost It may replace an argument with an equivalent one.
  */
 
@@ -13,7 +13,7 @@
   /** @type {Rewriter} */ { rewrite, restore },
 ) {
   // These are the functions from before the metering.
-  const { Array, Iterator, Proxy, RegExp } = /** @type {any} */ (globalThis);
+  const { Array, AsyncDisposableStack, DisposableStack, Iterator, Proxy, RegExp } = /** @type {any} */ (globalThis);
   const { apply, construct, get, has } = Reflect;
   const { getPrototypeOf } = Object;
   const { isArray } = Array;
@@ -214,8 +214,10 @@
   /** @type {[any, Record<string, Rule>][]} */
   const table = [
     [globalThis, {
-      [`Array Boolean Iterator Map Object Promise Set Symbol WeakMap WeakSet ${ERRORS}`]: cheap,
-      "AggregateError AsyncDisposableStack DisposableStack": cheap,
+      "Array Boolean Iterator Map Object Promise Set Symbol WeakMap WeakSet": cheap,
+      "AsyncDisposableStack DisposableStack": cheap,
+      // An error records the stack.
+      [`AggregateError ${ERRORS}`]: constructing(() => 32),
       "decodeURI decodeURIComponent encodeURI encodeURIComponent escape unescape parseFloat parseInt": metered(parsing),
       "isFinite isNaN": reading,
       "Number String": constructing(converting),
@@ -242,7 +244,7 @@
       "call Symbol.hasInstance": cheap,
       apply: spreading(1),
       bind: reading,
-      toString: (original) => ({ method() { return restore(apply(original, this, [])); } }).method,
+      toString: (/** @type {Function} */ original) => ({ method() { return restore(apply(original, this, [])); } }).method,
     }],
     [Array, { "isArray of fromAsync": cheap, from: making }],
     [Array.prototype, {
@@ -304,6 +306,13 @@
     [Symbol.prototype, { "valueOf Symbol.toPrimitive": cheap, toString: making }],
     [Error, { isError: cheap, captureStackTrace: metered(() => 16) }],
     [Error.prototype, { toString: making }],
+    [Boolean.prototype, { "toString valueOf": cheap }],
+    [Promise, { "all allSettled any race reject resolve try withResolvers": cheap }],
+    [Promise.prototype, { "catch finally then": cheap }],
+    [WeakMap.prototype, { "delete get getOrInsert getOrInsertComputed has set": cheap }],
+    [WeakSet.prototype, { "add delete has": cheap }],
+    [DisposableStack.prototype, { "adopt defer dispose move use": cheap }],
+    [AsyncDisposableStack.prototype, { "adopt defer disposeAsync move use": cheap }],
   ];
 
   // No global name leads to the prototypes of these values.
@@ -313,10 +322,6 @@
   const hidden = [...[...iterators, ...helpers].map(getPrototypeOf), functions[0].prototype, functions[1].prototype];
   for (const owner of functions) table.push([owner, coding]);
   for (const owner of hidden) table.push([owner, { "next return throw Symbol.asyncIterator Symbol.asyncDispose": cheap }]);
-  for (const name of ["Boolean", "Promise", "WeakMap", "WeakSet", "DisposableStack", "AsyncDisposableStack"]) {
-    table.push([get(globalThis, name).prototype, { "*": cheap }]);
-  }
-  table.push([Promise, { "*": cheap }]);
 
   return new Map(table.map(([owner, groups]) => {
     const rules = Object.create(null);

@@ -31,6 +31,7 @@ mod data;
 mod exports;
 mod limits;
 mod realm;
+mod strip;
 
 use realm::Realm;
 use std::cell::RefCell;

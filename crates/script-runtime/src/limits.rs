@@ -5,7 +5,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 /// QuickJS interrupts a script after every 10,000 branches and calls, so this allows a million of them.
-const MAX_INTERRUPTS: i32 = 100;
+pub(crate) const MAX_INTERRUPTS: i32 = 100;
 const MAX_LIVE_BYTES: usize = 16 << 20;
 /// QuickJS counts an operation on a string or an array as one, whatever its size. This bounds that size.
 const MAX_BLOCK_BYTES: usize = 2 << 20;
@@ -18,13 +18,15 @@ pub const MAX_STACK_BYTES: usize = if cfg!(target_arch = "wasm32") { 96 << 10 } 
 pub struct Meter {
     /// A refund may come before its interrupt, so this can be negative.
     pub interrupts: Cell<i32>,
+    allowed_interrupts: Cell<i32>,
     live_bytes: Cell<usize>,
     allocated_bytes: Cell<usize>,
     is_out_of_memory: Cell<bool>,
 }
 
 impl Meter {
-    pub fn start_call(&self) {
+    pub fn start_call(&self, allowed_interrupts: i32) {
+        self.allowed_interrupts.set(allowed_interrupts);
         self.interrupts.set(0);
         self.allocated_bytes.set(0);
     }
@@ -36,7 +38,7 @@ impl Meter {
     }
 
     /// Takes back an interrupt, for steps that `meter.js` took. A call that has exceeded a limit stays refused.
-    pub fn refund(&self) {
+    pub(crate) fn refund(&self) {
         if self.exceeded().is_none() {
             self.interrupts.set(self.interrupts.get() - 1);
         }
@@ -46,7 +48,7 @@ impl Meter {
     pub fn exceeded(&self) -> Option<&'static str> {
         match self.is_out_of_memory.get() {
             true => Some("out-of-memory"),
-            false => (self.interrupts.get() > MAX_INTERRUPTS).then_some("endless-loop"),
+            false => (self.interrupts.get() > self.allowed_interrupts.get()).then_some("endless-loop"),
         }
     }
 

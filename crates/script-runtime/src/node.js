@@ -10,7 +10,7 @@
 
 (function start(/** @type {Host} */ { encode, decode, compile, refund }, /** @type {Parts} */ parts) {
   // The driver keeps these from before the metering. They are faster, and a script does not pay for them.
-  const { Proxy, parseInt, JSON: { stringify }, Object: { assign, entries, freeze } } = globalThis;
+  const { Error, Proxy, parseInt, JSON: { stringify }, Object: { assign, entries, freeze } } = globalThis;
   const { call: invoke } = Function.prototype;
   const [split, slice] = /** @type {Function[]} */ ([invoke.bind("".split), invoke.bind("".slice)]);
   const matcher = (/** @type {RegExp} */ pattern) => assign(pattern, { exec: pattern.exec });
@@ -19,9 +19,11 @@
   const MAX_EFFECTS = 1000;
   const MAX_NOTE = 500;
   const MAX_SLOT = 100_000;
+  const SLOW_WORK = 150_000;
   const WORD = matcher(/^(?!.*--)[A-Za-z0-9][\w-]{0,23}$/);
   const PLACE = matcher(/\bcode:(\d+):(\d+)/);
-  const NAMES = matcher(/[\p{L}_$][\p{L}\w$]*/gu);
+  const IN_SCRIPT = matcher(/^.*\bcode:/);
+  const NAMES = matcher(/[\p{ID_Start}_$][\p{ID_Start}\w$]*/gu);
   const NO_VARIABLE = matcher(/^(this|super|arguments|true|false|null)$/);
   const OPENING = "(function () { ";
 
@@ -238,9 +240,11 @@
       return refused;
     },
 
-    /** @param {string} text */
-    answer(text) {
-      if (refused) return refused;
+    /** @param {string} text @param {boolean} isHeavy whether this repeats a call that was cut short */
+    answer(text, isHeavy) {
+      // The steps of a heavy call matter, so they must not depend on the words that earlier calls have checked.
+      if (isHeavy) words.clear();
+      refused = "";
       const request = split(text, "\t");
       size = +request[2];
       isTraced = request[7] === "1";
@@ -260,8 +264,11 @@
     /** @param {any} thrown @param {string | undefined} limit the limit that the call has exceeded */
     refusal(thrown, limit) {
       if (refused) return refused;
+      const wasSlow = meter.spent() > SLOW_WORK;
       meter.start();
       const place = placeIn(thrown?.stack);
+      // An interrupt within a built-in has the right line, which saves two more slow runs to find it.
+      if (limit === "endless-loop" && wasSlow && !IN_SCRIPT.exec(thrown?.stack)) return refusalAt(place, "overspent", "");
       if (limit) return refusalAt(place, limit, "");
       if (!(thrown instanceof Error)) return refusalAt(place, "exception", shown(thrown));
       if (/call stack size|stack overflow/i.test(thrown.message)) return refusalAt(place, "stack", "");

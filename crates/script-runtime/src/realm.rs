@@ -1,7 +1,8 @@
 //! A QuickJS context that holds one script.
 
 use crate::data;
-use crate::limits::{MAX_STACK_BYTES, Meter, MeteredAllocator};
+use crate::limits::{MAX_INTERRUPTS, MAX_STACK_BYTES, Meter, MeteredAllocator};
+use crate::strip::include_stripped;
 use rquickjs::context::EvalOptions;
 use rquickjs::context::intrinsic::{Eval, Json, MapSet, Promise, Proxy, RegExp, RegExpCompiler};
 use rquickjs::{Context, Ctx, Function, Object, Persistent, Runtime, Value, qjs};
@@ -11,11 +12,11 @@ use std::rc::Rc;
 const FILE: &std::ffi::CStr = c"code";
 
 /// The functions that `node.js` builds on.
-const PARTS: [(&str, &str); 4] = [
-    ("meter", include_str!("meter.js")),
-    ("rewriter", include_str!("rewrite.js")),
-    ("costs", include_str!("costs.js")),
-    ("seal", include_str!("seal.js")),
+const PARTS: [(&str, &[u8]); 4] = [
+    ("meter", include_stripped!("meter.js")),
+    ("rewriter", include_stripped!("rewrite.js")),
+    ("costs", include_stripped!("costs.js")),
+    ("seal", include_stripped!("seal.js")),
 ];
 
 pub struct Realm {
@@ -33,7 +34,7 @@ impl Realm {
     /// Returns the answer that refuses the script.
     pub fn load(source: &str) -> Result<Self, String> {
         let realm = Self::empty(source).expect("the realm's own code has no errors");
-        let refusal = realm.guarded(|ctx, driver| {
+        let refusal = realm.guarded(MAX_INTERRUPTS, |ctx, driver| {
             check_syntax(ctx, source)?;
             driver.get::<_, Function<'_>>("load")?.call((source,))
         });
@@ -46,6 +47,7 @@ impl Realm {
 
     fn empty(source: &str) -> rquickjs::Result<Self> {
         let meter = Rc::new(Meter::default());
+        meter.start_call(MAX_INTERRUPTS);
         let runtime = Runtime::new_with_alloc(MeteredAllocator(meter.clone()))?;
         runtime.set_max_stack_size(MAX_STACK_BYTES);
         let counting = meter.clone();
@@ -63,22 +65,25 @@ impl Realm {
             for (name, code) in PARTS {
                 parts.set(name, ctx.eval::<Function<'_>, _>(code)?)?;
             }
-            let driver = ctx.eval::<Function<'_>, _>(include_str!("node.js"))?.call((host, parts))?;
+            let driver = ctx.eval::<Function<'_>, _>(include_stripped!("node.js"))?.call((host, parts))?;
             rquickjs::Result::Ok(Persistent::<Object<'_>>::save(&ctx, driver))
         })?;
         Ok(Self { driver, context, meter, source: source.to_owned() })
     }
 
     pub fn answer(&self, request: &str) -> String {
-        let call = || self.guarded(|_, driver| driver.get::<_, Function<'_>>("answer")?.call((request,)));
-        let answer = call();
+        let call = |is_heavy: bool| {
+            let interrupts = if is_heavy { MAX_INTERRUPTS } else { 1 };
+            self.guarded(interrupts, |_, driver| driver.get::<_, Function<'_>>("answer")?.call((request, is_heavy)))
+        };
+        let answer = call(false);
         if self.meter.interrupts.get() < 2 || self.meter.exceeded() == Some("out-of-memory") {
             return answer;
         }
         // The number of interrupts depends on where earlier calls left QuickJS's countdown. For a heavy call, that
-        // number matters, so the call is repeated from the start of a countdown.
+        // number matters, so the call is cut short and repeated from the start of a countdown.
         self.await_interrupt();
-        let answer = call();
+        let answer = call(true);
         match self.meter.interrupts.get() {
             work @ 2.. if !answer.starts_with("refused") => format!("{answer}\nwork\t0\t{work}"),
             _ => answer,
@@ -86,7 +91,7 @@ impl Realm {
     }
 
     fn await_interrupt(&self) {
-        self.meter.start_call();
+        self.meter.start_call(MAX_INTERRUPTS);
         self.context.with(|ctx| {
             let idle = self.driver.clone().restore(&ctx).and_then(|driver| driver.get::<_, Function<'_>>("idle"));
             while self.meter.interrupts.get() == 0 && idle.as_ref().is_ok_and(|idle| idle.call::<_, ()>(()).is_ok()) {}
@@ -94,8 +99,12 @@ impl Realm {
     }
 
     /// Runs `act` within the limits, and turns an exception into a refusal.
-    fn guarded(&self, act: impl for<'js> FnOnce(&Ctx<'js>, &Object<'js>) -> rquickjs::Result<String>) -> String {
-        self.meter.start_call();
+    fn guarded(
+        &self,
+        interrupts: i32,
+        act: impl for<'js> FnOnce(&Ctx<'js>, &Object<'js>) -> rquickjs::Result<String>,
+    ) -> String {
+        self.meter.start_call(interrupts);
         let answer = self.context.with(|ctx| {
             // SAFETY: the context is alive, and so is its runtime.
             unsafe { qjs::JS_UpdateStackTop(qjs::JS_GetRuntime(ctx.as_raw().as_ptr())) };

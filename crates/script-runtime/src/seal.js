@@ -45,8 +45,11 @@
       if (method.name !== value.name) Object.defineProperties(method, { name: { value: value.name }, length: { value: value.length } });
       replaced.set(value, frozenLater(method));
     }
-    // The constructors of generators and async functions inherit from `Function`.
-    for (const owner of builtIns) if (getPrototypeOf(owner) === Function) Object.setPrototypeOf(owner, replaced.get(Function) ?? null);
+    // Some constructors inherit from `Function` or `Error`, and would lead to the original.
+    for (const owner of builtIns) {
+      const parent = replaced.get(getPrototypeOf(owner));
+      if (parent) Object.setPrototypeOf(owner, parent);
+    }
     for (const { owner, key, value } of methods) {
       if (replaced.has(value)) defineProperty(owner, key, { value: replaced.get(value) });
       else delete owner[key];
