@@ -116,7 +116,7 @@ fn rule_words(rule: ContractRule) -> (&'static str, &'static str) {
     match rule {
         ContractRule::Syntax => ("Syntax error: {detail}.", "语法错误：{detail}。"),
         ContractRule::Exception => ("The code threw “{detail}”.", "代码抛出了“{detail}”。"),
-        ContractRule::EndlessLoop => ("This looks like an endless loop. One call may take a million steps.", "这像是死循环。一次调用最多执行一百万步。"),
+        ContractRule::EndlessLoop => ("This looks like an endless loop, or work on huge data. One call may take a million steps.", "这像是死循环，或处理的数据过大。一次调用最多执行一百万步。"),
         ContractRule::OutOfMemory => ("The code uses too much memory. It may use 16 MB, and 2 MB for one string or array.", "代码占用的内存太多。总共最多 16 MB，单个字符串或数组最多 2 MB。"),
         ContractRule::Stack => ("This looks like endless recursion. Calls may nest a few hundred deep.", "这像是无穷递归。调用最多嵌套几百层。"),
         ContractRule::Async => ("A handler cannot be async or use promises. Send a message, and handle the answer in onMessage.", "处理函数不能是 async，也不能使用 Promise。请发送消息，再在 onMessage 里处理回复。"),
