@@ -9,7 +9,7 @@
  */
 
 (/** @returns {Rules} */ function costs(
-  /** @type {Meter} */ { spend, weight, width },
+  /** @type {Meter} */ { spend, weight, width, hooks },
   /** @type {Rewriter} */ { rewrite, restore },
 ) {
   // These are the functions from before the metering.
@@ -61,7 +61,7 @@
       spend(cost(self, args) + (args.length > 2 ? sum(args, weight) : weight(args[0]) + weight(args[1])), steps);
       const result = apply(original, self, args);
       if (rate > 0) spend(lengthOf(result) * rate, 5);
-      return result === self && receiver === stepped ? this : result;
+      return result === self && receiver === stepped ? Object(this) : result;
     },
   }).method;
 
@@ -97,12 +97,13 @@
     return depth >= 1 ? sum(list, (inner) => flattening(inner, depth - 1)) : 0;
   }
 
+  /** What `concat` does not spread becomes an element, and so must stay itself. @param {any} part */
+  const steppedIfSpread = (part) => ((part?.[Symbol.isConcatSpreadable] ?? isArray(part)) ? stepped(part) : part);
+
   /** @type {Cost} */
   function concatenating(self, args) {
-    for (let index = 0; index < args.length; index++) {
-      if (isArray(args[index]) || args[index]?.[Symbol.isConcatSpreadable]) args[index] = stepped(args[index]);
-    }
-    spend(0, 18 * args.length);
+    for (let index = 0; index < args.length; index++) args[index] = steppedIfSpread(args[index]);
+    spend(0, 21 * args.length);
     return (lengthOf(self) + sum(args, lengthOf)) / 4;
   }
 
@@ -152,6 +153,16 @@
   /** @type {Cost} */
   const compiling = (_, [pattern]) => (typeof pattern === "string" ? 4 + pattern.length * (1 + pattern.length / 256) : 4);
 
+  /** `RegExp(r)` is `r` if it made `r`. The original cannot tell, because `r.constructor` is the proxy. @type {Rule} */
+  const reusing = (original) => constructing(compiling)(new Proxy(original, {
+    /** @param {unknown} _ @param {unknown} __ @param {any[]} args */
+    apply(_, __, { 0: pattern, 1: flags }) {
+      spend(0, 5);
+      const isOwn = pattern?.[Symbol.match] && pattern.constructor === globalThis.RegExp;
+      return isOwn && flags === undefined ? pattern : original(pattern, flags);
+    },
+  }));
+
   /** @type {Cost} */
   function evaluating(_, args) {
     for (let index = 0; index < args.length; index++) args[index] = `${args[index]}`;
@@ -160,6 +171,13 @@
     if (args.length > 0) args.push(rewrite(args.pop()));
     return 0;
   }
+
+  /** The argument of `eval`. This hook needs the rewriter, which is made after the meter. */
+  hooks.code = (value) => {
+    const args = [value];
+    if (typeof value === "string") evaluating(null, args);
+    return args[0];
+  };
 
   /**
    * A match takes steps only in whole lots of 10,000 attempts. The rest is estimated from the form of the pattern.
@@ -190,9 +208,14 @@
   }
 
   /** @param {any} value @param {string[]} keys @returns {number} */
-  function nested(value, keys) {
-    if (!isObject(value)) return 1;
-    return isArray(value) ? sum(value, (inner) => nested(inner, keys)) : sum(keys, (key) => nested(value[key], keys));
+  function nested(value, keys, outer = new WeakSet()) {
+    // A cycle is left to the original, which has the right error.
+    if (!isObject(value) || outer.has(value)) return 1;
+    outer.add(value);
+    const count = (/** @type {unknown} */ inner) => nested(inner, keys, outer);
+    const total = isArray(value) ? sum(value, count) : sum(keys, (key) => count(value[key]));
+    outer.delete(value);
+    return total;
   }
 
   /** Looking for a property walks all prototypes in one step, so long chains are dear. @param {unknown} prototype */
@@ -202,12 +225,22 @@
     return 0;
   }
 
+  /** The text of a function shows neither the hooks nor the wrappers of this file. @type {Rule} */
+  const showing = (original) => ({
+    /** @this {Function} */
+    method() {
+      const text = restore(apply(original, this, []));
+      const isWrapper = get(this, "fileName") === get(cheap, "fileName") && exec(/^method\(/, text);
+      return isWrapper ? `function ${this.name}() {\n    [native code]\n}` : text;
+    },
+  }).method;
+
   const making = metered(() => 0, 1 / 4);
   const listing = metered((_, args) => sum(args, width));
   const rechaining = metered((_, args) => chaining(args[1]));
   const coding = { constructor: constructing(evaluating) };
   const spreading = (/** @type {number} */ index) =>
-    metered((_, args) => lengthOf((args[index] = stepped(args[index]))) / 8, 0, undefined, 23);
+    metered((_, args) => (isObject(args[index]) ? lengthOf((args[index] = stepped(args[index]))) / 8 : 0), 0, undefined, 26);
   const bounded = (/** @type {unknown} */ number) => (spend(weight(number), 1), number);
   const ERRORS = "Error EvalError InternalError RangeError ReferenceError SuppressedError SyntaxError TypeError URIError";
 
@@ -224,8 +257,9 @@
       BigInt: constructing((_, [text]) => lengthOf(text) ** 2 / 1024, bounded),
       Function: constructing(evaluating),
       Proxy: constructing(() => 1, (proxy) => (proxies.add(proxy), proxy)),
-      RegExp: constructing(compiling),
-      eval: metered((self, args) => (typeof args[0] === "string" ? ((args.length = 1), evaluating(self, args)) : 0)),
+      RegExp: reusing,
+      // Only the original sees local variables, so `hooks.code` charges for it.
+      eval: cheap,
     }],
     [Object, {
       "getPrototypeOf isExtensible preventExtensions groupBy": cheap,
@@ -244,14 +278,14 @@
       "call Symbol.hasInstance": cheap,
       apply: spreading(1),
       bind: reading,
-      toString: (/** @type {Function} */ original) => ({ method() { return restore(apply(original, this, [])); } }).method,
+      toString: showing,
     }],
     [Array, { "isArray of fromAsync": cheap, from: making }],
     [Array.prototype, {
       "every filter find findIndex findLast findLastIndex forEach map reduce reduceRight some": cheap,
       "entries keys values pop push toString Symbol.iterator": cheap,
       at: reading,
-      concat: onArray(concatenating),
+      concat: metered(concatenating, 0, steppedIfSpread, 29),
       flat: onArray((self, args) => flattening(self, (args[0] = args[0] === undefined ? 1 : +args[0]))),
       flatMap: onArray(flatMapping),
       "includes indexOf lastIndexOf": onArray((self, args) => lengthOf(self) * (1 / 24 + weight(args[0]) / 4)),

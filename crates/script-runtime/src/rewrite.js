@@ -36,7 +36,7 @@
   const READING_NEXT = set("=== !== case ~ <<= -= *= /= %= &= |= ^= >>= >>>=");
   const POWERS = set("** **=");
   const SHIFTS = set("<< <<= >> >>=");
-  const BEFORE_REFERENCE = set("++ -- typeof delete");
+  const BEFORE_REFERENCE = set("++ -- typeof delete break continue");
   const AFTER_REFERENCE = set("++ -- => { function = += -= *= /= %= **= &= |= ^= <<= >>= >>>= &&= ||= ??=");
   const AFTER_PATTERN = set("= => { of");
   const SUFFIXES = set("( [ `");
@@ -118,7 +118,7 @@
   /** @param {string} hook @param {Token} first @param {Token} last */
   function wrap(hook, first, last) {
     const isShort = first === last && first.kind === "literal" && first.text.length < SHORT_LITERAL;
-    if (isShort && first.text[first.text.length - 1] !== "n") return;
+    if (isShort && hook !== "code" && first.text[first.text.length - 1] !== "n") return;
     insertions[first.start] = `${insertions[first.start] ?? ""} 0..$${hook}(`;
     insertions[last.end] = `/*$*/)${insertions[last.end] ?? ""}`;
   }
@@ -180,6 +180,9 @@
       const isBlock = text === "{" && BEFORE_BLOCK.has(previous.text) && owner !== "switch" && !isClass;
       const isIndex = text === "[" && (isValue(previous) || isDot(previous));
       const isTarget = kind === "head" ? owner === "catch" : AFTER_PATTERN.has(tokens[index + 1]?.text);
+      // Before braces, `eval(a)` defines a method.
+      const isEval = previous.text === "eval" && text === "(" && tokens[index + 1]?.text !== "{";
+      if (isEval && inner.length > 0) wrap("code", inner[0], inner[inner.length - 1]);
       let size = visit(inner, isIndex ? "index" : kind === "head" ? owner : text, !isBlock && (isPattern || isTarget));
       if (isBlock && (owner === "catch" || owner === "finally")) size += THROW;
       if (isBlock && size > LONG_BLOCK) insertions[start + 1] = ` 0..$block(${size});${insertions[start + 1] ?? ""}`;
