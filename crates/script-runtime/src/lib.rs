@@ -53,7 +53,8 @@ pub fn answer(source: &str, request: &str) -> String {
     if let Some(place) = answer.strip_suffix("\toverspent\t\"\"").filter(|it| it.starts_with("refused")) {
         return format!("{place}\tendless-loop\t\"\"");
     }
-    if !is_endless_loop(&answer) {
+    // Without a loop to mark, another try would only repeat the slow call.
+    if !is_endless_loop(&answer) || with_calls_in_loops(source, 1).lines().eq(source.lines()) {
         return answer;
     }
     // An interrupt at a loop's jump is reported above the loop. With two tries and many calls, that is unlikely.

@@ -22,7 +22,7 @@ fn reachable(kind: &str) -> BTreeSet<String> {
 #[test]
 fn each_hang_is_refused_with_its_line() {
     for body in include_str!("hangs.txt").lines() {
-        let answer = requested(body);
+        let answer = requested(&format!("leaveOnly(80_000); {body}"));
         let causes = ["endless-loop", "out-of-memory", "too-large", "a BigInt may have 1024 bits"];
         let has_cause = causes.iter().any(|cause| answer.contains(cause));
         assert!(answer.starts_with("refused\t2\t") && has_cause, "{body}\ngave {answer}");

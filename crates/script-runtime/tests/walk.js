@@ -2,9 +2,12 @@
 // A script that finds every built-in, and calls it with huge values.
 
 const sparse = () => Array(2 ** 32 - 1);
-const long = () => " ".repeat(1e6);
+const long = () => " ".repeat(1e3).repeat(1e3);
 const wide = () => ({ ...Array(2e4).fill(0) });
 const endless = () => ({ length: 2 ** 50, raw: sparse(), [Symbol.isConcatSpreadable]: true });
+
+/** Uses up the rest of a call's work at once, so that a metered hang ends sooner. @param {number} work */
+const leaveOnly = (work) => 0..$block(64 * (1e6 - work));
 
 /** Returns the global object, and a value of each kind whose prototype has no global name. */
 const roots = () => ({
@@ -82,8 +85,12 @@ function onMessage(node, from, path) {
   };
   const [root, owner, prototype] = path.split(".");
   const self = prototype === "prototype" ? (receivers[owner] ?? endless)() : root === "global" ? globalThis[owner] : start[root];
-  const argument = [sparse, endless, long, () => 2 ** 31 - 1, () => () => sparse(), () => 0][from - 1]();
+  // Otherwise, each function that converts its argument would only test `join` again, and cost a new realm.
+  const list = Object.defineProperty(sparse(), "toString", { value: () => "1" });
+  const argument = [() => list, endless, long, () => 2 ** 31 - 1, () => () => list, () => 0][from - 1]();
   const method = find(start, path);
+  // A function may be slow on a long text that it can afford, so a text needs most of the allowance.
+  leaveOnly(typeof self === "string" || typeof argument === "string" ? 800_000 : 10_000);
   attempt(() => method.call(self, argument, argument));
   attempt(() => new method(argument, argument));
 }
