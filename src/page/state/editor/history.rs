@@ -47,7 +47,7 @@ impl Playground {
     pub(in crate::page::state) fn undo_or_redo_text(&mut self, is_undo: bool) {
         let mut restored = None;
         self.change_editor(|editor| {
-            let TextHistory { past, future, is_typing } = &mut editor.history;
+            let TextHistory { past, future, is_typing, .. } = &mut editor.history;
             let (from, to) = if is_undo { (past, future) } else { (future, past) };
             restored = from.pop();
             to.extend(restored.is_some().then(|| editor.text.clone()));
