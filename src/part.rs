@@ -29,7 +29,7 @@ gates! {
 
 #[cfg(feature = "page")]
 gates! {
-    /// The diagram, *Why*, a node's menu and the small dialogs, which a frame loads on request.
+    /// The diagram, *Why*, a node's menu and the small dialogs, which a frame or a lesson loads on request.
     panels,
     /// What the whole page has around the stage, and the gallery's texts.
     page,

@@ -7,7 +7,7 @@ const MAX_WORD_CHARS: usize = 24;
 
 /// Returns the closest candidate if `word` could be a typo of it, or else the only candidate that starts with `word`.
 pub fn closest(word: &str, candidates: &[&'static str]) -> Option<&'static str> {
-    let word: Vec<char> = word.chars().take(MAX_WORD_CHARS + 1).flat_map(char::to_lowercase).collect();
+    let word: Vec<char> = word.chars().take(MAX_WORD_CHARS + 1).map(|letter| letter.to_ascii_lowercase()).collect();
     if word.len() < 2 || word.len() > MAX_WORD_CHARS {
         return None;
     }

@@ -22,8 +22,7 @@
 
   // These parts load beside the core, which then asks for those of the run.
   function loadScreen() {
-    const course = location.hash.startsWith("#course") ? ["course"] : [];
-    return loadOrStop(embedded ? ["core"] : ["core", "panels", "page", ...course]);
+    return loadOrStop(embedded ? ["core"] : ["core", "page", location.hash.startsWith("#course") ? "course" : "panels"]);
   }
 
   function loadOrStop(names) {

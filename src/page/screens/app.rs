@@ -9,7 +9,7 @@ use super::guide;
 use super::header::{HeaderProps, header, run_bar};
 use super::keyboard::use_keyboard;
 use super::lecture::lecture;
-use super::parts::{Parts, active_lab_chips, use_diagram, use_panel, use_parts};
+use super::parts::{Parts, active_lab_chips, use_diagram, use_panel, use_panels, use_parts};
 use super::welcome::use_welcome;
 use crate::course::Panel;
 use crate::i18n::Lang;
@@ -30,6 +30,8 @@ use crate::page::state::{EditorAction, PageState, PauseReason};
 use crate::part;
 use yew::{Callback, Html, MouseEvent, classes, component, hook, html, use_effect_with};
 
+const WIDE: &str = "(min-width: 900px)";
+
 #[component]
 pub fn App() -> Html {
     let (playground, page) = use_playground(None);
@@ -40,11 +42,14 @@ pub fn App() -> Html {
     let (parts, screen) = (use_parts(&playground, &page, false), page.screen);
     let shown_in = |panel| screen.shows(panel).then_some(&page.shown);
     let explained = shown_in(Panel::Why).filter(|_| page.is_why_open || screen.narrated().is_none());
-    let panel = use_panel(&parts, &page, explained);
-    let diagram = use_diagram(&parts, &page, shown_in(Panel::Diagram));
     let editor = page.editor.as_ref().filter(|_| !page.lecture);
     let dock = Some(use_dock(&page.shown, playground.is_exercise(), editor.is_some()));
     let dock = dock.filter(|_| !page.lecture && (screen == Screen::Playground || screen.level().is_some()));
+    let charted = shown_in(Panel::Diagram);
+    let is_folded = dock.as_ref().is_some_and(Dock::hides_all) && platform::media_matches(WIDE);
+    let has_panels = use_panels(&page, explained.or(charted).is_some() && !is_folded);
+    let panel = use_panel(&parts, &page, explained.filter(|_| has_panels));
+    let diagram = use_diagram(&parts, &page, charted.filter(|_| has_panels));
     let class = classes!("app", screen_class(screen), dock.as_ref().map(Dock::classes), editor.map(|_| "is-writing"));
     html! {
         <div {class} data-digest={parts.digest.clone()}>
@@ -70,7 +75,7 @@ pub fn App() -> Html {
             if page.lecture {
                 {lecture(&playground, &page)}
             }
-            if page.dialog.is_some() {
+            if page.dialog.is_some() && has_panels {
                 {open_dialog(&playground, &page)}
             }
         </div>
@@ -154,7 +159,7 @@ fn use_code_beside_its_run(playground: &RunController, page: &PageState) {
     use_effect_with(has_code.then_some(page.shown.facts.run), move |run| {
         if run.is_some()
             && playground.page().editor.is_none()
-            && platform::media_matches("(min-width: 900px)")
+            && platform::media_matches(WIDE)
             && !playground.read(|session| session.scenario().asks_anything())
         {
             open_code_unasked(playground);

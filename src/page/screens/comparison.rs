@@ -90,7 +90,7 @@ fn side(
         })
     };
     let (holds, verdict) = verdict::of_run(shown, page.lang);
-    let selection = page.selection.clone().filter(|_| looks);
+    let selection = super::parts::selection_on_stage(page).filter(|_| looks);
     // Both consoles show the same client, so that they can be compared.
     let narrated = || {
         let main =

@@ -42,6 +42,11 @@ impl Dock {
         }
     }
 
+    /// Whether a wide window shows neither *Why* nor the diagram.
+    pub fn hides_all(&self) -> bool {
+        self.has_why && self.tab() == DockTab::Folded
+    }
+
     /// Returns the classes by which the style sheet hides the other tabs. A narrow window has no dock and shows all.
     pub fn classes(&self) -> &'static str {
         match self.tab() {

@@ -8,7 +8,7 @@ use crate::engine::sim::Command;
 use crate::i18n::Lang;
 use crate::i18n::course::WelcomeWords;
 use crate::i18n::shell::{ShellLabels, bilingual};
-use crate::page::browser::platform;
+use crate::page::browser::{loader, platform};
 use crate::page::controls::gestures::Gestures;
 use crate::page::controls::lab::lab_chips;
 use crate::page::controls::verdict;
@@ -19,6 +19,7 @@ use crate::page::panels::spacetime::SpaceTime;
 use crate::page::panels::stage::tools::Tools;
 use crate::page::panels::stage::{Playing, Stage};
 use crate::page::state::model::{CommandValidator, Selection};
+use crate::page::state::parts::PartSet;
 use crate::page::state::route::Screen;
 use crate::page::state::{DisplayedComparison, DisplayedRun, PageState};
 use crate::page::widgets::deferred_render::{JUMP_DELAY_MILLISECONDS, is_long_jump, use_render_delay};
@@ -26,7 +27,9 @@ use crate::page::widgets::glossary::TermTip;
 use crate::part;
 use crate::session::digest_text;
 use std::rc::Rc;
-use yew::{Callback, ContextProvider, Html, hook, html, use_callback, use_effect_with, use_memo, use_mut_ref};
+use yew::{
+    Callback, ContextProvider, Html, hook, html, use_callback, use_effect_with, use_force_update, use_memo, use_mut_ref,
+};
 
 /// What every part needs. The callbacks never change, so they never cause a render.
 pub struct Parts {
@@ -67,7 +70,7 @@ impl Parts {
                 <ContextProvider<Playing> context={Playing(page.playing)}>
                     <Tools is_shown={has_tools} view={shown.view.clone()} lang={page.lang}>
                         <Stage view={shown.view.clone()} history={shown.history.clone()} clock={self.playground.clock()} lang={page.lang}
-                            selection={page.selection.clone()} on_select={self.on_select.clone()} on_command={self.on_command.clone()}
+                            selection={selection_on_stage(page)} on_select={self.on_select.clone()} on_command={self.on_command.clone()}
                             refusal={(*self.refusal).clone()} read_only={self.read_only} panel_asked={page.panel_asked} scope={page.stage_scope()} />
                     </Tools>
                 </ContextProvider<Playing>>
@@ -144,6 +147,11 @@ impl Parts {
     }
 }
 
+/// The stage shows a menu for its selection, and that menu may not have loaded yet.
+pub fn selection_on_stage(page: &PageState) -> Option<Selection> {
+    page.selection.clone().filter(|_| loader::loaded().contains(PartSet::named(["panels"])))
+}
+
 #[hook]
 fn use_look_ahead(playground: &RunController, history_version: u32) {
     let playground = playground.clone();
@@ -174,6 +182,20 @@ fn use_deferred_run(shown: &Rc<DisplayedRun>) -> Rc<DisplayedRun> {
         rested.replace(shown.clone());
     }
     rested.borrow().clone()
+}
+
+/// Downloads the part `panels` once it is needed. Returns whether it has arrived.
+#[hook]
+pub fn use_panels(page: &PageState, shows_panel: bool) -> bool {
+    let is_needed = shows_panel || page.dialog.is_some() || page.selection.is_some();
+    let (panels, render) = (PartSet::named(["panels"]), use_force_update());
+    let is_loaded = loader::loaded().contains(panels);
+    use_effect_with(is_needed && !is_loaded, move |is_missing| {
+        if *is_missing {
+            loader::load(panels, move || render.force_update());
+        }
+    });
+    is_loaded
 }
 
 /// Memoizes the inspector panel. `shown` is `None` in layouts without one.

@@ -6,6 +6,7 @@ use super::route::{Place, RouteAction};
 use super::storage::stuck::StuckCode;
 use super::storage::{Startup, Visit};
 use super::{Action, Dialog, EditorAction, Effect, PageAction, Playground, RunAction};
+use crate::course::Panel;
 use crate::protocols::ProtocolName;
 use crate::scenario::{Scenario, link};
 use std::ops::BitOr;
@@ -77,7 +78,13 @@ impl PartSet {
             // These pages replay the questions of earlier lessons.
             Place::Summary(_) | Place::QuizResult => Self::ALL.without(Self::named(["editor", "tools"])),
             Place::Level(_) => Self::of_code_editor(),
-            _ => place.scenario().map_or(Self::of_protocol(ProtocolName::default()), |it| Self::of_scenario(&it)),
+            _ => {
+                // Panels that arrived later would move the stage.
+                let has_panels = place.shows(Panel::Diagram) || matches!(place, Place::Exercise(..));
+                let run =
+                    place.scenario().map_or(Self::of_protocol(ProtocolName::default()), |it| Self::of_scenario(&it));
+                run | Self::named(["panels"]).when(has_panels)
+            }
         }
     }
 
@@ -106,7 +113,10 @@ impl PartSet {
         let saved = visit.saved_run.as_ref().map(|run| &run.link);
         let run = || Self::of_first_link([saved, visit.entry.link.as_ref(), last.as_ref().map(|run| &run.link)]);
         let needed = match (embed, expected) {
-            (None, _) => Self::named(["panels", "page"]) | Self::of_screen(visit, loaded).unwrap_or_else(run),
+            (None, _) => {
+                Self::named(["page"])
+                    | Self::of_screen(visit, loaded).unwrap_or_else(|| run() | Self::named(["panels"]))
+            }
             (Some(_), Some(scenario)) => Self::of_scenario(scenario) | run().when(visit.entry.link.is_some()),
             (Some(_), None) => run(),
         };

@@ -6,6 +6,7 @@ use crate::files;
 use crate::install::rust::{Toolchain, WASM_TARGET};
 use crate::install::tools;
 use crate::process::Run;
+use crate::split::order::by_similarity;
 use anyhow::Result;
 use std::path::Path;
 
@@ -21,6 +22,7 @@ pub fn build(toolchain: &Toolchain, site: &Path) -> Result<()> {
     files::copy(&files::target().join(WASM_TARGET).join(folder).join("paxos_playground_runtime.wasm"), &file)?;
     if toolchain.release {
         wasm_opt(&file)?.arg("-O2").args(FEATURES.map(|feature| format!("--enable-{feature}"))).run()?;
+        files::write(&file, by_similarity(&files::read(&file)?)?)?;
     }
     Ok(())
 }

@@ -151,8 +151,8 @@ mod tests {
         ("main", &[1, 2, 3, 4]),
         ("paxos_playground::protocols::part::raft::<main::{closure#0}>", &[5, 6]),
         ("paxos_playground::protocols::part::zab.12", &[5]),
-        ("paxos_playground::part::panels", &[6, 7]),
-        ("paxos_playground::part::page", &[7, 8]),
+        ("paxos_playground::part::page", &[6, 7]),
+        ("paxos_playground::part::editor", &[7, 8]),
         ("engine", &[]),
         ("log", &[]),
         ("diagram", &[]),
@@ -176,6 +176,6 @@ mod tests {
             let holders = parts.iter().filter(|part| part.items.contains_key(&Item::Function(index)));
             holders.map(|part| part.name).collect::<Vec<_>>().join(" ")
         };
-        assert_eq!([0, 1, 5, 6, 7, 8].map(holders), ["core", "core", "core", "panels raft", "panels", "page"]);
+        assert_eq!([0, 1, 5, 6, 7, 8].map(holders), ["core", "core", "core", "page raft", "page", "editor"]);
     }
 }

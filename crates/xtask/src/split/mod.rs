@@ -30,8 +30,7 @@ const CORE: &str = "core";
 fn bases<'a>(part: &str, all: &[&'a str]) -> Vec<&'a str> {
     match part {
         CORE => vec![],
-        "page" => vec![CORE, "panels"],
-        "editor" => vec![CORE, "panels", "page", "course"],
+        "editor" => vec![CORE, "page", "course"],
         "tools" => all.iter().copied().filter(|other| *other != part).collect(),
         _ => vec![CORE],
     }

@@ -9,11 +9,11 @@ pub use title::view_name;
 use super::dialogs::open_dialog;
 use super::guide::{answer_buttons, way_on};
 use super::keyboard::use_keyboard;
-use super::parts::{Parts, use_diagram, use_panel, use_parts};
+use super::parts::{Parts, use_diagram, use_panel, use_panels, use_parts};
 use crate::i18n::frame::FrameWords;
 use crate::i18n::guide::GuideWords;
 use crate::i18n::shell::ShellLabels;
-use crate::page::browser::{loader, platform};
+use crate::page::browser::platform;
 use crate::page::controls::announcer::Announcer;
 use crate::page::controls::host::Host;
 use crate::page::controls::notice::Notices;
@@ -22,11 +22,10 @@ use crate::page::effects::RunController;
 use crate::page::effects::hooks::use_playground;
 use crate::page::panels::protocol::{below_stage, logs};
 use crate::page::state::embed::{Controls, Embed, FrameView};
-use crate::page::state::parts::PartSet;
 use crate::page::state::tour::StopKind;
 use crate::page::state::{PageState, PauseReason, TourAction};
 use crate::page::widgets::icons::{Icon, icon};
-use yew::{Html, Properties, classes, component, hook, html, use_effect_with, use_force_update, use_state_eq};
+use yew::{Html, Properties, classes, component, hook, html, use_effect_with, use_state_eq};
 
 #[derive(Properties, PartialEq)]
 pub struct FrameProps {
@@ -40,7 +39,7 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
     use_view_warning(embed.show, &page);
     let (parts, chosen) = (use_parts(&playground, &page, embed.read_only), use_state_eq(|| embed.show));
     let view = Some(*chosen).filter(|view| view.exists_in(page.shown.view.protocol)).unwrap_or_default();
-    let has_panels = use_panels(view.is_panel() || page.dialog.is_some() || page.selection.is_some());
+    let has_panels = use_panels(&page, view.is_panel());
     let why = use_panel(&parts, &page, (view == FrameView::Why && has_panels).then_some(&page.shown));
     let diagram = use_diagram(&parts, &page, (view == FrameView::Diagram && has_panels).then_some(&page.shown));
     let views = (embed.controls == Controls::Full).then(|| title::views(&page, view, chosen.setter()));
@@ -50,7 +49,7 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
                 {title::title(&playground, &page, embed, views.clone())}
                 {words::words(&parts, &page)}
                 <div class={classes!("frame-view", view_class(view))}>
-                    {picture(&parts, &page, view, has_panels)}{(*diagram).clone()}{(*why).clone()}
+                    {picture(&parts, &page, view)}{(*diagram).clone()}{(*why).clone()}
                 </div>
                 if page.notice.is_some() {
                     <Notices playground={playground.clone()} notice={page.notice.clone()} lang={page.lang} end={Html::default()} />
@@ -75,12 +74,7 @@ fn view_class(view: FrameView) -> &'static str {
     }
 }
 
-fn picture(parts: &Parts, page: &PageState, view: FrameView, has_panels: bool) -> Html {
-    if !has_panels && page.selection.is_some() {
-        let mut without_menu = page.clone();
-        without_menu.selection = None;
-        return picture(parts, &without_menu, view, false);
-    }
+fn picture(parts: &Parts, page: &PageState, view: FrameView) -> Html {
     match (view, &page.shown.beside) {
         (FrameView::Diagram, _) => Html::default(),
         (_, Some(beside)) => parts.both_stages(page, beside, false),
@@ -141,17 +135,4 @@ fn use_view_warning(view: FrameView, page: &PageState) {
             platform::warn(format!("show=\"{}\" is ignored. The protocol {} has none.", view.word(), protocol.word()));
         }
     });
-}
-
-/// Downloads the part `panels` once it is needed. Returns whether it has arrived.
-#[hook]
-fn use_panels(is_needed: bool) -> bool {
-    let (panels, render) = (PartSet::named(["panels"]), use_force_update());
-    let is_loaded = loader::loaded().contains(panels);
-    use_effect_with(is_needed && !is_loaded, move |is_missing| {
-        if *is_missing {
-            loader::load(panels, move || render.force_update());
-        }
-    });
-    is_loaded
 }

@@ -17,7 +17,7 @@ pub(super) const COMMAND: Definition = Definition {
 };
 
 fn parse(arguments: &ZkArguments, _: &mut Warnings) -> ZkParseResult<ZkCommand> {
-    let mode = match arguments.value('m').map(str::to_uppercase).as_deref() {
+    let mode = match arguments.value('m').map(str::to_ascii_uppercase).as_deref() {
         None => None,
         Some("PERSISTENT") => Some(WatchMode::Persistent),
         Some("PERSISTENT_RECURSIVE") => Some(WatchMode::Recursive),
