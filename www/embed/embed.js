@@ -3,11 +3,13 @@
 //
 //   <script defer src="https://…/www/embed.js"></script>
 //
-// This is a classic script, so it loads without CORS headers; with them, `import` works too. The element wraps a frame
+// The build makes this a classic script, so it loads without CORS headers; with them, `import` works too. The element wraps a frame
 // from the same build and controls it with messages. It shows the scenario's title while the frame loads, and its own
 // content after a failure. See embed.d.ts for types and documentation.
 //
 // Styles are set by script, so the page's policy only needs this host in script-src and frame-src.
+import { ASKS, errorOf, fileAt, scenarioIn, titleOf } from "./content.js";
+
 (() => {
   "use strict";
 
@@ -18,7 +20,7 @@
   /** @typedef {import("./embed.d.ts").PaxosPlaygroundElement} Declared */
   /** @typedef {import("./embed.d.ts").Failure} Failure */
   /** @typedef {import("./embed.d.ts").State} State */
-  /** @typedef {{ scenario: string } | { link: string }} Content */
+  /** @typedef {import("./content.js").Content} Content */
 
   // An imported script has no element, so take its URL from a stack trace.
   const script = document.currentScript;
@@ -64,88 +66,8 @@
     "[inert] { opacity: 0; pointer-events: none }",
   ].join("");
 
-  // ----- failures
-
-  /**
-   * The error that a method rejects with. `message` is enumerable, so that spreading and JSON give all fields of the failure.
-   * @param {Failure} failure
-   */
-  function errorOf(failure) {
-    return Object.defineProperty(Object.assign(new Error(failure.message), failure), "message", { enumerable: true });
-  }
-
   /** @param {Failure} failure */
   const canRetry = ({ reason }) => reason === "load" || reason === "stopped";
-
-  // ----- reading the scenario
-
-  // Line numbers and buttons that tools insert into code blocks.
-  const ADDED = "button,.linenos,.lineno,.ln,.lnt,.hljs-ln-numbers,.line-number,.line-numbers";
-
-  /** Unlike `instanceof`, this also works for nodes of another window. @param {Node} node @returns {node is Element} */
-  const isElement = (node) => node.nodeType === Node.ELEMENT_NODE;
-
-  /**
-   * Returns the text of the last <pre>, or of all nodes if there is none. An earlier <pre> may hold line numbers.
-   * @param {Node[]} nodes
-   */
-  function scenarioIn(nodes) {
-    const blocks = nodes.flatMap((node) => (isElement(node) ? [...(node.matches("pre") ? [node] : node.querySelectorAll("pre"))] : []));
-    const block = blocks.at(-1);
-    const text = (block ? [block.querySelector("code") ?? block] : nodes).map(textOf).join("");
-    // Jupyter prepends the name of an unknown language.
-    return text.replace(/^\s*paxos\s*\n(?=\s*paxos )/, "");
-  }
-
-  /**
-   * Like `textContent`, but keeps visible line breaks.
-   * @param {Node} node
-   * @returns {string}
-   */
-  function textOf(node) {
-    if (node.nodeType === Node.TEXT_NODE) return node.nodeValue ?? "";
-    if (!isElement(node) || node.matches(ADDED)) return "";
-    if (node.matches("br")) return "\n";
-    const text = [...node.childNodes].map(textOf).join("");
-    return node.matches("div,tr,li,p") && !text.endsWith("\n") ? `${text}\n` : text;
-  }
-
-  /**
-   * Returns the scenario's title, or "" if it has none.
-   * @param {Content | null} content
-   * @param {string} [language]
-   */
-  function titleOf(content, language) {
-    const scenario = content && "scenario" in content ? content.scenario : "";
-    const [, title = "", chinese] = /^[ \t]*title +"((?:\\.|[^"\\])*)"(?: +zh +"((?:\\.|[^"\\])*)")?/m.exec(scenario) ?? [];
-    return ((language === "zh" && chinese) || title).replace(/\\(["\\])/g, "$1");
-  }
-
-  /** Matches a scenario with a question, whose text gives the answer away. */
-  const ASKS = /^[ \t]*(at +\S+ +)?ask /m;
-
-  /**
-   * Fetches a text file in UTF-8 or, with a byte order mark, UTF-16.
-   * @param {string} src
-   * @param {string} base
-   */
-  async function fileAt(src, base) {
-    let address = src;
-    let bytes;
-    try {
-      // This throws for a relative address in a blob: page, which is how JupyterLab shows HTML files.
-      address = new URL(src, base).href;
-      const answer = await fetch(address);
-      if (answer.ok) bytes = await answer.arrayBuffer();
-      else address = `${answer.status} ${address}`;
-    } catch {
-      // The address tells the reader more than the browser's "Failed to fetch".
-    }
-    if (!bytes) throw errorOf({ reason: "load", message: address });
-    const [first, second] = new Uint8Array(bytes);
-    const encoding = first === 0xff && second === 0xfe ? "utf-16le" : first === 0xfe && second === 0xff ? "utf-16be" : "utf-8";
-    return new TextDecoder(encoding).decode(bytes);
-  }
 
   // ----- one WebAssembly for all frames
 

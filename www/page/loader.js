@@ -165,7 +165,7 @@
 
   /** Resolves when it is time for another attempt. @param {boolean} isOfAnotherBuild */
   function explainFailure(isOfAnotherBuild) {
-    const [failed, offline, outdated] = ["#paxos-failed", ".is-offline", ".is-outdated"].map(inBox);
+    const [failed, offline, outdated] = ["#paxos-failed", ".is-offline", ".is-replaced"].map(inBox);
     const offerReload = () => ([offline.hidden, outdated.hidden] = [true, false]);
     box.hidden = failed.hidden = false;
     if (isOfAnotherBuild) offerReload();

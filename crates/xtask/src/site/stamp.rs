@@ -17,18 +17,8 @@ pub const FEATURES: [&str; 6] =
     ["bulk-memory", "multivalue", "mutable-globals", "nontrapping-float-to-int", "reference-types", "sign-ext"];
 
 /// The files in `www/` that a first visit waits for.
-const MINIFIED: [&str; 10] = [
-    "../app.js",
-    "blocks.js",
-    "boot.css",
-    "boot.js",
-    "embed.js",
-    "frame.js",
-    "loader.js",
-    "rest.css",
-    "shell.js",
-    "style.css",
-];
+const MINIFIED: [&str; 9] =
+    ["../app.js", "blocks.js", "boot.css", "boot.js", "frame.js", "loader.js", "rest.css", "shell.js", "style.css"];
 
 /// `./dev stamp`: finishes a build that Trunk has made.
 pub fn trunk_hook() -> Result<()> {
@@ -85,7 +75,10 @@ fn list_parts(folder: &Path, parts: Vec<PartFile>) -> Result<()> {
 /// that id.
 fn bundle(folder: &Path) -> Result<String> {
     let www = folder.join("www");
-    files::edit(&www.join("blocks.js"), |blocks| Ok(files::read_text(www.join("embed.js"))? + blocks))?;
+    let element = editor::minified(&www.join("embed.js"), &["--bundle"])?;
+    std::fs::remove_file(www.join("content.js"))?;
+    files::write(www.join("embed.js"), &element)?;
+    files::edit(&www.join("blocks.js"), |blocks| Ok(format!("{element}\n{blocks}")))?;
     for sheet in ["style.css", "rest.css"] {
         files::edit(&www.join(sheet), |text| inline_imports(text, &www))?;
     }
