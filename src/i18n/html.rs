@@ -19,6 +19,7 @@ catalogue! {
         offline: "Part of the page could not be downloaded. Your run is kept. Please check your connection."
             | "页面的一部分未能下载。你的运行仍然保留。请检查网络连接。",
         retry: "Retry" | "重试",
+        hide: "Hide" | "隐藏",
         outdated: "The site was updated. Reload the page to continue." | "网站已更新。请重新加载页面后继续。",
         reload: "Reload" | "重新加载",
         from_file: "Browsers don’t run this page straight from a file. Put its folder on a web server, or run “python3 -m http.server” in the folder and open localhost:8000."

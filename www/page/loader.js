@@ -31,6 +31,8 @@
   const waits = new Set();
   let downloads = new AbortController();
   let stallTimer = 0;
+  /** Whether the user has closed the message about a failure, which covers part of the run. */
+  let isDismissed = false;
 
   /** Browsers remember that a module failed to load, so each attempt has its own address. @param {string} path */
   function address(path, attempt = 0) {
@@ -127,11 +129,12 @@
   /** Loads parts that somebody waits for. Rejects only if no further attempt can help. @param {string[]} names */
   async function load(names) {
     const wanted = names.filter((name) => missing.has(name));
+    isDismissed = false;
     wanted.forEach((name) => counted.add(name));
     // The editor's pane reports a failure of its script by itself.
     const editor = wanted.includes("editor") && module("editor.js").catch(() => {});
     const done = Promise.all([insist(wanted), editor]);
-    const timer = setTimeout(() => (box.hidden = false), SHORT_MILLISECONDS);
+    const timer = setTimeout(() => (box.hidden = isDismissed), SHORT_MILLISECONDS);
     waits.add(done);
     try {
       await done;
@@ -167,7 +170,7 @@
   function explainFailure(isOfAnotherBuild) {
     const [failed, offline, outdated] = ["#paxos-failed", ".is-offline", ".is-replaced"].map(inBox);
     const offerReload = () => ([offline.hidden, outdated.hidden] = [true, false]);
-    box.hidden = failed.hidden = false;
+    [box.hidden, failed.hidden] = [isDismissed, false];
     if (isOfAnotherBuild) offerReload();
     else servesAnotherBuild().then((does) => does && offerReload(), () => {});
     Reflect.get(globalThis, "paxosTell")?.("unloaded");
@@ -194,6 +197,7 @@
     for (const name of missing) await settled().then(() => part(name));
   }
 
+  inBox("[name=hide]").addEventListener("click", () => (box.hidden = isDismissed = true));
   inBox("[name=reload]").addEventListener("click", () => location.reload());
   Reflect.set(globalThis, "paxosLoader", { load, loadRest, settled, module, missing: () => [...missing].join(" ") });
 })();

@@ -88,8 +88,11 @@ async fn a_missing_runtime_is_no_verdict(fixture: Fixture) -> Result<()> {
     fixture.site.fail("runtime.wasm", Fault::Cut);
     let page = fixture.open("index.html").await?;
     step_to(&page, "20+1").await?;
-    page.script("location.hash = 'course/level-01-majority'", vec![]).await?;
+    page.click("button", "Code").await?;
     page.says("could not be downloaded").await?;
+    page.click("button", "Hide").await?;
+    page.gone("button", "Retry").await?;
+    page.script("location.hash = 'course/level-01-majority'", vec![]).await?;
     until_moment(&page, "20+1").await?;
     retry(&fixture.site, &page).await?;
     page.until("the level's code is open", "return document.querySelector('.in-level .cm-content')").await?;
