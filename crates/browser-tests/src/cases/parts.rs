@@ -95,7 +95,8 @@ async fn a_missing_runtime_is_no_verdict(fixture: Fixture) -> Result<()> {
     page.script("location.hash = 'course/level-01-majority'", vec![]).await?;
     until_moment(&page, "20+1").await?;
     retry(&fixture.site, &page).await?;
-    page.until("the level's code is open", "return document.querySelector('.in-level .cm-content')").await?;
+    page.until("the level is open", "return document.querySelector('.in-level')").await?;
+    super::code::until_editor(&page).await?;
     ensure!(!page.text().await?.contains("refused"), "the code is refused");
     Ok(())
 }
