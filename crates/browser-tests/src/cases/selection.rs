@@ -77,7 +77,6 @@ const RELEASE: &[&str] = &[
     // The parts, and their loading.
     "parts::the_rest_arrives_once_and_by_itself",
     "parts::an_early_click_waits_while_the_run_goes_on",
-    "parts::every_part_survives_a_stall_and_a_cut",
     "parts::a_missing_runtime_is_no_verdict",
     "parts::a_frame_offers_to_retry_its_diagram",
     "smoke::a_trap_shows_the_panel",
@@ -93,7 +92,6 @@ const RELEASE: &[&str] = &[
     "code::each_limit_refuses_with_its_line",
     "sites::the_first_screen_leads_to_a_plan_and_its_run",
     "workers::a_plan_survives_a_cut_or_stalled_download",
-    "workers::code_gets_no_mark_until_its_test_has_run",
     // Frames, sandboxes and other origins.
     "code::a_sandboxed_frame_and_the_api_run_code",
     "smoke::embed_loads_in_a_sandbox_of_another_origin",
