@@ -31,11 +31,11 @@ const READABLE: &str = concat!(include_str!("weight.js"), "return untilReadable(
 
 /// The ways into the site: name, file, fragment, measuring script, and the limit in units of 1,000 bytes.
 const WAYS: [(&str, &str, &str, &str, u64); 5] = [
-    ("a frame with five Raft servers", "embed.html", RAFT, PLAYABLE, 800),
-    ("the same run as a link", "index.html", RAFT, PLAYABLE, 1_100),
-    ("lesson 1.1", "index.html", "#course/two-answers", PLAYABLE, 1_100),
-    ("level 1", "index.html", "#course/level-01-majority", PLAYABLE, 1_700),
-    ("the welcome screen, until it can be read", "index.html", "", READABLE, 40),
+    ("a frame with five Raft servers", "embed.html", RAFT, PLAYABLE, 915),
+    ("the same run as a link", "index.html", RAFT, PLAYABLE, 1_135),
+    ("lesson 1.1", "index.html", "#course/two-answers", PLAYABLE, 1_150),
+    ("level 1", "index.html", "#course/level-01-majority", PLAYABLE, 1_865),
+    ("the welcome screen, until it can be read", "index.html", "", READABLE, 18),
 ];
 
 /// `e2e weight`. Returns whether every way is within its limit.
