@@ -341,7 +341,7 @@ impl Page {
             const { readAsText } = FileReader.prototype;
             FileReader.prototype.readAsText = function (file) {
                 FileReader.prototype.readAsText = readAsText;
-                this.addEventListener('loadend', () => setTimeout(done, 0, true));
+                this.addEventListener('loadend', () => paxosLoader.settled().then(() => done(true)));
                 readAsText.call(this, file);
             };
             for (const kind of ['dragover', 'drop']) {

@@ -103,6 +103,10 @@ impl Site {
         lock(&self.shared.faults).push((part.to_owned(), fault));
     }
 
+    pub fn has_faults(&self) -> bool {
+        !lock(&self.shared.faults).is_empty()
+    }
+
     pub fn clear_faults(&self) {
         lock(&self.shared.faults).clear();
     }

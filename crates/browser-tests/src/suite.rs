@@ -87,6 +87,10 @@ impl Fixture {
         let page = self.blank(wanted).await?;
         page.goto(&self.site.url(file)).await?;
         page.mounted().await?;
+        // Otherwise a later action could overtake one that waits for its part.
+        if file.starts_with("index.html") && !self.site.has_faults() {
+            page.until("all parts have loaded", "return !paxosLoader.missing()").await?;
+        }
         Ok(page)
     }
 
