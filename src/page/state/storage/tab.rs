@@ -6,7 +6,7 @@
 use super::draft::Draft;
 use super::{Area, Storage, StorageError, reload};
 
-/// The key prefix, followed by the number of a history entry. `boot.js` also looks for these keys.
+/// The key prefix, followed by the number of a history entry. `rescue.js` also looks for these keys.
 const KEY: &str = "paxos-run-";
 /// The separator between timestamp and link records whether the run was changed or only viewed.
 const CHANGED: char = '+';
