@@ -91,7 +91,6 @@ const RELEASE: &[&str] = &[
     "code::a_test_finds_the_run_that_it_finds_natively",
     "code::each_limit_refuses_with_its_line",
     "sites::the_first_screen_leads_to_a_plan_and_its_run",
-    "workers::a_plan_survives_a_cut_or_stalled_download",
     // Frames, sandboxes and other origins.
     "code::a_sandboxed_frame_and_the_api_run_code",
     "smoke::embed_loads_in_a_sandbox_of_another_origin",

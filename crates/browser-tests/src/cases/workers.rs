@@ -48,13 +48,14 @@ async fn retry_after(site: &Site, page: &Page, message: &str) -> Result<()> {
     page.click("button", "Try again").await
 }
 
-/// The marking's duration depends on the machine, so each step of its progress bar restarts the timeout.
+/// A job's duration depends on the machine, so each step of its progress bar restarts the timeout.
 async fn while_progressing(page: &Page) -> Result<()> {
-    const SHARE: &str = "const share = String(document.querySelector('.marking-status progress')?.value);";
+    const SHARE: &str =
+        "const share = String(document.querySelector(':is(.marking-status, .course-progress) progress')?.value);";
     page.settle().await?;
     let mut seen = json!("");
     while seen != "undefined" {
-        seen = page.until("the marking goes on", &format!("{SHARE} return share !== {seen} && share")).await?;
+        seen = page.until("the job goes on", &format!("{SHARE} return share !== {seen} && share")).await?;
     }
     Ok(())
 }
@@ -72,6 +73,8 @@ async fn a_plan_survives_a_cut_or_stalled_download(fixture: Fixture) -> Result<(
         page.until("an outage has been played", is_playing)
             .await
             .with_context(|| format!("after {file} had failed"))?;
+        while_progressing(&page).await?;
+        page.says("Every outage of 2+2+1").await?;
     }
     Ok(())
 }
