@@ -1,6 +1,6 @@
 //! Starts browsers, each with its own profile and driver. Also resets them for reuse, which is faster than a restart.
 
-use crate::page::TIMEOUT;
+use crate::page::patience;
 use crate::process::{self, ProcessTree};
 use anyhow::{Context, Result, bail};
 use fantoccini::{Client, ClientBuilder};
@@ -121,11 +121,11 @@ impl Browsers {
         wait_for(port, &mut driver, &log).await?;
         let address = format!("http://127.0.0.1:{port}");
         let mut builder = ClientBuilder::new(HttpConnector::new());
-        capabilities.insert("timeouts".into(), json!({ "script": TIMEOUT.as_millis() }));
+        capabilities.insert("timeouts".into(), json!({ "script": patience().as_millis() }));
         builder.capabilities(capabilities);
-        let client = match tokio::time::timeout(TIMEOUT, builder.connect(&address)).await {
+        let client = match tokio::time::timeout(patience(), builder.connect(&address)).await {
             Ok(connected) => connected.map_err(anyhow::Error::from),
-            Err(_) => Err(anyhow::anyhow!("no answer in {TIMEOUT:?}")),
+            Err(_) => Err(anyhow::anyhow!("no answer in {:?}", patience())),
         };
         let client =
             client.with_context(|| format!("{engine} gave no session; its driver's log is {}", log.display()))?;
@@ -480,7 +480,7 @@ fn free_port() -> Result<u16> {
 }
 
 async fn wait_for(port: u16, driver: &mut ProcessTree, log: &Path) -> Result<()> {
-    let deadline = Instant::now() + TIMEOUT;
+    let deadline = Instant::now() + patience();
     while TcpStream::connect(("127.0.0.1", port)).is_err() {
         if driver.ended() || Instant::now() > deadline {
             let said = std::fs::read_to_string(log).unwrap_or_default();

@@ -22,7 +22,7 @@
 //! List a new module in `cases/mod.rs`, and follow these rules:
 //!
 //! - Find elements with `find`, `click` and `fill`. Use a class or an id only for an element without a name.
-//! - Wait for a state, never for a duration. Every query waits for up to [`page::TIMEOUT`], and
+//! - Wait for a state, never for a duration. Every query waits for up to [`page::patience`], and
 //!   [`Page::idle`](page::Page::idle) waits for the page's own timers. Pause the page before clicking a moving element.
 //! - Do not race the page. Call `slow_down` before playing a run that the case must pause, and use `Fault::Held` for
 //!   a slow network. A case must still pass if each of its commands arrives half a second late.

@@ -12,12 +12,15 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 /// How long a query or a script waits before it fails. It must outlast a search on a busy machine in WebKit, which the
-/// tests run without its WebAssembly compilers.
-pub const TIMEOUT: Duration = Duration::from_secs(120);
+/// tests run without its WebAssembly compilers. `E2E_PATIENCE=20` shortens it while you write a case.
+pub fn patience() -> Duration {
+    let seconds = std::env::var("E2E_PATIENCE").ok().and_then(|seconds| seconds.parse().ok());
+    Duration::from_secs(seconds.unwrap_or(120))
+}
 
 /// Sleeps between two polls. The delay grows as `deadline` approaches, because polls cost processor time.
 pub async fn poll_delay(deadline: Instant) {
-    let waited = TIMEOUT.saturating_sub(deadline.saturating_duration_since(Instant::now()));
+    let waited = patience().saturating_sub(deadline.saturating_duration_since(Instant::now()));
     tokio::time::sleep((waited / 5).clamp(Duration::from_millis(40), Duration::from_millis(160))).await;
 }
 
@@ -139,7 +142,7 @@ impl Page {
     /// Like [`Page::find`], but searches inside an element.
     pub async fn find_in(&self, inside: Option<&Element>, role: &str, name: impl Into<Name>) -> Result<Element> {
         let name = name.into();
-        let deadline = Instant::now() + TIMEOUT;
+        let deadline = Instant::now() + patience();
         loop {
             let seen = self.look(inside, role, &name).await?;
             if let Some(element) = seen.found {
@@ -156,7 +159,7 @@ impl Page {
     /// where Chromium's driver computes neither.
     pub async fn find_guessed(&self, role: &str, name: impl Into<Name>) -> Result<Element> {
         let name = name.into();
-        let deadline = Instant::now() + TIMEOUT;
+        let deadline = Instant::now() + patience();
         loop {
             let (candidates, names) = self.candidates(None, role, Some(&name)).await?;
             if let Some(element) = candidates.into_iter().next() {
@@ -177,7 +180,7 @@ impl Page {
     /// Waits until no such element is visible.
     pub async fn gone(&self, role: &str, name: impl Into<Name>) -> Result<()> {
         let name = name.into();
-        let deadline = Instant::now() + TIMEOUT;
+        let deadline = Instant::now() + patience();
         loop {
             // The driver may report an error during a navigation.
             match self.look(None, role, &name).await {
@@ -235,7 +238,7 @@ impl Page {
 
     /// Runs a script, and retries if the page removes an element before Firefox's driver has returned it.
     async fn script_with_retry(&self, body: &str, arguments: Vec<Value>) -> Result<Value> {
-        let deadline = Instant::now() + TIMEOUT;
+        let deadline = Instant::now() + patience();
         loop {
             match self.browser.client.execute(body, arguments.clone()).await {
                 Err(error) if is_stale(&error) && Instant::now() < deadline => poll_delay(deadline).await,
@@ -288,7 +291,7 @@ impl Page {
     }
 
     async fn click_found(&self, find: impl AsyncFn() -> Result<Element>) -> Result<()> {
-        let deadline = Instant::now() + TIMEOUT;
+        let deadline = Instant::now() + patience();
         loop {
             let element = find().await?;
             match element.click().await {
@@ -431,7 +434,7 @@ impl Page {
     }
 
     async fn value_when(&self, body: &str, arguments: Vec<Value>, what: &str) -> Result<Value> {
-        let deadline = Instant::now() + TIMEOUT;
+        let deadline = Instant::now() + patience();
         loop {
             let value = self.script(body, arguments.clone()).await;
             match &value {

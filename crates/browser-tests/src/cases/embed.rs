@@ -6,7 +6,7 @@ use super::person::{
 };
 use crate::browser::Preferences;
 use crate::cases;
-use crate::page::{Page, TIMEOUT, poll_delay, starts_with};
+use crate::page::{Page, patience, poll_delay, starts_with};
 use crate::server::Site;
 use crate::suite::{Case, Fixture};
 use anyhow::{Context, Result, ensure};
@@ -238,7 +238,7 @@ async fn a_shared_frame_links_to_its_run(fixture: Fixture) -> Result<()> {
 
 /// Waits for a second window to open.
 async fn another_window(page: &Page, this: &WindowHandle) -> Result<WindowHandle> {
-    let deadline = Instant::now() + TIMEOUT;
+    let deadline = Instant::now() + patience();
     while Instant::now() < deadline {
         if let Some(other) = page.browser.client.windows().await?.into_iter().find(|window| window != this) {
             return Ok(other);

@@ -12,7 +12,7 @@ use anyhow::{Result, bail, ensure};
 pub const CASES: &[Case] = cases![everything_by_keys, tab_reaches_every_control, focus_returns_from_every_dialog];
 
 async fn focus_is(page: &Page, wanted: &str) -> Result<()> {
-    let deadline = std::time::Instant::now() + crate::page::TIMEOUT;
+    let deadline = std::time::Instant::now() + crate::page::patience();
     loop {
         let focused = page.focused().await?;
         if focused.starts_with(wanted) {

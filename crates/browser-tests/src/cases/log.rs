@@ -8,7 +8,7 @@ use super::person::{
 use crate::axe::expect_no_violation;
 use crate::browser::Preferences;
 use crate::cases;
-use crate::page::{Page, TIMEOUT, containing, poll_delay};
+use crate::page::{Page, containing, patience, poll_delay};
 use crate::suite::{Case, Fixture};
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
@@ -272,7 +272,7 @@ async fn seen(page: &Page) -> Result<Value> {
 
 /// Waits until the page has left the moment `before` and settled, then returns the visible state.
 async fn seen_after(page: &Page, before: &str) -> Result<Value> {
-    let deadline = Instant::now() + TIMEOUT;
+    let deadline = Instant::now() + patience();
     let mut last = (String::new(), Value::Null);
     loop {
         // After a long jump, a timer of the page draws the log.
@@ -387,7 +387,7 @@ async fn played_to_the_end(fixture: &Fixture, text: &str) -> Result<Rc<Page>> {
         "const rows = [...document.querySelectorAll('.log tbody tr')]; \
          return rows.length === 4 && rows.every((row) => [...row.cells].some((cell) => cell.textContent.endsWith('={COMMANDS}')))"
     );
-    let deadline = Instant::now() + 3 * TIMEOUT;
+    let deadline = Instant::now() + 3 * patience();
     while page.script(&all, vec![]).await? != json!(true) {
         ensure!(Instant::now() < deadline, "the log is incomplete at {}", moment(&page).await?);
         poll_delay(deadline).await;

@@ -1,6 +1,6 @@
 //! Common user actions and observations, shared by the cases.
 
-use crate::page::{Name, Page, TIMEOUT, containing, poll_delay, starts_with};
+use crate::page::{Name, Page, containing, patience, poll_delay, starts_with};
 use crate::suite::Fixture;
 use anyhow::{Context, Result, bail, ensure};
 use serde_json::{Value, json};
@@ -27,7 +27,7 @@ pub async fn tick(page: &Page) -> Result<u64> {
 
 /// Waits until the time shown is this moment.
 pub async fn until_moment(page: &Page, wanted: &str) -> Result<()> {
-    let deadline = Instant::now() + TIMEOUT;
+    let deadline = Instant::now() + patience();
     loop {
         let now = moment(page).await?;
         if now == wanted {
@@ -76,7 +76,7 @@ pub async fn step_to(page: &Page, wanted: &str) -> Result<()> {
 
 /// Waits for this tick, clicking Go on at each caption.
 pub async fn until_tick(page: &Page, wanted: u64) -> Result<()> {
-    let deadline = Instant::now() + TIMEOUT;
+    let deadline = Instant::now() + patience();
     let script = "const tick = parseInt(document.querySelector('output[aria-live=off]').textContent.slice(4));
         if (tick < arguments[0]) document.querySelector('.go-on')?.click();
         return tick >= arguments[0]";
@@ -109,7 +109,7 @@ pub async fn play_past(page: &Page, wanted: u64) -> Result<()> {
 
 /// Waits until a function body returns this text. Unlike [`Page::until`], a failure reports the last text.
 pub async fn until_text(page: &Page, what: &str, body: &str, wanted: &str) -> Result<()> {
-    let deadline = Instant::now() + TIMEOUT;
+    let deadline = Instant::now() + patience();
     loop {
         let found = page.text_of(body).await;
         if found.as_ref().is_ok_and(|text| text == wanted) {
@@ -146,7 +146,7 @@ pub async fn announcements(page: &Page) -> Result<Vec<String>> {
 
 /// Waits for an announcement that contains `text`.
 pub async fn until_announced(page: &Page, text: &str) -> Result<()> {
-    let deadline = Instant::now() + TIMEOUT;
+    let deadline = Instant::now() + patience();
     loop {
         let told = announcements(page).await?;
         if told.iter().any(|said| said.contains(text)) {
@@ -171,7 +171,7 @@ pub async fn state(page: &Page, node: &str) -> Result<String> {
 
 /// Waits until the node's name on the stage contains `words`.
 pub async fn node_is(page: &Page, node: &str, words: &str) -> Result<()> {
-    let deadline = Instant::now() + TIMEOUT;
+    let deadline = Instant::now() + patience();
     loop {
         let state = state(page, node).await;
         if state.as_ref().is_ok_and(|state| state.contains(words)) {
@@ -210,7 +210,7 @@ pub async fn propose(page: &Page, node: &str, value: &str) -> Result<()> {
 
 /// Waits until the text of the region with this name contains `text`.
 pub async fn region_says(page: &Page, role: &str, name: &str, text: &str) -> Result<()> {
-    let deadline = Instant::now() + TIMEOUT;
+    let deadline = Instant::now() + patience();
     loop {
         let found = page.find(role, name).await?.text().await.unwrap_or_default();
         if found.contains(text) {

@@ -3,7 +3,7 @@
 //! This goes through the DevTools protocol, because WebDriver would distort the memory figures: Chromium's driver keeps
 //! the result of every script alive in the page, and role queries make the browser maintain an accessibility tree.
 
-use crate::page::{Page, TIMEOUT, poll_delay};
+use crate::page::{Page, patience, poll_delay};
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 use std::time::Instant;
@@ -57,7 +57,7 @@ impl Controls<'_> {
     pub async fn script(self, body: &str, arguments: Value) -> Result<Value> {
         let expression = format!("(async function () {{ {body} }})(...{arguments})");
         let asked = json!({ "expression": expression, "returnByValue": true, "awaitPromise": true });
-        let answer = tokio::time::timeout(TIMEOUT, self.0.browser.devtools("Runtime.evaluate", asked));
+        let answer = tokio::time::timeout(patience(), self.0.browser.devtools("Runtime.evaluate", asked));
         let mut answer = answer.await.context("the page does not answer")??;
         ensure!(answer["exceptionDetails"].is_null(), "in a script: {}", answer["result"]["description"]);
         Ok(answer["result"]["value"].take())
@@ -110,7 +110,7 @@ impl Controls<'_> {
 
     /// Waits for an element and clicks it.
     pub async fn click(self, selector: &str, which: f64) -> Result<()> {
-        let deadline = Instant::now() + TIMEOUT;
+        let deadline = Instant::now() + patience();
         while self.try_click(selector, which).await?.is_none() {
             ensure!(Instant::now() < deadline, "nothing that matches “{selector}” can be clicked");
             poll_delay(deadline).await;
@@ -157,7 +157,7 @@ impl Controls<'_> {
     }
 
     pub async fn until_no_dialog(self) -> Result<()> {
-        let deadline = Instant::now() + TIMEOUT;
+        let deadline = Instant::now() + patience();
         while self.script("return !!document.querySelector('dialog')", json!([])).await? == true {
             ensure!(Instant::now() < deadline, "a dialog stays open");
             poll_delay(deadline).await;

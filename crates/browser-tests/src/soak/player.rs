@@ -2,7 +2,7 @@
 
 use super::controls::{Controls, Status};
 use super::replay::{CommandLine, Export};
-use crate::page::TIMEOUT;
+use crate::page::patience;
 use anyhow::{Result, ensure};
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -288,7 +288,7 @@ impl<'a> Player<'a> {
         let controls = self.controls;
         controls.try_click(TO_END, 0.0).await?;
         let mut status = controls.status().await?;
-        let deadline = Instant::now() + TIMEOUT;
+        let deadline = Instant::now() + patience();
         controls.set_speed(if tick > status.tick()? + 2_000 { FASTER } else { FAST }).await?;
         while status.tick()? <= tick {
             ensure!(Instant::now() < deadline, "playback does not get past tick {tick}");
