@@ -95,6 +95,7 @@ async fn the_stage_follows_the_text(fixture: Fixture) -> Result<()> {
     command_node(&page, "n4", "Crash").await?;
     let written = RAFT.replace("nodes 3", "nodes 5").replace("run to", "at 200+1 crash n4\nrun to");
     until_text_is(&page, &written).await?;
+    page.click("button", "Pause").await?;
     page.idle().await?;
     page.reload().await?;
     page.mounted().await?;

@@ -324,7 +324,7 @@ impl Playground {
         if let Some(error) = refusal {
             return self.page.notify(Notice::Refused(error));
         }
-        let (script, was_playing) = (self.session().script_with_command(command), self.page.playing);
+        let (script, was_playing) = (self.session().script_with_command(command.clone()), self.page.playing);
         let moment = self.cursor_now();
         self.halt();
         if self.write(&script, moment) && self.page.editor.as_ref().is_some_and(|editor| editor.is_valid) {
@@ -332,6 +332,7 @@ impl Playground {
             if was_playing {
                 self.play();
             }
+            self.play_consequences(&command);
         }
     }
 

@@ -62,7 +62,8 @@ impl Playground {
 
     /// Shows what follows from a command that has just been executed.
     pub(in crate::page::state) fn play_consequences(&mut self, command: &Command) {
-        let (shown, is_exercise) = (self.page.shown.clone(), self.session().scenario().is_exercise());
+        let shown = self.page.shown.clone();
+        let is_exercise = self.page.editor.is_none() && self.session().scenario().is_exercise();
         let caller = match command {
             Command::Propose { node, .. } if self.has_unanswered_console(*node) => Some(*node),
             _ => None,

@@ -102,13 +102,17 @@ fn a_dialog_or_a_selected_message_interrupts_it_and_only_a_pause_holds_it() {
 
 #[test]
 fn a_command_plays_on_unless_the_user_has_stepped_or_the_run_is_manual() {
-    for (settings, steps, plays) in [("", false, true), ("", true, false), ("manual", false, false)] {
+    let cases = [("", false, true), ("", true, false), ("manual", false, false)];
+    for ((settings, steps, plays), edits) in cases.into_iter().flat_map(|case| [(case, false), (case, true)]) {
         let mut tab = Tab::with_text(&format!("paxos 1\n{settings}\n"));
+        if edits {
+            tab.open_editor();
+        }
         if steps {
             tab.send(PlaybackAction::Step);
         }
         tab.command("propose n1 \"blue\"");
-        assert_eq!(tab.page().playing, plays, "{settings} {steps}");
+        assert_eq!(tab.page().playing, plays, "{settings} {steps} {edits}");
     }
 }
 
@@ -119,10 +123,13 @@ fn a_console_command_runs_until_its_reply_or_says_why_not() {
         |tab: &Tab| tab.view().nodes[3].client.as_ref().and_then(|it| Some(it.program.as_ref()?.waiting.len()));
     let mut tab = live_tab(protocol);
     tab.send(PlaybackAction::Pause);
-    tab.command("propose c1 \"create /a hello\"");
-    assert_eq!(waiting(&tab), Some(1));
-    tab.idle();
-    assert_eq!((waiting(&tab), tab.page().rest), (Some(0), None));
+    for path in ["/a", "/b"] {
+        tab.command(&format!("propose c1 \"create {path} hello\""));
+        assert_eq!(waiting(&tab), Some(1));
+        tab.idle();
+        assert_eq!((waiting(&tab), tab.page().rest), (Some(0), None));
+        tab.open_editor();
+    }
     tab.paste(&format!("paxos 1\nprotocol {}\nmanual", protocol.word()));
     tab.command("propose c1 \"create /a hello\"");
     assert_eq!(tab.notice(), Some(&Notice::ReplyWaits));
