@@ -13,6 +13,7 @@ pub const CASES: &[Case] = cases![
     an_exercise_is_solved_by_hand_and_handed_in,
     the_welcome_puzzle_is_won_and_passed_on,
     timed_exercises_are_missed_retried_and_solved,
+    a_timed_exercise_reports_a_dead_end_before_its_deadline,
     hints_lead_to_the_solution_of_an_exercise,
     the_search_confirms_an_impossible_exercise,
 ];
@@ -105,6 +106,15 @@ async fn timed_exercises_are_missed_retried_and_solved(fixture: Fixture) -> Resu
         fixture.expect_no_errors(&page).await?;
     }
     Ok(())
+}
+
+async fn a_timed_exercise_reports_a_dead_end_before_its_deadline(fixture: Fixture) -> Result<()> {
+    let page = opened(&fixture, &GO_ON.replace("at 600 expect", "at 300 expect")).await?;
+    command_node(&page, "n2", "Isolate").await?;
+    page.says("This looks like a dead end").await?;
+    page.click("button", "Undo the last move").await?;
+    page.says("0 moves").await?;
+    fixture.expect_no_errors(&page).await
 }
 
 async fn hints_lead_to_the_solution_of_an_exercise(fixture: Fixture) -> Result<()> {

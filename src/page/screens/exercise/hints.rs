@@ -4,7 +4,7 @@
 //! learner's dead end from an impossible exercise.
 
 use super::note::PanelNote;
-use super::{ExercisePanel, PanelMessage};
+use super::{ExercisePanel, ExercisePanelProps, PanelMessage};
 use crate::course::{self, Task, Translated};
 use crate::engine::sim::Moment;
 use crate::page::effects::checker::CheckHandle;
@@ -15,7 +15,7 @@ use crate::scenario::parse;
 use crate::session::{ExerciseView, LinkOptions, Session, TimedMove};
 use yew::Context;
 
-/// This search runs automatically after each move, so it must stay small.
+/// The search for a dead end runs after each move, so it stays small until the learner is close to par.
 const OUTLOOK_STATES: u32 = 100_000;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -33,6 +33,17 @@ pub struct PendingHelp {
     /// Set during the second search: whether the first one was complete.
     dead_end: Option<bool>,
     search: Option<CheckHandle>,
+}
+
+/// The search for a dead end after the last move, and its result.
+pub struct Outlook {
+    /// The run at the point from which the search starts.
+    run: Session,
+    /// Whether a short way to the goal should be left. Only then does a search that finds none mean something.
+    is_near_par: bool,
+    /// Set if the search found no way to the goal: whether it tried everything.
+    dead_end: Option<bool>,
+    _search: CheckHandle,
 }
 
 /// Whether the run shows the exercise with this text. It may have come as a link or a text.
@@ -70,22 +81,42 @@ impl ExercisePanel {
         }
     }
 
-    /// Starts a small search after a move. An exercise without a solution is all dead ends, and saying so would give
-    /// its answer away. Only a manual run can be searched completely.
+    /// Starts a search after a move. An exercise without a solution is all dead ends, and saying so would give its
+    /// answer away. A timed lesson plays every move out instead.
     pub(super) fn look_for_dead_end(&mut self, context: &Context<Self>) {
-        (self.outlook, self.is_stuck) = (None, false);
-        let props = context.props();
-        let has_solution = |exercise: &ExerciseView| exercise.moves_allowed.is_some() && !exercise.moves.is_empty();
-        let is_learning = props.shown.view.manual && !props.read_only && !props.is_edited && !self.is_decided();
-        if is_learning
-            && self.exercise.as_ref().is_some_and(has_solution)
-            && props.shown.view.position == props.shown.view.event_count
-        {
-            let link =
-                props.playground.read(|run| run.scratch_copy().link(LinkOptions { all_branches: false, here: true }));
-            let receiver = context.link().callback(PanelMessage::Outlook);
-            self.outlook = link.ok().map(|link| search_goal(&props.playground, &link, OUTLOOK_STATES, receiver));
+        self.outlook = None;
+        let (props, view) = (context.props(), &context.props().shown.view);
+        let Some(ExerciseView { moves, moves_allowed: Some(par), .. }) = &self.exercise else { return };
+        let is_open = if view.manual { view.position == view.event_count } else { !props.is_lesson() };
+        if !is_open || moves.is_empty() || props.read_only || props.is_edited || self.is_decided() {
+            return;
         }
+        let (run, is_near_par) = (props.playground.read(Session::scratch_copy), moves.len() + 1 >= *par as usize);
+        let Ok(link) = run.link(LinkOptions { all_branches: false, here: true }) else { return };
+        if view.manual || is_near_par {
+            let states = if is_near_par { u32::MAX } else { OUTLOOK_STATES };
+            let _search = search_goal(&props.playground, &link, states, context.link().callback(PanelMessage::Outlook));
+            self.outlook = Some(Outlook { run, is_near_par, dead_end: None, _search });
+        }
+    }
+
+    /// Returns whether the search has found a dead end.
+    pub(super) fn on_outlook(&mut self, context: &Context<Self>, report: &GoalSearchReport) -> bool {
+        let Some(outlook) = &mut self.outlook else { return false };
+        outlook.dead_end = match report {
+            GoalSearchReport::Unreachable(_) => Some(true),
+            GoalSearchReport::Undecided(_) if outlook.is_near_par => {
+                let model = context.props().playground.read(model_solution);
+                model.and_then(|model| outlook.run.rest_of_solution(&model)).is_none().then_some(false)
+            }
+            _ => None,
+        };
+        outlook.dead_end.is_some()
+    }
+
+    /// If the cursor is in a dead end, returns whether that is certain.
+    pub(super) fn dead_end(&self, props: &ExercisePanelProps) -> Option<bool> {
+        self.outlook.as_ref().filter(|outlook| outlook.run.moment() <= props.shown.view.moment)?.dead_end
     }
 
     pub(super) fn ask(&mut self, context: &Context<Self>, request: HelpRequest) {

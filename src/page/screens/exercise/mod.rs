@@ -12,7 +12,6 @@ use crate::page::browser::platform;
 use crate::page::controls::hand_in::{HandInOutcome, copy_fragment, copy_link};
 use crate::page::controls::headline::watch_again;
 use crate::page::effects::RunController;
-use crate::page::effects::checker::CheckHandle;
 use crate::page::effects::checker::goal::GoalSearchReport;
 use crate::page::state::DisplayedRun;
 use crate::page::state::route::Place;
@@ -20,7 +19,7 @@ use crate::page::state::run::ExerciseAction;
 use crate::scenario::{AskKind, Statement};
 use crate::session::{ExerciseView, Session, TimedMove};
 use challenge::challenge_link;
-use hints::{HelpRequest, PendingHelp};
+use hints::{HelpRequest, Outlook, PendingHelp};
 use note::PanelNote;
 use std::rc::Rc;
 use yew::{Component, Context, Html, Properties};
@@ -78,9 +77,7 @@ pub struct ExercisePanel {
     /// The answer to the last button. Without one, the panel describes the state of the attempt.
     note: Option<PanelNote>,
     pending: Option<PendingHelp>,
-    outlook: Option<CheckHandle>,
-    /// Whether a search has shown that no moves reach the goals from the last move.
-    is_stuck: bool,
+    outlook: Option<Outlook>,
     has_had_hint: bool,
     /// The last route found, including the moves made before it. Later hints follow it without another search.
     route: Vec<TimedMove>,
@@ -129,8 +126,7 @@ impl Component for ExercisePanel {
         match message {
             PanelMessage::Pressed(button) => self.press(context, button),
             PanelMessage::Report(report) => self.on_report(context, report),
-            PanelMessage::Outlook(GoalSearchReport::Unreachable(_)) => self.is_stuck = true,
-            PanelMessage::Outlook(_) => return false,
+            PanelMessage::Outlook(report) => return self.on_outlook(context, &report),
             PanelMessage::HandedIn(outcome) => self.note = Some(PanelNote::HandedIn(outcome)),
             PanelMessage::Assigned(outcome) => self.note = Some(PanelNote::Assigned(outcome)),
             PanelMessage::Challenged(outcome) => self.note = Some(PanelNote::Challenged(outcome)),

@@ -58,11 +58,13 @@ impl ExercisePanel {
     fn render_note(&self, context: &Context<Self>, settings: &Settings, exercise: &ExerciseView) -> Html {
         let props = context.props();
         let words = ExerciseWords::of(props.lang);
-        let is_stuck = self.is_stuck && props.shown.view.position == props.shown.view.event_count;
+        let dead_end = self.dead_end(props);
         let (text, tone) = match &self.note {
             Some(note) => (note.text(props.lang, settings), Some("is-hint")),
             None if self.shows_solution(props) => (words.solution.to_owned(), Some("is-hint")),
-            None if is_stuck => (words.stuck.to_owned(), Some("is-missed")),
+            None if let Some(is_certain) = dead_end => {
+                ((if is_certain { words.stuck } else { words.maybe_stuck }).to_owned(), Some("is-missed"))
+            }
             None if props.is_lesson() => {
                 (lesson_text(props.lang, settings, exercise).to_owned(), exercise.missed.then_some("is-missed"))
             }
@@ -72,7 +74,7 @@ impl ExercisePanel {
         let has_won = is_solved && exercise.solved;
         let buttons = match self.note.as_ref().map(PanelNote::buttons).unwrap_or_default() {
             [] if is_solved => rewards(exercise, props.place),
-            [] if is_stuck || (exercise.missed && !exercise.moves.is_empty()) => &[PanelButton::Undo],
+            [] if dead_end.is_some() || (exercise.missed && !exercise.moves.is_empty()) => &[PanelButton::Undo],
             [] if exercise.goals.iter().any(is_pending) && !(props.is_lesson() && exercise.moves.is_empty()) => {
                 &[PanelButton::Skip]
             }
