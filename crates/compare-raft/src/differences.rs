@@ -1,4 +1,16 @@
-//! The cases in which the crate and our Raft make different, equally safe choices. docs/evidence.md lists them.
+//! The cases in which the crate and our Raft make different, equally safe choices.
+//!
+//! | case | the crate | ours |
+//! | --- | --- | --- |
+//! | flow control | pipelines, with separate heartbeats | waits for each reply |
+//! | an append below the commit index | ignores it | stores its new entries |
+//! | the commit index | persists it, and spreads it in elections | does neither |
+//! | a first vote in a term with a known leader | denies it | may grant it; under check-quorum, ignores the request |
+//! | a pre-vote for the receiver's own term | may grant it | replies with that term |
+//! | a pre-vote while hearing from a leader | ignores it under check-quorum | denies it |
+//! | a request of an older term | mostly ignores it | replies with its term |
+//! | a denied or old pre-vote; a late refusal | counts it | ignores it |
+//! | ignoring candidates | ends with the term | ends with the `grant` timer |
 //!
 //! Nothing here sets a term, vote, leader, log or commit index. Only the crate's state decides whether a message is
 //! lost or withheld, so a bug in our Raft cannot hide its own evidence.

@@ -77,6 +77,6 @@ impl fmt::Display for Tally {
         for (event, counts) in &self.rows {
             writeln!(f, "{:20}{}", event.label(), counts.map(|count| format!("{count:>14}")).concat())?;
         }
-        writeln!(f, "* because of a known difference; see docs/evidence.md")
+        writeln!(f, "* because of a known difference; see crates/compare-raft/src/differences.rs")
     }
 }
