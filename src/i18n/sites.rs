@@ -4,7 +4,7 @@ use super::Lang;
 use super::actions::ActionLabels;
 use super::fill::{catalogue, fill};
 use crate::engine::sim::{ExtendedCommand, Place, PlaceLink};
-use crate::scenario::{ExtendedProblem, MAX_SITE_NAME_CHARS, MAX_SITES, format_command};
+use crate::scenario::{ExtendedProblem, MAX_CAPTION_NAME_CHARS, MAX_SITE_NAME_CHARS, MAX_SITES, format_command};
 
 catalogue! {
     #[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses every text"))]
@@ -88,5 +88,11 @@ pub(super) fn problem_in_chinese(problem: &ExtendedProblem) -> String {
         ExtendedProblem::LatencyTwice => "这两个机房之间的延迟已经设置过，它对两个方向都有效。".to_owned(),
         ExtendedProblem::ToItself => "这条链路的两端相同：请指定不同的两端。".to_owned(),
         ExtendedProblem::TooMany => format!("机房太多：上限为 {MAX_SITES} 个。"),
+        ExtendedProblem::CaptionName(found) => format!(
+            "“{found}”不能用作解说的名字。请以字母开头，使用不超过 {MAX_CAPTION_NAME_CHARS} 个英文字母、数字或连字符。"
+        ),
+        ExtendedProblem::CaptionNameTwice { name, first_line } => {
+            format!("第 {first_line} 行的解说已经叫“{name}”。")
+        }
     }
 }

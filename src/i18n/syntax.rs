@@ -122,9 +122,10 @@ fn statement(word: &str) -> Help {
         "answer" => ("A possible answer to the question above", "上面问题的一个备选答案"),
         "because" => ("Tells the learner why the answer above is wrong", "告诉学习者上面的答案为什么不对"),
         "prompt" => ("Lets the learner give the next command", "让学习者亲手执行下一条命令"),
-        "caption" => {
-            ("Shows a text, with **bold**, `code` and https links", "显示一段文字，可含 **粗体**、`代码` 和 https 链接")
-        }
+        "caption" => (
+            "Shows a text, with **bold**, `code` and https links. A name may precede it",
+            "显示一段文字，可含 **粗体**、`代码` 和 https 链接。文字前可加名字",
+        ),
         "expect" => ("States what must be true here", "声明此处必须成立的事实"),
         _ => return None,
     })

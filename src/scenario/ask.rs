@@ -74,14 +74,6 @@ impl AnswerLabel {
 }
 
 impl Statement {
-    /// Returns the text that the page shows from this line on.
-    pub(crate) fn caption(&self) -> Option<&Bilingual> {
-        match self {
-            Statement::Caption(text) | Statement::Prompt(text) | Statement::Ask(Ask { text, .. }) => Some(text),
-            _ => None,
-        }
-    }
-
     pub(crate) fn is_question(&self) -> bool {
         matches!(self, Statement::Ask(Ask { kind: AskKind::Question, .. }))
     }

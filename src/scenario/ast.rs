@@ -164,6 +164,7 @@ pub enum Statement {
     Command(Command),
     /// Lets time pass.
     Run(RunLength),
+    /// Read it with [`Statement::caption`], because the field also holds the name of a named caption.
     Caption(Bilingual),
     Expect(Expectation),
     /// A comment line, without its `#`.

@@ -7,6 +7,7 @@ mod places;
 
 use super::Learning;
 use super::ast::{Settings, Statement};
+use super::caption;
 use super::cursor::{ColumnError, ParseResult, TokenCursor};
 use super::error::{ExpectedInput, Problem, Quantity, TextRole};
 use super::limits::{MAX_CAPTION_CHARS, MAX_CRASH_AFTER, MAX_RUN_TICKS};
@@ -56,8 +57,8 @@ impl<'s> BodyReader<'s> {
             // The comparison run waits for the same goal independently, so a goal cannot use `beside`.
             "run" if rest.accept("until") => Statement::RunUntil(self.own_expectation(rest)?),
             "run" => Statement::Run(self.run(rest)?),
-            "caption" => Statement::Caption(rest.bilingual(TextRole::Caption, MAX_CAPTION_CHARS)?),
-            "prompt" => Statement::Prompt(rest.bilingual(TextRole::Caption, MAX_CAPTION_CHARS)?),
+            "caption" => Statement::Caption(caption::read(rest)?),
+            "prompt" => Statement::Prompt(caption::read(rest)?),
             "because" => Statement::Because(rest.bilingual(TextRole::Caption, MAX_CAPTION_CHARS)?),
             "ask" => self.ask(rest)?,
             "answer" => self.answer(rest)?,

@@ -1,6 +1,6 @@
 //! The parse errors for which the closed [`Problem`](super::Problem) has no variant.
 
-use super::limits::{MAX_SITE_NAME_CHARS, MAX_SITES};
+use super::limits::{MAX_CAPTION_NAME_CHARS, MAX_SITE_NAME_CHARS, MAX_SITES};
 use crate::engine::node::NodeId;
 use std::fmt;
 
@@ -24,6 +24,13 @@ pub enum ExtendedProblem {
     ToItself,
     /// There are too many sites.
     TooMany,
+    /// This word cannot be a caption's name.
+    CaptionName(String),
+    /// The caption on `first_line` already has this name.
+    CaptionNameTwice {
+        name: String,
+        first_line: u32,
+    },
 }
 
 impl fmt::Display for ExtendedProblem {
@@ -45,6 +52,13 @@ impl fmt::Display for ExtendedProblem {
             Self::LatencyTwice => f.write_str("the latency between these sites is already set, for both directions."),
             Self::ToItself => f.write_str("both ends of this link are the same: name two different ones."),
             Self::TooMany => write!(f, "too many sites: the limit is {MAX_SITES}."),
+            Self::CaptionName(found) => write!(
+                f,
+                "“{found}” cannot name a caption. Start with a letter, and use up to {MAX_CAPTION_NAME_CHARS} letters from a to z, digits and hyphens."
+            ),
+            Self::CaptionNameTwice { name, first_line } => {
+                write!(f, "the caption on line {first_line} already has the name “{name}”.")
+            }
         }
     }
 }

@@ -56,8 +56,8 @@ pub fn format_what(what: &Statement) -> String {
         Statement::Run(RunLength::Ticks(ticks)) => format!("run {ticks}"),
         Statement::Run(RunLength::To(moment)) => format!("run to {moment}"),
         Statement::RunUntil(goal) => format_expectation(goal).replacen("expect", "run until", 1),
-        Statement::Caption(words) => format!("caption {}", bilingual(words)),
-        Statement::Prompt(words) => format!("prompt {}", bilingual(words)),
+        Statement::Caption(_) => format_caption("caption", what),
+        Statement::Prompt(_) => format_caption("prompt", what),
         Statement::Because(words) => format!("because {}", bilingual(words)),
         Statement::Expect(expectation) => format_expectation(expectation),
         Statement::Ask(ask) => format_ask(ask),
@@ -72,6 +72,11 @@ pub fn format_what(what: &Statement) -> String {
             text.trim_end_matches('\n').to_owned()
         }
     }
+}
+
+fn format_caption(keyword: &str, what: &Statement) -> String {
+    let name = what.caption_name().map(|name| format!(" {name}")).unwrap_or_default();
+    format!("{keyword}{name} {}", bilingual(&what.caption().unwrap_or_default()))
 }
 
 fn format_ask(Ask { text, kind }: &Ask) -> String {

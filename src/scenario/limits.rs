@@ -15,6 +15,7 @@ pub const MAX_ERRORS: usize = 20;
 pub const MAX_TITLE_CHARS: usize = 120;
 pub const MAX_ABOUT_CHARS: usize = 1_000;
 pub const MAX_CAPTION_CHARS: usize = 500;
+pub(crate) const MAX_CAPTION_NAME_CHARS: usize = 40;
 pub const MAX_ANSWER_CHARS: usize = 200;
 /// The maximum number of answers to one question. Each has a digit key.
 pub const MAX_ANSWERS: usize = 9;

@@ -9,7 +9,7 @@
 //! - `parse` reads a text line by line. `spelling` normalizes characters, `lexer` makes tokens, and `cursor` turns them
 //!   into values. `settings`, `sites` and `checked` parse the header, `body` the script, and `code` the JavaScript.
 //! - `error`, `extended_problem`, `expected` and `suggest` build the error messages, and `assist` answers an editor.
-//! - `assertion` says what an expectation asserts.
+//! - `assertion` says what an expectation asserts, and `caption` names and numbers the captions.
 //! - `markup` finds bold text, code and links in a caption.
 //! - `format` writes the canonical text, and `link` packs that text into a URL fragment.
 //! - `expectation` defines [`ScenarioProtocol`], which every protocol implements. `visitor` dispatches on it.
@@ -22,6 +22,7 @@ mod assertion;
 pub(crate) mod assist;
 mod ast;
 mod body;
+mod caption;
 mod checked;
 mod code;
 mod cursor;

@@ -6,6 +6,7 @@
 use super::ask::check_order;
 use super::ast::{BranchSection, Scenario, ScriptLine, Settings, Statement};
 use super::body::{BodyReader, body_word};
+use super::caption::check_names;
 use super::checked::Checked;
 use super::code::{CodeSection, code_section};
 use super::cursor::{ColumnError, ParseResult, SourceWord, TokenCursor};
@@ -41,6 +42,7 @@ pub fn parse(text: &str) -> Result<Scenario, ScenarioError> {
         scenario.settings.set_code(code).map_err(|problem| ScenarioError { line, column: 1, problem })?;
     }
     check_order(&scenario)?;
+    check_names(&scenario)?;
     // Links store the canonical text, so that text must fit the size limit too. Short inputs need no check, because
     // formatting at most doubles the length and adds a header.
     if text.len() >= MAX_TEXT_BYTES / 4 {

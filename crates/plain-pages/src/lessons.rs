@@ -157,16 +157,10 @@ fn lesson_page(played: &Played, next: Option<&Played>, lang: Lang) -> Page {
 /// Returns the captions in their order, with the question and its picture among them.
 fn story(played: &Played, lang: Lang) -> String {
     let part = |line: &ScriptLine| match &line.what {
-        Statement::Caption(caption) | Statement::Prompt(caption) => {
-            Some(format!("<p>{}</p>\n", markup(text(lang, caption))))
-        }
-        Statement::Ask(ask) if played.lesson.is_exercise() => {
-            Some(format!("<p>{}</p>\n", markup(text(lang, &ask.text))))
-        }
-        Statement::Ask(_) => {
+        Statement::Ask(_) if !played.lesson.is_exercise() => {
             played.questions.iter().find(|it| it.line == line.line).map(|it| question(played, it, lang))
         }
-        _ => None,
+        other => other.caption().map(|caption| format!("<p>{}</p>\n", markup(text(lang, &caption)))),
     };
     played.run.scenario().body.iter().filter_map(part).collect()
 }

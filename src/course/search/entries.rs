@@ -6,7 +6,7 @@ use crate::i18n::Lang;
 use crate::i18n::glossary::{EVERYDAY_TERMS, Term, all_terms};
 use crate::i18n::naming::protocol_title;
 use crate::i18n::shell::bilingual;
-use crate::scenario::{Bilingual, GalleryEntry, Scenario, Statement, gallery, parse};
+use crate::scenario::{Bilingual, GalleryEntry, Scenario, gallery, parse};
 
 /// The screen that plays an entry.
 #[derive(Clone, Copy, Debug)]
@@ -72,13 +72,9 @@ impl Entry {
     }
 
     fn of_run(kind: Kind, target: Target, scenario: &Scenario, answer: [&'static str; 2], keywords: &str) -> Self {
-        let captions = scenario.body.iter().filter_map(|line| match &line.what {
-            Statement::Caption(text) | Statement::Prompt(text) => Some(text),
-            Statement::Ask(ask) => Some(&ask.text),
-            _ => None,
-        });
+        let captions = scenario.body.iter().filter_map(|line| line.what.caption());
         let both = |text: &Bilingual| Lang::ALL.map(|lang| bilingual(lang, text).unwrap_or_default().to_owned());
-        let story = captions.chain([&scenario.about]).flat_map(both).collect::<Vec<_>>().join("\n");
+        let story = captions.flat_map(|text| both(&text)).chain(both(&scenario.about)).collect::<Vec<_>>().join("\n");
         let keywords = [keywords, protocol_title(Lang::En, scenario.settings.protocol)].join("\n");
         Self { kind, target, title: both(&scenario.title), answer, keywords, story }
     }

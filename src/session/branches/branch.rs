@@ -219,7 +219,7 @@ impl Branch {
         };
         match self.lines.get(index).map(|line| &line.item.what) {
             Some(statement) if let Some(words) = statement.caption() => {
-                let caption = (events_before, moment, build_view::words(words));
+                let caption = (events_before, moment, build_view::words(&words));
                 self.event_index.captions.push(caption);
             }
             Some(Statement::Expect(expectation)) => self.verdicts.push((index, self.holds(expectation))),

@@ -27,7 +27,8 @@ pub fn words(parts: &Parts, page: &PageState) -> Html {
 fn longest_text(session: &Session, page: &PageState) -> Option<Html> {
     let scenario = session.scenario();
     let told = scenario.body.iter().filter(|line| !line.what.is_exercise()).filter_map(|line| line.what.caption());
-    let texts = told.chain([&scenario.about]).filter_map(|text| bilingual(page.lang, text));
+    let told: Vec<_> = told.collect();
+    let texts = told.iter().map(|text| &**text).chain([&scenario.about]).filter_map(|text| bilingual(page.lang, text));
     texts.max_by_key(|text| text.len()).filter(|_| !scenario.is_exercise()).map(authored_without_terms)
 }
 
