@@ -5,7 +5,7 @@ use crate::common::long::usual_or_long;
 use boon::{Compiler, Schemas};
 use paxos_playground::engine::node::NodeId;
 use paxos_playground::engine::sim::Moment;
-use paxos_playground::export::{ExportError, ExportOptions, FORMATS, Format};
+use paxos_playground::export::{ExportError, ExportOptions, Format, formats};
 use paxos_playground::scenario::{gallery, parse};
 use paxos_playground::session::{EventKind, Session};
 use serde_json::{Value, json};
@@ -334,7 +334,7 @@ fn vector_clocks_match_the_happened_before_relation() {
 fn every_lesson_exports_to_every_applicable_format() {
     for (index, one) in gallery().iter().enumerate() {
         let session = played(one.text);
-        for format in FORMATS {
+        for format in formats() {
             for &chinese in usual_or_long(&[index % 2 == 1][..], &[false, true]) {
                 let is_acceptable = match format.write(&session, &ExportOptions { chinese, ..ALL }) {
                     Ok(text) => !text.is_empty(),

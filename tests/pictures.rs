@@ -2,6 +2,7 @@
 
 use paxos_playground::drawing::draw::text_width;
 use paxos_playground::engine::sim::Moment;
+use paxos_playground::export::picture::stills;
 use paxos_playground::export::{ExportError, ExportOptions, Format};
 use paxos_playground::scenario::{gallery, parse};
 use paxos_playground::session::Session;
@@ -138,7 +139,8 @@ fn the_animation_of_every_lesson_has_a_bounded_size() {
         let session = played(entry.text);
         let svg = picture(&session, "animation", &export_options(0, 400, false)).expect("a picture");
         assert_eq!(check(&svg), (1280.0, 720.0));
-        assert!(svg.len() < 200_000, "{}: {} bytes", session.scenario().title.en.as_deref().unwrap_or(""), svg.len());
+        let limit = if session.comparison().is_some() { 400_000 } else { 200_000 };
+        assert!(svg.len() < limit, "{}: {} bytes", session.scenario().title.en.as_deref().unwrap_or(""), svg.len());
         assert!(svg.contains("prefers-reduced-motion"));
     }
 }
@@ -154,7 +156,7 @@ fn user_text_is_escaped_and_fits_the_picture() {
         quoted(&value)
     );
     let session = played(&text);
-    for word in ["stage", "diagram", "animation"] {
+    for word in ["stage", "diagram", "animation", "strip"] {
         let svg = picture(&session, word, &export_options(0, 25, false)).expect("a picture");
         let size = check(&svg);
         let document = Document::parse(&svg).expect("XML");
@@ -263,5 +265,64 @@ fn a_caption_after_the_last_event_is_shown() {
             let svg = picture(&session, format, &export_options(0, to, false)).expect("a picture");
             assert_eq!(svg.contains(">Later<"), is_shown, "{format} up to {to}");
         }
+    }
+}
+
+const WHOLE: ExportOptions =
+    ExportOptions { from: Moment { tick: 0, events: 0 }, to: Moment::END, dark: false, chinese: false };
+
+#[test]
+fn the_strip_of_every_lesson_fits_its_picture() {
+    for (index, entry) in gallery().iter().enumerate() {
+        let options = ExportOptions { chinese: index % 2 == 1, ..WHOLE };
+        let svg = picture(&played(entry.text), "strip", &options).expect(entry.name);
+        let document = Document::parse(&svg).expect("XML");
+        check_inside(document.root_element(), Frame { scale: 1.0, x: 0.0, y: 0.0 }, check(&svg));
+    }
+}
+
+#[test]
+fn a_strip_has_a_numbered_still_for_each_caption_up_to_its_limit() {
+    let captions: String = (1..=25).map(|tick| format!("at {tick} caption \"Text {tick}\"\n")).collect();
+    let session = played(&format!("paxos 1\n{captions}"));
+    assert_eq!(stills(&session, &WHOLE), Err(ExportError::TooLong { count: 25, most: 24, things: "captions" }));
+    let part = stills(&session, &export_options(11, 13, false)).expect("stills");
+    assert!(part.iter().all(|svg| check(svg) == check(&part[0])));
+    assert!(part.last().is_some_and(|svg| svg.contains(">13<") && svg.contains(">Text 13<")));
+    assert!(part.iter().all(|svg| !svg.contains(">Text 10<")));
+}
+
+#[test]
+fn a_strip_gives_no_answer_away() {
+    let start = "paxos 1\ncaption \"Before\"\n";
+    let question = "ask \"Which?\"\nanswer \"Some\" expect chosen \"blue\"\nanswer \"None\" expect nothing chosen\n";
+    let rest = "propose n1 \"blue\"\nrun\ncaption \"After\"\n";
+    for (text, asked) in [(question, "○ None"), ("ask \"Do it\" moves 2\n", "Do it")] {
+        let session = played(&format!("{start}{text}{rest}"));
+        for options in [WHOLE, export_options(30, 500, false)] {
+            let svg = picture(&session, "strip", &options).expect("a picture");
+            assert!(svg.contains(asked) && !svg.contains("After") && !svg.contains("blue"), "{asked}");
+        }
+    }
+    let mut answered = played(&format!("{start}{question}{rest}"));
+    assert!(answered.pick(0, 0));
+    assert!(picture(&answered, "strip", &WHOLE).is_ok_and(|svg| svg.contains(">After<") && svg.contains(">2<")));
+}
+
+#[test]
+fn a_strip_without_captions_shows_the_turning_points() {
+    let all = stills(&played("paxos 1\npropose n1 \"blue\"\nat 5 crash n3\nrun"), &WHOLE).expect("stills");
+    assert_eq!(all.len(), 4);
+    assert!(all[1].contains(">t = 5<") && all[2].contains(">“blue” is chosen<"));
+}
+
+#[test]
+fn two_runs_side_by_side_are_both_in_the_picture() {
+    let script = "partition n1 n2 | n3 n4\npropose n1 \"a\"\npropose n3 \"b\"\nat 90 caption \"Two values\"";
+    let session = played(&format!("paxos 1\nnodes 4\nbeside half-quorum\n{script}"));
+    for word in ["stage", "diagram", "animation", "strip"] {
+        let svg = picture(&session, word, &WHOLE).expect("a picture");
+        assert!(svg.contains(">Without the mistake<") && svg.contains(">With “"), "{word}");
+        assert!(word == "animation" || svg.matches(">n4<").count() == 2, "{word}");
     }
 }

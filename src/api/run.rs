@@ -3,7 +3,7 @@
 use super::plain::ask::{ExerciseObject, QuestionObject};
 use super::{command, error, link_error, plain, to_js};
 use crate::engine::sim::{CommandError, Moment};
-use crate::export::{ExportOptions, FORMATS, Format, RunEvent};
+use crate::export::{ExportOptions, Format, RunEvent, formats};
 use crate::scenario::{ScenarioError, parse, parse_moment};
 use crate::session::{LinkOptions, Session};
 use wasm_bindgen::JsValue;
@@ -176,7 +176,7 @@ impl Playground {
         chinese: bool,
     ) -> Result<String, JsValue> {
         let format = Format::of(format).ok_or_else(|| {
-            let words: Vec<&str> = FORMATS.iter().map(|format| format.word).collect();
+            let words: Vec<&str> = formats().iter().map(|format| format.word).collect();
             error(format_args!("There is no format “{format}”. Expected one of: {}.", words.join(", ")))
         })?;
         let mut options = ExportOptions { dark, chinese, ..ExportOptions::up_to_here(&self.session) };

@@ -9,8 +9,8 @@ use super::plain::{ExpectationObject, ViewObject};
 use crate::engine::node::Kind;
 use crate::engine::sim::CommandError;
 use crate::engine::world::Property;
-use crate::export::FORMATS;
 use crate::export::events::EventWord;
+use crate::export::formats;
 use crate::protocols::{ProtocolName, with_protocol};
 use crate::scenario::{ExpectedInput, parse};
 use std::collections::{BTreeMap, BTreeSet};
@@ -164,7 +164,8 @@ fn generate(hand_written: &str) -> String {
     for protocol in ProtocolName::ALL {
         with_protocol!(protocol, P => P::declare(&mut declarations));
     }
-    let formats = FORMATS.map(|format| format!("\n  /** {} */\n  | {:?}", format.summary, format.word)).concat();
+    let formats = formats().into_iter().map(|format| format!("\n  /** {} */\n  | {:?}", format.summary, format.word));
+    let formats: String = formats.collect();
     let reasons = word_union("RefusalReason", CommandError::WORDS.iter().copied());
     let protocols = || ProtocolName::ALL.into_iter();
     let parts = [

@@ -1,6 +1,6 @@
 //! Exports a run, or part of it, to other file formats.
 //!
-//! The page, the JavaScript API and the command line offer every format in [`FORMATS`]. Each format must escape
+//! The page, the JavaScript API and the command line offer every format in [`formats`]. Each format must escape
 //! user-supplied text by its own rules.
 
 pub(crate) mod events;
@@ -24,7 +24,7 @@ use std::fmt;
 #[doc(hidden)]
 pub use crate::compat::export::*;
 
-/// All formats, in the order in which users see them.
+/// The formats of the first release. [`formats`] returns all of them.
 pub const FORMATS: [&Format; 9] = [
     &picture::moment::FORMAT,
     &picture::diagram::FORMAT,
@@ -36,6 +36,12 @@ pub const FORMATS: [&Format; 9] = [
     &tla::MODULE,
     &tla::CONFIGURATION,
 ];
+
+/// Returns all formats, in the order in which users see them.
+pub fn formats() -> Vec<&'static Format> {
+    let (pictures, others) = FORMATS.split_at(3);
+    [pictures, &[&picture::strip::FORMAT], others].concat()
+}
 
 /// An export format.
 pub struct Format {
@@ -137,7 +143,7 @@ impl Error for ExportError {}
 impl Format {
     /// Looks up a format by name.
     pub fn of(word: &str) -> Option<&'static Self> {
-        FORMATS.into_iter().find(|format| format.word == word)
+        formats().into_iter().find(|format| format.word == word)
     }
 
     /// Exports the run, without playing any further events.

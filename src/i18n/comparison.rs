@@ -47,6 +47,19 @@ catalogue! {
     }
 }
 
+/// Returns the names of the main run and the comparison run, or `None` if there is only one run.
+#[cfg(feature = "export")]
+pub(crate) fn run_names(lang: Lang, settings: &crate::scenario::Settings) -> Option<[String; 2]> {
+    use crate::scenario::ComparisonMode::{Protocol, Variant};
+    Some(match settings.beside? {
+        Protocol(other) => [settings.protocol, other].map(|it| super::naming::protocol_title(lang, it).to_owned()),
+        Variant(variant) => {
+            let is_on = settings.variants.iter().any(|own| own == variant);
+            [is_on, !is_on].map(|is_on| run_name(lang, variant, is_on))
+        }
+    })
+}
+
 /// Names one of two runs that differ by a mistake. `is_on` says whether this run has the mistake.
 pub(crate) fn run_name(lang: Lang, variant: Variant, is_on: bool) -> String {
     let template = match (variant, is_on) {

@@ -41,3 +41,12 @@ catalogue! {
         leader_silent: "no longer assumes a live leader" | "不再认为领导者仍在",
     }
 }
+
+#[cfg(feature = "export")]
+catalogue! {
+    /// The texts below the stills of a run without captions.
+    pub(crate) struct StripWords {
+        leads: "{node} leads" | "{node} 当选",
+        end: "the state at the end" | "结束时的状态",
+    }
+}

@@ -150,6 +150,8 @@ export type ExportFormat =
   | "diagram"
   /** an animated SVG image of the run */
   | "animation"
+  /** an SVG image of the cluster at each caption */
+  | "strip"
   /** a Mermaid sequence diagram for Markdown */
   | "mermaid"
   /** a PlantUML sequence diagram */

@@ -4,9 +4,9 @@ use super::diagram::stretch;
 use super::figure::draw_figure;
 use super::keyframes::{CssAnimation, OFF_SCREEN, SharedFragments};
 use super::log::LogTableLayout;
-use super::moment::site_slide_layout;
 use super::pen::Pen;
-use super::slide::{HEIGHT, Heading, WIDTH, finish_slide, view_at_end, without_hidden_messages};
+use super::runs::{Pane, lay_out, panes, runs};
+use super::slide::{HEIGHT, Heading, WIDTH, finish_slide, run_at_end, stage_room, without_hidden_messages};
 use super::stage::{StagePicture, draw_node};
 use crate::drawing::diagram::time::{LEFT, TimeScale};
 use crate::drawing::draw::{px, text_width, translate};
@@ -17,6 +17,7 @@ use crate::drawing::stage::resting::RestingMessages;
 use crate::drawing::stage::room::Area;
 use crate::drawing::stage::scope::StageScope;
 use crate::drawing::stage::token::{Token, tokens};
+use crate::engine::sim::Moment;
 use crate::export::{ExportError, ExportOptions, ExportScope, Format};
 use crate::session::{Session, View};
 use std::collections::BTreeMap;
@@ -52,7 +53,8 @@ const READING: (f64, f64, f64) = (0.09, 1.5, 7.0);
 
 /// The state of the run after one event.
 struct AnimationFrame {
-    view: View,
+    /// The view of the run, followed by that of its comparison run.
+    views: Vec<View>,
     heading: Heading,
     /// `from` is the time at which the frame appears, `moves` the end of its pause for the caption, and `until` the end
     /// of the frame. All three are in seconds.
@@ -68,23 +70,30 @@ struct AnimationFrame {
 type TimedFragments = BTreeMap<(u8, usize), Vec<(Rc<str>, f64, f64)>>;
 
 fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportError> {
-    let stretch = stretch(session, options, MAX_EVENTS)?;
+    let stretches = runs(session).map(|run| stretch(run, options, MAX_EVENTS)).collect::<Result<Vec<_>, _>>()?;
     let mut pen = Pen::new(session, options);
-    let last = session.view_at(stretch.end);
-    let frames = timed_frames(&pen, session, stretch, view_at_end(session, options));
+    let frames = timed_frames(&pen, &run_at_end(session, options), &stretches);
     let lines = frames.iter().map(|frame| frame.heading.caption.len()).max().unwrap_or_default();
-    let (stage, table) = site_slide_layout(&last, session.history().sites(), Heading::height(lines));
-    let (parts, tracks) = render_frames(&mut pen, session, &frames, &stage, table.as_ref());
     let end = frames.last().map_or(END_SECONDS, |frame| frame.until);
     let mut writer = AnimationWriter { keyframes: CssAnimation::new(end), fragments: SharedFragments::default(), end };
+    let last = session.view_at(stretches[0].end);
     let heading = Heading::new(&pen, session, &last, format!("t = {}", last.moment.tick), WIDTH);
+    let panes = panes(&pen, session, stage_room(Heading::height(lines)));
+    let mut sides = Vec::new();
+    for (index, (run, pane)) in runs(session).zip(&panes).enumerate() {
+        let (stage, table) = lay_out(&run.view_at(stretches[index].end), run.history().sites(), pane.body, true);
+        pen.colors = run.history().value_colors();
+        sides.push((render_frames(&mut pen, (run, index, pane), &frames, &stage, table.as_ref()), stage));
+    }
     heading.draw_title(&mut pen);
-    let (on_stage, around): (Vec<_>, Vec<_>) = parts.iter().partition(|((layer, _), _)| *layer >= STAGE_LAYER);
-    around.iter().for_each(|(_, part)| writer.put(&mut pen, part));
-    stage.open(&mut pen);
-    on_stage.iter().for_each(|(_, part)| writer.put(&mut pen, part));
-    tracks.values().for_each(|track| writer.move_along(&mut pen, track));
-    pen.svg.close("g");
+    for ((parts, tracks), stage) in sides {
+        let (on_stage, around): (Vec<_>, Vec<_>) = parts.iter().partition(|((layer, _), _)| *layer >= STAGE_LAYER);
+        around.iter().for_each(|(_, part)| writer.put(&mut pen, part));
+        stage.open(&mut pen);
+        on_stage.iter().for_each(|(_, part)| writer.put(&mut pen, part));
+        tracks.values().for_each(|track| writer.move_along(&mut pen, track));
+        pen.svg.close("g");
+    }
     progress(&mut pen);
     let drawn = pen.svg.take();
     pen.svg.element("style", &[], Some(&writer.keyframes.styles()));
@@ -105,25 +114,48 @@ fn progress(pen: &mut Pen) {
     pen.svg.element("rect", &attributes, None);
 }
 
-/// Returns one timed frame for the initial state and one for each event in the range. The state at the `end` gets one
-/// too if it has a new caption.
-fn timed_frames(pen: &Pen, session: &Session, stretch: Range<usize>, end: View) -> Vec<AnimationFrame> {
-    let moments = session.history().moments();
+/// Returns the views of all runs in the initial state, and after each event of any of them. The state at the cursor
+/// follows if it has a new caption.
+fn states(session: &Session, stretches: &[Range<usize>]) -> Vec<Vec<View>> {
+    let runs: Vec<&Session> = runs(session).collect();
+    let view_at = |side: usize, position| without_hidden_messages(runs[side], runs[side].view_at(position));
+    let mut events: Vec<(Moment, usize, usize)> = Vec::new();
+    for (side, stretch) in stretches.iter().enumerate() {
+        events.extend(stretch.clone().map(|index| (runs[side].history().moments()[index], side, index + 1)));
+    }
+    events.sort_unstable();
+    let mut views: Vec<View> = stretches.iter().enumerate().map(|(side, it)| view_at(side, it.start)).collect();
+    let mut states = vec![views.clone()];
+    for (_, side, position) in events {
+        views[side] = view_at(side, position);
+        states.push(views.clone());
+    }
+    if session.view().caption != views[0].caption {
+        states.push(runs.iter().map(|run| without_hidden_messages(run, run.view())).collect());
+    }
+    for views in &mut states {
+        // Both runs follow one clock.
+        let now = views.iter().map(|view| view.moment).max().unwrap_or_default();
+        views.iter_mut().for_each(|view| view.moment = now);
+    }
+    states
+}
+
+/// Returns a timed frame for each of the [`states`].
+fn timed_frames(pen: &Pen, session: &Session, stretches: &[Range<usize>]) -> Vec<AnimationFrame> {
+    let states = states(session, stretches);
+    let moments: Vec<Moment> = states.iter().map(|views| views[0].moment).collect();
     // Compress idle time in the same way as the diagram.
-    let scale = TimeScale::new(moments, stretch.clone(), 1.0, 0.0).cut_out();
-    let mut frames: Vec<AnimationFrame> = Vec::with_capacity(stretch.len() + 1);
+    let scale = TimeScale::new(&moments, 1..moments.len(), 1.0, 0.0).cut_out();
+    let mut frames: Vec<AnimationFrame> = Vec::with_capacity(states.len());
     let (mut now, mut passed) = (0.0, LEFT);
-    let last = Some(end).filter(|end| end.caption != session.view_at(stretch.end).caption);
-    let view_at = |position| without_hidden_messages(session, session.view_at(position));
-    let views = (stretch.start..=stretch.end).map(view_at).chain(last);
-    for (position, view) in (stretch.start..).zip(views) {
-        if position > stretch.start {
-            let x =
-                if position > stretch.end { scale.tick(view.moment.tick as f64) } else { scale.event(position - 1) };
-            now += if view.manual { STEP_SECONDS } else { (x - passed).max(0.0) * TICK_SECONDS };
-            passed = x;
+    for (index, views) in states.into_iter().enumerate() {
+        let view = &views[0];
+        if index > 0 {
+            now += if view.manual { STEP_SECONDS } else { (scale.event(index) - passed).max(0.0) * TICK_SECONDS };
+            passed = scale.event(index);
         }
-        let heading = Heading::new(pen, session, &view, format!("t = {}", view.moment.tick), WIDTH);
+        let heading = Heading::new(pen, session, view, format!("t = {}", view.moment.tick), WIDTH);
         let is_new = frames.last().is_none_or(|before| before.heading.caption != heading.caption);
         let (per_em, least, most) = READING;
         let ems: f64 = heading.caption.iter().map(|line| text_width(line, 1.0)).sum();
@@ -133,7 +165,7 @@ fn timed_frames(pen: &Pen, session: &Session, stretch: Range<usize>, end: View) 
         }
         let next_tick = view.moment.tick;
         frames.push(AnimationFrame {
-            view,
+            views,
             heading,
             from: now,
             moves: now + reads,
@@ -148,24 +180,27 @@ fn timed_frames(pen: &Pen, session: &Session, stretch: Range<usize>, end: View) 
 /// The lowest layer that belongs to the stage. Lower layers are drawn first.
 const STAGE_LAYER: u8 = 10;
 
-/// Renders every frame. Returns the stationary elements and the moving messages.
+/// Renders every frame of one run, whose index is `side`. Returns the stationary elements and the moving messages.
 fn render_frames(
     pen: &mut Pen,
-    session: &Session,
+    (session, side, pane): (&Session, usize, &Pane),
     frames: &[AnimationFrame],
     stage: &StagePicture,
     table: Option<&LogTableLayout>,
 ) -> (TimedFragments, BTreeMap<u32, MessageTrack>) {
     let (mut parts, mut tracks, mut lanes) = (TimedFragments::new(), BTreeMap::new(), Lanes::new());
     for frame in frames.iter().filter(|frame| frame.until > frame.from) {
-        let view = &frame.view;
+        let view = &frame.views[side];
         lanes = updated_lanes(&lanes, view, &stage.ring);
         let mut part = |pen: &mut Pen, layer: u8, index: usize, draw: &mut dyn FnMut(&mut Pen)| {
             draw(pen);
             show_during(parts.entry((layer, index)).or_default(), pen.svg.take(), frame);
         };
-        part(pen, 0, 0, &mut |pen| frame.heading.draw_moment(pen));
-        part(pen, 1, 0, &mut |pen| frame.heading.draw_caption(pen));
+        if side == 0 {
+            part(pen, 0, 0, &mut |pen| frame.heading.draw_moment(pen));
+            part(pen, 1, 0, &mut |pen| frame.heading.draw_caption(pen));
+        }
+        part(pen, 1, 1, &mut |pen| pane.draw_head(pen, session, view));
         if let Some(table) = table {
             for (index, cell) in table.cells().enumerate() {
                 part(pen, 2, index, &mut |pen| table.cell(pen, view, cell));
@@ -183,7 +218,7 @@ fn render_frames(
             false => Vec::new(),
         };
         part(pen, STAGE_LAYER + 2, 0, &mut |pen| stage.overlays(pen, (view, history), &nodes, &lanes, &resting));
-        track_messages(pen, &mut tracks, frame, stage, &lanes, (&tokens, &resting));
+        track_messages(pen, &mut tracks, (frame, view), stage, &lanes, (&tokens, &resting));
     }
     (parts, tracks)
 }
@@ -238,13 +273,12 @@ impl AnimationWriter {
 fn track_messages(
     pen: &mut Pen,
     tracks: &mut BTreeMap<u32, MessageTrack>,
-    frame: &AnimationFrame,
+    (frame, view): (&AnimationFrame, &View),
     stage: &StagePicture,
     lanes: &Lanes,
     (tokens, resting): (&[Token], &[Area]),
 ) {
-    let (view, ring) = (&frame.view, &stage.ring);
-    let queues = MessageQueues::of(&view.messages, ring);
+    let queues = MessageQueues::of(&view.messages, &stage.ring);
     let progress = |tick: u64| queues.progress(&view.messages, tick as f64, view.manual);
     let (now, then) = (progress(view.moment.tick), progress(frame.next_tick));
     for (index, message) in view.messages.iter().enumerate().filter(|(index, _)| then[*index] >= 0.0) {

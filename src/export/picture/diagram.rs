@@ -1,18 +1,20 @@
 //! The `diagram` format, which exports part of the space-time diagram as a slide.
 
 use super::pen::{Pen, TextStyle, zoom_transform};
+use super::runs::{Rect, runs};
 use super::slide::{HEIGHT, Heading, MARGIN, WIDTH, finish_slide, view_at_end};
-use super::strip::write_item;
+use super::spacetime::write_item;
 use crate::drawing::diagram::event_gap;
 use crate::drawing::diagram::labels::LABEL_SIZE;
 use crate::drawing::diagram::layout::{
     BOTTOM, ColoredItem, DiagramItem, DiagramOptions, Shape, TOP, colored_layout, height, line_y,
 };
 use crate::drawing::diagram::time::TimeScale;
-use crate::drawing::draw::{px, text_width, translate};
+use crate::drawing::draw::{text_width, translate};
 use crate::drawing::stage::geometry::Point;
 use crate::engine::sim::Moment;
 use crate::export::{ExportError, ExportOptions, ExportScope, Format};
+use crate::i18n::comparison::run_names;
 use crate::session::{Session, View};
 use std::ops::Range;
 
@@ -35,6 +37,8 @@ pub const MAX_EVENTS: usize = 1000;
 const NAMES_WIDTH: f64 = 40.0;
 /// The space after the last event, for its label.
 const TRAILING_SPACE: f64 = 110.0;
+/// The height of a run's name above its diagram.
+const NAME_HEIGHT: f64 = 34.0;
 /// The minimum distance between lifelines.
 const MIN_ROW_HEIGHT: f64 = 24.0;
 /// The zoom factors to try, relative to the page.
@@ -64,28 +68,39 @@ pub fn stretch(session: &Session, options: &ExportOptions, most: usize) -> Resul
 }
 
 fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportError> {
-    let stretch = stretch(session, options, MAX_EVENTS)?;
-    let view = session.view_at(stretch.end);
-    let now = options.to.min(view.frontier).tick.max(view.moment.tick);
-    let mut pen = Pen::new(session, options);
-    let times = format!("t = {}–{now}", options.from.tick);
-    let heading = Heading::new(&pen, session, &view_at_end(session, options), times, WIDTH);
-    let top = Heading::height(heading.caption.len()) + 12.0;
-    let room = (WIDTH - 2.0 * MARGIN, HEIGHT - top - MARGIN * 0.7);
-    let (sizing, items, reach) = fit_to_slide(&pen, session, (&view, stretch, now), room);
-    let width = (reach * sizing.zoom).max(room.0);
-    let high = (sizing.height(&pen, &view, now) * sizing.zoom).max(room.1);
-    let whole = (width + 2.0 * MARGIN, top + high + MARGIN * 0.7);
-    let heading = Heading { width: whole.0, ..heading };
+    let stretches = runs(session).map(|run| stretch(run, options, MAX_EVENTS)).collect::<Result<Vec<_>, _>>()?;
+    let (end, mut pen) = (view_at_end(session, options), Pen::new(session, options));
+    let now = end.moment.tick;
+    let heading = Heading::new(&pen, session, &end, format!("t = {}–{now}", options.from.tick), WIDTH);
+    let mut top = Heading::height(heading.caption.len()) + 12.0;
+    let names = run_names(pen.lang, &session.scenario().settings);
+    let share = (HEIGHT - top - MARGIN * 0.7) / stretches.len() as f64;
+    let room = (WIDTH - 2.0 * MARGIN, if names.is_some() { share - NAME_HEIGHT } else { share });
+    let planned = runs(session).zip(stretches).map(|(run, stretch)| {
+        let view = run.view_at(stretch.end);
+        (fit_to_slide(&pen, run, (&view, stretch, now), room), view)
+    });
+    let planned: Vec<_> = planned.collect();
+    let width = planned.iter().map(|((sizing, _, reach), _)| reach * sizing.zoom).fold(room.0, f64::max);
+    let heading = Heading { width: width + 2.0 * MARGIN, ..heading };
     heading.draw_title(&mut pen);
     heading.draw_moment(&mut pen);
     heading.draw_caption(&mut pen);
-    card(&mut pen, Point::new(MARGIN * 0.5, top), width + MARGIN, high);
-    let transform = zoom_transform(Point::new(MARGIN, top), sizing.zoom);
-    pen.svg.open("g", &[("transform", &transform)]);
-    draw(&mut pen, &view, &items, &sizing, now);
-    pen.svg.close("g");
-    Ok(finish_slide(&mut pen, whole, &heading))
+    let palette = pen.palette;
+    for (index, ((sizing, items, _), view)) in planned.iter().enumerate() {
+        if let Some(names) = &names {
+            top += NAME_HEIGHT;
+            let style = TextStyle::plain(17.0, palette.ink).anchored("start").bold();
+            pen.text(Point::new(MARGIN, top - 8.0), &names[index], style);
+        }
+        let high = (sizing.height(&pen, view, now) * sizing.zoom).max(room.1);
+        Rect::new(MARGIN * 0.5, top, width + MARGIN, high).draw(&mut pen, 10.0, palette.panel, palette.line);
+        pen.svg.open("g", &[("transform", &zoom_transform(Point::new(MARGIN, top), sizing.zoom))]);
+        draw(&mut pen, view, items, sizing, now);
+        pen.svg.close("g");
+        top += high;
+    }
+    Ok(finish_slide(&mut pen, (heading.width, top + MARGIN * 0.7), &heading))
 }
 
 /// Fits the diagram to the given size. Returns its scale, its items and its right edge.
@@ -115,21 +130,6 @@ fn fit_to_slide(
         sizing.zoom = sizing.zoom.min(width / reach);
     }
     (sizing, items, reach)
-}
-
-/// Draws the diagram's background.
-fn card(pen: &mut Pen, at: Point, width: f64, height: f64) {
-    let (x, y, width, height) = (px(at.x), px(at.y), px(width), px(height));
-    let attributes = [
-        ("x", x.as_str()),
-        ("y", &y),
-        ("width", &width),
-        ("height", &height),
-        ("rx", "10"),
-        ("fill", pen.palette.panel),
-        ("stroke", pen.palette.line),
-    ];
-    pen.svg.element("rect", &attributes, None);
 }
 
 fn draw(pen: &mut Pen, view: &View, items: &[ColoredItem], sizing: &DiagramSizing, now: u64) {

@@ -1,4 +1,4 @@
-//! Slide-sized SVG pictures of a run: a single moment, a space-time diagram and an animation.
+//! SVG pictures of a run: a single moment, a space-time diagram, an animation and a strip of its captioned moments.
 //!
 //! The pictures use the same layout code as the page. They are self-contained, with colours and fonts as attributes and
 //! no external references.
@@ -10,9 +10,13 @@ mod keyframes;
 mod log;
 pub mod moment;
 mod pen;
+pub(crate) mod runs;
 mod slide;
+mod spacetime;
 pub(crate) mod stage;
-mod strip;
+mod storyboard;
+pub(crate) mod strip;
 pub(crate) mod svg;
 
-pub use strip::{SvgOptions, spacetime_svg};
+pub use spacetime::{SvgOptions, spacetime_svg};
+pub use strip::stills;

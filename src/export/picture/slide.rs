@@ -1,6 +1,7 @@
 //! The elements that all slides share: the background, the scenario's title, the current caption and the time.
 
 use super::pen::{Pen, TextStyle, truncated, wrapped};
+use super::runs::{Rect, runs};
 use super::svg::Svg;
 use crate::drawing::draw::{px, text_width};
 use crate::drawing::stage::geometry::Point;
@@ -35,6 +36,8 @@ pub struct Heading {
 }
 
 impl Heading {
+    pub(super) const TITLE_SIZE: f64 = TITLE;
+
     pub fn new(pen: &Pen, session: &Session, view: &View, moment: String, width: f64) -> Self {
         let scenario = session.scenario();
         let room = width - 2.0 * MARGIN;
@@ -80,12 +83,23 @@ impl Heading {
     }
 }
 
+/// Returns the run at the end of the exported range.
+pub(super) fn run_at_end(session: &Session, options: &ExportOptions) -> Session {
+    let mut run = session.clone();
+    // Seek no further than the latest simulated moment, because an export must not play new events.
+    let played = runs(session).map(|run| run.view().frontier).max().unwrap_or_default();
+    run.seek(options.to.min(played));
+    run
+}
+
 /// Returns the state at the end of the exported range. Its caption may be newer than that of the last event.
 pub(super) fn view_at_end(session: &Session, options: &ExportOptions) -> View {
-    let mut session = session.clone();
-    // Seek no further than the latest simulated moment, because an export must not play new events.
-    session.seek(options.to.min(session.view().frontier));
-    without_hidden_messages(&session, session.view())
+    without_hidden_messages(session, run_at_end(session, options).view())
+}
+
+/// Returns the room for the stage, below a heading that ends at `top`.
+pub(super) fn stage_room(top: f64) -> Rect {
+    Rect::new(MARGIN * 0.5, top + 8.0, WIDTH - MARGIN, HEIGHT - MARGIN * 0.5 - (top + 8.0))
 }
 
 /// Removes the pings that the run hides.
@@ -98,7 +112,7 @@ pub(super) fn without_hidden_messages(session: &Session, mut view: View) -> View
 pub fn finish_slide(pen: &mut Pen, (width, height): (f64, f64), heading: &Heading) -> String {
     let drawn = pen.svg.take();
     let title = format!("{} · {}", heading.title, heading.moment);
-    let mut svg = Svg::begin(width, height, title.trim_start_matches(" · "));
+    let mut svg = Svg::begin(width, height, title.trim_start_matches(" · ").trim_end_matches(" · "));
     svg.element("rect", &[("width", &px(width)), ("height", &px(height)), ("fill", pen.palette.bg)], None);
     svg.put(&drawn);
     svg.end()

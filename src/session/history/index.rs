@@ -189,7 +189,7 @@ impl<'a> RunHistory<'a> {
     }
 
     /// Returns each chosen value with the index of the event that chose it. A second value in a slot comes last.
-    #[cfg(feature = "page")]
+    #[cfg(feature = "export")]
     pub(in crate::session) fn decisions(self) -> Vec<(usize, &'a Value)> {
         let is_rival =
             |(slot, it): &&(Slot, FirstChosen)| self.first_chosen(*slot).is_some_and(|first| *first.1 != it.vote.value);

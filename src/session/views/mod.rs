@@ -15,6 +15,8 @@ mod queries;
 pub(super) mod sampling;
 #[cfg(feature = "page")]
 pub(crate) mod scale;
+#[cfg(feature = "export")]
+pub(crate) mod story;
 mod transcript;
 pub(crate) mod value_colors;
 pub(crate) mod viewable;
@@ -94,7 +96,8 @@ impl Session {
 
     /// Makes this run's exports leave out the pings and heartbeats that change nothing. The run itself stays the same.
     #[must_use]
-    pub fn without_pings(self) -> Self {
+    pub fn without_pings(mut self) -> Self {
+        self.comparison.iter_mut().for_each(|other| other.session_mut().hides_pings = true);
         Self { hides_pings: true, ..self }
     }
 
