@@ -25,6 +25,7 @@ mod common {
 }
 
 mod architecture;
+mod article;
 mod ask;
 mod channels;
 mod chaos;
