@@ -38,7 +38,7 @@
 //! | `crates/derive` | the derive macros |
 //! | `crates/script-runtime` | the sandbox for users' JavaScript |
 //! | `crates/zookeeper-files` | the reader of a real ZooKeeper's files |
-//! | `crates/plain-pages` | the program that writes the lessons and the manual as HTML |
+//! | `crates/plain-pages` | the program that writes the lessons, the article and the manual as HTML |
 //! | `crates/xtask` | the program behind `./dev` |
 //! | `crates/browser-tests`, `crates/fuzz` | the browser tests and the fuzz targets |
 //! | `crates/compare-raft`, `tests/real-zookeeper` | the comparisons with other implementations |

@@ -16,6 +16,8 @@ catalogue! {
         last_run: "Or open your last run" | "或者打开你上次的运行",
         dare: "Can you make three computers disagree?" | "你能让三台计算机产生分歧吗？",
         dare_about: "A puzzle. You deliver every message, and you may wipe one disk." | "一道谜题：每条消息都由你投递，你还可以清空一块磁盘。",
+        article: "How ZooKeeper keeps its copies equal" | "ZooKeeper 如何让副本保持一致",
+        article_about: "A ten-minute read." | "十分钟读完。",
         plan_about: "See which outages your layout survives." | "看看你的部署方案能扛住哪些故障。",
         loading: "Loading …" | "正在加载……",
         slow: "This is taking a while. Please check your connection, then reload the page." | "加载时间过长。请检查网络连接，然后重新加载页面。",

@@ -120,6 +120,7 @@ fn list(all: &[Played], lang: Lang) -> Page {
         description: description.into(),
         preview: PREVIEW.into(),
         translation,
+        script: None,
         body,
     }
 }
@@ -151,7 +152,7 @@ fn lesson_page(played: &Played, next: Option<&Played>, lang: Lang) -> Page {
     );
     let (preview, translation) = (format!("lessons/{id}.png"), translation(lang, &format!("{id}.html")));
     let title = format!("{title} · {}", played.lesson.subtitle.get(lang));
-    Page { path, lang, title, description: about.into(), preview, translation, body }
+    Page { path, lang, title, description: about.into(), preview, translation, script: Some("embed.js"), body }
 }
 
 /// Returns the captions in their order, with the question and its picture among them.

@@ -26,7 +26,10 @@ fn exists(page: &Path, link: &str) -> bool {
     if file.is_dir() {
         return file.join("index.html").is_file();
     }
-    file.is_file()
-        && (anchor.is_empty()
-            || std::fs::read_to_string(file).is_ok_and(|it| it.contains(&format!(" id=\"{anchor}\""))))
+    // In `#figure:caption`, only the figure is checked here. `run --strict` checks the caption.
+    let mark = match anchor.split_once(':') {
+        Some((figure, _)) => format!(" id={figure} "),
+        None => format!(" id=\"{anchor}\""),
+    };
+    file.is_file() && (anchor.is_empty() || std::fs::read_to_string(file).is_ok_and(|it| it.contains(&mark)))
 }

@@ -1,8 +1,10 @@
-//! `site FOLDER [ADDRESS]` adds plain pages to a built playground: the lessons in both languages, and the manual.
-//! Search engines and readers without scripts can read them. With the site's address, it also writes a sitemap.
+//! `site FOLDER [ADDRESS]` adds plain pages to a built playground: the lessons and the article in both languages,
+//! and the manual. Search engines and readers without scripts can read them. With the site's address, it also writes a
+//! sitemap.
 //!
 //! `./dev build` runs this in the repository's root. It fails if a page links to something that does not exist.
 
+mod article;
 mod lessons;
 mod links;
 mod manual;
@@ -13,6 +15,7 @@ mod png;
 
 use anyhow::{Context, Result};
 use page::Page;
+use paxos_playground::i18n::Lang;
 use std::path::PathBuf;
 
 pub struct Site {
@@ -44,7 +47,8 @@ fn main() -> Result<()> {
         Site { folder: arguments.next().context("usage: site FOLDER [ADDRESS]")?.into(), address: arguments.next() };
     let icon = std::fs::read_to_string("www/page/icon.svg")?;
     site.write_png("www/icon-512.png", &icon.replacen("<svg ", "<svg width=\"256\" height=\"256\" ", 1))?;
-    let pages = [lessons::pages(&site)?, manual::pages(&site)?].into_iter().flatten().collect::<Vec<_>>();
+    let articles = Lang::ALL.iter().map(|&lang| article::page(&site, lang)).collect::<Result<Vec<_>>>()?;
+    let pages = [articles, lessons::pages(&site)?, manual::pages(&site)?].into_iter().flatten().collect::<Vec<_>>();
     pages.iter().try_for_each(|page| site.write(&page.path, page.html(site.address.as_deref())))?;
     if let Some(address) = &site.address {
         site.write("sitemap.xml", sitemap(address, &pages))?;

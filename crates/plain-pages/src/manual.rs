@@ -24,26 +24,33 @@ pub fn pages(site: &Site) -> Result<Vec<Page>> {
 
 fn page(stem: &str, markdown: &str) -> Page {
     let events: Vec<_> = Parser::new_ext(markdown, Options::ENABLE_TABLES).collect();
-    let first = |is_start: fn(&Tag) -> bool| {
-        let start = events.iter().position(|event| matches!(event, Event::Start(tag) if is_start(tag)));
-        start.map(|start| text_inside(&events[start..])).unwrap_or_default()
-    };
+    let (title, description) = opening(&events);
     let mut body = String::new();
     html::push_html(&mut body, for_the_site(&events).into_iter());
     Page {
         path: format!("manual/{stem}.html"),
         lang: Lang::En,
-        title: first(|tag| matches!(tag, Tag::Heading { .. })),
-        description: first(|tag| *tag == Tag::Paragraph),
+        title,
+        description,
         preview: PREVIEW.into(),
         translation: None,
+        script: None,
         // A wide table scrolls by itself, also by keyboard.
         body: body.replace("<table>", "<table tabindex=\"0\">").replace("<pre>", "<pre tabindex=\"0\">"),
     }
 }
 
+/// Returns a document's first heading and its first paragraph.
+pub fn opening(events: &[Event]) -> (String, String) {
+    let first = |is_start: fn(&Tag) -> bool| {
+        let start = events.iter().position(|event| matches!(event, Event::Start(tag) if is_start(tag)));
+        start.map(|start| text_inside(&events[start..])).unwrap_or_default()
+    };
+    (first(|tag| matches!(tag, Tag::Heading { .. })), first(|tag| *tag == Tag::Paragraph))
+}
+
 /// Returns the text of the block with which `events` starts.
-fn text_inside(events: &[Event]) -> String {
+pub fn text_inside(events: &[Event]) -> String {
     let ends = |event: &&Event| matches!(event, Event::End(TagEnd::Heading(_) | TagEnd::Paragraph | TagEnd::CodeBlock));
     let text = |event: &Event| match event {
         Event::Text(text) | Event::Code(text) => text.to_string(),
@@ -93,6 +100,9 @@ fn anchor(heading: &str) -> String {
 fn target(link: &str) -> Option<String> {
     if link.starts_with('#') || link.contains("://") {
         return Some(link.to_owned());
+    }
+    if link.ends_with("www/articles/zookeeper.md") {
+        return Some(format!("../{}", crate::article::path(Lang::En)));
     }
     // The build flattens the folders of `www/`, and moves its other files to the top of the site.
     if let Some(source) = link.trim_start_matches("../").strip_prefix("www/") {

@@ -15,6 +15,8 @@ pub struct Page {
     pub preview: String,
     /// The path of the same page in the other language.
     pub translation: Option<String>,
+    /// The file in `www/` that makes the page's figures play.
+    pub script: Option<&'static str>,
     pub body: String,
 }
 
@@ -47,9 +49,7 @@ impl Page {
         let switch = translation.map(|it| {
             format!("<a href=\"{root}{it}\" lang=\"{}\">{}</a>", other.tag(), other.pick("English", "简体中文"))
         });
-        let script = body
-            .contains("</paxos-playground>")
-            .then(|| format!("<script defer src=\"{root}www/embed.js\"></script>\n"));
+        let script = self.script.map(|file| format!("<script defer src=\"{root}www/{file}\"></script>\n"));
         format!(
             r#"<!doctype html>
 <html lang="{tag}">
@@ -69,7 +69,7 @@ impl Page {
 <link rel="stylesheet" href="{root}www/site.css">
 {head}</head>
 <body>
-<nav class="site"><a href="{root}">Paxos Playground</a><a href="{root}{lessons}">{lessons_name}</a><a href="{root}manual/">{manual}</a>{switch}</nav>
+<nav class="site"><a href="{root}">Paxos Playground</a><a href="{root}{article}">{article_name}</a><a href="{root}{lessons}">{lessons_name}</a><a href="{root}manual/">{manual}</a>{switch}</nav>
 <main>
 {body}</main>
 </body>
@@ -78,6 +78,8 @@ impl Page {
             tag = lang.tag(),
             preview = self.preview,
             head = [canonical, alternate, script].into_iter().flatten().collect::<String>(),
+            article = crate::article::path(lang),
+            article_name = lang.pick("Tutorial", "教程"),
             lessons = crate::lessons::folder(lang),
             lessons_name = lang.pick("Lessons", "课程"),
             manual = lang.pick("Manual", "手册（英文）"),

@@ -193,7 +193,9 @@ async fn axe_plain_pages(fixture: Fixture) -> Result<()> {
     let mut found = Found::default();
     for (dark, size) in [(false, WIDE), (true, NARROW)] {
         let page = fixture.blank(&Preferences { size, dark, ..Preferences::default() }).await?;
-        for file in ["lessons/", "lessons/zh/two-proposers.html", "manual/", "manual/scenarios.html"] {
+        for file in
+            ["lessons/", "lessons/zh/two-proposers.html", "manual/", "manual/scenarios.html", "articles/zookeeper.html"]
+        {
             page.goto(&fixture.site.url(file)).await?;
             found.look(&page, &format!("on {file} at {} pixels", size.0)).await?;
             let fits = page.script("return document.documentElement.scrollWidth <= innerWidth", vec![]).await?;

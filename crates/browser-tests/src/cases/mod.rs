@@ -3,6 +3,7 @@
 mod access;
 mod answering;
 mod api;
+mod article;
 mod branches;
 mod chapters;
 mod check;
@@ -56,6 +57,7 @@ fn all() -> impl Iterator<Item = &'static Case> {
         stage::CASES,
         guide::CASES,
         welcome::CASES,
+        article::CASES,
         course::CASES,
         chapters::CASES,
         answering::CASES,
