@@ -10,6 +10,7 @@ const [folder, playground, deck] = process.argv.slice(2);
 const beside = (name) => readFileSync(new URL(name, import.meta.url), "utf8");
 
 const lesson = beside("lesson.md");
+const article = beside("../../../www/articles/zookeeper.md");
 const scenario = /```paxos\n([^]*?)```/.exec(lesson)[1];
 
 // A recipe is a paragraph that starts with "**Tool**: " and names a file, followed by a code block.
@@ -36,8 +37,22 @@ write("page/duel.paxos", scenario);
 
 follow("mdBook", "mdbook");
 write("mdbook/book.toml", '[book]\ntitle = "Lessons"\n');
-write("mdbook/src/SUMMARY.md", "# Summary\n\n- [A late message](index.md)\n");
+write("mdbook/src/SUMMARY.md", "# Summary\n\n- [A late message](index.md)\n- [ZooKeeper](article.md)\n");
 write("mdbook/src/index.md", lesson);
+write("mdbook/src/article.md", article);
+
+write(
+  "mkdocs/mkdocs.yml",
+  JSON.stringify({
+    site_name: "Lessons",
+    use_directory_urls: false,
+    theme: { name: "material", font: false },
+    extra_javascript: [`${playground}www/blocks.js`],
+    markdown_extensions: [{ "pymdownx.superfences": { custom_fences: [{ name: "paxos", class: "paxos" }] } }],
+  }),
+);
+write("mkdocs/docs/index.md", lesson);
+write("mkdocs/docs/article.md", article);
 
 follow("VitePress", "vitepress");
 write("vitepress/index.md", lesson);

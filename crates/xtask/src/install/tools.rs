@@ -110,21 +110,22 @@ pub fn tlc_jar() -> Result<PathBuf> {
     Ok(jar)
 }
 
-/// Returns Jupyter's nbconvert, in a Python environment of its own.
-pub fn nbconvert() -> Result<PathBuf> {
-    let version = pinned("nbconvert")?;
-    let folder = cache()?.join(format!("nbconvert-{version}"));
-    let program = folder.join("bin/jupyter-nbconvert");
+/// Returns a program of the PyPI package `name`, in a Python environment of its own that also has the packages `others`.
+pub fn python_program(program: &str, name: &str, others: &[&str]) -> Result<PathBuf> {
+    let version = pinned(name)?;
+    let folder = cache()?.join(format!("{name}-{version}"));
+    let program = folder.join("bin").join(program);
     if !program.exists() {
         if command("python3 -m venv --help").probe().is_none() {
-            apt::install("Jupyter", &["python3", "python3-venv"])?;
+            apt::install(name, &["python3", "python3-venv"])?;
         }
-        heading(&format!("fetching nbconvert {version} from PyPI into {}", folder.display()));
+        heading(&format!("fetching {name} {version} from PyPI into {}", folder.display()));
         files::remove_folder(&folder)?;
-        command("python3 -m venv").arg(&folder).run().context("Jupyter needs venv (on Debian: python3-venv)")?;
+        command("python3 -m venv").arg(&folder).run().context("Python needs venv (on Debian: python3-venv)")?;
+        let packages = [&name].into_iter().chain(others).map(|name| Ok(format!("{name}=={}", pinned(name)?)));
         Command::new(folder.join("bin/pip"))
             .args(["install", "-q", "--disable-pip-version-check"])
-            .args([format!("nbconvert=={version}"), format!("ipykernel=={}", pinned("ipykernel")?)])
+            .args(packages.collect::<Result<Vec<_>>>()?)
             .run()?;
     }
     Ok(program)

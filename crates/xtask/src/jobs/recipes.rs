@@ -42,6 +42,14 @@ fn build(sources: &Path, built: &Path, playground_url: &str) -> Result<()> {
     let mut mdbook = Command::new(tools::cargo_program("mdbook", &["--no-default-features"])?);
     mdbook.arg("build").arg(sources.join("mdbook")).arg("--dest-dir").arg(built.join("mdbook")).run()?;
 
+    let mut mkdocs = Command::new(tools::python_program("mkdocs", "mkdocs-material", &[])?);
+    mkdocs
+        .args(["build", "-q", "-f"])
+        .arg(sources.join("mkdocs/mkdocs.yml"))
+        .arg("-d")
+        .arg(built.join("mkdocs"))
+        .run()?;
+
     let vitepress = tools::npm_package("vitepress")?;
     symlink(vitepress.join(".."), sources.join("vitepress/node_modules"))?;
     tools::node()?
@@ -53,7 +61,7 @@ fn build(sources: &Path, built: &Path, playground_url: &str) -> Result<()> {
         .run()?;
 
     // The empty URLs keep the page from loading scripts from other hosts.
-    Command::new(tools::nbconvert()?)
+    Command::new(tools::python_program("jupyter-nbconvert", "nbconvert", &["ipykernel"])?)
         .arg(sources.join("jupyter/lesson.ipynb"))
         .args(["--to", "html", "--execute", "--output", "index", "--output-dir"])
         .arg(built.join("jupyter"))
