@@ -40,6 +40,8 @@ gates! {
     check,
     /// The planner, and the dialogs that can open a run of any protocol.
     tools,
+    /// The encoder of a GIF. Only `www/page/saving.js` loads it, once the user asks for a GIF.
+    gif,
 }
 
 #[cfg(test)]

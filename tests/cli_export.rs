@@ -70,7 +70,7 @@ fn bad_arguments_print_only_one_error() {
         check_error(&ran, &format!("error: {expected}"));
     }
     let table: [(&[&str], &str); 7] = [
-        (&[], "the format is unknown. Pass -o with a name that ends in .png, .svg, .mmd, "),
+        (&[], "the format is unknown. Pass -o with a name that ends in .png, .svg, .gif, .mmd, "),
         (&["-o", "no/such/run.word"], "or --as with one of: stage, diagram, "),
         (&["--as", "word"], "[possible values: stage, diagram, "),
         (&["--to", "x"], "“x” is not a moment. Expected a moment (58 or 58+2)."),
@@ -178,12 +178,40 @@ fn a_png_is_written_for_the_flag_or_the_file_name() {
 }
 
 #[test]
+fn a_gif_loops_and_repaints_only_what_moves() {
+    let folder = folder("export-gif", &[("run.paxos", "paxos 1\npropose n1 \"a\"\nrun 4")]);
+    let ran = run_cli(&["export", &format!("{folder}/run.paxos"), "-o", &format!("{folder}/run.gif")]);
+    assert_eq!(ran.status, Some(SUCCESS), "{ran:?}");
+    let file = fs::File::open(format!("{folder}/run.gif")).expect("a file");
+    let decoder = gif::DecodeOptions::new().read_info(file).expect("a GIF");
+    assert_eq!(decoder.repeat(), gif::Repeat::Infinite);
+    let frames: Vec<_> = decoder.into_iter().map(|frame| frame.expect("a frame")).collect();
+    assert!(frames.len() > 4 && frames[0].width == 720 && frames[1].height < frames[0].height * 2 / 3);
+    assert!(frames.iter().all(|frame| frame.delay >= 4));
+}
+
+#[test]
+fn each_caption_gets_a_file() {
+    let folder = folder("export-each", &[("run.paxos", "paxos 1\ncaption \"One\"\nat 5 caption \"Two\"")]);
+    let names = exported(&[&format!("{folder}/run.paxos"), "--each", "-o", &format!("{folder}/step.svg")]);
+    assert!(names.lines().count() == 2 && names.ends_with("step-2.svg\n"), "{names}");
+    let second = fs::read_to_string(format!("{folder}/step-2.svg")).expect("a file");
+    assert!(second.contains("Two") && !second.contains("One"), "{second}");
+}
+
+#[test]
 fn a_file_name_that_promises_another_format_is_refused() {
     let folder = folder("misleading-names", &[("run.paxos", "paxos 1\npropose n1 \"a\"\nrun")]);
     for (name, options, advice) in [
         ("run.pdf", &[][..], "cannot be written as .pdf: choose a name that ends in .svg or .png."),
         ("run.PDF", &["--as", "diagram"], "cannot be written as .pdf"),
-        ("run.gif", &["--as", "animation"], "cannot be written as .gif"),
+        ("run.gif", &["--as", "stage"], "cannot be written as .gif"),
+        ("run.mp4", &[], "use --as gif -o NAME.gif."),
+        ("run.png", &["--as", "animation"], "a PNG cannot move. Write a GIF"),
+        ("run", &["--as", "animation", "--png"], "a PNG cannot move. Write a GIF"),
+        ("run.gif", &["--png"], "a PNG cannot move."),
+        ("run.svg", &["--as", "gif"], "ends in .gif."),
+        ("run.png", &["--as", "stage", "--each"], "--each needs --as strip"),
         ("run.json", &["--as", "diagram"], "cannot be written as .json"),
         ("run.svg", &["--png"], "ends in .png."),
         ("run.svg", &["--as", "mermaid"], "ends in .mmd."),

@@ -96,7 +96,7 @@ export class Playground {
   free(): void;
 }
 
-/** Renders an SVG from `export()` as a PNG at twice its size. Works only in browsers. */
+/** Renders an SVG from `export()` as a PNG at twice its size. Works only in browsers. Rejects an animation. */
 export function png(svg: string): Promise<Png>;
 
 /** A `Blob`, if the environment declares that type. */

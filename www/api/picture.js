@@ -3,15 +3,18 @@
 
 const SHARP = 2;
 const LONGEST = 16000;
+/** Only an animation has this. A scenario's text cannot forge it, because exports escape `<`. */
+const ANIMATED = "<style>[class]{animation:";
 
 /** @param {string} svg @returns {Promise<Blob>} */
 export async function png(svg) {
+  if (String(svg).includes(ANIMATED)) {
+    throw new Error('A PNG cannot show an animation. Export "stage" or "strip" instead, or make a GIF: paxos-playground export FILE -o run.gif');
+  }
   if (typeof Image === "undefined") {
     throw new Error("png() needs a browser. Elsewhere, use the command line: paxos-playground export FILE --as stage --png");
   }
-  const image = new Image();
-  image.src = `data:image/svg+xml,${encodeURIComponent(svg)}`;
-  await image.decode();
+  const image = await decoded(svg);
   const scale = Math.min(SHARP, LONGEST / Math.max(image.naturalWidth, image.naturalHeight));
   const canvas = document.createElement("canvas");
   canvas.width = Math.ceil(image.naturalWidth * scale);
@@ -22,11 +25,10 @@ export async function png(svg) {
   });
 }
 
-/** Downloads the picture as a PNG file. @param {string} svg @param {string} name */
-export async function save(svg, name) {
-  const link = document.createElement("a");
-  link.href = URL.createObjectURL(await png(svg));
-  link.download = name;
-  link.click();
-  URL.revokeObjectURL(link.href);
+/** @param {string} svg */
+export async function decoded(svg) {
+  const image = new Image();
+  image.src = `data:image/svg+xml,${encodeURIComponent(svg)}`;
+  await image.decode();
+  return image;
 }

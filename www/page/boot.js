@@ -7,7 +7,7 @@
 //   paxosKeepLink(hash)              on each change, with the link that the error panel offers
 //   paxosPanicked(message)           from the panic hook
 //   paxosCheck(message, report)      talks to the checker (checker.js), whose news go to the first `report`
-//   paxosSavePng(svg, name, failed)  draws a picture as a PNG, and offers it as a file
+//   paxosSave(how, what, failed)     offers pictures as files (saving.js)
 //   paxosLoadEditor()                returns a promise of the code editor's module
 (() => {
   "use strict";
@@ -79,7 +79,7 @@
       () => message.op === "start" && report({ id: message.id, kind: "unloaded" }),
     );
   };
-  globalThis.paxosSavePng = (svg, name, failed) => module("picture.js").then((found) => found.save(svg, name)).catch((error) => failed(error.message));
+  globalThis.paxosSave = (how, what, failed) => module("saving.js").then((found) => found[how](what)).catch((error) => (isTrap(error) ? stop("trap", String(error)) : failed(String(error.message ?? error))));
   globalThis.paxosLoadEditor = () => module("editor.js");
   globalThis.paxosPanicked = (message) => stop("trap", String(message));
 

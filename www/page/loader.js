@@ -20,7 +20,9 @@
   const inBox = (/** @type {string} */ selector) => /** @type {HTMLElement} */ (box.querySelector(selector));
   const bar = /** @type {HTMLProgressElement} */ (inBox("#paxos-progress"));
 
-  const missing = new Set(Object.keys(PARTS));
+  /** The GIF's encoder never counts as missing, so that only `loadGif` fetches it. */
+  const missing = new Set(Object.keys(PARTS).filter((name) => name !== "gif"));
+  const loadGif = async () => PARTS.gif && part("gif");
   /** The bytes of each part that have arrived. @type {Record<string, number>} */
   const received = {};
   /** The parts that the progress bar counts. @type {Set<string>} */
@@ -199,5 +201,5 @@
 
   inBox("[name=hide]").addEventListener("click", () => (box.hidden = isDismissed = true));
   inBox("[name=reload]").addEventListener("click", () => location.reload());
-  Reflect.set(globalThis, "paxosLoader", { load, loadRest, settled, module, missing: () => [...missing].join(" ") });
+  Reflect.set(globalThis, "paxosLoader", { load, loadGif, loadRest, settled, module, missing: () => [...missing].join(" ") });
 })();

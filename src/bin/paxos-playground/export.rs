@@ -3,11 +3,12 @@
 use super::input::{self, InputFile, LocatedScenario};
 use super::output::{self, CliError, CliOutcome};
 use super::values::{keyword, number};
-use super::{help, png};
+use super::{gif, help, png};
 use clap::{Args, ValueHint};
 use paxos_playground::engine::sim::Moment;
-use paxos_playground::export::picture::diagram;
-use paxos_playground::export::{ExportOptions, ExportScope, FORMATS, Format};
+use paxos_playground::export::picture::gif::FORMAT as GIF;
+use paxos_playground::export::picture::{animation, diagram, stills};
+use paxos_playground::export::{ExportError, ExportOptions, ExportScope, Format};
 use paxos_playground::scenario::parse_moment;
 use paxos_playground::session::Session;
 use std::ffi::OsString;
@@ -17,6 +18,8 @@ use std::path::{Path, PathBuf};
 
 const EXAMPLES: &[&str] = &[
     "paxos-playground export duel.paxos -o duel.png",
+    "paxos-playground export duel.paxos -o duel.gif",
+    "paxos-playground export duel.paxos --as strip --each -o step.png",
     "paxos-playground export duel.paxos --as stage --to 85 -o slide.svg",
     "paxos-playground examples zab-trunc | paxos-playground export - --as mermaid --no-pings",
 ];
@@ -30,7 +33,10 @@ const DEFAULT_PICTURE: &Format = &diagram::FORMAT;
 
 /// The extensions of binary formats that no export writes. No program could open such a file.
 const FOREIGN_EXTENSIONS: &str =
-    "pdf eps ps jpg jpeg gif webp avif bmp tif tiff apng svgz emf mp4 webm mov docx pptx xlsx odp zip gz";
+    "pdf eps ps jpg jpeg webp avif bmp tif tiff apng svgz emf mp4 webm mov docx pptx xlsx odp zip gz";
+
+/// The format whose moments `--each` writes one by one.
+const STRIP: &str = "strip";
 
 /// Export a run as a picture, a diagram, or data for other tools
 #[derive(Args)]
@@ -44,11 +50,14 @@ pub struct ExportArgs {
     output: Option<PathBuf>,
     /// Use this format, whatever the extension is
     #[arg(long = "as", hide_possible_values = true)]
-    #[arg(value_parser = keyword(FORMATS.map(|format| format.word), Format::of))]
+    #[arg(value_parser = keyword(formats().map(|format| format.word), |word| formats().find(|it| it.word == word)))]
     format: Option<&'static Format>,
-    /// Write a picture as a PNG instead of an SVG, as -o NAME.png does
+    /// Write a still picture as a PNG instead of an SVG, as -o NAME.png does
     #[arg(long)]
     png: bool,
+    /// Write the strip as one file for each caption: NAME-1.png, NAME-2.png and so on
+    #[arg(long)]
+    each: bool,
     /// Start at this tick or moment
     #[arg(long, value_name = "MOMENT", value_parser = start_moment)]
     from: Option<Moment>,
@@ -87,8 +96,42 @@ pub fn main(args: &ExportArgs) -> Result<CliOutcome, CliError> {
         dark: args.dark,
         chinese: args.chinese,
     };
-    let text = format.write(&run, &options).map_err(|error| CliError::general(&error.to_string()))?;
-    args.write(text)
+    if format.word == GIF.word {
+        let gif = gif::make(&run, &options).map_err(|error| CliError::general(&error))?;
+        return gif.map_or(Ok(CliOutcome::Cancelled), |bytes| write(args.path(), &bytes));
+    }
+    let texts = if args.each { stills(&run, &options) } else { format.write(&run, &options).map(|text| vec![text]) };
+    let files = args.encode(texts.map_err(|error| refusal(&error))?).map_err(|error| CliError::general(&error))?;
+    match args.path().filter(|_| args.each) {
+        Some(path) => write_numbered(path, &files),
+        None => write(args.path(), &files.concat()),
+    }
+}
+
+fn refusal(error: &ExportError) -> CliError {
+    let advice = if matches!(error, ExportError::TooLong { .. }) { " Use --from and --to." } else { "" };
+    CliError::general(&format!("{error}{advice}"))
+}
+
+/// Writes to a file or to stdout. The file is opened last, so a failed export leaves it as it was.
+fn write(path: Option<&Path>, bytes: &[u8]) -> Result<CliOutcome, CliError> {
+    let Some(path) = path else { return output::write(bytes) };
+    fs::write(path, bytes).map_err(|error| CliError::general(&format!("cannot write {}: {error}.", path.display())))?;
+    Ok(CliOutcome::Success)
+}
+
+/// Writes each file with its number after the stem of `path`, and prints the names. They sort in the files' order.
+fn write_numbered(path: &Path, files: &[Vec<u8>]) -> Result<CliOutcome, CliError> {
+    let digits = files.len().to_string().len();
+    for (bytes, number) in files.iter().zip(1..) {
+        let mut name = path.file_stem().unwrap_or_default().to_owned();
+        name.push(format!("-{number:0digits$}"));
+        name.extend(path.extension().into_iter().flat_map(|extension| [".".as_ref(), extension]));
+        let path = path.with_file_name(name);
+        write(Some(&path), bytes)?;
+        output::print(&format!("{}\n", output::printable(&path.to_string_lossy())))?;
+    }
+    Ok(CliOutcome::Success)
 }
 
 fn is_same_file(one: &Path, other: &Path) -> bool {
@@ -113,13 +156,22 @@ impl ExportArgs {
     fn misleading_extension(&self, format: &Format) -> Option<&'static str> {
         let own = if self.is_png() { "png" } else { format.ending };
         // Text formats may go into any text file, such as Markdown. A picture may not pass for text.
-        let others = FORMATS.iter().filter(|other| is_picture(format) || is_picture(other)).map(|other| other.ending);
+        let others = formats().filter(|other| is_picture(format) || is_picture(other)).map(|other| other.ending);
         let mut known = FOREIGN_EXTENSIONS.split(' ').chain(others);
         known.find(|extension| *extension != own && self.has_extension(extension))
     }
 
     /// Returns the format that `--as` names, or else the one that the other options imply.
     fn format(&self) -> Result<&'static Format, CliError> {
+        match self.format {
+            Some(format) if format.word == animation::FORMAT.word && self.has_extension(GIF.ending) => return Ok(&GIF),
+            None if self.each
+                && let Some(strip) = Format::of(STRIP) =>
+            {
+                return Ok(strip);
+            }
+            _ => {}
+        }
         let named = || inferable_formats().find(|format| self.has_extension(format.ending));
         let is_picture = self.is_png() || self.misleading_extension(DEFAULT_PICTURE).is_some();
         self.format.or_else(named).or(is_picture.then_some(DEFAULT_PICTURE)).ok_or_else(|| {
@@ -127,7 +179,7 @@ impl ExportArgs {
             CliError::general(&format!(
                 "the format is unknown. Pass -o with a name that ends in .png, .{}, or --as with one of: {}.",
                 endings.join(", ."),
-                FORMATS.map(|format| format.word).join(", ")
+                formats().map(|format| format.word).collect::<Vec<_>>().join(", ")
             ))
         })
     }
@@ -136,13 +188,31 @@ impl ExportArgs {
     fn validate(&self, format: &Format) -> Result<(), String> {
         let (word, has_range) = (format.word, self.from.or(self.to).is_some());
         Err(match format.shows {
+            _ if self.is_png() && moves(format) => {
+                "a PNG cannot move. Write a GIF with -o NAME.gif and without --png, or a still with --as stage or --as strip."
+                    .to_owned()
+            }
+            _ if self.each && word != STRIP => format!("--each needs --as {STRIP}, not {word}."),
+            _ if self.each && self.path().is_none_or(Path::is_dir) => {
+                "--each writes several files: name them with -o, as in -o step.png.".to_owned()
+            }
             _ if self.is_png() && !is_picture(format) => {
                 format!("{word} is not a picture, so it cannot be written as a PNG.")
             }
             _ if let Some(extension) = self.misleading_extension(format) => {
                 let own = if self.is_png() { "png" } else { format.ending };
-                let or_png = if is_picture(format) && !self.png { " or .png" } else { "" };
-                format!("{word} cannot be written as .{extension}: choose a name that ends in .{own}{or_png}.")
+                let other = match () {
+                    () if word == animation::FORMAT.word => " or .gif",
+                    () if is_picture(format) && !moves(format) && !self.png => " or .png",
+                    () => "",
+                };
+                let is_film = ["gif", "apng", "mp4", "webm", "mov"].contains(&extension) && !moves(format);
+                let film = if is_film { " For a moving picture, use --as gif -o NAME.gif." } else { "" };
+                format!("{word} cannot be written as .{extension}: choose a name that ends in .{own}{other}.{film}")
+            }
+            _ if (self.is_png() || word == GIF.word) && self.path().is_none() && std::io::stdout().is_terminal() => {
+                let ending = if self.is_png() { "png" } else { GIF.ending };
+                format!("a terminal cannot show a {}: write it to a file with -o picture.{ending}.", ending.to_uppercase())
             }
             ExportScope::Moment if self.from.is_some() => {
                 format!("{word} shows a single moment: use --to instead of --from.")
@@ -159,20 +229,12 @@ impl ExportArgs {
         })
     }
 
-    /// Writes the export to its file or to stdout. The file is opened last, so a failed export leaves it as it was.
-    fn write(&self, text: String) -> Result<CliOutcome, CliError> {
-        if self.is_png() && self.path().is_none() && std::io::stdout().is_terminal() {
-            return Err(CliError::general("a terminal cannot show a PNG: write it to a file with -o picture.png."));
+    fn encode(&self, texts: Vec<String>) -> Result<Vec<Vec<u8>>, String> {
+        if !self.is_png() {
+            return Ok(texts.into_iter().map(String::into_bytes).collect());
         }
-        let bytes = if self.is_png() {
-            png::render(&text).map_err(|error| CliError::general(&error))?
-        } else {
-            text.into_bytes()
-        };
-        let Some(path) = self.path() else { return output::write(&bytes) };
-        fs::write(path, bytes)
-            .map_err(|error| CliError::general(&format!("cannot write {}: {error}.", path.display())))?;
-        Ok(CliOutcome::Success)
+        let renderer = png::Renderer::new()?;
+        texts.iter().map(|svg| renderer.png(svg)).collect()
     }
 
     /// Plays the selected branch to its last line. Returns that run, or its comparison run with `--beside`.
@@ -210,25 +272,35 @@ fn select_scenario(input: &InputFile, line: Option<u32>) -> Result<&LocatedScena
     })
 }
 
-fn is_picture(format: &Format) -> bool {
-    format.media == "image/svg+xml"
+fn formats() -> impl Iterator<Item = &'static Format> {
+    let (pictures, texts): (Vec<&Format>, Vec<_>) =
+        paxos_playground::export::formats().into_iter().partition(|format| is_picture(format));
+    pictures.into_iter().chain([&GIF]).chain(texts)
 }
 
-/// Returns the formats that a file's extension can select. All pictures share one extension.
+fn is_picture(format: &Format) -> bool {
+    format.media.starts_with("image/")
+}
+
+fn moves(format: &Format) -> bool {
+    [animation::FORMAT.word, GIF.word].contains(&format.word)
+}
+
+/// Returns the formats that a file's extension can select. All SVG pictures share one extension.
 fn inferable_formats() -> impl Iterator<Item = &'static Format> {
-    FORMATS.into_iter().filter(|format| !is_picture(format) || format.word == DEFAULT_PICTURE.word)
+    formats().filter(|format| format.ending != DEFAULT_PICTURE.ending || format.word == DEFAULT_PICTURE.word)
 }
 
 fn format_list() -> String {
     let line = |format: &Format| {
-        let extensions = match (is_picture(format), format.word == DEFAULT_PICTURE.word) {
+        let extensions = match (format.ending == DEFAULT_PICTURE.ending, format.word == DEFAULT_PICTURE.word) {
             (false, _) => format!(".{}", format.ending),
             (true, true) => format!(".{} .png", format.ending),
             (true, false) => String::new(),
         };
         format!("\n  {:10} {extensions:10} {}", format.word, format.summary)
     };
-    format!("Formats, and the extensions that select them:{}", FORMATS.map(line).concat())
+    format!("Formats, and the extensions that select them:{}", formats().map(line).collect::<String>())
 }
 
 fn start_moment(text: &str) -> Result<Moment, String> {

@@ -18,6 +18,7 @@ mod document;
 mod examples;
 mod export;
 mod files;
+mod gif;
 mod goal;
 mod help;
 mod input;

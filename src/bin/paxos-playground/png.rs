@@ -1,4 +1,4 @@
-//! Renders SVG to PNG with the system's fonts.
+//! Renders SVG to pixels with the system's fonts.
 
 use paxos_playground::drawing::draw::px;
 use resvg::tiny_skia::{Pixmap, Transform};
@@ -12,28 +12,41 @@ const SCALE: f32 = 2.0;
 const MAX_SIDE_PIXELS: f32 = 16_000.0;
 
 const NO_FONT: &str = "no font was found on this system, so the picture would have no text. Install one (on Debian or Ubuntu: \
-    fonts-noto-core, and fonts-noto-cjk for Chinese), or write the SVG, without --png.";
+    fonts-noto-core, and fonts-noto-cjk for Chinese), or write an SVG.";
 
 /// Substrings that identify Simplified Chinese font families.
 const CHINESE_FONT_NAMES: [&str; 4] = ["CJK SC", "Sans SC", "YaHei", "PingFang SC"];
 
-/// Returns the encoded PNG.
-///
-/// # Errors
-/// Fails if the system has no fonts or the SVG cannot be rendered.
-pub fn render(svg: &str) -> Result<Vec<u8>, String> {
-    let fonts = fonts().ok_or(NO_FONT)?;
-    let fonts = FontdbResolver::new(move || fonts);
-    let resolvers = Resolvers { font: &fonts, ..Resolvers::default() };
-    let cannot = |error: &dyn Display| format!("the picture cannot be rendered: {error}.");
-    let tree = Tree::from_str(svg, &Options::default(), &resolvers).map_err(|error| cannot(&error))?;
-    let (width, height) = (tree.size().width(), tree.size().height());
-    let scale = SCALE.min(MAX_SIDE_PIXELS / width.max(height));
-    let size = format!("{} by {} pixels is too large", px(f64::from(width * scale)), px(f64::from(height * scale)));
-    let mut pixels =
-        Pixmap::new((width * scale).ceil() as u32, (height * scale).ceil() as u32).ok_or_else(|| cannot(&size))?;
-    resvg::render(&tree, Transform::from_scale(scale, scale), &mut pixels.as_mut());
-    pixels.encode_png().map_err(|error| cannot(&error))
+/// Renders any number of pictures with one set of fonts.
+pub struct Renderer(FontdbResolver);
+
+impl Renderer {
+    /// Fails if the system has no fonts.
+    pub fn new() -> Result<Self, String> {
+        let fonts = fonts().ok_or(NO_FONT)?;
+        Ok(Self(FontdbResolver::new(move || fonts)))
+    }
+
+    /// Returns the encoded PNG.
+    pub fn png(&self, svg: &str) -> Result<Vec<u8>, String> {
+        self.pixels(svg, SCALE)?.encode_png().map_err(cannot)
+    }
+
+    pub fn pixels(&self, svg: &str, scale: f32) -> Result<Pixmap, String> {
+        let resolvers = Resolvers { font: &self.0, ..Resolvers::default() };
+        let tree = Tree::from_str(svg, &Options::default(), &resolvers).map_err(cannot)?;
+        let (width, height) = (tree.size().width(), tree.size().height());
+        let scale = scale.min(MAX_SIDE_PIXELS / width.max(height));
+        let size = format!("{} by {} pixels is too large", px(f64::from(width * scale)), px(f64::from(height * scale)));
+        let mut pixels =
+            Pixmap::new((width * scale).ceil() as u32, (height * scale).ceil() as u32).ok_or_else(|| cannot(size))?;
+        resvg::render(&tree, Transform::from_scale(scale, scale), &mut pixels.as_mut());
+        Ok(pixels)
+    }
+}
+
+fn cannot(error: impl Display) -> String {
+    format!("the picture cannot be rendered: {error}.")
 }
 
 /// Loads the system's fonts, if there are any. A missing glyph comes from the first font that has it, so Simplified

@@ -20,9 +20,10 @@ where
 }
 
 /// Parses one of these words with `find`. Help pages, errors and completions list the words.
-pub fn keyword<T: Clone + Send + Sync + 'static, const N: usize>(
-    words: [&'static str; N],
+pub fn keyword<T: Clone + Send + Sync + 'static>(
+    words: impl IntoIterator<Item = &'static str>,
     find: fn(&str) -> Option<T>,
 ) -> impl TypedValueParser<Value = T> {
-    PossibleValuesParser::new(words).map(move |word| find(&word).expect("clap accepts only the listed words"))
+    PossibleValuesParser::new(Vec::from_iter(words))
+        .map(move |word| find(&word).expect("clap accepts only the listed words"))
 }

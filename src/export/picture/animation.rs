@@ -45,11 +45,11 @@ pub const MAX_KILOBYTES: usize = 1000;
 /// The duration of a tick, in seconds.
 const TICK_SECONDS: f64 = 0.045;
 /// The duration of an event in manual mode, in seconds.
-const STEP_SECONDS: f64 = 1.0;
+pub(super) const STEP_SECONDS: f64 = 1.0;
 /// The pause on the last frame, in seconds.
-const END_SECONDS: f64 = 3.0;
-/// The pause for reading a new caption, as (seconds per em, minimum seconds, maximum seconds).
-const READING: (f64, f64, f64) = (0.09, 1.5, 7.0);
+pub(super) const END_SECONDS: f64 = 3.0;
+/// The time for reading one em of a caption, and the shortest pause for a caption. Both are in seconds.
+const READING: (f64, f64) = (0.09, 1.5);
 
 /// The state of the run after one event.
 struct AnimationFrame {
@@ -157,9 +157,8 @@ fn timed_frames(pen: &Pen, session: &Session, stretches: &[Range<usize>]) -> Vec
         }
         let heading = Heading::new(pen, session, view, format!("t = {}", view.moment.tick), WIDTH);
         let is_new = frames.last().is_none_or(|before| before.heading.caption != heading.caption);
-        let (per_em, least, most) = READING;
-        let ems: f64 = heading.caption.iter().map(|line| text_width(line, 1.0)).sum();
-        let reads = if is_new && ems > 0.0 { (ems * per_em).clamp(least, most) } else { 0.0 };
+        let reads =
+            if is_new && !heading.caption.is_empty() { reading_seconds(&heading.caption.concat()) } else { 0.0 };
         if let Some(before) = frames.last_mut() {
             (before.until, before.next_tick) = (now, view.moment.tick);
         }
@@ -175,6 +174,13 @@ fn timed_frames(pen: &Pen, session: &Session, stretches: &[Range<usize>]) -> Vec
         now += reads;
     }
     frames
+}
+
+/// Returns the time for reading a caption. A Chinese character takes twice as long as Latin letters of its width.
+pub(super) fn reading_seconds(caption: &str) -> f64 {
+    let (per_em, least) = READING;
+    let chinese = caption.chars().filter(|letter| *letter >= '\u{2E80}').count();
+    ((text_width(caption, 1.0) + chinese as f64) * per_em).max(least)
 }
 
 /// The lowest layer that belongs to the stage. Lower layers are drawn first.
@@ -278,18 +284,31 @@ fn track_messages(
     lanes: &Lanes,
     (tokens, resting): (&[Token], &[Area]),
 ) {
-    let queues = MessageQueues::of(&view.messages, &stage.ring);
-    let progress = |tick: u64| queues.progress(&view.messages, tick as f64, view.manual);
-    let (now, then) = (progress(view.moment.tick), progress(frame.next_tick));
-    for (index, message) in view.messages.iter().enumerate().filter(|(index, _)| then[*index] >= 0.0) {
-        let route = stage.route(message, lanes);
-        let start = resting.get(index).map_or(route.at(now[index].max(0.0)), |area| area.middle);
-        let end = if view.manual && !resting.is_empty() { start } else { route.at(then[index]) };
-        let track = tracks.entry(message.id).or_default();
+    for (index, [start, end]) in flights(view, frame.next_tick, stage, lanes, resting) {
+        let track = tracks.entry(view.messages[index].id).or_default();
         track.places.extend([(frame.from, start), (frame.moves, start), (frame.until, end)]);
         draw_figure(pen, &tokens[index].figure());
         show_during(&mut track.looks, pen.svg.take(), frame);
     }
+}
+
+/// Returns the index of each visible message, with its places now and at `next_tick`.
+pub(super) fn flights(
+    view: &View,
+    next_tick: u64,
+    stage: &StagePicture,
+    lanes: &Lanes,
+    resting: &[Area],
+) -> Vec<(usize, [Point; 2])> {
+    let queues = MessageQueues::of(&view.messages, &stage.ring);
+    let [now, then] =
+        [view.moment.tick, next_tick].map(|tick| queues.progress(&view.messages, tick as f64, view.manual));
+    let flight = |index: usize| {
+        let route = stage.route(&view.messages[index], lanes);
+        let start = resting.get(index).map_or(route.at(now[index].max(0.0)), |area| area.middle);
+        (index, [start, if view.manual && !resting.is_empty() { start } else { route.at(then[index]) }])
+    };
+    (0..view.messages.len()).filter(|index| then[*index] >= 0.0).map(flight).collect()
 }
 
 /// Adds a fragment for the duration of a frame, or prolongs the previous fragment if it is the same.

@@ -6,6 +6,9 @@
 pub mod animation;
 pub mod diagram;
 mod figure;
+#[cfg(any(feature = "page", feature = "cli"))]
+#[doc(hidden)]
+pub mod gif;
 mod keyframes;
 mod log;
 pub mod moment;

@@ -26,7 +26,7 @@ pub struct StagePicture {
     /// The layout in stage coordinates, before zooming.
     pub ring: Ring,
     sites: Vec<Site>,
-    zoom: f64,
+    pub(super) zoom: f64,
     corner: Point,
 }
 
@@ -51,7 +51,17 @@ impl StagePicture {
 
     /// Opens an SVG group that uses stage coordinates. The caller must close it.
     pub fn open(&self, pen: &mut Pen) {
-        let transform = zoom_transform(self.corner, self.zoom);
+        self.open_at(pen, self.corner);
+    }
+
+    /// Converts stage coordinates to those of the picture.
+    #[cfg(any(feature = "page", feature = "cli"))]
+    pub(super) fn in_picture(&self, at: Point) -> Point {
+        Point::new(self.corner.x + at.x * self.zoom, self.corner.y + at.y * self.zoom)
+    }
+
+    pub(super) fn open_at(&self, pen: &mut Pen, origin: Point) {
+        let transform = zoom_transform(origin, self.zoom);
         let round = [("stroke-linecap", "round"), ("stroke-linejoin", "round")];
         pen.svg.open("g", &[("transform", &transform), ("fill", "none"), round[0], round[1]]);
     }

@@ -19,8 +19,8 @@ extern "C" {
     #[wasm_bindgen(js_name = paxosLoadEditor)]
     pub fn load_editor() -> js_sys::Promise;
 
-    #[wasm_bindgen(js_name = paxosSavePng)]
-    fn js_save_png(svg: &str, name: &str, failed: &JsValue);
+    #[wasm_bindgen(js_name = paxosSave)]
+    fn js_save(how: &str, what: &JsValue, failed: &JsValue);
 }
 
 /// Returns the browser window, or `None` outside a page, for example in a worker.
@@ -334,10 +334,10 @@ fn save_blob(name: &str, kind: &str, content: &JsValue) -> bool {
     saved().is_some()
 }
 
-/// Rasterizes an SVG and downloads it as a PNG. On failure, passes the reason to the callback.
-pub fn save_png(name: &str, svg: &str, failed: impl FnOnce(String) + 'static) {
+/// Calls the function `how` of `saving.js`. On failure, passes the reason to the callback.
+pub fn save_with(how: &str, what: &JsValue, failed: impl FnOnce(String) + 'static) {
     let failed = move |why: JsValue| failed(why.as_string().unwrap_or_default());
-    js_save_png(svg, name, &Closure::once_into_js(failed));
+    js_save(how, what, &Closure::once_into_js(failed));
 }
 
 /// Returns a random seed. It has only 32 bits, so that it is easy to type.

@@ -187,6 +187,8 @@ export async function a_picture_becomes_a_png({ load, base }) {
   const colours = new Set(new Uint32Array(paper.getImageData(0, 0, drawn.width, drawn.height).data.buffer));
   same([drawn.width, drawn.height], [2560, 1440]);
   ensure(colours.size > 20, `it has ${colours.size} colours`);
+  const refused = await png(new Playground("paxos 1").export("animation")).catch(String);
+  ensure(String(refused).includes("GIF"), "an animation has become a still");
 }
 
 /** @param {Given} given */

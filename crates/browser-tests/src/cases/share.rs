@@ -19,6 +19,7 @@ pub const CASES: &[Case] = cases![
     a_link_to_the_start_opens_at_the_start,
     the_copy_button_says_that_it_copied,
     the_other_tabs_give_code_and_pictures,
+    the_picture_tab_saves_a_gif_and_a_picture_for_each_caption,
     the_link_and_the_code_for_students_hold_no_solution,
     tla_files_are_named_after_their_module,
     a_broken_link_is_explained_and_kept,
@@ -177,12 +178,30 @@ async fn the_other_tabs_give_code_and_pictures(fixture: Fixture) -> Result<()> {
     ensure!(page.script("return history.length", vec![]).await? == entries, "the preview has added to the history");
     page.click("tab", "Picture").await?;
     page.until("the preview shows", "return document.querySelector('dialog img')?.naturalWidth").await?;
-    for (choice, name) in [("Stage", "run.png"), ("Animation", "run.svg")] {
+    for (choice, name) in [("Stage", "run.png"), ("SVG", "run.svg")] {
         page.click("radio", choice).await?;
         page.click("button", "Save picture").await?;
         until_text(&page, "the saved file", "return window.saved ?? ''", name).await?;
     }
     expect_no_violation(&page, "on the Picture tab").await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn the_picture_tab_saves_a_gif_and_a_picture_for_each_caption(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
+    open_text(&page, "paxos 1\ncaption \"One\"\npropose n1 \"a\"\nat 4 caption \"Two\"").await?;
+    page.script(RECORD_DOWNLOAD, vec![]).await?;
+    open_dialog(&page, "Share", "Share").await?;
+    page.click("tab", "Picture").await?;
+    page.click("radio", "Animation").await?;
+    ensure!(!fixture.site.requests().iter().any(|path| path.contains("part-gif")), "the encoder has loaded unasked");
+    page.click("button", "Save picture").await?;
+    until_text(&page, "the saved file", "return window.saved ?? ''", "run.gif").await?;
+    page.click("radio", "Captions").await?;
+    page.click("radio", "One per caption").await?;
+    page.click("button", "Save 2 pictures").await?;
+    until_text(&page, "the saved file", "return window.saved ?? ''", "run-2.png").await?;
+    expect_no_violation(&page, "with a picture for each caption").await?;
     fixture.expect_no_errors(&page).await
 }
 

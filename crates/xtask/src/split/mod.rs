@@ -32,7 +32,7 @@ fn bases<'a>(part: &str, all: &[&'a str]) -> Vec<&'a str> {
         CORE => vec![],
         "check" => vec![CORE, "panels"],
         "contents" | "editor" => vec![CORE, "page", "course"],
-        "tools" => all.iter().copied().filter(|other| *other != part).collect(),
+        "tools" => all.iter().copied().filter(|other| ![part, "gif"].contains(other)).collect(),
         _ => vec![CORE],
     }
 }

@@ -34,12 +34,12 @@ pub(super) fn files_tab(props: &DialogProps, sharing: &Sharing) -> Html {
 }
 
 /// Exports the run up to the cursor, in the page's colours and language.
-pub(super) fn export(playground: &RunController, format: &Format, lang: Lang) -> Result<String, String> {
+fn export(playground: &RunController, format: &Format, lang: Lang) -> Result<String, String> {
     let adjust = |defaults| ExportOptions { dark: platform::is_dark(), chinese: lang == Lang::Zh, ..defaults };
     playground.export(format, adjust).map_err(|error| error.to_string())
 }
 
-pub(super) fn file_name(playground: &RunController, format: &Format) -> String {
+fn file_name(playground: &RunController, format: &Format) -> String {
     let stem = playground.read(|session| tla::file_stem(format, session)).unwrap_or("run");
     format!("{stem}.{}", format.ending)
 }

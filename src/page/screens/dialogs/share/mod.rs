@@ -2,6 +2,7 @@
 
 mod embed;
 mod files;
+mod gif;
 mod link;
 mod links;
 mod picture;
