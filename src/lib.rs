@@ -85,7 +85,8 @@
 //! 1. `www/page/boot.js` loads the page. `page/state/route/navigation.rs` passes the address's fragment to
 //!    [`Session::open`](session::Session::open) in `session/record.rs`, unless the fragment names a screen of the
 //!    course or the tab has a saved run to restore.
-//! 2. [`scenario::link`] verifies the checksum and inflates the text, and [`scenario::parse()`] reads it.
+//! 2. [`scenario::link`] verifies the checksum and inflates the text, and [`scenario::parse()`] reads it. A short
+//!    address such as `#duel` takes its text from the gallery instead.
 //! 3. `session/history/any_timeline.rs` creates a timeline for the scenario's protocol. The rest of the session uses it
 //!    through a trait object.
 //! 4. The session replays each branch and shows the moment in the link. It reports a digest that differs from the

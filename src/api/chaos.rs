@@ -28,7 +28,7 @@ impl Chaos {
     /// Throws if the link or the seed is invalid.
     #[wasm_bindgen(constructor)]
     pub fn new(link: &str, wipes: u8, first_seed: &str, runs: u32) -> Result<Chaos, JsValue> {
-        let opened = Session::open(link).map_err(|error| link_error(&error))?;
+        let opened = Session::open_exact(link).map_err(|error| link_error(&error))?;
         Self::of(opened.session.chaos_scenario(wipes), first_seed, runs)
     }
 

@@ -44,7 +44,7 @@ impl Check {
         let &[ballots, crashes, wipes, breaks] = allow else {
             return Err(error("An allowance must have four numbers."));
         };
-        let opened = Session::open(link).map_err(|error| link_error(&error))?;
+        let opened = Session::open_exact(link).map_err(|error| link_error(&error))?;
         let protocol = opened.session.scenario().settings.protocol;
         let from = if here { CheckFrom::Here } else { CheckFrom::Start };
         let max_bytes = (max_megabytes as usize).saturating_mul(1 << 20);

@@ -26,7 +26,7 @@ impl GoalCheck {
     /// Throws if the link is invalid or its run has no goal.
     #[wasm_bindgen(constructor)]
     pub fn new(link: &str, max_states: u32, max_megabytes: u32) -> Result<GoalCheck, JsValue> {
-        let session = Session::open(link).map_err(|error| link_error(&error))?.session;
+        let session = Session::open_exact(link).map_err(|error| link_error(&error))?.session;
         let max_bytes = (max_megabytes as usize).saturating_mul(1 << 20);
         let bounds = Bounds { max_states, max_bytes, ..Bounds::default() };
         session.search_goal(CheckFrom::Here, GoalOptions { bounds, ..GoalOptions::default() }).map(Self).map_err(error)

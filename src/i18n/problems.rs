@@ -3,7 +3,7 @@
 
 use super::Lang;
 use crate::engine::node::ValueError;
-use crate::scenario::link::{Damage, LinkError};
+use crate::scenario::link::{Damage, LinkError, closest_name};
 use crate::scenario::{ExpectedInput, FoundInput, Problem, Quantity, ScenarioError, TextRole};
 
 /// Describes a scenario error, with its line and column.
@@ -42,9 +42,11 @@ pub(crate) fn sentence_case(text: &str) -> String {
 fn link_problem(error: &LinkError) -> String {
     match error {
         LinkError::Empty => "这里没有链接。请粘贴以“p1.”开头的链接，或以它结尾的网址。".to_owned(),
-        LinkError::NotOurs { found } => {
-            format!("“{found}”不是本页面链接的开头：链接应以“p1.”开头。请复制完整的链接。")
-        }
+        LinkError::NotOurs { found } => match found.strip_prefix('#').map(|name| (name, closest_name(name))) {
+            Some((name, Some(meant))) => format!("没有名为“{name}”的内置场景。你要找的是“{meant}”吗？"),
+            Some((name, None)) => format!("“{name}”不是本页面的链接，也不是内置场景的名称。请复制完整的链接。"),
+            None => format!("“{found}”不是本页面链接的开头：链接应以“p1.”开头。请复制完整的链接。"),
+        },
         LinkError::NewerVersion { found, newest } => {
             format!("此链接的版本是 {found}，而本页面最高只能读取版本 {newest}。请用更新版本的页面打开。")
         }

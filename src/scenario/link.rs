@@ -28,11 +28,16 @@
 //! Decoding limits the input length, the byte count, the numbers of branches and lines, and the inflated size. The
 //! limits of [`parse`] apply after that.
 
+mod endings;
 mod error;
 mod packing;
 mod pasted;
+mod short;
 
+#[cfg(feature = "page")]
+pub(crate) use endings::{SEARCH_ADDRESS, address_in, without_ending};
 pub use error::{Damage, LinkError};
+pub(crate) use short::{ShortAddress, closest_name};
 
 use super::limits::{MAX_BRANCHES, MAX_EVENTS, MAX_ITEMS, MAX_TEXT_BYTES, MAX_TICK};
 use super::{Scenario, format, parse};
@@ -118,8 +123,9 @@ pub fn encode(link: &RunLink) -> Result<String, LinkError> {
 
 /// Decodes a pasted link.
 ///
-/// Ignores everything up to the last `#`, white space and surrounding punctuation, and decodes percent escapes.
-/// Restores a lost trailing `_` or `-` if the checksum confirms it.
+/// Ignores the URL before it, white space, surrounding punctuation and endings such as `?from=timeline`, and decodes
+/// percent escapes. Restores a lost trailing `_` or `-` if the checksum confirms it. A short address such as `#duel` is
+/// no link: `Session::open` reads both.
 ///
 /// # Errors
 /// Fails if the text is not a playground link, or if the link is damaged, too large, from a newer version or contains

@@ -3,7 +3,7 @@
 use super::branches::branch::Branch;
 use super::{Session, digest_of};
 use crate::engine::sim::{CommandError, Moment, RunLength};
-use crate::scenario::link::{LinkError, RunLink, decode, encode};
+use crate::scenario::link::{LinkError, RunLink, ShortAddress, decode, encode};
 use crate::scenario::{BranchSection, MAX_ITEMS, MAX_TEXT_BYTES, Scenario, ScriptLine, Statement, format};
 
 /// An upper bound on the length of a command line: enough for the longest value with its time, or a partition of 99
@@ -125,11 +125,30 @@ impl Session {
         RunLink { scenario, digest, moment, branch, frontiers, by_hand }
     }
 
-    /// Restores a run from a link.
+    /// Returns the short address of an untouched gallery run, without the `#`.
+    #[cfg(feature = "page")]
+    pub(crate) fn short_address(&self, options: LinkOptions) -> Option<String> {
+        let title = self.scenario.title.en.as_deref()?;
+        let own = self.export_with(options.all_branches, lines).without_lines();
+        let is_own = |text| crate::scenario::parse(text).is_ok_and(|written| written.without_lines() == own);
+        let entry = crate::scenario::gallery().iter().find(|entry| entry.text.contains(title) && is_own(entry.text))?;
+        let moment = if options.here { self.moment() } else { Moment::default() };
+        Some(ShortAddress { name: entry.name.to_owned(), moment }.to_string())
+    }
+
+    /// Restores a run from a link, or opens a gallery run by its short address, such as `#duel` or `#duel/58-2`.
     ///
     /// # Errors
-    /// Fails if the text is not a playground link, or if the link is damaged, too large or from a newer version.
+    /// Fails if the text is neither, or if the link is damaged, too large or from a newer version.
     pub fn open(link: &str) -> Result<OpenedLink, LinkError> {
+        let Some(address) = ShortAddress::find(link) else { return Self::open_exact(link) };
+        let mut session = Session::new(address.scenario()?);
+        session.seek(address.moment);
+        Ok(OpenedLink { session, faithful: true })
+    }
+
+    /// Like [`Session::open`] without short addresses, so that the checker's download needs no gallery.
+    pub(crate) fn open_exact(link: &str) -> Result<OpenedLink, LinkError> {
         decode(link).map(Self::restore)
     }
 

@@ -43,7 +43,10 @@ export interface PlaygroundError extends Error {
 export class Playground {
   /** Creates a run at the start of a scenario. @throws {PlaygroundError} with `line` and `column`. */
   constructor(text: string);
-  /** Replays a link (a URL or its fragment) and moves the cursor to the link's moment. @throws {PlaygroundError} */
+  /**
+   * Replays a link (a URL or its fragment) or a short address such as `#duel/58-2`, and moves the cursor to its moment.
+   * @throws {PlaygroundError}
+   */
   static open(link: string): Playground;
 
   /**

@@ -47,7 +47,8 @@
   }
 
   function screenOfAddress() {
-    const { hash } = location;
+    // This leaves out an ending that an app has added.
+    const hash = /^#(?!wechat_redirect|rd$)[\w/-]+/.exec(location.hash)?.[0] ?? "";
     if (/^#(plan(\/|$)|course(\/(contents|glossary|result|chapter-\d+|search\/.*)?)?$)/.test(hash)) return "document";
     if (/^#course\/(?!level-|ex-|puzzle$)/.test(hash)) return "lesson";
     const hasPlayed = early.play || typeof history.state === "string" || read("sessionStorage", "paxos-just-play");

@@ -6,8 +6,11 @@ use clap::Args;
 use paxos_playground::session::Session;
 use std::ffi::OsString;
 
-const EXAMPLES: &[&str] =
-    &["paxos-playground text '#p1.…'", "paxos-playground link duel.paxos | paxos-playground text - --all-branches"];
+const EXAMPLES: &[&str] = &[
+    "paxos-playground text '#p1.…'",
+    "paxos-playground text '#duel'",
+    "paxos-playground link duel.paxos | paxos-playground text - --all-branches",
+];
 
 /// Print the scenario that a link contains
 #[derive(Args)]

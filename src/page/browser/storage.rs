@@ -39,8 +39,7 @@ impl Storage for BrowserStorage {
     fn entry(&self) -> TabEntry {
         let number = history().and_then(|history| history.state().ok()?.as_string());
         let hash = window().and_then(|window| window.location().hash().ok()).unwrap_or_default();
-        let fragment = hash.strip_prefix('#').unwrap_or(&hash);
-        TabEntry { number, link: (!fragment.is_empty()).then(|| fragment.to_owned()) }
+        TabEntry::new(number, &hash)
     }
 
     fn replace_entry(&self, entry: &TabEntry) {

@@ -152,6 +152,11 @@ impl RunController {
         self.read(|session| session.link(LinkOptions { all_branches, here }))
     }
 
+    /// Returns the short address of the cursor's moment, if the run is an untouched one of the gallery.
+    pub fn short_address(&self) -> Option<String> {
+        self.0.state.borrow().short_address(LinkOptions { all_branches: false, here: true })
+    }
+
     /// Returns the digest of the state at the cursor.
     pub fn digest(&self) -> u64 {
         self.read(|session| session.digest())

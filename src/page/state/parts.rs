@@ -8,7 +8,8 @@ use super::storage::{Startup, Visit};
 use super::{Action, Dialog, EditorAction, Effect, PageAction, Playground, RunAction};
 use crate::course::Panel;
 use crate::protocols::ProtocolName;
-use crate::scenario::{Scenario, link};
+use crate::scenario::Scenario;
+use crate::scenario::link::{self, ShortAddress};
 use std::ops::BitOr;
 
 /// The parts besides the protocols.
@@ -57,14 +58,19 @@ impl PartSet {
         Self::of_protocol(scenario.settings.protocol) | beside | Self::named(["course"]).when(scenario.is_exercise())
     }
 
-    /// Returns `None` if the link is broken.
-    fn of_link(link: &str) -> Option<Self> {
-        link::decode(link).ok().map(|link| Self::of_scenario(&link.scenario))
+    /// Returns `None` if the link is broken. Only the gallery knows what a short address needs.
+    pub fn of_link(link: &str, loaded: Self) -> Option<Self> {
+        let gallery = Self::named(["page"]);
+        match ShortAddress::find(link) {
+            Some(_) if !loaded.contains(gallery) => Some(gallery),
+            Some(address) => address.scenario().ok().map(|scenario| Self::of_scenario(&scenario)),
+            None => link::decode(link).ok().map(|link| Self::of_scenario(&link.scenario)),
+        }
     }
 
     /// Returns the parts of the first link that works, or else those of the first scenario.
-    fn of_first_link<'a>(links: impl IntoIterator<Item = Option<&'a String>>) -> Self {
-        let parts = links.into_iter().flatten().find_map(|link| Self::of_link(link));
+    fn of_first_link<'a>(links: impl IntoIterator<Item = Option<&'a String>>, loaded: Self) -> Self {
+        let parts = links.into_iter().flatten().find_map(|link| Self::of_link(link, loaded));
         parts.unwrap_or_else(|| Self::of_protocol(ProtocolName::default()))
     }
 
@@ -101,7 +107,7 @@ impl PartSet {
             return Some(course);
         }
         let place = Place::from_fragment(fragment)?;
-        let saved = visit.saved_run.as_ref().and_then(|run| Self::of_link(&run.link));
+        let saved = visit.saved_run.as_ref().and_then(|run| Self::of_link(&run.link, loaded));
         Some(Self::of_place(place) | saved.unwrap_or(Self::NONE))
     }
 
@@ -114,7 +120,8 @@ impl PartSet {
     pub fn missing_at_start(startup: &Startup, loaded: Self) -> Self {
         let Startup { visit, last, embed, expected, .. } = startup;
         let saved = visit.saved_run.as_ref().map(|run| &run.link);
-        let run = || Self::of_first_link([saved, visit.entry.link.as_ref(), last.as_ref().map(|run| &run.link)]);
+        let run =
+            || Self::of_first_link([saved, visit.entry.link.as_ref(), last.as_ref().map(|run| &run.link)], loaded);
         let needed = match (embed, expected) {
             (None, _) => {
                 Self::named(["page"])
@@ -152,7 +159,8 @@ impl Playground {
             Action::Route(RouteAction::Navigated(visit)) => {
                 let screen = (!self.route.is_embedded).then(|| PartSet::of_screen(visit, self.conditions.loaded));
                 let link = visit.saved_run.as_ref().map(|run| &run.link).or(visit.entry.link.as_ref());
-                screen.flatten().unwrap_or_else(|| PartSet::of_first_link([link])) | PartSet::of_stuck_code(visit)
+                screen.flatten().unwrap_or_else(|| PartSet::of_first_link([link], self.conditions.loaded))
+                    | PartSet::of_stuck_code(visit)
             }
             Action::Route(RouteAction::JustPlay) => PartSet::of_protocol(ProtocolName::default()),
             Action::Run(RunAction::OpenScenario(scenario) | RunAction::OpenExample(scenario)) => {

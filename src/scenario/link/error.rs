@@ -1,5 +1,6 @@
 //! Errors of link encoding and decoding.
 
+use super::closest_name;
 use crate::scenario::ScenarioError;
 use std::fmt;
 
@@ -9,7 +10,7 @@ pub enum LinkError {
     Empty,
     /// The text does not start with a version prefix such as `p1.`.
     NotOurs {
-        /// The first characters of the text.
+        /// The first characters of the text, or `#` and a name that the gallery lacks.
         found: String,
     },
     NewerVersion {
@@ -67,9 +68,16 @@ impl fmt::Display for LinkError {
             LinkError::Empty => {
                 f.write_str("The link is empty. Paste the whole URL, or the part that begins with “p1.”.")
             }
-            LinkError::NotOurs { found } => {
-                write!(f, "“{found}” is not a playground link, which begins with “p1.”. Copy the whole link.")
-            }
+            LinkError::NotOurs { found } => match found.strip_prefix('#').map(|name| (name, closest_name(name))) {
+                Some((name, Some(meant))) => {
+                    write!(f, "The gallery has no run named “{name}”. Did you mean “{meant}”?")
+                }
+                Some((name, None)) => write!(
+                    f,
+                    "“{name}” is not a playground link, and the gallery has no run of that name. Copy the whole link."
+                ),
+                None => write!(f, "“{found}” is not a playground link, which begins with “p1.”. Copy the whole link."),
+            },
             LinkError::NewerVersion { found, newest } => write!(
                 f,
                 "This link has version {found}, but this page reads up to version {newest}. Open it with a newer version of the page."

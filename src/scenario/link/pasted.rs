@@ -1,6 +1,7 @@
 //! Repairs links that browsers, mail programs or Markdown have altered.
 
-use super::{Damage, LinkError, is_link_character, unseal};
+use super::endings::address_in;
+use super::{Damage, LinkError, unseal};
 use data_encoding::HEXLOWER_PERMISSIVE;
 
 /// Autolinkers drop these characters from the end of a URL as punctuation.
@@ -10,11 +11,7 @@ const MAX_RESTORED_CHARS: usize = 4;
 
 /// Extracts the fragment, removing the URL, percent escapes, line wrapping and surrounding punctuation.
 pub(super) fn extract_fragment(pasted: &str) -> String {
-    // Decode twice, because a redirect escapes an escaped URL again.
-    let pasted = unescape(&unescape(pasted));
-    let link = pasted.rsplit('#').next().unwrap_or_default();
-    let link: String = link.chars().filter(|character| !is_filler(*character)).collect();
-    link.trim_matches(|character: char| !is_link_character(character) || character == '.').to_owned()
+    address_in(pasted).chars().filter(|character| !is_filler(*character)).collect()
 }
 
 /// Whether this is white space, an invisible break hint, the `>` of a quoted mail or the `\` of Markdown's `\_`.
@@ -23,7 +20,7 @@ fn is_filler(character: char) -> bool {
 }
 
 /// Decodes percent escapes. An invalid escape is kept, so that the error can point at it.
-fn unescape(mut text: &str) -> String {
+pub(super) fn unescape(mut text: &str) -> String {
     let mut plain = String::with_capacity(text.len());
     while let Some(at) = text.find('%') {
         plain.push_str(&text[..at]);

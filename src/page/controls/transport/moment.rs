@@ -31,7 +31,8 @@ fn panel(playground: RunController, lang: Lang) -> Html {
 /// Falls back to the Share dialog, which explains an oversized run and lets the user copy by hand.
 fn copy_link(playground: RunController) {
     playground.pause();
-    let Ok(link) = playground.link(false, true) else { return playground.open_dialog(Dialog::Share) };
+    let link = playground.short_address().or_else(|| playground.link(false, true).ok());
+    let Some(link) = link else { return playground.open_dialog(Dialog::Share) };
     let moment = playground.shown().view.moment;
     platform::copy(&format!("{}#{link}", platform::full_page_url()), move |copied| match copied {
         true => playground.notify(Notice::LinkCopied(moment)),

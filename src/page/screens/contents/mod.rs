@@ -16,11 +16,10 @@ use crate::page::state::route::Place;
 use crate::page::state::storage::progress::Progress;
 use crate::page::state::{PageState, RouteAction};
 use crate::page::widgets::icons::{Icon, icon};
+use crate::scenario::link::{SEARCH_ADDRESS, address_in};
 use std::rc::Rc;
 use yew::{Callback, Html, InputEvent, MouseEvent, Properties, component, html, use_effect_with, use_state};
 
-/// The query follows this in the address, so that Back, a reload and a shared link return to it.
-const SEARCH_ADDRESS: &str = "course/search/";
 const FIELD_ID: &str = "search-field";
 
 pub fn screen(playground: &RunController, page: &PageState, place: Place) -> Html {
@@ -119,13 +118,21 @@ fn field(query: &str, results: Option<&Results>, on_query: &Callback<String>, la
 }
 
 fn query_of(fragment: &str) -> String {
-    let query = fragment.strip_prefix(SEARCH_ADDRESS).and_then(|query| js_sys::decode_uri_component(query).ok());
+    let query = fragment
+        .trim_end_matches('/')
+        .strip_prefix(SEARCH_ADDRESS)
+        .and_then(|query| js_sys::decode_uri_component(query).ok());
     query.map(String::from).unwrap_or_default()
 }
 
+/// The address holds the query, so that Back, a reload and a shared link return to it.
 fn fragment_of(place: Place, query: &str) -> String {
     match query.chars().take(MAX_QUERY_CHARS).collect::<String>().as_str() {
         "" => place.href().split_off(1),
-        query => [SEARCH_ADDRESS, &String::from(js_sys::encode_uri_component(query))].concat(),
+        query => {
+            let fragment = [SEARCH_ADDRESS, &String::from(js_sys::encode_uri_component(query))].concat();
+            // A final slash keeps the user's own full stop from being taken for an ending.
+            if address_in(&fragment) == fragment { fragment } else { fragment + "/" }
+        }
     }
 }

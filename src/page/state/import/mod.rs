@@ -51,6 +51,9 @@ impl Import {
                 let problem = LinkProblem { link: text.to_owned(), error: None, is_saved_run: false };
                 Ok(Self { session: opened.session, problem: (!opened.faithful).then_some(problem), text: None })
             }
+            Err(LinkError::NotOurs { found }) if found.starts_with('#') && is_one_address(text) => {
+                Err(ImportError::Link(LinkError::NotOurs { found }))
+            }
             Err(LinkError::Empty | LinkError::NotOurs { .. }) => Err(ImportError::Errors(errors)),
             Err(error) => Err(ImportError::Link(error)),
         }
@@ -60,6 +63,11 @@ impl Import {
     pub fn blocks(text: &str) -> Vec<(u32, Scenario)> {
         fences::scenarios(text).unwrap_or_default()
     }
+}
+
+/// Whether the text is an address, and not a word or a comment that someone is typing.
+fn is_one_address(text: &str) -> bool {
+    text.contains('#') && !text.trim().contains(char::is_whitespace)
 }
 
 impl From<Scenario> for Import {
@@ -95,6 +103,7 @@ mod tests {
             "```inline``` code\n```paxos\npaxos 1\nnodes 5",
             "````md\n```paxos\npaxos 1\n```\n````\n```paxos\npaxos 1\nnodes 5\n```",
             &link,
+            "https://example.org/#minority/30.",
             &format!("#{link}"),
             &format!("\"https://example.org/#{link}\"\n"),
             &format!("[A run](https://example.org/#{link})"),
@@ -113,6 +122,7 @@ mod tests {
         assert_eq!(position("```paxos\nnodes 3\n```"), (2, 1));
         assert_eq!(position(&format!("paxos 1\nnodes many\n# {}", link())), (2, 7));
         assert_eq!(position("hello"), (1, 1));
+        assert!(matches!(node_count("#minorty"), Err(ImportError::Link(LinkError::NotOurs { .. }))));
         assert!(matches!(node_count(&link()[..20]), Err(ImportError::Link(LinkError::Damaged(_)))));
     }
 

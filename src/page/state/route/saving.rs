@@ -5,6 +5,7 @@ use crate::page::state::storage::runs::MAX_SAVED_CHARS;
 use crate::page::state::storage::tab::{TabEntry, TabRun};
 use crate::page::state::storage::{SaveOutcome, StoreRequest};
 use crate::page::state::{Effect, LinkProblem, Notice, Playground, SaveProblem, Timer};
+use crate::part;
 use crate::session::LinkOptions;
 
 /// The delay before saving: short enough to precede a reload, long enough to combine a series of clicks.
@@ -42,10 +43,16 @@ impl Playground {
             return;
         }
         // The other branches of an exercise may be model solutions.
-        let new = if self.session().scenario().is_exercise() { self.session().hand_in().ok() } else { whole };
+        let exact = if self.session().scenario().is_exercise() { self.session().hand_in().ok() } else { whole };
+        let new = self.short_address(LinkOptions { all_branches: true, here: true }).or(exact);
         if new != self.route.entry.link {
             self.store(StoreRequest::ReplaceLink { old: self.route.entry.link.clone(), new });
         }
+    }
+
+    /// Returns the short address of an untouched gallery run. A frame has no gallery to compare with.
+    pub fn short_address(&self, options: LinkOptions) -> Option<String> {
+        if self.route.is_embedded { None } else { part::page(|| self.session().short_address(options)) }
     }
 
     /// Returns the run's link. A run of the course, or one that is only viewed, is stored only for this tab.

@@ -5,6 +5,7 @@
 
 use super::draft::Draft;
 use super::{Area, Storage, StorageError, reload};
+use crate::scenario::link::address_in;
 
 /// The key prefix, followed by the number of a history entry. `rescue.js` also looks for these keys.
 const KEY: &str = "paxos-run-";
@@ -33,6 +34,11 @@ pub struct TabRun {
 }
 
 impl TabEntry {
+    /// Every fragment enters the page here, and loses the ending that an app may have added.
+    pub fn new(number: Option<String>, fragment: &str) -> Self {
+        Self { number, link: Some(address_in(fragment)).filter(|link| !link.is_empty()) }
+    }
+
     /// Whether both entries refer to the same run.
     pub fn has_same_run(&self, other: &Self) -> bool {
         if self.number.is_some() { self.number == other.number } else { self == other }

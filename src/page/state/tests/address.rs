@@ -6,6 +6,7 @@ use super::user::{link_to_41, with_n3_down};
 use crate::page::state::embed::Embed;
 use crate::page::state::route::Screen;
 use crate::page::state::{PlaybackAction, RouteAction};
+use crate::scenario::gallery;
 
 /// Opens the tab's address in another browser.
 fn sent(tab: &Tab) -> Tab {
@@ -19,6 +20,26 @@ fn the_address_follows_moves_and_time_without_new_history_entries() {
     tab.play();
     assert_ne!(tab.moment(), "20+2");
     assert_eq!((sent(&tab).moment(), tab.storage.entry_count()), (tab.moment(), 1));
+}
+
+#[test]
+fn every_gallery_run_has_its_name_as_address() {
+    let mut tab = Tab::playground();
+    for (index, entry) in gallery().iter().enumerate() {
+        tab.open_example(index);
+        tab.idle();
+        assert_eq!(tab.fragment(), format!("#{}", entry.name));
+    }
+}
+
+#[test]
+fn a_short_address_lasts_until_the_run_is_changed() {
+    let mut tab = Tab::open("#first-run?from=timeline");
+    tab.step_to("20+1");
+    assert_eq!((&*tab.fragment(), &*sent(&tab).moment()), ("#first-run/20-1", "20+1"));
+    tab.command("crash n3");
+    tab.idle();
+    assert!(tab.fragment().starts_with("#p1."));
 }
 
 #[test]

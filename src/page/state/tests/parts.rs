@@ -38,10 +38,20 @@ fn an_address_loads_only_what_it_shows() {
     assert_eq!(parts(&frame(&fragment(RAFT))), "raft");
     assert_eq!(parts(&frame(&fragment(&format!("{RAFT}\nbeside zab")))), "zab raft");
     assert_eq!(parts(&Tab::open(&fragment(RAFT))), "panels page raft");
+    assert_eq!(parts(&frame("#raft-election")), "page raft");
+    assert_eq!(parts(&frame("#raft-elektion")), "page synod");
+    assert_eq!(parts(&Tab::open("#raft-election")), "panels page raft");
     assert_eq!(parts(&Tab::open("#p1.broken")), "panels page synod");
     assert_eq!(parts(&Tab::open("#course/two-answers")), "page course synod");
     assert_eq!(parts(&Tab::open("#course/search/lock")), "page course contents synod");
     assert_eq!(parts(&Tab::open("#course/level-01-majority")), "page course editor runtime script");
+}
+
+#[test]
+fn a_frame_follows_a_short_address_once_the_gallery_has_arrived() {
+    let mut tab = frame(&fragment(RAFT));
+    tab.go("#zab-election");
+    assert_eq!((parts(&tab).as_str(), tab.view().protocol.word()), ("page zab raft", "zab"));
 }
 
 #[test]

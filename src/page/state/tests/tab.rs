@@ -52,7 +52,7 @@ impl Tab {
     fn load(storage: MemoryStorage, embed: Option<Embed>) -> Self {
         let store = Store::new(Box::new(storage.clone()), embed);
         let (startup, mut loaded) = (store.startup(&[]), PartSet::NONE);
-        // The course tells what its place needs, so there are at most two rounds.
+        // The course and the gallery tell what their runs need, so there are at most two rounds.
         for _ in 0..2 {
             loaded = loaded | with_only(loaded, || PartSet::missing_at_start(&startup, loaded));
         }
@@ -217,7 +217,7 @@ fn with_only<R>(parts: PartSet, act: impl FnOnce() -> R) -> R {
 }
 
 fn entry_of(fragment: &str) -> TabEntry {
-    TabEntry { number: None, link: fragment.strip_prefix('#').map(str::to_owned) }
+    TabEntry::new(None, fragment)
 }
 
 /// Lets a millisecond pass, because timestamps identify saved runs and history entries. Returns the new time.
