@@ -21,6 +21,7 @@ pub const CASES: &[Case] = cases![
     the_other_tabs_give_code_and_pictures,
     the_picture_tab_saves_a_gif_and_a_picture_for_each_caption,
     the_link_and_the_code_for_students_hold_no_solution,
+    a_short_address_survives_endings_and_can_be_scanned,
     tla_files_are_named_after_their_module,
     a_broken_link_is_explained_and_kept,
     a_broken_link_pasted_into_an_open_page_loses_nothing,
@@ -172,7 +173,7 @@ async fn the_other_tabs_give_code_and_pictures(fixture: Fixture) -> Result<()> {
         .await?;
     let code = copied_by(&page, "Copy embed code").await?;
     ensure!(code.starts_with("<iframe") && code.contains(&address) && !code.contains("sandbox"), "the code is {code}");
-    page.click("radio", "Markdown link").await?;
+    page.click("radio", "Link").await?;
     let markdown = copied_by(&page, "Copy Markdown link").await?;
     ensure!(markdown == format!("[Three nodes agree]({link})"), "the Markdown is {markdown}");
     ensure!(page.script("return history.length", vec![]).await? == entries, "the preview has added to the history");
@@ -227,6 +228,19 @@ async fn the_link_and_the_code_for_students_hold_no_solution(fixture: Fixture) -
     Ok(())
 }
 
+async fn a_short_address_survives_endings_and_can_be_scanned(fixture: Fixture) -> Result<()> {
+    let address = fixture.site.url("#late-message/49-1");
+    let page = follow(&fixture, &format!("{address}?from=timeline#wechat_redirect")).await?;
+    until_moment(&page, "49+1").await?;
+    open_dialog(&page, "Share", "Share").await?;
+    page.settle().await?;
+    let scanned = scan(&page.browser.client.screenshot().await?)?;
+    ensure!(scanned == address, "the QR code holds {scanned}");
+    page.goto(&fixture.site.url("embed.html#late-message/49-1.")).await?;
+    page.says("A late message from a dead ballot").await?;
+    fixture.expect_no_errors(&page).await
+}
+
 /// Reads the QR code in a screenshot.
 fn scan(screenshot: &[u8]) -> Result<String> {
     let mut reader = png::Decoder::new(std::io::Cursor::new(screenshot)).read_info()?;
@@ -260,7 +274,8 @@ async fn tla_files_are_named_after_their_module(fixture: Fixture) -> Result<()> 
 /// Truncated, damaged, newer and unrelated links each get their own message.
 async fn a_broken_link_is_explained_and_kept(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    let link = shared_link(&page, false).await?;
+    open_dialog(&page, "Share", "Share").await?;
+    let link = copied_by(&page, "Copy exact link").await?;
     let fragment = link.split('#').nth(1).unwrap_or_default().to_owned();
     let cut = &fragment[..fragment.len() - 9];
     let middle = fragment.len() / 2;
@@ -271,6 +286,7 @@ async fn a_broken_link_is_explained_and_kept(fixture: Fixture) -> Result<()> {
         (changed, "This link is damaged:"),
         (fragment.replacen("p1.", "p7.", 1), "This link has version 7"),
         ("hello".to_owned(), "is not a playground link"),
+        ("first-rnu".to_owned(), "Did you mean “first-run”?"),
     ];
     let page = fixture.blank(&Preferences::default()).await?;
     for (broken, message) in cases {

@@ -1,9 +1,9 @@
-//! The Embed tab: the `<iframe>` code with its options and a preview, or a Markdown link.
+//! The Embed tab: the code of a frame, an element or a block with its options and a preview, or a Markdown link.
 
 use super::Sharing;
+use super::embed_code::{EmbedFormat, FrameOptions};
 use super::link::length_warning;
-use super::links::markdown_link;
-use crate::export::picture::svg::escape;
+use super::links::{Audience, markdown_link, task_alone};
 use crate::i18n::Lang;
 use crate::i18n::dialogs::DialogLabels;
 use crate::i18n::fill::fill;
@@ -11,13 +11,14 @@ use crate::i18n::panels::PanelWords;
 use crate::i18n::sharing::{ShareWords, SharingWords};
 use crate::i18n::shell::ShellLabels;
 use crate::page::browser::platform::{self, Listener};
+use crate::page::effects::RunController;
 use crate::page::screens::dialogs::choice::choice;
 use crate::page::screens::dialogs::copy_field::{CopyButton, CopyField};
 use crate::page::screens::frame::view_name;
 use crate::page::state::embed::FrameView;
 use crate::page::widgets::icons::Icon;
 use crate::page::widgets::segments::{changes, labelled, row};
-use crate::protocols::ProtocolName;
+use crate::session::Session;
 use js_sys::{Object, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, Event, HtmlElement, HtmlInputElement, InputEvent, Window};
@@ -34,74 +35,34 @@ const VERSION: f64 = 1.0;
 const INITIAL_HEIGHT: u32 = 480;
 const MAX_HEIGHT: u32 = 4_000;
 
-/// The iframe's border style. The browser's default border would make the iframe wider than its column.
-const BORDER: &str = "box-sizing: border-box; border: 1px solid #8886; border-radius: 8px";
-
 #[derive(Properties, PartialEq)]
 pub(super) struct EmbedProps {
     pub sharing: Sharing,
-    pub protocol: ProtocolName,
-}
-
-/// The frame's options. An empty string omits the parameter, so the default applies.
-#[derive(Clone, Copy, PartialEq, Default)]
-struct FrameOptions {
-    theme: &'static str,
-    lang: &'static str,
-    controls: &'static str,
-    show: FrameView,
-    /// The height that the user entered. `None` uses the height that the frame reports.
-    height: Option<u32>,
-    sandbox: bool,
-    autoplay: bool,
-    loops: bool,
-}
-
-impl FrameOptions {
-    fn address(&self, page: &str, link: &str) -> String {
-        let flag = |is_set| if is_set { "1" } else { "" };
-        let all = [
-            ("theme", self.theme),
-            ("lang", self.lang),
-            ("controls", self.controls),
-            ("show", self.show.word()),
-            ("autoplay", flag(self.autoplay)),
-            ("loop", flag(self.loops)),
-        ];
-        let asked: Vec<String> =
-            all.iter().filter(|(_, value)| !value.is_empty()).map(|(name, value)| format!("{name}={value}")).collect();
-        let query = if asked.is_empty() { String::new() } else { format!("?{}", asked.join("&amp;")) };
-        format!("{page}{query}#{link}")
-    }
-
-    /// Returns the HTML. The sandbox is opt-in, because it makes the page's own files cross-origin.
-    fn code(&self, page: &str, link: &str, title: &str, height: u32) -> String {
-        let sandbox =
-            if self.sandbox { " sandbox=\"allow-scripts allow-popups allow-popups-to-escape-sandbox\"" } else { "" };
-        format!(
-            "<iframe src=\"{}\" title=\"{title}\" width=\"100%\" height=\"{height}\" style=\"{BORDER}\" loading=\"lazy\" allow=\"clipboard-write\"{sandbox}></iframe>",
-            self.address(page, link),
-        )
-    }
+    pub playground: RunController,
 }
 
 #[component]
-pub(super) fn EmbedTab(EmbedProps { sharing, protocol }: &EmbedProps) -> Html {
+pub(super) fn EmbedTab(EmbedProps { sharing, playground }: &EmbedProps) -> Html {
     let (lang, words, audience) = (sharing.lang, sharing.words(), sharing.choices.audience);
-    let is_markdown = use_state(|| false);
-    let formats = [(false, words.html_frame), (true, words.markdown_link)];
-    let choose = changes(&is_markdown, |is_markdown, chosen| *is_markdown = chosen);
+    let format = use_state(|| Some(EmbedFormat::Frame));
+    let formats = [
+        (Some(EmbedFormat::Frame), words.html_frame),
+        (Some(EmbedFormat::Element), words.element),
+        (Some(EmbedFormat::Block), words.block),
+        (None, words.markdown_link),
+    ];
+    let choose = changes(&format, |format, chosen| *format = chosen);
     html! {
         <section>
-            {labelled(SharingWords::of(lang).format, &formats, *is_markdown, &choose)}
+            {labelled(SharingWords::of(lang).format, &formats, *format, &choose)}
             if sharing.links.is_task {
                 {row(words.holds, sharing.audience_switch(words.holds))}
             }
-            if let (Some(address), true) = (sharing.address(audience), *is_markdown) {
+            if let (Some(address), None) = (sharing.address(audience), *format) {
                 <CopyButton name={words.copy_markdown} text={markdown_link(&sharing.title, &address)} main={Icon::Link} {lang} />
                 <p class="dim share-hint">{fill(words.markdown_about, &[("title", &sharing.title)])}</p>
-            } else if let Some(link) = sharing.links.of(audience) {
-                <FrameCode link={link.to_owned()} title={sharing.title.clone()} protocol={*protocol} {lang} />
+            } else if let (Some(link), Some(format)) = (sharing.links.of(audience), *format) {
+                <EmbedCode link={link.to_owned()} {format} sharing={sharing.clone()} playground={playground.clone()} />
             } else {
                 {length_warning(sharing, audience)}
             }
@@ -110,33 +71,49 @@ pub(super) fn EmbedTab(EmbedProps { sharing, protocol }: &EmbedProps) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct FrameCodeProps {
-    /// The URL fragment that encodes the run, without the `#`.
+struct EmbedCodeProps {
+    /// The exact link, without the `#`. A short address would make each reader download the gallery.
     link: String,
-    title: String,
-    protocol: ProtocolName,
-    lang: Lang,
+    format: EmbedFormat,
+    sharing: Sharing,
+    playground: RunController,
+}
+
+impl EmbedCodeProps {
+    /// Returns the code, and the sentence that says where it works.
+    fn code(&self, options: &FrameOptions, height: u32) -> (String, &'static str) {
+        let Self { link, format, sharing, playground } = self;
+        let (site, words) = (platform::full_page_url(), sharing.words());
+        let is_own = sharing.choices.audience == Audience::Anyone;
+        let moment = (is_own && sharing.choices.options.here).then(|| playground.read(Session::moment));
+        let text = || playground.read(|session| if is_own { session.to_scenario(false) } else { task_alone(session) });
+        match format {
+            EmbedFormat::Frame => (options.frame(&site, link, &sharing.title, height), words.frame_about),
+            // A scenario's text would show the answers in the source of the page.
+            _ if sharing.links.is_task && !is_own => (options.linked_element(&site, link), words.hidden_answers),
+            EmbedFormat::Element => (options.element(&site, &text(), moment), words.element_about),
+            EmbedFormat::Block => (options.block(&site, text(), moment), words.block_about),
+        }
+    }
 }
 
 #[component]
-fn FrameCode(FrameCodeProps { link, title, protocol, lang }: &FrameCodeProps) -> Html {
-    let (labels, words, sharing_words) = (DialogLabels::of(*lang), ShareWords::of(*lang), SharingWords::of(*lang));
+fn EmbedCode(props: &EmbedCodeProps) -> Html {
+    let (lang, protocol) = (props.sharing.lang, props.playground.shown().view.protocol);
+    let (labels, words, sharing_words) = (DialogLabels::of(lang), ShareWords::of(lang), SharingWords::of(lang));
     let options = use_state(FrameOptions::default);
     let frame = use_node_ref();
     let asked = use_reported_height(&frame);
     let height = options.height.unwrap_or(asked);
     let preview = use_frame_height(height);
-    let page = platform::address_of("embed.html");
-    let mut name = String::new();
-    escape(&mut name, if title.is_empty() { labels.share_embed_title } else { title });
-    let code = options.code(&page, link, &name, height);
-    let src = options.address(&page, link).replace("&amp;", "&");
+    let (code, about) = props.code(&options, height);
+    let src = options.address(&platform::full_page_url(), &props.link);
     let controls =
         [("", sharing_words.controls_full), ("min", sharing_words.controls_min), ("none", sharing_words.controls_none)];
     let starts = [((false, false), words.on_click), ((true, false), words.at_once), ((true, true), words.in_a_loop)];
     let views = [FrameView::Stage, FrameView::Diagram, FrameView::Log, FrameView::Tree].into_iter();
     let views: Vec<_> =
-        views.filter(|view| view.exists_in(*protocol)).map(|view| (view, view_name(view, *lang))).collect();
+        views.filter(|view| view.exists_in(protocol)).map(|view| (view, view_name(view, lang))).collect();
     html! {
         <>
             // A new address for the same frame would add an entry to the tab's history.
@@ -146,19 +123,20 @@ fn FrameCode(FrameCodeProps { link, title, protocol, lang }: &FrameCodeProps) ->
             {labelled(words.shows, &views, options.show, &changes(&options, |it, view| it.show = view))}
             {labelled(sharing_words.controls, &controls, options.controls, &changes(&options, |it, word| it.controls = word))}
             {labelled(words.plays, &starts, (options.autoplay, options.loops), &changes(&options, |it, plays| (it.autoplay, it.loops) = plays))}
-            <CopyButton name={words.copy_embed} text={code.clone()} main={Icon::Code} lang={*lang} />
+            <CopyButton name={words.copy_embed} text={code.clone()} main={Icon::Code} {lang} />
+            <p class="dim share-hint">{about}</p>
             <details class="check-more">
                 <summary>{words.more}</summary>
                 <div class="form">
-                    {more_options(*lang, &options, height)}
-                    <CopyField name={labels.share_embed} text={code} rows={3} lang={*lang} />
+                    {more_options(lang, &options, height, props.format)}
+                    <CopyField name={labels.share_embed} text={code} rows={3} {lang} />
                 </div>
             </details>
         </>
     }
 }
 
-fn more_options(lang: Lang, options: &UseStateHandle<FrameOptions>, height: u32) -> Html {
+fn more_options(lang: Lang, options: &UseStateHandle<FrameOptions>, height: u32, format: EmbedFormat) -> Html {
     let (sharing_words, settings) = (SharingWords::of(lang), PanelWords::of(lang));
     let set = |change: fn(&mut FrameOptions, &'static str)| {
         let callback = changes(options, change);
@@ -172,9 +150,11 @@ fn more_options(lang: Lang, options: &UseStateHandle<FrameOptions>, height: u32)
             {choice("frame-theme", sharing_words.colours, &themes, options.theme, set(|options, theme| options.theme = theme))}
             {choice("frame-lang", sharing_words.language, &languages, options.lang, set(|options, lang| options.lang = lang))}
             {height_field(sharing_words, options, height)}
-            {sandbox_box(sharing_words, options)}
-            if options.sandbox {
-                <p class="dim">{sharing_words.sandbox_needs}</p>
+            if format == EmbedFormat::Frame {
+                {sandbox_box(sharing_words, options)}
+                if options.sandbox {
+                    <p class="dim">{sharing_words.sandbox_needs}</p>
+                }
             }
         </div>
     }
@@ -255,23 +235,4 @@ fn use_reported_height(frame: &NodeRef) -> u32 {
         }
     });
     *height
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_code_contains_only_the_chosen_options() {
-        let plain = FrameOptions::default().code("https://example.org/embed.html", "p1.x", "Run", 480);
-        assert_eq!(
-            plain,
-            "<iframe src=\"https://example.org/embed.html#p1.x\" title=\"Run\" width=\"100%\" height=\"480\" style=\"box-sizing: border-box; border: 1px solid #8886; border-radius: 8px\" loading=\"lazy\" allow=\"clipboard-write\"></iframe>"
-        );
-        let options =
-            FrameOptions { theme: "dark", controls: "min", sandbox: true, autoplay: true, ..FrameOptions::default() };
-        let code = options.code("embed.html", "p1.x", "Run", 300);
-        assert!(code.contains("src=\"embed.html?theme=dark&amp;controls=min&amp;autoplay=1#p1.x\""), "{code}");
-        assert!(code.contains("sandbox=\"allow-scripts allow-popups allow-popups-to-escape-sandbox\""), "{code}");
-    }
 }

@@ -1,7 +1,7 @@
 //! The Link tab. Its main button copies the link for students if the run asks something, and otherwise the run's own.
 
 use super::links::Audience;
-use super::{Sharing, qr};
+use super::{Sharing, page_address, qr};
 use crate::i18n::dialogs::DialogLabels;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::with_thousands_separators;
@@ -17,6 +17,7 @@ const SAFE_LINK_CHARS: usize = 2_000;
 pub(super) fn link_tab(props: &DialogProps, sharing: &Sharing, show_large: Callback<()>) -> Html {
     let (words, labels) = (sharing.words(), DialogLabels::of(sharing.lang));
     let button = |audience, is_main| copy_button(sharing, audience, is_main);
+    let is_short = sharing.links.short(Audience::Anyone).is_some();
     html! {
         <>
             if sharing.links.is_task {
@@ -35,10 +36,11 @@ pub(super) fn link_tab(props: &DialogProps, sharing: &Sharing, show_large: Callb
                 <section>
                     {own_options(props, sharing)}
                     {button(Audience::Anyone, true)}
-                    <p class="dim share-hint">{labels.share_about}</p>
+                    <p class="dim share-hint">{if is_short { words.short_about } else { labels.share_about }}</p>
                     {length_warning(sharing, Audience::Anyone)}
                 </section>
                 <section>
+                    if is_short { {exact_offer(sharing)} }
                     {offer(Icon::Students, words.students_link, words.students_about, button(Audience::Students, false))}
                     if props.shown.view.protocol.runs_code() { {mark::invitation(props)} }
                 </section>
@@ -55,6 +57,17 @@ fn copy_button(sharing: &Sharing, audience: Audience, is_main: bool) -> Option<H
     };
     let text = sharing.address(audience)?;
     Some(html! { <CopyButton {name} {text} main={is_main.then_some(sign)} lang={sharing.lang} /> })
+}
+
+fn exact_offer(sharing: &Sharing) -> Html {
+    let (words, lang) = (sharing.words(), sharing.lang);
+    let button = |text: String| html! { <CopyButton name={words.copy_exact_link} {text} main={None::<Icon>} {lang} /> };
+    offer(
+        Icon::Link,
+        words.exact_link,
+        words.exact_about,
+        sharing.links.of(Audience::Anyone).map(page_address).map(button),
+    )
 }
 
 /// Renders the link that is not the main one.
@@ -91,14 +104,16 @@ pub(super) fn length_warning(sharing: &Sharing, audience: Audience) -> Option<Ht
 
 fn code_section(sharing: &Sharing, show_large: &Callback<()>) -> Html {
     let words = sharing.words();
-    let code = sharing.address(sharing.choices.audience).and_then(|address| qr::render(&address, sharing.lang));
-    let about = match code {
-        Some(_) => words.scan_about.to_owned(),
-        None => fill(words.no_code, &[("count", &with_thousands_separators(qr::MAX_BYTES as f64))]),
+    let code = sharing.address(sharing.choices.audience).and_then(|address| qr::encode(&address));
+    let small = code.as_ref().and_then(|code| qr::render(code, qr::SMALL_PIXELS, sharing.lang));
+    let about = match (&code, &small) {
+        (_, Some(_)) => words.scan_about.to_owned(),
+        (Some(_), None) => words.only_large.to_owned(),
+        (None, None) => fill(words.no_code, &[("count", &with_thousands_separators(qr::MAX_BYTES as f64))]),
     };
     html! {
         <section class="share-scan">
-            {code.clone()}
+            {small}
             <div>
                 <p><strong>{words.scan}</strong><span class="dim">{about}</span></p>
                 {sharing.audience_switch(words.code)}

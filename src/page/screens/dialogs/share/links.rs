@@ -35,12 +35,28 @@ pub struct SharedLinks {
     pub is_task: bool,
     own: Option<String>,
     for_students: Option<String>,
+    own_short: Option<String>,
+    short_for_students: Option<String>,
 }
 
 impl SharedLinks {
     pub fn new(session: &Session, options: LinkOptions) -> Self {
         let for_students = Session::new(task_alone(session)).link(LinkOptions::default()).ok();
-        Self { is_task: session.scenario().asks_anything(), own: session.link(options).ok(), for_students }
+        Self {
+            is_task: session.scenario().asks_anything(),
+            own: session.link(options).ok(),
+            for_students,
+            own_short: session.short_address(options),
+            short_for_students: Session::new(session.handout()).short_address(LinkOptions::default()),
+        }
+    }
+
+    /// Returns the short address, which only an untouched gallery run has.
+    pub fn short(&self, audience: Audience) -> Option<&str> {
+        match audience {
+            Audience::Anyone => self.own_short.as_deref(),
+            Audience::Students => self.short_for_students.as_deref().filter(|_| !self.is_task),
+        }
     }
 
     pub fn of(&self, audience: Audience) -> Option<&str> {
@@ -52,7 +68,7 @@ impl SharedLinks {
 }
 
 /// Returns the handout without comments and saved searches, which can give the solution away too.
-fn task_alone(session: &Session) -> Scenario {
+pub fn task_alone(session: &Session) -> Scenario {
     let mut task = Scenario { checked: Vec::new(), head_comments: Vec::new(), ..session.handout() };
     task.body.retain(|line| !matches!(line.what, Statement::Comment(_)));
     task

@@ -1,6 +1,7 @@
 //! The Share dialog, which has one tab for each form in which a run can leave the page.
 
 mod embed;
+mod embed_code;
 mod files;
 mod gif;
 mod link;
@@ -47,7 +48,7 @@ impl Sharing {
 
     /// Returns the full page's address for this audience, or `None` if the run is too large for a link.
     fn address(&self, audience: Audience) -> Option<String> {
-        self.links.of(audience).map(|link| format!("{}#{link}", platform::full_page_url()))
+        self.links.short(audience).or(self.links.of(audience)).map(page_address)
     }
 
     /// Renders the choice of the link that the QR code and the embed code hold.
@@ -56,6 +57,10 @@ impl Sharing {
         let choose = segments::changes(&self.choices, |choices, audience| choices.audience = audience);
         segments::segments(name, &options, self.choices.audience, &choose)
     }
+}
+
+fn page_address(fragment: &str) -> String {
+    format!("{}#{fragment}", platform::full_page_url())
 }
 
 #[component]
@@ -76,13 +81,13 @@ pub fn ShareDialog(props: &DialogProps) -> Html {
     if *is_code_large {
         return html! {
             <Modal key="code" title={sharing.title.clone()} {lang} on_close={show_large(false)} class="share-code">
-                {sharing.address(sharing.choices.audience).and_then(|address| qr::render(&address, lang)).unwrap_or_default()}
+                <qr::LargeCode address={sharing.address(sharing.choices.audience).unwrap_or_default()} {lang} />
             </Modal>
         };
     }
     let content = match *tab {
         ShareTab::Link => link::link_tab(props, &sharing, show_large(true)),
-        ShareTab::Embed => html! { <embed::EmbedTab {sharing} protocol={props.shown.view.protocol} /> },
+        ShareTab::Embed => html! { <embed::EmbedTab {sharing} playground={props.playground.clone()} /> },
         ShareTab::Picture => html! { <picture::PictureTab playground={props.playground.clone()} {lang} /> },
         ShareTab::Files => files::files_tab(props, &sharing),
     };
