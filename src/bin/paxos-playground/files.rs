@@ -32,7 +32,7 @@ pub fn read(files: &[OsString]) -> Result<Vec<InputFile>, CliError> {
             continue;
         }
         let mut found = Vec::new();
-        let found = find(Path::new(file), MAX_DEPTH, &mut found).map(|()| found);
+        let found = find(Path::new(file), MAX_DEPTH, input::may_hold_scenarios, &mut found).map(|()| found);
         match found {
             Ok(found) if found.is_empty() => take(Err(no_scenarios_error(file))),
             Ok(found) => found.iter().for_each(|path| take(input::read_if_any(path.as_os_str()))),
@@ -46,12 +46,30 @@ pub fn read(files: &[OsString]) -> Result<Vec<InputFile>, CliError> {
     }
 }
 
+/// Returns the arguments, with the documents in each folder in place of that folder.
+pub fn documents(files: &[OsString]) -> Result<Vec<PathBuf>, CliError> {
+    let mut found = Vec::new();
+    for file in files {
+        let mut within = Vec::from_iter((!is_folder(file)).then(|| file.into()));
+        if is_folder(file) {
+            find(Path::new(file), MAX_DEPTH, input::may_hold_figures, &mut within)?;
+        }
+        found.append(&mut within);
+    }
+    Ok(found)
+}
+
 fn no_scenarios_error(folder: &OsStr) -> CliError {
     CliError(format!("{}: this folder has no .paxos file and no scenario in a document.", folder.to_string_lossy()))
 }
 
-/// Recursively collects scenario files and documents, sorted by name. Skips hidden entries and symbolic links.
-fn find(folder: &Path, depth_left: usize, found: &mut Vec<PathBuf>) -> Result<(), CliError> {
+/// Recursively collects the wanted files, sorted by name. Skips hidden entries and symbolic links.
+fn find(
+    folder: &Path,
+    depth_left: usize,
+    is_wanted: fn(&OsStr) -> bool,
+    found: &mut Vec<PathBuf>,
+) -> Result<(), CliError> {
     let failure = |words: &str| CliError(format!("{}: {words}", folder.display()));
     let entries = fs::read_dir(folder).map_err(|error| failure(&error.to_string()))?;
     let mut entries: Vec<_> = entries.filter_map(Result::ok).collect();
@@ -61,8 +79,8 @@ fn find(folder: &Path, depth_left: usize, found: &mut Vec<PathBuf>) -> Result<()
         let is_hidden = entry.file_name().to_string_lossy().starts_with('.');
         match kind {
             _ if is_hidden => {}
-            Ok(kind) if kind.is_dir() && depth_left > 0 => find(&path, depth_left - 1, found)?,
-            Ok(kind) if kind.is_file() && input::may_hold_scenarios(path.as_os_str()) => found.push(path),
+            Ok(kind) if kind.is_dir() && depth_left > 0 => find(&path, depth_left - 1, is_wanted, found)?,
+            Ok(kind) if kind.is_file() && is_wanted(path.as_os_str()) => found.push(path),
             _ => {}
         }
         if found.len() > MAX_FILES {

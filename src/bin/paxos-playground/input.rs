@@ -33,6 +33,7 @@ pub struct InputFile {
     pub is_document: bool,
     /// The file's scenarios, at least one. Their line numbers refer to the whole file.
     pub scenarios: Vec<LocatedScenario>,
+    pub text: String,
 }
 
 /// A scenario and its position in the file.
@@ -115,13 +116,14 @@ fn read_scenarios(file: &OsStr, may_have_none: bool) -> Result<Option<InputFile>
             output::print_note(Some(&format!("{name}:{line}")), OVERLOOKED);
         }
     }
-    Ok((!scenarios.is_empty()).then_some(InputFile { name, is_document, scenarios }))
+    Ok((!scenarios.is_empty()).then_some(InputFile { name, is_document, scenarios, text: text.to_owned() }))
 }
 
 /// Whether the text is a link, possibly a damaged one. A scenario that mentions a link in a comment does not count.
 fn is_link(text: &str) -> bool {
     let first = text.split_whitespace().next().unwrap_or_default();
-    let is_marked = first.starts_with("p1.") || first.contains("#p1") || first.contains("://");
+    let is_short_address = first.starts_with('#') && first.len() > 1 && first == text.trim();
+    let is_marked = is_short_address || first.starts_with("p1.") || first.contains("#p1") || first.contains("://");
     is_marked && !text.to_lowercase().contains(FIRST_LINE)
 }
 
@@ -136,6 +138,7 @@ fn read_link(name: String, link: &str) -> Result<InputFile, CliError> {
         name,
         is_document: false,
         scenarios: vec![LocatedScenario { scenario, line: 1, linked_run: Some(opened.session) }],
+        text: link.to_owned(),
     })
 }
 
@@ -208,7 +211,7 @@ fn utf8(bytes: Vec<u8>, name: &str) -> Result<String, CliError> {
     })
 }
 
-fn document_kind(file: &OsStr) -> Option<DocumentKind> {
+pub fn document_kind(file: &OsStr) -> Option<DocumentKind> {
     DocumentKind::of_extension(Path::new(file).extension()?.to_str()?)
 }
 
@@ -220,10 +223,19 @@ pub fn may_hold_scenarios(file: &OsStr) -> bool {
     match document_kind(file) {
         None => Path::new(file).extension().is_some_and(|extension| extension.eq_ignore_ascii_case("paxos")),
         Some(DocumentKind::Markdown | DocumentKind::Mdx) => true,
-        Some(_) => bytes(file, MAX_FILE_BYTES).is_ok_and(|bytes| {
-            utf16(&bytes).unwrap_or_else(|| String::from_utf8_lossy(&bytes).into_owned()).contains(FIRST_LINE)
-        }),
+        Some(_) => mentions(file, FIRST_LINE),
     }
+}
+
+/// Whether the file is a document that may have a block or an element.
+pub fn may_hold_figures(file: &OsStr) -> bool {
+    document_kind(file).is_some() && (may_hold_scenarios(file) || mentions(file, "<paxos-playground"))
+}
+
+fn mentions(file: &OsStr, words: &str) -> bool {
+    bytes(file, MAX_FILE_BYTES).is_ok_and(|bytes| {
+        utf16(&bytes).unwrap_or_else(|| String::from_utf8_lossy(&bytes).into_owned()).contains(words)
+    })
 }
 
 /// Parses every block and collects the errors of all of them.

@@ -8,7 +8,7 @@ use super::play::{PlayedScenario, Transcript, play};
 use super::progress::Progress;
 use super::report::{FileReport, FilesReport, LocatedReport, NamedReport, RunReport, details, passed};
 use super::review::ReviewReport;
-use super::{files, help};
+use super::{files, help, tutorial};
 use clap::{Args, ValueHint};
 use paxos_playground::engine::world::Property;
 use paxos_playground::scenario::reveal_blanks;
@@ -31,6 +31,8 @@ Questions and exercises are judged too. Exactly one answer must be right, and an
 mistake must be right with that mistake. An exercise must not be solved before anybody acts, and
 each branch is a model solution that must solve it within its moves.
 
+--strict also checks a tutorial's links such as #failover:3, and each figure's id, moment and end.
+
 JSON:
   {"digest": "…", "ticks": 80, "events": 21,
    "chosen": [{"ballot": "1.n1", "value": "blue", "voters": ["n1", "n2"]}],
@@ -45,8 +47,8 @@ JSON:
 Exit status:
   0  success
   1  an expectation or “run until” failed, a console refused a line, a property is broken at the
-     end without an “expect … broken” line, a question or exercise has a flaw, or a command was
-     not possible under --strict
+     end without an “expect … broken” line, a question or exercise has a flaw, or --strict found
+     an impossible command or a broken reference
   2  invalid input or usage; nothing is printed on stdout"#;
 
 /// Play scenarios to their last line and check their expectations
@@ -65,7 +67,7 @@ pub struct RunArgs {
     /// Print the transcript without the pings and heartbeats that change nothing
     #[arg(long)]
     no_pings: bool,
-    /// Also fail if one of the scenario's commands was not possible
+    /// Also fail for an impossible command, or a link to a missing caption
     #[arg(long)]
     strict: bool,
     /// Print one JSON object
@@ -84,7 +86,9 @@ struct Total {
 }
 
 pub fn main(args: &RunArgs) -> Result<CliOutcome, CliError> {
-    let inputs = files::read(&args.files)?;
+    let sources = args.strict.then(|| args.files.iter().flat_map(tutorial::with_sources).collect::<Vec<_>>());
+    let inputs = files::read(sources.as_ref().unwrap_or(&args.files))?;
+    let broken_references = if args.strict { tutorial::problems(&args.files, &inputs)? } else { Vec::new() };
     let count: usize = inputs.iter().map(|input| input.scenarios.len()).sum();
     let progress = Progress::start((count > 1).then_some(count as u64));
     let (mut total, mut reports) = (Total::default(), Vec::new());
@@ -105,7 +109,8 @@ pub fn main(args: &RunArgs) -> Result<CliOutcome, CliError> {
     } else if count > 1 {
         output::print(&total.to_text())?;
     }
-    Ok(if total.failed.is_empty() { CliOutcome::Success } else { CliOutcome::Refuted })
+    output::print_problems(&broken_references.join("\n"));
+    Ok(if total.failed.is_empty() && broken_references.is_empty() { CliOutcome::Success } else { CliOutcome::Refuted })
 }
 
 impl RunArgs {
@@ -163,7 +168,7 @@ impl RunArgs {
     fn print_json(&self, mut reports: Vec<NamedReport<RunReport>>) -> Result<CliOutcome, CliError> {
         // The JSON's shape depends only on the arguments, so a folder with one file still produces a list.
         match reports.pop() {
-            Some(only) if self.files.len() == 1 && !files::is_folder(&self.files[0]) => {
+            Some(only) if reports.is_empty() && self.files.len() == 1 && !files::is_folder(&self.files[0]) => {
                 output::print_object(&only.report)
             }
             last => output::print_object(&FilesReport { files: reports.into_iter().chain(last).collect() }),

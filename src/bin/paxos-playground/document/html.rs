@@ -5,11 +5,14 @@ use html5gum::{DefaultEmitter, StartTag, Token, Tokenizer};
 
 pub(super) const ELEMENT: &[u8] = b"paxos-playground";
 
-pub(super) fn scenarios(html: &Excerpt) -> Vec<Excerpt> {
+pub(super) fn tokens(html: &Excerpt) -> impl Iterator<Item = Token<usize>> {
     let mut emitter = DefaultEmitter::<usize>::new_with_span();
     emitter.naively_switch_states(true);
-    let mut tokens = Tokenizer::new_with_emitter(html.text.as_str(), emitter).flatten();
-    let mut found = Vec::new();
+    Tokenizer::new_with_emitter(html.text.as_str(), emitter).flatten()
+}
+
+pub(super) fn scenarios(html: &Excerpt) -> Vec<Excerpt> {
+    let (mut tokens, mut found) = (tokens(html), Vec::new());
     while let Some(token) = tokens.next() {
         let Token::StartTag(tag) = token else { continue };
         // MDX and Vue can close a tag at once.

@@ -20,22 +20,28 @@ const PROSE_DIRECTIVES: &str = "admonition attention caution danger error hint i
 const MAX_CONTAINER_DEPTH: usize = 32;
 
 pub(super) fn scenarios(markdown: &Excerpt) -> Vec<Excerpt> {
-    let mut found = find(&to_commonmark(markdown), MAX_CONTAINER_DEPTH);
+    let of_part = |(part, prose): &(Excerpt, Excerpt)| parse(part).fenced.into_iter().chain(html::scenarios(prose));
+    let mut found: Vec<_> = parts(markdown).iter().flat_map(of_part).collect();
     // CommonMark also sees a container's content if it is indented by less than four spaces.
     found.sort_by_key(|scenario| scenario.line);
     found.dedup_by(|one, other| (one.line, one.text.trim()) == (other.line, other.text.trim()));
     found
 }
 
-fn find(markdown: &Excerpt, depth_left: usize) -> Vec<Excerpt> {
-    let Parsed { mut fenced, directives, code, .. } = parse(markdown);
-    let prose = without(markdown, &code);
-    fenced.extend(html::scenarios(&prose));
+/// Returns the document and the content of each container, each with and without its code.
+pub(super) fn parts(markdown: &Excerpt) -> Vec<(Excerpt, Excerpt)> {
+    parts_within(to_commonmark(markdown), MAX_CONTAINER_DEPTH)
+}
+
+fn parts_within(markdown: Excerpt, depth_left: usize) -> Vec<(Excerpt, Excerpt)> {
+    let Parsed { directives, code, .. } = parse(&markdown);
+    let prose = without(&markdown, &code);
+    let nested = container_contents(&markdown, &prose).into_iter().chain(directives);
+    let mut parts = vec![(markdown, prose)];
     if let Some(depth_left) = depth_left.checked_sub(1) {
-        let nested = container_contents(markdown, &prose).into_iter().chain(directives);
-        fenced.extend(nested.flat_map(|content| find(&content, depth_left)));
+        parts.extend(nested.flat_map(|content| parts_within(content, depth_left)));
     }
-    fenced
+    parts
 }
 
 /// Returns the document without the fenced blocks that name a language, in which an author may quote a scenario.

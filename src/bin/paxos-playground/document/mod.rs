@@ -4,12 +4,14 @@
 mod dialects;
 mod directives;
 mod excerpt;
+mod figures;
 mod html;
 mod markdown;
 #[cfg(test)]
 mod tests;
 
 pub use excerpt::Excerpt;
+pub use figures::Figure;
 
 use std::collections::BTreeSet;
 

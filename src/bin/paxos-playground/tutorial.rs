@@ -1,0 +1,156 @@
+//! `run --strict` checks that a tutorial's links, and its figures' `moment` and `end`, name captions that exist.
+
+use super::describe::first_few;
+use super::document::{DocumentKind, Figure};
+use super::files;
+use super::input::{self, InputFile};
+use super::output::{self, CliError};
+use paxos_playground::scenario::{Scenario, parse};
+use paxos_playground::session::Session;
+use std::collections::BTreeSet;
+use std::ffi::OsString;
+use std::path::{Path, PathBuf};
+
+/// Tools generate anchors such as `#fn:1` for footnotes, figures, tables, sections and citations.
+const GENERATED_ANCHORS: &str = "fn fnref footnote note fig eq tbl tab lst sec ch chap ref cite bib";
+
+struct Tutorial {
+    path: PathBuf,
+    text: String,
+    /// Each figure, with its scenario if that can be read from here.
+    figures: Vec<(Figure, Option<Scenario>)>,
+    links: BTreeSet<(u32, String)>,
+}
+
+/// Returns one `FILE:LINE: problem` line for each broken reference in these files and folders.
+pub fn problems(arguments: &[OsString], inputs: &[InputFile]) -> Result<Vec<String>, CliError> {
+    let on_disk = files::documents(arguments)?.into_iter().filter_map(Tutorial::read);
+    // A pipe can be read only once, and has no extension.
+    let piped = inputs.iter().filter(|input| input.is_document && input::document_kind(input.name.as_ref()).is_none());
+    let piped = piped.map(|input| Tutorial::new(input.name.clone().into(), DocumentKind::Markdown, input.text.clone()));
+    Ok(on_disk.chain(piped).flat_map(|tutorial| tutorial.problems()).collect())
+}
+
+/// Replaces a document that has no scenario of its own with the files and links that its elements name.
+pub fn with_sources(argument: &OsString) -> Vec<OsString> {
+    let tutorial = Tutorial::read(argument.into()).filter(|it| it.figures.iter().all(|(one, _)| one.text.is_none()));
+    let source = |(figure, _): &(Figure, _)| match figure.options.get("src") {
+        Some(src) => file_at(argument.as_ref(), src, &[""]).map(OsString::from),
+        None => figure.options.get("link").map(|link| format!("#{link}").into()),
+    };
+    let sources: BTreeSet<_> = tutorial.iter().flat_map(|it| &it.figures).filter_map(source).collect();
+    if sources.is_empty() { vec![argument.clone()] } else { sources.into_iter().collect() }
+}
+
+impl Tutorial {
+    fn read(path: PathBuf) -> Option<Self> {
+        let kind = input::document_kind(path.as_os_str())?;
+        let (_, text) = input::text(path.as_os_str()).ok()?;
+        Some(Self::new(path, kind, text.trim_start_matches('\u{feff}').to_owned()))
+    }
+
+    fn new(path: PathBuf, kind: DocumentKind, text: String) -> Self {
+        let (figures, links) = kind.figures_and_links(&text);
+        let figures = figures.into_iter().map(|figure| (scenario_of(&figure, &path), figure));
+        Self { figures: figures.map(|(scenario, figure)| (figure, scenario)).collect(), path, text, links }
+    }
+
+    fn problems(&self) -> Vec<String> {
+        let mut found = Vec::new();
+        for (index, (figure, scenario)) in self.figures.iter().enumerate() {
+            let same_id = figure.options.get("id").and_then(|id| Some((id, self.position_of(id)?)));
+            if let Some((id, first)) = same_id.filter(|(_, first)| *first < index) {
+                let line = self.figures[first].0.line;
+                found.push((figure.line, format!("the figure on line {line} already has the id “{id}”.")));
+            }
+            for name in ["moment", "end"] {
+                let caption = figure.options.get(name).and_then(|value| value.trim().strip_prefix("caption:"));
+                let problem = caption.and_then(|caption| self.missing_caption(figure, scenario.as_ref(), caption));
+                found.extend(problem.map(|problem| (figure.line, format!("“{name}” is wrong: {problem}"))));
+            }
+        }
+        for (line, target) in &self.links {
+            found.extend(self.link_problem(target).map(|why| (*line, format!("the link “{target}” is broken: {why}"))));
+        }
+        found.sort();
+        found.into_iter().map(|(line, problem)| format!("{}:{line}: {problem}", self.path.display())).collect()
+    }
+
+    fn position_of(&self, id: &str) -> Option<usize> {
+        self.figures.iter().position(|(figure, _)| figure.options.get("id").is_some_and(|own| own == id))
+    }
+
+    fn link_problem(&self, target: &str) -> Option<String> {
+        let (page, fragment) = target.split_once('#')?;
+        let fragment = fragment.replace("%3A", ":").replace("%3a", ":");
+        // `#:~:text=` quotes a passage.
+        let (id, caption) = fragment.rsplit_once(':').filter(|_| !fragment.contains(":~:"))?;
+        if page.is_empty() {
+            return self.reference_problem(id, caption);
+        }
+        let source = file_at(&self.path, page.trim_end_matches(".html"), &["", ".md", ".mdx", ".html", "/index.md"]);
+        Self::read(source?)?.reference_problem(id, caption)
+    }
+
+    fn reference_problem(&self, id: &str, caption: &str) -> Option<String> {
+        if let Some((figure, scenario)) = self.position_of(id).map(|index| &self.figures[index]) {
+            return self.missing_caption(figure, scenario.as_ref(), caption);
+        }
+        let is_generated = GENERATED_ANCHORS.split(' ').any(|kind| id.split(':').next() == Some(kind));
+        let is_defined = |before: &&str| self.text.contains(&format!("{before}{id}:{caption}"));
+        let definitions = ["id=", "id=\"", "id='", "name=\"", "name='", "{#", "{ #", "{: #", "\n("];
+        if self.figures.is_empty() || is_generated || definitions.iter().any(is_defined) {
+            return None;
+        }
+        let ids: Vec<_> = self.figures.iter().filter_map(|(figure, _)| figure.options.get("id")).collect();
+        Some(match ids[..] {
+            [] => format!("no figure has an id. Add “# embed: id={id}” to the block."),
+            _ => format!("no figure has the id “{id}”. The ids are: {}.", first_few(&ids)),
+        })
+    }
+
+    fn missing_caption(&self, figure: &Figure, scenario: Option<&Scenario>, caption: &str) -> Option<String> {
+        let Some(scenario) = scenario else {
+            let note =
+                format!("the caption “{caption}” is not checked, because this figure's scenario cannot be read.");
+            output::print_note(Some(&format!("{}:{}", self.path.display(), figure.line)), &note);
+            return None;
+        };
+        let describe = |(number, name): (usize, Option<&str>)| match name {
+            Some(name) => format!("{number} ({name})"),
+            None => number.to_string(),
+        };
+        let all: Vec<_> = (1..).zip(scenario.caption_names()).map(describe).collect();
+        scenario.caption_number(caption).is_none().then(|| match all[..] {
+            [] => "the figure has no captions.".to_owned(),
+            _ => format!("the figure has no caption “{caption}”. Its captions are: {}.", all.join(", ")),
+        })
+    }
+}
+
+fn scenario_of(figure: &Figure, document: &Path) -> Option<Scenario> {
+    match (figure.options.get("src"), figure.options.get("link")) {
+        (Some(src), _) => parse(&input::text(file_at(document, src, &[""])?.as_os_str()).ok()?.1).ok(),
+        (None, Some(link)) => Some(Session::open(link).ok()?.session.scenario().clone()),
+        (None, None) => parse(figure.text.as_ref()?).ok(),
+    }
+}
+
+/// Finds the file that a document names by a URL, trying these endings. Nothing is downloaded.
+fn file_at(document: &Path, url: &str, endings: &[&str]) -> Option<PathBuf> {
+    let path = url.split(['?', '#']).next().filter(|path| !path.contains("//"))?.replace("%20", " ");
+    let folder = document.parent()?;
+    let places: Vec<PathBuf> = match path.strip_prefix('/') {
+        // The site's root is one of the folders above.
+        Some(path) => {
+            folder.ancestors().flat_map(|root| ["", "public", "static"].map(|it| root.join(it).join(path))).collect()
+        }
+        // MkDocs serves `a.md` as `a/`, so its URLs have one more `../`.
+        None => [Some(&*path), path.strip_prefix("../")].into_iter().flatten().map(|path| folder.join(path)).collect(),
+    };
+    let with_endings = |place: &PathBuf| {
+        let stem = place.to_string_lossy().trim_end_matches('/').to_owned();
+        endings.iter().map(move |ending| PathBuf::from(format!("{stem}{ending}")))
+    };
+    places.iter().flat_map(with_endings).find(|file| file.is_file())
+}
