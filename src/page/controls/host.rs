@@ -79,7 +79,11 @@ fn listen_to_host(playground: RunController, loaded: Rc<RefCell<Cursor>>) -> Opt
     let on_request = move |event: Event| {
         let detail = Reflect::get(&event, &"detail".into()).ok().and_then(|detail| detail.as_string());
         let request = detail.unwrap_or_default();
-        let parts = requested_scenario(&request).map_or(PartSet::NONE, |scenario| PartSet::of_scenario(&scenario));
+        let parts = match request.strip_prefix("link\t") {
+            Some(link) => PartSet::of_link(link, loader::loaded()),
+            None => requested_scenario(&request).map(|scenario| PartSet::of_scenario(&scenario)),
+        };
+        let parts = parts.unwrap_or(PartSet::NONE);
         if !loader::loaded().contains(parts) {
             // frame.js keeps this request and all later ones, and sends them again when the parts have arrived.
             send_to_host("busy", &[&request]);
