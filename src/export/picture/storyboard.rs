@@ -9,7 +9,7 @@ use crate::i18n::sequence::StripWords;
 use crate::i18n::shell::{self, bilingual};
 use crate::scenario::plain_text;
 use crate::session::Session;
-use crate::session::views::story::{StoryText, TurningPoint};
+use crate::session::views::landmarks::{StoryText, TurningPoint};
 
 /// The number of stills for a run without captions.
 const MAX_HIGHLIGHTS: usize = 6;

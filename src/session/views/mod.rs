@@ -6,6 +6,8 @@ mod activity;
 pub(crate) mod breach;
 pub(super) mod build_view;
 pub(crate) mod data;
+#[cfg(feature = "export")]
+pub(crate) mod landmarks;
 #[cfg(feature = "page")]
 pub(crate) mod narration;
 #[cfg(feature = "page")]
@@ -15,8 +17,6 @@ mod queries;
 pub(super) mod sampling;
 #[cfg(feature = "page")]
 pub(crate) mod scale;
-#[cfg(feature = "export")]
-pub(crate) mod story;
 mod transcript;
 pub(crate) mod value_colors;
 pub(crate) mod viewable;
