@@ -38,6 +38,8 @@ gates! {
     contents,
     /// The Check dialog, which a frame can open too.
     check,
+    /// The stills of a printed figure.
+    print,
     /// The planner, and the dialogs that can open a run of any protocol.
     tools,
     /// The encoder of a GIF. Only `www/page/saving.js` loads it, once the user asks for a GIF.

@@ -36,6 +36,13 @@ use state::parts::PartSet;
 /// Mounts the page. Does nothing without a root element, as in a worker or a page that uses only the JavaScript API.
 pub fn mount() {
     let Some(root) = platform::root() else { return };
+    if platform::is_embedded() {
+        controls::printer::listen(&root);
+        // This frame only draws the stills for its parent's figures.
+        if platform::query_parameter("print").is_some() {
+            return;
+        }
+    }
     let embed = platform::is_embedded().then(|| Embed::from_parameters(&platform::query_parameter, &platform::warn));
     mount_when_loaded(root, embed);
 }

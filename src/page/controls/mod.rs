@@ -8,6 +8,7 @@ pub mod headline;
 pub mod host;
 pub mod lab;
 pub mod notice;
+pub mod printer;
 pub mod section_nav;
 pub mod test_card;
 pub mod transport;

@@ -30,6 +30,7 @@ mod page_state;
 pub mod parts;
 pub mod playback;
 mod playground;
+pub(crate) mod print;
 pub mod route;
 pub mod run;
 pub mod storage;

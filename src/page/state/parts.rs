@@ -13,7 +13,7 @@ use crate::scenario::link::{self, ShortAddress};
 use std::ops::BitOr;
 
 /// The parts besides the protocols.
-const NAMES: [&str; 8] = ["panels", "page", "course", "contents", "editor", "check", "tools", "runtime"];
+const NAMES: [&str; 9] = ["panels", "page", "course", "contents", "editor", "check", "print", "tools", "runtime"];
 /// If more actions wait, the oldest is dropped.
 const MAX_WAITING_ACTIONS: usize = 32;
 
@@ -83,7 +83,7 @@ impl PartSet {
         match place {
             // These pages replay the questions of earlier lessons.
             Place::Summary(_) | Place::QuizResult => {
-                Self::ALL.without(Self::named(["contents", "editor", "check", "tools"]))
+                Self::ALL.without(Self::named(["contents", "editor", "check", "print", "tools"]))
             }
             Place::Contents | Place::Glossary => Self::named(["contents"]) | Self::of_protocol(ProtocolName::default()),
             Place::Level(_) => Self::of_code_editor(),

@@ -1,0 +1,30 @@
+//! Draws the stills of a printed figure for `www/embed/printer.js`, without touching the run that the frame shows.
+
+use crate::export::picture::strip::printout;
+use crate::page::browser::loader;
+use crate::page::browser::platform::{self, Listener};
+use crate::page::state::parts::PartSet;
+use crate::page::state::print::{needed_parts, printed_run};
+use crate::part;
+use js_sys::Reflect;
+use web_sys::{Element, Event};
+
+/// Answers requests for as long as the frame lives.
+pub fn listen(root: &Element) {
+    let on_request = |event: Event| {
+        let detail = Reflect::get(&event, &"detail".into()).ok().and_then(|detail| detail.as_string());
+        answer(detail.unwrap_or_default());
+    };
+    std::mem::forget(Listener::new(root, "paxos-print", on_request));
+}
+
+/// The answer is empty if the run cannot be read.
+fn answer(request: String) {
+    let loaded = loader::loaded();
+    let missing = needed_parts(&request, loaded).without(loaded);
+    if missing != PartSet::NONE {
+        return loader::load(missing, move || answer(request));
+    }
+    let stills = part::print(|| printed_run(&request).map(|(session, options)| printout(&session, &options)));
+    platform::call_boot("paxosPrinted", &stills.unwrap_or_default());
+}

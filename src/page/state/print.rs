@@ -1,0 +1,79 @@
+//! Reads a request for the stills of a printed figure.
+//!
+//! Its tab-separated fields are the language, `moment`, `end`, the word `scenario` or `link`, and the text.
+//! An element without content has the word `first`.
+
+use super::embed::{host_moment, requested_scenario};
+use super::parts::PartSet;
+use crate::engine::sim::Moment;
+use crate::export::ExportOptions;
+use crate::i18n::Lang;
+use crate::protocols::ProtocolName;
+use crate::scenario::{first_scenario, parse};
+use crate::session::Session;
+
+/// Returns the parts that a request needs. Ask again once they have loaded.
+pub fn needed_parts(request: &str, loaded: PartSet) -> PartSet {
+    let run = request.splitn(4, '\t').nth(3).unwrap_or_default();
+    let of_run = requested_scenario(run).map(|scenario| PartSet::of_scenario(&scenario));
+    PartSet::named(["print"]) | of_run.unwrap_or_else(|| PartSet::named([ProtocolName::default().word()]))
+}
+
+/// Returns the run, played to its end, and the range that the figure shows.
+pub fn printed_run(request: &str) -> Option<(Session, ExportOptions)> {
+    let [lang, start, end, kind, text] = request.splitn(5, '\t').collect::<Vec<_>>()[..] else { return None };
+    let mut session = match kind {
+        "link" => Session::open(text).ok()?.session,
+        "scenario" => Session::new(parse(text).ok()?),
+        _ => Session::new(first_scenario()),
+    };
+    session.play_story();
+    let story = session.story();
+    let moment_of = |given: &str| match given.trim().strip_prefix("caption:") {
+        Some(name) => {
+            let number = session.scenario().caption_number(name)?;
+            story.iter().find(|text| text.number == Some(number)).map(|text| text.moment)
+        }
+        None => host_moment(given).ok(),
+    };
+    let (start, to) = (moment_of(start).unwrap_or_default(), moment_of(end).unwrap_or(Moment::END));
+    // A figure that starts between two captions opens with the earlier one.
+    let from = story.iter().map(|text| text.moment).rfind(|moment| *moment <= start).unwrap_or(start);
+    let options = ExportOptions { from, to, dark: false, chinese: Lang::from_tag(lang) == Some(Lang::Zh) };
+    Some((session, options))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::export::picture::strip::printout;
+    use crate::part::MISSING;
+    use crate::scenario::gallery;
+
+    /// Returns the label and the text of each still. Only the parts that the request asks for have loaded.
+    fn printed(request: &str) -> Vec<String> {
+        let first = needed_parts(request, PartSet::NONE);
+        MISSING.set(PartSet::ALL.without(first).names());
+        MISSING.set(PartSet::ALL.without(first | needed_parts(request, first)).names());
+        let (session, options) = printed_run(request).expect("a run");
+        let stills = printout(&session, &options);
+        MISSING.take();
+        let without_stage = |line: &str| line.split('\t').step_by(2).collect::<Vec<_>>().join(" ");
+        stills.lines().skip(1).map(without_stage).collect()
+    }
+
+    #[test]
+    fn a_figure_prints_the_captions_that_it_plays() {
+        let run = "scenario\tpaxos 1\ncaption \"A\" zh \"甲\"\nat 9 caption two \"B\"\nat 90000 caption \"C\"";
+        assert_eq!(printed(&format!("en\t\t\t{run}")), ["1 A", "2 B", "3 C"]);
+        assert_eq!(printed(&format!("zh\t\tcaption:two\t{run}")), ["1 甲", "2 B"]);
+        assert_eq!(printed(&format!("en\t20\t\t{run}")), ["2 B", "3 C"]);
+    }
+
+    #[test]
+    fn the_gallery_prints_with_the_parts_that_it_asks_for() {
+        for text in gallery().iter().step_by(7).map(|entry| entry.text) {
+            assert!(!printed(&format!("en\t\t\tscenario\t{text}")).is_empty());
+        }
+    }
+}

@@ -1,0 +1,189 @@
+// @ts-check
+// Keeps the strip of each <paxos-playground> ready for paper. The build joins this module to embed.js.
+//
+// Printing waits for nothing, so one hidden frame (printer.js) draws all strips while the page is idle, and then goes.
+// Until then, a figure prints its title and its captions as text.
+import { titleOf } from "./content.js";
+import { addStyle, readStrip, showStrip } from "./printout.js";
+
+/** @typedef {import("./content.js").Content} Content */
+/**
+ * @typedef {object} Figure
+ * @property {URL} home The address of embed.html.
+ * @property {() => Promise<Content | null>} content
+ * @property {() => string | undefined} language
+ * @property {() => Promise<void>} turn Resolves when another frame may load.
+ */
+
+// An important rule of a shadow root outranks the page's.
+const IN_FLOW = "position: static !important; float: none !important; height: auto !important; min-height: 0 !important; max-height: none !important; overflow: visible !important";
+const ON_PAPER = `
+  #paper { display: none }
+  @media print {
+    :host { ${IN_FLOW}; break-inside: avoid }
+    :host > :not(#paper) { display: none !important }
+    #paper { display: block }
+  }`;
+
+const CAPTION = /^[ \t]*(?:at +\S+ +)?(?:(caption|prompt|ask) +(?:[a-z][\w-]* +)?("(?:\\.|[^"\\])*"(?: +zh +"(?:\\.|[^"\\])*")?)|branch\b)/gm;
+
+/**
+ * Returns the captions up to the first question or task, without stages.
+ * @param {Content | null} content
+ * @param {string} [language]
+ */
+function textStrip(content, language) {
+  const stills = [];
+  for (const [, keyword, texts] of (content && "scenario" in content ? content.scenario : "").matchAll(CAPTION)) {
+    if (!keyword) break;
+    const text = titleOf({ scenario: `title ${texts}` }, language).replace(/\*\*|`/g, "");
+    stills.push({ label: keyword === "ask" ? "?" : String(stills.length + 1), stage: "", lines: [text] });
+    if (keyword === "ask") break;
+  }
+  return { title: titleOf(content, language), columns: 1, stills };
+}
+
+/** @returns {Promise<unknown>} */
+const idle = () => new Promise((resolve) => (globalThis.requestIdleCallback ? requestIdleCallback(resolve, { timeout: 2000 }) : setTimeout(resolve, 200)));
+
+/** The hidden frame. */
+class Printer {
+  #frame = document.createElement("iframe");
+  #closed = new AbortController();
+  /** @type {Promise<MessagePort>} */
+  #port;
+
+  /** @param {URL} home */
+  constructor(home) {
+    this.#port = new Promise((resolve) => {
+      const hear = (/** @type {MessageEvent} */ { source, origin, data, ports }) => {
+        const isOurs = source === this.#frame.contentWindow && (origin === home.origin || self.origin === "null");
+        if (isOurs && data?.type === "printer") resolve(ports[0]);
+      };
+      addEventListener("message", hear, { signal: this.#closed.signal });
+    });
+    this.#frame.src = `${home.href}?print`;
+    document.head.append(this.#frame);
+  }
+
+  /** Resolves with `null` after a crash, and with `undefined` if the page has removed the frame. @param {string} request */
+  async draw(request) {
+    let watch = 0;
+    /** @type {string | null | undefined} */
+    const stills = await new Promise((resolve) => {
+      // Some tools replace the head when they show another page.
+      watch = setInterval(() => this.#frame.isConnected || resolve(undefined), 500);
+      this.#port.then((port) => {
+        port.addEventListener("message", ({ data }) => resolve(data), { once: true });
+        port.start();
+        port.postMessage(request);
+      });
+    });
+    clearInterval(watch);
+    return stills;
+  }
+
+  close() {
+    this.#closed.abort();
+    this.#frame.remove();
+  }
+}
+
+/** The printouts that may be out of date. @type {Set<Printout>} */
+const due = new Set();
+let isDrawing = false;
+
+/** @param {Figure} figure */
+async function drawAll({ home, turn }) {
+  isDrawing = true;
+  // The figures in view load first.
+  await new Promise((resolve) => setTimeout(resolve, 500));
+  await turn();
+  /** @type {Printer | undefined} */
+  let printer;
+  /** @param {string} request */
+  const draw = async (request, retries = 1) => {
+    const stills = await (printer ??= new Printer(home)).draw(request);
+    if (typeof stills === "string") return stills;
+    printer.close();
+    printer = undefined;
+    return stills === undefined && retries > 0 ? /** @type {Promise<string>} */ (draw(request, retries - 1)) : "";
+  };
+  for (const printout of due) {
+    await idle();
+    due.delete(printout);
+    await printout.update(draw);
+  }
+  printer?.close();
+  isDrawing = false;
+}
+
+export class Printout {
+  #element;
+  #figure;
+  #paper = Object.assign(document.createElement("section"), { id: "paper" });
+  /** What a script has loaded in place of the element's own content. @type {Content | null} */
+  #loaded = null;
+  /** The request whose strip is shown, and the one whose stages are. */
+  #shown = "";
+  #drawn = "";
+
+  /** @param {HTMLElement} element @param {Figure} figure */
+  constructor(element, figure) {
+    this.#element = element;
+    this.#figure = figure;
+  }
+
+  /** Call this after the element has replaced its style sheets. */
+  connect() {
+    const room = /** @type {ShadowRoot} */ (this.#element.shadowRoot);
+    room.append(this.#paper);
+    addStyle(room, ON_PAPER);
+    // The page may give a height to the wrapper of a converted block (blocks.js).
+    const around = /** @type {ShadowRoot} */ (this.#element.getRootNode());
+    if (around.host && this.#element.querySelector(":scope > slot")) addStyle(around, `@media print { :host { ${IN_FLOW} } }`);
+    this.#shown = this.#drawn = "";
+    this.show(null);
+  }
+
+  /** @param {Content | null} loaded A run from a script, or `null` for the element's own. */
+  show(loaded) {
+    this.#loaded = loaded;
+    this.refresh();
+  }
+
+  /** Call this whenever the run, its range or the language may have changed. */
+  refresh() {
+    if (!this.#element.isConnected) return;
+    // A file waits until the page is idle.
+    if (!this.#element.hasAttribute("src")) this.#showText();
+    due.add(this);
+    if (!isDrawing) drawAll(this.#figure);
+  }
+
+  /** @param {(request: string) => Promise<string>} draw */
+  async update(draw) {
+    const request = this.#element.isConnected && (await this.#showText());
+    if (!request || request === this.#drawn) return;
+    const stills = await draw(request);
+    if (request !== this.#shown) return;
+    this.#drawn = request;
+    if (stills) showStrip(this.#paper, readStrip(stills));
+  }
+
+  /** Replaces an outdated strip. Returns the request for its stages. */
+  async #showText() {
+    const element = this.#element;
+    // The element reports a file that cannot be fetched.
+    const content = this.#loaded ?? (await this.#figure.content().catch(() => null));
+    const language = this.#figure.language() ?? (navigator.language.startsWith("zh") ? "zh" : "en");
+    const run = content ? Object.entries(content)[0] : ["first", ""];
+    const request = [language, element.getAttribute("moment"), element.getAttribute("end"), ...run].join("\t");
+    if (request !== this.#shown) {
+      const strip = textStrip(content, language);
+      showStrip(this.#paper, { ...strip, title: strip.title || element.title });
+      [this.#shown, this.#drawn] = [request, ""];
+    }
+    return content || !element.hasAttribute("src") ? request : "";
+  }
+}
