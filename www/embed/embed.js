@@ -9,6 +9,7 @@
 //
 // Styles are set by script, so the page's policy only needs this host in script-src and frame-src.
 import { ASKS, errorOf, fileAt, scenarioIn, titleOf } from "./content.js";
+import { Printout } from "./print.js";
 
 (() => {
   "use strict";
@@ -147,6 +148,7 @@ import { ASKS, errorOf, fileAt, scenarioIn, titleOf } from "./content.js";
     #shownTheme = "";
     /** The text at `src`. @type {Promise<string> | null} */
     #file = null;
+    #printout = new Printout(this, { home, content: () => this.#content(), language: () => this.#language(), turn: () => ahead });
 
     constructor() {
       super();
@@ -166,6 +168,7 @@ import { ASKS, errorOf, fileAt, scenarioIn, titleOf } from "./content.js";
       this.#style = new view.CSSStyleSheet();
       this.#room.adoptedStyleSheets = [this.#style];
       this.#setHeight();
+      this.#printout.connect();
       const { signal } = (this.#listeners = new view.AbortController());
       view.addEventListener("message", this.#hear, { signal });
       view.matchMedia("(prefers-color-scheme: dark)").addEventListener("change", this.#lookAround, { signal });
@@ -203,6 +206,8 @@ import { ASKS, errorOf, fileAt, scenarioIn, titleOf } from "./content.js";
     attributeChangedCallback(name, before, now) {
       if (before === now) return;
       if (name === "src") this.#file = null;
+      if (name === "src" || name === "link") this.#printout.show(null);
+      if (["lang", "moment", "end"].includes(name)) this.#printout.refresh();
       if (name === "height" && now && now !== "auto" && !parseFloat(now)) {
         console.warn(`Paxos Playground: height="${now}" is ignored. Expected pixels or auto.`);
       }
@@ -262,6 +267,7 @@ import { ASKS, errorOf, fileAt, scenarioIn, titleOf } from "./content.js";
       }
       const state = await this.#ask(type, more);
       if (type === "load") this.#reveal();
+      if (type === "load") this.#printout.show(/** @type {Content} */ (more));
       return state;
     }
 
@@ -507,6 +513,7 @@ import { ASKS, errorOf, fileAt, scenarioIn, titleOf } from "./content.js";
       this.#edited.disconnect();
       for (const node of this.#slot.assignedNodes({ flatten: true })) this.#edited.observe(node, { childList: true, characterData: true, subtree: true });
       if (this.#answers) this.#open();
+      this.#printout.show(null);
     }
 
     #goToMoment() {
@@ -553,6 +560,7 @@ import { ASKS, errorOf, fileAt, scenarioIn, titleOf } from "./content.js";
       this.#looking = setTimeout(() => {
         this.#looking = 0;
         this.#postTheme();
+        this.#printout.refresh();
       }, 300);
     };
 

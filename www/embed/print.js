@@ -12,7 +12,7 @@ import { addStyle, readStrip, showStrip } from "./printout.js";
  * @property {URL} home The address of embed.html.
  * @property {() => Promise<Content | null>} content
  * @property {() => string | undefined} language
- * @property {() => Promise<void>} turn Resolves when another frame may load.
+ * @property {() => Promise<void> | null} turn Resolves when the first frame can share its module.
  */
 
 // An important rule of a shadow root outranks the page's.
@@ -154,7 +154,7 @@ export class Printout {
 
   /** Call this whenever the run, its range or the language may have changed. */
   refresh() {
-    if (!this.#element.isConnected) return;
+    if (!this.#element.isConnected || !this.#paper.isConnected) return;
     // A file waits until the page is idle.
     if (!this.#element.hasAttribute("src")) this.#showText();
     due.add(this);

@@ -41,7 +41,8 @@
     try {
       // The error panel has to be there before the network goes.
       await module("rescue.js");
-      if (embedded || navigator.connection?.saveData) return;
+      if (embedded) return await prepareForPaper();
+      if (navigator.connection?.saveData) return;
       await loadRest();
       // A page inside another site's frame installs nothing.
       if (isRelease && parent === self && navigator.serviceWorker) (await module("offline.js")).install().catch(() => {});
@@ -49,6 +50,12 @@
       // An action that needs the missing file reports the failure.
       setTimeout(loadAhead, 30_000);
     }
+  }
+
+  // An element's frame has no run in its address, and the element prints for it.
+  async function prepareForPaper() {
+    if (location.search === "?print") (await module("printer.js")).serveParent();
+    else if (location.hash) await (await module("printer.js")).serveSelf();
   }
 
   // A trap, or a stack that ran over inside the WebAssembly (each engine has an error of its own for that).

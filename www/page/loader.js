@@ -199,7 +199,10 @@
     for (const name of missing) await settled().then(() => part(name));
   }
 
+  /** Loads a part that nobody waits for. @param {string} name */
+  const loadQuietly = (name) => missing.has(name) && part(name);
+
   inBox("[name=hide]").addEventListener("click", () => (box.hidden = isDismissed = true));
   inBox("[name=reload]").addEventListener("click", () => location.reload());
-  Reflect.set(globalThis, "paxosLoader", { load, loadGif, loadRest, settled, module, missing: () => [...missing].join(" ") });
+  Reflect.set(globalThis, "paxosLoader", { load, loadGif, loadQuietly, loadRest, settled, module, missing: () => [...missing].join(" ") });
 })();

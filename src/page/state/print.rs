@@ -15,7 +15,10 @@ use crate::session::Session;
 /// Returns the parts that a request needs. Ask again once they have loaded.
 pub fn needed_parts(request: &str, loaded: PartSet) -> PartSet {
     let run = request.splitn(4, '\t').nth(3).unwrap_or_default();
-    let of_run = requested_scenario(run).map(|scenario| PartSet::of_scenario(&scenario));
+    let of_run = match run.strip_prefix("link\t") {
+        Some(link) => PartSet::of_link(link, loaded),
+        None => requested_scenario(run).map(|scenario| PartSet::of_scenario(&scenario)),
+    };
     PartSet::named(["print"]) | of_run.unwrap_or_else(|| PartSet::named([ProtocolName::default().word()]))
 }
 
@@ -52,9 +55,12 @@ mod tests {
 
     /// Returns the label and the text of each still. Only the parts that the request asks for have loaded.
     fn printed(request: &str) -> Vec<String> {
-        let first = needed_parts(request, PartSet::NONE);
-        MISSING.set(PartSet::ALL.without(first).names());
-        MISSING.set(PartSet::ALL.without(first | needed_parts(request, first)).names());
+        let mut loaded = PartSet::NONE;
+        // The gallery tells what a short address needs.
+        for _ in 0..3 {
+            MISSING.set(PartSet::ALL.without(loaded).names());
+            loaded = loaded | needed_parts(request, loaded);
+        }
         let (session, options) = printed_run(request).expect("a run");
         let stills = printout(&session, &options);
         MISSING.take();
@@ -72,8 +78,9 @@ mod tests {
 
     #[test]
     fn the_gallery_prints_with_the_parts_that_it_asks_for() {
-        for text in gallery().iter().step_by(7).map(|entry| entry.text) {
-            assert!(!printed(&format!("en\t\t\tscenario\t{text}")).is_empty());
+        for entry in gallery().iter().step_by(9) {
+            let stills = printed(&format!("en\t\t\tscenario\t{}", entry.text));
+            assert!(!stills.is_empty() && stills == printed(&format!("en\t\t\tlink\t#{}", entry.name)));
         }
     }
 }

@@ -19,6 +19,7 @@ pub const CASES: &[Case] = cases![
     a_quiz_shows_only_its_title_until_it_plays,
     blocks_of_every_tool_are_read_as_they_were_written,
     elements_share_the_compiled_module,
+    a_figure_out_of_sight_is_ready_for_paper,
     a_wheel_over_the_element_scrolls_the_page,
     a_panel_scrolls_only_in_a_focused_frame,
 ];
@@ -231,6 +232,31 @@ async fn elements_share_the_compiled_module(fixture: Fixture) -> Result<()> {
     }
     let fetched = playground.requests().iter().filter(|path| path.contains("app_bg.wasm")).count();
     ensure!(fetched == 1, "the module was fetched {fetched} times");
+    expect_no_errors(&page).await
+}
+
+async fn a_figure_out_of_sight_is_ready_for_paper(fixture: Fixture) -> Result<()> {
+    let playground = playground(&fixture).await?;
+    playground.fail("app_bg.wasm", Fault::Held);
+    let quiz =
+        "paxos 1\ncaption \"Before\"\nat 5 ask \"Which?\"\nanswer \"None\" expect nothing chosen\ncaption \"After\"";
+    let elements = format!("{}<paxos-playground><pre>{quiz}</pre></paxos-playground>", "<p>Text.</p>".repeat(200));
+    let page = page_with(&fixture, &playground, &elements).await?;
+    let paper = format!(
+        "{ALL} const paper = all[0].shadowRoot.getElementById('paper').shadowRoot;
+        const texts = [...paper?.querySelectorAll('li > :not(svg)') ?? []].map((one) => one.textContent).join(' ');"
+    );
+    page.until("the captions are there", &format!("{paper} return texts === '1 Before ? Which?'")).await?;
+    playground.clear_faults();
+    let is_drawn = "paper.querySelectorAll('svg').length === 2 && texts === '1 Before ? Which?\\n○ None'";
+    page.until("the stages are there", &format!("{paper} return {is_drawn}")).await?;
+    if fixture.engine == Engine::Chromium {
+        page.browser.devtools("Emulation.setEmulatedMedia", json!({ "media": "print" })).await?;
+        let shown = "[...all[0].shadowRoot.children].filter((one) => one.offsetHeight).map((one) => one.id)";
+        let shown = page.script(&format!("{ALL} return {shown}"), vec![]).await?;
+        page.browser.devtools("Emulation.setEmulatedMedia", json!({ "media": "" })).await?;
+        ensure!(shown == json!(["paper"]), "the printed figure shows {shown}");
+    }
     expect_no_errors(&page).await
 }
 

@@ -77,6 +77,7 @@ fn bundle(folder: &Path) -> Result<String> {
     let www = folder.join("www");
     let element = editor::minified(&www.join("embed.js"), &["--bundle"])?;
     std::fs::remove_file(www.join("content.js"))?;
+    std::fs::remove_file(www.join("print.js"))?;
     files::write(www.join("embed.js"), &element)?;
     files::edit(&www.join("blocks.js"), |blocks| Ok(format!("{element}\n{blocks}")))?;
     for sheet in ["style.css", "rest.css"] {
