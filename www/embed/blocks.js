@@ -5,7 +5,7 @@
 //
 // A comment in the scenario sets the element's attributes, because most tools drop the words after a block's language:
 //
-//   # embed: show=diagram end=200 loop
+//   # embed: id=failover pin show=diagram end=caption:3
 //
 // The build prepends embed.js, so one URL loads both.
 //
@@ -14,29 +14,45 @@
 (() => {
   "use strict";
 
+  // A server that renders the page has no DOM, and a theme may run this script again after each navigation.
+  const STARTED = Symbol.for("paxos-playground blocks");
+  if (typeof document === "undefined" || STARTED in document) return;
+  Reflect.set(document, STARTED, true);
+
   const MARKED = ".language-paxos,.lang-paxos,.highlight-paxos,.highlight-source-paxos,pre.paxos,pre>.paxos,pre[lang=paxos],pre[data-language=paxos]";
   // Wrappers that tools add for line numbers and buttons.
   const AROUND = "div.highlight,div.language-paxos,div.highlight-paxos,div.highlight-source-paxos";
 
-  const OPTIONS = ["show", "moment", "end", "speed", "loop", "autoplay", "readonly", "controls", "theme", "lang", "height"];
+  const OPTIONS = ["show", "moment", "end", "speed", "loop", "autoplay", "readonly", "controls", "theme", "lang", "height", "id", "pin"];
 
   /** The options that each playground has been given. @type {WeakMap<Element, string>} */
   const applied = new WeakMap();
+
+  /** The ids that hidden blocks have passed to their playgrounds. @type {WeakMap<Element, string>} */
+  const passedOn = new WeakMap();
+
+  /** Tools put a block's id on its wrapper, its <pre> or its <code>. Material for MkDocs adds ids of its own. @param {Element} block */
+  function ownIdOf(block) {
+    const named = [block, ...block.querySelectorAll("pre[id],code[id]")].find(({ id }) => id && !id.startsWith("__code"));
+    return named?.id ?? passedOn.get(block) ?? "";
+  }
 
   /** @param {Element} playground @param {Element} block */
   function applyOptions(playground, block) {
     // Highlighters that put each line into an element of its own may leave out the line breaks.
     const found = [...block.querySelectorAll("*"), block].map((element) => /#\s*embed:(.*\S)/.exec(element.textContent ?? "")?.[1] ?? "");
     const line = found.filter(Boolean).toSorted((one, other) => one.length - other.length)[0] ?? "";
-    if ((applied.get(playground) ?? "") === line) return;
-    applied.set(playground, line);
+    const id = ownIdOf(block);
+    if (applied.get(playground) === `${id} ${line}`) return;
+    applied.set(playground, `${id} ${line}`);
     const given = new Map([...line.matchAll(/([^\s,=]+)(?:\s*=\s*["']?([^\s,"']*)["']?)?/g)].map(([, name, value]) => [name, value ?? ""]));
+    if (id && !given.has("id")) given.set("id", id);
     for (const name of given.keys()) {
       if (!OPTIONS.includes(name)) console.warn(`Paxos Playground: the option ${name} is ignored. Expected one of ${OPTIONS.join(", ")}.`);
     }
     for (const name of OPTIONS) {
       const value = given.get(name);
-      const isOff = ["loop", "autoplay", "readonly"].includes(name) && ["0", "false"].includes(value ?? "");
+      const isOff = ["loop", "autoplay", "readonly", "pin"].includes(name) && ["0", "false"].includes(value ?? "");
       if (value === undefined || isOff) playground.removeAttribute(name);
       else playground.setAttribute(name, value);
     }
@@ -65,6 +81,8 @@
   function showInside(block) {
     const playground = block.shadowRoot?.querySelector("paxos-playground") ?? document.createElement("paxos-playground");
     applyOptions(playground, block);
+    // A link without a caption cannot see into the shadow root.
+    if (playground.id && !block.id && !document.getElementById(playground.id)) block.id = playground.id;
     if (block.shadowRoot) return;
     playground.append(document.createElement("slot"));
     const room = block.attachShadow({ mode: "open" });
@@ -78,6 +96,10 @@
   function showBehind(pre) {
     let playground = behind.get(pre);
     if (playground?.textContent === pre.textContent) return;
+    // The id moves to the playground, because a browser cannot scroll to a hidden block.
+    const id = ownIdOf(pre);
+    passedOn.set(pre, id);
+    for (const it of [pre, ...pre.querySelectorAll("code")]) if (it.id === id) it.removeAttribute("id");
     const copy = /** @type {HTMLElement} */ (pre.cloneNode(true));
     copy.style.display = "";
     if (!playground) {

@@ -54,6 +54,16 @@ export function titleOf(content, language) {
   return ((language === "zh" && chinese) || title).replace(/\\(["\\])/g, "$1");
 }
 
+/**
+ * Returns the name of each caption, or "" for one without. Only a frame can read a link.
+ * @param {Content | null} content
+ */
+export function captionNamesOf(content) {
+  if (!content || !("scenario" in content)) return null;
+  const [body] = content.scenario.split(/^[ \t]*(?:branch[ \t]|code[ \t]*$)/im);
+  return [...body.matchAll(/^[ \t]*(?:at[ \t]+\S+[ \t]+)?(?:caption|prompt)\b[ \t]*(?!zh[\s"])([a-z\d-]*)/gim)].map(([, name]) => name.toLowerCase());
+}
+
 /** Matches a scenario with a question, whose text gives the answer away. */
 export const ASKS = /^[ \t]*(at +\S+ +)?ask /m;
 

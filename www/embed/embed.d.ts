@@ -8,6 +8,11 @@
  * `dark`, or `auto` for the system's) and `lang` (`en`, `zh`) follow the page by default. `height` is in pixels
  * (default 480), or `auto` to fit the content. The other attributes are `controls` (`full`, `min`, `none`), `autoplay`,
  * `readonly`, `show` (`stage`, `diagram`, `log`, `tree`), `moment`, `end`, `speed` and `loop`.
+ * `moment` and `end` take what {@link PaxosPlaygroundElement.seek} takes.
+ *
+ * With `id="failover"`, the page's links to `#failover:3` or `#failover:takeover` play to that caption. They get the attribute
+ * `data-paxos-caption` with its number, and `aria-current` while it is shown. With `pin`, the element stays in view while the
+ * text after it scrolls past, and follows the links in that text.
  *
  * It fires `ready`, `moved`, `decided`, `broken` and `failed`, with their data in `detail`.
  *
@@ -19,7 +24,10 @@ export interface PaxosPlaygroundElement extends HTMLElement {
   /** Advances one event. Like the other methods, it resolves with the resulting state. */
   step(): Promise<State | null>;
   stepBack(): Promise<State | null>;
-  /** Seeks to the end of a tick, or to a moment such as `"58+2"`. */
+  /**
+   * Seeks to the end of a tick, to a moment such as `"58+2"`, or to a caption: `"caption:3"` or `"caption:takeover"`. A caption
+   * is shown in the author's run, and the reader's changes stay in their branch. Seeking stops at an open question.
+   */
   seek(moment: number | string): Promise<State | null>;
   /** Shows another scenario. If it is invalid, rejects with a {@link PlaygroundError} and keeps the old one. */
   load(scenario: string): Promise<State | null>;
@@ -41,6 +49,8 @@ export interface State {
   position: number;
   eventCount: number;
   playing: boolean;
+  /** The number of the latest caption. It is null before the first one, at a question, and after the reader's own command. */
+  caption: number | null;
 }
 
 export interface PlaygroundEvents {

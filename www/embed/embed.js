@@ -8,15 +8,17 @@
 // content after a failure. See embed.d.ts for types and documentation.
 //
 // Styles are set by script, so the page's policy only needs this host in script-src and frame-src.
-import { ASKS, errorOf, fileAt, scenarioIn, titleOf } from "./content.js";
+import { ASKS, captionNamesOf, errorOf, fileAt, scenarioIn, titleOf } from "./content.js";
+import { addFigure, removeFigure, updateFigures } from "./links.js";
 import { Printout } from "./print.js";
+import { addShelf, firstFrame, goOn, inTurn } from "./shelf.js";
 
 (() => {
   "use strict";
 
   const NAME = "paxos-playground";
-  // The page may include this script more than once.
-  if (customElements.get(NAME)) return;
+  // A server that renders the page has no DOM, and the page may include this script more than once.
+  if (typeof document === "undefined" || typeof customElements === "undefined" || customElements.get(NAME)) return;
 
   /** @typedef {import("./embed.d.ts").PaxosPlaygroundElement} Declared */
   /** @typedef {import("./embed.d.ts").Failure} Failure */
@@ -58,6 +60,7 @@ import { Printout } from "./print.js";
 
   const STYLE = [
     ":host { display: block; position: relative; margin: 1em 0 }",
+    "@media screen { :host { max-height: var(--paxos-height, none) } }",
     ":host([hidden]), [hidden] { display: none !important }",
     "div { height: 100%; overflow: auto }",
     "p { margin: 0 0 .5em }",
@@ -70,40 +73,13 @@ import { Printout } from "./print.js";
   /** @param {Failure} failure */
   const canRetry = ({ reason }) => reason === "load" || reason === "stopped";
 
-  // ----- one WebAssembly for all frames
-
-  // The first frame loads alone and shares its compiled modules (frame.js). Frames in shadow roots cannot see each
-  // other, so they meet at a "shelf": a frame of their origin in the main document. Any passive file works for it.
-
   let elements = 0;
-  /** @type {WeakSet<Document>} */
-  const pagesWithShelf = new WeakSet();
-  /** Resolves when the first frame has loaded or failed. @type {Promise<void> | null} */
-  let ahead = null;
-  let goOn = () => {};
-
-  /** @param {Document} page @param {() => void} load */
-  function inTurn(page, load) {
-    if (!pagesWithShelf.has(page) && elements > 1) {
-      pagesWithShelf.add(page);
-      const shelf = page.createElement("iframe");
-      shelf.src = new URL("icon.svg", here).href;
-      // A frame in the head is invisible.
-      page.head.append(shelf);
-    }
-    if (ahead) {
-      ahead.then(load);
-      return;
-    }
-    ahead = new Promise((resolve) => (goOn = resolve));
-    load();
-  }
 
   // ----- the element
 
   /** @implements {Declared} */
   class PaxosPlayground extends HTMLElement {
-    static observedAttributes = ["src", "link", "theme", "lang", "controls", "readonly", "autoplay", "moment", "height", ...PASSED_ON];
+    static observedAttributes = ["src", "link", "theme", "lang", "controls", "readonly", "autoplay", "moment", "height", "id", "pin", ...PASSED_ON];
 
     /** @type {CSSStyleSheet | undefined} */
     #style;
@@ -128,6 +104,7 @@ import { Printout } from "./print.js";
     #knocking = 0;
     #patience = 0;
     #needed = 0;
+    #least = 0;
     /** @type {State | null} */
     #state = null;
     /** Callbacks waiting for a command's result. @type {((failure: Failure | null) => void)[]} */
@@ -148,7 +125,9 @@ import { Printout } from "./print.js";
     #shownTheme = "";
     /** The text at `src`. @type {Promise<string> | null} */
     #file = null;
-    #printout = new Printout(this, { home, content: () => this.#content(), language: () => this.#language(), turn: () => ahead });
+    #printout = new Printout(this, { home, content: () => this.#content(), language: () => this.#language(), turn: firstFrame });
+    /** @type {import("./figure.js").Figure | undefined} */
+    #figure;
 
     constructor() {
       super();
@@ -180,6 +159,12 @@ import { Printout } from "./print.js";
       this.#near.observe(this);
       this.#showTitle();
       this.#textChanged();
+      if (this.ownerDocument !== document) return;
+      this.#figure = addFigure({
+        element: this,
+        show: (caption, play) => this.#command("go", { moment: `caption:${caption}`, play }, true),
+        readNames: async () => captionNamesOf(await this.#content()),
+      });
     }
 
     // Firefox 140 resets the prototype of an element that moves to another window.
@@ -192,6 +177,8 @@ import { Printout } from "./print.js";
 
     disconnectedCallback() {
       elements -= 1;
+      if (this.#figure) removeFigure(this.#figure);
+      this.#figure = undefined;
       this.#listeners?.abort();
       this.#restyled.disconnect();
       this.#edited.disconnect();
@@ -212,6 +199,7 @@ import { Printout } from "./print.js";
         console.warn(`Paxos Playground: height="${now}" is ignored. Expected pixels or auto.`);
       }
       if (name === "height") this.#setHeight();
+      if (name === "id" || name === "pin") updateFigures();
       // Until the frame answers, changes can wait: the attributes are read then.
       if (!this.#frame) return;
       if (["controls", "readonly", ...PASSED_ON].includes(name)) this.#restart();
@@ -250,8 +238,9 @@ import { Printout } from "./print.js";
     /**
      * @param {string} type
      * @param {object} [more]
+     * @param {boolean} [endsAutoplay]
      */
-    async #command(type, more) {
+    async #command(type, more, endsAutoplay) {
       if (this.#dead) this.#restart();
       // After invalid content, `load` must still be able to replace it.
       const refused = this.#answers && this.#cause.textContent;
@@ -265,6 +254,7 @@ import { Printout } from "./print.js";
           if (type !== "load" || this.#dead) throw error;
         });
       }
+      if (endsAutoplay) this.#seen?.disconnect();
       const state = await this.#ask(type, more);
       if (type === "load") this.#reveal();
       if (type === "load") this.#printout.show(/** @type {Content} */ (more));
@@ -298,7 +288,8 @@ import { Printout } from "./print.js";
       frame.addEventListener("load", () => this.#knock());
       this.#frame = frame;
       this.#showTitle();
-      inTurn(this.ownerDocument, () => {
+      if (elements > 1) addShelf(this.ownerDocument, new URL("icon.svg", here));
+      inTurn(() => {
         if (this.#frame !== frame) return;
         this.#room.append(frame);
         this.#patience = setTimeout(() => this.#frameFailed({ reason: "load", message: home.href }), PATIENCE);
@@ -373,9 +364,11 @@ import { Printout } from "./print.js";
       if (type === "ready" || type === "height") {
         // Never shrink, or the text below would jump with every step.
         this.#needed = Math.max(this.#needed, detail.height);
+        this.#least = detail.least ?? 0;
         this.#setHeight();
       }
-      if (type === "moved") this.#state = detail;
+      if (type === "captions") this.#figure?.setNames(detail.names);
+      if (type === "moved") this.#figure?.moved((this.#state = detail));
       if (type === "moved" || type === "decided" || type === "broken") this.#tell(type, detail);
       if (type !== "moved" && type !== "failed") return;
       const waiting = this.#waiting.splice(0);
@@ -532,7 +525,7 @@ import { Printout } from "./print.js";
     #setHeight() {
       const asked = this.getAttribute("height");
       const border = this.#frame ? this.#frame.offsetHeight - this.#frame.clientHeight : 0;
-      const height = (asked === "auto" ? this.#needed && this.#needed + border : parseFloat(asked ?? "")) || 480;
+      const height = (asked === "auto" ? this.#needed && this.#needed + border : parseFloat(asked ?? "")) || Math.max(480, this.#least);
       this.#style?.replaceSync(`:host { height: ${height}px }${STYLE}`);
     }
 

@@ -23,7 +23,11 @@
   let failedLoad = [];
   /** The run's latest position. @type {Record<string, unknown>} */
   let moved = {};
+  /** The name of each caption, or "" for one without. @type {string[] | null} */
+  let names = null;
   let height = 0;
+  /** The height without which two stacked runs would not fit, or 0. */
+  let least = 0;
   let isReady = false;
   /** Why the app cannot run. It may fail before the host says hello. @type {Record<string, unknown> | null} */
   let fatal = null;
@@ -60,7 +64,8 @@
   function beReady() {
     isReady = true;
     measure();
-    tell("ready", { moment: moved.moment, height });
+    tell("ready", { moment: moved.moment, height, least });
+    if (names) tell("captions", { names });
   }
 
   /** @param {string} line */
@@ -80,7 +85,7 @@
       case "back":
         return type;
       case "go":
-        return line(type, data.moment);
+        return line(data.play === true ? "approach" : type, data.moment);
       case "theme":
         return line(type, data.theme);
       case "language":
@@ -121,12 +126,17 @@
       [busy, failedLoad] = [false, early.splice(0, 1)];
       early.splice(0).forEach(ask);
     },
-    moved(moment, tick, position, eventCount, playing) {
-      moved = { moment, tick: Number(tick), position: Number(position), eventCount: Number(eventCount), playing: playing === "true" };
+    moved(moment, tick, position, eventCount, playing, caption) {
+      const place = { moment, tick: Number(tick), position: Number(position), eventCount: Number(eventCount) };
+      moved = { ...place, playing: playing === "true", caption: Number(caption) || null };
       // Another run may have longer captions.
       if (!moved.playing) measure();
       // The host would take this for the answer to the command that waits.
       if (!busy) tell("moved", moved);
+    },
+    captions(...all) {
+      names = all;
+      tell("captions", { names });
     },
     decided: (slot, moment, ...value) => tell("decided", { slot: slot === "" ? null : Number(slot), value: value.join("\t"), moment }),
     broken: (property, moment) => tell("broken", { property, moment }),
@@ -145,10 +155,13 @@
 
   // ----- frame height
 
+  /** Whether two runs need to be stacked, as in frame.css. A detour comes and goes, and must not move the host's text. @param {HTMLElement} app */
+  const stacksRuns = (app) => innerWidth < 560 && app.querySelector(".stages") !== null && !app.querySelector(".is-detour");
+
   /** Returns the height that leaves the view a good share of the width. @param {HTMLElement} app */
   function needed(app) {
     const heightOf = (/** @type {string} */ part) => app.querySelector(part)?.scrollHeight ?? 0;
-    const view = Math.round(Math.min(Math.max(innerWidth * 0.49, 320), 440));
+    const view = stacksRuns(app) ? 520 : Math.round(Math.min(Math.max(innerWidth * 0.49, 320), 440));
     const words = Math.max(44, heightOf(".frame-room"), app.querySelector(".exercise") ? heightOf(".frame-text > :last-child") + 3 : 0);
     return heightOf(".frame-title") + words + view + (app.querySelector(".frame-controls") ? 56 : 0);
   }
@@ -158,8 +171,8 @@
     if (!(app instanceof HTMLElement)) return;
     const now = needed(app);
     if (now === height) return;
-    height = now;
-    if (here) tell("height", { height });
+    [height, least] = [now, stacksRuns(app) ? now : 0];
+    if (here) tell("height", { height, least });
   }
 
   // ----- scrolling
@@ -172,7 +185,7 @@
   // ----- one WebAssembly for all frames of a page
   //
   // Same-origin frames share compiled modules through their parent's frame list. Frames in shadow roots are not in that
-  // list, so <paxos-playground> adds a "shelf" frame that is (embed.js).
+  // list, so <paxos-playground> adds a "shelf" frame that is (shelf.js).
 
   /** Caches modules by URL. @typedef {Window & { paxosModules?: Record<string, WebAssembly.Module> }} Shelf */
 

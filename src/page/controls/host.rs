@@ -8,11 +8,11 @@ use crate::i18n::Lang;
 use crate::page::browser::loader;
 use crate::page::browser::platform::{self, Listener};
 use crate::page::effects::RunController;
-use crate::page::state::embed::{host_moment, requested_scenario};
+use crate::page::state::embed::{find_caption, host_moment, named_caption, requested_scenario};
 use crate::page::state::parts::PartSet;
 use crate::page::state::run::open_link;
-use crate::page::state::{DisplayedRun, PageAction, RunAction, Theme};
-use crate::scenario::parse;
+use crate::page::state::{DisplayedRun, PageAction, PlaybackAction, RunAction, Theme};
+use crate::scenario::{Scenario, parse};
 use crate::session::Session;
 use js_sys::Reflect;
 use std::cell::RefCell;
@@ -32,6 +32,7 @@ pub struct HostProps {
     pub playground: RunController,
     pub shown: Rc<DisplayedRun>,
     pub playing: bool,
+    pub story: Option<Rc<Scenario>>,
     /// Whether to start playing as soon as the frame is visible.
     pub autoplay: bool,
 }
@@ -51,9 +52,15 @@ pub fn Host(props: &HostProps) -> Html {
             move || drop(listener)
         }
     });
+    use_effect_with((props.playground.clone(), props.story.clone()), |(playground, story)| {
+        if let Some(story) = story {
+            report_captions(story, playground.page().stretch.captions);
+        }
+    });
+    let playground = props.playground.clone();
     use_effect_with((props.shown.clone(), props.playing), move |(shown, playing)| {
         let earlier = [reported.replace(Cursor::of(shown)), *loaded.borrow()];
-        report_position(shown, *playing);
+        report_position(shown, *playing, playground.read(|session| shown.caption_number(session)));
         if let Some(since) = earlier.iter().find(|cursor| cursor.run == shown.facts.run) {
             report_events(shown, since.position);
         }
@@ -104,10 +111,21 @@ fn send_to_host(word: &str, rest: &[&dyn Display]) {
     platform::call_boot("paxosTell", &line);
 }
 
-fn report_position(shown: &DisplayedRun, playing: bool) {
+/// Sends the name of each caption, and warns if `moment` or `end` names one that is missing.
+fn report_captions(story: &Scenario, bounds: [Option<&str>; 2]) {
+    let names = story.caption_names().map(Option::unwrap_or_default);
+    platform::call_boot("paxosTell", &names.fold("captions".to_owned(), |line, name| line + "\t" + name));
+    for (parameter, caption) in ["moment", "end"].into_iter().zip(bounds) {
+        if let Some(Err(problem)) = caption.map(|caption| find_caption(Some(story), caption)) {
+            platform::warn(format!("{parameter} is ignored: {problem}"));
+        }
+    }
+}
+
+fn report_position(shown: &DisplayedRun, playing: bool, caption: Option<usize>) {
     let view = &shown.view;
     let Moment { tick, .. } = view.moment;
-    send_to_host("moved", &[&view.moment, &tick, &view.position, &view.event_count, &playing]);
+    send_to_host("moved", &[&view.moment, &tick, &view.position, &view.event_count, &playing, &caption.unwrap_or(0)]);
 }
 
 /// Reports the decisions and violations between position `since` and the cursor.
@@ -141,7 +159,13 @@ fn handle_request(playground: &RunController, line: &str) {
         "pause" => playground.pause(),
         "step" => playground.step(),
         "back" => playground.step_back(),
-        "go" => match host_moment(rest) {
+        "go" | "approach" if let Some(caption) = named_caption(rest) => {
+            match find_caption(playground.page().story.as_deref(), caption) {
+                Ok(number) => playground.dispatch(PlaybackAction::Caption { number, plays: word == "approach" }),
+                Err(problem) => send_to_host("failed", &[&"moment", &"", &"", &problem]),
+            }
+        }
+        "go" | "approach" => match host_moment(rest) {
             Ok(moment) => playground.seek(moment),
             Err(problem) => send_to_host("failed", &[&"moment", &"", &"", &problem]),
         },

@@ -5,6 +5,8 @@ use crate::engine::sim::Moment;
 use crate::i18n::Lang;
 use crate::protocols::ProtocolName;
 use crate::scenario::{Problem, Scenario, link, parse, parse_moment};
+use crate::session::MAX_TASK_EVENTS;
+use crate::session::views::story::CaptionPlace;
 
 /// The controls that a frame has.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
@@ -75,6 +77,8 @@ pub struct Stretch {
     pub start: Option<Moment>,
     pub end: Option<Moment>,
     pub loops: bool,
+    /// The names or numbers of the captions that give `start` and `end` in each run.
+    pub captions: [Option<&'static str>; 2],
 }
 
 impl Embed {
@@ -88,7 +92,13 @@ impl Embed {
     pub fn from_parameters(parameter: &dyn Fn(&str) -> Option<String>, warn: &dyn Fn(String)) -> Self {
         let query = Query { parameter, warn };
         let controls = [("full", Controls::Full), ("min", Controls::Min), ("none", Controls::None)];
-        let moment = |name| query.read(name, "a tick, or a moment such as 58+2", |text| host_moment(text).ok());
+        // A frame reads its address once, so this leaks at most two words.
+        let caption = |name| Some(&*named_caption(&parameter(name)?)?.to_owned().leak());
+        let moment = |name| {
+            let parse =
+                |text: &str| if named_caption(text).is_some() { Some(None) } else { host_moment(text).ok().map(Some) };
+            query.read(name, "a tick, a moment such as 58+2, or caption:3", parse).flatten()
+        };
         Self {
             theme: query.read("theme", "light, dark or auto", Theme::from_word).unwrap_or_default(),
             lang: query.read("lang", "en or zh", Lang::from_tag),
@@ -98,7 +108,12 @@ impl Embed {
             show: query
                 .read("show", "stage, diagram, log or tree", |it| lookup(&FrameView::WORDS, it))
                 .unwrap_or_default(),
-            stretch: Stretch { start: moment("moment"), end: moment("end"), loops: query.flag("loop") },
+            stretch: Stretch {
+                start: moment("moment"),
+                end: moment("end"),
+                loops: query.flag("loop"),
+                captions: ["moment", "end"].map(caption),
+            },
             speed: query.read("speed", "a number from 0.05 to 20", nearest_speed).unwrap_or(NORMAL_SPEED),
         }
     }
@@ -136,6 +151,21 @@ pub fn requested_scenario(request: &str) -> Option<Scenario> {
         ("link", text) => link::decode(text).ok().map(|link| link.scenario),
         _ => None,
     }
+}
+
+/// Returns the name or number in `caption:takeover` or `caption:3`.
+pub fn named_caption(text: &str) -> Option<&str> {
+    text.trim().strip_prefix("caption:")
+}
+
+/// Returns the number of a caption that the run reaches, or else a sentence for the author.
+pub fn find_caption(story: Option<&Scenario>, caption: &str) -> Result<usize, String> {
+    let Some((story, number)) = story.and_then(|story| Some((story, story.caption_number(caption)?))) else {
+        let count = story.map_or(0, |story| story.caption_names().count());
+        return Err(format!("there is no caption “{caption}” among the {count} of this run."));
+    };
+    let too_late = || format!("the caption “{caption}” lies beyond the first {MAX_TASK_EVENTS} events.");
+    CaptionPlace::of(story, number).map(|_| number).ok_or_else(too_late)
 }
 
 /// Reads a moment that a host page names. A bare tick means the end of that tick.
@@ -182,7 +212,7 @@ mod tests {
         let (start, end) = (Some(Moment { tick: 58, events: 2 }), Some(Moment::after_tick(90)));
         assert_eq!(
             (all.show, all.stretch, SPEEDS[all.speed]),
-            (FrameView::Log, Stretch { start, end, loops: true }, (1, 2))
+            (FrameView::Log, Stretch { start, end, loops: true, captions: [None; 2] }, (1, 2))
         );
     }
 

@@ -13,7 +13,7 @@ use crate::drawing::stage::scope::StageScope;
 use crate::engine::sim::{Command, CommandError, Moment};
 use crate::i18n::Lang;
 use crate::scenario::link::LinkError;
-use crate::scenario::{Bilingual, ComparisonMode};
+use crate::scenario::{Bilingual, ComparisonMode, Scenario};
 use crate::session::{EventView, Flaw, RunDifference, Session, View, Words};
 use std::rc::Rc;
 
@@ -49,6 +49,15 @@ impl DisplayedRun {
     /// Returns the latest caption, unless it no longer applies.
     pub fn caption(&self) -> Option<&Words> {
         self.view.caption.as_ref().filter(|_| !self.has_left_captions()).map(|caption| &caption.words)
+    }
+
+    /// Returns the number that the timeline gives to the current caption.
+    pub fn caption_number(&self, session: &Session) -> Option<usize> {
+        let number = match &self.tour {
+            Some(tour) => tour.caption_stops().position(|stop| stop == tour.at).map(|index| index + 1),
+            None => session.caption_number_in(&self.view),
+        };
+        number.filter(|_| !self.has_left_captions())
     }
 
     /// Whether the comparison run shows the mistake behind a wrong answer.
@@ -351,6 +360,10 @@ pub struct PageState {
     /// The outcome of the last change to *My scenarios* in the open gallery.
     pub library_report: Option<Shared<LibraryReport>>,
     pub stretch: Stretch,
+    /// The author's scenario, which a frame has opened or its host has loaded.
+    pub story: Option<Rc<Scenario>>,
+    /// The number of the caption that a link has asked for, if a question lies before it.
+    pub awaited_caption: Option<usize>,
 }
 
 impl PageState {
@@ -378,6 +391,8 @@ impl PageState {
             editor: None,
             library_report: None,
             stretch: Stretch::default(),
+            story: None,
+            awaited_caption: None,
         }
     }
 

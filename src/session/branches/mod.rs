@@ -223,6 +223,13 @@ impl BranchTree {
         self.set_cursor(self.cursor.position, self.cursor.moment);
     }
 
+    /// Adds a branch that leaves the first one at the start.
+    #[cfg(feature = "page")]
+    pub fn add_unshared(&mut self, mut branch: Branch) {
+        branch.parent = Some((0, Moment::default()));
+        self.branches.push(branch);
+    }
+
     pub fn drop_other_branches(&mut self) {
         self.branches = vec![self.branches.swap_remove(std::mem::take(&mut self.current))];
         (self.branches[0].parent, self.branches[0].shared) = (None, 0);

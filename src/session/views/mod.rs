@@ -17,6 +17,8 @@ mod queries;
 pub(super) mod sampling;
 #[cfg(feature = "page")]
 pub(crate) mod scale;
+#[cfg(feature = "page")]
+pub(crate) mod story;
 mod transcript;
 pub(crate) mod value_colors;
 pub(crate) mod viewable;

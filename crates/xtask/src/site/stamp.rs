@@ -76,8 +76,9 @@ fn list_parts(folder: &Path, parts: Vec<PartFile>) -> Result<()> {
 fn bundle(folder: &Path) -> Result<String> {
     let www = folder.join("www");
     let element = editor::minified(&www.join("embed.js"), &["--bundle"])?;
-    std::fs::remove_file(www.join("content.js"))?;
-    std::fs::remove_file(www.join("print.js"))?;
+    for module in ["content.js", "figure.js", "links.js", "pin.js", "print.js", "shelf.js", "surroundings.js"] {
+        std::fs::remove_file(www.join(module))?;
+    }
     files::write(www.join("embed.js"), &element)?;
     files::edit(&www.join("blocks.js"), |blocks| Ok(format!("{element}\n{blocks}")))?;
     for sheet in ["style.css", "rest.css"] {

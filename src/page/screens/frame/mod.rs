@@ -61,7 +61,8 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
             if page.dialog.is_some() && has_panels {
                 {open_dialog(&playground, &page)}
             }
-            <Host playground={playground.clone()} shown={page.shown.clone()} playing={page.playing} autoplay={embed.autoplay} />
+            <Host playground={playground.clone()} shown={page.shown.clone()} playing={page.playing} story={page.story.clone()}
+                autoplay={embed.autoplay} />
         </div>
     }
 }

@@ -32,7 +32,12 @@ pub fn title(playground: &RunController, page: &PageState, embed: Embed, views: 
             <span class="grow"></span>
             {views}
             if shown.tour.as_ref().is_some_and(|tour| tour.awaits_answer()) {
-                <button type="button" class="frame-skip" onclick={skip}>{FrameWords::of(lang).skip}</button>
+                <button type="button" class="frame-skip" onclick={skip}>
+                    {FrameWords::of(lang).skip}
+                    if let Some(number) = page.awaited_caption {
+                        {icon(Icon::Arrow)}<span class="caption-number">{number}</span>
+                    }
+                </button>
             }
             <WholePageLink playground={playground.clone()} {lang} />
         </div>

@@ -11,13 +11,17 @@ use crate::page::screens::parts::Parts;
 use crate::page::state::PageState;
 use crate::page::widgets::markup::authored_without_terms;
 use crate::session::Session;
-use yew::{Html, html};
+use yew::{Html, classes, html};
 
 pub fn words(parts: &Parts, page: &PageState) -> Html {
     // The longest text lies invisibly behind the current one, so that the stage keeps its size for the whole run.
     let longest = parts.playground.read(|session| longest_text(session, page));
+    let number = parts.playground.read(|session| page.shown.caption_number(session));
     html! {
-        <div class="frame-words">
+        <div class={classes!("frame-words", page.shown.facts.captioned.then_some("has-captions"))}>
+            if let Some(number) = number {
+                <span class="caption-number">{number}</span>
+            }
             <p class="frame-room" aria-hidden="true">{longest}</p>
             <div class="frame-text" tabindex="0">{parts.caption_and_exercise(page, || text(parts, page), None)}</div>
         </div>

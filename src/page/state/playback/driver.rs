@@ -125,7 +125,7 @@ impl Playground {
     /// Stops playback without finishing the current tick, or abandons a step animation. Returns the time reached if
     /// playback was running.
     pub(in crate::page::state) fn halt(&mut self) -> Option<f64> {
-        self.playback.driver.glide = None;
+        (self.playback.driver.glide, self.playback.approach) = (None, None);
         if !std::mem::take(&mut self.page.playing) {
             return None;
         }

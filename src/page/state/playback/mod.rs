@@ -1,11 +1,12 @@
 //! Moves the cursor: play, pause, step and seek. `driver` advances playback from frame to frame, `pacing` slows and
 //! pauses it for reading, `tempo` weighs the events, and `stretch` ends and repeats a frame's playback.
-//! `autoplay` plays without being asked.
+//! `autoplay` plays without being asked, and `story` goes to a caption that a tutorial names.
 
 mod autoplay;
 mod driver;
 mod flow;
 mod pacing;
+mod story;
 mod stretch;
 pub mod tempo;
 
@@ -37,6 +38,11 @@ pub enum PlaybackAction {
     Seek(Moment),
     /// Seeks to the state after this many events.
     SeekPosition(usize),
+    /// Goes to the caption with this number in a frame's first run, at once or by playing there.
+    Caption {
+        number: usize,
+        plays: bool,
+    },
     /// Sets the speed to an index into [`SPEEDS`](super::SPEEDS).
     Speed(usize),
     PauseAtCaptions(bool),
@@ -52,6 +58,7 @@ pub(super) struct Playback {
     driver: Driver,
     pacing: Pacing,
     autoplay: Autoplay,
+    approach: Option<story::Approach>,
     /// Whether a loop shows its last picture, and is about to start again.
     is_between_rounds: bool,
 }
@@ -82,6 +89,7 @@ impl Playground {
                     self.move_cursor(|session| session.seek_position(position));
                 }
             }
+            PlaybackAction::Caption { number, plays } => self.show_caption(number, plays),
             PlaybackAction::Speed(speed) => self.set_speed(speed),
             PlaybackAction::PauseAtCaptions(pause) => {
                 self.page.pause_at_captions = pause;

@@ -48,7 +48,7 @@ impl Playground {
 
     /// Returns the tempo after the events between `old` and `new`. With a comparison run, the slower tempo applies.
     pub(in crate::page::state) fn tempo(&mut self, old: &DisplayedRun, new: &DisplayedRun) -> Tempo {
-        if !self.is_readable() {
+        if !self.is_readable() || self.playback.approach.is_some() {
             return Tempo::EVEN;
         }
         let stops = self.stops(new.facts.run);
@@ -85,6 +85,7 @@ impl Playground {
             .tempo
             .speedup
             .max(lull_speedup(&self.session(), views, is_reading))
+            .max(self.playback.approach.map_or(0.0, |approach| approach.speedup))
             .max(self.election_speedup().unwrap_or(0.0))
     }
 
@@ -94,8 +95,8 @@ impl Playground {
             self.set_clock_to_cursor();
         }
         let new = self.page.shown.clone();
-        // A tour pauses by itself.
-        if !self.is_readable() || new.tour.is_some() {
+        // A tour and an approach pause by themselves.
+        if !self.is_readable() || new.tour.is_some() || self.playback.approach.is_some() {
             return;
         }
         // A frame's own end takes the place of the scenario's, and an author plays on beyond it.

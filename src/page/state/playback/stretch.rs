@@ -7,15 +7,19 @@ use crate::page::state::{Effect, PauseReason, Playground, Timer};
 const LOOP_PAUSE_MILLISECONDS: f64 = 2_500.0;
 
 impl Playground {
-    /// Returns the moment at which playback has to stop, for a tour's stop or for the frame's end.
+    /// Returns the moment at which playback has to stop, for a tour's stop, a link's caption or the frame's end.
     pub(super) fn destination(&self) -> Option<Moment> {
-        self.touring.destination().into_iter().chain(self.page.stretch.end).min()
+        let caption = self.playback.approach.map(|approach| approach.end);
+        [self.touring.destination(), caption, self.page.stretch.end].into_iter().flatten().min()
     }
 
     /// Moves a cursor that has passed the frame's end back there, and stops playback at the end. Returns whether
     /// the cursor is at the end.
     pub(in crate::page::state) fn keep_within_end(&mut self) -> bool {
-        let Some(end) = self.page.stretch.end else { return false };
+        self.page.stretch.end.is_some_and(|end| self.stop_at(end))
+    }
+
+    pub(super) fn stop_at(&mut self, end: Moment) -> bool {
         let now = self.session().moment();
         if now > end {
             self.run.session_mut().seek(end);

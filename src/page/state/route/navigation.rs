@@ -63,6 +63,10 @@ impl Playground {
     fn resume_run(&mut self, source: TabRun) {
         (self.run.is_changed, self.run.saved_at) = (source.changed, source.at);
         self.resume_writing(&source.link, source.draft.clone());
+        if self.route.is_embedded {
+            let scenario = self.session().scenario().clone();
+            self.set_story(scenario);
+        }
         if source.changed {
             // Save a copy for this tab, so that other tabs cannot displace it.
             self.store(StoreRequest::CopyToTab(self.route.entry.clone(), source));
@@ -101,6 +105,9 @@ impl Playground {
             self.enter(visit.entry);
             self.stop_run();
             self.page.set_screen(Screen::Playground);
+            if self.route.is_embedded {
+                self.set_story(session.scenario().clone());
+            }
             self.replace_run(session);
             self.page.set_screen(screen);
             if let Some(source) = &source {

@@ -146,7 +146,10 @@ impl Playground {
                 self.run.imported_text = import.text;
                 self.report_link(import.problem);
             }
-            RunAction::Load(session) => self.swap_run(*session, false),
+            RunAction::Load(session) => {
+                self.set_story(session.scenario().clone());
+                self.swap_run(*session, false);
+            }
             RunAction::BackToPrevious => {
                 if let Some(session) = self.run.previous.take() {
                     self.open_own(session);

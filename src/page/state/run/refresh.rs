@@ -22,6 +22,7 @@ pub enum RefreshCause {
 impl Playground {
     /// Lets the tour, the display and playback follow a change of the session, in that order.
     pub(in crate::page::state) fn refresh(&mut self, cause: RefreshCause) {
+        let is_at_caption = self.end_approach(cause);
         let is_at_end = self.keep_within_end();
         self.follow_tour(cause);
         let old = self.page.shown.clone();
@@ -31,6 +32,8 @@ impl Playground {
         self.follow_cursor(&old);
         if is_at_end {
             self.page.rest_because(PauseReason::Over);
+        } else if is_at_caption {
+            self.rest_at_caption();
         }
     }
 }

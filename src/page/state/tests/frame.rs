@@ -1,9 +1,10 @@
-//! The stretch that a frame plays.
+//! The stretch that a frame plays, and the captions that its host names.
 
 use super::storage::MemoryStorage;
 use super::tab::Tab;
 use crate::page::state::embed::Embed;
-use crate::page::state::{PauseReason, PlaybackAction};
+use crate::page::state::tour::Reply;
+use crate::page::state::{PauseReason, PlaybackAction, RunAction, TourAction};
 use crate::scenario::parse;
 use crate::session::{LinkOptions, Session};
 
@@ -43,4 +44,51 @@ fn a_loop_starts_again_until_it_is_paused() {
         tab.idle();
         assert!(tab.view().moment.tick >= 40);
     }
+}
+
+const FAILOVER: &str = "paxos 1\nprotocol zab\nseed 42\nlatency 20..28\ntimeout 400\nat 10 fire n1\nfire n2\nfire n3\n\
+    run until n3 leads\ncaption \"Elected\"\nat 450 crash n3\ncaption crash \"Down\"\nrun until n2 leads\ncaption \"Taken over\"";
+
+fn follow_link(tab: &mut Tab, number: usize) -> f64 {
+    tab.send(PlaybackAction::Caption { number, plays: true });
+    tab.wait_until(|tab| !tab.page().playing)
+}
+
+#[test]
+fn a_link_plays_the_authors_run_and_keeps_the_readers() {
+    // The first command changes the only branch, and the second opens another.
+    let mut tab = frame(FAILOVER, "");
+    for branches in [2, 3] {
+        tab.send(PlaybackAction::Seek(crate::engine::sim::Moment::at_tick(300)));
+        tab.command("crash n2");
+        assert!((500.0..4_000.0).contains(&follow_link(&mut tab, 3)));
+        assert_eq!((tab.caption(), &*tab.down(), tab.view().branches.len()), ("Taken over", "n3", branches));
+    }
+    tab.send(RunAction::ShowBranch(0));
+    assert_eq!(tab.down(), "n2");
+    tab.send(RunAction::OpenScenario(Box::new(parse(ENDLESS).expect("a scenario"))));
+    follow_link(&mut tab, 1);
+    assert_eq!((tab.caption(), tab.page().rest), ("Elected", Some(PauseReason::Caption)));
+}
+
+#[test]
+fn captions_bound_the_stretch() {
+    let mut tab = frame(FAILOVER, "moment=caption:1&end=caption:crash&controls=none");
+    assert_eq!(tab.caption(), "Elected");
+    tab.play();
+    assert_eq!((&*tab.moment(), tab.page().rest), ("450+1", Some(PauseReason::Over)));
+}
+
+#[test]
+fn a_link_waits_at_an_open_question_until_it_is_skipped() {
+    let text = "paxos 1\npropose n1 \"a\"\nat 5 ask \"Chosen?\"\nat 60 answer \"Yes\" expect chosen \"a\"\n\
+        caption \"It is\"\nat 70 caption \"Later\"";
+    let mut tab = frame(text, "");
+    for _ in 0..2 {
+        follow_link(&mut tab, 2);
+        assert_eq!(tab.caption(), "Chosen?");
+    }
+    tab.send(TourAction::Reply(0, Reply::Skipped));
+    tab.wait_until(|tab| !tab.page().playing);
+    assert_eq!(tab.caption(), "Later");
 }

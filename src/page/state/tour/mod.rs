@@ -119,7 +119,26 @@ impl Playground {
             self.record_progress(|place| ProgressChange::Answer(place, answer));
         }
         self.refresh(RefreshCause::Moved);
-        self.play();
+        // A reader who has answered sees the verdict first.
+        match self.page.awaited_caption.take().filter(|_| reply == Reply::Skipped) {
+            Some(number) => self.show_caption(number, true),
+            None => self.play(),
+        }
+    }
+
+    /// Goes to the caption with this number, or to an open question before it, which the caption might answer.
+    pub(super) fn show_caption_in_tour(&mut self, number: usize, plays: bool) {
+        let Some(tour) = self.touring.snapshot() else { return };
+        let wanted = tour.caption_stops().nth(number.saturating_sub(1)).unwrap_or(tour.stops.len() - 1);
+        let target = tour.first_open_question().map_or(wanted, |question| question.min(wanted));
+        self.page.awaited_caption = (target < wanted).then_some(number);
+        if !plays || tour.at >= target {
+            return self.jump_to_stop(target);
+        }
+        if tour.at + 1 < target {
+            self.jump_to_stop(target - 1);
+        }
+        self.play_to_stop(Some(target));
     }
 
     pub(super) fn skip_open_questions(&mut self) {
@@ -198,7 +217,10 @@ impl Playground {
         }
         let pauses = is_lesson || self.pauses_at_captions();
         let waits = |index: &usize| pauses || tour.stops[*index].kind != StopKind::Caption;
-        let target = (tour.at + 1..tour.stops.len()).find(waits);
+        self.play_to_stop((tour.at + 1..tour.stops.len()).find(waits));
+    }
+
+    fn play_to_stop(&mut self, target: Option<usize>) {
         self.start_playing();
         if let Some(tour) = self.touring.tour_mut() {
             tour.target = target;

@@ -161,6 +161,12 @@ impl Tour {
         Some(self.questions[question].answers.iter().all(|it| matches!(it.expectation, Expectation::Beside(_))))
     }
 
+    /// Iterates over the indices of the stops that show a numbered caption.
+    pub fn caption_stops(&self) -> impl Iterator<Item = usize> {
+        let is_numbered = |stop: &Stop| stop.caption.is_some() && !matches!(stop.kind, StopKind::Ask(_));
+        (0..self.stops.len()).filter(move |index| is_numbered(&self.stops[*index]))
+    }
+
     pub fn is_at_last_stop(&self) -> bool {
         self.at + 1 == self.stops.len()
     }

@@ -1,0 +1,143 @@
+// @ts-check
+// Lets plain links such as `#failover:3` and `#failover:takeover` drive the page's figures. The build joins this module to embed.js.
+import { Figure } from "./figure.js";
+import { PIN_STYLE } from "./pin.js";
+
+// The line under a link is a background, because a text decoration would run through the number too.
+const LINK_STYLE = `
+a[data-paxos-caption] { text-decoration: none !important; border-radius: 3px; padding-block: 1px }
+a[data-paxos-caption]::after {
+  content: "\\2060" attr(data-paxos-caption); margin-inline: .45em .1em; padding: .1em .45em; border: 1px solid #8b8f96; border-radius: .45em;
+  font: 700 .72em/1 system-ui, sans-serif; vertical-align: .12em;
+}
+@media screen {
+  a[data-paxos-caption] { background: linear-gradient(currentColor 0 0) 0 100% / calc(100% - 1.6em) 1px no-repeat }
+  a[data-paxos-caption][aria-current] { color: inherit !important; background: #ffc83d4d; box-shadow: 0 0 0 2px #ffc83d4d }
+  a[data-paxos-caption][aria-current]::after { color: #fff; background: #1c1f24 }
+}
+@media (forced-colors: active) { a[data-paxos-caption][aria-current] { outline: 2px solid } }
+@media print { a[data-paxos-caption] { color: inherit !important } }`;
+
+// Routers report a click as a change of the address too, and a double click is one wish.
+const SAME_WISH_MILLISECONDS = 400;
+
+/** @type {Set<Figure>} */
+const figures = new Set();
+/** The figures that have seen the page's address. @type {WeakSet<Figure>} */
+const greeted = new WeakSet();
+let lastWish = { hash: "", time: 0 };
+let isStarted = false;
+let due = 0;
+
+/** @param {import("./figure.js").Player} player */
+export function addFigure(player) {
+  const figure = new Figure(player);
+  figures.add(figure);
+  updateFigures();
+  return figure;
+}
+
+/** @param {Figure} figure */
+export function removeFigure(figure) {
+  figures.delete(figure);
+  figure.remove();
+  updateFigures();
+}
+
+/** Looks at the page again soon. A page without a figure that has an id or a pin stays untouched. */
+export function updateFigures() {
+  due ||= setTimeout(() => {
+    due = 0;
+    if (!isStarted && [...figures].some((figure) => figure.id || figure.isPinned)) start();
+    if (isStarted) update();
+  });
+}
+
+/** Returns the figure and the caption that a fragment names. @param {string} hash */
+function targetOf(hash) {
+  let text = hash.slice(1);
+  try {
+    text = decodeURIComponent(text);
+  } catch {
+    // A stray percent sign is part of the id.
+  }
+  /** @param {string} sign */
+  const after = (sign) => {
+    const found = [...figures].filter(({ id }) => id && text.startsWith(id + sign)).toSorted((one, other) => other.id.length - one.id.length)[0];
+    // Chats add their own endings to an address.
+    const caption = found && /^[^\s?&#.]+/.exec(text.slice(found.id.length + 1))?.[0];
+    return caption ? { figure: found, caption } : undefined;
+  };
+  // Tools that turn every fragment into a slug replace the colon.
+  const slug = document.getElementById(text) ? undefined : after("-");
+  return after(":") ?? (slug?.figure.hasCaption(slug.caption) ? slug : undefined);
+}
+
+/** @param {unknown} link */
+function targetOfLink(link) {
+  if (!(link instanceof HTMLAnchorElement) || !link.hash) return undefined;
+  const page = (/** @type {Location | HTMLAnchorElement} */ { origin, pathname }) => origin + pathname.replace(/(index)?(\.html)?$/, "");
+  // mdBook's print.html holds all chapters, but its links still name their files.
+  const isInBook = link.origin === location.origin && location.pathname.endsWith("/print.html");
+  const isHere = link.getAttribute("href")?.startsWith("#") || page(link) === page(location) || isInBook;
+  return isHere ? targetOf(link.hash) : undefined;
+}
+
+function update() {
+  const links = new Map([...figures].map((figure) => [figure, new Map()]));
+  for (const link of document.querySelectorAll("a[href*='#']")) {
+    const target = targetOfLink(link);
+    if (target) links.get(target.figure)?.set(link, target.caption);
+  }
+  const boxes = [...figures].map((figure) => figure.box);
+  for (const [figure, own] of links) figure.setLinks(own, boxes);
+  const target = targetOf(location.hash);
+  if (target && !greeted.has(target.figure)) target.figure.open(target.caption, !keepsScrollPosition());
+  for (const figure of figures) if (figure.id) greeted.add(figure);
+}
+
+/** After a reload, the browser returns to where the reader was. */
+function keepsScrollPosition() {
+  const [visit] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
+  return visit?.name === location.href && visit.type !== "navigate" && scrollY > 0;
+}
+
+/** @param {string} hash */
+function follow(hash) {
+  const [target, time] = [targetOf(hash), performance.now()];
+  if (!target || (hash === lastWish.hash && time - lastWish.time < SAME_WISH_MILLISECONDS)) return;
+  lastWish = { hash, time };
+  target.figure.play(target.caption);
+}
+
+/** @param {MouseEvent} event */
+function clicked(event) {
+  const link = event.composedPath().find((it) => it instanceof HTMLAnchorElement);
+  if (!(link instanceof HTMLAnchorElement) || !targetOfLink(link)) return;
+  if (event.button !== 0 || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+  // A theme's router would load the page again, or scroll to its top.
+  event.preventDefault();
+  event.stopPropagation();
+  follow(link.hash);
+  try {
+    // The address can then be shared, and Back still leaves the page.
+    history.replaceState(history.state, "", location.href.split("#")[0] + link.hash);
+  } catch {
+    // A sandboxed page may not change its address.
+  }
+}
+
+function start() {
+  isStarted = true;
+  // A content security policy refuses a <style>, but not this.
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync(LINK_STYLE + PIN_STYLE);
+  document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
+  addEventListener("click", clicked, { capture: true });
+  addEventListener("hashchange", () => follow(location.hash));
+  addEventListener("scroll", () => figures.forEach((figure) => figure.scrolled()), { capture: true, passive: true });
+  addEventListener("resize", updateFigures);
+  addEventListener("transitionend", updateFigures);
+  new ResizeObserver(updateFigures).observe(document.documentElement);
+  new MutationObserver(updateFigures).observe(document.documentElement, { childList: true, subtree: true, attributeFilter: ["href"] });
+}
