@@ -18,6 +18,11 @@ const GLANCE = 120;
 /** Until then, the page scrolls because of a link, and pinned figures do not follow. */
 let quietUntil = 0;
 
+/** Lets pinned figures follow again at once, because the reader has taken over the scrolling. */
+export function endQuiet() {
+  quietUntil = 0;
+}
+
 export class Figure {
   #player;
   /** The name of each caption, or "" for one without. @type {string[] | null} */
@@ -64,7 +69,7 @@ export class Figure {
   }
 
   /** @param {import("./embed.d.ts").State} state */
-  moved({ caption, playing }) {
+  moved({ caption = null, playing }) {
     [this.#shown, this.#isPlaying] = [caption, playing];
     if (!playing && this.#requests === 0) this.#wanted = null;
     this.#markLinks();

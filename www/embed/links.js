@@ -1,6 +1,6 @@
 // @ts-check
 // Lets plain links such as `#failover:3` and `#failover:takeover` drive the page's figures. The build joins this module to embed.js.
-import { Figure } from "./figure.js";
+import { Figure, endQuiet } from "./figure.js";
 import { PIN_STYLE } from "./pin.js";
 
 // The line under a link is a background, because a text decoration would run through the number too.
@@ -136,6 +136,7 @@ function start() {
   addEventListener("click", clicked, { capture: true });
   addEventListener("hashchange", () => follow(location.hash));
   addEventListener("scroll", () => figures.forEach((figure) => figure.scrolled()), { capture: true, passive: true });
+  for (const type of ["wheel", "touchmove"]) addEventListener(type, endQuiet, { capture: true, passive: true });
   addEventListener("resize", updateFigures);
   addEventListener("transitionend", updateFigures);
   new ResizeObserver(updateFigures).observe(document.documentElement);

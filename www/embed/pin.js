@@ -76,8 +76,8 @@ export class Pin {
     this.#setSide(this.#text.length > 0 && fits ? side : null, text);
     if (!this.#side) return;
     // A box that could scroll holds a sticky figure back, even if it never does.
-    const [ancestors, scroller] = [[...ancestorsOf(box)], scrollerOf(box)];
-    for (const it of ancestors.slice(0, ancestors.indexOf(scroller)).filter(hasOverflowBox)) mark(it, "data-paxos-unclipped", "");
+    const scroller = scrollerOf(box);
+    for (const it of ancestorsOf(box)) if (!it.contains(scroller) && hasOverflowBox(it)) mark(it, "data-paxos-unclipped", "");
     if (side === "beside") {
       const overhang = Math.max(0, Math.min(marginBeside(column) - KEPT_MARGIN, 2 * WIDEST_FIGURE - width));
       mark(column, "data-paxos-column", "");

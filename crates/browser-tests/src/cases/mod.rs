@@ -15,6 +15,7 @@ mod element;
 mod embed;
 mod exercise;
 mod faults;
+mod figures;
 mod forced_colors;
 mod frame;
 mod gestures;
@@ -86,6 +87,7 @@ fn all() -> impl Iterator<Item = &'static Case> {
         embed::CASES,
         frame::CASES,
         element::CASES,
+        figures::CASES,
         hosts::CASES,
         offline::CASES,
         access::CASES,
