@@ -109,8 +109,10 @@ async fn timed_exercises_are_missed_retried_and_solved(fixture: Fixture) -> Resu
 }
 
 async fn a_timed_exercise_reports_a_dead_end_before_its_deadline(fixture: Fixture) -> Result<()> {
-    let page = opened(&fixture, &GO_ON.replace("at 600 expect", "at 300 expect")).await?;
-    command_node(&page, "n2", "Isolate").await?;
+    // One server leaves few moves to try, so the search ends soon in a debug build too.
+    let text = "paxos 1\nnodes 1\nask \"Choose blue.\" moves 1\nat 90 expect chosen \"blue\"\n";
+    let page = opened(&fixture, text).await?;
+    propose(&page, "n1", "red").await?;
     page.says("This looks like a dead end").await?;
     page.click("button", "Undo the last move").await?;
     page.says("0 moves").await?;
