@@ -38,8 +38,13 @@ impl StagePicture {
     }
 
     pub(super) fn with_sites(view: &View, sites: &[Site], corner: Point, width: f64, height: f64) -> Self {
-        let ring = |zoom: f64| Ring::of_view(width / zoom, height / zoom, view, sites);
-        let keeping = |size: ServerSize| ZOOMS.into_iter().find(|zoom| ring(*zoom).radius >= size.radius);
+        Self::zoomed_up_to(ZOOMS[0], view, sites, corner, (width, height))
+    }
+
+    pub(super) fn zoomed_up_to(most: f64, view: &View, sites: &[Site], corner: Point, size: (f64, f64)) -> Self {
+        let ring = |zoom: f64| Ring::of_view(size.0 / zoom, size.1 / zoom, view, sites);
+        let keeping =
+            |size: ServerSize| ZOOMS.into_iter().find(|zoom| *zoom <= most && ring(*zoom).radius >= size.radius);
         let zoom = keeping(ServerSize::MEDIUM).or_else(|| keeping(ServerSize::SMALL)).unwrap_or(1.0);
         Self { ring: ring(zoom), sites: sites.to_vec(), zoom, corner }
     }

@@ -13,7 +13,7 @@ use crate::export::ExportOptions;
 use crate::export::picture::animation::flights;
 use crate::export::picture::figure::draw_figure;
 use crate::export::picture::pen::{Pen, TextStyle, truncated, wrapped};
-use crate::export::picture::runs::{Pane, Rect, lay_out, panes, runs};
+use crate::export::picture::runs::{Pane, Rect, panes, runs};
 use crate::export::picture::slide::{run_at_end, without_hidden_messages};
 use crate::export::picture::stage::{StagePicture, draw_node};
 use crate::export::picture::svg::Svg;
@@ -28,6 +28,8 @@ const CAPTION_SIZE: f64 = 19.0;
 const LEADING: f64 = 26.0;
 /// With more servers and clients, the stage is taller, and two runs are stacked.
 const MAX_COMPACT_NODES: usize = 6;
+/// Larger servers would leave the messages no room to fly.
+const MAX_ZOOM: f64 = 1.2;
 /// A message's nose and trail reach this far beyond its label.
 const TOKEN_MARGIN: f64 = 24.0;
 
@@ -119,8 +121,9 @@ impl Film {
         let panes = place_panes(&pen, &session, TITLE_BASELINE + 12.0 + LEADING * lines as f64);
         let bottom = panes.iter().map(|pane| pane.body.corner.y + pane.body.height).fold(0.0, f64::max);
         let stages = runs(&session).zip(panes).map(|(run, pane)| {
-            let (stage, _) = lay_out(&run.view(), run.history().sites(), pane.body, false);
-            (pane, stage)
+            let Rect { corner, width, height } = pane.body;
+            let zoom = if width < TEXT_WIDTH { 1.0 } else { MAX_ZOOM };
+            (pane, StagePicture::zoomed_up_to(zoom, &run.view(), run.history().sites(), corner, (width, height)))
         });
         // Chat apps convert a GIF to a video, whose sides must be even.
         let (stages, height) = (stages.collect(), (bottom as usize + 12).next_multiple_of(2));
