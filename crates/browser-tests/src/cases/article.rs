@@ -24,11 +24,9 @@ async fn the_welcome_screen_leads_to_the_article(fixture: Fixture) -> Result<()>
 
 /// Follows a link of the English article, whichever tool has built the page.
 pub async fn a_phrase_moves_its_figure(page: &Page) -> Result<()> {
-    page.find("heading", starts_with("Half is not a majority")).await?;
-    let figure = "const within = (root) => [...root.querySelectorAll('*')].flatMap((one) =>
-            one.localName === 'paxos-playground' ? [one] : one.shadowRoot ? within(one.shadowRoot) : []);
-        const figure = within(document)[0];";
-    page.until("the figure is there", &format!("{figure} return figure")).await?;
-    page.script("document.querySelector('a[href$=\"#write:stale\"]').click()", vec![]).await?;
-    page.until("the figure shows the stale read", &format!("{figure} return figure.STATE")).await.map(|_| ())
+    let link = "const link = document.querySelector('a[href$=\"#write:stale\"]');";
+    page.until("the link has its number", &format!("{link} return link?.dataset.paxosCaption === '4'")).await?;
+    let listen = "addEventListener('moved', ({ detail }) => (window.shown = detail.caption), true);";
+    page.script(&format!("{link} {listen} link.click()"), vec![]).await?;
+    page.until("the figure shows the stale read", "return window.shown === 4").await.map(drop)
 }
