@@ -16,11 +16,12 @@ import { addStyle, readStrip, showStrip } from "./printout.js";
  */
 
 // An important rule of a shadow root outranks the page's.
-const IN_FLOW = "position: static !important; float: none !important; height: auto !important; min-height: 0 !important; max-height: none !important; overflow: visible !important";
+const IN_FLOW = `position: static !important; float: none !important; height: auto !important; min-height: 0 !important; max-height: none !important; overflow: visible !important;
+  break-inside: avoid; break-before: avoid`;
 const ON_PAPER = `
   #paper { display: none }
   @media print {
-    :host { ${IN_FLOW}; break-inside: avoid }
+    :host { ${IN_FLOW} }
     :host > :not(#paper) { display: none !important }
     #paper { display: block }
   }`;
@@ -156,7 +157,8 @@ export class Printout {
   refresh() {
     if (!this.#element.isConnected || !this.#paper.isConnected) return;
     // A file waits until the page is idle.
-    if (!this.#element.hasAttribute("src")) this.#showText();
+    if (this.#element.hasAttribute("src")) idle().then(() => this.#showText());
+    else this.#showText();
     due.add(this);
     if (!isDrawing) drawAll(this.#figure);
   }
@@ -181,7 +183,7 @@ export class Printout {
     const request = [language, element.getAttribute("moment"), element.getAttribute("end"), ...run].join("\t");
     if (request !== this.#shown) {
       const strip = textStrip(content, language);
-      showStrip(this.#paper, { ...strip, title: strip.title || element.title });
+      showStrip(this.#paper, { ...strip, title: strip.title || element.title || "Paxos Playground" });
       [this.#shown, this.#drawn] = [request, ""];
     }
     return content || !element.hasAttribute("src") ? request : "";

@@ -12,7 +12,7 @@ const ON_PAPER = `
   @media print {
     html, body { background: #fff !important; color-scheme: light !important }
     body > :not(section) { display: none !important }
-    body > section { display: block; box-sizing: border-box; height: 100vh; padding: 6px }
+    body > section { display: block; box-sizing: border-box; height: 100vh; padding: 4vh 8px }
   }`;
 
 /** @param {string} request @param {(stills: string) => void} done */

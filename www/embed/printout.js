@@ -7,9 +7,10 @@
 const STYLE = `
   figure { all: initial; display: flex; flex-direction: column; box-sizing: border-box; height: 100%; padding: 2px; background: #fff; color: #1c1f24;
     font: 12px/1.35 system-ui, sans-serif; overflow-wrap: anywhere; break-inside: avoid; print-color-adjust: exact; -webkit-print-color-adjust: exact }
-  ol { display: grid; grid-template-columns: repeat(var(--columns), minmax(0, 1fr)); grid-auto-rows: minmax(0, auto); gap: 10px 8px; min-height: 0; margin: 0; padding: 0 }
-  li { display: grid; grid-template: minmax(0, auto) 1fr / auto minmax(0, 1fr); gap: 6px; min-height: 0; break-inside: avoid }
-  li:not(:has(svg)) { grid-template-rows: auto }
+  ol { display: grid; grid-template-columns: repeat(var(--columns), minmax(0, 1fr)); gap: 8px; min-height: 0; margin: 0; padding: 0 }
+  li { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 6px; min-height: 0; break-inside: avoid }
+  ol:has(svg) { grid-auto-rows: minmax(0, auto) max-content }
+  ol:has(svg) > li { grid-row: span 2; grid-template-rows: subgrid }
   svg { grid-column: 1 / -1; box-sizing: border-box; width: 100%; height: auto; max-height: 100%; border: 1px solid #d5d2cb; border-radius: 9px; background: #fbfaf7 }
   b { align-self: start; min-width: 10px; padding: 0 3px; border: 1px solid #8b8f96; border-radius: 5px; font-size: 11px; line-height: 15px; text-align: center; white-space: nowrap }
   span { white-space: pre-line }
@@ -70,6 +71,8 @@ export function showStrip(paper, { title, columns, stills }) {
   root.replaceChildren();
   const figure = add(root, "figure");
   const list = add(figure, "ol");
+  // The stages shrink to fit a sheet. A longer strip would become illegible, so it breaks between rows.
+  if (stills.length <= Math.min(12, 4 * columns)) figure.style.maxHeight = "92vh";
   list.style.setProperty("--columns", String(columns));
   for (const { label, stage, lines } of stills) {
     const item = add(list, "li");

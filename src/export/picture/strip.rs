@@ -27,15 +27,20 @@ const GAP: f64 = 20.0;
 const FONT_SIZE: f64 = 18.0;
 const LEADING: f64 = 26.0;
 
-/// Returns the number of stills in a row, and their height in a row of [`ROW_WIDTH`]. Up to nine fit a sheet of paper.
+/// Returns the number of stills in a row, and their height in a row of [`ROW_WIDTH`].
 fn grid(session: &Session, count: usize) -> (usize, f64) {
+    let view = session.view_at(0);
+    let has_clients = view.nodes.len() > usize::from(view.node_count);
+    // A narrow stage must be tall, so that its clients stand above the servers and leave them the whole width.
+    let narrow = if has_clients { 320.0 } else { 250.0 };
     match (session.comparison().is_some(), count) {
         (false, ..=1) => (1, 320.0),
         (false, 2 | 4) => (2, 290.0),
+        (false, ..=8) if has_clients || view.node_count > 4 => (2, 275.0),
         (false, ..=9) => (3, 265.0),
-        (false, _) => (4, 250.0),
-        (true, ..=3) => (1, 310.0),
-        (true, _) => (2, 280.0),
+        (false, _) => (4, narrow),
+        (true, ..=4) => (1, 330.0),
+        (true, _) => (2, narrow + 36.0),
     }
 }
 
