@@ -55,10 +55,18 @@ pub fn length(outline: &Outline) -> u64 {
     outline.steps.as_ref().map_or(outline.scale.unit_of(outline.end), |steps| steps.len() as u64)
 }
 
-/// Places the marks on a track of `width` pixels, in the order of time. Where marks collide, the more important stays.
-pub fn place(outline: &Outline, secrets: Secrets, width: f64, colors: &ValueColors, lang: Lang) -> Vec<PlacedMark> {
+/// Places the marks on a track of `width` pixels, in the order of time. Where marks collide, the more important stays,
+/// and the `current` caption outranks the other captions.
+pub fn place(
+    outline: &Outline,
+    secrets: Secrets,
+    current: Option<usize>,
+    width: f64,
+    colors: &ValueColors,
+    lang: Lang,
+) -> Vec<PlacedMark> {
     let mut marks: Vec<&Mark> = outline.marks.iter().filter(|mark| !secrets.hide(mark)).collect();
-    marks.sort_by_key(|mark| rank(&mark.kind, colors));
+    marks.sort_by_key(|mark| (rank(&mark.kind, colors), current.is_none_or(|it| mark.kind != MarkKind::Caption(it))));
     let mut placed: Vec<PlacedMark> = Vec::new();
     for mark in marks {
         let at = if outline.steps.is_some() { mark.position as u64 } else { outline.scale.unit_of(mark.moment.tick) };
@@ -134,7 +142,7 @@ mod tests {
 
     fn placed(secrets: Secrets, width: f64) -> Vec<PlacedMark> {
         let session = Session::new(parse(RUN).expect("a scenario"));
-        place(&session.outline(), secrets, width, &session.history().value_colors(), Lang::En)
+        place(&session.outline(), secrets, None, width, &session.history().value_colors(), Lang::En)
     }
 
     fn names(secrets: Secrets, width: f64) -> String {
@@ -162,7 +170,8 @@ mod tests {
         assert_eq!(session.passed_caption_tick(), None);
         session.play_to(872);
         assert_eq!(session.passed_caption_tick(), Some(119));
-        let marks = place(&session.outline(), Secrets::default(), 1_000.0, &session.history().value_colors(), Lang::En);
+        let marks =
+            place(&session.outline(), Secrets::default(), None, 1_000.0, &session.history().value_colors(), Lang::En);
         let captions: Vec<_> = marks.iter().filter(|placed| placed.mark.kind.is_text()).map(|it| it.x).collect();
         assert!(captions.len() == 5 && captions[4] > 400.0, "{captions:?}");
     }

@@ -81,10 +81,14 @@ fn use_marks(props: &ScrubberProps, outline: &Shared<Outline>, width: Option<f64
         played: playground.is_exercise().then_some(shown.view.event_count),
         captions: shown.status.has_other_rules(),
     };
-    Shared::from(use_memo((outline.clone(), secrets, width, *lang), |(outline, secrets, width, lang)| {
-        let colors = playground.read(|session| session.history().value_colors());
-        width.map(|width| place(outline, *secrets, width, &colors, *lang)).unwrap_or_default()
-    }))
+    let current = playground.read(|session| shown.caption_number(session));
+    Shared::from(use_memo(
+        (outline.clone(), secrets, current, width, *lang),
+        |(outline, secrets, current, width, lang)| {
+            let colors = playground.read(|session| session.history().value_colors());
+            width.map(|width| place(outline, *secrets, *current, width, &colors, *lang)).unwrap_or_default()
+        },
+    ))
 }
 
 /// Moves the thumb and the played part of the track. With a clock, they follow it between renders.
