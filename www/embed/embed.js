@@ -198,7 +198,7 @@ import { addShelf, firstFrame, goOn, inTurn } from "./shelf.js";
       if (name === "height" && now && now !== "auto" && !parseFloat(now)) {
         console.warn(`Paxos Playground: height="${now}" is ignored. Expected pixels or auto.`);
       }
-      if (name === "height") this.#setHeight();
+      if (name === "height" || name === "pin") this.#setHeight();
       if (name === "id" || name === "pin") updateFigures();
       // Until the frame answers, changes can wait: the attributes are read then.
       if (!this.#frame) return;
@@ -462,8 +462,8 @@ import { addShelf, firstFrame, goOn, inTurn } from "./shelf.js";
         const title = titleOf(content, this.#language());
         if (this.#frame) this.#frame.title = this.title || (title ? `Paxos Playground: ${title}` : "Paxos Playground");
         if (content) await this.#ask("load", content);
+        if (given === this.#given) await this.#goToMoment();
         if (given !== this.#given) return;
-        this.#goToMoment();
         this.#reveal();
         if (this.hasAttribute("autoplay")) this.#seen?.observe(this);
         this.#tell("ready", { moment: this.#state?.moment ?? "0", height: this.#needed });
@@ -509,9 +509,10 @@ import { addShelf, firstFrame, goOn, inTurn } from "./shelf.js";
       this.#printout.show(null);
     }
 
-    #goToMoment() {
+    async #goToMoment() {
       const moment = this.getAttribute("moment");
-      if (moment) this.#post("go", { moment: /^\d+$/.test(moment) ? Number(moment) : moment });
+      // A wrong moment leaves the run at its start.
+      if (moment) await this.#ask("go", { moment }).catch((error) => error.reason === "moment" && this.#tell("failed", { ...error }));
     }
 
     // Autoplays once visible, unless the reader prefers reduced motion.
@@ -525,7 +526,7 @@ import { addShelf, firstFrame, goOn, inTurn } from "./shelf.js";
     #setHeight() {
       const asked = this.getAttribute("height");
       const border = this.#frame ? this.#frame.offsetHeight - this.#frame.clientHeight : 0;
-      const height = (asked === "auto" ? this.#needed && this.#needed + border : parseFloat(asked ?? "")) || Math.max(480, this.#least);
+      const height = (asked === "auto" ? this.#needed && this.#needed + border : parseFloat(asked ?? "")) || Math.max(480, this.hasAttribute("pin") ? 0 : this.#least);
       this.#style?.replaceSync(`:host { height: ${height}px }${STYLE}`);
     }
 

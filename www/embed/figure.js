@@ -11,7 +11,9 @@ import { boxOf, mark, viewOf } from "./surroundings.js";
  * @property {() => Promise<string[] | null>} readNames Reads the captions' names without starting the frame, if it can.
  */
 
-// Times in milliseconds. A scroll has ended after a pause of the first. The figure ignores links that pass faster than the second.
+// Times in milliseconds. A scroll that a link starts lasts at least the first, and ends with a pause of the second.
+// The figure ignores links that pass faster than the third.
+const OWN_SCROLL = 1200;
 const SCROLL_PAUSE = 250;
 const GLANCE = 120;
 
@@ -148,8 +150,9 @@ export class Figure {
   }
 
   /** Opens at a caption, because the page's address names it. @param {string} caption @param {boolean} scrolls */
-  open(caption, scrolls) {
-    quietUntil = performance.now() + 4 * SCROLL_PAUSE;
+  async open(caption, scrolls) {
+    quietUntil = performance.now() + OWN_SCROLL;
+    if (!this.#isSure) await this.#readNames();
     if (scrolls) {
       const isSame = (/** @type {string} */ other) => other === caption || (this.#numberOf(other) ?? NaN) === this.#numberOf(caption);
       this.#pin?.scrollTo([...this.#links].filter(([, other]) => isSame(other)).map(([link]) => link));
@@ -168,8 +171,9 @@ export class Figure {
     const distance = Math.min(room, Math.max(0, bottom - view.bottom + 12));
     this.#beingRead = this.#pin?.linkBeingRead();
     if (Math.abs(distance) < 2) return;
-    quietUntil = Math.max(quietUntil, performance.now() + SCROLL_PAUSE);
+    quietUntil = performance.now() + OWN_SCROLL;
     view.scroller.scrollBy({ top: distance, behavior });
+    this.#beingRead = this.#pin?.linkBeingRead();
   }
 
   /** Lets a pinned figure follow its text. */

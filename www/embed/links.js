@@ -102,12 +102,13 @@ function keepsScrollPosition() {
   return visit?.name === location.href && visit.type !== "navigate" && scrollY > 0;
 }
 
-/** @param {string} hash */
-function follow(hash) {
+/** @param {string} hash @param {boolean} isClick */
+function follow(hash, isClick) {
   const [target, time] = [targetOf(hash), performance.now()];
   if (!target || (hash === lastWish.hash && time - lastWish.time < SAME_WISH_MILLISECONDS)) return;
   lastWish = { hash, time };
-  target.figure.play(target.caption);
+  if (isClick) target.figure.play(target.caption);
+  else target.figure.open(target.caption, true);
 }
 
 /** @param {MouseEvent} event */
@@ -118,7 +119,7 @@ function clicked(event) {
   // A theme's router would load the page again, or scroll to its top.
   event.preventDefault();
   event.stopPropagation();
-  follow(link.hash);
+  follow(link.hash, true);
   try {
     // The address can then be shared, and Back still leaves the page.
     history.replaceState(history.state, "", location.href.split("#")[0] + link.hash);
@@ -134,9 +135,10 @@ function start() {
   sheet.replaceSync(LINK_STYLE + PIN_STYLE);
   document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
   addEventListener("click", clicked, { capture: true });
-  addEventListener("hashchange", () => follow(location.hash));
+  // A router may report the new address before the click arrives here.
+  addEventListener("hashchange", () => setTimeout(() => follow(location.hash, false), 50));
   addEventListener("scroll", () => figures.forEach((figure) => figure.scrolled()), { capture: true, passive: true });
-  for (const type of ["wheel", "touchmove"]) addEventListener(type, endQuiet, { capture: true, passive: true });
+  for (const type of ["wheel", "touchmove", "keydown"]) addEventListener(type, endQuiet, { capture: true, passive: true });
   addEventListener("resize", updateFigures);
   addEventListener("transitionend", updateFigures);
   new ResizeObserver(updateFigures).observe(document.documentElement);
