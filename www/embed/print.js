@@ -26,6 +26,8 @@ const ON_PAPER = `
     #paper { display: block }
   }`;
 
+const MAX_HOLD_MILLISECONDS = 20_000;
+
 const CAPTION = /^[ \t]*(?:at +\S+ +)?(?:(caption|prompt|ask) +(?:[a-z][\w-]* +)?("(?:\\.|[^"\\])*"(?: +zh +"(?:\\.|[^"\\])*")?)|branch\b)/gm;
 
 /**
@@ -45,7 +47,7 @@ function textStrip(content, language) {
 }
 
 /** @returns {Promise<unknown>} */
-const idle = () => new Promise((resolve) => (globalThis.requestIdleCallback ? requestIdleCallback(resolve, { timeout: 2000 }) : setTimeout(resolve, 200)));
+const idle = () => new Promise((resolve) => (typeof requestIdleCallback === "function" ? requestIdleCallback(resolve, { timeout: 2000 }) : setTimeout(resolve, 200)));
 
 /** The hidden frame. */
 class Printer {
@@ -92,23 +94,34 @@ class Printer {
 
 /** The printouts that may be out of date. @type {Set<Printout>} */
 const due = new Set();
-let isDrawing = false;
+/** Resolves when no printout is due. @type {Promise<void> | null} */
+let drawing = null;
+let holdsPrinting = false;
+
+/** mdBook's print.html opens the print dialog as soon as it has loaded. That call waits for the strips. */
+function holdPrinting() {
+  if (holdsPrinting || !location.pathname.endsWith("/print.html")) return;
+  holdsPrinting = true;
+  const print = window.print.bind(window);
+  const patience = () => new Promise((resolve) => setTimeout(resolve, MAX_HOLD_MILLISECONDS));
+  window.print = () => (drawing ? Promise.race([drawing, patience()]).then(() => print()) : print());
+}
 
 /** @param {Figure} figure */
 async function drawAll({ home, turn }) {
-  isDrawing = true;
+  holdPrinting();
   // The figures in view load first.
   await new Promise((resolve) => setTimeout(resolve, 500));
   await turn();
   /** @type {Printer | undefined} */
   let printer;
-  /** @param {string} request */
+  /** @param {string} request @returns {Promise<string>} */
   const draw = async (request, retries = 1) => {
     const stills = await (printer ??= new Printer(home)).draw(request);
     if (typeof stills === "string") return stills;
     printer.close();
     printer = undefined;
-    return stills === undefined && retries > 0 ? /** @type {Promise<string>} */ (draw(request, retries - 1)) : "";
+    return stills === undefined && retries > 0 ? draw(request, retries - 1) : "";
   };
   for (const printout of due) {
     await idle();
@@ -116,7 +129,7 @@ async function drawAll({ home, turn }) {
     await printout.update(draw);
   }
   printer?.close();
-  isDrawing = false;
+  drawing = null;
 }
 
 export class Printout {
@@ -160,7 +173,7 @@ export class Printout {
     if (this.#element.hasAttribute("src")) idle().then(() => this.#showText());
     else this.#showText();
     due.add(this);
-    if (!isDrawing) drawAll(this.#figure);
+    drawing ??= drawAll(this.#figure);
   }
 
   /** @param {(request: string) => Promise<string>} draw */
