@@ -126,8 +126,8 @@ fn states(session: &Session, stretches: &[Range<usize>]) -> Vec<Vec<View>> {
     events.sort_unstable();
     let mut views: Vec<View> = stretches.iter().enumerate().map(|(side, it)| view_at(side, it.start)).collect();
     let mut states = vec![views.clone()];
-    for (_, side, position) in events {
-        views[side] = view_at(side, position);
+    for together in events.chunk_by(|one, other| one.0 == other.0 && one.1 != other.1) {
+        together.iter().for_each(|&(_, side, position)| views[side] = view_at(side, position));
         states.push(views.clone());
     }
     if session.view().caption != views[0].caption {
