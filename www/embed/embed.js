@@ -433,7 +433,7 @@ import { addShelf, firstFrame, goOn, inTurn } from "./shelf.js";
       const src = this.getAttribute("src");
       if (src) return { scenario: await (this.#file ??= fileAt(src, this.baseURI)) };
       const link = this.getAttribute("link");
-      if (link) return { link: link.replace(/^.*#/, "") };
+      if (link) return { link };
       // The element's text may not be fully parsed yet.
       const page = this.ownerDocument;
       if (page.readyState === "loading") await new Promise((resolve) => page.addEventListener("DOMContentLoaded", resolve, { once: true }));
