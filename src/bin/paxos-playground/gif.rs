@@ -3,16 +3,20 @@
 use super::cancellation;
 use super::png::Renderer;
 use super::progress::Progress;
-use paxos_playground::export::ExportOptions;
 use paxos_playground::export::picture::gif::{Film, GifEncoder, MAX_EVENTS, MAX_SECONDS};
+use paxos_playground::export::{ExportError, ExportOptions};
 use paxos_playground::session::Session;
 
 /// Returns the file, or `None` after Ctrl-C.
 pub fn make(run: &Session, options: &ExportOptions) -> Result<Option<Vec<u8>>, String> {
+    let played = run.comparison().into_iter().chain([run]).map(|run| run.view().frontier).max().unwrap_or_default();
+    if options.from > played {
+        return Err(ExportError::Empty { played }.to_string());
+    }
     let mut film = Film::new(run, options).map_err(|refused| {
         format!(
-            "a GIF holds at most {MAX_EVENTS} events and {MAX_SECONDS} seconds. Choose a part, such as --from {} --to {}.",
-            options.from, refused.latest_end
+            "a GIF holds at most {MAX_EVENTS} events and {MAX_SECONDS} seconds. Choose a part, such as --from {} --to {}+{}.",
+            options.from, refused.latest_end.tick, refused.latest_end.events
         )
     })?;
     cancellation::listen();
