@@ -9,7 +9,7 @@ use paxos_playground::i18n::Lang;
 use paxos_playground::i18n::shell::bilingual;
 use paxos_playground::scenario::{Statement, parse};
 use paxos_playground::session::Session;
-use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, html};
+use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, html};
 
 pub fn path(lang: Lang) -> &'static str {
     lang.pick("articles/zookeeper.html", "articles/zh/zookeeper.html")
@@ -18,7 +18,7 @@ pub fn path(lang: Lang) -> &'static str {
 pub fn page(site: &Site, lang: Lang) -> Result<Page> {
     let source = lang.pick("zookeeper.md", "zookeeper.zh.md");
     let markdown = std::fs::read_to_string(format!("www/articles/{source}"))?;
-    let events: Vec<_> = Parser::new_ext(&markdown, Options::ENABLE_SMART_PUNCTUATION).collect();
+    let events: Vec<_> = Parser::new(&markdown).collect();
     let (title, description) = opening(&events);
     let root = root_of(path(lang));
     let mut text = String::new();
