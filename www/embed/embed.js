@@ -73,8 +73,6 @@ import { addShelf, firstFrame, goOn, inTurn } from "./shelf.js";
   /** @param {Failure} failure */
   const canRetry = ({ reason }) => reason === "load" || reason === "stopped";
 
-  let elements = 0;
-
   // ----- the element
 
   /** @implements {Declared} */
@@ -141,7 +139,6 @@ import { addShelf, firstFrame, goOn, inTurn } from "./shelf.js";
 
     // Style sheets, observers and listeners belong to one window, and the element may have moved to another.
     connectedCallback() {
-      elements += 1;
       const { defaultView: view, documentElement, body } = this.ownerDocument;
       if (!view) return;
       this.#style = new view.CSSStyleSheet();
@@ -176,7 +173,6 @@ import { addShelf, firstFrame, goOn, inTurn } from "./shelf.js";
     connectedMoveCallback() {}
 
     disconnectedCallback() {
-      elements -= 1;
       if (this.#figure) removeFigure(this.#figure);
       this.#figure = undefined;
       this.#listeners?.abort();
@@ -288,7 +284,7 @@ import { addShelf, firstFrame, goOn, inTurn } from "./shelf.js";
       frame.addEventListener("load", () => this.#knock());
       this.#frame = frame;
       this.#showTitle();
-      if (elements > 1) addShelf(this.ownerDocument, new URL("icon.svg", here));
+      addShelf(this.ownerDocument, new URL("icon.svg", here));
       inTurn(() => {
         if (this.#frame !== frame) return;
         this.#room.append(frame);
