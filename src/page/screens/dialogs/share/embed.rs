@@ -2,7 +2,7 @@
 
 use super::Sharing;
 use super::embed_code::{EmbedFormat, FrameOptions};
-use super::link::length_warning;
+use super::link::{length_warning, moment_switch};
 use super::links::{Audience, markdown_link, task_alone};
 use crate::i18n::Lang;
 use crate::i18n::dialogs::DialogLabels;
@@ -57,6 +57,9 @@ pub(super) fn EmbedTab(EmbedProps { sharing, playground }: &EmbedProps) -> Html 
             {labelled(SharingWords::of(lang).format, &formats, *format, &choose)}
             if sharing.links.is_task {
                 {row(words.holds, sharing.audience_switch(words.holds))}
+            }
+            if audience == Audience::Anyone && playground.shown().view.position > 0 {
+                {moment_switch(sharing, playground.shown().view.moment)}
             }
             if let (Some(address), None) = (sharing.address(audience), *format) {
                 <CopyButton name={words.copy_markdown} text={markdown_link(&sharing.title, &address)} main={Icon::Link} {lang} />

@@ -73,8 +73,9 @@ impl FrameOptions {
 
     pub fn element(&self, site: &str, scenario: &Scenario, moment: Option<Moment>) -> String {
         let text = format(scenario).replace('&', "&amp;").replace('<', "&lt;");
-        // These would start the tags of a site's templates, and a blank line would end the HTML in a Markdown file.
+        // These would start a template's tag or a fence, and a blank line would end the HTML in a Markdown file.
         let text = text.replace("{{", "&#123;&#123;").replace("{%", "&#123;%");
+        let text = text.replace("```", "&#96;&#96;&#96;").replace("~~~", "&#126;&#126;&#126;");
         let line = |line: &str| format!("{line}{}", if line.trim().is_empty() { "&#10;" } else { "\n" });
         let text: String = text.lines().map(line).collect();
         element_with(site, &self.words(moment, "\"").join(" "), &format!("<pre>\n{text}</pre>"))
@@ -146,7 +147,7 @@ mod tests {
         let scenario = parse(AWKWARD).expect("a scenario");
         let element = options().element("/", &scenario, Some(Moment::at_tick(5)));
         assert!(element.contains(" theme=\"dark\" autoplay moment=\"5+0\" height=\"auto\"><pre>\n"), "{element}");
-        assert!(element.contains("&lt;/pre> &amp;lt; &#123;&#123;x}}") && !element.contains("\n\n"), "{element}");
+        assert!(element.contains("&#96; &lt;/pre> &amp;lt; &#123;&#123;x}}") && !element.contains("\n\n"), "{element}");
         let block = options().block("/", scenario, None);
         assert!(block.contains("\n````paxos\npaxos 1\n# embed: theme=dark autoplay height=auto id=a\n"), "{block}");
         assert!(block.ends_with("\n````\n") && block.matches("embed:").count() == 1, "{block}");

@@ -2,6 +2,7 @@
 
 use super::links::Audience;
 use super::{Sharing, page_address, qr};
+use crate::engine::sim::Moment;
 use crate::i18n::dialogs::DialogLabels;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::with_thousands_separators;
@@ -76,11 +77,15 @@ fn offer(sign: Icon, name: &'static str, about: &'static str, button: Option<Htm
 }
 
 fn own_options(props: &DialogProps, sharing: &Sharing) -> Html {
-    let (words, view, options) = (DialogLabels::of(sharing.lang), &props.shown.view, sharing.choices.options);
-    let here = fill(words.share_here, &[("moment", &view.moment)]);
+    html! { <>{moment_switch(sharing, props.shown.view.moment)}{branch_switch(props, sharing)}</> }
+}
+
+pub(super) fn moment_switch(sharing: &Sharing, moment: Moment) -> Html {
+    let words = DialogLabels::of(sharing.lang);
+    let here = fill(words.share_here, &[("moment", &moment)]);
     let moments = [(false, words.share_from_start), (true, &here)];
     let choose = changes(&sharing.choices, |choices, here| choices.options.here = here);
-    html! { <>{labelled(words.share_moment, &moments, options.here, &choose)}{branch_switch(props, sharing)}</> }
+    labelled(words.share_moment, &moments, sharing.choices.options.here, &choose)
 }
 
 /// Renders nothing for a run with one branch.
