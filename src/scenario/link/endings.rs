@@ -51,10 +51,11 @@ fn query_without_ending(query: &str) -> &str {
     let lower = query.to_ascii_lowercase();
     let starts = ["?", "&", "#"].iter().chain(&ESCAPED_ENDINGS).filter_map(|start| lower.find(start));
     let mut rest = &lower[..starts.min().unwrap_or(lower.len())];
+    let has_own_bracket = rest.contains('(');
     let without_stop = |rest: &str| {
         let shorter = ESCAPED_CHINESE_STOPS.iter().find_map(|stop| rest.strip_suffix(stop));
         let shorter = shorter.or_else(|| rest.strip_suffix(['.', ',', ';', ']']));
-        shorter.or_else(|| rest.strip_suffix(')').filter(|_| !rest.contains('('))).map(str::len)
+        shorter.or_else(|| rest.strip_suffix(')').filter(|_| !has_own_bracket)).map(str::len)
     };
     while let Some(length) = without_stop(rest) {
         rest = &rest[..length];
