@@ -40,7 +40,7 @@ pub(super) fn has_version(text: &str) -> bool {
 }
 
 fn bare(piece: &str) -> &str {
-    without_ending(piece.trim_start_matches(is_punctuation))
+    without_ending(piece.trim_start_matches(|first| is_punctuation(first) && !matches!(first, '?' | '&')))
 }
 
 fn is_punctuation(character: char) -> bool {

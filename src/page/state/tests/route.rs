@@ -70,7 +70,7 @@ fn following_a_link_saves_the_last_change_with_the_entry_that_it_leaves() {
     tab.command("crash n2");
     tab.go(&link_to_41());
     tab.idle();
-    assert_eq!(tab.fragment(), link_to_41());
+    assert_eq!(tab.fragment(), "#first-run/41-1");
     assert_eq!(tab.new_tab("").down(), "n2 n3");
     tab.back();
     assert_eq!(tab.down(), "n2 n3");
@@ -195,6 +195,6 @@ fn back_and_forward_walk_through_the_examples_however_fast_they_were_opened() {
     tab.forward();
     tab.forward();
     tab.idle();
-    assert_eq!((tab.title(), tab.fragment()), (&*titles[1], tab.share()));
+    assert_eq!((tab.title(), &*tab.fragment()), (&*titles[1], "#duplicate"));
     assert_eq!(tab.store.other_runs(0).len(), 1, "an unchanged example was saved");
 }

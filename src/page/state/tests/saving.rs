@@ -58,7 +58,7 @@ fn viewing_a_link_keeps_the_saved_run() {
     assert_eq!(viewer.moment(), "41+1");
     viewer.step_to("42+1");
     viewer.reload();
-    assert_eq!((&*viewer.moment(), &*viewer.down(), viewer.fragment()), ("42+1", "", viewer.share()));
+    assert_eq!((&*viewer.moment(), &*viewer.down(), &*viewer.fragment()), ("42+1", "", "#first-run/42-1"));
     assert_eq!(viewer.new_tab("").down(), "n3");
 }
 
