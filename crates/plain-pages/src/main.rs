@@ -33,7 +33,7 @@ impl Site {
 
     /// Writes an SVG as a PNG. A machine without fonts gets a warning, because the pages work without their previews.
     fn write_png(&self, path: &str, svg: &str) -> Result<()> {
-        match png::render(svg) {
+        match png::Renderer::new().and_then(|renderer| renderer.png(svg)) {
             Ok(bytes) => self.write(path, bytes)?,
             Err(why) => eprintln!("{path} is left out: {why}"),
         }
