@@ -41,16 +41,7 @@ write("mdbook/src/SUMMARY.md", "# Summary\n\n- [A late message](index.md)\n- [Zo
 write("mdbook/src/index.md", lesson);
 write("mdbook/src/article.md", article);
 
-write(
-  "mkdocs/mkdocs.yml",
-  JSON.stringify({
-    site_name: "Lessons",
-    use_directory_urls: false,
-    theme: { name: "material", font: false },
-    extra_javascript: [`${playground}www/blocks.js`],
-    markdown_extensions: [{ "pymdownx.superfences": { custom_fences: [{ name: "paxos", class: "paxos" }] } }],
-  }),
-);
+follow("Material for MkDocs", "mkdocs", (text) => `site_name: Lessons\nuse_directory_urls: false\ntheme: { name: material, font: false }\n${text}`);
 write("mkdocs/docs/index.md", lesson);
 write("mkdocs/docs/article.md", article);
 

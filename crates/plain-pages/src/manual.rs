@@ -101,8 +101,9 @@ fn target(link: &str) -> Option<String> {
     if link.starts_with('#') || link.contains("://") {
         return Some(link.to_owned());
     }
-    if link.ends_with("www/articles/zookeeper.md") {
-        return Some(format!("../{}", crate::article::path(Lang::En)));
+    let articles = [(Lang::En, "articles/zookeeper.md"), (Lang::Zh, "articles/zookeeper.zh.md")];
+    if let Some((lang, _)) = articles.into_iter().find(|(_, source)| link.ends_with(source)) {
+        return Some(format!("../{}", crate::article::path(lang)));
     }
     // The build flattens the folders of `www/`, and moves its other files to the top of the site.
     if let Some(source) = link.trim_start_matches("../").strip_prefix("www/") {
