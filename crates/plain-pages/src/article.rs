@@ -4,6 +4,7 @@ use crate::Site;
 use crate::manual::{opening, text_inside};
 use crate::page::{PREVIEW, Page, escaped, root_of};
 use anyhow::{Context, Result};
+use paxos_playground::engine::sim::Moment;
 use paxos_playground::export::{ExportOptions, Format};
 use paxos_playground::i18n::Lang;
 use paxos_playground::i18n::shell::bilingual;
@@ -60,7 +61,7 @@ fn with_stills<'a>(site: &Site, events: &[Event<'a>], lang: Lang) -> Result<Vec<
 fn strip(scenario: &str, lang: Lang) -> Result<(String, String)> {
     let mut run = Session::new(parse(scenario)?);
     run.play_out();
-    let options = ExportOptions { chinese: lang == Lang::Zh, ..ExportOptions::up_to_here(&run) };
+    let options = ExportOptions { to: Moment::END, chinese: lang == Lang::Zh, ..ExportOptions::up_to_here(&run) };
     let svg = Format::of("strip").context("there is no format for strips")?.write(&run, &options)?;
     let captions = run.scenario().body.iter().filter_map(|line| match &line.what {
         Statement::Caption(caption) => bilingual(lang, caption),
