@@ -8,7 +8,7 @@ use paxos_playground::engine::sim::Moment;
 use paxos_playground::export::{ExportOptions, Format};
 use paxos_playground::i18n::Lang;
 use paxos_playground::i18n::shell::bilingual;
-use paxos_playground::scenario::{Statement, parse};
+use paxos_playground::scenario::parse;
 use paxos_playground::session::Session;
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, html};
 
@@ -63,9 +63,7 @@ fn strip(scenario: &str, lang: Lang) -> Result<(String, String)> {
     run.play_out();
     let options = ExportOptions { to: Moment::END, chinese: lang == Lang::Zh, ..ExportOptions::up_to_here(&run) };
     let svg = Format::of("strip").context("there is no format for strips")?.write(&run, &options)?;
-    let captions = run.scenario().body.iter().filter_map(|line| match &line.what {
-        Statement::Caption(caption) => bilingual(lang, caption),
-        _ => None,
-    });
-    Ok((svg, captions.collect::<Vec<_>>().join(" ")))
+    let captions: Vec<_> = run.scenario().body.iter().filter_map(|line| line.what.caption()).collect();
+    let texts: Vec<_> = captions.iter().filter_map(|caption| bilingual(lang, caption)).collect();
+    Ok((svg, texts.join(" ")))
 }

@@ -3,8 +3,9 @@
 use crate::engine::node::Quorums;
 use crate::page::state::{Departure, ExpectationCounts, ScenarioStatus};
 use crate::part;
-use crate::scenario::{Bilingual, Scenario, Settings, Statement, gallery, parse};
+use crate::scenario::{Bilingual, Scenario, Settings, gallery, parse};
 use crate::session::{Session, View};
+use std::borrow::Cow;
 
 /// Returns the status after a run was opened or its commands changed. `previous` is the previously open run. A
 /// frame has no gallery to compare with, which saves its download.
@@ -79,11 +80,8 @@ pub fn original_of(scenario: &Scenario) -> Option<Scenario> {
     candidates.filter_map(|entry| parse(entry.text).ok()).find(|original| original.title == scenario.title)
 }
 
-fn captions(scenario: &Scenario) -> impl Iterator<Item = &Bilingual> {
-    scenario.body.iter().filter_map(|item| match &item.what {
-        Statement::Caption(words) | Statement::Prompt(words) => Some(words),
-        _ => None,
-    })
+fn captions(scenario: &Scenario) -> impl Iterator<Item = Cow<'_, Bilingual>> {
+    scenario.body.iter().filter(|item| item.what.is_numbered()).filter_map(|item| item.what.caption())
 }
 
 #[cfg(test)]
