@@ -52,6 +52,10 @@ impl fmt::Display for ShortAddress {
 
 /// Returns the gallery's name that an unknown one may be a typo of.
 pub(crate) fn closest_name(name: &str) -> Option<&'static str> {
+    // The checker prints link errors too, and its download must not contain the gallery.
+    if cfg!(all(feature = "checker", not(feature = "export"))) {
+        return None;
+    }
     closest(name, &entries().iter().map(|entry| entry.name).collect::<Vec<_>>())
 }
 
