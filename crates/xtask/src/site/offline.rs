@@ -10,7 +10,9 @@ use std::path::Path;
 /// The worker stores all that a browser shows or runs, except the plain copies of the lessons, which the page has too.
 fn is_stored(name: &str) -> bool {
     let extensions = [".html", ".js", ".css", ".wasm", ".svg", ".png", ".json", ".webmanifest"];
-    extensions.iter().any(|extension| name.ends_with(extension)) && !name.starts_with("lessons/")
+    // Only a browser without scripts shows the article's pictures, and it runs no worker.
+    let is_fallback = name.starts_with("articles/") && name.ends_with(".svg");
+    extensions.iter().any(|extension| name.ends_with(extension)) && !name.starts_with("lessons/") && !is_fallback
 }
 
 /// Moves the worker to the top of `site`, from where it can serve the whole site. The files must not change afterwards.
