@@ -28,7 +28,7 @@ const ON_PAPER = `
 
 const MAX_HOLD_MILLISECONDS = 20_000;
 
-const CAPTION = /^[ \t]*(?:at +\S+ +)?(?:(caption|prompt|ask) +(?:[a-z][\w-]* +)?("(?:\\.|[^"\\])*"(?: +zh +"(?:\\.|[^"\\])*")?)|branch\b)/gm;
+const CAPTION = /^[ \t]*(?:at +\S+ +)?(?:(caption|prompt|ask) +(?:[a-z][\w-]* +){0,2}("(?:\\.|[^"\\])*"(?: +zh +"(?:\\.|[^"\\])*")?)?|branch\b|code[ \t]*$)/gim;
 
 /**
  * Returns the captions up to the first question or task, without stages.
@@ -37,11 +37,12 @@ const CAPTION = /^[ \t]*(?:at +\S+ +)?(?:(caption|prompt|ask) +(?:[a-z][\w-]* +)
  */
 function textStrip(content, language) {
   const stills = [];
-  for (const [, keyword, texts] of (content && "scenario" in content ? content.scenario : "").matchAll(CAPTION)) {
+  for (const [, keyword, texts = '""'] of (content && "scenario" in content ? content.scenario : "").matchAll(CAPTION)) {
     if (!keyword) break;
     const text = titleOf({ scenario: `title ${texts}` }, language).replace(/\*\*|`/g, "");
-    stills.push({ label: keyword === "ask" ? "?" : String(stills.length + 1), stage: "", lines: [text] });
-    if (keyword === "ask") break;
+    const isQuestion = keyword.toLowerCase() === "ask";
+    stills.push({ label: isQuestion ? "?" : String(stills.length + 1), stage: "", lines: [text] });
+    if (isQuestion) break;
   }
   return { title: titleOf(content, language), columns: 1, stills };
 }
