@@ -18,14 +18,14 @@ a[data-paxos-caption]::after {
 @media (forced-colors: active) { a[data-paxos-caption][aria-current] { outline: 2px solid } }
 @media print { a[data-paxos-caption] { color: inherit !important } }`;
 
-// Routers report a click as a change of the address too, and a double click is one wish.
-const SAME_WISH_MILLISECONDS = 400;
+// Routers report a click as a change of the address too, and a double click should play only once.
+const REPEAT_MILLISECONDS = 400;
 
 /** @type {Set<Figure>} */
 const figures = new Set();
-/** The figures that have seen the page's address. @type {WeakSet<Figure>} */
-const greeted = new WeakSet();
-let lastWish = { hash: "", time: 0 };
+/** The figures that have already been matched against the page's address. @type {WeakSet<Figure>} */
+const initialized = new WeakSet();
+let lastFollowed = { hash: "", time: 0 };
 let isStarted = false;
 let due = 0;
 
@@ -65,7 +65,7 @@ function targetOf(hash) {
   const after = (sign) => {
     const found = [...figures].filter(({ id }) => id && text.startsWith(id + sign)).toSorted((one, other) => other.id.length - one.id.length)[0];
     // Chats add their own endings to an address.
-    const caption = found && /^[^\s?&#.]+/.exec(text.slice(found.id.length + 1))?.[0];
+    const caption = found && /^(?:[\w-]+|.+)/.exec(text.slice(found.id.length + 1))?.[0];
     return caption ? { figure: found, caption } : undefined;
   };
   // Tools that turn every fragment into a slug replace the colon.
@@ -92,8 +92,8 @@ function update() {
   const boxes = [...figures].map((figure) => figure.box);
   for (const [figure, own] of links) figure.setLinks(own, boxes);
   const target = targetOf(location.hash);
-  if (target && !greeted.has(target.figure)) target.figure.open(target.caption, !keepsScrollPosition());
-  for (const figure of figures) if (figure.id) greeted.add(figure);
+  if (target && !initialized.has(target.figure)) target.figure.open(target.caption, !keepsScrollPosition());
+  for (const figure of figures) if (figure.id) initialized.add(figure);
 }
 
 /** After a reload, the browser returns to where the reader was. */
@@ -105,8 +105,8 @@ function keepsScrollPosition() {
 /** @param {string} hash @param {boolean} isClick */
 function follow(hash, isClick) {
   const [target, time] = [targetOf(hash), performance.now()];
-  if (!target || (hash === lastWish.hash && time - lastWish.time < SAME_WISH_MILLISECONDS)) return;
-  lastWish = { hash, time };
+  if (!target || (hash === lastFollowed.hash && time - lastFollowed.time < REPEAT_MILLISECONDS)) return;
+  lastFollowed = { hash, time };
   if (isClick) target.figure.play(target.caption);
   else target.figure.open(target.caption, true);
 }
