@@ -37,12 +37,7 @@ pub(crate) fn runs(session: &Session) -> impl Iterator<Item = &Session> {
     std::iter::once(session).chain(session.comparison())
 }
 
-/// Draws the stage at the session's cursor, or both stages if the session has a comparison run.
-pub(crate) fn draw_stages(pen: &mut Pen, session: &Session, rect: Rect) {
-    draw_runs(pen, session, rect, false);
-}
-
-/// Like [`draw_stages`], with the table of each log below its stage if `has_tables` is set.
+/// Draws the stage of each run at its cursor. `has_tables` adds the table of each log below its stage.
 pub(crate) fn draw_runs(pen: &mut Pen, session: &Session, rect: Rect, has_tables: bool) {
     for (run, pane) in runs(session).zip(panes(pen, session, rect)) {
         let view = without_hidden_messages(run, run.view());

@@ -1,7 +1,7 @@
 //! The `strip` format, which shows a stage for each caption. It also draws them one by one, and for a printed figure.
 
 use super::pen::{Pen, TextStyle, truncated, wrapped};
-use super::runs::{Rect, draw_stages};
+use super::runs::{Rect, draw_runs};
 use super::slide::{Heading, MARGIN, WIDTH, finish_slide};
 use super::storyboard::{Still, storyboard};
 use crate::drawing::draw::text_width;
@@ -102,7 +102,7 @@ fn draw_still(pen: &mut Pen, run: &mut Session, still: &Still<'_>, rect: Rect) -
     let (palette, left, top) = (pen.palette, rect.corner.x, rect.corner.y + rect.height + 12.0);
     rect.draw(pen, 14.0, "none", palette.line);
     still.seek(run);
-    draw_stages(pen, run, rect);
+    draw_runs(pen, run, rect, false);
     let badge = (text_width(&still.label, 15.0) + 12.0).max(LEADING);
     Rect::new(left, top, badge, LEADING).draw(pen, 7.0, palette.panel, palette.dim);
     pen.text(Point::new(left + badge / 2.0, top + 18.5), &still.label, TextStyle::plain(15.0, palette.ink).bold());
@@ -130,7 +130,7 @@ pub(crate) fn printout(session: &Session, options: &ExportOptions) -> String {
         let mut stage = String::new();
         if index < MAX_STILLS {
             still.seek(&mut run);
-            draw_stages(&mut pen, &run, rect);
+            draw_runs(&mut pen, &run, rect, false);
             let heading = Heading { title: String::new(), moment: still.label.clone(), caption: vec![], width: 0.0 };
             stage = finish_slide(&mut pen, (rect.width, height), &heading);
         }

@@ -8,7 +8,7 @@ use crate::i18n::Lang;
 use crate::page::browser::loader;
 use crate::page::browser::platform::{self, Listener};
 use crate::page::effects::RunController;
-use crate::page::state::embed::{find_caption, host_moment, named_caption, requested_scenario};
+use crate::page::state::embed::{find_caption, host_moment, named_caption};
 use crate::page::state::parts::PartSet;
 use crate::page::state::run::open_link;
 use crate::page::state::{DisplayedRun, PageAction, PlaybackAction, RunAction, Theme};
@@ -86,11 +86,7 @@ fn listen_to_host(playground: RunController, loaded: Rc<RefCell<Cursor>>) -> Opt
     let on_request = move |event: Event| {
         let detail = Reflect::get(&event, &"detail".into()).ok().and_then(|detail| detail.as_string());
         let request = detail.unwrap_or_default();
-        let parts = match request.strip_prefix("link\t") {
-            Some(link) => PartSet::of_link(link, loader::loaded()),
-            None => requested_scenario(&request).map(|scenario| PartSet::of_scenario(&scenario)),
-        };
-        let parts = parts.unwrap_or(PartSet::NONE);
+        let parts = PartSet::of_request(&request, loader::loaded()).unwrap_or(PartSet::NONE);
         if !loader::loaded().contains(parts) {
             // frame.js keeps this request and all later ones, and sends them again when the parts have arrived.
             send_to_host("busy", &[&request]);

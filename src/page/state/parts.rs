@@ -2,6 +2,7 @@
 //!
 //! An action that lacks a part waits for it, while the open run stays usable. So whatever the page shows has its parts.
 
+use super::embed::requested_scenario;
 use super::route::{Place, RouteAction};
 use super::storage::stuck::StuckCode;
 use super::storage::{Startup, Visit};
@@ -59,12 +60,20 @@ impl PartSet {
     }
 
     /// Returns `None` if the link is broken. Only the gallery knows what a short address needs.
-    pub fn of_link(link: &str, loaded: Self) -> Option<Self> {
+    fn of_link(link: &str, loaded: Self) -> Option<Self> {
         let gallery = Self::named(["page"]);
         match ShortAddress::find(link) {
             Some(_) if !loaded.contains(gallery) => Some(gallery),
             Some(address) => address.scenario().ok().map(|scenario| Self::of_scenario(&scenario)),
             None => link::decode(link).ok().map(|link| Self::of_scenario(&link.scenario)),
+        }
+    }
+
+    /// Returns `None` unless this request of a frame's host opens a run.
+    pub fn of_request(request: &str, loaded: Self) -> Option<Self> {
+        match request.strip_prefix("link\t") {
+            Some(link) => Self::of_link(link, loaded),
+            None => requested_scenario(request).map(|scenario| Self::of_scenario(&scenario)),
         }
     }
 

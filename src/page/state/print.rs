@@ -3,7 +3,7 @@
 //! Its tab-separated fields are the language, `moment`, `end`, the word `scenario` or `link`, and the text.
 //! An element without content has the word `first`.
 
-use super::embed::{host_moment, requested_scenario};
+use super::embed::{host_moment, named_caption};
 use super::parts::PartSet;
 use crate::engine::sim::Moment;
 use crate::export::ExportOptions;
@@ -14,11 +14,7 @@ use crate::session::Session;
 
 /// Returns the parts that a request needs. Ask again once they have loaded.
 pub fn needed_parts(request: &str, loaded: PartSet) -> PartSet {
-    let run = request.splitn(4, '\t').nth(3).unwrap_or_default();
-    let of_run = match run.strip_prefix("link\t") {
-        Some(link) => PartSet::of_link(link, loaded),
-        None => requested_scenario(run).map(|scenario| PartSet::of_scenario(&scenario)),
-    };
+    let of_run = request.splitn(4, '\t').nth(3).and_then(|run| PartSet::of_request(run, loaded));
     PartSet::named(["print"]) | of_run.unwrap_or_else(|| PartSet::named([ProtocolName::default().word()]))
 }
 
@@ -32,7 +28,7 @@ pub fn printed_run(request: &str) -> Option<(Session, ExportOptions)> {
     };
     session.play_story();
     let story = session.story();
-    let moment_of = |given: &str| match given.trim().strip_prefix("caption:") {
+    let moment_of = |given: &str| match named_caption(given) {
         Some(name) => {
             let number = session.scenario().caption_number(name)?;
             story.iter().find(|text| text.number == Some(number)).map(|text| text.moment)
