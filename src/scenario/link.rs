@@ -125,7 +125,7 @@ pub fn encode(link: &RunLink) -> Result<String, LinkError> {
 ///
 /// Ignores the URL before it, white space, surrounding punctuation and endings such as `?from=timeline`, and decodes
 /// percent escapes. Restores a lost trailing `_` or `-` if the checksum confirms it. A short address such as `#duel` is
-/// no link: `Session::open` reads both.
+/// not a link, but `Session::open` reads both.
 ///
 /// # Errors
 /// Fails if the text is not a playground link, or if the link is damaged, too large, from a newer version or contains

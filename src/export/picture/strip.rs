@@ -117,7 +117,7 @@ fn draw_still(pen: &mut Pen, run: &mut Session, still: &Still<'_>, rect: Rect) -
 /// Returns the strip for `www/embed/printout.js`, which sets the texts itself. The first line has the title and the
 /// number of columns. Each further line has a label, a stage and the lines of a text. Tabs separate the fields.
 ///
-/// Nobody can refuse to print, so the stills beyond the limit keep their texts and lose only their stages.
+/// A printout cannot fail, so the stills beyond the limit keep their texts and lose only their stages.
 #[cfg(feature = "page")]
 pub(crate) fn printout(session: &Session, options: &ExportOptions) -> String {
     let (mut pen, mut run) = (Pen::new(session, options), session.clone());

@@ -146,7 +146,10 @@ pub fn warn(sentence: String) {
 /// Returns the value without an ending that an app has added to the address.
 pub fn query_parameter(name: &str) -> Option<String> {
     let search = window()?.location().search().ok()?;
-    UrlSearchParams::new_with_str(&search).ok()?.get(name).map(|value| crate::scenario::link::without_ending(&value).to_owned())
+    UrlSearchParams::new_with_str(&search)
+        .ok()?
+        .get(name)
+        .map(|value| crate::scenario::link::without_ending(&value).to_owned())
 }
 
 /// Returns the user's language tags, most preferred first.

@@ -19,7 +19,7 @@ impl GifEncoder {
     /// Adds the frames of a scene. `rgba` is the rendering of [`Scene::svg`], not premultiplied.
     ///
     /// # Errors
-    /// Fails if the rendering has another size than the SVG.
+    /// Fails if the rendering is blank, or its size differs from the SVG's.
     pub fn add(&mut self, scene: &Scene, rgba: &[u8]) -> Result<(), ExportError> {
         let (sheet, _) = rgba.as_chunks::<4>();
         // A browser that guards against fingerprinting may hand out a blank canvas.
@@ -89,7 +89,7 @@ impl GifEncoder {
     }
 }
 
-/// Draws a sprite that has covered `part` of its way. It lands on whole pixels, so its letters never change shape.
+/// Draws a sprite that has covered `part` of its path. It lands on whole pixels, so its letters never change shape.
 fn paste(picture: &mut [Pixel], sheet: &[Pixel], sprite: &Sprite, part: f64) {
     let (cell, middle) = (sprite.cell, sprite.start.towards(sprite.end, part));
     let left = middle.x.round() as isize - (cell.width / 2) as isize;

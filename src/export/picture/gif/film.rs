@@ -62,7 +62,7 @@ pub struct Scene {
     pub(super) frames: u16,
 }
 
-/// A message's place on the sheet, and the way of its middle over the backdrop.
+/// A message's place on the sheet, and the path of its centre over the backdrop.
 pub(super) struct Sprite {
     pub cell: SheetCell,
     pub start: Point,
@@ -131,7 +131,7 @@ impl Film {
         Ok(Self { plan, done: 0, lanes: Default::default() })
     }
 
-    /// Returns the number of scenes that have been taken, and that of all scenes.
+    /// Returns the number of scenes taken so far, and the total.
     pub fn progress(&self) -> (usize, usize) {
         (self.done, self.plan.shots.len())
     }
@@ -203,7 +203,7 @@ fn place_panes(pen: &Pen, session: &Session, top: f64) -> Vec<Pane> {
     panes
 }
 
-/// Draws a run without its messages. Returns those, each with the start and end of its way in stage coordinates.
+/// Draws a run without its messages. Returns those, each with the start and end of its path in stage coordinates.
 fn draw_run(
     pen: &mut Pen,
     run: &Session,

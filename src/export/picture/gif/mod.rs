@@ -14,7 +14,7 @@ pub use timing::{FilmTooLong, MAX_EVENTS, MAX_SECONDS};
 
 use crate::export::{ExportError, ExportScope, Format};
 
-/// Describes the GIF beside the other formats. It is no text, so [`Format::write`] fails.
+/// Describes the GIF beside the other formats. It is not text, so [`Format::write`] fails.
 pub const FORMAT: Format = Format {
     word: "gif",
     ending: "gif",

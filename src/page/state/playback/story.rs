@@ -32,7 +32,7 @@ impl Playground {
         (self.page.story, self.page.awaited_caption) = (Some(Rc::new(scenario)), None);
     }
 
-    /// Goes to a caption. If `plays` is true, playback leads there from the caption before it, unless it lies behind.
+    /// Goes to a caption. If `plays` is true and the cursor has not passed it, plays there from the previous caption.
     pub(in crate::page::state) fn show_caption(&mut self, number: usize, plays: bool) {
         let Some(story) = self.page.story.clone() else { return };
         self.stop_run();
