@@ -197,6 +197,8 @@ fn each_caption_gets_a_file() {
     assert!(names.lines().count() == 2 && names.ends_with("step-2.svg\n"), "{names}");
     let second = fs::read_to_string(format!("{folder}/step-2.svg")).expect("a file");
     assert!(second.contains("Two") && !second.contains("One"), "{second}");
+    let first = exported(&[&format!("{folder}/run.paxos"), "--as", "stage", "--to", "caption:1"]);
+    assert!(first.contains("One") && !first.contains("Two"), "{first}");
 }
 
 #[test]

@@ -26,7 +26,7 @@ const EXAMPLES: &[&str] = &[
 
 const DETAILS: &str = "\
 The run ends at the scenario's last line. A MOMENT is a tick, or a point within a tick such as 58+2,
-which is after two events of tick 58.";
+which is after two events of tick 58. It can also be a caption: caption:3 or caption:NAME.";
 
 /// The format of a picture without `--as`. Only the diagram shows a whole run in one still image.
 const DEFAULT_PICTURE: &Format = &diagram::FORMAT;
@@ -60,10 +60,10 @@ pub struct ExportArgs {
     each: bool,
     /// Start at this tick or moment
     #[arg(long, value_name = "MOMENT", value_parser = start_moment)]
-    from: Option<Moment>,
+    from: Option<Bound>,
     /// End after this tick or at this moment, which “stage” shows
     #[arg(long, value_name = "MOMENT", value_parser = end_moment)]
-    to: Option<Moment>,
+    to: Option<Bound>,
     /// Leave out the pings and heartbeats that change nothing
     #[arg(long)]
     no_pings: bool,
@@ -84,18 +84,21 @@ pub struct ExportArgs {
     chinese: bool,
 }
 
+/// One end of the exported range.
+#[derive(Clone)]
+enum Bound {
+    Moment(Moment),
+    Caption(String),
+}
+
 pub fn main(args: &ExportArgs) -> Result<CliOutcome, CliError> {
     let format = args.format()?;
     args.validate(format).map_err(|problem| CliError::general(&problem))?;
     let input = input::read(&args.file)?;
     let run = args.run(select_scenario(&input, args.line)?)?;
     let run = if args.no_pings { run.without_pings() } else { run };
-    let options = ExportOptions {
-        from: args.from.unwrap_or_default(),
-        to: args.to.unwrap_or(Moment::END),
-        dark: args.dark,
-        chinese: args.chinese,
-    };
+    let (from, to) = args.range(&run).map_err(|problem| CliError::general(&problem))?;
+    let options = ExportOptions { from, to, dark: args.dark, chinese: args.chinese };
     if format.word == GIF.word {
         let gif = gif::make(&run, &options).map_err(|error| CliError::general(&error))?;
         return gif.map_or(Ok(CliOutcome::Cancelled), |bytes| write(args.path(), &bytes));
@@ -186,7 +189,7 @@ impl ExportArgs {
 
     /// Rejects the options that don't fit the format or each other.
     fn validate(&self, format: &Format) -> Result<(), String> {
-        let (word, has_range) = (format.word, self.from.or(self.to).is_some());
+        let (word, has_range) = (format.word, self.from.is_some() || self.to.is_some());
         Err(match format.shows {
             _ if self.is_png() && moves(format) => {
                 "a PNG cannot move. Write a GIF with -o NAME.gif and without --png, or a still with --as stage or --as strip."
@@ -219,14 +222,23 @@ impl ExportArgs {
             }
             ExportScope::Cluster if has_range => format!("{word} does not depend on time: remove --from and --to."),
             ExportScope::Cluster if self.no_pings => format!("{word} has no events to leave out: remove --no-pings."),
-            _ if self.from.zip(self.to).is_some_and(|(from, to)| from > to) => {
-                "--from must not be later than --to.".to_owned()
-            }
             _ if self.path().is_some_and(|output| is_same_file(output, Path::new(&self.file))) => {
                 "-o would overwrite the scenario: choose another file.".to_owned()
             }
             _ => return Ok(()),
         })
+    }
+
+    fn range(&self, run: &Session) -> Result<(Moment, Moment), String> {
+        let moment = |bound: &Option<Bound>, default| match bound {
+            None => Ok(default),
+            Some(Bound::Moment(moment)) => Ok(*moment),
+            Some(Bound::Caption(name)) => run
+                .caption_moment(name)
+                .ok_or_else(|| format!("there is no caption “{name}”, or it comes after an unanswered question.")),
+        };
+        let (from, to) = (moment(&self.from, Moment::default())?, moment(&self.to, Moment::END)?);
+        if from > to { Err("--from must not be later than --to.".to_owned()) } else { Ok((from, to)) }
     }
 
     fn encode(&self, texts: Vec<String>) -> Result<Vec<Vec<u8>>, String> {
@@ -303,12 +315,19 @@ fn format_list() -> String {
     format!("Formats, and the extensions that select them:{}", formats().map(line).collect::<String>())
 }
 
-fn start_moment(text: &str) -> Result<Moment, String> {
-    parse_moment(text).map_err(|error| error.problem.to_string())
+fn start_moment(text: &str) -> Result<Bound, String> {
+    match text.strip_prefix("caption:") {
+        Some(name) => Ok(Bound::Caption(name.to_owned())),
+        None => parse_moment(text).map(Bound::Moment).map_err(|error| error.problem.to_string()),
+    }
 }
 
 /// A range that ends at a plain tick number includes all events of that tick.
-fn end_moment(text: &str) -> Result<Moment, String> {
-    let is_tick = text.bytes().all(|byte| byte.is_ascii_digit());
-    start_moment(text).map(|moment| if is_tick { Moment::after_tick(moment.tick) } else { moment })
+fn end_moment(text: &str) -> Result<Bound, String> {
+    Ok(match start_moment(text)? {
+        Bound::Moment(moment) if text.bytes().all(|byte| byte.is_ascii_digit()) => {
+            Bound::Moment(Moment::after_tick(moment.tick))
+        }
+        bound => bound,
+    })
 }

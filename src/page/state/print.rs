@@ -29,10 +29,7 @@ pub fn printed_run(request: &str) -> Option<(Session, ExportOptions)> {
     session.play_story();
     let story = session.story();
     let moment_of = |given: &str| match named_caption(given) {
-        Some(name) => {
-            let number = session.scenario().caption_number(name)?;
-            story.iter().find(|text| text.number == Some(number)).map(|text| text.moment)
-        }
+        Some(name) => session.caption_moment(name),
         None => host_moment(given).ok(),
     };
     let (start, to) = (moment_of(start).unwrap_or_default(), moment_of(end).unwrap_or(Moment::END));

@@ -51,6 +51,12 @@ impl Session {
         story
     }
 
+    /// Returns the moment of the caption with this name or number, if the run has reached it without an open question.
+    pub fn caption_moment(&self, name_or_number: &str) -> Option<Moment> {
+        let number = self.scenario.caption_number(name_or_number)?;
+        self.story().iter().find(|text| text.number == Some(number)).map(|text| text.moment)
+    }
+
     /// Whether the current branch has a command of the user's.
     pub(crate) fn is_changed(&self) -> bool {
         self.branch().moves().next().is_some()
