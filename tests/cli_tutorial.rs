@@ -44,3 +44,12 @@ fn elements_are_checked_with_the_scenarios_that_they_name() {
     let lines: Vec<_> = problems("page.html", text).iter().map(|problem| problem[..2].to_owned()).collect();
     assert_eq!(lines, ["1:", "3:", "4:"]);
 }
+
+#[test]
+fn options_that_would_not_work_get_a_note() {
+    let text =
+        format!("[a](#a:2)\n\n```paxos\n# embed: id=a pin hieght=300 moment=takeover end=caption:1\n{STORY}```\n");
+    let ran = run_cli(&["run", "--strict", &folder("tutorial-slips", &[("page.md", &text)])]);
+    let notes = ["“hieght” is ignored", "write “caption:takeover”", "Move it above its links", "line 1 leads beyond"];
+    assert!(ran.status == Some(SUCCESS) && notes.iter().all(|note| ran.stderr.contains(note)), "{ran:?}");
+}

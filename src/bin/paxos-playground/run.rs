@@ -166,7 +166,7 @@ impl RunArgs {
     }
 
     fn print_json(&self, mut reports: Vec<NamedReport<RunReport>>) -> Result<CliOutcome, CliError> {
-        // The JSON's shape depends only on the arguments, so a folder with one file still produces a list.
+        // A folder with one file still produces a list, so that a script need not know how many files it has.
         match reports.pop() {
             Some(only) if reports.is_empty() && self.files.len() == 1 && !files::is_folder(&self.files[0]) => {
                 output::print_object(&only.report)

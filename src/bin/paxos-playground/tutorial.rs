@@ -14,6 +14,9 @@ use std::path::{Path, PathBuf};
 /// Tools generate anchors such as `#fn:1` for footnotes, figures, tables, sections and citations.
 const GENERATED_ANCHORS: &str = "fn fnref footnote note fig eq tbl tab lst sec ch chap ref cite bib";
 
+/// The words that blocks.js reads after `# embed:`.
+const BLOCK_OPTIONS: &str = "show moment end speed loop autoplay readonly controls theme lang height id pin";
+
 struct Tutorial {
     path: PathBuf,
     text: String,
@@ -63,6 +66,9 @@ impl Tutorial {
                 let line = self.figures[first].0.line;
                 found.push((figure.line, format!("the figure on line {line} already has the id “{id}”.")));
             }
+            for note in self.slips(figure, scenario.as_ref()) {
+                output::print_note(Some(&format!("{}:{}", self.path.display(), figure.line)), &note);
+            }
             for name in ["moment", "end"] {
                 let caption = figure.options.get(name).and_then(|value| value.trim().strip_prefix("caption:"));
                 let problem = caption.and_then(|caption| self.missing_caption(figure, scenario.as_ref(), caption));
@@ -74,6 +80,31 @@ impl Tutorial {
         }
         found.sort();
         found.into_iter().map(|(line, problem)| format!("{}:{line}: {problem}", self.path.display())).collect()
+    }
+
+    /// Describes the options that will not do what their author meant. They fail nothing, because the figure still plays.
+    fn slips(&self, figure: &Figure, scenario: Option<&Scenario>) -> Vec<String> {
+        let is_unknown = |name: &&String| !name.is_empty() && !BLOCK_OPTIONS.split(' ').any(|known| known == *name);
+        let unknown = figure.options.keys().filter(|_| figure.is_block).filter(is_unknown);
+        let mut slips: Vec<_> =
+            unknown.map(|name| format!("the option “{name}” is ignored. The options are: {BLOCK_OPTIONS}.")).collect();
+        let option = |name: &str| figure.options.get(name).map(String::as_str);
+        let is_name = |value: &str| value.starts_with(char::is_alphabetic) && !value.contains(':');
+        for value in ["moment", "end"].into_iter().filter_map(option).filter(|value| is_name(value)) {
+            slips.push(format!("“{value}” is not a moment. For a caption, write “caption:{value}”."));
+        }
+        let own = option("id").map(|id| format!("#{id}:")).unwrap_or_default();
+        let links = self.links.iter().filter(|_| !own.is_empty());
+        let links: Vec<_> = links.filter_map(|(line, target)| Some((*line, target.strip_prefix(&own)?))).collect();
+        if option("pin").is_some() && links.last().is_some_and(|(line, _)| *line < figure.line) {
+            slips.push("a pinned figure follows the text after it. Move it above its links.".to_owned());
+        }
+        let number = |caption: &str| scenario?.caption_number(caption);
+        if let Some(end) = option("end").and_then(|end| number(end.strip_prefix("caption:")?)) {
+            let late = links.iter().filter(|(_, caption)| number(caption) > Some(end));
+            slips.extend(late.map(|(line, _)| format!("the link on line {line} leads beyond this figure's “end”.")));
+        }
+        slips
     }
 
     fn position_of(&self, id: &str) -> Option<usize> {

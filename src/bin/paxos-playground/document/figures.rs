@@ -12,6 +12,7 @@ pub struct Figure {
     /// An element's attributes, or a block's id and the words of its `# embed:` comment.
     pub options: BTreeMap<String, String>,
     pub text: Option<String>,
+    pub is_block: bool,
 }
 
 /// What a document's markup holds, apart from its code.
@@ -81,8 +82,10 @@ impl Markup {
                     match tag.name.as_slice() {
                         html::ELEMENT => {
                             let place = open.filter(|(above, _)| *above == line).map_or(0, |(_, place)| place + 1);
-                            self.elements
-                                .insert(*open.insert((line, place)), (Figure { line, options, text: None }, line));
+                            self.elements.insert(
+                                *open.insert((line, place)),
+                                (Figure { line, options, text: None, is_block: false }, line),
+                            );
                         }
                         b"a" => self.links.extend(options.remove("href").map(|href| (line, href))),
                         b"pre" | b"code" => self.block_ids.extend(options.remove("id").map(|id| (line, id))),
@@ -109,7 +112,7 @@ fn block_figure(id: Option<String>, block: Excerpt) -> Figure {
     if let Some(id) = id {
         options.entry("id".to_owned()).or_insert(id);
     }
-    Figure { line, options, text: Some(block.text) }
+    Figure { line, options, text: Some(block.text), is_block: true }
 }
 
 /// Reads the id after a fence, as in `{.paxos #failover}` or `paxos id="failover"`.
