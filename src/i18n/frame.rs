@@ -11,6 +11,8 @@ catalogue! {
         more: "More" | "更多",
         again: "Again" | "重播",
         skip: "Skip" | "跳过",
+        authors_run: "This is the author’s run." | "现在显示的是作者的运行。",
+        own_run: "Back to yours" | "回到你的运行",
         on_stage: "Pick below or in the picture." | "在下方或图中选择。",
     }
 }

@@ -51,6 +51,8 @@ export interface State {
   playing: boolean;
   /** The number of the latest caption. It is null before the first one, at a question, and after the reader's own command. */
   caption: number | null;
+  /** Whether the reader has given a command in the branch that is shown. */
+  changed: boolean;
 }
 
 export interface PlaygroundEvents {

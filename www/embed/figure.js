@@ -41,6 +41,7 @@ export class Figure {
   #wanted = null;
   #requests = 0;
   #isPlaying = false;
+  #isChanged = false;
   /** @type {Pin | undefined} */
   #pin;
   /** @type {Element | undefined} */
@@ -71,8 +72,8 @@ export class Figure {
   }
 
   /** @param {import("./embed.d.ts").State} state */
-  moved({ caption = null, playing }) {
-    [this.#shown, this.#isPlaying] = [caption, playing];
+  moved({ caption = null, playing, changed }) {
+    [this.#shown, this.#isPlaying, this.#isChanged] = [caption, playing, changed];
     if (!playing && this.#requests === 0) this.#wanted = null;
     this.#markLinks();
   }
@@ -176,7 +177,7 @@ export class Figure {
     this.#beingRead = this.#pin?.linkBeingRead();
   }
 
-  /** Lets a pinned figure follow its text. */
+  /** Lets a pinned figure follow its text. Only a click on a link ends the reader's own experiment. */
   scrolled() {
     const [pin, now] = [this.#pin, performance.now()];
     const isQuiet = now < quietUntil;
@@ -189,7 +190,7 @@ export class Figure {
     this.#beingRead = link;
     const caption = link && this.#links.get(link);
     const isShown = caption && (this.#numberOf(caption) ?? NaN) === (this.#wanted ?? this.#shown);
-    if (caption && !isShown && !isQuiet) this.#glance = setTimeout(() => this.#show(caption, true), GLANCE);
+    if (caption && !isShown && !isQuiet && !this.#isChanged) this.#glance = setTimeout(() => this.#show(caption, true), GLANCE);
   }
 }
 

@@ -126,9 +126,9 @@
       [busy, failedLoad] = [false, early.splice(0, 1)];
       early.splice(0).forEach(ask);
     },
-    moved(moment, tick, position, eventCount, playing, caption) {
+    moved(moment, tick, position, eventCount, playing, caption, changed) {
       const place = { moment, tick: Number(tick), position: Number(position), eventCount: Number(eventCount) };
-      moved = { ...place, playing: playing === "true", caption: Number(caption) || null };
+      moved = { ...place, playing: playing === "true", caption: Number(caption) || null, changed: changed === "true" };
       // Another run may have longer captions.
       if (!moved.playing) measure();
       // The host would take this for the answer to the command that waits.

@@ -32,9 +32,6 @@ export function serveParent() {
 }
 
 export async function serveSelf() {
-  await new Promise((resolve) => setTimeout(resolve, 1000));
-  // The app's own request for this part would show a progress bar.
-  await Reflect.get(globalThis, "paxosLoader").loadQuietly("print");
   const query = new URLSearchParams(location.search);
   const paper = document.createElement("section");
   let run = `link\t${location.hash}`;
@@ -50,6 +47,9 @@ export async function serveSelf() {
     const { detail } = /** @type {CustomEvent<string>} */ (event);
     if (/^(scenario|link)\t/.test(detail)) run = detail;
   });
+  await new Promise((resolve) => setTimeout(resolve, 1000));
+  // The app's own request for this part would show a progress bar.
+  await Reflect.get(globalThis, "paxosLoader").loadQuietly("print");
   addEventListener("beforeprint", refresh);
   refresh();
 }

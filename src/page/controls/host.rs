@@ -60,7 +60,7 @@ pub fn Host(props: &HostProps) -> Html {
     let playground = props.playground.clone();
     use_effect_with((props.shown.clone(), props.playing), move |(shown, playing)| {
         let earlier = [reported.replace(Cursor::of(shown)), *loaded.borrow()];
-        report_position(shown, *playing, playground.read(|session| shown.caption_number(session)));
+        playground.read(|session| report_position(shown, *playing, session));
         if let Some(since) = earlier.iter().find(|cursor| cursor.run == shown.facts.run) {
             report_events(shown, since.position);
         }
@@ -118,10 +118,12 @@ fn report_captions(story: &Scenario, bounds: [Option<&str>; 2]) {
     }
 }
 
-fn report_position(shown: &DisplayedRun, playing: bool, caption: Option<usize>) {
+fn report_position(shown: &DisplayedRun, playing: bool, session: &Session) {
     let view = &shown.view;
     let Moment { tick, .. } = view.moment;
-    send_to_host("moved", &[&view.moment, &tick, &view.position, &view.event_count, &playing, &caption.unwrap_or(0)]);
+    let caption = shown.caption_number(session).unwrap_or(0);
+    let is_changed = shown.status.commanded && !session.is_on_written_branch();
+    send_to_host("moved", &[&view.moment, &tick, &view.position, &view.event_count, &playing, &caption, &is_changed]);
 }
 
 /// Reports the decisions and violations between position `since` and the cursor.

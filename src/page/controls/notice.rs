@@ -5,6 +5,7 @@ use super::lab::lab_sentences;
 use crate::i18n::Lang;
 use crate::i18n::editor::EditorWords;
 use crate::i18n::fill::fill;
+use crate::i18n::frame::FrameWords;
 use crate::i18n::gestures::GestureWords;
 use crate::i18n::naming::{command_name, refusal_text};
 use crate::i18n::navigation::LiveWords;
@@ -14,7 +15,7 @@ use crate::i18n::storage::StorageWords;
 use crate::page::browser::platform::{self, Timeout};
 use crate::page::effects::RunController;
 use crate::page::state::storage::StorageError;
-use crate::page::state::{Dialog, DisplayedRun, DroppedFileError, Notice, PageAction, SaveProblem};
+use crate::page::state::{Dialog, DisplayedRun, DroppedFileError, Notice, PageAction, RunAction, SaveProblem};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::measure::use_size;
 use wasm_bindgen::JsCast;
@@ -69,23 +70,23 @@ fn render_notice(props: &NoticeProps, number: u32, notice: &Notice) -> Html {
         let (number, playground) = (number, props.playground.clone());
         Callback::from(move |_| playground.dispatch(PageAction::Dismiss(number)))
     };
-    let go_back = {
-        let playground = props.playground.clone();
-        Callback::from(move |_| playground.back_to_previous())
-    };
-    let undo = {
-        let playground = props.playground.clone();
-        Callback::from(move |_| playground.undo())
-    };
-    let see_checks = {
-        let playground = props.playground.clone();
-        Callback::from(move |_| playground.open_dialog(Dialog::Check))
+    let go_back = props.playground.callback(RunController::back_to_previous);
+    let undo = props.playground.callback(RunController::undo);
+    let see_checks = props.playground.callback(|playground| playground.open_dialog(Dialog::Check));
+    let return_to = |branch: Option<usize>| {
+        props.playground.callback(move |playground| {
+            playground.dispatch(PageAction::Dismiss(number));
+            playground.dispatch(branch.map_or(RunAction::BackToPrevious, RunAction::ShowBranch));
+        })
     };
     html! {
         <div class="notice" key={number}>
             <p>{notice_text(props.lang, notice, &props.playground.shown())}</p>
             if *notice == Notice::Opened && props.playground.has_previous() {
                 <button type="button" class="button" onclick={go_back}>{panels.go_back}</button>
+            }
+            if let Notice::LeftBranch(branch) = *notice {
+                <button type="button" class="button" onclick={return_to(branch)}>{FrameWords::of(props.lang).own_run}</button>
             }
             if matches!(notice, Notice::Gestured { .. }) {
                 <button type="button" class="button" onclick={undo}>{GestureWords::of(props.lang).undo}</button>
@@ -116,6 +117,7 @@ pub fn notice_text(lang: Lang, notice: &Notice, shown: &DisplayedRun) -> String 
         Notice::ReplyWaits => LiveWords::of(lang).reply_needs_play.to_owned(),
         Notice::Checked => panels.checked.to_owned(),
         Notice::Branched => panels.branched.to_owned(),
+        Notice::LeftBranch(_) => FrameWords::of(lang).authors_run.to_owned(),
         Notice::NothingDue => panels.nothing_due.to_owned(),
         Notice::NothingCommanded => panels.nothing_commanded.to_owned(),
         Notice::Opened => {

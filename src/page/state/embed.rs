@@ -97,7 +97,7 @@ impl Embed {
         let moment = |name| {
             let parse =
                 |text: &str| if named_caption(text).is_some() { Some(None) } else { host_moment(text).ok().map(Some) };
-            query.read(name, "a tick, a moment such as 58+2, or caption:3", parse).flatten()
+            query.read(name, "a tick, a moment such as 58+2, caption:3 or caption:NAME", parse).flatten()
         };
         Self {
             theme: query.read("theme", "light, dark or auto", Theme::from_word).unwrap_or_default(),

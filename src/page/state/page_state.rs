@@ -214,6 +214,8 @@ pub enum Notice {
     LinkCopied(Moment),
     /// A command in the past created a branch.
     Branched,
+    /// A link has returned to the author's run. The reader's is in this branch, or else is the previous run.
+    LeftBranch(Option<usize>),
     /// No events are left.
     NothingDue,
     /// A manual run has executed all of its commands.
@@ -563,10 +565,9 @@ impl PageState {
 
     /// Drops the notice, because it describes the old state. A notice that asks for a response stays.
     fn drop_transient_notice(&mut self) {
-        self.notice = self
-            .notice
-            .take()
-            .filter(|(_, notice)| matches!(notice, Notice::Opened | Notice::Checked | Notice::NotKept(_)));
+        self.notice = self.notice.take().filter(|(_, notice)| {
+            matches!(notice, Notice::Opened | Notice::Checked | Notice::NotKept(_) | Notice::LeftBranch(_))
+        });
     }
 }
 

@@ -39,20 +39,28 @@ impl CaptionPlace {
     }
 }
 
+fn script<'a>(lines: impl Iterator<Item = &'a ScriptLine>) -> Vec<(Option<Moment>, &'a Statement)> {
+    let lines = lines.filter(|line| !matches!(line.what, Statement::Pick(_) | Statement::Comment(_)));
+    lines.map(|line| (line.at, &line.what)).collect()
+}
+
 impl Session {
+    fn is_written(&self, branch: &Branch) -> bool {
+        script(branch.lines.iter().map(|line| &line.item)) == script(self.scenario.body.iter())
+    }
+
+    /// Whether the current branch plays the scenario's body, without a change by the user.
+    pub(crate) fn is_on_written_branch(&self) -> bool {
+        self.is_written(self.branch())
+    }
+
     /// Shows a branch that plays the scenario's body, and adds one if the user has changed them all. Returns false if
     /// the run has no room for it.
     pub(crate) fn show_written_branch(&mut self) -> bool {
-        fn script<'a>(lines: impl Iterator<Item = &'a ScriptLine>) -> Vec<(Option<Moment>, &'a Statement)> {
-            let lines = lines.filter(|line| !matches!(line.what, Statement::Pick(_) | Statement::Comment(_)));
-            lines.map(|line| (line.at, &line.what)).collect()
-        }
-        let written = script(self.scenario.body.iter());
-        let is_written = |branch: &Branch| script(branch.lines.iter().map(|line| &line.item)) == written;
-        if is_written(self.branch()) {
+        if self.is_on_written_branch() {
             return true;
         }
-        if let Some(branch) = self.tree.branches().iter().position(is_written) {
+        if let Some(branch) = self.tree.branches().iter().position(|branch| self.is_written(branch)) {
             return self.show_branch(branch);
         }
         let (mut grown, index) = (self.clone(), self.tree.branches().len());

@@ -3,7 +3,7 @@
 use super::tempo::TICKS_PER_SECOND;
 use crate::engine::sim::Moment;
 use crate::page::state::run::RefreshCause;
-use crate::page::state::{PauseReason, Playground};
+use crate::page::state::{Notice, PauseReason, Playground};
 use crate::scenario::Scenario;
 use crate::session::Session;
 use crate::session::views::story::CaptionPlace;
@@ -58,11 +58,16 @@ impl Playground {
     /// The reader's changes stay in their branch. A run from the bug lab or a check stays as the previous run.
     fn return_to_story(&mut self, story: &Scenario) {
         let is_open = |open: &Scenario| (&open.settings, &open.body) == (&story.settings, &story.body);
-        let is_story = is_open(self.session().scenario());
+        let (is_story, own) = (is_open(self.session().scenario()), self.session().branch_index());
+        self.page.selection = None;
         if is_story && self.run.session_mut().show_written_branch() {
             self.refresh_branch();
+            if self.page.shown.view.branch != own {
+                self.page.notify(Notice::LeftBranch(Some(own)));
+            }
         } else {
             self.swap_run(Session::new(story.clone()), true);
+            self.page.notify(Notice::LeftBranch(None));
         }
     }
 

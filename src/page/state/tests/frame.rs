@@ -4,7 +4,7 @@ use super::storage::MemoryStorage;
 use super::tab::Tab;
 use crate::page::state::embed::Embed;
 use crate::page::state::tour::Reply;
-use crate::page::state::{PauseReason, PlaybackAction, RunAction, TourAction};
+use crate::page::state::{Notice, PauseReason, PlaybackAction, RunAction, TourAction};
 use crate::scenario::parse;
 use crate::session::{LinkOptions, Session};
 
@@ -64,6 +64,7 @@ fn a_link_plays_the_authors_run_and_keeps_the_readers() {
         assert!((500.0..4_000.0).contains(&follow_link(&mut tab, 3)));
         assert_eq!((tab.caption(), &*tab.down(), tab.view().branches.len()), ("Taken over", "n3", branches));
     }
+    assert_eq!(tab.notice(), Some(&Notice::LeftBranch(Some(2))));
     tab.send(RunAction::ShowBranch(0));
     assert_eq!(tab.down(), "n2");
     tab.send(RunAction::OpenScenario(Box::new(parse(ENDLESS).expect("a scenario"))));
