@@ -55,7 +55,7 @@ pub struct ExportArgs {
     /// Write a still picture as a PNG instead of an SVG, as -o NAME.png does
     #[arg(long)]
     png: bool,
-    /// Write the strip as one file for each caption: NAME-1.png, NAME-2.png and so on
+    /// Write one file for each caption: NAME-1.png, NAME-2.png and so on
     #[arg(long)]
     each: bool,
     /// Start at this tick or moment
