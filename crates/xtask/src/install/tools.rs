@@ -110,7 +110,7 @@ pub fn tlc_jar() -> Result<PathBuf> {
     Ok(jar)
 }
 
-/// Returns a program of the PyPI package `name`, in a Python environment of its own that also has the packages `others`.
+/// Returns a program of the PyPI package `name`. It gets its own Python environment, with the packages `others`.
 pub fn python_program(program: &str, name: &str, others: &[&str]) -> Result<PathBuf> {
     let version = pinned(name)?;
     let folder = cache()?.join(format!("{name}-{version}"));
