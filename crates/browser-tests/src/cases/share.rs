@@ -229,15 +229,15 @@ async fn the_link_and_the_code_for_students_hold_no_solution(fixture: Fixture) -
 }
 
 async fn a_short_address_survives_endings_and_can_be_scanned(fixture: Fixture) -> Result<()> {
-    let address = fixture.site.url("#late-message/49-1");
+    let address = fixture.site.url("#late-message/48-1");
     let page = follow(&fixture, &format!("{address}?from=timeline#wechat_redirect")).await?;
-    until_moment(&page, "49+1").await?;
+    until_moment(&page, "48+1").await?;
     open_dialog(&page, "Share", "Share").await?;
     page.settle().await?;
     let scanned = scan(&page.browser.client.screenshot().await?)?;
     ensure!(scanned == address, "the QR code holds {scanned}");
-    page.goto(&fixture.site.url("embed.html#late-message/49-1.")).await?;
-    page.says("A late message from a dead ballot").await?;
+    page.goto(&fixture.site.url("embed.html#late-message/48-1.")).await?;
+    page.says("A late accept request").await?;
     fixture.expect_no_errors(&page).await
 }
 
