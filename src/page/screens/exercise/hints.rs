@@ -6,7 +6,7 @@
 use super::note::PanelNote;
 use super::{ExercisePanel, ExercisePanelProps, PanelMessage};
 use crate::course::{self, Task, Translated};
-use crate::engine::sim::Moment;
+use crate::engine::sim::{Command, Moment};
 use crate::page::effects::checker::CheckHandle;
 use crate::page::effects::checker::goal::{GoalSearchReport, search_goal};
 use crate::page::state::Notice;
@@ -17,6 +17,8 @@ use yew::Context;
 
 /// The search for a dead end runs after each move, so it stays small until the learner is close to par.
 const OUTLOOK_STATES: u32 = 100_000;
+/// A timed search counts events. It needs up to 21,000 to find the last fault in an exercise of the course.
+const OUTLOOK_EVENTS: u32 = 50_000;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum HelpRequest {
@@ -70,6 +72,12 @@ fn model_solution(session: &Session) -> Option<Vec<TimedMove>> {
     of_course.or_else(|| session.model_solution())
 }
 
+/// Whether a solution without requests is known. A search tries only a few values, so it can miss a request.
+fn needs_only_faults(session: &Session) -> bool {
+    let is_request = |(_, command): &TimedMove| matches!(command, Command::Propose { .. });
+    model_solution(session).is_some_and(|moves| !moves.iter().any(is_request))
+}
+
 impl ExercisePanel {
     /// Gives the course's hint first, if it has one, and then the next move.
     pub(super) fn hint(&mut self, context: &Context<Self>) {
@@ -91,13 +99,18 @@ impl ExercisePanel {
         if !is_open || moves.is_empty() || props.read_only || props.is_edited || self.is_decided() {
             return;
         }
-        let (run, is_near_par) = (props.playground.read(Session::scratch_copy), moves.len() + 1 >= *par as usize);
+        let finds_last_move = view.manual || props.playground.read(needs_only_faults);
+        let is_near_par = moves.len() + usize::from(finds_last_move) >= *par as usize;
+        let run = props.playground.read(Session::scratch_copy);
         let Ok(link) = run.link(LinkOptions { all_branches: false, here: true }) else { return };
-        if view.manual || is_near_par {
-            let states = if is_near_par { u32::MAX } else { OUTLOOK_STATES };
-            let _search = search_goal(&props.playground, &link, states, context.link().callback(PanelMessage::Outlook));
-            self.outlook = Some(Outlook { run, is_near_par, dead_end: None, _search });
-        }
+        let most = match (view.manual, is_near_par) {
+            (true, true) => u32::MAX,
+            (true, false) => OUTLOOK_STATES,
+            (false, true) => OUTLOOK_EVENTS,
+            (false, false) => return,
+        };
+        let _search = search_goal(&props.playground, &link, most, context.link().callback(PanelMessage::Outlook));
+        self.outlook = Some(Outlook { run, is_near_par, dead_end: None, _search });
     }
 
     /// Returns whether the search has found a dead end.
