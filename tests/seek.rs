@@ -204,10 +204,11 @@ fn check_command(session: &mut Session, seed: u64) -> Result<(), TestCaseError> 
         return Ok(());
     }
     prop_assert_eq!(restored(&seen(session)), restored(&seen_before), "undo of {}", text);
-    prop_assert_eq!(
-        played_out(&golden::session(&session.text(false))),
-        played_out(&golden::session(&text_of(&text_before, session)))
-    );
+    // Reading a child branch plays its parent up to the fork, so one text may end later than the other.
+    let mut runs = [session.text(false), text_of(&text_before, session)].map(|text| golden::session(&text));
+    runs.iter_mut().for_each(|run| _ = run.play_out());
+    let last = runs[0].view().frontier.max(runs[1].view().frontier).tick;
+    prop_assert_eq!(played_to(&runs[0], last), played_to(&runs[1], last));
     prop_assert_eq!(session.redo(), Some(command));
     prop_assert_eq!(&seen(session), &seen_after, "redo of {}", text);
     prop_assert_eq!(played_out(session), future, "redo of {}", text);
@@ -390,7 +391,12 @@ fn all_played_out(session: &Session) -> Session {
 
 fn cases(usual: u32) -> ProptestConfig {
     let cases = usual_or_long(usual, usual * 10);
-    ProptestConfig { cases, failure_persistence: None, ..ProptestConfig::default() }
+    ProptestConfig {
+        cases,
+        failure_persistence: None,
+        rng_seed: proptest::test_runner::RngSeed::Fixed(1),
+        ..ProptestConfig::default()
+    }
 }
 
 proptest! {
@@ -417,6 +423,20 @@ proptest! {
         let undone = deeds.iter().any(|deed| matches!(deed, UserAction::Undo));
         check_link_round_trip(&session, undone, &next).map_err(|error| with_context(error, &start, &session))?;
     }
+}
+
+#[test]
+fn undo_restores_a_branch_whose_child_forks_beyond_its_end() {
+    use UserAction::*;
+    let mut session = golden::session(
+        "paxos 1\nprotocol multipaxos\nclients 2\nseed 17637193279422320013\nlatency 3\nloss 12%\ntimeout 116\n\
+        at 0 propose c2 \"v2\" crashing after 2\nat 11 propose c2 \"v1\"\nat 15 cut n3--n2\nat 40 partition n2 n3\n\
+        at 90 restart n1\n",
+    );
+    let [first, second, third] = [1529606070132870023, 8859659536375364331, 1162390537484145538].map(Command);
+    let deeds =
+        [Step(1), Seek(0), first, Step(7), Play(0), Play(35), Seek(572), Play(9), second, Show(1), Undo, Redo, third];
+    deeds.iter().try_for_each(|deed| perform(&mut session, deed)).expect("every check holds");
 }
 
 /// Adds the scenario and the run to a failure, so that it can be reproduced.
