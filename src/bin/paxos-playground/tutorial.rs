@@ -82,7 +82,7 @@ impl Tutorial {
         found.into_iter().map(|(line, problem)| format!("{}:{line}: {problem}", self.path.display())).collect()
     }
 
-    /// Describes the options that will not do what their author meant. They are no errors, because the figure plays.
+    /// Describes the options that will not do what their author meant. They are only notes: the figure still plays.
     fn slips(&self, figure: &Figure, scenario: Option<&Scenario>) -> Vec<String> {
         let is_unknown = |name: &&String| !name.is_empty() && !BLOCK_OPTIONS.split(' ').any(|known| known == *name);
         let unknown = figure.options.keys().filter(|_| figure.is_block).filter(is_unknown);

@@ -109,7 +109,7 @@ async fn timed_exercises_are_missed_retried_and_solved(fixture: Fixture) -> Resu
 }
 
 async fn a_timed_exercise_reports_a_dead_end_before_its_deadline(fixture: Fixture) -> Result<()> {
-    // One server leaves few moves to try, so the search ends soon in a debug build too.
+    // A single server chooses the first value at once, so no later move can help.
     let text = "paxos 1\nnodes 1\nask \"Choose blue.\" moves 1\nat 90 expect chosen \"blue\"\n";
     let page = opened(&fixture, text).await?;
     propose(&page, "n1", "red").await?;

@@ -41,9 +41,9 @@ pub struct PendingHelp {
 pub struct Outlook {
     /// The run at the point from which the search starts.
     run: Session,
-    /// Whether a short way to the goal should be left. Only then does a search that finds none mean something.
+    /// Whether the learner is close to par. Before that, the goal may be too far away for the search to find.
     is_near_par: bool,
-    /// Set if the search found no way to the goal: whether it tried everything.
+    /// `Some` once the search has found no way to the goal, and `Some(true)` if it tried everything.
     dead_end: Option<bool>,
     _search: CheckHandle,
 }
@@ -101,14 +101,14 @@ impl ExercisePanel {
         }
         let finds_last_move = view.manual || props.playground.read(needs_only_faults);
         let is_near_par = moves.len() + usize::from(finds_last_move) >= *par as usize;
-        let run = props.playground.read(Session::scratch_copy);
-        let Ok(link) = run.link(LinkOptions { all_branches: false, here: true }) else { return };
         let most = match (view.manual, is_near_par) {
             (true, true) => u32::MAX,
             (true, false) => OUTLOOK_STATES,
             (false, true) => OUTLOOK_EVENTS,
             (false, false) => return,
         };
+        let run = props.playground.read(Session::scratch_copy);
+        let Ok(link) = run.link(LinkOptions { all_branches: false, here: true }) else { return };
         let _search = search_goal(&props.playground, &link, most, context.link().callback(PanelMessage::Outlook));
         self.outlook = Some(Outlook { run, is_near_par, dead_end: None, _search });
     }

@@ -38,7 +38,7 @@ pub enum PlaybackAction {
     Seek(Moment),
     /// Seeks to the state after this many events.
     SeekPosition(usize),
-    /// Goes to the caption with this number in a frame's first run, at once or by playing there.
+    /// Goes to the caption with this number in the author's run, at once or by playing there.
     Caption {
         number: usize,
         plays: bool,
