@@ -10,7 +10,8 @@
 //! texts. Tabs separate their fields. *Data* is JSON with sorted keys, plus `undefined`.
 //!
 //! A request has these fields: the handler's name, the node's id, the number of nodes, the memory, the disk, the sender
-//! (0 if there is none), the last argument, and `1` if the answer should have source lines.
+//! (0 if there is none), the last argument, and `1` if the answer should have source lines. For the `onRequest` of a
+//! store, the sender is the client's request, as data.
 //!
 //! An answer has one line for each effect, in order. Each starts with a keyword and a source line, or 0:
 //!
@@ -21,6 +22,8 @@
 //! | `set`, `set-short`, `cancel` | the timer's name |
 //! | `decide` | the slot and the value |
 //! | `lead` | the term |
+//! | `reply` | the client's name, the number of its request, and the result |
+//! | `show` | the fields to draw |
 //! | `note` | the text, as data |
 //! | `memory`, or `no-handler` | the memory afterwards; its source line is that of the handler |
 //! | `work` | the work of an unusually heavy call, in units of 10,000 operations |

@@ -20,7 +20,8 @@
   const MAX_NOTE = 500;
   const MAX_SLOT = 100_000;
   const SLOW_WORK = 150_000;
-  const WORD = matcher(/^(?!.*--)[A-Za-z0-9][\w-]{0,23}$/);
+  const WORD = matcher(/^(?!.*--)[A-Za-z0-9][\w-]{0,39}$/);
+  const CLIENT = matcher(/^c[1-9]\d?$/);
   const PLACE = matcher(/\bcode:(\d+):(\d+)/);
   const IN_SCRIPT = matcher(/^.*\bcode:/);
   const NAMES = matcher(/[\p{ID_Start}_$][\p{ID_Start}\w$]*/gu);
@@ -108,6 +109,16 @@
   const post = (to, message) => emit("send", `${to}\t${word(message?.type, "bad-type")}\t${data(message, "message")}`);
   const readOnly = () => refuse("disk-read-only", "");
   const DISK_TRAPS = { set: readOnly, deleteProperty: readOnly, defineProperty: readOnly };
+  /** @param {any} value */
+  const isRequest = (value) => typeof value?.client === "string" && CLIENT.test(value.client) && isWhole(value.number, 2 ** 31);
+  /** What `node.show` takes. A log that starts at 0 has committed -1 at first. @type {Record<string, (value: any) => boolean>} */
+  const DRAWN = assign(Object.create(null), {
+    role: (/** @type {unknown} */ value) => typeof value === "string",
+    term: (/** @type {unknown} */ value) => isWhole(value, Number.MAX_SAFE_INTEGER),
+    log: Array.isArray,
+    first: (/** @type {unknown} */ value) => isWhole(value, MAX_SLOT),
+    commit: (/** @type {unknown} */ value) => value === -1 || isWhole(value, MAX_SLOT),
+  });
 
   const METHODS = {
     /** @param {unknown} fields */
@@ -142,6 +153,22 @@
     lead(term) {
       if (!isWhole(term, Number.MAX_SAFE_INTEGER)) refuse("bad-term", shown(term));
       emit("lead", `${term}`);
+    },
+    /** @param {any} request @param {unknown} result */
+    reply(request, result) {
+      // A getter could show the check other values than the answer gets.
+      const copy = { client: request?.client, number: request?.number };
+      if (!isRequest(copy)) refuse("bad-reply", isRequest(result) ? "" : shown(request));
+      emit("reply", `${copy.client}\t${copy.number}\t${data(result, "result")}`);
+    },
+    /** @param {Record<string, unknown>} fields */
+    show(fields) {
+      if (!isRecord(fields)) refuse("bad-show", shown(fields));
+      for (const name in fields) {
+        if (!(name in DRAWN)) refuse("unknown-field", name);
+        if (fields[name] != null && !DRAWN[name](fields[name])) refuse("bad-show", `${name}: ${shown(fields[name])}`);
+      }
+      emit("show", data(fields, "node.show"));
     },
     /** @param {unknown} note */
     note(note) {
@@ -197,7 +224,8 @@
     node.all = [];
     for (let other = 1; other <= size; other++) node.all.push(other);
     node.memory = decode(memory);
-    const result = from === "0" ? handler(node, decode(argument)) : handler(node, +from, decode(argument));
+    const last = decode(argument);
+    const result = from === "0" ? handler(node, last) : from[0] === "{" ? handler(node, last, decode(from)) : handler(node, +from, last);
     const line = handler.lineNumber;
     if (result instanceof Promise) refuse("async", "", line);
     if (typeof node.memory !== "object" || node.memory === null) refuse("bad-memory", shown(node.memory), line);

@@ -89,6 +89,8 @@
 
   const show = (/** @type {unknown} */ part) => (typeof part === "string" ? part : JSON.stringify(part) ?? String(part));
   const log = (/** @type {unknown[]} */ ...parts) => note(parts.map(show).join(" "));
+  /** @param {unknown} holds @param {unknown[]} parts */
+  const assert = (holds, ...parts) => void (holds || refuse("assertion", parts.map(show).join(" ")));
 
   // These accessors keep their values in the context, where they would outlast a call.
   globals.Error.stackTraceLimit = 24;
@@ -106,7 +108,7 @@
   keepAssignable(Object.prototype, "constructor toString valueOf hasOwnProperty");
   keepAssignable(Error.prototype, "name message");
   for (const name in hooks) defineProperty(Number.prototype, `$${name}`, { value: freeze(hooks[name]) });
-  globals.console = freeze({ log: freeze(log), info: log, warn: log, error: log, debug: log });
+  globals.console = freeze({ log: freeze(log), info: log, warn: log, error: log, debug: log, assert: freeze(assert) });
   for (const name of ["Date", "performance", "setTimeout", "setInterval"]) globals[name] = forbidden(name);
   globals.Math.random = forbidden("Math.random");
   builtIns.forEach(freeze);
