@@ -11,7 +11,7 @@ mod outline;
 #[cfg(feature = "page")]
 pub(crate) mod search;
 
-pub use levels::{Level, levels};
+pub use levels::{Level, LevelChapter, level_chapters, levels};
 pub use outline::chapters;
 #[cfg(feature = "page")]
 pub(crate) use outline::short_paths;

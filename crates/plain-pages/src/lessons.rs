@@ -3,7 +3,7 @@
 use crate::Site;
 use crate::page::{PREVIEW, Page, escaped, root_of};
 use anyhow::{Context, Result};
-use paxos_playground::course::{Lesson, chapters, lessons};
+use paxos_playground::course::{Lesson, chapters, lessons, level_chapters};
 use paxos_playground::export::{ExportOptions, Format};
 use paxos_playground::i18n::Lang;
 use paxos_playground::i18n::shell::{bilingual, words};
@@ -95,6 +95,17 @@ fn subtitle(lesson: &Lesson, lang: Lang) -> String {
     format!("<span class=\"subtitle\">{}</span>", escaped(lesson.subtitle.get(lang)))
 }
 
+/// A level needs the editor, so it has no plain page.
+fn level_links(lang: Lang) -> String {
+    let (root, start) = (root_of(folder(lang)), lang.pick("Open the first level", "打开本章第一关"));
+    let sections = level_chapters().map(|chapter| {
+        let [title, summary] = [chapter.title, chapter.summary].map(|text| escaped(text.get(lang)));
+        let (number, id) = (chapter.number, chapter.levels[0].id);
+        format!("<h2>{number}. {title}</h2>\n<p>{summary} <a href=\"{root}#course/{id}\">{start}</a></p>\n")
+    });
+    sections.concat()
+}
+
 fn list(all: &[Played], lang: Lang) -> Page {
     let title = lang.pick("Lessons on consensus", "共识课程");
     let description = lang.pick(
@@ -112,6 +123,7 @@ fn list(all: &[Played], lang: Lang) -> Page {
         }
         body += "</ol>\n";
     }
+    body += &level_links(lang);
     let (path, translation) = (format!("{}index.html", folder(lang)), translation(lang, "index.html"));
     Page {
         path,

@@ -1,11 +1,10 @@
 //! The short paths and the chapters, with the learner's progress.
 
 use super::pictures::picture;
-use crate::course::{Chapter, chapters};
+use crate::course::{Chapter, chapters, level_chapters};
 use crate::i18n::Lang;
 use crate::i18n::course::{ContentsWords, CourseWords};
 use crate::i18n::fill::fill;
-use crate::i18n::testing::LevelWords;
 use crate::page::screens::course::{DATA_VIEWER, place_list};
 use crate::page::state::route::{Link, Place, ShortPath};
 use crate::page::state::storage::progress::Progress;
@@ -13,7 +12,7 @@ use crate::page::widgets::icons::{Icon, icon};
 use yew::{Html, classes, html};
 
 pub(super) fn outline(progress: &Progress, lang: Lang) -> Html {
-    let (words, course, levels) = (ContentsWords::of(lang), CourseWords::of(lang), LevelWords::of(lang));
+    let (words, course) = (ContentsWords::of(lang), CourseWords::of(lang));
     let names = [
         (words.first_path, words.first_path_about),
         (words.second_path, words.second_path_about),
@@ -27,10 +26,13 @@ pub(super) fn outline(progress: &Progress, lang: Lang) -> Html {
             </nav>
             <div class="contents-card">
                 for chapter in chapters() {
-                    {section(chapter.number.into(), chapter.title.get(lang), chapter_links(chapter, progress, lang),
+                    {section(chapter.number, chapter.title.get(lang), chapter_links(chapter, progress, lang),
                         place_list(Place::lessons(chapter), progress, lang), lang)}
                 }
-                {section(chapters().len() + 1, levels.chapter, levels.chapter_about.into(), place_list(Place::levels(), progress, lang), lang)}
+                for chapter in level_chapters() {
+                    {section(chapter.number, chapter.title.get(lang), chapter.summary.get(lang).into(),
+                        place_list(chapter.levels.iter().map(Place::Level), progress, lang), lang)}
+                }
             </div>
             <p class="contents-links">
                 <a href={quiz.href()} title={fill(words.quiz_about, &[("count", &Place::quiz().count())])}>{course.quiz}</a>
@@ -67,7 +69,7 @@ fn path_card(path: ShortPath, (title, about): (&'static str, &'static str), prog
     }
 }
 
-fn section(number: usize, title: &'static str, about: Html, places: Html, lang: Lang) -> Html {
+fn section(number: u8, title: &'static str, about: Html, places: Html, lang: Lang) -> Html {
     html! {
         <section class="chapter">
             {picture(&number.to_string())}

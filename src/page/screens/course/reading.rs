@@ -47,7 +47,7 @@ pub fn place_list(places: impl Iterator<Item = Place>, progress: &Progress, lang
                         if progress.is_done(place) {
                             <span class="place-mark is-done" role="img" aria-label={GuideWords::of(lang).step_done}>{icon(Icon::Check)}</span>
                         } else {
-                            <span class="place-mark" aria-hidden="true">{index + 1}</span>
+                            <span class="place-mark" aria-hidden="true">{place.level_number().unwrap_or(index + 1)}</span>
                         }
                         <span class="place-title">{place.title(lang)}{subtitle(place, lang)}</span>
                     </a>

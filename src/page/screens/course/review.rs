@@ -1,14 +1,13 @@
 //! The chapter summaries and the quiz result. Both show the learner's first answers beside the right ones.
 
 use super::{DATA_VIEWER, go, place_list};
-use crate::course::{Algorithm, Chapter, chapters};
+use crate::course::{Algorithm, Chapter, chapters, level_chapters};
 use crate::i18n::Lang;
 use crate::i18n::course::{CourseWords, QuestionWords, WelcomeWords};
 use crate::i18n::fill::fill;
 use crate::i18n::guide::GuideWords;
 use crate::i18n::profile::ProfileWords;
 use crate::i18n::shell::words;
-use crate::i18n::testing::LevelWords;
 use crate::page::effects::RunController;
 use crate::page::panels::protocol_table::protocol_table;
 use crate::page::state::RouteAction;
@@ -47,8 +46,8 @@ pub fn summary(chapter: &'static Chapter, progress: &Progress, lang: Lang) -> Ht
             }
             <p class="button-pair summary-links">
                 <a class="button" href={Place::Glossary.href()}>{labels.glossary}</a>
-                if let Some(level) = Place::levels().next().filter(|_| chapter.number == 1) {
-                    <a class="button" href={level.href()}>{LevelWords::of(lang).chapter}</a>
+                if let Some(lab) = level_chapters().iter().find(|it| it.builds_on == chapter.number) {
+                    <a class="button" href={Place::Level(&lab.levels[0]).href()}>{lab.title.get(lang)}</a>
                 }
                 if chapter.offers_data_viewer() {
                     <a class="button" href={DATA_VIEWER}>{labels.data_viewer}</a>

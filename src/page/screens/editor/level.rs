@@ -43,11 +43,18 @@ pub fn Task(&TaskProps { level, lang }: &TaskProps) -> Html {
                     </p>
                 }
             </div>
-            if number < count {
-                <button type="button" class="link-button" onclick={move |_| given.set(number + 1)}>
-                    {if number == 0 { words.hint } else { words.next_hint }}
-                </button>
-            }
+            <div class="level-aids">
+                if number < count {
+                    <button type="button" class="link-button" onclick={move |_| given.set(number + 1)}>
+                        {if number == 0 { words.hint } else { words.next_hint }}
+                    </button>
+                }
+                if let Some(lesson) = Place::from_id(level.lesson) {
+                    <a class="link-button" href={lesson.href()}>
+                        {fill(words.lesson, &[("lesson", &lesson.label(lang).unwrap_or_default())])}
+                    </a>
+                }
+            </div>
         </div>
     }
 }

@@ -4,11 +4,13 @@ use super::code::{Code, CodeView};
 use super::{close_button, level};
 use crate::authoring::problems::{LineProblem, of_refusal};
 use crate::course::Level;
+use crate::engine::node::CodeTask;
 use crate::engine::world::{CodeViolation, Violation};
 use crate::explain::code::code_steps;
 use crate::i18n::Lang;
 use crate::i18n::shell::bilingual;
 use crate::i18n::testing::{CodePaneWords, ContractItem, TestWords, handlers, node_members};
+use crate::page::controls::misstep;
 use crate::page::controls::test_card::{Tester, use_tester};
 use crate::page::effects::RunController;
 use crate::page::effects::checker::testing::TestReport;
@@ -20,7 +22,7 @@ use crate::page::widgets::markup::authored_without_terms;
 use crate::page::widgets::menu::{Menu, MenuPanel};
 use crate::protocols::ProtocolName;
 use crate::scenario::{Bilingual, Scenario, gallery_of, parse, with_code};
-use crate::session::TestEvidence;
+use crate::session::{Misstep, TestEvidence};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use yew::{Html, Properties, component, html, use_memo, use_state};
@@ -39,7 +41,10 @@ pub fn NodePane(props: &NodePaneProps) -> Html {
     let NodePaneProps { playground, editor, shown, level, lang } = props;
     let (words, tester, shows_help) = (CodePaneWords::of(*lang), use_tester(playground), use_state(|| false));
     let is_outdated = tester.latest().is_some_and(|(tested, _)| tested.settings.code() != editor.code().trim_end());
-    let acts = use_memo((shown.revision, *lang), |_| acts(shown, *lang));
+    let acts = use_memo((shown.revision, *lang), |_| match misstep::at_cursor(playground) {
+        Some(Misstep { line: Some(line), words, .. }) => vec![(line, lang.pick(&words.en, &words.zh).to_owned())],
+        _ => acts(shown, *lang),
+    });
     let view = CodeView {
         acts,
         refused: refusal(&tester, editor, *lang).filter(|_| !is_outdated),
@@ -70,7 +75,7 @@ pub fn NodePane(props: &NodePaneProps) -> Html {
                 {test_button(playground, &tester, *level, *lang)}
                 if level.is_none() { {close_button(playground, *lang)} }
             </div>
-            if *shows_help { {help(*lang)} }
+            if *shows_help { {help(level.map_or(&*editor.text, |level| level.text), *lang)} }
             <Code playground={playground.clone()} editor={editor.clone()} view={Some(view)} lang={*lang} />
             {tester.card(*lang, is_outdated, passed).unwrap_or_else(|| status(editor, words))}
         </section>
@@ -122,7 +127,7 @@ fn acts(shown: &DisplayedRun, lang: Lang) -> Vec<(u32, String)> {
 fn refusal(tester: &Tester, editor: &Editor, lang: Lang) -> Option<LineProblem> {
     let (_, TestReport::Found(found)) = tester.latest()? else { return None };
     let TestEvidence::Violation(Violation::Code(CodeViolation::Refused(_, error))) = &found.1 else { return None };
-    Some(of_refusal(&editor.text, error, lang))
+    error.anomaly.is_none().then(|| of_refusal(&editor.text, error, lang))
 }
 
 fn status(editor: &Editor, words: &CodePaneWords) -> Html {
@@ -157,8 +162,14 @@ fn empty_node() -> Option<Scenario> {
     Some(Scenario { title: Bilingual { en, zh }, ..parse(&with_code(&text, &stubs.join("\n"))).ok()? })
 }
 
-fn help(lang: Lang) -> Html {
+fn help(scenario: &str, lang: Lang) -> Html {
     let words = CodePaneWords::of(lang);
+    let about_task: &[&str] = match parse(scenario).ok().and_then(|it| it.settings.task()) {
+        None => &[words.help_test],
+        Some(CodeTask::Value) => &[words.help_test_value],
+        Some(CodeTask::Log) => &[words.help_test_log],
+        Some(CodeTask::Store) => &[words.help_clients, words.help_test_store],
+    };
     let row = |owner: &str, item: ContractItem| {
         html! { <div><dt><code>{owner.to_owned()}<b>{item.name}</b>{item.parameters}</code></dt><dd>{item.help}</dd></div> }
     };
@@ -168,7 +179,10 @@ fn help(lang: Lang) -> Html {
             <dl>{for handlers(lang).map(|item| row("", item))}</dl>
             <p>{authored_without_terms(words.help_node)}</p>
             <dl>{for node_members(lang).map(|item| row("node.", item))}</dl>
-            <p>{authored_without_terms(words.help_test)}</p>
+            <p>{authored_without_terms(words.help_state)}</p>
+            for text in about_task { <p>{authored_without_terms(text)}</p> }
+            <p>{authored_without_terms(words.help_globals)}</p>
+            <p><a href="./www/script.d.ts" download="script.d.ts">{words.types}</a></p>
             <p><a href="./manual/scripts.html" target="_blank" rel="noopener">{words.manual}</a></p>
         </div>
     }

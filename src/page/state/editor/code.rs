@@ -56,9 +56,24 @@ impl Playground {
         self.update_editor(EditorAction::Typed(with_code(&editor.text, code)));
     }
 
+    fn fresh_level(&self) -> Option<Scenario> {
+        let level = self.page.screen.level()?;
+        parse(&with_code(level.text, &level.starting_code(self.page.lang))).ok()
+    }
+
+    /// Puts a level's comments into the page's language, unless the learner has changed the code.
+    pub(super) fn translate_level(&mut self) {
+        let (Some(level), Some(editor)) = (self.page.screen.level(), self.page.editor.clone()) else { return };
+        let (lang, is_typing) = (self.page.lang, self.run.writing.unplayed.is_some());
+        if !is_typing && level.language_of_unchanged(editor.code()).is_some_and(|shown| shown != lang) {
+            self.change_editor(|editor| editor.rewrites += 1);
+            self.play_text(with_code(&editor.text, &(level.starting_code(lang) + "\n")), self.cursor_now());
+        }
+    }
+
     /// Opens the level of the current screen, with the code that the learner left there.
     pub(in crate::page::state) fn open_level(&mut self, kept: Option<&str>) {
-        let Some(mut scenario) = self.page.screen.level().and_then(|level| parse(level.text).ok()) else { return };
+        let Some(mut scenario) = self.fresh_level() else { return };
         let unplayed = kept.filter(|code| self.route.stuck.contains(code) || scenario.settings.set_code(code).is_err());
         (self.page.editor, self.run.closed_editor) = (None, None);
         self.swap_run(Session::new(sample_run(scenario)), false);
@@ -79,13 +94,13 @@ impl Playground {
     }
 
     pub(super) fn restart_level(&mut self) {
-        let Some(scenario) = self.page.screen.level().and_then(|level| parse(level.text).ok()) else { return };
+        let Some(scenario) = self.fresh_level() else { return };
         self.remember_text(false);
         self.change_editor(|editor| editor.rewrites += 1);
         self.play_text(format(&sample_run(scenario)), Moment::default());
     }
 
-    /// Opens the failing run of a test. Without one, a level returns to its calm run.
+    /// Opens the failing run of a test. Without one, a level returns to its sample run.
     pub(super) fn show_failure(&mut self, failing: Option<Scenario>) {
         self.page.dialog = None;
         match (self.page.screen.level(), failing) {

@@ -298,6 +298,7 @@ impl Playground {
     /// Finds the problems of the text anew, in the page's language.
     pub(super) fn review_text(&mut self) {
         self.end_typed_step();
+        self.translate_level();
         let Some(editor) = self.page.editor.clone() else { return };
         if !editor.is_valid {
             return self.show_errors(editor.text.to_string());

@@ -51,7 +51,8 @@ impl Edit {
 
     fn keep_code(&self, storage: &dyn Storage, level: &Level) -> Result<(), KeepError> {
         let (key, old, new) = ([CODE_KEY, level.id].concat(), code_of(&self.old.text), code_of(&self.text));
-        if old == new {
+        let is_unchanged = |code| level.language_of_unchanged(code).is_some();
+        if old == new || (is_unchanged(old) && is_unchanged(new)) {
             return Ok(());
         }
         check_length(new)?;
@@ -59,7 +60,7 @@ impl Edit {
         if let Some(other) = storage.get(Area::Local, &key).filter(|code| ![old, new].contains(&code.trim_end())) {
             add(storage, "", &with_code(level.text, &other), storage.unix_milliseconds())?;
         }
-        if new == code_of(level.text) {
+        if is_unchanged(new) {
             storage.remove(Area::Local, &key);
             return Ok(());
         }

@@ -173,6 +173,12 @@ impl Place {
         }
     }
 
+    /// Levels are numbered across their chapters.
+    pub fn level_number(self) -> Option<usize> {
+        let Self::Level(level) = self else { return None };
+        Some(levels().iter().position(|other| other.id == level.id)? + 1)
+    }
+
     /// Returns the position in the course, such as "Lesson 1.2".
     pub fn label(self, lang: Lang) -> Option<String> {
         let words = CourseWords::of(lang);
@@ -180,7 +186,7 @@ impl Place {
         let (text, chapter, index) = match self {
             Self::Lesson(chapter, _) => (words.lesson, chapter, Self::lessons(chapter).position(is_self)?),
             Self::Level(_) => {
-                let number = Self::levels().position(is_self)? + 1;
+                let number = self.level_number()?;
                 return Some(fill(LevelWords::of(lang).level, &[("number", &number), ("count", &levels().len())]));
             }
             Self::Exercise(chapter, _) => (words.exercise, chapter, Self::exercises(chapter).position(is_self)?),

@@ -2,10 +2,11 @@
 
 use super::tab::Tab;
 use super::user::{place, screen};
+use crate::i18n::Lang;
 use crate::page::state::route::Screen;
 use crate::page::state::run::ExerciseAction;
 use crate::page::state::storage::{Area, Storage};
-use crate::page::state::{EditorAction, PlaybackAction, RunAction};
+use crate::page::state::{EditorAction, PageAction, PlaybackAction, RunAction};
 use crate::scenario::parse;
 
 pub const LEVEL: &str = "level-02-promise";
@@ -95,6 +96,20 @@ fn a_level_keeps_unfinished_code_until_it_is_reset() {
     assert_eq!((tab.editor().code(), tab.storage.get(Area::Local, "paxos-code-1/level-02-promise")), (&*start, None));
     tab.send(RunAction::Undo);
     assert_eq!(tab.storage.get(Area::Local, "paxos-code-1/level-02-promise").as_deref(), Some(unfinished));
+}
+
+#[test]
+fn comments_follow_the_language_until_the_learner_changes_the_code() {
+    let mut tab = Tab::open(&place(LEVEL).href());
+    let stored = |tab: &Tab| tab.storage.get(Area::Local, "paxos-code-1/level-02-promise");
+    tab.send(PageAction::Lang(Lang::Zh));
+    tab.idle();
+    assert!(tab.editor().code().contains("// 接受者。") && stored(&tab).is_none());
+    let own = format!("{}// Mine.", tab.editor().code());
+    tab.type_code(&own);
+    tab.send(PageAction::Lang(Lang::En));
+    tab.idle();
+    assert_eq!((tab.editor().code().trim_end(), stored(&tab).as_ref()), (&*own, Some(&own)));
 }
 
 #[test]

@@ -1,0 +1,97 @@
+//! The course's levels: each start fails *Test*, and each model solution passes.
+
+use crate::common::long::{is_long, usual_or_long};
+use crate::common::scripts::read;
+use crate::gallery::in_both_languages;
+use paxos_playground::chaos::{NodeTest, TEST_SEED, TEST_WORK, TestVerdict};
+use paxos_playground::course::{Level, lessons, levels};
+use paxos_playground::scenario::{Scenario, gallery, parse};
+use paxos_playground::session::{EventKind, Session};
+use std::collections::BTreeSet;
+
+/// The numbers of the levels whose start fails in each way.
+const FAILURES: [(&str, &[usize]); 4] = [
+    ("agreement", &[1, 2, 3, 4, 5, 11, 12, 14, 15, 16, 17]),
+    ("progress", &[6, 7, 8, 13, 18, 22]),
+    ("one-leader", &[9, 10]),
+    ("linearizable", &[19, 20, 21]),
+];
+/// Test needs seconds for each of these.
+const SLOW: [usize; 8] = [11, 12, 14, 15, 16, 17, 20, 21];
+
+fn start(level: &Level) -> Scenario {
+    parse(level.text).expect(level.id)
+}
+
+fn with_code(level: &Level, code: &str) -> Scenario {
+    let mut scenario = start(level);
+    scenario.settings.set_code(code).expect(level.id);
+    scenario
+}
+
+fn solved(level: &Level) -> Scenario {
+    with_code(level, &read(&format!("src/course/levels/{}.js", level.id)))
+}
+
+fn failure(scenario: &Scenario, work: u64) -> Option<&'static str> {
+    match NodeTest::new(scenario, TEST_SEED).expect("a test").advance(work)? {
+        TestVerdict::Found(finding) => Some(finding.failure.word()),
+        TestVerdict::FoundNothing => None,
+    }
+}
+
+#[test]
+fn each_level_has_its_texts_and_links() {
+    let mut titles = BTreeSet::new();
+    for (number, level) in (1..).zip(levels()) {
+        let (id, scenario) = (level.id, start(level));
+        in_both_languages("title", &scenario.title).expect(id);
+        in_both_languages("about", &scenario.about).expect(id);
+        assert!(id.starts_with(&format!("level-{number:02}-")) && level.hints.len() == 3, "{id}");
+        assert!(lessons().any(|lesson| lesson.id == level.lesson), "{id}");
+        assert!(level.sequel.is_none_or(|name| gallery().iter().any(|entry| entry.name == name)), "{id}");
+        assert!(scenario.settings.code().contains(level.start), "{id}");
+        assert_eq!(scenario.settings.task().is_none(), scenario.requests().is_empty(), "{id}");
+        assert!(titles.insert(scenario.title.en), "{id}: marking tells levels apart by their titles");
+    }
+}
+
+#[test]
+fn each_sample_run_plays_with_the_start_and_with_the_solution() {
+    for level in levels() {
+        for mut run in [start(level), solved(level)].map(Session::new) {
+            run.play_out();
+            assert!(run.history().events().all(|it| !matches!(it.what, EventKind::Impossible(..))), "{}", level.id);
+        }
+    }
+}
+
+#[test]
+fn each_start_fails() {
+    for (number, level) in (1..).zip(levels()).filter(|(number, _)| is_long() || !SLOW.contains(number)) {
+        let (expected, _) = FAILURES.iter().find(|(_, numbers)| numbers.contains(&number)).expect(level.id);
+        assert_eq!(failure(&start(level), u64::MAX), Some(*expected), "{}", level.id);
+    }
+}
+
+#[test]
+fn each_distinct_solution_passes() {
+    let mut tested = BTreeSet::new();
+    for level in levels() {
+        let scenario = solved(level);
+        let code: Vec<_> = scenario.settings.code().lines().filter(|line| !line.starts_with("//")).collect();
+        if tested.insert(code) {
+            assert_eq!(failure(&scenario, usual_or_long(TEST_WORK / 50, u64::MAX)), None, "{}", level.id);
+        }
+    }
+}
+
+#[test]
+fn no_level_is_passed_by_deciding_or_replying_alone() {
+    let code = "function onRequest(node, value, request) {
+        if (request) node.reply(request, null); else node.decide(value, node.id);
+    }";
+    for level in levels() {
+        assert!(failure(&with_code(level, code), u64::MAX).is_some(), "{}", level.id);
+    }
+}
