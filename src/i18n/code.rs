@@ -1,11 +1,13 @@
-//! Texts about a user's code: its properties, and the reasons for refusing it.
+//! Texts about a user's code: its properties, and the ways in which they fail.
 
 use super::Lang;
 use super::fill::{catalogue, fill};
 use super::naming::{node_list, shortened};
-use crate::engine::node::{ContractError, ContractRule, Value};
-use crate::engine::world::CodeViolation;
+use crate::engine::node::{Anomaly, AnsweredRequest, ContractRule, Value};
+use crate::engine::world::{CodeViolation, Lag, Violation};
 use crate::session::Stall;
+
+pub use super::contract::contract_error_text;
 
 catalogue! {
     #[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page uses every text"))]
@@ -16,17 +18,22 @@ catalogue! {
         one_leader_about: "No two servers lead the same term." | "不会有两台服务器领导同一个任期。",
         one_leader_broken: "Two leaders in one term" | "同一任期有两个领导者",
         contract: "The contract" | "代码约定",
-        contract_about: "The code throws nothing, stays within its limits, and does the same on every replay." | "代码不抛出异常，不超出限制，每次重放的行为都相同。",
+        contract_about: "The code throws nothing, stays within its limits, and does the same on every replay. Its assertions hold, and a store is linearizable." | "代码不抛出异常，不超出限制，每次重放的行为都相同；断言都成立，存储满足线性一致性。",
         contract_broken: "The code is refused" | "代码被拒绝",
+        not_linearizable: "The store is not linearizable" | "存储不满足线性一致性",
+        assertion_fails: "An assertion fails" | "断言失败",
         holds: "Nothing is broken" | "没有性质被违反",
-        stopped: "The code was refused, so the run has stopped." | "代码已被拒绝，运行已经停止。",
+        stopped: "The code broke its contract, so the run has stopped." | "代码违反了约定，运行已经停止。",
 
-        two_decided: "{one} decided “{value}”, and {other} decided “{rival}”." | "{one} 决定了“{value}”，{other} 却决定了“{rival}”。",
-        decided_twice: "{one} decided both “{value}” and “{rival}”." | "{one} 既决定了“{value}”，又决定了“{rival}”。",
+        two_decided: "{one} decided {value}, and {other} decided {rival}." | "{one} 决定了{value}，{other} 却决定了{rival}。",
+        decided_twice: "{one} decided both {value} and {rival}." | "{one} 既决定了{value}，又决定了{rival}。",
         in_slot: "In slot {slot}, {text}" | "在槽位 {slot}，{text}",
         never_requested: "{one} decided “{value}”, which nobody requested." | "{one} 决定了“{value}”，但没有人请求过它。",
         two_leaders: "{one} and {other} both lead term {term}." | "{one} 和 {other} 都领导任期 {term}。",
         never_decides: "{asked} never decides, although the network loses nothing any more and {up}." | "网络已不再丢消息，{up}，{asked} 却始终没有作出决定。",
+        never_logs: "{asked} never decides “{value}”, although that request is retried, the network loses nothing any more and {up}." | "请求一直在重试，网络已不再丢消息，{up}，{asked} 却始终没有决定“{value}”。",
+        leaves_gap: "{asked} decides “{value}” but never the earlier slot {slot}, although the network loses nothing any more and {up}." | "网络已不再丢消息，{up}，{asked} 决定了“{value}”，却始终没有决定它前面的槽位 {slot}。",
+        no_reply: "{asked} never gets a reply to “{value}”, although it retries, the network loses nothing any more and {up}." | "网络已不再丢消息，{up}，{asked} 一直在重试，却始终收不到对“{value}”的回复。",
         no_leader: "No leader lasts five timeouts, although the network loses nothing any more and {up}." | "网络已不再丢消息，{up}，却没有一个领导者能维持五个超时周期。",
         is_idle: "In the end, no message is in flight and no timer is set." | "到最后，既没有在途的消息，也没有设置任何定时器。",
         ignored: "No “{type}” ever has an effect: is it handled, and spelled alike everywhere?" | "“{type}”消息从未产生任何效果：代码处理它了吗？各处的拼写一致吗？",
@@ -37,6 +44,16 @@ catalogue! {
         crashes_first: "crashes before this takes effect" | "还没执行到这里就崩溃了",
         other_run: "With this code, the run takes another course: {text}" | "代码改了，运行也就不同了：{text}",
         more_steps: "and {count} more" | "还有 {count} 项",
+        no_op: "a no-op" | "空操作",
+        no_value: "no value" | "空值",
+        read: "{client} read {found} from {key}" | "{client} 从 {key} 读到了{found}",
+        had_read: "{client} had already read {found}" | "{client} 此前已经读到了{found}",
+        wrote: "{client} was told that {key}={value} replaced {found}" | "{client} 被告知 {key}={value} 覆盖了{found}",
+        had_written: "{client} had already been told that {key}={value} replaced {found}" | "{client} 此前已被告知 {key}={value} 覆盖了{found}",
+        although: "{last}, although {witness}." | "{witness}，可是 {last}。",
+        never_written: "{last}, which no client wrote." | "{last}，但没有客户端写过这个值。",
+        not_the_old_value: "{last}, which no client wrote: a write must return the key’s old value." | "{last}，但没有客户端写过这个值：写操作必须返回键的旧值。",
+        own_value: "{last}, so the write ran twice, or returned the new value instead of the old one." | "{last}，可见这次写入执行了两次，或者返回了新值而不是旧值。",
         at_line: "Line {line}: {text}" | "第 {line} 行：{text}",
     }
 }
@@ -49,7 +66,8 @@ pub fn code_violation_text(lang: Lang, violation: &CodeViolation) -> String {
     match violation {
         CodeViolation::TwoDecided(one, other) => {
             let template = if one.node == other.node { words.decided_twice } else { words.two_decided };
-            let (value, rival) = (short(&one.value), short(&other.value));
+            let named = |it: &Value| if it.is_null() { words.no_op.to_owned() } else { format!("“{}”", short(it)) };
+            let (value, rival) = (named(&one.value), named(&other.value));
             let text =
                 fill(template, &[("one", &one.node), ("other", &other.node), ("value", &value), ("rival", &rival)]);
             in_slot(one.slot, text)
@@ -68,76 +86,69 @@ pub fn code_violation_text(lang: Lang, violation: &CodeViolation) -> String {
     }
 }
 
+/// Returns the headline for a broken contract.
+pub(crate) fn contract_verdict<'a>(lang: Lang, found: impl IntoIterator<Item = &'a Violation>) -> &'static str {
+    let words = CodeWords::of(lang);
+    match found.into_iter().find_map(Violation::broken_rule) {
+        Some(ContractRule::Linearizable) => words.not_linearizable,
+        Some(ContractRule::Assertion) => words.assertion_fails,
+        _ => words.contract_broken,
+    }
+}
+
+/// States an expectation about a rule that is a property.
+pub(super) fn rule_fact(lang: Lang, rule: ContractRule, holds: bool) -> &'static str {
+    match (rule, holds) {
+        (ContractRule::Linearizable, true) => lang.pick("The store is linearizable", "存储满足线性一致性"),
+        (ContractRule::Linearizable, false) => lang.pick("The store is not linearizable", "存储不满足线性一致性"),
+        (_, true) => lang.pick("No assertion has failed", "没有断言失败"),
+        (_, false) => lang.pick("An assertion has failed", "有断言失败"),
+    }
+}
+
+/// Says in one sentence which replies contradict each other.
+pub(super) fn anomaly_text(lang: Lang, anomaly: &Anomaly) -> String {
+    let (words, Anomaly { key, last, witness, is_witness_earlier }) = (CodeWords::of(lang), anomaly);
+    let clause = |request: &AnsweredRequest, is_earlier: bool| {
+        let template = match (&request.wrote, is_earlier) {
+            (None, false) => words.read,
+            (None, true) => words.had_read,
+            (Some(_), false) => words.wrote,
+            (Some(_), true) => words.had_written,
+        };
+        let quoted = |found: &Value| format!("“{}”", shortened(found.as_str(), 60));
+        let found = request.found.as_ref().map_or(words.no_value.to_owned(), quoted);
+        let value = request.wrote.iter().flatten().next().map_or("", Value::as_str);
+        fill(template, &[("client", &request.client), ("key", key), ("value", &value), ("found", &found)])
+    };
+    let template = match (witness, &last.wrote) {
+        (Some(_), _) => words.although,
+        (None, Some(value)) if *value == last.found => words.own_value,
+        (None, Some(_)) => words.not_the_old_value,
+        (None, None) => words.never_written,
+    };
+    let witness = witness.as_ref().map(|it| clause(it, *is_witness_earlier)).unwrap_or_default();
+    fill(template, &[("last", &clause(last, false)), ("witness", &witness)])
+}
+
 /// Describes a run without progress.
 pub fn stall_text(lang: Lang, stall: &Stall) -> String {
-    let (words, Stall { asked, down, is_idle, ignored }) = (CodeWords::of(lang), stall);
+    let (words, Stall { asked, down, is_idle, ignored, wanted }) = (CodeWords::of(lang), stall);
     let up = if down.is_empty() { words.all_up } else { words.only_down };
     let up = fill(up, &[("nodes", &node_list(lang, down)), ("count", &down.len())]);
-    let verdict = match asked {
-        Some(asked) => fill(words.never_decides, &[("asked", &asked), ("up", &up)]),
-        None => fill(words.no_leader, &[("up", &up)]),
+    let verdict = match (asked, wanted) {
+        (Some(asked), Some((value, lag))) => {
+            let (template, slot) = match lag {
+                Lag::Undecided if asked.is_client() => (words.no_reply, 0),
+                Lag::Undecided => (words.never_logs, 0),
+                Lag::Gap(slot) => (words.leaves_gap, *slot),
+            };
+            fill(template, &[("asked", &asked), ("value", value), ("slot", &slot), ("up", &up)])
+        }
+        (Some(asked), None) => fill(words.never_decides, &[("asked", &asked), ("up", &up)]),
+        (None, _) => fill(words.no_leader, &[("up", &up)]),
     };
     let ignored = ignored.map(|kind| fill(words.ignored, &[("type", &kind)]));
     let clue = ignored.or(is_idle.then(|| words.is_idle.to_owned()));
     [verdict].into_iter().chain(clue).collect::<Vec<_>>().join(lang.pick(" ", ""))
-}
-
-/// Says what the code did wrong and what to do instead, without the line.
-pub fn contract_error_text(lang: Lang, error: &ContractError) -> String {
-    let detail = &error.detail;
-    let (en, zh) = match error.rule {
-        ContractRule::ChangingVariable if detail.is_empty() => (
-            "This handler acts differently when it is repeated. Keep all state in node.memory, or use node.save.",
-            "这个处理函数重复执行时行为不同。请把所有状态放在 node.memory 里，或使用 node.save。",
-        ),
-        ContractRule::Syntax if detail.is_empty() => (
-            "Syntax error: a { or ( is never closed, probably from this line on.",
-            "语法错误：有一个 { 或 ( 没有闭合，很可能就在从这一行开始的代码里。",
-        ),
-        ContractRule::NotData if detail.ends_with(": …") => (
-            "An object contains itself, or is nested more than 32 deep, so it cannot be stored or sent.",
-            "有个对象包含了它自己，或者嵌套超过 32 层，因此不能存储或发送。",
-        ),
-        ContractRule::NotData if detail.ends_with(": [ , ]") => (
-            "An array with gaps cannot be stored or sent ({detail}). To keep something for each node, use an object: {}.",
-            "有空位的数组不能存储或发送（{detail}）。要为每个节点各存一项，请使用对象：{}。",
-        ),
-        ContractRule::NotData if detail.starts_with("node.memory") => (
-            "When this handler ends, the memory holds something that cannot be stored ({detail}). Use plain objects, arrays, strings, finite numbers and booleans.",
-            "这个处理函数结束时，内存里有不能存储的值（{detail}）。请使用普通对象、数组、字符串、有限的数字和布尔值。",
-        ),
-        rule => rule_words(rule),
-    };
-    fill(lang.pick(en, zh), &[("detail", detail)])
-}
-
-#[rustfmt::skip]
-fn rule_words(rule: ContractRule) -> (&'static str, &'static str) {
-    match rule {
-        ContractRule::Syntax => ("Syntax error: {detail}.", "语法错误：{detail}。"),
-        ContractRule::Exception => ("The code threw “{detail}”.", "代码抛出了“{detail}”。"),
-        ContractRule::EndlessLoop => ("This looks like an endless loop, or work on huge data. One call may take a million steps.", "这像是死循环，或处理的数据过大。一次调用最多执行一百万步。"),
-        ContractRule::OutOfMemory => ("The code uses too much memory. It may use 16 MB, and 2 MB for one string or array.", "代码占用的内存太多。总共最多 16 MB，单个字符串或数组最多 2 MB。"),
-        ContractRule::Stack => ("This looks like endless recursion. Calls may nest a few hundred deep.", "这像是无穷递归。调用最多嵌套几百层。"),
-        ContractRule::Async => ("A handler cannot be async or use promises. Send a message, and handle the answer in onMessage.", "处理函数不能是 async，也不能使用 Promise。请发送消息，再在 onMessage 里处理回复。"),
-        ContractRule::NotRepeatable => ("{detail} would make each replay different. Use node.setTimer, whose delay is already random.", "{detail} 会让每次重放都不一样。请使用 node.setTimer，它的延迟本身就是随机的。"),
-        ContractRule::ChangingVariable => ("The top-level variable {detail} changes, and no crash would clear it. Keep it in node.memory, or use node.save.", "顶层变量 {detail} 会改变，而崩溃清除不了它。请把它放在 node.memory 里，或使用 node.save。"),
-        ContractRule::NotData => ("This cannot be stored or sent ({detail}). Use plain objects, arrays, strings, finite numbers and booleans.", "这个值不能存储或发送（{detail}）。请使用普通对象、数组、字符串、有限的数字和布尔值。"),
-        ContractRule::TooLarge => ("{detail} is too large. The memory, the disk and each message may hold 16 KB.", "{detail} 太大了。内存、磁盘和每条消息各自最多 16 KB。"),
-        ContractRule::TooManyEffects => ("One call may send, save or note 1,000 times at most.", "一次调用最多发送、保存或记录 1,000 次。"),
-        ContractRule::DiskReadOnly => ("node.disk is read-only. Write node.save({ name: value }).", "node.disk 是只读的。请写 node.save({ name: value })。"),
-        ContractRule::ReadOnly => ("{detail}. Only node.memory can change. To change a part of node.disk, save a copy of it.", "{detail}。只有 node.memory 可以修改。要修改 node.disk 的一部分，请保存它的副本。"),
-        ContractRule::BadNode => ("There is no node {detail}. A receiver is a number from node.all.", "没有节点 {detail}。接收者应是 node.all 里的数字。"),
-        ContractRule::BadType => ("A message is an object whose type is one word of up to 24 letters, as in { type: \"ask\" }. This type is {detail}.", "消息是一个对象，其 type 是不超过 24 个字母的单词，如 { type: \"ask\" }。这里的 type 是 {detail}。"),
-        ContractRule::BadTimer => ("A timer’s name is one word of up to 24 letters, such as \"retry\", and not {detail}.", "定时器的名字是不超过 24 个字母的单词，如 \"retry\"，不能是 {detail}。"),
-        ContractRule::BadLength => ("A timer’s length is \"short\" or left out, and not {detail}.", "定时器的长度只能是 \"short\" 或省略，不能是 {detail}。"),
-        ContractRule::BadSave => ("node.save takes an object, as in node.save({ promised: 3 }), and not {detail}.", "node.save 的参数是对象，如 node.save({ promised: 3 })，不能是 {detail}。"),
-        ContractRule::BadSlot => ("A slot is a whole number from 0 to 100,000, and not {detail}.", "槽位是 0 到 100,000 的整数，不能是 {detail}。"),
-        ContractRule::BadTerm => ("A term is a whole number from 0, and not {detail}.", "任期是从 0 开始的整数，不能是 {detail}。"),
-        ContractRule::BadMemory => ("node.memory must be an object, and not {detail}.", "node.memory 必须是对象，不能是 {detail}。"),
-        ContractRule::SelfMessages => ("The node sent itself over 100 messages in one step. A broadcast reaches its sender too.", "节点在一步之内给自己发了超过 100 条消息。注意广播也会发给发送者自己。"),
-        ContractRule::Flood => ("Over 20,000 messages and timers are pending. Does each message cause several new ones?", "待处理的消息和定时器超过了 20,000 个。是不是每条消息都会引出好几条新消息？"),
-        ContractRule::TooMuchWork => ("The code has done too much work. One run may take as much as 100,000 ordinary calls.", "代码的工作量太大。一次运行最多相当于 100,000 次普通调用。"),
-        ContractRule::NoRuntime => ("The JavaScript runtime could not be loaded. Check your connection, then reload the page.", "无法加载 JavaScript 运行时。请检查网络连接，然后重新加载页面。"),
-    }
 }

@@ -130,6 +130,7 @@ fn state(lang: Lang, protocol: ProtocolName, fact: &Expectation) -> String {
         }
         Slot(slot, SlotContent::NoOp) => fill(term(words.slot_no_op, words.slot_no_op_committed), &[("slot", slot)]),
         Slot(slot, SlotContent::Nothing) => fill(term(words.slot_open, words.slot_uncommitted), &[("slot", slot)]),
+        Rule(rule, holds) => super::code::rule_fact(lang, rule, holds).to_owned(),
         Progress(holds) => if *holds { words.progress } else { words.no_progress }.to_owned(),
         Learned(node, Some(value)) => of(words.learned, node, value),
         Learned(node, None) => of(words.not_learned, node, &""),

@@ -14,6 +14,7 @@ pub mod code;
 pub(crate) mod columns;
 pub mod comparison;
 pub mod connections;
+mod contract;
 #[cfg(feature = "page")]
 pub(crate) mod course;
 pub mod dialogs;

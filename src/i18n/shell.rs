@@ -106,7 +106,9 @@ impl ShellLabels {
             Some(Property::FreshReads) => self.broken_stale,
             Some(Property::EqualStates) => self.broken_states,
             Some(Property::OneLeader) => super::code::CodeWords::of(lang).one_leader_broken,
-            Some(Property::Contract) => super::code::CodeWords::of(lang).contract_broken,
+            Some(Property::Contract) => {
+                super::code::contract_verdict(lang, view.properties.iter().flat_map(|it| &it.breach))
+            }
             Some(Property::Session(promise)) => {
                 return (false, guarantee_verdict(lang, promise));
             }

@@ -2,10 +2,10 @@
 //!
 //! That enum is closed, so an assertion without a variant is stored as an [`Expectation::Log`] that starts with term 0,
 //! which no log has and no scenario can write. The voters' numbers follow it. No server has the number 0, so lists that
-//! start with two zeros are free for further assertions. Other files see only [`Assertion`].
+//! start with two zeros hold the other assertions. Other files see only [`Assertion`].
 
 use super::{Expectation, SlotContent};
-use crate::engine::node::{Ballot, NodeId, Slot, Value};
+use crate::engine::node::{Ballot, ContractRule, NodeId, Slot, Value};
 use crate::engine::world::Property;
 
 /// An expectation in the form to match on. The undocumented variants borrow from their namesakes in [`Expectation`].
@@ -34,6 +34,8 @@ pub(crate) enum Assertion<'a> {
     /// `expect n1 log "1 1 2"`.
     LogTerms(&'a NodeId, &'a [u32]),
     Progress(&'a bool),
+    /// `expect linearizable holds`, for a rule that is a property.
+    Rule(ContractRule, bool),
 }
 
 impl Expectation {
@@ -46,6 +48,10 @@ impl Expectation {
         Self::Log(node, [0].into_iter().chain(voters.into_iter().map(|voter| voter.number().into())).collect())
     }
 
+    pub(crate) fn rule(rule: ContractRule, holds: bool) -> Self {
+        Self::Log(NodeId::FIRST, vec![0, 0, rule as u32, holds.into()])
+    }
+
     pub(crate) fn log_terms(node: NodeId, terms: Vec<u32>) -> Self {
         Self::Log(node, terms)
     }
@@ -55,6 +61,9 @@ impl Expectation {
         match self {
             Self::Log(node, numbers) => match numbers.as_slice() {
                 [0] => Assertion::IsLeader(node),
+                [0, 0, rule, holds] if let Some(rule) = ContractRule::all().nth(*rule as usize) => {
+                    Assertion::Rule(rule, *holds > 0)
+                }
                 [0, rest @ ..] if let Some(voters) = rest.iter().map(voter).collect() => {
                     Assertion::Voters(node, voters)
                 }

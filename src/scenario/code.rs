@@ -1,13 +1,16 @@
-//! The JavaScript that follows the line `code`, up to the end of a scenario.
+//! The JavaScript that follows the line `code`, up to the end of a scenario, and its task.
 
-use super::cursor::TokenCursor;
+use super::cursor::{ParseResult, TokenCursor};
 use super::lexer::TokenizedLine;
 use super::limits::MAX_CODE_BYTES;
 use super::spelling::lines;
-use super::{Problem, Settings};
-use crate::engine::node::InternedText;
+use super::{ExpectedInput, Problem, Settings};
+use crate::engine::node::{CodeTask, InternedText};
 
 pub(super) const CODE: &str = "code";
+pub(super) const TASK: &str = "task";
+/// The number of clients of a store whose scenario names none.
+const STORE_CLIENTS: u8 = 2;
 
 /// A scenario's text, split at its line `code`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -42,7 +45,32 @@ pub(crate) fn with_code(text: &str, code: &str) -> String {
     }
 }
 
+pub(super) fn read_task(rest: &mut TokenCursor<'_>) -> ParseResult<CodeTask> {
+    use ExpectedInput::Word;
+    rest.choice(&[Word("value"), Word("log"), Word("store")], CodeTask::from_word)
+}
+
 impl Settings {
+    /// Returns what the code is meant to implement, if the scenario says so.
+    pub fn task(&self) -> Option<CodeTask> {
+        self.extra().task.filter(|_| self.protocol.runs_code())
+    }
+
+    /// Replaces the task. A store without clients gets two.
+    ///
+    /// # Errors
+    /// Fails if the protocol runs no code.
+    pub fn set_task(&mut self, task: CodeTask) -> Result<(), Problem> {
+        if !self.protocol.runs_code() {
+            return Err(Problem::NotOfProtocol { word: TASK, protocol: self.protocol });
+        }
+        self.extra_mut().task = Some(task);
+        if task == CodeTask::Store && self.client_count == 0 {
+            self.client_count = STORE_CLIENTS;
+        }
+        Ok(())
+    }
+
     /// Returns the JavaScript that the nodes run, without a final line break. Most protocols have none.
     pub fn code(&self) -> &'static str {
         self.optional_code().unwrap_or_default()

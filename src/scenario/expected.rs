@@ -60,7 +60,7 @@ pub enum ExpectedInput {
 /// Returns the keywords of the shared settings, then those that protocols declare for themselves.
 pub(super) fn setting_words() -> impl Iterator<Item = &'static str> {
     let shared = SETTING_WORDS.into_iter().chain(super::sites::SITE_WORDS).chain(super::timing::TIMING_WORDS);
-    shared.chain(super::options::all().map(|option| option.word))
+    shared.chain([super::code::TASK]).chain(super::options::all().map(|option| option.word))
 }
 
 /// The shared settings of the first release, in canonical order. The array's length is part of its public type.

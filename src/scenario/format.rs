@@ -6,7 +6,7 @@
 use super::ask::{AnswerLabel, AnswerTarget, Ask, AskKind};
 use super::ast::{Bilingual, Expectation, Scenario, ScriptLine, Settings, SlotContent, Statement};
 use super::body::commands;
-use super::code::CODE;
+use super::code::{CODE, TASK};
 use super::parse::FORMAT_VERSION;
 use super::settings::{allowance_words, election_word, learning_word};
 use crate::engine::node::{Ballot, Membership, NodeId};
@@ -154,6 +154,7 @@ pub fn format_expectation(expectation: &Expectation) -> String {
             format!("expect {node} {} {}", if *exists { "exists" } else { "absent" }, quoted(path.as_str()))
         }
         Assertion::Progress(holds) => format!("expect progress {}", if *holds { "holds" } else { "broken" }),
+        Assertion::Rule(rule, holds) => format!("expect {} {}", rule.word(), if holds { "holds" } else { "broken" }),
         Assertion::Property(property, holds) => {
             format!("expect {} {}", property.word(), if *holds { "holds" } else { "broken" })
         }
@@ -211,6 +212,7 @@ fn push_settings(text: &mut String, settings: &Settings) {
     let proposers = nodes(&settings.proposers);
     push_line(text, &format!("protocol {}", settings.protocol.word()));
     push_line(text, &format!("nodes {}", settings.node_count));
+    settings.task().into_iter().for_each(|task| push_line(text, &format!("{TASK} {}", task.word())));
     push_unless_default(text, "clients", &settings.client_count, &defaults.client_count);
     if let Some(Load { commands, keys, pause_ticks }) = settings.load {
         let keys = keys.map_or_else(String::new, |keys| format!(" keys {keys}"));

@@ -3,6 +3,7 @@
 
 use super::ast::{Bilingual, ComparisonMode, Settings};
 use super::checked::Checked;
+use super::code::{TASK, read_task};
 use super::cursor::{ColumnError, ParseResult, TokenCursor, UncheckedNode, UncheckedNumber, shortened};
 use super::error::{ExpectedInput, FoundInput, Problem, Quantity, ScenarioError, TextRole};
 use super::expected::setting_words;
@@ -11,7 +12,9 @@ use super::options::{self, OptionLine};
 use super::sites::{SITE_WORDS, SiteLines};
 use super::timing::{self, TIMING_WORDS};
 use super::{Election, Learning};
-use crate::engine::node::{MAX_CLIENTS, MAX_NODES, Membership, NodeId, Quorums, Roster, Timing, Variant, Variants};
+use crate::engine::node::{
+    CodeTask, MAX_CLIENTS, MAX_NODES, Membership, NodeId, Quorums, Roster, Timing, Variant, Variants,
+};
 use crate::engine::search::SearchBudget;
 use crate::engine::sim::{Load, MAX_SPAN_TICKS, Percentage, Span};
 use crate::protocols::with_protocol;
@@ -68,6 +71,7 @@ pub(super) struct ScenarioHeader {
     options: Vec<OptionLine>,
     sites: SiteLines,
     timing: Timing,
+    task: Option<CodeTask>,
     allow: Option<SearchBudget>,
     beside: Option<UncheckedComparison>,
     manual: bool,
@@ -134,6 +138,7 @@ impl ScenarioHeader {
                 let found = rest.word(&[ExpectedInput::Protocol])?.text.to_owned();
                 self.beside = Some(UncheckedComparison { found, line, column });
             }
+            TASK => self.task = Some(read_task(rest)?),
             "manual" => self.manual = true,
             "signed" => self.signed = true,
             "captions" => self.captions_pass = rest.choice(CAPTIONS, captions_pass)?,
@@ -289,6 +294,7 @@ impl ScenarioHeader {
         };
         self.options.iter().try_for_each(|option| option.add_to(&mut settings))?;
         settings.extra_mut().timing = self.timing;
+        self.task.into_iter().for_each(|task| settings.set_task(task).expect("the protocol has this setting"));
         settings.membership = self.membership(settings.node_count)?;
         settings.observer_count = self.observers(settings.node_count)?;
         settings.set_sites(&self.sites.checked(settings.roster())?);
@@ -304,6 +310,7 @@ impl ScenarioHeader {
             beside: self.beside().ok().flatten(),
             ..defaults
         };
+        settings.extra_mut().task = self.task;
         settings.set_sites(&self.sites.fallback());
         settings
     }

@@ -1,12 +1,13 @@
 //! The settings for which the closed `Settings` and the protocols' closed configurations have no field.
 
-use super::{InternedText, MAX_CLIENTS, NodeId};
+use super::{CodeTask, InternedText, MAX_CLIENTS, NodeId};
 
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct ExtraSettings {
     /// The value of each setting that a protocol declares for itself, or 0 if it is not set.
     pub options: [u8; Self::MAX_OPTIONS],
     pub code: Option<InternedText>,
+    pub task: Option<CodeTask>,
     /// The lines `site` and `between`.
     pub sites: Option<InternedText>,
     /// The number of a server in each client's site, or 0 if there is none.

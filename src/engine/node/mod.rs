@@ -23,6 +23,7 @@
 //! | `Decide` | no | the user and the property checks |
 //! | `Explain` | no | the user |
 
+mod anomaly;
 mod ballot;
 mod block_map;
 mod canonical;
@@ -43,12 +44,14 @@ mod persistent_vec;
 mod protocol;
 mod quorum;
 mod relabeling;
+mod task;
 mod term;
 mod transaction;
 mod value;
 mod variant;
 mod vocabulary;
 
+pub(crate) use anomaly::{Anomaly, AnsweredRequest};
 pub use ballot::Ballot;
 pub use block_map::BlockMap;
 pub use canonical::{Canonical, Projection};
@@ -69,6 +72,7 @@ pub use protocol::{Dialing, Input, Protocol, PruningContext, TimerPurpose};
 pub(crate) use quorum::reached_by_majority;
 pub use quorum::{Quorums, half, majority};
 pub use relabeling::{Relabeling, Renamed};
+pub use task::CodeTask;
 pub use term::{LogEnd, TermObservation};
 pub use transaction::Transaction;
 pub use value::{MAX_VALUE_CHARS, Value, ValueError};

@@ -1,6 +1,6 @@
 //! The facts that property checks read. The [`Ledger`](crate::engine::world::Ledger) records them for the whole run.
 
-use super::{Ballot, ContractRule, Slot, TermObservation, Transaction, Value, Vote};
+use super::{Anomaly, Ballot, ContractRule, Slot, TermObservation, Transaction, Value, Vote};
 
 /// An inconsistency within one server's replicated state.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -103,10 +103,12 @@ pub struct ContractError {
     pub column: u32,
     /// What the code did, such as an exception's message or a bad argument.
     pub detail: String,
+    /// The evidence for [`ContractRule::Linearizable`].
+    pub(crate) anomaly: Option<Box<Anomaly>>,
 }
 
 impl ContractError {
     pub(crate) fn of(rule: ContractRule) -> Self {
-        Self { rule, line: 0, column: 0, detail: String::new() }
+        Self { rule, line: 0, column: 0, detail: String::new(), anomaly: None }
     }
 }

@@ -1,8 +1,8 @@
 //! The trait that every protocol implements.
 
 use super::{
-    Access, Ballot, Canonical, Channel, ClientStep, Effect, Effects, Label, Membership, NodeId, Observation, Quorums,
-    Renamed, Set, Slot, TimerName, Value,
+    Access, Ballot, Canonical, Channel, ClientStep, CodeTask, Effect, Effects, Label, Membership, NodeId, Observation,
+    Quorums, Renamed, Set, Slot, TimerName, Value,
 };
 use std::fmt::Debug;
 use std::hash::Hash;
@@ -245,6 +245,11 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Canonical + Renamed {
     /// Whether the nodes run a user's code. Their votes are then unknown, so a value counts as chosen once a node
     /// decides it. A search limits their timeouts instead of their ballots, and a run limits their work.
     const RUNS_CODE: bool = false;
+
+    /// Returns what the code is meant to implement, if the scenario says so.
+    fn task(_config: &Self::Config) -> Option<CodeTask> {
+        None
+    }
 
     /// Starts a node for the first time. It may only write to its disk and set timers.
     fn first_boot(id: NodeId, config: &Self::Config, out: &mut Effects<Self>) -> Self {

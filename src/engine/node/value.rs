@@ -60,6 +60,11 @@ impl Value {
         &self.0
     }
 
+    /// Whether a user's code decided `null`, which is a log's no-op.
+    pub(crate) fn is_null(&self) -> bool {
+        self.as_str() == "‹null›"
+    }
+
     /// Appends a client and a sequence number to this operation, as in `x=1 #c1.2`. Property checks identify commands
     /// by this text.
     pub(crate) fn numbered(&self, client: NodeId, sequence: u32) -> Self {

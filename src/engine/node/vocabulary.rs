@@ -6,21 +6,26 @@
 use super::{InternedText, NodeId};
 use std::fmt;
 
-/// Defines an enum whose variants have keywords.
+/// Defines an enum whose variants have keywords. Those in `later` are not in `ALL`, whose length is released.
 macro_rules! keywords {
-    ($(#[$doc:meta])* pub enum $name:ident { $($(#[$about:meta])* $variant:ident = $word:literal,)* }) => {
+    ($(#[$doc:meta])* pub enum $name:ident { $($(#[$about:meta])* $variant:ident = $word:literal,)* }
+        $(later { $($(#[$later_about:meta])* $later:ident = $later_word:literal,)* })?) => {
         $(#[$doc])*
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-        pub enum $name { $($(#[$about])* $variant,)* }
+        pub enum $name { $($(#[$about])* $variant,)* $($($(#[$later_about])* $later,)*)? }
 
         impl $name {
-            /// All variants, in the order of their definition.
+            /// The variants of the first release, in the order of their definition.
             pub const ALL: [Self; [$($word),*].len()] = [$(Self::$variant),*];
 
             /// Returns the keyword used in scenarios.
             pub fn word(self) -> &'static str {
-                match self { $(Self::$variant => $word,)* }
+                match self { $(Self::$variant => $word,)* $($(Self::$later => $later_word,)*)? }
             }
+
+            $(pub(crate) fn all() -> impl Iterator<Item = Self> {
+                Self::ALL.into_iter().chain([$(Self::$later),*])
+            })?
         }
     };
 }
@@ -397,5 +402,33 @@ keywords! {
         TooMuchWork = "too-much-work",
         /// The runtime could not be loaded, which is not the code's fault.
         NoRuntime = "no-runtime",
+    }
+    later {
+        /// No order of a store's requests explains the replies that its clients got.
+        Linearizable = "linearizable",
+        /// A `console.assert` failed.
+        Assertion = "assertion",
+        /// The code replied to a client that the cluster lacks.
+        NoClient = "no-client",
+        BadReply = "bad-reply",
+        BadShow = "bad-show",
+        /// `node.show` got a field that it does not draw.
+        UnknownField = "unknown-field",
+        /// A function is never called, and its name resembles that of a missing handler.
+        MisspeltHandler = "misspelt-handler",
+        /// A handler is within a class, an object or another function.
+        NestedHandler = "nested-handler",
+        /// The code imports or exports something.
+        Module = "module",
+        TypeScript = "typescript",
+    }
+}
+
+impl ContractRule {
+    pub(crate) const PROPERTIES: [Self; 2] = [Self::Linearizable, Self::Assertion];
+
+    /// Whether a breach is a failure of the algorithm, like a broken agreement. Any other breach refuses the code.
+    pub fn is_property(self) -> bool {
+        Self::PROPERTIES.contains(&self)
     }
 }

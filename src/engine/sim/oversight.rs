@@ -1,6 +1,6 @@
 //! Watches a run of a user's code: it bounds the run's cost, and follows its progress.
 
-use crate::engine::node::{ContractRule, NodeId, Protocol};
+use crate::engine::node::{ContractRule, NodeId, Protocol, Value};
 use crate::engine::world::{Performed, World};
 
 /// The work that one run may take, in ordinary calls of a handler. That is a few seconds.
@@ -13,8 +13,8 @@ pub(crate) const LASTING_TIMEOUTS: u32 = 5;
 #[derive(Clone, Default, Debug)]
 pub(crate) struct Oversight {
     work: u32,
-    /// The node that got the latest request.
-    pub asked: Option<NodeId>,
+    /// The latest request, with its node.
+    pub asked: Option<(NodeId, Value)>,
     /// The highest term that a node has led, and the tick since which it has.
     pub highest_term: Option<(u64, u64)>,
 }

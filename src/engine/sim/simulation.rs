@@ -371,7 +371,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
     }
 
     pub(super) fn request(&mut self, id: NodeId, value: Value, crash_after: Option<u16>) -> StepOutcome<P> {
-        self.oversight.asked = Some(id);
+        self.oversight.asked = P::RUNS_CODE.then(|| (id, value.clone()));
         self.apply_enabled_step(Action::Request(id, value), crash_after)
     }
 

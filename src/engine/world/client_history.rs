@@ -1,7 +1,7 @@
 //! Records what clients sent and were told, and the first reply that breaks each promise to them.
 
 use super::key_history::{KeyHistory, ReplyName, Uncompared};
-use super::{Broadcasts, Delivered, LocalRead};
+use super::{Action, Broadcasts, Delivered, LocalRead};
 use crate::engine::node::{Access, ClientStep, Effect, Map, NodeId, Protocol, Renamed, Slot, Transaction, Value};
 use rpds::{RedBlackTreeMapSync, RedBlackTreeSetSync};
 
@@ -21,10 +21,21 @@ pub(crate) enum Cause {
     Other,
 }
 
+impl Cause {
+    pub fn of<P: Protocol>(action: &Action<P>) -> Self {
+        match action {
+            Action::Request(..) => Self::Request,
+            Action::Deliver(envelope) => Self::Message(envelope.from),
+            _ => Self::Other,
+        }
+    }
+}
+
 impl ClientFact {
     pub fn of<P: Protocol>(config: &P::Config, cause: Cause, effect: &Effect<P>) -> Option<Self> {
         match (P::client_step(effect)?, cause) {
-            (ClientStep::Sends { request, command }, Cause::Request) => {
+            // The client of a user's store reports no retries, and may send a queued request after a reply.
+            (ClientStep::Sends { request, command }, _) if cause == Cause::Request || P::task(config).is_some() => {
                 Some(Self::Sent { command, access: P::access(config, request) })
             }
             (ClientStep::Replies { client, sequence, answer }, _) => Some(Self::Replied { client, sequence, answer }),

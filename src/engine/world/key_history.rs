@@ -8,9 +8,10 @@
 //! Time is counted in replies: an operation follows exactly those that had been answered when it was sent.
 
 use super::linearization::{Content, Linearization, Operation, OrderSearch};
-use crate::engine::node::{Map, NodeId, PersistentVec, Value};
+use crate::engine::node::{Anomaly, AnsweredRequest, Map, NodeId, PersistentVec, Value};
 use std::collections::BTreeSet;
 use std::hash::{Hash, Hasher};
+use std::ops::Range;
 
 /// Data that always counts as equal, so that the model checker does not tell apart states that differ only in it.
 #[derive(Clone, Default, Debug)]
@@ -82,6 +83,11 @@ impl Default for KeyHistory {
 }
 
 impl KeyHistory {
+    /// Starts a history that needs an order even if no client reads.
+    pub fn ordered() -> Self {
+        Self { verdict: Uncompared(OrderVerdict::Ordered(Linearization::default())), ..Self::default() }
+    }
+
     fn now(&self) -> usize {
         self.answered.len()
     }
@@ -109,19 +115,45 @@ impl KeyHistory {
     pub fn is_stale(&self, client: NodeId, found: &Content) -> bool {
         let Some(Pending::Read { sent, confirmed, verdict }) = self.pending.get(&client) else { return false };
         // The replies that came after the request don't bind the read.
-        let mut known = self.answered.clone();
-        let later: Vec<_> = (*sent..self.now()).filter_map(|_| known.pop()).collect();
-        let writes = || {
-            let answered_later = later.iter().filter_map(|one| Some((one.sent, one.wrote.as_ref()?)));
-            self.unanswered_writes().chain(answered_later).map(|(at, value)| (at.min(*sent), value))
-        };
-        if !confirmed.contains(found) && writes().all(|(_, value)| value != found) {
+        let later = *sent..self.now();
+        if !confirmed.contains(found) && self.open_writes(later.clone()).all(|(_, value)| value != found) {
             return true;
         }
         // Replies that already contradict each other, as after a lost write, are not the fault of this read.
         let OrderVerdict::Ordered(order) = &verdict.0 else { return false };
-        known.push(Operation { sent: *sent, found: found.clone(), wrote: None });
-        OrderSearch::new(&known, writes()).repair(order.clone()).is_none()
+        !self.fits(Operation { sent: *sent, found: found.clone(), wrote: None }, later, order.clone())
+    }
+
+    /// Returns the writes that would have no reply without the `ignored` replies.
+    fn open_writes(&self, ignored: Range<usize>) -> impl Iterator<Item = (usize, &Content)> {
+        let start = ignored.start;
+        let writes = ignored.filter_map(|at| self.answered.get(at).and_then(|it| Some((it.sent, it.wrote.as_ref()?))));
+        self.unanswered_writes().chain(writes).map(move |(sent, value)| (sent.min(start), value))
+    }
+
+    /// Whether the operation fits the replies before the `ignored` ones. `order` is empty, or an order of those.
+    fn fits(&self, operation: Operation, ignored: Range<usize>, order: Linearization) -> bool {
+        let mut known = self.answered.clone();
+        while known.len() > ignored.start {
+            known.pop();
+        }
+        known.push(Operation { sent: operation.sent.min(ignored.start), ..operation });
+        OrderSearch::new(&known, self.open_writes(ignored)).repair(order).is_some()
+    }
+
+    /// Returns the evidence if the latest reply has ruled out the last order.
+    pub fn anomaly(&self, key: &Value) -> Option<Anomaly> {
+        let OrderVerdict::Contradicted(_) = self.verdict.0 else { return None };
+        let (last, end) = (self.answered.last()?, self.now() - 1);
+        let counts: Vec<_> = (0..end).collect();
+        let needed = counts.partition_point(|count| self.fits(last.clone(), *count..end, Linearization::default()));
+        let request = |index: usize| {
+            let (Operation { found, wrote, .. }, name) = (self.answered.get(index)?.clone(), &self.names.get(index)?.0);
+            let (client, number) = name.0.command_number()?;
+            Some(AnsweredRequest { client, number, server: name.1, wrote, found })
+        };
+        let witness = needed.checked_sub(1).and_then(request);
+        Some(Anomaly { key: key.clone(), last: request(end)?, witness, is_witness_earlier: needed <= last.sent })
     }
 
     /// Records the reply to a client's latest operation.
@@ -272,6 +304,53 @@ mod tests {
         history.send_write(client(3), content(1));
         receive(&mut history, client(3), content(500));
         assert_eq!(history.contradicted_read().map(|Uncompared((read, _))| read.as_str()), Some("c5"));
+    }
+
+    /// A request for the naive checker: its start, what it writes, and the time and content of its reply.
+    type Span = (u64, Option<Content>, Option<(u64, Content)>);
+
+    /// Tries every order. A request without a reply may be left out.
+    fn has_order(spans: &[Span], held: &Content) -> bool {
+        let may_be_first = |index: usize| {
+            let mut rest = spans.to_vec();
+            let (start, wrote, reply) = rest.remove(index);
+            rest.iter().flat_map(|other| &other.2).all(|(end, _)| *end > start)
+                && reply.is_none_or(|(_, found)| found == *held)
+                && has_order(&rest, wrote.as_ref().unwrap_or(held))
+        };
+        spans.iter().all(|span| span.2.is_none()) || (0..spans.len()).any(may_be_first)
+    }
+
+    #[test]
+    fn an_anomaly_appears_exactly_when_a_naive_checker_finds_no_order() {
+        let (key, mut verdicts) = (Value::new_unchecked("x"), [0, 0]);
+        for seed in 0..crate::long::usual_or_long(3_000, 300_000) {
+            let (mut history, mut spans, mut open) = (KeyHistory::ordered(), Vec::<Span>::new(), [None::<usize>; 3]);
+            for step in 0..14 {
+                let draw = |purpose: u8, count: u64| FixedState::default().hash_one((seed, step, purpose)) % count;
+                let (index, value) = (draw(0, 3) as usize, content(draw(1, 2) as u32).filter(|_| draw(2, 3) > 0));
+                let id = client(index as u8 + 1);
+                let Some(request) = open[index].take().filter(|_| draw(3, 10) > 0) else {
+                    let wrote = (draw(4, 3) > 0).then_some(value);
+                    match wrote.clone() {
+                        Some(value) => history.send_write(id, value),
+                        None => history.send_read(id),
+                    }
+                    open[index] = Some(spans.len());
+                    spans.push((step, wrote, None));
+                    continue;
+                };
+                spans[request].2 = Some((step, value.clone()));
+                history.receive(id, value, Uncompared((key.numbered(id, 1), NodeId::FIRST)));
+                let is_linearizable = has_order(&spans, &None);
+                assert_eq!(history.anomaly(&key).is_none(), is_linearizable, "{spans:?}");
+                verdicts[usize::from(is_linearizable)] += 1;
+                if !is_linearizable {
+                    break;
+                }
+            }
+        }
+        assert!(verdicts.iter().all(|count| *count > 1_000), "{verdicts:?}");
     }
 
     /// Lets clients use a correct register, which holds 0, in a random schedule. Some never get their replies.

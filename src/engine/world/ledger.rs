@@ -206,7 +206,7 @@ impl Ledger {
     /// Creates the empty ledger of a cluster.
     pub(crate) fn for_cluster<P: Protocol>(config: &P::Config) -> Self {
         Self {
-            reports: P::RUNS_CODE.then(Box::default),
+            reports: P::RUNS_CODE.then(|| Box::new(Reports::of(P::task(config)))),
             has_keys: P::HAS_KEYS,
             reuses_numbers: P::WIPES_CLIENTS,
             acceptor_count: P::acceptor_count(config),
@@ -302,7 +302,9 @@ impl Ledger {
 
     #[inline(never)]
     fn record_client(&mut self, node: NodeId, fact: ClientFact) {
-        if self.clients.is_some() || !fact.is_routine(&self.broadcasts) {
+        if let Some(reports) = &mut self.reports {
+            reports.record_client(node, fact);
+        } else if self.clients.is_some() || !fact.is_routine(&self.broadcasts) {
             self.clients.get_or_insert_default().record(node, fact, &self.broadcasts);
         }
     }
@@ -339,6 +341,9 @@ impl Ledger {
     }
 
     pub(super) fn record_learned(&mut self, learned: LearnedValue) {
+        if let Some(reports) = &mut self.reports {
+            reports.record_decision(&learned, &self.learned);
+        }
         self.learned.insert(learned);
     }
 

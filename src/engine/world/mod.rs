@@ -31,6 +31,7 @@ mod voting;
 pub use broadcasts::{Broadcast, Broadcasts, Delivered, Established, LostEntry, delivered_in};
 pub(crate) use client_history::{Cause, ClientFact};
 pub use decisions::CodeViolation;
+pub(crate) use decisions::Lag;
 pub use host::{NodeHost, VolatileState};
 pub(crate) use ledger::LedgerFact;
 pub use ledger::{CastVote, Electorate, LearnedValue, Ledger};

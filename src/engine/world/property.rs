@@ -8,7 +8,7 @@ use super::{
     CastVote, Delivered, Electorate, LearnedValue, Ledger, LocalRead, OrderViolation, PrimaryOrder, SessionGuarantee,
     SessionViolation, TermSafety, TermViolation,
 };
-use crate::engine::node::{Ballot, Map, NodeId, Quorums, Slot, Vote};
+use crate::engine::node::{Ballot, ContractRule, Map, NodeId, Quorums, Slot, Vote};
 
 /// An invariant that must hold in every state.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -203,6 +203,13 @@ pub enum Violation {
     Term(TermViolation),
     /// A user's code has violated a property.
     Code(CodeViolation),
+}
+
+impl Violation {
+    /// Returns the rule of the contract that a user's code has broken.
+    pub(crate) fn broken_rule(&self) -> Option<ContractRule> {
+        if let Self::Code(CodeViolation::Refused(_, error)) = self { Some(error.rule) } else { None }
+    }
 }
 
 /// A value that is chosen: a quorum has voted for it in one ballot (`ChosenAt`).

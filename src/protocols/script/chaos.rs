@@ -4,23 +4,28 @@ use super::ScriptNode;
 use super::scenario::has_decided;
 use crate::chaos::ChaosFailure;
 use crate::chaos::liveness::Liveness;
-use crate::engine::node::{Data, NodeId, Value};
+use crate::engine::node::{CodeTask, Data, NodeId, Protocol, Value};
 use crate::engine::world::World;
 use crate::scenario::{Expectation, Settings};
 
-/// The node that received the last request must decide.
+/// Two clients can wait for lost requests while a third goes on.
+const TEST_CLIENTS: u8 = 3;
+
+/// The node that received the last request must decide. The client of a store must get its reply.
 impl Liveness for ScriptNode {
     const STALLED: ChaosFailure = ChaosFailure::NoDecision;
     const TESTS_PROGRESS: bool = true;
 
     /// The cluster sizes for a user's code. Most runs have three nodes, because their steps are soon cached.
-    fn test_sizes(_settings: &Settings) -> Vec<u8> {
-        vec![3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5, 5]
+    fn test_sizes(settings: &Settings) -> Vec<u8> {
+        let threes = if settings.task().is_some_and(CodeTask::keeps_log) { 6 } else { 10 };
+        [vec![3; threes], vec![4, 5, 5]].concat()
     }
 
     fn test_settings(settings: &Settings, size: u8) -> Settings {
         let mut resized = Settings::defaults_of(settings.protocol, size);
         *resized.extra_mut() = *settings.extra();
+        resized.client_count = if settings.task() == Some(CodeTask::Store) { TEST_CLIENTS } else { 0 };
         resized
     }
 
@@ -37,11 +42,14 @@ impl Liveness for ScriptNode {
     }
 
     fn is_answered(world: &World<Self>, asked: NodeId) -> bool {
-        has_decided(world, asked)
+        match world.config().is_store() {
+            true => world.running_node(asked).is_some_and(Self::is_idle_client),
+            false => has_decided(world, asked),
+        }
     }
 
     fn is_done(world: &World<Self>, asked: NodeId) -> bool {
-        has_decided(world, asked)
+        Self::is_answered(world, asked)
     }
 
     fn stalled(_world: &World<Self>, asked: NodeId) -> Expectation {

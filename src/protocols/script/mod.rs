@@ -6,6 +6,8 @@
 
 mod call;
 mod chaos;
+mod client;
+mod entry;
 mod examples;
 #[cfg(any(feature = "page", feature = "cli"))]
 mod explain;
@@ -14,24 +16,32 @@ mod inspect;
 mod json;
 mod lessons;
 mod marks;
+#[cfg(any(feature = "page", feature = "cli"))]
+mod misstep;
 mod names;
 #[cfg(feature = "page")]
 mod page;
 mod reason;
 mod runtime;
 mod scenario;
+mod sketch;
 pub(crate) mod spec;
 mod stage;
+mod table;
+#[cfg(all(test, any(feature = "page", feature = "cli")))]
+mod tests;
 #[cfg(feature = "export")]
 mod tla;
 mod words;
 
 pub use reason::{Call, Deed, Handler, Reason};
 
+use self::client::Client;
 use crate::engine::node::{
-    Ballot, Canonical, ContractError, ContractRule, Data, Effect, Effects, Input, InternedText, Label, NodeId,
-    Observation, Protocol, Renamed, Roster, Slot, TimerName, TimerPurpose, Value,
+    Access, Ballot, Canonical, ClientStep, CodeTask, ContractError, ContractRule, Data, Effect, Effects, Input,
+    InternedText, Label, NodeId, Observation, Protocol, Renamed, Roster, Slot, TimerName, TimerPurpose, Value,
 };
+use crate::protocols::log::{KeyValue, StateMachine};
 
 /// The number of handlers that one step may call. All but the first handle messages from the node to itself.
 const MAX_CALLS: u32 = 100;
@@ -43,10 +53,20 @@ pub struct Config {
     node_count: u8,
     client_count: u8,
     code: &'static str,
+    task: Option<CodeTask>,
 }
 
-/// The code numbers the clients after the servers.
 impl Config {
+    fn is_store(&self) -> bool {
+        self.task == Some(CodeTask::Store)
+    }
+
+    /// Returns the nodes that run the code.
+    fn coded(&self) -> Roster {
+        Roster { nodes: self.node_count, clients: if self.is_store() { 0 } else { self.client_count } }
+    }
+
+    /// The code numbers the clients after the servers.
     fn number_of(&self, id: NodeId) -> u8 {
         id.number() + if id.is_client() { self.node_count } else { 0 }
     }
@@ -83,20 +103,38 @@ pub struct ScriptNode {
     /// The latest decision and the latest term led, since the node started. The code cannot read them.
     decided: Option<(Slot, Value)>,
     leads: Option<u64>,
+    /// The latest argument of `node.show`.
+    #[canonical(skip)]
+    shown: Option<Data>,
+    #[canonical(skip_if = Option::is_none)]
+    client: Option<Client>,
 }
 
 impl ScriptNode {
     fn new(id: NodeId, disk: Data) -> Self {
-        Self { id, has_started: false, memory: Data::default(), disk, decided: None, leads: None }
+        Self {
+            id,
+            has_started: false,
+            memory: Data::default(),
+            disk,
+            decided: None,
+            leads: None,
+            shown: None,
+            client: None,
+        }
     }
 
     fn start(&mut self, config: &Config, out: &mut Effects<Self>) {
         self.has_started = true;
+        self.client = (config.is_store() && self.id.is_client()).then(|| Client::new(self.id, config, &self.disk));
         self.step(config, Handler::Start, out);
     }
 
     /// Calls a handler, and then `onMessage` for each message to the node itself, depth first.
     fn step(&mut self, config: &Config, first: Handler, out: &mut Effects<Self>) {
+        if self.client.is_some() {
+            return self.step_as_client(config, first, out);
+        }
         let (mut pending, mut calls, mut work) = (vec![first], 0, 0);
         while let Some(handler) = pending.pop() {
             let (call, answer) = call::call(config, self, handler);
@@ -115,6 +153,7 @@ impl ScriptNode {
                 Err(error) => return out.explain(Reason::Refused(error)),
             };
             self.memory = answer.memory;
+            self.shown = answer.shown.or(self.shown.take());
             let to_itself = answer.deeds.iter().rev().filter_map(|(_, deed)| match deed {
                 Deed::Sent(to, message) if to.is_none_or(|to| to == self.id) => Some(message.clone()),
                 _ => None,
@@ -135,8 +174,7 @@ impl ScriptNode {
             Deed::Sent(Some(to), _) if *to == id => {}
             Deed::Sent(Some(to), message) => out.send(*to, message.clone()),
             Deed::Sent(None, message) => {
-                let mut others =
-                    Roster { nodes: config.node_count, clients: config.client_count }.ids().filter(|to| *to != id);
+                let mut others = config.coded().ids().filter(|to| *to != id);
                 others.next().into_iter().for_each(|to| out.send(to, message.clone()));
                 out.explain(Reason::Did(deed.clone()));
                 return others.for_each(|to| out.send(to, message.clone()));
@@ -183,6 +221,23 @@ impl Protocol for ScriptNode {
 
     fn client_count(config: &Config) -> u8 {
         config.client_count
+    }
+
+    fn task(config: &Config) -> Option<CodeTask> {
+        config.task
+    }
+
+    fn client_step(effect: &Effect<Self>) -> Option<ClientStep<'_, Value>> {
+        let Effect::Explain(Reason::Called(call)) = effect else { return None };
+        Some(call.client_event.as_ref()?.step())
+    }
+
+    fn access(config: &Config, request: &Value) -> Option<Access> {
+        KeyValue::access(request).filter(|_| config.is_store())
+    }
+
+    fn is_idle_client(&self) -> bool {
+        self.client.as_ref().is_some_and(|client| client.waiting.is_none())
     }
 
     fn boot(id: NodeId, config: &Config, disk: &Data, out: &mut Effects<Self>) -> Self {

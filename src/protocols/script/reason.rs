@@ -1,6 +1,7 @@
 //! What a node reports about its code: the handlers that ran, and what they did.
 
 use super::Message;
+use super::client::ClientEvent;
 use crate::engine::node::{ContractError, Data, InternedText, NodeId, Slot, Value};
 use std::fmt;
 use std::sync::Arc;
@@ -24,6 +25,40 @@ pub struct Call {
     pub(super) request: Arc<str>,
     /// See [`Protocol::work`](crate::engine::node::Protocol::work).
     pub(super) work: u32,
+    pub(super) changes_memory: bool,
+    /// The third argument of a store's `onRequest`.
+    pub(super) client_request: Option<Data>,
+    pub(super) client_event: Option<Box<ClientEvent>>,
+}
+
+impl Call {
+    pub(super) fn of_client(handler: Handler, event: Option<ClientEvent>) -> Self {
+        let (saves, request, changes_memory, client_request) = Default::default();
+        Self {
+            handler,
+            is_defined: true,
+            saves,
+            request,
+            work: 0,
+            changes_memory,
+            client_request,
+            client_event: event.map(Box::new),
+        }
+    }
+
+    /// Returns the result that a store's client accepts in this step.
+    pub(crate) fn told(&self) -> Option<&Option<Value>> {
+        self.client_event.as_ref()?.result.as_ref()
+    }
+
+    /// Writes the call as JavaScript.
+    #[cfg(any(feature = "page", feature = "cli"))]
+    pub(super) fn text(&self) -> String {
+        match (&self.client_request, self.handler.arguments()) {
+            (Some(request), (_, Some(value))) => format!("onRequest(node, {value}, {request})"),
+            _ => self.handler.to_string(),
+        }
+    }
 }
 
 /// A handler with its arguments after `node`.

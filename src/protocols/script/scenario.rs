@@ -1,7 +1,7 @@
 //! Reads the code from a scenario, and evaluates expectations.
 
 use super::{Config, ScriptNode};
-use crate::engine::node::{NodeId, Protocol, Slot, Value};
+use crate::engine::node::{CodeTask, NodeId, Protocol, Slot, Value};
 use crate::engine::sim::Simulation;
 use crate::engine::sim::oversight::LASTING_TIMEOUTS;
 use crate::engine::world::World;
@@ -12,7 +12,12 @@ impl ScenarioProtocol for ScriptNode {
     const NAME: ProtocolName = ProtocolName::Script;
 
     fn config(settings: &Settings) -> Config {
-        Config { node_count: settings.node_count, client_count: settings.client_count, code: settings.code() }
+        Config {
+            node_count: settings.node_count,
+            client_count: settings.client_count,
+            code: settings.code(),
+            task: settings.task(),
+        }
     }
 
     fn end_of(world: &World<Self>) -> Expectation {
@@ -29,6 +34,9 @@ impl ScenarioProtocol for ScriptNode {
             Assertion::NothingChosen => decided.is_empty(),
             Assertion::Slot(slot, SlotContent::Operation(value)) => in_slot(slot, value),
             Assertion::Slot(slot, SlotContent::Nothing) => decided.of(*slot).next().is_none(),
+            Assertion::Slot(slot, SlotContent::NoOp) => decided.of(*slot).any(|it| it.value.is_null()),
+            Assertion::Answered(client, count) => Self::progress(*client, world) == Some((*count).into()),
+            Assertion::Rule(rule, holds) => world.ledger().refusal().is_none_or(|(_, it)| it.rule != rule) == holds,
             Assertion::Learned(node, None) => !has_decided(world, *node),
             Assertion::Learned(node, Some(value)) => decided.iter().any(|it| it.node == *node && it.value == *value),
             Assertion::Leads(node, None) => !leads(*node),
@@ -45,11 +53,21 @@ impl ScenarioProtocol for ScriptNode {
         let Expectation::Progress(holds) = expectation else { return Self::holds(expectation, state.world()) };
         let lasting_ticks = u64::from(state.setup().timeout_ticks) * u64::from(LASTING_TIMEOUTS);
         let has_lasted = |(_, since)| tick >= since + lasting_ticks && has_leader(state.world());
-        let has_progress = match state.oversight.asked {
-            Some(node) => has_decided(state.world(), node),
-            None => state.oversight.highest_term.is_some_and(has_lasted),
+        let world = state.world();
+        let mut running = world.ids().filter_map(|id| world.running_node(id));
+        let has_progress = match (&state.oversight.asked, world.config().task) {
+            (None, _) => state.oversight.highest_term.is_some_and(has_lasted),
+            (Some((_, value)), Some(CodeTask::Log)) => {
+                running.all(|node| node.id.is_client() || world.ledger().lag(node.id, value).is_none())
+            }
+            (Some(_), Some(CodeTask::Store)) => running.all(|node| !node.id.is_client() || node.is_idle_client()),
+            (Some((node, _)), _) => has_decided(world, *node),
         };
         has_progress == *holds
+    }
+
+    fn progress(node: NodeId, world: &World<Self>) -> Option<u64> {
+        Some(world.running_node(node)?.client.as_ref()?.answered.into())
     }
 }
 

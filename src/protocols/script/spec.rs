@@ -10,7 +10,7 @@ pub(crate) const SPEC: Spec = Spec {
     kinds: &[Kind::Custom],
     workload: Workload::OneValue,
     properties: &[Property::Agreement, Property::Validity, Property::OneLeader, Property::Contract],
-    settings: &["proposers", "clients"],
+    settings: &["proposers", "clients", "task"],
     runs_code: true,
     has_custom_timers: true,
     needs_requests: false,

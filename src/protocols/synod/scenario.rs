@@ -77,6 +77,7 @@ impl ScenarioProtocol for Synod {
             | Assertion::Voters(..)
             | Assertion::Exists(..)
             | Assertion::Progress(_)
+            | Assertion::Rule(..)
             | Assertion::Beside(_) => false,
         }
     }

@@ -1,7 +1,7 @@
 //! Parses expectations: the rest of an `expect` or `run until` line.
 
 use super::BodyReader;
-use crate::engine::node::{NodeId, Value};
+use crate::engine::node::{CodeTask, ContractRule, NodeId, Value};
 use crate::engine::world::Property;
 use crate::protocols::with_protocol;
 use crate::scenario::ScenarioProtocol;
@@ -27,11 +27,18 @@ impl BodyReader<'_> {
         ));
         let runs_code = self.settings.protocol.runs_code();
         let of_code = with_protocol!(self.settings.protocol, P => {
-            &[Word("chosen"), Word("nothing"), Word("slot"), Node, ExpectedInput::Property(P::NAME), Word("progress")]
+            &[Word("chosen"), Word("nothing"), Word("slot"), Node, ExpectedInput::Property(P::NAME), Word("progress"),
+                Word("assertion"), Word("linearizable")]
         });
+        // Without a store's clients, `linearizable` would always hold.
+        let of_code = &of_code[..of_code.len() - usize::from(!self.is_store())];
         let subject_words = if runs_code { of_code } else { subject_words };
         if runs_code && rest.accept("progress") {
             return Ok(Expectation::Progress(holds_or_broken(rest)?));
+        }
+        let mut rules = ContractRule::PROPERTIES.into_iter().filter(|rule| subject_words.contains(&Word(rule.word())));
+        if let Some(rule) = rules.find(|rule| rest.accept(rule.word())) {
+            return Ok(Expectation::rule(rule, holds_or_broken(rest)?));
         }
         if accept_chosen(rest) {
             return Ok(Expectation::Chosen(self.value(rest, &[ExpectedInput::Text])?));
@@ -58,6 +65,10 @@ impl BodyReader<'_> {
         let node = subject.named_node(subject_words)?.within(self.nodes())?;
         rest.word(subject_words)?;
         self.expectation_of(node, rest)
+    }
+
+    fn is_store(self) -> bool {
+        self.settings.task() == Some(CodeTask::Store)
     }
 
     /// Parses the rest of `expect slot …`.
@@ -164,8 +175,14 @@ impl BodyReader<'_> {
     /// Parses the rest of `expect n2 …` for a node that runs a user's code. `learned` means the same as `decided`.
     fn expectation_of_code(self, node: NodeId, rest: &mut TokenCursor<'_>) -> ParseResult<Expectation> {
         use ExpectedInput::{Text, Word};
-        let verb = |word: &str| ["decided", "learned", "leads", "up", "down"].into_iter().find(|verb| *verb == word);
-        Ok(match rest.choice(&[Word("learned"), Word("leads"), Word("up"), Word("down")], verb)? {
+        let verbs: &'static [ExpectedInput] = match self.is_store() && node.is_client() {
+            true => &[Word("told"), Word("answered"), Word("up"), Word("down")],
+            false => &[Word("learned"), Word("leads"), Word("up"), Word("down")],
+        };
+        let verb = |word: &str| verbs.iter().flat_map(|verb| verb.words()).chain(["decided"]).find(|it| *it == word);
+        let column = rest.column();
+        Ok(match rest.choice(verbs, verb)? {
+            verb @ ("told" | "answered") => self.expectation_of_log(node, verb, column, rest)?,
             "up" => Expectation::Up(node, true),
             "down" => Expectation::Up(node, false),
             "leads" if rest.accept("nothing") => Expectation::Leads(node, None),

@@ -166,6 +166,7 @@ fn project_cluster(settings: &Settings, out: &mut Projection) {
     if let Some(code) = settings.optional_code() {
         out.text(code);
     }
+    settings.task().into_iter().for_each(|task| out.text(task.word()));
     let quorums = settings.effective_quorums();
     out.u8(settings.node_count);
     out.u8(quorums.phase1);

@@ -169,7 +169,9 @@ pub(crate) fn goal_proposals(run: &Session, start: Moment, node: Option<NodeId>)
 fn rank(fact: &Expectation) -> u8 {
     use crate::scenario::Assertion::*;
     match fact.assertion() {
-        Property(..) | Progress(_) | Chosen(_) | NothingChosen | LogTerms(..) | IsLeader(_) | Voters(..) => 0,
+        Property(..) | Rule(..) | Progress(_) | Chosen(_) | NothingChosen | LogTerms(..) | IsLeader(_) | Voters(..) => {
+            0
+        }
         Learned(..) | Store(..) | Exists(..) | Up(..) => 1,
         Slot(..) => 2,
         Accepted(..) | Answered(..) => 3,

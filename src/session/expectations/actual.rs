@@ -64,6 +64,7 @@ pub(crate) fn actual_values_in(run: &Session, expectation: &Expectation, view: &
             return Some(responses);
         }
         A::Up(&id, &up) => Up(id, !up),
+        A::Rule(rule, holds) => Expectation::rule(rule, !holds),
         A::Progress(&holds) => Progress(!holds),
         A::Property(&property, &holds) => Property(property, !holds),
     };
@@ -83,9 +84,9 @@ fn is_slot_empty(run: &Session, slot: crate::engine::node::Slot, view: &View) ->
 }
 
 fn chosen(view: &View) -> Vec<Expectation> {
-    let all = view.chosen.iter().map(|chosen| match view.log {
-        Some(_) => Expectation::Slot(chosen.slot, slot_content(&chosen.vote.value)),
-        None => Expectation::Chosen(chosen.vote.value.clone()),
+    let all = view.chosen.iter().map(|chosen| match view.protocol.keeps_log() {
+        true => Expectation::Slot(chosen.slot, slot_content(&chosen.vote.value)),
+        false => Expectation::Chosen(chosen.vote.value.clone()),
     });
     let mut all: Vec<_> = all.collect();
     all.dedup();

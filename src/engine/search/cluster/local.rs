@@ -213,11 +213,7 @@ impl<P: Protocol> Tables<P> {
     }
 
     fn client_facts(&self, config: &P::Config, action: &Action<P>, performed: &[Performed<P>]) -> Vec<LedgerFact> {
-        let cause = match action {
-            Action::Request(..) => Cause::Request,
-            Action::Deliver(envelope) => Cause::Message(envelope.from),
-            _ => Cause::Other,
-        };
+        let cause = Cause::of(action);
         let facts = performed.iter().filter_map(|step| ClientFact::of(config, cause, &step.effect));
         let needed = |fact: ClientFact| if self.records_keys { Some(fact) } else { fact.without_keys() };
         facts.filter_map(needed).map(LedgerFact::Client).collect()

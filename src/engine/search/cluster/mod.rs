@@ -155,7 +155,9 @@ impl<P: Protocol> Cluster<P> {
         let requests: Vec<_> = requests.into_iter().take(MAX_REQUESTS).collect();
         let allowance = SearchBudget { crashes: allowance.crashes.max(allowance.wipes), ..allowance };
         let is_read = |(_, request): &(_, _)| matches!(P::access(start.config(), request), Some(Access::Read { .. }));
-        let tables = Tables::new(start.node_count(), requests.iter().any(is_read) || start.ledger().awaits_read());
+        let records_keys =
+            P::task(start.config()).is_some() || requests.iter().any(is_read) || start.ledger().awaits_read();
+        let tables = Tables::new(start.node_count(), records_keys);
         let asking =
             requests.iter().map(|(node, request)| tables.actions.intern(Action::Request(*node, request.clone())));
         let asking = asking.collect();

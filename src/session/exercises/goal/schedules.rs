@@ -14,7 +14,7 @@ pub(super) fn reads(goal: &Expectation) -> Option<(Option<NodeId>, StateDetail)>
     use Assertion as A;
     Some(match goal.assertion() {
         A::Property(Property::LearnedChosen, _) => (None, StateDetail::Learning),
-        A::Chosen(_) | A::NothingChosen | A::Slot(..) | A::Property(..) => (None, StateDetail::Lasting),
+        A::Chosen(_) | A::NothingChosen | A::Slot(..) | A::Property(..) | A::Rule(..) => (None, StateDetail::Lasting),
         A::Learned(node, _) => (Some(*node), StateDetail::Learning),
         A::Leads(node, _) | A::IsLeader(node) | A::Voters(node, _) => (Some(*node), StateDetail::Everything),
         A::Promised(node, _)
