@@ -9,7 +9,7 @@ use paxos_playground::course::mark::{ClassMarker, Outcome, read_class_list};
 use paxos_playground::engine::node::{ContractError, ContractRule};
 use paxos_playground::engine::world::{CodeViolation, Property, Violation};
 use paxos_playground::i18n::Lang;
-use paxos_playground::scenario::{Scenario, format, gallery, parse};
+use paxos_playground::scenario::{Scenario, format, parse};
 use paxos_playground::session::{EventKind, LinkOptions, Session, TestEvidence, digest_text};
 
 fn script(name: &str) -> Scenario {
@@ -25,7 +25,7 @@ fn expected(verdict: &str) -> Vec<(String, String)> {
     read("tests/scripts/expected.tsv").lines().filter_map(row).collect()
 }
 
-fn tested(scenario: &Scenario, seed: u64, work: u64) -> Option<TestFinding> {
+pub fn tested(scenario: &Scenario, seed: u64, work: u64) -> Option<TestFinding> {
     match NodeTest::new(scenario, seed).expect("a test").advance(work)? {
         TestVerdict::Found(finding) => Some(*finding),
         TestVerdict::FoundNothing => None,
@@ -37,10 +37,19 @@ fn with_code(mut scenario: Scenario, code: &str) -> Scenario {
     scenario
 }
 
-fn played(text: &str) -> Session {
+pub fn played(text: &str) -> Session {
     let mut session = Session::new(parse(text).expect(text));
     session.play_out();
     session
+}
+
+pub fn assert_link_replays(name: &str, finding: TestFinding) {
+    let link = Session::new(finding.scenario).link(LinkOptions::default()).expect(name);
+    let mut replay = Session::open(&link).expect(name).session;
+    replay.play_out();
+    assert!(replay.expectations().iter().all(|it| it.held == Some(true)), "{name}");
+    assert!(replay.history().events().all(|event| !matches!(event.what, EventKind::Impossible(..))), "{name}");
+    assert!(TestEvidence::of(replay.scenario(), finding.failure).is_some(), "{name}");
 }
 
 #[test]
@@ -53,12 +62,7 @@ fn every_faulty_script_fails_in_a_short_run_that_its_link_replays() {
         assert!(properties.split(" or ").any(|it| it == finding.failure.word()), "{name}: {:?}", finding.failure);
         assert!(finding.moves <= 25, "{name}: {} moves", finding.moves);
         assert_eq!(finding.scenario.requests().is_empty(), scenario.requests().is_empty(), "{name}");
-        let link = Session::new(finding.scenario).link(LinkOptions::default()).expect(name);
-        let mut replay = Session::open(&link).expect(name).session;
-        replay.play_out();
-        assert!(replay.expectations().iter().all(|it| it.held == Some(true)), "{name}");
-        assert!(replay.history().events().all(|event| !matches!(event.what, EventKind::Impossible(..))), "{name}");
-        assert!(TestEvidence::of(replay.scenario(), finding.failure).is_some(), "{name}");
+        assert_link_replays(name, finding);
     }
 }
 
@@ -68,21 +72,6 @@ fn no_correct_script_fails() {
     assert_eq!(correct.len(), 5);
     for (name, _) in &correct {
         assert_eq!(tested(&script(name), 1, usual_or_long(TEST_WORK / 10, TEST_WORK)), None, "{name}");
-    }
-}
-
-#[test]
-fn each_level_has_its_texts_and_a_solution() {
-    assert_eq!(levels().len(), 10);
-    for level in levels() {
-        let scenario = parse(level.text).expect(level.id);
-        crate::gallery::in_both_languages("title", &scenario.title).expect(level.id);
-        crate::gallery::in_both_languages("about", &scenario.about).expect(level.id);
-        assert_eq!(levels().iter().filter(|other| other.text.lines().nth(1) == level.text.lines().nth(1)).count(), 1);
-        assert!(level.sequel.is_none_or(|name| gallery().iter().any(|entry| entry.name == name)), "{}", level.id);
-        assert!(scenario.settings.code().contains(level.start), "{}", level.id);
-        let solved = with_code(scenario, &read(&format!("src/course/levels/{}.js", level.id)));
-        assert_eq!(tested(&solved, TEST_SEED, usual_or_long(TEST_WORK / 25, TEST_WORK)), None, "{}", level.id);
     }
 }
 

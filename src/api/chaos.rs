@@ -57,6 +57,17 @@ impl Chaos {
         self.chaos.seeds_left() as u32
     }
 
+    #[wasm_bindgen(js_name = seedsDone)]
+    pub fn seeds_done(&self) -> u32 {
+        self.chaos.progress().runs as u32
+    }
+
+    /// Plays on this thread until this many seeds are done.
+    #[wasm_bindgen(js_name = advanceTo)]
+    pub fn advance_to(&mut self, seeds: u32) {
+        self.chaos.advance(seeds - self.seeds_done());
+    }
+
     /// Plays a batch for another worker; see [`ChaosSearch::play_batch`](chaos::ChaosSearch::play_batch).
     ///
     /// # Errors

@@ -1,6 +1,7 @@
 //! The planner and the marking of code, for the page's worker.
 
 use super::{error, to_js};
+use crate::chaos::TEST_SEED;
 use crate::course::mark::CodeTest;
 use crate::i18n::Lang;
 use crate::plan::job::PlanJob;
@@ -50,7 +51,7 @@ impl Job {
     /// # Errors
     /// Throws if the scenario is invalid or its protocol keeps a log.
     pub fn mark(text: &str, lang: &str) -> Result<Job, JsValue> {
-        let test = CodeTest::new(&parse(text).map_err(error)?, Lang::from_tag(lang).unwrap_or_default());
+        let test = CodeTest::new(&parse(text).map_err(error)?, TEST_SEED, Lang::from_tag(lang).unwrap_or_default());
         Ok(Self(JobState::Mark(test.ok_or_else(|| error("this protocol has no test"))?)))
     }
 

@@ -1,9 +1,9 @@
-//! *Test*, for the page's worker.
+//! *Test*, for the page's worker. `www/checker/chaos-pool.js` spreads its batches over further workers.
 
 use super::{error, to_js};
 use crate::chaos::{NodeTest, TEST_SEED, TestProgress, TestVerdict};
 use crate::scenario::{format, parse};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -11,6 +11,14 @@ use wasm_bindgen::prelude::wasm_bindgen;
 pub struct Test {
     test: NodeTest,
     verdict: Option<TestVerdict>,
+}
+
+/// The batches that a worker has passed. To the pool, each batch is one run with one seed.
+#[derive(Serialize, Deserialize)]
+struct PassedObject {
+    runs: usize,
+    /// The runs, healed runs and work of each batch.
+    counters: Vec<[u64; 3]>,
 }
 
 #[derive(Serialize)]
@@ -37,8 +45,46 @@ impl Test {
 
     /// Does about this much work. Returns true once the test has ended.
     pub fn advance(&mut self, work: u32) -> bool {
-        self.verdict = self.test.advance(work.into());
+        self.verdict = self.verdict.take().or_else(|| self.test.advance(work.into()));
         self.verdict.is_some()
+    }
+
+    #[wasm_bindgen(js_name = seedsDone)]
+    pub fn seeds_done(&self) -> u32 {
+        self.test.open_batches().start
+    }
+
+    #[wasm_bindgen(js_name = seedsLeft)]
+    pub fn seeds_left(&self) -> usize {
+        if self.verdict.is_some() { 0 } else { self.test.open_batches().len() }
+    }
+
+    #[wasm_bindgen(js_name = advanceTo)]
+    pub fn advance_to(&mut self, seeds: u32) {
+        self.verdict = self.test.advance_to(seeds);
+    }
+
+    /// Plays batches for another worker, up to the first that fails.
+    ///
+    /// # Errors
+    /// Throws only if serialization fails.
+    #[wasm_bindgen(js_name = playBatch)]
+    pub fn play_batch(&self, start: u32, count: u32) -> Result<JsValue, JsValue> {
+        let passed = (start..start + count).map_while(|index| self.test.play_batch(index));
+        let counters: Vec<_> = passed.map(|it| [it.runs, it.healed, it.work]).collect();
+        to_js(&PassedObject { runs: counters.len(), counters })
+    }
+
+    /// Counts a result of [`Test::play_batch`] that starts at the current batch.
+    ///
+    /// # Errors
+    /// Throws if the value is no such result.
+    pub fn merge(&mut self, passed: JsValue) -> Result<(), JsValue> {
+        let PassedObject { counters, .. } = serde_wasm_bindgen::from_value(passed)?;
+        counters
+            .into_iter()
+            .for_each(|[runs, healed, work]| self.test.count_batch(TestProgress { runs, healed, work }));
+        Ok(())
     }
 
     /// Does nothing, because an unfinished test already has the verdict `stopped`.

@@ -1,7 +1,7 @@
 //! Derives the permitted faults and the progress deadline from a scenario.
 
 use super::liveness::Liveness;
-use crate::engine::node::{NodeId, Value};
+use crate::engine::node::{CodeTask, NodeId, Value};
 use crate::engine::sim::{Command, MAX_SPAN_TICKS};
 use crate::protocols::spec::Workload;
 use crate::protocols::{ProtocolName, with_protocol};
@@ -48,8 +48,10 @@ impl ChaosConfig {
         asked.sort_unstable();
         asked.dedup();
         let values = requests.into_iter().map(|(_, value)| value).collect();
-        let (count, sample): (u32, fn(u32) -> String) =
-            with_protocol!(scenario.settings.protocol, P => (P::SAMPLE_REQUESTS, P::sample_request));
+        let (count, sample): (u32, fn(u32) -> String) = match scenario.settings.task() {
+            Some(CodeTask::Store) => (3, |number| format!("x={number}")),
+            _ => with_protocol!(scenario.settings.protocol, P => (P::SAMPLE_REQUESTS, P::sample_request)),
+        };
         Self {
             settings: Settings { manual: false, beside: None, load: None, ..scenario.settings.clone() },
             values: pad_values(values, asked.len().max(count as usize), sample),
@@ -90,9 +92,11 @@ impl ChaosConfig {
     }
 
     /// Whether runs must make progress. False with `election oracle`, where each server is assigned a leader and the
-    /// assignments may never agree. Also false if nobody is asked.
+    /// assignments may never agree. Also false if nobody is asked, and for a user's log or store, whose progress
+    /// only *Test* checks.
     pub fn demands_progress(&self) -> bool {
-        self.settings.election != Election::Oracle && !self.asked.is_empty()
+        let needs_retries = self.settings.task().is_some_and(CodeTask::keeps_log);
+        self.settings.election != Election::Oracle && !self.asked.is_empty() && !needs_retries
     }
 
     /// Returns the highest message latency that a run may set.

@@ -18,7 +18,7 @@ pub use class_list::{MAX_LIST_BYTES, MAX_ROWS, Submission, read_class_list};
 pub(crate) use code::{CodeTest, CodeVerdict};
 pub use csv::to_csv;
 
-use crate::chaos::TEST_WORK;
+use crate::chaos::{TEST_SEED, TEST_WORK};
 use crate::i18n::fill::fill;
 use crate::i18n::marking::{MarkingWords, flaw_text};
 use crate::i18n::naming::refusal_text;
@@ -143,6 +143,7 @@ pub struct ClassMarker {
     moves_allowed: Option<u32>,
     max_events: usize,
     lang: Lang,
+    seed: u64,
 }
 
 impl ClassMarker {
@@ -164,7 +165,7 @@ impl ClassMarker {
             None => None,
         };
         let max_events = (SPARE_EVENTS + EVENT_FACTOR * Attempt::untouched_events(&handout)).min(MAX_TASK_EVENTS);
-        Ok(Self { handout, questions: review.questions, moves_allowed, max_events, lang })
+        Ok(Self { handout, questions: review.questions, moves_allowed, max_events, lang, seed: TEST_SEED })
     }
 
     pub fn question_count(&self) -> usize {
@@ -179,7 +180,7 @@ impl ClassMarker {
     pub fn mark(&self, submission: &Submission) -> Mark {
         let (mark, untested) = self.begin(submission);
         let Some(scenario) = untested else { return mark };
-        let verdict = CodeTest::new(&scenario, self.lang).and_then(|mut test| test.advance(TEST_WORK));
+        let verdict = CodeTest::new(&scenario, self.seed, self.lang).and_then(|mut test| test.advance(TEST_WORK));
         self.with_verdict(mark, verdict.expect("code has a test, which ends within its work"))
     }
 

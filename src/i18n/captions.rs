@@ -1,11 +1,11 @@
 //! The captions that *Test* and the model checker write into a failing scenario, in both languages at once.
 
-use crate::engine::node::NodeId;
+use crate::engine::node::{CodeTask, NodeId};
 use crate::engine::search::Question;
 use crate::scenario::Bilingual;
 
 /// Returns the captions before and after a wait without progress. In an election, no node is `asked` to decide.
-pub(crate) fn no_progress(down: &[NodeId], asked: Option<NodeId>) -> [Bilingual; 2] {
+pub(crate) fn no_progress(down: &[NodeId], asked: Option<NodeId>, task: Option<CodeTask>) -> [Bilingual; 2] {
     let names: Vec<_> = down.iter().map(NodeId::to_string).collect();
     let (en_down, zh_down) = match &names[..] {
         [] => (String::new(), String::new()),
@@ -13,6 +13,17 @@ pub(crate) fn no_progress(down: &[NodeId], asked: Option<NodeId>) -> [Bilingual;
         all => (format!(", but {} stay down", all.join(" and ")), format!("，但 {} 一直宕机", all.join(" 和 "))),
     };
     let (goal, outcome) = match asked {
+        _ if task == Some(CodeTask::Log) => (
+            (
+                "Every running server should decide each new value.".into(),
+                "每台未崩溃的服务器都应当决定每个新值。".into(),
+            ),
+            ("A server has still not caught up.".into(), "仍有服务器没有跟上。".into()),
+        ),
+        _ if task == Some(CodeTask::Store) => (
+            ("Every client should get its reply.".into(), "每个客户端都应当收到回复。".into()),
+            ("A client still has no reply.".into(), "仍有客户端没有收到回复。".into()),
+        ),
         Some(asked) => (
             (format!("{asked} should decide."), format!("{asked} 应当作出决定。")),
             (format!("{asked} has not decided."), format!("{asked} 仍未作出决定。")),

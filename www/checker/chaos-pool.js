@@ -1,6 +1,6 @@
 // @ts-check
-// Spreads the seeds of a chaos search over several workers (chaos-worker.js). They exchange only messages, so the host
-// needs no special headers.
+// Spreads the seeds of a chaos search or a Test over several workers (chaos-worker.js). They exchange only messages, so
+// the host needs no special headers.
 //
 // The search itself stays in the checker's worker. It counts the workers' batches in the order of their seeds, and
 // plays whatever a batch lacks: a failing run, or the runs of a lost worker. So workers change only the time.
@@ -13,20 +13,21 @@ const START_DELAY = 100;
 const BATCH_TIMEOUT = 10_000;
 
 /**
- * The class of src/api/chaos.rs.
+ * The class of src/api/chaos.rs, or that of src/api/testing.rs.
  * @typedef {object} Chaos
  * @property {(budget: number) => boolean} advance
+ * @property {(seeds: number) => void} advanceTo
+ * @property {() => number} seedsDone
  * @property {() => number} seedsLeft
  * @property {(passed: Passed) => void} merge
- * @property {() => string} text
  * @property {() => { runs: number }} progress
  * @property {() => object} result
  * @property {() => void} stop
  * @property {() => void} free
  */
 /** @typedef {{ runs: number }} Passed The counters of a batch, up to its first failing run. */
-/** @typedef {{ end: number, done: boolean, passed?: Passed }} Batch `end` counts the runs from the first seed. */
-/** @typedef {{ text: string, firstSeed: string, runs: number, runtime?: WebAssembly.Module }} Setup */
+/** @typedef {{ start: number, end: number, done: boolean, passed?: Passed }} Batch It counts from the first seed. */
+/** @typedef {{ search: string, text: string, firstSeed?: string, runs?: number, runtime?: WebAssembly.Module }} Setup */
 
 // A host may send its content security policy with scripts too. Then it requires Trusted Types here as on the page.
 const policy = /** @type {any} */ (globalThis).trustedTypes?.createPolicy("paxos-worker", {
@@ -46,14 +47,14 @@ export class ChaosPool {
 
   /**
    * @param {Chaos} chaos
-   * @param {{ firstSeed: string, runs: number, workers?: number }} asked The default is one worker for each core.
+   * @param {Setup & { workers?: number }} asked The default is one worker for each core.
    * @param {number} slice The milliseconds that a batch, and a call of `advance`, should take.
    */
-  constructor(chaos, { firstSeed, runs, workers = navigator.hardwareConcurrency }, slice) {
+  constructor(chaos, { search, text, firstSeed, runs, workers = navigator.hardwareConcurrency }, slice) {
     this.#chaos = chaos;
     this.#slice = slice;
     const runtime = Reflect.get(globalThis, "paxosRuntime");
-    const start = () => this.#start(Math.min(workers, MAX_WORKERS), { text: chaos.text(), firstSeed, runs, runtime });
+    const start = () => this.#start(Math.min(workers, MAX_WORKERS), { search, text, firstSeed, runs, runtime });
     this.#starting = workers > 1 ? setTimeout(start, START_DELAY) : undefined;
   }
 
@@ -110,8 +111,10 @@ export class ChaosPool {
   }
 
   #assign() {
-    const counted = this.#chaos.progress().runs;
+    const counted = this.#chaos.seedsDone();
     const last = counted + this.#chaos.seedsLeft();
+    // After a failure, further batches would only slow the thread that shrinks it.
+    if (this.#batches.some(({ start, end, passed }) => passed && passed.runs < end - start)) return;
     for (const worker of this.#workers) {
       const start = this.#batches.at(-1)?.end ?? counted;
       if (worker.isIdle() && start < last) this.#batches.push(worker.play(start, last - start));
@@ -122,7 +125,7 @@ export class ChaosPool {
     while (this.#batches[0]?.done && this.#chaos.seedsLeft() > 0) {
       const [{ end, passed }] = this.#batches.splice(0, 1);
       if (passed) this.#chaos.merge(passed);
-      this.#chaos.advance(end - this.#chaos.progress().runs);
+      this.#chaos.advanceTo(end);
     }
   }
 
@@ -172,7 +175,7 @@ class ChaosWorker {
     const runs = Math.min(this.#batchSize, maxRuns);
     this.#worker.postMessage({ start, runs });
     this.#timeout = setTimeout(() => this.end(), BATCH_TIMEOUT);
-    this.#batch = { end: start + runs, done: false };
+    this.#batch = { start, end: start + runs, done: false };
     return this.#batch;
   }
 

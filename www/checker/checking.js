@@ -2,7 +2,7 @@
 //
 // In:  { id, op: "start", search: "schedules", link, here, asked, value, allow: [ballots, crashes, wipes, breaks], maxStates, maxMegabytes, plain },
 //      { id, op: "start", search: "goal", link, maxStates, maxMegabytes },
-//      { id, op: "start", search: "test", text },
+//      { id, op: "start", search: "test", text, workers? },
 //      { id, op: "start", search: "plan", text }, { id, op: "start", search: "mark", text, lang },
 //      { id, op: "start", search: "chaos", link, wipes, firstSeed, runs, workers?, paused? }, { id, op: "pause" | "resume" | "cancel" }
 // Out: { kind: "ready" }, and for each check { id, kind: "progress", … }, then { id, kind: "result", … } or { id, kind: "error", message },
@@ -32,13 +32,20 @@ const SEARCHES = {
     first: 50,
     least: 10,
   },
-  test: { make: ({ Test }, asked) => new Test(asked.text), first: 5000, least: 500 },
+  test: {
+    make({ Test, pool }, asked) {
+      const test = new Test(asked.text);
+      return pool && test.seedsLeft() > 0 ? new pool.ChaosPool(test, asked, WORKER_SLICE) : test;
+    },
+    first: 5000,
+    least: 500,
+  },
   plan: { make: ({ Job }, asked) => Job.plan(asked.text), first: 1, least: 1, hasOwnQueue: true },
   mark: { make: ({ Job }, asked) => Job.mark(asked.text, asked.lang), first: 1, least: 1, hasOwnQueue: true },
   chaos: {
     make({ Chaos, pool }, asked) {
       const chaos = new Chaos(asked.link, asked.wipes, asked.firstSeed, asked.runs);
-      return pool ? new pool.ChaosPool(chaos, asked, WORKER_SLICE) : chaos;
+      return pool ? new pool.ChaosPool(chaos, { ...asked, text: chaos.text() }, WORKER_SLICE) : chaos;
     },
     first: 20,
     least: 1,
@@ -64,7 +71,7 @@ async function importDownload() {
 async function load({ search, link, text }) {
   const { loadProgram, loadRuntime, loadScript } = download ?? (await importDownload().catch(unloaded));
   // Without the pool, this thread plays every run.
-  const pool = IN_WORKER && search === "chaos" ? loadScript("./chaos-pool.js").catch(() => null) : null;
+  const pool = IN_WORKER && ["chaos", "test"].includes(search) ? loadScript("./chaos-pool.js").catch(() => null) : null;
   const checker = await loadProgram("checker").catch(unloaded);
   if (checker.needsRuntime(link ?? text)) await loadRuntime().catch(unloaded);
   return { ...checker, pool: await pool };

@@ -15,10 +15,19 @@ const TEST: &str = "const start = performance.now();
     document.getElementById('test-code').click()";
 
 pub async fn run(page: &Page, url: &str) -> Result<()> {
+    time_folder(page, url, "tests/scripts/lab").await?;
+    time_folder(page, url, "tests/scripts").await
+}
+
+async fn time_folder(page: &Page, url: &str, folder: &str) -> Result<()> {
     let mut failures = Vec::new();
-    for row in scripts::read("tests/scripts/expected.tsv")?.lines().skip(1) {
+    for row in scripts::read(&format!("{folder}/expected.tsv"))?.lines().skip(1) {
         let (file, verdict) = row.split_once('\t').context("a row has no verdict")?;
-        let (seconds, title) = test(page, url, &scripts::read(&format!("tests/scripts/{file}"))?).await?;
+        let mut text = scripts::read(&format!("{folder}/{file}"))?;
+        if let Some(task) = verdict.split('\t').nth(1).filter(|_| file.ends_with(".js")) {
+            text = format!("paxos 1\nprotocol script\ntask {task}\nrun 1\ncode\n{text}");
+        }
+        let (seconds, title) = test(page, url, &text).await?;
         let name = file.rsplit('/').next().unwrap_or(file);
         println!("{seconds:5.1} s  {name:34}{title}");
         ensure!(title.starts_with("No failure") == verdict.starts_with("passes"), "{name} has the wrong verdict");

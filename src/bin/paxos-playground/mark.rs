@@ -6,8 +6,10 @@ use super::help;
 use super::input::{self, STDIN};
 use super::output::{self, CliError, CliOutcome};
 use super::progress::Progress;
+use super::values::number;
 use clap::{Args, ValueHint};
 use encoding_rs::Encoding;
+use paxos_playground::chaos::TEST_SEED;
 use paxos_playground::course::mark::{ClassMarker, MAX_ROWS, Mark, MarkError, Submission, read_class_list, to_csv};
 use paxos_playground::i18n::Lang;
 use serde_json::json;
@@ -27,7 +29,8 @@ Each row of the table has the name, whether the task is solved, the right answer
 and a note. Every link is replayed in TASK, so changed settings or goals solve nothing.
 
 If TASK has code and no “ask”, as a level of the course does, each learner's code must pass “test”.
-The link must have TASK's title. “paxos-playground examples” prints the levels.
+The link must have TASK's title. “paxos-playground examples” prints the levels. Only the code
+comes from the link: the setting “task” is always that of TASK.
 
 JSON:
   {"solved": 1, "total": 1, "questions": 0, "moves_allowed": 4,
@@ -59,6 +62,9 @@ pub struct MarkArgs {
     /// Print one JSON object
     #[arg(long, conflicts_with = "csv")]
     json: bool,
+    /// Test code with other runs than learners see on the page
+    #[arg(long, value_name = "S", default_value_t = TEST_SEED, value_parser = number(0, u64::MAX))]
+    seed: u64,
     /// Read ANSWERS in this encoding, such as gbk [default: detect it]
     #[arg(long, value_name = "NAME", value_parser = named_encoding)]
     encoding: Option<&'static Encoding>,
@@ -68,7 +74,7 @@ pub fn main(args: &MarkArgs) -> Result<CliOutcome, CliError> {
     if args.task == STDIN && args.answers == STDIN {
         return Err(CliError::general("TASK and ANSWERS cannot both come from stdin."));
     }
-    let marker = read_task(&args.task)?;
+    let marker = read_task(&args.task)?.with_seed(args.seed);
     let (name, content) = class_file::read(&args.answers, args.encoding)?;
     let marks = match content {
         ClassFile::Text(text) => read_class_list(&text).map(|rows| mark_rows(&marker, &rows)),

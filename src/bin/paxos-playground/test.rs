@@ -7,29 +7,37 @@ use super::link::PageArgs;
 use super::output::{self, CliError, CliOutcome, printable};
 use super::progress::Progress;
 use super::report::{LocatedReport, counted, duration, grouped, print_json};
+use super::threads::ThreadArgs;
 use super::values::number;
 use super::{describe, help};
+use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, ValueHint};
-use paxos_playground::chaos::{NodeTest, TEST_SEED, TEST_WORK, TestFailure, TestFinding, TestProgress, TestVerdict};
-use paxos_playground::engine::world::{CodeViolation, Property, Violation};
+use paxos_playground::chaos::{NodeTest, TEST_SEED, TEST_WORK, TestFinding, TestProgress, TestVerdict};
+use paxos_playground::engine::node::CodeTask;
+use paxos_playground::engine::world::{CodeViolation, Violation};
 use paxos_playground::i18n::Lang;
 use paxos_playground::i18n::code::{contract_error_text, stall_text};
 use paxos_playground::scenario::{Scenario, code_section, format};
-use paxos_playground::session::TestEvidence;
+use paxos_playground::session::{Misstep, TestEvidence};
 use serde::Serialize;
 use std::ffi::OsString;
 
 const EXAMPLES: &[&str] = &[
     "paxos-playground examples article-as-meant | paxos-playground test -",
     "paxos-playground test own-paxos.paxos --code node.js",
+    "paxos-playground test raft.paxos --task log",
 ];
 
 const DETAILS: &str = r##"The scenario says “protocol script”, and its JavaScript follows the line “code”. Each run has three
 to five nodes, and its broadcasts reach bare majorities. Messages are lost, late or repeated, and
 nodes crash, even between two effects. Every step is checked for agreement, validity and one-leader.
 
-One run in ten also checks progress. The faults end, though a minority may stay down. If the
-scenario has a “propose”, one node is asked and must decide within 100 timeouts. Otherwise a leader
+Some of the runs also check progress. The faults end, though a minority may stay down. The rest
+depends on --task, or else on the scenario's setting “task”:
+  value  all decisions agree, whatever their slots; a node that is asked decides in 100 timeouts
+  log    null is a no-op; every running node decides a new value, without gaps, in 50 timeouts
+  store  the replies to built-in clients are linearizable, and each comes in 50 timeouts
+Without a task, a node that is asked must decide if the scenario has a “propose”. Otherwise a leader
 must last five timeouts. The scenario's other lines and settings do not matter.
 
 A scenario of “protocol synod” keeps its settings and mistakes, and is only checked for safety.
@@ -42,7 +50,10 @@ JSON:
    "found": {"property": "agreement", "why": "…", "nodes": 3, "moves": 10,
              "scenario": "paxos 1\n…", "link": "#p1.…"}}
   verdict is "passes" if nothing was found, "fails", "refused" or "cancelled". For refused code,
-  property is "contract", and found also has "rule" and the "line" within the code.
+  property is "contract", and found also has "rule" and the "line" within the code. A run can also
+  fail with the property "linearizable" or "assertion".
+  If one step is to blame, found also has "misstep": {"step": 7, "node": "n2", "what": "…",
+  "line": 133, "source": "node.save(…);"}. For a crash, line and source are null.
 
 Exit status:
   0    nothing was found
@@ -51,7 +62,7 @@ Exit status:
   130  cancelled with Ctrl-C, after printing the partial result"##;
 
 /// The work between checks for Ctrl-C and progress messages.
-const WORK_PER_BATCH: u64 = TEST_WORK / 100;
+const WORK_PER_BATCH: u64 = TEST_WORK / 25;
 
 /// Test a node that is written in JavaScript with short random runs
 #[derive(Args)]
@@ -62,14 +73,23 @@ pub struct TestArgs {
     /// Use this JavaScript file in place of the scenario's code
     #[arg(long, value_name = "FILE.js", value_hint = ValueHint::FilePath)]
     code: Option<OsString>,
+    /// What the code must implement [default: the scenario's task]
+    #[arg(long, value_parser = PossibleValuesParser::new(["value", "log", "store"]).try_map(named_task))]
+    task: Option<CodeTask>,
     /// Draw other runs than the page does
     #[arg(long, value_name = "S", default_value_t = TEST_SEED, value_parser = number(0, u64::MAX))]
     seed: u64,
     #[command(flatten)]
     page: PageArgs,
+    #[command(flatten)]
+    threads: ThreadArgs,
     /// Print one JSON object
     #[arg(long)]
     json: bool,
+}
+
+fn named_task(word: String) -> Result<CodeTask, &'static str> {
+    CodeTask::from_word(&word).ok_or("no such task")
 }
 
 pub fn main(args: &TestArgs) -> Result<CliOutcome, CliError> {
@@ -77,12 +97,16 @@ pub fn main(args: &TestArgs) -> Result<CliOutcome, CliError> {
     let code = args.code.as_deref().map(input::text).transpose()?;
     let (mut outcome, mut reports, mut refusals) = (CliOutcome::Success, Vec::new(), Vec::new());
     cancellation::listen();
+    args.threads.start()?;
     // A document may show other protocols beside its scripts.
     let has_code = input.scenarios.iter().any(|located| located.scenario.settings.protocol.runs_code());
     for located in input.scenarios.iter().filter(|it| it.scenario.settings.protocol.runs_code() || !has_code) {
         let (location, mut scenario) = (input.location(located), located.scenario.clone());
         if let Some((name, code)) = &code {
             scenario.settings.set_code(code).map_err(|problem| CliError(format!("{name}: {problem}")))?;
+        }
+        if let Some(task) = args.task {
+            scenario.settings.set_task(task).map_err(|problem| CliError(format!("{location}: {problem}")))?;
         }
         let report = play(args, &scenario).map_err(|error| CliError(format!("{location}: {error}")))?;
         if let Some(FailedRun { line: Some(line), why, .. }) = &report.found {
@@ -126,7 +150,7 @@ fn play(args: &TestArgs, scenario: &Scenario) -> Result<TestReport, String> {
         .ok_or_else(|| format!("“test” needs “protocol script” or “protocol synod”. For {protocol}, use “chaos”."))?;
     let mut progress = Progress::start(Some(TEST_WORK));
     let verdict = loop {
-        match test.advance(WORK_PER_BATCH) {
+        match test.advance_in_parallel(WORK_PER_BATCH) {
             None if !is_cancelled() => {
                 progress.update(test.progress().work, &format!("{} runs", grouped(test.progress().runs)))
             }
@@ -137,8 +161,8 @@ fn play(args: &TestArgs, scenario: &Scenario) -> Result<TestReport, String> {
         None => ("cancelled", None),
         Some(TestVerdict::FoundNothing) => ("passes", None),
         Some(TestVerdict::Found(finding)) => {
-            let is_refused = finding.failure == TestFailure::Broken(Property::Contract);
-            (if is_refused { "refused" } else { "fails" }, Some(FailedRun::new(&finding, &args.page)))
+            let found = FailedRun::new(&finding, &args.page);
+            (if found.rule.is_some() { "refused" } else { "fails" }, Some(found))
         }
     };
     let TestProgress { runs, healed, work, .. } = test.progress();
@@ -164,11 +188,34 @@ struct FailedRun {
     rule: Option<&'static str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     line: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    misstep: Option<MisstepReport>,
     nodes: u8,
     moves: usize,
     scenario: String,
     /// `None` if the scenario is too large for a link.
     link: Option<String>,
+}
+
+#[derive(Serialize)]
+struct MisstepReport {
+    step: usize,
+    node: String,
+    what: String,
+    line: Option<u32>,
+    source: Option<String>,
+}
+
+impl MisstepReport {
+    fn new(Misstep { position, node, words, line, source, .. }: Misstep) -> Self {
+        Self { step: position, node: node.to_string(), what: words.en, line, source }
+    }
+
+    fn to_text(&self) -> String {
+        let quote = |(line, source): (u32, &str)| format!("\n  line {line} of the code: {}", printable(source));
+        let quoted = self.line.zip(self.source.as_deref()).map(quote).unwrap_or_default();
+        format!("\nIt goes wrong in step {}: {}{quoted}", self.step, printable(&self.what))
+    }
 }
 
 impl FailedRun {
@@ -181,11 +228,14 @@ impl FailedRun {
             Some(TestEvidence::Stalled(stall)) => (stall_text(Lang::En, &stall), None),
             None => unreachable!("the scenario of a finding fails:\n{}", format(&finding.scenario)),
         };
+        let property = error.as_ref().map(|error| error.rule).filter(|rule| rule.is_property());
+        let error = error.filter(|_| property.is_none());
         Self {
-            property: finding.failure.word(),
+            property: property.map_or(finding.failure.word(), |rule| rule.word()),
             why,
             rule: error.as_ref().map(|error| error.rule.word()),
             line: error.map(|error| error.line),
+            misstep: Misstep::of(&finding.scenario).map(MisstepReport::new),
             nodes: finding.scenario.settings.node_count,
             moves: finding.moves,
             scenario: format(&finding.scenario),
@@ -216,9 +266,12 @@ impl TestReport {
         let verdict = match found.line {
             Some(0) => "the code is refused.".to_owned(),
             Some(line) => format!("the code is refused at its line {line}."),
+            None if found.property == "linearizable" => "the store is not linearizable.".to_owned(),
+            None if found.property == "assertion" => "an assertion fails.".to_owned(),
             None => format!("{} is broken.", found.property),
         };
         let (why, moves) = (printable(&found.why), counted(found.moves, "move"));
+        let why = why + &found.misstep.as_ref().map(MisstepReport::to_text).unwrap_or_default();
         let text = found.scenario.lines().map(|line| printable(&line.replace('\t', "    ")) + "\n").collect::<String>();
         let link = page.paragraph(&found.scenario);
         format!("{}\n{why}\nFound in {runs} and {time}, and shrunk to {moves}:\n\n{text}{link}", paint(BAD, &verdict))
@@ -229,7 +282,12 @@ impl TestReport {
         if !scenario.settings.protocol.runs_code() {
             return format!("Tried {faults}; checked only safety");
         }
-        let goal = if scenario.requests().is_empty() { "a lasting leader" } else { "a decision" };
+        let goal = match scenario.settings.task() {
+            Some(CodeTask::Log) => "new decisions at every running node",
+            Some(CodeTask::Store) => "a reply to every client",
+            None if scenario.requests().is_empty() => "a lasting leader",
+            _ => "a decision",
+        };
         format!("Tried 3 to 5 nodes with {faults}; {} runs also required {goal}", grouped(self.progress_checks))
     }
 }

@@ -1,4 +1,4 @@
-//! The option `--threads` of `check`, `spec` and `chaos`.
+//! The option `--threads` of `check`, `spec`, `chaos` and `test`.
 
 use super::output::CliError;
 use super::values::number;

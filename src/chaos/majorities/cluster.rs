@@ -1,11 +1,14 @@
 //! Interns the states and actions of a test, and computes each step only once.
 
 use super::TestFailure;
+use super::dice::Dice;
 use super::run::Run;
 use crate::chaos::liveness::Liveness;
-use crate::engine::node::{Effect, Input, NodeId, Observation, TimerPurpose, Value};
+use crate::engine::node::{CodeTask, ContractRule, Effect, Input, NodeId, Observation, TimerPurpose, Value};
 use crate::engine::search::{Interner, Memo};
-use crate::engine::world::{Action, Ledger, LedgerFact, NetworkKind, NodeHost, Performed, Property, World};
+use crate::engine::world::{
+    Action, Cause, ClientFact, Ledger, LedgerFact, NetworkKind, NodeHost, Performed, Property, World,
+};
 use crate::scenario::{Scenario, Settings};
 
 /// Each request brings another value, so that two decisions differ whenever they can.
@@ -45,12 +48,18 @@ pub struct LedgerInfo {
     pub broken: Option<Property>,
     /// The highest term that has had a leader, and that leader.
     pub highest: Option<(u64, NodeId)>,
+    /// The number of decided slots, if the task is a log or a store.
+    pub slots: usize,
 }
 
 pub struct CachedCluster<P: Liveness> {
     /// Whether the nodes get requests. Otherwise they elect a leader.
     pub has_requests: bool,
+    /// Whether any node has called `lead` so far.
+    pub has_leaders: bool,
     pub work: u64,
+    /// The order in which requests take the [`VALUES`].
+    order: [usize; VALUES.len()],
     settings: Settings,
     /// The state after the nodes have started, and the configuration, for each size.
     starts: Vec<(Run, P::Config)>,
@@ -70,7 +79,11 @@ pub struct CachedCluster<P: Liveness> {
 impl<P: Liveness> CachedCluster<P> {
     pub fn new(scenario: &Scenario) -> Self {
         let mut cluster = Self {
-            has_requests: P::NAME.spec().needs_requests || !scenario.requests().is_empty(),
+            has_requests: P::NAME.spec().needs_requests
+                || scenario.settings.task().is_some()
+                || !scenario.requests().is_empty(),
+            has_leaders: false,
+            order: std::array::from_fn(|index| index),
             work: 0,
             settings: scenario.settings.clone(),
             starts: Vec::new(),
@@ -87,6 +100,20 @@ impl<P: Liveness> CachedCluster<P> {
         };
         cluster.settings.beside = None;
         cluster
+    }
+
+    pub fn task(&self) -> Option<CodeTask> {
+        self.settings.task()
+    }
+
+    pub fn keeps_log(&self) -> bool {
+        self.task().is_some_and(CodeTask::keeps_log)
+    }
+
+    /// Keeps code from passing by guessing the requests.
+    pub fn shuffle_values(&mut self, dice: &mut Dice) {
+        let mut left = self.order.to_vec();
+        self.order.fill_with(|| dice.take(&mut left));
     }
 
     /// Returns the sizes to draw from, the smallest first.
@@ -138,7 +165,27 @@ impl<P: Liveness> CachedCluster<P> {
 
     /// Returns the request that follows `count` earlier ones.
     pub fn request(&self, node: NodeId, count: usize) -> ActionId {
-        self.action_id(Action::Request(node, Value::new_unchecked(VALUES[count % VALUES.len()])))
+        self.action_id(Action::Request(node, self.value(count)))
+    }
+
+    /// Returns the value of that request. A log never gets the same one again.
+    pub fn value(&self, count: usize) -> Value {
+        let name = VALUES[self.order[count % VALUES.len()]];
+        match count / VALUES.len() {
+            lap @ 1.. if self.keeps_log() => Value::new_unchecked(&format!("{name}{}", lap + 1)),
+            _ => Value::new_unchecked(name),
+        }
+    }
+
+    /// Like [`Self::value`], for a store.
+    pub fn operation(&self, key: char, is_read: bool, count: usize) -> Value {
+        let number = count - count % VALUES.len() + self.order[count % VALUES.len()] + 1;
+        Value::new_unchecked(&if is_read { format!("{key}?") } else { format!("{key}={number}") })
+    }
+
+    /// Whether a client lacks its reply, or a server of a log has not caught up with the value.
+    pub fn is_waiting(&self, run: &Run, node: NodeId, value: &Value) -> bool {
+        is_waiting(node, &self.hosts.get(run.host(node)).2, self.ledgers.get(run.ledger), value)
     }
 
     pub fn host(&self, id: HostId) -> &HostInfo {
@@ -147,6 +194,10 @@ impl<P: Liveness> CachedCluster<P> {
 
     pub fn ledger(&self, id: LedgerId) -> LedgerInfo {
         self.ledger_info[id as usize]
+    }
+
+    pub fn broken_rule(&self, run: &Run) -> Option<ContractRule> {
+        Some(self.ledgers.get(run.ledger).refusal()?.1.rule)
     }
 
     /// Whether the run's first decision is on no more than half of the disks.
@@ -161,6 +212,7 @@ impl<P: Liveness> CachedCluster<P> {
         self.work += 1;
         self.by_key.get((host, action, crash_after)).unwrap_or_else(|| {
             let transition = self.compute(host, action, crash_after);
+            self.has_leaders |= transition.leads.is_some();
             self.transitions.push(transition);
             self.by_key.insert((host, action, crash_after), || self.transitions.len() as u32 - 1)
         })
@@ -184,7 +236,7 @@ impl<P: Liveness> CachedCluster<P> {
     fn compute(&mut self, host: HostId, action: ActionId, crash_after: u16) -> Transition {
         let ((size, id, mut after), action) = (self.hosts.get(host).clone(), self.actions.get(action).clone());
         let (config, crash) = (self.config(size), Some(crash_after).filter(|after| *after > 0));
-        let mut facts = Vec::new();
+        let (mut facts, cause) = (Vec::new(), Cause::of(&action));
         let outcome = match action {
             Action::Deliver(it) => {
                 after.handle(id, config, Input::Deliver { from: it.from, message: it.message }, crash)
@@ -202,6 +254,7 @@ impl<P: Liveness> CachedCluster<P> {
         };
         let effects = || outcome.performed.iter().map(|performed| &performed.effect);
         effects().for_each(|effect| LedgerFact::for_each_in(effect, |fact| facts.push(fact)));
+        facts.extend(effects().filter_map(|effect| ClientFact::of(config, cause, effect)).map(LedgerFact::Client));
         let calls = u64::from(effects().map(P::work).sum::<u32>());
         self.work += if crash.is_some() { REPEAT_WORK * calls.max(1) } else { (CALL_WORK * calls).max(REPEAT_WORK) };
         let timer = |effect: &Effect<P>| match *effect {
@@ -248,9 +301,18 @@ impl<P: Liveness> CachedCluster<P> {
             let ledger = self.ledgers.get(number);
             let is_broken = |it: &Property| it.check(ledger, P::quorums(config), P::acceptor_count(config)).is_some();
             let broken = Property::of(P::NAME).iter().copied().find(is_broken);
-            self.ledger_info.push(LedgerInfo { broken, highest: ledger.reports().and_then(|it| it.highest()) });
+            let end = if self.keeps_log() { ledger.end() } else { 0 };
+            let slots = (0..end).filter(|slot| ledger.learned().of(*slot).next().is_some()).count();
+            self.ledger_info.push(LedgerInfo { broken, slots, highest: ledger.reports().and_then(|it| it.highest()) });
         }
         number
+    }
+}
+
+pub fn is_waiting<P: Liveness>(node: NodeId, host: &NodeHost<P>, ledger: &Ledger, value: &Value) -> bool {
+    match node.is_client() {
+        true => host.running.as_ref().is_some_and(|running| !running.node.is_idle_client()),
+        false => ledger.lag(node, value).is_some(),
     }
 }
 

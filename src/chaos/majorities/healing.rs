@@ -1,17 +1,16 @@
-//! The check of progress: the faults end, what is in flight is lost, a minority stays down, and time passes normally.
+//! The parts of a test in which time passes normally: a partition, and the check of progress after the faults end.
 
 use super::TestFailure;
-use super::cluster::{ActionId, CachedCluster};
+use super::clock::Clock;
+use super::cluster::CachedCluster;
+use super::demand::{Demand, REQUEST_TIMEOUTS};
 use super::dice::Dice;
-use super::run::{Move, Run};
+use super::run::Run;
 use crate::chaos::liveness::Liveness;
-use crate::engine::node::{NodeId, TimerPurpose};
-use crate::engine::sim::HEARTBEATS_IN_A_TIMEOUT;
-use crate::engine::sim::oversight::{LASTING_TIMEOUTS, MAX_PENDING};
+use crate::engine::node::NodeId;
+use crate::engine::sim::oversight::LASTING_TIMEOUTS;
 use crate::engine::world::Action;
-use crate::scenario::Settings;
-use std::cmp::Reverse;
-use std::collections::BinaryHeap;
+use std::ops::ControlFlow::{Break, Continue};
 
 /// The number of timeouts within which the cluster must make progress.
 pub const PATIENCE_TIMEOUTS: u32 = 100;
@@ -22,6 +21,8 @@ pub struct Ending {
     /// The node that must decide, if the nodes get requests.
     pub asked: NodeId,
     pub seed: u64,
+    /// The number of requests before the run was shrunk. The values after those are new.
+    pub requests: usize,
 }
 
 impl Ending {
@@ -29,29 +30,37 @@ impl Ending {
         let mut up: Vec<_> = NodeId::all(run.size).collect();
         let down = (0..dice.between(0, usize::from(run.size - 1) / 2)).map(|_| dice.take(&mut up)).collect();
         let waiting: Vec<_> = up.iter().copied().filter(|node| !run.has_decided(*node)).collect();
-        Self { down, asked: dice.pick(if waiting.is_empty() { &up } else { &waiting }), seed: dice.bits() }
+        Self {
+            down,
+            asked: dice.pick(if waiting.is_empty() { &up } else { &waiting }),
+            seed: dice.bits(),
+            requests: run.requests,
+        }
     }
 }
 
 /// Plays the ending, and records a failure in the run.
 pub fn heal<P: Liveness>(run: &mut Run, cluster: &mut CachedCluster<P>, ending: Ending) {
-    let settings = cluster.settings(run.size);
-    let mut clock =
-        Clock { settings, dice: Dice::new(ending.seed), now: 0, queue: BinaryHeap::new(), armed: Vec::new(), count: 0 };
     run.ending = Some((ending.clone(), run.moves.len()));
-    run.sent.clear();
-    for node in NodeId::all(run.size) {
-        let host = cluster.host(run.host(node));
-        match (host.is_up, ending.down.contains(&node)) {
-            _ if run.failure.is_some() => return,
-            (true, true) => drop(run.act(cluster, Action::Crash(node))),
-            (true, false) => host.timers.iter().for_each(|(timer, purpose)| clock.arm(*timer, Some(*purpose))),
-            (false, false) => clock.make(cluster.action_id(Action::Restart(node)), run, cluster, &ending),
-            (false, true) => {}
+    let mut clock = Clock::start(run, cluster, &ending.down, ending.seed);
+    let Some(mut demand) = Demand::new(run, cluster, &ending) else {
+        return await_outcome(run, cluster, &ending, clock);
+    };
+    while run.failure.is_none() {
+        match demand.poll(|node, value| cluster.is_waiting(run, node, value)) {
+            Break(true) => return,
+            Break(false) => run.failure = Some(TestFailure::NoProgress),
+            Continue(Some((node, value))) => clock.make(cluster.action_id(Action::Request(node, value)), run, cluster),
+            Continue(None) => {}
         }
+        clock.pass_timeout(run, cluster);
     }
-    if cluster.has_requests && !run.has_decided(ending.asked) && run.failure.is_none() {
-        clock.make(cluster.request(ending.asked, run.requests), run, cluster, &ending);
+}
+
+/// Waits for one decision, or for a leader that lasts.
+fn await_outcome<P: Liveness>(run: &mut Run, cluster: &mut CachedCluster<P>, ending: &Ending, mut clock: Clock) {
+    if cluster.has_requests && !run.has_decided(ending.asked) {
+        clock.make(cluster.request(ending.asked, run.requests), run, cluster);
     }
     let timeout = clock.settings.timeout_ticks;
     let (mut highest, mut since) = (cluster.ledger(run.ledger).highest, 0);
@@ -59,66 +68,45 @@ pub fn heal<P: Liveness>(run: &mut Run, cluster: &mut CachedCluster<P>, ending: 
         if cluster.ledger(run.ledger).highest != highest {
             (highest, since) = (cluster.ledger(run.ledger).highest, clock.now);
         }
-        let next = clock.next();
+        let next = clock.next(u32::MAX);
         let has_progress = match cluster.has_requests {
             true => run.has_decided(ending.asked),
             false => run.leads.is_some() && next.is_none_or(|(due, _)| due > since + LASTING_TIMEOUTS * timeout),
         };
-        match next.filter(|(due, _)| *due <= PATIENCE_TIMEOUTS * timeout && clock.count <= 2 * MAX_PENDING as u32) {
+        match next.filter(|(due, _)| *due <= PATIENCE_TIMEOUTS * timeout && !clock.is_flooded()) {
             _ if has_progress => return,
             Some((due, action)) => {
                 clock.now = due;
-                clock.make(action, run, cluster, &ending);
+                clock.make(action, run, cluster);
             }
             None => run.failure = Some(TestFailure::NoProgress),
         }
     }
 }
 
-struct Clock {
-    settings: Settings,
-    dice: Dice,
-    now: u32,
-    /// The due tick, the event's number, its action, and whether it is a timer.
-    queue: BinaryHeap<Reverse<(u32, u32, ActionId, bool)>>,
-    /// The number of the event that each armed timer waits for. Its other events are void.
-    armed: Vec<(ActionId, u32)>,
-    count: u32,
-}
-
-impl Clock {
-    fn schedule(&mut self, action: ActionId, (low, high): (u32, u32), is_timer: bool) {
-        self.count += 1;
-        let due = self.now + self.dice.between(low as usize, high as usize) as u32;
-        self.queue.push(Reverse((due, self.count, action, is_timer)));
-    }
-
-    fn arm(&mut self, timer: ActionId, purpose: Option<TimerPurpose>) {
-        self.armed.retain(|(other, _)| *other != timer);
-        let (timeout, short) = (self.settings.timeout_ticks, self.settings.timeout_ticks / HEARTBEATS_IN_A_TIMEOUT);
-        match purpose {
-            None => return,
-            Some(TimerPurpose::Heartbeat) => self.schedule(timer, (short, short), true),
-            Some(_) => self.schedule(timer, (timeout, 2 * timeout), true),
-        }
-        self.armed.push((timer, self.count));
-    }
-
-    fn next(&mut self) -> Option<(u32, ActionId)> {
-        loop {
-            let Reverse((due, number, action, is_timer)) = self.queue.pop()?;
-            if !is_timer || self.armed.contains(&(action, number)) {
-                return Some((due, action));
+/// Cuts off one minority after another, while both sides get requests. This drives any code that works at all. Some
+/// partitions last as long as progress may take, so code cannot pass by waiting until the faults are over.
+pub fn partition<P: Liveness>(run: &mut Run, cluster: &mut CachedCluster<P>, dice: &mut Dice) {
+    let mut clock = Clock::start(run, cluster, &[], dice.bits());
+    let (servers, clients): (Vec<_>, Vec<_>) = (NodeId::all(run.size).collect(), run.clients().collect());
+    let durations: &[u32] = match cluster.keeps_log() {
+        true if dice.chance(95) => &[3, 4, 4],
+        true => &[REQUEST_TIMEOUTS],
+        false => &[PATIENCE_TIMEOUTS; 2],
+    };
+    for duration in durations {
+        let leader = run.leads.map(|(_, leader)| leader).filter(|_| dice.chance(70));
+        clock.apart =
+            leader.into_iter().chain(std::iter::repeat_with(|| dice.pick(&servers))).take(servers.len() / 2).collect();
+        for timeout in 0..*duration {
+            let (node, value) = match clients.is_empty() {
+                true => (dice.pick(&servers), cluster.value(run.requests)),
+                false => (dice.pick(&clients), cluster.operation('x', dice.chance(40), run.requests)),
+            };
+            if (timeout < 4 || timeout % 8 == 0) && !(node.is_client() && cluster.is_waiting(run, node, &value)) {
+                clock.make(cluster.action_id(Action::Request(node, value)), run, cluster);
             }
-        }
-    }
-
-    fn make<P: Liveness>(&mut self, action: ActionId, run: &mut Run, cluster: &mut CachedCluster<P>, ending: &Ending) {
-        let number = run.make(cluster, Move { action, crash_after: 0 });
-        cluster.transition(number).timers.iter().for_each(|(timer, purpose)| self.arm(*timer, *purpose));
-        let latency = (self.settings.latency.low_ticks(), self.settings.latency.high_ticks());
-        for message in run.sent.drain(..).filter(|message| !ending.down.contains(&cluster.action(*message).node())) {
-            self.schedule(message, latency, false);
+            clock.pass_timeout(run, cluster);
         }
     }
 }

@@ -58,6 +58,10 @@ impl Run {
         self.hosts[node.host_index(self.size)]
     }
 
+    pub fn clients(&self) -> impl Iterator<Item = NodeId> + use<> {
+        NodeId::clients(self.hosts.len() as u8 - self.size)
+    }
+
     pub fn has_decided(&self, node: NodeId) -> bool {
         self.decided & 1 << node.number() != 0
     }

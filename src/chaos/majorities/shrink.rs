@@ -7,6 +7,7 @@ use super::run::{Move, Run};
 use crate::chaos::liveness::Liveness;
 use crate::engine::node::{Label, NodeId};
 use crate::engine::world::{Action, Envelope};
+use std::collections::BTreeMap;
 
 struct Shrinker<'a, P: Liveness> {
     best: Run,
@@ -17,9 +18,16 @@ struct Shrinker<'a, P: Liveness> {
 
 pub fn shrink<P: Liveness>(run: Run, cluster: &mut CachedCluster<P>, work: u64) -> Run {
     let mut shrinker = Shrinker { best: run, until: cluster.work + work, cluster };
+    if shrinker.cluster.keeps_log() {
+        shrinker.attempt_without(|_| true);
+        shrinker.keep_causes();
+    }
     loop {
         let before = (shrinker.best.size, shrinker.moves().len());
         shrinker.revive_nodes();
+        if shrinker.cluster.keeps_log() {
+            shrinker.remove_chains();
+        }
         shrinker.remove_chunks();
         shrinker.remove_pairs();
         shrinker.remove_nodes();
@@ -52,6 +60,68 @@ impl<P: Liveness> Shrinker<'_, P> {
             ending.iter_mut().for_each(|ending| ending.down.retain(|down| *down != node));
             self.attempt(self.best.size, self.moves().to_vec(), ending);
         }
+    }
+
+    /// Removes the moves that led to no decision, leader or reply. The others stay the same, so they are all cached.
+    fn keep_causes(&mut self) {
+        let (mut run, moves) = (self.cluster.start(self.best.size), self.moves().to_vec());
+        let mut steps = Vec::new();
+        for a_move in &moves {
+            let node = self.cluster.action(a_move.action).node();
+            let (host, ledger, known) = (run.host(node), run.ledger, run.sent.len());
+            run.make(self.cluster, *a_move);
+            let (old, sent) = run.sent.split_at(known);
+            let new: Vec<_> = sent.iter().copied().filter(|message| !old.contains(message)).collect();
+            steps.push((node, run.host(node) != host, run.ledger != ledger, new));
+        }
+        let (mut nodes, mut kept) = (Vec::new(), Vec::<Move>::new());
+        for (a_move, (node, changes_node, reports, new)) in moves.into_iter().zip(steps).rev() {
+            if reports || (changes_node && nodes.contains(&node)) || kept.iter().any(|it| new.contains(&it.action)) {
+                nodes.push(node);
+                kept.push(a_move);
+            }
+        }
+        kept.reverse();
+        self.attempt(self.best.size, kept, self.ending());
+    }
+
+    /// Removes each move together with the deliveries that follow from it. Timeouts and requests go first.
+    fn remove_chains(&mut self) {
+        for deliveries in [false, true] {
+            for index in (0..self.moves().len()).rev() {
+                let is_delivery = |it: &Move| self.name(it.action).is_some();
+                if self.moves().get(index).map(is_delivery) == Some(deliveries) && !self.is_spent() {
+                    let moves = self.without_chain(index);
+                    self.attempt(self.best.size, moves, self.ending());
+                }
+            }
+        }
+    }
+
+    /// Plays the run with and without one move. Each message gives way to its namesake from the same move.
+    fn without_chain(&mut self, removed: usize) -> Vec<Move> {
+        let mut old = self.cluster.start(self.best.size);
+        let (mut new, mut namesakes) = (old.clone(), BTreeMap::new());
+        for (index, a_move) in self.moves().to_vec().into_iter().enumerate() {
+            let (old_count, new_count) = (old.sent.len(), new.sent.len());
+            old.make(self.cluster, a_move);
+            let action = namesakes.get(&a_move.action).copied().unwrap_or(a_move.action);
+            if index != removed && new.failure.is_none() && self.possible(&new, action) == Some(action) {
+                new.make(self.cluster, Move { action, ..a_move });
+            }
+            let mut sent = new.sent[new_count..].to_vec();
+            for message in old.sent[old_count..].iter().rev() {
+                let namesake = sent.iter().rposition(|other| self.name(*other) == self.name(*message));
+                namesakes.extend(namesake.map(|at| (*message, sent.remove(at))));
+            }
+        }
+        new.moves
+    }
+
+    fn name(&self, id: ActionId) -> Option<impl PartialEq + use<P>> {
+        let Action::Deliver(Envelope { from, to, message }) = self.cluster.action(id) else { return None };
+        let Label { kind, slot, .. } = P::label(*from, *to, message);
+        Some((*from, *to, kind, slot))
     }
 
     fn remove_chunks(&mut self) {
@@ -108,7 +178,7 @@ impl<P: Liveness> Shrinker<'_, P> {
             heal(&mut run, self.cluster, ending);
         }
         // A scenario without a request would be tested as an election.
-        let keeps_request = run.requests > 0 || self.best.requests == 0;
+        let keeps_request = run.requests > 0 || self.best.requests == 0 || self.cluster.task().is_some();
         if run.failure == self.best.failure && keeps_request {
             self.best = run;
         }
@@ -119,16 +189,11 @@ impl<P: Liveness> Shrinker<'_, P> {
         let action = self.cluster.action(id);
         let node = Some(action.node()).filter(|node| node.number() <= run.size)?;
         let host = self.cluster.host(run.host(node));
-        let name = |id: ActionId| {
-            let Action::Deliver(Envelope { from, to, message }) = self.cluster.action(id) else { return None };
-            let Label { kind, slot, .. } = P::label(*from, *to, message);
-            Some((from, to, kind, slot))
-        };
         match action {
             Action::Restart(_) => (!host.is_up).then_some(id),
             _ if !host.is_up => None,
             Action::Deliver(_) if !run.sent.contains(&id) => {
-                run.sent.iter().rev().copied().find(|it| name(*it) == name(id))
+                run.sent.iter().rev().copied().find(|it| self.name(*it) == self.name(id))
             }
             Action::Fire(..) => host.timers.iter().any(|(timer, _)| *timer == id).then_some(id),
             _ => Some(id),

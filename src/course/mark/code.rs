@@ -1,7 +1,7 @@
 //! Marks a learner's code with *Test*, which takes seconds for each learner and can be done in slices.
 
 use super::{ClassMarker, Outcome, Rejection};
-use crate::chaos::{NodeTest, TEST_SEED, TestVerdict};
+use crate::chaos::{NodeTest, TestVerdict};
 use crate::engine::world::Violation;
 use crate::i18n::Lang;
 use crate::i18n::code::{code_violation_text, stall_text};
@@ -33,6 +33,12 @@ impl ClassMarker {
         is_code_task(&self.handout)
     }
 
+    /// Tests code with the runs of this seed, instead of those that learners see on the page.
+    #[must_use]
+    pub fn with_seed(self, seed: u64) -> Self {
+        Self { seed, ..self }
+    }
+
     /// Whether the scenario belongs to another task. Only the title tells two tasks of writing code apart.
     pub(super) fn is_other_code_task(&self, scenario: &Scenario) -> bool {
         self.tests_code() && !(scenario.settings.protocol.runs_code() && scenario.title == self.handout.title)
@@ -48,8 +54,8 @@ impl ClassMarker {
 }
 
 impl CodeTest {
-    pub fn new(scenario: &Scenario, lang: Lang) -> Option<Self> {
-        Some(Self { test: NodeTest::new(scenario, TEST_SEED)?, lang })
+    pub fn new(scenario: &Scenario, seed: u64, lang: Lang) -> Option<Self> {
+        Some(Self { test: NodeTest::new(scenario, seed)?, lang })
     }
 
     /// Does about this much work. Returns the verdict once there is one.
@@ -100,7 +106,7 @@ mod tests {
             let rows = read_class_list(&format!("s01\thttps://example.org/#{link}")).expect("a list");
             let (mark, untested) = marker.begin(&rows[0]);
             let sent = parse(&format(&untested.expect("code to test"))).expect("a scenario");
-            let mut test = CodeTest::new(&sent, Lang::Zh).expect("a test");
+            let mut test = CodeTest::new(&sent, marker.seed, Lang::Zh).expect("a test");
             let verdict = std::iter::repeat_with(|| test.advance(500)).flatten().next().expect("a verdict");
             let mark = marker.with_verdict(mark, verdict);
             assert_eq!(mark.is_solved(), is_solved, "{}", mark.note);

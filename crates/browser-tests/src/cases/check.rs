@@ -373,10 +373,10 @@ async fn chaos_can_be_paused_and_cancelled(fixture: Fixture) -> Result<()> {
     fixture.expect_no_errors(&page).await
 }
 
-/// Plays chaos from seed 1, and returns the result without its time. The search pauses until all workers have loaded.
-async fn chaos_on_workers(page: &Page, link: &str, runs: u32, workers: u32) -> Result<Value> {
+/// Plays a search, and returns its result without its time. The search pauses until all workers have loaded.
+pub async fn on_workers(page: &Page, search: &Value, workers: u32) -> Result<Value> {
     const START: &str = "
-        const [link, runs, workers] = arguments;
+        const [search, workers] = arguments;
         const send = (message) => paxosCheck({ id: 1, ...message }, (news) => window.__hear(news));
         window.__result = null;
         window.__hear = (news) => {
@@ -384,9 +384,9 @@ async fn chaos_on_workers(page: &Page, link: &str, runs: u32, workers: u32) -> R
             else if (news.paused && news.workers.length === workers) send({ op: 'resume' });
             else if (news.paused) setTimeout(() => send({ op: 'pause' }), 50);
         };
-        send({ op: 'start', search: 'chaos', link, wipes: 0, firstSeed: '1', runs, workers, paused: workers > 1 });";
-    page.script(START, vec![json!(link), json!(runs), json!(workers)]).await?;
-    page.until("chaos has a result", "return window.__result").await
+        send({ op: 'start', ...search, workers, paused: workers > 1 });";
+    page.script(START, vec![search.clone(), json!(workers)]).await?;
+    page.until("the search has a result", "return window.__result").await
 }
 
 async fn chaos_has_the_same_result_on_several_workers(fixture: Fixture) -> Result<()> {
@@ -394,9 +394,10 @@ async fn chaos_has_the_same_result_on_several_workers(fixture: Fixture) -> Resul
     open_text(&page, &TWO.replace("nodes 3", "nodes 3\nvariant lowest-ballot-value")).await?;
     let link = shared_link(&page, false).await?;
     for (runs, verdict) in [(30, "found-nothing"), (1_000, "found")] {
-        let alone = chaos_on_workers(&page, &link, runs, 1).await?;
+        let chaos = json!({ "search": "chaos", "link": link, "wipes": 0, "firstSeed": "1", "runs": runs });
+        let alone = on_workers(&page, &chaos, 1).await?;
         ensure!(alone["verdict"] == verdict && alone["workers"] == json!([]), "on one worker: {alone}");
-        let mut spread = chaos_on_workers(&page, &link, runs, 3).await?;
+        let mut spread = on_workers(&page, &chaos, 3).await?;
         let played = std::mem::replace(&mut spread["workers"], json!([]));
         let busy = played.as_array().context("no workers are reported")?.iter().filter(|runs| **runs != 0).count();
         ensure!(busy == 3, "the workers played {played} runs");

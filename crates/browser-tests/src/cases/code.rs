@@ -1,5 +1,6 @@
 //! A user's own node: the editor, *Test*, the levels and the runtime in a browser. Native tests cover the verdicts.
 
+use super::check::on_workers;
 use super::editor::{ROOT, click, paste, until_problem};
 use super::person::{call_api, follow, region_says, step_to, until_text, value, why_says};
 use crate::axe::expect_no_violation;
@@ -15,6 +16,8 @@ use std::rc::Rc;
 pub const CASES: &[Case] = cases![
     the_editor_completes_marks_and_refuses,
     a_test_finds_the_run_that_it_finds_natively,
+    a_test_has_the_same_result_on_several_workers,
+    a_failed_log_leads_to_its_step_and_line,
     a_level_is_failed_kept_solved_and_handed_in,
     each_limit_refuses_with_its_line,
     a_sandboxed_frame_and_the_api_run_code,
@@ -82,6 +85,37 @@ async fn a_test_finds_the_run_that_it_finds_natively(fixture: Fixture) -> Result
     page.idle().await?;
     let other = follow(&fixture, &page.url().await?).await?;
     until_text(&other, "the link's digest", DIGEST, GOLDEN_DIGEST.trim()).await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn a_test_has_the_same_result_on_several_workers(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
+    let code = scripts::read("tests/scripts/lab/store-forgotten-replies.js")?;
+    let test = json!({ "search": "test", "text": format!("paxos 1\nprotocol script\ntask store\ncode\n{code}") });
+    let (alone, mut spread) = (on_workers(&page, &test, 1).await?, on_workers(&page, &test, 2).await?);
+    let passed = std::mem::replace(&mut spread["workers"], json!([]));
+    ensure!(passed[0] != 0, "the workers passed {passed} batches");
+    ensure!(alone["verdict"] == "fails" && spread == alone, "on two workers: {spread}\non one: {alone}");
+    fixture.expect_no_errors(&page).await
+}
+
+async fn a_failed_log_leads_to_its_step_and_line(fixture: Fixture) -> Result<()> {
+    const HASTY_LOG: &str = "paxos 1\nprotocol script\ntask log\npropose n1 \"a\"\ncode\n\
+        function onRequest(node, value) {\n\
+        node.save({ log: [...(node.disk.log ?? []), { term: 1, value }] });\n\
+        node.decide(value, node.disk.log.length);\n}";
+    let page = fixture.open("index.html").await?;
+    page.drop_file(HASTY_LOG).await?;
+    until_editor(&page).await?;
+    page.click("button", "Test").await?;
+    until_verdict(&page, "no majority of the logs").await?;
+    page.click("button", "Show this step (line 3)").await?;
+    let marked = format!("{ROOT} return root.querySelector('.current')?.textContent");
+    until_text(&page, "the marked line", &marked, "node.decide(value, node.disk.log.length);").await?;
+    page.click("button", "Log").await?;
+    for selector in [".caption.is-misstep", ".mark-misstep", ".log-cell.is-done"] {
+        page.until(selector, &format!("return document.querySelector('{selector}')")).await?;
+    }
     fixture.expect_no_errors(&page).await
 }
 

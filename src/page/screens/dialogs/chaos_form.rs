@@ -8,6 +8,7 @@ use crate::i18n::check::CheckerWords;
 use crate::i18n::dialogs::DialogLabels;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::with_thousands_separators;
+use crate::i18n::testing::TestWords;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::state::checks::chaos::ChaosParams;
@@ -47,7 +48,8 @@ pub fn chaos_form(playground: &RunController, lang: Lang, form: &UseStateHandle<
     let within = match (form.of_log, config.demands_progress()) {
         (true, true) => words.within_log,
         (true, false) => words.within_oracle,
-        (false, _) => words.within,
+        (false, true) => words.within,
+        (false, false) => TestWords::of(lang).only_safety,
     };
     html! {
         <>

@@ -1,0 +1,3 @@
+function onRequest(node) {
+  node.decide("green");
+}

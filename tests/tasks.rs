@@ -1,0 +1,159 @@
+//! The tasks `value`, `log` and `store`. `scripts/lab/expected.tsv` has the true verdict of each script.
+
+use crate::common::long::{is_long, usual_or_long};
+use crate::common::program::{EXPECTATION_FAILED, file, one_object, run_cli_with};
+use crate::common::scripts::read;
+use crate::scripts::{assert_link_replays, played, tested};
+use paxos_playground::chaos::{TEST_SEED, TEST_WORK, TestFailure};
+use paxos_playground::engine::world::Violation;
+use paxos_playground::i18n::Lang;
+use paxos_playground::i18n::code::{code_violation_text, stall_text};
+use paxos_playground::scenario::{Scenario, format, parse};
+use paxos_playground::session::{LinkOptions, Session, TestEvidence};
+
+/// One script for each plot and for each kind of progress.
+const QUICK: [&str; 8] = [
+    "raft-figure-8.js",
+    "raft-stale-vote.js",
+    "raft-match-not-reset.js",
+    "raft-always-truncate.js",
+    "raft-only-first-slot.js",
+    "store-deposed-read.js",
+    "own-slot.js",
+    "guessed-value.js",
+];
+
+/// Every server keeps a store of its own.
+const UNREPLICATED: &str = "function onRequest(node, text, request) {
+  const [key, value] = text.split(/[=?]/);
+  node.reply(request, node.disk[key]);
+  if (value) node.save({ [key]: value });
+}";
+
+fn text(lines: &str, code: &str) -> String {
+    format!("paxos 1\nprotocol script\n{lines}\ncode\n{code}")
+}
+
+fn code(name: &str) -> String {
+    read(&format!("tests/scripts/lab/{name}"))
+}
+
+fn scenario(task: &str, code: &str) -> Scenario {
+    parse(&text(&format!("task {task}"), code)).expect(code)
+}
+
+/// Returns each script with this verdict, and whether its bug only prevents progress.
+fn expected(verdict: &str) -> Vec<(String, Scenario, bool)> {
+    let row = |line: &str| match line.split('\t').collect::<Vec<_>>()[..] {
+        [name, found, task, what, _] if found == verdict => {
+            Some((name.to_owned(), scenario(task, &code(name)), what.starts_with("progress")))
+        }
+        _ => None,
+    };
+    code("expected.tsv").lines().filter_map(row).collect()
+}
+
+fn assert_holds(lines: &str, code: &str) -> Session {
+    let session = played(&format(&parse(&text(lines, code)).expect(lines)));
+    let held: Vec<_> = session.expectations().iter().map(|it| it.held).collect();
+    assert_eq!(held, vec![Some(true); lines.matches("expect ").count()], "{lines}");
+    session
+}
+
+#[test]
+fn every_faulty_script_fails_in_a_run_that_its_link_replays() {
+    let mut faulty = expected("fails");
+    faulty.retain(|(name, ..)| is_long() || QUICK.contains(&name.as_str()));
+    assert_eq!(faulty.len(), usual_or_long(QUICK.len(), 28));
+    for (name, scenario, only_stalls) in faulty {
+        let finding = tested(&scenario, TEST_SEED, TEST_WORK).expect(&name);
+        assert!(!only_stalls || finding.failure == TestFailure::NoProgress, "{name}: {:?}", finding.failure);
+        assert!(name != "raft-figure-8.js" || finding.moves <= 40, "{} moves", finding.moves);
+        assert!(!format(&finding.scenario).contains("expect contract"), "{name} is refused");
+        assert_link_replays(&name, finding);
+    }
+}
+
+#[test]
+fn no_correct_script_fails() {
+    let correct = expected("passes");
+    assert_eq!(correct.len(), 6);
+    for (seed, (name, scenario, _)) in (1..).zip(correct) {
+        assert_eq!(tested(&scenario, seed, usual_or_long(TEST_WORK / 100, TEST_WORK)), None, "{name}");
+    }
+}
+
+#[test]
+fn threads_change_nothing_but_the_time() {
+    let script = text("", &code("store-forgotten-replies.js"));
+    let [one, three] = ["1", "3"].map(|threads| {
+        let output = run_cli_with(&["test", "-", "--task", "store", "--json", "--threads", threads], script.as_bytes());
+        assert_eq!(output.status, Some(EXPECTATION_FAILED), "{}", output.stderr);
+        ["runs", "work", "found"].map(|field| one_object(&output.stdout)[field].clone())
+    });
+    assert_eq!(one, three);
+    assert_eq!(one[2]["property"], "linearizable");
+}
+
+#[test]
+fn null_is_a_no_op_only_in_a_log() {
+    let code = "function onRequest(node) { node.decide(null, 1); }";
+    let lines = "task log\npropose n1 \"a\"\nexpect validity holds\nexpect slot 1 chosen no-op\nexpect progress broken";
+    assert_holds(lines, code);
+    assert_holds("task value\npropose n1 \"a\"\nexpect validity broken", code);
+    assert_holds("propose n1 \"a\"\nexpect validity broken", code);
+}
+
+#[test]
+fn a_client_queues_its_requests_and_retries_at_the_next_server() {
+    let lines = "task store\ncrash n1\npropose c1 \"x = 1\"\npropose c1 \"x=2\"\npropose c1 \"x\"\nexpect progress broken\n\
+        run 2000\nexpect c1 answered 3\nexpect c1 told \"2\"\nexpect linearizable holds\nexpect progress holds";
+    assert_holds(lines, &code("store.js"));
+}
+
+#[test]
+fn one_sentence_says_which_replies_contradict_each_other() {
+    let constant = |result: &str| format!("function onRequest(node, _, request) {{ node.reply(request, {result}); }}");
+    let earlier = "although c1 had already been told that x=1 replaced no value.";
+    for (second, code, expected) in [
+        ("at 50 propose c2 \"x?\"", UNREPLICATED, format!("c2 read no value from x, {earlier}").as_str()),
+        ("at 50 propose c2 \"x=2\"", UNREPLICATED, &format!("c2 was told that x=2 replaced no value, {earlier}")),
+        ("at 10 propose c2 \"x=2\"", UNREPLICATED, "although c1 was told that x=1 replaced no value."),
+        ("", &constant("1"), "x=1 replaced “1”, so the write ran twice"),
+        ("", &constant("'ok'"), "x=1 replaced “ok”, which no client wrote"),
+    ] {
+        let lines = format!("task store\npropose c1 \"x=1\"\n{second}\nrun\nexpect linearizable broken");
+        let breach = assert_holds(&lines, code).view_at(usize::MAX).properties.into_iter().find_map(|it| it.breach);
+        let Some(Violation::Code(violation)) = breach else { panic!("{lines}") };
+        let sentence = code_violation_text(Lang::En, &violation);
+        assert!(sentence.contains(expected), "{sentence}");
+    }
+}
+
+#[test]
+fn a_stall_says_who_waits_for_what() {
+    for (task, code, expected) in [
+        ("log", "", "n1 never decides “green”, although that request is retried"),
+        ("log", &code("gossip.js"), "but never the earlier slot"),
+        ("store", "", "c1 never gets a reply to “x=1”"),
+    ] {
+        let finding = tested(&scenario(task, code), TEST_SEED, TEST_WORK).expect(expected);
+        let evidence = TestEvidence::of(&finding.scenario, finding.failure);
+        let Some(TestEvidence::Stalled(stall)) = evidence else { panic!("{evidence:?}") };
+        assert!(stall_text(Lang::En, &stall).contains(expected), "{}", stall_text(Lang::En, &stall));
+    }
+}
+
+#[test]
+fn marking_takes_the_task_and_the_seed_from_the_teacher() {
+    let task = file("value-task.paxos", text("task value\npropose n1 \"a\"", ""));
+    let handed_in = parse(&text("propose n1 \"a\"", &code("own-slot.js"))).expect("a scenario");
+    let list =
+        format!("s1 https://example.org/#{}", Session::new(handed_in).link(LinkOptions::default()).expect("a link"));
+    let notes = ["1", "2", "3"].map(|seed| {
+        let report = one_object(&run_cli_with(&["mark", &task, "-", "--json", "--seed", seed], list.as_bytes()).stdout);
+        assert_eq!(report["marks"][0]["outcome"], "unsolved");
+        report["marks"][0]["note"].clone()
+    });
+    assert!(notes.iter().any(|note| *note != notes[0]), "{notes:?}");
+}
