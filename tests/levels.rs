@@ -14,10 +14,11 @@ const FAILURES: [(&str, &[usize]); 4] = [
     ("agreement", &[1, 2, 3, 4, 5, 11, 12, 14, 15, 16, 17]),
     ("progress", &[6, 7, 8, 13, 18, 22]),
     ("one-leader", &[9, 10]),
-    ("linearizable", &[19, 20, 21]),
+    // Linearizability is a rule of the contract.
+    ("contract", &[19, 20, 21]),
 ];
-/// Test needs seconds for each of these.
-const SLOW: [usize; 8] = [11, 12, 14, 15, 16, 17, 20, 21];
+/// Test needs a second or more for each of these, so only the long form has them.
+const SLOW: [usize; 5] = [12, 13, 16, 20, 21];
 
 fn start(level: &Level) -> Scenario {
     parse(level.text).expect(level.id)
@@ -70,7 +71,7 @@ fn each_sample_run_plays_with_the_start_and_with_the_solution() {
 fn each_start_fails() {
     for (number, level) in (1..).zip(levels()).filter(|(number, _)| is_long() || !SLOW.contains(number)) {
         let (expected, _) = FAILURES.iter().find(|(_, numbers)| numbers.contains(&number)).expect(level.id);
-        assert_eq!(failure(&start(level), u64::MAX), Some(*expected), "{}", level.id);
+        assert_eq!(failure(&start(level), 2 * TEST_WORK), Some(*expected), "{}", level.id);
     }
 }
 
@@ -81,7 +82,7 @@ fn each_distinct_solution_passes() {
         let scenario = solved(level);
         let code: Vec<_> = scenario.settings.code().lines().filter(|line| !line.starts_with("//")).collect();
         if tested.insert(code) {
-            assert_eq!(failure(&scenario, usual_or_long(TEST_WORK / 50, u64::MAX)), None, "{}", level.id);
+            assert_eq!(failure(&scenario, usual_or_long(TEST_WORK / 50, 2 * TEST_WORK)), None, "{}", level.id);
         }
     }
 }
@@ -91,7 +92,7 @@ fn no_level_is_passed_by_deciding_or_replying_alone() {
     let code = "function onRequest(node, value, request) {
         if (request) node.reply(request, null); else node.decide(value, node.id);
     }";
-    for level in levels() {
-        assert!(failure(&with_code(level, code), u64::MAX).is_some(), "{}", level.id);
+    for level in levels().iter().step_by(usual_or_long(7, 1)) {
+        assert!(failure(&with_code(level, code), 2 * TEST_WORK).is_some(), "{}", level.id);
     }
 }

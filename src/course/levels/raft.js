@@ -37,7 +37,7 @@ function stand(node) {
   node.setTimer("election");
 }
 
-// `log` is the voter's. The rest describes the candidate's log.
+// `log` is the voter's. The rest describes the candidate's.
 function mayLead(log, lastIndex, lastTerm) {
   const ownTerm = termAt(log, log.length);
   if (lastTerm !== ownTerm) return lastTerm > ownTerm;
@@ -63,7 +63,7 @@ function onVote(node, from) {
 function becomeLeader(node) {
   const { memory } = node;
   memory.role = "leader";
-  memory.nextIndex = {}; // the next entry to send to each peer
+  memory.nextIndex = {}; // the next entry for each peer
   memory.matchIndex = {}; // the last one it is known to have
   for (const id of peers(node)) {
     memory.nextIndex[id] = node.disk.log.length + 1;
@@ -152,7 +152,8 @@ function saveEntries(node, prevIndex, entries) {
   const hasAll = entries.every((entry, i) =>
     entry.term === termAt(log, prevIndex + 1 + i));
   if (hasAll) return;
-  node.save({ log: [...log.slice(0, prevIndex), ...entries] });
+  const kept = log.slice(0, prevIndex);
+  node.save({ log: [...kept, ...entries] });
 }
 
 // Every server.
