@@ -38,5 +38,6 @@ put("package.json", `${JSON.stringify({ name, version, ...rest }, null, 2)}\n`);
 
 const copies = { "www/api/picture.js": "picture.js", "www/api/playground.js": "playground.js", "www/api/paxos.d.ts": "index.d.ts", "npm/README.md": "README.md" };
 for (const [from, to] of Object.entries(copies)) copyFileSync(from, join(folder, to));
+copyFileSync("www/api/script.d.ts", join(folder, "script.d.ts"));
 copyFileSync("www/THIRD-PARTY-NOTICES.txt", join(folder, "THIRD-PARTY-NOTICES.txt"));
 for (const licence of ["LICENSE-MIT", "LICENSE-APACHE"]) copyFileSync(licence, join(folder, licence));

@@ -113,7 +113,8 @@ pub fn of_run(text: &str, script: &Script, lang: Lang) -> Vec<LineProblem> {
 pub fn of_syntax(text: &str, settings: &Settings, lang: Lang) -> Option<LineProblem> {
     let mut run = (!settings.code().is_empty()).then(|| Session::new(Scenario::new(settings.clone())))?;
     run.step();
-    let error = run.code_refusal().filter(|error| error.rule == ContractRule::Syntax)?;
+    let rules = [ContractRule::Syntax, ContractRule::Module, ContractRule::TypeScript];
+    let error = run.code_refusal().filter(|error| rules.contains(&error.rule))?;
     Some(of_refusal(text, &error, lang))
 }
 

@@ -158,7 +158,12 @@ pub(crate) fn node_members(lang: Lang) -> [ContractItem; 14] {
         ),
         item("lead", "(term)", "Announces that this server leads the term", "宣布本服务器领导这个任期"),
         item("reply", "(request, result)", "Answers a client of a store", "回复键值存储的客户端"),
-        item("show", "({ role, term, log, first, commit })", "Says what to draw", "指定图中画什么"),
+        item(
+            "show",
+            "({ role, term, log, first, commit })",
+            "Says what to draw; first is the slot of log[0], commit the last committed slot",
+            "指定图中画什么；first 是 log[0] 的槽位，commit 是最后提交的槽位",
+        ),
         item("note", "(text)", "Shows a text under Why, as console.log does", "在“解释”里显示文字，console.log 也一样"),
     ]
 }

@@ -1,7 +1,8 @@
 //! Runs the handlers of a node that is written in JavaScript.
 //!
 //! [`answer`] is a pure function of a script and a request. The script sees only its arguments: the realm has no I/O,
-//! clock or randomness, its built-in objects are frozen, and every call evaluates the script afresh.
+//! clock or randomness, its built-in objects are frozen, and every call evaluates the script afresh, unless `reuse.js`
+//! can freeze that too.
 //!
 //! Work is counted, never timed. `limits.rs` counts branches, calls and memory. `meter.js` counts the work within one
 //! step: that of built-in functions by the rules of `costs.js`, and that of operators by the hooks of `rewrite.js`.
@@ -29,7 +30,8 @@
 //! | `work` | the work of an unusually heavy call, in units of 10,000 operations |
 //! | `refused` | the column, a keyword for the cause, and a detail as data; this is then the only line |
 
-mod data;
+mod decode;
+mod encode;
 #[cfg(target_arch = "wasm32")]
 mod exports;
 mod limits;
@@ -61,7 +63,7 @@ pub fn answer(source: &str, request: &str) -> String {
         return answer;
     }
     // An interrupt at a loop's jump is reported above the loop. With two tries and many calls, that is unlikely.
-    let retried = [6, 7].map(|calls| answer_as_written(&with_calls_in_loops(source, calls), request));
+    let retried = [12, 13].map(|calls| answer_as_written(&with_calls_in_loops(source, calls), request));
     let line = |answer: &String| answer.split('\t').nth(1).and_then(|line| line.parse::<u32>().ok());
     retried.into_iter().filter(|it| is_endless_loop(it)).max_by_key(line).unwrap_or(answer)
 }
@@ -72,8 +74,9 @@ fn answer_as_written(source: &str, request: &str) -> String {
         Err(refusal) => return refusal,
     };
     let answer = realm.answer(request);
-    // A refused call may have left garbage or pending jobs behind.
-    REALM.set((!answer.starts_with("refused")).then_some(realm));
+    // A refused call may have left garbage or pending jobs behind. Shrinking a run repeats a failed assertion often.
+    let is_kept = cause(&answer).is_none_or(|cause| cause == "assertion" && realm.is_clean());
+    REALM.set(is_kept.then_some(realm));
     answer
 }
 
@@ -91,8 +94,12 @@ fn unclosed_line(source: &str) -> Option<usize> {
     opened.filter(|_| depth > 0)
 }
 
+fn cause(answer: &str) -> Option<&str> {
+    answer.strip_prefix("refused\t")?.split('\t').nth(2)
+}
+
 fn is_endless_loop(answer: &str) -> bool {
-    answer.starts_with("refused") && answer.split('\t').nth(3) == Some("endless-loop")
+    cause(answer) == Some("endless-loop")
 }
 
 /// Adds calls to the condition of each loop, because QuickJS knows the line of an interrupt only at a call.

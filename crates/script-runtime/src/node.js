@@ -3,14 +3,31 @@
 // Builds the object `node`, and calls a script's handlers. `lib.rs` describes requests and answers.
 
 /**
- * @typedef {{ encode(value: unknown): string, decode(text: string): any, compile(source: string): any, refund(): void }} Host
- * @typedef {Record<"meter" | "rewriter" | "costs" | "seal", Function>} Parts The values of the other files.
- * @typedef {{ handlers: Record<string, Function & { lineNumber?: number } | false>, variables(): unknown[] }} Copy
+ * @typedef {object} Host
+ * @property {(value: unknown) => string} encode
+ * @property {(text: string) => any} decode
+ * @property {(text: string) => any} decodeFrozen
+ * @property {(value: object) => boolean} isPlain
+ * @property {(source: string) => any} compile
+ * @property {() => void} refund
  */
 
-(function start(/** @type {Host} */ { encode, decode, compile, refund }, /** @type {Parts} */ parts) {
+/**
+ * The values of the other files.
+ * @typedef {Record<"meter" | "rewriter" | "costs" | "seal" | "slips" | "variables" | "reuse", Function>} Parts
+ */
+
+/**
+ * `returning` compiles a function that evaluates the script, and then an expression in its scope.
+ * @typedef {Outline & { source: string, returning(expression: string): () => any }} Script
+ */
+
+(function start(
+  /** @type {Host} */ { encode, decode, decodeFrozen, isPlain, compile, refund },
+  /** @type {Parts} */ parts,
+) {
   // The driver keeps these from before the metering. They are faster, and a script does not pay for them.
-  const { Error, Proxy, parseInt, JSON: { stringify }, Object: { assign, entries, freeze } } = globalThis;
+  const { Error, Proxy, parseInt, JSON: { stringify }, Object: { assign } } = globalThis;
   const { call: invoke } = Function.prototype;
   const [split, slice] = /** @type {Function[]} */ ([invoke.bind("".split), invoke.bind("".slice)]);
   const matcher = (/** @type {RegExp} */ pattern) => assign(pattern, { exec: pattern.exec });
@@ -19,25 +36,30 @@
   const MAX_EFFECTS = 1000;
   const MAX_NOTE = 500;
   const MAX_SLOT = 100_000;
+  const MAX_KEPT_BYTES = 16 << 10;
   const SLOW_WORK = 150_000;
   const WORD = matcher(/^(?!.*--)[A-Za-z0-9][\w-]{0,39}$/);
   const CLIENT = matcher(/^c[1-9]\d?$/);
   const PLACE = matcher(/\bcode:(\d+):(\d+)/);
   const IN_SCRIPT = matcher(/^.*\bcode:/);
-  const NAMES = matcher(/[\p{ID_Start}_$][\p{ID_Start}\w$]*/gu);
-  const NO_VARIABLE = matcher(/^(this|super|arguments|true|false|null)$/);
   const OPENING = "(function () { ";
 
   // The script.
   let source = "";
   /** The start of a function that holds the script, with the meter's hooks. */
   let code = "";
-  /** @type {() => Copy} */
-  let evaluate;
-  /** @type {string[]} */
-  let names = [];
-  /** @type {string[]} */
-  let initial = [];
+  /** @type {TopLevel} */
+  let topLevel;
+  /** @type {Reusable | undefined} */
+  let reusable;
+  let prepare = () => {};
+  /** Why a handler is missing. That matters only once it is called. @type {Record<string, Slip | undefined>} */
+  const missing = {};
+
+  // What earlier calls have checked or decoded.
+  /** @type {Map<string, object>} */
+  const disks = assign(new Map(), { get: Map.prototype.get, set: Map.prototype.set });
+  let keptBytes = 0;
   /** @type {Set<unknown>} */
   const words = assign(new Set(), { has: Set.prototype.has, add: Set.prototype.add });
 
@@ -94,11 +116,15 @@
     effects += `${keyword}\t${isTraced ? PLACE.exec(`${new Error().stack}`)?.[1] ?? 0 : 0}\t${fields}\n`;
   }
 
-  /** @template T @param {T} value @returns {T} */
-  function frozen(value) {
-    if (typeof value !== "object" || value === null) return value;
-    for (const key in value) frozen(value[key]);
-    return freeze(value);
+  /**
+   * Most calls find a disk that a recent call has seen. Its parts are frozen, so they can be shared.
+   * @param {string} text
+   */
+  function keepDisk(text) {
+    const fields = decodeFrozen(text);
+    disks.set(text, fields);
+    keptBytes += text.length;
+    return fields;
   }
 
   /** @param {unknown} value @returns {value is object} */
@@ -110,8 +136,12 @@
   const readOnly = () => refuse("disk-read-only", "");
   const DISK_TRAPS = { set: readOnly, deleteProperty: readOnly, defineProperty: readOnly };
   /** @param {any} value */
-  const isRequest = (value) => typeof value?.client === "string" && CLIENT.test(value.client) && isWhole(value.number, 2 ** 31);
-  /** What `node.show` takes. A log that starts at 0 has committed -1 at first. @type {Record<string, (value: any) => boolean>} */
+  const isRequest =
+    (value) => typeof value?.client === "string" && CLIENT.test(value.client) && isWhole(value.number, 2 ** 31);
+  /**
+   * What `node.show` takes. A log that starts at 0 has committed -1 at first.
+   * @type {Record<string, (value: any) => boolean>}
+   */
   const DRAWN = assign(Object.create(null), {
     role: (/** @type {unknown} */ value) => typeof value === "string",
     term: (/** @type {unknown} */ value) => isWhole(value, Number.MAX_SAFE_INTEGER),
@@ -125,7 +155,7 @@
     save(fields) {
       if (!isRecord(fields)) refuse("bad-save", shown(fields));
       const text = data(fields, "node.disk");
-      emit("save", `${text}\t${data(assign(disk, frozen(decode(text))), "node.disk")}`);
+      emit("save", `${text}\t${data(assign(disk, decodeFrozen(text)), "node.disk")}`);
     },
     /** @param {number} to @param {unknown} message */
     send(to, message) {
@@ -190,60 +220,60 @@
   const meter = parts.meter(refuse, refund);
   /** @type {Rewriter} */
   const rewriter = parts.rewriter(meter);
-  const { keywords, columnAsWritten } = rewriter;
-  parts.seal(refuse, parts.costs(meter, rewriter), meter.hooks, METHODS.note);
+  const { columnAsWritten } = rewriter;
+  /** @type {Slips} */
+  const slips = parts.slips(meter);
+  const [findTopLevel, makeReusable] = [parts.variables(refuse, meter, rewriter), parts.reuse(meter, isPlain)];
+  const resetBuiltIns = parts.seal(refuse, parts.costs(meter, rewriter), meter.hooks, METHODS.note);
 
-  /** Describes a top-level variable in enough detail to notice a change. @param {unknown} value @returns {string} */
-  function describe(value, seen = new Set()) {
-    if (typeof value === "function" || seen.has(value)) return typeof value;
-    if (typeof value !== "object" || value === null) return typeof value + String(value);
-    const parts = value instanceof Map || value instanceof Set ? [...value] : entries(value);
-    return `[${parts.flat().map((part) => describe(part, seen.add(value)))}]`;
-  }
-
-  /** Returns the first line that has this word. @param {string} name */
-  const lineOf = (name) => source.split("\n").findIndex((line) => line.split("//")[0].match(NAMES)?.includes(name)) + 1;
-
-  /** @param {Copy} copy */
-  function checkVariables(copy) {
-    // Helpers may keep the current `node` in a variable, to save passing it around.
-    const changed = copy.variables().findIndex((value, index) => value !== node && describe(value) !== initial[index]);
-    if (changed >= 0) refuse("changing-variable", names[changed], lineOf(names[changed]));
-  }
-
-  /** @param {Copy} copy @param {string[]} request */
-  function call({ handlers }, [name, id, , memory, saved, from, argument]) {
+  /** @param {{ handlers: Handlers }} copy @param {string[]} request */
+  function call({ handlers }, { 0: name, 1: id, 3: memory, 4: saved, 5: from, 6: argument }) {
     const handler = handlers[name];
-    if (!handler) return `no-handler\t0\t${memory}`;
+    if (!handler) return missing[name] ? refuse(...missing[name]) : `no-handler\t0\t${memory}`;
     effects = "";
     count = 0;
-    disk = decode(saved);
-    for (const key in disk) frozen(disk[key]);
+    disk = { ...(disks.get(saved) ?? keepDisk(saved)) };
     diskView = new Proxy(disk, DISK_TRAPS);
     node.id = +id;
     node.all = [];
     for (let other = 1; other <= size; other++) node.all.push(other);
     node.memory = decode(memory);
     const last = decode(argument);
-    const result = from === "0" ? handler(node, last) : from[0] === "{" ? handler(node, last, decode(from)) : handler(node, +from, last);
+    const result =
+      from === "0" ? handler(node, last) : from[0] === "{" ? handler(node, last, decode(from)) : handler(node, +from, last);
     const line = handler.lineNumber;
     if (result instanceof Promise) refuse("async", "", line);
     if (typeof node.memory !== "object" || node.memory === null) refuse("bad-memory", shown(node.memory), line);
     return `${effects}memory\t${line ?? 0}\t${data(node.memory, "node.memory", line)}`;
   }
 
-  /** Finds the top-level variables that hold no function. A closure over all of them would slow every call. */
-  function findVariables() {
-    const words = [...new Set(source.match(NAMES))].filter((name) => !keywords.has(name) && !NO_VARIABLE.exec(name));
-    const readers = compile(`${code}\n; return [${words.map((name) => `() => ${name}`)}]; })`)();
-    return words.filter((name, index) => {
-      try {
-        const value = readers[index]();
-        return typeof value !== "function" && !(name in globalThis && Object.is(value, Reflect.get(globalThis, name)));
-      } catch {
-        return false;
+  /** @param {string[]} request */
+  function callFreshCopy(request) {
+    meter.start();
+    const copy = topLevel.evaluate();
+    const answer = call(copy, request);
+    topLevel.check(copy, node);
+    // A closure can hide a variable. A second call shows it, but doubles the work, so only a sample gets one.
+    if (answer.length % 8 === 0 || request[0] === "onStart") {
+      meter.start();
+      if (call(copy, request) !== answer) {
+        refuse("changing-variable", "", Reflect.get(Object(copy.handlers[request[0]]), "lineNumber"));
       }
-    });
+    }
+    return answer;
+  }
+
+  /** @param {Reusable} copy @param {string[]} request */
+  function callReusable(copy, request) {
+    try {
+      meter.start();
+      copy.reset();
+      return call(copy, request);
+    } catch (error) {
+      // The error may come from the freezing alone.
+      if (!refused && error instanceof TypeError) return callFreshCopy(request);
+      throw error;
+    }
   }
 
   return {
@@ -252,45 +282,53 @@
       source = text;
       meter.start();
       code = OPENING + rewriter.rewrite(text);
+      let isUnderstood = true;
       try {
         compile(`${code}\n})`);
       } catch {
         // The rewriter knows only part of the grammar. Valid code that it misreads runs without the hooks.
-        code = OPENING + text;
+        [code, isUnderstood] = [OPENING + text, false];
       }
       meter.start();
-      names = findVariables();
+      /** @type {Script} */
+      const script =
+        { ...rewriter.outline(), source, returning: (expression) => compile(`${code}\n; return ${expression}; })`) };
+      const handlers = `{ ${HANDLERS.map((name) => `${name}: typeof ${name} === "function" && ${name}`)} }`;
+      const { names, functions } = (topLevel = findTopLevel(script, handlers));
+      if (refused || !isUnderstood) return refused;
       meter.start();
-      const handlers = HANDLERS.map((name) => `${name}: typeof ${name} === "function" && ${name}`);
-      const variables = names.length > 0 ? `() => [${names}]` : "null";
-      evaluate = compile(`${code}\n; return { handlers: { ${handlers} }, variables: ${variables} }; })`);
-      initial = names.length > 0 ? evaluate().variables().map((value) => describe(value)) : [];
+      const absent = HANDLERS.filter((name) => !names.includes(name));
+      for (const name of absent) {
+        missing[name] = slips.ofMissing(name, script, functions, absent.length < HANDLERS.length);
+      }
+      prepare = () => void (reusable = makeReusable(script, names, handlers));
       return refused;
     },
 
+    /** Makes the calls faster, if it can. This has limits of its own, and exceeding them refuses nothing. */
+    optimize: () => (meter.start(), prepare(), ""),
+
     /** @param {string} text @param {boolean} isHeavy whether this repeats a call that was cut short */
     answer(text, isHeavy) {
-      // The steps of a heavy call matter, so they must not depend on the words that earlier calls have checked.
+      // The steps of a heavy call matter, so they must not depend on what earlier calls have kept.
       if (isHeavy) words.clear();
+      if (isHeavy || keptBytes > MAX_KEPT_BYTES) disks.clear(), (keptBytes = 0);
+      resetBuiltIns();
       refused = "";
       const request = split(text, "\t");
       size = +request[2];
       isTraced = request[7] === "1";
-      meter.start();
-      const copy = evaluate();
-      const answer = call(copy, request);
-      if (names.length > 0) checkVariables(copy);
-      // A closure can hide a variable. A second call shows it, but doubles the work, so only a sample gets one.
-      if (answer.length % 8 === 0 || request[0] === "onStart") {
-        meter.start();
-        if (call(copy, request) !== answer) refuse("changing-variable", "", Reflect.get(Object(copy.handlers[request[0]]), "lineNumber"));
-      }
+      const answer = reusable ? callReusable(reusable, request) : callFreshCopy(request);
       const spent = meter.spent();
       return refused || (spent < 20_000 ? answer : `${answer}\nwork\t0\t${Math.floor(spent / 10_000)}`);
     },
 
-    /** @param {any} thrown @param {string | undefined} limit the limit that the call has exceeded */
-    refusal(thrown, limit) {
+    /**
+     * @param {any} thrown
+     * @param {string | undefined} limit the limit that the call has exceeded
+     * @param {string} text
+     */
+    refusal(thrown, limit, text) {
       if (refused) return refused;
       const wasSlow = meter.spent() > SLOW_WORK;
       meter.start();
@@ -300,12 +338,11 @@
       if (limit) return refusalAt(place, limit, "");
       if (!(thrown instanceof Error)) return refusalAt(place, "exception", shown(thrown));
       if (/call stack size|stack overflow/i.test(thrown.message)) return refusalAt(place, "stack", "");
-      if (source === "" && thrown instanceof SyntaxError) return refusalAt(place, "syntax", thrown.message);
-      const called = [...(source.split("\n")[parseInt(place) - 1] ?? "").matchAll(/\bnode\.(\w+)\(/g)].map(([, name]) => name);
-      const unknown = thrown.message === "not a function" && called.find((name) => !(name in METHODS));
-      if (unknown) return refusalAt(place, "exception", `TypeError: node.${unknown} is not a function; node has ${Object.keys(METHODS).join(", ")}`);
-      const isFrozen = thrown instanceof TypeError && /read-only|not extensible/.test(thrown.message);
-      return refusalAt(place, isFrozen ? "read-only" : "exception", `${thrown.name}: ${thrown.message}`);
+      const line = split(text, "\n")[parseInt(place) - 1] ?? "";
+      const isSyntax = source === "" && thrown instanceof SyntaxError;
+      const [cause, detail] =
+        isSyntax ? slips.ofSyntaxError(line, thrown.message) : slips.ofException(line, thrown, METHODS);
+      return refusalAt(place, cause, detail);
     },
 
     idle() {},

@@ -1,6 +1,7 @@
 //! A QuickJS context that holds one script.
 
-use crate::data;
+use crate::decode::{decode, decode_frozen};
+use crate::encode::encode;
 use crate::limits::{MAX_INTERRUPTS, MAX_STACK_BYTES, Meter, MeteredAllocator};
 use crate::strip::include_stripped;
 use rquickjs::context::EvalOptions;
@@ -12,11 +13,14 @@ use std::rc::Rc;
 const FILE: &std::ffi::CStr = c"code";
 
 /// The functions that `node.js` builds on.
-const PARTS: [(&str, &[u8]); 4] = [
+const PARTS: [(&str, &[u8]); 7] = [
     ("meter", include_stripped!("meter.js")),
     ("rewriter", include_stripped!("rewrite.js")),
     ("costs", include_stripped!("costs.js")),
     ("seal", include_stripped!("seal.js")),
+    ("slips", include_stripped!("slips.js")),
+    ("variables", include_stripped!("variables.js")),
+    ("reuse", include_stripped!("reuse.js")),
 ];
 
 pub struct Realm {
@@ -38,7 +42,16 @@ impl Realm {
             check_syntax(ctx, source)?;
             driver.get::<_, Function<'_>>("load")?.call((source,))
         });
-        if refusal.is_empty() { Ok(realm) } else { Err(refusal) }
+        if !refusal.is_empty() {
+            return Err(refusal);
+        }
+        realm.guarded(MAX_INTERRUPTS, |_, driver| driver.get::<_, Function<'_>>("optimize")?.call(()));
+        Ok(realm)
+    }
+
+    /// Whether the latest call has stayed within the limits, and has left no pending job.
+    pub fn is_clean(&self) -> bool {
+        self.meter.exceeded().is_none() && !self.context.runtime().is_job_pending()
     }
 
     pub fn source(&self) -> &str {
@@ -55,8 +68,10 @@ impl Realm {
         let context = Context::custom::<(Eval, Json, MapSet, Promise, Proxy, RegExp, RegExpCompiler)>(&runtime)?;
         let driver = context.with(|ctx| {
             let host = Object::new(ctx.clone())?;
-            host.set("encode", Function::new(ctx.clone(), data::encode)?)?;
-            host.set("decode", Function::new(ctx.clone(), data::decode)?)?;
+            host.set("encode", Function::new(ctx.clone(), encode)?)?;
+            host.set("decode", Function::new(ctx.clone(), decode)?)?;
+            host.set("decodeFrozen", Function::new(ctx.clone(), decode_frozen)?)?;
+            host.set("isPlain", Function::new(ctx.clone(), is_plain)?)?;
             host.set("compile", Function::new(ctx.clone(), compile)?)?;
             let refunding = meter.clone();
             host.set("refund", Function::new(ctx.clone(), move || refunding.refund())?)?;
@@ -115,7 +130,7 @@ impl Realm {
                 return result.ok();
             }
             let thrown = if result.is_err() { ctx.catch() } else { Value::new_null(ctx.clone()) };
-            driver.get::<_, Function<'_>>("refusal").and_then(|refusal| refusal.call((thrown, exceeded))).ok()
+            driver.get::<_, Function<'_>>("refusal").ok()?.call((thrown, exceeded, self.source())).ok()
         });
         match answer {
             Some(answer) if answer.starts_with("refused") || !self.context.runtime().is_job_pending() => answer,
@@ -142,6 +157,13 @@ fn compile(ctx: Ctx<'_>, source: String) -> rquickjs::Result<Value<'_>> {
     let mut options = EvalOptions::default();
     options.filename = Some(FILE.to_string_lossy().into_owned());
     ctx.eval_with_options(source, options)
+}
+
+/// Whether all of an object's state is in its properties. A script could disguise a `Map` from any test in JavaScript.
+fn is_plain(object: Object<'_>) -> rquickjs::Result<bool> {
+    let plain = Object::new(object.ctx().clone())?;
+    // SAFETY: both values are alive.
+    Ok(object.is_array() || unsafe { qjs::JS_GetClassID(object.as_raw()) == qjs::JS_GetClassID(plain.as_raw()) })
 }
 
 fn replace_math(ctx: &Ctx<'_>) -> rquickjs::Result<()> {

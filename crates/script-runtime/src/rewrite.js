@@ -6,11 +6,13 @@
 /**
  * A pair of brackets or a template is one token. It has the text that opens it, and contains further tokens.
  * @typedef {{ kind: string, text: string, start: number, end: number, inner?: Token[] }} Token
+ * @typedef {{ tokens: Token[], mentions: Record<string, number[]> }} Outline `mentions` has the positions of each word.
  */
 
 /**
  * @typedef {object} Rewriter
  * @property {(source: string) => string} rewrite
+ * @property {() => Outline} outline Describes the text that was rewritten last.
  * @property {(text: string) => string} restore Removes what `rewrite` has inserted.
  * @property {(line: string, column: number) => number} columnAsWritten
  * @property {Set<string>} keywords
@@ -22,7 +24,7 @@
   /** Throwing an error takes as long as this many tokens. */
   const THROW = 1000;
   const SHORT_LITERAL = 40;
-  const { Function } = globalThis;
+  const { Function, Object: { create } } = globalThis;
 
   /** Sets and regular expressions keep their own methods, from before those are metered. @param {string} names */
   const set = (names) => Object.assign(new Set(names.split(/\s+/)), { has: Set.prototype.has });
@@ -50,7 +52,7 @@
   const PATTERN = matcher(/\/(?:\\.|\[(?:\\.|[^\]\\])*\]|[^/\\[])+\/\w*|[^]*/y);
   const TEMPLATE = matcher(/(?:\\[^]|\$(?!\{)|[^`\\$])*(?:(\$\{)|[^]?)/y);
   const BIG_INT = matcher(/BigInt|\b\d\w*n\b/);
-  const INSERTED = matcher(/ 0\.\.\$block\(\d+\);| 0\.\.\$\w+\(|\/\*\$\*\/\)/g);
+  const INSERTED = matcher(/ static\{0\.\.\$private[^}]*\}| 0\.\.\$block\(\d+\);| 0\.\.\$\w+\(|\/\*\$\*\/\)/g);
   /** @type {Token} */
   const NONE = { kind: "sign", text: "", start: 0, end: 0 };
 
@@ -59,10 +61,12 @@
   let hasBigInt = false;
   /** The texts to insert, by position. @type {Record<number, string>} */
   let insertions = {};
+  /** @type {Outline} */
+  let outline;
 
   /** @param {RegExp} pattern */
   function take(pattern) {
-    spend(2, 70);
+    spend(2, 74);
     pattern.lastIndex = position;
     const found = /** @type {RegExpExecArray} */ (pattern.exec(source));
     position = pattern.lastIndex;
@@ -96,6 +100,7 @@
       if (text === ")" || text === "]" || text === "}") break;
       /** @type {Token} */
       const token = { kind: literal ? "literal" : "sign", text, start, end: 0 };
+      if (name) (outline.mentions[name] ??= []).push(start);
       if (name && isDot(last)) [token.kind, token.text] = ["name", "property"];
       else if (name) {
         const isOf = isForHead && text === "of" && (isValue(last) || last.kind === "braces");
@@ -178,6 +183,21 @@
   }
 
   /**
+   * Lets `variables.js` read the private fields, if these braces declare any.
+   * @param {number} start
+   * @param {Token[]} inner
+   */
+  function exposePrivateFields(start, inner) {
+    let fields = "";
+    for (let index = 0; index < inner.length; index++) {
+      const { text } = inner[index];
+      const next = text[0] === "#" ? inner[index + 1]?.text : "(";
+      if (next !== "(" && next !== "in") fields += `${text} in it&&["${text}",it.${text}],`;
+    }
+    if (fields) insertions[start + 1] = ` static{0..$private(it=>[${fields}])}${insertions[start + 1] ?? ""}`;
+  }
+
+  /**
    * Returns the number of tokens that no block has been charged for.
    * @param {Token[]} tokens @param {string} place @param {boolean} isPattern
    */
@@ -201,6 +221,7 @@
       if (isBlock && (owner === "catch" || owner === "finally")) size += THROW;
       if (isBlock && size > LONG_BLOCK) insertions[start + 1] = ` 0..$block(${size});${insertions[start + 1] ?? ""}`;
       else if (!isBlock || previous.kind !== "group") count += size;
+      if (text === "{" && outline.mentions.class) exposePrivateFields(start, inner);
       isClass &&= text !== "{";
     }
     return count;
@@ -211,11 +232,13 @@
     rewrite(text) {
       [source, position, insertions] = [text, 0, {}];
       hasBigInt = BIG_INT.exec(text) !== null;
-      visit(readTokens(), "", false);
+      outline = { tokens: [], mentions: create(null) };
+      visit((outline.tokens = readTokens()), "", false);
       let [result, copied] = ["", 0];
       for (const at in insertions) result += text.slice(copied, (copied = +at)) + insertions[at];
       return result + text.slice(copied);
     },
+    outline: () => outline,
     restore: (text) => text.replace(INSERTED, ""),
     columnAsWritten(line, column) {
       let inserted = (INSERTED.lastIndex = 0);

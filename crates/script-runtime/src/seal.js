@@ -10,7 +10,7 @@
 ) {
   /** @type {any} */
   const globals = globalThis;
-  const { defineProperty, freeze, getOwnPropertyDescriptor, getPrototypeOf } = Object;
+  const { defineProperty, freeze, getOwnPropertyDescriptor, getPrototypeOf, keys } = Object;
   const { ownKeys } = Reflect;
 
   /** @param {string} name */
@@ -85,6 +85,32 @@
     let next = metered;
     defineProperty(Number.prototype, "$direct", { get: freeze(() => ((next = original), identity)) });
     defineProperty(globals, "eval", { get: freeze(() => [next, (next = metered)][0]) });
+    return () => void (next = metered);
+  }
+
+  /** @param {any} value @param {WeakMap<object, unknown>} copies @returns {unknown} */
+  function clone(value, copies) {
+    if (typeof value === "function" || typeof value === "symbol") {
+      throw new TypeError(`structuredClone cannot copy a ${typeof value}`);
+    }
+    if (typeof value !== "object" || value === null) return value;
+    if (copies.has(value)) return copies.get(value);
+    /** @type {any} */
+    const copy = Array.isArray(value) ? [] : value instanceof Map ? new Map() : value instanceof Set ? new Set() : {};
+    copies.set(value, copy);
+    if (copy instanceof Map) for (const [key, inner] of value) copy.set(clone(key, copies), clone(inner, copies));
+    if (copy instanceof Set) for (const inner of value) copy.add(clone(inner, copies));
+    hooks.list(value);
+    for (const key of keys(value)) {
+      const inner = clone(value[key], copies);
+      // Assigning to an inherited name, such as `__proto__`, would make no field.
+      if (key in copy) {
+        defineProperty(copy, key, { value: inner, writable: true, enumerable: true, configurable: true });
+      }
+      else copy[key] = inner;
+    }
+    if (Array.isArray(copy)) copy.length = value.length;
+    return copy;
   }
 
   const show = (/** @type {unknown} */ part) => (typeof part === "string" ? part : JSON.stringify(part) ?? String(part));
@@ -103,13 +129,16 @@
   const frozenLater = (/** @type {Function} */ method) => (builtIns.push(method), method);
   const originalEval = globals.eval;
   applyRules();
-  keepDirectEval(originalEval);
+  const forgetDirectEval = keepDirectEval(originalEval);
 
   keepAssignable(Object.prototype, "constructor toString valueOf hasOwnProperty");
   keepAssignable(Error.prototype, "name message");
   for (const name in hooks) defineProperty(Number.prototype, `$${name}`, { value: freeze(hooks[name]) });
   globals.console = freeze({ log: freeze(log), info: log, warn: log, error: log, debug: log, assert: freeze(assert) });
+  globals.structuredClone = freeze((/** @type {unknown} */ value) => clone(value, new WeakMap()));
   for (const name of ["Date", "performance", "setTimeout", "setInterval"]) globals[name] = forbidden(name);
   globals.Math.random = forbidden("Math.random");
   builtIns.forEach(freeze);
+  // A call may be cut short between `$direct` and `eval`, and the next call must not notice.
+  return forgetDirectEval;
 });

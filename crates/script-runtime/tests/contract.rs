@@ -77,6 +77,13 @@ fn each_breach_is_refused_with_its_line() {
         ("node.save('x', 1);", "2 bad-save"),
         ("node.decide(1, -1);", "2 bad-slot"),
         ("node.lead();", "2 bad-term"),
+        ("node.reply(undefined, 'a');", r#"2 bad-reply "undefined""#),
+        ("node.reply('a', { client: 'c1', number: 1 });", r#"2 bad-reply """#),
+        ("node.show({ commitIndex: 1 });", r#"2 unknown-field "commitIndex""#),
+        ("node.show({ log: 3 });", r#"2 bad-show "log: 3""#),
+        ("console.assert(1);\ntry { console.assert(0, 'term', [1]); } catch {}", r#"3 assertion "term [1]""#),
+        ("console.assert(false);", r#"2 assertion """#),
+        ("node.save({ log: [] }); node.disk.log.push(1);", "2 read-only"),
         ("node.memory = 3;", "1 bad-memory"),
         ("node.disk.x = 1;", "2 disk-read-only"),
         ("node.disk = {};", "2 disk-read-only"),
@@ -112,6 +119,7 @@ fn a_handler_cannot_be_async_or_keep_state_outside_the_node() {
 fn ordinary_styles_are_accepted() {
     for source in [
         "const N = 3, NAMES = { a: [1] }; const onRequest = (node) => { node.memory.ok = N + NAMES.a[0] === 4; };",
+        "function onRequest(node) { node.broadcast({ type: 'INSTALL_SNAPSHOT_RESPONSE', ok: true }); }",
         "let me; function onRequest(node) { me = node; me.memory.ok = true; }",
         "class Oops extends Error { constructor() { super(); this.name = 'Oops'; } }\n\
          function onRequest({ memory }) { memory.ok = new Oops().name === 'Oops'; }",
@@ -143,4 +151,62 @@ fn the_work_of_a_heavy_call_does_not_depend_on_earlier_calls() {
         assert!(!call(light).contains("work"));
         assert_eq!(call(52_500), heavy);
     }
+}
+
+#[test]
+fn a_store_replies_to_the_request_that_it_got() {
+    let request = r#"onRequest|1|3|{}|{"values":{"x":"1"}}|{"client":"c2","number":7}|"x=2"|0"#;
+    let answer = answer(include_str!("typed.js"), &request.replace('|', "\t")).replace('\t', "|");
+    let effects: Vec<_> = answer.lines().collect();
+    assert_eq!(effects[1..3], [r#"reply|0|c2|7|"1""#, r#"show|0|{"commit":-1,"role":"leader"}"#]);
+}
+
+#[test]
+fn the_declarations_list_the_members_that_exist() {
+    for (interface, object) in [("interface Node", "node"), ("interface Console", "console")] {
+        let (_, rest) = include_str!("../../../www/api/script.d.ts").split_once(interface).unwrap();
+        let members = rest.lines().map(str::trim).take_while(|line| *line != "}").filter(|line| line.ends_with(';'));
+        let mut names: Vec<_> =
+            members.flat_map(|it| it.trim_start_matches("readonly ").split([':', '(']).next()).collect();
+        names.sort_unstable();
+        let found = requested(&format!("node.memory = Object.keys({object}).sort();"));
+        assert_eq!(found, format!("memory\t1\t{names:?}").replace(' ', ""));
+    }
+}
+
+/// A line of `slips.txt` has the start of a refusal, and a script in which `¶` ends a line.
+#[test]
+fn slips_are_named_and_their_lookalikes_are_accepted() {
+    for (expected, source) in include_str!("slips.txt").lines().map(|line| line.split_once(" | ").unwrap()) {
+        let found = refusal(&of_script(&source.replace('¶', "\n")));
+        assert!(found.starts_with(expected), "{source}\ngave {found}");
+    }
+}
+
+#[test]
+fn no_call_leaves_a_trace_for_the_next() {
+    for top in [
+        "function make() { let n = 0; return () => ++n; } const next = make();",
+        "const next = ((n) => () => ++n)(0);",
+        "const box = {}; { const all = []; box.f = () => all.push(1); } const next = box.f;",
+        "const box = {}; `${box.f = ((n) => () => ++n)(0)}`; const next = box.f;",
+        "function next() { next = () => 2; return 1; }",
+        "function next() { const me = next; return (me.prototype.n = (me.prototype.n ?? 0) + 1); }",
+        "const next = () => [].push.call(arguments, 1);",
+        "const keys = Object.setPrototypeOf([1, 2].keys(), null), next = () => [].keys().next.call(keys);",
+    ] {
+        // A refusal would discard the realm. Only one of two lengths can be in the sample that gets a second call.
+        for padding in ["", " "] {
+            let source = format!("{top} function onRequest(node) {{ node.note([next(), '{padding}']); }}");
+            assert_eq!(of_script(&source), of_script(&source), "{top}");
+        }
+    }
+}
+
+#[test]
+fn data_survives_the_memory_and_the_disk() {
+    let data = r#"{"":[[],{},undefined,null,true,false],"1":-1.5e-7,"10":4294967296,"2":999999999,"__proto__":{"a\"":"\\"},"é":"中\ud800,]"}"#;
+    let source = "function onStart(node) { node.decide(structuredClone(node.disk)); }";
+    let answer = answer(source, &format!("onStart\t1\t3\t{data}\t{data}\t0\tundefined\t0"));
+    assert_eq!(answer, format!("decide\t0\t0\t{data}\nmemory\t1\t{data}"));
 }

@@ -10,6 +10,7 @@ use crate::explain::code::code_steps;
 use crate::i18n::Lang;
 use crate::i18n::shell::bilingual;
 use crate::i18n::testing::{CodePaneWords, ContractItem, TestWords, handlers, node_members};
+use crate::i18n::timeline::TimelineWords;
 use crate::page::controls::misstep;
 use crate::page::controls::test_card::{Tester, use_tester};
 use crate::page::effects::RunController;
@@ -42,7 +43,9 @@ pub fn NodePane(props: &NodePaneProps) -> Html {
     let (words, tester, shows_help) = (CodePaneWords::of(*lang), use_tester(playground), use_state(|| false));
     let is_outdated = tester.latest().is_some_and(|(tested, _)| tested.settings.code() != editor.code().trim_end());
     let acts = use_memo((shown.revision, *lang), |_| match misstep::at_cursor(playground) {
-        Some(Misstep { line: Some(line), words, .. }) => vec![(line, lang.pick(&words.en, &words.zh).to_owned())],
+        Some(Misstep { line: Some(line), node, .. }) => {
+            vec![(line, format!("{node} · {}", TimelineWords::of(*lang).misstep))]
+        }
         _ => acts(shown, *lang),
     });
     let view = CodeView {

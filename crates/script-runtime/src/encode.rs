@@ -1,7 +1,8 @@
-//! Converts between JavaScript values and data: JSON with sorted keys, plus `undefined`.
+//! Writes a JavaScript value as data: JSON with sorted keys, plus `undefined`.
 
+use rquickjs::atom::PredefinedAtom;
 use rquickjs::convert::Coerced;
-use rquickjs::{Array, Atom, Ctx, Object, Type, Value};
+use rquickjs::{Array, Atom, CString, Object, Type, Value};
 use std::fmt::Write;
 
 const MAX_BYTES: usize = 16 << 10;
@@ -36,7 +37,7 @@ impl Failure {
 
 /// Returns the value as data, or else `!`, the keyword of a refusal, a tab, the path and what was found there.
 pub fn encode(value: Value<'_>) -> rquickjs::Result<String> {
-    let mut text = String::with_capacity(128);
+    let mut text = String::with_capacity(512);
     match write(&value, 0, &mut text) {
         Ok(()) => Ok(text),
         Err(Failure::NotData(what, path)) => Ok(format!("!not-data\t{path}: {what}")),
@@ -50,7 +51,10 @@ fn write(value: &Value<'_>, depth: usize, text: &mut String) -> Result<(), Failu
         Type::Undefined => text.push_str("undefined"),
         Type::Null => text.push_str("null"),
         Type::Bool => text.push_str(if value.as_bool() == Some(true) { "true" } else { "false" }),
-        Type::Int => drop(write!(text, "{}", value.as_int().unwrap_or_default())),
+        Type::Int => match value.as_int().unwrap_or_default() {
+            digit @ 0..10 => text.push(char::from(b'0' + digit as u8)),
+            number => drop(write!(text, "{number}")),
+        },
         Type::Float => match value.get::<Coerced<String>>()?.0 {
             number if value.as_float().is_some_and(f64::is_finite) => text.push_str(&number),
             other => return Err(Failure::not_data(&other)),
@@ -69,26 +73,34 @@ fn write(value: &Value<'_>, depth: usize, text: &mut String) -> Result<(), Failu
 }
 
 fn write_string(value: &Value<'_>, text: &mut String) -> Result<(), Failure> {
-    match value.get::<String>() {
-        Ok(plain) if is_plain(&plain) => text.extend(["\"", &plain, "\""]),
+    match as_plain(&value.get::<rquickjs::String<'_>>()?.to_cstring()?) {
+        Some(plain) => write_quoted(plain, text),
         // JSON also escapes unpaired surrogates, which a Rust string cannot hold.
-        _ => text.push_str(&value.ctx().json_stringify(value)?.ok_or(Failure::TooLarge)?.to_string()?),
+        None => text.push_str(&value.ctx().json_stringify(value)?.ok_or(Failure::TooLarge)?.to_string()?),
     }
     Ok(())
 }
 
-fn is_plain(text: &str) -> bool {
-    text.bytes().all(|byte| byte >= b' ' && byte != b'"' && byte != b'\\')
+/// Returns the text if it needs no escapes.
+fn as_plain<'a>(text: &'a CString<'_>) -> Option<&'a str> {
+    let is_plain = text.as_bytes().iter().all(|&byte| byte >= b' ' && byte != b'"' && byte != b'\\');
+    str::from_utf8(text.as_bytes()).ok().filter(|_| is_plain)
+}
+
+fn write_quoted(plain: &str, text: &mut String) {
+    text.push('"');
+    text.push_str(plain);
+    text.push('"');
 }
 
 fn write_array(array: &Array<'_>, depth: usize, text: &mut String) -> Result<(), Failure> {
-    let length: f64 = array.as_object().get("length")?;
+    let length: f64 = array.as_object().get(PredefinedAtom::Length)?;
     if array.as_object().keys::<Atom<'_>>().len() as f64 != length {
         return Err(Failure::not_data("[ , ]"));
     }
     text.push('[');
     for index in 0..length as usize {
-        text.push_str(if index > 0 { "," } else { "" });
+        text.extend((index > 0).then_some(','));
         write(&array.get(index)?, depth + 1, text).map_err(|failure| failure.within(format_args!("[{index}]")))?;
     }
     text.push(']');
@@ -101,55 +113,25 @@ fn write_object(object: &Object<'_>, depth: usize, text: &mut String) -> Result<
         let name = class.get::<_, Object<'_>>("constructor").and_then(|it| it.get::<_, Coerced<String>>("name"));
         return Err(Failure::not_data(&name?.0));
     }
-    let mut keys = Vec::new();
-    for key in object.keys::<Atom<'_>>() {
+    let atoms = object.keys::<Atom<'_>>();
+    let mut keys = Vec::with_capacity(atoms.len());
+    for key in atoms {
         let key = key?;
-        keys.push((key.to_string_lossy()?, key));
+        keys.push((key.to_js_string()?.to_cstring()?, key));
     }
-    keys.sort_unstable_by(|one, other| one.0.cmp(&other.0));
+    // Keys are short, and mostly differ in their first letter, which makes this faster than comparing slices.
+    keys.sort_unstable_by(|one, other| one.0.as_bytes().iter().cmp(other.0.as_bytes()));
     text.push('{');
     for (index, (name, key)) in keys.into_iter().enumerate() {
-        text.push_str(if index > 0 { "," } else { "" });
-        match is_plain(&name) && !name.contains(char::REPLACEMENT_CHARACTER) {
-            true => text.extend(["\"", &name, "\""]),
-            false => write_string(key.to_js_string()?.as_value(), text)?,
+        text.extend((index > 0).then_some(','));
+        match as_plain(&name) {
+            Some(plain) => write_quoted(plain, text),
+            None => write_string(key.to_js_string()?.as_value(), text)?,
         }
         text.push(':');
-        write(&object.get(key)?, depth + 1, text).map_err(|failure| failure.within(format_args!(".{name}")))?;
+        write(&object.get(key)?, depth + 1, text)
+            .map_err(|failure| failure.within(format_args!(".{}", String::from_utf8_lossy(name.as_bytes()))))?;
     }
     text.push('}');
     Ok(())
-}
-
-pub fn decode<'js>(ctx: Ctx<'js>, text: String) -> rquickjs::Result<Value<'js>> {
-    if !text.contains("undefined") {
-        return ctx.json_parse(text);
-    }
-    // Data has no infinite numbers, so one can stand for `undefined` while the JSON is parsed.
-    let (mut json, mut is_quoted, mut rest) = (String::with_capacity(text.len()), false, text.as_str());
-    while let Some(at) = rest.find(['"', '\\', 'u']) {
-        let (before, from) = rest.split_at(at);
-        let (taken, written) = match from.as_bytes()[0] {
-            b'\\' => (2, &from[..2]),
-            b'u' if !is_quoted && from.starts_with("undefined") => ("undefined".len(), "1e999"),
-            _ => (1, &from[..1]),
-        };
-        is_quoted ^= written == "\"";
-        json.extend([before, written]);
-        rest = &from[taken..];
-    }
-    restore_undefined(ctx.json_parse(json + rest)?)
-}
-
-fn restore_undefined(value: Value<'_>) -> rquickjs::Result<Value<'_>> {
-    if value.as_float().is_some_and(f64::is_infinite) {
-        return Ok(Value::new_undefined(value.ctx().clone()));
-    }
-    if let Some(object) = value.as_object() {
-        for entry in object.props::<Atom<'_>, Value<'_>>() {
-            let (key, inner) = entry?;
-            object.set(key, restore_undefined(inner)?)?;
-        }
-    }
-    Ok(value)
 }
