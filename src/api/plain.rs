@@ -268,7 +268,7 @@ impl ViewObject {
             messages: view.messages.iter().map(MessageObject::from).collect(),
             cuts: view.cuts.iter().map(|(from, to)| format!("{from}->{to}")).collect(),
             connections: view.connections.iter().map(|(one, other)| format!("{one}--{other}")).collect(),
-            log: view.log.as_ref().map(LogObject::from),
+            log: view.log.as_ref().filter(|_| view.protocol.keeps_log()).map(LogObject::from),
             chosen: view.chosen.iter().map(|chosen| ChosenObject::of(chosen, has_slots)).collect(),
             properties: view.properties.iter().map(|property| PropertyObject::of(property, has_slots)).collect(),
             variants: view.variants.iter().map(|variant| variant.word()).collect(),

@@ -57,6 +57,7 @@ impl DrawnValue {
         let hue = colors.of(value.as_str());
         match hue.is_none().then(|| LogEntry::of_value(value)).flatten() {
             Some(entry) => Self::of_entry(&EntryView::from_entry(&entry), colors),
+            None if value.is_null() => Self::of_entry(&EntryView::NoOp, colors),
             None => Self { name: value.clone(), hue },
         }
     }

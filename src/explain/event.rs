@@ -11,6 +11,8 @@ use super::protocol::{Explain, FaultReasons};
 use super::rules::{CommonRule, Pseudocode, RuleLine};
 use crate::engine::node::{Kind, NodeId, Quorums, Variant, Variants};
 use crate::engine::sim::{Command, LossCause, NetworkLink};
+use crate::engine::world::Property;
+use crate::i18n::code::contract_verdict;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{
     command_name, group_list, link_list, message_subject, property_name, refusal_text, trace_title,
@@ -84,7 +86,13 @@ pub fn sentences(lang: Lang, event: &EventView, history: RunHistory<'_>, view: &
         let breach = view.properties.iter().find(|status| status.property == *property);
         let why = breach.and_then(|status| status.breach.as_ref()).map(|breach| breach_text(lang, breach));
         let name = property_name(lang, *property);
-        let lead = fill(explainer.words.broken, &[("property", &name)]);
+        let lead = match property {
+            Property::Contract => {
+                [contract_verdict(lang, breach.and_then(|status| status.breach.as_ref())), lang.pick(".", "。")]
+                    .concat()
+            }
+            _ => fill(explainer.words.broken, &[("property", &name)]),
+        };
         all.push(Sentence { lead, why: why.unwrap_or_default(), line: None, weight: 110, bad: true });
     }
     if let Some(count) = event.crashed_after {

@@ -33,13 +33,18 @@ pub struct StateTable {
 impl StateTable {
     /// Builds the table for `node`. `before` is the same node one event earlier.
     pub fn of(protocol: ProtocolName, node: &NodeView, before: Option<&NodeView>, lang: Lang) -> StateTable {
-        let disk = compared(disk(protocol, node, lang), before.map(|node| disk(protocol, node, lang)));
-        let memory = memory(protocol, node, lang).map(|rows| {
+        let mut disk = compared(disk(protocol, node, lang), before.map(|node| disk(protocol, node, lang)));
+        let mut memory = memory(protocol, node, lang).map(|rows| {
             let earlier = before.and_then(|before| memory(protocol, before, lang));
             let rows = compared(rows, earlier);
             // Hide rows that are empty and unchanged.
             rows.into_iter().filter(|row| !row.now.is_empty() || row.before.is_some()).collect::<Vec<_>>()
         });
+        // A user's code can have many rows, and their order means nothing.
+        for rows in memory.iter_mut().chain([&mut disk]).filter(|_| node.custom().is_some()) {
+            let unchanged: Vec<_> = rows.extract_if(.., |row| row.before.is_none()).collect();
+            rows.extend(unchanged);
+        }
         let changed = disk.iter().chain(memory.iter().flatten()).any(|row| row.before.is_some());
         StateTable { disk, memory, changed }
     }

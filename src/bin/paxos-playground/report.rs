@@ -145,7 +145,7 @@ impl From<&PlayedScenario> for RunReport {
 
 fn chosen(view: &View) -> Vec<ChosenReport> {
     let chosen = |chosen: &ChosenView| ChosenReport {
-        slot: view.log.is_some().then_some(chosen.slot),
+        slot: view.protocol.keeps_log().then_some(chosen.slot),
         ballot: chosen.vote.ballot.to_string(),
         value: chosen.vote.value.to_string(),
         voters: chosen.voters.iter().map(NodeId::to_string).collect(),

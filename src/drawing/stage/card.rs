@@ -3,7 +3,6 @@
 use super::brush::{Brush, Paint};
 use super::figure::{Emphasis, Figure, StageText, circle, sign};
 use super::geometry::Point;
-use super::protocol::ROLE_FIELD;
 use super::room::Area;
 use super::size::{LIP, ServerSize};
 use super::tray::DISK_SIGN;
@@ -13,11 +12,12 @@ use crate::engine::node::Data;
 use crate::i18n::Lang;
 use crate::i18n::naming::shortened;
 use crate::i18n::stage::RoleWords;
-use crate::session::CustomState;
 use crate::session::views::value_colors::ValueColors;
 
 /// The width of the column for the signs of memory and disk.
 const SIGN_WIDTH: f64 = 14.0;
+
+type Fields = Vec<(String, Data)>;
 
 #[derive(Clone, PartialEq, Debug)]
 struct Row {
@@ -35,14 +35,24 @@ pub(crate) struct Card {
 }
 
 impl Card {
-    /// `capacity` is the number of rows that the card has. If the head `shows_role`, the card spares that row.
-    pub(super) fn of(state: &CustomState, shows_role: bool, capacity: usize, colors: &ValueColors, lang: Lang) -> Self {
-        let (memory, mut disk) = (state.memory.as_ref().map(Data::fields).unwrap_or_default(), state.disk.fields());
-        disk.retain(|(name, _)| !shows_role || name != ROLE_FIELD);
+    /// `capacity` is the number of rows that the card has. `before` is the state before the last event.
+    pub fn of(
+        [memory, disk]: [Fields; 2],
+        before: Option<[Fields; 2]>,
+        capacity: usize,
+        colors: &ValueColors,
+        lang: Lang,
+    ) -> Self {
         // The disk matters most. It gives way only down to half of the rows, or to three if that leaves one.
         let least = capacity.div_ceil(2).max(capacity.saturating_sub(1).min(3));
         let disk_rows = disk.len().min(capacity.saturating_sub(memory.len().max(1)).max(least)).max(1);
         let memory_rows = capacity.saturating_sub(disk_rows);
+        let (memory, disk) = match before {
+            Some([old_memory, old_disk]) => {
+                (changed_first(memory, &old_memory, memory_rows), changed_first(disk, &old_disk, disk_rows))
+            }
+            None => (memory, disk),
+        };
         let words = RoleWords::of(lang);
         Self {
             memory: rows(unfolded(memory, memory_rows), memory_rows, colors),
@@ -107,8 +117,17 @@ fn fitted(text: &str, size: f64, width: f64) -> String {
     super::figure::fitted_up_to(32, text, size, width)
 }
 
+/// Keeps the fields that have just changed in sight. Fields that all fit stay in place, and so does a single row.
+fn changed_first(mut fields: Fields, before: &Fields, capacity: usize) -> Fields {
+    if (2..fields.len()).contains(&capacity) {
+        let unchanged: Fields = fields.extract_if(.., |field| before.contains(field)).collect();
+        fields.extend(unchanged);
+    }
+    fields
+}
+
 /// Replaces each large object by its fields, as far as the rows have room. Code often keeps all of an attempt in one.
-fn unfolded(fields: Vec<(String, Data)>, capacity: usize) -> Vec<(String, Data)> {
+fn unfolded(fields: Fields, capacity: usize) -> Fields {
     let mut spare = capacity.saturating_sub(fields.len());
     let unfold = |(name, value): (String, Data)| {
         let inner = value.fields();
@@ -126,7 +145,7 @@ fn unfolded(fields: Vec<(String, Data)>, capacity: usize) -> Vec<(String, Data)>
 }
 
 /// If the fields do not fit, the last row counts those that are left out. A single row shows the last field.
-fn rows(mut fields: Vec<(String, Data)>, capacity: usize, colors: &ValueColors) -> Vec<Row> {
+fn rows(mut fields: Fields, capacity: usize, colors: &ValueColors) -> Vec<Row> {
     let hidden = match capacity {
         0 | 1 => fields.drain(..fields.len().saturating_sub(capacity)).take(0).count(),
         _ if fields.len() > capacity => fields.split_off(capacity - 1).len(),

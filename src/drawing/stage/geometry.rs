@@ -101,7 +101,8 @@ impl Ring {
 
     /// Like [`Ring::of_view`], but keeps no room for cards that the scope leaves out.
     pub(crate) fn within(scope: StageScope, width: f64, height: f64, view: &View, sites: &[sim::Site]) -> Ring {
-        let has_cards = scope != StageScope::Values && with_protocol!(view.protocol, P => P::HAS_CARDS);
+        let has_cards =
+            scope != StageScope::Values && view.log.is_none() && with_protocol!(view.protocol, P => P::HAS_CARDS);
         let nodes = view.node_count;
         let clients = view.nodes.len() - usize::from(nodes);
         match sites {

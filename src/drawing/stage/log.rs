@@ -1,14 +1,16 @@
 //! Captions for the servers, clients and messages of a replicated log.
 
 use super::face::RoleCaption;
+use super::protocol::Faces;
 use crate::engine::node::Slot;
-use crate::engine::world::{TermViolation, Violation};
+use crate::engine::world::{CodeViolation, TermViolation, Violation};
 use crate::i18n::Lang;
 use crate::i18n::faults::FaultWords;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::shortened;
 use crate::protocols::log::LogEntry;
 use crate::protocols::log::words::LogWords;
+use crate::protocols::with_running;
 use crate::session::{CandidateView, ClientView, EntryView, MessageContent, RoleView, ServerView, View};
 
 #[doc(hidden)]
@@ -101,7 +103,16 @@ pub(crate) fn slot_label(slot: u64, content: &MessageContent, no_op: &str) -> St
 /// Returns another entry that is chosen in the same slot as `first`, in a run that has broken agreement.
 pub(crate) fn rival_choice(view: &View, slot: Slot, first: &EntryView) -> Option<EntryView> {
     let mut breaches = view.properties.iter().filter_map(|status| status.breach.as_ref());
-    breaches.find(|it| matches!(it, Violation::TwoChosen(..) | Violation::Term(TermViolation::TwoCommitted(..))))?;
+    breaches.find(|it| {
+        matches!(
+            it,
+            Violation::TwoChosen(..)
+                | Violation::Term(TermViolation::TwoCommitted(..))
+                | Violation::Code(CodeViolation::TwoDecided(..))
+        )
+    })?;
     let chosen = view.chosen.iter().filter(|chosen| chosen.slot == slot);
-    chosen.filter_map(|chosen| EntryView::from_value(&chosen.vote.value)).find(|entry| entry != first)
+    chosen
+        .filter_map(|it| with_running!(view.protocol, P => P::chosen_entry(&it.vote.value)))
+        .find(|entry| entry != first)
 }

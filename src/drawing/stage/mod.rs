@@ -1,8 +1,8 @@
 //! The layout of the stage, which shows the cluster at one moment.
 //!
 //! Servers form a ring, with the clients beside it. A server is a `head` (its memory) on a `tray` (its disk), or on a
-//! `card` if it runs a user's code. A message is a `token` that travels in a lane along its network link, and leaves a
-//! mark when it is lost. Hulls enclose quorums and the sides of a partition.
+//! `card` if it runs a user's code without a log. A message is a `token` that travels in a lane along its network link,
+//! and leaves a mark when it is lost. Hulls enclose quorums and the sides of a partition.
 //!
 //! Everything ends up in a `figure`, a list of paths and texts with their `brush`. The page and the pictures only
 //! translate figures, so the look is written here alone.
@@ -14,7 +14,7 @@
 pub(crate) mod annotations;
 mod arrangement;
 pub(crate) mod brush;
-mod card;
+pub(crate) mod card;
 mod client;
 #[cfg(test)]
 mod defects;

@@ -73,8 +73,9 @@ pub(crate) fn place_nodes(
         }
         let note = with_running!(view.protocol, P => <P as Faces>::disk_note(node, lang));
         let role = with_running!(view.protocol, P => <P as Faces>::fixed_role(node, lang));
-        let state = node.custom().filter(|_| scope != StageScope::Values);
-        let card = state.map(|state| Box::new(Card::of(state, role.is_some(), ring.size().rows.max(1), &colors, lang)));
+        let (has_card, rows) = (scope != StageScope::Values && slots.is_none(), ring.size().rows.max(1));
+        let card = || with_running!(view.protocol, P => P::card(node, (history, view.position), rows, lang));
+        let card = has_card.then(card).flatten().map(Box::new);
         let tray = (scope != StageScope::Values && card.is_none()).then(|| match &slots {
             Some((log, slots)) => Tray::of_log(log, index, slots.clone(), note, &colors, lang),
             None => Tray::of_vote(node, note, &colors, lang),
@@ -121,7 +122,7 @@ fn client_body(
     let mut face = face_in_ring(view.protocol, node, lang, view.quorum_sizes.phase1, ring);
     correct_client_caption(&mut face, node, view, lang);
     let told = told_value(node, view);
-    if view.log.is_none() && node.up && node.paused_until.is_none() {
+    if !view.has_built_in_clients() && node.up && node.paused_until.is_none() {
         let text = told.map_or(RoleWords::of(lang).a_client.to_owned(), |value| {
             fill(RoleWords::of(lang).was_told, &[("value", value)])
         });

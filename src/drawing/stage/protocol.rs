@@ -1,26 +1,25 @@
 //! The hooks through which a protocol shows its nodes on the stage. The defaults suit a replicated log with a leader.
 
+use super::card::Card;
 use super::face::{NodeFace, RoleCaption};
 use super::head::{Head, Stance};
 use super::ladder::Ladder;
 use super::log::{aloud, log_role, request_role};
-use crate::engine::node::{Ballot, NodeId};
+use crate::engine::node::{Ballot, NodeId, Value};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::stage::StageWords;
 use crate::protocols::log::words::LogWords;
 use crate::protocols::{ProtocolName, with_protocol, with_running};
 use crate::session::{
-    CandidateView, ChosenView, ClientView, NodeView, QuorumView, RoleView, RunHistory, ServerView, View,
+    CandidateView, ChosenView, ClientView, EntryView, MessageView, NodeView, QuorumView, RoleView, RunHistory,
+    ServerView, View,
 };
-
-/// The field on a script's disk that gives its [`Faces::fixed_role`].
-pub(crate) const ROLE_FIELD: &str = "role";
 
 /// Describes how a protocol's nodes appear on the stage. [`ClientFaces`] does the same for clients. In every hook,
 /// `need` is the size of a phase-1 quorum.
 pub(crate) trait Faces {
-    /// Whether a server is a card with rows of data, in place of a head and a tray.
+    /// Whether a server without a log is a card with rows of data, in place of a head and a tray.
     const HAS_CARDS: bool = false;
 
     /// Whether a failing run hides the older messages that it never delivers.
@@ -44,6 +43,20 @@ pub(crate) trait Faces {
     /// Returns the part that a server plays throughout the run. It takes the place of the head's badge.
     fn fixed_role(_node: &NodeView, _lang: Lang) -> Option<&'static str> {
         None
+    }
+
+    /// Returns a server's card with this many rows, at a position in the history.
+    fn card(_node: &NodeView, _at: (RunHistory<'_>, usize), _rows: usize, _lang: Lang) -> Option<Card> {
+        None
+    }
+
+    /// Returns a token's labels from the longest to the shortest, unless the message's kind and value make them.
+    fn token_labels(_message: &MessageView, _history: RunHistory<'_>) -> Option<[(String, String); 3]> {
+        None
+    }
+
+    fn chosen_entry(value: &Value) -> Option<EntryView> {
+        EntryView::from_value(value)
     }
 
     /// Returns the line at the foot of a server's tray.

@@ -4,17 +4,18 @@ use super::brush::{Brush, Paint};
 use super::figure::{Emphasis, Figure, StageText, sign};
 use super::geometry::{Detail, Point, Ring, SMALL_STAGE, Segment};
 use super::message::{kind_name, label};
+use super::protocol::Faces;
 use super::room::Area;
 use super::scope::StageScope;
 use super::size::ServerSize;
 use crate::drawing::draw::{path, text_width};
 use crate::drawing::hues::DrawnValue;
-use crate::engine::node::Data;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{entry_name, shortened};
 use crate::i18n::protocol::{Outline, kind_style};
 use crate::i18n::stage::RoleWords;
+use crate::protocols::with_running;
 use crate::session::{DeliveryObstacle, MessageView, RunHistory, View};
 
 /// With more messages in flight, none has words.
@@ -114,12 +115,8 @@ fn labels(
     scope: StageScope,
     lang: Lang,
 ) -> [(String, String); 3] {
-    if let (Some(name), Some(fields)) = (message.label().custom_type(), message.content.custom_fields(&message.label()))
-    {
-        let values = if fields == Data::default() { String::new() } else { fields.brief() };
-        let short = if name.len() + values.len() <= 14 { values.clone() } else { String::new() };
-        let word = if short.is_empty() { shortened(name, 12) } else { String::new() };
-        return [(shortened(name, 16), shortened(&values, 16)), (shortened(name, 12), short.clone()), (word, short)];
+    if let Some(labels) = with_running!(view.protocol, P => P::token_labels(message, history)) {
+        return labels;
     }
     let name = match history.is_retry(message, view) {
         true => RoleWords::of(lang).retry.to_owned(),

@@ -1,5 +1,6 @@
 //! The headline above the stage once a property is broken: what broke, and the commands that led to it.
 
+use super::misstep;
 use super::verdict::{first_broken, of_run};
 use crate::explain::breach_text;
 use crate::i18n::Lang;
@@ -11,7 +12,7 @@ use crate::page::effects::RunController;
 use crate::page::state::{Dialog, PageState};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::session::views::breach::LeadUp;
-use yew::{Html, html};
+use yew::{Callback, Html, html};
 
 /// Whether the headline is up. Each of two runs shows its own verdict instead, and an exercise reports on its goals.
 pub fn has_headline(playground: &RunController, page: &PageState) -> bool {
@@ -21,7 +22,10 @@ pub fn has_headline(playground: &RunController, page: &PageState) -> bool {
 /// Renders the headline. It stays brief while the scenario's captions tell the story.
 pub fn headline(playground: &RunController, page: &PageState) -> Option<Html> {
     let (words, shown, property) = (VerdictWords::of(page.lang), &page.shown, first_broken(&page.shown)?);
-    let lead_up = playground.read(|session| LeadUp::of(session, property))?;
+    let is_first = shown.history.read(|history| history.broken().first().is_some_and(|(_, it, _)| *it == property));
+    let misstep = playground.read(|session| session.outline().misstep.clone()).filter(|_| is_first);
+    let lead_up =
+        playground.read(|session| LeadUp::of(session, property, misstep.as_ref().map(|it| it.position - 1)))?;
     let breach = shown.view.properties.iter().find(|it| it.property == property).and_then(|it| it.breach.as_ref());
     let opens = |dialog: Dialog| playground.callback(move |playground| playground.open_dialog(dialog.clone()));
     let start = lead_up.start;
@@ -31,7 +35,7 @@ pub fn headline(playground: &RunController, page: &PageState) -> Option<Html> {
                 <p class="headline-title" role="status">{icon(Icon::Bolt)}<span>{of_run(shown, page.lang).1}</span></p>
                 if shown.caption().is_none() {
                     {breach.map(|breach| html! { <p>{breach_text(page.lang, breach)}</p> })}
-                    {commands(&lead_up, page.lang)}
+                    if misstep.is_none() { {commands(&lead_up, page.lang)} }
                 }
             </div>
             <div class="headline-buttons">
@@ -40,6 +44,16 @@ pub fn headline(playground: &RunController, page: &PageState) -> Option<Html> {
                 </button>
                 <button type="button" class="button primary" aria-haspopup="dialog" onclick={opens(Dialog::Share)}>{words.share}</button>
             </div>
+            if let Some(misstep) = &misstep {
+                <div class="headline-text headline-cause">
+                    if misstep.position < shown.view.position {
+                        {misstep::pointer(playground, misstep, page.lang, Callback::noop())}
+                    } else {
+                        {misstep::sentence(misstep, page.lang)}
+                    }
+                    {commands(&lead_up, page.lang)}
+                </div>
+            }
         </div>
     })
 }
@@ -57,8 +71,10 @@ fn commands(lead_up: &LeadUp, lang: Lang) -> Html {
         if !lead_up.listed.is_empty() {
             <p class="headline-moves">
                 <b>{if lead_up.is_by_user { words.your_moves } else { words.scripted_moves }}</b>
-                for command in &lead_up.listed {
-                    {" "}<span>{command_name(lang, command)}</span>
+                for (index, command) in lead_up.listed.iter().enumerate() {
+                    {" "}<span class={(lead_up.misstep == Some(index)).then_some("is-misstep")}>
+                        {command_name(lang, command)}
+                    </span>
                 }
                 if lead_up.omitted > 0 {
                     {" "}{fill(words.more_moves, &[("count", &lead_up.omitted)])}

@@ -132,7 +132,7 @@ fn report_events(shown: &DisplayedRun, since: usize) {
     if now <= since || now - since > MAX_REPORTED_EVENTS {
         return;
     }
-    let keeps_log = shown.view.log.is_some();
+    let keeps_log = shown.view.protocol.keeps_log();
     shown.history.read(|history| {
         for event in (since..now).filter_map(|index| history.event(index)) {
             for (slot, vote) in &event.newly_chosen {

@@ -7,6 +7,7 @@ pub mod hand_in;
 pub mod headline;
 pub mod host;
 pub mod lab;
+pub mod misstep;
 pub mod notice;
 pub mod printer;
 pub mod section_nav;

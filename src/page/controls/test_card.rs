@@ -1,11 +1,13 @@
 //! Runs *Test*, and renders its progress and verdict.
 
+use super::misstep::pointer;
 use crate::chaos::{TEST_WORK, TestFailure, TestFinding, TestProgress};
 use crate::drawing::stage::protocol::hides_stray_messages;
+use crate::engine::node::{CodeTask, ContractRule};
 use crate::engine::world::Property;
 use crate::explain::breach_text;
 use crate::i18n::Lang;
-use crate::i18n::code::{CodeWords, stall_text};
+use crate::i18n::code::{CodeWords, contract_verdict, stall_text};
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{property_name, shortened, with_thousands_separators};
 use crate::i18n::storage::StorageWords;
@@ -95,12 +97,14 @@ impl Tester {
                 (Some("is-ok"), with_runs(words.nothing_found, progress), None, body)
             }
             TestReport::Found(found) => {
-                let (finding, evidence) = &**found;
-                let is_refused = finding.failure == TestFailure::Broken(Property::Contract);
+                let (finding, evidence, misstep) = &**found;
+                let open = self.opener(finding.clone(), evidence.clone());
+                let misstep = misstep.as_ref().map(|it| pointer(&self.playground, it, lang, open.clone()));
+                let is_refused = matches!(evidence, TestEvidence::Violation(it) if it.broken_rule().is_some_and(|rule| !rule.is_property()));
                 let size = fill(words.found, &[("nodes", &finding.scenario.settings.node_count)]);
                 let body = html! { <p>{evidence_text(lang, evidence)}if !is_refused { {lang.pick(" ", "")}<span class="dim">{size}</span> }</p> };
-                let watch = (finding.moves > 0 || !is_refused).then(|| self.watch_button(words, found.clone()));
-                (Some("is-bad"), failure_title(lang, finding), watch, body)
+                let watch = (finding.moves > 0 || !is_refused).then(|| self.watch_button(words, open));
+                (Some("is-bad"), failure_title(lang, finding, evidence), watch, html! { <>{body}{misstep}</> })
             }
         };
         Some(html! {
@@ -125,9 +129,16 @@ impl Tester {
         html! { <button type="button" class="button" {onclick}>{StorageWords::of(lang).again}</button> }
     }
 
-    fn watch_button(&self, words: &TestWords, found: Box<(TestFinding, TestEvidence)>) -> Html {
+    fn opener(&self, finding: TestFinding, evidence: TestEvidence) -> Callback<()> {
+        let playground = self.playground.clone();
+        Callback::from(move |()| {
+            playground.dispatch(EditorAction::ShowFailure(Some(Box::new(described(&finding, &evidence)))))
+        })
+    }
+
+    fn watch_button(&self, words: &TestWords, open: Callback<()>) -> Html {
         let onclick = self.playground.callback(move |playground| {
-            playground.dispatch(EditorAction::ShowFailure(Some(Box::new(described(&found.0, &found.1)))));
+            open.emit(());
             playground.play();
             platform::focus("stage");
         });
@@ -160,15 +171,25 @@ fn bar(words: &TestWords, progress: &TestProgress) -> Html {
 
 fn tried(lang: Lang, scenario: &Scenario, progress: &TestProgress) -> String {
     let words = TestWords::of(lang);
-    let goal = if scenario.requests().is_empty() { words.must_elect } else { words.must_decide };
+    let goal = match scenario.settings.task() {
+        Some(CodeTask::Log) => words.must_log,
+        Some(CodeTask::Store) => words.must_reply,
+        None if scenario.requests().is_empty() => words.must_elect,
+        _ => words.must_decide,
+    };
     let tried = with_protocol!(scenario.settings.protocol, P => P::test_summary(lang));
     let tried = fill(tried, &[("healed", &with_thousands_separators(progress.healed as f64)), ("goal", &goal)]);
     [&tried, words.no_proof].join(lang.pick(" ", ""))
 }
 
-fn failure_title(lang: Lang, finding: &TestFinding) -> String {
+fn failure_title(lang: Lang, finding: &TestFinding, evidence: &TestEvidence) -> String {
     let words = TestWords::of(lang);
     match finding.failure {
+        _ if let TestEvidence::Violation(it) = evidence
+            && it.broken_rule().is_some_and(ContractRule::is_property) =>
+        {
+            fill(words.after_moves, &[("verdict", &contract_verdict(lang, [it])), ("moves", &finding.moves)])
+        }
         TestFailure::NoProgress => words.stalls.to_owned(),
         TestFailure::Broken(Property::Contract) => CodeWords::of(lang).contract_broken.to_owned(),
         TestFailure::Broken(Property::OneLeader) => fill(words.two_leaders, &[("moves", &finding.moves)]),

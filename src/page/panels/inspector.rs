@@ -80,7 +80,7 @@ fn why(props: &InspectorProps) -> Html {
     let Some(event) = &props.event else {
         let what_to_do = match props.view.next_tick {
             _ if props.read_only => "",
-            _ if props.view.log.is_some() => nothing_yet(props.lang),
+            _ if props.view.has_built_in_clients() => nothing_yet(props.lang),
             Some(_) => words.nothing_yet_why,
             None => words.nothing_due_why,
         };

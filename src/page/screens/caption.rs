@@ -9,6 +9,7 @@ use crate::i18n::guide::GuideWords;
 use crate::i18n::shell::{bilingual, words};
 use crate::i18n::timeline::TimelineWords;
 use crate::page::controls::headline::has_headline;
+use crate::page::controls::misstep;
 use crate::page::effects::RunController;
 use crate::page::panels::protocol::PageHooks;
 use crate::page::state::{Departure, DisplayedRun, PageState, PauseReason};
@@ -41,6 +42,9 @@ pub fn caption_with(playground: &RunController, page: &PageState, button: Option
     // Without a pause at each caption, the reader needs the time until the next one.
     let has_moved_on = page.shown.has_left_captions() || (passed.is_some() && playground.pauses_at_captions());
     let is_commented = with_protocol!(view.protocol, P => P::COMMENTS_EVERY_STEP);
+    if is_commented && let Some(misstep) = misstep::at_cursor(playground) {
+        return html! { <div class="caption is-misstep">{misstep::sentence(&misstep, page.lang)}</div> };
+    }
     if (facts.captioned && has_moved_on)
         || (is_commented && view.position > 0 && (passed.is_some() || page.shown.caption().is_none()))
     {

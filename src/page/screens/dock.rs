@@ -13,6 +13,7 @@ use yew::prelude::*;
 pub(crate) struct Dock {
     protocol: ProtocolName,
     first_tab: DockTab,
+    has_log: bool,
     /// Beside the editor, the Why panel is one of the tabs.
     has_why: bool,
     /// The user's choice, and the protocol for which it holds.
@@ -31,12 +32,13 @@ pub(crate) fn use_dock(shown: &DisplayedRun, is_exercise: bool, has_why: bool) -
         true if shown.beside.is_some() => DockTab::Panel,
         true => with_protocol!(protocol, P => P::first_dock_tab()),
     };
-    Dock { protocol, first_tab, has_why, chosen: use_state_eq(|| None) }
+    Dock { protocol, first_tab, has_log: shown.view.log.is_some(), has_why, chosen: use_state_eq(|| None) }
 }
 
 impl Dock {
     fn tab(&self) -> DockTab {
         match *self.chosen {
+            Some((_, DockTab::Panel)) if !self.has_log => self.first_tab,
             Some((protocol, tab)) if protocol == self.protocol && (tab != DockTab::Why || self.has_why) => tab,
             _ => self.first_tab,
         }
@@ -72,7 +74,7 @@ impl Dock {
                     {tab(DockTab::Why, ShellLabels::of(lang).why_short)}
                 }
                 {tab(DockTab::Diagram, ShellLabels::of(lang).diagram_short)}
-                if self.protocol.keeps_log() {
+                if self.has_log {
                     {tab(DockTab::Panel, with_protocol!(self.protocol, P => P::panel_name(lang)))}
                 }
                 <span class="dock-hint ellipsis">{words.gestures}</span>

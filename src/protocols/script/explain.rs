@@ -1,16 +1,19 @@
 //! Says what a user's code did. Why it did so, only its own notes can say.
 
+use super::client::number_in;
+use super::entry::last_commands;
 use super::words::ScriptWords;
 use super::{Call, Deed, Handler, Reason, ScriptNode};
-use crate::engine::node::{Data, InternedText, Slot, Variant, Vote};
-use crate::explain::event::{EventExplainer, Sentence};
+use crate::engine::node::{ClientStep, Data, InternedText, Slot, Variant, Vote};
+use crate::explain::event::{EventExplainer, Placeholders, Sentence};
 use crate::explain::protocol::{Explain, FaultReasons};
-use crate::explain::rules::RuleLine;
+use crate::explain::rules::{CommonRule, RuleLine};
 use crate::explain::state::Rows;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{shortened, word_list};
-use crate::session::{EventKind, EventView, NodeView, ReasonView, TraceView};
+use crate::protocols::log::words::LogStepWords;
+use crate::session::{ClientView, EventKind, EventView, NodeView, ReasonView, TraceView};
 use std::collections::BTreeMap;
 
 /// The width at which data is cut off in a sentence. The table of the node's state has all of it.
@@ -26,6 +29,9 @@ impl Explain for ScriptNode {
     fn reason(context: &EventExplainer<'_>, reason: &ReasonView) -> Option<Sentence> {
         let is_first = context.event.reasons.first().is_some_and(|first| std::ptr::eq(first, reason));
         match reason {
+            ReasonView::Script(Reason::Called(call)) if built_in_client(context).is_some() => {
+                client_step(context, call)
+            }
             ReasonView::Script(Reason::Called(call)) if is_first => Some(summary(context, call)),
             _ => None,
         }
@@ -33,7 +39,7 @@ impl Explain for ScriptNode {
 
     fn code_step(reason: &ReasonView, lang: Lang) -> Option<String> {
         match reason {
-            ReasonView::Script(Reason::Called(call)) => Some(shortened(&call.handler.to_string(), DATA_CELLS)),
+            ReasonView::Script(Reason::Called(call)) => Some(shortened(&call.text(), DATA_CELLS)),
             ReasonView::Script(Reason::Did(deed)) => Some(deed_text(deed, lang)),
             _ => None,
         }
@@ -45,12 +51,18 @@ impl Explain for ScriptNode {
 
     fn chosen(context: &EventExplainer<'_>, _slot: Slot, vote: &Vote) -> Sentence {
         let words = ScriptWords::of(context.lang);
-        let lead = fill(words.first_decision, &[("value", &vote.value)]);
+        let lead = fill(
+            if vote.value.is_null() { words.first_no_op } else { words.first_decision },
+            &[("value", &vote.value)],
+        );
         Sentence { lead, why: words.first_decision_why.to_owned(), line: None, weight: 40, bad: false }
     }
 
     fn fault_reasons(context: &EventExplainer<'_>) -> FaultReasons {
         let words = ScriptWords::of(context.lang);
+        if built_in_client(context).is_some() {
+            return FaultReasons::of_log(context);
+        }
         FaultReasons {
             crashed: words.crashed_why,
             wiped: words.kept_nothing,
@@ -86,6 +98,40 @@ fn rows(data: &Data) -> Rows {
 
 fn cut(data: &Data) -> String {
     shortened(&data.to_string(), DATA_CELLS)
+}
+
+fn built_in_client<'a>(context: &EventExplainer<'a>) -> Option<&'a ClientView> {
+    context.view.node(context.node?)?.client.as_ref()
+}
+
+/// Explains a step of a store's client. Unlike the clients of built-in logs, it can take nothing for granted.
+fn client_step(context: &EventExplainer<'_>, call: &Call) -> Option<Sentence> {
+    let (words, log, client) =
+        (ScriptWords::of(context.lang), LogStepWords::of(context.lang), built_in_client(context)?);
+    let say = |texts: (&str, &str), args: Placeholders<'_>, line, weight| {
+        context.sentence(texts, args, CommonRule::Client, line, weight)
+    };
+    let sends = |texts: (&str, &str), line| {
+        let (sequence, operation) = client.waits_for.as_ref()?;
+        Some(say(texts, &[("operation", operation), ("server", &client.server?), ("sequence", sequence)], line, 65))
+    };
+    Some(match (&call.handler, call.client_event.as_ref().map(|event| event.step())) {
+        (_, Some(ClientStep::Receives { request, answer, .. })) => {
+            let answer = answer.map_or(log.answer_nothing.to_owned(), |it| format!("“{}”", shortened(it.as_str(), 40)));
+            say((log.answered, words.result_why), &[("operation", request), ("answer", &answer)], 3, 88)
+        }
+        (_, Some(_)) => sends((log.asks, log.asks_why), 1)?,
+        (Handler::Timer(_), _) => sends((log.asks_again, words.retries_why), 2)?,
+        (Handler::Request(operation), _) => say((words.queues, words.queues_why), &[("operation", operation)], 0, 50),
+        (Handler::Message(server, reply), _) => {
+            let args: Placeholders<'_> = &[("server", server), ("sequence", &number_in(&reply.body))];
+            say((words.ignores_reply, words.ignores_reply_why), args, 0, 21)
+        }
+        (Handler::Start, _) if context.event.what == EventKind::Restarted => {
+            say((context.words.restarted, log.restarted_client), &[], 0, 60)
+        }
+        (Handler::Start, _) => return None,
+    })
 }
 
 /// Names the cause of a step and its most visible acts.
@@ -150,7 +196,8 @@ fn prevented_save(event: &EventView) -> Option<&Data> {
 fn acts(deeds: &[&Deed], context: &EventExplainer<'_>) -> Vec<String> {
     let words = ScriptWords::of(context.lang);
     let saved: BTreeMap<_, _> = deeds.iter().filter_map(|deed| deed.saved_fields()).flat_map(Data::fields).collect();
-    let saved: Vec<_> = saved.iter().map(|(name, value)| format!("{name}: {value}")).collect();
+    let brief = |value: &Data| last_commands(value, 3).unwrap_or_else(|| value.to_string());
+    let saved: Vec<_> = saved.iter().map(|(name, value)| format!("{name}: {}", brief(value))).collect();
     let saved = shortened(&format!("{{ {} }}", saved.join(", ")), SUMMARY_CELLS);
     let ranked = |deed: &Deed| match deed {
         Deed::SetTimer { .. } | Deed::CancelledTimer(_) => Some((0, deed_text(deed, context.lang))),
@@ -158,7 +205,7 @@ fn acts(deeds: &[&Deed], context: &EventExplainer<'_>) -> Vec<String> {
         Deed::Sent(to, message) if *to != context.node => {
             Some((2, fill(words.short_sends, &[("type", &message.kind)])))
         }
-        Deed::Decided(_, value) => Some((3, fill(words.decides, &[("value", &shortened(value.as_str(), 40))]))),
+        Deed::Decided(_, value) => Some((3, words.decision(value, 0, 40))),
         Deed::Led(term) => Some((3, fill(words.leads, &[("term", term)]))),
         _ => None,
     };
@@ -191,10 +238,7 @@ fn deed_text(deed: &Deed, lang: Lang) -> String {
         Deed::SetTimer { name, is_short: false } => fill(words.sets_timer, &[("name", name)]),
         Deed::SetTimer { name, is_short: true } => fill(words.sets_short_timer, &[("name", name)]),
         Deed::CancelledTimer(name) => fill(words.cancels_timer, &[("name", name)]),
-        Deed::Decided(slot, value) => {
-            let template = if *slot > 0 { words.decides_in } else { words.decides };
-            fill(template, &[("value", &shortened(value.as_str(), DATA_CELLS)), ("slot", slot)])
-        }
+        Deed::Decided(slot, value) => words.decision(value, *slot, DATA_CELLS),
         Deed::Led(term) => fill(words.leads, &[("term", term)]),
         Deed::Noted(text) => fill(words.notes, &[("text", text)]),
     }

@@ -1,23 +1,34 @@
 //! Builds the views of a user's code.
 
-use super::{Config, Message, Reason, ScriptNode};
+use super::client::number_in;
+use super::sketch::Sketch;
+use super::{Config, Message, Reason, ScriptNode, table};
 use crate::engine::node::{Data, Kind, NodeId, Value};
 use crate::engine::world::{NodeHost, World};
 use crate::scenario::Expectation;
 use crate::session::views::viewable::{NodeDetails, Viewable};
+use crate::session::{
+    ClientView, CustomState, LogView, MessageContent, QuorumView, ReasonView, RoleView, ServerView, View, WrittenView,
+};
 #[cfg(feature = "page")]
 use crate::session::{CodeStep, EventView};
-use crate::session::{
-    CustomState, LogView, MessageContent, QuorumView, ReasonView, RoleView, ServerView, View, WrittenView,
-};
+#[cfg(any(feature = "page", feature = "cli"))]
+use crate::{engine::sim::Timeline, engine::world::Violation, session::Misstep};
 
 impl Viewable for ScriptNode {
     type Lost = ();
     const KNOWS_VOTES: bool = false;
 
-    fn node_details(_id: NodeId, host: &NodeHost<Self>, _config: &Config, _voters: &[NodeId]) -> NodeDetails {
+    fn node_details(id: NodeId, host: &NodeHost<Self>, config: &Config, _voters: &[NodeId]) -> NodeDetails {
         let node = host.running.as_ref().map(|running| &running.node);
+        if id.is_client() && config.is_store() {
+            return NodeDetails { client: Some(client_view(&host.disk, node)), ..NodeDetails::default() };
+        }
+        let Sketch { role, term, log } = Sketch::of_host(id, host, config);
         let state = CustomState {
+            role,
+            term,
+            has_log: log.is_some(),
             memory: node.map(|node| node.memory.clone()),
             disk: host.disk.clone(),
             decided: node.and_then(|node| node.decided.clone()),
@@ -71,16 +82,40 @@ impl Viewable for ScriptNode {
         Some(WrittenView::Custom(disk.clone()))
     }
 
-    fn leader_quorums(_world: &World<Self>) -> Vec<QuorumView> {
-        Vec::new()
+    fn leader_quorums(world: &World<Self>) -> Vec<QuorumView> {
+        table::leader_quorums(world)
     }
 
-    fn log(_world: &World<Self>) -> Option<LogView> {
-        None
+    fn log(world: &World<Self>) -> Option<LogView> {
+        table::logs(world)
+    }
+
+    fn is_idle_call(reason: &ReasonView) -> bool {
+        matches!(reason, ReasonView::Script(Reason::Called(call)) if !call.changes_memory)
+    }
+
+    fn answer(reason: &ReasonView) -> Option<&Option<Value>> {
+        if let ReasonView::Script(Reason::Called(call)) = reason { call.told() } else { None }
+    }
+
+    fn commands_accepted(&self) -> Option<u32> {
+        self.client.as_ref().map(|client| client.answered + client.waiting.iter().chain(&client.queued).count() as u32)
+    }
+
+    #[cfg(any(feature = "page", feature = "cli"))]
+    fn misstep(timeline: &Timeline<Self>, broken_by: usize, violation: &Violation) -> Option<Misstep> {
+        if let Violation::Code(violation) = violation {
+            super::misstep::find(timeline, broken_by, violation)
+        } else {
+            None
+        }
     }
 
     #[cfg(feature = "page")]
     fn code_steps(config: &Config, event: &EventView) -> Vec<CodeStep> {
+        if config.is_store() && event.node.is_some_and(NodeId::is_client) {
+            return Vec::new();
+        }
         let mut lines = Vec::new().into_iter();
         let step = |(reason, view): (usize, &ReasonView)| {
             let line = match view {
@@ -98,5 +133,16 @@ impl Viewable for ScriptNode {
         let prevented = event.crashed_after.and(lines.next());
         steps.extend(prevented.map(|(line, _)| CodeStep { line, reason: None, is_call: false }));
         steps
+    }
+}
+
+fn client_view(disk: &Data, node: Option<&ScriptNode>) -> ClientView {
+    let client = node.and_then(|node| node.client.as_ref());
+    ClientView {
+        asked: number_in(disk),
+        waits_for: client.and_then(|client| Some((client.number, client.waiting.clone()?))),
+        server: client.map(|client| client.server),
+        asks_again: false,
+        program: None,
     }
 }

@@ -1,39 +1,48 @@
 //! Diagram labels and markers for a user's code.
 
+use super::entry::last_commands;
 use super::words::ScriptWords;
 use super::{Deed, Reason, ScriptNode};
 use crate::drawing::diagram::labels::{EventLabel, Tone, label};
 use crate::drawing::diagram::layout::Ink;
 use crate::drawing::diagram::marks::{Marker, Marks, short_value};
-use crate::engine::node::{NodeId, Slot, Value};
+use crate::engine::node::{ClientStep, NodeId, Slot, Value};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::shortened;
+use crate::protocols::log::words::LogWords;
 use crate::session::{EventView, ReasonView};
 
 impl Marks for ScriptNode {
-    type OwnReason = Deed;
+    type OwnReason = Reason;
 
-    fn own_reason(reason: &ReasonView) -> Option<&Deed> {
-        if let ReasonView::Script(Reason::Did(deed)) = reason { Some(deed) } else { None }
+    fn own_reason(reason: &ReasonView) -> Option<&Reason> {
+        if let ReasonView::Script(reason) = reason { Some(reason) } else { None }
     }
 
-    fn reason_label(deed: &Deed, _node: Option<NodeId>, lang: Lang) -> Option<EventLabel> {
+    fn reason_label(reason: &Reason, _node: Option<NodeId>, lang: Lang) -> Option<EventLabel> {
         let words = ScriptWords::of(lang);
+        let deed = match reason {
+            Reason::Did(deed) => deed,
+            Reason::Called(call) => return client_label(call.client_event.as_ref()?.step(), lang),
+            Reason::Refused(_) => return None,
+        };
         match deed {
             Deed::Decided(_, value) => label(decides(value, lang), Tone::Good, 2),
             Deed::Led(term) => label(fill(words.label_leads, &[("term", term)]), Tone::Good, 2),
             Deed::Noted(text) => label(shortened(text, 28), Tone::Dim, 4),
             Deed::Saved { fields, .. } => {
                 let (name, value) = fields.fields().pop()?;
-                let last = shortened(&format!("{name} {}", value.brief()), 22);
+                let value = last_commands(&value, 2).unwrap_or_else(|| value.brief());
+                let last = shortened(&format!("{name} {value}"), 22);
                 label(fill(words.label_saves, &[("fields", &last)]), Tone::Dim, 5)
             }
             _ => None,
         }
     }
 
-    fn marker(deed: &Deed) -> Option<Marker> {
+    fn marker(reason: &Reason) -> Option<Marker> {
+        let Reason::Did(deed) = reason else { return None };
         match deed {
             Deed::Decided(..) | Deed::Led(_) => Some((0, Ink::Star, None)),
             Deed::Saved { .. } => Some((1, Ink::Filled, None)),
@@ -47,5 +56,15 @@ impl Marks for ScriptNode {
 }
 
 fn decides(value: &Value, lang: Lang) -> String {
-    fill(ScriptWords::of(lang).label_decides, &[("value", &short_value(value.as_str()))])
+    ScriptWords::of(lang).decision(value, 0, 14)
+}
+
+fn client_label(step: ClientStep<'_, Value>, lang: Lang) -> Option<EventLabel> {
+    let words = LogWords::of(lang);
+    match step {
+        ClientStep::Sends { request, .. } => {
+            label(fill(words.label_asks, &[("operation", &short_value(request.as_str()))]), Tone::Dim, 4)
+        }
+        _ => label(words.label_answered.to_owned(), Tone::Good, 4),
+    }
 }

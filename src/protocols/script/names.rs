@@ -7,6 +7,7 @@ use crate::i18n::Lang;
 use crate::i18n::code::CodeWords;
 use crate::i18n::fill::fill;
 use crate::i18n::protocol::{KindRow, Names, Outline};
+use crate::protocols::log::words::log_timer_words;
 use crate::session::{NodeView, TimerView, View};
 
 impl Names for ScriptNode {
@@ -19,7 +20,10 @@ impl Names for ScriptNode {
         (kind == Kind::Custom).then(|| row().without_ballot().leaderless())
     }
 
-    fn timer_words(_node: &NodeView, _timer: &TimerView, lang: Lang) -> (&'static str, &'static str) {
+    fn timer_words(node: &NodeView, timer: &TimerView, lang: Lang) -> (&'static str, &'static str) {
+        if node.client.is_some() {
+            return log_timer_words(lang, node, timer);
+        }
         (ScriptWords::of(lang).timer, ScriptWords::of(lang).timer_left)
     }
 

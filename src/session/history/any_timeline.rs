@@ -10,7 +10,7 @@ use crate::engine::sim::{
     Command, CommandError, Event, KEYFRAME_EVENTS, LossCause, Moment, Reached, ReplayedStep, ScriptEntry, SimEventKind,
     Simulation, Site, Timeline, block_before,
 };
-use crate::engine::world::Property;
+use crate::engine::world::{Ledger, Property};
 use crate::protocols::{ProtocolName, with_running};
 use crate::scenario::{Expectation, Settings};
 use crate::session::views::build_view;
@@ -46,6 +46,8 @@ pub(crate) trait AnyTimeline {
     /// Returns the commands that vanished from every disk at some point.
     fn lost(&self) -> &[LostCommand];
     fn takeovers(&self) -> &[Takeover];
+    #[cfg(any(feature = "page", feature = "cli"))]
+    fn misstep(&self, event_index: &EventIndex) -> Option<crate::session::Misstep>;
     fn elections(&self) -> &ElectionNotes;
     fn value_colors(&self) -> &ValueColors;
     fn sites(&self) -> &[Site];
@@ -105,6 +107,7 @@ pub(crate) trait AnyState {
     /// See [`ScenarioProtocol::progress`](crate::scenario::ScenarioProtocol::progress).
     fn progress(&self, node: NodeId) -> Option<u64>;
     fn commands_accepted(&self, client: NodeId) -> Option<u32>;
+    fn ledger(&self) -> &Ledger;
     /// Builds the view, with its messages sampled down to about `max_messages`.
     fn view(&self, max_messages: usize) -> StateView;
     /// Returns the slot in which some server has applied `command`.
@@ -288,6 +291,13 @@ impl<P: Viewable> AnyTimeline for TrackedTimeline<P> {
         &self.leaders.takeovers
     }
 
+    #[cfg(any(feature = "page", feature = "cli"))]
+    fn misstep(&self, event_index: &EventIndex) -> Option<crate::session::Misstep> {
+        let first = event_index.broken_before(usize::MAX).get(..1)?;
+        let (.., violation) = broken(self.timeline.frontier(), first).next()?;
+        P::misstep(&self.timeline, first[0].0, &violation)
+    }
+
     fn elections(&self) -> &ElectionNotes {
         &self.elections
     }
@@ -446,6 +456,10 @@ impl<P: Viewable> AnyState for Simulation<P> {
 
     fn is_on_disk(&self, server: NodeId, slot: Slot, command: &Value) -> bool {
         self.world().host(server).is_some_and(|host| P::Lost::is_on_disk(&host.disk, slot, command))
+    }
+
+    fn ledger(&self) -> &Ledger {
+        self.world().ledger()
     }
 
     fn applied_slot(&self, command: &Value) -> Option<Slot> {

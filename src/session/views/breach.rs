@@ -6,6 +6,8 @@ use crate::session::Session;
 
 /// The maximum number of commands that a [`LeadUp`] lists.
 const MAX_LISTED: usize = 5;
+/// The sentence about a misstep takes the room of some commands.
+const MAX_LISTED_WITH_MISSTEP: usize = 2;
 
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct LeadUp {
@@ -13,6 +15,8 @@ pub(crate) struct LeadUp {
     pub is_by_user: bool,
     /// The last commands, in order. A long list omits its deliveries first.
     pub listed: Vec<Command>,
+    /// The index in `listed` of the command at which the run went wrong. No list omits it.
+    pub misstep: Option<usize>,
     pub omitted: usize,
     /// The number of events before the first command, listed or not.
     pub start: usize,
@@ -20,7 +24,8 @@ pub(crate) struct LeadUp {
 
 impl LeadUp {
     /// Returns the commands up to the first violation of `property`, or `None` if the branch has not violated it.
-    pub fn of(run: &Session, property: Property) -> Option<LeadUp> {
+    /// `misstep` is the index of an event.
+    pub fn of(run: &Session, property: Property, misstep: Option<usize>) -> Option<LeadUp> {
         let (branch, history) = (run.branch(), run.history());
         let &(broken_by, ..) = history.broken().iter().find(|(_, broken, _)| *broken == property)?;
         let given = history.commanded().zip(branch.commands()).take_while(|(event, _)| event.place <= broken_by);
@@ -29,10 +34,16 @@ impl LeadUp {
         let is_by_user = given.iter().any(|(_, is_manual, _)| *is_manual);
         given.retain(|(_, is_manual, _)| *is_manual == is_by_user);
         let (start, count) = (given.first().map_or(0, |(event, ..)| *event), given.len());
-        given.retain(|(.., command)| count <= MAX_LISTED || !matches!(command, Command::Deliver { .. }));
-        let last = &given[given.len().saturating_sub(MAX_LISTED)..];
-        let listed: Vec<Command> = last.iter().map(|&(.., command)| command.clone()).collect();
-        Some(LeadUp { is_by_user, omitted: count - listed.len(), listed, start })
+        let most = if misstep.is_some() { MAX_LISTED_WITH_MISSTEP } else { MAX_LISTED };
+        given.retain(|(event, _, it)| {
+            count <= most || Some(*event) == misstep || !matches!(it, Command::Deliver { .. })
+        });
+        while given.len() > most {
+            given.remove((Some(given[0].0) == misstep).into());
+        }
+        let listed: Vec<Command> = given.iter().map(|&(.., command)| command.clone()).collect();
+        let misstep = given.iter().position(|(event, ..)| Some(*event) == misstep);
+        Some(LeadUp { is_by_user, omitted: count - listed.len(), listed, misstep, start })
     }
 }
 
@@ -60,10 +71,12 @@ mod tests {
         let session = played(WIPE);
         let listed = commands(&session, "propose n1 \"blue\"\nwipe n2\npropose n3 \"green\"");
         assert_eq!(
-            LeadUp::of(&session, Property::Agreement),
-            Some(LeadUp { is_by_user: false, listed, omitted: 6, start: 0 })
+            LeadUp::of(&session, Property::Agreement, None),
+            Some(LeadUp { is_by_user: false, listed, misstep: None, omitted: 6, start: 0 })
         );
-        assert_eq!(LeadUp::of(&session, Property::Validity), None);
+        assert_eq!(LeadUp::of(&session, Property::Validity, None), None);
+        let traced = LeadUp::of(&session, Property::Agreement, Some(1)).expect("a violation");
+        assert!(traced.misstep == Some(0) && matches!(traced.listed[..], [Command::Deliver { .. }, _]));
     }
 
     #[test]
@@ -74,7 +87,7 @@ mod tests {
         for command in &own {
             session.execute(command.clone()).expect("a possible command");
         }
-        let expected = LeadUp { is_by_user: true, listed: own[..5].to_vec(), omitted: 0, start: 4 };
-        assert_eq!(LeadUp::of(&session, Property::Agreement), Some(expected));
+        let expected = LeadUp { is_by_user: true, listed: own[..5].to_vec(), misstep: None, omitted: 0, start: 4 };
+        assert_eq!(LeadUp::of(&session, Property::Agreement, None), Some(expected));
     }
 }

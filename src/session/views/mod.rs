@@ -141,6 +141,16 @@ impl Session {
     }
 }
 
+#[cfg(any(feature = "page", feature = "cli"))]
+impl super::Misstep {
+    /// Plays a scenario, and traces its first violation back. Returns `None` for a built-in protocol or refused code.
+    pub fn of(scenario: &crate::scenario::Scenario) -> Option<Self> {
+        let mut session = Session::new(scenario.clone());
+        session.play_out();
+        session.branch().timeline.misstep(&session.branch().event_index)
+    }
+}
+
 fn branch_view(branch: &Branch) -> BranchView {
     BranchView {
         parent: branch.parent,

@@ -9,6 +9,7 @@ use crate::engine::node::{NodeId, Value};
 use crate::engine::sim::{Command, Moment, RunLength};
 use crate::engine::world::Property;
 use crate::scenario::{MAX_TICK, ScriptLine, Settings, Statement};
+use crate::session::Misstep;
 use crate::session::branches::branch::Branch;
 
 /// The number of events and sent messages that one look ahead may simulate.
@@ -29,6 +30,8 @@ pub(crate) struct Outline {
     /// The moment after each event, if time hardly passes in this run. Events then make a better scale than ticks.
     pub steps: Option<Vec<Moment>>,
     pub scale: TimeScale,
+    /// The step that led to the first violation, unless the scenario's texts tell the story.
+    pub misstep: Option<Misstep>,
     /// The sorted ticks that end a lull and that the branch's own history may lack.
     pub(super) cues: Vec<u64>,
 }
@@ -38,14 +41,20 @@ impl Outline {
         let look = || look_ahead(branch, now, settings.timeout_ticks.into(), is_draft);
         let ahead = (work(branch) <= MAX_WORK_BEHIND).then(look);
         let (played, end) = ahead.as_ref().map_or((branch, now), |(copy, end)| (copy, *end));
-        let (marks, moments) = (marks(played), played.timeline.moments());
+        let (mut marks, moments) = (marks(played), played.timeline.moments());
+        let is_told = is_narrated(played) || marks.iter().any(|mark| mark.kind == MarkKind::Question);
+        let misstep = if is_told { None } else { played.timeline.misstep(&played.event_index) };
+        if let Some(Misstep { position, moment, .. }) = misstep {
+            let index = marks.partition_point(|mark| (mark.position, mark.moment) <= (position, moment));
+            marks.insert(index, Mark { position, moment, kind: MarkKind::Misstep });
+        }
         let active = played.history().active_since(branch.event_count()).map(|index| moments[index].tick);
         let texts = marks.iter().filter(|mark| mark.kind.is_text()).map(|mark| mark.moment.tick);
         let mut cues: Vec<u64> = active.chain(texts).chain(is_narrated(played).then(|| script_end(played))).collect();
         cues.sort_unstable();
         // Finding the lulls of a very long run would slow fast-forward down.
         let scale = if ahead.is_some() { scale(played, &marks, end, settings) } else { TimeScale::default() };
-        Self { end, steps: (settings.manual || end == 0).then(|| moments.to_vec()), marks, scale, cues }
+        Self { end, steps: (settings.manual || end == 0).then(|| moments.to_vec()), marks, scale, misstep, cues }
     }
 
     /// Returns the outline of a run that ends at `end`.
@@ -78,6 +87,7 @@ pub(crate) enum MarkKind {
     Step(Command),
     Leader(NodeId),
     Decision(Value),
+    Misstep,
     Broken(Property),
 }
 
@@ -89,7 +99,7 @@ impl MarkKind {
 
     /// Whether the cluster causes the mark, as opposed to the script.
     pub fn is_outcome(&self) -> bool {
-        matches!(self, Self::Leader(_) | Self::Decision(_) | Self::Broken(_))
+        matches!(self, Self::Leader(_) | Self::Decision(_) | Self::Misstep | Self::Broken(_))
     }
 }
 

@@ -9,6 +9,8 @@ use crate::session::history::reports::ElectionNote;
 use crate::session::{
     ClientView, EventView, LogView, MemoryView, MessageContent, QuorumView, ReasonView, ServerView, View, WrittenView,
 };
+#[cfg(any(feature = "page", feature = "cli"))]
+use crate::{engine::sim::Timeline, engine::world::Violation, session::Misstep};
 
 /// A protocol that can be displayed.
 pub(crate) trait Viewable: ScenarioProtocol {
@@ -47,6 +49,10 @@ pub(crate) trait Viewable: ScenarioProtocol {
     fn election_notes(_event: &EventView, _world: &World<Self>) -> Vec<(Ballot, ElectionNote)> {
         Vec::new()
     }
+    /// Whether the reason is a call of a user's code that left the memory as it was.
+    fn is_idle_call(_reason: &ReasonView) -> bool {
+        false
+    }
     /// Returns the answer that a client received, if the reason reports one.
     fn answer(_reason: &ReasonView) -> Option<&Option<Value>> {
         None
@@ -74,6 +80,11 @@ pub(crate) trait Viewable: ScenarioProtocol {
     fn code_steps(_config: &Self::Config, _event: &EventView) -> Vec<crate::session::CodeStep> {
         Vec::new()
     }
+    /// Traces a violation back from the event with the index `broken_by`.
+    #[cfg(any(feature = "page", feature = "cli"))]
+    fn misstep(_timeline: &Timeline<Self>, _broken_by: usize, _violation: &Violation) -> Option<Misstep> {
+        None
+    }
     /// Returns the number of commands that this client has accepted. Only protocols in which a command can take several
     /// requests need to override this.
     fn commands_accepted(&self) -> Option<u32> {
@@ -90,6 +101,10 @@ impl ReasonView {
 
     pub(in crate::session) fn notification(&self) -> Option<Value> {
         ProtocolName::ALL.into_iter().find_map(|name| with_protocol!(name, P => P::notification(self)))
+    }
+
+    pub(in crate::session) fn is_idle_call(&self) -> bool {
+        ProtocolName::ALL.into_iter().any(|name| with_protocol!(name, P => P::is_idle_call(self)))
     }
 
     pub(in crate::session) fn is_keep_alive(&self) -> bool {

@@ -40,7 +40,13 @@ impl RunHistory<'_> {
 
     fn asked(self, client: NodeId, sequence: u32, position: usize) -> Option<usize> {
         let mut commands = self.event_index.responses.commands_of(client, position).take(MAX_SEARCHED_COMMANDS);
-        commands.find(|index| self.event(*index).is_some_and(|it| it.written.contains(&WrittenView::Asked(sequence))))
+        let saves_number = |written: &WrittenView| match written {
+            WrittenView::Custom(disk) => {
+                disk.as_str().trim_matches(|it: char| !it.is_ascii_digit()).parse() == Ok(sequence)
+            }
+            _ => *written == WrittenView::Asked(sequence),
+        };
+        commands.find(|index| self.event(*index).is_some_and(|it| it.written.iter().any(saves_number)))
     }
 }
 

@@ -93,7 +93,7 @@ pub fn place(
 /// Lower ranks are more important.
 fn rank(kind: &MarkKind, colors: &ValueColors) -> u8 {
     match kind {
-        MarkKind::Question | MarkKind::Broken(_) => 0,
+        MarkKind::Question | MarkKind::Misstep | MarkKind::Broken(_) => 0,
         MarkKind::Caption(_) | MarkKind::Fault(_) => 1,
         MarkKind::Decision(value) if DrawnValue::new(value, colors).hue.is_some() => 2,
         MarkKind::Leader(_) => 3,
@@ -108,6 +108,7 @@ fn name_and_hue(kind: &MarkKind, colors: &ValueColors, lang: Lang) -> (String, O
         MarkKind::Caption(number) => fill(words.caption, &[("number", number)]),
         MarkKind::Question => words.question.to_owned(),
         MarkKind::Fault(command) | MarkKind::Repair(command) | MarkKind::Step(command) => command_name(lang, command),
+        MarkKind::Misstep => words.misstep.to_owned(),
         MarkKind::Leader(node) => fill(words.leads, &[("node", node)]),
         MarkKind::Broken(property) => fill(words.broken, &[("property", &property_name(lang, *property))]),
         MarkKind::Decision(value) => {

@@ -4,7 +4,7 @@ use super::{CheckHandle, number, text};
 use crate::chaos::{TestFailure, TestFinding, TestProgress};
 use crate::page::effects::RunController;
 use crate::scenario::{Scenario, format, parse};
-use crate::session::TestEvidence;
+use crate::session::{Misstep, TestEvidence};
 use wasm_bindgen::JsValue;
 use yew::Callback;
 
@@ -12,7 +12,7 @@ use yew::Callback;
 pub enum TestReport {
     Running(TestProgress),
     FoundNothing(TestProgress),
-    Found(Box<(TestFinding, TestEvidence)>),
+    Found(Box<(TestFinding, TestEvidence, Option<Misstep>)>),
     Cancelled(TestProgress),
     /// The error, or `None` if the checker failed to load.
     Failed(Option<String>),
@@ -38,8 +38,9 @@ fn read_report(report: &JsValue) -> TestReport {
     }
 }
 
-fn read_finding(report: &JsValue) -> Option<(TestFinding, TestEvidence)> {
+fn read_finding(report: &JsValue) -> Option<(TestFinding, TestEvidence, Option<Misstep>)> {
     let (failure, scenario) = (TestFailure::from_word(&text(report, "failure")?)?, parse(&text(report, "text")?).ok()?);
     let evidence = TestEvidence::of(&scenario, failure)?;
-    Some((TestFinding { failure, moves: number(report, "moves") as usize, scenario }, evidence))
+    let misstep = (failure != TestFailure::NoProgress).then(|| Misstep::of(&scenario)).flatten();
+    Some((TestFinding { failure, moves: number(report, "moves") as usize, scenario }, evidence, misstep))
 }

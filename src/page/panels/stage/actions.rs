@@ -168,7 +168,7 @@ fn group_actions(nodes: &[NodeId], view: &View, lang: Lang) -> Vec<SelectionActi
 /// Suggests a value to propose. For a log, this is the next numbered operation. For a single decision, it is the first
 /// unused colour name.
 pub fn suggestion(view: &View, lang: Lang) -> String {
-    if view.log.is_some() {
+    if view.has_built_in_clients() {
         let next =
             view.nodes.iter().filter_map(|node| node.client.as_ref()).map(|client| client.asked).sum::<u32>() + 1;
         return with_protocol!(view.protocol, P => <P as PageHooks>::suggested_request(next));

@@ -107,7 +107,9 @@ fn table(view: &View, lang: Lang, cells: impl Fn(LogRow) -> Html) -> Html {
     html! {
         <table>
             <thead>
-                <tr><th scope="col">{ words.slot }</th>{ cells(LogRow::Slots) }</tr>
+                <tr data-first={view.log.as_ref().map(|log| log.from.to_string())}>
+                    <th scope="col">{ words.slot }</th>{ cells(LogRow::Slots) }
+                </tr>
             </thead>
             <tbody>
                 <tr class="log-chosen">

@@ -131,12 +131,12 @@ pub fn Popover(props: &PopoverProps) -> Html {
     }
 }
 
-/// Returns the selected node if it can take a request now. With a log, only clients do.
+/// Returns the selected node if it can take a request now. Where clients are built in, only they do.
 fn request_target(props: &PopoverProps) -> Option<NodeId> {
     let Selection::Node(node) = props.selection else { return None };
     let value = Value::new(&suggestion(&props.view, props.lang)).ok()?;
     let is_possible = props.refusal.of(&Command::Propose { node, value, crash_after: None }).is_none();
-    (is_possible && (props.view.log.is_none() || node.is_client())).then_some(node)
+    (is_possible && (!props.view.has_built_in_clients() || node.is_client())).then_some(node)
 }
 
 /// Focuses the popover's value input. Returns false if there is none.

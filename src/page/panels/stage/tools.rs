@@ -82,7 +82,7 @@ pub(crate) struct ToolsProps {
 #[component]
 pub(crate) fn Tools(props: &ToolsProps) -> Html {
     let chosen = use_state_eq(|| None::<(Option<u32>, Tool)>);
-    let has_clients = props.view.log.is_some();
+    let has_clients = props.view.has_built_in_clients();
     let is_offered = |tool: &Tool| props.is_shown && (props.view.manual || *tool != Tool::Deliver);
     // In a manual run, most taps deliver a message.
     let picked = chosen.filter(|(run, _)| *run == props.run).map(|(_, tool)| tool);

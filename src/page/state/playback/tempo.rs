@@ -137,7 +137,7 @@ pub fn tempo_after(
     let weight = weights.max().unwrap_or_default();
     let hold = HOLDS.iter().find(|(least, _)| weight >= *least).map_or(0.0, |(_, milliseconds)| *milliseconds);
     // Logs are repetitive, so their holds are shorter.
-    let hold = if stops.captions.is_empty() && view.log.is_some() { hold * 0.4 } else { hold };
+    let hold = if stops.captions.is_empty() && view.protocol.keeps_log() { hold * 0.4 } else { hold };
     stops.tempo(view.moment.tick, hold, is_idle(view))
 }
 

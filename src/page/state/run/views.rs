@@ -5,7 +5,7 @@ use crate::engine::sim::{Command, MessageName};
 use crate::page::state::history_source::{ComparisonHistory, RunningSession};
 use crate::page::state::model::{HistoryHandle, HistorySource, Shared};
 use crate::page::state::{DisplayedComparison, DisplayedRun, RunMetadata};
-use crate::scenario::{Expectation, ScriptLine, Statement};
+use crate::scenario::{Assertion, ScriptLine, Statement};
 use crate::session::{EventView, Session, View};
 use std::rc::Rc;
 
@@ -71,7 +71,10 @@ pub(crate) fn without_stray_messages(session: &Session, view: Shared<View>) -> S
     {
         return view;
     }
-    let fails = |line: &ScriptLine| matches!(line.what, Statement::Expect(Expectation::Property(_, false)));
+    let fails = |line: &ScriptLine| match &line.what {
+        Statement::Expect(it) => matches!(it.assertion(), Assertion::Property(_, false) | Assertion::Rule(_, false)),
+        _ => false,
+    };
     if !session.scenario().body.iter().any(fails) {
         return view;
     }

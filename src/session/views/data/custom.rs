@@ -1,7 +1,8 @@
 //! The view of a node that runs a user's code.
 
-use super::{MessageContent, NodeView, RoleView};
-use crate::engine::node::{Data, Kind, Label, Slot, Value};
+use super::{EntryView, MessageContent, NodeView, RoleView, View, Words};
+use crate::engine::node::{Data, Kind, Label, NodeId, Slot, Value};
+use crate::engine::sim::Moment;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
@@ -13,6 +14,52 @@ pub struct CustomState {
     pub decided: Option<(Slot, Value)>,
     /// The latest term that the node has led since it started.
     pub leads: Option<u64>,
+    /// What the code shows, or what its field names suggest.
+    pub(crate) role: Option<CustomRole>,
+    pub(crate) term: Option<u64>,
+    pub(crate) has_log: bool,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) enum CustomRole {
+    Follower,
+    Candidate,
+    Leader,
+    Other(String),
+}
+
+/// The step at which a run of a user's code went wrong. It can lie long before the violation.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Misstep {
+    /// The number of events up to and including the step.
+    pub position: usize,
+    pub moment: Moment,
+    pub node: NodeId,
+    /// The line within the code, and its text. A crash has neither.
+    pub line: Option<u32>,
+    pub source: Option<String>,
+    /// A sentence that says what the step did.
+    pub words: Words,
+}
+
+// This enum is closed. Clients count their requests from 1, so 0 stands for an unknown client.
+impl EntryView {
+    pub(crate) fn without_client(operation: Value) -> Self {
+        Self::Command { client: NodeId::FIRST, sequence: 0, operation }
+    }
+
+    pub(crate) fn names_client(&self) -> bool {
+        matches!(self, Self::Command { sequence: 1.., .. })
+    }
+}
+
+impl View {
+    /// Whether requests go through clients that the protocol provides. A user's log may have none.
+    pub(crate) fn has_built_in_clients(&self) -> bool {
+        self.protocol.keeps_log()
+            || self.nodes.iter().any(|node| node.client.is_some()) && self.nodes[0].custom().is_some()
+    }
 }
 
 impl NodeView {

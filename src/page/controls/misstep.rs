@@ -1,0 +1,53 @@
+//! Points to the step at which a run of a user's code went wrong. Only such a run loads this markup.
+
+use crate::i18n::Lang;
+use crate::i18n::code::CodeWords;
+use crate::i18n::fill::fill;
+use crate::i18n::shell::words;
+use crate::i18n::verdict::VerdictWords;
+use crate::page::browser::platform;
+use crate::page::effects::RunController;
+use crate::protocols::part;
+use crate::session::Misstep;
+use yew::{Callback, Html, html};
+
+/// Returns the misstep of the open run, if the cursor has just passed it.
+pub fn at_cursor(playground: &RunController) -> Option<Misstep> {
+    let position = playground.shown().view.position;
+    playground.read(|session| session.outline().misstep.clone()).filter(|misstep| misstep.position == position)
+}
+
+/// Renders the sentence, and a button that goes to the step. `open` first opens the run.
+pub fn pointer(playground: &RunController, misstep: &Misstep, lang: Lang, open: Callback<()>) -> Html {
+    let (labels, moment) = (VerdictWords::of(lang), misstep.moment);
+    let onclick = playground.callback(move |playground| {
+        open.emit(());
+        playground.seek(moment);
+        platform::focus("stage");
+    });
+    let label = misstep.line.map_or(labels.show_step.to_owned(), |line| fill(labels.show_line, &[("line", &line)]));
+    part::script(|| {
+        html! {
+            <p class="misstep">
+                <b>{labels.misstep}</b>{lang.pick(" ", "")}{words(lang, &misstep.words).to_owned()}{" "}
+                <button type="button" class="link-button" {onclick}>{label}</button>
+            </p>
+        }
+    })
+}
+
+/// Renders the sentence for the step itself. It quotes the line, because the code may be closed or out of sight.
+pub fn sentence(misstep: &Misstep, lang: Lang) -> Html {
+    part::script(|| {
+        html! {
+            <p>
+                {words(lang, &misstep.words).to_owned()}
+                if let Some((line, source)) = misstep.line.zip(misstep.source.clone()) {
+                    <span class="misstep-line">
+                        {fill(CodeWords::of(lang).line, &[("line", &line)])}{" "}<code>{source}</code>
+                    </span>
+                }
+            </p>
+        }
+    })
+}
