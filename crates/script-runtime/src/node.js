@@ -239,8 +239,8 @@
     for (let other = 1; other <= size; other++) node.all.push(other);
     node.memory = decode(memory);
     const last = decode(argument);
-    const result =
-      from === "0" ? handler(node, last) : from[0] === "{" ? handler(node, last, decode(from)) : handler(node, +from, last);
+    const result = from === "0" ? handler(node, last)
+      : from[0] === "{" ? handler(node, last, decode(from)) : handler(node, +from, last);
     const line = handler.lineNumber;
     if (result instanceof Promise) refuse("async", "", line);
     if (typeof node.memory !== "object" || node.memory === null) refuse("bad-memory", shown(node.memory), line);

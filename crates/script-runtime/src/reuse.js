@@ -34,7 +34,8 @@
 
   /**
    * Counts the outermost functions. The result is NaN if anything around them could declare a hidden variable.
-   * @param {Token[]} tokens @param {Record<number, number>} ends the end of each function, by its start @returns {number}
+   * @param {Token[]} tokens @param {Record<number, number>} ends the end of each function, by its start
+   * @returns {number}
    */
   function countOutermost(tokens, ends, isTop = true) {
     let [count, end] = [0, 0];

@@ -69,7 +69,8 @@
       const called = [...line.matchAll(/\bnode\.(\w+)\(/g)].map(([, name]) => name);
       const unknown = error.message === "not a function" && called.find((name) => !(name in methods));
       if (unknown) {
-        return ["exception", `TypeError: node.${unknown} is not a function; node has ${Object.keys(methods).join(", ")}`];
+        const known = Object.keys(methods).join(", ");
+        return ["exception", `TypeError: node.${unknown} is not a function; node has ${known}`];
       }
       const isFrozen = error instanceof TypeError && /read-only|not extensible/.test(error.message);
       return [isFrozen ? "read-only" : "exception", `${error.name}: ${error.message}`];

@@ -42,8 +42,8 @@
     if (!isObject(value)) return typeof value + String(value);
     if (outer?.has(value)) return typeof value;
     const seen = (outer ?? new WeakSet()).add(value);
-    const open =
-      typeof value === "function" ? [] : value instanceof Map || value instanceof Set ? value.entries() : entries(value);
+    const open = typeof value === "function" ? []
+      : value instanceof Map || value instanceof Set ? value.entries() : entries(value);
     let text = "[";
     for (const field of outer ? [...open, ...hiddenFields(value)] : open) {
       text += `${describe(field[0], seen)}:${describe(field[1], seen)},`;
