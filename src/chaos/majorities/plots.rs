@@ -11,12 +11,13 @@ use crate::engine::node::{NodeId, TimerPurpose};
 impl<P: Liveness> Director<'_, P> {
     pub fn play_any_plot(&mut self) {
         let is_store = self.run.clients().next().is_some();
-        match self.dice.below(if is_store { 26 } else { 21 }) {
+        match self.dice.below(if is_store { 28 } else { 23 }) {
             0 => partition(self.run, self.cluster, self.dice),
             1..=7 => self.race(),
             8..=13 => self.reigns(),
             14..=17 if self.run.size > 3 => _ = self.comeback(),
             14..=19 => _ = self.rivals(),
+            20..=21 => _ = self.echoes(),
             _ => _ = self.handover(),
         }
     }
@@ -147,6 +148,31 @@ impl<P: Liveness> Director<'_, P> {
         acknowledgements.into_iter().for_each(|message| _ = self.act(message));
         self.replicate(first, &late, heartbeats);
         (self.outcomes > outcomes).then(|| self.overrule(second, &late))?
+    }
+
+    /// One leader serves many requests, while copies of old requests and of its own old messages arrive again.
+    fn echoes(&mut self) -> Option<()> {
+        self.noise.copy = 100;
+        let candidate = self.any_except(&[]);
+        let leader = self.elect(candidate, &[])?;
+        let group = self.group(leader, self.majority(), &[]);
+        let of_clients = self.run.clients().count() > 0 && self.dice.chance(70);
+        for _ in 0..self.dice.between(2, 7) {
+            self.ask_anything(leader);
+            self.replicate(leader, &group, 1);
+            let old = self.held(|(from, to)| match of_clients {
+                true => from.is_client() && to == leader,
+                false => from == leader && group.contains(&to),
+            });
+            if !old.is_empty() {
+                // The oldest messages do the most harm.
+                let index = self.dice.below(old.len()).min(self.dice.below(old.len()));
+                self.act(old[index]);
+            }
+        }
+        self.settle(&[]);
+        let rival = self.any_except(&[leader]);
+        self.overrule(rival, &[leader])
     }
 
     /// Lets a rival commit, without the nodes that heard the last leader if possible.

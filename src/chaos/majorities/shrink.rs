@@ -37,7 +37,7 @@ pub fn shrink<P: Liveness>(run: Run, cluster: &mut CachedCluster<P>, work: u64) 
     }
 }
 
-impl<P: Liveness> Shrinker<'_, P> {
+impl<'a, P: Liveness> Shrinker<'a, P> {
     fn moves(&self) -> &[Move] {
         self.best.needed_moves()
     }
@@ -118,7 +118,7 @@ impl<P: Liveness> Shrinker<'_, P> {
         new.moves
     }
 
-    fn name(&self, id: ActionId) -> Option<impl PartialEq + use<P>> {
+    fn name(&self, id: ActionId) -> Option<impl PartialEq + use<'a, P>> {
         let Action::Deliver(Envelope { from, to, message }) = self.cluster.action(id) else { return None };
         let Label { kind, slot, .. } = P::label(*from, *to, message);
         Some((*from, *to, kind, slot))
