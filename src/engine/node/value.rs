@@ -1,6 +1,6 @@
 //! The values that clients propose.
 
-use super::{Canonical, NodeId, Renamed};
+use super::{Canonical, Data, NodeId, Renamed};
 use std::fmt;
 use std::sync::Arc;
 
@@ -58,6 +58,16 @@ impl Value {
 
     pub fn as_str(&self) -> &str {
         &self.0
+    }
+
+    /// Returns the data, if a user's code decided something other than a plain string.
+    pub(crate) fn data(&self) -> Option<Data> {
+        self.0.strip_prefix('‹')?.strip_suffix('›').map(Data::new)
+    }
+
+    /// Returns the text for a sentence, in which a decided object reads as JavaScript.
+    pub(crate) fn readable(&self) -> String {
+        self.data().filter(Data::is_object).map_or_else(|| self.to_string(), |data| data.to_string())
     }
 
     /// Whether a user's code decided `null`, which is a log's no-op.

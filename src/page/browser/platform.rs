@@ -47,6 +47,11 @@ pub fn root() -> Option<Element> {
     document()?.get_element_by_id("paxos-app")
 }
 
+/// Like [`bring_into_view`], but never scrolls the page around a frame.
+pub(crate) fn reveal(id: &str) {
+    if is_embedded() { focus(id) } else { bring_into_view(id) }
+}
+
 /// Scrolls the element to the top and focuses it, so that keyboard navigation continues from there.
 pub fn bring_into_view(id: &str) {
     if let Some(element) = document().and_then(|document| document.get_element_by_id(id)) {

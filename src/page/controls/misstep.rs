@@ -23,7 +23,7 @@ pub fn pointer(playground: &RunController, misstep: &Misstep, lang: Lang, open: 
     let onclick = playground.callback(move |playground| {
         open.emit(());
         playground.seek(moment);
-        platform::focus("stage");
+        platform::reveal("stage");
     });
     let label = misstep.line.map_or(labels.show_step.to_owned(), |line| fill(labels.show_line, &[("line", &line)]));
     part::script(|| {

@@ -57,8 +57,7 @@ impl Entry {
     }
 
     pub fn of_decision(value: &Value) -> Self {
-        let data = value.as_str().strip_prefix('‹').and_then(|rest| rest.strip_suffix('›'));
-        Self::of(&data.map_or_else(|| Data::of_string(value.as_str()), Data::new))
+        Self::of(&value.data().unwrap_or_else(|| Data::of_string(value.as_str())))
     }
 
     pub fn is(&self, decided: &Value) -> bool {

@@ -53,7 +53,7 @@ impl Explain for ScriptNode {
         let words = ScriptWords::of(context.lang);
         let lead = fill(
             if vote.value.is_null() { words.first_no_op } else { words.first_decision },
-            &[("value", &vote.value)],
+            &[("value", &vote.value.readable())],
         );
         Sentence { lead, why: words.first_decision_why.to_owned(), line: None, weight: 40, bad: false }
     }

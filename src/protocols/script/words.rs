@@ -84,7 +84,7 @@ impl ScriptWords {
             0 => self.decides,
             _ => self.decides_in,
         };
-        fill(template, &[("value", &shortened(value.as_str(), cells)), ("slot", &slot)])
+        fill(template, &[("value", &shortened(&value.readable(), cells)), ("slot", &slot)])
     }
 }
 
