@@ -13,9 +13,9 @@ use std::collections::BTreeSet;
 const FAILURES: [(&str, &[usize]); 4] = [
     ("agreement", &[1, 2, 3, 4, 5, 11, 12, 14, 15, 16, 17]),
     ("progress", &[6, 7, 8, 13, 18, 22]),
-    ("one-leader", &[9, 10]),
-    // Linearizability is a rule of the contract.
-    ("contract", &[19, 20, 21]),
+    ("one-leader", &[9]),
+    // Linearizability and a leader's majority are rules of the contract.
+    ("contract", &[10, 19, 20, 21]),
 ];
 /// Test needs a second or more for each of these, so only the long form has them.
 const SLOW: [usize; 5] = [12, 13, 16, 20, 21];
@@ -52,7 +52,7 @@ fn each_level_has_its_texts_and_links() {
         assert!(lessons().any(|lesson| lesson.id == level.lesson), "{id}");
         assert!(level.sequel.is_none_or(|name| gallery().iter().any(|entry| entry.name == name)), "{id}");
         assert!(scenario.settings.code().contains(level.start), "{id}");
-        assert_eq!(scenario.settings.task().is_none(), scenario.requests().is_empty(), "{id}");
+        assert!(scenario.settings.task().is_some(), "{id}");
         assert!(titles.insert(scenario.title.en), "{id}: marking tells levels apart by their titles");
     }
 }

@@ -55,7 +55,7 @@ pub fn assert_link_replays(name: &str, finding: TestFinding) {
 #[test]
 fn every_faulty_script_fails_in_a_short_run_that_its_link_replays() {
     let faulty = expected("fails");
-    assert_eq!(faulty.len(), 46);
+    assert_eq!(faulty.len(), 36);
     for (name, properties) in faulty.iter().filter(|(name, _)| is_long() || name != "paxos-stale-votes.paxos") {
         let scenario = script(name);
         let finding = tested(&scenario, TEST_SEED, TEST_WORK).expect(name);

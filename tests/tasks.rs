@@ -12,7 +12,7 @@ use paxos_playground::scenario::{Scenario, format, parse};
 use paxos_playground::session::{LinkOptions, Session, TestEvidence};
 
 /// One script for each plot and for each kind of progress.
-const QUICK: [&str; 8] = [
+const QUICK: [&str; 7] = [
     "raft-figure-8.js",
     "raft-stale-vote.js",
     "raft-match-not-reset.js",
@@ -20,7 +20,6 @@ const QUICK: [&str; 8] = [
     "raft-only-first-slot.js",
     "store-deposed-read.js",
     "own-slot.js",
-    "guessed-value.js",
 ];
 
 /// Every server keeps a store of its own.
@@ -105,6 +104,13 @@ fn null_is_a_no_op_only_in_a_log() {
 }
 
 #[test]
+fn an_election_needs_a_majority_even_if_no_term_is_shared() {
+    let code = "function onStart(node) { node.setTimer('t'); }\nfunction onTimer(node) { node.lead(node.id); }";
+    assert_holds("task election\nrun\nexpect one-leader holds\nexpect majority broken", code);
+    assert_holds("run\nexpect contract holds", code);
+}
+
+#[test]
 fn a_client_queues_its_requests_and_retries_at_the_next_server() {
     let lines = "task store\ncrash n1\npropose c1 \"x = 1\"\npropose c1 \"x=2\"\npropose c1 \"x\"\nexpect progress broken\n\
         run 2000\nexpect c1 answered 3\nexpect c1 told \"2\"\nexpect linearizable holds\nexpect progress holds";
@@ -114,11 +120,11 @@ fn a_client_queues_its_requests_and_retries_at_the_next_server() {
 #[test]
 fn one_sentence_says_which_replies_contradict_each_other() {
     let constant = |result: &str| format!("function onRequest(node, _, request) {{ node.reply(request, {result}); }}");
-    let earlier = "although c1 had already been told that x=1 replaced no value.";
+    let earlier = "although c1 had already been told that x=1 was done.";
     for (second, code, expected) in [
-        ("at 50 propose c2 \"x?\"", UNREPLICATED, format!("c2 read no value from x, {earlier}").as_str()),
-        ("at 50 propose c2 \"x=2\"", UNREPLICATED, &format!("c2 was told that x=2 replaced no value, {earlier}")),
-        ("at 10 propose c2 \"x=2\"", UNREPLICATED, "although c1 was told that x=1 replaced no value."),
+        ("at 50 propose c2 \"x?\"", UNREPLICATED, format!("c2 read null from x, {earlier}").as_str()),
+        ("at 50 propose c2 \"x=2\"", UNREPLICATED, &format!("c2 was told that x=2 replaced null, {earlier}")),
+        ("at 10 propose c2 \"x=2\"", UNREPLICATED, "although c1 was told that x=1 replaced null."),
         ("", &constant("1"), "x=1 replaced “1”, so the write ran twice"),
         ("", &constant("'ok'"), "x=1 replaced “ok”, which no client wrote"),
     ] {

@@ -21,6 +21,7 @@ catalogue! {
         contract_about: "The code throws nothing, stays within its limits, and does the same on every replay. Its assertions hold, and a store is linearizable." | "代码不抛出异常，不超出限制，每次重放的行为都相同；断言都成立，存储满足线性一致性。",
         contract_broken: "The code is refused" | "代码被拒绝",
         not_linearizable: "The store is not linearizable" | "存储不满足线性一致性",
+        no_majority: "A leader has no majority" | "领导者没有得到多数派支持",
         assertion_fails: "An assertion fails" | "断言失败",
         holds: "Nothing is broken" | "没有性质被违反",
         stopped: "The code broke its contract, so the run has stopped." | "代码违反了约定，运行已经停止。",
@@ -45,11 +46,12 @@ catalogue! {
         other_run: "With this code, the run takes another course: {text}" | "代码改了，运行也就不同了：{text}",
         more_steps: "and {count} more" | "还有 {count} 项",
         no_op: "a no-op" | "空操作",
-        no_value: "no value" | "空值",
+        no_value: "null" | "空值",
         read: "{client} read {found} from {key}" | "{client} 从 {key} 读到了{found}",
         had_read: "{client} had already read {found}" | "{client} 此前已经读到了{found}",
         wrote: "{client} was told that {key}={value} replaced {found}" | "{client} 被告知 {key}={value} 覆盖了{found}",
         had_written: "{client} had already been told that {key}={value} replaced {found}" | "{client} 此前已被告知 {key}={value} 覆盖了{found}",
+        had_finished: "{client} had already been told that {key}={value} was done" | "{client} 此前已被告知 {key}={value} 已完成",
         although: "{last}, although {witness}." | "{witness}，可是 {last}。",
         never_written: "{last}, which no client wrote." | "{last}，但没有客户端写过这个值。",
         not_the_old_value: "{last}, which no client wrote: a write must return the key’s old value." | "{last}，但没有客户端写过这个值：写操作必须返回键的旧值。",
@@ -61,7 +63,7 @@ catalogue! {
 /// Describes the evidence against a user's code.
 pub fn code_violation_text(lang: Lang, violation: &CodeViolation) -> String {
     let words = CodeWords::of(lang);
-    let short = |value: &Value| shortened(value.as_str(), 60);
+    let short = |value: &Value| shortened(&value.readable(), 80);
     let in_slot = |slot, text| if slot > 0 { fill(words.in_slot, &[("slot", &slot), ("text", &text)]) } else { text };
     match violation {
         CodeViolation::TwoDecided(one, other) => {
@@ -92,6 +94,7 @@ pub(crate) fn contract_verdict<'a>(lang: Lang, found: impl IntoIterator<Item = &
     match found.into_iter().find_map(Violation::broken_rule) {
         Some(ContractRule::Linearizable) => words.not_linearizable,
         Some(ContractRule::Assertion) => words.assertion_fails,
+        Some(ContractRule::Majority) => words.no_majority,
         _ => words.contract_broken,
     }
 }
@@ -100,7 +103,9 @@ pub(crate) fn contract_verdict<'a>(lang: Lang, found: impl IntoIterator<Item = &
 pub(super) fn rule_fact(lang: Lang, rule: ContractRule, holds: bool) -> &'static str {
     match (rule, holds) {
         (ContractRule::Linearizable, true) => lang.pick("The store is linearizable", "存储满足线性一致性"),
-        (ContractRule::Linearizable, false) => lang.pick("The store is not linearizable", "存储不满足线性一致性"),
+        (ContractRule::Linearizable, false) => CodeWords::of(lang).not_linearizable,
+        (ContractRule::Majority, true) => lang.pick("Every leader has a majority", "每个领导者都得到了多数派支持"),
+        (ContractRule::Majority, false) => CodeWords::of(lang).no_majority,
         (_, true) => lang.pick("No assertion has failed", "没有断言失败"),
         (_, false) => lang.pick("An assertion has failed", "有断言失败"),
     }
@@ -114,6 +119,8 @@ pub(super) fn anomaly_text(lang: Lang, anomaly: &Anomaly) -> String {
             (None, false) => words.read,
             (None, true) => words.had_read,
             (Some(_), false) => words.wrote,
+            // The replaced value matters only if it orders two writes.
+            (Some(_), true) if last.found.is_none() => words.had_finished,
             (Some(_), true) => words.had_written,
         };
         let quoted = |found: &Value| format!("“{}”", shortened(found.as_str(), 60));

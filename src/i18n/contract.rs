@@ -78,6 +78,7 @@ fn rule_words(rule: ContractRule) -> (&'static str, &'static str) {
         ContractRule::TooMuchWork => ("The code has done too much work. One run may take as much as 100,000 ordinary calls.", "代码的工作量太大。一次运行最多相当于 100,000 次普通调用。"),
         ContractRule::Linearizable => ("No order of the requests explains the replies.", "请求无论怎样排序，都解释不了这些回复。"),
         ContractRule::Assertion => ("An assertion failed: “{detail}”.", "断言失败：“{detail}”。"),
+        ContractRule::Majority => ("{detail} starts to lead a term, although it has not heard from a majority.", "{detail} 还没有收到多数派的消息，就开始领导一个任期。"),
         ContractRule::NoClient => ("There is no client {detail} to reply to. node.reply needs “task store”, and the third argument of onRequest.", "没有可以回复的客户端 {detail}。node.reply 需要“task store”，以及 onRequest 的第三个参数。"),
         ContractRule::BadReply => ("node.reply takes a request first, and not {detail}. With “task store”, that is the third argument of onRequest; keep it until you reply.", "node.reply 的第一个参数是请求，不能是 {detail}。在“task store”下，它是 onRequest 的第三个参数；请把它保留到回复时。"),
         ContractRule::BadShow => ("node.show cannot draw {detail}. It takes an object in which role is a string, log is an array, and term, first and commit are whole numbers.", "node.show 画不出 {detail}。它的参数是对象，其中 role 是字符串，log 是数组，term、first 和 commit 是整数。"),

@@ -66,7 +66,7 @@ fn setting(word: &str) -> Help {
         "heartbeat" => ("The ticks between a leader’s heartbeats", "领导者两次心跳之间的拍数"),
         "deadline" => ("How long a client waits before it retries", "客户端重试前等待的时长"),
         "silent-cuts" => ("A cut link closes no connection", "切断链路不会关闭连接"),
-        "task" => ("What the code must implement: a value, a log or a store", "代码要实现什么：一个值、日志或存储"),
+        "task" => ("What the code must implement, such as a log", "代码要实现什么，例如日志"),
         "backoff" => ("The wait after a refusal", "被拒绝后的等待时间"),
         "learning" => ("How servers learn the chosen value", "服务器如何获知选定的值"),
         "window" => ("The most slots that a leader has open", "领导者最多同时处理的槽位数"),
@@ -136,6 +136,7 @@ fn fact(word: &str) -> Help {
     Some(match word {
         "decided" => ("The server’s code has decided this value", "服务器的代码已决定这个值"),
         "linearizable" => ("One order of the requests explains all replies", "存在一种请求顺序，能解释所有回复"),
+        "majority" => ("Each leader has heard from a majority", "每个领导者都收到过多数派的消息"),
         "assertion" => ("No console.assert in the code has failed", "代码中的 console.assert 都没有失败"),
         "progress" => (
             "The server that was asked has decided, or a leader has lasted",

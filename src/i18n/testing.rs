@@ -18,6 +18,8 @@ catalogue! {
             | "所有状态都要以普通对象和数组的形式放在 `node.memory` 或磁盘里，顶层变量不能改变。这里没有时钟，也没有 `Math.random`，不过定时器本身就是随机的。",
         help_test_value: "**Test** checks that all decisions are the same requested value, whatever their slots. Some runs also end the faults, though a minority may stay down. Then a server that is asked must decide."
             | "**测试**会检查：不论槽位，所有决定都是同一个被请求过的值。部分运行还会停止制造故障（少数服务器可能一直宕机），此后收到请求的服务器必须作出决定。",
+        help_test_election: "**Test** checks that no term has two leaders, and that a server hears from a majority, counting itself, before each term that it leads. Some runs also end the faults, though a minority may stay down. Then a leader must last."
+            | "**测试**会检查：同一任期没有两个领导者；服务器每次成为领导者之前，都收到过多数派（算上自己）的消息。部分运行还会停止制造故障（少数服务器可能一直宕机），此后必须有一个领导者维持下去。",
         help_test_log: "**Test** checks that the decisions for each slot are the same requested value, or `null` for a no-op, and that no term has two leaders. Some runs also end the faults, though a minority may stay down. Then Test offers a new value to one server after another, so a follower may ignore it. Every running server must decide that value and all earlier ones."
             | "**测试**会检查：每个槽位的决定都是同一个被请求过的值（或表示空操作的 `null`），同一任期没有两个领导者。部分运行还会停止制造故障（少数服务器可能一直宕机），然后把一个新值依次交给各台服务器，所以跟随者可以不理会。每台运行中的服务器都必须决定这个值以及之前所有的值。",
         help_clients: "**Clients** are built in. `value` is a write such as `x=1`, or a read such as `x?`; other keys work alike. Both return the string that the key held before, or `null`. `request` is plain data with the fields `client` and `number`. A client counts from 1, and sends its one open request to server after server until any of them replies. So a follower may ignore a request, and copies can arrive late."
@@ -105,8 +107,8 @@ pub(crate) fn handlers(lang: Lang) -> [ContractItem; 4] {
         item(
             "onRequest",
             "(node, value, request)",
-            "A client asks for a value; only a store gets a request",
-            "客户端请求一个值；只有键值存储才有 request",
+            "A client asks for a value; in a store, request identifies it for node.reply",
+            "客户端请求一个值；在键值存储中，request 供 node.reply 使用",
         ),
         item(
             "onMessage",
@@ -146,8 +148,8 @@ pub(crate) fn node_members(lang: Lang) -> [ContractItem; 14] {
         item(
             "setTimer",
             "(name, \"short\"?)",
-            "Fires once, after 1 to 2 timeouts, or a quarter if short",
-            "1 到 2 个超时周期后触发一次；short 为四分之一个",
+            "Fires once, after 1 to 2 timeouts, or a quarter if short; setting it again restarts it",
+            "1 到 2 个超时周期后触发一次；short 为四分之一个；再次设置会重新计时",
         ),
         item("cancelTimer", "(name)", "Stops that timer", "取消这个定时器"),
         item(

@@ -47,7 +47,7 @@ pub(crate) fn with_code(text: &str, code: &str) -> String {
 
 pub(super) fn read_task(rest: &mut TokenCursor<'_>) -> ParseResult<CodeTask> {
     use ExpectedInput::Word;
-    rest.choice(&[Word("value"), Word("log"), Word("store")], CodeTask::from_word)
+    rest.choice(&[Word("value"), Word("log"), Word("store"), Word("election")], CodeTask::from_word)
 }
 
 impl Settings {

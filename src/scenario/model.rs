@@ -2,7 +2,7 @@
 
 use super::ScenarioProtocol;
 use super::ast::{Election, Scenario, Settings, Statement};
-use crate::engine::node::{NodeId, Value};
+use crate::engine::node::{CodeTask, NodeId, Value};
 use crate::engine::search::{Cluster, MAX_REQUESTS, Question, SearchBudget};
 use crate::engine::sim::{Command, FaultProfile, Setup};
 use crate::engine::world::{NetworkKind, World};
@@ -68,6 +68,11 @@ impl Scenario {
     /// Returns the requests of the body. See [`requests_of`].
     pub fn requests(&self) -> Vec<(NodeId, Value)> {
         requests_of(self.commands())
+    }
+
+    /// Whether the scenario's code must elect a leader, instead of serving requests.
+    pub fn is_election(&self) -> bool {
+        self.settings.task().map_or_else(|| self.requests().is_empty(), |task| task == CodeTask::Election)
     }
 
     /// Returns the scenario's `allow` plus the faults in its body.

@@ -28,9 +28,8 @@ async fn time_folder(page: &Page, url: &str, folder: &str) -> Result<()> {
             text = format!("paxos 1\nprotocol script\ntask {task}\nrun 1\ncode\n{text}");
         }
         let (seconds, title) = test(page, url, &text).await?;
-        let name = file.rsplit('/').next().unwrap_or(file);
-        println!("{seconds:5.1} s  {name:34}{title}");
-        ensure!(title.starts_with("No failure") == verdict.starts_with("passes"), "{name} has the wrong verdict");
+        println!("{seconds:5.1} s  {file:34}{title}");
+        ensure!(title.starts_with("No failure") == verdict.starts_with("passes"), "{file} has the wrong verdict");
         failures.extend(verdict.starts_with("fails").then_some(seconds));
     }
     failures.sort_by(f64::total_cmp);

@@ -34,9 +34,10 @@ nodes crash, even between two effects. Every step is checked for agreement, vali
 
 Some of the runs also check progress. The faults end, though a minority may stay down. The rest
 depends on --task, or else on the scenario's setting “task”:
-  value  all decisions agree, whatever their slots; a node that is asked decides in 100 timeouts
-  log    null is a no-op; every running node decides a new value, without gaps, in 50 timeouts
-  store  the replies to built-in clients are linearizable, and each comes in 50 timeouts
+  value     all decisions agree, whatever their slots; an asked node decides in 100 timeouts
+  log       null is a no-op; every running node decides a new value, without gaps, in 50 timeouts
+  store     the replies to built-in clients are linearizable, and each comes in 50 timeouts
+  election  each leader has heard from a majority, and one lasts five timeouts
 Without a task, a node that is asked must decide if the scenario has a “propose”. Otherwise a leader
 must last five timeouts. The scenario's other lines and settings do not matter.
 
@@ -51,7 +52,7 @@ JSON:
              "scenario": "paxos 1\n…", "link": "#p1.…"}}
   verdict is "passes" if nothing was found, "fails", "refused" or "cancelled". For refused code,
   property is "contract", and found also has "rule" and the "line" within the code. A run can also
-  fail with the property "linearizable" or "assertion".
+  fail with the property "linearizable", "assertion" or "majority".
   If one step is to blame, found also has "misstep": {"step": 7, "node": "n2", "what": "…",
   "line": 133, "source": "node.save(…);"}. For a crash, line and source are null.
 
@@ -73,8 +74,8 @@ pub struct TestArgs {
     /// Use this JavaScript file in place of the scenario's code
     #[arg(long, value_name = "FILE.js", value_hint = ValueHint::FilePath)]
     code: Option<OsString>,
-    /// What the code must implement [default: the scenario's task]
-    #[arg(long, value_parser = PossibleValuesParser::new(["value", "log", "store"]).try_map(named_task))]
+    /// What the code must implement: value, log, store or election
+    #[arg(long, hide_possible_values = true, value_parser = PossibleValuesParser::new(["value", "log", "store", "election"]).try_map(named_task))]
     task: Option<CodeTask>,
     /// Draw other runs than the page does
     #[arg(long, value_name = "S", default_value_t = TEST_SEED, value_parser = number(0, u64::MAX))]
@@ -268,6 +269,7 @@ impl TestReport {
             Some(line) => format!("the code is refused at its line {line}."),
             None if found.property == "linearizable" => "the store is not linearizable.".to_owned(),
             None if found.property == "assertion" => "an assertion fails.".to_owned(),
+            None if found.property == "majority" => "a leader has no majority.".to_owned(),
             None => format!("{} is broken.", found.property),
         };
         let (why, moves) = (printable(&found.why), counted(found.moves, "move"));
@@ -285,7 +287,7 @@ impl TestReport {
         let goal = match scenario.settings.task() {
             Some(CodeTask::Log) => "new decisions at every running node",
             Some(CodeTask::Store) => "a reply to every client",
-            None if scenario.requests().is_empty() => "a lasting leader",
+            _ if scenario.is_election() => "a lasting leader",
             _ => "a decision",
         };
         format!("Tried 3 to 5 nodes with {faults}; {} runs also required {goal}", grouped(self.progress_checks))

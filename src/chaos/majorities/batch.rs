@@ -84,8 +84,8 @@ impl<P: Liveness> Batch<P> {
         // A single decision has few states, so one large cache serves it best.
         let (method, budget) = match cluster.task() {
             None => (Method::BareMajorities, TEST_WORK),
-            Some(CodeTask::Value) if index == 0 => (Method::BareMajorities, TEST_WORK / 20 * 19),
-            Some(CodeTask::Value) => (Method::Partitions, TEST_WORK / 500),
+            Some(CodeTask::Value | CodeTask::Election) if index == 0 => (Method::BareMajorities, TEST_WORK / 20 * 19),
+            Some(CodeTask::Value | CodeTask::Election) => (Method::Partitions, TEST_WORK / 500),
             Some(CodeTask::Log) if index % 5 == 4 => (Method::BareMajorities, LOG_BATCH_WORK),
             Some(_) => (Method::Plots, LOG_BATCH_WORK),
         };

@@ -79,9 +79,7 @@ pub struct CachedCluster<P: Liveness> {
 impl<P: Liveness> CachedCluster<P> {
     pub fn new(scenario: &Scenario) -> Self {
         let mut cluster = Self {
-            has_requests: P::NAME.spec().needs_requests
-                || scenario.settings.task().is_some()
-                || !scenario.requests().is_empty(),
+            has_requests: P::NAME.spec().needs_requests || !scenario.is_election(),
             has_leaders: false,
             order: std::array::from_fn(|index| index),
             work: 0,
@@ -170,16 +168,19 @@ impl<P: Liveness> CachedCluster<P> {
 
     /// Returns the value of that request. A log never gets the same one again.
     pub fn value(&self, count: usize) -> Value {
-        let name = VALUES[self.order[count % VALUES.len()]];
-        match count / VALUES.len() {
-            lap @ 1.. if self.keeps_log() => Value::new_unchecked(&format!("{name}{}", lap + 1)),
-            _ => Value::new_unchecked(name),
+        match self.shuffled(count) {
+            index if index >= VALUES.len() && self.keeps_log() => Value::new_unchecked(&format!("v{}", index + 1)),
+            index => Value::new_unchecked(VALUES[index % VALUES.len()]),
         }
+    }
+
+    fn shuffled(&self, count: usize) -> usize {
+        count - count % VALUES.len() + self.order[count % VALUES.len()]
     }
 
     /// Like [`Self::value`], for a store.
     pub fn operation(&self, key: char, is_read: bool, count: usize) -> Value {
-        let number = count - count % VALUES.len() + self.order[count % VALUES.len()] + 1;
+        let number = self.shuffled(count) + 1;
         Value::new_unchecked(&if is_read { format!("{key}?") } else { format!("{key}={number}") })
     }
 

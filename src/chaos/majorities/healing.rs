@@ -103,7 +103,8 @@ pub fn partition<P: Liveness>(run: &mut Run, cluster: &mut CachedCluster<P>, dic
                 true => (dice.pick(&servers), cluster.value(run.requests)),
                 false => (dice.pick(&clients), cluster.operation('x', dice.chance(40), run.requests)),
             };
-            if (timeout < 4 || timeout % 8 == 0) && !(node.is_client() && cluster.is_waiting(run, node, &value)) {
+            let is_due = cluster.has_requests && (timeout < 4 || timeout % 8 == 0);
+            if is_due && !(node.is_client() && cluster.is_waiting(run, node, &value)) {
                 clock.make(cluster.action_id(Action::Request(node, value)), run, cluster);
             }
             clock.pass_timeout(run, cluster);

@@ -108,6 +108,11 @@ pub struct ContractError {
 }
 
 impl ContractError {
+    /// Whether the editor should show the error. A failure without a line concerns the whole run.
+    pub(crate) fn blames_code(&self) -> bool {
+        self.line > 0 || !self.rule.is_property()
+    }
+
     pub(crate) fn of(rule: ContractRule) -> Self {
         Self { rule, line: 0, column: 0, detail: String::new(), anomaly: None }
     }

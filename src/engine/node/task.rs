@@ -10,6 +10,8 @@ pub enum CodeTask {
     Log,
     /// A linearizable key-value store with built-in clients.
     Store,
+    /// A lasting leader. Each leader must have heard from a majority.
+    Election,
 }
 
 impl CodeTask {
@@ -19,14 +21,15 @@ impl CodeTask {
             Self::Value => "value",
             Self::Log => "log",
             Self::Store => "store",
+            Self::Election => "election",
         }
     }
 
     pub(crate) fn keeps_log(self) -> bool {
-        self != Self::Value
+        matches!(self, Self::Log | Self::Store)
     }
 
     pub fn from_word(word: &str) -> Option<Self> {
-        [Self::Value, Self::Log, Self::Store].into_iter().find(|task| task.word() == word)
+        [Self::Value, Self::Log, Self::Store, Self::Election].into_iter().find(|task| task.word() == word)
     }
 }

@@ -408,6 +408,8 @@ keywords! {
         Linearizable = "linearizable",
         /// A `console.assert` failed.
         Assertion = "assertion",
+        /// In an election, a node led without having heard from a majority.
+        Majority = "majority",
         /// The code replied to a client that the cluster lacks.
         NoClient = "no-client",
         BadReply = "bad-reply",
@@ -425,7 +427,7 @@ keywords! {
 }
 
 impl ContractRule {
-    pub(crate) const PROPERTIES: [Self; 2] = [Self::Linearizable, Self::Assertion];
+    pub(crate) const PROPERTIES: [Self; 3] = [Self::Linearizable, Self::Assertion, Self::Majority];
 
     /// Whether a breach is a failure of the algorithm, like a broken agreement. Any other breach refuses the code.
     pub fn is_property(self) -> bool {

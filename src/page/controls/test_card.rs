@@ -100,7 +100,8 @@ impl Tester {
                 let (finding, evidence, misstep) = &**found;
                 let open = self.opener(finding.clone(), evidence.clone());
                 let misstep = misstep.as_ref().map(|it| pointer(&self.playground, it, lang, open.clone()));
-                let is_refused = matches!(evidence, TestEvidence::Violation(it) if it.broken_rule().is_some_and(|rule| !rule.is_property()));
+                let is_refused = matches!(evidence, TestEvidence::Violation(it)
+                    if it.broken_rule().is_some_and(|rule| !rule.is_property()));
                 let size = fill(words.found, &[("nodes", &finding.scenario.settings.node_count)]);
                 let body = html! { <p>{evidence_text(lang, evidence)}if !is_refused { {lang.pick(" ", "")}<span class="dim">{size}</span> }</p> };
                 let watch = (finding.moves > 0 || !is_refused).then(|| self.watch_button(words, open));
@@ -140,7 +141,7 @@ impl Tester {
         let onclick = self.playground.callback(move |playground| {
             open.emit(());
             playground.play();
-            platform::focus("stage");
+            platform::reveal("stage");
         });
         html! { <button type="button" class="button" {onclick}>{icon(Icon::Play)}{words.watch}</button> }
     }
@@ -174,7 +175,7 @@ fn tried(lang: Lang, scenario: &Scenario, progress: &TestProgress) -> String {
     let goal = match scenario.settings.task() {
         Some(CodeTask::Log) => words.must_log,
         Some(CodeTask::Store) => words.must_reply,
-        None if scenario.requests().is_empty() => words.must_elect,
+        _ if scenario.is_election() => words.must_elect,
         _ => words.must_decide,
     };
     let tried = with_protocol!(scenario.settings.protocol, P => P::test_summary(lang));

@@ -39,7 +39,7 @@ pub use reason::{Call, Deed, Handler, Reason};
 use self::client::Client;
 use crate::engine::node::{
     Access, Ballot, Canonical, ClientStep, CodeTask, ContractError, ContractRule, Data, Effect, Effects, Input,
-    InternedText, Label, NodeId, Observation, Protocol, Renamed, Roster, Slot, TimerName, TimerPurpose, Value,
+    InternedText, Label, NodeId, Observation, Protocol, Renamed, Roster, Set, Slot, TimerName, TimerPurpose, Value,
 };
 use crate::protocols::log::{KeyValue, StateMachine};
 
@@ -59,6 +59,10 @@ pub struct Config {
 impl Config {
     fn is_store(&self) -> bool {
         self.task == Some(CodeTask::Store)
+    }
+
+    fn nobody_heard(&self) -> Option<Set<NodeId>> {
+        (self.task == Some(CodeTask::Election)).then(Set::default)
     }
 
     /// Returns the nodes that run the code.
@@ -108,6 +112,9 @@ pub struct ScriptNode {
     shown: Option<Data>,
     #[canonical(skip_if = Option::is_none)]
     client: Option<Client>,
+    /// In an election, the other nodes that this one has heard from since it last led. It is unknown after a restart.
+    #[canonical(skip_if = Option::is_none)]
+    heard: Option<Set<NodeId>>,
 }
 
 impl ScriptNode {
@@ -121,6 +128,7 @@ impl ScriptNode {
             leads: None,
             shown: None,
             client: None,
+            heard: None,
         }
     }
 
@@ -163,6 +171,16 @@ impl ScriptNode {
         }
     }
 
+    fn lead(&mut self, config: &Config, term: u64, out: &mut Effects<Self>) {
+        self.leads = Some(term);
+        out.explain(Reason::Did(Deed::Led(term)));
+        let heard = std::mem::replace(&mut self.heard, config.nobody_heard());
+        if heard.is_some_and(|others| others.len() < usize::from(config.node_count / 2)) {
+            let error = ContractError { detail: self.id.to_string(), ..ContractError::of(ContractRule::Majority) };
+            out.explain(Reason::Refused(error));
+        }
+    }
+
     /// The explanation follows its effect, so that a crash before the effect leaves it out too.
     fn perform(&mut self, config: &Config, deed: Deed, out: &mut Effects<Self>) {
         let id = self.id;
@@ -192,8 +210,8 @@ impl ScriptNode {
                 self.decided = Some((*slot, value.clone()));
                 out.decide(*slot, value.clone());
             }
-            Deed::Led(term) => self.leads = Some(*term),
-            Deed::Noted(_) => {}
+            Deed::Led(term) if self.leads != Some(*term) => return self.lead(config, *term, out),
+            Deed::Led(_) | Deed::Noted(_) => {}
         }
         out.explain(Reason::Did(deed));
     }
@@ -255,7 +273,7 @@ impl Protocol for ScriptNode {
         };
         if effects.iter().any(is_visible) {
             out.set_timer(Timer::Start, 1);
-            return Self::new(id, Data::default());
+            return Self { heard: config.nobody_heard(), ..Self::new(id, Data::default()) };
         }
         for effect in effects {
             match effect {
@@ -265,7 +283,7 @@ impl Protocol for ScriptNode {
                 _ => {}
             }
         }
-        started
+        Self { heard: config.nobody_heard(), ..started }
     }
 
     fn handle(&mut self, config: &Config, input: Input<Self>, out: &mut Effects<Self>) {
@@ -275,7 +293,10 @@ impl Protocol for ScriptNode {
             self.start(config, out);
         }
         match input {
-            Input::Deliver { from, message } => self.step(config, Handler::Message(from, message), out),
+            Input::Deliver { from, message } => {
+                self.heard.iter_mut().for_each(|heard| _ = heard.insert(from));
+                self.step(config, Handler::Message(from, message), out);
+            }
             Input::Fire(Timer::Long(name) | Timer::Short(name)) => self.step(config, Handler::Timer(name), out),
             Input::Request(value) => self.step(config, Handler::Request(value), out),
             Input::Fire(Timer::Start) | Input::Closed { .. } => {}

@@ -56,7 +56,7 @@ impl ScenarioProtocol for ScriptNode {
         let world = state.world();
         let mut running = world.ids().filter_map(|id| world.running_node(id));
         let has_progress = match (&state.oversight.asked, world.config().task) {
-            (None, _) => state.oversight.highest_term.is_some_and(has_lasted),
+            (None, _) | (_, Some(CodeTask::Election)) => state.oversight.highest_term.is_some_and(has_lasted),
             (Some((_, value)), Some(CodeTask::Log)) => {
                 running.all(|node| node.id.is_client() || world.ledger().lag(node.id, value).is_none())
             }

@@ -4,7 +4,7 @@
 
 use super::entry::{Entry, Fields, TERM, number};
 use super::{Config, ScriptNode};
-use crate::engine::node::{CodeTask, Data, Effects, NodeId, Protocol, Slot};
+use crate::engine::node::{Data, Effects, NodeId, Protocol, Slot};
 use crate::engine::world::{NodeHost, World};
 use crate::session::CustomRole;
 use std::collections::BTreeMap;
@@ -54,7 +54,7 @@ impl Sketch {
             .or_else(|| memory.find("isleader leading leader", role_of_flag));
         let expects_log = match config.task {
             None => role.is_some() || term.is_some(),
-            task => task != Some(CodeTask::Value),
+            Some(task) => task.keeps_log(),
         };
         let snapshot = disk.find(SNAPSHOT_END, number).or_else(|| disk.find("snapshot", snapshot_end));
         let first =

@@ -27,11 +27,12 @@ impl BodyReader<'_> {
         ));
         let runs_code = self.settings.protocol.runs_code();
         let of_code = with_protocol!(self.settings.protocol, P => {
-            &[Word("chosen"), Word("nothing"), Word("slot"), Node, ExpectedInput::Property(P::NAME), Word("progress"),
-                Word("assertion"), Word("linearizable")]
+            &[Word("majority"), Word("chosen"), Word("nothing"), Word("slot"), Node, ExpectedInput::Property(P::NAME),
+                Word("progress"), Word("assertion"), Word("linearizable")]
         });
-        // Without a store's clients, `linearizable` would always hold.
-        let of_code = &of_code[..of_code.len() - usize::from(!self.is_store())];
+        // The first and the last word each belong to one task. Elsewhere they would always hold.
+        let first = usize::from(self.settings.task() != Some(CodeTask::Election));
+        let of_code = &of_code[first..of_code.len() - usize::from(!self.is_store())];
         let subject_words = if runs_code { of_code } else { subject_words };
         if runs_code && rest.accept("progress") {
             return Ok(Expectation::Progress(holds_or_broken(rest)?));

@@ -134,7 +134,7 @@ impl Session {
         let has_contract = Property::of(self.scenario.settings.protocol).contains(&Property::Contract);
         let properties = has_contract.then(|| self.view_at(usize::MAX).properties)?;
         properties.into_iter().find_map(|status| match status.breach? {
-            Violation::Code(CodeViolation::Refused(_, error)) if error.anomaly.is_none() => Some(error),
+            Violation::Code(CodeViolation::Refused(_, error)) if error.blames_code() => Some(error),
             _ => None,
         })
     }

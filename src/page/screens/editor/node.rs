@@ -130,7 +130,7 @@ fn acts(shown: &DisplayedRun, lang: Lang) -> Vec<(u32, String)> {
 fn refusal(tester: &Tester, editor: &Editor, lang: Lang) -> Option<LineProblem> {
     let (_, TestReport::Found(found)) = tester.latest()? else { return None };
     let TestEvidence::Violation(Violation::Code(CodeViolation::Refused(_, error))) = &found.1 else { return None };
-    error.anomaly.is_none().then(|| of_refusal(&editor.text, error, lang))
+    error.blames_code().then(|| of_refusal(&editor.text, error, lang))
 }
 
 fn status(editor: &Editor, words: &CodePaneWords) -> Html {
@@ -170,6 +170,7 @@ fn help(scenario: &str, lang: Lang) -> Html {
     let about_task: &[&str] = match parse(scenario).ok().and_then(|it| it.settings.task()) {
         None => &[words.help_test],
         Some(CodeTask::Value) => &[words.help_test_value],
+        Some(CodeTask::Election) => &[words.help_test_election],
         Some(CodeTask::Log) => &[words.help_test_log],
         Some(CodeTask::Store) => &[words.help_clients, words.help_test_store],
     };
