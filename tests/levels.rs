@@ -71,7 +71,7 @@ fn each_sample_run_plays_with_the_start_and_with_the_solution() {
 fn each_start_fails() {
     for (number, level) in (1..).zip(levels()).filter(|(number, _)| is_long() || !SLOW.contains(number)) {
         let (expected, _) = FAILURES.iter().find(|(_, numbers)| numbers.contains(&number)).expect(level.id);
-        assert_eq!(failure(&start(level), 2 * TEST_WORK), Some(*expected), "{}", level.id);
+        assert_eq!(failure(&start(level), TEST_WORK), Some(*expected), "{}", level.id);
     }
 }
 
@@ -82,7 +82,7 @@ fn each_distinct_solution_passes() {
         let scenario = solved(level);
         let code: Vec<_> = scenario.settings.code().lines().filter(|line| !line.starts_with("//")).collect();
         if tested.insert(code) {
-            assert_eq!(failure(&scenario, usual_or_long(TEST_WORK / 50, 2 * TEST_WORK)), None, "{}", level.id);
+            assert_eq!(failure(&scenario, usual_or_long(TEST_WORK / 50, TEST_WORK)), None, "{}", level.id);
         }
     }
 }
@@ -93,6 +93,6 @@ fn no_level_is_passed_by_deciding_or_replying_alone() {
         if (request) node.reply(request, null); else node.decide(value, node.id);
     }";
     for level in levels().iter().step_by(usual_or_long(7, 1)) {
-        assert!(failure(&with_code(level, code), 2 * TEST_WORK).is_some(), "{}", level.id);
+        assert!(failure(&with_code(level, code), TEST_WORK).is_some(), "{}", level.id);
     }
 }

@@ -114,9 +114,11 @@ impl NodeTest {
 
     /// Plays runs until about this much more work is done. Returns the verdict once there is one.
     pub fn advance(&mut self, work: u64) -> Option<TestVerdict> {
-        let until = self.progress().work + work;
+        let until = self.progress().work.saturating_add(work);
         while self.passed.work < TEST_WORK {
-            match self.current.advance(until.saturating_sub(self.progress().work))? {
+            // The last batch ends a little after `TEST_WORK`, and callers expect a verdict by then.
+            let left = if until < TEST_WORK { until.saturating_sub(self.progress().work) } else { TEST_WORK };
+            match self.current.advance(left)? {
                 TestVerdict::FoundNothing => self.count_batch(self.current.progress()),
                 found => return Some(found),
             }
