@@ -26,7 +26,7 @@ pub struct Job(JobState);
 
 enum JobState {
     Plan(PlanJob),
-    Mark(CodeTest),
+    Mark(Box<CodeTest>),
     Done(JsValue),
 }
 
@@ -52,7 +52,7 @@ impl Job {
     /// Throws if the scenario is invalid or its protocol keeps a log.
     pub fn mark(text: &str, lang: &str) -> Result<Job, JsValue> {
         let test = CodeTest::new(&parse(text).map_err(error)?, TEST_SEED, Lang::from_tag(lang).unwrap_or_default());
-        Ok(Self(JobState::Mark(test.ok_or_else(|| error("this protocol has no test"))?)))
+        Ok(Self(JobState::Mark(test.map(Box::new).ok_or_else(|| error("this protocol has no test"))?)))
     }
 
     /// Returns true once the job has ended.
