@@ -109,6 +109,7 @@ pub struct ContractError {
 
 impl ContractError {
     /// Whether the editor should show the error. A failure without a line concerns the whole run.
+    #[cfg(feature = "page")]
     pub(crate) fn blames_code(&self) -> bool {
         self.line > 0 || !self.rule.is_property()
     }
