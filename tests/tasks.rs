@@ -86,7 +86,9 @@ fn no_correct_script_fails() {
 fn threads_change_nothing_but_the_time() {
     let script = text("", &code("store-forgotten-replies.js"));
     let [one, three] = ["1", "3"].map(|threads| {
-        let output = run_cli_with(&["test", "-", "--task", "store", "--json", "--threads", threads], script.as_bytes());
+        // With this seed, several batches pass first.
+        let arguments = ["test", "-", "--task", "store", "--seed", "2", "--json", "--threads", threads];
+        let output = run_cli_with(&arguments, script.as_bytes());
         assert_eq!(output.status, Some(EXPECTATION_FAILED), "{}", output.stderr);
         ["runs", "work", "found"].map(|field| one_object(&output.stdout)[field].clone())
     });

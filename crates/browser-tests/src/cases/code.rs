@@ -90,7 +90,7 @@ async fn a_test_finds_the_run_that_it_finds_natively(fixture: Fixture) -> Result
 
 async fn a_test_has_the_same_result_on_several_workers(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    let code = scripts::read("tests/scripts/lab/store-forgotten-replies.js")?;
+    let code = scripts::read("tests/scripts/lab/store-silent-retry.js")?;
     let test = json!({ "search": "test", "text": format!("paxos 1\nprotocol script\ntask store\ncode\n{code}") });
     let (alone, mut spread) = (on_workers(&page, &test, 1).await?, on_workers(&page, &test, 2).await?);
     let passed = std::mem::replace(&mut spread["workers"], json!([]));
