@@ -92,8 +92,8 @@ impl ChaosConfig {
     }
 
     /// Whether runs must make progress. False with `election oracle`, where each server is assigned a leader and the
-    /// assignments may never agree. Also false if nobody is asked, and for a user's log or store, whose progress
-    /// only *Test* checks.
+    /// assignments may never agree. Also false if no node gets a request, or if the task is a log or a store. Only
+    /// *Test* checks the progress of those tasks.
     pub fn demands_progress(&self) -> bool {
         let needs_retries = self.settings.task().is_some_and(CodeTask::keeps_log);
         self.settings.election != Election::Oracle && !self.asked.is_empty() && !needs_retries

@@ -1,7 +1,7 @@
 //! The building blocks of the `plots`: elect a node, give it a request, and let some of the others hear it.
 //!
-//! They rely on the contract alone: who sends to whom, the two lengths of timers, `lead` and `decide`. All chances are
-//! in percent. Once the run has failed, nothing more happens.
+//! They rely on the contract alone: senders and receivers, the two lengths of timers, `lead` and `decide`. All chances
+//! are in percent. Once the run has failed, nothing more happens.
 
 use super::cluster::{ActionId, CachedCluster};
 use super::dice::Dice;
