@@ -156,3 +156,31 @@ fn a_closed_stdout_is_not_an_error() {
         );
     }
 }
+
+#[test]
+fn a_file_for_another_verb_gets_the_right_command() {
+    let files = [
+        ("node.js", "function onStart() {}"),
+        ("task.paxos", "paxos 1"),
+        ("answers.csv", "name,link\ns01,https://example.org/#duel"),
+        ("zoo.cfg", "server.1=z1:2888:3888"),
+        ("my data/version-2/log.1", ""),
+    ];
+    let folder = crate::common::program::folder("wrong-verbs", &files);
+    for (arguments, tip) in [
+        (&["test", "node.js"][..], "paxos-playground test node.js --task value"),
+        (&["run", "node.js"], "paxos-playground test node.js --task value"),
+        (&["mark", "answers.csv", "task.paxos", "--csv"], "paxos-playground mark task.paxos answers.csv --csv"),
+        (&["run", "answers.csv"], "paxos-playground mark TASK answers.csv"),
+        (&["run", "duel", "--json"], "paxos-playground examples duel | paxos-playground run - --json"),
+        (&["check", "task"], "Did you mean “task.paxos”?"),
+        (&["check", "zoo.cfg"], "paxos-playground survive zoo.cfg"),
+        (&["zookeeper", "my data"], "paxos-playground data 'my data'"),
+        (&["run", "my data"], "paxos-playground data 'my data'"),
+        (&["zookeeper", "task.paxos"], "paxos-playground run task.paxos"),
+    ] {
+        let output = crate::common::program::program().current_dir(&folder).args(arguments).output().expect("a run");
+        let error = String::from_utf8_lossy(&output.stderr);
+        assert!(output.status.code() == Some(2) && error.trim_end().ends_with(tip), "{arguments:?}: {error}");
+    }
+}

@@ -96,6 +96,8 @@ fn the_extension_selects_the_format() {
         assert!(written(&format!("run.{}", format.ending), &[]) == written("run", &["--as", word]), "{word}");
     }
     assert!(written("run.PNG", &[]) == written("run", &["--as", "diagram", "--png"]));
+    assert!(written("run", &["--as", "png"]).starts_with(b"\x89PNG"));
+    assert!(written("run", &["--as", "svg"]) == written("run", &["--as", "diagram"]));
     assert!(written("run.json", &["--as", "mermaid"]).starts_with(b"sequenceDiagram"));
 }
 

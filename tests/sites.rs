@@ -173,3 +173,23 @@ fn survive_prints_rows_whose_links_play() {
     assert!(printed.contains("not a benchmark") && printed.contains("use 1+1+1"), "{printed}");
     assert_eq!(run_cli_with(&["survive", "-"], b"paxos 1").status, Some(BAD_INPUT));
 }
+
+#[test]
+fn survive_reads_a_configuration_and_asks_about_its_sites() {
+    let servers = "server.1=z1.fra.x:2888:3888\nserver.2=z2.fra.x:2888:3888\nserver.3=z3.ams.x:2888:3888\n";
+    let survive = |lines: &str, options: &[&str]| {
+        let text = format!("tickTime=100\n{servers}{lines}");
+        run_cli_with(&[&["survive", "-", "--seeds", "1"], options].concat(), text.as_bytes())
+    };
+    let asked = survive("", &[]);
+    assert!(asked.status == Some(BAD_INPUT) && asked.stdout.is_empty());
+    for part in ["fra (server.1, server.2)", "syncLimit 5", "Are these really your sites?", "--sites guessed"] {
+        assert!(asked.stderr.contains(part), "{}", asked.stderr);
+    }
+    assert!(survive("", &["--sites", "one"]).stdout.contains("survives losing any one server"));
+    assert!(survive("", &["--scenario"]).stdout.contains("site fra n1 n2 c1\n"));
+    assert!(survive("oraclePath=/o", &["--sites", "one"]).stderr.contains("There is no verdict"));
+    let counted = one_object(&survive("group.1=1:2\ngroup.2=3", &["--sites", "guessed", "--json"]).stdout);
+    assert_eq!(counted["answer"]["headline"], "This cluster stops if it loses group-1 or group-2.");
+    assert!(survive("syncLimit=x", &[]).stderr.contains("whole number"));
+}

@@ -45,7 +45,8 @@ pub mod order;
 pub mod panels;
 #[cfg(any(feature = "page", feature = "cli", feature = "checker"))]
 pub(crate) mod plan;
-#[cfg(feature = "page")]
+#[cfg(any(feature = "page", feature = "cli"))]
+#[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page shows the form"))]
 pub(crate) mod planner;
 pub mod problems;
 #[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page shows the table"))]

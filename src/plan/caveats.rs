@@ -13,6 +13,8 @@ pub(crate) type Group = Vec<(NodeId, u32)>;
 pub(crate) struct Caveats {
     /// Whether the sites come from host names, and the user has not confirmed them.
     pub has_guessed_sites: bool,
+    /// Whether the list is that of an etcd member that joined later. Further members may have joined since.
+    pub has_partial_list: bool,
     pub groups: Vec<Group>,
     /// The settings that change the answer and that nothing here simulates.
     pub unmodelled: Vec<String>,
@@ -29,6 +31,7 @@ impl Caveats {
         for line in comments.iter().filter_map(|comment| comment.trim().strip_prefix(PREFIX)).map(str::trim) {
             match line.split_once(' ').unwrap_or((line, "")) {
                 ("guessed", "") => caveats.has_guessed_sites = true,
+                ("partial", "") => caveats.has_partial_list = true,
                 ("group", members) if let Some(group) = members.split_whitespace().map(member).collect() => {
                     caveats.groups.push(group);
                 }
@@ -40,18 +43,22 @@ impl Caveats {
         caveats
     }
 
-    #[cfg(feature = "page")]
+    pub fn withholds_verdict(&self) -> bool {
+        self.has_guessed_sites || !self.unmodelled.is_empty()
+    }
+
+    #[cfg(any(feature = "page", feature = "cli"))]
     pub fn comments(&self) -> Vec<String> {
         let members = |group: &Group| group.iter().map(|(id, weight)| format!(" {id}:{weight}")).collect::<String>();
-        let guessed = self.has_guessed_sites.then(|| "guessed".to_owned());
+        let flags = [("guessed", self.has_guessed_sites), ("partial", self.has_partial_list)];
+        let flags = flags.into_iter().filter(|(_, is_set)| *is_set).map(|(word, _)| word.to_owned());
         let groups = self.groups.iter().map(|group| format!("group{}", members(group)));
         let unmodelled = self.unmodelled.iter().map(|setting| format!("unmodelled {setting}"));
-        guessed.into_iter().chain(groups).chain(unmodelled).map(|line| format!("{PREFIX} {line}")).collect()
+        flags.chain(groups).chain(unmodelled).map(|line| format!("{PREFIX} {line}")).collect()
     }
 
     /// Whether some voter still reaches a quorum by the rule of `QuorumHierarchical`: more than half of the weight in
     /// more than half of the groups that have any.
-    #[cfg_attr(not(feature = "checker"), allow(dead_code, reason = "only the page's worker counts groups"))]
     pub(super) fn leaves_a_quorum(&self, failure: Failure) -> bool {
         let weight = |group: &Group, counts: &dyn Fn(NodeId) -> bool| {
             group.iter().filter(|(id, _)| counts(*id)).map(|(_, weight)| u64::from(*weight)).sum::<u64>()

@@ -50,7 +50,7 @@ pub(super) struct Deployment {
 impl Deployment {
     pub fn of(scenario: &Scenario) -> Result<Self, PlanError> {
         let (given, caveats) = (&scenario.settings, Caveats::read(&scenario.head_comments));
-        if caveats.has_guessed_sites || !caveats.unmodelled.is_empty() {
+        if caveats.withholds_verdict() {
             return Err(PlanError::NotSimulated);
         }
         if !given.protocol.keeps_log() {

@@ -1,9 +1,8 @@
 //! Turns a scenario into a [`PlanResult`], one run at a time.
 
-use super::deployment::Deployment;
 use super::finding::Case;
 use super::report::{PlanReport, PlanResult, ReportRow};
-use super::{Answer, DEFAULT_SEEDS, PlanError, Survey, Table, failure};
+use super::{CountedVerdicts, DEFAULT_SEEDS, PlanError, Survey, Table};
 use crate::i18n::Lang;
 use crate::i18n::naming::node_list;
 use crate::scenario::Scenario;
@@ -18,9 +17,9 @@ pub(crate) enum PlanJob {
 
 impl PlanJob {
     pub fn new(scenario: &Scenario) -> Self {
-        match Deployment::of(scenario) {
-            Ok(deployment) if !deployment.caveats.groups.is_empty() => Self::counted(&deployment),
-            _ => Survey::new(scenario, DEFAULT_SEEDS).map_or_else(Self::refused, |it| Self::Playing(Box::new(it))),
+        match CountedVerdicts::of(scenario) {
+            Some(verdicts) => Self::counted(&verdicts),
+            None => Survey::new(scenario, DEFAULT_SEEDS).map_or_else(Self::refused, |it| Self::Playing(Box::new(it))),
         }
     }
 
@@ -28,14 +27,9 @@ impl PlanJob {
         Self::Done(PlanResult { reports: Lang::ALL.map(|lang| Err(error.text(lang))).into(), links: Vec::new() })
     }
 
-    /// No protocol here has groups, so their verdicts are counted.
-    fn counted(deployment: &Deployment) -> Self {
-        let case = |failure| Case { failure, goes_on: deployment.caveats.leaves_a_quorum(failure), row: None };
-        let cases: Vec<_> = failure::all(deployment).into_iter().map(case).collect();
-        let report = |lang| {
-            let answer = Answer::new(deployment, &cases, None, lang);
-            Ok(PlanReport { answer, notes: Vec::new(), rows: report_rows(&cases, lang) })
-        };
+    fn counted(verdicts: &CountedVerdicts) -> Self {
+        let rows = |lang| report_rows(&verdicts.cases(), lang);
+        let report = |lang| Ok(PlanReport { answer: verdicts.answer(lang), notes: Vec::new(), rows: rows(lang) });
         Self::Done(PlanResult { reports: Lang::ALL.map(report).into(), links: Vec::new() })
     }
 

@@ -42,7 +42,7 @@ fn settings(form: &PlanForm, lang: Lang) -> String {
     let words = PlannerWords::of(lang);
     let sites = form.sites.iter().map(|site| format!("{} {}", site.name, site.voters.trim()));
     let fields = form.system.fields().iter().filter(|field| !form.time(**field).is_empty());
-    let times = fields.map(|field| format!("{} {} {}", field.name(lang), form.time(*field), field.unit(lang)));
+    let times = fields.map(|field| form.time_text(*field, lang));
     let options = form.options().filter(|(_, is_set)| *is_set).map(|(word, _)| word.to_owned());
     let round_trips = form.sites.iter().flat_map(|site| {
         form.sites

@@ -5,17 +5,21 @@
 //! `answer` has one `finding` for each kind of failure, with `advice` on what to change.
 //!
 //! The page's `form` produces such settings, and `config` fills it from a pasted file. A `job` in the page's worker
-//! replies with a `report`.
+//! replies with a `report`. The command line reaches the same form through `configured`.
 
 mod advice;
 mod answer;
 pub(crate) mod caveats;
-#[cfg(feature = "page")]
+#[cfg(any(feature = "page", feature = "cli"))]
 pub(crate) mod config;
+#[cfg(feature = "cli")]
+mod configured;
+mod count;
 mod deployment;
 mod failure;
 mod finding;
-#[cfg(feature = "page")]
+#[cfg(any(feature = "page", feature = "cli"))]
+#[cfg_attr(not(feature = "page"), allow(dead_code, reason = "only the page edits a form"))]
 pub(crate) mod form;
 #[cfg(feature = "checker")]
 pub(crate) mod job;
@@ -31,6 +35,9 @@ mod trial;
 mod writers;
 
 pub use answer::Answer;
+#[cfg(feature = "cli")]
+pub use configured::ConfiguredCluster;
+pub use count::CountedVerdicts;
 pub use deployment::{MAX_SITES, MAX_VOTERS, PlanError};
 pub use failure::{Failure, FailureKind};
 pub use finding::{Finding, Pause};

@@ -70,7 +70,7 @@ fn list() -> String {
     entries().map(line).collect()
 }
 
-fn find(name: &str) -> Result<GalleryEntry, String> {
+pub fn find(name: &str) -> Result<GalleryEntry, String> {
     let name = name.strip_suffix(".paxos").unwrap_or(name);
     entries().find(|entry| entry.name == name).ok_or_else(|| match similar_names(name).as_slice() {
         [] => "there is no such example. “paxos-playground examples” lists them.".to_owned(),

@@ -2,8 +2,9 @@
 
 use super::input::{self, InputFile, LocatedScenario};
 use super::output::{self, CliError, CliOutcome};
-use super::values::{keyword, number};
+use super::values::number;
 use super::{gif, help, png};
+use clap::builder::PossibleValuesParser;
 use clap::{Args, ValueHint};
 use paxos_playground::engine::sim::Moment;
 use paxos_playground::export::picture::gif::FORMAT as GIF;
@@ -31,6 +32,9 @@ which is after two events of tick 58. It can also be a caption: caption:3 or cap
 /// The format of a picture without `--as`. Only the diagram shows a whole run in one still image.
 const DEFAULT_PICTURE: &Format = &diagram::FORMAT;
 
+/// The file types that `--as` takes in place of a format. They stand for the default picture.
+const STILL_TYPES: [&str; 2] = ["png", "svg"];
+
 /// The extensions of binary formats that no export writes. No program could open such a file.
 const FOREIGN_EXTENSIONS: &str =
     "pdf eps ps jpg jpeg webp avif bmp tif tiff apng svgz emf mp4 webm mov docx pptx xlsx odp zip gz";
@@ -50,8 +54,8 @@ pub struct ExportArgs {
     output: Option<PathBuf>,
     /// Use this format, whatever the extension is
     #[arg(long = "as", hide_possible_values = true)]
-    #[arg(value_parser = keyword(formats().map(|format| format.word), |word| formats().find(|it| it.word == word)))]
-    format: Option<&'static Format>,
+    #[arg(value_parser = PossibleValuesParser::new(formats().map(|format| format.word).chain(STILL_TYPES)))]
+    format: Option<String>,
     /// Write a still picture as a PNG instead of an SVG, as -o NAME.png does
     #[arg(long)]
     png: bool,
@@ -152,7 +156,7 @@ impl ExportArgs {
     }
 
     fn is_png(&self) -> bool {
-        self.png || self.has_extension("png")
+        self.png || self.format.as_deref() == Some("png") || self.has_extension("png")
     }
 
     /// Returns the file's extension if it promises another kind of file than this export is.
@@ -166,18 +170,20 @@ impl ExportArgs {
 
     /// Returns the format that `--as` names, or else the one that the other options imply.
     fn format(&self) -> Result<&'static Format, CliError> {
-        match self.format {
+        let chosen = formats().find(|format| self.format.as_deref() == Some(format.word));
+        match chosen {
             Some(format) if format.word == animation::FORMAT.word && self.has_extension(GIF.ending) => return Ok(&GIF),
             None if self.each
                 && let Some(strip) = Format::of(STRIP) =>
             {
                 return Ok(strip);
             }
+            None if self.format.is_some() => return Ok(DEFAULT_PICTURE),
             _ => {}
         }
         let named = || inferable_formats().find(|format| self.has_extension(format.ending));
         let is_picture = self.is_png() || self.misleading_extension(DEFAULT_PICTURE).is_some();
-        self.format.or_else(named).or(is_picture.then_some(DEFAULT_PICTURE)).ok_or_else(|| {
+        chosen.or_else(named).or(is_picture.then_some(DEFAULT_PICTURE)).ok_or_else(|| {
             let endings: Vec<_> = inferable_formats().map(|format| format.ending).collect();
             CliError::general(&format!(
                 "the format is unknown. Pass -o with a name that ends in .png, .{}, or --as with one of: {}.",
@@ -206,7 +212,7 @@ impl ExportArgs {
                 let own = if self.is_png() { "png" } else { format.ending };
                 let other = match () {
                     () if word == animation::FORMAT.word => " or .gif",
-                    () if is_picture(format) && !moves(format) && !self.png => " or .png",
+                    () if is_picture(format) && !moves(format) && !self.is_png() => " or .png",
                     () => "",
                 };
                 let is_film = ["gif", "apng", "mp4", "webm", "mov"].contains(&extension) && !moves(format);

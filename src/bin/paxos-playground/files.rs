@@ -2,6 +2,7 @@
 
 use super::input::{self, InputFile, STDIN};
 use super::output::CliError;
+use super::tips::FileKind;
 use std::ffi::{OsStr, OsString};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -60,6 +61,9 @@ pub fn documents(files: &[OsString]) -> Result<Vec<PathBuf>, CliError> {
 }
 
 fn no_scenarios_error(folder: &OsStr) -> CliError {
+    if FileKind::of(folder) == Some(FileKind::ServerData) {
+        return FileKind::ServerData.tip(folder);
+    }
     CliError(format!("{}: this folder has no .paxos file and no scenario in a document.", folder.to_string_lossy()))
 }
 

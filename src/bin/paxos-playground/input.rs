@@ -2,6 +2,7 @@
 
 use super::document::{DocumentKind, Excerpt, FIRST_LINE};
 use super::output::{self, CliError};
+use super::tips;
 use paxos_playground::scenario::{Bilingual, Problem, Scenario, ScenarioError, parse_all};
 use paxos_playground::session::Session;
 use std::ffi::OsStr;
@@ -74,12 +75,20 @@ pub fn in_english(words: &Bilingual) -> Option<&str> {
 /// # Errors
 /// Fails if the file is unreadable, has no scenario or has syntax errors. The message lists every syntax error.
 pub fn read(file: &OsStr) -> Result<InputFile, CliError> {
-    let none = || {
-        let name = file.to_string_lossy();
-        let message = "the file has no scenario. In Markdown, put each scenario in a fenced block marked “paxos”.";
-        CliError(format!("{}: {message}", if file == STDIN { "stdin" } else { &name }))
-    };
-    read_scenarios(file, false)?.ok_or_else(none)
+    let input = read_scenarios(file, false).and_then(|input| input.ok_or_else(|| no_scenario_error(file)));
+    input.map_err(|error| tips::instead_of_scenario(file, error))
+}
+
+/// Like [`read`], for a file whose [`text`] the caller has already taken.
+pub fn parse(file: &OsStr, name: String, text: &str) -> Result<InputFile, CliError> {
+    let input = parse_scenarios(file, name, text, false).and_then(|input| input.ok_or_else(|| no_scenario_error(file)));
+    input.map_err(|error| tips::instead_of_scenario(file, error))
+}
+
+fn no_scenario_error(file: &OsStr) -> CliError {
+    let name = file.to_string_lossy();
+    let message = "the file has no scenario. In Markdown, put each scenario in a fenced block marked “paxos”.";
+    CliError(format!("{}: {message}", if file == STDIN { "stdin" } else { &name }))
 }
 
 /// Like [`read`], but returns `None` for a document without scenarios.
@@ -88,14 +97,36 @@ pub fn read_if_any(file: &OsStr) -> Result<Option<InputFile>, CliError> {
 }
 
 fn read_scenarios(file: &OsStr, may_have_none: bool) -> Result<Option<InputFile>, CliError> {
-    if let Some(link) =
-        file.to_str().filter(|name| is_link(name) && !may_hold_scenarios(file) && !Path::new(file).exists())
-    {
+    if let Some(link) = as_link(file) {
         return read_link("link".to_owned(), link).map(Some);
     }
     let (name, text) = text(file)?;
+    parse_scenarios(file, name, &text, may_have_none)
+}
+
+/// Returns the argument if it is a link instead of a file's name.
+pub fn as_link(file: &OsStr) -> Option<&str> {
+    file.to_str().filter(|name| is_link(name) && !may_hold_scenarios(file) && !Path::new(file).exists())
+}
+
+/// Returns the text of a file that can be read twice, which a pipe cannot.
+pub fn peek(file: &OsStr) -> Option<String> {
+    (file != STDIN && Path::new(file).is_file()).then(|| text(file).ok()).flatten().map(|(_, text)| text)
+}
+
+/// Whether the argument is a link, a valid scenario, or a document with a scenario.
+pub fn is_scenario(file: &OsStr) -> bool {
+    let has_blocks = |text: &str| document_kind(file).is_some_and(|kind| !kind.scenarios(text).is_empty());
+    as_link(file).is_some() || peek(file).is_some_and(|text| parse_all(&text).is_ok() || has_blocks(&text))
+}
+
+pub fn has_first_line(text: &str) -> bool {
+    text.lines().any(|line| line.trim_start_matches('\u{feff}').trim().to_lowercase().starts_with(FIRST_LINE))
+}
+
+fn parse_scenarios(file: &OsStr, name: String, text: &str, may_have_none: bool) -> Result<Option<InputFile>, CliError> {
     // Strip the byte order mark, which would hide a Markdown fence in the first line.
-    let text = text.strip_prefix('\u{feff}').unwrap_or(&text);
+    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     // A scenario may mention the element in a caption.
     let kind = document_kind(file);
     let is_scenario = kind.is_none() && parse_all(text).is_ok();

@@ -38,6 +38,7 @@ mod survive;
 mod test;
 mod text;
 mod threads;
+mod tips;
 mod tutorial;
 mod values;
 mod zookeeper;

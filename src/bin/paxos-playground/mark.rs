@@ -2,11 +2,11 @@
 
 use super::class_file::{self, ClassFile, Sheet};
 use super::color::{BAD, GOOD, paint};
-use super::help;
 use super::input::{self, STDIN};
 use super::output::{self, CliError, CliOutcome};
 use super::progress::Progress;
 use super::values::number;
+use super::{help, tips};
 use clap::{Args, ValueHint};
 use encoding_rs::Encoding;
 use paxos_playground::chaos::TEST_SEED;
@@ -73,6 +73,10 @@ pub struct MarkArgs {
 pub fn main(args: &MarkArgs) -> Result<CliOutcome, CliError> {
     if args.task == STDIN && args.answers == STDIN {
         return Err(CliError::general("TASK and ANSWERS cannot both come from stdin."));
+    }
+    if input::is_scenario(&args.answers) && !input::is_scenario(&args.task) {
+        let command = tips::edited_command(&[(&args.task, &args.answers), (&args.answers, &args.task)]);
+        return Err(CliError::general(&format!("the task comes first, and then the class list: {command}")));
     }
     let marker = read_task(&args.task)?.with_seed(args.seed);
     let (name, content) = class_file::read(&args.answers, args.encoding)?;

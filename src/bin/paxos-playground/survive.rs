@@ -2,18 +2,22 @@
 
 use super::cancellation::{self, is_cancelled};
 use super::color::{BAD, CAUTION, GOOD, LINK, paint};
+use super::input::{self, InputFile};
 use super::link::PageArgs;
 use super::output::{self, CliError, CliOutcome, printable};
 use super::progress::Progress;
 use super::report::{LocatedReport, print_json};
 use super::values::number;
-use super::{help, input};
-use clap::{Args, ValueHint};
+use super::{help, tips};
+use clap::{Args, ValueEnum, ValueHint};
 use paxos_playground::engine::node::NodeId;
 use paxos_playground::engine::sim::Site;
 use paxos_playground::i18n::Lang;
-use paxos_playground::plan::{Answer, DEFAULT_SEEDS, Finding, MAX_SEEDS, Row, SiteOutcome, Spread, Survey, Table};
-use paxos_playground::scenario::Scenario;
+use paxos_playground::plan::{
+    Answer, ConfiguredCluster, CountedVerdicts, DEFAULT_SEEDS, Failure, Finding, MAX_SEEDS, Row, SiteOutcome, Spread,
+    Survey, Table,
+};
+use paxos_playground::scenario::{Scenario, format};
 use serde::Serialize;
 use std::ffi::OsString;
 use unicode_width::UnicodeWidthStr;
@@ -21,12 +25,18 @@ use unicode_width::UnicodeWidthStr;
 const EXAMPLES: &[&str] = &[
     "paxos-playground examples raft-three-sites | paxos-playground survive -",
     "paxos-playground survive cluster.paxos --seeds 20 --json",
+    "paxos-playground survive zoo.cfg --sites guessed",
 ];
 
 const DETAILS: &str = r##"The scenario's “site” and “between” lines describe the layout. The processes of each server, two
 voters, each site, and each site plus one server die, which closes their connections. Each site also
 goes dark, is cut off and comes back, and each link between two sites fails, which closes none. A
 site without a client gets one. Times are in ticks, which you may read as milliseconds.
+
+FILE can also be a configuration of ZooKeeper or etcd: a zoo.cfg, a file of variables, a systemd
+unit, a command, or YAML for etcd, Compose or Kubernetes. Notes on stderr name every assumption. To
+change one, such as a round trip, edit the output of --scenario. With groups, the verdicts are
+counted, so the rows have no runs and no clients.
 
 JSON:
   {"layout": "2+2+1", "sites": [{"name": "east", "servers": ["n1", "n2"], "clients": ["c1"]}, …],
@@ -50,15 +60,23 @@ JSON:
 
 Exit status:
   0    the table was printed, whatever it says
-  2    invalid input or usage, or the cluster fails even without an outage
+  2    invalid input or usage, the sites need --sites, a setting is not simulated, or the cluster
+       fails even without an outage
   130  cancelled with Ctrl-C"##;
 
 /// Play a cluster's outages, and report which ones it survives
 #[derive(Args)]
 #[command(before_help = help::examples(EXAMPLES), after_long_help = help::details(&[input::HELP, DETAILS]))]
 pub struct SurviveArgs {
-    #[arg(help = input::SUMMARY, value_hint = ValueHint::FilePath)]
+    /// A cluster's configuration, a scenario, a document, or a quoted link; - reads stdin
+    #[arg(value_hint = ValueHint::FilePath)]
     file: OsString,
+    /// Accept the sites that a configuration suggests (guessed), or merge them (one)
+    #[arg(long, value_name = "WHICH", hide_possible_values = true)]
+    sites: Option<SiteChoice>,
+    /// Print the scenario that would be played
+    #[arg(long, conflicts_with = "json")]
+    scenario: bool,
     /// Play this many seeds with the leader in each site
     #[arg(long, value_name = "N", default_value_t = DEFAULT_SEEDS, value_parser = number(1, MAX_SEEDS))]
     seeds: u32,
@@ -69,20 +87,80 @@ pub struct SurviveArgs {
     json: bool,
 }
 
+#[derive(Clone, Copy, ValueEnum)]
+enum SiteChoice {
+    Guessed,
+    One,
+}
+
 pub fn main(args: &SurviveArgs) -> Result<CliOutcome, CliError> {
-    let (input, mut reports) = (input::read(&args.file)?, Vec::new());
+    let (input, mut reports) = (read(args)?, Vec::new());
+    if args.scenario {
+        return output::write(
+            input.scenarios.iter().map(|it| format(&it.scenario)).collect::<Vec<_>>().join("\n").as_bytes(),
+        );
+    }
     cancellation::listen();
     for located in &input.scenarios {
         let location = input.location(located);
-        let table = play(&located.scenario, args.seeds).map_err(|error| CliError(format!("{location}: {error}")))?;
-        let Some(table) = table else { return Ok(CliOutcome::Cancelled) };
-        let report = TableReport::new(&table, &args.page);
+        let (report, has_sessions) = match CountedVerdicts::of(&located.scenario) {
+            Some(verdicts) => (TableReport::counted(&verdicts), false),
+            None => {
+                match play(&located.scenario, args.seeds).map_err(|error| CliError(format!("{location}: {error}")))? {
+                    Some(table) => (TableReport::new(&table, &args.page), table.has_sessions()),
+                    None => return Ok(CliOutcome::Cancelled),
+                }
+            }
+        };
         if !args.json {
-            output::print(&format!("{}: {}", printable(&location), report.to_text(table.has_sessions())))?;
+            output::print(&format!("{}: {}", printable(&location), report.to_text(has_sessions)))?;
         }
         reports.push(LocatedReport { line: located.line, report });
     }
     if args.json { print_json(&input, reports) } else { Ok(CliOutcome::Success) }
+}
+
+/// Reads FILE's scenarios, or turns its configuration into one.
+fn read(args: &SurviveArgs) -> Result<InputFile, CliError> {
+    let file = &args.file;
+    if input::as_link(file).is_some() {
+        return input::read(file);
+    }
+    let (name, text) = input::text(file).map_err(|error| tips::instead_of_scenario(file, error))?;
+    if input::has_first_line(&text) || input::may_hold_scenarios(file) {
+        return input::parse(file, name, &text);
+    }
+    match ConfiguredCluster::read(&text) {
+        Ok(cluster) => {
+            let scenario = settle(cluster, args, &name).map_err(|problem| CliError(format!("{name}: {problem}")))?;
+            input::parse(input::STDIN.as_ref(), name, &format(&scenario))
+        }
+        // The text may still be a link, or a document that quotes its scenarios.
+        Err(problem) => input::parse(file, name.clone(), &text).map_err(|error| match text.contains("p1.") {
+            true => error,
+            false => tips::instead_of_scenario(file, CliError(format!("{name}: {problem}"))),
+        }),
+    }
+}
+
+/// Prints the assumptions, and answers the question about the sites with `--sites`.
+fn settle(mut cluster: ConfiguredCluster, args: &SurviveArgs, name: &str) -> Result<Scenario, String> {
+    cluster.notes.iter().for_each(|note| output::print_note(Some(name), note));
+    match args.sites {
+        Some(SiteChoice::One) => cluster.merge_sites(),
+        Some(SiteChoice::Guessed) => cluster.confirm_sites(),
+        None if args.scenario => cluster.confirm_sites(),
+        None => {}
+    }
+    let scenario = cluster.scenario()?;
+    match (cluster.refusal().filter(|_| !args.scenario), cluster.question()) {
+        (Some(reason), _) => Err(reason),
+        (None, Some(question)) => Err(format!(
+            "{question}\n  If they are, add --sites guessed.\n  If it is all one site, add --sites one.\n  \
+             For other sites, add --scenario, edit its “site” lines, and pass that file."
+        )),
+        (None, None) => Ok(scenario),
+    }
 }
 
 /// Returns `None` after Ctrl-C.
@@ -144,15 +222,31 @@ fn names(ids: impl IntoIterator<Item = NodeId>) -> Vec<String> {
     ids.into_iter().map(|id| id.to_string()).collect()
 }
 
+impl SiteReport {
+    fn new(site: &Site) -> Self {
+        let (clients, servers): (Vec<_>, Vec<_>) = site.members().partition(|id| id.is_client());
+        Self { name: site.name(), servers: names(servers), clients: names(clients) }
+    }
+}
+
 impl TableReport {
+    fn counted(verdicts: &CountedVerdicts) -> Self {
+        let answer = verdicts.answer(Lang::En);
+        Self {
+            layout: verdicts.layout(),
+            sites: verdicts.sites().iter().map(SiteReport::new).collect(),
+            leaders: Vec::new(),
+            notes: vec![answer.basis.clone()],
+            answer,
+            advice: String::new(),
+            rows: verdicts.all().map(|(failure, goes_on)| RowReport::without_runs(failure, goes_on)).collect(),
+        }
+    }
+
     fn new(table: &Table, page: &PageArgs) -> Self {
-        let site = |site: &Site| {
-            let (clients, servers): (Vec<_>, Vec<_>) = site.members().partition(|id| id.is_client());
-            SiteReport { name: site.name(), servers: names(servers), clients: names(clients) }
-        };
         Self {
             layout: table.layout(),
-            sites: table.sites().iter().map(site).collect(),
+            sites: table.sites().iter().map(SiteReport::new).collect(),
             leaders: names(table.leaders.iter().copied()),
             answer: table.answer(Lang::En),
             advice: table.advice(Lang::En),
@@ -166,7 +260,8 @@ impl TableReport {
             |it: &SiteReport| format!("{} ({})", it.name, [it.servers.clone(), it.clients.clone()].concat().join(" "));
         let sites = self.sites.iter().map(site).collect::<Vec<_>>().join(", ");
         let mut head = vec!["failure".to_owned(), "goes on".to_owned()];
-        head.extend(self.sites.iter().map(|site| format!("clients in {}", site.name)));
+        let was_played = self.rows.iter().any(|row| row.runs > 0);
+        head.extend(self.sites.iter().filter(|_| was_played).map(|site| format!("clients in {}", site.name)));
         head.extend(has_sessions.then(|| "expired sessions".to_owned()));
         let cells: Vec<_> = [head].into_iter().chain(self.rows.iter().map(RowReport::cells)).collect();
         let width =
@@ -183,6 +278,9 @@ impl TableReport {
                 shown + &" ".repeat(width(column) - cell.width() + 3)
             });
             text += &format!("{}\n", padded.collect::<String>().trim_end());
+        }
+        if !was_played {
+            return format!("{text}\n{}\n", self.notes.join("\n"));
         }
         text += "\nA cell has the wait in ticks (least/median/most), and the time of a write (before→after).\n";
         text += &format!("{}\n\n{}\n\nThe worst run of each row:\n", self.notes.join("\n"), self.advice);
@@ -204,6 +302,20 @@ fn answer_text(answer: &Answer) -> String {
 }
 
 impl RowReport {
+    fn without_runs(failure: Failure, available: bool) -> Self {
+        Self {
+            failure: failure.lines().join("; "),
+            commands: failure.lines(),
+            kind: failure.kind().word(),
+            available,
+            runs: 0,
+            runs_available: 0,
+            clients: Vec::new(),
+            expired: Vec::new(),
+            link: None,
+        }
+    }
+
     fn new(row: &Row, table: &Table, page: &PageArgs) -> Self {
         let clients = |(site, outcome): (&Site, &SiteOutcome)| ClientsReport {
             site: site.name(),
@@ -214,22 +326,19 @@ impl RowReport {
             write_after: outcome.write_after,
         };
         Self {
-            failure: row.failure().lines().join("; "),
-            commands: row.failure().lines(),
-            kind: row.failure().kind().word(),
-            available: row.is_available(),
             runs: row.runs,
             runs_available: row.runs_going_on,
             clients: table.sites().iter().zip(&row.sites).map(clients).collect(),
             expired: names(row.expired.iter().copied()),
             link: table.link(row).ok().map(|fragment| page.address(&fragment)),
+            ..Self::without_runs(row.failure(), row.is_available())
         }
     }
 
     fn cells(&self) -> Vec<String> {
         let goes_on = match self.runs_available {
-            0 => "no".to_owned(),
             _ if self.available => "yes".to_owned(),
+            0 => "no".to_owned(),
             some => format!("in {some} of {}", self.runs),
         };
         let cell = |it: &ClientsReport| match (&it.wait, it.write_after) {

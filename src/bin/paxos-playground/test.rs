@@ -8,6 +8,7 @@ use super::output::{self, CliError, CliOutcome, printable};
 use super::progress::Progress;
 use super::report::{LocatedReport, counted, duration, grouped, print_json};
 use super::threads::ThreadArgs;
+use super::tips::FileKind;
 use super::values::number;
 use super::{describe, help};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
@@ -25,10 +26,12 @@ use std::ffi::OsString;
 const EXAMPLES: &[&str] = &[
     "paxos-playground examples article-as-meant | paxos-playground test -",
     "paxos-playground test own-paxos.paxos --code node.js",
-    "paxos-playground test raft.paxos --task log",
+    "paxos-playground test node.js --task log",
 ];
 
-const DETAILS: &str = r##"The scenario says “protocol script”, and its JavaScript follows the line “code”. Each run has three
+const DETAILS: &str = r##"With --task, FILE can be a JavaScript file.
+
+The scenario says “protocol script”, and its JavaScript follows the line “code”. Each run has three
 to five nodes, and its broadcasts reach bare majorities. Messages are lost, late or repeated, and
 nodes crash, even between two effects. Every step is checked for agreement, validity and one-leader.
 
@@ -62,6 +65,9 @@ Exit status:
   2    the code is refused, or the input or usage is invalid
   130  cancelled with Ctrl-C, after printing the partial result"##;
 
+/// The scenario for a FILE that has only code.
+const EMPTY_SCENARIO: &str = "paxos 1\nprotocol script\n";
+
 /// The work between checks for Ctrl-C and progress messages.
 const WORK_PER_BATCH: u64 = TEST_WORK / 25;
 
@@ -94,8 +100,12 @@ fn named_task(word: String) -> Result<CodeTask, &'static str> {
 }
 
 pub fn main(args: &TestArgs) -> Result<CliOutcome, CliError> {
-    let input = input::read(&args.file)?;
-    let code = args.code.as_deref().map(input::text).transpose()?;
+    let is_code = args.task.is_some() && args.code.is_none() && FileKind::of(&args.file) == Some(FileKind::Code);
+    let input = match is_code {
+        true => input::parse(input::STDIN.as_ref(), args.file.to_string_lossy().into_owned(), EMPTY_SCENARIO)?,
+        false => input::read(&args.file)?,
+    };
+    let code = args.code.as_deref().or(is_code.then_some(&*args.file)).map(input::text).transpose()?;
     let (mut outcome, mut reports, mut refusals) = (CliOutcome::Success, Vec::new(), Vec::new());
     cancellation::listen();
     args.threads.start()?;

@@ -1,7 +1,15 @@
 //! Finds the servers in a configuration.
 
-use super::words::{Words, is_key, number_after};
+use super::settings::{Found, Settings, Syntax, letters, number_after};
+use crate::i18n::fill::fill;
+use crate::i18n::planner::PlannerWords;
+use crate::plan::deployment::MAX_SERVERS;
+use crate::plan::form::System;
 
+/// The host under which a server lists itself.
+const OWN_HOST: &str = "0.0.0.0";
+
+#[derive(Clone)]
 pub struct Member {
     /// As the file calls it: `server.1`, or an etcd member's name.
     pub name: String,
@@ -9,59 +17,150 @@ pub struct Member {
     pub is_observer: bool,
 }
 
-/// Adds a member. A Compose file repeats the list for each server, so a later entry replaces an earlier one.
-fn add(members: &mut Vec<Member>, name: String, address: &str) {
-    let host = address.strip_prefix('[').map_or_else(|| address.split(':').next(), |rest| rest.split(']').next());
-    let host = host.unwrap_or_default().to_lowercase();
-    let member = Member { name, host, is_observer: address.to_lowercase().contains(":observer") };
-    match members.iter_mut().find(|known| known.name == member.name) {
-        Some(known) if member.host == "0.0.0.0" => known.is_observer = member.is_observer,
-        Some(known) => *known = member,
-        None => members.push(member),
+/// One list of servers. It stops growing once it exceeds the limit.
+#[derive(Clone, Default)]
+pub struct MemberList {
+    pub members: Vec<Member>,
+    /// The key that has the list.
+    pub key: String,
+    /// Whether its addresses have no `server.N`, as in Bitnami's image.
+    pub is_unnumbered: bool,
+    pub ends_with_comma: bool,
+}
+
+impl MemberList {
+    /// A later entry replaces an earlier one with the same name.
+    fn add(&mut self, name: String, address: &str) {
+        let host = address.strip_prefix('[').map_or_else(|| address.split(':').next(), |rest| rest.split(']').next());
+        let is_observer = address.split([':', ';', '|']).skip(1).any(|part| part.eq_ignore_ascii_case("observer"));
+        let (member, count) =
+            (Member { name, host: host.unwrap_or_default().to_lowercase(), is_observer }, self.members.len());
+        match self.members.iter_mut().find(|known| known.name == member.name) {
+            Some(known) if member.host == OWN_HOST => known.is_observer = member.is_observer,
+            Some(known) => *known = member,
+            None if count > MAX_SERVERS.into() => {}
+            None => self.members.push(member),
+        }
+    }
+
+    fn start(&mut self, found: &Found<'_>) {
+        (self.key, self.ends_with_comma) = (found.written.key.clone(), found.value.ends_with(','));
+    }
+
+    pub fn names(&self) -> Vec<&str> {
+        let mut names: Vec<_> = self.members.iter().map(|member| member.name.as_str()).collect();
+        names.sort_unstable();
+        names
+    }
+
+    /// A Compose file repeats the list for each server, so the others have the host that this one leaves out.
+    pub fn with_hosts_of(mut self, others: &[Self]) -> Self {
+        for member in self.members.iter_mut().filter(|member| member.host == OWN_HOST) {
+            let mut known = others.iter().flat_map(|other| &other.members);
+            if let Some(known) = known.rfind(|known| known.name == member.name && known.host != OWN_HOST) {
+                member.host.clone_from(&known.host);
+            }
+        }
+        self
     }
 }
 
-/// Reads `server.1=host:2888:3888:observer;2181`, and lists of such addresses without numbers. Stops after more than
-/// `limit` servers. Fails with the name of a server that has no address.
-pub fn of_ensemble(words: &Words<'_>, limit: usize) -> Result<Vec<Member>, String> {
-    let (mut members, mut position, mut rest) = (Vec::new(), 0, words.0.iter());
-    while let Some(word) = rest.next().filter(|_| members.len() <= limit) {
-        let mut addresses = word.split(';').filter(|address| has_two_ports(address)).peekable();
-        if number_after(word, "server").is_some() {
-            let address = rest.next().filter(|address| address.contains(':')).ok_or_else(|| (*word).to_owned())?;
-            add(&mut members, (*word).to_owned(), address);
-        } else if number_after(word, "group").is_some() {
-            rest.next();
-        } else if addresses.peek().is_none() {
-            position = 0;
-        } else {
-            for address in addresses.take(limit + 1) {
-                position += 1;
-                let id = address.rsplit_once("::").and_then(|(_, id)| id.parse().ok()).unwrap_or(position);
-                add(&mut members, format!("server.{id}"), address);
-            }
-        }
-    }
-    Ok(members)
+fn entries(list: &str) -> impl Iterator<Item = &str> {
+    list.split(|it: char| it == ',' || it.is_whitespace()).filter(|entry| !entry.is_empty())
+}
+
+pub fn is_server_list(key: &str) -> bool {
+    number_after(key, "server").is_some() || ["servers", "members"].iter().any(|end| letters(key).ends_with(end))
+}
+
+pub fn starts_with_address(text: &str) -> bool {
+    entries(text).next().and_then(|entry| entry.split(';').next()).is_some_and(has_two_ports)
 }
 
 /// A port mapping such as `127.0.0.1:2181:2181`, and a time of day, are no addresses of servers.
 fn has_two_ports(address: &str) -> bool {
     let (host, ports) = address.split_once("]:").or_else(|| address.split_once(':')).unwrap_or_default();
     let ports: Vec<u16> = ports.split(':').take(2).filter_map(|port| port.parse().ok()).collect();
-    !host.is_empty() && matches!(ports[..], [one, other] if one != other && one.min(other) > 1023)
+    !host.is_empty()
+        && !host.contains('=')
+        && matches!(ports[..], [one, other] if one != other && one.min(other) > 1023)
 }
 
-/// Reads the value of `--initial-cluster`, with or without that flag. Stops after more than `limit` members.
-pub fn of_etcd(words: &Words<'_>, limit: usize) -> Vec<Member> {
-    let start = words.0.iter().rposition(|word| is_key(word, "initial-cluster")).map_or(0, |flag| flag + 1);
-    let mut members = Vec::new();
-    for pair in words.0[start..].chunks_exact(2) {
-        let Some((_, address)) = pair[1].split_once("://").filter(|_| !pair[0].starts_with('-')) else { break };
-        add(&mut members, pair[0].to_owned(), address);
-        if members.len() > limit {
-            break;
+/// Splits `server.1=host:2888:3888:observer;2181`.
+fn numbered(entry: &str) -> Option<(u64, &str)> {
+    let (key, address) = entry.split_once(['=', ':'])?;
+    Some((number_after(key, "server")?, address))
+}
+
+/// Returns ZooKeeper's lists, the one that takes effect last. All `server.N` lines make up one list.
+pub fn of_ensemble(settings: &Settings, words: &PlannerWords) -> Result<Vec<MemberList>, String> {
+    let (mut lists, mut lines) = (Vec::new(), MemberList::default());
+    for found in settings.matching(is_server_list) {
+        let key = &found.written.key;
+        if found.written.syntax == Syntax::Property && found.value.contains('#') {
+            return Err(fill(words.cfg_comment, &[("key", key)]));
+        }
+        if number_after(key, "server").is_some() {
+            add_servers(&mut lines, &format!("{key}={}", found.value), words)?;
+        } else if entries(&found.value).any(|entry| numbered(entry).is_some() || starts_with_address(entry)) {
+            let mut list = MemberList::default();
+            list.start(&found);
+            add_servers(&mut list, &found.value, words)?;
+            lists.push(list);
         }
     }
-    members
+    lists.extend(Some(lines).filter(|lines| !lines.members.is_empty()));
+    Ok(lists)
+}
+
+fn add_servers(list: &mut MemberList, text: &str, words: &PlannerWords) -> Result<(), String> {
+    let no_address = |server: &str| Err(fill(words.cfg_address, &[("server", &server)]));
+    let mut position = 0;
+    for entry in entries(text) {
+        match numbered(entry) {
+            Some((id, address)) if address.contains(':') => list.add(format!("server.{id}"), address),
+            Some((id, _)) => return no_address(&format!("server.{id}")),
+            // Another setting may stand among the servers.
+            None if entry.contains('=') && !entry.starts_with("server.") => {}
+            None if !starts_with_address(entry) => return no_address(&format!("“{entry}”")),
+            None => {
+                for address in entry.split(';').filter(|address| has_two_ports(address)) {
+                    (position, list.is_unnumbered) = (position + 1, true);
+                    let id = address.rsplit_once("::").and_then(|(_, id)| id.parse().ok()).unwrap_or(position);
+                    list.add(format!("server.{id}"), address);
+                }
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Returns each value of `--initial-cluster`, the one that takes effect last. Without that key, a bare list counts.
+pub fn of_etcd(settings: &Settings, words: &PlannerWords) -> Result<Vec<MemberList>, String> {
+    let read = |found: &Found<'_>| {
+        let mut list = peers(&found.value).map_err(|entry| fill(words.cfg_member, &[("entry", &entry)]))?;
+        list.start(found);
+        Ok(list)
+    };
+    let lists = settings.named(System::Etcd, "initial-cluster");
+    if !lists.is_empty() {
+        return lists.iter().map(read).collect();
+    }
+    // One URL alone is no list, because most of etcd's other settings look the same.
+    let bare = settings.all.iter().filter_map(|it| {
+        let list = peers(&it.value).or_else(|_| peers(&format!("{}={}", it.key, it.value)));
+        list.ok().filter(|list| list.members.len() > 1)
+    });
+    Ok(bare.collect())
+}
+
+/// Fails with the first entry that is not `name=URL`.
+fn peers(text: &str) -> Result<MemberList, String> {
+    let mut list = MemberList::default();
+    for entry in entries(text) {
+        let (name, url) = entry.split_once('=').filter(|(name, _)| !name.starts_with('-')).ok_or(entry)?;
+        let (_, address) = url.split_once("://").filter(|(scheme, _)| !scheme.contains('=')).ok_or(entry)?;
+        list.add(name.to_owned(), address);
+    }
+    Ok(list)
 }

@@ -1,10 +1,14 @@
 //! Fills the form from a pasted configuration: a `zoo.cfg`, a container's variables, or etcd's flags.
+//!
+//! `syntax` splits the text into `settings`. Those have the `members` and the `values`, and `hosts` suggest the sites.
 
 mod hosts;
 mod members;
+mod settings;
+mod syntax;
 #[cfg(test)]
 mod tests;
-mod words;
+mod values;
 
 use super::caveats::{Caveats, Group};
 use super::deployment::{MAX_SERVERS, MAX_SITES};
@@ -12,57 +16,87 @@ use super::form::{PlanForm, System, TimeField};
 use crate::engine::node::NodeId;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
+use crate::i18n::plan::AnswerWords;
 use crate::i18n::planner::PlannerWords;
 use crate::scenario::is_site_name;
-use members::Member;
-use std::collections::BTreeMap;
-use words::Words;
+use members::{Member, MemberList};
+use settings::Settings;
+use std::collections::{BTreeMap, BTreeSet};
+use values::{Values, whole};
 
 const MAX_KILOBYTES: usize = 200;
-/// What ZooKeeper assumes without a `tickTime`.
-const DEFAULT_TICK_TIME: &str = "3000";
 
 /// Returns the form, and sentences on what was guessed or left out. Fails with a sentence. A configuration has no round
 /// trips, so those of the `old` form stay.
 pub fn read(text: &str, old: &PlanForm, lang: Lang) -> Result<(PlanForm, Vec<String>), String> {
-    let texts = PlannerWords::of(lang);
+    let words = PlannerWords::of(lang);
     if text.len() > MAX_KILOBYTES * 1000 {
-        return Err(fill(texts.cfg_long, &[("size", &MAX_KILOBYTES)]));
+        return Err(fill(words.cfg_long, &[("size", &MAX_KILOBYTES)]));
     }
-    let (words, limit) = (Words::read(text), usize::from(MAX_SERVERS));
-    let ensemble = members::of_ensemble(&words, limit).map_err(|name| fill(texts.cfg_address, &[("server", &name)]))?;
-    let (system, members) = match (ensemble, members::of_etcd(&words, limit)) {
-        (members, etcd) if etcd.is_empty() => (System::Ensemble, members),
-        (ensemble, members) if ensemble.is_empty() => (System::Etcd, members),
-        _ => return Err(texts.cfg_both.to_owned()),
-    };
-    match members.len() {
-        0 if words.value("dynamicConfigFile").is_some() => return Err(texts.cfg_dynamic.to_owned()),
-        0 => return Err(texts.cfg_empty.to_owned()),
-        count if count > limit => return Err(fill(texts.cfg_large, &[("servers", &MAX_SERVERS)])),
-        _ => {}
-    }
+    let (settings, mut notes) = (&Settings::read(text), Vec::new());
+    let (system, list) = servers(settings, &mut notes, words)?;
     let mut form = PlanForm::default();
     (form.system, form.sites, form.local_round_trip) = (system, old.sites.clone(), old.local_round_trip.clone());
-    let groups = groups(&words, &members, lang)?;
-    let sites = guess_sites(&members, &groups);
-    let mut notes = vec![place(&mut form, &sites, lang)];
-    notes.extend(read_times(&mut form, &words, lang)?);
+    let groups = groups(settings, &list.members, lang)?;
+    let sites = guess_sites(&list.members, &groups);
+    notes.insert(0, place(&mut form, &sites, lang));
+    let mut values = Values { settings, system, lang, notes };
+    values.fill(&mut form, &list)?;
     let voters: Vec<_> = sites.iter().flat_map(|(_, site)| site).filter(|member| !member.is_observer).collect();
+    let has_partial_list = values.all("initial-cluster-state").any(|state| state == "existing");
     form.caveats = Caveats {
         has_guessed_sites: sites.len() > 1,
-        groups: numbered_groups(&words, &groups, &voters, lang)?,
-        unmodelled: unmodelled(&words, &members, &groups),
+        has_partial_list,
+        groups: numbered_groups(&mut values, &groups, &voters)?,
+        unmodelled: unmodelled(&values, &list.members, &groups)?,
     };
-    Ok((form, notes))
+    // An answer has this warning itself.
+    if form.caveats.has_partial_list && form.caveats.withholds_verdict() {
+        values.notes.push(AnswerWords::of(lang).partial_list.to_owned());
+    }
+    values.notes.push(unknown_times(&form, lang));
+    Ok((form, values.notes))
+}
+
+/// Returns the list that takes effect, and notes any doubt about it.
+fn servers(settings: &Settings, notes: &mut Vec<String>, words: &PlannerWords) -> Result<(System, MemberList), String> {
+    let (system, mut lists) = match (members::of_ensemble(settings, words)?, members::of_etcd(settings, words)?) {
+        (lists, etcd) if etcd.is_empty() => (System::Ensemble, lists),
+        (ensemble, lists) if ensemble.is_empty() => (System::Etcd, lists),
+        _ => return Err(words.cfg_both.to_owned()),
+    };
+    let Some(list) = lists.pop().filter(|list| !list.members.is_empty()) else {
+        let is_dynamic = !settings.named(system, "dynamicConfigFile").is_empty();
+        return Err(if is_dynamic { words.cfg_dynamic } else { words.cfg_empty }.to_owned());
+    };
+    if list.members.len() > MAX_SERVERS.into() {
+        return Err(fill(words.cfg_large, &[("servers", &MAX_SERVERS)]));
+    }
+    notes.extend(lists.iter().any(|other| other.names() != list.names()).then(|| words.cfg_lists_differ.to_owned()));
+    notes.extend(list.ends_with_comma.then(|| fill(words.cfg_comma, &[("key", &list.key)])));
+    Ok((system, list.with_hosts_of(&lists)))
+}
+
+/// Names the times that no server's configuration has.
+fn unknown_times(form: &PlanForm, lang: Lang) -> String {
+    let words = PlannerWords::of(lang);
+    let (template, field) = match form.system {
+        System::Etcd => (words.cfg_deadline, TimeField::Deadline),
+        _ => (words.cfg_session, TimeField::Session),
+    };
+    let between: BTreeSet<_> = form.sites.iter().flat_map(|site| &site.round_trips).map(|it| it.trim()).collect();
+    let between = Vec::from_iter(between).join(", ");
+    let round_trips = if between.is_empty() { words.cfg_round_trip } else { words.cfg_round_trips };
+    fill(template, &[("time", &form.time(field))])
+        + &fill(round_trips, &[("within", &form.local_round_trip.trim()), ("between", &between)])
 }
 
 /// The group of each server that has one, by the server's name.
 type Groups = BTreeMap<String, u64>;
 
-fn groups(words: &Words<'_>, members: &[Member], lang: Lang) -> Result<Groups, String> {
-    let lists: BTreeMap<_, _> = words.numbered("group").collect();
-    let is_hierarchical = !lists.is_empty() || words.numbered("weight").next().is_some();
+fn groups(settings: &Settings, members: &[Member], lang: Lang) -> Result<Groups, String> {
+    let lists: BTreeMap<_, _> = settings.numbered("group").collect();
+    let is_hierarchical = !lists.is_empty() || settings.numbered("weight").next().is_some();
     let mut groups = Groups::new();
     for (group, name) in
         lists.iter().flat_map(|(group, list)| list.split(':').map(move |id| (*group, format!("server.{id}"))))
@@ -78,34 +112,37 @@ fn groups(words: &Words<'_>, members: &[Member], lang: Lang) -> Result<Groups, S
 }
 
 /// `voters` are in the order in which the form numbers them.
-fn numbered_groups(words: &Words<'_>, groups: &Groups, voters: &[&&Member], lang: Lang) -> Result<Vec<Group>, String> {
+fn numbered_groups(values: &mut Values<'_>, groups: &Groups, voters: &[&&Member]) -> Result<Vec<Group>, String> {
     let weights: BTreeMap<_, _> =
-        words.numbered("weight").map(|(id, weight)| (format!("server.{id}"), weight)).collect();
+        values.settings.numbered("weight").map(|(id, weight)| (format!("server.{id}"), weight)).collect();
     let mut numbered = BTreeMap::<u64, Group>::new();
     for (id, Member { name, .. }) in NodeId::all(voters.len() as u8).zip(voters) {
         let Some(group) = groups.get(name) else { continue };
-        let weight = weights.get(name).map_or(Ok(1), |it| whole(&name.replace("server", "weight"), it, lang))?;
+        let weight = weights.get(name).map_or(Ok(1), |it| whole(&name.replace("server", "weight"), it, values.lang))?;
         numbered.entry(*group).or_default().push((id, weight));
+    }
+    if groups.keys().any(|name| !weights.contains_key(name)) {
+        values.notes.push(PlannerWords::of(values.lang).cfg_weight.to_owned());
     }
     Ok(numbered.into_values().collect())
 }
 
-fn whole(key: &str, value: &str, lang: Lang) -> Result<u32, String> {
-    value.parse().map_err(|_| fill(PlannerWords::of(lang).cfg_number, &[("key", &key), ("value", &value)]))
-}
-
-fn unmodelled(words: &Words<'_>, members: &[Member], groups: &Groups) -> Vec<String> {
+fn unmodelled(values: &Values<'_>, members: &[Member], groups: &Groups) -> Result<Vec<String>, String> {
     let mut observers = members.iter().filter(|member| member.is_observer);
-    let has_observers = observers.clone().next().is_some();
-    let settings = [
-        ("oraclePath", words.value("oraclePath").is_some()),
-        ("leaderServes", words.value("leaderServes") == Some("no")),
-        ("electionAlg", words.value("electionAlg").is_some_and(|algorithm| algorithm != "3")),
-        ("observerMasterPort", has_observers && words.value("observerMasterPort").is_some()),
-        ("group (with an observer)", observers.any(|observer| groups.contains_key(&observer.name))),
-        ("force-new-cluster", words.value("force-new-cluster").is_some_and(|value| value != "false")),
-    ];
-    settings.into_iter().filter(|(_, is_set)| *is_set).map(|(name, _)| name.to_owned()).collect()
+    let (has_observers, last) = (observers.clone().next().is_some(), |name| values.all(name).next_back());
+    let settings = match values.system {
+        System::Etcd => vec![("force-new-cluster", values.is_ever_on("force-new-cluster")?)],
+        _ => vec![
+            ("oraclePath", last("oraclePath").is_some()),
+            ("leaderServes", last("leaderServes").is_some_and(|serves| serves == "no")),
+            ("electionAlg", last("electionAlg").is_some_and(|algorithm| algorithm != "3")),
+            ("observerMasterPort", has_observers && last("observerMasterPort").is_some()),
+            ("group (with an observer)", observers.any(|observer| groups.contains_key(&observer.name))),
+            // Confluent's image has all groups in one variable.
+            ("groups", last("groups").is_some_and(|groups| groups.contains(':'))),
+        ],
+    };
+    Ok(settings.into_iter().filter(|(_, is_set)| *is_set).map(|(name, _)| name.to_owned()).collect())
 }
 
 type GuessedSite<'a> = (String, Vec<&'a Member>);
@@ -137,26 +174,4 @@ fn place(form: &mut PlanForm, sites: &[GuessedSite<'_>], lang: Lang) -> String {
     }
     let texts = PlannerWords::of(lang);
     fill(if sites.len() > 1 { texts.cfg_sites } else { texts.cfg_one_site }, &[("sites", &listed.join("; "))])
-}
-
-/// Enters the system's settings into the form, and returns sentences on those that the configuration lacks.
-fn read_times(form: &mut PlanForm, words: &Words<'_>, lang: Lang) -> Result<Vec<String>, String> {
-    let (texts, sync_limit) = (PlannerWords::of(lang), words.value(TimeField::SyncLimit.name(lang)));
-    if sync_limit.is_some() {
-        *form.time_mut(TimeField::TickTime) = DEFAULT_TICK_TIME.to_owned();
-    }
-    for field in form.system.fields().iter().filter(|field| field.is_key()) {
-        match words.value(field.name(lang)) {
-            None => {}
-            Some("-1") if field.is_optional() => {}
-            Some(value) => *form.time_mut(*field) = whole(field.name(lang), value, lang)?.to_string(),
-        }
-    }
-    let pre_vote = words.value("pre-vote");
-    form.has_pre_vote = pre_vote != Some("false");
-    let notes = match form.system {
-        System::Etcd => [pre_vote.is_none().then_some(texts.cfg_pre_vote), Some(texts.cfg_deadline)],
-        _ => [sync_limit.is_none().then_some(texts.cfg_no_timeout), Some(texts.cfg_session)],
-    };
-    Ok(notes.into_iter().flatten().map(str::to_owned).collect())
 }

@@ -117,3 +117,118 @@ fn a_file_that_cannot_be_used_says_why() {
         assert!(problem(&text).contains(cause), "{cause}");
     }
 }
+
+const PEERS: &str = "a=https://e1:2380,b=https://e2:2380,c=https://e3:2380";
+
+/// Returns the voters, the two times and pre-vote. `@` stands for three members.
+fn etcd(text: &str) -> String {
+    let form = form(&text.replace('@', PEERS));
+    let times = [TimeField::Heartbeat, TimeField::Election].map(|field| form.time(field)).join(" ");
+    format!("{} {times} {}", form.layout(), form.has_pre_vote)
+}
+
+fn notes(text: &str) -> String {
+    read(&text.replace('@', PEERS), &PlanForm::default(), Lang::En).expect(text).1.join("\n")
+}
+
+/// Each text has three members, a heartbeat of 200, an election timeout of 2000 and no pre-vote. `====` separates them.
+#[test]
+fn every_format_ends_a_value_by_its_own_rules() {
+    for text in include_str!("etcd.txt").split("====\n") {
+        assert_eq!(etcd(text), "3 200 2000 false", "{text}");
+        assert_eq!(etcd(&text.replace('\n', "\r\n")), "3 200 2000 false", "{text}");
+    }
+}
+
+/// Each text has three voters, an observer, a tickTime of 500 and a syncLimit of 4.
+#[test]
+fn every_format_of_an_ensemble_has_its_servers_and_times() {
+    for text in include_str!("ensemble.txt").split("====\n") {
+        let times = [TimeField::TickTime, TimeField::SyncLimit].map(|field| form(text).time(field).to_owned());
+        assert_eq!((&*sites(text), &*times.join(" ")), ("site-1 3+1", "500 4"), "{text}");
+    }
+}
+
+#[test]
+fn a_switch_has_the_spellings_of_its_format() {
+    for (line, is_on) in [
+        ("pre-vote: False", false),
+        ("pre-vote: off # as in 3.4", false),
+        ("pre-vote: Yes", true),
+        ("pre-vote:", true),
+        ("ETCD_PRE_VOTE=0", false),
+        ("ETCD_PRE_VOTE: 'F'", false),
+        ("ETCD_PRE_VOTE=", true),
+        ("--pre-vote=FALSE", false),
+        ("ETCD_PRE_VOTE=false etcd --pre-vote --name a", true),
+        ("image: quay.io/coreos/etcd:v3.4.16", false),
+        ("image: registry:5000/etcd:3.5.9-0", true),
+    ] {
+        assert_eq!(etcd(&format!("initial-cluster: @\n{line}")), format!("3 100 1000 {is_on}"), "{line}");
+    }
+    let is_forced = |line| !form(&format!("initial-cluster: {PEERS}\n{line}")).caveats.unmodelled.is_empty();
+    assert!(["--force-new-cluster", "force-new-cluster: on", "ETCD_FORCE_NEW_CLUSTER=1"].into_iter().all(is_forced));
+    assert!(!["force-new-cluster: False", "force-new-cluster: no", "--force-new-cluster=0"].into_iter().any(is_forced));
+}
+
+#[test]
+fn a_value_that_its_system_would_refuse_gets_no_verdict() {
+    for (text, cause) in [
+        (format!("--initial-cluster {PEERS} --pre-vote false"), "Write “--pre-vote=false”"),
+        (format!("ETCD_INITIAL_CLUSTER={PEERS}\nETCD_PRE_VOTE: no"), "true or false"),
+        (format!("--initial-cluster {PEERS},$MORE"), "“$MORE” is not a member"),
+        (format!("initial-cluster: {PEERS}\nelection-timeout: {{{{ timeout }}}}"), "whole number"),
+        ("ETCD_NAME=a\nETCD_LISTEN_PEER_URLS=http://e1:2380\nETCD_LISTEN_CLIENT_URLS=http://e1:2379".into(), "no list"),
+        (servers("z1") + "syncLimit=5 # ten seconds", "comment after “syncLimit”"),
+        (servers("z1") + "server.2=z2:2888:3888 # :observer", "comment after “server.2”"),
+        (servers("z1") + "syncLimit=\"5\"", "whole number"),
+        ("ZOO_SERVERS=server.1=z1:2888:3888,$OTHERS".into(), "“$OTHERS” has no address"),
+    ] {
+        assert!(problem(&text).contains(cause), "{text}: {}", problem(&text));
+    }
+}
+
+#[test]
+fn every_assumption_is_named_with_its_value() {
+    let numbered = "server.1=z1:2888:3888;2181 server.2=z2:2888:3888;2181";
+    for (text, expected) in [
+        (format!("ZOO_SERVERS: {numbered}\nZOO_SYNC_LIMIT: 5"), "official Docker image: tickTime 2000 ms."),
+        (format!("ZOO_SERVERS: {numbered}"), "official Docker image: tickTime 2000 ms, syncLimit 2 ticks."),
+        ("ZOO_SERVERS=z1:2888:3888".into(), "image: tickTime 2000 ms, syncLimit 5 ticks, maxSessionTimeout 40000 ms."),
+        ("ZOOKEEPER_SERVERS: z1:2888:3888\nZOOKEEPER_SYNC_LIMIT: 2".into(), "ZooKeeper’s default: tickTime 3000 ms."),
+        (servers("z1") + "ticktime=500\nsyncLimit=5", "ZooKeeper’s default: tickTime 3000 ms."),
+        (servers("z1") + "tickTime=500", "sample zoo.cfg: syncLimit 5 ticks."),
+        (servers("z1") + TIMES, "minSessionTimeout 2 × tickTime, maxSessionTimeout 20 × tickTime."),
+        (servers("z.fra z.ams"), "assumes 30000 ms. It assumes round trips of 1 ms within a site and 30 ms between"),
+        (servers("z1") + "group.1=1", "default of 1"),
+        ("@".into(), "heartbeat-interval 100 ms, election-timeout 1000 ms, pre-vote on"),
+        ("@\nETCD_ELECTION_TIMEOUT=${ETCD_ELECTION_TIMEOUT:-2500}".into(), "so the plan assumes 2500"),
+        ("@\n--election-timeout=3000\nETCD_ELECTION_TIMEOUT=2000".into(), "for election-timeout. The plan uses 3000"),
+        ("initial-cluster: @\ninitial-cluster: a=http://e1:2380".into(), "lists with different servers"),
+        ("ETCD_INITIAL_CLUSTER=@,".into(), "may be cut off"),
+        ("@\nEnvironmentFile=-/etc/etcd.env".into(), "“EnvironmentFile” points to further settings"),
+    ] {
+        assert!(notes(&text).contains(expected), "{text}: {}", notes(&text));
+    }
+    assert!(!notes("@ --heartbeat-interval 100 --election-timeout 1000 --pre-vote").contains("defaults"));
+}
+
+#[test]
+fn no_text_panics_or_expands_without_end() {
+    let doubling: String = (1..60).map(|it| format!("V{it}=$V{0}$V{0}\n", it - 1)).collect();
+    for text in [
+        format!("V0=x\n{doubling}--initial-cluster $V59"),
+        "A=$B$B\nB=$A$A\n--initial-cluster $A".to_owned(),
+        "[\n".repeat(50_000),
+        "a: |\n".to_owned() + &(1..400).map(|depth| " ".repeat(depth) + "a: |\n").collect::<String>(),
+        "env=".repeat(40_000),
+    ] {
+        assert_ne!(problem(&text), "");
+    }
+    for text in include_str!("etcd.txt").split("====\n").chain(include_str!("ensemble.txt").split("====\n")) {
+        for (cut, _) in text.char_indices().step_by(3) {
+            problem(&text[..cut]);
+            problem(&format!("é{}", &text[cut..]));
+        }
+    }
+}

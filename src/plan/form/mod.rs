@@ -260,8 +260,9 @@ mod tests {
     fn a_plan_survives_its_link() {
         let mut other = PlanForm { system: System::Ensemble, ..PlanForm::default() };
         *other.time_mut(TimeField::MaxSession) = "9000".to_owned();
-        other.caveats =
-            Caveats::read(&["plan: guessed", "plan: group n1:2 n2:0", "plan: unmodelled x"].map(String::from));
+        other.caveats = Caveats::read(
+            &["plan: guessed", "plan: partial", "plan: group n1:2 n2:0", "plan: unmodelled x"].map(String::from),
+        );
         (other.sites[0].observers, other.sites[2].name) = ("2".to_owned(), "上海".to_owned());
         other.sites[2].round_trips[1] = "141".to_owned();
         let plain = PlanForm { has_pre_vote: false, ..PlanForm::default() };

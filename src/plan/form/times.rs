@@ -7,7 +7,7 @@ use crate::i18n::fill::fill;
 use crate::i18n::naming::protocol_title;
 use crate::i18n::planner::PlannerWords;
 use crate::plan::deployment::is_etcd;
-use crate::plan::duration;
+use crate::plan::finding::duration;
 use crate::protocols::ProtocolName;
 use crate::scenario::Settings;
 
@@ -113,6 +113,11 @@ impl TimeField {
 impl PlanForm {
     pub fn time(&self, field: TimeField) -> &str {
         self.times[field as usize].trim()
+    }
+
+    /// Returns a text such as `tickTime 2000 ms`.
+    pub fn time_text(&self, field: TimeField, lang: Lang) -> String {
+        format!("{} {} {}", field.name(lang), self.time(field), field.unit(lang))
     }
 
     pub fn time_mut(&mut self, field: TimeField) -> &mut String {

@@ -2,7 +2,8 @@
 
 use crate::color::{BAD, GOOD, paint};
 use crate::output::{self, CliError, CliOutcome, printable};
-use crate::{help, input};
+use crate::tips::FileKind;
+use crate::{files, help, input};
 use clap::{Args, ValueHint};
 use paxos_playground::protocols::zookeeper::console::{ConsoleOutput, Ensemble};
 use paxos_playground::protocols::zookeeper::tree;
@@ -68,8 +69,11 @@ struct RecordedStep {
 }
 
 pub fn main(args: &RecordingsArgs) -> Result<CliOutcome, CliError> {
-    let (name, text) = input::text(&args.file)?;
-    let cases = read(&name, &text)?;
+    if files::is_folder(&args.file) {
+        return Err(FileKind::ServerData.tip(&args.file));
+    }
+    let cases = input::text(&args.file).and_then(|(name, text)| read(&name, &text));
+    let cases = cases.map_err(|error| FileKind::of(&args.file).map_or(error, |kind| kind.tip(&args.file)))?;
     let (mut printed, mut matching) = (String::new(), 0);
     for case in &cases {
         match first_difference(case) {

@@ -76,8 +76,7 @@ impl Layout {
 }
 
 fn start(form: &PlanForm) -> Outcome {
-    let has_verdict = !form.caveats.has_guessed_sites && form.caveats.unmodelled.is_empty();
-    let scenario = form.scenario(Lang::En).ok().filter(|_| has_verdict);
+    let scenario = form.scenario(Lang::En).ok().filter(|_| !form.caveats.withholds_verdict());
     scenario.map_or(Outcome::Unplayable, |scenario| Outcome::Unplayed(Box::new(scenario)))
 }
 
