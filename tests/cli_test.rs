@@ -46,3 +46,14 @@ fn check_and_chaos_find_a_disagreement() {
         );
     }
 }
+
+#[test]
+fn a_file_of_code_needs_only_its_task_and_the_failing_run_passes() {
+    let code = "function onRequest(node, value, request) { node.decide(null, 1); node.reply(request, \"never\"); }";
+    let output = run_cli_with(&["test", &file("liar.js", code), "--task", "store", "--json"], b"");
+    let found = one_object(&output.stdout)["found"].take();
+    assert_eq!(found["property"], "linearizable", "{found}");
+    let played = run_cli_with(&["run", "-", "--transcript"], found["scenario"].as_str().expect("a text").as_bytes());
+    assert_eq!(played.status, Some(SUCCESS), "{}", played.stderr);
+    assert!(played.stdout.contains("null is decided") && !played.stdout.contains('‹'), "{}", played.stdout);
+}

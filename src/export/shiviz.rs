@@ -84,7 +84,7 @@ fn describe(event: &EventView, history: RunHistory<'_>, protocol: ProtocolName) 
         let _ = write!(description, "; sends {}", sent.join(", "));
     }
     for (slot, vote) in &event.newly_chosen {
-        let value = quoted(vote.value.as_str());
+        let value = vote.value.literal().unwrap_or_else(|| quoted(vote.value.as_str()));
         let _ = match protocol.has_terms() {
             true => write!(description, "; {value} is committed in term {}", vote.ballot.round),
             false => write!(description, "; {value} is chosen in {}", vote.ballot),

@@ -39,7 +39,7 @@ fn entry(value: &Value, keeps_log: bool, chinese: bool) -> String {
     match LogEntry::of_value(value).filter(|_| keeps_log) {
         Some(LogEntry::NoOp) => words(chinese).no_op.to_owned(),
         Some(LogEntry::Command(command)) => command.operation.to_string(),
-        None => value.to_string(),
+        None => value.literal().unwrap_or_else(|| value.to_string()),
     }
 }
 

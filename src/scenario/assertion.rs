@@ -39,6 +39,11 @@ pub(crate) enum Assertion<'a> {
 }
 
 impl Expectation {
+    /// Whether it asserts that a property is broken, including a rule that is a property, such as `linearizable`.
+    pub fn is_violation(&self) -> bool {
+        matches!(self.assertion(), Assertion::Property(_, false) | Assertion::Rule(_, false))
+    }
+
     pub(crate) fn leader(node: NodeId) -> Self {
         Self::Log(node, vec![0])
     }

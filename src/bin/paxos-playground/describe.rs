@@ -47,7 +47,8 @@ pub fn one_chosen(chosen: &ChosenView, view: &View) -> String {
     if view.protocol.runs_code() {
         let nodes: Vec<String> = chosen.voters.iter().map(NodeId::to_string).collect();
         let slot = if chosen.slot > 0 { format!("slot {}: ", chosen.slot) } else { String::new() };
-        return format!("{slot}{} is decided by {}", printable(&value(&chosen.vote.value)), nodes.join(" "));
+        let decided = chosen.vote.value.literal().unwrap_or_else(|| value(&chosen.vote.value));
+        return format!("{slot}{} is decided by {}", printable(&decided), nodes.join(" "));
     }
     if view.protocol.has_terms() {
         let ChosenView { slot, vote, .. } = chosen;

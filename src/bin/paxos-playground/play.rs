@@ -106,7 +106,7 @@ fn play_with(scenario: Scenario, detail: Transcript, play_out: impl Fn(&mut Sess
         notes: Vec::new(),
         has_refused_line: false,
         review: ReviewReport::new(&review, &session.scenario().settings),
-        asks_for_violation: asked.any(|asked| matches!(asked, Expectation::Property(_, false))),
+        asks_for_violation: asked.any(|asked| asked.is_violation()),
     };
     let sections: Vec<u32> = session.scenario().branches.iter().map(|section| section.line).collect();
     // A branch shares its parent's lines up to the fork. Report each line only once.
@@ -277,7 +277,7 @@ fn check_expectations(session: &Session) -> Vec<CheckedExpectation> {
 }
 
 fn checked(expected: &ExpectationView, failure: Option<String>) -> CheckedExpectation {
-    let expects_violation = matches!(expected.expectation, Expectation::Property(_, false));
+    let expects_violation = expected.expectation.is_violation();
     CheckedExpectation { line: expected.line, text: expected.text.clone(), failure, expects_violation }
 }
 

@@ -70,6 +70,11 @@ impl Value {
         self.data().filter(Data::is_object).map_or_else(|| self.to_string(), |data| data.to_string())
     }
 
+    /// Returns JavaScript such as `null` or `7`, if a user's code decided something other than a plain string.
+    pub fn literal(&self) -> Option<String> {
+        self.data().map(|data| data.to_string())
+    }
+
     /// Whether a user's code decided `null`, which is a log's no-op.
     pub(crate) fn is_null(&self) -> bool {
         self.as_str() == "‹null›"

@@ -3,7 +3,7 @@
 
 use super::Explainer;
 use super::viewable::Viewable;
-use crate::engine::node::{Kind, Slot, TimerName, TimerPurpose, Vote};
+use crate::engine::node::{Kind, Slot, TimerName, TimerPurpose, Value, Vote};
 use crate::engine::sim::LossCause;
 use crate::protocols::{ProtocolName, with_protocol};
 use crate::scenario::{Expectation, format_command};
@@ -56,6 +56,10 @@ pub(super) fn transcript_of(run: &Session, max_events: usize, explain: Explainer
     text
 }
 
+fn decided_text(value: &Value) -> String {
+    value.literal().unwrap_or_else(|| format!("\"{value}\""))
+}
+
 fn line(text: &mut String, content: &str) {
     text.push_str(content.trim_end());
     text.push('\n');
@@ -96,7 +100,7 @@ fn describe(text: &mut String, history: RunHistory<'_>, event: &EventView, proto
         detail(format!("sends {}{payload}, due {}", trace.name, trace.first_due_tick));
     }
     for (slot, value) in &event.decided {
-        detail(format!("learns \"{value}\"{}", in_slot(*slot)));
+        detail(format!("learns {}{}", decided_text(value), in_slot(*slot)));
     }
     if let Some(after) = event.crashed_after {
         detail(format!("crashes after {after} of its writes and sends"));
@@ -104,7 +108,7 @@ fn describe(text: &mut String, history: RunHistory<'_>, event: &EventView, proto
     for (slot, vote) in &event.newly_chosen {
         let own = with_protocol!(protocol, P => P::transcribe_decision(&vote.value, &in_slot(*slot)));
         detail(match protocol.has_terms() {
-            _ if let Some(own) = own => own,
+            _ if let Some(own) = own => own.replacen(&format!("\"{}\"", vote.value), &decided_text(&vote.value), 1),
             true => format!("COMMITTED \"{}\" in slot {slot}, in term {}", vote.value, vote.ballot.round),
             false => format!("CHOSEN {}{}", vote_text(vote), in_slot(*slot)),
         });
