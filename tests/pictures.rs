@@ -327,3 +327,23 @@ fn two_runs_side_by_side_are_both_in_the_picture() {
         assert!(word == "animation" || svg.matches(">n4<").count() == 2, "{word}");
     }
 }
+
+#[test]
+fn an_animation_and_a_sequence_diagram_show_every_caption_in_order() {
+    let script = "caption \"1\"\ncaption \"2\"\nat 0 propose n1 \"blue\"\nat 3 caption \"3\"\nat 6 caption \"4\"\nrun\n\
+                  caption \"5\"\ncaption \"6\"\n";
+    for settings in ["", "manual\n", "beside lose-promise\n"] {
+        let session = played(&format!("paxos 1\n{settings}{}", script.replace("caption \"", "caption \"Text ")));
+        let from_fourth = ExportOptions { from: session.caption_moment("4").expect("a caption"), ..WHOLE };
+        for (format, options, expected) in [
+            ("animation", WHOLE, "123456"),
+            ("animation", from_fourth, "456"),
+            ("strip", WHOLE, "123456"),
+            ("mermaid", WHOLE, "123456"),
+        ] {
+            let text = picture(&session, format, &options).expect(format);
+            let shown: String = text.split("Text ").skip(1).map(|rest| &rest[..1]).collect();
+            assert_eq!(shown, expected, "{format} with {settings}");
+        }
+    }
+}

@@ -17,6 +17,7 @@ const MAX_CHARACTERS: usize = 50_000;
 pub(super) struct Sequence<'a> {
     stretch: EventRange<'a>,
     title: &'a Bilingual,
+    from: Moment,
     to: Moment,
     has_terms: bool,
     chinese: bool,
@@ -59,7 +60,8 @@ impl<'a> Sequence<'a> {
         let stretch = EventRange::of(session, options);
         stretch.require_events()?;
         let has_terms = session.scenario().settings.protocol.has_terms();
-        Ok(Self { stretch, title: &session.scenario().title, to: options.to, has_terms, chinese: options.chinese })
+        let ExportOptions { from, to, chinese, .. } = *options;
+        Ok(Self { stretch, title: &session.scenario().title, from, to, has_terms, chinese })
     }
 
     /// Returns the scenario's title on one line, if it has a title.
@@ -107,11 +109,10 @@ impl<'a> Sequence<'a> {
 
     /// Returns the rows for the event with this index, preceded by its captions.
     fn event_rows(&self, index: usize) -> Vec<SequenceRow> {
-        let captions = self.stretch.history.captions();
+        let captions = self.stretch.history.captions_between(self.from, self.to);
         let known = captions.partition_point(|(position, ..)| *position <= index);
-        // The diagram starts with the caption that is active at the start of the range.
         let first = match index == self.stretch.indices.start {
-            true => known.saturating_sub(1),
+            true => 0,
             false => captions.partition_point(|(position, ..)| *position < index),
         };
         let mut lines: Vec<SequenceRow> =

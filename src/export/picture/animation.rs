@@ -6,7 +6,7 @@ use super::keyframes::{CssAnimation, OFF_SCREEN, SharedFragments};
 use super::log::LogTableLayout;
 use super::pen::Pen;
 use super::runs::{Pane, lay_out, panes, runs};
-use super::slide::{HEIGHT, Heading, WIDTH, finish_slide, run_at_end, stage_room, without_hidden_messages};
+use super::slide::{HEIGHT, Heading, WIDTH, finish_slide, stage_room, without_hidden_messages};
 use super::stage::{StagePicture, draw_node};
 use crate::drawing::diagram::time::{LEFT, TimeScale};
 use crate::drawing::draw::{px, text_width, translate};
@@ -19,7 +19,7 @@ use crate::drawing::stage::scope::StageScope;
 use crate::drawing::stage::token::{Token, tokens};
 use crate::engine::sim::Moment;
 use crate::export::{ExportError, ExportOptions, ExportScope, Format};
-use crate::session::{Session, View};
+use crate::session::{CaptionView, Session, View};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;
@@ -51,7 +51,7 @@ pub(super) const END_SECONDS: f64 = 3.0;
 /// The time for reading one em of a caption, and the shortest pause for a caption. Both are in seconds.
 const READING: (f64, f64) = (0.09, 1.5);
 
-/// The state of the run after one event.
+/// The state of the run after one event, or at a caption.
 struct AnimationFrame {
     /// The view of the run, followed by that of its comparison run.
     views: Vec<View>,
@@ -72,7 +72,7 @@ type TimedFragments = BTreeMap<(u8, usize), Vec<(Rc<str>, f64, f64)>>;
 fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportError> {
     let stretches = runs(session).map(|run| stretch(run, options, MAX_EVENTS)).collect::<Result<Vec<_>, _>>()?;
     let mut pen = Pen::new(session, options);
-    let frames = timed_frames(&pen, &run_at_end(session, options), &stretches);
+    let frames = timed_frames(&pen, session, states(session, &stretches, options));
     let lines = frames.iter().map(|frame| frame.heading.caption.len()).max().unwrap_or_default();
     let end = frames.last().map_or(END_SECONDS, |frame| frame.until);
     let mut writer = AnimationWriter { keyframes: CssAnimation::new(end), fragments: SharedFragments::default(), end };
@@ -114,9 +114,33 @@ fn progress(pen: &mut Pen) {
     pen.svg.element("rect", &attributes, None);
 }
 
-/// Returns the views of all runs in the initial state, and after each event of any of them. The state at the cursor
-/// follows if it has a new caption.
-fn states(session: &Session, stretches: &[Range<usize>]) -> Vec<Vec<View>> {
+/// Returns the views of all runs in the initial state, after each event of any of them, and at each caption.
+fn states(session: &Session, stretches: &[Range<usize>], options: &ExportOptions) -> Vec<Vec<View>> {
+    let mut states = states_after_events(session, stretches);
+    let (mut run, mut taken) = (session.clone(), None);
+    for (_, moment, words) in session.history().captions_between(options.from, options.to) {
+        // The opening caption may be older than the first state.
+        let moment = states[0][0].moment.max(*moment);
+        run.seek(moment);
+        let Some(caption) = run.view().caption.filter(|caption| !caption.run_changed) else { break };
+        let mut index = states.partition_point(|views| views[0].moment <= moment) - 1;
+        // A caption shares the state of its moment, unless an earlier caption has it. Nothing precedes the opening one.
+        if taken == Some(index) || states[index][0].moment < moment && (index > 0 || moment > options.from) {
+            states.insert(index + 1, states[index].clone());
+            index += 1;
+        }
+        states[index].iter_mut().for_each(|view| view.moment = moment);
+        states[index][0].caption = Some(CaptionView { words: words.clone(), ..caption });
+        taken = Some(index);
+        // The states after events of only the comparison run still have an older caption.
+        let (position, caption) = (states[index][0].position, states[index][0].caption.clone());
+        let idle = states[index..].iter_mut().take_while(|views| views[0].position == position);
+        idle.for_each(|views| views[0].caption.clone_from(&caption));
+    }
+    states
+}
+
+fn states_after_events(session: &Session, stretches: &[Range<usize>]) -> Vec<Vec<View>> {
     let runs: Vec<&Session> = runs(session).collect();
     let view_at = |side: usize, position| without_hidden_messages(runs[side], runs[side].view_at(position));
     let mut events: Vec<(Moment, usize, usize)> = Vec::new();
@@ -130,9 +154,6 @@ fn states(session: &Session, stretches: &[Range<usize>]) -> Vec<Vec<View>> {
         together.iter().for_each(|&(_, side, position)| views[side] = view_at(side, position));
         states.push(views.clone());
     }
-    if session.view().caption != views[0].caption {
-        states.push(runs.iter().map(|run| without_hidden_messages(run, run.view())).collect());
-    }
     for views in &mut states {
         // Both runs follow one clock.
         let now = views.iter().map(|view| view.moment).max().unwrap_or_default();
@@ -142,8 +163,7 @@ fn states(session: &Session, stretches: &[Range<usize>]) -> Vec<Vec<View>> {
 }
 
 /// Returns a timed frame for each of the [`states`].
-fn timed_frames(pen: &Pen, session: &Session, stretches: &[Range<usize>]) -> Vec<AnimationFrame> {
-    let states = states(session, stretches);
+fn timed_frames(pen: &Pen, session: &Session, states: Vec<Vec<View>>) -> Vec<AnimationFrame> {
     let moments: Vec<Moment> = states.iter().map(|views| views[0].moment).collect();
     // Compress idle time in the same way as the diagram.
     let scale = TimeScale::new(&moments, 1..moments.len(), 1.0, 0.0).cut_out();
@@ -151,8 +171,10 @@ fn timed_frames(pen: &Pen, session: &Session, stretches: &[Range<usize>]) -> Vec
     let (mut now, mut passed) = (0.0, LEFT);
     for (index, views) in states.into_iter().enumerate() {
         let view = &views[0];
-        if index > 0 {
-            now += if view.manual { STEP_SECONDS } else { (scale.event(index) - passed).max(0.0) * TICK_SECONDS };
+        if let Some(before) = frames.last() {
+            let is_step = before.views.iter().zip(&views).any(|(before, view)| before.position < view.position);
+            let step = if is_step { STEP_SECONDS } else { 0.0 };
+            now += if view.manual { step } else { (scale.event(index) - passed).max(0.0) * TICK_SECONDS };
             passed = scale.event(index);
         }
         let heading = Heading::new(pen, session, view, format!("t = {}", view.moment.tick), WIDTH);

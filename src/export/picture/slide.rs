@@ -21,7 +21,8 @@ const CHINESE_FONTS: &str = "'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC
 const TITLE: f64 = 28.0;
 const CAPTION: f64 = 19.0;
 const LEADING: f64 = 26.0;
-const MAX_CAPTION_LINES: usize = 3;
+/// A description is cut off after this many lines. A caption is short enough to show in full.
+const MAX_ABOUT_LINES: usize = 3;
 
 /// The text above a drawing.
 pub struct Heading {
@@ -47,12 +48,13 @@ impl Heading {
             Some(caption) => Some(words(pen.lang, &caption.words)),
             None => bilingual(pen.lang, &scenario.about),
         };
+        let max_lines = if view.caption.is_some() { usize::MAX } else { MAX_ABOUT_LINES };
         let title = bilingual(pen.lang, &scenario.title).unwrap_or_default();
         let beside = text_width(&moment, 17.0) + 24.0;
         Self {
             title: truncated(title, TITLE, room - beside),
             moment,
-            caption: wrapped(&plain_text(caption.unwrap_or_default()), CAPTION, room, MAX_CAPTION_LINES),
+            caption: wrapped(&plain_text(caption.unwrap_or_default()), CAPTION, room, max_lines),
             width,
         }
     }

@@ -3,7 +3,7 @@
 use crate::engine::node::NodeId;
 use crate::engine::sim::{Command, Moment};
 use crate::scenario::{Bilingual, Statement};
-use crate::session::{Session, Words};
+use crate::session::{RunHistory, Session, Words};
 
 /// A caption, a question or a task that the run has reached.
 pub(crate) struct StoryText<'a> {
@@ -24,6 +24,16 @@ pub(crate) enum TurningPoint<'a> {
     Leader(NodeId),
     /// A value is chosen, or a property breaks.
     Outcome,
+}
+
+impl<'a> RunHistory<'a> {
+    /// Returns the captions that show between two moments, starting with the one that is current at `from`.
+    pub(crate) fn captions_between(self, from: Moment, to: Moment) -> &'a [(usize, Moment, Words)] {
+        let captions = &self.captions()[..self.captions().partition_point(|(_, moment, _)| *moment <= to)];
+        let first = captions.partition_point(|(_, moment, _)| *moment < from);
+        let is_replaced = captions.get(first).is_some_and(|(_, moment, _)| *moment == from);
+        &captions[if is_replaced { first } else { first.saturating_sub(1) }..]
+    }
 }
 
 impl Session {
