@@ -347,3 +347,12 @@ fn an_animation_and_a_sequence_diagram_show_every_caption_in_order() {
         }
     }
 }
+
+#[test]
+fn the_strip_of_a_branch_has_no_leader_of_its_parents_future() {
+    let mut session =
+        played("paxos 1\nprotocol zookeeper\nrun to 500\nbranch from 1 at 400\nbranch from 1 at 0\nrun to 20");
+    session.show_branch(2);
+    session.play_out();
+    assert!(!picture(&session, "strip", &WHOLE).expect("a strip").contains("leads"));
+}

@@ -195,9 +195,7 @@ impl<P: Viewable> TrackedTimeline<P> {
         self.elections.record(index, P::election_notes(&record.event, frontier.world()));
         event_index.append(index, record);
         self.lost.note(index, event, frontier);
-        if P::NAME.keeps_log() {
-            self.leaders.note(index, event, frontier.world());
-        }
+        self.leaders.note(index, event, frontier.world());
         let here = (index, event.moment);
         match event.what {
             SimEventKind::Delivered(id) => event_index.record_end(id, here, None),
@@ -224,17 +222,17 @@ impl<P: Viewable> TrackedTimeline<P> {
     }
 
     fn rewind_trackers(&mut self, event_index: &mut EventIndex) {
-        let frontier = self.timeline.frontier();
-        let index = self.timeline.moments().len();
+        // Every field is named, so that a new one does not compile until it is rewound too.
+        let Self { timeline, properties, lost, leaders, elections, colors, sites: _ } = self;
+        let (frontier, index) = (timeline.frontier(), timeline.moments().len());
         event_index.truncate(index);
-        self.lost.truncate(index, frontier);
-        if P::NAME.keeps_store() {
-            self.leaders.truncate(index, frontier.world());
-        }
-        self.elections.truncate(index);
+        lost.truncate(index, frontier);
+        leaders.truncate(index, frontier.world());
+        elections.truncate(index);
+        colors.take();
         // Refresh the hold status of each message, because rewinding may have undone a `hold` or a `release`.
         frontier.flights.keys().for_each(|id| sync_hold(event_index, *id, frontier));
-        self.properties = PropertyTracker::from_state(frontier, event_index.broken_before(usize::MAX));
+        *properties = PropertyTracker::from_state(frontier, event_index.broken_before(usize::MAX));
     }
 }
 
@@ -385,7 +383,6 @@ impl<P: Viewable> AnyTimeline for TrackedTimeline<P> {
         script: Vec<ScriptEntry>,
         event_index: &mut EventIndex,
     ) {
-        self.colors.take();
         self.timeline.rewrite(position, moment, same, script);
         self.rewind_trackers(event_index);
     }

@@ -39,6 +39,7 @@ impl LeaderTracker {
     }
 }
 
+/// Only the leaders of a log count.
 fn leads<P: Viewable>(server: NodeId, world: &World<P>) -> bool {
-    !P::holds(&Expectation::Leads(server, None), world)
+    P::NAME.keeps_log() && !P::holds(&Expectation::Leads(server, None), world)
 }

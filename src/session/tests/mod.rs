@@ -12,6 +12,7 @@ mod links;
 mod log;
 mod lost;
 mod reductions;
+mod rewind;
 mod undo;
 
 fn session(body: &str) -> Session {
