@@ -45,7 +45,7 @@ catalogue! {
         cfg_no_group: "{server} is in no group. With groups or weights, ZooKeeper needs every voter in one." | "{server} 不属于任何分组。使用分组或权重时，ZooKeeper 要求每个投票者都属于一个分组。",
         cfg_group_member: "The groups name {server}, which is not in the list or is in two groups." | "分组里提到的 {server} 不在服务器列表中，或者同时属于两个分组。",
         cfg_sites: "The file names no sites, so these are a guess: {sites}." | "文件里没有写机房，以下是推测：{sites}。",
-        cfg_one_site: "Nothing in the file tells sites apart, so all servers are in one: {sites}." | "从文件里看不出不同的机房，所以所有服务器都放在一个机房：{sites}。",
+        cfg_one_site: "Nothing in the file tells sites apart, so all servers are in one: {sites}. If you have more sites, add them." | "从文件里看不出不同的机房，所以所有服务器都放在一个机房：{sites}。如果还有别的机房，请添加。",
         cfg_member: "“{entry}” is not a member such as “a=http://host:2380”. If it is a variable, add its value." | "“{entry}”不是“a=http://host:2380”这样的成员。如果它是变量，请补上它的值。",
         cfg_comment: "ZooKeeper takes the comment after “{key}” for part of the value. Move it to a line of its own." | "ZooKeeper 会把“{key}”后面的注释当作值的一部分。请把注释单独写成一行。",
         cfg_switch: "etcd needs true or false for “{key}”, not “{value}”." | "etcd 要求“{key}”是 true 或 false，而不是“{value}”。",

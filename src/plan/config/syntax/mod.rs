@@ -129,7 +129,7 @@ impl Reader {
             }
             Some(("ExecStart", _)) => {
                 self.command(words);
-                self.unit_command = start..self.settings.len();
+                self.unit_command = start.min(self.settings.len())..self.settings.len();
             }
             Some((key, value)) if !is_flag(key) && is_flag(value) => self.command(vec![words.join(" ")]),
             None if words.get(1).is_some_and(|second| second == "=") => self.command(vec![words.concat()]),

@@ -5,6 +5,8 @@ use super::split_line;
 /// Returns the words of the first command without their quotes, and the rest.
 pub fn statement(text: &str) -> (Vec<String>, &str) {
     let (mut words, mut word, mut rest) = (Vec::new(), String::new(), text);
+    // systemd replaces a continuation with a space, and a shell with nothing.
+    let is_unit = ["ExecStart=", "Environment="].iter().any(|key| text.trim_start().starts_with(key));
     let mut end_word = |word: &mut String| {
         let done = std::mem::take(word);
         words.extend(Some(done.trim_end_matches(';').to_owned()).filter(|done| !done.is_empty()));
@@ -14,17 +16,27 @@ pub fn statement(text: &str) -> (Vec<String>, &str) {
         match letter {
             '\n' => break,
             '#' if word.is_empty() => rest = &rest[rest.find('\n').unwrap_or(rest.len())..],
-            '\\' if let Some(next) = continued(rest) => rest = next,
+            '\\' if let Some(next) = continued(rest) => {
+                rest = next;
+                if is_unit {
+                    end_word(&mut word);
+                }
+            }
             '\\' => {
                 let mut letters = rest.chars();
                 word.extend(letters.next());
                 rest = letters.as_str();
             }
-            // An apostrophe without a partner is part of a description.
-            '"' | '\'' if let Some((inside, after)) = quoted(rest, letter) => {
+            // A lone quote within a word is part of a description or a password.
+            '"' | '\''
+                if let Some((inside, after)) = quoted(rest, letter)
+                    && (word.is_empty() || word.ends_with(['=', ',']) || !inside.contains('\n')) =>
+            {
                 word += &inside;
                 rest = after;
             }
+            // Addresses have these signs too, as in `<host>:2888:3888;2181`.
+            ';' | '&' | '|' | '>' if !word.contains([':', '<']) => end_word(&mut word),
             _ if letter.is_whitespace() => end_word(&mut word),
             _ => word.push(letter),
         }
