@@ -5,7 +5,10 @@ use super::fill::catalogue;
 catalogue! {
     pub(crate) struct LibraryWords {
         heading: "My scenarios" | "我的场景",
-        about: "What you write in the editor stays in this browser until you delete it. An export also holds your levels’ code and your course progress." | "你在编辑器中写的内容会保存在此浏览器中，直到你将其删除。导出的文件还包含各关卡的代码和课程进度。",
+        about: "This browser saves what you write. It has room for about {megabytes} MB: {long} texts of {kilobytes} KB, or {short} short ones. An export also holds your levels’ code and your course progress." | "你写的内容保存在此浏览器中，容量约 {megabytes} MB：可存 {long} 篇 {kilobytes} KB 的文本，或 {short} 篇短文本。导出的文件还包含各关卡的代码和课程进度。",
+        persistent: "The browser has agreed to keep your work until you clear this site’s data." | "浏览器已同意保留你的内容，直到你清除本网站的数据。",
+        not_persistent: "The browser has not promised to keep your work. It may delete it when space runs short, and Safari does after seven days without a visit. Export it to be safe." | "浏览器没有承诺保留你的内容：空间不足时可能将其删除，Safari 还会在七天未访问后删除。请导出备份。",
+        restore: "Restore the code of {time}" | "恢复 {time} 的代码",
         export: "Export all" | "全部导出",
         import: "Import" | "导入",
         rename: "Rename" | "重命名",
@@ -28,7 +31,7 @@ catalogue! {
         newer: "A newer version of this page wrote this file. Reload the page and try again." | "该文件由本页面的更新版本导出。请重新加载页面后重试。",
         not_saved: "Not saved: {reason}" | "未保存：{reason}",
         no_storage: "the browser’s storage is switched off." | "浏览器存储已被禁用。",
-        full: "the browser’s storage is full." | "浏览器存储空间已满。",
+        full: "the browser’s storage is full. Export and delete some of “My scenarios” to make room." | "浏览器存储空间已满。请导出并删除“我的场景”中的部分内容以腾出空间。",
         too_many: "“My scenarios” holds at most {count} scenarios. Delete some to make room." | "“我的场景”最多保存 {count} 个场景，请删除一些以腾出空间。",
         too_long: "a text can have at most {count} KB." | "文本不能超过 {count} KB。",
         gone: "another tab has deleted this scenario." | "该场景已在另一个标签页中被删除。",

@@ -1,12 +1,13 @@
 //! Nothing typed is lost: the wiring of drafts, *My scenarios* and stuck code. The native tests cover the rules.
 
+use super::code::until_editor;
 use super::editor::{self, ROOT, paste, until_text_is};
 use super::person::{open_dialog, open_run, step_to, until_moment};
 use crate::axe::expect_no_violation;
 use crate::cases;
 use crate::page::{Page, starts_with};
 use crate::suite::{Case, Fixture};
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use std::rc::Rc;
 
 pub const CASES: &[Case] = cases![
@@ -15,6 +16,7 @@ pub const CASES: &[Case] = cases![
     a_scenario_is_renamed_exported_deleted_and_imported,
     undo_does_not_reach_into_another_text,
     a_level_keeps_its_last_key_and_holds_back_stuck_code,
+    reset_code_is_restored_and_the_browser_is_asked_to_keep_it,
 ];
 
 const TYPO: &str = "paxos 1\ntitle \"Mine\"\nat 5 crsh n1\n# And";
@@ -116,5 +118,31 @@ async fn a_level_keeps_its_last_key_and_holds_back_stuck_code(fixture: Fixture) 
     page.gone("button", "Run it anyway").await?;
     let has_no_old_mark = "return !Object.values(localStorage).includes('1')";
     page.until("the finished run has removed the mark", has_no_old_mark).await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn reset_code_is_restored_and_the_browser_is_asked_to_keep_it(fixture: Fixture) -> Result<()> {
+    const GRANT: &str = "Object.defineProperty(navigator, 'storage', { value: {
+        persist: async () => (window.isAsked = true), persisted: async () => false } })";
+    let page = fixture.open("index.html").await?;
+    page.script(GRANT, vec![]).await?;
+    open_dialog(&page, starts_with("Choose a scenario"), "Scenarios").await?;
+    page.says("The browser has not promised to keep your work.").await?;
+    page.press("Escape").await?;
+    page.script("location.hash = 'course/level-01-majority'", vec![]).await?;
+    until_editor(&page).await?;
+    ensure!(page.script("return !!window.isAsked", vec![]).await? == false, "the page asks before there is work");
+    paste(&page, "// Mine").await?;
+    page.click("button", starts_with("More")).await?;
+    page.click("button", "Reset the code").await?;
+    page.back().await?;
+    open_dialog(&page, starts_with("Choose a scenario"), "Scenarios").await?;
+    page.says("The browser has agreed to keep your work").await?;
+
+    page.goto(&fixture.site.url("index.html?again#course/level-01-majority")).await?;
+    until_editor(&page).await?;
+    page.click("button", starts_with("More")).await?;
+    page.click("button", starts_with("Restore the code of")).await?;
+    until_text_is(&page, "// Mine").await?;
     fixture.expect_no_errors(&page).await
 }

@@ -6,13 +6,14 @@ use crate::i18n::fill::fill;
 use crate::i18n::library::LibraryWords;
 use crate::i18n::panels::PanelWords;
 use crate::page::browser::platform::{self, Listener};
+use crate::page::browser::storage::when_persistent;
 use crate::page::controls::dropped::read_chosen;
 use crate::page::effects::RunController;
 use crate::page::screens::editor::warnings::with_reason;
 use crate::page::state::library::archive::{ArchiveError, Imported, MAX_ARCHIVE_MEGABYTES};
-use crate::page::state::library::{LibraryChange, LibraryReport};
+use crate::page::state::library::{LibraryChange, LibraryReport, MAX_SCENARIOS};
 use crate::page::state::model::Shared;
-use crate::page::state::storage::scenarios::OwnScenario;
+use crate::page::state::storage::scenarios::{MAX_KEPT_BYTES, OwnScenario, STORAGE_BYTES};
 use crate::page::state::{DroppedFileError, EditorAction};
 use std::cmp::Reverse;
 use web_sys::HtmlInputElement;
@@ -52,6 +53,10 @@ pub struct OwnScenariosProps {
 #[component]
 pub fn OwnScenarios(OwnScenariosProps { playground, scenarios, report, lang }: &OwnScenariosProps) -> Html {
     let (words, input) = (LibraryWords::of(*lang), use_node_ref());
+    let is_persistent = use_state(|| false);
+    let setter = is_persistent.setter();
+    // An import may have asked the browser.
+    use_effect_with(report.clone(), |_| when_persistent(move || setter.set(true)));
     let export =
         playground.callback(|it| _ = platform::save_file("paxos-playground.json", "application/json", &it.archive()));
     let choose = {
@@ -70,11 +75,12 @@ pub fn OwnScenarios(OwnScenariosProps { playground, scenarios, report, lang }: &
                 <button type="button" class="button" onclick={choose}>{words.import}</button>
                 <input type="file" hidden=true ref={input} {onchange} />
             </div>
+            <p class="dim">{if *is_persistent { words.persistent } else { words.not_persistent }}</p>
             <div role="status">
                 if let Some(report) = report {
                     <p class="warning">{report_text(**report, *lang)}</p>
                 } else {
-                    <p class="dim">{words.about}</p>
+                    <p class="dim">{capacity(words)}</p>
                 }
             </div>
             <ul class="gallery">
@@ -84,6 +90,14 @@ pub fn OwnScenarios(OwnScenariosProps { playground, scenarios, report, lang }: &
             </ul>
         </section>
     }
+}
+
+fn capacity(words: &LibraryWords) -> String {
+    let (megabytes, kilobytes, long) = (STORAGE_BYTES >> 20, MAX_KEPT_BYTES / 1000, STORAGE_BYTES / MAX_KEPT_BYTES);
+    fill(
+        words.about,
+        &[("megabytes", &megabytes), ("kilobytes", &kilobytes), ("long", &long), ("short", &MAX_SCENARIOS)],
+    )
 }
 
 fn import(playground: RunController, input: &HtmlInputElement) {

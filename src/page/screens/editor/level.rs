@@ -5,11 +5,14 @@ use crate::course::Level;
 use crate::i18n::Lang;
 use crate::i18n::course::{CourseWords, QuestionWords};
 use crate::i18n::fill::fill;
+use crate::i18n::library::LibraryWords;
 use crate::i18n::marking::MarkDialogWords;
 use crate::i18n::shell::bilingual;
 use crate::i18n::testing::LevelWords;
+use crate::page::browser::platform;
 use crate::page::controls::hand_in::{HandInOutcome, copy_fragment};
 use crate::page::effects::RunController;
+use crate::page::state::library::is_of_level;
 use crate::page::state::route::Place;
 use crate::page::state::{Dialog, EditorAction};
 use crate::page::widgets::icons::{Icon, icon};
@@ -17,6 +20,7 @@ use crate::page::widgets::markup::authored_without_terms;
 use crate::page::widgets::menu::{Menu, MenuPanel};
 use crate::scenario::{gallery, parse};
 use crate::session::{LinkOptions, Session};
+use std::cmp::Reverse;
 use yew::{Callback, Html, Properties, component, html, use_memo, use_state};
 
 #[derive(Properties, PartialEq)]
@@ -76,6 +80,7 @@ pub fn Actions(props: &ActionsProps) -> Html {
                 <button type="button" class="menu-item" data-closes="" onclick={playground.callback(|it| it.dispatch(EditorAction::RestartLevel))}>
                     {words.restart}
                 </button>
+                {earlier_code(&playground, level, lang)}
                 <button type="button" class="menu-item" data-closes="" onclick={playground.callback(|it| it.open_dialog(Dialog::Mark))}>
                     {MarkDialogWords::of(lang).title}
                 </button>
@@ -85,6 +90,20 @@ pub fn Actions(props: &ActionsProps) -> Html {
     });
     let name = format!("{}: {}, {}", words.more, words.restart, labels.hand_in);
     html! { <Menu id="level-actions" {name} class="quiet" face={html! { <>{words.more}{icon(Icon::Down)}</> }} {panel} /> }
+}
+
+/// Renders the menu items that bring back the code which was reset or pasted over last.
+fn earlier_code(playground: &RunController, level: &Level, lang: Lang) -> Html {
+    const MAX_ITEMS: usize = 5;
+    let mut earlier = playground.own_scenarios();
+    earlier.retain(|scenario| is_of_level(scenario, level));
+    earlier.sort_by_key(|scenario| Reverse((scenario.at, scenario.id)));
+    let items = earlier.into_iter().take(MAX_ITEMS).map(|scenario| {
+        let name = fill(LibraryWords::of(lang).restore, &[("time", &platform::date_text(scenario.at, lang.tag()))]);
+        let onclick = playground.callback(move |it| it.dispatch(EditorAction::RestoreCode(scenario.text.clone())));
+        html! { <button type="button" class="menu-item" data-closes="" {onclick}>{name}</button> }
+    });
+    items.collect()
 }
 
 /// Copies a link to the level with the learner's code.

@@ -5,6 +5,7 @@ use crate::authoring::problems::LineProblem;
 use crate::engine::sim::Moment;
 use crate::i18n::Lang;
 use crate::i18n::testing::LevelWords;
+use crate::page::state::library::Version;
 use crate::page::state::storage::stuck::Mark;
 use crate::page::state::{Effect, Playground, Timer};
 use crate::protocols::ProtocolName;
@@ -93,11 +94,15 @@ impl Playground {
         self.play_text(editor.text.to_string(), self.cursor_now());
     }
 
-    pub(super) fn restart_level(&mut self) {
-        let Some(scenario) = self.fresh_level() else { return };
+    /// Starts the level again, with the code of an earlier text or else with the level's own.
+    pub(super) fn restart_level(&mut self, earlier: Option<&str>) {
+        let Some(fresh) = self.fresh_level().map(|level| format(&sample_run(level))) else { return };
+        let restored = earlier.and_then(code_section).map(|section| with_code(&fresh, section.code));
+        // However little the learner has changed, that code moves to My scenarios.
+        self.run.writing.saved = Some(Version::default());
         self.remember_text(false);
         self.change_editor(|editor| editor.rewrites += 1);
-        self.play_text(format(&sample_run(scenario)), Moment::default());
+        self.play_text(restored.unwrap_or(fresh), Moment::default());
     }
 
     /// Opens the failing run of a test. Without one, a level returns to its sample run.

@@ -13,7 +13,9 @@ impl Playground {
     /// Makes the text the author's own. Actions on the stage don't, because trying out an example is not writing.
     pub(super) fn begin_writing(&mut self) {
         if let Some(editor) = &self.page.editor {
-            self.run.writing.saved.get_or_insert_with(|| Version { id: None, text: editor.text.clone() });
+            // After a failure, the editor's text is not the one that is stored.
+            let text = if editor.not_kept.is_some() { Rc::default() } else { editor.text.clone() };
+            self.run.writing.saved.get_or_insert(Version { id: None, text });
         }
     }
 

@@ -48,6 +48,8 @@ pub enum EditorAction {
     TypedCode(String),
     /// Brings back the code with which the open level starts.
     RestartLevel,
+    /// Brings back earlier code of the open level, from this text of *My scenarios*.
+    RestoreCode(Rc<str>),
     /// Opens the failing run of a test, if it has one.
     ShowFailure(Option<Box<Scenario>>),
     /// Replaces the text, and opens the editor if it is closed.
@@ -121,7 +123,8 @@ impl Playground {
             EditorAction::LibraryChanged(report) => self.report_library(report),
             EditorAction::Typing(text) => self.keep_unplayed(&text),
             EditorAction::TypedCode(code) => self.type_code(&code),
-            EditorAction::RestartLevel => self.restart_level(),
+            EditorAction::RestartLevel => self.restart_level(None),
+            EditorAction::RestoreCode(text) => self.restart_level(Some(&text)),
             EditorAction::ShowFailure(failing) => self.show_failure(failing.map(|scenario| *scenario)),
             EditorAction::Close => {
                 self.close_editor();

@@ -1,6 +1,6 @@
 //! The file that holds a user's scenarios, the levels' code and the course's progress. An import overwrites nothing.
 
-use super::{KeepError, add, check_length, tidy};
+use super::{KeepError, add, check_length, save_code, tidy};
 use crate::course::levels;
 use crate::page::state::storage::progress::{Progress, ProgressStore};
 use crate::page::state::storage::{Area, CODE_KEY, Storage, scenarios};
@@ -135,12 +135,10 @@ impl Imported {
         let Some(level) = levels().iter().find(|level| level.id == id) else {
             return Ok(Some(with_code(&format!("paxos 1\nprotocol {}", ProtocolName::of_code().word()), code)));
         };
-        let key = [CODE_KEY, id].concat();
-        if let Some(own) = storage.get(Area::Local, &key) {
+        if let Some(own) = storage.get(Area::Local, &[CODE_KEY, id].concat()) {
             return Ok((own != code).then(|| with_code(level.text, code)));
         }
-        check_length(code)?;
-        storage.set(Area::Local, &key, code).map_err(KeepError::Browser)?;
+        save_code(storage, id, code)?;
         self.levels += 1;
         Ok(None)
     }

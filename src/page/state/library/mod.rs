@@ -1,4 +1,4 @@
-//! *My scenarios*: what the user wrote stays until they delete it. `edit` saves what is typed, and `archive` carries
+//! *My scenarios*: the page deletes nothing that the user wrote. `edit` saves what is typed, and `archive` carries
 //! everything to another browser.
 
 mod adopt;
@@ -6,11 +6,11 @@ pub mod archive;
 mod edit;
 
 pub use adopt::adopt_saved_runs;
-pub use edit::{Edit, Version};
+pub use edit::{Edit, Version, is_of_level};
 
 use super::storage::progress::ProgressStore;
 use super::storage::scenarios::{self, MAX_KEPT_BYTES, OwnScenario};
-use super::storage::{Storage, StorageError};
+use super::storage::{Area, CODE_KEY, Storage, StorageError};
 use crate::i18n::Lang;
 use crate::i18n::shell::ShellLabels;
 use crate::scenario::assist::{PartRole, line_parts};
@@ -74,10 +74,13 @@ pub fn name_of(scenario: &OwnScenario, lang: Lang) -> String {
     if !scenario.name.is_empty() {
         return scenario.name.clone();
     }
-    let line = scenario.text.lines().find(|line| line.trim_start().starts_with("title")).unwrap_or_default();
-    let mut titles = line_parts(line);
+    let mut titles = line_parts(title_line(&scenario.text));
     titles.retain(|part| part.role == PartRole::Text && !part.text.trim().is_empty());
     tidy(lang.pick(titles.first(), titles.last()).map_or(ShellLabels::of(lang).untitled, |part| part.text.as_str()))
+}
+
+fn title_line(text: &str) -> &str {
+    text.lines().find(|line| line.trim_start().starts_with("title")).unwrap_or_default()
 }
 
 fn tidy(name: &str) -> String {
@@ -92,6 +95,13 @@ fn check_length(text: &str) -> Result<(), KeepError> {
 fn save(storage: &dyn Storage, scenario: &OwnScenario) -> Result<u64, KeepError> {
     check_length(&scenario.text)?;
     scenarios::write(storage, scenario).map(|()| scenario.id).map_err(KeepError::Browser)
+}
+
+fn save_code(storage: &dyn Storage, level: &str, code: &str) -> Result<(), KeepError> {
+    check_length(code)?;
+    storage.set(Area::Local, &[CODE_KEY, level].concat(), code).map_err(KeepError::Browser)?;
+    storage.ask_to_persist();
+    Ok(())
 }
 
 /// Returns the new scenario's id.

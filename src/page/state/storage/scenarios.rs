@@ -7,6 +7,8 @@ use std::rc::Rc;
 const KEY: &str = "paxos-scenario-1/";
 /// The longest text that is kept. It leaves room for a text that is too long to be played.
 pub const MAX_KEPT_BYTES: usize = 200_000;
+/// What browsers grant a site in local storage. Runs and levels' code count too.
+pub const STORAGE_BYTES: usize = 5 << 20;
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct OwnScenario {
@@ -39,7 +41,7 @@ pub fn read(storage: &dyn Storage, id: u64) -> Option<OwnScenario> {
 }
 
 pub fn write(storage: &dyn Storage, OwnScenario { id, at, name, text }: &OwnScenario) -> Result<(), StorageError> {
-    storage.set(Area::Local, &key(*id), &format!("{at} {name}\n{text}"))
+    storage.set(Area::Local, &key(*id), &format!("{at} {name}\n{text}")).inspect(|()| storage.ask_to_persist())
 }
 
 pub fn remove(storage: &dyn Storage, id: u64) {

@@ -3,11 +3,12 @@
 use super::tab::Tab;
 use super::user::{place, screen};
 use crate::i18n::Lang;
+use crate::page::state::library::{KeepError, is_of_level};
 use crate::page::state::route::Screen;
 use crate::page::state::run::ExerciseAction;
-use crate::page::state::storage::{Area, Storage};
+use crate::page::state::storage::{Area, Storage, StorageError};
 use crate::page::state::{EditorAction, PageAction, PlaybackAction, RunAction};
-use crate::scenario::parse;
+use crate::scenario::{code_section, parse, with_code};
 
 pub const LEVEL: &str = "level-02-promise";
 pub const DECIDES: &str = "function onRequest(node, value) {\n  node.decide(value);\n}";
@@ -83,7 +84,7 @@ fn a_failing_run_hides_older_messages_that_never_arrive_until_the_user_acts() {
 }
 
 #[test]
-fn a_level_keeps_unfinished_code_until_it_is_reset() {
+fn a_level_keeps_unfinished_code() {
     let mut tab = Tab::open(&place(LEVEL).href());
     let (start, unfinished) = (tab.editor().code().to_owned(), "function onRequest(node) {");
     tab.type_code(unfinished);
@@ -96,6 +97,109 @@ fn a_level_keeps_unfinished_code_until_it_is_reset() {
     assert_eq!((tab.editor().code(), tab.storage.get(Area::Local, "paxos-code-1/level-02-promise")), (&*start, None));
     tab.send(RunAction::Undo);
     assert_eq!(tab.storage.get(Area::Local, "paxos-code-1/level-02-promise").as_deref(), Some(unfinished));
+}
+
+/// Opens the level, and changes its starting code.
+fn learner(change: impl Fn(&str) -> String) -> (Tab, String) {
+    let mut tab = Tab::open(&place(LEVEL).href());
+    let code = change(tab.editor().code().trim_end());
+    tab.type_code(&code);
+    (tab, code)
+}
+
+fn earlier_code(tab: &Tab) -> Vec<String> {
+    let level = tab.page().screen.level().expect("a level is open");
+    let earlier = tab.store.own_scenarios().into_iter().filter(|it| is_of_level(it, level));
+    earlier.filter_map(|it| Some(code_section(&it.text)?.code.to_owned())).collect()
+}
+
+#[test]
+fn reset_code_comes_back_after_a_reload_however_little_it_changed() {
+    let (mut tab, first) = learner(|start| start.replacen(" = ", " == ", 1));
+    tab.send(EditorAction::RestartLevel);
+    tab.kill_and_reload();
+    let second = format!("{}//", tab.editor().code());
+    tab.type_code(&second);
+    for _ in 0..2 {
+        tab.send(EditorAction::RestoreCode(tab.store.own_scenarios()[0].text.clone()));
+        tab.kill_and_reload();
+        assert_eq!(tab.editor().code().trim_end(), first);
+        tab.send(EditorAction::RestartLevel);
+    }
+    assert_eq!(earlier_code(&tab), [first, second]);
+    tab.go(&place(LEVEL).next().href());
+    tab.send(EditorAction::RestartLevel);
+    assert!(earlier_code(&tab).is_empty() && tab.own_texts().len() == 2);
+}
+
+#[test]
+fn pasting_over_a_level_keeps_the_old_code_even_if_most_lines_stay() {
+    let with_idea = |start: &str| format!("{start}\n// 想法\nconst idea = 1;\nconst more = 2;\nconst most = 3;");
+    let pastes: [fn(&str) -> String; 5] = [
+        |_| DECIDES.to_owned(),
+        |_| String::new(),
+        |own| own.replace("const idea = 1;", "let solution = 'of a friend'"),
+        |own| own.replace("// 想法", "").replacen("function", "// Theirs.\nfunction", 1),
+        |own| own[..own.find("// 想法").expect("the learner wrote it")].to_owned(),
+    ];
+    for paste in pastes {
+        let (mut tab, own) = learner(with_idea);
+        tab.type_code(&paste(&own));
+        tab.kill_and_reload();
+        assert_eq!((tab.editor().code().trim_end(), earlier_code(&tab)), (paste(&own).trim_end(), vec![own]));
+    }
+}
+
+#[test]
+fn ordinary_editing_in_a_level_makes_no_copies() {
+    let (mut tab, start) = learner(str::to_owned);
+    let line = "const answer = node.disk.promised;";
+    let keys = (0..=line.len()).chain((0..line.len()).rev()).map(|length| line[..length].to_owned());
+    let edits = ["# a\n# b", "// # a\n// # b", "    # a\n    # b", "# b\n# a", "# b\n# a + a.pasted(piece, of, code)"];
+    for own in keys.chain(edits.map(|edit| edit.replace('#', "node.disk.promised ="))) {
+        tab.press_key(&with_code(&tab.editor().text, &format!("{start}\n{own}")));
+    }
+    assert_eq!(tab.own_texts(), [""; 0]);
+}
+
+#[test]
+fn without_room_for_a_copy_a_reset_warns_and_overwrites_nothing() {
+    let (mut tab, own) = learner(|start| format!("{start}//"));
+    tab.storage.leave_room(Area::Local, 0);
+    tab.send(EditorAction::RestartLevel);
+    tab.type_code("//");
+    // A test opens another run, and the level goes back to its own.
+    let failing = parse("paxos 1\nprotocol script\nmanual\ncode\n//").expect("a scenario");
+    for failing in [Some(Box::new(failing)), None] {
+        tab.send(EditorAction::ShowFailure(failing));
+        assert_eq!(tab.editor().not_kept, Some(KeepError::Browser(StorageError::Full)));
+    }
+    tab.kill_and_reload();
+    assert_eq!(tab.editor().code().trim_end(), own);
+}
+
+#[test]
+fn only_work_asks_for_persistent_storage() {
+    let works: [fn(&mut Tab); 2] = [|tab| tab.type_code(DECIDES), |tab| tab.send(ExerciseAction::Solved)];
+    for work in works {
+        let mut tab = Tab::open(&place(LEVEL).href());
+        tab.command("crash n2");
+        tab.send(PageAction::Lang(Lang::Zh));
+        tab.send(EditorAction::RestartLevel);
+        tab.idle();
+        assert!(!tab.storage.was_asked_to_persist.get());
+        work(&mut tab);
+        assert!(tab.storage.was_asked_to_persist.get());
+    }
+    let mut tab = Tab::coding();
+    tab.command("crash n2");
+    tab.idle();
+    tab.store.persist_earlier_work();
+    assert!(!tab.storage.was_asked_to_persist.get());
+    tab.type_code(DECIDES);
+    assert!(tab.storage.was_asked_to_persist.take());
+    tab.store.persist_earlier_work();
+    assert!(tab.storage.was_asked_to_persist.get());
 }
 
 #[test]
