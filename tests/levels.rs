@@ -3,6 +3,7 @@
 use crate::common::long::{is_long, usual_or_long};
 use crate::common::scripts::read;
 use crate::gallery::in_both_languages;
+use crate::scripts::assert_passes;
 use paxos_playground::chaos::{NodeTest, TEST_SEED, TEST_WORK, TestVerdict};
 use paxos_playground::course::{Level, lessons, levels};
 use paxos_playground::scenario::{Scenario, gallery, parse};
@@ -20,7 +21,7 @@ const FAILURES: [(&str, &[usize]); 4] = [
 /// Test needs a second or more for each of these, so only the long form has them.
 const SLOW: [usize; 5] = [12, 13, 16, 20, 21];
 
-fn start(level: &Level) -> Scenario {
+pub fn start(level: &Level) -> Scenario {
     parse(level.text).expect(level.id)
 }
 
@@ -30,7 +31,7 @@ fn with_code(level: &Level, code: &str) -> Scenario {
     scenario
 }
 
-fn solved(level: &Level) -> Scenario {
+pub fn solved(level: &Level) -> Scenario {
     with_code(level, &read(&format!("src/course/levels/{}.js", level.id)))
 }
 
@@ -63,6 +64,7 @@ fn each_sample_run_plays_with_the_start_and_with_the_solution() {
         for mut run in [start(level), solved(level)].map(Session::new) {
             run.play_out();
             assert!(run.history().events().all(|it| !matches!(it.what, EventKind::Impossible(..))), "{}", level.id);
+            assert_eq!(run.code_warnings(), [], "{}", level.id);
         }
     }
 }
@@ -82,7 +84,7 @@ fn each_distinct_solution_passes() {
         let scenario = solved(level);
         let code: Vec<_> = scenario.settings.code().lines().filter(|line| !line.starts_with("//")).collect();
         if tested.insert(code) {
-            assert_eq!(failure(&scenario, usual_or_long(TEST_WORK / 50, TEST_WORK)), None, "{}", level.id);
+            assert_passes(level.id, &scenario, TEST_SEED, usual_or_long(TEST_WORK / 50, TEST_WORK));
         }
     }
 }

@@ -32,6 +32,14 @@ pub fn tested(scenario: &Scenario, seed: u64, work: u64) -> Option<TestFinding> 
     }
 }
 
+/// Asserts that no run fails, and that the runs come fast enough to need no overtime.
+pub fn assert_passes(name: &str, scenario: &Scenario, seed: u64, work: u64) {
+    let mut test = NodeTest::new(scenario, seed).expect("a test");
+    assert!(matches!(test.advance(work), None | Some(TestVerdict::FoundNothing)), "{name}");
+    let progress = test.progress();
+    assert!(progress.counted_runs() * TEST_WORK >= test.needed_runs() * progress.work, "{name}: {progress:?}");
+}
+
 fn with_code(mut scenario: Scenario, code: &str) -> Scenario {
     scenario.settings.set_code(code).expect("code that fits");
     scenario
@@ -71,7 +79,7 @@ fn no_correct_script_fails() {
     let correct = expected("passes");
     assert_eq!(correct.len(), 5);
     for (name, _) in &correct {
-        assert_eq!(tested(&script(name), 1, usual_or_long(TEST_WORK / 10, TEST_WORK)), None, "{name}");
+        assert_passes(name, &script(name), 1, usual_or_long(TEST_WORK / 10, TEST_WORK));
     }
 }
 
@@ -141,6 +149,28 @@ fn a_test_refuses_code_with_the_line_and_the_moves_that_led_there() {
     ] {
         let error = refusal(code);
         assert_eq!((error.rule, error.line), (rule, line), "{code}");
+    }
+}
+
+#[test]
+fn a_guess_is_a_warning_without_a_task_and_a_refusal_with_one() {
+    let code = "function onInit() {}\nclass Ids { static last }\nfunction onRequest(node) { Ids.last = node.id; }";
+    let run =
+        |task| played(&format!("paxos 1\nprotocol script\n{task}\npropose n1 \"a\"\npropose n2 \"b\"\ncode\n{code}"));
+    let is_refused = |run: &Session| run.view_at(usize::MAX).properties.iter().any(|it| it.breach.is_some());
+    let warnings: Vec<_> = run("").code_warnings().into_iter().map(|it| (it.rule, it.line)).collect();
+    assert_eq!(warnings, [(ContractRule::MisspeltHandler, 1), (ContractRule::ChangingVariable, 2)]);
+    assert!(!is_refused(&run("")) && is_refused(&run("task value")));
+}
+
+#[test]
+#[cfg(feature = "cli")]
+fn the_command_line_prints_warnings() {
+    let text = "paxos 1\nprotocol script\npropose n1 \"blue\"\ncode\n\nfunction onRequets(node) {}";
+    for (verb, status) in [("run", 0), ("test", 1)] {
+        let output = crate::common::program::run_cli_with(&[verb, "-", "--json"], text.as_bytes());
+        let has_warning = output.stderr.contains("line 2 of the code: Nothing calls onRequets.");
+        assert!(output.status == Some(status) && has_warning, "{output:?}");
     }
 }
 

@@ -3,7 +3,7 @@
 use crate::common::long::{is_long, usual_or_long};
 use crate::common::program::{EXPECTATION_FAILED, file, one_object, run_cli_with};
 use crate::common::scripts::read;
-use crate::scripts::{assert_link_replays, played, tested};
+use crate::scripts::{assert_link_replays, assert_passes, played, tested};
 use paxos_playground::chaos::{TEST_SEED, TEST_WORK, TestFailure};
 use paxos_playground::engine::world::Violation;
 use paxos_playground::i18n::Lang;
@@ -78,7 +78,7 @@ fn no_correct_script_fails() {
     let correct = expected("passes");
     assert_eq!(correct.len(), 6);
     for (seed, (name, scenario, _)) in (1..).zip(correct) {
-        assert_eq!(tested(&scenario, seed, usual_or_long(TEST_WORK / 100, TEST_WORK)), None, "{name}");
+        assert_passes(&name, &scenario, seed, usual_or_long(TEST_WORK / 100, TEST_WORK));
     }
 }
 

@@ -17,8 +17,8 @@ pub struct Test {
 #[derive(Serialize, Deserialize)]
 struct PassedObject {
     runs: usize,
-    /// The runs, healed runs and work of each batch.
-    counters: Vec<[u64; 3]>,
+    /// The runs, healed runs, crowded runs and work of each batch.
+    counters: Vec<[u64; 4]>,
 }
 
 #[derive(Serialize)]
@@ -26,6 +26,8 @@ struct TestObject {
     verdict: &'static str,
     runs: f64,
     healed: f64,
+    crowded: f64,
+    needed: f64,
     work: f64,
     failure: Option<&'static str>,
     moves: Option<u32>,
@@ -71,7 +73,7 @@ impl Test {
     #[wasm_bindgen(js_name = playBatch)]
     pub fn play_batch(&self, start: u32, count: u32) -> Result<JsValue, JsValue> {
         let passed = (start..start + count).map_while(|index| self.test.play_batch(index));
-        let counters: Vec<_> = passed.map(|it| [it.runs, it.healed, it.work]).collect();
+        let counters: Vec<_> = passed.map(|it| [it.runs, it.healed, it.crowded, it.work]).collect();
         to_js(&PassedObject { runs: counters.len(), counters })
     }
 
@@ -81,9 +83,9 @@ impl Test {
     /// Throws if the value is no such result.
     pub fn merge(&mut self, passed: JsValue) -> Result<(), JsValue> {
         let PassedObject { counters, .. } = serde_wasm_bindgen::from_value(passed)?;
-        counters
-            .into_iter()
-            .for_each(|[runs, healed, work]| self.test.count_batch(TestProgress { runs, healed, work }));
+        for [runs, healed, crowded, work] in counters {
+            self.test.count_batch(TestProgress { runs, healed, crowded, work });
+        }
         Ok(())
     }
 
@@ -103,14 +105,17 @@ impl Test {
     pub fn result(&self) -> Result<JsValue, JsValue> {
         let (verdict, finding) = match &self.verdict {
             None => ("stopped", None),
+            Some(TestVerdict::FoundNothing) if self.test.is_too_slow() => ("too-slow", None),
             Some(TestVerdict::FoundNothing) => ("passes", None),
             Some(TestVerdict::Found(finding)) => ("fails", Some(finding)),
         };
-        let TestProgress { runs, healed, work } = self.test.progress();
+        let TestProgress { runs, healed, crowded, work } = self.test.progress();
         to_js(&TestObject {
             verdict,
             runs: runs as f64,
             healed: healed as f64,
+            crowded: crowded as f64,
+            needed: self.test.needed_runs() as f64,
             work: work as f64,
             failure: finding.map(|it| it.failure.word()),
             moves: finding.map(|it| it.moves as u32),

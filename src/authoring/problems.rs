@@ -104,6 +104,7 @@ pub fn of_run(text: &str, script: &Script, lang: Lang) -> Vec<LineProblem> {
         }
         found.push(problem);
     }
+    found.extend(run.code_warnings().iter().map(|it| LineProblem { is_error: false, ..of_refusal(text, it, lang) }));
     found.extend(run.code_refusal().map(|error| of_refusal(text, &error, lang)));
     found.sort_by_key(|problem| problem.line);
     found

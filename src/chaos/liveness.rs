@@ -30,6 +30,11 @@ pub(crate) trait Liveness: ScenarioProtocol {
         settings.clone()
     }
 
+    /// Returns the number of runs without which *Test* gives no verdict.
+    fn needed_runs(_settings: &Settings) -> u64 {
+        0
+    }
+
     /// Generates a request when the scenario has too few. Numbers start at 1.
     fn sample_request(number: u32) -> String {
         format!("x={number}")

@@ -61,6 +61,7 @@ impl MarkError {
 
 /// The result for one row.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[cfg_attr(any(feature = "page", feature = "checker"), derive(serde::Serialize, serde::Deserialize))]
 #[non_exhaustive]
 pub enum Outcome {
     /// Every answer is right and every goal is met, with any number of moves.
@@ -74,6 +75,8 @@ pub enum Outcome {
     /// A move is impossible or against the rules of the exercise.
     RefusedMove,
     TooLong,
+    /// The code left *Test* too few runs for a verdict.
+    TooSlow,
 }
 
 impl Outcome {
@@ -88,6 +91,7 @@ impl Outcome {
             Self::ChangedTask => "changed-task",
             Self::RefusedMove => "refused-move",
             Self::TooLong => "too-long",
+            Self::TooSlow => "too-slow",
         }
     }
 }
@@ -184,9 +188,9 @@ impl ClassMarker {
         self.with_verdict(mark, verdict.expect("code has a test, which ends within its work"))
     }
 
-    pub(crate) fn with_verdict(&self, mark: Mark, CodeVerdict { passes, note }: CodeVerdict) -> Mark {
+    pub(crate) fn with_verdict(&self, mark: Mark, CodeVerdict { outcome, note }: CodeVerdict) -> Mark {
         let note = [mark.note.as_str(), note.as_str()].join(self.lang.pick(" ", "")).trim_start().to_owned();
-        Mark { outcome: if passes { Outcome::Solved } else { Outcome::Unsolved }, note, ..mark }
+        Mark { outcome, note, ..mark }
     }
 
     /// Marks everything but code. If this returns a scenario, the mark still needs the verdict of its [`CodeTest`].

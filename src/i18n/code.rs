@@ -2,8 +2,9 @@
 
 use super::Lang;
 use super::fill::{catalogue, fill};
-use super::naming::{node_list, shortened};
-use crate::engine::node::{Anomaly, AnsweredRequest, ContractRule, Value};
+use super::naming::{node_list, shortened, with_thousands_separators};
+use crate::chaos::TestProgress;
+use crate::engine::node::{Anomaly, AnsweredRequest, ContractError, ContractRule, Value};
 use crate::engine::world::{CodeViolation, Lag, Violation};
 use crate::session::Stall;
 
@@ -40,6 +41,8 @@ catalogue! {
         ignored: "No “{type}” ever has an effect: is it handled, and spelled alike everywhere?" | "“{type}”消息从未产生任何效果：代码处理它了吗？各处的拼写一致吗？",
         all_up: "all servers are up" | "所有服务器都未崩溃",
         only_down: "only {nodes} {count:is|are} down" | "只有 {nodes} 这 {count} 台宕机",
+        too_few_runs: "Test managed only {runs} of the {needed} runs that it needs. Look for long loops, large data, and needless messages or timers." | "测试需要运行 {needed} 次，却只完成了 {runs} 次。请检查有没有很长的循环、很大的数据，或多余的消息和定时器。",
+        crowded_runs: "Test needs {needed} runs, but only {runs} were free of floods. Send fewer messages in one step, and set fewer timers." | "测试需要运行 {needed} 次，但只有 {runs} 次没有被消息或定时器淹没。请减少一步之内发送的消息，并少设置一些定时器。",
         steps: "What the code did" | "代码做了什么",
         line: "line {line}" | "第 {line} 行",
         crashes_first: "crashes before this takes effect" | "还没执行到这里就崩溃了",
@@ -81,10 +84,15 @@ pub fn code_violation_text(lang: Lang, violation: &CodeViolation) -> String {
         CodeViolation::TwoLeaders { term, leaders: [one, other] } => {
             fill(words.two_leaders, &[("one", one), ("other", other), ("term", term)])
         }
-        CodeViolation::Refused(_, error) if error.line == 0 => contract_error_text(lang, error),
-        CodeViolation::Refused(_, error) => {
-            fill(words.at_line, &[("line", &error.line), ("text", &contract_error_text(lang, error))])
-        }
+        CodeViolation::Refused(_, error) => located_error_text(lang, error),
+    }
+}
+
+/// Like [`contract_error_text`], but starts with the line, if one is known.
+pub(crate) fn located_error_text(lang: Lang, error: &ContractError) -> String {
+    match (error.line, contract_error_text(lang, error)) {
+        (0, text) => text,
+        (line, text) => fill(CodeWords::of(lang).at_line, &[("line", &line), ("text", &text)]),
     }
 }
 
@@ -136,6 +144,14 @@ pub(super) fn anomaly_text(lang: Lang, anomaly: &Anomaly) -> String {
     };
     let witness = witness.as_ref().map(|it| clause(it, *is_witness_earlier)).unwrap_or_default();
     fill(template, &[("last", &clause(last, false)), ("witness", &witness)])
+}
+
+/// Says why a test that found nothing is no pass.
+pub fn too_slow_text(lang: Lang, progress: TestProgress, needed_runs: u64) -> String {
+    let (words, counted) = (CodeWords::of(lang), progress.counted_runs());
+    let [runs, needed] = [counted, needed_runs].map(|count| with_thousands_separators(count as f64));
+    let template = if progress.crowded > counted { words.crowded_runs } else { words.too_few_runs };
+    fill(template, &[("runs", &runs), ("needed", &needed)])
 }
 
 /// Describes a run without progress.

@@ -19,6 +19,10 @@ pub fn contract_error_text(lang: Lang, error: &ContractError) -> String {
             "{detail} changes, but every call starts with its first value again. Keep it in node.memory, or use node.save.",
             "{detail} 会改变，但每次调用都会从它的初始值重新开始。请把它放在 node.memory 里，或使用 node.save。",
         ),
+        ContractRule::ReadOnly if !detail.contains(' ') => (
+            "{detail} is built in, and built-in objects cannot be changed. Write a function of your own instead.",
+            "{detail} 是内置对象，不能修改。请改为写一个自己的函数。",
+        ),
         ContractRule::Exception if detail.starts_with("RangeError: a BigInt may have") => {
             ("A BigInt may have 1,024 bits at most. Use smaller numbers.", "BigInt 最多 1,024 位。请使用小一些的数。")
         }
@@ -87,6 +91,7 @@ fn rule_words(rule: ContractRule) -> (&'static str, &'static str) {
         ContractRule::NestedHandler => ("Nothing calls {detail}, because it is inside a class, an object or a function. Write function {detail}(node, …) at the top level.", "{detail} 写在类、对象或函数里面，因此不会被调用。请在顶层写 function {detail}(node, …)。"),
         ContractRule::Module => ("The code is one plain script, so it cannot use “{detail}”. Remove that, and write all handlers and helpers as top-level functions.", "代码是单个普通脚本，不能使用“{detail}”。请去掉它，并把处理函数和辅助函数都写成顶层函数。"),
         ContractRule::TypeScript => ("“{detail}” looks like TypeScript, but the code must be JavaScript. Remove the types, or compile the file with tsc first.", "“{detail}”像是 TypeScript，而代码必须是 JavaScript。请去掉类型，或先用 tsc 编译。"),
+        ContractRule::SharedObject => ("{detail} is the same object as another part of the memory. After this call they are two copies, and a change to one misses the other. Keep a key or an index instead.", "{detail} 与内存的另一部分是同一个对象。这次调用之后，它们会变成两个副本，修改其中一个不会影响另一个。请改为保存键或下标。"),
         ContractRule::NoRuntime => ("The JavaScript runtime could not be loaded. Check your connection, then reload the page.", "无法加载 JavaScript 运行时。请检查网络连接，然后重新加载页面。"),
     }
 }

@@ -28,6 +28,7 @@ catalogue! {
         no_answer: "Question {number} has no answer." | "第 {number} 题未作答。",
         other_code: "The link has another title or no code, so it belongs to another task." | "链接的标题不同或没有代码，属于另一道题。",
         found_nothing: "No failure in {runs} runs." | "{runs} 次运行均未出错。",
+        too_slow: "Too slow to test. {why}" | "代码太慢，无法测试。{why}",
         fewer_moves: "Fewer moves would do." | "还可以用更少的操作完成。",
     }
 }

@@ -73,12 +73,25 @@ declare namespace Paxos {
 }
 
 interface Console {
-  /** Shows a text under Why, as do `info`, `warn`, `error` and `debug`. */
+  /** Shows a text under Why, as do the next ten. */
   log(...parts: any[]): void;
   info(...parts: any[]): void;
   warn(...parts: any[]): void;
   error(...parts: any[]): void;
   debug(...parts: any[]): void;
+  trace(...parts: any[]): void;
+  table(...parts: any[]): void;
+  dir(...parts: any[]): void;
+  group(...parts: any[]): void;
+  groupCollapsed(...parts: any[]): void;
+  count(...parts: any[]): void;
+  /** Does nothing, like the next five. */
+  countReset(label?: string): void;
+  time(label?: string): void;
+  timeLog(label?: string): void;
+  timeEnd(label?: string): void;
+  groupEnd(): void;
+  clear(): void;
   /** States a property of your own. Test looks for a run that breaks it. */
   assert(holds: unknown, ...message: any[]): void;
 }

@@ -11,8 +11,11 @@
 //! texts. Tabs separate their fields. *Data* is JSON with sorted keys, plus `undefined`.
 //!
 //! A request has these fields: the handler's name, the node's id, the number of nodes, the memory, the disk, the sender
-//! (0 if there is none), the last argument, and `1` if the answer should have source lines. For the `onRequest` of a
-//! store, the sender is the client's request, as data.
+//! (0 if there is none), the last argument, `1` if the answer should have source lines, and optionally `1` if the script
+//! has a task. For the `onRequest` of a store, the sender is the client's request, as data.
+//!
+//! The first release knew no tasks, made no guesses about slips, and counted little of the work within a step. Its
+//! scripts must keep running. So without a task, a guess is only a warning, and `meter.js` allows more work.
 //!
 //! An answer has one line for each effect, in order. Each starts with a keyword and a source line, or 0:
 //!
@@ -28,7 +31,9 @@
 //! | `note` | the text, as data |
 //! | `memory`, or `no-handler` | the memory afterwards; its source line is that of the handler |
 //! | `work` | the work of an unusually heavy call, in units of 10,000 operations |
-//! | `refused` | the column, a keyword for the cause, and a detail as data; this is then the only line |
+//! | `excused` | the part of that work which a run's limits should ignore |
+//! | `warning` | the column, a keyword for the cause, and a detail as data |
+//! | `refused` | the same fields; this is then the only line |
 
 mod decode;
 mod encode;
@@ -69,7 +74,9 @@ pub fn answer(source: &str, request: &str) -> String {
 }
 
 fn answer_as_written(source: &str, request: &str) -> String {
-    let realm = match REALM.take().filter(|realm| realm.source() == source).map_or_else(|| Realm::load(source), Ok) {
+    let has_task = request.split('\t').nth(8) == Some("1");
+    let kept = REALM.take().filter(|realm| realm.holds(source, has_task));
+    let realm = match kept.map_or_else(|| Realm::load(source, has_task), Ok) {
         Ok(realm) => realm,
         Err(refusal) => return refusal,
     };

@@ -11,6 +11,8 @@ const MAX_LIVE_BYTES: usize = 16 << 20;
 const MAX_BLOCK_BYTES: usize = 2 << 20;
 /// The bytes that one call may allocate in all, which bounds the time that it spends on copying.
 const MAX_ALLOCATED_BYTES: usize = 256 << 20;
+/// Counting the work of a built-in function can allocate as much as the function does.
+const MAX_EXTENDED_BYTES: usize = 4 * MAX_ALLOCATED_BYTES;
 /// Both sizes allow about 500 nested calls. WebAssembly keeps most of a frame on the browser's own stack.
 pub const MAX_STACK_BYTES: usize = if cfg!(target_arch = "wasm32") { 96 << 10 } else { 384 << 10 };
 
@@ -21,6 +23,7 @@ pub struct Meter {
     allowed_interrupts: Cell<i32>,
     live_bytes: Cell<usize>,
     allocated_bytes: Cell<usize>,
+    allowed_bytes: Cell<usize>,
     is_out_of_memory: Cell<bool>,
 }
 
@@ -29,6 +32,12 @@ impl Meter {
         self.allowed_interrupts.set(allowed_interrupts);
         self.interrupts.set(0);
         self.allocated_bytes.set(0);
+        self.allowed_bytes.set(MAX_ALLOCATED_BYTES);
+    }
+
+    /// Lets the call allocate more, because `meter.js` has allowed it more work.
+    pub(crate) fn extend(&self) {
+        self.allowed_bytes.set(MAX_EXTENDED_BYTES);
     }
 
     /// Counts an interrupt, and returns whether the call must stop.
@@ -57,7 +66,7 @@ impl Meter {
         let spare = if self.is_out_of_memory.get() && bytes <= 16 << 10 { 1 << 20 } else { 0 };
         let fits = bytes <= MAX_BLOCK_BYTES
             && self.live_bytes.get() + bytes <= MAX_LIVE_BYTES + spare
-            && self.allocated_bytes.get() + bytes <= MAX_ALLOCATED_BYTES + spare;
+            && self.allocated_bytes.get() + bytes <= self.allowed_bytes.get() + spare;
         match fits {
             true => self.allocated_bytes.set(self.allocated_bytes.get() + bytes),
             false => self.is_out_of_memory.set(true),

@@ -7,8 +7,9 @@
  * @property {() => void} start Starts a call.
  * @property {() => void} stop Makes all further work fail.
  * @property {() => number} spent
+ * @property {(work: number) => number} excused The part of this work that only a task would count against a run.
  * @property {(work: number, steps: number) => void} spend Counts work, and gives back the steps that counting took.
- * @property {(value: unknown) => number} weight The work of reading a primitive. Refuses a BigInt that is too large.
+ * @property {(value: unknown) => number} weight The work of reading a primitive. A task refuses a large BigInt.
  * @property {(value: unknown) => number} width The work of listing the keys of a value.
  * @property {WeakSet<object>} proxies They pay for each use. The meter must not inspect one, which would run its traps.
  * @property {Record<string, (value: any) => unknown>} hooks The functions that `rewrite.js` inserts.
@@ -16,33 +17,61 @@
 
 (/** @returns {Meter} */ function meter(
   /** @type {(cause: string, detail: string) => never} */ refuse,
-  /** @type {() => void} */ refundInterrupt,
+  /** @type {() => void} */ onOverdraft,
+  /** @type {Host} */ { refund, hasTask },
 ) {
   /** A unit of work takes about as long as copying four elements of an array. */
   const MAX_WORK = 1_000_000;
   /** Counting takes steps too. They have their own limit, so that the script keeps its million. */
   const MAX_OWN_STEPS = 12_000_000;
+  /** Without a task, both limits are this many times higher. A call can then take a few seconds. */
+  const OVERDRAFT = hasTask ? 1 : 32;
   const STEPS_IN_AN_INTERRUPT = 10_000;
   const MAX_BITS = 1024n;
+  /** The work of multiplying the largest numbers that QuickJS has. */
+  const MAX_PRODUCT = 4_000_000;
   const [BIG, HUGE] = [1n << 128n, 1n << MAX_BITS];
-  const { Number, Array: { isArray }, Reflect: { ownKeys } } = globalThis;
+  const { Number, Array: { isArray }, Math: { min }, Reflect: { ownKeys } } = globalThis;
 
   const proxies = new WeakSet();
   let spent = 0;
   let ownSteps = 0;
   let nextRefund = 0;
+  let maxWork = MAX_WORK;
+  let maxOwnSteps = MAX_OWN_STEPS;
+  let refundEvery = STEPS_IN_AN_INTERRUPT;
+
+  function overdraw() {
+    if (spent > OVERDRAFT * MAX_WORK || ownSteps > OVERDRAFT * MAX_OWN_STEPS) refuse("overspent", "");
+    [maxWork, maxOwnSteps] = [OVERDRAFT * MAX_WORK, OVERDRAFT * MAX_OWN_STEPS];
+    // The own steps are estimates. Over so many, a small error would use up the script's million.
+    refundEvery = STEPS_IN_AN_INTERRUPT * 0.75;
+    onOverdraft();
+  }
 
   function settle() {
-    if (spent > MAX_WORK || ownSteps > MAX_OWN_STEPS) refuse("overspent", "");
-    for (; nextRefund < ownSteps; nextRefund += STEPS_IN_AN_INTERRUPT) refundInterrupt();
+    if (spent > maxWork || ownSteps > maxOwnSteps) overdraw();
+    for (; nextRefund < ownSteps; nextRefund += refundEvery) refund();
   }
 
   /** @param {number} work @param {number} steps */
   function spend(work, steps) {
-    if ((spent += work) > MAX_WORK || (ownSteps += steps + 3) > nextRefund) settle();
+    if ((spent += work) > maxWork || (ownSteps += steps + 3) > nextRefund) settle();
   }
 
-  const refuseBigInt = () => refuse("exception", `RangeError: a BigInt may have ${MAX_BITS} bits at most`);
+  /** The work of multiplying numbers that have more than `MAX_BITS`. @param {bigint} bits */
+  function hugeWork(bits) {
+    if (hasTask) refuse("exception", `RangeError: a BigInt may have ${MAX_BITS} bits at most`);
+    ownSteps += 4;
+    return min((Number(bits) / 512) ** 2, MAX_PRODUCT);
+  }
+
+  /** Rounds up to a power of two. @param {bigint} size */
+  function bitsOf(size) {
+    let bits = 2n * MAX_BITS;
+    for (ownSteps += 2; size >> bits; bits *= 2n) ownSteps += 2;
+    return bits;
+  }
 
   /** @param {unknown} value */
   function weight(value) {
@@ -52,7 +81,7 @@
     ownSteps += 3;
     const size = value < 0n ? -value : value;
     if (size < BIG) return 1;
-    return size < HUGE ? 16 : refuseBigInt();
+    return size < HUGE ? 16 : hugeWork(bitsOf(size));
   }
 
   /** @param {unknown} value */
@@ -79,14 +108,14 @@
     },
     /** The right operand of a shift. */
     shift(value) {
-      if (typeof value === "bigint" && (value > MAX_BITS || value < -MAX_BITS)) refuseBigInt();
+      if (typeof value === "bigint" && (value > MAX_BITS || value < -MAX_BITS)) spend(hugeWork(value), 0);
       spend(weight(value), 2);
       return value;
     },
     /** An exponent. The base is unknown here, and may be large. */
     power(value) {
       hooks.shift(value);
-      spend(typeof value === "bigint" ? Number(value) ** 2 / 4 : 0, 3);
+      spend(typeof value === "bigint" ? min(Number(value) ** 2 / 4, MAX_PRODUCT) : 0, 3);
       return value;
     },
     /** A value that is spread, or whose keys `for` lists. */
@@ -102,9 +131,13 @@
     start() {
       spent = ownSteps = 0;
       nextRefund = STEPS_IN_AN_INTERRUPT / 10;
+      maxWork = MAX_WORK;
+      maxOwnSteps = MAX_OWN_STEPS;
+      refundEvery = STEPS_IN_AN_INTERRUPT;
     },
     stop: () => void (spent = Infinity),
     spent: () => spent + ownSteps / 32,
+    excused: (work) => work - ((work / OVERDRAFT) | 0),
     spend,
     weight,
     width,

@@ -4,12 +4,15 @@
 
 /**
  * @typedef {object} Host
- * @property {(value: unknown) => string} encode
+ * @property {(value: unknown, report?: { shared?: string }) => string} encode
  * @property {(text: string) => any} decode
  * @property {(text: string) => any} decodeFrozen
  * @property {(value: object) => boolean} isPlain
  * @property {(source: string) => any} compile
  * @property {() => void} refund
+ * @property {() => void} extend
+ * @property {string} source
+ * @property {boolean} hasTask
  */
 
 /**
@@ -22,10 +25,8 @@
  * @typedef {Outline & { source: string, returning(expression: string): () => any }} Script
  */
 
-(function start(
-  /** @type {Host} */ { encode, decode, decodeFrozen, isPlain, compile, refund },
-  /** @type {Parts} */ parts,
-) {
+(function start(/** @type {Host} */ host, /** @type {Parts} */ parts) {
+  const { encode, decode, decodeFrozen, isPlain, compile, source, hasTask } = host;
   // The driver keeps these from before the metering. They are faster, and a script does not pay for them.
   const { Error, Proxy, parseInt, JSON: { stringify }, Object: { assign } } = globalThis;
   const { call: invoke } = Function.prototype;
@@ -45,9 +46,10 @@
   const OPENING = "(function () { ";
 
   // The script.
-  let source = "";
   /** The start of a function that holds the script, with the meter's hooks. */
   let code = "";
+  /** @type {Outline["mentions"]} */
+  let mentions = {};
   /** @type {TopLevel} */
   let topLevel;
   /** @type {Reusable | undefined} */
@@ -72,6 +74,12 @@
   let disk = {};
   /** The first refusal. A script cannot escape it by catching the exception. */
   let refused = "";
+  /** The refusal for the place at which a task would have allowed no more work. */
+  let overdrawn = "";
+  /** @type {Slip | undefined} */
+  let guessed;
+  /** @type {{ shared?: string }} */
+  const aboutMemory = {};
 
   /** Returns the line and column of the innermost place in the script. @param {unknown} stack */
   function placeIn(stack) {
@@ -81,7 +89,11 @@
   }
 
   /** @param {string} place @param {string} cause @param {string} detail */
-  const refusalAt = (place, cause, detail) => `refused\t${place}\t${cause}\t${stringify(slice(detail, 0, 200))}`;
+  const fieldsOf = (place, cause, detail) => `${place}\t${cause}\t${stringify(slice(detail, 0, 200))}`;
+  /** @type {typeof fieldsOf} */
+  const refusalAt = (place, cause, detail) => `refused\t${fieldsOf(place, cause, detail)}`;
+  /** @param {Slip} slip */
+  const warningLine = ([cause, detail, line = 0]) => `\nwarning\t${fieldsOf(`${line}\t0`, cause, detail)}`;
 
   /** @param {string} cause @param {string} detail @param {number} [line] @returns {never} */
   function refuse(cause, detail, line) {
@@ -91,9 +103,17 @@
     throw error;
   }
 
-  /** @param {unknown} value @param {string} name @param {number} [line] */
-  function data(value, name, line) {
-    const text = encode(value);
+  /** Reports what may be a slip, or may be meant. @param {Slip} slip */
+  const guess = (slip) => (hasTask ? refuse(...slip) : void (guessed ??= slip));
+
+  function onOverdraft() {
+    overdrawn ||= refusalAt(placeIn(new Error().stack), "overspent", "");
+    host.extend();
+  }
+
+  /** @param {unknown} value @param {string} name @param {number} [line] @param {typeof aboutMemory} [report] */
+  function data(value, name, line, report) {
+    const text = encode(value, report);
     if (text[0] !== "!") return text;
     const tab = text.indexOf("\t");
     return refuse(text.slice(1, tab), name + text.slice(tab + 1), line);
@@ -210,6 +230,8 @@
 
   /** @type {unknown} */
   let diskView;
+  /** @type {unknown} */
+  let firstMemory;
   /** Every call gets this object. Only `memory` can be assigned, and each call replaces that. */
   const node = { id: 0, all: [0], memory: {}, ...METHODS };
   Object.defineProperty(node, "disk", { get: Object.freeze(() => diskView), set: Object.freeze(readOnly), enumerable: true });
@@ -217,19 +239,19 @@
   Object.seal(node);
 
   /** @type {Meter} */
-  const meter = parts.meter(refuse, refund);
+  const meter = parts.meter(refuse, onOverdraft, host);
   /** @type {Rewriter} */
   const rewriter = parts.rewriter(meter);
   const { columnAsWritten } = rewriter;
   /** @type {Slips} */
   const slips = parts.slips(meter);
-  const [findTopLevel, makeReusable] = [parts.variables(refuse, meter, rewriter), parts.reuse(meter, isPlain)];
-  const resetBuiltIns = parts.seal(refuse, parts.costs(meter, rewriter), meter.hooks, METHODS.note);
+  const [findTopLevel, makeReusable] = [parts.variables(meter, rewriter), parts.reuse(meter, isPlain)];
+  const resetBuiltIns = parts.seal(refuse, parts.costs(meter, rewriter), meter.hooks, METHODS.note, source);
 
   /** @param {{ handlers: Handlers }} copy @param {string[]} request */
   function call({ handlers }, { 0: name, 1: id, 3: memory, 4: saved, 5: from, 6: argument }) {
     const handler = handlers[name];
-    if (!handler) return missing[name] ? refuse(...missing[name]) : `no-handler\t0\t${memory}`;
+    if (!handler) return missing[name] && guess(missing[name]), `no-handler\t0\t${memory}`;
     effects = "";
     count = 0;
     disk = { ...(disks.get(saved) ?? keepDisk(saved)) };
@@ -237,14 +259,14 @@
     node.id = +id;
     node.all = [];
     for (let other = 1; other <= size; other++) node.all.push(other);
-    node.memory = decode(memory);
+    node.memory = firstMemory = decode(memory);
     const last = decode(argument);
     const result = from === "0" ? handler(node, last)
       : from[0] === "{" ? handler(node, last, decode(from)) : handler(node, +from, last);
     const line = handler.lineNumber;
     if (result instanceof Promise) refuse("async", "", line);
     if (typeof node.memory !== "object" || node.memory === null) refuse("bad-memory", shown(node.memory), line);
-    return `${effects}memory\t${line ?? 0}\t${data(node.memory, "node.memory", line)}`;
+    return `${effects}memory\t${line ?? 0}\t${data(node.memory, "node.memory", line, aboutMemory)}`;
   }
 
   /** @param {string[]} request */
@@ -252,15 +274,29 @@
     meter.start();
     const copy = topLevel.evaluate();
     const answer = call(copy, request);
-    topLevel.check(copy, node);
+    const change = topLevel.changeIn(copy, node, firstMemory);
+    if (change) change.isHidden ? guess(change.slip) : refuse(...change.slip);
     // A closure can hide a variable. A second call shows it, but doubles the work, so only a sample gets one.
     if (answer.length % 8 === 0 || request[0] === "onStart") {
       meter.start();
       if (call(copy, request) !== answer) {
+        if (change) refuse(...change.slip);
         refuse("changing-variable", "", Reflect.get(Object(copy.handlers[request[0]]), "lineNumber"));
       }
     }
     return answer;
+  }
+
+  /** Returns the lines that follow the memory. @param {string} answer */
+  function remarks(answer) {
+    let lines = guessed ? warningLine(guessed) : "";
+    if (aboutMemory.shared) {
+      const line = +split(split(answer, "\n").pop(), "\t")[1];
+      lines += warningLine(["shared-object", `node.memory${aboutMemory.shared}`, line]);
+    }
+    const work = (meter.spent() / 10_000) | 0;
+    if (work < 2) return lines;
+    return `${lines}\nwork\t0\t${work}${hasTask ? "" : `\nexcused\t0\t${meter.excused(work)}`}`;
   }
 
   /** @param {Reusable} copy @param {string[]} request */
@@ -277,17 +313,17 @@
   }
 
   return {
-    /** Returns a refusal, or nothing. @param {string} text */
-    load(text) {
-      source = text;
+    /** Returns a refusal, or nothing. */
+    load() {
       meter.start();
-      code = OPENING + rewriter.rewrite(text);
+      code = OPENING + rewriter.rewrite(source);
+      ({ mentions } = rewriter.outline());
       let isUnderstood = true;
       try {
         compile(`${code}\n})`);
       } catch {
         // The rewriter knows only part of the grammar. Valid code that it misreads runs without the hooks.
-        [code, isUnderstood] = [OPENING + text, false];
+        [code, isUnderstood] = [OPENING + source, false];
       }
       meter.start();
       /** @type {Script} */
@@ -314,22 +350,19 @@
       if (isHeavy) words.clear();
       if (isHeavy || keptBytes > MAX_KEPT_BYTES) disks.clear(), (keptBytes = 0);
       resetBuiltIns();
-      refused = "";
+      refused = overdrawn = "";
+      guessed = aboutMemory.shared = undefined;
       const request = split(text, "\t");
       size = +request[2];
       isTraced = request[7] === "1";
       const answer = reusable ? callReusable(reusable, request) : callFreshCopy(request);
-      const spent = meter.spent();
-      return refused || (spent < 20_000 ? answer : `${answer}\nwork\t0\t${Math.floor(spent / 10_000)}`);
+      return refused || answer + remarks(answer);
     },
 
-    /**
-     * @param {any} thrown
-     * @param {string | undefined} limit the limit that the call has exceeded
-     * @param {string} text
-     */
-    refusal(thrown, limit, text) {
+    /** @param {any} thrown @param {string | undefined} limit the limit that the call has exceeded */
+    refusal(thrown, limit) {
       if (refused) return refused;
+      if (limit && overdrawn) return overdrawn;
       const wasSlow = meter.spent() > SLOW_WORK;
       meter.start();
       const place = placeIn(thrown?.stack);
@@ -338,10 +371,10 @@
       if (limit) return refusalAt(place, limit, "");
       if (!(thrown instanceof Error)) return refusalAt(place, "exception", shown(thrown));
       if (/call stack size|stack overflow/i.test(thrown.message)) return refusalAt(place, "stack", "");
-      const line = split(text, "\n")[parseInt(place) - 1] ?? "";
-      const isSyntax = source === "" && thrown instanceof SyntaxError;
+      const line = split(source, "\n")[parseInt(place) - 1] ?? "";
+      const isSyntax = code === "" && thrown instanceof SyntaxError;
       const [cause, detail] =
-        isSyntax ? slips.ofSyntaxError(line, thrown.message) : slips.ofException(line, thrown, METHODS);
+        isSyntax ? slips.ofSyntaxError(line, thrown.message) : slips.ofException(line, thrown, METHODS, { source, mentions });
       return refusalAt(place, cause, detail);
     },
 

@@ -29,6 +29,7 @@ pub struct Realm {
     context: Context,
     meter: Rc<Meter>,
     source: String,
+    has_task: bool,
 }
 
 impl Realm {
@@ -36,11 +37,11 @@ impl Realm {
     ///
     /// # Errors
     /// Returns the answer that refuses the script.
-    pub fn load(source: &str) -> Result<Self, String> {
-        let realm = Self::empty(source).expect("the realm's own code has no errors");
+    pub fn load(source: &str, has_task: bool) -> Result<Self, String> {
+        let realm = Self::empty(source, has_task).expect("the realm's own code has no errors");
         let refusal = realm.guarded(MAX_INTERRUPTS, |ctx, driver| {
             check_syntax(ctx, source)?;
-            driver.get::<_, Function<'_>>("load")?.call((source,))
+            driver.get::<_, Function<'_>>("load")?.call(())
         });
         if !refusal.is_empty() {
             return Err(refusal);
@@ -54,11 +55,11 @@ impl Realm {
         self.meter.exceeded().is_none() && !self.context.runtime().is_job_pending()
     }
 
-    pub fn source(&self) -> &str {
-        &self.source
+    pub fn holds(&self, source: &str, has_task: bool) -> bool {
+        self.source == source && self.has_task == has_task
     }
 
-    fn empty(source: &str) -> rquickjs::Result<Self> {
+    fn empty(source: &str, has_task: bool) -> rquickjs::Result<Self> {
         let meter = Rc::new(Meter::default());
         meter.start_call(MAX_INTERRUPTS);
         let runtime = Runtime::new_with_alloc(MeteredAllocator(meter.clone()))?;
@@ -75,6 +76,10 @@ impl Realm {
             host.set("compile", Function::new(ctx.clone(), compile)?)?;
             let refunding = meter.clone();
             host.set("refund", Function::new(ctx.clone(), move || refunding.refund())?)?;
+            let extending = meter.clone();
+            host.set("extend", Function::new(ctx.clone(), move || extending.extend())?)?;
+            host.set("source", source)?;
+            host.set("hasTask", has_task)?;
             replace_math(&ctx)?;
             let parts = Object::new(ctx.clone())?;
             for (name, code) in PARTS {
@@ -83,7 +88,7 @@ impl Realm {
             let driver = ctx.eval::<Function<'_>, _>(include_stripped!("node.js"))?.call((host, parts))?;
             rquickjs::Result::Ok(Persistent::<Object<'_>>::save(&ctx, driver))
         })?;
-        Ok(Self { driver, context, meter, source: source.to_owned() })
+        Ok(Self { driver, context, meter, source: source.to_owned(), has_task })
     }
 
     pub fn answer(&self, request: &str) -> String {
@@ -130,7 +135,7 @@ impl Realm {
                 return result.ok();
             }
             let thrown = if result.is_err() { ctx.catch() } else { Value::new_null(ctx.clone()) };
-            driver.get::<_, Function<'_>>("refusal").ok()?.call((thrown, exceeded, self.source())).ok()
+            driver.get::<_, Function<'_>>("refusal").ok()?.call((thrown, exceeded)).ok()
         });
         match answer {
             Some(answer) if answer.starts_with("refused") || !self.context.runtime().is_job_pending() => answer,

@@ -7,10 +7,11 @@
   /** @type {Rules} */ rules,
   /** @type {Meter["hooks"]} */ hooks,
   /** @type {(text: string) => void} */ note,
+  /** @type {string} */ source,
 ) {
   /** @type {any} */
   const globals = globalThis;
-  const { defineProperty, freeze, getOwnPropertyDescriptor, getPrototypeOf, keys } = Object;
+  const { defineProperty, freeze, getOwnPropertyDescriptor, getOwnPropertyNames, getPrototypeOf, keys } = Object;
   const { ownKeys } = Reflect;
 
   /** @param {string} name */
@@ -59,11 +60,12 @@
   /**
    * Assigning to an inherited property fails once the prototype is frozen. A setter keeps that working.
    * @param {any} prototype
-   * @param {string} names
+   * @param {(name: string) => boolean} isWanted
    */
-  function keepAssignable(prototype, names) {
-    for (const name of names.split(" ")) {
-      const value = prototype[name];
+  function keepAssignable(prototype, isWanted) {
+    for (const name of getOwnPropertyNames(prototype)) {
+      const { value, configurable, writable } = /** @type {PropertyDescriptor} */ (getOwnPropertyDescriptor(prototype, name));
+      if (!configurable || !writable || !isWanted(name)) continue;
       const { get, set } = {
         get: () => value,
         set(/** @type {unknown} */ value) {
@@ -128,13 +130,23 @@
   const builtIns = [...reachable([...rules.keys()])];
   const frozenLater = (/** @type {Function} */ method) => (builtIns.push(method), method);
   const originalEval = globals.eval;
+  const errors = getOwnPropertyNames(globals).filter((name) => name.endsWith("Error"));
+  const hasText = "".includes.bind(source);
   applyRules();
   const forgetDirectEval = keepDirectEval(originalEval);
 
-  keepAssignable(Object.prototype, "constructor toString valueOf hasOwnProperty");
-  keepAssignable(Error.prototype, "name message");
+  for (const name of ["Object", ...errors]) keepAssignable(globals[name].prototype, () => true);
+  // A getter costs a step in each use, so these methods get one only if the script may assign to their name.
+  for (const { prototype } of [Array, Function, Map, Set, RegExp]) {
+    keepAssignable(prototype, (name) => name !== "constructor" && (hasText(`.${name} = `) || hasText(`.${name}=`)));
+  }
   for (const name in hooks) defineProperty(Number.prototype, `$${name}`, { value: freeze(hooks[name]) });
-  globals.console = freeze({ log: freeze(log), info: log, warn: log, error: log, debug: log, assert: freeze(assert) });
+  const console = (globals.console = { assert: freeze(assert) });
+  /** @param {string} names @param {Function} method */
+  const addToConsole = (names, method) => names.split(" ").forEach((name) => Reflect.set(console, name, freeze(method)));
+  addToConsole("log info warn error debug trace table dir group groupCollapsed count", log);
+  addToConsole("groupEnd countReset time timeLog timeEnd clear", () => {});
+  freeze(console);
   globals.structuredClone = freeze((/** @type {unknown} */ value) => clone(value, new WeakMap()));
   for (const name of ["Date", "performance", "setTimeout", "setInterval"]) globals[name] = forbidden(name);
   globals.Math.random = forbidden("Math.random");

@@ -4,9 +4,10 @@
 
 /**
  * @typedef {[cause: string, detail: string, line?: number]} Slip
+ * @typedef {Pick<Script, "source" | "mentions">} Written
  * @typedef {object} Slips
  * @property {(line: string, message: string) => Slip} ofSyntaxError
- * @property {(line: string, error: Error, methods: object) => Slip} ofException
+ * @property {(line: string, error: Error, methods: object, script: Written) => Slip} ofException
  * @property {(handler: string, script: Script, functions: string[], hasOthers: boolean) => Slip | undefined} ofMissing
  */
 
@@ -29,6 +30,22 @@
   ];
   const ANNOTATION =
     /(?:\b\w+\??|[)}]) *: *(?:any|boolean|number|object|string|unknown|void|[A-Z][a-z]\w*)\b(?!\(|\.[a-z])/;
+
+  const BUILT_INS = `Array BigInt Boolean Error Function JSON Map Math Number Object Promise Reflect RegExp Set String
+    Symbol console globalThis`.split(/\s+/);
+  /** With `@` for a built-in: an assignment to its property, a call that changes it, or a variable for its prototype. */
+  const PATCH =
+    /(?<!\.)@(\.prototype)?(?:\.\w+|\[.*?\]) *[?|]*=(?!=)|(?:assign|definePropert\w+)\(\s*@(\.prototype)? *,|[^=!]= *@(\.prototype) *[;,\n]/;
+
+  /** Returns the name of a built-in that the script seems to change. @param {Written} script */
+  function patched({ source, mentions }) {
+    for (const name of BUILT_INS) {
+      for (const at of mentions[name] ?? []) {
+        const found = PATCH.exec(`${source.substring(at - 30, at)}@${source.substr(at + name.length, 60)}`);
+        if (found) return name + (found[1] ?? found[2] ?? found[3] ?? "");
+      }
+    }
+  }
 
   /** The number of letters to insert, delete or replace. @param {string} one @param {string} other */
   function distance(one, other) {
@@ -63,7 +80,7 @@
       return found ? ["typescript", found[0].trim()] : ["syntax", message];
     },
 
-    ofException(line, error, methods) {
+    ofException(line, error, methods, script) {
       const missing = /^(require|module|exports) is not defined/.exec(error.message)?.[1];
       if (missing) return ["module", missing === "module" ? "module.exports" : missing];
       const called = [...line.matchAll(/\bnode\.(\w+)\(/g)].map(([, name]) => name);
@@ -72,7 +89,10 @@
         const known = Object.keys(methods).join(", ");
         return ["exception", `TypeError: node.${unknown} is not a function; node has ${known}`];
       }
-      const isFrozen = error instanceof TypeError && /read-only|not extensible/.test(error.message);
+      const isFrozen = error instanceof TypeError && /read-only|not extensible|not configurable/.test(error.message);
+      // The error does not name the frozen object, and its line may be the last of a long statement.
+      const builtIn = isFrozen && !/disk|node\.\w+ *=[^=]/.test(line) && patched(script);
+      if (builtIn) return ["read-only", builtIn];
       return [isFrozen ? "read-only" : "exception", `${error.name}: ${error.message}`];
     },
 

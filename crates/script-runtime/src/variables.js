@@ -9,15 +9,23 @@
  * @property {string[]} names
  * @property {string[]} functions The names that hold a function.
  * @property {() => Copy} evaluate
- * @property {(copy: Copy, node: { memory: unknown, disk?: unknown }) => void} check Refuses a copy that has changed.
+ * @property {(copy: Copy, node: { memory: unknown, disk?: unknown }, firstMemory: unknown) => Change | undefined} changeIn
  */
 
-(function variables(
-  /** @type {(cause: string, detail: string, line: number) => never} */ refuse,
-  /** @type {Meter} */ meter,
-  /** @type {Rewriter} */ { keywords },
-) {
-  const { String, Object: { assign, create, entries } } = globalThis;
+/**
+ * @typedef {{ slip: Slip, isHidden: boolean }} Change
+ * @typedef {string | { count: number, open: Record<string, Shape>, hidden: Record<string, Shape> }} Shape
+ */
+
+(function variables(/** @type {Meter} */ meter, /** @type {Rewriter} */ { keywords }) {
+  /** The kinds of fields, as bits. */
+  const [OPEN, HIDDEN] = [1, 2];
+  const STEPS_IN_A_FIELD = 10;
+  /** Watching more hidden fields than this could exceed a limit that the script itself keeps. */
+  const MAX_HIDDEN = 5000;
+  const UNWATCHED = "";
+  const { String, Array: { isArray }, Object: { assign, create, entries, keys } } = globalThis;
+  const { endsWith, slice, split } = String.prototype;
   const matcher = (/** @type {RegExp} */ pattern) => assign(pattern, { exec: pattern.exec });
   const NAMES = matcher(/[\p{ID_Start}_$][\p{ID_Start}\w$]*/gu);
   const NO_VARIABLE = matcher(/^(this|super|arguments|true|false|null)$/);
@@ -32,23 +40,69 @@
 
   /** Lists private fields, static fields and the properties of a function. @param {object} owner */
   function hiddenFields(owner) {
-    const fields = typeof owner === "function" ? entries(owner) : [];
-    for (const read of readers) for (const field of read(owner)) if (field) fields.push(field);
-    return fields;
+    const fields = assign(create(null), typeof owner === "function" && owner);
+    for (const read of readers) for (const field of read(owner)) if (field) fields[field[0]] = field[1];
+    return entries(fields);
   }
 
-  /** Describes a value in enough detail to notice a change. @param {unknown} value @param {WeakSet<object>} [outer] */
-  function describe(value, outer) {
-    if (!isObject(value)) return typeof value + String(value);
-    if (outer?.has(value)) return typeof value;
-    const seen = (outer ?? new WeakSet()).add(value);
-    const open = typeof value === "function" ? []
-      : value instanceof Map || value instanceof Set ? value.entries() : entries(value);
-    let text = "[";
-    for (const field of outer ? [...open, ...hiddenFields(value)] : open) {
-      text += `${describe(field[0], seen)}:${describe(field[1], seen)},`;
+  /** @param {object} owner */
+  const openFields = (owner) =>
+    typeof owner === "function" ? [] : entries(owner instanceof Map || owner instanceof Set ? [...owner] : owner);
+
+  /** Each evaluation makes its own symbols, and NaN equals nothing. @param {unknown} value */
+  const describe = (value) => typeof value + String(value);
+
+  /** @param {object} owner */
+  const sizeOf = (owner) =>
+    isArray(owner) ? owner.length : owner instanceof Map || owner instanceof Set ? owner.size : keys(owner).length;
+
+  /** Looking at hidden fields must not use up the script's steps. @param {unknown[]} fields */
+  const refund = (fields) => meter.spend(STEPS_IN_A_FIELD * fields.length, STEPS_IN_A_FIELD * (fields.length + 1));
+  let hiddenCount = 0;
+
+  /** @param {unknown} value @param {boolean} isHidden @param {WeakMap<object, Shape>} [outer] @returns {Shape} */
+  function shapeOf(value, isHidden, outer) {
+    if (!isObject(value)) return describe(value);
+    const known = outer?.get(value);
+    if (known) return known;
+    const size = isHidden ? sizeOf(value) : 0;
+    if (hiddenCount + size > MAX_HIDDEN) return UNWATCHED;
+    hiddenCount += size;
+    const open = openFields(value);
+    const shape = { count: open.length, open: create(null), hidden: create(null) };
+    const seen = (outer ?? new WeakMap()).set(value, shape);
+    if (isHidden) refund(open);
+    for (const field of open) shape.open[field[0]] = shapeOf(field[1], isHidden, seen);
+    if (outer) for (const field of hiddenFields(value)) shape.hidden[field[0]] = shapeOf(field[1], true, seen);
+    return shape;
+  }
+
+  /**
+   * Helpers may keep the current `node`, its memory or its disk anywhere, to save passing them around.
+   * @type {(value: object, wasObject: boolean) => boolean}
+   */
+  let isShortcut;
+
+  /**
+   * Returns the kinds of fields in which a value differs from its shape.
+   * @param {unknown} value @param {Shape | undefined} shape @param {number} kind @param {WeakSet<object>} [outer]
+   */
+  function changes(value, shape, kind, outer) {
+    if (shape === UNWATCHED) return 0;
+    if (!isObject(value)) return describe(value) === shape ? 0 : kind;
+    if (isShortcut(value, kind === OPEN && typeof shape === "object")) return 0;
+    if (typeof shape !== "object") return kind;
+    if (outer?.has(value)) return 0;
+    if (kind === HIDDEN && sizeOf(value) > MAX_HIDDEN) return kind;
+    const [seen, open] = [(outer ?? new WeakSet()).add(value), openFields(value)];
+    let [found, kept] = [0, 0];
+    if (kind === HIDDEN) refund(open);
+    for (const field of open) {
+      kept += +(field[0] in shape.open);
+      found |= changes(field[1], shape.open[field[0]], kind, seen);
     }
-    return `${text}]`;
+    if (outer) for (const field of hiddenFields(value)) found |= changes(field[1], shape.hidden[field[0]], HIDDEN, seen);
+    return kept < shape.count ? found | kind : found;
   }
 
   /** Names each variable, and each of its hidden fields. @param {Copy} copy @param {string[]} names */
@@ -61,13 +115,13 @@
     return state;
   }
 
-  /** Returns the first line that has this variable or field. @param {string} source @param {string} path */
-  function lineOf(source, path) {
-    const [name, field] = path.split(".");
-    const lines = source.split("\n").map((line) => line.split("//")[0]);
-    const hasField = (/** @type {string} */ line) =>
-      line.includes(field[0] === "#" ? field : path) || line.includes(`static ${field}`);
-    return (field && lines.findIndex(hasField) + 1) || lines.findIndex((line) => line.match(NAMES)?.includes(name)) + 1;
+  /** Returns the first line that has this variable or field. @param {Script} script @param {string} path */
+  function lineOf({ source, mentions }, path) {
+    const [name, field] = split.call(path, /** @type {any} */ ("."));
+    const isField = (/** @type {number} */ at) =>
+      field[0] === "#" || endsWith.call(source, `${name}.`, at) || endsWith.call(source, "static ", at);
+    const at = (field && mentions[field]?.find(isField)) || mentions[name]?.[0];
+    return split.call(slice.call(source, 0, at ?? 0), /** @type {any} */ ("\n")).length;
   }
 
   /** Returns each top-level name with its value. @param {Script} script @returns {[string, unknown][]} */
@@ -111,21 +165,30 @@
       return copy;
     }
     const initial = watched.length > 0 ? stateOf(evaluate(), watched) : {};
-    for (const path in initial) initial[path] = describe(initial[path]);
+    /** @type {Record<string, number>} */
+    const kinds = create(null);
+    for (const path in initial) {
+      // Only a guess says that a variable for a function holds state.
+      if (watched.includes(path) && typeof initial[path] !== "function") kinds[path] = OPEN;
+      initial[path] = shapeOf(initial[path], !kinds[path]);
+    }
     return {
       names: found.map(([name]) => name),
       functions: found.filter(([, value]) => typeof value === "function").map(([name]) => name),
       evaluate,
-      check(copy, node) {
+      changeIn(copy, node, firstMemory) {
         if (watched.length === 0) return;
+        // An object of the top level that becomes the memory still starts afresh in every call.
+        isShortcut = (value, wasObject) =>
+          value === node || value === node.disk || value === firstMemory || (value === node.memory && !wasObject);
         const state = stateOf(copy, watched);
+        let hidden;
         for (const path in state) {
-          const value = state[path];
-          // Helpers may keep the current `node` in a variable, to save passing it around.
-          if (value === node || describe(value) === initial[path]) continue;
-          const isShortcut = path.includes(".") && (value === node.memory || value === node.disk);
-          if (!isShortcut) refuse("changing-variable", path, lineOf(script.source, path));
+          const changed = changes(state[path], initial[path], kinds[path] ?? HIDDEN);
+          if (changed & OPEN) return { slip: ["changing-variable", path, lineOf(script, path)], isHidden: false };
+          if (changed) hidden ??= path;
         }
+        if (hidden) return { slip: ["changing-variable", hidden, lineOf(script, hidden)], isHidden: true };
       },
     };
   };

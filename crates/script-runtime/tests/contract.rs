@@ -7,8 +7,17 @@ fn requested(body: &str) -> String {
     of_script(&format!("function onRequest(node, value) {{\n{body}\n}}"))
 }
 
+const REQUEST: &str = "onRequest\t1\t3\t{\"seen\":[undefined,\"undefined\"]}\t{\"vote\":{\"ballot\":1}}\t0\t\"red\"\t1";
+
+/// The script has a task.
 fn of_script(source: &str) -> String {
-    answer(source, "onRequest\t1\t3\t{\"seen\":[undefined,\"undefined\"]}\t{\"vote\":{\"ballot\":1}}\t0\t\"red\"\t1")
+    answer(source, &format!("{REQUEST}\t1"))
+}
+
+/// Returns the line, the cause and the detail of each warning.
+fn warnings(answer: &str) -> Vec<String> {
+    assert!(!answer.starts_with("refused"), "{answer}");
+    answer.lines().filter_map(|line| Some(refusal(&format!("refused{}", line.strip_prefix("warning")?)))).collect()
 }
 
 /// Returns the line, the cause and the detail.
@@ -87,10 +96,15 @@ fn each_breach_is_refused_with_its_line() {
         ("node.memory = 3;", "1 bad-memory"),
         ("node.disk.x = 1;", "2 disk-read-only"),
         ("node.disk = {};", "2 disk-read-only"),
-        ("node.disk.vote.ballot = 2;", "2 read-only"),
-        ("node.promised = 2;", "2 read-only"),
-        ("globalThis.count = 1;", "2 read-only"),
-        ("Array.prototype.count = 1;", "2 read-only"),
+        ("const { vote } = node.disk; Math.max(1) === Array.prototype;\nvote.ballot = 2;", r#"3 read-only "TypeError"#),
+        ("node.promised = 2;", r#"2 read-only "TypeError"#),
+        ("globalThis.count = 1;", r#"2 read-only "globalThis""#),
+        ("Array.prototype.count = 1;", r#"2 read-only "Array.prototype""#),
+        ("Array.prototype.push = () => {};", r#"2 read-only "Array.prototype""#),
+        ("Object.prototype.toString = () => {};", r#"2 read-only "Object.prototype""#),
+        ("Math.clamp ??= () => {};", r#"2 read-only "Math""#),
+        ("Object.defineProperty(String.prototype, 'last', { get() {} });", r#"2 read-only "String.prototype""#),
+        ("const all = Set.prototype;\nall.first = 1;", r#"3 read-only "Set.prototype""#),
         ("Object.getPrototypeOf([].values()).count = 1;", "2 read-only"),
         ("node.send.count = 1;", "2 read-only"),
     ] {
@@ -121,6 +135,12 @@ fn ordinary_styles_are_accepted() {
         "const N = 3, NAMES = { a: [1] }; const onRequest = (node) => { node.memory.ok = N + NAMES.a[0] === 4; };",
         "function onRequest(node) { node.broadcast({ type: 'INSTALL_SNAPSHOT_RESPONSE', ok: true }); }",
         "let me; function onRequest(node) { me = node; me.memory.ok = true; }",
+        "const ctx = { in: { node: null } }; let memory;\n\
+         function onRequest(node) { ctx.in.node = node; ctx.disk = node.disk; (memory = node.memory).ok = true; }",
+        "function onRequest(node) { const all = {}, list = [], error = new RangeError();\n\
+         for (const key of Object.getOwnPropertyNames(Object.prototype)) if (key !== '__proto__') all[key] = 1;\n\
+         list.keys = error.name = error.message = error.toString = 1; node.memory.ok = all.isPrototypeOf === 1; }",
+        "function onRequest(node) { console.group('a'); console.table([1]); console.groupEnd(); node.memory.ok = true; }",
         "class Oops extends Error { constructor() { super(); this.name = 'Oops'; } }\n\
          function onRequest({ memory }) { memory.ok = new Oops().name === 'Oops'; }",
         "function onRequest(node) { const { disk, save } = node; save({ x: 1 }); node.memory.ok = disk.x === 1; }",
@@ -180,6 +200,50 @@ fn slips_are_named_and_their_lookalikes_are_accepted() {
     for (expected, source) in include_str!("slips.txt").lines().map(|line| line.split_once(" | ").unwrap()) {
         let found = refusal(&of_script(&source.replace('¶', "\n")));
         assert!(found.starts_with(expected), "{source}\ngave {found}");
+    }
+}
+
+#[test]
+fn without_a_task_a_guess_is_only_a_warning() {
+    let mut count = 0;
+    for (expected, source) in include_str!("slips.txt").lines().map(|line| line.split_once(" | ").unwrap()) {
+        let found = answer(&source.replace('¶', "\n"), REQUEST);
+        if expected.contains("-handler") || expected.contains("changing-variable") {
+            assert_eq!(warnings(&found), [expected], "{source}");
+            count += 1;
+        } else {
+            assert!(refusal(&found).starts_with(expected) && !found.contains("warning"), "{source}\ngave {found}");
+        }
+    }
+    assert_eq!(count, 12);
+}
+
+#[test]
+fn a_visible_change_is_refused_without_a_task_too() {
+    for top in [
+        "let all = 0; function change() { all++; }",
+        "const all = { a: 1 }; function change() { delete all.a; }",
+        "const all = new Set([1]); function change() { all.clear(); all.add(2); }",
+        "class A { #n; m; go() { this.#n = this.m = 1; } } const all = [new A()]; function change() { all[0].go(); }",
+        "const all = { n: 0 }; function change(node) { all.n++; node.memory = all; }",
+    ] {
+        let found = refusal(&answer(&format!("{top} function onRequest(node) {{ change(node); }}"), REQUEST));
+        assert_eq!(found, r#"1 changing-variable "all""#, "{top}");
+    }
+}
+
+#[test]
+fn an_object_in_two_places_of_the_memory_is_a_warning() {
+    for (memory, path) in [
+        ("{ all: [part], current: part }", Some(".current")),
+        ("{ rows: Array(2).fill([]) }", Some(".rows[1]")),
+        ("{ a: { part }, b: { b: [0, part] } }", Some(".b.b[1]")),
+        ("{ a: part, b: { ...part } }", None),
+        ("{ a: node.disk.vote, b: node.disk.vote }", None),
+        ("{ get a() { return {}; }, get b() { return {}; } }", None),
+    ] {
+        let expected = Vec::from_iter(path.map(|path| format!(r#"1 shared-object "node.memory{path}""#)));
+        assert_eq!(warnings(&requested(&format!("const part = {{}}; node.memory = {memory};"))), expected, "{memory}");
     }
 }
 

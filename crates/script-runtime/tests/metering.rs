@@ -7,8 +7,12 @@ const WALK: &str = include_str!("walk.js");
 
 /// Calls `onRequest`. The body is line 2, and may use the functions of `walk.js`.
 fn requested(body: &str) -> String {
+    call(body, true)
+}
+
+fn call(body: &str, has_task: bool) -> String {
     let source = format!("function onRequest(node, value) {{\n{body}\n}}\n{WALK}");
-    answer(&source, "onRequest\t1\t3\t{}\t{}\t0\t\"red\"\t0")
+    answer(&source, &format!("onRequest\t1\t3\t{{}}\t{{}}\t0\t\"red\"\t0\t{}", u8::from(has_task)))
 }
 
 /// Returns the paths of everything of this kind that a script can reach.
@@ -26,6 +30,17 @@ fn each_hang_is_refused_with_its_line() {
         let causes = ["endless-loop", "out-of-memory", "too-large", "a BigInt may have 1024 bits"];
         let has_cause = causes.iter().any(|cause| answer.contains(cause));
         assert!(answer.starts_with("refused\t2\t") && has_cause, "{body}\ngave {answer}");
+    }
+}
+
+#[test]
+fn without_a_task_a_call_may_do_more_work_but_still_ends() {
+    let body = "for (let i = 0; i < 20; i++) leaveOnly(0);";
+    assert!(call(body, true).contains("endless-loop"));
+    assert!(call(body, false).contains("\nwork\t0\t2000\nexcused\t0\t1938"), "{}", call(body, false));
+    for body in include_str!("hangs.txt").lines().filter(|body| body.contains("7n") || body.contains("voters")) {
+        let answer = call(&format!("leaveOnly(80_000 - 31e6); {body}"), false);
+        assert!(answer.starts_with("refused\t2\t"), "{body}\ngave {answer}");
     }
 }
 
@@ -60,7 +75,7 @@ fn everything_reachable_is_frozen() {
 fn every_reachable_function_ends_on_huge_values() {
     for path in reachable("native").union(&reachable("metered")) {
         for argument in 1..=6 {
-            let answer = answer(WALK, &format!("onMessage\t1\t3\t{{}}\t{{}}\t{argument}\t\"{path}\"\t0"));
+            let answer = answer(WALK, &format!("onMessage\t1\t3\t{{}}\t{{}}\t{argument}\t\"{path}\"\t0\t1"));
             assert!(!answer.contains("\texception\t") || answer.contains("BigInt"), "{path} gave {answer}");
         }
     }

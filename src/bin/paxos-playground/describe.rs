@@ -1,13 +1,19 @@
 //! Describes states and schedules in sentences.
 
 use super::output::printable;
-use paxos_playground::engine::node::{NodeId, Quorums, Value, Vote};
+use paxos_playground::engine::node::{ContractError, NodeId, Quorums, Value, Vote};
 use paxos_playground::engine::world::{CastVote, Property, Violation};
 use paxos_playground::i18n::Lang;
-use paxos_playground::i18n::code::code_violation_text;
+use paxos_playground::i18n::code::{code_violation_text, contract_error_text};
 use paxos_playground::i18n::terms::term_violation_text;
 use paxos_playground::scenario::{Expectation, Settings, format_expectation, quoted};
 use paxos_playground::session::{ChosenView, ExpectationView, Session, View};
+
+/// Describes a likely slip in a user's code, without a final full stop.
+pub fn code_warning(warning: &ContractError) -> String {
+    let text = contract_error_text(Lang::En, warning);
+    printable(&format!("line {} of the code: {}", warning.line, text.trim_end_matches('.')))
+}
 
 /// Explains why an expectation failed after `position` events.
 pub fn failure(expected: &ExpectationView, session: &Session, position: usize) -> String {

@@ -121,6 +121,11 @@ fn play_with(scenario: Scenario, detail: Transcript, play_out: impl Fn(&mut Sess
             .chain(misread_request_warnings(&session))
             .chain(cut_short_warning(&session, &end, all_done));
         played.notes.extend(notes.filter(|note| noted.insert(note.line)));
+        for text in session.code_warnings().iter().map(describe::code_warning) {
+            if !played.notes.iter().any(|note| note.text == text) {
+                played.notes.push(RunWarning { line: None, text, impossible: false });
+            }
+        }
         played.expectations.extend(check_expectations(&session).into_iter().filter(|judged| seen.insert(judged.line)));
         played.has_refused_line |= session.history().impossible().any(|(_, event)| {
             matches!(event.what, EventKind::Impossible(_, CommandError::Refused(_) | CommandError::NeedsSetting(_)))

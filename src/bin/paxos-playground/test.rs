@@ -14,12 +14,12 @@ use super::{describe, help};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, ValueHint};
 use paxos_playground::chaos::{NodeTest, TEST_SEED, TEST_WORK, TestFinding, TestProgress, TestVerdict};
-use paxos_playground::engine::node::CodeTask;
+use paxos_playground::engine::node::{CodeTask, ContractError};
 use paxos_playground::engine::world::{CodeViolation, Violation};
 use paxos_playground::i18n::Lang;
-use paxos_playground::i18n::code::{contract_error_text, stall_text};
+use paxos_playground::i18n::code::{contract_error_text, stall_text, too_slow_text};
 use paxos_playground::scenario::{Scenario, code_section, format};
-use paxos_playground::session::{Misstep, TestEvidence};
+use paxos_playground::session::{Misstep, Session, TestEvidence};
 use serde::Serialize;
 use std::ffi::OsString;
 
@@ -47,21 +47,24 @@ must last five timeouts. The scenario's other lines and settings do not matter.
 A scenario of “protocol synod” keeps its settings and mistakes, and is only checked for safety.
 
 The work is counted, so every machine and the page find the same run. It is shrunk, and printed as a
-scenario and a link. Finding nothing is not a proof.
+scenario and a link. Finding nothing is not a proof. Code that leaves too few runs
+is too slow to test.
 
 JSON:
   {"verdict": "fails", "runs": 12, "progress_checks": 1, "work": 9313, "seconds": 0.01,
+   "crowded_runs": 0, "needed_runs": 6000,
    "found": {"property": "agreement", "why": "…", "nodes": 3, "moves": 10,
              "scenario": "paxos 1\n…", "link": "#p1.…"}}
-  verdict is "passes" if nothing was found, "fails", "refused" or "cancelled". For refused code,
-  property is "contract", and found also has "rule" and the "line" within the code. A run can also
-  fail with the property "linearizable", "assertion" or "majority".
+  verdict is "passes" if nothing was found, "fails", "refused", "too-slow" or "cancelled". For
+  refused code, property is "contract", and found also has "rule" and the "line" within the code.
+  A run can also fail with the property "linearizable", "assertion" or "majority".
+  Runs that are crowded with messages or timers do not count towards needed_runs.
   If one step is to blame, found also has "misstep": {"step": 7, "node": "n2", "what": "…",
   "line": 133, "source": "node.save(…);"}. For a crash, line and source are null.
 
 Exit status:
   0    nothing was found
-  1    a run failed
+  1    a run failed, or the code is too slow to test
   2    the code is refused, or the input or usage is invalid
   130  cancelled with Ctrl-C, after printing the partial result"##;
 
@@ -127,6 +130,9 @@ pub fn main(args: &TestArgs) -> Result<CliOutcome, CliError> {
             };
             refusals.push(format!("{place}: the code is refused. {why}"));
         }
+        for warning in &report.warnings {
+            output::print_note(Some(&location), &format!("{}.", describe::code_warning(warning)));
+        }
         outcome = outcome.and(report.outcome());
         if !args.json {
             output::print(&format!("{}: {}", printable(&location), report.to_text(&scenario, &args.page)))?;
@@ -168,16 +174,35 @@ fn play(args: &TestArgs, scenario: &Scenario) -> Result<TestReport, String> {
             verdict => break verdict,
         }
     };
+    let warnings = match &verdict {
+        None => Vec::new(),
+        Some(TestVerdict::FoundNothing) => Session::code_warnings_of(scenario),
+        Some(TestVerdict::Found(finding)) => Session::code_warnings_of(&finding.scenario),
+    };
     let (verdict, found) = match verdict {
         None => ("cancelled", None),
+        Some(TestVerdict::FoundNothing) if test.is_too_slow() => ("too-slow", None),
         Some(TestVerdict::FoundNothing) => ("passes", None),
         Some(TestVerdict::Found(finding)) => {
             let found = FailedRun::new(&finding, &args.page);
             (if found.rule.is_some() { "refused" } else { "fails" }, Some(found))
         }
     };
-    let TestProgress { runs, healed, work, .. } = test.progress();
-    Ok(TestReport { verdict, runs, progress_checks: healed, work, seconds: progress.elapsed().as_secs_f64(), found })
+    let (counters, needed_runs) = (test.progress(), test.needed_runs());
+    let TestProgress { runs, healed: progress_checks, crowded: crowded_runs, work, .. } = counters;
+    let seconds = progress.elapsed().as_secs_f64();
+    Ok(TestReport {
+        verdict,
+        runs,
+        progress_checks,
+        work,
+        seconds,
+        crowded_runs,
+        needed_runs,
+        found,
+        counters,
+        warnings,
+    })
 }
 
 /// The result for one scenario, as `--json` prints it.
@@ -188,7 +213,13 @@ struct TestReport {
     progress_checks: u64,
     work: u64,
     seconds: f64,
+    crowded_runs: u64,
+    needed_runs: u64,
     found: Option<FailedRun>,
+    #[serde(skip)]
+    counters: TestProgress,
+    #[serde(skip)]
+    warnings: Vec<ContractError>,
 }
 
 #[derive(Serialize)]
@@ -260,6 +291,7 @@ impl TestReport {
         match self.found {
             Some(_) => CliOutcome::Refuted,
             None if self.verdict == "cancelled" => CliOutcome::Cancelled,
+            None if self.verdict == "too-slow" => CliOutcome::Refuted,
             None => CliOutcome::Success,
         }
     }
@@ -267,6 +299,10 @@ impl TestReport {
     fn to_text(&self, scenario: &Scenario, page: &PageArgs) -> String {
         let runs = format!("{} {}", grouped(self.runs), if self.runs == 1 { "run" } else { "runs" });
         let time = duration(self.seconds);
+        if self.verdict == "too-slow" {
+            let why = too_slow_text(Lang::En, self.counters, self.needed_runs);
+            return format!("{}\n{why}\n", paint(BAD, "the code is too slow to test."));
+        }
         let Some(found) = &self.found else {
             let verdict = match self.verdict {
                 "cancelled" => paint(CAUTION, &format!("cancelled: found nothing in {runs}.")),

@@ -75,7 +75,7 @@ impl<P: Liveness> AnyBatch for Batch<P> {
 }
 
 impl<P: Liveness> Batch<P> {
-    pub fn new(scenario: &Scenario, seed: u64, index: u32) -> Self {
+    pub fn new(scenario: &Scenario, seed: u64, index: u32, is_overtime: bool) -> Self {
         let (mut cluster, mut dice) = (CachedCluster::new(scenario), Dice::new(seed));
         if index > 0 {
             dice = Dice::new(Dice::new(dice.bits() ^ u64::from(index)).bits());
@@ -83,6 +83,7 @@ impl<P: Liveness> Batch<P> {
         }
         // A single decision has few states, so one large cache serves it best.
         let (method, budget) = match cluster.task() {
+            _ if is_overtime && !cluster.keeps_log() => (Method::BareMajorities, TEST_WORK / 5),
             None => (Method::BareMajorities, TEST_WORK),
             Some(CodeTask::Value | CodeTask::Election) if index == 0 => (Method::BareMajorities, TEST_WORK / 20 * 19),
             Some(CodeTask::Value | CodeTask::Election) => (Method::Partitions, TEST_WORK / 500),
@@ -115,6 +116,7 @@ impl<P: Liveness> Batch<P> {
             Method::Plots => Director::new(&mut run, &mut self.cluster, &mut self.dice).play_any_plot(),
             Method::Partitions => healing::partition(&mut run, &mut self.cluster, &mut self.dice),
         }
+        self.progress.crowded += u64::from(run.is_crowded);
         // Healing a log takes as long as five plots.
         let healed_share = if self.cluster.keeps_log() { HEALED_SHARE / 2 } else { HEALED_SHARE };
         if run.failure.is_none() && P::TESTS_PROGRESS && (is_calm || self.dice.chance(healed_share)) {
@@ -147,6 +149,7 @@ impl<P: Liveness> Batch<P> {
             self.progress.runs += 1;
             self.cluster.begin_run();
             while strategy.turn(&mut run, &mut self.cluster, &mut self.dice) {}
+            self.progress.crowded += u64::from(run.is_crowded);
             run.failure.is_some().then_some(run)
         });
         self.retry_work += self.cluster.work - before;

@@ -8,7 +8,8 @@
 //! A log or a store needs longer runs, which follow `plots`.
 //!
 //! Work is counted and not timed, so every machine tries the same runs. They form a sequence of independent batches,
-//! and the first `batch` that fails gives the result, however many threads play them.
+//! and the first `batch` that fails gives the result, however many threads play them. Slow code gets overtime for the
+//! runs that a verdict needs. If that cannot suffice, the code is too slow to test.
 
 mod batch;
 mod clock;
@@ -31,8 +32,10 @@ use crate::engine::world::Property;
 use crate::protocols::with_protocol;
 use crate::scenario::Scenario;
 
-/// The work after which a test gives up. A cached step costs 1, and a call of a handler 20.
+/// The work after which a test gives up, unless it lacks runs. A cached step costs 1, and a call of a handler 20.
 pub const TEST_WORK: u64 = 5_000_000;
+/// The most work, including overtime.
+const MAX_WORK: u64 = 4 * TEST_WORK;
 /// The seed of the page and of marking, and the default of the command line.
 pub const TEST_SEED: u64 = 1;
 
@@ -64,13 +67,25 @@ pub struct TestProgress {
     pub runs: u64,
     /// The runs that also checked progress.
     pub healed: u64,
-    /// The work so far, out of [`TEST_WORK`]. Shrinking may exceed it.
+    /// The runs that had too many messages or timers to count as a test.
+    pub crowded: u64,
+    /// The work so far, out of [`TEST_WORK`]. Shrinking and overtime may exceed it.
     pub work: u64,
 }
 
 impl TestProgress {
     fn plus(self, other: Self) -> Self {
-        Self { runs: self.runs + other.runs, healed: self.healed + other.healed, work: self.work + other.work }
+        Self {
+            runs: self.runs + other.runs,
+            healed: self.healed + other.healed,
+            crowded: self.crowded + other.crowded,
+            work: self.work + other.work,
+        }
+    }
+
+    /// Returns the runs that count towards [`NodeTest::needed_runs`].
+    pub fn counted_runs(self) -> u64 {
+        self.runs - self.crowded
     }
 }
 
@@ -86,7 +101,7 @@ pub struct TestFinding {
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum TestVerdict {
-    /// None of the runs failed. Others still might.
+    /// None of the runs failed. Others still might. This is no pass if [`NodeTest::is_too_slow`].
     FoundNothing,
     Found(Box<TestFinding>),
 }
@@ -108,16 +123,17 @@ impl NodeTest {
     /// scenario has a request, and elect a leader otherwise. A built-in protocol keeps its settings, and is only
     /// checked for safety.
     pub fn new(scenario: &Scenario, seed: u64) -> Option<Self> {
-        let current = new_batch(scenario, seed, 0)?;
+        let current = new_batch(scenario, seed, 0, false)?;
         Some(Self { scenario: scenario.clone(), seed, finished: 0, passed: TestProgress::default(), current })
     }
 
     /// Plays runs until about this much more work is done. Returns the verdict once there is one.
     pub fn advance(&mut self, work: u64) -> Option<TestVerdict> {
         let until = self.progress().work.saturating_add(work);
-        while self.passed.work < TEST_WORK {
-            // The last batch ends a little after `TEST_WORK`, and callers expect a verdict by then.
-            let left = if until < TEST_WORK { until.saturating_sub(self.progress().work) } else { TEST_WORK };
+        while !self.is_over() {
+            // Callers expect a verdict for `TEST_WORK`, although the last batch ends a little later.
+            let is_all = work >= TEST_WORK || (until >= TEST_WORK && self.passed.work < TEST_WORK);
+            let left = if is_all { TEST_WORK } else { until.saturating_sub(self.progress().work) };
             match self.current.advance(left)? {
                 TestVerdict::FoundNothing => self.count_batch(self.current.progress()),
                 found => return Some(found),
@@ -128,10 +144,28 @@ impl NodeTest {
 
     /// Counts the current batch as passed, and starts the next.
     pub(crate) fn count_batch(&mut self, batch: TestProgress) {
-        if self.passed.work < TEST_WORK {
+        if !self.is_over() {
             (self.finished, self.passed) = (self.finished + 1, self.passed.plus(batch));
-            self.current = new_batch(&self.scenario, self.seed, self.finished).expect("the protocol has a test");
+            let next = new_batch(&self.scenario, self.seed, self.finished, self.passed.work >= TEST_WORK);
+            self.current = next.expect("the protocol has a test");
         }
+    }
+
+    /// Overtime goes on only while the runs come fast enough to suffice by [`MAX_WORK`].
+    fn is_over(&self) -> bool {
+        let (runs, needed, work) = (self.passed.counted_runs(), self.needed_runs(), self.passed.work);
+        work >= TEST_WORK && (runs >= needed || runs * MAX_WORK < needed * work)
+    }
+
+    /// Returns the number of runs that must find nothing for the code to pass.
+    pub fn needed_runs(&self) -> u64 {
+        let settings = &self.scenario.settings;
+        with_protocol!(settings.protocol, P => P::needed_runs(settings))
+    }
+
+    /// Whether the test has ended with too few runs to say anything.
+    pub fn is_too_slow(&self) -> bool {
+        self.is_over() && self.passed.counted_runs() < self.needed_runs()
     }
 
     pub fn progress(&self) -> TestProgress {
@@ -144,9 +178,13 @@ impl NodeTest {
     }
 }
 
-fn new_batch(scenario: &Scenario, seed: u64, index: u32) -> Option<Box<dyn AnyBatch>> {
-    fn of<P: Liveness>(scenario: &Scenario, seed: u64, index: u32) -> Option<Box<dyn AnyBatch>> {
-        if const { P::NAME.keeps_log() } { None } else { Some(Box::new(Batch::<P>::new(scenario, seed, index))) }
+fn new_batch(scenario: &Scenario, seed: u64, index: u32, is_overtime: bool) -> Option<Box<dyn AnyBatch>> {
+    fn of<P: Liveness>(scenario: &Scenario, seed: u64, index: u32, is_overtime: bool) -> Option<Box<dyn AnyBatch>> {
+        if const { P::NAME.keeps_log() } {
+            None
+        } else {
+            Some(Box::new(Batch::<P>::new(scenario, seed, index, is_overtime)))
+        }
     }
-    with_protocol!(scenario.settings.protocol, P => of::<P>(scenario, seed, index))
+    with_protocol!(scenario.settings.protocol, P => of::<P>(scenario, seed, index, is_overtime))
 }

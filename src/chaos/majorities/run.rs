@@ -1,11 +1,15 @@
 //! One run of a test, as ids into a [`CachedCluster`].
 
 use super::TestFailure;
-use super::cluster::{ActionId, CachedCluster, HostId, LedgerId};
+use super::cluster::{ActionId, CachedCluster, HostId, HostInfo, LedgerId};
 use super::healing::Ending;
 use crate::chaos::liveness::Liveness;
 use crate::engine::node::NodeId;
 use crate::engine::world::Action;
+
+/// A run is crowded once a step sends more messages than this for each server, or a node has more timers.
+const MAX_SENT_EACH: usize = 5;
+const MAX_TIMERS: usize = 20;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct Move {
@@ -31,6 +35,8 @@ pub struct Run {
     pub outcomes: u32,
     /// The highest term and its leader, unless that node has crashed or led another term since.
     pub leads: Option<(u64, NodeId)>,
+    /// Whether there were so many messages or timers that a random choice seldom hit one that matters.
+    pub is_crowded: bool,
     pub failure: Option<TestFailure>,
     /// How the faults ended, if they did, and the number of moves before that.
     pub ending: Option<(Ending, usize)>,
@@ -49,6 +55,7 @@ impl Run {
             has_just_decided: false,
             outcomes: 0,
             leads: None,
+            is_crowded: false,
             failure: None,
             ending: None,
         }
@@ -80,7 +87,8 @@ impl Run {
         self.has_just_decided = transition.decides && self.decided == 0;
         self.decided |= u128::from(transition.decides) << node.number();
         self.outcomes += u32::from(transition.decides || transition.leads.is_some());
-        let is_up = cluster.host(transition.host).is_up;
+        let HostInfo { is_up, ref timers } = *cluster.host(transition.host);
+        self.is_crowded |= transition.sent.len() > MAX_SENT_EACH * usize::from(self.size) || timers.len() > MAX_TIMERS;
         if transition.leads.is_some() || !is_up {
             let kept = self.leads.filter(|(_, leader)| *leader != node);
             let latest = transition.leads.filter(|_| is_up).map(|term| (term, node));

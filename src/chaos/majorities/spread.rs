@@ -3,13 +3,14 @@
 //! These only report the batches that pass. The test plays a failing batch again, and shrinks its run.
 
 use super::batch::LOG_BATCH_WORK;
-use super::{NodeTest, TEST_WORK, TestProgress, TestVerdict, new_batch};
+use super::{MAX_WORK, NodeTest, TEST_WORK, TestProgress, TestVerdict, new_batch};
 use crate::engine::node::CodeTask;
 use crate::scenario::Scenario;
 use std::ops::Range;
 
 fn play(scenario: &Scenario, seed: u64, index: u32) -> Option<TestProgress> {
-    let mut batch = new_batch(scenario, seed, index)?;
+    // The batches of a log are the same in overtime.
+    let mut batch = new_batch(scenario, seed, index, false)?;
     batch.passes().then(|| batch.progress())
 }
 
@@ -17,8 +18,9 @@ impl NodeTest {
     /// Returns the batches that others can play, from the current one on. The test may end before the last.
     pub(crate) fn open_batches(&self) -> Range<u32> {
         let is_divided = self.scenario.settings.task().is_some_and(CodeTask::keeps_log);
-        let left = TEST_WORK.saturating_sub(self.passed.work).div_ceil(LOG_BATCH_WORK) as u32;
-        self.finished..self.finished + if is_divided { left } else { 0 }
+        let limit = if self.passed.work < TEST_WORK { TEST_WORK } else { MAX_WORK };
+        let left = limit.saturating_sub(self.passed.work).div_ceil(LOG_BATCH_WORK) as u32;
+        self.finished..self.finished + if is_divided && !self.is_over() { left } else { 0 }
     }
 
     /// Returns the counters of a batch, or `None` if one of its runs fails.

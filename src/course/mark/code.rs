@@ -1,10 +1,10 @@
 //! Marks a learner's code with *Test*, which takes seconds for each learner and can be done in slices.
 
 use super::{ClassMarker, Outcome, Rejection};
-use crate::chaos::{NodeTest, TestVerdict};
+use crate::chaos::{NodeTest, TestFinding, TestVerdict};
 use crate::engine::world::Violation;
 use crate::i18n::Lang;
-use crate::i18n::code::{code_violation_text, stall_text};
+use crate::i18n::code::{code_violation_text, stall_text, too_slow_text};
 use crate::i18n::fill::fill;
 use crate::i18n::marking::MarkingWords;
 use crate::i18n::naming::with_thousands_separators;
@@ -19,7 +19,7 @@ pub(crate) struct CodeTest {
 
 #[cfg_attr(any(feature = "page", feature = "checker"), derive(serde::Serialize, serde::Deserialize))]
 pub(crate) struct CodeVerdict {
-    pub(super) passes: bool,
+    pub(super) outcome: Outcome,
     pub(super) note: String,
 }
 
@@ -60,25 +60,33 @@ impl CodeTest {
 
     /// Does about this much work. Returns the verdict once there is one.
     pub fn advance(&mut self, work: u64) -> Option<CodeVerdict> {
-        let verdict = self.test.advance(work)?;
-        let note = match &verdict {
+        let (verdict, words) = (self.test.advance(work)?, MarkingWords::of(self.lang));
+        let (outcome, note) = match &verdict {
+            TestVerdict::FoundNothing if self.test.is_too_slow() => {
+                let why = too_slow_text(self.lang, self.test.progress(), self.test.needed_runs());
+                (Outcome::TooSlow, fill(words.too_slow, &[("why", &why)]))
+            }
             TestVerdict::FoundNothing => {
                 let runs = with_thousands_separators(self.test.progress().runs as f64);
-                fill(MarkingWords::of(self.lang).found_nothing, &[("runs", &runs)])
+                (Outcome::Solved, fill(words.found_nothing, &[("runs", &runs)]))
             }
-            TestVerdict::Found(finding) => match TestEvidence::of(&finding.scenario, finding.failure) {
-                Some(TestEvidence::Violation(Violation::Code(found))) => code_violation_text(self.lang, &found),
-                Some(TestEvidence::Stalled(stall)) => stall_text(self.lang, &stall),
-                _ => finding.failure.word().to_owned(),
-            },
+            TestVerdict::Found(finding) => (Outcome::Unsolved, self.failure_text(finding)),
         };
-        Some(CodeVerdict { passes: matches!(verdict, TestVerdict::FoundNothing), note })
+        Some(CodeVerdict { outcome, note })
+    }
+
+    fn failure_text(&self, finding: &TestFinding) -> String {
+        match TestEvidence::of(&finding.scenario, finding.failure) {
+            Some(TestEvidence::Violation(Violation::Code(found))) => code_violation_text(self.lang, &found),
+            Some(TestEvidence::Stalled(stall)) => stall_text(self.lang, &stall),
+            _ => finding.failure.word().to_owned(),
+        }
     }
 
     /// Returns the share of the work that is done.
     #[cfg(feature = "checker")]
     pub fn share(&self) -> f64 {
-        self.test.progress().work as f64 / crate::chaos::TEST_WORK as f64
+        (self.test.progress().work as f64 / crate::chaos::TEST_WORK as f64).min(1.0)
     }
 }
 

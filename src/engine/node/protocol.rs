@@ -261,6 +261,11 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Canonical + Renamed {
         0
     }
 
+    /// Returns the part of [`Protocol::work`] that does not count against the limits of a run.
+    fn excused_work(_effect: &Effect<Self>) -> u32 {
+        0
+    }
+
     // Search reductions. The defaults reduce nothing; a wrong override can hide a counterexample.
 
     /// Clears state that can no longer affect other nodes or the property checks. This lets the search merge equivalent

@@ -423,6 +423,8 @@ keywords! {
         /// The code imports or exports something.
         Module = "module",
         TypeScript = "typescript",
+        /// The memory has one object in two places. This is only ever a warning.
+        SharedObject = "shared-object",
     }
 }
 

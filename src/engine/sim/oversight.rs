@@ -28,7 +28,7 @@ impl Oversight {
         tick: u64,
         pending: usize,
     ) -> Option<ContractRule> {
-        self.work += performed.iter().map(|performed| P::work(&performed.effect)).sum::<u32>();
+        self.work += performed.iter().map(|it| P::work(&it.effect) - P::excused_work(&it.effect)).sum::<u32>();
         let highest = world.ledger().reports().and_then(|reports| reports.highest()).map(|(term, _)| term);
         if highest != self.highest_term.map(|(term, _)| term) {
             self.highest_term = highest.map(|term| (term, tick));

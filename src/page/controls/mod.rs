@@ -1,6 +1,7 @@
 //! The components that act on the open run or report on it. They work the same on every screen.
 
 pub mod announcer;
+mod code_warning;
 pub mod dropped;
 pub mod gestures;
 pub mod hand_in;

@@ -7,7 +7,7 @@ use crate::engine::node::{CodeTask, ContractRule};
 use crate::engine::world::Property;
 use crate::explain::breach_text;
 use crate::i18n::Lang;
-use crate::i18n::code::{CodeWords, contract_verdict, stall_text};
+use crate::i18n::code::{CodeWords, contract_verdict, located_error_text, stall_text, too_slow_text};
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{property_name, shortened, with_thousands_separators};
 use crate::i18n::storage::StorageWords;
@@ -15,7 +15,7 @@ use crate::i18n::testing::TestWords;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::effects::checker::CheckHandle;
-use crate::page::effects::checker::testing::{TestReport, start_test};
+use crate::page::effects::checker::testing::{FailedRun, TestReport, start_test};
 use crate::page::panels::protocol::PageHooks;
 use crate::page::state::EditorAction;
 use crate::page::widgets::icons::{Icon, icon};
@@ -55,7 +55,7 @@ impl Tester {
         let receiver = Callback::from(move |report| {
             match &report {
                 TestReport::FoundNothing(_) => on_verdict.emit(None),
-                TestReport::Found(found) => on_verdict.emit(Some(described(&found.0, &found.1))),
+                TestReport::Found(found) => on_verdict.emit(Some(described(&found.finding, &found.evidence))),
                 _ => {}
             }
             latest.set(Some((tested.clone(), report)));
@@ -96,16 +96,26 @@ impl Tester {
                 let body = html! { <><p class="dim">{tried(lang, scenario, progress)}</p>{passed}</> };
                 (Some("is-ok"), with_runs(words.nothing_found, progress), None, body)
             }
+            TestReport::TooSlow(progress, needed) => {
+                let body = html! { <p>{too_slow_text(lang, *progress, *needed)}</p> };
+                (Some("is-bad"), words.too_slow.to_owned(), None, body)
+            }
             TestReport::Found(found) => {
-                let (finding, evidence, misstep) = &**found;
+                let FailedRun { finding, evidence, misstep, warnings } = &**found;
                 let open = self.opener(finding.clone(), evidence.clone());
                 let misstep = misstep.as_ref().map(|it| pointer(&self.playground, it, lang, open.clone()));
                 let is_refused = matches!(evidence, TestEvidence::Violation(it)
                     if it.broken_rule().is_some_and(|rule| !rule.is_property()));
                 let size = fill(words.found, &[("nodes", &finding.scenario.settings.node_count)]);
                 let body = html! { <p>{evidence_text(lang, evidence)}if !is_refused { {lang.pick(" ", "")}<span class="dim">{size}</span> }</p> };
+                let warnings = warnings.iter().map(|it| html! { <p>{located_error_text(lang, it)}</p> });
                 let watch = (finding.moves > 0 || !is_refused).then(|| self.watch_button(words, open));
-                (Some("is-bad"), failure_title(lang, finding, evidence), watch, html! { <>{body}{misstep}</> })
+                (
+                    Some("is-bad"),
+                    failure_title(lang, finding, evidence),
+                    watch,
+                    html! { <>{body}{for warnings}{misstep}</> },
+                )
             }
         };
         Some(html! {

@@ -1,5 +1,6 @@
 //! Reports violated properties, failed expectations and flawed questions outside the dialogs.
 
+use super::code_warning::CodeWarning;
 use super::headline::{has_headline, headline};
 use crate::engine::world::Property;
 use crate::i18n::Lang;
@@ -45,6 +46,7 @@ pub fn alerts(playground: &RunController, page: &PageState) -> Html {
         }
     };
     let (holds, verdict) = of_run(shown, page.lang);
+    let code = playground.read(|run| run.scenario().settings.optional_code()).filter(|_| page.editor.is_none());
     html! {
         <div class="alerts">
             if has_headline(playground, page) {
@@ -57,6 +59,9 @@ pub fn alerts(playground: &RunController, page: &PageState) -> Html {
             }
             if !page.flaws.is_empty() {
                 {row("alert-failed", fill(words.flawed, &[("count", &page.flaws.len())]), Dialog::Flaws)}
+            }
+            if let Some(code) = code {
+                <CodeWarning playground={playground.clone()} {code} position={shown.view.position} lang={page.lang} />
             }
         </div>
     }

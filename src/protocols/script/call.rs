@@ -8,6 +8,7 @@ const CALLS_IN_A_UNIT: u32 = 10;
 /// Copying this much data takes as long as an ordinary call.
 const BYTES_IN_A_CALL: usize = 1_000;
 
+#[derive(Default)]
 pub(super) struct Answer {
     /// Each deed has its source line, or 0 if the request asked for none.
     pub deeds: Vec<(u32, Deed)>,
@@ -17,6 +18,8 @@ pub(super) struct Answer {
     pub handler_line: u32,
     is_defined: bool,
     work: u32,
+    excused_work: u32,
+    warnings: Vec<ContractError>,
 }
 
 pub(super) fn call(config: &Config, node: &ScriptNode, handler: Handler) -> (Call, Result<Answer, ContractError>) {
@@ -35,7 +38,9 @@ pub(super) fn call(config: &Config, node: &ScriptNode, handler: Handler) -> (Cal
     let (memory, disk) = (node.memory.as_str(), node.disk.as_str());
     let request = format!("{}\t{id}\t{count}\t{memory}\t{disk}\t{from}\t{last}\t", handler.name());
     let answer = ask(config, &request);
-    let (is_defined, work) = answer.as_ref().map_or((true, 0), |answer| (answer.is_defined, answer.work));
+    let (is_defined, work, excused_work, warnings) = answer
+        .as_ref()
+        .map_or((true, 0, 0, Vec::new()), |it| (it.is_defined, it.work, it.excused_work, it.warnings.clone()));
     let changes_memory = answer.as_ref().is_ok_and(|answer| answer.memory != node.memory);
     let deeds = answer.iter().flat_map(|answer| &answer.deeds);
     let saves = deeds.filter_map(|(_, deed)| deed.saved_fields().cloned()).collect();
@@ -46,6 +51,8 @@ pub(super) fn call(config: &Config, node: &ScriptNode, handler: Handler) -> (Cal
             saves,
             request: request.into(),
             work: 1 + work,
+            excused_work,
+            warnings,
             changes_memory,
             client_request,
             client_event: None,
@@ -68,13 +75,18 @@ pub(super) fn state_before(call: &Call) -> Option<[Data; 2]> {
 }
 
 fn ask(config: &Config, request: &str) -> Result<Answer, ContractError> {
-    let text = runtime::answer(config.code, request).ok_or(ContractError::of(ContractRule::NoRuntime))?;
+    let text = match config.task {
+        Some(_) => runtime::answer(config.code, &[request, "\t1"].concat()),
+        None => runtime::answer(config.code, request),
+    };
+    let text = text.ok_or(ContractError::of(ContractRule::NoRuntime))?;
     if let Some(refusal) = text.strip_prefix("refused\t") {
-        return Err(read_refusal(refusal).expect("a well-formed refusal"));
+        return Err(read_error(refusal).expect("a well-formed refusal"));
     }
-    let work = ((request.len() + text.len()) / BYTES_IN_A_CALL) as u32;
-    let mut answer =
-        Answer { deeds: Vec::new(), memory: Data::default(), shown: None, handler_line: 0, is_defined: true, work };
+    // Released versions had no such lines, and a run must reach its limit of work at the same step as in those.
+    let remarks = text.split('\n').filter(|line| line.starts_with("warning") || line.starts_with("excused"));
+    let bytes = request.len() + text.len() - remarks.map(|line| line.len() + 1).sum::<usize>();
+    let mut answer = Answer { work: (bytes / BYTES_IN_A_CALL) as u32, ..Answer::default() };
     let Some(unread) = text.split('\n').find(|line| answer.read(config, line).is_none()) else { return Ok(answer) };
     match unread.split('\t').collect::<Vec<_>>()[..] {
         // Only a traced call has the source line.
@@ -88,7 +100,7 @@ fn ask(config: &Config, request: &str) -> Result<Answer, ContractError> {
     }
 }
 
-fn read_refusal(text: &str) -> Option<ContractError> {
+fn read_error(text: &str) -> Option<ContractError> {
     let mut fields = text.split('\t');
     let (line, column, word) = (fields.next()?.parse().ok()?, fields.next()?.parse().ok()?, fields.next()?);
     let rule = ContractRule::all().find(|rule| rule.word() == word)?;
@@ -106,6 +118,14 @@ impl Answer {
             }
             "work" => {
                 self.work += CALLS_IN_A_UNIT * first.parse::<u32>().ok()?;
+                return Some(());
+            }
+            "excused" => {
+                self.excused_work = CALLS_IN_A_UNIT * first.parse::<u32>().ok()?;
+                return Some(());
+            }
+            "warning" => {
+                self.warnings.push(read_error(text.split_once('\t')?.1)?);
                 return Some(());
             }
             "show" => {

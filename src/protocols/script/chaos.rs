@@ -29,6 +29,11 @@ impl Liveness for ScriptNode {
         resized
     }
 
+    /// The levels' rarest bugs take about 160 runs of a log, and 4,000 runs of one value.
+    fn needed_runs(settings: &Settings) -> u64 {
+        if settings.task().is_some_and(CodeTask::keeps_log) { 600 } else { 6_000 }
+    }
+
     fn sample_request(number: u32) -> String {
         format!("value{number}")
     }

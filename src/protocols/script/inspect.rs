@@ -13,7 +13,13 @@ use crate::session::{
 #[cfg(feature = "page")]
 use crate::session::{CodeStep, EventView};
 #[cfg(any(feature = "page", feature = "cli"))]
-use crate::{engine::sim::Timeline, engine::world::Violation, session::Misstep};
+use {
+    super::Handler,
+    crate::engine::{node::ContractError, sim::Timeline, world::Violation},
+    crate::scenario::{ScenarioProtocol, Settings},
+    crate::session::{Misstep, RunHistory},
+    std::ops::Range,
+};
 
 impl Viewable for ScriptNode {
     type Lost = ();
@@ -109,6 +115,23 @@ impl Viewable for ScriptNode {
         } else {
             None
         }
+    }
+
+    #[cfg(any(feature = "page", feature = "cli"))]
+    fn code_warnings(settings: &Settings, history: RunHistory<'_>, events: Range<usize>) -> Vec<ContractError> {
+        let (config, mut found) = (Self::config(settings), Vec::new());
+        // The first start of a node is an event only if it sends something.
+        for id in config.coded().ids().filter(|_| events.start == 0) {
+            found.extend(super::call::call(&config, &Self::new(id, Data::default()), Handler::Start).0.warnings);
+        }
+        for event in events.filter_map(|index| history.event(index)) {
+            for reason in &event.reasons {
+                if let ReasonView::Script(Reason::Called(call)) = reason {
+                    found.extend_from_slice(&call.warnings);
+                }
+            }
+        }
+        found
     }
 
     #[cfg(feature = "page")]

@@ -146,7 +146,7 @@ impl ScriptNode {
         let (mut pending, mut calls, mut work) = (vec![first], 0, 0);
         while let Some(handler) = pending.pop() {
             let (call, answer) = call::call(config, self, handler);
-            (calls, work) = (calls + 1, work + call.work);
+            (calls, work) = (calls + 1, work + call.work - call.excused_work);
             out.explain(Reason::Called(call));
             let answer = answer.and_then(|answer| {
                 let exceeded = |rule| Err(ContractError { line: answer.handler_line, ..ContractError::of(rule) });
@@ -344,5 +344,9 @@ impl Protocol for ScriptNode {
 
     fn work(effect: &Effect<Self>) -> u32 {
         if let Effect::Explain(Reason::Called(call)) = effect { call.work } else { 0 }
+    }
+
+    fn excused_work(effect: &Effect<Self>) -> u32 {
+        if let Effect::Explain(Reason::Called(call)) = effect { call.excused_work } else { 0 }
     }
 }

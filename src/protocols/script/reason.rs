@@ -25,6 +25,8 @@ pub struct Call {
     pub(super) request: Arc<str>,
     /// See [`Protocol::work`](crate::engine::node::Protocol::work).
     pub(super) work: u32,
+    pub(super) excused_work: u32,
+    pub(super) warnings: Vec<ContractError>,
     pub(super) changes_memory: bool,
     /// The third argument of a store's `onRequest`.
     pub(super) client_request: Option<Data>,
@@ -40,6 +42,8 @@ impl Call {
             saves,
             request,
             work: 0,
+            excused_work: 0,
+            warnings: Vec::new(),
             changes_memory,
             client_request,
             client_event: event.map(Box::new),

@@ -6,6 +6,8 @@ pub(crate) mod example;
 pub(super) mod omission;
 pub(super) mod shortfall;
 pub(super) mod testing;
+#[cfg(any(feature = "page", feature = "cli"))]
+mod warnings;
 
 use super::{CheckFrom, CheckRefusal, Omission, Session, SessionCheck, Shortfall};
 use crate::chaos::ChaosSearch;

@@ -10,7 +10,12 @@ use crate::session::{
     ClientView, EventView, LogView, MemoryView, MessageContent, QuorumView, ReasonView, ServerView, View, WrittenView,
 };
 #[cfg(any(feature = "page", feature = "cli"))]
-use crate::{engine::sim::Timeline, engine::world::Violation, session::Misstep};
+use {
+    crate::engine::{node::ContractError, sim::Timeline, world::Violation},
+    crate::scenario::Settings,
+    crate::session::{Misstep, RunHistory},
+    std::ops::Range,
+};
 
 /// A protocol that can be displayed.
 pub(crate) trait Viewable: ScenarioProtocol {
@@ -78,6 +83,11 @@ pub(crate) trait Viewable: ScenarioProtocol {
     /// Returns the lines of a user's code that acted in an event, in order.
     #[cfg(feature = "page")]
     fn code_steps(_config: &Self::Config, _event: &EventView) -> Vec<crate::session::CodeStep> {
+        Vec::new()
+    }
+    /// Returns the warnings about a user's code in the events with these indexes.
+    #[cfg(any(feature = "page", feature = "cli"))]
+    fn code_warnings(_settings: &Settings, _history: RunHistory<'_>, _events: Range<usize>) -> Vec<ContractError> {
         Vec::new()
     }
     /// Traces a violation back from the event with the index `broken_by`.

@@ -20,6 +20,8 @@ pub const CASES: &[Case] = cases![
     a_failed_log_leads_to_its_step_and_line,
     a_level_is_failed_kept_solved_and_handed_in,
     each_limit_refuses_with_its_line,
+    a_guess_is_a_warning,
+    slow_code_solves_no_level,
     a_sandboxed_frame_and_the_api_run_code,
     a_simple_rule_is_broken_by_hand,
     the_bug_lab_tests_a_mistake,
@@ -142,6 +144,32 @@ async fn a_level_is_failed_kept_solved_and_handed_in(fixture: Fixture) -> Result
     page.click("button", "Hand in").await?;
     let handed_in = follow(&fixture, &value(&page, "Link to hand in").await?).await?;
     until_text(&handed_in, "the code", &format!("{ROOT} return lines[0]?.textContent"), "// Mine.").await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn a_guess_is_a_warning(fixture: Fixture) -> Result<()> {
+    const WARNING: &str = "Line 2: Nothing calls onRequets.";
+    let page = coding(&fixture).await?;
+    paste(&page, "// Mine.\nfunction onRequets(node) {}").await?;
+    until_problem(&page, 2, "Nothing calls onRequets").await?;
+    page.click("button", "Test").await?;
+    until_verdict(&page, WARNING).await?;
+    page.click("button", "Code").await?;
+    page.click("button", starts_with(WARNING)).await?;
+    until_editor(&page).await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn slow_code_solves_no_level(fixture: Fixture) -> Result<()> {
+    // Comparing a long text counts as much work, and takes no time.
+    const WASTE: &str = "const text = 'x'.repeat(64000); for (let i = 0; i < 900; i++) if ('' === text) break;";
+    const HANDLER: &str = "function onMessage(node, from, message) {";
+    let page = fixture.open("index.html#course/level-21-stale-read").await?;
+    until_editor(&page).await?;
+    let solution = scripts::read("src/course/levels/level-21-stale-read.js")?;
+    paste(&page, &solution.replace(HANDLER, &format!("{HANDLER} {WASTE}"))).await?;
+    page.click("button", "Test").await?;
+    until_verdict(&page, "Too slow to test").await?;
     fixture.expect_no_errors(&page).await
 }
 

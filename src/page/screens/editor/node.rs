@@ -129,7 +129,9 @@ fn acts(shown: &DisplayedRun, lang: Lang) -> Vec<(u32, String)> {
 
 fn refusal(tester: &Tester, editor: &Editor, lang: Lang) -> Option<LineProblem> {
     let (_, TestReport::Found(found)) = tester.latest()? else { return None };
-    let TestEvidence::Violation(Violation::Code(CodeViolation::Refused(_, error))) = &found.1 else { return None };
+    let TestEvidence::Violation(Violation::Code(CodeViolation::Refused(_, error))) = &found.evidence else {
+        return None;
+    };
     error.blames_code().then(|| of_refusal(&editor.text, error, lang))
 }
 

@@ -1,0 +1,49 @@
+//! Shows a warning about a user's code while the editor, which would show it, is closed.
+
+use crate::engine::node::ContractError;
+use crate::i18n::Lang;
+use crate::i18n::code::located_error_text;
+use crate::i18n::testing::LevelWords;
+use crate::page::effects::RunController;
+use crate::page::state::EditorAction;
+use crate::page::widgets::icons::{Icon, icon};
+use yew::{Html, Properties, component, html, use_mut_ref};
+
+#[derive(Properties, PartialEq)]
+pub struct CodeWarningProps {
+    pub playground: RunController,
+    pub code: &'static str,
+    /// The number of events up to the cursor.
+    pub position: usize,
+    pub lang: Lang,
+}
+
+/// The first warning in the events that have been read. Reading all of them again for each step would be slow.
+#[derive(Default)]
+struct Reading {
+    code: &'static str,
+    position: usize,
+    warning: Option<ContractError>,
+}
+
+#[component]
+pub fn CodeWarning(CodeWarningProps { playground, code, position, lang }: &CodeWarningProps) -> Html {
+    let reading = use_mut_ref(Reading::default);
+    let mut reading = reading.borrow_mut();
+    if reading.code != *code {
+        *reading = Reading { code, ..Reading::default() };
+    }
+    if reading.warning.is_none() {
+        let unread = std::mem::replace(&mut reading.position, *position)..*position;
+        reading.warning = playground.read(|run| run.code_warnings_in(unread)).into_iter().next();
+    }
+    let Some(warning) = &reading.warning else { return Html::default() };
+    html! {
+        <div class="alert alert-failed" role="status">
+            <button type="button" onclick={playground.callback(|it| it.dispatch(EditorAction::OpenCode))}>
+                {icon(Icon::Warning)}<span>{located_error_text(*lang, warning)}</span>{" "}
+                <u>{LevelWords::of(*lang).show_code}</u>
+            </button>
+        </div>
+    }
+}

@@ -1,0 +1,97 @@
+//! Code that leaves *Test* too few runs never passes.
+#![cfg(feature = "cli")]
+
+use crate::common::long::{is_long, usual_or_long};
+use crate::common::program::{EXPECTATION_FAILED, SUCCESS, one_object, run_cli_with};
+use crate::levels::{solved, start};
+use paxos_playground::chaos::{NodeTest, TEST_SEED, TEST_WORK, TestVerdict};
+use paxos_playground::course::levels;
+use paxos_playground::course::mark::{ClassMarker, Outcome, read_class_list};
+use paxos_playground::i18n::Lang;
+use paxos_playground::scenario::{Scenario, format};
+use paxos_playground::session::{LinkOptions, Session};
+
+/// One level for each task: a value, an election, a log and a store.
+const LEVELS: [usize; 4] = [1, 9, 11, 19];
+/// Counts as `calls` ordinary calls, like an idle loop, but takes no time.
+const WASTE: &str = "function waste(calls) {
+  const text = 'x'.repeat(64000);
+  for (let i = 0; i < calls; i++) if ('' === text) break;
+}";
+
+/// Returns a level's solution, with a statement at the start of a handler.
+fn slowed(level: usize, handler: &str, statement: &str) -> Scenario {
+    let mut scenario = solved(&levels()[level - 1]);
+    let (before, rest) = scenario.settings.code().split_once(&format!("function {handler}(")).expect(handler);
+    let rest = rest.replacen(") {\n", &format!(") {{\n{statement}\n"), 1);
+    scenario.settings.set_code(&format!("{before}function {handler}({rest}\n{WASTE}")).expect("short code");
+    scenario
+}
+
+#[track_caller]
+fn assert_too_slow(scenario: &Scenario) {
+    let mut test = NodeTest::new(scenario, TEST_SEED).expect("a test");
+    assert_eq!(test.finish(), TestVerdict::FoundNothing);
+    assert!(test.is_too_slow(), "{:?}", test.progress());
+}
+
+#[test]
+fn heavy_calls_are_too_slow_in_every_task() {
+    for level in LEVELS {
+        assert_too_slow(&slowed(level, "onMessage", "waste(900);"));
+    }
+}
+
+#[test]
+fn heavy_calls_are_too_slow_in_other_handlers_and_in_few_runs() {
+    assert_too_slow(&slowed(11, "onTimer", "waste(900);"));
+    assert_too_slow(&slowed(1, "onMessage", "if (node.all.length === 5) waste(900);"));
+}
+
+#[test]
+fn runs_with_floods_do_not_count() {
+    let messages = "if (message.type === 'noise') return;
+        for (let i = 0; i < 30; i++) node.send(node.id % 3 + 1, { type: 'noise' });";
+    let timers = "for (let i = 0; i < 30; i++) node.setTimer('noise' + i);";
+    for scenario in [slowed(9, "onMessage", messages), slowed(9, "onMessage", timers)] {
+        let mut test = NodeTest::new(&scenario, TEST_SEED).expect("a test");
+        test.advance(usual_or_long(TEST_WORK / 200, TEST_WORK));
+        let progress = test.progress();
+        assert!(progress.crowded > progress.runs / 2 && test.is_too_slow() == is_long(), "{progress:?}");
+    }
+}
+
+#[test]
+fn slow_code_is_not_marked_as_solved() {
+    let link = Session::new(slowed(21, "onMessage", "waste(900);")).link(LinkOptions::default()).expect("a link");
+    let marker = ClassMarker::new(&Session::new(start(&levels()[20])), Lang::En).expect("a task");
+    let mark = marker.mark(&read_class_list(&format!("s01 #{link}")).expect("a list")[0]);
+    assert!(mark.outcome == Outcome::TooSlow && mark.note.starts_with("Too slow to test."), "{}", mark.note);
+}
+
+/// Runs `test` on one thread and on three, and returns the exit status and the report that both agree on.
+fn on_any_threads(scenario: &Scenario) -> (Option<i32>, serde_json::Value) {
+    let [one, three] = ["1", "3"].map(|threads| {
+        let output = run_cli_with(&["test", "-", "--json", "--threads", threads], format(scenario).as_bytes());
+        let mut report = one_object(&output.stdout);
+        report["seconds"].take();
+        (output.status, report)
+    });
+    assert_eq!(one, three);
+    one
+}
+
+#[test]
+fn the_command_line_fails_for_slow_code() {
+    let (status, report) = on_any_threads(&slowed(19, "onMessage", "waste(900);"));
+    assert!(status == Some(EXPECTATION_FAILED) && report["verdict"] == "too-slow", "{report}");
+}
+
+#[test]
+#[ignore = "plays 600 runs twice: ./dev test full"]
+fn long_somewhat_slow_code_passes_in_overtime() {
+    let (status, report) = on_any_threads(&slowed(11, "onMessage", "waste(25);"));
+    let number = |key: &str| report[key].as_u64().expect(key);
+    assert!(status == Some(SUCCESS) && number("runs") >= number("needed_runs"), "{report}");
+    assert!(number("work") > TEST_WORK / 10 * 11, "{report}");
+}
