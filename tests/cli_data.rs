@@ -40,13 +40,13 @@ fn the_summary_in_the_manual_is_what_the_example_prints() {
     }
 }
 
-/// Removes the shell commands of a plan, which name the folders.
-fn without_commands(json: &mut serde_json::Value) {
+/// Removes the parts of a plan that name the folders.
+fn without_folders(json: &mut serde_json::Value) {
     match json {
-        serde_json::Value::Array(items) => items.iter_mut().for_each(without_commands),
+        serde_json::Value::Array(items) => items.iter_mut().for_each(without_folders),
         serde_json::Value::Object(fields) => {
-            fields.remove("command");
-            fields.values_mut().for_each(without_commands);
+            fields.retain(|key, _| key != "command" && key != "folders");
+            fields.values_mut().for_each(without_folders);
         }
         _ => {}
     }
@@ -59,8 +59,8 @@ fn logs_and_snapshots_in_separate_folders_give_the_same_answers() {
     });
     let [mut together, mut separate] = [folder("data-together", example()), folder("data-separate", separate)]
         .map(|folder| one_object(&run_cli(&["data", &folder, "--json", "--at", "0x200000001"]).stdout));
-    without_commands(&mut together);
-    without_commands(&mut separate);
+    without_folders(&mut together);
+    without_folders(&mut separate);
     assert_eq!(together, separate);
     assert_eq!(together["differences"]["against"], "s2");
     let known: Vec<_> = (0..3).map(|index| &together["trees"][index]["known"]).collect();
@@ -84,8 +84,9 @@ fn several_folders_and_files_are_read_together() {
         let args: Vec<&str> = ["data", "--json"].into_iter().chain(inputs.iter().map(String::as_str)).collect();
         one_object(&run_cli(&args).stdout)
     };
-    let whole = report(&[""]);
-    assert_eq!(report(&["s3/version-2", "s1", "s2/", "s2/version-2/snapshot.0"]), whole);
+    let [mut whole, mut parts] = [report(&[""]), report(&["s3/version-2", "s1", "s2/", "s2/version-2/snapshot.0"])];
+    [&mut whole, &mut parts].into_iter().for_each(without_folders);
+    assert_eq!(parts, whole);
     assert_eq!(whole["left_out"], json!([{"path": "s1/notes.txt", "why": "not-zookeeper"}]));
 }
 
@@ -96,8 +97,7 @@ fn a_plan_says_what_it_loses_and_saves_that_before_it_changes_a_file() {
     log[100] ^= 1;
     let printed = run_cli(&["data", &folder("data-remedy", files)]).stdout;
     let remedy: Vec<&str> = printed.lines().skip_while(|line| *line != "Rescue plan for s1, s2, s3").collect();
-    let parts =
-        ["It loses 1 transaction", "1. Stop all", "tar -chf", "--export /", "mv s3/", "Verify the", "To go back"];
+    let parts = ["s3/version-2", "It loses 1 transaction", "cp -RLp", "--export /", "mv version-2", "To go back"];
     let lines = parts.map(|part| remedy.iter().position(|line| line.contains(part)));
     assert!(lines[0].is_some() && lines.is_sorted(), "{lines:?}\n{printed}");
 }
@@ -215,8 +215,33 @@ fn check_fails_if_an_election_could_lose_data_and_keep_settles_a_choice() {
     assert!(ran.stdout.contains("add --keep 's3'") && !ran.stdout.contains(" mv "), "{}", ran.stdout);
     let report = one_object(&run_cli(&["data", &root, "--keep", "s3", "--json"]).stdout);
     assert_eq!(report["rescues"][0]["outcome"]["loss"]["zxids"], json!([["0x200000001", "0x200000001"]]));
-    let refusal = "error: the history of “s4” is not a choice. The choices are: s1, s3.";
-    check_error(&run_cli(&["data", &root, "--keep", "s4"]), refusal);
+    check_error(
+        &run_cli(&["data", &root, "--keep", "s4"]),
+        "error: there is no server “s4”. The folder has: s1, s2, s3.",
+    );
+}
+
+#[test]
+fn repair_writes_a_new_folder_only_once_the_doubts_are_settled() {
+    let disk = |path: &str| if path.contains("/log.") { "/disk2/" } else { "/disk1/" };
+    let root =
+        folder("data-disks", healthy().into_iter().map(|(path, bytes)| (path.replacen('/', disk(&path), 1), bytes)));
+    let target = folder("data-repaired", []);
+    let asked = run_cli(&["data", &root, "--repair", &target]);
+    assert!(asked.status == Some(1) && asked.stdout.contains("no logs") && !asked.stdout.contains("1. "), "{asked:?}");
+    assert!(!Path::new(&target).exists() && run_cli(&["data", &root, "--check"]).status == Some(1));
+
+    let s3 = format!("{root}/s3");
+    let stated = ["data", &root, "--member", "s1", "--member", "s2/disk1,s2/disk2", "--member", &s3];
+    assert_eq!(run_cli(&[&stated[..], &["--check"]].concat()).status, Some(0));
+    let repair = || run_cli(&[&stated[..], &["--repair", &target]].concat());
+    assert_eq!(repair().status, Some(0));
+    let export = |folder: &str| one_object(&run_cli(&["data", folder, "--export", "/"]).stdout)["nodes"].clone();
+    assert_eq!(export(&target), export(&folder("data-repair-source", healthy())));
+    check_error(
+        &repair(),
+        &format!("error: {target} is not an empty folder. --repair overwrites nothing, so name a new one."),
+    );
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The page's calls to `www/viewer/data-page.js`, which owns the worker and the dropped files.
 
-use super::messages::{Question, Topic};
+use super::messages::{Answers, Question, Topic};
 use super::state::use_viewer;
 use crate::i18n::Lang;
 use serde::Deserialize;
@@ -22,6 +22,9 @@ extern "C" {
 
     #[wasm_bindgen(js_namespace = paxosData, js_name = link)]
     fn js_link(scenario: &str, then: &JsValue);
+
+    #[wasm_bindgen(js_namespace = paxosData, js_name = reopen)]
+    fn js_reopen(answers: &str);
 
     /// Lets the user choose a folder or files, and opens them.
     #[wasm_bindgen(js_namespace = paxosData)]
@@ -79,6 +82,11 @@ pub fn ask<T: DeserializeOwned>(channel: u32, server: usize, lang: Lang, topic: 
 pub fn link(scenario: &str, then: impl FnOnce(Result<String, String>) + 'static) {
     let then = move |link: Option<String>, error: String| then(link.ok_or(error));
     js_link(scenario, &Closure::once_into_js(then));
+}
+
+/// Reads the latest files again, with what the user has said about them.
+pub fn reopen(answers: &Answers) {
+    js_reopen(&serde_json::to_string(answers).unwrap_or_default());
 }
 
 pub fn new_channel() -> u32 {

@@ -4,6 +4,9 @@ use paxos_playground_data::{NodeId, StepId};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
+/// The name of the repaired folder in its archive.
+pub const REPAIRED: &str = "zookeeper-repaired";
+
 macro_rules! messages {
     ($($item:item)*) => { $(#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)] $item)* };
 }
@@ -38,6 +41,8 @@ messages! {
         Export { query: SubtreeQuery, limit: usize },
         /// `Result<SavedFile, String>`.
         File(SubtreeQuery, FileForm),
+        /// `Result<SavedFile, String>`, for a plan of the overview and the source of its restore.
+        Repaired { plan: usize, source: String },
         /// `Vec<TransactionRow>`.
         Deletions,
         /// [`NodeView`].
@@ -67,8 +72,25 @@ messages! {
         pub most_recent: usize,
         pub left_out: Vec<String>,
         pub rescues: Vec<RescueView>,
-        /// The notes on members whose files were not given.
-        pub unseen: Vec<String>,
+        /// The notes on the ensembles that have no plan.
+        pub notes: Vec<String>,
+        pub folders: Vec<FolderRow>,
+        /// What the user has said about the folders, if anything.
+        pub answers: Option<Answers>,
+    }
+
+    pub struct FolderRow {
+        pub path: String,
+        /// The index of the server that the folder belongs to, or `None` for a backup.
+        pub server: Option<usize>,
+        pub has_snapshots: bool,
+        pub has_logs: bool,
+    }
+
+    /// The folders of each server, and the folder to restore from.
+    pub struct Answers {
+        pub members: Vec<Vec<String>>,
+        pub source: Option<String>,
     }
 
     pub struct ServerView {
@@ -84,10 +106,16 @@ messages! {
     }
 
     pub struct RescueView {
-        pub servers: String,
+        pub title: String,
+        /// The first row has the headings.
+        pub table: Vec<[String; 4]>,
+        pub has_doubts: bool,
         pub warnings: Vec<String>,
         /// Each step, and its command.
         pub steps: Vec<(String, Option<String>)>,
+        /// The step that writes the repaired folder, and the question that returns it.
+        pub repair: Option<(usize, Topic)>,
+        pub fallback: Option<Box<RescueView>>,
         /// Each server whose history can be kept, what that leads to, and its plan.
         pub choices: Vec<(String, String, RescueView)>,
         pub way_back: Vec<(String, Option<String>)>,

@@ -61,7 +61,7 @@ pub enum ViewerAction {
 impl ViewerState {
     pub fn new(overview: &Overview) -> Self {
         let (server, view) = (overview.most_recent, &overview.servers[overview.most_recent]);
-        let tab = if view.starts_well { ViewerTab::Tree } else { ViewerTab::Damage };
+        let tab = if view.starts_well && overview.answers.is_none() { ViewerTab::Tree } else { ViewerTab::Damage };
         Self { server, tab, step: view.last_step, since: None, trail: Vec::new(), is_folded: false, tree_requests: 0 }
     }
 

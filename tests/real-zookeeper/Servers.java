@@ -5,6 +5,7 @@ import java.io.InputStreamReader;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,8 +19,10 @@ import java.util.zip.CRC32;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.FourLetterWordMain;
 import org.apache.zookeeper.server.DataNode;
 import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.ZKDatabase;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
@@ -29,23 +32,25 @@ import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 import org.apache.zookeeper.util.ServiceUtils;
 
 /**
- * Runs an ensemble of real servers for crates/zookeeper-files/examples/advice.rs. The arguments are a loopback address
- * and the number of servers; a fourth one is an observer. Each line of input is a verb and its arguments, separated by
- * tabs. Each line of output is JSON.
+ * Runs an ensemble of real servers for crates/zookeeper-files/examples/advice.rs. The argument is a loopback address.
+ * Each line of input is a verb and its arguments, separated by tabs. Each line of output is JSON.
  */
 public final class Servers {
   private static final long PATIENCE_MILLISECONDS = 60_000;
-  private static final Properties MEMBERS = new Properties();
+  private static final int MAX_MEMBERS = 5;
+  private static final List<String> ADDRESSES = new ArrayList<>();
   private static final List<String> CLIENT_PORTS = new ArrayList<>();
   private static final List<Member> RUNNING = new ArrayList<>();
   private static String host;
+  /** The number of servers in zoo.cfg. Of four, the last is an observer. */
+  private static int members;
 
   private Servers() {}
 
   public static void main(String[] args) throws Exception {
     ServiceUtils.setSystemExitProcedure(ServiceUtils.LOG_ONLY);
     host = args[0];
-    choosePorts(Integer.parseInt(args[1]));
+    choosePorts();
     BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     ObjectMapper json = new ObjectMapper();
     try {
@@ -59,23 +64,23 @@ public final class Servers {
   }
 
   private static Object answer(String[] words) throws Exception {
-    if (words[0].equals("load") || words[0].equals("start")) {
-      System.setProperty(FileTxnSnapLog.ZOOKEEPER_SNAPSHOT_TRUST_EMPTY, words[2]);
-    }
     return switch (words[0]) {
+      case "members" -> members = Integer.parseInt(words[1]);
+      case "alone" -> runAlone(new File(words[1]), Integer.parseInt(words[2]));
+      case "srvr" -> srvr();
       case "load" -> load(new File(words[1]));
       case "start" -> RUNNING.add(new Member(new File(words[1])));
-      case "write" -> write(words[1], Integer.parseInt(words[2]));
+      case "write" -> write(RUNNING.get(0).id, words[1], Integer.parseInt(words[2]));
       case "trees" -> allServe() ? RUNNING.stream().map(Member::tree).toList() : null;
       case "stop" -> stop();
       default -> throw new IllegalArgumentException(words[0]);
     };
   }
 
-  private static void choosePorts(int size) throws Exception {
+  private static void choosePorts() throws Exception {
     List<ServerSocket> held = new ArrayList<>();
-    for (int id = 1; id <= size; id++) {
-      MEMBERS.put("server." + id, host + ":" + freePort(held) + ":" + freePort(held) + (id == 4 ? ":observer" : ""));
+    for (int id = 1; id <= MAX_MEMBERS; id++) {
+      ADDRESSES.add(host + ":" + freePort(held) + ":" + freePort(held));
       CLIENT_PORTS.add("" + freePort(held));
     }
     for (ServerSocket port : held) {
@@ -111,9 +116,37 @@ public final class Servers {
     }
   }
 
+  /** Lets a client write to a standalone server. */
+  private static boolean runAlone(File folder, int writes) throws Exception {
+    ZooKeeperServer server = new ZooKeeperServer(folder, folder, 3000);
+    InetSocketAddress address = new InetSocketAddress(host, Integer.parseInt(CLIENT_PORTS.get(0)));
+    ServerCnxnFactory connections = ServerCnxnFactory.createFactory(address, 10);
+    connections.startup(server);
+    try {
+      return write(1, "/alone", writes);
+    } finally {
+      connections.shutdown();
+      server.getTxnLogFactory().close();
+    }
+  }
+
+  /** Returns what each running server answers to the four-letter word, by its id. */
+  private static Map<Integer, String> srvr() throws Exception {
+    Map<Integer, String> answers = new TreeMap<>();
+    for (Member member : RUNNING) {
+      int port = Integer.parseInt(CLIENT_PORTS.get(member.id - 1));
+      answers.put(member.id, FourLetterWordMain.send4LetterWord(host, port, "srvr"));
+    }
+    return answers;
+  }
+
+  private static boolean observes(int id) {
+    return members == 4 && id == 4;
+  }
+
   /** Creates groups of znodes below a path, and changes and deletes some. No path is created twice. */
-  private static boolean write(String top, int count) throws Exception {
-    ZooKeeper client = new ZooKeeper(host + ":" + CLIENT_PORTS.get(RUNNING.get(0).id - 1), 30_000, event -> {});
+  private static boolean write(int id, String top, int count) throws Exception {
+    ZooKeeper client = new ZooKeeper(host + ":" + CLIENT_PORTS.get(id - 1), 30_000, event -> {});
     try {
       for (int index = 0; index < count; index++) {
         String group = top + index / 12;
@@ -165,11 +198,13 @@ public final class Servers {
     Member(File folder) throws Exception {
       id = Integer.parseInt(Files.readString(Path.of(folder.getPath(), "myid")));
       Properties settings = new Properties();
-      settings.putAll(MEMBERS);
+      for (int other = 1; other <= members; other++) {
+        settings.put("server." + other, ADDRESSES.get(other - 1) + (observes(other) ? ":observer" : ""));
+      }
       settings.putAll(Map.of("tickTime", "200", "initLimit", "50", "syncLimit", "50", "maxSessionTimeout", "60000"));
       settings.putAll(Map.of("dataDir", folder.getPath(), "dataLogDir", logFolder(folder).getPath()));
       settings.putAll(Map.of("clientPortAddress", host, "clientPort", CLIENT_PORTS.get(id - 1)));
-      settings.put("peerType", id == 4 ? "observer" : "participant");
+      settings.put("peerType", observes(id) ? "observer" : "participant");
       QuorumPeerConfig config = new QuorumPeerConfig();
       config.parseProperties(settings);
       thread =

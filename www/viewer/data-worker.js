@@ -60,7 +60,8 @@ addEventListener("message", async ({ data }) => {
     const named = data.files;
     files = named?.map(({ file }) => file) ?? [];
     totalBytes = files.reduce((sum, file) => sum + file.size, 0);
-    const reasons = program.open(named && JSON.stringify(named.map(({ path, file }) => [path, file.size])));
+    const list = named?.map(({ path, file }) => [path, file.size]);
+    const reasons = program.open(list && JSON.stringify(data.answers ? [list, JSON.parse(data.answers)] : list));
     postMessage(reasons.length > 0 ? { kind: "refused", reasons } : { kind: "open" });
   } catch (error) {
     postMessage({ kind: "crashed", message: panic || String(error) });

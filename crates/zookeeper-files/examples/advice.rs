@@ -4,6 +4,8 @@
 //! Usage: `advice SCRATCH CASES SEED SERVERS…`, where SERVERS is the command that runs
 //! `tests/real-zookeeper/Servers.java`.
 
+#[path = "../tests/reader/case.rs"]
+mod case;
 #[path = "../tests/reader/harm.rs"]
 mod harm;
 #[path = "../tests/reader/random.rs"]
@@ -13,7 +15,8 @@ mod trial;
 #[path = "../tests/reader/truth.rs"]
 mod truth;
 
-use paxos_playground_data::{Action, Ensemble, Limits, Zxid};
+use case::Case;
+use paxos_playground_data::{Ensemble, Limits, Zxid};
 use random::Random;
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader, Write};
@@ -24,8 +27,9 @@ use truth::{Tree, Truth};
 
 type Files = Vec<(String, Vec<u8>)>;
 
-/// The number of ensembles that run at once, because servers mostly wait. The last one has an observer.
-const ENSEMBLES: u64 = 4;
+/// The sizes of the ensembles that run at once, because servers mostly wait. That of four has an observer.
+const SIZES: [usize; 4] = [3, 3, 5, 4];
+const ENSEMBLES: u64 = SIZES.len() as u64;
 
 fn ensemble(files: &Files) -> Ensemble {
     Ensemble::from_memory(files, Limits::NATIVE).expect("the files can be read")
@@ -40,9 +44,9 @@ struct Servers {
 
 impl Servers {
     fn new(command: &[String], scratch: &Path, index: u64) -> Self {
-        let size = if index + 1 == ENSEMBLES { 4 } else { 3 };
+        let size = SIZES[index as usize];
         let mut java = Command::new(&command[0]);
-        java.args(&command[1..]).args([format!("127.0.0.{}", index + 2), size.to_string()]);
+        java.args(&command[1..]).arg(format!("127.0.0.{}", index + 2));
         let mut java = java.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().expect("Java");
         let (answers, names) =
             (BufReader::new(java.stdout.take().expect("a pipe")), (1..=size).map(|id| format!("s{id}")));
@@ -60,7 +64,8 @@ impl Servers {
     fn work(&mut self, files: &Files, servers: &[String], path: &str, writes: usize) -> Option<Files> {
         let root = self.scratch.join("servers");
         trial::write(&root, files);
-        servers.iter().for_each(|server| self.start(&root.join(server), false));
+        self.ask(&format!("members\t{}", self.names.len()));
+        servers.iter().for_each(|server| self.start(&root.join(server)));
         let has_written = self.trees().is_some() && self.ask(&format!("write\t{path}\t{writes}")) == true;
         self.stop();
         has_written.then(|| trial::read(&root))
@@ -77,78 +82,139 @@ impl Servers {
         stages.split_off(1)
     }
 
-    /// Plays one case, and returns what to count it as.
-    fn play(&mut self, stages: &[Files], case: u64, random: &mut Random) -> Vec<String> {
-        let (whole, backup) = (&stages[2], &stages[random.below(2)]);
-        let (mut damaged, mut later, mut story) = (whole.clone(), Files::new(), Vec::new());
+    /// Damages some servers at random, maybe after others have elected a leader without the data. Returns the case, and
+    /// the files after that election.
+    fn damage(&mut self, stages: &[Files], story: &mut Vec<String>, random: &mut Random) -> (Case, Files) {
+        let (mut damaged, backup, mut later) = (stages[2].clone(), &stages[random.below(2)], Files::new());
         let mut count = 1 + random.below(3);
         if random.below(3) == 0 {
-            let mut pair = self.names[..3].to_vec();
-            pair.remove(random.below(3));
-            story.extend(
-                pair[random.below(4) / 3..].iter().map(|name| harm::set_back(&mut damaged, name, backup, random)),
-            );
+            let mut quorum = self.names[..(self.names.len() - 1) | 1].to_vec();
+            (0..quorum.len() / 2).for_each(|_| drop(quorum.remove(random.below(quorum.len()))));
+            let set_back = quorum[random.below(4) / 3..].iter();
+            story.extend(set_back.map(|name| harm::set_back(&mut damaged, name, backup, random)));
             let writes = 12 * random.below(3);
-            later = self.work(&damaged, &pair, "/later", writes).expect("two servers that start form a quorum");
-            story.push(format!("{pair:?} elect a leader and take {writes} writes"));
+            later = self.work(&damaged, &quorum, "/later", writes).expect("the servers that start form a quorum");
+            story.push(format!("{quorum:?} elect a leader and take {writes} writes"));
             (damaged, count) = (later.clone(), count - 1);
         }
         story.extend(harm::harm(&mut damaged, count, backup, random));
-        let Ok(before) = Ensemble::from_memory(&damaged, Limits::NATIVE) else {
+        (Case::plain(&damaged), later)
+    }
+
+    /// Arranges the folders in one of the ways that mislead. Returns its name, the case, and any other history.
+    fn mislead(&mut self, stages: &[Files], kind: u64, random: &mut Random) -> (&'static str, Case, Files) {
+        let (whole, backup, names) = (&stages[2], &stages[random.below(2)], self.names.clone());
+        let (mut damaged, size) = (whole.clone(), names.len());
+        harm::harm(&mut damaged, 1 + random.below(2), backup, random);
+        damaged.iter_mut().for_each(|(path, _)| *path = path.replace("/datalog/", "/"));
+        damaged.sort();
+        let (name, case) = match kind % 7 {
+            0 => ("a majority moved version-2 aside", Case::plain(&case::move_aside(whole, size / 2 + 1))),
+            1 if random.below(2) == 0 => ("all moved version-2 aside", Case::asking(&case::move_aside(whole, size))),
+            1 => {
+                let later = self.work(&case::move_aside(whole, size), &names, "/later", 12).expect("they start empty");
+                return ("all moved version-2 aside, and ran empty", Case::asking(&later), later);
+            }
+            2 => ("restored beside the crashed folders", Case::beside_crashed(backup, &damaged)),
+            3 => (
+                "logs and snapshots on two disks",
+                Case::on_two_disks(if random.below(2) == 0 { whole } else { &damaged }),
+            ),
+            4 => ("dataLogDir is not given at first", Case::without_logs(&damaged)),
+            5 if size == 3 => ("three servers grow to five", Case::growing(&damaged, 5)),
+            5 => {
+                let folder = self.scratch.join("servers");
+                trial::write(&folder, &vec![("s1/myid".to_owned(), "1".into())]);
+                self.ask(&format!("alone\t{}\t{}", folder.join("s1").display(), 60 + random.below(60)));
+                let alone = trial::read(&folder);
+                return ("a standalone server grows to three", Case::growing(&alone, 3), alone);
+            }
+            _ => {
+                let (copies, later) = self.copy_while_running(whole);
+                return ("copied one after another from running servers", Case::plain(&copies), later);
+            }
+        };
+        (name, case, Files::new())
+    }
+
+    /// Returns the copies, and the files at the end.
+    fn copy_while_running(&mut self, whole: &Files) -> (Files, Files) {
+        let (root, mut copies) = (self.scratch.join("servers"), Files::new());
+        trial::write(&root, whole);
+        self.ask(&format!("members\t{}", self.names.len()));
+        self.names.clone().iter().for_each(|server| self.start(&root.join(server)));
+        self.trees().expect("a healthy ensemble works");
+        for server in self.names.clone() {
+            self.ask(&format!("write\t/while-{server}-\t12"));
+            copies.extend(trial::read(&root).into_iter().filter(|(path, _)| harm::server_of(path) == server));
+        }
+        self.stop();
+        (copies, trial::read(&root))
+    }
+
+    /// Plays one case, and returns what to count it as.
+    fn play(&mut self, stages: &[Files], number: u64, random: &mut Random) -> Vec<String> {
+        let (round, mut story) = (number / ENSEMBLES, Vec::new());
+        let (kind, case, later) = if round % 3 == 2 {
+            self.mislead(stages, round / 3, random)
+        } else {
+            let (case, later) = self.damage(stages, &mut story, random);
+            ("random damage", case, later)
+        };
+        let Ok(first) = Ensemble::from_memory(&case.opened, Limits::NATIVE) else {
             return vec!["no file is left".to_owned()];
         };
-        let (truth, scratch) = (Truth::new(whole, &later), self.scratch.clone());
-        let result = Trial { truth: &truth, damaged: &damaged, scratch: &scratch, cluster: self }.run(&before);
+        self.ask(&format!("members\t{}", case.names.len()));
+        let (truth, scratch) = (Truth::new(&stages[2], &later), self.scratch.clone());
+        let mut result =
+            Trial::run(&truth, &case, &scratch, self).map(|all| Vec::from_iter(all.into_iter().map(String::from)));
+        if kind.contains("running") && first.rescues().next().is_some() {
+            result = Err("healthy servers get a plan".to_owned());
+        }
         if let Err(error) = &result {
-            trial::write(&scratch.with_file_name(format!("failed-{case}")), &damaged);
-            println!("Case {case}: {}\n{error}", story.join(", "));
+            trial::write(&scratch.with_file_name(format!("failed-{number}")), &case.complete);
+            println!("Case {number}, {kind}: {}\n{error}", story.join(", "));
         }
         let has = |word: &str| story.iter().any(|part| part.contains(word));
         let labels = [
             (true, "cases"),
             (result.is_err(), "WRONG CLAIMS"),
-            (self.names.len() == 4, "with an observer"),
+            (case.names.len() == 4, "with an observer"),
+            (case.names.len() == 5, "with five servers"),
+            (case.real.iter().any(|(path, _)| path.contains("/datalog/")), "with a dataLogDir"),
             (has("restore"), "with a restored backup"),
             (has("blank"), "with a blank disk"),
             (has("elect"), "with an election after the damage"),
-            (
-                !has("elect"),
-                ["", "with one damaged server", "with two damaged servers", "with three damaged servers"][count],
-            ),
-            (true, kind_of_plan(&before)),
         ];
-        labels.into_iter().filter(|(applies, _)| *applies).map(|(_, label)| label.to_owned()).collect()
+        let labels = labels.into_iter().filter(|(applies, _)| *applies).map(|(_, label)| label.to_owned());
+        labels.chain([format!("kind: {kind}")]).chain(result.unwrap_or_default()).collect()
     }
 }
 
 impl Cluster for Servers {
     const HAS_PROGRAMS: bool = true;
 
-    fn load(&mut self, folder: &Path, trusts_empty: bool) -> Option<Zxid> {
-        self.ask(&format!("load\t{}\t{trusts_empty}", folder.display())).as_u64().map(Zxid)
+    fn load(&mut self, folder: &Path) -> Option<Zxid> {
+        self.ask(&format!("load\t{}", folder.display())).as_u64().map(Zxid)
     }
 
-    fn start(&mut self, folder: &Path, trusts_empty: bool) {
-        self.ask(&format!("start\t{}\t{trusts_empty}", folder.display()));
+    fn start(&mut self, folder: &Path) {
+        self.ask(&format!("start\t{}", folder.display()));
     }
 
     fn trees(&mut self) -> Option<Vec<(Tree, u64)>> {
         serde_json::from_value(self.ask("trees")).expect("trees")
     }
 
+    fn leader(&mut self) -> Option<(String, Zxid)> {
+        let answers: BTreeMap<String, String> =
+            serde_json::from_value(self.ask("srvr")).expect("an answer for each id");
+        let (id, answer) = answers.into_iter().find(|(_, answer)| answer.contains("Mode: leader"))?;
+        Some((format!("s{id}"), Zxid::parse(answer.lines().find_map(|line| line.strip_prefix("Zxid: "))?)?))
+    }
+
     fn stop(&mut self) {
         self.ask("stop");
-    }
-}
-
-fn kind_of_plan(ensemble: &Ensemble) -> &'static str {
-    let Some(plan) = ensemble.rescues().next() else { return "plan: none is needed" };
-    match &plan.outcome {
-        None if plan.choices.is_empty() => "plan: no remedy",
-        None => "plan: a choice, of which each was followed",
-        Some(_) if !plan.loses_nothing() => "plan: an announced loss",
-        Some(_) if plan.steps.iter().any(|step| step.action == Action::StopAll) => "plan: copy, without loss",
-        Some(_) => "plan: rejoin, without loss",
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::intake::{Intake, Role, archive_folder};
 use crate::reading::Reader;
-use crate::{LeftOut, Omission, Rescue, Server, advice, compare, kin, layout, names};
+use crate::{LeftOut, Omission, Rescue, Server, advice, compare, layout, names};
 use std::ops::Range;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -66,6 +66,18 @@ pub enum ReadError {
     },
 }
 
+/// What the operator says about the folders, where the files cannot settle it.
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+#[non_exhaustive]
+pub struct Options {
+    /// For each server, the paths that hold its snapshots and its logs. If any is stated, all other folders are backups.
+    pub members: Vec<Vec<String>>,
+    /// The server or backup whose history a restore keeps, as for [`Ensemble::find`].
+    pub keep: Option<String>,
+    /// Asks for a restore, even if the servers could rejoin or start as they are.
+    pub restores: bool,
+}
+
 /// The servers whose files were opened together. There is at least one.
 pub struct Ensemble {
     /// In order of name.
@@ -95,6 +107,21 @@ impl Ensemble {
         source: &mut dyn Source,
         limits: Limits,
     ) -> Result<Self, ReadError> {
+        Self::read_with(folder, inputs, files, source, limits, &Options::default())
+    }
+
+    /// Like [`Ensemble::read_inputs`], with the operator's answers.
+    ///
+    /// # Errors
+    /// See [`Ensemble::read`]. A stated path that does not lead to one server's files is [`ReadError::Unreadable`].
+    pub fn read_with(
+        folder: &str,
+        inputs: &[String],
+        files: &[FileEntry],
+        source: &mut dyn Source,
+        limits: Limits,
+        options: &Options,
+    ) -> Result<Self, ReadError> {
         let mut intake = Intake::new(files, source, limits)?;
         let mut left_out = std::mem::take(&mut intake.left_out);
         left_out.sort_by(|one, other| (&one.why, &one.path).cmp(&(&other.why, &other.path)));
@@ -104,14 +131,13 @@ impl Ensemble {
         let ids = id_files.into_iter().filter_map(|member| Some((member, reader.my_id(member)?))).collect();
         let members = || reader.intake.members.iter().map(|member| (member.path.as_str(), member.role));
         let is_member = |input: &str| members().any(|(path, _)| path == input);
-        let inputs = inputs.iter().map(|one| if is_member(one) { names::folder(one) } else { archive_folder(one) });
-        let sorted = layout::servers(folder, &inputs.collect::<Vec<_>>(), members(), &ids);
+        let folders = inputs.iter().map(|one| if is_member(one) { names::folder(one) } else { archive_folder(one) });
+        let sorted = layout::servers(folder, &folders.collect::<Vec<_>>(), members(), &ids, &options.members)?;
         let mut servers = sorted.into_iter().map(|files| reader.server(files)).collect::<Result<Vec<_>, _>>()?;
         let Some(first) = servers.first_mut() else { return Err(without_files(left_out)) };
         first.left_out = left_out;
         compare::find_discarded(&mut servers);
-        kin::find_copies(&mut servers);
-        advice::advise(&mut servers, &mut reader)?;
+        advice::advise(&mut servers, inputs, options, &mut reader)?;
         Ok(Self { servers })
     }
 

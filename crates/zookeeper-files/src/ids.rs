@@ -33,6 +33,11 @@ impl Zxid {
         self.epoch() == other.epoch() && self.0.abs_diff(other.0) <= 10_000_000
     }
 
+    /// Whether this is the zxid of a leader that has not proposed anything yet.
+    pub(crate) fn starts_an_epoch(self) -> bool {
+        self.counter() == 0 && self.epoch() > 0
+    }
+
     /// Returns the zxids that must lie between `self` and a later zxid. The end of an earlier epoch is not among them,
     /// because an epoch can end at any counter.
     pub(crate) fn gap_before(self, next: Zxid) -> Option<ZxidRange> {

@@ -1,8 +1,7 @@
 //! Finds the servers that share a history, and lets them answer for each other.
 
 use crate::tree::Cause;
-use crate::{Change, Ensemble, Event, Server, Step, StepId, Zxid, names};
-use std::cmp::Reverse;
+use crate::{Change, Ensemble, Event, Server, Step, StepId, Zxid};
 
 /// Among more servers than this, each is judged alone.
 pub(crate) const MAX_SERVERS: usize = 100;
@@ -55,10 +54,6 @@ impl Server {
         logged.into_iter().chain(self.misdated(other)).chain(other.misdated(self)).min()
     }
 
-    pub(crate) fn has_id_of(&self, other: &Server) -> bool {
-        self.my_id.is_some() && self.my_id == other.my_id
-    }
-
     pub(crate) fn shares_a_znode_with(&self, other: &Server) -> bool {
         let birth = |server: &Server, node| {
             let stat = server.tree.versions_of(node).find_map(|(_, version)| version.state)?.stat;
@@ -82,23 +77,6 @@ pub(crate) fn kin_of(servers: &[Server], index: usize) -> Vec<usize> {
     others.filter(|other| servers[index].is_kin_of(&servers[*other])).collect()
 }
 
-/// Marks the backups. Of the folders with one `myid`, only one can be a member of the ensemble.
-pub(crate) fn find_copies(servers: &mut [Server]) {
-    let rank = |index: usize| {
-        let (server, name) = (&servers[index], &servers[index].name);
-        // Between equals, the damaged folder is the one that the user came for.
-        let state = (server.last_zxid(), server.start().is_err());
-        (!names::is_backup(name), !names::is_dated(name), state, Reverse(name.len()), index)
-    };
-    let is_copy = |index: usize| {
-        let outranks = |other: usize| servers[other].has_id_of(&servers[index]) && rank(other) > rank(index);
-        names::is_backup(&servers[index].name)
-            || (servers[index].my_id.is_some() && kin_of(servers, index).into_iter().any(outranks))
-    };
-    let copies: Vec<bool> = (0..servers.len()).map(is_copy).collect();
-    servers.iter_mut().zip(copies).for_each(|(server, is_copy)| server.is_copy = is_copy);
-}
-
 impl Ensemble {
     /// Returns the index of the most complete server: that with the latest known tree, and then the most transactions.
     pub fn most_recent(&self) -> usize {
@@ -109,7 +87,7 @@ impl Ensemble {
                 server.last_zxid().and_then(|last| server.verdict_at(last)) != Some(false),
                 server.transactions().count(),
                 server.start().is_ok(),
-                !server.is_copy,
+                !server.is_backup(),
             )
         };
         (0..self.servers.len()).rev().max_by_key(|index| completeness(&self.servers[*index])).unwrap_or(0)

@@ -7,7 +7,7 @@
 //! | module | job |
 //! | --- | --- |
 //! | `intake`, `names` | find the logs and snapshots, under any name and inside archives |
-//! | `layout` | sorts the files into servers |
+//! | `layout`, `folders` | sorts the files into servers, and says what it took each folder to be |
 //! | `format` | parses records, logs and snapshots; trusts no length |
 //! | `tree` | the znodes with all their versions, and ZooKeeper's digest |
 //! | `memory` | lets a second core map fresh memory |
@@ -18,6 +18,7 @@
 //! | `findings`, `remarks` | what is damaged, and what else is unusual |
 //! | `compare`, `kin` | the differences between servers, and what they know together |
 //! | `advice` | one rescue plan for each ensemble, and its outcome |
+//! | `repaired` | the data folder that a restore gives to every server |
 //! | [`query`] | exports and searches the data, filters the transactions, and reads typed moments |
 //! | [`report`] | the JSON of the command line |
 //! | [`writer`] | writes files, for the page's example, the tests and the benchmark |
@@ -28,6 +29,7 @@ mod disk;
 mod ensemble;
 mod files;
 mod findings;
+mod folders;
 mod format;
 mod ids;
 mod intake;
@@ -38,6 +40,7 @@ mod names;
 pub mod query;
 mod reading;
 mod remarks;
+mod repaired;
 mod replay;
 pub mod report;
 mod server;
@@ -46,11 +49,12 @@ mod startup;
 mod tree;
 pub mod writer;
 
-pub use advice::{Action, Advice, Doubt, Instruction, Loss, Outcome, Rescue, Risk, Unseen};
+pub use advice::{Action, Advice, Contradiction, Doubt, Instruction, Loss, Outcome, Recipe, Rescue, Risk, Unseen};
 pub use compare::{Difference, Relation};
-pub use ensemble::{Ensemble, FileEntry, Limits, ReadError, Source};
+pub use ensemble::{Ensemble, FileEntry, Limits, Options, ReadError, Source};
 pub use files::{Damage, Fault, LogFile, SnapshotFile};
 pub use findings::Finding;
+pub use folders::{Folder, ServerRole};
 pub use format::jute::text;
 pub use format::record::{AclEntry, Kind};
 pub use ids::{SessionId, Time, Zxid, ZxidRange};
@@ -58,6 +62,7 @@ pub use intake::{LeftOut, Omission};
 pub use kin::ToldEvent;
 pub use names::is_data_file;
 pub use remarks::Remark;
+pub use repaired::RepairedFolder;
 pub use server::{Change, Event, Server, Step, StepId, Unknown};
 pub use sessions::{Ending, Session};
 pub use startup::{Refusal, Start};

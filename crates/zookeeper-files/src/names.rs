@@ -49,9 +49,19 @@ pub fn is_data_file(path: &str) -> bool {
 
 /// Whether a folder's name says that it is a copy, and not the folder of a running server.
 pub(crate) fn is_backup(name: &str) -> bool {
-    const MARKS: [&str; 9] = ["backup", "backups", "bak", "bkp", "copy", "old", "orig", "save", "saved"];
+    const MARKS: [&str; 10] = ["aside", "backup", "backups", "bak", "bkp", "copy", "old", "orig", "save", "saved"];
     let name = name.to_lowercase();
     name.contains("version-2") || name.split(|letter: char| !letter.is_alphabetic()).any(|word| MARKS.contains(&word))
+}
+
+/// Whether a folder is a renamed `version-2`, which no server can be using.
+pub(crate) fn is_set_aside(path: &str) -> bool {
+    file_name(path).contains(DATA_FOLDER) && !is_data_folder(path)
+}
+
+/// Whether a path is a folder, or lies below it.
+pub(crate) fn is_within(path: &str, folder: &str) -> bool {
+    folder.is_empty() || path.strip_prefix(folder).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
 /// Whether a name has a date such as `2026-03-01` or `20260301`.

@@ -11,7 +11,7 @@ use crate::intake::{Intake, LogHead, Member};
 use crate::layout::ServerFiles;
 use crate::names::{self, file_name, listed_zxid, mentioned_zxid};
 use crate::replay::{Pending, Replay};
-use crate::{Damage, Fault, LogFile, NodeId, ReadError, Server, SnapshotFile, Zxid, ZxidRange};
+use crate::{Damage, Fault, LogFile, NodeId, ReadError, Server, ServerRole, SnapshotFile, Zxid, ZxidRange};
 
 /// How many records are replayed between two reports of progress.
 const RECORDS_PER_REPORT: usize = 1 << 14;
@@ -77,7 +77,8 @@ impl<'a> Reader<'a> {
             .map(|name| self.epoch(files.epochs.get(name).copied()));
         let epochs = Epochs { current: current?, next: next?, accepted: accepted? };
         server.disk = Disk { logs, snapshots, epochs, log_folder: files.log_folder, snapshot_folder: files.folder };
-        server.my_id = files.my_id;
+        (server.my_id, server.is_stated) = (files.my_id, files.is_stated);
+        server.role = if files.is_backup { ServerRole::Backup } else { ServerRole::Server };
         self.memory_used += server.bytes() as u64;
         Ok(server)
     }
@@ -190,7 +191,7 @@ impl<'a> Reader<'a> {
         let file = LogFile { name: file_name(path).to_owned(), zxid, size: *size, ..LogFile::default() };
         let mut log = DiskLog { file, path: path.clone(), member, head, ..DiskLog::default() };
         let (mut bytes, mut size) = (std::mem::take(&mut self.piece), *size as usize);
-        let is_streamed = head.is_packed || self.intake.archive_of(member).is_some();
+        let is_streamed = head.is_packed || self.intake.is_archived(member);
         let piece = if is_streamed { size } else { self.intake.limits.piece_bytes };
         let mut range = 0..size.min(piece.max(log::HEADER_BYTES));
         loop {

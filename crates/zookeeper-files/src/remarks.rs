@@ -33,6 +33,9 @@ pub enum Remark<'a> {
     WrongExtension { name: &'a str },
     /// A znode in the snapshot has more data than ZooKeeper reads by default.
     LongData { name: &'a str, bytes: usize },
+    /// A quorum of the other folders lacks these transactions. That is harmless if the servers were running while their
+    /// folders were copied.
+    Ahead { zxids: ZxidRange },
 }
 
 impl Server {
@@ -44,6 +47,7 @@ impl Server {
         let twins = listed.windows(2).filter(|pair| pair[0].file.zxid == pair[1].file.zxid);
         (no_logs.into_iter().chain(lost))
             .chain(self.at_risk.map(|zxids| Remark::AtRisk { zxids }))
+            .chain(self.ahead.map(|zxids| Remark::Ahead { zxids }))
             .chain(
                 ZxidRange::join(self.used_twice.iter().copied()).into_iter().map(|zxids| Remark::UsedTwice { zxids }),
             )

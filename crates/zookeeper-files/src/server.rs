@@ -3,7 +3,7 @@
 use crate::disk::Disk;
 use crate::sessions::Sessions;
 use crate::tree::{Cause, Tree, VersionId};
-use crate::{Advice, LeftOut, Rescue, Unseen};
+use crate::{Advice, LeftOut, Rescue, ServerRole, Unseen};
 use crate::{Kind, LogFile, NodeId, Paths, Session, SessionId, SnapshotFile, Time, TreeAt, Zxid, ZxidRange};
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -108,8 +108,9 @@ pub struct Server {
     pub(crate) has_first_log: bool,
     pub(crate) disk: Disk,
     pub(crate) my_id: Option<u64>,
-    /// Whether the folder is a backup by its name, or another one with the same `myid` is more likely the server's own.
-    pub(crate) is_copy: bool,
+    pub(crate) role: ServerRole,
+    /// Whether the operator has said which folders make up this server.
+    pub(crate) is_stated: bool,
     pub(crate) advice: Option<Advice>,
     /// The servers of an ensemble share one plan.
     pub(crate) rescue: Option<Arc<Rescue>>,
@@ -117,6 +118,8 @@ pub struct Server {
     pub(crate) unseen: Unseen,
     /// The newest transactions, if a quorum could form without them.
     pub(crate) at_risk: Option<ZxidRange>,
+    /// The same, if the reason may be that this folder was copied last from running servers.
+    pub(crate) ahead: Option<ZxidRange>,
     /// The first server keeps this list for all.
     pub(crate) left_out: Vec<LeftOut>,
     pub(crate) tree: Tree,
@@ -147,11 +150,13 @@ impl Server {
             has_first_log: false,
             disk: Disk::default(),
             my_id: None,
-            is_copy: false,
+            role: ServerRole::Server,
+            is_stated: false,
             advice: None,
             rescue: None,
             unseen: Unseen::default(),
             at_risk: None,
+            ahead: None,
             left_out: Vec::new(),
             tree: Tree::new(),
             sessions: Sessions::default(),

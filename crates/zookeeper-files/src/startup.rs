@@ -54,17 +54,16 @@ impl<'a> Refusal<'a> {
     }
 }
 
-/// The settings that a remedy may change.
-#[derive(Clone, Copy, Default)]
-pub(crate) struct Settings {
-    /// `jute.maxbuffer`, if it is raised.
-    pub max_buffer: Option<usize>,
-    pub trusts_empty: bool,
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Settings {
+    Default,
+    /// For the replay of a repair: buffers have no limit, and logs need no snapshot.
+    Lenient,
 }
 
 impl Settings {
     fn longest_buffer(self) -> usize {
-        self.max_buffer.map_or(MAX_DEFAULT_ENTRY_BYTES, |bytes| bytes.saturating_mul(2))
+        if self == Self::Lenient { usize::MAX } else { MAX_DEFAULT_ENTRY_BYTES }
     }
 }
 
@@ -100,7 +99,7 @@ impl Server {
     /// ZooKeeper would refuse to start. If two logs have the same zxid in their names, that can depend on the order in
     /// which the system lists them. The worse case counts.
     pub fn start(&self) -> Result<Start<'_>, Refusal<'_>> {
-        let loaded = self.disk.load(Settings::default())?;
+        let loaded = self.disk.load(Settings::Default)?;
         self.disk.epochs.check(loaded.zxid())?;
         let snapshot = loaded.snapshot.map(|snapshot| &snapshot.file);
         Ok(Start { zxid: loaded.zxid(), snapshot, skips: loaded.first_gap() })
@@ -137,7 +136,7 @@ impl Disk {
         let has_logs = self.logs.iter().any(|log| log.listed_zxid().is_some());
         match tried.iter().copied().rev().take(SNAPSHOTS_TRIED).find(is_readable) {
             Some(snapshot) => Ok(Some(snapshot)),
-            None if tried.is_empty() && (settings.trusts_empty || !has_logs) => Ok(None),
+            None if tried.is_empty() && (settings == Settings::Lenient || !has_logs) => Ok(None),
             None if listed().next().is_none() => Err(Refusal::NoSnapshot),
             None => Err(Refusal::NoWholeSnapshot),
         }

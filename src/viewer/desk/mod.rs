@@ -15,7 +15,7 @@ mod tests;
 mod transactions;
 mod typed;
 
-use super::messages::{Question, Topic};
+use super::messages::{Answers, Question, Topic};
 use super::words::ViewerWords;
 use crate::i18n::Lang;
 use crate::protocols::zookeeper::files::sentences;
@@ -32,9 +32,10 @@ thread_local! {
 
 /// Reads the listed files, or the example. Returns the reason in each language if that fails.
 pub fn open(list: Option<&str>) -> Vec<String> {
-    match list.map_or_else(|| Ensemble::from_memory(&writer::example(), Limits::BROWSER), source::read) {
-        Ok(ensemble) => {
-            DESK.set(Some(Desk::new(ensemble)));
+    let example = || Ok((Ensemble::from_memory(&writer::example(), Limits::BROWSER)?, None));
+    match list.map_or_else(example, source::read) {
+        Ok((ensemble, answers)) => {
+            DESK.set(Some(Desk { answers, ..Desk::new(ensemble) }));
             Vec::new()
         }
         Err(error) => Lang::ALL.map(|lang| sentences::read_error(lang, &error)).into(),
@@ -49,6 +50,7 @@ pub fn answer(question: &str) -> String {
 
 struct Desk {
     ensemble: &'static Ensemble,
+    answers: Option<Answers>,
     /// The server and the language of the current question.
     index: usize,
     lang: Lang,
@@ -60,7 +62,8 @@ struct Desk {
 impl Desk {
     fn new(ensemble: Ensemble) -> Self {
         // Each set of files gets a new worker, so the result lives as long as the program.
-        Self { ensemble: Box::leak(Box::new(ensemble)), index: 0, lang: Lang::En, trees: Vec::new(), children: None }
+        let ensemble = Box::leak(Box::new(ensemble));
+        Self { ensemble, answers: None, index: 0, lang: Lang::En, trees: Vec::new(), children: None }
     }
 
     fn answer(&mut self, Question { server, lang, topic }: Question) -> String {
@@ -79,6 +82,7 @@ impl Desk {
             Topic::Sizes { step, limit } => json(&self.sizes(step, limit)),
             Topic::Export { query, limit } => json(&self.export(query, limit)),
             Topic::File(query, form) => json(&self.file(query, form)),
+            Topic::Repaired { plan, source } => json(&self.repaired(plan, &source)),
             Topic::Deletions => json(&self.deletions()),
             Topic::Node { node, step, limit } => json(&self.node(node, step, limit)),
             Topic::Transaction { step, limit } => json(&self.transaction(step, limit)),

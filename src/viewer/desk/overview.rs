@@ -5,32 +5,48 @@ use crate::i18n::fill::fill;
 use crate::protocols::zookeeper::files::advice::{self, AdviceText};
 use crate::protocols::zookeeper::files::remarks;
 use crate::protocols::zookeeper::files::sentences::{self, number, size};
-use crate::viewer::messages::{FileRow, Limited, Overview, RescueView, ServerView};
-use paxos_playground_data::{LogFile, Rescue, Server, SnapshotFile, ZxidRange};
+use crate::viewer::messages::{FileRow, FolderRow, Limited, Overview, RescueView, ServerView, Topic};
+use paxos_playground_data::{Action, Folder, LogFile, Rescue, Server, SnapshotFile, ZxidRange};
 
 const MAX_FINDINGS: usize = 100;
 
 impl Desk {
     pub(super) fn overview(&self) -> Overview {
         let servers = self.ensemble.servers.iter().map(|server| self.server_view(server)).collect();
+        let notes = advice::unseen_members(self.lang, self.ensemble).into_iter();
         Overview {
             servers,
             most_recent: self.ensemble.most_recent(),
             left_out: remarks::left_out(self.lang, self.ensemble),
-            rescues: self.ensemble.rescues().map(|plan| self.rescue_view(plan)).collect(),
-            unseen: advice::unseen_members(self.lang, self.ensemble),
+            rescues: self.ensemble.rescues().enumerate().map(|(index, plan)| self.rescue_view(index, plan)).collect(),
+            notes: notes.chain(advice::uneven_copies(self.lang, self.ensemble)).collect(),
+            folders: self.ensemble.servers.iter().enumerate().flat_map(folder_rows).collect(),
+            answers: self.answers.clone(),
         }
     }
 
-    fn rescue_view(&self, plan: &Rescue) -> RescueView {
-        let AdviceText { warnings, steps, choices, way_back } = advice::rescue(self.lang, plan, &self.ensemble.servers);
+    /// `index` is that of the ensemble's plan, which may have this one as a choice or a fallback.
+    fn rescue_view(&self, index: usize, plan: &Rescue) -> RescueView {
+        let AdviceText { title, table, warnings, steps, choices, way_back } =
+            advice::rescue(self.lang, plan, &self.ensemble.servers);
         let with_plan = |(server, text): (String, String)| {
-            let chosen = self.rescue_view(plan.after_choice(&server)?);
+            let chosen = self.rescue_view(index, plan.after_choice(&server)?);
             Some((server, text, chosen))
         };
-        let (servers, choices) =
-            (plan.servers.join(self.lang.pick(", ", "、")), choices.into_iter().filter_map(with_plan));
-        RescueView { servers, warnings, steps, choices: choices.collect(), way_back }
+        let repair = plan.steps.iter().position(|step| matches!(step.action, Action::Repair { .. }));
+        let topic =
+            plan.outcome.as_ref().map(|outcome| Topic::Repaired { plan: index, source: outcome.source.clone() });
+        RescueView {
+            title,
+            table,
+            has_doubts: !plan.contradictions.is_empty(),
+            warnings,
+            steps,
+            repair: repair.zip(topic),
+            fallback: plan.fallback.as_ref().map(|restore| Box::new(self.rescue_view(index, restore))),
+            choices: choices.into_iter().filter_map(with_plan).collect(),
+            way_back,
+        }
     }
 
     fn server_view(&self, server: &Server) -> ServerView {
@@ -68,4 +84,15 @@ impl Desk {
         });
         FileRow { name: file.name.clone(), size: size(file.size), content, is_damaged: file.fault.is_some() }
     }
+}
+
+fn folder_rows((index, server): (usize, &Server)) -> impl Iterator<Item = FolderRow> {
+    let own = (!server.is_backup()).then_some(index);
+    let row = move |one: Folder| FolderRow {
+        path: one.path,
+        server: own,
+        has_snapshots: one.snapshots > 0,
+        has_logs: one.logs > 0,
+    };
+    server.folders().into_iter().map(row)
 }

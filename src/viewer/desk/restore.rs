@@ -1,11 +1,11 @@
-//! Gives back a znode's data and a subtree, as files.
+//! Gives back a znode's data, a subtree and a repaired data folder, as files.
 
 use super::Desk;
 use super::transactions::transaction_row;
 use crate::i18n::fill::fill;
 use crate::protocols::zookeeper::files::answers;
 use crate::protocols::zookeeper::files::sentences::{self, number, size};
-use crate::viewer::messages::{ExportView, FileForm, Limited, SavedFile, SubtreeQuery};
+use crate::viewer::messages::{ExportView, FileForm, Limited, REPAIRED, SavedFile, SubtreeQuery};
 use data_encoding::BASE64;
 use paxos_playground_data::query::{self, Found, Missing, Moment, Point, Script, Subtree, When};
 use paxos_playground_data::{Children, Server, Unknown};
@@ -64,6 +64,14 @@ impl Desk {
             })
         });
         (self.server().paths().path(query.node), view)
+    }
+
+    pub(super) fn repaired(&self, plan: usize, source: &str) -> Result<SavedFile, String> {
+        let plan = self.ensemble.rescues().nth(plan);
+        let restore = plan.map(|plan| plan.after_choice(source).or(plan.fallback.as_deref()).unwrap_or(plan));
+        let archive = restore.and_then(|restore| restore.repaired()?.archive(REPAIRED).ok());
+        let archive = archive.filter(|bytes| bytes.len() as u64 <= MAX_BYTES).ok_or(self.words().repair_large)?;
+        Ok(SavedFile { name: format!("{REPAIRED}.tar.gz"), content: BASE64.encode(&archive), is_base64: true })
     }
 
     pub(super) fn file(&mut self, query: SubtreeQuery, form: FileForm) -> Result<SavedFile, String> {

@@ -1,6 +1,7 @@
 //! Reads the user's files through `www/viewer/data-worker.js`.
 
-use paxos_playground_data::{Ensemble, FileEntry, Limits, ReadError, Source};
+use crate::viewer::messages::Answers;
+use paxos_playground_data::{Ensemble, FileEntry, Limits, Options, ReadError, Source};
 use std::ops::Range;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -31,13 +32,20 @@ impl Source for DroppedFiles {
     }
 }
 
-/// `list` is JSON with each file's path and size.
-pub fn read(list: &str) -> Result<Ensemble, ReadError> {
-    let list: Vec<(String, u64)> = serde_json::from_str(list).expect("the worker lists the files");
+/// `list` is JSON: each file's path and size, and the user's answers if there are any.
+pub fn read(list: &str) -> Result<(Ensemble, Option<Answers>), ReadError> {
+    type List = Vec<(String, u64)>;
+    let answered = serde_json::from_str::<(List, Answers)>(list).map(|(list, answers)| (list, Some(answers)));
+    let listed = answered.or_else(|_| serde_json::from_str(list).map(|list: List| (list, None)));
+    let (list, answers) = listed.expect("the worker lists the files");
     // A single dropped folder plays the part of the command line's FOLDER.
     let folder = list.first().and_then(|(path, _)| path.split_inclusive('/').next()).filter(|name| name.ends_with('/'));
     let folder = folder.filter(|folder| list.iter().all(|(path, _)| path.starts_with(folder))).unwrap_or_default();
     let entry = |(path, size): &(String, u64)| FileEntry { path: path[folder.len()..].to_owned(), size: *size };
     let files: Vec<FileEntry> = list.iter().map(entry).collect();
-    Ensemble::read(folder, &files, &mut DroppedFiles, Limits::BROWSER)
+    let mut options = Options::default();
+    if let Some(Answers { members, source }) = answers.clone() {
+        (options.members, options.keep) = (members, source);
+    }
+    Ok((Ensemble::read_with(folder, &[], &files, &mut DroppedFiles, Limits::BROWSER, &options)?, answers))
 }

@@ -1,26 +1,32 @@
 //! The rescue plan, and each server's files: what is wrong with them, and whether ZooKeeper would start.
 
+use super::folders::FolderForm;
 use super::parts;
+use super::restore::RepairButton;
 use crate::i18n::fill::fill;
 use crate::page::widgets::icons::{Icon, icon};
 use crate::protocols::zookeeper::files::advice::how_to_run;
-use crate::viewer::messages::{RescueView, ServerView};
+use crate::viewer::messages::{REPAIRED, RescueView, ServerView};
 use crate::viewer::state::Viewer;
 use yew::{Html, html};
 
-pub fn damage_tab(viewer: &Viewer) -> Html {
+pub fn damage_tab(viewer: &Viewer, is_example: bool) -> Html {
     let mut servers: Vec<&ServerView> = viewer.overview.servers.iter().collect();
     servers.sort_by_key(|server| (server.starts_well, server.findings.total == 0));
     html! {
         <section class="files-stack" aria-label={viewer.words().damage}>
             for plan in &viewer.overview.rescues {
                 <div class="files-card">
-                    <h2>{fill(viewer.words().rescue, &[("servers", &plan.servers)])}</h2>
+                    <h2>{plan.title.clone()}</h2>
+                    {table(&plan.table)}
                     {rescue(viewer, plan)}
                 </div>
             }
-            for note in &viewer.overview.unseen {
+            for note in &viewer.overview.notes {
                 <p class="files-note">{note.clone()}</p>
+            }
+            if !is_example {
+                <FolderForm />
             }
             {for servers.into_iter().map(|server| server_card(viewer, server))}
             if !viewer.overview.left_out.is_empty() {
@@ -38,10 +44,38 @@ fn verdict(is_good: bool, text: &str) -> Html {
     html! { <li><span {class}>{icon(sign)}</span><span>{text.to_owned()}</span></li> }
 }
 
-fn rescue(viewer: &Viewer, RescueView { warnings, steps, choices, way_back, .. }: &RescueView) -> Html {
-    let words = viewer.words();
-    let step = |(text, command): &(String, Option<String>)| {
-        html! { <>{text.clone()}{command.clone().map(|command| html! { <pre class="files-data">{command}</pre> })}</> }
+fn table(rows: &[[String; 4]]) -> Html {
+    let Some((headings, rows)) = rows.split_first() else { return Html::default() };
+    html! {
+        <table class="files-table files-folders">
+            <thead><tr>{for headings.iter().map(|heading| html! { <th>{heading.clone()}</th> })}</tr></thead>
+            <tbody>
+                for [path, others @ ..] in rows {
+                    <tr>
+                        <td class="files-path">{path.clone()}</td>
+                        {for others.iter().map(|cell| html! { <td>{cell.clone()}</td> })}
+                    </tr>
+                }
+            </tbody>
+        </table>
+    }
+}
+
+fn step((text, command): &(String, Option<String>)) -> Html {
+    html! { <>{text.clone()}{command.as_deref().map(shell)}</> }
+}
+
+fn shell(command: &str) -> Html {
+    html! { <pre class="files-data">{command.to_owned()}</pre> }
+}
+
+fn rescue(viewer: &Viewer, plan: &RescueView) -> Html {
+    let (words, RescueView { warnings, steps, choices, way_back, .. }) = (viewer.words(), plan);
+    let numbered = |(index, one): (usize, &(String, Option<String>))| match &plan.repair {
+        Some((repair, topic)) if *repair == index => html! {
+            <li>{one.0.clone()}<RepairButton topic={topic.clone()} />{shell(&format!("tar -xkzf {REPAIRED}.tar.gz"))}</li>
+        },
+        _ => html! { <li>{step(one)}</li> },
     };
     let exports = steps.iter().any(|(_, command)| command.as_ref().is_some_and(|one| one.contains(" --export ")));
     html! {
@@ -52,7 +86,7 @@ fn rescue(viewer: &Viewer, RescueView { warnings, steps, choices, way_back, .. }
             if !steps.is_empty() {
                 <p class="dim">{how_to_run(viewer.lang, words.opened_folder)}</p>
                 {exports.then(|| html! { <p class="dim">{words.export_here}</p> })}
-                <ol>{for steps.iter().map(|one| html! { <li>{step(one)}</li> })}</ol>
+                <ol>{for steps.iter().enumerate().map(numbered)}</ol>
             }
             for (server, outcome, plan) in choices {
                 <p>{outcome.clone()}</p>
@@ -62,6 +96,9 @@ fn rescue(viewer: &Viewer, RescueView { warnings, steps, choices, way_back, .. }
                 </details>
             }
             {for way_back.iter().map(|one| html! { <div>{step(one)}</div> })}
+            if let Some(restore) = &plan.fallback {
+                <details><summary>{words.fallback}</summary>{rescue(viewer, restore)}</details>
+            }
         </div>
     }
 }

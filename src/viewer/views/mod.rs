@@ -3,6 +3,7 @@
 mod activity;
 mod damage;
 mod details;
+mod folders;
 mod moment;
 mod parts;
 mod restore;
@@ -95,7 +96,7 @@ fn Workbench(props: &WorkbenchProps) -> Html {
         ViewerTab::Sessions => html! { <sessions::SessionsTab /> },
         ViewerTab::Servers => html! { <servers::ServersTab /> },
         ViewerTab::Space => html! { <><moment::MomentBar /><space::SpaceTab /></> },
-        ViewerTab::Damage => damage::damage_tab(&viewer),
+        ViewerTab::Damage => damage::damage_tab(&viewer, props.is_example),
     };
     // The key discards all answers when the server changes, because their ids belong to the old server.
     let body = html! {

@@ -80,6 +80,23 @@ pub fn DataButtons(&DataButtonsProps { query, is_text }: &DataButtonsProps) -> H
 }
 
 #[derive(Properties, PartialEq)]
+pub struct RepairButtonProps {
+    pub topic: Topic,
+}
+
+#[component]
+pub fn RepairButton(RepairButtonProps { topic }: &RepairButtonProps) -> Html {
+    let (viewer, outcome) = (use_viewer(), use_state(|| None));
+    let onclick = with_file(&viewer, topic.clone(), &outcome, save);
+    html! {
+        <div class="files-row">
+            <button type="button" class="button primary" {onclick}>{viewer.words().save_repaired}</button>
+            {status(&outcome)}
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
 pub struct ExportProps {
     pub node: NodeId,
     pub before_deletion: bool,

@@ -17,12 +17,20 @@ pub const CASES: &[Case] = cases![
     a_dropped_folder_shows_who_deleted_a_znode,
     a_deleted_znode_is_found_by_its_data_and_saved,
     a_dropped_archive_shows_the_remedy_for_its_broken_server,
+    an_operator_settles_a_doubt_and_saves_the_repaired_folder,
     the_example_has_every_view,
     on_a_phone_the_details_make_room_for_the_tree,
     slow_answers_move_no_button,
 ];
 
 const DELETER: &str = "0x20000421b30002f";
+/// Keeps each saved file in `window.saved`, because WebDriver cannot see a download.
+const RECORD: &str = "HTMLAnchorElement.prototype.click = () => {};
+    const create = URL.createObjectURL;
+    URL.createObjectURL = (blob) => {
+        blob.arrayBuffer().then((bytes) => (window.saved = String.fromCharCode(...new Uint8Array(bytes))));
+        return create(blob);
+    }";
 
 async fn open(fixture: &Fixture, size: (u32, u32)) -> Result<Rc<Page>> {
     let page = fixture.blank(&Preferences { size, ..Preferences::default() }).await?;
@@ -73,13 +81,6 @@ async fn a_dropped_folder_shows_who_deleted_a_znode(fixture: Fixture) -> Result<
 }
 
 async fn a_deleted_znode_is_found_by_its_data_and_saved(fixture: Fixture) -> Result<()> {
-    // WebDriver cannot see a download.
-    const RECORD: &str = "HTMLAnchorElement.prototype.click = () => {};
-        const create = URL.createObjectURL;
-        URL.createObjectURL = (blob) => {
-            blob.arrayBuffer().then((bytes) => (window.saved = String.fromCharCode(...new Uint8Array(bytes))));
-            return create(blob);
-        }";
     let page = open(&fixture, Preferences::default().size).await?;
     page.click("button", "Try an example").await?;
     page.script(RECORD, vec![]).await?;
@@ -125,7 +126,7 @@ async fn a_dropped_archive_shows_the_remedy_for_its_broken_server(fixture: Fixtu
     let page = open(&fixture, (390, 844)).await?;
     drop_folder(&page, "dropped-remedy", vec![("zk.tar.gz".to_owned(), archive.into_inner()?.finish()?)]).await?;
     page.click("button", starts_with("Damage")).await?;
-    for text in ["Copy the files that s2 starts from to s3", "To go back", "mv zk/s3/version-2/log.*", "zk/notes.txt"] {
+    for text in ["zk/s3/version-2", "back up its files", "To go back", "mv version-2", "zk/notes.txt"] {
         page.says(text).await?;
     }
     let first = page.text_of("return document.querySelector('.files-card h2').textContent").await?;
@@ -133,6 +134,30 @@ async fn a_dropped_archive_shows_the_remedy_for_its_broken_server(fixture: Fixtu
     let overflow = page.script("return document.documentElement.scrollWidth > innerWidth", vec![]).await?;
     ensure!(overflow == false, "the remedy is wider than the window");
     expect_no_violation(&page, "with a remedy").await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn an_operator_settles_a_doubt_and_saves_the_repaired_folder(fixture: Fixture) -> Result<()> {
+    // Numbers the six folders in pairs, and chooses the snapshots of s2 as the source.
+    const ANSWER: &str = "const lists = [...document.querySelectorAll('.files-answers select')];
+        const list = lists[arguments[0]];
+        list.selectedIndex = list === lists.at(-1) ? 3 : 1 + (arguments[0] >> 1);
+        list.dispatchEvent(new Event('change', { bubbles: true }))";
+    let disk = |path: &str| if path.contains("/log.") { "/disk2/" } else { "/disk1/" };
+    let files = example().into_iter().map(|(path, bytes)| (path.replacen('/', disk(&path), 1), bytes));
+    let page = open(&fixture, Preferences::default().size).await?;
+    drop_folder(&page, "dropped-disks", files.collect()).await?;
+    page.click("button", starts_with("Damage")).await?;
+    page.says("have snapshots but no logs").await?;
+    expect_no_violation(&page, "with a doubt").await?;
+    for list in 0..7 {
+        page.script(ANSWER, vec![json!(list)]).await?;
+    }
+    page.click("button", "Read the files this way").await?;
+    page.says("each one gets the history of s2").await?;
+    page.script(RECORD, vec![]).await?;
+    page.click("button", "Download the repaired folder").await?;
+    page.until("a gzip file is saved", r"return window.saved?.startsWith('\x1f\x8b')").await?;
     fixture.expect_no_errors(&page).await
 }
 

@@ -22,12 +22,8 @@ pub fn run(options: &[&str]) -> Result<()> {
     command("javac -Xlint:all,-classfile,-path -Werror tests/real-zookeeper/Servers.java")
         .args(["-cp", &classes, "-d", FOLDER])
         .run()?;
-    // The plans call these two programs. Debian's package has the toolkit's class, but not its script.
-    let toolkit = format!("{FOLDER}/bin/zkTxnLogToolkit.sh");
-    let class = "org.apache.zookeeper.server.persistence.TxnLogToolkit";
+    // The plans call the command line.
     files::empty_folder(Path::new(&format!("{FOLDER}/bin")))?;
-    files::write(&toolkit, format!("#!/bin/sh\nexec java {QUICK_JAVA} -cp '{classes}' {class} \"$@\"\n"))?;
-    command("chmod +x").arg(&toolkit).run()?;
     command("cargo build --quiet").run()?;
     command("cp target/debug/paxos-playground").arg(format!("{FOLDER}/bin")).run()?;
     command("cargo run --quiet --example advice -p")

@@ -5,7 +5,7 @@ use super::Loss;
 use super::group::Group;
 use super::loss::{Lack, lack};
 use super::state::{State, fingerprint};
-use crate::Zxid;
+use crate::{Server, Zxid, ZxidRange};
 use serde::Serialize;
 
 /// The worst that can happen if the servers start as they are.
@@ -22,33 +22,29 @@ pub struct Risk {
     pub diverging: Vec<String>,
 }
 
+impl Risk {
+    /// Returns the newest transactions of a server, if the election would discard them.
+    pub(super) fn last_of(&self, server: &Server) -> Option<ZxidRange> {
+        let last =
+            server.start().ok().filter(|start| self.leader != server.name && !server.is_discarded(start.zxid))?;
+        self.loss.zxids.iter().copied().find(|range| range.1 == last.zxid)
+    }
+}
+
 /// A server that starts, and its state.
 pub(super) type Peer<'a> = (usize, &'a State);
 
 /// A leader, and what becomes of the other servers.
-pub(super) struct Election<'a> {
-    pub leader: Peer<'a>,
+struct Election<'a> {
+    leader: Peer<'a>,
     voters: Vec<usize>,
     shut_out: Vec<usize>,
     diverging: Vec<usize>,
 }
 
-impl Election<'_> {
-    /// Whether every server ends up with the tree of `state`.
-    pub fn leads_to(&self, group: &Group<'_>, state: &State) -> bool {
-        is_same(group, self.leader.1, state) && self.shut_out.is_empty() && self.diverging.is_empty()
-    }
-}
-
-pub(super) fn is_same(group: &Group<'_>, one: &State, other: &State) -> bool {
-    (&one.kept, one.fingerprint, one.is_wrong) == (&other.kept, other.fingerprint, other.is_wrong)
-        && !one.is_misled
-        && !one.is_foreign_to(group, other.owner())
-}
-
 /// Returns an election for each server that wins in some quorum. A vote goes to the highest current epoch, then zxid,
 /// then id. The members whose files were not given may vote for anybody.
-pub(super) fn elections<'a>(group: &Group<'_>, peers: &[Peer<'a>]) -> Vec<Election<'a>> {
+fn elections<'a>(group: &Group<'_>, peers: &[Peer<'a>]) -> Vec<Election<'a>> {
     let voters = || peers.iter().copied().filter(|(server, _)| group.votes(*server));
     let rank = |(_, state): &Peer<'_>| (state.current_epoch, state.zxid);
     let id = |(server, _): &Peer<'_>| group.servers[*server].my_id;
@@ -102,17 +98,10 @@ pub(super) fn risk(group: &Group<'_>, peers: &[Peer<'_>]) -> Option<Risk> {
     };
     let risk = |Election { leader: (leader, state), voters, shut_out, diverging }: Election<'_>| {
         let history = &group.servers[leader];
-        let lacks = group.folders.iter().filter_map(|folder| {
-            let is_live = group.live.contains(folder);
-            // Another single server may have gone on from a copy of this one.
-            (is_live || group.servers[*folder].is_copy).then_some(())?;
-            let lack = lack(group, state, history, *folder);
+        let lacks = group.live.iter().map(|server| match lack(group, state, history, *server) {
+            lack if group.ends_discarded(*server) => lack,
             // A start cannot lose the discarded transactions that no server would load.
-            match (group.ends_discarded(*folder), is_live) {
-                (true, true) => Some(lack),
-                (true, false) => None,
-                (false, _) => Some(Lack { zxids: lack.zxids.without(&group.discarded), ..lack }),
-            }
+            lack => Lack { zxids: lack.zxids.without(&group.discarded), ..lack },
         });
         let loss = Loss::new(group, &lacks.collect::<Vec<_>>(), state, history);
         let [voters, shut_out, diverging] = [&voters, &shut_out, &diverging].map(|servers| names(servers));

@@ -1,11 +1,12 @@
 //! Sorts the folders into ensembles, and finds out who votes in each.
 
 use super::zxids::{ZxidSet, epoch_end};
+use crate::format::snapshot::MAX_EMPTY_EPOCHS;
 use crate::kin::{MAX_SERVERS, kin_of};
-use crate::{Server, Zxid, ZxidRange};
+use crate::{Server, ServerRole, Zxid, ZxidRange};
 use serde::Serialize;
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The size of an ensemble whose files do not tell it.
 const USUAL_SIZE: usize = 3;
@@ -29,8 +30,8 @@ pub(super) struct Group<'a> {
     pub unseen_voters: usize,
     /// How many voters may be enough to elect a leader.
     pub quorum: usize,
-    /// Whether that many are surely enough. Weights, or observers that cannot be told from voters, leave it open.
-    pub is_quorum_known: bool,
+    /// Whether the folders are no standalone server's.
+    pub is_ensemble: bool,
     /// The ends of epochs that a later leader's history lacks.
     pub discarded: ZxidSet,
     /// All transactions that any folder shows a trace of.
@@ -65,87 +66,79 @@ impl Config {
     }
 
     fn votes(&self, id: u64) -> bool {
-        self.members.get(&id).is_some_and(|member| !member.contains(":observer"))
+        self.members.get(&id).is_none_or(|member| !member.contains(":observer"))
     }
 }
 
-fn is_member(servers: &[Server], folders: &[usize]) -> bool {
-    let shows_it = |server: &Server| server.disk.epochs.exist() || server.last_zxid() >= Some(Zxid::new(1, 0));
-    folders.iter().any(|folder| shows_it(&servers[*folder]))
+fn is_ensemble(servers: &[Server], folders: &[usize]) -> bool {
+    let all = || folders.iter().map(|folder| &servers[*folder]);
+    let ids: BTreeSet<u64> = all().filter_map(|server| server.my_id).collect();
+    all().any(|server| server.disk.epochs.exist() || server.last_zxid() >= Some(Zxid::new(1, 0)))
+        || ids.len().max(all().filter(|server| server.is_stated).count()) > 1
 }
 
-fn has_history(server: &Server) -> bool {
-    server.last_zxid() > Some(Zxid(0))
+/// A restore gives a standalone server an epoch too, but only an ensemble fills in its configuration.
+fn is_restored_standalone(server: &Server) -> bool {
+    let config = server.paths().find("/zookeeper/config").and_then(|node| server.data_after(node, server.last_step()));
+    config.is_some_and(<[u8]>::is_empty) && server.snapshots.iter().any(|snapshot| snapshot.zxid.starts_an_epoch())
 }
 
 /// Whether two sets of folders come from one ensemble although their histories conflict. That happens after blank or
 /// restored servers have elected a leader of their own.
 fn are_colleagues(servers: &[Server], one: &[usize], other: &[usize]) -> bool {
     let pairs = || one.iter().flat_map(|ours| other.iter().map(|theirs| (&servers[*ours], &servers[*theirs])));
-    let live = || pairs().filter(|(ours, theirs)| !ours.is_copy && !theirs.is_copy);
-    let have_ids = live().all(|(ours, theirs)| ours.my_id.and(theirs.my_id).is_some());
+    let have_ids = pairs().all(|(ours, theirs)| ours.my_id.and(theirs.my_id).is_some());
     let [ours, theirs] = [one, other].map(|folders| Config::of(servers, folders).members);
     let configs_fit = if ours.is_empty() || theirs.is_empty() { have_ids } else { ours == theirs };
-    [one, other].iter().all(|folders| is_member(servers, folders))
-        && (configs_fit || pairs().any(|(ours, theirs)| ours.shares_a_znode_with(theirs)))
-        && !live().any(|(ours, theirs)| ours.has_id_of(theirs))
+    (configs_fit && [one, other].iter().any(|folders| is_ensemble(servers, folders)))
+        || pairs().any(|(ours, theirs)| ours.shares_a_znode_with(theirs))
 }
 
-/// Returns the folders of each ensemble. A folder without history joins the nearest ensemble that has room for it.
+/// Returns the folders of each ensemble. Blank servers, and backups that are kin to no server, join the nearest one.
 fn clusters(servers: &[Server], kin: &[Vec<usize>]) -> Vec<Vec<usize>> {
+    if servers.len() > MAX_SERVERS {
+        return (0..servers.len()).map(|index| vec![index]).collect();
+    }
+    let (old, blank): (Vec<usize>, _) = (0..servers.len()).partition(|one| servers[*one].last_zxid() > Some(Zxid(0)));
     let mut clusters: Vec<Vec<usize>> = Vec::new();
-    for index in (0..servers.len()).filter(|index| has_history(&servers[*index])) {
+    for index in old {
         let related = clusters.extract_if(.., |folders| folders.iter().any(|other| kin[index].contains(other)));
         let merged = related.flatten().chain([index]).collect();
         clusters.push(merged);
     }
-    let may_join = servers.len() <= MAX_SERVERS;
+    let is_stated = servers.iter().any(|server| server.is_stated);
     for folders in std::mem::take(&mut clusters) {
-        match clusters.iter_mut().find(|other| may_join && are_colleagues(servers, other, &folders)) {
+        match clusters.iter_mut().find(|other| is_stated || are_colleagues(servers, other, &folders)) {
             Some(other) => other.extend(folders),
             None => clusters.push(folders),
         }
     }
-    for (index, server) in servers.iter().enumerate().filter(|(_, server)| !has_history(server)) {
-        let has_room = |folders: &&mut Vec<usize>| {
-            let mut live = folders.iter().map(|other| &servers[*other]).filter(|other| !other.is_copy);
-            let is_wanted = is_member(servers, folders) || live.clone().next().is_none();
-            may_join && (server.is_copy || (is_wanted && !live.any(|other| other.has_id_of(server))))
-        };
-        let nearness = |folders: &&mut Vec<usize>| {
-            let [own, other] = [server, &servers[folders[0]]].map(|server| server.disk.snapshot_folder.bytes());
-            own.zip(other).take_while(|(one, other)| one == other).count()
-        };
-        match clusters.iter_mut().filter(has_room).max_by_key(nearness) {
-            Some(folders) => folders.push(index),
-            None => clusters.push(vec![index]),
+    let join = |clusters: &mut Vec<Vec<usize>>, folders: Vec<usize>| {
+        let path = |folder: &usize| servers[*folder].disk.snapshot_folder.bytes();
+        let shared = |other: &usize| path(&folders[0]).zip(path(other)).take_while(|(one, two)| one == two).count();
+        match clusters.iter_mut().max_by_key(|others| others.iter().map(shared).max()) {
+            Some(nearest) => nearest.extend(folders),
+            None => clusters.push(folders),
         }
-    }
+    };
+    blank.into_iter().for_each(|index| join(&mut clusters, vec![index]));
+    let backups = Vec::from_iter(clusters.extract_if(.., |all| all.iter().all(|one| servers[*one].is_backup())));
+    backups.into_iter().for_each(|folders| join(&mut clusters, folders));
     clusters
 }
 
 pub(super) fn groups(servers: &[Server]) -> Vec<Group<'_>> {
     let kin: Vec<Vec<usize>> = (0..servers.len()).map(|index| kin_of(servers, index)).collect();
-    let mut groups = Vec::new();
-    for mut folders in clusters(servers, &kin) {
-        folders.sort_unstable();
-        let mut live: Vec<usize> = folders.iter().copied().filter(|folder| !servers[*folder].is_copy).collect();
-        if live.is_empty() {
-            live.extend(folders.iter().max_by_key(|folder| servers[**folder].last_zxid()));
-        }
-        let is_member = is_member(servers, &folders);
-        // Single servers with one history are copies of each other, and any of them may be the live one.
-        let parts = live.chunks(if is_member { live.len() } else { 1 });
-        groups.extend(parts.map(|live| Group::new(servers, live, &folders, &kin, is_member)));
-    }
-    groups
+    clusters(servers, &kin).into_iter().map(|folders| Group::new(servers, folders, &kin)).collect()
 }
 
 impl<'a> Group<'a> {
-    fn new(servers: &'a [Server], live: &[usize], folders: &[usize], kin: &[Vec<usize>], is_member: bool) -> Self {
-        let folders: Vec<usize> =
-            live.iter().chain(folders.iter().filter(|one| !live.contains(one))).copied().collect();
-        let config = if is_member { Config::of(servers, &folders) } else { Config::default() };
+    fn new(servers: &'a [Server], mut folders: Vec<usize>, kin: &[Vec<usize>]) -> Self {
+        folders.sort_by_key(|folder| (servers[*folder].is_backup(), *folder));
+        let live = folders[..folders.partition_point(|folder| !servers[*folder].is_backup()).max(1)].to_vec();
+        let is_ensemble =
+            is_ensemble(servers, &folders) && !matches!(live[..], [only] if is_restored_standalone(&servers[only]));
+        let config = if is_ensemble { Config::of(servers, &folders) } else { Config::default() };
         let facts = folders.iter().map(|folder| (*folder, (ZxidSet::traced(&servers[*folder]), kin[*folder].clone())));
         let facts: BTreeMap<_, _> = facts.collect();
         let discarded = folders.iter().flat_map(|folder| servers[*folder].discarded());
@@ -155,18 +148,21 @@ impl<'a> Group<'a> {
         let ids: Vec<u64> = config.members.keys().copied().filter(|id| !given.contains(id)).collect();
         let voters = config.members.keys().filter(|id| config.votes(**id)).count();
         let (voters, count, observers) = match voters {
-            0 if is_member => (USUAL_SIZE.max(live.len()), USUAL_SIZE.saturating_sub(live.len()), 0),
+            // Of an even number of servers, one may be an observer.
+            0 if is_ensemble => {
+                (USUAL_SIZE.max(live.len() - (live.len() + 1) % 2), USUAL_SIZE.saturating_sub(live.len()), 0)
+            }
             0 => (1, 0, 0),
             _ => (voters, ids.len().saturating_sub(nameless), ids.iter().filter(|id| !config.votes(**id)).count()),
         };
         Self {
             servers,
-            live: live.to_vec(),
+            live,
             folders,
             unseen_voters: if nameless == 0 { count - observers } else { count },
             unseen: Unseen { count, ids: if nameless == 0 { ids } else { Vec::new() } },
             quorum: if config.has_groups { 1 } else { voters / 2 + 1 },
-            is_quorum_known: !config.has_groups && (nameless == 0 || observers == 0),
+            is_ensemble,
             discarded,
             all: ZxidSet::union(facts.values().map(|(traced, _)| traced)),
             config,
@@ -178,8 +174,43 @@ impl<'a> Group<'a> {
         self.servers[folder].name.clone()
     }
 
+    pub fn names(&self, folders: &[usize]) -> Vec<String> {
+        folders.iter().map(|folder| self.name(*folder)).collect()
+    }
+
+    pub fn is_live(&self, folder: usize) -> bool {
+        self.live.contains(&folder)
+    }
+
+    pub fn backups(&self) -> &[usize] {
+        &self.folders[self.live.len()..]
+    }
+
+    /// Returns the ids in `/zookeeper/config`.
+    pub fn recorded_members(&self) -> Vec<u64> {
+        self.config.members.keys().copied().collect()
+    }
+
+    pub fn role(&self, folder: usize) -> ServerRole {
+        match self.servers[folder].my_id.filter(|id| self.config.members.contains_key(id)) {
+            _ if !self.is_live(folder) => ServerRole::Backup,
+            Some(id) if self.config.votes(id) => ServerRole::Voter,
+            Some(_) => ServerRole::Observer,
+            None => ServerRole::Server,
+        }
+    }
+
     pub fn votes(&self, server: usize) -> bool {
-        self.config.members.is_empty() || self.servers[server].my_id.is_none_or(|id| self.config.votes(id))
+        self.role(server) != ServerRole::Observer
+    }
+
+    /// Returns an epoch that no folder has seen. An epoch file with an impossibly high number is damaged.
+    pub fn next_epoch(&self) -> u32 {
+        let servers = || self.folders.iter().map(|folder| &self.servers[*folder]);
+        let last = servers().filter_map(Server::last_zxid).fold(self.all.last(), Zxid::max).epoch();
+        let files = servers().map(|server| server.disk.epochs).flat_map(|one| [one.current, one.next, one.accepted]);
+        let possible = files.flatten().flatten().filter(|epoch| epoch.saturating_sub(last) < MAX_EMPTY_EPOCHS - 1);
+        possible.fold(last, u32::max).saturating_add(1)
     }
 
     pub fn traced(&self, folder: usize) -> &ZxidSet {

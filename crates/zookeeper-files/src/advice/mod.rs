@@ -3,35 +3,42 @@
 //! | module | job |
 //! | --- | --- |
 //! | `group` | sorts the folders into ensembles, and finds their voters |
+//! | `contradiction` | what the files cannot settle |
 //! | `state` | what a server has once it has started, as it is or after a repair |
-//! | `repair`, `logs` | the ways to repair one folder, with the help of the others |
-//! | `rehearsal` | applies a repair to the files in memory, and replays them |
+//! | `repair`, `logs` | the ways to rebuild one server's history, with the help of the other folders |
+//! | `rehearsal` | replays such a history in memory |
 //! | `loss`, `zxids` | compares a state with everything that the files show |
 //! | `election` | who can win ZooKeeper's election, and what its followers end up with |
 //! | `source` | finds the state that loses least, and the histories that compete with it |
-//! | `plan` | brings every server to that state, in one order of steps |
-//! | `action`, `script` | the steps, and their commands |
+//! | `plan`, `recipes`, `exports` | whether a plan is needed, its steps, and the trees that it saves first |
+//! | `action`, `commands` | the kinds of steps, and their commands |
 
 mod action;
+mod commands;
+mod contradiction;
 mod election;
+mod exports;
 mod group;
 mod logs;
 mod loss;
 mod plan;
+mod recipes;
 mod rehearsal;
 mod repair;
-mod script;
 mod source;
 mod state;
 mod zxids;
 
 pub use action::{Action, Instruction};
+pub use contradiction::Contradiction;
 pub use election::Risk;
 pub use group::Unseen;
 pub use loss::Loss;
 
 use crate::reading::Reader;
-use crate::{ReadError, Server, Zxid};
+use crate::{Folder, Options, ReadError, RepairedFolder, Server, Zxid, folders};
+use commands::Invocation;
+use plan::{Request, Verdict};
 use serde::Serialize;
 use std::sync::Arc;
 
@@ -43,9 +50,16 @@ pub struct Rescue {
     pub servers: Vec<String>,
     /// The folders that count as backups. The plan only reads them.
     pub backups: Vec<String>,
+    /// What the plan took each folder to be.
+    pub folders: Vec<Folder>,
     pub unseen: Unseen,
+    /// What the files cannot settle. If there is any, there are no steps.
+    pub contradictions: Vec<Contradiction>,
     /// The worst that can happen if the servers start as they are.
     pub risk: Option<Risk>,
+    /// It is `false` if the servers could start as they are, and the operator has asked for a restore all the same.
+    pub is_needed: bool,
+    pub recipe: Option<Recipe>,
     /// What every server has after the steps. It is `None` if there are choices, or if no server can be made to start.
     pub outcome: Option<Outcome>,
     /// The histories to choose from, if the files do not settle that. The steps then change nothing.
@@ -53,9 +67,23 @@ pub struct Rescue {
     pub steps: Vec<Instruction>,
     /// The steps that undo the plan.
     pub way_back: Vec<Instruction>,
+    /// The restore to follow instead of a rejoin whose condition does not hold.
+    pub fallback: Option<Box<Rescue>>,
     /// The plan for each choice.
     #[serde(skip)]
     chosen: Vec<Rescue>,
+    #[serde(skip)]
+    repaired: Option<Arc<RepairedFolder>>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum Recipe {
+    /// The damaged servers start empty, while the others go on serving.
+    Rejoin,
+    /// All servers stop, and each one gets the same repaired folder.
+    Restore,
 }
 
 /// What a plan leads to.
@@ -88,7 +116,7 @@ pub enum Doubt {
 pub struct Advice {
     /// There are none if the files allow no improvement.
     pub steps: Vec<Instruction>,
-    /// The zxid that the server has after the steps, if it starts.
+    /// The last transaction that the server has after the steps, if it starts.
     pub starts_at: Option<Zxid>,
     /// What the plan loses or, before a choice, what the first choice loses.
     pub loss: Loss,
@@ -102,6 +130,11 @@ impl Rescue {
         self.chosen.get(self.choices.iter().position(|choice| choice.source == server)?)
     }
 
+    /// Returns the folder that a restore gives to every server, unless the memory did not suffice to write it.
+    pub fn repaired(&self) -> Option<&RepairedFolder> {
+        self.repaired.as_deref()
+    }
+
     /// Whether every server ends up with all that the files show, whichever server wins the election.
     pub fn loses_nothing(&self) -> bool {
         let is_whole = |outcome: &Outcome| outcome.loss.is_empty() && outcome.doubt.is_none();
@@ -110,15 +143,9 @@ impl Rescue {
 
     fn advice(&self, server: &Server) -> Option<Advice> {
         let is_own = |step: &Instruction| step.on.as_ref() == Some(&server.name);
-        let mut steps: Vec<_> = self.steps.iter().filter(|step| step.on.is_none() || is_own(step)).cloned().collect();
-        // The source's repair may need this server's files, so it comes before they are moved away.
-        let changes = steps.iter().position(|step| matches!(step.action, Action::Empty | Action::TakeOver { .. }));
-        let is_copied = steps.iter().any(|step| matches!(step.action, Action::TakeOver { .. }));
-        if let Some((index, outcome)) = changes.zip(self.outcome.as_ref()).filter(|_| is_copied) {
-            steps.insert(index, Action::AwaitRepair { server: outcome.source.clone() }.into());
-        }
+        let steps = self.steps.iter().filter(|step| step.on.is_none() || is_own(step)).cloned().collect();
         let loss = self.outcome.iter().chain(&self.choices).next().map(|outcome| outcome.loss.clone());
-        (steps.is_empty() || steps.iter().any(is_own)).then(|| Advice {
+        (self.recipe != Some(Recipe::Rejoin) || self.steps.iter().any(is_own)).then(|| Advice {
             steps,
             starts_at: self.outcome.as_ref().map(|outcome| outcome.zxid),
             loss: loss.unwrap_or_default(),
@@ -128,14 +155,29 @@ impl Rescue {
 }
 
 /// Gives each ensemble its plan, if it needs one.
-pub(crate) fn advise(servers: &mut [Server], reader: &mut Reader<'_>) -> Result<(), ReadError> {
-    let mut results = Vec::new();
+pub(crate) fn advise(
+    servers: &mut [Server],
+    inputs: &[String],
+    options: &Options,
+    reader: &mut Reader<'_>,
+) -> Result<(), ReadError> {
+    let (invocation, mut results) = (&Invocation::new(inputs, options), Vec::new());
+    let kept = options.keep.as_ref().and_then(|name| folders::find(servers, name));
     for group in group::groups(servers) {
-        results.push((plan::rescue(&group, reader)?, group.live, group.unseen));
+        let own = kept.filter(|kept| group.folders.contains(kept));
+        let request = Request { invocation, kept: own, restores: options.restores && kept.is_none() };
+        let roles = Vec::from_iter(group.live.iter().map(|server| (*server, group.role(*server))));
+        results.push((plan::assess(&group, &request, reader)?, roles, group.unseen));
     }
-    for (rescue, live, unseen) in results {
-        live.into_iter().for_each(|index| servers[index].unseen = unseen.clone());
-        rescue.into_iter().for_each(|rescue| hand_out(rescue, servers));
+    for (verdict, roles, unseen) in results {
+        for (index, role) in roles {
+            let server = &mut servers[index];
+            (server.role, server.unseen) = (role, unseen.clone());
+            server.ahead = if let Verdict::Uneven(risk) = &verdict { risk.last_of(server) } else { None };
+        }
+        if let Verdict::Plan(rescue) = verdict {
+            hand_out(*rescue, servers);
+        }
     }
     Ok(())
 }
@@ -143,9 +185,7 @@ pub(crate) fn advise(servers: &mut [Server], reader: &mut Reader<'_>) -> Result<
 pub(crate) fn hand_out(rescue: Rescue, servers: &mut [Server]) {
     let rescue = Arc::new(rescue);
     for server in servers.iter_mut().filter(|server| rescue.servers.contains(&server.name)) {
-        let start = server.start().map(|start| start.zxid).ok();
-        let outvoted = rescue.risk.iter().filter(|risk| risk.leader != server.name).flat_map(|risk| &risk.loss.zxids);
-        server.at_risk = outvoted.copied().find(|range| start == Some(range.1) && !server.is_discarded(range.1));
+        server.at_risk = rescue.risk.as_ref().and_then(|risk| risk.last_of(server));
         (server.advice, server.rescue) = (rescue.advice(server), Some(rescue.clone()));
     }
 }

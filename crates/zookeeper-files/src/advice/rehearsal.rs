@@ -1,4 +1,4 @@
-//! Applies a repair to the files in memory, and replays what ZooKeeper would then load.
+//! Builds the repaired files in memory, and replays them.
 
 use super::state::State;
 use crate::disk::{DiskLog, Origin, Piece, Run};
@@ -36,7 +36,7 @@ pub(super) fn rehearse(state: &State, reader: &mut Reader<'_>) -> Result<Option<
     let mut source = Repaired { reader, logs: loaded.logs, snapshot, built: None };
     let replayed = Intake::new(&files, &mut source, limits).and_then(|intake| {
         let members = intake.members.iter().map(|member| (member.path.as_str(), member.role));
-        let files = layout::servers("", &[], members, &BTreeMap::new()).pop();
+        let files = layout::servers("", &[], members, &BTreeMap::new(), &[])?.pop();
         Reader::new(intake).server(files.unwrap_or_default())
     });
     match replayed {

@@ -1,13 +1,10 @@
-//! Plans to repair a server's own folder: one whole snapshot, the logs after it, and epochs that fit.
+//! Rebuilds a server's history from one whole snapshot and the logs after it, which may come from several folders.
 
 use super::group::Group;
 use super::logs::LogRepair;
-use super::script::Script;
 use super::state::State;
 use super::zxids::{ZxidSet, epoch_end};
-use crate::disk::{Disk, DiskLog, DiskSnapshot, Epochs};
-use crate::format::log::MAX_DEFAULT_ENTRY_BYTES;
-use crate::names::{self, ACCEPTED_EPOCH, CURRENT_EPOCH};
+use crate::disk::{Disk, DiskSnapshot};
 use crate::reading::Reader;
 use crate::startup::Settings;
 use crate::{ReadError, Server, Zxid};
@@ -24,16 +21,21 @@ struct Goal {
     wanted: ZxidSet,
 }
 
-/// Returns the states that a server's folder can be repaired to, the simplest first. They continue the server's own
-/// epoch, or follow the others into a later one.
-pub(super) fn repairs(group: &Group<'_>, owner: usize, reader: &mut Reader<'_>) -> Result<Vec<State>, ReadError> {
+/// Returns the states that a folder can be repaired to, the simplest first. They continue the folder's own epoch, or
+/// follow the others into a later one. Without `goes_on`, they end where the folder does.
+pub(super) fn repairs(
+    group: &Group<'_>,
+    owner: usize,
+    goes_on: bool,
+    reader: &mut Reader<'_>,
+) -> Result<Vec<State>, ReadError> {
     let (server, lineage) = (&group.servers[owner], group.lineage(owner));
     let traced = ZxidSet::union(lineage.iter().map(|folder| group.traced(*folder)));
-    let end = epoch_end(group.traced(owner).last());
+    let end = if goes_on { epoch_end(group.traced(owner).last()) } else { group.traced(owner).last() };
     let own_branch = traced.up_to(end).without(&group.discarded_before(end));
     let latest = traced.without(&group.discarded);
     // Later transactions of the others do not fit on top of discarded ones.
-    let can_follow = latest != own_branch && !group.ends_discarded(owner);
+    let can_follow = goes_on && latest != own_branch && !group.ends_discarded(owner);
     let mut states = Vec::new();
     for wanted in [Some(own_branch), can_follow.then_some(latest)].into_iter().flatten() {
         let goal = Goal { owner, lineage: lineage.clone(), wanted };
@@ -75,55 +77,12 @@ fn repair(
     start: Option<Base<'_>>,
     reader: &mut Reader<'_>,
 ) -> Result<Option<State>, ReadError> {
-    let (server, snapshot) = (&group.servers[goal.owner], start.map(|(snapshot, _)| snapshot));
-    let (mut script, old) = (Script::new(server), &server.disk);
-    let base = snapshot.map_or(Zxid(0), |snapshot| snapshot.file.zxid);
-    let snapshots = Vec::from_iter(put_in_place(old, snapshot, &mut script));
+    let snapshot = start.map(|(snapshot, _)| DiskSnapshot { path: snapshot.proper_name(), ..snapshot.clone() });
+    let base = snapshot.as_ref().map_or(Zxid(0), |snapshot| snapshot.file.zxid);
     let foreign = goal.lineage[1..].iter().flat_map(|donor| &group.servers[*donor].disk.logs);
-    let repair = LogRepair::new(old, foreign, base, &goal.wanted, &mut script, reader);
-    let (logs, altered) = repair.run()?;
-    let entries = logs.iter().flat_map(DiskLog::runs).map(|run| run.longest_entry);
-    let longest = entries.chain(snapshot.map(|snapshot| snapshot.longest_data)).max().unwrap_or(0);
-    // Clients can read a znode only if it fits into the buffer once.
-    let max_buffer = (longest > MAX_DEFAULT_ENTRY_BYTES).then(|| (longest + 1024).next_multiple_of(1 << 20));
-    let settings = Settings { max_buffer, trusts_empty: snapshot.is_none() };
-    let mut disk = Disk { logs, snapshots, ..old.clone() };
-    let Ok(zxid) = disk.load(settings).map(|loaded| loaded.zxid()) else { return Ok(None) };
-    disk.epochs = fit_epochs(&disk, zxid, &mut script);
-    let state = State::new(group, goal.lineage.clone(), script, disk, settings).filter(|state| !state.is_misled);
+    let (logs, altered) = LogRepair::new(&group.servers[goal.owner].disk, foreign, base, &goal.wanted, reader).run()?;
+    let disk = Disk { logs, snapshots: Vec::from_iter(snapshot), ..Disk::default() };
+    let state = State::new(group, goal.lineage.clone(), disk, Settings::Lenient).filter(|state| !state.is_misled);
     let is_wrong = start.is_some_and(|(_, is_wrong)| is_wrong);
     Ok(state.map(|state| State { kept: state.kept.without(&altered), is_wrong: is_wrong || state.is_wrong, ..state }))
-}
-
-/// Makes a snapshot the newest one that ZooKeeper finds.
-fn put_in_place(disk: &Disk, chosen: Option<&DiskSnapshot>, script: &mut Script) -> Option<DiskSnapshot> {
-    let is_chosen = |snapshot: &DiskSnapshot| chosen.is_some_and(|chosen| chosen.member == snapshot.member);
-    let base = chosen.map_or(Zxid(0), |snapshot| snapshot.file.zxid);
-    for rival in disk.snapshots.iter().filter(|snapshot| snapshot.listed_zxid() >= Some(base) && !is_chosen(snapshot)) {
-        script.move_aside(&rival.path);
-    }
-    let chosen = chosen?;
-    let path = names::join(&disk.snapshot_folder, &chosen.proper_name());
-    match disk.snapshots.iter().any(is_chosen) {
-        true if chosen.is_named_well() => return Some(chosen.clone()),
-        true => script.rename(&chosen.path, &path),
-        false => script.copy(&chosen.path, &path),
-    }
-    Some(DiskSnapshot { path, ..chosen.clone() })
-}
-
-/// Raises the epochs as far as ZooKeeper demands.
-fn fit_epochs(disk: &Disk, zxid: Zxid, script: &mut Script) -> Epochs {
-    let mut epochs = disk.epochs;
-    if epochs.check(zxid).is_ok() {
-        return epochs;
-    }
-    let mut needed = zxid.epoch();
-    for (name, file) in [(CURRENT_EPOCH, &mut epochs.current), (ACCEPTED_EPOCH, &mut epochs.accepted)] {
-        needed = needed.max(file.flatten().unwrap_or(0));
-        if file.replace(Some(needed)) != Some(Some(needed)) {
-            script.write_epoch(&disk.snapshot_folder, name, needed);
-        }
-    }
-    epochs
 }

@@ -1,6 +1,5 @@
 //! Finds the state that loses least, and the histories that compete with it.
 
-use super::election::is_same;
 use super::group::Group;
 use super::loss::{Lack, lack, lacking, logged};
 use super::rehearsal::rehearse;
@@ -8,13 +7,18 @@ use super::repair::repairs;
 use super::state::State;
 use super::zxids::ZxidSet;
 use super::{Doubt, Loss, Outcome};
+use crate::format::log::MAX_DEFAULT_ENTRY_BYTES;
 use crate::reading::Reader;
-use crate::{Change, NodeId, ReadError, Server, StepId, Zxid, ZxidRange};
+use crate::startup::Settings;
+use crate::{Change, NodeId, ReadError, RepairedFolder, Server, StepId, Zxid, ZxidRange};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 /// How many states are replayed for one history, the most promising first.
 const MAX_REHEARSALS: usize = 8;
+/// An estimate of what a znode's path and stat take in a snapshot.
+const BYTES_PER_ZNODE: u64 = 200;
 
 /// A state that all servers could be brought to.
 pub(super) struct Source {
@@ -22,14 +26,15 @@ pub(super) struct Source {
     pub outcome: Outcome,
     /// For each of the group's folders.
     pub lacks: Vec<Lack>,
-    /// What `srvr` reports. It counts the root twice, and znodes that have outlived their parents.
-    pub node_count: u64,
+    pub repaired: Option<Arc<RepairedFolder>>,
+    /// The `jute.maxbuffer` that the tree needs, if the default is too low.
+    pub max_buffer: Option<usize>,
 }
 
 impl Source {
     fn new(group: &Group<'_>, mut state: State, reader: &mut Reader<'_>) -> Result<Self, ReadError> {
         let own = &group.servers[state.owner()];
-        let is_plain = state.script.steps.is_empty() && own.known_step(state.zxid).is_ok();
+        let is_plain = state.settings == Settings::Default && own.known_step(state.zxid).is_ok();
         let replayed = if is_plain { None } else { rehearse(&state, reader)? };
         let history = replayed.as_ref().unwrap_or(own);
         state.examine(group, history);
@@ -40,10 +45,19 @@ impl Source {
             _ if !is_plain && replayed.is_none() => Some(Doubt::NotReplayed),
             is_wrong => is_wrong.then_some(Doubt::WrongDigests),
         };
-        let (znodes, loss) =
-            (history.tree_at(step).weight(NodeId::ROOT).nodes, Loss::new(group, &lacks, &state, history));
-        let outcome = Outcome { source: own.name.clone(), zxid: state.zxid, znodes, loss, doubt };
-        Ok(Self { state, outcome, lacks, node_count: history.tree.count(history.versions_end(step)) + 1 })
+        let (tree, loss) = (history.tree_at(step), Loss::new(group, &lacks, &state, history));
+        let (size, memory) = (tree.weight(NodeId::ROOT), reader.memory_left() as u64);
+        let fits = doubt != Some(Doubt::NotReplayed) && size.bytes + size.nodes * BYTES_PER_ZNODE <= memory;
+        let repaired = fits.then(|| RepairedFolder::new(history, step, &tree, group.next_epoch())).flatten();
+        let longest = tree.nodes().filter_map(|node| Some(tree.get(node)?.data?.len())).max().unwrap_or(0);
+        // Clients can read a znode only if it fits into the buffer once.
+        let max_buffer = (longest > MAX_DEFAULT_ENTRY_BYTES).then(|| (longest + 1024).next_multiple_of(1 << 20));
+        let outcome = Outcome { source: own.name.clone(), zxid: state.zxid, znodes: size.nodes, loss, doubt };
+        Ok(Self { state, outcome, lacks, repaired: repaired.map(Arc::new), max_buffer })
+    }
+
+    fn lack_of(&self, folder: usize) -> &Lack {
+        self.lacks.iter().find(|lack| lack.folder == folder).expect("a source is compared with every folder")
     }
 }
 
@@ -71,30 +85,55 @@ fn held_early(group: &Group<'_>, state: &State, history: &Server) -> ZxidSet {
     steps.map(|zxid| ZxidRange(zxid, zxid)).collect()
 }
 
-/// Returns the best source, and after it one for each history that may be the right one instead.
-pub(super) fn sources(group: &Group<'_>, as_is: &[&State], reader: &mut Reader<'_>) -> Result<Vec<Source>, ReadError> {
-    let has_files = |state: &&&State| !state.is_misled && !state.disk.snapshots.is_empty();
-    let mut states: Vec<State> = as_is.iter().filter(has_files).map(|state| (*state).clone()).collect();
-    for owner in &group.live {
-        let is_needed =
-            !group.servers[*owner].is_blank() || group.live.iter().all(|one| group.servers[*one].is_blank());
-        states.extend(if is_needed { repairs(group, *owner, reader)? } else { Vec::new() });
+/// Returns the states that some folders have, as they are or after a repair.
+fn states(
+    group: &Group<'_>,
+    owners: &[usize],
+    (as_is, goes_on): (&[State], bool),
+    reader: &mut Reader<'_>,
+) -> Result<Vec<State>, ReadError> {
+    let has_files = |state: &&State| !state.is_misled && !state.disk.snapshots.is_empty();
+    let mut states =
+        Vec::from_iter(as_is.iter().filter(has_files).filter(|one| owners.contains(&one.owner())).cloned());
+    for owner in owners.iter().filter(|owner| !group.servers[**owner].is_blank()) {
+        states.extend(repairs(group, *owner, goes_on, reader)?);
     }
     // An empty tree rescues nothing.
     states.retain(|state| state.zxid > Zxid(0) || group.all.is_empty());
+    Ok(states)
+}
+
+/// Returns the best source among the `owners`, and after it one for each history that may be the right one instead.
+pub(super) fn sources(
+    group: &Group<'_>,
+    owners: &[usize],
+    as_is: &[State],
+    reader: &mut Reader<'_>,
+) -> Result<Vec<Source>, ReadError> {
+    let states = states(group, owners, (as_is, true), reader)?;
     let Some(best) = best_for(group, &group.folders, states.iter().collect(), reader)? else { return Ok(Vec::new()) };
     let mut sources = vec![best];
-    for (index, server) in group.live.iter().copied().enumerate() {
-        let is_new = |source: &Source| source.state.owner() != server && is_contested(group, source, index);
-        if !sources.iter().all(is_new) {
+    for owner in owners.iter().copied() {
+        if !sources.iter().all(|source| source.state.owner() != owner && is_contested(group, source.lack_of(owner))) {
             continue;
         }
-        let epoch = group.traced(server).last().epoch();
-        let own = states.iter().filter(|state| state.owner() == server && state.zxid.epoch() <= epoch).collect();
-        let rival = best_for(group, &[server], own, reader)?;
-        sources.extend(rival.filter(|rival| sources.iter().all(|source| competes(group, rival, source, index))));
+        let epoch = group.traced(owner).last().epoch();
+        let own = states.iter().filter(|state| state.owner() == owner && state.zxid.epoch() <= epoch).collect();
+        let rival = best_for(group, &[owner], own, reader)?;
+        sources.extend(rival.filter(|rival| sources.iter().all(|source| competes(group, rival, source))));
     }
     Ok(sources)
+}
+
+/// Returns the source that has one folder's history, and nothing later.
+pub(super) fn own_source(
+    group: &Group<'_>,
+    owner: usize,
+    as_is: &[State],
+    reader: &mut Reader<'_>,
+) -> Result<Option<Source>, ReadError> {
+    let states = states(group, &[owner], (as_is, false), reader)?;
+    best_for(group, &[owner], states.iter().collect(), reader)
 }
 
 /// Returns the sound state that lacks least of some folders. The history of the latest leader comes first.
@@ -109,8 +148,7 @@ fn best_for(
         |state: &State| count(ZxidSet::union(&Vec::from_iter(folders.iter().map(|one| lacking(group, state, *one)))));
     states.sort_by_cached_key(|state| {
         let end = group.traced(state.owner()).last();
-        let is_worse =
-            (!group.votes(state.owner()), Reverse(end), state.script.steps.len(), state.settings.trusts_empty);
+        let is_worse = (!group.votes(state.owner()), Reverse(end), state.settings, state.disk.snapshots.is_empty());
         (state.is_wrong, expected(state), is_worse, Reverse(state.zxid))
     });
     let mut best: Option<(_, Source)> = None;
@@ -127,9 +165,8 @@ fn best_for(
     Ok(best.map(|(_, source)| source))
 }
 
-/// Whether a source lacks the end of a live server's history, and clients may have relied on that.
-fn is_contested(group: &Group<'_>, source: &Source, index: usize) -> bool {
-    let Lack { folder, zxids, znodes } = &source.lacks[index];
+/// Whether a source lacks the end of a folder's history, and clients may have relied on that.
+fn is_contested(group: &Group<'_>, Lack { folder, zxids, znodes }: &Lack) -> bool {
     match zxids.contains(group.traced(*folder).last()) {
         true => !is_unanswered(group, *folder, zxids),
         false => !znodes.is_empty(),
@@ -138,20 +175,23 @@ fn is_contested(group: &Group<'_>, source: &Source, index: usize) -> bool {
 
 /// Whether transactions look like the last proposals of a deposed leader: no snapshot and no second server has them,
 /// and no client went on to another request.
-fn is_unanswered(group: &Group<'_>, folder: usize, zxids: &ZxidSet) -> bool {
+pub(super) fn is_unanswered(group: &Group<'_>, folder: usize, zxids: &ZxidSet) -> bool {
     let (server, mut sessions) = (&group.servers[folder], BTreeSet::new());
     let tail = zxids.without(&group.discarded_before(zxids.last()));
+    let peers = if group.is_live(folder) { &group.live } else { &group.folders };
     let is_shown_by = |other: &usize| *other != folder && !group.traced(*other).shared(&tail).is_empty();
     tail.without(&group.discarded).is_empty()
-        && !group.live.iter().any(is_shown_by)
+        && !peers.iter().any(is_shown_by)
         && !server.snapshots.iter().any(|snapshot| tail.contains(snapshot.holds_to.unwrap_or(snapshot.zxid)))
         && logged(server, &tail).all(|step| sessions.insert(server.steps[step].session))
 }
 
 /// Whether a rival saves more of its server's history than a source does. A wrong tree must also lose less in all.
-fn competes(group: &Group<'_>, rival: &Source, source: &Source, index: usize) -> bool {
-    let lack = |source: &Source| (source.lacks[index].zxids.count(), source.lacks[index].znodes.len());
-    !is_same(group, &rival.state, &source.state)
+fn competes(group: &Group<'_>, rival: &Source, source: &Source) -> bool {
+    let (one, other) = (&rival.state, &source.state);
+    let lack = |source: &Source| (source.lack_of(one.owner()).zxids.count(), source.lack_of(one.owner()).znodes.len());
+    let is_same = (&one.kept, one.fingerprint, one.is_wrong) == (&other.kept, other.fingerprint, other.is_wrong);
+    (!is_same || one.is_foreign_to(group, other.owner()))
         && lack(rival) < lack(source)
         && (rival.outcome.doubt.is_none() || rival.outcome.loss.size() < source.outcome.loss.size())
 }

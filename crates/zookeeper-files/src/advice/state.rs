@@ -1,7 +1,6 @@
 //! What a server has once it has started, with its files as they are or after a repair.
 
 use super::group::Group;
-use super::script::Script;
 use super::zxids::ZxidSet;
 use crate::disk::Disk;
 use crate::startup::Settings;
@@ -11,8 +10,7 @@ use crate::{Server, StepId, Unknown, Zxid, ZxidRange};
 pub(super) struct State {
     /// The server whose folder this is, and then the folders that its repair may have drawn on.
     pub lineage: Vec<usize>,
-    /// The repair, and the files after it.
-    pub script: Script,
+    /// The files, after the repair if the settings are lenient.
     pub disk: Disk,
     pub settings: Settings,
     pub zxid: Zxid,
@@ -30,7 +28,7 @@ pub(super) struct State {
 
 impl State {
     /// Returns `None` if the server would not start.
-    pub fn new(group: &Group<'_>, lineage: Vec<usize>, script: Script, disk: Disk, settings: Settings) -> Option<Self> {
+    pub fn new(group: &Group<'_>, lineage: Vec<usize>, disk: Disk, settings: Settings) -> Option<Self> {
         let loaded = disk.load(settings).ok()?;
         let zxid = loaded.zxid();
         let (current_epoch, accepted_epoch) = disk.epochs.check(zxid).ok()?;
@@ -46,7 +44,6 @@ impl State {
         let fingerprint = 0;
         Some(Self {
             lineage,
-            script,
             disk,
             settings,
             zxid,
@@ -61,7 +58,7 @@ impl State {
 
     pub fn as_is(group: &Group<'_>, owner: usize) -> Option<Self> {
         let server = &group.servers[owner];
-        let mut state = Self::new(group, vec![owner], Script::new(server), server.disk.clone(), Settings::default())?;
+        let mut state = Self::new(group, vec![owner], server.disk.clone(), Settings::Default)?;
         state.examine(group, server);
         Some(state)
     }

@@ -19,7 +19,7 @@ const DIGEST_BYTES: usize = 20;
 /// No server takes this many milliseconds to write a snapshot.
 const LONGEST_WRITING: i64 = 3_600_000;
 /// No ensemble holds this many elections without a transaction.
-const MAX_EMPTY_EPOCHS: u32 = 10_000;
+pub(crate) const MAX_EMPTY_EPOCHS: u32 = 10_000;
 
 /// The zxid in a snapshot's name. It may be a date or a word that looks like hex.
 #[derive(Clone, Copy)]

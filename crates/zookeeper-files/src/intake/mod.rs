@@ -17,7 +17,6 @@ use sniff::{HEAD_BYTES, Sniffed};
 use std::collections::BTreeSet;
 use std::io::{self, ErrorKind};
 use std::ops::Range;
-use std::path::Path;
 use stream::FileStream;
 
 /// The most members of all archives together.
@@ -171,18 +170,8 @@ impl<'a> Intake<'a> {
         Ok(())
     }
 
-    /// Returns the archives that hold some of these folders.
-    pub fn archives_with<'b>(&self, folders: impl Iterator<Item = &'b str> + Clone) -> BTreeSet<Archive<'a>> {
-        let holds = |archive: &Archive<'_>| folders.clone().any(|folder| Path::new(folder).starts_with(archive.folder));
-        let archives: BTreeSet<_> = (0..self.members.len()).filter_map(|member| self.archive_of(member)).collect();
-        archives.into_iter().filter(holds).collect()
-    }
-
-    /// Returns the archive that holds a member.
-    pub fn archive_of(&self, member: usize) -> Option<Archive<'a>> {
-        let Member { file, place, .. } = &self.members[member];
-        let path = &self.files[*file].path;
-        Some(Archive { path, folder: archive_folder(path), is_zip: matches!(place.as_ref()?, Place::Zip { .. }) })
+    pub fn is_archived(&self, member: usize) -> bool {
+        self.members[member].place.is_some()
     }
 
     /// Replaces `bytes` with a range of a member. A member of an archive can only be read whole.
@@ -210,14 +199,6 @@ impl<'a> Intake<'a> {
     pub fn read_whole(&mut self, member: usize, bytes: &mut Vec<u8>) -> Result<(), ReadError> {
         self.read(member, 0..self.members[member].size as usize, bytes)
     }
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Archive<'a> {
-    pub path: &'a str,
-    /// The folder that the archive stands for.
-    pub folder: &'a str,
-    pub is_zip: bool,
 }
 
 fn message(error: &io::Error) -> String {

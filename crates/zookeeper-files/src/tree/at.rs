@@ -17,7 +17,7 @@ pub struct Znode<'a> {
     pub stat: &'a Stat,
     /// `None` is null data, which differs from empty data.
     pub data: Option<Cow<'a, [u8]>>,
-    acl: &'a [u8],
+    pub(crate) acl: &'a [u8],
 }
 
 impl Znode<'_> {

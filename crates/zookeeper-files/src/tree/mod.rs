@@ -146,12 +146,6 @@ impl Tree {
         gains.fold(0, u64::wrapping_add)
     }
 
-    /// Counts the znodes before version `end`, including those without a parent.
-    pub fn count(&self, end: VersionId) -> u64 {
-        let exists = |id: VersionId| id != NO_VERSION && self.versions[id].state.is_some();
-        (0..end).fold(0, |count, id| count + u64::from(exists(id)) - u64::from(exists(self.versions[id].previous)))
-    }
-
     pub fn data(&self, state: &State) -> Option<&[u8]> {
         state.has_data.then(|| self.data.get(state.data))
     }

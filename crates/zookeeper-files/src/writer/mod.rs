@@ -5,6 +5,7 @@ mod bytes;
 mod example;
 mod snapshot;
 
+pub(crate) use bytes::Bytes;
 pub use example::example;
 pub use snapshot::{Compression, SnapshotWriter};
 
@@ -13,7 +14,6 @@ use crate::format::{adler32, log};
 use crate::report::NodeRow;
 use crate::tree::{OPEN_ACL, content_crc};
 use crate::{SessionId, Stat, Time, Zxid};
-use bytes::Bytes;
 use std::collections::BTreeMap;
 
 const NO_NODE: i32 = -101;

@@ -4,7 +4,7 @@ use super::bytes::Bytes;
 use super::{Node, Release, Writer, parent_path};
 use crate::Zxid;
 use crate::format::record::DIGEST_VERSION;
-use crate::format::{adler32, compression, snapshot};
+use crate::format::{compression, snapshot};
 use std::collections::BTreeSet;
 use std::io::Write;
 use std::ops::Bound;
@@ -30,8 +30,7 @@ impl Writer {
 
     pub fn begin_snapshot(&mut self) -> SnapshotWriter {
         self.roll_log();
-        let header = Bytes::default().raw(snapshot::MAGIC).int(2).long(u64::MAX).count(self.sessions.len());
-        let sessions = self.sessions.iter().fold(header, |bytes, (id, timeout)| bytes.long(id.0).int(*timeout));
+        let sessions = Bytes::snapshot_header(self.sessions.iter().map(|(id, timeout)| (*id, *timeout)));
         // Every znode has the open ACL, which needs no entry in the table of ACLs.
         SnapshotWriter { zxid: self.zxid, bytes: sessions.count(0), last_path: None, written: BTreeSet::new() }
     }
@@ -45,10 +44,7 @@ impl SnapshotWriter {
             self.last_path = Some(path.clone());
             if path.is_empty() || self.written.contains(parent_path(path)) {
                 self.written.insert(path.clone());
-                let bytes = std::mem::take(&mut self.bytes).buffer(path.as_bytes()).buffer(data).long(u64::MAX);
-                let bytes = bytes.long(stat.czxid.0).long(stat.mzxid.0).time(stat.ctime).time(stat.mtime);
-                let bytes = bytes.int(stat.version).int(stat.cversion).int(stat.aversion);
-                self.bytes = bytes.long(stat.owner).long(stat.pzxid.0);
+                self.bytes = std::mem::take(&mut self.bytes).znode(path.as_bytes(), Some(data), u64::MAX, stat);
             }
         }
     }
@@ -56,16 +52,12 @@ impl SnapshotWriter {
     /// Writes the remaining znodes and the seals, and adds the file to the writer.
     pub fn finish(mut self, writer: &mut Writer, compression: Compression) {
         self.write_nodes(writer, usize::MAX);
-        let seal = |bytes: Bytes| {
-            let checksum = adler32(&bytes.0);
-            bytes.long(checksum).raw(snapshot::END)
-        };
-        let mut bytes = seal(self.bytes.raw(snapshot::END));
+        let mut bytes = self.bytes.raw(snapshot::END).seal();
         if writer.release >= Release::V3_8 {
-            bytes = seal(bytes.long(writer.zxid.0).int(DIGEST_VERSION).long(writer.digest));
+            bytes = bytes.long(writer.zxid.0).int(DIGEST_VERSION).long(writer.digest).seal();
         }
         if writer.release >= Release::V3_9 {
-            bytes = seal(bytes.long(writer.zxid.0));
+            bytes = bytes.long(writer.zxid.0).seal();
         }
         let (suffix, bytes) = match compression {
             Compression::None => ("", bytes.0),

@@ -83,7 +83,6 @@ fn garble_everywhere(files: &mut Files, server: &str, random: &mut Random) {
 pub fn harm(files: &mut Files, count: usize, backup: &Files, random: &mut Random) -> Vec<String> {
     let mut servers: Vec<String> = files.iter().map(|(path, _)| server_of(path).to_owned()).collect();
     servers.dedup();
-    servers.retain(|server| server != "backup");
     let mut story = Vec::new();
     if random.below(5) == 0 {
         garble_everywhere(files, &servers[0], random);

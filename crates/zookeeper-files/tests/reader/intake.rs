@@ -7,7 +7,7 @@ use super::{Files, Random, ensemble, server};
 use paxos_playground_data::report::{Questions, Report, Sentences};
 use paxos_playground_data::writer::Request::Create;
 use paxos_playground_data::writer::{Compression, Release, example};
-use paxos_playground_data::{Action, Ensemble, Limits, Omission, ReadError, Refusal, Remark};
+use paxos_playground_data::{Ensemble, Limits, Omission, ReadError, Refusal, Remark};
 use std::io::{Cursor, Write};
 use tar::EntryType;
 use zip::write::SimpleFileOptions;
@@ -60,7 +60,7 @@ fn an_archive_gives_the_same_answers_as_its_files() {
     // Long names need a second tar header, and the padding makes the reader resume in the middle of the stream.
     let folder = "a-long-name/".repeat(10);
     let mut files: Files = example().into_iter().map(|(path, bytes)| (format!("{folder}{path}"), bytes)).collect();
-    // The commands of a rescue plan would name the archive.
+    // The table of a rescue plan would name the archive.
     files.retain(|(path, _)| !path.contains("/s1/"));
     files.extend(
         files
@@ -89,7 +89,7 @@ fn each_server_may_have_its_own_archive() {
     let archive = |name: &str| (format!("{name}.tar.gz"), gzip(&tar(&renamed("log.100000008", "log.100000008 (1)"))));
     let servers = ensemble(&["zk1", "zk2"].map(archive).into()).servers;
     assert_eq!([&servers[0].name, &servers[1].name], ["zk1", "zk2"]);
-    assert_eq!(servers[0].advice().expect("advice").steps[1].action, Action::Extract { name: "zk1.tar.gz".into() });
+    assert_eq!(servers[0].advice().and_then(|advice| advice.starts_at), Some(zxid(10)));
 }
 
 #[test]

@@ -1,9 +1,11 @@
 //! Tests of the reader through its public interface.
 
+mod case;
 mod damage;
 mod harm;
 mod histories;
 mod intake;
+mod misreadings;
 mod queries;
 mod random;
 mod recorded;

@@ -1,5 +1,6 @@
 //! The repairs of one folder, and that following a plan gives what it announces.
 
+use super::case::Case;
 use super::damage::{HEADER, RECORD, files, zxid};
 use super::histories::{CLIENT, writer};
 use super::trial::{self, Cluster, Trial};
@@ -7,50 +8,54 @@ use super::truth::{Tree, Truth, tree_at};
 use super::{Files, Random, ensemble, harm, server};
 use paxos_playground_data::writer::Request::Create;
 use paxos_playground_data::writer::{Compression, Release};
-use paxos_playground_data::{Action, Ensemble, Limits, Refusal, Remark, Server, Zxid, ZxidRange};
+use paxos_playground_data::{Action, Contradiction, Ensemble, Limits, Options, Recipe, Refusal, Remark, Rescue};
+use paxos_playground_data::{Server, Zxid, ZxidRange};
 use std::path::Path;
 
 /// Stands in for ZooKeeper. `./dev compare advice` uses the real one.
 #[derive(Default)]
 pub struct StandIn {
-    /// Each started server's epoch, zxid and tree.
-    started: Vec<Option<(u32, Zxid, Tree)>>,
-    leader: Option<(u32, Zxid, Tree)>,
+    started: Vec<Option<Started>>,
+    leader: Option<Started>,
 }
 
-fn load(folder: &Path, trusts_empty: bool) -> Option<(u32, Zxid, Tree)> {
-    let files = trial::read(folder);
+/// A server's epoch, zxid, name and tree.
+type Started = (u32, Zxid, String, Tree);
+
+fn load(folder: &Path) -> Option<Started> {
+    let (mut files, name) = (trial::read(folder), folder.file_name()?.to_string_lossy().into_owned());
+    files.retain(|(path, _)| path.trim_start_matches("datalog/").starts_with("version-2/"));
     let epoch = files.iter().find(|(path, _)| path.ends_with("currentEpoch"));
     let epoch = epoch.and_then(|(_, text)| str::from_utf8(text).ok()?.parse().ok());
     let Ok(Ensemble { servers }) = Ensemble::from_memory(&files, Limits::NATIVE) else {
-        return Some((epoch.unwrap_or(0), Zxid(0), Tree::new()));
+        return Some((epoch.unwrap_or(0), Zxid(0), name, Tree::new()));
     };
-    let zxid = match servers[0].start() {
-        Ok(start) => start.zxid,
-        Err(Refusal::NoSnapshot) if trusts_empty => servers[0].last_zxid()?,
-        Err(_) => return None,
-    };
+    let zxid = servers[0].start().ok()?.zxid;
     let mut tree = tree_at(&servers[0], zxid);
     tree.entry("/zookeeper/config".to_owned()).or_default();
-    Some((epoch.unwrap_or(zxid.epoch()), zxid, tree))
+    Some((epoch.unwrap_or(zxid.epoch()), zxid, name, tree))
 }
 
 impl Cluster for StandIn {
     const HAS_PROGRAMS: bool = false;
 
-    fn load(&mut self, folder: &Path, trusts_empty: bool) -> Option<Zxid> {
-        load(folder, trusts_empty).map(|(_, zxid, _)| zxid)
+    fn load(&mut self, folder: &Path) -> Option<Zxid> {
+        load(folder).map(|(_, zxid, ..)| zxid)
     }
 
-    fn start(&mut self, folder: &Path, trusts_empty: bool) {
-        self.started.push(load(folder, trusts_empty));
+    fn start(&mut self, folder: &Path) {
+        self.started.push(load(folder));
     }
 
     fn trees(&mut self) -> Option<Vec<(Tree, u64)>> {
         let started = self.started.iter().cloned().collect::<Option<Vec<_>>>()?;
-        let (_, last, best) = self.leader.get_or_insert(started.iter().max()?.clone());
-        let synced = started.into_iter().map(|(_, zxid, own)| if zxid == *last { own } else { best.clone() });
+        let (_, last, _, best) = self.leader.get_or_insert(started.iter().max()?.clone());
+        let synced = started.into_iter().map(|(_, zxid, _, own)| if zxid == *last { own } else { best.clone() });
         Some(synced.map(|tree| (tree.clone(), tree.len() as u64 + 1)).collect())
+    }
+
+    fn leader(&mut self) -> Option<(String, Zxid)> {
+        self.leader.clone().map(|(epoch, zxid, name, _)| (name, zxid.max(Zxid::new(epoch, 0))))
     }
 
     fn stop(&mut self) {
@@ -58,8 +63,15 @@ impl Cluster for StandIn {
     }
 }
 
+/// Follows the plan with the stand-in, and returns what happened. It needs a POSIX shell.
+pub fn follow(name: &str, truth: &Truth, case: &Case) -> Vec<String> {
+    let (scratch, mut cluster) = (Path::new(env!("CARGO_TARGET_TMPDIR")).join(name), StandIn::default());
+    let labels = if cfg!(unix) { Trial::run(truth, case, &scratch, &mut cluster) } else { Ok(Vec::new()) };
+    labels.unwrap_or_else(|error| panic!("{name}: {error}")).into_iter().map(String::from).collect()
+}
+
 /// Three servers that take their snapshots at different times, and end at these counters.
-fn servers_up_to(ends: [u32; 3]) -> Files {
+pub fn servers_up_to(ends: [u32; 3]) -> Files {
     let server = |((id, every), last): ((u32, u32), u32)| {
         let mut writer = writer(Release::V3_8);
         for number in 2..=last {
@@ -79,65 +91,52 @@ fn three_servers() -> Files {
     servers_up_to([12, 30, 30])
 }
 
-fn garble(files: &mut Files, path: &str, offset: usize, bytes: &[u8]) {
+pub fn garble(files: &mut Files, path: &str, offset: usize, bytes: &[u8]) {
     let (_, log) = files.iter_mut().find(|(other, _)| other == path).expect("such a file");
     log[HEADER + offset..].iter_mut().zip(bytes).for_each(|(byte, mask)| *byte ^= mask);
 }
 
-/// Returns the names of the steps that change the server, the zxid after them, and the lost transactions. Where there
-/// is a choice, it keeps the server's own history.
-fn remedy(server: &Server) -> (String, Option<u32>, u64) {
+/// Returns the plan that keeps the server's own history if there is a choice.
+fn plan_for(server: &Server) -> &Rescue {
     let plan = server.rescue().expect("a plan");
-    let plan = plan.after_choice(&server.name).unwrap_or(plan);
-    let own = plan.steps.iter().filter(|step| step.on.as_ref().is_none_or(|name| *name == server.name));
-    let name = |step| serde_json::to_value(step).expect("JSON")["action"].as_str().expect("a name").to_owned();
-    let is_usual =
-        |name: &String| ["st", "back-up", "export", "verify", "replace"].iter().any(|start| name.starts_with(start));
-    let names: Vec<String> = own.map(name).filter(|name| !is_usual(name)).collect();
-    let outcome = plan.outcome.as_ref();
-    (names.join(" "), outcome.map(|one| one.zxid.counter()), outcome.map_or(0, |one| one.loss.transactions))
+    plan.after_choice(&server.name).unwrap_or(plan)
+}
+
+/// Returns the zxid after the plan, and the number of lost transactions.
+fn remedy(server: &Server) -> Option<(u32, u64)> {
+    plan_for(server).outcome.as_ref().map(|one| (one.zxid.counter(), one.loss.transactions))
 }
 
 #[test]
 #[cfg(unix)]
 fn following_the_plan_gives_what_it_announces() {
     let (whole, backup) = (three_servers(), servers_up_to([7; 3]));
-    let scratch = Path::new(env!("CARGO_TARGET_TMPDIR")).join("remedies");
-    let (truth, mut followed) = (Truth::new(&whole, &Files::new()), 0);
+    let (truth, mut labels) = (Truth::new(&whole, &Files::new()), Vec::new());
     for seed in 0..24 {
         let (mut damaged, is_alone) = (whole.clone(), seed % 4 == 0);
         damaged.retain(|(path, _)| !is_alone || path.starts_with("s2/"));
         let backup = if is_alone { &Files::new() } else { &backup };
-        let story = harm::harm(&mut damaged, 1 + seed as usize % 3, backup, &mut Random::new(seed));
-        let before = ensemble(&damaged);
-        let plans = before
-            .rescues()
-            .flat_map(|plan| plan.servers.iter().filter_map(|one| plan.after_choice(one)).chain([plan]));
-        let steps: Vec<_> = plans.flat_map(|plan| &plan.steps).collect();
-        // The toolkit needs Java.
-        if !steps.iter().any(|step| matches!(step.action, Action::Recover { .. })) {
-            let mut trial =
-                Trial { truth: &truth, damaged: &damaged, scratch: &scratch, cluster: &mut StandIn::default() };
-            trial.run(&before).unwrap_or_else(|error| panic!("seed {seed}: {story:?}\n{error}"));
-            followed += usize::from(!steps.is_empty());
-        }
+        harm::harm(&mut damaged, 1 + seed as usize % 3, backup, &mut Random::new(seed));
+        labels.extend(follow(&format!("remedy-{seed}"), &truth, &Case::plain(&damaged)));
     }
-    assert!(followed > 12, "only {followed} folders needed a plan");
+    let count = |start: &str| labels.iter().filter(|label| label.starts_with(start)).count();
+    assert!(count("restored") > 12 && count("rejoined") > 1, "{labels:?}");
 }
 
 #[test]
-fn a_member_of_an_ensemble_rejoins_empty_once_the_others_form_a_quorum() {
+fn a_damaged_minority_rejoins_only_if_the_leader_shows_the_same_epoch() {
     let mut files = three_servers();
     garble(&mut files, "s2/version-2/log.100000017", RECORD + 50, &[3, 7]);
     let before = ensemble(&files);
-    assert_eq!(remedy(&before.servers[1]), ("await-quorum empty".to_owned(), Some(30), 0));
-    assert!(
-        before.servers[1].advice().expect("advice").steps.contains(&Action::AwaitQuorum { server: "s3".into() }.into())
-    );
+    let (plan, zxids) = (plan_for(&before.servers[1]), ZxidRange(zxid(30), zxid(u32::MAX)));
+    assert!(plan.steps[0].action == Action::BackUp && plan.steps[0].on_every_server);
+    assert_eq!(plan.steps[2].action, Action::CheckLeader { not: vec!["s2".into()], zxids });
+    assert_eq!(plan.fallback.as_ref().and_then(|plan| plan.recipe), Some(Recipe::Restore));
     assert_eq!((before.most_recent(), before.servers[0].advice(), before.servers[2].advice()), (2, None, None));
 
     files.retain(|(path, _)| !path.starts_with("s1/version-2/snapshot"));
-    assert_eq!(remedy(&ensemble(&files).servers[1]), ("empty take-over".to_owned(), Some(30), 0));
+    let server = &ensemble(&files).servers[1];
+    assert_eq!((plan_for(server).recipe, remedy(server)), (Some(Recipe::Restore), Some((30, 0))));
 }
 
 #[test]
@@ -150,30 +149,39 @@ fn transactions_that_only_one_server_has_are_at_risk() {
 }
 
 #[test]
+fn copies_of_running_servers_need_no_plan_unless_a_last_log_is_missing() {
+    let mut files = servers_up_to([12, 25, 30]);
+    let copied = ensemble(&files);
+    let ahead = Remark::Ahead { zxids: ZxidRange(zxid(26), zxid(30)) };
+    assert_eq!((copied.rescues().count(), copied.servers[2].remarks()), (0, vec![ahead]));
+    files.retain(|(path, _)| path != "s2/version-2/log.100000017");
+    assert_eq!(remedy(&ensemble(&files).servers[1]), Some((30, 0)));
+}
+
+#[test]
 fn a_single_server_gets_the_repair_that_loses_least() {
     const PATH: usize = 50;
     const PATH_LENGTH: usize = 44;
     for (log, offset, bytes, expected) in [
-        ("log.100000005", RECORD + PATH, &[1][..], ("mend", Some(10), 0)),
-        ("log.100000002", RECORD + PATH, &[3, 7], ("recover", Some(10), 0)),
-        ("log.100000005", RECORD + PATH, &[3, 7], ("recover", Some(10), 1)),
-        ("log.100000005", RECORD + PATH_LENGTH, &[99, 99], ("assemble", Some(10), 1)),
-        ("log.100000008", 2 * RECORD + PATH_LENGTH, &[99, 99], ("cut", Some(9), 1)),
+        ("log.100000005", RECORD + PATH, &[1][..], (10, 0)),
+        ("log.100000002", RECORD + PATH, &[3, 7], (10, 0)),
+        ("log.100000005", RECORD + PATH, &[3, 7], (10, 1)),
+        ("log.100000005", RECORD + PATH_LENGTH, &[99, 99], (10, 1)),
+        ("log.100000008", 2 * RECORD + PATH_LENGTH, &[99, 99], (9, 1)),
     ] {
         let mut files = files();
         garble(&mut files, log, offset, bytes);
-        let (steps, zxid, lost) = remedy(&server(&files));
-        assert_eq!((steps.as_str(), zxid, lost), expected);
+        assert_eq!(remedy(&server(&files)), Some(expected));
     }
 }
 
 #[test]
-fn the_debris_after_a_mended_end_mark_is_cut_off() {
+fn the_debris_after_a_mended_end_mark_is_left_out() {
     let mut files = files();
     let (_, log) = files.last_mut().expect("a log");
     log.pop();
     log.extend([0x15; 20]);
-    assert_eq!(remedy(&server(&files)), ("mend cut".to_owned(), Some(10), 0));
+    assert_eq!(remedy(&server(&files)), Some((10, 0)));
 }
 
 #[test]
@@ -194,11 +202,11 @@ fn a_loss_names_the_znodes_that_depend_on_it() {
 }
 
 #[test]
-fn an_empty_snapshot_is_trusted_only_if_the_logs_go_back_to_the_first_start() {
+fn logs_without_a_snapshot_suffice_only_if_they_go_back_to_the_first_start() {
     let mut files = files();
     files.retain(|(name, _)| name.starts_with("log"));
-    assert_eq!(remedy(&server(&files)), ("trust-empty".to_owned(), Some(10), 0));
-    assert_eq!(remedy(&server(&files[1..].to_vec())), (String::new(), None, 0));
+    assert_eq!(remedy(&server(&files)), Some((10, 0)));
+    assert_eq!(remedy(&server(&files[1..].to_vec())), None);
 }
 
 #[test]
@@ -210,7 +218,7 @@ fn the_toolkit_s_second_file_replaces_the_first() {
     let server = server(&files);
     assert!(server.start().is_err());
     assert_eq!(server.remarks(), [Remark::Twins { name: "log.100000005", other: "log.100000005.fixed" }]);
-    assert_eq!(remedy(&server), ("move-aside rename".to_owned(), Some(10), 0));
+    assert_eq!(remedy(&server), Some((10, 0)));
 }
 
 #[test]
@@ -221,7 +229,12 @@ fn a_large_znode_in_a_snapshot_needs_a_larger_buffer() {
     writer.snapshot(Compression::None);
     let server = server(&writer.files);
     assert_eq!(server.start(), Err(Refusal::NoWholeSnapshot));
-    assert!(server.advice().expect("advice").steps.contains(&Action::RaiseMaxBuffer { bytes: 4 << 20 }.into()));
+    let mut options = Options::default();
+    options.members = vec![vec![".".to_owned()]];
+    let stated = trial::open(&writer.files, &options);
+    assert!(
+        plan_for(&stated.servers[0]).steps.iter().any(|step| step.action == Action::RaiseMaxBuffer { bytes: 4 << 20 })
+    );
 }
 
 #[test]
@@ -232,31 +245,20 @@ fn an_unfinished_change_of_the_epoch_counts() {
     assert!(with(&[("currentEpoch", "0"), ("currentEpoch.tmp", "1")]).start().is_ok());
     let unaccepted = with(&[("currentEpoch", "2")]);
     assert_eq!(unaccepted.start(), Err(Refusal::OldEpoch { file: "acceptedEpoch", epoch: 1, needed: 2 }));
-    assert_eq!(remedy(&unaccepted), ("write-epoch".to_owned(), Some(10), 0));
+    assert_eq!(remedy(&unaccepted), Some((10, 0)));
 }
 
 #[test]
-fn a_folder_with_the_same_myid_is_a_copy_and_no_member() {
-    let folder = |from: &str, to: &str, id: &str| -> Files {
-        let own = three_servers().into_iter().filter(|(path, _)| path.starts_with(&format!("{from}/version-2")));
-        own.map(|(path, bytes)| (path.replace(from, to), bytes)).chain([(format!("{to}/myid"), id.into())]).collect()
-    };
-    let damaged = |mut files: Files| {
+fn a_second_folder_with_one_myid_is_a_backup_only_if_its_name_says_so() {
+    let beside = |copy: &str| {
+        let mut files = three_servers();
+        let own = trial::files_of(&files, "s2").into_iter().map(|(path, bytes)| (format!("{copy}/{path}"), bytes));
         garble(&mut files, "s2/version-2/log.100000017", RECORD + 50, &[3, 7]);
-        let servers = ensemble(&files).servers;
-        remedy(servers.iter().find(|server| server.name == "s2").expect("the server"))
+        ensemble(&files.into_iter().chain(own).collect()).rescues().next().expect("a plan").clone()
     };
-    let live = || folder("s2", "s2", "2\n");
-    for copy in ["s2-2026-03-01", "monday", "a"] {
-        assert_eq!(damaged([live(), folder("s2", copy, "2")].concat()), ("assemble".into(), Some(30), 0), "{copy}");
+    for copy in ["s2-2026-03-01", "20260301", "s2.old"] {
+        assert_eq!((beside(copy).backups, beside(copy).recipe), (vec![copy.to_owned()], Some(Recipe::Rejoin)));
     }
-    assert_eq!(damaged([live(), folder("s3", "s3", "3")].concat()).0, "await-quorum empty");
-
-    let mut files = [live(), folder("s3", "s3", "3"), folder("s3", "20260301", "3")].concat();
-    ["s2/version-2/log.100000017", "20260301/version-2/log.10000001b"]
-        .into_iter()
-        .for_each(|log| garble(&mut files, log, RECORD + 50, &[3, 7]));
-    let servers = ensemble(&files).servers;
-    assert_eq!(servers[0].advice(), None);
-    assert_eq!(servers[1].rescue().expect("a plan").backups, ["20260301"]);
+    let servers = vec!["monday".to_owned(), "s2".to_owned()];
+    assert_eq!(beside("monday").contradictions, [Contradiction::SameServer { servers, id: Some(2) }]);
 }

@@ -1,17 +1,16 @@
 //! Plans for whole ensembles: elections, blank and missing members, wrong trees, and histories that compete.
 
+use super::case::Case;
 use super::histories::CLIENT;
-use super::remedies::StandIn;
-use super::trial::Trial;
+use super::remedies::follow;
 use super::truth::Truth;
 use super::{Files, ensemble, server};
 use paxos_playground_data::query::{self, When};
 use paxos_playground_data::writer::Request::{Create, Delete, Set};
 use paxos_playground_data::writer::{Compression, Release, Writer};
-use paxos_playground_data::{Action, Children, Rescue, SessionId, Time, Zxid, ZxidRange};
-use std::path::Path;
+use paxos_playground_data::{Action, Children, Recipe, Rescue, SessionId, Time, Zxid, ZxidRange};
 
-const VOTERS: &str = "server.1=a:1:2:participant\nserver.2=b:1:2:participant\nserver.3=c:1:2:participant\n";
+pub const VOTERS: &str = "server.1=a:1:2:participant\nserver.2=b:1:2:participant\nserver.3=c:1:2:participant\n";
 
 pub fn member(id: u32, writer: &Writer) -> Files {
     let epochs =
@@ -30,7 +29,7 @@ fn create(writer: &mut Writer, prefix: &str, count: usize) {
 }
 
 /// Returns a server with 5 znodes of clients, and the same one with 10 more in a second log.
-fn early_and_late(config: &str) -> (Writer, Writer) {
+pub fn early_and_late(config: &str) -> (Writer, Writer) {
     let mut early = Writer::new(Release::V3_8, Time(0));
     early.start_epoch(1);
     early.request(CLIENT, Set("/zookeeper/config", config.as_bytes()));
@@ -41,7 +40,7 @@ fn early_and_late(config: &str) -> (Writer, Writer) {
     (early, late)
 }
 
-fn elected(writer: &Writer, epoch: u32, writes: usize) -> Writer {
+pub fn elected(writer: &Writer, epoch: u32, writes: usize) -> Writer {
     let mut writer = writer.clone();
     writer.start_epoch(epoch);
     writer.roll_log();
@@ -53,25 +52,14 @@ fn elected(writer: &Writer, epoch: u32, writes: usize) -> Writer {
 fn plan(name: &str, members: &[Files]) -> Rescue {
     let mut files = members.concat();
     files.sort();
-    let (before, scratch) = (ensemble(&files), Path::new(env!("CARGO_TARGET_TMPDIR")).join(name));
-    let mut trial = Trial {
-        truth: &Truth::new(&files, &files),
-        damaged: &files,
-        scratch: &scratch,
-        cluster: &mut StandIn::default(),
-    };
-    if cfg!(unix) {
-        trial.run(&before).unwrap_or_else(|error| panic!("{error}"));
-    }
-    before.rescues().next().expect("a plan").clone()
+    follow(name, &Truth::new(&files, &files), &Case::plain(&files));
+    ensemble(&files).rescues().next().expect("a plan").clone()
 }
 
-fn copied(plan: &Rescue) -> Vec<&str> {
-    plan.steps
-        .iter()
-        .filter(|step| matches!(step.action, Action::TakeOver { .. }))
-        .filter_map(|step| step.on.as_deref())
-        .collect()
+/// Returns the source of a restore that loses nothing.
+fn restored(plan: &Rescue) -> &str {
+    assert_eq!((plan.recipe, plan.loses_nothing()), (Some(Recipe::Restore), true));
+    plan.outcome.as_ref().map_or("", |outcome| &outcome.source)
 }
 
 fn losses(plan: &Rescue) -> Vec<(&str, u64, usize)> {
@@ -84,8 +72,8 @@ fn a_higher_epoch_wins_the_election_with_less_data() {
     let plan = plan("higher-epoch", &[member(1, &elected(&early, 2, 0)), member(2, &late), member(3, &late)]);
     let risk = plan.risk.as_ref().expect("a risk");
     assert_eq!((risk.leader.as_str(), risk.loss.transactions), ("s1", 10));
-    assert_eq!((copied(&plan), plan.loses_nothing()), (vec!["s1"], true));
-    assert!(plan.steps.iter().any(|step| step.action == Action::WriteEpoch { name: "acceptedEpoch", epoch: 2 }));
+    assert_eq!(restored(&plan), "s2");
+    assert!(plan.steps.iter().any(|step| step.action == Action::Repair { epoch: 3 }));
 }
 
 #[test]
@@ -93,7 +81,7 @@ fn blank_servers_vote_and_shut_out_the_one_with_data() {
     let late = elected(&early_and_late(VOTERS).1, 2, 1);
     let plan = plan("two-blank", &[blank(1), blank(2), member(3, &late)]);
     assert_eq!(plan.risk.as_ref().expect("a risk").shut_out, ["s3"]);
-    assert_eq!((copied(&plan), plan.loses_nothing()), (vec!["s1", "s2"], true));
+    assert_eq!(restored(&plan), "s3");
     assert_eq!(ensemble(&[blank(1), member(2, &late), member(3, &late)].concat()).rescues().count(), 0);
 }
 
@@ -103,7 +91,7 @@ fn an_observer_does_not_make_a_quorum() {
     let mut damaged = late.clone();
     damaged.files[2].1[60] ^= 1;
     let plan = plan("observer", &[member(1, &damaged), member(2, &damaged), member(3, &late), member(4, &late)]);
-    assert_eq!((copied(&plan), plan.loses_nothing()), (vec!["s1", "s2"], true));
+    assert_eq!(restored(&plan), "s3");
 }
 
 #[test]
@@ -118,7 +106,7 @@ fn a_tree_with_wrong_digests_is_no_source() {
     diverged.files.push(late.files[before + 1].clone());
     late.files[before + 1].1[60] ^= 1;
     let plan = plan("diverged", &[member(1, &late), member(2, &late), member(3, &diverged)]);
-    assert_eq!((copied(&plan), plan.loses_nothing()), (vec!["s2", "s3"], true));
+    assert_eq!(restored(&plan), "s1");
     assert_eq!(plan.outcome.map(|outcome| outcome.znodes), Some(4 + 18));
 }
 
@@ -136,7 +124,8 @@ fn competing_histories_leave_the_choice_and_change_nothing() {
         let mut found = losses(&plan);
         found.sort_unstable();
         assert_eq!(found, [("s1", lost, lost as usize), ("s3", 2, 2)]);
-        assert!(plan.steps.iter().any(|step| step.action == Action::Export { zxid: complete.zxid }));
+        let steps = &plan.after_choice("s1").expect("a plan").steps;
+        assert!(steps.iter().any(|step| step.action == Action::Export { zxid: complete.zxid }));
     }
 }
 
@@ -190,15 +179,15 @@ fn a_deposed_leader_s_last_proposal_is_exported_and_leaves_no_choice() {
 #[test]
 fn members_whose_files_were_not_given_count() {
     let (early, late) = early_and_late(VOTERS);
-    let plan = plan("unseen", &[member(1, &early), member(3, &late)]);
+    let plan = plan("unseen", &[member(1, &early), member(3, &elected(&late, 2, 1))]);
     assert_eq!((&plan.unseen.ids[..], plan.loses_nothing()), (&[2][..], false));
-    assert_eq!(plan.risk.map(|risk| risk.loss.transactions), Some(10));
+    assert_eq!(plan.risk.map(|risk| risk.loss.transactions), Some(11));
     let alone = server(&member(3, &late));
     assert_eq!((alone.unseen().count, alone.rescue()), (2, None));
 }
 
 #[test]
-fn logs_left_in_the_data_dir_are_moved() {
+fn logs_left_in_the_data_dir_count() {
     let files = member(1, &early_and_late(VOTERS).1).into_iter();
     let server = server(
         &files
@@ -207,10 +196,7 @@ fn logs_left_in_the_data_dir_are_moved() {
     );
     assert!(server.start().is_err_and(|refusal| refusal.misplaced_log().is_some()));
     let advice = server.advice().expect("advice");
-    assert_eq!(
-        (&advice.steps[1].action, advice.starts_at),
-        (&Action::MoveLog { name: "log.100000001".into() }, Some(Zxid::new(1, 16)))
-    );
+    assert_eq!((advice.starts_at, advice.loss.transactions), (Some(Zxid::new(1, 16)), 0));
 }
 
 #[test]

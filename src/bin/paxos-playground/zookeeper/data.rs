@@ -2,7 +2,8 @@
 
 use super::folder::{Folder, Opened};
 use super::questions::{Context, ListArgs, RestoreArgs, znode_path};
-use super::summary::summary;
+use super::rescue::{self, RescueArgs};
+use super::summary::{self, summary};
 use super::typed::{self, moment_syntax};
 use crate::help;
 use crate::output::{self, CliError, CliOutcome, printable};
@@ -17,6 +18,7 @@ use std::path::{Path, PathBuf};
 const EXAMPLES: &[&str] = &[
     "paxos-playground data /var/lib/zookeeper/version-2",
     "paxos-playground data zk1.tar.gz zk2.tar.gz zk3.tar.gz",
+    "paxos-playground data servers --repair repaired",
     "paxos-playground data servers --history /shop/config --at 0x100000019",
     "paxos-playground data servers --export /shop --before-deletion --as zkcli",
     "paxos-playground data servers --writers --from 09:15 --to 09:20",
@@ -37,8 +39,9 @@ JSON:
 
 Exit status:
   0  the files were read, whatever damage they have
-  1  with --check: starting the servers as they are could lose data, one would not start, or a file
-     or an archive could not be read whole
+  1  with --check: starting the servers as they are could lose data, one would not start, the
+     folders contradict each other, or a file or an archive could not be read whole
+     with --repair: a doubt or a choice is open, or nothing can be saved; no folder is written
   2  invalid usage, no such files or znode, or files beyond the limits; nothing is printed on stdout";
 
 /// Read a real ZooKeeper's logs and snapshots, and report their history and damage
@@ -60,12 +63,11 @@ pub struct DataArgs {
     /// Print one JSON object
     #[arg(long)]
     json: bool,
-    /// Where the rescue plan offers a choice, keep this server's history
-    #[arg(long, value_name = "NAME")]
-    keep: Option<String>,
     /// Exit with 1 if the servers cannot safely start, or a file could not be read
     #[arg(long)]
     check: bool,
+    #[command(flatten)]
+    rescue: RescueArgs,
     #[command(flatten)]
     restore: RestoreArgs,
     #[command(flatten)]
@@ -73,13 +75,23 @@ pub struct DataArgs {
 }
 
 pub fn main(args: &DataArgs) -> Result<CliOutcome, CliError> {
+    args.rescue.check_target()?;
     let progress = Progress::start(None);
     progress.update_terminal(0, &format!("reading {}", args.inputs[0].display()));
-    let Opened { mut ensemble, root, unread } = Folder::read(&args.inputs, &progress)?;
+    let Opened { ensemble, root, unread } = Folder::read(&args.inputs, &args.rescue, &progress)?;
     drop(progress);
-    args.keep.iter().try_for_each(|name| keep(&mut ensemble, name.trim_end_matches('/')))?;
-    let outcome =
-        answer(args, &ensemble, &root)?.and(if args.check { check(&ensemble, &unread) } else { CliOutcome::Success });
+    args.rescue.options(&root).keep.iter().try_for_each(|name| find_server(&ensemble, name).map(drop))?;
+    let repaired = args.rescue.repair.as_deref().map(|target| rescue::repair(&ensemble, target)).transpose()?;
+    let answered = match repaired {
+        Some(outcome) if !args.json => {
+            let written = args.rescue.repair.as_deref().filter(|_| outcome == CliOutcome::Success);
+            let plans = ensemble.rescues().map(|plan| rescue::section(plan, &ensemble, &root, written));
+            output::print(&summary::print(plans.collect()))?
+        }
+        _ => answer(args, &ensemble, &root)?,
+    };
+    let checked = args.check.then(|| check(&ensemble, &unread));
+    let outcome = repaired.into_iter().chain(checked).fold(answered, CliOutcome::and);
     // The system frees the memory faster when the process ends.
     std::mem::forget(ensemble);
     Ok(outcome)
@@ -109,32 +121,21 @@ fn answer(args: &DataArgs, ensemble: &Ensemble, root: &Path) -> Result<CliOutcom
     }
 }
 
-fn keep(ensemble: &mut Ensemble, name: &str) -> Result<(), CliError> {
-    if ensemble.keep(name) {
-        return Ok(());
-    }
-    let choices: Vec<&str> = ensemble.rescues().flat_map(|plan| &plan.choices).map(|one| one.source.as_str()).collect();
-    let message = match choices.join(", ") {
-        names if names.is_empty() => "these files leave no choice of history, so leave out --keep.".to_owned(),
-        names => format!("the history of “{name}” is not a choice. The choices are: {names}."),
-    };
-    Err(CliError::general(&printable(&message)))
-}
-
-/// Names each server that would not start, each way to lose data, and each file that may hide one of these.
+/// Names each server that would not start, each doubt, each way to lose data, and each file that may hide one.
 fn check(ensemble: &Ensemble, unread: &[(String, String)]) -> CliOutcome {
     let refusing = ensemble.servers.iter().filter(|server| server.start().is_err());
     let refusing = refusing.map(|server| format!("{}: ZooKeeper would not start with these files.", server.name));
-    let risks = ensemble.rescues().filter_map(|plan| {
+    let risks = ensemble.rescues().filter(|plan| plan.is_needed && plan.contradictions.is_empty()).filter_map(|plan| {
         let all_start = ensemble.servers.iter().all(|server| server.start().is_ok());
         let names = plan.servers.join(", ");
         let misreads = all_start.then(|| format!("{names}: a server would not load all that its files hold."));
         plan.risk.as_ref().map(|risk| advice::risk(Lang::En, risk, plan)).or(misreads)
     });
+    let doubts = ensemble.rescues().flat_map(|plan| advice::contradictions(Lang::En, plan));
     let unread = unread.iter().map(|(path, why)| (path, why.as_str()));
     let unread = unread.chain(ensemble.left_out().filter_map(|file| Some((&file.path, why_unread(file)?))));
     let unread = unread.map(|(path, why)| format!("{path}: this could not be read whole: {why}."));
-    let problems: Vec<String> = refusing.chain(risks).chain(unread).collect();
+    let problems: Vec<String> = refusing.chain(doubts).chain(risks).chain(unread).collect();
     problems.iter().for_each(|problem| output::print_problems(&printable(problem)));
     if problems.is_empty() { CliOutcome::Success } else { CliOutcome::Refuted }
 }
@@ -150,7 +151,7 @@ fn why_unread(file: &LeftOut) -> Option<&str> {
 
 fn find_server(ensemble: &Ensemble, name: &str) -> Result<usize, CliError> {
     let names: Vec<&str> = ensemble.servers.iter().map(|server| server.name.as_str()).collect();
-    names.iter().position(|known| *known == name.trim_end_matches('/')).ok_or_else(|| {
+    ensemble.find(name).ok_or_else(|| {
         let names = printable(&names.join(", "));
         CliError::general(&format!("there is no server “{name}”. The folder has: {names}."))
     })

@@ -1,5 +1,6 @@
 //! Finds ZooKeeper's files in folders, and reads them.
 
+use super::rescue::RescueArgs;
 use crate::output::{self, CliError, printable};
 use crate::progress::Progress;
 use paxos_playground::i18n::Lang;
@@ -36,14 +37,14 @@ pub struct Opened {
 
 impl Folder {
     /// Reads folders, archives and single files.
-    pub fn read(inputs: &[PathBuf], progress: &Progress) -> Result<Opened, CliError> {
+    pub fn read(inputs: &[PathBuf], rescue: &RescueArgs, progress: &Progress) -> Result<Opened, CliError> {
         let failure = |path: &Path, message: String| CliError(printable(&format!("{}: {message}", path.display())));
         let absolute = |path: &PathBuf| std::path::absolute(path).unwrap_or_else(|_| path.clone());
         let (mut folder, root) = (Self::default(), common_folder(inputs.iter().map(absolute)));
         let mut names = Vec::new();
         for input in inputs {
             let below = absolute(input).strip_prefix(&root).map(Path::to_owned).unwrap_or_else(|_| input.clone());
-            let name = below.iter().map(|part| part.to_string_lossy()).collect::<Vec<_>>().join("/");
+            let name = slashed(&below);
             let added = match input.is_dir() {
                 // The search prints notes.
                 true => progress.suspend(|| folder.add_folder(input, format!("{name}/").trim_start_matches('/'))),
@@ -61,8 +62,9 @@ impl Folder {
                 format!("the folder has more than {limit} entries. Name the folder of the servers."),
             ));
         }
-        let entries = folder.entries.clone();
-        let read = Ensemble::read_inputs(&root.to_string_lossy(), &names, &entries, &mut folder, Limits::NATIVE);
+        let (entries, options) = (folder.entries.clone(), rescue.options(&root));
+        let read =
+            Ensemble::read_with(&root.to_string_lossy(), &names, &entries, &mut folder, Limits::NATIVE, &options);
         let ensemble = read.map_err(|error| failure(shown, sentences::read_error(Lang::En, &error)))?;
         Ok(Opened { ensemble, root, unread: folder.unread })
     }
@@ -125,6 +127,11 @@ impl Folder {
             self.paths.push(path);
         }
     }
+}
+
+/// Writes a relative path as the reader does.
+pub fn slashed(path: &Path) -> String {
+    path.iter().map(|part| part.to_string_lossy()).collect::<Vec<_>>().join("/")
 }
 
 fn common_folder(paths: impl Iterator<Item = PathBuf>) -> PathBuf {

@@ -5,6 +5,7 @@ mod folder;
 mod lists;
 mod questions;
 pub mod recordings;
+mod rescue;
 mod restore;
 mod summary;
 mod typed;

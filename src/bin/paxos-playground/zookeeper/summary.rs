@@ -1,16 +1,15 @@
 //! What `data` prints without `--json`.
 
+use super::rescue::{self, ASK_FOR_RESTORE};
 use crate::color::{CAUTION, STRONG, paint};
 use crate::output::printable;
 use paxos_playground::i18n::Lang::En;
 use paxos_playground::i18n::fill::fill;
-use paxos_playground::protocols::zookeeper::files::advice::{self, AdviceText};
+use paxos_playground::protocols::zookeeper::files::advice;
 use paxos_playground::protocols::zookeeper::files::remarks;
 use paxos_playground::protocols::zookeeper::files::sentences::{self, number, size};
 use paxos_playground_data::report::{Questions, node_rows};
-use paxos_playground_data::{
-    Change, Ending, Ensemble, Event, NodeId, Rescue, Server, SessionId, StepId, Zxid, ZxidRange,
-};
+use paxos_playground_data::{Change, Ending, Ensemble, Event, NodeId, Server, SessionId, StepId, Zxid, ZxidRange};
 use std::path::Path;
 
 /// The length of each list. `--json` has the whole lists.
@@ -25,9 +24,10 @@ pub fn summary(ensemble: &Ensemble, questions: &Questions<'_>, root: &Path) -> S
     let mut sections: Vec<Section> = ensemble.servers.iter().map(files).collect();
     let left_out = remarks::left_out(En, ensemble);
     sections.extend((!left_out.is_empty()).then(|| ("Other files".to_owned(), left_out)));
-    let unseen = advice::unseen_members(En, ensemble);
+    let mut unseen = advice::unseen_members(En, ensemble);
+    unseen.extend(advice::uneven_copies(En, ensemble).map(|note| format!("{note} {ASK_FOR_RESTORE}")));
     sections.extend((!unseen.is_empty()).then(|| ("Other servers".to_owned(), unseen)));
-    sections.extend(ensemble.rescues().map(|plan| rescue(plan, ensemble, root)));
+    sections.extend(ensemble.rescues().map(|plan| rescue::section(plan, ensemble, root, None)));
     sections.extend(others.map(|server| difference(server, main)));
     sections.extend([space(main), sessions(main)].into_iter().chain(deletions(main)));
     sections.extend(questions.histories_of.iter().map(|path| history(ensemble, questions.main, path)));
@@ -39,6 +39,7 @@ pub fn summary(ensemble: &Ensemble, questions: &Questions<'_>, root: &Path) -> S
 pub fn print(sections: Vec<Section>) -> String {
     let body_line = |line: &String| match line.starts_with("! ") {
         true => format!("  {}\n", paint(CAUTION, &printable(line))),
+        false if line.is_empty() => "\n".to_owned(),
         false => format!("  {}\n", printable(line)),
     };
     let print = |(heading, lines): Section| {
@@ -64,20 +65,7 @@ fn files(server: &Server) -> Section {
         vec![sentences::span(En, server) + ".", sentences::start(En, server), sentences::digests(En, server)];
     lines.extend(first_few(problems.iter().map(|problem| format!("! {problem}"))));
     lines.extend(problems.is_empty().then(|| "All logs and snapshots are intact. The logs have no gaps.".to_owned()));
-    (format!("{}: {logs} and {snapshots}", server.name), lines)
-}
-
-fn rescue(plan: &Rescue, ensemble: &Ensemble, root: &Path) -> Section {
-    let AdviceText { warnings: mut lines, steps, choices, way_back, .. } = advice::rescue(En, plan, &ensemble.servers);
-    let with_command = |text, command: Option<String>| [Some(text), command.map(|command| format!("     {command}"))];
-    lines.extend((!steps.is_empty()).then(|| advice::how_to_run(En, &root.to_string_lossy())));
-    for (number, (text, command)) in (1..).zip(steps) {
-        lines.extend(with_command(format!("{number}. {text}"), command).into_iter().flatten());
-    }
-    lines
-        .extend(choices.into_iter().map(|(server, text)| format!("   - {text} For this plan, add --keep '{server}'.")));
-    lines.extend(way_back.into_iter().flat_map(|(text, command)| with_command(text, command)).flatten());
-    (format!("Rescue plan for {}", plan.servers.join(", ")), lines)
+    (format!("{}{}: {logs} and {snapshots}", server.name, if server.is_backup() { " (a backup)" } else { "" }), lines)
 }
 
 fn difference(server: &Server, main: &Server) -> Section {

@@ -4,8 +4,8 @@ use super::sentences::{number, range};
 use super::words::AdviceWords;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
-use paxos_playground_data::{Action, Doubt, Ensemble, Instruction, Loss, Outcome, Refusal, Rescue, Risk, Server};
-use paxos_playground_data::{Unseen, ZxidRange};
+use paxos_playground_data::{Action, Contradiction, Doubt, Ensemble, Folder, Instruction, Loss, Outcome, Recipe};
+use paxos_playground_data::{Refusal, Remark, Rescue, Risk, Server, ServerRole, Unseen, ZxidRange};
 
 /// The length of a list within a sentence. The JSON has the whole lists.
 const LISTED: usize = 20;
@@ -13,9 +13,12 @@ const LISTED: usize = 20;
 /// A rescue plan, ready to show.
 #[non_exhaustive]
 pub struct AdviceText {
+    pub title: String,
+    /// What the plan took each folder to be. The first row has the headings.
+    pub table: Vec<[String; 4]>,
     /// What to know before the steps. Above all, that is what they lose.
     pub warnings: Vec<String>,
-    /// Each step, and its command for a POSIX shell in the opened folder.
+    /// Each step, and its command for a POSIX shell.
     pub steps: Vec<(String, Option<String>)>,
     /// The servers whose history can be kept, each with what that leads to.
     pub choices: Vec<(String, String)>,
@@ -31,35 +34,110 @@ pub fn advice(lang: Lang, server: &Server) -> Option<AdviceText> {
 /// `servers` may be more than those of the plan.
 pub fn rescue(lang: Lang, plan: &Rescue, servers: &[Server]) -> AdviceText {
     let words = AdviceWords::of(lang);
+    let step = |step: &Instruction| (action(lang, step), step.command.clone());
+    let title = if plan.contradictions.is_empty() { words.title } else { words.no_plan_title };
+    AdviceText {
+        title: fill(title, &[("servers", &names(lang, &plan.servers))]),
+        table: table(lang, &plan.folders),
+        warnings: warnings(lang, plan, servers),
+        steps: plan.steps.iter().map(step).collect(),
+        choices: plan.choices.iter().map(|one| (one.source.clone(), outcome(lang, words.choice, one, plan))).collect(),
+        way_back: plan.way_back.iter().map(step).collect(),
+    }
+}
+
+fn warnings(lang: Lang, plan: &Rescue, servers: &[Server]) -> Vec<String> {
+    let words = AdviceWords::of(lang);
     let lacks_snapshot = |server: &&Server| {
         plan.servers.contains(&server.name)
             && matches!(server.start(), Err(Refusal::NoSnapshot | Refusal::NoWholeSnapshot))
     };
     let first = servers.iter().filter(lacks_snapshot).find_map(|server| server.transactions().next());
-    let backups = fill(words.backups, &[("names", &names(lang, &plan.backups)), ("count", &plan.backups.len())]);
+    let has_doubts = !plan.contradictions.is_empty();
+    let is_hopeless = plan.steps.is_empty() && !has_doubts;
+    let rejoining = Vec::from_iter(plan.way_back.iter().filter_map(|step| step.on.clone()));
+    let is_rejoin = plan.recipe == Some(Recipe::Rejoin);
+    let result = if is_rejoin { words.rejoin_result } else { words.result };
+    let risk = plan.risk.as_ref().map(|one| risk(lang, one, plan));
+    let folders = plan.folders.chunk_by(|one, other| one.server == other.server);
+    let lack_logs = Vec::from_iter(folders.filter_map(|own| match own {
+        [only] if only.logs == 0 && only.last.is_some() && only.role != ServerRole::Backup => Some(only.server.clone()),
+        _ => None,
+    }));
     let warnings = [
-        plan.risk.as_ref().map(|one| risk(lang, one, plan)),
-        unseen(lang, &plan.unseen).map(|text| text + words.unseen_peers),
-        plan.steps.is_empty().then(|| words.no_remedy.to_owned()),
-        first.filter(|_| plan.steps.is_empty()).map(|first| fill(words.do_not_trust, &[("zxid", &first.zxid)])),
-        plan.outcome.as_ref().map(|one| outcome(lang, words.result, one, plan)),
-        (!plan.choices.is_empty()).then(|| words.unsettled.to_owned()),
-        (!plan.backups.is_empty()).then_some(backups),
+        has_doubts.then(|| words.no_plan.to_owned()),
+        (!plan.is_needed).then(|| words.not_needed.to_owned()),
+        risk.clone().filter(|_| !is_rejoin),
+        (!lack_logs.is_empty() && !has_doubts)
+            .then(|| fill(words.no_logs, &[("servers", &names(lang, &lack_logs)), ("count", &lack_logs.len())])),
+        unseen(lang, &plan.unseen).filter(|_| !has_doubts).map(|text| text + words.unseen_peers),
+        is_hopeless.then(|| words.no_remedy.to_owned()),
+        first.filter(|_| is_hopeless).map(|first| fill(words.do_not_trust, &[("zxid", &first.zxid)])),
+        is_rejoin.then(|| fill(words.rejoin, &[("servers", &names(lang, &rejoining))])),
+        risk.filter(|_| is_rejoin).map(|risk| fill(words.if_stopped, &[("risk", &risk)])),
+        plan.outcome.as_ref().map(|one| outcome(lang, result, one, plan)),
+        (!plan.choices.is_empty() && !has_doubts).then(|| words.unsettled.to_owned()),
     ];
-    let step = |step: &Instruction| (action(lang, step), step.command.clone());
-    let undo = if plan.way_back.is_empty() { words.nothing_to_undo } else { words.way_back };
-    let undo = (!plan.steps.is_empty()).then(|| (undo.to_owned(), None));
-    AdviceText {
-        warnings: warnings.into_iter().flatten().collect(),
-        steps: plan.steps.iter().map(step).collect(),
-        choices: plan.choices.iter().map(|one| (one.source.clone(), outcome(lang, words.choice, one, plan))).collect(),
-        way_back: undo.into_iter().chain(plan.way_back.iter().map(step)).collect(),
-    }
+    contradictions(lang, plan).into_iter().chain(warnings.into_iter().flatten()).collect()
+}
+
+fn table(lang: Lang, folders: &[Folder]) -> Vec<[String; 4]> {
+    let (words, comma) = (AdviceWords::of(lang), lang.pick(", ", "，"));
+    let row = |folder: &Folder| {
+        let counted = |template, count: usize| (count > 0).then(|| fill(template, &[("count", &count)]));
+        let files = [counted(words.snapshots, folder.snapshots), counted(words.logs, folder.logs)];
+        let files = files.into_iter().flatten().reduce(|one, other| one + comma + &other);
+        let role = match folder.role {
+            ServerRole::Voter => words.voter,
+            ServerRole::Observer => words.observer,
+            ServerRole::Backup => words.backup,
+            _ => words.server,
+        };
+        let id = folder.my_id.map(|id| format!("{comma}myid {id}")).unwrap_or_default();
+        let last = folder.last.map(|zxid| zxid.to_string()).unwrap_or_default();
+        let files = files.unwrap_or_else(|| words.nothing.to_owned());
+        [folder.path.clone(), files, fill(role, &[("name", &folder.server)]) + &id, last]
+    };
+    let headings = [words.folder, words.holds, words.taken_as, words.ends_at].map(str::to_owned);
+    [headings].into_iter().chain(folders.iter().map(row)).collect()
+}
+
+/// Names each doubt that keeps a plan from being made.
+pub fn contradictions(lang: Lang, plan: &Rescue) -> Vec<String> {
+    let words = AdviceWords::of(lang);
+    let about = |template, servers: &[String], (name, value): (&str, String)| {
+        fill(template, &[("servers", &names(lang, servers)), ("count", &servers.len()), (name, &value)])
+    };
+    let sentence = |contradiction: &Contradiction| match contradiction {
+        Contradiction::UnknownId { servers, members } => {
+            about(words.unknown_id, servers, ("ids", list(lang, members.iter().map(u64::to_string))))
+        }
+        Contradiction::TooManyServers { members, .. } => {
+            about(words.too_many, &plan.servers, ("members", members.len().to_string()))
+        }
+        Contradiction::SameServer { servers, id: Some(id) } => about(words.same_id, servers, ("id", id.to_string())),
+        Contradiction::SameServer { servers, .. } => about(words.same_history, servers, Default::default()),
+        Contradiction::SetAside { backups } => about(words.set_aside, backups, Default::default()),
+        Contradiction::NoLogs { servers } => about(words.no_logs, servers, Default::default()),
+        // A later release of the reader may know more doubts.
+        other => format!("{other:?}"),
+    };
+    plan.contradictions.iter().map(sentence).collect()
 }
 
 /// Says where and how to run a plan's commands.
 pub fn how_to_run(lang: Lang, folder: &str) -> String {
-    fill(AdviceWords::of(lang).run_commands, &[("folder", &folder)])
+    let words = AdviceWords::of(lang);
+    [&fill(words.run_commands, &[("folder", &folder)]), words.variables].join(lang.pick(" ", ""))
+}
+
+/// Explains why folders that end at different zxids have no plan.
+pub fn uneven_copies(lang: Lang, ensemble: &Ensemble) -> Option<String> {
+    let ahead = |server: &Server| {
+        server.remarks().into_iter().find_map(|one| if let Remark::Ahead { zxids } = one { Some(zxids) } else { None })
+    };
+    let (zxids, server) = ensemble.servers.iter().find_map(|server| Some((ahead(server)?, &server.name)))?;
+    Some(fill(AdviceWords::of(lang).ahead, &[("server", server), ("range", &range(lang, zxids))]))
 }
 
 /// Names the missing members of the ensembles that have no plan. A plan names them itself.
@@ -115,8 +193,7 @@ fn ranges(lang: Lang, ranges: &[ZxidRange]) -> String {
 
 fn outcome(lang: Lang, template: &str, outcome: &Outcome, plan: &Rescue) -> String {
     let (words, Outcome { source, zxid, znodes, doubt, .. }) = (AdviceWords::of(lang), outcome);
-    let count = plan.servers.len();
-    let text = fill(template, &[("server", source), ("zxid", zxid), ("znodes", &number(*znodes)), ("count", &count)]);
+    let text = fill(template, &[("server", source), ("zxid", zxid), ("znodes", &number(*znodes))]);
     let lost = match outcome.loss.is_empty() {
         false if !outcome.loss.uncertain.is_empty() => fill(words.may_lose, &[("loss", &loss(lang, &outcome.loss))]),
         false => fill(words.loses, &[("loss", &loss(lang, &outcome.loss))]),
@@ -125,7 +202,8 @@ fn outcome(lang: Lang, template: &str, outcome: &Outcome, plan: &Rescue) -> Stri
         true => words.loses_nothing.to_owned(),
     };
     let doubt = doubt.map(|doubt| if doubt == Doubt::NotReplayed { words.not_replayed } else { words.wrong_digests });
-    text + &lost + doubt.unwrap_or_default()
+    let replaces = plan.unseen.count > 0 && plan.recipe != Some(Recipe::Rejoin);
+    text + &lost + doubt.unwrap_or_default() + if replaces { words.replaces_unseen } else { "" }
 }
 
 fn loss(lang: Lang, Loss { transactions, zxids, unreadable, discarded, znodes, uncertain, .. }: &Loss) -> String {
@@ -145,50 +223,26 @@ fn loss(lang: Lang, Loss { transactions, zxids, unreadable, discarded, znodes, u
 
 fn action(lang: Lang, Instruction { action, on, .. }: &Instruction) -> String {
     let (words, server) = (AdviceWords::of(lang), on.as_deref().unwrap_or_default());
-    let with = |template, other: &str| fill(template, &[("server", &server), ("other", &other)]);
+    let with_server = |template| fill(template, &[("server", &server)]);
     match action {
-        Action::Extract { name } => fill(words.extract, &[("name", name)]),
         Action::StopAll => words.stop_all.to_owned(),
-        Action::BackUp => with(words.back_up, ""),
+        Action::BackUp => words.back_up.to_owned(),
         Action::Export { zxid } => fill(words.export, &[("server", &server), ("zxid", zxid)]),
-        Action::AwaitQuorum { server } => with(words.await_quorum, server),
-        Action::Empty => with(words.empty, ""),
-        Action::TakeOver { server } => with(words.take_over, server),
-        Action::ReplaceUnseen { server } => with(words.replace_unseen, server),
-        Action::RaiseMaxBuffer { bytes } => fill(words.raise_max_buffer, &[("bytes", bytes)]),
-        Action::TrustEmpty => words.trust_empty.to_owned(),
-        Action::Start { .. } => with(words.start, ""),
-        Action::StartServers { servers } => {
-            fill(words.start_servers, &[("servers", &names(lang, servers)), ("count", &servers.len())])
-        }
-        Action::StartUnseen => words.start_unseen.to_owned(),
         Action::Choose => words.choose.to_owned(),
+        Action::Repair { epoch } => fill(words.repair, &[("epoch", epoch)]),
+        Action::Distribute => words.distribute.to_owned(),
+        Action::TakeOver { .. } => words.take_over.to_owned(),
+        Action::RaiseMaxBuffer { bytes } => fill(words.raise_max_buffer, &[("bytes", bytes)]),
+        Action::StartServers { .. } => words.start_servers.to_owned(),
         Action::Verify { node_count } => fill(words.verify, &[("count", node_count)]),
-        Action::VerifyBackup => with(words.verify_backup, ""),
-        Action::Restore => with(words.restore, ""),
-        other => fill(words.on, &[("server", &server), ("step", &repair(lang, other))]),
-    }
-}
-
-/// Describes a change to one file.
-fn repair(lang: Lang, action: &Action) -> String {
-    let words = AdviceWords::of(lang);
-    let about = |template, name: &dyn std::fmt::Display| fill(template, &[("name", name)]);
-    match action {
-        Action::MoveLog { name } => about(words.move_log, name),
-        Action::MoveAside { name } => about(words.move_aside, name),
-        Action::Rename { name, to } => fill(words.rename, &[("name", name), ("to", to)]),
-        Action::Copy { path } => fill(words.copy, &[("path", path)]),
-        Action::Unpack { name } => about(words.unpack, name),
-        Action::Mend { name, zxid: None } => about(words.mend_header, name),
-        Action::Mend { name, zxid: Some(zxid) } => fill(words.mend, &[("name", name), ("zxid", zxid)]),
-        Action::Recover { name } => about(words.recover, name),
-        Action::Cut { name } => about(words.cut, name),
-        Action::Assemble { name, takes } if takes.is_empty() => about(words.assemble, name),
-        Action::Assemble { name, takes } => {
-            fill(words.assemble_from, &[("name", name), ("ranges", &ranges(lang, takes))])
+        Action::Stop => with_server(words.stop),
+        Action::CheckLeader { not, zxids: ZxidRange(first, last) } => {
+            fill(words.check_leader, &[("servers", &names(lang, not)), ("first", first), ("last", last)])
         }
-        Action::WriteEpoch { name, epoch } => fill(words.write_epoch, &[("name", name), ("epoch", epoch)]),
+        Action::Empty => with_server(words.empty),
+        Action::Start { .. } => with_server(words.start),
+        Action::Restore if on.is_none() => words.go_back.to_owned(),
+        Action::Restore => with_server(words.go_back_on),
         // A later release of the reader may know more steps.
         other => format!("{other:?}"),
     }

@@ -12,7 +12,9 @@ pub fn problems(lang: Lang, server: &Server) -> Vec<String> {
     let findings = server.findings().into_iter().map(|one| finding(lang, &one));
     let is_blank = server.is_blank() && server.snapshots.is_empty();
     let blank = is_blank.then(|| RemarkWords::of(lang).blank.to_owned());
-    blank.into_iter().chain(server.remarks().into_iter().map(|one| remark(lang, one))).chain(findings).collect()
+    // `advice::uneven_copies` explains this remark, which is no problem by itself.
+    let remarks = server.remarks().into_iter().filter(|one| !matches!(one, Remark::Ahead { .. }));
+    blank.into_iter().chain(remarks.map(|one| remark(lang, one))).chain(findings).collect()
 }
 
 fn remark(lang: Lang, remark: Remark<'_>) -> String {

@@ -136,6 +136,68 @@ catalogue! {
 
 catalogue! {
     pub(super) struct AdviceWords {
+        title: "Rescue plan for {servers}" | "{servers} 的救援方案",
+        no_plan_title: "No plan yet for {servers}" | "暂时无法为 {servers} 给出方案",
+        folder: "Folder" | "文件夹",
+        holds: "Holds" | "内容",
+        taken_as: "Taken as" | "视为",
+        ends_at: "Ends at" | "止于",
+        snapshots: "{count:1 snapshot|# snapshots}" | "{count} 个快照",
+        logs: "{count:1 log|# logs}" | "{count} 个日志",
+        nothing: "nothing" | "空",
+        voter: "voter {name}" | "投票者 {name}",
+        observer: "observer {name}" | "观察者 {name}",
+        server: "server {name}" | "服务器 {name}",
+        backup: "backup {name}" | "备份 {name}",
+        unknown_id: "The myid of {servers} is not among the members that the files record ({ids}). The ensemble may be growing, or a folder may belong to another ensemble."
+            | "{servers} 的 myid 不在文件记录的成员（{ids}）之中。集群可能正在扩容，也可能有文件夹属于另一个集群。",
+        too_many: "The table has {count} servers, but the files record only {members:1 member|# members}. One server’s snapshots and logs may have been taken for two servers, or a copy for a server."
+            | "表中有 {count} 台服务器，但文件只记录了 {members} 个成员。可能是同一台服务器的快照和日志被当成了两台服务器，也可能是某个副本被当成了服务器。",
+        same_id: "Several folders have myid {id}: {servers}. The files do not show which one that server uses." | "{servers} 的 myid 都是 {id}。仅凭文件看不出服务器用的是哪一个。",
+        same_history: "{servers} come from one standalone server. The files do not show which one it uses." | "{servers} 来自同一台单机服务器。仅凭文件看不出它用的是哪一个。",
+        set_aside: "{servers} {count:holds|hold} data that no server has. The servers would start without that data. If you have given it up, do not open {count:that folder|those folders}."
+            | "{servers}（{count} 个备份）中有任何服务器都没有的数据。服务器启动时不会带上这些数据。如果你已放弃这些数据，请不要打开这些文件夹。",
+        no_logs: "{servers} {count:has|have} snapshots but no logs, so the newest changes may be missing. If zoo.cfg has a dataLogDir, open that folder too."
+            | "{servers}（{count} 台）只有快照而没有日志，可能缺少最新的修改。如果 zoo.cfg 设置了 dataLogDir，请把那个文件夹也一起打开。",
+        no_plan: "There is no plan until you settle this. Until then, change no file and start no server." | "这些疑问解决之前不会给出方案。在此之前，请不要修改任何文件，也不要启动任何服务器。",
+        ahead: "A quorum of the folders lacks {range}, which {server} has. That is normal if you copied running servers one after another. If you stopped them first, they could elect a leader without those transactions, so restore them from {server}."
+            | "{server} 含有 {range}，而缺少这些事务的文件夹足以组成法定人数。如果你是从运行中的服务器上逐台复制的，这很正常。如果是先停止再复制的，它们可能选出一个没有这些事务的领导者，请以 {server} 为来源做一次恢复。",
+        unseen_peers: " If you can, open their folders too before you follow this plan." | "如果可以，请先把它们的文件夹也一起打开，再执行本方案。",
+        not_needed: "The servers could start as they are. This plan is here because you asked for it." | "这些服务器可以按现状启动。本方案是应你的要求给出的。",
+        rejoin: "Rejoin: if the other servers are serving now, {servers} can start empty and get all data from the leader. If they are not, restore all servers instead."
+            | "重新加入：如果其他服务器此刻正在服务，{servers} 可以清空后启动，从领导者那里取得全部数据。否则请改为恢复所有服务器。",
+        if_stopped: "If the servers are stopped: {risk}" | "如果服务器已经停止：{risk}",
+        rejoin_result: "The leader must have the history of {server} up to {zxid}, where the tree has {znodes:1 znode|# znodes}. The plan checks that."
+            | "领导者必须含有 {server} 直到 {zxid} 的历史，当时的树共有 {znodes} 个 znode。本方案会检查这一点。",
+        result: "Restore: all servers stop, and each one gets the history of {server}: {znodes:1 znode|# znodes} at {zxid}."
+            | "恢复：停止所有服务器，让每一台都得到 {server} 的历史：位于 {zxid}，共 {znodes} 个 znode。",
+        keeps_given: " It keeps all that these files show." | "这些文件中的内容都会保留。",
+        replaces_unseen: " Whatever only the other members have will then be only in their backups." | "只有其他成员才有的内容，此后只存在于它们的备份中。",
+        unsettled: "The files do not settle which history is right. These steps change nothing." | "仅凭这些文件无法确定哪段历史是对的。以下步骤不做任何修改。",
+        run_commands: "Follow the steps in order, and stop at the first error. No command deletes or overwrites a file. Run paxos-playground in {folder}, and the other commands on each server’s own machine, as the user who runs ZooKeeper."
+            | "请按顺序执行，一出错就停下。没有任何命令会删除或覆盖文件。paxos-playground 在 {folder} 中运行；其他命令在各台服务器自己的机器上运行，使用运行 ZooKeeper 的那个用户。",
+        variables: "On each server, first set three shell variables to absolute paths: DATA to the dataDir in its zoo.cfg, LOGS to its dataLogDir (or to the dataDir if it has none), and BACKUP to a folder elsewhere that does not exist yet."
+            | "在每台服务器上，先把三个 shell 变量设为绝对路径：DATA 是它的 zoo.cfg 中的 dataDir；LOGS 是它的 dataLogDir（没有就用 dataDir）；BACKUP 是别处一个尚不存在的文件夹。",
+        stop_all: "Stop every server in zoo.cfg." | "停止 zoo.cfg 中的每一台服务器。",
+        back_up: "On every server in zoo.cfg, back up its files. On a new disk, first create its folders and its myid."
+            | "在 zoo.cfg 中的每一台服务器上备份它的文件。如果是新磁盘，请先创建它的文件夹和 myid。",
+        choose: "Choose the history to keep. Its plan exports what it loses." | "选择要保留的历史。对应的方案会先导出它将丢失的内容。",
+        repair: "Write the repaired folder, which begins epoch {epoch}. If a server has run since you copied its files, or the table lacks one of its folders, this plan is out of date: open the new backups instead."
+            | "写出修复好的文件夹，它从纪元 {epoch} 开始。如果复制文件之后还有服务器运行过，或者表中缺少某台服务器的文件夹，本方案就已过时：请改为打开刚做的备份。",
+        distribute: "Copy the repaired folder to every server, as with scp -r. There, set the variable REPAIRED to its absolute path."
+            | "把修复好的文件夹复制到每一台服务器上（例如用 scp -r），并在那里把变量 REPAIRED 设为它的绝对路径。",
+        take_over: "On every server, including new and blank ones, set its version-2 folders aside and put the repaired one in place."
+            | "在每一台服务器上（包括新的和空白的），把它的 version-2 文件夹移到一旁，换上修复好的那个。",
+        start_servers: "Once every server has the repaired folder, start them in any order." | "每台服务器都换好之后再启动它们，顺序不限。",
+        stop: "Stop {server}, and keep it from restarting." | "停止 {server}，并确保它不会自动重启。",
+        check_leader: "Run “echo srvr | nc HOST PORT” for each of the other servers. One must show “Mode: leader” and a Zxid from {first} to {last}, and that one must not be {servers}. Otherwise stop here: open fresh copies of all folders, or restore all servers."
+            | "对其他每台服务器运行“echo srvr | nc HOST PORT”。必须有一台显示“Mode: leader”，其 Zxid 在 {first} 到 {last} 之间，而且它不能是 {servers}。否则请就此停下：重新复制并打开所有文件夹，或者恢复所有服务器。",
+        empty: "On {server}, set its version-2 folders aside." | "在 {server} 上，把它的 version-2 文件夹移到一旁。",
+        start: "Start {server}. Wait until srvr shows a Mode on it, and the same Node count as on the leader."
+            | "启动 {server}。等到 srvr 在它上面显示 Mode，且 Node count 与领导者相同。",
+        go_back: "To go back, stop every server, and run this on each one. What clients have written since is then only in a set-aside folder."
+            | "如需回退，请停止所有服务器，并在每一台上运行下面的命令。此后客户端写入的内容只会留在移到一旁的文件夹中。",
+        go_back_on: "To go back on {server}, stop it and run this there." | "如需在 {server} 上回退，请停止它，并在那里运行下面的命令。",
         risk_alone: "Starting {leader} as it is would lose {loss}" | "按现状启动 {leader} 会丢失 {loss}",
         risk_quorum: "Do not start the servers as they are. {leader} could win the election in a quorum with {voters}."
             | "不要按现状启动这些服务器。{leader} 可能与 {voters} 组成法定人数并赢得选举。",
@@ -146,18 +208,11 @@ catalogue! {
         unseen: "The files of {count:1 member|# members} of the ensemble{ids} were not given. They may hold other transactions, or win the election."
             | "集群中有 {count} 个成员{ids}的文件没有提供。它们可能含有别的事务，也可能赢得选举。",
         ids: " ({ids})" | "（{ids}）",
-        unseen_peers: " Open all folders together before you follow this plan. If the others are serving and have everything, ZooKeeper’s own remedy is best: back up the damaged server, and start it empty."
-            | "执行本方案之前，请把所有文件夹一起打开。如果其他服务器正在服务且数据齐全，最好用 ZooKeeper 自己的办法：备份损坏的服务器，清空后再启动。",
-        backups: "The plan only reads {names}, which {count:counts as a backup|count as backups}." | "{names} 被视为备份（{count} 个），本方案只读取它们。",
         no_remedy: "These files hold no remedy. Look for the missing files in dataDir, in dataLogDir, in a backup or on another server."
             | "这些文件里没有补救办法。请到 dataDir、dataLogDir、备份或其他服务器上寻找缺少的文件。",
         do_not_trust: "Do not set snapshot.trust.empty: the logs begin at {zxid}, so ZooKeeper would start without the znodes of all earlier transactions."
             | "不要设置 snapshot.trust.empty：日志从 {zxid} 才开始，ZooKeeper 启动后会缺少此前所有事务创建的 znode。",
-        result: "The plan brings {count:the server|every server} to the history of {server}: {znodes:1 znode|# znodes} at {zxid}."
-            | "本方案把这 {count} 台服务器恢复到 {server} 的历史：位于 {zxid}，共 {znodes} 个 znode。",
         loses_nothing: " It loses nothing that the files show a trace of." | "凡是在文件中留有痕迹的内容都不会丢失。",
-        keeps_given: " It keeps all that these files show, unless one of the other members wins the election with less."
-            | "这些文件中的内容都会保留，除非另一个数据更少的成员赢得选举。",
         loses: " It loses {loss}" | "它会丢失 {loss}",
         may_lose: " It may lose {loss}" | "它可能丢失 {loss}",
         uncertain: " The files do not show when the servers’ histories parted, so the changes of {ranges} may survive after all."
@@ -168,57 +223,16 @@ catalogue! {
         discarded: " A later leader has gone on without {count:1 of them|# of them}." | "其中 {count} 个事务不在后来的领导者的历史中。",
         wrong_digests: " The digests in the logs contradict this tree, so more may be missing." | "日志中的摘要与这棵树不符，因此可能还缺少更多内容。",
         not_replayed: " There was not enough memory to replay the repaired files, so this is an estimate." | "内存不足，无法重放修复后的文件，因此这只是估计。",
-        unsettled: "The files do not settle which history is right. These steps save everything and change nothing."
-            | "仅凭这些文件无法确定哪段历史是对的。以下步骤只保存数据，不做任何修改。",
         choice: "Keeping the history of {server} gives {znodes:1 znode|# znodes} at {zxid}." | "保留 {server} 的历史：位于 {zxid}，共 {znodes} 个 znode。",
-        run_commands: "Run the commands in {folder}, in this order, as the user who owns the files. Stop at the first error. If the folders are copies, put each changed one back on its server before that starts."
-            | "请以文件所有者的身份，在 {folder} 中按顺序运行这些命令，一出错就停下。如果这些文件夹是副本，请在启动每台服务器之前把改动过的文件夹放回去。",
-        way_back: "To go back, stop the servers and restore their backups. That discards what clients have written since."
-            | "如需回退，请停止这些服务器并恢复它们的备份。此后客户端写入的内容会被丢弃。",
-        nothing_to_undo: "There is nothing to undo, because these steps change no file of a server." | "这些步骤不会修改服务器的任何文件，因此无需回退。",
-        stop_all: "Stop all servers of the ensemble. If one has run since these files were copied, this plan is out of date: open its present files."
-            | "停止集群中的所有服务器。如果复制这些文件之后还有服务器运行过，本方案就已过时：请打开它现在的文件。",
         export: "Export what {server} shows at {zxid}." | "导出 {server} 在 {zxid} 时的内容。",
-        move_log: "Move {name} from dataDir to dataLogDir." | "把 {name} 从 dataDir 移到 dataLogDir。",
-        replace_unseen: "Back up and empty the members whose files were not given, and copy the files of {other} to them. Whatever only they had is then only in their backups."
-            | "备份并清空未提供文件的成员，再把 {other} 的文件复制给它们。只有它们才有的内容此后只存在于它们的备份中。",
-        start_servers: "Start {servers} in any order, unless {count:it is|they are} running." | "启动 {servers}（已在运行的除外），这 {count} 台的顺序不限。",
-        start_unseen: "Unless the other members are running, back them up, and start them one at a time." | "如果其他成员没有在运行，请先备份它们，再逐台启动。",
-        choose: "Choose the history to keep. Its plan repairs the servers; what it loses can be restored from the exports."
-            | "选择要保留的历史。对应的方案会修复服务器；它丢失的内容可以从导出的文件中恢复。",
         verify: "Verify the result: on every server, “echo srvr | nc HOST PORT” must show a Mode and “Node count: {count}”. That counts the root twice, and changes once clients write or sessions expire."
             | "验证结果：在每台服务器上，“echo srvr | nc HOST PORT”都必须显示 Mode 和“Node count: {count}”。这个数把根节点算了两次；客户端写入或会话过期后它会变化。",
-        verify_backup: "Verify the backup of {server}." | "验证 {server} 的备份。",
-        restore: "Restore {server}." | "恢复 {server}。",
-        on: "{server}: {step}" | "{server}：{step}",
         znodes: " That affects {count:1 znode|# znodes}: {paths}." | "有 {count} 个 znode 受到影响：{paths}。",
         unreadable: " No file has a whole record of {count:1 lost transaction|# lost transactions}, so any znode that {count:it|they} changed may be wrong."
             | "其中 {count} 个事务在任何文件中都没有完整的记录，它们修改过的任何 znode 都可能不正确。",
         and_more: "{list} and {count} more" | "{list} 等（另有 {count} 个）",
-        extract: "Keep {name} as a backup, and unpack it." | "保留 {name} 作为备份，然后解压。",
-        back_up: "Stop {server}, and back up its files. Go on only if that worked." | "停止 {server}，备份它的文件。备份成功后再继续。",
-        await_quorum: "Make sure that the other servers form a quorum that includes {other}: zkServer.sh status must show {other} as leader or follower. Without {other}, a quorum could discard transactions."
-            | "确认其他服务器已组成法定人数，并且其中有 {other}：zkServer.sh status 必须显示 {other} 是 leader 或 follower。缺少 {other} 的法定人数可能会丢弃事务。",
-        empty: "Empty {server}: move its logs, snapshots and epoch files to the backup." | "清空 {server}：把它的日志、快照和纪元文件移到备份中。",
-        take_over: "Copy the files that {other} starts from to {server}." | "把 {other} 启动所需的文件复制给 {server}。",
-        move_aside: "Move {name} out of the folder." | "把 {name} 移出文件夹。",
-        rename: "Rename {name} to {to}." | "把 {name} 改名为 {to}。",
-        copy: "Copy {path}." | "复制 {path}。",
-        unpack: "Unpack {name}." | "解压 {name}。",
-        mend_header: "Restore the header of {name}." | "恢复 {name} 的文件头。",
-        mend: "Restore the record {zxid} in {name}. Its checksum shows what was changed; zkTxnLogToolkit -r would not undo that."
-            | "恢复 {name} 中的记录 {zxid}。校验和表明了哪里被改动；zkTxnLogToolkit -r 不会撤销这处改动。",
-        recover: "Let ZooKeeper’s toolkit accept the damaged records of {name}, and put its result in place of the log. The records keep their damaged content."
-            | "用 ZooKeeper 的工具让 {name} 中损坏的记录通过校验，并用它的输出替换该日志。这些记录的内容仍然是损坏的。",
-        cut: "Cut off the damaged end of {name}." | "截去 {name} 损坏的末尾。",
-        assemble: "Write {name} again without its damaged parts." | "去掉损坏的部分，重写 {name}。",
-        assemble_from: "Write {name} anew, with {ranges} from another file." | "重新写出 {name}，其中的 {ranges} 取自别的文件。",
-        write_epoch: "Write {epoch} into {name}." | "把 {epoch} 写入 {name}。",
         raise_max_buffer: "Add -Djute.maxbuffer={bytes} to the Java options of all servers, and of the clients that read the large znode."
             | "在所有服务器以及要读取这个大 znode 的客户端的 Java 选项中加上 -Djute.maxbuffer={bytes}。",
-        trust_empty: "Set snapshot.trust.empty=true on each server until it has written a snapshot. That is safe here, because the logs go back to the first start."
-            | "在每台服务器上设置 snapshot.trust.empty=true，直到它写出快照为止。日志可以追溯到首次启动，所以这样做是安全的。",
-        start: "Start {server}." | "启动 {server}。",
     }
 }
 

@@ -2,28 +2,16 @@
 //!
 //! A folder with logs and snapshots is one server. With `dataLogDir`, a server has one folder of logs and one of
 //! snapshots, and the two most similar paths belong together. A folder with only `myid` or epochs is a blank server.
+//! All this is only a guess, so the operator can state each server's folders instead.
 
+mod naming;
+mod stated;
+
+use crate::ReadError;
 use crate::intake::{LogHead, Role};
-use crate::names::{DATA_FOLDER, file_name, folder, is_backup, is_data_folder, is_dated, join};
+use crate::names::{DATA_FOLDER, folder, is_backup, is_data_folder, is_dated, is_set_aside, is_within, join};
+use naming::{names, with_names};
 use std::collections::{BTreeMap, BTreeSet};
-
-/// Folder names that say what a folder holds, and so cannot name a server.
-const GENERIC_NAMES: &[&str] = &[
-    "",
-    ".",
-    "..",
-    "version-2",
-    "data",
-    "datadir",
-    "datalog",
-    "datalogdir",
-    "log",
-    "logs",
-    "txlog",
-    "txnlog",
-    "snapshots",
-];
-const DEFAULT_NAME: &str = "server";
 
 /// One server's files, as indices into the list of all files.
 #[derive(Default)]
@@ -37,6 +25,9 @@ pub(crate) struct ServerFiles {
     pub snapshots: Vec<usize>,
     pub epochs: BTreeMap<&'static str, usize>,
     pub my_id: Option<u64>,
+    pub is_backup: bool,
+    /// Whether the operator has said that these folders make up a server.
+    pub is_stated: bool,
 }
 
 impl ServerFiles {
@@ -47,6 +38,10 @@ impl ServerFiles {
     fn has_data(&self) -> bool {
         !self.logs.is_empty() || !self.snapshots.is_empty()
     }
+
+    fn has_only_logs(&self) -> bool {
+        self.has_data() && self.snapshots.is_empty() && self.epochs.is_empty()
+    }
 }
 
 /// A server's files, and the folder names that could name it.
@@ -55,29 +50,56 @@ type Folders<'a> = BTreeMap<&'a str, ServerFiles>;
 
 /// Returns the servers in order of name. `root` is the path of the folder that holds the files, and
 /// `inputs` are the folders below it that the user named. `ids` has the number in each `myid`, by its index.
+/// `members` are the folders of each server, if the operator has stated them.
 pub(crate) fn servers<'a>(
     root: &str,
     inputs: &[&str],
     files: impl Iterator<Item = (&'a str, Role)> + Clone,
     ids: &BTreeMap<usize, u64>,
-) -> Vec<ServerFiles> {
+    members: &[Vec<String>],
+) -> Result<Vec<ServerFiles>, ReadError> {
     let ids = files.clone().enumerate().filter_map(|(index, (path, _))| Some((folder(path), *ids.get(&index)?)));
     let ids: BTreeMap<&str, u64> = ids.collect();
     let mut folders = by_folder(files.clone(), &ids);
     if !folders.values().any(ServerFiles::has_data) {
-        return Vec::new();
+        return Ok(Vec::new());
     }
-    add_blank(&mut folders, files.filter(|(_, role)| *role == Role::Folder).map(|(path, _)| folder(path)), &ids);
-    let mut servers = pair(&mut folders, |_, _, files| files.logs.is_empty());
+    let listed = files.filter(|(_, role)| *role == Role::Folder).map(|(path, _)| folder(path));
+    let empty: BTreeSet<&str> = listed.filter(|path| !folders.contains_key(path)).collect();
+    add_blank(&mut folders, &empty, &ids, inputs);
+    let stated = members.iter().map(|paths| stated::take(paths, &mut folders, &empty));
+    let mut servers = stated.collect::<Result<Vec<_>, _>>()?;
+    servers.extend(pair(&mut folders, |_, _, files| files.logs.is_empty()));
     servers.extend(pair(&mut folders, has_left_logs_behind));
-    servers.extend(folders.into_iter().map(|(path, files)| (names(path).collect(), files)));
-    infer_log_folders(&mut servers);
-    with_names(root, inputs, servers)
+    let others = folders.into_iter().filter(|(_, files)| members.is_empty() || files.has_data());
+    servers.extend(others.map(|(path, files)| (names(path).collect(), files)));
+    find_empty_log_folders(&mut servers, &empty);
+    mark_backups(&mut servers);
+    Ok(with_names(root, inputs, servers))
 }
 
-/// A server without logs does not show its `dataLogDir`, and ZooKeeper refuses logs in `dataDir`. So it gets the folder
-/// that corresponds to another server's.
-fn infer_log_folders(servers: &mut [Named<'_>]) {
+/// A folder is a backup if its name says so, unless all do. A date says so only beside a folder with the same `myid`.
+fn mark_backups(servers: &mut [Named<'_>]) {
+    let all = || servers.iter().map(|(_, files)| files);
+    let says = |files: &ServerFiles, test: fn(&str) -> bool| {
+        let is_own = |name: &&str| all().any(|other| names(&other.folder).all(|other| other != *name));
+        names(&files.folder).filter(|name| test(name)).any(|name| is_own(&name))
+    };
+    let has_twin = |files: &ServerFiles| {
+        let mut twins = all().filter(|other| other.my_id.is_some() && other.my_id == files.my_id);
+        twins.any(|other| !says(other, is_dated) && !says(other, is_backup))
+    };
+    let rules: [&dyn Fn(&ServerFiles) -> bool; 3] = [
+        &|files| !files.is_stated,
+        &|files| is_set_aside(&files.folder) || says(files, is_backup) || (says(files, is_dated) && has_twin(files)),
+        &|files| is_set_aside(&files.folder),
+    ];
+    let marks = rules.iter().map(|rule| Vec::from_iter(all().map(rule))).find(|marks| marks.contains(&false));
+    servers.iter_mut().zip(marks.unwrap_or_default()).for_each(|((_, files), mark)| files.is_backup = mark);
+}
+
+/// Gives a server without logs the empty folder that corresponds to another server's `dataLogDir`.
+fn find_empty_log_folders(servers: &mut [Named<'_>], empty: &BTreeSet<&str>) {
     let words = |path: &str| Vec::from_iter(path.split_inclusive(['/', '-', '_', '.']).map(str::to_owned));
     let models = servers.iter().map(|(_, files)| files).filter(|files| files.folder != files.log_folder);
     let Some((data, logs)) = models.map(|files| (words(&files.folder), words(&files.log_folder))).next() else {
@@ -90,16 +112,17 @@ fn infer_log_folders(servers: &mut [Named<'_>]) {
             && own.len() == data.len()
             && logs.contains(theirs)
         {
-            files.log_folder = logs.iter().map(|word| if word == theirs { ours.as_str() } else { word }).collect();
+            let path: String = logs.iter().map(|word| if word == theirs { ours.as_str() } else { word }).collect();
+            if empty.contains(path.as_str()) {
+                files.log_folder = path;
+            }
         }
     }
 }
 
 /// Takes each folder of logs, and the folder that `may_be_its` `dataDir` and is most similar.
 fn pair<'a>(folders: &mut Folders<'a>, may_be_its: fn(&ServerFiles, &str, &ServerFiles) -> bool) -> Vec<Named<'a>> {
-    let has_only_logs = |files: &ServerFiles| files.has_data() && files.snapshots.is_empty() && files.epochs.is_empty();
-    let log_folders: Vec<&str> =
-        folders.iter().filter(|(_, files)| has_only_logs(files)).map(|(path, _)| *path).collect();
+    let log_folders = Vec::from_iter(folders.iter().filter(|(_, files)| files.has_only_logs()).map(|(path, _)| *path));
     let mut servers = Vec::new();
     for &log_folder in &log_folders {
         let Some(logs) = folders.get(log_folder) else { continue };
@@ -109,14 +132,19 @@ fn pair<'a>(folders: &mut Folders<'a>, may_be_its: fn(&ServerFiles, &str, &Serve
         let candidates = folders.iter().filter(|(path, files)| fits(path, files)).map(|(path, _)| *path);
         let is_mutual = |other: &&str| partner(other, log_folders.iter().copied()) == Some(log_folder);
         let Some(other) = partner(log_folder, candidates).filter(is_mutual) else { continue };
-        let Some((logs, mut files)) = folders.remove(log_folder).zip(folders.remove(other)) else { continue };
-        let shared: Vec<&str> = names(other).filter(|name| names(log_folder).any(|other| other == *name)).collect();
-        let names = if shared.is_empty() { names(other).collect() } else { shared };
-        files.logs.extend(logs.logs);
-        files.logs.sort_by_key(|(_, head)| head.first);
-        servers.push((names, ServerFiles { log_folder: logs.log_folder, ..files }));
+        let both = folders.remove_entry(other).zip(folders.remove_entry(log_folder));
+        servers.extend(both.map(|(data, logs)| with_logs(data, logs)));
     }
     servers
+}
+
+/// Joins a `dataDir` and a `dataLogDir`.
+fn with_logs<'a>((path, mut files): (&'a str, ServerFiles), (log_path, logs): (&str, ServerFiles)) -> Named<'a> {
+    let is_shared = |name: &&str| is_backup(name) || names(log_path).any(|other| other == *name);
+    let shared: Vec<&str> = names(path).filter(is_shared).collect();
+    files.logs.extend(logs.logs);
+    files.logs.sort_by_key(|(_, head)| head.first);
+    (if shared.is_empty() { names(path).collect() } else { shared }, ServerFiles { log_folder: logs.folder, ..files })
 }
 
 /// Whether a `dataDir` still has the logs from before `dataLogDir` was set. The two paths then differ only in names
@@ -133,7 +161,7 @@ fn has_left_logs_behind(logs: &ServerFiles, path: &str, files: &ServerFiles) -> 
 
 /// ZooKeeper keeps `myid` beside `version-2`.
 fn id_of(path: &str, ids: &BTreeMap<&str, u64>) -> Option<u64> {
-    ids.get(path).or(ids.get(folder(path)).filter(|_| file_name(path).contains(DATA_FOLDER))).copied()
+    ids.get(path).or(ids.get(folder(path))).copied()
 }
 
 fn by_folder<'a>(files: impl Iterator<Item = (&'a str, Role)>, ids: &BTreeMap<&str, u64>) -> Folders<'a> {
@@ -155,29 +183,30 @@ fn by_folder<'a>(files: impl Iterator<Item = (&'a str, Role)>, ids: &BTreeMap<&s
     folders
 }
 
-/// Adds the servers without any data file. Such a server shows as a `myid` that no other server has, or as an empty
-/// `version-2` whose path differs from another server's only in a number.
-fn add_blank<'a>(folders: &mut Folders<'a>, empty: impl Iterator<Item = &'a str>, ids: &BTreeMap<&'a str, u64>) {
+/// Adds the servers without any data file. Such a server shows as a `myid` without `version-2`, as a `version-2` that
+/// was renamed, or as an empty one whose path differs from another server's only in a number.
+fn add_blank<'a>(folders: &mut Folders<'a>, empty: &BTreeSet<&'a str>, ids: &BTreeMap<&'a str, u64>, inputs: &[&str]) {
     let letters = |path: &str| path.replace(|letter: char| letter.is_ascii_digit(), "");
-    let data_dirs: BTreeSet<String> =
-        folders.iter().filter(|(_, files)| !files.snapshots.is_empty()).map(|(path, _)| letters(path)).collect();
-    let is_live = |path: &str| !names(path).any(|name| is_backup(name) || is_dated(name));
-    for path in empty.filter(|path| data_dirs.contains(&letters(path))) {
-        folders.entry(path).or_insert_with(|| ServerFiles::new(path, id_of(path, ids)));
+    let data_dirs = Vec::from_iter(folders.iter().filter(|(_, one)| !one.snapshots.is_empty()).map(|(path, _)| *path));
+    let forms: BTreeSet<String> = data_dirs.iter().map(|path| letters(path)).collect();
+    for path in empty.iter().filter(|path| forms.contains(&letters(path))) {
+        folders.insert(path, ServerFiles::new(path, id_of(path, ids)));
     }
-    for (&path, &id) in ids {
-        let is_taken = |(other, files): (&&str, &ServerFiles)| {
-            [*other, folder(other)].contains(&path) || (is_live(other) && files.my_id == Some(id))
+    let is_alone = |path: &str| data_dirs.iter().filter(|other| folder(other) == folder(path)).count() == 1;
+    let renamed = data_dirs.iter().filter(|path| is_set_aside(path) && is_alone(path) && !inputs.contains(path));
+    for path in renamed.map(|path| folder(path)).chain(ids.keys().copied()) {
+        let (own, id) = (join(path, DATA_FOLDER), ids.get(path).copied());
+        let is_its = |files: &ServerFiles| match files.folder.strip_prefix(path) {
+            _ if !is_within(&files.folder, path) => false,
+            // A folder such as `data` may hold the files. Any other name beside `myid` is a renamed `version-2`.
+            Some(rest) if folder(&files.folder) == path || files.folder == path => names(rest).next().is_none(),
+            rest => id.is_some() && files.my_id == id && !names(rest.unwrap_or_default()).any(is_backup),
         };
         let is_setting = path.split('/').any(|name| ["conf", "config", "etc"].contains(&name));
-        if !is_setting && !folders.iter().any(is_taken) {
-            folders.insert(path, ServerFiles::new(&join(path, DATA_FOLDER), Some(id)));
+        if !is_setting && !folders.values().any(is_its) {
+            folders.insert(path, ServerFiles::new(&own, id));
         }
     }
-}
-
-fn names(folder: &str) -> impl DoubleEndedIterator<Item = &str> {
-    folder.split(['/', '\\']).filter(|name| !GENERIC_NAMES.iter().any(|generic| name.eq_ignore_ascii_case(generic)))
 }
 
 /// Picks the candidate whose path is most similar, if one fits better than all others.
@@ -187,57 +216,14 @@ fn partner<'a>(own: &str, candidates: impl Iterator<Item = &'a str>) -> Option<&
     let similarity = |other: &'a str| {
         let (other_digits, other_letters) = split(other);
         let shared = names(other).filter(|name| names(own).any(|other| other == *name)).count();
-        // Folders that differ only in a number are different servers.
-        (letters != other_letters).then_some(((shared, digits == other_digits), other))
+        // Folders that differ only in a number are different servers. A backup never goes with a live folder.
+        let is_alike = names(own).any(is_backup) == names(other).any(is_backup);
+        (letters != other_letters && is_alike).then_some(((shared, digits == other_digits), other))
     };
     let mut ranked: Vec<_> = candidates.filter_map(similarity).collect();
     ranked.sort_unstable();
     let (best, folder) = ranked.pop()?;
     ranked.last().is_none_or(|(second, _)| *second < best).then_some(folder)
-}
-
-/// Names the servers after the inputs if that tells them apart, and otherwise after their whole paths.
-fn with_names(root: &str, inputs: &[&str], servers: Vec<Named<'_>>) -> Vec<ServerFiles> {
-    let long = distinct_names(&servers.iter().map(|(names, _)| &names[..]).collect::<Vec<_>>());
-    let short = distinct_names(&servers.iter().map(|server| from_input(server, inputs)).collect::<Vec<_>>());
-    let is_short_enough = short.iter().flatten().collect::<BTreeSet<_>>().len() == servers.len();
-    let default = names(root).next_back().unwrap_or(DEFAULT_NAME);
-    let mut named: BTreeMap<String, ServerFiles> = BTreeMap::new();
-    for ((_, files), (long, short)) in servers.into_iter().zip(long.into_iter().zip(short)) {
-        // The advice goes by the name to tell a backup from a server.
-        let base = if is_short_enough && !long.as_deref().is_some_and(is_backup) { short } else { long };
-        let base = base.unwrap_or_else(|| default.to_owned());
-        let mut numbered = (1..).map(|number| if number == 1 { base.clone() } else { format!("{base} ({number})") });
-        let name = numbered.find(|name| !named.contains_key(name)).unwrap_or_default();
-        named.insert(name.clone(), ServerFiles { name, ..files });
-    }
-    named.into_values().collect()
-}
-
-/// Leaves out the names of the folders above the input that holds the server.
-fn from_input<'a>((all, files): &'a Named<'a>, inputs: &[&str]) -> &'a [&'a str] {
-    let holds = |input: &&&str| {
-        input.is_empty()
-            || files.folder.strip_prefix(**input).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
-    };
-    let mut above = names(inputs.iter().filter(holds).min().copied().unwrap_or_default());
-    let count = all.iter().take_while(|name| above.any(|other| other == **name)).count();
-    &all[count.saturating_sub(1)..]
-}
-
-/// Names each path after the first folder that the others do not share.
-fn distinct_names(paths: &[&[&str]]) -> Vec<Option<String>> {
-    let is_common = |depth: &usize| {
-        let names: BTreeSet<_> = paths.iter().map(|names| names.get(*depth)).collect();
-        paths.len() > 1 && names.len() == 1 && !names.contains(&None)
-    };
-    let depth = (0..).take_while(is_common).count();
-    let name = |names: &&[&str]| {
-        let first = names.get(depth)?;
-        let is_unique = paths.iter().filter(|other| other.get(depth) == Some(first)).count() == 1;
-        Some(if is_unique { (*first).to_owned() } else { names[depth..].join("/") })
-    };
-    paths.iter().map(name).collect()
 }
 
 #[cfg(test)]
@@ -258,7 +244,12 @@ mod tests {
         };
         let files = paths.split(' ').map(|path| (path, role(path)));
         let server = |files: ServerFiles| format!("{} {}+{}", files.name, files.logs.len(), files.snapshots.len());
-        servers(root, inputs, files, &BTreeMap::new()).into_iter().map(server).collect::<Vec<_>>().join(", ")
+        servers(root, inputs, files, &BTreeMap::new(), &[])
+            .into_iter()
+            .flatten()
+            .map(server)
+            .collect::<Vec<_>>()
+            .join(", ")
     }
 
     #[test]

@@ -1,0 +1,104 @@
+//! Writes a tree as a complete data folder: one snapshot and the two epoch files.
+//!
+//! The snapshot is named after the start of a new epoch. A server therefore ignores any older log that it still finds,
+//! and a server that was left out gets the whole tree from the leader.
+
+use crate::format::snapshot::{self, Contents};
+use crate::names::{ACCEPTED_EPOCH, CURRENT_EPOCH, DATA_FOLDER, SNAPSHOT, join};
+use crate::tree::OPEN_ACL;
+use crate::writer::Bytes;
+use crate::{Server, SessionId, StepId, TreeAt, Zxid};
+use std::collections::BTreeMap;
+use std::{fmt, io};
+
+/// The timeout of a session whose beginning no file shows, in milliseconds. It is zkCli's.
+const USUAL_TIMEOUT: i32 = 30_000;
+/// The number that stands for the open ACL in a snapshot.
+const OPEN: u64 = u64::MAX;
+
+/// The folder that a restore gives to every server.
+#[derive(Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct RepairedFolder {
+    /// The paths and contents of the files. Each path starts with `version-2/`.
+    pub files: Vec<(String, Vec<u8>)>,
+}
+
+impl fmt::Debug for RepairedFolder {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.debug_list().entries(self.files.iter().map(|(path, _)| path)).finish()
+    }
+}
+
+pub(crate) fn snapshot_path(epoch: u32) -> String {
+    join(DATA_FOLDER, &format!("{SNAPSHOT}.{:x}", Zxid::new(epoch, 0).0))
+}
+
+impl RepairedFolder {
+    /// `tree` is the server's tree after `step`. Returns `None` unless the snapshot reads back as that tree.
+    pub(crate) fn new(server: &Server, step: StepId, tree: &TreeAt<'_>, epoch: u32) -> Option<Self> {
+        let sessions = open_sessions(server, step, tree);
+        let bytes = write(tree, &sessions);
+        let epochs = [CURRENT_EPOCH, ACCEPTED_EPOCH].map(|name| (join(DATA_FOLDER, name), epoch.to_string().into()));
+        reads_back(&bytes, tree, &sessions)
+            .then(|| Self { files: [(snapshot_path(epoch), bytes)].into_iter().chain(epochs).collect() })
+    }
+
+    /// Returns a `.tar.gz` archive that unpacks to a folder with this name.
+    ///
+    /// # Errors
+    /// A tar archive cannot hold that name.
+    pub fn archive(&self, folder: &str) -> io::Result<Vec<u8>> {
+        let mut archive = tar::Builder::new(flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast()));
+        for (path, bytes) in &self.files {
+            let mut header = tar::Header::new_ustar();
+            header.set_size(bytes.len() as u64);
+            header.set_mode(0o644);
+            // GNU tar warns about a file from the first second of 1970.
+            header.set_mtime(86_400);
+            archive.append_data(&mut header, join(folder, path), &bytes[..])?;
+        }
+        archive.into_inner()?.finish()
+    }
+}
+
+/// Every ephemeral znode needs its session. Otherwise only the leader would delete it, without a transaction.
+fn open_sessions(server: &Server, step: StepId, tree: &TreeAt<'_>) -> Vec<(SessionId, i32)> {
+    let owners = tree.nodes().filter_map(|node| tree.get(node)?.stat.session());
+    let mut sessions: BTreeMap<SessionId, i32> = owners.map(|owner| (owner, USUAL_TIMEOUT)).collect();
+    let open = server.sessions().iter().filter(|session| {
+        session.begin.is_none_or(|begin| begin <= step) && session.ending.step().is_none_or(|end| end > step)
+    });
+    sessions.extend(open.filter_map(|session| Some((session.id, session.timeout?))));
+    sessions.into_iter().collect()
+}
+
+/// Uses the format of release 3.4, without a digest. Every later release reads that, whatever its settings are.
+fn write(tree: &TreeAt<'_>, sessions: &[(SessionId, i32)]) -> Vec<u8> {
+    let znodes = || tree.nodes().filter_map(|node| Some((node, tree.get(node)?)));
+    let mut acls: BTreeMap<&[u8], u64> = BTreeMap::new();
+    for (_, znode) in znodes().filter(|(_, znode)| znode.acl != OPEN_ACL) {
+        let number = acls.len() as u64 + 1;
+        acls.entry(znode.acl).or_insert(number);
+    }
+    let header = Bytes::snapshot_header(sessions.iter().copied()).count(acls.len());
+    let (mut bytes, mut path) = (acls.iter().fold(header, |bytes, (acl, number)| bytes.long(*number).raw(acl)), vec![]);
+    for (node, znode) in znodes() {
+        tree.paths().write_path(node, &mut path);
+        bytes = bytes.znode(&path, znode.data.as_deref(), acls.get(znode.acl).copied().unwrap_or(OPEN), znode.stat);
+    }
+    bytes.raw(snapshot::END).seal().0
+}
+
+fn reads_back(bytes: &[u8], tree: &TreeAt<'_>, sessions: &[(SessionId, i32)]) -> bool {
+    let Ok(contents) = Contents::check(bytes, None) else { return false };
+    let acls: BTreeMap<u64, &[u8]> = contents.acls.iter().map(|(number, at)| (*number, &bytes[at.clone()])).collect();
+    let mut path = Vec::new();
+    let are_equal = contents.nodes(bytes).zip(tree.nodes()).all(|(stored, node)| {
+        tree.paths().write_path(node, &mut path);
+        let acl = acls.get(&stored.acl_number).copied().unwrap_or(OPEN_ACL);
+        let read = (stored.path, stored.data, acl, &stored.stat);
+        tree.get(node).is_some_and(|znode| read == (&path[..], znode.data.as_deref(), znode.acl, znode.stat))
+    });
+    are_equal && contents.node_count == tree.nodes().count() && contents.node_count > 0 && contents.sessions == sessions
+}
