@@ -12,11 +12,10 @@
 (() => {
   "use strict";
 
-  const { load, loadRest, settled, module, missing } = globalThis.paxosLoader;
+  const { load, loadRest, settled, module, askToReloadIfOutdated } = globalThis.paxosLoader;
   const page = document.documentElement;
   const root = document.getElementById("paxos-app");
   const embedded = root.hasAttribute("data-embed");
-  const isRelease = missing().includes("page");
   let link = location.hash;
   let dead = false;
 
@@ -44,8 +43,7 @@
       if (embedded) return await prepareForPaper();
       if (navigator.connection?.saveData) return;
       await loadRest();
-      // A page inside another site's frame installs nothing.
-      if (isRelease && parent === self && navigator.serviceWorker) (await module("offline.js")).install().catch(() => {});
+      if (navigator.serviceWorker) (await module("offline.js")).install();
     } catch {
       // An action that needs the missing file reports the failure.
       setTimeout(loadAhead, 30_000);
@@ -81,8 +79,12 @@
     if (!dead) link = hash === "" || hash.startsWith("#") ? hash : `#${hash}`;
   };
   globalThis.paxosCheck = (message, report) => {
+    const hear = (news) => {
+      if (news.kind === "unloaded") askToReloadIfOutdated();
+      report(news);
+    };
     module("checker.js").then(
-      (found) => found.receive(message, report),
+      (found) => found.receive(message, hear),
       () => message.op === "start" && report({ id: message.id, kind: "unloaded" }),
     );
   };

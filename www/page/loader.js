@@ -22,7 +22,7 @@
 
   /** The GIF's encoder never counts as missing, so that only `loadGif` fetches it. */
   const missing = new Set(Object.keys(PARTS).filter((name) => name !== "gif"));
-  const loadGif = async () => PARTS.gif && part("gif");
+  const loadGif = async () => PARTS.gif && part("gif").catch(failWithCheck);
   /** The bytes of each part that have arrived. @type {Record<string, number>} */
   const received = {};
   /** The parts that the progress bar counts. @type {Set<string>} */
@@ -68,7 +68,8 @@
     });
   }
 
-  const module = once((path, attempt) => unlessStalled(import(address(path, attempt))));
+  /** A module of another build refuses to run (crates/xtask/src/site/stamp.rs). */
+  const module = once((path, attempt) => unlessStalled(import(address(path, attempt))).catch(failWithCheck));
 
   const style = once((path, attempt) => unlessStalled(new Promise((resolve, reject) => {
     const sheet = Object.assign(document.createElement("link"), { rel: "stylesheet", href: address(path, attempt) });
@@ -97,7 +98,10 @@
     // Browsers refuse to stream any other content type, even this one with a parameter such as a charset.
     const canStream = response.headers.get("content-type") === "application/wasm";
     const result = canStream ? WebAssembly.compileStreaming(response) : response.arrayBuffer().then(WebAssembly.compile);
-    return (await Promise.all([result, count()]))[0];
+    const [code] = await Promise.all([result, count()]);
+    // Unlike the parts, the runtime would link with any build.
+    if (name === "runtime" && PARTS.runtime.bytes && received.runtime !== PARTS.runtime.bytes) throw new WebAssembly.LinkError(url);
+    return code;
   }
 
   /** @param {string} name @param {number} bytes */
@@ -170,11 +174,10 @@
 
   /** Resolves when it is time for another attempt. @param {boolean} isOfAnotherBuild */
   function explainFailure(isOfAnotherBuild) {
-    const [failed, offline, outdated] = ["#paxos-failed", ".is-offline", ".is-replaced"].map(inBox);
-    const offerReload = () => ([offline.hidden, outdated.hidden] = [true, false]);
+    const failed = inBox("#paxos-failed");
     [box.hidden, failed.hidden] = [isDismissed, false];
-    if (isOfAnotherBuild) offerReload();
-    else servesAnotherBuild().then((does) => does && offerReload(), () => {});
+    if (isOfAnotherBuild) askToReload();
+    else askToReloadIfOutdated();
     Reflect.get(globalThis, "paxosTell")?.("unloaded");
     return new Promise((resolve) => {
       addEventListener("online", resolve, { once: true });
@@ -183,9 +186,25 @@
     });
   }
 
+  function askToReload() {
+    box.hidden = inBox("#paxos-failed").hidden = inBox(".is-replaced").hidden = isDismissed = false;
+    inBox(".is-offline").hidden = true;
+  }
+
+  const askToReloadIfOutdated = () => servesAnotherBuild().then((does) => does && askToReload(), () => {});
+
+  /** @param {unknown} error @returns {never} */
+  function failWithCheck(error) {
+    askToReloadIfOutdated();
+    throw error;
+  }
+
   async function servesAnotherBuild() {
-    const page = await (await fetch(location.href, { cache: "no-store" })).text();
-    return page.includes("loader.js?v=") && !page.includes(`loader.js${script.search}`);
+    const response = await fetch(location.href, { cache: "no-store" });
+    const page = await response.text();
+    // Without HTTPS, a network's login page can answer in place of the host.
+    const isFromHost = page.includes("loader.js?v=") || (isSecureContext && (response.ok || response.status === 404));
+    return isFromHost && !page.includes(`loader.js${script.search}`);
   }
 
   /** Resolves once nobody waits. */
@@ -204,5 +223,5 @@
 
   inBox("[name=hide]").addEventListener("click", () => (box.hidden = isDismissed = true));
   inBox("[name=reload]").addEventListener("click", () => location.reload());
-  Reflect.set(globalThis, "paxosLoader", { load, loadGif, loadQuietly, loadRest, settled, module, missing: () => [...missing].join(" ") });
+  Reflect.set(globalThis, "paxosLoader", { load, loadGif, loadQuietly, loadRest, settled, module, askToReloadIfOutdated, missing: () => [...missing].join(" ") });
 })();

@@ -1,94 +1,155 @@
 // @ts-check
 // The service worker, which lets the page work without a network. The build moves it to the top folder, and fills in
-// the list of its files.
+// the list of its files. A debug build lists none, so its worker only removes that of an earlier release.
 //
-// Each build has its own cache, and a page asks for every file by the id of its own build (?v=…). A static host ignores
-// that id and sends whatever it has now, so all code must match the hash that its build recorded.
+// Pages come from the host while it answers. A page asks for its other files by the id of its own build (?v=…), and
+// each build has its own cache. Storage can fail at any time, and the network then does all the work.
 
 /** @type {{ id: string, hashes: Record<string, string> }} */
 const BUILD = JSON.parse("__FILES__");
-const PAGE = "index.html";
+const FILES = Object.keys(BUILD.hashes);
+/** Tells this script from whatever else the host may send in its place, so it must never change. */
+const SIGNATURE = "the service worker of Paxos Playground";
+/** How long a page waits for the host before it takes the stored copy. */
+const PATIENCE_MILLISECONDS = 3000;
+/** Other people's pages load these scripts, with any query that they like. */
+const PUBLIC = ["www/paxos.js", "www/embed.js", "www/blocks.js"];
 
 /** @type {any} The types of a window and of a worker cannot be loaded together. */
 const worker = globalThis;
 const home = new URL("./", worker.location.href).href;
 /** Other sites may share this origin. @param {string} id */
 const cacheName = (id) => `paxos ${home} ${id}`;
-
 /** @param {string} file */
-async function download(file) {
-  // Some hosts add markup to pages and recompress pictures, so their hashes would not match.
-  const response = await (/\.(js|css|wasm)$/.test(file)
-    ? fetch(`${home}${file}?v=${BUILD.id}`, { integrity: BUILD.hashes[file], priority: "low" })
-    : fetch(file === PAGE ? home : home + file, { cache: "no-cache", priority: "low" }));
-  const namesBuild = /^[^/]+\.html$/.test(file);
-  const isOurs = response.ok && (!namesBuild || (await response.clone().text()).includes(`?v=${BUILD.id}`));
-  if (!isOurs) throw new Error(`${file} does not belong to build ${BUILD.id}`);
-  // A navigation refuses a response that was redirected.
-  const copy = () => new Response(response.clone().body, { headers: response.headers });
-  await (await caches.open(cacheName(BUILD.id))).put(home + file, copy());
-  return copy();
+const isEntryPage = (file) => /^[^/]+\.html$/.test(file);
+/** @param {Response} response */
+const isOutage = ({ status }) => status >= 500 || status === 429;
+/** @param {string} page */
+const buildOf = (page) => /\/www\/boot\.css\?v=(\w+)/.exec(page)?.[1];
+
+/** Lets overlapping calls share one result. A failure gives nothing.
+ * @template T @param {() => Promise<T>} get @returns {() => Promise<T | void>} */
+function shared(get) {
+  /** @type {Promise<T | void> | undefined} */
+  let result;
+  return () => (result ??= get().catch(() => {}).finally(() => (result = undefined)));
+}
+
+// ----- the stored builds
+
+/** Returns the ids of the stored builds besides this one, newest first. */
+async function otherBuilds() {
+  const names = (await caches.keys()).filter((name) => name.startsWith(cacheName("")) && name !== cacheName(BUILD.id));
+  return names.map((name) => name.slice(cacheName("").length)).toReversed();
 }
 
 /** @param {string} file @param {string} id */
-const storedCopy = (file, id) => caches.match(home + file, { cacheName: cacheName(id), ignoreVary: true });
+async function storedCopy(file, id) {
+  try {
+    return await caches.match(home + file, { cacheName: cacheName(id), ignoreVary: true });
+  } catch {
+    return undefined;
+  }
+}
 
-/** @param {Request} request @param {string} file @param {string} id the build that asks */
-async function respond(request, file, id) {
+/** Returns the first of these builds that is stored whole. @param {string[]} ids */
+async function firstComplete(ids) {
+  for (const id of ids) if (await storedCopy("index.html", id)) return id;
+  return undefined;
+}
+
+/** A static host ignores the id and sends what it has now, so all code must match its hash.
+ * @param {Cache} cache @param {string} file */
+async function store(cache, file) {
+  // Some hosts add markup to pages and recompress pictures, so their hashes would not match.
+  const response = await (/\.(js|css|wasm)$/.test(file)
+    ? fetch(`${home}${file}?v=${BUILD.id}`, { integrity: BUILD.hashes[file], priority: "low" })
+    : fetch(file === "index.html" ? home : home + file, { cache: "no-cache", priority: "low" }));
+  const isOurs = response.ok && (!isEntryPage(file) || buildOf(await response.clone().text()) === BUILD.id);
+  if (!isOurs) throw new Error(`${file} does not belong to build ${BUILD.id}`);
+  // A navigation refuses a response that was redirected.
+  await cache.put(home + file, new Response(response.body, { headers: response.headers }));
+}
+
+/** Stores the files that are missing. index.html comes last, and so marks a build as complete. */
+const storeBuild = shared(async () => {
+  const cache = await caches.open(cacheName(BUILD.id));
+  const stored = new Set((await cache.keys()).map(({ url }) => url));
+  const missing = FILES.filter((file) => !stored.has(home + file));
+  await Promise.all(missing.filter((file) => file !== "index.html").map((file) => store(cache, file)));
+  if (missing.includes("index.html")) await store(cache, "index.html");
+});
+
+/** Keeps one earlier build, for the tabs that still show it and in case this one cannot be stored. */
+async function dropOldBuilds() {
+  const others = await otherBuilds();
+  const kept = await firstComplete(others);
+  await Promise.all(others.filter((id) => id !== kept).map((id) => caches.delete(cacheName(id))));
+}
+
+async function retire() {
+  await worker.registration.unregister();
+  await Promise.all([BUILD.id, ...(await otherBuilds())].map((id) => caches.delete(cacheName(id))));
+}
+
+// ----- the host
+
+/** Browsers keep a worker whose script has gone, so it has to look by itself. */
+const followHost = shared(async () => {
+  const response = await fetch(worker.location.href, { cache: "no-cache", redirect: "manual" });
+  if (isOutage(response)) return;
+  const script = await response.text();
+  if (!script.includes(SIGNATURE) || FILES.length === 0) await retire();
+  else if (script.includes(`"${BUILD.id}"`)) await storeBuild();
+});
+
+const buildOnHost = shared(async () => buildOf(await (await fetch(home, { cache: "no-cache" })).text()));
+
+/** Answers with a file of this build and no other. The page asks for a reload if there is none.
+ * @param {Request} request @param {string} file @param {string} id */
+async function respondFromBuild(request, file, id) {
   const stored = await storedCopy(file, id);
   if (stored) return stored;
-  if (id === BUILD.id && file === PAGE) return download(file).catch(() => fetch(request));
-  if (id === BUILD.id) return download(file).catch(giveUp);
-  // An unknown id is that of a newer build, whose frames and lesson pages come from the network.
-  return (await caches.has(cacheName(id))) && (await isOlder(id)) ? Response.error() : fetch(request);
+  const response = await fetch(request);
+  const current = FILES.includes(file) && (await buildOnHost());
+  return current && current !== id ? Response.error() : response;
 }
 
-/**
- * The manual, the file viewer and frames cannot offer an update, so they come from the host while it answers.
- * @param {Request} request @param {string} file
- */
-function respondWithNewest(request, file) {
-  return fetch(request).catch(async () => (await storedCopy(file, BUILD.id)) ?? Response.error());
+/** Answers with what the host has now, unless it is down or slow. @param {Request} request @param {string} file */
+async function respondWithNewest(request, file) {
+  // The browser's own cache could have the page of an earlier build.
+  const fetched = request.mode === "navigate" ? fetch(request, { cache: "no-cache" }) : fetch(request);
+  const late = new Promise((resolve) => setTimeout(resolve, PATIENCE_MILLISECONDS));
+  const response = await Promise.race([fetched.catch(() => {}), late]);
+  if (response && !isOutage(response)) return response;
+  const id = await firstComplete([BUILD.id, ...(await otherBuilds().catch(() => []))]);
+  return (id && (await storedCopy(file, id))) || fetched;
 }
 
-/** The host may have a newer build, which the page then offers. */
-function giveUp() {
-  worker.registration.update().catch(() => {});
-  return Response.error();
-}
-
-/** Returns the caches of this site, oldest first. */
-async function ownCaches() {
-  return (await caches.keys()).filter((name) => name.startsWith(cacheName("")));
-}
-
-/** @param {string} id */
-async function isOlder(id) {
-  const names = await ownCaches();
-  return names.indexOf(cacheName(id)) < names.indexOf(cacheName(BUILD.id));
-}
-
-/** Keeps the previous build, because other tabs may still show it. */
-async function activate() {
-  const others = (await ownCaches()).filter((name) => name !== cacheName(BUILD.id));
-  await Promise.all(others.slice(0, -1).map((name) => caches.delete(name)));
-  await worker.clients.claim();
-}
-
-worker.addEventListener("install", (/** @type {any} */ event) => event.waitUntil(Promise.all(Object.keys(BUILD.hashes).map(download))));
-worker.addEventListener("activate", (/** @type {any} */ event) => event.waitUntil(activate()));
-worker.addEventListener("message", (/** @type {MessageEvent} */ { data, ports }) => {
-  if (data === "build") ports[0].postMessage(BUILD.id, []);
-  if (data === "take over") worker.skipWaiting();
+// A worker that waited, or failed for lack of room, would leave an older one in charge. Open tabs keep their builds.
+worker.addEventListener("install", (/** @type {any} */ event) => event.waitUntil(storeBuild().then(() => worker.skipWaiting())));
+worker.addEventListener("activate", (/** @type {any} */ event) => {
+  const tidied = FILES.length > 0 ? dropOldBuilds().finally(() => worker.clients.claim()) : retire();
+  event.waitUntil(tidied.catch(() => {}));
 });
-worker.addEventListener("fetch", (/** @type {{ request: Request, respondWith: (response: Promise<Response>) => void }} */ event) => {
-  const { request } = event;
+worker.addEventListener("message", (/** @type {any} */ event) => {
+  // The pages of earlier releases send these two. Chromium can miss the first skipWaiting if the old worker is busy.
+  if (event.data === "build") event.ports[0].postMessage(BUILD.id, []);
+  if (event.data === "take over") worker.skipWaiting();
+  if (event.data === "follow the host") event.waitUntil(followHost());
+});
+worker.addEventListener("fetch", (/** @type {any} */ event) => {
+  /** @type {Request} */
+  const request = event.request;
   const url = new URL(request.url);
   const path = url.origin + url.pathname;
-  const file = path.slice(home.length) + (path.endsWith("/") ? PAGE : "");
-  const id = request.mode === "navigate" && file === PAGE ? BUILD.id : url.searchParams.get("v");
-  const isOurs = request.method === "GET" && path.startsWith(home) && file in BUILD.hashes;
-  // With "no-store", the page asks which build the host has now.
-  const asksHost = !id && request.cache === "no-store";
-  if (isOurs && !asksHost) event.respondWith(id ? respond(request, file, id) : respondWithNewest(request, file));
+  if (request.method !== "GET" || !path.startsWith(home)) return;
+  if (request.destination === "document") event.waitUntil(followHost());
+  const file = path.slice(home.length) + (path.endsWith("/") ? "index.html" : "");
+  const isPage = request.mode === "navigate";
+  const id = isPage || PUBLIC.includes(file) ? "" : (url.searchParams.get("v") ?? "");
+  // With "no-store", a page asks which build the host has now.
+  const asksHost = !isPage && request.cache === "no-store";
+  if (/^[0-9a-f]{8}$/.test(id)) event.respondWith(respondFromBuild(request, file, id));
+  else if (FILES.includes(file) && !asksHost) event.respondWith(respondWithNewest(request, file));
 });

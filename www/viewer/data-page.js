@@ -3,6 +3,7 @@
 // worker (data-worker.js). The Rust side of these calls is in src/viewer/bridge.rs.
 
 import { loadProgram } from "./download.js";
+import { install, offerReloadIfOutdated } from "./offline.js";
 
 /** @typedef {{ path: string, file: File }} NamedFile */
 /** @typedef {{ question: string, reply: (answer?: string) => void }} Asked */
@@ -34,6 +35,8 @@ let listener = () => {};
 const channels = new Map();
 /** The latest files, for another attempt. Null is the example. @type {NamedFile[] | null} */
 let lastFiles = null;
+/** What the user has said about those files, as JSON. @type {string | undefined} */
+let lastAnswers;
 let retries = 0;
 
 /** The query names the build. A retry has its own address, so that no cache repeats a failure. */
@@ -43,8 +46,9 @@ function workerAddress() {
   return url.href;
 }
 
-/** Stops the worker and shows a new status. @param {object} status */
+/** Stops the worker and shows a new status. @param {{ kind: string, [detail: string]: unknown }} status */
 function reset(status) {
+  if (status.kind === "unloaded") void offerReloadIfOutdated();
   worker?.terminate();
   worker = null;
   opening += 1;
@@ -54,14 +58,18 @@ function reset(status) {
   listener(JSON.stringify(status));
 }
 
-/** @param {() => Promise<NamedFile[] | null>} collect Returns the files, or null for the example. */
-async function open(collect) {
+/**
+ * @param {() => Promise<NamedFile[] | null>} collect Returns the files, or null for the example.
+ * @param {string} [answers]
+ */
+async function open(collect, answers) {
   reset({ kind: "reading", done: 0 });
   const number = opening;
   try {
     const files = await collect();
     if (number !== opening) return;
     lastFiles = files;
+    lastAnswers = answers;
     const address = workerAddress();
     worker = new Worker(policy?.createScriptURL(address) ?? address, { type: "module", name: "paxos-data" });
     worker.addEventListener("message", ({ data }) => number === opening && hear(data, files === null));
@@ -70,7 +78,7 @@ async function open(collect) {
       // Once its script has arrived, the worker reports its own errors.
       if (number === opening) reset({ kind: "unloaded" });
     });
-    worker.postMessage({ files });
+    worker.postMessage({ files, answers });
   } catch (error) {
     if (number === opening) reset({ kind: "crashed", message: String(error) });
   }
@@ -168,11 +176,12 @@ Reflect.set(globalThis, "paxosData", {
   listen: (/** @type {(status: string) => void} */ newListener) => (listener = newListener),
   choose: (/** @type {boolean} */ folder) => (folder ? pickers.folder : pickers.files).click(),
   openExample: () => void open(async () => null),
+  reopen: (/** @type {string} */ answers) => void open(async () => lastFiles, answers),
   close: () => reset({ kind: "closed" }),
 
   retry() {
     retries += 1;
-    void open(async () => lastFiles);
+    void open(async () => lastFiles, lastAnswers);
   },
 
   /**
@@ -202,6 +211,7 @@ Reflect.set(globalThis, "paxosData", {
       run.free();
       done(link, "");
     } catch (error) {
+      void offerReloadIfOutdated();
       done(undefined, String(error));
     }
   },
@@ -209,6 +219,7 @@ Reflect.set(globalThis, "paxosData", {
 
 /** Shows that the program is missing, until the user asks for another attempt. */
 async function offerRetry() {
+  void offerReloadIfOutdated();
   const root = /** @type {HTMLElement} */ (document.getElementById("paxos-data"));
   const loading = [...root.children];
   const panel = Object.assign(document.createElement("main"), { className: "files-start" });
@@ -226,3 +237,4 @@ async function offerRetry() {
 }
 
 while (!(await loadProgram("data").catch(console.warn))) await offerRetry();
+install();

@@ -7,29 +7,46 @@ use super::person::{open_dialog, step_to, until_text};
 use crate::cases;
 use crate::page::Page;
 use crate::server::Fault;
-use crate::suite::{Case, Fixture};
-use anyhow::{Result, ensure};
-use serde_json::json;
+use crate::suite::{Case, Fixture, Ignored};
+use anyhow::{Context, Result, ensure};
+use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 use std::rc::Rc;
 
 pub const CASES: &[Case] = cases![
     everything_works_without_a_network,
+    the_viewer_works_offline_after_a_visit_of_its_own,
     a_new_build_is_offered_and_never_mixed_in,
-    the_released_worker_updates_to_this_build
+    a_tab_whose_build_is_gone_is_asked_to_reload,
+    a_tab_without_a_worker_is_asked_to_reload,
+    the_worker_retires_when_the_site_is_replaced,
+    the_page_loads_although_nothing_can_be_stored,
+    the_released_worker_updates_to_this_build,
+    a_debug_build_removes_the_released_worker,
 ];
 
 /// The folder that [`Fixture::site`] serves. The probe lies outside it.
 const FOLDER: &str = "/some/where/";
 const BUILD: &str = "return document.querySelector('script[src*=shell]').src.split('?v=')[1]";
-const HAS_NEXT_EDITOR: &str = "return window.isNextEditor === true";
+/// The ids of later builds.
+const SECOND: &str = "22222222";
+const THIRD: &str = "33333333";
+const EDITOR: &str = "return window.editorOf ?? 'first'";
+const HAS_WORKER: &str = "return !!navigator.serviceWorker.controller";
+const IS_RETIRED: &str =
+    "return Promise.all([navigator.serviceWorker.getRegistrations(), caches.keys()]).then((all) => !all.flat().length)";
+
+fn allow_worker(fixture: &Fixture) -> Result<()> {
+    ensure!(build_of(fixture)?["hashes"] != json!({}), Ignored("only a release build is stored for offline use"));
+    fixture.site.allow_service_worker();
+    Ok(())
+}
 
 /// Opens the page, and waits until the service worker has stored it.
 async fn visit(fixture: &Fixture) -> Result<Rc<Page>> {
-    fixture.needs_split_build()?;
-    fixture.site.allow_service_worker();
+    allow_worker(fixture)?;
     let page = fixture.open("").await?;
-    page.until("the service worker has taken over", "return !!navigator.serviceWorker.controller").await?;
+    page.until("the service worker has taken over", HAS_WORKER).await?;
     Ok(page)
 }
 
@@ -81,55 +98,103 @@ async fn play_a_script_lesson_and_a_level(fixture: &Fixture, page: &Page) -> Res
     until_verdict(page, "Two leaders after").await
 }
 
+async fn the_viewer_works_offline_after_a_visit_of_its_own(fixture: Fixture) -> Result<()> {
+    allow_worker(&fixture)?;
+    let page = fixture.open("data.html").await?;
+    page.until("the service worker has taken over", HAS_WORKER).await?;
+    fixture.site.fail(FOLDER, Fault::Cut);
+    reload(&page).await?;
+    page.click("button", "Try an example").await?;
+    page.find("button", "Mark changes since here").await?;
+    fixture.expect_no_errors(&page).await
+}
+
 async fn a_new_build_is_offered_and_never_mixed_in(fixture: Fixture) -> Result<()> {
     let page = visit(&fixture).await?;
     open_text(&page, "paxos 1\ntitle \"My run\"").await?;
-    let old = page.text_of(BUILD).await?;
-    deploy_next_build(&fixture, &old)?;
-    reload(&page).await?;
+    deploy(&fixture, SECOND, "")?;
+    page.script("dispatchEvent(new Event('online'))", vec![]).await?;
     page.says("A new version of the playground is ready.").await?;
-    until_text(&page, "the build before the update", BUILD, &old).await?;
-    // The new build waits, and the old one still has all of its own files.
+    until_worker_is(&page, SECOND).await?;
+    // The old build still has all of its own files.
     fixture.site.fail(FOLDER, Fault::Cut);
     editor::open(&page).await?;
-    ensure!(page.script(HAS_NEXT_EDITOR, vec![]).await? == false, "the old build runs the new editor");
+    ensure!(page.text_of(EDITOR).await? == "first", "the old build runs the new editor");
     page.click("button", "Scenario").await?;
     page.click("button", "Reload").await?;
-    until_text(&page, "the build after the update", BUILD, "next").await?;
+    until_text(&page, "the build after the update", BUILD, SECOND).await?;
     page.says("My run").await?;
     editor::open(&page).await?;
-    ensure!(page.script(HAS_NEXT_EDITOR, vec![]).await? == true, "the new build runs the old editor");
+    ensure!(page.text_of(EDITOR).await? == SECOND, "the new build runs the old editor");
     ensure!(!page.text().await?.contains("A new version"), "the newest build is offered again");
     fixture.expect_no_errors(&page).await
 }
 
-/// Serves the same files under the id `next`. Only the editor differs.
-fn deploy_next_build(fixture: &Fixture, old: &str) -> Result<()> {
-    let read = |file: &str| std::fs::read_to_string(fixture.dist.join(file));
-    let editor = read("www/editor.js")?;
-    let next_editor = format!("{editor};window.isNextEditor = true;\n");
-    let worker = read("sw.js")?.replace(old, "next").replace(&hash(&editor), &hash(&next_editor));
-    put(fixture, "sw.js", &worker);
-    put(fixture, "www/editor.js", &next_editor);
-    for file in ["index.html", "embed.html", "data.html"] {
-        put(fixture, file, &read(file)?.replace(old, "next"));
+async fn a_tab_whose_build_is_gone_is_asked_to_reload(fixture: Fixture) -> Result<()> {
+    let page = visit(&fixture).await?;
+    for id in [SECOND, THIRD] {
+        deploy(&fixture, id, "")?;
+        until_worker_is(&page, id).await?;
+    }
+    page.click("button", "Later").await?;
+    let style =
+        format!("return fetch('www/panic.css?v={}').then(() => 'sent', () => 'refused')", page.text_of(BUILD).await?);
+    ensure!(page.text_of(&style).await? == "refused", "the worker passes on a file of another build");
+    editor_needs_reload(&page, THIRD).await
+}
+
+async fn a_tab_without_a_worker_is_asked_to_reload(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
+    deploy(&fixture, SECOND, "")?;
+    editor_needs_reload(&page, SECOND).await
+}
+
+async fn editor_needs_reload(page: &Page, newest: &str) -> Result<()> {
+    page.click("button", "Code").await?;
+    page.says("The site was updated.").await?;
+    ensure!(page.text_of(EDITOR).await? == "first", "the old build runs the new editor");
+    page.click("button", "Reload").await?;
+    until_text(page, "the build after the reload", BUILD, newest).await?;
+    until_text(page, "the editor after the reload", EDITOR, newest).await
+}
+
+async fn the_worker_retires_when_the_site_is_replaced(fixture: Fixture) -> Result<()> {
+    const OTHER: &str = "<!doctype html><head><title>Other</title></head><h1>Another project</h1>";
+    for script in [Fault::Missing, Fault::Other(OTHER.into())] {
+        let page = visit(&fixture).await?;
+        fixture.site.fail("sw.js", script);
+        put(&fixture, "index.html", OTHER);
+        reload(&page).await?;
+        page.says("Another project").await?;
+        page.until("the worker and its caches are gone", IS_RETIRED).await?;
+        fixture.site.clear_faults();
+        put(&fixture, "index.html", &read(&fixture, "index.html")?);
     }
     Ok(())
 }
 
-/// `released/sw.js` is the worker of release bec975f. Here it stores a page that does nothing but offer updates.
-async fn the_released_worker_updates_to_this_build(fixture: Fixture) -> Result<()> {
-    const PAGE: &str = "<!doctype html><html lang=en><head><title>Released</title></head><body>
-        <script type=module>import { install } from './www/offline.js?v=released'; install()</script>";
-    fixture.needs_split_build()?;
-    let read = |file: &str| std::fs::read_to_string(fixture.dist.join(file));
-    let hashes = json!({ "www/offline.js": format!("sha256-{}", hash(&read("www/offline.js")?)) });
-    let build = json!({ "id": "released", "stored": ["index.html", "www/offline.js"], "hashes": hashes });
-    put(&fixture, "sw.js", &include_str!("released/sw.js").replace("JSON.parse(\"__FILES__\")", &build.to_string()));
-    put(&fixture, "index.html", PAGE);
+async fn the_page_loads_although_nothing_can_be_stored(fixture: Fixture) -> Result<()> {
+    const FULL: &str = "Cache.prototype.put = () => Promise.reject(new DOMException('', 'QuotaExceededError'));";
+    const BROKEN: &str =
+        "for (const name of ['open', 'match', 'keys', 'delete']) caches[name] = () => Promise.reject(new Error());";
+    const CLEAR: &str = "return caches.keys().then((names) => Promise.all(names.map((name) => caches.delete(name))))";
     let page = visit(&fixture).await?;
-    for file in ["index.html", "sw.js"] {
-        put(&fixture, file, &read(file)?);
+    for (id, failure) in [(SECOND, FULL), (THIRD, BROKEN)] {
+        deploy(&fixture, id, failure)?;
+        reload(&page).await?;
+        until_worker_is(&page, id).await?;
+        page.script(CLEAR, vec![]).await?;
+        reload(&page).await?;
+        page.mounted().await?;
+        until_text(&page, "the build", BUILD, id).await?;
+    }
+    fixture.expect_no_errors(&page).await
+}
+
+async fn the_released_worker_updates_to_this_build(fixture: Fixture) -> Result<()> {
+    let page = visit_release(&fixture).await?;
+    for file in ["index.html", "sw.js", "www/offline.js"] {
+        put(&fixture, file, &read(&fixture, file)?);
     }
     reload(&page).await?;
     page.says("A new version of the playground is ready.").await?;
@@ -140,10 +205,87 @@ async fn the_released_worker_updates_to_this_build(fixture: Fixture) -> Result<(
     fixture.expect_no_errors(&page).await
 }
 
+async fn a_debug_build_removes_the_released_worker(fixture: Fixture) -> Result<()> {
+    let page = visit_release(&fixture).await?;
+    put(&fixture, "sw.js", &with_build(&read(&fixture, "sw.js")?, &json!({ "id": SECOND, "hashes": {} }))?);
+    put(&fixture, "index.html", "<!doctype html><head></head><h1>Debug</h1>");
+    reload(&page).await?;
+    page.until("the worker and its caches are gone", IS_RETIRED).await?;
+    reload(&page).await?;
+    page.says("Debug").await
+}
+
+/// `released/` has the scripts of release b4754ce. Here they store a page that does nothing but offer updates.
+async fn visit_release(fixture: &Fixture) -> Result<Rc<Page>> {
+    const PAGE: &str = "<!doctype html><html lang=en><head><title>Released</title></head><body>
+        <script type=module>import { install } from './www/offline.js?v=released'; install()</script>";
+    const SCRIPT: &str = include_str!("released/offline.js");
+    let build = json!({ "id": "released", "hashes": { "index.html": "", "www/offline.js": hash(SCRIPT) } });
+    put(fixture, "sw.js", &with_build(include_str!("released/sw.js"), &build)?);
+    put(fixture, "www/offline.js", SCRIPT);
+    put(fixture, "index.html", PAGE);
+    visit(fixture).await
+}
+
+/// Serves the same files under another id. The editor tells that id, and `prelude` runs first in the worker.
+fn deploy(fixture: &Fixture, id: &str, prelude: &str) -> Result<()> {
+    let (worker, mut build) = (read(fixture, "sw.js")?, build_of(fixture)?);
+    let old = build["id"].as_str().context("the build has no id")?.to_owned();
+    build["id"] = id.into();
+    for folder in ["", "www/"] {
+        for entry in std::fs::read_dir(fixture.dist.join(folder))?.flatten() {
+            let file = format!("{folder}{}", entry.file_name().display());
+            if file != "sw.js" && (file.ends_with(".js") || file.ends_with(".html")) {
+                let mark = if file == "www/editor.js" { format!(";window.editorOf = '{id}';") } else { String::new() };
+                let text = read(fixture, &file)?.replace(&old, id) + &mark;
+                put(fixture, &file, &text);
+                build["hashes"].get_mut(&file).into_iter().for_each(|known| *known = hash(&text).into());
+            }
+        }
+    }
+    put(fixture, "sw.js", &format!("{prelude}\n{}", with_build(&worker, &build)?));
+    Ok(())
+}
+
+/// A message to the old worker would delay its end. Under a driver, Chromium then never ends it by itself.
+async fn until_worker_is(page: &Page, id: &str) -> Result<()> {
+    const ASK: &str = "return navigator.serviceWorker.ready.then(({ installing, waiting, active }) => {
+        waiting?.postMessage('take over');
+        if (installing || waiting || active.state !== 'activated') return '';
+        const { port1, port2 } = new MessageChannel();
+        active.postMessage('build', [port2]);
+        return new Promise((resolve) => {
+            port1.onmessage = ({ data }) => resolve(data);
+            active.onstatechange = () => resolve('');
+        });
+    })";
+    page.script("return navigator.serviceWorker.ready.then((it) => it.update()).then(() => {})", vec![]).await?;
+    until_text(page, "the worker's build", ASK, id).await
+}
+
+fn build_line(worker: &str) -> Result<&str> {
+    worker
+        .lines()
+        .find_map(|line| line.strip_prefix("const BUILD = ")?.strip_suffix(';'))
+        .context("no line has the build")
+}
+
+fn build_of(fixture: &Fixture) -> Result<Value> {
+    Ok(serde_json::from_str(build_line(&read(fixture, "sw.js")?)?)?)
+}
+
+fn with_build(worker: &str, build: &Value) -> Result<String> {
+    Ok(worker.replace(build_line(worker)?, &build.to_string()))
+}
+
+fn read(fixture: &Fixture, file: &str) -> Result<String> {
+    Ok(std::fs::read_to_string(fixture.dist.join(file))?)
+}
+
 fn put(fixture: &Fixture, file: &str, text: &str) {
     fixture.site.put(&format!("{FOLDER}{file}"), text);
 }
 
 fn hash(text: &str) -> String {
-    data_encoding::BASE64.encode(&Sha256::digest(text))
+    format!("sha256-{}", data_encoding::BASE64.encode(&Sha256::digest(text)))
 }

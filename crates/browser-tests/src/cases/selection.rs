@@ -115,10 +115,15 @@ const RELEASE: &[&str] = &[
     "frame::nothing_is_cut_off_while_a_question_is_open",
     // The service worker, and the pages that the build writes.
     "offline::a_new_build_is_offered_and_never_mixed_in",
+    "offline::a_tab_whose_build_is_gone_is_asked_to_reload",
+    "offline::the_worker_retires_when_the_site_is_replaced",
+    "offline::the_page_loads_although_nothing_can_be_stored",
+    "offline::the_viewer_works_offline_after_a_visit_of_its_own",
     "offline::the_released_worker_updates_to_this_build",
     "frame::a_lesson_page_reads_and_plays",
     // Links, history and storage.
     "writing::a_typo_survives_a_reload_and_back",
+    "writing::reset_code_is_restored_and_the_browser_is_asked_to_keep_it",
     "input::a_dropped_file_opens",
     // Input, animation, layout and accessibility.
     "time::space_plays_to_the_decision",

@@ -16,13 +16,15 @@ fn is_stored(name: &str) -> bool {
 }
 
 /// Moves the worker to the top of `site`, from where it can serve the whole site. The files must not change afterwards.
-pub fn complete_worker(site: &Path, id: &str) -> Result<()> {
+///
+/// The worker of a debug build stores nothing. It only replaces the worker of a release that was served here before.
+pub fn complete_worker(site: &Path, id: &str, release: bool) -> Result<()> {
     let template = files::read_text(site.join("www/sw.js"))?;
     std::fs::remove_file(site.join("www/sw.js"))?;
     let mut hashes = BTreeMap::new();
     for file in files::walk(site) {
         let name = file.strip_prefix(site)?.to_string_lossy().replace('\\', "/");
-        if is_stored(&name) {
+        if release && is_stored(&name) {
             let hash = data_encoding::BASE64.encode(&Sha256::digest(files::read(&file)?));
             hashes.insert(name, format!("sha256-{hash}"));
         }

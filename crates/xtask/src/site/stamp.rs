@@ -20,6 +20,21 @@ pub const FEATURES: [&str; 6] =
 const MINIFIED: [&str; 9] =
     ["../app.js", "blocks.js", "boot.css", "boot.js", "frame.js", "loader.js", "rest.css", "shell.js", "style.css"];
 
+/// The modules that a tab may load long after it opened, when the host has another build. Each one refuses to run
+/// under another build's id. Those of the JavaScript API are left out, because other people's pages cannot reload.
+const LOADED_LATE: [&str; 10] = [
+    "checker.js",
+    "data.js",
+    "www/chaos-pool.js",
+    "www/chaos-worker.js",
+    "www/checker.js",
+    "www/checking.js",
+    "www/data-worker.js",
+    "www/editor.js",
+    "www/printer.js",
+    "www/saving.js",
+];
+
 /// `./dev stamp`: finishes a build that Trunk has made.
 pub fn trunk_hook() -> Result<()> {
     let folder = std::env::var_os("TRUNK_STAGING_DIR").context("TRUNK_STAGING_DIR is not set; Trunk sets it")?;
@@ -32,7 +47,7 @@ pub fn trunk_hook() -> Result<()> {
     if release { Ok(()) } else { pages::write(Path::new(&folder)) }
 }
 
-/// A release build also gets its service worker and its plain pages.
+/// A release build also gets its plain pages.
 pub fn finish(folder: &Path, release: bool) -> Result<()> {
     list_parts(folder, if release { split_and_optimize(folder)? } else { vec![PartFile::core()] })?;
     let id = bundle(folder)?;
@@ -41,9 +56,8 @@ pub fn finish(folder: &Path, release: bool) -> Result<()> {
             files::write(&file, editor::minified(&file, &[])?)?;
         }
         pages::write(folder)?;
-        offline::complete_worker(folder, &id)?;
     }
-    Ok(())
+    offline::complete_worker(folder, &id, release)
 }
 
 /// Splits the page's WebAssembly and optimizes the files for size.
@@ -93,6 +107,10 @@ fn bundle(folder: &Path) -> Result<String> {
     for script in files::find(&www, "js") {
         files::edit(&script, |text| Ok(stamp_imports(text, &id)))?;
     }
+    // `./dev serve` builds some of them later.
+    for module in LOADED_LATE.map(|name| folder.join(name)).iter().filter(|module| module.exists()) {
+        files::edit(module, |text| Ok(format!("{}\n{text}", refuse_other_builds(&id))))?;
+    }
     pages.iter().try_for_each(|page| files::edit(page, |text| Ok(stamp_page(text, &id))))?;
     Ok(id)
 }
@@ -103,6 +121,10 @@ fn inline_imports(sheet: &str, folder: &Path) -> Result<String> {
         None => Ok(format!("{line}\n")),
     };
     sheet.lines().map(inline).collect()
+}
+
+fn refuse_other_builds(id: &str) -> String {
+    format!(r#"if (/[?&]v=(?!{id})/.test(import.meta.url)) throw new Error("the site has been updated");"#)
 }
 
 fn stamp_imports(script: &str, id: &str) -> String {

@@ -3,9 +3,9 @@
 // the list of its files.
 //
 // Each build has its own cache, and a page asks for every file by the id of its own build (?v=…). A static host ignores
-// that id and sends whatever it has now, so each download must match the hash that its build recorded.
+// that id and sends whatever it has now, so all code must match the hash that its build recorded.
 
-/** @type {{ id: string, stored: string[], hashes: Record<string, string> }} `stored` lists what is fetched at once. */
+/** @type {{ id: string, hashes: Record<string, string> }} */
 const BUILD = JSON.parse("__FILES__");
 const PAGE = "index.html";
 
@@ -17,11 +17,12 @@ const cacheName = (id) => `paxos ${home} ${id}`;
 
 /** @param {string} file */
 async function download(file) {
-  // Some hosts add their own markup to a page, so its hash would not match.
-  const response = await (file === PAGE
-    ? fetch(home, { cache: "no-cache" })
-    : fetch(`${home}${file}?v=${BUILD.id}`, { integrity: BUILD.hashes[file] }));
-  const isOurs = response.ok && (file !== PAGE || (await response.clone().text()).includes(`?v=${BUILD.id}`));
+  // Some hosts add markup to pages and recompress pictures, so their hashes would not match.
+  const response = await (/\.(js|css|wasm)$/.test(file)
+    ? fetch(`${home}${file}?v=${BUILD.id}`, { integrity: BUILD.hashes[file], priority: "low" })
+    : fetch(file === PAGE ? home : home + file, { cache: "no-cache", priority: "low" }));
+  const namesBuild = /^[^/]+\.html$/.test(file);
+  const isOurs = response.ok && (!namesBuild || (await response.clone().text()).includes(`?v=${BUILD.id}`));
   if (!isOurs) throw new Error(`${file} does not belong to build ${BUILD.id}`);
   // A navigation refuses a response that was redirected.
   const copy = () => new Response(response.clone().body, { headers: response.headers });
@@ -29,14 +30,25 @@ async function download(file) {
   return copy();
 }
 
+/** @param {string} file @param {string} id */
+const storedCopy = (file, id) => caches.match(home + file, { cacheName: cacheName(id), ignoreVary: true });
+
 /** @param {Request} request @param {string} file @param {string} id the build that asks */
 async function respond(request, file, id) {
-  const stored = await caches.match(home + file, { cacheName: cacheName(id), ignoreVary: true });
+  const stored = await storedCopy(file, id);
   if (stored) return stored;
   if (id === BUILD.id && file === PAGE) return download(file).catch(() => fetch(request));
   if (id === BUILD.id) return download(file).catch(giveUp);
   // An unknown id is that of a newer build, whose frames and lesson pages come from the network.
   return (await caches.has(cacheName(id))) && (await isOlder(id)) ? Response.error() : fetch(request);
+}
+
+/**
+ * The manual, the file viewer and frames cannot offer an update, so they come from the host while it answers.
+ * @param {Request} request @param {string} file
+ */
+function respondWithNewest(request, file) {
+  return fetch(request).catch(async () => (await storedCopy(file, BUILD.id)) ?? Response.error());
 }
 
 /** The host may have a newer build, which the page then offers. */
@@ -63,7 +75,7 @@ async function activate() {
   await worker.clients.claim();
 }
 
-worker.addEventListener("install", (/** @type {any} */ event) => event.waitUntil(Promise.all(BUILD.stored.map(download))));
+worker.addEventListener("install", (/** @type {any} */ event) => event.waitUntil(Promise.all(Object.keys(BUILD.hashes).map(download))));
 worker.addEventListener("activate", (/** @type {any} */ event) => event.waitUntil(activate()));
 worker.addEventListener("message", (/** @type {MessageEvent} */ { data, ports }) => {
   if (data === "build") ports[0].postMessage(BUILD.id, []);
@@ -73,8 +85,10 @@ worker.addEventListener("fetch", (/** @type {{ request: Request, respondWith: (r
   const { request } = event;
   const url = new URL(request.url);
   const path = url.origin + url.pathname;
-  const file = path.slice(home.length) || PAGE;
+  const file = path.slice(home.length) + (path.endsWith("/") ? PAGE : "");
   const id = request.mode === "navigate" && file === PAGE ? BUILD.id : url.searchParams.get("v");
-  const isOurs = request.method === "GET" && path.startsWith(home) && (file === PAGE || file in BUILD.hashes);
-  if (isOurs && id) event.respondWith(respond(request, file, id));
+  const isOurs = request.method === "GET" && path.startsWith(home) && file in BUILD.hashes;
+  // With "no-store", the page asks which build the host has now.
+  const asksHost = !id && request.cache === "no-store";
+  if (isOurs && !asksHost) event.respondWith(id ? respond(request, file, id) : respondWithNewest(request, file));
 });
