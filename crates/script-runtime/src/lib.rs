@@ -11,8 +11,8 @@
 //! texts. Tabs separate their fields. *Data* is JSON with sorted keys, plus `undefined`.
 //!
 //! A request has these fields: the handler's name, the node's id, the number of nodes, the memory, the disk, the sender
-//! (0 if there is none), the last argument, `1` if the answer should have source lines, and optionally `1` if the script
-//! has a task. For the `onRequest` of a store, the sender is the client's request, as data.
+//! (0 if there is none), the last argument, `1` if the answer should have source lines, and optionally `1` if the
+//! script has a task. For the `onRequest` of a store, the sender is the client's request, as data.
 //!
 //! The first release knew no tasks, made no guesses about slips, and counted little of the work within a step. Its
 //! scripts must keep running. So without a task, a guess is only a warning, and `meter.js` allows more work.

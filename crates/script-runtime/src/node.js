@@ -373,8 +373,8 @@
       if (/call stack size|stack overflow/i.test(thrown.message)) return refusalAt(place, "stack", "");
       const line = split(source, "\n")[parseInt(place) - 1] ?? "";
       const isSyntax = code === "" && thrown instanceof SyntaxError;
-      const [cause, detail] =
-        isSyntax ? slips.ofSyntaxError(line, thrown.message) : slips.ofException(line, thrown, METHODS, { source, mentions });
+      const [cause, detail] = isSyntax ? slips.ofSyntaxError(line, thrown.message)
+        : slips.ofException(line, thrown, METHODS, { source, mentions });
       return refusalAt(place, cause, detail);
     },
 

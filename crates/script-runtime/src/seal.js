@@ -64,7 +64,7 @@
    */
   function keepAssignable(prototype, isWanted) {
     for (const name of getOwnPropertyNames(prototype)) {
-      const { value, configurable, writable } = /** @type {PropertyDescriptor} */ (getOwnPropertyDescriptor(prototype, name));
+      const { value, configurable, writable } = getOwnPropertyDescriptor(prototype, name) ?? {};
       if (!configurable || !writable || !isWanted(name)) continue;
       const { get, set } = {
         get: () => value,
@@ -143,7 +143,8 @@
   for (const name in hooks) defineProperty(Number.prototype, `$${name}`, { value: freeze(hooks[name]) });
   const console = (globals.console = { assert: freeze(assert) });
   /** @param {string} names @param {Function} method */
-  const addToConsole = (names, method) => names.split(" ").forEach((name) => Reflect.set(console, name, freeze(method)));
+  const addToConsole = (names, method) =>
+    names.split(" ").forEach((name) => Reflect.set(console, name, freeze(method)));
   addToConsole("log info warn error debug trace table dir group groupCollapsed count", log);
   addToConsole("groupEnd countReset time timeLog timeEnd clear", () => {});
   freeze(console);

@@ -33,7 +33,7 @@
 
   const BUILT_INS = `Array BigInt Boolean Error Function JSON Map Math Number Object Promise Reflect RegExp Set String
     Symbol console globalThis`.split(/\s+/);
-  /** With `@` for a built-in: an assignment to its property, a call that changes it, or a variable for its prototype. */
+  /** `@` stands for a built-in. The script assigns to it, lets a call change it, or names its prototype. */
   const PATCH =
     /(?<!\.)@(\.prototype)?(?:\.\w+|\[.*?\]) *[?|]*=(?!=)|(?:assign|definePropert\w+)\(\s*@(\.prototype)? *,|[^=!]= *@(\.prototype) *[;,\n]/;
 

@@ -9,10 +9,11 @@
  * @property {string[]} names
  * @property {string[]} functions The names that hold a function.
  * @property {() => Copy} evaluate
- * @property {(copy: Copy, node: { memory: unknown, disk?: unknown }, firstMemory: unknown) => Change | undefined} changeIn
+ * @property {(copy: Copy, node: Kept, firstMemory: unknown) => Change | undefined} changeIn
  */
 
 /**
+ * @typedef {{ memory: unknown, disk?: unknown }} Kept
  * @typedef {{ slip: Slip, isHidden: boolean }} Change
  * @typedef {string | { count: number, open: Record<string, Shape>, hidden: Record<string, Shape> }} Shape
  */
@@ -101,7 +102,9 @@
       kept += +(field[0] in shape.open);
       found |= changes(field[1], shape.open[field[0]], kind, seen);
     }
-    if (outer) for (const field of hiddenFields(value)) found |= changes(field[1], shape.hidden[field[0]], HIDDEN, seen);
+    for (const field of outer ? hiddenFields(value) : []) {
+      found |= changes(field[1], shape.hidden[field[0]], HIDDEN, seen);
+    }
     return kept < shape.count ? found | kind : found;
   }
 

@@ -140,7 +140,7 @@ fn ordinary_styles_are_accepted() {
         "function onRequest(node) { const all = {}, list = [], error = new RangeError();\n\
          for (const key of Object.getOwnPropertyNames(Object.prototype)) if (key !== '__proto__') all[key] = 1;\n\
          list.keys = error.name = error.message = error.toString = 1; node.memory.ok = all.isPrototypeOf === 1; }",
-        "function onRequest(node) { console.group('a'); console.table([1]); console.groupEnd(); node.memory.ok = true; }",
+        "function onRequest(node) { console.group(); console.table([1]); console.groupEnd(); node.memory.ok = true; }",
         "class Oops extends Error { constructor() { super(); this.name = 'Oops'; } }\n\
          function onRequest({ memory }) { memory.ok = new Oops().name === 'Oops'; }",
         "function onRequest(node) { const { disk, save } = node; save({ x: 1 }); node.memory.ok = disk.x === 1; }",

@@ -155,6 +155,7 @@ async fn a_guess_is_a_warning(fixture: Fixture) -> Result<()> {
     page.click("button", "Test").await?;
     until_verdict(&page, WARNING).await?;
     page.click("button", "Code").await?;
+    page.click("button", "One step").await?;
     page.click("button", starts_with(WARNING)).await?;
     until_editor(&page).await?;
     fixture.expect_no_errors(&page).await
