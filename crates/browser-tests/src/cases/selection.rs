@@ -106,6 +106,7 @@ const RELEASE: &[&str] = &[
     "check::chaos_has_the_same_result_on_several_workers",
     "code::a_test_finds_the_run_that_it_finds_natively",
     "code::each_limit_refuses_with_its_line",
+    "code::slow_code_solves_no_level",
     "sites::the_first_screen_leads_to_a_plan_and_its_run",
     // Frames, sandboxes and other origins.
     "code::a_sandboxed_frame_and_the_api_run_code",
