@@ -78,6 +78,8 @@ async fn a_pasted_configuration_fills_the_form(fixture: Fixture) -> Result<()> {
     page.goto(&fixture.site.url("index.html#plan/p1.cut")).await?;
     page.says("This link is damaged").await?;
     page.click("button", "Paste a config").await?;
+    enter(&page, FIELD, &format!("{CONFIGURATION} # ams")).await?;
+    page.says("There is no verdict").await?;
     enter(&page, FIELD, &format!("{CONFIGURATION}\noraclePath=/oracle")).await?;
     page.says("fra (server.1, server.2); ams (server.3)").await?;
     page.says("There is no verdict").await?;

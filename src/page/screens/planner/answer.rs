@@ -56,6 +56,7 @@ fn statement(planner: &Planner, index: usize, context: &Context<Planner>) -> (St
             Ok(report) => (report.answer.headline.as_str(), explanation(&report.answer, index, context)),
             Err(reason) => (words.no_verdict, problem(reason)),
         },
+        Outcome::Unread(reason) => (words.no_verdict, problem(reason)),
         Outcome::Unplayed(_) => {
             let is_next = planner.first_unplayed().is_some_and(|(first, _)| first == index);
             let headline = if planner.share().is_some() { words.playing } else { words.unfinished };

@@ -47,6 +47,8 @@ struct PlannerProps {
 enum Outcome {
     /// A field is wrong, or the form has a caveat that rules out a verdict.
     Unplayable,
+    /// The pasted text has this problem. The answer for the old form would pass for that of the text.
+    Unread(String),
     Unplayed(Box<Scenario>),
     Done(PlanResult),
 }
@@ -61,6 +63,19 @@ struct Layout {
 impl Layout {
     fn new(form: PlanForm) -> Self {
         Self { outcome: start(&form), form, pasted: Default::default() }
+    }
+
+    fn paste(&mut self, text: String, lang: Lang) {
+        let notes;
+        (self.outcome, notes) = match config::read(&text, &self.form, lang) {
+            Ok((form, notes)) => {
+                self.form = form;
+                (start(&self.form), notes)
+            }
+            Err(_) if text.trim().is_empty() => (start(&self.form), Vec::new()),
+            Err(problem) => (Outcome::Unread(problem.clone()), vec![problem]),
+        };
+        self.pasted = (text, notes);
     }
 
     fn report(&self, lang: Lang) -> Option<&PlanReport> {
@@ -157,11 +172,7 @@ impl Component for Planner {
                 change(&mut layout.form);
                 layout.outcome = start(&layout.form);
             }
-            PlannerMessage::Paste(index, text) => match config::read(&text, &self.layouts[index].form, lang) {
-                Ok((form, notes)) => self.layouts[index] = Layout { pasted: (text, notes), ..Layout::new(form) },
-                Err(_) if text.trim().is_empty() => self.layouts[index].pasted = (text, Vec::new()),
-                Err(problem) => self.layouts[index].pasted = (text, vec![problem]),
-            },
+            PlannerMessage::Paste(index, text) => self.layouts[index].paste(text, lang),
             PlannerMessage::Compare => {
                 let mut form = self.layouts[0].form.clone();
                 form.set_voters(if form.sites.len() > 2 { PRESETS[1] } else { PRESETS[3] });
