@@ -73,7 +73,7 @@ pub use parse::*;
 pub use path::{PATH, PathStep, next_step};
 pub(crate) use schedule::command_for_step;
 pub use schedule::{Scheduled, Unplayable};
-#[cfg(feature = "page")]
+#[cfg(any(feature = "page", feature = "cli"))]
 pub(crate) use sites::is_site_name;
 #[cfg(any(feature = "page", test))]
 pub(crate) use spelling::lines;

@@ -20,7 +20,7 @@ pub(crate) struct Sites {
 }
 
 impl Sites {
-    #[cfg(feature = "page")]
+    #[cfg(any(feature = "page", feature = "cli"))]
     pub fn latency(&self, one: usize, other: usize) -> Option<Span> {
         let pair = [one.min(other), one.max(other)];
         self.latencies.iter().find(|(known, _)| *known == pair).map(|(_, latency)| *latency)

@@ -237,6 +237,14 @@ impl Session {
         self.tree.branch_mut().play_out() && comparison_ended
     }
 
+    /// Performs one step of [`Session::play_out`]. Returns false once neither run can advance through its script.
+    #[cfg(any(feature = "page", feature = "cli"))]
+    pub(crate) fn simulate_step(&mut self) -> bool {
+        let beside = self.comparison.as_mut().is_some_and(|other| other.session_mut().simulate_step());
+        let branch = self.tree.branch_mut();
+        (branch.timeline.frontier().next_entry() < branch.lines.len() && branch.advance(Moment::END)) || beside
+    }
+
     /// Applies [`Branch::play_past`] to this run and to the comparison run, which has the same line indices.
     fn play_past(&mut self, index: usize, max_events: usize) -> bool {
         self.tree.branch_mut().play_past(index, max_events)

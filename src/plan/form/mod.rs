@@ -2,7 +2,9 @@
 
 mod times;
 
-pub use times::{System, TimeField, consequences};
+#[cfg(feature = "page")]
+pub use times::consequences;
+pub use times::{System, TimeField};
 
 use super::caveats::Caveats;
 use super::deployment::{MAX_SERVERS, MAX_SITES, MAX_VOTERS, assume_tick_time, layout_text};

@@ -117,13 +117,6 @@ impl Session {
             || self.comparison().is_some_and(Session::has_lines_to_judge)
     }
 
-    /// Performs one step of [`Session::play_out`]. Returns false once neither run can advance through its script.
-    pub(crate) fn simulate_step(&mut self) -> bool {
-        let beside = self.comparison.as_mut().is_some_and(|other| other.session_mut().simulate_step());
-        let branch = self.tree.branch_mut();
-        (branch.timeline.frontier().next_entry() < branch.lines.len() && branch.advance(Moment::END)) || beside
-    }
-
     /// Returns the `crash_after` with which the receiver of this message in flight crashes just before its first send.
     pub(crate) fn writes_before_answer(&self, message: u32) -> Option<u16> {
         self.cursor().state.writes_before_answer(message)
