@@ -97,7 +97,7 @@ fn a_plan_says_what_it_loses_and_saves_that_before_it_changes_a_file() {
     log[100] ^= 1;
     let printed = run_cli(&["data", &folder("data-remedy", files)]).stdout;
     let remedy: Vec<&str> = printed.lines().skip_while(|line| *line != "Rescue plan for s1, s2, s3").collect();
-    let parts = ["s3/version-2", "It loses 1 transaction", "cp -RLp", "--export /", "mv version-2", "To go back"];
+    let parts = ["s3/version-2", "It loses 1 transaction", "cp -RLp", "--export /", "set-aside-", "To go back"];
     let lines = parts.map(|part| remedy.iter().position(|line| line.contains(part)));
     assert!(lines[0].is_some() && lines.is_sorted(), "{lines:?}\n{printed}");
 }
@@ -190,7 +190,13 @@ fn an_ambiguous_number_is_refused() {
 
 #[test]
 fn check_fails_if_a_server_would_not_start() {
-    assert_eq!(run_cli(&["data", &folder("data-check-intact", healthy()), "--check"]).status, Some(0));
+    let set_aside = ("s1/set-aside-x7/version-2/snapshot.0".to_owned(), b"ZKSN".to_vec());
+    let log = healthy().into_iter().filter(|(path, _)| path == "s1/version-2/log.100000001");
+    let old = log.map(|(path, bytes)| (path.replace("s1/", "s1/set-aside-x7/"), bytes)).chain([set_aside]);
+    assert_eq!(
+        run_cli(&["data", &folder("data-check-intact", healthy().into_iter().chain(old)), "--check"]).status,
+        Some(0)
+    );
     let files = example().into_iter().filter(|(path, _)| !path.starts_with("s3/version-2/snapshot"));
     let broken = run_cli(&["data", &folder("data-check-broken", files), "--check", "--json"]);
     assert!(broken.status == Some(1) && broken.stderr.starts_with("s3: ZooKeeper would not start with these files."));

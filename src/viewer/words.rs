@@ -146,12 +146,12 @@ catalogue! {
         save_repaired: "Download the repaired folder" | "下载修复好的文件夹",
         repair_large: "The repaired folder is too large for this page. Use “paxos-playground data --repair”." | "修复好的文件夹太大，本页面无法生成。请使用“paxos-playground data --repair”。",
         state_folders: "Say which folders make up each server, or choose a source" | "指定每台服务器的文件夹，或选择恢复来源",
-        state_folders_about: "Give a server’s dataDir and its dataLogDir the same number. Leave a server without logs only if they are lost for good."
-            | "同一台服务器的 dataDir 和 dataLogDir 请选同一个编号。只有日志确实已经丢失时，才让一台服务器没有日志。",
+        state_folders_about: "Give a server’s dataDir and its dataLogDir the same number; it need not be the myid. Leave a server without logs only if they are lost for good."
+            | "同一台服务器的 dataDir 和 dataLogDir 请选同一个编号（不必等于 myid）。只有日志确实已经丢失时，才让一台服务器没有日志。",
         server_number: "Server {number}" | "服务器 {number}",
         a_backup: "A backup" | "备份",
         source: "Restore all servers from" | "恢复所有服务器所用的来源",
-        best_source: "No choice" | "不指定",
+        best_source: "Not chosen" | "不指定",
         read_again: "Read the files this way" | "按此重新读取",
         invalid_folders: "There must be a server, and each has at most one folder of snapshots and one of logs." | "至少要有一台服务器，且每台最多有一个快照文件夹和一个日志文件夹。",
         opened_folder: "the folder that you opened" | "你打开的那个文件夹",

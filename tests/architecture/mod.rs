@@ -233,6 +233,8 @@ fn untidy(text: &str) -> Vec<String> {
     let markers = [["TO", "DO"], ["FIX", "ME"], ["XX", "X"]].map(|parts| parts.concat());
     let hand_written = text.lines().take_while(|line| !line.starts_with("// The rest of this file is generated"));
     let too_long = (hand_written.count() > MAX_LINES).then(|| format!("more than {MAX_LINES} lines"));
+    // `mktemp` replaces a row of six letters X.
+    let text = text.replace(&"X".repeat(6), "");
     markers.into_iter().filter(|marker| text.contains(marker)).chain(too_long).collect()
 }
 

@@ -4,9 +4,9 @@ use crate::disk::{Disk, DiskLog, DiskSnapshot, EpochFile, Epochs, Origin, Piece,
 use crate::format::batch::{Batch, Parsed};
 use crate::format::compression::{Packing, UnpackError, unpack};
 use crate::format::log::{self, Entries, Entry};
-use crate::format::mend;
 use crate::format::record::Operation;
 use crate::format::snapshot::{self, Contents, NamedZxid};
+use crate::format::{adler32, mend};
 use crate::intake::{Intake, LogHead, Member};
 use crate::layout::ServerFiles;
 use crate::names::{self, file_name, listed_zxid, mentioned_zxid};
@@ -42,10 +42,19 @@ struct Reading {
     /// The snapshots that are not read yet, newest first.
     snapshots: Vec<(Zxid, usize)>,
     pending: Option<Pending>,
-    /// Where the next log begins.
-    next_log: Option<Zxid>,
+    /// How the next log begins, unless that only repeats records of the current log.
+    next_log: Option<LogHead>,
     /// Whether ZooKeeper starts from a snapshot so late that it no longer reads the current log.
     is_superseded: bool,
+}
+
+impl Reading {
+    /// A server that stops reading at damage uses the later zxids again, in a new log. A log that was copied in from a
+    /// peer overlaps too, but with the same records.
+    fn abandons(&mut self, Parsed { entry, record, .. }: &Parsed<'_>, log: &DiskLog) -> bool {
+        self.next_log.take_if(|next| next.first == record.zxid && next.signature == Some(adler32(entry.bytes)));
+        (log.file.damage.is_some() || self.is_superseded) && self.next_log.is_some_and(|next| next.first <= record.zxid)
+    }
 }
 
 impl<'a> Reader<'a> {
@@ -62,8 +71,8 @@ impl<'a> Reader<'a> {
         let replay = Replay::new(files.name.clone());
         let mut reading = Reading { replay, snapshots, pending: None, next_log: None, is_superseded: false };
         for (index, (member, head)) in replayed.iter().enumerate() {
-            reading.next_log = replayed.get(index + 1).map(|(_, next)| next.first);
-            reading.is_superseded = reading.next_log.is_some() && reading.next_log <= newest;
+            reading.next_log = replayed.get(index + 1).map(|(_, next)| *next);
+            reading.is_superseded = reading.next_log.is_some_and(|next| Some(next.first) <= newest);
             logs.push(self.log(Some(&mut reading), *member, *head)?);
         }
         self.snapshots_before(&mut reading, None)?;
@@ -241,11 +250,7 @@ impl<'a> Reader<'a> {
                     reading.iter_mut().for_each(|reading| reading.replay.note_damage());
                     continue;
                 };
-                // A server that stops reading at damage uses the later zxids again, in a new log.
-                let is_abandoned = reading.as_ref().is_some_and(|reading| {
-                    (log.file.damage.is_some() || reading.is_superseded)
-                        && reading.next_log.is_some_and(|next| next <= parsed.record.zxid)
-                });
+                let is_abandoned = reading.as_mut().is_some_and(|reading| reading.abandons(parsed, log));
                 log.note_record(parsed, is_abandoned);
                 if log.file.transactions.is_multiple_of(RECORDS_PER_REPORT) {
                     self.report(parsed.entry.offset);

@@ -84,7 +84,7 @@ fn rescue(viewer: &Viewer, plan: &RescueView) -> Html {
                 <p>{warning.clone()}</p>
             }
             if !steps.is_empty() {
-                <p class="dim">{how_to_run(viewer.lang, words.opened_folder)}</p>
+                <p>{how_to_run(viewer.lang, words.opened_folder)}</p>
                 {exports.then(|| html! { <p class="dim">{words.export_here}</p> })}
                 <ol>{for steps.iter().enumerate().map(numbered)}</ol>
             }

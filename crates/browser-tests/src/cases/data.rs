@@ -126,7 +126,7 @@ async fn a_dropped_archive_shows_the_remedy_for_its_broken_server(fixture: Fixtu
     let page = open(&fixture, (390, 844)).await?;
     drop_folder(&page, "dropped-remedy", vec![("zk.tar.gz".to_owned(), archive.into_inner()?.finish()?)]).await?;
     page.click("button", starts_with("Damage")).await?;
-    for text in ["zk/s3/version-2", "back up its files", "To go back", "mv version-2", "zk/notes.txt"] {
+    for text in ["zk/s3/version-2", "back up its files", "To go back", "set-aside-", "zk/notes.txt"] {
         page.says(text).await?;
     }
     let first = page.text_of("return document.querySelector('.files-card h2').textContent").await?;

@@ -5,8 +5,14 @@
 
 use crate::{Options, Zxid};
 
-/// Moves `version-2` into a new folder beside it.
-const SET_ASIDE: &str = r#"mkdir -p version-2 && mv version-2 "$(mktemp -d set-aside-XXXXXX)""#;
+/// Moves `version-2` into a new folder beside it. If it is a link, its target moves, so the data stays on its disk.
+const SET_ASIDE: &str = r#"mkdir -p version-2 && dir=$(cd version-2 && pwd -P) &&
+  mv "$dir" "$(mktemp -d "${dir%/*}/set-aside-XXXXXX")""#;
+
+/// `create` makes the new folder, whose path is its last argument.
+fn set_aside_and(create: &str) -> String {
+    format!(r#"{SET_ASIDE} && {create} "$dir""#)
+}
 
 /// Runs one command in `dataDir`, and the other in `dataLogDir` if that is another folder.
 fn in_both(data: &str, logs: &str) -> String {
@@ -22,18 +28,18 @@ pub(super) fn back_up() -> String {
 }
 
 pub(super) fn empty() -> String {
-    let empty = format!("{SET_ASIDE} && mkdir version-2");
+    let empty = set_aside_and("mkdir");
     in_both(&empty, &empty)
 }
 
 /// `ls` fails if `REPAIRED` is another folder, such as that of an earlier rescue.
 pub(super) fn take_over(snapshot: &str) -> String {
-    let copy = format!(r#"{SET_ASIDE} && cp -R "$REPAIRED/version-2" ."#);
-    format!("ls \"${{REPAIRED:?}}/{snapshot}\" &&\n{}", in_both(&copy, &format!("{SET_ASIDE} && mkdir version-2")))
+    let copy = set_aside_and(r#"cp -R "$REPAIRED/version-2""#);
+    format!("ls \"${{REPAIRED:?}}/{snapshot}\" &&\n{}", in_both(&copy, &set_aside_and("mkdir")))
 }
 
 pub(super) fn go_back() -> String {
-    let restore = |from: &str| format!(r#"{SET_ASIDE} && cp -Rp "${{BACKUP:?}}/{from}/version-2" ."#);
+    let restore = |from: &str| set_aside_and(&format!(r#"cp -Rp "${{BACKUP:?}}/{from}/version-2""#));
     in_both(&restore("data"), &restore("datalog"))
 }
 

@@ -5,13 +5,17 @@ use super::damage::RECORD;
 use super::histories::CLIENT;
 use super::remedies::{follow, garble, servers_up_to};
 use super::rescues::{VOTERS, early_and_late, elected, member};
-use super::trial::open;
+use super::trial::{files_of, open, read, write};
 use super::truth::Truth;
 use super::{Files, ensemble, server};
 use paxos_playground_data::report::node_rows;
 use paxos_playground_data::writer::Request::{Create, CreateEphemeral};
 use paxos_playground_data::writer::{Release, Writer};
-use paxos_playground_data::{Ending, Ensemble, FileEntry, Limits, Options, ReadError, Recipe, Rescue, Time, Zxid};
+use paxos_playground_data::{
+    Action, Ending, Ensemble, FileEntry, Limits, Options, ReadError, Recipe, Rescue, Time, Zxid,
+};
+use std::path::Path;
+use std::process::Command;
 
 fn three(writers: [&Writer; 3]) -> Files {
     let mut files = Files::from_iter((1..).zip(writers).flat_map(|(id, writer)| member(id, writer)));
@@ -90,6 +94,35 @@ fn blank_new_servers_do_not_make_the_damaged_ones_a_minority() {
     let (case, mut options) = (Case::growing(&files, 5), Options::default());
     options.members = case.members;
     assert_eq!(plan(&case.real, &options).recipe, Some(Recipe::Restore));
+}
+
+#[test]
+fn a_log_that_was_copied_in_from_a_peer_hides_no_record() {
+    let all = servers_up_to([20, 25, 12]);
+    let mut files = files_of(&all, "s2");
+    // This log repeats two records, and comes before the newest snapshot. ZooKeeper would no longer read the own one.
+    files.retain(|(path, _)| !path.ends_with("log.100000017"));
+    let peer = files_of(&all, "s1").into_iter().filter(|(path, _)| path.ends_with("log.100000013"));
+    let server = server(&files.into_iter().chain(peer).collect());
+    assert_eq!((server.remarks(), server.transactions().count()), (vec![], 22));
+}
+
+#[test]
+#[cfg(unix)]
+fn a_restore_keeps_a_link_to_the_data_folder() {
+    let (files, root) = (servers_up_to([30; 3]), Path::new(env!("CARGO_TARGET_TMPDIR")).join("linked"));
+    let plan = plan(&files, &keeping("s1"));
+    let own =
+        files_of(&files, "s1").into_iter().map(|(path, bytes)| (path.replace("version-2", "other disk/zk"), bytes));
+    let repaired = plan.repaired().expect("a folder").files.iter();
+    write(&root, &own.chain(repaired.map(|(path, bytes)| (format!("repaired/{path}"), bytes.clone()))).collect());
+    std::os::unix::fs::symlink("other disk/zk", root.join("version-2")).expect("a link");
+    let step = plan.steps.iter().find(|step| matches!(step.action, Action::TakeOver { .. })).expect("such a step");
+    let mut shell = Command::new("sh");
+    shell.args(["-c", step.command.as_ref().expect("a command")]).env("REPAIRED", root.join("repaired"));
+    assert!(shell.env("DATA", &root).env("LOGS", &root).output().expect("a shell").status.success());
+    assert!(root.join("version-2").is_symlink());
+    assert_eq!(read(&root.join("other disk/zk")), read(&root.join("repaired/version-2")));
 }
 
 #[test]

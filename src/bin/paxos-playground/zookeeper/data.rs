@@ -86,7 +86,7 @@ pub fn main(args: &DataArgs) -> Result<CliOutcome, CliError> {
         Some(outcome) if !args.json => {
             let written = args.rescue.repair.as_deref().filter(|_| outcome == CliOutcome::Success);
             let plans = ensemble.rescues().map(|plan| rescue::section(plan, &ensemble, &root, written));
-            output::print(&summary::print(plans.collect()))?
+            output::print(&summary::print(summary::left_out(&ensemble).into_iter().chain(plans).collect()))?
         }
         _ => answer(args, &ensemble, &root)?,
     };
@@ -123,10 +123,11 @@ fn answer(args: &DataArgs, ensemble: &Ensemble, root: &Path) -> Result<CliOutcom
 
 /// Names each server that would not start, each doubt, each way to lose data, and each file that may hide one.
 fn check(ensemble: &Ensemble, unread: &[(String, String)]) -> CliOutcome {
-    let refusing = ensemble.servers.iter().filter(|server| server.start().is_err());
+    let servers = || ensemble.servers.iter().filter(|server| !server.is_backup());
+    let refusing = servers().filter(|server| server.start().is_err());
     let refusing = refusing.map(|server| format!("{}: ZooKeeper would not start with these files.", server.name));
     let risks = ensemble.rescues().filter(|plan| plan.is_needed && plan.contradictions.is_empty()).filter_map(|plan| {
-        let all_start = ensemble.servers.iter().all(|server| server.start().is_ok());
+        let all_start = servers().all(|server| server.start().is_ok());
         let names = plan.servers.join(", ");
         let misreads = all_start.then(|| format!("{names}: a server would not load all that its files hold."));
         plan.risk.as_ref().map(|risk| advice::risk(Lang::En, risk, plan)).or(misreads)

@@ -98,6 +98,7 @@ pub fn section(plan: &Rescue, ensemble: &Ensemble, root: &Path, written: Option<
         advice::rescue(En, plan, &ensemble.servers);
     let repair = plan.steps.iter().position(|step| matches!(step.action, Action::Repair { .. }));
     if let Some(((text, command), folder)) = repair.map(|index| &mut steps[index]).zip(written) {
+        let folder = std::path::absolute(folder).unwrap_or_else(|_| folder.to_owned());
         (*text, *command) = (format!("{text} Otherwise this step is done: the folder is {}.", folder.display()), None);
     }
     let with_command = |text: String, command: Option<String>| {

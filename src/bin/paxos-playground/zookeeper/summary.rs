@@ -22,8 +22,7 @@ pub fn summary(ensemble: &Ensemble, questions: &Questions<'_>, root: &Path) -> S
     let main = &ensemble.servers[questions.main];
     let others = ensemble.servers.iter().filter(|server| server.name != main.name && !server.is_blank());
     let mut sections: Vec<Section> = ensemble.servers.iter().map(files).collect();
-    let left_out = remarks::left_out(En, ensemble);
-    sections.extend((!left_out.is_empty()).then(|| ("Other files".to_owned(), left_out)));
+    sections.extend(left_out(ensemble));
     let mut unseen = advice::unseen_members(En, ensemble);
     unseen.extend(advice::uneven_copies(En, ensemble).map(|note| format!("{note} {ASK_FOR_RESTORE}")));
     sections.extend((!unseen.is_empty()).then(|| ("Other servers".to_owned(), unseen)));
@@ -34,6 +33,10 @@ pub fn summary(ensemble: &Ensemble, questions: &Questions<'_>, root: &Path) -> S
     let knowing = |zxid| ensemble.knowing(questions.main, zxid).map_or(main, |(index, _)| &ensemble.servers[index]);
     sections.extend(questions.trees_at.iter().map(|zxid| tree(knowing(*zxid), *zxid)));
     print(sections)
+}
+
+pub fn left_out(ensemble: &Ensemble) -> Option<Section> {
+    Some(("Other files".to_owned(), remarks::left_out(En, ensemble))).filter(|(_, lines)| !lines.is_empty())
 }
 
 pub fn print(sections: Vec<Section>) -> String {

@@ -137,7 +137,7 @@ catalogue! {
 catalogue! {
     pub(super) struct AdviceWords {
         title: "Rescue plan for {servers}" | "{servers} 的救援方案",
-        no_plan_title: "No plan yet for {servers}" | "暂时无法为 {servers} 给出方案",
+        no_plan_title: "No rescue plan yet" | "暂时没有救援方案",
         folder: "Folder" | "文件夹",
         holds: "Holds" | "内容",
         taken_as: "Taken as" | "视为",
@@ -153,7 +153,7 @@ catalogue! {
             | "{servers} 的 myid 不在文件记录的成员（{ids}）之中。集群可能正在扩容，也可能有文件夹属于另一个集群。",
         too_many: "The table has {count} servers, but the files record only {members:1 member|# members}. One server’s snapshots and logs may have been taken for two servers, or a copy for a server."
             | "表中有 {count} 台服务器，但文件只记录了 {members} 个成员。可能是同一台服务器的快照和日志被当成了两台服务器，也可能是某个副本被当成了服务器。",
-        same_id: "Several folders have myid {id}: {servers}. The files do not show which one that server uses." | "{servers} 的 myid 都是 {id}。仅凭文件看不出服务器用的是哪一个。",
+        same_id: "Several folders have myid {id}: {servers}. The files do not show which one that server uses. If they are different servers, correct the wrong myid." | "{servers} 的 myid 都是 {id}。仅凭文件看不出服务器用的是哪一个。如果它们是不同的服务器，请改正写错的 myid。",
         same_history: "{servers} come from one standalone server. The files do not show which one it uses." | "{servers} 来自同一台单机服务器。仅凭文件看不出它用的是哪一个。",
         set_aside: "{servers} {count:holds|hold} data that no server has. The servers would start without that data. If you have given it up, do not open {count:that folder|those folders}."
             | "{servers}（{count} 个备份）中有任何服务器都没有的数据。服务器启动时不会带上这些数据。如果你已放弃这些数据，请不要打开这些文件夹。",
@@ -167,28 +167,29 @@ catalogue! {
         rejoin: "Rejoin: if the other servers are serving now, {servers} can start empty and get all data from the leader. If they are not, restore all servers instead."
             | "重新加入：如果其他服务器此刻正在服务，{servers} 可以清空后启动，从领导者那里取得全部数据。否则请改为恢复所有服务器。",
         if_stopped: "If the servers are stopped: {risk}" | "如果服务器已经停止：{risk}",
-        rejoin_result: "The leader must have the history of {server} up to {zxid}, where the tree has {znodes:1 znode|# znodes}. The plan checks that."
-            | "领导者必须含有 {server} 直到 {zxid} 的历史，当时的树共有 {znodes} 个 znode。本方案会检查这一点。",
+        rejoin_result: "The rejoin keeps the leader’s history, which must include that of {server}: {znodes:1 znode|# znodes} at {zxid}."
+            | "重新加入会保留领导者的历史，其中必须包含 {server} 的历史：位于 {zxid}，共 {znodes} 个 znode。",
         result: "Restore: all servers stop, and each one gets the history of {server}: {znodes:1 znode|# znodes} at {zxid}."
             | "恢复：停止所有服务器，让每一台都得到 {server} 的历史：位于 {zxid}，共 {znodes} 个 znode。",
         keeps_given: " It keeps all that these files show." | "这些文件中的内容都会保留。",
-        replaces_unseen: " Whatever only the other members have will then be only in their backups." | "只有其他成员才有的内容，此后只存在于它们的备份中。",
+        replaces_unseen: " Data that only the other members have is not restored, but stays in their backups." | "只有其他成员才有的数据不会恢复，但仍留在它们的备份中。",
         unsettled: "The files do not settle which history is right. These steps change nothing." | "仅凭这些文件无法确定哪段历史是对的。以下步骤不做任何修改。",
         run_commands: "Follow the steps in order, and stop at the first error. No command deletes or overwrites a file. Run paxos-playground in {folder}, and the other commands on each server’s own machine, as the user who runs ZooKeeper."
             | "请按顺序执行，一出错就停下。没有任何命令会删除或覆盖文件。paxos-playground 在 {folder} 中运行；其他命令在各台服务器自己的机器上运行，使用运行 ZooKeeper 的那个用户。",
         variables: "On each server, first set three shell variables to absolute paths: DATA to the dataDir in its zoo.cfg, LOGS to its dataLogDir (or to the dataDir if it has none), and BACKUP to a folder elsewhere that does not exist yet."
             | "在每台服务器上，先把三个 shell 变量设为绝对路径：DATA 是它的 zoo.cfg 中的 dataDir；LOGS 是它的 dataLogDir（没有就用 dataDir）；BACKUP 是别处一个尚不存在的文件夹。",
         stop_all: "Stop every server in zoo.cfg." | "停止 zoo.cfg 中的每一台服务器。",
-        back_up: "On every server in zoo.cfg, back up its files. On a new disk, first create its folders and its myid."
-            | "在 zoo.cfg 中的每一台服务器上备份它的文件。如果是新磁盘，请先创建它的文件夹和 myid。",
+        back_up: "On every server in zoo.cfg, back up its files. If its disk is new, first create its dataDir and dataLogDir."
+            | "在 zoo.cfg 中的每一台服务器上备份它的文件。如果是新磁盘，请先创建它的 dataDir 和 dataLogDir。",
         choose: "Choose the history to keep. Its plan exports what it loses." | "选择要保留的历史。对应的方案会先导出它将丢失的内容。",
-        repair: "Write the repaired folder, which begins epoch {epoch}. If a server has run since you copied its files, or the table lacks one of its folders, this plan is out of date: open the new backups instead."
-            | "写出修复好的文件夹，它从纪元 {epoch} 开始。如果复制文件之后还有服务器运行过，或者表中缺少某台服务器的文件夹，本方案就已过时：请改为打开刚做的备份。",
+        repair: "Write the repaired folder, which begins epoch {epoch}. If a server has run since you copied its files, or the table lacks one of its folders, this plan is out of date. In that case, copy the BACKUP folders to one machine, and open those instead."
+            | "写出修复好的文件夹，它从纪元 {epoch} 开始。如果复制文件之后还有服务器运行过，或者表中缺少某台服务器的文件夹，本方案就已过时：请把各个 BACKUP 文件夹复制到同一台机器上，改为打开它们。",
         distribute: "Copy the repaired folder to every server, as with scp -r. There, set the variable REPAIRED to its absolute path."
             | "把修复好的文件夹复制到每一台服务器上（例如用 scp -r），并在那里把变量 REPAIRED 设为它的绝对路径。",
         take_over: "On every server, including new and blank ones, set its version-2 folders aside and put the repaired one in place."
             | "在每一台服务器上（包括新的和空白的），把它的 version-2 文件夹移到一旁，换上修复好的那个。",
-        start_servers: "Once every server has the repaired folder, start them in any order." | "每台服务器都换好之后再启动它们，顺序不限。",
+        start_servers: "In an ensemble, check that each server’s myid is its number in zoo.cfg. Once every server has the repaired folder, start them in any order."
+            | "如果是集群，请确认每台服务器的 myid 就是它在 zoo.cfg 中的编号。每台服务器都换好之后再启动它们，顺序不限。",
         stop: "Stop {server}, and keep it from restarting." | "停止 {server}，并确保它不会自动重启。",
         check_leader: "Run “echo srvr | nc HOST PORT” for each of the other servers. One must show “Mode: leader” and a Zxid from {first} to {last}, and that one must not be {servers}. Otherwise stop here: open fresh copies of all folders, or restore all servers."
             | "对其他每台服务器运行“echo srvr | nc HOST PORT”。必须有一台显示“Mode: leader”，其 Zxid 在 {first} 到 {last} 之间，而且它不能是 {servers}。否则请就此停下：重新复制并打开所有文件夹，或者恢复所有服务器。",
@@ -224,7 +225,7 @@ catalogue! {
         wrong_digests: " The digests in the logs contradict this tree, so more may be missing." | "日志中的摘要与这棵树不符，因此可能还缺少更多内容。",
         not_replayed: " There was not enough memory to replay the repaired files, so this is an estimate." | "内存不足，无法重放修复后的文件，因此这只是估计。",
         choice: "Keeping the history of {server} gives {znodes:1 znode|# znodes} at {zxid}." | "保留 {server} 的历史：位于 {zxid}，共 {znodes} 个 znode。",
-        export: "Export what {server} shows at {zxid}." | "导出 {server} 在 {zxid} 时的内容。",
+        export: "Export what {server} shows at {zxid}, so that you can put lost data back by hand later." | "导出 {server} 在 {zxid} 时的内容，以便日后手动补回丢失的数据。",
         verify: "Verify the result: on every server, “echo srvr | nc HOST PORT” must show a Mode and “Node count: {count}”. That counts the root twice, and changes once clients write or sessions expire."
             | "验证结果：在每台服务器上，“echo srvr | nc HOST PORT”都必须显示 Mode 和“Node count: {count}”。这个数把根节点算了两次；客户端写入或会话过期后它会变化。",
         znodes: " That affects {count:1 znode|# znodes}: {paths}." | "有 {count} 个 znode 受到影响：{paths}。",
