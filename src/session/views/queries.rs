@@ -4,7 +4,7 @@ use super::activity::activity_around_cursor;
 use super::narration::NarratedText;
 use super::outline::{Outline, script_end};
 use crate::engine::node::Value;
-use crate::engine::sim::{Command, Moment};
+use crate::engine::sim::Command;
 use crate::engine::world::{CodeViolation, Property, Violation};
 use crate::scenario::{Expectation, Statement};
 use crate::session::Session;
