@@ -145,8 +145,17 @@ impl Servers {
         self.names.clone().iter().for_each(|server| self.start(&root.join(server)));
         self.trees().expect("a healthy ensemble works");
         for server in self.names.clone() {
-            self.ask(&format!("write\t/while-{server}-\t12"));
-            copies.extend(trial::read(&root).into_iter().filter(|(path, _)| harm::server_of(path) == server));
+            // A copy that ends at a snapshot cannot be told from one whose last log is lost, and rightly gets a plan.
+            for attempt in 0..=5 {
+                self.ask(&format!("write\t/while-{server}-{attempt}-\t12"));
+                let mut copy = trial::read(&root);
+                copy.retain(|(path, _)| harm::server_of(path) == server);
+                let read = &ensemble(&copy).servers[0];
+                if attempt == 5 || read.snapshots.last().map(|last| Zxid(last.zxid.0 + 3)) < read.last_zxid() {
+                    copies.extend(copy);
+                    break;
+                }
+            }
         }
         self.stop();
         (copies, trial::read(&root))

@@ -70,7 +70,7 @@ pub enum ReadError {
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 #[non_exhaustive]
 pub struct Options {
-    /// For each server, the paths that hold its snapshots and its logs. If any is stated, all other folders are backups.
+    /// For each server, the paths that hold its snapshots and its logs. All other folders are then backups.
     pub members: Vec<Vec<String>>,
     /// The server or backup whose history a restore keeps, as for [`Ensemble::find`].
     pub keep: Option<String>,

@@ -78,12 +78,12 @@ fn may_be_running(group: &Group<'_>, whole: &[Peer<'_>], risk: &Risk) -> bool {
     let follows = |(index, state): &Peer<'_>| {
         let server = &group.servers[*index];
         let Some(log) = server.logs.last() else { return false };
-        // A server begins a new log with each snapshot. If the last log ends there, the next one has been lost.
+        // A server begins a new log with each snapshot. If the last log ends there, the next one may be lost.
         let snapshot = server.snapshots.last().map_or(0, |snapshot| snapshot.zxid.0);
         let has_last_log = snapshot.saturating_sub(log.zxid.0) <= state.zxid.0.saturating_sub(snapshot);
         [state.zxid.epoch(), state.current_epoch] == [newest.zxid.epoch(); 2]
             && log.damage.is_none()
-            && has_last_log
+            && (has_last_log || state.zxid == newest.zxid)
             && !newest.is_foreign_to(group, *index)
             && end(&group.servers[newest.owner()]).saturating_sub(end(server)) <= LONGEST_COPYING
     };
