@@ -228,6 +228,13 @@ fn check_fails_if_an_election_could_lose_data_and_keep_settles_a_choice() {
 }
 
 #[test]
+fn a_blank_server_is_no_source() {
+    let root = folder("data-blank-source", healthy().into_iter().chain([("s4/myid".to_owned(), "4".into())]));
+    let refusal = "error: the files of “s4” hold no tree to restore. Choose another source, or leave out --keep.";
+    check_error(&run_cli(&["data", &root, "--keep", "s4"]), refusal);
+}
+
+#[test]
 fn repair_writes_a_new_folder_only_once_the_doubts_are_settled() {
     let disk = |path: &str| if path.contains("/log.") { "/disk2/" } else { "/disk1/" };
     let root =

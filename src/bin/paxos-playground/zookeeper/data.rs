@@ -80,7 +80,7 @@ pub fn main(args: &DataArgs) -> Result<CliOutcome, CliError> {
     progress.update_terminal(0, &format!("reading {}", args.inputs[0].display()));
     let Opened { ensemble, root, unread } = Folder::read(&args.inputs, &args.rescue, &progress)?;
     drop(progress);
-    args.rescue.options(&root).keep.iter().try_for_each(|name| find_server(&ensemble, name).map(drop))?;
+    args.rescue.options(&root).keep.iter().try_for_each(|name| check_source(&ensemble, name))?;
     let repaired = args.rescue.repair.as_deref().map(|target| rescue::repair(&ensemble, target)).transpose()?;
     let answered = match repaired {
         Some(outcome) if !args.json => {
@@ -119,6 +119,16 @@ fn answer(args: &DataArgs, ensemble: &Ensemble, root: &Path) -> Result<CliOutcom
     } else {
         output::print(&summary(ensemble, &questions, root))
     }
+}
+
+fn check_source(ensemble: &Ensemble, name: &str) -> Result<(), CliError> {
+    let name = &ensemble.servers[find_server(ensemble, name)?].name;
+    let mut plans = ensemble.rescues().filter(|plan| plan.servers.contains(name) || plan.backups.contains(name));
+    if plans.any(|plan| plan.outcome.is_some() || !plan.contradictions.is_empty()) {
+        return Ok(());
+    }
+    let message = format!("the files of “{name}” hold no tree to restore. Choose another source, or leave out --keep.");
+    Err(CliError::general(&printable(&message)))
 }
 
 /// Names each server that would not start, each doubt, each way to lose data, and each file that may hide one.
