@@ -12,6 +12,8 @@ const FILES = Object.keys(BUILD.hashes);
 const SIGNATURE = "the service worker of Paxos Playground";
 /** How long a page waits for the host before it takes the stored copy. */
 const PATIENCE_MILLISECONDS = 3000;
+/** How many files are stored at once. Browsers open six connections to a host, and the page needs some too. */
+const LANES = 4;
 /** Other people's pages load these scripts, with any query that they like. */
 const PUBLIC = ["www/paxos.js", "www/embed.js", "www/blocks.js"];
 
@@ -65,10 +67,12 @@ async function store(cache, file) {
   const response = await (/\.(js|css|wasm)$/.test(file)
     ? fetch(`${home}${file}?v=${BUILD.id}`, { integrity: BUILD.hashes[file], priority: "low" })
     : fetch(file === "index.html" ? home : home + file, { cache: "no-cache", priority: "low" }));
-  const isOurs = response.ok && (!isEntryPage(file) || buildOf(await response.clone().text()) === BUILD.id);
+  // A body that stayed unread after a failure would block one of the page's few connections.
+  const body = await response.arrayBuffer();
+  const isOurs = response.ok && (!isEntryPage(file) || buildOf(new TextDecoder().decode(body)) === BUILD.id);
   if (!isOurs) throw new Error(`${file} does not belong to build ${BUILD.id}`);
   // A navigation refuses a response that was redirected.
-  await cache.put(home + file, new Response(response.body, { headers: response.headers }));
+  await cache.put(home + file, new Response(body, { headers: response.headers }));
 }
 
 /** Stores the files that are missing. index.html comes last, and so marks a build as complete. */
@@ -76,7 +80,12 @@ const storeBuild = shared(async () => {
   const cache = await caches.open(cacheName(BUILD.id));
   const stored = new Set((await cache.keys()).map(({ url }) => url));
   const missing = FILES.filter((file) => !stored.has(home + file));
-  await Promise.all(missing.filter((file) => file !== "index.html").map((file) => store(cache, file)));
+  // The lanes share one queue. A failure ends its lane, so a full quota costs only a few downloads.
+  const queue = missing.filter((file) => file !== "index.html").values();
+  const lane = async () => {
+    for (const file of queue) await store(cache, file);
+  };
+  await Promise.all(Array.from({ length: LANES }, lane));
   if (missing.includes("index.html")) await store(cache, "index.html");
 });
 
@@ -110,9 +119,9 @@ const buildOnHost = shared(async () => buildOf(await (await fetch(home, { cache:
 async function respondFromBuild(request, file, id) {
   const stored = await storedCopy(file, id);
   if (stored) return stored;
-  const response = await fetch(request);
+  // Ask first. Unread responses would use up the connections that this question needs.
   const current = FILES.includes(file) && (await buildOnHost());
-  return current && current !== id ? Response.error() : response;
+  return current && current !== id ? Response.error() : fetch(request);
 }
 
 /** Answers with what the host has now, unless it is down or slow. @param {Request} request @param {string} file */

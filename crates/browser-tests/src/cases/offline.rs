@@ -21,6 +21,7 @@ pub const CASES: &[Case] = cases![
     a_tab_without_a_worker_is_asked_to_reload,
     the_worker_retires_when_the_site_is_replaced,
     the_page_loads_although_nothing_can_be_stored,
+    the_page_loads_although_the_cache_fails,
     the_released_worker_updates_to_this_build,
     a_debug_build_removes_the_released_worker,
 ];
@@ -175,19 +176,22 @@ async fn the_worker_retires_when_the_site_is_replaced(fixture: Fixture) -> Resul
 
 async fn the_page_loads_although_nothing_can_be_stored(fixture: Fixture) -> Result<()> {
     const FULL: &str = "Cache.prototype.put = () => Promise.reject(new DOMException('', 'QuotaExceededError'));";
+    loads_through_a_failing_worker(&fixture, FULL).await
+}
+
+async fn the_page_loads_although_the_cache_fails(fixture: Fixture) -> Result<()> {
     const BROKEN: &str =
         "for (const name of ['open', 'match', 'keys', 'delete']) caches[name] = () => Promise.reject(new Error());";
-    const CLEAR: &str = "return caches.keys().then((names) => Promise.all(names.map((name) => caches.delete(name))))";
-    let page = visit(&fixture).await?;
-    for (id, failure) in [(SECOND, FULL), (THIRD, BROKEN)] {
-        deploy(&fixture, id, failure)?;
-        reload(&page).await?;
-        until_worker_is(&page, id).await?;
-        page.script(CLEAR, vec![]).await?;
-        reload(&page).await?;
-        page.mounted().await?;
-        until_text(&page, "the build", BUILD, id).await?;
-    }
+    loads_through_a_failing_worker(&fixture, BROKEN).await
+}
+
+async fn loads_through_a_failing_worker(fixture: &Fixture, failure: &str) -> Result<()> {
+    deploy(fixture, SECOND, failure)?;
+    let page = visit(fixture).await?;
+    reload(&page).await?;
+    page.mounted().await?;
+    ensure!(page.script(HAS_WORKER, vec![]).await? == true, "the page has bypassed the worker");
+    page.until("every part has arrived", "return paxosLoader.missing() === ''").await?;
     fixture.expect_no_errors(&page).await
 }
 

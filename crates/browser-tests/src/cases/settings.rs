@@ -106,7 +106,7 @@ async fn only_chinese(page: &Page, when: &str) -> Result<()> {
         return [...new Set(found)].slice(0, 12).join(" | ");"#;
     let allowed = [
         // Products and authors.
-        "Paxos Multi Omni Synod Raft Zab ZooKeeper Curator etcd Playground English SVG JavaScript",
+        "Paxos Multi Omni Synod Raft Zab ZooKeeper Curator etcd Playground English SVG JavaScript Safari",
         "Abraham Howard Mortier Ongaro Ousterhout",
         // Identifiers of protocols and scenarios.
         "znode zxid DIFF SNAP TRUNC COMMIT ConnectionLoss addWatch multi sync alpha disk",
