@@ -35,7 +35,7 @@ pub struct Run {
     pub outcomes: u32,
     /// The highest term and its leader, unless that node has crashed or led another term since.
     pub leads: Option<(u64, NodeId)>,
-    /// Whether there were so many messages or timers that a random choice seldom hit one that matters.
+    /// Whether the run exceeded `MAX_SENT_EACH` or `MAX_TIMERS`. A random choice then seldom hits a step that matters.
     pub is_crowded: bool,
     pub failure: Option<TestFailure>,
     /// How the faults ended, if they did, and the number of moves before that.
