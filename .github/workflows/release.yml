@@ -26,7 +26,7 @@ jobs:
         with:
           node-version: 22
       - run: ./dev release
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: downloads-linux
           path: target/downloads/
@@ -37,7 +37,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           pattern: downloads-*
       - name: Join the checksums and create the release

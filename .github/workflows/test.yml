@@ -42,7 +42,7 @@ jobs:
       - run: ./dev test
       - run: ./dev test ${{ (inputs.full || github.event_name == 'schedule') && 'full' || 'release' }}
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: logs-and-screenshots
           path: |
@@ -59,7 +59,7 @@ jobs:
       - uses: actions/checkout@v5
       - run: ./dev release cli
         shell: bash
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: downloads-${{ matrix.os }}
           path: target/downloads/
