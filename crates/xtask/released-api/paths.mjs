@@ -1,56 +1,65 @@
 // @ts-check
-// Lists the paths by which a program can name the items of a crate.
+// Lists the paths by which a program can name items. It follows re-exports from crate to crate.
+import { isHidden, isPublic, kindOf, suffix } from "./crates.mjs";
+
+/** @typedef {import("./crates.mjs").Item} Item */
 
 /**
- * The parts of rustdoc's JSON that the check reads. `inner` has one key, the item's kind.
- * @typedef {{ id: number, name: string, visibility: unknown, attrs: unknown[], inner: Record<string, any> }} Item
- * @typedef {{ root: number, index: Record<number, Item>, paths: Record<number, { path: string[], kind: string }> }} Crate
+ * The end of a path: one of our items, or the name of another project's. `hidden` and `level` cover the whole path.
+ * @typedef {{ item?: Item, foreign?: string, hidden: boolean, level: number }} Target
  */
 
-/** @param {Item} item */
-export const kindOf = (item) => Object.keys(item.inner)[0];
-/** @param {Item} item */
-export const isPublic = (item) => item.visibility === "public";
+/** @param {{ hidden: boolean, level: number }} way @param {Target} target @returns {Target} */
+const through = (way, target) => ({ ...target, hidden: way.hidden || target.hidden, level: Math.max(way.level, target.level) });
+/** @param {Item} item @returns {Target} */
+const direct = (item) => ({ item, hidden: isHidden(item), level: item.crate.features.level(item) });
 
-/** A module, a function and a macro can share a name, so a suffix tells them apart. @param {Crate} crate @param {number} id */
-function suffix(crate, id) {
-  const kind = crate.index[id] ? kindOf(crate.index[id]) : (crate.paths[id]?.kind ?? "");
-  return kind === "function" ? "()" : /macro|proc_/.test(kind) ? "!" : "";
+/** Returns the name and the target of a module's child, which may be a `use`. @param {Item} child @returns {[string, Target]} */
+function follow(child) {
+  const { use } = child.inner;
+  if (!use) return [child.name + suffix(kindOf(child)), direct(child)];
+  const item = child.crate.find(use.id);
+  if (item) return [use.name + suffix(kindOf(item)), through(direct(child), direct(item))];
+  const definition = child.crate.definition(use.id);
+  const foreign = definition ? child.crate.foreignName(use.id) : use.source;
+  return [use.name + suffix(definition?.kind ?? ""), through(direct(child), { foreign, hidden: false, level: 0 })];
 }
 
-/**
- * Returns the names that a glob would import from a module or an enum.
- * @param {Crate} crate @param {number} id @param {number[]} visiting @returns {Map<string, number>}
- */
-function exportsOf(crate, id, visiting = []) {
-  if (visiting.includes(id)) return new Map();
-  const inner = crate.index[id]?.inner;
-  if (!inner) return new Map([[`* of ${crate.paths[id].path.join("::")}`, id]]);
-  /** @type {Item[]} */
-  const items = (inner.module?.items ?? inner.enum.variants).map((/** @type {number} */ child) => crate.index[child]);
-  const globs = items.filter((item) => item.inner.use?.is_glob && isPublic(item));
-  const names = new Map(globs.flatMap((glob) => [...exportsOf(crate, glob.inner.use.id, [...visiting, id])]));
-  for (const item of items.filter((it) => !it.inner.use?.is_glob)) {
-    const target = item.inner.use ?? item;
-    const name = target.name + suffix(crate, target.id);
+/** Returns the names that a glob would import from a module or an enum. @param {Item} parent @param {Item[]} visiting */
+function exportsOf(parent, visiting = []) {
+  /** @type {Map<string, Target>} */
+  const names = new Map();
+  if (visiting.includes(parent)) return names;
+  const children = parent.crate.items(parent.inner.module?.items ?? parent.inner.enum.variants);
+  for (const glob of children.filter((child) => child.inner.use?.is_glob && isPublic(child))) {
+    const [name, source] = follow(glob);
+    if (!source.item) names.set(`*${name}`, source);
+    else for (const [inner, target] of exportsOf(source.item, [...visiting, parent])) names.set(inner, through(source, target));
+  }
+  for (const child of children.filter((it) => !it.inner.use?.is_glob)) {
+    const [name, target] = follow(child);
     // Even a private item hides the name that a glob brings in.
-    if (isPublic(item) || inner.enum) names.set(name, target.id);
+    if (isPublic(child) || parent.inner.enum) names.set(name, target);
     else names.delete(name);
   }
   return names;
 }
 
-/** Returns each public path with its item. Forwards come last, so that messages use current names. @param {Crate} crate */
-export function publicPaths(crate) {
-  /** @type {Map<string, number>} */
-  const paths = new Map();
-  const modules = [{ prefix: "", chain: [crate.root] }];
-  for (const { prefix, chain } of modules) {
-    for (const [name, id] of exportsOf(crate, chain[0])) {
-      paths.set(prefix + name, id);
-      if (crate.index[id]?.inner.module && !chain.includes(id)) modules.push({ prefix: `${prefix}${name}::`, chain: [id, ...chain] });
+/**
+ * Returns each public path with its target. Hidden paths, such as forwards, come last.
+ * @param {[string, Item][]} roots The top modules, each with the prefix of its paths.
+ */
+export function publicPaths(roots) {
+  /** @type {[string, Target][]} */
+  const paths = [];
+  const modules = roots.map(([prefix, root]) => ({ prefix, way: direct(root), chain: [root] }));
+  for (const { prefix, way, chain } of modules) {
+    for (const [name, step] of exportsOf(chain[0])) {
+      const target = through(way, step);
+      paths.push([prefix + name, target]);
+      const { item } = target;
+      if (item?.inner.module && !chain.includes(item)) modules.push({ prefix: `${prefix}${name}::`, way: target, chain: [item, ...chain] });
     }
   }
-  const isForward = (/** @type {[string, number]} */ [path, id]) => path.split("::").some((part) => !crate.paths[id]?.path.includes(part));
-  return new Map([...paths].toSorted((a, b) => Number(isForward(a)) - Number(isForward(b))));
+  return new Map(paths.toSorted(([, a], [, b]) => Number(a.hidden) - Number(b.hidden)));
 }

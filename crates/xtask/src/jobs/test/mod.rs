@@ -13,12 +13,12 @@ use super::build;
 use crate::files;
 use crate::install::browsers::ENGINES;
 use crate::install::rust;
-use crate::process::in_parallel;
-use crate::progress::note;
+use crate::process::{self, Lane};
+use crate::progress::{measure, note};
 use anyhow::Result;
 use stage::{background, foreground};
 use std::path::Path;
-use std::time::Instant;
+use std::sync::OnceLock;
 use summary::Outcome;
 
 /// The debug build under test. It has a folder of its own, so that a release build in `dist/` stays.
@@ -26,19 +26,69 @@ const DEBUG_SITE: &str = "target/debug-site";
 /// The number of browser cases that run at once. Cases often wait, so it takes three to keep two cores busy.
 const AT_A_TIME: [&str; 2] = ["--at-a-time", "3"];
 
-/// Stages that run one after another, beside other lanes.
-type Lane<'a> = &'a (dyn Fn() -> Result<Vec<Outcome>> + Sync);
+/// What a command does around a release build.
+struct Round {
+    build_options: &'static [&'static str],
+    engines: &'static [&'static str],
+    /// The builds that the browser cases need besides. They share cargo's lock, so they run one after another.
+    builds: &'static [&'static str],
+    /// The stages that need no browser.
+    checks: &'static [&'static str],
+    /// The selection of browser cases for the debug build, if there is one.
+    debug_cases: Option<&'static str>,
+    release_cases: &'static str,
+    package_options: &'static [&'static str],
+}
+
+/// `./dev test release`: what CI adds to `./dev test`.
+const RELEASE: Round = Round {
+    build_options: &["--quick", build::BESIDE_TESTS],
+    engines: &["chromium", "firefox"],
+    builds: &["native build", "harness"],
+    checks: &["lints", "released API"],
+    debug_cases: None,
+    release_cases: "release",
+    package_options: &["--built", "--no-bundlers"],
+};
+
+/// `./dev test ci`: `./dev test` and `./dev test release` at once. Neither could keep two cores busy alone.
+const CI: Round = Round {
+    builds: &["native build", "debug build", "harness"],
+    checks: &["native tests", "lints", "released API"],
+    debug_cases: Some("debug"),
+    ..RELEASE
+};
+
+/// `./dev test full`, apart from Trunk: the long forms of the native tests, and every browser case in every engine.
+const FULL: Round = Round {
+    build_options: &[],
+    engines: &ENGINES,
+    builds: &["long build", "harness"],
+    checks: &["lints", "default features", "released API", "long tests"],
+    debug_cases: None,
+    release_cases: "all",
+    package_options: &["--built"],
+};
 
 pub fn run(args: &[&str]) -> Result<()> {
-    let started = Instant::now();
+    let (outcomes, total) = measure(|| stages(args));
+    match outcomes? {
+        Some(outcomes) => summary::print(&outcomes, total),
+        None => module::run(args[0], &args[1..]),
+    }
+}
+
+/// Runs the stages of a command. Returns `None` if the first argument names no command.
+fn stages(args: &[&str]) -> Result<Option<Vec<Outcome>>> {
     let mut outcomes = Vec::new();
     if matches!(args, ["e2e" | "recipes", ..]) && !build::exists() && !args.contains(&"--dir") {
         outcomes.push(foreground("release build", &[])?);
     }
     outcomes.extend(match args {
         [] => quick()?,
-        ["release"] => release()?,
-        ["full" | "all"] => full()?,
+        ["release"] => RELEASE.run()?,
+        ["ci"] => CI.run()?,
+        ["full" | "all"] => FULL.run()?.into_iter().chain([foreground("trunk", &[])?]).collect(),
         ["lint"] => vec![foreground("formatting", &[])?, foreground("lints", &[])?],
         ["api"] => vec![foreground("released API", &[])?],
         ["trunk", options @ ..] => vec![foreground("trunk", options)?],
@@ -48,9 +98,9 @@ pub fn run(args: &[&str]) -> Result<()> {
         ["package"] => vec![foreground("npm package", &[])?],
         ["recipes"] => vec![foreground("recipes", &[])?],
         ["e2e", options @ ..] => chosen_cases(options)?,
-        [module, options @ ..] => return module::run(module, options),
+        _ => return Ok(None),
     });
-    summary::print(&outcomes, started.elapsed().as_secs())
+    Ok(Some(outcomes))
 }
 
 /// `./dev test`: the native tests, and the quick browser cases on a debug build.
@@ -58,58 +108,65 @@ fn quick() -> Result<Vec<Outcome>> {
     rust::Toolchain::install(false)?;
     files::remove_folder(Path::new(DEBUG_SITE))?;
     let mut outcomes =
-        side_by_side(&[&|| Ok(vec![foreground("debug build", &[])?]), &|| Ok(vec![background("harness")?]), &|| {
-            Ok(vec![background("chromium")?])
+        side_by_side(&[&|| Ok(vec![foreground("debug build", &[])?]), &|| in_background(&["harness"]), &|| {
+            Ok(vec![background("browsers", &["chromium"])?])
         }])?;
     if outcomes.iter().any(|outcome| outcome.failed > 0) {
         return Ok(outcomes);
     }
     // Browser cases often wait, and the native tests use that time.
-    outcomes.extend(side_by_side(&[
-        &|| in_browsers(["chromium"], &[["--cases", "quick"], ["--dir", DEBUG_SITE], AT_A_TIME].concat()),
-        &|| Ok(vec![background("native tests")?]),
-    ])?);
+    outcomes.extend(side_by_side(&[&|| test_debug_build("quick"), &|| in_background(&["native tests"])])?);
     Ok(outcomes)
 }
 
-/// `./dev test release`: what CI adds to `./dev test`.
-fn release() -> Result<Vec<Outcome>> {
-    let mut outcomes = lint_and_build("native build", &["--quick"])?;
-    outcomes.extend(test_release_build("release")?);
-    Ok(outcomes)
-}
-
-/// `./dev test full`: the long forms of the native tests, every browser case in every engine, and Trunk.
-fn full() -> Result<Vec<Outcome>> {
-    let mut outcomes = lint_and_build("long build", &[])?;
-    outcomes.extend(side_by_side(&[&|| test_release_build("all"), &|| Ok(vec![background("long tests")?])])?);
-    outcomes.push(foreground("trunk", &[])?);
-    Ok(outcomes)
-}
-
-fn lint_and_build(native_build: &str, build_options: &[&str]) -> Result<Vec<Outcome>> {
-    let mut outcomes = vec![foreground("formatting", &[])?];
-    // Install the toolchain first, because it must not change while stages use it.
-    rust::Toolchain::install(true)?;
-    rust::component("clippy", "clippy")?;
-    files::remove_folder(Path::new("dist"))?;
-    // The release build gets priority, because it is a long chain of single-threaded steps.
-    outcomes.extend(side_by_side(&[
-        &|| Ok(vec![foreground("release build", build_options)?]),
-        &|| [native_build, "harness", "lints", "released API"].into_iter().map(background).collect(),
-        &|| Ok(vec![background("test tools")?]),
-    ])?);
-    Ok(outcomes)
-}
-
-fn test_release_build(cases: &str) -> Result<Vec<Outcome>> {
-    if !build::exists() {
-        note("Skipping the npm package, the weight and the browser cases, which need the release build.");
-        return Ok(Vec::new());
+impl Round {
+    /// The foreground has the release build, which is a long chain of single-threaded steps, and then the browser
+    /// cases, which often wait. The background fills the gaps of both.
+    fn run(&self) -> Result<Vec<Outcome>> {
+        let mut outcomes = vec![foreground("formatting", &[])?];
+        // Install the toolchain first, because it must not change while stages use it.
+        rust::Toolchain::install(true)?;
+        rust::component("clippy", "clippy")?;
+        files::remove_folder(Path::new("dist"))?;
+        files::remove_folder(Path::new(DEBUG_SITE))?;
+        let (built, installed) = (OnceLock::new(), OnceLock::new());
+        outcomes.extend(side_by_side(&[
+            &|| {
+                let mut outcomes = vec![foreground("release build", self.build_options)?];
+                built.wait();
+                installed.wait();
+                outcomes.extend(self.debug_cases.map(test_debug_build).transpose()?.into_iter().flatten());
+                outcomes.extend(self.test_release_build()?);
+                Ok(outcomes)
+            },
+            &|| {
+                let builds = in_background(self.builds);
+                built.get_or_init(|| ());
+                Ok(builds?.into_iter().chain(in_background(self.checks)?).collect())
+            },
+            &|| {
+                let browsers = background("browsers", self.engines);
+                installed.get_or_init(|| ());
+                Ok(vec![browsers?])
+            },
+        ])?);
+        Ok(outcomes)
     }
-    let mut outcomes = vec![foreground("npm package", &["dist"])?, foreground("weight", &[])?];
-    outcomes.extend(in_browsers(ENGINES, &[["--cases", cases], AT_A_TIME].concat())?);
-    Ok(outcomes)
+
+    fn test_release_build(&self) -> Result<Vec<Outcome>> {
+        if !build::exists() {
+            note("Skipping the npm package, the weight and the browser cases, which need the release build.");
+            return Ok(Vec::new());
+        }
+        let mut outcomes = vec![foreground("npm package", self.package_options)?, foreground("weight", &[])?];
+        let options = [["--cases", self.release_cases], AT_A_TIME].concat();
+        outcomes.extend(in_browsers(self.engines.iter().copied(), &options)?);
+        Ok(outcomes)
+    }
+}
+
+fn test_debug_build(cases: &str) -> Result<Vec<Outcome>> {
+    Ok(vec![foreground("e2e debug", &[["--cases", cases], ["--dir", DEBUG_SITE], AT_A_TIME].concat())?])
 }
 
 /// `./dev test e2e`.
@@ -126,6 +183,10 @@ fn in_browsers<'a>(engines: impl IntoIterator<Item = &'a str>, options: &[&str])
     engines.into_iter().map(|engine| foreground(&format!("e2e {engine}"), options)).collect()
 }
 
-fn side_by_side(lanes: &[Lane]) -> Result<Vec<Outcome>> {
-    Ok(in_parallel(lanes, |lane| lane())?.into_iter().flatten().collect())
+fn in_background(stages: &[&str]) -> Result<Vec<Outcome>> {
+    stages.iter().map(|name| background(name, &[])).collect()
+}
+
+fn side_by_side(lanes: &[Lane<Vec<Outcome>>]) -> Result<Vec<Outcome>> {
+    Ok(process::side_by_side(lanes)?.into_iter().flatten().collect())
 }
