@@ -90,7 +90,7 @@ fn stages(args: &[&str]) -> Result<Option<Vec<Outcome>>> {
         ["ci"] => CI.run()?,
         ["full" | "all"] => FULL.run()?.into_iter().chain([foreground("trunk", &[])?]).collect(),
         ["lint"] => vec![foreground("formatting", &[])?, foreground("lints", &[])?],
-        ["api"] => vec![foreground("released API", &[])?],
+        ["api", options @ ..] => vec![foreground("released API", options)?],
         ["trunk", options @ ..] => vec![foreground("trunk", options)?],
         ["native"] => vec![foreground("native tests", &[])?],
         ["long"] => vec![foreground("long tests", &[])?],

@@ -29,7 +29,7 @@ const STAGES: &[Stage] = &[
     stage("formatting", Counts::OneTest, |_| lint::check_formatting()),
     stage("lints", Counts::OneTest, |_| lint::run_linters()),
     stage("default features", Counts::OneTest, |_| lint::lint_default_features()),
-    stage("released API", Counts::OneTest, |_| released_api::test()),
+    stage("released API", Counts::OneTest, released_api::test),
     stage("harness", Counts::OneTest, |_| e2e::build_harness()),
     stage("browsers", Counts::Nothing, install_browsers),
     stage("debug build", Counts::OneTest, |_| build::debug(&[], Some(Path::new(super::DEBUG_SITE)))),
