@@ -4,7 +4,7 @@
 //     node npm/test.js PACKED FOLDER
 //
 // PACKED is the .tgz. `./dev test package` passes the tools in the environment: VITE, WEBPACK, ESBUILD and TYPESCRIPT
-// are package folders; OLDEST_NODE and CHROMIUM are executables.
+// are package folders; OLDEST_NODE and CHROMIUM are executables. The case of a bundler that is not passed is ignored.
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -158,8 +158,15 @@ const cases = {
   },
 };
 
+const missing = Object.entries({ Vite: VITE, webpack: WEBPACK, esbuild: ESBUILD }).filter(([, path]) => !path);
 let failed = 0;
+let ignored = 0;
 for (const [name, act] of Object.entries(cases)) {
+  if (missing.some(([bundler]) => name.includes(bundler))) {
+    ignored += 1;
+    console.log(`test ${name} ... ignored, ./dev test package runs it`);
+    continue;
+  }
   try {
     await act();
     console.log(`test ${name} ... ok`);
@@ -169,5 +176,5 @@ for (const [name, act] of Object.entries(cases)) {
     console.log(`test ${name} ... FAILED\n${error}\n${stdout}${stderr}`);
   }
 }
-console.log(`\ntest result: ${Object.keys(cases).length - failed} passed; ${failed} failed`);
+console.log(`\ntest result: ${Object.keys(cases).length - failed - ignored} passed; ${failed} failed; ${ignored} ignored`);
 process.exitCode = failed ? 1 : 0;

@@ -39,8 +39,9 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 22
-      - run: ./dev test
-      - run: ./dev test ${{ (inputs.full || github.event_name == 'schedule') && 'full' || 'release' }}
+      - run: .ci/run
+      - if: inputs.full || github.event_name == 'schedule'
+        run: ./dev test full
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

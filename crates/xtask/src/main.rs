@@ -7,7 +7,9 @@
 mod archive;
 mod files;
 mod install;
+mod packages;
 mod process;
+mod processor;
 mod progress;
 mod site;
 mod split;
@@ -42,7 +44,18 @@ const USAGE: &str = include_str!("usage.txt");
 
 fn main() -> ExitCode {
     let args: Vec<String> = std::env::args().skip(1).collect();
-    match run(&args.iter().map(String::as_str).collect::<Vec<_>>()) {
+    let args: Vec<_> = args.iter().map(String::as_str).collect();
+    let (result, times) = progress::measure(|| {
+        let result = run(&args);
+        processor::collect_orphans();
+        result
+    });
+    // The tests print their own total, and the commands that we call ourselves are part of another one.
+    let without_total = ["test", "lint", "stage", "bindgen", "help", "-h", "--help"];
+    if result.is_ok() && args.first().is_some_and(|command| !without_total.contains(command)) {
+        progress::heading(&format!("in all: {times}"));
+    }
+    match result {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             // Print nothing for failed tests, so that their count remains the last line of output.
@@ -79,7 +92,8 @@ fn run(args: &[&str]) -> Result<()> {
         ["fuzz", options @ ..] => jobs::fuzz::run(options),
         ["mutants", options @ ..] => jobs::mutants::run(options),
         ["soak", options @ ..] => jobs::e2e::soak(options),
-        // Trunk calls `stamp`, and `./dev test` calls `stage`.
+        // Trunk calls `stamp`, a build calls `bindgen`, and `./dev test` calls `stage`.
+        ["bindgen", options @ ..] => site::bindgen::run_here(options),
         ["stamp"] => site::stamp::trunk_hook(),
         ["stage", name, options @ ..] => jobs::test::run_here(name, options),
         [] | ["help" | "-h" | "--help", ..] => {

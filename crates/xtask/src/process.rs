@@ -1,8 +1,9 @@
 //! Running other programs.
 
+use crate::processor;
 use anyhow::{Context, Result, bail, ensure};
 use std::ffi::OsString;
-use std::io::{BufRead, BufReader};
+use std::io::{BufRead, BufReader, Read};
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitStatus, Stdio};
 use std::thread;
@@ -15,11 +16,19 @@ pub fn command(line: &'static str) -> Command {
     command
 }
 
+/// Returns a command that starts this program again.
+pub fn this_program() -> Result<Command> {
+    Ok(Command::new(std::env::current_exe()?))
+}
+
+/// Each method adds the command's processor time to the account of its thread.
 pub trait Run {
     /// Runs the command. Returns an error if the command fails.
     fn run(&mut self) -> Result<()>;
     /// Like `run`, but returns the standard output.
     fn read(&mut self) -> Result<String>;
+    /// Runs the command silently. Returns whether it succeeded, and its standard output.
+    fn attempt(&mut self) -> Result<(bool, String)>;
     /// Runs the command silently. Returns its trimmed standard output if it succeeds.
     fn probe(&mut self) -> Option<String>;
     /// Like `run`, but passes each line of the standard output and standard error to `on_line`.
@@ -28,19 +37,24 @@ pub trait Run {
 
 impl Run for Command {
     fn run(&mut self) -> Result<()> {
-        let status = self.status().with_context(|| cannot_start(self))?;
-        check(self, status)
+        let mut child = self.spawn().with_context(|| cannot_start(self))?;
+        check(self, processor::wait(&mut child)?)
     }
 
     fn read(&mut self) -> Result<String> {
-        let output = self.stderr(Stdio::inherit()).output().with_context(|| cannot_start(self))?;
-        check(self, output.status)?;
-        Ok(String::from_utf8(output.stdout)?)
+        let (status, output) = capture(self, Stdio::inherit())?;
+        check(self, status)?;
+        Ok(String::from_utf8(output)?)
+    }
+
+    fn attempt(&mut self) -> Result<(bool, String)> {
+        let (status, output) = capture(self, Stdio::null())?;
+        Ok((status.success(), String::from_utf8_lossy(&output).into_owned()))
     }
 
     fn probe(&mut self) -> Option<String> {
-        let output = self.output().ok().filter(|output| output.status.success())?;
-        Some(String::from_utf8_lossy(&output.stdout).trim().to_owned())
+        let (succeeded, output) = self.attempt().ok()?;
+        succeeded.then(|| output.trim().to_owned())
     }
 
     fn stream(&mut self, mut on_line: impl FnMut(&str)) -> Result<()> {
@@ -52,8 +66,15 @@ impl Run for Command {
         for line in BufReader::new(reader).split(b'\n') {
             on_line(&String::from_utf8_lossy(&line?));
         }
-        check(self, child.wait()?)
+        check(self, processor::wait(&mut child)?)
     }
+}
+
+fn capture(command: &mut Command, errors: Stdio) -> Result<(ExitStatus, Vec<u8>)> {
+    command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(errors);
+    let (mut child, mut output) = (command.spawn().with_context(|| cannot_start(command))?, Vec::new());
+    child.stdout.take().context("no standard output")?.read_to_end(&mut output)?;
+    Ok((processor::wait(&mut child)?, output))
 }
 
 fn cannot_start(command: &Command) -> String {
@@ -85,8 +106,22 @@ pub fn in_parallel<T: Send, R: Send>(
     items: impl IntoIterator<Item = T>,
     work: impl Fn(T) -> Result<R> + Sync,
 ) -> Result<Vec<R>> {
-    thread::scope(|scope| {
-        let threads: Vec<_> = items.into_iter().map(|item| scope.spawn(|| work(item))).collect();
-        threads.into_iter().map(|thread| thread.join().unwrap_or_else(|_| bail!("a thread panicked"))).collect()
-    })
+    let results: Vec<_> = thread::scope(|scope| {
+        let start = |item| scope.spawn(|| (work(item), processor::used()));
+        let threads: Vec<_> = items.into_iter().map(start).collect();
+        let join = |thread: thread::ScopedJoinHandle<'_, _>| {
+            let Ok((result, time)) = thread.join() else { bail!("a thread panicked") };
+            processor::add(time);
+            result
+        };
+        threads.into_iter().map(join).collect()
+    });
+    results.into_iter().collect()
+}
+
+/// Work that runs beside other lanes.
+pub type Lane<'a, R> = &'a (dyn Fn() -> Result<R> + Sync);
+
+pub fn side_by_side<R: Send>(lanes: &[Lane<R>]) -> Result<Vec<R>> {
+    in_parallel(lanes, |lane| lane())
 }

@@ -1,4 +1,5 @@
-//! The cases that `./dev test` and `./dev test release` run. `./dev test full` runs all of them.
+//! The cases that `./dev test` and `./dev test release` run. CI runs each of them once in Chromium, on the release
+//! build if both name it. `./dev test full` runs all cases in all engines.
 
 use crate::browser::Engine;
 use crate::suite::Case;
@@ -74,32 +75,26 @@ const QUICK: &[&str] = &[
     "guide::every_panel_is_one_tap_away_on_a_phone",
 ];
 
-/// The cases that depend most on the engine. They run on the release build, in all three.
+/// The cases that depend most on the engine. They run on the release build, in Chromium and in Firefox.
 const EVERY_ENGINE: &[&str] = &[
     "parts::the_rest_arrives_once_and_by_itself",
-    "parts::a_missing_runtime_is_no_verdict",
-    "parts::a_frame_offers_to_retry_its_diagram",
     "api::draws_and_digests_are_the_golden_ones",
     "check::a_mistake_is_found_and_played",
-    "data::a_dropped_folder_shows_who_deleted_a_znode",
     "smoke::embed_loads_in_a_sandbox_of_another_origin",
-    "element::scripts_control_the_element",
     "offline::everything_works_without_a_network",
-    "welcome::choices_work_before_the_app_arrives",
-    "share::a_link_reproduces_the_run",
-    "keeping::back_leaves_a_pasted_link",
-    "writing::a_save_during_a_reload_is_found",
     "editor::the_stage_follows_the_text",
-    "gestures::gestures_drop_partition_and_pan",
-    "motion::a_paused_message_matches_the_clock",
 ];
 
 /// The other cases that depend on the release build. They run in Chromium.
 const RELEASE: &[&str] = &[
     // The parts, and their loading.
+    "parts::a_missing_runtime_is_no_verdict",
+    "parts::a_frame_offers_to_retry_its_diagram",
+    "welcome::choices_work_before_the_app_arrives",
     "parts::an_early_click_waits_while_the_run_goes_on",
     "smoke::a_trap_shows_the_panel",
     // The optimized programs compute what the native one does.
+    "data::a_dropped_folder_shows_who_deleted_a_znode",
     "api::a_search_comes_to_what_it_comes_to_natively",
     "api::the_module_exports_what_is_declared",
     "api::a_picture_becomes_a_png",
@@ -109,6 +104,7 @@ const RELEASE: &[&str] = &[
     "code::slow_code_solves_no_level",
     "sites::the_first_screen_leads_to_a_plan_and_its_run",
     // Frames, sandboxes and other origins.
+    "element::scripts_control_the_element",
     "code::a_sandboxed_frame_and_the_api_run_code",
     "embed::the_tutorial_on_another_origin",
     "hosts::the_element_plays_in_a_sandboxed_page",
@@ -123,10 +119,15 @@ const RELEASE: &[&str] = &[
     "offline::the_released_worker_updates_to_this_build",
     "frame::a_lesson_page_reads_and_plays",
     // Links, history and storage.
+    "share::a_link_reproduces_the_run",
+    "keeping::back_leaves_a_pasted_link",
+    "writing::a_save_during_a_reload_is_found",
     "writing::a_typo_survives_a_reload_and_back",
     "writing::reset_code_is_restored_and_the_browser_is_asked_to_keep_it",
     "input::a_dropped_file_opens",
     // Input, animation, layout and accessibility.
+    "gestures::gestures_drop_partition_and_pan",
+    "motion::a_paused_message_matches_the_clock",
     "time::space_plays_to_the_decision",
     "keyboard::focus_returns_from_every_dialog",
     "zookeeper::a_client_runs_a_lock",
@@ -139,15 +140,19 @@ const RELEASE: &[&str] = &[
 #[derive(Clone, Copy)]
 pub enum Selection {
     Quick,
+    /// The quick cases that `Release` leaves out.
+    Debug,
     Release,
     All,
 }
 
 impl Selection {
     pub fn cases(self, engine: Engine) -> Result<Vec<&'static Case>> {
+        let release = [EVERY_ENGINE, RELEASE].concat();
         let names = match self {
             Self::Quick => QUICK.to_vec(),
-            Self::Release if engine == Engine::Chromium => [EVERY_ENGINE, RELEASE].concat(),
+            Self::Debug => QUICK.iter().copied().filter(|name| !release.contains(name)).collect(),
+            Self::Release if engine == Engine::Chromium => release,
             Self::Release => EVERY_ENGINE.to_vec(),
             Self::All => return Ok(super::all().collect()),
         };
@@ -167,6 +172,7 @@ impl FromStr for Selection {
     fn from_str(name: &str) -> Result<Self, ()> {
         match name {
             "quick" => Ok(Self::Quick),
+            "debug" => Ok(Self::Debug),
             "release" => Ok(Self::Release),
             "all" => Ok(Self::All),
             _ => Err(()),

@@ -9,11 +9,11 @@ pub mod rust;
 pub mod tools;
 
 use crate::files;
-use crate::process::Run;
+use crate::process::{Run, command};
 use anyhow::{Context, Result};
 use std::ffi::OsStr;
 use std::fs::File;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// Returns the value of `name` in `crates/xtask/versions`.
@@ -23,7 +23,7 @@ pub fn pinned(name: &str) -> Result<String> {
     Ok(value.with_context(|| format!("`crates/xtask/versions` has no entry for {name}"))?.trim().to_owned())
 }
 
-fn cache() -> Result<PathBuf> {
+pub fn cache() -> Result<PathBuf> {
     Ok(std::path::absolute(std::env::var_os("PAXOS_DEV_CACHE").context("start this program with ./dev")?)?)
 }
 
@@ -32,6 +32,12 @@ pub fn lock(installer: &str) -> Result<File> {
     let file = File::create(cache()?.join(format!("{installer}.lock")))?;
     file.lock()?;
     Ok(file)
+}
+
+/// Installs packages of conda-forge into `prefix`. Leaves out their dependencies, which the system has.
+fn install_from_conda(prefix: &Path, packages: &[String]) -> Result<()> {
+    let mut create = command("micromamba create --quiet --yes --no-deps --override-channels --channel conda-forge");
+    create.arg("--prefix").arg(prefix).args(packages).run()
 }
 
 /// Returns the version that a program reports, if the program exists.

@@ -4,7 +4,7 @@
 //! conda-forge provides the same binaries. The last resort is Debian's compiler, which is much slower and has to build
 //! the library from source.
 
-use super::{apt, cache, installed_version, lock, parse_version, pinned};
+use super::{apt, cache, install_from_conda, installed_version, lock, parse_version, pinned};
 use crate::files;
 use crate::process::{Run, command, have, path_with};
 use crate::progress::{heading, note};
@@ -111,9 +111,7 @@ fn install_conda_rust() -> Result<Option<PathBuf>> {
         heading(&format!("installing Rust {version} for WebAssembly into {}", prefix.display()));
         let host = command("rustc --print host-tuple").read()?;
         let packages = ["rust", "rust-src", &format!("rust-std-{}", host.trim()), &format!("rust-std-{WASM_TARGET}")];
-        // The dependencies would only add a second C compiler.
-        let mut create = command("micromamba create --quiet --yes --no-deps --override-channels --channel conda-forge");
-        if create.arg("--prefix").arg(&prefix).args(packages.map(|name| format!("{name}={version}"))).run().is_err() {
+        if install_from_conda(&prefix, &packages.map(|name| format!("{name}={version}"))).is_err() {
             note("micromamba could not install it. Trying Debian's Rust instead.");
             files::remove_folder(&prefix)?;
         }

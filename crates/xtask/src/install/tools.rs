@@ -1,12 +1,15 @@
 //! Tools from crates.io, npm and PyPI. Each function fetches its tool once and returns the path.
 
-use super::{apt, cache, installed_version, lock, parse_version, pinned};
+use super::{apt, cache, install_from_conda, installed_version, lock, parse_version, pinned};
 use crate::files;
 use crate::process::{Run, command, have, which};
 use crate::progress::{heading, timed};
 use anyhow::{Context, Result, ensure};
 use std::path::{Path, PathBuf};
 use std::process::Command;
+
+/// The programs that conda-forge has in the pinned version. Fetching one saves minutes of compilation.
+const ON_CONDA_FORGE: [&str; 1] = ["geckodriver"];
 
 /// Returns the program of the crate `name`. `options` go to `cargo install`.
 pub fn cargo_program(name: &str, options: &[&str]) -> Result<PathBuf> {
@@ -21,11 +24,25 @@ pub fn cargo_program(name: &str, options: &[&str]) -> Result<PathBuf> {
     let program = folder.join("bin").join(file);
     let _lock = lock("cargo")?;
     if !program.exists() {
-        let install = || cargo_install(&format!("{name}@{version}"), options, &folder);
-        timed(&format!("installing {name} {version} into {}", folder.display()), 100, install)
+        let install = || match ON_CONDA_FORGE.contains(&name) && fetch_program(name, &version, &folder)? {
+            true => Ok(()),
+            false => cargo_install(&format!("{name}@{version}"), options, &folder),
+        };
+        timed(&format!("installing {name} {version} into {}", folder.display()), install)
             .with_context(|| format!("cannot install {name} {version} (try again, or put that version in PATH)"))?;
     }
     Ok(program)
+}
+
+/// Returns whether conda-forge gave a program that runs on this machine.
+fn fetch_program(name: &str, version: &str, folder: &Path) -> Result<bool> {
+    let works = have("micromamba")
+        && install_from_conda(folder, &[format!("{name}={version}")]).is_ok()
+        && installed_version(folder.join("bin").join(name)).is_some();
+    if !works {
+        files::remove_folder(folder)?;
+    }
+    Ok(works)
 }
 
 fn cargo_install(package: &str, options: &[&str], folder: &Path) -> Result<()> {

@@ -26,7 +26,7 @@ pub fn run(options: &[&str]) -> Result<()> {
         .args(["-cp", &classpath(), "-d", FOLDER])
         .run()?;
     let record_all = || in_parallel(0..RECORDERS, |recorder| record(recorder, cases, seed));
-    let recorded = timed(&format!("recording {cases} cases"), cases as u64 / 6 + 15, record_all)?.concat();
+    let recorded = timed(&format!("recording {cases} cases"), record_all)?.concat();
     files::write(format!("{FOLDER}/cases.jsonl"), &recorded)?;
 
     let mut all_equal = true;

@@ -1,8 +1,8 @@
 //! `./dev compare advice`: damages live ensembles, follows the rescue plan, and compares the result with its claims.
 
 use super::compare::{classpath, install_zookeeper};
-use super::test::native::READER;
 use crate::files;
+use crate::packages::READER;
 use crate::process::{Run, command};
 use anyhow::{Result, ensure};
 use std::path::Path;

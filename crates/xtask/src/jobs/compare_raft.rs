@@ -14,5 +14,5 @@ pub fn run(options: &[&str]) -> Result<()> {
     let mut cargo = command("cargo run --quiet --manifest-path");
     cargo.args([MANIFEST, "--"]).args(options);
     cargo.env("CARGO_TARGET_DIR", std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()));
-    timed("comparing our Raft with TiKV's", 90, || cargo.run())
+    timed(format!("comparing our Raft with TiKV's {}", options.join(" ")).trim_end(), || cargo.run())
 }

@@ -1,9 +1,9 @@
 //! `./dev formats`: exports every lesson in the text formats, and has Mermaid and PlantUML parse the diagrams.
 
-use crate::files;
 use crate::install::{apt, tools};
 use crate::process::{Run, command, have};
 use crate::progress::note;
+use crate::{files, packages};
 use anyhow::{Context, Result};
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -18,8 +18,8 @@ pub fn run() -> Result<()> {
     files::empty_folder(folder)?;
     // Take only lessons, because an exercise may have no events to export.
     let is_lesson = |file: &PathBuf| file.parent().is_some_and(|folder| folder.ends_with("lessons"));
-    for lesson in files::find("src", "paxos").into_iter().filter(is_lesson) {
-        let name = lesson.strip_prefix("src")?.with_extension("").to_string_lossy().replace('/', "-");
+    for lesson in packages::sources("paxos").into_iter().filter(is_lesson) {
+        let name = lesson.with_extension("").to_string_lossy().replace('/', "-");
         let export = |options: &[&str]| {
             let mut export = Command::new(files::target().join("debug/paxos-playground"));
             export.arg("export").arg(&lesson).args(options);

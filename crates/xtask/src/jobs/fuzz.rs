@@ -1,9 +1,9 @@
 //! `./dev fuzz`: builds the targets in `crates/fuzz/` with cargo-fuzz, and runs them one after another.
 
-use crate::files;
 use crate::install::{apt, tools};
 use crate::process::{Run, command, have};
-use crate::progress::{heading, note, timed};
+use crate::progress::{note, timed};
+use crate::{files, packages};
 use anyhow::{Context, Result, bail, ensure};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -67,11 +67,11 @@ const SCENARIO_MANUALS: &[&str] = &["docs/scenarios.md", "docs/bug-lab.md", "doc
 pub fn run(options: &[&str]) -> Result<()> {
     let (targets, minutes) = parse_options(options)?;
     let folder = std::path::absolute(files::target().join("fuzz"))?;
-    let programs = timed("building the fuzzers", 300, || build(&targets, &folder))?;
+    let programs = timed("building the fuzzers", || build(&targets, &folder))?;
     let (mut summary, mut failures) = (Vec::new(), 0);
     for target in targets {
-        heading(&format!("fuzzing {}", target.name));
-        let (executions, passed) = target.fuzz(&programs, &folder.join(target.name), minutes)?;
+        let fuzz = || target.fuzz(&programs, &folder.join(target.name), minutes);
+        let (executions, passed) = timed(&format!("fuzzing {} for {minutes} minutes", target.name), fuzz)?;
         summary.push(format!(
             "{:<16}{executions:>12} executions, {}",
             target.name,
@@ -155,7 +155,7 @@ impl Target {
 }
 
 fn sources(extension: &str) -> Result<Vec<String>> {
-    files::find("src", extension).iter().map(files::read_text).collect()
+    packages::sources(extension).iter().map(files::read_text).collect()
 }
 
 /// Returns the lessons and exercises without their prose, so that most mutations hit the syntax.
@@ -171,7 +171,7 @@ fn scenarios() -> Result<Vec<Vec<u8>>> {
 /// Returns the links of the codec's tests, and each scenario with a header that has every field.
 fn links() -> Result<Vec<Vec<u8>>> {
     const HEADER: [u8; 11] = [0xff, 15, 50, 0, 0, 1, 100, 0, 2, 1, 1];
-    let tests = files::read_text("src/scenario/link/tests.rs")?;
+    let tests = files::read_text(packages::source(Path::new(""), "link/tests.rs")?)?;
     let pasted = tests.split('"').filter(|part| part.contains("p1.") && !part.contains('\n')).map(Vec::from);
     Ok(scenarios()?.into_iter().map(|text| [&text[..], &HEADER].concat()).chain(pasted).collect())
 }

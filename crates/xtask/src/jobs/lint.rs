@@ -1,11 +1,12 @@
 //! `./dev fmt` and `./dev lint`.
 
-use crate::files;
 use crate::install::{rust, tools};
 use crate::process::{Run, command, have};
-use crate::progress::note;
+use crate::progress::{note, step};
 use crate::site::editor;
+use crate::{files, packages};
 use anyhow::{Result, ensure};
+use std::path::Path;
 
 /// The maximum width of a comment line. It equals `max_width` in `rustfmt.toml`, but rustfmt does not check comments.
 const MAX_COLUMNS: usize = 120;
@@ -17,7 +18,7 @@ pub fn format(options: &[&str]) -> Result<()> {
         command("cargo fmt --manifest-path").arg(manifest).args(options).run()?;
     }
     // A macro declares these modules, so `cargo fmt` does not find them.
-    let commands = files::find("src/protocols/zookeeper/console/commands", "rs");
+    let commands = files::find(packages::source(Path::new(""), "zookeeper/console/commands")?, "rs");
     command("rustfmt --edition 2024").args(options).args(commands).run()
 }
 
@@ -40,12 +41,28 @@ fn is_long_comment(line: &str) -> bool {
     line.trim_start().starts_with("//") && line.chars().count() > MAX_COLUMNS
 }
 
+/// Lints each package once. The selections are those of the builds, so that clippy reuses their macros and QuickJS.
 pub fn run_linters() -> Result<()> {
     super::notices::check_current()?;
+    let everything = ["--all-targets", "--all-features"];
+    step("clippy", || clippy(packages::product().chain(everything)))?;
+    for tool in packages::TOOLS {
+        step(&format!("clippy {tool}"), || clippy(["--package", tool].into_iter().chain(everything)))?;
+    }
+    step("the linters for scripts", lint_scripts)
+}
+
+/// The default features exclude the page, which can leave other code unused.
+pub fn lint_default_features() -> Result<()> {
+    clippy([])
+}
+
+fn clippy(selection: impl IntoIterator<Item = &'static str>) -> Result<()> {
     rust::component("clippy", "clippy")?;
-    command("cargo clippy --workspace --all-targets --all-features -- -D warnings").run()?;
-    // Lint with the default features too. They exclude the page, which can leave other code unused.
-    command("cargo clippy -- -D warnings").run()?;
+    command("cargo clippy").args(selection).args(["--", "-D", "warnings"]).run()
+}
+
+fn lint_scripts() -> Result<()> {
     for (linter, files) in
         [("shellcheck", &["dev", ".ci/run", "crates/xtask/released-api/rustdoc"][..]), ("actionlint", &[])]
     {

@@ -1,15 +1,14 @@
 //! `./dev package` and `./dev test package`: the npm package of the JavaScript API.
 
-use crate::files;
 use crate::install::{browsers, rust::Toolchain, tools};
 use crate::process::{Run, command};
 use crate::progress::{heading, timed};
 use crate::site::{compile, plan::Plan, runtime};
+use crate::{files, processor};
 use anyhow::{Context, Result};
 use std::path::{Path, PathBuf};
 
-/// The npm packages that the tests build projects with.
-pub const BUILD_TOOLS: [&str; 4] = ["vite", "webpack", "esbuild", "typescript"];
+const BUNDLERS: [&str; 3] = ["vite", "webpack", "esbuild"];
 
 /// Packs the API from the build in `dist`, or from a new build. Returns the archive.
 pub fn pack(dist: Option<&Path>) -> Result<PathBuf> {
@@ -19,8 +18,10 @@ pub fn pack(dist: Option<&Path>) -> Result<PathBuf> {
     if dist.is_none() {
         let (plan, toolchain) = (Plan::read(Path::new("."))?, Toolchain::install(true)?);
         files::create_folder(&build)?;
-        timed("building the API for release", 240, || compile::for_release(plan.program("api")?, &toolchain, &build))?;
-        timed("building the JavaScript runtime", 60, || runtime::build(&toolchain, &build))?;
+        timed("building the API for release", || {
+            compile::all(std::slice::from_ref(plan.program("api")?), &toolchain, &build)?;
+            runtime::build(&toolchain, &build)
+        })?;
     }
     node.arg("npm/pack.js").arg(build).arg(folder.join("content")).run()?;
     let output = command("npm pack --loglevel=error ./content").current_dir(folder).read()?;
@@ -29,12 +30,14 @@ pub fn pack(dist: Option<&Path>) -> Result<PathBuf> {
     Ok(archive)
 }
 
-/// Installs the package into sample projects and runs them.
-pub fn test(dist: Option<&Path>) -> Result<()> {
-    let archive = pack(dist)?;
+/// Installs the package into sample projects and runs them. `--built` packs the build in `dist/`.
+pub fn test(options: &[&str]) -> Result<()> {
+    let archive = pack(options.contains(&"--built").then_some(Path::new("dist")))?;
+    let bundlers = if options.contains(&"--no-bundlers") { &[][..] } else { &BUNDLERS };
+    processor::adopt_orphans();
     browsers::install(&["chromium"])?;
     let mut node = tools::node()?;
-    for tool in BUILD_TOOLS {
+    for tool in ["typescript"].iter().chain(bundlers) {
         node.env(tool.to_uppercase(), tools::npm_package(tool)?);
     }
     node.env("OLDEST_NODE", tools::npm_package("node")?.join("bin/node"));

@@ -3,16 +3,14 @@
 use super::{build, notices, package};
 use crate::process::{Run, command};
 use crate::progress::{heading, note, timed};
-use crate::{archive, files};
+use crate::{archive, files, packages};
 use anyhow::{Context, Result};
 use std::env::consts::EXE_SUFFIX;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 const FOLDER: &str = "target/downloads";
-const PROGRAM: &str = "paxos-playground";
-/// The crates, in the order in which they must be published.
-pub const CRATES: [&str; 4] = ["paxos-playground-derive", "paxos-playground-data", "paxos-playground-runtime", PROGRAM];
+const PROGRAM: &str = packages::ROOT;
 const LICENCES: [&str; 3] = ["LICENSE-MIT", "LICENSE-APACHE", notices::FILE];
 /// Each shell, and the name under which it looks for completions.
 const COMPLETIONS: [(&str, &str); 4] = [
@@ -42,7 +40,10 @@ pub fn run(names: &[&str]) -> Result<()> {
     }
     notices::check_current()?;
     let is_wanted = |part: &str| names.is_empty() || names.contains(&part);
-    let release = Release { stem: format!("{PROGRAM}-{}", version()?), has_site: is_wanted("site") };
+    let release = Release {
+        stem: format!("{PROGRAM}-{}", packages::field(Path::new(""), "version")?),
+        has_site: is_wanted("site"),
+    };
     files::empty_folder(Path::new(FOLDER))?;
     PARTS.iter().filter(|(part, _)| is_wanted(part)).try_for_each(|(_, make)| make(&release))?;
     let sums = archive::checksums(Path::new(FOLDER))?;
@@ -59,8 +60,9 @@ impl Release {
             || files::children(&packaged).into_iter().filter(|file| file.extension() == Some("crate".as_ref()));
         archives().try_for_each(std::fs::remove_file)?;
         let mut cargo = command("cargo package --locked");
-        cargo.args(CRATES.iter().flat_map(|name| ["--package", name]));
-        timed("packaging the crates, and building them from their packages", 150, || cargo.run())?;
+        // Cargo builds each crate from the packages of those that it depends on.
+        cargo.args(packages::product()).args(["--exclude", packages::PLAIN_PAGES]);
+        timed("packaging the crates, and building them from their packages", || cargo.run())?;
         archives().try_for_each(|file| files::copy_into(&file, Path::new(FOLDER)))
     }
 
@@ -111,10 +113,4 @@ fn staging(name: &str) -> Result<PathBuf> {
     files::create_folder(&folder)?;
     LICENCES.iter().try_for_each(|licence| files::copy_into(Path::new(licence), &folder))?;
     Ok(folder)
-}
-
-fn version() -> Result<String> {
-    let manifest: toml::Table = toml::from_str(&files::read_text("Cargo.toml")?)?;
-    let version = manifest.get("package").and_then(|package| package.get("version")?.as_str());
-    Ok(version.context("Cargo.toml has no version")?.to_owned())
 }

@@ -22,5 +22,5 @@ pub fn run(filter: &str) -> Result<()> {
     ensure!(!names.is_empty(), "no TLA+ test has “{filter}” in its name");
     let mut tests = all_tests();
     tests.args(["--nocapture", "--test-threads", "1", "--exact"]).args(&names).env("TLA2TOOLS", tools::tlc_jar()?);
-    timed("searching the same clusters with TLC and with our checker", 30 * names.len() as u64, || tests.run())
+    timed(&format!("comparing our checker with TLC in {} tests", names.len()), || tests.run())
 }

@@ -1,64 +1,58 @@
 //! Turns a program into files for the browser, with cargo, wasm-bindgen and wasm-opt.
 
+use super::bindgen;
 use super::plan::Program;
-use crate::files;
 use crate::install::rust::{Toolchain, WASM_TARGET};
 use crate::install::tools;
 use crate::process::{Run, in_parallel};
-use anyhow::{Context, Result};
+use crate::progress::step;
+use crate::{files, packages};
+use anyhow::Result;
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use wasm_bindgen_cli_support::Bindgen;
 
-/// Compiles programs into `folder`, and calls `on_done` with the name of each.
+/// npm's wasm-opt is WebAssembly itself. Below this size of its input, Node.js would lose more time in optimizing it
+/// than it gains.
+const SHORT_JOB_BYTES: u64 = 1_000_000;
+
+/// Compiles programs into `folder`.
 ///
-/// Link-time optimization and wasm-bindgen use only one core, so programs overlap where they can. In a release build,
-/// those with the same profile share cargo's lock and take turns.
-pub fn all(programs: &[Program], toolchain: &Toolchain, folder: &Path, on_done: impl Fn(&str) + Sync) -> Result<()> {
-    if toolchain.release {
-        in_parallel(programs.chunk_by(|a, b| a.release_profile == b.release_profile), |group| {
-            group
-                .iter()
-                .try_for_each(|program| for_release(program, toolchain, folder).map(|()| on_done(&program.name)))
-        })?;
-    } else {
-        let mut cargo = toolchain.cargo("build")?;
-        programs.iter().for_each(|program| select(&mut cargo, program, &program.debug_features));
-        cargo
-            .args(programs.iter().all(|program| !program.default_features).then_some("--no-default-features"))
-            .run()?;
-        in_parallel(programs, |program| bind(program, toolchain, folder).map(|()| on_done(&program.name)))?;
-    }
-    Ok(())
+/// Link-time optimization, wasm-bindgen and wasm-opt mostly use one core, so programs overlap where they can. Builds
+/// with the same profile share cargo's lock and take turns.
+pub fn all(programs: &[Program], toolchain: &Toolchain, folder: &Path) -> Result<()> {
+    let is_one_build = |a: &Program, b: &Program| {
+        (&a.features, a.default_features, &a.release_profile) == (&b.features, b.default_features, &b.release_profile)
+    };
+    let build = |group: &[Program]| {
+        link(group, toolchain)?;
+        in_parallel(group, |program| finish(program, toolchain.release, folder))
+    };
+    in_parallel(programs.chunk_by(is_one_build), build).map(drop)
 }
 
-/// Compiles and optimizes a program into `folder`.
-pub fn for_release(program: &Program, toolchain: &Toolchain, folder: &Path) -> Result<()> {
+/// Has cargo build programs that have the same features and profile.
+fn link(group: &[Program], toolchain: &Toolchain) -> Result<()> {
+    let (first, bins) = (&group[0], BTreeSet::from_iter(group.iter().map(|program| program.bin.as_str())));
     let mut cargo = toolchain.cargo("build")?;
-    select(&mut cargo, program, &program.features);
-    cargo.args((!program.default_features).then_some("--no-default-features"));
-    cargo.args(["--profile", &program.release_profile]).run()?;
-    bind(program, toolchain, folder)?;
-    if program.optimize != "0" {
-        let file = folder.join(format!("{}_bg.wasm", program.name));
-        wasm_opt(&file)?.arg(format!("-O{}", program.optimize)).args(&program.optimize_options).run()?;
+    // The reader turns on features of crates that the library uses too. If only the page selected it, cargo would
+    // compile the library's lower crates again for the API.
+    cargo.args(["--package", packages::ROOT, "--package", packages::READER]);
+    cargo.args(bins.iter().flat_map(|bin| ["--bin", bin]));
+    cargo.args(first.features.iter().flat_map(|features| ["--features", features]));
+    cargo.args((!first.default_features).then_some("--no-default-features"));
+    cargo.args(["--profile", if toolchain.release { &first.release_profile } else { "dev" }]);
+    step(&format!("cargo build {}", Vec::from_iter(bins).join(", ")), || cargo.run())
+}
+
+fn finish(program: &Program, release: bool, folder: &Path) -> Result<()> {
+    step(&format!("wasm-bindgen {}", program.name), || bindgen::write(program, release, folder))?;
+    if !release || program.optimize == "0" {
+        return Ok(());
     }
-    Ok(())
-}
-
-fn select(cargo: &mut Command, program: &Program, features: &Option<String>) {
-    cargo.args(["--bin", &program.name]).args(features.iter().flat_map(|features| ["--features", features]));
-}
-
-/// Writes a compiled program and its JavaScript into `folder`.
-fn bind(program: &Program, toolchain: &Toolchain, folder: &Path) -> Result<()> {
-    let mut bindgen = Bindgen::new();
-    bindgen.input_path(linker_output(program, toolchain.release)).out_name(&program.name);
-    // Names are half of a debug build. A release build needs them until it is split.
-    let has_names = toolchain.release || keeps_names();
-    bindgen.demangle(program.demangles && has_names).remove_name_section(!has_names);
-    bindgen.web(true)?.typescript(false).omit_default_module_path(false);
-    bindgen.generate(folder).with_context(|| format!("wasm-bindgen failed on {}", program.name))
+    let mut optimize = wasm_opt(&folder.join(format!("{}_bg.wasm", program.name)))?;
+    optimize.arg(format!("-O{}", program.optimize)).args(&program.optimize_options);
+    step(&format!("wasm-opt {}", program.name), || optimize.run())
 }
 
 /// With `WASM_NAMES=1`, functions keep their names for stack traces and profiles.
@@ -69,12 +63,17 @@ pub fn keeps_names() -> bool {
 /// Returns the file that cargo writes for a program.
 pub fn linker_output(program: &Program, release: bool) -> PathBuf {
     let profile = if release { &program.release_profile } else { "debug" };
-    files::target().join(WASM_TARGET).join(profile).join(&program.name).with_extension("wasm")
+    files::target().join(WASM_TARGET).join(profile).join(&program.bin).with_extension("wasm")
 }
 
 /// Returns a wasm-opt command that rewrites `file` in place.
 pub fn wasm_opt(file: &Path) -> Result<Command> {
-    let mut command = Command::new(tools::wasm_opt()?);
+    let program = tools::wasm_opt()?;
+    let mut command = Command::new(&program);
+    if program.ends_with("node_modules/binaryen/bin/wasm-opt") && file.metadata()?.len() < SHORT_JOB_BYTES {
+        command = tools::node()?;
+        command.args(["--no-wasm-tier-up", "--no-wasm-dynamic-tiering"]).arg(program);
+    }
     command.arg(file).arg("-o").arg(file);
     Ok(command)
 }

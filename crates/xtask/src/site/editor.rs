@@ -3,7 +3,7 @@
 use crate::files;
 use crate::install::{lock, tools};
 use crate::process::{Run, command};
-use crate::progress::heading;
+use crate::progress::{heading, step};
 use anyhow::{Context, Result};
 use std::path::{Path, PathBuf};
 
@@ -36,6 +36,6 @@ pub fn minified(file: &Path, options: &[&str]) -> Result<String> {
 }
 
 pub fn bundle(site: &Path) -> Result<()> {
-    let code = minified(&workspace()?.join("main.js"), &["--bundle", "--format=esm"])?;
+    let code = step("the editor", || minified(&workspace()?.join("main.js"), &["--bundle", "--format=esm"]))?;
     files::write(site.join(FILE), format!("/*! Contains CodeMirror. See ../THIRD-PARTY-NOTICES.txt. */\n{code}"))
 }

@@ -3,12 +3,14 @@
 //!
 //! `Trunk.toml` and the `<link data-trunk>` elements in `index.html` describe the build, so Trunk itself works too.
 
+pub mod bindgen;
 pub mod compile;
 mod content_type;
 pub mod editor;
 mod offline;
 pub mod pages;
 pub mod plan;
+mod queue;
 pub mod runtime;
 pub mod serve;
 pub mod stamp;
@@ -17,6 +19,7 @@ mod www;
 
 use crate::files;
 use crate::install::rust::Toolchain;
+use crate::process::side_by_side;
 use anyhow::Result;
 use plan::{Plan, Program};
 use std::path::Path;
@@ -24,7 +27,10 @@ use std::path::Path;
 /// Builds the pages and `programs` into `dist`. The previous build stays in place until the new one is complete.
 pub fn build(plan: &Plan, programs: &[Program], toolchain: &Toolchain, dist: &Path) -> Result<()> {
     build_with(plan, programs, toolchain, dist, |site| {
-        editor::bundle(site).and_then(|()| runtime::build(toolchain, site))
+        editor::bundle(site)?;
+        runtime::build(toolchain, site)?;
+        // This fills the time in which the programs use only one core.
+        if toolchain.release && !plan.shares_tests { pages::compile(false) } else { Ok(()) }
     })
 }
 
@@ -34,24 +40,18 @@ fn build_with(
     programs: &[Program],
     toolchain: &Toolchain,
     dist: &Path,
-    add: impl Fn(&Path) -> Result<()>,
+    add: impl Fn(&Path) -> Result<()> + Sync,
 ) -> Result<()> {
     let (staging, old) = (files::with_suffix(dist, ".part"), files::with_suffix(dist, ".old"));
-    assemble(plan, programs, toolchain, &staging)?;
-    add(&staging)?;
-    stamp::finish(&staging, toolchain.release)?;
+    files::empty_folder(&staging)?;
+    files::copy_into(&plan.page, &staging)?;
+    www::copy(&staging)?;
+    side_by_side(&[&|| compile::all(programs, toolchain, &staging), &|| add(&staging)])?;
+    stamp::finish(plan, &staging, toolchain.release)?;
     files::remove_folder(&old)?;
     if dist.exists() {
         files::rename(dist, &old)?;
     }
     files::rename(&staging, dist)?;
     files::remove_folder(&old)
-}
-
-/// Fills `folder` with the compiled programs and the static files.
-pub fn assemble(plan: &Plan, programs: &[Program], toolchain: &Toolchain, folder: &Path) -> Result<()> {
-    files::empty_folder(folder)?;
-    compile::all(programs, toolchain, folder, |_| ())?;
-    files::copy_into(&plan.page, folder)?;
-    www::copy(folder)
 }

@@ -16,18 +16,22 @@ pub struct Plan {
     pub programs: Vec<Program>,
     /// A change in these paths makes the server rebuild.
     pub watched: Vec<PathBuf>,
+    /// The exceptions among them.
+    pub ignored: Vec<PathBuf>,
     /// The IP address that the server listens on.
     pub address: String,
     pub headers: BTreeMap<String, String>,
+    /// Whether the program that writes the plain pages comes from the build of the native tests.
+    pub shares_tests: bool,
 }
 
 /// A program that becomes WebAssembly.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Program {
     pub name: String,
+    /// The binary that cargo links for it.
+    pub bin: String,
     pub features: Option<String>,
-    /// The features of all programs together. Debug builds use them, so that they compile the library only once.
-    pub debug_features: Option<String>,
     pub default_features: bool,
     pub release_profile: String,
     /// The wasm-opt level for a release build. `0` skips wasm-opt.
@@ -73,6 +77,7 @@ struct Hook {
 #[serde(deny_unknown_fields)]
 struct Watch {
     watch: Vec<PathBuf>,
+    ignore: Vec<PathBuf>,
 }
 
 #[derive(Debug, Deserialize)]
@@ -102,22 +107,21 @@ impl Plan {
             }
         }
         ensure!(!programs.is_empty(), "{} names no program", build.target.display());
-        let features: Vec<_> = programs.iter().filter_map(|program| program.features.clone()).collect();
-        programs.iter_mut().for_each(|program| program.debug_features = Some(features.join(",")));
         let Serve { addresses, headers } = serve;
         let address = addresses.into_iter().next().context("Trunk.toml: no address to serve at")?;
-        let (page, dist, watched) = (build.target, build.dist, watch.watch);
-        Ok(Self { page, dist, programs, watched, address, headers })
+        let (page, dist, watched, ignored) = (build.target, build.dist, watch.watch, watch.ignore);
+        Ok(Self { page, dist, programs, watched, ignored, address, headers, shares_tests: false })
     }
 
-    /// Saves a quarter of a release build's work, and leaves the page itself as it is. The checker shares the API's
-    /// build of the library, which is optimized for size, and wasm-opt skips the programs besides the page.
+    /// Saves work in a debug build and in CI, and leaves the page itself as it is. One binary with both features serves
+    /// as the API and as the checker, and wasm-opt skips the programs besides the page.
     pub fn hurry_workers(&mut self) -> Result<()> {
         let profile = self.program("api")?.release_profile.clone();
         for program in &mut self.programs {
             program.optimize = "0".to_owned();
             if ["api", "checker"].contains(&program.name.as_str()) {
                 (program.features, program.release_profile) = (Some("api,checker".to_owned()), profile.clone());
+                program.bin = "api".to_owned();
             }
         }
         Ok(())
@@ -134,10 +138,11 @@ impl Plan {
 impl Program {
     fn of(mut link: BTreeMap<String, String>) -> Result<Self> {
         let mut take = |name: &str| link.remove(name);
+        let name = take("data-bin").context("a program without data-bin")?;
         let program = Program {
-            name: take("data-bin").context("a program without data-bin")?,
+            bin: name.clone(),
+            name,
             features: take("data-cargo-features"),
-            debug_features: None,
             default_features: take("data-cargo-no-default-features").is_none(),
             release_profile: take("data-cargo-profile-release").unwrap_or_else(|| "release".into()),
             optimize: take("data-wasm-opt").unwrap_or_else(|| "0".into()),
@@ -184,6 +189,15 @@ mod tests {
         assert_eq!(names, ["app", "data", "api", "checker"]);
         assert_eq!(plan.programs[0].release_profile, "small");
         assert!(plan.programs.iter().all(|program| !program.default_features && program.features.is_some()));
+    }
+
+    #[test]
+    fn the_binary_of_the_api_can_stand_in_for_that_of_the_checker() {
+        let code = |name: &str| {
+            let source = crate::files::read_text(format!("{}/../../src/bin/{name}.rs", env!("CARGO_MANIFEST_DIR")));
+            source.unwrap().lines().filter(|line| !line.starts_with("//")).collect::<String>()
+        };
+        assert_eq!(code("api"), code("checker"), "`hurry_workers` links only one of them");
     }
 
     #[test]

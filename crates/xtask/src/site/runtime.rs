@@ -6,6 +6,7 @@ use crate::files;
 use crate::install::rust::{Toolchain, WASM_TARGET};
 use crate::install::tools;
 use crate::process::Run;
+use crate::progress::step;
 use crate::split::order::by_similarity;
 use anyhow::Result;
 use std::path::Path;
@@ -14,6 +15,10 @@ use std::path::Path;
 pub const FILE: &str = "runtime.wasm";
 
 pub fn build(toolchain: &Toolchain, site: &Path) -> Result<()> {
+    step("the script runtime", || compile_and_optimize(toolchain, site))
+}
+
+fn compile_and_optimize(toolchain: &Toolchain, site: &Path) -> Result<()> {
     let (profile, folder) = if toolchain.release { ("fast", "fast") } else { ("dev", "debug") };
     let mut cargo = toolchain.cargo("rustc")?;
     cargo.args(["--package", "paxos-playground-runtime", "--lib", "--crate-type", "cdylib", "--profile", profile]);

@@ -1,36 +1,33 @@
 //! Serves the page on this machine and rebuilds it after each change.
 //!
-//! The page is built first. Requests for the editor, the runtime, the other programs and the plain pages wait until
-//! those are built too.
+//! The page is built first, and a request waits until its file is up to date. [`Queue`] decides what comes next.
 
 use super::content_type::content_type;
-use super::plan::{Plan, Program};
+use super::plan::Plan;
+use super::queue::{Piece, Queue};
 use super::{compile, editor, pages, runtime};
 use crate::files;
 use crate::install::rust::Toolchain;
 use crate::progress::{note, timed};
 use anyhow::{Context, Result, bail, ensure};
-use std::collections::BTreeSet;
 use std::fs;
 use std::net::TcpListener;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Condvar, Mutex, PoisonError};
+use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 use std::thread;
 use std::time::{Duration, SystemTime};
 use tiny_http::{Header, Request, Response, Server};
 
 /// How often the watched files are checked for changes.
-const POLL_INTERVAL: Duration = Duration::from_millis(700);
+const POLL_INTERVAL: Duration = Duration::from_millis(300);
 
-/// Stands for the plain pages among the programs that are being built.
-const PAGES: &str = "plain pages";
-
-/// The served folder, and the names of the programs that are still being built.
 struct Site {
+    plan: Plan,
+    toolchain: Toolchain,
     folder: PathBuf,
     headers: Vec<Header>,
-    building: Mutex<BTreeSet<String>>,
-    built: Condvar,
+    queue: Mutex<Queue>,
+    queue_changed: Condvar,
 }
 
 /// `./dev serve`.
@@ -48,7 +45,11 @@ pub fn run(options: &[&str]) -> Result<()> {
     }
     let port = port.map_or_else(|| free_port(8080), Ok)?;
     ensure!(is_free(port), "port {port} is taken; choose another, or leave out --port to get a free one");
-    serve(&Plan::read(Path::new("."))?, &Toolchain::install(release)?, Path::new("target/serve"), port)
+    let mut plan = Plan::read(Path::new("."))?;
+    if !release {
+        plan.hurry_workers()?;
+    }
+    serve(plan, Toolchain::install(release)?, Path::new("target/serve"), port)
 }
 
 /// Returns the first free port from `first` upwards.
@@ -60,65 +61,88 @@ fn is_free(port: u16) -> bool {
     TcpListener::bind(("127.0.0.1", port)).is_ok()
 }
 
-fn serve(plan: &Plan, toolchain: &Toolchain, folder: &Path, port: u16) -> Result<()> {
+fn serve(plan: Plan, toolchain: Toolchain, folder: &Path, port: u16) -> Result<()> {
     let server = Server::http((plan.address.as_str(), port))
         .map_err(|error| anyhow::anyhow!("cannot listen on port {port}: {error}"))?;
-    let programs = plan.programs.iter().map(|program| program.name.as_str());
-    let all = programs.chain([editor::FILE.trim_end_matches(".js"), runtime::FILE, PAGES]).map(str::to_owned).collect();
-    let header = |(name, value): (&String, &String)| header(name, value);
-    let headers = plan.headers.iter().map(header).collect::<Result<_>>()?;
-    let site = Arc::new(Site { folder: folder.to_owned(), headers, building: Mutex::new(all), built: Condvar::new() });
-    let serving = site.clone();
-    thread::spawn(move || {
+    let address = format!("http://{}:{port}/", plan.address);
+    let headers = plan.headers.iter().map(|(name, value)| header(name, value)).collect::<Result<_>>()?;
+    let queue = Mutex::new(Queue::new(plan.programs.len(), newest(&plan.watched, &plan.ignored)));
+    let site = &Site { plan, toolchain, folder: folder.to_owned(), headers, queue, queue_changed: Condvar::new() };
+    thread::scope(|scope| {
+        scope.spawn(|| site.keep_building(&address));
         for request in server.incoming_requests() {
-            let site = serving.clone();
             // Browsers close connections at any time, so errors are ignored.
-            thread::spawn(move || drop(site.answer(request)));
+            scope.spawn(|| drop(site.answer(request)));
         }
     });
-    let address = format!("http://{}:{port}/", plan.address);
-    loop {
-        let seen = newest(&plan.watched);
-        if let Err(error) = site.build(plan, toolchain, &address) {
-            eprintln!("\n{error:#}\nThe next change starts a new build.");
-        }
-        while newest(&plan.watched) == seen {
-            thread::sleep(POLL_INTERVAL);
-        }
-    }
+    Ok(())
 }
 
 impl Site {
-    fn build(&self, plan: &Plan, toolchain: &Toolchain, address: &str) -> Result<()> {
-        let (page, others) = plan.programs.split_at(1);
-        timed("building the page", usual_seconds(page, toolchain), || {
-            super::build_with(plan, page, toolchain, &self.folder, |_| Ok(()))
+    fn queue(&self) -> MutexGuard<'_, Queue> {
+        self.queue.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn look_for_changes(&self) {
+        let mut queue = self.queue();
+        if queue.see(newest(&self.plan.watched, &self.plan.ignored)) {
+            self.queue_changed.notify_all();
+        }
+    }
+
+    fn keep_building(&self, address: &str) {
+        loop {
+            self.look_for_changes();
+            let mut queue = self.queue();
+            let Some(piece) = queue.start_next() else {
+                drop(self.queue_changed.wait_timeout(queue, POLL_INTERVAL));
+                continue;
+            };
+            drop(queue);
+            let result = self.build(piece, address);
+            if let Err(error) = &result {
+                eprintln!("\n{error:#}\nThe next change starts a new build.");
+            }
+            self.queue().finish(result.is_ok());
+            self.queue_changed.notify_all();
+        }
+    }
+
+    fn build(&self, piece: Piece, address: &str) -> Result<()> {
+        let Self { plan, toolchain, folder, .. } = self;
+        match piece {
+            Piece::Page => self.build_page(address),
+            Piece::Editor => editor::bundle(folder),
+            Piece::Runtime => runtime::build(toolchain, folder),
+            Piece::Program(index) => compile::all(&plan.programs[index..=index], toolchain, folder),
+            Piece::PlainPages => pages::write(folder, false),
+        }
+    }
+
+    fn build_page(&self, address: &str) -> Result<()> {
+        let (page, release) = (&self.plan.programs[..1], self.toolchain.release);
+        let verb = if compile::linker_output(&page[0], release).exists() { "rebuilding" } else { "building" };
+        timed(&format!("{verb} the page{}", if release { " to serve a release" } else { "" }), || {
+            // The scripts need the editor's esbuild, which can arrive while cargo works.
+            super::build_with(&self.plan, page, &self.toolchain, &self.folder, |_| editor::workspace().map(drop))
         })?;
-        self.finish(&page[0].name);
         note(&format!("The page is at  {address}  (edits are rebuilt; reload to see them; Ctrl-C stops the server)"));
-        let bundled = editor::bundle(&self.folder);
-        self.finish(editor::FILE.trim_end_matches(".js"));
-        let has_runtime = timed("building the JavaScript runtime", 40, || runtime::build(toolchain, &self.folder));
-        self.finish(runtime::FILE);
-        timed("building the other programs", usual_seconds(others, toolchain), || {
-            compile::all(others, toolchain, &self.folder, |program| self.finish(program))
-        })?;
-        let written = timed("writing the lessons and the manual", 120, || pages::write(&self.folder));
-        self.finish(PAGES);
-        bundled.and(has_runtime).and(written)
+        Ok(())
     }
 
-    fn finish(&self, program: &str) {
-        self.building.lock().unwrap_or_else(PoisonError::into_inner).remove(program);
-        self.built.notify_all();
-    }
-
-    /// Blocks while the program that produces `file` is being built.
+    /// Blocks until `file` is up to date.
     fn wait_for(&self, file: &str) {
-        let is_page = file.starts_with("lessons") || file.starts_with("manual");
-        let program = if is_page { PAGES } else { file.trim_end_matches("_bg.wasm").trim_end_matches(".js") };
-        let building = self.building.lock().unwrap_or_else(PoisonError::into_inner);
-        drop(self.built.wait_while(building, |building| building.contains(program)));
+        // A reload may come before the builder has noticed the edit.
+        if file.is_empty() || file.ends_with('/') || file.ends_with(".html") {
+            self.look_for_changes();
+        }
+        let (piece, mut queue) = (Piece::of(file, &self.plan), self.queue());
+        while !queue.is_ready(piece) {
+            if queue.want(piece) {
+                self.queue_changed.notify_all();
+            }
+            queue = self.queue_changed.wait(queue).unwrap_or_else(PoisonError::into_inner);
+        }
     }
 
     fn answer(&self, request: Request) -> Result<()> {
@@ -142,16 +166,8 @@ fn header(name: &str, value: &str) -> Result<Header> {
     Header::from_bytes(name, value).map_err(|()| anyhow::anyhow!("{name}: {value} is not a valid header"))
 }
 
-fn usual_seconds(programs: &[Program], toolchain: &Toolchain) -> u64 {
-    let is_rebuild = programs.iter().all(|program| compile::linker_output(program, toolchain.release).exists());
-    match (toolchain.release, is_rebuild) {
-        (true, _) => 300,
-        (false, false) => 200,
-        (false, true) => 40,
-    }
-}
-
-/// Returns the latest modification time in these files and folders.
-fn newest(paths: &[PathBuf]) -> Option<SystemTime> {
-    paths.iter().flat_map(|path| files::walk(path)).filter_map(|path| path.metadata().ok()?.modified().ok()).max()
+/// Returns the latest modification time in these files and folders. Tests are no part of the page.
+fn newest(paths: &[PathBuf], ignored: &[PathBuf]) -> Option<SystemTime> {
+    let watched = paths.iter().filter(|path| !ignored.contains(path) && !path.ends_with("tests"));
+    watched.filter_map(|path| path.metadata().ok()?.modified().ok().max(newest(&files::children(path), ignored))).max()
 }

@@ -7,10 +7,11 @@ use super::{editor, offline, pages, runtime, www};
 use crate::files;
 use crate::install::rust::Toolchain;
 use crate::process::{Run, in_parallel};
+use crate::progress::step;
 use crate::split::{self, PartFile};
 use anyhow::{Context, Result};
 use serde_json::json;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// The WebAssembly features that rustc uses. wasm-opt needs them as flags, because the split files do not list them.
 pub const FEATURES: [&str; 6] =
@@ -42,34 +43,42 @@ pub fn trunk_hook() -> Result<()> {
     www::copy(Path::new(&folder))?;
     editor::bundle(Path::new(&folder))?;
     runtime::build(&Toolchain::install(release)?, Path::new(&folder))?;
-    finish(Path::new(&folder), release)?;
+    finish(&Plan::read(Path::new("."))?, Path::new(&folder), release)?;
     // Trunk cannot add the plain pages while it serves, as `./dev serve` does.
-    if release { Ok(()) } else { pages::write(Path::new(&folder)) }
+    if release { Ok(()) } else { pages::write(Path::new(&folder), false) }
 }
 
 /// A release build also gets its plain pages.
-pub fn finish(folder: &Path, release: bool) -> Result<()> {
-    list_parts(folder, if release { split_and_optimize(folder)? } else { vec![PartFile::core()] })?;
-    let id = bundle(folder)?;
-    if release {
-        for file in MINIFIED.map(|name| folder.join("www").join(name)) {
+pub fn finish(plan: &Plan, folder: &Path, release: bool) -> Result<()> {
+    list_parts(folder, if release { split_and_optimize(plan, folder)? } else { vec![PartFile::core()] })?;
+    let id = step("scripts and styles", || {
+        let id = bundle(folder)?;
+        for file in MINIFIED.iter().filter(|_| release).map(|name| folder.join("www").join(name)) {
             files::write(&file, editor::minified(&file, &[])?)?;
         }
-        pages::write(folder)?;
+        Ok(id)
+    })?;
+    if release {
+        pages::write(folder, plan.shares_tests)?;
     }
     offline::complete_worker(folder, &id, release)
 }
 
 /// Splits the page's WebAssembly and optimizes the files for size.
-fn split_and_optimize(folder: &Path) -> Result<Vec<PartFile>> {
-    let parts = split::split(folder, &linker_output(Plan::read(Path::new("."))?.program("app")?, true))?;
-    in_parallel(parts.iter().map(|part| folder.join(&part.file)), |file| {
+fn split_and_optimize(plan: &Plan, folder: &Path) -> Result<Vec<PartFile>> {
+    let parts = step("splitting the page", || split::split(folder, &linker_output(plan.program("app")?, true)))?;
+    let part_files = || parts.iter().map(|part| folder.join(&part.file));
+    let optimize = |file: PathBuf| {
         let mut command = wasm_opt(&file)?;
         command.arg("-Oz").args(FEATURES.map(|feature| format!("--enable-{feature}")));
-        command.args(keeps_names().then_some("-g")).run()?;
-        // A name section has to stay in the order of its functions.
-        if keeps_names() { Ok(()) } else { files::write(&file, split::order::by_similarity(&files::read(&file)?)?) }
-    })?;
+        command.args(keeps_names().then_some("-g")).run()
+    };
+    step("wasm-opt on the page's parts", || in_parallel(part_files(), optimize))?;
+    // A name section has to stay in the order of its functions.
+    if !keeps_names() {
+        let reorder = |file: PathBuf| files::write(&file, split::order::by_similarity(&files::read(&file)?)?);
+        step("ordering their functions", || in_parallel(part_files(), reorder))?;
+    }
     Ok(parts)
 }
 

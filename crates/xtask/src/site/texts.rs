@@ -1,13 +1,50 @@
 //! Replaces each `{{key}}` in an HTML file with that text in both languages. boot.css shows one of them.
 //!
-//! It reads the source of the catalogues, so that `./dev serve` need not wait for a native build of the library.
+//! It parses the source of the catalogues, so that `./dev serve` need not wait for a native build of the library.
 
-use crate::files;
-use anyhow::{Context, Result, ensure};
+use crate::{files, packages};
+use anyhow::{Context, Result};
 use std::collections::BTreeMap;
 use std::path::Path;
+use syn::parse::{Parse, ParseStream, Parser};
+use syn::{Ident, LitStr, Token, braced, token};
 
-const CATALOGUES: [(&str, &str); 2] = [("src/i18n/html.rs", "HtmlWords"), ("src/i18n/course.rs", "WelcomeWords")];
+const CATALOGUES: [(&str, &str); 2] = [("i18n/html.rs", "HtmlWords"), ("i18n/course.rs", "WelcomeWords")];
+
+/// `key: "English" | "中文"`, as the macro `catalogue!` reads it.
+struct Entry {
+    key: Ident,
+    en: LitStr,
+    zh: LitStr,
+}
+
+impl Parse for Entry {
+    fn parse(input: ParseStream) -> syn::Result<Self> {
+        let (key, _, en) = (input.parse()?, input.parse::<Token![:]>()?, input.parse()?);
+        input.parse::<Token![|]>()?;
+        Ok(Self { key, en, zh: input.parse()? })
+    }
+}
+
+/// Returns the entries of `struct NAME { … }`, at any depth of braces.
+fn entries(input: ParseStream, name: &str) -> syn::Result<Vec<Entry>> {
+    let (mut found, mut is_wanted) = (Vec::new(), false);
+    while !input.is_empty() {
+        if input.peek(token::Brace) {
+            let content;
+            braced!(content in input);
+            match std::mem::take(&mut is_wanted) {
+                true => found.extend(content.parse_terminated(Entry::parse, Token![,])?),
+                false => found.extend(entries(&content, name)?),
+            }
+        } else if input.parse::<Option<Token![struct]>>()?.is_some() {
+            is_wanted = input.parse::<Option<Ident>>()?.is_some_and(|ident| ident == name);
+        } else {
+            input.step(|cursor| cursor.token_tree().ok_or_else(|| cursor.error("expected a token")))?;
+        }
+    }
+    Ok(found)
+}
 
 /// The markup for each key.
 #[derive(Default)]
@@ -17,20 +54,18 @@ impl Texts {
     pub fn read(project: &Path) -> Result<Self> {
         let mut texts = Self::default();
         for (file, name) in CATALOGUES {
-            texts.add(&files::read_text(project.join(file))?, name).with_context(|| format!("{name} in {file}"))?;
+            let source = files::read_text(packages::source(project, file)?)?;
+            texts.add(&source, name).with_context(|| format!("{name} in {file}"))?;
         }
         Ok(texts)
     }
 
     fn add(&mut self, source: &str, name: &str) -> Result<()> {
-        let (_, rest) = source.split_once(&format!("struct {name} {{")).context("the catalogue is missing")?;
-        let (entries, _) = rest.split_once('}').context("the catalogue has no end")?;
-        ensure!(!entries.contains(['\\', '{', '<', '&']), "a text for an HTML file cannot contain \\, {{, < or &");
-        let pieces: Vec<&str> = entries.split('"').collect();
-        for [before, en, between, zh] in pieces.as_chunks::<4>().0 {
-            let key = before.split_whitespace().next_back().and_then(|word| word.strip_suffix(':'));
-            let key = key.filter(|_| between.trim() == "|").with_context(|| format!("“{en}” is not in an entry"))?;
-            self.0.insert(key.to_owned(), format!(r#"<span class="in-en">{en}</span><span class="in-zh">{zh}</span>"#));
+        let markup = |text: LitStr| text.value().replace('&', "&amp;").replace('<', "&lt;");
+        for Entry { key, en, zh } in (|input: ParseStream| entries(input, name)).parse_str(source)? {
+            let (en, zh) = (markup(en), markup(zh));
+            self.0
+                .insert(key.to_string(), format!(r#"<span class="in-en">{en}</span><span class="in-zh">{zh}</span>"#));
         }
         Ok(())
     }
@@ -63,11 +98,21 @@ mod tests {
     }
 
     #[test]
-    fn a_text_that_would_be_misread_is_refused() {
-        let add = |entry: &str| Texts::default().add(&format!("struct Words {{\r\n{entry}\r\n}}"), "Words");
-        assert!(add("a: \"b\"\r\n | \"c\",").is_ok());
-        for entry in [r#"a: "b\n" | "c","#, r#"a: "<b>" | "c","#, r#"a: "{b}" | "c","#, r#"/* "d" */ a: "b" | "c","#] {
-            assert!(add(entry).is_err(), "{entry}");
-        }
+    fn texts_are_read_as_the_compiler_reads_them() {
+        let source = r##"
+            // struct Words { a: "old" | "old", }
+            catalogue! { struct MoreWords { a: "other" | "other", } }
+            catalogue! {
+                /// Says "}".
+                pub(crate) struct Words {
+                    /* "note" */ a: "\"b\" \
+                        <c> & }" | r#"\u{4e2d}"#,
+                }
+            }"##;
+        let mut texts = Texts::default();
+        texts.add(source, "Words").unwrap();
+        let expected = r#"<span class="in-en">"b" &lt;c> &amp; }</span><span class="in-zh">\u{4e2d}</span>"#;
+        assert_eq!(texts.fill("{{a}}").unwrap(), expected);
+        assert!(texts.add(r#"struct Words { a: "no translation", }"#, "Words").is_err());
     }
 }

@@ -2,7 +2,7 @@
 //! rules and the properties.
 //!
 //! cargo-mutants would compile the crate once for each mutant, which takes hours. So [`sample`] only asks it for the
-//! mutants, [`workspace`] compiles all of them into one copy of the crate, and [`trial`] switches on one at a time.
+//! mutants, [`workspace`] compiles all of them into one copy of the crates, and [`trial`] switches on one at a time.
 
 mod sample;
 mod trial;
@@ -25,10 +25,10 @@ pub fn run(options: &[&str]) -> Result<()> {
     let total = drawn.len();
     drawn.truncate(count * DRAWS_PER_MUTANT);
     let workspace = Workspace::new()?;
-    let mutants = timed("finding the mutants that compile", 120, || workspace.insert_viable(&drawn, count))?;
-    let programs = timed("building the tests", 300, || workspace.build_tests())?;
-    let suite = timed("recording which tests reach which mutants", 300, || Suite::record(&workspace, &programs))?;
-    let verdicts = timed("trying each mutant", 20 * count as u64, || suite.try_all(&mutants))?;
+    let mutants = timed(&format!("finding {count} mutants that compile"), || workspace.insert_viable(&drawn, count))?;
+    let programs = timed("building the tests", || workspace.build_tests())?;
+    let suite = timed("recording which tests reach which mutants", || Suite::record(&workspace, &programs))?;
+    let verdicts = timed(&format!("trying {count} mutants"), || suite.try_all(&mutants))?;
     let skipped = mutants.last().map_or(0, |last| last.number + 1 - mutants.len());
     println!("\nSeed {seed}: {} of {total} mutants, after skipping {skipped} that do not compile.", mutants.len());
     report(&mutants, &verdicts);

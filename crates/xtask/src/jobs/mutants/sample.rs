@@ -10,15 +10,15 @@ use std::process::Command;
 
 /// The files with the protocols' rules and the properties.
 const FILES: [&str; 9] = [
-    "src/protocols/synod/{mod,acceptor,learner,proposer}.rs",
-    "src/protocols/multipaxos/{mod,leader,lease,log,members,server}.rs",
-    "src/protocols/raft/{disk,election,follower,leader,node,reads,requests,server}.rs",
-    "src/protocols/zab/{mod,broadcast,discovery,election,follower,journal,leader,log,server,store,sync}.rs",
-    "src/protocols/zookeeper/{mod,client,leader,server,state}.rs",
-    "src/protocols/zookeeper/tree/{acl,data,prepare,txn,watches}.rs",
-    "src/protocols/log/{client,machine}.rs",
-    "src/engine/node/{membership,quorum}.rs",
-    "src/engine/world/{lost,primary_order,property,reads,session_guarantees,term_safety,voting}.rs",
+    "{src,crates}/protocols/**/synod/{mod,acceptor,learner,proposer}.rs",
+    "{src,crates}/protocols/**/multipaxos/{mod,leader,lease,log,members,server}.rs",
+    "{src,crates}/protocols/**/raft/{disk,election,follower,leader,node,reads,requests,server}.rs",
+    "{src,crates}/protocols/**/zab/{mod,broadcast,discovery,election,follower,journal,leader,log,server,store,sync}.rs",
+    "{src,crates}/protocols/**/zookeeper/{mod,client,leader,server,state}.rs",
+    "{src,crates}/protocols/**/zookeeper/tree/{acl,data,prepare,txn,watches}.rs",
+    "{src,crates}/protocols/**/log/{client,machine}.rs",
+    "{src,crates}/engine/**/node/{membership,quorum}.rs",
+    "{src,crates}/engine/**/world/{lost,primary_order,property,reads,session_guarantees,term_safety,voting}.rs",
 ];
 
 #[derive(Deserialize)]
@@ -55,7 +55,7 @@ struct Position {
 /// Returns all mutants in an order that depends only on the seed and the sources.
 pub fn shuffled(seed: u64) -> Result<Vec<Mutant>> {
     let mut list = Command::new(tools::cargo_program("cargo-mutants", &[])?);
-    list.args(["mutants", "--list", "--json"]).args(FILES.iter().flat_map(|glob| ["--file", glob]));
+    list.args(["mutants", "--workspace", "--list", "--json"]).args(FILES.iter().flat_map(|glob| ["--file", glob]));
     let mut mutants: Vec<Mutant> = serde_json::from_str(&list.read()?)?;
     mutants.retain(|mutant| mutant.function.is_some());
     mutants.sort_by_cached_key(|mutant| files::fingerprint(mutant.name.as_bytes().iter().chain(&seed.to_le_bytes())));

@@ -1,14 +1,14 @@
 //! Runs the tests that reach a mutant, fastest first, until one fails.
 
 use super::sample::Mutant;
-use super::workspace::Workspace;
+use super::workspace::{TestProgram, Workspace};
 use crate::files;
 use crate::process::{Run, in_parallel};
 use crate::progress::note;
 use anyhow::{Result, ensure};
 use std::fmt;
 use std::num::NonZero;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::Command;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
@@ -20,13 +20,12 @@ const CPU_SECONDS_FACTOR: u64 = 10;
 const MEMORY_KB: u64 = 8_000_000;
 
 pub struct Suite {
-    sources: PathBuf,
     /// Sorted by duration.
     tests: Vec<Test>,
 }
 
 struct Test {
-    program: PathBuf,
+    program: TestProgram,
     name: String,
     duration: Duration,
     /// The numbers of the mutants whose function the test calls.
@@ -40,11 +39,10 @@ pub enum Verdict {
 
 impl Suite {
     /// Runs each test once without a mutant.
-    pub fn record(workspace: &Workspace, programs: &[PathBuf]) -> Result<Self> {
-        let sources = workspace.sources();
+    pub fn record(workspace: &Workspace, programs: &[TestProgram]) -> Result<Self> {
         let mut listed = Vec::new();
         for program in programs {
-            let list = Command::new(program).args(["--list", "--skip", SOURCE_TESTS]).read()?;
+            let list = Command::new(&program.file).args(["--list", "--skip", SOURCE_TESTS]).read()?;
             let names = list.lines().filter_map(|line| line.strip_suffix(": test"));
             listed.extend(names.map(|name| (program, name.to_owned())));
         }
@@ -52,15 +50,14 @@ impl Suite {
             let folder = workspace.scratch().join(index.to_string());
             files::empty_folder(&folder)?;
             let started = Instant::now();
-            let output = limited(program, name, &sources, "unlimited").env("REACHED", &folder).output()?;
-            let printed = String::from_utf8_lossy(&output.stdout);
-            ensure!(output.status.success(), "{name} fails without a mutant:\n{printed}");
+            let (passed, printed) = limited(program, name, "unlimited").env("REACHED", &folder).attempt()?;
+            ensure!(passed, "{name} fails without a mutant:\n{printed}");
             let number = |file: &PathBuf| file.strip_prefix(&folder).ok()?.to_str()?.parse().ok();
             let reached = files::walk(&folder).iter().filter_map(number).collect();
             Ok(Test { program: (*program).clone(), name: name.clone(), duration: started.elapsed(), reached })
         })?;
         tests.sort_by_key(|test| test.duration);
-        Ok(Self { sources, tests })
+        Ok(Self { tests })
     }
 
     pub fn try_all(&self, mutants: &[&Mutant]) -> Result<Vec<Verdict>> {
@@ -71,8 +68,8 @@ impl Suite {
         let tests: Vec<_> = self.tests.iter().filter(|test| test.reached.contains(&mutant.number)).collect();
         for test in &tests {
             let cpu_seconds = CPU_SECONDS_FACTOR * (test.duration.as_secs() + 1);
-            let mut run = limited(&test.program, &test.name, &self.sources, &cpu_seconds.to_string());
-            if !run.env("MUTANT", mutant.number.to_string()).output()?.status.success() {
+            let mut run = limited(&test.program, &test.name, &cpu_seconds.to_string());
+            if !run.env("MUTANT", mutant.number.to_string()).attempt()?.0 {
                 return Ok(Verdict::Caught { test: test.name.clone() });
             }
         }
@@ -96,10 +93,10 @@ impl fmt::Display for Verdict {
 }
 
 /// Returns a command that runs one test. The programs that the test starts inherit its limits.
-fn limited(program: &Path, test: &str, folder: &Path, cpu_seconds: &str) -> Command {
+fn limited(program: &TestProgram, test: &str, cpu_seconds: &str) -> Command {
     let mut shell = Command::new("sh");
     shell.arg("-c").arg(format!(r#"ulimit -t {cpu_seconds}; ulimit -v {MEMORY_KB}; exec "$0" --exact "$1""#));
-    shell.arg(program).arg(test).current_dir(folder);
+    shell.arg(&program.file).arg(test).current_dir(&program.folder);
     shell
 }
 

@@ -1,15 +1,15 @@
 //! A copy of the repository in which each mutated function starts with a switch to its mutated body.
 
 use super::sample::Mutant;
-use crate::files;
 use crate::process::{Run, command};
+use crate::{files, packages};
 use anyhow::{Result, ensure};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// Appended to `src/lib.rs`. `MUTANT` selects a mutant. If `REACHED` names a folder, each switch that runs leaves a
-/// file there.
+/// Appended to the `lib.rs` of each crate of the library. `MUTANT` selects a mutant. If `REACHED` names a folder, each
+/// switch that runs leaves a file there.
 const SWITCH: &str = r#"
 #[allow(dead_code)]
 fn is_mutant(number: usize, reached: &std::sync::Once) -> bool {
@@ -31,12 +31,19 @@ pub struct Workspace {
     folder: PathBuf,
 }
 
+#[derive(Clone)]
+pub struct TestProgram {
+    pub file: PathBuf,
+    /// The folder of its package, in which cargo would run it.
+    pub folder: PathBuf,
+}
+
 impl Workspace {
     pub fn new() -> Result<Self> {
         Ok(Self { folder: std::path::absolute(files::target().join("mutants"))? })
     }
 
-    pub fn sources(&self) -> PathBuf {
+    fn sources(&self) -> PathBuf {
         self.folder.join("sources")
     }
 
@@ -63,12 +70,15 @@ impl Workspace {
         Ok(viable)
     }
 
-    /// Returns the test programs.
-    pub fn build_tests(&self) -> Result<Vec<PathBuf>> {
+    pub fn build_tests(&self) -> Result<Vec<TestProgram>> {
         let messages = self.cargo("cargo test --quiet --no-run --message-format json-render-diagnostics").read()?;
         let messages = messages.lines().map(serde_json::from_str).collect::<Result<Vec<serde_json::Value>, _>>()?;
         let tests = messages.iter().filter(|message| message["profile"]["test"] == true);
-        Ok(tests.filter_map(|message| message["executable"].as_str()).map(PathBuf::from).collect())
+        let program = |message: &serde_json::Value| {
+            let folder = Path::new(message["manifest_path"].as_str()?).parent()?.to_owned();
+            Some(TestProgram { file: message["executable"].as_str()?.into(), folder })
+        };
+        Ok(tests.filter_map(program).collect())
     }
 
     fn compiler_errors(&self) -> Vec<String> {
@@ -82,6 +92,7 @@ impl Workspace {
     fn cargo(&self, line: &'static str) -> Command {
         let mut cargo = command(line);
         cargo.current_dir(self.sources()).env("CARGO_TARGET_DIR", self.folder.join("target"));
+        cargo.env("MUTATED_BODIES", self.sources().join(BODIES));
         cargo
     }
 
@@ -93,6 +104,7 @@ impl Workspace {
             self.write(&format!("{BODIES}/{}.rs", mutant.number), body.as_bytes())?;
             switches.entry(&mutant.file).or_default().push((offset, mutant.number));
         }
+        let libraries = packages::source_folders(Path::new(""));
         let listed = command("git ls-files --cached --others --exclude-standard").read()?;
         for file in listed.lines().filter(|file| Path::new(file).is_file()) {
             let mut content = files::read(file)?;
@@ -101,7 +113,7 @@ impl Workspace {
             for (offset, number) in switches.into_iter().rev() {
                 content.splice(offset..offset, switch(number).into_bytes());
             }
-            if file == "src/lib.rs" {
+            if libraries.iter().any(|folder| folder.join("lib.rs") == Path::new(file)) {
                 content.extend(SWITCH.bytes());
             }
             self.write(file, &content)?;
@@ -123,7 +135,7 @@ impl Workspace {
 /// Returns a statement without line breaks, so that all line numbers stay the same.
 fn switch(number: usize) -> String {
     let reached = "{ static REACHED: std::sync::Once = std::sync::Once::new(); &REACHED }";
-    let body = format!(r#"include!(concat!(env!("CARGO_MANIFEST_DIR"), "/{BODIES}/{number}.rs"))"#);
+    let body = format!(r#"include!(concat!(env!("MUTATED_BODIES"), "/{number}.rs"))"#);
     format!(" #[allow(warnings)] if crate::is_mutant({number}, {reached}) {{ return {body}; }}")
 }
 

@@ -1,64 +1,141 @@
-//! `./dev test FILE`: runs one module's tests from an unoptimized incremental build.
+//! `./dev test FILE`: runs one module's tests from an unoptimized incremental build of its package.
 
+use crate::packages::{self, LAYERS};
 use crate::process::{Run, command};
-use crate::progress::note;
+use crate::progress::{note, step};
 use anyhow::{Context, Result, ensure};
-use std::path::Path;
+use std::path::{Path, PathBuf};
+
+const INTEGRATION_TESTS: &[&str] = &["--test", "all"];
+
+/// Where a file's tests are.
+#[derive(Debug, PartialEq)]
+struct Location<'a> {
+    /// The folder of the package.
+    package: PathBuf,
+    all_features: bool,
+    /// Cargo's options for the test program. Without any, the whole package is tested.
+    program: &'static [&'static str],
+    /// The module path inside that program.
+    module: Vec<&'a str>,
+    /// The package's integration tests run too if their name starts with this.
+    subject: Option<&'a str>,
+}
 
 /// Runs the tests in `name`, which is a file, a folder or a module path. `options` go to the test program.
 pub fn run(name: &str, options: &[&str]) -> Result<()> {
-    let in_library = format!("src/{}", name.replace("::", "/"));
-    let candidates = [name, &in_library, &format!("{in_library}.rs"), &format!("tests/{name}.rs")];
-    let path = candidates.iter().find_map(|path| Path::new(path).canonicalize().ok());
+    let path = candidates(name).iter().find_map(|path| path.canonicalize().ok());
     let path = path.with_context(|| format!("no such tests, file or module: {name} (see ./dev help)"))?;
-    let path = path.strip_prefix(std::env::current_dir()?).unwrap_or(&path).to_string_lossy();
-    let (target, mut module) = locate(&path).with_context(|| format!("{name} has no native tests"))?;
-    let cargo = || {
-        let mut cargo = command("cargo test --profile dev");
-        cargo.args(target.split(' '));
+    let path = path.strip_prefix(Path::new(".").canonicalize()?).unwrap_or(&path).to_string_lossy().replace('\\', "/");
+    let location = locate(&path).with_context(|| format!("{name} has no native tests"))?;
+    let package = packages::field(&location.package, "name")?;
+    let cargo = |programs: &[&str]| {
+        let mut cargo = command("cargo test --profile dev --package");
+        cargo.arg(&package).args(location.all_features.then_some("--all-features")).args(programs);
         cargo
     };
-    let list = cargo().args(["--", "--list"]).read()?;
+    let list = |program| -> Result<Vec<String>> {
+        let list = cargo(program).args(["--quiet", "--", "--list", "--format", "terse"]).read()?;
+        Ok(list.lines().filter_map(|line| line.strip_suffix(": test")).map(str::to_owned).collect())
+    };
+    let subject = location.subject.filter(|_| location.package.join("tests/all.rs").is_file());
+    let programs = [location.program, subject.map_or(&[], |_| INTEGRATION_TESTS)].concat();
+    step("building the tests", || cargo(&programs).arg("--no-run").run())?;
+    let mut tests = nearest(list(location.program)?, &location.module);
+    if let Some(subject) = subject {
+        tests.extend(list(INTEGRATION_TESTS)?.into_iter().filter(|test| test.starts_with(subject)));
+    }
+    ensure!(!tests.is_empty(), "{name} has no tests of its own; try a file in a folder tests/");
+    let mut cargo = cargo(&programs);
+    cargo.args(["--quiet", "--no-fail-fast", "--", "--exact"]).args(tests).args(options);
+    step("running the tests", || cargo.run())
+}
+
+/// Returns the paths that `name` may stand for. A module path may start with its crate, as in `protocols::raft`.
+fn candidates(name: &str) -> Vec<PathBuf> {
+    let module = name.replace("::", "/");
+    let (first, rest) = module.split_once('/').unwrap_or((&module, ""));
+    let mut paths = vec![PathBuf::from(name), Path::new("crates").join(first).join("src").join(rest)];
+    let folders = packages::source_folders(Path::new(""));
+    paths.extend(folders.iter().map(|folder| folder.join(&module)));
+    paths.extend(folders.iter().map(|folder| folder.with_file_name("tests").join(&module)));
+    paths.into_iter().flat_map(|path| [path.clone(), path.with_extension("rs")]).collect()
+}
+
+/// Returns the tests of a module, or else those of its nearest parent that has any. The crate itself does not count.
+fn nearest(mut tests: Vec<String>, mut module: &[&str]) -> Vec<String> {
     loop {
         let prefix: String = module.iter().flat_map(|part| [part, "::"]).collect();
-        let tests = list.lines().filter_map(|line| line.strip_suffix(": test"));
-        let tests: Vec<_> = tests.filter(|test| test.starts_with(&prefix)).collect();
-        if !tests.is_empty() {
-            return cargo().args(["--quiet", "--", "--exact"]).args(tests).args(options).run();
+        if module.len() <= 1 || tests.iter().any(|test| test.starts_with(&prefix)) {
+            tests.retain(|test| test.starts_with(&prefix));
+            return tests;
         }
-        ensure!(module.len() > 1, "{name} has no tests of its own; try a file in tests/");
         note(&format!("{} has no tests; trying its parent module", module.join("::")));
-        module.pop();
+        module = &module[..module.len() - 1];
     }
 }
 
-/// Returns cargo's options for the test program that contains `path`, and the module path inside that program.
-fn locate(path: &str) -> Option<(&'static str, Vec<&str>)> {
+fn locate(path: &str) -> Option<Location<'_>> {
     let mut parts: Vec<_> = path.trim_end_matches(".rs").split('/').collect();
     parts.pop_if(|last| matches!(*last, "mod" | "lib" | "main" | "all"));
-    let (target, root_depth) = match parts[..] {
-        ["src", "bin", "paxos-playground", ..] => ("--bin paxos-playground", 3),
-        ["src"] | ["src", "page" | "viewer" | "api", ..] => ("--lib --all-features", 1),
-        ["src", ..] => ("--lib", 1),
-        ["tests", ..] => ("--test all --all-features", 1),
-        ["crates", "zookeeper-files", ..] => ("-p paxos-playground-data", parts.len()),
-        ["crates", "script-runtime", ..] => ("-p paxos-playground-runtime", parts.len()),
-        ["crates", "derive", ..] => ("-p paxos-playground-derive", parts.len()),
-        ["crates", "xtask", ..] => ("-p xtask", 3),
-        _ => return None,
+    let (package, inside) = match &parts[..] {
+        ["crates", name, inside @ ..] => (Some(*name), inside),
+        inside => (None, inside),
     };
-    Some((target, parts.into_iter().skip(root_depth).collect()))
+    let is_layer = package.is_some_and(|name| LAYERS.contains(&name));
+    let (program, all_features, module): (&[&str], _, _) = match (package, inside) {
+        (None, ["src", "bin", "paxos-playground", module @ ..]) => (&["--bin", "paxos-playground"], false, module),
+        (None, ["src", module @ ..]) => {
+            (&["--lib"], matches!(module, [] | ["page" | "viewer" | "api" | "authoring", ..]), module)
+        }
+        (_, ["tests", module @ ..]) if is_layer || package.is_none() => (INTEGRATION_TESTS, true, module),
+        (_, ["src", module @ ..]) if is_layer => (&["--lib"], true, module),
+        (Some("xtask"), ["src", module @ ..]) => (&[], false, module),
+        (Some("browser-tests" | "compare-raft" | "fuzz") | None, _) => return None,
+        (Some(_), _) => (&[], true, &[][..]),
+    };
+    Some(Location {
+        package: package.map(|name| Path::new("crates").join(name)).unwrap_or_default(),
+        all_features,
+        program,
+        module: module.to_vec(),
+        subject: (is_layer && program == ["--lib"]).then(|| module.first().copied().unwrap_or_default()),
+    })
 }
 
 #[cfg(test)]
 mod tests {
-    use super::locate;
+    use super::{locate, nearest};
+
+    fn located(path: &str) -> Option<String> {
+        let it = locate(path)?;
+        let (package, program, module) = (it.package.display(), it.program.join(" "), it.module.join("::"));
+        Some(format!("{package}|{program}|{module}|{}", it.subject.unwrap_or("-")).replace('\\', "/"))
+    }
 
     #[test]
-    fn a_path_selects_a_test_program_and_a_module() {
-        assert_eq!(locate("src/scenario/link/mod.rs"), Some(("--lib", vec!["scenario", "link"])));
-        assert_eq!(locate("src/page/state/mod.rs"), Some(("--lib --all-features", vec!["page", "state"])));
-        assert_eq!(locate("tests/seek.rs"), Some(("--test all --all-features", vec!["seek"])));
-        assert_eq!(locate("README.md"), None);
+    fn a_path_selects_a_package_a_test_program_and_a_module() {
+        for (path, expected) in [
+            ("src/page/state/mod.rs", "|--lib|page::state|-"),
+            ("src/bin/paxos-playground/play.rs", "|--bin paxos-playground|play|-"),
+            ("tests/seek.rs", "|--test all|seek|-"),
+            ("crates/protocols/src/raft/leader.rs", "crates/protocols|--lib|raft::leader|raft"),
+            ("crates/protocols/src/lib.rs", "crates/protocols|--lib||"),
+            ("crates/session/tests/seek.rs", "crates/session|--test all|seek|-"),
+            ("crates/engine", "crates/engine|||-"),
+            ("crates/derive/tests/derive.rs", "crates/derive|||-"),
+            ("crates/xtask/src/site/texts.rs", "crates/xtask||site::texts|-"),
+        ] {
+            assert_eq!(located(path).as_deref(), Some(expected));
+        }
+        assert_eq!([located("README.md"), located("crates/browser-tests/src/page.rs")], [None, None]);
+    }
+
+    #[test]
+    fn a_module_without_tests_gets_those_of_its_parent() {
+        let tests = || ["raft::log::a", "raft::b", "rafts::c"].map(str::to_owned).to_vec();
+        assert_eq!(nearest(tests(), &["raft", "log"]), ["raft::log::a"]);
+        assert_eq!(nearest(tests(), &["raft", "leader"]), ["raft::log::a", "raft::b"]);
+        assert!(nearest(tests(), &["zab", "leader"]).is_empty());
     }
 }

@@ -1,6 +1,7 @@
 //! Counts the tests in the logs of the stages, and prints the totals.
 
 use super::stage::LOGS;
+use crate::progress::{Times, minutes};
 use anyhow::{Result, ensure};
 use std::fmt;
 
@@ -19,7 +20,7 @@ pub enum Counts {
 
 pub struct Outcome {
     name: &'static str,
-    pub seconds: u64,
+    pub times: Times,
     passed: usize,
     pub failed: usize,
     ignored: usize,
@@ -39,7 +40,7 @@ impl fmt::Display for TestsFailed {
 
 impl Outcome {
     /// A suite that crashes or runs no test counts as one failure.
-    pub fn of(name: &'static str, seconds: u64, counts: Counts, succeeded: bool, log: &str) -> Self {
+    pub fn of(name: &'static str, times: Times, counts: Counts, succeeded: bool, log: &str) -> Self {
         let sum = |label: &str| -> usize {
             let fields = log.lines().filter(|line| line.contains("test result: ")).flat_map(|line| line.split(';'));
             fields.filter_map(|field| field.strip_suffix(label)?.rsplit(' ').next()?.parse::<usize>().ok()).sum()
@@ -52,7 +53,7 @@ impl Outcome {
                 (passed, sum(" failed").max(usize::from(!succeeded || passed == 0)), sum(" ignored"))
             }
         };
-        Self { name, seconds, passed, failed, ignored, failures: failures(log) }
+        Self { name, times, passed, failed, ignored, failures: failures(log) }
     }
 }
 
@@ -66,11 +67,10 @@ fn failures(log: &str) -> Vec<String> {
     lines.map(str::to_owned).collect()
 }
 
-pub fn print(outcomes: &[Outcome], total_seconds: u64) -> Result<()> {
-    println!("\ntime per stage (background stages overlap others):");
-    let times = outcomes.iter().map(|outcome| (outcome.name, outcome.seconds));
-    for (name, seconds) in times.chain([("total", total_seconds)]) {
-        println!("    {name:<16}{:>3}:{:02}", seconds / 60, seconds % 60);
+pub fn print(outcomes: &[Outcome], total: Times) -> Result<()> {
+    println!("\n    {:<18}{:>7}{:>11}   (stages overlap on the clock)", "stage", "clock", "processor");
+    for (name, times) in outcomes.iter().map(|outcome| (outcome.name, outcome.times)).chain([("total", total)]) {
+        println!("    {name:<18}{:>7}{:>11}", minutes(times.clock), times.processor.map(minutes).unwrap_or_default());
     }
     let broken: Vec<_> = outcomes.iter().filter(|outcome| outcome.failed > 0).map(|outcome| outcome.name).collect();
     if !broken.is_empty() {
@@ -89,10 +89,10 @@ pub fn print(outcomes: &[Outcome], total_seconds: u64) -> Result<()> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Counts, Outcome, failures};
+    use super::{Counts, Outcome, Times, failures};
 
     fn count(succeeded: bool, log: &str) -> (usize, usize, usize) {
-        let outcome = Outcome::of("suite", 0, Counts::Suite, succeeded, log);
+        let outcome = Outcome::of("suite", Times::default(), Counts::Suite, succeeded, log);
         (outcome.passed, outcome.failed, outcome.ignored)
     }
 
