@@ -19,10 +19,14 @@ mod command;
 mod goal;
 #[cfg(feature = "checker")]
 mod job;
+#[cfg(feature = "checker")]
+pub(crate) mod messages;
 #[cfg(feature = "api")]
 pub(crate) mod plain;
 #[cfg(feature = "api")]
 mod run;
+#[cfg(feature = "checker")]
+mod start;
 #[cfg(feature = "checker")]
 mod testing;
 #[cfg(all(test, feature = "api"))]

@@ -1,6 +1,7 @@
 //! Chaos testing for the page's worker. Like [`Check`](super::Check), it advances in batches of limited size.
 //! `www/checker/chaos-pool.js` spreads the seeds over further workers.
 
+use super::messages::{ChaosEnd, ChaosResult, ChaosTotals, CheckerJob, ShrunkRun};
 use super::{error, link_error, to_js};
 use crate::chaos::MAX_EVENTS;
 use crate::chaos::{self, ChaosBatch, ChaosFinding, ChaosProgress, ChaosVerdict};
@@ -15,6 +16,8 @@ use wasm_bindgen::prelude::wasm_bindgen;
 pub struct Chaos {
     chaos: chaos::ChaosSearch,
     scenario: Scenario,
+    /// The job of further workers.
+    pub(super) batches: CheckerJob,
 }
 
 #[wasm_bindgen]
@@ -42,8 +45,9 @@ impl Chaos {
     }
 
     fn of(scenario: Scenario, first_seed: &str, runs: u32) -> Result<Chaos, JsValue> {
+        let batches = CheckerJob::ChaosBatches { text: format(&scenario), first_seed: first_seed.to_owned(), runs };
         let first_seed = first_seed.parse().map_err(|_| error(format!("“{first_seed}” is not a seed.")))?;
-        Ok(Self { chaos: chaos::ChaosSearch::new(&scenario, first_seed, runs.into()), scenario })
+        Ok(Self { chaos: chaos::ChaosSearch::new(&scenario, first_seed, runs.into()), scenario, batches })
     }
 
     /// Returns the scenario that the runs are drawn from.
@@ -104,7 +108,7 @@ impl Chaos {
     /// # Errors
     /// Throws only if serialization fails.
     pub fn progress(&self) -> Result<JsValue, JsValue> {
-        to_js(&ChaosProgressObject::of(&self.chaos))
+        to_js(&totals(&self.chaos))
     }
 
     /// Returns the result, or `undefined` while the test is running.
@@ -112,9 +116,7 @@ impl Chaos {
     /// # Errors
     /// Throws only if serialization fails.
     pub fn result(&self) -> Result<JsValue, JsValue> {
-        self.chaos
-            .verdict()
-            .map_or(Ok(JsValue::UNDEFINED), |verdict| to_js(&ChaosResultObject::of(&self.chaos, verdict)))
+        self.chaos.verdict().map_or(Ok(JsValue::UNDEFINED), |verdict| to_js(&result_of(&self.chaos, verdict)))
     }
 }
 
@@ -128,86 +130,39 @@ struct BatchObject {
     cut_short: u64,
 }
 
-/// The totals so far, and the limits that apply to each run.
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct ChaosProgressObject {
-    runs: f64,
-    events: f64,
-    decided: f64,
-    cut_short: f64,
-    max_events: f64,
-    trials: u32,
-    decision_within_ticks: f64,
-}
-
-impl ChaosProgressObject {
-    fn of(chaos: &chaos::ChaosSearch) -> Self {
-        let ChaosProgress { runs, events, decided, cut_short, trials } = chaos.progress();
-        Self {
-            runs: runs as f64,
-            events: events as f64,
-            decided: decided as f64,
-            cut_short: cut_short as f64,
-            max_events: MAX_EVENTS as f64,
-            trials,
-            decision_within_ticks: chaos.terms().patience_ticks() as f64,
-        }
+fn totals(chaos: &chaos::ChaosSearch) -> ChaosTotals {
+    let ChaosProgress { runs, events, decided, cut_short, trials } = chaos.progress();
+    ChaosTotals {
+        runs: runs as f64,
+        events: events as f64,
+        decided: decided as f64,
+        cut_short: cut_short as f64,
+        max_events: MAX_EVENTS as f64,
+        trials: trials.into(),
+        decision_within_ticks: chaos.terms().patience_ticks() as f64,
     }
 }
 
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct ChaosResultObject {
-    /// `found-nothing`, `found` or `stopped`.
-    verdict: &'static str,
-    #[serde(flatten)]
-    played: ChaosProgressObject,
-    found: Option<FindingObject>,
-    /// The features of the scenario that chaos runs do not exercise.
-    not_tried: Vec<String>,
+fn result_of(chaos: &chaos::ChaosSearch, verdict: &ChaosVerdict) -> ChaosResult {
+    let (verdict, found) = match verdict {
+        ChaosVerdict::FoundNothing => (ChaosEnd::FoundNothing, None),
+        ChaosVerdict::Found(finding) => (ChaosEnd::Found, Some(shrunk_run(finding))),
+        ChaosVerdict::Stopped => (ChaosEnd::Stopped, None),
+    };
+    ChaosResult { verdict, played: totals(chaos), found, not_tried: chaos.terms().not_tried().to_vec() }
 }
 
-/// A failing run after shrinking.
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct FindingObject {
-    /// The name of the violated property, or `decision` or `answer` if the run made no progress.
-    word: &'static str,
-    seed: String,
-    commands_before: usize,
-    commands: usize,
-    minimal: bool,
-    /// One line per command. `text` is the whole scenario, and `link` is `None` if the run is too large for a link.
-    script: Vec<String>,
-    text: String,
-    link: Option<String>,
-}
-
-impl ChaosResultObject {
-    fn of(chaos: &chaos::ChaosSearch, verdict: &ChaosVerdict) -> Self {
-        let (verdict, found) = match verdict {
-            ChaosVerdict::FoundNothing => ("found-nothing", None),
-            ChaosVerdict::Found(finding) => ("found", Some(FindingObject::of(finding))),
-            ChaosVerdict::Stopped => ("stopped", None),
-        };
-        Self { verdict, played: ChaosProgressObject::of(chaos), found, not_tried: chaos.terms().not_tried().to_vec() }
-    }
-}
-
-impl FindingObject {
-    fn of(finding: &ChaosFinding) -> Self {
-        let ChaosFinding { seed, failed, commands_before, commands, minimal, scenario } = finding;
-        Self {
-            word: failed.failure.word(),
-            seed: seed.to_string(),
-            commands_before: *commands_before,
-            commands: *commands,
-            minimal: *minimal,
-            script: scenario.body.iter().filter(|item| is_command(item)).map(format_item).collect(),
-            text: format(scenario),
-            link: Session::new(scenario.clone()).link(LinkOptions::default()).ok(),
-        }
+fn shrunk_run(finding: &ChaosFinding) -> ShrunkRun {
+    let ChaosFinding { seed, failed, commands_before, commands, minimal, scenario } = finding;
+    ShrunkRun {
+        word: failed.failure.word().to_owned(),
+        seed: seed.to_string(),
+        commands_before: *commands_before,
+        commands: *commands,
+        minimal: *minimal,
+        lines: scenario.body.iter().filter(|item| is_command(item)).map(format_item).collect(),
+        text: format(scenario),
+        link: Session::new(scenario.clone()).link(LinkOptions::default()).ok(),
     }
 }
 

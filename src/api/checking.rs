@@ -1,5 +1,6 @@
 //! The model checker's interface to the page's worker.
 
+use super::messages::{Schedule, SearchEnd, SearchProgress, SearchResult, SearchTotals, Unsearched};
 use super::{error, link_error, to_js};
 use crate::engine::node::Value;
 use crate::engine::search::{Bound, Bounds, Coverage, Question, SearchBudget};
@@ -10,7 +11,6 @@ use crate::scenario::{Expectation, Scheduled, SlotContent, Statement};
 use crate::session::{
     self, CheckFrom, CheckRefusal, CheckResult, CheckSchedule, CheckVerdict, LinkOptions, Omission, Session, Shortfall,
 };
-use serde::Serialize;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -78,10 +78,10 @@ impl Check {
     /// Throws only if serialization fails.
     pub fn progress(&self) -> Result<JsValue, JsValue> {
         let progress = self.check.progress();
-        to_js(&CheckProgressObject {
-            covered: CoverageObject::from(progress.covered),
+        to_js(&SearchProgress {
+            covered: totals(progress.covered),
             frontier: progress.frontier as f64,
-            bound_permille: progress.bound_permille,
+            bound_permille: progress.bound_permille.into(),
         })
     }
 
@@ -95,13 +95,13 @@ impl Check {
             CheckVerdict::Holds
             | CheckVerdict::Incomplete
             | CheckVerdict::HoldsWithin(_)
-            | CheckVerdict::Unreachable => OmissionObject::all(&self.check, self.protocol),
+            | CheckVerdict::Unreachable => unsearched(&self.check, self.protocol),
             CheckVerdict::Violated(_)
             | CheckVerdict::Reached(_)
             | CheckVerdict::OutOfMemory
             | CheckVerdict::Stopped => Vec::new(),
         };
-        to_js(&CheckResultObject::of(&result, not_searched))
+        to_js(&result_of(&result, not_searched))
     }
 }
 
@@ -120,108 +120,42 @@ fn questions(protocol: ProtocolName, asked: &str, value: &str) -> Result<Vec<Que
     }
 }
 
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct CoverageObject {
-    distinct: f64,
-    depth: u32,
-    bytes: f64,
-    dead_ends: f64,
-}
-
-impl From<Coverage> for CoverageObject {
-    fn from(covered: Coverage) -> Self {
-        Self {
-            distinct: covered.distinct as f64,
-            depth: covered.depth,
-            bytes: covered.bytes as f64,
-            dead_ends: covered.dead_ends as f64,
-        }
+fn totals(covered: Coverage) -> SearchTotals {
+    SearchTotals {
+        distinct: covered.distinct as f64,
+        depth: covered.depth.into(),
+        bytes: covered.bytes as f64,
+        dead_ends: covered.dead_ends as f64,
     }
 }
 
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct CheckProgressObject {
-    #[serde(flatten)]
-    covered: CoverageObject,
-    frontier: f64,
-    bound_permille: u16,
+fn unsearched(check: &session::SessionCheck, protocol: ProtocolName) -> Vec<Unsearched> {
+    let [en, zh] = [Lang::En, Lang::Zh].map(|lang| Wording::new(lang, protocol));
+    let omitted = |it: &Omission| Unsearched { kind: it.word().into(), text: en.text(it), zh: zh.text(it) };
+    let lacking = |it: &Shortfall| Unsearched { kind: it.word().into(), text: en.shortfall(it), zh: zh.shortfall(it) };
+    check.omissions().iter().map(omitted).chain(check.shortfalls().iter().map(lacking)).collect()
 }
 
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct CheckResultObject {
-    verdict: &'static str,
-    #[serde(flatten)]
-    covered: CoverageObject,
-    collision_chance: f64,
-    /// The limit that ended the search early (`states`, `steps` or `bytes`) and its value.
-    bound: Option<(&'static str, f64)>,
-    schedule: Option<ScheduleObject>,
-    /// A sample of the explored schedules, if the search found nothing.
-    sample: Vec<ScheduleObject>,
-    /// The result as a `checked` line for the scenario's header, without the keyword.
-    kept: Option<String>,
-    /// The features of the scenario that the search omitted. Listed only if the search found nothing.
-    not_searched: Vec<OmissionObject>,
-}
-
-#[derive(Serialize)]
-struct OmissionObject {
-    kind: &'static str,
-    text: String,
-    /// The text in Chinese.
-    zh: String,
-}
-
-impl OmissionObject {
-    fn all(check: &session::SessionCheck, protocol: ProtocolName) -> Vec<Self> {
-        let [en, zh] = [Lang::En, Lang::Zh].map(|lang| Wording::new(lang, protocol));
-        let omitted = |it: &Omission| Self { kind: it.word(), text: en.text(it), zh: zh.text(it) };
-        let lacking = |it: &Shortfall| Self { kind: it.word(), text: en.shortfall(it), zh: zh.shortfall(it) };
-        check.omissions().iter().map(omitted).chain(check.shortfalls().iter().map(lacking)).collect()
-    }
-}
-
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct ScheduleObject {
-    /// The name of the violated property or of the goal that was reached.
-    word: &'static str,
-    length: usize,
-    /// One line per step. If the schedule cannot be written as a scenario, this is empty and `link` is `None`.
-    script: Vec<String>,
-    link: Option<String>,
-    /// The value that is chosen at the end of the schedule, if the schedule's last `expect` line names one.
-    chosen: Option<String>,
-}
-
-impl CheckResultObject {
-    fn of(result: &CheckResult, not_searched: Vec<OmissionObject>) -> Self {
-        let (verdict, bound, schedule) = match &result.verdict {
-            CheckVerdict::Holds => ("holds", None, None),
-            CheckVerdict::Incomplete => ("holds-within", None, None),
-            CheckVerdict::HoldsWithin(bound) => ("holds-within", Some(bound_of(*bound)), None),
-            CheckVerdict::Violated(schedule) => ("violated", None, Some(ScheduleObject::of(schedule))),
-            CheckVerdict::Reached(schedule) => ("reached", None, Some(ScheduleObject::of(schedule))),
-            CheckVerdict::Unreachable => ("unreachable", None, None),
-            CheckVerdict::OutOfMemory => ("out-of-memory", None, None),
-            CheckVerdict::Stopped => ("stopped", None, None),
-        };
-        let covered = CoverageObject::from(result.covered);
-        let kept = result.kept.as_ref().map(ToString::to_string);
-        let sample = result.sample.iter().map(ScheduleObject::of).collect();
-        Self {
-            verdict,
-            covered,
-            collision_chance: result.collision_chance,
-            bound,
-            schedule,
-            sample,
-            kept,
-            not_searched,
-        }
+fn result_of(result: &CheckResult, not_searched: Vec<Unsearched>) -> SearchResult {
+    let (verdict, bound, schedule) = match &result.verdict {
+        CheckVerdict::Holds => (SearchEnd::Holds, None, None),
+        CheckVerdict::Incomplete => (SearchEnd::HoldsWithin, None, None),
+        CheckVerdict::HoldsWithin(bound) => (SearchEnd::HoldsWithin, Some(bound_of(*bound)), None),
+        CheckVerdict::Violated(schedule) => (SearchEnd::Violated, None, Some(schedule)),
+        CheckVerdict::Reached(schedule) => (SearchEnd::Reached, None, Some(schedule)),
+        CheckVerdict::Unreachable => (SearchEnd::Unreachable, None, None),
+        CheckVerdict::OutOfMemory => (SearchEnd::OutOfMemory, None, None),
+        CheckVerdict::Stopped => (SearchEnd::Stopped, None, None),
+    };
+    SearchResult {
+        verdict,
+        covered: totals(result.covered),
+        collision_chance: result.collision_chance,
+        bound: bound.map(|(name, value)| (name.to_owned(), value)),
+        schedule: schedule.map(|found| schedule_of(found)),
+        sample: result.sample.iter().map(schedule_of).collect(),
+        kept: result.kept.as_ref().map(ToString::to_string),
+        not_searched,
     }
 }
 
@@ -233,23 +167,21 @@ fn bound_of(bound: Bound) -> (&'static str, f64) {
     }
 }
 
-impl ScheduleObject {
-    fn of(schedule: &CheckSchedule) -> Self {
-        let CheckSchedule { word, length, scheduled } = schedule;
-        let replay = scheduled.as_ref().ok();
-        let chosen = replay.and_then(|replay| match &replay.scenario.body.last()?.what {
-            Statement::Expect(Expectation::Chosen(value)) => Some(value.as_str().to_owned()),
-            Statement::Expect(Expectation::Slot(_, SlotContent::NoOp)) => Some("no-op".to_owned()),
-            _ => None,
-        });
-        let session = replay.map(|replay| Session::new(replay.scenario.clone()));
-        Self {
-            word,
-            length: *length,
-            script: replay.map(Scheduled::lines).unwrap_or_default(),
-            link: session.and_then(|session| session.link(LinkOptions::default()).ok()),
-            chosen,
-        }
+fn schedule_of(schedule: &CheckSchedule) -> Schedule {
+    let CheckSchedule { word, length, scheduled } = schedule;
+    let replay = scheduled.as_ref().ok();
+    let chosen = replay.and_then(|replay| match &replay.scenario.body.last()?.what {
+        Statement::Expect(Expectation::Chosen(value)) => Some(value.as_str().to_owned()),
+        Statement::Expect(Expectation::Slot(_, SlotContent::NoOp)) => Some("no-op".to_owned()),
+        _ => None,
+    });
+    let session = replay.map(|replay| Session::new(replay.scenario.clone()));
+    Schedule {
+        word: (*word).to_owned(),
+        length: *length,
+        lines: replay.map(Scheduled::lines).unwrap_or_default(),
+        link: session.and_then(|session| session.link(LinkOptions::default()).ok()),
+        chosen,
     }
 }
 

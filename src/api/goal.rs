@@ -1,22 +1,14 @@
 //! The search for an exercise's goal, for the page's worker.
 
+use super::messages::{GoalEnd, GoalStatus};
 use super::{error, link_error, to_js};
 use crate::engine::search::Bounds;
 use crate::session::{CheckFrom, GoalOptions, GoalSearch, GoalVerdict, Session};
-use serde::Serialize;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen]
 pub struct GoalCheck(GoalSearch);
-
-#[derive(Serialize)]
-struct GoalSearchObject {
-    verdict: &'static str,
-    states: f64,
-    /// The moves of the solution, one per line.
-    script: String,
-}
 
 #[wasm_bindgen]
 impl GoalCheck {
@@ -51,11 +43,11 @@ impl GoalCheck {
     /// # Errors
     /// Throws only if serialization fails.
     pub fn result(&self) -> Result<JsValue, JsValue> {
-        let (verdict, script) = match self.0.verdict() {
-            GoalVerdict::Reached(solution) => ("reached", self.0.script(&solution.moves).join("\n")),
-            GoalVerdict::Unreachable => ("unreachable", String::new()),
-            GoalVerdict::Undecided => ("undecided", String::new()),
+        let (verdict, moves) = match self.0.verdict() {
+            GoalVerdict::Reached(solution) => (GoalEnd::Reached, self.0.script(&solution.moves).join("\n")),
+            GoalVerdict::Unreachable => (GoalEnd::Unreachable, String::new()),
+            GoalVerdict::Undecided => (GoalEnd::Undecided, String::new()),
         };
-        to_js(&GoalSearchObject { verdict, states: self.0.state_count() as f64, script })
+        to_js(&GoalStatus { verdict, states: self.0.state_count() as f64, moves })
     }
 }

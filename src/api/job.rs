@@ -1,12 +1,12 @@
-//! The planner and the marking of code, for the page's worker.
+//! Plans and the marking of code, for the page's worker.
 
+use super::messages::{JobProgress, JobResult};
 use super::{error, to_js};
 use crate::chaos::TEST_SEED;
 use crate::course::mark::CodeTest;
 use crate::i18n::Lang;
 use crate::plan::job::PlanJob;
 use crate::scenario::{link, parse};
-use serde::Serialize;
 use std::ops::ControlFlow::{Break, Continue};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -28,16 +28,6 @@ enum JobState {
     Plan(PlanJob),
     Mark(Box<CodeTest>),
     Done(JsValue),
-}
-
-#[derive(Serialize)]
-struct JobProgressObject {
-    share: f64,
-}
-
-#[derive(Serialize)]
-struct JobResultObject<T> {
-    value: T,
 }
 
 #[wasm_bindgen]
@@ -77,7 +67,7 @@ impl Job {
             JobState::Mark(test) => test.share(),
             JobState::Done(_) => 1.0,
         };
-        to_js(&JobProgressObject { share })
+        to_js(&JobProgress { share })
     }
 
     /// Returns `undefined` while the job is running.
@@ -91,11 +81,11 @@ impl JobState {
         Ok(match self {
             Self::Plan(job) => match job.advance() {
                 Continue(job) => Self::Plan(job),
-                Break(value) => Self::Done(to_js(&JobResultObject { value })?),
+                Break(value) => Self::Done(to_js(&JobResult { value })?),
             },
             Self::Mark(mut test) => match test.advance(TEST_WORK_AT_ONCE) {
                 None => Self::Mark(test),
-                Some(value) => Self::Done(to_js(&JobResultObject { value })?),
+                Some(value) => Self::Done(to_js(&JobResult { value })?),
             },
             done @ Self::Done(_) => done,
         })

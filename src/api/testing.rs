@@ -1,5 +1,6 @@
 //! *Test*, for the page's worker. `www/checker/chaos-pool.js` spreads its batches over further workers.
 
+use super::messages::{TestEnd, TestStatus};
 use super::{error, to_js};
 use crate::chaos::{NodeTest, TEST_SEED, TestProgress, TestVerdict};
 use crate::scenario::{format, parse};
@@ -19,20 +20,6 @@ struct PassedObject {
     runs: usize,
     /// The runs, healed runs, crowded runs and work of each batch.
     counters: Vec<[u64; 4]>,
-}
-
-#[derive(Serialize)]
-struct TestObject {
-    verdict: &'static str,
-    runs: f64,
-    healed: f64,
-    crowded: f64,
-    needed: f64,
-    work: f64,
-    failure: Option<&'static str>,
-    moves: Option<u32>,
-    /// The failing scenario.
-    text: Option<String>,
 }
 
 #[wasm_bindgen]
@@ -104,21 +91,21 @@ impl Test {
     /// Throws only if serialization fails.
     pub fn result(&self) -> Result<JsValue, JsValue> {
         let (verdict, finding) = match &self.verdict {
-            None => ("stopped", None),
-            Some(TestVerdict::FoundNothing) if self.test.is_too_slow() => ("too-slow", None),
-            Some(TestVerdict::FoundNothing) => ("passes", None),
-            Some(TestVerdict::Found(finding)) => ("fails", Some(finding)),
+            None => (TestEnd::Stopped, None),
+            Some(TestVerdict::FoundNothing) if self.test.is_too_slow() => (TestEnd::TooSlow, None),
+            Some(TestVerdict::FoundNothing) => (TestEnd::Passes, None),
+            Some(TestVerdict::Found(finding)) => (TestEnd::Fails, Some(finding)),
         };
         let TestProgress { runs, healed, crowded, work } = self.test.progress();
-        to_js(&TestObject {
+        to_js(&TestStatus {
             verdict,
-            runs: runs as f64,
-            healed: healed as f64,
-            crowded: crowded as f64,
-            needed: self.test.needed_runs() as f64,
-            work: work as f64,
-            failure: finding.map(|it| it.failure.word()),
-            moves: finding.map(|it| it.moves as u32),
+            runs,
+            healed,
+            crowded,
+            needed: self.test.needed_runs(),
+            work,
+            failure: finding.map(|it| it.failure.word().to_owned()),
+            moves: finding.map(|it| it.moves),
             text: finding.map(|it| format(&it.scenario)),
         })
     }

@@ -8,14 +8,8 @@ fn main() {
     viewer::mount();
 }
 
-/// Reads the listed files, or the example if `list` is missing. Returns the reason in each language if that fails.
+/// Takes a request of the page, and returns the reply. Both are JSON.
 #[wasm_bindgen]
-pub fn open(list: Option<String>) -> Vec<String> {
-    viewer::open(list.as_deref())
-}
-
-/// Answers a question of the page. Both are JSON.
-#[wasm_bindgen]
-pub fn answer(question: &str) -> String {
-    viewer::answer(question)
+pub fn receive(request: &str) -> String {
+    viewer::receive(request)
 }

@@ -36,6 +36,7 @@ use state::parts::PartSet;
 /// Mounts the page. Does nothing without a root element, as in a worker or a page that uses only the JavaScript API.
 pub fn mount() {
     let Some(root) = platform::root() else { return };
+    loader::watch();
     if platform::is_embedded() {
         controls::printer::listen(&root);
         // This frame only draws the stills for its parent's figures.

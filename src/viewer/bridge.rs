@@ -1,9 +1,8 @@
 //! The page's calls to `www/viewer/data-page.js`, which owns the worker and the dropped files.
 
-use super::messages::{Answers, Question, Topic};
+use super::messages::{Answers, Question, ReaderStatus, Request, Topic};
 use super::state::use_viewer;
 use crate::i18n::Lang;
-use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -18,7 +17,7 @@ extern "C" {
     fn js_listen(listener: &JsValue);
 
     #[wasm_bindgen(js_namespace = paxosData, js_name = ask)]
-    fn js_ask(channel: u32, question: &str, then: &JsValue);
+    fn js_ask(channel: u32, request: &str, then: &JsValue);
 
     #[wasm_bindgen(js_namespace = paxosData, js_name = link)]
     fn js_link(scenario: &str, then: &JsValue);
@@ -42,29 +41,6 @@ extern "C" {
     pub fn close();
 }
 
-#[derive(Clone, PartialEq, Debug, Deserialize)]
-#[serde(tag = "kind", rename_all = "lowercase")]
-pub enum ReaderStatus {
-    Closed,
-    Reading {
-        done: f64,
-    },
-    /// `number` differs for each set of files.
-    Open {
-        number: u32,
-        example: bool,
-    },
-    /// The reason, in the order of [`Lang::ALL`].
-    Refused {
-        reasons: Vec<String>,
-    },
-    Crashed {
-        message: String,
-    },
-    /// The worker could not be downloaded.
-    Unloaded,
-}
-
 /// Reports each new status, for as long as the page lives.
 pub fn listen(listener: impl Fn(ReaderStatus) + 'static) {
     let listener = move |json: String| serde_json::from_str(&json).into_iter().for_each(&listener);
@@ -73,9 +49,9 @@ pub fn listen(listener: impl Fn(ReaderStatus) + 'static) {
 
 /// Asks the worker. While a question on the same channel is under way, only the latest further one is kept.
 pub fn ask<T: DeserializeOwned>(channel: u32, server: usize, lang: Lang, topic: Topic, then: impl FnOnce(T) + 'static) {
-    let question = serde_json::to_string(&Question { server, lang: lang.tag().to_owned(), topic }).unwrap_or_default();
+    let request = Request::Ask(Question { server, lang: lang.tag().to_owned(), topic });
     let then = move |answer: Option<String>| answer.and_then(|json| serde_json::from_str(&json).ok()).map_or((), then);
-    js_ask(channel, &question, &Closure::once_into_js(then));
+    js_ask(channel, &serde_json::to_string(&request).unwrap_or_default(), &Closure::once_into_js(then));
 }
 
 /// Plays a scenario to its end with the JavaScript API, and returns the link to that moment or an error message.

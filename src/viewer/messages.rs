@@ -12,6 +12,33 @@ macro_rules! messages {
 }
 
 messages! {
+    /// A message to the worker.
+    pub enum Request {
+        /// The reply is a [`ReaderStatus`]. Only JavaScript can see the files, so `data-worker.js` writes this request.
+        Open {
+            number: u32,
+            /// Each file's path and size, or `None` for the example.
+            files: Option<Vec<(String, u64)>>,
+            answers: Option<Answers>,
+        },
+        /// The topic names the reply.
+        Ask(Question),
+    }
+
+    /// The worker's program replies with `Open` or `Refused`. The scripts around it report the rest.
+    #[serde(tag = "kind", rename_all = "lowercase")]
+    pub enum ReaderStatus {
+        Closed,
+        Reading { done: f64 },
+        /// `number` differs for each set of files.
+        Open { number: u32, example: bool },
+        /// The reason, in the order of [`Lang::ALL`](crate::i18n::Lang::ALL).
+        Refused { reasons: Vec<String> },
+        Crashed { message: String },
+        /// The worker could not be downloaded.
+        Unloaded,
+    }
+
     pub struct Question {
         pub server: usize,
         /// A language tag.

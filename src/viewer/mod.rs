@@ -6,11 +6,13 @@
 mod bridge;
 mod desk;
 mod messages;
+mod released;
 mod state;
 mod views;
 mod words;
 
-pub use desk::{answer, open};
+pub use desk::receive;
+pub use released::{answer, open};
 
 use crate::page::browser::platform;
 

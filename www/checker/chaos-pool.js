@@ -27,14 +27,14 @@ const BATCH_TIMEOUT = 10_000;
  */
 /** @typedef {{ runs: number }} Passed The counters of a batch, up to its first failing run. */
 /** @typedef {{ start: number, end: number, done: boolean, passed?: Passed }} Batch It counts from the first seed. */
-/** @typedef {{ search: string, text: string, firstSeed?: string, runs?: number, runtime?: WebAssembly.Module }} Setup */
+/** @typedef {{ job: object, runtime?: WebAssembly.Module }} Setup `job` is a CheckerJob of src/api/messages.rs. */
 
 // A host may send its content security policy with scripts too. Then it requires Trusted Types here as on the page.
 const policy = /** @type {any} */ (globalThis).trustedTypes?.createPolicy("paxos-worker", {
   createScriptURL: (/** @type {string} */ address) => address,
 });
 
-/** Has the methods of `Chaos` that checking.js calls. Its reports add `workers`: the runs that each worker passed. */
+/** Has the methods of `Chaos` that checking.js calls. */
 export class ChaosPool {
   #chaos;
   #slice;
@@ -47,14 +47,15 @@ export class ChaosPool {
 
   /**
    * @param {Chaos} chaos
-   * @param {Setup & { workers?: number }} asked The default is one worker for each core.
+   * @param {Setup["job"]} job What each worker starts.
    * @param {number} slice The milliseconds that a batch, and a call of `advance`, should take.
+   * @param {number} workers
    */
-  constructor(chaos, { search, text, firstSeed, runs, workers = navigator.hardwareConcurrency }, slice) {
+  constructor(chaos, job, slice, workers = navigator.hardwareConcurrency) {
     this.#chaos = chaos;
     this.#slice = slice;
     const runtime = Reflect.get(globalThis, "paxosRuntime");
-    const start = () => this.#start(Math.min(workers, MAX_WORKERS), { search, text, firstSeed, runs, runtime });
+    const start = () => this.#start(Math.min(workers, MAX_WORKERS), { job, runtime });
     this.#starting = workers > 1 ? setTimeout(start, START_DELAY) : undefined;
   }
 
@@ -79,11 +80,11 @@ export class ChaosPool {
   }
 
   progress() {
-    return { ...this.#chaos.progress(), workers: this.#runsByWorker() };
+    return this.#chaos.progress();
   }
 
   result() {
-    return { ...this.#chaos.result(), workers: this.#runsByWorker() };
+    return this.#chaos.result();
   }
 
   stop() {
@@ -129,7 +130,8 @@ export class ChaosPool {
     }
   }
 
-  #runsByWorker() {
+  /** Returns the runs that each worker has passed. */
+  runsByWorker() {
     return this.#workers.filter((worker) => worker.hasLoaded).map((worker) => worker.runs);
   }
 }

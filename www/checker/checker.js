@@ -45,7 +45,7 @@ class Checker {
     }
     if (this.#here) this.#here.receive(message);
     else if (this.#ready) this.#worker.postMessage(message);
-    else if (op === "cancel" && this.#open.delete(id)) this.#report({ id, kind: "result", verdict: "stopped" });
+    else if (op === "cancel" && this.#open.delete(id)) this.#report({ id, kind: "skipped" });
   }
 
   #start() {

@@ -1,12 +1,7 @@
 // Runs the page's long jobs in slices: in a worker, or on the page's own thread where no worker is allowed.
 //
-// In:  { id, op: "start", search: "schedules", link, here, asked, value, allow: [ballots, crashes, wipes, breaks], maxStates, maxMegabytes, plain },
-//      { id, op: "start", search: "goal", link, maxStates, maxMegabytes },
-//      { id, op: "start", search: "test", text, workers? },
-//      { id, op: "start", search: "plan", text }, { id, op: "start", search: "mark", text, lang },
-//      { id, op: "start", search: "chaos", link, wipes, firstSeed, runs, workers?, paused? }, { id, op: "pause" | "resume" | "cancel" }
-// Out: { kind: "ready" }, and for each check { id, kind: "progress", … }, then { id, kind: "result", … } or { id, kind: "error", message },
-//      or { id, kind: "unloaded" } where its files could not be fetched
+// src/api/messages.rs defines the orders that come in and the news that goes out. A worker first says { kind: "ready" }.
+// Tests and benchmarks may add `workers` and `paused` to an order. News lists the runs of each further worker in `workers`.
 
 // How long one look at the clock is apart from the next, and how often there is news, in milliseconds.
 const WORKER_SLICE = 60;
@@ -15,41 +10,14 @@ const NEWS = 200;
 
 const IN_WORKER = typeof WorkerGlobalScope !== "undefined" && globalThis instanceof WorkerGlobalScope;
 
-// What a check can be: how it is made, and the budgets of its first slice and of any at least, in states to expand or in runs to play (of which one of a large
-// cluster takes as long as many of a small one).
+// How each job is scheduled: the budget of its first slice and the least of any, in states, runs or steps.
 const SEARCHES = {
-  schedules: {
-    make({ Check }, { link, here, asked, value, allow, maxStates, maxMegabytes, plain }) {
-      const check = new Check(link, here, asked, value, new Uint8Array(allow), maxStates, maxMegabytes);
-      // Benchmarks compare it with engines that take no state for another.
-      return plain ? check.plain() : check;
-    },
-    first: 200,
-    least: 50,
-  },
-  goal: {
-    make: ({ GoalCheck }, asked) => new GoalCheck(asked.link, asked.maxStates, asked.maxMegabytes),
-    first: 50,
-    least: 10,
-  },
-  test: {
-    make({ Test, pool }, asked) {
-      const test = new Test(asked.text);
-      return pool && test.seedsLeft() > 0 ? new pool.ChaosPool(test, asked, WORKER_SLICE) : test;
-    },
-    first: 5000,
-    least: 500,
-  },
-  plan: { make: ({ Job }, asked) => Job.plan(asked.text), first: 1, least: 1, hasOwnQueue: true },
-  mark: { make: ({ Job }, asked) => Job.mark(asked.text, asked.lang), first: 1, least: 1, hasOwnQueue: true },
-  chaos: {
-    make({ Chaos, pool }, asked) {
-      const chaos = new Chaos(asked.link, asked.wipes, asked.firstSeed, asked.runs);
-      return pool ? new pool.ChaosPool(chaos, { ...asked, text: chaos.text() }, WORKER_SLICE) : chaos;
-    },
-    first: 20,
-    least: 1,
-  },
+  schedules: { first: 200, least: 50 },
+  goal: { first: 50, least: 10 },
+  test: { first: 5000, least: 500, hasPool: true },
+  plan: { first: 1, least: 1, hasOwnQueue: true },
+  mark: { first: 1, least: 1, hasOwnQueue: true },
+  chaos: { first: 20, least: 1, hasPool: true },
 };
 
 class Unloaded extends Error {}
@@ -67,14 +35,21 @@ async function importDownload() {
   return (download ??= found);
 }
 
-/** Downloads all that a job needs. @param {{ search: string, link?: string, text?: string }} asked */
-async function load({ search, link, text }) {
+/** Downloads all that a job needs. @param {{ search: string }} order */
+async function load(order) {
   const { loadProgram, loadRuntime, loadScript } = download ?? (await importDownload().catch(unloaded));
   // Without the pool, this thread plays every run.
-  const pool = IN_WORKER && ["chaos", "test"].includes(search) ? loadScript("./chaos-pool.js").catch(() => null) : null;
+  const pool = IN_WORKER && SEARCHES[order.search].hasPool ? loadScript("./chaos-pool.js").catch(() => null) : null;
   const checker = await loadProgram("checker").catch(unloaded);
-  if (checker.needsRuntime(link ?? text)) await loadRuntime().catch(unloaded);
+  if (checker.jobNeedsRuntime(order)) await loadRuntime().catch(unloaded);
   return { ...checker, pool: await pool };
+}
+
+/** @param {any} loaded What `load` returned. @param {{ search: string, workers?: number }} order */
+function start({ startJob, batchesOfChaos, pool }, order) {
+  const check = startJob(order);
+  if (!pool || check.seedsLeft() === 0) return check;
+  return new pool.ChaosPool(check, order.search === "chaos" ? batchesOfChaos(check) : order, WORKER_SLICE, order.workers);
 }
 
 /** @param {Error} error @returns {never} */
@@ -97,7 +72,7 @@ export class Checking {
   receive(message) {
     const { id, op } = message;
     if (op === "start") {
-      this.#queue.push({ paused: false, ...message, called: false });
+      this.#queue.push({ id, order: message, paused: Boolean(message.paused), called: false });
       this.#run();
       return;
     }
@@ -108,9 +83,8 @@ export class Checking {
     } else if (entry === this.#queue[0]) {
       entry.called = true;
     } else {
-      // It had not begun.
       this.#queue.splice(this.#queue.indexOf(entry), 1);
-      this.#report({ id, kind: "result", verdict: "stopped" });
+      this.#report({ id, kind: "skipped" });
     }
     entry.wake?.();
   }
@@ -121,7 +95,7 @@ export class Checking {
     while (this.#queue.length > 0) {
       const entry = this.#queue[0];
       try {
-        this.#report({ ...(await this.#search(entry)), id: entry.id, kind: "result" });
+        this.#report({ ...(await this.#search(entry)), id: entry.id });
       } catch (error) {
         const kind = error instanceof Unloaded ? "unloaded" : "error";
         this.#report({ id: entry.id, kind, message: String(error?.message ?? error) });
@@ -132,14 +106,13 @@ export class Checking {
   }
 
   async #search(entry) {
-    const search = SEARCHES[entry.search];
     // Cancel does not wait for the download, which goes on for the next job.
     const cancelled = new Promise((resolve) => (entry.wake = () => entry.called && resolve()));
-    const loaded = await Promise.race([load(entry), cancelled]);
-    if (!loaded) return { verdict: "stopped" };
-    const check = search.make(loaded, entry);
+    const loaded = await Promise.race([load(entry.order), cancelled]);
+    if (!loaded) return { kind: "skipped" };
+    const check = start(loaded, entry.order);
     try {
-      return await this.#advance(entry, check, search);
+      return await this.#advance(entry, check, SEARCHES[entry.order.search]);
     } finally {
       check.free();
     }
@@ -150,13 +123,14 @@ export class Checking {
     let spent = 0;
     let budget = first;
     let told = -NEWS;
+    const news = (kind, report) => ({ ...report, id: entry.id, kind, seconds: spent / 1000, workers: check.runsByWorker?.() });
     for (;;) {
       if (entry.called) {
         check.stop();
-        return { ...check.result(), seconds: spent / 1000 };
+        return news("result", check.result());
       }
       if (entry.paused) {
-        this.#report({ ...check.progress(), id: entry.id, kind: "progress", paused: true, seconds: spent / 1000 });
+        this.#report({ ...news("progress", check.progress()), paused: true });
         await new Promise((resolve) => (entry.wake = resolve));
         continue;
       }
@@ -164,12 +138,12 @@ export class Checking {
       const done = await check.advance(budget);
       const took = performance.now() - from;
       spent += took;
-      if (done) return { ...check.result(), seconds: spent / 1000 };
+      if (done) return news("result", check.result());
       // As much as fits a slice, getting there by steps: some states, and some runs, take longer than others.
       budget = Math.max(least, Math.min(budget * 2, Math.round((budget * this.#slice) / Math.max(took, 0.1))));
       if (from - told >= NEWS) {
         told = from;
-        this.#report({ ...check.progress(), id: entry.id, kind: "progress", paused: false, seconds: spent / 1000 });
+        this.#report({ ...news("progress", check.progress()), paused: false });
       }
       await new Promise((resolve) => setTimeout(resolve, 0));
     }

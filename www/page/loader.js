@@ -22,6 +22,7 @@
 
   /** The GIF's encoder never counts as missing, so that only `loadGif` fetches it. */
   const missing = new Set(Object.keys(PARTS).filter((name) => name !== "gif"));
+  const missingNames = () => [...missing].join(" ");
   const loadGif = async () => PARTS.gif && part("gif").catch(failWithCheck);
   /** The bytes of each part that have arrived. @type {Record<string, number>} */
   const received = {};
@@ -31,6 +32,8 @@
   const program = {};
   /** The work that somebody waits for. @type {Set<Promise<unknown>>} */
   const waits = new Set();
+  /** @type {(missing: string) => void} */
+  let watcher = () => {};
   let downloads = new AbortController();
   let stallTimer = 0;
   /** Whether the user has closed the message about a failure, which covers part of the run. */
@@ -130,7 +133,14 @@
     else Object.assign(program, (await WebAssembly.instantiate(code, { program })).exports);
     missing.delete(name);
     if (missing.size === 0) performance.mark("paxos-complete");
+    watcher(missingNames());
   });
+
+  /** Reports the missing parts now, and again whenever one arrives. @param {typeof watcher} listener */
+  function watch(listener) {
+    watcher = listener;
+    watcher(missingNames());
+  }
 
   /** Loads parts that somebody waits for. Rejects only if no further attempt can help. @param {string[]} names */
   async function load(names) {
@@ -223,5 +233,5 @@
 
   inBox("[name=hide]").addEventListener("click", () => (box.hidden = isDismissed = true));
   inBox("[name=reload]").addEventListener("click", () => location.reload());
-  Reflect.set(globalThis, "paxosLoader", { load, loadGif, loadQuietly, loadRest, settled, module, askToReloadIfOutdated, missing: () => [...missing].join(" ") });
+  Reflect.set(globalThis, "paxosLoader", { load, loadGif, loadQuietly, loadRest, settled, module, askToReloadIfOutdated, watch, missing: missingNames });
 })();

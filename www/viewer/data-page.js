@@ -6,7 +6,7 @@ import { loadProgram } from "./download.js";
 import { install, offerReloadIfOutdated } from "./offline.js";
 
 /** @typedef {{ path: string, file: File }} NamedFile */
-/** @typedef {{ question: string, reply: (answer?: string) => void }} Asked */
+/** @typedef {{ request: string, reply: (answer?: string) => void }} Asked */
 
 /** This stops the search of a dropped folder that holds a whole disk. */
 const MAX_ENTRIES = 200_000;
@@ -72,33 +72,30 @@ async function open(collect, answers) {
     lastAnswers = answers;
     const address = workerAddress();
     worker = new Worker(policy?.createScriptURL(address) ?? address, { type: "module", name: "paxos-data" });
-    worker.addEventListener("message", ({ data }) => number === opening && hear(data, files === null));
+    worker.addEventListener("message", ({ data }) => number === opening && hear(data));
     worker.addEventListener("error", (event) => {
       event.preventDefault();
       // Once its script has arrived, the worker reports its own errors.
       if (number === opening) reset({ kind: "unloaded" });
     });
-    worker.postMessage({ files, answers });
+    worker.postMessage({ number, files, answers });
   } catch (error) {
     if (number === opening) reset({ kind: "crashed", message: String(error) });
   }
 }
 
-/**
- * @param {{ kind: string, channel: number, answer?: string }} news
- * @param {boolean} example
- */
-function hear(news, example) {
+/** @param {{ kind: string, channel: number, answer?: string }} news */
+function hear(news) {
   if (news.kind === "answer") {
     const queue = channels.get(news.channel) ?? [];
     const answered = queue.shift();
-    if (queue.length > 0) worker?.postMessage({ channel: news.channel, question: queue[0].question });
+    if (queue.length > 0) worker?.postMessage({ channel: news.channel, request: queue[0].request });
     else channels.delete(news.channel);
     answered?.reply(news.answer);
   } else if (["refused", "crashed", "unloaded"].includes(news.kind)) {
     reset(news);
   } else {
-    listener(JSON.stringify({ ...news, number: opening, example }));
+    listener(JSON.stringify(news));
   }
 }
 
@@ -186,15 +183,15 @@ Reflect.set(globalThis, "paxosData", {
 
   /**
    * @param {number} channel
-   * @param {string} question
+   * @param {string} request
    * @param {Asked["reply"]} reply
    */
-  ask(channel, question, reply) {
+  ask(channel, request, reply) {
     const queue = channels.get(channel) ?? [];
     channels.set(channel, queue);
     queue.splice(1)[0]?.reply();
-    queue.push({ question, reply });
-    if (queue.length === 1) worker?.postMessage({ channel, question });
+    queue.push({ request, reply });
+    if (queue.length === 1) worker?.postMessage({ channel, request });
   },
 
   /**

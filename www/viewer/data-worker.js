@@ -1,6 +1,6 @@
 // @ts-check
-// The worker of data.html. The first message brings the files, and each later one a question. The Rust side is in
-// src/viewer/desk.
+// The worker of data.html. The first message brings the files, and each later one a question. src/viewer/messages.rs
+// defines the requests and their replies.
 
 /** @type {File[]} */
 let files = [];
@@ -52,8 +52,8 @@ addEventListener("message", async ({ data }) => {
   try {
     const program = await loading;
     if (!program) return;
-    if ("question" in data) {
-      postMessage({ kind: "answer", channel: data.channel, answer: program.answer(data.question) });
+    if ("request" in data) {
+      postMessage({ kind: "answer", channel: data.channel, answer: program.receive(data.request) });
       return;
     }
     /** @type {{ path: string, file: File }[] | null} */
@@ -61,8 +61,8 @@ addEventListener("message", async ({ data }) => {
     files = named?.map(({ file }) => file) ?? [];
     totalBytes = files.reduce((sum, file) => sum + file.size, 0);
     const list = named?.map(({ path, file }) => [path, file.size]);
-    const reasons = program.open(list && JSON.stringify(data.answers ? [list, JSON.parse(data.answers)] : list));
-    postMessage(reasons.length > 0 ? { kind: "refused", reasons } : { kind: "open" });
+    const request = { Open: { number: data.number, files: list, answers: JSON.parse(data.answers ?? "null") } };
+    postMessage(JSON.parse(program.receive(JSON.stringify(request))));
   } catch (error) {
     postMessage({ kind: "crashed", message: panic || String(error) });
   }

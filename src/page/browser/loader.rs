@@ -1,20 +1,31 @@
 //! The connection to `www/page/loader.js`, which downloads the parts of the program.
 
 use crate::page::state::parts::PartSet;
+use std::cell::Cell;
 use wasm_bindgen::prelude::{Closure, JsValue, wasm_bindgen};
 
 #[wasm_bindgen]
 extern "C" {
-    #[wasm_bindgen(js_namespace = paxosLoader, js_name = missing)]
-    fn missing_names() -> String;
+    #[wasm_bindgen(js_namespace = paxosLoader, js_name = watch)]
+    fn watch_missing(listener: &JsValue);
 
     #[wasm_bindgen(js_name = paxosLoad)]
     fn load_names(names: &str, then: &JsValue);
 }
 
+thread_local! {
+    static LOADED: Cell<PartSet> = const { Cell::new(PartSet::NONE) };
+}
+
+/// Keeps [`loaded`] up to date from now on.
+pub fn watch() {
+    let listener = |missing: String| LOADED.set(PartSet::ALL.without(PartSet::named(missing.split(' '))));
+    watch_missing(&Closure::<dyn Fn(String)>::new(listener).into_js_value());
+}
+
 /// Returns the parts that have arrived.
 pub fn loaded() -> PartSet {
-    PartSet::ALL.without(PartSet::named(missing_names().split(' ')))
+    LOADED.get()
 }
 
 /// Downloads the parts, and tries again after a failure. The callback runs later even if they are all there.

@@ -61,7 +61,7 @@ impl Tester {
             latest.set(Some((tested.clone(), report)));
         });
         drop(self.job.take());
-        self.job.replace(Some(start_test(&self.playground, &scenario, receiver)));
+        self.job.replace(Some(start_test(&scenario, receiver)));
     }
 
     pub fn latest(&self) -> Option<(&Scenario, &TestReport)> {

@@ -153,11 +153,7 @@ pub fn selection_on_stage(page: &PageState) -> Option<Selection> {
 #[hook]
 fn use_look_ahead(playground: &RunController, history_version: u32) {
     let playground = playground.clone();
-    use_effect_with(history_version, move |history_version| {
-        if *history_version > 0 {
-            look_ahead::start(&playground);
-        }
-    });
+    use_effect_with(history_version, move |_| look_ahead::start(&playground));
 }
 
 /// Renders the active bug lab settings, if any. If a controller is given, a click on them opens the lab.

@@ -112,6 +112,11 @@ pub struct ScenarioStatus {
 }
 
 impl ScenarioStatus {
+    /// Whether the page still shows the run that it made up at its start.
+    pub fn is_stand_in(&self) -> bool {
+        self.history_version == 0
+    }
+
     /// Whether the user has changed the run. If so, a failed expectation does not mean that the scenario is wrong.
     pub fn is_changed(&self) -> bool {
         self.commanded || self.has_other_rules()

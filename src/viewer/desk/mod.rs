@@ -15,7 +15,7 @@ mod tests;
 mod transactions;
 mod typed;
 
-use super::messages::{Answers, Question, Topic};
+use super::messages::{Answers, Question, ReaderStatus, Request, Topic};
 use super::words::ViewerWords;
 use crate::i18n::Lang;
 use crate::protocols::zookeeper::files::sentences;
@@ -30,21 +30,29 @@ thread_local! {
     static DESK: RefCell<Option<Desk>> = const { RefCell::new(None) };
 }
 
-/// Reads the listed files, or the example. Returns the reason in each language if that fails.
-pub fn open(list: Option<&str>) -> Vec<String> {
-    let example = || Ok((Ensemble::from_memory(&writer::example(), Limits::BROWSER)?, None));
-    match list.map_or_else(example, source::read) {
-        Ok((ensemble, answers)) => {
-            DESK.set(Some(Desk { answers, ..Desk::new(ensemble) }));
-            Vec::new()
-        }
-        Err(error) => Lang::ALL.map(|lang| sentences::read_error(lang, &error)).into(),
+/// Takes a request of the page, and returns the reply. Both are JSON.
+pub fn receive(request: &str) -> String {
+    match serde_json::from_str(request).expect("the page sends requests") {
+        Request::Open { number, files, answers } => json(&match read(files.as_deref(), answers) {
+            Ok(()) => ReaderStatus::Open { number, example: files.is_none() },
+            Err(reasons) => ReaderStatus::Refused { reasons },
+        }),
+        Request::Ask(question) => ask(question),
     }
 }
 
-/// Answers a question. Both are JSON.
-pub fn answer(question: &str) -> String {
-    let question = serde_json::from_str(question).expect("the page sends questions");
+/// Reads the listed files, or the example. Returns the reason in each language if that fails.
+pub(super) fn read(files: Option<&[(String, u64)]>, answers: Option<Answers>) -> Result<(), Vec<String>> {
+    let ensemble = match files {
+        Some(files) => source::read(files, answers.clone()),
+        None => Ensemble::from_memory(&writer::example(), Limits::BROWSER),
+    };
+    let ensemble = ensemble.map_err(|error| Lang::ALL.map(|lang| sentences::read_error(lang, &error)))?;
+    DESK.set(Some(Desk { answers: files.and(answers), ..Desk::new(ensemble) }));
+    Ok(())
+}
+
+pub(super) fn ask(question: Question) -> String {
     DESK.with_borrow_mut(|desk| desk.as_mut().expect("the files are open").answer(question))
 }
 

@@ -32,20 +32,16 @@ impl Source for DroppedFiles {
     }
 }
 
-/// `list` is JSON: each file's path and size, and the user's answers if there are any.
-pub fn read(list: &str) -> Result<(Ensemble, Option<Answers>), ReadError> {
-    type List = Vec<(String, u64)>;
-    let answered = serde_json::from_str::<(List, Answers)>(list).map(|(list, answers)| (list, Some(answers)));
-    let listed = answered.or_else(|_| serde_json::from_str(list).map(|list: List| (list, None)));
-    let (list, answers) = listed.expect("the worker lists the files");
+/// `list` has each file's path and size.
+pub fn read(list: &[(String, u64)], answers: Option<Answers>) -> Result<Ensemble, ReadError> {
     // A single dropped folder plays the part of the command line's FOLDER.
     let folder = list.first().and_then(|(path, _)| path.split_inclusive('/').next()).filter(|name| name.ends_with('/'));
     let folder = folder.filter(|folder| list.iter().all(|(path, _)| path.starts_with(folder))).unwrap_or_default();
     let entry = |(path, size): &(String, u64)| FileEntry { path: path[folder.len()..].to_owned(), size: *size };
     let files: Vec<FileEntry> = list.iter().map(entry).collect();
     let mut options = Options::default();
-    if let Some(Answers { members, source }) = answers.clone() {
+    if let Some(Answers { members, source }) = answers {
         (options.members, options.keep) = (members, source);
     }
-    Ok((Ensemble::read_with(folder, &[], &files, &mut DroppedFiles, Limits::BROWSER, &options)?, answers))
+    Ensemble::read_with(folder, &[], &files, &mut DroppedFiles, Limits::BROWSER, &options)
 }

@@ -1,5 +1,5 @@
 use super::*;
-use crate::viewer::messages::{ActivityQuery, FileForm, Located, Mark, RowContent, RowsQuery, SubtreeQuery};
+use crate::viewer::messages::{ActivityQuery, FileForm, Located, Mark, Overview, RowContent, RowsQuery, SubtreeQuery};
 use paxos_playground_data::writer::Request::Create;
 use paxos_playground_data::writer::{Release, Writer};
 use paxos_playground_data::{NodeId, SessionId, Time};
@@ -98,4 +98,21 @@ fn typed_numbers_may_be_decimal_and_an_ambiguous_one_is_asked_about() {
         desk.activity(&query).map(|view| view.transactions.total)
     };
     assert_eq!([count("17"), count("12")], [Ok(2), Err("“12” can mean 0x12 or 0xc.".to_owned())]);
+}
+
+#[test]
+fn the_worker_replies_to_each_request() {
+    // `data-worker.js` writes these two.
+    let listed = r#"{"Open":{"number":3,"files":[["a/log.1",5]],"answers":{"members":[["a"]],"source":null}}}"#;
+    let (files, answers) =
+        (Some(vec![("a/log.1".into(), 5)]), Answers { members: vec![vec!["a".into()]], source: None });
+    assert_eq!(serde_json::from_str(listed).ok(), Some(Request::Open { number: 3, files, answers: Some(answers) }));
+    let status = receive(r#"{"Open":{"number":4,"answers":null}}"#);
+    assert_eq!(serde_json::from_str(&status).ok(), Some(ReaderStatus::Open { number: 4, example: true }));
+
+    let question = Question { server: 0, lang: "en".to_owned(), topic: Topic::Overview };
+    let reply = receive(&json(&Request::Ask(question.clone())));
+    assert!(!serde_json::from_str::<Overview>(&reply).expect("an overview").servers.is_empty());
+    assert!(crate::viewer::open(None).is_empty());
+    assert_eq!(crate::viewer::answer(&json(&question)), reply);
 }

@@ -14,8 +14,8 @@ mod start;
 mod tree;
 mod znode;
 
-use super::bridge::{self, ReaderStatus, use_answer_about};
-use super::messages::{Overview, Topic};
+use super::bridge::{self, use_answer_about};
+use super::messages::{Overview, ReaderStatus, Topic};
 use super::state::{Viewer, ViewerAction, ViewerState, ViewerTab};
 use super::words::ViewerWords;
 use crate::i18n::Lang;

@@ -3,7 +3,8 @@
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::protocols::zookeeper::files::sentences::size;
-use crate::viewer::bridge::{self, ReaderStatus};
+use crate::viewer::bridge;
+use crate::viewer::messages::ReaderStatus;
 use crate::viewer::words::ViewerWords;
 use paxos_playground_data::Limits;
 use yew::{Html, html};

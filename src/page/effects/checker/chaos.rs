@@ -1,69 +1,54 @@
-//! Writes a chaos search's parameters for the checker, and reads its reports.
+//! Turns the news of a chaos search into its state.
 
-use super::{get, lines, number, open_with_title_suffix, set, text};
+use super::messages::{ChaosEnd, ChaosResult, ChaosTotals, CheckerJob, News, ShrunkRun};
+use super::{open_with_title_suffix, skipped};
 use crate::chaos::ChaosFailure;
 use crate::engine::world::Property;
 use crate::i18n::Lang;
 use crate::i18n::chaos::ChaosWords;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::property_name;
+use crate::page::state::checks::CheckState;
 use crate::page::state::checks::chaos::{
     ChaosCounters, ChaosParams, ChaosUpdate, FinishedChaos, ReportedChaosVerdict, ReportedFinding,
 };
 use crate::session::LinkOptions;
-use wasm_bindgen::JsValue;
+use std::rc::Rc;
 
-impl ChaosParams {
-    /// Adds the parameters to a message for the checker.
-    pub(super) fn write(&self, message: &JsValue) {
-        set(message, "search", &"chaos".into());
-        set(message, "runs", &self.runs.into());
-        set(message, "firstSeed", &self.first_seed.to_string().into());
-        set(message, "wipes", &self.wipes.into());
+pub(super) fn job(params: &ChaosParams, link: String) -> CheckerJob {
+    CheckerJob::Chaos { link, wipes: params.wipes, first_seed: params.first_seed.to_string(), runs: params.runs }
+}
+
+pub(super) fn state_of(news: News<ChaosTotals, ChaosResult>) -> CheckState {
+    match news {
+        News::Progress { report, paused, seconds } => {
+            CheckState::Playing(Rc::new(ChaosUpdate { played: counters(report, seconds), paused }))
+        }
+        News::Result { report, seconds } => CheckState::Played(Rc::new(finished(report, seconds))),
+        News::Skipped => skipped(),
+        News::Error { message } => CheckState::Failed(message),
+        News::Unloaded => CheckState::Unloaded,
     }
 }
 
-pub(super) fn is_chaos_report(report: &JsValue) -> bool {
-    !get(report, "runs").is_undefined()
-}
-
-pub(super) fn parse_update(report: &JsValue) -> ChaosUpdate {
-    ChaosUpdate { played: parse_counters(report), paused: get(report, "paused").is_truthy() }
-}
-
-pub(super) fn parse_result(report: &JsValue) -> FinishedChaos {
-    let verdict = match text(report, "verdict").as_deref() {
-        Some("found-nothing") => ReportedChaosVerdict::FoundNothing,
-        Some("found") => ReportedChaosVerdict::Found(titled(finding(&get(report, "found")))),
-        _ => ReportedChaosVerdict::Stopped,
+fn finished(result: ChaosResult, seconds: f64) -> FinishedChaos {
+    let verdict = match (result.verdict, result.found) {
+        (ChaosEnd::FoundNothing, _) => ReportedChaosVerdict::FoundNothing,
+        (ChaosEnd::Found, Some(run)) => ReportedChaosVerdict::Found(titled(finding(run))),
+        (ChaosEnd::Found, None) | (ChaosEnd::Stopped, _) => ReportedChaosVerdict::Stopped,
     };
-    FinishedChaos { played: parse_counters(report), verdict, not_tried: lines(report, "notTried") }
+    FinishedChaos { played: counters(result.played, seconds), verdict, not_tried: result.not_tried }
 }
 
-fn parse_counters(report: &JsValue) -> ChaosCounters {
-    ChaosCounters {
-        runs: number(report, "runs"),
-        events: number(report, "events"),
-        decided: number(report, "decided"),
-        cut_short: number(report, "cutShort"),
-        max_events: number(report, "maxEvents"),
-        trials: number(report, "trials"),
-        within_ticks: number(report, "decisionWithinTicks"),
-        seconds: number(report, "seconds"),
-    }
+fn counters(totals: ChaosTotals, seconds: f64) -> ChaosCounters {
+    let ChaosTotals { runs, events, decided, cut_short, max_events, trials, decision_within_ticks } = totals;
+    ChaosCounters { runs, events, decided, cut_short, max_events, trials, within_ticks: decision_within_ticks, seconds }
 }
 
-fn finding(object: &JsValue) -> ReportedFinding {
-    ReportedFinding {
-        failure: failure(&text(object, "word").unwrap_or_default()),
-        seed: text(object, "seed").unwrap_or_default(),
-        commands_before: number(object, "commandsBefore"),
-        commands: number(object, "commands"),
-        minimal: get(object, "minimal").is_truthy(),
-        script: lines(object, "script"),
-        text: text(object, "text").unwrap_or_default(),
-        link: text(object, "link"),
-    }
+fn finding(run: ShrunkRun) -> ReportedFinding {
+    let ShrunkRun { word, seed, commands_before, commands, minimal, lines, text, link } = run;
+    let (commands_before, commands) = (commands_before as f64, commands as f64);
+    ReportedFinding { failure: failure(&word), seed, commands_before, commands, minimal, lines, text, link }
 }
 
 /// The inverse of [`ChaosFailure::word`].

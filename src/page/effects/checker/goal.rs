@@ -1,8 +1,8 @@
 //! Sends the search for an exercise's goal to the checker.
 
-use super::{CheckHandle, number, text};
+use super::CheckHandle;
+use super::messages::{CheckerJob, GoalEnd, GoalStatus, News};
 use crate::page::effects::RunController;
-use wasm_bindgen::JsValue;
 use yew::Callback;
 
 /// With these limits, a hint takes only seconds and fits in a phone's memory.
@@ -13,7 +13,7 @@ const MAX_MEGABYTES: u32 = 400;
 /// A report of the checker. The numbers count states.
 pub enum GoalSearchReport {
     Progress(f64),
-    /// The moves as script lines.
+    /// The moves, one per line.
     Reached(String),
     Unreachable(f64),
     Undecided(f64),
@@ -29,23 +29,21 @@ pub fn search_goal(
     receiver: Callback<GoalSearchReport>,
 ) -> CheckHandle {
     let max_states = if playground.shown().view.manual { MAX_STATES } else { MAX_SIMULATED_EVENTS };
-    let fields = [
-        ("search", "goal".into()),
-        ("link", link.into()),
-        ("maxStates", max_states.min(most).into()),
-        ("maxMegabytes", MAX_MEGABYTES.into()),
-    ];
-    CheckHandle::start(playground, &fields, receiver.reform(|report| read_report(&report)))
+    let job =
+        CheckerJob::Goal { link: link.to_owned(), max_states: max_states.min(most), max_megabytes: MAX_MEGABYTES };
+    CheckHandle::start(job, move |news| receiver.emit(report_of(news)))
 }
 
-fn read_report(report: &JsValue) -> GoalSearchReport {
-    let states = number(report, "states");
-    match (text(report, "kind").as_deref(), text(report, "verdict").as_deref()) {
-        (Some("progress"), _) => GoalSearchReport::Progress(states),
-        (Some("result"), Some("reached")) => GoalSearchReport::Reached(text(report, "script").unwrap_or_default()),
-        (Some("result"), Some("unreachable")) => GoalSearchReport::Unreachable(states),
-        (Some("result"), _) => GoalSearchReport::Undecided(states),
-        (Some("unloaded"), _) => GoalSearchReport::Failed(None),
-        _ => GoalSearchReport::Failed(text(report, "message")),
+fn report_of(news: News<GoalStatus>) -> GoalSearchReport {
+    match news {
+        News::Progress { report, .. } => GoalSearchReport::Progress(report.states),
+        News::Result { report, .. } => match report.verdict {
+            GoalEnd::Reached => GoalSearchReport::Reached(report.moves),
+            GoalEnd::Unreachable => GoalSearchReport::Unreachable(report.states),
+            GoalEnd::Undecided => GoalSearchReport::Undecided(report.states),
+        },
+        News::Skipped => GoalSearchReport::Undecided(0.0),
+        News::Error { message } => GoalSearchReport::Failed(Some(message)),
+        News::Unloaded => GoalSearchReport::Failed(None),
     }
 }

@@ -1,13 +1,12 @@
 //! Sends a plan, or a learner's code, to the checker.
 
-use super::{CheckHandle, get, number, text};
+use super::CheckHandle;
+use super::messages::{CheckerJob, JobProgress, JobResult, News};
 use crate::course::mark::CodeVerdict;
 use crate::i18n::Lang;
-use crate::page::effects::RunController;
 use crate::plan::report::PlanResult;
 use crate::scenario::{Scenario, format};
 use serde::de::DeserializeOwned;
-use wasm_bindgen::JsValue;
 use yew::Callback;
 
 pub enum JobReport<T> {
@@ -22,36 +21,21 @@ pub enum JobFailure {
     Crashed(String),
 }
 
-pub fn start_plan(
-    playground: &RunController,
-    scenario: &Scenario,
-    receiver: Callback<JobReport<PlanResult>>,
-) -> CheckHandle {
-    let fields = [("search", "plan".into()), ("text", format(scenario).into())];
-    CheckHandle::start(playground, &fields, receiver.reform(|report| read_report(&report)))
+pub fn start_plan(scenario: &Scenario, receiver: Callback<JobReport<PlanResult>>) -> CheckHandle {
+    start(CheckerJob::Plan { text: format(scenario) }, receiver)
 }
 
-pub fn start_marking(
-    playground: &RunController,
-    scenario: &Scenario,
-    lang: Lang,
-    receiver: Callback<JobReport<CodeVerdict>>,
-) -> CheckHandle {
-    let fields = [("search", "mark".into()), ("text", format(scenario).into()), ("lang", lang.tag().into())];
-    CheckHandle::start(playground, &fields, receiver.reform(|report| read_report(&report)))
+pub fn start_marking(scenario: &Scenario, lang: Lang, receiver: Callback<JobReport<CodeVerdict>>) -> CheckHandle {
+    start(CheckerJob::Mark { text: format(scenario), lang: lang.tag().to_owned() }, receiver)
 }
 
-fn read_report<T: DeserializeOwned>(report: &JsValue) -> JobReport<T> {
-    match text(report, "kind").as_deref() {
-        Some("progress") => JobReport::Progress(number(report, "share")),
-        Some("result") => {
-            let json = js_sys::JSON::stringify(&get(report, "value")).ok().and_then(|json| json.as_string());
-            match serde_json::from_str(&json.unwrap_or_default()) {
-                Ok(value) => JobReport::Done(value),
-                Err(error) => JobReport::Failed(JobFailure::Crashed(error.to_string())),
-            }
-        }
-        Some("unloaded") => JobReport::Failed(JobFailure::NotLoaded),
-        _ => JobReport::Failed(JobFailure::Crashed(text(report, "message").unwrap_or_default())),
-    }
+fn start<T: DeserializeOwned + 'static>(job: CheckerJob, receiver: Callback<JobReport<T>>) -> CheckHandle {
+    CheckHandle::start(job, move |news: News<JobProgress, JobResult<T>>| match news {
+        News::Progress { report, .. } => receiver.emit(JobReport::Progress(report.share)),
+        News::Result { report, .. } => receiver.emit(JobReport::Done(report.value)),
+        News::Error { message } => receiver.emit(JobReport::Failed(JobFailure::Crashed(message))),
+        News::Unloaded => receiver.emit(JobReport::Failed(JobFailure::NotLoaded)),
+        // Only a dropped handle cancels a job, and then no news arrives.
+        News::Skipped => {}
+    })
 }

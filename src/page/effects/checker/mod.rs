@@ -1,12 +1,19 @@
-//! Sends exhaustive searches and chaos searches to the checker's worker and tracks their state. `boot.js` loads the
-//! worker on first use.
+//! Sends jobs to the checker's worker, and turns its news into the page's state. `api/messages.rs` has the messages.
 
 mod chaos;
 pub mod goal;
 mod handle;
 pub mod job;
+// A page without the checker's feature has no module `api`.
+#[cfg(not(feature = "checker"))]
+#[path = "../../../api/messages.rs"]
+mod messages;
 pub mod testing;
+#[cfg(test)]
+mod tests;
 
+#[cfg(feature = "checker")]
+use crate::api::messages;
 pub use handle::CheckHandle;
 
 use super::RunController;
@@ -23,52 +30,12 @@ use crate::page::state::checks::{
 use crate::page::state::{PageAction, RunAction};
 use crate::scenario::{Bilingual, CheckedQuestion, MAX_TITLE_CHARS, parse_checked};
 use crate::session::{COVERED, CheckFrom, Example, LinkOptions, Session};
-use js_sys::{Array, Function, Object, Reflect};
-use std::cell::{Cell, OnceCell};
+use messages::{CheckerJob, News, Order, Schedule, SearchEnd, SearchProgress, SearchResult, SearchTotals, Unsearched};
 use std::rc::Rc;
-use wasm_bindgen::closure::Closure;
-use wasm_bindgen::prelude::wasm_bindgen;
-use wasm_bindgen::{JsCast, JsValue};
 
 /// The memory limit of a search. The rest of the available 2 GB is left for the page and for the temporary copy that a
 /// growing table needs.
 const MAX_MEGABYTES: u32 = 1_300;
-
-#[wasm_bindgen]
-extern "C" {
-    /// Sends a message to the checker. Defined in `boot.js`.
-    #[wasm_bindgen(js_name = paxosCheck)]
-    fn to_checker(message: &JsValue, report: &Function);
-}
-
-impl SearchParams {
-    /// Adds the parameters to a message for the checker.
-    fn write(&self, message: &JsValue) {
-        let (asked, value) = match &self.asked {
-            CheckedQuestion::Holds(property) => (property.word(), ""),
-            CheckedQuestion::States => ("states", ""),
-            CheckedQuestion::CanChoose(value) => ("can-choose", value.as_str()),
-        };
-        let SearchBudget { ballots, crashes, wipes, breaks } = self.allow;
-        let allow = [ballots, crashes, wipes, breaks].map(JsValue::from);
-        set(message, "search", &"schedules".into());
-        set(message, "here", &(self.from == CheckFrom::Here).into());
-        set(message, "asked", &asked.into());
-        set(message, "value", &value.into());
-        set(message, "allow", &allow.into_iter().collect::<Array>());
-        set(message, "maxStates", &self.max_states.into());
-        set(message, "maxMegabytes", &MAX_MEGABYTES.into());
-    }
-}
-
-/// Returns an id that no other check or search for a goal has.
-fn next_id() -> u32 {
-    thread_local! {
-        static LAST_ID: Cell<u32> = const { Cell::new(0) };
-    }
-    LAST_ID.set(LAST_ID.get() + 1);
-    LAST_ID.get()
-}
 
 impl RunController {
     /// Starts a check by sending the run's link to the checker. Returns false if the run is too large for a link.
@@ -84,13 +51,16 @@ impl RunController {
             None => self.link(true, true),
         };
         let Ok(link) = link else { return false };
-        let (shown, id) = (self.shown(), next_id());
-        let message = message(id, "start");
-        set(&message, "link", &link.into());
-        match &task {
-            CheckTask::Schedules(question) => question.write(&message),
-            CheckTask::Chaos(question) => question.write(&message),
-        }
+        let (shown, controller) = (self.shown(), self.clone());
+        let report = move |id, state| controller.dispatch(RunAction::CheckReported(id, state));
+        let id = match &task {
+            CheckTask::Schedules(params) => {
+                handle::start(search_job(params, link), move |id, news| report(id, state_of(news)))
+            }
+            CheckTask::Chaos(params) => {
+                handle::start(chaos::job(params, link), move |id, news| report(id, chaos::state_of(news)))
+            }
+        };
         let entry = CheckEntry {
             id,
             run: shown.facts.run,
@@ -101,138 +71,85 @@ impl RunController {
             state: CheckState::Waiting,
         };
         self.dispatch(PageAction::Asked(Rc::new(entry)));
-        self.send(&message);
         true
     }
 
     /// Pauses, resumes or cancels a check.
     pub fn control_check(&self, id: u32, op: CheckControl) {
-        let op = match op {
-            CheckControl::Pause => "pause",
-            CheckControl::Resume => "resume",
-            CheckControl::Cancel => "cancel",
-        };
-        self.send(&message(id, op));
-    }
-
-    fn send(&self, message: &JsValue) {
-        thread_local! {
-            /// Receives the checker's reports for the lifetime of the page.
-            static LISTENER: OnceCell<Closure<dyn FnMut(JsValue)>> = const { OnceCell::new() };
-        }
-        LISTENER.with(|listener| {
-            let listener = listener.get_or_init(|| {
-                let playground = self.clone();
-                Closure::new(move |report: JsValue| handle_report(&playground, &report))
-            });
-            to_checker(message, listener.as_ref().unchecked_ref());
+        handle::send(&match op {
+            CheckControl::Pause => Order::Pause { id },
+            CheckControl::Resume => Order::Resume { id },
+            CheckControl::Cancel => Order::Cancel { id },
         });
     }
 }
 
-fn message(id: u32, op: &str) -> JsValue {
-    let message: JsValue = Object::new().into();
-    set(&message, "id", &id.into());
-    set(&message, "op", &op.into());
-    message
-}
-
-fn set(object: &JsValue, name: &str, value: &JsValue) {
-    // Setting a property of a fresh object cannot fail.
-    drop(Reflect::set(object, &name.into(), value));
-}
-
-fn get(object: &JsValue, name: &str) -> JsValue {
-    Reflect::get(object, &name.into()).unwrap_or(JsValue::UNDEFINED)
-}
-
-fn number(object: &JsValue, name: &str) -> f64 {
-    get(object, name).as_f64().unwrap_or_default()
-}
-
-fn text(object: &JsValue, name: &str) -> Option<String> {
-    get(object, name).as_string()
-}
-
-/// Reads an array property. Returns an empty array if the property is missing.
-fn list(object: &JsValue, name: &str) -> Array {
-    get(object, name).dyn_into().unwrap_or_default()
-}
-
-fn lines(object: &JsValue, name: &str) -> Vec<String> {
-    list(object, name).iter().filter_map(|line| line.as_string()).collect()
-}
-
-fn handle_report(playground: &RunController, report: &JsValue) {
-    if handle::deliver(report) {
-        return;
-    }
-    let state = match text(report, "kind").as_deref() {
-        Some("progress") if chaos::is_chaos_report(report) => CheckState::Playing(Rc::new(chaos::parse_update(report))),
-        Some("result") if chaos::is_chaos_report(report) => CheckState::Played(Rc::new(chaos::parse_result(report))),
-        Some("progress") => CheckState::Running(Rc::new(SearchUpdate {
-            covered: covered(report),
-            frontier: number(report, "frontier"),
-            bound_permille: number(report, "boundPermille"),
-            paused: get(report, "paused").is_truthy(),
-        })),
-        Some("result") => CheckState::Done(Rc::new(parse_result(report))),
-        Some("unloaded") => CheckState::Unloaded,
-        _ => CheckState::Failed(text(report, "message").unwrap_or_default()),
+fn search_job(params: &SearchParams, link: String) -> CheckerJob {
+    let (asked, value) = match &params.asked {
+        CheckedQuestion::Holds(property) => (property.word(), ""),
+        CheckedQuestion::States => ("states", ""),
+        CheckedQuestion::CanChoose(value) => ("can-choose", value.as_str()),
     };
-    playground.dispatch(RunAction::CheckReported(number(report, "id") as u32, state));
-}
-
-fn covered(report: &JsValue) -> SearchCounters {
-    SearchCounters {
-        distinct: number(report, "distinct"),
-        depth: number(report, "depth"),
-        bytes: number(report, "bytes"),
-        dead_ends: number(report, "deadEnds"),
-        seconds: number(report, "seconds"),
+    let SearchBudget { ballots, crashes, wipes, breaks } = params.allow;
+    CheckerJob::Schedules {
+        link,
+        here: params.from == CheckFrom::Here,
+        asked: asked.to_owned(),
+        value: value.to_owned(),
+        allow: [ballots, crashes, wipes, breaks],
+        max_states: params.max_states,
+        max_megabytes: MAX_MEGABYTES,
+        plain: false,
     }
 }
 
-fn parse_result(report: &JsValue) -> FinishedSearch {
-    let verdict = match text(report, "verdict").as_deref() {
-        Some("holds") => ReportedVerdict::Holds,
-        Some("holds-within") if list(report, "bound").length() == 0 => ReportedVerdict::Holds,
-        Some("holds-within") => {
-            let bound = list(report, "bound");
-            ReportedVerdict::HoldsWithin(
-                bound.get(0).as_string().unwrap_or_default(),
-                bound.get(1).as_f64().unwrap_or_default(),
-            )
+fn state_of(news: News<SearchProgress, SearchResult>) -> CheckState {
+    match news {
+        News::Progress { report: SearchProgress { covered, frontier, bound_permille }, paused, seconds } => {
+            let covered = counters(covered, seconds);
+            CheckState::Running(Rc::new(SearchUpdate { covered, frontier, bound_permille, paused }))
         }
-        Some("violated") => ReportedVerdict::Violated(titled(schedule(&get(report, "schedule")))),
-        Some("reached") => ReportedVerdict::Reached(titled(schedule(&get(report, "schedule")))),
-        Some("unreachable") => ReportedVerdict::Unreachable,
-        Some("out-of-memory") => ReportedVerdict::OutOfMemory,
-        _ => ReportedVerdict::Stopped,
-    };
-    let sample = list(report, "sample").iter().map(|run| titled(schedule(&run))).collect();
-    let kept = text(report, "kept").and_then(|kept| parse_checked(&kept).ok());
-    let omission = |omission: JsValue| Bilingual { en: text(&omission, "text"), zh: text(&omission, "zh") };
-    let not_searched = list(report, "notSearched").iter().map(omission).collect();
-    FinishedSearch {
-        covered: covered(report),
-        collision_chance: number(report, "collisionChance"),
-        verdict,
-        sample,
-        kept,
-        not_searched,
+        News::Result { report, seconds } => CheckState::Done(Rc::new(finished(report, seconds))),
+        News::Skipped => skipped(),
+        News::Error { message } => CheckState::Failed(message),
+        News::Unloaded => CheckState::Unloaded,
     }
 }
 
-fn schedule(result: &JsValue) -> ReportedSchedule {
-    ReportedSchedule {
-        property: text(result, "word").and_then(|word| Property::from_word(&word)),
-        covered: text(result, "word").as_deref() == Some(COVERED),
-        length: number(result, "length"),
-        script: lines(result, "script"),
-        link: text(result, "link"),
-        chosen: text(result, "chosen"),
+/// A check that never began looks like a search that stopped before its first state.
+fn skipped() -> CheckState {
+    CheckState::Done(Rc::new(finished(SearchResult::default(), 0.0)))
+}
+
+fn counters(SearchTotals { distinct, depth, bytes, dead_ends }: SearchTotals, seconds: f64) -> SearchCounters {
+    SearchCounters { distinct, depth, bytes, dead_ends, seconds }
+}
+
+fn finished(result: SearchResult, seconds: f64) -> FinishedSearch {
+    let found = result.schedule.map(schedule);
+    let verdict = match (result.verdict, result.bound) {
+        (SearchEnd::Holds, _) | (SearchEnd::HoldsWithin, None) => ReportedVerdict::Holds,
+        (SearchEnd::HoldsWithin, Some((name, most))) => ReportedVerdict::HoldsWithin(name, most),
+        (SearchEnd::Violated, _) => found.map_or(ReportedVerdict::Stopped, ReportedVerdict::Violated),
+        (SearchEnd::Reached, _) => found.map_or(ReportedVerdict::Stopped, ReportedVerdict::Reached),
+        (SearchEnd::Unreachable, _) => ReportedVerdict::Unreachable,
+        (SearchEnd::OutOfMemory, _) => ReportedVerdict::OutOfMemory,
+        (SearchEnd::Stopped, _) => ReportedVerdict::Stopped,
+    };
+    let bilingual = |Unsearched { text, zh, .. }| Bilingual { en: Some(text), zh: Some(zh) };
+    FinishedSearch {
+        covered: counters(result.covered, seconds),
+        collision_chance: result.collision_chance,
+        verdict,
+        sample: result.sample.into_iter().map(schedule).collect(),
+        kept: result.kept.and_then(|kept| parse_checked(&kept).ok()),
+        not_searched: result.not_searched.into_iter().map(bilingual).collect(),
     }
+}
+
+fn schedule(Schedule { word, length, lines, link, chosen }: Schedule) -> ReportedSchedule {
+    let (property, covered) = (Property::from_word(&word), word == COVERED);
+    titled(ReportedSchedule { property, covered, length: length as f64, lines, link, chosen })
 }
 
 /// Gives the run in the schedule's link a descriptive title.

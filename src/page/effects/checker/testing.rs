@@ -1,12 +1,11 @@
 //! Sends a [`NodeTest`](crate::chaos::NodeTest) to the checker.
 
-use super::{CheckHandle, number, text};
+use super::CheckHandle;
+use super::messages::{CheckerJob, News, TestEnd, TestStatus};
 use crate::chaos::{TestFailure, TestFinding, TestProgress};
 use crate::engine::node::ContractError;
-use crate::page::effects::RunController;
 use crate::scenario::{Scenario, format, parse};
 use crate::session::{Misstep, Session, TestEvidence};
-use wasm_bindgen::JsValue;
 use yew::Callback;
 
 #[derive(Clone, PartialEq)]
@@ -30,33 +29,34 @@ pub struct FailedRun {
     pub warnings: Vec<ContractError>,
 }
 
-pub fn start_test(playground: &RunController, scenario: &Scenario, receiver: Callback<TestReport>) -> CheckHandle {
-    let fields = [("search", "test".into()), ("text", format(scenario).into())];
-    CheckHandle::start(playground, &fields, receiver.reform(|report| read_report(&report)))
+pub fn start_test(scenario: &Scenario, receiver: Callback<TestReport>) -> CheckHandle {
+    CheckHandle::start(CheckerJob::Test { text: format(scenario) }, move |news| receiver.emit(report_of(news)))
 }
 
-fn read_report(report: &JsValue) -> TestReport {
-    let [runs, healed, crowded, work, needed] =
-        ["runs", "healed", "crowded", "work", "needed"].map(|name| number(report, name) as u64);
-    let progress = TestProgress { runs, healed, crowded, work };
-    match (text(report, "kind").as_deref(), text(report, "verdict").as_deref()) {
-        (Some("progress"), _) => TestReport::Running(progress),
-        (Some("result"), Some("passes")) => TestReport::FoundNothing(progress),
-        (Some("result"), Some("too-slow")) => TestReport::TooSlow(progress, needed),
-        (Some("result"), Some("fails")) => {
-            read_finding(report).map_or(TestReport::Failed(None), |found| TestReport::Found(Box::new(found)))
-        }
-        (Some("result"), _) => TestReport::Cancelled(progress),
-        (Some("unloaded"), _) => TestReport::Failed(None),
-        _ => TestReport::Failed(text(report, "message")),
+fn report_of(news: News<TestStatus>) -> TestReport {
+    match news {
+        News::Progress { report, .. } => TestReport::Running(progress(&report)),
+        News::Result { report, .. } => match report.verdict {
+            TestEnd::Passes => TestReport::FoundNothing(progress(&report)),
+            TestEnd::TooSlow => TestReport::TooSlow(progress(&report), report.needed),
+            TestEnd::Fails => failed_run(report).map(Box::new).map_or(TestReport::Failed(None), TestReport::Found),
+            TestEnd::Stopped => TestReport::Cancelled(progress(&report)),
+        },
+        News::Skipped => TestReport::Cancelled(TestProgress::default()),
+        News::Error { message } => TestReport::Failed(Some(message)),
+        News::Unloaded => TestReport::Failed(None),
     }
 }
 
-fn read_finding(report: &JsValue) -> Option<FailedRun> {
-    let (failure, scenario) = (TestFailure::from_word(&text(report, "failure")?)?, parse(&text(report, "text")?).ok()?);
+fn progress(&TestStatus { runs, healed, crowded, work, .. }: &TestStatus) -> TestProgress {
+    TestProgress { runs, healed, crowded, work }
+}
+
+fn failed_run(status: TestStatus) -> Option<FailedRun> {
+    let (failure, scenario) = (TestFailure::from_word(&status.failure?)?, parse(&status.text?).ok()?);
     let evidence = TestEvidence::of(&scenario, failure)?;
     let misstep = (failure != TestFailure::NoProgress).then(|| Misstep::of(&scenario)).flatten();
     let warnings = Session::code_warnings_of(&scenario);
-    let finding = TestFinding { failure, moves: number(report, "moves") as usize, scenario };
+    let finding = TestFinding { failure, moves: status.moves?, scenario };
     Some(FailedRun { finding, evidence, misstep, warnings })
 }

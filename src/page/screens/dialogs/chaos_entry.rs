@@ -145,7 +145,7 @@ fn finding(lang: Lang, words: &ChaosWords, found: &ReportedFinding) -> Html {
         <>
             <details open=true>
                 <summary>{words.lines}</summary>
-                {steps(&found.script)}
+                {steps(&found.lines)}
             </details>
             if let Some(link) = &found.link {
                 <CopyField name={words.link} text={format!("{}#{link}", platform::full_page_url())} {lang} />
@@ -181,7 +181,7 @@ mod tests {
             commands_before: 20.0,
             commands: 1.0,
             minimal,
-            script: Vec::new(),
+            lines: Vec::new(),
             text: String::new(),
             link: None,
         })

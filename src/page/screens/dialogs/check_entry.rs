@@ -359,7 +359,7 @@ fn schedule(props: &DialogProps, words: &CheckerWords, found: &ReportedSchedule)
                 </details>
                 <details>
                     <summary>{words.steps}</summary>
-                    {steps(&found.script)}
+                    {steps(&found.lines)}
                 </details>
             }
             if let Some(link) = &found.link {

@@ -12,7 +12,6 @@ use crate::i18n::panels::PanelWords;
 use crate::i18n::shell::{ShellLabels, bilingual};
 use crate::page::browser::platform::{self, Listener, Timeout};
 use crate::page::controls::dropped;
-use crate::page::effects::RunController;
 use crate::page::effects::checker::job::{JobFailure, JobReport, start_marking};
 use crate::page::state::{Dialog, DroppedFileError};
 use crate::scenario::Scenario;
@@ -103,7 +102,7 @@ fn use_slices(running: Option<Rc<Marking>>) {
 
 /// Has the worker test the next row's code.
 #[hook]
-fn use_code_test(playground: RunController, lang: Lang, running: Option<Rc<Marking>>) {
+fn use_code_test(lang: Lang, running: Option<Rc<Marking>>) {
     let redraw = use_force_update();
     let testing = running.filter(|marking| marking.untested.borrow().is_some() && marking.failure.borrow().is_none());
     let row = testing.as_ref().map(|marking| marking.marks.borrow().len());
@@ -114,7 +113,7 @@ fn use_code_test(playground: RunController, lang: Lang, running: Option<Rc<Marki
                 marking.on_report(report);
                 redraw.force_update();
             });
-            Some(start_marking(&playground, &scenario, lang, receiver))
+            Some(start_marking(&scenario, lang, receiver))
         });
         move || drop(job)
     });
@@ -142,7 +141,7 @@ pub fn MarkDialog(props: &DialogProps) -> Html {
     let marking = (*state).clone().and_then(Result::ok);
     let (running, done) = (marking.clone().filter(|one| !one.is_done()), marking.filter(|one| one.is_done()));
     use_slices(running.clone());
-    use_code_test(props.playground.clone(), lang, running.clone());
+    use_code_test(lang, running.clone());
     let on_list = {
         let (text, state) = (text.setter(), state.setter());
         Callback::from(move |list: Result<String, DroppedFileError>| {

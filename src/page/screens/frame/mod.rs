@@ -130,7 +130,7 @@ fn lead(playground: &RunController, page: &PageState) -> Option<Html> {
 #[hook]
 fn use_view_warning(view: FrameView, page: &PageState) {
     // The element starts its frame with the built-in scenario, and loads its own afterwards.
-    let protocol = Some(page.shown.view.protocol).filter(|_| page.shown.status.history_version > 0);
+    let protocol = Some(page.shown.view.protocol).filter(|_| !page.shown.status.is_stand_in());
     use_effect_with(protocol, move |protocol| {
         if let Some(protocol) = protocol.filter(|protocol| !view.exists_in(*protocol)) {
             platform::warn(format!("show=\"{}\" is ignored. The protocol {} has none.", view.word(), protocol.word()));

@@ -256,11 +256,9 @@ impl Planner {
     }
 
     fn play_next(&mut self, context: &Context<Self>) {
-        let (playground, receiver) = (&context.props().playground, context.link().callback(PlannerMessage::Report));
+        let receiver = context.link().callback(PlannerMessage::Report);
         self.work = match self.first_unplayed() {
-            Some((index, scenario)) => {
-                SurveyWork::Playing { _job: start_plan(playground, scenario, receiver), index, share: 0.0 }
-            }
+            Some((index, scenario)) => SurveyWork::Playing { _job: start_plan(scenario, receiver), index, share: 0.0 },
             None => SurveyWork::Stopped,
         };
     }

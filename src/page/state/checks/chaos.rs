@@ -68,7 +68,7 @@ pub struct ReportedFinding {
     /// Whether every remaining command is needed to reproduce the failure.
     pub minimal: bool,
     /// The remaining commands, one per line.
-    pub script: Vec<String>,
+    pub lines: Vec<String>,
     /// The shrunk run as scenario text.
     pub text: String,
     /// A link to the run, unless it is too large.

@@ -127,7 +127,7 @@ pub struct ReportedSchedule {
     pub covered: bool,
     /// The number of steps.
     pub length: f64,
-    pub script: Vec<String>,
+    pub lines: Vec<String>,
     /// A link that replays the schedule, if it can be written as a scenario.
     pub link: Option<String>,
     /// The value chosen at the end, if reported.

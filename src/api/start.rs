@@ -1,0 +1,43 @@
+//! Turns the page's [`CheckerJob`]s into searches. `www/checker/checking.js` advances them.
+
+use super::messages::CheckerJob;
+use super::{Chaos, Check, GoalCheck, Job, Test, needs_runtime, to_js};
+use serde_wasm_bindgen::from_value;
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+/// Returns an object with the methods `advance`, `progress`, `result` and `stop`. Throws if the job is invalid.
+#[wasm_bindgen(js_name = startJob)]
+pub fn start_job(job: JsValue) -> Result<JsValue, JsValue> {
+    Ok(match from_value(job)? {
+        CheckerJob::Schedules { link, here, asked, value, allow, max_states, max_megabytes, plain } => {
+            let check = Check::new(&link, here, &asked, &value, &allow, max_states, max_megabytes)?;
+            if plain { check.plain().into() } else { check.into() }
+        }
+        CheckerJob::Chaos { link, wipes, first_seed, runs } => Chaos::new(&link, wipes, &first_seed, runs)?.into(),
+        CheckerJob::ChaosBatches { text, first_seed, runs } => Chaos::from_text(&text, &first_seed, runs)?.into(),
+        CheckerJob::Goal { link, max_states, max_megabytes } => {
+            GoalCheck::new(&link, max_states, max_megabytes)?.into()
+        }
+        CheckerJob::Test { text } => Test::new(&text)?.into(),
+        CheckerJob::Plan { text } => Job::plan(&text)?.into(),
+        CheckerJob::Mark { text, lang } => Job::mark(&text, &lang)?.into(),
+    })
+}
+
+#[wasm_bindgen(js_name = jobNeedsRuntime)]
+pub fn job_needs_runtime(job: JsValue) -> Result<bool, JsValue> {
+    Ok(needs_runtime(&match from_value(job)? {
+        CheckerJob::Schedules { link, .. } | CheckerJob::Chaos { link, .. } | CheckerJob::Goal { link, .. } => link,
+        CheckerJob::ChaosBatches { text, .. }
+        | CheckerJob::Test { text }
+        | CheckerJob::Plan { text }
+        | CheckerJob::Mark { text, .. } => text,
+    }))
+}
+
+/// Returns the job with which further workers play batches of this search.
+#[wasm_bindgen(js_name = batchesOfChaos)]
+pub fn batches_of_chaos(chaos: &Chaos) -> Result<JsValue, JsValue> {
+    to_js(&chaos.batches)
+}
