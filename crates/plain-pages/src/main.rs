@@ -22,6 +22,8 @@ pub struct Site {
     folder: PathBuf,
     /// Ends with a slash.
     address: Option<String>,
+    /// All pictures share one renderer, so that the fonts are found only once.
+    renderer: Result<png::Renderer, String>,
 }
 
 impl Site {
@@ -33,7 +35,7 @@ impl Site {
 
     /// Writes an SVG as a PNG. A machine without fonts gets a warning, because the pages work without their previews.
     fn write_png(&self, path: &str, svg: &str) -> Result<()> {
-        match png::Renderer::new().and_then(|renderer| renderer.png(svg)) {
+        match self.renderer.as_ref().map_err(String::clone).and_then(|renderer| renderer.png(svg)) {
             Ok(bytes) => self.write(path, bytes)?,
             Err(why) => eprintln!("{path} is left out: {why}"),
         }
@@ -43,8 +45,8 @@ impl Site {
 
 fn main() -> Result<()> {
     let mut arguments = std::env::args().skip(1);
-    let site =
-        Site { folder: arguments.next().context("usage: site FOLDER [ADDRESS]")?.into(), address: arguments.next() };
+    let folder = arguments.next().context("usage: site FOLDER [ADDRESS]")?.into();
+    let site = Site { folder, address: arguments.next(), renderer: png::Renderer::new() };
     let icon = std::fs::read_to_string("www/page/icon.svg")?;
     site.write_png("www/icon-512.png", &icon.replacen("<svg ", "<svg width=\"256\" height=\"256\" ", 1))?;
     let articles = Lang::ALL.iter().map(|&lang| article::page(&site, lang)).collect::<Result<Vec<_>>>()?;
