@@ -25,7 +25,7 @@ messages! {
         Ask(Question),
     }
 
-    /// The worker's program replies with `Open` or `Refused`. The scripts around it report the rest.
+    /// The worker's program replies with `Open` or `Refused`. The JavaScript around it reports the rest.
     #[serde(tag = "kind", rename_all = "lowercase")]
     pub enum ReaderStatus {
         Closed,
@@ -410,7 +410,7 @@ messages! {
         /// The first transaction of the deletion.
         pub deletion: Option<TransactionRow>,
         pub earlier_deletion: Option<String>,
-        /// What the script cannot carry: a heading and its paths.
+        /// What the zkCli script cannot carry: a heading and its paths.
         pub caveats: Vec<(String, Limited<String>)>,
     }
 
@@ -418,7 +418,7 @@ messages! {
     pub enum FileForm {
         Data,
         Json,
-        Script,
+        ZkCli,
     }
 
     pub struct SavedFile {

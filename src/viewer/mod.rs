@@ -1,18 +1,18 @@
 //! The viewer of a real ZooKeeper's files, `data.html`. It is a program of its own, so the playground never loads it.
 //!
-//! A worker reads the files and keeps the result (`desk`). The page (`views`) holds only what it shows, and sends the
+//! The `worker` reads the files and keeps the result. The page (`views`) holds only what it shows, and sends the
 //! worker a question whenever that changes (`bridge`). `messages` has the questions and the answers.
 
 mod bridge;
-mod desk;
 mod messages;
 mod released;
 mod state;
 mod views;
 mod words;
+mod worker;
 
-pub use desk::receive;
 pub use released::{answer, open};
+pub use worker::receive;
 
 use crate::page::browser::platform;
 

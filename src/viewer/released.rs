@@ -1,6 +1,6 @@
 //! The released forms of [`receive`](super::receive). The viewer does not use them.
 
-use super::desk;
+use super::worker;
 
 /// Reads the listed files, or the example. Returns the reason in each language if that fails.
 pub fn open(list: Option<&str>) -> Vec<String> {
@@ -9,10 +9,10 @@ pub fn open(list: Option<&str>) -> Vec<String> {
         serde_json::from_str(list).or_else(unanswered).expect("a list of files")
     };
     let (files, answers) = list.map(parse).unzip();
-    desk::read(files.as_deref(), answers.flatten()).err().unwrap_or_default()
+    worker::read(files.as_deref(), answers.flatten()).err().unwrap_or_default()
 }
 
 /// Answers a question. Both are JSON.
 pub fn answer(question: &str) -> String {
-    desk::ask(serde_json::from_str(question).expect("a question"))
+    worker::ask(serde_json::from_str(question).expect("a question"))
 }

@@ -189,10 +189,10 @@ catalogue! {
         export_large: "The page exports at most {nodes} znodes and {bytes}. Choose a smaller subtree, or use “paxos-playground data --export”."
             | "页面最多导出 {nodes} 个 znode、{bytes} 数据。请选择较小的子树，或使用命令“paxos-playground data --export”。",
         save_json: "Save as JSON" | "保存为 JSON",
-        save_script: "Save as a zkCli script" | "保存为 zkCli 脚本",
+        save_zkcli: "Save as a zkCli script" | "保存为 zkCli 脚本",
         json_about: "The JSON has every znode, with its whole data and its ACL." | "JSON 包含每个 znode 的完整数据和 ACL。",
-        script: "zkCli script" | "zkCli 脚本",
-        script_about: "It creates the znodes and sets their ACLs. It overwrites no data. Run it with:" | "脚本会创建这些 znode 并设置 ACL，不会覆盖已有的数据。运行方法：",
+        zkcli: "zkCli script" | "zkCli 脚本",
+        zkcli_about: "It creates the znodes and sets their ACLs. It overwrites no data. Run it with:" | "脚本会创建这些 znode 并设置 ACL，不会覆盖已有的数据。运行方法：",
         activity: "Activity" | "活动",
         from: "From" | "从",
         to: "To" | "到",

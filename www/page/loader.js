@@ -10,7 +10,8 @@
   /** A shorter wait shows nothing. */
   const SHORT_MILLISECONDS = 400;
   const RETRY_MILLISECONDS = 5000;
-  /** Downloads count as failed if none of them receives a byte for this long. */
+  /** Downloads count as failed if none of them receives a byte for this long. download.js has a timer for each file
+   * instead. It is a module, so sharing it would delay the first download by a request. */
   const STALL_MILLISECONDS = 30_000;
   /** Only the core can tell which protocol a run needs, so the progress bar keeps room for a typical one. */
   const PROTOCOL_BYTES = 300_000;

@@ -11,7 +11,7 @@ use yew::{Html, Properties, component, html, use_mut_ref};
 
 #[derive(Properties, PartialEq)]
 pub struct CodeWarningProps {
-    pub playground: RunController,
+    pub controller: RunController,
     pub code: &'static str,
     /// The number of events up to the cursor.
     pub position: usize,
@@ -27,7 +27,7 @@ struct Reading {
 }
 
 #[component]
-pub fn CodeWarning(CodeWarningProps { playground, code, position, lang }: &CodeWarningProps) -> Html {
+pub fn CodeWarning(CodeWarningProps { controller, code, position, lang }: &CodeWarningProps) -> Html {
     let reading = use_mut_ref(Reading::default);
     let mut reading = reading.borrow_mut();
     if reading.code != *code {
@@ -35,12 +35,12 @@ pub fn CodeWarning(CodeWarningProps { playground, code, position, lang }: &CodeW
     }
     if reading.warning.is_none() {
         let unread = std::mem::replace(&mut reading.position, *position)..*position;
-        reading.warning = playground.read(|run| run.code_warnings_in(unread)).into_iter().next();
+        reading.warning = controller.read(|run| run.code_warnings_in(unread)).into_iter().next();
     }
     let Some(warning) = &reading.warning else { return Html::default() };
     html! {
         <div class="alert alert-failed" role="status">
-            <button type="button" onclick={playground.callback(|it| it.dispatch(EditorAction::OpenCode))}>
+            <button type="button" onclick={controller.callback(|it| it.dispatch(EditorAction::OpenCode))}>
                 {icon(Icon::Warning)}<span>{located_error_text(*lang, warning)}</span>{" "}
                 <u>{LevelWords::of(*lang).show_code}</u>
             </button>

@@ -20,19 +20,19 @@ pub const MAX_FILE_MEGABYTES: u32 = 4;
 type OnRead = Callback<Result<String, DroppedFileError>>;
 
 /// Handles `dragover` and `drop`. Dragged text is left to the browser, which drops it into fields.
-pub fn on_drag(playground: &RunController, event: &Event) {
+pub fn on_drag(controller: &RunController, event: &Event) {
     if !has_files(event) {
         return;
     }
     event.prevent_default();
     if event.type_() == "drop" {
-        let playground = playground.clone();
+        let controller = controller.clone();
         let on_read = Callback::from(move |text: Result<String, _>| match text {
             Ok(text) => {
-                let playground = playground.clone();
-                loader::load(PartSet::ALL, move || part::tools(|| open(&playground, &text)));
+                let controller = controller.clone();
+                loader::load(PartSet::ALL, move || part::tools(|| open(&controller, &text)));
             }
-            Err(problem) => refuse(&playground, problem),
+            Err(problem) => refuse(&controller, problem),
         });
         read(event, MAX_ARCHIVE_MEGABYTES, &on_read);
     }
@@ -86,25 +86,25 @@ fn start_reading(files: &[JsValue], max_megabytes: u32, on_read: &OnRead) -> Res
     reader.read_as_text(file).map_err(|_| DroppedFileError::NoText)
 }
 
-fn open(playground: &RunController, text: &str) {
+fn open(controller: &RunController, text: &str) {
     if is_archive(text) {
-        playground.open_dialog(Dialog::Gallery);
-        return playground.dispatch(EditorAction::ChangeLibrary(LibraryChange::Import(text.to_owned())));
+        controller.open_dialog(Dialog::Gallery);
+        return controller.dispatch(EditorAction::ChangeLibrary(LibraryChange::Import(text.to_owned())));
     }
     if text.len() > (MAX_FILE_MEGABYTES << 20) as usize {
-        return refuse(playground, DroppedFileError::TooLarge);
+        return refuse(controller, DroppedFileError::TooLarge);
     }
     match Import::read(text) {
         Ok(import) => {
-            playground.dispatch(PageAction::Dialog(None));
-            playground.dispatch(RunAction::Import(Box::new(import)));
+            controller.dispatch(PageAction::Dialog(None));
+            controller.dispatch(RunAction::Import(Box::new(import)));
         }
-        Err(_) => playground.dispatch(EditorAction::Replace(text.to_owned())),
+        Err(_) => controller.dispatch(EditorAction::Replace(text.to_owned())),
     }
 }
 
-fn refuse(playground: &RunController, problem: DroppedFileError) {
+fn refuse(controller: &RunController, problem: DroppedFileError) {
     // Close any dialog, because it would hide the notice.
-    playground.dispatch(PageAction::Dialog(None));
-    playground.notify(Notice::FileRefused(problem));
+    controller.dispatch(PageAction::Dialog(None));
+    controller.notify(Notice::FileRefused(problem));
 }

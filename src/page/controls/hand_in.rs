@@ -34,8 +34,8 @@ impl HandInOutcome {
 }
 
 /// Copies the link to hand in.
-pub fn copy_link(playground: &RunController, report: Callback<HandInOutcome>) {
-    copy_fragment(playground.read(Session::hand_in).ok(), report);
+pub fn copy_link(controller: &RunController, report: Callback<HandInOutcome>) {
+    copy_fragment(controller.read(Session::hand_in).ok(), report);
 }
 
 /// Copies the page's address with this fragment. `None` stands for a run that is too large for a link.
@@ -49,7 +49,7 @@ pub fn copy_fragment(fragment: Option<String>, report: Callback<HandInOutcome>) 
 
 #[derive(Properties, PartialEq)]
 pub struct HandInProps {
-    pub playground: RunController,
+    pub controller: RunController,
     pub lang: Lang,
 }
 
@@ -59,7 +59,7 @@ pub fn HandIn(props: &HandInProps) -> Html {
     let outcome = use_state(|| None::<HandInOutcome>);
     let setter = outcome.setter();
     let report = Callback::from(move |outcome| setter.set(Some(outcome)));
-    let onclick = props.playground.callback(move |playground| copy_link(playground, report.clone()));
+    let onclick = props.controller.callback(move |controller| copy_link(controller, report.clone()));
     html! {
         <div class="hand-in">
             <button type="button" class="button primary" {onclick}>{words.hand_in}</button>

@@ -15,19 +15,19 @@ use crate::session::views::breach::LeadUp;
 use yew::{Callback, Html, html};
 
 /// Whether the headline is up. Each of two runs shows its own verdict instead, and an exercise reports on its goals.
-pub fn has_headline(playground: &RunController, page: &PageState) -> bool {
-    page.shown.beside.is_none() && first_broken(&page.shown).is_some() && !playground.is_exercise()
+pub fn has_headline(controller: &RunController, page: &PageState) -> bool {
+    page.shown.beside.is_none() && first_broken(&page.shown).is_some() && !controller.is_exercise()
 }
 
 /// Renders the headline. It stays brief while the scenario's captions tell the story.
-pub fn headline(playground: &RunController, page: &PageState) -> Option<Html> {
+pub fn headline(controller: &RunController, page: &PageState) -> Option<Html> {
     let (words, shown, property) = (VerdictWords::of(page.lang), &page.shown, first_broken(&page.shown)?);
     let is_first = shown.history.read(|history| history.broken().first().is_some_and(|(_, it, _)| *it == property));
-    let misstep = playground.read(|session| session.outline().misstep.clone()).filter(|_| is_first);
+    let misstep = controller.read(|session| session.outline().misstep.clone()).filter(|_| is_first);
     let lead_up =
-        playground.read(|session| LeadUp::of(session, property, misstep.as_ref().map(|it| it.position - 1)))?;
+        controller.read(|session| LeadUp::of(session, property, misstep.as_ref().map(|it| it.position - 1)))?;
     let breach = shown.view.properties.iter().find(|it| it.property == property).and_then(|it| it.breach.as_ref());
-    let opens = |dialog: Dialog| playground.callback(move |playground| playground.open_dialog(dialog.clone()));
+    let opens = |dialog: Dialog| controller.callback(move |controller| controller.open_dialog(dialog.clone()));
     let start = lead_up.start;
     Some(html! {
         <div class="headline">
@@ -39,7 +39,7 @@ pub fn headline(playground: &RunController, page: &PageState) -> Option<Html> {
                 }
             </div>
             <div class="headline-buttons">
-                <button type="button" class="button" onclick={playground.callback(move |it| watch_again(it, start))}>
+                <button type="button" class="button" onclick={controller.callback(move |it| watch_again(it, start))}>
                     {icon(Icon::Replay)}{words.watch_again}
                 </button>
                 <button type="button" class="button primary" aria-haspopup="dialog" onclick={opens(Dialog::Share)}>{words.share}</button>
@@ -47,7 +47,7 @@ pub fn headline(playground: &RunController, page: &PageState) -> Option<Html> {
             if let Some(misstep) = &misstep {
                 <div class="headline-text headline-cause">
                     if misstep.position < shown.view.position {
-                        {misstep::pointer(playground, misstep, page.lang, Callback::noop())}
+                        {misstep::pointer(controller, misstep, page.lang, Callback::noop())}
                     } else {
                         {misstep::sentence(misstep, page.lang)}
                     }
@@ -59,9 +59,9 @@ pub fn headline(playground: &RunController, page: &PageState) -> Option<Html> {
 }
 
 /// Replays the run from `position`. The stage takes the focus, because the button disappears.
-pub fn watch_again(playground: &RunController, position: usize) {
-    playground.seek_position(position);
-    playground.play();
+pub fn watch_again(controller: &RunController, position: usize) {
+    controller.seek_position(position);
+    controller.play();
     platform::focus("stage");
 }
 

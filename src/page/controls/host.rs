@@ -29,7 +29,7 @@ const MAX_REPORTED_EVENTS: usize = 1_000;
 
 #[derive(Properties, PartialEq)]
 pub struct HostProps {
-    pub playground: RunController,
+    pub controller: RunController,
     pub shown: Rc<DisplayedRun>,
     pub playing: bool,
     pub story: Option<Rc<Scenario>>,
@@ -40,27 +40,27 @@ pub struct HostProps {
 /// Executes the host's requests and reports changes to it. Renders nothing.
 #[component]
 pub fn Host(props: &HostProps) -> Html {
-    use_pause_when_hidden(&props.playground, props.autoplay);
+    use_pause_when_hidden(&props.controller, props.autoplay);
     let reported = use_mut_ref(|| Cursor::of(&props.shown));
     // The start of the run that the host loaded last. Later requests may move on before a slow page draws that run.
     let loaded = use_mut_ref(|| Cursor::of(&props.shown));
-    use_effect_with(props.playground.clone(), {
-        let (playground, loaded) = (props.playground.clone(), loaded.clone());
+    use_effect_with(props.controller.clone(), {
+        let (controller, loaded) = (props.controller.clone(), loaded.clone());
         move |_| {
-            let listener = listen_to_host(playground, loaded);
+            let listener = listen_to_host(controller, loaded);
             send_to_host("here", &[]);
             move || drop(listener)
         }
     });
-    use_effect_with((props.playground.clone(), props.story.clone()), |(playground, story)| {
+    use_effect_with((props.controller.clone(), props.story.clone()), |(controller, story)| {
         if let Some(story) = story {
-            report_captions(story, playground.page().stretch.captions);
+            report_captions(story, controller.page().stretch.captions);
         }
     });
-    let playground = props.playground.clone();
+    let controller = props.controller.clone();
     use_effect_with((props.shown.clone(), props.playing), move |(shown, playing)| {
         let earlier = [reported.replace(Cursor::of(shown)), *loaded.borrow()];
-        playground.read(|session| report_position(shown, *playing, session));
+        controller.read(|session| report_position(shown, *playing, session));
         if let Some(since) = earlier.iter().find(|cursor| cursor.run == shown.facts.run) {
             report_events(shown, since.position);
         }
@@ -82,7 +82,7 @@ impl Cursor {
 }
 
 /// Executes the host's requests, and records in `loaded` where each new run starts.
-fn listen_to_host(playground: RunController, loaded: Rc<RefCell<Cursor>>) -> Option<Listener> {
+fn listen_to_host(controller: RunController, loaded: Rc<RefCell<Cursor>>) -> Option<Listener> {
     let on_request = move |event: Event| {
         let detail = Reflect::get(&event, &"detail".into()).ok().and_then(|detail| detail.as_string());
         let request = detail.unwrap_or_default();
@@ -92,9 +92,9 @@ fn listen_to_host(playground: RunController, loaded: Rc<RefCell<Cursor>>) -> Opt
             send_to_host("busy", &[&request]);
             return loader::load(parts, || send_to_host("free", &[]));
         }
-        let run = playground.shown().facts.run;
-        handle_request(&playground, &request);
-        let cursor = Cursor::of(&playground.shown());
+        let run = controller.shown().facts.run;
+        handle_request(&controller, &request);
+        let cursor = Cursor::of(&controller.shown());
         if cursor.run != run {
             loaded.replace(cursor);
         }
@@ -150,31 +150,31 @@ fn slot_text(slot: Slot, keeps_log: bool) -> String {
     if keeps_log { slot.to_string() } else { String::new() }
 }
 
-fn handle_request(playground: &RunController, line: &str) {
+fn handle_request(controller: &RunController, line: &str) {
     let (word, rest) = line.split_once('\t').unwrap_or((line, ""));
     match word {
-        "play" => playground.play(),
-        "pause" => playground.pause(),
-        "step" => playground.step(),
-        "back" => playground.step_back(),
+        "play" => controller.play(),
+        "pause" => controller.pause(),
+        "step" => controller.step(),
+        "back" => controller.step_back(),
         "go" | "approach" if let Some(caption) = named_caption(rest) => {
-            match find_caption(playground.page().story.as_deref(), caption) {
-                Ok(number) => playground.dispatch(PlaybackAction::Caption { number, plays: word == "approach" }),
+            match find_caption(controller.page().story.as_deref(), caption) {
+                Ok(number) => controller.dispatch(PlaybackAction::Caption { number, plays: word == "approach" }),
                 Err(problem) => send_to_host("failed", &[&"moment", &"", &"", &problem]),
             }
         }
         "go" | "approach" => match host_moment(rest) {
-            Ok(moment) => playground.seek(moment),
+            Ok(moment) => controller.seek(moment),
             Err(problem) => send_to_host("failed", &[&"moment", &"", &"", &problem]),
         },
-        "theme" => Theme::from_word(rest).into_iter().for_each(|theme| playground.dispatch(PageAction::Theme(theme))),
-        "language" => Lang::from_tag(rest).into_iter().for_each(|lang| playground.dispatch(PageAction::Lang(lang))),
+        "theme" => Theme::from_word(rest).into_iter().for_each(|theme| controller.dispatch(PageAction::Theme(theme))),
+        "language" => Lang::from_tag(rest).into_iter().for_each(|lang| controller.dispatch(PageAction::Lang(lang))),
         "scenario" => match parse(rest) {
-            Ok(scenario) => playground.dispatch(RunAction::Load(Box::new(Session::new(scenario)))),
+            Ok(scenario) => controller.dispatch(RunAction::Load(Box::new(Session::new(scenario)))),
             Err(error) => send_to_host("failed", &[&"scenario", &error.line, &error.column, &error.problem]),
         },
         "link" => match open_link(rest, false) {
-            (Some(session), _) => playground.dispatch(RunAction::Load(Box::new(session))),
+            (Some(session), _) => controller.dispatch(RunAction::Load(Box::new(session))),
             (None, problem) => {
                 let error = problem.and_then(|problem| problem.error);
                 send_to_host("failed", &[&"link", &"", &"", &error.map(|error| error.to_string()).unwrap_or_default()]);

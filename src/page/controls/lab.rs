@@ -11,9 +11,9 @@ use crate::session::View;
 use yew::{Callback, Html, MouseEvent, classes, html};
 
 /// Renders the chips. If a controller is given, they are buttons that open the bug lab.
-pub fn lab_chips(lang: Lang, view: &View, node_count: u8, playground: Option<&RunController>) -> Html {
+pub fn lab_chips(lang: Lang, view: &View, node_count: u8, controller: Option<&RunController>) -> Html {
     let (variants, quorums) = (&view.variants, view.quorum_sizes);
-    let opens = playground.cloned().map(|playground| Callback::from(move |_| playground.open_dialog(Dialog::Lab)));
+    let opens = controller.cloned().map(|controller| Callback::from(move |_| controller.open_dialog(Dialog::Lab)));
     html! {
         <div class="lab-row">
             if !variants.is_empty() {

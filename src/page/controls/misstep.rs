@@ -12,17 +12,17 @@ use crate::session::Misstep;
 use yew::{Callback, Html, html};
 
 /// Returns the misstep of the open run, if the cursor has just passed it.
-pub fn at_cursor(playground: &RunController) -> Option<Misstep> {
-    let position = playground.shown().view.position;
-    playground.read(|session| session.outline().misstep.clone()).filter(|misstep| misstep.position == position)
+pub fn at_cursor(controller: &RunController) -> Option<Misstep> {
+    let position = controller.shown().view.position;
+    controller.read(|session| session.outline().misstep.clone()).filter(|misstep| misstep.position == position)
 }
 
 /// Renders the sentence, and a button that goes to the step. `open` first opens the run.
-pub fn pointer(playground: &RunController, misstep: &Misstep, lang: Lang, open: Callback<()>) -> Html {
+pub fn pointer(controller: &RunController, misstep: &Misstep, lang: Lang, open: Callback<()>) -> Html {
     let (labels, moment) = (VerdictWords::of(lang), misstep.moment);
-    let onclick = playground.callback(move |playground| {
+    let onclick = controller.callback(move |controller| {
         open.emit(());
-        playground.seek(moment);
+        controller.seek(moment);
         platform::reveal("stage");
     });
     let label = misstep.line.map_or(labels.show_step.to_owned(), |line| fill(labels.show_line, &[("line", &line)]));

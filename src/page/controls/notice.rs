@@ -29,7 +29,7 @@ const ANSWERABLE_MILLISECONDS: i32 = 20_000;
 
 #[derive(Properties, PartialEq)]
 pub struct NoticeProps {
-    pub playground: RunController,
+    pub controller: RunController,
     /// The current notice and its serial number.
     pub notice: Option<(u32, Notice)>,
     pub lang: Lang,
@@ -43,12 +43,12 @@ pub fn Notices(props: &NoticeProps) -> Html {
     let root = use_node_ref();
     let size = use_size(&root);
     use_effect_with(size, |size| reserve_height(size.map_or(0.0, |(_, height)| height)));
-    use_effect_with((props.notice.clone(), props.playground.clone()), |(notice, playground)| {
+    use_effect_with((props.notice.clone(), props.controller.clone()), |(notice, controller)| {
         let timeout = notice.as_ref().and_then(|(number, notice)| {
-            let (number, playground) = (*number, playground.clone());
+            let (number, controller) = (*number, controller.clone());
             let long = matches!(notice, Notice::Opened | Notice::Checked | Notice::NotKept(_));
             let milliseconds = if long { ANSWERABLE_MILLISECONDS } else { SHOWN_MILLISECONDS };
-            Timeout::new(milliseconds, move || playground.dispatch(PageAction::Dismiss(number)))
+            Timeout::new(milliseconds, move || controller.dispatch(PageAction::Dismiss(number)))
         });
         move || drop(timeout)
     });
@@ -67,22 +67,22 @@ fn render_notice(props: &NoticeProps, number: u32, notice: &Notice) -> Html {
     let words = ShellLabels::of(props.lang);
     let panels = PanelWords::of(props.lang);
     let dismiss = {
-        let (number, playground) = (number, props.playground.clone());
-        Callback::from(move |_| playground.dispatch(PageAction::Dismiss(number)))
+        let (number, controller) = (number, props.controller.clone());
+        Callback::from(move |_| controller.dispatch(PageAction::Dismiss(number)))
     };
-    let go_back = props.playground.callback(RunController::back_to_previous);
-    let undo = props.playground.callback(RunController::undo);
-    let see_checks = props.playground.callback(|playground| playground.open_dialog(Dialog::Check));
+    let go_back = props.controller.callback(RunController::back_to_previous);
+    let undo = props.controller.callback(RunController::undo);
+    let see_checks = props.controller.callback(|controller| controller.open_dialog(Dialog::Check));
     let return_to = |branch: Option<usize>| {
-        props.playground.callback(move |playground| {
-            playground.dispatch(PageAction::Dismiss(number));
-            playground.dispatch(branch.map_or(RunAction::BackToPrevious, RunAction::ShowBranch));
+        props.controller.callback(move |controller| {
+            controller.dispatch(PageAction::Dismiss(number));
+            controller.dispatch(branch.map_or(RunAction::BackToPrevious, RunAction::ShowBranch));
         })
     };
     html! {
         <div class="notice" key={number}>
-            <p>{notice_text(props.lang, notice, &props.playground.shown())}</p>
-            if *notice == Notice::Opened && props.playground.has_previous() {
+            <p>{notice_text(props.lang, notice, &props.controller.shown())}</p>
+            if *notice == Notice::Opened && props.controller.has_previous() {
                 <button type="button" class="button" onclick={go_back}>{panels.go_back}</button>
             }
             if let Notice::LeftBranch(branch) = *notice {

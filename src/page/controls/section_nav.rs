@@ -7,11 +7,11 @@ use crate::page::state::Dialog;
 use yew::{Callback, Html, MouseEvent, html};
 
 /// Renders the bar. It also has the Check and bug lab buttons, which do not fit in a narrow header.
-pub fn section_nav(playground: &RunController, words: &ShellLabels) -> Html {
+pub fn section_nav(controller: &RunController, words: &ShellLabels) -> Html {
     let scroll_to = |id: &'static str| Callback::from(move |_: MouseEvent| platform::bring_into_view(id));
     let opens = |dialog: Dialog| {
-        let playground = playground.clone();
-        Callback::from(move |_: MouseEvent| playground.open_dialog(dialog.clone()))
+        let controller = controller.clone();
+        Callback::from(move |_: MouseEvent| controller.open_dialog(dialog.clone()))
     };
     let button = |name: &'static str, onclick| html! { <button type="button" class="jump" {onclick}>{name}</button> };
     html! {

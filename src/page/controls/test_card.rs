@@ -29,7 +29,7 @@ use yew::{Callback, Html, UseStateHandle, classes, hook, html, use_effect_with, 
 /// The latest test of a component.
 #[derive(Clone)]
 pub struct Tester {
-    playground: RunController,
+    controller: RunController,
     latest: UseStateHandle<Option<(Rc<Scenario>, TestReport)>>,
     job: Rc<RefCell<Option<CheckHandle>>>,
     /// Kept for another attempt after a failed download.
@@ -37,12 +37,12 @@ pub struct Tester {
 }
 
 #[hook]
-pub fn use_tester(playground: &RunController) -> Tester {
+pub fn use_tester(controller: &RunController) -> Tester {
     let job = use_mut_ref(|| None);
     // Event handlers may outlive the component, and with them the job.
     let ended = job.clone();
     use_effect_with((), move |()| move || drop(ended.take()));
-    Tester { playground: playground.clone(), latest: use_state(|| None), job, on_verdict: use_mut_ref(Callback::noop) }
+    Tester { controller: controller.clone(), latest: use_state(|| None), job, on_verdict: use_mut_ref(Callback::noop) }
 }
 
 impl Tester {
@@ -103,7 +103,7 @@ impl Tester {
             TestReport::Found(found) => {
                 let FailedRun { finding, evidence, misstep, warnings } = &**found;
                 let open = self.opener(finding.clone(), evidence.clone());
-                let misstep = misstep.as_ref().map(|it| pointer(&self.playground, it, lang, open.clone()));
+                let misstep = misstep.as_ref().map(|it| pointer(&self.controller, it, lang, open.clone()));
                 let is_refused = matches!(evidence, TestEvidence::Violation(it)
                     if it.broken_rule().is_some_and(|rule| !rule.is_property()));
                 let size = fill(words.found, &[("nodes", &finding.scenario.settings.node_count)]);
@@ -141,16 +141,16 @@ impl Tester {
     }
 
     fn opener(&self, finding: TestFinding, evidence: TestEvidence) -> Callback<()> {
-        let playground = self.playground.clone();
+        let controller = self.controller.clone();
         Callback::from(move |()| {
-            playground.dispatch(EditorAction::ShowFailure(Some(Box::new(described(&finding, &evidence)))))
+            controller.dispatch(EditorAction::ShowFailure(Some(Box::new(described(&finding, &evidence)))))
         })
     }
 
     fn watch_button(&self, words: &TestWords, open: Callback<()>) -> Html {
-        let onclick = self.playground.callback(move |playground| {
+        let onclick = self.controller.callback(move |controller| {
             open.emit(());
-            playground.play();
+            controller.play();
             platform::reveal("stage");
         });
         html! { <button type="button" class="button" {onclick}>{icon(Icon::Play)}{words.watch}</button> }

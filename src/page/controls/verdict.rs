@@ -34,23 +34,23 @@ pub fn of_both_runs(shown: &DisplayedRun, lang: Lang) -> (bool, String) {
 
 /// Renders the headline and the alerts above the caption. An exercise reports a violation in an alert, which the style
 /// sheet hides when the header already shows the verdict.
-pub fn alerts(playground: &RunController, page: &PageState) -> Html {
+pub fn alerts(controller: &RunController, page: &PageState) -> Html {
     let (words, shown, tally) = (VerdictWords::of(page.lang), &page.shown, page.tally());
     let row = |class, text: String, dialog| {
         html! {
             <div class={classes!("alert", class)} role="status">
-                <button type="button" aria-haspopup="dialog" onclick={opens(playground, dialog)}>
+                <button type="button" aria-haspopup="dialog" onclick={opens(controller, dialog)}>
                     {icon(Icon::Warning)}<span>{text}</span>{" "}<u>{words.details}</u>
                 </button>
             </div>
         }
     };
     let (holds, verdict) = of_run(shown, page.lang);
-    let code = playground.read(|run| run.scenario().settings.optional_code()).filter(|_| page.editor.is_none());
+    let code = controller.read(|run| run.scenario().settings.optional_code()).filter(|_| page.editor.is_none());
     html! {
         <div class="alerts">
-            if has_headline(playground, page) {
-                {headline(playground, page)}
+            if has_headline(controller, page) {
+                {headline(controller, page)}
             } else if !holds && shown.beside.is_none() {
                 {row("alert-broken", verdict, Dialog::Properties)}
             }
@@ -61,27 +61,27 @@ pub fn alerts(playground: &RunController, page: &PageState) -> Html {
                 {row("alert-failed", fill(words.flawed, &[("count", &page.flaws.len())]), Dialog::Flaws)}
             }
             if let Some(code) = code {
-                <CodeWarning playground={playground.clone()} {code} position={shown.view.position} lang={page.lang} />
+                <CodeWarning controller={controller.clone()} {code} position={shown.view.position} lang={page.lang} />
             }
         </div>
     }
 }
 
 /// Renders the button that opens the list of expectations, unless the user has changed the run.
-pub fn tally_button(playground: &RunController, page: &PageState) -> Html {
+pub fn tally_button(controller: &RunController, page: &PageState) -> Html {
     if page.shown.status.is_changed() {
         return Html::default();
     }
     let tally = page.tally();
     let text = VerdictWords::of(page.lang).tally;
     html! {
-        <button type="button" class="tally" aria-haspopup="dialog" onclick={opens(playground, Dialog::Expectations)}>
+        <button type="button" class="tally" aria-haspopup="dialog" onclick={opens(controller, Dialog::Expectations)}>
             {fill(text, &[("met", &tally.met), ("failed", &tally.failed), ("open", &tally.open())])}
         </button>
     }
 }
 
-fn opens(playground: &RunController, dialog: Dialog) -> Callback<MouseEvent> {
-    let playground = playground.clone();
-    Callback::from(move |_| playground.open_dialog(dialog.clone()))
+fn opens(controller: &RunController, dialog: Dialog) -> Callback<MouseEvent> {
+    let controller = controller.clone();
+    Callback::from(move |_| controller.open_dialog(dialog.clone()))
 }

@@ -10,7 +10,7 @@ use yew::{Callback, Html, NodeRef, Properties, component, html, use_node_ref};
 
 #[derive(Properties, PartialEq)]
 pub struct WholePageProps {
-    pub playground: RunController,
+    pub controller: RunController,
     pub lang: Lang,
 }
 
@@ -20,9 +20,9 @@ pub fn WholePageLink(props: &WholePageProps) -> Html {
     let words = ShellLabels::of(props.lang);
     let link = use_node_ref();
     let (on_press, on_menu, on_click) = (
-        update_href(&props.playground, &link),
-        update_href(&props.playground, &link),
-        update_href(&props.playground, &link),
+        update_href(&props.controller, &link),
+        update_href(&props.controller, &link),
+        update_href(&props.controller, &link),
     );
     html! {
         <a ref={link} class="whole-page-link" title={words.open_in_playground} href={platform::full_page_url()} target="_blank" rel="noopener"
@@ -34,10 +34,10 @@ pub fn WholePageLink(props: &WholePageProps) -> Html {
 
 /// Returns a handler that updates the `href` on demand, because encoding the run after every event is too slow.
 /// `pointerdown` covers mouse buttons and dragging, `contextmenu` covers copying, and `click` covers the keyboard.
-fn update_href<Event>(playground: &RunController, link: &NodeRef) -> Callback<Event> {
-    let (playground, link) = (playground.clone(), link.clone());
+fn update_href<Event>(controller: &RunController, link: &NodeRef) -> Callback<Event> {
+    let (controller, link) = (controller.clone(), link.clone());
     Callback::from(move |_| {
-        if let (Some(link), Ok(hash)) = (link.cast::<HtmlAnchorElement>(), playground.link(true, true)) {
+        if let (Some(link), Ok(hash)) = (link.cast::<HtmlAnchorElement>(), controller.link(true, true)) {
             link.set_href(&format!("{}#{hash}", platform::full_page_url()));
         }
     })

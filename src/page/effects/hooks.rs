@@ -10,15 +10,15 @@ use yew::{UseStateHandle, hook, use_effect_with, use_memo, use_state_eq};
 /// Starts the page's state. The component renders again whenever the [`PageState`] changes.
 #[hook]
 pub fn use_playground(embed: Option<Embed>) -> (RunController, UseStateHandle<PageState>) {
-    let playground = (*use_memo((), |()| RunController::start(embed))).clone();
-    let page = use_state_eq(|| playground.page());
-    playground.0.root.get_or_init(|| page.setter());
-    use_effect_with(playground.clone(), |playground| {
-        let listeners = listen_to_tab(playground);
+    let controller = (*use_memo((), |()| RunController::start(embed))).clone();
+    let page = use_state_eq(|| controller.page());
+    controller.0.root.get_or_init(|| page.setter());
+    use_effect_with(controller.clone(), |controller| {
+        let listeners = listen_to_tab(controller);
         move || drop(listeners)
     });
     use_appearance(page.lang, page.theme);
-    (playground, page)
+    (controller, page)
 }
 
 /// Applies the language and the theme to the document.
@@ -28,11 +28,11 @@ pub fn use_appearance(lang: Lang, theme: Theme) {
     use_effect_with(theme, |theme| platform::set_page_theme((*theme != Theme::Auto).then(|| theme.word())));
 }
 
-fn listen_to_tab(playground: &RunController) -> Option<[Listener; 5]> {
+fn listen_to_tab(controller: &RunController) -> Option<[Listener; 5]> {
     let (window, document) = platform::window().zip(platform::document())?;
     let calls = |act: fn(&RunController)| {
-        let playground = playground.clone();
-        move |_| act(&playground)
+        let controller = controller.clone();
+        move |_| act(&controller)
     };
     Some([
         Listener::new(&window, "pagehide", calls(on_leave)),
@@ -45,12 +45,12 @@ fn listen_to_tab(playground: &RunController) -> Option<[Listener; 5]> {
     ])
 }
 
-fn on_leave(playground: &RunController) {
-    playground.dispatch(RouteAction::Leaving);
+fn on_leave(controller: &RunController) {
+    controller.dispatch(RouteAction::Leaving);
     code_marks::remove_all();
 }
 
-fn on_navigation(playground: &RunController) {
-    let visit = playground.0.store.borrow().visit();
-    playground.dispatch(RouteAction::Navigated(visit));
+fn on_navigation(controller: &RunController) {
+    let visit = controller.0.store.borrow().visit();
+    controller.dispatch(RouteAction::Navigated(visit));
 }

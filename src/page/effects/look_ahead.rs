@@ -18,49 +18,49 @@ thread_local! {
 }
 
 /// Reviews a new run's questions. Looks ahead unless the user has changed the run or no expectations are left.
-pub fn start(playground: &RunController) {
-    let shown = playground.shown();
+pub fn start(controller: &RunController) {
+    let shown = controller.shown();
     let status = shown.status;
     // A mistake from the bug lab or an undone command changes the answers, which is not the author's fault.
     let is_as_written = !matches!(status.departure, Some(Departure::Lab | Departure::Undone));
     if REVIEWED_RUN.replace(Some(shown.facts.run)) != Some(shown.facts.run) && is_as_written {
-        review_soon(playground.clone(), shown.facts.run);
+        review_soon(controller.clone(), shown.facts.run);
     }
     if !status.is_changed()
-        && playground.read(Session::has_lines_to_judge)
+        && controller.read(Session::has_lines_to_judge)
         && shown.view.event_count < MAX_LOOK_AHEAD_EVENTS
     {
-        resume_soon(playground.clone(), playground.read(Session::clone), status.history_version);
+        resume_soon(controller.clone(), controller.read(Session::clone), status.history_version);
     }
 }
 
-fn review_soon(playground: RunController, run: u32) {
+fn review_soon(controller: RunController, run: u32) {
     platform::soon(move || {
-        if playground.shown().facts.run != run {
+        if controller.shown().facts.run != run {
             return;
         }
-        let flaws = playground.read(|session| session.review().flaws);
+        let flaws = controller.read(|session| session.review().flaws);
         if !flaws.is_empty() {
-            playground.dispatch(PageAction::Flaws(Rc::new(flaws)));
+            controller.dispatch(PageAction::Flaws(Rc::new(flaws)));
         }
     });
 }
 
-fn resume_soon(playground: RunController, mut copy: Session, history_version: u32) {
+fn resume_soon(controller: RunController, mut copy: Session, history_version: u32) {
     platform::soon(move || {
-        if playground.shown().status.history_version != history_version {
+        if controller.shown().status.history_version != history_version {
             return;
         }
         let deadline = platform::now() + SLICE_MILLISECONDS;
         while copy.has_lines_to_judge() && copy.history().event_count() < MAX_LOOK_AHEAD_EVENTS && copy.simulate_step()
         {
             if platform::now() > deadline {
-                return resume_soon(playground, copy, history_version);
+                return resume_soon(controller, copy, history_version);
             }
         }
         let tally = ExpectationCounts::of(&copy);
         if tally.failed > 0 {
-            playground.dispatch(PageAction::Forecast(Forecast { tally, session: Shared::new(copy) }));
+            controller.dispatch(PageAction::Forecast(Forecast { tally, session: Shared::new(copy) }));
         }
     });
 }

@@ -17,7 +17,7 @@ use super::browser::storage::BrowserStorage;
 use super::state::embed::{Embed, requested_scenario};
 use super::state::playback::ClockSetting;
 use super::state::storage::{Startup, Store};
-use super::state::{Action, Conditions, Effect, PageState, PlaybackAction, Playground, Timer};
+use super::state::{Action, AppState, Conditions, Effect, PageState, PlaybackAction, Timer};
 use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -36,7 +36,7 @@ impl PartialEq for RunController {
 
 /// The state, and the browser's resources that its effects use.
 struct Runtime {
-    state: RefCell<Playground>,
+    state: RefCell<AppState>,
     store: RefCell<Store>,
     clock: DisplayClock,
     timers: RefCell<Vec<(Timer, Timeout)>>,
@@ -51,7 +51,7 @@ impl RunController {
             crate::protocols::observer::observe_code(code_marks::mark_running);
         }
         let (store, startup) = read_startup(embed);
-        let (state, effects) = Playground::start(startup, conditions());
+        let (state, effects) = AppState::start(startup, conditions());
         let controller = Self(Rc::new(Runtime {
             state: RefCell::new(state),
             store: RefCell::new(store),
@@ -71,8 +71,8 @@ impl RunController {
 
     /// Returns a click handler that calls `act`.
     pub fn callback(&self, act: impl Fn(&Self) + 'static) -> Callback<MouseEvent> {
-        let playground = self.clone();
-        Callback::from(move |_| act(&playground))
+        let controller = self.clone();
+        Callback::from(move |_| act(&controller))
     }
 
     fn update(&self, action: Action) {

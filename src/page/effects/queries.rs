@@ -49,8 +49,8 @@ impl RunController {
     }
 
     pub fn command_validator(&self) -> CommandValidator {
-        let (playground, probed) = (self.clone(), self.clone());
-        CommandValidator::new(move |command| playground.0.state.borrow().refusal(command))
+        let (controller, probed) = (self.clone(), self.clone());
+        CommandValidator::new(move |command| controller.0.state.borrow().refusal(command))
             .with_crash_points(move |message| probed.read(|session| session.writes_before_answer(message)))
     }
 

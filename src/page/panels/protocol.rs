@@ -129,8 +129,8 @@ pub(crate) trait PageHooks: Names {
 
     /// Renders the panel below the stage, for a run that has a log.
     fn panel(props: LogPanelProps) -> Html {
-        let LogPanelProps { view, rested, lang, different, .. } = props;
-        html! { <LogStrip {view} {rested} {lang} {different} /> }
+        let LogPanelProps { view, debounced, lang, different, .. } = props;
+        html! { <LogStrip {view} rested={debounced} {lang} {different} /> }
     }
 }
 
@@ -152,7 +152,7 @@ pub(crate) fn budget_words(protocol: ProtocolName, lang: Lang) -> BudgetWords {
 pub struct LogPanelProps {
     pub view: Shared<View>,
     /// A copy of `view` that updates with a short delay after a large jump.
-    pub rested: Shared<View>,
+    pub debounced: Shared<View>,
     pub history: HistoryHandle,
     pub lang: Lang,
     /// Selecting a client on the stage opens its console.
@@ -185,8 +185,8 @@ pub(crate) fn below_stage(props: LogPanelProps) -> Html {
 }
 
 /// Renders only the servers' logs, whatever else the protocol's panel has.
-pub(crate) fn logs(LogPanelProps { view, rested, lang, different, history, .. }: LogPanelProps) -> Html {
-    in_colors(history, html! { <LogStrip {view} {rested} {lang} {different} /> })
+pub(crate) fn logs(LogPanelProps { view, debounced, lang, different, history, .. }: LogPanelProps) -> Html {
+    in_colors(history, html! { <LogStrip {view} rested={debounced} {lang} {different} /> })
 }
 
 fn in_colors(history: HistoryHandle, panel: Html) -> Html {

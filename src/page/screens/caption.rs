@@ -20,36 +20,36 @@ use crate::session::Session;
 use yew::{Html, classes, html};
 
 /// Renders the current caption, or the scenario's description before the first one.
-pub fn caption(playground: &RunController, page: &PageState) -> Html {
+pub fn caption(controller: &RunController, page: &PageState) -> Html {
     if let Some(tour) = &page.shown.tour {
-        return html! { <guide::Narrator playground={playground.clone()} page={page.clone()} tour={tour.clone()} /> };
+        return html! { <guide::Narrator controller={controller.clone()} page={page.clone()} tour={tour.clone()} /> };
     }
-    if page.shown.view.position > 0 && page.shown.caption().is_none() && has_headline(playground, page) {
+    if page.shown.view.position > 0 && page.shown.caption().is_none() && has_headline(controller, page) {
         return Html::default();
     }
     if page.shown.facts.is_live && page.editor.is_none() && !page.lecture {
-        return super::live::live_row(playground, page);
+        return super::live::live_row(controller, page);
     }
     let waits = page.rest == Some(PauseReason::Caption);
-    caption_with(playground, page, waits.then(|| guide::continue_button(playground, page.lang)))
+    caption_with(controller, page, waits.then(|| guide::continue_button(controller, page.lang)))
 }
 
 /// Renders the caption of a run without questions, followed by `button`.
-pub fn caption_with(playground: &RunController, page: &PageState, button: Option<Html>) -> Html {
+pub fn caption_with(controller: &RunController, page: &PageState, button: Option<Html>) -> Html {
     let DisplayedRun { view, facts, beside, .. } = &*page.shown;
     let waits = page.rest == Some(PauseReason::Caption);
-    let passed = playground.read(Session::passed_caption_tick).filter(|_| !waits);
+    let passed = controller.read(Session::passed_caption_tick).filter(|_| !waits);
     // Without a pause at each caption, the reader needs the time until the next one.
-    let has_moved_on = page.shown.has_left_captions() || (passed.is_some() && playground.pauses_at_captions());
+    let has_moved_on = page.shown.has_left_captions() || (passed.is_some() && controller.pauses_at_captions());
     let is_commented = with_protocol!(view.protocol, P => P::COMMENTS_EVERY_STEP);
-    if is_commented && let Some(misstep) = misstep::at_cursor(playground) {
+    if is_commented && let Some(misstep) = misstep::at_cursor(controller) {
         return html! { <div class="caption is-misstep">{misstep::sentence(&misstep, page.lang)}</div> };
     }
     if (facts.captioned && has_moved_on)
         || (is_commented && view.position > 0 && (passed.is_some() || page.shown.caption().is_none()))
     {
         return html! {
-            <div class="caption"><Commentary playground={playground.clone()} shown={page.shown.clone()} lang={page.lang} /></div>
+            <div class="caption"><Commentary controller={controller.clone()} shown={page.shown.clone()} lang={page.lang} /></div>
         };
     }
     let caption = page.shown.caption().map(|caption| words(page.lang, caption));

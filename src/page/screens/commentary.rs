@@ -13,7 +13,7 @@ use yew::{Html, Properties, component, html, use_memo};
 
 #[derive(Properties, PartialEq)]
 pub struct CommentaryProps {
-    pub playground: RunController,
+    pub controller: RunController,
     pub shown: Rc<DisplayedRun>,
     pub lang: Lang,
 }
@@ -21,10 +21,10 @@ pub struct CommentaryProps {
 /// Says what the cluster did last, apart from its timers and heartbeats.
 #[component]
 pub fn Commentary(props: &CommentaryProps) -> Html {
-    let CommentaryProps { playground, shown, lang } = props;
+    let CommentaryProps { controller, shown, lang } = props;
     let last = shown.history.read(|history| history.last_active(shown.view.position)).map(|(index, _)| index);
     let text = use_memo((shown.status.history_version, last, *lang), |_| {
-        playground.read(|session| describe(session, last?, &shown.view, *lang))
+        controller.read(|session| describe(session, last?, &shown.view, *lang))
     });
     html! { <p class="commentary">{text.as_deref().unwrap_or_default().to_owned()}</p> }
 }

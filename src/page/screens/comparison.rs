@@ -30,10 +30,10 @@ pub fn inspected_run<'a>(page: &PageState, shown: &'a Rc<DisplayedRun>) -> &'a R
 }
 
 pub struct StagesProps<'a> {
-    pub playground: &'a RunController,
+    pub controller: &'a RunController,
     pub page: &'a PageState,
     /// The displayed state, briefly delayed after a large jump.
-    pub rested: &'a DisplayedRun,
+    pub debounced: &'a DisplayedRun,
     /// Executes a command in both runs.
     pub on_command: Callback<Command>,
     pub refusal: CommandValidator,
@@ -47,11 +47,11 @@ pub fn stages(props: &StagesProps<'_>, beside: &DisplayedComparison) -> Html {
     let shown = &props.page.shown;
     let [name, other] = names(lang, shown.view.protocol, beside);
     let (here, there) = differing_slots(&shown.view, beside);
-    let rested = props.rested.beside.as_ref().map_or(&*beside.shown, |beside| &beside.shown);
+    let debounced = props.debounced.beside.as_ref().map_or(&*beside.shown, |beside| &beside.shown);
     let sides = html! {
         <div class="stages">
-            { side(props, [shown, props.rested], false, &name, here) }
-            { side(props, [&beside.shown, rested], true, &other, there) }
+            { side(props, [shown, props.debounced], false, &name, here) }
+            { side(props, [&beside.shown, debounced], true, &other, there) }
         </div>
     };
     html! {
@@ -70,27 +70,27 @@ pub fn stages(props: &StagesProps<'_>, beside: &DisplayedComparison) -> Html {
 
 fn side(
     props: &StagesProps<'_>,
-    [shown, rested]: [&DisplayedRun; 2],
+    [shown, debounced]: [&DisplayedRun; 2],
     is_beside: bool,
     name: &str,
     different: Option<Slot>,
 ) -> Html {
-    let StagesProps { playground, page, on_command, refusal, read_only, .. } = props;
+    let StagesProps { controller, page, on_command, refusal, read_only, .. } = props;
     let words = ComparisonLabels::of(page.lang);
     let looks = page.looks_beside == is_beside;
     let look = {
-        let playground = (*playground).clone();
-        Callback::from(move |_: MouseEvent| playground.dispatch(PageAction::LookBeside(is_beside)))
+        let controller = (*controller).clone();
+        Callback::from(move |_: MouseEvent| controller.dispatch(PageAction::LookBeside(is_beside)))
     };
     let on_select = {
-        let playground = (*playground).clone();
+        let controller = (*controller).clone();
         Callback::from(move |selection: Option<Selection>| {
-            playground.dispatch(PageAction::LookBeside(is_beside));
-            playground.select(selection);
+            controller.dispatch(PageAction::LookBeside(is_beside));
+            controller.select(selection);
         })
     };
     let (holds, verdict) = verdict::of_run(shown, page.lang);
-    let selection = super::parts::selection_on_stage(page).filter(|_| looks);
+    let selection = super::regions::selection_on_stage(page).filter(|_| looks);
     // Both consoles show the same client, so that they can be compared.
     let narrated = || {
         let main =
@@ -109,7 +109,7 @@ fn side(
             <div class="stage-box" id={if is_beside { "stage-beside" } else { "stage" }} tabindex="-1">
                 { above_stage(shown, page.lang) }
                 <ContextProvider<Playing> context={Playing(page.playing)}>
-                    <Stage view={shown.view.clone()} history={shown.history.clone()} clock={playground.clock()} lang={page.lang}
+                    <Stage view={shown.view.clone()} history={shown.history.clone()} clock={controller.clock()} lang={page.lang}
                         {selection} {on_select} on_command={on_command.clone()} refusal={refusal.clone()}
                         read_only={*read_only} paired=true scope={page.stage_scope()} panel_asked={if looks { page.panel_asked } else { 0 }} />
                 </ContextProvider<Playing>>
@@ -117,7 +117,7 @@ fn side(
             if shown.view.log.is_some() {
                 { below_stage(LogPanelProps {
                     view: shown.view.clone(),
-                    rested: rested.view.clone(),
+                    debounced: debounced.view.clone(),
                     history: shown.history.clone(),
                     lang: page.lang,
                     selection: page.selection.clone().or_else(narrated),

@@ -11,7 +11,7 @@ use crate::i18n::naming::command_name;
 use crate::i18n::shell::{ShellLabels, bilingual};
 use crate::page::controls::verdict;
 use crate::page::effects::RunController;
-use crate::page::state::route::Place;
+use crate::page::state::route::CourseScreen;
 use crate::page::state::{Dialog, DisplayedRun, PageState, Theme};
 use crate::page::widgets::glossary::with_glossary;
 use crate::page::widgets::icons::{Icon, icon};
@@ -20,7 +20,7 @@ use yew::{Callback, Html, MouseEvent, classes, html};
 
 #[derive(Clone)]
 pub struct HeaderProps {
-    pub playground: RunController,
+    pub controller: RunController,
     pub shown: Rc<DisplayedRun>,
     pub lang: Lang,
     pub theme: Theme,
@@ -32,10 +32,10 @@ pub struct HeaderProps {
 }
 
 impl HeaderProps {
-    pub fn new(playground: &RunController, page: &PageState) -> Self {
+    pub fn new(controller: &RunController, page: &PageState) -> Self {
         let PageState { lang, theme, pause_at_captions, .. } = *page;
         Self {
-            playground: playground.clone(),
+            controller: controller.clone(),
             shown: page.shown.clone(),
             lang,
             theme,
@@ -52,10 +52,10 @@ pub fn header(props: &HeaderProps) -> Html {
     html! {
         <header class="header">
             <h1 class="brand">{words.name}</h1>
-            {protocol_switch(&props.playground, props.shown.view.protocol, props.lang)}
+            {protocol_switch(&props.controller, props.shown.view.protocol, props.lang)}
             <span class="grow"></span>
             {undo_buttons(props)}
-            <button type="button" class="button quiet course-button" onclick={|_| course::go(Place::Contents)}>{WelcomeWords::of(props.lang).course}</button>
+            <button type="button" class="button quiet course-button" onclick={|_| course::go(CourseScreen::Contents)}>{WelcomeWords::of(props.lang).course}</button>
             <button type="button" class="button quiet new-button" aria-haspopup="dialog" onclick={opens(Dialog::NewRun)}>
                 {words.new_run}
             </button>
@@ -63,7 +63,7 @@ pub fn header(props: &HeaderProps) -> Html {
                 onclick={opens(Dialog::Check)}>{words.check}</button>
             <button type="button" class="button quiet lab-button" aria-haspopup="dialog" onclick={opens(Dialog::Lab)}>{words.lab}</button>
             <button type="button" class="button quiet text-button" aria-pressed={(props.shows_code == Some(false)).to_string()} title={editor_labels.about}
-                onclick={props.playground.callback(editor::toggle)}>{icon(Icon::Script)}<span>{editor_labels.scenario}</span></button>
+                onclick={props.controller.callback(editor::toggle)}>{icon(Icon::Document)}<span>{editor_labels.scenario}</span></button>
             {code_button(props, "text-button")}
             <button type="button" class="button primary" aria-haspopup="dialog" onclick={opens(Dialog::Share)}>{words.share}</button>
             {settings(props)}
@@ -75,7 +75,7 @@ fn code_button(props: &HeaderProps, class: &'static str) -> Html {
     let words = EditorLabels::of(props.lang);
     html! {
         <button type="button" class={classes!("button", "quiet", "code-button", class)} title={words.code_about}
-            aria-pressed={(props.shows_code == Some(true)).to_string()} onclick={props.playground.callback(editor::toggle_code)}>
+            aria-pressed={(props.shows_code == Some(true)).to_string()} onclick={props.controller.callback(editor::toggle_code)}>
             {icon(Icon::Code)}<span>{words.code}</span>
         </button>
     }
@@ -101,7 +101,7 @@ pub fn run_bar(props: &HeaderProps) -> Html {
 }
 
 fn opens(props: &HeaderProps, dialog: Dialog) -> Callback<MouseEvent> {
-    props.playground.callback(move |playground| playground.open_dialog(dialog.clone()))
+    props.controller.callback(move |controller| controller.open_dialog(dialog.clone()))
 }
 
 /// Summarizes the cluster. Glossary terms are marked only after the first event.
@@ -135,8 +135,8 @@ pub fn undo_buttons(props: &HeaderProps) -> Html {
     let (undo, redo) = (name(&view.undo, words.undo_of, words.undo), name(&view.redo, words.redo_of, words.redo));
     let [can_undo, can_redo] = props.text_history.unwrap_or([view.undo.is_some(), view.redo.is_some()]);
     let calls = |call: fn(&RunController)| {
-        let playground = props.playground.clone();
-        Callback::from(move |_| call(&playground))
+        let controller = props.controller.clone();
+        Callback::from(move |_| call(&controller))
     };
     html! {
         <span class="button-pair">

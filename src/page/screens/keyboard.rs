@@ -20,11 +20,11 @@ use web_sys::{Element, HtmlElement, KeyboardEvent};
 use yew::{UseStateHandle, hook, use_effect_with, use_mut_ref};
 
 #[hook]
-pub fn use_keyboard(playground: &RunController, page: &UseStateHandle<PageState>, read_only: bool, lab: bool) {
+pub fn use_keyboard(controller: &RunController, page: &UseStateHandle<PageState>, read_only: bool, lab: bool) {
     let latest = use_mut_ref(|| page.clone());
     latest.replace(page.clone());
-    use_effect_with((playground.clone(), read_only, lab), move |(playground, read_only, lab)| {
-        let (playground, read_only, lab) = (playground.clone(), *read_only, *lab);
+    use_effect_with((controller.clone(), read_only, lab), move |(controller, read_only, lab)| {
+        let (controller, read_only, lab) = (controller.clone(), *read_only, *lab);
         let pointed = Rc::new(Cell::new(false));
         let listeners = platform::window().map(|window| {
             let by_pointer = pointed.clone();
@@ -35,7 +35,7 @@ pub fn use_keyboard(playground: &RunController, page: &UseStateHandle<PageState>
                         pointed.set(false);
                     }
                     on_key(
-                        &playground,
+                        &controller,
                         &latest,
                         &KeyContext { read_only, lab, focused_by_pointer: pointed.get() },
                         &event,
@@ -57,7 +57,7 @@ struct KeyContext {
 }
 
 fn on_key(
-    playground: &RunController,
+    controller: &RunController,
     page: &RefCell<UseStateHandle<PageState>>,
     context: &KeyContext,
     event: &KeyboardEvent,
@@ -73,7 +73,7 @@ fn on_key(
     }
     let key = event.key();
     let used = if event.ctrl_key() || event.meta_key() {
-        !read_only && on_control_key(playground, &key, event.shift_key())
+        !read_only && on_control_key(controller, &key, event.shift_key())
     } else if event.alt_key() {
         false
     } else {
@@ -82,12 +82,12 @@ fn on_key(
         if let Some(button) = button.and_then(|button| button.dyn_ref::<HtmlElement>()) {
             // After a mouse click on a button, Space should toggle playback instead of pressing the button again.
             let _ = button.blur();
-            on_plain_key(playground, &page, context, &key);
+            on_plain_key(controller, &page, context, &key);
             event.prevent_default();
             return;
         }
         !under.as_ref().is_some_and(|element| handles_key(element, &key))
-            && on_plain_key(playground, &page, context, &key)
+            && on_plain_key(controller, &page, context, &key)
     };
     if used {
         event.prevent_default();
@@ -112,60 +112,60 @@ fn handles_key(element: &Element, key: &str) -> bool {
     }
 }
 
-fn on_control_key(playground: &RunController, key: &str, shift: bool) -> bool {
+fn on_control_key(controller: &RunController, key: &str, shift: bool) -> bool {
     match (key, shift) {
-        ("z", false) => playground.undo(),
-        ("z" | "Z", true) | ("y", false) => playground.redo(),
+        ("z", false) => controller.undo(),
+        ("z" | "Z", true) | ("y", false) => controller.redo(),
         _ => return false,
     }
     true
 }
 
-fn on_plain_key(playground: &RunController, page: &PageState, context: &KeyContext, key: &str) -> bool {
-    if guide::answer_by_key(playground, key)
-        || page.screen.narrated().is_some_and(|place| part::course(|| course::on_key(playground, place, key)))
+fn on_plain_key(controller: &RunController, page: &PageState, context: &KeyContext, key: &str) -> bool {
+    if guide::answer_by_key(controller, key)
+        || page.screen.narrated().is_some_and(|screen| part::course(|| course::on_key(controller, screen, key)))
     {
         return true;
     }
     let read_only = context.read_only || page.is_watch_only();
     match key {
-        " " => playground.toggle(),
-        "ArrowRight" => playground.step(),
-        "ArrowLeft" => playground.step_back(),
-        "Home" => playground.to_start(),
-        "End" => playground.to_end(),
-        "+" | "=" => playground.set_speed(page.speed + 1),
-        "-" => playground.set_speed(page.speed.saturating_sub(1)),
-        "?" => playground.open_dialog(Dialog::Keys),
-        "l" | "L" => playground.dispatch(PageAction::Lecture(!page.lecture)),
-        "b" if context.lab && !read_only => playground.open_dialog(Dialog::Lab),
-        "Escape" if page.selection.is_some() => playground.dispatch(PageAction::Select(None)),
-        "Escape" if page.lecture => playground.dispatch(PageAction::Lecture(false)),
+        " " => controller.toggle(),
+        "ArrowRight" => controller.step(),
+        "ArrowLeft" => controller.step_back(),
+        "Home" => controller.to_start(),
+        "End" => controller.to_end(),
+        "+" | "=" => controller.set_speed(page.speed + 1),
+        "-" => controller.set_speed(page.speed.saturating_sub(1)),
+        "?" => controller.open_dialog(Dialog::Keys),
+        "l" | "L" => controller.dispatch(PageAction::Lecture(!page.lecture)),
+        "b" if context.lab && !read_only => controller.open_dialog(Dialog::Lab),
+        "Escape" if page.selection.is_some() => controller.dispatch(PageAction::Select(None)),
+        "Escape" if page.lecture => controller.dispatch(PageAction::Lecture(false)),
         "Escape" => match &page.notice {
-            Some((number, _)) => playground.dispatch(PageAction::Dismiss(*number)),
+            Some((number, _)) => controller.dispatch(PageAction::Dismiss(*number)),
             None => return false,
         },
-        _ => return select(playground, page, key) || (!read_only && act_on_selection(playground, page, key)),
+        _ => return select(controller, page, key) || (!read_only && act_on_selection(controller, page, key)),
     }
     true
 }
 
 /// A digit selects the node with that number, and 0 clears the selection.
-fn select(playground: &RunController, page: &PageState, key: &str) -> bool {
+fn select(controller: &RunController, page: &PageState, key: &str) -> bool {
     let Some(number) = key.parse::<u8>().ok().filter(|_| key.len() == 1) else { return false };
     let node = NodeId::new(number).filter(|node| page.shown.view.node(*node).is_some());
     if node.is_some() || number == 0 {
-        playground.dispatch(PageAction::Select(node.map(Selection::Node)));
+        controller.dispatch(PageAction::Select(node.map(Selection::Node)));
     }
     true
 }
 
 /// Handles the letters that act on the selection.
-fn act_on_selection(playground: &RunController, page: &PageState, key: &str) -> bool {
+fn act_on_selection(controller: &RunController, page: &PageState, key: &str) -> bool {
     let view = &inspected_run(page, &page.shown).view;
     if key == "p" && matches!(page.selection, Some(Selection::Node(_))) {
         if !focus_value() {
-            playground.dispatch(PageAction::AskPanel);
+            controller.dispatch(PageAction::AskPanel);
         }
         return true;
     }
@@ -173,7 +173,7 @@ fn act_on_selection(playground: &RunController, page: &PageState, key: &str) -> 
         Some(Selection::Node(node)) if key == "i" => {
             let commands = isolate_or_rejoin(*node, view);
             let any = !commands.is_empty();
-            commands.into_iter().for_each(|command| playground.command(command));
+            commands.into_iter().for_each(|command| controller.command(command));
             return any;
         }
         Some(Selection::Site(_)) => None,
@@ -189,7 +189,7 @@ fn act_on_selection(playground: &RunController, page: &PageState, key: &str) -> 
     };
     match command {
         Some(command) => {
-            playground.command(command);
+            controller.command(command);
             true
         }
         None => false,

@@ -19,21 +19,21 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 struct LectureProps {
-    playground: RunController,
+    controller: RunController,
     screen: Screen,
     lang: Lang,
     time: Html,
 }
 
 /// Renders the lecturer's controls. The page is in lecture mode for as long as they are mounted.
-pub fn lecture(playground: &RunController, page: &PageState) -> Html {
-    let time = html! { <Readout clock={playground.clock()} shown={page.shown.clone()} playing={page.playing} lang={page.lang} /> };
-    html! { <Lecture {time} playground={playground.clone()} screen={page.screen} lang={page.lang} /> }
+pub fn lecture(controller: &RunController, page: &PageState) -> Html {
+    let time = html! { <Readout clock={controller.clock()} shown={page.shown.clone()} playing={page.playing} lang={page.lang} /> };
+    html! { <Lecture {time} controller={controller.clone()} screen={page.screen} lang={page.lang} /> }
 }
 
 /// Starts lecture mode from a header that has no settings menu.
-pub fn lecture_button(playground: &RunController, lang: Lang) -> Html {
-    let onclick = playground.callback(|playground| playground.dispatch(PageAction::Lecture(true)));
+pub fn lecture_button(controller: &RunController, lang: Lang) -> Html {
+    let onclick = controller.callback(|controller| controller.dispatch(PageAction::Lecture(true)));
     html! { <button type="button" class="button quiet start-lecture" {onclick}>{LectureWords::of(lang).name}</button> }
 }
 
@@ -42,20 +42,20 @@ fn Lecture(props: &LectureProps) -> Html {
     let words = LectureWords::of(props.lang);
     let screen = props.screen;
     let black = use_state_eq(|| false);
-    use_effect_with(props.playground.clone(), |playground| {
-        let projection = LectureScreen::enter(playground.clone());
+    use_effect_with(props.controller.clone(), |controller| {
+        let projection = LectureScreen::enter(controller.clone());
         move || drop(projection)
     });
-    use_effect_with((props.playground.clone(), black.clone(), screen), move |(playground, black, _)| {
-        let (playground, black) = (playground.clone(), black.clone());
+    use_effect_with((props.controller.clone(), black.clone(), screen), move |(controller, black, _)| {
+        let (controller, black) = (controller.clone(), black.clone());
         if *black {
-            playground.pause();
+            controller.pause();
         }
         let keys =
-            Listener::capturing("keydown", move |event| on_key(&playground, screen, &black, event.unchecked_ref()));
+            Listener::capturing("keydown", move |event| on_key(&controller, screen, &black, event.unchecked_ref()));
         move || drop(keys)
     });
-    let turns = |key| props.playground.callback(move |playground| turn_page(playground, screen, key));
+    let turns = |key| props.controller.callback(move |controller| turn_page(controller, screen, key));
     let toggle_black = {
         let black = black.clone();
         Callback::from(move |_| black.set(!*black))
@@ -69,7 +69,7 @@ fn Lecture(props: &LectureProps) -> Html {
                 {button(words.next, icon(Icon::Play), turns("PageDown"))}
             }
             {button(words.black, "B".into(), toggle_black.clone())}
-            {button(words.leave, icon(Icon::Close), props.playground.callback(leave))}
+            {button(words.leave, icon(Icon::Close), props.controller.callback(leave))}
             if *black {
                 <button type="button" class="lecture-black" aria-label={words.show} onclick={toggle_black} />
             }
@@ -81,20 +81,20 @@ fn button(name: &'static str, face: Html, onclick: Callback<MouseEvent>) -> Html
     html! { <button type="button" class="button icon-button quiet" title={name} aria-label={name} {onclick}>{face}</button> }
 }
 
-fn leave(playground: &RunController) {
-    playground.dispatch(PageAction::Lecture(false));
+fn leave(controller: &RunController) {
+    controller.dispatch(PageAction::Lecture(false));
 }
 
 /// Moves by one caption. At the end of a lesson, the course opens the next one.
-fn turn_page(playground: &RunController, screen: Screen, key: &str) {
+fn turn_page(controller: &RunController, screen: Screen, key: &str) {
     match key {
-        _ if screen.narrated().is_some_and(|place| part::course(|| course::on_key(playground, place, key))) => {}
-        "PageUp" => playground.dispatch(TourAction::GoBack),
-        _ => playground.dispatch(TourAction::GoOn),
+        _ if screen.narrated().is_some_and(|screen| part::course(|| course::on_key(controller, screen, key))) => {}
+        "PageUp" => controller.dispatch(TourAction::GoBack),
+        _ => controller.dispatch(TourAction::GoOn),
     }
 }
 
-fn on_key(playground: &RunController, screen: Screen, black: &UseStateHandle<bool>, event: &KeyboardEvent) {
+fn on_key(controller: &RunController, screen: Screen, black: &UseStateHandle<bool>, event: &KeyboardEvent) {
     let is_taken = |target: Element| takes_text(&target) || target.closest("dialog").is_ok_and(|found| found.is_some());
     if event.ctrl_key() || event.meta_key() || event.alt_key() || event.target_dyn_into().is_some_and(is_taken) {
         return;
@@ -104,9 +104,9 @@ fn on_key(playground: &RunController, screen: Screen, black: &UseStateHandle<boo
         _ if **black => black.set(false),
         // Presentation remotes send either B or a period.
         "b" | "B" | "." => black.set(true),
-        key @ ("PageDown" | "PageUp") if screen.has_stage() => turn_page(playground, screen, key),
+        key @ ("PageDown" | "PageUp") if screen.has_stage() => turn_page(controller, screen, key),
         // The page's own shortcuts work only next to a stage.
-        "Escape" | "l" | "L" if !screen.has_stage() => leave(playground),
+        "Escape" | "l" | "L" if !screen.has_stage() => leave(controller),
         _ => return,
     }
     event.prevent_default();
@@ -120,7 +120,7 @@ struct LectureScreen {
 }
 
 impl LectureScreen {
-    fn enter(playground: RunController) -> Option<Self> {
+    fn enter(controller: RunController) -> Option<Self> {
         let page = platform::document()?.document_element()?;
         let _ = page.set_attribute("data-large-type", "");
         try_call(&page, "requestFullscreen");
@@ -128,7 +128,7 @@ impl LectureScreen {
         // In full screen, the browser keeps Escape for itself.
         let _on_exit = Listener::new(&page, "fullscreenchange", move |_| {
             if platform::document().is_some_and(|document| document.fullscreen_element().is_none()) {
-                leave(&playground);
+                leave(&controller);
             }
         });
         Some(Self { page, _on_exit })

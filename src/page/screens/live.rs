@@ -14,13 +14,13 @@ use crate::session::Session;
 use crate::session::views::outline::MarkKind;
 use yew::{Html, html};
 
-pub fn live_row(playground: &RunController, page: &PageState) -> Html {
+pub fn live_row(controller: &RunController, page: &PageState) -> Html {
     let (words, shown) = (LiveWords::of(page.lang), &page.shown);
     let is_over = shown.view.next_tick.is_none();
-    let hint = match hint(playground, page) {
-        Some(command) => Some((label(&command, page.lang), playground.callback(move |it| it.command(command.clone())))),
-        None if is_over && shown.status.commanded => Some((words.again.to_owned(), playground.callback(start_again))),
-        None if is_over => Some((words.rewind.to_owned(), playground.callback(crash_before_decision))),
+    let hint = match hint(controller, page) {
+        Some(command) => Some((label(&command, page.lang), controller.callback(move |it| it.command(command.clone())))),
+        None if is_over && shown.status.commanded => Some((words.again.to_owned(), controller.callback(start_again))),
+        None if is_over => Some((words.rewind.to_owned(), controller.callback(crash_before_decision))),
         None => None,
     };
     let hint = hint.map(|(label, onclick)| {
@@ -33,19 +33,19 @@ pub fn live_row(playground: &RunController, page: &PageState) -> Html {
             } else if let Some(chosen) = shown.view.chosen.first().filter(|_| is_over && shown.view.log.is_none()) {
                 <p>{fill(words.chosen, &[("value", &chosen.vote.value.as_str())])}</p>
             } else {
-                <Commentary playground={playground.clone()} shown={shown.clone()} lang={page.lang} />
+                <Commentary controller={controller.clone()} shown={shown.clone()} lang={page.lang} />
             }
             <div class="live-hint">
                 {hint}
-                <button type="button" class="button quiet live-story" onclick={playground.callback(open_story)}>{words.story}</button>
+                <button type="button" class="button quiet live-story" onclick={controller.callback(open_story)}>{words.story}</button>
             </div>
         </div>
     }
 }
 
 /// During the first election there is no hint, because it would change under the user's finger.
-fn hint(playground: &RunController, page: &PageState) -> Option<Command> {
-    let (view, refusal) = (&page.shown.view, playground.command_validator());
+fn hint(controller: &RunController, page: &PageState) -> Option<Command> {
+    let (view, refusal) = (&page.shown.view, controller.command_validator());
     let is_starting = page.playing && view.log.is_some() && !page.shown.status.commanded;
     let all = live::suggestions(view, Value::new(&suggestion(view, page.lang)).ok()?);
     let count = match view.position {
@@ -69,25 +69,25 @@ fn label(command: &Command, lang: Lang) -> String {
     }
 }
 
-fn start_again(playground: &RunController) {
-    playground.open_example(live::scenario(playground.shown().view.protocol));
+fn start_again(controller: &RunController) {
+    controller.open_example(live::scenario(controller.shown().view.protocol));
 }
 
 /// Crashes the proposer after it has sent its accepts. The value is then chosen, but no server learns that.
-fn crash_before_decision(playground: &RunController) {
-    let outline = playground.read(Session::outline);
+fn crash_before_decision(controller: &RunController) {
+    let outline = controller.read(Session::outline);
     let decision = outline.marks.iter().find(|mark| matches!(mark.kind, MarkKind::Decision(_)));
-    let proposer = playground.shown().view.chosen.first().map(|chosen| chosen.vote.ballot.node);
+    let proposer = controller.shown().view.chosen.first().map(|chosen| chosen.vote.ballot.node);
     if let Some((decision, proposer)) = decision.zip(proposer) {
-        playground.seek(Moment::after_tick(decision.moment.tick.saturating_sub(4)));
-        playground.command(Command::Crash(proposer));
-        playground.play();
+        controller.seek(Moment::after_tick(decision.moment.tick.saturating_sub(4)));
+        controller.command(Command::Crash(proposer));
+        controller.play();
     }
 }
 
-fn open_story(playground: &RunController) {
-    let first = gallery_of(playground.shown().view.protocol).next();
+fn open_story(controller: &RunController) {
+    let first = gallery_of(controller.shown().view.protocol).next();
     if let Some(scenario) = first.and_then(|entry| parse(entry.text).ok()) {
-        playground.open_example(scenario);
+        controller.open_example(scenario);
     }
 }

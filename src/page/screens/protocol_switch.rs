@@ -11,16 +11,16 @@ use web_sys::HtmlSelectElement;
 use yew::{Event, Html, TargetCast, html};
 
 /// Renders a row of buttons for wide windows and a list for narrow ones. The style sheet shows one of them.
-pub fn protocol_switch(playground: &RunController, current: ProtocolName, lang: Lang) -> Html {
+pub fn protocol_switch(controller: &RunController, current: ProtocolName, lang: Lang) -> Html {
     let words = NavigationWords::of(lang);
     let title = |protocol: ProtocolName| with_protocol!(protocol, P => P::short_title(lang));
     let has_button = |protocol| ProtocolName::built_in().any(|it| it == protocol);
     let onchange = {
-        let playground = playground.clone();
+        let controller = controller.clone();
         move |event: Event| {
             let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
             if let Some(protocol) = usize::try_from(index).ok().and_then(|index| ProtocolName::ALL.get(index)) {
-                switch_to(&playground, *protocol);
+                switch_to(&controller, *protocol);
             }
         }
     };
@@ -30,7 +30,7 @@ pub fn protocol_switch(playground: &RunController, current: ProtocolName, lang: 
                 for protocol in ProtocolName::built_in() {
                     <button type="button" aria-current={(protocol == current).then_some("true")}
                         aria-label={fill(words.switch_to, &[("protocol", &title(protocol))])}
-                        onclick={playground.callback(move |playground| switch_to(playground, protocol))}>{title(protocol)}</button>
+                        onclick={controller.callback(move |controller| switch_to(controller, protocol))}>{title(protocol)}</button>
                 }
             </div>
             // A list ignores `selected` once the user has picked from it, so each protocol gets a new list.
@@ -44,9 +44,9 @@ pub fn protocol_switch(playground: &RunController, current: ProtocolName, lang: 
     }
 }
 
-fn switch_to(playground: &RunController, protocol: ProtocolName) {
-    let shown = playground.shown();
+fn switch_to(controller: &RunController, protocol: ProtocolName) {
+    let shown = controller.shown();
     if ProtocolName::built_in().any(|it| it == protocol) && !(shown.facts.is_live && shown.view.protocol == protocol) {
-        playground.open_example(live::scenario(protocol));
+        controller.open_example(live::scenario(protocol));
     }
 }

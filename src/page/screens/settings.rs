@@ -10,7 +10,7 @@ use crate::i18n::panels::PanelWords;
 use crate::i18n::shell::ShellLabels;
 use crate::page::browser::platform;
 use crate::page::state::PlaybackAction;
-use crate::page::state::route::Place;
+use crate::page::state::route::CourseScreen;
 use crate::page::state::{Dialog, PageAction, Theme};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::menu::{Menu, MenuPanel};
@@ -31,22 +31,22 @@ fn panel(props: &HeaderProps) -> Html {
     let words = ShellLabels::of(props.lang);
     let panels = PanelWords::of(props.lang);
     let opens = |dialog: Dialog| {
-        let playground = props.playground.clone();
-        Callback::from(move |_| playground.open_dialog(dialog.clone()))
+        let controller = props.controller.clone();
+        Callback::from(move |_| controller.open_dialog(dialog.clone()))
     };
     let go_back = {
-        let playground = props.playground.clone();
-        Callback::from(move |_| playground.back_to_previous())
+        let controller = props.controller.clone();
+        Callback::from(move |_| controller.back_to_previous())
     };
     let lecture = {
-        let playground = props.playground.clone();
-        Callback::from(move |_| playground.dispatch(PageAction::Lecture(true)))
+        let controller = props.controller.clone();
+        Callback::from(move |_| controller.dispatch(PageAction::Lecture(true)))
     };
     let on_pause = {
-        let playground = props.playground.clone();
+        let controller = props.controller.clone();
         Callback::from(move |event: Event| {
             let pause = event.target_unchecked_into::<web_sys::HtmlInputElement>().checked();
-            playground.dispatch(PlaybackAction::PauseAtCaptions(pause));
+            controller.dispatch(PlaybackAction::PauseAtCaptions(pause));
         })
     };
     html! {
@@ -67,16 +67,16 @@ fn panel(props: &HeaderProps) -> Html {
                 <input type="checkbox" checked={props.pause_at_captions} onchange={on_pause} />{panels.pause_at_captions}
             </label>
             <div class="menu-links">
-                if props.playground.has_previous() {
+                if props.controller.has_previous() {
                     <button type="button" class="menu-item" data-closes="" onclick={go_back}>{panels.go_back}</button>
                 }
                 <button type="button" class="menu-item" data-closes="" onclick={|_| platform::go_to(ADDRESS)}>{WelcomeWords::of(props.lang).plan}</button>
-                <button type="button" class="menu-item narrow-only" data-closes="" onclick={|_| super::course::go(Place::Contents)}>{WelcomeWords::of(props.lang).course}</button>
+                <button type="button" class="menu-item narrow-only" data-closes="" onclick={|_| super::course::go(CourseScreen::Contents)}>{WelcomeWords::of(props.lang).course}</button>
                 <button type="button" class="menu-item narrow-only" data-closes="" onclick={opens(Dialog::NewRun)}>{words.new_run}</button>
-                <button type="button" class="menu-item narrow-only" data-closes="" onclick={props.playground.callback(editor::toggle)}>
+                <button type="button" class="menu-item narrow-only" data-closes="" onclick={props.controller.callback(editor::toggle)}>
                     {EditorLabels::of(props.lang).scenario}
                 </button>
-                <button type="button" class="menu-item narrow-only" data-closes="" onclick={props.playground.callback(editor::toggle_code)}>
+                <button type="button" class="menu-item narrow-only" data-closes="" onclick={props.controller.callback(editor::toggle_code)}>
                     {EditorLabels::of(props.lang).code}
                 </button>
                 <button type="button" class="menu-item" data-closes="" onclick={lecture}>
@@ -99,8 +99,8 @@ fn choice(
     lang: Option<&'static str>,
     action: impl Fn() -> PageAction + 'static,
 ) -> Html {
-    let playground = props.playground.clone();
-    let onchange = Callback::from(move |_: Event| playground.dispatch(action()));
+    let controller = props.controller.clone();
+    let onchange = Callback::from(move |_: Event| controller.dispatch(action()));
     html! {
         <label key={text}>
             <input type="radio" {name} {checked} {onchange} /><span {lang}>{text}</span>

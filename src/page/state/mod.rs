@@ -1,10 +1,10 @@
 //! Everything that the page knows and decides, as plain data. Nothing here uses Yew or the browser, so it is all tested
 //! natively.
 //!
-//! [`Playground::update`] takes an [`Action`] and returns [`Effect`]s. Each part has a folder with its data, its
+//! [`AppState::update`] takes an [`Action`] and returns [`Effect`]s. Each subject has a folder with its data, its
 //! actions and their rules:
 //!
-//! | part | decides |
+//! | folder | decides |
 //! | --- | --- |
 //! | `run` | which session is open, and what commands, undo and branches do to it |
 //! | `playback` | where the cursor goes, how fast time passes, and when playback pauses |
@@ -15,8 +15,9 @@
 //! | `parts` | which downloads an address or an action has to wait for |
 //! | `storage` | how runs, progress and settings are laid out in the browser's storage |
 //!
-//! Components draw the [`PageState`], which is the only part that they see.
+//! Components draw the [`PageState`], and see nothing else.
 
+mod app_state;
 pub mod checks;
 pub mod editor;
 mod effect;
@@ -29,7 +30,6 @@ pub mod model;
 mod page_state;
 pub mod parts;
 pub mod playback;
-mod playground;
 pub(crate) mod print;
 pub mod route;
 pub mod run;
@@ -38,11 +38,11 @@ pub mod storage;
 mod tests;
 pub mod tour;
 
+pub use app_state::{Action, AppState, Conditions};
 pub use editor::EditorAction;
 pub use effect::{Effect, Timer};
 pub use page_state::*;
 pub use playback::PlaybackAction;
-pub use playground::{Action, Conditions, Playground};
 pub use route::RouteAction;
 pub use run::RunAction;
 pub(crate) use run::views::MAX_DRAWN_MESSAGES;

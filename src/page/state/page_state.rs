@@ -6,7 +6,7 @@ use super::embed::Stretch;
 use super::library::LibraryReport;
 use super::model::{HistoryHandle, Selection, Shared};
 use super::playback::tempo::Tempo;
-use super::route::{Place, Screen};
+use super::route::{CourseScreen, Screen};
 use super::storage::StorageError;
 use super::tour::Tour;
 use crate::drawing::stage::scope::StageScope;
@@ -334,7 +334,7 @@ pub const NORMAL_SPEED: usize = 9;
 #[derive(Clone, PartialEq)]
 pub struct PageState {
     pub screen: Screen,
-    /// How often the course or the planner has opened a screen, and the fragment that opened the last one.
+    /// How often the course or *Plan a cluster* has opened a screen, and the fragment that opened the last one.
     pub(crate) opened: (u32, Rc<str>),
     pub shown: Rc<DisplayedRun>,
     forecast: Option<Forecast>,
@@ -422,10 +422,10 @@ impl PageState {
     /// A lesson's question hides the quorums, because no server can see them and the learner has to reason as the
     /// servers do.
     pub fn stage_scope(&self) -> StageScope {
-        let lesson = self.screen.place().filter(|place| matches!(place, Place::Lesson(..)));
-        let Some(place) = self.screen.narrated().or(lesson) else { return StageScope::Everything };
+        let lesson = self.screen.in_course().filter(|screen| matches!(screen, CourseScreen::Lesson(..)));
+        let Some(screen) = self.screen.narrated().or(lesson) else { return StageScope::Everything };
         let is_asking = self.shown.tour.as_ref().is_some_and(|tour| tour.awaits_answer());
-        if is_asking { place.scope().min(StageScope::WithoutQuorums) } else { place.scope() }
+        if is_asking { screen.scope().min(StageScope::WithoutQuorums) } else { screen.scope() }
     }
 
     /// Returns the forecast if it has evaluated more expectations than the run itself.

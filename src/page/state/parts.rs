@@ -3,10 +3,10 @@
 //! An action that lacks a part waits for it, while the open run stays usable. So whatever the page shows has its parts.
 
 use super::embed::requested_scenario;
-use super::route::{Place, RouteAction};
+use super::route::{CourseScreen, RouteAction};
 use super::storage::stuck::StuckCode;
 use super::storage::{Startup, Visit};
-use super::{Action, Dialog, EditorAction, Effect, PageAction, Playground, RunAction};
+use super::{Action, AppState, Dialog, EditorAction, Effect, PageAction, RunAction};
 use crate::course::Panel;
 use crate::protocols::ProtocolName;
 use crate::scenario::Scenario;
@@ -88,36 +88,39 @@ impl PartSet {
         Self::named(["editor", "course"]) | Self::of_protocol(ProtocolName::of_code())
     }
 
-    fn of_place(place: Place) -> Self {
-        match place {
+    fn of_course_screen(screen: CourseScreen) -> Self {
+        match screen {
             // These pages replay the questions of earlier lessons.
-            Place::Summary(_) | Place::QuizResult => {
+            CourseScreen::Summary(_) | CourseScreen::QuizResult => {
                 Self::ALL.without(Self::named(["contents", "editor", "check", "print", "tools"]))
             }
-            Place::Contents | Place::Glossary => Self::named(["contents"]) | Self::of_protocol(ProtocolName::default()),
-            Place::Level(_) => Self::of_code_editor(),
+            CourseScreen::Contents | CourseScreen::Glossary => {
+                Self::named(["contents"]) | Self::of_protocol(ProtocolName::default())
+            }
+            CourseScreen::Level(_) => Self::of_code_editor(),
             _ => {
                 // Panels that arrived later would move the stage.
-                let has_panels = place.shows(Panel::Diagram) || matches!(place, Place::Exercise(..) | Place::Puzzle(_));
+                let has_panels = screen.shows(Panel::Diagram)
+                    || matches!(screen, CourseScreen::Exercise(..) | CourseScreen::Puzzle(_));
                 let run =
-                    place.scenario().map_or(Self::of_protocol(ProtocolName::default()), |it| Self::of_scenario(&it));
+                    screen.scenario().map_or(Self::of_protocol(ProtocolName::default()), |it| Self::of_scenario(&it));
                 run | Self::named(["panels"]).when(has_panels)
             }
         }
     }
 
-    /// Returns `None` unless the address names a screen. Only the course knows what its places need.
+    /// Returns `None` unless the address names a screen. Only the course knows what its screens need.
     fn of_screen(visit: &Visit, loaded: Self) -> Option<Self> {
         let (fragment, course) = (visit.entry.link.as_deref()?, Self::named(["course"]));
         if crate::plan::form::is_address(fragment) {
             return Some(Self::ALL);
         }
-        if Place::is_address(fragment) && !loaded.contains(course) {
+        if CourseScreen::is_address(fragment) && !loaded.contains(course) {
             return Some(course);
         }
-        let place = Place::from_fragment(fragment)?;
+        let screen = CourseScreen::from_fragment(fragment)?;
         let saved = visit.saved_run.as_ref().and_then(|run| Self::of_link(&run.link, loaded));
-        Some(Self::of_place(place) | saved.unwrap_or(Self::NONE))
+        Some(Self::of_course_screen(screen) | saved.unwrap_or(Self::NONE))
     }
 
     /// An empty run of the default protocol stands in for one with stuck code.
@@ -159,7 +162,7 @@ impl Dialog {
     }
 }
 
-impl Playground {
+impl AppState {
     fn parts_for(&self, action: &Action) -> PartSet {
         match action {
             Action::Route(RouteAction::Navigated(visit)) if visit.entry.has_same_run(&self.route.entry) => {
@@ -200,7 +203,7 @@ impl Playground {
     /// Returns the action if its parts are there. Otherwise asks for them, and keeps the action until they arrive.
     pub(super) fn admit(&mut self, action: Action) -> Option<Action> {
         match &action {
-            // One navigation fires two events. The user may also have come back from a place that is still loading.
+            // One navigation fires two events. The user may also have come back from a screen that is still loading.
             Action::Route(RouteAction::Navigated(visit)) if visit.entry.has_same_run(&self.route.entry) => {
                 self.waiting.retain(|waiting| !matches!(waiting, Action::Route(RouteAction::Navigated(_))));
             }

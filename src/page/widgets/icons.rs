@@ -35,7 +35,7 @@ pub enum Icon {
     Students,
     Large,
     Outside,
-    Script,
+    Document,
     Caption,
     Question,
     More,
@@ -82,7 +82,7 @@ impl Icon {
             Icon::Save => "M8 2.4V10M5.2 7.6 8 10.4l2.8-2.8M3.2 13.2h9.6",
             Icon::Students => "M1.6 6.4 8 3.2l6.4 3.2L8 9.6zM4.4 8v3.2c2 1.8 5.2 1.8 7.2 0V8",
             Icon::Outside => "M6.5 3.5h-3v9h9v-3M9.5 2.5h4v4M13.5 2.5 8 8",
-            Icon::Script => "M4 2h5.5l3 3v9H4zM6.3 8h4M6.3 11h4",
+            Icon::Document => "M4 2h5.5l3 3v9H4zM6.3 8h4M6.3 11h4",
             Icon::Caption => "M2.5 3h11v8H7.5l-3 2.5V11h-2zM8 5.2v3.6M6.2 7h3.6",
             Icon::Question => "M8 1.8a6.2 6.2 0 1 0 .01 0zM6.2 6.4a1.8 1.8 0 1 1 2.6 1.6c-.5.3-.8.6-.8 1.2M8 11.3h.01",
             Icon::Flask => {

@@ -1,6 +1,6 @@
 //! The transactions of a time, a path or a session, and the busiest writers among them.
 
-use super::parts::{self, PAGE};
+use super::widgets::{self, PAGE};
 use crate::viewer::bridge::use_answer;
 use crate::viewer::messages::{ActivityQuery, ActivityView, Topic, WritersView};
 use crate::viewer::state::{Viewer, use_viewer};
@@ -20,7 +20,7 @@ pub fn ActivityTab() -> Html {
         counts_writers: *counts_writers,
         limit: *limit,
     }));
-    let (Some(view), words) = (view, viewer.words()) else { return parts::pending() };
+    let (Some(view), words) = (view, viewer.words()) else { return widgets::pending() };
     html! {
         <section class="files-activity" aria-label={words.activity}>
             <div class="files-filters">
@@ -28,20 +28,20 @@ pub fn ActivityTab() -> Html {
                 {field(&path, words.path_filter, "/…")}{field(&session, words.session, words.hex_or_decimal)}
             </div>
             <div class="files-row">
-                {parts::choice(&counts_writers, *counts_writers, false, words.newest_first)}
-                {parts::choice(&counts_writers, *counts_writers, true, words.busiest)}
+                {widgets::choice(&counts_writers, *counts_writers, false, words.newest_first)}
+                {widgets::choice(&counts_writers, *counts_writers, true, words.busiest)}
             </div>
             <p class={view.as_ref().as_ref().map_or("bad", |_| "dim")} role="status">
                 {view.as_ref().as_ref().map_or_else(String::clone, |view| view.summary.clone())}
             </p>
             if let Ok(view) = &*view {
                 {for view.gaps.items.iter().map(|gap| html! { <p class="files-warning">{gap.clone()}</p> })}
-                {parts::more(&viewer, &view.gaps, None)}
+                {widgets::more(&viewer, &view.gaps, None)}
                 if let Some(view) = &view.writers {
                     {writers(&viewer, view)}
                 } else {
-                    {parts::transactions(&viewer, &view.transactions.items)}
-                    {parts::more(&viewer, &view.transactions, Some(&limit))}
+                    {widgets::transactions(&viewer, &view.transactions.items)}
+                    {widgets::more(&viewer, &view.transactions, Some(&limit))}
                 }
             }
         </section>
@@ -66,7 +66,7 @@ fn writers(viewer: &Viewer, view: &WritersView) -> Html {
     html! {
         for (heading, rows) in lists {
             <h2>{heading}</h2>
-            {parts::loads(viewer, rows)}
+            {widgets::loads(viewer, rows)}
         }
     }
 }

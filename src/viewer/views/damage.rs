@@ -1,8 +1,8 @@
 //! The rescue plan, and each server's files: what is wrong with them, and whether ZooKeeper would start.
 
 use super::folders::FolderForm;
-use super::parts;
 use super::restore::RepairButton;
+use super::widgets;
 use crate::i18n::fill::fill;
 use crate::page::widgets::icons::{Icon, icon};
 use crate::protocols::zookeeper::files::advice::how_to_run;
@@ -114,7 +114,7 @@ fn server_card(viewer: &Viewer, server: &ServerView) -> Html {
                 {(server.findings.total == 0).then(|| verdict(true, words.no_damage))}
                 {for server.findings.items.iter().map(|finding| verdict(false, finding))}
             </ul>
-            {parts::more(viewer, &server.findings, None)}
+            {widgets::more(viewer, &server.findings, None)}
             <table class="files-table">
                 <thead><tr><th>{words.file}</th><th>{words.size}</th><th>{words.content}</th></tr></thead>
                 <tbody>

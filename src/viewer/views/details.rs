@@ -1,7 +1,7 @@
 //! The side panel, with the details of a transaction, a session or a run.
 
-use super::parts::{self, PAGE};
 use super::restore::ExportDetail;
+use super::widgets::{self, PAGE};
 use super::znode::NodeDetail;
 use crate::i18n::fill::fill;
 use crate::page::browser::platform;
@@ -63,7 +63,7 @@ fn LatestDeletions() -> Html {
             <p class="dim">{viewer.words().choose}</p>
             if let Some(rows) = rows.filter(|rows| !rows.is_empty()) {
                 <h2>{viewer.words().deletions}</h2>
-                {parts::transactions(&viewer, &rows)}
+                {widgets::transactions(&viewer, &rows)}
             }
         </div>
     }
@@ -82,7 +82,7 @@ fn TransactionDetail(&StepProps { step }: &StepProps) -> Html {
     html! {
         <>
             <h2 class="files-path">{view.row.zxid.clone()}</h2>
-            {parts::transaction(&viewer, viewer.state.server, &TransactionRow { step: None, ..view.row.clone() })}
+            {widgets::transaction(&viewer, viewer.state.server, &TransactionRow { step: None, ..view.row.clone() })}
             <div class="files-row">
                 if let Some(before) = before {
                     <button type="button" class="button" onclick={viewer.on(ViewerAction::Compare { step: before, since: None })}>
@@ -95,8 +95,8 @@ fn TransactionDetail(&StepProps { step }: &StepProps) -> Html {
             </div>
             if view.changes.total > 0 {
                 <h3>{words.changes}</h3>
-                {parts::paths(&viewer, viewer.state.server, &view.changes.items)}
-                {parts::more(&viewer, &view.changes, Some(&limit))}
+                {widgets::paths(&viewer, viewer.state.server, &view.changes.items)}
+                {widgets::more(&viewer, &view.changes, Some(&limit))}
             }
         </>
     }
@@ -117,17 +117,17 @@ fn SessionDetail(&SessionProps { id }: &SessionProps) -> Html {
     html! {
         <>
             <h2 class="files-path">{SessionId(id).to_string()}</h2>
-            {parts::fields(&view.fields)}
+            {widgets::fields(&view.fields)}
             <p class="dim">{words.no_address}</p>
             if view.ephemerals.total > 0 {
                 <h3>{if view.is_open { words.ephemerals_owned } else { words.ephemerals_gone }}</h3>
-                {parts::paths(&viewer, viewer.state.server, &view.ephemerals.items)}
-                {parts::more(&viewer, &view.ephemerals, Some(&limit))}
+                {widgets::paths(&viewer, viewer.state.server, &view.ephemerals.items)}
+                {widgets::more(&viewer, &view.ephemerals, Some(&limit))}
             }
             if !rows.is_empty() {
                 <h3>{words.session_did}</h3>
-                {parts::transactions(&viewer, &rows)}
-                {parts::more(&viewer, &view.transactions, Some(&limit))}
+                {widgets::transactions(&viewer, &rows)}
+                {widgets::more(&viewer, &view.transactions, Some(&limit))}
             }
         </>
     }

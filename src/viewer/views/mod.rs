@@ -5,13 +5,13 @@ mod damage;
 mod details;
 mod folders;
 mod moment;
-mod parts;
 mod restore;
 mod servers;
 mod sessions;
 mod space;
 mod start;
 mod tree;
+mod widgets;
 mod znode;
 
 use super::bridge::{self, use_answer_about};

@@ -1,6 +1,6 @@
 //! The slider over the transactions, and what the chosen one did.
 
-use super::parts;
+use super::widgets;
 use crate::i18n::fill::fill;
 use crate::page::widgets::icons::{Icon, icon};
 use crate::protocols::zookeeper::files::sentences::number;
@@ -15,7 +15,7 @@ use yew::prelude::*;
 pub fn MomentBar() -> Html {
     let viewer = use_viewer();
     let (words, step, last) = (viewer.words(), viewer.state.step, viewer.server().last_step);
-    let Some(answer) = use_answer::<Option<MomentView>>(Topic::Moment(step)) else { return parts::pending() };
+    let Some(answer) = use_answer::<Option<MomentView>>(Topic::Moment(step)) else { return widgets::pending() };
     let Some(moment) = &*answer else { return Html::default() };
     let go = |to: StepId, name: &'static str, sign: Icon| {
         html! {
@@ -44,7 +44,7 @@ pub fn MomentBar() -> Html {
                     {fill(words.after_step, &[("step", &number(step)), ("last", &number(last))])}
                     {moment.size.as_ref().map(|size| format!(" · {size}"))}
                 </span>
-                {parts::transaction(&viewer, viewer.state.server, &moment.transaction)}
+                {widgets::transaction(&viewer, viewer.state.server, &moment.transaction)}
                 if moment.size.is_some() {
                     <button type="button" class="button" onclick={viewer.on(ViewerAction::Show(Detail::Run(step)))}>{words.play}</button>
                 }

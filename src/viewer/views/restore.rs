@@ -1,6 +1,6 @@
 //! Getting data back: the buttons below a znode's data, and the panel that exports a subtree.
 
-use super::parts::{self, PAGE};
+use super::widgets::{self, PAGE};
 use crate::page::browser::platform;
 use crate::viewer::bridge::{ask, new_channel, use_answer};
 use crate::viewer::messages::{ExportView, FileForm, Limited, SavedFile, SubtreeQuery, Topic};
@@ -107,7 +107,7 @@ pub fn ExportDetail(props: &ExportProps) -> Html {
     let (viewer, before, limit) = (use_viewer(), use_state(|| props.before_deletion), use_state(|| PAGE));
     let query = SubtreeQuery { node: props.node, step: viewer.state.step, before_deletion: *before };
     let answer = use_answer::<(String, Result<ExportView, String>)>(Topic::Export { query, limit: *limit });
-    let (json, script, words) = (use_outcome(query), use_outcome(query), viewer.words());
+    let (json, zkcli, words) = (use_outcome(query), use_outcome(query), viewer.words());
     let Some((path, view)) = answer.as_deref() else { return Html::default() };
     let save_button = |form, name: &'static str, outcome: &Outcome| {
         let onclick = with_file(&viewer, Topic::File(query, form), outcome, save);
@@ -119,8 +119,8 @@ pub fn ExportDetail(props: &ExportProps) -> Html {
         <>
             <h2 class="files-path">{path.clone()}</h2>
             <div class="files-row">
-                {parts::choice(&before, *before, false, words.at_this_moment)}
-                {parts::choice(&before, *before, true, words.before_deletion)}
+                {widgets::choice(&before, *before, false, words.at_this_moment)}
+                {widgets::choice(&before, *before, true, words.before_deletion)}
             </div>
             {view.as_ref().err().map(|why| html! { <p role="status">{why.clone()}</p> })}
             if let Ok(view) = view {
@@ -128,11 +128,11 @@ pub fn ExportDetail(props: &ExportProps) -> Html {
                 <h3>{words.as_json}</h3>
                 <p class="dim">{words.json_about}</p>
                 {save_button(FileForm::Json, words.save_json, &json)}
-                <h3>{words.script}</h3>
-                <p class="dim">{words.script_about}</p>
+                <h3>{words.zkcli}</h3>
+                <p class="dim">{words.zkcli_about}</p>
                 <p class="files-value">{"LC_ALL=C.UTF-8 zkCli.sh -server HOST:2181 < FILE"}</p>
                 {for view.caveats.iter().map(|(heading, paths)| caveat(&viewer, heading, paths, &limit))}
-                {save_button(FileForm::Script, words.save_script, &script)}
+                {save_button(FileForm::ZkCli, words.save_zkcli, &zkcli)}
             }
         </>
     }
@@ -146,7 +146,7 @@ fn about(viewer: &Viewer, view: &ExportView) -> Html {
             if let Some(deletion) = &view.deletion {
                 <div class="files-card">
                     <h3>{viewer.words().deletion_begins}</h3>
-                    {parts::transaction(viewer, view.server, deletion)}
+                    {widgets::transaction(viewer, view.server, deletion)}
                 </div>
             }
             {view.earlier_deletion.clone().map(|note| html! { <p class="files-note">{note}</p> })}
@@ -159,7 +159,7 @@ fn caveat(viewer: &Viewer, heading: &str, paths: &Limited<String>, limit: &UseSt
         <details class="files-caveat" open={paths.total <= 3}>
             <summary>{heading.to_owned()}</summary>
             <ul>{for paths.items.iter().map(|path| html! { <li class="files-path">{path.clone()}</li> })}</ul>
-            {parts::more(viewer, paths, Some(limit))}
+            {widgets::more(viewer, paths, Some(limit))}
         </details>
     }
 }

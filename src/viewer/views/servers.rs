@@ -1,6 +1,6 @@
 //! The servers' histories side by side, and how each differs from the chosen server.
 
-use super::parts::{self, percent};
+use super::widgets::{self, percent};
 use crate::i18n::fill::fill;
 use crate::protocols::zookeeper::files::sentences::number;
 use crate::viewer::bridge::use_answer;
@@ -14,7 +14,7 @@ const MIN_WIDTH: f64 = 0.004;
 #[component]
 pub fn ServersTab() -> Html {
     let (viewer, view) = (use_viewer(), use_answer::<ServersView>(Topic::Servers));
-    let (Some(view), words) = (view, viewer.words()) else { return parts::pending() };
+    let (Some(view), words) = (view, viewer.words()) else { return widgets::pending() };
     html! {
         <section class="files-stack" aria-label={words.servers}>
             <div>
@@ -58,20 +58,20 @@ fn difference(viewer: &Viewer, view: &DifferenceView) -> Html {
             <h2>{view.relation.clone()}</h2>
             if let Some((owner, row)) = &view.first {
                 <h3>{fill(words.first_difference, &[("name", &viewer.overview.servers[*owner].name)])}</h3>
-                {parts::transaction(viewer, *owner, row)}
+                {widgets::transaction(viewer, *owner, row)}
             }
             for (heading, ranges) in view.ranges.iter().filter(|(_, ranges)| ranges.total > 0) {
                 <div>
                     <h3>{heading.clone()}</h3>
                     <p>{ranges.items.join(viewer.lang.pick(", ", "、"))}</p>
-                    {parts::more(viewer, ranges, None)}
+                    {widgets::more(viewer, ranges, None)}
                 </div>
             }
             for (heading, owner, links) in view.paths.iter().filter(|(.., links)| links.total > 0) {
                 <details open={links.total <= 5}>
                     <summary>{format!("{heading} ({})", number(links.total))}</summary>
-                    {parts::paths(viewer, *owner, &links.items)}
-                    {parts::more(viewer, links, None)}
+                    {widgets::paths(viewer, *owner, &links.items)}
+                    {widgets::more(viewer, links, None)}
                 </details>
             }
         </div>

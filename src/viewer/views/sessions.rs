@@ -1,6 +1,6 @@
 //! The sessions as lines in time.
 
-use super::parts::{self, PAGE, percent};
+use super::widgets::{self, PAGE, percent};
 use crate::viewer::bridge::use_answer;
 use crate::viewer::messages::{Detail, EndingKind, SessionChart, SessionLine, Topic};
 use crate::viewer::state::{Viewer, ViewerAction, use_viewer};
@@ -12,14 +12,14 @@ pub fn SessionsTab() -> Html {
     let (viewer, ending) = (use_viewer(), use_state(|| None));
     let (text, limit) = (use_state(String::new), use_state(|| 2 * PAGE));
     let chart = use_answer::<SessionChart>(Topic::Sessions { ending: *ending, text: (*text).clone(), limit: *limit });
-    let (Some(chart), words) = (chart, viewer.words()) else { return parts::pending() };
+    let (Some(chart), words) = (chart, viewer.words()) else { return widgets::pending() };
     html! {
         <section aria-label={words.sessions}>
             <div class="files-row files-tools">
-                {parts::search_field(&text, words.filter_sessions)}
-                {parts::choice(&ending, *ending, None, words.all)}
+                {widgets::search_field(&text, words.filter_sessions)}
+                {widgets::choice(&ending, *ending, None, words.all)}
                 for kind in [EndingKind::Open, EndingKind::Closed, EndingKind::Expired] {
-                    {parts::choice(&ending, *ending, Some(kind), kind.text(words))}
+                    {widgets::choice(&ending, *ending, Some(kind), kind.text(words))}
                 }
             </div>
             if chart.lines.total == 0 {
@@ -27,7 +27,7 @@ pub fn SessionsTab() -> Html {
             } else {
                 <div class="files-session files-axis"><p><span>{chart.start.clone()}</span><span>{chart.end.clone()}</span></p></div>
                 <ul>{for chart.lines.items.iter().map(|line| session_line(&viewer, line))}</ul>
-                {parts::more(&viewer, &chart.lines, Some(&limit))}
+                {widgets::more(&viewer, &chart.lines, Some(&limit))}
             }
         </section>
     }

@@ -1,7 +1,7 @@
 //! What takes the space: an icicle chart that the user walks into, and the same numbers as a list.
 //! A third view lists the znodes near the limit of 1 MB.
 
-use super::parts::{self, PAGE, percent};
+use super::widgets::{self, PAGE, percent};
 use crate::viewer::bridge::use_answer;
 use crate::viewer::messages::{Detail, SizeList, SpaceBlock, SpaceView, Topic};
 use crate::viewer::state::{ViewerAction, use_viewer};
@@ -25,7 +25,7 @@ pub fn SpaceTab() -> Html {
     let (viewer, root, measure) = (use_viewer(), use_state(|| NodeId::ROOT), use_state(|| SpaceMeasure::Bytes));
     let (by_nodes, is_limit) = (*measure == SpaceMeasure::Nodes, *measure == SpaceMeasure::Limit);
     let view = use_answer::<SpaceView>(Topic::Space { step: viewer.state.step, root: *root, by_nodes });
-    let (Some(view), words) = (view, viewer.words()) else { return parts::pending() };
+    let (Some(view), words) = (view, viewer.words()) else { return widgets::pending() };
     let walk_to = |node: NodeId| {
         let setter = root.setter();
         Callback::from(move |_: MouseEvent| setter.set(node))
@@ -47,9 +47,9 @@ pub fn SpaceTab() -> Html {
                         <span class="dim">{view.total.clone()}</span>
                     }
                 </p>
-                {parts::choice(&measure, *measure, SpaceMeasure::Bytes, words.by_bytes)}
-                {parts::choice(&measure, *measure, SpaceMeasure::Nodes, words.by_nodes)}
-                {parts::choice(&measure, *measure, SpaceMeasure::Limit, words.near_limit)}
+                {widgets::choice(&measure, *measure, SpaceMeasure::Bytes, words.by_bytes)}
+                {widgets::choice(&measure, *measure, SpaceMeasure::Nodes, words.by_nodes)}
+                {widgets::choice(&measure, *measure, SpaceMeasure::Limit, words.near_limit)}
             </div>
             if is_limit {
                 <NearLimit />
@@ -66,7 +66,7 @@ pub fn SpaceTab() -> Html {
                         </li>
                     }
                 </ul>
-                {parts::more(&viewer, &view.children, None)}
+                {widgets::more(&viewer, &view.children, None)}
             }
         </section>
     }
@@ -85,8 +85,8 @@ fn NearLimit() -> Html {
                 if !list.is_near {
                     <p>{words.none_near}</p>
                 }
-                {parts::loads(&viewer, &list.rows.items)}
-                {parts::more(&viewer, &list.rows, Some(&limit))}
+                {widgets::loads(&viewer, &list.rows.items)}
+                {widgets::more(&viewer, &list.rows, Some(&limit))}
             }
         </div>
     }

@@ -1,6 +1,6 @@
 //! The tree at the chosen moment, and the search in paths and data.
 
-use super::parts::{self, PAGE};
+use super::widgets::{self, PAGE};
 use crate::i18n::fill::fill;
 use crate::page::browser::platform;
 use crate::page::widgets::icons::{Icon, icon};
@@ -41,13 +41,13 @@ pub fn TreeTab() -> Html {
             }
         }
     });
-    let (Some(rows), is_filtered) = (rows, *only_changes) else { return parts::pending() };
+    let (Some(rows), is_filtered) = (rows, *only_changes) else { return widgets::pending() };
     html! {
         <section id={TREE_ID} aria-label={words.tree} tabindex="-1">
             <div class="files-row files-tools">
-                {parts::search_field(&text, if *in_data { words.search_data } else { words.search })}
+                {widgets::search_field(&text, if *in_data { words.search_data } else { words.search })}
                 <span class="files-row files-scope">
-                    {parts::choice(&in_data, *in_data, false, words.in_paths)}{parts::choice(&in_data, *in_data, true, words.in_data)}
+                    {widgets::choice(&in_data, *in_data, false, words.in_paths)}{widgets::choice(&in_data, *in_data, true, words.in_data)}
                 </span>
                 if let Some(since) = state.since {
                     <MarkedMoment {since} />
@@ -166,7 +166,7 @@ fn Matches(props: &MatchesProps) -> Html {
         None => Html::default(),
         Some(found) if found.total == 0 => html! { <p class="dim" role="status">{viewer.words().no_match}</p> },
         Some(found) => {
-            html! { <>{parts::paths(&viewer, viewer.state.server, &found.items)}{parts::more(&viewer, &found, None)}</> }
+            html! { <>{widgets::paths(&viewer, viewer.state.server, &found.items)}{widgets::more(&viewer, &found, None)}</> }
         }
     }
 }
@@ -183,14 +183,14 @@ fn DataMatches(props: &MatchesProps) -> Html {
             let text = fill(words.go_to_match, &[("zxid", zxid)]);
             html! { <button type="button" class="files-link files-go" onclick={viewer.on(ViewerAction::Seek(*step))}>{text}</button> }
         });
-        parts::path(&viewer, viewer.state.server, link, go)
+        widgets::path(&viewer, viewer.state.server, link, go)
     };
     html! {
         if found.total == 0 {
             <p class="dim" role="status">{words.no_data_match}</p>
         } else {
             <ul class="files-paths files-matches">{for found.items.iter().map(item)}</ul>
-            {parts::more(&viewer, &found, Some(&limit))}
+            {widgets::more(&viewer, &found, Some(&limit))}
         }
     }
 }

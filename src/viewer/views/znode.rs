@@ -1,7 +1,7 @@
 //! One znode in the side panel: its data, its stat and its story.
 
-use super::parts::{self, PAGE};
 use super::restore::DataButtons;
+use super::widgets::{self, PAGE};
 use crate::viewer::bridge::use_answer;
 use crate::viewer::messages::{Detail, NodeContent, NodeView, SubtreeQuery, Topic};
 use crate::viewer::state::{Viewer, ViewerAction, use_viewer};
@@ -35,7 +35,7 @@ pub fn NodeDetail(&NodeDetailProps { node }: &NodeDetailProps) -> Html {
             if let Some(deletion) = &view.deletion {
                 <div class="files-card">
                     <h3>{if is_absent { words.deleted_by } else { words.deleted_earlier }}</h3>
-                    {parts::transaction(&viewer, viewer.state.server, deletion)}
+                    {widgets::transaction(&viewer, viewer.state.server, deletion)}
                     <button type="button" class="button primary files-more" onclick={export(true)}>{words.get_back}</button>
                 </div>
             }
@@ -47,8 +47,8 @@ pub fn NodeDetail(&NodeDetailProps { node }: &NodeDetailProps) -> Html {
             if view.story.total == 0 {
                 <p class="dim">{words.no_story}</p>
             } else {
-                {parts::transactions(&viewer, &view.story.items)}
-                {parts::more(&viewer, &view.story, Some(&limit))}
+                {widgets::transactions(&viewer, &view.story.items)}
+                {widgets::more(&viewer, &view.story, Some(&limit))}
             }
         </>
     }
@@ -73,12 +73,12 @@ fn content(
     html! {
         <>
             if let Some(owner) = content.owner {
-                <p>{words.owner}{" "}{parts::session_link(viewer, viewer.state.server, owner)}</p>
+                <p>{words.owner}{" "}{widgets::session_link(viewer, viewer.state.server, owner)}</p>
             }
             <div class="files-row">
                 <h3 class="files-fill">{heading}{" "}<span class="dim files-size">{content.size.clone()}</span></h3>
                 if !text.is_empty() {
-                    {for forms.iter().map(|(form, name, _)| parts::choice(wanted, shown, *form, name))}
+                    {for forms.iter().map(|(form, name, _)| widgets::choice(wanted, shown, *form, name))}
                 }
             </div>
             if !text.is_empty() {
@@ -90,7 +90,7 @@ fn content(
             if !text.is_empty() {
                 <DataButtons query={SubtreeQuery { node, step: content.step, before_deletion: false }} is_text={content.text.is_some()} />
             }
-            <details><summary>{words.stat}</summary>{parts::fields(&content.fields)}</details>
+            <details><summary>{words.stat}</summary>{widgets::fields(&content.fields)}</details>
         </>
     }
 }

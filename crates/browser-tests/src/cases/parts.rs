@@ -59,7 +59,7 @@ async fn an_early_click_waits_while_the_run_goes_on(fixture: Fixture) -> Result<
     fixture.expect_no_errors(&page).await
 }
 
-/// The planner needs every part but the GIF's encoder.
+/// *Plan a cluster* needs every part but the GIF's encoder.
 async fn every_part_survives_a_stall_and_a_cut(fixture: Fixture) -> Result<()> {
     fixture.needs_split_build()?;
     let names = std::fs::read_dir(&fixture.dist)?.flatten().map(|file| file.file_name().display().to_string());

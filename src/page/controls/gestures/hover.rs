@@ -66,7 +66,7 @@ impl Hover {
         let subject = selection_of(element).or_else(in_diagram)?;
         let context = &self.context;
         let position = context.run_of(element).view.position;
-        context.playground.read(|session| {
+        context.controller.read(|session| {
             let run = session.comparison().filter(|_| context.is_in_comparison(element)).unwrap_or(session);
             match subject {
                 Selection::Message(id) => cause::of_message(context.lang.get(), run, id, position),

@@ -29,7 +29,7 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct GesturesProps {
-    pub playground: RunController,
+    pub controller: RunController,
     pub lang: Lang,
     /// Whether the diagram shows the comparison run.
     pub looks_beside: bool,
@@ -39,7 +39,7 @@ pub struct GesturesProps {
 pub fn Gestures(props: &GesturesProps) -> Html {
     let feedback = use_state(|| None::<Rc<Feedback>>);
     let context = use_memo((), |()| GestureContext {
-        playground: props.playground.clone(),
+        controller: props.controller.clone(),
         lang: Cell::default(),
         looks_beside: Cell::default(),
         feedback: feedback.setter(),
@@ -56,7 +56,7 @@ fn overlay(feedback: Rc<Feedback>) -> Html {
 
 /// The state that all gestures share.
 struct GestureContext {
-    playground: RunController,
+    controller: RunController,
     lang: Cell<Lang>,
     looks_beside: Cell<bool>,
     feedback: UseStateSetter<Option<Rc<Feedback>>>,
@@ -74,14 +74,14 @@ impl GestureContext {
 
     /// Returns the run that `element` depicts.
     fn run_of(&self, element: &Element) -> Rc<DisplayedRun> {
-        let shown = self.playground.shown();
+        let shown = self.controller.shown();
         let beside = shown.beside.as_ref().filter(|_| self.is_in_comparison(element));
         beside.map(|beside| beside.shown.clone()).unwrap_or(shown)
     }
 
     /// Returns feedback that announces `command` with `text`, or that explains why the run would refuse it.
     fn offer(&self, at: Point, command: Command, text: String) -> Feedback {
-        match self.playground.read(|session| session.refusal(&command)) {
+        match self.controller.read(|session| session.refusal(&command)) {
             Some(error) => Feedback::tip(at, refusal_text(self.lang.get(), &error)),
             None => Feedback { command: Some(command), ..Feedback::tip(at, text) },
         }

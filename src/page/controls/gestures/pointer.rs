@@ -69,10 +69,10 @@ impl PointerTracker {
         let Some(surface) = target_within(event, ".stage-drawing, .spacetime-drawing") else { return };
         let Some(gesture) = self.gesture_for(event, &surface) else { return };
         let (start, tracker) = (position(event), self.clone());
-        let was_playing = self.context.playground.is_playing();
+        let was_playing = self.context.controller.is_playing();
         if matches!(gesture, Gesture::Pull(_)) {
             // The message must not arrive while the user holds it.
-            self.context.playground.pause();
+            self.context.controller.pause();
         }
         let may_hold = event.pointer_type() != "mouse" && target_within(event, ".node, .message").is_none();
         let _hold = may_hold.then(|| Timeout::new(HOLD_MILLISECONDS, move || tracker.on_hold(start))).flatten();
@@ -125,7 +125,7 @@ impl PointerTracker {
         if !press.dragging {
             press.dragging = true;
             self.dragged.set(true);
-            self.context.playground.pause();
+            self.context.controller.pause();
             let _ = press.surface.set_pointer_capture(press.pointer);
             let _ = press.surface.set_attribute("data-dragging", "");
         }
@@ -148,19 +148,19 @@ impl PointerTracker {
         let notice = command.map(|command| self.execute(command));
         // Playback would scroll the diagram straight back to the cursor.
         if press.was_playing && !matches!(press.gesture, Gesture::Pan(_)) {
-            self.context.playground.play();
+            self.context.controller.play();
         }
         if let Some(notice) = notice.flatten() {
-            self.context.playground.notify(notice);
+            self.context.controller.notify(notice);
         }
     }
 
     /// Returns the notice that offers to undo the command, unless the command was refused.
     fn execute(&self, command: Command) -> Option<Notice> {
-        let playground = &self.context.playground;
-        let before = playground.shown();
-        playground.command(command);
-        let after = playground.shown();
+        let controller = &self.context.controller;
+        let before = controller.shown();
+        controller.command(command);
+        let after = controller.shown();
         let command = after.view.undo.clone().filter(|_| after != before)?;
         Some(Notice::Gestured { command, branched: after.view.branches.len() > before.view.branches.len() })
     }
@@ -177,8 +177,8 @@ impl PointerTracker {
         if let Gesture::Pan(pan) = &press.gesture {
             pan.move_to(press.start);
         }
-        if press.was_playing && !self.context.playground.is_playing() {
-            self.context.playground.play();
+        if press.was_playing && !self.context.controller.is_playing() {
+            self.context.controller.play();
         }
     }
 

@@ -40,8 +40,8 @@ pub(super) fn panel(props: &TransportProps) -> Html {
 fn entry(props: &TransportProps, panels: &PanelWords, index: usize, branch: &BranchView) -> Html {
     let current = index == props.shown.view.branch;
     let onclick = {
-        let playground = props.playground.clone();
-        Callback::from(move |_| playground.show_branch(index))
+        let controller = props.controller.clone();
+        Callback::from(move |_| controller.show_branch(index))
     };
     let first = branch.first_command.as_ref().filter(|_| branch.parent.is_some());
     let from = match branch.parent {

@@ -19,7 +19,7 @@ pub fn compact_transport(props: &TransportProps, embed: Embed, way_on: Option<Ht
             {button(props, Icon::Back, words.step_back, is_at_start(props), RunController::step_back)}
             {button(props, Icon::Step, words.step, false, RunController::step)}
             {scrubber(props)}
-            <Readout clock={props.playground.clock()} shown={props.shown.clone()} playing={props.playing} lang={props.lang} />
+            <Readout clock={props.controller.clock()} shown={props.shown.clone()} playing={props.playing} lang={props.lang} />
             {way_on}
             <Menu id="more" name={FrameWords::of(props.lang).more} face={icon(Icon::More)} class="icon-button quiet" upwards=true
                 panel={MenuPanel::new(move || more(&inside, embed, views.clone()))} />
@@ -29,7 +29,7 @@ pub fn compact_transport(props: &TransportProps, embed: Embed, way_on: Option<Ht
 
 fn more(props: &TransportProps, embed: Embed, views: Option<Html>) -> Html {
     let (words, (slider, speed)) = (ShellLabels::of(props.lang), speed_slider(props));
-    let check = props.playground.callback(|playground| playground.open_dialog(Dialog::Check));
+    let check = props.controller.callback(|controller| controller.open_dialog(Dialog::Check));
     html! {
         <>
             {views}

@@ -64,10 +64,10 @@ fn share_slider(
     share: Percentage,
     command: fn(Percentage) -> Command,
 ) -> Html {
-    let playground = props.playground.clone();
+    let controller = props.controller.clone();
     let on_settled = Callback::from(move |percent: f64| {
         if let Some(share) = Percentage::from_basis_points((percent * 100.0).round() as u16) {
-            playground.command(command(share));
+            controller.command(command(share));
         }
     });
     let value = share.to_string().trim_end_matches('%').to_owned();
@@ -77,10 +77,10 @@ fn share_slider(
 
 /// Renders the slider for one end of the latency range. Moving one end past the other moves both.
 fn latency_slider(props: &TransportProps, name: &'static str, ticks: u32, with: fn(u32, Span) -> Option<Span>) -> Html {
-    let (playground, now) = (props.playground.clone(), props.shown.view.network.latency);
+    let (controller, now) = (props.controller.clone(), props.shown.view.network.latency);
     let on_settled = Callback::from(move |ticks: f64| {
         if let Some(latency) = with(ticks.round() as u32, now) {
-            playground.command(Command::SetLatency { link: None, latency });
+            controller.command(Command::SetLatency { link: None, latency });
         }
     });
     let value = ticks.to_string();
@@ -89,6 +89,6 @@ fn latency_slider(props: &TransportProps, name: &'static str, ticks: u32, with: 
 }
 
 fn heal_all(props: &TransportProps) -> Callback<yew::MouseEvent> {
-    let playground = props.playground.clone();
-    Callback::from(move |_| playground.command(Command::HealAll))
+    let controller = props.controller.clone();
+    Callback::from(move |_| controller.command(Command::HealAll))
 }

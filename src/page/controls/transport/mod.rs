@@ -29,7 +29,7 @@ use yew::{Callback, Html, InputEvent, TargetCast, html};
 
 #[derive(Clone)]
 pub struct TransportProps {
-    pub playground: RunController,
+    pub controller: RunController,
     pub shown: Rc<DisplayedRun>,
     pub playing: bool,
     /// An index into [`SPEEDS`].
@@ -42,11 +42,11 @@ pub struct TransportProps {
 }
 
 impl TransportProps {
-    pub fn new(playground: &RunController, page: &PageState) -> Self {
+    pub fn new(controller: &RunController, page: &PageState) -> Self {
         let PageState { playing, speed, lang, .. } = *page;
-        let (in_course, read_only, end) = (page.screen.place().is_some(), page.is_watch_only(), page.stretch.end);
+        let (in_course, read_only, end) = (page.screen.in_course().is_some(), page.is_watch_only(), page.stretch.end);
         Self {
-            playground: playground.clone(),
+            controller: controller.clone(),
             shown: page.shown.clone(),
             playing,
             speed,
@@ -95,7 +95,7 @@ fn is_at_start(props: &TransportProps) -> bool {
 fn button(props: &TransportProps, sign: Icon, name: &'static str, disabled: bool, call: fn(&RunController)) -> Html {
     html! {
         <button type="button" class="button icon-button quiet" title={name} aria-label={name} {disabled}
-            onclick={props.playground.callback(call)}>{icon(sign)}</button>
+            onclick={props.controller.callback(call)}>{icon(sign)}</button>
     }
 }
 
@@ -104,12 +104,12 @@ fn play_button(props: &TransportProps) -> Html {
     let (sign, name) = if props.playing { (Icon::Pause, words.pause) } else { (Icon::Play, words.play) };
     html! {
         <button type="button" class="button primary play-button" title={name} aria-label={name}
-            onclick={props.playground.callback(RunController::toggle)}>{icon(sign)}</button>
+            onclick={props.controller.callback(RunController::toggle)}>{icon(sign)}</button>
     }
 }
 
-fn scrubber(TransportProps { playground, shown, lang, end, .. }: &TransportProps) -> Html {
-    html! { <Scrubber playground={playground.clone()} shown={shown.clone()} lang={*lang} end={*end} /> }
+fn scrubber(TransportProps { controller, shown, lang, end, .. }: &TransportProps) -> Html {
+    html! { <Scrubber controller={controller.clone()} shown={shown.clone()} lang={*lang} end={*end} /> }
 }
 
 /// Returns the slider for the speed, and the speed as text.
@@ -117,10 +117,10 @@ fn speed_slider(props: &TransportProps) -> (Html, String) {
     let words = ShellLabels::of(props.lang);
     let text = speed_text(SPEEDS.get(props.speed).copied().unwrap_or(SPEEDS[NORMAL_SPEED]));
     let oninput = {
-        let playground = props.playground.clone();
+        let controller = props.controller.clone();
         Callback::from(move |event: InputEvent| {
             let value = event.target_unchecked_into::<web_sys::HtmlInputElement>().value_as_number();
-            playground.set_speed(value.max(0.0) as usize);
+            controller.set_speed(value.max(0.0) as usize);
         })
     };
     let slider = html! {

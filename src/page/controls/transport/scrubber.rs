@@ -21,7 +21,7 @@ use yew::{component, hook, html, use_callback, use_effect_with, use_memo, use_no
 
 #[derive(Properties, PartialEq)]
 pub struct ScrubberProps {
-    pub playground: RunController,
+    pub controller: RunController,
     pub shown: Rc<DisplayedRun>,
     pub lang: Lang,
     /// Where a frame ends the run.
@@ -30,19 +30,19 @@ pub struct ScrubberProps {
 
 #[component]
 pub fn Scrubber(props: &ScrubberProps) -> Html {
-    let ScrubberProps { playground, shown, lang, .. } = props;
+    let ScrubberProps { controller, shown, lang, .. } = props;
     let (words, view) = (ShellLabels::of(*lang), &shown.view);
-    let outline = Shared::from(playground.read(Session::outline));
+    let outline = Shared::from(controller.read(Session::outline));
     let cut = use_memo((outline.clone(), props.end), |(outline, end)| end.map(|end| Shared::new(outline.until(end))));
     let outline = (*cut).clone().unwrap_or(outline);
     let (by_events, end) = (outline.steps.is_some(), length(&outline));
     let now = if by_events { view.position as u64 } else { outline.scale.unit_of(view.moment.tick) };
     let (track, done, slider) = (use_node_ref(), use_node_ref(), use_node_ref());
-    use_playhead([slider.clone(), done.clone()], (!by_events).then(|| playground.clock()), now, outline.clone());
+    use_playhead([slider.clone(), done.clone()], (!by_events).then(|| controller.clock()), now, outline.clone());
     let size = use_size(&track);
     let marks = use_marks(props, &outline, size.map(|(width, _)| width));
     let reached = marks.partition_point(|it| (it.mark.position, it.mark.moment) <= (view.position, view.moment));
-    let on_seek = use_callback(playground.clone(), |moment, playground| seek(playground, moment));
+    let on_seek = use_callback(controller.clone(), |moment, controller| seek(controller, moment));
     let oninput = on_seek.reform(move |event: InputEvent| {
         let value = event.target_unchecked_into::<HtmlInputElement>().value_as_number().max(0.0);
         moment_at(&outline, value as u64)
@@ -68,24 +68,24 @@ fn moment_at(outline: &Outline, value: u64) -> Moment {
 }
 
 /// Stops at an open question, so that the run does not simulate the answer.
-fn seek(playground: &RunController, moment: Moment) {
-    let question = playground.shown().tour.as_ref().and_then(|tour| Some(tour.stops[tour.first_open_question()?].rest));
-    playground.seek(moment.min(question.unwrap_or(Moment::END)));
+fn seek(controller: &RunController, moment: Moment) {
+    let question = controller.shown().tour.as_ref().and_then(|tour| Some(tour.stops[tour.first_open_question()?].rest));
+    controller.seek(moment.min(question.unwrap_or(Moment::END)));
 }
 
 #[hook]
 fn use_marks(props: &ScrubberProps, outline: &Shared<Outline>, width: Option<f64>) -> Shared<Vec<PlacedMark>> {
-    let ScrubberProps { playground, shown, lang, .. } = props;
+    let ScrubberProps { controller, shown, lang, .. } = props;
     let secrets = Secrets {
         question: shown.tour.as_ref().and_then(|tour| Some(tour.stops[tour.first_open_question()?].moment)),
-        played: playground.is_exercise().then_some(shown.view.event_count),
+        played: controller.is_exercise().then_some(shown.view.event_count),
         captions: shown.status.has_other_rules(),
     };
-    let current = playground.read(|session| shown.caption_number(session));
+    let current = controller.read(|session| shown.caption_number(session));
     Shared::from(use_memo(
         (outline.clone(), secrets, current, width, *lang),
         |(outline, secrets, current, width, lang)| {
-            let colors = playground.read(|session| session.history().value_colors());
+            let colors = controller.read(|session| session.history().value_colors());
             width.map(|width| place(outline, *secrets, *current, width, &colors, *lang)).unwrap_or_default()
         },
     ))

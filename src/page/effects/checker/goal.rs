@@ -23,12 +23,12 @@ pub enum GoalSearchReport {
 
 /// Starts a search from the cursor of the run in `link`. `most` can lower its limit of states.
 pub fn search_goal(
-    playground: &RunController,
+    controller: &RunController,
     link: &str,
     most: u32,
     receiver: Callback<GoalSearchReport>,
 ) -> CheckHandle {
-    let max_states = if playground.shown().view.manual { MAX_STATES } else { MAX_SIMULATED_EVENTS };
+    let max_states = if controller.shown().view.manual { MAX_STATES } else { MAX_SIMULATED_EVENTS };
     let job =
         CheckerJob::Goal { link: link.to_owned(), max_states: max_states.min(most), max_megabytes: MAX_MEGABYTES };
     CheckHandle::start(job, move |news| receiver.emit(report_of(news)))

@@ -29,7 +29,7 @@ pub enum Layer {
 }
 
 pub struct Tile {
-    place: i64,
+    index: i64,
     labels: bool,
     items: Rc<Vec<ColoredItem>>,
 }
@@ -44,13 +44,13 @@ pub fn split_into_tiles(items: Vec<ColoredItem>) -> Vec<Tile> {
             Err(at) => tiles.insert(at, (key, vec![item])),
         }
     }
-    tiles.into_iter().map(|((labels, place), items)| Tile { place, labels, items: Rc::new(items) }).collect()
+    tiles.into_iter().map(|((labels, index), items)| Tile { index, labels, items: Rc::new(items) }).collect()
 }
 
 impl Tile {
     /// Limits the viewport's edges to the range in which they can cut this tile's texts.
     fn edges(&self, (left, right): (f64, f64)) -> (f64, f64) {
-        let start = self.place as f64 * TILE_WIDTH;
+        let start = self.index as f64 * TILE_WIDTH;
         (
             left.clamp(start - TILE_WIDTH, start + TILE_WIDTH + LABEL_INDENT),
             right.clamp(start, start + 2.0 * TILE_WIDTH),
@@ -70,8 +70,8 @@ pub fn render_layer(tiles: &[Tile], layer: Layer, picked: Option<u32>, edges: (f
         for tile in tiles.iter().filter(|tile| tile.labels == labels) {
             // Pass each tile only the cursor position and selection that affect it, so that other tiles skip rendering.
             <TileMark
-                key={format!("{labels}{}", tile.place)} items={Rc::clone(&tile.items)} picked={picked.filter(|id| has(tile, *id))}
-                here={here.clamp(tile.place as f64 * TILE_WIDTH - 1.0, (tile.place + 1) as f64 * TILE_WIDTH)}
+                key={format!("{labels}{}", tile.index)} items={Rc::clone(&tile.items)} picked={picked.filter(|id| has(tile, *id))}
+                here={here.clamp(tile.index as f64 * TILE_WIDTH - 1.0, (tile.index + 1) as f64 * TILE_WIDTH)}
                 edges={tile.edges(edges)}
             />
         }

@@ -8,7 +8,7 @@ use crate::drawing::stage::scene::{AnnotationCache, SceneInput, SceneLayout};
 use crate::drawing::stage::scope::{StageScope, values_only};
 use crate::drawing::stage::token::{Wording, tokens};
 use crate::i18n::Lang;
-use crate::page::state::route::Place;
+use crate::page::state::route::CourseScreen;
 use crate::page::state::tour::{Detour, StopKind, Tour};
 use crate::scenario::parse;
 use crate::session::{Session, View};
@@ -23,7 +23,7 @@ struct Still {
     is_paired: bool,
 }
 
-fn stills(place: Place, lesson: &Lesson) -> Vec<Still> {
+fn stills(screen: CourseScreen, lesson: &Lesson) -> Vec<Still> {
     let mut session = Session::new(parse(lesson.text).expect("a scenario"));
     let mut stills = Vec::new();
     let mut add = |session: &Session, scope| {
@@ -35,13 +35,13 @@ fn stills(place: Place, lesson: &Lesson) -> Vec<Still> {
     session.play_out();
     let Some(tour) = tour else {
         session.seek(session.exercise().and_then(|exercise| exercise.asked_at).expect("an exercise").1);
-        add(&session, place.scope());
+        add(&session, screen.scope());
         return stills;
     };
     for stop in tour.stops.iter().filter(|stop| stop.kind != StopKind::End) {
         session.seek(stop.rest);
-        let most = if matches!(stop.kind, StopKind::Ask(_)) { StageScope::WithoutQuorums } else { place.scope() };
-        add(&session, place.scope().min(most));
+        let most = if matches!(stop.kind, StopKind::Ask(_)) { StageScope::WithoutQuorums } else { screen.scope() };
+        add(&session, screen.scope().min(most));
     }
     for (question, asked) in tour.questions.iter().enumerate() {
         for (answer, mistake) in asked.answers.iter().enumerate().filter_map(|(at, it)| Some((at, it.mistake?))) {
@@ -49,7 +49,7 @@ fn stills(place: Place, lesson: &Lesson) -> Vec<Still> {
             for stop in tour.plan_detour(Detour { question, answer, mistake }, &pair).stops.iter() {
                 pair.play_to(stop.rest.tick);
                 pair.seek(stop.rest);
-                add(&pair, place.scope());
+                add(&pair, screen.scope());
             }
         }
     }
@@ -101,15 +101,17 @@ fn caption_defects(layout: &SceneLayout, view: &View) -> Vec<String> {
     defects.map(|client| format!("{} has no caption beside it", client.id)).collect()
 }
 
-fn lessons() -> impl Iterator<Item = (Place, &'static Lesson)> {
-    course::chapters().iter().flat_map(|chapter| chapter.lessons.iter().map(move |it| (Place::Lesson(chapter, it), it)))
+fn lessons() -> impl Iterator<Item = (CourseScreen, &'static Lesson)> {
+    course::chapters()
+        .iter()
+        .flat_map(|chapter| chapter.lessons.iter().map(move |it| (CourseScreen::Lesson(chapter, it), it)))
 }
 
 #[test]
 fn no_text_is_covered_or_leaves_the_stage_at_any_stop_of_any_lesson() {
     let (mut defects, mut messages, mut wordless) = (Vec::new(), 0, 0);
-    for (place, lesson) in lessons() {
-        for still in stills(place, lesson) {
+    for (screen, lesson) in lessons() {
+        for still in stills(screen, lesson) {
             let view = still.view();
             let least = still.least_size(&view);
             let taller = PHONE.1.into_iter().filter(|height| *height > least.1).map(|height| (PHONE.0, height));
@@ -134,8 +136,8 @@ fn no_text_is_covered_or_leaves_the_stage_at_any_stop_of_any_lesson() {
 
 /// Returns the texts of each node and message, at the least height of a lesson's stage and at its question or task.
 fn texts_at_question(id: &str) -> Vec<String> {
-    let (place, lesson) = lessons().find(|(_, lesson)| lesson.id == id).expect("a lesson");
-    let mut stills = stills(place, lesson);
+    let (screen, lesson) = lessons().find(|(_, lesson)| lesson.id == id).expect("a lesson");
+    let mut stills = stills(screen, lesson);
     let asked = stills[0].session.questions().first().map(|question| question.asked_at.1);
     let still = stills.swap_remove(stills.iter().position(|it| Some(it.session.moment()) >= asked).expect("a stop"));
     let view = still.view();

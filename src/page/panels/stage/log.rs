@@ -53,7 +53,7 @@ const MIN_COLUMN_WIDTH: f64 = 56.0;
 /// The log as a table with a column per slot and a row per server, scrolled to the last slots.
 #[component]
 pub fn LogStrip(props: &LogStripProps) -> Html {
-    let LogStripProps { view, rested, lang, .. } = props;
+    let LogStripProps { view, rested: debounced, lang, .. } = props;
     let root = use_node_ref();
     let size = use_size(&root);
     let colors = use_context::<ValueColors>().unwrap_or_default();
@@ -62,8 +62,8 @@ pub fn LogStrip(props: &LogStripProps) -> Html {
     let width = size.map_or(f64::INFINITY, |(width, _)| width);
     let in_sight = (width / MIN_COLUMN_WIDTH) as usize;
     // After a large jump, update only the visible columns.
-    let deferred = rested != view && !*scrolled;
-    let earlier = if deferred && log.slots.len() > in_sight { rested } else { view };
+    let deferred = debounced != view && !*scrolled;
+    let earlier = if deferred && log.slots.len() > in_sight { debounced } else { view };
     let words = log_words(view.protocol, *lang);
     let onscroll = {
         let scrolled = scrolled.setter();

@@ -71,7 +71,7 @@ pub struct StageProps {
     pub refusal: CommandValidator,
     #[prop_or_default]
     pub read_only: bool,
-    /// Whether a second run with the same script is shown next to this one.
+    /// Whether a second run with the same commands is shown next to this one.
     #[prop_or_default]
     pub paired: bool,
     pub scope: StageScope,

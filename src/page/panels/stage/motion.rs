@@ -102,12 +102,12 @@ impl StageAnimator {
     fn find_messages(&mut self, root: &Element, lanes: &Lanes, before: Option<StageAnimator>) {
         let drawn = root.query_selector(".messages").ok().flatten().map(|group| group.children());
         let mut before = before.into_iter().flat_map(|before| before.messages).peekable();
-        for (place, message) in self.view.messages.iter().enumerate() {
+        for (index, message) in self.view.messages.iter().enumerate() {
             let way = self.ring.lane_of(message, lanes);
             // Both lists are sorted by id.
             while before.next_if(|gone| gone.id < message.id).is_some() {}
             // Two quick seeks can remove a message and bring it back as another element.
-            let element = drawn.as_ref().and_then(|drawn| drawn.item(place as u32));
+            let element = drawn.as_ref().and_then(|drawn| drawn.item(index as u32));
             let kept = before.next_if(|kept| kept.id == message.id).filter(|kept| kept.element == element);
             let mut animated = kept.unwrap_or_else(|| AnimatedMessage::new(message.id, element, way));
             animated.way = way;
@@ -164,14 +164,14 @@ impl StageAnimator {
             0 => vec![now],
             _ => (0..=steps).map(|step| self.positions(tick + (until - tick) * step as f64 / steps as f64)).collect(),
         };
-        for place in 0..self.messages.len() {
-            let message = &self.view.messages[place];
-            if self.files.follows(place) || self.resting.is_shifted(place) {
-                let points: Vec<Point> = moments.iter().map(|places| places[place]).collect();
+        for index in 0..self.messages.len() {
+            let message = &self.view.messages[index];
+            if self.files.follows(index) || self.resting.is_shifted(index) {
+                let points: Vec<Point> = moments.iter().map(|places| places[index]).collect();
                 let track = Track { from: tick, to: until, points: &points, jump: JUMP_DISTANCE };
-                self.messages[place].animate(&track, flow, None);
+                self.messages[index].animate(&track, flow, None);
             } else {
-                self.messages[place].animate_to_receiver(message, tick, flow);
+                self.messages[index].animate_to_receiver(message, tick, flow);
             }
         }
     }

@@ -65,8 +65,8 @@ pub fn ZooKeeperPanel(props: &LogPanelProps) -> Html {
                 { match shown {
                     ZooKeeperTab::Trees => html! { <Trees view={view.clone()} lang={*lang} read_only={props.read_only} /> },
                     ZooKeeperTab::Console => console(),
-                    ZooKeeperTab::Seen => html! { <RequestChart view={props.rested.clone()} history={props.history.clone()} lang={*lang} /> },
-                    ZooKeeperTab::History => html! { <LogStrip view={view.clone()} rested={props.rested.clone()} lang={*lang} different={props.different} /> },
+                    ZooKeeperTab::Seen => html! { <RequestChart view={props.debounced.clone()} history={props.history.clone()} lang={*lang} /> },
+                    ZooKeeperTab::History => html! { <LogStrip view={view.clone()} rested={props.debounced.clone()} lang={*lang} different={props.different} /> },
                     ZooKeeperTab::Release => release::release(*lang),
                 } }
             </section>

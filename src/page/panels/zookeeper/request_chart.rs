@@ -40,7 +40,7 @@ pub struct RequestChartProps {
 
 /// A request with its position in the chart.
 struct Bar<'a> {
-    place: usize,
+    index: usize,
     asked: &'a ClientOperation,
     x: f64,
     width: f64,
@@ -100,13 +100,13 @@ fn bars<'a>(all: &'a [ClientOperation], view: &View, width: f64) -> (Vec<Bar<'a>
     let (mut bars, mut names, mut y) = (Vec::new(), Vec::new(), 4.0);
     for client in view.nodes.iter().map(|node| node.id).filter(|id| id.is_client()) {
         let mut free: Vec<f64> = Vec::new();
-        for (place, asked) in all.iter().enumerate().filter(|(_, asked)| asked.client == client) {
+        for (index, asked) in all.iter().enumerate().filter(|(_, asked)| asked.client == client) {
             let from = x(asked.from.tick);
             let to = x(asked.to.map_or(now, |to| to.tick)).max(from + MIN_BAR_WIDTH);
             let lane = free.iter().position(|end| *end <= from).unwrap_or(free.len());
             free.resize(free.len().max(lane + 1), 0.0);
             free[lane] = to;
-            bars.push(Bar { place, asked, x: from, width: to - from, y: y + lane as f64 * LANE_HEIGHT });
+            bars.push(Bar { index, asked, x: from, width: to - from, y: y + lane as f64 * LANE_HEIGHT });
         }
         if !free.is_empty() {
             names.push((client, y));
@@ -134,7 +134,7 @@ fn axis_offsets(all: &[ClientOperation], now: u64) -> Vec<(u64, f64)> {
 }
 
 fn render_bar(bar: &Bar<'_>, is_explained: bool, picked: &UseStateHandle<Option<(NodeId, u32)>>, lang: Lang) -> Html {
-    let Bar { place, asked, x, width, y } = bar;
+    let Bar { index, asked, x, width, y } = bar;
     let class = match asked.end {
         OperationOutcome::Waits => "is-waiting",
         OperationOutcome::Lost => "is-lost",
@@ -161,7 +161,7 @@ fn render_bar(bar: &Bar<'_>, is_explained: bool, picked: &UseStateHandle<Option<
     let spoken = format!("{shown} {}", sentence(asked, lang));
     html! {
         // A nested SVG clips the label to the bar.
-        <svg key={*place} class={classes!("seen-bar", class, client_class(asked.client), is_explained.then_some("is-told"))} x={px(*x)} y={px(*y)} width={px(*width)} height={px(BAR_HEIGHT)}
+        <svg key={*index} class={classes!("seen-bar", class, client_class(asked.client), is_explained.then_some("is-told"))} x={px(*x)} y={px(*y)} width={px(*width)} height={px(BAR_HEIGHT)}
             role="button" tabindex="0" aria-label={spoken.trim_start().to_owned()} onclick={move |_| pick.emit(())} {onkeydown}>
             <rect x="0.75" y="0.75" width={px(width - 1.5)} height={px(BAR_HEIGHT - 1.5)} rx="4" />
             <text x="5" y="13">{ shown }</text>

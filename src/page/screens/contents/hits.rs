@@ -7,19 +7,19 @@ use crate::i18n::Lang;
 use crate::i18n::course::{ContentsWords, CourseWords};
 use crate::i18n::naming::protocol_title;
 use crate::page::effects::RunController;
-use crate::page::state::route::Place;
+use crate::page::state::route::CourseScreen;
 use crate::page::widgets::icons::{Icon, icon};
 use crate::scenario::parse;
 use yew::{Html, html};
 
-pub(super) fn results(playground: &RunController, results: &Results, lang: Lang) -> Html {
+pub(super) fn results(controller: &RunController, results: &Results, lang: Lang) -> Html {
     let (words, glossary) = (ContentsWords::of(lang), CourseWords::of(lang).glossary);
     if results.hits.is_empty() {
         return html! {
             <section class="contents-card no-hits">
                 <h2>{words.nothing}</h2>
                 <p class="dim">{words.nothing_about}</p>
-                <a class="button" href={Place::Glossary.href()}>{glossary}</a>
+                <a class="button" href={CourseScreen::Glossary.href()}>{glossary}</a>
             </section>
         };
     }
@@ -27,33 +27,33 @@ pub(super) fn results(playground: &RunController, results: &Results, lang: Lang)
     let section = |(group, sign, heading): (Group, Icon, &'static str)| {
         let mut hits = results.hits.iter().enumerate().filter(|(_, hit)| hit.0 == group).peekable();
         hits.peek()?;
-        let rows = hits.map(|(index, (_, entry))| row(playground, entry, Some(index), &marked, lang));
+        let rows = hits.map(|(index, (_, entry))| row(controller, entry, Some(index), &marked, lang));
         Some(html! { <section class="hits"><h2>{icon(sign)}{heading}</h2><ul>{for rows}</ul></section> })
     };
     let groups = [
         (Group::Best, Icon::Question, words.best),
         (Group::Lessons, Icon::Students, words.lessons),
         (Group::Glossary, Icon::List, glossary),
-        (Group::Scenarios, Icon::Script, words.scenarios),
+        (Group::Scenarios, Icon::Document, words.scenarios),
     ];
     html! {
         <>
             if let (Group::Definition, entry) = results.hits[0] {
-                {definition(playground, entry, lang)}
+                {definition(controller, entry, lang)}
             }
             <div class="contents-card">{for groups.into_iter().filter_map(section)}</div>
         </>
     }
 }
 
-pub(super) fn glossary(playground: &RunController, terms: &[Entry], lang: Lang) -> Html {
-    let rows = terms.iter().map(|term| row(playground, term, None, &|text| text.to_owned().into(), lang));
+pub(super) fn glossary(controller: &RunController, terms: &[Entry], lang: Lang) -> Html {
+    let rows = terms.iter().map(|term| row(controller, term, None, &|text| text.to_owned().into(), lang));
     html! { <ul class="contents-card glossary">{for rows}</ul> }
 }
 
-fn definition(playground: &RunController, entry: &Entry, lang: Lang) -> Html {
-    let chapter = match Place::from_id(entry.target.id()) {
-        Some(Place::Lesson(chapter, _)) => chapter.number,
+fn definition(controller: &RunController, entry: &Entry, lang: Lang) -> Html {
+    let chapter = match CourseScreen::from_id(entry.target.id()) {
+        Some(CourseScreen::Lesson(chapter, _)) => chapter.number,
         _ => 1,
     };
     let content = html! {
@@ -66,18 +66,18 @@ fn definition(playground: &RunController, entry: &Entry, lang: Lang) -> Html {
             </span>
         </>
     };
-    html! { <div class="contents-card definition">{link(playground, entry.target, Some(0), content, lang)}</div> }
+    html! { <div class="contents-card definition">{link(controller, entry.target, Some(0), content, lang)}</div> }
 }
 
 fn row(
-    playground: &RunController,
+    controller: &RunController,
     entry: &Entry,
     index: Option<usize>,
     text: &dyn Fn(&str) -> Html,
     lang: Lang,
 ) -> Html {
     let content = html! { <span class="hit-text">{title(entry, text, lang)}<span class="dim">{text(entry.answer(lang))}</span></span> };
-    html! { <li>{link(playground, entry.target, index, content, lang)}</li> }
+    html! { <li>{link(controller, entry.target, index, content, lang)}</li> }
 }
 
 fn title(entry: &Entry, text: &dyn Fn(&str) -> Html, lang: Lang) -> Html {
@@ -92,21 +92,21 @@ fn title(entry: &Entry, text: &dyn Fn(&str) -> Html, lang: Lang) -> Html {
 }
 
 /// A scenario has no address before its protocol has loaded, so a button opens it.
-fn link(playground: &RunController, target: Target, index: Option<usize>, content: Html, lang: Lang) -> Html {
+fn link(controller: &RunController, target: Target, index: Option<usize>, content: Html, lang: Lang) -> Html {
     let (words, id) = (ContentsWords::of(lang), index.map(hit_id));
-    let way = |place: String, verb: &'static str, sign| {
-        html! { <span class="hit-way"><small class="dim">{place}</small>{" "}<b>{verb}{icon(sign)}</b></span> }
+    let way = |source: String, verb: &'static str, sign| {
+        html! { <span class="hit-way"><small class="dim">{source}</small>{" "}<b>{verb}{icon(sign)}</b></span> }
     };
     match target {
         Target::Lesson(lesson) => {
-            let place = Place::from_id(lesson.id).unwrap_or(Place::Contents);
-            let way = way(place.label(lang).unwrap_or_default(), words.start, Icon::Arrow);
-            html! { <a class="search-hit" {id} href={place.href()}>{content}{way}</a> }
+            let screen = CourseScreen::from_id(lesson.id).unwrap_or(CourseScreen::Contents);
+            let way = way(screen.label(lang).unwrap_or_default(), words.start, Icon::Arrow);
+            html! { <a class="search-hit" {id} href={screen.href()}>{content}{way}</a> }
         }
         Target::Scenario(entry) => {
-            let onclick = playground.callback(move |playground| {
+            let onclick = controller.callback(move |controller| {
                 if let Ok(scenario) = parse(entry.text) {
-                    playground.open_example(scenario);
+                    controller.open_example(scenario);
                 }
             });
             let way = way(protocol_title(lang, entry.protocol).to_owned(), words.watch, Icon::Play);

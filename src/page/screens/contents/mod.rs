@@ -12,7 +12,7 @@ use crate::i18n::course::{ContentsWords, WelcomeWords};
 use crate::i18n::fill::fill;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
-use crate::page::state::route::Place;
+use crate::page::state::route::CourseScreen;
 use crate::page::state::storage::progress::Progress;
 use crate::page::state::{PageState, RouteAction};
 use crate::page::widgets::icons::{Icon, icon};
@@ -22,15 +22,15 @@ use yew::{Callback, Html, InputEvent, MouseEvent, Properties, component, html, u
 
 const FIELD_ID: &str = "search-field";
 
-pub fn screen(playground: &RunController, page: &PageState, place: Place) -> Html {
+pub fn contents(controller: &RunController, page: &PageState, screen: CourseScreen) -> Html {
     let ((visit, fragment), lang) = (page.opened.clone(), page.lang);
-    html! { {for [html! { <Contents key={visit} playground={playground.clone()} {place} {fragment} {lang} /> }]} }
+    html! { {for [html! { <Contents key={visit} controller={controller.clone()} {screen} {fragment} {lang} /> }]} }
 }
 
 #[derive(Properties, PartialEq)]
 struct ContentsProps {
-    playground: RunController,
-    place: Place,
+    controller: RunController,
+    screen: CourseScreen,
     /// The address at which the screen opened.
     fragment: Rc<str>,
     lang: Lang,
@@ -38,11 +38,11 @@ struct ContentsProps {
 
 #[component]
 fn Contents(props: &ContentsProps) -> Html {
-    let ContentsProps { ref playground, place, ref fragment, lang } = *props;
+    let ContentsProps { ref controller, screen, ref fragment, lang } = *props;
     let query = use_state(|| query_of(fragment));
-    let (setter, controller) = (query.setter(), playground.clone());
+    let (setter, dispatcher) = (query.setter(), controller.clone());
     let on_query = Callback::from(move |query: String| {
-        controller.dispatch(RouteAction::FragmentChanged(fragment_of(place, &query)));
+        dispatcher.dispatch(RouteAction::FragmentChanged(fragment_of(screen, &query)));
         setter.set(query);
     });
     let is_searching = !query.trim().is_empty();
@@ -54,13 +54,13 @@ fn Contents(props: &ContentsProps) -> Html {
         let listener = keys::listen(on_clear);
         move || drop(listener)
     });
-    let (progress, results) = (playground.progress(), is_searching.then(|| search(&query)));
+    let (progress, results) = (controller.progress(), is_searching.then(|| search(&query)));
     html! {
         <main class="contents">
             <div class="contents-top">
                 <div>
-                    <h1 id="page-title" tabindex="-1">{place.title(lang)}</h1>
-                    <p class="dim">{lead(place, &progress, lang)}</p>
+                    <h1 id="page-title" tabindex="-1">{screen.title(lang)}</h1>
+                    <p class="dim">{lead(screen, &progress, lang)}</p>
                 </div>
                 {field(&query, results.as_ref(), &on_query, lang)}
             </div>
@@ -68,9 +68,9 @@ fn Contents(props: &ContentsProps) -> Html {
                 <p class="dim">{fill(ContentsWords::of(lang).too_long, &[("count", &MAX_QUERY_CHARS)])}</p>
             }
             if let Some(results) = &results {
-                {hits::results(playground, results, lang)}
-            } else if place == Place::Glossary {
-                {hits::glossary(playground, &glossary(), lang)}
+                {hits::results(controller, results, lang)}
+            } else if screen == CourseScreen::Glossary {
+                {hits::glossary(controller, &glossary(), lang)}
             } else {
                 {outline::outline(&progress, lang)}
             }
@@ -78,13 +78,13 @@ fn Contents(props: &ContentsProps) -> Html {
     }
 }
 
-fn lead(place: Place, progress: &Progress, lang: Lang) -> Html {
+fn lead(screen: CourseScreen, progress: &Progress, lang: Lang) -> Html {
     let words = ContentsWords::of(lang);
-    if place == Place::Glossary {
+    if screen == CourseScreen::Glossary {
         return words.glossary_about.into();
     }
-    let done = chapters().iter().flat_map(Place::lessons).filter(|place| progress.is_done(*place)).count();
-    let resume = Some(progress.resume()).filter(|next| *next != place && *progress != Progress::default());
+    let done = chapters().iter().flat_map(CourseScreen::lessons).filter(|screen| progress.is_done(*screen)).count();
+    let resume = Some(progress.resume()).filter(|next| *next != screen && *progress != Progress::default());
     html! {
         <>
             {fill(words.finished, &[("done", &done), ("count", &lessons().count())])}
@@ -126,9 +126,9 @@ fn query_of(fragment: &str) -> String {
 }
 
 /// The address holds the query, so that Back, a reload and a shared link return to it.
-fn fragment_of(place: Place, query: &str) -> String {
+fn fragment_of(screen: CourseScreen, query: &str) -> String {
     match query.chars().take(MAX_QUERY_CHARS).collect::<String>().as_str() {
-        "" => place.href().split_off(1),
+        "" => screen.href().split_off(1),
         query => {
             let fragment = [SEARCH_ADDRESS, &String::from(js_sys::encode_uri_component(query))].concat();
             // A final slash keeps the user's own full stop from being taken for an ending.

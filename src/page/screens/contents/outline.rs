@@ -5,8 +5,8 @@ use crate::course::{Chapter, chapters, level_chapters};
 use crate::i18n::Lang;
 use crate::i18n::course::{ContentsWords, CourseWords};
 use crate::i18n::fill::fill;
-use crate::page::screens::course::{DATA_VIEWER, place_list};
-use crate::page::state::route::{Link, Place, ShortPath};
+use crate::page::screens::course::{DATA_VIEWER, screen_list};
+use crate::page::state::route::{CourseScreen, Link, ShortPath};
 use crate::page::state::storage::progress::Progress;
 use crate::page::widgets::icons::{Icon, icon};
 use yew::{Html, classes, html};
@@ -18,7 +18,7 @@ pub(super) fn outline(progress: &Progress, lang: Lang) -> Html {
         (words.second_path, words.second_path_about),
         (words.third_path, words.third_path_about),
     ];
-    let quiz = Place::quiz().find(|place| !progress.is_done(*place)).unwrap_or(Place::QuizResult);
+    let quiz = CourseScreen::quiz().find(|screen| !progress.is_done(*screen)).unwrap_or(CourseScreen::QuizResult);
     html! {
         <>
             <nav class="short-paths" aria-label={words.paths}>
@@ -27,16 +27,16 @@ pub(super) fn outline(progress: &Progress, lang: Lang) -> Html {
             <div class="contents-card">
                 for chapter in chapters() {
                     {section(chapter.number, chapter.title.get(lang), chapter_links(chapter, progress, lang),
-                        place_list(Place::lessons(chapter), progress, lang), lang)}
+                        screen_list(CourseScreen::lessons(chapter), progress, lang), lang)}
                 }
                 for chapter in level_chapters() {
                     {section(chapter.number, chapter.title.get(lang), chapter.summary.get(lang).into(),
-                        place_list(chapter.levels.iter().map(Place::Level), progress, lang), lang)}
+                        screen_list(chapter.levels.iter().map(CourseScreen::Level), progress, lang), lang)}
                 }
             </div>
             <p class="contents-links">
-                <a href={quiz.href()} title={fill(words.quiz_about, &[("count", &Place::quiz().count())])}>{course.quiz}</a>
-                <a href={Place::Glossary.href()}>{course.glossary}</a>
+                <a href={quiz.href()} title={fill(words.quiz_about, &[("count", &CourseScreen::quiz().count())])}>{course.quiz}</a>
+                <a href={CourseScreen::Glossary.href()}>{course.glossary}</a>
                 <a href={DATA_VIEWER}>{course.data_viewer}</a>
                 <span class="dim">{words.stays_here}</span>
             </p>
@@ -46,7 +46,7 @@ pub(super) fn outline(progress: &Progress, lang: Lang) -> Html {
 
 fn path_card(path: ShortPath, (title, about): (&'static str, &'static str), progress: &Progress, lang: Lang) -> Html {
     let (words, links) = (ContentsWords::of(lang), path.links().collect::<Vec<_>>());
-    let is_done = |link: &&Link| progress.is_done(link.place);
+    let is_done = |link: &&Link| progress.is_done(link.screen);
     let (done, next) = (links.iter().filter(is_done).count(), links.iter().find(|link| !is_done(link)));
     let (label, status) = match next {
         _ if done == 0 => (words.start, words.path_length),
@@ -69,7 +69,7 @@ fn path_card(path: ShortPath, (title, about): (&'static str, &'static str), prog
     }
 }
 
-fn section(number: u8, title: &'static str, about: Html, places: Html, lang: Lang) -> Html {
+fn section(number: u8, title: &'static str, about: Html, screens: Html, lang: Lang) -> Html {
     html! {
         <section class="chapter">
             {picture(&number.to_string())}
@@ -77,21 +77,21 @@ fn section(number: u8, title: &'static str, about: Html, places: Html, lang: Lan
                 <h2><small>{fill(CourseWords::of(lang).chapter, &[("number", &number)])}</small>{" "}{title}</h2>
                 <p class="chapter-links dim">{about}</p>
             </div>
-            {places}
+            {screens}
         </section>
     }
 }
 
 fn chapter_links(chapter: &'static Chapter, progress: &Progress, lang: Lang) -> Html {
     let (words, course) = (ContentsWords::of(lang), CourseWords::of(lang));
-    let solved = Place::exercises(chapter).filter(|place| progress.is_done(*place)).count();
+    let solved = CourseScreen::exercises(chapter).filter(|screen| progress.is_done(*screen)).count();
     html! {
         <>
-            <a href={Place::Summary(chapter).href()}>{course.summary}</a>
+            <a href={CourseScreen::Summary(chapter).href()}>{course.summary}</a>
             if solved > 0 {
                 <span>{fill(words.solved_count, &[("done", &solved), ("count", &chapter.exercises().len())])}</span>
             }
-            if let Some(placement) = Place::placement(chapter) {
+            if let Some(placement) = CourseScreen::placement(chapter) {
                 if progress.is_right(placement) {
                     <span class="ok">{icon(Icon::Check)}{words.known_tag}</span>
                 } else {

@@ -1,4 +1,4 @@
-//! The header of the course: the current place, the language, and the ways out.
+//! The header of the course: the current screen, the language, and the ways out.
 
 use super::reading::subtitle;
 use crate::course::Panel;
@@ -8,51 +8,51 @@ use crate::i18n::shell::{ShellLabels, bilingual};
 use crate::page::effects::RunController;
 use crate::page::screens::header::{HeaderProps, undo_buttons};
 use crate::page::screens::lecture::lecture_button;
-use crate::page::state::route::{Link, Place, Screen};
+use crate::page::state::route::{CourseScreen, Link, Screen};
 use crate::page::state::{PageAction, PageState, RouteAction};
 use crate::page::widgets::icons::{Icon, icon};
 use yew::{Html, classes, html};
 
-pub fn bar(props: &HeaderProps, page: &PageState, place: Place) -> Html {
+pub fn bar(props: &HeaderProps, page: &PageState, screen: CourseScreen) -> Html {
     let (lang, words, is_why_open) = (props.lang, CourseWords::of(props.lang), page.is_why_open);
-    if place == Place::Contents {
-        return site_bar(&props.playground, page.screen, lang);
+    if screen == CourseScreen::Contents {
+        return site_bar(&props.controller, page.screen, lang);
     }
-    let is_narrated = Screen::Course(place).narrated().is_some();
+    let is_narrated = Screen::Course(screen).narrated().is_some();
     html! {
         <header class="header course-bar">
-            <a class="button to-contents" href={Place::Contents.href()} aria-label={words.contents}>
+            <a class="button to-contents" href={CourseScreen::Contents.href()} aria-label={words.contents}>
                 {icon(Icon::List)}<span>{words.contents}</span>
             </a>
-            if place.text().is_some() {
+            if screen.text().is_some() {
                 <h1>
-                    <small>{place.label(lang)}</small>{" "}
-                    <span class="ellipsis">{bilingual(lang, &props.shown.facts.title).unwrap_or_default()}{subtitle(place, lang)}</span>
+                    <small>{screen.label(lang)}</small>{" "}
+                    <span class="ellipsis">{bilingual(lang, &props.shown.facts.title).unwrap_or_default()}{subtitle(screen, lang)}</span>
                 </h1>
             } else {
                 <b class="ellipsis">{ShellLabels::of(lang).name}</b>
             }
-            if place.text().is_some() && !is_narrated {
+            if screen.text().is_some() && !is_narrated {
                 {undo_buttons(props)}
-                <a class="button quiet skip-exercise" href={Link::after(place, &page.opened.1).href()}>
-                    {if matches!(place, Place::Puzzle(_)) { WelcomeWords::of(lang).course } else { words.skip_exercise }}
+                <a class="button quiet skip-exercise" href={Link::after(screen, &page.opened.1).href()}>
+                    {if matches!(screen, CourseScreen::Puzzle(_)) { WelcomeWords::of(lang).course } else { words.skip_exercise }}
                 </a>
             }
-            if is_narrated && matches!(place, Place::Lesson(..)) && place.shows(Panel::Why) {
+            if is_narrated && matches!(screen, CourseScreen::Lesson(..)) && screen.shows(Panel::Why) {
                 <button type="button" class={classes!("button", "toggle-why", is_why_open.then_some("is-on"))} aria-pressed={is_why_open.to_string()}
-                    onclick={props.playground.callback(|playground| playground.dispatch(PageAction::ToggleWhy))}>{words.explain_steps}</button>
+                    onclick={props.controller.callback(|controller| controller.dispatch(PageAction::ToggleWhy))}>{words.explain_steps}</button>
             }
-            if place.text().is_some() && !matches!(place, Place::Level(_)) {
-                {lecture_button(&props.playground, lang)}
+            if screen.text().is_some() && !matches!(screen, CourseScreen::Level(_)) {
+                {lecture_button(&props.controller, lang)}
             }
-            {language_button(&props.playground, lang)}
-            {play_button(&props.playground, lang)}
+            {language_button(&props.controller, lang)}
+            {play_button(&props.controller, lang)}
         </header>
     }
 }
 
-/// Renders the header of the contents and of the planner.
-pub fn site_bar(playground: &RunController, screen: Screen, lang: Lang) -> Html {
+/// Renders the header of the contents and of *Plan a cluster*.
+pub fn site_bar(controller: &RunController, screen: Screen, lang: Lang) -> Html {
     let (words, is_plan) = (WelcomeWords::of(lang), screen == Screen::Plan);
     html! {
         <header class="header course-bar site-bar">
@@ -61,23 +61,23 @@ pub fn site_bar(playground: &RunController, screen: Screen, lang: Lang) -> Html 
                 <circle cx="21" cy="21" r="3.4" />
             </svg>
             <b class="ellipsis">{ShellLabels::of(lang).name}</b>
-            <a class="button quiet" href={Place::Contents.href()} aria-current={(!is_plan).then_some("page")}>{words.course}</a>
-            // On the planner, the link would discard the plan.
+            <a class="button quiet" href={CourseScreen::Contents.href()} aria-current={(!is_plan).then_some("page")}>{words.course}</a>
+            // In *Plan a cluster*, the link would discard the plan.
             <a class="button quiet" href={(!is_plan).then_some("#plan")} aria-current={is_plan.then_some("page")}>{words.plan}</a>
-            {play_button(playground, lang)}
-            {language_button(playground, lang)}
+            {play_button(controller, lang)}
+            {language_button(controller, lang)}
         </header>
     }
 }
 
-fn play_button(playground: &RunController, lang: Lang) -> Html {
-    let onclick = playground.callback(|playground| playground.dispatch(RouteAction::JustPlay));
+fn play_button(controller: &RunController, lang: Lang) -> Html {
+    let onclick = controller.callback(|controller| controller.dispatch(RouteAction::JustPlay));
     html! { <button type="button" class="button quiet leave-course" {onclick}>{WelcomeWords::of(lang).play}</button> }
 }
 
 /// Renders a button that switches to the other language.
-fn language_button(playground: &RunController, lang: Lang) -> Html {
+fn language_button(controller: &RunController, lang: Lang) -> Html {
     let other = lang.pick(Lang::Zh, Lang::En);
-    let onclick = playground.callback(move |playground| playground.dispatch(PageAction::Lang(other)));
+    let onclick = controller.callback(move |controller| controller.dispatch(PageAction::Lang(other)));
     html! { <button type="button" class="button quiet" lang={other.tag()} {onclick}>{ShellLabels::of(other).language_name}</button> }
 }

@@ -1,6 +1,6 @@
 //! The chapter summaries and the quiz result. Both show the learner's first answers beside the right ones.
 
-use super::{DATA_VIEWER, go, place_list};
+use super::{DATA_VIEWER, go, screen_list};
 use crate::course::{Algorithm, Chapter, chapters, level_chapters};
 use crate::i18n::Lang;
 use crate::i18n::course::{CourseWords, QuestionWords, WelcomeWords};
@@ -11,7 +11,7 @@ use crate::i18n::shell::words;
 use crate::page::effects::RunController;
 use crate::page::panels::protocol_table::protocol_table;
 use crate::page::state::RouteAction;
-use crate::page::state::route::Place;
+use crate::page::state::route::CourseScreen;
 use crate::page::state::storage::progress::{FirstAnswer, Progress};
 use crate::page::state::tour::answer_key;
 use crate::page::widgets::glossary::without_terms;
@@ -21,9 +21,9 @@ use crate::session::Session;
 use yew::{Html, html};
 
 pub fn summary(chapter: &'static Chapter, progress: &Progress, lang: Lang) -> Html {
-    let (labels, next) = (CourseWords::of(lang), Place::Summary(chapter).next());
+    let (labels, next) = (CourseWords::of(lang), CourseScreen::Summary(chapter).next());
     let next_label = match next {
-        Place::Lesson(chapter, _) => fill(GuideWords::of(lang).next, &[("title", &chapter.title.get(lang))]),
+        CourseScreen::Lesson(chapter, _) => fill(GuideWords::of(lang).next, &[("title", &chapter.title.get(lang))]),
         _ => fill(labels.up_next, &[("title", &labels.quiz)]),
     };
     html! {
@@ -31,7 +31,7 @@ pub fn summary(chapter: &'static Chapter, progress: &Progress, lang: Lang) -> Ht
             <p class="reading-lead">{chapter.summary.get(lang)}</p>
             {algorithm(chapter.algorithm(), lang)}
             <h2>{labels.takeaways}</h2>
-            <ul class="course-cards">{for Place::lessons(chapter).map(|place| card(place, progress, lang))}</ul>
+            <ul class="course-cards">{for CourseScreen::lessons(chapter).map(|screen| card(screen, progress, lang))}</ul>
             if chapter.compares_protocols() {
                 <h2>{ProfileWords::of(lang).title}</h2>
                 {protocol_table(lang, &taught_protocols(chapter))}
@@ -42,12 +42,12 @@ pub fn summary(chapter: &'static Chapter, progress: &Progress, lang: Lang) -> Ht
                 if chapter.number == 1 {
                     <p class="dim">{labels.exercise_terms}</p>
                 }
-                <div class="course-card">{place_list(Place::exercises(chapter), progress, lang)}</div>
+                <div class="course-card">{screen_list(CourseScreen::exercises(chapter), progress, lang)}</div>
             }
             <p class="button-pair summary-links">
-                <a class="button" href={Place::Glossary.href()}>{labels.glossary}</a>
+                <a class="button" href={CourseScreen::Glossary.href()}>{labels.glossary}</a>
                 if let Some(lab) = level_chapters().iter().find(|it| it.builds_on == chapter.number) {
-                    <a class="button" href={Place::Level(&lab.levels[0]).href()}>{lab.title.get(lang)}</a>
+                    <a class="button" href={CourseScreen::Level(&lab.levels[0]).href()}>{lab.title.get(lang)}</a>
                 }
                 if chapter.offers_data_viewer() {
                     <a class="button" href={DATA_VIEWER}>{labels.data_viewer}</a>
@@ -57,7 +57,7 @@ pub fn summary(chapter: &'static Chapter, progress: &Progress, lang: Lang) -> Ht
                 }
             </p>
             <div class="reading-row summary-actions">
-                if let Some(exercise) = Place::exercises(chapter).find(|place| !progress.is_done(*place)) {
+                if let Some(exercise) = CourseScreen::exercises(chapter).find(|screen| !progress.is_done(*screen)) {
                     <a class="button next-chapter" href={next.href()}>{next_label}</a>
                     <a class="button primary" href={exercise.href()}>{labels.start_exercises}{icon(Icon::Play)}</a>
                 } else {
@@ -79,12 +79,13 @@ fn algorithm(algorithm: Algorithm, lang: Lang) -> Html {
 
 /// Returns the protocol of every lesson up to the end of `last`.
 fn taught_protocols(last: &Chapter) -> Vec<ProtocolName> {
-    let lessons = chapters().iter().filter(|chapter| chapter.number <= last.number).flat_map(Place::lessons);
-    lessons.filter_map(Place::scenario).map(|scenario| scenario.settings.protocol).collect()
+    let lessons = chapters().iter().filter(|chapter| chapter.number <= last.number).flat_map(CourseScreen::lessons);
+    lessons.filter_map(CourseScreen::scenario).map(|scenario| scenario.settings.protocol).collect()
 }
 
-pub fn quiz_result(playground: &RunController, progress: &Progress, lang: Lang) -> Html {
-    let (right, count) = (Place::quiz().filter(|place| progress.is_right(*place)).count(), Place::quiz().count());
+pub fn quiz_result(controller: &RunController, progress: &Progress, lang: Lang) -> Html {
+    let (right, count) =
+        (CourseScreen::quiz().filter(|screen| progress.is_right(*screen)).count(), CourseScreen::quiz().count());
     html! {
         <>
             <div class="reading-row">
@@ -92,44 +93,44 @@ pub fn quiz_result(playground: &RunController, progress: &Progress, lang: Lang) 
                     {fill(QuestionWords::of(lang).score, &[("right", &right), ("count", &count)])}
                     <progress max={count.to_string()} value={right.to_string()} />
                 </label>
-                <button type="button" class="button" onclick={playground.callback(retake_quiz)}>{CourseWords::of(lang).retake}</button>
+                <button type="button" class="button" onclick={controller.callback(retake_quiz)}>{CourseWords::of(lang).retake}</button>
             </div>
-            <ul class="course-cards">{for Place::quiz().map(|place| card(place, progress, lang))}</ul>
+            <ul class="course-cards">{for CourseScreen::quiz().map(|screen| card(screen, progress, lang))}</ul>
             <p class="button-pair summary-links">
-                <a class="button" href={Place::Contents.href()}>{CourseWords::of(lang).contents}</a>
+                <a class="button" href={CourseScreen::Contents.href()}>{CourseWords::of(lang).contents}</a>
                 <a class="button" href={DATA_VIEWER}>{CourseWords::of(lang).data_viewer}</a>
             </p>
         </>
     }
 }
 
-fn retake_quiz(playground: &RunController) {
-    playground.dispatch(RouteAction::ResetQuiz);
-    go(Place::quiz().next().unwrap_or(Place::Contents));
+fn retake_quiz(controller: &RunController) {
+    controller.dispatch(RouteAction::ResetQuiz);
+    go(CourseScreen::quiz().next().unwrap_or(CourseScreen::Contents));
 }
 
-fn card(place: Place, progress: &Progress, lang: Lang) -> Html {
+fn card(screen: CourseScreen, progress: &Progress, lang: Lang) -> Html {
     let labels = CourseWords::of(lang);
     html! {
         <li class="course-card review">
-            <a href={place.href()}>{place.label(lang)}{" · "}{place.title(lang)}</a>
-            if let Place::Lesson(_, lesson) = place {
+            <a href={screen.href()}>{screen.label(lang)}{" · "}{screen.title(lang)}</a>
+            if let CourseScreen::Lesson(_, lesson) = screen {
                 <p class="review-takeaway">{without_terms(lesson.takeaway.get(lang))}</p>
             }
-            if let Some(first) = progress.first_answer(place) {
-                {marked_answer(place, first, lang)}
-                if let (Place::Quiz(chapter, _), false) = (place, first.is_right) {
-                    <a href={Place::Summary(chapter).href()}>{fill(labels.review, &[("number", &chapter.number)])}</a>
+            if let Some(first) = progress.first_answer(screen) {
+                {marked_answer(screen, first, lang)}
+                if let (CourseScreen::Quiz(chapter, _), false) = (screen, first.is_right) {
+                    <a href={CourseScreen::Summary(chapter).href()}>{fill(labels.review, &[("number", &chapter.number)])}</a>
                 }
-            } else if !matches!(place, Place::Lesson(_, lesson) if lesson.is_exercise()) {
+            } else if !matches!(screen, CourseScreen::Lesson(_, lesson) if lesson.is_exercise()) {
                 <p class="dim">{labels.unanswered}</p>
             }
         </li>
     }
 }
 
-fn marked_answer(place: Place, first: FirstAnswer, lang: Lang) -> Option<Html> {
-    let question = Session::new(place.scenario()?).questions().into_iter().next()?;
+fn marked_answer(screen: CourseScreen, first: FirstAnswer, lang: Lang) -> Option<Html> {
+    let question = Session::new(screen.scenario()?).questions().into_iter().next()?;
     let labels = QuestionWords::of(lang);
     let text = |answer: usize| words(lang, &question.answers[answer].words).to_owned();
     // The answer is missing if the lesson has been reworded since.

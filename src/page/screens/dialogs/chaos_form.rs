@@ -29,9 +29,9 @@ pub struct ChaosForm {
 
 impl ChaosForm {
     /// Starts with the scenario's wipe limit and a random seed.
-    pub fn new(playground: &RunController) -> Self {
-        let wipes = playground.allowance().wipes.to_string();
-        let of_log = playground.keeps_log();
+    pub fn new(controller: &RunController) -> Self {
+        let wipes = controller.allowance().wipes.to_string();
+        let of_log = controller.keeps_log();
         Self { runs: RUN_LIMITS[1], seed: platform::random_seed().to_string(), wipes, guess: None, of_log }
     }
 
@@ -42,9 +42,9 @@ impl ChaosForm {
     }
 }
 
-pub fn chaos_form(playground: &RunController, lang: Lang, form: &UseStateHandle<ChaosForm>) -> Html {
+pub fn chaos_form(controller: &RunController, lang: Lang, form: &UseStateHandle<ChaosForm>) -> Html {
     let (words, common) = (ChaosWords::of(lang), CheckerWords::of(lang));
-    let config = playground.chaos_config();
+    let config = controller.chaos_config();
     let within = match (form.of_log, config.demands_progress()) {
         (true, true) => words.within_log,
         (true, false) => words.within_oracle,
@@ -57,7 +57,7 @@ pub fn chaos_form(playground: &RunController, lang: Lang, form: &UseStateHandle<
             <div class="check-numbers">
                 {run_limit_field(words, form)}
                 {first_seed(lang, form)}
-                {wipes(lang, form, config.wipes() - playground.allowance().wipes)}
+                {wipes(lang, form, config.wipes() - controller.allowance().wipes)}
             </div>
             {choices(form, "check-guess", common.guess, vec![
                 (common.guess_safe.to_owned(), form.guess == Some(true), |form| ChaosForm { guess: Some(true), ..form }),

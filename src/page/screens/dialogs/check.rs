@@ -46,11 +46,11 @@ pub struct CheckDialogProps {
 
 #[component]
 pub fn CheckDialog(props: &CheckDialogProps) -> Html {
-    let DialogProps { playground, lang, on_close, .. } = &props.dialog;
+    let DialogProps { controller, lang, on_close, .. } = &props.dialog;
     let (words, chaos_words) = (CheckerWords::of(*lang), ChaosWords::of(*lang));
     let with_chaos = use_state(|| false);
-    let chaos = use_state(|| ChaosForm::new(playground));
-    let run = use_memo(props.dialog.shown.revision, |_| playground.scenario());
+    let chaos = use_state(|| ChaosForm::new(controller));
+    let run = use_memo(props.dialog.shown.revision, |_| controller.scenario());
     let question = use_state(|| {
         let offered = props.for_mistake.then(|| params_for_mistake(&run, STATE_LIMITS[1])).flatten();
         offered.unwrap_or_else(|| params_for_run(&run, STATE_LIMITS[1]))
@@ -71,8 +71,8 @@ pub fn CheckDialog(props: &CheckDialogProps) -> Html {
     let disabled = full || task().is_none();
     // Start the check from a plain button, because a sandboxed iframe without `allow-forms` cannot submit a form.
     let ask = {
-        let (playground, too_large) = (playground.clone(), too_large.clone());
-        Callback::from(move |task: CheckTask| too_large.set(!playground.start_check(task)))
+        let (controller, too_large) = (controller.clone(), too_large.clone());
+        Callback::from(move |task: CheckTask| too_large.set(!controller.start_check(task)))
     };
     let on_check = {
         let ask = ask.clone();
@@ -89,7 +89,7 @@ pub fn CheckDialog(props: &CheckDialogProps) -> Html {
                     if *with_chaos {
                         <p>{chaos_words.how_chaos}</p>
                     } else {
-                        {question_field(*lang, &question, askable(playground, &run, &question), playground.keeps_log())}
+                        {question_field(*lang, &question, askable(controller, &run, &question), controller.keeps_log())}
                     }
                     <button type="button" class="button primary" data-first="" {disabled} onclick={on_check}>{words.start}</button>
                 </div>
@@ -107,14 +107,14 @@ pub fn CheckDialog(props: &CheckDialogProps) -> Html {
                     <summary>{NavigationWords::of(*lang).more}</summary>
                     <div class="form">
                         {method_choices(*lang, &with_chaos)}
-                        <p class="dim">{about(*lang, *with_chaos, playground.keeps_log())}</p>
+                        <p class="dim">{about(*lang, *with_chaos, controller.keeps_log())}</p>
                         if *with_chaos {
-                            {chaos_form(playground, *lang, &chaos)}
+                            {chaos_form(controller, *lang, &chaos)}
                         } else {
                             {cluster_field(*lang, &run, &question, replace(&question, &typed))}
                             {schedules_form(&props.dialog, &run, &question, &typed)}
                         }
-                        <div>{lab_button(playground, *lang)}</div>
+                        <div>{lab_button(controller, *lang)}</div>
                     </div>
                 </details>
             </div>
@@ -176,7 +176,7 @@ fn schedules_form(
     let example = question.example.map(Example::session);
     let (searched, to_come) = match &example {
         Some(session) => (session.scenario(), session.remaining_commands(question.from)),
-        None => (run, props.playground.upcoming_commands(question.from)),
+        None => (run, props.controller.upcoming_commands(question.from)),
     };
     let protocol = searched.settings.protocol;
     let note =
@@ -227,25 +227,25 @@ fn schedules_form(
 fn requests(props: &DialogProps, params: &SearchParams) -> Vec<(NodeId, Value)> {
     let questions = match &params.asked {
         CheckedQuestion::Holds(property) => vec![Question::Holds(*property)],
-        CheckedQuestion::States => Question::states_of(props.playground.protocol()),
+        CheckedQuestion::States => Question::states_of(props.controller.protocol()),
         CheckedQuestion::CanChoose(value) => vec![Question::CanChoose(value.clone())],
     };
-    props.playground.searched_requests(params.from, &questions)
+    props.controller.searched_requests(params.from, &questions)
 }
 
-fn lab_button(playground: &RunController, lang: Lang) -> Html {
-    let playground = playground.clone();
-    let onclick = Callback::from(move |_| playground.open_dialog(Dialog::Lab));
+fn lab_button(controller: &RunController, lang: Lang) -> Html {
+    let controller = controller.clone();
+    let onclick = Callback::from(move |_| controller.open_dialog(Dialog::Lab));
     html! { <button type="button" class="button" aria-haspopup="dialog" {onclick}>{LabDialogWords::of(lang).to_lab}</button> }
 }
 
 /// Returns the questions on offer: the main safety property, all properties, the property that each enabled mistake
 /// violates, and whether each proposed value can be chosen.
-fn askable(playground: &RunController, run: &Scenario, params: &SearchParams) -> Vec<CheckedQuestion> {
+fn askable(controller: &RunController, run: &Scenario, params: &SearchParams) -> Vec<CheckedQuestion> {
     let example = params.example.map(Example::session);
     let (searched, commands) = match &example {
         Some(session) => (session.scenario(), session.remaining_commands(params.from)),
-        None => (run, playground.upcoming_commands(CheckFrom::Start)),
+        None => (run, controller.upcoming_commands(CheckFrom::Start)),
     };
     let mut values: Vec<Value> = Vec::new();
     for (_, value) in requests_of(&commands) {
@@ -278,7 +278,7 @@ fn question_field(
         let question = question.clone();
         Callback::from(move |event: Event| {
             let chosen = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
-            let asked = usize::try_from(chosen).ok().and_then(|place| askable.get(place)).cloned();
+            let asked = usize::try_from(chosen).ok().and_then(|index| askable.get(index)).cloned();
             if let Some(asked) = asked {
                 // The old guess does not apply to the new question.
                 question.set(SearchParams { asked, guess: None, ..(*question).clone() });

@@ -180,14 +180,14 @@ pub(super) fn running_controls(
 }
 
 fn control_button(props: &DialogProps, id: u32, op: CheckControl, name: &'static str) -> Html {
-    let playground = props.playground.clone();
-    let onclick = Callback::from(move |_| playground.control_check(id, op));
+    let controller = props.controller.clone();
+    let onclick = Callback::from(move |_| controller.control_check(id, op));
     html! { <button type="button" class="button" {onclick}>{name}</button> }
 }
 
 pub(super) fn remove_button(props: &DialogProps, words: &CheckerWords, id: u32) -> Html {
-    let playground = props.playground.clone();
-    let onclick = Callback::from(move |_| playground.dispatch(PageAction::Forget(id)));
+    let controller = props.controller.clone();
+    let onclick = Callback::from(move |_| controller.dispatch(PageAction::Forget(id)));
     html! { <button type="button" class="button quiet" {onclick}>{words.forget}</button> }
 }
 
@@ -204,10 +204,10 @@ fn failed(props: &DialogProps, words: &CheckerWords, id: u32, problem: &str) -> 
 fn unloaded(props: &DialogProps, words: &CheckerWords, entry: &CheckEntry) -> Html {
     let storage_words = StorageWords::of(props.lang);
     let again = {
-        let (playground, task, id) = (props.playground.clone(), entry.task.clone(), entry.id);
+        let (controller, task, id) = (props.controller.clone(), entry.task.clone(), entry.id);
         Callback::from(move |_| {
-            playground.dispatch(PageAction::Forget(id));
-            playground.start_check(task.clone());
+            controller.dispatch(PageAction::Forget(id));
+            controller.start_check(task.clone());
         })
     };
     let is_here = entry.run == props.shown.facts.run && entry.moment == props.shown.view.moment;
@@ -412,12 +412,12 @@ pub(super) fn play_button(
     class: &'static str,
     which: Option<&str>,
 ) -> Html {
-    let (playground, on_close, link) = (props.playground.clone(), props.on_close.clone(), link.to_owned());
+    let (controller, on_close, link) = (props.controller.clone(), props.on_close.clone(), link.to_owned());
     let onclick = Callback::from(move |_| {
         if let (Some(session), _) = open_link(&link, false) {
             on_close.emit(());
-            playground.open(session);
-            playground.play();
+            controller.open(session);
+            controller.play();
         }
     });
     let name = which.map(|which| format!("{}: {which}", words.play));

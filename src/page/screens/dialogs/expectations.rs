@@ -33,7 +33,7 @@ pub fn expectation_list(props: &DialogProps, page: &PageState) -> Html {
     };
     match page.forecast_ahead() {
         Some(forecast) => list(&forecast.session),
-        None => props.playground.read(list),
+        None => props.controller.read(list),
     }
 }
 
@@ -74,10 +74,10 @@ fn gave_up(words: &VerdictWords, waited_ticks: u64) -> String {
 
 /// Renders a button that closes the dialog and seeks to `moment`.
 pub fn go_to(props: &DialogProps, moment: Moment) -> Html {
-    let (playground, on_close) = (props.playground.clone(), props.on_close.clone());
+    let (controller, on_close) = (props.controller.clone(), props.on_close.clone());
     let onclick = Callback::from(move |_| {
         on_close.emit(());
-        playground.seek(moment);
+        controller.seek(moment);
     });
     html! { <button type="button" class="button" {onclick}>{fill(VerdictWords::of(props.lang).go_to, &[("moment", &moment)])}</button> }
 }

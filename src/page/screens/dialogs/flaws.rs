@@ -15,7 +15,7 @@ pub fn flaws_dialog(props: &DialogProps, flaws: &[Flaw]) -> Html {
         html! {
             <li class="flaw">
                 <p><b>{line}</b>{props.lang.pick(": ", "：")}{reveal_blanks(flaw_text(props.lang, flaw))}{props.lang.pick(".", "。")}</p>
-                if let Some(text) = props.playground.read(|session| statement_at(session.scenario(), flaw.line)) {
+                if let Some(text) = props.controller.read(|session| statement_at(session.scenario(), flaw.line)) {
                     <code>{text}</code>
                 }
             </li>

@@ -16,7 +16,7 @@ use crate::page::panels::protocol::PageHooks;
 use crate::page::panels::protocol_table::protocol_table;
 use crate::page::state::library::LibraryReport;
 use crate::page::state::model::Shared;
-use crate::page::state::route::Place;
+use crate::page::state::route::CourseScreen;
 use crate::page::state::{Dialog, PageAction};
 use crate::protocols::{ProtocolName, with_protocol};
 use crate::scenario::Scenario;
@@ -38,16 +38,16 @@ pub fn Gallery(GalleryProps { dialog: props, report }: &GalleryProps) -> Html {
     let mut found: Vec<&Listed> = all.iter().filter(|listed| listed.matches(&query)).collect();
     found.sort_by_key(|listed| listed.scenario.settings.protocol != props.shown.view.protocol);
     let is_searching = !query.trim().is_empty();
-    let own = use_own_scenarios(props.playground.clone(), report.clone(), query.to_lowercase());
+    let own = use_own_scenarios(props.controller.clone(), report.clone(), query.to_lowercase());
     let (count, shows_own) = (found.len() + own.len(), !(is_searching && own.is_empty()));
     let setter = query.setter();
     let oninput = move |event: InputEvent| setter.set(event.target_unchecked_into::<HtmlInputElement>().value());
-    let new_run = props.playground.callback(|playground| playground.dispatch(PageAction::Dialog(Some(Dialog::NewRun))));
+    let new_run = props.controller.callback(|controller| controller.dispatch(PageAction::Dialog(Some(Dialog::NewRun))));
     html! {
         <Modal title={words.gallery} lang={props.lang} on_close={props.on_close.clone()} class="modal-wide modal-tall">
             <input type="search" class="gallery-search" aria-label={navigation.search} placeholder={navigation.search} {oninput} />
             if shows_own && !platform::is_embedded() {
-                <OwnScenarios playground={props.playground.clone()} scenarios={own} report={report.clone()} lang={props.lang} />
+                <OwnScenarios controller={props.controller.clone()} scenarios={own} report={report.clone()} lang={props.lang} />
             }
             <p class="dim" role="status">
                 {if is_searching { fill(navigation.found, &[("count", &count)]) } else { words.gallery_about.to_owned() }}
@@ -74,7 +74,7 @@ fn everything(props: &DialogProps, all: &[&Listed]) -> Html {
                     {saved_runs_jump(props.lang)}
                 }
             </nav>
-            <a class="gallery-entry gallery-course" href={Place::Contents.href()}>
+            <a class="gallery-entry gallery-course" href={CourseScreen::Contents.href()}>
                 <strong>{welcome.course}</strong><span class="dim">{welcome.start_about}</span>
             </a>
             {sections(props, all)}
@@ -116,10 +116,10 @@ fn heading_id(protocol: ProtocolName) -> String {
 fn entry(props: &DialogProps, name: &'static str, scenario: &Scenario) -> Html {
     let words = DialogLabels::of(props.lang);
     let onclick = {
-        let (playground, scenario, on_close) = (props.playground.clone(), scenario.clone(), props.on_close.clone());
+        let (controller, scenario, on_close) = (props.controller.clone(), scenario.clone(), props.on_close.clone());
         Callback::from(move |_| {
             on_close.emit(());
-            playground.open_example(scenario.clone());
+            controller.open_example(scenario.clone());
         })
     };
     let title = bilingual(props.lang, &scenario.title).unwrap_or(name);

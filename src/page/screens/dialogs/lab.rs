@@ -24,11 +24,11 @@ use yew::{component, html, use_memo, use_state};
 
 #[component]
 pub fn LabDialog(props: &DialogProps) -> Html {
-    let DialogProps { playground, shown, lang, on_close } = props;
+    let DialogProps { controller, shown, lang, on_close } = props;
     let words = LabDialogWords::of(*lang);
-    let run = use_memo(shown.revision, |_| playground.scenario());
+    let run = use_memo(shown.revision, |_| controller.scenario());
     let form = use_state(|| LabForm::of(&run.settings));
-    let (changed, tester) = (form.scenario(&run), use_tester(playground));
+    let (changed, tester) = (form.scenario(&run), use_tester(controller));
     if run.settings.protocol.spec().mistakes.is_empty() {
         return without_mistakes(props);
     }
@@ -60,7 +60,7 @@ pub fn LabDialog(props: &DialogProps) -> Html {
 /// A user's code has no switches, so this leads to the code.
 fn without_mistakes(props: &DialogProps) -> Html {
     let (lang, open) =
-        (props.lang, props.playground.callback(|playground| playground.dispatch(EditorAction::OpenCode)));
+        (props.lang, props.controller.callback(|controller| controller.dispatch(EditorAction::OpenCode)));
     let foot =
         html! { <button type="button" class="button primary" onclick={open}>{LevelWords::of(lang).show_code}</button> };
     html! {
@@ -131,10 +131,10 @@ fn side_by_side(props: &DialogProps, form: &LabForm, run: &Scenario) -> (String,
     let about = fill(words.run_both_about, &[("mistake", &variant_name(props.lang, variant))]);
     match form.side_by_side(run, variant) {
         Ok(paired) => {
-            let (playground, on_close) = (props.playground.clone(), props.on_close.clone());
+            let (controller, on_close) = (props.controller.clone(), props.on_close.clone());
             let start = move |_| {
                 on_close.emit(());
-                playground.open_scenario(paired.clone());
+                controller.open_scenario(paired.clone());
             };
             (about, Some(start.into()))
         }
@@ -257,7 +257,7 @@ fn on_apply(
     form: &UseStateHandle<LabForm>,
     to_check: bool,
 ) -> Callback<MouseEvent> {
-    let (playground, on_close) = (props.playground.clone(), props.on_close.clone());
+    let (controller, on_close) = (props.controller.clone(), props.on_close.clone());
     let (run, form) = (run.clone(), form.clone());
     Callback::from(move |_| {
         // A click may come before the last keystroke is rendered, so read the form again.
@@ -265,10 +265,10 @@ fn on_apply(
         let same = changed.clone().without_lines() == run.clone().without_lines();
         on_close.emit(());
         if !(to_check && same) {
-            playground.open_scenario(changed);
+            controller.open_scenario(changed);
         }
         if to_check {
-            playground.open_dialog(Dialog::CheckMistake);
+            controller.open_dialog(Dialog::CheckMistake);
         }
     })
 }

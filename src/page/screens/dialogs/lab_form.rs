@@ -74,7 +74,7 @@ impl LabForm {
     pub fn side_by_side(&self, run: &Scenario, variant: Variant) -> Result<Scenario, LabFormError> {
         let mut paired = run.clone();
         paired.settings.beside = Some(ComparisonMode::Variant(variant));
-        // The script's expectations describe the main run, so that run keeps the mistake if it had it.
+        // The scenario's expectations describe the main run, so that run keeps the mistake if it had it.
         self.clone().with(variant, run.settings.variants.has(variant)).scenario(&paired)
     }
 

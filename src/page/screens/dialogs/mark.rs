@@ -121,8 +121,8 @@ fn use_code_test(lang: Lang, running: Option<Rc<Marking>>) {
 
 /// Renders the button that opens the dialog.
 pub fn invitation(props: &DialogProps) -> Html {
-    let (words, playground) = (MarkDialogWords::of(props.lang), props.playground.clone());
-    let onclick = Callback::from(move |_| playground.open_dialog(Dialog::Mark));
+    let (words, controller) = (MarkDialogWords::of(props.lang), props.controller.clone());
+    let onclick = Callback::from(move |_| controller.open_dialog(Dialog::Mark));
     html! {
         <div class="marking-invitation">
             <p>{words.invitation}</p>
@@ -152,9 +152,9 @@ pub fn MarkDialog(props: &DialogProps) -> Html {
     use_dropped_list(on_list.clone());
     let oninput = on_list.reform(|event: InputEvent| Ok(event.target_unchecked_into::<HtmlTextAreaElement>().value()));
     let onclick = {
-        let (playground, text, state, is_idle) =
-            (props.playground.clone(), text.clone(), state.setter(), running.is_none());
-        let start = move || Marking::new(playground.read(|session| ClassMarker::new(session, lang))?, &text);
+        let (controller, text, state, is_idle) =
+            (props.controller.clone(), text.clone(), state.setter(), running.is_none());
+        let start = move || Marking::new(controller.read(|session| ClassMarker::new(session, lang))?, &text);
         Callback::from(move |_| state.set(is_idle.then(|| start().map_err(|error| error.text(lang)))))
     };
     let foot = html! {
@@ -205,7 +205,7 @@ fn file_problem_text(lang: Lang, problem: DroppedFileError) -> String {
 }
 
 fn task_name(props: &DialogProps) -> String {
-    let title = props.playground.read(|session| session.scenario().title.clone());
+    let title = props.controller.read(|session| session.scenario().title.clone());
     let title = bilingual(props.lang, &title).unwrap_or(ShellLabels::of(props.lang).untitled);
     fill(MarkDialogWords::of(props.lang).task, &[("title", &title)])
 }

@@ -42,25 +42,25 @@ use yew::{Callback, Html, Properties, component, html, use_effect_with};
 /// The properties common to all dialogs.
 #[derive(Properties, PartialEq)]
 pub struct DialogProps {
-    pub playground: RunController,
+    pub controller: RunController,
     pub shown: Rc<DisplayedRun>,
     pub lang: Lang,
     pub on_close: Callback<()>,
 }
 
 /// Renders the open dialog, if any.
-pub fn open_dialog(playground: &RunController, page: &PageState) -> Html {
+pub fn open_dialog(controller: &RunController, page: &PageState) -> Html {
     let Some(dialog) = &page.dialog else { return html! {} };
     let on_close = {
-        let (playground, dialog) = (playground.clone(), dialog.clone());
+        let (controller, dialog) = (controller.clone(), dialog.clone());
         Callback::from(move |()| {
             if let Dialog::LinkTrouble(problem) = &dialog {
-                playground.dispatch(RouteAction::DiscardLink(problem.clone()));
+                controller.dispatch(RouteAction::DiscardLink(problem.clone()));
             }
-            playground.dispatch(PageAction::Dialog(None));
+            controller.dispatch(PageAction::Dialog(None));
         })
     };
-    let props = DialogProps { playground: playground.clone(), shown: page.shown.clone(), lang: page.lang, on_close };
+    let props = DialogProps { controller: controller.clone(), shown: page.shown.clone(), lang: page.lang, on_close };
     part::panels(|| match dialog {
         Dialog::Keys => keys::keys_dialog(&props),
         Dialog::Properties => properties::properties_dialog(&props, page),
@@ -71,7 +71,7 @@ pub fn open_dialog(playground: &RunController, page: &PageState) -> Html {
             let for_mistake = *dialog == Dialog::CheckMistake;
             html! { <check::CheckDialog checks={page.checks.clone()} {for_mistake} dialog={props} /> }
         }),
-        Dialog::NewRun | Dialog::Lab | Dialog::Editor if playground.is_exercise() => part::tools(|| {
+        Dialog::NewRun | Dialog::Lab | Dialog::Editor if controller.is_exercise() => part::tools(|| {
             let (lang, on_close) = (page.lang, props.on_close.clone());
             html! { <LeaveExercise {lang} {on_close}>{tool(dialog, props, page)}</LeaveExercise> }
         }),
@@ -83,7 +83,7 @@ fn tool(dialog: &Dialog, props: DialogProps, page: &PageState) -> Html {
     match dialog {
         Dialog::Gallery => html! { <gallery::Gallery report={page.library_report.clone()} dialog={props} /> },
         Dialog::NewRun => html! { <new_run::NewRun ..props /> },
-        Dialog::Editor if props.playground.is_exercise() => html! { <OpenEditor ..props /> },
+        Dialog::Editor if props.controller.is_exercise() => html! { <OpenEditor ..props /> },
         Dialog::Editor => reveal_dialog(&props),
         Dialog::Lab => html! { <lab::LabDialog ..props /> },
         Dialog::Share => html! { <share::ShareDialog ..props /> },
@@ -98,7 +98,7 @@ fn reveal_dialog(props: &DialogProps) -> Html {
     let foot = html! {
         <>
             <button type="button" class="button" data-first="" onclick={props.on_close.reform(|_| ())}>{words.cancel}</button>
-            <button type="button" class="button primary" onclick={props.playground.callback(|it| it.open_editor(None))}>{words.reveal}</button>
+            <button type="button" class="button primary" onclick={props.controller.callback(|it| it.open_editor(None))}>{words.reveal}</button>
         </>
     };
     html! { <Modal title={words.reveal_title} {lang} on_close={props.on_close.clone()} {foot}><p>{words.reveal_text}</p></Modal> }
@@ -107,6 +107,6 @@ fn reveal_dialog(props: &DialogProps) -> Html {
 /// Stands in for a dialog, and opens the editor in its place.
 #[component]
 fn OpenEditor(props: &DialogProps) -> Html {
-    use_effect_with(props.playground.clone(), |playground| playground.open_editor(None));
+    use_effect_with(props.controller.clone(), |controller| controller.open_editor(None));
     Html::default()
 }

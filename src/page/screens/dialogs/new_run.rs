@@ -30,13 +30,13 @@ pub fn NewRun(props: &DialogProps) -> Html {
     let form = NewRunForm::read(*protocol, &nodes, if protocol.keeps_log() { &clients } else { &proposers }, &seed);
     let on_submit = {
         let protocol = protocol.clone();
-        let (playground, on_close) = (props.playground.clone(), props.on_close.clone());
+        let (controller, on_close) = (props.controller.clone(), props.on_close.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             if let Some(mut scenario) = NewRunForm::from_dom(*protocol).scenario() {
                 scenario.settings.beside = beside.map(ComparisonMode::Protocol);
                 on_close.emit(());
-                playground.open_scenario(scenario);
+                controller.open_scenario(scenario);
             }
         })
     };

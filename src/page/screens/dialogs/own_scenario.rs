@@ -19,7 +19,7 @@ pub const HEADING_ID: &str = "gallery-own";
 
 #[derive(Properties, PartialEq)]
 pub struct OwnCardProps {
-    pub playground: RunController,
+    pub controller: RunController,
     pub scenario: OwnScenario,
     pub lang: Lang,
 }
@@ -38,9 +38,9 @@ pub fn OwnCard(props: &OwnCardProps) -> Html {
     let (row, scenario, lang) = (use_state(|| CardRow::Actions), props.scenario.clone(), props.lang);
     let (id, name) = (scenario.id, name_of(&scenario, lang));
     let time = fill(StorageWords::of(lang).at, &[("time", &platform::date_text(scenario.at, lang.tag()))]);
-    let open = props.playground.callback(move |playground| {
-        playground.dispatch(PageAction::Dialog(None));
-        playground.dispatch(EditorAction::OpenOwn(scenario.clone()));
+    let open = props.controller.callback(move |controller| {
+        controller.dispatch(PageAction::Dialog(None));
+        controller.dispatch(EditorAction::OpenOwn(scenario.clone()));
     });
     let setter = row.setter();
     let show = Callback::from(move |row: CardRow| {
@@ -71,7 +71,7 @@ fn button(label: &'static str, onclick: Callback<MouseEvent>) -> Html {
     html! { <button type="button" class="button quiet" {onclick}>{label}</button> }
 }
 
-fn actions(OwnCardProps { playground, scenario, lang }: &OwnCardProps, name: &str, show: &Callback<CardRow>) -> Html {
+fn actions(OwnCardProps { controller, scenario, lang }: &OwnCardProps, name: &str, show: &Callback<CardRow>) -> Html {
     let (words, rename) = (LibraryWords::of(*lang), CardRow::Rename(name.to_owned()));
     let copy = LibraryChange::Copy(scenario.id, fill(words.copy_name, &[("name", &name)]));
     let (file, text) = (format!("{name}.paxos"), scenario.text.clone());
@@ -79,7 +79,7 @@ fn actions(OwnCardProps { playground, scenario, lang }: &OwnCardProps, name: &st
     html! {
         <div class="own-actions" role="group" aria-label={name.to_owned()}>
             {button(words.rename, show.reform(move |_| rename.clone()))}
-            {button(words.copy, playground.callback(move |it| it.dispatch(EditorAction::ChangeLibrary(copy.clone()))))}
+            {button(words.copy, controller.callback(move |it| it.dispatch(EditorAction::ChangeLibrary(copy.clone()))))}
             {button(words.download, download)}
             {button(words.delete, show.reform(|_| CardRow::ConfirmDelete))}
         </div>
@@ -91,10 +91,10 @@ fn rename_form(props: &OwnCardProps, typed: &str, row: UseStateSetter<CardRow>, 
     let oninput =
         move |event: InputEvent| row.set(CardRow::Rename(event.target_unchecked_into::<HtmlInputElement>().value()));
     let onsubmit = {
-        let (playground, name, show) = (props.playground.clone(), typed.to_owned(), show.clone());
+        let (controller, name, show) = (props.controller.clone(), typed.to_owned(), show.clone());
         move |event: SubmitEvent| {
             event.prevent_default();
-            playground.dispatch(EditorAction::ChangeLibrary(LibraryChange::Rename(id, name.clone())));
+            controller.dispatch(EditorAction::ChangeLibrary(LibraryChange::Rename(id, name.clone())));
             show.emit(CardRow::Actions);
         }
     };
@@ -110,8 +110,8 @@ fn rename_form(props: &OwnCardProps, typed: &str, row: UseStateSetter<CardRow>, 
 
 fn confirmation(props: &OwnCardProps, show: &Callback<CardRow>) -> Html {
     let id = props.scenario.id;
-    let onclick = props.playground.callback(move |playground| {
-        playground.dispatch(EditorAction::ChangeLibrary(LibraryChange::Delete(id)));
+    let onclick = props.controller.callback(move |controller| {
+        controller.dispatch(EditorAction::ChangeLibrary(LibraryChange::Delete(id)));
         platform::focus(HEADING_ID);
     });
     html! {

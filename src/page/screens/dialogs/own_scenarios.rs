@@ -23,7 +23,7 @@ use yew::{component, hook, html, use_effect_with, use_memo, use_node_ref, use_st
 /// Returns the scenarios that have every word of a query in lower case, newest first. Follows other tabs' changes.
 #[hook]
 pub fn use_own_scenarios(
-    playground: RunController,
+    controller: RunController,
     report: Option<Shared<LibraryReport>>,
     query: String,
 ) -> Vec<OwnScenario> {
@@ -33,7 +33,7 @@ pub fn use_own_scenarios(
         let listener = Listener::capturing("storage", move |_| setter.set(Shared::new(())));
         move || drop(listener)
     });
-    let all = use_memo((report, (*last_change).clone()), move |_| playground.own_scenarios());
+    let all = use_memo((report, (*last_change).clone()), move |_| controller.own_scenarios());
     let mut found: Vec<OwnScenario> = (*all).clone();
     for word in query.split_whitespace() {
         found.retain(|it| it.name.to_lowercase().contains(word) || it.text.to_lowercase().contains(word));
@@ -44,28 +44,28 @@ pub fn use_own_scenarios(
 
 #[derive(Properties, PartialEq)]
 pub struct OwnScenariosProps {
-    pub playground: RunController,
+    pub controller: RunController,
     pub scenarios: Vec<OwnScenario>,
     pub report: Option<Shared<LibraryReport>>,
     pub lang: Lang,
 }
 
 #[component]
-pub fn OwnScenarios(OwnScenariosProps { playground, scenarios, report, lang }: &OwnScenariosProps) -> Html {
+pub fn OwnScenarios(OwnScenariosProps { controller, scenarios, report, lang }: &OwnScenariosProps) -> Html {
     let (words, input) = (LibraryWords::of(*lang), use_node_ref());
     let is_persistent = use_state(|| false);
     let setter = is_persistent.setter();
     // An import may have asked the browser.
     use_effect_with(report.clone(), |_| when_persistent(move || setter.set(true)));
     let export =
-        playground.callback(|it| _ = platform::save_file("paxos-playground.json", "application/json", &it.archive()));
+        controller.callback(|it| _ = platform::save_file("paxos-playground.json", "application/json", &it.archive()));
     let choose = {
         let input = input.clone();
         move |_: MouseEvent| input.cast::<HtmlInputElement>().iter().for_each(|input| input.click())
     };
     let onchange = {
-        let playground = playground.clone();
-        move |event: Event| import(playground.clone(), &event.target_unchecked_into::<HtmlInputElement>())
+        let controller = controller.clone();
+        move |event: Event| import(controller.clone(), &event.target_unchecked_into::<HtmlInputElement>())
     };
     html! {
         <section class="own" aria-labelledby={HEADING_ID}>
@@ -85,7 +85,7 @@ pub fn OwnScenarios(OwnScenariosProps { playground, scenarios, report, lang }: &
             </div>
             <ul class="gallery">
                 for scenario in scenarios {
-                    <OwnCard key={scenario.id} playground={playground.clone()} scenario={scenario.clone()} lang={*lang} />
+                    <OwnCard key={scenario.id} controller={controller.clone()} scenario={scenario.clone()} lang={*lang} />
                 }
             </ul>
         </section>
@@ -100,10 +100,10 @@ fn capacity(words: &LibraryWords) -> String {
     )
 }
 
-fn import(playground: RunController, input: &HtmlInputElement) {
+fn import(controller: RunController, input: &HtmlInputElement) {
     let on_read = Callback::from(move |file: Result<String, DroppedFileError>| {
         let refusal = |error| EditorAction::LibraryChanged(LibraryReport::NotImported(error));
-        playground.dispatch(match file {
+        controller.dispatch(match file {
             Ok(file) => EditorAction::ChangeLibrary(LibraryChange::Import(file)),
             Err(DroppedFileError::TooLarge) => refusal(ArchiveError::TooLarge),
             Err(_) => refusal(ArchiveError::OtherFile),

@@ -23,7 +23,7 @@ use yew::{Html, classes, html};
 
 pub fn properties_dialog(props: &DialogProps, page: &PageState) -> Html {
     let words = DialogLabels::of(props.lang);
-    let expectations = props.playground.read(|session| session.expectations());
+    let expectations = props.controller.read(|session| session.expectations());
     html! {
         <Modal key="properties" title={words.properties} lang={props.lang} on_close={props.on_close.clone()} class="modal-wide">
             <p class="dim">{words.properties_about}</p>

@@ -28,7 +28,7 @@ pub fn kept_checks(
             .any(|entry| matches!(&entry.state, CheckState::Done(search) if search.kept.as_ref() == Some(kept)))
     };
     let kept: Vec<Checked> =
-        props.playground.saved_checks().into_iter().filter(|kept| !is_listed(kept)).rev().collect();
+        props.controller.saved_checks().into_iter().filter(|kept| !is_listed(kept)).rev().collect();
     html! {
         if !kept.is_empty() {
             <h3>{words.kept}</h3>
@@ -61,7 +61,7 @@ fn kept_check(
         None => CheckFrom::Start,
         Some(_) => CheckFrom::Here,
     };
-    let applies = props.playground.model_digest(from) == checked.of;
+    let applies = props.controller.model_digest(from) == checked.of;
     let about = match (applies, checked.from) {
         (true, _) => words.kept_about,
         (false, None) => words.kept_changed,
@@ -123,7 +123,7 @@ fn rerun_button(
 }
 
 fn remove_button(props: &DialogProps, words: &CheckerWords, checked: Checked) -> Html {
-    let playground = props.playground.clone();
-    let onclick = Callback::from(move |_| playground.dispatch(RunAction::ForgetCheck(checked.clone())));
+    let controller = props.controller.clone();
+    let onclick = Callback::from(move |_| controller.dispatch(RunAction::ForgetCheck(checked.clone())));
     html! { <button type="button" class="button quiet" {onclick}>{words.forget}</button> }
 }

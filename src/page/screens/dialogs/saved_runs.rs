@@ -19,7 +19,7 @@ pub fn saved_runs(props: &DialogProps) -> Option<Html> {
         return None;
     }
     let words = StorageWords::of(props.lang);
-    let runs = props.playground.other_saved_runs();
+    let runs = props.controller.other_saved_runs();
     (!runs.is_empty()).then(|| {
         html! {
             <>
@@ -51,10 +51,10 @@ fn entry(props: &DialogProps, run: SavedRun) -> Html {
     };
     let time = (run.at > 0).then(|| fill(words.at, &[("time", &platform::date_text(run.at, props.lang.tag()))]));
     let onclick = {
-        let (playground, on_close) = (props.playground.clone(), props.on_close.clone());
+        let (controller, on_close) = (props.controller.clone(), props.on_close.clone());
         Callback::from(move |_| {
             on_close.emit(());
-            playground.dispatch(RunAction::OpenSaved(run.clone()));
+            controller.dispatch(RunAction::OpenSaved(run.clone()));
         })
     };
     html! {

@@ -22,7 +22,7 @@ use yew::{Html, Properties, component, hook, html, use_effect_with, use_memo, us
 
 #[derive(Properties)]
 pub struct CodeProps {
-    pub playground: RunController,
+    pub controller: RunController,
     pub editor: Rc<Editor>,
     pub lang: Lang,
     /// Present if the editor shows only the code. It must stay present or absent for the life of the component.
@@ -40,7 +40,7 @@ pub struct CodeView {
     pub start: Option<&'static str>,
 }
 
-/// The page renders after every event of the run, and comparing two editors' scripts would slow that down.
+/// The page renders after every event of the run, and comparing two editors' scenarios would slow that down.
 impl PartialEq for CodeProps {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.editor, &other.editor) && self.lang == other.lang && self.view == other.view
@@ -50,13 +50,13 @@ impl PartialEq for CodeProps {
 type Ask = Closure<dyn Fn(String, String, String) -> String>;
 
 #[component]
-pub fn Code(CodeProps { playground, editor, lang, view }: &CodeProps) -> Html {
+pub fn Code(CodeProps { controller, editor, lang, view }: &CodeProps) -> Html {
     let (host, attempt, words) = (use_node_ref(), use_state(|| 0_u32), EditorWords::of(*lang));
     let module = use_module(*attempt);
-    let ask = use_memo(playground.clone(), |playground| {
-        let playground = playground.clone();
+    let ask = use_memo(controller.clone(), |controller| {
+        let controller = controller.clone();
         Ask::new(move |kind: String, first: String, second: String| {
-            answer(&playground, &kind, first, &second).to_string()
+            answer(&controller, &kind, first, &second).to_string()
         })
     });
     let loaded = module.clone().and_then(Result::ok);
@@ -83,7 +83,7 @@ pub fn Code(CodeProps { playground, editor, lang, view }: &CodeProps) -> Html {
                 </p>
             }
             <div class="code-editor" data-code={view.as_ref().map(|_| "")} ref={host}></div>
-            {warnings(playground, editor, *lang)}
+            {warnings(controller, editor, *lang)}
         </>
     }
 }
@@ -137,34 +137,34 @@ fn call(module: &JsValue, name: &str, host: &JsValue, argument: &JsValue) {
     }
 }
 
-fn answer(playground: &RunController, kind: &str, first: String, second: &str) -> Value {
-    let lang = playground.page().lang;
+fn answer(controller: &RunController, kind: &str, first: String, second: &str) -> Value {
+    let lang = controller.page().lang;
     match kind {
-        "parts" => return parts(playground, &first),
-        "complete" => return json!(playground.read(|run| completions(&first, run, lang))),
-        "help" => return json!(playground.read(|run| help(&first, second, &run.scenario().settings, lang))),
-        "typing" => keep_typed(playground, first),
-        "typed" => playground.dispatch(EditorAction::Typed(first)),
+        "parts" => return parts(controller, &first),
+        "complete" => return json!(controller.read(|run| completions(&first, run, lang))),
+        "help" => return json!(controller.read(|run| help(&first, second, &run.scenario().settings, lang))),
+        "typing" => keep_typed(controller, first),
+        "typed" => controller.dispatch(EditorAction::Typed(first)),
         "members" => return node_members(lang).map(|it| json!([it.name, it.parameters, it.help])).into(),
-        "typed-code" => playground.dispatch(EditorAction::TypedCode(first)),
-        "go" => first.parse().into_iter().for_each(|line| playground.dispatch(EditorAction::GoToLine(line))),
+        "typed-code" => controller.dispatch(EditorAction::TypedCode(first)),
+        "go" => first.parse().into_iter().for_each(|line| controller.dispatch(EditorAction::GoToLine(line))),
         _ => {}
     }
     Value::Null
 }
 
-fn keep_typed(playground: &RunController, typed: String) {
-    let Some(editor) = playground.page().editor else { return };
+fn keep_typed(controller: &RunController, typed: String) {
+    let Some(editor) = controller.page().editor else { return };
     let text = if editor.shows_code { with_code(&editor.text, &typed) } else { typed };
     if let Some(section) = code_section(&text) {
         code_marks::mark_typed(section.code);
     }
-    playground.dispatch(EditorAction::Typing(text));
+    controller.dispatch(EditorAction::Typing(text));
 }
 
 /// Returns the columns and the class of each part of a line that has a colour. Values have their colour on the stage.
-fn parts(playground: &RunController, line: &str) -> Value {
-    let colors = playground.read(|run| run.history().value_colors());
+fn parts(controller: &RunController, line: &str) -> Value {
+    let colors = controller.read(|run| run.history().value_colors());
     let part = |part: LinePart| {
         let class = match part.role {
             PartRole::Time => "time",

@@ -21,17 +21,17 @@ pub struct ExerciseProps {
 
 #[component]
 pub fn ExerciseForm(ExerciseProps { form: props, start, selection }: &ExerciseProps) -> Html {
-    let FormProps { playground, shown, playing, lang } = props;
+    let FormProps { controller, shown, playing, lang } = props;
     let (words, start, now, goals) = (EditorWords::of(*lang), *start, shown.view.moment, use_state(Vec::new));
     let is_inside_task =
-        *use_memo((start, shown.status.history_version), |_| playground.read(|run| run.is_task_open_at(start)));
-    let moves = playground.read(|run| run.commands_since(start).len());
+        *use_memo((start, shown.status.history_version), |_| controller.read(|run| run.is_task_open_at(start)));
+    let moves = controller.read(|run| run.commands_since(start).len());
     let node = if let Some(Selection::Node(node)) = selection { Some(*node) } else { None };
-    let place = (!playing && moves > 0).then_some((shown.status.history_version, now, node));
-    let offered = use_memo(place, |place| place.map(|_| playground.read(|run| goal_proposals(run, start, node))));
+    let cursor = (!playing && moves > 0).then_some((shown.status.history_version, now, node));
+    let offered = use_memo(cursor, |cursor| cursor.map(|_| controller.read(|run| goal_proposals(run, start, node))));
     // A goal that no longer holds at the cursor would make the model solution fail.
     let kept: Vec<Expectation> =
-        playground.read(|run| goals.iter().filter(|goal| run.holds_here(goal)).cloned().collect());
+        controller.read(|run| goals.iter().filter(|goal| run.holds_here(goal)).cloned().collect());
     let others = offered.iter().flatten().filter(|fact| !kept.contains(fact));
     let mut listed: Vec<_> = kept.iter().chain(others).collect();
     listed.sort_by_key(|fact| offered.iter().flatten().position(|other| other == *fact));
@@ -67,6 +67,6 @@ fn goal_box(
     let is_goal = goals.contains(fact);
     let toggled: Vec<_> =
         goals.iter().filter(|goal| *goal != fact).chain((!is_goal).then_some(fact)).cloned().collect();
-    let text = props.playground.read(|run| clause(props.lang, &run.scenario().settings, fact));
+    let text = props.controller.read(|run| clause(props.lang, &run.scenario().settings, fact));
     fact_choice("checkbox", text, format_expectation(fact), is_goal, Callback::from(move |_| set.set(toggled.clone())))
 }

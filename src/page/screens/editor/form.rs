@@ -18,7 +18,7 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq, Clone)]
 pub struct FormProps {
-    pub playground: RunController,
+    pub controller: RunController,
     pub shown: Rc<DisplayedRun>,
     pub playing: bool,
     pub lang: Lang,
@@ -27,16 +27,16 @@ pub struct FormProps {
 /// Renders a form. `addition` is `None` while something is missing. It reads the fields when the form is submitted,
 /// because they may be newer than the last render.
 pub fn form(props: &FormProps, fields: Html, save: &'static str, addition: Option<Box<dyn Fn() -> Addition>>) -> Html {
-    let (playground, disabled) = (props.playground.clone(), addition.is_none());
+    let (controller, disabled) = (props.controller.clone(), addition.is_none());
     let onsubmit = Callback::from(move |event: SubmitEvent| {
         event.prevent_default();
         if let Some(addition) = &addition {
-            playground.dispatch(EditorAction::Add(addition()));
+            controller.dispatch(EditorAction::Add(addition()));
             // Space then plays on to the next moment.
             platform::focus("stage");
         }
     });
-    let cancel = props.playground.callback(|playground| playground.dispatch(EditorAction::CloseForm));
+    let cancel = props.controller.callback(|controller| controller.dispatch(EditorAction::CloseForm));
     html! {
         <form class="editor-form" {onsubmit}>
             <div class="editor-fields">{fields}</div>

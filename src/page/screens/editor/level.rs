@@ -13,7 +13,7 @@ use crate::page::browser::platform;
 use crate::page::controls::hand_in::{HandInOutcome, copy_fragment};
 use crate::page::effects::RunController;
 use crate::page::state::library::is_of_level;
-use crate::page::state::route::Place;
+use crate::page::state::route::CourseScreen;
 use crate::page::state::{Dialog, EditorAction};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::markup::authored_without_terms;
@@ -53,7 +53,7 @@ pub fn Task(&TaskProps { level, lang }: &TaskProps) -> Html {
                         {if number == 0 { words.hint } else { words.next_hint }}
                     </button>
                 }
-                if let Some(lesson) = Place::from_id(level.lesson) {
+                if let Some(lesson) = CourseScreen::from_id(level.lesson) {
                     <a class="link-button" href={lesson.href()}>
                         {fill(words.lesson, &[("lesson", &lesson.label(lang).unwrap_or_default())])}
                     </a>
@@ -65,26 +65,26 @@ pub fn Task(&TaskProps { level, lang }: &TaskProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 pub struct ActionsProps {
-    pub playground: RunController,
+    pub controller: RunController,
     pub level: &'static Level,
     pub lang: Lang,
 }
 
 #[component]
 pub fn Actions(props: &ActionsProps) -> Html {
-    let (playground, level, lang) = (props.playground.clone(), props.level, props.lang);
+    let (controller, level, lang) = (props.controller.clone(), props.level, props.lang);
     let (words, labels) = (LevelWords::of(lang), QuestionWords::of(lang));
     let panel = MenuPanel::new(move || {
         html! {
             <>
-                <button type="button" class="menu-item" data-closes="" onclick={playground.callback(|it| it.dispatch(EditorAction::RestartLevel))}>
+                <button type="button" class="menu-item" data-closes="" onclick={controller.callback(|it| it.dispatch(EditorAction::RestartLevel))}>
                     {words.restart}
                 </button>
-                {earlier_code(&playground, level, lang)}
-                <button type="button" class="menu-item" data-closes="" onclick={playground.callback(|it| it.open_dialog(Dialog::Mark))}>
+                {earlier_code(&controller, level, lang)}
+                <button type="button" class="menu-item" data-closes="" onclick={controller.callback(|it| it.open_dialog(Dialog::Mark))}>
                     {MarkDialogWords::of(lang).title}
                 </button>
-                <HandIn playground={playground.clone()} {level} {lang} />
+                <HandIn controller={controller.clone()} {level} {lang} />
             </>
         }
     });
@@ -93,14 +93,14 @@ pub fn Actions(props: &ActionsProps) -> Html {
 }
 
 /// Renders the menu items that bring back the code which was reset or pasted over last.
-fn earlier_code(playground: &RunController, level: &Level, lang: Lang) -> Html {
+fn earlier_code(controller: &RunController, level: &Level, lang: Lang) -> Html {
     const MAX_ITEMS: usize = 5;
-    let mut earlier = playground.own_scenarios();
+    let mut earlier = controller.own_scenarios();
     earlier.retain(|scenario| is_of_level(scenario, level));
     earlier.sort_by_key(|scenario| Reverse((scenario.at, scenario.id)));
     let items = earlier.into_iter().take(MAX_ITEMS).map(|scenario| {
         let name = fill(LibraryWords::of(lang).restore, &[("time", &platform::date_text(scenario.at, lang.tag()))]);
-        let onclick = playground.callback(move |it| it.dispatch(EditorAction::RestoreCode(scenario.text.clone())));
+        let onclick = controller.callback(move |it| it.dispatch(EditorAction::RestoreCode(scenario.text.clone())));
         html! { <button type="button" class="menu-item" data-closes="" {onclick}>{name}</button> }
     });
     items.collect()
@@ -112,8 +112,8 @@ fn HandIn(props: &ActionsProps) -> Html {
     let (words, level, outcome) = (QuestionWords::of(props.lang), props.level, use_state(|| None::<HandInOutcome>));
     let setter = outcome.setter();
     let report = Callback::from(move |outcome| setter.set(Some(outcome)));
-    let onclick = props.playground.callback(move |playground| {
-        let run = with_current_code(playground, Some(level)).map(Session::new);
+    let onclick = props.controller.callback(move |controller| {
+        let run = with_current_code(controller, Some(level)).map(Session::new);
         copy_fragment(run.and_then(|run| run.link(LinkOptions::default()).ok()), report.clone());
     });
     html! {
@@ -127,18 +127,18 @@ fn HandIn(props: &ActionsProps) -> Html {
 }
 
 /// Renders the level's sentence and the way on.
-pub fn ending(playground: &RunController, level: &'static Level, lang: Lang) -> Html {
-    let (words, next) = (LevelWords::of(lang), Place::Level(level).next());
+pub fn ending(controller: &RunController, level: &'static Level, lang: Lang) -> Html {
+    let (words, next) = (LevelWords::of(lang), CourseScreen::Level(level).next());
     let sequel = gallery().iter().find(|entry| Some(entry.name) == level.sequel);
     let open = |text: &'static str| {
-        playground.callback(move |playground| parse(text).into_iter().for_each(|it| playground.open_example(it)))
+        controller.callback(move |controller| parse(text).into_iter().for_each(|it| controller.open_example(it)))
     };
     html! {
         <>
             <div class="level-ending">
                 <p><strong>{CourseWords::of(lang).takeaway}</strong>{" "}{level.takeaway.get(lang)}</p>
                 <a class="button primary" href={next.href()}>
-                    {if next == Place::Contents { CourseWords::of(lang).contents } else { words.next }}
+                    {if next == CourseScreen::Contents { CourseWords::of(lang).contents } else { words.next }}
                 </a>
             </div>
             if let Some(sequel) = sequel {
@@ -150,6 +150,6 @@ pub fn ending(playground: &RunController, level: &'static Level, lang: Lang) -> 
 
 /// Renders the entry of the playground's examples that leads to the first level.
 pub fn menu_link(lang: Lang) -> Option<Html> {
-    let first = Place::levels().next()?;
+    let first = CourseScreen::levels().next()?;
     Some(html! { <a class="menu-item" data-closes="" href={first.href()}>{LevelWords::of(lang).in_course}</a> })
 }

@@ -26,73 +26,73 @@ use form::FormProps;
 use std::rc::Rc;
 use yew::{Html, html};
 
-pub fn toggle(playground: &RunController) {
-    match playground.page().editor {
-        Some(editor) if !editor.shows_code => playground.dispatch(EditorAction::Close),
-        _ => open(playground, None),
+pub fn toggle(controller: &RunController) {
+    match controller.page().editor {
+        Some(editor) if !editor.shows_code => controller.dispatch(EditorAction::Close),
+        _ => open(controller, None),
     }
 }
 
-pub fn toggle_code(playground: &RunController) {
-    match playground.page().editor {
-        Some(editor) if editor.shows_code => playground.dispatch(EditorAction::Close),
-        _ => playground.dispatch(EditorAction::OpenCode),
+pub fn toggle_code(controller: &RunController) {
+    match controller.page().editor {
+        Some(editor) if editor.shows_code => controller.dispatch(EditorAction::Close),
+        _ => controller.dispatch(EditorAction::OpenCode),
     }
 }
 
-fn close_button(playground: &RunController, lang: Lang) -> Html {
-    let (name, onclick) = (EditorWords::of(lang).close, playground.callback(|it| it.dispatch(EditorAction::Close)));
+fn close_button(controller: &RunController, lang: Lang) -> Html {
+    let (name, onclick) = (EditorWords::of(lang).close, controller.callback(|it| it.dispatch(EditorAction::Close)));
     html! { <button type="button" class="button quiet icon-button" title={name} aria-label={name} {onclick}>{icon(Icon::Close)}</button> }
 }
 
 /// A learner is asked first, because the text ends an exercise and gives answers away.
-fn open(playground: &RunController, form: Option<Form>) {
-    let page = playground.page();
+fn open(controller: &RunController, form: Option<Form>) {
+    let page = controller.page();
     let has_open_question = page.shown.tour.as_ref().is_some_and(|tour| tour.first_open_question().is_some());
-    if page.editor.is_none() && !playground.is_authored() && (playground.is_exercise() || has_open_question) {
-        playground.open_dialog(Dialog::Editor);
+    if page.editor.is_none() && !controller.is_authored() && (controller.is_exercise() || has_open_question) {
+        controller.open_dialog(Dialog::Editor);
     } else {
-        playground.open_editor(form);
+        controller.open_editor(form);
     }
 }
 
-pub fn editor_pane(playground: &RunController, page: &PageState, editor: &Rc<Editor>) -> Html {
+pub fn editor_pane(controller: &RunController, page: &PageState, editor: &Rc<Editor>) -> Html {
     if editor.shows_code {
         // Another run starts without a verdict, but a failing run keeps the title of the run that was tested.
         let key = page.shown.facts.title.en.clone().unwrap_or_default();
         return html! {
-            <node::NodePane {key} playground={playground.clone()} editor={editor.clone()} shown={page.shown.clone()}
+            <node::NodePane {key} controller={controller.clone()} editor={editor.clone()} shown={page.shown.clone()}
                 level={page.screen.level()} lang={page.lang} />
         };
     }
     let (labels, words) = (EditorLabels::of(page.lang), EditorWords::of(page.lang));
     let props =
-        FormProps { playground: playground.clone(), shown: page.shown.clone(), playing: page.playing, lang: page.lang };
+        FormProps { controller: controller.clone(), shown: page.shown.clone(), playing: page.playing, lang: page.lang };
     html! {
         <section class="editor" aria-label={labels.scenario}>
             <div class="editor-bar">
                 <h2>{labels.scenario}</h2>
                 <span class="grow dim ellipsis">{words.follows}</span>
                 <a class="button quiet" href="./manual/scenarios.html" target="_blank" rel="noopener">{icon(Icon::Question)}{words.syntax}</a>
-                {close_button(playground, page.lang)}
+                {close_button(controller, page.lang)}
             </div>
             {match editor.form {
-                None => html! { <div class="editor-add">{additions(playground, page.lang, "button")}</div> },
+                None => html! { <div class="editor-add">{additions(controller, page.lang, "button")}</div> },
                 Some(Form::Title) => html! { <texts::TitleForm ..props /> },
                 Some(Form::Caption) => html! { <texts::CaptionForm ..props /> },
                 Some(Form::Question) => html! { <question::QuestionForm ..props /> },
                 Some(Form::Exercise(start)) => html! { <exercise::ExerciseForm form={props} {start} selection={page.selection.clone()} /> },
             }}
-            <code::Code playground={playground.clone()} editor={editor.clone()} lang={page.lang} />
-            <div class="editor-status" role="status">{status(playground, editor, page.lang)}</div>
+            <code::Code controller={controller.clone()} editor={editor.clone()} lang={page.lang} />
+            <div class="editor-status" role="status">{status(controller, editor, page.lang)}</div>
         </section>
     }
 }
 
 /// Renders the menu of the playback bar that adds something at the cursor. Learners don't get it.
-pub fn add_menu(playground: &RunController, page: &PageState) -> Option<Html> {
-    let is_learning = page.screen != Screen::Playground || (page.editor.is_none() && playground.is_exercise());
-    let (name, inside, lang) = (EditorLabels::of(page.lang).add, playground.clone(), page.lang);
+pub fn add_menu(controller: &RunController, page: &PageState) -> Option<Html> {
+    let is_learning = page.screen != Screen::Playground || (page.editor.is_none() && controller.is_exercise());
+    let (name, inside, lang) = (EditorLabels::of(page.lang).add, controller.clone(), page.lang);
     (!is_learning && !page.is_watch_only()).then(|| {
         html! {
             <Menu id="add" {name} face={html! { <>{icon(Icon::Caption)}<span>{name}</span></> }} upwards=true
@@ -101,13 +101,13 @@ pub fn add_menu(playground: &RunController, page: &PageState) -> Option<Html> {
     })
 }
 
-fn additions(playground: &RunController, lang: Lang, class: &'static str) -> Html {
+fn additions(controller: &RunController, lang: Lang, class: &'static str) -> Html {
     let words = EditorWords::of(lang);
     let button = |name: &'static str, form: fn(&RunController) -> Form| {
-        let onclick = playground.callback(move |playground| {
+        let onclick = controller.callback(move |controller| {
             // Playback stops on a whole tick, which is the moment that the form is about.
-            playground.pause();
-            open(playground, Some(form(playground)));
+            controller.pause();
+            open(controller, Some(form(controller)));
         });
         html! { <button type="button" {class} data-closes="" {onclick}>{name}</button> }
     };
@@ -115,29 +115,29 @@ fn additions(playground: &RunController, lang: Lang, class: &'static str) -> Htm
         <>
             {button(words.add_caption, |_| Form::Caption)}
             {button(words.add_question, |_| Form::Question)}
-            {button(words.add_exercise, |playground| Form::Exercise(playground.shown().view.moment))}
+            {button(words.add_exercise, |controller| Form::Exercise(controller.shown().view.moment))}
             {button(words.edit_title, |_| Form::Title)}
         </>
     }
 }
 
-fn status(playground: &RunController, editor: &Editor, lang: Lang) -> Html {
+fn status(controller: &RunController, editor: &Editor, lang: Lang) -> Html {
     let words = EditorWords::of(lang);
     let count = fill(words.problems, &[("count", &editor.problems.len())]);
     match &*editor.quoted {
         Quoted::Link => {
             let text = editor.text.clone();
-            let open = move |playground: &RunController| {
-                Import::read(&text).into_iter().for_each(|run| playground.dispatch(RunAction::Import(Box::new(run))));
+            let open = move |controller: &RunController| {
+                Import::read(&text).into_iter().for_each(|run| controller.dispatch(RunAction::Import(Box::new(run))));
             };
-            html! { <button type="button" class="button primary" onclick={playground.callback(open)}>{words.open_link}</button> }
+            html! { <button type="button" class="button primary" onclick={controller.callback(open)}>{words.open_link}</button> }
         }
         Quoted::Blocks(blocks) => {
             let choices = blocks.iter().map(|(line, scenario)| {
                 let title = bilingual(lang, &scenario.title).unwrap_or(ShellLabels::of(lang).untitled);
                 let name = fill(DialogLabels::of(lang).text_choice, &[("line", line), ("title", &title)]);
                 let text = format(scenario);
-                let onclick = playground.callback(move |it| it.dispatch(EditorAction::Replace(text.clone())));
+                let onclick = controller.callback(move |it| it.dispatch(EditorAction::Replace(text.clone())));
                 html! { <button type="button" class="button" {onclick}><span class="ellipsis">{name}</span></button> }
             });
             html! { <><span>{words.use_block}</span>{for choices}</> }

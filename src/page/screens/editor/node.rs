@@ -30,7 +30,7 @@ use yew::{Html, Properties, component, html, use_memo, use_state};
 
 #[derive(Properties, PartialEq)]
 pub struct NodePaneProps {
-    pub playground: RunController,
+    pub controller: RunController,
     pub editor: Rc<Editor>,
     pub shown: Rc<DisplayedRun>,
     pub level: Option<&'static Level>,
@@ -39,10 +39,10 @@ pub struct NodePaneProps {
 
 #[component]
 pub fn NodePane(props: &NodePaneProps) -> Html {
-    let NodePaneProps { playground, editor, shown, level, lang } = props;
-    let (words, tester, shows_help) = (CodePaneWords::of(*lang), use_tester(playground), use_state(|| false));
+    let NodePaneProps { controller, editor, shown, level, lang } = props;
+    let (words, tester, shows_help) = (CodePaneWords::of(*lang), use_tester(controller), use_state(|| false));
     let is_outdated = tester.latest().is_some_and(|(tested, _)| tested.settings.code() != editor.code().trim_end());
-    let acts = use_memo((shown.revision, *lang), |_| match misstep::at_cursor(playground) {
+    let acts = use_memo((shown.revision, *lang), |_| match misstep::at_cursor(controller) {
         Some(Misstep { line: Some(line), node, .. }) => {
             vec![(line, format!("{node} · {}", TimelineWords::of(*lang).misstep))]
         }
@@ -57,7 +57,7 @@ pub fn NodePane(props: &NodePaneProps) -> Html {
         let shows_help = shows_help.clone();
         move |_| shows_help.set(!*shows_help)
     };
-    let passed = level.map(|level| level::ending(playground, level, *lang)).unwrap_or_default();
+    let passed = level.map(|level| level::ending(controller, level, *lang)).unwrap_or_default();
     html! {
         <section class="editor is-code" aria-label={words.heading}>
             if let Some(level) = *level {
@@ -68,43 +68,43 @@ pub fn NodePane(props: &NodePaneProps) -> Html {
                 <span class="chip language">{"JavaScript"}</span>
                 <span class="grow"></span>
                 if let Some(level) = *level {
-                    <level::Actions playground={playground.clone()} {level} lang={*lang} />
+                    <level::Actions controller={controller.clone()} {level} lang={*lang} />
                 } else {
-                    {examples(playground, *lang)}
+                    {examples(controller, *lang)}
                 }
                 <button type="button" class="button quiet" aria-expanded={shows_help.to_string()} onclick={toggle_help}>
                     {icon(Icon::Question)}{words.help}
                 </button>
-                {test_button(playground, &tester, *level, *lang)}
-                if level.is_none() { {close_button(playground, *lang)} }
+                {test_button(controller, &tester, *level, *lang)}
+                if level.is_none() { {close_button(controller, *lang)} }
             </div>
             if *shows_help { {help(level.map_or(&*editor.text, |level| level.text), *lang)} }
-            <Code playground={playground.clone()} editor={editor.clone()} view={Some(view)} lang={*lang} />
+            <Code controller={controller.clone()} editor={editor.clone()} view={Some(view)} lang={*lang} />
             {tester.card(*lang, is_outdated, passed).unwrap_or_else(|| status(editor, words))}
         </section>
     }
 }
 
 /// Returns the run, or the level as it is handed out, with the code in the editor.
-pub fn with_current_code(playground: &RunController, level: Option<&Level>) -> Option<Scenario> {
-    let mut scenario = level.map_or_else(|| Some(playground.scenario()), |level| parse(level.text).ok())?;
-    scenario.settings.set_code(playground.page().editor?.code()).ok()?;
+pub fn with_current_code(controller: &RunController, level: Option<&Level>) -> Option<Scenario> {
+    let mut scenario = level.map_or_else(|| Some(controller.scenario()), |level| parse(level.text).ok())?;
+    scenario.settings.set_code(controller.page().editor?.code()).ok()?;
     Some(scenario)
 }
 
-fn test_button(playground: &RunController, tester: &Tester, level: Option<&'static Level>, lang: Lang) -> Html {
+fn test_button(controller: &RunController, tester: &Tester, level: Option<&'static Level>, lang: Lang) -> Html {
     let (words, tester) = (TestWords::of(lang), tester.clone());
-    let onclick = playground.callback(move |playground| {
-        let (Some(scenario), playground) = (with_current_code(playground, level), playground.clone()) else { return };
+    let onclick = controller.callback(move |controller| {
+        let (Some(scenario), controller) = (with_current_code(controller, level), controller.clone()) else { return };
         let code = scenario.settings.code();
         // A level has no run of the learner's own to protect, so its stage follows the verdict.
         let on_verdict = move |failing: Option<Scenario>| {
             if failing.is_none() {
-                playground.dispatch(ExerciseAction::Solved);
+                controller.dispatch(ExerciseAction::Solved);
             }
-            if level.is_some() && playground.page().editor.is_some_and(|it| it.is_valid && it.code().trim_end() == code)
+            if level.is_some() && controller.page().editor.is_some_and(|it| it.is_valid && it.code().trim_end() == code)
             {
-                playground.dispatch(EditorAction::ShowFailure(failing.map(Box::new)));
+                controller.dispatch(EditorAction::ShowFailure(failing.map(Box::new)));
             }
         };
         tester.start(scenario, on_verdict.into());
@@ -144,11 +144,11 @@ fn status(editor: &Editor, words: &CodePaneWords) -> Html {
     html! { <div class="editor-status" role="status"><span {class}>{text}</span></div> }
 }
 
-fn examples(playground: &RunController, lang: Lang) -> Html {
-    let (name, playground) = (CodePaneWords::of(lang).examples, playground.clone());
+fn examples(controller: &RunController, lang: Lang) -> Html {
+    let (name, controller) = (CodePaneWords::of(lang).examples, controller.clone());
     let item = move |scenario: Scenario| {
         let title = bilingual(lang, &scenario.title).unwrap_or_default().to_owned();
-        let onclick = playground.callback(move |playground| playground.open_example(scenario.clone()));
+        let onclick = controller.callback(move |controller| controller.open_example(scenario.clone()));
         html! { <button type="button" class="menu-item" data-closes="" {onclick}>{title}</button> }
     };
     let panel = MenuPanel::new(move || {
@@ -161,8 +161,8 @@ fn examples(playground: &RunController, lang: Lang) -> Html {
 /// Returns a scenario with two requests, whose handlers do nothing yet.
 fn empty_node() -> Option<Scenario> {
     let stubs = handlers(Lang::En).map(|it| format!("// {}.\nfunction {}{} {{\n}}\n", it.help, it.name, it.parameters));
-    let script = "timeout 150\nlatency 20..28\nat 0 propose n1 \"blue\"\nat 5 propose n3 \"green\"\nrun 300";
-    let text = format!("paxos 1\nprotocol {}\n{script}", ProtocolName::of_code().word());
+    let commands = "timeout 150\nlatency 20..28\nat 0 propose n1 \"blue\"\nat 5 propose n3 \"green\"\nrun 300";
+    let text = format!("paxos 1\nprotocol {}\n{commands}", ProtocolName::of_code().word());
     let [en, zh] = Lang::ALL.map(|lang| Some(CodePaneWords::of(lang).empty.to_owned()));
     Some(Scenario { title: Bilingual { en, zh }, ..parse(&with_code(&text, &stubs.join("\n"))).ok()? })
 }

@@ -18,25 +18,25 @@ const MAX_BUTTONS: usize = 12;
 
 #[component]
 pub fn QuestionForm(props: &FormProps) -> Html {
-    let FormProps { playground, shown, playing, lang } = props;
+    let FormProps { controller, shown, playing, lang } = props;
     let (words, picked, chosen) = (EditorWords::of(*lang), use_state(Vec::new), use_state_eq(|| None));
     let toggle = {
-        let (picked, chosen, playground) = (picked.clone(), chosen.setter(), playground.clone());
+        let (picked, chosen, controller) = (picked.clone(), chosen.setter(), controller.clone());
         Callback::from(move |target| {
             let targets = toggled(&picked, target);
             let node = |target: &AnswerTarget| if let AnswerTarget::Node(node) = target { Some(*node) } else { None };
             let mut nodes: Vec<_> = targets.iter().filter_map(node).collect();
             nodes.sort_unstable();
-            playground.select(Some(nodes).filter(|nodes| !nodes.is_empty()).map(Selection::Nodes));
+            controller.select(Some(nodes).filter(|nodes| !nodes.is_empty()).map(Selection::Nodes));
             picked.set(targets);
             chosen.set(None);
         })
     };
     use_stage_picks(toggle.clone());
-    let is_inside_task = playground.read(Session::is_inside_task);
-    let place = (!playing && !is_inside_task).then_some((shown.status.history_version, shown.view.moment));
-    let proposals = use_memo((place, (*picked).clone()), |(place, picked)| {
-        place.filter(|_| picked.len() >= 2).map(|_| playground.read(|run| answer_proposals(run, picked)))
+    let is_inside_task = controller.read(Session::is_inside_task);
+    let cursor = (!playing && !is_inside_task).then_some((shown.status.history_version, shown.view.moment));
+    let proposals = use_memo((cursor, (*picked).clone()), |(cursor, picked)| {
+        cursor.filter(|_| picked.len() >= 2).map(|_| controller.read(|run| answer_proposals(run, picked)))
     });
     let label = fill(words.question_at, &[("moment", &shown.view.moment)]);
     let fields = html! {
@@ -80,7 +80,7 @@ fn toggled(picked: &[AnswerTarget], target: AnswerTarget) -> Vec<AnswerTarget> {
 fn answer_buttons(props: &FormProps, picked: &[AnswerTarget], toggle: &Callback<AnswerTarget>) -> Html {
     let nodes = props.shown.view.nodes.iter().take(MAX_BUTTONS).map(|node| AnswerTarget::Node(node.id));
     let values: Vec<_> =
-        props.playground.read(|run| run.branch_requests().take(MAX_BUTTONS).map(AnswerTarget::Value).collect());
+        props.controller.read(|run| run.branch_requests().take(MAX_BUTTONS).map(AnswerTarget::Value).collect());
     let mut targets: Vec<AnswerTarget> = Vec::new();
     for target in nodes.chain(values).chain(picked.iter().cloned()) {
         if !targets.contains(&target) {
@@ -109,7 +109,7 @@ fn proposal_choices(
     let words = EditorWords::of(props.lang);
     let choice = |(index, proposal): (usize, &Proposal)| {
         let (right, choose) = (&proposal.expectations[proposal.right], chosen.setter());
-        let fact = props.playground.read(|run| clause(props.lang, &run.scenario().settings, right));
+        let fact = props.controller.read(|run| clause(props.lang, &run.scenario().settings, right));
         let text = fill(
             words.fact_at,
             &[("answer", &picked[proposal.right]), ("fact", &fact), ("tick", &proposal.moment.tick)],

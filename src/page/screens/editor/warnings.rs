@@ -12,13 +12,13 @@ use crate::page::state::storage::StorageError;
 use crate::page::state::storage::scenarios::MAX_KEPT_BYTES;
 use yew::{Html, html};
 
-pub(super) fn warnings(playground: &RunController, editor: &Editor, lang: Lang) -> Html {
+pub(super) fn warnings(controller: &RunController, editor: &Editor, lang: Lang) -> Html {
     let words = LibraryWords::of(lang);
     let warning = |text: String, button: &'static str, act: fn(&RunController)| {
         html! {
             <div class="editor-warning" role="alert">
                 <p>{text}</p>
-                <button type="button" class="button" onclick={playground.callback(act)}>{button}</button>
+                <button type="button" class="button" onclick={controller.callback(act)}>{button}</button>
             </div>
         }
     };
@@ -34,12 +34,12 @@ pub(super) fn warnings(playground: &RunController, editor: &Editor, lang: Lang) 
     }
 }
 
-fn run_anyway(playground: &RunController) {
-    playground.dispatch(EditorAction::RunAnyway);
+fn run_anyway(controller: &RunController) {
+    controller.dispatch(EditorAction::RunAnyway);
 }
 
-fn download(playground: &RunController) {
-    if let Some(editor) = playground.page().editor {
+fn download(controller: &RunController) {
+    if let Some(editor) = controller.page().editor {
         platform::save_file("scenario.paxos", "text/plain;charset=utf-8", &editor.text);
     }
 }

@@ -82,7 +82,7 @@ impl ExercisePanel {
     /// Gives the course's hint first, if it has one, and then the next move.
     pub(super) fn hint(&mut self, context: &Context<Self>) {
         let is_first = !std::mem::replace(&mut self.has_had_hint, true);
-        match context.props().playground.read(course_hint) {
+        match context.props().controller.read(course_hint) {
             Some(idea) if is_first => self.note = Some(PanelNote::Idea(idea)),
             _ if self.exercise.as_ref().is_some_and(|exercise| exercise.missed) => self.note = Some(PanelNote::TooLate),
             _ => self.ask(context, HelpRequest::NextMove),
@@ -99,7 +99,7 @@ impl ExercisePanel {
         if !is_open || moves.is_empty() || props.read_only || props.is_edited || self.is_decided() {
             return;
         }
-        let finds_last_move = view.manual || props.playground.read(needs_only_faults);
+        let finds_last_move = view.manual || props.controller.read(needs_only_faults);
         let is_near_par = moves.len() + usize::from(finds_last_move) >= *par as usize;
         let most = match (view.manual, is_near_par) {
             (true, true) => u32::MAX,
@@ -107,9 +107,9 @@ impl ExercisePanel {
             (false, true) => OUTLOOK_EVENTS,
             (false, false) => return,
         };
-        let run = props.playground.read(Session::scratch_copy);
+        let run = props.controller.read(Session::scratch_copy);
         let Ok(link) = run.link(LinkOptions { all_branches: false, here: true }) else { return };
-        let _search = search_goal(&props.playground, &link, most, context.link().callback(PanelMessage::Outlook));
+        let _search = search_goal(&props.controller, &link, most, context.link().callback(PanelMessage::Outlook));
         self.outlook = Some(Outlook { run, is_near_par, dead_end: None, _search });
     }
 
@@ -119,7 +119,7 @@ impl ExercisePanel {
         outlook.dead_end = match report {
             GoalSearchReport::Unreachable(_) => Some(true),
             GoalSearchReport::Undecided(_) if outlook.is_near_par => {
-                let model = context.props().playground.read(model_solution);
+                let model = context.props().controller.read(model_solution);
                 model.and_then(|model| outlook.run.rest_of_solution(&model)).is_none().then_some(false)
             }
             _ => None,
@@ -134,7 +134,7 @@ impl ExercisePanel {
 
     pub(super) fn ask(&mut self, context: &Context<Self>, request: HelpRequest) {
         let origin = if request == HelpRequest::Solution { fresh_attempt } else { Session::scratch_copy };
-        let run = context.props().playground.read(origin);
+        let run = context.props().controller.read(origin);
         self.search(context, PendingHelp { request, run, dead_end: None, search: None });
     }
 
@@ -153,7 +153,7 @@ impl ExercisePanel {
             return;
         };
         let receiver = context.link().callback(PanelMessage::Report);
-        pending.search = Some(search_goal(&context.props().playground, &link, u32::MAX, receiver));
+        pending.search = Some(search_goal(&context.props().controller, &link, u32::MAX, receiver));
         (self.note, self.pending) = (Some(PanelNote::Searching(0.0)), Some(pending));
     }
 
@@ -165,13 +165,13 @@ impl ExercisePanel {
             }
             GoalSearchReport::Failed(None) => self.note = Some(PanelNote::NotLoaded(pending.request)),
             GoalSearchReport::Failed(Some(reason)) => self.note = Some(PanelNote::Failed(reason)),
-            GoalSearchReport::Reached(script) => match pending.run.parse_moves(&script) {
+            GoalSearchReport::Reached(lines) => match pending.run.parse_moves(&lines) {
                 Some(moves) => self.on_solution(context, &pending, moves),
-                None => self.note = Some(PanelNote::Failed(script)),
+                None => self.note = Some(PanelNote::Failed(lines)),
             },
             GoalSearchReport::Unreachable(states) => self.on_no_solution(context, pending, states, true),
             GoalSearchReport::Undecided(states) => {
-                let model = context.props().playground.read(model_solution);
+                let model = context.props().controller.read(model_solution);
                 match model.and_then(|model| pending.run.rest_of_solution(&model)) {
                     Some(moves) => self.on_solution(context, &pending, moves),
                     None => self.on_no_solution(context, pending, states, false),
@@ -181,14 +181,14 @@ impl ExercisePanel {
     }
 
     fn on_solution(&mut self, context: &Context<Self>, pending: &PendingHelp, moves: Vec<TimedMove>) {
-        let (playground, count) = (&context.props().playground, moves.len());
+        let (controller, count) = (&context.props().controller, moves.len());
         self.note = match (pending.request, pending.dead_end, moves.first().cloned()) {
             (HelpRequest::Solution, ..) => {
-                playground.dispatch(ExerciseAction::PlaySolution(moves.clone()));
-                if !matches!(playground.page().notice, Some((_, Notice::Refused(_))))
-                    && let Some(exercise) = playground.read(Session::exercise)
+                controller.dispatch(ExerciseAction::PlaySolution(moves.clone()));
+                if !matches!(controller.page().notice, Some((_, Notice::Refused(_))))
+                    && let Some(exercise) = controller.read(Session::exercise)
                 {
-                    self.shown_solutions.push((playground.shown().view.branch, exercise.moves));
+                    self.shown_solutions.push((controller.shown().view.branch, exercise.moves));
                 }
                 None
             }
@@ -213,7 +213,7 @@ impl ExercisePanel {
             (true, HelpRequest::NextMove | HelpRequest::Solution) => PanelNote::NoRoute,
             (true, HelpRequest::Impossible) => {
                 self.is_proved = true;
-                context.props().playground.dispatch(ExerciseAction::Solved);
+                context.props().controller.dispatch(ExerciseAction::Solved);
                 PanelNote::Proved(states)
             }
         });

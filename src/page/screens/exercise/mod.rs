@@ -14,7 +14,7 @@ use crate::page::controls::headline::watch_again;
 use crate::page::effects::RunController;
 use crate::page::effects::checker::goal::GoalSearchReport;
 use crate::page::state::DisplayedRun;
-use crate::page::state::route::Place;
+use crate::page::state::route::CourseScreen;
 use crate::page::state::run::ExerciseAction;
 use crate::scenario::{AskKind, Statement};
 use crate::session::{ExerciseView, Session, TimedMove};
@@ -29,7 +29,7 @@ const NOTE_ID: &str = "exercise-note";
 
 #[derive(Properties, PartialEq)]
 pub struct ExercisePanelProps {
-    pub playground: RunController,
+    pub controller: RunController,
     pub shown: Rc<DisplayedRun>,
     pub lang: Lang,
     #[prop_or_default]
@@ -37,7 +37,7 @@ pub struct ExercisePanelProps {
     /// Whether the editor is open. Its author decides where the cursor goes.
     pub is_edited: bool,
     /// `None` if the exercise came as a link or a text, and so perhaps from a teacher.
-    pub place: Option<Place>,
+    pub screen: Option<CourseScreen>,
     /// Shown once the exercise is solved.
     #[prop_or_default]
     pub children: Html,
@@ -91,8 +91,8 @@ pub struct ExercisePanel {
 }
 
 /// Whether the current caption is the exercise's task, which the panel shows instead.
-pub fn replaces_caption(playground: &RunController, shown: &DisplayedRun) -> bool {
-    let task = playground.read(Session::exercise).map(|exercise| exercise.words);
+pub fn replaces_caption(controller: &RunController, shown: &DisplayedRun) -> bool {
+    let task = controller.read(Session::exercise).map(|exercise| exercise.words);
     task.is_some_and(|task| shown.view.caption.as_ref().is_none_or(|caption| caption.words == task))
 }
 
@@ -101,23 +101,23 @@ impl Component for ExercisePanel {
     type Properties = ExercisePanelProps;
 
     fn create(context: &Context<Self>) -> Self {
-        Self { exercise: context.props().playground.read(Session::exercise), ..Self::default() }
+        Self { exercise: context.props().controller.read(Session::exercise), ..Self::default() }
     }
 
     fn changed(&mut self, context: &Context<Self>, old: &ExercisePanelProps) -> bool {
-        let ExercisePanelProps { playground, shown, .. } = context.props();
+        let ExercisePanelProps { controller, shown, .. } = context.props();
         if shown.facts.run != old.shown.facts.run {
             *self = Self::default();
         }
         let was_solved = self.is_solved(old);
-        self.exercise = playground.read(Session::exercise);
+        self.exercise = controller.read(Session::exercise);
         if shown.status.history_version != old.shown.status.history_version || self.is_decided() != self.was_decided {
             (self.note, self.pending) = (None, None);
             self.look_for_dead_end(context);
         }
         // A busy page may skip `rendered`, which would lose the learner's progress.
         if !was_solved && self.is_solved(context.props()) {
-            context.props().playground.dispatch(ExerciseAction::Solved);
+            context.props().controller.dispatch(ExerciseAction::Solved);
         }
         true
     }
@@ -141,12 +141,12 @@ impl Component for ExercisePanel {
     fn rendered(&mut self, context: &Context<Self>, _first_render: bool) {
         let (props, is_decided) = (context.props(), self.is_decided());
         let is_new = !std::mem::replace(&mut self.has_opened, true);
-        if is_new && !props.is_edited && props.shown.view.position == 0 && props.playground.read(opens_with_task) {
-            props.playground.dispatch(ExerciseAction::Start);
+        if is_new && !props.is_edited && props.shown.view.position == 0 && props.controller.read(opens_with_task) {
+            props.controller.dispatch(ExerciseAction::Start);
         }
         if !std::mem::replace(&mut self.was_decided, is_decided) && is_decided && !props.is_edited {
-            props.playground.pause();
-            props.playground.select(None);
+            props.controller.pause();
+            props.controller.select(None);
         }
     }
 }
@@ -161,7 +161,7 @@ fn opens_with_task(session: &Session) -> bool {
 impl ExercisePanelProps {
     /// A lesson's panel has only its task, a hint and a new try.
     fn is_lesson(&self) -> bool {
-        matches!(self.place, Some(Place::Lesson(..)))
+        matches!(self.screen, Some(CourseScreen::Lesson(..)))
     }
 }
 
@@ -181,8 +181,8 @@ impl ExercisePanel {
     }
 
     fn press(&mut self, context: &Context<Self>, button: PanelButton) {
-        let playground = &context.props().playground;
-        playground.pause();
+        let controller = &context.props().controller;
+        controller.pause();
         self.pending = None;
         self.outlook = None;
         if !matches!(
@@ -192,32 +192,32 @@ impl ExercisePanel {
             platform::focus(NOTE_ID);
         }
         match (button, self.note.take()) {
-            (PanelButton::Start, _) => playground.dispatch(ExerciseAction::Start),
+            (PanelButton::Start, _) => controller.dispatch(ExerciseAction::Start),
             (PanelButton::Hint, _) => self.hint(context),
             (PanelButton::Impossible, _) => self.ask(context, HelpRequest::Impossible),
             (PanelButton::ShowSolution, _) => self.ask(context, HelpRequest::Solution),
             (PanelButton::MakeMove, Some(PanelNote::NextMove { from, next, .. })) => {
-                playground.dispatch(ExerciseAction::MakeHintedMove(from, next))
+                controller.dispatch(ExerciseAction::MakeHintedMove(from, next))
             }
             (PanelButton::SearchAgain, Some(PanelNote::NotLoaded(request))) => self.ask(context, request),
             (PanelButton::MakeMove | PanelButton::SearchAgain | PanelButton::Stop, _) => {}
-            (PanelButton::Skip, _) => playground.dispatch(ExerciseAction::SkipToOutcome),
-            (PanelButton::Undo, _) => playground.undo(),
+            (PanelButton::Skip, _) => controller.dispatch(ExerciseAction::SkipToOutcome),
+            (PanelButton::Undo, _) => controller.undo(),
             (PanelButton::Retry, _) => {
                 (self.is_proved, self.route) = (false, Vec::new());
-                playground.dispatch(ExerciseAction::Retry);
+                controller.dispatch(ExerciseAction::Retry);
             }
-            (PanelButton::HandIn, _) => copy_link(playground, context.link().callback(PanelMessage::HandedIn)),
+            (PanelButton::HandIn, _) => copy_link(controller, context.link().callback(PanelMessage::HandedIn)),
             (PanelButton::Assign, _) => {
-                let link = playground.read(|run| Session::new(run.handout()).hand_in().ok());
+                let link = controller.read(|run| Session::new(run.handout()).hand_in().ok());
                 copy_fragment(link, context.link().callback(PanelMessage::Assigned));
             }
             (PanelButton::WatchAgain, _) => {
                 let start = self.exercise.as_ref().and_then(|exercise| exercise.asked_at);
-                watch_again(playground, start.map_or(0, |(position, _)| position));
+                watch_again(controller, start.map_or(0, |(position, _)| position));
             }
             (PanelButton::Challenge, _) => {
-                copy_fragment(playground.read(challenge_link), context.link().callback(PanelMessage::Challenged));
+                copy_fragment(controller.read(challenge_link), context.link().callback(PanelMessage::Challenged));
             }
         }
     }

@@ -10,7 +10,7 @@ use crate::i18n::naming::with_thousands_separators;
 use crate::i18n::verdict::VerdictWords;
 use crate::i18n::{Lang, facts, shell};
 use crate::page::panels::protocol::PageHooks;
-use crate::page::state::route::Place;
+use crate::page::state::route::CourseScreen;
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::markup::authored_without_terms;
 use crate::protocols::with_protocol;
@@ -22,7 +22,7 @@ impl ExercisePanel {
     pub(super) fn render(&self, context: &Context<Self>, exercise: &ExerciseView) -> Html {
         let props = context.props();
         let (lang, words) = (props.lang, ExerciseWords::of(props.lang));
-        let settings = props.playground.read(|session| session.scenario().settings.clone());
+        let settings = props.controller.read(|session| session.scenario().settings.clone());
         let count = exercise.moves.len();
         // Hide the target number of moves at first, because it would reveal that the exercise can be solved.
         let moves = match exercise.moves_allowed.filter(|_| self.has_had_hint || exercise.solved) {
@@ -45,7 +45,7 @@ impl ExercisePanel {
                 }
                 <div class="exercise-actions">
                     if !props.read_only {
-                        {self.buttons(context, actions(exercise, props.place))}
+                        {self.buttons(context, actions(exercise, props.screen))}
                     }
                 </div>
                 if exercise.started && !props.read_only {
@@ -73,7 +73,7 @@ impl ExercisePanel {
         let is_solved = self.is_solved(props);
         let has_won = is_solved && exercise.solved;
         let buttons = match self.note.as_ref().map(PanelNote::buttons).unwrap_or_default() {
-            [] if is_solved => rewards(exercise, props.place),
+            [] if is_solved => rewards(exercise, props.screen),
             [] if dead_end.is_some() || (exercise.missed && !exercise.moves.is_empty()) => &[PanelButton::Undo],
             [] if exercise.goals.iter().any(is_pending) && !(props.is_lesson() && exercise.moves.is_empty()) => {
                 &[PanelButton::Skip]
@@ -140,21 +140,23 @@ impl ExercisePanel {
     }
 }
 
-fn actions(exercise: &ExerciseView, place: Option<Place>) -> &'static [PanelButton] {
-    match place {
+fn actions(exercise: &ExerciseView, screen: Option<CourseScreen>) -> &'static [PanelButton] {
+    match screen {
         _ if !exercise.started => &[PanelButton::Start],
-        Some(Place::Lesson(..) | Place::Puzzle(_)) => &[PanelButton::Hint, PanelButton::Retry],
+        Some(CourseScreen::Lesson(..) | CourseScreen::Puzzle(_)) => &[PanelButton::Hint, PanelButton::Retry],
         Some(_) => &[PanelButton::Hint, PanelButton::Impossible, PanelButton::Retry, PanelButton::Assign],
         None => &[PanelButton::Hint, PanelButton::Impossible, PanelButton::Retry, PanelButton::HandIn],
     }
 }
 
 /// Returns the buttons of a solved exercise. A teacher may have set one of the course's, so that can be handed in now.
-fn rewards(exercise: &ExerciseView, place: Option<Place>) -> &'static [PanelButton] {
-    match (place, exercise.solved) {
-        (Some(Place::Exercise(..)), true) => &[PanelButton::WatchAgain, PanelButton::Challenge, PanelButton::HandIn],
-        (Some(Place::Exercise(..)), false) => &[PanelButton::HandIn],
-        (Some(Place::Lesson(..)), _) | (_, false) => &[],
+fn rewards(exercise: &ExerciseView, screen: Option<CourseScreen>) -> &'static [PanelButton] {
+    match (screen, exercise.solved) {
+        (Some(CourseScreen::Exercise(..)), true) => {
+            &[PanelButton::WatchAgain, PanelButton::Challenge, PanelButton::HandIn]
+        }
+        (Some(CourseScreen::Exercise(..)), false) => &[PanelButton::HandIn],
+        (Some(CourseScreen::Lesson(..)), _) | (_, false) => &[],
         (_, true) => &[PanelButton::WatchAgain, PanelButton::Challenge],
     }
 }

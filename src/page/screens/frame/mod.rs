@@ -9,7 +9,7 @@ pub use title::view_name;
 use super::dialogs::open_dialog;
 use super::guide::{answer_buttons, way_on};
 use super::keyboard::use_keyboard;
-use super::parts::{Parts, use_diagram, use_panel, use_panels, use_parts};
+use super::regions::{Regions, use_diagram, use_panel, use_panels, use_regions};
 use crate::i18n::frame::FrameWords;
 use crate::i18n::guide::GuideWords;
 use crate::i18n::shell::ShellLabels;
@@ -34,34 +34,34 @@ pub struct FrameProps {
 
 #[component]
 pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
-    let (playground, page) = use_playground(Some(embed));
-    use_keyboard(&playground, &page, embed.read_only, embed.has_lab());
+    let (controller, page) = use_playground(Some(embed));
+    use_keyboard(&controller, &page, embed.read_only, embed.has_lab());
     use_view_warning(embed.show, &page);
-    let (parts, chosen) = (use_parts(&playground, &page, embed.read_only), use_state_eq(|| embed.show));
+    let (regions, chosen) = (use_regions(&controller, &page, embed.read_only), use_state_eq(|| embed.show));
     let view = Some(*chosen).filter(|view| view.exists_in(page.shown.view.protocol)).unwrap_or_default();
     let has_panels = use_panels(&page, view.is_panel());
-    let why = use_panel(&parts, &page, (view == FrameView::Why && has_panels).then_some(&page.shown));
-    let diagram = use_diagram(&parts, &page, (view == FrameView::Diagram && has_panels).then_some(&page.shown));
+    let why = use_panel(&regions, &page, (view == FrameView::Why && has_panels).then_some(&page.shown));
+    let diagram = use_diagram(&regions, &page, (view == FrameView::Diagram && has_panels).then_some(&page.shown));
     let views = (embed.controls == Controls::Full).then(|| title::views(&page, view, chosen.setter()));
     html! {
-        <div class="app frame" data-digest={parts.digest.clone()}>
+        <div class="app frame" data-digest={regions.digest.clone()}>
             <main class="stage-area" aria-label={ShellLabels::of(page.lang).stage}>
-                {title::title(&playground, &page, embed, views.clone())}
-                {words::words(&parts, &page)}
+                {title::title(&controller, &page, embed, views.clone())}
+                {words::words(&regions, &page)}
                 <div class={classes!("frame-view", view_class(view))}>
-                    {picture(&parts, &page, view)}{(*diagram).clone()}{(*why).clone()}
+                    {picture(&regions, &page, view)}{(*diagram).clone()}{(*why).clone()}
                 </div>
                 if page.notice.is_some() {
-                    <Notices playground={playground.clone()} notice={page.notice.clone()} lang={page.lang} end={Html::default()} />
+                    <Notices controller={controller.clone()} notice={page.notice.clone()} lang={page.lang} end={Html::default()} />
                 }
-                {parts.overlays(&page)}
+                {regions.overlays(&page)}
             </main>
-            <Announcer shown={parts.rested.clone()} playing={page.playing} notice={page.notice.clone()} lang={page.lang} />
-            {controls(&playground, &page, embed, views)}
+            <Announcer shown={regions.debounced.clone()} playing={page.playing} notice={page.notice.clone()} lang={page.lang} />
+            {controls(&controller, &page, embed, views)}
             if page.dialog.is_some() && has_panels {
-                {open_dialog(&playground, &page)}
+                {open_dialog(&controller, &page)}
             }
-            <Host playground={playground.clone()} shown={page.shown.clone()} playing={page.playing} story={page.story.clone()}
+            <Host controller={controller.clone()} shown={page.shown.clone()} playing={page.playing} story={page.story.clone()}
                 autoplay={embed.autoplay} />
         </div>
     }
@@ -75,45 +75,45 @@ fn view_class(view: FrameView) -> &'static str {
     }
 }
 
-fn picture(parts: &Parts, page: &PageState, view: FrameView) -> Html {
+fn picture(regions: &Regions, page: &PageState, view: FrameView) -> Html {
     match (view, &page.shown.beside) {
         (FrameView::Diagram, _) => Html::default(),
-        (_, Some(beside)) => parts.both_stages(page, beside, false),
-        (FrameView::Stage | FrameView::Why, None) => parts.stage(page, false),
-        (FrameView::Log, None) => logs(parts.log_panel(page)),
-        (FrameView::Tree, None) => below_stage(parts.log_panel(page)),
+        (_, Some(beside)) => regions.both_stages(page, beside, false),
+        (FrameView::Stage | FrameView::Why, None) => regions.stage(page, false),
+        (FrameView::Log, None) => logs(regions.log_panel(page)),
+        (FrameView::Tree, None) => below_stage(regions.log_panel(page)),
     }
 }
 
-fn controls(playground: &RunController, page: &PageState, embed: Embed, views: Option<Html>) -> Html {
+fn controls(controller: &RunController, page: &PageState, embed: Embed, views: Option<Html>) -> Html {
     let tour = page.shown.tour.as_ref();
     if let Some((tour, question)) = tour.filter(|tour| tour.awaits_answer()).and_then(|it| Some((it, it.asking()?))) {
-        let answers = answer_buttons(playground, page.lang, tour, question);
+        let answers = answer_buttons(controller, page.lang, tour, question);
         return html! { <section class="frame-controls" aria-labelledby="question">{answers}</section> };
     }
     match embed.controls {
         // Without this button, nobody would reach the question.
-        Controls::None if tour.is_some() => html! { <div class="frame-controls">{lead(playground, page)}</div> },
+        Controls::None if tour.is_some() => html! { <div class="frame-controls">{lead(controller, page)}</div> },
         Controls::None => Html::default(),
-        _ => compact_transport(&TransportProps::new(playground, page), embed, lead(playground, page), views),
+        _ => compact_transport(&TransportProps::new(controller, page), embed, lead(controller, page), views),
     }
 }
 
 /// Renders the button that leads from caption to caption, and starts the run again at its end.
-fn lead(playground: &RunController, page: &PageState) -> Option<Html> {
+fn lead(controller: &RunController, page: &PageState) -> Option<Html> {
     let shown = &page.shown;
     let is_over = match &shown.tour {
-        Some(tour) if tour.stop().kind == StopKind::End => !playground.is_exercise(),
+        Some(tour) if tour.stop().kind == StopKind::End => !controller.is_exercise(),
         Some(_) => page.rest == Some(PauseReason::Over) && page.stretch.end.is_some(),
         None => page.rest == Some(PauseReason::Over),
     };
-    let go_on = playground.callback(|playground| playground.dispatch(TourAction::GoOn));
+    let go_on = controller.callback(|controller| controller.dispatch(TourAction::GoOn));
     let (sign, (label, onclick)) = match &shown.tour {
         _ if is_over => {
-            (Icon::Replay, (FrameWords::of(page.lang).again, Some(playground.callback(RunController::play_again))))
+            (Icon::Replay, (FrameWords::of(page.lang).again, Some(controller.callback(RunController::play_again))))
         }
-        Some(tour) => (Icon::Arrow, way_on(playground, page.lang, tour)),
-        None if shown.facts.captioned && playground.pauses_at_captions() && !playground.is_exercise() => {
+        Some(tour) => (Icon::Arrow, way_on(controller, page.lang, tour)),
+        None if shown.facts.captioned && controller.pauses_at_captions() && !controller.is_exercise() => {
             (Icon::Arrow, (GuideWords::of(page.lang).go_on, Some(go_on)))
         }
         None => return None,

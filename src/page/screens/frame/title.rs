@@ -10,25 +10,25 @@ use crate::i18n::verdict::VerdictWords;
 use crate::page::controls::verdict;
 use crate::page::controls::whole_page::WholePageLink;
 use crate::page::effects::RunController;
-use crate::page::screens::parts::active_lab_chips;
+use crate::page::screens::regions::active_lab_chips;
 use crate::page::state::embed::{Embed, FrameView};
 use crate::page::state::{Dialog, PageState, TourAction};
 use crate::page::widgets::icons::{Icon, icon};
 use yew::{Html, UseStateSetter, html};
 
-pub fn title(playground: &RunController, page: &PageState, embed: Embed, views: Option<Html>) -> Html {
+pub fn title(controller: &RunController, page: &PageState, embed: Embed, views: Option<Html>) -> Html {
     let (lang, shown) = (page.lang, &page.shown);
     let protocol = protocol_title(lang, shown.view.protocol);
     let title = bilingual(lang, &shown.facts.title);
-    let skip = playground.callback(|playground| playground.dispatch(TourAction::GoOn));
+    let skip = controller.callback(|controller| controller.dispatch(TourAction::GoOn));
     html! {
         <div class="frame-title">
             <h1 class="ellipsis" title={title.map(str::to_owned)}>{title.unwrap_or(protocol).to_owned()}</h1>
             if title.is_some() {
                 <span class="chip frame-protocol">{protocol}</span>
             }
-            {active_lab_chips(shown, lang, embed.has_lab().then_some(playground))}
-            {alert(playground, page)}
+            {active_lab_chips(shown, lang, embed.has_lab().then_some(controller))}
+            {alert(controller, page)}
             <span class="grow"></span>
             {views}
             if shown.tour.as_ref().is_some_and(|tour| tour.awaits_answer()) {
@@ -39,13 +39,13 @@ pub fn title(playground: &RunController, page: &PageState, embed: Embed, views: 
                     }
                 </button>
             }
-            <WholePageLink playground={playground.clone()} {lang} />
+            <WholePageLink controller={controller.clone()} {lang} />
         </div>
     }
 }
 
 /// Renders the most important of a broken property, a failed expectation and a flawed question.
-fn alert(playground: &RunController, page: &PageState) -> Option<Html> {
+fn alert(controller: &RunController, page: &PageState) -> Option<Html> {
     let (words, (holds, broken)) = (VerdictWords::of(page.lang), verdict::of_run(&page.shown, page.lang));
     let (text, dialog) = if !holds && page.shown.beside.is_none() {
         (broken, Dialog::Properties)
@@ -56,7 +56,7 @@ fn alert(playground: &RunController, page: &PageState) -> Option<Html> {
     } else {
         return None;
     };
-    let onclick = playground.callback(move |playground| playground.open_dialog(dialog.clone()));
+    let onclick = controller.callback(move |controller| controller.open_dialog(dialog.clone()));
     Some(html! {
         <span class="frame-alert" role="status">
             <button type="button" class="chip bad" aria-haspopup="dialog" title={text.clone()} {onclick}>

@@ -7,23 +7,23 @@ use crate::i18n::shell::bilingual;
 use crate::page::screens::caption::caption_with;
 use crate::page::screens::commentary::Commentary;
 use crate::page::screens::guide::Narrator;
-use crate::page::screens::parts::Parts;
+use crate::page::screens::regions::Regions;
 use crate::page::state::PageState;
 use crate::page::widgets::markup::authored_without_terms;
 use crate::session::Session;
 use yew::{Html, classes, html};
 
-pub fn words(parts: &Parts, page: &PageState) -> Html {
+pub fn words(regions: &Regions, page: &PageState) -> Html {
     // The longest text lies invisibly behind the current one, so that the stage keeps its size for the whole run.
-    let longest = parts.playground.read(|session| longest_text(session, page));
-    let number = parts.playground.read(|session| page.shown.caption_number(session));
+    let longest = regions.controller.read(|session| longest_text(session, page));
+    let number = regions.controller.read(|session| page.shown.caption_number(session));
     html! {
         <div class={classes!("frame-words", page.shown.facts.captioned.then_some("has-captions"))}>
             if let Some(number) = number {
                 <span class="caption-number">{number}</span>
             }
             <p class="frame-room" aria-hidden="true">{longest}</p>
-            <div class="frame-text" tabindex="0">{parts.caption_and_exercise(page, || text(parts, page), None)}</div>
+            <div class="frame-text" tabindex="0">{regions.caption_and_exercise(page, || text(regions, page), None)}</div>
         </div>
     }
 }
@@ -36,16 +36,16 @@ fn longest_text(session: &Session, page: &PageState) -> Option<Html> {
     texts.max_by_key(|text| text.len()).filter(|_| !scenario.is_exercise()).map(authored_without_terms)
 }
 
-fn text(parts: &Parts, page: &PageState) -> Html {
-    let (playground, shown, lang) = (&parts.playground, &page.shown, page.lang);
+fn text(regions: &Regions, page: &PageState) -> Html {
+    let (controller, shown, lang) = (&regions.controller, &page.shown, page.lang);
     if let Some(tour) = &shown.tour {
-        return html! { <Narrator playground={playground.clone()} page={page.clone()} tour={tour.clone()} in_frame={introduction(page)} /> };
+        return html! { <Narrator controller={controller.clone()} page={page.clone()} tour={tour.clone()} in_frame={introduction(page)} /> };
     }
     let has_about = bilingual(lang, &shown.facts.about).is_some();
     match (shown.view.caption.is_some() || has_about, shown.view.position) {
-        (true, _) => caption_with(playground, page, None),
+        (true, _) => caption_with(controller, page, None),
         (false, 0) => introduction(page),
-        (false, _) => html! { <Commentary playground={playground.clone()} shown={shown.clone()} {lang} /> },
+        (false, _) => html! { <Commentary controller={controller.clone()} shown={shown.clone()} {lang} /> },
     }
 }
 

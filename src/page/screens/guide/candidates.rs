@@ -30,7 +30,7 @@ const FRAMED: &str = ".log-cell, .znode > button, .node-hit";
 
 #[derive(Properties, PartialEq)]
 pub struct CandidatesProps {
-    pub playground: RunController,
+    pub controller: RunController,
     pub tour: Rc<Tour>,
     pub question: usize,
 }
@@ -90,7 +90,7 @@ pub(super) fn use_measuring() -> (NodeRef, Option<Element>) {
 #[component]
 pub fn Candidates(props: &CandidatesProps) -> Html {
     let (layer, root) = use_measuring();
-    let (question, shown) = (&props.tour.questions[props.question], props.playground.shown());
+    let (question, shown) = (&props.tour.questions[props.question], props.controller.shown());
     let found = root.as_ref().map(|root| find(root, question, &shown.view)).unwrap_or_default();
     // Marking the only answer that is on the stage would suggest that answer.
     let is_marked = found.iter().any(|candidate| candidate.answer != found[0].answer);
@@ -133,7 +133,7 @@ fn badges(root: &Element, candidates: &[AnswerRing]) -> Vec<ViewportRect> {
 fn ring(props: &CandidatesProps, candidate: &AnswerRing, badge: ViewportRect, origin: ViewportRect) -> Html {
     let (question, AnswerRing { answer, number, area, is_ringed, is_framed }) = (props.question, candidate);
     let reply = Reply::Picked(*answer);
-    let onclick = props.playground.callback(move |playground| playground.dispatch(TourAction::Reply(question, reply)));
+    let onclick = props.controller.callback(move |controller| controller.dispatch(TourAction::Reply(question, reply)));
     let (width, height) = (area.width + 2.0 * PADDING, area.height + 2.0 * PADDING);
     let radius = badge.width / 2.0;
     let (x, y) = (badge.x + radius - area.x + PADDING, badge.y + radius - area.y + PADDING);
@@ -150,11 +150,11 @@ fn ring(props: &CandidatesProps, candidate: &AnswerRing, badge: ViewportRect, or
 /// Returns the visible candidates, largest first, so that a value inside a server stays clickable.
 fn find(root: &Element, question: &QuestionView, view: &View) -> Vec<AnswerRing> {
     let mut all = Vec::new();
-    for (place, answer) in display_order(question).into_iter().enumerate() {
+    for (position, answer) in display_order(question).into_iter().enumerate() {
         let areas = question.answers[answer].target.as_ref().and_then(|target| areas_of(root, target, view));
         let candidate = |(index, (area, is_framed))| AnswerRing {
             answer,
-            number: place + 1,
+            number: position + 1,
             area,
             is_ringed: index == 0,
             is_framed,

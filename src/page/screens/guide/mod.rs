@@ -20,9 +20,9 @@ use crate::page::widgets::icons::{Icon, icon};
 use crate::session::View;
 use yew::{Html, html};
 
-pub fn continue_button(playground: &RunController, lang: Lang) -> Html {
+pub fn continue_button(controller: &RunController, lang: Lang) -> Html {
     let words = GuideWords::of(lang);
-    let onclick = playground.callback(RunController::play);
+    let onclick = controller.callback(RunController::play);
     html! {
         <button type="button" class="button primary go-on" title={words.go_on_title} {onclick}>{words.go_on}{icon(Icon::Play)}</button>
     }
@@ -30,24 +30,24 @@ pub fn continue_button(playground: &RunController, lang: Lang) -> Html {
 
 /// Renders the notice at the end of a run. The course has its own endings, a live cluster has its hint, and an
 /// author needs none.
-pub fn end_of_run_notice(playground: &RunController, page: &PageState) -> Html {
+pub fn end_of_run_notice(controller: &RunController, page: &PageState) -> Html {
     let (words, shown) = (GuideWords::of(page.lang), &page.shown);
     if page.rest == Some(PauseReason::Unattended) {
         let words = LiveWords::of(page.lang);
         return html! {
             <div class="notice" role="status">
                 <p>{words.resting}</p>
-                <button type="button" class="button" onclick={playground.callback(RunController::play)}>{words.go_on}</button>
+                <button type="button" class="button" onclick={controller.callback(RunController::play)}>{words.go_on}</button>
             </div>
         };
     }
-    let has_own_ending = page.screen.place().is_some() || shown.facts.is_live;
+    let has_own_ending = page.screen.in_course().is_some() || shown.facts.is_live;
     if page.rest != Some(PauseReason::Over) || has_own_ending || page.editor.is_some() {
         return Html::default();
     }
     let checks = did_no_harm(shown);
     let headline = if shown.view.next_tick.is_none() { words.over } else { words.told };
-    let opens = |dialog: Dialog| playground.callback(move |playground| playground.open_dialog(dialog.clone()));
+    let opens = |dialog: Dialog| controller.callback(move |controller| controller.open_dialog(dialog.clone()));
     let why = if shown.view.manual { words.over_manual } else { words.over_why };
     let dismiss = ShellLabels::of(page.lang).dismiss;
     html! {
@@ -61,11 +61,11 @@ pub fn end_of_run_notice(playground: &RunController, page: &PageState) -> Html {
                 if checks {
                     <button type="button" class="button primary" aria-haspopup="dialog" onclick={opens(Dialog::CheckMistake)}>{words.check}</button>
                 }
-                <button type="button" class="button" onclick={playground.callback(RunController::play_again)}>{words.again}</button>
+                <button type="button" class="button" onclick={controller.callback(RunController::play_again)}>{words.again}</button>
                 <button type="button" class="button over-all" aria-haspopup="dialog" onclick={opens(Dialog::Gallery)}>{words.scenarios}</button>
             </div>
             <button type="button" class="button icon-button quiet" aria-label={dismiss} title={dismiss}
-                onclick={playground.callback(|playground| playground.dispatch(PageAction::DismissRest))}>{icon(Icon::Close)}</button>
+                onclick={controller.callback(|controller| controller.dispatch(PageAction::DismissRest))}>{icon(Icon::Close)}</button>
         </div>
     }
 }

@@ -29,7 +29,7 @@ pub struct Ending {
 
 #[derive(Properties, PartialEq)]
 pub struct NarratorProps {
-    pub playground: RunController,
+    pub controller: RunController,
     pub page: PageState,
     pub tour: Rc<Tour>,
     /// Shown below the text of the first stop.
@@ -46,13 +46,13 @@ pub struct NarratorProps {
 #[component]
 pub fn Narrator(props: &NarratorProps) -> Html {
     let NarratorProps { page, tour, .. } = props;
-    let place = (page.shown.facts.run, tour.at, tour.detour.is_some());
-    use_effect_with((place, tour.awaits_answer()), |(_, asks)| keep_focus(*asks));
+    let stop_key = (page.shown.facts.run, tour.at, tour.detour.is_some());
+    use_effect_with((stop_key, tour.awaits_answer()), |(_, asks)| keep_focus(*asks));
     // A narrow screen shows only one of two runs, which must be the one that the text is about.
     let beside = page.shown.beside.as_ref().and(tour.is_about_comparison());
-    use_effect_with((props.playground.clone(), place, beside), |(playground, _, beside)| {
+    use_effect_with((props.controller.clone(), stop_key, beside), |(controller, _, beside)| {
         if let Some(beside) = *beside {
-            playground.dispatch(PageAction::LookBeside(beside));
+            controller.dispatch(PageAction::LookBeside(beside));
         }
     });
     let knows_outcome = tour.first_open_question().is_some_and(|stop| page.shown.view.frontier > tour.stops[stop].rest);
@@ -67,7 +67,7 @@ pub fn Narrator(props: &NarratorProps) -> Html {
         <section {class} aria-label={QuestionWords::of(page.lang).narrator}>
             <div class="narrator-text" id="narration" tabindex="0" aria-live="polite">
                 // The key replays the entry animation at each stop.
-                <div key={format!("{place:?}")} class="narrator-stop">{stop_content(props)}</div>
+                <div key={format!("{stop_key:?}")} class="narrator-stop">{stop_content(props)}</div>
             </div>
             if props.in_frame.is_none() {
                 {buttons(props)}
@@ -90,17 +90,17 @@ fn keep_focus(asks: bool) {
 }
 
 /// Whether the learner has had time to read the stop's text, and the cluster has moved on since.
-fn has_passed(NarratorProps { playground, page, tour, .. }: &NarratorProps) -> bool {
+fn has_passed(NarratorProps { controller, page, tour, .. }: &NarratorProps) -> bool {
     let (stop, shown) = (tour.stop(), &page.shown);
     matches!(stop.kind, StopKind::Caption | StopKind::Move | StopKind::Verdict(_))
-        && (page.screen.narrated().is_some() || playground.pauses_at_captions())
+        && (page.screen.narrated().is_some() || controller.pauses_at_captions())
         && shown.history.read(|history| history.has_moved_on(stop.moment.tick, shown.view.position))
 }
 
 fn stop_content(props: &NarratorProps) -> Html {
-    let NarratorProps { playground, page, tour, .. } = props;
+    let NarratorProps { controller, page, tour, .. } = props;
     if let Some(detour) = tour.detour {
-        return detour_text(playground, page, tour, detour);
+        return detour_text(controller, page, tour, detour);
     }
     if has_passed(props) {
         return html! { <p class="dim">{QuestionWords::of(page.lang).watch}</p> };
@@ -132,7 +132,7 @@ fn stop_content(props: &NarratorProps) -> Html {
                         if let Some((premise, is_done)) = tour.premise().filter(|_| caption.is_some()) {
                             <p class="narrator-premise">{authored_without_terms(words(lang, premise))}{is_done.then(|| icon(Icon::Check))}</p>
                         }
-                        {answers(playground, lang, tour, question)}
+                        {answers(controller, lang, tour, question)}
                     </>
                 },
                 (StopKind::Move, _) if let Some(caption) = caption => html! {
@@ -141,12 +141,12 @@ fn stop_content(props: &NarratorProps) -> Html {
                         if tour.awaited_move().is_some() { <p class="your-move">{QuestionWords::of(lang).tap_to_move}</p> }
                     </>
                 },
-                (StopKind::Verdict(question), _) => verdict(playground, lang, tour, question, caption.map(paragraph)),
+                (StopKind::Verdict(question), _) => verdict(controller, lang, tour, question, caption.map(paragraph)),
                 (StopKind::End, Some(ending)) => ending.content.clone(),
                 (StopKind::End, None) if page.editor.is_some() => html! { <p class="dim">{EditorWords::of(lang).score_here}</p> },
-                (StopKind::End, None) => score(playground, lang, tour),
+                (StopKind::End, None) => score(controller, lang, tour),
                 (StopKind::Caption | StopKind::Move, _) if caption.is_none() => html! {
-                    <Commentary playground={playground.clone()} shown={page.shown.clone()} {lang} />
+                    <Commentary controller={controller.clone()} shown={page.shown.clone()} {lang} />
                 },
                 _ => caption.map(paragraph).unwrap_or_default(),
             }}
@@ -158,9 +158,9 @@ fn stop_content(props: &NarratorProps) -> Html {
 }
 
 /// Returns the label of the button that leads to the next stop, and its action unless the tour has to stay.
-pub fn way_on(playground: &RunController, lang: Lang, tour: &Tour) -> (&'static str, Option<Callback<MouseEvent>>) {
+pub fn way_on(controller: &RunController, lang: Lang, tour: &Tour) -> (&'static str, Option<Callback<MouseEvent>>) {
     let action = TourAction::GoOnFrom { stop: tour.at, detour: tour.detour };
-    let go_on = playground.callback(move |playground| playground.dispatch(action));
+    let go_on = controller.callback(move |controller| controller.dispatch(action));
     match tour.offered_detour() {
         Some(_) => (QuestionWords::of(lang).your_way, Some(go_on)),
         None if tour.awaited_move().is_some() => (QuestionWords::of(lang).do_it_for_me, Some(go_on)),
@@ -171,12 +171,12 @@ pub fn way_on(playground: &RunController, lang: Lang, tour: &Tour) -> (&'static 
 }
 
 fn buttons(props: &NarratorProps) -> Html {
-    let NarratorProps { playground, page, tour, ending, .. } = props;
+    let NarratorProps { controller, page, tour, ending, .. } = props;
     let words = QuestionWords::of(page.lang);
-    let sends = |action: TourAction| playground.callback(move |playground| playground.dispatch(action));
+    let sends = |action: TourAction| controller.callback(move |controller| controller.dispatch(action));
     let (label, forward) = match (tour.stop().kind, ending) {
         (StopKind::End, Some(ending)) => (ending.label, Some(ending.on_next.reform(|_| ()))),
-        _ => way_on(playground, page.lang, tour),
+        _ => way_on(controller, page.lang, tour),
     };
     let is_at_start = tour.at == 0 && tour.detour.is_none() && !tour.is_travelling();
     // Unlike `disabled`, `aria-disabled` lets a button keep the focus.
@@ -193,13 +193,13 @@ fn buttons(props: &NarratorProps) -> Html {
 }
 
 /// Answers the current question if `key` is the number of an answer. Returns whether it was.
-pub fn answer_by_key(playground: &RunController, key: &str) -> bool {
-    let chosen = playground.shown().tour.as_ref().and_then(|tour| {
-        let (question, place) = (tour.asking()?, key.parse::<usize>().ok()?.checked_sub(1)?);
-        Some((question, *display_order(&tour.questions[question]).get(place)?))
+pub fn answer_by_key(controller: &RunController, key: &str) -> bool {
+    let chosen = controller.shown().tour.as_ref().and_then(|tour| {
+        let (question, position) = (tour.asking()?, key.parse::<usize>().ok()?.checked_sub(1)?);
+        Some((question, *display_order(&tour.questions[question]).get(position)?))
     });
     if let Some((question, answer)) = chosen {
-        playground.dispatch(TourAction::Reply(question, Reply::Picked(answer)));
+        controller.dispatch(TourAction::Reply(question, Reply::Picked(answer)));
     }
     chosen.is_some()
 }

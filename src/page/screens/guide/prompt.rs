@@ -21,20 +21,20 @@ const LEAST_SIZE: f64 = 44.0;
 
 #[derive(Properties, PartialEq)]
 pub struct MoveRingsProps {
-    pub playground: RunController,
+    pub controller: RunController,
     pub tour: Rc<Tour>,
 }
 
 /// The layer is hidden from screen readers, because the tour's button makes the same move.
 #[component]
-pub fn MoveRings(MoveRingsProps { playground, tour }: &MoveRingsProps) -> Html {
+pub fn MoveRings(MoveRingsProps { controller, tour }: &MoveRingsProps) -> Html {
     let (layer, root) = use_measuring();
     let action = TourAction::GoOnFrom { stop: tour.at, detour: tour.detour };
-    let onclick = playground.callback(move |playground| playground.dispatch(action));
+    let onclick = controller.callback(move |controller| controller.dispatch(action));
     let areas = |root, selections: &Vec<Selection>| -> Vec<_> {
         selections.iter().flat_map(|selection| areas_of(root, selection)).collect()
     };
-    let choices = tour.awaited_move().map(|command| targets(command, &playground.shown().view)).unwrap_or_default();
+    let choices = tour.awaited_move().map(|command| targets(command, &controller.shown().view)).unwrap_or_default();
     let found = root.as_ref().and_then(|root| choices.iter().map(|it| areas(root, it)).find(|areas| !areas.is_empty()));
     let ring = |area: ViewportRect| {
         let origin = root.as_ref().map_or(area, ViewportRect::of);

@@ -21,14 +21,14 @@ use crate::session::{AnswerView, QuestionView};
 use yew::{Html, classes, html};
 
 /// Renders a question and its answers. Glossary terms stay unmarked, because a definition may give the answer away.
-pub fn answers(playground: &RunController, lang: Lang, tour: &Tour, index: usize) -> Html {
+pub fn answers(controller: &RunController, lang: Lang, tour: &Tour, index: usize) -> Html {
     let (labels, question) = (QuestionWords::of(lang), &tour.questions[index]);
     let is_closed = tour.asking().is_none();
-    let skip = playground.callback(move |playground| playground.dispatch(TourAction::Reply(index, Reply::Skipped)));
+    let skip = controller.callback(move |controller| controller.dispatch(TourAction::Reply(index, Reply::Skipped)));
     html! {
         <>
             <p class="question" id="question">{authored_without_terms(words(lang, &question.words))}</p>
-            {answer_buttons(playground, lang, tour, index)}
+            {answer_buttons(controller, lang, tour, index)}
             <p class="narrator-links">
                 if is_closed {
                     <span>{labels.watch}</span>
@@ -41,16 +41,16 @@ pub fn answers(playground: &RunController, lang: Lang, tour: &Tour, index: usize
     }
 }
 
-pub fn answer_buttons(playground: &RunController, lang: Lang, tour: &Tour, index: usize) -> Html {
+pub fn answer_buttons(controller: &RunController, lang: Lang, tour: &Tour, index: usize) -> Html {
     let (question, is_closed) = (&tour.questions[index], tour.asking().is_none());
-    let replies = |reply| playground.callback(move |playground| playground.dispatch(TourAction::Reply(index, reply)));
+    let replies = |reply| controller.callback(move |controller| controller.dispatch(TourAction::Reply(index, reply)));
     html! {
         <div class="answers" role="group" aria-labelledby="question">
-            for (place, answer) in display_order(question).into_iter().enumerate() {
+            for (position, answer) in display_order(question).into_iter().enumerate() {
                 <button type="button" class={classes!("answer", (tour.replies[index] == Reply::Picked(answer)).then_some("is-picked"))}
-                    aria-keyshortcuts={(place + 1).to_string()} aria-disabled={is_closed.to_string()}
+                    aria-keyshortcuts={(position + 1).to_string()} aria-disabled={is_closed.to_string()}
                     onclick={(!is_closed).then(|| replies(Reply::Picked(answer)))}>
-                    <kbd aria-hidden="true">{place + 1}</kbd><span>{words(lang, &question.answers[answer].words)}</span>
+                    <kbd aria-hidden="true">{position + 1}</kbd><span>{words(lang, &question.answers[answer].words)}</span>
                 </button>
             }
         </div>
@@ -66,7 +66,7 @@ pub fn spoiler_cover(tour: &Tour, page: &PageState) -> Option<Html> {
 }
 
 /// Marks the latest reply. `caption` is the author's explanation.
-pub fn verdict(playground: &RunController, lang: Lang, tour: &Tour, index: usize, caption: Option<Html>) -> Html {
+pub fn verdict(controller: &RunController, lang: Lang, tour: &Tour, index: usize, caption: Option<Html>) -> Html {
     let (labels, question) = (QuestionWords::of(lang), &tour.questions[index]);
     let picked = match tour.replies[index] {
         Reply::Picked(answer) => question.answers.get(answer),
@@ -80,13 +80,13 @@ pub fn verdict(playground: &RunController, lang: Lang, tour: &Tour, index: usize
         (.., None) => ("is-right", Some(Icon::Check), labels.right),
         (.., Some(_)) => ("is-wrong", Some(Icon::Cross), labels.wrong),
     };
-    let reasons = playground.read(|session| session.reasons(question.number));
+    let reasons = controller.read(|session| session.reasons(question.number));
     let authored = reasons.iter().find(|(answer, _)| tour.replies[index] == Reply::Picked(*answer));
     let reason = match authored {
         Some((_, text)) => words(lang, text).to_owned(),
         // An author who explains the wrong answers has a caption for the right one.
         None if wrong.is_none() && caption.is_some() && !reasons.is_empty() => String::new(),
-        None => describe(playground, lang, &deciding_facts(question, right.into_iter().chain(picked))),
+        None => describe(controller, lang, &deciding_facts(question, right.into_iter().chain(picked))),
     };
     html! {
         <>
@@ -107,9 +107,9 @@ pub fn verdict(playground: &RunController, lang: Lang, tour: &Tour, index: usize
             {caption}
             if wrong.is_some() {
                 <p class="narrator-links">
-                    {retry_button(playground, lang, index)}
+                    {retry_button(controller, lang, index)}
                     if tour.offered_detour().is_some() {
-                        <button type="button" class="link-button" onclick={playground.callback(RunController::play)}>
+                        <button type="button" class="link-button" onclick={controller.callback(RunController::play)}>
                             {GuideWords::of(lang).go_on}
                         </button>
                     }
@@ -130,17 +130,17 @@ fn deciding_facts<'a>(question: &QuestionView, answers: impl Iterator<Item = &'a
     facts
 }
 
-fn describe(playground: &RunController, lang: Lang, found: &[Expectation]) -> String {
-    playground.read(|session| facts::sentence(lang, &session.scenario().settings, found))
+fn describe(controller: &RunController, lang: Lang, found: &[Expectation]) -> String {
+    controller.read(|session| facts::sentence(lang, &session.scenario().settings, found))
 }
 
-fn retry_button(playground: &RunController, lang: Lang, question: usize) -> Html {
-    let onclick = playground.callback(move |playground| playground.dispatch(TourAction::Retry(question)));
+fn retry_button(controller: &RunController, lang: Lang, question: usize) -> Html {
+    let onclick = controller.callback(move |controller| controller.dispatch(TourAction::Retry(question)));
     html! { <button type="button" class="link-button" {onclick}>{icon(Icon::Replay)}{QuestionWords::of(lang).retry}</button> }
 }
 
 /// Says how the real run and the run with the mistake differ at the current stop.
-pub fn detour_text(playground: &RunController, page: &PageState, tour: &Tour, detour: Detour) -> Html {
+pub fn detour_text(controller: &RunController, page: &PageState, tour: &Tour, detour: Detour) -> Html {
     let (lang, labels) = (page.lang, QuestionWords::of(page.lang));
     let Some(mistaken) = page.shown.beside.as_ref().map(|beside| &*beside.shown) else { return Html::default() };
     let answer = &tour.questions[detour.question].answers[detour.answer];
@@ -158,11 +158,11 @@ pub fn detour_text(playground: &RunController, page: &PageState, tour: &Tour, de
                 <p>{fill(premise, &[("mistake", &variant_name(lang, detour.mistake))])}</p>
             }
             if tour.stop().kind == StopKind::Divergence {
-                {card("is-neutral", labels.as_it_is, describe(playground, lang, &answer.facts))}
-                {card("is-wrong", labels.as_you_said, describe(playground, lang, std::slice::from_ref(&answer.expectation)))}
+                {card("is-neutral", labels.as_it_is, describe(controller, lang, &answer.facts))}
+                {card("is-wrong", labels.as_you_said, describe(controller, lang, std::slice::from_ref(&answer.expectation)))}
             }
             if tour.is_at_last_stop() {
-                <p class="narrator-links">{retry_button(playground, lang, detour.question)}</p>
+                <p class="narrator-links">{retry_button(controller, lang, detour.question)}</p>
             }
         </>
     }
@@ -176,12 +176,12 @@ fn outcome(shown: &DisplayedRun, lang: Lang) -> String {
 }
 
 /// Renders the number of right first answers, and the button that hands them in.
-pub fn score(playground: &RunController, lang: Lang, tour: &Tour) -> Html {
+pub fn score(controller: &RunController, lang: Lang, tour: &Tour) -> Html {
     let right = tour.questions.iter().filter(|it| it.picked.is_some() && it.picked == it.right).count();
     html! {
         <>
             <p class="question">{fill(QuestionWords::of(lang).score, &[("right", &right), ("count", &tour.questions.len())])}</p>
-            <HandIn playground={playground.clone()} {lang} />
+            <HandIn controller={controller.clone()} {lang} />
         </>
     }
 }

@@ -7,7 +7,7 @@ use crate::i18n::Lang;
 use crate::i18n::testing::LevelWords;
 use crate::page::state::library::Version;
 use crate::page::state::storage::stuck::Mark;
-use crate::page::state::{Effect, Playground, Timer};
+use crate::page::state::{AppState, Effect, Timer};
 use crate::protocols::ProtocolName;
 use crate::scenario::{Bilingual, Scenario, code_section, format, gallery_of, parse, with_code};
 use crate::session::Session;
@@ -31,7 +31,7 @@ fn sample_run(mut level: Scenario) -> Scenario {
     level
 }
 
-impl Playground {
+impl AppState {
     /// Whether the editor shows code, although the run has none any more.
     pub(super) fn has_lost_code(&self) -> bool {
         self.page.editor.as_ref().is_some_and(|editor| editor.shows_code) && !self.page.shown.view.protocol.runs_code()

@@ -1,7 +1,7 @@
 //! Lets the editor follow what happens outside it: the cursor moves, a command is undone, or another run opens.
 
 use crate::authoring::merge::says_the_same;
-use crate::page::state::Playground;
+use crate::page::state::AppState;
 use crate::page::state::route::Screen;
 use crate::scenario::{Bilingual, Scenario, Statement};
 use std::rc::Rc;
@@ -10,15 +10,15 @@ use std::rc::Rc;
 pub(super) fn is_same_story(old: &Scenario, new: &Scenario) -> bool {
     fn comments(scenario: &Scenario) -> Vec<&String> {
         let lines = scenario.body.iter().chain(scenario.branches.iter().flat_map(|section| &section.body));
-        let in_script =
+        let in_body =
             lines.filter_map(|line| if let Statement::Comment(text) = &line.what { Some(text) } else { None });
-        scenario.head_comments.iter().chain(in_script).collect()
+        scenario.head_comments.iter().chain(in_body).collect()
     }
     let is_related = old.title == new.title && (old.title != Bilingual::default() || !comments(old).is_empty());
     (is_related || says_the_same(old, new)) && comments(old) == comments(new)
 }
 
-impl Playground {
+impl AppState {
     pub(super) fn run_version(&self) -> (u32, u32) {
         (self.page.shown.facts.run, self.page.shown.status.history_version)
     }
@@ -33,16 +33,16 @@ impl Playground {
         if self.page.shown.is_detour() || !(editor.is_valid || is_another_run) {
             return;
         }
-        let has_other_checks = self.session().scenario().checked != editor.script.scenario.checked;
+        let has_other_checks = self.session().scenario().checked != editor.authored.scenario.checked;
         if is_another_run {
             let imported = self.run.imported_text.take();
             self.run.session_mut().set_draft(true);
             self.remember_text(false);
             self.show_run_as_text(imported.or_else(|| Some(editor.text.to_string())));
         } else if editor.seen != self.run_version() || has_other_checks {
-            self.follow_edit(&editor.script.scenario);
+            self.follow_edit(&editor.authored.scenario);
         }
-        let line = self.page.editor.as_ref().and_then(|editor| self.session().last_executed_line(&editor.script));
+        let line = self.page.editor.as_ref().and_then(|editor| self.session().last_executed_line(&editor.authored));
         if self.page.editor.as_ref().is_some_and(|editor| editor.current_line != line) {
             self.change_editor(|editor| editor.current_line = line);
         }
@@ -50,15 +50,15 @@ impl Playground {
 
     /// `written` is the scenario of the text.
     fn follow_edit(&mut self, written: &Scenario) {
-        let script = self.session().script();
-        if says_the_same(written, &script.scenario) {
+        let authored = self.session().script();
+        if says_the_same(written, &authored.scenario) {
             let seen = self.run_version();
             return self.change_editor(|editor| {
-                (editor.seen, Rc::make_mut(&mut editor.script).branch) = (seen, script.branch)
+                (editor.seen, Rc::make_mut(&mut editor.authored).branch) = (seen, authored.branch)
             });
         }
         let notice = self.page.notice.take();
-        self.write(&script, self.cursor_now());
+        self.write(&authored, self.cursor_now());
         self.page.notice = notice;
     }
 }

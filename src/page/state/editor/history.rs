@@ -1,6 +1,6 @@
 //! Undo and redo for the editor's text. The history covers typing, the forms and actions on the stage.
 
-use crate::page::state::Playground;
+use crate::page::state::AppState;
 use std::rc::Rc;
 
 const MAX_UNDO_STEPS: usize = 100;
@@ -26,7 +26,7 @@ impl TextHistory {
     }
 }
 
-impl Playground {
+impl AppState {
     /// Call this before the text changes.
     pub(super) fn remember_text(&mut self, is_typed: bool) {
         self.change_editor(|editor| {

@@ -6,10 +6,10 @@ use crate::page::state::route::writing::empty_run;
 use crate::page::state::storage::StoreRequest;
 use crate::page::state::storage::draft::{Draft, Pane};
 use crate::page::state::storage::scenarios::OwnScenario;
-use crate::page::state::{Effect, Playground, Timer};
+use crate::page::state::{AppState, Effect, Timer};
 use std::rc::Rc;
 
-impl Playground {
+impl AppState {
     /// Makes the text the author's own. Actions on the stage don't, because trying out an example is not writing.
     pub(super) fn begin_writing(&mut self) {
         if let Some(editor) = &self.page.editor {

@@ -11,7 +11,7 @@ use super::library::{KeepError, LibraryChange, LibraryReport, Version};
 use super::run::RefreshCause;
 use super::storage::StoreRequest;
 use super::storage::scenarios::OwnScenario;
-use super::{Effect, Notice, Playground, Timer};
+use super::{AppState, Effect, Notice, Timer};
 use crate::authoring::compose::{Addition, add};
 use crate::authoring::merge::{merge, says_the_same};
 use crate::authoring::problems::{self, LineProblem};
@@ -104,13 +104,13 @@ pub struct Editor {
     pub history: TextHistory,
     /// Whether the editor shows only the code of the text.
     pub shows_code: bool,
-    /// The script of the last valid text.
-    script: Rc<Script>,
+    /// What the last valid text says.
+    authored: Rc<Script>,
     /// The id of the run that the text was compared with last, and that run's history version.
     pub(super) seen: (u32, u32),
 }
 
-impl Playground {
+impl AppState {
     pub(super) fn update_editor(&mut self, action: EditorAction) {
         match action {
             EditorAction::Open { form, draft } => self.open_editor(form, draft),
@@ -159,7 +159,7 @@ impl Playground {
     fn go_to_line(&mut self, line: u32) {
         let Some(editor) = self.page.editor.clone().filter(|editor| editor.is_valid) else { return };
         self.pause();
-        let has_moved = self.run.session_mut().seek_written_line(&editor.script, line);
+        let has_moved = self.run.session_mut().seek_written_line(&editor.authored, line);
         if has_moved {
             self.refresh_branch();
         }
@@ -168,8 +168,8 @@ impl Playground {
     fn write_addition(&mut self, addition: Addition) {
         self.pause();
         self.begin_writing();
-        let (script, moment) = add(&self.session(), addition, self.page.lang);
-        if self.write(&script, moment) {
+        let (authored, moment) = add(&self.session(), addition, self.page.lang);
+        if self.write(&authored, moment) {
             self.change_editor(|editor| editor.form = None);
             self.show_last_text_here();
         }
@@ -218,7 +218,7 @@ impl Playground {
 
     /// Makes `text` the editor's, and plays it up to `moment` if it is valid.
     fn play_text(&mut self, text: String, moment: Moment) {
-        let branch = self.page.editor.as_ref().map_or(0, |editor| editor.script.branch);
+        let branch = self.page.editor.as_ref().map_or(0, |editor| editor.authored.branch);
         self.play_branch_of(text, branch, moment);
     }
 
@@ -230,21 +230,21 @@ impl Playground {
         if self.is_stuck(&text) || problems::of_syntax(&text, &scenario.settings, self.page.lang).is_some() {
             return self.show_errors(text);
         }
-        let script = Script { branch: branch.min(scenario.branches.len()), scenario };
-        self.rewrite_run(script.clone().open(moment));
+        let authored = Script { branch: branch.min(scenario.branches.len()), scenario };
+        self.rewrite_run(authored.clone().open(moment));
         // The old warnings stay until the review, so that the lines below them do not jump.
         let problems = if old.is_valid { old.problems.clone() } else { Rc::default() };
-        self.accept_text(text, script, problems);
+        self.accept_text(text, authored, problems);
     }
 
     /// Records that the run is that of `text`.
-    fn accept_text(&mut self, text: String, script: Script, problems: Rc<Vec<LineProblem>>) {
+    fn accept_text(&mut self, text: String, authored: Script, problems: Rc<Vec<LineProblem>>) {
         let kept = self.page.editor.as_ref().map(|old| (old.rewrites, old.form, old.history.clone(), old.shows_code));
         let (rewrites, form, history, shows_code) = kept.unwrap_or_default();
         let is_saving = self.run.writing.saved.is_some() || self.page.screen.level().is_some();
         let not_kept = self.page.editor.as_ref().and_then(|old| old.not_kept).filter(|_| is_saving);
-        let current_line = self.session().last_executed_line(&script);
-        if script.scenario.settings.protocol.runs_code() && self.page.screen.level().is_none() {
+        let current_line = self.session().last_executed_line(&authored);
+        if authored.scenario.settings.protocol.runs_code() && self.page.screen.level().is_none() {
             self.run.last_with_code = Some(text.as_str().into());
         }
         self.page.editor = Some(Rc::new(Editor {
@@ -258,8 +258,8 @@ impl Playground {
             current_line,
             form,
             history,
-            shows_code: shows_code && script.scenario.settings.protocol.runs_code(),
-            script: Rc::new(script),
+            shows_code: shows_code && authored.scenario.settings.protocol.runs_code(),
+            authored: Rc::new(authored),
             seen: self.run_version(),
         }));
         self.store(StoreRequest::KeepLayout(text));
@@ -306,19 +306,19 @@ impl Playground {
         if !editor.is_valid {
             return self.show_errors(editor.text.to_string());
         }
-        let problems = problems::of_run(&editor.text, &editor.script, self.page.lang);
+        let problems = problems::of_run(&editor.text, &editor.authored, self.page.lang);
         self.change_editor(|editor| editor.problems = Rc::new(problems));
     }
 
-    /// Writes a script into the text and plays it. Returns false if the text has an error that must be corrected first.
-    fn write(&mut self, script: &Script, moment: Moment) -> bool {
+    /// Writes a scenario into the text and plays it. Returns false if an error in the text must be corrected first.
+    fn write(&mut self, authored: &Script, moment: Moment) -> bool {
         let Some(editor) = self.page.editor.clone().filter(|editor| editor.is_valid) else {
             self.page.notify(Notice::TextHasErrors);
             return false;
         };
         self.remember_text(false);
         self.change_editor(|editor| editor.rewrites += 1);
-        self.play_branch_of(merge(&editor.text, &script.scenario), script.branch, moment);
+        self.play_branch_of(merge(&editor.text, &authored.scenario), authored.branch, moment);
         true
     }
 
@@ -328,10 +328,10 @@ impl Playground {
         if let Some(error) = refusal {
             return self.page.notify(Notice::Refused(error));
         }
-        let (script, was_playing) = (self.session().script_with_command(command.clone()), self.page.playing);
+        let (authored, was_playing) = (self.session().script_with_command(command.clone()), self.page.playing);
         let moment = self.cursor_now();
         self.halt();
-        if self.write(&script, moment) && self.page.editor.as_ref().is_some_and(|editor| editor.is_valid) {
+        if self.write(&authored, moment) && self.page.editor.as_ref().is_some_and(|editor| editor.is_valid) {
             self.move_cursor(Session::step);
             if was_playing {
                 self.play();

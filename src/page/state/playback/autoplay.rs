@@ -5,7 +5,7 @@ use crate::engine::node::NodeId;
 use crate::engine::sim::{Command, ExtendedCommand};
 use crate::page::state::model::Selection;
 use crate::page::state::route::Screen;
-use crate::page::state::{Notice, PauseReason, Playground};
+use crate::page::state::{AppState, Notice, PauseReason};
 use crate::part;
 use crate::session::views::outline::MarkKind;
 
@@ -24,7 +24,7 @@ pub(super) struct Autoplay {
     awaited: Option<NodeId>,
 }
 
-impl Playground {
+impl AppState {
     pub(in crate::page::state) fn reset_autoplay(&mut self) {
         self.playback.autoplay = Autoplay::default();
     }

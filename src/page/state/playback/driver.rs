@@ -4,7 +4,7 @@
 
 use super::{ClockSetting, Flow};
 use crate::page::state::run::RefreshCause;
-use crate::page::state::{Effect, MAX_ANIMATED_SPEED, PauseReason, Playground, SPEEDS, Timer};
+use crate::page::state::{AppState, Effect, MAX_ANIMATED_SPEED, PauseReason, SPEEDS, Timer};
 
 /// The playback rate at speed 1. A latency of 10 ticks takes just over a second, long enough to see messages overtake
 /// each other.
@@ -80,7 +80,7 @@ impl Driver {
     }
 }
 
-impl Playground {
+impl AppState {
     pub(super) fn set_speed(&mut self, speed: usize) {
         let (driver, old) = (&mut self.playback.driver, self.page.speed_factor());
         if self.page.playing && driver.last_frame.is_some() {

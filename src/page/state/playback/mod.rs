@@ -15,7 +15,7 @@ pub use flow::{ClockSetting, Flow};
 use super::run::RefreshCause;
 use super::storage::StoreRequest;
 use super::storage::settings::Setting;
-use super::{Effect, Notice, PauseReason, Playground};
+use super::{AppState, Effect, Notice, PauseReason};
 use crate::engine::sim::{CommandError, MAX_EVENTS, Moment};
 use crate::session::Session;
 use autoplay::Autoplay;
@@ -63,7 +63,7 @@ pub(super) struct Playback {
     is_between_rounds: bool,
 }
 
-impl Playground {
+impl AppState {
     pub(super) fn update_playback(&mut self, action: PlaybackAction) {
         match action {
             PlaybackAction::Speed(_) | PlaybackAction::PauseAtCaptions(_) | PlaybackAction::Frame(_) => {}

@@ -2,7 +2,7 @@
 //! scenario.
 
 use super::tempo::{CaptionTimes, TICKS_PER_SECOND, Tempo, lull_speedup, tempo_after};
-use crate::page::state::{DisplayedRun, Effect, MAX_ANIMATED_SPEED, PauseReason, Playground, Timer};
+use crate::page::state::{AppState, DisplayedRun, Effect, MAX_ANIMATED_SPEED, PauseReason, Timer};
 use std::rc::Rc;
 
 /// Playback continues for up to this many ticks after a caption appears.
@@ -27,7 +27,7 @@ pub(super) struct Pacing {
     stops: Option<(u32, Rc<CaptionTimes>)>,
 }
 
-impl Playground {
+impl AppState {
     /// Whether playback is slow enough to read. Fast-forward skips the pauses at events and captions.
     fn is_readable(&self) -> bool {
         self.page.playing && self.page.speed_factor() <= MAX_ANIMATED_SPEED

@@ -3,7 +3,7 @@
 use super::tempo::TICKS_PER_SECOND;
 use crate::engine::sim::Moment;
 use crate::page::state::run::RefreshCause;
-use crate::page::state::{Notice, PauseReason, Playground};
+use crate::page::state::{AppState, Notice, PauseReason};
 use crate::scenario::Scenario;
 use crate::session::Session;
 use crate::session::views::story::CaptionPlace;
@@ -19,14 +19,14 @@ pub(super) struct Approach {
     pub speedup: f64,
 }
 
-impl Playground {
+impl AppState {
     /// Takes `scenario` as the author's, and finds the captions between which the frame plays.
     pub(in crate::page::state) fn set_story(&mut self, scenario: Scenario) {
         let stretch = &mut self.page.stretch;
         for (bound, caption) in [&mut stretch.start, &mut stretch.end].into_iter().zip(stretch.captions) {
             if let Some(caption) = caption {
-                let place = scenario.caption_number(caption).and_then(|number| CaptionPlace::of(&scenario, number));
-                *bound = place.map(|place| place.moment);
+                let span = scenario.caption_number(caption).and_then(|number| CaptionPlace::of(&scenario, number));
+                *bound = span.map(|span| span.moment);
             }
         }
         (self.page.story, self.page.awaited_caption) = (Some(Rc::new(scenario)), None);
@@ -41,13 +41,13 @@ impl Playground {
         if self.page.shown.tour.is_some() {
             return self.show_caption_in_tour(number, plays && self.conditions.animates);
         }
-        let Some(place) = CaptionPlace::of(&story, number) else { return };
-        let (now, end) = (self.session().moment(), if plays { place.rest } else { place.moment });
-        if !plays || !self.conditions.animates || now > end || place.previous == end {
+        let Some(span) = CaptionPlace::of(&story, number) else { return };
+        let (now, end) = (self.session().moment(), if plays { span.rest } else { span.moment });
+        if !plays || !self.conditions.animates || now > end || span.previous == end {
             self.seek(end);
             return self.rest_at_caption();
         }
-        let start = if (place.previous..place.moment).contains(&now) { now } else { place.previous };
+        let start = if (span.previous..span.moment).contains(&now) { now } else { span.previous };
         self.seek(start);
         self.start_playing();
         let speedup = (end.tick - start.tick) as f64 / TICKS_PER_SECOND / APPROACH_SECONDS;

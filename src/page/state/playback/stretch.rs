@@ -1,12 +1,12 @@
 //! Keeps a frame's playback between its start and its end, and repeats it.
 
 use crate::engine::sim::Moment;
-use crate::page::state::{Effect, PauseReason, Playground, Timer};
+use crate::page::state::{AppState, Effect, PauseReason, Timer};
 
 /// How long the last picture stays before a loop starts again.
 const LOOP_PAUSE_MILLISECONDS: f64 = 2_500.0;
 
-impl Playground {
+impl AppState {
     /// Returns the moment at which playback has to stop, for a tour's stop, a link's caption or the frame's end.
     pub(super) fn destination(&self) -> Option<Moment> {
         let caption = self.playback.approach.map(|approach| approach.end);

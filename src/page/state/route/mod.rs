@@ -1,12 +1,12 @@
 //! Ties the page to the tab's history: the screen and the run that each entry shows.
 
+mod course_screen;
 mod navigation;
-mod place;
 mod saving;
 mod short_path;
 pub(super) mod writing;
 
-pub use place::Place;
+pub use course_screen::CourseScreen;
 pub use short_path::{Link, ShortPath};
 
 use super::storage::draft::Draft;
@@ -14,7 +14,7 @@ use super::storage::progress::ProgressChange;
 use super::storage::stuck::StuckCode;
 use super::storage::tab::TabEntry;
 use super::storage::{SaveOutcome, StoreRequest, Visit};
-use super::{LinkProblem, Playground};
+use super::{AppState, LinkProblem};
 use crate::course::{Level, Panel};
 use crate::part;
 use std::rc::Rc;
@@ -22,7 +22,7 @@ use std::rc::Rc;
 pub enum RouteAction {
     /// The address has changed, or the user has gone back or forward.
     Navigated(Visit),
-    /// Leaves the welcome screen, the course or the planner for a live cluster.
+    /// Leaves the welcome screen, the course or *Plan a cluster* for a live cluster.
     JustPlay,
     /// Leaves the welcome screen for the run behind it: the one that the user changed last, or the first scenario.
     ShowRun,
@@ -61,7 +61,7 @@ impl Route {
     }
 }
 
-impl Playground {
+impl AppState {
     pub(super) fn update_route(&mut self, action: RouteAction) {
         match action {
             RouteAction::Navigated(visit) => self.navigate(visit),
@@ -80,15 +80,15 @@ impl Playground {
         }
     }
 
-    /// Returns the place in the course to which the open run belongs.
-    pub(super) fn course_place(&self) -> Option<Place> {
-        self.page.screen.place().filter(|place| place.text().is_some())
+    /// Returns the screen in the course to which the open run belongs.
+    pub(super) fn course_screen(&self) -> Option<CourseScreen> {
+        self.page.screen.in_course().filter(|screen| screen.text().is_some())
     }
 
     /// Does nothing unless the open run belongs to the course.
-    pub(super) fn record_progress(&mut self, change: impl FnOnce(Place) -> ProgressChange) {
-        if let Some(place) = self.course_place() {
-            self.store(StoreRequest::Progress(change(place)));
+    pub(super) fn record_progress(&mut self, change: impl FnOnce(CourseScreen) -> ProgressChange) {
+        if let Some(screen) = self.course_screen() {
+            self.store(StoreRequest::Progress(change(screen)));
         }
     }
 }
@@ -97,15 +97,15 @@ impl Playground {
 pub enum Screen {
     Welcome,
     Playground,
-    Course(Place),
+    Course(CourseScreen),
     /// *Plan a cluster*.
     Plan,
 }
 
 impl Screen {
-    pub fn place(self) -> Option<Place> {
+    pub fn in_course(self) -> Option<CourseScreen> {
         match self {
-            Self::Course(place) => Some(place),
+            Self::Course(screen) => Some(screen),
             Self::Welcome | Self::Playground | Self::Plan => None,
         }
     }
@@ -119,27 +119,27 @@ impl Screen {
         match self {
             Self::Welcome | Self::Plan => false,
             Self::Playground => true,
-            Self::Course(place) => place.shows(panel),
+            Self::Course(screen) => screen.shows(panel),
         }
     }
 
     pub fn has_stage(self) -> bool {
-        matches!(self, Self::Playground) || self.place().is_some_and(|place| place.text().is_some())
+        matches!(self, Self::Playground) || self.in_course().is_some_and(|screen| screen.text().is_some())
     }
 
     pub fn is_lesson(self) -> bool {
-        matches!(self, Self::Course(Place::Lesson(..)))
+        matches!(self, Self::Course(CourseScreen::Lesson(..)))
     }
 
     pub fn level(self) -> Option<&'static Level> {
-        if let Self::Course(Place::Level(level)) = self { Some(level) } else { None }
+        if let Self::Course(CourseScreen::Level(level)) = self { Some(level) } else { None }
     }
 
-    /// Returns the place if learners watch its run and cannot change it: a quiz question, and most lessons.
-    pub fn narrated(self) -> Option<Place> {
-        self.place().filter(|place| match place {
-            Place::Lesson(_, lesson) => !lesson.is_exercise(),
-            _ => matches!(place, Place::Placement(..) | Place::Quiz(..)),
+    /// Returns the screen if learners watch its run and cannot change it: a quiz question, and most lessons.
+    pub fn narrated(self) -> Option<CourseScreen> {
+        self.in_course().filter(|screen| match screen {
+            CourseScreen::Lesson(_, lesson) => !lesson.is_exercise(),
+            _ => matches!(screen, CourseScreen::Placement(..) | CourseScreen::Quiz(..)),
         })
     }
 }

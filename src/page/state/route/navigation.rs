@@ -10,7 +10,7 @@
 //! The URL can also name a screen of the course, so links, reloads and the Back button work there as on any site.
 
 use super::writing::open_unless_stuck;
-use super::{Place, Route, Screen};
+use super::{CourseScreen, Route, Screen};
 use crate::page::state::embed::Stretch;
 use crate::page::state::run::{OpenRun, RefreshCause};
 use crate::page::state::storage::progress::ProgressChange;
@@ -18,13 +18,13 @@ use crate::page::state::storage::runs::SavedRun;
 use crate::page::state::storage::settings::Setting;
 use crate::page::state::storage::tab::{TabEntry, TabRun};
 use crate::page::state::storage::{Startup, StoreRequest, Visit};
-use crate::page::state::{Conditions, Effect, LinkProblem, PageState, Playground, live};
+use crate::page::state::{AppState, Conditions, Effect, LinkProblem, PageState, live};
 use crate::protocols::ProtocolName;
 use crate::scenario::{Scenario, first_scenario};
 use crate::session::Session;
 use std::rc::Rc;
 
-impl Playground {
+impl AppState {
     /// Returns the state with which the page starts, and the effects that complete the start.
     pub fn start(startup: Startup, conditions: Conditions) -> (Self, Vec<Effect>) {
         let Startup { visit, last, embed, expected, lang, theme, pause_at_captions } = startup;
@@ -33,7 +33,8 @@ impl Playground {
         let (restored, problem) = if screen.has_own_address() { (None, None) } else { restore_run(&visit, last) };
         let (session, source) = restored.unzip();
         // An empty run stands in for the one that is about to open, so that no other protocol has to load.
-        let stand_in = screen.place().and_then(Place::scenario).or(expected).map(|it| Scenario::new(it.settings));
+        let stand_in =
+            screen.in_course().and_then(CourseScreen::scenario).or(expected).map(|it| Scenario::new(it.settings));
         let run = OpenRun::new(session.unwrap_or_else(|| Session::new(stand_in.unwrap_or_else(first_scenario))));
         let mut page = PageState::new(Rc::new(run.display_at_start(source.is_none(), !is_embedded)), lang, theme);
         page.screen = if problem.is_some() { Screen::Playground } else { screen };
@@ -43,20 +44,20 @@ impl Playground {
         }
         let route = Route::new(visit.entry, visit.stuck, is_embedded);
         let (playback, touring, waiting, effects) = Default::default();
-        let mut playground = Self { page, run, playback, touring, route, waiting, conditions, effects };
-        playground.set_clock_to_cursor();
-        playground.emit(Effect::Paint);
-        if let Some(place) = screen.place() {
-            playground.show_place(place, visit.saved_run);
+        let mut state = Self { page, run, playback, touring, route, waiting, conditions, effects };
+        state.set_clock_to_cursor();
+        state.emit(Effect::Paint);
+        if let Some(screen) = screen.in_course() {
+            state.show_course_screen(screen, visit.saved_run);
         } else if screen == Screen::Plan {
-            playground.show_plan();
+            state.show_plan();
         } else if let Some(source) = source {
-            playground.resume_run(source);
+            state.resume_run(source);
         }
-        playground.report_link(problem);
-        playground.save_soon();
-        let effects = std::mem::take(&mut playground.effects);
-        (playground, effects)
+        state.report_link(problem);
+        state.save_soon();
+        let effects = std::mem::take(&mut state.effects);
+        (state, effects)
     }
 
     /// Continues the run that the page has restored at its start.
@@ -88,9 +89,9 @@ impl Playground {
         }
         self.route.stuck = visit.stuck.clone();
         let screen = screen_of(&visit, self.route.is_embedded);
-        if let Some(place) = screen.place() {
+        if let Some(screen) = screen.in_course() {
             self.enter(visit.entry);
-            return self.show_place(place, visit.saved_run);
+            return self.show_course_screen(screen, visit.saved_run);
         }
         if screen == Screen::Plan {
             self.enter(visit.entry);
@@ -140,16 +141,16 @@ impl Playground {
     }
 
     /// Shows a screen of the course. A run opens at its first caption, or where this history entry left it.
-    fn show_place(&mut self, place: Place, saved: Option<TabRun>) {
-        self.store(StoreRequest::Progress(ProgressChange::Visit(place)));
+    fn show_course_screen(&mut self, screen: CourseScreen, saved: Option<TabRun>) {
+        self.store(StoreRequest::Progress(ProgressChange::Visit(screen)));
         self.open_screen();
-        let Some(scenario) = place.scenario() else {
+        let Some(scenario) = screen.scenario() else {
             self.pause();
-            return self.page.set_screen(Screen::Course(place));
+            return self.page.set_screen(Screen::Course(screen));
         };
         self.stop_run();
-        self.page.set_screen(Screen::Course(place));
-        if let Place::Level(level) = place {
+        self.page.set_screen(Screen::Course(screen));
+        if let CourseScreen::Level(level) = screen {
             self.close_editor();
             return self.store(StoreRequest::ReadCode(level.id));
         }
@@ -194,7 +195,7 @@ fn screen_of(visit: &Visit, is_embedded: bool) -> Screen {
     match visit.entry.link.as_deref() {
         _ if is_embedded => Screen::Playground,
         Some(fragment) if crate::plan::form::is_address(fragment) => Screen::Plan,
-        Some(fragment) => Place::from_fragment(fragment).map_or(Screen::Playground, Screen::Course),
+        Some(fragment) => CourseScreen::from_fragment(fragment).map_or(Screen::Playground, Screen::Course),
         None if visit.entry == TabEntry::default() && !visit.skips_welcome => Screen::Welcome,
         None => Screen::Playground,
     }

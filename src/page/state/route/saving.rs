@@ -4,14 +4,14 @@ use super::Screen;
 use crate::page::state::storage::runs::MAX_SAVED_CHARS;
 use crate::page::state::storage::tab::{TabEntry, TabRun};
 use crate::page::state::storage::{SaveOutcome, StoreRequest};
-use crate::page::state::{Effect, LinkProblem, Notice, Playground, SaveProblem, Timer};
+use crate::page::state::{AppState, Effect, LinkProblem, Notice, SaveProblem, Timer};
 use crate::part;
 use crate::session::LinkOptions;
 
 /// The delay before saving: short enough to precede a reload, long enough to combine a series of clicks.
 const SAVE_DELAY_MILLISECONDS: f64 = 400.0;
 
-impl Playground {
+impl AppState {
     /// During playback, saving waits until playback stops or the user leaves.
     pub(in crate::page::state) fn save_soon(&mut self) {
         if !self.page.playing && (self.page.shown.revision > 0 || self.needs_saving()) {
@@ -84,7 +84,7 @@ impl Playground {
         }
         let (entry, at) = (self.route.entry.clone(), self.run.saved_at);
         if let Some(link) = link.clone().filter(|link| link.len() <= MAX_SAVED_CHARS) {
-            let changed = self.run.is_changed && self.page.screen.place().is_none();
+            let changed = self.run.is_changed && self.page.screen.in_course().is_none();
             self.store(request(entry, TabRun { at, changed, link, draft }));
         } else {
             // A reload would present the older copy as the current state.

@@ -1,6 +1,6 @@
 //! The short paths through the course. The address says which one a learner follows: `#course/new-term/path-2`.
 
-use super::Place;
+use super::CourseScreen;
 use crate::course::short_paths;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -16,34 +16,36 @@ impl ShortPath {
     }
 
     pub fn links(self) -> impl Iterator<Item = Link> {
-        short_paths()[self.0].iter().filter_map(move |id| Some(Link { place: Place::from_id(id)?, path: Some(self) }))
+        short_paths()[self.0]
+            .iter()
+            .filter_map(move |id| Some(Link { screen: CourseScreen::from_id(id)?, path: Some(self) }))
     }
 }
 
-/// A place, and the path that leads on from it.
+/// A screen, and the path that leads on from it.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Link {
-    pub place: Place,
+    pub screen: CourseScreen,
     path: Option<ShortPath>,
 }
 
 impl Link {
-    pub fn to(place: Place) -> Self {
-        Self { place, path: None }
+    pub fn to(screen: CourseScreen) -> Self {
+        Self { screen, path: None }
     }
 
-    /// Returns where Next leads from a place that this fragment has opened.
-    pub fn after(place: Place, fragment: &str) -> Self {
+    /// Returns where Next leads from a screen that this fragment has opened.
+    pub fn after(screen: CourseScreen, fragment: &str) -> Self {
         let path = ShortPath::all().find(|path| fragment.split('/').nth(2) == Some(path.name().as_str()));
-        let mut rest = path.into_iter().flat_map(ShortPath::links).skip_while(|link| link.place != place);
+        let mut rest = path.into_iter().flat_map(ShortPath::links).skip_while(|link| link.screen != screen);
         match rest.next() {
-            Some(_) => rest.next().unwrap_or(Self::to(Place::Contents)),
-            None => Self::to(place.next()),
+            Some(_) => rest.next().unwrap_or(Self::to(CourseScreen::Contents)),
+            None => Self::to(screen.next()),
         }
     }
 
     pub fn href(self) -> String {
-        self.path.map_or_else(|| self.place.href(), |path| format!("{}/{}", self.place.href(), path.name()))
+        self.path.map_or_else(|| self.screen.href(), |path| format!("{}/{}", self.screen.href(), path.name()))
     }
 }
 
@@ -52,7 +54,7 @@ mod tests {
     use super::*;
 
     fn next(href: &str) -> String {
-        Link::after(Place::from_fragment(&href[1..]).expect(href), &href[1..]).href()
+        Link::after(CourseScreen::from_fragment(&href[1..]).expect(href), &href[1..]).href()
     }
 
     #[test]

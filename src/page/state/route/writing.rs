@@ -7,7 +7,7 @@ use crate::page::state::storage::StoreRequest;
 use crate::page::state::storage::draft::{Draft, Pane};
 use crate::page::state::storage::scenarios::MAX_KEPT_BYTES;
 use crate::page::state::storage::stuck::StuckCode;
-use crate::page::state::{LinkProblem, Playground};
+use crate::page::state::{AppState, LinkProblem};
 use crate::scenario::{format, parse};
 use crate::session::Session;
 use std::rc::Rc;
@@ -30,12 +30,12 @@ pub fn empty_run() -> Session {
     Session::new(parse("paxos 1").expect("every setting has a default"))
 }
 
-/// Like [`open_link`], but runs no stuck code. [`Playground::resume_writing`] then shows that code.
+/// Like [`open_link`], but runs no stuck code. [`AppState::resume_writing`] then shows that code.
 pub fn open_unless_stuck(link: &str, is_saved_run: bool, stuck: &StuckCode) -> (Option<Session>, Option<LinkProblem>) {
     if stuck.in_link(link).is_some() { (Some(empty_run()), None) } else { open_link(link, is_saved_run) }
 }
 
-impl Playground {
+impl AppState {
     /// Returns the draft to save with the open run. A level keeps its code elsewhere.
     pub(super) fn current_draft(&self) -> Option<Draft> {
         let draft = self.run.writing.restored.clone().or_else(|| self.draft_of_editor());

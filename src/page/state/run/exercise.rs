@@ -3,7 +3,7 @@
 use super::RefreshCause;
 use crate::engine::sim::{CommandError, Moment};
 use crate::page::state::storage::progress::ProgressChange;
-use crate::page::state::{Action, Notice, Playground, RunAction};
+use crate::page::state::{Action, AppState, Notice, RunAction};
 use crate::session::{Session, TimedMove};
 
 pub enum ExerciseAction {
@@ -25,7 +25,7 @@ impl From<ExerciseAction> for Action {
     }
 }
 
-impl Playground {
+impl AppState {
     pub(super) fn update_exercise(&mut self, action: ExerciseAction) {
         match action {
             ExerciseAction::Start => self.move_cursor(Session::seek_exercise),

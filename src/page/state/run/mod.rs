@@ -17,7 +17,7 @@ use super::import::Import;
 use super::route::writing::{Writing, open_unless_stuck};
 use super::storage::runs::SavedRun;
 use super::tour::Touring;
-use super::{Dialog, Effect, LinkProblem, Notice, PageAction, PlaybackAction, Playground, Timer};
+use super::{AppState, Dialog, Effect, LinkProblem, Notice, PageAction, PlaybackAction, Timer};
 use crate::engine::sim::{Command, CommandError, ExerciseRule, Moment};
 use crate::part;
 use crate::scenario::{Checked, Scenario};
@@ -103,7 +103,7 @@ impl OpenRun {
     }
 }
 
-impl Playground {
+impl AppState {
     pub fn session(&self) -> Ref<'_, Session> {
         self.run.session.0.borrow()
     }

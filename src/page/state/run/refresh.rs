@@ -5,7 +5,7 @@ use super::{OpenRun, status};
 use crate::page::state::model::HistoryHandle;
 use crate::page::state::playback::tempo::Tempo;
 use crate::page::state::tour::Tour;
-use crate::page::state::{DisplayedRun, PauseReason, Playground, ScenarioStatus};
+use crate::page::state::{AppState, DisplayedRun, PauseReason, ScenarioStatus};
 use std::rc::Rc;
 
 /// What has happened to the session.
@@ -19,7 +19,7 @@ pub enum RefreshCause {
     Replaced,
 }
 
-impl Playground {
+impl AppState {
     /// Lets the tour, the display and playback follow a change of the session, in that order.
     pub(in crate::page::state) fn refresh(&mut self, cause: RefreshCause) {
         let is_at_caption = self.end_approach(cause);

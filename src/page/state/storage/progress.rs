@@ -1,11 +1,11 @@
 //! Stores the learner's progress in local storage.
 //!
-//! Each line is one fact: `done ID`, `right ID KEY` or `wrong ID KEY` for a first answer, or `at ID` for the place
+//! Each line is one fact: `done ID`, `right ID KEY` or `wrong ID KEY` for a first answer, or `at ID` for the screen
 //! visited last. Unknown ids are kept, because they may belong to another version of the course.
 
 use super::{Area, Storage, StorageError};
 use crate::course::lessons;
-use crate::page::state::route::Place;
+use crate::page::state::route::CourseScreen;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// `shell.js` also looks for an `at` line under this key, and for the next key.
@@ -33,10 +33,10 @@ pub struct Progress {
 
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum ProgressChange {
-    Visit(Place),
-    /// Records an answer, unless the place already has one.
-    Answer(Place, FirstAnswer),
-    Finish(Place),
+    Visit(CourseScreen),
+    /// Records an answer, unless the screen already has one.
+    Answer(CourseScreen, FirstAnswer),
+    Finish(CourseScreen),
     ResetQuiz,
 }
 
@@ -108,26 +108,28 @@ impl Progress {
         done.chain(answers).chain(self.last.iter().map(|id| format!("at {id}\n"))).collect()
     }
 
-    pub fn is_done(&self, place: Place) -> bool {
-        self.done.contains(&place.id())
+    pub fn is_done(&self, screen: CourseScreen) -> bool {
+        self.done.contains(&screen.id())
     }
 
-    pub fn first_answer(&self, place: Place) -> Option<FirstAnswer> {
-        self.answers.get(&place.id()).copied()
+    pub fn first_answer(&self, screen: CourseScreen) -> Option<FirstAnswer> {
+        self.answers.get(&screen.id()).copied()
     }
 
-    pub fn is_right(&self, place: Place) -> bool {
-        self.first_answer(place).is_some_and(|answer| answer.is_right)
+    pub fn is_right(&self, screen: CourseScreen) -> bool {
+        self.first_answer(screen).is_some_and(|answer| answer.is_right)
     }
 
     fn apply(&mut self, change: ProgressChange) {
         match change {
-            ProgressChange::Visit(Place::Contents | Place::Glossary | Place::Placement(..) | Place::Puzzle(_)) => {}
-            ProgressChange::Visit(place) => self.last = Some(place.id()),
-            ProgressChange::Answer(place, answer) => _ = self.answers.entry(place.id()).or_insert(answer),
-            ProgressChange::Finish(place) => _ = self.done.insert(place.id()),
+            ProgressChange::Visit(
+                CourseScreen::Contents | CourseScreen::Glossary | CourseScreen::Placement(..) | CourseScreen::Puzzle(_),
+            ) => {}
+            ProgressChange::Visit(screen) => self.last = Some(screen.id()),
+            ProgressChange::Answer(screen, answer) => _ = self.answers.entry(screen.id()).or_insert(answer),
+            ProgressChange::Finish(screen) => _ = self.done.insert(screen.id()),
             ProgressChange::ResetQuiz => {
-                for id in Place::quiz().map(Place::id) {
+                for id in CourseScreen::quiz().map(CourseScreen::id) {
                     self.done.remove(&id);
                     self.answers.remove(&id);
                 }
@@ -135,14 +137,14 @@ impl Progress {
         }
     }
 
-    /// Returns the first unfinished place, starting from the one visited last.
-    pub fn resume(&self) -> Place {
-        let start = self.last.as_deref().and_then(Place::from_id).or_else(|| Place::main_route().next());
-        let onward = std::iter::successors(start, |place| Some(place.next()));
+    /// Returns the first unfinished screen, starting from the one visited last.
+    pub fn resume(&self) -> CourseScreen {
+        let start = self.last.as_deref().and_then(CourseScreen::from_id).or_else(|| CourseScreen::main_route().next());
+        let onward = std::iter::successors(start, |screen| Some(screen.next()));
         onward
-            .take_while(|place| *place != Place::Contents)
-            .find(|place| !self.is_done(*place))
-            .unwrap_or(Place::Contents)
+            .take_while(|screen| *screen != CourseScreen::Contents)
+            .find(|screen| !self.is_done(*screen))
+            .unwrap_or(CourseScreen::Contents)
     }
 }
 

@@ -1,7 +1,7 @@
 //! The editor while it shows only the code, in the playground and in a level.
 
 use super::tab::Tab;
-use super::user::{place, screen};
+use super::user::{course_screen, screen};
 use crate::i18n::Lang;
 use crate::page::state::library::{KeepError, is_of_level};
 use crate::page::state::route::Screen;
@@ -85,13 +85,13 @@ fn a_failing_run_hides_older_messages_that_never_arrive_until_the_user_acts() {
 
 #[test]
 fn a_level_keeps_unfinished_code() {
-    let mut tab = Tab::open(&place(LEVEL).href());
+    let mut tab = Tab::open(&course_screen(LEVEL).href());
     let (start, unfinished) = (tab.editor().code().to_owned(), "function onRequest(node) {");
     tab.type_code(unfinished);
     assert_eq!(tab.storage.get(Area::Local, "paxos-code-1/level-02-promise").as_deref(), Some(unfinished));
-    tab.go(&place(LEVEL).next().href());
+    tab.go(&course_screen(LEVEL).next().href());
     assert!(tab.editor().code().contains("function chooseValue") && tab.editor().history.offers() == [false; 2]);
-    tab.go(&place(LEVEL).href());
+    tab.go(&course_screen(LEVEL).href());
     assert_eq!(tab.editor().code().trim_end(), unfinished);
     tab.send(EditorAction::RestartLevel);
     assert_eq!((tab.editor().code(), tab.storage.get(Area::Local, "paxos-code-1/level-02-promise")), (&*start, None));
@@ -101,7 +101,7 @@ fn a_level_keeps_unfinished_code() {
 
 /// Opens the level, and changes its starting code.
 fn learner(change: impl Fn(&str) -> String) -> (Tab, String) {
-    let mut tab = Tab::open(&place(LEVEL).href());
+    let mut tab = Tab::open(&course_screen(LEVEL).href());
     let code = change(tab.editor().code().trim_end());
     tab.type_code(&code);
     (tab, code)
@@ -127,7 +127,7 @@ fn reset_code_comes_back_after_a_reload_however_little_it_changed() {
         tab.send(EditorAction::RestartLevel);
     }
     assert_eq!(earlier_code(&tab), [first, second]);
-    tab.go(&place(LEVEL).next().href());
+    tab.go(&course_screen(LEVEL).next().href());
     tab.send(EditorAction::RestartLevel);
     assert!(earlier_code(&tab).is_empty() && tab.own_texts().len() == 2);
 }
@@ -182,7 +182,7 @@ fn without_room_for_a_copy_a_reset_warns_and_overwrites_nothing() {
 fn only_work_asks_for_persistent_storage() {
     let works: [fn(&mut Tab); 2] = [|tab| tab.type_code(DECIDES), |tab| tab.send(ExerciseAction::Solved)];
     for work in works {
-        let mut tab = Tab::open(&place(LEVEL).href());
+        let mut tab = Tab::open(&course_screen(LEVEL).href());
         tab.command("crash n2");
         tab.send(PageAction::Lang(Lang::Zh));
         tab.send(EditorAction::RestartLevel);
@@ -204,7 +204,7 @@ fn only_work_asks_for_persistent_storage() {
 
 #[test]
 fn comments_follow_the_language_until_the_learner_changes_the_code() {
-    let mut tab = Tab::open(&place(LEVEL).href());
+    let mut tab = Tab::open(&course_screen(LEVEL).href());
     let stored = |tab: &Tab| tab.storage.get(Area::Local, "paxos-code-1/level-02-promise");
     tab.send(PageAction::Lang(Lang::Zh));
     tab.idle();
@@ -218,7 +218,7 @@ fn comments_follow_the_language_until_the_learner_changes_the_code() {
 
 #[test]
 fn a_failing_run_plays_within_its_level() {
-    let mut tab = Tab::open(&place(LEVEL).href());
+    let mut tab = Tab::open(&course_screen(LEVEL).href());
     tab.type_code(DECIDES);
     let failing = format!("paxos 1\nprotocol script\nmanual\npropose n1 \"a\"\npropose n2 \"b\"\ncode\n{DECIDES}");
     tab.send(EditorAction::ShowFailure(Some(Box::new(parse(&failing).expect("a scenario")))));
@@ -227,7 +227,7 @@ fn a_failing_run_plays_within_its_level() {
     tab.send(EditorAction::ShowFailure(None));
     assert!(!tab.view().manual && tab.played_code() == DECIDES);
     tab.send(ExerciseAction::Solved);
-    assert!(tab.store.progress().is_done(place(LEVEL)));
+    assert!(tab.store.progress().is_done(course_screen(LEVEL)));
     tab.go("#course/two-answers");
     assert!(tab.page().editor.is_none() && tab.page().screen != Screen::Playground);
 }

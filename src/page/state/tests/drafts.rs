@@ -2,7 +2,7 @@
 
 use super::code::{DECIDES, LEVEL};
 use super::tab::Tab;
-use super::user::place;
+use super::user::course_screen;
 use crate::page::state::EditorAction;
 use crate::page::state::library::KeepError;
 use crate::page::state::storage::{Area, StorageError};
@@ -34,7 +34,7 @@ fn the_last_key_survives_a_tab_that_is_killed_at_once() {
 
 #[test]
 fn the_last_key_of_code_survives_in_the_playground_and_in_a_level() {
-    for mut tab in [Tab::coding(), Tab::open(&place(LEVEL).href())] {
+    for mut tab in [Tab::coding(), Tab::open(&course_screen(LEVEL).href())] {
         tab.press_key(&with_code(&tab.editor().text, DECIDES));
         tab.kill_and_reload();
         assert_eq!((tab.editor().code().trim_end(), tab.editor().shows_code), (DECIDES, true));

@@ -1,7 +1,7 @@
 //! What the exercise panel does to the run and to the learner's progress.
 
 use super::tab::Tab;
-use super::user::place;
+use super::user::course_screen;
 use crate::page::state::run::ExerciseAction;
 use crate::page::state::storage::progress::Progress;
 use crate::page::state::{Notice, RunAction};
@@ -11,7 +11,7 @@ use crate::session::ExerciseView;
 const EXERCISE: &str = "ex-go-on";
 
 fn started() -> Tab {
-    let mut tab = Tab::open(&place(EXERCISE).href());
+    let mut tab = Tab::open(&course_screen(EXERCISE).href());
     tab.send(ExerciseAction::Start);
     tab
 }
@@ -25,7 +25,7 @@ fn the_course_starts_at_its_first_lesson_after_the_puzzle() {
     let mut tab = Tab::open("#course/puzzle");
     tab.send(ExerciseAction::Solved);
     assert_eq!(tab.store.progress().text(), "done puzzle\n");
-    assert_eq!([tab.store.progress().resume(), place("puzzle").next()], [place("two-answers"); 2]);
+    assert_eq!([tab.store.progress().resume(), course_screen("puzzle").next()], [course_screen("two-answers"); 2]);
 }
 
 #[test]
@@ -41,7 +41,7 @@ fn a_lesson_offers_only_the_moves_that_its_task_needs() {
 
 #[test]
 fn a_move_before_the_start_is_refused() {
-    let mut tab = Tab::open(&place(EXERCISE).href());
+    let mut tab = Tab::open(&course_screen(EXERCISE).href());
     tab.send(RunAction::Command(tab.move_of("fire n2").1));
     assert!(matches!(tab.notice(), Some(Notice::Refused(_))));
 }
@@ -64,15 +64,15 @@ fn a_missed_exercise_is_retried_in_a_new_branch_and_solved() {
 fn a_solved_exercise_is_remembered_and_leads_to_the_next() {
     let mut tab = started();
     tab.send(ExerciseAction::Solved);
-    tab.go(&place(EXERCISE).next().href());
+    tab.go(&course_screen(EXERCISE).next().href());
     tab.reload();
-    let next = tab.page().screen.place().expect("a place in the course");
-    assert_eq!([place(EXERCISE), next].map(|it| tab.store.progress().is_done(it)), [true, false]);
+    let next = tab.page().screen.in_course().expect("a place in the course");
+    assert_eq!([course_screen(EXERCISE), next].map(|it| tab.store.progress().is_done(it)), [true, false]);
 }
 
 #[test]
 fn the_same_exercise_in_the_playground_records_no_progress() {
-    let mut tab = Tab::with_text(place(EXERCISE).text().expect("a text"));
+    let mut tab = Tab::with_text(course_screen(EXERCISE).text().expect("a text"));
     tab.send(ExerciseAction::Solved);
     assert_eq!(tab.store.progress(), Progress::default());
 }
@@ -84,7 +84,7 @@ fn a_shown_solution_plays_from_the_start_and_earns_no_credit() {
     tab.send(ExerciseAction::PlaySolution(vec![tab.move_of("fire n2")]));
     assert!(tab.page().playing && !exercise(&tab).solved);
     tab.wait_until(|tab| exercise(tab).solved);
-    assert!(!tab.store.progress().is_done(place(EXERCISE)));
+    assert!(!tab.store.progress().is_done(course_screen(EXERCISE)));
 }
 
 #[test]

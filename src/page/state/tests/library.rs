@@ -3,7 +3,7 @@
 use super::code::{DECIDES, LEVEL};
 use super::drafts::{TYPO, VALID};
 use super::tab::Tab;
-use super::user::{place, with_n3_down};
+use super::user::{course_screen, with_n3_down};
 use crate::engine::sim::Moment;
 use crate::i18n::Lang;
 use crate::page::state::library::archive::{ArchiveError, Imported};
@@ -99,8 +99,8 @@ fn two_tabs_that_edit_one_scenario_each_keep_their_text() {
 
 #[test]
 fn a_level_moves_the_code_of_another_tab_to_my_scenarios() {
-    let mut first = Tab::open(&place(LEVEL).href());
-    let mut second = first.new_tab(&place(LEVEL).href());
+    let mut first = Tab::open(&course_screen(LEVEL).href());
+    let mut second = first.new_tab(&course_screen(LEVEL).href());
     first.type_code(DECIDES);
     second.command("crash n2");
     assert!(first.own_texts().is_empty());
@@ -111,7 +111,7 @@ fn a_level_moves_the_code_of_another_tab_to_my_scenarios() {
 #[test]
 fn an_export_brings_everything_to_another_browser_once() {
     let mut home = Tab::writing(TYPO, 0);
-    home.go(&place(LEVEL).href());
+    home.go(&course_screen(LEVEL).href());
     home.type_code(DECIDES);
     let (file, mut school) = (home.store.archive(), Tab::playground());
     assert_eq!(school.import(&format!("\u{feff}{}", file.replace('\n', "\r\n"))), added(1, 1, true));
@@ -121,7 +121,7 @@ fn an_export_brings_everything_to_another_browser_once() {
 
 #[test]
 fn an_import_overwrites_nothing() {
-    let mut tab = Tab::open(&place(LEVEL).href());
+    let mut tab = Tab::open(&course_screen(LEVEL).href());
     tab.type_code(DECIDES);
     tab.storage.set(Area::Local, "paxos-course-1", "wrong gap 7\n").expect("there is room");
     assert_eq!(tab.import(VERSION_1), added(3, 0, true));
@@ -185,5 +185,5 @@ fn progress_that_cannot_be_stored_gets_one_warning() {
     let (tab, mut progress) = (Tab::playground(), ProgressStore::default());
     tab.storage.block();
     let changes = [ProgressChange::Visit, ProgressChange::Finish, ProgressChange::Finish];
-    assert_eq!(changes.map(|change| progress.change(&tab.storage, change(place(LEVEL)))), [false, true, false]);
+    assert_eq!(changes.map(|change| progress.change(&tab.storage, change(course_screen(LEVEL)))), [false, true, false]);
 }

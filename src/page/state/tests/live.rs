@@ -1,7 +1,7 @@
 //! The live cluster, and playback that starts without *Play*.
 
 use super::tab::Tab;
-use super::user::place;
+use super::user::course_screen;
 use crate::engine::node::Value;
 use crate::i18n::Lang;
 use crate::page::panels::stage::actions::suggestion;
@@ -157,7 +157,7 @@ fn an_exercise_plays_to_its_verdict_once_no_move_is_missing() {
         ("two-phase-commit", "crash n1", true, true),
         ("two-phase-commit", "crash n2", true, false),
     ] {
-        let mut tab = Tab::open(&place(id).href());
+        let mut tab = Tab::open(&course_screen(id).href());
         tab.send(ExerciseAction::Start);
         tab.command(line);
         assert_eq!(tab.page().playing, plays, "{id}: {line}");

@@ -5,7 +5,7 @@ use super::storage::MemoryStorage;
 use super::tab::Tab;
 use super::user::screen;
 use crate::page::state::embed::Embed;
-use crate::page::state::route::{Place, Screen};
+use crate::page::state::route::{CourseScreen, Screen};
 use crate::page::state::{Dialog, PageAction, PlaybackAction, RunAction};
 use crate::scenario::{gallery, parse};
 use crate::session::{LinkOptions, Session};
@@ -71,7 +71,7 @@ fn the_gallery_plays_with_the_parts_that_it_asks_for() {
 
 #[test]
 fn the_course_plays_with_the_parts_that_it_asks_for() {
-    Place::all().for_each(|place| play(Tab::open(&place.href())));
+    CourseScreen::all().for_each(|place| play(Tab::open(&place.href())));
 }
 
 #[test]

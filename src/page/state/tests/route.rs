@@ -2,7 +2,7 @@
 
 use super::storage::MemoryStorage;
 use super::tab::Tab;
-use super::user::{link_to_41, place, screen, with_n3_down};
+use super::user::{course_screen, link_to_41, screen, with_n3_down};
 use crate::course::{Panel, lessons};
 use crate::i18n::Lang;
 use crate::page::state::embed::Embed;
@@ -104,9 +104,9 @@ fn every_lesson_is_open_and_brings_its_panels() {
         ("two-proposers", "Lesson 2.1", [false, true, false]),
         ("after-a-crash", "Lesson 1.9", [false, false, false]),
     ] {
-        tab.go(&place(id).href());
-        assert_eq!((tab.page().screen, tab.title()), (screen(id), &*place(id).title(Lang::En)));
-        assert_eq!(place(id).label(Lang::En).as_deref(), Some(label));
+        tab.go(&course_screen(id).href());
+        assert_eq!((tab.page().screen, tab.title()), (screen(id), &*course_screen(id).title(Lang::En)));
+        assert_eq!(course_screen(id).label(Lang::En).as_deref(), Some(label));
         let shown = [Panel::Transport, Panel::Diagram, Panel::Tree].map(|panel| tab.page().screen.shows(panel));
         assert_eq!(shown, panels, "{id}");
         tab.back();
@@ -120,8 +120,8 @@ fn progress_on_the_path_carries_over() {
     tab.storage.set(Area::Local, "paxos-path", "first-run {\"odd\": 1} no-quorum duel").expect("there is room");
     tab.reload();
     tab.go(&tab.store.progress().resume().href());
-    assert_eq!(tab.page().screen.place().and_then(|it| it.label(Lang::En)).as_deref(), Some("Lesson 1.2"));
-    assert_eq!(lessons().filter(|it| tab.store.progress().is_done(place(it.id))).count(), 3);
+    assert_eq!(tab.page().screen.in_course().and_then(|it| it.label(Lang::En)).as_deref(), Some("Lesson 1.2"));
+    assert_eq!(lessons().filter(|it| tab.store.progress().is_done(course_screen(it.id))).count(), 3);
 }
 
 #[test]

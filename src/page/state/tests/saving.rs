@@ -1,7 +1,7 @@
 //! What survives a reload or reaches another tab, even if storage fails.
 
 use super::tab::Tab;
-use super::user::{link_to_41, place, with_n3_down};
+use super::user::{course_screen, link_to_41, with_n3_down};
 use crate::i18n::Lang;
 use crate::page::state::embed::Embed;
 use crate::page::state::run::ExerciseAction;
@@ -158,9 +158,9 @@ fn without_storage_progress_lasts_until_the_next_reload() {
     tab.storage.block();
     tab.go("#course/gap");
     tab.go("#course");
-    assert_eq!(tab.store.progress().resume(), place("gap"));
+    assert_eq!(tab.store.progress().resume(), course_screen("gap"));
     tab.reload();
-    assert_eq!(tab.store.progress().resume(), place("two-answers"));
+    assert_eq!(tab.store.progress().resume(), course_screen("two-answers"));
 }
 
 #[test]
@@ -250,7 +250,10 @@ fn storage_without_drafts_and_own_scenarios_opens_whole() {
     assert_eq!(tab.store.visit().saved_run.map(|run| run.link).as_deref(), Some(NEWER));
     tab.reload();
     assert_eq!((tab.title(), &tab.page().dialog, tab.page().theme), ("Newer", &None, Theme::Dark));
-    assert!(tab.store.progress().is_done(place("two-answers")) && tab.store.progress().resume() == place("gap"));
+    assert!(
+        tab.store.progress().is_done(course_screen("two-answers"))
+            && tab.store.progress().resume() == course_screen("gap")
+    );
     tab.open_editor();
     assert_eq!(&*tab.editor().text, LAYOUT);
     open_other_run(&mut tab);

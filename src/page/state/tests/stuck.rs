@@ -2,7 +2,7 @@
 
 use super::code::{DECIDES, LEVEL};
 use super::tab::Tab;
-use super::user::place;
+use super::user::course_screen;
 use crate::page::state::storage::stuck::Mark;
 use crate::page::state::{EditorAction, RunAction};
 use crate::protocols::observer::observe_code;
@@ -30,7 +30,7 @@ fn assert_shown_and_not_run(tab: &mut Tab) {
 
 #[test]
 fn a_level_and_a_draft_wait_until_the_user_insists_or_changes_the_code() {
-    for tab in [Tab::open(&place(LEVEL).href()), Tab::coding()] {
+    for tab in [Tab::open(&course_screen(LEVEL).href()), Tab::coding()] {
         let mut tab = frozen(tab);
         for action in [EditorAction::RunAnyway, EditorAction::TypedCode("// Fixed.".to_owned())] {
             HAS_RUN.set(false);
@@ -61,8 +61,8 @@ fn no_way_to_a_saved_run_runs_its_code_or_loses_it() {
 
 #[test]
 fn code_that_another_tab_is_running_right_now_is_not_stuck() {
-    let mut tab = Tab::open(&place(LEVEL).href());
+    let mut tab = Tab::open(&course_screen(LEVEL).href());
     tab.type_code(DECIDES);
     Mark::of(DECIDES).set(&tab.storage);
-    assert!(tab.new_tab(&place(LEVEL).href()).editor().is_valid);
+    assert!(tab.new_tab(&course_screen(LEVEL).href()).editor().is_valid);
 }

@@ -6,7 +6,7 @@ use crate::page::state::parts::PartSet;
 use crate::page::state::playback::ClockSetting;
 use crate::page::state::storage::tab::TabEntry;
 use crate::page::state::storage::{Storage, Store};
-use crate::page::state::{Action, Conditions, Effect, PlaybackAction, Playground, RouteAction, Timer};
+use crate::page::state::{Action, AppState, Conditions, Effect, PlaybackAction, RouteAction, Timer};
 use std::cell::Cell;
 
 const FRAME_MILLISECONDS: f64 = 16.0;
@@ -14,7 +14,7 @@ const FRAME_MILLISECONDS: f64 = 16.0;
 const PATIENCE_MILLISECONDS: f64 = 120_000.0;
 
 pub struct Tab {
-    pub state: Playground,
+    pub state: AppState,
     pub store: Store,
     pub storage: MemoryStorage,
     /// False stands for reduced motion.
@@ -57,7 +57,7 @@ impl Tab {
             loaded = loaded | with_only(loaded, || PartSet::missing_at_start(&startup, loaded));
         }
         let conditions = Conditions { now: take_a_moment(&storage), animates: true, stopwatch, loaded };
-        let (state, effects) = with_only(loaded, || Playground::start(startup, conditions));
+        let (state, effects) = with_only(loaded, || AppState::start(startup, conditions));
         let mut tab = Self {
             state,
             store,

@@ -1,8 +1,8 @@
 //! Lessons, the quiz, and the questions in a teacher's run.
 
 use super::tab::Tab;
-use super::user::{place, screen};
-use crate::page::state::route::{Place, Screen};
+use super::user::{course_screen, screen};
+use crate::page::state::route::{CourseScreen, Screen};
 use crate::page::state::storage::progress::FirstAnswer;
 use crate::page::state::tour::{Reply, StopKind, Tour};
 use crate::page::state::{PlaybackAction, RouteAction, RunAction, TourAction};
@@ -56,12 +56,12 @@ fn skip(_: &QuestionView) -> Reply {
     Reply::Skipped
 }
 
-fn first_chapter() -> impl Iterator<Item = Place> {
-    Place::main_route().take_while(|place| matches!(place, Place::Lesson(..))).filter(is_narrated)
+fn first_chapter() -> impl Iterator<Item = CourseScreen> {
+    CourseScreen::main_route().take_while(|visited| matches!(visited, CourseScreen::Lesson(..))).filter(is_narrated)
 }
 
-fn is_narrated(place: &Place) -> bool {
-    Screen::Course(*place).narrated().is_some()
+fn is_narrated(visited: &CourseScreen) -> bool {
+    Screen::Course(*visited).narrated().is_some()
 }
 
 /// Opens a teacher's run, and plays it to its question.
@@ -76,26 +76,26 @@ fn asked(text: &str) -> Tab {
 #[test]
 fn right_answers_finish_every_lesson_and_the_quiz() {
     let mut tab = Tab::open("");
-    for place in Place::main_route().filter(is_narrated) {
-        tab.go(&place.href());
-        assert!(!tab.store.progress().is_done(place), "{}", place.id());
+    for visited in CourseScreen::main_route().filter(is_narrated) {
+        tab.go(&visited.href());
+        assert!(!tab.store.progress().is_done(visited), "{}", visited.id());
         tab.hurry(right);
         let progress = tab.store.progress();
-        assert!(progress.is_done(place) && progress.is_right(place), "{}", place.id());
-        assert!(!tab.page().fails_as_written(), "{}", place.id());
+        assert!(progress.is_done(visited) && progress.is_right(visited), "{}", visited.id());
+        assert!(!tab.page().fails_as_written(), "{}", visited.id());
     }
 }
 
 #[test]
 fn playback_waits_at_every_stop_of_a_lesson_even_without_caption_pauses() {
-    for place in first_chapter().chain([place("leader-crash"), place("file-and-folder")]) {
-        let mut tab = Tab::open(&place.href());
+    for visited in first_chapter().chain([course_screen("leader-crash"), course_screen("file-and-folder")]) {
+        let mut tab = Tab::open(&visited.href());
         tab.send(PlaybackAction::PauseAtCaptions(false));
         for (index, stop) in tab.tour().stops.iter().enumerate().skip(1) {
             tab.watch(TourAction::GoOn);
-            assert_eq!((tab.tour().at, tab.view().moment), (index, stop.rest), "{}", place.id());
+            assert_eq!((tab.tour().at, tab.view().moment), (index, stop.rest), "{}", visited.id());
         }
-        assert!(tab.store.progress().is_done(place), "{}", place.id());
+        assert!(tab.store.progress().is_done(visited), "{}", visited.id());
     }
 }
 
@@ -111,22 +111,22 @@ fn the_second_caption_of_the_first_lesson_appears_without_playback() {
 fn wrong_answers_show_their_harm_and_stay_the_first_answers() {
     let (mut tab, mut seen) = (Tab::open(""), Vec::new());
     for reply_to in [wrong, right] {
-        for place in first_chapter() {
-            tab.go(&place.href());
+        for visited in first_chapter() {
+            tab.go(&visited.href());
             seen.extend(tab.hurry(reply_to));
         }
     }
     assert!(seen.contains(&StopKind::Harm));
     tab.reload();
     let progress = tab.store.progress();
-    assert!(first_chapter().all(|place| progress.first_answer(place).is_some_and(|answer| !answer.is_right)));
+    assert!(first_chapter().all(|visited| progress.first_answer(visited).is_some_and(|answer| !answer.is_right)));
 }
 
 #[test]
 fn skipping_counts_in_the_quiz_until_it_is_retaken_but_not_in_a_lesson() {
-    let (mut tab, lesson, question) = (Tab::open(""), place("two-answers"), place("holder-cut-off"));
-    for place in [lesson, question] {
-        tab.go(&place.href());
+    let (mut tab, lesson, question) = (Tab::open(""), course_screen("two-answers"), course_screen("holder-cut-off"));
+    for visited in [lesson, question] {
+        tab.go(&visited.href());
         tab.hurry(skip);
     }
     assert_eq!([lesson, question].map(|it| tab.store.progress().first_answer(it)), [None, Some(FirstAnswer::SKIPPED)]);
@@ -146,14 +146,17 @@ fn playing_past_the_end_of_a_lesson_keeps_its_ending() {
     tab.send(PlaybackAction::Play);
     tab.wait_until(|tab| tab.view().moment.tick >= end + 30);
     assert_eq!(tab.stop(), StopKind::End);
-    tab.go(&place("leader-crash").next().href());
+    tab.go(&course_screen("leader-crash").next().href());
     assert_eq!((tab.page().screen, &*tab.fragment()), (screen("gap"), "#course/gap"));
     assert_eq!((tab.tour().at, tab.page().playing), (0, false));
-    assert_eq!([place("leader-crash"), place("gap")].map(|it| tab.store.progress().is_done(it)), [true, false]);
+    assert_eq!(
+        [course_screen("leader-crash"), course_screen("gap")].map(|it| tab.store.progress().is_done(it)),
+        [true, false]
+    );
 }
 
 #[test]
-fn a_reload_keeps_the_place_in_a_lesson() {
+fn a_reload_keeps_the_moment_in_a_lesson() {
     let mut tab = Tab::open("#course/leader-crash");
     while !tab.tour().awaits_answer() {
         tab.watch(TourAction::GoOn);

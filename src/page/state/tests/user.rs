@@ -2,7 +2,7 @@
 
 use super::tab::Tab;
 use crate::page::state::import::Import;
-use crate::page::state::route::{Place, Screen};
+use crate::page::state::route::{CourseScreen, Screen};
 use crate::page::state::storage::Storage;
 use crate::page::state::{Dialog, Notice, PageAction, PageState, PlaybackAction, RouteAction, RunAction};
 use crate::scenario::{first_scenario, gallery, parse};
@@ -59,7 +59,7 @@ impl Tab {
         self.idle();
     }
 
-    /// Parses a line of a script, such as `crash n1`.
+    /// Parses a line of a scenario, such as `crash n1`.
     pub fn move_of(&self, line: &str) -> TimedMove {
         self.state.session().parse_moves(line).and_then(|mut moves| moves.pop()).expect(line)
     }
@@ -138,10 +138,10 @@ fn fragment_of(session: &Session) -> String {
     format!("#{}", session.link(LinkOptions { all_branches: true, here: true }).expect("the run fits in a link"))
 }
 
-pub fn place(id: &str) -> Place {
-    Place::from_id(id).expect(id)
+pub fn course_screen(id: &str) -> CourseScreen {
+    CourseScreen::from_id(id).expect(id)
 }
 
 pub fn screen(id: &str) -> Screen {
-    Screen::Course(place(id))
+    Screen::Course(course_screen(id))
 }

@@ -1,13 +1,13 @@
 //! Moves from caption to caption, and through the [`Tour`] of a run with questions.
 
-mod plan;
+mod stops;
 
-pub use plan::{Detour, Reply, StopKind, Tour, answer_key, display_order};
+pub use stops::{Detour, Reply, StopKind, Tour, answer_key, display_order};
 
-use super::route::Place;
+use super::route::CourseScreen;
 use super::run::RefreshCause;
 use super::storage::progress::{FirstAnswer, ProgressChange};
-use super::{MAX_LOOK_AHEAD_EVENTS, PageAction, PauseReason, Playground};
+use super::{AppState, MAX_LOOK_AHEAD_EVENTS, PageAction, PauseReason};
 use crate::engine::sim::Moment;
 use crate::session::Session;
 use std::rc::Rc;
@@ -57,7 +57,7 @@ impl Touring {
     }
 }
 
-impl Playground {
+impl AppState {
     pub(super) fn update_tour(&mut self, action: TourAction) {
         let Some(tour) = self.touring.snapshot() else { return self.update_without_tour(action) };
         match action {
@@ -112,11 +112,13 @@ impl Playground {
                 Some(FirstAnswer { key: answer_key(question, answer), is_right: question.right == Some(answer) })
             }
             // Skipping reveals the answer, so a skipped quiz question scores nothing until the quiz is retaken.
-            Reply::Skipped if matches!(self.page.screen.place(), Some(Place::Quiz(..))) => Some(FirstAnswer::SKIPPED),
+            Reply::Skipped if matches!(self.page.screen.in_course(), Some(CourseScreen::Quiz(..))) => {
+                Some(FirstAnswer::SKIPPED)
+            }
             Reply::Skipped | Reply::Open => None,
         };
         if let Some(answer) = counted {
-            self.record_progress(|place| ProgressChange::Answer(place, answer));
+            self.record_progress(|screen| ProgressChange::Answer(screen, answer));
         }
         self.refresh(RefreshCause::Moved);
         // A reader who has answered sees the verdict first.
@@ -210,7 +212,7 @@ impl Playground {
         if tour.awaits_answer() {
             return;
         }
-        let (is_lesson, shown) = (self.course_place().is_some(), self.page.shown.clone());
+        let (is_lesson, shown) = (self.course_screen().is_some(), self.page.shown.clone());
         // Seconds of a still stage would look as if the button had not worked.
         if let Some(end) = tour.end_of_stillness(&shown.view).filter(|_| is_lesson && shown.beside.is_none()) {
             self.seek(end);
@@ -232,7 +234,7 @@ impl Playground {
     /// its last one.
     pub(super) fn follow_tour(&mut self, cause: RefreshCause) {
         if cause != RefreshCause::Moved && self.touring.parked.is_none() {
-            let planned = Tour::plan(&self.session(), self.course_place().is_some());
+            let planned = Tour::plan(&self.session(), self.course_screen().is_some());
             self.touring.tour = planned.map(|new| Rc::new(new.continuing(self.touring.tour.as_deref())));
             if self.page.editor.is_some() {
                 self.touring.skip_open_questions();

@@ -1,10 +1,10 @@
 use super::*;
 use crate::session::Session;
 
-fn played(settings: &str, script: &str, tick: u64) -> Session {
+fn played(settings: &str, commands: &str, tick: u64) -> Session {
     let text = format!(
         "paxos 1\nprotocol zookeeper\nnodes 3\nclients 2\nseed 42\nlatency 20..28\ntimeout 400\nsession 800\n{settings}
-        at 10 fire n1\nfire n2\nfire n3\nat 290 fire c1\nfire c2\n{script}"
+        at 10 fire n1\nfire n2\nfire n3\nat 290 fire c1\nfire c2\n{commands}"
     );
     let mut session = Session::new(crate::scenario::parse(&text).expect("a scenario"));
     session.play_to(tick);
@@ -59,11 +59,11 @@ fn holders_that_take_turns_lose_nothing() {
 #[test]
 fn a_write_is_lost_only_to_an_unconditional_write_after_an_old_read() {
     let outcome = |before: &str, between: &str, write: &str| {
-        let script = format!(
+        let commands = format!(
             "at 440 propose c1 \"create /n 5\"\nat 640 propose c2 \"{before}\"\nat 720 propose c1 \"set /n 6\"
             at 950 propose c2 \"{between}\"\nat 1050 propose c2 \"{write}\""
         );
-        lost(&played("", &script, 1300))
+        lost(&played("", &commands, 1300))
     };
     assert_eq!(outcome("get /n", "ls /", "set /n 6").as_deref(), Some("c2 over c1 at /n"));
     assert_eq!(outcome("get /n", "get /n", "set /n 7"), None);
@@ -73,7 +73,7 @@ fn a_write_is_lost_only_to_an_unconditional_write_after_an_old_read() {
 
 #[test]
 fn a_crashed_leader_blocks_the_election() {
-    let script = "at 440 propose c1 \"run election /e\"\nat 500 propose c2 \"run election /e\"\nat 900 crash c1";
-    assert_eq!(described(&played("", script, 1000)), "election /e, c1 down, c2 waits, c2 watches c1");
-    assert_eq!(described(&played("", script, 2500)), "election /e, c2 leads");
+    let commands = "at 440 propose c1 \"run election /e\"\nat 500 propose c2 \"run election /e\"\nat 900 crash c1";
+    assert_eq!(described(&played("", commands, 1000)), "election /e, c1 down, c2 waits, c2 watches c1");
+    assert_eq!(described(&played("", commands, 2500)), "election /e, c2 leads");
 }

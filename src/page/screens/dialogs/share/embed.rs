@@ -38,11 +38,11 @@ const MAX_HEIGHT: u32 = 4_000;
 #[derive(Properties, PartialEq)]
 pub(super) struct EmbedProps {
     pub sharing: Sharing,
-    pub playground: RunController,
+    pub controller: RunController,
 }
 
 #[component]
-pub(super) fn EmbedTab(EmbedProps { sharing, playground }: &EmbedProps) -> Html {
+pub(super) fn EmbedTab(EmbedProps { sharing, controller }: &EmbedProps) -> Html {
     let (lang, words, audience) = (sharing.lang, sharing.words(), sharing.choices.audience);
     let format = use_state(|| Some(EmbedFormat::Frame));
     let formats = [
@@ -58,14 +58,14 @@ pub(super) fn EmbedTab(EmbedProps { sharing, playground }: &EmbedProps) -> Html 
             if sharing.links.is_task {
                 {row(words.holds, sharing.audience_switch(words.holds))}
             }
-            if audience == Audience::Anyone && playground.shown().view.position > 0 {
-                {moment_switch(sharing, playground.shown().view.moment)}
+            if audience == Audience::Anyone && controller.shown().view.position > 0 {
+                {moment_switch(sharing, controller.shown().view.moment)}
             }
             if let (Some(address), None) = (sharing.address(audience), *format) {
                 <CopyButton name={words.copy_markdown} text={markdown_link(&sharing.title, &address)} main={Icon::Link} {lang} />
                 <p class="dim share-hint">{fill(words.markdown_about, &[("title", &sharing.title)])}</p>
             } else if let (Some(link), Some(format)) = (sharing.links.of(audience), *format) {
-                <EmbedCode link={link.to_owned()} {format} sharing={sharing.clone()} playground={playground.clone()} />
+                <EmbedCode link={link.to_owned()} {format} sharing={sharing.clone()} controller={controller.clone()} />
             } else {
                 {length_warning(sharing, audience)}
             }
@@ -79,17 +79,17 @@ struct EmbedCodeProps {
     link: String,
     format: EmbedFormat,
     sharing: Sharing,
-    playground: RunController,
+    controller: RunController,
 }
 
 impl EmbedCodeProps {
     /// Returns the code, and the sentence that says where it works.
     fn code(&self, options: &FrameOptions, height: u32) -> (String, &'static str) {
-        let Self { link, format, sharing, playground } = self;
+        let Self { link, format, sharing, controller } = self;
         let (site, words) = (platform::full_page_url(), sharing.words());
         let is_own = sharing.choices.audience == Audience::Anyone;
-        let moment = (is_own && sharing.choices.options.here).then(|| playground.read(Session::moment));
-        let text = || playground.read(|session| if is_own { session.to_scenario(false) } else { task_alone(session) });
+        let moment = (is_own && sharing.choices.options.here).then(|| controller.read(Session::moment));
+        let text = || controller.read(|session| if is_own { session.to_scenario(false) } else { task_alone(session) });
         match format {
             EmbedFormat::Frame => (options.frame(&site, link, &sharing.title, height), words.frame_about),
             // A scenario's text would show the answers in the source of the page.
@@ -102,7 +102,7 @@ impl EmbedCodeProps {
 
 #[component]
 fn EmbedCode(props: &EmbedCodeProps) -> Html {
-    let (lang, protocol) = (props.sharing.lang, props.playground.shown().view.protocol);
+    let (lang, protocol) = (props.sharing.lang, props.controller.shown().view.protocol);
     let (labels, words, sharing_words) = (DialogLabels::of(lang), ShareWords::of(lang), SharingWords::of(lang));
     let options = use_state(FrameOptions::default);
     let frame = use_node_ref();

@@ -17,7 +17,7 @@ use yew::{Callback, Html, component, html, use_state};
 
 pub(super) fn files_tab(props: &DialogProps, sharing: &Sharing) -> Html {
     let words = DialogLabels::of(props.lang);
-    let text = props.playground.text(sharing.choices.options.all_branches);
+    let text = props.controller.text(sharing.choices.options.all_branches);
     let (before, after) = words.share_end_state.split_once("{digest}").unwrap_or((words.share_end_state, ""));
     html! {
         <>
@@ -26,21 +26,21 @@ pub(super) fn files_tab(props: &DialogProps, sharing: &Sharing) -> Html {
                 <CopyField name={words.share_text} text={text.clone()} rows={6} lang={props.lang}>
                     {save_button(props.lang, "run.paxos".to_owned(), "text/plain;charset=utf-8", text.clone())}
                 </CopyField>
-                <p class="dim">{before}<code>{digest_text(props.playground.end_digest())}</code>{after}</p>
+                <p class="dim">{before}<code>{digest_text(props.controller.end_digest())}</code>{after}</p>
             </section>
-            <Formats playground={props.playground.clone()} shown={props.shown.clone()} lang={props.lang} on_close={props.on_close.clone()} />
+            <Formats controller={props.controller.clone()} shown={props.shown.clone()} lang={props.lang} on_close={props.on_close.clone()} />
         </>
     }
 }
 
 /// Exports the run up to the cursor, in the page's colours and language.
-fn export(playground: &RunController, format: &Format, lang: Lang) -> Result<String, String> {
+fn export(controller: &RunController, format: &Format, lang: Lang) -> Result<String, String> {
     let adjust = |defaults| ExportOptions { dark: platform::is_dark(), chinese: lang == Lang::Zh, ..defaults };
-    playground.export(format, adjust).map_err(|error| error.to_string())
+    controller.export(format, adjust).map_err(|error| error.to_string())
 }
 
-fn file_name(playground: &RunController, format: &Format) -> String {
-    let stem = playground.read(|session| tla::file_stem(format, session)).unwrap_or("run");
+fn file_name(controller: &RunController, format: &Format) -> String {
+    let stem = controller.read(|session| tla::file_stem(format, session)).unwrap_or("run");
     format!("{stem}.{}", format.ending)
 }
 
@@ -73,8 +73,8 @@ fn Formats(props: &DialogProps) -> Html {
         }
     };
     let write = {
-        let (playground, lang, written) = (props.playground.clone(), props.lang, written.setter());
-        Callback::from(move |_| written.set(Some(export(&playground, format, lang))))
+        let (controller, lang, written) = (props.controller.clone(), props.lang, written.setter());
+        Callback::from(move |_| written.set(Some(export(&controller, format, lang))))
     };
     html! {
         <section class="formats">
@@ -88,7 +88,7 @@ fn Formats(props: &DialogProps) -> Html {
             }
             if let Some(Ok(text)) = &*written {
                 <CopyField name={format_label(format, words)} text={text.clone()} rows={5} lang={props.lang}>
-                    {save_button(props.lang, file_name(&props.playground, format), format.media, text.clone())}
+                    {save_button(props.lang, file_name(&props.controller, format), format.media, text.clone())}
                 </CopyField>
             }
         </section>

@@ -68,9 +68,9 @@ pub fn ShareDialog(props: &DialogProps) -> Html {
     let (lang, words) = (props.lang, DialogLabels::of(props.lang));
     let tab = use_state(|| ShareTab::Link);
     let is_code_large = use_state(|| false);
-    let choices = use_state(|| props.playground.read(LinkChoices::usual_for));
+    let choices = use_state(|| props.controller.read(LinkChoices::usual_for));
     let links = use_memo((props.shown.revision, choices.options), |(_, options)| {
-        props.playground.read(|session| SharedLinks::new(session, *options))
+        props.controller.read(|session| SharedLinks::new(session, *options))
     });
     let title = bilingual(lang, &props.shown.facts.title).unwrap_or(ShellLabels::of(lang).name).to_owned();
     let sharing = Sharing { choices, links, title, lang };
@@ -87,8 +87,8 @@ pub fn ShareDialog(props: &DialogProps) -> Html {
     }
     let content = match *tab {
         ShareTab::Link => link::link_tab(props, &sharing, show_large(true)),
-        ShareTab::Embed => html! { <embed::EmbedTab {sharing} playground={props.playground.clone()} /> },
-        ShareTab::Picture => html! { <picture::PictureTab playground={props.playground.clone()} {lang} /> },
+        ShareTab::Embed => html! { <embed::EmbedTab {sharing} controller={props.controller.clone()} /> },
+        ShareTab::Picture => html! { <picture::PictureTab controller={props.controller.clone()} {lang} /> },
         ShareTab::Files => files::files_tab(props, &sharing),
     };
     html! {
@@ -100,7 +100,7 @@ pub fn ShareDialog(props: &DialogProps) -> Html {
 
 /// Warns an author who is about to hand out a broken question, or a run that lacks the last edit.
 fn problem_warning(props: &DialogProps) -> Option<Html> {
-    let page = props.playground.page();
+    let page = props.controller.page();
     let text = match &page.editor {
         Some(editor) if !editor.is_valid => EditorWords::of(props.lang).shares_last_good.to_owned(),
         _ if page.flaws.is_empty() => return None,

@@ -29,7 +29,7 @@ const ANIMATION: &str = "animation";
 
 #[derive(Properties, PartialEq)]
 pub(super) struct PictureProps {
-    pub playground: RunController,
+    pub controller: RunController,
     pub lang: Lang,
 }
 
@@ -108,7 +108,7 @@ pub(super) fn PictureTab(props: &PictureProps) -> Html {
     let (lang, words) = (props.lang, ShareWords::of(props.lang));
     let choices = use_state(|| PictureChoices { word: STAGE, as_svg: false, each: false, from: None, to: None });
     let failure = use_state(|| None::<String>);
-    let picture = use_memo(*choices, |choices| props.playground.read(|run| ChosenPicture::new(run, *choices, lang)));
+    let picture = use_memo(*choices, |choices| props.controller.read(|run| ChosenPicture::new(run, *choices, lang)));
     let save = picture.svgs.is_ok().then(|| {
         let (picture, failure, ending) =
             (picture.clone(), failure.setter(), if choices.as_svg { "svg" } else { "png" });

@@ -1,7 +1,7 @@
 //! The card with a bar for each kind of failure. All bars share one axis.
 
 use super::map::pictogram;
-use super::{Layout, Planner, edits, layout_name};
+use super::{Layout, PlanScreen, edits, layout_name};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::planner::PlannerWords;
@@ -16,13 +16,13 @@ const STEPS: u64 = 3;
 
 struct Card<'a> {
     layouts: &'a [Layout],
-    link: &'a Scope<Planner>,
+    link: &'a Scope<PlanScreen>,
     lang: Lang,
     /// The end of the axis, or `None` if no finding has a pause.
     end: Option<u64>,
 }
 
-pub(super) fn findings(layouts: &[Layout], link: &Scope<Planner>, lang: Lang) -> Html {
+pub(super) fn findings(layouts: &[Layout], link: &Scope<PlanScreen>, lang: Lang) -> Html {
     let all = || layouts.iter().filter_map(|layout| layout.report(lang)).flat_map(|report| &report.answer.findings);
     let kinds: BTreeMap<_, _> = all().map(|finding| (finding.kind, &finding.name)).collect();
     let card =

@@ -27,7 +27,7 @@ use std::rc::Rc;
 const KEPT_TREES: usize = 3;
 
 thread_local! {
-    static DESK: RefCell<Option<Desk>> = const { RefCell::new(None) };
+    static WORKER: RefCell<Option<Worker>> = const { RefCell::new(None) };
 }
 
 /// Takes a request of the page, and returns the reply. Both are JSON.
@@ -48,15 +48,15 @@ pub(super) fn read(files: Option<&[(String, u64)]>, answers: Option<Answers>) ->
         None => Ensemble::from_memory(&writer::example(), Limits::BROWSER),
     };
     let ensemble = ensemble.map_err(|error| Lang::ALL.map(|lang| sentences::read_error(lang, &error)))?;
-    DESK.set(Some(Desk { answers: files.and(answers), ..Desk::new(ensemble) }));
+    WORKER.set(Some(Worker { answers: files.and(answers), ..Worker::new(ensemble) }));
     Ok(())
 }
 
 pub(super) fn ask(question: Question) -> String {
-    DESK.with_borrow_mut(|desk| desk.as_mut().expect("the files are open").answer(question))
+    WORKER.with_borrow_mut(|worker| worker.as_mut().expect("the files are open").answer(question))
 }
 
-struct Desk {
+struct Worker {
     ensemble: &'static Ensemble,
     answers: Option<Answers>,
     /// The server and the language of the current question.
@@ -67,7 +67,7 @@ struct Desk {
     children: Option<Children>,
 }
 
-impl Desk {
+impl Worker {
     fn new(ensemble: Ensemble) -> Self {
         // Each set of files gets a new worker, so the result lives as long as the program.
         let ensemble = Box::leak(Box::new(ensemble));

@@ -23,22 +23,22 @@ use std::rc::Rc;
 use yew::html::Scope;
 use yew::{Callback, Component, Context, Html, Properties, html};
 
-/// A survey waits for a pause in the typing.
+/// A plan waits for a pause in the typing.
 const TYPING_MILLISECONDS: i32 = 250;
 
-pub fn planner(playground: &RunController, page: &PageState) -> Html {
+pub fn screen(controller: &RunController, page: &PageState) -> Html {
     let ((visit, fragment), lang) = (page.opened.clone(), page.lang);
     html! {
         <>
-            {site_bar(playground, page.screen, lang)}
-            {for [html! { <Planner key={visit} playground={playground.clone()} {fragment} {lang} /> }]}
+            {site_bar(controller, page.screen, lang)}
+            {for [html! { <PlanScreen key={visit} controller={controller.clone()} {fragment} {lang} /> }]}
         </>
     }
 }
 
 #[derive(Properties, PartialEq)]
-struct PlannerProps {
-    playground: RunController,
+struct PlanProps {
+    controller: RunController,
     /// The address at which the screen opened.
     fragment: Rc<str>,
     lang: Lang,
@@ -97,18 +97,18 @@ fn start(form: &PlanForm) -> Outcome {
 
 /// Returns a callback that changes the form of the layout with this index.
 fn edits<T: 'static>(
-    link: &Scope<Planner>,
+    link: &Scope<PlanScreen>,
     index: usize,
     change: impl Fn(&mut PlanForm, T) + Clone + 'static,
 ) -> Callback<T> {
     link.callback(move |value| {
         let change = change.clone();
-        PlannerMessage::Edit(index, Box::new(move |form| change(form, value)))
+        PlanMessage::Edit(index, Box::new(move |form| change(form, value)))
     })
 }
 
 /// The work on the first unplayed layout. Replacing it cancels its timer or job.
-enum SurveyWork {
+enum PlanWork {
     Waiting { _timer: Option<Timeout> },
     Playing { _job: CheckHandle, index: usize, share: f64 },
     Stopped,
@@ -116,7 +116,7 @@ enum SurveyWork {
 }
 
 /// Most messages name a layout by its index.
-enum PlannerMessage {
+enum PlanMessage {
     Edit(usize, Box<dyn FnOnce(&mut PlanForm)>),
     Paste(usize, String),
     Compare,
@@ -133,19 +133,19 @@ enum PlannerMessage {
     Copied(String, bool),
 }
 
-struct Planner {
+struct PlanScreen {
     layouts: Vec<Layout>,
     is_link_damaged: bool,
     /// The layout whose form is shown.
     chosen: usize,
     is_pasting: bool,
     copied: Option<(String, bool)>,
-    work: SurveyWork,
+    work: PlanWork,
 }
 
-impl Component for Planner {
-    type Message = PlannerMessage;
-    type Properties = PlannerProps;
+impl Component for PlanScreen {
+    type Message = PlanMessage;
+    type Properties = PlanProps;
 
     fn create(context: &Context<Self>) -> Self {
         let found = forms_in(&context.props().fragment);
@@ -155,32 +155,32 @@ impl Component for Planner {
         Self { layouts, is_link_damaged, chosen: 0, is_pasting: false, copied: None, work: work_after(0, context) }
     }
 
-    fn update(&mut self, context: &Context<Self>, message: PlannerMessage) -> bool {
-        use PlannerMessage::{Compare, Edit, Paste, Remove};
+    fn update(&mut self, context: &Context<Self>, message: PlanMessage) -> bool {
+        use PlanMessage::{Compare, Edit, Paste, Remove};
         let (lang, is_edit) = (context.props().lang, matches!(message, Edit(..) | Paste(..) | Compare | Remove(_)));
         match message {
-            PlannerMessage::Work => self.play_next(context),
-            PlannerMessage::Report(report) => self.on_report(context, report),
-            PlannerMessage::Cancel => self.work = SurveyWork::Stopped,
-            PlannerMessage::Choose(index) => self.chosen = index,
-            PlannerMessage::TogglePaste => self.is_pasting ^= true,
-            PlannerMessage::CopyLink => copy(self.url(), context),
-            PlannerMessage::CopyMarkdown => copy(self.markdown(lang), context),
-            PlannerMessage::Copied(text, is_copied) => self.copied = Some((text, is_copied)),
-            PlannerMessage::Edit(index, change) => {
+            PlanMessage::Work => self.play_next(context),
+            PlanMessage::Report(report) => self.on_report(context, report),
+            PlanMessage::Cancel => self.work = PlanWork::Stopped,
+            PlanMessage::Choose(index) => self.chosen = index,
+            PlanMessage::TogglePaste => self.is_pasting ^= true,
+            PlanMessage::CopyLink => copy(self.url(), context),
+            PlanMessage::CopyMarkdown => copy(self.markdown(lang), context),
+            PlanMessage::Copied(text, is_copied) => self.copied = Some((text, is_copied)),
+            PlanMessage::Edit(index, change) => {
                 let layout = &mut self.layouts[index];
                 change(&mut layout.form);
                 layout.outcome = start(&layout.form);
             }
-            PlannerMessage::Paste(index, text) => self.layouts[index].paste(text, lang),
-            PlannerMessage::Compare => {
+            PlanMessage::Paste(index, text) => self.layouts[index].paste(text, lang),
+            PlanMessage::Compare => {
                 let mut form = self.layouts[0].form.clone();
                 form.set_voters(if form.sites.len() > 2 { PRESETS[1] } else { PRESETS[3] });
                 form.caveats.groups.clear();
                 self.layouts.push(Layout::new(form));
                 self.chosen = 1;
             }
-            PlannerMessage::Remove(index) => {
+            PlanMessage::Remove(index) => {
                 self.layouts.remove(index);
                 self.chosen = 0;
             }
@@ -194,7 +194,7 @@ impl Component for Planner {
     fn view(&self, context: &Context<Self>) -> Html {
         let lang = context.props().lang;
         html! {
-            <main class="planner">
+            <main class="plan-screen">
                 <div class="plan-answer" aria-busy={self.share().is_some().to_string()}>
                     if self.is_link_damaged {
                         <p class="plan-problem" role="alert">{PlannerWords::of(lang).damaged}</p>
@@ -215,17 +215,17 @@ impl Component for Planner {
     }
 }
 
-fn work_after(milliseconds: i32, context: &Context<Planner>) -> SurveyWork {
+fn work_after(milliseconds: i32, context: &Context<PlanScreen>) -> PlanWork {
     let link = context.link().clone();
-    SurveyWork::Waiting { _timer: Timeout::new(milliseconds, move || link.send_message(PlannerMessage::Work)) }
+    PlanWork::Waiting { _timer: Timeout::new(milliseconds, move || link.send_message(PlanMessage::Work)) }
 }
 
-fn copy(text: Option<String>, context: &Context<Planner>) {
+fn copy(text: Option<String>, context: &Context<PlanScreen>) {
     let (Some(text), link) = (text, context.link().clone()) else { return };
-    platform::copy(&text.clone(), move |is_copied| link.send_message(PlannerMessage::Copied(text, is_copied)));
+    platform::copy(&text.clone(), move |is_copied| link.send_message(PlanMessage::Copied(text, is_copied)));
 }
 
-impl Planner {
+impl PlanScreen {
     fn url(&self) -> Option<String> {
         Some(format!("{}#{}", platform::full_page_url(), self.address()?))
     }
@@ -244,7 +244,7 @@ impl Planner {
     fn on_edit(&mut self, context: &Context<Self>) {
         (self.is_link_damaged, self.copied, self.work) = (false, None, work_after(TYPING_MILLISECONDS, context));
         if let Some(fragment) = self.address() {
-            context.props().playground.dispatch(RouteAction::FragmentChanged(fragment));
+            context.props().controller.dispatch(RouteAction::FragmentChanged(fragment));
         }
     }
 
@@ -256,18 +256,18 @@ impl Planner {
     }
 
     fn play_next(&mut self, context: &Context<Self>) {
-        let receiver = context.link().callback(PlannerMessage::Report);
+        let receiver = context.link().callback(PlanMessage::Report);
         self.work = match self.first_unplayed() {
-            Some((index, scenario)) => SurveyWork::Playing { _job: start_plan(scenario, receiver), index, share: 0.0 },
-            None => SurveyWork::Stopped,
+            Some((index, scenario)) => PlanWork::Playing { _job: start_plan(scenario, receiver), index, share: 0.0 },
+            None => PlanWork::Stopped,
         };
     }
 
     fn on_report(&mut self, context: &Context<Self>, report: JobReport<PlanResult>) {
-        let SurveyWork::Playing { index, share, .. } = &mut self.work else { return };
+        let PlanWork::Playing { index, share, .. } = &mut self.work else { return };
         match report {
             JobReport::Progress(done) => *share = done,
-            JobReport::Failed(failure) => self.work = SurveyWork::Failed(failure),
+            JobReport::Failed(failure) => self.work = PlanWork::Failed(failure),
             JobReport::Done(result) => {
                 self.layouts[*index].outcome = Outcome::Done(result);
                 self.play_next(context);
@@ -275,12 +275,12 @@ impl Planner {
         }
     }
 
-    /// Returns the progress of the survey, if one is under way.
+    /// Returns the progress of the plan, if one is under way.
     fn share(&self) -> Option<f64> {
         match &self.work {
-            SurveyWork::Waiting { .. } => self.first_unplayed().map(|_| 0.0),
-            SurveyWork::Playing { share, .. } => Some(*share),
-            SurveyWork::Stopped | SurveyWork::Failed(_) => None,
+            PlanWork::Waiting { .. } => self.first_unplayed().map(|_| 0.0),
+            PlanWork::Playing { share, .. } => Some(*share),
+            PlanWork::Stopped | PlanWork::Failed(_) => None,
         }
     }
 
@@ -288,13 +288,12 @@ impl Planner {
     fn status(&self, context: &Context<Self>) -> Html {
         let (words, share) = (PlannerWords::of(context.props().lang), self.share());
         let reason = match &self.work {
-            SurveyWork::Failed(JobFailure::NotLoaded) => words.not_loaded.to_owned(),
-            SurveyWork::Failed(JobFailure::Crashed(error)) => fill(words.crashed, &[("error", error)]),
+            PlanWork::Failed(JobFailure::NotLoaded) => words.not_loaded.to_owned(),
+            PlanWork::Failed(JobFailure::Crashed(error)) => fill(words.crashed, &[("error", error)]),
             _ => words.cancelled.to_owned(),
         };
-        let onclick = context
-            .link()
-            .callback(move |_| if share.is_some() { PlannerMessage::Cancel } else { PlannerMessage::Work });
+        let onclick =
+            context.link().callback(move |_| if share.is_some() { PlanMessage::Cancel } else { PlanMessage::Work });
         html! {
             <div class="plan-actions">
                 if let Some(share) = share {

@@ -1,6 +1,6 @@
 //! Gives back a znode's data, a subtree and a repaired data folder, as files.
 
-use super::Desk;
+use super::Worker;
 use super::transactions::transaction_row;
 use crate::i18n::fill::fill;
 use crate::protocols::zookeeper::files::answers;
@@ -15,7 +15,7 @@ const MAX_BYTES: u64 = 100_000_000;
 const MAX_NODES: u64 = 300_000;
 const MAX_NAME_CHARS: usize = 80;
 
-impl Desk {
+impl Worker {
     fn find(&self, SubtreeQuery { node, step, before_deletion }: SubtreeQuery) -> Result<Found<'static>, String> {
         let (server, words) = (self.server(), self.words());
         let unknown = |why| fill(words.export_unknown, &[("why", &sentences::unknown(self.lang, why))]);
@@ -82,7 +82,7 @@ impl Desk {
                 subtree.warnings.extend(answers::earlier_deletion(self.lang, &found).filter(|_| query.before_deletion));
                 ("json", super::json(&subtree) + "\n", false)
             }
-            FileForm::Script => ("zkcli.txt", Script::new(&self.subtree(&found)?).text, false),
+            FileForm::ZkCli => ("zkcli.txt", Script::new(&self.subtree(&found)?).text, false),
             FileForm::Data => {
                 let data = found.data().unwrap_or_default();
                 query::as_text(&data)

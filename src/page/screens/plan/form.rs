@@ -1,6 +1,6 @@
 //! The form that describes the chosen layout.
 
-use super::{Planner, PlannerMessage, edits, layout_name};
+use super::{PlanMessage, PlanScreen, edits, layout_name};
 use crate::i18n::Lang;
 use crate::i18n::course::WelcomeWords;
 use crate::i18n::fill::fill;
@@ -16,17 +16,17 @@ use yew::{Callback, Context, Html, InputEvent, TargetCast, html};
 struct Fields<'a> {
     form: &'a PlanForm,
     index: usize,
-    link: &'a Scope<Planner>,
+    link: &'a Scope<PlanScreen>,
     lang: Lang,
     words: &'static PlannerWords,
 }
 
-pub(super) fn layout_form(planner: &Planner, context: &Context<Planner>) -> Html {
-    let (lang, link, index, count) = (context.props().lang, context.link(), planner.chosen, planner.layouts.len());
-    let (layout, words) = (&planner.layouts[index], PlannerWords::of(lang));
+pub(super) fn layout_form(plan: &PlanScreen, context: &Context<PlanScreen>) -> Html {
+    let (lang, link, index, count) = (context.props().lang, context.link(), plan.chosen, plan.layouts.len());
+    let (layout, words) = (&plan.layouts[index], PlannerWords::of(lang));
     let fields = Fields { form: &layout.form, index, link, lang, words };
     let on_paste = link.callback(move |event: InputEvent| {
-        PlannerMessage::Paste(index, event.target_unchecked_into::<HtmlTextAreaElement>().value())
+        PlanMessage::Paste(index, event.target_unchecked_into::<HtmlTextAreaElement>().value())
     });
     let names = [0, 1].map(|index| layout_name(index, count, lang));
     html! {
@@ -34,15 +34,15 @@ pub(super) fn layout_form(planner: &Planner, context: &Context<Planner>) -> Html
             <h2 id="plan-form-title">{WelcomeWords::of(lang).plan}</h2>
             if count > 1 {
                 <div class="plan-layouts">
-                    {segments(words.layout, &[(0, names[0].as_str()), (1, names[1].as_str())], index, &link.callback(PlannerMessage::Choose))}
-                    <button type="button" class="link-button" onclick={link.callback(move |_| PlannerMessage::Remove(index))}>{words.remove}</button>
+                    {segments(words.layout, &[(0, names[0].as_str()), (1, names[1].as_str())], index, &link.callback(PlanMessage::Choose))}
+                    <button type="button" class="link-button" onclick={link.callback(move |_| PlanMessage::Remove(index))}>{words.remove}</button>
                 </div>
             }
             {fields.systems()}
-            <button type="button" class="button" aria-expanded={planner.is_pasting.to_string()} onclick={link.callback(|_| PlannerMessage::TogglePaste)}>
-                {icon(Icon::Script)}{words.paste}
+            <button type="button" class="button" aria-expanded={plan.is_pasting.to_string()} onclick={link.callback(|_| PlanMessage::TogglePaste)}>
+                {icon(Icon::Document)}{words.paste}
             </button>
-            if planner.is_pasting {
+            if plan.is_pasting {
                 <textarea rows="7" spellcheck="false" aria-label={words.paste_about} placeholder={words.paste_about}
                     value={layout.pasted.0.clone()} oninput={on_paste} />
             }

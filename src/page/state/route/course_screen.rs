@@ -13,12 +13,12 @@ use crate::scenario::{Scenario, parse};
 /// The first lessons try simpler rules than Paxos, so their stage shows only values.
 const LESSONS_BEFORE_PAXOS: usize = 4;
 
-/// The URL fragment of the contents. Other places append `/` and their id. A short path or a query can follow.
+/// The URL fragment of the contents. Other screens append `/` and their id. A short path or a query can follow.
 const ADDRESS: &str = "course";
 const PUZZLE: &str = "ex-wipe";
 
 #[derive(Clone, Copy, Debug)]
-pub enum Place {
+pub enum CourseScreen {
     Contents,
     Lesson(&'static Chapter, &'static Lesson),
     Summary(&'static Chapter),
@@ -33,13 +33,13 @@ pub enum Place {
     Glossary,
 }
 
-impl PartialEq for Place {
+impl PartialEq for CourseScreen {
     fn eq(&self, other: &Self) -> bool {
         self.id() == other.id()
     }
 }
 
-impl Place {
+impl CourseScreen {
     pub fn lessons(chapter: &'static Chapter) -> impl Iterator<Item = Self> {
         chapter.lessons.iter().map(move |lesson| Self::Lesson(chapter, lesson))
     }
@@ -60,7 +60,7 @@ impl Place {
         levels().iter().map(Self::Level)
     }
 
-    /// Returns the places that Next leads through. Exercises branch off from the summaries.
+    /// Returns the screens that Next leads through. Exercises branch off from the summaries.
     pub fn main_route() -> impl Iterator<Item = Self> {
         let taught = chapters().iter().flat_map(|chapter| Self::lessons(chapter).chain([Self::Summary(chapter)]));
         taught.chain(Self::quiz()).chain([Self::QuizResult])
@@ -88,7 +88,7 @@ impl Place {
     }
 
     pub fn from_id(id: &str) -> Option<Self> {
-        part::course(|| Self::all().find(|place| place.id() == id))
+        part::course(|| Self::all().find(|screen| screen.id() == id))
     }
 
     pub fn href(self) -> String {
@@ -99,14 +99,14 @@ impl Place {
         fragment.split('/').next() == Some(ADDRESS)
     }
 
-    /// Reads a URL fragment without its `#`. An unknown place in the course leads to the contents.
+    /// Reads a URL fragment without its `#`. An unknown screen in the course leads to the contents.
     pub fn from_fragment(fragment: &str) -> Option<Self> {
         let id = fragment.split('/').nth(1).unwrap_or_default();
         Self::is_address(fragment).then(|| Self::from_id(id).unwrap_or(Self::Contents))
     }
 
     pub fn next(self) -> Self {
-        let is_other = |place: &Self| *place != self;
+        let is_other = |screen: &Self| *screen != self;
         match self {
             Self::Exercise(chapter, _) => {
                 Self::exercises(chapter).skip_while(is_other).nth(1).unwrap_or(Self::Summary(chapter))
@@ -182,7 +182,7 @@ impl Place {
     /// Returns the position in the course, such as "Lesson 1.2".
     pub fn label(self, lang: Lang) -> Option<String> {
         let words = CourseWords::of(lang);
-        let is_self = |place| place == self;
+        let is_self = |screen| screen == self;
         let (text, chapter, index) = match self {
             Self::Lesson(chapter, _) => (words.lesson, chapter, Self::lessons(chapter).position(is_self)?),
             Self::Level(_) => {
@@ -206,12 +206,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_place_has_its_own_address() {
-        for place in Place::all() {
-            assert_eq!(Place::all().filter(|other| *other == place).count(), 1, "{}", place.id());
-            assert_eq!(Place::from_fragment(&place.href()[1..]), Some(place));
+    fn every_screen_has_its_own_address() {
+        for screen in CourseScreen::all() {
+            assert_eq!(CourseScreen::all().filter(|other| *other == screen).count(), 1, "{}", screen.id());
+            assert_eq!(CourseScreen::from_fragment(&screen.href()[1..]), Some(screen));
         }
-        assert_eq!(Place::from_fragment("course/unknown"), Some(Place::Contents));
-        assert_eq!(Place::from_fragment("p1.course"), None);
+        assert_eq!(CourseScreen::from_fragment("course/unknown"), Some(CourseScreen::Contents));
+        assert_eq!(CourseScreen::from_fragment("p1.course"), None);
     }
 }

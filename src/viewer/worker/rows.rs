@@ -1,6 +1,6 @@
 //! The visible rows of the tree, and the search for paths.
 
-use super::Desk;
+use super::Worker;
 use super::transactions::path_link;
 use crate::i18n::fill::fill;
 use crate::protocols::zookeeper::files::sentences::{number, size};
@@ -43,7 +43,7 @@ impl Outline<'_> {
     }
 }
 
-impl Desk {
+impl Worker {
     pub(super) fn rows(&mut self, query: &RowsQuery) -> Vec<TreeRow> {
         let (tree, paths) = (self.tree(query.step), self.server().paths());
         let marks = query.since.map(|since| marks(&self.tree(since), &tree)).unwrap_or_default();

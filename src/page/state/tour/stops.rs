@@ -265,10 +265,10 @@ fn caption_stops(played: &Session, questions: &[QuestionView]) -> Vec<Stop> {
     // Going backwards keeps the remaining indices valid.
     for (index, ask) in asks.into_iter().rev() {
         let decided = questions[index].decided_at.1;
-        let place = stops.partition_point(|stop| stop.moment < decided).max(ask + 1);
-        match stops.get_mut(place).filter(|stop| (stop.kind, stop.moment) == (StopKind::Caption, decided)) {
+        let position = stops.partition_point(|stop| stop.moment < decided).max(ask + 1);
+        match stops.get_mut(position).filter(|stop| (stop.kind, stop.moment) == (StopKind::Caption, decided)) {
             Some(stop) => stop.kind = StopKind::Verdict(index),
-            None => stops.insert(place, Stop::new(StopKind::Verdict(index), decided)),
+            None => stops.insert(position, Stop::new(StopKind::Verdict(index), decided)),
         }
     }
     stops
@@ -370,11 +370,11 @@ mod tests {
 
     #[test]
     fn the_display_order_ignores_the_order_of_the_text() {
-        let place_of_right = |answers| {
+        let position_of_right = |answers| {
             let question = &planned(answers).1.questions[0];
             display_order(question).into_iter().position(|answer| question.answers[answer].holds)
         };
-        assert_eq!(place_of_right([RIGHT, WRONG]), place_of_right([WRONG, RIGHT]));
+        assert_eq!(position_of_right([RIGHT, WRONG]), position_of_right([WRONG, RIGHT]));
     }
 
     #[test]
@@ -405,11 +405,11 @@ mod tests {
         for lesson in lessons().filter(|lesson| !lesson.is_exercise()) {
             let mut session = Session::new(parse(lesson.text).expect(lesson.id));
             for stop in Tour::plan(&session, true).expect(lesson.id).stops.iter() {
-                let [shown, rested] = [stop.moment, stop.rest].map(|moment| {
+                let [shown, at_rest] = [stop.moment, stop.rest].map(|moment| {
                     session.seek(moment);
                     session.view().position
                 });
-                assert_eq!(shown, rested, "{} at {}", lesson.id, stop.moment);
+                assert_eq!(shown, at_rest, "{} at {}", lesson.id, stop.moment);
             }
         }
     }

@@ -1,7 +1,7 @@
 //! The top of the screen: each layout's sentence and map, or the question that must be answered first.
 
 use super::map::map;
-use super::{Layout, Outcome, Planner, PlannerMessage, edits, layout_name};
+use super::{Layout, Outcome, PlanMessage, PlanScreen, edits, layout_name};
 use crate::i18n::course::with_break_marks;
 use crate::i18n::fill::fill;
 use crate::i18n::planner::PlannerWords;
@@ -11,10 +11,10 @@ use crate::plan::markdown::about;
 use crate::plan::{Answer, layout_text};
 use yew::{Context, Html, classes, html};
 
-pub(super) fn answers(planner: &Planner, context: &Context<Planner>) -> Html {
-    let (lang, count) = (context.props().lang, planner.layouts.len());
+pub(super) fn answers(plan: &PlanScreen, context: &Context<PlanScreen>) -> Html {
+    let (lang, count) = (context.props().lang, plan.layouts.len());
     let top = |(index, layout): (usize, &Layout)| {
-        let (headline, body) = statement(planner, index, context);
+        let (headline, body) = statement(plan, index, context);
         let headline = with_break_marks(&headline);
         html! {
             <section class="plan-top">
@@ -29,7 +29,7 @@ pub(super) fn answers(planner: &Planner, context: &Context<Planner>) -> Html {
                         <h2 class="plan-headline">{headline}</h2>
                     }
                     {body}
-                    if count == 1 { {actions(planner, context)} }
+                    if count == 1 { {actions(plan, context)} }
                 </div>
                 {map(&layout.form, lang)}
             </section>
@@ -37,15 +37,15 @@ pub(super) fn answers(planner: &Planner, context: &Context<Planner>) -> Html {
     };
     html! {
         <>
-            <div class={classes!("plan-tops", (count > 1).then_some("is-comparison"))}>{for planner.layouts.iter().enumerate().map(top)}</div>
-            if count > 1 { {actions(planner, context)} }
+            <div class={classes!("plan-tops", (count > 1).then_some("is-comparison"))}>{for plan.layouts.iter().enumerate().map(top)}</div>
+            if count > 1 { {actions(plan, context)} }
         </>
     }
 }
 
 /// Returns the headline, and what stands below it.
-fn statement(planner: &Planner, index: usize, context: &Context<Planner>) -> (String, Html) {
-    let (layout, lang) = (&planner.layouts[index], context.props().lang);
+fn statement(plan: &PlanScreen, index: usize, context: &Context<PlanScreen>) -> (String, Html) {
+    let (layout, lang) = (&plan.layouts[index], context.props().lang);
     let (words, caveats) = (PlannerWords::of(lang), &layout.form.caveats);
     let button = |class, label: String, change: fn(&mut PlanForm)| {
         html! { <button type="button" {class} onclick={edits(context.link(), index, move |form, _| change(form))}>{label}</button> }
@@ -58,9 +58,9 @@ fn statement(planner: &Planner, index: usize, context: &Context<Planner>) -> (St
         },
         Outcome::Unread(reason) => (words.no_verdict, problem(reason)),
         Outcome::Unplayed(_) => {
-            let is_next = planner.first_unplayed().is_some_and(|(first, _)| first == index);
-            let headline = if planner.share().is_some() { words.playing } else { words.unfinished };
-            (headline, html! { if is_next { {planner.status(context)} } })
+            let is_next = plan.first_unplayed().is_some_and(|(first, _)| first == index);
+            let headline = if plan.share().is_some() { words.playing } else { words.unfinished };
+            (headline, html! { if is_next { {plan.status(context)} } })
         }
         Outcome::Unplayable if let Err(reason) = layout.form.scenario(lang) => (words.check_form, problem(&reason)),
         Outcome::Unplayable if !caveats.unmodelled.is_empty() => {
@@ -81,7 +81,7 @@ fn statement(planner: &Planner, index: usize, context: &Context<Planner>) -> (St
     (headline.to_owned(), body)
 }
 
-fn explanation(answer: &Answer, index: usize, context: &Context<Planner>) -> Html {
+fn explanation(answer: &Answer, index: usize, context: &Context<PlanScreen>) -> Html {
     let words = PlannerWords::of(context.props().lang);
     let try_layout = |layout: Vec<usize>| {
         let label = fill(words.try_layout, &[("layout", &layout_text(&layout))]);
@@ -101,24 +101,24 @@ fn explanation(answer: &Answer, index: usize, context: &Context<Planner>) -> Htm
     }
 }
 
-fn actions(planner: &Planner, context: &Context<Planner>) -> Html {
+fn actions(plan: &PlanScreen, context: &Context<PlanScreen>) -> Html {
     let (lang, link) = (context.props().lang, context.link());
     let words = PlannerWords::of(lang);
-    let has_answers = planner.layouts.iter().all(|layout| layout.report(lang).is_some());
-    let is_valid = planner.layouts.iter().all(|layout| layout.form.scenario(lang).is_ok());
-    let status = planner.copied.as_ref().map(|(_, is_copied)| if *is_copied { words.copied } else { words.not_copied });
+    let has_answers = plan.layouts.iter().all(|layout| layout.report(lang).is_some());
+    let is_valid = plan.layouts.iter().all(|layout| layout.form.scenario(lang).is_ok());
+    let status = plan.copied.as_ref().map(|(_, is_copied)| if *is_copied { words.copied } else { words.not_copied });
     html! {
         <div class="plan-actions plan-share">
             <button type="button" class={classes!("button", has_answers.then_some("primary"))} disabled={!is_valid}
-                onclick={link.callback(|_| PlannerMessage::CopyLink)}>{icon(Icon::Link)}{words.copy_link}</button>
-            <button type="button" class="button" disabled={!has_answers} onclick={link.callback(|_| PlannerMessage::CopyMarkdown)}>
-                {icon(Icon::Script)}{words.copy_markdown}
+                onclick={link.callback(|_| PlanMessage::CopyLink)}>{icon(Icon::Link)}{words.copy_link}</button>
+            <button type="button" class="button" disabled={!has_answers} onclick={link.callback(|_| PlanMessage::CopyMarkdown)}>
+                {icon(Icon::Document)}{words.copy_markdown}
             </button>
-            if planner.layouts.len() < MAX_LAYOUTS {
-                <button type="button" class="link-button" onclick={link.callback(|_| PlannerMessage::Compare)}>{words.compare}</button>
+            if plan.layouts.len() < MAX_LAYOUTS {
+                <button type="button" class="link-button" onclick={link.callback(|_| PlanMessage::Compare)}>{words.compare}</button>
             }
             <span role="status">{status}</span>
-            if let Some((text, false)) = planner.copied.clone() {
+            if let Some((text, false)) = plan.copied.clone() {
                 <textarea readonly=true rows="3" aria-label={words.not_copied} value={text} />
             }
         </div>

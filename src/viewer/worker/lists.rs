@@ -1,6 +1,6 @@
 //! The search in data, the filtered transactions with their writers, and the sizes near the limit.
 
-use super::Desk;
+use super::Worker;
 use super::transactions::path_link;
 use super::typed::zone_offset;
 use crate::i18n::fill::fill;
@@ -15,7 +15,7 @@ use paxos_playground_data::{SessionId, StepId, Unknown};
 const BUSIEST: usize = 10;
 const MAX_GAPS: usize = 3;
 
-impl Desk {
+impl Worker {
     pub(super) fn search_data(&self, step: StepId, text: &str, limit: usize) -> Limited<DataMatch> {
         let server = self.server();
         let row = |found: Match<'_>| DataMatch {

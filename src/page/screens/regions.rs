@@ -1,4 +1,4 @@
-//! The parts that both the whole page and a frame lay out, and the hooks that feed them.
+//! The regions that both the whole page and a frame lay out, and the hooks that feed them.
 
 use super::comparison::{StagesProps, inspected_run, inspected_run_name, stages};
 use super::exercise::{ExercisePanel, replaces_caption};
@@ -31,11 +31,11 @@ use yew::{
     Callback, ContextProvider, Html, hook, html, use_callback, use_effect_with, use_force_update, use_memo, use_mut_ref,
 };
 
-/// What every part needs. The callbacks never change, so they never cause a render.
-pub struct Parts {
-    pub playground: RunController,
+/// What every region needs. The callbacks never change, so they never cause a render.
+pub struct Regions {
+    pub controller: RunController,
     /// The displayed run, briefly delayed after a large jump.
-    pub rested: Rc<DisplayedRun>,
+    pub debounced: Rc<DisplayedRun>,
     pub digest: Option<String>,
     pub read_only: bool,
     on_select: Callback<Option<Selection>>,
@@ -45,23 +45,23 @@ pub struct Parts {
 }
 
 #[hook]
-pub fn use_parts(playground: &RunController, page: &PageState, read_only: bool) -> Parts {
+pub fn use_regions(controller: &RunController, page: &PageState, read_only: bool) -> Regions {
     use_title(page);
-    use_look_ahead(playground, page.shown.status.history_version);
-    use_settled_clock(playground, page);
-    Parts {
-        playground: playground.clone(),
-        rested: use_deferred_run(&page.shown),
-        digest: use_digest(playground, page),
+    use_look_ahead(controller, page.shown.status.history_version);
+    use_settled_clock(controller, page);
+    Regions {
+        controller: controller.clone(),
+        debounced: use_debounced_run(&page.shown),
+        digest: use_digest(controller, page),
         read_only: read_only || page.is_watch_only(),
-        on_select: use_callback(playground.clone(), |selection, playground| playground.select(selection)),
-        on_command: use_callback(playground.clone(), |command, playground| playground.command(command)),
-        on_seek: use_callback(playground.clone(), |position, playground| playground.seek_position(position)),
-        refusal: use_memo(playground.clone(), |playground| playground.command_validator()),
+        on_select: use_callback(controller.clone(), |selection, controller| controller.select(selection)),
+        on_command: use_callback(controller.clone(), |command, controller| controller.command(command)),
+        on_seek: use_callback(controller.clone(), |position, controller| controller.seek_position(position)),
+        refusal: use_memo(controller.clone(), |controller| controller.command_validator()),
     }
 }
 
-impl Parts {
+impl Regions {
     pub fn stage(&self, page: &PageState, has_tools: bool) -> Html {
         let shown = &page.shown;
         html! {
@@ -69,7 +69,7 @@ impl Parts {
                 if shown.view.log.is_some() { {above_stage(shown, page.lang)} }
                 <ContextProvider<Playing> context={Playing(page.playing)}>
                     <Tools is_shown={has_tools} run={page.lasting_run()} is_lesson={page.screen.is_lesson()} view={shown.view.clone()} lang={page.lang}>
-                        <Stage view={shown.view.clone()} history={shown.history.clone()} clock={self.playground.clock()} lang={page.lang}
+                        <Stage view={shown.view.clone()} history={shown.history.clone()} clock={self.controller.clock()} lang={page.lang}
                             selection={selection_on_stage(page)} on_select={self.on_select.clone()} on_command={self.on_command.clone()}
                             refusal={(*self.refusal).clone()} read_only={self.read_only} panel_asked={page.panel_asked} scope={page.stage_scope()} />
                     </Tools>
@@ -81,14 +81,14 @@ impl Parts {
     /// Renders the stages and logs of a run and its comparison run.
     pub fn both_stages(&self, page: &PageState, beside: &DisplayedComparison, has_tools: bool) -> Html {
         let (on_command, refusal) = (self.on_command.clone(), (*self.refusal).clone());
-        let (playground, rested, read_only) = (&self.playground, &*self.rested, self.read_only);
-        stages(&StagesProps { playground, page, rested, on_command, refusal, read_only, has_tools }, beside)
+        let (controller, debounced, read_only) = (&self.controller, &*self.debounced, self.read_only);
+        stages(&StagesProps { controller, page, debounced, on_command, refusal, read_only, has_tools }, beside)
     }
 
     pub fn log_panel(&self, page: &PageState) -> LogPanelProps {
         LogPanelProps {
             view: page.shown.view.clone(),
-            rested: self.rested.view.clone(),
+            debounced: self.debounced.view.clone(),
             history: page.shown.history.clone(),
             lang: page.lang,
             selection: page.selection.clone(),
@@ -101,40 +101,40 @@ impl Parts {
 
     /// Renders what lies over the stage: the rings of a question, a term's definition and the gestures' feedback.
     pub fn overlays(&self, page: &PageState) -> Html {
-        let (playground, shown) = (&self.playground, &page.shown);
+        let (controller, shown) = (&self.controller, &page.shown);
         let is_picking = page.editor.as_ref().is_some_and(|editor| editor.form.is_some());
         let asking = shown.tour.as_ref().and_then(|tour| Some((tour.clone(), tour.asking()?))).filter(|_| !is_picking);
         html! {
             <>
                 if let Some((tour, question)) = asking {
-                    <Candidates playground={playground.clone()} {tour} {question} />
+                    <Candidates controller={controller.clone()} {tour} {question} />
                 }
                 if let Some(tour) = shown.tour.clone().filter(|tour| tour.awaited_move().is_some() && page.editor.is_none()) {
-                    <super::guide::MoveRings playground={playground.clone()} {tour} />
+                    <super::guide::MoveRings controller={controller.clone()} {tour} />
                 }
                 <TermTip lang={page.lang} revision={shown.revision} />
-                <Gestures playground={playground.clone()} lang={page.lang} looks_beside={page.looks_beside} />
+                <Gestures controller={controller.clone()} lang={page.lang} looks_beside={page.looks_beside} />
             </>
         }
     }
 
     /// Renders `caption` and the exercise, if there is one. `solved` appears once that is solved.
     pub fn caption_and_exercise(&self, page: &PageState, caption: impl FnOnce() -> Html, solved: Option<Html>) -> Html {
-        let (playground, shown) = (&self.playground, &page.shown);
+        let (controller, shown) = (&self.controller, &page.shown);
         // An exercise begins after the run's questions.
         let is_touring = shown.is_detour() || shown.tour.as_ref().is_some_and(|tour| !tour.is_at_last_stop());
-        let is_exercise = !is_touring && playground.is_exercise();
+        let is_exercise = !is_touring && controller.is_exercise();
         let exercise = || {
             html! {
-                <ExercisePanel playground={playground.clone()} shown={shown.clone()} lang={page.lang} read_only={self.read_only}
-                    is_edited={page.editor.is_some()} place={page.screen.place()}>
+                <ExercisePanel controller={controller.clone()} shown={shown.clone()} lang={page.lang} read_only={self.read_only}
+                    is_edited={page.editor.is_some()} screen={page.screen.in_course()}>
                     {solved}
                 </ExercisePanel>
             }
         };
         html! {
             <>
-                if !(is_exercise && part::course(|| replaces_caption(playground, shown))) {
+                if !(is_exercise && part::course(|| replaces_caption(controller, shown))) {
                     {caption()}
                 }
                 if is_exercise {
@@ -151,31 +151,31 @@ pub fn selection_on_stage(page: &PageState) -> Option<Selection> {
 }
 
 #[hook]
-fn use_look_ahead(playground: &RunController, history_version: u32) {
-    let playground = playground.clone();
-    use_effect_with(history_version, move |_| look_ahead::start(&playground));
+fn use_look_ahead(controller: &RunController, history_version: u32) {
+    let controller = controller.clone();
+    use_effect_with(history_version, move |_| look_ahead::start(&controller));
 }
 
 /// Renders the active bug lab settings, if any. If a controller is given, a click on them opens the lab.
-pub fn active_lab_chips(shown: &DisplayedRun, lang: Lang, playground: Option<&RunController>) -> Html {
+pub fn active_lab_chips(shown: &DisplayedRun, lang: Lang, controller: Option<&RunController>) -> Html {
     let view = &shown.view;
     let node_count = view.voter_count;
     if view.variants.is_empty() && view.quorum_sizes == Quorums::majorities(node_count) {
         return Html::default();
     }
-    lab_chips(lang, view, node_count, playground)
+    lab_chips(lang, view, node_count, controller)
 }
 
 /// Returns `shown`, but briefly keeps the previous value after a large jump in a long run. Announcements and off-screen
 /// content use this to keep seeking fast.
 #[hook]
-fn use_deferred_run(shown: &Rc<DisplayedRun>) -> Rc<DisplayedRun> {
-    let rested = use_mut_ref(|| shown.clone());
-    let is_far = is_long_jump(rested.borrow().view.position, shown.view.position, shown.view.event_count);
+fn use_debounced_run(shown: &Rc<DisplayedRun>) -> Rc<DisplayedRun> {
+    let debounced = use_mut_ref(|| shown.clone());
+    let is_far = is_long_jump(debounced.borrow().view.position, shown.view.position, shown.view.event_count);
     if !use_render_delay(is_far.then_some(JUMP_DELAY_MILLISECONDS)) {
-        rested.replace(shown.clone());
+        debounced.replace(shown.clone());
     }
-    rested.borrow().clone()
+    debounced.borrow().clone()
 }
 
 /// Downloads the part `panels` once it is needed. Returns whether it has arrived.
@@ -194,15 +194,15 @@ pub fn use_panels(page: &PageState, shows_panel: bool) -> bool {
 
 /// Memoizes the inspector panel. `shown` is `None` in layouts without one.
 #[hook]
-pub fn use_panel(parts: &Parts, page: &PageState, shown: Option<&Rc<DisplayedRun>>) -> Rc<Html> {
+pub fn use_panel(regions: &Regions, page: &PageState, shown: Option<&Rc<DisplayedRun>>) -> Rc<Html> {
     // The callbacks never change, so they are not dependencies.
-    let of = (shown.cloned(), page.looks_beside, page.lang, page.selection.clone(), page.tally(), parts.read_only);
+    let of = (shown.cloned(), page.looks_beside, page.lang, page.selection.clone(), page.tally(), regions.read_only);
     use_memo(of, |(shown, ..)| {
-        shown.as_ref().map(|shown| part::panels(|| panel(parts, page, shown))).unwrap_or_default()
+        shown.as_ref().map(|shown| part::panels(|| panel(regions, page, shown))).unwrap_or_default()
     })
 }
 
-fn panel(parts: &Parts, page: &PageState, shown: &Rc<DisplayedRun>) -> Html {
+fn panel(regions: &Regions, page: &PageState, shown: &Rc<DisplayedRun>) -> Html {
     let shown = inspected_run(page, shown);
     html! {
         <aside class="side" id="why" tabindex="0" aria-label={ShellLabels::of(page.lang).why}>
@@ -215,11 +215,11 @@ fn panel(parts: &Parts, page: &PageState, shown: &Rc<DisplayedRun>) -> Html {
                 history: shown.history.clone(),
                 lang: page.lang,
                 selection: page.selection.clone(),
-                on_select: parts.on_select.clone(),
-                read_only: parts.read_only,
+                on_select: regions.on_select.clone(),
+                read_only: regions.read_only,
             })}
             if page.tally().total > 0 {
-                {verdict::tally_button(&parts.playground, page)}
+                {verdict::tally_button(&regions.controller, page)}
             }
         </aside>
     }
@@ -227,22 +227,22 @@ fn panel(parts: &Parts, page: &PageState, shown: &Rc<DisplayedRun>) -> Html {
 
 /// Memoizes the space-time diagram. `shown` is `None` in layouts without one.
 #[hook]
-pub fn use_diagram(parts: &Parts, page: &PageState, shown: Option<&Rc<DisplayedRun>>) -> Rc<Html> {
+pub fn use_diagram(regions: &Regions, page: &PageState, shown: Option<&Rc<DisplayedRun>>) -> Rc<Html> {
     // The playground and callbacks never change, so they are not dependencies.
     let of = (shown.cloned(), page.looks_beside, page.lang, page.selection.clone());
     use_memo(of, |(shown, ..)| {
-        shown.as_ref().map(|shown| part::panels(|| diagram(parts, page, shown))).unwrap_or_default()
+        shown.as_ref().map(|shown| part::panels(|| diagram(regions, page, shown))).unwrap_or_default()
     })
 }
 
-fn diagram(parts: &Parts, page: &PageState, shown: &Rc<DisplayedRun>) -> Html {
+fn diagram(regions: &Regions, page: &PageState, shown: &Rc<DisplayedRun>) -> Html {
     let shown = inspected_run(page, shown);
     html! {
         <section class="diagram" id="diagram" tabindex="-1" aria-label={ShellLabels::of(page.lang).diagram}>
             {run_name(page)}
             <SpaceTime view={shown.view.clone()} history={shown.history.clone()} lang={page.lang}
-                selection={page.selection.clone()} on_select={parts.on_select.clone()} on_seek={parts.on_seek.clone()}
-                clock={parts.playground.clock()} />
+                selection={page.selection.clone()} on_select={regions.on_select.clone()} on_seek={regions.on_seek.clone()}
+                clock={regions.controller.clock()} />
         </section>
     }
 }
@@ -261,18 +261,18 @@ const MAX_DIGESTED_EVENTS: usize = 10_000;
 /// Returns `None` before the first event. Also returns `None` during playback and for a long run, because hashing the
 /// state costs more than rendering it. Links and the Share dialog always include a digest.
 #[hook]
-fn use_digest(playground: &RunController, page: &PageState) -> Option<String> {
+fn use_digest(controller: &RunController, page: &PageState) -> Option<String> {
     let digest = use_memo((page.shown.revision, page.playing), |(_, playing)| {
         let (begun, long) = (page.shown.view.event_count > 0, page.shown.view.event_count > MAX_DIGESTED_EVENTS);
-        (begun && !playing && !long).then(|| digest_text(playground.digest()))
+        (begun && !playing && !long).then(|| digest_text(controller.digest()))
     });
     (*digest).clone()
 }
 
 /// Runs the clock's painters after everything has rendered, so that the browser computes the layout only once.
 #[hook]
-fn use_settled_clock(playground: &RunController, page: &PageState) {
-    let clock = playground.clock();
+fn use_settled_clock(controller: &RunController, page: &PageState) {
+    let clock = controller.clock();
     use_effect_with(page.shown.revision, move |_| clock.settle());
 }
 
@@ -282,7 +282,7 @@ fn use_title(page: &PageState) {
     let title = match page.screen.has_stage() {
         true => bilingual(page.lang, &page.shown.facts.title).map(str::to_owned),
         false if page.screen == Screen::Plan => Some(WelcomeWords::of(page.lang).plan.to_owned()),
-        false => page.screen.place().map(|place| place.title(page.lang)),
+        false => page.screen.in_course().map(|screen| screen.title(page.lang)),
     };
     use_effect_with((title, page.lang), move |(title, _)| match title {
         Some(title) => platform::set_page_title(&format!("{title} · {}", words.name)),

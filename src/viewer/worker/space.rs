@@ -1,6 +1,6 @@
 //! Lays out the weights of subtrees as an icicle chart, with one column for each level.
 
-use super::Desk;
+use super::Worker;
 use crate::i18n::fill::fill;
 use crate::protocols::zookeeper::files::sentences::{number, size};
 use crate::viewer::messages::{Limited, SpaceBlock, SpaceView};
@@ -45,7 +45,7 @@ impl Scale<'_> {
     }
 }
 
-impl Desk {
+impl Worker {
     pub(super) fn space(&mut self, step: StepId, root: NodeId, by_nodes: bool) -> SpaceView {
         let (tree, paths) = (self.tree(step), self.server().paths());
         let root = paths.lineage(root).find(|node| tree.exists(*node)).unwrap_or(NodeId::ROOT);

@@ -1,6 +1,6 @@
 //! The sessions as lines in time, and one session's story.
 
-use super::Desk;
+use super::Worker;
 use super::transactions::path_link;
 use crate::i18n::fill::fill;
 use crate::protocols::zookeeper::files::sentences::number;
@@ -16,7 +16,7 @@ fn kind(ending: Ending) -> EndingKind {
     }
 }
 
-impl Desk {
+impl Worker {
     pub(super) fn sessions(&self, ending: Option<EndingKind>, text: &str, limit: usize) -> SessionChart {
         let (server, words, text) = (self.server(), self.words(), text.trim().to_ascii_lowercase());
         let times = || server.transactions().map(|step| step.time);

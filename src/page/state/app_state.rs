@@ -11,7 +11,7 @@ use super::tour::{TourAction, Touring};
 use super::{EditorAction, Effect, PageAction, PageState, Timer};
 use crate::part;
 
-pub struct Playground {
+pub struct AppState {
     pub(super) page: PageState,
     pub(super) run: OpenRun,
     pub(super) playback: Playback,
@@ -68,7 +68,7 @@ pub struct Conditions {
     pub loaded: PartSet,
 }
 
-impl Playground {
+impl AppState {
     /// Applies an action. The caller must perform the effects in their order.
     pub fn update(&mut self, action: Action, conditions: Conditions) -> Vec<Effect> {
         self.conditions = conditions;

@@ -1,13 +1,13 @@
 //! One znode: its content at a moment, and its story.
 
 use super::transactions::transaction_row;
-use super::{Desk, data};
+use super::{Worker, data};
 use crate::i18n::fill::fill;
 use crate::protocols::zookeeper::files::sentences::{number, size};
 use crate::viewer::messages::{Limited, NodeContent, NodeView, TransactionRow};
 use paxos_playground_data::{AclEntry, Change, Event, Kind, Lifetime, NodeId, SessionId, StepId, ToldEvent};
 
-impl Desk {
+impl Worker {
     pub(super) fn node(&mut self, node: NodeId, step: StepId, limit: usize) -> NodeView {
         let (server, words) = (self.server(), self.words());
         let (history, tree) = (server.history(node), self.tree(step));

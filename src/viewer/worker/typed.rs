@@ -1,6 +1,6 @@
 //! Reads the moments that the user types.
 
-use super::Desk;
+use super::Worker;
 use crate::protocols::zookeeper::files::answers;
 use crate::viewer::messages::Located;
 use js_sys::{Date, Function, Object, Reflect};
@@ -20,7 +20,7 @@ pub(super) fn zone_offset(zone: &str, time: Time) -> Option<i64> {
     parse_offset(&printed[printed.rfind("GMT")?..])
 }
 
-impl Desk {
+impl Worker {
     /// A moment before the files leads to their first step.
     pub(super) fn locate(&self, text: &str) -> Located {
         let server = self.server();

@@ -1,6 +1,6 @@
 //! Compares the other servers with the chosen one.
 
-use super::Desk;
+use super::Worker;
 use super::transactions::{path_link, transaction_row};
 use crate::i18n::fill::fill;
 use crate::protocols::zookeeper::files::sentences;
@@ -34,7 +34,7 @@ impl ZxidAxis {
     }
 }
 
-impl Desk {
+impl Worker {
     pub(super) fn servers(&self) -> ServersView {
         let servers = &self.ensemble.servers;
         let logged = |server: &Server| ZxidRange::join(server.transactions().map(|step| step.zxid));

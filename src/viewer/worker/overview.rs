@@ -1,6 +1,6 @@
 //! The servers, their files and their damage.
 
-use super::Desk;
+use super::Worker;
 use crate::i18n::fill::fill;
 use crate::protocols::zookeeper::files::advice::{self, AdviceText};
 use crate::protocols::zookeeper::files::remarks;
@@ -10,7 +10,7 @@ use paxos_playground_data::{Action, Folder, LogFile, Rescue, Server, SnapshotFil
 
 const MAX_FINDINGS: usize = 100;
 
-impl Desk {
+impl Worker {
     pub(super) fn overview(&self) -> Overview {
         let servers = self.ensemble.servers.iter().map(|server| self.server_view(server)).collect();
         let notes = advice::unseen_members(self.lang, self.ensemble).into_iter();

@@ -1,6 +1,6 @@
 //! Moments and transactions, and the run that starts from a moment.
 
-use super::{Desk, data};
+use super::{Worker, data};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::protocols::zookeeper::files::run::{self, tree_run};
@@ -31,7 +31,7 @@ pub(super) fn path_link(server: &Server, node: NodeId, note: Option<&str>) -> Pa
     PathLink { node, path: server.paths().path(node), note: note.map(str::to_owned), value: None }
 }
 
-impl Desk {
+impl Worker {
     pub(super) fn row(&self, step: StepId) -> TransactionRow {
         transaction_row(self.lang, self.server(), step)
     }
