@@ -30,9 +30,6 @@ jobs:
       HOME: /root
     steps:
       - uses: actions/checkout@v5
-        with:
-          # `./dev test api` reads the released commit.
-          fetch-depth: 0
       # Git refuses a checkout that belongs to another user, and the container runs as root (actions/checkout#766).
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       # The bundlers need a newer Node.js than Debian's.

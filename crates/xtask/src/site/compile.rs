@@ -16,6 +16,10 @@ use std::process::Command;
 /// than it gains.
 const SHORT_JOB_BYTES: u64 = 1_000_000;
 
+/// The page's dependencies turn on features of crates that the library's lower crates use too. Another program has to
+/// select them as well, or cargo would compile those lower crates again. The program does not link them.
+const PAGE_DEPENDENCIES: [&str; 4] = ["--package", packages::READER, "--features", "yew/csr,web-sys/Window"];
+
 /// Compiles programs into `folder`.
 ///
 /// Link-time optimization, wasm-bindgen and wasm-opt mostly use one core, so programs overlap where they can. Builds
@@ -35,9 +39,8 @@ pub fn all(programs: &[Program], toolchain: &Toolchain, folder: &Path) -> Result
 fn link(group: &[Program], toolchain: &Toolchain) -> Result<()> {
     let (first, bins) = (&group[0], BTreeSet::from_iter(group.iter().map(|program| program.bin.as_str())));
     let mut cargo = toolchain.cargo("build")?;
-    // The reader turns on features of crates that the library uses too. If only the page selected it, cargo would
-    // compile the library's lower crates again for the API.
-    cargo.args(["--package", packages::ROOT, "--package", packages::READER]);
+    cargo.args(["--package", packages::ROOT]);
+    cargo.args(PAGE_DEPENDENCIES.iter().filter(|_| first.has_profile_of_page));
     cargo.args(bins.iter().flat_map(|bin| ["--bin", bin]));
     cargo.args(first.features.iter().flat_map(|features| ["--features", features]));
     cargo.args((!first.default_features).then_some("--no-default-features"));

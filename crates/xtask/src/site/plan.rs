@@ -34,6 +34,7 @@ pub struct Program {
     pub features: Option<String>,
     pub default_features: bool,
     pub release_profile: String,
+    pub has_profile_of_page: bool,
     /// The wasm-opt level for a release build. `0` skips wasm-opt.
     pub optimize: String,
     pub optimize_options: Vec<String>,
@@ -107,6 +108,8 @@ impl Plan {
             }
         }
         ensure!(!programs.is_empty(), "{} names no program", build.target.display());
+        let profile = programs[0].release_profile.clone();
+        programs.iter_mut().for_each(|program| program.has_profile_of_page = program.release_profile == profile);
         let Serve { addresses, headers } = serve;
         let address = addresses.into_iter().next().context("Trunk.toml: no address to serve at")?;
         let (page, dist, watched, ignored) = (build.target, build.dist, watch.watch, watch.ignore);
@@ -116,12 +119,12 @@ impl Plan {
     /// Saves work in a debug build and in CI, and leaves the page itself as it is. One binary with both features serves
     /// as the API and as the checker, and wasm-opt skips the programs besides the page.
     pub fn hurry_workers(&mut self) -> Result<()> {
-        let profile = self.program("api")?.release_profile.clone();
+        let profile = self.program("app")?.release_profile.clone();
         for program in &mut self.programs {
             program.optimize = "0".to_owned();
+            (program.release_profile, program.has_profile_of_page) = (profile.clone(), true);
             if ["api", "checker"].contains(&program.name.as_str()) {
-                (program.features, program.release_profile) = (Some("api,checker".to_owned()), profile.clone());
-                program.bin = "api".to_owned();
+                (program.bin, program.features) = ("api".to_owned(), Some("api,checker".to_owned()));
             }
         }
         Ok(())
@@ -145,6 +148,7 @@ impl Program {
             features: take("data-cargo-features"),
             default_features: take("data-cargo-no-default-features").is_none(),
             release_profile: take("data-cargo-profile-release").unwrap_or_else(|| "release".into()),
+            has_profile_of_page: false,
             optimize: take("data-wasm-opt").unwrap_or_else(|| "0".into()),
             optimize_options: take("data-wasm-opt-params")
                 .map(|options| options.split_whitespace().map(str::to_owned).collect())
