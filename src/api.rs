@@ -15,12 +15,15 @@ mod chaos;
 mod checking;
 #[cfg(feature = "api")]
 mod command;
+// The export crate derives TypeScript types only in its own tests.
+#[cfg(all(test, feature = "api"))]
+#[allow(dead_code)]
+#[path = "../crates/export/src/event_object.rs"]
+mod event_object;
 #[cfg(feature = "checker")]
 mod goal;
 #[cfg(feature = "checker")]
 mod job;
-#[cfg(feature = "checker")]
-pub(crate) mod messages;
 #[cfg(feature = "api")]
 pub(crate) mod plain;
 #[cfg(feature = "api")]
@@ -45,7 +48,7 @@ pub use run::Playground;
 #[cfg(feature = "checker")]
 pub use testing::Test;
 
-use crate::scenario::link::LinkError;
+use paxos_session::scenario::link::LinkError;
 use serde::Serialize;
 use std::fmt::Display;
 use wasm_bindgen::JsValue;
@@ -59,5 +62,5 @@ fn error(message: impl Display) -> JsValue {
 }
 
 fn link_error(problem: &LinkError) -> JsValue {
-    error(problem)
+    if cfg!(feature = "export") { error(problem) } else { error(problem.without_suggestion()) }
 }

@@ -115,38 +115,22 @@
 //!
 #![doc = include_str!("extending.md")]
 
-// The derive macros refer to this crate by name.
-extern crate self as paxos_playground;
-
 #[cfg(any(feature = "api", feature = "checker"))]
 pub mod api;
 #[cfg(feature = "page")]
 mod authoring;
-pub mod chaos;
+#[cfg(any(feature = "page", feature = "checker"))]
+mod checker_messages;
 mod compat;
-pub mod course;
-pub mod drawing;
-pub mod engine;
-#[cfg(any(feature = "page", feature = "cli"))]
-pub mod explain;
-#[cfg(feature = "export")]
-pub mod export;
-pub mod i18n;
-#[cfg(test)]
-#[path = "../tests/common/long.rs"]
-mod long;
 #[cfg(feature = "page")]
 pub mod page;
-mod part;
-#[cfg(any(feature = "page", feature = "cli", feature = "checker"))]
-#[doc(hidden)]
-pub mod plan;
-pub mod protocols;
-pub mod scenario;
-pub mod session;
+mod released;
 #[cfg(feature = "page")]
 #[doc(hidden)]
 pub mod viewer;
+#[cfg(any(feature = "page", feature = "cli"))]
+mod zookeeper_files;
 
 #[doc(hidden)]
 pub use crate::compat::root::*;
+pub use crate::released::*;

@@ -23,7 +23,7 @@ fn object(arguments: &[&str], stdin: &str) -> (Option<i32>, Value) {
     (status, serde_json::from_str(&stdout).unwrap_or_else(|error| panic!("{error}: {stdout:?}")))
 }
 
-const DUEL: &str = "src/protocols/synod/lessons/duel.paxos";
+const DUEL: &str = "crates/session/src/scenario/gallery/synod/duel.paxos";
 const MISTAKEN: &str = "paxos 1\nnodes 3\nvariant lose-promise\n";
 
 #[test]

@@ -20,8 +20,8 @@ fn object(arguments: &[&str], stdin: &str) -> (Option<i32>, Value) {
     (status, serde_json::from_str(&stdout).unwrap_or_else(|error| panic!("{error}: {stdout:?}")))
 }
 
-const WIPED: &str = "src/protocols/synod/lessons/wiped-disk.paxos";
-const DUEL: &str = "src/protocols/synod/lessons/duel.paxos";
+const WIPED: &str = "crates/session/src/scenario/gallery/synod/wiped-disk.paxos";
+const DUEL: &str = "crates/session/src/scenario/gallery/synod/duel.paxos";
 
 #[test]
 fn a_safe_scenario_holds_and_reports_its_allowance() {
@@ -169,7 +169,7 @@ fn a_result_has_no_remarks_that_say_nothing() {
 
 #[test]
 fn a_schedule_ends_with_a_link_to_its_scenario() {
-    let exercise = "src/course/exercises/ex-go-on.paxos";
+    let exercise = "crates/presentation/src/course/exercises/ex-go-on.paxos";
     for arguments in [&[WIPED][..], &[DUEL, "--duel"], &[DUEL, "--can-choose", "blue"], &[exercise, "--goal"]] {
         let (_, stdout, _) = check(&[arguments, &["--base", "https://example.org/"]].concat(), "");
         let link = stdout.lines().last().unwrap_or_default();

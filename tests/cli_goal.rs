@@ -2,9 +2,9 @@
 
 use crate::common::program::{BAD_INPUT, CliOutput, EXPECTATION_FAILED, SUCCESS, one_object, run_cli_with};
 
-const UNKNOWN: &str = include_str!("../src/course/exercises/ex-unknown.paxos");
-const CORRECT: &str = include_str!("../src/course/exercises/ex-correct.paxos");
-const GO_ON: &str = include_str!("../src/course/exercises/ex-go-on.paxos");
+const UNKNOWN: &str = include_str!("../crates/presentation/src/course/exercises/ex-unknown.paxos");
+const CORRECT: &str = include_str!("../crates/presentation/src/course/exercises/ex-correct.paxos");
+const GO_ON: &str = include_str!("../crates/presentation/src/course/exercises/ex-go-on.paxos");
 
 fn check(text: &str, options: &[&str]) -> CliOutput {
     run_cli_with(&[&["check", "-", "--goal"], options].concat(), text.as_bytes())

@@ -80,7 +80,7 @@ fn the_summary_describes_the_result() {
     let output = run_cli(&["run", &gallery_file("duel")]);
     assert_eq!((output.status, output.stderr.as_str()), (Some(SUCCESS), ""));
     let expected = "\
-src/protocols/synod/lessons/duel.paxos: A duel, and how it ends
+crates/session/src/scenario/gallery/synod/duel.paxos: A duel, and how it ends
   45 events up to tick 318, digest 20c8fd91a7d2be23
   \"blue\" is chosen in 6.n3 by n1 n3, since 281+1
   agreement, validity, one-value-per-ballot, votes-safe and learned-chosen hold

@@ -5,7 +5,7 @@ use crate::common::program::*;
 use crate::common::tasks::blocks;
 
 const ESCAPE: char = '\u{1b}';
-const WIPED: &str = "src/protocols/synod/lessons/wiped-disk.paxos";
+const WIPED: &str = "crates/session/src/scenario/gallery/synod/wiped-disk.paxos";
 
 fn with_color(choice: &str, arguments: &[&str]) -> CliOutput {
     run_cli(&[arguments, &["--color", choice]].concat())

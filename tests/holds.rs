@@ -19,7 +19,7 @@ use paxos_playground::scenario::{ScenarioProtocol, gallery, parse};
 use paxos_playground::session::{CheckFrom, CheckVerdict, Need, Omission, Session, Shortfall};
 use serde_json::Value;
 
-const FORGED: &str = include_str!("../src/protocols/synod/lessons/forged.paxos");
+const FORGED: &str = include_str!("../crates/session/src/scenario/gallery/synod/forged.paxos");
 const RIVALS: &str = "at 0 propose n1 \"a\"\npropose n3 \"b\"\n";
 
 /// For each protocol, a cluster that allows one wipe and no crash.

@@ -1,8 +1,8 @@
 //! The course's levels: each start fails *Test*, and each model solution passes.
 
+use crate::common::languages::in_both_languages;
 use crate::common::long::{is_long, usual_or_long};
 use crate::common::scripts::read;
-use crate::gallery::in_both_languages;
 use crate::scripts::assert_passes;
 use paxos_playground::chaos::{NodeTest, TEST_SEED, TEST_WORK, TestVerdict};
 use paxos_playground::course::{Level, lessons, levels};
@@ -32,7 +32,7 @@ fn with_code(level: &Level, code: &str) -> Scenario {
 }
 
 pub fn solved(level: &Level) -> Scenario {
-    with_code(level, &read(&format!("src/course/levels/{}.js", level.id)))
+    with_code(level, &read(&format!("crates/presentation/src/course/levels/{}.js", level.id)))
 }
 
 fn failure(scenario: &Scenario, work: u64) -> Option<&'static str> {

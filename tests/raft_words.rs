@@ -2,14 +2,15 @@
 #![cfg(feature = "cli")]
 
 use crate::common::program::run_cli_with;
-use crate::common::raft::{Cluster, play};
+use crate::common::raft::{Cluster, mixed_cluster, play};
+use paxos_playground::chaos::run;
 use paxos_playground::engine::sim::Moment;
 use paxos_playground::engine::world::Property;
 use paxos_playground::explain::{breach_text, sentences};
 use paxos_playground::export::{ExportOptions, Format};
 use paxos_playground::i18n::{Lang, naming::refusal_text};
 use paxos_playground::scenario::parse;
-use paxos_playground::session::{EventKind, Session};
+use paxos_playground::session::{EventKind, EventView, Session};
 
 fn proof(cluster: &Cluster, property: Property) -> String {
     let view = cluster.session().view_at(usize::MAX);
@@ -70,4 +71,37 @@ fn a_transfer_without_its_setting_is_refused_in_both_languages() {
     let EventKind::Impossible(_, error) = &event.what else { panic!("{event:?}") };
     assert!(refusal_text(Lang::En, error).contains("the setting “transfer”"));
     assert!(refusal_text(Lang::Zh, error).contains("“transfer”设置"));
+}
+
+#[test]
+fn every_event_is_explained_in_both_languages() {
+    for seed in (0..64).step_by(7) {
+        let mut session = Session::new(run(&mixed_cluster(seed), seed).script.to_scenario(None));
+        session.play_out();
+        for (index, event) in session.history().events().enumerate().take(600) {
+            let view = session.view_at(index + 1);
+            for all in Lang::ALL.map(|lang| sentences(lang, &event, session.history(), &view)) {
+                let text: String = all.iter().flat_map(|one| [one.lead.as_str(), one.why.as_str()]).collect();
+                assert!(
+                    !text.is_empty() && !["{", "ballot", "promise"].iter().any(|word| text.contains(word)),
+                    "{text}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn no_explanation_calls_a_refused_change_applied() {
+    for (settings, change) in [("raft", "+n4"), ("multipaxos\nalpha 1", "+n4"), ("multipaxos\nalpha 1", "-n1,-n2")] {
+        let text = format!("paxos 1\nprotocol {settings}\nfire n1\nrun 50\npropose c1 \"{change}\"\nrun 100\n");
+        let mut session = Session::new(parse(&text).expect("a scenario"));
+        session.play_out();
+        let explained = |(index, event): (usize, std::rc::Rc<EventView>)| {
+            sentences(Lang::En, &event, session.history(), &session.view_at(index + 1))
+        };
+        let leads: Vec<_> = session.history().events().enumerate().flat_map(explained).map(|one| one.lead).collect();
+        assert!(leads.contains(&format!("c1 is told that “{change}” was refused.")), "{leads:?}");
+        assert!(!leads.iter().any(|lead| lead.contains(change) && lead.contains("appli")), "{leads:?}");
+    }
 }

@@ -1,5 +1,5 @@
 //! `protocol script` and *Test*. `scripts/expected.tsv` has the true verdict of each script.
-//! `src/course/levels/edits.rs` describes the `.edits` files.
+//! `crates/presentation/src/course/levels/edits.rs` describes the `.edits` files.
 
 use crate::common::long::{is_long, usual_or_long};
 use crate::common::scripts::read;
@@ -232,7 +232,7 @@ fn an_exercise_counts_the_timeouts() {
 #[test]
 fn a_class_is_marked_by_testing_its_code_in_the_teachers_scenario() {
     let [level, other] = [8, 9].map(|index| parse(levels()[index].text).expect("a level"));
-    let solution = read("src/course/levels/level-09-one-vote.js");
+    let solution = read("crates/presentation/src/course/levels/level-09-one-vote.js");
     let link = |scenario: Scenario| Session::new(scenario).link(LinkOptions::default()).expect("a link");
     // With a request, this code would pass as a decision.
     let other_goal = Scenario { title: level.title.clone(), ..script("paxos.paxos") };

@@ -7,7 +7,7 @@
 //! against best, and our worst against the other checker's best.
 #![cfg(not(target_arch = "wasm32"))]
 
-#[path = "../../tests/adapter/mod.rs"]
+#[path = "../../crates/session/tests/adapter.rs"]
 mod adapter;
 mod chaos;
 mod memory;

@@ -1,12 +1,11 @@
 //! Chaos testing for the page's worker. Like [`Check`](super::Check), it advances in batches of limited size.
 //! `www/checker/chaos-pool.js` spreads the seeds over further workers.
 
-use super::messages::{ChaosEnd, ChaosResult, ChaosTotals, CheckerJob, ShrunkRun};
 use super::{error, link_error, to_js};
-use crate::chaos::MAX_EVENTS;
-use crate::chaos::{self, ChaosBatch, ChaosFinding, ChaosProgress, ChaosVerdict};
-use crate::scenario::{Scenario, ScriptLine, Statement, format, format_item, parse};
-use crate::session::{LinkOptions, Session};
+use crate::checker_messages::{ChaosEnd, ChaosResult, ChaosTotals, CheckerJob, ShrunkRun};
+use paxos_session::chaos::{self, ChaosBatch, ChaosFinding, ChaosProgress, ChaosVerdict, MAX_EVENTS};
+use paxos_session::scenario::{Scenario, ScriptLine, Statement, format, format_item, parse};
+use paxos_session::{LinkOptions, Session};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;

@@ -1,15 +1,16 @@
 //! The model checker's interface to the page's worker.
 
-use super::messages::{Schedule, SearchEnd, SearchProgress, SearchResult, SearchTotals, Unsearched};
 use super::{error, link_error, to_js};
-use crate::engine::node::Value;
-use crate::engine::search::{Bound, Bounds, Coverage, Question, SearchBudget};
-use crate::i18n::Lang;
-use crate::i18n::omission::Wording;
-use crate::protocols::ProtocolName;
-use crate::scenario::{Expectation, Scheduled, SlotContent, Statement};
-use crate::session::{
-    self, CheckFrom, CheckRefusal, CheckResult, CheckSchedule, CheckVerdict, LinkOptions, Omission, Session, Shortfall,
+use crate::checker_messages::{Schedule, SearchEnd, SearchProgress, SearchResult, SearchTotals, Unsearched};
+use paxos_engine::node::Value;
+use paxos_engine::search::{Bound, Bounds, Coverage, Question, SearchBudget};
+use paxos_engine::specs::ProtocolName;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::omission::Wording;
+use paxos_session as session;
+use paxos_session::scenario::{Expectation, Scheduled, SlotContent, Statement};
+use paxos_session::{
+    CheckFrom, CheckRefusal, CheckResult, CheckSchedule, CheckVerdict, LinkOptions, Omission, Session, Shortfall,
 };
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -189,7 +190,7 @@ fn refusal_error(refusal: CheckRefusal) -> JsValue {
     match refusal {
         CheckRefusal::TooManyProposals(count) => error(format!(
             "{count} values are proposed, but a search supports at most {}.",
-            crate::engine::search::MAX_REQUESTS
+            paxos_engine::search::MAX_REQUESTS
         )),
         CheckRefusal::NotAsked(protocol) => {
             error(format!("This question does not apply to the protocol “{}”.", protocol.word()))

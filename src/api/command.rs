@@ -2,9 +2,9 @@
 
 use super::error;
 use super::run::{scenario_error, with_position, with_property};
-use crate::engine::sim::CommandError;
-use crate::scenario::{ScenarioError, ScriptLine, Statement, format_item, parse_lines, quoted};
-use crate::session::Session;
+use paxos_engine::sim::CommandError;
+use paxos_session::Session;
+use paxos_session::scenario::{ScenarioError, ScriptLine, Statement, format_item, parse_lines, quoted};
 use serde::Deserialize;
 use std::fmt;
 use wasm_bindgen::JsValue;
@@ -123,7 +123,7 @@ impl CommandObject {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::parse;
+    use paxos_session::scenario::parse;
 
     /// Executes `text` at the start of a three-node run.
     fn given(text: &str) -> (Session, Result<(), ExecuteError>) {

@@ -1,9 +1,9 @@
 //! The search for an exercise's goal, for the page's worker.
 
-use super::messages::{GoalEnd, GoalStatus};
 use super::{error, link_error, to_js};
-use crate::engine::search::Bounds;
-use crate::session::{CheckFrom, GoalOptions, GoalSearch, GoalVerdict, Session};
+use crate::checker_messages::{GoalEnd, GoalStatus};
+use paxos_engine::search::Bounds;
+use paxos_session::{CheckFrom, GoalOptions, GoalSearch, GoalVerdict, Session};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -21,7 +21,9 @@ impl GoalCheck {
         let session = Session::open_exact(link).map_err(|error| link_error(&error))?.session;
         let max_bytes = (max_megabytes as usize).saturating_mul(1 << 20);
         let bounds = Bounds { max_states, max_bytes, ..Bounds::default() };
-        session.search_goal(CheckFrom::Here, GoalOptions { bounds, ..GoalOptions::default() }).map(Self).map_err(error)
+        let mut options = GoalOptions::default();
+        options.bounds = bounds;
+        session.search_goal(CheckFrom::Here, options).map(Self).map_err(error)
     }
 
     /// Explores about `budget` states. Returns true once the search has ended.

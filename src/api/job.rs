@@ -1,12 +1,12 @@
 //! Plans and the marking of code, for the page's worker.
 
-use super::messages::{JobProgress, JobResult};
 use super::{error, to_js};
-use crate::chaos::TEST_SEED;
-use crate::course::mark::CodeTest;
-use crate::i18n::Lang;
-use crate::plan::job::PlanJob;
-use crate::scenario::{link, parse};
+use crate::checker_messages::{JobProgress, JobResult};
+use paxos_presentation::course::mark::CodeTest;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::plan::job::PlanJob;
+use paxos_session::chaos::TEST_SEED;
+use paxos_session::scenario::{link, parse};
 use std::ops::ControlFlow::{Break, Continue};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;

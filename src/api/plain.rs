@@ -13,12 +13,13 @@ mod proof;
 mod tests;
 
 use super::adapter::{JsonAdapter, PerProtocol};
-use crate::engine::node::{NodeId, Slot, Vote};
-use crate::protocols::{ProtocolName, with_protocol};
-use crate::scenario;
-use crate::session::{self, DeliveryObstacle};
 use comparison::DifferenceObject;
 use log::{LogObject, ServerObject};
+use paxos_engine::node::{NodeId, Slot, Vote};
+use paxos_engine::specs::ProtocolName;
+use paxos_protocols::with_protocol;
+use paxos_session as session;
+use paxos_session::{DeliveryObstacle, scenario};
 use proof::{CastVoteObject, ProofObject};
 use serde::Serialize;
 

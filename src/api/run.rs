@@ -2,12 +2,19 @@
 
 use super::plain::ask::{ExerciseObject, QuestionObject};
 use super::{command, error, link_error, plain, to_js};
-use crate::engine::sim::{CommandError, Moment};
-use crate::export::{ExportOptions, Format, RunEvent, formats};
-use crate::scenario::{ScenarioError, parse, parse_moment};
-use crate::session::{LinkOptions, Session};
+use paxos_engine::sim::{CommandError, Moment};
+use paxos_export::{ExportOptions, Format, RunEvent, formats};
+use paxos_session::scenario::{ScenarioError, parse, parse_moment};
+use paxos_session::{LinkOptions, Session};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
+
+/// The npm package has the bytes of the script runtime inlined, and names the function that returns them.
+#[cfg(target_arch = "wasm32")]
+#[wasm_bindgen(js_name = supplyRuntime)]
+pub fn supply_runtime(bytes: js_sys::Function) {
+    paxos_protocols::script::supply_runtime(bytes);
+}
 
 /// A run. Call `free()` to release its memory.
 #[wasm_bindgen]

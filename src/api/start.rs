@@ -1,7 +1,7 @@
 //! Turns the page's [`CheckerJob`]s into searches. `www/checker/checking.js` advances them.
 
-use super::messages::CheckerJob;
 use super::{Chaos, Check, GoalCheck, Job, Test, needs_runtime, to_js};
+use crate::checker_messages::CheckerJob;
 use serde_wasm_bindgen::from_value;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;

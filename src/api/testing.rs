@@ -1,9 +1,9 @@
 //! *Test*, for the page's worker. `www/checker/chaos-pool.js` spreads its batches over further workers.
 
-use super::messages::{TestEnd, TestStatus};
 use super::{error, to_js};
-use crate::chaos::{NodeTest, TEST_SEED, TestProgress, TestVerdict};
-use crate::scenario::{format, parse};
+use crate::checker_messages::{TestEnd, TestStatus};
+use paxos_session::chaos::{NodeTest, TEST_SEED, TestProgress, TestVerdict};
+use paxos_session::scenario::{format, parse};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -71,7 +71,7 @@ impl Test {
     pub fn merge(&mut self, passed: JsValue) -> Result<(), JsValue> {
         let PassedObject { counters, .. } = serde_wasm_bindgen::from_value(passed)?;
         for [runs, healed, crowded, work] in counters {
-            self.test.count_batch(TestProgress { runs, healed, crowded, work });
+            self.test.count_batch(TestProgress::new(runs, healed, crowded, work));
         }
         Ok(())
     }
@@ -96,7 +96,7 @@ impl Test {
             Some(TestVerdict::FoundNothing) => (TestEnd::Passes, None),
             Some(TestVerdict::Found(finding)) => (TestEnd::Fails, Some(finding)),
         };
-        let TestProgress { runs, healed, crowded, work } = self.test.progress();
+        let TestProgress { runs, healed, crowded, work, .. } = self.test.progress();
         to_js(&TestStatus {
             verdict,
             runs,

@@ -3,16 +3,17 @@
 //! The tests fail if a file is stale. `UPDATE_TYPES=1 cargo test --features api --lib typescript` rewrites both files.
 
 use super::adapter::JsonAdapter;
+use super::event_object::EventWord;
 use super::plain::ask::{ExerciseObject, QuestionObject};
 use super::plain::log::{ClientObject, RoleObject};
 use super::plain::{ExpectationObject, ViewObject};
-use crate::engine::node::Kind;
-use crate::engine::sim::CommandError;
-use crate::engine::world::Property;
-use crate::export::events::EventWord;
-use crate::export::formats;
-use crate::protocols::{ProtocolName, with_protocol};
-use crate::scenario::{ExpectedInput, parse};
+use paxos_engine::node::Kind;
+use paxos_engine::sim::CommandError;
+use paxos_engine::specs::ProtocolName;
+use paxos_engine::world::Property;
+use paxos_export::formats;
+use paxos_protocols::with_protocol;
+use paxos_session::scenario::{ExpectedInput, parse};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::{env, fs};

@@ -1,12 +1,12 @@
 //! Completes and explains the words of a line.
 
-use crate::engine::node::NodeId;
-use crate::engine::sim::Place;
-use crate::i18n::Lang;
-use crate::i18n::syntax::word_help;
-use crate::scenario::assist::{PartRole, expected_after, is_script_line, line_parts, may_follow};
-use crate::scenario::{ExpectedInput, Settings, lines};
-use crate::session::Session;
+use paxos_engine::node::NodeId;
+use paxos_engine::sim::Place;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::syntax::word_help;
+use paxos_session::Session;
+use paxos_session::scenario::assist::{PartRole, expected_after, is_script_line, line_parts, may_follow};
+use paxos_session::scenario::{ExpectedInput, Settings, lines};
 use serde::Serialize;
 
 /// The most messages that are offered.

@@ -1,12 +1,12 @@
 //! Adds a title, caption, question or exercise to a scenario. New lines get the cursor's moment.
 
-use crate::engine::sim::Moment;
-use crate::i18n::Lang;
-use crate::i18n::shell::bilingual;
-use crate::scenario::{Answer, AnswerLabel, Ask, AskKind, Bilingual, Expectation, Statement};
-use crate::session::Session;
-use crate::session::exercises::proposals::Proposal;
-use crate::session::exercises::script::Script;
+use paxos_engine::sim::Moment;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::shell::bilingual;
+use paxos_session::Session;
+use paxos_session::exercises::proposals::Proposal;
+use paxos_session::exercises::script::Script;
+use paxos_session::scenario::{Answer, AnswerLabel, Ask, AskKind, Bilingual, Expectation, Statement};
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum Addition {

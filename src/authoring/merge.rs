@@ -1,8 +1,8 @@
 //! Updates the author's text to match a changed scenario. Comments, blank lines and the spelling of
 //! unchanged lines stay.
 
-use crate::scenario::assist::{PartRole, is_script_line, line_parts};
-use crate::scenario::{Scenario, Statement, code_section, format, lines, parse, with_code};
+use paxos_session::scenario::assist::{PartRole, is_script_line, line_parts};
+use paxos_session::scenario::{Scenario, Statement, code_section, format, lines, parse, with_code};
 use similar::{Algorithm, DiffTag, capture_diff_slices};
 
 /// Returns `text` with the statements of `wanted`. A statement that `wanted` has only as a comment becomes one. If

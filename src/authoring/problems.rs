@@ -1,20 +1,20 @@
 //! Finds what is wrong with a text: errors of the parser, and lines that fail when the run reaches them.
 
-use crate::engine::node::{ContractError, ContractRule};
-use crate::i18n::code::contract_error_text;
-use crate::i18n::editor::EditorWords;
-use crate::i18n::fill::fill;
-use crate::i18n::marking::flaw_text;
-use crate::i18n::naming::refusal_text;
-use crate::i18n::problems::{problem_sentence, sentence_case};
-use crate::i18n::{Lang, facts};
-use crate::scenario::assist::{LinePart, PartRole, line_parts};
-use crate::scenario::{
+use paxos_engine::node::{ContractError, ContractRule};
+use paxos_presentation::i18n::code::contract_error_text;
+use paxos_presentation::i18n::editor::EditorWords;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::marking::flaw_text;
+use paxos_presentation::i18n::naming::refusal_text;
+use paxos_presentation::i18n::problems::{problem_sentence, sentence_case};
+use paxos_presentation::i18n::{Lang, facts};
+use paxos_session::exercises::script::Script;
+use paxos_session::scenario::assist::{LinePart, PartRole, line_parts};
+use paxos_session::scenario::{
     FoundInput, Problem, Scenario, ScenarioError, ScriptLine, Settings, Statement, code_section, format_expectation,
     lines,
 };
-use crate::session::exercises::script::Script;
-use crate::session::{EventKind, EventView, MAX_TASK_EVENTS, Session};
+use paxos_session::{EventKind, EventView, MAX_TASK_EVENTS, Session};
 use serde::Serialize;
 use std::ops::Range;
 

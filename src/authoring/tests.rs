@@ -2,14 +2,14 @@ use super::complete::{completions, help};
 use super::compose::{Addition, add};
 use super::merge::merge;
 use super::problems::{LineProblem, of_errors, of_run};
-use crate::engine::node::{NodeId, Value};
-use crate::engine::sim::Moment;
-use crate::i18n::Lang;
-use crate::scenario::assist::{PartRole, line_parts};
-use crate::scenario::*;
-use crate::session::Session;
-use crate::session::exercises::proposals::{answer_proposals, goal_proposals};
-use crate::session::exercises::script::Script;
+use paxos_engine::node::{NodeId, Value};
+use paxos_engine::sim::Moment;
+use paxos_presentation::i18n::Lang;
+use paxos_session::Session;
+use paxos_session::exercises::proposals::{answer_proposals, goal_proposals};
+use paxos_session::exercises::script::Script;
+use paxos_session::scenario::assist::{PartRole, line_parts};
+use paxos_session::scenario::*;
 
 fn script(text: &str) -> Script {
     Script { scenario: parse(text).unwrap_or_else(|error| panic!("{error}\n{text}")), branch: 0 }
@@ -89,7 +89,7 @@ fn every_proposed_question_has_exactly_one_right_answer() {
     let values = ["blue", "green"].map(|it| AnswerTarget::Value(Value::new(it).expect("a value"))).to_vec();
     let duel = "paxos 1\nat 0 propose n1 \"blue\"\nat 5 propose n3 \"green\"\nrun\n";
     assert!(ask(duel, 6, values).contains("answer value \"blue\" expect chosen \"blue\"\n"));
-    for protocol in crate::protocols::ProtocolName::ALL.into_iter().filter(|it| it.keeps_log()) {
+    for protocol in paxos_engine::specs::ProtocolName::ALL.into_iter().filter(|it| it.keeps_log()) {
         ask(
             &format!("paxos 1\nprotocol {}\nnodes 4\n", protocol.word()),
             0,

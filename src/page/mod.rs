@@ -1,4 +1,4 @@
-//! The web page. It renders [`View`](crate::session::View)s and sends [`Command`](crate::engine::sim::Command)s.
+//! The web page. It renders [`View`](paxos_session::View)s and sends [`Command`](paxos_engine::sim::Command)s.
 //!
 //! Its folders are layers, and each imports only those above it in this table.
 //!
@@ -26,8 +26,8 @@ pub(crate) mod widgets;
 #[doc(hidden)]
 pub use crate::compat::page::*;
 
-use crate::part;
 use browser::{loader, platform};
+use paxos_session::part;
 use screens::app::App;
 use screens::frame::{Frame, FrameProps};
 use state::embed::Embed;

@@ -54,7 +54,7 @@ pub fn file(name: &str, content: impl AsRef<[u8]>) -> String {
 
 pub fn gallery_file(name: &str) -> String {
     let entry = paxos_playground::scenario::gallery().iter().find(|entry| entry.name == name).expect("a lesson");
-    format!("src/protocols/{}/lessons/{name}.paxos", entry.protocol.word())
+    format!("crates/session/src/scenario/gallery/{}/{name}.paxos", entry.protocol.word())
 }
 
 pub fn session(text: &str) -> Session {

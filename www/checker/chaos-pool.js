@@ -27,7 +27,7 @@ const BATCH_TIMEOUT = 10_000;
  */
 /** @typedef {{ runs: number }} Passed The counters of a batch, up to its first failing run. */
 /** @typedef {{ start: number, end: number, done: boolean, passed?: Passed }} Batch It counts from the first seed. */
-/** @typedef {{ job: object, runtime?: WebAssembly.Module }} Setup `job` is a CheckerJob of src/api/messages.rs. */
+/** @typedef {{ job: object, runtime?: WebAssembly.Module }} Setup `job` is a CheckerJob of src/checker_messages.rs. */
 
 // A host may send its content security policy with scripts too. Then it requires Trusted Types here as on the page.
 const policy = /** @type {any} */ (globalThis).trustedTypes?.createPolicy("paxos-worker", {

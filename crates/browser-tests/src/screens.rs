@@ -88,7 +88,7 @@ fn scenario_text(scenario: &str) -> Result<String> {
     if scenario.contains(' ') {
         return Ok(format!("paxos 1\n{}\n", scenario.replace(", ", "\n")));
     }
-    let mut protocols = std::fs::read_dir("src/protocols")?.flatten();
-    let read = |folder: &Path| std::fs::read_to_string(folder.join(format!("lessons/{scenario}.paxos"))).ok();
+    let mut protocols = std::fs::read_dir("crates/session/src/scenario/gallery")?.flatten();
+    let read = |folder: &Path| std::fs::read_to_string(folder.join(format!("{scenario}.paxos"))).ok();
     protocols.find_map(|protocol| read(&protocol.path())).with_context(|| format!("no scenario is called {scenario}"))
 }

@@ -37,8 +37,8 @@ pub async fn run(page: &Page, url: &str) -> Result<()> {
 }
 
 fn gallery() -> Result<Vec<PathBuf>> {
-    let folders = std::fs::read_dir("src/protocols")?.flatten();
-    let files = folders.filter_map(|folder| std::fs::read_dir(folder.path().join("lessons")).ok()).flatten().flatten();
+    let folders = std::fs::read_dir("crates/session/src/scenario/gallery")?.flatten();
+    let files = folders.filter_map(|folder| std::fs::read_dir(folder.path()).ok()).flatten().flatten();
     Ok(files.map(|file| file.path()).filter(|file| file.extension().is_some_and(|it| it == "paxos")).collect())
 }
 

@@ -1,8 +1,8 @@
 //! Questions and exercises as plain JavaScript objects.
 
-use crate::i18n::{Lang, facts};
-use crate::scenario::{AnswerTarget, Expectation, Settings, format_command, format_expectation};
-use crate::session::{AnswerView, ExerciseView, GoalView, QuestionView, Words};
+use paxos_presentation::i18n::{Lang, facts};
+use paxos_session::scenario::{AnswerTarget, Expectation, Settings, format_command, format_expectation};
+use paxos_session::{AnswerView, ExerciseView, GoalView, QuestionView, Words};
 use serde::Serialize;
 
 /// A text in English and Chinese. A missing translation falls back to the other language.

@@ -2,8 +2,9 @@
 
 use super::log::EntryObject;
 use super::{js_number, name};
-use crate::export::RunEvent;
-use crate::session::{self, DifferenceKind, Session};
+use paxos_export::RunEvent;
+use paxos_session as session;
+use paxos_session::{DifferenceKind, Session};
 use serde::Serialize;
 
 /// A difference between a run and its comparison run.
@@ -29,14 +30,50 @@ pub(super) struct DifferenceObject {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
 enum DifferenceKindObject {
-    Command { number: usize, here: AppliedEntryObject, beside: AppliedEntryObject },
-    Lost { in_beside: bool, entry: EntryObject, done_slot: f64, lost_slot: f64 },
-    Unanswered { in_beside: bool, client: String, entry: EntryObject, done_slot: f64 },
-    Event { here: Option<Box<RunEvent>>, beside: Option<Box<RunEvent>> },
-    Leader { number: usize, here: ElectedLeaderObject, beside: ElectedLeaderObject },
-    Elections { here: usize, beside: usize },
-    Reply { client: String, entry: EntryObject, here: Option<String>, beside: Option<String> },
-    Delay { client: String, entry: EntryObject, here: f64, beside: f64 },
+    Command {
+        number: usize,
+        here: AppliedEntryObject,
+        beside: AppliedEntryObject,
+    },
+    Lost {
+        in_beside: bool,
+        entry: EntryObject,
+        done_slot: f64,
+        lost_slot: f64,
+    },
+    Unanswered {
+        in_beside: bool,
+        client: String,
+        entry: EntryObject,
+        done_slot: f64,
+    },
+    Event {
+        #[cfg_attr(test, ts(as = "Option<crate::api::event_object::RunEvent>"))]
+        here: Option<Box<RunEvent>>,
+        #[cfg_attr(test, ts(as = "Option<crate::api::event_object::RunEvent>"))]
+        beside: Option<Box<RunEvent>>,
+    },
+    Leader {
+        number: usize,
+        here: ElectedLeaderObject,
+        beside: ElectedLeaderObject,
+    },
+    Elections {
+        here: usize,
+        beside: usize,
+    },
+    Reply {
+        client: String,
+        entry: EntryObject,
+        here: Option<String>,
+        beside: Option<String>,
+    },
+    Delay {
+        client: String,
+        entry: EntryObject,
+        here: f64,
+        beside: f64,
+    },
 }
 
 /// The winner of an election.

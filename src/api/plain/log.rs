@@ -2,9 +2,10 @@
 
 use super::{js_number, name, names};
 use crate::api::adapter::{JsonAdapter, PerProtocol};
-use crate::engine::node::{Ballot, NodeId, Slot, Value};
-use crate::protocols::{ProtocolName, with_protocol};
-use crate::session::{CellView, ClientView, EntryView, LeaseView, LogView, RoleView, ServerView, SlotView};
+use paxos_engine::node::{Ballot, NodeId, Slot, Value};
+use paxos_engine::specs::ProtocolName;
+use paxos_protocols::with_protocol;
+use paxos_session::{CellView, ClientView, EntryView, LeaseView, LogView, RoleView, ServerView, SlotView};
 use serde::Serialize;
 
 /// A server of a replicated log. Slots start at 0.

@@ -1,13 +1,13 @@
 //! The evidence for a property violation, as plain objects.
 
 use super::{js_number, name, names, slot};
-use crate::engine::node::{NodeId, Transaction, Vote};
-use crate::engine::world::{
+use paxos_engine::node::{NodeId, Transaction, Vote};
+use paxos_engine::world::{
     CastVote, Chosen, CodeViolation, Delivered, MisorderedObservation, OrderViolation, SessionViolation, TermViolation,
     Violation,
 };
-use crate::i18n::Lang;
-use crate::i18n::code::contract_error_text;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::code::contract_error_text;
 use serde::Serialize;
 
 /// A vote and the acceptor that cast it.

@@ -1,13 +1,13 @@
 //! Checks that the API's objects describe the run correctly.
 
 use super::{ExpectationObject, ViewObject};
-use crate::engine::node::{Ballot, NodeId, SessionObservation, Transaction, Value as CoreValue, Vote};
-use crate::engine::world::{
+use paxos_engine::node::{Ballot, NodeId, SessionObservation, Transaction, Value as CoreValue, Vote};
+use paxos_engine::world::{
     CastVote, Chosen, Delivered, Established, LearnedValue, LocalRead, MisorderedObservation, OrderViolation, Property,
     SessionViolation, Violation,
 };
-use crate::scenario::{gallery, parse};
-use crate::session::{PropertyView, Session};
+use paxos_session::scenario::{gallery, parse};
+use paxos_session::{PropertyView, Session};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 

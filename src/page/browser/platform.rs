@@ -154,7 +154,7 @@ pub fn query_parameter(name: &str) -> Option<String> {
     UrlSearchParams::new_with_str(&search)
         .ok()?
         .get(name)
-        .map(|value| crate::scenario::link::without_ending(&value).to_owned())
+        .map(|value| paxos_session::scenario::link::without_ending(&value).to_owned())
 }
 
 /// Returns the user's language tags, most preferred first.

@@ -2,9 +2,9 @@
 //! work, at a tenth of the cost of moving the element in every frame.
 
 use super::clock::Flow;
-use crate::drawing::draw::push_px;
-use crate::drawing::stage::geometry::Point;
 use js_sys::{Array, Object, Reflect};
+use paxos_presentation::drawing::draw::push_px;
+use paxos_presentation::drawing::stage::geometry::Point;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Element;

@@ -2,10 +2,10 @@
 //! panel is out of view, the event sentence is also visible below the stage.
 
 use super::notice::notice_text;
-use crate::explain::sentence;
-use crate::i18n::Lang;
 use crate::page::browser::platform::Timeout;
 use crate::page::state::{DisplayedRun, Notice};
+use paxos_presentation::explain::sentence;
+use paxos_presentation::i18n::Lang;
 use std::rc::Rc;
 use yew::{Html, Properties, component, html, use_effect_with, use_mut_ref, use_state_eq};
 

@@ -1,12 +1,12 @@
 //! Shows a warning about a user's code while the editor, which would show it, is closed.
 
-use crate::engine::node::ContractError;
-use crate::i18n::Lang;
-use crate::i18n::code::located_error_text;
-use crate::i18n::testing::LevelWords;
 use crate::page::effects::RunController;
 use crate::page::state::EditorAction;
 use crate::page::widgets::icons::{Icon, icon};
+use paxos_engine::node::ContractError;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::code::located_error_text;
+use paxos_presentation::i18n::testing::LevelWords;
 use yew::{Html, Properties, component, html, use_mut_ref};
 
 #[derive(Properties, PartialEq)]

@@ -1,10 +1,10 @@
 //! The button that copies a learner's work as a link for the teacher.
 
-use crate::i18n::Lang;
-use crate::i18n::course::QuestionWords;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
-use crate::session::Session;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::course::QuestionWords;
+use paxos_session::Session;
 use web_sys::HtmlInputElement;
 use yew::{Callback, FocusEvent, Html, Properties, TargetCast, component, html, use_state};
 

@@ -2,16 +2,16 @@
 
 use super::misstep;
 use super::verdict::{first_broken, of_run};
-use crate::explain::breach_text;
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::naming::command_name;
-use crate::i18n::verdict::VerdictWords;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::state::{Dialog, PageState};
 use crate::page::widgets::icons::{Icon, icon};
-use crate::session::views::breach::LeadUp;
+use paxos_presentation::explain::breach_text;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::naming::command_name;
+use paxos_presentation::i18n::verdict::VerdictWords;
+use paxos_session::views::breach::LeadUp;
 use yew::{Callback, Html, html};
 
 /// Whether the headline is up. Each of two runs shows its own verdict instead, and an exercise reports on its goals.

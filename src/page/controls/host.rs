@@ -2,9 +2,6 @@
 //! module talks to `frame.js` in lines of text, each a keyword followed by tab-separated arguments.
 
 use super::visible::use_pause_when_hidden;
-use crate::engine::node::Slot;
-use crate::engine::sim::Moment;
-use crate::i18n::Lang;
 use crate::page::browser::loader;
 use crate::page::browser::platform::{self, Listener};
 use crate::page::effects::RunController;
@@ -12,9 +9,12 @@ use crate::page::state::embed::{find_caption, host_moment, named_caption};
 use crate::page::state::parts::PartSet;
 use crate::page::state::run::open_link;
 use crate::page::state::{DisplayedRun, PageAction, PlaybackAction, RunAction, Theme};
-use crate::scenario::{Scenario, parse};
-use crate::session::Session;
 use js_sys::Reflect;
+use paxos_engine::node::Slot;
+use paxos_engine::sim::Moment;
+use paxos_presentation::i18n::Lang;
+use paxos_session::Session;
+use paxos_session::scenario::{Scenario, parse};
 use std::cell::RefCell;
 use std::fmt::Display;
 use std::rc::Rc;

@@ -1,13 +1,13 @@
 //! The chips above the stage that show enabled mistakes and non-majority quorum sizes.
 
-use crate::engine::node::{Quorums, Variant};
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::lab::{LabLabels, variant_about, variant_name};
-use crate::i18n::why::WhyWords;
 use crate::page::effects::RunController;
 use crate::page::state::Dialog;
-use crate::session::View;
+use paxos_engine::node::{Quorums, Variant};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::lab::{LabLabels, variant_about, variant_name};
+use paxos_presentation::i18n::why::WhyWords;
+use paxos_session::View;
 use yew::{Callback, Html, MouseEvent, classes, html};
 
 /// Renders the chips. If a controller is given, they are buttons that open the bug lab.

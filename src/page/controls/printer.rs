@@ -1,12 +1,12 @@
 //! Draws the stills of a printed figure for `www/embed/printer.js`, without touching the run that the frame shows.
 
-use crate::export::picture::strip::printout;
 use crate::page::browser::loader;
 use crate::page::browser::platform::{self, Listener};
 use crate::page::state::parts::PartSet;
 use crate::page::state::print::{needed_parts, printed_run};
-use crate::part;
 use js_sys::Reflect;
+use paxos_export::picture::strip::printout;
+use paxos_session::part;
 use web_sys::{Element, Event};
 
 /// Answers requests for as long as the frame lives.

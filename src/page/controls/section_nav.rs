@@ -1,9 +1,9 @@
 //! The sticky navigation bar of the single-column layout. It scrolls to the stage, the "Why" panel or the diagram.
 
-use crate::i18n::shell::ShellLabels;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::state::Dialog;
+use paxos_presentation::i18n::shell::ShellLabels;
 use yew::{Callback, Html, MouseEvent, html};
 
 /// Renders the bar. It also has the Check and bug lab buttons, which do not fit in a narrow header.

@@ -2,14 +2,14 @@
 
 use super::code_warning::CodeWarning;
 use super::headline::{has_headline, headline};
-use crate::engine::world::Property;
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::shell::ShellLabels;
-use crate::i18n::verdict::VerdictWords;
 use crate::page::effects::RunController;
 use crate::page::state::{Dialog, DisplayedRun, PageState};
 use crate::page::widgets::icons::{Icon, icon};
+use paxos_engine::world::Property;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::shell::ShellLabels;
+use paxos_presentation::i18n::verdict::VerdictWords;
 use yew::{Callback, Html, MouseEvent, classes, html};
 
 /// Returns the most important property violated up to the cursor.

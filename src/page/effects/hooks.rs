@@ -1,10 +1,10 @@
 //! The hooks through which a root component gets the state and applies it to the document.
 
 use super::{RunController, code_marks};
-use crate::i18n::Lang;
 use crate::page::browser::platform::{self, Listener};
 use crate::page::state::embed::Embed;
 use crate::page::state::{PageState, RouteAction, Theme};
+use paxos_presentation::i18n::Lang;
 use yew::{UseStateHandle, hook, use_effect_with, use_memo, use_state_eq};
 
 /// Starts the page's state. The component renders again whenever the [`PageState`] changes.

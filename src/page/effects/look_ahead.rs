@@ -5,7 +5,7 @@ use super::RunController;
 use crate::page::browser::platform;
 use crate::page::state::model::Shared;
 use crate::page::state::{Departure, ExpectationCounts, Forecast, MAX_LOOK_AHEAD_EVENTS, PageAction};
-use crate::session::Session;
+use paxos_session::Session;
 use std::cell::Cell;
 use std::rc::Rc;
 

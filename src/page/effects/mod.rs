@@ -48,7 +48,7 @@ struct Runtime {
 impl RunController {
     fn start(embed: Option<Embed>) -> Self {
         if embed.is_none() {
-            crate::protocols::observer::observe_code(code_marks::mark_running);
+            paxos_protocols::observer::observe_code(code_marks::mark_running);
         }
         let (store, startup) = read_startup(embed);
         let (state, effects) = AppState::start(startup, conditions());

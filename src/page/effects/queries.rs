@@ -1,21 +1,21 @@
 //! What components can read besides the [`PageState`]: the session, and what is stored. Reading changes nothing.
 
 use super::RunController;
-use crate::chaos::ChaosConfig;
-use crate::engine::node::{NodeId, Value};
-use crate::engine::search::{Question, SearchBudget};
-use crate::engine::sim::Command;
-use crate::export::{ExportError, ExportOptions, Format};
 use crate::page::browser::clock::DisplayClock;
 use crate::page::state::model::CommandValidator;
 use crate::page::state::storage::progress::Progress;
 use crate::page::state::storage::runs::SavedRun;
 use crate::page::state::storage::scenarios::OwnScenario;
 use crate::page::state::{DisplayedRun, PageState};
-use crate::protocols::ProtocolName;
-use crate::scenario::link::LinkError;
-use crate::scenario::{Checked, Scenario};
-use crate::session::{CheckFrom, LinkOptions, Session};
+use paxos_engine::node::{NodeId, Value};
+use paxos_engine::search::{Question, SearchBudget};
+use paxos_engine::sim::Command;
+use paxos_engine::specs::ProtocolName;
+use paxos_export::{ExportError, ExportOptions, Format};
+use paxos_session::chaos::ChaosConfig;
+use paxos_session::scenario::link::LinkError;
+use paxos_session::scenario::{Checked, Scenario};
+use paxos_session::{CheckFrom, LinkOptions, Session};
 use std::rc::Rc;
 
 impl RunController {

@@ -1,12 +1,12 @@
 //! Names for the actions that several components send. Each sends one action and decides nothing.
 
 use super::RunController;
-use crate::engine::sim::{Command, Moment};
 use crate::page::state::editor::Form;
 use crate::page::state::model::Selection;
 use crate::page::state::{Dialog, EditorAction, Notice, PageAction, PlaybackAction, RunAction};
-use crate::scenario::Scenario;
-use crate::session::Session;
+use paxos_engine::sim::{Command, Moment};
+use paxos_session::Session;
+use paxos_session::scenario::Scenario;
 
 impl RunController {
     pub fn select(&self, selection: Option<Selection>) {

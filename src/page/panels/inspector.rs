@@ -1,24 +1,24 @@
 //! Renders the inspector panel.
 
-use crate::engine::node::NodeId;
-use crate::explain::code::code_steps;
-use crate::explain::event::{Sentence, occasion, sentences};
-use crate::explain::proof::breach_text;
-use crate::explain::rules::{RuleLine, broken_lines};
-use crate::explain::state::{StateRow, StateTable, message_rows};
-use crate::i18n::Lang;
-use crate::i18n::code::CodeWords;
-use crate::i18n::fill::fill;
-use crate::i18n::lab::variant_name;
-use crate::i18n::naming::{entry_name, loss_word, property_name, trace_title, vote_text};
-use crate::i18n::stage::StageWords;
-use crate::i18n::verdict::VerdictWords;
-use crate::i18n::why::{EventWords, StateLabels, WhyWords};
 use crate::page::state::model::{HistoryHandle, Selection, Shared};
 use crate::page::widgets::glossary::GlossaryMarker;
 use crate::page::widgets::icons::{Icon, icon};
-use crate::protocols::log::words::nothing_yet;
-use crate::session::{EventView, PropertyView, View};
+use paxos_engine::node::NodeId;
+use paxos_presentation::explain::code::code_steps;
+use paxos_presentation::explain::event::{Sentence, occasion, sentences};
+use paxos_presentation::explain::proof::breach_text;
+use paxos_presentation::explain::rules::{RuleLine, broken_lines};
+use paxos_presentation::explain::state::{StateRow, StateTable, message_rows};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::code::CodeWords;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::lab::variant_name;
+use paxos_presentation::i18n::naming::{entry_name, loss_word, property_name, trace_title, vote_text};
+use paxos_presentation::i18n::stage::StageWords;
+use paxos_presentation::i18n::verdict::VerdictWords;
+use paxos_presentation::i18n::why::{EventWords, StateLabels, WhyWords};
+use paxos_presentation::i18n::words::log::nothing_yet;
+use paxos_session::{EventView, PropertyView, View};
 use yew::prelude::*;
 
 /// The most steps of a user's code that one event lists.

@@ -1,13 +1,13 @@
 //! Turns the text of a field into a request, for the console and a node's popover.
 
-use crate::engine::node::{NodeId, Value, ValueError};
-use crate::engine::sim::Command;
-use crate::i18n::Lang;
-use crate::i18n::actions::ActionLabels;
-use crate::i18n::fill::fill;
-use crate::i18n::naming::refusal_text;
 use crate::page::state::model::CommandValidator;
-use crate::protocols::ProtocolName;
+use paxos_engine::node::{NodeId, Value, ValueError};
+use paxos_engine::sim::Command;
+use paxos_engine::specs::ProtocolName;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::actions::ActionLabels;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::naming::refusal_text;
 
 /// Validates a typed value. Submit handlers pass it the field's current text, because the last render may lag behind
 /// the keystrokes.

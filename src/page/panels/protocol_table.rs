@@ -1,8 +1,8 @@
 //! Shows the table that compares the protocols.
 
-use crate::i18n::Lang;
-use crate::i18n::profile::{ProfileWords, ProtocolTable};
-use crate::protocols::ProtocolName;
+use paxos_engine::specs::ProtocolName;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::profile::{ProfileWords, ProtocolTable};
 use yew::{Html, html};
 
 pub fn protocol_table(lang: Lang, included: &[ProtocolName]) -> Html {

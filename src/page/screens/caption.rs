@@ -3,11 +3,6 @@
 
 use super::commentary::Commentary;
 use super::guide;
-use crate::i18n::comparison::both_runs;
-use crate::i18n::fill::fill;
-use crate::i18n::guide::GuideWords;
-use crate::i18n::shell::{bilingual, words};
-use crate::i18n::timeline::TimelineWords;
 use crate::page::controls::headline::has_headline;
 use crate::page::controls::misstep;
 use crate::page::effects::RunController;
@@ -15,8 +10,13 @@ use crate::page::panels::protocol::PageHooks;
 use crate::page::state::{Departure, DisplayedRun, PageState, PauseReason};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::markup::authored;
-use crate::protocols::with_protocol;
-use crate::session::Session;
+use paxos_presentation::i18n::comparison::both_runs;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::guide::GuideWords;
+use paxos_presentation::i18n::shell::{bilingual, words};
+use paxos_presentation::i18n::timeline::TimelineWords;
+use paxos_protocols::with_protocol;
+use paxos_session::Session;
 use yew::{Html, classes, html};
 
 /// Renders the current caption, or the scenario's description before the first one.

@@ -1,13 +1,13 @@
 //! The sentence that stands in for a caption that no longer describes the stage.
 
-use crate::explain::sentence;
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
 use crate::page::effects::RunController;
 use crate::page::panels::protocol::PageHooks;
 use crate::page::state::{DisplayedRun, MAX_DRAWN_MESSAGES};
-use crate::protocols::with_protocol;
-use crate::session::{EventKind, Session, View};
+use paxos_presentation::explain::sentence;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_protocols::with_protocol;
+use paxos_session::{EventKind, Session, View};
 use std::rc::Rc;
 use yew::{Html, Properties, component, html, use_memo};
 

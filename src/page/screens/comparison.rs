@@ -1,13 +1,5 @@
 //! Shows the main run and its comparison run side by side on one clock, with their first difference.
 
-use crate::engine::node::Slot;
-use crate::engine::sim::Command;
-use crate::explain::sentences;
-use crate::i18n::Lang;
-use crate::i18n::comparison::{ComparisonLabels, describe_difference, run_name};
-use crate::i18n::course::QuestionWords;
-use crate::i18n::fill::fill;
-use crate::i18n::naming::protocol_title;
 use crate::page::controls::verdict;
 use crate::page::effects::RunController;
 use crate::page::panels::protocol::{LogPanelProps, above_stage, below_stage};
@@ -15,9 +7,17 @@ use crate::page::panels::stage::tools::Tools;
 use crate::page::panels::stage::{Playing, Stage};
 use crate::page::state::model::{CommandValidator, Selection};
 use crate::page::state::{DisplayedComparison, DisplayedRun, PageAction, PageState};
-use crate::protocols::ProtocolName;
-use crate::scenario::ComparisonMode;
-use crate::session::{DifferenceKind, EventView, LogView, RunDifference, View};
+use paxos_engine::node::Slot;
+use paxos_engine::sim::Command;
+use paxos_engine::specs::ProtocolName;
+use paxos_presentation::explain::sentences;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::comparison::{ComparisonLabels, describe_difference, run_name};
+use paxos_presentation::i18n::course::QuestionWords;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::naming::protocol_title;
+use paxos_session::scenario::ComparisonMode;
+use paxos_session::{DifferenceKind, EventView, LogView, RunDifference, View};
 use std::rc::Rc;
 use yew::{Callback, ContextProvider, Html, MouseEvent, classes, html};
 

@@ -1,12 +1,13 @@
 //! The dock below the stage. It shows the diagram or the protocol's panel, or is folded to leave the room to the stage.
 
-use crate::i18n::Lang;
-use crate::i18n::actions::ToolWords;
-use crate::i18n::shell::ShellLabels;
 use crate::page::panels::protocol::{DockTab, PageHooks};
 use crate::page::state::DisplayedRun;
 use crate::page::widgets::icons::{Icon, icon};
-use crate::protocols::{ProtocolName, with_protocol};
+use paxos_engine::specs::ProtocolName;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::actions::ToolWords;
+use paxos_presentation::i18n::shell::ShellLabels;
+use paxos_protocols::with_protocol;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq)]

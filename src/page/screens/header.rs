@@ -3,18 +3,18 @@
 use super::protocol_switch::protocol_switch;
 use super::settings::settings;
 use super::{course, editor};
-use crate::i18n::Lang;
-use crate::i18n::course::WelcomeWords;
-use crate::i18n::editor::EditorLabels;
-use crate::i18n::fill::fill;
-use crate::i18n::naming::command_name;
-use crate::i18n::shell::{ShellLabels, bilingual};
 use crate::page::controls::verdict;
 use crate::page::effects::RunController;
 use crate::page::state::route::CourseScreen;
 use crate::page::state::{Dialog, DisplayedRun, PageState, Theme};
 use crate::page::widgets::glossary::with_glossary;
 use crate::page::widgets::icons::{Icon, icon};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::course::WelcomeWords;
+use paxos_presentation::i18n::editor::EditorLabels;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::naming::command_name;
+use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
 use std::rc::Rc;
 use yew::{Callback, Html, MouseEvent, classes, html};
 
@@ -128,7 +128,7 @@ fn verdict_chip(words: &ShellLabels, props: &HeaderProps, onclick: Callback<Mous
 pub fn undo_buttons(props: &HeaderProps) -> Html {
     let words = ShellLabels::of(props.lang);
     let view = &props.shown.view;
-    let name = |command: &Option<crate::engine::sim::Command>, of: &str, plain: &str| match command {
+    let name = |command: &Option<paxos_engine::sim::Command>, of: &str, plain: &str| match command {
         Some(command) if props.text_history.is_none() => fill(of, &[("command", &command_name(props.lang, command))]),
         _ => plain.to_owned(),
     };

@@ -3,16 +3,15 @@
 
 use super::comparison::inspected_run;
 use super::{course, guide};
-use crate::engine::node::NodeId;
-use crate::engine::sim::{Command, MessageName, NetworkLink};
 use crate::page::browser::platform::{self, Listener};
 use crate::page::effects::RunController;
 use crate::page::panels::stage::actions::{isolate_or_rejoin, partition};
 use crate::page::panels::stage::popover::focus_value;
 use crate::page::state::model::Selection;
 use crate::page::state::{Dialog, PageAction, PageState};
-use crate::part;
-use crate::session::View;
+use paxos_engine::node::NodeId;
+use paxos_engine::sim::{Command, MessageName, NetworkLink};
+use paxos_session::{View, part};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;

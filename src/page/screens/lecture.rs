@@ -2,17 +2,16 @@
 
 use super::course;
 use super::keyboard::takes_text;
-use crate::i18n::Lang;
-use crate::i18n::gestures::LectureWords;
 use crate::page::browser::platform::{self, Listener};
 use crate::page::controls::transport::Readout;
 use crate::page::effects::RunController;
-use crate::page::state::TourAction;
 use crate::page::state::route::Screen;
-use crate::page::state::{PageAction, PageState};
+use crate::page::state::{PageAction, PageState, TourAction};
 use crate::page::widgets::icons::{Icon, icon};
-use crate::part;
 use js_sys::{Function, Promise, Reflect};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::gestures::LectureWords;
+use paxos_session::part;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 use yew::prelude::*;

@@ -1,17 +1,17 @@
 //! The row above a live cluster: what has just happened, one thing to try, and the way to the guided story.
 
 use super::commentary::Commentary;
-use crate::engine::node::Value;
-use crate::engine::sim::{Command, Moment};
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::navigation::LiveWords;
 use crate::page::effects::RunController;
 use crate::page::panels::stage::actions::suggestion;
 use crate::page::state::{PageState, live};
-use crate::scenario::{gallery_of, parse};
-use crate::session::Session;
-use crate::session::views::outline::MarkKind;
+use paxos_engine::node::Value;
+use paxos_engine::sim::{Command, Moment};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::navigation::LiveWords;
+use paxos_session::Session;
+use paxos_session::scenario::{gallery_of, parse};
+use paxos_session::views::outline::MarkKind;
 use yew::{Html, html};
 
 pub fn live_row(controller: &RunController, page: &PageState) -> Html {

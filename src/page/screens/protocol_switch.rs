@@ -1,12 +1,13 @@
 //! The header's switch between the protocols. It opens a live cluster.
 
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::navigation::NavigationWords;
 use crate::page::effects::RunController;
 use crate::page::panels::protocol::PageHooks;
 use crate::page::state::live;
-use crate::protocols::{ProtocolName, with_protocol};
+use paxos_engine::specs::ProtocolName;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::navigation::NavigationWords;
+use paxos_protocols::with_protocol;
 use web_sys::HtmlSelectElement;
 use yew::{Event, Html, TargetCast, html};
 

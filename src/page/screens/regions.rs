@@ -3,11 +3,6 @@
 use super::comparison::{StagesProps, inspected_run, inspected_run_name, stages};
 use super::exercise::{ExercisePanel, replaces_caption};
 use super::guide::{self, Candidates};
-use crate::engine::node::Quorums;
-use crate::engine::sim::Command;
-use crate::i18n::Lang;
-use crate::i18n::course::WelcomeWords;
-use crate::i18n::shell::{ShellLabels, bilingual};
 use crate::page::browser::{loader, platform};
 use crate::page::controls::gestures::Gestures;
 use crate::page::controls::lab::lab_chips;
@@ -24,8 +19,12 @@ use crate::page::state::route::Screen;
 use crate::page::state::{DisplayedComparison, DisplayedRun, PageState};
 use crate::page::widgets::deferred_render::{JUMP_DELAY_MILLISECONDS, is_long_jump, use_render_delay};
 use crate::page::widgets::glossary::TermTip;
-use crate::part;
-use crate::session::digest_text;
+use paxos_engine::node::Quorums;
+use paxos_engine::sim::{Command, digest_text};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::course::WelcomeWords;
+use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
+use paxos_session::part;
 use std::rc::Rc;
 use yew::{
     Callback, ContextProvider, Html, hook, html, use_callback, use_effect_with, use_force_update, use_memo, use_mut_ref,

@@ -2,19 +2,18 @@
 
 use super::editor;
 use super::header::HeaderProps;
-use crate::i18n::Lang;
-use crate::i18n::course::WelcomeWords;
-use crate::i18n::editor::{EditorLabels, EditorWords};
-use crate::i18n::gestures::LectureWords;
-use crate::i18n::panels::PanelWords;
-use crate::i18n::shell::ShellLabels;
 use crate::page::browser::platform;
-use crate::page::state::PlaybackAction;
 use crate::page::state::route::CourseScreen;
-use crate::page::state::{Dialog, PageAction, Theme};
+use crate::page::state::{Dialog, PageAction, PlaybackAction, Theme};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::menu::{Menu, MenuPanel};
-use crate::plan::form::ADDRESS;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::course::WelcomeWords;
+use paxos_presentation::i18n::editor::{EditorLabels, EditorWords};
+use paxos_presentation::i18n::gestures::LectureWords;
+use paxos_presentation::i18n::panels::PanelWords;
+use paxos_presentation::i18n::shell::ShellLabels;
+use paxos_presentation::plan::form::ADDRESS;
 use yew::{Callback, Event, Html, TargetCast, html};
 
 pub fn settings(props: &HeaderProps) -> Html {

@@ -1,11 +1,11 @@
 //! Connects the state to the welcome screen, which is plain HTML in `index.html`. `shell.js` shows and operates it.
 
-use crate::i18n::Lang;
 use crate::page::browser::platform::{self, Listener};
 use crate::page::effects::RunController;
 use crate::page::state::route::{CourseScreen, Screen};
 use crate::page::state::{PageAction, RouteAction};
 use js_sys::Reflect;
+use paxos_presentation::i18n::Lang;
 use web_sys::Event;
 use yew::{hook, use_effect_with};
 

@@ -9,7 +9,7 @@ use super::storage::StoreRequest;
 use super::storage::settings::Setting;
 use super::tour::{TourAction, Touring};
 use super::{EditorAction, Effect, PageAction, PageState, Timer};
-use crate::part;
+use paxos_session::part;
 
 pub struct AppState {
     pub(super) page: PageState,

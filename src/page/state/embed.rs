@@ -1,12 +1,12 @@
 //! The query parameters that configure the page when it is embedded in an iframe.
 
 use super::{MAX_ANIMATED_SPEED, NORMAL_SPEED, SPEEDS, Theme};
-use crate::engine::sim::Moment;
-use crate::i18n::Lang;
-use crate::protocols::ProtocolName;
-use crate::scenario::{Problem, Scenario, link, parse, parse_moment};
-use crate::session::MAX_TASK_EVENTS;
-use crate::session::views::story::CaptionPlace;
+use paxos_engine::sim::Moment;
+use paxos_engine::specs::ProtocolName;
+use paxos_presentation::i18n::Lang;
+use paxos_session::MAX_TASK_EVENTS;
+use paxos_session::scenario::{Problem, Scenario, link, parse, parse_moment};
+use paxos_session::views::story::CaptionPlace;
 
 /// The controls that a frame has.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]

@@ -1,7 +1,7 @@
 //! Lends the histories of the main and comparison runs to components without copying them.
 
 use super::model::HistorySource;
-use crate::session::{RunHistory, Session};
+use paxos_session::{RunHistory, Session};
 use std::cell::RefCell;
 use std::rc::Rc;
 

@@ -1,12 +1,12 @@
 //! The live cluster that *Just play* opens, and the one thing that it suggests trying.
 
-use crate::engine::node::{NodeId, Value};
-use crate::engine::sim::{Command, ExtendedCommand, Place};
-use crate::i18n::Lang;
-use crate::i18n::navigation::LiveWords;
-use crate::protocols::ProtocolName;
-use crate::scenario::{Bilingual, Scenario, parse};
-use crate::session::{NodeView, View};
+use paxos_engine::node::{NodeId, Value};
+use paxos_engine::sim::{Command, ExtendedCommand, Place};
+use paxos_engine::specs::ProtocolName;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::navigation::LiveWords;
+use paxos_session::scenario::{Bilingual, Scenario, parse};
+use paxos_session::{NodeView, View};
 
 /// A message takes under a second, which is just long enough to read it.
 const SETTINGS: &str = "nodes 3\nlatency 6..9\ntimeout 100";

@@ -1,8 +1,8 @@
 //! Types that the components share: the selection, and handles that are cheap to compare.
 
-use crate::engine::node::NodeId;
-use crate::engine::sim::{Command, CommandError, Site};
-use crate::session::RunHistory;
+use paxos_engine::node::NodeId;
+use paxos_engine::sim::{Command, CommandError, Site};
+use paxos_session::RunHistory;
 use std::ops::Deref;
 use std::rc::Rc;
 

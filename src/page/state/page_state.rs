@@ -9,12 +9,12 @@ use super::playback::tempo::Tempo;
 use super::route::{CourseScreen, Screen};
 use super::storage::StorageError;
 use super::tour::Tour;
-use crate::drawing::stage::scope::StageScope;
-use crate::engine::sim::{Command, CommandError, Moment};
-use crate::i18n::Lang;
-use crate::scenario::link::LinkError;
-use crate::scenario::{Bilingual, ComparisonMode, Scenario};
-use crate::session::{EventView, Flaw, RunDifference, Session, View, Words};
+use paxos_engine::sim::{Command, CommandError, Moment};
+use paxos_presentation::drawing::stage::scope::StageScope;
+use paxos_presentation::i18n::Lang;
+use paxos_session::scenario::link::LinkError;
+use paxos_session::scenario::{Bilingual, ComparisonMode, Scenario};
+use paxos_session::{EventView, Flaw, RunDifference, Session, View, Words};
 use std::rc::Rc;
 
 /// A snapshot of the run for rendering.

@@ -7,10 +7,10 @@ use super::route::{CourseScreen, RouteAction};
 use super::storage::stuck::StuckCode;
 use super::storage::{Startup, Visit};
 use super::{Action, AppState, Dialog, EditorAction, Effect, PageAction, RunAction};
-use crate::course::Panel;
-use crate::protocols::ProtocolName;
-use crate::scenario::Scenario;
-use crate::scenario::link::{self, ShortAddress};
+use paxos_engine::specs::ProtocolName;
+use paxos_presentation::course::Panel;
+use paxos_session::scenario::Scenario;
+use paxos_session::scenario::link::{self, ShortAddress};
 use std::ops::BitOr;
 
 /// The parts besides the protocols.
@@ -112,7 +112,7 @@ impl PartSet {
     /// Returns `None` unless the address names a screen. Only the course knows what its screens need.
     fn of_screen(visit: &Visit, loaded: Self) -> Option<Self> {
         let (fragment, course) = (visit.entry.link.as_deref()?, Self::named(["course"]));
-        if crate::plan::form::is_address(fragment) {
+        if paxos_presentation::plan::form::is_address(fragment) {
             return Some(Self::ALL);
         }
         if CourseScreen::is_address(fragment) && !loaded.contains(course) {

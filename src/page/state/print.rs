@@ -5,12 +5,12 @@
 
 use super::embed::{host_moment, named_caption};
 use super::parts::PartSet;
-use crate::engine::sim::Moment;
-use crate::export::ExportOptions;
-use crate::i18n::Lang;
-use crate::protocols::ProtocolName;
-use crate::scenario::{first_scenario, parse};
-use crate::session::Session;
+use paxos_engine::sim::Moment;
+use paxos_engine::specs::ProtocolName;
+use paxos_export::ExportOptions;
+use paxos_presentation::i18n::Lang;
+use paxos_session::Session;
+use paxos_session::scenario::{first_scenario, parse};
 
 /// Returns the parts that a request needs. Ask again once they have loaded.
 pub fn needed_parts(request: &str, loaded: PartSet) -> PartSet {
@@ -42,9 +42,9 @@ pub fn printed_run(request: &str) -> Option<(Session, ExportOptions)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::export::picture::strip::printout;
-    use crate::part::MISSING;
-    use crate::scenario::gallery;
+    use paxos_export::picture::strip::printout;
+    use paxos_session::part::MISSING;
+    use paxos_session::scenario::gallery;
 
     /// Returns the label and the text of each still. Only the parts that the request asks for have loaded.
     fn printed(request: &str) -> Vec<String> {

@@ -1,8 +1,8 @@
 //! Renders an author's text with its bold parts, code and links.
 
 use super::glossary::{GlossaryMarker, without_terms};
-use crate::i18n::Lang;
-use crate::scenario::{Inline, inlines};
+use paxos_presentation::i18n::Lang;
+use paxos_session::scenario::{Inline, inlines};
 use yew::{Html, html};
 
 /// Also marks the glossary's terms.
@@ -16,6 +16,7 @@ pub fn authored_without_terms(text: &str) -> Html {
     render(text, &mut without_terms)
 }
 
+#[deny(clippy::wildcard_enum_match_arm, reason = "each new variant needs an arm")]
 fn render(text: &str, plain: &mut dyn FnMut(&str) -> Html) -> Html {
     let piece = |piece| match piece {
         Inline::Text(text) => plain(text),
@@ -27,6 +28,7 @@ fn render(text: &str, plain: &mut dyn FnMut(&str) -> Html) -> Html {
                 if text.is_some() { {" "}<small dir="ltr">{format!("({host})")}</small> }
             </a>
         },
+        _ => unreachable!(),
     };
     inlines(text).into_iter().map(piece).collect()
 }

@@ -6,6 +6,4 @@ pub mod icons;
 pub mod markup;
 pub mod measure;
 pub mod menu;
-
-impl yew::html::ImplicitClone for crate::i18n::Lang {}
 pub(crate) mod segments;

@@ -3,11 +3,11 @@
 use super::folders::FolderForm;
 use super::restore::RepairButton;
 use super::widgets;
-use crate::i18n::fill::fill;
 use crate::page::widgets::icons::{Icon, icon};
-use crate::protocols::zookeeper::files::advice::how_to_run;
 use crate::viewer::messages::{REPAIRED, RescueView, ServerView};
 use crate::viewer::state::Viewer;
+use crate::zookeeper_files::advice::how_to_run;
+use paxos_presentation::i18n::fill::fill;
 use yew::{Html, html};
 
 pub fn damage_tab(viewer: &Viewer, is_example: bool) -> Html {

@@ -1,9 +1,9 @@
 //! The form in which the user says which folders make up each server, and which one to restore from.
 
-use crate::i18n::fill::fill;
 use crate::viewer::bridge;
 use crate::viewer::messages::{Answers, FolderRow};
 use crate::viewer::state::use_viewer;
+use paxos_presentation::i18n::fill::fill;
 use std::collections::BTreeMap;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;

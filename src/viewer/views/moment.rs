@@ -1,13 +1,13 @@
 //! The slider over the transactions, and what the chosen one did.
 
 use super::widgets;
-use crate::i18n::fill::fill;
 use crate::page::widgets::icons::{Icon, icon};
-use crate::protocols::zookeeper::files::sentences::number;
 use crate::viewer::bridge::{ask, new_channel, use_answer};
 use crate::viewer::messages::{Detail, Located, MomentView, Topic};
 use crate::viewer::state::{ViewerAction, use_viewer};
+use crate::zookeeper_files::sentences::number;
 use paxos_playground_data::StepId;
+use paxos_presentation::i18n::fill::fill;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -1,11 +1,11 @@
 //! The servers' histories side by side, and how each differs from the chosen server.
 
 use super::widgets::{self, percent};
-use crate::i18n::fill::fill;
-use crate::protocols::zookeeper::files::sentences::number;
 use crate::viewer::bridge::use_answer;
 use crate::viewer::messages::{DifferenceView, HistoryBar, ServersView, Topic};
 use crate::viewer::state::{Viewer, use_viewer};
+use crate::zookeeper_files::sentences::number;
+use paxos_presentation::i18n::fill::fill;
 use yew::prelude::*;
 
 /// One transaction among millions must still be visible.

@@ -1,12 +1,12 @@
 //! The screen without files: how to open them, the progress, and why opening failed.
 
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::protocols::zookeeper::files::sentences::size;
 use crate::viewer::bridge;
 use crate::viewer::messages::ReaderStatus;
 use crate::viewer::words::ViewerWords;
+use crate::zookeeper_files::sentences::size;
 use paxos_playground_data::Limits;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
 use yew::{Html, html};
 
 pub fn start_screen(lang: Lang, status: &ReaderStatus) -> Html {

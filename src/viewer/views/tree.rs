@@ -1,16 +1,16 @@
 //! The tree at the chosen moment, and the search in paths and data.
 
 use super::widgets::{self, PAGE};
-use crate::i18n::fill::fill;
 use crate::page::browser::platform;
 use crate::page::widgets::icons::{Icon, icon};
-use crate::protocols::zookeeper::files::sentences::number;
 use crate::viewer::bridge::use_answer;
 use crate::viewer::messages::{
     DataMatch, Detail, Limited, Mark, MomentView, PathLink, RowContent, RowsQuery, Topic, TreeRow,
 };
 use crate::viewer::state::{Viewer, ViewerAction, use_viewer};
+use crate::zookeeper_files::sentences::number;
 use paxos_playground_data::{NodeId, StepId};
+use paxos_presentation::i18n::fill::fill;
 use std::collections::BTreeMap;
 use yew::prelude::*;
 

@@ -1,10 +1,10 @@
 //! The small pieces that several views share.
 
-use crate::i18n::fill::fill;
-use crate::protocols::zookeeper::files::sentences::number;
 use crate::viewer::messages::{Detail, Limited, LoadRow, PathLink, TransactionRow};
 use crate::viewer::state::Viewer;
+use crate::zookeeper_files::sentences::number;
 use paxos_playground_data::SessionId;
+use paxos_presentation::i18n::fill::fill;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -3,14 +3,14 @@
 use super::Worker;
 use super::transactions::path_link;
 use super::typed::zone_offset;
-use crate::i18n::fill::fill;
-use crate::protocols::zookeeper::files::answers;
-use crate::protocols::zookeeper::files::sentences::{self, number};
 use crate::viewer::messages::{
     ActivityQuery, ActivityView, DataMatch, Detail, Limited, LoadRow, PathLink, SizeList, WritersView,
 };
+use crate::zookeeper_files::answers;
+use crate::zookeeper_files::sentences::{self, number};
 use paxos_playground_data::query::{self, Filter, Load, Match, Moment, Reader, Size, Sizes, Transaction, Writers};
 use paxos_playground_data::{SessionId, StepId, Unknown};
+use paxos_presentation::i18n::fill::fill;
 
 const BUSIEST: usize = 10;
 const MAX_GAPS: usize = 3;

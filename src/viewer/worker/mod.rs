@@ -17,9 +17,9 @@ mod typed;
 
 use super::messages::{Answers, Question, ReaderStatus, Request, Topic};
 use super::words::ViewerWords;
-use crate::i18n::Lang;
-use crate::protocols::zookeeper::files::sentences;
+use crate::zookeeper_files::sentences;
 use paxos_playground_data::{Children, Ensemble, Limits, Server, StepId, TreeAt, writer};
+use paxos_presentation::i18n::Lang;
 use std::cell::RefCell;
 use std::rc::Rc;
 

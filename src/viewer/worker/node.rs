@@ -2,10 +2,10 @@
 
 use super::transactions::transaction_row;
 use super::{Worker, data};
-use crate::i18n::fill::fill;
-use crate::protocols::zookeeper::files::sentences::{number, size};
 use crate::viewer::messages::{Limited, NodeContent, NodeView, TransactionRow};
+use crate::zookeeper_files::sentences::{number, size};
 use paxos_playground_data::{AclEntry, Change, Event, Kind, Lifetime, NodeId, SessionId, StepId, ToldEvent};
+use paxos_presentation::i18n::fill::fill;
 
 impl Worker {
     pub(super) fn node(&mut self, node: NodeId, step: StepId, limit: usize) -> NodeView {

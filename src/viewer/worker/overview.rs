@@ -1,12 +1,12 @@
 //! The servers, their files and their damage.
 
 use super::Worker;
-use crate::i18n::fill::fill;
-use crate::protocols::zookeeper::files::advice::{self, AdviceText};
-use crate::protocols::zookeeper::files::remarks;
-use crate::protocols::zookeeper::files::sentences::{self, number, size};
 use crate::viewer::messages::{FileRow, FolderRow, Limited, Overview, RescueView, ServerView, Topic};
+use crate::zookeeper_files::advice::{self, AdviceText};
+use crate::zookeeper_files::remarks;
+use crate::zookeeper_files::sentences::{self, number, size};
 use paxos_playground_data::{Action, Folder, LogFile, Rescue, Server, SnapshotFile, ZxidRange};
+use paxos_presentation::i18n::fill::fill;
 
 const MAX_FINDINGS: usize = 100;
 

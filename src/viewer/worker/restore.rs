@@ -2,13 +2,13 @@
 
 use super::Worker;
 use super::transactions::transaction_row;
-use crate::i18n::fill::fill;
-use crate::protocols::zookeeper::files::answers;
-use crate::protocols::zookeeper::files::sentences::{self, number, size};
 use crate::viewer::messages::{ExportView, FileForm, Limited, REPAIRED, SavedFile, SubtreeQuery};
+use crate::zookeeper_files::answers;
+use crate::zookeeper_files::sentences::{self, number, size};
 use data_encoding::BASE64;
 use paxos_playground_data::query::{self, Found, Missing, Moment, Point, Script, Subtree, When};
 use paxos_playground_data::{Children, Server, Unknown};
+use paxos_presentation::i18n::fill::fill;
 
 /// A file is copied several times on its way from the worker to the disk.
 const MAX_BYTES: u64 = 100_000_000;

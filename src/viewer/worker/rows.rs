@@ -2,10 +2,10 @@
 
 use super::Worker;
 use super::transactions::path_link;
-use crate::i18n::fill::fill;
-use crate::protocols::zookeeper::files::sentences::{number, size};
 use crate::viewer::messages::{Limited, Mark, PathLink, RowContent, RowsQuery, TreeRow};
+use crate::zookeeper_files::sentences::{number, size};
 use paxos_playground_data::{NodeId, StepId, TreeAt, text};
+use paxos_presentation::i18n::fill::fill;
 use std::collections::BTreeMap;
 
 const MAX_ROWS: usize = 1_500;

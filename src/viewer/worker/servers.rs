@@ -2,10 +2,10 @@
 
 use super::Worker;
 use super::transactions::{path_link, transaction_row};
-use crate::i18n::fill::fill;
-use crate::protocols::zookeeper::files::sentences;
 use crate::viewer::messages::{DifferenceView, HistoryBar, Limited, ServersView};
+use crate::zookeeper_files::sentences;
 use paxos_playground_data::{NodeId, Server, Zxid, ZxidRange};
+use paxos_presentation::i18n::fill::fill;
 use std::collections::BTreeMap;
 
 const MAX_LISTED: usize = 30;

@@ -2,10 +2,10 @@
 
 use super::Worker;
 use super::transactions::path_link;
-use crate::i18n::fill::fill;
-use crate::protocols::zookeeper::files::sentences::number;
 use crate::viewer::messages::{EndingKind, Limited, SessionChart, SessionLine, SessionView};
+use crate::zookeeper_files::sentences::number;
 use paxos_playground_data::{Ending, NodeId, Session, SessionId, StepId, Time};
+use paxos_presentation::i18n::fill::fill;
 
 fn kind(ending: Ending) -> EndingKind {
     match ending {

@@ -1,10 +1,10 @@
 //! Lays out the weights of subtrees as an icicle chart, with one column for each level.
 
 use super::Worker;
-use crate::i18n::fill::fill;
-use crate::protocols::zookeeper::files::sentences::{number, size};
 use crate::viewer::messages::{Limited, SpaceBlock, SpaceView};
+use crate::zookeeper_files::sentences::{number, size};
 use paxos_playground_data::{NodeId, StepId, TreeAt, text};
+use paxos_presentation::i18n::fill::fill;
 use std::cmp::Reverse;
 
 const COLUMNS: usize = 3;

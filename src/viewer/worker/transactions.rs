@@ -1,12 +1,12 @@
 //! Moments and transactions, and the run that starts from a moment.
 
 use super::{Worker, data};
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::protocols::zookeeper::files::run::{self, tree_run};
-use crate::protocols::zookeeper::files::sentences::{self, number, size};
 use crate::viewer::messages::{Limited, MomentView, PathLink, RunView, TransactionRow, TransactionView};
+use crate::zookeeper_files::run::{self, tree_run};
+use crate::zookeeper_files::sentences::{self, number, size};
 use paxos_playground_data::{Change, NodeId, Server, SessionId, StepId, Unknown, Weight};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
 
 const LATEST_DELETIONS: usize = 10;
 

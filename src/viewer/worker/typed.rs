@@ -1,8 +1,8 @@
 //! Reads the moments that the user types.
 
 use super::Worker;
-use crate::protocols::zookeeper::files::answers;
 use crate::viewer::messages::Located;
+use crate::zookeeper_files::answers;
 use js_sys::{Date, Function, Object, Reflect};
 use paxos_playground_data::query::{Misread, Point, Reader, parse_offset};
 use paxos_playground_data::{StepId, Time};

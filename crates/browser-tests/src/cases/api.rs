@@ -34,7 +34,7 @@ scripted![
 ];
 
 const SCRIPT: &str = include_str!("api.js");
-const FIRST: &str = include_str!("../../../../src/protocols/synod/lessons/first-run.paxos");
+const FIRST: &str = include_str!("../../../session/src/scenario/gallery/synod/first-run.paxos");
 const DECLARATIONS: &str = include_str!("../../../../www/api/paxos.d.ts");
 
 /// The file of expected values. The native test `determinism::golden_values_are_handed_to_the_browsers` writes it.

@@ -189,7 +189,9 @@ async fn the_gallery_draws_with_only_its_own_parts(fixture: Fixture) -> Result<(
     )
     .await?;
     for protocol in PROTOCOLS {
-        let files = std::fs::read_dir(format!("src/protocols/{protocol}/lessons"))?.flatten().map(|file| file.path());
+        let files = std::fs::read_dir(format!("crates/session/src/scenario/gallery/{protocol}"))?
+            .flatten()
+            .map(|file| file.path());
         for file in files.filter(|file| file.extension().is_some_and(|extension| extension == "paxos")) {
             let errors = page.script(PLAY, vec![json!(std::fs::read_to_string(&file)?)]).await?;
             ensure!(errors == json!([]), "{}: {errors}", file.display());

@@ -51,8 +51,8 @@ fn part_of_gate(function: &str) -> Option<(String, bool)> {
     // Generic arguments or LLVM's number may follow the path.
     let path = function.split(['<', '.']).next()?.trim_end_matches(':');
     match path.split("::").collect::<Vec<_>>()[..] {
-        ["paxos_playground", "part", name] => Some((name.to_owned(), false)),
-        ["paxos_playground", "protocols", "part", name] => Some((name.to_owned(), true)),
+        ["paxos_session", "part", name] => Some((name.to_owned(), false)),
+        ["paxos_session", "part", "protocol", name] => Some((name.to_owned(), true)),
         _ => None,
     }
 }
@@ -149,14 +149,14 @@ mod tests {
     /// Function `i` calls the listed functions. The first is the entry point.
     const PROGRAM: [(&str, &[u32]); 9] = [
         ("main", &[1, 2, 3, 4]),
-        ("paxos_playground::protocols::part::raft::<main::{closure#0}>", &[5, 6]),
-        ("paxos_playground::protocols::part::zab.12", &[5]),
-        ("paxos_playground::part::page", &[6, 7]),
-        ("paxos_playground::part::editor", &[7, 8]),
+        ("paxos_session::part::protocol::raft::<main::{closure#0}>", &[5, 6]),
+        ("paxos_session::part::protocol::zab.12", &[5]),
+        ("paxos_session::part::page", &[6, 7]),
+        ("paxos_session::part::editor", &[7, 8]),
         ("engine", &[]),
         ("log", &[]),
         ("diagram", &[]),
-        ("header::<paxos_playground::part::tools>", &[]),
+        ("header::<paxos_session::part::tools>", &[]),
     ];
 
     #[test]

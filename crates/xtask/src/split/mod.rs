@@ -1,7 +1,7 @@
 //! Splits the page's WebAssembly into a core and parts that load later.
 //!
-//! The source marks each entrance to a part with a gate, such as `part::editor(|| …)`; see `src/part.rs`. Three rules
-//! decide where a function or a static goes:
+//! The source marks each entrance to a part with a gate, such as `part::editor(|| …)`; see the session's `part.rs`.
+//! Three rules decide where a function or a static goes:
 //!
 //! 1. The core has everything that the program can reach without passing a gate.
 //! 2. The core also has what all protocols need, because every run needs one.

@@ -1,13 +1,13 @@
 //! Says what caused a message or a node's last step. `position` is always the number of events before the cursor.
 
-use crate::engine::node::NodeId;
-use crate::explain::sentence;
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::gestures::CauseWords;
-use crate::i18n::naming::trace_title;
 use crate::page::widgets::glossary::first_meaning;
-use crate::session::{EventKind, EventView, RunHistory, Session};
+use paxos_engine::node::NodeId;
+use paxos_presentation::explain::sentence;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::gestures::CauseWords;
+use paxos_presentation::i18n::naming::trace_title;
+use paxos_session::{EventKind, EventView, RunHistory, Session};
 
 /// The number of events to search for a node's last step.
 const MAX_SEARCHED_EVENTS: usize = 2_000;

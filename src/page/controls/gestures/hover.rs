@@ -2,10 +2,10 @@
 
 use super::feedback::{Feedback, TIP_ID};
 use super::{GestureContext, capture, cause, circle_of, position, target_within};
-use crate::drawing::stage::geometry::Point;
 use crate::page::browser::platform::{self, Listener, Timeout};
 use crate::page::panels::stage::pick::{picked_element, selection_of};
 use crate::page::state::model::Selection;
+use paxos_presentation::drawing::stage::geometry::Point;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use web_sys::{Element, Event, PointerEvent};

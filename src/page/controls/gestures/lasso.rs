@@ -2,13 +2,13 @@
 
 use super::feedback::Feedback;
 use super::{GestureContext, node_circle};
-use crate::drawing::stage::geometry::Point;
-use crate::engine::node::NodeId;
-use crate::engine::sim::Command;
-use crate::i18n::fill::fill;
-use crate::i18n::gestures::GestureWords;
-use crate::i18n::naming::node_list;
 use crate::page::panels::stage::actions::partition;
+use paxos_engine::node::NodeId;
+use paxos_engine::sim::Command;
+use paxos_presentation::drawing::stage::geometry::Point;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::gestures::GestureWords;
+use paxos_presentation::i18n::naming::node_list;
 use web_sys::Element;
 
 /// A longer trail is thinned to every second point.

@@ -1,6 +1,6 @@
 //! Drags the space-time diagram with the mouse. The browser already scrolls it by touch.
 
-use crate::drawing::stage::geometry::Point;
+use paxos_presentation::drawing::stage::geometry::Point;
 use web_sys::Element;
 
 pub struct Pan {

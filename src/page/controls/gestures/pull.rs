@@ -2,15 +2,15 @@
 
 use super::feedback::Feedback;
 use super::{GestureContext, circle_of, closest, node_circle};
-use crate::drawing::draw::px;
-use crate::drawing::stage::geometry::Point;
-use crate::engine::sim::Command;
-use crate::i18n::fill::fill;
-use crate::i18n::gestures::GestureWords;
-use crate::i18n::naming::message_view_title;
 use crate::page::panels::stage::pick::selection_of;
 use crate::page::state::model::Selection;
-use crate::session::MessageView;
+use paxos_engine::sim::Command;
+use paxos_presentation::drawing::draw::px;
+use paxos_presentation::drawing::stage::geometry::Point;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::gestures::GestureWords;
+use paxos_presentation::i18n::naming::message_view_title;
+use paxos_session::MessageView;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, SvgElement};
 

@@ -1,13 +1,13 @@
 //! The branch menu. It lists each branch with its parent, its fork point and its first command.
 
 use super::TransportProps;
-use crate::i18n::fill::fill;
-use crate::i18n::naming::command_name;
-use crate::i18n::panels::PanelWords;
-use crate::i18n::shell::ShellLabels;
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::menu::{Menu, MenuPanel};
-use crate::session::BranchView;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::naming::command_name;
+use paxos_presentation::i18n::panels::PanelWords;
+use paxos_presentation::i18n::shell::ShellLabels;
+use paxos_session::BranchView;
 use yew::{Callback, Html, classes, html};
 
 pub fn branches(props: &TransportProps) -> Html {

@@ -1,13 +1,13 @@
 //! The single row of controls in a frame. Whatever does not fit in it is in one menu.
 
 use super::{Readout, TransportProps, branches, button, faults, is_at_start, play_button, scrubber, speed_slider};
-use crate::i18n::frame::FrameWords;
-use crate::i18n::shell::ShellLabels;
 use crate::page::effects::RunController;
 use crate::page::state::Dialog;
 use crate::page::state::embed::{Controls, Embed};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::menu::{Menu, MenuPanel};
+use paxos_presentation::i18n::frame::FrameWords;
+use paxos_presentation::i18n::shell::ShellLabels;
 use yew::{Html, html};
 
 /// `way_on` is the button that leads through the captions. `views` goes into the menu.

@@ -2,12 +2,12 @@
 
 use super::TransportProps;
 use super::slider::Slider;
-use crate::engine::sim::{Command, MAX_SPAN_TICKS, Percentage, Span};
-use crate::i18n::fill::fill;
-use crate::i18n::panels::PanelWords;
-use crate::i18n::shell::ShellLabels;
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::menu::{Menu, MenuPanel};
+use paxos_engine::sim::{Command, MAX_SPAN_TICKS, Percentage, Span};
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::panels::PanelWords;
+use paxos_presentation::i18n::shell::ShellLabels;
 use yew::{Callback, Html, classes, html};
 
 /// The highest latency on the sliders. The number fields accept more.

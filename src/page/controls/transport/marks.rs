@@ -1,13 +1,13 @@
 //! Decides which marks of an [`Outline`] the timeline shows, and where.
 
-use crate::drawing::hues::DrawnValue;
-use crate::engine::sim::Moment;
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::naming::{command_name, property_name, shortened};
-use crate::i18n::timeline::TimelineWords;
-use crate::session::views::outline::{Mark, MarkKind, Outline};
-use crate::session::views::value_colors::{Hue, ValueColors};
+use paxos_engine::sim::Moment;
+use paxos_presentation::drawing::hues::DrawnValue;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::naming::{command_name, property_name, shortened};
+use paxos_presentation::i18n::timeline::TimelineWords;
+use paxos_session::views::outline::{Mark, MarkKind, Outline};
+use paxos_session::views::value_colors::{Hue, ValueColors};
 
 /// The minimum distance between two bubbles, and between two symbols, in pixels.
 const BUBBLE_PITCH: f64 = 20.0;
@@ -135,8 +135,8 @@ fn half_width(text: &str) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::parse;
-    use crate::session::Session;
+    use paxos_session::Session;
+    use paxos_session::scenario::parse;
 
     const RUN: &str = "paxos 1\nlatency 10\nat 0 propose n1 \"blue\"\nat 5 caption \"One\"\nat 15 ask \"Which?\"\n\
                        at 50 crash n3\nat 51 restart n3\nat 100 caption \"Two\"";
@@ -165,7 +165,8 @@ mod tests {
 
     #[test]
     fn captions_keep_their_width_while_an_idle_cluster_runs_on() {
-        let entry = crate::scenario::gallery().iter().find(|entry| entry.name == "raft-election").expect("a scenario");
+        let entry =
+            paxos_session::scenario::gallery().iter().find(|entry| entry.name == "raft-election").expect("a scenario");
         let mut session = Session::new(parse(entry.text).expect("a scenario"));
         session.play_to(200);
         assert_eq!(session.passed_caption_tick(), None);

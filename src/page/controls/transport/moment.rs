@@ -2,13 +2,13 @@
 
 use super::TransportProps;
 use super::readout::Readout;
-use crate::i18n::Lang;
-use crate::i18n::gestures::{GestureWords, MomentLabels};
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::state::{Dialog, Notice};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::menu::{Menu, MenuPanel};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::gestures::{GestureWords, MomentLabels};
 use yew::{Html, html};
 
 /// Renders the time. The menu's button lies over the time instead of around it, so screen readers still read the time.

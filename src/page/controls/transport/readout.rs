@@ -1,10 +1,10 @@
 //! Displays the current time. It updates outside the virtual DOM to avoid a render per tick.
 
-use crate::engine::sim::Moment;
-use crate::i18n::Lang;
-use crate::i18n::shell::ShellLabels;
 use crate::page::browser::clock::DisplayClock;
 use crate::page::state::DisplayedRun;
+use paxos_engine::sim::Moment;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::shell::ShellLabels;
 use std::cell::Cell;
 use std::rc::Rc;
 use web_sys::Element;

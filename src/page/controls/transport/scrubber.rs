@@ -2,17 +2,17 @@
 
 use super::marks::{PlacedMark, Secrets, length, place};
 use super::track::TrackMarks;
-use crate::engine::sim::Moment;
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::shell::ShellLabels;
 use crate::page::browser::clock::DisplayClock;
 use crate::page::effects::RunController;
 use crate::page::state::DisplayedRun;
 use crate::page::state::model::Shared;
 use crate::page::widgets::measure::use_size;
-use crate::session::Session;
-use crate::session::views::outline::Outline;
+use paxos_engine::sim::Moment;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::shell::ShellLabels;
+use paxos_session::Session;
+use paxos_session::views::outline::Outline;
 use std::cell::Cell;
 use std::rc::Rc;
 use web_sys::{HtmlElement, HtmlInputElement};

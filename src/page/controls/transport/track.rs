@@ -1,13 +1,13 @@
 //! Draws the timeline's marks: bubbles for captions and questions above the track, and symbols for events on it.
 
 use super::marks::PlacedMark;
-use crate::drawing::hues::hue_class;
-use crate::engine::sim::Moment;
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::timeline::TimelineWords;
 use crate::page::state::model::Shared;
-use crate::session::views::outline::MarkKind;
+use paxos_engine::sim::Moment;
+use paxos_presentation::drawing::hues::hue_class;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::timeline::TimelineWords;
+use paxos_session::views::outline::MarkKind;
 use yew::{Callback, Html, Properties, classes, component, html};
 
 const BUBBLE: &str = "M-5.5-29h11a4 4 0 0 1 4 4v8a4 4 0 0 1-4 4H3l-3 3.5-3-3.5h-2.5a4 4 0 0 1-4-4v-8a4 4 0 0 1 4-4z";

@@ -1,18 +1,18 @@
 //! Turns the news of a chaos search into its state.
 
-use super::messages::{ChaosEnd, ChaosResult, ChaosTotals, CheckerJob, News, ShrunkRun};
 use super::{open_with_title_suffix, skipped};
-use crate::chaos::ChaosFailure;
-use crate::engine::world::Property;
-use crate::i18n::Lang;
-use crate::i18n::chaos::ChaosWords;
-use crate::i18n::fill::fill;
-use crate::i18n::naming::property_name;
+use crate::checker_messages::{ChaosEnd, ChaosResult, ChaosTotals, CheckerJob, News, ShrunkRun};
 use crate::page::state::checks::CheckState;
 use crate::page::state::checks::chaos::{
     ChaosCounters, ChaosParams, ChaosUpdate, FinishedChaos, ReportedChaosVerdict, ReportedFinding,
 };
-use crate::session::LinkOptions;
+use paxos_engine::world::Property;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::chaos::ChaosWords;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::naming::property_name;
+use paxos_session::LinkOptions;
+use paxos_session::chaos::ChaosFailure;
 use std::rc::Rc;
 
 pub(super) fn job(params: &ChaosParams, link: String) -> CheckerJob {

@@ -1,7 +1,7 @@
 //! Sends the search for an exercise's goal to the checker.
 
 use super::CheckHandle;
-use super::messages::{CheckerJob, GoalEnd, GoalStatus, News};
+use crate::checker_messages::{CheckerJob, GoalEnd, GoalStatus, News};
 use crate::page::effects::RunController;
 use yew::Callback;
 

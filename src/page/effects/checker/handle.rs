@@ -1,6 +1,6 @@
 //! Sends orders to the checker, and passes each job's news to its receiver.
 
-use super::messages::{CheckerJob, News, Order};
+use crate::checker_messages::{CheckerJob, News, Order};
 use js_sys::{Function, JSON};
 use serde::de::DeserializeOwned;
 use std::cell::{Cell, RefCell};

@@ -1,11 +1,11 @@
 //! Sends a plan, or a learner's code, to the checker.
 
 use super::CheckHandle;
-use super::messages::{CheckerJob, JobProgress, JobResult, News};
-use crate::course::mark::CodeVerdict;
-use crate::i18n::Lang;
-use crate::plan::report::PlanResult;
-use crate::scenario::{Scenario, format};
+use crate::checker_messages::{CheckerJob, JobProgress, JobResult, News};
+use paxos_presentation::course::mark::CodeVerdict;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::plan::report::PlanResult;
+use paxos_session::scenario::{Scenario, format};
 use serde::de::DeserializeOwned;
 use yew::Callback;
 

@@ -1,36 +1,32 @@
-//! Sends jobs to the checker's worker, and turns its news into the page's state. `api/messages.rs` has the messages.
+//! Sends jobs to the checker's worker, and turns its news into the page's state. `src/checker_messages.rs` has the messages.
 
 mod chaos;
 pub mod goal;
 mod handle;
 pub mod job;
-// A page without the checker's feature has no module `api`.
-#[cfg(not(feature = "checker"))]
-#[path = "../../../api/messages.rs"]
-mod messages;
 pub mod testing;
 #[cfg(test)]
 mod tests;
 
-#[cfg(feature = "checker")]
-use crate::api::messages;
 pub use handle::CheckHandle;
 
 use super::RunController;
-use crate::engine::search::SearchBudget;
-use crate::engine::world::Property;
-use crate::i18n::Lang;
-use crate::i18n::check::CheckerWords;
-use crate::i18n::fill::fill;
-use crate::i18n::naming::property_name;
+use crate::checker_messages::{
+    CheckerJob, News, Order, Schedule, SearchEnd, SearchProgress, SearchResult, SearchTotals, Unsearched,
+};
 use crate::page::state::checks::{
     CheckControl, CheckEntry, CheckState, CheckTask, FinishedSearch, ReportedSchedule, ReportedVerdict, SearchCounters,
     SearchParams, SearchUpdate,
 };
 use crate::page::state::{PageAction, RunAction};
-use crate::scenario::{Bilingual, CheckedQuestion, MAX_TITLE_CHARS, parse_checked};
-use crate::session::{COVERED, CheckFrom, Example, LinkOptions, Session};
-use messages::{CheckerJob, News, Order, Schedule, SearchEnd, SearchProgress, SearchResult, SearchTotals, Unsearched};
+use paxos_engine::search::SearchBudget;
+use paxos_engine::world::Property;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::check::CheckerWords;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::naming::property_name;
+use paxos_session::scenario::{Bilingual, CheckedQuestion, MAX_TITLE_CHARS, parse_checked};
+use paxos_session::{COVERED, CheckFrom, Example, LinkOptions, Session};
 use std::rc::Rc;
 
 /// The memory limit of a search. The rest of the available 2 GB is left for the page and for the temporary copy that a

@@ -1,11 +1,11 @@
-//! Sends a [`NodeTest`](crate::chaos::NodeTest) to the checker.
+//! Sends a [`NodeTest`](paxos_session::chaos::NodeTest) to the checker.
 
 use super::CheckHandle;
-use super::messages::{CheckerJob, News, TestEnd, TestStatus};
-use crate::chaos::{TestFailure, TestFinding, TestProgress};
-use crate::engine::node::ContractError;
-use crate::scenario::{Scenario, format, parse};
-use crate::session::{Misstep, Session, TestEvidence};
+use crate::checker_messages::{CheckerJob, News, TestEnd, TestStatus};
+use paxos_engine::node::ContractError;
+use paxos_session::chaos::{TestFailure, TestFinding, TestProgress};
+use paxos_session::scenario::{Scenario, format, parse};
+use paxos_session::{Session, TestEvidence, TracedStep};
 use yew::Callback;
 
 #[derive(Clone, PartialEq)]
@@ -24,7 +24,7 @@ pub enum TestReport {
 pub struct FailedRun {
     pub finding: TestFinding,
     pub evidence: TestEvidence,
-    pub misstep: Option<Misstep>,
+    pub misstep: Option<TracedStep>,
     /// A misspelt handler, say, would explain the failure.
     pub warnings: Vec<ContractError>,
 }
@@ -49,14 +49,14 @@ fn report_of(news: News<TestStatus>) -> TestReport {
 }
 
 fn progress(&TestStatus { runs, healed, crowded, work, .. }: &TestStatus) -> TestProgress {
-    TestProgress { runs, healed, crowded, work }
+    TestProgress::new(runs, healed, crowded, work)
 }
 
 fn failed_run(status: TestStatus) -> Option<FailedRun> {
     let (failure, scenario) = (TestFailure::from_word(&status.failure?)?, parse(&status.text?).ok()?);
     let evidence = TestEvidence::of(&scenario, failure)?;
-    let misstep = (failure != TestFailure::NoProgress).then(|| Misstep::of(&scenario)).flatten();
+    let misstep = (failure != TestFailure::NoProgress).then(|| TracedStep::of(&scenario)).flatten();
     let warnings = Session::code_warnings_of(&scenario);
-    let finding = TestFinding { failure, moves: status.moves?, scenario };
+    let finding = TestFinding::new(failure, status.moves?, scenario);
     Some(FailedRun { finding, evidence, misstep, warnings })
 }

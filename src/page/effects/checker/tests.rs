@@ -1,10 +1,10 @@
-use super::messages::*;
 use super::*;
-use crate::chaos::ChaosFailure;
+use crate::checker_messages::*;
 use crate::page::state::checks::chaos::{ChaosParams, ReportedChaosVerdict};
-use crate::plan::form::PlanForm;
-use crate::plan::job::PlanJob;
-use crate::plan::report::PlanResult;
+use paxos_presentation::plan::form::PlanForm;
+use paxos_presentation::plan::job::PlanJob;
+use paxos_presentation::plan::report::PlanResult;
+use paxos_session::chaos::ChaosFailure;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};

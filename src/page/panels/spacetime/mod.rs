@@ -1,29 +1,31 @@
 //! The space-time diagram. Each node is a line, each message is an arrow, and time runs to the right.
 //!
-//! [`drawing`](crate::drawing::diagram) lays the diagram out as a list of strokes and texts. This component renders the
+//! [`drawing`](paxos_presentation::drawing::diagram) lays the diagram out as a list of strokes and texts. This component renders the
 //! visible part of that list in tiles. A large window magnifies the whole drawing, so lengths here are in the drawing's
 //! own pixels, and are converted where they meet the DOM.
 
 mod tiles;
 mod viewport;
 
-use crate::drawing::diagram::{event_gap, layout};
-use crate::export::picture::{SvgOptions, spacetime_svg};
-
-use self::layout::{BOTTOM, DiagramOptions, TOP, colored_layout, height, line_y, message_at};
-use self::tiles::{Layer, render_layer, split_into_tiles};
-use self::viewport::{DiagramInputs, RenderedRange, rightmost_cursor, use_cursor, use_diagram_frame};
-use crate::drawing::diagram::labels::LABEL_SIZE;
-use crate::drawing::diagram::time::{LEFT, MAX_DISPLAYED_EVENTS, TimeScale};
-use crate::drawing::draw::px;
-use crate::drawing::stage::geometry::{Point, SMALL_STAGE};
-use crate::i18n::Lang;
-use crate::i18n::spacetime::SpaceTimeWords;
 use crate::page::browser::clock::DisplayClock;
 use crate::page::browser::platform;
 use crate::page::state::model::{HistoryHandle, Selection, Shared};
 use crate::page::widgets::measure::{is_in_lesson, use_size};
-use crate::session::{RunHistory, View};
+use paxos_export::picture::{SvgOptions, spacetime_svg};
+use paxos_presentation::drawing::diagram::event_gap;
+use paxos_presentation::drawing::diagram::labels::LABEL_SIZE;
+use paxos_presentation::drawing::diagram::layout::{
+    BOTTOM, DiagramOptions, TOP, colored_layout, height, line_y, message_at,
+};
+use paxos_presentation::drawing::diagram::time::{LEFT, MAX_DISPLAYED_EVENTS, TimeScale};
+use paxos_presentation::drawing::draw::px;
+use paxos_presentation::drawing::stage::geometry::{Point, SMALL_STAGE};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::spacetime::SpaceTimeWords;
+use paxos_session::{RunHistory, View};
+
+use self::tiles::{Layer, render_layer, split_into_tiles};
+use self::viewport::{DiagramInputs, RenderedRange, rightmost_cursor, use_cursor, use_diagram_frame};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,13 +1,13 @@
 //! Splits the diagram into tiles, so that scrolling and new events render only the affected ones. Within a tile,
 //! strokes of the same style merge into one path, which cuts the number of elements to a tenth.
 
-use super::layout::{ColoredItem, DiagramItem, Ink, Shape};
-use crate::drawing::diagram::labels::LABEL_SIZE;
-use crate::drawing::diagram::placer::plate;
-use crate::drawing::draw::{px, text_width};
-use crate::drawing::hues::hue_class;
-use crate::drawing::stage::figure::around_value;
-use crate::session::views::value_colors::Hue;
+use paxos_presentation::drawing::diagram::labels::LABEL_SIZE;
+use paxos_presentation::drawing::diagram::layout::{ColoredItem, DiagramItem, Ink, Shape};
+use paxos_presentation::drawing::diagram::placer::plate;
+use paxos_presentation::drawing::draw::{px, text_width};
+use paxos_presentation::drawing::hues::hue_class;
+use paxos_presentation::drawing::stage::figure::around_value;
+use paxos_session::views::value_colors::Hue;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -5,14 +5,14 @@
 //! and the viewport follows it.
 
 use super::{NAMES_WIDTH, SpaceTimeProps};
-use crate::drawing::diagram::time::{TimeScale, stretch};
-use crate::drawing::stage::geometry::Point;
 use crate::page::browser::clock::{DisplayClock, Flow, Time};
 use crate::page::browser::platform;
 use crate::page::browser::web_animation::{RunningAnimation, Track, animate_along};
 use crate::page::state::model::{HistoryHandle, Shared};
 use crate::page::widgets::deferred_render::{JUMP_DELAY_MILLISECONDS, is_long_jump, use_render_delay};
 use crate::page::widgets::measure::observe_size;
+use paxos_presentation::drawing::diagram::time::{TimeScale, stretch};
+use paxos_presentation::drawing::stage::geometry::Point;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::closure::Closure;

@@ -1,17 +1,18 @@
 //! Lists the actions that are available for the selection.
 
-use crate::engine::node::{NodeId, Value};
-use crate::engine::sim::{Command, MessageName, NetworkLink};
-use crate::i18n::Lang;
-use crate::i18n::actions::ActionLabels;
-use crate::i18n::connections::break_word;
-use crate::i18n::faults::{message_menu, node_menu};
-use crate::i18n::fill::fill;
-use crate::i18n::gestures::GestureWords;
 use crate::page::panels::protocol::PageHooks;
 use crate::page::state::model::{CommandValidator, Selection};
-use crate::protocols::{ProtocolName, with_protocol};
-use crate::session::{NodeView, View};
+use paxos_engine::node::{NodeId, Value};
+use paxos_engine::sim::{Command, MessageName, NetworkLink};
+use paxos_engine::specs::ProtocolName;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::actions::ActionLabels;
+use paxos_presentation::i18n::connections::break_word;
+use paxos_presentation::i18n::faults::{message_menu, node_menu};
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::gestures::GestureWords;
+use paxos_protocols::with_protocol;
+use paxos_session::{NodeView, View};
 
 /// A button in the popover.
 #[derive(Clone, PartialEq, Debug)]

@@ -1,10 +1,10 @@
 //! Renders open connections and election votes.
 
 use super::figure::render_decoration;
-use crate::drawing::stage::geometry::Ring;
-use crate::drawing::stage::links::{ExtraLines, votes_figure};
 use crate::page::state::model::Shared;
-use crate::session::View;
+use paxos_presentation::drawing::stage::geometry::Ring;
+use paxos_presentation::drawing::stage::links::{ExtraLines, votes_figure};
+use paxos_session::View;
 use yew::prelude::*;
 
 /// Renders an arrow from each electing server to its candidate.

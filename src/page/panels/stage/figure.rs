@@ -1,10 +1,10 @@
 //! Translates the figures of `drawing` into SVG elements. The style sheet gives each paint its colour.
 
-use crate::drawing::draw::px;
-use crate::drawing::hues::{DrawnValue, hue_class};
-use crate::drawing::palette::OWNER_CLASSES;
-use crate::drawing::stage::brush::{Brush, Paint};
-use crate::drawing::stage::figure::{Emphasis, Figure, StageText};
+use paxos_presentation::drawing::draw::px;
+use paxos_presentation::drawing::hues::{DrawnValue, hue_class};
+use paxos_presentation::drawing::palette::OWNER_CLASSES;
+use paxos_presentation::drawing::stage::brush::{Brush, Paint};
+use paxos_presentation::drawing::stage::figure::{Emphasis, Figure, StageText};
 use yew::prelude::*;
 
 /// Returns the classes that give an element the value's colour.

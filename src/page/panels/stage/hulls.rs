@@ -1,9 +1,9 @@
 //! Renders the bands of quorums, the sides of a partition and the ladders. They rarely change, so they are components.
 
 use super::figure::{render_decoration, render_figure};
-use crate::drawing::stage::annotations::{Annotations, PlacedAnnotations};
-use crate::drawing::stage::geometry::Ring;
 use crate::page::state::model::Shared;
+use paxos_presentation::drawing::stage::annotations::{Annotations, PlacedAnnotations};
+use paxos_presentation::drawing::stage::geometry::Ring;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,17 +1,17 @@
 //! Lays out the stage at every stop of every lesson, in the sizes that it has on a small phone and on a laptop.
 
-use crate::course::{self, Lesson, Panel};
-use crate::drawing::stage::geometry::Ring;
-use crate::drawing::stage::lanes::{Lanes, updated_lanes};
-use crate::drawing::stage::least_height::least_height;
-use crate::drawing::stage::scene::{AnnotationCache, SceneInput, SceneLayout};
-use crate::drawing::stage::scope::{StageScope, values_only};
-use crate::drawing::stage::token::{Wording, tokens};
-use crate::i18n::Lang;
 use crate::page::state::route::CourseScreen;
 use crate::page::state::tour::{Detour, StopKind, Tour};
-use crate::scenario::parse;
-use crate::session::{Session, View};
+use paxos_presentation::course::{self, Lesson, Panel};
+use paxos_presentation::drawing::stage::geometry::Ring;
+use paxos_presentation::drawing::stage::lanes::{Lanes, updated_lanes};
+use paxos_presentation::drawing::stage::least_height::least_height;
+use paxos_presentation::drawing::stage::scene::{AnnotationCache, SceneInput, SceneLayout};
+use paxos_presentation::drawing::stage::scope::{StageScope, values_only};
+use paxos_presentation::drawing::stage::token::{Wording, tokens};
+use paxos_presentation::i18n::Lang;
+use paxos_session::scenario::parse;
+use paxos_session::{Session, View};
 
 /// The width of the stage in a window of 360 by 640, and its height above a short question and a short caption.
 const PHONE: (f64, [f64; 2]) = (360.0, [335.0, 400.0]);

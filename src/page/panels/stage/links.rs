@@ -1,14 +1,14 @@
 //! Renders network links, solid if intact and broken if cut, and their click targets.
 
 use super::figure::render_shapes;
-use crate::drawing::draw::path;
-use crate::drawing::stage::geometry::{Ring, Segment};
-use crate::drawing::stage::links::{self, MAX_NODES_WITH_LINKS, pairs};
-use crate::engine::node::NodeId;
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::stage::StageWords;
 use crate::page::state::model::{Selection, Shared};
+use paxos_engine::node::NodeId;
+use paxos_presentation::drawing::draw::path;
+use paxos_presentation::drawing::stage::geometry::{Ring, Segment};
+use paxos_presentation::drawing::stage::links::{self, MAX_NODES_WITH_LINKS, pairs};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::stage::StageWords;
 use yew::prelude::*;
 
 /// With more nodes than this, the links overlap too much to be selectable.

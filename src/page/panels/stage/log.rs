@@ -1,23 +1,23 @@
 //! The table of log slots below the stage, and screen reader descriptions of clients.
 
 use super::figure::{data_value, value_class};
-use crate::drawing::hues::DrawnValue;
-use crate::drawing::stage::log::rival_choice;
-use crate::drawing::stage::protocol::{ClientFaces, entry_id, established_ballot, log_words};
-use crate::engine::node::{Ballot, Slot};
-use crate::i18n::Lang;
-use crate::i18n::choice::LogColorWords;
-use crate::i18n::course::QuestionWords;
-use crate::i18n::fill::fill;
-use crate::i18n::naming::shortened;
-use crate::i18n::why::WhyWords;
 use crate::page::state::model::Shared;
 use crate::page::widgets::glossary::with_glossary;
 use crate::page::widgets::measure::use_size;
-use crate::protocols::log::words::{LogWords, entry_text};
-use crate::protocols::{ProtocolName, with_running};
-use crate::session::views::value_colors::ValueColors;
-use crate::session::{CellView, ClientView, EntryView, NodeView, SlotView, View};
+use paxos_engine::node::{Ballot, Slot};
+use paxos_engine::specs::ProtocolName;
+use paxos_presentation::drawing::hues::DrawnValue;
+use paxos_presentation::drawing::stage::log::rival_choice;
+use paxos_presentation::drawing::stage::protocol::{ClientFaces, entry_id, established_ballot, log_words};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::choice::LogColorWords;
+use paxos_presentation::i18n::course::QuestionWords;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::naming::shortened;
+use paxos_presentation::i18n::why::WhyWords;
+use paxos_presentation::i18n::words::log::{LogWords, entry_text};
+use paxos_session::views::value_colors::ValueColors;
+use paxos_session::{CellView, ClientView, EntryView, NodeView, SlotView, View, with_running};
 use std::ops::Range;
 use web_sys::Element;
 use yew::prelude::*;

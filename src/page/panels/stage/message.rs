@@ -1,15 +1,15 @@
 //! Renders a message in flight, and describes it for screen readers.
 
 use super::figure::{data_value, render_shapes};
-use crate::drawing::draw::px;
-use crate::drawing::stage::geometry::Point;
-use crate::drawing::stage::token::Token;
-use crate::i18n::Lang;
-use crate::i18n::connections::ConnectionWords;
-use crate::i18n::fill::fill;
-use crate::i18n::naming::{message_view_title, with_route};
-use crate::i18n::stage::StageWords;
-use crate::session::{DeliveryObstacle, MessageView};
+use paxos_presentation::drawing::draw::px;
+use paxos_presentation::drawing::stage::geometry::Point;
+use paxos_presentation::drawing::stage::token::Token;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::connections::ConnectionWords;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::naming::{message_view_title, with_route};
+use paxos_presentation::i18n::stage::StageWords;
+use paxos_session::{DeliveryObstacle, MessageView};
 use yew::prelude::*;
 
 /// The message's texts are rebuilt only when these properties change.

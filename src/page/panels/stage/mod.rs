@@ -1,6 +1,6 @@
 //! The stage shows the nodes on a ring, the network links between them, and the messages in flight.
 //!
-//! [`drawing`](crate::drawing) makes the figures, and `figure` translates them. `node`, `message`, `links` and
+//! [`drawing`](paxos_presentation::drawing) makes the figures, and `figure` translates them. `node`, `message`, `links` and
 //! `hulls` add what the user can pick, once per event. `motion` animates them between events. `pick` turns clicks and
 //! keys into a selection, and `popover` offers the `actions` for it.
 
@@ -20,9 +20,28 @@ pub mod popover;
 mod sites;
 pub(crate) mod tools;
 
-use crate::drawing::stage::lanes;
+use crate::page::browser::clock::DisplayClock;
 use crate::page::state::MAX_DRAWN_MESSAGES;
-use crate::part;
+use crate::page::state::model::{CommandValidator, HistoryHandle, Selection, Shared};
+use crate::page::widgets::measure::use_size;
+use paxos_engine::node::NodeId;
+use paxos_engine::sim::Command;
+use paxos_presentation::drawing::draw::px;
+use paxos_presentation::drawing::stage::figure::MIN_FONT_SIZE;
+use paxos_presentation::drawing::stage::geometry::{Detail, Point, Ring};
+use paxos_presentation::drawing::stage::lanes::{self, Lanes, MessageQueues};
+use paxos_presentation::drawing::stage::least_height::least_height;
+use paxos_presentation::drawing::stage::links::ExtraLines;
+use paxos_presentation::drawing::stage::node::{PlacedNode, wait_text};
+use paxos_presentation::drawing::stage::resting::RestingMessages;
+use paxos_presentation::drawing::stage::scene::{AnnotationCache, SceneInput, SceneLayout};
+use paxos_presentation::drawing::stage::scope::{StageScope, values_only};
+use paxos_presentation::drawing::stage::token::Token;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::naming::with_thousands_separators;
+use paxos_presentation::i18n::stage::StageWords;
+use paxos_session::{View, part};
 
 use self::figure::render_decoration;
 use self::hulls::{Bands, Labels};
@@ -32,27 +51,6 @@ use self::motion::StageAnimator;
 use self::node::{NodeProps, accessible_name, render_node};
 use self::popover::{InitialFocus, Popover};
 use self::tools::Tool;
-use crate::drawing::draw::px;
-use crate::drawing::stage::figure::MIN_FONT_SIZE;
-use crate::drawing::stage::geometry::{Detail, Point, Ring};
-use crate::drawing::stage::lanes::{Lanes, MessageQueues};
-use crate::drawing::stage::least_height::least_height;
-use crate::drawing::stage::links::ExtraLines;
-use crate::drawing::stage::node::{PlacedNode, wait_text};
-use crate::drawing::stage::resting::RestingMessages;
-use crate::drawing::stage::scene::{AnnotationCache, SceneInput, SceneLayout};
-use crate::drawing::stage::scope::{StageScope, values_only};
-use crate::drawing::stage::token::Token;
-use crate::engine::node::NodeId;
-use crate::engine::sim::Command;
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::naming::with_thousands_separators;
-use crate::i18n::stage::StageWords;
-use crate::page::browser::clock::DisplayClock;
-use crate::page::state::model::{CommandValidator, HistoryHandle, Selection, Shared};
-use crate::page::widgets::measure::use_size;
-use crate::session::View;
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::{Element, HtmlElement};

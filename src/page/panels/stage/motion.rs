@@ -4,17 +4,17 @@
 //! While time runs at a constant rate, messages use browser animations. Otherwise their `transform` is set
 //! directly. Arcs are updated whenever the clock paints.
 
-use crate::drawing::draw::px;
-use crate::drawing::stage::geometry::{MessageRoute, Point, Ring};
-use crate::drawing::stage::lanes::{Lanes, MessageQueues};
-use crate::drawing::stage::node::shown_timers;
-use crate::drawing::stage::resting::RestingMessages;
-use crate::drawing::stage::token::OFFSCREEN;
 use crate::page::browser::clock::{Flow, Time};
 use crate::page::browser::platform::{self, elements};
 use crate::page::browser::web_animation::{RunningAnimation, Track, animate_along};
 use crate::page::state::model::Shared;
-use crate::session::{MessageView, View};
+use paxos_presentation::drawing::draw::px;
+use paxos_presentation::drawing::stage::geometry::{MessageRoute, Point, Ring};
+use paxos_presentation::drawing::stage::lanes::{Lanes, MessageQueues};
+use paxos_presentation::drawing::stage::node::shown_timers;
+use paxos_presentation::drawing::stage::resting::RestingMessages;
+use paxos_presentation::drawing::stage::token::OFFSCREEN;
+use paxos_session::{MessageView, View};
 use std::rc::Rc;
 use web_sys::{Element, SvgTransform};
 
@@ -206,7 +206,7 @@ impl AnimatedMessage {
     /// Animates an unqueued message all the way to its receiver, across any events in between.
     fn animate_to_receiver(&mut self, message: &MessageView, tick: f64, flow: &Flow) {
         let (sent_tick, due_tick) = (message.sent_tick, message.due_tick);
-        let part = |tick: f64| crate::drawing::stage::lanes::progress(message, tick, false);
+        let part = |tick: f64| paxos_presentation::drawing::stage::lanes::progress(message, tick, false);
         if message.held_since_tick.is_some() || due_tick as f64 <= tick {
             self.move_to(self.way.at(part(tick)));
             return;

@@ -2,17 +2,17 @@
 
 use super::figure::{data_value, render_path, render_shapes};
 use super::log::spoken_client;
-use crate::drawing::draw::{px, translate};
-use crate::drawing::stage::face::TIMERS_SHOWN;
-use crate::drawing::stage::log::paused_role;
-use crate::drawing::stage::node::PlacedNode;
-use crate::drawing::stage::protocol::Faces;
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::protocol::Names;
-use crate::i18n::stage::StageWords;
-use crate::protocols::{ProtocolName, with_running};
-use crate::session::{NodeView, TimerView};
+use paxos_engine::specs::ProtocolName;
+use paxos_presentation::drawing::draw::{px, translate};
+use paxos_presentation::drawing::stage::face::TIMERS_SHOWN;
+use paxos_presentation::drawing::stage::log::paused_role;
+use paxos_presentation::drawing::stage::node::PlacedNode;
+use paxos_presentation::drawing::stage::protocol::Faces;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::protocol::Names;
+use paxos_presentation::i18n::stage::StageWords;
+use paxos_session::{NodeView, TimerView, with_running};
 use yew::prelude::*;
 
 /// Describes a node's state for screen readers. `need` is the quorum size. Timers are included if `now` is given.

@@ -1,8 +1,8 @@
 //! Maps stage elements to selections, and moves the focus between them.
 
-use crate::engine::node::{InternedText, NodeId};
-use crate::engine::sim::Site;
 use crate::page::state::model::Selection;
+use paxos_engine::node::{InternedText, NodeId};
+use paxos_engine::sim::Site;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, EventTarget, SvgElement};
 

@@ -3,13 +3,13 @@
 use super::actions::SelectionAction;
 use super::figure::render_shapes;
 use super::pick;
-use crate::drawing::stage::sites::SiteRegion;
-use crate::engine::sim::{Command, ExtendedCommand, Place, Site};
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::sites::SiteWords;
 use crate::page::state::model::Selection;
-use crate::session::View;
+use paxos_engine::sim::{Command, ExtendedCommand, Place, Site};
+use paxos_presentation::drawing::stage::sites::SiteRegion;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::sites::SiteWords;
+use paxos_session::View;
 use yew::prelude::*;
 
 pub(super) fn grounds(regions: &[SiteRegion]) -> Html {

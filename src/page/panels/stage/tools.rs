@@ -1,13 +1,13 @@
 //! The tools beside the stage. While a tool is chosen, one tap on a target acts without a menu.
 
 use super::actions::{heal_between, isolate_or_rejoin, suggestion};
-use crate::engine::node::Value;
-use crate::engine::sim::{Command, NetworkLink};
-use crate::i18n::Lang;
-use crate::i18n::actions::ToolWords;
 use crate::page::state::model::{Selection, Shared};
 use crate::page::widgets::icons::{Icon, icon};
-use crate::session::View;
+use paxos_engine::node::Value;
+use paxos_engine::sim::{Command, NetworkLink};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::actions::ToolWords;
+use paxos_session::View;
 use yew::prelude::*;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -113,9 +113,9 @@ pub(crate) fn Tools(props: &ToolsProps) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::engine::node::NodeId;
-    use crate::scenario::parse;
-    use crate::session::Session;
+    use paxos_engine::node::NodeId;
+    use paxos_session::Session;
+    use paxos_session::scenario::parse;
 
     /// Taps a target, and returns the view afterwards.
     fn tap(session: &mut Session, tool: Tool, target: Selection) -> View {

@@ -1,7 +1,7 @@
 //! Tab completion of ZooKeeper commands and existing paths.
 
-use crate::protocols::zookeeper::console::{command_words, completions};
-use crate::protocols::zookeeper::tree::DataTree;
+use paxos_protocols::zookeeper::console::{command_words, completions};
+use paxos_protocols::zookeeper::tree::DataTree;
 
 const MAX_CANDIDATES: usize = 12;
 
@@ -41,7 +41,7 @@ pub fn complete(line: &str, tree: Option<&DataTree>) -> Completion {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocols::zookeeper::console::COMMANDS;
+    use paxos_protocols::zookeeper::console::COMMANDS;
 
     #[test]
     fn an_unknown_command_lists_all_commands() {

@@ -2,22 +2,21 @@
 
 use super::complete::{complete, unknown_command_hint};
 use super::transcript::transcript;
-use crate::drawing::palette::client_class;
-use crate::engine::node::{NodeId, TimerName};
-use crate::engine::sim::Command;
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::navigation::LiveWords;
 use crate::page::browser::platform;
 use crate::page::panels::proposal::ProposalReader;
 use crate::page::panels::protocol::LogPanelProps;
 use crate::page::state::model::{CommandValidator, Selection, Shared};
 use crate::page::widgets::measure::use_size;
-use crate::protocols::zookeeper::ConsoleLine;
-use crate::protocols::zookeeper::tree::DataTree;
-use crate::protocols::zookeeper::words::TreePanelWords;
-use crate::protocols::zookeeper::words::connection_text;
-use crate::session::{ClientView, RoleView, View, ZooKeeperClientView};
+use paxos_engine::node::{NodeId, TimerName};
+use paxos_engine::sim::Command;
+use paxos_presentation::drawing::palette::client_class;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::navigation::LiveWords;
+use paxos_presentation::i18n::words::zookeeper::{TreePanelWords, connection_text};
+use paxos_protocols::zookeeper::ConsoleLine;
+use paxos_protocols::zookeeper::tree::DataTree;
+use paxos_session::{ClientView, RoleView, View, ZooKeeperClientView};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 

@@ -2,17 +2,15 @@
 
 use super::ZooKeeperPanel;
 use super::subject::Subject;
-use crate::engine::node::Variant;
-use crate::i18n::Lang;
-use crate::i18n::actions::ActionLabels;
-use crate::i18n::actions::ToolWords;
-use crate::i18n::lab::LabDialogWords;
-use crate::page::panels::protocol::DockTab;
-use crate::page::panels::protocol::{BudgetWords, LogPanelProps, MistakeGroup, PageHooks, SubjectProps};
-use crate::protocols::zookeeper::words::ZooKeeperDialogWords;
-use crate::protocols::zookeeper::{BroadcastLayer, ZooKeeper};
-use crate::scenario::Settings;
-use crate::session::CheckFrom;
+use crate::page::panels::protocol::{BudgetWords, DockTab, LogPanelProps, MistakeGroup, PageHooks, SubjectProps};
+use paxos_engine::node::Variant;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::actions::{ActionLabels, ToolWords};
+use paxos_presentation::i18n::lab::LabDialogWords;
+use paxos_presentation::i18n::words::zookeeper::ZooKeeperDialogWords;
+use paxos_protocols::zookeeper::{BroadcastLayer, ZooKeeper};
+use paxos_session::CheckFrom;
+use paxos_session::scenario::Settings;
 use yew::{Html, html};
 
 impl PageHooks for ZooKeeper {

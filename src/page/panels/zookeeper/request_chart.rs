@@ -1,20 +1,20 @@
 //! Charts each client request as a bar from its start to its answer. Also reports whether a single order of the
 //! requests explains all answers.
 
-use crate::drawing::draw::px;
-use crate::drawing::palette::client_class;
-use crate::engine::node::NodeId;
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::naming::shortened;
 use crate::page::state::model::{HistoryHandle, Shared};
 use crate::page::widgets::measure::use_size;
-use crate::protocols::ProtocolName;
-use crate::protocols::zookeeper::operations::{
+use paxos_engine::node::NodeId;
+use paxos_engine::specs::ProtocolName;
+use paxos_presentation::drawing::draw::px;
+use paxos_presentation::drawing::palette::client_class;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::naming::shortened;
+use paxos_presentation::i18n::words::zookeeper::observed::ClientHistoryWords;
+use paxos_session::View;
+use paxos_session::views::zookeeper_operations::{
     ClientOperation, OperationOutcome, StaleReadEvidence, client_operations,
 };
-use crate::protocols::zookeeper::words::observed::ClientHistoryWords;
-use crate::session::View;
 use yew::prelude::*;
 
 /// The number of most recent requests that are drawn.

@@ -1,10 +1,10 @@
 //! Draws the lines of a client's console. Errors stand out, and a stat can be folded into one line.
 
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
 use crate::page::widgets::icons::{Icon, icon};
-use crate::protocols::zookeeper::ConsoleLine;
-use crate::protocols::zookeeper::words::TreePanelWords;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::words::zookeeper::TreePanelWords;
+use paxos_protocols::zookeeper::ConsoleLine;
 use yew::{Html, html};
 
 /// How the error messages of `zkCli` and of the recipes begin. A malformed command never reaches the transcript.
@@ -105,10 +105,10 @@ fn is_failed_multi(text: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocols::zookeeper::console::RecipeReport;
-    use crate::protocols::zookeeper::tree::ErrorCode;
-    use crate::scenario::parse;
-    use crate::session::Session;
+    use paxos_protocols::zookeeper::console::RecipeReport;
+    use paxos_protocols::zookeeper::tree::ErrorCode;
+    use paxos_session::Session;
+    use paxos_session::scenario::parse;
 
     /// Runs the commands. Returns the console's lines up to the last command, and the lines that follow it.
     fn output(commands: &str) -> (Vec<ConsoleLine>, Vec<ConsoleLine>) {

@@ -2,18 +2,18 @@
 //! highlighted.
 
 use super::znode::{details, watchers};
-use crate::drawing::palette::client_class;
-use crate::engine::node::NodeId;
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::naming::{node_list, shortened};
 use crate::page::state::model::Shared;
-use crate::protocols::zookeeper::SessionId;
-use crate::protocols::zookeeper::console::sequence_number;
-use crate::protocols::zookeeper::tree::{Owner, Text, Znode, name_of};
-use crate::protocols::zookeeper::words::TreePanelWords;
-use crate::protocols::zookeeper::words::subject::SubjectWords;
-use crate::session::{TreeView, View};
+use paxos_engine::node::NodeId;
+use paxos_presentation::drawing::palette::client_class;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::naming::{node_list, shortened};
+use paxos_presentation::i18n::words::zookeeper::TreePanelWords;
+use paxos_presentation::i18n::words::zookeeper::subject::SubjectWords;
+use paxos_protocols::zookeeper::SessionId;
+use paxos_protocols::zookeeper::console::sequence_number;
+use paxos_protocols::zookeeper::tree::{Owner, Text, Znode, name_of};
+use paxos_session::{TreeView, View};
 use std::ops::Range;
 use web_sys::Element;
 use yew::prelude::*;

@@ -1,13 +1,13 @@
 //! Shows the data, metadata and watchers of one znode on one server.
 
-use crate::engine::node::NodeId;
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::naming::node_list;
-use crate::protocols::zookeeper::tree::{Text, Znode};
-use crate::protocols::zookeeper::words::TreePanelWords;
-use crate::protocols::zookeeper::{SessionId, Zxid};
-use crate::session::{TreeView, View};
+use paxos_engine::node::NodeId;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::naming::node_list;
+use paxos_presentation::i18n::words::zookeeper::TreePanelWords;
+use paxos_protocols::zookeeper::tree::{Text, Znode};
+use paxos_protocols::zookeeper::{SessionId, Zxid};
+use paxos_session::{TreeView, View};
 use yew::{Html, html};
 
 /// Renders the znode at `path` on `server`, or a note that it does not exist.

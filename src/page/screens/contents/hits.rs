@@ -2,14 +2,14 @@
 
 use super::keys::hit_id;
 use super::pictures::picture;
-use crate::course::search::{Entry, Group, Kind, Results, Target};
-use crate::i18n::Lang;
-use crate::i18n::course::{ContentsWords, CourseWords};
-use crate::i18n::naming::protocol_title;
 use crate::page::effects::RunController;
 use crate::page::state::route::CourseScreen;
 use crate::page::widgets::icons::{Icon, icon};
-use crate::scenario::parse;
+use paxos_presentation::course::search::{Entry, Group, Kind, Results, Target};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::course::{ContentsWords, CourseWords};
+use paxos_presentation::i18n::naming::protocol_title;
+use paxos_session::scenario::parse;
 use yew::{Html, html};
 
 pub(super) fn results(controller: &RunController, results: &Results, lang: Lang) -> Html {

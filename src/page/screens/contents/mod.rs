@@ -5,18 +5,18 @@ mod keys;
 mod outline;
 mod pictures;
 
-use crate::course::search::{MAX_QUERY_CHARS, Results, glossary, search};
-use crate::course::{chapters, lessons};
-use crate::i18n::Lang;
-use crate::i18n::course::{ContentsWords, WelcomeWords};
-use crate::i18n::fill::fill;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::state::route::CourseScreen;
 use crate::page::state::storage::progress::Progress;
 use crate::page::state::{PageState, RouteAction};
 use crate::page::widgets::icons::{Icon, icon};
-use crate::scenario::link::{SEARCH_ADDRESS, address_in};
+use paxos_presentation::course::search::{MAX_QUERY_CHARS, Results, glossary, search};
+use paxos_presentation::course::{chapters, lessons};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::course::{ContentsWords, WelcomeWords};
+use paxos_presentation::i18n::fill::fill;
+use paxos_session::scenario::link::{SEARCH_ADDRESS, address_in};
 use std::rc::Rc;
 use yew::{Callback, Html, InputEvent, MouseEvent, Properties, component, html, use_effect_with, use_state};
 

@@ -1,14 +1,14 @@
 //! The short paths and the chapters, with the learner's progress.
 
 use super::pictures::picture;
-use crate::course::{Chapter, chapters, level_chapters};
-use crate::i18n::Lang;
-use crate::i18n::course::{ContentsWords, CourseWords};
-use crate::i18n::fill::fill;
 use crate::page::screens::course::{DATA_VIEWER, screen_list};
 use crate::page::state::route::{CourseScreen, Link, ShortPath};
 use crate::page::state::storage::progress::Progress;
 use crate::page::widgets::icons::{Icon, icon};
+use paxos_presentation::course::{Chapter, chapters, level_chapters};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::course::{ContentsWords, CourseWords};
+use paxos_presentation::i18n::fill::fill;
 use yew::{Html, classes, html};
 
 pub(super) fn outline(progress: &Progress, lang: Lang) -> Html {

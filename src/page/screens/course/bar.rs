@@ -1,16 +1,16 @@
 //! The header of the course: the current screen, the language, and the ways out.
 
 use super::reading::subtitle;
-use crate::course::Panel;
-use crate::i18n::Lang;
-use crate::i18n::course::{CourseWords, WelcomeWords};
-use crate::i18n::shell::{ShellLabels, bilingual};
 use crate::page::effects::RunController;
 use crate::page::screens::header::{HeaderProps, undo_buttons};
 use crate::page::screens::lecture::lecture_button;
 use crate::page::state::route::{CourseScreen, Link, Screen};
 use crate::page::state::{PageAction, PageState, RouteAction};
 use crate::page::widgets::icons::{Icon, icon};
+use paxos_presentation::course::Panel;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::course::{CourseWords, WelcomeWords};
+use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
 use yew::{Html, classes, html};
 
 pub fn bar(props: &HeaderProps, page: &PageState, screen: CourseScreen) -> Html {

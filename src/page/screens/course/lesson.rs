@@ -1,19 +1,18 @@
 //! Narrates a run of the course, and ends it with the takeaway and Next.
 
 use super::next_label;
-use crate::course::Panel;
-use crate::i18n::Lang;
-use crate::i18n::course::CourseWords;
-use crate::i18n::fill::fill;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::screens::guide::{Ending, Narrator};
-use crate::page::state::PageState;
-use crate::page::state::TourAction;
 use crate::page::state::route::{CourseScreen, Link, Screen};
 use crate::page::state::storage::progress::Progress;
 use crate::page::state::tour::{StopKind, Tour};
+use crate::page::state::{PageState, TourAction};
 use crate::page::widgets::glossary::without_terms;
+use paxos_presentation::course::Panel;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::course::CourseWords;
+use paxos_presentation::i18n::fill::fill;
 use std::rc::Rc;
 use yew::{Callback, Html, Properties, component, html};
 

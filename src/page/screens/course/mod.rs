@@ -10,16 +10,16 @@ pub use lesson::on_key;
 pub use reading::{DATA_VIEWER, screen_list};
 
 use super::header::HeaderProps;
-use crate::i18n::Lang;
-use crate::i18n::course::{CourseWords, QuestionWords, WelcomeWords};
-use crate::i18n::testing::LevelWords;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::state::route::{CourseScreen, Link};
 use crate::page::state::{EditorAction, PageState};
-use crate::part;
-use crate::scenario::{Scenario, Statement};
 use lesson::LessonNarrator;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::course::{CourseWords, QuestionWords, WelcomeWords};
+use paxos_presentation::i18n::testing::LevelWords;
+use paxos_session::part;
+use paxos_session::scenario::{Scenario, Statement};
 use reading::ReadingPage;
 use yew::{Html, html};
 

@@ -1,13 +1,13 @@
 //! The frame of the summaries and the quiz result, and the list of screens that they share with the contents.
 
 use super::review::{quiz_result, summary};
-use crate::i18n::Lang;
-use crate::i18n::guide::GuideWords;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::state::route::CourseScreen;
 use crate::page::state::storage::progress::Progress;
 use crate::page::widgets::icons::{Icon, icon};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::guide::GuideWords;
 use yew::{Html, Properties, component, html, use_effect_with};
 
 pub const DATA_VIEWER: &str = "./data.html";

@@ -1,13 +1,6 @@
 //! The chapter summaries and the quiz result. Both show the learner's first answers beside the right ones.
 
 use super::{DATA_VIEWER, go, screen_list};
-use crate::course::{Algorithm, Chapter, chapters, level_chapters};
-use crate::i18n::Lang;
-use crate::i18n::course::{CourseWords, QuestionWords, WelcomeWords};
-use crate::i18n::fill::fill;
-use crate::i18n::guide::GuideWords;
-use crate::i18n::profile::ProfileWords;
-use crate::i18n::shell::words;
 use crate::page::effects::RunController;
 use crate::page::panels::protocol_table::protocol_table;
 use crate::page::state::RouteAction;
@@ -16,8 +9,15 @@ use crate::page::state::storage::progress::{FirstAnswer, Progress};
 use crate::page::state::tour::answer_key;
 use crate::page::widgets::glossary::without_terms;
 use crate::page::widgets::icons::{Icon, icon};
-use crate::protocols::ProtocolName;
-use crate::session::Session;
+use paxos_engine::specs::ProtocolName;
+use paxos_presentation::course::{Algorithm, Chapter, chapters, level_chapters};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::course::{CourseWords, QuestionWords, WelcomeWords};
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::guide::GuideWords;
+use paxos_presentation::i18n::profile::ProfileWords;
+use paxos_presentation::i18n::shell::words;
+use paxos_session::Session;
 use yew::{Html, html};
 
 pub fn summary(chapter: &'static Chapter, progress: &Progress, lang: Lang) -> Html {

@@ -3,18 +3,18 @@
 use super::DialogProps;
 use super::check_entry::{guess_feedback, headline, play_button, remove_button, running_controls, steps};
 use super::copy_field::CopyField;
-use crate::chaos::ChaosFailure;
-use crate::i18n::Lang;
-use crate::i18n::chaos::ChaosWords;
-use crate::i18n::check::CheckerWords;
-use crate::i18n::fill::fill;
-use crate::i18n::naming::{property_name, with_thousands_separators};
 use crate::page::browser::platform;
 use crate::page::state::checks::chaos::{
     ChaosCounters, ChaosParams, ChaosUpdate, FinishedChaos, ReportedChaosVerdict, ReportedFinding,
 };
 use crate::page::state::checks::{CheckEntry, CheckTask};
 use crate::page::widgets::icons::Icon;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::chaos::ChaosWords;
+use paxos_presentation::i18n::check::CheckerWords;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::naming::{property_name, with_thousands_separators};
+use paxos_session::chaos::ChaosFailure;
 use yew::{Html, html};
 
 /// Describes the parameters, one phrase each.
@@ -158,7 +158,7 @@ fn finding(lang: Lang, words: &ChaosWords, found: &ReportedFinding) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::engine::world::Property;
+    use paxos_engine::world::Property;
 
     fn finished(verdict: ReportedChaosVerdict) -> FinishedChaos {
         let played = ChaosCounters {

@@ -1,18 +1,18 @@
 //! The form for a chaos search: number of runs, first seed and number of wipes.
 
 use super::check::{choices, limit_select, parse_count};
-use crate::engine::search::SearchBudget;
-use crate::i18n::Lang;
-use crate::i18n::chaos::ChaosWords;
-use crate::i18n::check::CheckerWords;
-use crate::i18n::dialogs::DialogLabels;
-use crate::i18n::fill::fill;
-use crate::i18n::naming::with_thousands_separators;
-use crate::i18n::testing::TestWords;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::state::checks::chaos::ChaosParams;
 use crate::page::widgets::icons::{Icon, icon};
+use paxos_engine::search::SearchBudget;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::chaos::ChaosWords;
+use paxos_presentation::i18n::check::CheckerWords;
+use paxos_presentation::i18n::dialogs::DialogLabels;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::naming::with_thousands_separators;
+use paxos_presentation::i18n::testing::TestWords;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, TargetCast, UseStateHandle, html};
 

@@ -4,15 +4,6 @@ use super::DialogProps;
 use super::chaos_entry::{chaos_progress, chaos_result, describe_chaos_params};
 use super::check_example::example_name;
 use super::copy_field::CopyField;
-use crate::engine::search::SearchBudget;
-use crate::engine::sim::Moment;
-use crate::engine::world::Property;
-use crate::i18n::Lang;
-use crate::i18n::check::CheckerWords;
-use crate::i18n::fill::fill;
-use crate::i18n::naming::{property_name, with_thousands_separators};
-use crate::i18n::shell::{ShellLabels, bilingual};
-use crate::i18n::storage::StorageWords;
 use crate::page::browser::platform;
 use crate::page::panels::protocol::budget_words;
 use crate::page::state::PageAction;
@@ -22,9 +13,18 @@ use crate::page::state::checks::{
 };
 use crate::page::state::run::open_link;
 use crate::page::widgets::icons::{Icon, icon};
-use crate::protocols::ProtocolName;
-use crate::scenario::CheckedQuestion;
-use crate::session::CheckFrom;
+use paxos_engine::search::SearchBudget;
+use paxos_engine::sim::Moment;
+use paxos_engine::specs::ProtocolName;
+use paxos_engine::world::Property;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::check::CheckerWords;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::naming::{property_name, with_thousands_separators};
+use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
+use paxos_presentation::i18n::storage::StorageWords;
+use paxos_session::CheckFrom;
+use paxos_session::scenario::CheckedQuestion;
 use std::mem::discriminant;
 use std::rc::Rc;
 use web_sys::Element;
@@ -431,7 +431,7 @@ fn megabytes(bytes: f64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::i18n::Lang;
+    use paxos_presentation::i18n::Lang;
 
     #[test]
     fn only_a_conclusive_verdict_settles_a_guess() {

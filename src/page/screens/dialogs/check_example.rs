@@ -1,15 +1,15 @@
 //! Suggests a search that exposes an enabled mistake, either in the current run or in a built-in example.
 
 use super::check_entry::steps;
-use crate::engine::search::SearchBudget;
-use crate::engine::world::Property;
-use crate::i18n::Lang;
-use crate::i18n::check::CheckerWords;
-use crate::i18n::fill::fill;
-use crate::i18n::lab::variant_name;
 use crate::page::state::checks::SearchParams;
-use crate::scenario::{CheckedQuestion, Scenario, Settings, format};
-use crate::session::{CheckFrom, Example};
+use paxos_engine::search::SearchBudget;
+use paxos_engine::world::Property;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::check::CheckerWords;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::lab::variant_name;
+use paxos_session::scenario::{CheckedQuestion, Scenario, Settings, format};
+use paxos_session::{CheckFrom, Example};
 use web_sys::HtmlSelectElement;
 use yew::{Callback, Event, Html, TargetCast, html};
 
@@ -96,7 +96,7 @@ pub fn about_example(lang: Lang, example: &Example) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::parse;
+    use paxos_session::scenario::parse;
 
     #[test]
     fn a_mistake_brings_its_bounds_or_its_example() {

@@ -1,14 +1,14 @@
 //! Lists the scenario's expectations and their results.
 
 use super::{DialogProps, Modal};
-use crate::engine::sim::{Moment, QUIET_LIMIT_TICKS};
-use crate::i18n::dialogs::DialogLabels;
-use crate::i18n::fill::fill;
-use crate::i18n::verdict::VerdictWords;
 use crate::page::state::PageState;
 use crate::page::widgets::icons::{Icon, icon};
-use crate::scenario::{format_expectation, reveal_blanks};
-use crate::session::{ExpectationView, Session};
+use paxos_engine::sim::{Moment, QUIET_LIMIT_TICKS};
+use paxos_presentation::i18n::dialogs::DialogLabels;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::verdict::VerdictWords;
+use paxos_session::scenario::{format_expectation, reveal_blanks};
+use paxos_session::{ExpectationView, Session};
 use yew::{Callback, Html, classes, html};
 
 pub fn expectations_dialog(props: &DialogProps, page: &PageState) -> Html {

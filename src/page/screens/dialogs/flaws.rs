@@ -1,11 +1,11 @@
 //! Lists the flaws of the scenario's questions and exercise.
 
 use super::{DialogProps, Modal};
-use crate::i18n::fill::fill;
-use crate::i18n::marking::flaw_text;
-use crate::i18n::verdict::VerdictWords;
-use crate::scenario::{Scenario, format_what, reveal_blanks};
-use crate::session::Flaw;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::marking::flaw_text;
+use paxos_presentation::i18n::verdict::VerdictWords;
+use paxos_session::Flaw;
+use paxos_session::scenario::{Scenario, format_what, reveal_blanks};
 use yew::{Html, html};
 
 pub fn flaws_dialog(props: &DialogProps, flaws: &[Flaw]) -> Html {

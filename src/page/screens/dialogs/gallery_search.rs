@@ -1,8 +1,8 @@
 //! Finds the gallery's scenarios by their words.
 
-use crate::i18n::Lang;
-use crate::i18n::naming::protocol_title;
-use crate::scenario::{Scenario, gallery, parse};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::naming::protocol_title;
+use paxos_session::scenario::{Scenario, gallery, parse};
 
 pub struct Listed {
     pub name: &'static str,

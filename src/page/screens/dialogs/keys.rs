@@ -1,9 +1,9 @@
 //! The dialog that lists the keyboard shortcuts and gestures.
 
 use super::{DialogProps, Modal};
-use crate::i18n::Lang;
-use crate::i18n::dialogs::DialogLabels;
-use crate::i18n::gestures::{GestureWords, LectureWords};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::dialogs::DialogLabels;
+use paxos_presentation::i18n::gestures::{GestureWords, LectureWords};
 use yew::{Html, html};
 
 pub fn keys_dialog(props: &DialogProps) -> Html {

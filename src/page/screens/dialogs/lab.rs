@@ -3,21 +3,22 @@
 
 use super::lab_form::{LabForm, LabFormError, rivals};
 use super::{DialogProps, Modal};
-use crate::engine::node::{NodeId, Quorums, Value, Variant, majority};
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::gestures::GestureWords;
-use crate::i18n::lab::{LabDialogWords, variant_about, variant_name};
-use crate::i18n::problems::problem_text;
-use crate::i18n::shell::ShellLabels;
-use crate::i18n::testing::{CodePaneWords, LevelWords, TestWords};
-use crate::i18n::why::WhyWords;
 use crate::page::controls::lab::quorums_about;
 use crate::page::controls::test_card::{Tester, use_tester};
 use crate::page::panels::protocol::{MistakeGroup, PageHooks};
 use crate::page::state::{Dialog, EditorAction};
-use crate::protocols::{ProtocolName, with_protocol};
-use crate::scenario::{Scenario, Settings};
+use paxos_engine::node::{NodeId, Quorums, Value, Variant, majority};
+use paxos_engine::specs::ProtocolName;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::gestures::GestureWords;
+use paxos_presentation::i18n::lab::{LabDialogWords, variant_about, variant_name};
+use paxos_presentation::i18n::problems::problem_text;
+use paxos_presentation::i18n::shell::ShellLabels;
+use paxos_presentation::i18n::testing::{CodePaneWords, LevelWords, TestWords};
+use paxos_presentation::i18n::why::WhyWords;
+use paxos_protocols::with_protocol;
+use paxos_session::scenario::{Scenario, Settings};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, InputEvent, MouseEvent, TargetCast, UseStateHandle};
 use yew::{component, html, use_memo, use_state};
@@ -292,7 +293,8 @@ mod tests {
     #[test]
     fn quorum_sizes_are_offered_only_with_fixed_membership() {
         let offered = |text: &str| {
-            let run = crate::scenario::parse(&format!("paxos 1\nprotocol multipaxos\n{text}")).expect("a scenario");
+            let run =
+                paxos_session::scenario::parse(&format!("paxos 1\nprotocol multipaxos\n{text}")).expect("a scenario");
             [Variant::HalfQuorum, Variant::WideWindow].map(|variant| is_offered(&run.settings, variant))
         };
         assert_eq!((offered(""), offered("alpha 3")), ([true, true], [false, true]));
@@ -300,7 +302,7 @@ mod tests {
 
     #[test]
     fn quorum_sizes_are_explained() {
-        let run = crate::scenario::parse("paxos 1\nnodes 5").expect("a scenario");
+        let run = paxos_session::scenario::parse("paxos 1\nnodes 5").expect("a scenario");
         let message = |sizes: [&str; 2], variants: &[Variant]| {
             let variants = variants.iter().copied().collect();
             let form = LabForm { variants, sizes: sizes.map(str::to_owned), rivals: false };

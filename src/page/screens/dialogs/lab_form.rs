@@ -1,8 +1,8 @@
 //! The state of the bug lab's form, and its effect on a scenario.
 
-use crate::engine::node::{NodeId, Quorums, Value, Variant, Variants};
-use crate::engine::sim::{Command, Moment};
-use crate::scenario::{
+use paxos_engine::node::{NodeId, Quorums, Value, Variant, Variants};
+use paxos_engine::sim::{Command, Moment};
+use paxos_session::scenario::{
     ComparisonMode, Problem, Scenario, ScenarioError, ScriptLine, Settings, Statement, format, parse,
 };
 

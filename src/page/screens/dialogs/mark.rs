@@ -2,19 +2,19 @@
 
 use super::mark_table::marks_and_tallies;
 use super::{DialogProps, Modal};
-use crate::course::mark::{
-    ClassMarker, CodeVerdict, MAX_LIST_BYTES, Mark, MarkError, Submission, read_class_list, to_csv,
-};
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::marking::MarkDialogWords;
-use crate::i18n::panels::PanelWords;
-use crate::i18n::shell::{ShellLabels, bilingual};
 use crate::page::browser::platform::{self, Listener, Timeout};
 use crate::page::controls::dropped;
 use crate::page::effects::checker::job::{JobFailure, JobReport, start_marking};
 use crate::page::state::{Dialog, DroppedFileError};
-use crate::scenario::Scenario;
+use paxos_presentation::course::mark::{
+    ClassMarker, CodeVerdict, MAX_LIST_BYTES, Mark, MarkError, Submission, read_class_list, to_csv,
+};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::marking::MarkDialogWords;
+use paxos_presentation::i18n::panels::PanelWords;
+use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
+use paxos_session::scenario::Scenario;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use web_sys::HtmlTextAreaElement;

@@ -1,11 +1,11 @@
 //! The marks of a class: one row for each learner, and a tally for each question.
 
-use crate::course::mark::overview::{SameLink, Tally, same_links};
-use crate::course::mark::{ClassMarker, Mark};
-use crate::i18n::fill::fill;
-use crate::i18n::marking::MarkDialogWords;
 use crate::page::browser::platform;
 use crate::page::widgets::icons::{Icon, icon};
+use paxos_presentation::course::mark::overview::{SameLink, Tally, same_links};
+use paxos_presentation::course::mark::{ClassMarker, Mark};
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::marking::MarkDialogWords;
 use yew::{Html, html};
 
 pub fn marks_and_tallies(words: &'static MarkDialogWords, marker: &ClassMarker, marks: &[Mark]) -> Html {

@@ -27,15 +27,14 @@ mod saved_checks;
 mod saved_runs;
 mod share;
 
-use crate::page::state::RouteAction;
-use crate::part;
+use crate::page::effects::RunController;
+use crate::page::state::{Dialog, DisplayedRun, PageAction, PageState, RouteAction};
 use leave_exercise::LeaveExercise;
 use modal::Modal;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::editor::EditorWords;
+use paxos_session::part;
 
-use crate::i18n::Lang;
-use crate::i18n::editor::EditorWords;
-use crate::page::effects::RunController;
-use crate::page::state::{Dialog, DisplayedRun, PageAction, PageState};
 use std::rc::Rc;
 use yew::{Callback, Html, Properties, component, html, use_effect_with};
 

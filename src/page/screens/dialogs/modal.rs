@@ -2,10 +2,10 @@
 //! on the backdrop also closes it. Focus starts on the element with `data-first`, or on the title, and is restored on
 //! close.
 
-use crate::i18n::Lang;
-use crate::i18n::dialogs::DialogLabels;
 use crate::page::browser::platform;
 use crate::page::widgets::icons::{Icon, icon};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::dialogs::DialogLabels;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlDialogElement, HtmlElement};
 use yew::{AttrValue, Callback, Children, Classes, Event, Html, MouseEvent, Properties};

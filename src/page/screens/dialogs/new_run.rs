@@ -2,18 +2,19 @@
 
 use super::check::radio_group;
 use super::{DialogProps, Modal};
-use crate::engine::node::{MAX_CLIENTS, MAX_NODES, NodeId, Value, majority};
-use crate::engine::sim::{Command, Moment};
-use crate::i18n::Lang;
-use crate::i18n::comparison::DifferenceWords;
-use crate::i18n::dialogs::DialogLabels;
-use crate::i18n::fill::fill;
-use crate::i18n::naming::protocol_title;
 use crate::page::browser::platform;
 use crate::page::panels::protocol::PageHooks;
 use crate::page::widgets::icons::{Icon, icon};
-use crate::protocols::{ProtocolName, with_protocol};
-use crate::scenario::{Bilingual, ComparisonMode, Scenario, ScriptLine, Settings, Statement};
+use paxos_engine::node::{MAX_CLIENTS, MAX_NODES, NodeId, Value, majority};
+use paxos_engine::sim::{Command, Moment};
+use paxos_engine::specs::ProtocolName;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::comparison::DifferenceWords;
+use paxos_presentation::i18n::dialogs::DialogLabels;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::naming::protocol_title;
+use paxos_protocols::with_protocol;
+use paxos_session::scenario::{Bilingual, ComparisonMode, Scenario, ScriptLine, Settings, Statement};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, SubmitEvent, TargetCast, UseStateHandle, component, html, use_state};
 
@@ -184,7 +185,7 @@ impl NewRunForm {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::{format, parse};
+    use paxos_session::scenario::{format, parse};
 
     #[test]
     fn every_field_must_be_valid() {

@@ -1,15 +1,15 @@
 //! The card of one of *My scenarios*, which opens, renames, copies, downloads or deletes it.
 
-use crate::i18n::Lang;
-use crate::i18n::editor::EditorWords;
-use crate::i18n::fill::fill;
-use crate::i18n::library::LibraryWords;
-use crate::i18n::storage::StorageWords;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::state::library::{LibraryChange, MAX_NAME_CHARS, name_of};
 use crate::page::state::storage::scenarios::OwnScenario;
 use crate::page::state::{EditorAction, PageAction};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::editor::EditorWords;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::library::LibraryWords;
+use paxos_presentation::i18n::storage::StorageWords;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, MouseEvent, Properties, SubmitEvent, TargetCast, UseStateSetter};
 use yew::{component, html, use_state};

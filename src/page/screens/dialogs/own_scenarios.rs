@@ -1,10 +1,6 @@
 //! *My scenarios* at the top of the gallery, with the export and import of everything that the user has written.
 
 use super::own_scenario::{HEADING_ID, OwnCard};
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::library::LibraryWords;
-use crate::i18n::panels::PanelWords;
 use crate::page::browser::platform::{self, Listener};
 use crate::page::browser::storage::when_persistent;
 use crate::page::controls::dropped::read_chosen;
@@ -15,6 +11,10 @@ use crate::page::state::library::{LibraryChange, LibraryReport, MAX_SCENARIOS};
 use crate::page::state::model::Shared;
 use crate::page::state::storage::scenarios::{MAX_KEPT_BYTES, OwnScenario, STORAGE_BYTES};
 use crate::page::state::{DroppedFileError, EditorAction};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::library::LibraryWords;
+use paxos_presentation::i18n::panels::PanelWords;
 use std::cmp::Reverse;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, MouseEvent, Properties, TargetCast};

@@ -2,23 +2,23 @@
 
 use super::expectations::{expectation_list, go_to};
 use super::{DialogProps, Modal};
-use crate::engine::world::Property;
-use crate::explain::breach_text;
-use crate::i18n::code::CodeWords;
-use crate::i18n::dialogs::DialogLabels;
-use crate::i18n::fill::fill;
-use crate::i18n::naming::{node_list, vote_text};
-use crate::i18n::order::order_name;
-use crate::i18n::terms::term_property;
-use crate::i18n::verdict::VerdictWords;
 use crate::page::controls::verdict::first_broken;
 use crate::page::panels::protocol::PageHooks;
 use crate::page::screens::comparison::names;
 use crate::page::state::{DisplayedRun, PageState};
 use crate::page::widgets::icons::{Icon, icon};
-use crate::protocols::log::words::log_property;
-use crate::protocols::with_protocol;
-use crate::session::PropertyView;
+use paxos_engine::world::Property;
+use paxos_presentation::explain::breach_text;
+use paxos_presentation::i18n::code::CodeWords;
+use paxos_presentation::i18n::dialogs::DialogLabels;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::naming::{node_list, vote_text};
+use paxos_presentation::i18n::order::order_name;
+use paxos_presentation::i18n::terms::term_property;
+use paxos_presentation::i18n::verdict::VerdictWords;
+use paxos_presentation::i18n::words::log::log_property;
+use paxos_protocols::with_protocol;
+use paxos_session::PropertyView;
 use yew::{Html, classes, html};
 
 pub fn properties_dialog(props: &DialogProps, page: &PageState) -> Html {

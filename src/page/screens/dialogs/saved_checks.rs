@@ -2,14 +2,14 @@
 
 use super::DialogProps;
 use super::check_entry::{allowed_text, asked_text, bound_text, from_text};
-use crate::i18n::check::CheckerWords;
-use crate::i18n::fill::fill;
-use crate::i18n::naming::{property_name, with_thousands_separators};
 use crate::page::state::RunAction;
 use crate::page::state::checks::{CheckEntry, CheckState, CheckTask, SearchParams};
 use crate::page::widgets::icons::{Icon, icon};
-use crate::scenario::{Checked, CheckedOutcome};
-use crate::session::CheckFrom;
+use paxos_presentation::i18n::check::CheckerWords;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::naming::{property_name, with_thousands_separators};
+use paxos_session::CheckFrom;
+use paxos_session::scenario::{Checked, CheckedOutcome};
 use std::rc::Rc;
 use yew::{Callback, Html, classes, html};
 

@@ -1,14 +1,14 @@
 //! Lists the runs saved in this browser, so that the user can reopen one that was replaced.
 
 use super::DialogProps;
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::shell::{ShellLabels, bilingual};
-use crate::i18n::storage::StorageWords;
 use crate::page::browser::platform;
 use crate::page::state::RunAction;
 use crate::page::state::storage::runs::SavedRun;
-use crate::scenario::link;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
+use paxos_presentation::i18n::storage::StorageWords;
+use paxos_session::scenario::link;
 use yew::{Callback, Html, html};
 
 const HEADING: &str = "gallery-yours";

@@ -2,13 +2,13 @@
 
 use super::form::{FormProps, TextField, fact_choice, form, typed};
 use crate::authoring::compose::Addition;
-use crate::engine::sim::Moment;
-use crate::i18n::editor::EditorWords;
-use crate::i18n::facts::clause;
-use crate::i18n::fill::fill;
 use crate::page::state::model::Selection;
-use crate::scenario::{Expectation, MAX_CAPTION_CHARS, format_expectation};
-use crate::session::exercises::proposals::goal_proposals;
+use paxos_engine::sim::Moment;
+use paxos_presentation::i18n::editor::EditorWords;
+use paxos_presentation::i18n::facts::clause;
+use paxos_presentation::i18n::fill::fill;
+use paxos_session::exercises::proposals::goal_proposals;
+use paxos_session::scenario::{Expectation, MAX_CAPTION_CHARS, format_expectation};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -1,16 +1,16 @@
 //! What the editor's forms share: their frame, their text fields, and picking things on the stage.
 
 use crate::authoring::compose::Addition;
-use crate::engine::node::Value;
-use crate::i18n::Lang;
-use crate::i18n::editor::EditorWords;
-use crate::i18n::fill::fill;
 use crate::page::browser::platform::{self, Listener};
 use crate::page::effects::RunController;
 use crate::page::panels::stage::pick;
 use crate::page::state::model::Selection;
 use crate::page::state::{DisplayedRun, EditorAction};
-use crate::scenario::AnswerTarget;
+use paxos_engine::node::Value;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::editor::EditorWords;
+use paxos_presentation::i18n::fill::fill;
+use paxos_session::scenario::AnswerTarget;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlInputElement};

@@ -1,14 +1,6 @@
 //! What a level of the course adds to the pane: its task and hints, Hand in, and the sentence that ends it.
 
 use super::node::with_current_code;
-use crate::course::Level;
-use crate::i18n::Lang;
-use crate::i18n::course::{CourseWords, QuestionWords};
-use crate::i18n::fill::fill;
-use crate::i18n::library::LibraryWords;
-use crate::i18n::marking::MarkDialogWords;
-use crate::i18n::shell::bilingual;
-use crate::i18n::testing::LevelWords;
 use crate::page::browser::platform;
 use crate::page::controls::hand_in::{HandInOutcome, copy_fragment};
 use crate::page::effects::RunController;
@@ -18,8 +10,16 @@ use crate::page::state::{Dialog, EditorAction};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::markup::authored_without_terms;
 use crate::page::widgets::menu::{Menu, MenuPanel};
-use crate::scenario::{gallery, parse};
-use crate::session::{LinkOptions, Session};
+use paxos_presentation::course::Level;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::course::{CourseWords, QuestionWords};
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::library::LibraryWords;
+use paxos_presentation::i18n::marking::MarkDialogWords;
+use paxos_presentation::i18n::shell::bilingual;
+use paxos_presentation::i18n::testing::LevelWords;
+use paxos_session::scenario::{gallery, parse};
+use paxos_session::{LinkOptions, Session};
 use std::cmp::Reverse;
 use yew::{Callback, Html, Properties, component, html, use_memo, use_state};
 

@@ -9,11 +9,6 @@ mod question;
 mod texts;
 pub mod warnings;
 
-use crate::i18n::Lang;
-use crate::i18n::dialogs::DialogLabels;
-use crate::i18n::editor::{EditorLabels, EditorWords};
-use crate::i18n::fill::fill;
-use crate::i18n::shell::{ShellLabels, bilingual};
 use crate::page::effects::RunController;
 use crate::page::state::editor::{Editor, Form, Quoted};
 use crate::page::state::import::Import;
@@ -21,8 +16,13 @@ use crate::page::state::route::Screen;
 use crate::page::state::{Dialog, EditorAction, PageState, RunAction};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::menu::{Menu, MenuPanel};
-use crate::scenario::format;
 use form::FormProps;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::dialogs::DialogLabels;
+use paxos_presentation::i18n::editor::{EditorLabels, EditorWords};
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
+use paxos_session::scenario::format;
 use std::rc::Rc;
 use yew::{Html, html};
 

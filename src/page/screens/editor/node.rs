@@ -3,14 +3,6 @@
 use super::code::{Code, CodeView};
 use super::{close_button, level};
 use crate::authoring::problems::{LineProblem, of_refusal};
-use crate::course::Level;
-use crate::engine::node::CodeTask;
-use crate::engine::world::{CodeViolation, Violation};
-use crate::explain::code::code_steps;
-use crate::i18n::Lang;
-use crate::i18n::shell::bilingual;
-use crate::i18n::testing::{CodePaneWords, ContractItem, TestWords, handlers, node_members};
-use crate::i18n::timeline::TimelineWords;
 use crate::page::controls::misstep;
 use crate::page::controls::test_card::{Tester, use_tester};
 use crate::page::effects::RunController;
@@ -21,9 +13,17 @@ use crate::page::state::{DisplayedRun, EditorAction};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::markup::authored_without_terms;
 use crate::page::widgets::menu::{Menu, MenuPanel};
-use crate::protocols::ProtocolName;
-use crate::scenario::{Bilingual, Scenario, gallery_of, parse, with_code};
-use crate::session::{Misstep, TestEvidence};
+use paxos_engine::node::CodeTask;
+use paxos_engine::specs::ProtocolName;
+use paxos_engine::world::{CodeViolation, Violation};
+use paxos_presentation::course::Level;
+use paxos_presentation::explain::code::code_steps;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::shell::bilingual;
+use paxos_presentation::i18n::testing::{CodePaneWords, ContractItem, TestWords, handlers, node_members};
+use paxos_presentation::i18n::timeline::TimelineWords;
+use paxos_session::scenario::{Bilingual, Scenario, gallery_of, parse, with_code};
+use paxos_session::{TestEvidence, TracedStep};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use yew::{Html, Properties, component, html, use_memo, use_state};
@@ -43,7 +43,7 @@ pub fn NodePane(props: &NodePaneProps) -> Html {
     let (words, tester, shows_help) = (CodePaneWords::of(*lang), use_tester(controller), use_state(|| false));
     let is_outdated = tester.latest().is_some_and(|(tested, _)| tested.settings.code() != editor.code().trim_end());
     let acts = use_memo((shown.revision, *lang), |_| match misstep::at_cursor(controller) {
-        Some(Misstep { line: Some(line), node, .. }) => {
+        Some(TracedStep { line: Some(line), node, .. }) => {
             vec![(line, format!("{node} · {}", TimelineWords::of(*lang).misstep))]
         }
         _ => acts(shown, *lang),
@@ -170,11 +170,11 @@ fn empty_node() -> Option<Scenario> {
 fn help(scenario: &str, lang: Lang) -> Html {
     let words = CodePaneWords::of(lang);
     let about_task: &[&str] = match parse(scenario).ok().and_then(|it| it.settings.task()) {
-        None => &[words.help_test],
         Some(CodeTask::Value) => &[words.help_test_value],
         Some(CodeTask::Election) => &[words.help_test_election],
         Some(CodeTask::Log) => &[words.help_test_log],
         Some(CodeTask::Store) => &[words.help_clients, words.help_test_store],
+        _ => &[words.help_test],
     };
     let row = |owner: &str, item: ContractItem| {
         html! { <div><dt><code>{owner.to_owned()}<b>{item.name}</b>{item.parameters}</code></dt><dd>{item.help}</dd></div> }

@@ -2,15 +2,15 @@
 
 use super::form::{FormProps, TextField, fact_choice, form, typed, use_stage_picks};
 use crate::authoring::compose::{Addition, untranslated};
-use crate::i18n::editor::EditorWords;
-use crate::i18n::facts::clause;
-use crate::i18n::fill::fill;
 use crate::page::state::model::Selection;
-use crate::scenario::{
+use paxos_presentation::i18n::editor::EditorWords;
+use paxos_presentation::i18n::facts::clause;
+use paxos_presentation::i18n::fill::fill;
+use paxos_session::Session;
+use paxos_session::exercises::proposals::{Proposal, answer_proposals};
+use paxos_session::scenario::{
     AnswerLabel, AnswerTarget, MAX_ANSWER_CHARS, MAX_ANSWERS, MAX_CAPTION_CHARS, format_expectation,
 };
-use crate::session::Session;
-use crate::session::exercises::proposals::{Proposal, answer_proposals};
 use yew::prelude::*;
 
 /// The most nodes, and the most values, that get a button. Any of them can be picked on the stage.

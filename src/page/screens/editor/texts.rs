@@ -2,10 +2,10 @@
 
 use super::form::{FormProps, TextField, form, typed};
 use crate::authoring::compose::Addition;
-use crate::i18n::editor::EditorWords;
-use crate::i18n::fill::fill;
-use crate::i18n::shell::bilingual;
-use crate::scenario::{MAX_ABOUT_CHARS, MAX_CAPTION_CHARS, MAX_TITLE_CHARS};
+use paxos_presentation::i18n::editor::EditorWords;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::shell::bilingual;
+use paxos_session::scenario::{MAX_ABOUT_CHARS, MAX_CAPTION_CHARS, MAX_TITLE_CHARS};
 use yew::{Html, component, html};
 
 #[component]

@@ -1,8 +1,5 @@
 //! Says that the editor's text is not saved, or not run.
 
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::library::LibraryWords;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::state::EditorAction;
@@ -10,6 +7,9 @@ use crate::page::state::editor::Editor;
 use crate::page::state::library::{KeepError, MAX_SCENARIOS};
 use crate::page::state::storage::StorageError;
 use crate::page::state::storage::scenarios::MAX_KEPT_BYTES;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::library::LibraryWords;
 use yew::{Html, html};
 
 pub(super) fn warnings(controller: &RunController, editor: &Editor, lang: Lang) -> Html {

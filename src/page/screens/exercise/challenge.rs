@@ -1,11 +1,11 @@
 //! Turns a solved exercise into a challenge: the same task without the moves, and the number of moves to beat.
 
-use crate::i18n::Lang;
-use crate::i18n::exercise::ExerciseWords;
-use crate::i18n::fill::fill;
-use crate::i18n::shell::bilingual;
-use crate::scenario::{Bilingual, MAX_ABOUT_CHARS, MAX_MOVES};
-use crate::session::{LinkOptions, Session};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::exercise::ExerciseWords;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::shell::bilingual;
+use paxos_session::scenario::{Bilingual, MAX_ABOUT_CHARS, MAX_MOVES};
+use paxos_session::{LinkOptions, Session};
 
 /// Returns the challenge's link without `#`, or `None` if the run is no exercise or is too large for a link.
 pub fn challenge_link(solved: &Session) -> Option<String> {
@@ -31,7 +31,7 @@ fn dare(lang: Lang, count: usize, par: Option<u32>) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::parse;
+    use paxos_session::scenario::parse;
 
     /// Makes the moves, and opens the challenge as a friend would.
     fn passed_on(mut session: Session, moves: &str) -> Session {

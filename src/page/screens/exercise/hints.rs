@@ -5,14 +5,14 @@
 
 use super::note::PanelNote;
 use super::{ExercisePanel, ExercisePanelProps, PanelMessage};
-use crate::course::{self, Task, Translated};
-use crate::engine::sim::{Command, Moment};
 use crate::page::effects::checker::CheckHandle;
 use crate::page::effects::checker::goal::{GoalSearchReport, search_goal};
 use crate::page::state::Notice;
 use crate::page::state::run::ExerciseAction;
-use crate::scenario::parse;
-use crate::session::{ExerciseView, LinkOptions, Session, TimedMove};
+use paxos_engine::sim::{Command, Moment};
+use paxos_presentation::course::{self, Task, Translated};
+use paxos_session::scenario::parse;
+use paxos_session::{ExerciseView, LinkOptions, Session, TimedMove};
 use yew::Context;
 
 /// The search for a dead end runs after each move, so it stays small until the learner is close to par.

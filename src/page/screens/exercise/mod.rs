@@ -6,8 +6,6 @@ mod hints;
 mod note;
 mod render;
 
-use crate::engine::sim::Command;
-use crate::i18n::Lang;
 use crate::page::browser::platform;
 use crate::page::controls::hand_in::{HandInOutcome, copy_fragment, copy_link};
 use crate::page::controls::headline::watch_again;
@@ -16,11 +14,13 @@ use crate::page::effects::checker::goal::GoalSearchReport;
 use crate::page::state::DisplayedRun;
 use crate::page::state::route::CourseScreen;
 use crate::page::state::run::ExerciseAction;
-use crate::scenario::{AskKind, Statement};
-use crate::session::{ExerciseView, Session, TimedMove};
 use challenge::challenge_link;
 use hints::{HelpRequest, Outlook, PendingHelp};
 use note::PanelNote;
+use paxos_engine::sim::Command;
+use paxos_presentation::i18n::Lang;
+use paxos_session::scenario::{AskKind, Statement};
+use paxos_session::{ExerciseView, Session, TimedMove};
 use std::rc::Rc;
 use yew::{Component, Context, Html, Properties};
 

@@ -2,19 +2,19 @@
 
 use super::PanelButton;
 use super::hints::HelpRequest;
-use crate::course::Translated;
-use crate::engine::search::SearchBudget;
-use crate::engine::sim::{Command, Moment};
-use crate::i18n::actions::ToolWords;
-use crate::i18n::exercise::ExerciseWords;
-use crate::i18n::fill::fill;
-use crate::i18n::naming::{command_name, with_thousands_separators};
-use crate::i18n::{Lang, facts};
 use crate::page::controls::hand_in::HandInOutcome;
 use crate::page::panels::protocol::PageHooks;
-use crate::protocols::with_protocol;
-use crate::scenario::{Expectation, Settings};
-use crate::session::{ExerciseView, GoalTiming, GoalView, TimedMove};
+use paxos_engine::search::SearchBudget;
+use paxos_engine::sim::{Command, Moment};
+use paxos_presentation::course::Translated;
+use paxos_presentation::i18n::actions::ToolWords;
+use paxos_presentation::i18n::exercise::ExerciseWords;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::naming::{command_name, with_thousands_separators};
+use paxos_presentation::i18n::{Lang, facts};
+use paxos_protocols::with_protocol;
+use paxos_session::scenario::{Expectation, Settings};
+use paxos_session::{ExerciseView, GoalTiming, GoalView, TimedMove};
 use std::cmp::Ordering;
 
 /// Each `f64` counts states, and each `usize` counts moves.

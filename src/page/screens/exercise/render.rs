@@ -2,20 +2,20 @@
 
 use super::note::{PanelNote, is_missed, lesson_text, standing_text};
 use super::{ExercisePanel, NOTE_ID, PanelButton, PanelMessage};
-use crate::engine::world::Property;
-use crate::i18n::course::QuestionWords;
-use crate::i18n::exercise::ExerciseWords;
-use crate::i18n::fill::fill;
-use crate::i18n::naming::with_thousands_separators;
-use crate::i18n::verdict::VerdictWords;
-use crate::i18n::{Lang, facts, shell};
 use crate::page::panels::protocol::PageHooks;
 use crate::page::state::route::CourseScreen;
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::markup::authored_without_terms;
-use crate::protocols::with_protocol;
-use crate::scenario::{Expectation, Settings};
-use crate::session::{ExerciseView, GoalTiming, GoalView};
+use paxos_engine::world::Property;
+use paxos_presentation::i18n::course::QuestionWords;
+use paxos_presentation::i18n::exercise::ExerciseWords;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::naming::with_thousands_separators;
+use paxos_presentation::i18n::verdict::VerdictWords;
+use paxos_presentation::i18n::{Lang, facts, shell};
+use paxos_protocols::with_protocol;
+use paxos_session::scenario::{Expectation, Settings};
+use paxos_session::{ExerciseView, GoalTiming, GoalView};
 use yew::{Context, Html, classes, html};
 
 impl ExercisePanel {

@@ -10,9 +10,6 @@ use super::dialogs::open_dialog;
 use super::guide::{answer_buttons, way_on};
 use super::keyboard::use_keyboard;
 use super::regions::{Regions, use_diagram, use_panel, use_panels, use_regions};
-use crate::i18n::frame::FrameWords;
-use crate::i18n::guide::GuideWords;
-use crate::i18n::shell::ShellLabels;
 use crate::page::browser::platform;
 use crate::page::controls::announcer::Announcer;
 use crate::page::controls::host::Host;
@@ -25,6 +22,9 @@ use crate::page::state::embed::{Controls, Embed, FrameView};
 use crate::page::state::tour::StopKind;
 use crate::page::state::{PageState, PauseReason, TourAction};
 use crate::page::widgets::icons::{Icon, icon};
+use paxos_presentation::i18n::frame::FrameWords;
+use paxos_presentation::i18n::guide::GuideWords;
+use paxos_presentation::i18n::shell::ShellLabels;
 use yew::{Html, Properties, classes, component, hook, html, use_effect_with, use_state_eq};
 
 #[derive(Properties, PartialEq)]

@@ -1,12 +1,5 @@
 //! A frame's first row: what the run is, what is wrong with it, and the way to the whole playground.
 
-use crate::i18n::Lang;
-use crate::i18n::actions::ToolWords;
-use crate::i18n::fill::fill;
-use crate::i18n::frame::FrameWords;
-use crate::i18n::naming::protocol_title;
-use crate::i18n::shell::{ShellLabels, bilingual};
-use crate::i18n::verdict::VerdictWords;
 use crate::page::controls::verdict;
 use crate::page::controls::whole_page::WholePageLink;
 use crate::page::effects::RunController;
@@ -14,6 +7,13 @@ use crate::page::screens::regions::active_lab_chips;
 use crate::page::state::embed::{Embed, FrameView};
 use crate::page::state::{Dialog, PageState, TourAction};
 use crate::page::widgets::icons::{Icon, icon};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::actions::ToolWords;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::frame::FrameWords;
+use paxos_presentation::i18n::naming::protocol_title;
+use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
+use paxos_presentation::i18n::verdict::VerdictWords;
 use yew::{Html, UseStateSetter, html};
 
 pub fn title(controller: &RunController, page: &PageState, embed: Embed, views: Option<Html>) -> Html {

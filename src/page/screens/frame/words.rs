@@ -1,16 +1,16 @@
 //! A frame's second row: the caption, the question or the task.
 
-use crate::i18n::fill::fill;
-use crate::i18n::frame::FrameWords;
-use crate::i18n::naming::protocol_title;
-use crate::i18n::shell::bilingual;
 use crate::page::screens::caption::caption_with;
 use crate::page::screens::commentary::Commentary;
 use crate::page::screens::guide::Narrator;
 use crate::page::screens::regions::Regions;
 use crate::page::state::PageState;
 use crate::page::widgets::markup::authored_without_terms;
-use crate::session::Session;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::frame::FrameWords;
+use paxos_presentation::i18n::naming::protocol_title;
+use paxos_presentation::i18n::shell::bilingual;
+use paxos_session::Session;
 use yew::{Html, classes, html};
 
 pub fn words(regions: &Regions, page: &PageState) -> Html {

@@ -3,13 +3,13 @@
 //! The rings lie in a layer of their own, so the stage, the log and the trees need not know about questions. The layer
 //! is hidden from screen readers, because each answer also has a button.
 
-use crate::drawing::draw::px;
 use crate::page::browser::platform::{Timeout, elements};
 use crate::page::effects::RunController;
 use crate::page::state::TourAction;
 use crate::page::state::tour::{Reply, Tour, display_order};
-use crate::scenario::AnswerTarget;
-use crate::session::{QuestionView, View};
+use paxos_presentation::drawing::draw::px;
+use paxos_session::scenario::AnswerTarget;
+use paxos_session::{QuestionView, View};
 use std::cmp::Reverse;
 use std::rc::Rc;
 use web_sys::Element;

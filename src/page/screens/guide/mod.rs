@@ -10,14 +10,14 @@ pub use narrator::{Ending, Narrator, answer_by_key, way_on};
 pub use prompt::MoveRings;
 pub use question::{answer_buttons, spoiler_cover};
 
-use crate::i18n::Lang;
-use crate::i18n::guide::GuideWords;
-use crate::i18n::navigation::LiveWords;
-use crate::i18n::shell::ShellLabels;
 use crate::page::effects::RunController;
 use crate::page::state::{Departure, Dialog, DisplayedRun, PageAction, PageState, PauseReason};
 use crate::page::widgets::icons::{Icon, icon};
-use crate::session::View;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::guide::GuideWords;
+use paxos_presentation::i18n::navigation::LiveWords;
+use paxos_presentation::i18n::shell::ShellLabels;
+use paxos_session::View;
 use yew::{Html, html};
 
 pub fn continue_button(controller: &RunController, lang: Lang) -> Html {

@@ -1,21 +1,20 @@
 //! Replaces the caption in a run with questions. Shows the current stop of the tour, with Back and Go on.
 
 use super::question::{answers, detour_text, score, verdict};
-use crate::i18n::Lang;
-use crate::i18n::course::QuestionWords;
-use crate::i18n::editor::EditorWords;
-use crate::i18n::frame::FrameWords;
-use crate::i18n::guide::GuideWords;
-use crate::i18n::shell::{bilingual, words};
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::screens::caption::warning;
 use crate::page::screens::commentary::Commentary;
-use crate::page::state::TourAction;
 use crate::page::state::tour::{Reply, StopKind, Tour, display_order};
-use crate::page::state::{PageAction, PageState};
+use crate::page::state::{PageAction, PageState, TourAction};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::markup::{authored, authored_without_terms};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::course::QuestionWords;
+use paxos_presentation::i18n::editor::EditorWords;
+use paxos_presentation::i18n::frame::FrameWords;
+use paxos_presentation::i18n::guide::GuideWords;
+use paxos_presentation::i18n::shell::{bilingual, words};
 use std::rc::Rc;
 use yew::{Callback, Html, MouseEvent, Properties, classes, component, html, use_effect_with};
 

@@ -1,16 +1,16 @@
 //! Rings the target of the command that a `prompt` leaves to the learner, and takes the click on it.
 
 use super::candidates::{ViewportRect, use_measuring, visible_area};
-use crate::drawing::draw::px;
-use crate::engine::node::NodeId;
-use crate::engine::sim::{Command, ExtendedCommand, Place};
 use crate::page::browser::platform::elements;
 use crate::page::effects::RunController;
 use crate::page::panels::stage::pick;
 use crate::page::state::TourAction;
 use crate::page::state::model::Selection;
 use crate::page::state::tour::Tour;
-use crate::session::View;
+use paxos_engine::node::NodeId;
+use paxos_engine::sim::{Command, ExtendedCommand, Place};
+use paxos_presentation::drawing::draw::px;
+use paxos_session::View;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::{Html, Properties, component, html};
@@ -94,6 +94,7 @@ fn targets(command: &Command, view: &View) -> Vec<Vec<Selection>> {
             ExtendedCommand::Pause(at, _) | ExtendedCommand::Isolate(at) | ExtendedCommand::Rejoin(at) => place(at),
             ExtendedCommand::Cut(ends) | ExtendedCommand::Heal(ends) => place(&ends.from),
             ExtendedCommand::Partition(groups) => groups.iter().flatten().flat_map(place).collect(),
+            _ => Vec::new(),
         },
         _ => Vec::new(),
     };

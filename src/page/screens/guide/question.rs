@@ -1,23 +1,22 @@
 //! Renders a question, its verdict, the story of a mistake, and the final score.
 
-use crate::explain::breach_text;
-use crate::i18n::course::QuestionWords;
-use crate::i18n::fill::fill;
-use crate::i18n::guide::GuideWords;
-use crate::i18n::lab::variant_name;
-use crate::i18n::shell::words;
-use crate::i18n::{Lang, facts};
 use crate::page::controls::hand_in::HandIn;
 use crate::page::controls::verdict::of_run;
 use crate::page::effects::RunController;
-use crate::page::state::TourAction;
 use crate::page::state::tour::{Detour, Reply, StopKind, Tour, display_order};
-use crate::page::state::{DisplayedRun, PageState};
+use crate::page::state::{DisplayedRun, PageState, TourAction};
 use crate::page::widgets::glossary::{with_glossary, without_terms};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::markup::authored_without_terms;
-use crate::scenario::Expectation;
-use crate::session::{AnswerView, QuestionView};
+use paxos_presentation::explain::breach_text;
+use paxos_presentation::i18n::course::QuestionWords;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::guide::GuideWords;
+use paxos_presentation::i18n::lab::variant_name;
+use paxos_presentation::i18n::shell::words;
+use paxos_presentation::i18n::{Lang, facts};
+use paxos_session::scenario::Expectation;
+use paxos_session::{AnswerView, QuestionView};
 use yew::{Html, classes, html};
 
 /// Renders a question and its answers. Glossary terms stay unmarked, because a definition may give the answer away.

@@ -2,13 +2,13 @@
 
 use super::map::map;
 use super::{Layout, Outcome, PlanMessage, PlanScreen, edits, layout_name};
-use crate::i18n::course::with_break_marks;
-use crate::i18n::fill::fill;
-use crate::i18n::planner::PlannerWords;
 use crate::page::widgets::icons::{Icon, icon};
-use crate::plan::form::{MAX_LAYOUTS, PlanForm};
-use crate::plan::markdown::about;
-use crate::plan::{Answer, layout_text};
+use paxos_presentation::i18n::course::with_break_marks;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::planner::PlannerWords;
+use paxos_presentation::plan::form::{MAX_LAYOUTS, PlanForm};
+use paxos_presentation::plan::markdown::about;
+use paxos_presentation::plan::{Answer, layout_text};
 use yew::{Context, Html, classes, html};
 
 pub(super) fn answers(plan: &PlanScreen, context: &Context<PlanScreen>) -> Html {

@@ -2,15 +2,15 @@
 
 use super::findings::verdict;
 use super::{Layout, layout_name};
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::planner::PlannerWords;
 use crate::page::browser::platform;
 use crate::page::widgets::icons::{Icon, icon};
-use crate::plan::form::System;
-use crate::plan::report::{PlanReport, ReportRow};
-use crate::plan::{SiteOutcome, duration};
-use crate::scenario::format;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::planner::PlannerWords;
+use paxos_presentation::plan::form::System;
+use paxos_presentation::plan::report::{PlanReport, ReportRow};
+use paxos_presentation::plan::{SiteOutcome, duration};
+use paxos_session::scenario::format;
 use yew::{Html, html};
 
 pub(super) fn details(layouts: &[Layout], lang: Lang) -> Html {

@@ -2,11 +2,11 @@
 
 use super::map::pictogram;
 use super::{Layout, PlanScreen, edits, layout_name};
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::planner::PlannerWords;
 use crate::page::widgets::icons::{Icon, icon};
-use crate::plan::{FailureKind, Finding, duration};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::planner::PlannerWords;
+use paxos_presentation::plan::{FailureKind, Finding, duration};
 use std::collections::BTreeMap;
 use yew::html::Scope;
 use yew::{Html, classes, html};

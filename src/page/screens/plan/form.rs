@@ -1,14 +1,14 @@
 //! The form that describes the chosen layout.
 
 use super::{PlanMessage, PlanScreen, edits, layout_name};
-use crate::i18n::Lang;
-use crate::i18n::course::WelcomeWords;
-use crate::i18n::fill::fill;
-use crate::i18n::planner::PlannerWords;
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::segments::segments;
-use crate::plan::form::{PRESETS, PlanForm, System, TimeField, consequences, count};
-use crate::plan::{MAX_SITES, MAX_VOTERS, layout_text};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::course::WelcomeWords;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::planner::PlannerWords;
+use paxos_presentation::plan::form::{PRESETS, PlanForm, System, TimeField, consequences, count};
+use paxos_presentation::plan::{MAX_SITES, MAX_VOTERS, layout_text};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::html::Scope;
 use yew::{Callback, Context, Html, InputEvent, TargetCast, html};

@@ -1,10 +1,10 @@
 //! The map of a layout, and the small picture of each kind of failure.
 
-use crate::i18n::Lang;
-use crate::i18n::planner::PlannerWords;
-use crate::plan::FailureKind;
-use crate::plan::form::{PlanForm, count};
-use crate::plan::markdown::about;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::planner::PlannerWords;
+use paxos_presentation::plan::FailureKind;
+use paxos_presentation::plan::form::{PlanForm, count};
+use paxos_presentation::plan::markdown::about;
 use std::f64::consts::PI;
 use yew::{Html, classes, html};
 
@@ -117,6 +117,7 @@ fn site_box(site: &SiteBox, center: (f64, f64)) -> Html {
 }
 
 /// Draws the failure in a cluster of 2+2+1, whatever the layout.
+#[deny(clippy::wildcard_enum_match_arm, reason = "each new variant needs an arm")]
 pub(super) fn pictogram(kind: FailureKind) -> Html {
     const SERVERS: [(i32, i32); 5] = [(39, 31), (49, 31), (7, 31), (17, 31), (28, 7)];
     let (down, site): (&[usize], _) = match kind {
@@ -128,6 +129,7 @@ pub(super) fn pictogram(kind: FailureKind) -> Html {
         FailureKind::IsolatedSite => (&[], "is-apart"),
         FailureKind::ReturningSite => (&[], "is-back"),
         FailureKind::Cut => (&[], ""),
+        _ => unreachable!(),
     };
     let cross = |(x, y): (i32, i32)| html! { <path class="cross" d={format!("M{} {}l5 5m0-5l-5 5", f64::from(x) - 2.5, f64::from(y) - 2.5)} /> };
     let links = match kind {

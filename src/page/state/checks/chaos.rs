@@ -1,6 +1,6 @@
 //! The parameters, progress and result of a chaos search.
 
-use crate::chaos::ChaosFailure;
+use paxos_session::chaos::ChaosFailure;
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct ChaosParams {

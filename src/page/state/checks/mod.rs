@@ -2,12 +2,12 @@
 
 pub mod chaos;
 
-use crate::engine::search::SearchBudget;
-use crate::engine::sim::Moment;
-use crate::engine::world::Property;
-use crate::protocols::ProtocolName;
-use crate::scenario::{Bilingual, Checked, CheckedQuestion};
-use crate::session::{CheckFrom, Example};
+use paxos_engine::search::SearchBudget;
+use paxos_engine::sim::Moment;
+use paxos_engine::specs::ProtocolName;
+use paxos_engine::world::Property;
+use paxos_session::scenario::{Bilingual, Checked, CheckedQuestion};
+use paxos_session::{CheckFrom, Example};
 use std::rc::Rc;
 
 /// The parameters of an exhaustive search.

@@ -2,15 +2,15 @@
 
 use super::{Editor, EditorAction};
 use crate::authoring::problems::LineProblem;
-use crate::engine::sim::Moment;
-use crate::i18n::Lang;
-use crate::i18n::testing::LevelWords;
 use crate::page::state::library::Version;
 use crate::page::state::storage::stuck::Mark;
 use crate::page::state::{AppState, Effect, Timer};
-use crate::protocols::ProtocolName;
-use crate::scenario::{Bilingual, Scenario, code_section, format, gallery_of, parse, with_code};
-use crate::session::Session;
+use paxos_engine::sim::Moment;
+use paxos_engine::specs::ProtocolName;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::testing::LevelWords;
+use paxos_session::Session;
+use paxos_session::scenario::{Bilingual, Scenario, code_section, format, gallery_of, parse, with_code};
 
 impl Editor {
     pub fn code(&self) -> &str {

@@ -3,7 +3,7 @@
 use crate::authoring::merge::says_the_same;
 use crate::page::state::AppState;
 use crate::page::state::route::Screen;
-use crate::scenario::{Bilingual, Scenario, Statement};
+use paxos_session::scenario::{Bilingual, Scenario, Statement};
 use std::rc::Rc;
 
 /// Whether `new` is a version of `old` that can keep its layout, for example after a change in the bug lab.

@@ -15,12 +15,12 @@ use super::{AppState, Effect, Notice, Timer};
 use crate::authoring::compose::{Addition, add};
 use crate::authoring::merge::{merge, says_the_same};
 use crate::authoring::problems::{self, LineProblem};
-use crate::engine::sim::{Command, Moment};
-use crate::i18n::problems::link_problem_text;
-use crate::scenario::{Scenario, format, lines, parse, parse_all};
-use crate::session::Session;
-use crate::session::exercises::script::Script;
 pub use history::TextHistory;
+use paxos_engine::sim::{Command, Moment};
+use paxos_presentation::i18n::problems::link_problem_text;
+use paxos_session::Session;
+use paxos_session::exercises::script::Script;
+use paxos_session::scenario::{Scenario, format, lines, parse, parse_all};
 use std::rc::Rc;
 
 /// The pause in typing after which the whole run is played to find its problems.

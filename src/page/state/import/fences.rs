@@ -1,7 +1,7 @@
 //! Finds the scenarios in pasted Markdown. Unlike the command line's CommonMark parser, it takes blocks at any
 //! indentation and blocks without a language: a paste is often a fragment of a document or a chat message.
 
-use crate::scenario::{Problem, Scenario, ScenarioError, parse_all};
+use paxos_session::scenario::{Problem, Scenario, ScenarioError, parse_all};
 
 /// The line that opens a block.
 struct Fence<'a> {

@@ -3,9 +3,9 @@
 mod fences;
 
 use super::LinkProblem;
-use crate::scenario::link::LinkError;
-use crate::scenario::{Scenario, ScenarioError, parse_all};
-use crate::session::Session;
+use paxos_session::Session;
+use paxos_session::scenario::link::LinkError;
+use paxos_session::scenario::{Scenario, ScenarioError, parse_all};
 
 /// A run that is ready to open.
 pub struct Import {
@@ -79,7 +79,7 @@ impl From<Scenario> for Import {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::session::LinkOptions;
+    use paxos_session::LinkOptions;
 
     fn node_count(text: &str) -> Result<u8, ImportError> {
         Import::read(text).map(|import| import.session.scenario().settings.node_count)

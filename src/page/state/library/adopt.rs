@@ -3,7 +3,7 @@
 use super::add;
 use crate::page::state::run::original_of;
 use crate::page::state::storage::{Area, Storage, runs};
-use crate::scenario::{format, link};
+use paxos_session::scenario::{format, link};
 
 const DONE_KEY: &str = "paxos-runs-adopted";
 

@@ -1,11 +1,11 @@
 //! The file that holds a user's scenarios, the levels' code and the course's progress. An import overwrites nothing.
 
 use super::{KeepError, add, check_length, save_code, tidy};
-use crate::course::levels;
 use crate::page::state::storage::progress::{Progress, ProgressStore};
 use crate::page::state::storage::{Area, CODE_KEY, Storage, scenarios};
-use crate::protocols::ProtocolName;
-use crate::scenario::{parse, with_code};
+use paxos_engine::specs::ProtocolName;
+use paxos_presentation::course::levels;
+use paxos_session::scenario::{parse, with_code};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

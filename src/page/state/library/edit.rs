@@ -1,11 +1,11 @@
 //! Saves a change of the editor's text. A tab overwrites only the version that it has seen.
 
 use super::{KeepError, add, check_length, save, save_code, title_line};
-use crate::course::Level;
-use crate::i18n::Lang;
 use crate::page::state::storage::scenarios::{self, OwnScenario};
 use crate::page::state::storage::{Area, CODE_KEY, Storage};
-use crate::scenario::{code_section, with_code};
+use paxos_presentation::course::Level;
+use paxos_presentation::i18n::Lang;
+use paxos_session::scenario::{code_section, with_code};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 

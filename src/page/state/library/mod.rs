@@ -11,10 +11,10 @@ pub use edit::{Edit, Version, is_of_level};
 use super::storage::progress::ProgressStore;
 use super::storage::scenarios::{self, MAX_KEPT_BYTES, OwnScenario};
 use super::storage::{Area, CODE_KEY, Storage, StorageError};
-use crate::i18n::Lang;
-use crate::i18n::shell::ShellLabels;
-use crate::scenario::assist::{PartRole, line_parts};
 use archive::{ArchiveError, Imported};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::shell::ShellLabels;
+use paxos_session::scenario::assist::{PartRole, line_parts};
 
 pub const MAX_SCENARIOS: usize = 500;
 pub const MAX_NAME_CHARS: usize = 200;

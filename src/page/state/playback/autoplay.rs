@@ -1,13 +1,13 @@
 //! Starts playback without *Play*, so that a command shows its consequences. It also ends such playback, so that a
 //! forgotten tab stops growing.
 
-use crate::engine::node::NodeId;
-use crate::engine::sim::{Command, ExtendedCommand};
 use crate::page::state::model::Selection;
 use crate::page::state::route::Screen;
 use crate::page::state::{AppState, Notice, PauseReason};
-use crate::part;
-use crate::session::views::outline::MarkKind;
+use paxos_engine::node::NodeId;
+use paxos_engine::sim::{Command, ExtendedCommand};
+use paxos_session::part;
+use paxos_session::views::outline::MarkKind;
 
 /// Playback pauses after 150 timeouts without a command, which is about ten minutes at normal speed.
 const UNATTENDED_TIMEOUTS: u64 = 150;

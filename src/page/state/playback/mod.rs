@@ -16,11 +16,11 @@ use super::run::RefreshCause;
 use super::storage::StoreRequest;
 use super::storage::settings::Setting;
 use super::{AppState, Effect, Notice, PauseReason};
-use crate::engine::sim::{CommandError, MAX_EVENTS, Moment};
-use crate::session::Session;
 use autoplay::Autoplay;
 use driver::Driver;
 use pacing::Pacing;
+use paxos_engine::sim::{CommandError, MAX_EVENTS, Moment};
+use paxos_session::Session;
 
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum PlaybackAction {

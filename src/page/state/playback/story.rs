@@ -1,12 +1,12 @@
 //! Takes a frame to a caption of the author's run, which is the run that the frame opened or its host loaded.
 
 use super::tempo::TICKS_PER_SECOND;
-use crate::engine::sim::Moment;
 use crate::page::state::run::RefreshCause;
 use crate::page::state::{AppState, Notice, PauseReason};
-use crate::scenario::Scenario;
-use crate::session::Session;
-use crate::session::views::story::CaptionPlace;
+use paxos_engine::sim::Moment;
+use paxos_session::Session;
+use paxos_session::scenario::Scenario;
+use paxos_session::views::story::CaptionPlace;
 use std::rc::Rc;
 
 /// The longest time in which a link plays from one caption to the next, at speed 1.

@@ -1,7 +1,7 @@
 //! Keeps a frame's playback between its start and its end, and repeats it.
 
-use crate::engine::sim::Moment;
 use crate::page::state::{AppState, Effect, PauseReason, Timer};
+use paxos_engine::sim::Moment;
 
 /// How long the last picture stays before a loop starts again.
 const LOOP_PAUSE_MILLISECONDS: f64 = 2_500.0;

@@ -4,12 +4,12 @@
 //! An event's importance is the weight of its first sentence in the "Why" panel. The captions divide a scenario into
 //! sections, and each section plays in a few seconds, whether it spans 12 ticks or 400.
 
-use crate::engine::sim::{Moment, RunLength};
-use crate::explain::sentences;
-use crate::i18n::Lang;
 use crate::page::state::MAX_DRAWN_MESSAGES;
-use crate::scenario::{Scenario, Statement};
-use crate::session::{RunHistory, Session, View};
+use paxos_engine::sim::{Moment, RunLength};
+use paxos_presentation::explain::sentences;
+use paxos_presentation::i18n::Lang;
+use paxos_session::scenario::{Scenario, Statement};
+use paxos_session::{RunHistory, Session, View};
 
 /// The pace of playback after an event.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -161,7 +161,7 @@ fn is_idle(view: &View) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::{GalleryEntry, gallery, parse};
+    use paxos_session::scenario::{GalleryEntry, gallery, parse};
 
     /// Returns the duration of each section at speed 1, in seconds.
     fn section_seconds(entry: &GalleryEntry) -> Vec<f64> {
@@ -210,7 +210,7 @@ mod tests {
 
     #[test]
     fn no_protocol_keeps_the_user_waiting_for_an_election_or_a_later_command() {
-        for protocol in crate::protocols::ProtocolName::ALL {
+        for protocol in paxos_engine::specs::ProtocolName::ALL {
             let text = format!("paxos 1\nprotocol {}\ntimeout 200\nat 2000 crash n1", protocol.word());
             let seconds = longest_lull_seconds(&text, 2_000);
             assert!(seconds > 0.0 && seconds < 1.5, "{}: {seconds}", protocol.word());
@@ -219,7 +219,7 @@ mod tests {
 
     #[test]
     fn important_events_are_held_longer() {
-        let mut session = Session::new(crate::scenario::first_scenario());
+        let mut session = Session::new(paxos_session::scenario::first_scenario());
         let mut tempo_at = |tick: u64| {
             let before = session.view().position;
             session.play_to(tick);

@@ -1,14 +1,14 @@
 //! The screens of the course, with their addresses and their order.
 
-use crate::course::{Chapter, Lesson, Level, Panel, Task, chapters, exercises, lessons, levels, quiz};
-use crate::drawing::stage::scope::StageScope;
-use crate::i18n::Lang;
-use crate::i18n::course::CourseWords;
-use crate::i18n::fill::fill;
-use crate::i18n::shell::bilingual;
-use crate::i18n::testing::LevelWords;
-use crate::part;
-use crate::scenario::{Scenario, parse};
+use paxos_presentation::course::{Chapter, Lesson, Level, Panel, Task, chapters, exercises, lessons, levels, quiz};
+use paxos_presentation::drawing::stage::scope::StageScope;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::course::CourseWords;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::shell::bilingual;
+use paxos_presentation::i18n::testing::LevelWords;
+use paxos_session::part;
+use paxos_session::scenario::{Scenario, parse};
 
 /// The first lessons try simpler rules than Paxos, so their stage shows only values.
 const LESSONS_BEFORE_PAXOS: usize = 4;

@@ -15,8 +15,8 @@ use super::storage::stuck::StuckCode;
 use super::storage::tab::TabEntry;
 use super::storage::{SaveOutcome, StoreRequest, Visit};
 use super::{AppState, LinkProblem};
-use crate::course::{Level, Panel};
-use crate::part;
+use paxos_presentation::course::{Level, Panel};
+use paxos_session::part;
 use std::rc::Rc;
 
 pub enum RouteAction {

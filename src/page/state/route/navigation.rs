@@ -19,9 +19,9 @@ use crate::page::state::storage::settings::Setting;
 use crate::page::state::storage::tab::{TabEntry, TabRun};
 use crate::page::state::storage::{Startup, StoreRequest, Visit};
 use crate::page::state::{AppState, Conditions, Effect, LinkProblem, PageState, live};
-use crate::protocols::ProtocolName;
-use crate::scenario::{Scenario, first_scenario};
-use crate::session::Session;
+use paxos_engine::specs::ProtocolName;
+use paxos_session::Session;
+use paxos_session::scenario::{Scenario, first_scenario};
 use std::rc::Rc;
 
 impl AppState {
@@ -194,7 +194,7 @@ impl AppState {
 fn screen_of(visit: &Visit, is_embedded: bool) -> Screen {
     match visit.entry.link.as_deref() {
         _ if is_embedded => Screen::Playground,
-        Some(fragment) if crate::plan::form::is_address(fragment) => Screen::Plan,
+        Some(fragment) if paxos_presentation::plan::form::is_address(fragment) => Screen::Plan,
         Some(fragment) => CourseScreen::from_fragment(fragment).map_or(Screen::Playground, Screen::Course),
         None if visit.entry == TabEntry::default() && !visit.skips_welcome => Screen::Welcome,
         None => Screen::Playground,

@@ -5,8 +5,7 @@ use crate::page::state::storage::runs::MAX_SAVED_CHARS;
 use crate::page::state::storage::tab::{TabEntry, TabRun};
 use crate::page::state::storage::{SaveOutcome, StoreRequest};
 use crate::page::state::{AppState, Effect, LinkProblem, Notice, SaveProblem, Timer};
-use crate::part;
-use crate::session::LinkOptions;
+use paxos_session::{LinkOptions, part};
 
 /// The delay before saving: short enough to precede a reload, long enough to combine a series of clicks.
 const SAVE_DELAY_MILLISECONDS: f64 = 400.0;

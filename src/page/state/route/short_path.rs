@@ -1,7 +1,7 @@
 //! The short paths through the course. The address says which one a learner follows: `#course/new-term/path-2`.
 
 use super::CourseScreen;
-use crate::course::short_paths;
+use paxos_presentation::course::short_paths;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ShortPath(usize);

@@ -8,8 +8,8 @@ use crate::page::state::storage::draft::{Draft, Pane};
 use crate::page::state::storage::scenarios::MAX_KEPT_BYTES;
 use crate::page::state::storage::stuck::StuckCode;
 use crate::page::state::{AppState, LinkProblem};
-use crate::scenario::{format, parse};
-use crate::session::Session;
+use paxos_session::Session;
+use paxos_session::scenario::{format, parse};
 use std::rc::Rc;
 
 /// The state of the open run's text. It starts afresh when another run opens.

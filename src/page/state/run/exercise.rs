@@ -1,10 +1,10 @@
 //! The changes that the exercise panel makes to the run.
 
 use super::RefreshCause;
-use crate::engine::sim::{CommandError, Moment};
 use crate::page::state::storage::progress::ProgressChange;
 use crate::page::state::{Action, AppState, Notice, RunAction};
-use crate::session::{Session, TimedMove};
+use paxos_engine::sim::{CommandError, Moment};
+use paxos_session::{Session, TimedMove};
 
 pub enum ExerciseAction {
     /// Seeks to the moment at which the task is set.

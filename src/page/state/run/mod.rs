@@ -18,10 +18,9 @@ use super::route::writing::{Writing, open_unless_stuck};
 use super::storage::runs::SavedRun;
 use super::tour::Touring;
 use super::{AppState, Dialog, Effect, LinkProblem, Notice, PageAction, PlaybackAction, Timer};
-use crate::engine::sim::{Command, CommandError, ExerciseRule, Moment};
-use crate::part;
-use crate::scenario::{Checked, Scenario};
-use crate::session::Session;
+use paxos_engine::sim::{Command, CommandError, ExerciseRule, Moment};
+use paxos_session::scenario::{Checked, Scenario};
+use paxos_session::{Session, part};
 use std::cell::{Ref, RefCell, RefMut};
 use std::rc::Rc;
 

@@ -1,10 +1,9 @@
 //! Computes the [`ScenarioStatus`] of a run: whether it has ended, how it was changed, and which expectations hold.
 
-use crate::engine::node::Quorums;
 use crate::page::state::{Departure, ExpectationCounts, ScenarioStatus};
-use crate::part;
-use crate::scenario::{Bilingual, Scenario, Settings, gallery, parse};
-use crate::session::{Session, View};
+use paxos_engine::node::Quorums;
+use paxos_session::scenario::{Bilingual, Scenario, Settings, gallery, parse};
+use paxos_session::{Session, View, part};
 use std::borrow::Cow;
 
 /// Returns the status after a run was opened or its commands changed. `previous` is the previously open run. A
@@ -87,9 +86,9 @@ fn captions(scenario: &Scenario) -> impl Iterator<Item = Cow<'_, Bilingual>> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::engine::sim::{Command, Moment};
-    use crate::scenario::first_scenario;
-    use crate::session::LinkOptions;
+    use paxos_engine::sim::{Command, Moment};
+    use paxos_session::LinkOptions;
+    use paxos_session::scenario::first_scenario;
 
     fn ended(session: &Session) -> bool {
         has_ended(session, &session.view())

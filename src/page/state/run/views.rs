@@ -1,12 +1,12 @@
 //! Builds the views and metadata that the page displays from the session.
 
-use crate::drawing::stage::protocol::hides_stray_messages;
-use crate::engine::sim::{Command, MessageName};
 use crate::page::state::history_source::{ComparisonHistory, RunningSession};
 use crate::page::state::model::{HistoryHandle, HistorySource, Shared};
 use crate::page::state::{DisplayedComparison, DisplayedRun, RunMetadata};
-use crate::scenario::{Assertion, ScriptLine, Statement};
-use crate::session::{EventView, Session, View};
+use paxos_engine::sim::{Command, MessageName};
+use paxos_presentation::drawing::stage::protocol::hides_stray_messages;
+use paxos_session::scenario::{Assertion, ScriptLine, Statement};
+use paxos_session::{EventView, Session, View};
 use std::rc::Rc;
 
 /// With more messages than this, the stage draws a sample.

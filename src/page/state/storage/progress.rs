@@ -4,13 +4,13 @@
 //! visited last. Unknown ids are kept, because they may belong to another version of the course.
 
 use super::{Area, Storage, StorageError};
-use crate::course::lessons;
 use crate::page::state::route::CourseScreen;
+use paxos_presentation::course::lessons;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// `shell.js` also looks for an `at` line under this key, and for the next key.
 const KEY: &str = "paxos-course-1";
-/// The names of the finished steps of [`PATH`](crate::scenario::PATH), which preceded the course. It is only read.
+/// The names of the finished steps of [`PATH`](paxos_session::scenario::PATH), which preceded the course. It is only read.
 const PATH_KEY: &str = "paxos-path";
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -151,7 +151,7 @@ impl Progress {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::PATH;
+    use paxos_session::scenario::PATH;
 
     #[test]
     fn every_step_of_the_path_carries_over() {

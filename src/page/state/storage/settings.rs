@@ -1,8 +1,8 @@
 //! The user's settings in storage.
 
 use super::{Area, Storage};
-use crate::i18n::Lang;
 use crate::page::state::Theme;
+use paxos_presentation::i18n::Lang;
 
 const LANG_KEY: &str = "paxos-lang";
 const THEME_KEY: &str = "paxos-theme";

@@ -4,7 +4,7 @@
 //! remove its mark, so the mark grows old.
 
 use super::{Area, Storage, fingerprint};
-use crate::scenario::{Scenario, link};
+use paxos_session::scenario::{Scenario, link};
 
 /// The code's fingerprint follows. The value is the time of marking.
 const KEY: &str = "paxos-running-1/";

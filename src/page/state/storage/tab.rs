@@ -5,7 +5,7 @@
 
 use super::draft::Draft;
 use super::{Area, Storage, StorageError, reload};
-use crate::scenario::link::address_in;
+use paxos_session::scenario::link::address_in;
 
 /// The key prefix, followed by the number of a history entry. `rescue.js` also looks for these keys.
 const KEY: &str = "paxos-run-";

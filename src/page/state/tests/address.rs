@@ -6,7 +6,7 @@ use super::user::{link_to_41, with_n3_down};
 use crate::page::state::embed::Embed;
 use crate::page::state::route::Screen;
 use crate::page::state::{PlaybackAction, RouteAction};
-use crate::scenario::gallery;
+use paxos_session::scenario::gallery;
 
 /// Opens the tab's address in another browser.
 fn sent(tab: &Tab) -> Tab {

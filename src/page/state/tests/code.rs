@@ -2,13 +2,13 @@
 
 use super::tab::Tab;
 use super::user::{course_screen, screen};
-use crate::i18n::Lang;
 use crate::page::state::library::{KeepError, is_of_level};
 use crate::page::state::route::Screen;
 use crate::page::state::run::ExerciseAction;
 use crate::page::state::storage::{Area, Storage, StorageError};
 use crate::page::state::{EditorAction, PageAction, PlaybackAction, RunAction};
-use crate::scenario::{code_section, parse, with_code};
+use paxos_presentation::i18n::Lang;
+use paxos_session::scenario::{code_section, parse, with_code};
 
 pub const LEVEL: &str = "level-02-promise";
 pub const DECIDES: &str = "function onRequest(node, value) {\n  node.decide(value);\n}";

@@ -6,7 +6,7 @@ use super::user::course_screen;
 use crate::page::state::EditorAction;
 use crate::page::state::library::KeepError;
 use crate::page::state::storage::{Area, StorageError};
-use crate::scenario::with_code;
+use paxos_session::scenario::with_code;
 
 pub const VALID: &str = "paxos 1\ntitle \"Mine\"\nnodes   5\n";
 pub const TYPO: &str = "paxos 1\ntitle \"Mine\"\nnodes   5\nat 5 crsh n1\n# 然后\n\n";

@@ -2,9 +2,9 @@
 
 use super::tab::Tab;
 use crate::authoring::compose::Addition;
-use crate::engine::sim::Moment;
 use crate::page::state::editor::{Editor, Quoted};
 use crate::page::state::{EditorAction, Notice, PlaybackAction, RunAction};
+use paxos_engine::sim::Moment;
 
 const TEXT: &str =
     "paxos 1\ntitle \"Mine\"\nlatency 10   # even\n\nat 0 propose n1 \"blue\"\n\n# The end.\nat 90 caption \"Done\"\n";
@@ -114,7 +114,7 @@ fn the_layout_survives_a_reload_and_another_run_replaces_it() {
     tab.idle();
     tab.reload();
     assert_eq!(&*tab.editor().text, TEXT);
-    tab.send(RunAction::Open(Box::new(crate::session::Session::new(crate::scenario::first_scenario()))));
+    tab.send(RunAction::Open(Box::new(paxos_session::Session::new(paxos_session::scenario::first_scenario()))));
     assert!(tab.editor().text.contains("Three nodes agree") && !tab.editor().text.contains('#'));
 }
 

@@ -5,7 +5,7 @@ use super::user::course_screen;
 use crate::page::state::run::ExerciseAction;
 use crate::page::state::storage::progress::Progress;
 use crate::page::state::{Notice, RunAction};
-use crate::session::ExerciseView;
+use paxos_session::ExerciseView;
 
 /// The leader has crashed, and firing n2's timer solves the exercise.
 const EXERCISE: &str = "ex-go-on";

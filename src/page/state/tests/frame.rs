@@ -5,8 +5,8 @@ use super::tab::Tab;
 use crate::page::state::embed::Embed;
 use crate::page::state::tour::Reply;
 use crate::page::state::{Notice, PauseReason, PlaybackAction, RunAction, TourAction};
-use crate::scenario::parse;
-use crate::session::{LinkOptions, Session};
+use paxos_session::scenario::parse;
+use paxos_session::{LinkOptions, Session};
 
 fn frame(text: &str, query: &str) -> Tab {
     let link = Session::new(parse(text).expect("a scenario")).link(LinkOptions::default()).expect("a link");
@@ -23,7 +23,7 @@ fn neither_playing_nor_stepping_nor_seeking_passes_the_end() {
     assert_eq!((tab.view().moment.tick, tab.page().rest), (150, Some(PauseReason::Over)));
     tab.send(PlaybackAction::Step);
     tab.idle();
-    tab.send(PlaybackAction::Seek(crate::engine::sim::Moment::at_tick(900)));
+    tab.send(PlaybackAction::Seek(paxos_engine::sim::Moment::at_tick(900)));
     assert_eq!(tab.view().moment.tick, 150);
     tab.send(PlaybackAction::Play);
     assert_eq!((tab.moment().as_str(), tab.page().playing), ("7", true));
@@ -59,7 +59,7 @@ fn a_link_plays_the_authors_run_and_keeps_the_readers() {
     // The first command changes the only branch, and the second opens another.
     let mut tab = frame(FAILOVER, "");
     for branches in [2, 3] {
-        tab.send(PlaybackAction::Seek(crate::engine::sim::Moment::at_tick(300)));
+        tab.send(PlaybackAction::Seek(paxos_engine::sim::Moment::at_tick(300)));
         tab.command("crash n2");
         assert!((500.0..4_000.0).contains(&follow_link(&mut tab, 3)));
         assert_eq!((tab.caption(), &*tab.down(), tab.view().branches.len()), ("Taken over", "n3", branches));

@@ -4,14 +4,14 @@ use super::code::{DECIDES, LEVEL};
 use super::drafts::{TYPO, VALID};
 use super::tab::Tab;
 use super::user::{course_screen, with_n3_down};
-use crate::engine::sim::Moment;
-use crate::i18n::Lang;
 use crate::page::state::library::archive::{ArchiveError, Imported};
 use crate::page::state::library::{KeepError, LibraryChange, LibraryReport, MAX_SCENARIOS, name_of};
 use crate::page::state::storage::progress::{ProgressChange, ProgressStore};
 use crate::page::state::storage::scenarios::MAX_KEPT_BYTES;
 use crate::page::state::storage::{Area, Storage, StorageError};
 use crate::page::state::{EditorAction, PlaybackAction};
+use paxos_engine::sim::Moment;
+use paxos_presentation::i18n::Lang;
 
 const VERSION_1: &str = r#"{
   "format": "paxos-playground-archive", "version": 1,

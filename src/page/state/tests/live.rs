@@ -2,16 +2,16 @@
 
 use super::tab::Tab;
 use super::user::course_screen;
-use crate::engine::node::Value;
-use crate::i18n::Lang;
 use crate::page::panels::stage::actions::suggestion;
 use crate::page::state::model::Selection;
 use crate::page::state::run::ExerciseAction;
 use crate::page::state::{
     Dialog, Notice, PageAction, PauseReason, PlaybackAction, RouteAction, RunAction, SPEEDS, live,
 };
-use crate::protocols::ProtocolName;
-use crate::scenario::format_command;
+use paxos_engine::node::Value;
+use paxos_engine::specs::ProtocolName;
+use paxos_presentation::i18n::Lang;
+use paxos_session::scenario::format_command;
 
 fn live_tab(protocol: ProtocolName) -> Tab {
     let mut tab = Tab::playground();

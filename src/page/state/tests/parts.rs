@@ -7,8 +7,8 @@ use super::user::screen;
 use crate::page::state::embed::Embed;
 use crate::page::state::route::{CourseScreen, Screen};
 use crate::page::state::{Dialog, PageAction, PlaybackAction, RunAction};
-use crate::scenario::{gallery, parse};
-use crate::session::{LinkOptions, Session};
+use paxos_session::scenario::{gallery, parse};
+use paxos_session::{LinkOptions, Session};
 
 const RAFT: &str = "paxos 1\nprotocol raft\nnodes 5";
 

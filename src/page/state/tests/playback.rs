@@ -2,15 +2,15 @@
 
 use super::tab::Tab;
 use super::user::FIRST_END;
-use crate::engine::node::NodeId;
-use crate::engine::sim::Moment;
 use crate::page::state::model::Selection;
 use crate::page::state::playback::ClockSetting;
 use crate::page::state::{
     Dialog, NORMAL_SPEED, Notice, PageAction, PauseReason, PlaybackAction, RunAction, SPEEDS, TourAction,
 };
-use crate::protocols::ProtocolName;
-use crate::scenario::{gallery, gallery_of};
+use paxos_engine::node::NodeId;
+use paxos_engine::sim::Moment;
+use paxos_engine::specs::ProtocolName;
+use paxos_session::scenario::{gallery, gallery_of};
 
 /// Its first messages are in flight for several seconds, and it has no captions.
 const SLOW: &str = "paxos 1\nlatency 40\nat 0 propose n1 \"blue\"";

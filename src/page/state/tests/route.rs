@@ -3,12 +3,12 @@
 use super::storage::MemoryStorage;
 use super::tab::Tab;
 use super::user::{course_screen, link_to_41, screen, with_n3_down};
-use crate::course::{Panel, lessons};
-use crate::i18n::Lang;
 use crate::page::state::embed::Embed;
 use crate::page::state::route::Screen;
 use crate::page::state::storage::{Area, Storage};
 use crate::page::state::{Notice, PlaybackAction, RouteAction, RunAction, TourAction};
+use paxos_presentation::course::{Panel, lessons};
+use paxos_presentation::i18n::Lang;
 
 const BROKEN_LINK: &str = "#p1.broken";
 

@@ -2,12 +2,12 @@
 
 use super::tab::Tab;
 use super::user::{course_screen, link_to_41, with_n3_down};
-use crate::i18n::Lang;
 use crate::page::state::embed::Embed;
 use crate::page::state::run::ExerciseAction;
 use crate::page::state::storage::tab::TabEntry;
 use crate::page::state::storage::{Area, Storage, StorageError};
 use crate::page::state::{Notice, PageAction, PlaybackAction, RunAction, SaveProblem, Theme};
+use paxos_presentation::i18n::Lang;
 
 /// Opens the newest entry of "Your runs".
 fn open_other_run(tab: &mut Tab) {

@@ -5,7 +5,7 @@ use super::tab::Tab;
 use super::user::course_screen;
 use crate::page::state::storage::stuck::Mark;
 use crate::page::state::{EditorAction, RunAction};
-use crate::protocols::observer::observe_code;
+use paxos_protocols::observer::observe_code;
 use std::cell::Cell;
 
 thread_local! {

@@ -210,9 +210,9 @@ impl Tab {
 
 /// Makes the gates to all other parts panic.
 fn with_only<R>(parts: PartSet, act: impl FnOnce() -> R) -> R {
-    crate::part::MISSING.set(PartSet::ALL.without(parts).names());
+    paxos_session::part::MISSING.set(PartSet::ALL.without(parts).names());
     let result = act();
-    crate::part::MISSING.take();
+    paxos_session::part::MISSING.take();
     result
 }
 

@@ -6,7 +6,7 @@ use crate::page::state::route::{CourseScreen, Screen};
 use crate::page::state::storage::progress::FirstAnswer;
 use crate::page::state::tour::{Reply, StopKind, Tour};
 use crate::page::state::{PlaybackAction, RouteAction, RunAction, TourAction};
-use crate::session::QuestionView;
+use paxos_session::QuestionView;
 use std::rc::Rc;
 
 const QUESTION: &str = include_str!("questions/whose-value.paxos");

@@ -5,8 +5,8 @@ use crate::page::state::import::Import;
 use crate::page::state::route::{CourseScreen, Screen};
 use crate::page::state::storage::Storage;
 use crate::page::state::{Dialog, Notice, PageAction, PageState, PlaybackAction, RouteAction, RunAction};
-use crate::scenario::{first_scenario, gallery, parse};
-use crate::session::{LinkOptions, Session, TimedMove, View};
+use paxos_session::scenario::{first_scenario, gallery, parse};
+use paxos_session::{LinkOptions, Session, TimedMove, View};
 
 /// The moment of the first scenario's last event.
 pub const FIRST_END: &str = "110+1";

@@ -8,8 +8,8 @@ use super::route::CourseScreen;
 use super::run::RefreshCause;
 use super::storage::progress::{FirstAnswer, ProgressChange};
 use super::{AppState, MAX_LOOK_AHEAD_EVENTS, PageAction, PauseReason};
-use crate::engine::sim::Moment;
-use crate::session::Session;
+use paxos_engine::sim::Moment;
+use paxos_session::Session;
 use std::rc::Rc;
 
 #[derive(Clone, Copy, PartialEq, Debug)]

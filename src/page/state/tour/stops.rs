@@ -1,11 +1,11 @@
 //! The tour of a run with questions: the stops at which playback waits, and the learner's replies so far.
 
-use crate::engine::node::Variant;
-use crate::engine::sim::{Command, Moment};
 use crate::page::state::MAX_LOOK_AHEAD_EVENTS;
-use crate::scenario::{AnswerTarget, Bilingual, Expectation};
-use crate::session::views::narration::TextKind;
-use crate::session::{QuestionView, Session, View, Words};
+use paxos_engine::node::Variant;
+use paxos_engine::sim::{Command, Moment};
+use paxos_session::scenario::{AnswerTarget, Bilingual, Expectation};
+use paxos_session::views::narration::TextKind;
+use paxos_session::{QuestionView, Session, View, Words};
 use siphasher::sip::SipHasher;
 use std::rc::Rc;
 
@@ -321,8 +321,8 @@ pub fn display_order(question: &QuestionView) -> Vec<usize> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::course::lessons;
-    use crate::scenario::parse;
+    use paxos_presentation::course::lessons;
+    use paxos_session::scenario::parse;
 
     const RIGHT: &str = "answer \"Blue\" expect n3 accepted 2.n3 \"blue\"";
     const WRONG: &str = "answer \"Green\" expect n3 accepted 2.n3 \"green\" with ignore-promises";

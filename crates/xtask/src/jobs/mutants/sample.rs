@@ -10,15 +10,15 @@ use std::process::Command;
 
 /// The files with the protocols' rules and the properties.
 const FILES: [&str; 9] = [
-    "{src,crates}/protocols/**/synod/{mod,acceptor,learner,proposer}.rs",
-    "{src,crates}/protocols/**/multipaxos/{mod,leader,lease,log,members,server}.rs",
-    "{src,crates}/protocols/**/raft/{disk,election,follower,leader,node,reads,requests,server}.rs",
-    "{src,crates}/protocols/**/zab/{mod,broadcast,discovery,election,follower,journal,leader,log,server,store,sync}.rs",
-    "{src,crates}/protocols/**/zookeeper/{mod,client,leader,server,state}.rs",
-    "{src,crates}/protocols/**/zookeeper/tree/{acl,data,prepare,txn,watches}.rs",
-    "{src,crates}/protocols/**/log/{client,machine}.rs",
-    "{src,crates}/engine/**/node/{membership,quorum}.rs",
-    "{src,crates}/engine/**/world/{lost,primary_order,property,reads,session_guarantees,term_safety,voting}.rs",
+    "crates/protocols/src/synod/{mod,acceptor,learner,proposer}.rs",
+    "crates/protocols/src/multipaxos/{mod,leader,lease,log,members,server}.rs",
+    "crates/protocols/src/raft/{disk,election,follower,leader,node,reads,requests,server}.rs",
+    "crates/protocols/src/zab/{mod,broadcast,discovery,election,follower,journal,leader,log,server,store,sync}.rs",
+    "crates/protocols/src/zookeeper/{mod,client,leader,server,state}.rs",
+    "crates/protocols/src/zookeeper/tree/{acl,data,prepare,txn,watches}.rs",
+    "crates/protocols/src/log/{client,machine}.rs",
+    "crates/engine/src/node/{membership,quorum}.rs",
+    "crates/engine/src/world/{lost,primary_order,property,reads,session_guarantees,term_safety,voting}.rs",
 ];
 
 #[derive(Deserialize)]

@@ -4,12 +4,12 @@
 //! between, that write is lost. A blind write or one that names a version replaces the data on purpose.
 
 use super::{MAX_COMMANDS, resource};
-use crate::engine::node::NodeId;
-use crate::protocols::zookeeper::console::{Recipe, RecipeReport};
-use crate::protocols::zookeeper::operations::MAX_SCANNED_EVENTS;
-use crate::protocols::zookeeper::tree::{Text, TreeTxn};
-use crate::protocols::zookeeper::{BroadcastReason, Reason, Zxid};
-use crate::session::RunHistory;
+use paxos_engine::node::NodeId;
+use paxos_protocols::zookeeper::console::{Recipe, RecipeReport};
+use paxos_protocols::zookeeper::tree::{Text, TreeTxn};
+use paxos_protocols::zookeeper::{BroadcastReason, Reason, Zxid};
+use paxos_session::RunHistory;
+use paxos_session::views::zookeeper_operations::MAX_SCANNED_EVENTS;
 use std::collections::BTreeMap;
 
 #[derive(PartialEq, Debug)]

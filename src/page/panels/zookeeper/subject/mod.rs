@@ -8,16 +8,16 @@ mod queue;
 mod tests;
 
 use self::lost_write::{LostWrite, last_lost_write};
-use crate::engine::node::NodeId;
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::naming::shortened;
 use crate::page::panels::protocol::SubjectProps;
 use crate::page::widgets::icons::{Icon, icon};
-use crate::protocols::zookeeper::console::{Recipe, RecipeReport};
-use crate::protocols::zookeeper::tree::{DataTree, Text};
-use crate::protocols::zookeeper::words::subject::SubjectWords;
-use crate::session::{RunHistory, TreeView, View};
+use paxos_engine::node::NodeId;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::naming::shortened;
+use paxos_presentation::i18n::words::zookeeper::subject::SubjectWords;
+use paxos_protocols::zookeeper::console::{Recipe, RecipeReport};
+use paxos_protocols::zookeeper::tree::{DataTree, Text};
+use paxos_session::{RunHistory, TreeView, View};
 use yew::prelude::*;
 
 /// The number of recent commands in which the strip looks for recipes and writers.

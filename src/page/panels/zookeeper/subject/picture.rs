@@ -1,13 +1,13 @@
 //! Draws a queue from left to right: the lock, its holder, the waiting clients, and any client that is mistaken.
 
 use super::queue::{LockQueue, MAX_PLACES, PlaceStatus, QueuePlace};
-use crate::engine::node::NodeId;
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::naming::shortened;
-use crate::protocols::zookeeper::console::sequence_number;
-use crate::protocols::zookeeper::tree::name_of;
-use crate::protocols::zookeeper::words::subject::SubjectWords;
+use paxos_engine::node::NodeId;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::naming::shortened;
+use paxos_presentation::i18n::words::zookeeper::subject::SubjectWords;
+use paxos_protocols::zookeeper::console::sequence_number;
+use paxos_protocols::zookeeper::tree::name_of;
 use yew::prelude::*;
 
 /// The width of a column. Column 0 is the lock itself.

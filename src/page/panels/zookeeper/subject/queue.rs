@@ -2,11 +2,11 @@
 
 use super::super::tree::owner_of;
 use super::{newest_tree, replicas};
-use crate::engine::node::NodeId;
-use crate::protocols::zookeeper::console::{Recipe, ZkRequest, sequence_number};
-use crate::protocols::zookeeper::tree::{Owner, Text, WatchTable, WriteOp, WriteRequest, Znode, parent_of};
-use crate::protocols::zookeeper::{PendingRequest, ZooKeeper};
-use crate::session::{NodeView, RunHistory, View, ZooKeeperClientView};
+use paxos_engine::node::NodeId;
+use paxos_protocols::zookeeper::console::{Recipe, ZkRequest, sequence_number};
+use paxos_protocols::zookeeper::tree::{Owner, Text, WatchTable, WriteOp, WriteRequest, Znode, parent_of};
+use paxos_protocols::zookeeper::{PendingRequest, ZooKeeper};
+use paxos_session::{NodeView, RunHistory, View, ZooKeeperClientView};
 
 const MAX_QUEUES: usize = 2;
 pub const MAX_PLACES: usize = 6;

@@ -1,12 +1,12 @@
 use super::*;
-use crate::session::Session;
+use paxos_session::Session;
 
 fn played(settings: &str, commands: &str, tick: u64) -> Session {
     let text = format!(
         "paxos 1\nprotocol zookeeper\nnodes 3\nclients 2\nseed 42\nlatency 20..28\ntimeout 400\nsession 800\n{settings}
         at 10 fire n1\nfire n2\nfire n3\nat 290 fire c1\nfire c2\n{commands}"
     );
-    let mut session = Session::new(crate::scenario::parse(&text).expect("a scenario"));
+    let mut session = Session::new(paxos_session::scenario::parse(&text).expect("a scenario"));
     session.play_to(tick);
     session
 }

@@ -1,9 +1,9 @@
 //! Writes the code that embeds a run. `site` is always the playground's address, with its final slash.
 
-use crate::engine::sim::Moment;
-use crate::export::picture::svg::escape;
 use crate::page::state::embed::FrameView;
-use crate::scenario::{Scenario, Statement, format};
+use paxos_engine::sim::Moment;
+use paxos_export::picture::svg::escape;
+use paxos_session::scenario::{Scenario, Statement, format};
 
 /// The iframe's border style. The browser's default border would make the iframe wider than its column.
 const BORDER: &str = "box-sizing: border-box; border: 1px solid #8886; border-radius: 8px";
@@ -125,7 +125,7 @@ fn attribute(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::parse;
+    use paxos_session::scenario::parse;
 
     const AWKWARD: &str = "paxos 1\n# embed: id=a theme=light\ncaption \"``` </pre> &lt; {{x}}\"";
 

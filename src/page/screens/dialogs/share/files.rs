@@ -2,17 +2,17 @@
 
 use super::Sharing;
 use super::link::branch_switch;
-use crate::export::{ExportOptions, FORMATS, Format, tla};
-use crate::i18n::Lang;
-use crate::i18n::dialogs::DialogLabels;
-use crate::i18n::fill::fill;
-use crate::i18n::sharing::SharingWords;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::screens::dialogs::DialogProps;
 use crate::page::screens::dialogs::choice::choice;
 use crate::page::screens::dialogs::copy_field::CopyField;
-use crate::session::digest_text;
+use paxos_engine::sim::digest_text;
+use paxos_export::{ExportOptions, FORMATS, Format, tla};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::dialogs::DialogLabels;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::sharing::SharingWords;
 use yew::{Callback, Html, component, html, use_state};
 
 pub(super) fn files_tab(props: &DialogProps, sharing: &Sharing) -> Html {

@@ -1,15 +1,15 @@
 //! The button that makes a GIF, with its progress. `www/page/saving.js` renders the scenes and drives the work.
 
 use super::picture::{save_button, save_failure};
-use crate::export::ExportError;
-use crate::export::picture::gif::{Film, GifEncoder, Scene};
-use crate::i18n::Lang;
-use crate::i18n::dialogs::DialogLabels;
-use crate::i18n::fill::fill;
-use crate::i18n::sharing::ShareWords;
 use crate::page::browser::platform;
-use crate::part;
 use js_sys::Uint8Array;
+use paxos_export::ExportError;
+use paxos_export::picture::gif::{Film, GifEncoder, Scene};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::dialogs::DialogLabels;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::sharing::ShareWords;
+use paxos_session::part;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::prelude::{Closure, JsValue};

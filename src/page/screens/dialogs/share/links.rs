@@ -1,7 +1,7 @@
 //! The links that the dialog offers, and the choices that it starts with.
 
-use crate::scenario::{Scenario, Statement};
-use crate::session::{LinkOptions, Session};
+use paxos_session::scenario::{Scenario, Statement};
+use paxos_session::{LinkOptions, Session};
 
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum Audience {
@@ -84,10 +84,10 @@ pub fn markdown_link(title: &str, address: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::course::mark::{ClassMarker, Outcome, read_class_list};
-    use crate::course::{chapters, lessons};
-    use crate::i18n::Lang;
-    use crate::scenario::parse;
+    use paxos_presentation::course::mark::{ClassMarker, Outcome, read_class_list};
+    use paxos_presentation::course::{chapters, lessons};
+    use paxos_presentation::i18n::Lang;
+    use paxos_session::scenario::parse;
 
     const EXERCISE: &str = "paxos 1\nallow crashes 1\nmanual\n\nask \"Crash n1.\" moves 1\nexpect n1 down\n";
     const QUESTION: &str = "paxos 1\npropose n1 \"blue\"\nask \"What is chosen?\"\n\

@@ -10,17 +10,17 @@ mod picture;
 mod qr;
 
 use super::{DialogProps, Modal};
-use crate::i18n::Lang;
-use crate::i18n::dialogs::DialogLabels;
-use crate::i18n::editor::EditorWords;
-use crate::i18n::fill::fill;
-use crate::i18n::sharing::ShareWords;
-use crate::i18n::shell::{ShellLabels, bilingual};
-use crate::i18n::verdict::VerdictWords;
 use crate::page::browser::platform;
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::segments;
 use links::{Audience, LinkChoices, SharedLinks};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::dialogs::DialogLabels;
+use paxos_presentation::i18n::editor::EditorWords;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::sharing::ShareWords;
+use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
+use paxos_presentation::i18n::verdict::VerdictWords;
 use std::rc::Rc;
 use yew::{Callback, Html, UseStateHandle, component, html, use_memo, use_state};
 

@@ -1,20 +1,20 @@
 //! The Picture tab: a preview of the run, the choice of a picture, and a button that saves it.
 
 use super::gif::GifButton;
-use crate::engine::sim::Moment;
-use crate::export::picture::gif::{Film, MAX_EVENTS, MAX_SECONDS};
-use crate::export::picture::stills;
-use crate::export::{ExportError, ExportOptions, Format};
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::sharing::{ShareWords, SharingWords};
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::segments::{changes, labelled, row};
-use crate::session::Session;
-use crate::session::views::outline::MarkKind;
 use js_sys::Array;
+use paxos_engine::sim::Moment;
+use paxos_export::picture::gif::{Film, MAX_EVENTS, MAX_SECONDS};
+use paxos_export::picture::stills;
+use paxos_export::{ExportError, ExportOptions, Format};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::sharing::{ShareWords, SharingWords};
+use paxos_session::Session;
+use paxos_session::views::outline::MarkKind;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use web_sys::HtmlInputElement;

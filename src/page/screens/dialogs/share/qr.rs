@@ -1,10 +1,10 @@
 //! Draws an address as a QR code, but only at a size at which a camera can read it.
 
-use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::sharing::ShareWords;
 use crate::page::browser::platform;
 use crate::page::widgets::measure::use_size;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::sharing::ShareWords;
 use qrcodegen::{QrCode, QrCodeEcc};
 use std::fmt::Write;
 use yew::{Html, Properties, component, html, use_node_ref};

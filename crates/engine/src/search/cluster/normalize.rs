@@ -1,0 +1,141 @@
+//! The reduction that removes irrelevant node state and messages from a state.
+
+use super::Cluster;
+use super::local::LocalTransition;
+use super::packed_state::{PackedState, StateBuilder};
+use crate::node::{NodeId, Protocol, PruningContext};
+use std::cell::Cell;
+use tinyvec::TinyVec;
+
+impl<P: Protocol> Cluster<P> {
+    /// Gives `node` its new host state, and removes irrelevant node state and messages. States that differ only in such
+    /// data have equivalent successors, so this preserves both reachability and the lengths of shortest schedules.
+    pub(super) fn normalize(&self, change: &mut StateBuilder, before: &PackedState, node: u8, local: &LocalTransition) {
+        let (count, sent) = (self.node_count(), &*local.sent);
+        let host_id = self.tables.normalized(&self.config, local.host, self.is_spent(change, node));
+        let has_changed =
+            host_id != change.host(node) || local.begun > 0 || change.requests() != before.requests(count);
+        change.set_host(node, host_id, &self.tables);
+        let rechecks_all = self.must_recheck_all(change, before);
+        if has_changed || rechecks_all {
+            for index in 0..change.message_words() {
+                let mask = if rechecks_all { u32::MAX } else { self.relevance.word(node, index) };
+                change.messages_in_word(index, mask).for_each(|message| self.remove_if_irrelevant(change, message));
+            }
+        }
+        // A message that was already in flight has just been rechecked if necessary.
+        for message in sent {
+            if !before.has(count, *message) && change.has(*message) {
+                self.remove_if_irrelevant(change, *message);
+            }
+        }
+        if P::HAS_OUTDATED_MESSAGES && self.merges_outdated {
+            // A link gains an outdated message only if its receiver changes, or if such a message is sent.
+            let affected = u128::from(has_changed) << node | self.receivers_of_outdated(change, before, sent);
+            for receiver in (0..count as u8).filter(|receiver| rechecks_all || affected & 1 << receiver != 0) {
+                self.keep_one_outdated(change, receiver);
+            }
+            debug_assert!(
+                (0..count as u8).all(|receiver| self.surplus_outdated(change, receiver).is_empty()),
+                "a message became outdated without being rechecked"
+            );
+        }
+        debug_assert!(
+            change.messages().all(|message| !self.is_irrelevant(change, message).0),
+            "a message became irrelevant without being rechecked"
+        );
+    }
+
+    /// Returns the bit set of nodes to which the step has sent a new message that is already outdated.
+    fn receivers_of_outdated(&self, change: &StateBuilder, before: &PackedState, sent: &[u32]) -> u128 {
+        let new = sent.iter().filter(|message| !before.has(self.node_count(), **message) && change.has(**message));
+        new.fold(0, |all, message| {
+            let receiver = self.tables.deliveries[*message as usize].1;
+            all | u128::from(self.is_outdated(*message, &self.context(change, receiver))) << receiver
+        })
+    }
+
+    /// Keeps only the smallest outdated message from each sender to the receiver. See [`Protocol::is_outdated`].
+    fn keep_one_outdated(&self, change: &mut StateBuilder, receiver: u8) {
+        for message in self.surplus_outdated(change, receiver) {
+            change.remove_message(message, self.tables.messages.hash(message));
+        }
+    }
+
+    /// Returns the outdated messages to the receiver, except the smallest from each sender.
+    fn surplus_outdated(&self, change: &StateBuilder, receiver: u8) -> TinyVec<[u32; 16]> {
+        let (envelope, context) = (|message: u32| self.tables.messages.get(message), self.context(change, receiver));
+        let incoming = change.messages().filter(|message| self.tables.deliveries[*message as usize].1 == receiver);
+        let mut outdated: TinyVec<[u32; 16]> =
+            incoming.filter(|message| self.is_outdated(*message, &context)).collect();
+        outdated.sort_unstable_by_key(|message| (envelope(*message).from, &envelope(*message).message));
+        outdated
+            .windows(2)
+            .filter(|pair| envelope(pair[0]).from == envelope(pair[1]).from)
+            .map(|pair| pair[1])
+            .collect()
+    }
+
+    fn is_outdated(&self, message: u32, receiver: &PruningContext<'_, P>) -> bool {
+        P::is_outdated(&self.config, &self.tables.messages.get(message).message, receiver)
+    }
+
+    fn context(&self, change: &StateBuilder, node: u8) -> PruningContext<'_, P> {
+        let host = &self.tables.hosts.get(change.host(node)).1;
+        PruningContext {
+            disk: &host.disk,
+            node: host.running.as_ref().map(|running| &running.node),
+            spent: self.is_spent(change, node),
+            may_crash: change.crashes() > 0,
+            may_be_wiped: change.wipes() > 0,
+        }
+    }
+
+    fn remove_if_irrelevant(&self, change: &mut StateBuilder, message: u32) {
+        let (is_irrelevant, nodes_read) = self.is_irrelevant(change, message);
+        self.relevance.note(message, nodes_read);
+        if is_irrelevant {
+            change.remove_message(message, self.tables.messages.hash(message));
+        }
+    }
+
+    /// Whether the relevance of all messages must be rechecked. This is needed after the initial state, which was never
+    /// pruned, and when the budget of crashes or wipes runs out.
+    fn must_recheck_all(&self, change: &StateBuilder, before: &PackedState) -> bool {
+        let count = self.node_count();
+        let ran_out = |before: u8, after: u8| before > 0 && after == 0;
+        before.sum == self.start_sum
+            || ran_out(before.crashes(count), change.crashes())
+            || ran_out(before.wipes(count), change.wipes())
+    }
+
+    /// Whether the message can affect the checked properties. If none of them concerns learning, the model drops
+    /// messages that are only used for learning ([`Protocol::only_teaches`]).
+    ///
+    /// To see that this is sound, take any schedule. Remove the deliveries of those messages, keeping any crash within
+    /// them, and remove the requests to nodes that had already learned. Learning enables no promise or vote, so the
+    /// result is a valid schedule with the same promises and votes in the same order. It is no longer and has no extra
+    /// requests, so it violates the same properties. Conversely, every reduced schedule is a schedule of the world. The
+    /// argument holds for every mistake, however learners count votes.
+    pub(super) fn may_matter(&self, message: u32) -> bool {
+        !self.reduced || self.property_cache.depends_on_learning() || !self.tables.learning_only[message as usize]
+    }
+
+    /// Whether the node has started its last ballot.
+    fn is_spent(&self, change: &StateBuilder, node: u8) -> bool {
+        change.begun(node) >= self.allowance.ballots && !self.has_request_for(node, change.requests())
+    }
+
+    /// Returns whether the message is irrelevant, and the bit set of nodes that this result depends on.
+    fn is_irrelevant(&self, change: &StateBuilder, message: u32) -> (bool, u128) {
+        let envelope = self.tables.messages.get(message);
+        let looked_at = Cell::new(0_u128);
+        let outlook = |node: NodeId| {
+            let index = self.tables.host_index(node);
+            looked_at.set(looked_at.get() | 1 << index);
+            self.context(change, index)
+        };
+        let is_futile = P::is_futile(&self.config, envelope.to, &envelope.message, &outlook);
+        (is_futile, looked_at.get())
+    }
+}

@@ -1,0 +1,42 @@
+//! Deterministic simulation of a world in virtual time.
+//!
+//! A [`Simulation`] adds a clock and a scheduler to a world. Its state depends only on the scenario's settings, the
+//! seed and the script of commands. A [`Timeline`] records one branch of a run, with keyframes from which it can
+//! restore any past moment.
+
+mod command;
+pub(crate) mod draw;
+mod error;
+mod event;
+mod event_queue;
+mod execute;
+mod expand;
+mod extended;
+pub(crate) mod flight;
+mod load;
+mod moment;
+pub mod oversight;
+mod place;
+mod profile;
+mod script;
+mod sends;
+mod simulation;
+mod streams;
+#[cfg(test)]
+mod tests;
+mod timeline;
+
+pub use command::*;
+pub use draw::{DrawPurpose, digest_text, draw, scale};
+pub use error::*;
+pub use event::{Event, SimEventKind};
+pub use extended::{ExtendedCommand, ExtendedCommand as PlaceCommand};
+pub use flight::Flight;
+pub use moment::*;
+pub use place::{Place, PlaceLink, Site};
+pub use profile::{FaultProfile, Load, Setup};
+pub use script::*;
+pub use simulation::{Advance, ArmedTimer, Simulation};
+pub use timeline::{KEYFRAME_EVENTS, MAX_EVENTS, Reached, ReplayedStep, Timeline, block_before};
+
+pub use simulation::timers::HEARTBEATS_IN_A_TIMEOUT;

@@ -1,0 +1,41 @@
+//! Watches a run of a user's code: it bounds the run's cost, and follows its progress.
+
+use crate::node::{ContractRule, NodeId, Protocol, Value};
+use crate::world::{Performed, World};
+
+/// The work that one run may take, in ordinary calls of a handler. That is a few seconds.
+pub(crate) const MAX_WORK: u32 = 100_000;
+/// The number of messages in flight and armed timers that a run may have. 99 nodes that all broadcast need half of it.
+pub const MAX_PENDING: usize = 20_000;
+/// A leader counts as progress once it has lasted this many timeouts.
+pub const LASTING_TIMEOUTS: u32 = 5;
+
+#[derive(Clone, Default, Debug)]
+pub struct Oversight {
+    work: u32,
+    /// The latest request, with its node.
+    pub asked: Option<(NodeId, Value)>,
+    /// The highest term that a node has led, and the tick since which it has.
+    pub highest_term: Option<(u64, u64)>,
+}
+
+impl Oversight {
+    /// Counts a step, and returns the limit that the run has exceeded. `pending` counts its messages and timers.
+    pub(super) fn count<P: Protocol>(
+        &mut self,
+        performed: &[Performed<P>],
+        world: &World<P>,
+        tick: u64,
+        pending: usize,
+    ) -> Option<ContractRule> {
+        self.work += performed.iter().map(|it| P::work(&it.effect) - P::excused_work(&it.effect)).sum::<u32>();
+        let highest = world.ledger().reports().and_then(|reports| reports.highest()).map(|(term, _)| term);
+        if highest != self.highest_term.map(|(term, _)| term) {
+            self.highest_term = highest.map(|term| (term, tick));
+        }
+        match pending > MAX_PENDING {
+            true => Some(ContractRule::Flood),
+            false => (self.work > MAX_WORK).then_some(ContractRule::TooMuchWork),
+        }
+    }
+}

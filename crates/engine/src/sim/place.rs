@@ -1,0 +1,80 @@
+//! Sites, and the places that a command can name: a node, a site or the leader.
+
+use crate::node::{InternedText, MAX_CLIENTS, MAX_NODES, NodeId, Roster};
+use std::fmt;
+
+/// A named group of servers and clients that can fail together, such as a data center.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Site {
+    name: InternedText,
+    /// One bit for each member, by its index in the largest cluster.
+    members: u128,
+}
+
+impl Site {
+    #[doc(hidden)]
+    pub fn new(name: InternedText, members: impl IntoIterator<Item = NodeId>) -> Self {
+        Self { name, members: members.into_iter().fold(0, |all, id| all | 1 << id.host_index(MAX_NODES)) }
+    }
+
+    pub fn name(self) -> &'static str {
+        self.name.as_str()
+    }
+
+    pub fn has(self, id: NodeId) -> bool {
+        self.members >> id.host_index(MAX_NODES) & 1 == 1
+    }
+
+    /// Returns the servers in order, and then the clients.
+    pub fn members(self) -> impl Iterator<Item = NodeId> + Clone {
+        Roster { nodes: MAX_NODES, clients: MAX_CLIENTS }.ids().filter(move |id| self.has(*id))
+    }
+
+    #[doc(hidden)]
+    pub fn servers(self) -> impl Iterator<Item = NodeId> + Clone {
+        self.members().filter(|id| !id.is_client())
+    }
+
+    #[doc(hidden)]
+    pub fn with(self, id: NodeId) -> Self {
+        Self::new(self.name, self.members().chain([id]))
+    }
+}
+
+/// What a command acts on.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Place {
+    Node(NodeId),
+    Site(Site),
+    /// The running server that leads the highest ballot, term or epoch when the command runs.
+    Leader,
+}
+
+impl Place {
+    #[doc(hidden)]
+    pub const LEADER: &'static str = "leader";
+}
+
+impl fmt::Display for Place {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Node(node) => node.fmt(f),
+            Self::Site(site) => f.write_str(site.name()),
+            Self::Leader => f.write_str(Self::LEADER),
+        }
+    }
+}
+
+/// The network links from every member of one place to every member of another.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct PlaceLink {
+    pub from: Place,
+    pub to: Place,
+    pub both_ways: bool,
+}
+
+impl fmt::Display for PlaceLink {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}{}{}", self.from, if self.both_ways { "--" } else { "->" }, self.to)
+    }
+}

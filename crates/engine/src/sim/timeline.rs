@@ -1,0 +1,325 @@
+//! The history of one branch, with random access to every past state.
+
+use super::{Advance, Event, Moment, ScriptEntry, Setup, Simulation};
+use crate::node::{Protocol, Value};
+use std::cell::{Ref, RefCell};
+use std::sync::Arc;
+
+/// The maximum number of events in a branch, which bounds its memory. A log of 100,000 commands on three servers takes
+/// about a million events.
+pub const MAX_EVENTS: usize = 1_500_000;
+
+/// The number of events in a block. Each block normally starts with a *keyframe*, a saved copy of the state. The
+/// keyframe is skipped if the messages in flight far outnumber the events and sends since the last one. This keeps
+/// keyframe memory proportional to the length of the run.
+pub const KEYFRAME_EVENTS: usize = 128;
+
+/// The number of recent states to save when keyframes are far apart. They shorten replays during playback, when the
+/// page keeps reading states just before the latest one.
+const RECENT_STATES: usize = 6;
+/// The number of events and sends between two recent states.
+const RECENT_STATE_WORK: usize = 4_096;
+
+/// Returns the block to replay for the state after `position` events. It is the block that contains the last of those
+/// events, so the replay also recovers that event.
+pub fn block_before(position: usize) -> usize {
+    position.saturating_sub(1) / KEYFRAME_EVENTS
+}
+
+/// A mark or `run` entry that the script has reached.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Reached {
+    /// The entry's index in the script.
+    pub place: usize,
+    pub moment: Moment,
+    /// The number of preceding events.
+    pub events_before: usize,
+    /// The moment at which the previous entry completed.
+    base_before: Moment,
+}
+
+/// The history of one branch. The *frontier* is the latest simulated state. The timeline stores only the moment of each
+/// event, and recovers the details by replaying from the preceding keyframe.
+#[derive(Clone, Debug)]
+pub struct Timeline<P: Protocol> {
+    script: Arc<[ScriptEntry]>,
+    /// Saved states, each with the number of the block that it starts.
+    keyframes: Vec<(usize, Arc<Simulation<P>>)>,
+    /// Extra saved states near the end of the run, each with its block number. See [`RECENT_STATES`].
+    recent: Vec<(usize, Arc<Simulation<P>>)>,
+    /// The state after the most recently replayed block, with the next block's number. Sequential reads resume here.
+    replay_cache: RefCell<Option<(usize, Simulation<P>)>>,
+    moments: Vec<Moment>,
+    /// The event produced by the last [`Timeline::advance`].
+    last: Option<Event<P>>,
+    reached: Vec<Reached>,
+    frontier: Simulation<P>,
+    /// The most recently replayed step. It is cached because callers that seek to a state usually need its step too.
+    step: RefCell<Option<ReplayedStep<P>>>,
+}
+
+/// A replayed event with the states before and after it.
+#[derive(Clone, Debug)]
+pub struct ReplayedStep<P: Protocol> {
+    /// The index of the event.
+    pub place: usize,
+    pub event: Event<P>,
+    /// The state right after the previous event, before any marks and `run` entries in between.
+    pub before: Simulation<P>,
+    /// The state after the event.
+    pub after: Simulation<P>,
+}
+
+impl<P: Protocol<Request = Value>> Timeline<P> {
+    /// Creates a timeline without events.
+    pub fn new(config: P::Config, setup: Setup, script: Vec<ScriptEntry>) -> Self {
+        let start = Simulation::new(config, Arc::new(setup));
+        Self {
+            script: script.into(),
+            keyframes: Vec::new(),
+            recent: Vec::new(),
+            replay_cache: RefCell::default(),
+            moments: Vec::new(),
+            last: None,
+            reached: Vec::new(),
+            frontier: start,
+            step: RefCell::default(),
+        }
+    }
+
+    pub fn script(&self) -> &[ScriptEntry] {
+        &self.script
+    }
+
+    /// The moment right after each event.
+    pub fn moments(&self) -> &[Moment] {
+        &self.moments
+    }
+
+    /// Returns the event produced by the last [`Timeline::advance`], if any.
+    pub fn last_event(&self) -> Option<&Event<P>> {
+        self.last.as_ref()
+    }
+
+    /// Replays the whole run and returns its events.
+    pub fn events(&self) -> Vec<Event<P>> {
+        let mut events = Vec::with_capacity(self.moments.len());
+        if let Some(mut state) = self.start_of(0) {
+            self.replay_events(&mut state, self.moments.len(), |event, _| events.push(event.clone()));
+        }
+        events
+    }
+
+    /// Returns the state at the start of a block of [`KEYFRAME_EVENTS`] events.
+    pub fn start_of(&self, block: usize) -> Option<Simulation<P>> {
+        if block * KEYFRAME_EVENTS > self.moments.len() {
+            return None;
+        }
+        let last = self.keyframes.partition_point(|(kept, _)| *kept <= block).checked_sub(1)?;
+        let recent = self.recent.iter().rfind(|(kept, _)| (self.keyframes[last].0..=block).contains(kept));
+        let (kept, keyframe) = recent.unwrap_or(&self.keyframes[last]);
+        let read_to = self.replay_cache.borrow();
+        let nearer = read_to.as_ref().filter(|(read, _)| (*kept..=block).contains(read));
+        let (from, mut state) = nearer.cloned().unwrap_or_else(|| (*kept, Simulation::clone(keyframe)));
+        self.replay_events(&mut state, (block - from) * KEYFRAME_EVENTS, |_, _| {});
+        Some(state)
+    }
+
+    /// Replays a block, and calls `each` with every event and the state after it.
+    pub fn replay_block(&self, block: usize, each: impl FnMut(&Event<P>, &Simulation<P>)) {
+        // Move the cached state instead of cloning it. With many messages in flight, a clone costs more than the
+        // replay.
+        let read_to = self.replay_cache.borrow_mut().take_if(|(read, _)| *read == block);
+        let Some(mut state) = read_to.map(|(_, state)| state).or_else(|| self.start_of(block)) else { return };
+        let left = self.moments.len() - block * KEYFRAME_EVENTS;
+        self.replay_events(&mut state, left.min(KEYFRAME_EVENTS), each);
+        if left >= KEYFRAME_EVENTS {
+            self.replay_cache.replace(Some((block + 1, state)));
+        }
+    }
+
+    /// Replays the given number of past events.
+    fn replay_events(&self, state: &mut Simulation<P>, events: usize, mut each: impl FnMut(&Event<P>, &Simulation<P>)) {
+        let mut left = events;
+        while left > 0 {
+            match state.advance(&self.script, Moment::END) {
+                Some(Advance::Event(event)) => {
+                    left -= 1;
+                    each(&event, state);
+                }
+                Some(Advance::Reached(_)) => {}
+                None => break,
+            }
+        }
+    }
+
+    /// Returns the marks and `run` entries reached so far, in order.
+    pub fn reached(&self) -> &[Reached] {
+        &self.reached
+    }
+
+    /// Returns the latest simulated state.
+    pub fn frontier(&self) -> &Simulation<P> {
+        &self.frontier
+    }
+
+    /// Returns the tick of the next event or script entry to simulate.
+    pub fn next_tick(&self) -> Option<u64> {
+        if self.moments.len() >= MAX_EVENTS { None } else { self.frontier.next_tick(&self.script) }
+    }
+
+    /// Processes the next event or script entry up to and including `until`. Returns whether there was one.
+    pub fn advance(&mut self, until: Moment) -> bool {
+        self.last = None;
+        if self.moments.len() >= MAX_EVENTS {
+            return false;
+        }
+        // The first keyframe is created lazily, because many timelines never need it.
+        if self.keyframes.is_empty() {
+            self.keyframes.push((0, Arc::new(self.frontier.clone())));
+        }
+        let base_before = self.frontier.entry_base();
+        match self.frontier.advance(&self.script, until) {
+            None => return false,
+            Some(Advance::Reached(index)) => self.record_reached(index, base_before),
+            Some(Advance::Event(event)) => {
+                self.moments.push(event.moment);
+                self.last = Some(event);
+                self.save_keyframe_if_due();
+            }
+        }
+        true
+    }
+
+    /// Saves the latest state as a keyframe or recent state, if one is due.
+    fn save_keyframe_if_due(&mut self) {
+        if !self.moments.len().is_multiple_of(KEYFRAME_EVENTS) {
+            return;
+        }
+        let block = self.moments.len() / KEYFRAME_EVENTS;
+        let work_since = |states: &[(usize, Arc<Simulation<P>>)]| {
+            states.last().map_or(usize::MAX, |(kept, state)| {
+                (block - kept) * KEYFRAME_EVENTS + (self.frontier.next_flight - state.next_flight) as usize
+            })
+        };
+        if work_since(&self.keyframes) >= self.frontier.flights.len() / 2 {
+            self.keyframes.push((block, Arc::new(self.frontier.clone())));
+        } else if work_since(&self.keyframes).min(work_since(&self.recent)) >= RECENT_STATE_WORK {
+            if self.recent.len() == RECENT_STATES {
+                self.recent.remove(0);
+            }
+            self.recent.push((block, Arc::new(self.frontier.clone())));
+        }
+    }
+
+    /// Processes the next script entry if it is a mark or `run` that is due by `until`, and returns whether it did.
+    /// `until` must not be later than the next event.
+    pub fn advance_entry(&mut self, until: Moment) -> bool {
+        let base_before = self.frontier.entry_base();
+        let start = self.keyframes.is_empty().then(|| self.frontier.clone());
+        match self.frontier.advance_entry(&self.script, until) {
+            Some(index) => {
+                self.keyframes.extend(start.map(|start| (0, Arc::new(start))));
+                self.record_reached(index, base_before);
+                true
+            }
+            None => false,
+        }
+    }
+
+    fn record_reached(&mut self, index: usize, base_before: Moment) {
+        let (moment, events_before) = (self.frontier.entry_base(), self.moments.len());
+        self.reached.push(Reached { place: index, moment, events_before, base_before });
+    }
+
+    /// Returns the number of events up to and including this moment.
+    pub fn position_at(&self, moment: Moment) -> usize {
+        self.moments.partition_point(|at| *at <= moment)
+    }
+
+    /// Returns the state after `position` events. `moment` must precede the next event, and determines which marks and
+    /// `run` entries have been reached.
+    pub fn state_at(&self, position: usize, moment: Moment) -> Simulation<P> {
+        self.state_at_with(position, moment, |_, _| {})
+    }
+
+    /// Like [`Timeline::state_at`], but passes each replayed event to the callback, starting with the block that
+    /// [`block_before`] returns. The callback is not called if no replay is needed.
+    pub fn state_at_with(
+        &self,
+        position: usize,
+        moment: Moment,
+        each: impl FnMut(&Event<P>, &Simulation<P>),
+    ) -> Simulation<P> {
+        let position = position.min(self.moments.len());
+        let here = self.reached.iter().filter(|reached| reached.events_before == position);
+        if position == self.moments.len() {
+            let mut state = self.frontier.clone();
+            if let Some(later) = here.into_iter().find(|reached| reached.moment > moment) {
+                state.set_script_position(later.place, later.base_before);
+            }
+            return state;
+        }
+        let mut state = self.replay(position, each);
+        if let Some(last) = here.take_while(|reached| reached.moment <= moment).last() {
+            state.set_script_position(last.place + 1, last.moment);
+        }
+        state
+    }
+
+    fn replay(&self, position: usize, mut each: impl FnMut(&Event<P>, &Simulation<P>)) -> Simulation<P> {
+        if let Some(step) = &*self.step.borrow() {
+            if step.place == position {
+                return step.before.clone();
+            }
+            if step.place + 1 == position {
+                return step.after.clone();
+            }
+        }
+        let block = block_before(position);
+        let mut state = self.start_of(block).expect("what has happened has a keyframe before it");
+        let Some(index) = position.checked_sub(1) else { return state };
+        self.replay_events(&mut state, index - block * KEYFRAME_EVENTS, &mut each);
+        let before = state.clone();
+        let mut last = None;
+        self.replay_events(&mut state, 1, |event, after| {
+            each(event, after);
+            last = Some(event.clone());
+        });
+        let step = last.map(|event| ReplayedStep { place: index, event, before, after: state.clone() });
+        self.step.replace(step);
+        state
+    }
+
+    /// Returns the most recently replayed step.
+    pub fn last_replayed_step(&self) -> Ref<'_, Option<ReplayedStep<P>>> {
+        self.step.borrow()
+    }
+
+    /// Replaces the script with an equivalent one and keeps the history.
+    pub fn reword(&mut self, script: Vec<ScriptEntry>) {
+        self.replay_cache.take();
+        self.script = script.into();
+    }
+
+    /// Rewinds the history to the given position and moment, then switches to a new script. `entries` limits how many
+    /// script entries remain completed. The completed entries must be the same in both scripts.
+    pub fn rewrite(&mut self, position: usize, moment: Moment, entries: usize, script: Vec<ScriptEntry>) {
+        let position = position.min(self.moments.len());
+        let mut frontier = self.state_at(position, moment);
+        if let Some(first) = self.reached.iter().find(|reached| reached.place >= entries)
+            && first.place < frontier.next_entry()
+        {
+            frontier.set_script_position(first.place, first.base_before);
+        }
+        self.reached.retain(|reached| reached.place < frontier.next_entry());
+        self.recent.clear();
+        self.keyframes.retain(|(kept, _)| *kept <= position / KEYFRAME_EVENTS);
+        self.replay_cache.take();
+        self.moments.truncate(position);
+        self.last = None;
+        self.step.take();
+        self.script = script.into();
+        self.frontier = frontier;
+    }
+}

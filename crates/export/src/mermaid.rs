@@ -1,0 +1,64 @@
+//! Exports a Mermaid sequence diagram, which many sites render inside Markdown.
+
+use super::sequence::{ArrowEnd, Sequence, SequenceRow};
+use super::{ExportError, ExportOptions, ExportScope, Format, is_line_break};
+use paxos_engine::node::NodeId;
+use paxos_session::Session;
+use std::fmt::Write;
+
+pub(super) const FORMAT: Format = Format {
+    word: "mermaid",
+    ending: "mmd",
+    media: "text/vnd.mermaid",
+    summary: "a Mermaid sequence diagram for Markdown",
+    shows: ExportScope::Stretch,
+    write,
+};
+
+fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportError> {
+    let sequence = Sequence::of(session, options)?;
+    let mut text = "sequenceDiagram\n".to_owned();
+    if let Some(title) = sequence.title() {
+        let _ = writeln!(text, "    title: {}", quoted(&title));
+    }
+    for node in sequence.participants() {
+        let _ = writeln!(text, "    {} {node}", if node.is_client() { "actor" } else { "participant" });
+    }
+    sequence.write(text, line)
+}
+
+fn line(line: &SequenceRow) -> String {
+    match line {
+        SequenceRow::Message { from, to, end, text } => {
+            let arrow = match end {
+                ArrowEnd::Arrived => "->>",
+                ArrowEnd::Lost => "-x",
+                ArrowEnd::Open => "-)",
+            };
+            format!("    {from}{arrow}{to}: {}\n", quoted(text))
+        }
+        SequenceRow::Note { from, to, text } => format!("    Note over {}: {}\n", over(*from, *to), quoted(text)),
+        SequenceRow::Caption { from, to, text } => {
+            format!("    Note over {}: wrap: {}\n", over(*from, *to), quoted(text))
+        }
+    }
+}
+
+fn over(from: NodeId, to: NodeId) -> String {
+    if from == to { from.to_string() } else { format!("{from},{to}") }
+}
+
+/// Escapes Mermaid's special characters as numeric entities, such as `#35;` for `#`.
+fn quoted(text: &str) -> String {
+    let mut quoted = String::with_capacity(text.len());
+    for character in text.chars() {
+        match character {
+            _ if is_line_break(character) => quoted.push_str("<br/>"),
+            '#' | ';' | '<' | '&' | '$' | '\\' | '`' | '{' | '}' | 'ﬂ' | '¶' => {
+                let _ = write!(quoted, "#{};", u32::from(character));
+            }
+            other => quoted.push(other),
+        }
+    }
+    quoted
+}

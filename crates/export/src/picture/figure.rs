@@ -1,0 +1,66 @@
+//! Translates the figures of `drawing` into SVG with the colours of a palette.
+
+use super::pen::Pen;
+use paxos_presentation::drawing::draw::px;
+use paxos_presentation::drawing::hues::DrawnValue;
+use paxos_presentation::drawing::stage::brush::{Brush, Paint};
+use paxos_presentation::drawing::stage::figure::{Emphasis, Figure, StageText};
+
+fn color(pen: &Pen, paint: Paint, value: Option<&DrawnValue>) -> &'static str {
+    let (palette, pick) = (pen.palette, |light, dark| if pen.dark { dark } else { light });
+    match paint {
+        Paint::None => "",
+        Paint::Ink => palette.ink,
+        Paint::Dim => palette.dim,
+        Paint::Edge => pick("#8b8f96", "#767e8a"),
+        Paint::Ground => palette.bg,
+        Paint::Memory => pick("#fff", "#262b35"),
+        Paint::Disk => pick("#f3eee3", "#302d29"),
+        Paint::DiskEdge => pick("#c4bba6", "#5f584c"),
+        Paint::OnFill => pick("#fff", "#12141a"),
+        Paint::Bad => palette.bad,
+        Paint::Value => pen.color_of(value).unwrap_or(palette.dim),
+        Paint::Owner(index) => palette.owners[index],
+    }
+}
+
+fn draw_text(pen: &mut Pen, text: &StageText) {
+    let (at, (plain, bold)) = (text.baseline(), text.paints());
+    let [plain, bold] = [plain, bold].map(|paint| color(pen, paint, text.value.as_ref()));
+    let (x, y, size) = (px(at.x), px(at.y), px(text.size));
+    let layout = [
+        ("x", x.as_str()),
+        ("y", &y),
+        ("font-size", &size),
+        ("text-anchor", if text.is_left_aligned { "" } else { "middle" }),
+        ("font-weight", if text.emphasis == Emphasis::Strong { "700" } else { "" }),
+    ];
+    if text.has_halo {
+        pen.svg.halo(&layout, pen.palette.bg, text.size * 0.32, &text.text);
+    }
+    match plain == bold {
+        true => pen.svg.text(&layout, plain, &text.text),
+        false => pen.svg.text_with_value(&layout, plain, bold, &text.text),
+    }
+}
+
+/// Draws a path inside the group of a stage, which has no fill and round lines. `dash` replaces the brush's.
+pub fn draw_path(pen: &mut Pen, brush: &Brush, data: &str, value: Option<&DrawnValue>, dash: &str) {
+    let [fill, line] = [brush.fill, brush.line].map(|paint| color(pen, paint, value));
+    let width = if line.is_empty() || brush.width == 1.0 { String::new() } else { px(brush.width) };
+    let attributes = [
+        ("fill", fill),
+        ("stroke", line),
+        ("stroke-width", &width),
+        ("stroke-dasharray", dash),
+        ("opacity", brush.opacity),
+    ];
+    pen.path(data, &attributes);
+}
+
+pub fn draw_figure(pen: &mut Pen, figure: &Figure) {
+    for (brush, data, value) in &figure.paths {
+        draw_path(pen, brush, data, value.as_ref(), brush.dash);
+    }
+    figure.texts.iter().for_each(|text| draw_text(pen, text));
+}

@@ -1,0 +1,155 @@
+//! Chooses the moments that a GIF shows, and how long each one lasts.
+
+use super::FRAME;
+use crate::picture::animation::{END_SECONDS, STEP_SECONDS, reading_seconds};
+use crate::picture::runs::runs;
+use paxos_engine::sim::Moment;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::shell::{bilingual, words};
+use paxos_session::Session;
+use paxos_session::scenario::plain_text;
+
+/// The maximum number of events in each run of a GIF.
+pub const MAX_EVENTS: usize = 1000;
+pub const MAX_SECONDS: u32 = 180;
+
+/// The slowest message crosses the stage in this many frames, whatever the scenario's latency is.
+const FRAMES_PER_FLIGHT: f64 = 20.0;
+/// A longer time without events passes faster.
+const MAX_FRAMES_BETWEEN_EVENTS: f64 = 25.0;
+/// A viewer cannot pause a GIF, and needs a look at the stage besides the time for reading.
+const GLANCE_SECONDS: f64 = 1.0;
+
+/// The range exceeds [`MAX_EVENTS`] or [`MAX_SECONDS`].
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct FilmTooLong {
+    /// The last moment that fits, with the same start.
+    pub latest_end: Moment,
+}
+
+/// One state of the run. The picture stands for `pause` hundredths of a second, and then messages move for `frames`.
+pub(super) struct Shot {
+    pub moment: Moment,
+    pub caption: String,
+    pub pause: u16,
+    pub frames: u16,
+    pub next_tick: u64,
+}
+
+impl Shot {
+    pub fn hundredths(&self) -> u32 {
+        u32::from(self.pause) + u32::from(self.frames * FRAME)
+    }
+}
+
+/// Returns the number of events up to and including `moment`.
+pub(super) fn position(run: &Session, moment: Moment) -> usize {
+    run.history().moments().partition_point(|other| *other <= moment)
+}
+
+pub(super) fn shots(session: &Session, from: Moment, to: Moment, lang: Lang) -> Result<Vec<Shot>, FilmTooLong> {
+    let beyond = runs(session).filter_map(|run| run.history().moments().get(position(run, from) + MAX_EVENTS));
+    let beyond = beyond.copied().min().filter(|moment| *moment <= to);
+    let end = beyond.map_or(to, |moment| Moment { events: moment.events.saturating_sub(1), ..moment });
+    let mut shots = timed(session, stops(session, from, end, lang));
+    // A shorter range gets the closing pause too.
+    let mut elapsed = u32::from(hundredths(END_SECONDS));
+    let fitting = shots.iter().take_while(|shot| {
+        elapsed += shot.hundredths();
+        elapsed <= MAX_SECONDS * 100
+    });
+    let fitting = fitting.count();
+    if beyond.is_some() || fitting < shots.len() {
+        return Err(FilmTooLong { latest_end: shots[..fitting].last().map_or(from, |shot| shot.moment) });
+    }
+    if let Some(last) = shots.last_mut() {
+        last.pause += hundredths(END_SECONDS);
+    }
+    shots.retain(|shot| shot.hundredths() > 0);
+    Ok(shots)
+}
+
+/// Returns the moments at which the picture changes, in order, each with the caption that appears then.
+fn stops(session: &Session, from: Moment, to: Moment, lang: Lang) -> Vec<(Moment, Option<&str>)> {
+    let scenario = session.scenario();
+    let captions = session.history().captions();
+    let (earlier, later) = captions.split_at(captions.partition_point(|(_, moment, _)| *moment < from));
+    let opening = earlier.last().map(|(.., text)| words(lang, text)).or(bilingual(lang, &scenario.about));
+    let is_replaced = later.first().is_some_and(|(_, moment, _)| moment.tick == from.tick && *moment <= to);
+    let mut stops = vec![(from, opening.filter(|_| !is_replaced))];
+    let shown = later.iter().take_while(|(_, moment, _)| *moment <= to);
+    stops.extend(shown.map(|(_, moment, text)| (*moment, Some(words(lang, text)))));
+    for run in runs(session) {
+        let events = &run.history().moments()[position(run, from)..position(run, to)];
+        stops.extend(events.iter().map(|moment| (*moment, None)));
+    }
+    stops.push((to, None));
+    // The sort is stable, so captions of the same moment keep their order and absorb that moment's event.
+    stops.sort_by_key(|(moment, _)| *moment);
+    stops.dedup_by(|later, earlier| later.0 == earlier.0 && later.1.is_none());
+    stops
+}
+
+fn timed(session: &Session, stops: Vec<(Moment, Option<&str>)>) -> Vec<Shot> {
+    let settings = &session.scenario().settings;
+    let frames_per_tick = FRAMES_PER_FLIGHT / f64::from(settings.latency.high_ticks()).max(1.0);
+    // A caption may be wrong once the user has changed the run.
+    let is_changed = |moment| session.view_at(position(session, moment)).caption.is_some_and(|it| it.run_changed);
+    let unchanged = stops.partition_point(|(moment, _)| !is_changed(*moment));
+    let (mut shots, mut caption) = (Vec::new(), String::new());
+    for (index, &(moment, text)) in stops.iter().enumerate() {
+        let mut seconds = 0.0_f64;
+        if index >= unchanged {
+            caption.clear();
+        } else if let Some(text) = text {
+            caption = plain_text(text);
+            seconds = if caption.is_empty() { 0.0 } else { reading_seconds(&caption) + GLANCE_SECONDS };
+        }
+        let next = stops.get(index + 1).map_or(moment, |(next, _)| *next);
+        if settings.manual && next > moment {
+            seconds = seconds.max(STEP_SECONDS);
+        }
+        let frames = match next.tick - moment.tick {
+            0 => 0,
+            ticks => (ticks as f64 * frames_per_tick).round().clamp(1.0, MAX_FRAMES_BETWEEN_EVENTS) as u16,
+        };
+        shots.push(Shot { moment, caption: caption.clone(), pause: hundredths(seconds), frames, next_tick: next.tick });
+    }
+    shots
+}
+
+fn hundredths(seconds: f64) -> u16 {
+    (seconds * 100.0).round() as u16
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use paxos_session::scenario::parse;
+
+    fn shots_until(text: &str, to: Moment) -> Result<Vec<Shot>, FilmTooLong> {
+        let mut session = Session::new(parse(text).expect("a scenario"));
+        session.seek(to);
+        shots(&session, Moment::default(), to, Lang::En)
+    }
+
+    #[test]
+    fn every_caption_stays_long_enough_even_without_an_event() {
+        let (english, chinese) = ("word ".repeat(29) + "end", "节点".repeat(30));
+        let text = format!("paxos 1\ncaption \"{english}\"\ncaption \"{chinese}\"\nat 7 caption \"Last\"");
+        let shots = shots_until(&text, Moment::after_tick(7)).expect("it fits");
+        let pause = |caption: &str| shots.iter().find(|shot| shot.caption == caption).expect("it is shown").pause;
+        // That is 240 words, or 360 Chinese characters, a minute.
+        assert!(pause(&english) >= 750 && pause(&chinese) >= 1000 && pause("Last") >= 200);
+    }
+
+    #[test]
+    fn the_end_that_a_refusal_names_fits() {
+        for text in ["paxos 1\nprotocol raft\nnodes 9", "paxos 1\nprotocol raft\nnodes 2\nlatency 1"] {
+            let refused = shots_until(text, Moment::after_tick(20_000)).err().expect("it is too long");
+            let shots = shots_until(text, refused.latest_end).expect("it fits");
+            assert!(shots.len() > 50, "{text}");
+        }
+    }
+}

@@ -1,0 +1,24 @@
+//! SVG pictures of a run: a single moment, a space-time diagram, an animation and a strip of its captioned moments.
+//!
+//! The pictures use the same layout code as the page. They are self-contained, with colours and fonts as attributes and
+//! no external references.
+
+pub mod animation;
+pub mod diagram;
+mod figure;
+#[doc(hidden)]
+pub mod gif;
+mod keyframes;
+mod log;
+pub mod moment;
+mod pen;
+pub(crate) mod runs;
+mod slide;
+mod spacetime;
+pub(crate) mod stage;
+mod storyboard;
+pub mod strip;
+pub mod svg;
+
+pub use spacetime::{SvgOptions, spacetime_svg};
+pub use strip::stills;

@@ -1,0 +1,140 @@
+//! The `strip` format, which shows a stage for each caption. It also draws them one by one, and for a printed figure.
+
+use super::pen::{Pen, TextStyle, truncated, wrapped};
+use super::runs::{Rect, draw_runs};
+use super::slide::{Heading, MARGIN, WIDTH, finish_slide};
+use super::storyboard::{Still, storyboard};
+use crate::{ExportError, ExportOptions, ExportScope, Format};
+use paxos_presentation::drawing::draw::text_width;
+use paxos_presentation::drawing::stage::geometry::Point;
+use paxos_presentation::i18n::shell::bilingual;
+use paxos_session::Session;
+
+pub(crate) const FORMAT: Format = Format {
+    word: "strip",
+    ending: "svg",
+    media: "image/svg+xml",
+    summary: "an SVG image of the cluster at each caption",
+    shows: ExportScope::Stretch,
+    write,
+};
+
+/// The maximum number of stages in a strip.
+const MAX_STILLS: usize = 24;
+/// The width of a row at which the stages have the page's size. Paper shows them at about four fifths of that.
+const ROW_WIDTH: f64 = 860.0;
+const GAP: f64 = 20.0;
+const FONT_SIZE: f64 = 18.0;
+const LEADING: f64 = 26.0;
+
+/// Returns the number of stills in a row, and their height in a row of [`ROW_WIDTH`].
+fn grid(session: &Session, count: usize) -> (usize, f64) {
+    let view = session.view_at(0);
+    let has_clients = view.nodes.len() > usize::from(view.node_count);
+    // A narrow stage must be tall, so that its clients stand above the servers and leave them the whole width.
+    let narrow = if has_clients { 320.0 } else { 250.0 };
+    match (session.comparison().is_some(), count) {
+        (false, ..=1) => (1, 320.0),
+        (false, 2 | 4) => (2, 290.0),
+        (false, ..=8) if has_clients || view.node_count > 4 => (2, 275.0),
+        (false, ..=9) => (3, 265.0),
+        (false, _) => (4, narrow),
+        (true, ..=4) => (1, 330.0),
+        (true, _) => (2, narrow + 36.0),
+    }
+}
+
+fn limited<'a>(session: &'a Session, options: &ExportOptions, pen: &Pen) -> Result<Vec<Still<'a>>, ExportError> {
+    let stills = storyboard(session, options, pen.lang);
+    match stills.len() {
+        count if count > MAX_STILLS => Err(ExportError::TooLong { count, most: MAX_STILLS, things: "captions" }),
+        _ => Ok(stills),
+    }
+}
+
+fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportError> {
+    let (mut pen, mut run) = (Pen::new(session, options), session.clone());
+    let stills = limited(session, options, &pen)?;
+    let ((columns, height), room) = (grid(session, stills.len()), WIDTH - 2.0 * MARGIN);
+    let (width, height) = ((room + GAP) / columns as f64 - GAP, height * room / ROW_WIDTH);
+    let (heading, mut top) = draw_title(&mut pen, session, WIDTH);
+    for row in stills.chunks(columns) {
+        let cell = |column: usize| Rect::new(MARGIN + column as f64 * (width + GAP), top, width, height);
+        let ends = row.iter().enumerate().map(|(column, still)| draw_still(&mut pen, &mut run, still, cell(column)));
+        top = ends.fold(top, f64::max) + GAP;
+    }
+    Ok(finish_slide(&mut pen, (WIDTH, (top + MARGIN - GAP).ceil()), &heading))
+}
+
+/// Returns an SVG picture for each still of the `strip` format. All of them have the same size.
+///
+/// # Errors
+/// Fails if the range has more than 24 captions.
+pub fn stills(session: &Session, options: &ExportOptions) -> Result<Vec<String>, ExportError> {
+    let (mut pen, mut run) = (Pen::new(session, options), session.clone());
+    let stills = limited(session, options, &pen)?;
+    let width = if session.comparison().is_some() { WIDTH } else { 800.0 };
+    let (mut drawn, mut bottom) = (Vec::new(), 0.0_f64);
+    for still in &stills {
+        let (heading, top) = draw_title(&mut pen, session, width);
+        bottom = bottom.max(draw_still(&mut pen, &mut run, still, Rect::new(MARGIN, top, width - 2.0 * MARGIN, 480.0)));
+        drawn.push((Heading { moment: still.label.clone(), ..heading }, pen.svg.take()));
+    }
+    let finish = |(heading, drawn): (Heading, String)| {
+        pen.svg.put(&drawn);
+        finish_slide(&mut pen, (width, (bottom + MARGIN).ceil()), &heading)
+    };
+    Ok(drawn.into_iter().map(finish).collect())
+}
+
+/// Returns the heading, and the top of the room below it.
+fn draw_title(pen: &mut Pen, session: &Session, width: f64) -> (Heading, f64) {
+    let title = bilingual(pen.lang, &session.scenario().title).unwrap_or_default();
+    let title = truncated(title, Heading::TITLE_SIZE, width - 2.0 * MARGIN);
+    let heading = Heading { title, moment: String::new(), caption: Vec::new(), width };
+    heading.draw_title(pen);
+    let top = if heading.title.is_empty() { MARGIN } else { Heading::height(0) + GAP };
+    (heading, top)
+}
+
+/// Draws the stage in `rect`, with its label and its text below. Returns the bottom of the text.
+fn draw_still(pen: &mut Pen, run: &mut Session, still: &Still<'_>, rect: Rect) -> f64 {
+    let (palette, left, top) = (pen.palette, rect.corner.x, rect.corner.y + rect.height + 12.0);
+    rect.draw(pen, 14.0, "none", palette.line);
+    still.seek(run);
+    draw_runs(pen, run, rect, false);
+    let badge = (text_width(&still.label, 15.0) + 12.0).max(LEADING);
+    Rect::new(left, top, badge, LEADING).draw(pen, 7.0, palette.panel, palette.dim);
+    pen.text(Point::new(left + badge / 2.0, top + 18.5), &still.label, TextStyle::plain(15.0, palette.ink).bold());
+    let (room, style) = (rect.width - badge - 10.0, TextStyle::plain(FONT_SIZE, palette.ink).anchored("start"));
+    let lines: Vec<_> = still.text.lines().flat_map(|line| wrapped(line, FONT_SIZE, room, usize::MAX)).collect();
+    for (index, line) in lines.iter().enumerate() {
+        pen.text(Point::new(left + badge + 10.0, top + 19.5 + LEADING * index as f64), line, style);
+    }
+    top + LEADING * lines.len().max(1) as f64
+}
+
+/// Returns the strip for `www/embed/printout.js`, which sets the texts itself. The first line has the title and the
+/// number of columns. Each further line has a label, a stage and the lines of a text. Tabs separate the fields.
+///
+/// A printout cannot fail, so the stills beyond the limit keep their texts and lose only their stages.
+pub fn printout(session: &Session, options: &ExportOptions) -> String {
+    let (mut pen, mut run) = (Pen::new(session, options), session.clone());
+    let stills = storyboard(session, options, pen.lang);
+    let (columns, height) = grid(session, stills.len());
+    let rect = Rect::new(0.0, 0.0, (ROW_WIDTH / columns as f64).floor() - 10.0, height);
+    let title = bilingual(pen.lang, &session.scenario().title).unwrap_or_default();
+    let mut lines = vec![format!("{}\t{columns}", title.replace(['\t', '\n'], " "))];
+    for (index, still) in stills.iter().enumerate() {
+        let mut stage = String::new();
+        if index < MAX_STILLS {
+            still.seek(&mut run);
+            draw_runs(&mut pen, &run, rect, false);
+            let heading = Heading { title: String::new(), moment: still.label.clone(), caption: vec![], width: 0.0 };
+            stage = finish_slide(&mut pen, (rect.width, height), &heading);
+        }
+        let text = still.text.replace('\t', " ").replace('\n', "\t");
+        lines.push(format!("{}\t{}\t{text}", still.label, stage.trim_end()));
+    }
+    lines.join("\n")
+}

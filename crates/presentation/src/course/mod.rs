@@ -1,0 +1,168 @@
+//! The course: chapters of lessons, exercises and quiz questions.
+//!
+//! Each of these is a scenario text, which holds its own title, introduction, captions and question. `outline.rs` puts
+//! the texts in order. To add one, write its `.paxos` file and list it. `tests/course.rs` then judges its answers.
+
+mod algorithms;
+mod exercises;
+pub(crate) mod levels;
+pub mod mark;
+mod outline;
+pub mod search;
+
+pub use levels::{Level, LevelChapter, level_chapters, levels};
+pub use outline::chapters;
+pub use outline::short_paths;
+
+use crate::i18n::Lang;
+use paxos_session::scenario::PATH;
+
+/// A text in English and Chinese.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Translated {
+    pub en: &'static str,
+    pub zh: &'static str,
+}
+
+impl Translated {
+    pub fn get(self, lang: Lang) -> &'static str {
+        lang.pick(self.en, self.zh)
+    }
+}
+
+#[derive(PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Chapter {
+    /// The number that readers see. It is not an index into [`chapters`].
+    pub number: u8,
+    pub title: Translated,
+    pub summary: Translated,
+    pub lessons: &'static [Lesson],
+    /// The questions of the final quiz that are about this chapter.
+    pub quiz: &'static [Task],
+}
+
+impl Chapter {
+    /// Whether the chapter's summary shows the table of protocols.
+    pub fn compares_protocols(&self) -> bool {
+        [outline::COMPARISON.number, outline::BROADCAST.number].contains(&self.number)
+    }
+
+    /// Whether the chapter explains quorums. In later chapters, their outlines would only distract.
+    pub fn explains_quorums(&self) -> bool {
+        self.number < outline::COMPARISON.number
+    }
+
+    /// Whether the chapter links to the viewer of a real server's files.
+    pub fn offers_data_viewer(&self) -> bool {
+        self.number > outline::BROADCAST.number && !self.offers_planner()
+    }
+
+    /// Whether the chapter links to *Plan a cluster*.
+    pub fn offers_planner(&self) -> bool {
+        self.number == outline::OPERATIONS.number
+    }
+
+    pub fn exercises(&self) -> &'static [Task] {
+        paxos_session::part::course(|| exercises::of_chapter(self.number))
+    }
+
+    pub fn algorithm(&self) -> Algorithm {
+        algorithms::of_chapter(self.number)
+    }
+}
+
+/// The rules that a chapter has taught.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Algorithm {
+    pub title: Translated,
+    pub rules: &'static [Rule],
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Rule {
+    /// The occasion, in a few words.
+    pub when: Translated,
+    pub then: Translated,
+}
+
+/// A captioned run with one question, or a short exercise.
+#[derive(PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Lesson {
+    /// The file stem. It is unique in the course and must not change, because browsers store progress under it.
+    pub id: &'static str,
+    /// The scenario text.
+    pub text: &'static str,
+    /// The field's standard name for the subject.
+    pub subtitle: Translated,
+    /// The sentence that ends the lesson. It gives away the answer.
+    pub takeaway: Translated,
+    /// What the page shows in addition to the stage and the caption.
+    pub panels: &'static [Panel],
+    /// The index of the step in [`PATH`] that teaches the same point.
+    path_step: Option<usize>,
+    /// The first hint, if the lesson is an exercise.
+    #[doc(hidden)]
+    pub hint: Option<Translated>,
+}
+
+impl Lesson {
+    /// Whether the lesson sets an exercise in place of its question.
+    pub fn is_exercise(&self) -> bool {
+        self.hint.is_some()
+    }
+
+    /// Returns the name of the step in [`PATH`] whose stored progress counts for this lesson.
+    pub fn inherits(&self) -> Option<&'static str> {
+        Some(PATH.get(self.path_step?)?.name)
+    }
+}
+
+/// An exercise or a quiz question.
+#[derive(PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Task {
+    /// See [`Lesson::id`].
+    pub id: &'static str,
+    /// The scenario text.
+    pub text: &'static str,
+}
+
+/// A part of the playground that the course hides until a lesson needs it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Panel {
+    /// The playback controls and the time slider.
+    Transport,
+    /// The space-time diagram.
+    Diagram,
+    /// The explanation of the last event.
+    Why,
+    /// The tree of znodes, and the clients' requests and replies.
+    Tree,
+}
+
+/// Returns all lessons in course order.
+pub fn lessons() -> impl Iterator<Item = &'static Lesson> {
+    chapters().iter().flat_map(|chapter| chapter.lessons)
+}
+
+/// Returns all exercises in course order.
+pub fn exercises() -> impl Iterator<Item = &'static Task> {
+    chapters().iter().flat_map(Chapter::exercises)
+}
+
+/// Returns the questions of the final quiz.
+pub fn quiz() -> impl Iterator<Item = &'static Task> {
+    chapters().iter().flat_map(|chapter| chapter.quiz)
+}
+
+/// Includes the `.paxos` files with these names from a folder, which is relative to the calling file.
+macro_rules! tasks {
+    ($folder:literal: $($id:literal),* $(,)?) => {
+        &[$($crate::course::Task { id: $id, text: include_str!(concat!($folder, "/", $id, ".paxos")) }),*]
+    };
+}
+use tasks;

@@ -1,0 +1,281 @@
+//! The chapters, the order of their lessons, and each lesson's subtitle and closing sentence.
+
+use super::{Chapter, Lesson, Panel, Translated, tasks};
+
+/// Returns the chapters in order.
+pub fn chapters() -> &'static [Chapter] {
+    paxos_session::part::course(|| &[ONE_DECISION, LOG, COMPARISON, BROADCAST, CLIENTS, RECIPES, OPERATIONS])
+}
+
+/// Returns the lessons of each short path. An address names a path by its position.
+pub fn short_paths() -> &'static [[&'static str; 7]; 3] {
+    &[
+        [
+            "two-answers",
+            "two-of-three",
+            "split-in-half",
+            "second-proposer",
+            "two-reports",
+            "after-a-crash",
+            "two-proposers",
+        ],
+        ["new-term", "one-vote", "log-repair", "who-may-lead", "three-copies", "old-command", "power-cut"],
+        ["tree", "read-after-write", "who-is-alive", "connection-loss", "four-servers", "two-sites", "dead-disk"],
+    ]
+}
+
+macro_rules! lessons {
+    ($($id:literal, $subtitle_en:literal | $subtitle_zh:literal,
+        panels: [$($panel:ident),*], path_step: $step:expr, $en:literal | $zh:literal $(, hint: $hint_en:literal | $hint_zh:literal)?;)*) => {
+        &[$(Lesson {
+            id: $id,
+            text: include_str!(concat!("lessons/", $id, ".paxos")),
+            subtitle: Translated { en: $subtitle_en, zh: $subtitle_zh },
+            takeaway: Translated { en: $en, zh: $zh },
+            panels: &[$(Panel::$panel),*],
+            path_step: $step,
+            hint: [$(Translated { en: $hint_en, zh: $hint_zh })?].first().copied(),
+        }),*]
+    };
+}
+
+const ONE_DECISION: Chapter = Chapter {
+    number: 1,
+    title: Translated { en: "One decision", zh: "一次决定" },
+    summary: Translated {
+        en: "Paxos for one value is called Synod. A majority decides, and every later proposer must first find out what that majority may have chosen.",
+        zh: "只决定一个值的 Paxos 叫作 Synod。决定由多数派作出；后来的提案者必须先查明之前可能已经选定了什么。",
+    },
+    lessons: lessons![
+        "two-answers", "consensus" | "共识", panels: [], path_step: Some(1),
+            "If a server decides alone, two clients can get different answers. Consensus means that they never do."
+            | "如果一台服务器就能独自决定，两个客户端就可能得到不同的答复。共识要保证这种事绝不发生。";
+        "first-value-wins", "race condition" | "竞态条件", panels: [], path_step: None,
+            "Messages can reach two servers in different orders, so the servers can disagree about which value came first."
+            | "消息到达两台服务器的顺序可能不同，所以哪个值“先到”，它们的看法也可能不同。",
+            hint: "Each server keeps the value that reaches it first. Let n1 hear from one client, and n2 from the other."
+            | "每台服务器都以先到的值为准。让 n1 先收到一个客户端的消息，让 n2 先收到另一个的。";
+        "primary-and-backup", "failover" | "主备切换", panels: [], path_step: None,
+            "A backup can’t tell a crashed primary from a slow one. If it takes over while the primary is only slow, they can decide different values."
+            | "备用服务器分不清主服务器是崩溃了，还是只是慢。如果主服务器只是慢，它却接管了，两台就可能决定不同的值。",
+            hint: "Give n1 and n2 requests from different clients. Then fire n2’s timer before n1’s copy arrives."
+            | "让 n1 和 n2 收到不同客户端的请求，再赶在 n1 的副本送达之前触发 n2 的定时器。";
+        "two-phase-commit", "two-phase commit" | "两阶段提交", panels: [], path_step: None,
+            "Two-phase commit never decides two values, but one crash can leave all the other servers waiting. We need a rule that works without every server."
+            | "两阶段提交不会决定两个值，但只要一台服务器崩溃，其余的就可能一直等下去。我们需要一条不必等齐所有服务器的规则。",
+            hint: "n2 and n3 wait for one message, and only one server can send it. Crash that server before it does."
+            | "n2 和 n3 都在等一条消息，而它只能由一台服务器发出。赶在发出之前让那台服务器崩溃。";
+        "two-of-three", "basic Paxos" | "Basic Paxos", panels: [], path_step: Some(0),
+            "A value is chosen as soon as a majority votes for it in one ballot. The servers find out later."
+            | "只要多数派在同一个提案编号下投票给某个值，它就被选定了；服务器要稍后才会知道。";
+        "split-in-half", "split brain" | "脑裂与过半机制", panels: [], path_step: Some(2),
+            "Any two majorities share a server, so they can’t decide independently. That’s why half of the servers is not enough."
+            | "任意两个多数派必有一台共同的服务器，所以不会各自作出决定；只有一半的服务器不够，原因就在这里。";
+        "second-proposer", "prepare and promise" | "准备与承诺", panels: [], path_step: Some(3),
+            "A proposer needs two majorities: promises reveal what may already be chosen, and votes choose that value."
+            | "提案者需要两次多数派：先靠承诺查明哪个值可能已被选定，再靠投票选定这个值。";
+        "two-reports", "value selection" | "取值规则", panels: [], path_step: None,
+            "A proposer adopts the value of the highest reported ballot, because that ballot has already checked all lower ones."
+            | "提案者沿用报告中编号最高的那一票的值，因为编号最高的提案已经核查过所有更早的提案。";
+        "after-a-crash", "crash recovery" | "崩溃恢复", panels: [], path_step: Some(5),
+            "A server writes every vote to disk before it answers, so a crash can’t undo a decision."
+            | "服务器先把投票写入磁盘再答复，所以崩溃推翻不了已有的决定。";
+        "kept-promise", "stable storage" | "持久化", panels: [], path_step: None,
+            "The disk keeps the promise as well as the vote. Otherwise an old ballot could choose a second value after a crash."
+            | "磁盘既保存投票，也保存承诺。否则崩溃之后，旧的提案可能选定第二个值。";
+        "no-vote", "2PC versus Paxos" | "2PC 与 Paxos", panels: [], path_step: None,
+            "A commit needs a yes from every participant, but consensus needs only a majority. Paxos can’t replace that vote; it can make the decision survive a crash."
+            | "提交需要每个参与者都赞成，共识却只需要多数派。Paxos 取代不了这次表决，但能让表决的结果经得起崩溃。";
+    ],
+    quiz: tasks!["quiz": "late-accept", "five-servers", "blank-disk"],
+};
+
+const LOG: Chapter = Chapter {
+    number: 2,
+    title: Translated { en: "A log of commands", zh: "命令日志" },
+    summary: Translated {
+        en: "A leader collects promises once, and then each command takes one round trip. A new leader finishes what the old one started.",
+        zh: "领导者只收集一次承诺，之后每条命令只需一次往返。新领导者会完成前任没做完的事。",
+    },
+    lessons: lessons![
+        "two-proposers", "livelock" | "活锁", panels: [Diagram], path_step: Some(4),
+            "Two proposers can block each other again and again. Random waits or a single leader restore progress; agreement is never at risk."
+            | "两个提案者可能反复打断对方。随机等待或只设一个领导者可以打破僵局；一致性始终不受影响。";
+        "many-commands", "Multi-Paxos replication" | "Multi-Paxos 日志复制", panels: [Diagram], path_step: Some(6),
+            "A Multi-Paxos leader collects promises once for the whole log, so each command takes one round trip instead of two."
+            | "Multi-Paxos 的领导者为整个日志只收集一次承诺，所以每条命令只需一次往返，而不是两次。";
+        "leader-crash", "leader change" | "领导者切换", panels: [Transport], path_step: Some(7),
+            "A new leader first proposes every command that may already be chosen, in its original slot."
+            | "新领导者先把所有可能已被选定的命令，在原来的槽位上重新提出一遍。";
+        "gap", "out-of-order commit" | "乱序提交", panels: [Transport], path_step: None,
+            "Servers apply commands in slot order, so a new leader fills each gap with a no-op."
+            | "服务器按槽位顺序执行命令，所以新领导者要用空操作填补空洞。";
+        "two-leaders", "stale leader" | "双主", panels: [Transport, Why], path_step: None,
+            "Two servers can both believe that they lead, but only the one with a majority gets commands chosen."
+            | "两台服务器可能都以为自己是领导者，但只有得到多数派支持的那一台能让命令被选定。";
+        "lost-reply", "idempotence" | "幂等性", panels: [Transport, Why], path_step: None,
+            "A client can safely retry, because the servers recognize the request’s number and apply it only once."
+            | "客户端可以放心重试，因为服务器认得请求的序号，只会执行一次。";
+    ],
+    quiz: tasks!["quiz": "reply-then-crash"],
+};
+
+pub(super) const COMPARISON: Chapter = Chapter {
+    number: 3,
+    title: Translated { en: "Raft, and how it differs", zh: "Raft 及其与 Multi-Paxos 的异同" },
+    summary: Translated {
+        en: "Raft elects one leader for each term, and that leader repairs the other logs. It differs from Multi-Paxos in who may lead, and in what a new leader does with old commands.",
+        zh: "Raft 每个任期选出一个领导者，由它修复其他服务器的日志。它与 Multi-Paxos 的区别在于谁能当领导者，以及新领导者如何处理旧命令。",
+    },
+    lessons: lessons![
+        "new-term", "leader election" | "领导者选举", panels: [Transport], path_step: None,
+            "When the heartbeats stop, a follower times out and starts a new term. Votes from a majority make it the leader."
+            | "心跳一停，跟随者就会超时并发起新的任期；得到多数派的选票，它就成为领导者。";
+        "one-vote", "split vote" | "选票瓜分", panels: [Transport], path_step: None,
+            "Each server votes once per term and saves that vote to disk, so a term has at most one leader. A split vote only costs time."
+            | "每台服务器在一个任期里只投一票，并把它写入磁盘，所以一个任期最多只有一个领导者。选票被瓜分只会耽误时间。";
+        "log-repair", "log matching" | "日志匹配", panels: [Transport], path_step: None,
+            "The leader steps back until a follower’s log matches its own. The follower then deletes any conflicting entry and all entries after it."
+            | "领导者不断往回退，直到跟随者的日志与自己的相符；跟随者再删除冲突的条目及其后的所有条目。";
+        "who-may-lead", "election restriction" | "选举限制", panels: [Transport], path_step: None,
+            "In Raft, only a server that has every committed command can lead. In Multi-Paxos, any server can, and it then catches up."
+            | "在 Raft 中，拥有全部已提交命令的服务器才能当领导者；在 Multi-Paxos 中，谁都可以当，缺的内容再补。";
+        "three-copies", "Figure 8" | "Raft 论文图 8", panels: [Transport], path_step: None,
+            "In Raft, an entry from an older term can still be overwritten, even after it has been copied to a majority."
+            | "在 Raft 中，旧任期的条目即使后来复制到了多数派，仍可能被覆盖。";
+        "old-command", "commit rule" | "提交规则", panels: [Transport, Why], path_step: None,
+            "To make an old command safe, Multi-Paxos votes for it again. Raft commits a new entry after it."
+            | "要保住一条旧命令，Multi-Paxos 会为它重新投票，Raft 则在它后面提交一个新条目。";
+        "deaf-leader", "check-quorum" | "check-quorum", panels: [Transport], path_step: None,
+            "A leader that stops hearing from a majority must step down. Otherwise its heartbeats keep everyone waiting."
+            | "领导者收不到多数派的回应就应当退位，否则它的心跳会让大家一直等下去。";
+        "power-cut", "persistent state" | "持久化状态", panels: [Transport], path_step: None,
+            "A Raft server saves its term, vote and log before it answers. It needn’t save the commit index, because a leader can work that out again."
+            | "Raft 服务器先把任期、投票和日志写入磁盘，再答复。提交索引不必保存，因为领导者可以重新确定它。";
+    ],
+    quiz: tasks!["quiz": "longer-log"],
+};
+
+pub(super) const BROADCAST: Chapter = Chapter {
+    number: 4,
+    title: Translated { en: "Zab and the order of writes", zh: "Zab 与写入顺序" },
+    summary: Translated {
+        en: "Zab keeps a leader’s writes in order, even across crashes. A write never survives without the writes before it.",
+        zh: "即使发生崩溃，Zab 也会保持领导者各次写入的顺序：一次写入要保留，它之前的写入必须都保留。",
+    },
+    lessons: lessons![
+        "one-write", "atomic broadcast" | "原子广播", panels: [Transport, Diagram], path_step: Some(8),
+            "A Zab leader announces COMMIT once it hears that a majority has the write on disk."
+            | "Zab 的领导者得知一次写入已落到多数派的磁盘上，就宣布提交。";
+        "zxid", "epoch and counter" | "纪元与计数器", panels: [Transport], path_step: None,
+            "A zxid names a write by its leader’s epoch and a counter. To find the newer write, compare the epochs first."
+            | "zxid 由领导者的纪元和一个计数器组成，用来标识一次写入。比较新旧时先看纪元。";
+        "file-and-folder", "primary order" | "主序", panels: [Transport], path_step: Some(9),
+            "ZooKeeper uses Zab because each write can depend on the one before it. Multi-Paxos can keep the later write and lose the earlier one."
+            | "ZooKeeper 使用 Zab，是因为每次写入都可能依赖前一次，而 Multi-Paxos 可能留下后一次、丢掉前一次。";
+        "next-leader", "fast leader election" | "快速选举", panels: [Transport, Why], path_step: None,
+            "A majority elects the server with the newest history, so no committed write is lost."
+            | "多数派会选出其中历史最新的服务器，所以已提交的写入不会丢失。";
+        "old-leader-returns", "recovery in Zab" | "Zab 的崩溃恢复", panels: [Transport, Why], path_step: None,
+            "A returning server discards writes that the new leader lacks. They were never committed, so no client was told they succeeded."
+            | "重新加入的服务器会丢弃新领导者没有的写入。这些写入从未提交，也没有客户端收到过成功的答复。";
+    ],
+    quiz: tasks!["quiz": "one-copy", "isolated-leader"],
+};
+
+const CLIENTS: Chapter = Chapter {
+    number: 5,
+    title: Translated { en: "Using ZooKeeper", zh: "使用 ZooKeeper" },
+    summary: Translated {
+        en: "All clients see writes in the same order. A read can return an old value, and a lost connection means “maybe”.",
+        zh: "所有客户端看到的写入顺序都相同。读取可能返回旧值，连接丢失则意味着“结果未知”。",
+    },
+    lessons: lessons![
+        "tree", "znodes" | "数据模型", panels: [Transport, Tree], path_step: Some(10),
+            "ZooKeeper keeps a small tree of znodes. Writes go through the leader, and each server answers reads from its own copy."
+            | "ZooKeeper 维护一棵由 znode 组成的小树。写入要经过领导者，读请求则由各服务器用自己的副本答复。";
+        "read-after-write", "stale reads and sync" | "读一致性与 sync", panels: [Transport, Tree], path_step: Some(11),
+            "A read can return an old value, because one server answers it alone. Call sync first to make that server catch up with its leader."
+            | "读请求由一台服务器独自答复，所以可能返回旧值。先调用 sync，可以让这台服务器追上它的领导者。";
+        "who-is-alive", "ephemeral znodes" | "临时节点", panels: [Transport, Tree], path_step: None,
+            "An ephemeral znode disappears when its creator’s session ends. After a crash, that takes a session timeout."
+            | "临时 znode 在创建者的会话结束时消失。程序崩溃后，要等到会话超时才会如此。";
+        "watch", "watches" | "Watcher 机制", panels: [Transport, Tree], path_step: None,
+            "A watch says only that something changed, so read again to get the value. A watch set by a read fires once; one set with addWatch stays."
+            | "监听只告诉你“有变化”，要再读一次才能拿到新值。读取时设置的监听只触发一次，用 addWatch 设置的则持续有效。";
+        "connection-loss", "ConnectionLoss" | "ConnectionLoss", panels: [Transport, Tree], path_step: None,
+            "ConnectionLoss means that the write may or may not have happened. Check before you retry."
+            | "ConnectionLoss 表示写入可能成功，也可能没有。重试之前要先检查。";
+        "counter", "compare-and-set" | "乐观锁", panels: [Transport, Tree], path_step: None,
+            "If your write names the version that you read, it can’t overwrite a change that you haven’t seen."
+            | "写入时带上读到的版本号，就不会覆盖自己还没见过的修改。";
+    ],
+    quiz: tasks!["quiz": "sync-cut-off", "changing-servers", "transfer"],
+};
+
+const RECIPES: Chapter = Chapter {
+    number: 6,
+    title: Translated { en: "Locks, leaders and queues", zh: "锁、选主与队列" },
+    summary: Translated {
+        en: "Locks and leadership last only as long as a session, and a session can end before its client notices.",
+        zh: "锁和领导权都只在会话存续期间有效，而会话可能在客户端察觉之前就已结束。",
+    },
+    lessons: lessons![
+        "lock", "distributed lock" | "分布式锁", panels: [Transport, Tree], path_step: Some(12),
+            "A lock is a queue. Each client watches the one ahead of it, so a release wakes only one client."
+            | "锁就是一个队列。每个客户端只监听排在自己前面的那一个，所以释放一次只唤醒一个客户端。";
+        "sleeping-holder", "process pause" | "假死", panels: [Transport, Tree], path_step: Some(13),
+            "A client can lose its lock without noticing. Fencing protects the data: it makes checking the lock and writing one indivisible step."
+            | "客户端可能丢了锁却毫不知情。所以数据需要防护：把检查锁和写入合成不可分割的一步。";
+        "program-leader", "leader latch" | "主备选举", panels: [Transport, Tree], path_step: None,
+            "When a program’s leader crashes, no other copy takes over until the leader’s session expires."
+            | "程序的主实例崩溃后，要等它的会话过期，其他实例才能接手。";
+        "quick-restart", "session expiry" | "会话过期", panels: [Transport, Tree], path_step: None,
+            "An ephemeral znode belongs to the session that created it. Writing to it doesn’t change its owner."
+            | "临时 znode 属于创建它的会话，往里面写数据并不会改变归属。";
+        "job-queue", "distributed queue" | "分布式队列", panels: [Transport, Tree], path_step: None,
+            "The worker that deletes a job’s znode gets the job. If that worker then crashes, the job is lost."
+            | "谁删掉任务的 znode，任务就归谁。如果它随后崩溃，任务就丢了。";
+        // This run has no tree, but a chapter's quiz takes its panels from the last lesson.
+        "fencing-token", "fencing token" | "防护令牌", panels: [Transport, Tree], path_step: None,
+            "To protect a store outside ZooKeeper, send a fencing token with every write. The store remembers the highest token and refuses any lower one."
+            | "要保护 ZooKeeper 之外的存储，每次写入都要带上防护令牌。存储记住见过的最大令牌，拒绝更小的。";
+    ],
+    quiz: tasks!["quiz": "holder-cut-off"],
+};
+
+pub(super) const OPERATIONS: Chapter = Chapter {
+    number: 7,
+    title: Translated { en: "Running a cluster", zh: "运维一个集群" },
+    summary: Translated {
+        en: "Majorities decide how many servers and sites you need, and how to replace a server. Timeouts bring progress, and correct reads have a price.",
+        zh: "需要几台服务器、几个机房，以及怎样替换服务器，都由多数派决定。超时带来进展，正确的读取则有代价。",
+    },
+    lessons: lessons![
+        "four-servers", "odd or even size" | "奇数台还是偶数台", panels: [Transport], path_step: None,
+            "Four servers need three for a majority, so they survive only one failure, as three servers do. Surviving two takes five."
+            | "四台服务器的多数派是三台，所以和三台一样，只能承受一台故障。要承受两台故障，需要五台。";
+        "two-sites", "failure domains" | "跨机房容灾", panels: [Transport], path_step: None,
+            "With two sites, there is always one whose loss stops the cluster. One voter in a third site fixes that, but writes wait for a round trip between sites."
+            | "只有两个机房时，总有一个机房一旦失去，集群就会停下。在第三个机房放一个投票者即可解决，但写入要等待跨机房的往返。";
+        "dead-disk", "membership change" | "成员变更", panels: [Transport], path_step: None,
+            "A server that has lost its disk must not return as if nothing had happened. Remove it, then add a new server, one change at a time."
+            | "丢了磁盘的服务器不能若无其事地回来。先移除它，再添加新服务器，每次只做一项变更。";
+        "no-promise", "FLP theorem" | "FLP 不可能定理", panels: [Transport], path_step: None,
+            "If delays have no limit, a slow server looks like a dead one, so no protocol can promise to finish. Timeouts bring progress once the network is calm."
+            | "延迟没有上限时，慢的服务器和宕机的服务器看起来一样，所以没有协议能保证一定完成。网络平稳后，超时能带来进展。";
+        "leases", "leader lease" | "租约读", panels: [Transport], path_step: None,
+            "A lease lets a leader answer reads alone, but not writes. In return, its successor must wait, and correct reads depend on clocks."
+            | "租约让领导者可以独自处理读取，但写入不行。代价是继任者必须等待，而且读取是否正确要依赖时钟。";
+        "linearizable", "linearizability" | "线性一致性", panels: [Transport], path_step: None,
+            "Linearizable means that each operation appears to take effect at one instant between its request and its reply. So a read sees every write answered before it began."
+            | "可线性化是指每个操作看起来都在请求与答复之间的某一瞬间生效。所以读取能看到在它开始之前已得到答复的所有写入。";
+        "cap", "CAP theorem" | "CAP 定理", panels: [Transport], path_step: None,
+            "CAP says only that a store can’t both stay linearizable and answer on every server during a partition. Raft makes the minority wait."
+            | "CAP 只是说：分区期间，存储无法既保持可线性化，又让每台服务器都能答复。Raft 的选择是让少数派等待。";
+        "lying-leader", "Byzantine fault" | "拜占庭故障", panels: [Transport], path_step: None,
+            "Raft, Paxos and Zab assume that servers may stop but never lie. Surviving a liar takes a Byzantine protocol and more servers."
+            | "Raft、Paxos 和 Zab 都假定服务器可能停止运行，但不会说谎。要容忍说谎的服务器，需要拜占庭容错协议和更多的服务器。";
+    ],
+    quiz: tasks!["quiz": "lease", "three-and-two"],
+};

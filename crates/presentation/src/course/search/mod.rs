@@ -1,0 +1,207 @@
+//! One search over the lessons, the glossary and the gallery, in both languages at once.
+//!
+//! `words` turns a text into tokens, and the entries are ranked by the tokens that they share with the query, as in
+//! BM25F. To make a question findable, add its wording to `synonyms.txt`, or the question itself to `lessons.txt`.
+
+mod entries;
+#[cfg(test)]
+mod tests;
+mod words;
+
+pub use entries::{Entry, Kind, Target, glossary};
+
+use crate::i18n::Lang;
+use std::collections::BTreeMap;
+use std::ops::Range;
+use std::sync::OnceLock;
+use words::{Dictionary, Token, join};
+
+/// A search ignores the rest of a longer query.
+pub const MAX_QUERY_CHARS: usize = 300;
+const MAX_HITS: usize = 12;
+/// The number of hits that stand above the groups when the query is no term.
+const BEST_HITS: usize = 3;
+/// A hit needs this share of the best hit's score.
+const MIN_SHARE: f32 = 0.4;
+
+/// What a token counts in each field of an entry.
+const TITLE_WEIGHT: f32 = 3.0;
+const KEYWORD_WEIGHT: f32 = 2.0;
+const ANSWER_WEIGHT: f32 = 1.2;
+const STORY_WEIGHT: f32 = 0.5;
+/// The sum of weights that earns half of a token's score.
+const SATURATION: f32 = 1.5;
+/// What two neighbouring tokens count, compared with one token.
+const PAIR_WEIGHT: f32 = 0.35;
+
+/// The parts of the results, in their order on the page.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Group {
+    Definition,
+    Best,
+    Lessons,
+    Glossary,
+    Scenarios,
+}
+
+#[derive(Default)]
+pub struct Results {
+    pub hits: Vec<(Group, &'static Entry)>,
+    /// The query's rarest tokens.
+    marked: Vec<Token>,
+}
+
+impl Results {
+    /// Returns the parts of a text that say what the query is about. They are in order and don't overlap.
+    pub fn marks(&self, text: &str) -> Vec<Range<usize>> {
+        let mut marks: Vec<Range<usize>> = Vec::new();
+        for (_, span) in index().dictionary.tokens(text).into_iter().filter(|(token, _)| self.marked.contains(token)) {
+            match marks.last_mut() {
+                Some(last) if span.start <= last.end => last.end = span.end,
+                _ => marks.push(span),
+            }
+        }
+        marks
+    }
+}
+
+pub fn search(query: &str) -> Results {
+    let (index, query) = (index(), query.chars().take(MAX_QUERY_CHARS).collect::<String>());
+    let query = index.dictionary.correct(&query, |token| index.weights.contains_key(&token));
+    let (tokens, pairs) = index.features(&query);
+    let mut tokens = distinct(tokens);
+    let definition = index.definition(&query, &tokens);
+    let mut hits = Vec::from_iter(definition.map(|entry| (Group::Definition, entry)));
+    for entry in index.rank(&tokens, &distinct(pairs)) {
+        let repeats = hits.iter().any(|(_, hit)| hit.target.id() == entry.target.id());
+        let best = hits.iter().filter(|(group, _)| *group == Group::Best).count();
+        let group = match entry.kind {
+            _ if hits.len() == MAX_HITS || definition.is_some_and(|it| std::ptr::eq(it, entry)) => continue,
+            _ if definition.is_none() && best < BEST_HITS && !repeats => Group::Best,
+            Kind::Lesson => Group::Lessons,
+            Kind::Term => Group::Glossary,
+            Kind::Scenario => Group::Scenarios,
+        };
+        hits.push((group, entry));
+    }
+    hits.sort_by_key(|(group, _)| *group);
+    tokens.retain(|token| index.weights.contains_key(token));
+    tokens.sort_by_key(|token| index.holders(*token).len());
+    tokens.truncate(2);
+    Results { hits, marked: tokens }
+}
+
+struct Index {
+    dictionary: Dictionary,
+    entries: Vec<Entry>,
+    /// The entries that have a token, each with its position and the token's weight in it.
+    weights: BTreeMap<Token, Vec<(usize, f32)>>,
+}
+
+fn index() -> &'static Index {
+    static INDEX: OnceLock<Index> = OnceLock::new();
+    INDEX.get_or_init(|| {
+        let dictionary = Dictionary::new(include_str!("synonyms.txt"));
+        let mut index = Index { dictionary, entries: entries::all(), weights: BTreeMap::new() };
+        (0..index.entries.len()).for_each(|position| index.add(position));
+        index
+    })
+}
+
+impl Index {
+    fn add(&mut self, position: usize) {
+        let entry = &self.entries[position];
+        let titles = Lang::ALL.map(|lang| [entry.title(lang), entry.subtitle(lang).unwrap_or_default()].join("\n"));
+        let fields = [
+            (&titles.join("\n"), TITLE_WEIGHT),
+            (&entry.keywords, KEYWORD_WEIGHT),
+            (&Lang::ALL.map(|lang| entry.answer(lang)).join("\n"), ANSWER_WEIGHT),
+            (&entry.story, STORY_WEIGHT),
+        ];
+        for (text, weight) in fields {
+            let (mut tokens, pairs) = self.features(text);
+            tokens.extend(pairs);
+            tokens.sort_unstable();
+            for same in tokens.chunk_by(|one, other| one == other) {
+                // Repetition adds less and less.
+                let weight = weight * same.len() as f32 / (same.len() + 1) as f32;
+                let holders = self.weights.entry(same[0]).or_default();
+                match holders.last_mut() {
+                    Some((holder, sum)) if *holder == position => *sum += weight,
+                    _ => holders.push((position, weight)),
+                }
+            }
+        }
+    }
+
+    /// Returns a text's tokens, and its pairs of neighbours. A pair has no order, because the languages differ in that.
+    fn features(&self, text: &str) -> (Vec<Token>, Vec<Token>) {
+        let (mut all, mut pairs) = (Vec::new(), Vec::new());
+        for sentence in text.split(['\n', '?', ';', '。', '？', '；']) {
+            let tokens: Vec<Token> = self.dictionary.tokens(sentence).into_iter().map(|(token, _)| token).collect();
+            pairs.extend(tokens.windows(2).map(|pair| join(pair[0].min(pair[1]), pair[0].max(pair[1]))));
+            all.extend(tokens);
+        }
+        (all, pairs)
+    }
+
+    fn holders(&self, token: Token) -> &[(usize, f32)] {
+        self.weights.get(&token).map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns the term that the query names. Of several, it prefers the one whose longest name the query spells out.
+    fn definition(&self, query: &str, tokens: &[Token]) -> Option<&Entry> {
+        let query = query.to_lowercase();
+        let terms = self.entries.iter().filter(|entry| entry.kind == Kind::Term && !tokens.is_empty());
+        let names = terms.flat_map(|entry| entry.names().map(move |name| (entry, name)));
+        let named = names.filter(|(_, name)| distinct(self.features(name).0) == tokens);
+        let fit = |name: &str| {
+            if query.contains(&name.to_lowercase()) { -(name.len() as isize) } else { name.len() as isize }
+        };
+        named.min_by_key(|(_, name)| fit(name)).map(|(entry, _)| entry)
+    }
+
+    /// Returns the entries that match, best first.
+    fn rank(&self, tokens: &[Token], pairs: &[Token]) -> Vec<&Entry> {
+        let mut scores = vec![0.0_f32; self.entries.len()];
+        let (mut matched, mut is_subject) = (vec![0; scores.len()], vec![false; scores.len()]);
+        for (features, is_pair) in [(tokens, false), (pairs, true)] {
+            for holders in features.iter().map(|feature| self.holders(*feature)) {
+                // A passing mention in a story makes a token hardly more common.
+                let spread: f32 = holders.iter().map(|(_, weight)| weight.min(1.0)).sum();
+                let rarity = (scores.len() as f32 / (spread + 2.0)).ln() * if is_pair { PAIR_WEIGHT } else { 1.0 };
+                for &(position, weight) in holders {
+                    scores[position] += rarity * weight / (weight + SATURATION);
+                    matched[position] += usize::from(!is_pair);
+                    is_subject[position] |= weight >= STORY_WEIGHT;
+                }
+            }
+        }
+        // One word in common with a long query, or a passing mention of some of its words, is chance. Unknown tokens
+        // count less, because an unknown Chinese phrase makes several.
+        let unknown = tokens.iter().filter(|token| self.holders(**token).is_empty()).count();
+        let needed = (tokens.len() - unknown * 2 / 3).clamp(1, 8).div_ceil(4);
+        let is_match = |at: &usize| matched[*at] >= needed && (is_subject[*at] || matched[*at] == tokens.len());
+        let score = |at: usize| scores[at] * preference(self.entries[at].kind);
+        let mut ranked: Vec<usize> = (0..scores.len()).filter(is_match).collect();
+        ranked.sort_by(|one, other| score(*other).total_cmp(&score(*one)));
+        let least = ranked.first().map_or(0.0, |best| score(*best) * MIN_SHARE);
+        ranked.into_iter().take_while(|at| score(*at) >= least).map(|at| &self.entries[at]).collect()
+    }
+}
+
+/// A lesson explains more than a definition or a scenario on the same subject.
+fn preference(kind: Kind) -> f32 {
+    if kind == Kind::Lesson { 1.0 } else { 0.9 }
+}
+
+fn distinct(mut tokens: Vec<Token>) -> Vec<Token> {
+    tokens.sort_unstable();
+    tokens.dedup();
+    tokens
+}
+
+/// Returns the cells of each line of a data file, without its comments.
+fn rows(file: &'static str) -> impl Iterator<Item = Vec<&'static str>> {
+    file.lines().filter(|line| !line.is_empty() && !line.starts_with('#')).map(|line| line.split(" | ").collect())
+}

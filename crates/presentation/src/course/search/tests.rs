@@ -1,0 +1,98 @@
+use super::*;
+use crate::course::lessons;
+use crate::i18n::glossary::{EVERYDAY_TERMS, all_terms};
+use paxos_session::scenario::gallery;
+
+/// Returns the lessons and scenarios to which the first three hits lead.
+fn first_three(query: &str) -> Vec<&'static str> {
+    search(query).hits.iter().take(3).map(|(_, entry)| entry.target.id()).collect()
+}
+
+fn definition(query: &str) -> Option<&'static str> {
+    search(query).hits.first().filter(|(group, _)| *group == Group::Definition).map(|(_, entry)| entry.title(Lang::En))
+}
+
+#[test]
+fn every_lesson_term_and_scenario_has_one_entry() {
+    let of_kind = |kind| index().entries.iter().filter(move |entry| entry.kind == kind);
+    let ids = lessons().map(|it| (Kind::Lesson, it.id)).chain(gallery().iter().map(|it| (Kind::Scenario, it.name)));
+    for (kind, id) in ids {
+        assert_eq!(of_kind(kind).filter(|entry| entry.target.id() == id).count(), 1, "{id} needs one row");
+    }
+    for term in all_terms().chain(EVERYDAY_TERMS) {
+        assert!(of_kind(Kind::Term).any(|entry| entry.answer(Lang::En) == term.en), "{:?} needs a row", term.en_forms);
+    }
+    let files = [include_str!("lessons.txt"), include_str!("glossary.txt"), include_str!("scenarios.txt")];
+    assert_eq!(files.into_iter().flat_map(rows).count(), index().entries.len(), "a row names nothing");
+}
+
+#[test]
+fn each_name_of_a_term_finds_its_definition_first() {
+    let terms = glossary();
+    let names = terms.iter().flat_map(|term| term.names().map(|name| (name, term.title(Lang::En))));
+    let wrong: Vec<_> = names.filter(|(name, title)| definition(name) != Some(title)).collect();
+    assert!(wrong.is_empty(), "{wrong:?}");
+}
+
+#[test]
+fn a_term_is_found_by_a_synonym_a_typo_or_its_start() {
+    for (query, title) in [
+        ("What is a split-brain?", "split brain"),
+        ("什么是过半机制", "quorum, majority"),
+        ("thundering herd", "herd effect"),
+        ("ＣＡＰ", "CAP theorem"),
+        ("qourum", "quorum, majority"),
+        ("zookeper", "ZooKeeper"),
+        ("ephem", "ephemeral"),
+        ("fenced", "fencing, fenced"),
+    ] {
+        assert_eq!(definition(query), Some(title), "{query}");
+    }
+}
+
+#[test]
+fn a_question_in_either_language_finds_its_lesson() {
+    for (query, lesson) in [
+        ("Why should an ensemble have an odd number of machines?", "four-servers"),
+        ("zk集群为啥要奇数台", "four-servers"),
+        ("leader 挂了之后，新 leader 为什么要先写一条空日志？", "old-command"),
+        ("my watcher missed an update", "watch"),
+        ("拿到锁的客户端 full gc 了怎么办", "sleeping-holder"),
+    ] {
+        assert!(first_three(query).contains(&lesson), "{query}: {:?}", first_three(query));
+    }
+}
+
+#[test]
+fn another_subject_finds_nothing() {
+    let too_late = format!("{}quorum", " ".repeat(MAX_QUERY_CHARS));
+    for query in ["", "?!", "what is the", "how to bake bread", "今天天气怎么样", "🙂 ÄÖ\u{0}", &too_late] {
+        assert_eq!(first_three(query), [""; 0], "{query}");
+    }
+}
+
+#[test]
+fn marks_cover_the_query_in_the_other_language() {
+    let text = "Asking a majority prevents a split brain.";
+    let marked: Vec<_> = search("脑裂").marks(text).into_iter().map(|span| &text[span]).collect();
+    assert_eq!(marked, ["split brain"]);
+}
+
+/// `QUESTIONS` names a file with a header and the columns language, question, source and lessons, separated by tabs.
+/// The lessons are ids, or `-` if none answers the question. Use `--nocapture` to see the hits.
+#[test]
+fn most_questions_of_a_file_find_their_lesson() {
+    let Ok(path) = std::env::var("QUESTIONS") else { return };
+    let (mut found, mut count) = (0, 0);
+    for line in std::fs::read_to_string(path).expect("a file of questions").lines().skip(1) {
+        let [_, question, _, lessons, ..] = line.split('\t').collect::<Vec<_>>()[..] else { panic!("{line}") };
+        let is_found = lessons.split([' ', ',']).any(|id| first_three(question).contains(&id));
+        (found, count) = (found + usize::from(is_found), count + usize::from(lessons != "-"));
+        println!("{} {question} [{lessons}]", if is_found { "found" } else { "MISSED" });
+        for (_, entry) in search(question).hits.iter().take(3) {
+            println!("    {:?} {}: {}", entry.kind, entry.target.id(), entry.answer(Lang::En));
+        }
+    }
+    println!("{found} of {count} questions with a lesson found it");
+    assert!(found * 10 >= count * 8);
+}

@@ -1,0 +1,65 @@
+//! Diagram labels and markers for Multi-Paxos events.
+
+use crate::drawing::diagram::labels::{EventLabel, Tone, label};
+use crate::drawing::diagram::layout::Ink;
+use crate::drawing::diagram::marks::{Marker, Marks, client_label, short_value};
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::spacetime::SpaceTimeWords;
+use crate::i18n::words::log::LogWords;
+use paxos_engine::node::NodeId;
+use paxos_protocols::log::{KeyValue, LogEntry};
+use paxos_protocols::multipaxos::{MultiPaxos, Reason};
+use paxos_session::ReasonView;
+
+impl Marks for MultiPaxos<KeyValue> {
+    type OwnReason = Reason;
+
+    fn own_reason(reason: &ReasonView) -> Option<&Reason> {
+        if let ReasonView::MultiPaxos(reason) = reason { Some(reason) } else { None }
+    }
+
+    fn reason_label(reason: &Reason, _node: Option<NodeId>, lang: Lang) -> Option<EventLabel> {
+        let (words, log) = (SpaceTimeWords::of(lang), LogWords::of(lang));
+        match reason {
+            Reason::Began { ballot, .. } => {
+                label(fill(words.begins, &[("ballot", ballot)]), Tone::Owner(ballot.node), 3)
+            }
+            Reason::Leads { ballot, .. } => {
+                label(fill(log.label_leads, &[("ballot", ballot)]), Tone::Owner(ballot.node), 1)
+            }
+            Reason::GivesUp { ballot, higher, .. } => {
+                label(fill(words.gives_up, &[("ballot", ballot)]), Tone::Owner(higher.node), 3)
+            }
+            Reason::Promised { ballot, .. } => {
+                label(fill(words.promises, &[("ballot", ballot)]), Tone::Owner(ballot.node), 6)
+            }
+            Reason::Refused { ballot, promised, .. } => {
+                label(fill(words.refuses, &[("ballot", ballot)]), Tone::Owner(promised.node), 5)
+            }
+            Reason::FillsGap { slot } => label(fill(log.label_fills, &[("slot", slot)]), Tone::Dim, 4),
+            Reason::Applied { entry, .. } => {
+                let entry = match entry {
+                    LogEntry::NoOp => log.no_op.to_owned(),
+                    LogEntry::Command(command) => short_value(command.operation.as_str()),
+                };
+                label(fill(log.label_applied, &[("entry", &entry)]), Tone::Good, 5)
+            }
+            Reason::InstalledSnapshot { up_to, .. } | Reason::TookSnapshot { up_to } => {
+                label(fill(log.label_snapshot, &[("slot", up_to)]), Tone::Dim, 4)
+            }
+            Reason::Client(reason) => client_label(reason, lang),
+            _ => None,
+        }
+    }
+
+    fn marker(reason: &Reason) -> Option<Marker> {
+        match reason {
+            Reason::Leads { ballot, .. } => Some((0, Ink::Star, Some(ballot.node))),
+            Reason::Voted { vote, .. } => Some((1, Ink::Filled, Some(vote.ballot.node))),
+            Reason::Promised { ballot, .. } => Some((2, Ink::Hollow, Some(ballot.node))),
+            Reason::Refused { promised, .. } => Some((3, Ink::Cross, Some(promised.node))),
+            _ => None,
+        }
+    }
+}

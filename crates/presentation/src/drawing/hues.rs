@@ -1,0 +1,119 @@
+//! The colours of values. Everything else on the stage and in the diagram is neutral, except faults, which are red.
+
+use paxos_engine::node::{Data, Value};
+use paxos_protocols::log::LogEntry;
+use paxos_session::views::value_colors::{FAMILIES, Hue, SHADES, ValueColors};
+use paxos_session::{EntryView, EventView, MessageContent, WrittenView};
+
+/// The shades of each family. The style sheet has the first as `--hue-N`, and mixes the others from it and the ink.
+pub(crate) const LIGHT_HUES: [[&str; SHADES]; FAMILIES] = [
+    ["#7b3fc4", "#5a348c", "#422c64"],
+    ["#b85400", "#81410d", "#5a3416"],
+    ["#007885", "#0a5963", "#11434b"],
+    ["#bf2c86", "#862764", "#5d244b"],
+    ["#8a7000", "#64540d", "#483f16"],
+    ["#1463d0", "#174b94", "#193a69"],
+    ["#187c34", "#195b2e", "#1a442a"],
+    ["#80502c", "#5d3f29", "#443327"],
+    ["#5f7400", "#48560d", "#374116"],
+    ["#d0202a", "#912028", "#641f26"],
+    ["#5c6f84", "#465362", "#363f4a"],
+];
+pub(crate) const DARK_HUES: [[&str; SHADES]; FAMILIES] = [
+    ["#bf9bff", "#cdb5f4", "#d8c8ed"],
+    ["#ff9d45", "#f7b77c", "#f1c9a3"],
+    ["#3fd0d8", "#7ad8db", "#a4dddd"],
+    ["#ff8ccb", "#f7acd3", "#f1c2d8"],
+    ["#ecd040", "#ebd878", "#eadda1"],
+    ["#62adff", "#91c1f4", "#b2cfed"],
+    ["#55d072", "#88d899", "#adddb5"],
+    ["#cfa27c", "#d8ba9f", "#decbb9"],
+    ["#b1cc4a", "#c4d57f", "#d2dca5"],
+    ["#ff7070", "#f79998", "#f1b7b4"],
+    ["#93a8c0", "#b1becc", "#c6cdd4"],
+];
+
+/// Returns the CSS classes that set `--value` to this colour.
+pub fn hue_class(hue: Hue) -> [&'static str; 2] {
+    const CLASSES: [&str; FAMILIES] =
+        ["hue-1", "hue-2", "hue-3", "hue-4", "hue-5", "hue-6", "hue-7", "hue-8", "hue-9", "hue-10", "hue-11"];
+    [CLASSES[hue.family], ["shade-1", "shade-2", "shade-3"][hue.shade]]
+}
+
+pub fn hue_color(hue: Hue, dark: bool) -> &'static str {
+    (if dark { &DARK_HUES } else { &LIGHT_HUES })[hue.family][hue.shade]
+}
+
+/// A value's display name and colour.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct DrawnValue {
+    /// The value, or the operation of a log entry.
+    pub name: Value,
+    pub hue: Option<Hue>,
+}
+
+impl DrawnValue {
+    pub fn new(value: &Value, colors: &ValueColors) -> Self {
+        let hue = colors.of(value.as_str());
+        match hue.is_none().then(|| LogEntry::of_value(value)).flatten() {
+            Some(entry) => Self::of_entry(&EntryView::from_entry(&entry), colors),
+            None if value.is_null() => Self::of_entry(&EntryView::NoOp, colors),
+            None => Self { name: value.clone(), hue },
+        }
+    }
+
+    pub fn of_entry(entry: &EntryView, colors: &ValueColors) -> Self {
+        match entry {
+            EntryView::NoOp => Self { name: LogEntry::NoOp.value(), hue: None },
+            EntryView::Command { operation, .. } => {
+                Self { name: operation.clone(), hue: colors.of(operation.as_str()) }
+            }
+        }
+    }
+
+    pub fn of_message(content: &MessageContent, colors: &ValueColors) -> Option<Self> {
+        let value = content.value.as_ref()?;
+        match Self::new(value, colors) {
+            Self { hue: None, .. } if value.as_str().starts_with('{') => {
+                Self::of_data(&Data::new(value.as_str()), colors)
+            }
+            drawn => Some(drawn),
+        }
+    }
+
+    /// Returns the first requested value within the data of a user's code.
+    pub fn of_data(data: &Data, colors: &ValueColors) -> Option<Self> {
+        let mut strings = data.as_str().split('"').skip(1).step_by(2);
+        strings.find_map(|text| Some(Self { name: Value::new(text).ok()?, hue: Some(colors.of(text)?) }))
+    }
+}
+
+fn stored_values(event: &EventView) -> impl Iterator<Item = &Value> {
+    let stored = event.written.iter().filter_map(|written| match written {
+        WrittenView::Voted(_, vote) => Some(&vote.value),
+        WrittenView::Logged(_, value) => Some(value),
+        _ => None,
+    });
+    let batches = event.written.iter().flat_map(|written| match written {
+        WrittenView::Entries(_, entries) => &entries[..],
+        _ => &[],
+    });
+    stored.chain(batches.map(|(_, value)| value))
+}
+
+/// Returns the colour of the value that an event chose, learned or stored, unless it dealt with several values.
+pub(crate) fn event_hue(event: &EventView, colors: &ValueColors) -> Option<Hue> {
+    let chosen = event.newly_chosen.iter().map(|(_, vote)| &vote.value);
+    common_hue(chosen.chain(event.decided.iter().map(|(_, value)| value)).chain(stored_values(event)), colors)
+}
+
+/// Like [`event_hue`], for the stored values alone. A follower often stores one entry and learns the one before it.
+pub(crate) fn stored_hue(event: &EventView, colors: &ValueColors) -> Option<Hue> {
+    common_hue(stored_values(event), colors)
+}
+
+fn common_hue<'a>(values: impl Iterator<Item = &'a Value>, colors: &ValueColors) -> Option<Hue> {
+    let mut hues = values.map(|value| DrawnValue::new(value, colors).hue);
+    let first = hues.next()?;
+    first.filter(|_| hues.all(|hue| hue == first))
+}

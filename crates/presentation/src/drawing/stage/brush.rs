@@ -1,0 +1,90 @@
+//! How each shape on the stage is painted. Colour means a value, ink means authority, and red means a fault.
+
+/// A colour by its purpose. The page takes it from the style sheet, and a picture from its palette.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Paint {
+    None,
+    Ink,
+    Dim,
+    Edge,
+    /// The background of the stage.
+    Ground,
+    Memory,
+    Disk,
+    DiskEdge,
+    /// Text on a solid shape.
+    OnFill,
+    Bad,
+    /// The colour of the shape's value. Without a value, it is `Dim`.
+    Value,
+    /// The colour of a client that owns data, as an index into the palette's owners.
+    Owner(usize),
+}
+
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct Brush {
+    pub fill: Paint,
+    pub line: Paint,
+    /// The width of the line. Its ends and corners are round.
+    pub width: f64,
+    /// The SVG dash array, or nothing for a solid line.
+    pub dash: &'static str,
+    /// The SVG opacity, or nothing for an opaque shape.
+    pub opacity: &'static str,
+    /// The class by which the page finds the shape, if any.
+    pub name: &'static str,
+}
+
+impl Brush {
+    pub const LINK: Self = Self::line(Paint::Edge, 1.3).faint(".45").named("link");
+    pub const CUT: Self = Self::line(Paint::Bad, 1.5).dashed("4 7").faint(".8").named("link-cut");
+    pub const BAR: Self = Self::line(Paint::Bad, 3.0).named("link-bar");
+    pub const CONNECTION: Self = Self::line(Paint::Dim, 2.0).named("connection");
+    /// The link of a client that has no connection, while a message rests on it.
+    pub const CALL: Self = Self::line(Paint::Edge, 1.6).dashed("1 6");
+    pub const VOTE: Self = Self::line(Paint::Ink, 2.0).named("vote-line");
+    pub const CROSS: Self = Self::line(Paint::Bad, 3.0);
+    pub const QUORUM: Self = Self::line(Paint::Value, 1.0).faint(".12").named("quorum");
+    pub const WHOLE_QUORUM: Self = Self { fill: Paint::Value, ..Self::QUORUM.faint(".07") };
+    /// A side of a partition is a red area, of which its ground leaves only the rim.
+    pub const SIDE: Self = Self::shape(Paint::Bad, Paint::Bad, 1.0).faint(".4").named("side-rim");
+    pub const SIDE_GROUND: Self = Self::shape(Paint::Ground, Paint::Ground, 1.0);
+    /// The background and border of a ladder or of a quorum's label.
+    pub const CARD: Self = Self::shape(Paint::Memory, Paint::Edge, 1.0);
+    /// A ladder's rails and rungs, and the line from a ladder to its server.
+    pub const RAIL: Self = Self::line(Paint::Edge, 1.2);
+    /// The tint behind a value.
+    pub const TINT: Self = Self::solid(Paint::Value).faint(".12");
+    /// The arrow from a reported value to the proposal.
+    pub const FLOW: Self = Self::line(Paint::Value, 2.0).named("ladder-flow");
+    /// The ring around a server that two quorums share.
+    pub const SHARED: Self = Self::line(Paint::Ink, 2.0);
+
+    pub const fn shape(fill: Paint, line: Paint, width: f64) -> Self {
+        Self { fill, line, width, dash: "", opacity: "", name: "" }
+    }
+
+    pub const fn solid(fill: Paint) -> Self {
+        Self::shape(fill, Paint::None, 0.0)
+    }
+
+    pub const fn line(line: Paint, width: f64) -> Self {
+        Self::shape(Paint::None, line, width)
+    }
+
+    pub const fn wide(self, width: f64) -> Self {
+        Self { width, ..self }
+    }
+
+    pub const fn dashed(self, dash: &'static str) -> Self {
+        Self { dash, ..self }
+    }
+
+    pub const fn faint(self, opacity: &'static str) -> Self {
+        Self { opacity, ..self }
+    }
+
+    pub const fn named(self, name: &'static str) -> Self {
+        Self { name, ..self }
+    }
+}

@@ -1,0 +1,150 @@
+//! The list of shapes and texts from which both the page and the pictures draw the stage.
+
+use super::brush::{Brush, Paint};
+use super::geometry::Point;
+use crate::drawing::draw::{px, text_width};
+use crate::drawing::hues::DrawnValue;
+use crate::i18n::naming::shortened;
+
+/// The smallest font size on the stage. A text that does not fit at this size is shortened or omitted.
+pub const MIN_FONT_SIZE: f64 = 11.0;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Emphasis {
+    Dim,
+    Plain,
+    Strong,
+}
+
+/// One line of text.
+#[derive(Clone, PartialEq, Debug)]
+pub struct StageText {
+    /// The centre of the line, or the middle of its left edge if `is_left_aligned`.
+    pub at: Point,
+    pub is_left_aligned: bool,
+    pub text: String,
+    pub size: f64,
+    pub emphasis: Emphasis,
+    /// The value that the text names.
+    pub value: Option<DrawnValue>,
+    /// The byte at which the bold end of the text begins. Without it, a quoted value is bold.
+    pub bold_from: Option<usize>,
+    /// The colour of the whole text, if it is not that of its emphasis and its value.
+    pub paint: Option<Paint>,
+    /// Whether the text may lie on lines, and needs a rim in the colour of the background.
+    pub has_halo: bool,
+}
+
+impl StageText {
+    pub fn new(at: Point, text: String, size: f64, emphasis: Emphasis) -> Self {
+        Self {
+            at,
+            is_left_aligned: false,
+            text,
+            size,
+            emphasis,
+            value: None,
+            bold_from: None,
+            paint: None,
+            has_halo: false,
+        }
+    }
+
+    pub fn naming(self, value: Option<DrawnValue>) -> Self {
+        Self { value, ..self }
+    }
+
+    pub fn painted(self, paint: Paint) -> Self {
+        Self { paint: Some(paint), ..self }
+    }
+
+    pub fn left_aligned(self) -> Self {
+        Self { is_left_aligned: true, ..self }
+    }
+
+    pub fn with_halo(self) -> Self {
+        Self { has_halo: true, ..self }
+    }
+
+    /// Returns the colours of the text and of its bold part.
+    pub fn paints(&self) -> (Paint, Paint) {
+        let plain = if self.emphasis == Emphasis::Dim { Paint::Dim } else { Paint::Ink };
+        let bold = if self.value.as_ref().is_some_and(|value| value.hue.is_some()) { Paint::Value } else { plain };
+        self.paint.map_or((plain, bold), |paint| (paint, paint))
+    }
+
+    /// Returns the text before its bold part, that part, and the rest.
+    pub fn parts(&self) -> [&str; 3] {
+        let text = self.text.as_str();
+        match self.bold_from {
+            Some(at) => [&text[..at], &text[at..], ""],
+            None if self.value.is_none() => [text, "", ""],
+            None => around_value(text),
+        }
+    }
+
+    pub fn baseline(&self) -> Point {
+        Point::new(self.at.x, self.at.y + self.size * 0.35)
+    }
+
+    pub fn width(&self) -> f64 {
+        let is_bold = self.emphasis == Emphasis::Strong || self.value.is_some();
+        text_width(&self.text, self.size) * if is_bold { 1.06 } else { 1.0 }
+    }
+}
+
+/// Splits a text into the parts before, of and after the quoted value, so that ballots stay neutral. A text without
+/// quotes counts as the value.
+pub fn around_value(text: &str) -> [&str; 3] {
+    let (before, rest) = text.split_at(text.find('“').unwrap_or(0));
+    let (value, after) = rest.split_at(rest.rfind('”').map_or(rest.len(), |at| at + '”'.len_utf8()));
+    [before, value, after]
+}
+
+/// Paths, given as SVG path data, with texts on top.
+#[derive(Clone, Default, PartialEq, Debug)]
+pub struct Figure {
+    /// Each path has the value whose colour [`Paint::Value`] stands for.
+    pub paths: Vec<(Brush, String, Option<DrawnValue>)>,
+    pub texts: Vec<StageText>,
+}
+
+impl Figure {
+    /// Adds a path, unless its data is empty.
+    pub fn add(&mut self, brush: Brush, data: String) {
+        self.add_colored(brush, data, None);
+    }
+
+    pub fn add_colored(&mut self, brush: Brush, data: String, value: Option<&DrawnValue>) {
+        if !data.is_empty() {
+            self.paths.push((brush, data, value.cloned()));
+        }
+    }
+}
+
+/// Returns path data for a circle.
+pub(super) fn circle(at: Point, radius: f64) -> String {
+    let (x, y, r, across) = (px(at.x - radius), px(at.y), px(radius), px(2.0 * radius));
+    format!("M{x} {y}a{r} {r} 0 0 1 {across} 0a{r} {r} 0 0 1-{across} 0Z")
+}
+
+/// Returns path data for a diagonal cross.
+pub(super) fn cross(at: Point, half: f64) -> String {
+    let side = px(2.0 * half);
+    format!("M{} {}l{side} {side}m0-{side}l-{side} {side}", px(at.x - half), px(at.y - half))
+}
+
+/// Returns path data for a sign whose commands are relative to its centre.
+pub(super) fn sign(at: Point, commands: &str) -> String {
+    format!("M{} {}{commands}", px(at.x), px(at.y))
+}
+
+/// Returns the longest beginning of a text that fits a width in bold type.
+pub(super) fn fitted(text: &str, size: f64, width: f64) -> String {
+    fitted_up_to(16, text, size, width)
+}
+
+pub(super) fn fitted_up_to(max_cells: usize, text: &str, size: f64, width: f64) -> String {
+    let mut forms = (2..=max_cells).rev().map(|cells| shortened(text, cells));
+    forms.find(|form| text_width(form, size) <= width).unwrap_or_else(|| shortened(text, 2))
+}

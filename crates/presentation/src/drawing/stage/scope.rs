@@ -1,0 +1,42 @@
+//! Leaves out the parts of the stage that would distract from a lesson's point.
+
+use paxos_engine::node::{Kind, NodeId, Value};
+use paxos_session::{ClientView, NodeView, View};
+
+/// How much the stage shows, from least to most.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum StageScope {
+    /// The value that each server has learned, the messages that announce a chosen value, and a client for each
+    /// proposer. No ballots. Code keeps its own messages, timers and clients.
+    Values,
+    /// Everything but the outlines of quorums.
+    WithoutQuorums,
+    Everything,
+}
+
+/// Returns the part of a view that [`StageScope::Values`] shows.
+pub fn values_only(view: &View) -> View {
+    let mut view = view.clone();
+    if view.nodes.iter().any(|node| node.custom().is_some()) {
+        return view;
+    }
+    view.messages.retain(|message| message.name.label.kind == Kind::Chosen);
+    view.nodes.iter_mut().for_each(|node| node.timers.clear());
+    for (id, server) in NodeId::clients(u8::MAX).zip(view.proposers.clone()) {
+        let client = ClientView { asked: 0, waits_for: None, server: Some(server), asks_again: false, program: None };
+        let up = NodeView { id, up: true, client: Some(client), memory: None, ..view.nodes[server.index()].clone() };
+        view.nodes.push(NodeView { disk_promised: None, disk_vote: None, ..up });
+        view.connections.push((server, id));
+    }
+    view
+}
+
+/// Returns the value that a client of [`values_only`] is told: the one that its server has learned. A client that runs
+/// code decides that value itself.
+pub(crate) fn told_value<'a>(client: &'a NodeView, view: &'a View) -> Option<&'a Value> {
+    if let Some(state) = client.custom() {
+        return state.decided.as_ref().map(|(_, value)| value);
+    }
+    let memory = view.node(client.client.as_ref()?.server?)?.memory.as_ref().filter(|_| view.log.is_none())?;
+    memory.learned.as_ref().map(|(vote, _)| &vote.value)
+}

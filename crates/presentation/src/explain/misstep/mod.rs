@@ -1,0 +1,77 @@
+//! Says what a user's code did in the step that a violation was traced back to.
+
+use crate::i18n::Lang;
+use crate::i18n::code::CodeWords;
+use crate::i18n::fill::fill;
+use crate::i18n::naming::shortened;
+use crate::i18n::words::script::MisstepWords;
+use paxos_engine::node::NodeId;
+use paxos_engine::sim::Moment;
+use paxos_session::scenario::Scenario;
+use paxos_session::{Blame, BlameDetail, TracedStep, Words};
+use std::fmt::Display;
+
+/// The step at which a run of a user's code went wrong. It can lie long before the violation.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Misstep {
+    /// The number of events up to and including the step.
+    pub position: usize,
+    pub moment: Moment,
+    pub node: NodeId,
+    /// The line within the code, and its text. A crash has neither.
+    pub line: Option<u32>,
+    pub source: Option<String>,
+    /// A sentence that says what the step did.
+    pub words: Words,
+}
+
+impl Misstep {
+    /// Plays a scenario, and traces its first violation back. Returns `None` for a built-in protocol or refused code.
+    pub fn of(scenario: &Scenario) -> Option<Self> {
+        TracedStep::of(scenario).as_ref().map(misstep)
+    }
+}
+
+pub fn misstep(step: &TracedStep) -> Misstep {
+    let TracedStep { position, moment, node, line, .. } = *step;
+    let [en, zh] = Lang::ALL.map(|lang| {
+        let texts: Vec<_> = step.details.iter().map(|(name, detail)| (*name, detail_text(detail, lang))).collect();
+        let mut values: Vec<(&str, &dyn Display)> = vec![("node", &node)];
+        values.extend(texts.iter().map(|(name, text)| (*name, text as _)));
+        fill(template(step.blame, MisstepWords::of(lang)), &values)
+    });
+    let source = step.source.as_ref().map(|source| shortened(source, 100));
+    Misstep { position, moment, node, line, source, words: Words { en, zh } }
+}
+
+fn template(blame: Blame, words: &MisstepWords) -> &'static str {
+    match blame {
+        Blame::DecidesFirst => words.decides_first,
+        Blame::DecidesEarly => words.decides_early,
+        Blame::DecidesOld => words.decides_old,
+        Blame::Mismatch => words.mismatch,
+        Blame::Removes => words.removes,
+        Blame::Forgets => words.forgets,
+        Blame::LeadsWithout => words.leads_without,
+        Blame::LeadsFirst => words.leads_first,
+        Blame::Invents => words.invents,
+        Blame::Asserts => words.asserts,
+        Blame::Replies => words.replies,
+        Blame::RepliesEarly => words.replies_early,
+        Blame::RepliesDeposed => words.replies_deposed,
+    }
+}
+
+fn detail_text(detail: &BlameDetail, lang: Lang) -> String {
+    let (words, quoted) = (CodeWords::of(lang), |text: &str| format!("“{}”", shortened(text, 40)));
+    match detail {
+        BlameDetail::Node(node) => node.to_string(),
+        BlameDetail::Number(number) => number.to_string(),
+        BlameDetail::Command(command) => command.as_deref().map_or(words.no_op.to_owned(), quoted),
+        BlameDetail::Result(result) => result.as_ref().map_or(words.no_value.to_owned(), |it| quoted(it.as_str())),
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,109 @@
+//! The pictures of logs in several styles, and the steps that failures are traced to.
+
+use super::Misstep;
+use paxos_session::scenario::{Scenario, parse};
+use paxos_session::{CellView, CustomRole, EntryView, Session, View};
+
+/// A log whose every step is a request. Other requests become entries.
+const PUPPET: &str = "function onStart(node) { if (!node.disk.log) node.save({ term: 1, log: [] }); }
+function onRequest(node, value) {
+  const { term, log } = node.disk;
+  if (value === 'next') node.save({ term: term + 1 });
+  else if (value === 'lead') node.lead(term);
+  else if (value === 'cut') node.save({ log: [] });
+  else if (value === 'decide') node.decide(log[0].value, 1);
+  else if (value === 'assert') console.assert(false);
+  else node.save({ log: [...log, { term, value }] });
+}";
+
+fn scenario(task: &str, lines: &str, code: &str) -> Scenario {
+    parse(&format!("paxos 1\nprotocol script\ntask {task}\nmanual\n{lines}\ncode\n{code}")).expect("a scenario")
+}
+
+/// Reads moves such as `1a 2lead`, each a server and its request.
+fn puppet(moves: &str) -> Scenario {
+    let lines: Vec<_> = moves.split(' ').map(|it| format!("propose n{} \"{}\"", &it[..1], &it[1..])).collect();
+    scenario("log", &lines.join("\n"), PUPPET)
+}
+
+fn end_of(scenario: Scenario) -> View {
+    let mut session = Session::new(scenario);
+    session.play_out();
+    session.view_at(usize::MAX)
+}
+
+/// Writes each of n1's entries as `slot:term:command`, with `!` if it is committed and `?` if it is not saved.
+fn cells(view: &View) -> String {
+    let log = view.log.as_ref().expect("a log");
+    let cells = (log.from..).zip(&log.slots).filter_map(|(slot, it)| {
+        let (ballot, entry, sign) = match &it.servers[0] {
+            CellView::Vote { ballot, entry, applied, .. } => (ballot, entry, if *applied { "!" } else { "" }),
+            CellView::Late { ballot, entry, .. } => (ballot, entry, "?"),
+            _ => return None,
+        };
+        let command = if let EntryView::Command { operation, .. } = entry { operation.as_str() } else { "-" };
+        Some(format!("{slot}:{}:{command}{sign}", ballot.round))
+    });
+    cells.collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn a_log_is_found_in_any_usual_style() {
+    for (body, expected) in [
+        ("node.save({ log: [{ term: 1, value: null }, { term: 2, value: 'a' }] })", "1:1:- 2:2:a"),
+        ("node.save({ entries: [{ term: 0 }, { term: 2, cmd: 'a' }] }); node.decide('a', 1)", "1:2:a!"),
+        ("node.save({ log: [[1, 'a'], [2, 'b']] }); node.decide('a', 0)", "0:1:a! 1:2:b"),
+        ("node.save({ state: { log: [null, { Term: 3, Command: { key: 'x', value: 1 } }] } })", "1:3:x=1"),
+        ("node.save({ accepted: { 2: { ballot: 11, value: 'a' } } })", "2:11:a"),
+        ("node.save({ lastIncludedIndex: 4, log: [{ term: 2, command: 'a' }] })", "5:2:a"),
+        ("node.memory.log = [{ term: 1, value: 'a' }]", "1:1:a?"),
+        ("node.show({ log: ['a', 'b'], first: 7, commit: 7 })", "7:0:a! 8:0:b"),
+    ] {
+        let code = format!("function onRequest(node) {{ {body} }}");
+        assert_eq!(cells(&end_of(scenario("log", "propose n1 \"a\"", &code))), expected, "{body}");
+    }
+}
+
+#[test]
+fn a_crashed_server_still_shows_its_disk() {
+    let code = "function onStart(node) { node.show({ log: node.disk.mine ?? [] }); }
+        function onRequest(node, value) { node.save({ mine: [value] }); }";
+    assert_eq!(cells(&end_of(scenario("log", "propose n1 \"a\"\ncrash n1", code))), "1:0:a");
+}
+
+#[test]
+fn a_leader_keeps_its_crown_until_it_steps_down() {
+    let role = |scenario| end_of(scenario).nodes[0].custom().and_then(|state| state.role.clone());
+    assert_eq!(role(puppet("1lead 1a 1decide 2next 2lead")), Some(CustomRole::Leader));
+    assert_eq!(role(puppet("1lead 1next")), None);
+    let code = "function onRequest(node) { node.lead(1); node.memory.state = 'FOLLOWER'; }";
+    assert_eq!(role(scenario("log", "propose n1 \"a\"", code)), Some(CustomRole::Follower));
+}
+
+#[test]
+fn a_failure_is_traced_to_its_step_and_line() {
+    for (moves, position, line, words) in [
+        ("1a 2a 1decide 2cut 2b 3b 3decide", 4, 6, "n2 removes “a” from slot 1 of its log, an entry that n1 has"),
+        ("1a 2a 2cut 1decide 2b 3b 3decide", 3, 6, "n1 goes on to decide"),
+        ("1a 2a 1decide 3next 3lead 3b 2cut 2b 3decide", 5, 5, "n3 leads term 2 without “a”"),
+        ("1a 1decide 2b 3b 3decide", 2, 7, "n1 decides “a” in slot 1, although no majority"),
+        ("1a 2a 1decide 3b 3decide", 5, 7, "n3 decides “b” in slot 1, although no majority"),
+        ("1a 2a 1next 1lead 1decide 3b 3decide", 5, 7, "n1 leads term 2 and decides “a” from term 1"),
+        ("1a 2a 3b 1c 3c 1decide 3decide", 5, 9, "n3 now has the same entry as n1 in slot 2"),
+        ("1a 2lead 1lead", 2, 5, "n2 becomes the first"),
+        ("1a 2assert", 2, 8, "fails on n2"),
+    ] {
+        let found = Misstep::of(&puppet(moves)).expect(moves);
+        assert!((found.position, found.line) == (position, Some(line)) && found.words.en.contains(words), "{found:?}");
+    }
+    assert_eq!(Misstep::of(&puppet("1a 1decide")), None);
+    assert_eq!(Misstep::of(&puppet("1decide")), None, "refused code has its own message");
+}
+
+#[test]
+fn a_wrong_result_is_traced_to_its_reply() {
+    let lines = "propose c1 \"x?\"\ndeliver c1->n1 request\ndeliver n1->c1 reply";
+    let code = "function onRequest(node, value, request) {\n  node.reply(request, '7');\n}";
+    let found = Misstep::of(&scenario("store", lines, code)).expect("a misstep");
+    assert_eq!((found.position, found.line, found.words.en.as_str()), (2, Some(2), "n1 answers c1’s “x?” with “7”."));
+}

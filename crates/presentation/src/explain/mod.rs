@@ -1,0 +1,29 @@
+//! Pure functions that explain events and states for the page's side panel and the command line's transcripts.
+//!
+//! - `event` turns an event into sentences. Start reading at [`sentences`].
+//! - `protocol` defines the `Explain` trait, which each protocol implements for its own steps and state.
+//! - `faults` explains pauses and forged messages, and `log` explains the steps that replicated logs share.
+//! - `code` lists the steps of a user's code.
+//! - `misstep` describes the step at which that code went wrong.
+//! - `proof` describes the evidence for a violation.
+//! - `rules` identifies the line of pseudocode that a sentence highlights.
+//! - `state` builds the table of a node's disk and memory.
+
+pub mod code;
+pub mod event;
+mod faults;
+mod log;
+mod misstep;
+#[cfg(test)]
+mod paxos_tests;
+pub mod proof;
+pub(crate) mod protocol;
+pub mod rules;
+// Only the page shows state tables.
+pub mod state;
+#[cfg(test)]
+mod tests;
+
+pub use self::event::{Sentence, occasion, sentence, sentences};
+pub use self::misstep::{Misstep, misstep};
+pub use self::proof::breach_text;

@@ -1,0 +1,77 @@
+//! Table rows for Raft's servers and messages.
+
+use crate::drawing::stage::log::aloud;
+use crate::drawing::stage::protocol::Faces;
+use crate::explain::state::Rows;
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::naming::node_list;
+use crate::i18n::why::{StateLabels, WhyWords};
+use crate::i18n::words::log::LogWords;
+use crate::i18n::words::raft::RaftWords;
+use paxos_engine::node::{Kind, LogEnd, Slot};
+use paxos_protocols::raft::{Conflict, Raft};
+use paxos_session::{NodeView, ServerView, TraceView};
+
+/// Names the last entry of a log by its slot and term.
+pub(super) fn last_entry(end: LogEnd, lang: Lang) -> String {
+    let words = RaftWords::of(lang);
+    match end.length.checked_sub(1) {
+        Some(slot) => fill(words.entry_id, &[("slot", &slot), ("term", &end.term)]),
+        None => words.no_entry.to_owned(),
+    }
+}
+
+pub(super) fn conflict_text(Conflict { term, slot }: Conflict, lang: Lang) -> String {
+    let words = RaftWords::of(lang);
+    match term {
+        Some(term) => fill(words.conflict_term, &[("term", &term), ("slot", &slot)]),
+        None => fill(words.conflict_empty, &[("slot", &slot)]),
+    }
+}
+
+fn snapshot_row(length: Slot, lang: Lang) -> (&'static str, String) {
+    let words = LogWords::of(lang);
+    (words.message_snapshot, fill(words.message_snapshot_text, &[("slot", &length)]))
+}
+
+pub(super) fn disk(node: &NodeView, lang: Lang) -> Option<Rows> {
+    let (server, words) = (node.server.as_ref()?, RaftWords::of(lang));
+    let vote = node.disk_promised.map_or(WhyWords::of(lang).nothing.to_owned(), |vote| vote.node.to_string());
+    let mut rows = vec![
+        (words.row_term, server.term().to_string()),
+        (words.row_vote, vote),
+        (words.row_last, last_entry(server.log_end(), lang)),
+        (LogWords::of(lang).row_voters, node_list(lang, &server.voters.last()?.1)),
+    ];
+    rows.extend((server.first > 0).then(|| snapshot_row(server.first, lang)));
+    Some(rows)
+}
+
+pub(super) fn memory(server: &ServerView, timers: String, lang: Lang) -> Rows {
+    let words = LogWords::of(lang);
+    let store: Vec<_> = server.store.iter().map(|(key, value)| format!("{key}={value}")).collect();
+    vec![
+        (words.row_role, aloud(&Raft::server_caption(server, lang, 0))),
+        (words.row_commit, fill(words.row_commit_text, &[("commit", &server.commit)])),
+        (words.row_store, store.join(WhyWords::of(lang).comma)),
+        (StateLabels::of(lang).row_timer, timers),
+    ]
+}
+
+pub(super) fn message(trace: &TraceView, lang: Lang) -> Rows {
+    let (words, content) = (RaftWords::of(lang), &trace.content);
+    match (content.entries_after(), content.slot) {
+        (Some((end, _)), _) if trace.name.label.kind == Kind::Reject => {
+            let conflict = Conflict { term: (end.term > 0).then_some(end.term), slot: end.length };
+            vec![(words.row_conflict, conflict_text(conflict, lang))]
+        }
+        (Some((after, count)), Some(commit)) => vec![
+            (words.row_previous, last_entry(after, lang)),
+            (words.row_entries, count.to_string()),
+            (words.row_committed, fill(LogWords::of(lang).message_commit_text, &[("slot", &commit)])),
+        ],
+        (Some((end, _)), None) => vec![(words.row_last, last_entry(end, lang))],
+        (None, _) => content.snapshot.map(|length| snapshot_row(length, lang)).into_iter().collect(),
+    }
+}

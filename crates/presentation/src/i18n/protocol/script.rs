@@ -1,0 +1,37 @@
+//! The name of the protocol, and the look of its messages.
+
+use crate::i18n::Lang;
+use crate::i18n::code::CodeWords;
+use crate::i18n::fill::fill;
+use crate::i18n::protocol::{KindRow, Names, Outline};
+use crate::i18n::words::log::log_timer_words;
+use crate::i18n::words::script::ScriptWords;
+use paxos_engine::node::Kind;
+use paxos_protocols::script::ScriptNode;
+use paxos_session::{NodeView, TimerView, View};
+
+impl Names for ScriptNode {
+    fn title(lang: Lang) -> &'static str {
+        ScriptWords::of(lang).name
+    }
+
+    fn kind_row(kind: Kind, lang: Lang) -> Option<KindRow> {
+        let row = || KindRow::new(ScriptWords::of(lang).message, "•", Outline::Square, "kind-request");
+        (kind == Kind::Custom).then(|| row().without_ballot().leaderless())
+    }
+
+    fn timer_words(node: &NodeView, timer: &TimerView, lang: Lang) -> (&'static str, &'static str) {
+        if node.client.is_some() {
+            return log_timer_words(lang, node, timer);
+        }
+        (ScriptWords::of(lang).timer, ScriptWords::of(lang).timer_left)
+    }
+
+    fn cluster_text(view: &View, lang: Lang) -> String {
+        fill(ScriptWords::of(lang).cluster, &[("nodes", &view.node_count)])
+    }
+
+    fn good_verdict(lang: Lang) -> Option<&'static str> {
+        Some(CodeWords::of(lang).holds)
+    }
+}

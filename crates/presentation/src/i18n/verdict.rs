@@ -1,0 +1,30 @@
+//! Texts about broken properties and failed expectations.
+
+use super::fill::catalogue;
+
+catalogue! {
+    pub struct VerdictWords {
+        details: "Details" | "详情",
+        watch_again: "Watch again" | "再看一遍",
+        share: "Share this run" | "分享这次运行",
+        misstep: "Where it goes wrong:" | "出错之处：",
+        show_step: "Show this step" | "查看这一步",
+        show_line: "Show this step (line {line})" | "查看这一步（第 {line} 行）",
+        your_moves: "Your moves:" | "你的操作：",
+        scripted_moves: "What led to it:" | "此前的命令：",
+        more_moves: "and {count} more" | "另有 {count} 步",
+        failing: "This scenario does not play as written: {count:1 expectation fails|# expectations fail}." | "此场景的运行与所写的不符：有 {count} 项预期不成立。",
+        tally: "Expectations: {met} met{failed:|, 1 failed|, # failed}{open:|, 1 not reached|, # not reached}" | "预期：{met} 项成立{failed:|，1 项不成立|，# 项不成立}{open:|，1 项尚未到达|，# 项尚未到达}",
+        about: "Each line states what the scenario’s author expects at one moment of the run." | "每一行写明场景作者对运行中某一时刻的预期。",
+        about_failing: "The scenario may contain a mistake, or it was written for a version of the playground that played differently." | "场景可能写错了，也可能是为运行方式不同的另一版 Playground 编写的。",
+        found: "Found:" | "实际：",
+        gave_up: "“run until” gave up after {ticks} ticks. If it only needs more time, put a line such as “run {more}” above it." | "“run until”等待 {ticks} 拍后放弃了。如果只是时间不够，请在它上面加一行，例如“run {more}”。",
+        gave_up_idle: "“run until” gave up, because nothing more was scheduled." | "已没有待发生的事件，所以“run until”放弃了。",
+        flawed: "This scenario’s questions or exercise have {count:1 flaw|# flaws}." | "此场景的问题或练习有 {count} 处缺陷。",
+        flaws: "Flaws in the scenario" | "场景中的缺陷",
+        about_flaws: "The scenario’s author should fix these before learners get it." | "场景作者应先修正这些缺陷，再把它交给学生。",
+        flaw_line: "Line {line}" | "第 {line} 行",
+        go_to: "Go to t = {moment}" | "转到 t = {moment}",
+        broken_earlier: "The run broke this at t = {moment}. Later steps do not undo that." | "此次运行在 t = {moment} 破坏了这一性质，之后的步骤无法挽回。",
+    }
+}

@@ -1,0 +1,149 @@
+//! A run whose clients write when they are told to. It records its script as it goes, so that a link can replay it.
+
+use paxos_engine::node::{NodeId, Value};
+use paxos_engine::sim::{Advance, Command, Event, Moment, ScriptAction, ScriptEntry, SimEventKind, Simulation};
+use paxos_session::scenario::Settings;
+use paxos_session::views::viewable::{ClientNews, Viewable};
+use std::sync::Arc;
+
+#[derive(Clone)]
+pub(super) struct Writers<P: Viewable> {
+    pub simulation: Simulation<P>,
+    pub script: Vec<ScriptEntry>,
+    /// The first tick at which a command can still be given.
+    pub tick: u64,
+    writers: Vec<Writer>,
+    /// The clients whose sessions the cluster has ended.
+    pub expired: Vec<NodeId>,
+    /// The number of leaders that have come to power.
+    pub elections: usize,
+    /// The highest round, term or epoch that a server has led.
+    led_round: Option<u64>,
+}
+
+/// A client repeats a failed write as soon as it can, so one wait covers all attempts.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Writer {
+    waiting_since: Option<u64>,
+    /// Whether the script has a write that the client has not begun.
+    is_write_due: bool,
+    writes: u32,
+    pub last_wait: u64,
+    pub longest_wait: Option<u64>,
+}
+
+impl<P: Viewable> Writers<P> {
+    pub fn new(settings: &Settings) -> Self {
+        Self {
+            simulation: Simulation::new(P::config(settings), Arc::new(settings.setup())),
+            script: Vec::new(),
+            tick: 0,
+            writers: vec![Writer::default(); settings.client_count.into()],
+            expired: Vec::new(),
+            elections: 0,
+            led_round: None,
+        }
+    }
+
+    pub fn clients(&self) -> impl Iterator<Item = NodeId> + Clone + use<P> {
+        NodeId::clients(self.writers.len() as u8)
+    }
+
+    pub fn writer(&self, client: NodeId) -> Writer {
+        self.writers[client.index()]
+    }
+
+    pub fn timeout(&self) -> u64 {
+        self.simulation.setup().timeout_ticks.into()
+    }
+
+    /// Whether the client has had an answer, and waits for no other.
+    pub fn is_served(&self, client: NodeId) -> bool {
+        let writer = self.writer(client);
+        writer.longest_wait.is_some() && writer.waiting_since.is_none()
+    }
+
+    /// Forgets the waits, expiries and elections so far.
+    pub fn start_counting(&mut self) {
+        for writer in &mut self.writers {
+            (writer.longest_wait, writer.waiting_since) = (None, writer.waiting_since.map(|_| self.tick));
+        }
+        (self.expired, self.elections) = (Vec::new(), 0);
+    }
+
+    pub fn give(&mut self, commands: impl IntoIterator<Item = Command>) {
+        let at = Some(Moment::at_tick(self.tick));
+        self.script.extend(commands.into_iter().map(|command| ScriptEntry { at, act: ScriptAction::Command(command) }));
+    }
+
+    pub fn request(&mut self, client: NodeId, request: &str) {
+        self.give([Command::Propose { node: client, value: Value::new_unchecked(request), crash_after: None }]);
+    }
+
+    /// Makes the client write, now or once it is able to. Does nothing for a client that is down.
+    pub fn write(&mut self, client: NodeId) {
+        let Some(is_idle) = self.is_idle(client) else { return };
+        let writer = &mut self.writers[client.index()];
+        writer.waiting_since.get_or_insert(self.tick);
+        if is_idle && !std::mem::replace(&mut writer.is_write_due, true) {
+            writer.writes += 1;
+            let request = P::demand(client, 0, writer.writes == 1, writer.writes);
+            self.request(client, &request);
+        }
+    }
+
+    fn is_idle(&self, client: NodeId) -> Option<bool> {
+        self.simulation.world().running_node(client).map(P::is_idle_client)
+    }
+
+    pub fn play(&mut self, ticks: u64) {
+        self.play_until(ticks, |_| false);
+    }
+
+    /// Plays at most this many ticks.
+    pub fn play_until(&mut self, ticks: u64, is_done: impl Fn(&Self) -> bool) {
+        let end = self.tick + ticks.max(1);
+        while !is_done(self) {
+            match self.simulation.advance(&self.script, Moment::after_tick(end - 1)) {
+                Some(Advance::Event(event)) => self.note(&event),
+                Some(Advance::Reached(_)) => {}
+                None => return self.tick = end,
+            }
+        }
+    }
+
+    fn note(&mut self, event: &Event<P>) {
+        let now = event.moment.tick;
+        self.tick = now + 1;
+        let Some(node) = event.node else { return };
+        let led_round = self.simulation.world().running_node(node).and_then(P::led_round);
+        if led_round > self.led_round {
+            (self.led_round, self.elections) = (led_round, self.elections + 1);
+        }
+        for news in event.performed.iter().filter_map(|performed| P::client_news(&performed.effect)) {
+            match news {
+                ClientNews::Answered => self.writers[node.index()].on_answer(now),
+                ClientNews::SessionEnded(client) => self.expired.push(client),
+                ClientNews::MustRequest(request) => self.request(node, request),
+            }
+        }
+        if node.is_client() {
+            let is_busy = self.is_idle(node) == Some(false);
+            let writer = &mut self.writers[node.index()];
+            writer.is_write_due &= !matches!(event.what, SimEventKind::Requested(_));
+            // A client that has lost its connection could not write either.
+            if is_busy || writer.waiting_since.is_some() {
+                self.write(node);
+            }
+        }
+    }
+}
+
+impl Writer {
+    fn on_answer(&mut self, tick: u64) {
+        if let Some(since) = self.waiting_since.take() {
+            self.last_wait = tick.saturating_sub(since);
+            self.longest_wait = self.longest_wait.max(Some(self.last_wait));
+        }
+    }
+}

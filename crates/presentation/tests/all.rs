@@ -1,0 +1,11 @@
+//! The tests of the course and of the explanations.
+//!
+//! They are one program, because each program costs a link. `./dev test FILE` runs the tests of one file.
+
+mod ask;
+mod common;
+mod compared;
+mod course;
+mod exercises;
+mod lab;
+mod marking;

@@ -1,0 +1,6 @@
+//! Helpers that several test files share.
+
+#[allow(dead_code, reason = "other crates use the rest")]
+#[path = "../../../session/tests/common/languages.rs"]
+pub mod languages;
+pub mod tasks;

@@ -1,0 +1,54 @@
+//! The requests with which a log or a store must make progress. `healing` and `confirm` both follow this schedule.
+
+use super::cluster::CachedCluster;
+use super::healing::Ending;
+use super::run::Run;
+use crate::chaos::liveness::Liveness;
+use paxos_engine::node::{NodeId, Value};
+use std::ops::ControlFlow::{self, Break, Continue};
+
+/// The timeouts that one request may take. With many more, the retries would fill a stalled log to its size limit.
+pub const REQUEST_TIMEOUTS: u32 = 50;
+
+#[derive(Clone)]
+pub struct Demand {
+    /// The running servers of a log or the clients of a store, starting with the next one to ask.
+    parties: Vec<NodeId>,
+    /// The requests, last first. There are two, because some code gets no further than one.
+    requests: Vec<Value>,
+    waited: u32,
+}
+
+impl Demand {
+    /// Returns `None` unless the task is a log or a store.
+    pub fn new<P: Liveness>(run: &Run, cluster: &CachedCluster<P>, ending: &Ending) -> Option<Self> {
+        let mut parties: Vec<_> = run.clients().collect();
+        let mut requests = [true, false].map(|is_read| cluster.operation('x', is_read, ending.requests));
+        if parties.is_empty() {
+            parties.extend(NodeId::all(run.size).filter(|node| !ending.down.contains(node)));
+            parties.sort_by_key(|node| *node < ending.asked);
+            requests = [1, 0].map(|offset| cluster.value(ending.requests + offset));
+        }
+        cluster.keeps_log().then(|| Self { parties, requests: requests.into(), waited: 0 })
+    }
+
+    /// Call this once per timeout. It continues with the request to make now, or ends with whether all were served.
+    pub fn poll(&mut self, is_waiting: impl Fn(NodeId, &Value) -> bool) -> ControlFlow<bool, Option<(NodeId, Value)>> {
+        let Some(request) = self.requests.last().cloned() else { return Break(true) };
+        let Some(turn) = self.parties.iter().position(|node| self.waited == 0 || is_waiting(*node, &request)) else {
+            self.requests.pop();
+            self.waited = 0;
+            return self.poll(is_waiting);
+        };
+        self.waited += 1;
+        match self.parties[turn] {
+            _ if self.waited > REQUEST_TIMEOUTS => Break(false),
+            // A client retries by itself.
+            client if client.is_client() => Continue((self.waited == 1).then_some((client, request))),
+            server => {
+                self.parties.rotate_left(turn + 1);
+                Continue(Some((server, request)))
+            }
+        }
+    }
+}

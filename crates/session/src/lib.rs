@@ -1,0 +1,19 @@
+//! Plays a run. Commands go into a [`Session`], and plain-data views come out.
+//!
+//! [`scenario`] is the text format with its links and gallery, and [`chaos`] plays random runs. This crate joins the
+//! engine to the protocols, but knows no interface language, drawing or browser.
+//!
+//! Start at `session/mod.rs`.
+//!
+//! This crate is internal, and any release may change it. Programs use `paxos-playground`.
+
+pub mod chaos;
+mod compat;
+#[cfg(test)]
+#[path = "../../../tests/common/long.rs"]
+mod long;
+pub mod part;
+pub mod scenario;
+mod session;
+
+pub use session::*;

@@ -1,0 +1,388 @@
+//! The syntax tree of a scenario, produced by [`parse`](super::parse) and written by [`format`](super::format).
+
+use super::ask::{Answer, AnswerLabel, Ask};
+use super::checked::Checked;
+use paxos_engine::node::{
+    Ballot, Membership, NodeId, Quorums, Roster, Slot, Value, Variant, Variants, extra_settings_in,
+};
+use paxos_engine::search::SearchBudget;
+use paxos_engine::sim::{Command, Load, Moment, Percentage, RunLength, Span};
+use paxos_engine::specs::ProtocolName;
+use paxos_engine::specs::spec::OptionKind;
+use paxos_engine::world::Property;
+use paxos_protocols::log::FixedMembership;
+pub(crate) use paxos_protocols::synod::Learning;
+pub(crate) use paxos_protocols::zab::Election;
+
+/// A text in English, Chinese or both.
+#[derive(Clone, Default, PartialEq, Eq, Debug)]
+pub struct Bilingual {
+    /// English.
+    pub en: Option<String>,
+    /// Simplified Chinese.
+    pub zh: Option<String>,
+}
+
+/// A cluster's settings and a script to run on it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Scenario {
+    pub title: Bilingual,
+    /// A description of one or two sentences.
+    pub about: Bilingual,
+    pub settings: Settings,
+    /// Saved search results, oldest first.
+    pub checked: Vec<Checked>,
+    /// Comment lines before the first setting, without their `#`.
+    pub head_comments: Vec<String>,
+    /// The script of the first branch.
+    pub body: Vec<ScriptLine>,
+    /// Further branches, each forking from an earlier one.
+    pub branches: Vec<BranchSection>,
+}
+
+/// The configuration of the cluster and the network.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Settings {
+    pub protocol: ProtocolName,
+    /// The number of nodes, excluding clients.
+    pub node_count: u8,
+    /// The number of clients. Only log protocols have clients.
+    pub client_count: u8,
+    /// Zab: the number of observers, which are the highest-numbered nodes.
+    pub observer_count: u8,
+    /// Zab's leader election method.
+    pub election: Election,
+    /// The maximum number of slots that a leader proposes beyond its chosen prefix.
+    pub window: u8,
+    /// The number of slots between snapshots, or `None` for no snapshots.
+    pub snapshot_every: Option<u32>,
+    /// Enables membership changes through log commands such as `+n4` and `-n2`.
+    pub membership: Option<Membership>,
+    /// Whether leaders acquire leases and answer reads locally.
+    pub lease: bool,
+    /// The requests that each client generates automatically.
+    pub load: Option<Load>,
+    /// The maximum clock drift in either direction.
+    pub drift: Percentage,
+    /// The configured quorum sizes. See [`Settings::effective_quorums`] for the sizes in effect.
+    pub quorums: Quorums,
+    /// The nodes that propose; sorted, never empty.
+    pub proposers: Vec<NodeId>,
+    /// The seed of all random choices.
+    pub seed: u64,
+    /// The latency of every network link, in ticks.
+    pub latency: Span,
+    /// The probability that a message is lost.
+    pub loss: Percentage,
+    /// The probability that a message is duplicated.
+    pub duplication: Percentage,
+    /// Whether messages are signed, so that receivers discard altered ones.
+    pub signed: bool,
+    /// The latency of a log write in ticks, or `None` for instant writes.
+    pub disk: Option<Span>,
+    /// A proposer's timeout for one ballot, covering both phases.
+    pub timeout_ticks: u32,
+    /// The session timeout that ZooKeeper clients request. See [`Settings::negotiated_session_ticks`].
+    pub session_ticks: u32,
+    /// The range of a proposer's wait after a refusal, in ticks. It doubles with each attempt, up to a factor of eight.
+    pub backoff: Span,
+    /// How nodes learn the decision.
+    pub learning: Learning,
+    /// The enabled mistakes. Replace them with [`Variants::with_mistakes`].
+    pub variants: Variants,
+    /// The ballots and faults that a search may add to the script.
+    pub allow: SearchBudget,
+    /// Whether events happen only on command.
+    pub manual: bool,
+    /// Whether playback continues through captions instead of pausing.
+    pub captions_pass: bool,
+    /// The comparison run, if any.
+    pub beside: Option<ComparisonMode>,
+}
+
+extra_settings_in!(Settings);
+
+/// How the comparison run differs from the main run.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ComparisonMode {
+    /// `beside zab`: uses another log protocol.
+    Protocol(ProtocolName),
+    /// `beside apply-twice`: toggles this mistake.
+    Variant(Variant),
+}
+
+impl ComparisonMode {
+    /// Returns the keyword used in scenarios.
+    pub fn word(self) -> &'static str {
+        match self {
+            ComparisonMode::Protocol(protocol) => protocol.word(),
+            ComparisonMode::Variant(variant) => variant.word(),
+        }
+    }
+}
+
+/// A branch that shares its parent's history up to a fork.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct BranchSection {
+    /// The parent: 1 is the body, 2 the first branch section, and so on.
+    pub parent: usize,
+    /// The moment of the fork.
+    pub from: Moment,
+    /// The script after the fork.
+    pub body: Vec<ScriptLine>,
+    /// The 1-based line number, or 0 if the section was not parsed from text.
+    pub line: u32,
+}
+
+/// One line of the body.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ScriptLine {
+    /// The line's time. An untimed line runs right after the previous line, or right after the fork if it starts a
+    /// branch.
+    pub at: Option<Moment>,
+    pub what: Statement,
+    /// The 1-based line number, or 0 if the item was not parsed from text. See [`Scenario::without_lines`].
+    pub line: u32,
+}
+
+impl ScriptLine {
+    /// Returns the earliest moment that the next line may name; the parser rejects earlier times. `reached` is the same
+    /// bound for this line. An open-ended `run` counts as taking no time.
+    pub fn reaches(&self, reached: Moment) -> Moment {
+        let start = self.at.unwrap_or(reached);
+        match &self.what {
+            Statement::Run(RunLength::Ticks(ticks @ 1..)) => Moment::at_tick(start.tick.saturating_add(*ticks)),
+            Statement::Run(RunLength::To(moment)) => *moment,
+            _ => start,
+        }
+    }
+}
+
+/// A script line without its time.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Statement {
+    Command(Command),
+    /// Lets time pass.
+    Run(RunLength),
+    /// Read it with [`Statement::caption`], because the field also holds the name of a named caption.
+    Caption(Bilingual),
+    Expect(Expectation),
+    /// A comment line, without its `#`.
+    Comment(String),
+    /// `run until c1 answered 2`: lets time pass until the goal holds, but no longer than a bare `run`.
+    RunUntil(Expectation),
+    /// A question or an exercise.
+    Ask(Ask),
+    /// `answer "blue" expect chosen "blue"`: a possible answer to the question above.
+    Answer(Box<Answer>),
+    /// `answer "blue"`: the learner's answer to the question above.
+    Pick(AnswerLabel),
+    /// `because "…"`: why the answer above is wrong, for the learner who picks it.
+    Because(Bilingual),
+    /// `prompt "…"`: a caption that invites the learner to give the script's next command.
+    Prompt(Bilingual),
+}
+
+/// An assertion about the state of a run.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Expectation {
+    /// `expect chosen "blue"`. Holds even if no node has learned the value yet.
+    Chosen(Value),
+    /// `expect nothing chosen`. Fails once a value is chosen, even if no node has learned it yet.
+    NothingChosen,
+    /// `expect n2 learned "blue"`, `expect n2 learned nothing`.
+    Learned(NodeId, Option<Value>),
+    /// `expect n2 promised 3.n1`, `expect n2 promised nothing`. Reads the disk if the node is down.
+    Promised(NodeId, Option<Ballot>),
+    /// `expect n2 accepted 1.n1 "blue"`, `expect n2 accepted nothing`. Reads the disk if the node is down.
+    Accepted(NodeId, Option<(Ballot, Value)>),
+    /// `expect n3 leads 2.n3`, `expect n3 leads nothing`.
+    Leads(NodeId, Option<Ballot>),
+    /// `expect n2 up`, `expect n2 down`.
+    Up(NodeId, bool),
+    /// `expect agreement holds`, `expect votes-safe broken`.
+    Property(Property, bool),
+    /// `expect slot 3 chosen "x=1"`, `expect slot 3 chosen no-op`, `expect slot 3 chosen nothing`. Checks the whole
+    /// cluster, not one server's log.
+    Slot(Slot, SlotContent),
+    /// `expect n2 applied 4`: the server has applied exactly four slots.
+    Applied(NodeId, Slot),
+    /// `expect n2 store "x=1"`, `expect n2 store "x="`: the value of a key.
+    Store(NodeId, Value),
+    /// `expect c1 answered 2`: the number of answered requests.
+    Answered(NodeId, u32),
+    /// `expect c1 told "1"`, `expect c1 told nothing`: the client's last answer or a recent ZooKeeper notification.
+    Told(NodeId, Option<Value>),
+    /// `expect beside …`: applies to the comparison run.
+    Beside(Box<Expectation>),
+    /// `expect n2 exists "/lock"`, `expect n2 absent "/lock"`: whether the server's tree has the node.
+    Exists(NodeId, Value, bool),
+    /// `expect c1 told "Expired" 0 times`: how often the client has received this answer or event.
+    ToldTimes(NodeId, Value, u32),
+    /// `expect n1 term 2`: the term on the server's disk.
+    Term(NodeId, u32),
+    /// `expect n1 log "1 1 2"`: the terms of the entries on the server's disk, after any snapshot.
+    ///
+    /// Terms start at 1. Other lists are reserved; [`format_expectation`](super::format_expectation) prints them too.
+    Log(NodeId, Vec<u32>),
+    /// `expect progress holds`, for a user's code: the node that was asked last has decided. If none was asked, a
+    /// running node has led the highest term for five timeouts.
+    Progress(bool),
+}
+
+/// The expected content of a slot.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum SlotContent {
+    /// The slot is undecided.
+    Nothing,
+    NoOp,
+    /// A command from any client.
+    Operation(Value),
+}
+
+impl Settings {
+    /// Returns the default settings for Synod.
+    pub fn defaults(node_count: u8) -> Self {
+        Self::defaults_of(ProtocolName::default(), node_count)
+    }
+
+    /// Returns the default settings for `protocol`.
+    pub fn defaults_of(protocol: ProtocolName, node_count: u8) -> Self {
+        let span = |low, high| Span::new(low, high).expect("a span in order");
+        Self {
+            protocol,
+            node_count,
+            client_count: u8::from(protocol.keeps_log()),
+            observer_count: 0,
+            election: Election::Fast,
+            window: 8,
+            snapshot_every: None,
+            membership: None,
+            lease: false,
+            load: None,
+            drift: Percentage::default(),
+            quorums: Quorums::majorities(node_count),
+            proposers: NodeId::all(node_count).collect(),
+            seed: 1,
+            latency: span(8, 12),
+            loss: Percentage::default(),
+            duplication: Percentage::default(),
+            signed: false,
+            timeout_ticks: 60,
+            session_ticks: 240,
+            disk: None,
+            backoff: span(10, 40),
+            learning: Learning::Notification,
+            variants: Variants::default(),
+            allow: protocol.default_allowance(),
+            manual: false,
+            captions_pass: false,
+            beside: None,
+        }
+    }
+
+    /// Returns the settings of the comparison run. They keep only the mistakes that its protocol supports.
+    pub fn comparison_settings(&self) -> Option<Settings> {
+        let settings = Settings { beside: None, ..self.clone() };
+        Some(match self.beside? {
+            ComparisonMode::Protocol(protocol) => {
+                let variants =
+                    self.variants.with_mistakes(self.variants.iter().filter(|variant| protocol.makes(*variant)));
+                Settings { protocol, variants, ..settings }
+            }
+            ComparisonMode::Variant(variant) => {
+                let variants = match self.variants.has(variant) {
+                    true => self.variants.without(variant),
+                    false => self.variants.with(variant),
+                };
+                Settings { variants, ..settings }
+            }
+        })
+    }
+
+    /// Whether the scenario compares two protocols, in which case its lines cannot name messages.
+    pub fn compares_protocols(&self) -> bool {
+        matches!(self.beside, Some(ComparisonMode::Protocol(_)))
+    }
+
+    pub fn roster(&self) -> Roster {
+        Roster { nodes: self.node_count, clients: self.client_count }
+    }
+
+    /// Returns the targets of `propose`: the clients, or the proposers of a cluster without clients.
+    pub fn request_targets(&self) -> Vec<NodeId> {
+        match self.protocol.keeps_log() || self.protocol.has_setting("clients") && self.client_count > 0 {
+            true => NodeId::clients(self.client_count).collect(),
+            false => self.proposers.clone(),
+        }
+    }
+
+    /// Returns the reason why membership is fixed, or `None` if it can change.
+    pub fn voters_fixed(&self) -> Option<FixedMembership> {
+        if self.protocol.spec().options.iter().any(|option| option.kind == OptionKind::Voters) {
+            return None;
+        }
+        match self.protocol.has_setting("alpha") {
+            true => self.membership.is_none().then_some(FixedMembership::ByScenario),
+            false => Some(FixedMembership::ByProtocol),
+        }
+    }
+
+    /// Returns the requested session timeout, clamped to between 2 and 20 times ZooKeeper's `tickTime` unless the
+    /// scenario sets other bounds. Without `tick-time`, one `tickTime` is half of `timeout_ticks`.
+    pub fn negotiated_session_ticks(&self) -> u32 {
+        let (timing, or) = (self.timing(), |set, default| if set > 0 { set } else { default });
+        let two_ticks = or(2 * timing.tick_time, self.timeout_ticks);
+        let longest = or(timing.max_session, two_ticks.saturating_mul(10));
+        self.session_ticks.max(or(timing.min_session, two_ticks)).min(longest)
+    }
+
+    pub fn voter_count(&self) -> u8 {
+        self.node_count - self.observer_count
+    }
+
+    /// Returns the quorum sizes in effect. Zab always uses majorities of the voters, and `half-quorum` overrides the
+    /// setting.
+    pub fn effective_quorums(&self) -> Quorums {
+        if !self.protocol.has_setting("quorums") {
+            return Quorums::majorities(self.voter_count());
+        }
+        if self.variants.has(Variant::HalfQuorum) { Quorums::halves(self.node_count) } else { self.quorums }
+    }
+
+    /// Returns the quorum sizes in effect, if such quorums need not intersect.
+    pub fn disjoint_quorums(&self) -> Option<Quorums> {
+        let sizes = self.effective_quorums();
+        (self.protocol.has_setting("quorums") && !sizes.intersect(self.node_count)).then_some(sizes)
+    }
+}
+
+impl Scenario {
+    /// Creates an empty scenario with these settings.
+    pub fn new(settings: Settings) -> Self {
+        Self {
+            title: Bilingual::default(),
+            about: Bilingual::default(),
+            settings,
+            checked: Vec::new(),
+            head_comments: Vec::new(),
+            body: Vec::new(),
+            branches: Vec::new(),
+        }
+    }
+
+    /// Sets all line numbers to 0, so that equivalent texts compare equal.
+    #[must_use]
+    pub fn without_lines(mut self) -> Self {
+        for item in &mut self.body {
+            item.line = 0;
+        }
+        for branch in &mut self.branches {
+            branch.line = 0;
+            for item in &mut branch.body {
+                item.line = 0;
+            }
+        }
+        self
+    }
+}

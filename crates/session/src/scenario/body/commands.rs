@@ -1,0 +1,160 @@
+//! The syntax of all commands: one row per keyword.
+//!
+//! - `synonyms` are words for which an error message suggests the keyword.
+//! - `names_message` marks commands that take a message. On their lines, `#2` is an occurrence number, not a comment.
+//! - `parse` reads the text after the keyword, and `print` writes that text.
+
+use super::BodyReader;
+use crate::scenario::cursor::{ParseResult, TokenCursor};
+use crate::scenario::error::ExpectedInput;
+use crate::scenario::format::{nodes, quoted};
+use paxos_engine::sim::{Command, ExtendedCommand};
+
+/// Generates an exhaustive `match` for printing, so that a command without a row does not compile.
+macro_rules! commands {
+    (|$reader:ident, $rest:ident| $($word:literal {
+        $(synonyms: [$($synonym:literal),+],)?
+        $(names_message: $names_message:literal,)?
+        parse: $parse:expr,
+        $(print: $pattern:pat => $print:expr,)*
+    })*) => {
+        /// The keywords, in the order in which error messages list them.
+        pub(crate) const WORDS: &[&str] = &[$($word),*];
+
+        pub(crate) fn word_for_synonym(synonym: &str) -> Option<&'static str> {
+            match synonym {
+                $($($($synonym)|+ => Some($word),)?)*
+                _ => None,
+            }
+        }
+
+        pub(crate) fn names_message(word: &str) -> bool {
+            [$($(($word, $names_message),)?)*].contains(&(word, true))
+        }
+
+        pub(super) fn parse($reader: BodyReader<'_>, word: &str, $rest: &mut TokenCursor<'_>) -> ParseResult<Command> {
+            Ok(match word {
+                $($word => $parse,)*
+                _ => return Err($rest.unexpected(&[ExpectedInput::BodyLine])),
+            })
+        }
+
+        /// Returns a command's keyword and the text after it.
+        pub(crate) fn print(command: &Command) -> (&'static str, String) {
+            match command {
+                $($($pattern => ($word, $print),)*)*
+                Command::OfPlace(command) => command.to_words(),
+            }
+        }
+    };
+}
+
+commands! { |reader, rest|
+    "propose" {
+        synonyms: ["send", "request", "write", "submit", "put"],
+        parse: reader.propose_command(rest)?,
+        print: Command::Propose { node, value, crash_after } =>
+            format!("{node} {}{}", quoted(value.as_str()), crashing(*crash_after)),
+    }
+    "deliver" {
+        names_message: true,
+        parse: reader.deliver_command(rest)?,
+        print: Command::Deliver { message, crash_after } => format!("{message}{}", crashing(*crash_after)),
+    }
+    "drop" {
+        synonyms: ["lose", "discard"],
+        names_message: true,
+        parse: Command::Drop(reader.message_at_end(rest)?),
+        print: Command::Drop(message) => message.to_string(),
+    }
+    "duplicate" {
+        synonyms: ["copy", "resend"],
+        names_message: true,
+        parse: Command::Duplicate(reader.message_at_end(rest)?),
+        print: Command::Duplicate(message) => message.to_string(),
+    }
+    "alter" {
+        synonyms: ["corrupt", "forge", "tamper"],
+        names_message: true,
+        parse: Command::Alter(reader.message_at_end(rest)?),
+        print: Command::Alter(message) => message.to_string(),
+    }
+    "hold" {
+        names_message: true,
+        parse: Command::Hold(reader.message_at_end(rest)?),
+        print: Command::Hold(message) => message.to_string(),
+    }
+    "release" {
+        names_message: true,
+        parse: Command::Release(reader.message_at_end(rest)?),
+        print: Command::Release(message) => message.to_string(),
+    }
+    "fire" {
+        parse: reader.fire_command(rest)?,
+        print: Command::Fire { node, crash_after } => format!("{node}{}", crashing(*crash_after)),
+        print: Command::FireOf { node, timer, crash_after } => format!("{node} {timer}{}", crashing(*crash_after)),
+    }
+    "crash" {
+        synonyms: ["kill", "stop", "fail", "down", "shutdown", "halt"],
+        parse: reader.at_place(rest, Command::Crash, ExtendedCommand::Crash)?,
+        print: Command::Crash(node) => node.to_string(),
+    }
+    "restart" {
+        synonyms: ["start", "reboot", "recover", "revive", "resume", "up"],
+        parse: reader.at_place(rest, Command::Restart, ExtendedCommand::Restart)?,
+        print: Command::Restart(node) => node.to_string(),
+    }
+    "wipe" {
+        synonyms: ["erase", "reset", "format"],
+        parse: reader.at_place(rest, Command::Wipe, ExtendedCommand::Wipe)?,
+        print: Command::Wipe(node) => node.to_string(),
+    }
+    "pause" {
+        synonyms: ["freeze", "hang", "suspend", "stall"],
+        parse: reader.pause_command(rest)?,
+        print: Command::Pause { node, ticks } => format!("{node} {ticks}"),
+    }
+    "cut" {
+        synonyms: ["block", "sever"],
+        parse: reader.cut_command(rest)?,
+        print: Command::Cut(link) => link.to_string(),
+    }
+    "heal" {
+        synonyms: ["reconnect", "repair", "restore", "rejoin", "unblock"],
+        parse: reader.heal_command(rest)?,
+        print: Command::Heal(link) => link.to_string(),
+        print: Command::HealAll => String::new(),
+    }
+    "partition" {
+        synonyms: ["split"],
+        parse: reader.partition(rest)?,
+        print: Command::Partition(groups) => groups.iter().map(|group| nodes(group)).collect::<Vec<_>>().join(" | "),
+    }
+    "isolate" {
+        synonyms: ["disconnect", "unplug"],
+        parse: reader.at_place(rest, Command::Isolate, ExtendedCommand::Isolate)?,
+        print: Command::Isolate(node) => node.to_string(),
+    }
+    "break" {
+        parse: reader.break_command(rest)?,
+        print: Command::Break(one, other) => format!("{one}--{other}"),
+    }
+    "notice" {
+        parse: reader.notice_command(rest)?,
+        print: Command::Notice { node, peer, crash_after } => format!("{node} lost {peer}{}", crashing(*crash_after)),
+    }
+    "set" {
+        parse: reader.set(rest)?,
+        print: Command::SetLoss(share) => format!("loss {share}"),
+        print: Command::SetLinkLoss(link, share) => format!("loss {link} {share}"),
+        print: Command::SetDisk { node: Some(node), ticks } => format!("disk {node} {ticks}"),
+        print: Command::SetDisk { node: None, ticks } => format!("disk {ticks}"),
+        print: Command::SetDuplication(share) => format!("duplication {share}"),
+        print: Command::SetLatency { link: None, latency } => format!("latency {latency}"),
+        print: Command::SetLatency { link: Some(link), latency } => format!("latency {link} {latency}"),
+    }
+}
+
+fn crashing(after: Option<u16>) -> String {
+    after.map_or_else(String::new, |count| format!(" crashing after {count}"))
+}

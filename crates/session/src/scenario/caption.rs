@@ -1,0 +1,124 @@
+//! The names and numbers by which a tutorial refers to captions: `caption takeover "n2 takes over."`.
+//!
+//! [`Statement`] is closed, so a name is stored at the end of the caption's first text, after a control character that
+//! no scenario can write. It therefore moves with its line through every edit. Only this file knows that.
+
+use super::cursor::{ColumnError, ParseResult, TokenCursor, shortened};
+use super::error::{Problem, ScenarioError, TextRole};
+use super::limits::{MAX_CAPTION_CHARS, MAX_CAPTION_NAME_CHARS};
+use super::{Ask, Bilingual, ExtendedProblem, Scenario, Statement};
+use std::borrow::Cow;
+
+const BEFORE_NAME: char = '\u{1f}';
+
+impl Statement {
+    /// Returns the text that the page shows from this line on, without the name of a caption.
+    pub fn caption(&self) -> Option<Cow<'_, Bilingual>> {
+        let (Self::Caption(text) | Self::Prompt(text) | Self::Ask(Ask { text, .. })) = self else { return None };
+        let unnamed = |text: &Option<String>| Some(text.as_ref()?.split(BEFORE_NAME).next()?.to_owned());
+        Some(match self.caption_name() {
+            Some(_) => Cow::Owned(Bilingual { en: unnamed(&text.en), zh: unnamed(&text.zh) }),
+            None => Cow::Borrowed(text),
+        })
+    }
+
+    /// Returns the name of a `caption` or a `prompt`, if it has one.
+    pub fn caption_name(&self) -> Option<&str> {
+        let (Self::Caption(text) | Self::Prompt(text)) = self else { return None };
+        let (_, name) = text.en.as_ref().or(text.zh.as_ref())?.split_once(BEFORE_NAME)?;
+        Some(name).filter(|name| is_name(name))
+    }
+
+    /// Whether the timeline gives this line a number. A question has none.
+    #[doc(hidden)]
+    pub fn is_numbered(&self) -> bool {
+        matches!(self, Self::Caption(_) | Self::Prompt(_))
+    }
+}
+
+impl Scenario {
+    /// Returns the number of the caption that has this name or number, such as `takeover` or `3`. The body's captions
+    /// and prompts count from 1, as on the timeline.
+    pub fn caption_number(&self, name_or_number: &str) -> Option<usize> {
+        let number = name_or_number.parse().ok().filter(|_| !name_or_number.starts_with('+'));
+        let is_meant = |(place, name): &(usize, Option<&str>)| {
+            number == Some(*place) || name.is_some_and(|name| name.eq_ignore_ascii_case(name_or_number))
+        };
+        (1..).zip(self.caption_names()).find(is_meant).map(|(place, _)| place)
+    }
+
+    /// Iterates over the body's numbered captions, and yields the name of each.
+    pub fn caption_names(&self) -> impl Iterator<Item = Option<&str>> {
+        self.body.iter().filter(|line| line.what.is_numbered()).map(|line| line.what.caption_name())
+    }
+}
+
+fn is_name(word: &str) -> bool {
+    word.len() <= MAX_CAPTION_NAME_CHARS
+        && word.starts_with(|first: char| first.is_ascii_lowercase())
+        && word.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'))
+}
+
+/// Parses the rest of a `caption` or `prompt` line.
+pub(super) fn read(rest: &mut TokenCursor<'_>) -> ParseResult<Bilingual> {
+    // A word that no string follows is more likely a text without its quotes.
+    let mut ahead = rest.clone();
+    let word = ahead.word(&[]).ok().filter(|word| word.text != "zh");
+    let name = word.filter(|_| ahead.clone().accept("zh") || ahead.clone().text(&[]).is_ok());
+    let Some(name) = name else { return rest.bilingual(TextRole::Caption, MAX_CAPTION_CHARS) };
+    if !is_name(name.text) {
+        let problem = Problem::Site(ExtendedProblem::CaptionName(shortened(name.text)));
+        return Err(ColumnError { column: name.column, problem });
+    }
+    *rest = ahead;
+    let mut words = rest.bilingual(TextRole::Caption, MAX_CAPTION_CHARS)?;
+    if let Some(first) = words.en.as_mut().or(words.zh.as_mut()) {
+        first.push(BEFORE_NAME);
+        first.push_str(name.text);
+    }
+    Ok(words)
+}
+
+/// Refuses a name that one section uses twice. A branch may repeat its parent's captions.
+pub(super) fn check_names(scenario: &Scenario) -> Result<(), ScenarioError> {
+    for lines in std::iter::once(&scenario.body).chain(scenario.branches.iter().map(|section| &section.body)) {
+        let mut named: Vec<(&str, u32)> = Vec::new();
+        for (name, line) in lines.iter().filter_map(|item| Some((item.what.caption_name()?, item.line))) {
+            if let Some(&(_, first_line)) = named.iter().find(|(other, _)| *other == name) {
+                let problem = Problem::Site(ExtendedProblem::CaptionNameTwice { name: name.to_owned(), first_line });
+                return Err(ScenarioError { line, column: 1, problem });
+            }
+            named.push((name, line));
+        }
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::scenario::parse;
+    use crate::session::{LinkOptions, Session};
+
+    const NAMED: &str = "paxos 1\ncaption \"One\"\nask \"Up?\"\nanswer \"Yes\" expect n1 up\n\
+        at 5 prompt try-2 zh \"二\"\ncrash n1\nat 9 caption Down \"Three\" zh \"三\"\n";
+
+    #[test]
+    fn a_name_survives_a_link_and_changes_nothing_in_the_run() {
+        let link = Session::new(parse(NAMED).expect("a scenario")).link(LinkOptions::default()).expect("a link");
+        let mut named = Session::open(&link).expect("a run").session;
+        let numbers = ["1", "try-2", "down", "3", "0", "4", "up", ""].map(|it| named.scenario().caption_number(it));
+        assert_eq!(numbers, [Some(1), Some(2), Some(3), Some(3), None, None, None, None]);
+        let mut plain = Session::new(parse(&NAMED.replace("try-2", "").replace("Down", "")).expect("a scenario"));
+        assert!(named.play_out() && plain.play_out());
+        assert_eq!(named.transcript(), plain.transcript());
+        assert!(named.text(false).contains("at 9 caption down \"Three\" zh \"三\"\n"));
+    }
+
+    #[test]
+    fn a_bad_or_repeated_name_is_refused() {
+        let error = |line: &str| parse(&format!("{NAMED}{line}")).expect_err(line).to_string();
+        assert!(error("caption 3rd \"x\"").starts_with("line 8, column 9: “3rd” cannot name a caption."));
+        assert!(error("caption down \"x\"").ends_with("the caption on line 7 already has the name “down”."));
+        assert!(error("caption no quotes").contains("Expected a string"));
+    }
+}

@@ -1,0 +1,290 @@
+//! Writes scenarios in canonical form.
+//!
+//! Settings have a fixed order, and defaults are omitted except for `protocol`, `nodes` and `seed`. One space separates
+//! words, and one empty line precedes the body and each branch.
+
+use super::ask::{AnswerLabel, AnswerTarget, Ask, AskKind};
+use super::ast::{Bilingual, Expectation, Scenario, ScriptLine, Settings, SlotContent, Statement};
+use super::body::commands;
+use super::code::{CODE, TASK};
+use super::parse::FORMAT_VERSION;
+use super::settings::{allowance_words, election_word, learning_word};
+use crate::scenario::Assertion;
+use paxos_engine::node::{Ballot, Membership, NodeId};
+use paxos_engine::sim::{Command, Load, RunLength};
+use std::fmt::{Display, Write};
+
+/// Returns the canonical text, which parses back to the same scenario.
+pub fn format(scenario: &Scenario) -> String {
+    let mut text = format!("paxos {FORMAT_VERSION}\n");
+    for comment in &scenario.head_comments {
+        push_comment(&mut text, comment);
+    }
+    for (word, words) in [("title", &scenario.title), ("about", &scenario.about)] {
+        if *words != Bilingual::default() {
+            push_line(&mut text, &format!("{word} {}", bilingual(words)));
+        }
+    }
+    push_settings(&mut text, &scenario.settings);
+    for checked in &scenario.checked {
+        push_line(&mut text, &format!("checked {checked}"));
+    }
+    push_section(&mut text, &scenario.body);
+    for branch in &scenario.branches {
+        push_line(&mut text, &format!("\nbranch from {} at {}", branch.parent, branch.from));
+        push_items(&mut text, &branch.body);
+    }
+    if let Some(code) = scenario.settings.optional_code() {
+        push_line(&mut text, format!("\n{CODE}\n{code}").trim_end());
+    }
+    text
+}
+
+/// Formats a script line, without a line break.
+pub fn format_item(item: &ScriptLine) -> String {
+    match item.at {
+        Some(at) => format!("at {at} {}", format_what(&item.what)),
+        None => format_what(&item.what),
+    }
+}
+
+/// Formats a script line without its time.
+pub fn format_what(what: &Statement) -> String {
+    match what {
+        Statement::Command(command) => format_command(command),
+        Statement::Run(RunLength::Quiet) => "run".to_owned(),
+        Statement::Run(RunLength::Ticks(ticks)) => format!("run {ticks}"),
+        Statement::Run(RunLength::To(moment)) => format!("run to {moment}"),
+        Statement::RunUntil(goal) => format_expectation(goal).replacen("expect", "run until", 1),
+        Statement::Caption(_) => format_caption("caption", what),
+        Statement::Prompt(_) => format_caption("prompt", what),
+        Statement::Because(words) => format!("because {}", bilingual(words)),
+        Statement::Expect(expectation) => format_expectation(expectation),
+        Statement::Ask(ask) => format_ask(ask),
+        Statement::Answer(answer) => {
+            let with = answer.mistake.map(|mistake| format!(" with {}", mistake.word())).unwrap_or_default();
+            format!("{} {}{with}", format_answer(&answer.label), format_expectation(&answer.expectation))
+        }
+        Statement::Pick(label) => format_answer(label),
+        Statement::Comment(comment) => {
+            let mut text = String::new();
+            push_comment(&mut text, comment);
+            text.trim_end_matches('\n').to_owned()
+        }
+    }
+}
+
+fn format_caption(keyword: &str, what: &Statement) -> String {
+    let name = what.caption_name().map(|name| format!(" {name}")).unwrap_or_default();
+    format!("{keyword}{name} {}", bilingual(&what.caption().unwrap_or_default()))
+}
+
+fn format_ask(Ask { text, kind }: &Ask) -> String {
+    let text = bilingual(text);
+    match kind {
+        AskKind::Question => format!("ask {text}"),
+        AskKind::Exercise { moves: Some(moves) } => format!("ask {text} moves {moves}"),
+        AskKind::Exercise { moves: None } => format!("ask {text} moves none"),
+    }
+}
+
+fn format_answer(AnswerLabel { target, text }: &AnswerLabel) -> String {
+    let start = match target {
+        None => "answer".to_owned(),
+        Some(AnswerTarget::Value(value)) => format!("answer value {}", quoted(value.as_str())),
+        Some(target) => format!("answer {target}"),
+    };
+    if *text == Bilingual::default() { start } else { format!("{start} {}", bilingual(text)) }
+}
+
+/// Formats a command, such as `drop n1->n3 accept 2.n1`.
+pub fn format_command(command: &Command) -> String {
+    let (word, arguments) = commands::print(command);
+    if arguments.is_empty() { word.to_owned() } else { format!("{word} {arguments}") }
+}
+
+/// Returns the keyword that starts a command's line.
+pub(crate) fn command_word(command: &Command) -> &'static str {
+    commands::print(command).0
+}
+
+/// Formats an expectation, such as `expect n2 promised 3.n1`.
+pub fn format_expectation(expectation: &Expectation) -> String {
+    let ballot = |ballot: &Option<Ballot>| ballot.map_or_else(|| "nothing".to_owned(), |ballot| ballot.to_string());
+    match expectation.assertion() {
+        Assertion::Chosen(value) => format!("expect chosen {}", quoted(value.as_str())),
+        Assertion::NothingChosen => "expect nothing chosen".to_owned(),
+        Assertion::Learned(node, None) => format!("expect {node} learned nothing"),
+        Assertion::Learned(node, Some(value)) => format!("expect {node} learned {}", quoted(value.as_str())),
+        Assertion::Promised(node, promised) => format!("expect {node} promised {}", ballot(promised)),
+        Assertion::Accepted(node, None) => format!("expect {node} accepted nothing"),
+        Assertion::Accepted(node, Some((ballot, value))) => {
+            format!("expect {node} accepted {ballot} {}", quoted(value.as_str()))
+        }
+        Assertion::Leads(node, leads) => format!("expect {node} leads {}", ballot(leads)),
+        Assertion::IsLeader(node) => format!("expect {node} leads"),
+        Assertion::Voters(node, voters) => {
+            format!("expect {node} voters {}", voters.iter().map(ToString::to_string).collect::<Vec<_>>().join(" "))
+        }
+        Assertion::Up(node, up) => format!("expect {node} {}", if *up { "up" } else { "down" }),
+        Assertion::Slot(slot, SlotContent::Nothing) => format!("expect slot {slot} chosen nothing"),
+        Assertion::Slot(slot, SlotContent::NoOp) => format!("expect slot {slot} chosen no-op"),
+        Assertion::Slot(slot, SlotContent::Operation(value)) => {
+            format!("expect slot {slot} chosen {}", quoted(value.as_str()))
+        }
+        Assertion::Term(node, term) => format!("expect {node} term {term}"),
+        Assertion::LogTerms(node, terms) => {
+            format!("expect {node} log {}", quoted(&terms.iter().map(u32::to_string).collect::<Vec<_>>().join(" ")))
+        }
+        Assertion::Applied(node, slots) => format!("expect {node} applied {slots}"),
+        Assertion::Store(node, pair) => format!("expect {node} store {}", quoted(pair.as_str())),
+        Assertion::Beside(expectation) => {
+            let text = format_expectation(expectation);
+            text.replacen("expect ", "expect beside ", 1)
+        }
+        Assertion::Answered(client, commands) => format!("expect {client} answered {commands}"),
+        Assertion::Told(client, None) => format!("expect {client} told nothing"),
+        Assertion::Told(client, Some(answer)) => format!("expect {client} told {}", quoted(answer.as_str())),
+        Assertion::ToldTimes(client, text, count) => format!(
+            "expect {client} told {} {count} {}",
+            quoted(text.as_str()),
+            if *count == 1 { "time" } else { "times" }
+        ),
+        Assertion::Exists(node, path, exists) => {
+            format!("expect {node} {} {}", if *exists { "exists" } else { "absent" }, quoted(path.as_str()))
+        }
+        Assertion::Progress(holds) => format!("expect progress {}", if *holds { "holds" } else { "broken" }),
+        Assertion::Rule(rule, holds) => format!("expect {} {}", rule.word(), if holds { "holds" } else { "broken" }),
+        Assertion::Property(property, holds) => {
+            format!("expect {} {}", property.word(), if *holds { "holds" } else { "broken" })
+        }
+    }
+}
+
+/// Quotes and escapes a string. Control characters other than line feeds become spaces.
+pub fn quoted(text: &str) -> String {
+    let mut quoted = String::with_capacity(text.len() + 2);
+    quoted.push('"');
+    for character in text.chars() {
+        match character {
+            '"' => quoted.push_str("\\\""),
+            '\\' => quoted.push_str("\\\\"),
+            '\n' => quoted.push_str("\\n"),
+            control if control.is_control() => quoted.push(' '),
+            other => quoted.push(other),
+        }
+    }
+    quoted.push('"');
+    quoted
+}
+
+fn bilingual(words: &Bilingual) -> String {
+    match (&words.en, &words.zh) {
+        (Some(en), Some(zh)) => format!("{} zh {}", quoted(en), quoted(zh)),
+        (None, Some(zh)) => format!("zh {}", quoted(zh)),
+        (en, None) => quoted(en.as_deref().unwrap_or_default()),
+    }
+}
+
+pub(super) fn nodes(group: &[NodeId]) -> String {
+    let names: Vec<String> = group.iter().map(NodeId::to_string).collect();
+    names.join(" ")
+}
+
+fn quorums(settings: &Settings) -> String {
+    format!("{} {}", settings.quorums.phase1, settings.quorums.phase2)
+}
+
+fn push_line(text: &mut String, line: &str) {
+    text.push_str(line);
+    text.push('\n');
+}
+
+/// Appends a comment, starting each of its lines with `#`.
+fn push_comment(text: &mut String, comment: &str) {
+    for line in comment.split('\n') {
+        push_line(text, format!("# {line}").trim_end());
+    }
+}
+
+fn push_settings(text: &mut String, settings: &Settings) {
+    let defaults = Settings::defaults_of(settings.protocol, settings.node_count);
+    let proposers = nodes(&settings.proposers);
+    push_line(text, &format!("protocol {}", settings.protocol.word()));
+    push_line(text, &format!("nodes {}", settings.node_count));
+    settings.task().into_iter().for_each(|task| push_line(text, &format!("{TASK} {}", task.word())));
+    push_unless_default(text, "clients", &settings.client_count, &defaults.client_count);
+    if let Some(Load { commands, keys, pause_ticks }) = settings.load {
+        let keys = keys.map_or_else(String::new, |keys| format!(" keys {keys}"));
+        let pause = if pause_ticks == Load::PAUSE_TICKS { String::new() } else { format!(" pause {pause_ticks}") };
+        push_line(text, &format!("load {commands}{keys}{pause}"));
+    }
+    push_unless_default(text, "observers", &settings.observer_count, &defaults.observer_count);
+    push_unless_default(text, "election", &election_word(settings.election), &election_word(defaults.election));
+    push_unless_default(text, "quorums", &quorums(settings), &quorums(&defaults));
+    push_unless_default(text, "proposers", &proposers, &nodes(&defaults.proposers));
+    push_line(text, &format!("seed {}", settings.seed));
+    push_unless_default(text, "latency", &settings.latency, &defaults.latency);
+    text.push_str(&settings.sites().text());
+    push_unless_default(text, "loss", &settings.loss, &defaults.loss);
+    push_unless_default(text, "duplication", &settings.duplication, &defaults.duplication);
+    if settings.signed {
+        push_line(text, "signed");
+    }
+    if let Some(disk) = &settings.disk {
+        push_line(text, &format!("disk {disk}"));
+    }
+    push_unless_default(text, "timeout", &settings.timeout_ticks, &defaults.timeout_ticks);
+    push_unless_default(text, "session", &settings.session_ticks, &defaults.session_ticks);
+    settings.timing_lines().iter().for_each(|line| push_line(text, line));
+    push_unless_default(text, "backoff", &settings.backoff, &defaults.backoff);
+    push_unless_default(text, "learning", &learning_word(settings.learning), &learning_word(defaults.learning));
+    push_unless_default(text, "window", &settings.window, &defaults.window);
+    if let Some(slots) = settings.snapshot_every {
+        push_line(text, &format!("snapshots {slots}"));
+    }
+    if let Some(Membership { alpha, first, .. }) = settings.membership {
+        let members = if first == settings.node_count { String::new() } else { format!(" members {first}") };
+        push_line(text, &format!("alpha {alpha}{members}"));
+    }
+    if settings.lease {
+        push_line(text, "lease");
+    }
+    settings.option_lines().for_each(|line| push_line(text, &line));
+    push_unless_default(text, "drift", &settings.drift, &defaults.drift);
+    for variant in settings.variants.iter() {
+        push_line(text, &format!("variant {}", variant.word()));
+    }
+    let allowed = |allow| allowance_words(allow, settings.protocol);
+    push_unless_default(text, "allow", &allowed(settings.allow), &allowed(defaults.allow));
+    if let Some(beside) = settings.beside {
+        push_line(text, &format!("beside {}", beside.word()));
+    }
+    if settings.manual {
+        push_line(text, "manual");
+    }
+    if settings.captions_pass {
+        push_line(text, "captions pass");
+    }
+}
+
+/// Writes a setting unless it has its default value.
+fn push_unless_default<T: Display + PartialEq>(text: &mut String, word: &str, value: &T, default: &T) {
+    if value != default {
+        // Writing to a String cannot fail.
+        let _ = writeln!(text, "{word} {value}");
+    }
+}
+
+fn push_section(text: &mut String, items: &[ScriptLine]) {
+    if !items.is_empty() {
+        text.push('\n');
+        push_items(text, items);
+    }
+}
+
+fn push_items(text: &mut String, items: &[ScriptLine]) {
+    for item in items {
+        push_line(text, &format_item(item));
+    }
+}

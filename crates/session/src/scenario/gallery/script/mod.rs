@@ -1,0 +1,9 @@
+//! The protocol's scenarios in the gallery.
+
+use crate::scenario::{Lessons, lessons};
+use paxos_protocols::script::ScriptNode;
+
+impl Lessons for ScriptNode {
+    const LESSONS: &[(&str, &str)] =
+        lessons!["own-paxos", "own-election", "article-as-written", "article-as-meant", "stale-votes"];
+}

@@ -1,0 +1,30 @@
+//! The protocol's scenarios in the gallery.
+
+use crate::scenario::{Lessons, lessons};
+use paxos_protocols::synod::Synod;
+
+impl Lessons for Synod {
+    const LESSONS: &[(&str, &str)] = lessons![
+        // Normal operation and majorities.
+        "first-run",
+        "no-quorum",
+        "duplicate",
+        "minority",
+        "even-cluster",
+        // Ballots and value adoption.
+        "late-message",
+        "value-adoption",
+        "chosen-unknown",
+        "highest-ballot",
+        "majority-cut",
+        // Progress.
+        "duel",
+        "lossy",
+        "learn-by-votes",
+        // Durability and forgery.
+        "recovery",
+        "mid-step-crash",
+        "wiped-disk",
+        "forged",
+    ];
+}

@@ -1,0 +1,61 @@
+//! The short address of a gallery run: its name, and perhaps a moment. `duel/58-2` opens at `58+2`, because apps turn a
+//! plus sign into a space or end the address before it.
+
+use super::LinkError;
+use super::endings::{address_in, has_version};
+use crate::scenario::{GalleryEntry, Scenario, closest, gallery, parse, parse_moment};
+use paxos_engine::sim::Moment;
+use std::fmt;
+
+const MAX_NAME_CHARS: usize = 40;
+
+#[derive(PartialEq, Debug)]
+pub struct ShortAddress {
+    pub name: String,
+    pub moment: Moment,
+}
+
+impl ShortAddress {
+    /// Reads a pasted URL or fragment. The gallery may have no such name.
+    pub fn find(pasted: &str) -> Option<Self> {
+        Self::read(&address_in(pasted))
+    }
+
+    pub(super) fn read(address: &str) -> Option<Self> {
+        // Markdown's emphasis can stick to the end.
+        let address = address.trim_end_matches(['_', '-']);
+        let (name, moment) = address.split_once('/').unwrap_or((address, "0"));
+        let is_name = name.starts_with(|first: char| first.is_ascii_alphabetic())
+            && name.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '-');
+        if !is_name || name.len() > MAX_NAME_CHARS || has_version(&name.to_ascii_lowercase()) {
+            return None;
+        }
+        Some(Self { name: name.to_ascii_lowercase(), moment: parse_moment(&moment.replace('-', "+")).ok()? })
+    }
+
+    /// In the page, this needs the part `page`.
+    pub fn scenario(&self) -> Result<Scenario, LinkError> {
+        let entry = entries().iter().find(|entry| entry.name == self.name);
+        let entry = entry.ok_or_else(|| LinkError::NotOurs { found: format!("#{}", self.name) })?;
+        parse(entry.text).map_err(LinkError::Scenario)
+    }
+}
+
+impl fmt::Display for ShortAddress {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.moment {
+            Moment { tick: 0, events: 0 } => f.write_str(&self.name),
+            moment => write!(f, "{}/{}", self.name, moment.to_string().replace('+', "-")),
+        }
+    }
+}
+
+/// Returns the gallery's name that an unknown one may be a typo of.
+pub fn closest_name(name: &str) -> Option<&'static str> {
+    closest(name, &entries().iter().map(|entry| entry.name).collect::<Vec<_>>())
+}
+
+/// The gate keeps the gallery's texts out of the download of a frame that has an exact link.
+fn entries() -> &'static [GalleryEntry] {
+    crate::part::page(gallery)
+}

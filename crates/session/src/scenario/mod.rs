@@ -1,0 +1,81 @@
+//! The scenario text format, the link codec and the gallery.
+//!
+//! A scenario has a *header* with the settings of the cluster and the network, a *body* with a script of timed
+//! commands, and optional further branches. Users write scenarios, links carry them and tests replay them.
+//!
+//! # Modules
+//!
+//! - `ast` defines a [`Scenario`], `ask` its questions and exercises, and `limits` bounds its size.
+//! - `parse` reads a text line by line. `spelling` normalizes characters, `lexer` makes tokens, and `cursor` turns them
+//!   into values. `settings`, `sites` and `checked` parse the header, `body` the script, and `code` the JavaScript.
+//! - `error`, `extended_problem`, `expected` and `suggest` build the error messages, and `assist` answers an editor.
+//! - `assertion` says what an expectation asserts, and `caption` names and numbers the captions.
+//! - `markup` finds bold text, code and links in a caption.
+//! - `format` writes the canonical text, and `link` packs that text into a URL fragment.
+//! - `expectation` defines [`ScenarioProtocol`], which every protocol implements. `visitor` dispatches on it.
+//! - `model` turns a scenario into the input of a search, and `schedule` turns the result back into a scenario.
+//! - `gallery` lists the built-in scenarios, `path` orders some as a course, and `first` builds the opening one.
+
+mod ask;
+mod assertion;
+pub mod assist;
+mod ast;
+mod body;
+mod caption;
+mod checked;
+mod code;
+mod cursor;
+mod error;
+mod expected;
+mod extended_problem;
+mod first;
+mod format;
+mod gallery;
+mod lexer;
+mod limits;
+pub mod link;
+pub mod livelock;
+mod markup;
+mod model;
+mod options;
+mod parse;
+mod path;
+pub mod protocol;
+mod schedule;
+mod settings;
+mod sites;
+mod spelling;
+mod suggest;
+mod timing;
+mod visitor;
+
+pub use ask::QuestionLines;
+pub use ask::{Answer, AnswerLabel, AnswerTarget, Ask, AskKind, AskProblem};
+pub use assertion::Assertion;
+pub use ast::*;
+pub use checked::{Checked, CheckedOutcome, CheckedQuestion, Limit};
+pub use code::with_code;
+pub use code::{CodeSection, code_section};
+pub use error::*;
+pub use extended_problem::{ExtendedProblem, ExtendedProblem as SiteProblem};
+pub use first::first_scenario;
+pub use format::*;
+pub use gallery::{GalleryEntry, gallery, gallery_of};
+pub(crate) use gallery::{Lessons, lessons};
+pub use limits::*;
+pub use markup::plain_text;
+pub use markup::{Inline, inlines};
+pub use model::{allowance_of, requests_of};
+pub use parse::*;
+pub use path::{PATH, PathStep, next_step};
+pub use protocol::ScenarioProtocol;
+pub(crate) use schedule::command_for_step;
+pub use schedule::{Scheduled, Unplayable};
+pub use sites::is_site_name;
+pub use spelling::lines;
+pub use spelling::reveal_blanks;
+pub use suggest::closest;
+pub use visitor::ProtocolVisitor;
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,115 @@
+//! Converts a scenario to a simulation setup and a model for the search.
+
+use super::ScenarioProtocol;
+use super::ast::{Election, Scenario, Settings, Statement};
+use paxos_engine::node::{CodeTask, NodeId, Value};
+use paxos_engine::search::{Cluster, MAX_REQUESTS, Question, SearchBudget};
+use paxos_engine::sim::{Command, FaultProfile, Setup};
+use paxos_engine::world::{NetworkKind, World};
+use std::borrow::Cow;
+
+impl Settings {
+    /// Returns the initial simulation parameters.
+    pub fn setup(&self) -> Setup {
+        Setup {
+            seed: self.seed,
+            profile: FaultProfile {
+                loss: self.loss,
+                duplication: self.duplication,
+                disk: self.disk,
+                link_latency: self.sites().link_latencies(),
+                ..FaultProfile::steady(self.latency)
+            },
+            timeout_ticks: self.timeout_ticks,
+            session_ticks: self.negotiated_session_ticks(),
+            backoff: self.backoff,
+            drift: self.drift,
+            manual: self.manual,
+            signed: self.signed,
+            load: self.load,
+        }
+    }
+}
+
+/// Extracts the requests from `commands`. A search may make each of them once, at any time.
+pub fn requests_of<'a>(commands: impl IntoIterator<Item = &'a Command>) -> Vec<(NodeId, Value)> {
+    let request = |command: &Command| match command {
+        Command::Propose { node, value, .. } => Some((*node, value.clone())),
+        _ => None,
+    };
+    commands.into_iter().filter_map(request).collect()
+}
+
+/// Adds the crashes, wipes and breaks in `commands` to an allowance. Only a crashed node can restart with an empty
+/// disk, so each wipe also adds a crash.
+pub fn allowance_of<'a>(allow: SearchBudget, commands: impl IntoIterator<Item = &'a Command>) -> SearchBudget {
+    let mut allowance = SearchBudget { crashes: allow.crashes.saturating_add(allow.wipes), ..allow };
+    for command in commands {
+        allowance.breaks = allowance.breaks.saturating_add(u8::from(matches!(command, Command::Break(..))));
+        let (crashes, wipes) = match command {
+            Command::Crash(_) => (1, 0),
+            // A node that is up crashes first.
+            Command::Wipe(_) => (1, 1),
+            Command::OfPlace(command) => command.crashes_and_wipes(),
+            Command::Propose { crash_after, .. }
+            | Command::Deliver { crash_after, .. }
+            | Command::Fire { crash_after, .. }
+            | Command::FireOf { crash_after, .. }
+            | Command::Notice { crash_after, .. } => (crash_after.is_some().into(), 0),
+            _ => (0, 0),
+        };
+        allowance.crashes = allowance.crashes.saturating_add(crashes);
+        allowance.wipes = allowance.wipes.saturating_add(wipes);
+    }
+    allowance
+}
+
+impl Scenario {
+    /// Returns the requests of the body. See [`requests_of`].
+    pub fn requests(&self) -> Vec<(NodeId, Value)> {
+        requests_of(self.commands())
+    }
+
+    /// Whether the scenario's code must elect a leader, instead of serving requests.
+    pub fn is_election(&self) -> bool {
+        self.settings.task().map_or_else(|| self.requests().is_empty(), |task| task == CodeTask::Election)
+    }
+
+    /// Returns the scenario's `allow` plus the faults in its body.
+    pub fn allowance(&self) -> SearchBudget {
+        allowance_of(self.settings.allow, self.commands())
+    }
+
+    /// Returns the scenario as adapted for a search from the start.
+    ///
+    /// Zab's election is replaced by the Zab paper's *leader oracle*. At any time, the oracle may name any leader to
+    /// any server or make the server give up. This covers every successful or failed election in far fewer steps.
+    pub fn searched(&self) -> Cow<'_, Scenario> {
+        if !self.settings.protocol.has_leader_oracle() || self.settings.election == Election::Oracle {
+            return Cow::Borrowed(self);
+        }
+        let mut searched = self.clone();
+        searched.settings.election = Election::Oracle;
+        Cow::Owned(searched)
+    }
+
+    /// Builds the model for a [search from the start](Self::searched). Returns `None` if the protocol is not `P` or
+    /// there are more than [`MAX_REQUESTS`] requests.
+    pub fn model_of<P: ScenarioProtocol>(&self) -> Option<Cluster<P>> {
+        let searched = self.searched();
+        let (config, requests) = (P::config(&searched.settings), self.requests());
+        let quorums = P::quorums(&config);
+        let is_supported = self.settings.protocol == P::NAME && requests.len() <= MAX_REQUESTS;
+        let start = || World::new(config, NetworkKind::Set);
+        let questions = || Question::all_of(P::NAME);
+        is_supported.then(|| Cluster::new(start(), requests, quorums, self.allowance()).with_questions(questions()))
+    }
+
+    /// Iterates over the commands of the body.
+    pub fn commands(&self) -> impl Iterator<Item = &Command> {
+        self.body.iter().filter_map(|item| match &item.what {
+            Statement::Command(command) => Some(command),
+            _ => None,
+        })
+    }
+}

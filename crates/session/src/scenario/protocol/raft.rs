@@ -1,0 +1,61 @@
+//! Reads the protocol's settings from a scenario, and evaluates expectations.
+
+use crate::scenario::protocol::log::{answered, holds_of_log, stores};
+use crate::scenario::{Assertion, Expectation, ScenarioProtocol, Settings};
+use paxos_engine::node::NodeId;
+use paxos_engine::sim::Percentage;
+use paxos_engine::specs::ProtocolName;
+use paxos_engine::specs::raft::{BATCH, CHECK_QUORUM, MEMBERS, PRE_VOTE, READ_INDEX, TRANSFER};
+use paxos_engine::world::World;
+use paxos_protocols::raft::{Config, Raft, Server};
+
+impl ScenarioProtocol for Raft {
+    const NAME: ProtocolName = ProtocolName::Raft;
+
+    fn config(settings: &Settings) -> Config {
+        let basic = Config::basic(settings.node_count, settings.client_count);
+        let mut config = Config {
+            members: settings.option(MEMBERS.word).map_or(basic.members, |members| members.min(basic.servers)),
+            batch: settings.option(BATCH.word).unwrap_or(basic.batch),
+            snapshot_every: settings.snapshot_every,
+            pre_vote: settings.option(PRE_VOTE.word).is_some(),
+            check_quorum: settings.option(CHECK_QUORUM.word).is_some(),
+            transfer: settings.option(TRANSFER.word).is_some(),
+            read_index: settings.option(READ_INDEX.word).is_some(),
+            lease: settings.lease,
+            drift: settings.drift != Percentage::default(),
+            variants: settings.variants,
+            ..basic
+        };
+        // An etcd server fails a write after 5 s and two election timeouts, however long its client would wait.
+        let timing = &mut config.extra_mut().timing;
+        timing.deadline = timing.deadline.min(settings.timeout_ticks.saturating_mul(2).saturating_add(5000));
+        config
+    }
+
+    fn progress(id: NodeId, world: &World<Self>) -> Option<u64> {
+        Some(match world.running_node(id)? {
+            Raft::Server(server) => server.commit,
+            Raft::Client(client) => answered(client, world.disk(id)?.asked).into(),
+        })
+    }
+
+    fn holds(expectation: &Expectation, world: &World<Self>) -> bool {
+        let server = |id: &NodeId| world.running_node(*id).and_then(Self::server);
+        match expectation.assertion() {
+            Assertion::Term(id, term) => world.disk(*id).is_some_and(|disk| disk.term == *term),
+            Assertion::Promised(id, vote) => world.disk(*id).is_some_and(|disk| disk.vote() == *vote),
+            Assertion::LogTerms(id, terms) => {
+                world.disk(*id).is_some_and(|disk| disk.entries_from(0).map(|entry| &entry.term).eq(terms))
+            }
+            Assertion::Leads(id, ballot) => {
+                server(id).filter(|server| server.leading().is_some()).map(Server::ballot) == *ballot
+            }
+            Assertion::Voters(id, voters) => {
+                server(id).is_some_and(|server| server.voters(world.config()).to_vec() == voters)
+            }
+            Assertion::Store(id, pair) => server(id).is_some_and(|server| stores(&server.applied, pair)),
+            _ => holds_of_log(expectation, world),
+        }
+    }
+}

@@ -1,0 +1,598 @@
+//! Parses and validates a scenario's header. Settings may appear in any order. Each may appear once, except for
+//! `variant`, `site`, `between` and `checked`. A `checked` line must follow `protocol`, which defines its properties.
+
+use super::ast::{Bilingual, ComparisonMode, Settings};
+use super::checked::Checked;
+use super::code::{TASK, read_task};
+use super::cursor::{ColumnError, ParseResult, TokenCursor, UncheckedNode, UncheckedNumber, shortened};
+use super::error::{ExpectedInput, FoundInput, Problem, Quantity, ScenarioError, TextRole};
+use super::expected::setting_words;
+use super::limits::{MAX_ABOUT_CHARS, MAX_CHECKED, MAX_LOAD, MAX_SNAPSHOT_EVERY, MAX_TITLE_CHARS};
+use super::options::{self, OptionLine};
+use super::sites::{SITE_WORDS, SiteLines};
+use super::timing::{self, TIMING_WORDS};
+use super::{Election, Learning};
+use crate::scenario::ScenarioProtocol;
+use paxos_engine::node::{
+    CodeTask, MAX_CLIENTS, MAX_NODES, Membership, NodeId, Quorums, Roster, Timing, Variant, Variants,
+};
+use paxos_engine::search::SearchBudget;
+use paxos_engine::sim::{Load, MAX_SPAN_TICKS, Percentage, Span};
+use paxos_engine::specs::{BudgetUnit, ProtocolName};
+use paxos_protocols::with_protocol;
+
+const DEFAULT_NODE_COUNT: u8 = 3;
+
+/// Settings that conflict with membership changes (`alpha`). A changing membership rules out leases and requires
+/// majority quorums.
+pub(super) const NOT_WITH_ALPHA: [&str; 3] = ["lease", "quorums", "half-quorum"];
+
+/// Settings that change the set of voters. Each exists in only one of two compared protocols, so it would give the two
+/// runs different clusters.
+const VOTER_SETTINGS: [&str; 2] = ["alpha", "observers"];
+
+/// Returns the keyword if `word` names a setting.
+pub(super) fn setting_word(word: &str) -> Option<&'static str> {
+    setting_words().find(|setting| *setting == word)
+}
+
+/// The header parsed so far. Values that depend on the node count or the protocol are validated by [`Self::settings`].
+#[derive(Debug, Default)]
+pub(super) struct ScenarioHeader {
+    pub title: Bilingual,
+    pub about: Bilingual,
+    /// The keyword, line and column of each setting seen.
+    given: Vec<(&'static str, u32, u32)>,
+    pub protocol: ProtocolName,
+    node_count: Option<u8>,
+    client_count: Option<u8>,
+    observers: Option<UncheckedNumber>,
+    observers_line: u32,
+    election: Option<Election>,
+    window: Option<u8>,
+    snapshot_every: Option<u32>,
+    load: Option<Load>,
+    proposers: Vec<UncheckedNode>,
+    proposers_line: u32,
+    /// The quorum sizes for phase 1 and phase 2.
+    quorums: Option<(UncheckedNumber, UncheckedNumber)>,
+    quorums_line: u32,
+    seed: Option<u64>,
+    latency: Option<Span>,
+    loss: Option<Percentage>,
+    duplication: Option<Percentage>,
+    signed: bool,
+    disk: Option<Span>,
+    timeout_ticks: Option<u32>,
+    session_ticks: Option<u32>,
+    backoff: Option<Span>,
+    learning: Option<Learning>,
+    variants: Variants,
+    options: Vec<OptionLine>,
+    sites: SiteLines,
+    timing: Timing,
+    task: Option<CodeTask>,
+    allow: Option<SearchBudget>,
+    beside: Option<UncheckedComparison>,
+    manual: bool,
+    captions_pass: bool,
+    alpha: Option<u8>,
+    members: Option<UncheckedNumber>,
+    alpha_line: u32,
+    lease: bool,
+    drift: Option<Percentage>,
+    pub checked: Vec<Checked>,
+}
+
+impl ScenarioHeader {
+    /// Reads the rest of a setting's line.
+    pub fn read(
+        &mut self,
+        setting: &'static str,
+        column: u32,
+        line: u32,
+        rest: &mut TokenCursor<'_>,
+    ) -> ParseResult<()> {
+        if setting == "variant" {
+            self.read_variant(line, rest)?;
+            return rest.end(&[ExpectedInput::EndOfLine]);
+        }
+        if SITE_WORDS.contains(&setting) {
+            return self.sites.read(setting, line, rest);
+        }
+        if setting == "checked" {
+            if self.checked.len() == MAX_CHECKED {
+                return Err(ColumnError { column, problem: Problem::TooManyChecked { limit: MAX_CHECKED } });
+            }
+            self.checked.push(Checked::read(Some(self.protocol), rest)?);
+            return rest.end(&[ExpectedInput::EndOfLine]);
+        }
+        self.record_once(setting, column, line)?;
+        match setting {
+            "title" => self.title = rest.bilingual(TextRole::Title, MAX_TITLE_CHARS)?,
+            "about" => self.about = rest.bilingual(TextRole::About, MAX_ABOUT_CHARS)?,
+            "protocol" => self.protocol = rest.choice(&[ExpectedInput::Protocol], ProtocolName::from_word)?,
+            "proposers" => {
+                self.proposers_line = line;
+                self.read_proposers(rest)?;
+            }
+            "quorums" => {
+                self.check_quorum_conflict(Variant::HalfQuorum.word(), column)?;
+                self.quorums_line = line;
+                let size = |rest: &mut TokenCursor<'_>| rest.word(&[ExpectedInput::Number])?.unchecked_number();
+                self.quorums = Some((size(rest)?, size(rest)?));
+            }
+            "observers" => {
+                self.observers_line = line;
+                self.observers = Some(rest.word(&[ExpectedInput::Number])?.unchecked_number()?);
+            }
+            "election" => self.election = Some(rest.choice(ELECTIONS, election)?),
+            "learning" => self.learning = Some(rest.choice(&[ExpectedInput::Learning], learning)?),
+            "allow" => {
+                let (allow, breaks_column) = allowance(rest, self.protocol)?;
+                self.allow = Some(allow);
+                self.given.extend(breaks_column.map(|column| ("breaks", line, column)));
+            }
+            "beside" => {
+                let column = rest.column();
+                let found = rest.word(&[ExpectedInput::Protocol])?.text.to_owned();
+                self.beside = Some(UncheckedComparison { found, line, column });
+            }
+            TASK => self.task = Some(read_task(rest)?),
+            "manual" => self.manual = true,
+            "signed" => self.signed = true,
+            "captions" => self.captions_pass = rest.choice(CAPTIONS, captions_pass)?,
+            "lease" => self.lease = true,
+            "load" => self.load = Some(load(rest)?),
+            "alpha" => {
+                self.alpha_line = line;
+                self.read_alpha(rest)?;
+            }
+            _ if TIMING_WORDS.contains(&setting) => timing::read(&mut self.timing, setting, rest)?,
+            _ => match OptionLine::read(setting, line, rest)? {
+                Some(option) => self.options.push(option),
+                None => self.read_number(setting, rest)?,
+            },
+        }
+        rest.end(&[ExpectedInput::EndOfLine])
+    }
+
+    /// Records a setting's location, or fails if the setting is a duplicate.
+    fn record_once(&mut self, setting: &'static str, column: u32, line: u32) -> ParseResult<()> {
+        if let Some(first_line) = self.line_of(setting) {
+            return Err(ColumnError { column, problem: Problem::SettingTwice { setting, first_line } });
+        }
+        self.given.push((setting, line, column));
+        Ok(())
+    }
+
+    fn line_of(&self, setting: &str) -> Option<u32> {
+        self.location_of(setting).map(|(_, line, _)| line)
+    }
+
+    /// Rejects a second way of setting the quorum sizes. `other` is the keyword of the conflicting setting.
+    fn check_quorum_conflict(&self, other: &str, column: u32) -> ParseResult<()> {
+        let first_line = self.line_of(other);
+        first_line
+            .map_or(Ok(()), |first_line| Err(ColumnError { column, problem: Problem::QuorumsTwice { first_line } }))
+    }
+
+    fn read_variant(&mut self, line: u32, rest: &mut TokenCursor<'_>) -> ParseResult<()> {
+        let column = rest.column();
+        let variant = rest.choice(expected_mistakes(self.protocol), Variant::from_word)?;
+        if variant == Variant::HalfQuorum {
+            self.check_quorum_conflict("quorums", column)?;
+        }
+        self.record_once(variant.word(), column, line)?;
+        self.variants = self.variants.with(variant);
+        Ok(())
+    }
+
+    fn read_number(&mut self, setting: &str, rest: &mut TokenCursor<'_>) -> ParseResult<()> {
+        match setting {
+            "latency" => self.latency = Some(rest.word(&[ExpectedInput::Span])?.span()?),
+            "disk" => self.disk = Some(rest.word(&[ExpectedInput::Span])?.span()?),
+            "backoff" => self.backoff = Some(rest.word(&[ExpectedInput::Span])?.span()?),
+            "loss" => self.loss = Some(rest.word(&[ExpectedInput::Share])?.share()?),
+            "duplication" => self.duplication = Some(rest.word(&[ExpectedInput::Share])?.share()?),
+            "drift" => self.drift = Some(rest.word(&[ExpectedInput::Share])?.share()?),
+            "nodes" => {
+                let count = rest.word(&[ExpectedInput::Number])?.number(Quantity::Nodes, 1, MAX_NODES.into())?;
+                self.node_count = u8::try_from(count).ok();
+            }
+            "clients" => {
+                let count = rest.word(&[ExpectedInput::Number])?.number(Quantity::Clients, 1, MAX_CLIENTS.into())?;
+                self.client_count = u8::try_from(count).ok();
+            }
+            "window" => {
+                let slots = rest.word(&[ExpectedInput::Number])?.number(Quantity::Window, 1, u8::MAX.into())?;
+                self.window = u8::try_from(slots).ok();
+            }
+            "snapshots" => {
+                let word = rest.word(&[ExpectedInput::Number])?;
+                self.snapshot_every = Some(word.small_number(Quantity::SnapshotEvery, 1, MAX_SNAPSHOT_EVERY)?);
+            }
+            "session" => {
+                let word = rest.word(&[ExpectedInput::Number])?;
+                self.session_ticks = Some(word.small_number(Quantity::Session, 1, MAX_SPAN_TICKS)?);
+            }
+            "seed" => self.seed = Some(rest.word(&[ExpectedInput::Number])?.number(Quantity::Seed, 0, u64::MAX)?),
+            _ => {
+                let word = rest.word(&[ExpectedInput::Number])?;
+                self.timeout_ticks = Some(word.small_number(Quantity::Timeout, 1, MAX_SPAN_TICKS)?);
+            }
+        }
+        Ok(())
+    }
+
+    /// Parses `3` or `3 members 2`.
+    fn read_alpha(&mut self, rest: &mut TokenCursor<'_>) -> ParseResult<()> {
+        const MORE: &[ExpectedInput] = &[ExpectedInput::Word("members"), ExpectedInput::EndOfLine];
+        let slots = rest.word(&[ExpectedInput::Number])?.number(Quantity::Alpha, 1, u8::MAX.into())?;
+        self.alpha = u8::try_from(slots).ok();
+        if !rest.is_at_end() {
+            rest.require("members", MORE)?;
+            self.members = Some(rest.word(&[ExpectedInput::Number])?.unchecked_number()?);
+        }
+        Ok(())
+    }
+
+    fn read_proposers(&mut self, rest: &mut TokenCursor<'_>) -> ParseResult<()> {
+        const MORE: &[ExpectedInput] = &[ExpectedInput::Node, ExpectedInput::EndOfLine];
+        let mut expected: &'static [ExpectedInput] = &[ExpectedInput::Node];
+        while self.proposers.is_empty() || !rest.is_at_end() {
+            self.proposers.push(rest.word(expected)?.named_node(&[ExpectedInput::Node])?);
+            expected = MORE;
+        }
+        Ok(())
+    }
+
+    /// Validates the header as a whole and fills in defaults.
+    ///
+    /// # Errors
+    /// Fails if a proposer is repeated, or if a setting conflicts with the cluster size, the protocol or another
+    /// setting.
+    pub fn settings(&self) -> Result<Settings, ScenarioError> {
+        self.check_protocol_support()?;
+        let beside = self.beside()?;
+        self.check_comparison(beside)?;
+        self.check_alpha_conflicts(beside)?;
+        self.check_load_conflict()?;
+        let defaults = Settings::defaults_of(self.protocol, self.node_count.unwrap_or(DEFAULT_NODE_COUNT));
+        let at = |error: ColumnError| ScenarioError {
+            line: self.proposers_line,
+            column: error.column,
+            problem: error.problem,
+        };
+        let named = self.proposers(defaults.node_count).map_err(at)?;
+        let mut settings = Settings {
+            proposers: if named.is_empty() { defaults.proposers } else { named },
+            seed: self.seed.unwrap_or(defaults.seed),
+            latency: self.latency.unwrap_or(defaults.latency),
+            loss: self.loss.unwrap_or(defaults.loss),
+            duplication: self.duplication.unwrap_or(defaults.duplication),
+            signed: self.signed,
+            disk: self.disk,
+            timeout_ticks: self.timeout_ticks.unwrap_or(defaults.timeout_ticks),
+            session_ticks: self.session_ticks.unwrap_or(defaults.session_ticks),
+            backoff: self.backoff.unwrap_or(defaults.backoff),
+            learning: self.learning.unwrap_or(defaults.learning),
+            quorums: self.quorums(defaults.node_count)?.unwrap_or(defaults.quorums),
+            variants: self.variants,
+            allow: self.allow.unwrap_or(defaults.allow),
+            manual: self.manual,
+            captions_pass: self.captions_pass,
+            beside,
+            lease: self.lease,
+            drift: self.drift.unwrap_or(defaults.drift),
+            client_count: self.client_count.unwrap_or(defaults.client_count),
+            election: self.election.unwrap_or(defaults.election),
+            window: self.window.unwrap_or(defaults.window),
+            snapshot_every: self.snapshot_every.or(defaults.snapshot_every),
+            load: self.load,
+            ..defaults
+        };
+        self.options.iter().try_for_each(|option| option.add_to(&mut settings))?;
+        settings.extra_mut().timing = self.timing;
+        self.task.into_iter().for_each(|task| settings.set_task(task).expect("the protocol has this setting"));
+        settings.membership = self.membership(settings.node_count)?;
+        settings.observer_count = self.observers(settings.node_count)?;
+        settings.set_sites(&self.sites.checked(settings.roster())?);
+        Ok(settings)
+    }
+
+    /// Returns settings for the largest possible cluster, so that the body can be checked despite an invalid header.
+    pub fn fallback_settings(&self) -> Settings {
+        let defaults = Settings::defaults_of(self.protocol, MAX_NODES);
+        let mut settings = Settings {
+            client_count: MAX_CLIENTS,
+            learning: self.learning.unwrap_or(defaults.learning),
+            beside: self.beside().ok().flatten(),
+            ..defaults
+        };
+        settings.extra_mut().task = self.task;
+        settings.set_sites(&self.sites.fallback());
+        settings
+    }
+
+    /// Rejects settings that the protocol does not support.
+    fn check_protocol_support(&self) -> Result<(), ScenarioError> {
+        let protocol = self.protocol;
+        let beside = self.beside().ok().flatten();
+        let applies = |word| is_supported(word, protocol) || options::is_of_comparison(word, beside);
+        let invalid = self.given.iter().find(|(word, ..)| !applies(word));
+        invalid.map_or(Ok(()), |&(word, line, column)| {
+            Err(ScenarioError { line, column, problem: Problem::NotOfProtocol { word, protocol } })
+        })
+    }
+
+    /// Rejects settings and `beside` mistakes that conflict with `alpha`.
+    fn check_alpha_conflicts(&self, beside: Option<ComparisonMode>) -> Result<(), ScenarioError> {
+        let compared =
+            self.beside.as_ref().zip(beside).map(|(named, beside)| (beside.word(), named.line, named.column));
+        let mut given = self.given.iter().copied().chain(compared);
+        let invalid = given.find(|(word, ..)| NOT_WITH_ALPHA.contains(word));
+        let problem = |setting| move |first_line| Problem::NotWithAlpha { setting, first_line };
+        invalid.map_or(Ok(()), |invalid| reject_both(self.location_of("alpha"), Some(invalid), problem(invalid.0)))
+    }
+
+    /// Rejects `load` together with `manual`.
+    fn check_load_conflict(&self) -> Result<(), ScenarioError> {
+        reject_both(self.location_of("load"), self.location_of("manual"), |first_line| Problem::LoadByHand {
+            first_line,
+        })
+    }
+
+    /// Rejects a comparison run that would have different voters or could never differ from the main run.
+    fn check_comparison(&self, beside: Option<ComparisonMode>) -> Result<(), ScenarioError> {
+        let Some((named, beside)) = self.beside.as_ref().zip(beside) else { return Ok(()) };
+        match beside {
+            ComparisonMode::Protocol(protocol) => {
+                let invalid =
+                    self.given.iter().find(|(word, ..)| VOTER_SETTINGS.contains(word) || options::sets_voters(word));
+                invalid.map_or(Ok(()), |&(word, line, column)| {
+                    let protocol = if protocol.has_setting(word) { self.protocol } else { protocol };
+                    Err(ScenarioError { line, column, problem: Problem::NotOfProtocol { word, protocol } })
+                })
+            }
+            ComparisonMode::Variant(variant) => {
+                let without = self.missing_setting(variant);
+                without.map_or(Ok(()), |without| {
+                    let problem = Problem::NeverBeside { variant: variant.word(), without };
+                    Err(ScenarioError { line: named.line, column: named.column, problem })
+                })
+            }
+        }
+    }
+
+    /// Returns a setting without which the mistake has no effect.
+    fn missing_setting(&self, variant: Variant) -> Option<&'static str> {
+        let lacks = |setting: &&str| self.location_of(setting).is_none();
+        match variant {
+            Variant::LongLease | Variant::NoLeaseMargin => Some("lease"),
+            Variant::WideWindow => Some("alpha"),
+            // The mistake affects every kind of read that bypasses the log.
+            Variant::EarlyRead if lacks(&"lease") && !self.variants.has(Variant::ReadUnconfirmed) => Some("read-index"),
+            _ => None,
+        }
+        .filter(lacks)
+    }
+
+    /// Returns a setting's keyword, line and column.
+    fn location_of(&self, setting: &str) -> Option<(&'static str, u32, u32)> {
+        self.given.iter().copied().find(|(given, ..)| *given == setting)
+    }
+
+    fn quorums(&self, node_count: u8) -> Result<Option<Quorums>, ScenarioError> {
+        let Some((phase1, phase2)) = &self.quorums else { return Ok(None) };
+        let size = |number: &UncheckedNumber| {
+            let at = |error: ColumnError| ScenarioError {
+                line: self.quorums_line,
+                column: error.column,
+                problem: error.problem,
+            };
+            number.up_to(Quantity::Quorum, node_count).map_err(at)
+        };
+        Ok(Some(Quorums { phase1: size(phase1)?, phase2: size(phase2)? }))
+    }
+
+    /// Resolves the argument of `beside` to another log protocol or a supported mistake.
+    fn beside(&self) -> Result<Option<ComparisonMode>, ScenarioError> {
+        let Some(UncheckedComparison { found, line, column }) = &self.beside else { return Ok(None) };
+        let protocol = ProtocolName::from_word(found);
+        let other_log = protocol.filter(|other| self.protocol.compares_with(*other));
+        let mistake = || Variant::from_word(found).filter(|variant| self.protocol.makes(*variant));
+        let beside = other_log.map(ComparisonMode::Protocol).or_else(|| mistake().map(ComparisonMode::Variant));
+        let problem = Problem::Unexpected {
+            found: FoundInput::Word(shortened(found)),
+            expected: expected_comparisons(self.protocol),
+            suggestion: None,
+        };
+        beside.map(Some).ok_or(ScenarioError { line: *line, column: *column, problem })
+    }
+
+    fn membership(&self, node_count: u8) -> Result<Option<Membership>, ScenarioError> {
+        let Some(alpha) = self.alpha else { return Ok(None) };
+        let at =
+            |error: ColumnError| ScenarioError { line: self.alpha_line, column: error.column, problem: error.problem };
+        let first = self.members.as_ref().map_or(Ok(node_count), |number| number.up_to(Quantity::Members, node_count));
+        Ok(Some(Membership { alpha, first: first.map_err(at)?, servers: node_count }))
+    }
+
+    /// Returns the observer count, which must leave at least one voter.
+    fn observers(&self, node_count: u8) -> Result<u8, ScenarioError> {
+        let Some(number) = &self.observers else { return Ok(0) };
+        let at = |error: ColumnError| ScenarioError {
+            line: self.observers_line,
+            column: error.column,
+            problem: error.problem,
+        };
+        number.between(Quantity::Observers, 0, node_count - 1).map_err(at)
+    }
+
+    fn proposers(&self, node_count: u8) -> ParseResult<Vec<NodeId>> {
+        let mut nodes: Vec<NodeId> = Vec::new();
+        for named in &self.proposers {
+            let node = named.within(Roster { nodes: node_count, clients: 0 })?;
+            if nodes.contains(&node) {
+                return Err(ColumnError { column: named.column(), problem: Problem::NamedTwice(node) });
+            }
+            nodes.push(node);
+        }
+        nodes.sort_unstable();
+        Ok(nodes)
+    }
+}
+
+/// If both conflicting settings are present, reports an error at the later one.
+fn reject_both(
+    one: Option<(&str, u32, u32)>,
+    other: Option<(&str, u32, u32)>,
+    problem: impl Fn(u32) -> Problem,
+) -> Result<(), ScenarioError> {
+    let (Some((_, one_line, one_column)), Some((_, other_line, other_column))) = (one, other) else { return Ok(()) };
+    let (first_line, line, column) = match one_line < other_line {
+        true => (one_line, other_line, other_column),
+        false => (other_line, one_line, one_column),
+    };
+    Err(ScenarioError { line, column, problem: problem(first_line) })
+}
+
+/// The unresolved argument of `beside`, with its location.
+#[derive(Debug)]
+struct UncheckedComparison {
+    found: String,
+    line: u32,
+    column: u32,
+}
+
+/// Returns the valid arguments of `beside`.
+fn expected_comparisons(protocol: ProtocolName) -> &'static [ExpectedInput] {
+    // Errors hold static lists, so each protocol's list and its length are computed at compile time.
+    const fn list(protocol: ProtocolName) -> ([ExpectedInput; ProtocolName::ALL.len()], usize) {
+        let mut list = [ExpectedInput::Variant(protocol); ProtocolName::ALL.len()];
+        let (mut index, mut others) = (0, 0);
+        while index < list.len() {
+            let other = ProtocolName::ALL[index];
+            if index != protocol as usize && protocol.keeps_store() && other.keeps_store() {
+                list[others] = ExpectedInput::Word(other.word());
+                others += 1;
+            }
+            index += 1;
+        }
+        (list, others + 1)
+    }
+    let (list, length) = with_protocol!(protocol, P => const { &list(P::NAME) });
+    &list[..*length]
+}
+
+/// Returns the valid arguments of `variant`.
+fn expected_mistakes(protocol: ProtocolName) -> &'static [ExpectedInput] {
+    with_protocol!(protocol, P => &[ExpectedInput::Variant(P::NAME)])
+}
+
+/// Whether the protocol supports this setting or mistake.
+pub(super) fn is_supported(word: &str, protocol: ProtocolName) -> bool {
+    match Variant::from_word(word) {
+        Some(variant) => protocol.makes(variant),
+        // A setting that no protocol lists as its own is common to all of them.
+        None => protocol.has_setting(word) || !ProtocolName::ALL.iter().any(|other| other.has_setting(word)),
+    }
+}
+
+/// Parses `1000`, optionally followed by `keys 50` and `pause 5`.
+fn load(rest: &mut TokenCursor<'_>) -> ParseResult<Load> {
+    const MORE: &[ExpectedInput] =
+        &[ExpectedInput::Word("keys"), ExpectedInput::Word("pause"), ExpectedInput::EndOfLine];
+    let commands = rest.word(&[ExpectedInput::Number])?.small_number(Quantity::Load, 1, MAX_LOAD)?;
+    let mut load = Load { commands, keys: None, pause_ticks: Load::PAUSE_TICKS };
+    if rest.accept("keys") {
+        load.keys = Some(rest.word(&[ExpectedInput::Number])?.small_number(Quantity::Keys, 1, MAX_LOAD)?);
+    }
+    if !rest.is_at_end() {
+        rest.require("pause", MORE)?;
+        load.pause_ticks = rest.word(&[ExpectedInput::Number])?.small_number(Quantity::Pause, 1, MAX_SPAN_TICKS)?;
+    }
+    Ok(load)
+}
+
+/// Parses pairs such as `ballots 2 crashes 1`, in any order. Also returns the column of `breaks`, which only protocols
+/// with connections support.
+fn allowance(rest: &mut TokenCursor<'_>, protocol: ProtocolName) -> ParseResult<(SearchBudget, Option<u32>)> {
+    const WITH_TIMEOUTS: &[ExpectedInput] =
+        &[ExpectedInput::Word("timeouts"), ExpectedInput::Word("crashes"), ExpectedInput::Word("wipes")];
+    let expected = match protocol.budget_unit() {
+        BudgetUnit::Timeouts => WITH_TIMEOUTS,
+        _ => &[ExpectedInput::Allowance],
+    };
+    let mut allow = protocol.default_allowance();
+    let mut given = Vec::new();
+    let mut breaks_column = None;
+    while given.is_empty() || !rest.is_at_end() {
+        let column = rest.column();
+        let known = |word: &str| expected.iter().flat_map(|one| one.words()).find(|known| *known == word);
+        let word = rest.choice(expected, known)?;
+        if given.contains(&word) {
+            return Err(ColumnError { column, problem: Problem::AllowedTwice(word) });
+        }
+        given.push(word);
+        if word == "breaks" {
+            breaks_column = Some(column);
+        }
+        let number =
+            rest.word(&[ExpectedInput::Number])?.small_number(Quantity::Allowed, 0, SearchBudget::MAX.into())?;
+        if let Some(allowed) = allow.of_mut(if word == protocol.budget_word() { "ballots" } else { word }) {
+            *allowed = u8::try_from(number).unwrap_or(SearchBudget::MAX);
+        }
+    }
+    Ok((allow, breaks_column))
+}
+
+/// Formats an allowance, omitting `breaks 0`.
+pub(super) fn allowance_words(allow: SearchBudget, protocol: ProtocolName) -> String {
+    let SearchBudget { ballots, crashes, wipes, breaks } = allow;
+    let breaks = if breaks > 0 { format!(" breaks {breaks}") } else { String::new() };
+    format!("{} {ballots} crashes {crashes} wipes {wipes}{breaks}", protocol.budget_word())
+}
+
+const CAPTIONS: &[ExpectedInput] = &[ExpectedInput::Word("pause"), ExpectedInput::Word("pass")];
+
+fn captions_pass(word: &str) -> Option<bool> {
+    match word {
+        "pause" => Some(false),
+        "pass" => Some(true),
+        _ => None,
+    }
+}
+
+const ELECTIONS: &[ExpectedInput] = &[ExpectedInput::Word("fast"), ExpectedInput::Word("oracle")];
+
+fn election(word: &str) -> Option<Election> {
+    match word {
+        "fast" => Some(Election::Fast),
+        "oracle" => Some(Election::Oracle),
+        _ => None,
+    }
+}
+
+pub(super) fn election_word(election: Election) -> &'static str {
+    match election {
+        Election::Fast => "fast",
+        Election::Oracle => "oracle",
+    }
+}
+
+fn learning(word: &str) -> Option<Learning> {
+    match word {
+        "notification" => Some(Learning::Notification),
+        "votes" => Some(Learning::Votes),
+        _ => None,
+    }
+}
+
+pub(super) fn learning_word(learning: Learning) -> &'static str {
+    match learning {
+        Learning::Notification => "notification",
+        Learning::Votes => "votes",
+    }
+}

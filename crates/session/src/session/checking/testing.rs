@@ -1,0 +1,86 @@
+//! Plays the failing run of a test, to find its evidence.
+
+use crate::chaos::TestFailure;
+use crate::scenario::Scenario;
+use crate::session::{EventKind, Session};
+use paxos_engine::node::{CodeTask, NodeId, Value};
+use paxos_engine::world::{Lag, Violation};
+use std::collections::BTreeMap;
+
+/// What the failing run of a [`NodeTest`](crate::chaos::NodeTest) shows at its end.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum TestEvidence {
+    Violation(Violation),
+    Stalled(Stall),
+}
+
+/// A run that makes no progress after its faults have ended.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Stall {
+    /// The node that was asked and never decides. Without one, no leader lasts.
+    pub asked: Option<NodeId>,
+    pub down: Vec<NodeId>,
+    /// Whether the run ends without messages and timers.
+    pub is_idle: bool,
+    /// A type of message that arrives, and never has an effect or changes the memory.
+    pub ignored: Option<&'static str>,
+    /// In a log or a store, the request for which that node waits.
+    #[doc(hidden)]
+    pub wanted: Option<(Value, Lag)>,
+}
+
+impl TestEvidence {
+    /// Returns `None` if the scenario does not fail in this way.
+    pub fn of(scenario: &Scenario, failure: TestFailure) -> Option<Self> {
+        let mut session = Session::new(scenario.clone());
+        session.play_out();
+        let view = session.view_at(usize::MAX);
+        match failure {
+            TestFailure::Broken(property) => {
+                view.properties.into_iter().find(|it| it.property == property)?.breach.map(Self::Violation)
+            }
+            TestFailure::NoProgress => {
+                let down: Vec<_> = view.nodes.iter().filter(|node| !node.up).map(|node| node.id).collect();
+                let (waiting, wanted) = first_waiting(&session, &down).unzip();
+                let asked = waiting.or(scenario.requests().pop().map(|(node, _)| node));
+                let stall =
+                    Stall { asked, down, is_idle: view.next_tick.is_none(), ignored: ignored_type(&session), wanted };
+                session.expectations().iter().all(|it| it.held == Some(true)).then_some(Self::Stalled(stall))
+            }
+        }
+    }
+}
+
+/// Returns a server of a log that lags behind the last request, or a client of a store that lacks a reply.
+fn first_waiting(run: &Session, down: &[NodeId]) -> Option<(NodeId, (Value, Lag))> {
+    let (settings, requests) = (&run.scenario().settings, run.scenario().requests());
+    let (state, (_, last)) = (run.branch().timeline.frontier(), requests.last()?);
+    let wanted = |node: NodeId| match settings.task()? {
+        CodeTask::Log => Some((last.clone(), state.ledger().lag(node, last)?)),
+        _ => {
+            let (_, open) = requests.iter().filter(|(client, _)| *client == node).nth(state.progress(node)? as usize)?;
+            Some((open.clone(), Lag::Undecided))
+        }
+    };
+    settings.roster().ids().filter(|node| !down.contains(node)).find_map(|node| Some((node, wanted(node)?)))
+}
+
+fn ignored_type(run: &Session) -> Option<&'static str> {
+    let (history, mut matters) = (run.history(), BTreeMap::new());
+    // Once a log has decided something, such a message is more likely a retry than a typo.
+    let keeps_log = run.scenario().settings.task().is_some_and(CodeTask::keeps_log);
+    if keeps_log && !run.branch().timeline.frontier().ledger().learned().is_empty() {
+        return None;
+    }
+    for event in history.events() {
+        let EventKind::Delivered(id) = event.what else { continue };
+        let name = history.message(id)?.name;
+        // The code never sees the types of a client's messages.
+        if name.from.is_client() || name.to.is_client() {
+            continue;
+        }
+        *matters.entry(name.label.custom_type()?).or_insert(false) |= !event.reasons.iter().all(|it| it.is_idle_call());
+    }
+    matters.into_iter().find(|(_, matters)| !matters).map(|(kind, _)| kind)
+}

@@ -1,0 +1,184 @@
+//! Checks the questions and the exercise of a scenario for its author.
+
+use super::attempt::{Attempt, AttemptError, model_attempts, replay_branch};
+use crate::scenario::{ComparisonMode, Expectation, Scenario, Settings, format_command, format_expectation};
+use crate::session::{ExerciseView, MAX_TASK_EVENTS, QuestionView, Session};
+use paxos_engine::node::Variant;
+use paxos_engine::sim::{CommandError, ExerciseRule};
+use std::collections::BTreeMap;
+use std::fmt;
+
+/// The judged questions and exercise of a scenario's body.
+#[derive(Clone, Default, PartialEq, Eq, Debug)]
+pub struct Review {
+    pub questions: Vec<QuestionView>,
+    /// The end of the exercise without any move.
+    pub untouched: Option<ExerciseView>,
+    /// The end of the exercise after each model solution, with the index of the solution's branch.
+    pub solutions: Vec<(usize, ExerciseView)>,
+    /// The end of the exercise after the learner's moves, if the current branch has any.
+    pub attempt: Option<ExerciseView>,
+    /// What the author has to fix.
+    pub flaws: Vec<Flaw>,
+}
+
+/// A defect of a question, an exercise or a model solution.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Flaw {
+    /// The 1-based line number, or 0 if the scenario was not parsed from text.
+    pub line: u32,
+    /// A stable code for programs, such as `no-right-answer`.
+    pub kind: &'static str,
+    /// An English description without a final full stop.
+    pub text: String,
+}
+
+impl fmt::Display for Flaw {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.text)
+    }
+}
+
+impl Review {
+    pub(super) fn of(run: &Session) -> Self {
+        let mut review = Self::default();
+        if run.scenario.has_questions() {
+            review.check_questions(&run.handout());
+            let asked = run.branch().questions();
+            for question in &mut review.questions {
+                question.picked = asked.get(question.number).and_then(|lines| lines.find(lines.pick()?));
+            }
+        }
+        if let Some(ask) = run.scenario.body.iter().find(|item| item.what.is_exercise()) {
+            review.check_untouched(ask.line, &run.handout());
+            for (branch, attempt) in model_attempts(run) {
+                let line = run.scenario.branches.get(branch - 1).map_or(ask.line, |section| section.line);
+                review.check_solution(line, branch, attempt);
+            }
+            if run.branch().moves().next().is_some() {
+                review.attempt = replay_branch(run, run.branch()).ok().map(|attempt| attempt.exercise);
+            }
+        }
+        review
+    }
+
+    fn flaw(&mut self, line: u32, kind: &'static str, text: impl Into<String>) {
+        self.flaws.push(Flaw { line, kind, text: text.into() });
+    }
+
+    fn too_long(&mut self, line: u32) {
+        self.flaw(
+            line,
+            "too-long",
+            format!("the run does not decide this within the limit of {MAX_TASK_EVENTS} events"),
+        );
+    }
+
+    fn check_questions(&mut self, handout: &Scenario) {
+        let session = Session::new(handout.clone());
+        let questions = session.questions();
+        let mut mistaken_runs = BTreeMap::new();
+        for (number, lines) in session.branch().questions().iter().enumerate() {
+            let line = handout.body[lines.index].line;
+            match questions.iter().find(|question| question.number == number) {
+                _ if lines.answers.len() < 2 => self.flaw(
+                    line,
+                    "too-few-answers",
+                    "a question needs at least two “answer … expect …” lines. For an exercise, add “moves” and a number",
+                ),
+                Some(question) => self.check_one_is_right(question),
+                None => self.too_long(line),
+            }
+            for (index, answer) in &lines.answers {
+                let Some(mistake) = answer.mistake else { continue };
+                let run = mistaken_runs.entry(mistake.word()).or_insert_with(|| with_mistake(handout, mistake));
+                self.check_mistake(run, *index, &answer.expectation, mistake);
+            }
+        }
+        self.questions = questions;
+    }
+
+    fn check_one_is_right(&mut self, question: &QuestionView) {
+        let right = question.answers.iter().filter(|answer| answer.holds);
+        let names: Vec<_> = right.map(|answer| format!("“{}”", answer.words.en)).collect();
+        match names.len() {
+            0 => self.flaw(question.line, "no-right-answer", "no answer is right, but exactly one must be"),
+            1 => {
+                if let Some(right) = question.answers.iter().find(|answer| answer.holds && answer.mistake.is_some()) {
+                    let text = "this answer is right without the mistake, so it cannot have “with”";
+                    self.flaw(right.line, "right-without-mistake", text);
+                }
+            }
+            count => {
+                let text = format!("{count} answers are right, but exactly one must be: {}", names.join(", "));
+                self.flaw(question.line, "several-right-answers", text);
+            }
+        }
+    }
+
+    /// Checks that the answer with this line index is right in `run`, which has the mistake.
+    fn check_mistake(&mut self, run: &mut Session, index: usize, expectation: &Expectation, mistake: Variant) {
+        let line = run.scenario.body[index].line;
+        run.play_past(index, MAX_TASK_EVENTS);
+        let Some((position, moment)) = run.branch().reached_at(index) else { return self.too_long(line) };
+        if let (false, facts) = run.judge_at(expectation, position) {
+            let text = format!("this answer is wrong with {} at {moment}: found {}", mistake.word(), listed(&facts));
+            self.flaw(line, "wrong-with-mistake", text);
+        }
+    }
+
+    fn check_untouched(&mut self, line: u32, handout: &Scenario) {
+        let Ok(Attempt { exercise, .. }) = Attempt::replay(handout, &[], MAX_TASK_EVENTS) else {
+            return self.too_long(line);
+        };
+        if exercise.goals.is_empty() {
+            self.flaw(line, "no-goal", "the exercise has no goal: add an “expect” line below it");
+        } else if exercise.solved {
+            self.flaw(line, "already-solved", "the exercise is solved before anybody acts");
+        }
+        self.untouched = Some(exercise);
+    }
+
+    fn check_solution(&mut self, line: u32, branch: usize, attempt: Result<Attempt, AttemptError>) {
+        let exercise = match attempt {
+            Ok(attempt) => attempt.exercise,
+            Err(AttemptError::TooLong) => return self.too_long(line),
+            Err(AttemptError::Refused(command, error)) => {
+                let start = self.untouched.as_ref().and_then(|exercise| exercise.asked_at);
+                let start = start.filter(|_| error == CommandError::AgainstRules(ExerciseRule::TooEarly));
+                let hint = start.map(|(_, at)| format!(". Use “branch from 1 at {at}”")).unwrap_or_default();
+                let text = format!("the model solution cannot play “{}”: {error}{hint}", format_command(&command));
+                return self.flaw(line, "solution-refused", text);
+            }
+        };
+        let used = exercise.moves.len();
+        match (exercise.goals.iter().find(|goal| !goal.is_met()), exercise.moves_allowed) {
+            (Some(goal), _) => {
+                let (wanted, found) = (listed(std::slice::from_ref(&goal.expectation)), listed(&goal.facts));
+                self.flaw(
+                    line,
+                    "solution-fails",
+                    format!("the model solution misses the goal {wanted}: found {found}"),
+                );
+            }
+            (None, Some(enough)) if used <= enough as usize => {}
+            (None, Some(enough)) => {
+                let text = format!("the model solution takes {used} moves, but the exercise says “moves {enough}”");
+                self.flaw(line, "solution-too-long", text);
+            }
+            (None, None) => self.flaw(line, "solvable", "this branch solves an exercise that says “moves none”"),
+        }
+        self.solutions.push((branch, exercise));
+    }
+}
+
+/// Starts the scenario with a mistake toggled.
+fn with_mistake(scenario: &Scenario, mistake: Variant) -> Session {
+    let both = Settings { beside: Some(ComparisonMode::Variant(mistake)), ..scenario.settings.clone() };
+    Session::new(Scenario { settings: both.comparison_settings().unwrap_or(both), ..scenario.clone() })
+}
+
+fn listed(facts: &[Expectation]) -> String {
+    let quoted = facts.iter().map(|fact| format!("“{}”", format_expectation(fact).replacen("expect ", "", 1)));
+    if facts.is_empty() { "no value".to_owned() } else { quoted.collect::<Vec<_>>().join(", ") }
+}

@@ -1,0 +1,164 @@
+//! The actual values behind a failed expectation, expressed as expectations that would have held.
+
+use crate::scenario::{Assertion, Expectation, SlotContent};
+use crate::session::views::viewable::Viewable;
+use crate::session::{NodeView, RoleView, ServerView, Session, View};
+use crate::with_running;
+use paxos_engine::node::{Ballot, NodeId, Value};
+use paxos_protocols::log::LogEntry;
+
+/// The maximum number of values listed. A run may have thousands of chosen commands or watch events.
+const MAX_LISTED: usize = 8;
+
+/// The view is this run's, so an expectation about the comparison run gives `None`.
+pub(crate) fn actual_values_in(run: &Session, expectation: &Expectation, view: &View) -> Option<Vec<Expectation>> {
+    use Assertion as A;
+    use Expectation::*;
+    let position = view.position;
+    let server = |id: NodeId| view.node(id)?.server.as_ref();
+    let found = match expectation.assertion() {
+        _ if let Some(own) = with_running!(view.protocol, P => P::actual_value(expectation, view)) => own,
+        A::Beside(_) => return None,
+        A::Chosen(_) | A::NothingChosen => return Some(chosen(view)),
+        A::Slot(&slot, _) => {
+            let first = run.history().first_chosen(slot).filter(|_| !is_slot_empty(run, slot, view));
+            Slot(slot, first.map_or(SlotContent::Nothing, |(_, value)| slot_content(value)))
+        }
+        A::Learned(&id, _)
+        | A::Leads(&id, _)
+        | A::IsLeader(&id)
+        | A::Voters(&id, _)
+        | A::Applied(&id, _)
+        | A::Store(&id, _)
+        | A::Exists(&id, ..)
+        | A::Answered(&id, _)
+            if !view.node(id)?.up =>
+        {
+            Up(id, false)
+        }
+        A::Voters(&id, _) => {
+            let latest = server(id)?.voters.last().map(|(_, latest)| latest.clone());
+            Expectation::voters(id, latest.unwrap_or_else(|| NodeId::all(view.voter_count).collect()))
+        }
+        A::Learned(&id, _) => {
+            Learned(id, view.node(id)?.memory.as_ref()?.learned.as_ref().map(|(vote, _)| vote.value.clone()))
+        }
+        A::Term(&id, _) => Term(id, server(id)?.term()),
+        A::LogTerms(&id, _) => Expectation::log_terms(id, view.log_terms(id)?),
+        A::Promised(&id, _) if view.protocol.has_terms() => Promised(id, view.node(id)?.disk_promised),
+        A::Promised(&id, &expected) => Promised(id, promised(view.node(id)?, expected)),
+        A::Accepted(&id, _) => Accepted(id, view.node(id)?.disk_vote.clone().map(|vote| (vote.ballot, vote.value))),
+        A::Leads(&id, _) | A::IsLeader(&id) => Leads(id, led_ballot(view.node(id)?)),
+        A::Applied(&id, _) => Applied(id, server(id)?.commit),
+        A::Store(&id, pair) => Store(id, stored(server(id)?, pair)),
+        A::Answered(&id, _) => Answered(id, run.commands_answered(id, position)?.0.try_into().ok()?),
+        A::Exists(&id, path, &exists) => Exists(id, path.clone(), !exists),
+        A::ToldTimes(&id, text, _) => {
+            ToldTimes(id, text.clone(), run.history().times_told(id, text, position).try_into().ok()?)
+        }
+        A::Told(&id, _) => {
+            let mut responses = recent_responses(run, id, position);
+            if responses.is_empty() {
+                responses = run.actual_values_at(&Answered(id, 0), position)?;
+            }
+            return Some(responses);
+        }
+        A::Up(&id, &up) => Up(id, !up),
+        A::Rule(rule, holds) => Expectation::rule(rule, !holds),
+        A::Progress(&holds) => Progress(!holds),
+        A::Property(&property, &holds) => Property(property, !holds),
+    };
+    Some(vec![found])
+}
+
+/// Returns the client's last answer, followed by its recent notifications.
+fn recent_responses(run: &Session, client: NodeId, position: usize) -> Vec<Expectation> {
+    let answer = run.history().last_told(client, position).cloned();
+    let events = run.history().recent_notifications(client, position).cloned().map(Some);
+    answer.into_iter().chain(events).take(MAX_LISTED).map(|text| Expectation::Told(client, text)).collect()
+}
+
+/// Whether the slot is undecided. Reads the full state, because views omit the older slots of a long log.
+fn is_slot_empty(run: &Session, slot: paxos_engine::node::Slot, view: &View) -> bool {
+    run.branch().timeline.state_at(view.position, view.moment).holds(&Expectation::Slot(slot, SlotContent::Nothing))
+}
+
+fn chosen(view: &View) -> Vec<Expectation> {
+    let all = view.chosen.iter().map(|chosen| match view.protocol.keeps_log() {
+        true => Expectation::Slot(chosen.slot, slot_content(&chosen.vote.value)),
+        false => Expectation::Chosen(chosen.vote.value.clone()),
+    });
+    let mut all: Vec<_> = all.collect();
+    all.dedup();
+    if all.is_empty() { vec![Expectation::NothingChosen] } else { all.split_off(all.len().saturating_sub(MAX_LISTED)) }
+}
+
+fn slot_content(value: &Value) -> SlotContent {
+    match LogEntry::of_value(value) {
+        Some(LogEntry::Command(command)) => SlotContent::Operation(command.operation),
+        Some(LogEntry::NoOp) => SlotContent::NoOp,
+        None => SlotContent::Operation(value.clone()),
+    }
+}
+
+/// Returns the node's promise. Zab stores only the accepted epoch, so the owner is copied from the expected ballot.
+fn promised(node: &NodeView, expected: Option<Ballot>) -> Option<Ballot> {
+    let Some(epochs) = node.server.as_ref().and_then(|server| server.epochs) else { return node.disk_promised };
+    let ballot = expected.unwrap_or(Ballot::new(1, node.id));
+    (epochs.accepted > 0).then_some(Ballot { round: epochs.accepted, ..ballot })
+}
+
+fn led_ballot(node: &NodeView) -> Option<Ballot> {
+    if let Some(server) = &node.server {
+        return match server.role.as_ref()? {
+            RoleView::Leader(ballot, _) => Some(*ballot),
+            RoleView::Leading(leading) => leading.established_ballot(),
+            _ => None,
+        };
+    }
+    node.memory.as_ref()?.active_ballot()
+}
+
+/// Takes an expected `key=value` pair and returns the same key with the value that the server actually stores.
+fn stored(server: &ServerView, pair: &Value) -> Value {
+    let key = pair.as_str().split('=').next().unwrap_or_default().trim();
+    let value = match &server.tree {
+        Some(held) => held.tree.node(key).and_then(|node| node.data.as_deref()),
+        None => server.store.iter().find(|(known, _)| known.as_str() == key).map(|(_, value)| value.as_str()),
+    };
+    Value::new_unchecked(&format!("{key}={}", value.unwrap_or_default()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::{Scenario, Statement, gallery, parse};
+
+    fn played(scenario: Scenario) -> Session {
+        let mut session = Session::new(scenario);
+        session.play_out();
+        session
+    }
+
+    /// Slows the network so that many expectations of the gallery fail.
+    #[test]
+    fn the_actual_value_holds_in_place_of_the_failed_expectation() {
+        let mut replaced = 0;
+        for entry in gallery() {
+            let mut scenario = parse(entry.text).expect("a scenario");
+            scenario.settings.latency = paxos_engine::sim::Span::new(25, 40).expect("a span");
+            let session = played(scenario.clone());
+            for failed in session.expectations().iter().filter(|expected| expected.held == Some(false)) {
+                let found =
+                    session.actual_values(failed).pop().unwrap_or_else(|| panic!("{}: {}", entry.name, failed.text));
+                let item = scenario.body.iter_mut().find(|item| item.line == failed.line).expect("its line");
+                item.what = Statement::Expect(found);
+                replaced += 1;
+            }
+            for expected in played(scenario).expectations() {
+                assert_eq!(expected.held, Some(true), "{}: {}", entry.name, expected.text);
+            }
+        }
+        assert!(replaced > 100, "only {replaced} expectations failed");
+    }
+}

@@ -1,0 +1,109 @@
+//! Tracks chosen values and property violations incrementally, by checking only the slots that each event touches.
+
+use crate::session::EventView;
+use crate::session::views::viewable::Viewable;
+use paxos_engine::node::{Map, Protocol, Set, Slot, Vote};
+use paxos_engine::sim::{Event, Simulation};
+use paxos_engine::world::{Ledger, Property, Violation, World, slots_touched};
+
+/// The chosen values and violations as of the last event.
+#[derive(Clone, Debug)]
+pub(crate) struct PropertyTracker {
+    /// The record of all votes at the time tracking began. It still describes the slots that no event has touched.
+    initial_ledger: Ledger,
+    /// The chosen votes of the slots that events have touched. This is cheaper than keeping a clone of the latest
+    /// [`Ledger`], which would force each event to copy shared data.
+    chosen: Map<Slot, Vec<Vote>>,
+    broken: Set<(Property, Slot)>,
+    /// Whether to skip property checks. Set when replaying events that are known to cause no violation.
+    skips_checks: bool,
+}
+
+impl PropertyTracker {
+    /// Starts from a state without violations.
+    pub fn new<P: Protocol>(world: &World<P>) -> Self {
+        Self {
+            initial_ledger: world.ledger().clone(),
+            chosen: Map::new_vec(),
+            broken: Set::default(),
+            skips_checks: false,
+        }
+    }
+
+    /// Starts from `state`, given the violations recorded before it.
+    pub fn from_state<P: Viewable>(state: &Simulation<P>, before: &[(usize, Property, Slot)]) -> Self {
+        let mut tracker = Self::new(state.world());
+        for (property, slot, _) in broken(state, before) {
+            tracker.broken.insert((property, slot));
+        }
+        tracker
+    }
+
+    /// Starts a replay. `by_then` lists the violations up to the end of the replay; if it is empty, properties are not
+    /// checked again.
+    pub fn for_replay<P: Viewable>(
+        state: &Simulation<P>,
+        before: &[(usize, Property, Slot)],
+        by_then: &[(usize, Property, Slot)],
+    ) -> Self {
+        Self { skips_checks: by_then.is_empty(), ..Self::from_state(state, before) }
+    }
+
+    /// Fills in the `newly_chosen` and `newly_broken` fields of `view`. Returns the new violations with their slots.
+    pub fn judge<P: Viewable>(
+        &mut self,
+        event: &Event<P>,
+        world: &World<P>,
+        view: &mut EventView,
+    ) -> Vec<(Property, Slot)> {
+        let slots = slots_touched(&event.performed, world.ledger());
+        for slot in slots.iter().copied() {
+            view.newly_chosen.extend(self.newly_chosen(slot, world).into_iter().map(|vote| (slot, vote)));
+        }
+        if slots.is_empty() || self.skips_checks {
+            return Vec::new();
+        }
+        let before = self.broken.clone();
+        let newly_broken = self.newly_broken(slots, world);
+        let any = |broken: &Set<(Property, Slot)>, asked| broken.iter().any(|(known, _)| *known == asked);
+        let newly = |asked: &Property| any(&self.broken, *asked) && !any(&before, *asked);
+        view.newly_broken = Property::of(P::NAME).iter().copied().filter(newly).collect();
+        newly_broken
+    }
+
+    fn newly_chosen<P: Viewable>(&mut self, slot: Slot, world: &World<P>) -> Vec<Vote> {
+        let votes = |ledger: &Ledger| -> Vec<Vote> {
+            P::chosen_in(slot, ledger, P::quorums(world.config())).into_iter().map(|chosen| chosen.vote).collect()
+        };
+        let now = votes(world.ledger());
+        let known = self.chosen.insert(slot, now.clone()).unwrap_or_else(|| votes(&self.initial_ledger));
+        now.into_iter().filter(|vote| !known.contains(vote)).collect()
+    }
+
+    /// Returns the new violations in `slots`, and forgets violations that have ended.
+    fn newly_broken<P: Viewable>(&mut self, slots: Vec<Slot>, world: &World<P>) -> Vec<(Property, Slot)> {
+        let quorums = P::quorums(world.config());
+        let is_broken = |(property, slot): (Property, Slot)| {
+            property.check_slot(slot, world.ledger(), quorums, world.acceptor_count()).is_some()
+        };
+        let healed: Vec<_> = self.broken.iter().filter(|known| !is_broken(**known)).copied().collect();
+        healed.iter().for_each(|known| {
+            self.broken.remove(known);
+        });
+        let all =
+            slots.into_iter().flat_map(|slot| Property::of(P::NAME).iter().map(move |property| (*property, slot)));
+        all.filter(|asked| is_broken(*asked) && self.broken.insert(*asked)).collect()
+    }
+}
+
+/// Rechecks the earlier violations listed in `before`. Returns those that persist in `state`, each with its evidence.
+pub(crate) fn broken<'a, P: Viewable>(
+    state: &'a Simulation<P>,
+    before: &'a [(usize, Property, Slot)],
+) -> impl Iterator<Item = (Property, Slot, Violation)> + 'a {
+    let (world, quorums) = (state.world(), P::quorums(state.world().config()));
+    before.iter().filter_map(move |(_, property, slot)| {
+        let violation = property.check_slot(*slot, world.ledger(), quorums, world.acceptor_count())?;
+        Some((*property, *slot, violation))
+    })
+}

@@ -1,0 +1,404 @@
+//! The interface to a run. The page, the command line and the JavaScript API send commands to a [`Session`] and read
+//! plain-data views from it.
+//!
+//! A run is a scenario being played. It has one or more *branches*, and a *cursor* in the current branch. The latest
+//! simulated state of a branch is its *frontier*. A *position* is the number of events since the start.
+//!
+//! - Create a run: [`Session::new`], [`Session::open`].
+//! - Inspect it: [`Session::view`], [`Session::history`], [`Session::digest`], [`Session::refusal`],
+//!   [`Session::expectations`].
+//! - Move the cursor: [`Session::step`], [`Session::step_back`], [`Session::play_to`], [`Session::seek`],
+//!   [`Session::seek_position`], [`Session::show_branch`].
+//! - Change the run: [`Session::execute`], [`Session::undo`], [`Session::redo`].
+//! - Teach with it: [`Session::questions`], [`Session::pick`], [`Session::exercise`], [`Session::review`].
+//! - Export it: [`Session::to_scenario`], [`Session::text`], [`Session::link`].
+//!
+//! # Branches
+//!
+//! A command at the frontier is inserted before the scenario's remaining lines. A command in the past (before a
+//! simulated event or a fork) opens a new branch and leaves the old one unchanged. The new branch keeps the scenario's
+//! remaining lines but drops the user's later commands.
+//!
+//! Undo removes the last executed command from the current branch and never opens a branch. Other branches that shared
+//! the command keep their own copy.
+//!
+//! # Links and texts
+//!
+//! A link restores the whole run except for the redo stack: the same branches, each played equally far. A text restores
+//! only the script: the run opens unplayed, and the user's commands become ordinary scenario lines.
+//!
+//! # Modules
+//!
+//! - `branches` owns the branches, the cursor and undo. `record` converts a run to and from texts and links.
+//! - `history` simulates one branch under any protocol, and indexes its events.
+//! - `views` turns states and events into plain data, and `comparison` drives the comparison run.
+//! - `expectations` judges the `expect` lines, and `exercises` the `ask` lines.
+//! - `checking` starts searches and random runs, and says what they leave out.
+
+mod branches;
+pub(crate) mod checking;
+mod comparison;
+pub mod exercises;
+mod expectations;
+pub mod history;
+mod record;
+pub mod views;
+
+pub use checking::check::{
+    COVERED, CheckFrom, CheckProgress, CheckRefusal, CheckResult, CheckSchedule, CheckVerdict, SAMPLE_RUNS,
+    SessionCheck,
+};
+pub use checking::example::{Example, Need};
+pub use checking::omission::Omission;
+pub use checking::shortfall::Shortfall;
+pub use checking::testing::{Stall, TestEvidence};
+pub use comparison::{DifferenceKind, ElectedLeader, RunDifference};
+pub use exercises::exercise::{ExerciseView, GoalTiming, GoalView};
+pub use exercises::goal::{GoalOptions, GoalRefusal, GoalScope, GoalSearch, GoalSolution, GoalVerdict};
+pub use exercises::question::{AnswerView, QuestionView};
+pub use exercises::retry::TimedMove;
+pub use exercises::review::{Flaw, Review};
+pub use expectations::{ExpectationView, MAX_TASK_EVENTS};
+pub use history::index::{NotableEvent, RunHistory};
+pub use paxos_engine::sim::digest_text;
+pub use record::{LinkOptions, OpenedLink};
+pub use views::data::*;
+pub use views::sampling::Sample;
+
+use crate::scenario::{Bilingual, ComparisonMode, MAX_TICK, Scenario};
+use branches::branch::Branch;
+use branches::{BranchTree, RunCursor};
+use comparison::ComparisonRun;
+use exercises::rules::Rules;
+use history::any_timeline::AnyState;
+use paxos_engine::node::Projection;
+use paxos_engine::sim::{self, Command, CommandError, Moment};
+use std::rc::Rc;
+
+/// The maximum number of branches in a run: the body, and as many `branch` sections as a text can have.
+pub const MAX_BRANCHES: usize = crate::scenario::MAX_BRANCHES + 1;
+
+/// A scenario being played, with its branches, cursor and redo stack.
+#[derive(Clone, Debug)]
+pub struct Session {
+    scenario: Rc<Scenario>,
+    tree: BranchTree,
+    comparison: Option<ComparisonRun>,
+    /// See [`Session::without_pings`].
+    hides_pings: bool,
+    /// See `Session::set_draft`.
+    is_draft: bool,
+}
+
+impl Session {
+    /// Creates a run with all of the scenario's branches. The cursor is at the start of the first branch.
+    pub fn new(scenario: Scenario) -> Self {
+        Self::with_manual_lines(scenario, &[])
+    }
+
+    /// Like [`Session::new`], with one flag per line that says whether the user entered it.
+    fn with_manual_lines(scenario: Scenario, manual_flags: &[bool]) -> Self {
+        let mut session = Self {
+            tree: BranchTree::new(&scenario, manual_flags),
+            comparison: None,
+            hides_pings: false,
+            is_draft: false,
+            scenario: Rc::new(scenario),
+        };
+        session.restart_comparison();
+        session
+    }
+
+    /// Returns the loaded scenario, without the user's commands.
+    pub fn scenario(&self) -> &Scenario {
+        &self.scenario
+    }
+
+    /// Replaces the title.
+    #[must_use]
+    pub fn retitled(mut self, title: Bilingual) -> Self {
+        Rc::make_mut(&mut self.scenario).title = title;
+        self
+    }
+
+    /// Returns the time at the cursor.
+    pub fn moment(&self) -> Moment {
+        self.cursor().moment
+    }
+
+    /// Returns a platform-independent digest of the state at the cursor. Each call hashes the whole state.
+    pub fn digest(&self) -> u64 {
+        digest_of([&*self.cursor().state])
+    }
+
+    /// Returns the digest of the current branch's latest simulated state.
+    pub fn end_digest(&self) -> u64 {
+        self.branch().end_digest()
+    }
+
+    /// Returns the comparison run, if the scenario has one. Its cursor is at the end of this run's current tick.
+    pub fn comparison(&self) -> Option<&Session> {
+        self.comparison.as_ref().map(ComparisonRun::session)
+    }
+
+    /// Whether both the current branch and the comparison run have no events left to simulate.
+    pub fn is_at_rest(&self) -> bool {
+        self.branch().timeline.next_tick().is_none() && self.comparison().is_none_or(Session::is_at_rest)
+    }
+
+    /// Whether anything is due after the cursor.
+    pub fn is_anything_due(&self) -> bool {
+        self.next_event_tick().is_some() || self.next_comparison_tick().is_some()
+    }
+
+    // ----- moving the cursor
+
+    /// Moves to the next event of this run or the comparison run, whichever comes first. Returns false if nothing is
+    /// due.
+    pub fn step(&mut self) -> bool {
+        let own = self.next_event_tick();
+        if let Some(tick) = self.next_comparison_tick().filter(|tick| own.is_none_or(|own| *tick < own)) {
+            self.seek(Moment::after_tick(tick));
+            return true;
+        }
+        let target = self.cursor().position + 1;
+        while self.branch().event_count() < target {
+            if !self.tree.branch_mut().advance(Moment::after_tick(MAX_TICK)) {
+                // A final `run` line can advance time without an event.
+                let moment = self.tree.frontier();
+                let moved = moment > self.moment();
+                self.set_cursor(self.cursor().position, moment);
+                return moved;
+            }
+        }
+        self.seek_position(target);
+        true
+    }
+
+    /// Moves back by one event. Returns false at the start.
+    pub fn step_back(&mut self) -> bool {
+        let moved = self.cursor().position > 0 || self.moment() > Moment::default();
+        self.seek_position(self.cursor().position.saturating_sub(1));
+        moved
+    }
+
+    /// Moves to the end of `tick`. Returns whether anything is due later.
+    pub fn play_to(&mut self, tick: u64) -> bool {
+        self.seek(Moment::after_tick(tick));
+        self.is_anything_due()
+    }
+
+    /// Like [`Session::play_to`], but stops early, even within a tick, once the new events and sent messages add up to
+    /// `max_work`. Returns whether the cursor reached the end of `tick`.
+    pub fn play_towards(&mut self, tick: u64, max_work: usize) -> bool {
+        let work = |session: &Self| session.history().event_count() + session.history().message_count();
+        let (goal, before) = (Moment::after_tick(tick), work(self));
+        while self.tree.branch_mut().advance(goal) {
+            if work(self) - before >= max_work.max(1) {
+                self.seek_position(usize::MAX);
+                return false;
+            }
+        }
+        self.seek(goal);
+        true
+    }
+
+    /// Moves to `moment`, simulating beyond the frontier if necessary. If the tick has fewer events than `moment`
+    /// specifies, the cursor stops after the last one.
+    pub fn seek(&mut self, moment: Moment) {
+        self.tree.seek(moment);
+        self.sync_comparison();
+    }
+
+    /// Moves to the state after `position` events, clamped to the frontier.
+    pub fn seek_position(&mut self, position: usize) {
+        self.tree.seek_position(position);
+        self.sync_comparison();
+    }
+
+    /// Switches branches. The cursor keeps its moment, clamped to the new branch's frontier. Returns false if the
+    /// branch does not exist.
+    pub fn show_branch(&mut self, branch: usize) -> bool {
+        let Some(shown) = self.tree.branches().get(branch) else { return false };
+        self.tree.show(branch, self.moment().min(shown.frontier()));
+        self.restart_comparison();
+        true
+    }
+
+    /// Plays the current branch and the comparison run to the end of the script, without moving the cursor. Returns
+    /// false if the event limit is reached first.
+    pub fn play_out(&mut self) -> bool {
+        let comparison_ended = self.comparison.as_mut().is_none_or(|other| other.session_mut().play_out());
+        self.tree.branch_mut().play_out() && comparison_ended
+    }
+
+    /// Performs one step of [`Session::play_out`]. Returns false once neither run can advance through its script.
+    #[doc(hidden)]
+    pub fn simulate_step(&mut self) -> bool {
+        let beside = self.comparison.as_mut().is_some_and(|other| other.session_mut().simulate_step());
+        let branch = self.tree.branch_mut();
+        (branch.timeline.frontier().next_entry() < branch.lines.len() && branch.advance(Moment::END)) || beside
+    }
+
+    /// Applies [`Branch::play_past`] to this run and to the comparison run, which has the same line indices.
+    fn play_past(&mut self, index: usize, max_events: usize) -> bool {
+        self.tree.branch_mut().play_past(index, max_events)
+            && self.comparison.as_mut().is_none_or(|other| other.session_mut().play_past(index, max_events))
+    }
+
+    /// Moves the cursor to a line other than a command. Returns false if the line lies beyond [`MAX_TASK_EVENTS`].
+    fn seek_line(&mut self, index: usize) -> bool {
+        self.tree.branch_mut().play_past(index, MAX_TASK_EVENTS);
+        let Some((position, moment)) = self.branch().reached_at(index) else { return false };
+        self.set_cursor(position, moment);
+        true
+    }
+
+    // ----- changing the run
+
+    /// Executes a command at the cursor. If the cursor is in the past, opens a branch and switches to it.
+    ///
+    /// # Errors
+    /// Fails without changing the run if the command is impossible in this state or the run has reached a limit.
+    pub fn execute(&mut self, command: Command) -> Result<(), CommandError> {
+        if let Some(error) = self.refusal(&command) {
+            return Err(error);
+        }
+        self.tree.insert(command);
+        debug_assert!(self.tree.is_consistent(), "{}", self.text(true));
+        self.step();
+        self.finish_command();
+        self.restart_comparison();
+        Ok(())
+    }
+
+    /// Steps through the remaining events of a command on a site.
+    fn finish_command(&mut self) {
+        while self.cursor().state.is_mid_command() && self.step() {}
+    }
+
+    /// Returns the error that [`Session::execute`] would return for `command`, if any.
+    pub fn refusal(&self, command: &Command) -> Option<CommandError> {
+        self.check_limits().err().or_else(|| self.command_refusal(command))
+    }
+
+    /// Like [`Session::refusal`], but ignores the run's size limits.
+    fn command_refusal(&self, command: &Command) -> Option<CommandError> {
+        let is_ambiguous = match self.scenario.settings.beside {
+            Some(ComparisonMode::Protocol(_)) => command.is_of_one_protocol(),
+            Some(ComparisonMode::Variant(_)) => command.names_message(),
+            None => false,
+        };
+        let broken_rule = || Rules::of(self).broken_by(command, self.branch().exercise_index()?);
+        let error = is_ambiguous.then_some(CommandError::MessageOfTwo).or_else(|| self.cursor().state.refusal(command));
+        error.or_else(|| broken_rule().map(CommandError::AgainstRules))
+    }
+
+    fn check_limits(&self) -> Result<(), CommandError> {
+        if self.branch().event_count() >= sim::MAX_EVENTS && !self.tree.in_the_past() {
+            return Err(CommandError::TooManyEvents(sim::MAX_EVENTS));
+        }
+        if self.tree.in_the_past() && self.tree.branches().len() >= MAX_BRANCHES {
+            return Err(CommandError::TooManyBranches(MAX_BRANCHES));
+        }
+        self.check_text_capacity()
+    }
+
+    /// Removes the last executed command from the current branch and rewinds to before it. If the branch exists only
+    /// because of that command, the branch is closed.
+    ///
+    /// Returns the command, or `None` if there is none or [`Session::undo_refusal`] returns an error.
+    pub fn undo(&mut self) -> Option<Command> {
+        let command = if self.undo_refusal().is_some() { None } else { self.tree.undo() }?;
+        debug_assert!(self.tree.is_consistent(), "{}", self.text(true));
+        self.restart_comparison();
+        Some(command)
+    }
+
+    /// Returns an error if undo would exceed a size limit. Undoing a shared command can grow the text, because each
+    /// branch then needs its own copy of the lines that are no longer shared.
+    pub fn undo_refusal(&self) -> Option<CommandError> {
+        let (index, _) = self.tree.undoable()?;
+        let shared = index < self.branch().shared || self.tree.has_children();
+        if !shared || self.is_far_from_full() {
+            return None;
+        }
+        let mut undone = self.clone();
+        undone.tree.undo();
+        undone.check_text_capacity().err()
+    }
+
+    /// Restores and returns the most recently undone command.
+    pub fn redo(&mut self) -> Option<Command> {
+        let command = self.tree.redo()?;
+        debug_assert!(self.tree.is_consistent(), "{}", self.text(true));
+        self.sync_comparison();
+        self.finish_command();
+        self.restart_comparison();
+        Some(command)
+    }
+
+    // ----- helpers
+
+    fn branch(&self) -> &Branch {
+        self.tree.branch()
+    }
+
+    fn cursor(&self) -> &RunCursor {
+        self.tree.cursor()
+    }
+
+    /// Returns the number of lines executed before the cursor.
+    fn lines_done(&self) -> usize {
+        self.cursor().state.next_entry()
+    }
+
+    /// Returns the moment right after the first `position` events.
+    #[doc(hidden)]
+    pub fn last_moment(&self, position: usize) -> Moment {
+        self.branch().last_moment(position)
+    }
+
+    /// Returns the tick of the next event after the cursor.
+    #[doc(hidden)]
+    pub fn next_event_tick(&self) -> Option<u64> {
+        self.branch().next_tick(self.cursor().position)
+    }
+
+    fn set_cursor(&mut self, position: usize, moment: Moment) {
+        self.tree.set_cursor(position, moment);
+        self.sync_comparison();
+    }
+
+    fn next_comparison_tick(&self) -> Option<u64> {
+        self.comparison()?.next_event_tick()
+    }
+
+    /// Rebuilds the comparison run from the lines of the current branch.
+    fn restart_comparison(&mut self) {
+        if self.scenario.settings.beside.is_some() {
+            self.comparison = ComparisonRun::new(self);
+            self.sync_comparison();
+        }
+    }
+
+    /// Moves the comparison run to the current tick.
+    fn sync_comparison(&mut self) {
+        if let Some(mut other) = self.comparison.take() {
+            other.follow(self);
+            self.comparison = Some(other);
+        }
+    }
+}
+
+/// Returns the combined digest of the states.
+fn digest_of<'a>(states: impl IntoIterator<Item = &'a dyn AnyState>) -> u64 {
+    let mut projection = Projection::default();
+    for state in states {
+        state.project(&mut projection);
+    }
+    projection.digest()
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,135 @@
+//! The view of a node that runs a user's code.
+
+use super::{EntryView, MessageContent, NodeView, RoleView, View};
+use paxos_engine::node::{Data, Kind, Label, NodeId, Slot, Value};
+use paxos_engine::sim::Moment;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct CustomState {
+    /// `None` while the node is down.
+    pub memory: Option<Data>,
+    pub disk: Data,
+    /// The latest decision since the node started.
+    pub decided: Option<(Slot, Value)>,
+    /// The latest term that the node has led since it started.
+    pub leads: Option<u64>,
+    /// What the code shows, or what its field names suggest.
+    #[doc(hidden)]
+    pub role: Option<CustomRole>,
+    #[doc(hidden)]
+    pub term: Option<u64>,
+    #[doc(hidden)]
+    pub has_log: bool,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum CustomRole {
+    Follower,
+    Candidate,
+    Leader,
+    Other(String),
+}
+
+/// The step at which a run of a user's code went wrong. It can lie long before the violation.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct TracedStep {
+    /// The number of events up to and including the step.
+    pub position: usize,
+    pub moment: Moment,
+    pub node: NodeId,
+    /// The line within the code, and its text. A crash has neither.
+    pub line: Option<u32>,
+    pub source: Option<String>,
+    pub blame: Blame,
+    /// The particulars of the blame, by name.
+    pub details: Vec<(&'static str, BlameDetail)>,
+}
+
+/// What a [`TracedStep`] did.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Blame {
+    DecidesFirst,
+    DecidesEarly,
+    DecidesOld,
+    Mismatch,
+    Removes,
+    Forgets,
+    LeadsWithout,
+    LeadsFirst,
+    Invents,
+    Asserts,
+    Replies,
+    RepliesEarly,
+    RepliesDeposed,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum BlameDetail {
+    Node(NodeId),
+    Number(u64),
+    /// `None` is a no-op.
+    Command(Option<String>),
+    Result(Option<Value>),
+}
+
+// This enum is closed. Clients count their requests from 1, so 0 stands for an unknown client.
+impl EntryView {
+    pub(crate) fn without_client(operation: Value) -> Self {
+        Self::Command { client: NodeId::FIRST, sequence: 0, operation }
+    }
+
+    #[doc(hidden)]
+    pub fn names_client(&self) -> bool {
+        matches!(self, Self::Command { sequence: 1.., .. })
+    }
+}
+
+impl View {
+    /// Whether requests go through clients that the protocol provides. A user's log may have none.
+    #[doc(hidden)]
+    pub fn has_built_in_clients(&self) -> bool {
+        self.protocol.keeps_log()
+            || self.nodes.iter().any(|node| node.client.is_some()) && self.nodes[0].custom().is_some()
+    }
+}
+
+impl NodeView {
+    /// Returns the state of a node that runs a user's code.
+    pub fn custom(&self) -> Option<&CustomState> {
+        if let RoleView::Custom(state) = self.server.as_ref()?.role.as_ref()? { Some(state) } else { None }
+    }
+}
+
+// This struct is closed, so the fields of a custom message are stored as its `value`.
+impl MessageContent {
+    pub(crate) fn of_fields(fields: &Data) -> Self {
+        Self { value: Some(Value::new_unchecked(fields.as_str())), ..Self::default() }
+    }
+
+    pub(crate) fn fields(&self, kind: Kind) -> Option<Data> {
+        self.value.as_ref().filter(|_| kind == Kind::Custom).map(|fields| Data::new(fields.as_str()))
+    }
+
+    /// Returns the value or command in a message of this kind.
+    #[doc(hidden)]
+    pub fn carried_value(&self, kind: Kind) -> Option<&Value> {
+        self.value.as_ref().filter(|_| kind != Kind::Custom)
+    }
+
+    /// Returns the fields of a message that a user's code sent, apart from its type.
+    pub fn custom_fields(&self, label: &Label) -> Option<Data> {
+        label.custom_type().and(self.fields(label.kind))
+    }
+}
+
+/// A line of a user's code that acted in an event.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct CodeStep {
+    /// The line within the code, or 0 if it is unknown.
+    pub line: u32,
+    /// The index of the event's reason that describes the act. `None` stands for the first act that a crash prevents.
+    pub reason: Option<usize>,
+    /// Whether a handler starts here. Otherwise this is one of its effects.
+    pub is_call: bool,
+}

@@ -1,0 +1,148 @@
+//! Gives each value of a run its colour.
+//!
+//! Values take their colours in the order in which the script proposes them. A new proposal therefore never changes the
+//! colour of an earlier one, and the two runs of a comparison, which share a script, use the same colours. Colours
+//! repeat in a long script, so there is one exception: a value changes its colour if a rival chosen in its slot has it.
+
+use crate::session::EntryView;
+use paxos_engine::node::{Slot, Value};
+use paxos_engine::sim::{Command, ScriptAction, ScriptEntry};
+use std::rc::Rc;
+
+pub const FAMILIES: usize = 11;
+pub const SHADES: usize = 3;
+
+/// The words that name each family of colours.
+const NAMES: [&str; FAMILIES] = [
+    "purple violet indigo 紫",
+    "orange 橙",
+    "teal cyan turquoise 青",
+    "pink magenta 粉 粉红",
+    "yellow gold amber 黄",
+    "blue navy 蓝",
+    "green 绿",
+    "brown 棕",
+    "olive lime",
+    "red crimson 红",
+    "gray grey black white silver 灰 黑 白",
+];
+/// Red also marks faults, and grey marks things without a value, so a value gets these two only by naming them.
+const FREE_FAMILIES: usize = FAMILIES - 2;
+
+/// The colour of a value.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Hue {
+    pub family: usize,
+    pub shade: usize,
+}
+
+/// The proposed values, sorted, with their colours. Cheap to clone.
+#[derive(Clone, Default, PartialEq, Eq, Debug)]
+pub struct ValueColors(Rc<Vec<(Value, Hue)>>);
+
+impl ValueColors {
+    pub(in crate::session) fn of_script(script: &[ScriptEntry]) -> Self {
+        Self::assign(script.iter().filter_map(|entry| match &entry.act {
+            ScriptAction::Command(Command::Propose { value, .. }) => Some(value.clone()),
+            ScriptAction::Command(Command::Alter(_)) => Value::new(Value::FORGED).ok(),
+            _ => None,
+        }))
+    }
+
+    /// Gives each new value the least used colour, preferring the family that the value names.
+    fn assign(values: impl Iterator<Item = Value>) -> Self {
+        let mut all: Vec<(Value, Hue)> = Vec::new();
+        let mut uses = [[0_u32; FAMILIES]; SHADES];
+        for value in values {
+            let Err(index) = all.binary_search_by(|(known, _)| known.cmp(&value)) else { continue };
+            let family = named_family(value.as_str());
+            let named = (0..SHADES).filter_map(|shade| Some(Hue { family: family?, shade }));
+            if let Some(hue) = named.chain(free_hues()).min_by_key(|hue| uses[hue.shade][hue.family]) {
+                uses[hue.shade][hue.family] += 1;
+                all.insert(index, (value, hue));
+            }
+        }
+        Self(Rc::new(all))
+    }
+
+    /// Returns colours in which the values chosen in one slot all differ.
+    pub(in crate::session) fn separating<'a>(&self, chosen: impl Iterator<Item = (Slot, &'a Value)>) -> Self {
+        let index_of = |value: &Value| {
+            self.index(value.as_str()).or_else(|| match EntryView::from_value(value)? {
+                EntryView::Command { operation, .. } => self.index(operation.as_str()),
+                EntryView::NoOp => None,
+            })
+        };
+        let mut chosen: Vec<(Slot, usize)> =
+            chosen.filter_map(|(slot, value)| Some((slot, index_of(value)?))).collect();
+        chosen.sort_unstable();
+        chosen.dedup();
+        let mut rivals = vec![Vec::new(); self.0.len()];
+        for slot in chosen.chunk_by(|one, other| one.0 == other.0) {
+            for (_, index) in slot {
+                rivals[*index].extend(slot.iter().map(|(_, other)| *other).filter(|other| other != index));
+            }
+        }
+        let mut all = self.0.to_vec();
+        for (index, rivals) in rivals.iter().enumerate() {
+            let taken: Vec<Hue> = rivals.iter().map(|rival: &usize| all[*rival].1).collect();
+            let likeness = |hue: &Hue| (taken.contains(hue), taken.iter().any(|other| other.family == hue.family));
+            if taken.contains(&all[index].1)
+                && let Some(hue) = free_hues().min_by_key(likeness)
+            {
+                all[index].1 = hue;
+            }
+        }
+        Self(Rc::new(all))
+    }
+
+    /// Returns a value's colour. Values that were never proposed, such as no-ops, have none.
+    pub fn of(&self, value: &str) -> Option<Hue> {
+        self.index(value).map(|index| self.0[index].1)
+    }
+
+    fn index(&self, value: &str) -> Option<usize> {
+        self.0.binary_search_by(|(known, _)| known.as_str().cmp(value)).ok()
+    }
+}
+
+/// Returns the colours that any value may take, the most distinct first.
+fn free_hues() -> impl Iterator<Item = Hue> {
+    (0..FREE_FAMILIES * SHADES).map(|n| Hue { family: n % FREE_FAMILIES, shade: n / FREE_FAMILIES })
+}
+
+/// Returns the family that the value's last word names, as in `blue`, `x=Blue` or `蓝色`.
+fn named_family(value: &str) -> Option<usize> {
+    let word = value.rsplit([' ', '=', '-', '_']).next()?.trim_end_matches('色');
+    NAMES.iter().position(|names| names.split(' ').any(|name| name.eq_ignore_ascii_case(word)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn hues(values: &[&str]) -> Vec<Hue> {
+        let colors = ValueColors::assign(values.iter().map(|value| Value::new(value).expect("a value")));
+        values.iter().map(|value| colors.of(value).expect("a colour")).collect()
+    }
+
+    #[test]
+    fn a_value_gets_the_colour_that_it_names() {
+        let found = hues(&["a", "green", "x=Blue", "红色", "purple"]);
+        for (hue, name) in found[1..].iter().zip(["green", "blue", "red", "purple"]) {
+            assert!(NAMES[hue.family].starts_with(name), "{name}");
+        }
+    }
+
+    #[test]
+    fn values_get_different_colours_and_keep_them() {
+        let values: Vec<&str> =
+            "a purple blue Blue BLUE x=blue b c d e f g h i j k l m n o p q r s t u v".split(' ').collect();
+        let all = hues(&values);
+        assert_eq!(all.len(), FREE_FAMILIES * SHADES);
+        for (index, hue) in all.iter().enumerate() {
+            assert!(!all[..index].contains(hue), "{}", values[index]);
+            assert_eq!(hues(&values[..index]), all[..index]);
+        }
+    }
+}

@@ -1,0 +1,323 @@
+//! Traces a violation back to the step at which things went wrong.
+//!
+//! The result states only what happened in that step. Which step is to blame is a guess: the logs give the best
+//! one, and without them it is the decision, leadership or reply that the violation names.
+
+use super::entry::Entry;
+use super::sketch::{Log, Sketch};
+use crate::session::{Blame, BlameDetail as Detail, CustomRole, TracedStep};
+use paxos_engine::node::{Anomaly, AnsweredRequest, ClientStep, ContractRule, Data, Effect, NodeId, Slot, Value};
+use paxos_engine::sim::{KEYFRAME_EVENTS, Moment, SimEventKind, Timeline};
+use paxos_engine::world::{CodeViolation, LearnedValue};
+use paxos_protocols::script::client::number_in;
+use paxos_protocols::script::{Config, Deed, Handler, Reason, ScriptNode, call};
+
+/// Reading all logs after each event of a longer run would stall the page.
+const MAX_EVENTS: usize = 1_000;
+
+/// An event at a node, and the servers after it.
+struct Step {
+    position: usize,
+    moment: Moment,
+    node: NodeId,
+    reasons: Vec<Reason>,
+    loses_memory: bool,
+    servers: Vec<Sketch>,
+}
+
+/// One of a step's reasons.
+#[derive(Clone, Copy)]
+struct Act<'a> {
+    step: &'a Step,
+    reason: usize,
+}
+
+/// A decided value with its place in the logs.
+#[derive(Clone, Copy)]
+struct Decision<'a> {
+    act: Act<'a>,
+    slot: Slot,
+    entry: &'a Entry,
+}
+
+type Details = Vec<(&'static str, Detail)>;
+
+struct Run<'a> {
+    config: &'a Config,
+    steps: Vec<Step>,
+}
+
+/// `broken_by` is the index of the event that completed the violation.
+pub(super) fn find(timeline: &Timeline<ScriptNode>, broken_by: usize, violation: &CodeViolation) -> Option<TracedStep> {
+    let is_refusal = matches!(violation, CodeViolation::Refused(_, error) if !error.rule.is_property());
+    let run = (broken_by < MAX_EVENTS && !is_refusal).then(|| Run::replay(timeline, broken_by))?;
+    match violation {
+        CodeViolation::TwoDecided(one, _) => run.disagreement(one.slot),
+        CodeViolation::NeverRequested(LearnedValue { slot, value, .. }) => {
+            let (act, _) = run.decisions(*slot).find(|(_, decided)| *decided == value)?;
+            Some(run.blame(act, Blame::Invents, vec![("value", Detail::Result(Some(value.clone())))]))
+        }
+        CodeViolation::TwoLeaders { term, .. } => {
+            let (act, _) = run.deeds().find(|(_, deed)| **deed == Deed::Led(*term))?;
+            Some(run.blame(act, Blame::LeadsFirst, vec![("term", Detail::Number(*term))]))
+        }
+        CodeViolation::Refused(_, error) if error.rule == ContractRule::Assertion => {
+            let step = run.steps.last()?;
+            let reason = step.reasons.iter().position(|it| matches!(it, Reason::Refused(_)))?;
+            Some(run.blame(Act { step, reason }, Blame::Asserts, Vec::new()))
+        }
+        CodeViolation::Refused(_, error) => run.wrong_reply(error.anomaly.as_ref()?),
+    }
+}
+
+impl Step {
+    fn own(&self) -> Option<&Sketch> {
+        self.servers.get(self.node.index()).filter(|_| !self.node.is_client())
+    }
+
+    fn own_log(&self) -> Option<&Log> {
+        self.own()?.log.as_ref()
+    }
+
+    /// Whether it is certain that no majority of the logs passes the test.
+    fn is_minority(&self, test: &dyn Fn(&Log) -> bool) -> bool {
+        2 * self.servers.iter().filter(|it| it.log.as_ref().is_none_or(test)).count() <= self.servers.len()
+    }
+}
+
+impl Log {
+    /// Returns the entry at this distance from the start. The number of the first slot is a guess that can change
+    /// during a run.
+    fn at(&self, offset: Slot) -> Option<&Entry> {
+        self.entries.get(&(self.first + offset))
+    }
+}
+
+impl Decision<'_> {
+    fn offset(self) -> Slot {
+        self.slot - self.act.step.own_log().map_or(0, |log| log.first)
+    }
+
+    fn is_in(self, log: &Log) -> bool {
+        [log.at(self.offset()), log.entries.get(&self.slot).filter(|_| log.is_numbered)]
+            .into_iter()
+            .flatten()
+            .any(|entry| entry.command == self.entry.command)
+    }
+}
+
+impl<'a> Run<'a> {
+    fn replay(timeline: &'a Timeline<ScriptNode>, last: usize) -> Self {
+        let (mut steps, mut position) = (Vec::new(), 0);
+        for block in 0..=last / KEYFRAME_EVENTS {
+            timeline.replay_block(block, |event, state| {
+                position += 1;
+                let Some(node) = event.node.filter(|_| position <= last + 1) else { return };
+                let reasons = event.performed.iter().filter_map(|it| match &it.effect {
+                    Effect::Explain(reason) => Some(reason.clone()),
+                    _ => None,
+                });
+                let loses_memory = event.crashed_after.is_some()
+                    || matches!(event.what, SimEventKind::Crashed | SimEventKind::Restarted | SimEventKind::Wiped);
+                let (moment, servers) = (event.moment, Sketch::of_servers(state.world()));
+                steps.push(Step { position, moment, node, reasons: reasons.collect(), loses_memory, servers });
+            });
+        }
+        Self { config: timeline.frontier().world().config(), steps }
+    }
+
+    fn reasons(&self) -> impl Iterator<Item = (Act<'_>, &Reason)> {
+        self.steps.iter().flat_map(|step| (0..).map(move |reason| Act { step, reason }).zip(&step.reasons))
+    }
+
+    fn deeds(&self) -> impl Iterator<Item = (Act<'_>, &Deed)> {
+        self.reasons().filter_map(|(act, reason)| if let Reason::Did(deed) = reason { Some((act, deed)) } else { None })
+    }
+
+    fn decisions(&self, wanted: Slot) -> impl Iterator<Item = (Act<'_>, &Value)> {
+        self.deeds().filter_map(move |(act, deed)| match deed {
+            Deed::Decided(slot, value) if *slot == wanted => Some((act, value)),
+            _ => None,
+        })
+    }
+
+    /// An entry that a log lacks may live on in a snapshot.
+    fn has_whole_logs(&self) -> bool {
+        let mut logs = self.steps.iter().filter_map(Step::own_log);
+        logs.all(|log| log.first <= 1) && !self.config.code.to_ascii_lowercase().contains("snapshot")
+    }
+
+    fn disagreement(&self, slot: Slot) -> Option<TracedStep> {
+        let (act, value) = self.decisions(slot).next()?;
+        let rival = self.decisions(slot).find(|(_, other)| *other != value)?;
+        let [first, second] = [(act, value), rival].map(|(act, value)| {
+            let entry = act.step.own_log()?.entries.get(&slot)?;
+            (entry.is(value) && self.has_whole_logs()).then_some(Decision { act, slot, entry })
+        });
+        let both = || first.into_iter().chain(second);
+        let lost = |it: Decision<'_>| {
+            let removal = self.removals(it).into_iter().find(|removal| removal.position > it.act.step.position);
+            removal.into_iter().chain(self.election_without(it)).min_by_key(|misstep| misstep.position)
+        };
+        let details = vec![("value", Detail::Command((!value.is_null()).then(|| value.as_str().to_owned())))];
+        (first.and_then(|it| self.mismatch(it).or_else(|| self.without_majority(it))))
+            .or_else(|| both().find_map(|it| self.of_old_term(it)))
+            .or_else(|| lost(first?))
+            .or_else(|| self.without_majority(second?))
+            .or_else(|| Some(self.blame(act, Blame::DecidesFirst, details)))
+    }
+
+    /// Finds two logs that differ in the decision's slot, although they share a later entry.
+    fn mismatch(&self, decision: Decision<'_>) -> Option<TracedStep> {
+        let offset = decision.offset();
+        let shared = |log: &Log, other: &Log| {
+            let differs = log.at(offset)?.command != other.at(offset)?.command;
+            let is_shared = |at: &Slot| log.at(*at).is_some_and(|it| it.term.is_some() && other.at(*at) == Some(it));
+            (offset + 1..log.entries.len() as Slot).find(is_shared).filter(|_| differs && log.first == other.first)
+        };
+        self.steps.iter().find_map(|step| {
+            // Without terms, the slots of a log may be independent of each other.
+            let log = step.own()?.term.and(step.own_log())?;
+            let mut servers = NodeId::all(self.config.node_count).zip(&step.servers);
+            let (other, at) = servers.find_map(|(id, it)| Some((id, shared(log, it.log.as_ref()?)?)))?;
+            let act = self.save(step, &|saved| saved.at(at) == log.at(at))?;
+            let details = vec![("other", Detail::Node(other)), ("later", Detail::Number(decision.slot + at - offset))];
+            Some(self.blame_for(decision, act, Blame::Mismatch, details))
+        })
+    }
+
+    /// Blames the decision, unless a majority did store the entry and one of them has dropped it since.
+    fn without_majority(&self, decision: Decision<'_>) -> Option<TracedStep> {
+        let step = Some(decision.act.step).filter(|step| step.is_minority(&|log| decision.is_in(log)))?;
+        let earlier = || self.steps.iter().filter(|it| it.position <= step.position);
+        let has_stored =
+            |id: &NodeId| earlier().any(|it| it.node == *id && it.own_log().is_some_and(|log| decision.is_in(log)));
+        let had_majority = 2 * NodeId::all(self.config.node_count).filter(has_stored).count() > step.servers.len();
+        let removal = self.removals(decision).into_iter().rfind(|it| had_majority && it.position < step.position);
+        removal.or_else(|| Some(self.blame_for(decision, decision.act, Blame::DecidesEarly, Vec::new())))
+    }
+
+    /// Finds the mistake of Figure 8 in the Raft paper.
+    fn of_old_term(&self, decision: Decision<'_>) -> Option<TracedStep> {
+        let step = decision.act.step;
+        let leader = step.own().filter(|it| it.role == Some(CustomRole::Leader))?;
+        let (term, old) = (leader.term?, decision.entry.term?);
+        let is_early = old < term && step.is_minority(&|log| log.entries.values().any(|it| it.term >= Some(term)));
+        let details = vec![("term", Detail::Number(term)), ("old", Detail::Number(old))];
+        is_early.then(|| self.blame_for(decision, decision.act, Blame::DecidesOld, details))
+    }
+
+    fn removals(&self, decision: Decision<'_>) -> Vec<TracedStep> {
+        let mut holds = vec![false; self.config.node_count.into()];
+        let removal = |step: &Step| {
+            let has = decision.is_in(step.own_log()?);
+            if !std::mem::replace(&mut holds[step.node.index()], has) || has {
+                return None;
+            }
+            let save = self.save(step, &|log| !decision.is_in(log));
+            let blame = if step.loses_memory { Blame::Forgets } else { Blame::Removes };
+            Some(self.blame_for(decision, save.unwrap_or(Act { step, reason: 0 }), blame, Vec::new()))
+        };
+        self.steps.iter().filter_map(removal).collect()
+    }
+
+    fn election_without(&self, decision: Decision<'_>) -> Option<TracedStep> {
+        let decided_in = decision.act.step.own()?.term?;
+        self.steps.iter().find_map(|step| {
+            let led = step.reasons.iter().position(|it| matches!(it, Reason::Did(Deed::Led(_))));
+            let leader = step.own().filter(|it| it.role == Some(CustomRole::Leader))?;
+            let term = leader.term.filter(|term| *term > decided_in)?;
+            let (act, details) = (Act { step, reason: led.unwrap_or(0) }, vec![("term", Detail::Number(term))]);
+            (!decision.is_in(step.own_log()?)).then(|| self.blame_for(decision, act, Blame::LeadsWithout, details))
+        })
+    }
+
+    /// Returns the step's first save of a list after which the log on the disk passes the test.
+    fn save<'s>(&self, step: &'s Step, test: &dyn Fn(&Log) -> bool) -> Option<Act<'s>> {
+        let log = |disk: &Data| Sketch::of(&ScriptNode::new(step.node, disk.clone()), self.config).log;
+        let passes = |reason: &Reason| match reason {
+            Reason::Did(Deed::Saved { fields, disk }) => {
+                fields.as_str()[1..].contains(['[', '{']) && log(disk).as_ref().is_none_or(test)
+            }
+            _ => false,
+        };
+        Some(Act { step, reason: step.reasons.iter().position(passes)? })
+    }
+
+    /// Returns the `node.reply` that the client accepted, and the operation that it answers.
+    fn reply(&self, request: &AnsweredRequest) -> Option<(Act<'_>, &Value)> {
+        let mut of_client = self.reasons().filter(|(act, _)| act.step.node == request.client);
+        let (reply, operation) = of_client.find_map(|(_, reason)| {
+            let Reason::Called(call) = reason else { return None };
+            match (&call.handler, call.client_event.as_ref()?.step()) {
+                (Handler::Message(_, reply), ClientStep::Receives { request: operation, .. }) => {
+                    (number_in(&reply.body) == request.number).then_some((reply, operation))
+                }
+                _ => None,
+            }
+        })?;
+        let sent = Deed::Sent(Some(request.client), reply.clone());
+        let (act, _) = self.deeds().find(|(act, deed)| act.step.node == request.server && **deed == sent)?;
+        Some((act, operation))
+    }
+
+    fn wrong_reply(&self, anomaly: &Anomaly) -> Option<TracedStep> {
+        let is_early = |request: &&AnsweredRequest| {
+            self.reply(request).is_some_and(|(Act { step, .. }, operation)| {
+                let has = |log: &Log| log.entries.values().any(|entry| entry.is(operation));
+                request.wrote.is_some() && step.own_log().is_some_and(has) && step.is_minority(&has)
+            })
+        };
+        let early = anomaly.witness.iter().chain([&anomaly.last]).find(is_early).filter(|_| self.has_whole_logs());
+        let request = early.unwrap_or(&anomaly.last);
+        let (act, operation) = self.reply(request)?;
+        let mut details = vec![
+            ("client", Detail::Node(request.client)),
+            ("value", Detail::Result(Some(operation.clone()))),
+            ("result", Detail::Result(request.found.clone())),
+        ];
+        let blame = match self.successor(act.step) {
+            _ if early.is_some() => Blame::RepliesEarly,
+            Some((other, term)) => {
+                details.extend([("other", Detail::Node(other)), ("term", Detail::Number(term))]);
+                Blame::RepliesDeposed
+            }
+            None => Blame::Replies,
+        };
+        Some(self.blame(act, blame, details))
+    }
+
+    /// Returns a server that has led a later term than the one that the step's server is in.
+    fn successor(&self, step: &Step) -> Option<(NodeId, u64)> {
+        let own = step.own()?.term?;
+        self.steps.iter().rev().filter(|it| it.position < step.position && it.node != step.node).find_map(|it| {
+            let leader = it.own().filter(|it| it.role == Some(CustomRole::Leader))?;
+            Some((it.node, leader.term.filter(|term| *term > own)?))
+        })
+    }
+
+    fn blame_for(&self, of: Decision<'_>, act: Act<'_>, blame: Blame, mut details: Details) -> TracedStep {
+        details.push(("value", Detail::Command(of.entry.command.clone())));
+        details.extend([("slot", Detail::Number(of.slot)), ("decider", Detail::Node(of.act.step.node))]);
+        details.push(("is_past", Detail::Number((of.act.step.position <= act.step.position).into())));
+        self.blame(act, blame, details)
+    }
+
+    fn blame(&self, Act { step, reason }: Act<'_>, blame: Blame, details: Details) -> TracedStep {
+        let line = self.line(&step.reasons, reason).filter(|line| *line > 0);
+        let source = line.and_then(|line| self.config.code.lines().nth(line as usize - 1));
+        let source = source.map(|source| source.trim().to_owned());
+        TracedStep { position: step.position, moment: step.moment, node: step.node, line, source, blame, details }
+    }
+
+    fn line(&self, reasons: &[Reason], index: usize) -> Option<u32> {
+        reasons.get(..=index)?.iter().rev().enumerate().find_map(|(deeds, reason)| match reason {
+            Reason::Did(_) => None,
+            Reason::Refused(error) => Some(error.line),
+            Reason::Called(called) => {
+                let answer = call::traced(self.config, called)?;
+                Some(answer.deeds.get(..deeds)?.last().map_or(answer.handler_line, |(line, _)| *line))
+            }
+        })
+    }
+}

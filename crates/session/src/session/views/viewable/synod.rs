@@ -1,0 +1,85 @@
+//! Builds the views of Synod.
+
+use crate::session::views::viewable::{NodeDetails, Viewable};
+use crate::session::{LogView, MemoryView, MessageContent, QuorumView, ReasonView, WrittenView};
+use paxos_engine::node::NodeId;
+use paxos_engine::world::{NodeHost, World};
+use paxos_protocols::synod::{Message, Phase, Reason, Synod, Write};
+
+impl ReasonView {
+    pub fn synod(&self) -> Option<&Reason> {
+        if let Self::Synod(reason) = self { Some(reason) } else { None }
+    }
+}
+
+impl Viewable for Synod {
+    type Lost = ();
+
+    fn node_details(_id: NodeId, host: &NodeHost<Self>, _config: &Self::Config, _voters: &[NodeId]) -> NodeDetails {
+        NodeDetails {
+            disk_promised: host.disk.promised,
+            disk_vote: host.disk.vote.clone(),
+            memory: host.running.as_ref().map(|running| memory(&running.node)),
+            ..NodeDetails::default()
+        }
+    }
+
+    fn content(message: &Message) -> MessageContent {
+        MessageContent {
+            value: message.value().cloned(),
+            reported: match message {
+                Message::Promise { vote, .. } => vote.clone(),
+                _ => None,
+            },
+            higher: match message {
+                Message::Refuse { promised, .. } => Some(*promised),
+                _ => None,
+            },
+            ..MessageContent::default()
+        }
+    }
+
+    fn reason(reason: &Self::Reason) -> ReasonView {
+        ReasonView::Synod(reason.clone())
+    }
+
+    fn written(write: &Write) -> Option<WrittenView> {
+        Some(match write {
+            Write::Promised(ballot) => WrittenView::Promised(*ballot),
+            Write::Voted(vote) | Write::VoteAlone(vote) => WrittenView::Voted(None, vote.clone()),
+        })
+    }
+
+    fn leader_quorums(world: &World<Self>) -> Vec<QuorumView> {
+        let mut quorums = Vec::new();
+        for id in world.ids() {
+            let running = world.host(id).and_then(|host| host.running.as_ref());
+            if let Some(Phase::Proposing { vote, promises }) = running.map(|running| running.node.proposer().phase())
+                // Check for a real quorum, because a mistake can reach this phase by counting one promise twice.
+                && promises.len() >= usize::from(world.config().quorums.phase1)
+            {
+                let members = promises.keys().copied().collect();
+                let voter_count = world.node_count();
+                quorums.push(QuorumView { ballot: vote.ballot, votes: false, members, voter_count });
+            }
+        }
+        quorums
+    }
+
+    fn log(_world: &World<Self>) -> Option<LogView> {
+        None
+    }
+}
+
+fn memory(node: &Synod) -> MemoryView {
+    let heard = node.learner().votes().iter();
+    MemoryView {
+        promised: node.acceptor().promised(),
+        vote: node.acceptor().vote().cloned(),
+        wants: node.proposer().wants().cloned(),
+        phase: node.proposer().phase().clone(),
+        attempts: node.proposer().attempts(),
+        learned: node.learner().learned().map(|learned| (learned.vote.clone(), learned.told)),
+        votes_heard: heard.map(|(vote, voters)| (vote.clone(), voters.iter().copied().collect())).collect(),
+    }
+}

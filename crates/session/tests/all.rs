@@ -1,0 +1,27 @@
+//! The tests that play scenarios, including those of rules that are written as scenario lines.
+//!
+//! They are one program, because each program costs a link. `./dev test FILE` runs the tests of one file.
+
+mod adapter;
+mod chaos;
+mod client_histories;
+mod common;
+mod determinism;
+mod gallery;
+mod mistake_examples;
+mod multipaxos_lease;
+mod multipaxos_recovery;
+mod paper;
+mod raft_check;
+mod raft_extensions;
+mod raft_members;
+mod raft_paper;
+mod reachable;
+mod reductions;
+mod schedule;
+mod seek;
+mod short_addresses;
+mod stateright;
+mod zab_recovery;
+mod zookeeper;
+mod zookeeper_housekeeping;

@@ -1,4 +1,0 @@
-pub mod node;
-pub mod search;
-pub mod sim;
-pub mod world;
