@@ -1,74 +1,89 @@
-//! The rules of the guide in `src/lib.rs`. The compiler cannot enforce them inside one crate, so these tests read the
-//! sources.
+//! The rules of the guide in `src/lib.rs` that Cargo cannot enforce. These tests read the sources.
+//!
+//! A file is named by its crate and its path in that crate's `src/`: `engine/sim/load.rs`, or `root/page/mod.rs`.
 
 mod source;
 
 use source::{Source, defining_file};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// A folder may import only the folders of earlier rows. `protocols` and `compat` have rules of their own.
+const INTERNAL_CRATES: [&str; 5] = ["engine", "protocols", "session", "presentation", "export"];
+
+/// Within its crate, a folder may import only the folders of earlier rows.
 const LAYERS: &[&[&str]] = &[
-    &["engine/node", "part.rs"],
+    &["engine/node"],
     &["engine/world"],
     &["engine/sim", "engine/search"],
-    &["scenario"],
-    &["i18n/captions.rs"],
-    &["chaos"],
-    &["session"],
-    &["i18n"],
-    &["course", "authoring", "plan"],
-    &["explain", "drawing"],
-    &["export"],
-    &["page/state", "api"],
-    &["page/browser"],
-    &["page/effects"],
-    &["page/widgets"],
-    &["page/panels"],
-    &["page/controls"],
-    &["page/screens"],
-    &["page/mod.rs"],
-    &["viewer"],
-    &["bin"],
+    &["engine/specs"],
+    &["session/part.rs"],
+    &["session/scenario"],
+    &["session/chaos"],
+    &["session/session"],
+    &["presentation/i18n"],
+    &["presentation/course", "presentation/plan"],
+    &["presentation/drawing"],
+    &["presentation/explain"],
+    &["root/authoring", "root/checker_messages.rs", "root/zookeeper_files"],
+    &["root/page/state", "root/api"],
+    &["root/page/browser"],
+    &["root/page/effects"],
+    &["root/page/widgets"],
+    &["root/page/panels"],
+    &["root/page/controls"],
+    &["root/page/screens"],
+    &["root/page/mod.rs"],
+    &["root/viewer"],
+    &["root/bin"],
 ];
 
-const REGISTRY: &str = "protocols/mod.rs";
+/// These files list all protocols, for `ProtocolName`, `with_protocol!`, the page's downloads and `ReasonView`.
+const REGISTRIES: [&str; 4] =
+    ["engine/specs/mod.rs", "protocols/lib.rs", "session/part.rs", "session/session/views/data/reason.rs"];
 
-/// The files that may name a protocol outside that protocol's folder, in addition to the registry. Remove entries;
-/// never add one.
+/// The shared files that may name a protocol, in addition to the registries. Remove entries; never add one.
 ///
-/// `compat/` is exempt because it keeps the paths of earlier releases working. Text shown to users may mention any
-/// protocol.
+/// Text shown to users may mention any protocol.
 const EXCEPTIONS: &[(&str, &[&str])] = &[
     // Public fields and variants in these files were released with protocol-specific types.
-    ("session/views/data/mod.rs", &["synod", "zab", "zookeeper"]),
-    ("scenario/ast.rs", &["synod", "zab"]),
+    ("session/session/views/data/mod.rs", &["synod", "zab", "zookeeper"]),
+    ("session/scenario/ast.rs", &["synod", "zab"]),
     ("protocols/zab/reason.rs", &["zookeeper"]),
     // ZooKeeper runs on Zab.
     ("protocols/zookeeper/broadcast.rs", &["zab"]),
     // The guided path lists lessons by name.
-    ("scenario/path.rs", &["zab"]),
-    // These files declare the modules of ZooKeeper's panel and subcommand.
-    ("page/panels/mod.rs", &["zookeeper"]),
-    ("bin/paxos-playground/main.rs", &["zookeeper"]),
+    ("session/scenario/path.rs", &["zab"]),
+    // This file dispatches ZooKeeper's subcommand.
+    ("root/bin/paxos-playground/main.rs", &["zookeeper"]),
 ];
 
-/// The maximum number of files outside a protocol's folder that may name it, including the registry.
-const MAX_FILES_NAMING_A_PROTOCOL: usize = 5;
+/// These modules serve one protocol, although they are not named after it.
+const OWN_MODULES: [(&str, &str); 4] = [
+    ("livelock", "synod"),
+    ("viewer", "zookeeper"),
+    ("zookeeper_files", "zookeeper"),
+    ("zookeeper_operations", "zookeeper"),
+];
+
+/// The most exceptions that one protocol may have.
+const MAX_EXCEPTIONS: usize = 4;
 
 /// Asking whether a protocol runs code names the script protocol by another word. These are the most files outside its
-/// folder that may ask, tests included. The constant is for the engine, which has no adapters. Never raise a limit.
+/// rules and adapters that may ask, tests included. The constant is for the engine. Never raise a limit.
 const MAX_FILES_ASKING_FOR_CODE: [(&str, usize); 2] = [("runs_code", 15), ("RUNS_CODE", 8)];
 
 /// The ways to reach a value that poses as another, each with the only file that may do so.
-const DISGUISES: [(&str, &str); 2] =
-    [("Expectation::Log", "src/scenario/assertion.rs"), ("carried_settings", "src/engine/node/variant.rs")];
+const DISGUISES: [(&str, &str); 2] = [
+    ("Expectation::Log", "crates/session/src/scenario/assertion.rs"),
+    ("carried_settings", "crates/engine/src/node/variant.rs"),
+];
 
-/// The runtime of a user's code is a pure function, but in a browser it is a module of its own.
-const RUNTIME_LOADER: &str = "protocols/script/runtime/browser.rs";
+/// The root crate links the browser's crates, so Cargo cannot keep them out of these folders.
+const WITHOUT_BROWSER: &[&str] = &["root/page/state", "root/authoring", "root/zookeeper_files", "root/compat"];
 const BROWSER: &[&str] = &["yew", "web_sys", "js_sys", "wasm_bindgen", "wasm_bindgen_futures", "serde_wasm_bindgen"];
 
+const PURE: &[&str] = &["engine", "protocols", "session/chaos", "root/page/state"];
 const IMPURE: &[&str] = &[
     "HashMap",
     "HashSet",
@@ -87,12 +102,12 @@ const IMPURE: &[&str] = &[
 
 /// The files that hold the texts of lessons, beside the lessons' scenarios.
 const LESSON_TEXTS: &[&str] = &[
-    "course/algorithms.rs",
-    "course/exercises/hints.rs",
-    "course/levels/mod.rs",
-    "course/outline.rs",
-    "scenario/first.rs",
-    "scenario/path.rs",
+    "presentation/course/algorithms.rs",
+    "presentation/course/exercises/hints.rs",
+    "presentation/course/levels/mod.rs",
+    "presentation/course/outline.rs",
+    "session/scenario/first.rs",
+    "session/scenario/path.rs",
 ];
 /// This module recognizes the names of colours in a user's values, and shows none of them.
 const COLOR_NAMES: &str = "value_colors";
@@ -115,79 +130,89 @@ fn files(folder: &Path, extensions: &[&str]) -> Vec<PathBuf> {
     found
 }
 
-/// Returns all files of `src/` except tests.
+fn read(path: &Path) -> String {
+    fs::read_to_string(path).expect("a text")
+}
+
+/// Returns the name and the folder of each crate of the library.
+fn crates() -> impl Iterator<Item = (&'static str, PathBuf)> {
+    INTERNAL_CRATES.into_iter().map(|name| (name, root().join("crates").join(name))).chain([("root", root().into())])
+}
+
+fn relative(path: &Path, folder: &Path) -> String {
+    path.strip_prefix(folder).expect("a file of the folder").to_string_lossy().replace('\\', "/")
+}
+
+/// Returns the sources of all crates, except tests.
 fn sources() -> Vec<Source> {
-    let src = root().join("src");
-    let read = |path: &PathBuf| {
-        let file = path.strip_prefix(&src).expect("a source").to_string_lossy().replace('\\', "/");
-        Source::parse(&file, &fs::read_to_string(path).expect("a text"))
-    };
-    files(&src, &["rs"]).iter().map(read).filter(|source| !source.file.contains("tests")).collect()
+    let mut sources = Vec::new();
+    for (name, folder) in crates() {
+        let src = folder.join("src");
+        let parse = |path: &PathBuf| Source::parse(&format!("{name}/{}", relative(path, &src)), &read(path));
+        sources.extend(files(&src, &["rs"]).iter().map(parse).filter(|source| !source.file.contains("tests")));
+    }
+    sources
 }
 
-/// Returns the Rust files of `src/` and `tests/` that contain `text`, apart from these rules.
-fn files_containing(text: &str) -> Vec<PathBuf> {
-    let all = ["src", "tests"].into_iter().flat_map(|folder| files(&root().join(folder), &["rs"]));
-    all.filter(|path| !path.starts_with(root().join("tests/architecture")))
-        .filter(|path| fs::read_to_string(path).expect("a text").contains(text))
-        .collect()
+/// Returns the path from the repository's root and the text of each source and test, apart from these rules.
+fn texts() -> Vec<(String, String)> {
+    let folders = crates().flat_map(|(_, folder)| [folder.join("src"), folder.join("tests")]);
+    let paths = folders.filter(|folder| folder.exists()).flat_map(|folder| files(&folder, &["rs"]));
+    let texts = paths.map(|path| (relative(&path, root()), read(&path)));
+    texts.filter(|(file, _)| !file.starts_with("tests/architecture")).collect()
 }
 
-/// Returns the names of the folders that have a `spec.rs`.
+fn files_containing<'a>(texts: &'a [(String, String)], wanted: &str) -> Vec<&'a str> {
+    texts.iter().filter(|(_, text)| text.contains(wanted)).map(|(file, _)| file.as_str()).collect()
+}
+
+fn files_asking<'a>(texts: &'a [(String, String)], question: &str) -> Vec<&'a str> {
+    files_containing(texts, question).into_iter().filter(|file| !belongs_to(file, "script")).collect()
+}
+
+/// Returns the names of the files that define a `SPEC`.
 fn protocols(sources: &[Source]) -> Vec<&str> {
-    sources.iter().filter_map(|source| source.file.strip_prefix("protocols/")?.strip_suffix("/spec.rs")).collect()
+    let specs =
+        sources.iter().filter(|source| source.words.windows(2).any(|words| words[0] == "const" && words[1] == "SPEC"));
+    specs.filter_map(|source| source.file.strip_prefix("engine/specs/")?.strip_suffix(".rs")).collect()
 }
 
+/// Whether the file or one of its folders is named after the protocol.
 fn belongs_to(file: &str, protocol: &str) -> bool {
-    file.contains(&format!("/{protocol}/")) || protocol == "zookeeper" && file.starts_with("viewer/")
+    let is_named = |name: &str| name == protocol || OWN_MODULES.contains(&(name, protocol));
+    file.trim_end_matches(".rs").split('/').any(is_named)
 }
 
-/// Maps each file to the files that it imports, ignoring imports from `compat/`.
-fn import_graph(sources: &[Source]) -> BTreeMap<&str, BTreeSet<&str>> {
-    let imports = |source: &Source| {
-        let files = source.paths.iter().filter_map(|path| defining_file(sources, path));
-        files.map(|index| sources[index].file.as_str()).filter(|file| !file.starts_with("compat/")).collect()
-    };
-    sources.iter().map(|source| (source.file.as_str(), imports(source))).collect()
+/// Whether the file only keeps released paths working.
+fn is_forward(file: &str) -> bool {
+    file.trim_end_matches(".rs").split('/').any(|name| ["compat", "released"].contains(&name))
+}
+
+fn is_in(file: &str, folders: &[&str]) -> bool {
+    folders.iter().any(|folder| file.starts_with(folder))
 }
 
 fn layer(file: &str) -> Option<(usize, &'static str)> {
+    // The session's `lib.rs` re-exports all of `session/`.
+    let file = if file == "session/lib.rs" { "session/session" } else { file };
     let folder_in = |row: &[&'static str]| row.iter().copied().find(|folder| file.starts_with(folder));
     LAYERS.iter().enumerate().find_map(|(rank, row)| Some((rank, folder_in(row)?)))
 }
 
-fn upward_imports(sources: &[Source]) -> Vec<String> {
-    let is_upward = |from: &str, to: &str| match (layer(from), layer(to)) {
-        (Some((from_rank, from)), Some((to_rank, to))) => from != to && to_rank >= from_rank,
-        _ => from.starts_with("engine/") && to.starts_with("protocols/"),
-    };
-    let edges = import_graph(sources).into_iter().flat_map(|(from, all)| all.into_iter().map(move |to| (from, to)));
-    edges.filter(|(from, to)| is_upward(from, to)).map(|(from, to)| format!("{from} imports {to}")).collect()
-}
-
-/// Returns a shortest chain of imports.
-fn chain(graph: &BTreeMap<&str, BTreeSet<&str>>, from: &str, to: &str) -> Option<String> {
-    let (mut queue, mut seen) = (std::collections::VecDeque::from([(from, from.to_owned())]), BTreeSet::from([from]));
-    while let Some((file, chain)) = queue.pop_front() {
-        if file == to {
-            return Some(chain);
-        }
-        queue.extend(
-            graph[file].iter().filter(|next| seen.insert(next)).map(|next| (*next, format!("{chain} -> {next}"))),
-        );
+fn layer_violations(sources: &[Source]) -> BTreeSet<String> {
+    let mut problems = BTreeSet::new();
+    for source in sources.iter().filter(|source| !is_forward(&source.file) && !source.file.ends_with("/lib.rs")) {
+        let Some((rank, folder)) = layer(&source.file) else {
+            if !is_in(&source.file, &["protocols/", "export/"]) {
+                problems.insert(format!("{} is in no layer", source.file));
+            }
+            continue;
+        };
+        let imports = source.paths.iter().filter_map(|path| defining_file(sources, path));
+        let upward = imports.filter(|file| layer(file).is_some_and(|other| other.1 != folder && other.0 >= rank));
+        problems.extend(upward.map(|file| format!("{} imports {file}", source.file)));
     }
-    None
-}
-
-fn cycles_through_protocols(sources: &[Source]) -> Vec<String> {
-    let (graph, protocols) = (import_graph(sources), protocols(sources));
-    let is_shared = |file: &str| !protocols.iter().any(|protocol| belongs_to(file, protocol));
-    let mut cycles = Vec::new();
-    for (shared, imports) in graph.iter().filter(|(file, _)| is_shared(file)) {
-        let chains = imports.iter().filter(|file| !is_shared(file)).filter_map(|file| chain(&graph, file, shared));
-        cycles.extend(chains.map(|chain| format!("{shared} -> {chain}")));
-    }
-    cycles
+    problems
 }
 
 /// Whether a part of the word starts with the protocol's name. `ZabWords` mentions Zab, but `linearizable` doesn't.
@@ -205,12 +230,19 @@ fn is_sentence(word: &str) -> bool {
     word.contains([' ', '。'])
 }
 
+fn shared_files_naming<'a>(sources: &'a [Source], protocol: &str) -> BTreeSet<&'a str> {
+    // ZooKeeper's spec and adapters build on Zab's. Its rules reach Zab through one file.
+    let extends = |file: &str| protocol == "zab" && belongs_to(file, "zookeeper") && !file.starts_with("protocols/");
+    let is_shared =
+        |file: &str| !(belongs_to(file, protocol) || extends(file) || is_forward(file) || REGISTRIES.contains(&file));
+    let names = |source: &&Source| source.words.iter().any(|word| !is_sentence(word) && mentions(word, protocol));
+    sources.iter().filter(names).map(|source| source.file.as_str()).filter(|file| is_shared(file)).collect()
+}
+
 fn misplaced_words(source: &Source) -> Vec<String> {
-    let is_in = |folders: &[&str]| folders.iter().any(|folder| source.file.starts_with(folder));
     let is_misplaced = |word: &&String| {
-        BROWSER.contains(&word.as_str())
-            && (is_in(&["page/state"]) || !is_in(&["page", "viewer", "api", "bin", RUNTIME_LOADER]))
-            || IMPURE.contains(&word.as_str()) && is_in(&["engine", "protocols", "chaos", "page/state"])
+        BROWSER.contains(&word.as_str()) && is_in(&source.file, WITHOUT_BROWSER)
+            || IMPURE.contains(&word.as_str()) && is_in(&source.file, PURE)
     };
     source.words.iter().filter(is_misplaced).map(|word| format!("{} uses {word}", source.file)).collect()
 }
@@ -218,14 +250,30 @@ fn misplaced_words(source: &Source) -> Vec<String> {
 /// Finds translated texts by their Chinese half. Punctuation does not count, because parsers and layouts need it.
 fn misplaced_texts(source: &Source) -> Vec<String> {
     let may_have_texts = LESSON_TEXTS.contains(&source.file.as_str())
-        || match &source.module.iter().map(String::as_str).collect::<Vec<_>>()[..] {
-            ["i18n", ..] | ["session", .., COLOR_NAMES] => true,
-            ["protocols" | "viewer", rest @ ..] => rest.contains(&"words"),
-            _ => false,
-        };
+        || matches!(
+            source.module.iter().map(String::as_str).collect::<Vec<_>>()[..],
+            ["presentation", "i18n", ..]
+                | ["session", .., COLOR_NAMES]
+                | ["session", "chaos", "captions"]
+                | ["root", "viewer" | "zookeeper_files", "words"]
+        );
     let is_chinese = |letter| ('\u{3400}'..='\u{9FFF}').contains(&letter);
     let texts = source.words.iter().filter(|word| !may_have_texts && word.contains(is_chinese));
-    texts.map(|text| format!("{} has {text}: move it to i18n/ or to its protocol's words", source.file)).collect()
+    texts.map(|text| format!("{} has {text}: move it to presentation/i18n", source.file)).collect()
+}
+
+/// Returns a manifest's features other than `threads`. An optional dependency is one too, unless `dep:` hides it.
+fn extra_features(manifest: &str) -> Vec<&str> {
+    let (mut is_feature, mut features) = (false, Vec::new());
+    for line in manifest.lines().filter(|line| !line.starts_with('#')) {
+        if line.starts_with('[') {
+            is_feature = line == "[features]";
+        } else if let Some((name, value)) = line.split_once(" = ") {
+            let is_implicit = value.contains("optional = true") && !manifest.contains(&format!("\"dep:{name}\""));
+            features.extend((is_feature && name != "threads" || is_implicit).then_some(name));
+        }
+    }
+    features
 }
 
 /// Reports markers of unfinished work and excessive length. The markers are split so that this file passes the check.
@@ -246,53 +294,49 @@ fn assert_none(problems: impl IntoIterator<Item = String>) {
 
 #[test]
 fn a_folder_imports_only_lower_layers() {
-    let sources = sources();
-    let is_exempt =
-        |file: &str| ["protocols/", "compat/", "engine/mod.rs", "lib.rs"].iter().any(|name| file.starts_with(name));
-    let unknown = sources.iter().filter(|source| layer(&source.file).is_none() && !is_exempt(&source.file));
-    assert_none(unknown.map(|source| format!("{} is in no layer", source.file)));
-    assert_none(upward_imports(&sources));
+    assert_none(layer_violations(&sources()));
 }
 
 #[test]
-fn no_import_cycle_joins_a_protocol_and_shared_code() {
-    assert_none(cycles_through_protocols(&sources()));
-}
-
-#[test]
-fn only_the_listed_files_name_a_protocol_outside_its_folder() {
+fn only_the_listed_shared_files_name_a_protocol() {
     let sources = sources();
     assert!(protocols(&sources).contains(&"zab"));
-    // A script is also a scenario's list of commands. The rule against import cycles still guards that protocol.
+    let mut problems = Vec::new();
+    // The word "script" has other meanings too. The limits on `runs_code` guard that protocol.
     for protocol in protocols(&sources).into_iter().filter(|protocol| *protocol != "script") {
-        let outside =
-            sources.iter().filter(|source| !belongs_to(&source.file, protocol) && !source.file.starts_with("compat/"));
-        let naming =
-            outside.filter(|source| source.words.iter().any(|word| !is_sentence(word) && mentions(word, protocol)));
-        let found: BTreeSet<&str> = naming.map(|source| source.file.as_str()).collect();
+        let found = shared_files_naming(&sources, protocol);
         let exceptions = EXCEPTIONS.iter().filter(|(_, protocols)| protocols.contains(&protocol));
-        let allowed: BTreeSet<&str> = exceptions.map(|(file, _)| *file).chain([REGISTRY]).collect();
-        assert_none(found.difference(&allowed).map(|file| format!("{file} names {protocol}: use a trait instead")));
-        assert_none(
-            allowed.difference(&found).map(|file| format!("{file} no longer needs its exception for {protocol}")),
-        );
-        assert!(allowed.len() <= MAX_FILES_NAMING_A_PROTOCOL, "{protocol} has too many exceptions");
+        let allowed: BTreeSet<&str> = exceptions.map(|(file, _)| *file).collect();
+        problems.extend(found.difference(&allowed).map(|file| format!("{file} names {protocol}: use a trait instead")));
+        problems.extend(allowed.difference(&found).map(|file| format!("{file} needs no exception for {protocol}")));
+        assert!(allowed.len() <= MAX_EXCEPTIONS, "{protocol} has too many exceptions");
     }
+    assert_none(problems);
 }
 
 #[test]
 fn few_files_ask_whether_a_protocol_runs_code() {
+    let texts = texts();
     for (question, limit) in MAX_FILES_ASKING_FOR_CODE {
-        let mut asking = files_containing(question);
-        asking.retain(|path| !path.starts_with(root().join("src/protocols/script")));
+        let asking = files_asking(&texts, question);
         assert!((1..=limit).contains(&asking.len()), "ask the spec or an adapter instead of {question}: {asking:#?}");
     }
 }
 
 #[test]
 fn only_one_file_knows_that_a_value_poses_as_another() {
+    let texts = texts();
     for (text, file) in DISGUISES {
-        assert_eq!(files_containing(text), [root().join(file)], "{text}");
+        assert_eq!(files_containing(&texts, text), [file], "{text}");
+    }
+}
+
+/// Every further feature would make Cargo compile these crates again.
+#[test]
+fn the_internal_crates_have_no_feature_except_threads() {
+    for name in INTERNAL_CRATES {
+        let manifest = read(&root().join("crates").join(name).join("Cargo.toml"));
+        assert_none(extra_features(&manifest).iter().map(|feature| format!("{name} has the feature {feature}")));
     }
 }
 
@@ -302,40 +346,63 @@ fn the_core_uses_no_browser_clock_chance_or_hash_order() {
 }
 
 #[test]
-fn texts_are_in_i18n_or_with_their_protocol_or_lesson() {
+fn texts_are_in_i18n_or_with_their_lesson() {
     assert_none(sources().iter().flat_map(misplaced_texts));
 }
 
 #[test]
 fn files_are_short_and_finished() {
-    for folder in ["src", "tests", "benches", "crates", "www", "npm"] {
-        for path in files(&root().join(folder), &["rs", "js", "mjs", "ts"]) {
-            let problems = untidy(&fs::read_to_string(&path).expect("a text"));
-            assert_none(problems.iter().map(|problem| format!("{}: {problem}", path.display())));
-        }
-    }
+    let folders = ["src", "tests", "benches", "crates", "www", "npm"];
+    let paths = folders.iter().flat_map(|folder| files(&root().join(folder), &["rs", "js", "mjs", "ts"]));
+    let problems =
+        |path: PathBuf| untidy(&read(&path)).into_iter().map(move |why| format!("{}: {why}", path.display()));
+    assert_none(paths.flat_map(problems));
 }
 
 #[test]
-fn each_rule_finds_a_violation() {
+fn the_layers_find_a_violation() {
     let sources = [
-        ("engine/node/mod.rs", "use crate::session::View; use std::collections::HashMap;"),
-        ("session/mod.rs", "pub use view::View; use yew::html;"),
-        ("session/view.rs", "use crate::protocols::toy::spec::SPEC;"),
-        ("protocols/toy/spec.rs", "use crate::session::View;"),
-    ]
-    .map(|(file, text)| Source::parse(file, text));
-    assert_eq!(upward_imports(&sources), ["engine/node/mod.rs imports session/view.rs"]);
-    assert_eq!(cycles_through_protocols(&sources), ["session/view.rs -> protocols/toy/spec.rs -> session/view.rs"]);
-    assert_eq!(misplaced_words(&sources[0]), ["engine/node/mod.rs uses HashMap"]);
-    assert_eq!(misplaced_words(&sources[1]), ["session/mod.rs uses yew"]);
-    let page = [("page/state/mod.rs", "use crate::page::effects::Run; use yew::html;"), ("page/effects/mod.rs", "")];
-    let page = page.map(|(file, text)| Source::parse(file, text));
-    assert_eq!(upward_imports(&page), ["page/state/mod.rs imports page/effects/mod.rs"]);
-    assert_eq!(misplaced_words(&page[0]), ["page/state/mod.rs uses yew"]);
-    let texts = |file| misplaced_texts(&Source::parse(file, r#"f("承诺", "。"); mod tests { "蓝色" }"#)).len();
-    assert_eq!(["chaos/words.rs", "protocols/toy/names.rs", "protocols/toy/words.rs"].map(texts), [1, 1, 0]);
+        ("root/page/state/mod.rs", "use crate::page::effects::Run;"),
+        ("root/page/effects/mod.rs", "use crate::page::state::State;"),
+        ("root/stray.rs", ""),
+        ("session/lib.rs", "pub use session::*;"),
+        ("session/scenario/mod.rs", "use crate::View;"),
+    ];
+    assert_eq!(
+        Vec::from_iter(layer_violations(&sources.map(|(file, text)| Source::parse(file, text)))),
+        [
+            "root/page/state/mod.rs imports root/page/effects/mod.rs",
+            "root/stray.rs is in no layer",
+            "session/scenario/mod.rs imports session/lib.rs",
+        ]
+    );
+}
+
+#[test]
+fn the_rules_on_protocols_find_a_violation() {
+    let sources = [
+        ("session/chaos/mod.rs", "mod zab;"),
+        ("session/chaos/zab.rs", "impl Liveness for Zab {}"),
+        ("session/chaos/run.rs", "use super::zab::Deadline;"),
+    ];
+    let sources = sources.map(|(file, text)| Source::parse(file, text));
+    assert_eq!(Vec::from_iter(shared_files_naming(&sources, "zab")), ["session/chaos/run.rs"]);
     assert!(mentions("OfZab", "zab") && mentions("\"Multi-Paxos\"", "multipaxos") && !mentions("linearizable", "zab"));
+    let texts = [("a/script.rs", "runs_code"), ("b.rs", "runs_code"), ("c.rs", "")];
+    let texts = texts.map(|(file, text)| (file.to_owned(), text.to_owned()));
+    assert_eq!(files_containing(&texts, "runs_code"), ["a/script.rs", "b.rs"]);
+    assert_eq!(files_asking(&texts, "runs_code"), ["b.rs"]);
+}
+
+#[test]
+fn the_rules_on_single_files_find_a_violation() {
+    let words = |file| misplaced_words(&Source::parse(file, "use std::collections::HashMap; use yew::html;")).len();
+    assert_eq!(["engine/node/mod.rs", "root/page/state/mod.rs", "root/page/mod.rs"].map(words), [1, 2, 0]);
+    let texts = |file| misplaced_texts(&Source::parse(file, r#"f("承诺", "。"); mod tests { "蓝色" }"#)).len();
+    assert_eq!(["engine/words.rs", "protocols/toy/words.rs", "presentation/i18n/words/toy.rs"].map(texts), [1, 1, 0]);
+    let manifest = "[features]\nthreads = [\"dep:a\"]\npage = []\n\
+                    [dependencies]\na = { optional = true }\nb = { optional = true }\nc = \"1\"";
+    assert_eq!(extra_features(manifest), ["page", "b"]);
     assert_eq!(untidy(&["// TO", "DO"].concat()).len(), 1);
     assert_eq!([MAX_LINES, MAX_LINES + 1].map(|lines| untidy(&"\n".repeat(lines)).len()), [0, 1]);
 }

@@ -2,13 +2,13 @@
 
 use proc_macro2::{Delimiter, TokenStream, TokenTree};
 
-/// A path from the crate root, such as `["engine", "node", "Ballot"]`.
+/// A path that starts with its crate, such as `["engine", "node", "Ballot"]`.
 pub type ItemPath = Vec<String>;
 
-/// A source file without its comments and its test modules.
+/// A source file without its comments, its test modules and its `mod` declarations.
 #[derive(Default)]
 pub struct Source {
-    /// The file's path relative to `src/`, with forward slashes.
+    /// The file's crate and its path in that crate's `src/`, with forward slashes.
     pub file: String,
     pub module: ItemPath,
     /// Identifiers, macro names with their `!`, and literals with their quotes.
@@ -36,8 +36,9 @@ impl Source {
         let (mut rest, mut is_use) = (&tokens[..], inside_use);
         while let [first, tail @ ..] = rest {
             rest = match (first, tail) {
-                (TokenTree::Ident(word), [TokenTree::Ident(name), _, after @ ..])
-                    if word == "mod" && name.to_string().ends_with("tests") =>
+                (TokenTree::Ident(word), [TokenTree::Ident(name), body, after @ ..])
+                    if word == "mod"
+                        && (name.to_string().ends_with("tests") || matches!(body, TokenTree::Punct(_))) =>
                 {
                     after
                 }
@@ -47,7 +48,8 @@ impl Source {
                 }
                 (TokenTree::Ident(_), _) => self.scan_path(rest, base, is_use),
                 (TokenTree::Group(group), _) => {
-                    if group.delimiter() != Delimiter::Bracket || !group.stream().to_string().starts_with("doc =") {
+                    let has_key = |key| group.stream().to_string().starts_with(key);
+                    if group.delimiter() != Delimiter::Bracket || !(has_key("doc =") || has_key("path =")) {
                         self.scan(group.stream(), base, false);
                     }
                     tail
@@ -69,7 +71,7 @@ impl Source {
         let (mut path, mut is_path) = (base.to_vec(), is_use);
         while let [TokenTree::Ident(word), tail @ ..] = rest {
             match word.to_string().as_str() {
-                "crate" | "paxos_playground" => path.clear(),
+                "crate" | "paxos_playground" => path = self.module[..1].to_vec(),
                 "super" => drop(path.pop()),
                 "self" => {}
                 name => path.push(name.to_owned()),
@@ -99,14 +101,14 @@ impl Source {
     }
 }
 
-/// Returns the index of the file that defines an item, following re-exports.
-pub fn defining_file(sources: &[Source], path: &[String]) -> Option<usize> {
+/// Returns the file that defines an item, following re-exports.
+pub fn defining_file<'a>(sources: &'a [Source], path: &[String]) -> Option<&'a str> {
     const MAX_REEXPORTS: usize = 8;
     let (mut path, mut found) = (path.to_vec(), None);
     for _ in 0..MAX_REEXPORTS {
-        let enclosing = sources.iter().enumerate().filter(|(_, source)| path.starts_with(&source.module));
-        let (index, source) = enclosing.max_by_key(|(_, source)| source.module.len())?;
-        found = Some(index);
+        let enclosing = sources.iter().filter(|source| path.starts_with(&source.module));
+        let source = enclosing.max_by_key(|source| source.module.len())?;
+        found = Some(source.file.as_str());
         let [name, rest @ ..] = &path[source.module.len()..] else { break };
         let Some((_, target)) = source.imports.iter().find(|(imported, _)| imported == name) else { break };
         path = [target, rest].concat();
@@ -123,7 +125,8 @@ fn a_path_is_found_however_it_is_written() {
         "use super::super::session::View;",
         "html! { <p>{ paxos_playground::session::View }</p> }",
     ] {
-        assert!(Source::parse("engine/node.rs", text).paths.iter().any(|path| path == &["session", "View"]), "{text}");
+        let paths = Source::parse("root/engine/node.rs", text).paths;
+        assert!(paths.iter().any(|path| path == &["root", "session", "View"]), "{text}");
     }
 }
 
