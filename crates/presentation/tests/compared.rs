@@ -1,4 +1,4 @@
-//! Compares Multi-Paxos, Raft and Zab under the same faults. This backs the claims in `docs/protocols.md`.
+//! Compares Multi-Paxos, Raft and Zab under the same faults.
 
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::comparison::describe_difference;
