@@ -49,7 +49,7 @@
 //! | moment | a tick and a count of events within it, written `61+1` |
 //! | cursor, frontier | the moment that the user sees, and the moment up to which a branch has been simulated |
 //! | mistake, `Variant` | an implementation bug that a scenario switches on |
-//! | comparison run, `beside` | a second run of the same script, with another protocol or mistake |
+//! | comparison run, `beside` | a second run of the same commands, with another protocol or mistake |
 //! | move, goal | in an exercise, a learner's command and an expectation to meet |
 //! | tour, stop, detour | a run with questions, a point where it waits, and a wrong answer's mistake played beside it |
 //! | token, hull, ladder | on the stage: a message, an outline around nodes, and the votes reported to a proposer |

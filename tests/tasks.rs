@@ -11,7 +11,7 @@ use paxos_playground::i18n::code::{code_violation_text, stall_text};
 use paxos_playground::scenario::{Scenario, format, parse};
 use paxos_playground::session::{LinkOptions, Session, TestEvidence};
 
-/// One script for each plot and for each kind of progress.
+/// One script for each pattern and for each kind of progress.
 const QUICK: [&str; 7] = [
     "raft-figure-8.js",
     "raft-stale-vote.js",

@@ -5,7 +5,7 @@ use paxos_engine::sim::Place;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::syntax::word_help;
 use paxos_session::Session;
-use paxos_session::scenario::assist::{PartRole, expected_after, is_script_line, line_parts, may_follow};
+use paxos_session::scenario::assist::{PartRole, expected_after, is_body_line, line_parts, may_follow};
 use paxos_session::scenario::{ExpectedInput, Settings, lines};
 use serde::Serialize;
 
@@ -32,12 +32,12 @@ pub fn completions(before: &str, run: &Session, lang: Lang) -> Vec<Completion> {
     if parts.iter().any(|part| part.role == PartRole::Comment || part.text == "checked") {
         return Vec::new();
     }
-    let has_script = lines(above).any(is_script_line);
+    let has_body = lines(above).any(is_body_line);
     let given: Vec<_> = lines(above).filter_map(|line| Some(line_parts(line).into_iter().next()?.text)).collect();
     let mut found = Vec::new();
     for &kind in expected_after(start, settings) {
         let is_taken = |word: &String| {
-            has_script || word == "checked" || (!REPEATABLE.contains(&word.as_str()) && given.contains(word))
+            has_body || word == "checked" || (!REPEATABLE.contains(&word.as_str()) && given.contains(word))
         };
         let words = words_of(kind, run).into_iter().filter(|word| kind != ExpectedInput::Setting || !is_taken(word));
         found.extend(words.filter(|word| may_follow(start, word, settings)).map(|word| Completion {

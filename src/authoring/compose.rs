@@ -4,8 +4,8 @@ use paxos_engine::sim::Moment;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::shell::bilingual;
 use paxos_session::Session;
+use paxos_session::exercises::authored::AuthoredRun;
 use paxos_session::exercises::proposals::Proposal;
-use paxos_session::exercises::script::Script;
 use paxos_session::scenario::{Answer, AnswerLabel, Ask, AskKind, Bilingual, Expectation, Statement};
 
 #[derive(Clone, PartialEq, Debug)]
@@ -38,24 +38,24 @@ fn replaced(old: &Bilingual, text: &str, lang: Lang) -> Bilingual {
     if bilingual(lang, old) == Some(text.trim()) { old.clone() } else { untranslated(text) }
 }
 
-/// Returns the script with the addition, and the moment that shows it.
-pub fn add(run: &Session, addition: Addition, lang: Lang) -> (Script, Moment) {
+/// Returns the authored run with the addition, and the moment that shows it.
+pub fn add(run: &Session, addition: Addition, lang: Lang) -> (AuthoredRun, Moment) {
     let now = run.moment();
     match addition {
         Addition::Title { title, about } => {
-            let mut script = run.script();
-            script.scenario.title = replaced(&script.scenario.title, &title, lang);
-            script.scenario.about = replaced(&script.scenario.about, &about, lang);
-            (script, now)
+            let mut authored = run.authored();
+            authored.scenario.title = replaced(&authored.scenario.title, &title, lang);
+            authored.scenario.about = replaced(&authored.scenario.about, &about, lang);
+            (authored, now)
         }
-        Addition::Caption(text) => (run.script_with(vec![Statement::Caption(untranslated(&text))]), now),
+        Addition::Caption(text) => (run.authored_with(vec![Statement::Caption(untranslated(&text))]), now),
         Addition::Question { text, labels, proposal } => {
             let answer =
                 |(label, expectation)| Statement::Answer(Box::new(Answer { label, expectation, mistake: None }));
             let answers = labels.into_iter().zip(proposal.expectations).map(answer).collect();
-            let answered = run.script().open(proposal.moment).script_with(answers);
+            let answered = run.authored().open(proposal.moment).authored_with(answers);
             let ask = Statement::Ask(Ask { text: untranslated(&text), kind: AskKind::Question });
-            (answered.open(now).script_with(vec![ask]), now)
+            (answered.open(now).authored_with(vec![ask]), now)
         }
         Addition::Exercise { text, start, goals } => {
             let exercise = |due| run.as_exercise(start, untranslated(&text), &goals, due);
@@ -63,7 +63,7 @@ pub fn add(run: &Session, addition: Addition, lang: Lang) -> (Script, Moment) {
             let open = exercise(None);
             let due = Moment::at_tick(now.tick + u64::from(now.events > 0));
             let is_sound = Session::new(open.clone()).review().flaws.is_empty();
-            (Script { scenario: if is_sound { open } else { exercise(Some(due)) }, branch: 0 }, start)
+            (AuthoredRun { scenario: if is_sound { open } else { exercise(Some(due)) }, branch: 0 }, start)
         }
     }
 }

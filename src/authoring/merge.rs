@@ -1,7 +1,7 @@
 //! Updates the author's text to match a changed scenario. Comments, blank lines and the spelling of
 //! unchanged lines stay.
 
-use paxos_session::scenario::assist::{PartRole, is_script_line, line_parts};
+use paxos_session::scenario::assist::{PartRole, is_body_line, line_parts};
 use paxos_session::scenario::{Scenario, Statement, code_section, format, lines, parse, with_code};
 use similar::{Algorithm, DiffTag, capture_diff_slices};
 
@@ -65,13 +65,13 @@ fn patched(text: &str, old: &Scenario, new: &Scenario) -> String {
 
 /// Returns the index in the source of each canonical line. Blank lines and omitted defaults have none.
 fn origins(source: &[&str], old: &Scenario, canonical: &[&str]) -> Vec<Option<usize>> {
-    let header = source.iter().take_while(|line| !is_script_line(line));
+    let header = source.iter().take_while(|line| !is_body_line(line));
     let mut settings: Vec<_> = header.map(|line| setting_key(line)).collect();
     let sections = old.branches.iter().flat_map(|it| [it.line].into_iter().chain(it.body.iter().map(|item| item.line)));
-    let mut script = old.body.iter().map(|item| item.line).chain(sections);
+    let mut body_lines = old.body.iter().map(|item| item.line).chain(sections);
     let origin = |line: &&str| {
-        if is_script_line(line) {
-            return Some(script.next()? as usize - 1);
+        if is_body_line(line) {
+            return Some(body_lines.next()? as usize - 1);
         }
         let key = setting_key(line)?;
         let index = settings.iter().position(|other| other.as_ref() == Some(&key))?;
@@ -94,8 +94,8 @@ fn setting_key(line: &str) -> Option<String> {
 /// Returns the source line below which to insert what precedes the canonical line `index`.
 fn insertion_line(origins: &[Option<usize>], canonical: &[&str], index: usize) -> usize {
     let above = origins[..index].iter().flatten().max().copied().unwrap_or_default();
-    let starts_script = index > 0 && canonical[index - 1].is_empty();
-    let next = origins.get(index).copied().flatten().filter(|_| starts_script);
+    let starts_body = index > 0 && canonical[index - 1].is_empty();
+    let next = origins.get(index).copied().flatten().filter(|_| starts_body);
     next.map_or(above, |next| next - 1)
 }
 

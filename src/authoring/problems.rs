@@ -8,7 +8,7 @@ use paxos_presentation::i18n::marking::flaw_text;
 use paxos_presentation::i18n::naming::refusal_text;
 use paxos_presentation::i18n::problems::{problem_sentence, sentence_case};
 use paxos_presentation::i18n::{Lang, facts};
-use paxos_session::exercises::script::Script;
+use paxos_session::exercises::authored::AuthoredRun;
 use paxos_session::scenario::assist::{LinePart, PartRole, line_parts};
 use paxos_session::scenario::{
     FoundInput, Problem, Scenario, ScenarioError, ScriptLine, Settings, Statement, code_section, format_expectation,
@@ -81,9 +81,10 @@ fn replacement(problem: &Problem, parts: &[LinePart], word: Range<usize>) -> Opt
     })
 }
 
-/// Plays the script, which must be parsed from `text`. Returns its impossible commands, failing expectations and flaws.
-pub fn of_run(text: &str, script: &Script, lang: Lang) -> Vec<LineProblem> {
-    let mut run = script.clone().open(Default::default());
+/// Plays the authored run, which must be parsed from `text`. Returns its impossible commands, failing expectations and
+/// flaws.
+pub fn of_run(text: &str, authored: &AuthoredRun, lang: Lang) -> Vec<LineProblem> {
+    let mut run = authored.clone().open(Default::default());
     let flaws = run.review().flaws;
     while run.history().event_count() < MAX_TASK_EVENTS && run.simulate_step() {}
     let warning = |line: u32, sentence: String| {
@@ -97,7 +98,7 @@ pub fn of_run(text: &str, script: &Script, lang: Lang) -> Vec<LineProblem> {
     found.extend(impossible_commands(&run, lang).into_iter().map(|(line, reason)| warning(line, reason)));
     for failed in run.expectations().iter().filter(|expected| expected.held == Some(false)) {
         let actual = run.actual_values(failed);
-        let facts = facts::sentence(lang, &script.scenario.settings, &actual);
+        let facts = facts::sentence(lang, &authored.scenario.settings, &actual);
         let mut problem = warning(failed.line, fill(EditorWords::of(lang).not_met, &[("facts", &facts)]));
         if let ([fact], true) = (&actual[..], failed.text.starts_with("expect")) {
             problem.fix = Some(fix(problem.columns.clone(), format_expectation(fact), lang));
@@ -134,9 +135,9 @@ fn impossible_commands(run: &Session, lang: Lang) -> Vec<(u32, String)> {
     let (history, body) = (run.history(), run.to_scenario(false).body);
     let commands = body.iter().filter(|item| matches!(item.what, Statement::Command(_)));
     let events: Vec<(usize, &ScriptLine)> = history.commanded().map(|event| event.place).zip(commands).collect();
-    let problem = |(place, event): (usize, &EventView)| {
+    let problem = |(position, event): (usize, &EventView)| {
         let EventKind::Impossible(_, error) = &event.what else { return None };
-        Some((events.iter().find(|(other, _)| *other == place)?.1.line, refusal_text(lang, error)))
+        Some((events.iter().find(|(other, _)| *other == position)?.1.line, refusal_text(lang, error)))
     };
     history.impossible().filter_map(problem).collect()
 }

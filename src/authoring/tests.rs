@@ -6,17 +6,17 @@ use paxos_engine::node::{NodeId, Value};
 use paxos_engine::sim::Moment;
 use paxos_presentation::i18n::Lang;
 use paxos_session::Session;
+use paxos_session::exercises::authored::AuthoredRun;
 use paxos_session::exercises::proposals::{answer_proposals, goal_proposals};
-use paxos_session::exercises::script::Script;
 use paxos_session::scenario::assist::{PartRole, line_parts};
 use paxos_session::scenario::*;
 
-fn script(text: &str) -> Script {
-    Script { scenario: parse(text).unwrap_or_else(|error| panic!("{error}\n{text}")), branch: 0 }
+fn authored(text: &str) -> AuthoredRun {
+    AuthoredRun { scenario: parse(text).unwrap_or_else(|error| panic!("{error}\n{text}")), branch: 0 }
 }
 
 fn run_at(text: &str, tick: u64) -> Session {
-    script(text).open(Moment::after_tick(tick))
+    authored(text).open(Moment::after_tick(tick))
 }
 
 fn added(text: &str, run: &Session, addition: Addition) -> String {
@@ -36,7 +36,7 @@ fn a_caption_leaves_comments_and_layout_alone_and_keeps_the_end_of_a_run() {
 
 #[test]
 fn settings_change_in_place_and_a_removed_line_leaves_its_comment() {
-    let wanted = script("paxos 1\ntitle \"T\"\nnodes 5\nseed 9\nrun 100").scenario;
+    let wanted = authored("paxos 1\ntitle \"T\"\nnodes 5\nseed 9\nrun 100").scenario;
     let expected = "# Lecture 3\npaxos 1\ntitle \"T\"\n\nnodes 5  # the fewest\nseed 9\n\n  # first\n\n# Let it run.\n  run 100 # long enough\n";
     assert_eq!(merge(LAID_OUT, &wanted), expected);
 }
@@ -52,7 +52,7 @@ fn a_caption_anywhere_in_the_gallery_adds_its_line_and_changes_no_run() {
             let text = added(entry.text, &whole, Addition::Caption("New".to_owned()));
             let lost = entry.text.lines().filter(|line| !text.lines().any(|other| other == *line));
             assert!(lost.clone().all(|line| line.contains("run")), "{}: {:?}", entry.name, lost.collect::<Vec<_>>());
-            let (old, new) = (script(entry.text).open(end), script(&text).open(end));
+            let (old, new) = (authored(entry.text).open(end), authored(&text).open(end));
             assert_eq!(old.digest(), new.digest(), "{} at {position}", entry.name);
             let shown = new.history().captions().iter().find(|(.., words)| words.en == "New").map(|it| it.1);
             assert_eq!(shown, Some(whole.moment()), "{}", entry.name);
@@ -157,7 +157,7 @@ fn every_keyword_that_is_offered_in_the_gallery_has_help_in_both_languages() {
 
 #[test]
 fn help_depends_on_the_place_of_a_word() {
-    let settings = script(RAFT).scenario.settings;
+    let settings = authored(RAFT).scenario.settings;
     let of = |start, word| help(start, word, &settings, Lang::En);
     assert_ne!(of("", "pause"), of("captions ", "pause"));
     assert_eq!(of("at 5 ", "Pause"), of("", "pause"));
@@ -188,14 +188,14 @@ fn each_fix_makes_the_text_valid() {
     ];
     for text in lines.map(|line| format!("paxos 1\n{line}")).into_iter().chain(["nodes 3".to_owned()]) {
         let problems = of_errors(&text, &parse_all(&text).expect_err("an error"), Lang::En);
-        script(&fixed(&text, &problems[0]));
+        authored(&fixed(&text, &problems[0]));
     }
 }
 
 #[test]
 fn lines_that_fail_in_the_run_are_reported() {
     let text = "paxos 1\npropose n1 \"blue\"\nrestart n2\nask \"Who?\"\nrun\nat 90 expect chosen \"red\" # why\n";
-    let problems = of_run(text, &script(text), Lang::En);
+    let problems = of_run(text, &authored(text), Lang::En);
     assert_eq!(problems.iter().map(|it| it.line).collect::<Vec<_>>(), [3, 4, 6]);
     assert!(fixed(text, &problems[2]).ends_with("at 90 expect chosen \"blue\" # why\n"));
 }

@@ -1,4 +1,4 @@
-//! The viewer's own texts. Those that the command line shares are in `protocols::zookeeper::files`.
+//! The viewer's own texts. Those that the command line shares are in `zookeeper_files`.
 
 use super::messages::EndingKind;
 use paxos_presentation::i18n::fill::catalogue;

@@ -21,7 +21,8 @@ const STYLE = `
 const ENTITIES = { "&amp;": "&", "&lt;": "<", "&gt;": ">", "&quot;": '"' };
 const unescaped = (/** @type {string} */ text) => text.replace(/&\w+;/g, (entity) => ENTITIES[entity] ?? entity);
 
-/** Reads the lines that `printout` in src/export/picture/strip.rs writes. @param {string} text @returns {Strip} */
+/** Reads the lines that `printout` in crates/export/src/picture/strip.rs writes.
+ * @param {string} text @returns {Strip} */
 export function readStrip(text) {
   const [[title, columns], ...stills] = text.split("\n").map((line) => line.split("\t"));
   return { title, columns: Number(columns), stills: stills.map(([label, stage, ...lines]) => ({ label, stage, lines })) };
@@ -30,7 +31,7 @@ export function readStrip(text) {
 /**
  * Builds a stage element by element. A strict policy forbids images from `data:` addresses, and every markup parser.
  * @param {Element} parent
- * @param {string} svg The output of src/export/picture/svg.rs.
+ * @param {string} svg The output of crates/export/src/picture/svg.rs.
  */
 function appendStage(parent, svg) {
   const open = [parent];

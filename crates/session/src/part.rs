@@ -1,8 +1,8 @@
 //! The gates to the parts of the page that load later.
 //!
 //! `part::editor(|| …)` just calls its closure. The release build moves whatever only such gates can reach into a
-//! WebAssembly file of its own, so the caller must know that this file has arrived. `page/state/parts.rs` sees to that.
-//! A missing gate only costs bytes. Each protocol has a gate too: see `with_running!`.
+//! WebAssembly file of its own, so the caller must know that this file has arrived. `src/page/state/parts.rs` sees to
+//! that. A missing gate only costs bytes. Each protocol has a gate too: see `with_running!`.
 
 use paxos_protocols::log::KeyValue;
 use paxos_protocols::{multipaxos, raft, script, synod, zab, zookeeper};
@@ -38,7 +38,7 @@ gates! {
     check,
     /// The stills of a printed figure.
     print,
-    /// The planner, and the dialogs that can open a run of any protocol.
+    /// *Plan a cluster*, and the dialogs that can open a run of any protocol.
     tools,
     /// The encoder of a GIF. Only `www/page/saving.js` loads it, once the user asks for a GIF.
     gif,

@@ -1,4 +1,4 @@
-//! The proposer's state for the JavaScript API.
+//! The state of Synod's proposer for the JavaScript API.
 
 use crate::api::adapter::JsonAdapter;
 use crate::api::plain::ProposerPhase;

@@ -1,7 +1,7 @@
 //! The message kinds, timers and mistakes of all protocols, with their keywords in scenarios.
 //!
 //! Only [`ContractRule`] may grow, at its end: digests depend on the order. A protocol lists the entries that it uses
-//! in its `spec.rs`.
+//! in its file in `specs`.
 
 use super::{InternedText, NodeId};
 use std::fmt;
@@ -15,7 +15,8 @@ macro_rules! keywords {
         pub enum $name { $($(#[$about])* $variant,)* $($($(#[$later_about])* $later,)*)? }
 
         impl $name {
-            /// The variants of the first release, in the order of their definition.
+            /// The variants in the order of their definition. The array's length is public, so newer variants are
+            /// missing.
             pub const ALL: [Self; [$($word),*].len()] = [$(Self::$variant),*];
 
             /// Returns the keyword used in scenarios.

@@ -170,7 +170,7 @@ impl<M: Model> Search<M> {
     /// and the steps.
     pub fn schedule_to(&mut self, property: usize) -> Option<(usize, Vec<M::Step>)> {
         let index = (*self.reached.get(property)?)?;
-        Some(self.script(index))
+        Some(self.schedule(index))
     }
 
     /// Returns the depth up to which all states were visited, or `None` if the search is complete.
@@ -187,9 +187,9 @@ impl<M: Model> Search<M> {
     pub fn random_walk(&mut self, max_steps: u32, mut draw: impl FnMut(usize) -> usize) -> (Vec<M::Step>, M::State) {
         let mut initial = self.model.initial_states();
         let mut state = initial.swap_remove(draw(initial.len()));
-        let mut script = Vec::new();
+        let mut schedule = Vec::new();
         let max_steps = self.complete_steps().map_or(max_steps, |complete| complete.min(max_steps));
-        while script.len() < max_steps as usize {
+        while schedule.len() < max_steps as usize {
             let mut steps = Vec::new();
             self.model.steps(&state, &mut steps);
             let successors = steps.into_iter().filter_map(|step| Some((self.model.next(&state, &step)?, step)));
@@ -198,10 +198,10 @@ impl<M: Model> Search<M> {
                 break;
             }
             let (next, step) = successors.swap_remove(draw(successors.len()));
-            script.push(step);
+            schedule.push(step);
             state = next;
         }
-        (script, state)
+        (schedule, state)
     }
 
     /// Returns the verdict, or `None` while the search is running.
@@ -372,25 +372,25 @@ impl<M: Model> Search<M> {
     }
 
     fn violated(&mut self, property: usize, index: u32, last: Option<M::Step>) {
-        let (initial, mut script) = self.script(index);
-        script.extend(last);
-        self.verdict = Some(SearchVerdict::Violated { property, initial, script });
+        let (initial, mut schedule) = self.schedule(index);
+        schedule.extend(last);
+        self.verdict = Some(SearchVerdict::Violated { property, initial, script: schedule });
     }
 
     /// Reconstructs the schedule to a state by replaying the recorded choices.
-    fn script(&mut self, index: u32) -> (usize, Vec<M::Step>) {
+    fn schedule(&mut self, index: u32) -> (usize, Vec<M::Step>) {
         let choices = self.seen.choices(index);
         let initial = choices[0] as usize;
         let mut state = self.model.initial_states().swap_remove(initial);
-        let mut script = Vec::with_capacity(choices.len());
+        let mut schedule = Vec::with_capacity(choices.len());
         for choice in &choices[1..] {
             let mut steps = Vec::new();
             self.model.steps(&state, &mut steps);
             let step = steps.swap_remove(*choice as usize);
             state = self.model.next(&state, &step).expect("the step was taken before, from the same state");
-            script.push(step);
+            schedule.push(step);
         }
-        (initial, script)
+        (initial, schedule)
     }
 }
 

@@ -67,7 +67,7 @@ pub enum CommandError {
     TooManyEvents(usize),
     /// The run has reached this limit on branches.
     TooManyBranches(usize),
-    /// The run has reached this limit on script lines.
+    /// The run has reached this limit on entries.
     TooManyCommands(usize),
     /// The scenario text has reached this limit in bytes.
     TextFull(usize),

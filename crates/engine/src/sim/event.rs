@@ -15,7 +15,7 @@ pub struct Event<P: Protocol> {
     pub node: Option<NodeId>,
     /// Whether a command caused the event, rather than the scheduler.
     pub commanded: bool,
-    /// The moment for which the script scheduled the command. Set only if the command ran in a later tick.
+    /// The moment for which the command list scheduled the command. Set only if the command ran in a later tick.
     pub wanted: Option<Moment>,
     /// The node's effects, in order.
     pub performed: Vec<Performed<P>>,

@@ -1,11 +1,12 @@
 //! Deterministic simulation of a world in virtual time.
 //!
 //! A [`Simulation`] adds a clock and a scheduler to a world. Its state depends only on the scenario's settings, the
-//! seed and the script of commands. A [`Timeline`] records one branch of a run, with keyframes from which it can
+//! seed and the list of commands. A [`Timeline`] records one branch of a run, with keyframes from which it can
 //! restore any past moment.
 
 mod command;
 pub(crate) mod draw;
+mod entry;
 mod error;
 mod event;
 mod event_queue;
@@ -13,12 +14,11 @@ mod execute;
 mod expand;
 mod extended;
 pub(crate) mod flight;
+pub mod limits;
 mod load;
 mod moment;
-pub mod oversight;
 mod place;
 mod profile;
-mod script;
 mod sends;
 mod simulation;
 mod streams;
@@ -28,6 +28,7 @@ mod timeline;
 
 pub use command::*;
 pub use draw::{DrawPurpose, digest_text, draw, scale};
+pub use entry::*;
 pub use error::*;
 pub use event::{Event, SimEventKind};
 pub use extended::{ExtendedCommand, ExtendedCommand as PlaceCommand};
@@ -35,7 +36,6 @@ pub use flight::Flight;
 pub use moment::*;
 pub use place::{Place, PlaceLink, Site};
 pub use profile::{FaultProfile, Load, Setup};
-pub use script::*;
 pub use simulation::{Advance, ArmedTimer, Simulation};
 pub use timeline::{KEYFRAME_EVENTS, MAX_EVENTS, Reached, ReplayedStep, Timeline, block_before};
 

@@ -5,8 +5,8 @@ pub(super) mod timers;
 
 use super::event_queue::{Due, EventQueue};
 use super::flight::{self, Flight};
+use super::limits::RunLimits;
 use super::load::LoadGenerator;
-use super::oversight::Oversight;
 use super::sends::{Description, SendCounters};
 use super::streams::StreamQueues;
 use super::{
@@ -33,7 +33,7 @@ pub struct ArmedTimer {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Advance<P: Protocol> {
     Event(Event<P>),
-    /// The script reached the entry with this index, which is a mark or the end of a `run`.
+    /// The run reached the entry with this index, which is a mark or the end of a `run`.
     Reached(usize),
 }
 
@@ -58,12 +58,12 @@ pub struct Simulation<P: Protocol> {
     pub(super) stream_queues: StreamQueues,
     pub(super) load_generator: LoadGenerator,
     #[doc(hidden)]
-    pub oversight: Oversight,
+    pub limits: RunLimits,
     /// The remaining parts of a command that acts on each member of a site. They precede everything else.
     pub(super) unfinished: Vec<Command>,
-    /// The index of the next script entry.
+    /// The index of the next entry.
     next_entry: usize,
-    /// The moment at which the previous script entry completed.
+    /// The moment at which the previous entry completed.
     entry_base: Moment,
 }
 
@@ -85,7 +85,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
             event_queue: EventQueue::default(),
             stream_queues: StreamQueues::default(),
             load_generator: LoadGenerator::default(),
-            oversight: Oversight::default(),
+            limits: RunLimits::default(),
             unfinished: Vec::new(),
             next_entry: 0,
             entry_base: Moment::default(),
@@ -128,12 +128,12 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         &self.timers
     }
 
-    /// Returns the index of the next script entry.
+    /// Returns the index of the next entry.
     pub fn next_entry(&self) -> usize {
         self.next_entry
     }
 
-    /// Returns the moment at which the previous script entry completed.
+    /// Returns the moment at which the previous entry completed.
     pub fn entry_base(&self) -> Moment {
         self.entry_base
     }
@@ -154,12 +154,12 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         !self.unfinished.is_empty()
     }
 
-    /// Returns the tick of the next scheduled event or script entry.
-    pub fn next_tick(&self, script: &[ScriptEntry]) -> Option<u64> {
+    /// Returns the tick of the next scheduled event or entry.
+    pub fn next_tick(&self, entries: &[ScriptEntry]) -> Option<u64> {
         if self.is_mid_command() {
             return Some(self.now.tick);
         }
-        let entry = self.entry_due(script).map(|moment| moment.tick);
+        let entry = self.entry_due(entries).map(|moment| moment.tick);
         let timed = self.next_due().map(|(tick, _)| tick);
         match (entry, timed) {
             (Some(entry), Some(timed)) => Some(entry.min(timed)),
@@ -168,19 +168,19 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         .map(|tick| tick.max(self.now.tick))
     }
 
-    /// Processes the next event or script entry. Returns `None` if there is none up to and including `until`.
-    pub fn advance(&mut self, script: &[ScriptEntry], until: Moment) -> Option<Advance<P>> {
+    /// Processes the next event or entry. Returns `None` if there is none up to and including `until`.
+    pub fn advance(&mut self, entries: &[ScriptEntry], until: Moment) -> Option<Advance<P>> {
         if self.is_mid_command() {
             return (self.moment_after(self.now.tick) <= until).then(|| {
                 self.entry_base = self.advance_clock(self.now.tick);
                 Advance::Event(self.go_on_with_command(self.now))
             });
         }
-        let entry = self.entry_due(script);
+        let entry = self.entry_due(entries);
         let timed = self.next_due();
         match (entry, timed) {
             (Some(due), timed) if timed.is_none_or(|(tick, _)| self.entry_comes_first(due, tick)) => {
-                self.entry_done_by(script, due, until).then(|| self.take_entry(script, due))
+                self.entry_done_by(entries, due, until).then(|| self.take_entry(entries, due))
             }
             (_, Some((tick, due))) if self.moment_after(tick) <= until => {
                 Some(Advance::Event(self.take_due(tick, due)))
@@ -189,9 +189,9 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         }
     }
 
-    /// Whether the next script entry, given its due moment, completes no later than the limit `until`.
-    fn entry_done_by(&self, script: &[ScriptEntry], due: Moment, until: Moment) -> bool {
-        match script[self.next_entry].act {
+    /// Whether the next entry, given its due moment, completes no later than the limit `until`.
+    fn entry_done_by(&self, entries: &[ScriptEntry], due: Moment, until: Moment) -> bool {
+        match entries[self.next_entry].act {
             ScriptAction::Command(_) => self.moment_after(due.tick) <= until,
             ScriptAction::Run(_) | ScriptAction::Mark => due <= until,
         }
@@ -208,20 +208,20 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         Moment { tick, events: self.events_in_tick(tick).saturating_add(1) }
     }
 
-    /// Processes the next script entry if it is a mark or `run` that is due by `until`, and returns its index.
-    pub(super) fn advance_entry(&mut self, script: &[ScriptEntry], until: Moment) -> Option<usize> {
-        let due = self.entry_due(script).filter(|due| *due <= until)?;
-        if matches!(script[self.next_entry].act, ScriptAction::Command(_)) {
+    /// Processes the next entry if it is a mark or `run` that is due by `until`, and returns its index.
+    pub(super) fn advance_entry(&mut self, entries: &[ScriptEntry], until: Moment) -> Option<usize> {
+        let due = self.entry_due(entries).filter(|due| *due <= until)?;
+        if matches!(entries[self.next_entry].act, ScriptAction::Command(_)) {
             return None;
         }
-        match self.take_entry(script, due) {
+        match self.take_entry(entries, due) {
             Advance::Reached(index) => Some(index),
             Advance::Event(_) => None,
         }
     }
 
-    /// Sets the script position, which is the only state that marks and `run` entries change.
-    pub(super) fn set_script_position(&mut self, next_entry: usize, entry_base: Moment) {
+    /// Sets the entry position, which is the only state that marks and `run` entries change.
+    pub(super) fn set_entry_position(&mut self, next_entry: usize, entry_base: Moment) {
         self.next_entry = next_entry;
         self.entry_base = entry_base;
     }
@@ -230,9 +230,9 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         entry.tick < timed_tick || (entry.tick == timed_tick && self.events_in_tick(entry.tick) >= entry.events)
     }
 
-    /// Returns the moment at which the next script entry is due. An overdue entry is due now.
-    fn entry_due(&self, script: &[ScriptEntry]) -> Option<Moment> {
-        let entry = script.get(self.next_entry).filter(|_| !self.is_mid_command())?;
+    /// Returns the moment at which the next entry is due. An overdue entry is due now.
+    fn entry_due(&self, entries: &[ScriptEntry]) -> Option<Moment> {
+        let entry = entries.get(self.next_entry).filter(|_| !self.is_mid_command())?;
         let start = entry.at.unwrap_or(self.entry_base);
         let due = match &entry.act {
             ScriptAction::Command(_) if entry.at.is_none() && self.setup.manual => {
@@ -245,7 +245,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
             ScriptAction::Run(RunLength::Quiet) => Moment::at_tick(start.tick.saturating_add(QUIET_LIMIT_TICKS)),
         };
         let due = due.max(self.now);
-        // Clamp the event count, because a script may say `10+5` although tick 10 has fewer than five events.
+        // Clamp the event count, because a command list may say `10+5` although tick 10 has fewer than five events.
         let over = self.next_due().is_none_or(|(tick, _)| tick > due.tick);
         Some(if over { Moment { events: due.events.min(self.events_in_tick(due.tick)), ..due } } else { due })
     }
@@ -262,14 +262,14 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         first.map(|(tick, due)| (tick.max(self.now.tick), due))
     }
 
-    fn take_entry(&mut self, script: &[ScriptEntry], due: Moment) -> Advance<P> {
+    fn take_entry(&mut self, entries: &[ScriptEntry], due: Moment) -> Advance<P> {
         let index = self.next_entry;
         self.next_entry += 1;
-        match &script[index].act {
+        match &entries[index].act {
             ScriptAction::Command(command) => {
                 let moment = self.advance_clock(due.tick);
                 let mut event = self.execute(command, moment);
-                event.wanted = script[index].at.filter(|at| at.tick < moment.tick);
+                event.wanted = entries[index].at.filter(|at| at.tick < moment.tick);
                 self.entry_base = moment;
                 Advance::Event(event)
             }
@@ -374,7 +374,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
     }
 
     pub(super) fn request(&mut self, id: NodeId, value: Value, crash_after: Option<u16>) -> StepOutcome<P> {
-        self.oversight.asked = P::RUNS_CODE.then(|| (id, value.clone()));
+        self.limits.asked = P::RUNS_CODE.then(|| (id, value.clone()));
         self.apply_enabled_step(Action::Request(id, value), crash_after)
     }
 
@@ -464,7 +464,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
             self.schedule_load(id, moment.tick);
             let pending = self.flights.len() + self.timers.len();
             if P::RUNS_CODE
-                && let Some(rule) = self.oversight.count(&outcome.performed, &self.world, moment.tick, pending)
+                && let Some(rule) = self.limits.count(&outcome.performed, &self.world, moment.tick, pending)
             {
                 self.world.refuse(id, ContractError::of(rule));
             }

@@ -95,9 +95,9 @@ fn events(timeline: &Timeline<Synod>) -> Vec<(Moment, SimEventKind<Synod>)> {
 #[test]
 fn the_hash_is_siphash_2_4() {
     let key: Vec<u64> =
-        [0_u8, 8].map(|first| u64::from_le_bytes(std::array::from_fn(|place| first + place as u8))).to_vec();
+        [0_u8, 8].map(|first| u64::from_le_bytes(std::array::from_fn(|index| first + index as u8))).to_vec();
     let mut hasher = siphasher::sip::SipHasher24::new_with_keys(key[0], key[1]);
-    hasher.write(&std::array::from_fn::<u8, 15, _>(|place| place as u8));
+    hasher.write(&std::array::from_fn::<u8, 15, _>(|index| index as u8));
     assert_eq!(hasher.finish(), 0xa129_ca61_49be_45e5);
 }
 
@@ -302,7 +302,7 @@ fn commands_run_on_time_or_immediately_if_overdue() {
     ];
     let mut timeline = timeline(5, setup, script);
     play(&mut timeline, 10);
-    let happened = |place: usize| (timeline.events()[place].moment, timeline.events()[place].node);
+    let happened = |index: usize| (timeline.events()[index].moment, timeline.events()[index].node);
     assert_eq!(happened(1), (at(10, 1), Some(node(2))));
     assert_eq!(happened(2), (at(10, 2), Some(node(4))));
     assert_eq!(happened(3), (at(10, 3), Some(node(3))));

@@ -26,10 +26,10 @@ pub fn block_before(position: usize) -> usize {
     position.saturating_sub(1) / KEYFRAME_EVENTS
 }
 
-/// A mark or `run` entry that the script has reached.
+/// A mark or `run` entry that the run has reached.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Reached {
-    /// The entry's index in the script.
+    /// The entry's index in the command list.
     pub place: usize,
     pub moment: Moment,
     /// The number of preceding events.
@@ -42,7 +42,7 @@ pub struct Reached {
 /// event, and recovers the details by replaying from the preceding keyframe.
 #[derive(Clone, Debug)]
 pub struct Timeline<P: Protocol> {
-    script: Arc<[ScriptEntry]>,
+    entries: Arc<[ScriptEntry]>,
     /// Saved states, each with the number of the block that it starts.
     keyframes: Vec<(usize, Arc<Simulation<P>>)>,
     /// Extra saved states near the end of the run, each with its block number. See [`RECENT_STATES`].
@@ -72,10 +72,10 @@ pub struct ReplayedStep<P: Protocol> {
 
 impl<P: Protocol<Request = Value>> Timeline<P> {
     /// Creates a timeline without events.
-    pub fn new(config: P::Config, setup: Setup, script: Vec<ScriptEntry>) -> Self {
+    pub fn new(config: P::Config, setup: Setup, entries: Vec<ScriptEntry>) -> Self {
         let start = Simulation::new(config, Arc::new(setup));
         Self {
-            script: script.into(),
+            entries: entries.into(),
             keyframes: Vec::new(),
             recent: Vec::new(),
             replay_cache: RefCell::default(),
@@ -88,7 +88,7 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
     }
 
     pub fn script(&self) -> &[ScriptEntry] {
-        &self.script
+        &self.entries
     }
 
     /// The moment right after each event.
@@ -142,7 +142,7 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
     fn replay_events(&self, state: &mut Simulation<P>, events: usize, mut each: impl FnMut(&Event<P>, &Simulation<P>)) {
         let mut left = events;
         while left > 0 {
-            match state.advance(&self.script, Moment::END) {
+            match state.advance(&self.entries, Moment::END) {
                 Some(Advance::Event(event)) => {
                     left -= 1;
                     each(&event, state);
@@ -163,12 +163,12 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         &self.frontier
     }
 
-    /// Returns the tick of the next event or script entry to simulate.
+    /// Returns the tick of the next event or entry to simulate.
     pub fn next_tick(&self) -> Option<u64> {
-        if self.moments.len() >= MAX_EVENTS { None } else { self.frontier.next_tick(&self.script) }
+        if self.moments.len() >= MAX_EVENTS { None } else { self.frontier.next_tick(&self.entries) }
     }
 
-    /// Processes the next event or script entry up to and including `until`. Returns whether there was one.
+    /// Processes the next event or entry up to and including `until`. Returns whether there was one.
     pub fn advance(&mut self, until: Moment) -> bool {
         self.last = None;
         if self.moments.len() >= MAX_EVENTS {
@@ -179,7 +179,7 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
             self.keyframes.push((0, Arc::new(self.frontier.clone())));
         }
         let base_before = self.frontier.entry_base();
-        match self.frontier.advance(&self.script, until) {
+        match self.frontier.advance(&self.entries, until) {
             None => return false,
             Some(Advance::Reached(index)) => self.record_reached(index, base_before),
             Some(Advance::Event(event)) => {
@@ -212,12 +212,12 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         }
     }
 
-    /// Processes the next script entry if it is a mark or `run` that is due by `until`, and returns whether it did.
+    /// Processes the next entry if it is a mark or `run` that is due by `until`, and returns whether it did.
     /// `until` must not be later than the next event.
     pub fn advance_entry(&mut self, until: Moment) -> bool {
         let base_before = self.frontier.entry_base();
         let start = self.keyframes.is_empty().then(|| self.frontier.clone());
-        match self.frontier.advance_entry(&self.script, until) {
+        match self.frontier.advance_entry(&self.entries, until) {
             Some(index) => {
                 self.keyframes.extend(start.map(|start| (0, Arc::new(start))));
                 self.record_reached(index, base_before);
@@ -256,13 +256,13 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         if position == self.moments.len() {
             let mut state = self.frontier.clone();
             if let Some(later) = here.into_iter().find(|reached| reached.moment > moment) {
-                state.set_script_position(later.place, later.base_before);
+                state.set_entry_position(later.place, later.base_before);
             }
             return state;
         }
         let mut state = self.replay(position, each);
         if let Some(last) = here.take_while(|reached| reached.moment <= moment).last() {
-            state.set_script_position(last.place + 1, last.moment);
+            state.set_entry_position(last.place + 1, last.moment);
         }
         state
     }
@@ -296,21 +296,21 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         self.step.borrow()
     }
 
-    /// Replaces the script with an equivalent one and keeps the history.
-    pub fn reword(&mut self, script: Vec<ScriptEntry>) {
+    /// Replaces the command list with an equivalent one and keeps the history.
+    pub fn reword(&mut self, entries: Vec<ScriptEntry>) {
         self.replay_cache.take();
-        self.script = script.into();
+        self.entries = entries.into();
     }
 
-    /// Rewinds the history to the given position and moment, then switches to a new script. `entries` limits how many
-    /// script entries remain completed. The completed entries must be the same in both scripts.
-    pub fn rewrite(&mut self, position: usize, moment: Moment, entries: usize, script: Vec<ScriptEntry>) {
+    /// Rewinds the history to the given position and moment, then switches to a new command list. `completed` limits
+    /// how many entries remain completed. The completed entries must be the same in both command lists.
+    pub fn rewrite(&mut self, position: usize, moment: Moment, completed: usize, entries: Vec<ScriptEntry>) {
         let position = position.min(self.moments.len());
         let mut frontier = self.state_at(position, moment);
-        if let Some(first) = self.reached.iter().find(|reached| reached.place >= entries)
+        if let Some(first) = self.reached.iter().find(|reached| reached.place >= completed)
             && first.place < frontier.next_entry()
         {
-            frontier.set_script_position(first.place, first.base_before);
+            frontier.set_entry_position(first.place, first.base_before);
         }
         self.reached.retain(|reached| reached.place < frontier.next_entry());
         self.recent.clear();
@@ -319,7 +319,7 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         self.moments.truncate(position);
         self.last = None;
         self.step.take();
-        self.script = script.into();
+        self.entries = entries.into();
         self.frontier = frontier;
     }
 }

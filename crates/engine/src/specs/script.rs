@@ -1,4 +1,4 @@
-//! The protocol's properties and settings. Its code names its messages and timers.
+//! The properties and settings of `protocol script`. The user's code names its messages and timers.
 
 use crate::node::Kind;
 use crate::specs::spec::{BudgetUnit, Spec, Workload};

@@ -1,4 +1,4 @@
-//! The static description of a protocol. Each protocol's `spec.rs` defines the constant `SPEC` and the type `Node`.
+//! The static description of a protocol. Each protocol's file in this folder defines the constant `SPEC`.
 
 use crate::node::{Kind, MAX_VALUE_CHARS, TimerName, Variant};
 use crate::world::Property;

@@ -1,4 +1,4 @@
-//! The protocol's messages, timers, mistakes, properties and settings.
+//! The messages, timers, mistakes, properties and settings of ZooKeeper.
 
 use crate::node::{Kind, TimerName, Variant};
 use crate::specs::spec::{Spec, Workload};

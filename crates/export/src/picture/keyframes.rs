@@ -148,9 +148,9 @@ fn percent(hundredths: u32) -> String {
 fn simplify_keyframes(keyframes: &[(f64, Point)]) -> Vec<(f64, Point)> {
     let mut kept: Vec<(f64, Point)> = Vec::with_capacity(keyframes.len());
     let mut since = 0;
-    for (place, next) in keyframes.iter().enumerate() {
+    for (index, next) in keyframes.iter().enumerate() {
         let is_interpolated = |last: &(f64, Point)| {
-            keyframes[since + 1..place].iter().all(|(second, at)| {
+            keyframes[since + 1..index].iter().all(|(second, at)| {
                 let part = (second - last.0) / (next.0 - last.0).max(1e-9);
                 last.1.towards(next.1, part).distance(*at) < 0.6
             })
@@ -159,7 +159,7 @@ fn simplify_keyframes(keyframes: &[(f64, Point)]) -> Vec<(f64, Point)> {
             Some(last) if is_interpolated(&last) => {
                 kept.pop();
             }
-            Some(_) => since = place - 1,
+            Some(_) => since = index - 1,
             None => {}
         }
         kept.push(*next);

@@ -18,10 +18,10 @@ pub(super) struct Still<'a> {
     /// A caption's number, a question mark, or the time.
     pub label: String,
     pub text: String,
-    place: Place<'a>,
+    target: SeekTarget<'a>,
 }
 
-enum Place<'a> {
+enum SeekTarget<'a> {
     Text(StoryText<'a>),
     Moment(Moment),
 }
@@ -29,9 +29,9 @@ enum Place<'a> {
 impl Still<'_> {
     /// Moves a copy of the run to this still.
     pub fn seek(&self, run: &mut Session) {
-        match &self.place {
-            Place::Text(text) => run.seek_text(text),
-            Place::Moment(moment) => run.seek(*moment),
+        match &self.target {
+            SeekTarget::Text(text) => run.seek_text(text),
+            SeekTarget::Moment(moment) => run.seek(*moment),
         }
     }
 }
@@ -49,9 +49,9 @@ pub(super) fn storyboard<'a>(session: &'a Session, options: &ExportOptions, lang
     let still = |text: StoryText<'a>| Still {
         label: text.number.map_or("?".to_owned(), |number| number.to_string()),
         text: with_choices(&text, lang),
-        place: match opening.is_some() && text.number == opening {
-            true => Place::Moment(Moment::after_tick(0).min(options.to)),
-            false => Place::Text(text),
+        target: match opening.is_some() && text.number == opening {
+            true => SeekTarget::Moment(Moment::after_tick(0).min(options.to)),
+            false => SeekTarget::Text(text),
         },
     };
     let mut stills: Vec<_> = story.into_iter().map(still).collect();
@@ -89,7 +89,7 @@ fn highlights(session: &Session, from: Moment, to: Moment, lang: Lang) -> Vec<St
     }
     let still = |(moment, text): (Moment, String)| {
         let label = if is_manual { format!("t = {moment}") } else { format!("t = {}", moment.tick) };
-        Still { label, text, place: Place::Moment(moment) }
+        Still { label, text, target: SeekTarget::Moment(moment) }
     };
     told.into_iter().map(still).collect()
 }

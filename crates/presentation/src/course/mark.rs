@@ -256,9 +256,9 @@ impl ClassMarker {
     fn judge(&self, link: RunLink, mut mark: Mark) -> Result<Mark, Rejection> {
         self.check_settings(&link.scenario.settings)?;
         let mut branch = LinkedBranch::open(&link, self.max_events).map_err(|error| self.rejection(error))?;
-        let script = Scenario { body: branch.lines(), ..Scenario::new(link.scenario.settings) };
-        self.check_script(&script)?;
-        let mut notes = self.judge_answers(&script, &mut mark)?;
+        let submitted = Scenario { body: branch.lines(), ..Scenario::new(link.scenario.settings) };
+        self.check_body(&submitted)?;
+        let mut notes = self.judge_answers(&submitted, &mut mark)?;
         if let Some(allowed) = self.moves_allowed {
             notes.extend(self.judge_moves(&mut branch, allowed, &mut mark)?);
         }
@@ -305,24 +305,25 @@ impl ClassMarker {
         Err((Outcome::ChangedSettings, note.unwrap_or_default()))
     }
 
-    /// Checks that the script has the teacher's commands in order and, if it states an exercise, the teacher's goals.
-    fn check_script(&self, script: &Scenario) -> Result<(), Rejection> {
-        let mut commands = script.commands();
+    /// Checks that the submitted run has the teacher's commands in order and, if it states an exercise, the teacher's
+    /// goals.
+    fn check_body(&self, submitted: &Scenario) -> Result<(), Rejection> {
+        let mut commands = submitted.commands();
         if let Some(missing) = self.handout.commands().find(|ours| !commands.any(|theirs| theirs == *ours)) {
             let note = fill(self.words().removed_command, &[("command", &format_command(missing))]);
             return Err((Outcome::ChangedTask, note));
         }
-        let goals = script.goals();
-        if script.is_exercise() && !self.handout.goals().iter().all(|goal| goals.contains(goal)) {
+        let goals = submitted.goals();
+        if submitted.is_exercise() && !self.handout.goals().iter().all(|goal| goals.contains(goal)) {
             return Err((Outcome::ChangedTask, self.words().changed_goals.to_owned()));
         }
         Ok(())
     }
 
     /// Fills in the mark's answers, and returns a note for each that is not right.
-    fn judge_answers(&self, script: &Scenario, mark: &mut Mark) -> Result<Vec<String>, Rejection> {
+    fn judge_answers(&self, submitted: &Scenario, mark: &mut Mark) -> Result<Vec<String>, Rejection> {
         let (words, mut notes) = (self.words(), Vec::new());
-        let handed_in = QuestionLines::all(script.body.iter());
+        let handed_in = QuestionLines::all(submitted.body.iter());
         for (ours, question) in QuestionLines::all(self.handout.body.iter()).iter().zip(&self.questions) {
             let note = |text, answer: &str| fill(text, &[("number", &(question.number + 1)), ("answer", &answer)]);
             let changed = || (Outcome::ChangedTask, note(words.changed_question, ""));

@@ -11,8 +11,7 @@ mod outline;
 pub mod search;
 
 pub use levels::{Level, LevelChapter, level_chapters, levels};
-pub use outline::chapters;
-pub use outline::short_paths;
+pub use outline::{chapters, short_paths};
 
 use crate::i18n::Lang;
 use paxos_session::scenario::PATH;

@@ -2,7 +2,7 @@
 //!
 //! Each part of the page has a catalogue, which is a struct of templates with one constant per language. A missing
 //! translation is a compile error. [`fill`](mod@fill) describes the template syntax. A protocol's own texts are in
-//! [`words`].
+//! [`words`]. A released catalogue keeps the texts that the page no longer shows, because programs may read its fields.
 
 pub mod actions;
 mod ask;
@@ -36,7 +36,7 @@ pub mod omission;
 pub mod order;
 pub mod panels;
 pub(crate) mod plan;
-pub mod planner;
+pub mod plan_form;
 pub mod problems;
 pub mod profile;
 pub mod protocol;

@@ -4,7 +4,7 @@ use super::config;
 use super::form::PlanForm;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
-use crate::i18n::planner::PlannerWords;
+use crate::i18n::plan_form::PlanFormWords;
 use paxos_session::scenario::Scenario;
 
 /// The cluster that a `zoo.cfg`, a Compose file or a similar text describes.
@@ -25,14 +25,14 @@ impl ConfiguredCluster {
 
     /// Returns the reason why the cluster gets no verdict, if a setting rules one out.
     pub fn refusal(&self) -> Option<String> {
-        let (words, settings) = (PlannerWords::of(Lang::En), self.form.caveats.unmodelled.join(", "));
+        let (words, settings) = (PlanFormWords::of(Lang::En), self.form.caveats.unmodelled.join(", "));
         let reason = fill(words.unmodelled, &[("settings", &settings)]);
         (!settings.is_empty()).then(|| format!("{} {reason}", words.no_verdict))
     }
 
     /// Returns the question that the user must answer first, if the sites are a guess.
     pub fn question(&self) -> Option<String> {
-        let words = PlannerWords::of(Lang::En);
+        let words = PlanFormWords::of(Lang::En);
         self.form.caveats.has_guessed_sites.then(|| format!("{} {}", words.ask_sites, words.ask_sites_about))
     }
 

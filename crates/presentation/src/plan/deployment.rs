@@ -1,4 +1,4 @@
-//! The cluster that a survey plays: a scenario's settings, with a writing client in each site.
+//! The cluster that a [`Survey`](super::Survey) plays: a scenario's settings, with a writing client in each site.
 
 use super::caveats::Caveats;
 use crate::i18n::Lang;
@@ -34,13 +34,13 @@ pub(super) struct Deployment {
     /// Whether the scenario names the sites.
     pub has_sites: bool,
     pub voters: Vec<NodeId>,
-    /// The `set` commands that open the script. They describe the network as much as the settings do.
+    /// The `set` commands that open the scenario's body. They describe the network as much as the settings do.
     pub network: Vec<Command>,
-    /// Whether the script has further lines, which no trial plays.
+    /// Whether the body has further lines, which no trial plays.
     pub has_unused_lines: bool,
     /// Whether it has settings that suit only a search or a run by hand.
     pub has_unused_settings: bool,
-    /// Whether the survey has replaced the default timeout, which is too short for the round trips.
+    /// Whether the plan has replaced the default timeout, which is too short for the round trips.
     pub has_raised_timeout: bool,
     /// Whether it has derived `tick-time` from the timeout.
     pub has_assumed_tick_time: bool,

@@ -1,4 +1,4 @@
-//! The failures that a survey plays. A process that dies closes its connections, and a link that fails closes none.
+//! The failures that a plan tries. A process that dies closes its connections, and a link that fails closes none.
 
 use super::deployment::Deployment;
 use crate::i18n::Lang;

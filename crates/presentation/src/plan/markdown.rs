@@ -4,10 +4,10 @@ use super::form::{PlanForm, SiteForm, count};
 use super::{Answer, Finding, duration};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
-use crate::i18n::planner::PlannerWords;
+use crate::i18n::plan_form::PlanFormWords;
 
 pub fn markdown(form: &PlanForm, answer: &Answer, lang: Lang) -> String {
-    let words = PlannerWords::of(lang);
+    let words = PlanFormWords::of(lang);
     let mut paragraphs =
         vec![format!("### {}", about(form, lang)), format!("**{}** {}", answer.headline, answer.quorum)];
     paragraphs.extend(answer.advice.iter().chain(&answer.warnings).cloned());
@@ -22,7 +22,7 @@ pub fn markdown(form: &PlanForm, answer: &Answer, lang: Lang) -> String {
 pub fn about(form: &PlanForm, lang: Lang) -> String {
     let observers = |site: &SiteForm| if form.has_observers() { count(&site.observers) } else { 0 };
     let servers: usize = form.sites.iter().map(|site| count(&site.voters) + observers(site)).sum();
-    let size = fill(PlannerWords::of(lang).about, &[("servers", &servers), ("sites", &form.sites.len())]);
+    let size = fill(PlanFormWords::of(lang).about, &[("servers", &servers), ("sites", &form.sites.len())]);
     format!("{} · {size}", form.system.title(lang))
 }
 
@@ -30,7 +30,7 @@ fn table_line(cells: &[&str]) -> String {
     format!("| {} |", cells.join(" | "))
 }
 
-fn finding_line(finding: &Finding, words: &PlannerWords) -> String {
+fn finding_line(finding: &Finding, words: &PlanFormWords) -> String {
     let verdict = if finding.goes_on() { words.goes_on } else { words.stops };
     let typical = finding.shown.map(|pause| duration(pause.typical)).unwrap_or_default();
     let remarks = [&finding.remark].into_iter().chain(&finding.warnings).filter(|remark| !remark.is_empty());
@@ -39,7 +39,7 @@ fn finding_line(finding: &Finding, words: &PlannerWords) -> String {
 }
 
 fn settings(form: &PlanForm, lang: Lang) -> String {
-    let words = PlannerWords::of(lang);
+    let words = PlanFormWords::of(lang);
     let sites = form.sites.iter().map(|site| format!("{} {}", site.name, site.voters.trim()));
     let fields = form.system.fields().iter().filter(|field| !form.time(**field).is_empty());
     let times = fields.map(|field| form.time_text(*field, lang));

@@ -1,4 +1,5 @@
-//! The failures of the first release, which [`Row::outage`](super::Row::outage) still names. The enums are closed.
+//! The failures that [`Row::outage`](super::Row::outage) can name. The enums are closed, so `failure` has the full
+//! list.
 
 use super::failure::Failure;
 use paxos_engine::node::NodeId;

@@ -16,7 +16,7 @@ use paxos_session::scenario::link::LinkError;
 use paxos_session::scenario::{Bilingual, Scenario, ScriptLine, Settings, Statement};
 use paxos_session::{LinkOptions, Session};
 
-/// The result of a survey. All times are in ticks.
+/// The result of a [`Survey`](super::Survey). All times are in ticks.
 #[derive(Clone, Debug)]
 pub struct Table {
     pub(super) deployment: Deployment,
@@ -171,7 +171,7 @@ impl Table {
         Answer::new(&self.deployment, &self.cases(), Some(Advice::of(self)), lang)
     }
 
-    /// Returns the sites, with the clients that the survey has given them.
+    /// Returns the sites, with the clients that the plan has given them.
     pub fn sites(&self) -> &[Site] {
         &self.deployment.sites
     }
@@ -223,14 +223,14 @@ impl Table {
 
     /// Returns the row's worst run: one that stops, or else the one with the longest wait.
     pub fn worst_run(&self, row: &Row) -> Scenario {
-        let TrialResult { seed, script, failure_tick, end_tick, leader, .. } = row.worst();
+        let TrialResult { seed, entries, failure_tick, end_tick, leader, .. } = row.worst();
         let both = |text: &dyn Fn(Lang) -> String| Bilingual { en: Some(text(Lang::En)), zh: Some(text(Lang::Zh)) };
         let line = |at, what| ScriptLine { at, what, line: 0 };
         let mut scenario = Scenario::new(Settings { seed: *seed, ..self.deployment.settings.clone() });
         scenario.title = both(&|lang| {
             fill(PlanWords::of(lang).run_title, &[("layout", &self.layout()), ("outage", &row.failure.text(lang))])
         });
-        for entry in script {
+        for entry in entries {
             if let ScriptAction::Command(command) = &entry.act {
                 scenario.body.push(line(entry.at, Statement::Command(command.clone())));
             }

@@ -1,4 +1,4 @@
-//! One run of a survey: it brings a leader to power, suffers one failure, and times the clients' writes.
+//! One run of a plan: it brings a leader to power, suffers one failure, and times the clients' writes.
 
 use super::deployment::Deployment;
 use super::failure::Failure;
@@ -25,7 +25,7 @@ const DEPOSING_TIMEOUTS: u64 = 8;
 pub(super) struct TrialResult {
     pub seed: u64,
     pub leader: NodeId,
-    pub script: Vec<ScriptEntry>,
+    pub entries: Vec<ScriptEntry>,
     pub failure_tick: u64,
     pub end_tick: u64,
     /// By client.
@@ -205,9 +205,9 @@ impl<P: Viewable> AnyTrial for Writers<P> {
         if outlasts_sessions && deployment.has_sessions() && (1..clients.len()).contains(&served) {
             trial.play(u64::from(deployment.settings.negotiated_session_ticks()) + self.timeout() / 2);
         }
-        let Self { script, expired, elections, tick: end_tick, .. } = trial;
+        let Self { entries, expired, elections, tick: end_tick, .. } = trial;
         let seed = self.simulation.setup().seed;
-        TrialResult { seed, leader, script, failure_tick, end_tick, clients, expired, elections }
+        TrialResult { seed, leader, entries, failure_tick, end_tick, clients, expired, elections }
     }
 }
 

@@ -1,4 +1,4 @@
-//! A run whose clients write when they are told to. It records its script as it goes, so that a link can replay it.
+//! A run whose clients write when they are told to. It records its commands as it goes, so that a link can replay it.
 
 use paxos_engine::node::{NodeId, Value};
 use paxos_engine::sim::{Advance, Command, Event, Moment, ScriptAction, ScriptEntry, SimEventKind, Simulation};
@@ -9,7 +9,7 @@ use std::sync::Arc;
 #[derive(Clone)]
 pub(super) struct Writers<P: Viewable> {
     pub simulation: Simulation<P>,
-    pub script: Vec<ScriptEntry>,
+    pub entries: Vec<ScriptEntry>,
     /// The first tick at which a command can still be given.
     pub tick: u64,
     writers: Vec<Writer>,
@@ -25,7 +25,7 @@ pub(super) struct Writers<P: Viewable> {
 #[derive(Clone, Copy, Default)]
 pub(super) struct Writer {
     waiting_since: Option<u64>,
-    /// Whether the script has a write that the client has not begun.
+    /// Whether the command list has a write that the client has not begun.
     is_write_due: bool,
     writes: u32,
     pub last_wait: u64,
@@ -36,7 +36,7 @@ impl<P: Viewable> Writers<P> {
     pub fn new(settings: &Settings) -> Self {
         Self {
             simulation: Simulation::new(P::config(settings), Arc::new(settings.setup())),
-            script: Vec::new(),
+            entries: Vec::new(),
             tick: 0,
             writers: vec![Writer::default(); settings.client_count.into()],
             expired: Vec::new(),
@@ -73,7 +73,8 @@ impl<P: Viewable> Writers<P> {
 
     pub fn give(&mut self, commands: impl IntoIterator<Item = Command>) {
         let at = Some(Moment::at_tick(self.tick));
-        self.script.extend(commands.into_iter().map(|command| ScriptEntry { at, act: ScriptAction::Command(command) }));
+        self.entries
+            .extend(commands.into_iter().map(|command| ScriptEntry { at, act: ScriptAction::Command(command) }));
     }
 
     pub fn request(&mut self, client: NodeId, request: &str) {
@@ -104,7 +105,7 @@ impl<P: Viewable> Writers<P> {
     pub fn play_until(&mut self, ticks: u64, is_done: impl Fn(&Self) -> bool) {
         let end = self.tick + ticks.max(1);
         while !is_done(self) {
-            match self.simulation.advance(&self.script, Moment::after_tick(end - 1)) {
+            match self.simulation.advance(&self.entries, Moment::after_tick(end - 1)) {
                 Some(Advance::Event(event)) => self.note(&event),
                 Some(Advance::Reached(_)) => {}
                 None => return self.tick = end,

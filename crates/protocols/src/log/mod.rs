@@ -14,7 +14,6 @@ pub(crate) use client::is_reply_futile;
 pub use client::{ClientProtocol, ClientReason, LogClient};
 pub use command::ClientCommand;
 pub use entry::LogEntry;
-pub use machine::REFUSED;
-pub use machine::{Applied, FixedMembership, KeyValue, LastAnswer, Misread, StateMachine};
+pub use machine::{Applied, FixedMembership, KeyValue, LastAnswer, Misread, REFUSED, StateMachine};
 pub(crate) use payload::Payload;
 pub use session_id::SessionId;

@@ -22,26 +22,26 @@
 //! # Modules
 //!
 //! `search` tries seeds, and `run` plays the three phases of one seed with a `runner`. `faults` draws commands from
-//! `rng` within the limits of `config`, and `liveness` defines progress. `shrink` minimizes the `script` of a failure.
-//! `majorities` is the strategy of [`NodeTest`], which ignores time and aims its faults.
+//! `rng` within the limits of `config`, and `liveness` defines progress. `shrink` minimizes a failure with `replay`.
+//! `code_test` implements [`NodeTest`], which ignores time and aims its faults.
 
 pub mod captions;
 mod code_test;
 mod config;
 mod faults;
 pub(crate) mod liveness;
+mod replay;
 mod rng;
 pub(crate) mod run;
 mod runner;
-mod script;
 mod search;
 mod shrink;
 
 pub use code_test::{NodeTest, TEST_SEED, TEST_WORK, TestFailure, TestFinding, TestProgress, TestVerdict};
 pub use config::ChaosConfig;
+pub use replay::Script;
 pub use rng::SeededRng;
 pub use run::{ChaosRun, run};
-pub use script::Script;
 pub use search::{ChaosBatch, ChaosFinding, ChaosProgress, ChaosSearch, ChaosVerdict, MAX_TRIALS};
 
 use paxos_engine::sim::Moment;

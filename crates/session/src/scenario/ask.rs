@@ -110,7 +110,7 @@ impl Scenario {
     }
 }
 
-/// The lines of one question, each with its index in the script.
+/// The lines of one question, each with its index in the body.
 pub struct QuestionLines<'a> {
     pub index: usize,
     pub text: &'a Bilingual,
@@ -122,10 +122,10 @@ pub struct QuestionLines<'a> {
 }
 
 impl<'a> QuestionLines<'a> {
-    /// Groups the lines of a script by question.
-    pub fn all(script: impl Iterator<Item = &'a ScriptLine>) -> Vec<Self> {
+    /// Groups the lines of a body by question.
+    pub fn all(body: impl Iterator<Item = &'a ScriptLine>) -> Vec<Self> {
         let mut questions: Vec<Self> = Vec::new();
-        for (index, item) in script.enumerate() {
+        for (index, item) in body.enumerate() {
             match (&item.what, questions.last_mut()) {
                 (Statement::Ask(Ask { text, kind: AskKind::Question }), _) => {
                     questions.push(Self { index, text, answers: Vec::new(), reasons: Vec::new(), picks: Vec::new() });

@@ -63,8 +63,8 @@ fn starts_line(word: &str) -> bool {
     word == "paxos" || setting_word(word).is_some() || starts_body_line(word)
 }
 
-/// Whether the line belongs to the script, below which no setting may follow.
-pub fn is_script_line(line: &str) -> bool {
+/// Whether the line belongs to the body, below which no setting may follow.
+pub fn is_body_line(line: &str) -> bool {
     TokenizedLine::read(line).tokens.first().is_some_and(|first| starts_body_line(&first.text))
 }
 

@@ -23,7 +23,7 @@ pub struct Bilingual {
     pub zh: Option<String>,
 }
 
-/// A cluster's settings and a script to run on it.
+/// A cluster's settings and a body to run on it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Scenario {
     pub title: Bilingual,
@@ -34,7 +34,7 @@ pub struct Scenario {
     pub checked: Vec<Checked>,
     /// Comment lines before the first setting, without their `#`.
     pub head_comments: Vec<String>,
-    /// The script of the first branch.
+    /// The body of the first branch.
     pub body: Vec<ScriptLine>,
     /// Further branches, each forking from an earlier one.
     pub branches: Vec<BranchSection>,
@@ -90,7 +90,7 @@ pub struct Settings {
     pub learning: Learning,
     /// The enabled mistakes. Replace them with [`Variants::with_mistakes`].
     pub variants: Variants,
-    /// The ballots and faults that a search may add to the script.
+    /// The ballots and faults that a search may add to the body.
     pub allow: SearchBudget,
     /// Whether events happen only on command.
     pub manual: bool,
@@ -128,7 +128,7 @@ pub struct BranchSection {
     pub parent: usize,
     /// The moment of the fork.
     pub from: Moment,
-    /// The script after the fork.
+    /// The body after the fork.
     pub body: Vec<ScriptLine>,
     /// The 1-based line number, or 0 if the section was not parsed from text.
     pub line: u32,
@@ -158,7 +158,7 @@ impl ScriptLine {
     }
 }
 
-/// A script line without its time.
+/// A body line without its time.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Statement {
     Command(Command),
@@ -179,7 +179,7 @@ pub enum Statement {
     Pick(AnswerLabel),
     /// `because "…"`: why the answer above is wrong, for the learner who picks it.
     Because(Bilingual),
-    /// `prompt "…"`: a caption that invites the learner to give the script's next command.
+    /// `prompt "…"`: a caption that invites the learner to give the body's next command.
     Prompt(Bilingual),
 }
 

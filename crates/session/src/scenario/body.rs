@@ -1,4 +1,4 @@
-//! Parses the part of a script line after its time: a command, `run`, question, caption or expectation.
+//! Parses the part of a body line after its time: a command, `run`, question, caption or expectation.
 
 mod ask;
 pub(super) mod commands;
@@ -19,12 +19,12 @@ use paxos_protocols::with_protocol;
 const END: &[ExpectedInput] = &[ExpectedInput::EndOfLine];
 const ADDRESS: &[ExpectedInput] = &[ExpectedInput::BallotAndSlot];
 
-/// Returns the keywords that start a script line, after its optional time.
+/// Returns the keywords that start a body line, after its optional time.
 pub(super) fn body_words() -> impl Iterator<Item = &'static str> {
     commands::WORDS.iter().copied().chain(["run", "ask", "answer", "because", "caption", "prompt", "expect"])
 }
 
-/// Returns the keyword if `word` can start a script line.
+/// Returns the keyword if `word` can start a body line.
 pub(super) fn body_word(word: &str) -> Option<&'static str> {
     body_words().find(|first| *first == word)
 }
@@ -34,7 +34,7 @@ enum MessageEnd {
     Receiver,
 }
 
-/// Parses script lines under a scenario's settings.
+/// Parses body lines under a scenario's settings.
 #[derive(Clone, Copy)]
 pub(super) struct BodyReader<'s> {
     settings: &'s Settings,

@@ -41,10 +41,10 @@ impl Scenario {
     /// and prompts count from 1, as on the timeline.
     pub fn caption_number(&self, name_or_number: &str) -> Option<usize> {
         let number = name_or_number.parse().ok().filter(|_| !name_or_number.starts_with('+'));
-        let is_meant = |(place, name): &(usize, Option<&str>)| {
-            number == Some(*place) || name.is_some_and(|name| name.eq_ignore_ascii_case(name_or_number))
+        let is_meant = |(ordinal, name): &(usize, Option<&str>)| {
+            number == Some(*ordinal) || name.is_some_and(|name| name.eq_ignore_ascii_case(name_or_number))
         };
-        (1..).zip(self.caption_names()).find(is_meant).map(|(place, _)| place)
+        (1..).zip(self.caption_names()).find(is_meant).map(|(ordinal, _)| ordinal)
     }
 
     /// Iterates over the body's numbered captions, and yields the name of each.

@@ -23,7 +23,7 @@ pub struct Checked {
     pub asked: CheckedQuestion,
     /// The starting moment, or `None` for the initial state.
     pub from: Option<Moment>,
-    /// The ballots and faults that the search could add to the script.
+    /// The ballots and faults that the search could add to the body.
     pub allow: SearchBudget,
     /// The digest of the search's input.
     pub of: u64,

@@ -135,7 +135,7 @@ pub enum Problem {
         /// The keyword of the missing setting.
         without: &'static str,
     },
-    /// A setting appears after the script has begun.
+    /// A setting appears after the body has begun.
     SettingTooLate {
         setting: &'static str,
     },

@@ -14,7 +14,7 @@ pub enum ExpectedInput {
     Word(&'static str),
     /// One of [`SETTING_WORDS`], or a protocol's own setting.
     Setting,
-    /// A keyword that starts a script line.
+    /// A keyword that starts a body line.
     BodyLine,
     /// `at` or `branch`.
     Placed,
@@ -63,7 +63,7 @@ pub(super) fn setting_words() -> impl Iterator<Item = &'static str> {
     shared.chain([super::code::TASK]).chain(super::options::all().map(|option| option.word))
 }
 
-/// The shared settings of the first release, in canonical order. The array's length is part of its public type.
+/// Shared settings, in canonical order. The array's length is part of its public type, so no setting can be added.
 pub const SETTING_WORDS: [&str; 31] = [
     "title",
     "about",
@@ -98,8 +98,8 @@ pub const SETTING_WORDS: [&str; 31] = [
     "checked",
 ];
 
-/// The keywords that could start a script line in the first release. The array's length is part of its public type and
-/// cannot change, so new keywords appear only in `ExpectedInput::BodyLine.words()`.
+/// Keywords that can start a body line. The array's length is part of its public type and cannot change, so new
+/// keywords appear only in `ExpectedInput::BodyLine.words()`.
 pub const BODY_WORDS: [&str; 22] = [
     "propose",
     "deliver",

@@ -40,7 +40,7 @@ pub fn format(scenario: &Scenario) -> String {
     text
 }
 
-/// Formats a script line, without a line break.
+/// Formats a body line, without a line break.
 pub fn format_item(item: &ScriptLine) -> String {
     match item.at {
         Some(at) => format!("at {at} {}", format_what(&item.what)),
@@ -48,7 +48,7 @@ pub fn format_item(item: &ScriptLine) -> String {
     }
 }
 
-/// Formats a script line without its time.
+/// Formats a body line without its time.
 pub fn format_what(what: &Statement) -> String {
     match what {
         Statement::Command(command) => format_command(command),

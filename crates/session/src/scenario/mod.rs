@@ -1,13 +1,13 @@
 //! The scenario text format, the link codec and the gallery.
 //!
-//! A scenario has a *header* with the settings of the cluster and the network, a *body* with a script of timed
+//! A scenario has a *header* with the settings of the cluster and the network, a *body* with a list of timed
 //! commands, and optional further branches. Users write scenarios, links carry them and tests replay them.
 //!
 //! # Modules
 //!
 //! - `ast` defines a [`Scenario`], `ask` its questions and exercises, and `limits` bounds its size.
 //! - `parse` reads a text line by line. `spelling` normalizes characters, `lexer` makes tokens, and `cursor` turns them
-//!   into values. `settings`, `sites` and `checked` parse the header, `body` the script, and `code` the JavaScript.
+//!   into values. `settings`, `sites` and `checked` parse the header, `body` the rest, and `code` the JavaScript.
 //! - `error`, `extended_problem`, `expected` and `suggest` build the error messages, and `assist` answers an editor.
 //! - `assertion` says what an expectation asserts, and `caption` names and numbers the captions.
 //! - `markup` finds bold text, code and links in a caption.

@@ -85,7 +85,7 @@ fn all_errors(text: &str, first: ScenarioError) -> Vec<ScenarioError> {
     errors
 }
 
-/// Parses one script line, such as `at 58+2 drop n1->n3 accept 2.n1`. Returns `None` for a blank line or a comment.
+/// Parses one body line, such as `at 58+2 drop n1->n3 accept 2.n1`. Returns `None` for a blank line or a comment.
 ///
 /// # Errors
 /// Fails if the line is invalid under `settings`.
@@ -95,7 +95,7 @@ pub fn parse_line(text: &str, settings: &Settings) -> Result<Option<ScriptLine>,
     Ok(line_of_body(1, first_line, settings)?.map(|(_, item)| item))
 }
 
-/// Parses script lines independently of each other, skipping blanks and comments. Returns each with its start column.
+/// Parses body lines independently of each other, skipping blanks and comments. Returns each with its start column.
 ///
 /// # Errors
 /// Returns the first error.
@@ -171,15 +171,15 @@ struct Parser {
     /// Comment lines that belong to whatever comes next.
     pending: Vec<ScriptLine>,
     /// The body and the branches, once the first line of the body has been read.
-    script: Option<ParsedScript>,
+    parsed: Option<ParsedBody>,
     /// Whether the header had an error. If so, the body is checked against the largest possible cluster.
     uses_fallback_settings: bool,
     /// Whether parsing can continue after the last line's error.
     can_continue: bool,
 }
 
-/// The script parsed so far.
-struct ParsedScript {
+/// The body parsed so far.
+struct ParsedBody {
     settings: Settings,
     body: Vec<ScriptLine>,
     branches: Vec<BranchSection>,
@@ -236,7 +236,7 @@ impl Parser {
         line: u32,
         cursor: &mut TokenCursor<'_>,
     ) -> Result<(), ScenarioError> {
-        if self.script.is_some() {
+        if self.parsed.is_some() {
             let problem = Problem::SettingTooLate { setting };
             return Err(ScenarioError { line, column: first.column, problem });
         }
@@ -253,37 +253,37 @@ impl Parser {
         const IN_HEAD: &[ExpectedInput] = &[ExpectedInput::Setting, ExpectedInput::Placed, ExpectedInput::BodyLine];
         const IN_BODY: &[ExpectedInput] = &[ExpectedInput::Placed, ExpectedInput::BodyLine];
         if !cursor.peek_word().is_some_and(|first| starts_body_line(first.text)) {
-            let expected = if self.script.is_some() { IN_BODY } else { IN_HEAD };
+            let expected = if self.parsed.is_some() { IN_BODY } else { IN_HEAD };
             return Err(on_line(number, cursor.unexpected(expected)));
         }
-        let script = match self.script.take() {
-            Some(script) => script,
-            None => ParsedScript::new(self.head.settings()?),
+        let parsed = match self.parsed.take() {
+            Some(parsed) => parsed,
+            None => ParsedBody::new(self.head.settings()?),
         };
-        let script = self.script.insert(script);
-        script.add(self.pending.drain(..), number)?;
+        let parsed = self.parsed.insert(parsed);
+        parsed.add(self.pending.drain(..), number)?;
         if cursor.accept("branch") {
-            script.open_branch(number, cursor).map_err(|error| on_line(number, error))?;
-            return script.add(comment, number);
+            parsed.open_branch(number, cursor).map_err(|error| on_line(number, error))?;
+            return parsed.add(comment, number);
         }
-        let (at, what) = read_item(cursor, &script.settings, script.reached).map_err(|error| on_line(number, error))?;
+        let (at, what) = read_item(cursor, &parsed.settings, parsed.reached).map_err(|error| on_line(number, error))?;
         let item = ScriptLine { at, what, line: number };
-        script.reached = item.reaches(script.reached);
-        script.add(comment.into_iter().chain([item]), number)
+        parsed.reached = item.reaches(parsed.reached);
+        parsed.add(comment.into_iter().chain([item]), number)
     }
 
     /// Returns a line's errors, except those that an earlier error may have caused.
     fn errors_in(&mut self, number: u32, line: &TokenizedLine<'_>) -> Vec<ScenarioError> {
         let first = TokenCursor::new(line).peek_word().map_or("", |word| word.text);
-        let header_error = if self.script.is_none() && starts_body_line(first) { self.start_anyway() } else { None };
+        let header_error = if self.parsed.is_none() && starts_body_line(first) { self.start_anyway() } else { None };
         let line_error = self.line(number, line).err();
         let has_error = line_error.is_some();
         // Stop after an invalid version or protocol, because the syntax of later lines depends on both.
         self.can_continue = !has_error || (self.versioned && first != "protocol");
-        match &mut self.script {
+        match &mut self.parsed {
             None => self.uses_fallback_settings |= has_error,
             // The intended time is unknown, so accept any time on the next line.
-            Some(script) if has_error => script.reached = Moment::default(),
+            Some(parsed) if has_error => parsed.reached = Moment::default(),
             Some(_) => {}
         }
         let line_error =
@@ -300,7 +300,7 @@ impl Parser {
             Ok(settings) => (fallback.unwrap_or(settings), None),
             Err(error) => (self.head.fallback_settings(), Some(error)),
         };
-        self.script = Some(ParsedScript::new(settings));
+        self.parsed = Some(ParsedBody::new(settings));
         error
     }
 
@@ -312,7 +312,7 @@ impl Parser {
     }
 
     fn check_pending(&self, line: u32) -> Result<(), ScenarioError> {
-        let before = self.script.as_ref().map_or(0, |script| script.item_count);
+        let before = self.parsed.as_ref().map_or(0, |parsed| parsed.item_count);
         check_item_count(before + self.pending.len(), line)
     }
 
@@ -321,24 +321,24 @@ impl Parser {
             let problem = Problem::NoVersion { found: FoundInput::EndOfText };
             return Err(ScenarioError { line: last_line, column: 1, problem });
         }
-        let mut script = match self.script.take() {
-            Some(script) => script,
-            None => ParsedScript::new(self.head.settings()?),
+        let mut parsed = match self.parsed.take() {
+            Some(parsed) => parsed,
+            None => ParsedBody::new(self.head.settings()?),
         };
-        script.add(self.pending, last_line)?;
+        parsed.add(self.pending, last_line)?;
         Ok(Scenario {
             title: self.head.title,
             about: self.head.about,
-            settings: script.settings,
+            settings: parsed.settings,
             checked: self.head.checked,
             head_comments: self.head_comments,
-            body: script.body,
-            branches: script.branches,
+            body: parsed.body,
+            branches: parsed.branches,
         })
     }
 }
 
-impl ParsedScript {
+impl ParsedBody {
     fn new(settings: Settings) -> Self {
         Self { settings, body: Vec::new(), branches: Vec::new(), item_count: 0, reached: Moment::default() }
     }

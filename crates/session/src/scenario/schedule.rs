@@ -153,13 +153,13 @@ fn play<P: ScenarioProtocol>(
 
 /// Returns the command that takes `step` in this state, or `None` if there is none.
 pub(crate) fn command_for_step<P: ScenarioProtocol>(state: &Simulation<P>, step: &Step<P>) -> Option<Command> {
-    Player { simulation: state.clone(), script: Vec::new(), commands: Vec::new() }.command(step)
+    Player { simulation: state.clone(), entries: Vec::new(), commands: Vec::new() }.command(step)
 }
 
 /// Plays commands one after the other.
 struct Player<P: ScenarioProtocol> {
     simulation: Simulation<P>,
-    script: Vec<ScriptEntry>,
+    entries: Vec<ScriptEntry>,
     commands: Vec<Command>,
 }
 
@@ -168,7 +168,7 @@ impl<P: ScenarioProtocol> Player<P> {
         let mut simulation = Simulation::new(P::config(settings), Arc::new(settings.setup()));
         // A schedule begins once all nodes have started.
         while simulation.advance(&[], Moment::after_tick(0)).is_some() {}
-        Self { simulation, script: Vec::new(), commands: Vec::new() }
+        Self { simulation, entries: Vec::new(), commands: Vec::new() }
     }
 
     fn execute(&mut self, command: Command) -> Result<(), CommandError> {
@@ -176,8 +176,8 @@ impl<P: ScenarioProtocol> Player<P> {
             return Err(error);
         }
         self.commands.push(command.clone());
-        self.script.push(ScriptEntry { at: None, act: ScriptAction::Command(command) });
-        self.simulation.advance(&self.script, Moment::END);
+        self.entries.push(ScriptEntry { at: None, act: ScriptAction::Command(command) });
+        self.simulation.advance(&self.entries, Moment::END);
         Ok(())
     }
 

@@ -25,7 +25,7 @@
 //! # Links and texts
 //!
 //! A link restores the whole run except for the redo stack: the same branches, each played equally far. A text restores
-//! only the script: the run opens unplayed, and the user's commands become ordinary scenario lines.
+//! only the scenario: the run opens unplayed, and the user's commands become ordinary scenario lines.
 //!
 //! # Modules
 //!
@@ -225,14 +225,14 @@ impl Session {
         true
     }
 
-    /// Plays the current branch and the comparison run to the end of the script, without moving the cursor. Returns
-    /// false if the event limit is reached first.
+    /// Plays the current branch and the comparison run to the end of the command list, without moving the cursor.
+    /// Returns false if the event limit is reached first.
     pub fn play_out(&mut self) -> bool {
         let comparison_ended = self.comparison.as_mut().is_none_or(|other| other.session_mut().play_out());
         self.tree.branch_mut().play_out() && comparison_ended
     }
 
-    /// Performs one step of [`Session::play_out`]. Returns false once neither run can advance through its script.
+    /// Performs one step of [`Session::play_out`]. Returns false once neither run can advance through its command list.
     #[doc(hidden)]
     pub fn simulate_step(&mut self) -> bool {
         let beside = self.comparison.as_mut().is_some_and(|other| other.session_mut().simulate_step());

@@ -1,4 +1,5 @@
-//! Sends jobs to the checker's worker, and turns its news into the page's state. `src/checker_messages.rs` has the messages.
+//! Sends jobs to the checker's worker, and turns its news into the page's state. `src/checker_messages.rs` has the
+//! messages.
 
 mod chaos;
 pub mod goal;

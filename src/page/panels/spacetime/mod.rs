@@ -1,12 +1,14 @@
 //! The space-time diagram. Each node is a line, each message is an arrow, and time runs to the right.
 //!
-//! [`drawing`](paxos_presentation::drawing::diagram) lays the diagram out as a list of strokes and texts. This component renders the
-//! visible part of that list in tiles. A large window magnifies the whole drawing, so lengths here are in the drawing's
-//! own pixels, and are converted where they meet the DOM.
+//! [`drawing`](paxos_presentation::drawing::diagram) lays the diagram out as a list of strokes and texts. This
+//! component renders the visible part of that list in tiles. A large window magnifies the whole drawing, so lengths
+//! here are in the drawing's own pixels, and are converted where they meet the DOM.
 
 mod tiles;
 mod viewport;
 
+use self::tiles::{Layer, render_layer, split_into_tiles};
+use self::viewport::{DiagramInputs, RenderedRange, rightmost_cursor, use_cursor, use_diagram_frame};
 use crate::page::browser::clock::DisplayClock;
 use crate::page::browser::platform;
 use crate::page::state::model::{HistoryHandle, Selection, Shared};
@@ -23,9 +25,6 @@ use paxos_presentation::drawing::stage::geometry::{Point, SMALL_STAGE};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::spacetime::SpaceTimeWords;
 use paxos_session::{RunHistory, View};
-
-use self::tiles::{Layer, render_layer, split_into_tiles};
-use self::viewport::{DiagramInputs, RenderedRange, rightmost_cursor, use_cursor, use_diagram_frame};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! The stage shows the nodes on a ring, the network links between them, and the messages in flight.
 //!
-//! [`drawing`](paxos_presentation::drawing) makes the figures, and `figure` translates them. `node`, `message`, `links` and
-//! `hulls` add what the user can pick, once per event. `motion` animates them between events. `pick` turns clicks and
-//! keys into a selection, and `popover` offers the `actions` for it.
+//! [`drawing`](paxos_presentation::drawing) makes the figures, and `figure` translates them. `node`, `message`, `links`
+//! and `hulls` add what the user can pick, once per event. `motion` animates them between events. `pick` turns clicks
+//! and keys into a selection, and `popover` offers the `actions` for it.
 
 pub mod actions;
 pub(crate) mod connections;
@@ -20,6 +20,14 @@ pub mod popover;
 mod sites;
 pub(crate) mod tools;
 
+use self::figure::render_decoration;
+use self::hulls::{Bands, Labels};
+use self::links::{LinkHandles, Links, LinksProps};
+use self::message::MessageMark;
+use self::motion::StageAnimator;
+use self::node::{NodeProps, accessible_name, render_node};
+use self::popover::{InitialFocus, Popover};
+use self::tools::Tool;
 use crate::page::browser::clock::DisplayClock;
 use crate::page::state::MAX_DRAWN_MESSAGES;
 use crate::page::state::model::{CommandValidator, HistoryHandle, Selection, Shared};
@@ -42,15 +50,6 @@ use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::naming::with_thousands_separators;
 use paxos_presentation::i18n::stage::StageWords;
 use paxos_session::{View, part};
-
-use self::figure::render_decoration;
-use self::hulls::{Bands, Labels};
-use self::links::{LinkHandles, Links, LinksProps};
-use self::message::MessageMark;
-use self::motion::StageAnimator;
-use self::node::{NodeProps, accessible_name, render_node};
-use self::popover::{InitialFocus, Popover};
-use self::tools::Tool;
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::{Element, HtmlElement};

@@ -34,7 +34,6 @@ use modal::Modal;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::editor::EditorWords;
 use paxos_session::part;
-
 use std::rc::Rc;
 use yew::{Callback, Html, Properties, component, html, use_effect_with};
 

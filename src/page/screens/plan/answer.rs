@@ -5,7 +5,7 @@ use super::{Layout, Outcome, PlanMessage, PlanScreen, edits, layout_name};
 use crate::page::widgets::icons::{Icon, icon};
 use paxos_presentation::i18n::course::with_break_marks;
 use paxos_presentation::i18n::fill::fill;
-use paxos_presentation::i18n::planner::PlannerWords;
+use paxos_presentation::i18n::plan_form::PlanFormWords;
 use paxos_presentation::plan::form::{MAX_LAYOUTS, PlanForm};
 use paxos_presentation::plan::markdown::about;
 use paxos_presentation::plan::{Answer, layout_text};
@@ -46,7 +46,7 @@ pub(super) fn answers(plan: &PlanScreen, context: &Context<PlanScreen>) -> Html 
 /// Returns the headline, and what stands below it.
 fn statement(plan: &PlanScreen, index: usize, context: &Context<PlanScreen>) -> (String, Html) {
     let (layout, lang) = (&plan.layouts[index], context.props().lang);
-    let (words, caveats) = (PlannerWords::of(lang), &layout.form.caveats);
+    let (words, caveats) = (PlanFormWords::of(lang), &layout.form.caveats);
     let button = |class, label: String, change: fn(&mut PlanForm)| {
         html! { <button type="button" {class} onclick={edits(context.link(), index, move |form, _| change(form))}>{label}</button> }
     };
@@ -82,7 +82,7 @@ fn statement(plan: &PlanScreen, index: usize, context: &Context<PlanScreen>) -> 
 }
 
 fn explanation(answer: &Answer, index: usize, context: &Context<PlanScreen>) -> Html {
-    let words = PlannerWords::of(context.props().lang);
+    let words = PlanFormWords::of(context.props().lang);
     let try_layout = |layout: Vec<usize>| {
         let label = fill(words.try_layout, &[("layout", &layout_text(&layout))]);
         let onclick = edits(context.link(), index, move |form, _| form.set_voters(&layout));
@@ -103,7 +103,7 @@ fn explanation(answer: &Answer, index: usize, context: &Context<PlanScreen>) -> 
 
 fn actions(plan: &PlanScreen, context: &Context<PlanScreen>) -> Html {
     let (lang, link) = (context.props().lang, context.link());
-    let words = PlannerWords::of(lang);
+    let words = PlanFormWords::of(lang);
     let has_answers = plan.layouts.iter().all(|layout| layout.report(lang).is_some());
     let is_valid = plan.layouts.iter().all(|layout| layout.form.scenario(lang).is_ok());
     let status = plan.copied.as_ref().map(|(_, is_copied)| if *is_copied { words.copied } else { words.not_copied });

@@ -6,7 +6,7 @@ use crate::page::browser::platform;
 use crate::page::widgets::icons::{Icon, icon};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
-use paxos_presentation::i18n::planner::PlannerWords;
+use paxos_presentation::i18n::plan_form::PlanFormWords;
 use paxos_presentation::plan::form::System;
 use paxos_presentation::plan::report::{PlanReport, ReportRow};
 use paxos_presentation::plan::{SiteOutcome, duration};
@@ -14,7 +14,7 @@ use paxos_session::scenario::format;
 use yew::{Html, html};
 
 pub(super) fn details(layouts: &[Layout], lang: Lang) -> Html {
-    let words = PlannerWords::of(lang);
+    let words = PlanFormWords::of(lang);
     let reports =
         || layouts.iter().enumerate().filter_map(|(index, layout)| Some((index, layout, layout.report(lang)?)));
     let mut bases: Vec<_> = reports().map(|(.., report)| &report.answer.basis).collect();
@@ -39,7 +39,7 @@ pub(super) fn details(layouts: &[Layout], lang: Lang) -> Html {
 }
 
 fn table(layout: &Layout, report: &PlanReport, lang: Lang) -> Html {
-    let (words, form, is_played) = (PlannerWords::of(lang), &layout.form, !report.notes.is_empty());
+    let (words, form, is_played) = (PlanFormWords::of(lang), &layout.form, !report.notes.is_empty());
     let (text, file) = (form.scenario(lang).map(|scenario| format(&scenario)).unwrap_or_default(), form.layout());
     let download = move |_| _ = platform::save_file(&format!("cluster-{file}.paxos"), "text/plain", &text);
     let sites = form.sites.iter().filter(|_| is_played);
@@ -62,7 +62,7 @@ fn table(layout: &Layout, report: &PlanReport, lang: Lang) -> Html {
     }
 }
 
-fn table_row(layout: &Layout, (index, row): (usize, &ReportRow), heads: &[String], words: &PlannerWords) -> Html {
+fn table_row(layout: &Layout, (index, row): (usize, &ReportRow), heads: &[String], words: &PlanFormWords) -> Html {
     let outcome = match row.runs_going_on {
         _ if row.goes_on => words.goes_on.to_owned(),
         0 => words.stops.to_owned(),
@@ -86,7 +86,7 @@ fn table_row(layout: &Layout, (index, row): (usize, &ReportRow), heads: &[String
     }
 }
 
-fn clients_cell(outcome: &SiteOutcome, row: &ReportRow, words: &PlannerWords) -> Html {
+fn clients_cell(outcome: &SiteOutcome, row: &ReportRow, words: &PlanFormWords) -> Html {
     let Some((wait, after)) = outcome.wait.zip(outcome.write_after) else {
         return html! { <span class={if outcome.is_down { "dim" } else { "bad" }}>{if outcome.is_down { words.down } else { words.stuck }}</span> };
     };

@@ -5,7 +5,7 @@ use super::{Layout, PlanScreen, edits, layout_name};
 use crate::page::widgets::icons::{Icon, icon};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
-use paxos_presentation::i18n::planner::PlannerWords;
+use paxos_presentation::i18n::plan_form::PlanFormWords;
 use paxos_presentation::plan::{FailureKind, Finding, duration};
 use std::collections::BTreeMap;
 use yew::html::Scope;
@@ -45,7 +45,7 @@ fn axis_end(longest: u64) -> u64 {
 
 impl Card<'_> {
     fn heads(&self) -> Html {
-        let (words, count) = (PlannerWords::of(self.lang), self.layouts.len());
+        let (words, count) = (PlanFormWords::of(self.lang), self.layouts.len());
         let label = |end, step| if step == 0 { "0".to_owned() } else { duration(end * step / STEPS) };
         let head = |(index, layout): (usize, &Layout)| {
             html! {
@@ -89,7 +89,7 @@ impl Card<'_> {
     fn remarks(&self, index: usize, finding: &Finding) -> Html {
         let try_it = |layout: Vec<usize>| {
             let onclick = edits(self.link, index, move |form, _| form.set_voters(&layout));
-            html! { <>{" "}<button type="button" class="link-button" {onclick}>{PlannerWords::of(self.lang).try_it}</button></> }
+            html! { <>{" "}<button type="button" class="link-button" {onclick}>{PlanFormWords::of(self.lang).try_it}</button></> }
         };
         html! {
             <>
@@ -102,7 +102,7 @@ impl Card<'_> {
     }
 
     fn result(&self, index: usize, finding: &Finding) -> Html {
-        let (words, count, [length, rest]) = (PlannerWords::of(self.lang), self.layouts.len(), finding.pause.clone());
+        let (words, count, [length, rest]) = (PlanFormWords::of(self.lang), self.layouts.len(), finding.pause.clone());
         let name = layout_name(index, count, self.lang);
         let failure = if count > 1 { format!("{name}, {}", finding.name) } else { finding.name.clone() };
         html! {
@@ -129,7 +129,7 @@ impl Card<'_> {
         let Some((pause, end)) = finding.shown.zip(self.end) else { return html! { <div class="plan-bar" /> } };
         let to = |ticks: u64| format!("{:.1}%", 100.0 * ticks as f64 / end as f64);
         let title =
-            fill(PlannerWords::of(self.lang).typically, &[("time", &duration(pause.typical)), ("runs", &pause.runs)]);
+            fill(PlanFormWords::of(self.lang).typically, &[("time", &duration(pause.typical)), ("runs", &pause.runs)]);
         html! {
             <div class="plan-bar" role="img" aria-label={title.clone()} {title}>
                 <svg>

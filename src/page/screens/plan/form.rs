@@ -6,7 +6,7 @@ use crate::page::widgets::segments::segments;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::course::WelcomeWords;
 use paxos_presentation::i18n::fill::fill;
-use paxos_presentation::i18n::planner::PlannerWords;
+use paxos_presentation::i18n::plan_form::PlanFormWords;
 use paxos_presentation::plan::form::{PRESETS, PlanForm, System, TimeField, consequences, count};
 use paxos_presentation::plan::{MAX_SITES, MAX_VOTERS, layout_text};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
@@ -18,12 +18,12 @@ struct Fields<'a> {
     index: usize,
     link: &'a Scope<PlanScreen>,
     lang: Lang,
-    words: &'static PlannerWords,
+    words: &'static PlanFormWords,
 }
 
 pub(super) fn layout_form(plan: &PlanScreen, context: &Context<PlanScreen>) -> Html {
     let (lang, link, index, count) = (context.props().lang, context.link(), plan.chosen, plan.layouts.len());
-    let (layout, words) = (&plan.layouts[index], PlannerWords::of(lang));
+    let (layout, words) = (&plan.layouts[index], PlanFormWords::of(lang));
     let fields = Fields { form: &layout.form, index, link, lang, words };
     let on_paste = link.callback(move |event: InputEvent| {
         PlanMessage::Paste(index, event.target_unchecked_into::<HtmlTextAreaElement>().value())

@@ -1,7 +1,7 @@
 //! The map of a layout, and the small picture of each kind of failure.
 
 use paxos_presentation::i18n::Lang;
-use paxos_presentation::i18n::planner::PlannerWords;
+use paxos_presentation::i18n::plan_form::PlanFormWords;
 use paxos_presentation::plan::FailureKind;
 use paxos_presentation::plan::form::{PlanForm, count};
 use paxos_presentation::plan::markdown::about;
@@ -87,7 +87,7 @@ fn link(form: &PlanForm, centers: &[(f64, f64)], (one, other): (usize, usize), l
                 <text x={format!("{x:.1}")} y={format!("{y:.1}")} text-anchor={anchor}>{time}{" ms"}</text>
             }
             if one == 1 && centers.len() <= 3 {
-                <text x={format!("{x:.1}")} y={format!("{:.1}", y + 24.0)} text-anchor="middle">{PlannerWords::of(lang).round_trip}</text>
+                <text x={format!("{x:.1}")} y={format!("{:.1}", y + 24.0)} text-anchor="middle">{PlanFormWords::of(lang).round_trip}</text>
             }
         </>
     }

@@ -14,7 +14,7 @@ use crate::page::effects::checker::job::{JobFailure, JobReport, start_plan};
 use crate::page::state::{PageState, RouteAction};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
-use paxos_presentation::i18n::planner::PlannerWords;
+use paxos_presentation::i18n::plan_form::PlanFormWords;
 use paxos_presentation::plan::config;
 use paxos_presentation::plan::form::{PRESETS, PlanForm, address, forms_in};
 use paxos_presentation::plan::markdown::markdown;
@@ -198,7 +198,7 @@ impl Component for PlanScreen {
             <main class="plan-screen">
                 <div class="plan-answer" aria-busy={self.share().is_some().to_string()}>
                     if self.is_link_damaged {
-                        <p class="plan-problem" role="alert">{PlannerWords::of(lang).damaged}</p>
+                        <p class="plan-problem" role="alert">{PlanFormWords::of(lang).damaged}</p>
                     }
                     {answer::answers(self, context)}
                     {findings::findings(&self.layouts, context.link(), lang)}
@@ -235,7 +235,7 @@ impl PlanScreen {
     fn markdown(&self, lang: Lang) -> Option<String> {
         let section = |layout: &Layout| Some(markdown(&layout.form, &layout.report(lang)?.answer, lang));
         let sections: Vec<_> = self.layouts.iter().map(section).collect::<Option<_>>()?;
-        Some(format!("{}\n\n[{}]({})\n", sections.join("\n\n"), PlannerWords::of(lang).link, self.url()?))
+        Some(format!("{}\n\n[{}]({})\n", sections.join("\n\n"), PlanFormWords::of(lang).link, self.url()?))
     }
 
     fn address(&self) -> Option<String> {
@@ -287,7 +287,7 @@ impl PlanScreen {
 
     /// Renders the progress, or the reason why a layout is still unplayed.
     fn status(&self, context: &Context<Self>) -> Html {
-        let (words, share) = (PlannerWords::of(context.props().lang), self.share());
+        let (words, share) = (PlanFormWords::of(context.props().lang), self.share());
         let reason = match &self.work {
             PlanWork::Failed(JobFailure::NotLoaded) => words.not_loaded.to_owned(),
             PlanWork::Failed(JobFailure::Crashed(error)) => fill(words.crashed, &[("error", error)]),
@@ -310,6 +310,6 @@ impl PlanScreen {
 
 /// Names a layout if there are two.
 fn layout_name(index: usize, count: usize, lang: Lang) -> String {
-    let words = PlannerWords::of(lang);
+    let words = PlanFormWords::of(lang);
     if count > 1 { fill(words.layout_named, &[("letter", &["A", "B"][index])]) } else { words.layout.to_owned() }
 }

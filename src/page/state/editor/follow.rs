@@ -50,7 +50,7 @@ impl AppState {
 
     /// `written` is the scenario of the text.
     fn follow_edit(&mut self, written: &Scenario) {
-        let authored = self.session().script();
+        let authored = self.session().authored();
         if says_the_same(written, &authored.scenario) {
             let seen = self.run_version();
             return self.change_editor(|editor| {

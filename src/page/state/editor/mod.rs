@@ -19,7 +19,7 @@ pub use history::TextHistory;
 use paxos_engine::sim::{Command, Moment};
 use paxos_presentation::i18n::problems::link_problem_text;
 use paxos_session::Session;
-use paxos_session::exercises::script::Script;
+use paxos_session::exercises::authored::AuthoredRun;
 use paxos_session::scenario::{Scenario, format, lines, parse, parse_all};
 use std::rc::Rc;
 
@@ -105,7 +105,7 @@ pub struct Editor {
     /// Whether the editor shows only the code of the text.
     pub shows_code: bool,
     /// What the last valid text says.
-    authored: Rc<Script>,
+    authored: Rc<AuthoredRun>,
     /// The id of the run that the text was compared with last, and that run's history version.
     pub(super) seen: (u32, u32),
 }
@@ -230,7 +230,7 @@ impl AppState {
         if self.is_stuck(&text) || problems::of_syntax(&text, &scenario.settings, self.page.lang).is_some() {
             return self.show_errors(text);
         }
-        let authored = Script { branch: branch.min(scenario.branches.len()), scenario };
+        let authored = AuthoredRun { branch: branch.min(scenario.branches.len()), scenario };
         self.rewrite_run(authored.clone().open(moment));
         // The old warnings stay until the review, so that the lines below them do not jump.
         let problems = if old.is_valid { old.problems.clone() } else { Rc::default() };
@@ -238,7 +238,7 @@ impl AppState {
     }
 
     /// Records that the run is that of `text`.
-    fn accept_text(&mut self, text: String, authored: Script, problems: Rc<Vec<LineProblem>>) {
+    fn accept_text(&mut self, text: String, authored: AuthoredRun, problems: Rc<Vec<LineProblem>>) {
         let kept = self.page.editor.as_ref().map(|old| (old.rewrites, old.form, old.history.clone(), old.shows_code));
         let (rewrites, form, history, shows_code) = kept.unwrap_or_default();
         let is_saving = self.run.writing.saved.is_some() || self.page.screen.level().is_some();
@@ -311,7 +311,7 @@ impl AppState {
     }
 
     /// Writes a scenario into the text and plays it. Returns false if an error in the text must be corrected first.
-    fn write(&mut self, authored: &Script, moment: Moment) -> bool {
+    fn write(&mut self, authored: &AuthoredRun, moment: Moment) -> bool {
         let Some(editor) = self.page.editor.clone().filter(|editor| editor.is_valid) else {
             self.page.notify(Notice::TextHasErrors);
             return false;
@@ -328,7 +328,7 @@ impl AppState {
         if let Some(error) = refusal {
             return self.page.notify(Notice::Refused(error));
         }
-        let (authored, was_playing) = (self.session().script_with_command(command.clone()), self.page.playing);
+        let (authored, was_playing) = (self.session().authored_with_command(command.clone()), self.page.playing);
         let moment = self.cursor_now();
         self.halt();
         if self.write(&authored, moment) && self.page.editor.as_ref().is_some_and(|editor| editor.is_valid) {
@@ -342,7 +342,7 @@ impl AppState {
 
     /// Shows the open run in the editor, in the layout of `earlier` if that text tells the same story.
     fn show_run_as_text(&mut self, earlier: Option<String>) {
-        let Script { scenario, branch } = self.session().script();
+        let AuthoredRun { scenario, branch } = self.session().authored();
         let old = earlier.as_deref().and_then(|text| parse(text).ok());
         let text = match earlier.zip(old).filter(|(_, old)| follow::is_same_story(old, &scenario)) {
             Some((text, old)) if says_the_same(&old, &scenario) && !text.contains(['\r', '\u{feff}']) => text,
@@ -353,6 +353,6 @@ impl AppState {
         self.run.writing.saved.take_if(|saved| *saved.text != *text);
         let scenario = parse(&text).unwrap_or(scenario);
         self.change_editor(|editor| editor.rewrites += 1);
-        self.accept_text(text, Script { scenario, branch }, Rc::default());
+        self.accept_text(text, AuthoredRun { scenario, branch }, Rc::default());
     }
 }

@@ -10,7 +10,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// `shell.js` also looks for an `at` line under this key, and for the next key.
 const KEY: &str = "paxos-course-1";
-/// The names of the finished steps of [`PATH`](paxos_session::scenario::PATH), which preceded the course. It is only read.
+/// The names of the finished steps of [`PATH`](paxos_session::scenario::PATH), which preceded the course. It is only
+/// read.
 const PATH_KEY: &str = "paxos-path";
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -46,7 +46,7 @@ impl<P: Protocol> Saturated<P> {
     }
 
     /// Converts a schedule of this model to world steps, including the silent ones.
-    pub fn steps_of(&mut self, script: &[Move]) -> Vec<Step<P>> {
+    pub fn steps_of(&mut self, schedule: &[Move]) -> Vec<Step<P>> {
         let mut moves = Vec::new();
         let mut saturate = |cluster: &mut Cluster<P>, step: Option<Move>, state: PackedState| {
             moves.extend(step);
@@ -58,7 +58,7 @@ impl<P: Protocol> Saturated<P> {
         };
         let start = self.cluster.initial_states().swap_remove(0);
         let mut state = saturate(&mut self.cluster, None, start);
-        for a_move in script {
+        for a_move in schedule {
             let next = self.cluster.next(&state, a_move).expect("the search has taken this step");
             state = saturate(&mut self.cluster, Some(*a_move), next);
         }

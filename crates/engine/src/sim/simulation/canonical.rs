@@ -11,9 +11,9 @@ impl<P: Protocol> Canonical for Simulation<P> {
     /// Encodes everything that determines the future of the run, so equal states of one scenario continue identically.
     /// This includes the send and timer counters, because they are keys of future random draws.
     ///
-    /// It omits the scenario's fixed settings other than the seed, the script position (different scripts can reach the
-    /// same state) and the message numbers (they are local to a branch). The timestamps of transactions show only in
-    /// the timers that count from them, which keeps existing digests stable.
+    /// It omits the scenario's fixed settings other than the seed, the entry position (different command lists can
+    /// reach the same state) and the message numbers (they are local to a branch). The timestamps of transactions show
+    /// only in the timers that count from them, which keeps existing digests stable.
     fn project(&self, out: &mut Projection) {
         out.u32(PROJECTION_VERSION);
         self.world.project(out);

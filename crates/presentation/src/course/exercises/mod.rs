@@ -21,7 +21,7 @@ pub(super) fn of_chapter(number: u8) -> &'static [Task] {
 }
 
 impl Task {
-    /// Returns the model solution as script lines, if the search for a hint may reach its limits in this exercise.
+    /// Returns the model solution as body lines, if the search for a hint may reach its limits in this exercise.
     #[inline(never)]
     pub fn fallback_solution(&self) -> Option<&'static str> {
         match self.id {

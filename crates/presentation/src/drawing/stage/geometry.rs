@@ -138,13 +138,13 @@ impl Ring {
         ring.crowded_clients = room < if beside { 1.6 * ring.client_radius + CAPTION_HEIGHT } else { 80.0 };
         // A column keeps its spare room at the bottom, for the last caption.
         let start = if beside && !ring.crowded_clients { 0.0 } else { 12.0 };
-        let along = |place: usize| start + (place as f64 + 0.5) * room;
-        let across = |place: usize| (place % usize::from(rows)) as f64 * CLIENT_SPACING;
+        let along = |index: usize| start + (index as f64 + 0.5) * room;
+        let across = |index: usize| (index % usize::from(rows)) as f64 * CLIENT_SPACING;
         let first = (CLIENTS_WIDTH - across(usize::from(rows) - 1)) / 2.0;
         let top = ring.client_radius + if ring.crowded_clients { 8.0 } else { CAPTION_HEIGHT };
-        let place = |place: usize| match beside {
-            true => Point::new(first + across(place), along(place)),
-            false => Point::new(along(place), top + across(place)),
+        let place = |index: usize| match beside {
+            true => Point::new(first + across(index), along(index)),
+            false => Point::new(along(index), top + across(index)),
         };
         ring.places.extend((0..clients).map(place));
         ring
@@ -208,13 +208,13 @@ impl Ring {
     }
 
     /// Returns the position and size of the node or client with this index.
-    pub fn site(&self, place: usize) -> NodePlacement {
-        let is_client = place >= usize::from(self.nodes);
+    pub fn site(&self, index: usize) -> NodePlacement {
+        let is_client = index >= usize::from(self.nodes);
         NodePlacement {
-            at: self.place(place),
+            at: self.place(index),
             radius: if is_client { self.client_radius } else { self.radius },
             detail: self.detail,
-            caption_way: self.caption_way(place),
+            caption_way: self.caption_way(index),
             caption_room: self.caption_room,
             wordy: true,
             stage_width: self.width,

@@ -349,8 +349,8 @@ fn quorum_label_position(ring: &Ring, places: &[Point]) -> Point {
 fn positions_along_outline(places: &[Point], reach: f64, half_width: f64) -> Vec<Point> {
     let corners = hull(places);
     let mut spots = Vec::new();
-    for (place, start) in corners.iter().enumerate() {
-        let segment = Segment { start: *start, end: corners[(place + 1) % corners.len()] };
+    for (index, start) in corners.iter().enumerate() {
+        let segment = Segment { start: *start, end: corners[(index + 1) % corners.len()] };
         let length = segment.length();
         for (aside, down) in [(1.0, 0.0), (0.85, 0.7), (0.85, -0.7)] {
             let (aside, y) = (aside * reach + half_width + 1.0, start.y + down * reach);

@@ -52,18 +52,18 @@ pub fn marks(history: RunHistory<'_>, view: &View) -> Vec<LossMark> {
     let noted = history.noted();
     let until = noted.partition_point(|noted| noted.place < view.position);
     for noted in noted[..until].iter().rev() {
-        let place = noted.place;
-        let age = now.saturating_sub(history.moments()[place].tick);
+        let index = noted.place;
+        let age = now.saturating_sub(history.moments()[index].tick);
         if age > SHOWN_TICKS || found.len() == MAX_MARKS {
             break;
         }
-        let Some(event) = noted.loss.then(|| history.event(place)).flatten() else { continue };
+        let Some(event) = noted.loss.then(|| history.event(index)).flatten() else { continue };
         let age = (age * 3 / (SHOWN_TICKS + 1)) as u8;
         match &event.what {
             EventKind::Lost(message, cause) => {
                 let Some(trace) = history.message(*message) else { continue };
                 found.push(LossMark {
-                    event: place,
+                    event: index,
                     message: Some(*message),
                     from: trace.name.from,
                     to: trace.name.to,
@@ -75,7 +75,7 @@ pub fn marks(history: RunHistory<'_>, view: &View) -> Vec<LossMark> {
                 });
             }
             EventKind::Broken(one, other) => found.push(LossMark {
-                event: place,
+                event: index,
                 message: None,
                 from: *one,
                 to: *other,

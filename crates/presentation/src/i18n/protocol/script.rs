@@ -1,4 +1,4 @@
-//! The name of the protocol, and the look of its messages.
+//! The name of `protocol script`, and the look of its messages.
 
 use crate::i18n::Lang;
 use crate::i18n::code::CodeWords;

@@ -2,7 +2,7 @@
 
 use super::settings::{Found, Settings, Syntax, letters, number_after};
 use crate::i18n::fill::fill;
-use crate::i18n::planner::PlannerWords;
+use crate::i18n::plan_form::PlanFormWords;
 use crate::plan::deployment::MAX_SERVERS;
 use crate::plan::form::System;
 
@@ -93,7 +93,7 @@ fn numbered(entry: &str) -> Option<(u64, &str)> {
 }
 
 /// Returns ZooKeeper's lists, the one that takes effect last. All `server.N` lines make up one list.
-pub fn of_ensemble(settings: &Settings, words: &PlannerWords) -> Result<Vec<MemberList>, String> {
+pub fn of_ensemble(settings: &Settings, words: &PlanFormWords) -> Result<Vec<MemberList>, String> {
     let (mut lists, mut lines) = (Vec::new(), MemberList::default());
     for found in settings.matching(is_server_list) {
         let key = &found.written.key;
@@ -113,7 +113,7 @@ pub fn of_ensemble(settings: &Settings, words: &PlannerWords) -> Result<Vec<Memb
     Ok(lists)
 }
 
-fn add_servers(list: &mut MemberList, text: &str, words: &PlannerWords) -> Result<(), String> {
+fn add_servers(list: &mut MemberList, text: &str, words: &PlanFormWords) -> Result<(), String> {
     let no_address = |server: &str| Err(fill(words.cfg_address, &[("server", &server)]));
     let mut position = 0;
     for entry in entries(text) {
@@ -136,7 +136,7 @@ fn add_servers(list: &mut MemberList, text: &str, words: &PlannerWords) -> Resul
 }
 
 /// Returns each value of `--initial-cluster`, the one that takes effect last. Without that key, a bare list counts.
-pub fn of_etcd(settings: &Settings, words: &PlannerWords) -> Result<Vec<MemberList>, String> {
+pub fn of_etcd(settings: &Settings, words: &PlanFormWords) -> Result<Vec<MemberList>, String> {
     let read = |found: &Found<'_>| {
         let mut list = peers(&found.value).map_err(|entry| fill(words.cfg_member, &[("entry", &entry)]))?;
         list.start(found);

@@ -16,7 +16,7 @@ use super::form::{PlanForm, System, TimeField};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::plan::AnswerWords;
-use crate::i18n::planner::PlannerWords;
+use crate::i18n::plan_form::PlanFormWords;
 use members::{Member, MemberList};
 use paxos_engine::node::NodeId;
 use paxos_session::scenario::is_site_name;
@@ -29,7 +29,7 @@ const MAX_KILOBYTES: usize = 200;
 /// Returns the form, and sentences on what was guessed or left out. Fails with a sentence. A configuration has no round
 /// trips, so those of the `old` form stay.
 pub fn read(text: &str, old: &PlanForm, lang: Lang) -> Result<(PlanForm, Vec<String>), String> {
-    let words = PlannerWords::of(lang);
+    let words = PlanFormWords::of(lang);
     if text.len() > MAX_KILOBYTES * 1000 {
         return Err(fill(words.cfg_long, &[("size", &MAX_KILOBYTES)]));
     }
@@ -59,7 +59,11 @@ pub fn read(text: &str, old: &PlanForm, lang: Lang) -> Result<(PlanForm, Vec<Str
 }
 
 /// Returns the list that takes effect, and notes any doubt about it.
-fn servers(settings: &Settings, notes: &mut Vec<String>, words: &PlannerWords) -> Result<(System, MemberList), String> {
+fn servers(
+    settings: &Settings,
+    notes: &mut Vec<String>,
+    words: &PlanFormWords,
+) -> Result<(System, MemberList), String> {
     let (system, mut lists) = match (members::of_ensemble(settings, words)?, members::of_etcd(settings, words)?) {
         (lists, etcd) if etcd.is_empty() => (System::Ensemble, lists),
         (ensemble, lists) if ensemble.is_empty() => (System::Etcd, lists),
@@ -79,7 +83,7 @@ fn servers(settings: &Settings, notes: &mut Vec<String>, words: &PlannerWords) -
 
 /// Names the times that no server's configuration has.
 fn unknown_times(form: &PlanForm, lang: Lang) -> String {
-    let words = PlannerWords::of(lang);
+    let words = PlanFormWords::of(lang);
     let (template, field) = match form.system {
         System::Etcd => (words.cfg_deadline, TimeField::Deadline),
         _ => (words.cfg_session, TimeField::Session),
@@ -102,11 +106,11 @@ fn groups(settings: &Settings, members: &[Member], lang: Lang) -> Result<Groups,
         lists.iter().flat_map(|(group, list)| list.split(':').map(move |id| (*group, format!("server.{id}"))))
     {
         if !members.iter().any(|member| member.name == name) || groups.insert(name.clone(), group).is_some() {
-            return Err(fill(PlannerWords::of(lang).cfg_group_member, &[("server", &name)]));
+            return Err(fill(PlanFormWords::of(lang).cfg_group_member, &[("server", &name)]));
         }
     }
     match members.iter().find(|member| is_hierarchical && !member.is_observer && !groups.contains_key(&member.name)) {
-        Some(member) => Err(fill(PlannerWords::of(lang).cfg_no_group, &[("server", &member.name)])),
+        Some(member) => Err(fill(PlanFormWords::of(lang).cfg_no_group, &[("server", &member.name)])),
         None => Ok(groups),
     }
 }
@@ -122,7 +126,7 @@ fn numbered_groups(values: &mut Values<'_>, groups: &Groups, voters: &[&&Member]
         numbered.entry(*group).or_default().push((id, weight));
     }
     if groups.keys().any(|name| !weights.contains_key(name)) {
-        values.notes.push(PlannerWords::of(values.lang).cfg_weight.to_owned());
+        values.notes.push(PlanFormWords::of(values.lang).cfg_weight.to_owned());
     }
     Ok(numbered.into_values().collect())
 }
@@ -172,6 +176,6 @@ fn place(form: &mut PlanForm, sites: &[GuessedSite<'_>], lang: Lang) -> String {
         let names: Vec<_> = members.iter().map(|member| member.name.as_str()).collect();
         listed.push(format!("{} ({})", site.name, names.join(", ")));
     }
-    let texts = PlannerWords::of(lang);
+    let texts = PlanFormWords::of(lang);
     fill(if sites.len() > 1 { texts.cfg_sites } else { texts.cfg_one_site }, &[("sites", &listed.join("; "))])
 }

@@ -4,7 +4,7 @@ use super::members::MemberList;
 use super::settings::{Found, Settings, Syntax};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
-use crate::i18n::planner::PlannerWords;
+use crate::i18n::plan_form::PlanFormWords;
 use crate::plan::form::{PlanForm, System, TimeField};
 
 /// What Go accepts in a flag or a variable, for false and for true.
@@ -38,7 +38,7 @@ impl Values<'_> {
         name: &str,
         read: impl Fn(&Found<'_>) -> Result<T, String>,
     ) -> Result<Option<T>, String> {
-        let (words, mut all) = (PlannerWords::of(self.lang), self.settings.named(self.system, name));
+        let (words, mut all) = (PlanFormWords::of(self.lang), self.settings.named(self.system, name));
         let Some(last) = all.pop() else { return Ok(None) };
         let value = read(&last)?;
         let shown = if last.value.is_empty() { "true" } else { &last.value };
@@ -57,7 +57,7 @@ impl Values<'_> {
 
     /// Enters the times and switches into the form.
     pub fn fill(&mut self, form: &mut PlanForm, list: &MemberList) -> Result<(), String> {
-        let (words, lang) = (PlannerWords::of(self.lang), self.lang);
+        let (words, lang) = (PlanFormWords::of(self.lang), self.lang);
         let mut missing = Vec::new();
         for field in self.system.fields().iter().copied().filter(|field| field.is_key()) {
             match self.last(field.name(lang), |found| time(field, found, lang))?.flatten() {
@@ -86,7 +86,7 @@ impl Values<'_> {
 
     fn defaults(&self, list: &MemberList, missing: &[TimeField]) -> Defaults {
         use TimeField::{MaxSession, SyncLimit, TickTime};
-        let words = PlannerWords::of(self.lang);
+        let words = PlanFormWords::of(self.lang);
         let has_key = |key: &str| self.settings.all.iter().any(|it| it.key == key);
         let is_image = list.key == "ZOO_SERVERS" || has_key("ZOO_TICK_TIME") || has_key("ZOO_SYNC_LIMIT");
         let is_bitnami = list.is_unnumbered
@@ -112,7 +112,7 @@ impl Values<'_> {
 
     /// Returns the default if it had to assume one.
     fn read_pre_vote(&mut self, form: &mut PlanForm) -> Result<Option<String>, String> {
-        let (words, lang, image) = (PlannerWords::of(self.lang), self.lang, self.image("etcd"));
+        let (words, lang, image) = (PlanFormWords::of(self.lang), self.lang, self.image("etcd"));
         let tag = image.split('@').next().and_then(|name| name.rsplit_once(':')).map_or("", |(_, tag)| tag);
         let minor =
             tag.trim_start_matches('v').strip_prefix("3.").and_then(|rest| rest.split(['.', '-']).next()?.parse().ok());
@@ -129,18 +129,18 @@ fn time(field: TimeField, found: &Found<'_>, lang: Lang) -> Result<Option<u32>, 
     match found.value.as_str() {
         "-1" if field.is_optional() => Ok(None),
         value if found.written.syntax == Syntax::Property && value.contains('#') => {
-            Err(fill(PlannerWords::of(lang).cfg_comment, &[("key", &found.written.key)]))
+            Err(fill(PlanFormWords::of(lang).cfg_comment, &[("key", &found.written.key)]))
         }
         value => whole(&found.written.key, value, lang).map(Some),
     }
 }
 
 pub fn whole(key: &str, value: &str, lang: Lang) -> Result<u32, String> {
-    value.parse().map_err(|_| fill(PlannerWords::of(lang).cfg_number, &[("key", &key), ("value", &value)]))
+    value.parse().map_err(|_| fill(PlanFormWords::of(lang).cfg_number, &[("key", &key), ("value", &value)]))
 }
 
 fn switch(found: &Found<'_>, lang: Lang) -> Result<bool, String> {
-    let (words, key, value) = (PlannerWords::of(lang), &found.written.key, &found.value);
+    let (words, key, value) = (PlanFormWords::of(lang), &found.written.key, &found.value);
     let among =
         |lists: [&str; 2]| lists.iter().position(|list| list.split(' ').any(|it| it == value)).map(|it| it == 1);
     // Compose passes a variable on as text, although its file is YAML too.

@@ -9,7 +9,7 @@ use super::caveats::Caveats;
 use super::deployment::{MAX_SERVERS, MAX_SITES, MAX_VOTERS, assume_tick_time, layout_text};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
-use crate::i18n::planner::PlannerWords;
+use crate::i18n::plan_form::PlanFormWords;
 use crate::i18n::problems::problem_text;
 use paxos_engine::sim::Span;
 use paxos_session::scenario::link::{self, RunLink};
@@ -128,7 +128,7 @@ impl PlanForm {
 
     /// Returns the scenario that the form describes, or a sentence about the first wrong field.
     pub fn scenario(&self, lang: Lang) -> Result<Scenario, String> {
-        let words = PlannerWords::of(lang);
+        let words = PlanFormWords::of(lang);
         let one_way = |field: &str, text: &str| number(field, text, (1, MAX_ROUND_TRIP), lang).map(one_way_latency);
         let mut text = format!("paxos 1\nprotocol {}\n{}", self.system.protocol().word(), self.site_lines(lang)?);
         let _ = writeln!(text, "latency {}", one_way(words.within_site, &self.local_round_trip)?);
@@ -147,7 +147,7 @@ impl PlanForm {
 
     /// Returns the lines that number the servers and put them into sites. Observers have the highest numbers.
     fn site_lines(&self, lang: Lang) -> Result<String, String> {
-        let (words, has_observers) = (PlannerWords::of(lang), self.has_observers());
+        let (words, has_observers) = (PlanFormWords::of(lang), self.has_observers());
         let count = |field, site: &SiteForm, text| {
             number(&fill(field, &[("site", &site.name)]), text, (0, MAX_VOTERS as u32), lang)
         };
@@ -182,7 +182,7 @@ impl PlanForm {
     }
 
     fn of_scenario(Scenario { mut settings, head_comments, .. }: Scenario) -> Option<Self> {
-        // The links of the first release have only a timeout.
+        // A link may have only a timeout, and no length of a tick.
         assume_tick_time(&mut settings);
         let sites = settings.sites();
         let round_trip = |latency: Span| (latency.low_ticks() + latency.high_ticks()).to_string();
@@ -224,7 +224,7 @@ pub fn count(text: &str) -> usize {
 /// Rounds up, because people measure fractions of a millisecond within a data center.
 fn number(field: &str, text: &str, (low, high): (u32, u32), lang: Lang) -> Result<u32, String> {
     let number = text.trim().parse::<f64>().ok().map(f64::ceil).filter(|it| (low.into()..=high.into()).contains(it));
-    let problem = || fill(PlannerWords::of(lang).bad_number, &[("field", &field), ("low", &low), ("high", &high)]);
+    let problem = || fill(PlanFormWords::of(lang).bad_number, &[("field", &field), ("low", &low), ("high", &high)]);
     number.map(|number| number as u32).ok_or_else(problem)
 }
 

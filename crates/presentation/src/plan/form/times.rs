@@ -4,7 +4,7 @@ use super::{PlanForm, number};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::protocol_title;
-use crate::i18n::planner::PlannerWords;
+use crate::i18n::plan_form::PlanFormWords;
 use crate::plan::deployment::is_etcd;
 use crate::plan::finding::duration;
 use paxos_engine::sim::MAX_SPAN_TICKS;
@@ -82,7 +82,7 @@ impl System {
 
 impl TimeField {
     pub fn name(self, lang: Lang) -> &'static str {
-        let words = PlannerWords::of(lang);
+        let words = PlanFormWords::of(lang);
         match self {
             Self::Heartbeat => "heartbeat-interval",
             Self::Election => "election-timeout",
@@ -97,7 +97,7 @@ impl TimeField {
     }
 
     pub fn unit(self, lang: Lang) -> &'static str {
-        if self == Self::SyncLimit { PlannerWords::of(lang).ticks } else { "ms" }
+        if self == Self::SyncLimit { PlanFormWords::of(lang).ticks } else { "ms" }
     }
 
     /// Whether its name is a key of the system's configuration.
@@ -192,7 +192,7 @@ impl PlanForm {
 
 /// Says what the settings amount to.
 pub fn consequences(settings: &Settings, lang: Lang) -> String {
-    let (words, granted) = (PlannerWords::of(lang), settings.negotiated_session_ticks());
+    let (words, granted) = (PlanFormWords::of(lang), settings.negotiated_session_ticks());
     let mut text = fill(words.noticed_after, &[("time", &duration(settings.timeout_ticks.into()))]);
     if settings.protocol.has_setting("session") && granted != settings.session_ticks {
         text += &fill(words.granted, &[("time", &duration(granted.into()))]);

@@ -2,7 +2,7 @@
 
 use super::cluster::CachedCluster;
 use super::dice::Dice;
-use super::director::Director;
+use super::driver::Driver;
 use super::run::Run;
 use super::strategy::Strategy;
 use super::{TEST_WORK, TestFinding, TestProgress, TestVerdict, confirm, healing, shrink};
@@ -28,7 +28,7 @@ const RETRIES: u32 = 60;
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Method {
     BareMajorities,
-    Plots,
+    Patterns,
     Partitions,
 }
 
@@ -86,9 +86,9 @@ impl<P: Liveness> Batch<P> {
             Some(CodeTask::Value | CodeTask::Election) if index == 0 => (Method::BareMajorities, TEST_WORK / 20 * 19),
             Some(CodeTask::Value | CodeTask::Election) => (Method::Partitions, TEST_WORK / 500),
             Some(CodeTask::Log) if index % 5 == 4 => (Method::BareMajorities, LOG_BATCH_WORK),
-            Some(_) => (Method::Plots, LOG_BATCH_WORK),
+            Some(_) => (Method::Patterns, LOG_BATCH_WORK),
         };
-        let (title, is_calm) = (scenario.title.clone(), method == Method::Plots && index == 0);
+        let (title, is_calm) = (scenario.title.clone(), method == Method::Patterns && index == 0);
         Self { method, budget, is_calm, title, cluster, dice, progress: TestProgress::default(), retry_work: 0 }
     }
 
@@ -111,11 +111,11 @@ impl<P: Liveness> Batch<P> {
         match self.method {
             _ if is_calm => {}
             Method::BareMajorities => run = self.play_bare_majorities(run),
-            Method::Plots => Director::new(&mut run, &mut self.cluster, &mut self.dice).play_any_plot(),
+            Method::Patterns => Driver::new(&mut run, &mut self.cluster, &mut self.dice).play_any_pattern(),
             Method::Partitions => healing::partition(&mut run, &mut self.cluster, &mut self.dice),
         }
         self.progress.crowded += u64::from(run.is_crowded);
-        // Healing a log takes as long as five plots.
+        // Healing a log takes as long as five patterns.
         let healed_share = if self.cluster.keeps_log() { HEALED_SHARE / 2 } else { HEALED_SHARE };
         if run.failure.is_none() && P::TESTS_PROGRESS && (is_calm || self.dice.chance(healed_share)) {
             self.progress.healed += 1;

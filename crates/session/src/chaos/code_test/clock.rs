@@ -7,7 +7,7 @@ use crate::chaos::liveness::Liveness;
 use crate::scenario::Settings;
 use paxos_engine::node::{NodeId, TimerPurpose};
 use paxos_engine::sim::HEARTBEATS_IN_A_TIMEOUT;
-use paxos_engine::sim::oversight::MAX_PENDING;
+use paxos_engine::sim::limits::MAX_PENDING;
 use paxos_engine::world::Action;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;

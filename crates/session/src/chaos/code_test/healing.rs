@@ -8,7 +8,7 @@ use super::dice::Dice;
 use super::run::Run;
 use crate::chaos::liveness::Liveness;
 use paxos_engine::node::NodeId;
-use paxos_engine::sim::oversight::LASTING_TIMEOUTS;
+use paxos_engine::sim::limits::LASTING_TIMEOUTS;
 use paxos_engine::world::Action;
 use std::ops::ControlFlow::{Break, Continue};
 

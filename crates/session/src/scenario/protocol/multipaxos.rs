@@ -1,4 +1,4 @@
-//! Reads the protocol's settings from a scenario, and evaluates expectations.
+//! Reads the settings of Multi-Paxos from a scenario, and evaluates expectations.
 
 use crate::scenario::protocol::log::{answered, holds_of_log, stores};
 use crate::scenario::{Assertion, Expectation, ScenarioProtocol, Settings};

@@ -1,9 +1,9 @@
-//! Reads the code from a scenario, and evaluates expectations.
+//! Reads a user's code from a scenario, and evaluates expectations.
 
 use crate::scenario::{Assertion, Expectation, ScenarioProtocol, Settings, SlotContent};
 use paxos_engine::node::{CodeTask, NodeId, Protocol, Slot, Value};
 use paxos_engine::sim::Simulation;
-use paxos_engine::sim::oversight::LASTING_TIMEOUTS;
+use paxos_engine::sim::limits::LASTING_TIMEOUTS;
 use paxos_engine::specs::ProtocolName;
 use paxos_engine::world::World;
 use paxos_protocols::script::{Config, ScriptNode};
@@ -50,8 +50,8 @@ impl ScenarioProtocol for ScriptNode {
         let has_lasted = |(_, since)| tick >= since + lasting_ticks && has_leader(state.world());
         let world = state.world();
         let mut running = world.ids().filter_map(|id| world.running_node(id));
-        let has_progress = match (&state.oversight.asked, world.config().task) {
-            (None, _) | (_, Some(CodeTask::Election)) => state.oversight.highest_term.is_some_and(has_lasted),
+        let has_progress = match (&state.limits.asked, world.config().task) {
+            (None, _) | (_, Some(CodeTask::Election)) => state.limits.highest_term.is_some_and(has_lasted),
             (Some((_, value)), Some(CodeTask::Log)) => {
                 running.all(|node| node.id.is_client() || world.ledger().lag(node.id, value).is_none())
             }

@@ -1,4 +1,4 @@
-//! Reads the protocol's settings from a scenario, and evaluates expectations.
+//! Reads the settings of Synod from a scenario, and evaluates expectations.
 
 use crate::scenario::{Assertion, Expectation, Scenario, ScenarioProtocol, Settings};
 use paxos_engine::search::Cluster;

@@ -1,4 +1,4 @@
-//! Validates the commands of a scenario, and evaluates expectations about the tree.
+//! Validates the ZooKeeper commands of a scenario, and evaluates expectations about the tree.
 
 use super::zab::ScenarioService;
 use crate::scenario::{Problem, reveal_blanks};

@@ -1,4 +1,4 @@
-//! One branch of a run: its script lines, its timeline and its history.
+//! One branch of a run: its body lines, its timeline and its history.
 
 use crate::scenario::{Expectation, ScriptLine, Settings, Statement};
 use crate::session::digest_of;
@@ -9,7 +9,7 @@ use paxos_engine::sim::{Command, Moment, Reached, RunLength, ScriptAction, Scrip
 use std::cell::Cell;
 use std::rc::Rc;
 
-/// A script line and its origin.
+/// A body line and its origin.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct BranchLine {
     pub item: ScriptLine,
@@ -46,7 +46,7 @@ impl BranchLine {
     }
 }
 
-/// Converts lines to the simulation's script.
+/// Converts lines to the simulation's command list.
 pub(crate) fn entries(lines: &[BranchLine]) -> Vec<ScriptEntry> {
     let act = |what: &Statement| match what {
         Statement::Command(command) => ScriptAction::Command(command.clone()),
@@ -80,14 +80,14 @@ impl Branch {
     /// Rewinds to `position` events and time `moment`, then replaces the lines.
     ///
     /// `same` limits how many leading lines still count as executed. Those lines must be equal in the old and the new
-    /// script.
+    /// command list.
     pub fn rewrite(&mut self, position: usize, moment: Moment, same: usize, lines: Vec<BranchLine>) {
         self.digest.take();
         self.outline.take();
         self.timeline.rewrite(position, moment, same, entries(&lines), &mut self.event_index);
         self.lines = lines;
         self.goal_met = None;
-        self.sync_script();
+        self.sync_entries();
         self.watch_goal(false);
         let is_caption =
             |reached: &&Reached| self.lines.get(reached.place).is_some_and(|line| line.item.what.caption().is_some());
@@ -99,9 +99,9 @@ impl Branch {
         self.execute_due_lines(self.frontier());
     }
 
-    /// Updates the timeline's script after lines were replaced by equivalent ones at the same indices.
-    pub fn sync_script(&mut self) {
-        self.timeline.replace_script(self.script());
+    /// Updates the timeline's command list after lines were replaced by equivalent ones at the same indices.
+    pub fn sync_entries(&mut self) {
+        self.timeline.replace_entries(self.entries());
     }
 
     /// Returns the state at `moment`. If the branch has not been played that far, plays a copy of it.
@@ -151,7 +151,7 @@ impl Branch {
         }
     }
 
-    /// Plays to the end of the script. Returns false if the event limit is reached first.
+    /// Plays to the end of the command list. Returns false if the event limit is reached first.
     pub fn play_out(&mut self) -> bool {
         self.lines.len().checked_sub(1).is_none_or(|last| self.play_past(last, usize::MAX))
     }

@@ -59,7 +59,7 @@ impl BranchTree {
             branch.lines.splice(change.start..change.start + change.replaced_count, change.lines.iter().cloned());
             (branch.parent, branch.shared) = (change.parent, change.shared);
             if change.branch != self.current {
-                branch.sync_script();
+                branch.sync_entries();
             }
         }
     }
@@ -80,7 +80,7 @@ impl BranchTree {
             let branch = &mut self.branches[number];
             let last = done.min(branch.lines.len());
             if branch.lines[..last].iter_mut().fold(false, |changed, line| changed | clamp_time(&mut line.item, now)) {
-                branch.sync_script();
+                branch.sync_entries();
             }
             done = done.min(branch.shared);
             next = branch.parent.map(|(parent, _)| parent);
@@ -124,7 +124,7 @@ impl BranchTree {
         for child in children {
             let lines = self.retime_own_lines(child, self.branches[child].lines.clone());
             self.branches[child].lines = lines;
-            self.branches[child].sync_script();
+            self.branches[child].sync_entries();
         }
         self.propagate_shared_lines();
     }
@@ -202,7 +202,7 @@ impl BranchTree {
                 }
             }
             if changed {
-                branch.sync_script();
+                branch.sync_entries();
             }
         }
     }

@@ -244,7 +244,7 @@ impl BranchTree {
     }
 }
 
-/// Converts script lines to branch lines. `by_hand` yields, for each line, whether the user entered it.
+/// Converts body lines to branch lines. `by_hand` yields, for each line, whether the user entered it.
 fn lines_of(items: &[ScriptLine], by_hand: &mut impl Iterator<Item = bool>) -> Vec<BranchLine> {
     let line = |item| BranchLine { is_manual: by_hand.next().unwrap_or_default(), ..BranchLine::scripted(item) };
     items.iter().map(line).collect()

@@ -10,7 +10,7 @@ use paxos_engine::sim::{Command, MANUAL_PACE_TICKS, Moment, RunLength};
 #[derive(Clone, Debug)]
 pub(super) enum Undone {
     /// A removed line, with the patches that restore every affected branch.
-    Line { branch: usize, place: usize, changes: Vec<BranchPatch>, command: Command, moment: Moment },
+    Line { branch: usize, index: usize, changes: Vec<BranchPatch>, command: Command, moment: Moment },
     /// A closed branch, with the command that opened it.
     Branch { at: usize, branch: Box<Branch>, command: Command, moment: Moment },
 }
@@ -30,7 +30,7 @@ impl BranchTree {
 
     pub fn redo(&mut self) -> Option<Command> {
         Some(match self.undone.pop()? {
-            Undone::Line { branch, place: index, changes, command, moment } => {
+            Undone::Line { branch, index, changes, command, moment } => {
                 self.show(branch, Moment { tick: moment.tick, events: moment.events.saturating_sub(1) });
                 let (position, now) = (self.cursor.position, self.cursor.moment);
                 self.apply_patches(&changes);
@@ -118,7 +118,7 @@ impl BranchTree {
         self.branch_mut().rewrite(position, before, index, lines);
         self.move_child_forks_back(position, before, index);
         let changes = self.changes_since(outlines);
-        self.undone.push(Undone::Line { branch: current, place: index, changes, command, moment });
+        self.undone.push(Undone::Line { branch: current, index, changes, command, moment });
         // Rewind to when the user entered the command. For an untimed command, that is the end of the previous line.
         let entered_at = if line.item.at.is_none() { self.branch().frontier() } else { before };
         self.seek(cursor.min(entered_at));

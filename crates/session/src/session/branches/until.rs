@@ -9,14 +9,14 @@ use crate::session::EventView;
 use paxos_engine::sim::{RunLength, ScriptAction, ScriptEntry};
 
 impl Branch {
-    /// Returns the simulation's script, in which each `run until` with a known end has become a `run to`.
-    pub fn script(&self) -> Vec<ScriptEntry> {
-        let mut script = entries(&self.lines);
+    /// Returns the simulation's command list, in which each `run until` with a known end has become a `run to`.
+    pub fn entries(&self) -> Vec<ScriptEntry> {
+        let mut timed = entries(&self.lines);
         let ended = self.timeline.reached().iter().map(|reached| (reached.place, reached.moment));
         for (index, end) in ended.chain(self.goal_met).filter(|(index, _)| self.goal_at(*index).is_some()) {
-            script[index].act = ScriptAction::Run(RunLength::To(end));
+            timed[index].act = ScriptAction::Run(RunLength::To(end));
         }
-        script
+        timed
     }
 
     fn goal_at(&self, index: usize) -> Option<&Expectation> {
@@ -40,7 +40,7 @@ impl Branch {
         let met = self.meets(goal).then_some((index, start.max(self.frontier())));
         if met != self.goal_met {
             self.goal_met = met;
-            self.sync_script();
+            self.sync_entries();
         }
     }
 

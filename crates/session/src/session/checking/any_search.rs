@@ -22,13 +22,13 @@ pub(crate) trait AnySearch {
     /// Takes a random walk of limited length through the explored states. Returns the moves and an expectation that
     /// holds after them.
     fn random_walk(&mut self, steps: u32, pick: &mut dyn FnMut(usize) -> usize) -> (Vec<Move>, Expectation);
-    /// Builds a scenario from the earlier commands (`done`), the search's moves (`script`) and a final expectation
+    /// Builds a scenario from the earlier commands (`done`), the search's `moves` and a final expectation
     /// (`end`).
     fn to_scenario(
         &self,
         scenario: &Scenario,
         done: &[Command],
-        script: &[Move],
+        moves: &[Move],
         end: Option<Expectation>,
     ) -> Result<Scheduled, Unplayable>;
     /// Restarts the search without state reductions.
@@ -85,18 +85,18 @@ impl<P: ScenarioProtocol> AnySearch for ClusterSearch<P> {
     }
 
     fn random_walk(&mut self, steps: u32, pick: &mut dyn FnMut(usize) -> usize) -> (Vec<Move>, Expectation) {
-        let (script, end) = self.0.random_walk(steps, pick);
-        (script, P::end_of(&self.0.model().world(&end)))
+        let (moves, end) = self.0.random_walk(steps, pick);
+        (moves, P::end_of(&self.0.model().world(&end)))
     }
 
     fn to_scenario(
         &self,
         scenario: &Scenario,
         done: &[Command],
-        script: &[Move],
+        moves: &[Move],
         end: Option<Expectation>,
     ) -> Result<Scheduled, Unplayable> {
-        let steps: Vec<_> = script.iter().map(|a_move| self.0.model().step(*a_move)).collect();
+        let steps: Vec<_> = moves.iter().map(|a_move| self.0.model().step(*a_move)).collect();
         scenario.of_schedule::<P>(done, &steps, end)
     }
 

@@ -271,14 +271,14 @@ impl SessionCheck {
         let goal = self.questions.iter().position(|question| matches!(question, Question::CanChoose(_)));
         let verdict = match self.search.verdict()? {
             SearchVerdict::Holds => match goal.and_then(|goal| Some((goal, self.search.schedule_to(goal)?))) {
-                Some((goal, script)) => CheckVerdict::Reached(self.schedule(goal, &script)),
+                Some((goal, moves)) => CheckVerdict::Reached(self.schedule(goal, &moves)),
                 None if !self.shortfalls.is_empty() => CheckVerdict::Incomplete,
                 None if self.omissions().iter().any(Omission::refutes) => CheckVerdict::Incomplete,
                 None => CheckVerdict::Holds,
             },
             SearchVerdict::HoldsWithin(bound) => CheckVerdict::HoldsWithin(bound),
-            SearchVerdict::Violated { property, script, .. } => {
-                CheckVerdict::Violated(self.schedule(property, &script))
+            SearchVerdict::Violated { property, script: moves, .. } => {
+                CheckVerdict::Violated(self.schedule(property, &moves))
             }
             SearchVerdict::Unreachable { .. } => CheckVerdict::Unreachable,
             SearchVerdict::OutOfMemory => CheckVerdict::OutOfMemory,
@@ -321,18 +321,18 @@ impl SessionCheck {
     /// Generates the random sample run with this index.
     fn sample_run(&mut self, nth: usize) -> CheckSchedule {
         let mut rng = SeededRng::new(self.scenario.settings.seed.wrapping_add(nth as u64));
-        let (script, end) = self.search.random_walk(SAMPLE_STEPS, &mut |count| rng.place(count).unwrap_or_default());
-        self.build_schedule(COVERED, &script, Some(end))
+        let (moves, end) = self.search.random_walk(SAMPLE_STEPS, &mut |count| rng.place(count).unwrap_or_default());
+        self.build_schedule(COVERED, &moves, Some(end))
     }
 
-    fn schedule(&self, question: usize, script: &[Move]) -> Box<CheckSchedule> {
+    fn schedule(&self, question: usize, moves: &[Move]) -> Box<CheckSchedule> {
         let question = &self.questions[question];
-        Box::new(self.build_schedule(question.word(), script, Expectation::answering(question)))
+        Box::new(self.build_schedule(question.word(), moves, Expectation::answering(question)))
     }
 
-    fn build_schedule(&self, word: &'static str, script: &[Move], end: Option<Expectation>) -> CheckSchedule {
-        let scheduled = self.search.to_scenario(&self.scenario, &self.earlier_commands, script, end);
-        CheckSchedule { word, length: script.len(), scheduled }
+    fn build_schedule(&self, word: &'static str, moves: &[Move], end: Option<Expectation>) -> CheckSchedule {
+        let scheduled = self.search.to_scenario(&self.scenario, &self.earlier_commands, moves, end);
+        CheckSchedule { word, length: moves.len(), scheduled }
     }
 }
 

@@ -1,7 +1,7 @@
-//! The comparison run (`beside`): the same script under another protocol, or with one mistake toggled.
+//! The comparison run (`beside`): the same command list under another protocol, or with one mistake toggled.
 //!
 //! The comparison run has no commands of its own. Its cursor follows the main run to the end of the same tick, and the
-//! run is rebuilt whenever the script changes.
+//! run is rebuilt whenever the command list changes.
 
 mod elections;
 mod replies;

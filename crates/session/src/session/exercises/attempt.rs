@@ -1,7 +1,7 @@
 //! Judges an attempt at an exercise: a model solution, or a link that a learner handed in.
 //!
 //! Only the attempt's commands and their moments are used. They are replayed in the author's scenario under the rules
-//! of the exercise, and every command that the author's script would not give at that moment counts as a move.
+//! of the exercise, and every command that the author's run would not give at that moment counts as a move.
 
 use crate::scenario::link::RunLink;
 use crate::scenario::{Scenario, ScriptLine, Settings, Statement};
@@ -86,7 +86,7 @@ impl Attempt {
         Ok(Self { exercise, moves, event_count: session.branch().event_count() })
     }
 
-    /// Returns the number of events that the script and its goals take without any move.
+    /// Returns the number of events that the author's run and its goals take without any move.
     pub fn untouched_events(handout: &Scenario) -> usize {
         let mut session = Session::new(handout.clone());
         session.play_past(handout.body.len().saturating_sub(1), MAX_TASK_EVENTS);
@@ -108,7 +108,7 @@ pub(super) fn replay_branch(run: &Session, branch: &Branch) -> Result<Attempt, A
     Attempt::replay(&run.handout(), &branch.clone().timed_commands(MAX_TASK_EVENTS)?, MAX_TASK_EVENTS)
 }
 
-/// Whether the script's command with this number is `command`, and ran earlier in the current tick. A move that was
+/// Whether the author's command with this number is `command`, and ran earlier in the current tick. A move that was
 /// undone can leave a scripted line slightly later than its author put it.
 fn has_just_scripted(run: &Session, number: usize, command: &Command) -> bool {
     let mut scripted = run.branch().commands().filter(|(index, _)| !run.branch().lines[*index].is_manual);
@@ -116,7 +116,7 @@ fn has_just_scripted(run: &Session, number: usize, command: &Command) -> bool {
     line.and_then(|(index, _)| run.branch().event_of_line(index)).is_some_and(|(_, at)| at.tick == run.moment().tick)
 }
 
-/// Steps over the next event if it is the script's own `command`, due now.
+/// Steps over the next event if it is the author's own `command`, due now.
 fn step_if_scripted(run: &mut Session, command: &Command) -> bool {
     let (done, now) = (run.lines_done(), run.moment());
     let next = run.branch().commands().find(|(index, _)| *index >= done);

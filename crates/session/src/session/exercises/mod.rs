@@ -1,6 +1,7 @@
 //! Questions and exercises.
 
 pub mod attempt;
+pub mod authored;
 pub(super) mod exercise;
 pub(super) mod goal;
 pub mod proposals;
@@ -8,7 +9,6 @@ pub(super) mod question;
 pub(super) mod retry;
 pub(super) mod review;
 pub(super) mod rules;
-pub mod script;
 
 use super::views::build_view;
 use super::{

@@ -92,7 +92,7 @@ impl Session {
         trial.play_to_outcome().then_some(rest)
     }
 
-    /// Parses script lines as moves in this run's cluster. A line without a time follows the previous move at once.
+    /// Parses body lines as moves in this run's cluster. A line without a time follows the previous move at once.
     pub fn parse_moves(&self, lines: &str) -> Option<Vec<TimedMove>> {
         let head = format(&Scenario::new(self.scenario.settings.clone()));
         let head = code_section(&head).map_or(&*head, |section| section.before).to_owned();

@@ -72,15 +72,15 @@ pub(crate) trait AnyTimeline {
     fn advance(&mut self, until: Moment, event_index: &mut EventIndex) -> Advanced;
     /// Executes the next line if it is due by `until` and is not an event.
     fn advance_entry(&mut self, until: Moment) -> bool;
-    /// Replaces the script with an equivalent one.
-    fn replace_script(&mut self, script: Vec<ScriptEntry>);
-    /// Rewinds and replaces the script. See [`Timeline::rewrite`].
+    /// Replaces the command list with an equivalent one.
+    fn replace_entries(&mut self, entries: Vec<ScriptEntry>);
+    /// Rewinds and replaces the command list. See [`Timeline::rewrite`].
     fn rewrite(
         &mut self,
         position: usize,
         moment: Moment,
         same: usize,
-        script: Vec<ScriptEntry>,
+        entries: Vec<ScriptEntry>,
         event_index: &mut EventIndex,
     );
 }
@@ -152,8 +152,8 @@ impl Clone for Box<dyn AnyTimeline> {
 }
 
 /// Creates an unplayed timeline for the scenario's protocol.
-pub(crate) fn new_timeline(settings: &Settings, script: Vec<ScriptEntry>) -> Box<dyn AnyTimeline> {
-    with_running!(settings.protocol, P => TrackedTimeline::<P>::boxed(settings, script))
+pub(crate) fn new_timeline(settings: &Settings, entries: Vec<ScriptEntry>) -> Box<dyn AnyTimeline> {
+    with_running!(settings.protocol, P => TrackedTimeline::<P>::boxed(settings, entries))
 }
 
 /// A timeline with the trackers that detect what each event changes.
@@ -164,14 +164,14 @@ pub(crate) struct TrackedTimeline<P: Viewable> {
     lost: P::Lost,
     leaders: LeaderTracker,
     elections: ElectionNotes,
-    /// Computed on demand, and cleared when the script changes.
+    /// Computed on demand, and cleared when the command list changes.
     colors: OnceCell<ValueColors>,
     sites: Vec<Site>,
 }
 
 impl<P: Viewable> TrackedTimeline<P> {
-    fn boxed(settings: &Settings, script: Vec<ScriptEntry>) -> Box<dyn AnyTimeline> {
-        let timeline = Timeline::new(P::config(settings), settings.setup(), script);
+    fn boxed(settings: &Settings, entries: Vec<ScriptEntry>) -> Box<dyn AnyTimeline> {
+        let timeline = Timeline::new(P::config(settings), settings.setup(), entries);
         let properties = PropertyTracker::new(timeline.frontier().world());
         Box::new(Self {
             timeline,
@@ -298,7 +298,7 @@ impl<P: Viewable> AnyTimeline for TrackedTimeline<P> {
     }
 
     fn value_colors(&self) -> &ValueColors {
-        self.colors.get_or_init(|| ValueColors::of_script(self.timeline.script()))
+        self.colors.get_or_init(|| ValueColors::of_entries(self.timeline.script()))
     }
 
     fn sites(&self) -> &[Site] {
@@ -367,9 +367,9 @@ impl<P: Viewable> AnyTimeline for TrackedTimeline<P> {
         self.timeline.advance_entry(until)
     }
 
-    fn replace_script(&mut self, script: Vec<ScriptEntry>) {
+    fn replace_entries(&mut self, entries: Vec<ScriptEntry>) {
         self.colors.take();
-        self.timeline.reword(script);
+        self.timeline.reword(entries);
     }
 
     fn rewrite(
@@ -377,10 +377,10 @@ impl<P: Viewable> AnyTimeline for TrackedTimeline<P> {
         position: usize,
         moment: Moment,
         same: usize,
-        script: Vec<ScriptEntry>,
+        entries: Vec<ScriptEntry>,
         event_index: &mut EventIndex,
     ) {
-        self.timeline.rewrite(position, moment, same, script);
+        self.timeline.rewrite(position, moment, same, entries);
         self.rewind_trackers(event_index);
     }
 }

@@ -179,7 +179,7 @@ impl<'a> RunHistory<'a> {
         let first = self.event_index.first_chosen.get(usize::try_from(slot).ok()?)?.as_ref()?;
         let later = self.event_index.chosen_again.iter().filter(|(again, _)| *again == slot).map(|(_, chosen)| chosen);
         let chosen = [first].into_iter().chain(later).find(|chosen| chosen.vote == *vote)?;
-        self.moments().get(chosen.place).copied()
+        self.moments().get(chosen.position).copied()
     }
 
     /// Returns the first value chosen in `slot`, with its tick.
@@ -193,7 +193,7 @@ impl<'a> RunHistory<'a> {
         let is_rival =
             |(slot, it): &&(Slot, FirstChosen)| self.first_chosen(*slot).is_some_and(|first| *first.1 != it.vote.value);
         let rivals = self.event_index.chosen_again.iter().filter(is_rival).map(|(_, chosen)| chosen);
-        self.event_index.first_chosen.iter().flatten().chain(rivals).map(|it| (it.place, &it.vote.value)).collect()
+        self.event_index.first_chosen.iter().flatten().chain(rivals).map(|it| (it.position, &it.vote.value)).collect()
     }
 
     /// Returns the last answer that the client received before the event with this index.
@@ -233,12 +233,12 @@ impl<'a> RunHistory<'a> {
         if self.broken().is_empty() { colors.clone() } else { self.separated_colors(colors) }
     }
 
-    fn separated_colors(self, of_script: &ValueColors) -> ValueColors {
+    fn separated_colors(self, of_entries: &ValueColors) -> ValueColors {
         let mut cached = self.event_index.separated_colors.borrow_mut();
-        cached.take_if(|(source, _)| *source != *of_script);
+        cached.take_if(|(source, _)| *source != *of_entries);
         let again = self.event_index.chosen_again.iter().map(|(slot, chosen)| (*slot, &chosen.vote.value));
         let first = again.clone().filter_map(|(slot, _)| Some((slot, self.first_chosen(slot)?.1)));
-        cached.get_or_insert_with(|| (of_script.clone(), of_script.separating(first.chain(again)))).1.clone()
+        cached.get_or_insert_with(|| (of_entries.clone(), of_entries.separating(first.chain(again)))).1.clone()
     }
 
     /// Returns the block that contains the event, replaying it if it is not cached.
@@ -306,7 +306,7 @@ pub(crate) struct EventIndex {
     first_chosen: Vec<Option<FirstChosen>>,
     /// Votes that became chosen in a slot that had a chosen vote already.
     chosen_again: Vec<(Slot, FirstChosen)>,
-    /// The script's colours, and the same adjusted for `chosen_again`. Cleared when that list changes.
+    /// The colours that the commands give, and the same adjusted for `chosen_again`. Cleared when that list changes.
     separated_colors: RefCell<Option<(ValueColors, ValueColors)>>,
     /// Failed commands, with their event indices.
     impossible: Vec<(usize, EventView)>,
@@ -336,7 +336,7 @@ pub(crate) struct HoldStatus {
 
 #[derive(Clone, Debug)]
 struct FirstChosen {
-    place: usize,
+    position: usize,
     tick: u64,
     vote: Vote,
 }
@@ -399,7 +399,7 @@ impl EventIndex {
             self.impossible.push((index, event.clone()));
         }
         for (slot, vote) in &event.newly_chosen {
-            self.note_chosen(*slot, FirstChosen { place: index, tick: event.moment.tick, vote: vote.clone() });
+            self.note_chosen(*slot, FirstChosen { position: index, tick: event.moment.tick, vote: vote.clone() });
         }
         self.responses.record(index, &event);
         self.broken.extend(broken.into_iter().map(|(property, slot)| (index, property, slot)));
@@ -541,9 +541,9 @@ impl EventIndex {
         self.broken.retain(|(index, ..)| *index < position);
         self.responses.truncate(position);
         self.first_chosen.iter_mut().for_each(|first| {
-            first.take_if(|first| first.place >= position);
+            first.take_if(|first| first.position >= position);
         });
-        self.chosen_again.retain(|(_, chosen)| chosen.place < position);
+        self.chosen_again.retain(|(_, chosen)| chosen.position < position);
         self.separated_colors.take();
         self.impossible.retain(|(index, _)| *index < position);
         let sent = self.sent_before(position);

@@ -56,8 +56,8 @@ mod tests {
         deliver n1->n2 accept 1.n1\nwipe n2\npropose n3 \"green\"\ndeliver n3->n2 prepare 1.n3\n\
         deliver n2->n3 promise 1.n3\ndeliver n3->n2 accept 1.n3\ncrash n1";
 
-    fn played(script: &str) -> Session {
-        let mut session = Session::new(parse(&format!("paxos 1\nmanual\n{script}")).expect("a scenario"));
+    fn played(body: &str) -> Session {
+        let mut session = Session::new(parse(&format!("paxos 1\nmanual\n{body}")).expect("a scenario"));
         while session.step() {}
         session
     }

@@ -1,4 +1,4 @@
-//! The texts that a run has reached, with the part that each plays in the script.
+//! The texts that a run has reached, with the part that each plays in the scenario.
 
 use crate::scenario::{Expectation, Statement};
 use crate::session::Words;

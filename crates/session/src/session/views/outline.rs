@@ -16,7 +16,7 @@ use paxos_engine::world::Property;
 const MAX_WORK_AHEAD: usize = 20_000;
 /// A branch with more events and messages than this is not copied, because that would slow fast-forward down.
 const MAX_WORK_BEHIND: usize = 50_000;
-/// How many timeouts the copy plays beyond an open-ended script. That covers an election and its retry.
+/// How many timeouts the copy plays beyond an open-ended command list. That covers an election and its retry.
 const TIMEOUTS_AHEAD: u64 = 5;
 /// Longer lists of one kind of mark are sampled.
 const MAX_MARKS_OF_A_KIND: usize = 200;
@@ -50,7 +50,7 @@ impl Outline {
         }
         let active = played.history().active_since(branch.event_count()).map(|index| moments[index].tick);
         let texts = marks.iter().filter(|mark| mark.kind.is_text()).map(|mark| mark.moment.tick);
-        let mut cues: Vec<u64> = active.chain(texts).chain(is_narrated(played).then(|| script_end(played))).collect();
+        let mut cues: Vec<u64> = active.chain(texts).chain(is_narrated(played).then(|| body_end(played))).collect();
         cues.sort_unstable();
         // Finding the lulls of a very long run would slow fast-forward down.
         let scale = if ahead.is_some() { scale(played, &marks, end, settings) } else { TimeScale::default() };
@@ -97,7 +97,7 @@ impl MarkKind {
         matches!(self, Self::Caption(_) | Self::Question)
     }
 
-    /// Whether the cluster causes the mark, as opposed to the script.
+    /// Whether the cluster causes the mark, as opposed to the command list.
     pub fn is_outcome(&self) -> bool {
         matches!(self, Self::Leader(_) | Self::Decision(_) | Self::Misstep | Self::Broken(_))
     }
@@ -121,7 +121,7 @@ fn look_ahead(branch: &Branch, now: u64, timeout: u64, is_draft: bool) -> (Branc
     let advance = |copy: &mut Branch, tick| work(copy) < limit && copy.advance(Moment::after_tick(tick));
     let scripted = branch.lines.iter().rposition(|line| shapes_the_run(&line.item)).map_or(0, |last| last + 1);
     while copy.timeline.frontier().next_entry() < scripted && advance(&mut copy, MAX_TICK) {}
-    let told = script_end(&copy);
+    let told = body_end(&copy);
     let runs_on = is_draft || branch.lines[scripted..].iter().any(|line| matches!(line.item.what, Statement::Run(_)));
     let horizon = match is_narrated(branch) && !runs_on && now <= told {
         true => told,
@@ -151,7 +151,7 @@ fn is_narrated(branch: &Branch) -> bool {
 }
 
 /// Returns the tick of the last line that the branch has executed.
-pub(super) fn script_end(branch: &Branch) -> u64 {
+pub(super) fn body_end(branch: &Branch) -> u64 {
     let command = branch.history().commanded().last().map(|noted| branch.timeline.moments()[noted.place]);
     let other = branch.timeline.reached().last().map(|reached| reached.moment);
     command.max(other).map_or(0, |moment| moment.tick)

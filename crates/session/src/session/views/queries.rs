@@ -2,7 +2,7 @@
 
 use super::activity::activity_around_cursor;
 use super::narration::NarratedText;
-use super::outline::{Outline, script_end};
+use super::outline::{Outline, body_end};
 use crate::scenario::{Expectation, Statement};
 use crate::session::Session;
 use paxos_engine::node::Value;
@@ -12,7 +12,8 @@ use std::ops::Range;
 use std::rc::Rc;
 
 impl Session {
-    /// Returns the outline of the current branch. It stays the same until the script changes or the run passes its end.
+    /// Returns the outline of the current branch. It stays the same until the command list changes or the run passes
+    /// its end.
     #[doc(hidden)]
     pub fn outline(&self) -> Rc<Outline> {
         let (branch, settings, now) = (self.branch(), &self.scenario.settings, self.tree.frontier().tick);
@@ -49,7 +50,7 @@ impl Session {
     }
 
     /// Returns the tick of the caption at the cursor, if the cluster has moved on since. The last caption is the
-    /// scenario's conclusion, so it passes only once a log has run on well beyond the script.
+    /// scenario's conclusion, so it passes only once a log has run on well beyond the command list.
     #[doc(hidden)]
     pub fn passed_caption_tick(&self) -> Option<u64> {
         let (history, cursor) = (self.history(), self.cursor());
@@ -60,7 +61,7 @@ impl Session {
         let settings = &self.scenario.settings;
         let is_history = settings.protocol.keeps_log()
             && self.is_past_last_line()
-            && cursor.moment.tick > script_end(self.branch()) + u64::from(settings.timeout_ticks) / 2;
+            && cursor.moment.tick > body_end(self.branch()) + u64::from(settings.timeout_ticks) / 2;
         (is_history || (has_successor && history.has_moved_on(moment.tick, cursor.position))).then_some(moment.tick)
     }
 

@@ -39,14 +39,14 @@ impl CaptionPlace {
     }
 }
 
-fn script<'a>(lines: impl Iterator<Item = &'a ScriptLine>) -> Vec<(Option<Moment>, &'a Statement)> {
+fn statements<'a>(lines: impl Iterator<Item = &'a ScriptLine>) -> Vec<(Option<Moment>, &'a Statement)> {
     let lines = lines.filter(|line| !matches!(line.what, Statement::Pick(_) | Statement::Comment(_)));
     lines.map(|line| (line.at, &line.what)).collect()
 }
 
 impl Session {
     fn is_written(&self, branch: &Branch) -> bool {
-        script(branch.lines.iter().map(|line| &line.item)) == script(self.scenario.body.iter())
+        statements(branch.lines.iter().map(|line| &line.item)) == statements(self.scenario.body.iter())
     }
 
     /// Whether the current branch plays the scenario's body, without a change by the user.

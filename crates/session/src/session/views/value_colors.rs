@@ -1,8 +1,9 @@
 //! Gives each value of a run its colour.
 //!
-//! Values take their colours in the order in which the script proposes them. A new proposal therefore never changes the
-//! colour of an earlier one, and the two runs of a comparison, which share a script, use the same colours. Colours
-//! repeat in a long script, so there is one exception: a value changes its colour if a rival chosen in its slot has it.
+//! Values take their colours in the order in which the commands propose them. A new proposal therefore never changes
+//! the colour of an earlier one, and the two runs of a comparison, which share their commands, use the same colours.
+//! Colours repeat in a long run, so there is one exception: a value changes its colour if a rival chosen in its slot
+//! has it.
 
 use crate::session::EntryView;
 use paxos_engine::node::{Slot, Value};
@@ -41,8 +42,8 @@ pub struct Hue {
 pub struct ValueColors(Rc<Vec<(Value, Hue)>>);
 
 impl ValueColors {
-    pub(in crate::session) fn of_script(script: &[ScriptEntry]) -> Self {
-        Self::assign(script.iter().filter_map(|entry| match &entry.act {
+    pub(in crate::session) fn of_entries(entries: &[ScriptEntry]) -> Self {
+        Self::assign(entries.iter().filter_map(|entry| match &entry.act {
             ScriptAction::Command(Command::Propose { value, .. }) => Some(value.clone()),
             ScriptAction::Command(Command::Alter(_)) => Value::new(Value::FORGED).ok(),
             _ => None,

@@ -60,8 +60,8 @@ mod tests {
     #[test]
     fn a_wait_counts_from_the_first_try_and_later_tries_are_retries() {
         for protocol in ["multipaxos", "raft", "zab"] {
-            let script = "timeout 200\nat 1 fire n3\nat 500 crash n3\nat 510 propose c1 \"x=1\"";
-            let mut session = Session::new(parse(&format!("paxos 1\nprotocol {protocol}\n{script}")).expect("a text"));
+            let body = "timeout 200\nat 1 fire n3\nat 500 crash n3\nat 510 propose c1 \"x=1\"";
+            let mut session = Session::new(parse(&format!("paxos 1\nprotocol {protocol}\n{body}")).expect("a text"));
             let mut has_retried = false;
             for tick in 510.. {
                 session.play_to(tick);

@@ -1,4 +1,4 @@
-//! Describes a node's disk and memory.
+//! Describes a Synod node's disk and memory.
 
 use crate::explain::state::{Rows, promise_row};
 use crate::i18n::Lang;

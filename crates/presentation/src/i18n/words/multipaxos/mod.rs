@@ -1,4 +1,4 @@
-//! Texts for Multi-Paxos. The Chinese terms follow the table in `protocols::log::words`.
+//! Texts for Multi-Paxos. The Chinese terms follow the table in `words/log.rs`.
 
 pub(crate) mod glossary;
 pub(crate) mod mistakes;

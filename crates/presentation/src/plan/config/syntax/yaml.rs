@@ -1,4 +1,4 @@
-//! YAML and JSON, as far as they decide where a value ends. The planner needs no tree, so it gets a flat list of nodes.
+//! YAML and JSON, as far as they decide where a value ends. A plan needs no tree, so it gets a flat list of nodes.
 
 use super::split_line;
 

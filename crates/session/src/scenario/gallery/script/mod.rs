@@ -1,4 +1,4 @@
-//! The protocol's scenarios in the gallery.
+//! The gallery's scenarios that run a user's code.
 
 use crate::scenario::{Lessons, lessons};
 use paxos_protocols::script::ScriptNode;

@@ -1,4 +1,4 @@
-//! The protocol's scenarios in the gallery.
+//! The gallery's scenarios for Synod.
 
 use crate::scenario::{Lessons, lessons};
 use paxos_protocols::synod::Synod;

@@ -1,4 +1,4 @@
-//! The protocol's scenarios in the gallery.
+//! The gallery's scenarios for Zab.
 
 use crate::scenario::{Lessons, lessons};
 use paxos_protocols::log::KeyValue;

@@ -1,4 +1,4 @@
-//! For each mistake, a small scenario in which the search finds a violation.
+//! For each mistake of Multi-Paxos, a small scenario in which the search finds a violation.
 
 use crate::session::checking::example::{Example, MistakeExamples, ONE_WRITE, TWO_WRITES, example};
 use paxos_engine::node::Variant;

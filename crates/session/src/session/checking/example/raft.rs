@@ -1,5 +1,5 @@
-//! For each mistake, a small scenario in which the search finds a violation. An example has opening steps only if a
-//! search from the start needs more than 250,000 states.
+//! For each mistake of Raft, a small scenario in which the search finds a violation. An example has opening steps only
+//! if a search from the start needs more than 250,000 states.
 
 use crate::session::checking::example::{Example, MistakeExamples, ONE_WRITE, example};
 use paxos_engine::node::Variant;

@@ -1,4 +1,4 @@
-//! For each mistake, a small scenario in which the search finds a violation.
+//! For each mistake of Zab, a small scenario in which the search finds a violation.
 
 use crate::session::checking::example::{Example, MistakeExamples, ONE_WRITE, example};
 use paxos_engine::node::Variant;

@@ -1,4 +1,4 @@
-//! For each mistake, a small scenario in which the search finds a violation.
+//! For each mistake of ZooKeeper, a small scenario in which the search finds a violation.
 
 use super::zab::{N1_IS_PRIMARY, N2_IS_PRIMARY};
 use crate::session::checking::example::{Example, MistakeExamples, example};

@@ -51,7 +51,7 @@ pub enum Omission {
     Mistake(Variant, Vec<Need>),
     /// No property detects the effect of this mistake.
     Harm(Variant),
-    /// The script contains a fault that no search covers. The string is the fault's keyword.
+    /// The command list contains a fault that no search covers. The string is the fault's keyword.
     Fault(&'static str),
 }
 
@@ -96,9 +96,9 @@ pub(super) struct Scope {
 }
 
 struct OwnRun {
-    script: Vec<ScriptEntry>,
+    entries: Vec<ScriptEntry>,
     /// The number of events that the user has played beyond the search's starting state. They may extend past the end
-    /// of the script.
+    /// of the command list.
     played: usize,
 }
 
@@ -114,17 +114,17 @@ fn unsearched_faults(branches: &[Branch]) -> Vec<&'static str> {
     words
 }
 
-/// Returns the branch's script with the end of each `run until` filled in. A copy of the branch is played to find those
-/// ends.
-fn timed_script(branch: &Branch, max_events: usize) -> Vec<ScriptEntry> {
+/// Returns the branch's command list with the end of each `run until` filled in. A copy of the branch is played to find
+/// those ends.
+fn timed_entries(branch: &Branch, max_events: usize) -> Vec<ScriptEntry> {
     let Some(last) = branch.lines.iter().rposition(|line| matches!(line.item.what, Statement::RunUntil(_))) else {
-        return branch.script();
+        return branch.entries();
     };
     let mut copy = branch.clone();
     while copy.timeline.frontier().next_entry() <= last && copy.event_count() < max_events && copy.advance(Moment::END)
     {
     }
-    copy.script()
+    copy.entries()
 }
 
 impl Scope {
@@ -136,7 +136,7 @@ impl Scope {
             }
         };
         let own_run = |branch: &Branch| OwnRun {
-            script: timed_script(branch, position + MAX_EVENTS / branches.len()),
+            entries: timed_entries(branch, position + MAX_EVENTS / branches.len()),
             played: branch.event_count() - position,
         };
         let remaining = run.remaining_commands(from);

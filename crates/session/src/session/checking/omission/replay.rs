@@ -9,7 +9,7 @@ use paxos_engine::world::{Property, World, slots_touched};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// The maximum number of events replayed after the script's last line. The replay continues past that line because the
+/// The maximum number of events replayed after the run's last line. The replay continues past that line because the
 /// page does too.
 const MAX_TRAILING_EVENTS: usize = 10_000;
 
@@ -70,7 +70,7 @@ impl<P: ScenarioProtocol> Replay<'_, P> {
         self.track(&self.state.flights.keys().copied().collect::<Vec<_>>());
 
         let (mut events, max_events) = (0, MAX_EVENTS / self.scope.runs.len());
-        while events < max_events && (events < run.played || self.state.next_entry() < run.script.len()) {
+        while events < max_events && (events < run.played || self.state.next_entry() < run.entries.len()) {
             let Some(is_event) = self.advance(run, Moment::END) else { break };
             events += usize::from(is_event);
         }
@@ -95,7 +95,7 @@ impl<P: ScenarioProtocol> Replay<'_, P> {
     fn advance(&mut self, run: &OwnRun, until: Moment) -> Option<bool> {
         let is_early = |(node, timer): &(NodeId, P::Timer)| !self.state.world().may_fire(*node, *timer);
         let early: Vec<_> = self.state.timers().keys().copied().filter(is_early).collect();
-        let Advance::Event(event) = self.state.advance(&run.script, until)? else { return Some(false) };
+        let Advance::Event(event) = self.state.advance(&run.entries, until)? else { return Some(false) };
         if let (Some(node), SimEventKind::Fired(timer)) = (event.node, &event.what) {
             self.findings.note_if(early.contains(&(node, *timer)), Omission::Clocks);
         }

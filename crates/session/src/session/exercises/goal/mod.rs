@@ -107,7 +107,7 @@ fn exercise_scope(run: &Session, from: CheckFrom) -> (Session, GoalScope) {
     (start, GoalScope { goals, requests, allowance, is_exercise: true })
 }
 
-fn script_scope(run: &Session, from: CheckFrom) -> Result<(Session, GoalScope), GoalRefusal> {
+fn body_scope(run: &Session, from: CheckFrom) -> Result<(Session, GoalScope), GoalRefusal> {
     let goal = |statement: &Statement| match statement {
         Statement::Expect(expectation) => Some(expectation.clone()),
         _ => None,
@@ -133,7 +133,7 @@ fn script_scope(run: &Session, from: CheckFrom) -> Result<(Session, GoalScope), 
     Ok((start, GoalScope { goals, requests, allowance, is_exercise: false }))
 }
 
-/// Whether the exercise is decided by the cluster's state alone, and the script has no commands left.
+/// Whether the exercise is decided by the cluster's state alone, and the scenario has no commands left.
 fn has_timeless_goals(run: &Session) -> bool {
     let mut goals = run.exercise().into_iter().flat_map(|exercise| exercise.goals);
     goals.all(|goal| goal.timing == GoalTiming::Open && schedules::reads(&goal.expectation).is_some())
@@ -145,7 +145,7 @@ impl GoalSearch {
     pub(super) fn new(run: &Session, from: CheckFrom, options: GoalOptions) -> Result<Self, GoalRefusal> {
         let (start, scope) = match run.scenario.is_exercise() {
             true => exercise_scope(run, from),
-            false => script_scope(run, from)?,
+            false => body_scope(run, from)?,
         };
         if scope.goals.is_empty() {
             return Err(GoalRefusal::NoGoal);
@@ -187,7 +187,7 @@ impl GoalSearch {
         &self.scope
     }
 
-    /// Formats moves as script lines, with their times if those matter. [`Session::parse_moves`] reads them.
+    /// Formats moves as body lines, with their times if those matter. [`Session::parse_moves`] reads them.
     pub fn script(&self, moves: &[TimedMove]) -> Vec<String> {
         let is_timeless = self.start.scenario.settings.manual && has_timeless_goals(&self.start);
         let line = |(moment, command): &TimedMove| match is_timeless {

@@ -7,7 +7,7 @@ use paxos_protocols::with_protocol;
 /// Two values are enough to disagree. In a single decision, further values that no goal names behave like these.
 const MIN_VALUES: usize = 2;
 
-/// Offers every proposer or client the values that the goals name. If those are too few, adds values from the script,
+/// Offers every proposer or client the values that the goals name. If those are too few, adds values from the scenario,
 /// and then the values that the page suggests.
 pub(super) fn for_exercise(scenario: &Scenario, goals: &[Expectation]) -> Vec<(NodeId, Value)> {
     let protocol = scenario.settings.protocol;

@@ -1,4 +1,4 @@
-//! The plain-data view of a node's memory.
+//! The plain-data view of a Synod node's memory.
 
 use paxos_engine::node::{Ballot, NodeId, Value, Vote};
 use paxos_protocols::synod::{DecisionSource, Phase};

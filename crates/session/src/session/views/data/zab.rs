@@ -1,4 +1,4 @@
-//! Plain-data views of a server's epochs and roles.
+//! Plain-data views of a Zab server's epochs and roles.
 
 use paxos_engine::node::{Ballot, NodeId};
 use paxos_protocols::zab::{ElectionVote, FollowerPhase, LeaderPhase, LearnerProgress, Zxid};

@@ -1,4 +1,4 @@
-//! Plain-data views of a server's tree and of a client.
+//! Plain-data views of a ZooKeeper server's tree and of a client.
 
 use paxos_protocols::zookeeper::tree::{DataTree, Text, Watches};
 use paxos_protocols::zookeeper::{Connection, ConsoleLine, SessionId};

@@ -3,7 +3,7 @@
 use super::fill::catalogue;
 
 catalogue! {
-    pub struct PlannerWords {
+    pub struct PlanFormWords {
         damaged: "This link is damaged or cut off, so the form shows the default layout." | "此链接已损坏或被截断，所以表单显示的是默认布局。",
         layout: "Layout" | "布局",
         layout_named: "Layout {letter}" | "布局 {letter}",

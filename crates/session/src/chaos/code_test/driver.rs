@@ -1,4 +1,4 @@
-//! The building blocks of the `plots`: elect a node, give it a request, and let some of the others hear it.
+//! The building blocks of the `patterns`: elect a node, give it a request, and let some of the others hear it.
 //!
 //! They rely on the contract alone: senders and receivers, the two lengths of timers, `lead` and `decide`. All chances
 //! are in percent. Once the run has failed, nothing more happens.
@@ -17,7 +17,7 @@ const MAX_DELIVERIES: usize = 60;
 /// A candidate may first have to learn the current term.
 const ELECTION_ATTEMPTS: usize = 4;
 
-/// The faults that strike at random, besides those of the plot.
+/// The faults that strike at random, besides those of the pattern.
 #[derive(Clone, Copy, Default)]
 pub struct Noise {
     /// A message to a node that should hear it is held back.
@@ -50,7 +50,7 @@ enum Until {
     Outcome,
 }
 
-pub struct Director<'a, P: Liveness> {
+pub struct Driver<'a, P: Liveness> {
     pub run: &'a mut Run,
     pub cluster: &'a mut CachedCluster<P>,
     pub dice: &'a mut Dice,
@@ -63,7 +63,7 @@ pub struct Director<'a, P: Liveness> {
     pub outcomes: u32,
 }
 
-impl<'a, P: Liveness> Director<'a, P> {
+impl<'a, P: Liveness> Driver<'a, P> {
     pub fn new(run: &'a mut Run, cluster: &'a mut CachedCluster<P>, dice: &'a mut Dice) -> Self {
         let (keeps_order, keys) = (dice.chance(50), &['x', 'y'][..1 + usize::from(dice.chance(15))]);
         Self { run, cluster, dice, noise: Noise::default(), held: Vec::new(), keeps_order, keys, outcomes: 0 }

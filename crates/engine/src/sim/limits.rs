@@ -1,4 +1,4 @@
-//! Watches a run of a user's code: it bounds the run's cost, and follows its progress.
+//! Bounds the cost of a run of a user's code, and follows its progress.
 
 use crate::node::{ContractRule, NodeId, Protocol, Value};
 use crate::world::{Performed, World};
@@ -11,7 +11,7 @@ pub const MAX_PENDING: usize = 20_000;
 pub const LASTING_TIMEOUTS: u32 = 5;
 
 #[derive(Clone, Default, Debug)]
-pub struct Oversight {
+pub struct RunLimits {
     work: u32,
     /// The latest request, with its node.
     pub asked: Option<(NodeId, Value)>,
@@ -19,7 +19,7 @@ pub struct Oversight {
     pub highest_term: Option<(u64, u64)>,
 }
 
-impl Oversight {
+impl RunLimits {
     /// Counts a step, and returns the limit that the run has exceeded. `pending` counts its messages and timers.
     pub(super) fn count<P: Protocol>(
         &mut self,

@@ -1,8 +1,8 @@
-//! Scripts, which list the commands of a run and their times.
+//! The entries of a run's command list: what happens, and when.
 
 use super::{Command, Moment};
 
-/// A line of a script.
+/// An entry of a command list.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ScriptEntry {
     /// The moment at which the entry runs. `None` means right after the previous entry, or [`MANUAL_PACE_TICKS`] later
@@ -11,14 +11,14 @@ pub struct ScriptEntry {
     pub act: ScriptAction,
 }
 
-/// The action of a script entry. Only commands count as events.
+/// The action of an entry. Only commands count as events.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ScriptAction {
     /// Applies a command.
     Command(Command),
     /// Lets time pass.
     Run(RunLength),
-    /// Notifies the caller that the script has reached this point, for a caption or an expectation.
+    /// Notifies the caller that the run has reached this point, for a caption or an expectation.
     Mark,
 }
 

@@ -1,15 +1,15 @@
 //! The runs that test a log or a store.
 //!
 //! A log's bugs need several leaders in a row, each heard by the right nodes. Random faults seldom arrange that, so
-//! each plot fixes the outline of such a run and draws the details. A plot ends early if an election fails.
+//! each pattern fixes the outline of such a run and draws the details. A pattern ends early if an election fails.
 
-use super::director::{Director, Noise, Wish};
+use super::driver::{Driver, Noise, Wish};
 use super::healing::partition;
 use crate::chaos::liveness::Liveness;
 use paxos_engine::node::{NodeId, TimerPurpose};
 
-impl<P: Liveness> Director<'_, P> {
-    pub fn play_any_plot(&mut self) {
+impl<P: Liveness> Driver<'_, P> {
+    pub fn play_any_pattern(&mut self) {
         let is_store = self.run.clients().next().is_some();
         match self.dice.below(if is_store { 28 } else { 23 }) {
             0 => partition(self.run, self.cluster, self.dice),

@@ -11,12 +11,12 @@ use paxos_engine::sim::{Command, Moment};
 
 /// A scenario, and the index of the branch that is shown.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Script {
+pub struct AuthoredRun {
     pub scenario: Scenario,
     pub branch: usize,
 }
 
-impl Script {
+impl AuthoredRun {
     /// Starts the run, with the cursor at `moment`.
     pub fn open(self, moment: Moment) -> Session {
         let mut session = Session::new(self.scenario);
@@ -33,16 +33,19 @@ fn is_statement(item: &ScriptLine) -> bool {
 impl Session {
     /// A branch that the user opened on the stage becomes the whole scenario, because it is the story that they see.
     #[doc(hidden)]
-    pub fn script(&self) -> Script {
+    pub fn authored(&self) -> AuthoredRun {
         let is_alone = self.tree.current() > 0 && self.has_manual_commands() && !self.scenario.is_exercise();
-        Script { scenario: self.export_with(!is_alone, lines), branch: if is_alone { 0 } else { self.tree.current() } }
+        AuthoredRun {
+            scenario: self.export_with(!is_alone, lines),
+            branch: if is_alone { 0 } else { self.tree.current() },
+        }
     }
 
-    /// Returns the script with more lines at the cursor. Unlike [`Session::execute`], never opens a branch.
+    /// Returns the authored run with more lines at the cursor. Unlike [`Session::execute`], never opens a branch.
     #[doc(hidden)]
-    pub fn script_with(&self, statements: Vec<Statement>) -> Script {
-        let Script { scenario, branch } = self.script();
-        let mut copy = Script { scenario, branch }.open(self.moment());
+    pub fn authored_with(&self, statements: Vec<Statement>) -> AuthoredRun {
+        let AuthoredRun { scenario, branch } = self.authored();
+        let mut copy = AuthoredRun { scenario, branch }.open(self.moment());
         while let Some((parent, _)) = copy.branch().parent.filter(|(_, fork)| copy.moment() < *fork) {
             copy.show_branch(parent);
         }
@@ -56,24 +59,24 @@ impl Session {
             edited.splice(done + 1..done + 1, statements.map(untimed));
             copy.tree.branch_mut().lines = copy.tree.retime_own_lines(owner, edited);
         }
-        Script { scenario: copy.export_with(true, lines), branch }
+        AuthoredRun { scenario: copy.export_with(true, lines), branch }
     }
 
-    /// Returns the script with a command at the cursor. In an exercise, the command starts a model solution.
+    /// Returns the authored run with a command at the cursor. In an exercise, the command starts a model solution.
     #[doc(hidden)]
-    pub fn script_with_command(&self, command: Command) -> Script {
+    pub fn authored_with_command(&self, command: Command) -> AuthoredRun {
         let what = Statement::Command(command);
         if self.tree.current() > 0 || self.branch().exercise_index().is_none_or(|ask| !self.has_executed(ask)) {
-            return self.script_with(vec![what]);
+            return self.authored_with(vec![what]);
         }
-        let (mut scenario, from) = (self.script().scenario, self.moment());
+        let (mut scenario, from) = (self.authored().scenario, self.moment());
         scenario.branches.push(BranchSection {
             parent: 1,
             from,
             body: vec![ScriptLine { at: None, what, line: 0 }],
             line: 0,
         });
-        Script { branch: scenario.branches.len(), scenario }
+        AuthoredRun { branch: scenario.branches.len(), scenario }
     }
 
     fn has_executed(&self, index: usize) -> bool {
@@ -141,9 +144,9 @@ impl Session {
         scenario
     }
 
-    /// Returns the line number of the last executed statement in `written`, which is this run's [`Session::script`].
+    /// Returns the line number of the last executed statement in `written`, which is this run's [`Session::authored`].
     #[doc(hidden)]
-    pub fn last_executed_line(&self, written: &Script) -> Option<u32> {
+    pub fn last_executed_line(&self, written: &AuthoredRun) -> Option<u32> {
         let executed = |lines: &[BranchLine]| lines.iter().filter(|line| is_statement(&line.item)).count();
         let (mut owner, mut done) = (self.tree.current(), self.lines_done().min(self.branch().lines.len()));
         let mut first = 0;
@@ -163,10 +166,12 @@ impl Session {
 
     /// Moves the cursor to the statement with this line number in `written`. Returns false if there is none.
     #[doc(hidden)]
-    pub fn seek_written_line(&mut self, written: &Script, line: u32) -> bool {
+    pub fn seek_written_line(&mut self, written: &AuthoredRun, line: u32) -> bool {
         let bodies = std::iter::once(&written.scenario.body).chain(written.scenario.branches.iter().map(|it| &it.body));
-        let place = |body: &[ScriptLine]| body.iter().filter(|item| is_statement(item)).position(|it| it.line == line);
-        let Some((section, nth)) = bodies.enumerate().find_map(|(index, body)| Some((index, place(body)?))) else {
+        let position_in =
+            |body: &[ScriptLine]| body.iter().filter(|item| is_statement(item)).position(|it| it.line == line);
+        let Some((section, nth)) = bodies.enumerate().find_map(|(index, body)| Some((index, position_in(body)?)))
+        else {
             return false;
         };
         if !written.scenario.branches.is_empty() {
