@@ -59,7 +59,11 @@ pub(super) fn assess(group: &Group<'_>, request: &Request<'_>, reader: &mut Read
     let plan = match (request.kept, &sources[..]) {
         (Some(kept), _) => match sources.iter().find(|source| source.state.owner() == kept) {
             Some(source) => recipes.restore(source),
-            None => own_source(group, kept, &as_is, reader)?.map_or(recipes.nothing(), |one| recipes.restore(&one)),
+            None => match own_source(group, kept, &as_is, reader)? {
+                Some(source) => recipes.restore(&source),
+                None if sources.is_empty() => recipes.nothing(),
+                None => recipes.choice(&sources),
+            },
         },
         _ if !doubts.is_empty() => recipes.question(doubts, &sources),
         (_, []) => recipes.nothing(),

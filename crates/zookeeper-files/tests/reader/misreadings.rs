@@ -171,3 +171,12 @@ fn a_stated_folder_must_hold_one_server() {
         assert!(matches!(read, Err(ReadError::Unreadable { path, .. }) if path == stated.join(",")), "{stated:?}");
     }
 }
+
+#[test]
+fn a_chosen_folder_without_a_tree_leads_to_the_other_sources() {
+    let (_, late) = early_and_late(VOTERS);
+    let mut files = three([&late; 3]);
+    files.retain(|(path, _)| !path.starts_with("s3/version-2"));
+    let asked = plan(&files, &keeping("s3"));
+    assert_eq!((asked.recipe, asked.choices.len()), (None, 1));
+}
