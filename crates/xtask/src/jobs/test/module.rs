@@ -1,10 +1,12 @@
 //! `./dev test FILE`: runs one module's tests from an unoptimized incremental build of its package.
 
+use crate::files;
 use crate::packages::{self, LAYERS};
 use crate::process::{Run, command};
 use crate::progress::{note, step};
 use anyhow::{Context, Result, ensure};
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 const INTEGRATION_TESTS: &[&str] = &["--test", "all"];
 
@@ -18,7 +20,7 @@ struct Location<'a> {
     program: &'static [&'static str],
     /// The module path inside that program.
     module: Vec<&'a str>,
-    /// The package's integration tests run too if their name starts with this.
+    /// The integration tests whose name starts with this run too.
     subject: Option<&'a str>,
 }
 
@@ -28,27 +30,52 @@ pub fn run(name: &str, options: &[&str]) -> Result<()> {
     let path = path.with_context(|| format!("no such tests, file or module: {name} (see ./dev help)"))?;
     let path = path.strip_prefix(Path::new(".").canonicalize()?).unwrap_or(&path).to_string_lossy().replace('\\', "/");
     let location = locate(&path).with_context(|| format!("{name} has no native tests"))?;
-    let package = packages::field(&location.package, "name")?;
-    let cargo = |programs: &[&str]| {
-        let mut cargo = command("cargo test --profile dev --package");
-        cargo.arg(&package).args(location.all_features.then_some("--all-features")).args(programs);
-        cargo
-    };
-    let list = |program| -> Result<Vec<String>> {
-        let list = cargo(program).args(["--quiet", "--", "--list", "--format", "terse"]).read()?;
-        Ok(list.lines().filter_map(|line| line.strip_suffix(": test")).map(str::to_owned).collect())
-    };
-    let subject = location.subject.filter(|_| location.package.join("tests/all.rs").is_file());
-    let programs = [location.program, subject.map_or(&[], |_| INTEGRATION_TESTS)].concat();
-    step("building the tests", || cargo(&programs).arg("--no-run").run())?;
-    let mut tests = nearest(list(location.program)?, &location.module);
-    if let Some(subject) = subject {
-        tests.extend(list(INTEGRATION_TESTS)?.into_iter().filter(|test| test.starts_with(subject)));
+    let own =
+        Program { package: location.package.clone(), all_features: location.all_features, name: location.program };
+    let mut runs = vec![(own.built_tests().map(|tests| nearest(tests, &location.module))?, own)];
+    for package in location.subject.filter(|subject| !subject.is_empty()).map(packages_that_test).unwrap_or_default() {
+        let program = Program { package, all_features: false, name: INTEGRATION_TESTS };
+        let mut tests = program.built_tests()?;
+        tests.retain(|test| location.subject.is_some_and(|subject| test.starts_with(subject)));
+        runs.push((tests, program));
     }
-    ensure!(!tests.is_empty(), "{name} has no tests of its own; try a file in a folder tests/");
-    let mut cargo = cargo(&programs);
-    cargo.args(["--quiet", "--no-fail-fast", "--", "--exact"]).args(tests).args(options);
-    step("running the tests", || cargo.run())
+    runs.retain(|(tests, _)| !tests.is_empty());
+    ensure!(!runs.is_empty(), "{name} has no tests of its own; try a file in a folder tests/");
+    let results = runs.iter().map(|(tests, program)| {
+        let mut cargo = program.cargo()?;
+        cargo.args(["--quiet", "--no-fail-fast", "--", "--exact"]).args(tests).args(options);
+        step("running the tests", || cargo.run())
+    });
+    Vec::from_iter(results).into_iter().collect()
+}
+
+struct Program {
+    package: PathBuf,
+    all_features: bool,
+    name: &'static [&'static str],
+}
+
+impl Program {
+    fn cargo(&self) -> Result<Command> {
+        let mut cargo = command("cargo test --profile dev --package");
+        cargo.arg(packages::field(&self.package, "name")?);
+        cargo.args(self.all_features.then_some("--all-features")).args(self.name);
+        Ok(cargo)
+    }
+
+    fn built_tests(&self) -> Result<Vec<String>> {
+        step("building the tests", || self.cargo()?.arg("--no-run").run())?;
+        let list = self.cargo()?.args(["--quiet", "--", "--list", "--format", "terse"]).read()?;
+        Ok(list.lines().filter_map(|line| line.strip_suffix(": test")).map(str::to_owned).collect())
+    }
+}
+
+/// Returns the crates with a test file whose name starts with `subject`. Rules that are tested with scenario lines have
+/// their tests in the session's crate.
+fn packages_that_test(subject: &str) -> Vec<PathBuf> {
+    let is_about = |file: &PathBuf| file.file_name().is_some_and(|name| name.to_string_lossy().starts_with(subject));
+    let packages = LAYERS.map(|layer| Path::new("crates").join(layer)).into_iter();
+    packages.filter(|package| files::find(package.join("tests"), "rs").iter().any(is_about)).collect()
 }
 
 /// Returns the paths that `name` may stand for. A module path may start with its crate, as in `protocols::raft`.
