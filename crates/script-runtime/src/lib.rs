@@ -14,8 +14,8 @@
 //! (0 if there is none), the last argument, `1` if the answer should have source lines, and optionally `1` if the
 //! script has a task. For the `onRequest` of a store, the sender is the client's request, as data.
 //!
-//! The first release knew no tasks, made no guesses about slips, and counted little of the work within a step. Its
-//! scripts must keep running. So without a task, a guess is only a warning, and `meter.js` allows more work.
+//! A released script without a task must keep running. So there a guess about a slip is only a warning, and `meter.js`
+//! allows more work within a step.
 //!
 //! An answer has one line for each effect, in order. Each starts with a keyword and a source line, or 0:
 //!

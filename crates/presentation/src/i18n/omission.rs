@@ -110,6 +110,7 @@ impl Wording {
         let words = OmissionWords::of(self.lang);
         self.with_server_word(&match shortfall {
             Shortfall::Lacks(need) => fill(words.runs_with, &[("needs", &self.need(*need))]),
+            #[expect(clippy::wildcard_enum_match_arm, reason = "the other properties share one sentence")]
             Shortfall::Unexercised(property) => match property {
                 Property::Session(SessionGuarantee::EventFirst) => words.with_watch,
                 Property::Session(SessionGuarantee::MultiWhole) => words.with_multi,

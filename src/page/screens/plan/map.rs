@@ -132,6 +132,7 @@ pub(super) fn pictogram(kind: FailureKind) -> Html {
         _ => unreachable!(),
     };
     let cross = |(x, y): (i32, i32)| html! { <path class="cross" d={format!("M{} {}l5 5m0-5l-5 5", f64::from(x) - 2.5, f64::from(y) - 2.5)} /> };
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the other failures cut no link")]
     let links = match kind {
         FailureKind::DarkSite | FailureKind::IsolatedSite => "M12 31 28 7",
         FailureKind::Cut => "M44 31H12L28 7",
