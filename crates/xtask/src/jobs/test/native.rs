@@ -16,7 +16,8 @@ pub enum Size {
     Long,
 }
 
-/// Returns a cargo command for all packages of the product. These commands compile each crate once between them.
+/// Returns a cargo command for all packages of the product. These commands compile each crate once between them, as
+/// long as they select all tests: with `--test NAME`, cargo builds the macros differently, and so everything above them.
 fn cargo(verb: &str, size: Size) -> Command {
     let mut cargo = command("cargo");
     cargo.args([verb, "--all-features", "--profile", if size == Size::Long { "long" } else { "test" }]);
@@ -36,7 +37,7 @@ pub fn compile(size: Size) -> Result<()> {
 /// Builds the tests, and writes the values that the browser cases expect.
 pub fn build(size: Size) -> Result<()> {
     compile(size)?;
-    cargo_test(size).args(["--quiet", "--test", "all", "determinism::golden_values"]).read().map(drop)
+    cargo_test(size).args(["--quiet", "determinism::golden_values"]).read().map(drop)
 }
 
 pub fn test(size: Size) -> Result<()> {
@@ -50,7 +51,7 @@ pub fn test(size: Size) -> Result<()> {
     }
     results.push(product.run());
     if recorded_folders().is_some() {
-        results.push(cargo_test(size).args(["--test", "reader", "--", "--ignored"]).run());
+        results.push(cargo_test(size).args(["--", "--ignored", "recorded::"]).run());
     }
     // On its own, and in this profile, it reuses what `./dev` has built.
     results.push(command("cargo test --profile dev --package xtask").run());
