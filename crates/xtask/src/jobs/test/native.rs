@@ -16,8 +16,8 @@ pub enum Size {
     Long,
 }
 
-/// Returns a cargo command for all packages of the product. These commands compile each crate once between them, as
-/// long as they select all tests: with `--test NAME`, cargo builds the macros differently, and so everything above them.
+/// Returns a cargo command for all packages of the product. These commands compile each crate once between them.
+/// Don't add `--test NAME`: cargo would then build the macros differently, and compile everything above them again.
 fn cargo(verb: &str, size: Size) -> Command {
     let mut cargo = command("cargo");
     cargo.args([verb, "--all-features", "--profile", if size == Size::Long { "long" } else { "test" }]);
