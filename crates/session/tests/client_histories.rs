@@ -1,5 +1,5 @@
 //! Compares the properties with a naive checker that knows only what clients sent and were told. The runs are random
-//! walks with mistakes and wipes, so many of them go wrong.
+//! walks with mistakes and wipes, which often break a property.
 
 use crate::common::dice::Dice;
 use crate::common::log::value;
