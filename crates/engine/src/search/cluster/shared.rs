@@ -163,8 +163,7 @@ impl<T: Eq + Hash> Interner<T> {
         self.values[id as usize].0
     }
 
-    #[expect(clippy::len_without_is_empty, reason = "callers only limit the size")]
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.values.count()
     }
 
