@@ -1,11 +1,11 @@
-//! `./dev formats`: exports every lesson in the text formats, and has Mermaid and PlantUML parse the diagrams.
+//! `./dev formats`: exports the lessons and the gallery as text, and parses the diagrams with Mermaid and PlantUML.
 
 use crate::install::{apt, tools};
 use crate::process::{Run, command, have};
 use crate::progress::note;
 use crate::{files, packages};
 use anyhow::{Context, Result};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::Command;
 
 pub fn run() -> Result<()> {
@@ -16,9 +16,9 @@ pub fn run() -> Result<()> {
     command("cargo build --quiet").run()?;
     let folder = Path::new("target/exports");
     files::empty_folder(folder)?;
-    // Take only lessons, because an exercise may have no events to export.
-    let is_lesson = |file: &PathBuf| file.parent().is_some_and(|folder| folder.ends_with("lessons"));
-    for lesson in packages::sources("paxos").into_iter().filter(is_lesson) {
+    // Leave out the exercises, which may have no events to export.
+    let sources = [packages::source(Path::new(""), "course/lessons")?, packages::source(Path::new(""), "gallery")?];
+    for lesson in sources.iter().flat_map(|folder| files::find(folder, "paxos")) {
         let name = lesson.with_extension("").to_string_lossy().replace('/', "-");
         let export = |options: &[&str]| {
             let mut export = Command::new(files::target().join("debug/paxos-playground"));
