@@ -79,8 +79,11 @@ const DISGUISES: [(&str, &str); 2] = [
     ("carried_settings", "crates/engine/src/node/variant.rs"),
 ];
 
-/// The root crate links the browser's crates, so Cargo cannot keep them out of these folders.
-const WITHOUT_BROWSER: &[&str] = &["root/page/state", "root/authoring", "root/zookeeper_files", "root/compat"];
+/// The root and the protocols link the browser's crates, so Cargo cannot keep them out of these folders.
+const WITHOUT_BROWSER: &[&str] =
+    &["protocols", "root/page/state", "root/authoring", "root/zookeeper_files", "root/compat"];
+/// The one exception. A browser runs users' JavaScript in a WebAssembly file of its own.
+const RUNTIME_BINDING: &str = "protocols/script/runtime/browser.rs";
 const BROWSER: &[&str] = &["yew", "web_sys", "js_sys", "wasm_bindgen", "wasm_bindgen_futures", "serde_wasm_bindgen"];
 
 const PURE: &[&str] = &["engine", "protocols", "session/chaos", "root/page/state"];
@@ -235,13 +238,15 @@ fn shared_files_naming<'a>(sources: &'a [Source], protocol: &str) -> BTreeSet<&'
     let extends = |file: &str| protocol == "zab" && belongs_to(file, "zookeeper") && !file.starts_with("protocols/");
     let is_shared =
         |file: &str| !(belongs_to(file, protocol) || extends(file) || is_forward(file) || REGISTRIES.contains(&file));
-    let names = |source: &&Source| source.words.iter().any(|word| !is_sentence(word) && mentions(word, protocol));
+    // The word "script" has other meanings too, so only the name of its node type counts.
+    let name = if protocol == "script" { "scriptnode" } else { protocol };
+    let names = |source: &&Source| source.words.iter().any(|word| !is_sentence(word) && mentions(word, name));
     sources.iter().filter(names).map(|source| source.file.as_str()).filter(|file| is_shared(file)).collect()
 }
 
 fn misplaced_words(source: &Source) -> Vec<String> {
     let is_misplaced = |word: &&String| {
-        BROWSER.contains(&word.as_str()) && is_in(&source.file, WITHOUT_BROWSER)
+        BROWSER.contains(&word.as_str()) && is_in(&source.file, WITHOUT_BROWSER) && source.file != RUNTIME_BINDING
             || IMPURE.contains(&word.as_str()) && is_in(&source.file, PURE)
     };
     source.words.iter().filter(is_misplaced).map(|word| format!("{} uses {word}", source.file)).collect()
@@ -302,8 +307,7 @@ fn only_the_listed_shared_files_name_a_protocol() {
     let sources = sources();
     assert!(protocols(&sources).contains(&"zab"));
     let mut problems = Vec::new();
-    // The word "script" has other meanings too. The limits on `runs_code` guard that protocol.
-    for protocol in protocols(&sources).into_iter().filter(|protocol| *protocol != "script") {
+    for protocol in protocols(&sources) {
         let found = shared_files_naming(&sources, protocol);
         let exceptions = EXCEPTIONS.iter().filter(|(_, protocols)| protocols.contains(&protocol));
         let allowed: BTreeSet<&str> = exceptions.map(|(file, _)| *file).collect();

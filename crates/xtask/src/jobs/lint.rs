@@ -52,9 +52,12 @@ pub fn run_linters() -> Result<()> {
     step("the linters for scripts", lint_scripts)
 }
 
-/// The default features exclude the page, which can leave other code unused.
-pub fn lint_default_features() -> Result<()> {
-    clippy([])
+/// The default features exclude the page, which can leave other code unused. The protocols have a file that only
+/// WebAssembly compiles.
+pub fn lint_other_builds() -> Result<()> {
+    clippy([])?;
+    let mut for_browser = rust::Toolchain::install(false)?.cargo("clippy")?;
+    for_browser.args(["--package", "paxos-playground-protocols", "--", "-D", "warnings"]).run()
 }
 
 fn clippy(selection: impl IntoIterator<Item = &'static str>) -> Result<()> {

@@ -169,12 +169,16 @@ fn empty_node() -> Option<Scenario> {
 
 fn help(scenario: &str, lang: Lang) -> Html {
     let words = CodePaneWords::of(lang);
+    #[deny(clippy::wildcard_enum_match_arm, reason = "each new variant needs an arm")]
     let about_task: &[&str] = match parse(scenario).ok().and_then(|it| it.settings.task()) {
-        Some(CodeTask::Value) => &[words.help_test_value],
-        Some(CodeTask::Election) => &[words.help_test_election],
-        Some(CodeTask::Log) => &[words.help_test_log],
-        Some(CodeTask::Store) => &[words.help_clients, words.help_test_store],
-        _ => &[words.help_test],
+        None => &[words.help_test],
+        Some(task) => match task {
+            CodeTask::Value => &[words.help_test_value],
+            CodeTask::Election => &[words.help_test_election],
+            CodeTask::Log => &[words.help_test_log],
+            CodeTask::Store => &[words.help_clients, words.help_test_store],
+            _ => unreachable!(),
+        },
     };
     let row = |owner: &str, item: ContractItem| {
         html! { <div><dt><code>{owner.to_owned()}<b>{item.name}</b>{item.parameters}</code></dt><dd>{item.help}</dd></div> }

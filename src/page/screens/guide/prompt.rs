@@ -89,6 +89,7 @@ fn targets(command: &Command, view: &View) -> Vec<Vec<Selection>> {
         Command::Cut(ends) | Command::Heal(ends) => link(ends.from, ends.to),
         Command::Break(one, other) => link(*one, *other),
         Command::Partition(groups) => groups.iter().map(|group| nodes(group)).collect(),
+        #[deny(clippy::wildcard_enum_match_arm, reason = "each new variant needs an arm")]
         Command::OfPlace(command) => match &**command {
             ExtendedCommand::Crash(at) | ExtendedCommand::Restart(at) | ExtendedCommand::Wipe(at) => place(at),
             ExtendedCommand::Pause(at, _) | ExtendedCommand::Isolate(at) | ExtendedCommand::Rejoin(at) => place(at),

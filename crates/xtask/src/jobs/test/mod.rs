@@ -64,7 +64,7 @@ const FULL: Round = Round {
     build_options: &[],
     engines: &ENGINES,
     builds: &["long build", "harness"],
-    checks: &["lints", "default features", "released API", "long tests"],
+    checks: &["lints", "more lints", "released API", "long tests"],
     debug_cases: None,
     release_cases: "all",
     package_options: &["--built"],

@@ -28,7 +28,7 @@ const fn stage(name: &'static str, counts: Counts, run: fn(&[&str]) -> Result<()
 const STAGES: &[Stage] = &[
     stage("formatting", Counts::OneTest, |_| lint::check_formatting()),
     stage("lints", Counts::OneTest, |_| lint::run_linters()),
-    stage("default features", Counts::OneTest, |_| lint::lint_default_features()),
+    stage("more lints", Counts::OneTest, |_| lint::lint_other_builds()),
     stage("released API", Counts::OneTest, released_api::test),
     stage("harness", Counts::OneTest, |_| e2e::build_harness()),
     stage("browsers", Counts::Nothing, install_browsers),
