@@ -1,7 +1,8 @@
 //! The rules of the protocols, one folder each. [`log`] holds what the replicated logs share.
 //!
 //! A node turns an input into effects, and reports its reason as data. The rules know no scenario, translation, drawing
-//! or dialog, and use no clock, system randomness, I/O or hash order.
+//! or dialog, and use no clock, system randomness, I/O or hash order. The only English here is the output of
+//! ZooKeeper's console and the names of invariants.
 //!
 //! Start with [`synod`], which is single-decree Paxos.
 //!

@@ -8,11 +8,33 @@ use std::fmt::Debug;
 use std::hash::Hash;
 use std::ops::RangeInclusive;
 
-/// A node's behaviour. The [module documentation](super) describes the contract with the driver.
+/// A node's behaviour. It has no access to a clock, the network, randomness or another node's state.
 ///
 /// A protocol must supply the types and the first eight functions. The remaining items have defaults, which describe a
 /// fixed cluster with majority quorums, no clients, no connections and no leases. [`Canonical`] and [`Renamed`] can be
 /// derived.
+///
+/// # The contract with the driver
+///
+/// The driver is the [`World`](crate::world::World), or the model checker. It follows these rules:
+///
+/// 1. It calls [`Protocol::boot`] with the disk contents when a node starts, and [`Protocol::handle`] for each
+///    [`Input`]. Neither call can fail. A stale message is normal, and the node reports it with [`Effect::Explain`].
+/// 2. It performs the [`Effects`] **in order**. The node may crash after any prefix: earlier writes survive, and later
+///    messages are never sent. A node must therefore persist a promise before sending it.
+/// 3. A node handles a message to itself immediately, before the remaining effects. The message never enters the
+///    network.
+/// 4. An armed timer eventually fires, unless the node cancels it or crashes. The node supplies the timer and an
+///    attempt number, and the driver chooses the delay.
+///
+/// | effect | survives a crash | visible to |
+/// | --- | --- | --- |
+/// | `Persist` | yes, applied to the disk by [`Protocol::fold`] | the node only |
+/// | `Send` | yes, the message stays in flight | the receiver |
+/// | `Close` | yes, and a crash closes all connections | the peer, later, as [`Input::Closed`] |
+/// | `SetTimer`, `CancelTimer` | no | the node only |
+/// | `Decide` | no | the user and the property checks |
+/// | `Explain` | no | the user |
 pub trait Protocol: Clone + Eq + Hash + Debug + Canonical + Renamed {
     /// The settings shared by all nodes, such as the cluster size and the quorums.
     type Config: Clone + Eq + Hash + Debug;
