@@ -15,7 +15,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 pub struct Chaos {
     chaos: chaos::ChaosSearch,
     scenario: Scenario,
-    /// The job of further workers.
+    /// The job that each worker of the pool starts.
     pub(super) batches: CheckerJob,
 }
 

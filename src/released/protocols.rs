@@ -1,4 +1,4 @@
-//! The protocols, one folder each, and the registry that lists them.
+//! The protocols, one module each.
 
 pub use paxos_engine::specs::{BudgetUnit, ProtocolName};
 pub use paxos_session::ReasonView;

@@ -21,7 +21,7 @@ messages! {
             files: Option<Vec<(String, u64)>>,
             answers: Option<Answers>,
         },
-        /// The topic names the reply.
+        /// The topic determines the reply's type.
         Ask(Question),
     }
 

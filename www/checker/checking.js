@@ -10,7 +10,7 @@ const NEWS = 200;
 
 const IN_WORKER = typeof WorkerGlobalScope !== "undefined" && globalThis instanceof WorkerGlobalScope;
 
-// How each job is scheduled: the budget of its first slice and the least of any, in states, runs or steps.
+// Each job's initial and minimum budget per slice, in states, runs or steps.
 const SEARCHES = {
   schedules: { first: 200, least: 50 },
   goal: { first: 50, least: 10 },

@@ -27,7 +27,7 @@ use paxos_session::Session;
 use std::error::Error;
 use std::fmt;
 
-/// Nine of the formats, because an array's length is released. [`formats`] returns all of them.
+/// Nine of the formats. The array's length is public and cannot grow; [`formats`] returns all of them.
 pub const FORMATS: [&Format; 9] = [
     &picture::moment::FORMAT,
     &picture::diagram::FORMAT,

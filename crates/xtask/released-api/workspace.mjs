@@ -1,5 +1,5 @@
 // @ts-check
-// Has rustdoc describe the published crates and the internal crates below them, each once.
+// Runs rustdoc once on each published crate and each internal crate below them.
 import { execFileSync } from "node:child_process";
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";

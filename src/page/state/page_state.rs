@@ -112,7 +112,7 @@ pub struct ScenarioStatus {
 }
 
 impl ScenarioStatus {
-    /// Whether the page still shows the run that it made up at its start.
+    /// Whether the page still shows its initial placeholder run.
     pub fn is_stand_in(&self) -> bool {
         self.history_version == 0
     }

@@ -1,4 +1,4 @@
-//! Seeded chance for tests.
+//! Seeded random numbers for tests.
 
 /// A SplitMix64 random number generator.
 pub struct Dice(pub u64);

@@ -35,7 +35,7 @@ pub fn all(programs: &[Program], toolchain: &Toolchain, folder: &Path) -> Result
     in_parallel(programs.chunk_by(is_one_build), build).map(drop)
 }
 
-/// Has cargo build programs that have the same features and profile.
+/// Builds programs that have the same features and profile.
 fn link(group: &[Program], toolchain: &Toolchain) -> Result<()> {
     let (first, bins) = (&group[0], BTreeSet::from_iter(group.iter().map(|program| program.bin.as_str())));
     let mut cargo = toolchain.cargo("build")?;

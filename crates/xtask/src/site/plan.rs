@@ -16,7 +16,7 @@ pub struct Plan {
     pub programs: Vec<Program>,
     /// A change in these paths makes the server rebuild.
     pub watched: Vec<PathBuf>,
-    /// The exceptions among them.
+    /// The paths within `watched` that trigger no rebuild.
     pub ignored: Vec<PathBuf>,
     /// The IP address that the server listens on.
     pub address: String,

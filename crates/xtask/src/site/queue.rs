@@ -62,7 +62,7 @@ impl Queue {
         [Piece::Page, piece].iter().all(|piece| !self.stale.contains(piece) && self.building != Some(*piece))
     }
 
-    /// Asks for a piece. Returns whether that is news to the builder.
+    /// Asks for a piece. Returns whether the builder must be woken.
     pub fn want(&mut self, piece: Piece) -> bool {
         self.stale.contains(&piece) && self.wanted.insert(piece)
     }

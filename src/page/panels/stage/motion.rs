@@ -140,16 +140,16 @@ impl StageAnimator {
     /// messages sent together do not overlap.
     fn positions(&self, tick: f64) -> Vec<Point> {
         let progress = self.files.progress(&self.view.messages, tick, self.view.manual);
-        let place = |(index, progress): (usize, f64)| {
+        let position = |(index, progress): (usize, f64)| {
             let at = self.messages[index].way.at(progress.clamp(0.0, 1.0));
             if progress < 0.0 { OFFSCREEN } else { self.resting.shifted(index, at) }
         };
-        progress.into_iter().enumerate().map(place).collect()
+        progress.into_iter().enumerate().map(position).collect()
     }
 
     fn paint_messages(&mut self, tick: f64) {
-        let places = self.positions(tick);
-        for (animated, at) in self.messages.iter_mut().zip(&places) {
+        let positions = self.positions(tick);
+        for (animated, at) in self.messages.iter_mut().zip(&positions) {
             animated.move_to(*at);
         }
     }
@@ -167,7 +167,7 @@ impl StageAnimator {
         for index in 0..self.messages.len() {
             let message = &self.view.messages[index];
             if self.files.follows(index) || self.resting.is_shifted(index) {
-                let points: Vec<Point> = moments.iter().map(|places| places[index]).collect();
+                let points: Vec<Point> = moments.iter().map(|positions| positions[index]).collect();
                 let track = Track { from: tick, to: until, points: &points, jump: JUMP_DISTANCE };
                 self.messages[index].animate(&track, flow, None);
             } else {
@@ -186,8 +186,8 @@ impl AnimatedMessage {
         if let Some(element) = &element {
             drop(element.remove_attribute("visibility"));
         }
-        let place = element.clone().and_then(platform::first_transform);
-        AnimatedMessage { id, element, transform: place, way, shown: None, animation: None }
+        let transform = element.clone().and_then(platform::first_transform);
+        AnimatedMessage { id, element, transform, way, shown: None, animation: None }
     }
 
     /// Moves the message to a point and cancels its animation.
@@ -195,9 +195,9 @@ impl AnimatedMessage {
         let moves = self.animation.is_some() || self.shown.is_none_or(|shown| shown.distance(at) >= 0.2);
         if moves {
             self.shown = Some(at);
-            if let Some(place) = &self.transform {
+            if let Some(transform) = &self.transform {
                 // Ignore the result, because this call succeeds even for a detached element.
-                drop(place.set_translate(at.x as f32, at.y as f32));
+                drop(transform.set_translate(at.x as f32, at.y as f32));
             }
             self.animation = None;
         }

@@ -104,7 +104,7 @@ pub struct Editor {
     pub history: TextHistory,
     /// Whether the editor shows only the code of the text.
     pub shows_code: bool,
-    /// What the last valid text says.
+    /// The run parsed from the last valid text.
     authored: Rc<AuthoredRun>,
     /// The id of the run that the text was compared with last, and that run's history version.
     pub(super) seen: (u32, u32),

@@ -182,7 +182,7 @@ impl PlanForm {
     }
 
     fn of_scenario(Scenario { mut settings, head_comments, .. }: Scenario) -> Option<Self> {
-        // A link may have only a timeout, and no length of a tick.
+        // A link may give a timeout but no tick length.
         assume_tick_time(&mut settings);
         let sites = settings.sites();
         let round_trip = |latency: Span| (latency.low_ticks() + latency.high_ticks()).to_string();

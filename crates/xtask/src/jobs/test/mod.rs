@@ -30,7 +30,7 @@ const AT_A_TIME: [&str; 2] = ["--at-a-time", "3"];
 struct Round {
     build_options: &'static [&'static str],
     engines: &'static [&'static str],
-    /// The builds that the browser cases need besides. They share cargo's lock, so they run one after another.
+    /// The other builds that the browser cases need. They share cargo's lock, so they run one after another.
     builds: &'static [&'static str],
     /// The stages that need no browser.
     checks: &'static [&'static str],

@@ -42,7 +42,7 @@ pub struct TracedStep {
     pub line: Option<u32>,
     pub source: Option<String>,
     pub blame: Blame,
-    /// The particulars of the blame, by name.
+    /// The values for the sentence's placeholders, by name.
     pub details: Vec<(&'static str, BlameDetail)>,
 }
 
