@@ -36,9 +36,10 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 22
-      - run: .ci/run
+      - if: ${{ !inputs.full && github.event_name != 'schedule' }}
+        run: .ci/run
       - if: inputs.full || github.event_name == 'schedule'
-        run: ./dev test full
+        run: ./dev test && ./dev test full
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
