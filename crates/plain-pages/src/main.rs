@@ -1,4 +1,4 @@
-//! `site FOLDER [ADDRESS]` adds plain pages to a built playground: the lessons and the article in both languages,
+//! `plain-pages FOLDER [ADDRESS]` adds pages to a built playground: the lessons and the article in both languages,
 //! and the manual. Search engines and readers without scripts can read them. With the site's address, it also writes a
 //! sitemap.
 //!
@@ -45,7 +45,7 @@ impl Site {
 
 fn main() -> Result<()> {
     let mut arguments = std::env::args().skip(1);
-    let folder = arguments.next().context("usage: site FOLDER [ADDRESS]")?.into();
+    let folder = arguments.next().context("usage: plain-pages FOLDER [ADDRESS]")?.into();
     let site = Site { folder, address: arguments.next(), renderer: png::Renderer::new() };
     let icon = std::fs::read_to_string("www/page/icon.svg")?;
     site.write_png("www/icon-512.png", &icon.replacen("<svg ", "<svg width=\"256\" height=\"256\" ", 1))?;

@@ -8,9 +8,9 @@ pub const ROOT: &str = "paxos-playground";
 /// The reader of ZooKeeper's files.
 pub const READER: &str = "paxos-playground-data";
 /// The program that writes the plain pages.
-pub const PLAIN_PAGES: &str = "site";
+pub const PLAIN_PAGES: &str = "plain-pages";
 /// The packages that do not use the library: this program and the browser harness.
-pub const TOOLS: [&str; 2] = ["xtask", "e2e"];
+pub const TOOLS: [&str; 2] = ["xtask", "browser-tests"];
 /// The folders in `crates/` that hold the library below the root.
 pub const LAYERS: [&str; 5] = ["engine", "protocols", "session", "presentation", "export"];
 

@@ -9,7 +9,7 @@ use anyhow::Result;
 use std::process::Command;
 
 pub fn build_harness() -> Result<()> {
-    command("cargo build --quiet -p e2e").run()
+    command("cargo build --quiet -p browser-tests").run()
 }
 
 /// Builds the harness, installs a browser engine, and returns a command that runs the harness.

@@ -6,6 +6,7 @@ use crate::files;
 use crate::install::lock;
 use crate::process::{Run, this_program};
 use anyhow::{Context, Result};
+use std::mem::ManuallyDrop;
 use std::path::Path;
 use wasm_bindgen_cli_support::Bindgen;
 
@@ -18,6 +19,8 @@ pub fn write(program: &Program, release: bool, folder: &Path) -> Result<()> {
     let has_names = release || keeps_names();
     // In a process of its own, the time of all its threads counts for this step.
     let mut bindgen = this_program()?;
+    // It allocates about a gigabyte in small pieces. With large steps and huge pages, glibc needs fewer system calls.
+    bindgen.env("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864");
     bindgen.arg("bindgen").arg(&input).arg(&output).arg(&program.name);
     bindgen.args(has_names.then_some("--names")).args((program.demangles && has_names).then_some("--demangle"));
 
@@ -40,5 +43,7 @@ pub fn run_here(args: &[&str]) -> Result<()> {
     bindgen.input_path(input).out_name(name);
     bindgen.demangle(flags.contains(&"--demangle")).remove_name_section(!flags.contains(&"--names"));
     bindgen.web(true)?.typescript(false).omit_default_module_path(false);
-    bindgen.generate(Path::new(folder)).with_context(|| format!("wasm-bindgen failed on {name}"))
+    let output = bindgen.generate_output().with_context(|| format!("wasm-bindgen failed on {name}"))?;
+    // The process ends here, so freeing millions of instructions would only cost time.
+    ManuallyDrop::new(output).emit(folder)
 }
