@@ -1,4 +1,4 @@
-//! `./dev test FILE`: runs one module's tests from an unoptimized incremental build of its package.
+//! `./dev test FILE`: runs one module's tests from an incremental build of its package.
 
 use crate::files;
 use crate::packages::{self, LAYERS};
@@ -34,7 +34,7 @@ pub fn run(name: &str, options: &[&str]) -> Result<()> {
         Program { package: location.package.clone(), all_features: location.all_features, name: location.program };
     let mut runs = vec![(own.built_tests().map(|tests| nearest(tests, &location.module))?, own)];
     for package in location.subject.filter(|subject| !subject.is_empty()).map(packages_that_test).unwrap_or_default() {
-        let program = Program { package, all_features: false, name: INTEGRATION_TESTS };
+        let program = Program { package, all_features: true, name: INTEGRATION_TESTS };
         let mut tests = program.built_tests()?;
         tests.retain(|test| location.subject.is_some_and(|subject| test.starts_with(subject)));
         runs.push((tests, program));
@@ -57,8 +57,15 @@ struct Program {
 
 impl Program {
     fn cargo(&self) -> Result<Command> {
-        let mut cargo = command("cargo test --profile dev --package");
+        let mut cargo = command("cargo test --package");
         cargo.arg(packages::field(&self.package, "name")?);
+        // Select what other commands select, so that cargo can reuse their builds of the lower crates.
+        cargo.args(match self.package.file_name().and_then(|name| name.to_str()) {
+            Some("protocols") => Some("--features=paxos-playground-engine/threads"),
+            Some("presentation" | "export") => Some("--features=paxos-playground-session/threads"),
+            Some("xtask") => Some("--profile=dev"),
+            _ => None,
+        });
         cargo.args(self.all_features.then_some("--all-features")).args(self.name);
         Ok(cargo)
     }
