@@ -7,5 +7,6 @@ mod common;
 mod compared;
 mod course;
 mod exercises;
+mod explain_raft;
 mod lab;
 mod marking;

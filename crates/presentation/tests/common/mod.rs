@@ -3,4 +3,7 @@
 #[allow(dead_code, reason = "other crates use the rest")]
 #[path = "../../../session/tests/common/languages.rs"]
 pub mod languages;
+#[allow(dead_code, reason = "other crates use the rest")]
+#[path = "../../../session/tests/common/raft.rs"]
+pub mod raft;
 pub mod tasks;
