@@ -8,6 +8,7 @@ use source::{Source, defining_file};
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
 
 const INTERNAL_CRATES: [&str; 5] = ["engine", "protocols", "session", "presentation", "export"];
 
@@ -147,7 +148,7 @@ fn relative(path: &Path, folder: &Path) -> String {
 }
 
 /// Returns the sources of all crates, except tests.
-fn sources() -> Vec<Source> {
+fn read_sources() -> Vec<Source> {
     let mut sources = Vec::new();
     for (name, folder) in crates() {
         let src = folder.join("src");
@@ -156,6 +157,8 @@ fn sources() -> Vec<Source> {
     }
     sources
 }
+
+static SOURCES: LazyLock<Vec<Source>> = LazyLock::new(read_sources);
 
 /// Returns the path from the repository's root and the text of each source and test, apart from these rules.
 fn texts() -> Vec<(String, String)> {
@@ -299,16 +302,15 @@ fn assert_none(problems: impl IntoIterator<Item = String>) {
 
 #[test]
 fn a_folder_imports_only_lower_layers() {
-    assert_none(layer_violations(&sources()));
+    assert_none(layer_violations(&SOURCES));
 }
 
 #[test]
 fn only_the_listed_shared_files_name_a_protocol() {
-    let sources = sources();
-    assert!(protocols(&sources).contains(&"zab"));
+    assert!(protocols(&SOURCES).contains(&"zab"));
     let mut problems = Vec::new();
-    for protocol in protocols(&sources) {
-        let found = shared_files_naming(&sources, protocol);
+    for protocol in protocols(&SOURCES) {
+        let found = shared_files_naming(&SOURCES, protocol);
         let exceptions = EXCEPTIONS.iter().filter(|(_, protocols)| protocols.contains(&protocol));
         let allowed: BTreeSet<&str> = exceptions.map(|(file, _)| *file).collect();
         problems.extend(found.difference(&allowed).map(|file| format!("{file} names {protocol}: use a trait instead")));
@@ -346,12 +348,12 @@ fn the_internal_crates_have_no_feature_except_threads() {
 
 #[test]
 fn the_core_uses_no_browser_clock_chance_or_hash_order() {
-    assert_none(sources().iter().flat_map(misplaced_words));
+    assert_none(SOURCES.iter().flat_map(misplaced_words));
 }
 
 #[test]
 fn texts_are_in_i18n_or_with_their_lesson() {
-    assert_none(sources().iter().flat_map(misplaced_texts));
+    assert_none(SOURCES.iter().flat_map(misplaced_texts));
 }
 
 #[test]
