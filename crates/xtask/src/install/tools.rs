@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// The programs that conda-forge has in the pinned version. Fetching one saves minutes of compilation.
-const ON_CONDA_FORGE: [&str; 1] = ["geckodriver"];
+const ON_CONDA_FORGE: [&str; 2] = ["geckodriver", "trunk"];
 
 /// Returns the program of the crate `name`. `options` go to `cargo install`.
 pub fn cargo_program(name: &str, options: &[&str]) -> Result<PathBuf> {
