@@ -57,14 +57,15 @@
 //! # Changing a rule of Raft, and its sentence
 //!
 //! 1. Edit the rule in `crates/protocols/src/raft`, such as `election.rs`. Each step reports a reason from `reason.rs`.
-//! 2. Run `./dev test crates/protocols/src/raft/election.rs`. That includes `crates/session/tests/raft_*.rs`, whose
-//!    tests are scenario lines. Add yours there.
-//! 3. In `crates/presentation/src`, `explain/protocol/raft` picks a sentence for each reason from
-//!    `i18n/words/raft/steps.rs`. Edit both languages, and run `./dev test presentation::explain`.
-//! 4. Run `./dev test`. If a rule changes a run, the gallery's transcripts and the golden digests in
-//!    `crates/session/tests` may fail. A released run may change only if it was wrong; otherwise add a setting.
-//!
-//! `CONTRIBUTING.md` lists the other test commands.
+//!    Links must replay unchanged, so put the new rule behind a setting unless the old one was a bug.
+//! 2. Add a test to `raft_paper.rs` or `raft_extensions.rs` in `crates/session/tests`. Its helpers in `common/raft.rs`
+//!    take scenario lines, with `;` for a line break and `'` for `"`.
+//! 3. Run `./dev test protocols::raft`. The first build takes minutes, and later ones take seconds.
+//! 4. In `crates/presentation/src`, `explain/protocol/raft` picks a sentence for each reason from
+//!    `i18n/words/raft/steps.rs`. Edit both languages, and run `./dev test presentation::explain`. Also update the
+//!    pseudocode in that file and `docs/raft.md`, because no test compares them with the rule.
+//! 5. Run `./dev test`. If you corrected a run in the gallery, record it with
+//!    `UPDATE_TRANSCRIPTS=1 ./dev test crates/session/tests/gallery.rs`. Before you submit, run `./dev test full`.
 //!
 //! # Following a dropped message
 //!

@@ -1,6 +1,6 @@
 //! Tests that every lesson is well formed, meets its expectations and matches its recorded transcript.
 //!
-//! `UPDATE_TRANSCRIPTS=1 cargo test --test all gallery::` rewrites the transcripts. Review the diff before committing.
+//! With `UPDATE_TRANSCRIPTS=1`, these tests rewrite the transcripts. Review the diff before committing.
 
 use crate::common::languages::{ensure, in_both_languages};
 use crate::common::long::usual_or_long;

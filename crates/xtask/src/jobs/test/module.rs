@@ -3,8 +3,9 @@
 use crate::files;
 use crate::packages::{self, LAYERS};
 use crate::process::{Run, command};
-use crate::progress::{note, step};
+use crate::progress::{heading, step};
 use anyhow::{Context, Result, ensure};
+use std::fmt;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -43,8 +44,8 @@ pub fn run(name: &str, options: &[&str]) -> Result<()> {
     ensure!(!runs.is_empty(), "{name} has no tests of its own; try a file in a folder tests/");
     let results = runs.iter().map(|(tests, program)| {
         let mut cargo = program.cargo()?;
-        cargo.args(["--quiet", "--no-fail-fast", "--", "--exact"]).args(tests).args(options);
-        step("running the tests", || cargo.run())
+        cargo.args(["--no-fail-fast", "--", "--exact"]).args(tests).args(options);
+        step(&format!("running {program}"), || cargo.run()).with_context(|| format!("some of {program} failed"))
     });
     Vec::from_iter(results).into_iter().collect()
 }
@@ -53,6 +54,17 @@ struct Program {
     package: PathBuf,
     all_features: bool,
     name: &'static [&'static str],
+}
+
+impl fmt::Display for Program {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let folder = match self.name {
+            [] => "",
+            INTEGRATION_TESTS => "tests",
+            _ => "src",
+        };
+        write!(f, "the tests in {}", self.package.join(folder).display())
+    }
 }
 
 impl Program {
@@ -71,7 +83,8 @@ impl Program {
     }
 
     fn built_tests(&self) -> Result<Vec<String>> {
-        step("building the tests", || self.cargo()?.arg("--no-run").run())?;
+        heading(&format!("building {self}"));
+        step(&format!("building {self}"), || self.cargo()?.arg("--no-run").run())?;
         let list = self.cargo()?.args(["--quiet", "--", "--list", "--format", "terse"]).read()?;
         Ok(list.lines().filter_map(|line| line.strip_suffix(": test")).map(str::to_owned).collect())
     }
@@ -104,7 +117,6 @@ fn nearest(mut tests: Vec<String>, mut module: &[&str]) -> Vec<String> {
             tests.retain(|test| test.starts_with(&prefix));
             return tests;
         }
-        note(&format!("{} has no tests; trying its parent module", module.join("::")));
         module = &module[..module.len() - 1];
     }
 }
