@@ -19,8 +19,6 @@ pub fn write(program: &Program, release: bool, folder: &Path) -> Result<()> {
     let has_names = release || keeps_names();
     // In a process of its own, the time of all its threads counts for this step.
     let mut bindgen = this_program()?;
-    // It allocates about a gigabyte in small pieces. With large steps and huge pages, glibc needs fewer system calls.
-    bindgen.env("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864");
     bindgen.arg("bindgen").arg(&input).arg(&output).arg(&program.name);
     bindgen.args(has_names.then_some("--names")).args((program.demangles && has_names).then_some("--demangle"));
 
