@@ -11,16 +11,16 @@
 //!
 //! | crate | folder | contents |
 //! | --- | --- | --- |
-//! | `engine` | [`node`](paxos_engine::node) | the trait [`Protocol`](engine::node::Protocol): input in, effects out |
-//! | | [`world`](paxos_engine::world) | nodes, disks and the network; the ledger of all votes; the safety properties |
-//! | | [`sim`](paxos_engine::sim) | virtual time, seeded latencies, commands and faults, and a branch's timeline |
-//! | | [`search`](paxos_engine::search) | the model checker, a breadth-first search of all schedules |
+//! | `engine` | [`node`](engine::node) | the trait [`Protocol`](engine::node::Protocol): input in, effects out |
+//! | | [`world`](engine::world) | nodes, disks and the network; the ledger of all votes; the safety properties |
+//! | | [`sim`](engine::sim) | virtual time, seeded latencies, commands and faults, and a branch's timeline |
+//! | | [`search`](engine::search) | the model checker, a breadth-first search of all schedules |
 //! | | `specs` | each protocol's messages, properties and settings |
-//! | [`protocols`](paxos_protocols) | one for each | only the rules; start with [`synod`](paxos_protocols::synod) |
-//! | `session` | [`scenario`](paxos_session::scenario) | the text format, links and the gallery |
-//! | | [`chaos`](paxos_session::chaos) | random runs with faults, *Test*, and the shrinking of a failed run |
+//! | [`protocols`] | one for each | only the rules; start with [`protocols::synod`] |
+//! | `session` | [`scenario`] | the text format, links and the gallery |
+//! | | [`chaos`] | random runs with faults, *Test*, and the shrinking of a failed run |
 //! | | [`session`] | one run with its cursor, branches and undo: commands go in, plain-data views come out |
-//! | `presentation` | [`i18n`](paxos_presentation::i18n) | the texts, in English and Chinese |
+//! | `presentation` | [`i18n`] | the texts, in English and Chinese |
 //! | | [`course`], `plan` | lessons, exercises, levels and marking; *Plan a cluster* and `survive` |
 //! | | [`drawing`] | the geometry of the stage (the picture of the cluster) and of the space-time diagram |
 //! | | `explain` | the sentences that say why an event happened |
