@@ -22,7 +22,7 @@
 //! | | [`session`] | one run with its cursor, branches and undo: commands go in, plain-data views come out |
 //! | `presentation` | [`i18n`] | the texts, in English and Chinese |
 //! | | [`course`], `plan` | lessons, exercises, levels and marking; *Plan a cluster* and `survive` |
-//! | | [`drawing`] | the geometry of the stage (the picture of the cluster) and of the space-time diagram |
+//! | | [`drawing`] | the geometry of the stage (the picture of the cluster) and of the flow (the picture of a run) |
 //! | | `explain` | the sentences that say why an event happened |
 //! | `export` | | one module per file format |
 //! | the root | `authoring` | completion, fixes, and the lines that the editor writes |

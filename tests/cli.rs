@@ -25,7 +25,7 @@ fn bad_input_prints_only_one_error() {
     let huge = file("huge.md", vec![b'a'; 4 * 1024 * 1024 + 1]);
     let settings = paxos_playground::scenario::ExpectedInput::Setting.words().join(", ");
     let words = format!(
-        "Expected a setting ({settings}), at, branch, propose, deliver, drop, duplicate, alter, hold, release, fire, \
+        "Expected a setting ({settings}), at, branch, propose, deliver, drop, duplicate, alter, hold, release, lose, delay, fire, \
          crash, restart, wipe, pause, cut, heal, partition, isolate, break, notice, set, run, ask, answer, because, \
          caption, prompt or expect."
     );

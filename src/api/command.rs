@@ -23,6 +23,7 @@ struct CommandObject {
     groups: Option<Vec<Vec<String>>>,
     setting: Option<String>,
     to: Option<String>,
+    by: Option<u32>,
     crashing_after: Option<u16>,
 }
 
@@ -114,7 +115,8 @@ impl CommandObject {
         let crashing = self.crashing_after.map(|after| format!("crashing after {after}"));
         let lost = self.lost.map(|peer| format!("lost {peer}"));
         let subject = [Some(self.command), self.setting, self.node, self.timer, lost];
-        let what = [self.message, self.link, groups, value, self.to, crashing];
+        let what =
+            [self.message, self.link, groups, value, self.to, self.by.map(|ticks| format!("by {ticks}")), crashing];
         // Control characters become spaces, so that a field cannot inject a second command.
         subject.into_iter().chain(what).flatten().collect::<Vec<_>>().join(" ").replace(char::is_control, " ")
     }

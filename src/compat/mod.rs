@@ -18,16 +18,17 @@ pub mod chaos {
     };
 }
 pub mod drawing_diagram {
-    pub use paxos_presentation::drawing::diagram::event_gap as between;
+    pub use paxos_presentation::compat::diagram::event_gap as between;
 }
 pub mod drawing_diagram_labels {
-    pub use paxos_presentation::drawing::diagram::labels::{EventLabel as Label, LabelPlacer as Room};
+    pub use paxos_presentation::compat::diagram::placer::LabelPlacer as Room;
+    pub use paxos_presentation::drawing::flow::marks::labels::EventLabel as Label;
 }
 pub mod drawing_diagram_layout {
-    pub use paxos_presentation::drawing::diagram::layout::{DiagramItem as Item, DiagramOptions as Options};
+    pub use paxos_presentation::compat::diagram::layout::{DiagramItem as Item, DiagramOptions as Options};
 }
 pub mod drawing_diagram_time {
-    pub use paxos_presentation::drawing::diagram::time::MAX_DISPLAYED_EVENTS as MOST_EVENTS;
+    pub use paxos_presentation::compat::diagram::time::MAX_DISPLAYED_EVENTS as MOST_EVENTS;
 }
 pub mod drawing_palette {
     pub use paxos_presentation::compat::drawing::{message_class, owner_class};

@@ -8,7 +8,7 @@
 //! | `browser` | wrappers around the browser's APIs |
 //! | `effects` | `RunController`, which connects the state to the browser |
 //! | `widgets` | icons, menus and other small parts |
-//! | `panels` | the stage, the diagram, the inspector and the protocols' own panels: pictures of a view |
+//! | `panels` | the stage, the flow, the inspector and the protocols' own panels: pictures of a view |
 //! | `controls` | the playback bar, gestures, notices and the host of an embedded page |
 //! | `screens` | the root components `app` and `frame`, and the header, editor, dialogs and course that they lay out |
 //!

@@ -1,27 +1,28 @@
 //! The layout and label texts that the page and the exported pictures share.
 
-/// The space-time diagram.
+/// The layout of a space-time diagram, for programs that draw one themselves. The page draws the flow instead.
 pub mod diagram {
     #[doc(hidden)]
     pub use crate::compat::drawing_diagram::*;
-    pub use paxos_presentation::drawing::diagram::event_gap;
+    pub use paxos_presentation::compat::diagram::event_gap;
 
     pub mod labels {
         #[doc(hidden)]
         pub use crate::compat::drawing_diagram_labels::*;
-        pub use paxos_presentation::drawing::diagram::labels::{EventLabel, LABEL_SIZE, LabelPlacer, Tone, label_of};
+        pub use paxos_presentation::compat::diagram::{LABEL_SIZE, placer::LabelPlacer};
+        pub use paxos_presentation::drawing::flow::marks::labels::{EventLabel, Tone, label_of};
     }
     pub mod layout {
         #[doc(hidden)]
         pub use crate::compat::drawing_diagram_layout::*;
-        pub use paxos_presentation::drawing::diagram::layout::{
+        pub use paxos_presentation::compat::diagram::layout::{
             BOTTOM, DiagramItem, DiagramOptions, Ink, Shape, TOP, height, layout, line_y, message_at,
         };
     }
     pub mod time {
         #[doc(hidden)]
         pub use crate::compat::drawing_diagram_time::*;
-        pub use paxos_presentation::drawing::diagram::time::{LEFT, MAX_DISPLAYED_EVENTS, TimeScale, stretch};
+        pub use paxos_presentation::compat::diagram::time::{LEFT, MAX_DISPLAYED_EVENTS, TimeScale, stretch};
     }
 }
 

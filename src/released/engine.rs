@@ -33,11 +33,11 @@ pub mod search {
 /// Deterministic simulation of a world in virtual time.
 pub mod sim {
     pub use paxos_engine::sim::{
-        Advance, ArmedTimer, Command, CommandError, DrawPurpose, Event, ExerciseRule, ExtendedCommand, FaultProfile,
-        Flight, KEYFRAME_EVENTS, Load, LossCause, MANUAL_PACE_TICKS, MAX_EVENTS, MAX_SPAN_TICKS, MessageName, Moment,
-        NetworkLink, Percentage, Place, PlaceCommand, PlaceLink, QUIET_LIMIT_TICKS, Reached, ReplayedStep, RunLength,
-        ScriptAction, ScriptEntry, Setup, SimEventKind, Simulation, Site, Span, Timeline, block_before, digest_text,
-        draw, scale,
+        Advance, ArmedTimer, AwaitedMessage, Command, CommandError, DrawPurpose, Event, ExerciseRule, ExtendedCommand,
+        FaultProfile, Flight, KEYFRAME_EVENTS, Load, LossCause, MANUAL_PACE_TICKS, MAX_EVENTS, MAX_SPAN_TICKS,
+        MessageName, Moment, NetworkLink, Percentage, Place, PlaceCommand, PlaceLink, QUIET_LIMIT_TICKS, Reached,
+        ReplayedStep, RunLength, ScriptAction, ScriptEntry, Setup, SimEventKind, Simulation, Site, Span, Timeline,
+        block_before, digest_text, draw, scale,
     };
 }
 

@@ -121,6 +121,9 @@ export interface ExportOptions {
 export type Command =
   | { command: NodeCommand; node: string }
   | { command: MessageCommand; message: string }
+  /** `message` is yet to be sent, so it has no ballot: `"n1->n2 accept"`. `by` is in ticks. */
+  | { command: "lose"; message: string }
+  | { command: "delay"; message: string; by: number }
   | { command: "propose"; node: string; value: string; crashingAfter?: number }
   | { command: "deliver"; message: string; crashingAfter?: number }
   /** `timer` is a keyword such as `"ping"`. It defaults to the timer that is due first. */
@@ -149,7 +152,7 @@ export type Command =
 export type ExportFormat =
   /** an SVG image of the cluster at one moment */
   | "stage"
-  /** an SVG image of the space-time diagram */
+  /** an SVG image of the flow of messages */
   | "diagram"
   /** an animated SVG image of the run */
   | "animation"

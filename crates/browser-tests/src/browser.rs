@@ -55,11 +55,13 @@ pub struct Preferences {
     pub lang: String,
     /// Device pixels per CSS pixel (Chromium only).
     pub scale: f64,
+    /// Whether the screen is a touch screen, which makes the controls larger (Chromium only).
+    pub touch: bool,
 }
 
 impl Default for Preferences {
     fn default() -> Self {
-        Self { size: (1280, 800), dark: false, reduced_motion: false, lang: "en-US".into(), scale: 1.0 }
+        Self { size: (1280, 800), dark: false, reduced_motion: false, lang: "en-US".into(), scale: 1.0, touch: false }
     }
 }
 
@@ -211,6 +213,7 @@ impl Browser {
                 { "name": "prefers-reduced-motion", "value": if wanted.reduced_motion { "reduce" } else { "no-preference" } },
             ] });
             self.devtools("Emulation.setEmulatedMedia", media).await?;
+            self.devtools("Emulation.setTouchEmulationEnabled", json!({ "enabled": wanted.touch })).await?;
         }
         if self.engine == Engine::Firefox {
             let script = "Services.prefs.setStringPref('intl.accept_languages', arguments[0]);

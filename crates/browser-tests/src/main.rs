@@ -45,7 +45,10 @@ mod cases;
 #[path = "../../xtask/src/site/content_type.rs"]
 mod content_type;
 mod data_files;
+mod flow_times;
+mod keys;
 mod measure;
+mod menus;
 mod options;
 mod page;
 mod plan_times;

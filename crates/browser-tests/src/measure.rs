@@ -7,7 +7,7 @@ use crate::options::Options;
 use crate::page::Page;
 use crate::server::Site;
 use crate::shot;
-use crate::{plan_times, playgrounds, typing, verdict_times, znodes};
+use crate::{flow_times, menus, plan_times, playgrounds, typing, verdict_times, znodes};
 use anyhow::{Context, Result};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -30,6 +30,7 @@ ten frames, and 25 nodes with about 300 messages in flight. Bare pages with 12 a
   --playgrounds        measures start time, memory and frame rate of pages with 1, 3 and 10 playgrounds
   --plan               measures the time that Plan a cluster takes for a 2+2+1 table, for each protocol
   --scripts            measures the time from Test to its verdict, for each script of tests/scripts
+  --flow               measures previews, edits and drags in the flow of a run of 2,000 events
   --typing             measures the time from a key in the editor to the stage, for each scenario of the gallery
   --znodes N           measures scrolling through a ZooKeeper tree with N nodes
   --actions 'A; B'     with FILE: the actions that start the run, as in `e2e shot`
@@ -60,6 +61,7 @@ pub async fn run(mut options: Options) -> Result<()> {
     let is_lesson = options.flag("--playgrounds");
     let (tests_scripts, plans) = (options.flag("--scripts"), options.flag("--plan"));
     let (znodes, is_typing) = (options.value("--znodes")?, options.flag("--typing"));
+    let is_flow = options.flag("--flow");
     let file = options.word();
     options.done()?;
     if is_lesson {
@@ -72,6 +74,7 @@ pub async fn run(mut options: Options) -> Result<()> {
     let outcome = match file {
         _ if tests_scripts => verdict_times::run(&page, &site.url("index.html")).await,
         _ if plans => plan_times::run(&page, &site.url("index.html")).await,
+        _ if is_flow => flow_times::run(&page, &site.url("index.html"), slow).await,
         _ if is_typing => typing::run(&page, &site.url("index.html")).await,
         _ if znodes.is_some() => {
             let count = znodes.unwrap_or_default().parse().context("--znodes needs a number of nodes")?;
@@ -191,7 +194,10 @@ async fn long_log(
         "paxos 1\nprotocol {protocol}\nnodes 3\nclients {clients}\nload {each} pause 1\nlatency 1..3\ntimeout 200\n"
     );
     page.drop_file(&text).await?;
-    page.script(FASTEST, vec![]).await?;
+    page.script(&menus::set_speed("speed.max"), vec![]).await?;
+    if page.script("return !document.querySelector('.log, .realm')", vec![]).await? == true {
+        page.script(&menus::choose(".more-button", "Log"), vec![]).await?;
+    }
     let started = Instant::now();
     play(page).await?;
     // ZooKeeper's page shows the log in the last tab.
@@ -246,11 +252,6 @@ async fn long_log(
     println!("  the tab              {:.0} MB at most", page.browser.tab_bytes()? as f64 / f64::from(1 << 20));
     Ok(())
 }
-
-/// Selects the highest speed.
-pub const FASTEST: &str = "const speed = document.querySelector('.speed input');
-    speed.value = speed.max;
-    speed.dispatchEvent(new Event('input', { bubbles: true }))";
 
 const SEEKS: usize = 61;
 
@@ -310,7 +311,7 @@ pub async fn play(page: &Page) -> Result<()> {
 
 /// Starts a search with the highest state limit, and closes the dialog.
 async fn start_check(page: &Page) -> Result<()> {
-    page.script("document.querySelector('.check-button').click()", vec![]).await?;
+    page.script(&menus::choose(".more-button", "Check"), vec![]).await?;
     let start = "const most = document.querySelector('#check-states'); if (!most) return false;
         most.value = most.options[most.options.length - 1].value;
         most.dispatchEvent(new Event('change', { bubbles: true }));
@@ -325,7 +326,7 @@ async fn start_check(page: &Page) -> Result<()> {
 
 /// Returns the progress text of the running search.
 async fn search_progress(page: &Page) -> Result<String> {
-    page.script("document.querySelector('.check-button').click()", vec![]).await?;
+    page.script(&menus::choose(".more-button", "Check"), vec![]).await?;
     let text = "return document.querySelector('.check-numbers-text')?.innerText || 'has already ended: measure for a shorter time'";
     page.until("the dialog of the search opens", "return document.querySelector('.check-entry')").await?;
     page.text_of(text).await

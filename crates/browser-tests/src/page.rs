@@ -2,6 +2,7 @@
 //! and each action waits until it is possible.
 
 use crate::browser::{Browser, Endpoint, Engine};
+use crate::keys::key;
 use anyhow::{Context, Result, bail, ensure};
 use fantoccini::actions::{InputSource, KeyAction, KeyActions, MouseActions, PointerAction, WheelAction, WheelActions};
 use fantoccini::elements::Element;
@@ -56,7 +57,7 @@ pub fn starts_with(text: &str) -> Name {
 }
 
 impl Name {
-    fn text(&self) -> &str {
+    pub fn text(&self) -> &str {
         let (Name::Is(text) | Name::Contains(text) | Name::StartsWith(text)) = self;
         text
     }
@@ -279,6 +280,9 @@ impl Page {
     /// Like [`Page::click`], but searches inside an element.
     pub async fn click_in(&self, inside: Option<&Element>, role: &str, name: impl Into<Name>) -> Result<()> {
         let name = name.into();
+        if inside.is_none() && role == "button" {
+            crate::menus::reveal(self, &name).await?;
+        }
         let find = async || self.find_in(inside, role, &name).await;
         self.click_found(find).await.with_context(|| format!("clicking {role} {name}"))
     }
@@ -568,33 +572,4 @@ fn is_transient(error: &CmdError) -> bool {
 
 fn is_unexplained(error: &CmdError) -> bool {
     error.to_string().trim_end().ends_with(':')
-}
-
-/// Converts a `KeyboardEvent.key` name to WebDriver's code.
-fn key(name: &str) -> Option<char> {
-    Some(match name {
-        "Space" => ' ',
-        "Enter" => '\u{E007}',
-        "Tab" => '\u{E004}',
-        "Escape" => '\u{E00C}',
-        "Backspace" => '\u{E003}',
-        "Delete" => '\u{E017}',
-        "Home" => '\u{E011}',
-        "End" => '\u{E010}',
-        "PageUp" => '\u{E00E}',
-        "PageDown" => '\u{E00F}',
-        "ArrowLeft" => '\u{E012}',
-        "ArrowUp" => '\u{E013}',
-        "ArrowRight" => '\u{E014}',
-        "ArrowDown" => '\u{E015}',
-        "Shift" => '\u{E008}',
-        "Control" => '\u{E009}',
-        "Alt" => '\u{E00A}',
-        "Meta" => '\u{E03D}',
-        _ => {
-            let mut characters = name.chars();
-            let one = characters.next()?;
-            return characters.next().is_none().then_some(one);
-        }
-    })
 }

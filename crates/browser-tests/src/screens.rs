@@ -54,6 +54,7 @@ pub async fn run(mut options: Options) -> Result<()> {
 fn preferences(look: &str) -> Preferences {
     Preferences {
         size: if look.starts_with("phone") { (390, 844) } else { (1280, 800) },
+        touch: look.starts_with("phone"),
         dark: look.contains("-dark"),
         lang: if look.contains("-zh") { "zh-CN" } else { "en-US" }.into(),
         reduced_motion: true,

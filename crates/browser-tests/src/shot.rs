@@ -1,6 +1,6 @@
 //! `e2e shot`: performs actions in the built page and takes a screenshot.
 
-use crate::browser::{Browsers, Engine, Preferences};
+use crate::browser::{Browsers, Endpoint, Engine, Preferences};
 use crate::options::Options;
 use crate::page::{Name, Page, containing};
 use crate::server::Site;
@@ -18,6 +18,7 @@ e2e shot [FILE][#LINK] [options]     takes a screenshot of the built page
   --size WxH           of the page (1280x800)
   --scale N            device pixels per CSS pixel (1; Chromium)
   --dark               dark colour scheme            --reduced-motion
+  --touch              a touch screen (Chromium)
   --lang TAG           the browser's language: en-US (default), zh-CN
   --engine NAME        chromium (default), firefox, webkit
   --axe                runs axe at the end and prints the violations
@@ -29,6 +30,7 @@ e2e shot [FILE][#LINK] [options]     takes a screenshot of the built page
       type:TEXT            types into the focused element
       css:SELECTOR         clicks the first match
       hover:SELECTOR       moves the mouse there
+      point:X,Y            moves the mouse to a point        press:X,Y   clicks or taps there
       wait:MILLISECONDS
       until:SCRIPT         waits until the expression is true
       js:SCRIPT            prints the value of the expression
@@ -54,6 +56,7 @@ pub async fn run(mut options: Options) -> Result<()> {
         reduced_motion: options.flag("--reduced-motion"),
         lang: options.value("--lang")?.map_or("en-US".into(), |lang| if lang == "zh" { "zh-CN".into() } else { lang }),
         scale: options.parsed("--scale", 1.0)?,
+        touch: options.flag("--touch"),
     };
     let actions = options.value("--actions")?.unwrap_or_default();
     let axe = options.flag("--axe");
@@ -131,6 +134,26 @@ pub async fn act(page: &Page, action: &str) -> Result<()> {
                 return [Math.round(box.x + box.width / 2), Math.round(box.y + box.height / 2)]";
             let at = page.script(script, vec![json!(rest)]).await?;
             page.hover(at[0].as_f64().unwrap_or(0.0), at[1].as_f64().unwrap_or(0.0)).await
+        }
+        "point" | "press" => {
+            let (x, y) = rest.split_once(',').context("point:X,Y")?;
+            let (x, y): (i64, i64) = (x.trim().parse()?, y.trim().parse()?);
+            let kind = if page.script("return navigator.maxTouchPoints > 0", vec![]).await? == true {
+                "touch"
+            } else {
+                "mouse"
+            };
+            let mut actions = vec![json!({ "type": "pointerMove", "x": x, "y": y })];
+            actions.extend(
+                ["pointerDown", "pointerUp"]
+                    .iter()
+                    .filter(|_| verb == "press")
+                    .map(|it| json!({ "type": it, "button": 0 })),
+            );
+            let source =
+                json!({ "type": "pointer", "id": kind, "parameters": { "pointerType": kind }, "actions": actions });
+            page.browser.client.issue_cmd(Endpoint::post("actions", json!({ "actions": [source] }))).await?;
+            page.settle().await
         }
         "wait" => {
             tokio::time::sleep(Duration::from_millis(rest.parse().context("wait:MILLISECONDS")?)).await;

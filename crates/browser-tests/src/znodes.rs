@@ -1,6 +1,7 @@
 //! `e2e measure --znodes N`: measures scrolling through a ZooKeeper tree with N nodes.
 
-use crate::measure::{FASTEST, open, play};
+use crate::measure::{open, play};
+use crate::menus::set_speed;
 use crate::page::Page;
 use anyhow::{Context, Result};
 use serde_json::json;
@@ -35,7 +36,7 @@ pub async fn run(page: &Page, url: &str, count: u32, slow: f64) -> Result<()> {
         2 * count
     );
     page.drop_file(&text).await?;
-    page.script(FASTEST, vec![]).await?;
+    page.script(&set_speed("speed.max"), vec![]).await?;
     play(page).await?;
     let rows = format!("return document.querySelector('.trees').scrollHeight / 24 > {count}");
     page.until("all nodes exist", &rows).await?;

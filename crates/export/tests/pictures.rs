@@ -195,13 +195,16 @@ fn a_halo_is_a_separate_text_under_its_label() {
 }
 
 #[test]
-fn a_label_of_the_diagram_lies_on_a_plate() {
+fn the_diagram_names_requests_states_and_the_choice() {
     let session = played("paxos 1\nnodes 3\nlatency 10\nat 0 propose n1 \"blue\"\nrun\n");
     let svg = picture(&session, "diagram", &export_options(0, 35, false)).expect("a picture");
     let document = Document::parse(&svg).expect("XML");
-    let label = document.descendants().find(|node| node.text() == Some("prepare 1.n1")).expect("a label");
-    let plate = label.prev_sibling_element().expect("a plate");
-    assert!(plate.has_tag_name("path") && plate.has_attribute("fill") && !plate.has_attribute("stroke"));
+    let text =
+        |node: Node<'_, '_>| node.descendants().filter(Node::is_text).filter_map(|it| it.text()).collect::<String>();
+    let texts: Vec<String> = document.descendants().filter(|node| node.has_tag_name("text")).map(text).collect();
+    for label in ["prepare 1.n1", "voted blue", "blue is chosen"] {
+        assert!(texts.iter().any(|text| text == label), "{label}: {texts:?}");
+    }
 }
 
 #[test]

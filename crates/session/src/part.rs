@@ -27,7 +27,7 @@ macro_rules! gates {
 gates! {
     /// The course's texts and screens, and the panel of an exercise.
     course,
-    /// The diagram, *Why*, a node's menu and the small dialogs, which a frame or a lesson loads on request.
+    /// The flow, *Why*, a node's menu and the small dialogs, which a frame or a lesson loads on request.
     panels,
     /// What the whole page has around the stage, and the gallery's texts.
     page,

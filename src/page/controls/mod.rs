@@ -11,7 +11,6 @@ pub mod lab;
 pub mod misstep;
 pub mod notice;
 pub mod printer;
-pub mod section_nav;
 pub mod test_card;
 pub mod transport;
 pub mod verdict;

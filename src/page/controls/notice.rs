@@ -2,12 +2,11 @@
 
 use super::dropped::MAX_FILE_MEGABYTES;
 use super::lab::lab_sentences;
-use crate::page::browser::platform::{self, Timeout};
+use crate::page::browser::platform::Timeout;
 use crate::page::effects::RunController;
 use crate::page::state::storage::StorageError;
 use crate::page::state::{Dialog, DisplayedRun, DroppedFileError, Notice, PageAction, RunAction, SaveProblem};
 use crate::page::widgets::icons::{Icon, icon};
-use crate::page::widgets::measure::use_size;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::editor::EditorWords;
 use paxos_presentation::i18n::fill::fill;
@@ -18,9 +17,7 @@ use paxos_presentation::i18n::navigation::LiveWords;
 use paxos_presentation::i18n::panels::PanelWords;
 use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
 use paxos_presentation::i18n::storage::StorageWords;
-use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
-use yew::{Callback, Html, Properties, component, html, use_effect_with, use_node_ref};
+use yew::{Callback, Html, Properties, component, html, use_effect_with};
 
 /// How long a notice stays visible. This is enough to read two lines.
 const SHOWN_MILLISECONDS: i32 = 7_000;
@@ -40,9 +37,6 @@ pub struct NoticeProps {
 /// Renders the end-of-run notice and the temporary one. The announcer reads the latter to screen readers.
 #[component]
 pub fn Notices(props: &NoticeProps) -> Html {
-    let root = use_node_ref();
-    let size = use_size(&root);
-    use_effect_with(size, |size| reserve_height(size.map_or(0.0, |(_, height)| height)));
     use_effect_with((props.notice.clone(), props.controller.clone()), |(notice, controller)| {
         let timeout = notice.as_ref().and_then(|(number, notice)| {
             let (number, controller) = (*number, controller.clone());
@@ -53,14 +47,7 @@ pub fn Notices(props: &NoticeProps) -> Html {
         move || drop(timeout)
     });
     let temporary = props.notice.as_ref().map(|(number, notice)| render_notice(props, *number, notice));
-    html! { <div class="notices" ref={root}>{props.end.clone()}{temporary}</div> }
-}
-
-/// Tells the style sheet how much space to reserve, so that the notices do not cover the explanation.
-fn reserve_height(pixels: f64) {
-    if let Some(root) = platform::root().and_then(|root| root.dyn_into::<HtmlElement>().ok()) {
-        let _ = root.style().set_property("--notices-height", &format!("{pixels}px"));
-    }
+    html! { <div class="notices">{props.end.clone()}{temporary}</div> }
 }
 
 fn render_notice(props: &NoticeProps, number: u32, notice: &Notice) -> Html {

@@ -5,7 +5,7 @@ use crate::page::browser::platform::{self, Listener};
 use crate::page::state::embed::Embed;
 use crate::page::state::{PageState, RouteAction, Theme};
 use paxos_presentation::i18n::Lang;
-use yew::{UseStateHandle, hook, use_effect_with, use_memo, use_state_eq};
+use yew::prelude::*;
 
 /// Starts the page's state. The component renders again whenever the [`PageState`] changes.
 #[hook]
@@ -19,6 +19,25 @@ pub fn use_playground(embed: Option<Embed>) -> (RunController, UseStateHandle<Pa
     });
     use_appearance(page.lang, page.theme);
     (controller, page)
+}
+
+/// Keeps the caption, Why and the stage on the same step. The root component must render this.
+///
+/// After 16 ms, Yew lets the browser paint if no render is queued, even between a parent and its children. It renders
+/// the youngest component last, so a new one for each step keeps the queue busy until all others are done.
+pub fn in_one_frame(controller: &RunController, page: &PageState) -> Html {
+    html! { <><LastComponent key={page.shown.revision} controller={controller.clone()} /></> }
+}
+
+#[derive(Properties, PartialEq)]
+struct LastComponentProps {
+    controller: RunController,
+}
+
+#[component]
+fn LastComponent(props: &LastComponentProps) -> Html {
+    props.controller.0.last_component.replace(Some(use_force_update()));
+    Html::default()
 }
 
 /// Applies the language and the theme to the document.

@@ -22,7 +22,7 @@ use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
-use yew::{Callback, MouseEvent, UseStateSetter};
+use yew::{Callback, MouseEvent, UseForceUpdateHandle, UseStateSetter};
 
 /// The handle through which components send actions and read the run. It lives as long as the page.
 #[derive(Clone)]
@@ -43,6 +43,8 @@ struct Runtime {
     on_frame: OnceCell<Closure<dyn FnMut(f64)>>,
     is_frame_requested: Cell<bool>,
     root: OnceCell<UseStateSetter<PageState>>,
+    /// See [`hooks::in_one_frame`].
+    last_component: RefCell<Option<UseForceUpdateHandle>>,
 }
 
 impl RunController {
@@ -60,6 +62,7 @@ impl RunController {
             on_frame: OnceCell::new(),
             is_frame_requested: Cell::new(false),
             root: OnceCell::new(),
+            last_component: RefCell::default(),
         }));
         effects.into_iter().for_each(|effect| controller.perform(effect));
         controller
@@ -80,6 +83,9 @@ impl RunController {
         effects.into_iter().for_each(|effect| self.perform(effect));
         if let Some(root) = self.0.root.get() {
             root.set(self.page());
+        }
+        if let Some(last) = self.0.last_component.borrow().clone() {
+            last.force_update();
         }
     }
 

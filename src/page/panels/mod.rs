@@ -1,5 +1,6 @@
 //! The pictures of a run. Each takes a view and reports clicks through callbacks, so it works for any run.
 
+pub(crate) mod flow;
 pub mod inspector;
 pub mod proposal;
 pub mod protocol;

@@ -1,36 +1,36 @@
 //! The root component of the whole page. It lays out the regions and passes the state to each.
 
+use super::arrangement::{Arrangement, WIDE, use_arrangement};
 use super::caption::caption;
 use super::course;
 use super::dialogs::open_dialog;
-use super::dock::{Dock, use_dock};
-use super::editor::{self, editor_pane};
+use super::editor::editor_pane;
+use super::flow::flow;
 use super::guide;
 use super::header::{HeaderProps, header, run_bar};
 use super::keyboard::use_keyboard;
 use super::lecture::lecture;
-use super::regions::{Regions, active_lab_chips, use_diagram, use_panel, use_panels, use_regions};
+use super::regions::{Regions, active_lab_chips, use_panel, use_panels, use_regions};
 use super::welcome::use_welcome;
 use crate::page::browser::loader;
 use crate::page::browser::platform::{self, Listener};
 use crate::page::controls::announcer::Announcer;
 use crate::page::controls::notice::Notices;
-use crate::page::controls::section_nav::section_nav;
 use crate::page::controls::transport::{TransportProps, transport};
 use crate::page::controls::{dropped, verdict};
 use crate::page::effects::RunController;
-use crate::page::effects::hooks::use_playground;
+use crate::page::effects::hooks::{in_one_frame, use_playground};
 use crate::page::panels::protocol::below_stage;
 use crate::page::state::parts::PartSet;
 use crate::page::state::route::Screen;
+use crate::page::state::workbench::Picture;
 use crate::page::state::{EditorAction, PageState, PauseReason};
 use paxos_presentation::course::Panel;
 use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::actions::ToolWords;
 use paxos_presentation::i18n::shell::ShellLabels;
 use paxos_session::part;
 use yew::{Callback, Html, MouseEvent, classes, component, hook, html, use_effect_with};
-
-const WIDE: &str = "(min-width: 900px)";
 
 #[component]
 pub fn App() -> Html {
@@ -40,38 +40,30 @@ pub fn App() -> Html {
     use_welcome(&controller, page.screen);
     use_code_beside_its_run(&controller, &page);
     let (regions, screen) = (use_regions(&controller, &page, false), page.screen);
-    let shown_in = |panel| screen.shows(panel).then_some(&page.shown);
-    let explained = shown_in(Panel::Why).filter(|_| page.is_why_open || screen.narrated().is_none());
-    let editor = page.editor.as_ref().filter(|_| !page.lecture);
-    let dock = Some(use_dock(&page.shown, controller.is_exercise(), editor.is_some()));
-    let dock = dock.filter(|_| !page.lecture && (screen == Screen::Playground || screen.level().is_some()));
-    let charted = shown_in(Panel::Diagram);
-    let is_folded = dock.as_ref().is_some_and(Dock::hides_all) && platform::media_matches(WIDE);
-    let has_panels = use_panels(&page, explained.or(charted).is_some() && !is_folded);
-    let panel = use_panel(&regions, &page, explained.filter(|_| has_panels));
-    let diagram = use_diagram(&regions, &page, charted.filter(|_| has_panels));
-    let class = classes!("app", screen_class(screen), dock.as_ref().map(Dock::classes), editor.map(|_| "is-writing"));
+    let (editor, arrangement) = (page.editor.as_ref().filter(|_| !page.lecture), use_arrangement(&controller, &page));
+    let has_panels = use_panels(&page, arrangement.why || arrangement.picture != Picture::Stage);
+    let panel = use_panel(&regions, &page, (arrangement.why && has_panels).then_some(&page.shown));
+    let flow_in = |picture| (arrangement.picture == picture && has_panels).then(|| flow(&regions, &page));
+    let class = classes!("app", screen_class(screen), arrangement.classes(), editor.map(|_| "is-writing"));
     html! {
         <div {class} data-digest={regions.digest.clone()}>
             if screen.has_stage() {
                 {skip_link(page.lang)}
             }
-            {top(&controller, &page)}
+            {top(&controller, &page, arrangement)}
             if let Some(editor) = editor {
                 {part::editor(|| editor_pane(&controller, &page, editor))}
             }
             if screen.has_stage() {
-                {stage(&regions, &page, dock.as_ref())}
+                {stage(&regions, &page, arrangement, flow_in(Picture::Flow))}
                 <Announcer shown={regions.debounced.clone()} playing={page.playing} notice={page.notice.clone()} lang={page.lang} />
             }
-            if screen == Screen::Playground {
-                {section_nav(&controller, ShellLabels::of(page.lang))}
-            }
             {(*panel).clone()}
-            {(*diagram).clone()}
+            {flow_in(Picture::Both)}
             if screen.shows(Panel::Transport) {
-                {transport(&TransportProps::new(&controller, &page), editor::add_menu(&controller, &page))}
+                {transport(&TransportProps::new(&controller, &page))}
             }
+            {in_one_frame(&controller, &page)}
             if page.lecture {
                 {lecture(&controller, &page)}
             }
@@ -95,44 +87,63 @@ fn screen_class(screen: Screen) -> Option<&'static str> {
 }
 
 /// Renders everything that precedes the stage. For a screen without a stage, that is the whole screen.
-fn top(controller: &RunController, page: &PageState) -> Html {
+fn top(controller: &RunController, page: &PageState, arrangement: Arrangement) -> Html {
     let props = HeaderProps::new(controller, page);
     match page.screen {
         Screen::Welcome => Html::default(),
-        Screen::Playground => header(&props),
+        Screen::Playground => header(&props, page, arrangement),
         Screen::Plan => part::tools(|| super::plan::screen(controller, page)),
         Screen::Course(screen) => part::course(|| course::content(&props, page, screen)),
     }
 }
 
-fn stage(regions: &Regions, page: &PageState, dock: Option<&Dock>) -> Html {
+/// `flow` takes the place of the stage.
+fn stage(regions: &Regions, page: &PageState, arrangement: Arrangement, flow: Option<Html>) -> Html {
     let (controller, shown) = (&regions.controller, &page.shown);
-    let dock = dock.map(|dock| dock.render(page.lang));
-    let has_tools = !page.is_watch_only() && !page.lecture;
+    let hint = (!page.is_watch_only() && !page.lecture).then(|| hint(controller, page, arrangement));
+    // A live cluster has its own words for its end.
+    let is_over = page.rest == Some(PauseReason::Over) && !shown.facts.is_live;
     html! {
         <main class="stage-area" aria-label={ShellLabels::of(page.lang).stage}>
             if page.screen == Screen::Playground {
-                {run_bar(&HeaderProps::new(controller, page))}
+                {run_bar(&HeaderProps::new(controller, page), arrangement)}
+            } else if page.screen.level().is_some() {
+                <div class="level-bar">{arrangement.picture_switch(controller, page.lang)}{arrangement.why_button(controller, page.lang)}</div>
             }
             if page.screen.narrated().is_none() {
                 {stage_heading(regions, page)}
             }
-            if let Some(beside) = &shown.beside {
-                {regions.both_stages(page, beside, has_tools)}
-                {dock.clone()}
-            } else {
-                {regions.stage(page, has_tools)}
-                {dock.clone()}
-                if shown.view.log.is_some() {
-                    {below_stage(regions.log_panel(page))}
-                }
+            if page.notice.is_some() || is_over || page.rest == Some(PauseReason::Unattended) {
+                <div class="notice-anchor">
+                    <Notices controller={controller.clone()} notice={page.notice.clone()} lang={page.lang} end={guide::end_of_run_notice(controller, page)} />
+                </div>
             }
-            if page.notice.is_some() || matches!(page.rest, Some(PauseReason::Over | PauseReason::Unattended)) {
-                <Notices controller={controller.clone()} notice={page.notice.clone()} lang={page.lang}
-                    end={guide::end_of_run_notice(controller, page)} />
+            if let Some(flow) = flow {
+                <div class="stage-box" id="stage" tabindex="-1">{regions.with_tools(page, hint, flow)}</div>
+            } else if let Some(beside) = &shown.beside {
+                {regions.both_stages(page, beside, hint)}
+            } else {
+                {regions.stage(page, hint)}
+            }
+            if shown.view.log.is_some() && shown.beside.is_none() && arrangement.log {
+                {below_stage(regions.log_panel(page))}
             }
             {regions.overlays(page)}
         </main>
+    }
+}
+
+/// Returns the one line of advice while no tool is armed.
+fn hint(controller: &RunController, page: &PageState, arrangement: Arrangement) -> &'static str {
+    let (words, view) = (ToolWords::of(page.lang), &page.shown.view);
+    let is_fixed = view.manual || page.shown.beside.is_some() || controller.read(|run| run.scenario().asks_anything());
+    match arrangement.picture {
+        _ if page.workbench.greeting.is_some() => words.shared_hint,
+        _ if page.shown.facts.is_live && view.event_count == 0 => words.duel_hint,
+        Picture::Stage => words.gestures,
+        Picture::Both | Picture::Flow if is_fixed => words.gestures,
+        Picture::Both | Picture::Flow if platform::media_matches("(pointer: coarse)") => words.flow_touch_hint,
+        Picture::Both | Picture::Flow => words.flow_hint,
     }
 }
 

@@ -1,7 +1,7 @@
 //! The scenario's caption above the stage. It steps aside when the cluster moves on or the user interferes. A run with
 //! captions always reserves the space, so a caption never covers or shifts a node.
 
-use super::commentary::Commentary;
+use super::commentary::commentary;
 use super::guide;
 use crate::page::controls::headline::has_headline;
 use crate::page::controls::misstep;
@@ -24,11 +24,20 @@ pub fn caption(controller: &RunController, page: &PageState) -> Html {
     if let Some(tour) = &page.shown.tour {
         return html! { <guide::Narrator controller={controller.clone()} page={page.clone()} tour={tour.clone()} /> };
     }
+    if let Some(moves) = page.workbench.greeting.as_ref().filter(|_| !page.lecture) {
+        return super::greeting::greeting(controller, moves, page.lang);
+    }
     if page.shown.view.position > 0 && page.shown.caption().is_none() && has_headline(controller, page) {
         return Html::default();
     }
     if page.shown.facts.is_live && page.editor.is_none() && !page.lecture {
         return super::live::live_row(controller, page);
+    }
+    // Why is closed at first, so a run without any text says what has just happened.
+    let is_silent = !page.shown.facts.captioned && page.shown.beside.is_none() && !controller.is_exercise();
+    if is_silent && bilingual(page.lang, &page.shown.facts.about).is_none() && misstep::at_cursor(controller).is_none()
+    {
+        return html! { <div class="caption">{commentary(controller, page)}</div> };
     }
     let waits = page.rest == Some(PauseReason::Caption);
     caption_with(controller, page, waits.then(|| guide::continue_button(controller, page.lang)))
@@ -48,9 +57,7 @@ pub fn caption_with(controller: &RunController, page: &PageState, button: Option
     if (facts.captioned && has_moved_on)
         || (is_commented && view.position > 0 && (passed.is_some() || page.shown.caption().is_none()))
     {
-        return html! {
-            <div class="caption"><Commentary controller={controller.clone()} shown={page.shown.clone()} lang={page.lang} /></div>
-        };
+        return html! { <div class="caption">{commentary(controller, page)}</div> };
     }
     let caption = page.shown.caption().map(|caption| words(page.lang, caption));
     let Some(text) = caption.or_else(|| bilingual(page.lang, &facts.about)) else {

@@ -2,7 +2,7 @@
 
 use crate::page::effects::RunController;
 use crate::page::panels::protocol::PageHooks;
-use crate::page::state::{DisplayedRun, MAX_DRAWN_MESSAGES};
+use crate::page::state::{DisplayedRun, MAX_DRAWN_MESSAGES, PageState};
 use paxos_presentation::explain::sentence;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
@@ -11,16 +11,20 @@ use paxos_session::{EventKind, Session, View};
 use std::rc::Rc;
 use yew::{Html, Properties, component, html, use_memo};
 
+/// Says what the cluster did last, apart from its timers and heartbeats.
+pub fn commentary(controller: &RunController, page: &PageState) -> Html {
+    html! { <Commentary controller={controller.clone()} shown={page.shown.clone()} lang={page.lang} /> }
+}
+
 #[derive(Properties, PartialEq)]
-pub struct CommentaryProps {
+struct CommentaryProps {
     pub controller: RunController,
     pub shown: Rc<DisplayedRun>,
     pub lang: Lang,
 }
 
-/// Says what the cluster did last, apart from its timers and heartbeats.
 #[component]
-pub fn Commentary(props: &CommentaryProps) -> Html {
+fn Commentary(props: &CommentaryProps) -> Html {
     let CommentaryProps { controller, shown, lang } = props;
     let last = shown.history.read(|history| history.last_active(shown.view.position)).map(|(index, _)| index);
     let text = use_memo((shown.status.history_version, last, *lang), |_| {

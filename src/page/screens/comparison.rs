@@ -3,7 +3,6 @@
 use crate::page::controls::verdict;
 use crate::page::effects::RunController;
 use crate::page::panels::protocol::{LogPanelProps, above_stage, below_stage};
-use crate::page::panels::stage::tools::Tools;
 use crate::page::panels::stage::{Playing, Stage};
 use crate::page::state::model::{CommandValidator, Selection};
 use crate::page::state::{DisplayedComparison, DisplayedRun, PageAction, PageState};
@@ -21,7 +20,7 @@ use paxos_session::{DifferenceKind, EventView, LogView, RunDifference, View};
 use std::rc::Rc;
 use yew::{Callback, ContextProvider, Html, MouseEvent, classes, html};
 
-/// Returns the run that the inspector and the diagram show.
+/// Returns the run that Why and the flow show.
 pub fn inspected_run<'a>(page: &PageState, shown: &'a Rc<DisplayedRun>) -> &'a Rc<DisplayedRun> {
     match &shown.beside {
         Some(beside) if page.looks_beside => &beside.shown,
@@ -38,7 +37,8 @@ pub struct StagesProps<'a> {
     pub on_command: Callback<Command>,
     pub refusal: CommandValidator,
     pub read_only: bool,
-    pub has_tools: bool,
+    /// Puts the tools beside the stages.
+    pub with_tools: &'a dyn Fn(Html) -> Html,
 }
 
 /// Renders both stages, their logs and the first difference.
@@ -59,11 +59,7 @@ pub fn stages(props: &StagesProps<'_>, beside: &DisplayedComparison) -> Html {
             <div class={classes!("difference", (!beside.differences.is_empty()).then_some("is-different"))} role="status">
                 { difference_lines(props.page, beside, [&name, &other]) }
             </div>
-            if props.has_tools {
-                <Tools is_shown=true run={props.page.lasting_run()} view={shown.view.clone()} {lang}>{sides}</Tools>
-            } else {
-                {sides}
-            }
+            {(props.with_tools)(sides)}
         </>
     }
 }
@@ -131,7 +127,7 @@ fn side(
     }
 }
 
-/// Returns the label of the run that the inspector and the diagram show.
+/// Returns the label of the run that the inspector and the flow show.
 pub fn inspected_run_name(page: &PageState, beside: &DisplayedComparison) -> String {
     let [name, other] = names(page.lang, page.shown.view.protocol, beside);
     let name = if page.looks_beside { other } else { name };

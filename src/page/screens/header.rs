@@ -1,7 +1,8 @@
 //! The page header: the protocol and the buttons that act on the whole run. Below it, the run's title and verdict.
 
+use super::arrangement::Arrangement;
+use super::more::more;
 use super::protocol_switch::protocol_switch;
-use super::settings::settings;
 use super::{course, editor};
 use crate::page::controls::verdict;
 use crate::page::effects::RunController;
@@ -29,6 +30,8 @@ pub struct HeaderProps {
     pub text_history: Option<[bool; 2]>,
     /// While the editor is open: whether it shows only the code.
     pub shows_code: Option<bool>,
+    /// An edit may have removed its command, so undo does not name that.
+    undoes_edit: bool,
 }
 
 impl HeaderProps {
@@ -42,65 +45,54 @@ impl HeaderProps {
             pause_at_captions,
             text_history: page.editor.as_ref().map(|editor| editor.history.offers()),
             shows_code: page.editor.as_ref().map(|editor| editor.shows_code),
+            undoes_edit: controller.read(paxos_session::Session::undoes_edit),
         }
     }
 }
 
-pub fn header(props: &HeaderProps) -> Html {
+pub fn header(props: &HeaderProps, page: &PageState, arrangement: Arrangement) -> Html {
     let words = ShellLabels::of(props.lang);
-    let (opens, editor_labels) = (|dialog| opens(props, dialog), EditorLabels::of(props.lang));
     html! {
-        <header class="header">
-            <h1 class="brand">{words.name}</h1>
-            {protocol_switch(&props.controller, props.shown.view.protocol, props.lang)}
-            <span class="grow"></span>
-            {undo_buttons(props)}
-            <button type="button" class="button quiet course-button" onclick={|_| course::go(CourseScreen::Contents)}>{WelcomeWords::of(props.lang).course}</button>
-            <button type="button" class="button quiet new-button" aria-haspopup="dialog" onclick={opens(Dialog::NewRun)}>
-                {words.new_run}
-            </button>
-            <button type="button" class="button quiet check-button" aria-haspopup="dialog" title={words.check_title}
-                onclick={opens(Dialog::Check)}>{words.check}</button>
-            <button type="button" class="button quiet lab-button" aria-haspopup="dialog" onclick={opens(Dialog::Lab)}>{words.lab}</button>
-            <button type="button" class="button quiet text-button" aria-pressed={(props.shows_code == Some(false)).to_string()} title={editor_labels.about}
-                onclick={props.controller.callback(editor::toggle)}>{icon(Icon::Document)}<span>{editor_labels.scenario}</span></button>
-            {code_button(props, "text-button")}
-            <button type="button" class="button primary" aria-haspopup="dialog" onclick={opens(Dialog::Share)}>{words.share}</button>
-            {settings(props)}
+        <header class="header main-bar">
+            <div class="header-side">
+                <h1 class="brand">{words.name}</h1>
+                {protocol_switch(&props.controller, &props.shown.view, props.lang)}
+            </div>
+            {arrangement.picture_switch(&props.controller, props.lang)}
+            <div class="header-side">
+                <button type="button" class="button quiet course-button" onclick={|_| course::go(CourseScreen::Contents)}>{WelcomeWords::of(props.lang).course}</button>
+                {more(props, page, arrangement)}
+                <button type="button" class="button primary share-button" aria-haspopup="dialog" aria-label={words.share}
+                    onclick={opens(props, Dialog::Share)}>{icon(Icon::Share)}<span>{words.share}</span></button>
+            </div>
         </header>
     }
 }
 
-fn code_button(props: &HeaderProps, class: &'static str) -> Html {
-    let words = EditorLabels::of(props.lang);
-    html! {
-        <button type="button" class={classes!("button", "quiet", "code-button", class)} title={words.code_about}
-            aria-pressed={(props.shows_code == Some(true)).to_string()} onclick={props.controller.callback(editor::toggle_code)}>
-            {icon(Icon::Code)}<span>{words.code}</span>
-        </button>
-    }
-}
-
 /// Renders the first row of the stage.
-pub fn run_bar(props: &HeaderProps) -> Html {
+pub fn run_bar(props: &HeaderProps, arrangement: Arrangement) -> Html {
     let words = ShellLabels::of(props.lang);
+    let labels = EditorLabels::of(props.lang);
     let title = bilingual(props.lang, &props.shown.facts.title).unwrap_or(words.untitled).to_owned();
     html! {
-        <div class="run-bar">
+        <div class={classes!("run-bar", (props.shown.facts.is_live && props.shows_code.is_none()).then_some("is-live"))}>
             <button type="button" class="button quiet scenario-button" aria-haspopup="dialog" onclick={opens(props, Dialog::Gallery)}
                 aria-label={fill(words.choose_scenario, &[("title", &title)])}>
                 <span class="ellipsis">{title}</span>{icon(Icon::Down)}
             </button>
             <span class="cluster-chip ellipsis">{cluster_text(words, props)}</span>
             if props.shown.view.protocol.runs_code() && props.shows_code.is_none() {
-                {code_button(props, "in-run-bar")}
+                <button type="button" class="button quiet code-button" title={labels.code_about} onclick={props.controller.callback(editor::toggle_code)}>
+                    {icon(Icon::Code)}<span>{labels.code}</span>
+                </button>
             }
+            {arrangement.why_button(&props.controller, props.lang)}
             {verdict_chip(words, props, opens(props, Dialog::Properties))}
         </div>
     }
 }
 
-fn opens(props: &HeaderProps, dialog: Dialog) -> Callback<MouseEvent> {
+pub(super) fn opens(props: &HeaderProps, dialog: Dialog) -> Callback<MouseEvent> {
     props.controller.callback(move |controller| controller.open_dialog(dialog.clone()))
 }
 
@@ -124,26 +116,21 @@ fn verdict_chip(words: &ShellLabels, props: &HeaderProps, onclick: Callback<Mous
     }
 }
 
-/// Renders undo and redo, each labelled with the command that it affects.
 pub fn undo_buttons(props: &HeaderProps) -> Html {
-    let words = ShellLabels::of(props.lang);
-    let view = &props.shown.view;
-    let name = |command: &Option<paxos_engine::sim::Command>, of: &str, plain: &str| match command {
-        Some(command) if props.text_history.is_none() => fill(of, &[("command", &command_name(props.lang, command))]),
-        _ => plain.to_owned(),
+    let button = |is_undo, sign| history_button(props, is_undo, "button icon-button", icon(sign));
+    html! { <span class="button-pair">{button(true, Icon::Undo)}{button(false, Icon::Redo)}</span> }
+}
+
+/// Renders undo or redo, named after the command that it affects.
+pub(super) fn history_button(props: &HeaderProps, is_undo: bool, class: &'static str, face: Html) -> Html {
+    let (words, view) = (ShellLabels::of(props.lang), &props.shown.view);
+    let (command, named, plain) =
+        if is_undo { (&view.undo, words.undo_of, words.undo) } else { (&view.redo, words.redo_of, words.redo) };
+    let name = match command.as_ref().filter(|_| props.text_history.is_none() && !(is_undo && props.undoes_edit)) {
+        Some(command) => fill(named, &[("command", &command_name(props.lang, command))]),
+        None => plain.to_owned(),
     };
-    let (undo, redo) = (name(&view.undo, words.undo_of, words.undo), name(&view.redo, words.redo_of, words.redo));
-    let [can_undo, can_redo] = props.text_history.unwrap_or([view.undo.is_some(), view.redo.is_some()]);
-    let calls = |call: fn(&RunController)| {
-        let controller = props.controller.clone();
-        Callback::from(move |_| call(&controller))
-    };
-    html! {
-        <span class="button-pair">
-            <button type="button" class="button icon-button" title={undo.clone()} aria-label={undo} disabled={!can_undo}
-                onclick={calls(RunController::undo)}>{icon(Icon::Undo)}</button>
-            <button type="button" class="button icon-button" title={redo.clone()} aria-label={redo} disabled={!can_redo}
-                onclick={calls(RunController::redo)}>{icon(Icon::Redo)}</button>
-        </span>
-    }
+    let disabled = !props.text_history.map_or(command.is_some(), |offers| offers[usize::from(!is_undo)]);
+    let onclick = props.controller.callback(if is_undo { RunController::undo } else { RunController::redo });
+    html! { <button type="button" {class} data-closes="" title={name.clone()} aria-label={name} {disabled} {onclick}>{face}</button> }
 }

@@ -1,53 +1,66 @@
-//! The header's switch between the protocols. It opens a live cluster.
+//! The header's first menu: a live cluster of each protocol, the examples, and a new run.
 
 use crate::page::effects::RunController;
 use crate::page::panels::protocol::PageHooks;
-use crate::page::state::live;
+use crate::page::state::{Dialog, live};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::menu::{Menu, MenuPanel};
 use paxos_engine::specs::ProtocolName;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
-use paxos_presentation::i18n::navigation::NavigationWords;
+use paxos_presentation::i18n::navigation::{LiveWords, NavigationWords};
+use paxos_presentation::i18n::shell::ShellLabels;
 use paxos_protocols::with_protocol;
-use web_sys::HtmlSelectElement;
-use yew::{Event, Html, TargetCast, html};
+use paxos_session::View;
+use paxos_session::scenario::{gallery_of, parse};
+use yew::{Html, html};
 
-/// Renders a row of buttons for wide windows and a list for narrow ones. The style sheet shows one of them.
-pub fn protocol_switch(controller: &RunController, current: ProtocolName, lang: Lang) -> Html {
+fn title(protocol: ProtocolName, lang: Lang) -> &'static str {
+    with_protocol!(protocol, P => P::short_title(lang))
+}
+
+pub fn protocol_switch(controller: &RunController, view: &View, lang: Lang) -> Html {
+    let (words, controller, current) = (NavigationWords::of(lang), controller.clone(), view.protocol);
+    let size = fill(words.servers, &[("count", &view.node_count)]);
+    let name = fill(words.protocol, &[("protocol", &title(current, lang)), ("servers", &size)]);
+    let face =
+        html! { <><b class="ellipsis">{title(current, lang)}</b>{" "}<span class="dim">{size}</span>{icon(Icon::Down)}</> };
+    html! { <Menu id="protocols" {name} {face} class="protocol-button" panel={MenuPanel::new(move || panel(&controller, current, lang))} /> }
+}
+
+fn panel(controller: &RunController, current: ProtocolName, lang: Lang) -> Html {
     let words = NavigationWords::of(lang);
-    let title = |protocol: ProtocolName| with_protocol!(protocol, P => P::short_title(lang));
-    let has_button = |protocol| ProtocolName::built_in().any(|it| it == protocol);
-    let onchange = {
-        let controller = controller.clone();
-        move |event: Event| {
-            let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
-            if let Some(protocol) = usize::try_from(index).ok().and_then(|index| ProtocolName::ALL.get(index)) {
-                switch_to(&controller, *protocol);
-            }
-        }
+    let opens = |name: &'static str, dialog: Dialog| {
+        let onclick = controller.callback(move |controller| controller.open_dialog(dialog.clone()));
+        html! { <button type="button" class="menu-item" data-closes="" aria-haspopup="dialog" {onclick}>{name}</button> }
     };
     html! {
         <>
-            <div key="buttons" class="switch" role="group" aria-label={words.protocol}>
-                for protocol in ProtocolName::built_in() {
-                    <button type="button" aria-current={(protocol == current).then_some("true")}
-                        aria-label={fill(words.switch_to, &[("protocol", &title(protocol))])}
-                        onclick={controller.callback(move |controller| switch_to(controller, protocol))}>{title(protocol)}</button>
-                }
-            </div>
-            // A list ignores `selected` once the user has picked from it, so each protocol gets a new list.
-            <select key={current.word()} class="button switch-list" aria-label={words.protocol} {onchange}>
-                // The list is as wide as its longest entry, and the Code button already leads to a user's code.
-                for protocol in ProtocolName::ALL.into_iter().filter(|it| has_button(*it) || *it == current) {
-                    <option selected={protocol == current}>{title(protocol)}</option>
-                }
-            </select>
+            for protocol in ProtocolName::built_in() {
+                <button type="button" class="menu-item" data-closes="" aria-current={(protocol == current).then_some("true")}
+                    aria-label={fill(words.switch_to, &[("protocol", &title(protocol, lang))])}
+                    onclick={controller.callback(move |controller| switch_to(controller, protocol))}>{title(protocol, lang)}</button>
+            }
+            <hr />
+            if ProtocolName::built_in().any(|protocol| protocol == current) {
+                <button type="button" class="menu-item" data-closes="" onclick={controller.callback(open_story)}>{LiveWords::of(lang).story}</button>
+            }
+            {opens(words.examples, Dialog::Gallery)}
+            {opens(ShellLabels::of(lang).new_run, Dialog::NewRun)}
         </>
     }
 }
 
 fn switch_to(controller: &RunController, protocol: ProtocolName) {
     let shown = controller.shown();
-    if ProtocolName::built_in().any(|it| it == protocol) && !(shown.facts.is_live && shown.view.protocol == protocol) {
+    if !(shown.facts.is_live && shown.view.protocol == protocol) {
         controller.open_example(live::scenario(protocol));
+    }
+}
+
+fn open_story(controller: &RunController) {
+    let first = gallery_of(controller.shown().view.protocol).next();
+    if let Some(scenario) = first.and_then(|entry| parse(entry.text).ok()) {
+        controller.open_example(scenario);
     }
 }

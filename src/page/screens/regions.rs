@@ -3,25 +3,30 @@
 use super::comparison::{StagesProps, inspected_run, inspected_run_name, stages};
 use super::exercise::{ExercisePanel, replaces_caption};
 use super::guide::{self, Candidates};
+use super::header::{HeaderProps, history_button};
 use crate::page::browser::{loader, platform};
 use crate::page::controls::gestures::Gestures;
 use crate::page::controls::lab::lab_chips;
 use crate::page::controls::verdict;
 use crate::page::effects::{RunController, look_ahead};
+use crate::page::panels::flow::loss_preview;
 use crate::page::panels::inspector::{InspectorProps, inspector};
 use crate::page::panels::protocol::{LogPanelProps, above_stage};
-use crate::page::panels::spacetime::SpaceTime;
 use crate::page::panels::stage::tools::Tools;
 use crate::page::panels::stage::{Playing, Stage};
+use crate::page::state::WorkbenchAction;
+use crate::page::state::model::Tool;
 use crate::page::state::model::{CommandValidator, Selection};
 use crate::page::state::parts::PartSet;
 use crate::page::state::route::Screen;
 use crate::page::state::{DisplayedComparison, DisplayedRun, PageState};
 use crate::page::widgets::deferred_render::{JUMP_DELAY_MILLISECONDS, is_long_jump, use_render_delay};
 use crate::page::widgets::glossary::TermTip;
+use crate::page::widgets::icons::{Icon, icon};
 use paxos_engine::node::Quorums;
 use paxos_engine::sim::{Command, digest_text};
 use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::actions::ToolWords;
 use paxos_presentation::i18n::course::WelcomeWords;
 use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
 use paxos_session::part;
@@ -39,7 +44,7 @@ pub struct Regions {
     pub read_only: bool,
     on_select: Callback<Option<Selection>>,
     on_command: Callback<Command>,
-    on_seek: Callback<usize>,
+    on_arm: Callback<Tool>,
     refusal: Rc<CommandValidator>,
 }
 
@@ -55,33 +60,58 @@ pub fn use_regions(controller: &RunController, page: &PageState, read_only: bool
         read_only: read_only || page.is_watch_only(),
         on_select: use_callback(controller.clone(), |selection, controller| controller.select(selection)),
         on_command: use_callback(controller.clone(), |command, controller| controller.command(command)),
-        on_seek: use_callback(controller.clone(), |position, controller| controller.seek_position(position)),
-        refusal: use_memo(controller.clone(), |controller| controller.command_validator()),
+        on_arm: use_callback(controller.clone(), |tool, controller| controller.dispatch(WorkbenchAction::Arm(tool))),
+        refusal: use_memo(controller.clone(), validator),
     }
 }
 
+/// The previews are in the part `panels`.
+fn validator(controller: &RunController) -> CommandValidator {
+    let reader = controller.clone();
+    controller.command_validator().with_loss_previews(move |id, lang| {
+        let is_loaded = loader::loaded().contains(PartSet::named(["panels"]));
+        (is_loaded && reader.page().workbench.greeting.is_none())
+            .then(|| part::panels(|| reader.read(|session| loss_preview(session, id, lang))))?
+    })
+}
+
 impl Regions {
-    pub fn stage(&self, page: &PageState, has_tools: bool) -> Html {
+    /// `hint` shows while no tool is armed. Without one, there are no tools.
+    pub fn stage(&self, page: &PageState, hint: Option<&'static str>) -> Html {
         let shown = &page.shown;
+        let stage = html! {
+            <Stage view={shown.view.clone()} history={shown.history.clone()} clock={self.controller.clock()} lang={page.lang}
+                selection={selection_on_stage(page)} on_select={self.on_select.clone()} on_command={self.on_command.clone()}
+                refusal={(*self.refusal).clone()} read_only={self.read_only} panel_asked={page.panel_asked} scope={page.stage_scope()} />
+        };
         html! {
             <div class="stage-box" id="stage" tabindex="-1">
-                if shown.view.log.is_some() { {above_stage(shown, page.lang)} }
-                <ContextProvider<Playing> context={Playing(page.playing)}>
-                    <Tools is_shown={has_tools} run={page.lasting_run()} is_lesson={page.screen.is_lesson()} view={shown.view.clone()} lang={page.lang}>
-                        <Stage view={shown.view.clone()} history={shown.history.clone()} clock={self.controller.clock()} lang={page.lang}
-                            selection={selection_on_stage(page)} on_select={self.on_select.clone()} on_command={self.on_command.clone()}
-                            refusal={(*self.refusal).clone()} read_only={self.read_only} panel_asked={page.panel_asked} scope={page.stage_scope()} />
-                    </Tools>
-                </ContextProvider<Playing>>
+                if shown.view.log.is_some() {
+                    {above_stage(shown, page.lang)}
+                }
+                <ContextProvider<Playing> context={Playing(page.playing)}>{self.with_tools(page, hint, stage)}</ContextProvider<Playing>>
             </div>
         }
     }
 
+    pub fn with_tools(&self, page: &PageState, hint: Option<&'static str>, picture: Html) -> Html {
+        // The course has undo in its bar.
+        let undo = (hint.is_some() && page.screen == Screen::Playground).then(|| {
+            let face = html! { <>{icon(Icon::Undo)}{ToolWords::of(page.lang).undo}</> };
+            history_button(&HeaderProps::new(&self.controller, page), true, "undo-tool", face)
+        });
+        html! {
+            <Tools is_shown={hint.is_some()} hint={hint.unwrap_or_default()} armed={page.workbench.tool} on_arm={self.on_arm.clone()}
+                is_lesson={page.screen.is_lesson()} undo={undo.unwrap_or_default()} view={page.shown.view.clone()} lang={page.lang}>{picture}</Tools>
+        }
+    }
+
     /// Renders the stages and logs of a run and its comparison run.
-    pub fn both_stages(&self, page: &PageState, beside: &DisplayedComparison, has_tools: bool) -> Html {
+    pub fn both_stages(&self, page: &PageState, beside: &DisplayedComparison, hint: Option<&'static str>) -> Html {
+        let with_tools = &|sides| if hint.is_some() { self.with_tools(page, hint, sides) } else { sides };
         let (on_command, refusal) = (self.on_command.clone(), (*self.refusal).clone());
         let (controller, debounced, read_only) = (&self.controller, &*self.debounced, self.read_only);
-        stages(&StagesProps { controller, page, debounced, on_command, refusal, read_only, has_tools }, beside)
+        stages(&StagesProps { controller, page, debounced, on_command, refusal, read_only, with_tools }, beside)
     }
 
     pub fn log_panel(&self, page: &PageState) -> LogPanelProps {
@@ -112,7 +142,7 @@ impl Regions {
                     <super::guide::MoveRings controller={controller.clone()} {tour} />
                 }
                 <TermTip lang={page.lang} revision={shown.revision} />
-                <Gestures controller={controller.clone()} lang={page.lang} looks_beside={page.looks_beside} />
+                <Gestures controller={controller.clone()} lang={page.lang} refusal={(*self.refusal).clone()} />
             </>
         }
     }
@@ -224,30 +254,8 @@ fn panel(regions: &Regions, page: &PageState, shown: &Rc<DisplayedRun>) -> Html 
     }
 }
 
-/// Memoizes the space-time diagram. `shown` is `None` in layouts without one.
-#[hook]
-pub fn use_diagram(regions: &Regions, page: &PageState, shown: Option<&Rc<DisplayedRun>>) -> Rc<Html> {
-    // The playground and callbacks never change, so they are not dependencies.
-    let of = (shown.cloned(), page.looks_beside, page.lang, page.selection.clone());
-    use_memo(of, |(shown, ..)| {
-        shown.as_ref().map(|shown| part::panels(|| diagram(regions, page, shown))).unwrap_or_default()
-    })
-}
-
-fn diagram(regions: &Regions, page: &PageState, shown: &Rc<DisplayedRun>) -> Html {
-    let shown = inspected_run(page, shown);
-    html! {
-        <section class="diagram" id="diagram" tabindex="-1" aria-label={ShellLabels::of(page.lang).diagram}>
-            {run_name(page)}
-            <SpaceTime view={shown.view.clone()} history={shown.history.clone()} lang={page.lang}
-                selection={page.selection.clone()} on_select={regions.on_select.clone()} on_seek={regions.on_seek.clone()}
-                clock={regions.controller.clock()} />
-        </section>
-    }
-}
-
 /// Names the inspected run when there is a comparison run.
-fn run_name(page: &PageState) -> Option<Html> {
+pub fn run_name(page: &PageState) -> Option<Html> {
     let run = page.shown.beside.as_ref().map(|beside| inspected_run_name(page, beside))?;
     Some(html! { <p class="run-name">{run}</p> })
 }

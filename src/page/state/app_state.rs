@@ -8,7 +8,7 @@ use super::run::{OpenRun, RunAction};
 use super::storage::StoreRequest;
 use super::storage::settings::Setting;
 use super::tour::{TourAction, Touring};
-use super::{EditorAction, Effect, PageAction, PageState, Timer};
+use super::{EditorAction, Effect, PageAction, PageState, Timer, WorkbenchAction};
 use paxos_session::part;
 
 pub struct AppState {
@@ -32,6 +32,7 @@ pub enum Action {
     Tour(TourAction),
     Route(RouteAction),
     Editor(EditorAction),
+    Workbench(WorkbenchAction),
     TimerFired(Timer),
     PartsArrived,
 }
@@ -52,7 +53,8 @@ into_action!(
     Playback(PlaybackAction),
     Tour(TourAction),
     Route(RouteAction),
-    Editor(EditorAction)
+    Editor(EditorAction),
+    Workbench(WorkbenchAction)
 );
 
 /// The facts about the browser that an update may depend on.
@@ -86,6 +88,7 @@ impl AppState {
             Action::Tour(action) => self.update_tour(action),
             Action::Route(action) => self.update_route(action),
             Action::Editor(action) => part::editor(|| self.update_editor(action)),
+            Action::Workbench(action) => self.update_workbench(action),
             Action::PartsArrived => std::mem::take(&mut self.waiting).into_iter().for_each(|action| self.apply(action)),
             Action::TimerFired(Timer::Loop) => self.start_next_round(),
             Action::TimerFired(Timer::Review) if self.page.editor.is_none() => {}

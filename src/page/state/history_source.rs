@@ -1,6 +1,7 @@
 //! Lends the histories of the main and comparison runs to components without copying them.
 
-use super::model::HistorySource;
+use super::model::{HistoryHandle, HistorySource, Shared};
+use paxos_session::views::outline::Outline;
 use paxos_session::{RunHistory, Session};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -13,6 +14,18 @@ impl HistorySource for RunningSession {
         if let Ok(session) = self.0.try_borrow() {
             with(session.history());
         }
+    }
+}
+
+/// Returns a handle to the history that an outline has played ahead.
+pub(crate) fn outline_history(outline: &Shared<Outline>) -> HistoryHandle {
+    // The handle keeps the outline alive, so no other outline can have its address.
+    HistoryHandle::new(Rc::new(outline.clone()), !(std::ptr::from_ref::<Outline>(outline).addr() as u64))
+}
+
+impl HistorySource for Shared<Outline> {
+    fn read(&self, with: &mut dyn FnMut(RunHistory<'_>)) {
+        self.history().into_iter().for_each(with);
     }
 }
 

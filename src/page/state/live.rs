@@ -1,19 +1,28 @@
-//! The live cluster that *Just play* opens, and the one thing that it suggests trying.
+//! The live cluster that *Just play* opens, and what it suggests trying.
 
 use paxos_engine::node::{NodeId, Value};
-use paxos_engine::sim::{Command, ExtendedCommand, Place};
+use paxos_engine::sim::{Command, ExtendedCommand, Moment, Place};
 use paxos_engine::specs::ProtocolName;
 use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::actions::ActionLabels;
 use paxos_presentation::i18n::navigation::LiveWords;
+use paxos_session::edits::{Change, Edit};
 use paxos_session::scenario::{Bilingual, Scenario, parse};
-use paxos_session::{NodeView, View};
+use paxos_session::views::outline::{Mark, MarkKind, Outline};
+use paxos_session::{Session, View};
 
 /// A message takes under a second, which is just long enough to read it.
 const SETTINGS: &str = "nodes 3\nlatency 6..9\ntimeout 100";
+/// With this seed, the first value wins a duel, and the loss of one `accept` turns it.
+const DUEL_SEED: &str = "seed 5";
+/// Playback waits for a rival this long before the choice. The `accept` messages are then in flight.
+const RIVAL_TICKS: u64 = 3;
+/// The search for a moment at which a late proposal wins goes back this far from the choice.
+const MAX_EARLIER_TICKS: u64 = 60;
 
 pub fn scenario(protocol: ProtocolName) -> Scenario {
-    let start = if protocol.keeps_log() { "" } else { "at 0 propose n1 \"value1\"" };
-    let text = format!("paxos 1\nprotocol {}\n{SETTINGS}\n{start}", protocol.word());
+    let seed = if protocol.keeps_log() { "" } else { DUEL_SEED };
+    let text = format!("paxos 1\nprotocol {}\n{SETTINGS}\n{seed}", protocol.word());
     let [en, zh] = Lang::ALL.map(|lang| Some(LiveWords::of(lang).title.to_owned()));
     Scenario { title: Bilingual { en, zh }, ..parse(&text).expect("the settings suit every built-in protocol") }
 }
@@ -23,28 +32,74 @@ pub(super) fn is_live(scenario: &Scenario) -> bool {
     scenario.title.en.as_deref() == Some(LiveWords::of(Lang::En).title) && !scenario.settings.manual
 }
 
-/// Returns the commands to suggest, best first. Some may be impossible, and there are none once every server knows
-/// the one chosen value. `request` is a new value or request.
+/// Opens an example. A live log starts once it has a leader and has settled.
+pub(super) fn open(scenario: Scenario) -> Session {
+    let skips_election = is_live(&scenario) && scenario.settings.protocol.keeps_log();
+    let mut session = Session::new(scenario);
+    let outline = skips_election.then(|| session.outline());
+    if let Some(outline) = outline {
+        let active = outline.history().and_then(|history| history.last_active(usize::MAX)).map(|(_, moment)| moment);
+        let settled = outline.marks.iter().map(|mark| mark.moment).chain(active).max();
+        session.play_to(settled.unwrap_or_default().tick);
+    }
+    session
+}
+
+/// Returns the commands to suggest for a log, best first. Some may be impossible. `request` is a new request.
 pub fn suggestions(view: &View, request: Value) -> Vec<Command> {
-    let servers = &view.nodes[..view.node_count.into()];
+    let (servers, clients) = view.nodes.split_at(view.node_count.into());
     let restart = servers.iter().find(|server| !server.up).map(|server| Command::Restart(server.id));
-    let wants = |node: &NodeView| node.memory.as_ref().is_some_and(|memory| memory.wants.is_some());
-    let is_ignorant = |node: &NodeView| node.memory.as_ref().is_some_and(|memory| memory.learned.is_none());
-    let is_first_proposal = view.chosen.is_empty() && servers.iter().filter(|server| wants(server)).count() == 1;
-    // While messages are in flight, every server may be about to learn the value.
-    let is_still = view.next_tick.is_none() || view.position == 0;
-    let (victim, proposer): (Option<Command>, Option<NodeId>) = match view.log {
-        Some(_) => {
-            let has_asked = matches!(view.undo, Some(Command::Propose { .. }));
-            let client = view.nodes.get(servers.len()).filter(|_| !has_asked);
-            (Some(ExtendedCommand::Crash(Place::Leader).into()), client.map(|client| client.id))
-        }
-        None => (
-            servers.iter().find(|server| wants(server) && is_first_proposal).map(|server| Command::Crash(server.id)),
-            servers.iter().rfind(|server| is_ignorant(server) && is_still).map(|server| server.id),
-        ),
-    };
-    let propose = proposer.map(|node| Command::Propose { node, value: request, crash_after: None });
+    let client = clients.first().filter(|_| !matches!(view.undo, Some(Command::Propose { .. })));
+    let propose = client.map(|client| Command::Propose { node: client.id, value: request, crash_after: None });
     // A second crash would stop the cluster.
-    [victim.filter(|_| restart.is_none()), propose, restart].into_iter().flatten().collect()
+    let crash = restart.is_none().then(|| ExtendedCommand::Crash(Place::Leader).into());
+    [propose, crash, restart].into_iter().flatten().collect()
+}
+
+fn proposals(outline: &Outline) -> impl Iterator<Item = (&Mark, NodeId, &Value)> {
+    outline.marks.iter().filter_map(|mark| match &mark.kind {
+        MarkKind::Step(Command::Propose { node, value, .. }) => Some((mark, *node, value)),
+        _ => None,
+    })
+}
+
+/// Returns the first choice of the run, which may lie ahead.
+pub fn choice(outline: &Outline) -> Option<(&Mark, &Value)> {
+    outline
+        .marks
+        .iter()
+        .find_map(|mark| if let MarkKind::Decision(value) = &mark.kind { Some((mark, value)) } else { None })
+}
+
+/// Returns those of the duel's two proposals that the run still lacks.
+pub fn offers(outline: &Outline, view: &View, lang: Lang) -> Vec<(NodeId, Value)> {
+    let servers = &view.nodes[..view.node_count.into()];
+    let rivals = [servers.first(), servers.last()].into_iter().flatten().map(|server| server.id);
+    let values = ActionLabels::of(lang).suggestions.split(' ').filter_map(|name| Value::new(name).ok());
+    let is_new = |(node, value): &(NodeId, Value)| proposals(outline).all(|(_, by, made)| by != *node && made != value);
+    rivals.zip(values).filter(is_new).collect()
+}
+
+/// Returns the moment at which playback waits for a second proposal.
+pub(super) fn pause_for_rival(outline: &Outline) -> Option<Moment> {
+    let (chosen, _) = choice(outline).filter(|_| proposals(outline).count() == 1)?;
+    Some(Moment::after_tick(chosen.moment.tick.checked_sub(RIVAL_TICKS)?))
+}
+
+/// Returns the last proposal, if it has another value than the chosen one and comes after the choice.
+pub fn late_proposal(outline: &Outline) -> Option<(&Mark, &Value)> {
+    let ((chosen, winner), (mark, _, value)) = (choice(outline)?, proposals(outline).last()?);
+    (mark.position > chosen.position && value != winner).then_some((mark, value))
+}
+
+/// Returns the line of the late proposal, and the latest tick at which it wins. If it never does, that is tick 0.
+pub(super) fn earlier_proposal(session: &Session) -> Option<(usize, u64)> {
+    let (outline, trials) = (session.outline(), session.trials()?);
+    let ((late, value), chosen) = (late_proposal(&outline)?, choice(&outline)?.0.moment.tick);
+    let line = outline.history()?.commands().iter().find(|it| it.event + 1 == late.position)?.line;
+    let wins = |tick: &u64| {
+        let effect = trials.preview(&Edit::Move(line, *tick));
+        effect.is_some_and(|effect| matches!(effect.change, Change::Replaces { now, .. } if now == *value))
+    };
+    Some((line, (chosen.saturating_sub(MAX_EARLIER_TICKS)..=chosen).rev().find(wins).unwrap_or_default()))
 }

@@ -8,6 +8,7 @@
 //! | --- | --- |
 //! | `run` | which session is open, and what commands, undo and branches do to it |
 //! | `playback` | where the cursor goes, how fast time passes, and when playback pauses |
+//! | `workbench` | which panels are open, which tool is armed, and what an edit in the flow does |
 //! | `tour` | where a run with questions stops, and what an answer leads to |
 //! | `editor` | how the author's text and the run follow each other |
 //! | `library` | what *My scenarios* keeps, and what an import adds |
@@ -22,7 +23,7 @@ pub mod checks;
 pub mod editor;
 mod effect;
 pub mod embed;
-mod history_source;
+pub(crate) mod history_source;
 pub mod import;
 pub mod library;
 pub mod live;
@@ -37,16 +38,19 @@ pub mod storage;
 #[cfg(test)]
 mod tests;
 pub mod tour;
+pub mod workbench;
 
 pub use app_state::{Action, AppState, Conditions};
 pub use editor::EditorAction;
 pub use effect::{Effect, Timer};
 pub use page_state::*;
 pub use playback::PlaybackAction;
+pub use playback::speeds::{MAX_ANIMATED_SPEED, NORMAL_SPEED, SPEEDS};
 pub use route::RouteAction;
 pub use run::RunAction;
 pub(crate) use run::views::MAX_DRAWN_MESSAGES;
 pub use tour::TourAction;
+pub use workbench::WorkbenchAction;
 
 /// The maximum number of events in a copy of the run that plays ahead, to limit time and memory.
 pub const MAX_LOOK_AHEAD_EVENTS: usize = 50_000;

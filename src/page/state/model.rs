@@ -2,11 +2,12 @@
 
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::{Command, CommandError, Site};
+use paxos_presentation::i18n::Lang;
 use paxos_session::RunHistory;
 use std::ops::Deref;
 use std::rc::Rc;
 
-/// The user's selection on the stage or in the diagram.
+/// The user's selection on the stage or in the flow.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Selection {
     Node(NodeId),
@@ -27,6 +28,25 @@ impl Selection {
             Selection::Nodes(several) => several.contains(&node),
             Selection::Message(_) | Selection::Link(..) | Selection::Site(_) => false,
         }
+    }
+}
+
+/// What a tap does.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Tool {
+    /// A tap opens the target's menu.
+    #[default]
+    Select,
+    Deliver,
+    Propose,
+    Crash,
+    Cut,
+    Drop,
+}
+
+impl Tool {
+    pub fn acts_on_nodes(self) -> bool {
+        matches!(self, Self::Propose | Self::Crash | Self::Cut)
     }
 }
 
@@ -107,16 +127,28 @@ impl PartialEq for HistoryHandle {
 
 type ValidateFn = dyn Fn(&Command) -> Option<CommandError>;
 
+type PreviewFn = dyn Fn(u32, Lang) -> Option<String>;
+
 /// Checks whether a command is currently possible, so that buttons can be disabled. Compares by identity.
 #[derive(Clone)]
 pub struct CommandValidator {
     validate: Rc<ValidateFn>,
     crash_point: Rc<dyn Fn(u32) -> Option<u16>>,
+    loss_preview: Rc<PreviewFn>,
 }
 
 impl CommandValidator {
     pub fn new(validate: impl Fn(&Command) -> Option<CommandError> + 'static) -> Self {
-        Self { validate: Rc::new(validate), crash_point: Rc::new(|_| None) }
+        Self { validate: Rc::new(validate), crash_point: Rc::new(|_| None), loss_preview: Rc::new(|_, _| None) }
+    }
+
+    pub(crate) fn with_loss_previews(self, find: impl Fn(u32, Lang) -> Option<String> + 'static) -> Self {
+        Self { loss_preview: Rc::new(find), ..self }
+    }
+
+    /// Says what the loss of this message would change.
+    pub(crate) fn loss_preview(&self, message: u32, lang: Lang) -> Option<String> {
+        (self.loss_preview)(message, lang)
     }
 
     pub(crate) fn with_crash_points(self, find: impl Fn(u32) -> Option<u16> + 'static) -> Self {

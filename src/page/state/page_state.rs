@@ -4,11 +4,13 @@ use super::checks::{CheckEntry, CheckState};
 use super::editor::Editor;
 use super::embed::Stretch;
 use super::library::LibraryReport;
-use super::model::{HistoryHandle, Selection, Shared};
+use super::model::{HistoryHandle, Selection, Shared, Tool};
+use super::playback::speeds::{AIMING_SPEED, NORMAL_SPEED, SPEEDS};
 use super::playback::tempo::Tempo;
 use super::route::{CourseScreen, Screen};
 use super::storage::StorageError;
 use super::tour::Tour;
+use super::workbench::Workbench;
 use paxos_engine::sim::{Command, CommandError, Moment};
 use paxos_presentation::drawing::stage::scope::StageScope;
 use paxos_presentation::i18n::Lang;
@@ -298,39 +300,6 @@ impl Theme {
     }
 }
 
-/// The playback speeds as `(numerator, denominator)`, in perceptually even steps. Speed 1 is about nine ticks per
-/// second. Speeds above [`MAX_ANIMATED_SPEED`] are for long logs.
-pub const SPEEDS: [(u16, u16); 22] = [
-    (1, 20),
-    (1, 15),
-    (1, 10),
-    (1, 7),
-    (1, 5),
-    (1, 4),
-    (1, 3),
-    (1, 2),
-    (2, 3),
-    (1, 1),
-    (3, 2),
-    (2, 1),
-    (3, 1),
-    (4, 1),
-    (5, 1),
-    (7, 1),
-    (10, 1),
-    (15, 1),
-    (20, 1),
-    (100, 1),
-    (1_000, 1),
-    (10_000, 1),
-];
-
-/// The highest speed that shows individual events. Higher speeds fast-forward.
-pub const MAX_ANIMATED_SPEED: f64 = 20.0;
-
-/// The index of speed 1 in [`SPEEDS`].
-pub const NORMAL_SPEED: usize = 9;
-
 #[derive(Clone, PartialEq)]
 pub struct PageState {
     pub screen: Screen,
@@ -346,7 +315,7 @@ pub struct PageState {
     /// An index into [`SPEEDS`].
     pub speed: usize,
     pub pause_at_captions: bool,
-    /// Whether the inspector and the diagram show the comparison run.
+    /// Whether the inspector and the flow show the comparison run.
     pub looks_beside: bool,
     /// Whether the learner has opened the Why panel, which lessons keep closed.
     pub is_why_open: bool,
@@ -371,6 +340,7 @@ pub struct PageState {
     pub story: Option<Rc<Scenario>>,
     /// The number of the caption that a link has asked for, if a question lies before it.
     pub awaited_caption: Option<usize>,
+    pub workbench: Workbench,
 }
 
 impl PageState {
@@ -400,18 +370,19 @@ impl PageState {
             stretch: Stretch::default(),
             story: None,
             awaited_caption: None,
+            workbench: Workbench::default(),
         }
+    }
+
+    /// Returns the index of the speed that applies. Time slows down while the user aims at a message.
+    pub fn actual_speed(&self) -> usize {
+        if self.workbench.tool == Some(Tool::Drop) { self.speed.min(AIMING_SPEED) } else { self.speed }
     }
 
     /// Returns the playback speed, where 1 is normal.
     pub fn speed_factor(&self) -> f64 {
-        let (times, over) = SPEEDS[self.speed];
+        let (times, over) = SPEEDS[self.actual_speed()];
         f64::from(times) / f64::from(over)
-    }
-
-    /// Returns the run's id, unless the editor is open, which replaces the run at every key.
-    pub fn lasting_run(&self) -> Option<u32> {
-        self.editor.is_none().then_some(self.shown.facts.run)
     }
 
     /// Whether the run is a lesson or a detour, whose texts would not fit a changed run.
@@ -450,7 +421,7 @@ pub enum PageAction {
     Flaws(Rc<Vec<Flaw>>),
     /// Dismisses the explanation of an automatic pause.
     DismissRest,
-    /// Sets whether the inspector and the diagram show the comparison run.
+    /// Sets whether the inspector and the flow show the comparison run.
     LookBeside(bool),
     ToggleWhy,
     Select(Option<Selection>),
@@ -505,7 +476,7 @@ impl PageState {
 
     /// Removes the messages that explain why the run stands still.
     pub(super) fn resume(&mut self) {
-        self.rest = None;
+        (self.rest, self.workbench.greeting) = (None, None);
         self.drop_transient_notice();
     }
 
@@ -547,13 +518,15 @@ impl PageState {
         }
         let cursor = |shown: &DisplayedRun| (shown.view.position, shown.view.event_count, shown.view.branch);
         if another_run || cursor(old) != cursor(new) {
-            self.rest = None;
+            (self.rest, self.workbench.greeting) = (None, None);
         }
         if old.status.history_version != new.status.history_version {
-            self.forecast = None;
+            (self.forecast, self.workbench.greeting, self.workbench.sender_lines) = Default::default();
         }
         if another_run {
             self.flaws = Rc::default();
+            // The editor replaces the run at every key.
+            self.workbench.tool.take_if(|_| self.editor.is_none());
         }
         if !another_run && old.view.position != new.view.position {
             // Dismiss the "opened" notice once the cursor moves, because the event's explanation needs the space.

@@ -6,7 +6,7 @@ use super::embed::requested_scenario;
 use super::route::{CourseScreen, RouteAction};
 use super::storage::stuck::StuckCode;
 use super::storage::{Startup, Visit};
-use super::{Action, AppState, Dialog, EditorAction, Effect, PageAction, RunAction};
+use super::{Action, AppState, Dialog, EditorAction, Effect, PageAction, RunAction, WorkbenchAction};
 use paxos_engine::specs::ProtocolName;
 use paxos_presentation::course::Panel;
 use paxos_session::scenario::Scenario;
@@ -196,6 +196,7 @@ impl AppState {
             ) => PartSet::ALL,
             Action::Editor(EditorAction::OpenCode) if self.run.writing.restored.is_some() => PartSet::ALL,
             Action::Editor(_) => PartSet::of_code_editor(),
+            Action::Workbench(WorkbenchAction::ProposeEarlier) => PartSet::named(["panels"]),
             _ => PartSet::NONE,
         }
     }

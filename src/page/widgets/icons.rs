@@ -15,7 +15,6 @@ pub enum Icon {
     Redo,
     Down,
     List,
-    Settings,
     Branch,
     Bolt,
     Close,
@@ -36,11 +35,15 @@ pub enum Icon {
     Large,
     Outside,
     Document,
-    Caption,
     Question,
     More,
     Flask,
     Search,
+    Cluster,
+    Split,
+    Flow,
+    Menu,
+    Share,
 }
 
 impl Icon {
@@ -57,7 +60,6 @@ impl Icon {
             Icon::Redo => "M10 3l3.5 3.5L10 10M13 6.5H6.5a3.5 3.5 0 0 0 0 7H9",
             Icon::Down => "M4 6l4 4 4-4",
             Icon::List => "M2.5 4h.01M2.5 8h.01M2.5 12h.01M6 4h8M6 8h8M6 12h8",
-            Icon::Settings => "M2 5h6M12 5h2M2 11h2M8 11h6M10 3v4M6 9v4",
             Icon::Branch => "M4 2v12M4 9c5 0 7-1 7-5.5M8.5 5.5 11 3l2.5 2.5",
             Icon::Bolt => "M9 1.5 3.5 9H8l-1 5.5L12.5 7H8z",
             Icon::Close => "M3.5 3.5l9 9M12.5 3.5l-9 9",
@@ -83,12 +85,18 @@ impl Icon {
             Icon::Students => "M1.6 6.4 8 3.2l6.4 3.2L8 9.6zM4.4 8v3.2c2 1.8 5.2 1.8 7.2 0V8",
             Icon::Outside => "M6.5 3.5h-3v9h9v-3M9.5 2.5h4v4M13.5 2.5 8 8",
             Icon::Document => "M4 2h5.5l3 3v9H4zM6.3 8h4M6.3 11h4",
-            Icon::Caption => "M2.5 3h11v8H7.5l-3 2.5V11h-2zM8 5.2v3.6M6.2 7h3.6",
             Icon::Question => "M8 1.8a6.2 6.2 0 1 0 .01 0zM6.2 6.4a1.8 1.8 0 1 1 2.6 1.6c-.5.3-.8.6-.8 1.2M8 11.3h.01",
             Icon::Flask => {
                 "M5.8 2.2h4.4M6.6 2.2v4L2.9 12.6a.9.9 0 0 0 .8 1.3h8.6a.9.9 0 0 0 .8-1.3L9.4 6.2v-4M4.6 10h6.8"
             }
             Icon::Search => "M7 2.2a4.8 4.8 0 1 0 .01 0zM10.6 10.6 14 14",
+            Icon::Cluster => {
+                "M8 2.4a1.6 1.6 0 1 0 .01 0zM3.4 10.4a1.6 1.6 0 1 0 .01 0zM12.6 10.4a1.6 1.6 0 1 0 .01 0zM7.2 5.4l-3 5.2M8.8 5.4l3 5.2M5 12h6"
+            }
+            Icon::Split => "M2.8 3h10.4v10H2.8zM2.8 8.6h10.4",
+            Icon::Flow => "M2.5 3h11M2.5 13h11M4.5 3 8 13l3.5-10",
+            Icon::Menu => "M2.5 4h11M2.5 8h11M2.5 12h11",
+            Icon::Share => "M8 10V2.4M5.2 5 8 2.2 10.8 5M4.6 7.5H3v6h10v-6h-1.6",
             Icon::More => "M3 7.5v1M8 7.5v1M13 7.5v1",
             Icon::Large => "M9.6 2.8h3.6v3.6M6.4 13.2H2.8V9.6M13.2 2.8 9.6 6.4M2.8 13.2l3.6-3.6",
         }

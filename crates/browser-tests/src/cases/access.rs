@@ -64,7 +64,6 @@ impl Found {
 }
 
 async fn every_state(fixture: &Fixture, size: (u32, u32), dark: bool) -> Result<()> {
-    let narrow = size == NARROW;
     let page = fixture
         .open_as(&Preferences { size, dark, reduced_motion: true, ..Preferences::default() }, "index.html")
         .await?;
@@ -81,32 +80,27 @@ async fn every_state(fixture: &Fixture, size: (u32, u32), dark: bool) -> Result<
     found.look(&page, "with a node down").await?;
     page.press("Escape").await?;
     page.gone("dialog", "n2").await?;
-    for menu in ["Branches", "Faults", "Settings"] {
-        page.click("button", menu).await?;
-        page.find("group", menu).await?;
-        found.look(&page, &format!("with the menu “{menu}”")).await?;
-        page.press("Escape").await?;
-        page.gone("group", menu).await?;
+    for section in ["Branches", "Faults", "Add"] {
+        crate::menus::open_section(&page, section).await?;
     }
-    let mut dialogs = vec![
+    found.look(&page, "with the menu “More”").await?;
+    page.press("Escape").await?;
+    page.gone("group", "More").await?;
+    super::person::open_why(&page).await?;
+    page.click("button", "Flow").await?;
+    found.look(&page, "with the flow and Why").await?;
+    page.click("button", "Stage").await?;
+    let dialogs = [
         (starts_with("Choose a scenario"), "Scenarios"),
         (containing(": details"), "Is it still correct?"),
         ("Share".into(), "Share"),
+        ("New run".into(), "New run"),
+        ("Bug lab".into(), "Bug lab"),
     ];
-    if !narrow {
-        dialogs.push(("New run".into(), "New run"));
-    }
-    dialogs.push(("Bug lab".into(), "Bug lab"));
     for (button, dialog) in &dialogs {
         open_dialog(&page, button, dialog).await?;
         found.look(&page, &format!("in the dialog “{dialog}”")).await?;
         close_dialog(&page, dialog).await?;
-    }
-    if narrow {
-        page.click("button", "Settings").await?;
-        open_dialog(&page, "New run", "New run").await?;
-        found.look(&page, "in the dialog “New run”").await?;
-        close_dialog(&page, "New run").await?;
     }
     look_at_checks(&page, &mut found).await?;
     page.press("?").await?;

@@ -14,7 +14,7 @@ pub const CASES: &[Case] = cases![
     a_search_leads_to_its_hits_and_back,
     a_short_path_outlasts_a_reload,
     a_summary_leads_to_exercises_and_remembers_them,
-    a_phone_shows_the_console_whole_labels_and_the_stage,
+    a_phone_shows_the_console_and_the_stage,
     the_consoles_of_a_wrong_answer_stay_above_the_transport,
     the_diagram_of_a_lesson_keeps_its_start_and_its_cursor_in_view,
     a_console_keeps_its_command_in_view_and_marks_errors,
@@ -83,7 +83,7 @@ async fn a_search_leads_to_its_hits_and_back(fixture: Fixture) -> Result<()> {
     page.back().await?;
     page.says("Two parts of a cluster lose touch").await?;
     page.click("button", containing("The old primary in the minority")).await?;
-    page.find("button", "Bug lab").await?;
+    page.find("button", "More").await?;
     page.back().await?;
     page.says("Two parts of a cluster lose touch").await?;
     page.press("Escape").await?;
@@ -122,24 +122,16 @@ async fn a_summary_leads_to_exercises_and_remembers_them(fixture: Fixture) -> Re
     fixture.expect_no_errors(&page).await
 }
 
-async fn a_phone_shows_the_console_whole_labels_and_the_stage(fixture: Fixture) -> Result<()> {
+async fn a_phone_shows_the_console_and_the_stage(fixture: Fixture) -> Result<()> {
     const SHOWS_RESULT: &str = "const line = document.querySelector('.console-lines p:last-child');
         const { x, y, height } = line.getBoundingClientRect();
         return line.textContent === 'new' && document.elementFromPoint(x + 5, y + height / 2) === line";
-    const HAS_WHOLE_LABELS: &str = "const box = (element) => element.getBoundingClientRect();
-        const edge = box(document.querySelector('.spacetime-names')).right;
-        const labels = [...document.querySelectorAll('.spacetime-drawing text:not(.is-clipped, .st-axis)')].map(box);
-        return labels.length > 0 && labels.every(({ left, right }) => left > edge - 4 && right < innerWidth + 4)";
     const STAGE_IS_HIGH: &str =
         "return document.querySelector('#stage').getBoundingClientRect().top < innerHeight * 0.35";
     let page = visit(&fixture, "#course/read-after-write").await?;
     page.resize(390, 844).await?;
     page.until("the lesson ends", TO_THE_END).await?;
     page.until("the console shows the result", SHOWS_RESULT).await?;
-    page.goto(&fixture.site.url("index.html#course/two-proposers")).await?;
-    page.says("Lesson 2.1").await?;
-    page.until("the lesson ends", TO_THE_END).await?;
-    page.until("the diagram cuts no label", HAS_WHOLE_LABELS).await?;
     page.goto(&fixture.site.url("index.html#course/ex-two-holders")).await?;
     page.find("button", "Hint").await?;
     page.until("the task leaves room for the stage", STAGE_IS_HIGH).await?;
@@ -160,10 +152,10 @@ async fn the_consoles_of_a_wrong_answer_stay_above_the_transport(fixture: Fixtur
 }
 
 async fn the_diagram_of_a_lesson_keeps_its_start_and_its_cursor_in_view(fixture: Fixture) -> Result<()> {
-    const SHOWS_START: &str = "return document.querySelector('.spacetime-scroll').scrollLeft === 0";
+    const SHOWS_START: &str = "return document.querySelector('.flow-scroll').scrollLeft === 0";
     const SHOWS_CURSOR: &str = "const box = (name) => document.querySelector(name).getBoundingClientRect();
-        const cursor = box('.cursor-line').left;
-        return cursor > box('.spacetime-names').right && cursor < box('.spacetime-scroll').right";
+        const cursor = box('.flow-ahead').left;
+        return cursor > box('.flow-heads').right && cursor < box('.flow-scroll').right";
     let page = visit(&fixture, "#course/many-commands").await?;
     page.resize(1280, 800).await?;
     page.until("the lesson ends", TO_THE_END).await?;

@@ -5,6 +5,7 @@ use super::person::{
     press_and_advance, propose, shared_text, state, step_to, until_announced, until_moment, until_tick, why_says,
 };
 use crate::cases;
+use crate::menus::open_section;
 use crate::page::{containing, starts_with};
 use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
@@ -60,14 +61,13 @@ async fn dropped_requests_choose_nothing(fixture: Fixture) -> Result<()> {
 async fn total_message_loss_chooses_nothing(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     listen(&page).await?;
-    page.click("button", "Faults").await?;
-    page.find("group", "Faults").await?;
+    open_section(&page, "Faults").await?;
     let loss = page.find("slider", "Loss").await?;
     loss.click().await?;
     page.press("End").await?;
     page.find("button", "Undo: set loss 100%").await?;
     page.press("Escape").await?;
-    page.gone("group", "Faults").await?;
+    page.gone("group", "More").await?;
     for _ in 0..8 {
         page.press("+").await?;
     }
@@ -197,7 +197,7 @@ async fn a_cut_link_loses_messages(fixture: Fixture) -> Result<()> {
     page.find("button", containing("from n1 to n2, due in 20, will be lost if the link stays cut")).await?;
     step_to(&page, "21+1").await?;
     until_announced(&page, "is lost on a cut link.").await?;
-    page.click("button", "Faults").await?;
+    open_section(&page, "Faults").await?;
     page.says("4 directed links are cut.").await?;
     page.click("button", "Heal all links").await?;
     page.says("No link is cut.").await?;

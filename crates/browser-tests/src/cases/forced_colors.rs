@@ -18,13 +18,15 @@ const LINE_IS_MARKED: &str = "const line = getComputedStyle(document.querySelect
     const page = getComputedStyle(document.documentElement);
     return line.forcedColorAdjust === 'none' && ![line.color, page.backgroundColor].includes(line.backgroundColor)";
 
-const DRAWINGS_HAVE_SYSTEM_COLORS: &str = "return ['.node .is-strong', '.spacetime-names text'].every((text) =>
+const DRAWINGS_HAVE_SYSTEM_COLORS: &str =
+    "return ['.node .is-strong', '.flow-heads .fill-ink.is-strong'].every((text) =>
     getComputedStyle(document.querySelector(text)).fill === getComputedStyle(document.documentElement).color)";
 
 async fn the_focus_the_current_line_and_the_drawings_stay_visible(fixture: Fixture) -> Result<()> {
     ensure!(fixture.engine == Engine::Chromium, Ignored("only Chromium's driver can force colours"));
     let page = fixture.open("index.html").await?;
     press_and_advance(&page, "ArrowRight").await?;
+    super::person::open_why(&page).await?;
     for (system, theme) in [("dark", "light"), ("light", "dark")] {
         let media = json!({ "features": [
             { "name": "forced-colors", "value": "active" },

@@ -139,7 +139,7 @@ async fn a_frame_that_plays_loads_only_the_player(fixture: Fixture) -> Result<()
     let loaded: Vec<_> = requests.iter().filter(|path| unwanted.iter().any(|part| path.contains(part))).collect();
     ensure!(loaded.is_empty(), "a frame that only plays loads {loaded:?}");
     enter(&page).await?;
-    page.click_guessed("button", "Diagram").await?;
+    page.click_guessed("button", "Flow").await?;
     page.until("the diagram is shown", "return document.querySelector('.diagram svg')").await?;
     ensure!(!page.has_blocked().await?, "the frame stood still while it loaded the rest");
     page.click_guessed("button", "More").await?;

@@ -133,25 +133,27 @@ async fn gestures_drop_partition_and_pan(fixture: Fixture) -> Result<()> {
     for _ in 0..3 {
         page.click("button", "Zoom in").await?;
     }
+    page.press("Escape").await?;
     page.press("Home").await?;
     until_moment(&page, "0").await?;
-    let (x, y) = center(&page, ".spacetime-scroll").await?;
+    // The axis has nothing that a drag could edit.
+    let (x, y) = (500.0, center(&page, ".flow > .menu").await?.1);
     perform(&page, "mouse", stroke(&[(x, y), (x - 20.0, y), (x - 50.0, y)], 0)).await?;
-    page.until("the diagram follows", "return document.querySelector('.spacetime-scroll').scrollLeft === 50").await?;
+    page.until("the diagram follows", "return document.querySelector('.flow-scroll').scrollLeft === 50").await?;
     ensure!(moment(&page).await? == "0", "dragging the diagram moved the cursor");
     fixture.expect_no_errors(&page).await
 }
 
 async fn a_large_window_magnifies_the_diagram_and_its_clicks(fixture: Fixture) -> Result<()> {
-    const HAS_LARGE_TYPE: &str = "const label = document.querySelector('.spacetime-drawing text');
+    const HAS_LARGE_TYPE: &str = "const label = document.querySelector('.flow-overlay text');
         return parseFloat(getComputedStyle(label).fontSize) * label.getScreenCTM().a > 13.5";
     let one_message = "paxos 1\nnodes 2\nlatency 80\ntimeout 900\nat 0 propose n1 \"blue\"\nat 10 crash n1";
     let page = start_with(&fixture, one_message).await?;
     step_to(&page, "10+1").await?;
     page.resize(1920, 1080).await?;
     page.until("the labels have grown", HAS_LARGE_TYPE).await?;
-    perform(&page, "mouse", stroke(&[center(&page, ".st-under-way").await?], 0)).await?;
-    count_is(&page, ".spacetime-drawing .is-picked", 1).await?;
+    perform(&page, "mouse", stroke(&[center(&page, ".flow-past .line-value[stroke-width=\"2\"]").await?], 0)).await?;
+    count_is(&page, ".flow-drop", 1).await?;
     fixture.expect_no_errors(&page).await
 }
 
@@ -164,6 +166,9 @@ async fn gestures_by_touch_leave_scrolling(fixture: Fixture) -> Result<()> {
     perform(&page, "touch", stroke(&loop_around(&page, N2).await?, 0)).await?;
     page.says("n2 | n1 n3").await?;
     ensure!(page.script("return scrollY", vec![]).await? == json!(0), "a gesture scrolled the page");
+    super::person::open_why(&page).await?;
+    page.until("the page scrolls to Why", "return scrollY > 30").await?;
+    page.script("scrollTo({ top: 0, behavior: 'instant' })", vec![]).await?;
     let (_, y) = center(&page, ".stage").await?;
     perform(&page, "touch", stroke(&[0.0, 10.0, 40.0, 120.0].map(|up| (30.0, y - up)), 0)).await?;
     page.until("a swipe scrolls the page", "return scrollY > 30").await?;

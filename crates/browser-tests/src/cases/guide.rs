@@ -58,7 +58,7 @@ async fn playback_pauses_at_captions(fixture: Fixture) -> Result<()> {
 
 async fn caption_pauses_can_be_turned_off(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    page.click("button", "Settings").await?;
+    page.click("button", "More").await?;
     page.click("checkbox", "Pause at captions").await?;
     page.press("Escape").await?;
     page.reload().await?;
@@ -130,14 +130,15 @@ async fn a_notice_covers_nothing(fixture: Fixture) -> Result<()> {
         const notice = box('.notice');
         const apart = (other) => [notice.top - other.bottom, other.top - notice.bottom, notice.left - other.right, other.left - notice.right]
             .some((gap) => Math.round(gap) >= 0);
-        return notice.width > 100 && ['.diagram', '#stage', '#why', '.caption', '.announcer'].map(box).every(apart)";
+        return notice.width > 100 && [...document.querySelectorAll('.diagram, .node-hit, .tools, .caption p')]
+            .map((it) => it.getBoundingClientRect()).every(apart)";
     for wanted in [Preferences::default(), phone()] {
         let page = opened(&fixture, &wanted, "A duel, and how it ends").await?;
         page.find("button", "Back to the previous run").await?;
         page.until("the notice covers no content", COVERED).await?;
         press_and_advance(&page, "ArrowRight").await?;
         ensure!(!page.has("button", "Back to the previous run").await?, "the notice outlasts the first step");
-        page.click("button", "Settings").await?;
+        page.click("button", "More").await?;
         page.click("button", "Back to the previous run").await?;
         page.find("button", "Choose a scenario. Now open: Three nodes agree").await?;
         fixture.expect_no_errors(&page).await?;
@@ -152,7 +153,7 @@ pub fn phone() -> Preferences {
 async fn every_panel_is_one_tap_away_on_a_phone(fixture: Fixture) -> Result<()> {
     let page = fixture.open_as(&phone(), "index.html").await?;
     step_to(&page, "0+1").await?;
-    for (name, part) in [("Why", "#why"), ("Diagram", "#diagram"), ("Stage", "#stage")] {
+    for (name, part) in [("Flow", "#diagram"), ("Stage", ".stage"), ("Why?", "#why")] {
         page.tap("button", name).await?;
         let seen = format!(
             "const box = document.querySelector('{part}').getBoundingClientRect(); return box.top >= 0 && box.top < innerHeight - 200"
@@ -160,6 +161,8 @@ async fn every_panel_is_one_tap_away_on_a_phone(fixture: Fixture) -> Result<()> 
         page.until(&format!("{name} is in sight"), &seen).await?;
     }
     for (name, dialog) in [("Check", "Can it ever go wrong?"), ("Bug lab", "Bug lab")] {
+        page.script("scrollTo(0, 0)", vec![]).await?;
+        page.tap("button", "More").await?;
         page.tap("button", name).await?;
         page.find("dialog", dialog).await?;
         page.press("Escape").await?;

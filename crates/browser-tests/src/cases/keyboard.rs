@@ -129,21 +129,21 @@ async fn tab_reaches_every_control(fixture: Fixture) -> Result<()> {
         "button Choose a scenario",
         "button Agreement holds so far: details",
         "button Undo",
-        "button New run",
-        "button Scenario",
+        "button Paxos 3 servers",
+        "button Flow",
+        "button Why?",
         "button Share",
-        "button Settings",
+        "button More",
         "button n1, up",
         "button Prepare 1.n1 from n1 to n3",
         "button Link n1 – n2",
-        "button To the start",
+        "application Flow of messages",
         "button One step back",
         "button Play",
         "button One step",
         "slider Point in time",
-        "slider Speed",
-        "button Branches",
-        "button Faults",
+        "button This moment",
+        "button Speed",
     ] {
         ensure!(
             seen.iter().any(|name| name.starts_with(wanted)),
@@ -166,7 +166,6 @@ async fn focus_returns_from_every_dialog(fixture: Fixture) -> Result<()> {
     for (button, dialog) in [
         ("button Choose a scenario", "Scenarios"),
         ("button Agreement holds so far: details", "Is it still correct?"),
-        ("button New run", "New run"),
         ("button Share", "Share"),
     ] {
         tab_to(&page, button).await?;
@@ -180,13 +179,13 @@ async fn focus_returns_from_every_dialog(fixture: Fixture) -> Result<()> {
         focus_is(&page, button).await?;
     }
     // Closing a menu also returns the focus to its button.
-    tab_to(&page, "button Settings").await?;
+    tab_to(&page, "button More").await?;
     page.press("Enter").await?;
-    page.find("group", "Settings").await?;
+    page.find("group", "More").await?;
     page.press("Tab").await?;
     page.press("Escape").await?;
-    page.gone("group", "Settings").await?;
-    focus_is(&page, "button Settings").await?;
+    page.gone("group", "More").await?;
+    focus_is(&page, "button More").await?;
     ensure!(moment(&page).await? == "0", "time went on to {}", moment(&page).await?);
     fixture.expect_no_errors(&page).await
 }

@@ -370,7 +370,7 @@ async fn a_long_log_shows_the_state_of_each_moment(fixture: Fixture) -> Result<(
 
 /// Sets the highest speed.
 async fn until_fastest(page: &Page) -> Result<()> {
-    let is_fastest = "const speed = document.querySelector('.speed input'); return speed.value === speed.max";
+    let is_fastest = "return /10.?000/.test(document.querySelector('.speed-button').textContent)";
     while page.script(is_fastest, vec![]).await? != json!(true) {
         page.press("+").await?;
     }

@@ -16,6 +16,7 @@ mod embed;
 mod exercise;
 mod faults;
 mod figures;
+mod flow;
 mod forced_colors;
 mod frame;
 mod gestures;
@@ -67,6 +68,7 @@ fn all() -> impl Iterator<Item = &'static Case> {
         editor::CASES,
         code::CASES,
         sites::CASES,
+        flow::CASES,
         gestures::CASES,
         faults::CASES,
         branches::CASES,

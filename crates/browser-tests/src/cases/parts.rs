@@ -3,7 +3,7 @@
 use super::person::{step_to, until_moment};
 use crate::browser::Preferences;
 use crate::cases;
-use crate::page::{Page, containing};
+use crate::page::Page;
 use crate::server::{Fault, Site};
 use crate::suite::{Case, Fixture};
 use anyhow::{Context, Result, ensure};
@@ -49,12 +49,11 @@ async fn an_early_click_waits_while_the_run_goes_on(fixture: Fixture) -> Result<
     fixture.needs_split_build()?;
     fixture.site.fail("part-raft.wasm", Fault::Held);
     let page = fixture.open("index.html").await?;
-    page.click("button", containing("Raft")).await?;
+    page.click("button", "Switch to Raft").await?;
     page.until("a progress bar appears", SHOWS_PROGRESS).await?;
     step_to(&page, "20+1").await?;
     fixture.site.clear_faults();
-    page.until("Raft is open", "return document.querySelector('.switch [aria-current]').textContent === 'Raft'")
-        .await?;
+    page.until("Raft is open", "return document.querySelector('.protocol-button b').textContent === 'Raft'").await?;
     page.until("the progress bar is gone", &format!("{SHOWS_PROGRESS} === 0")).await?;
     fixture.expect_no_errors(&page).await
 }
@@ -105,7 +104,7 @@ async fn a_frame_offers_to_retry_its_diagram(fixture: Fixture) -> Result<()> {
     fixture.needs_split_build()?;
     fixture.site.fail("part-panels.wasm", Fault::Cut);
     let page = fixture.open("embed.html").await?;
-    page.click("button", "Diagram").await?;
+    page.click("button", "Flow").await?;
     retry(&fixture.site, &page).await?;
     page.until("the diagram is shown", "return document.querySelector('.diagram svg')").await.map(drop)
 }

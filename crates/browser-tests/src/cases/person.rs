@@ -223,8 +223,14 @@ pub async fn region_says(page: &Page, role: &str, name: &str, text: &str) -> Res
     }
 }
 
+/// Opens the Why panel, and leaves the focus where it is.
+pub async fn open_why(page: &Page) -> Result<()> {
+    page.script("document.querySelector('.why-button[aria-expanded=false]')?.click()", vec![]).await.map(drop)
+}
+
 /// Waits until the Why panel contains `text`.
 pub async fn why_says(page: &Page, text: &str) -> Result<()> {
+    open_why(page).await?;
     region_says(page, "complementary", "Why: the last step and the selection", text).await
 }
 

@@ -25,6 +25,11 @@ const QUICK: &[&str] = &[
     "faults::a_cut_link_loses_messages",
     "faults::a_crashed_node_comes_back_with_its_disk",
     "faults::a_wiped_disk_breaks_agreement",
+    // The user edits the run in its flow, by mouse, keyboard and touch.
+    "flow::a_duel_is_turned_and_shared_in_seven_clicks",
+    "flow::the_mouse_delays_moves_and_crashes",
+    "flow::the_keys_drop_and_a_screen_reader_hears_it",
+    "flow::a_phone_shows_every_cluster_whole_and_drops_by_touch",
     // It plays Multi-Paxos, Raft, Zab and ZooKeeper, and two protocols side by side.
     "log::an_election_makes_a_leader",
     "log::raft_elects_a_leader_and_commits",

@@ -22,11 +22,12 @@ async fn the_language_is_switched_and_kept(fixture: Fixture) -> Result<()> {
     speaks(&page, "en").await?;
     page.press("ArrowRight").await?;
     until_moment(&page, "0+1").await?;
-    page.click("button", "Settings").await?;
+    page.click("button", "More").await?;
     page.click("radio", "简体中文").await?;
     speaks(&page, "zh-Hans").await?;
     page.find("button", "播放").await?;
     page.find("button", starts_with("n1，未崩溃，已承诺 1.n1")).await?;
+    super::person::open_why(&page).await?;
     page.says("n1 用提案编号 1.n1 发起提案。").await?;
     page.says("阶段一，准备").await?;
     page.until("the title is Chinese", "return document.title.startsWith('三个节点达成一致')").await?;
@@ -35,7 +36,7 @@ async fn the_language_is_switched_and_kept(fixture: Fixture) -> Result<()> {
     page.mounted().await?;
     speaks(&page, "zh-Hans").await?;
     page.find("button", "播放").await?;
-    page.click("button", "设置").await?;
+    page.click("button", "更多").await?;
     page.click("radio", "English").await?;
     speaks(&page, "en").await?;
     page.find("button", "Play").await?;
@@ -77,12 +78,10 @@ async fn chinese_is_chinese_throughout(fixture: Fixture) -> Result<()> {
     only_chinese(&page, "the keys").await?;
     page.press("Escape").await?;
     page.gone("dialog", "快捷键与手势").await?;
-    for menu in ["设置", "故障", "分支"] {
-        page.click("button", starts_with(menu)).await?;
-        page.find("group", starts_with(menu)).await?;
-        only_chinese(&page, menu).await?;
-        page.press("Escape").await?;
+    for section in ["故障", "分支"] {
+        crate::menus::open_section(&page, section).await?;
     }
+    only_chinese(&page, "the menu").await?;
     fixture.expect_no_errors(&page).await
 }
 
@@ -129,19 +128,19 @@ async fn the_theme_is_switched_and_kept(fixture: Fixture) -> Result<()> {
     };
     let page = fixture.open("index.html").await?;
     page.until("the page is light, as the system", &background(false)).await?;
-    page.click("button", "Settings").await?;
+    page.click("button", "More").await?;
     page.click("radio", "Dark").await?;
     page.until("the page is dark", &background(true)).await?;
     fixture.expect_no_errors(&page).await?;
     page.reload().await?;
     page.mounted().await?;
     page.until("the page is still dark", &background(true)).await?;
-    page.click("button", "Settings").await?;
+    page.click("button", "More").await?;
     page.click("radio", "Auto").await?;
     page.until("the page is light, as the system", &background(false)).await?;
     let dark = fixture.open_as(&Preferences { dark: true, ..Preferences::default() }, "index.html").await?;
     dark.until("the page is dark, as the system", &background(true)).await?;
-    dark.click("button", "Settings").await?;
+    dark.click("button", "More").await?;
     dark.click("radio", "Light").await?;
     dark.until("the page is light", &background(false)).await?;
     fixture.expect_no_errors(&dark).await?;

@@ -8,6 +8,7 @@ use super::person::{
 use crate::axe::expect_no_violation;
 use crate::browser::Preferences;
 use crate::cases;
+use crate::menus::open_section;
 use crate::page::{Page, containing, starts_with};
 use crate::suite::{Case, Fixture};
 use anyhow::{Context, Result, ensure};
@@ -61,7 +62,8 @@ async fn a_link_reproduces_the_run(fixture: Fixture) -> Result<()> {
     for (node, state) in ["n1", "n2", "n3"].iter().zip(&states) {
         node_is(&other, node, state).await?;
     }
-    other.find("button", "Branches 2/2").await?;
+    open_section(&other, "Branches 2/2").await?;
+    other.press("Escape").await?;
     ensure!(shared_text(&other).await? == text, "the text differs:\n{text}\n---\n{}", shared_text(&other).await?);
     let again = shared_link(&other, true).await?;
     fixture.expect_no_errors(&page).await?;
@@ -107,10 +109,8 @@ async fn a_reload_shows_as_much_as_was_played(fixture: Fixture) -> Result<()> {
     command_node(&page, "n3", "Restart").await?;
     page.press("Escape").await?;
     node_is(&page, "n3", "n3, up").await?;
-    ensure!(
-        !page.has("button", starts_with("Branches ")).await?,
-        "a command at the end opened a branch after a reload"
-    );
+    let branches = open_section(&page, "Branches").await?;
+    ensure!(branches == "Branches", "a command at the end opened a branch after a reload");
     fixture.expect_no_errors(&page).await
 }
 

@@ -72,7 +72,7 @@ async fn each_message_of_a_pile_can_be_picked(fixture: Fixture) -> Result<()> {
     open_text(&page, "paxos 1\nnodes 2\nmanual\nat 0 propose n1 \"blue\"\nat 10 fire n1\nat 20 fire n1").await?;
     step_to(&page, "20+1").await?;
     page.resize(390, 844).await?;
-    page.click("button", "Select").await?;
+    page.click("button", "Deliver a message").await?;
     for round in [1, 2, 3] {
         page.click("button", starts_with(&format!("Prepare {round}.n1"))).await?;
         page.find("dialog", &format!("Prepare {round}.n1")).await?;

@@ -71,6 +71,7 @@ async fn the_button_plays_to_the_decision(fixture: Fixture) -> Result<()> {
         )
         .await?;
     ensure!(moment(&page).await? == paused, "paused at {paused}, and now it is {}", moment(&page).await?);
+    page.click("button", starts_with("Speed")).await?;
     let speed = page.find("slider", "Speed").await?;
     page.drag(&speed, (0.2, 0.5), (0.67, 0.5)).await?;
     page.until("it is fast", "return [...document.querySelectorAll('input[type=range]')].some((slider) => /^(4|5|7|10) times$/.test(slider.ariaValueText))").await?;
@@ -183,20 +184,20 @@ async fn a_phone_has_the_same_buttons_and_says_things_once(fixture: Fixture) -> 
 async fn clicking_the_diagram_seeks(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     step_to(&page, "63+1").await?;
-    let cursor = "const box = document.querySelector('[aria-label=\"Space-time diagram\"] .cursor-line').getBoundingClientRect();
-        return box.x + box.width / 2";
+    let cursor = "return document.querySelector('.flow-ahead').getBoundingClientRect().x";
     let late = page.script(cursor, vec![]).await?.as_f64().unwrap_or_default();
     ensure!(late > 300.0, "at 63 the cursor is at {late} pixels");
-    let drawing = page.find("img", starts_with("Space-time diagram")).await?;
+    let drawing = page.find("application", "Flow of messages").await?;
     let (left, _, width, _) = drawing.rectangle().await?;
-    // Click between the lines of n1 and n2, about halfway to the cursor.
-    let at = ((left.max(0.0) + (late - left.max(0.0)) * 0.45 - left) / width, 0.3);
+    // Click on the axis, about halfway to the cursor.
+    let at = ((left.max(0.0) + (late - left.max(0.0)) * 0.45 - left) / width, 0.98);
     page.drag(&drawing, at, at).await?;
     page.until("time has gone back", "const t = parseInt(document.querySelector('output[aria-live=off]').textContent.slice(4)); return t > 0 && t < 63").await?;
     let early = page.script(cursor, vec![]).await?.as_f64().unwrap_or_default();
     let clicked = left + at.0 * width;
     ensure!((early - clicked).abs() < 100.0, "clicked at {clicked}, the cursor is at {early}");
     node_is(&page, "n2", "has accepted nothing").await?;
+    page.click("button", "Zoom or save the flow").await?;
     page.find("button", "Copy as SVG").await?;
     page.find("button", "Save as SVG").await?;
     fixture.expect_no_errors(&page).await
@@ -233,10 +234,10 @@ async fn the_header_switches_the_protocol(fixture: Fixture) -> Result<()> {
     page.click("button", "Guided story").await?;
     page.find("button", "Choose a scenario. Now open: Raft elects a leader").await?;
     page.resize(800, 800).await?;
-    page.find_guessed("combobox", "Protocol on the stage").await?.select_by_label("Paxos").await?;
-    page.find("button", "Choose a scenario. Now open: A live cluster").await?;
+    page.click("button", "Switch to Paxos").await?;
+    page.find("button", "Propose blue").await?;
     page.back().await?;
-    page.until("the list follows the run", "return document.querySelector('.switch-list').value === 'Raft'").await?;
+    page.find("button", starts_with("Raft ")).await?;
     fixture.expect_no_errors(&page).await
 }
 

@@ -39,7 +39,7 @@ async fn choices_work_before_the_app_arrives(fixture: Fixture) -> Result<()> {
     // Some browsers store nothing.
     page.script("localStorage.clear(); sessionStorage.clear()", vec![]).await?;
     fixture.site.clear_faults();
-    page.find("button", "带解说的示例").await?;
+    page.find("button", "提议 blue").await?;
     fixture.expect_no_errors(&page).await
 }
 
@@ -56,7 +56,7 @@ async fn choices_work_after_the_app_arrives(fixture: Fixture) -> Result<()> {
     }
     page.click("button", "简体中文").await?;
     page.click("button", "自由探索").await?;
-    page.find("button", "带解说的示例").await?;
+    page.find("button", "提议 blue").await?;
     fixture.expect_no_errors(&page).await
 }
 

@@ -3,6 +3,7 @@
 //! This goes through the DevTools protocol, because WebDriver would distort the memory figures: Chromium's driver keeps
 //! the result of every script alive in the page, and role queries make the browser maintain an accessibility tree.
 
+use crate::menus;
 use crate::page::{Page, patience, poll_delay};
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
@@ -29,8 +30,8 @@ const STATUS: &str = "
     return {
         moment: document.querySelector('output[aria-live=off]').textContent.replace('t = ', ''),
         playing: name('.play-button') === 'Pause',
-        undo: name('.button-pair button'),
-        branches: Number(name('.transport-more [aria-label^=Branches]').split('/')[1] ?? 1),
+        undo: name('.undo-tool'),
+        hasBranched: document.querySelector('.notice')?.textContent.includes('new branch') ?? false,
     };";
 
 /// What the header and the playback bar show.
@@ -39,7 +40,8 @@ pub struct Status {
     pub is_playing: bool,
     /// The name of the Undo button, which includes the last command.
     pub undo: String,
-    pub branches: u64,
+    /// Whether a notice says that the last command has opened a branch.
+    pub has_branched: bool,
 }
 
 impl Status {
@@ -126,17 +128,28 @@ impl Controls<'_> {
 
     /// Moves the speed slider to this step.
     pub async fn set_speed(self, step: u32) -> Result<()> {
-        let script = "const speed = document.querySelector('.speed input');
-            speed.value = arguments[0];
-            speed.dispatchEvent(new Event('input', { bubbles: true }))";
-        self.script(script, json!([step])).await.map(drop)
+        self.script(&menus::set_speed(&step.to_string()), json!([])).await.map(drop)
+    }
+
+    /// Opens a menu, clicks one of the matching items if there is any, and closes the menu.
+    pub async fn try_in_menu(self, menu: &str, item: &str, which: f64, across: f64) -> Result<Option<String>> {
+        self.click(menu, 0.0).await?;
+        self.script("for (const it of document.querySelectorAll('.menu-panel details')) it.open = true", json!([]))
+            .await?;
+        let text = self.try_click_at(item, which, across).await?;
+        self.try_click(&format!("{menu}[aria-expanded=true]"), 0.0).await?;
+        Ok(text)
     }
 
     pub async fn status(self) -> Result<Status> {
         let shown = self.script(STATUS, json!([])).await?;
         let text = |name: &str| shown[name].as_str().unwrap_or_default().to_owned();
-        let branches = shown["branches"].as_u64().context("the number of branches is unreadable")?;
-        Ok(Status { moment: text("moment"), is_playing: shown["playing"] == true, undo: text("undo"), branches })
+        Ok(Status {
+            moment: text("moment"),
+            is_playing: shown["playing"] == true,
+            undo: text("undo"),
+            has_branched: shown["hasBranched"] == true,
+        })
     }
 
     /// Starts playback, and skips a question that would stop it.

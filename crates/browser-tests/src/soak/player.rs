@@ -21,7 +21,7 @@ const NODES: &str = ".node-hit";
 const LINKS: &str = ".link-handle";
 /// The fraction that selects the last match.
 const LAST: f64 = 0.999;
-const TO_END: &str = ".transport-buttons [title='To the latest step']";
+const TIME_MENU: &str = ".readout .button";
 
 /// The names of the controls that inject faults, without their numbers.
 const FAULTS: [&str; 17] = [
@@ -139,7 +139,7 @@ impl<'a> Player<'a> {
 
     async fn open_new_run(&mut self, protocol: f64) -> Result<()> {
         let controls = self.controls;
-        controls.click(".new-button", 0.0).await?;
+        controls.try_in_menu(".protocol-button", "#protocols .menu-item:last-child", 0.0, 0.5).await?;
         // Confirm leaving an exercise.
         controls.try_click(".modal-foot .button:not(.primary)", 0.0).await?;
         controls.click("input[name=new-what]", protocol).await?;
@@ -175,8 +175,11 @@ impl<'a> Player<'a> {
             16 => self.move_slider(&before).await,
             17..19 => self.seek(".scrubber input", "slider", &before).await,
             19 => self.seek(".transport-buttons [title='One step back']", "step back", &before).await,
-            20 => self.seek(".transport-buttons [title^='To the']", "start or end", &before).await,
-            21 => self.seek(".button-pair button", "undo or redo", &before).await,
+            20 => controls
+                .try_in_menu(TIME_MENU, "#moment .menu-item:not(:last-child)", self.fraction(), 0.5)
+                .await
+                .map(drop),
+            21 => self.seek(".undo-tool", "undo", &before).await,
             _ => self.switch_branch().await,
         }
     }
@@ -227,9 +230,9 @@ impl<'a> Player<'a> {
 
     async fn move_slider(&mut self, before: &Status) -> Result<()> {
         let name = SLIDERS[self.below(4) as usize];
-        self.controls.click(".transport-more button[title=Faults]", 0.0).await?;
-        self.controls.try_click_at(&format!("#faults [aria-label='{name}']"), 0.0, self.fraction() * 0.4).await?;
-        self.controls.click(".transport-more button[title=Faults]", 0.0).await?;
+        self.controls
+            .try_in_menu(".more-button", &format!(".faults [aria-label='{name}']"), 0.0, self.fraction() * 0.4)
+            .await?;
         self.count_command(name, before).await
     }
 
@@ -238,7 +241,7 @@ impl<'a> Player<'a> {
         if after.undo != before.undo {
             self.counts.add(if FAULTS.contains(&name) { "faults" } else { "other commands" }, name, 1);
         }
-        if after.branches > before.branches {
+        if after.has_branched && !before.has_branched {
             self.counts.add("branches", "forked", 1);
         }
         Ok(())
@@ -253,8 +256,12 @@ impl<'a> Player<'a> {
     }
 
     async fn switch_branch(&mut self) -> Result<()> {
-        if self.controls.try_click(".transport-more button[title^='Branches ']", 0.0).await?.is_some() {
-            self.controls.click(".branch:not([aria-current])", self.fraction()).await?;
+        if self
+            .controls
+            .try_in_menu(".more-button", ".branch:not([aria-current])", self.fraction(), 0.5)
+            .await?
+            .is_some()
+        {
             self.counts.add("switches", "to another branch", 1);
         }
         Ok(())
@@ -286,7 +293,7 @@ impl<'a> Player<'a> {
     /// Plays until the run is past `tick` or at rest.
     async fn play_past(&self, tick: u64) -> Result<()> {
         let controls = self.controls;
-        controls.try_click(TO_END, 0.0).await?;
+        controls.try_in_menu(TIME_MENU, "#moment .menu-item:nth-child(2)", 0.0, 0.5).await?;
         let mut status = controls.status().await?;
         let deadline = Instant::now() + patience();
         controls.set_speed(if tick > status.tick()? + 2_000 { FASTER } else { FAST }).await?;

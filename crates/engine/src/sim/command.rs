@@ -261,11 +261,11 @@ impl Command {
         matches!(self.facts().target, CommandTarget::Message | CommandTarget::NamedTimer | CommandTarget::Connection)
     }
 
-    /// Whether a learner may use the command in an exercise. Changes of settings, and faults that a search does not
-    /// cover, are not allowed.
+    /// Whether a learner may use the command in an exercise. Changes of settings, commands that wait for their message,
+    /// and faults that a search does not cover are not allowed.
     #[doc(hidden)]
     pub fn is_move(&self) -> bool {
-        self.facts().is_searched && !self.is_setting()
+        self.facts().is_searched && !self.is_setting() && self.awaited().is_none()
     }
 
     /// Whether the command changes a setting of the network or the disks.

@@ -146,6 +146,10 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
                     self.go_on_with_command(moment)
                 }
                 Ok(Expansion::Links(rewiring)) => self.rewire_all(command, rewiring, moment),
+                Ok(Expansion::Interception(message, delay_ticks)) => {
+                    self.interceptor.add(message, delay_ticks);
+                    self.applied(command, moment, StepOutcome::default())
+                }
                 Err(error) => self.impossible(command, error, moment),
             },
             Command::Propose { node, value, crash_after } => {
@@ -377,7 +381,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         Ok(group)
     }
 
-    fn directions(&self, link: &NetworkLink) -> Result<Vec<(NodeId, NodeId)>, CommandError> {
+    pub(super) fn directions(&self, link: &NetworkLink) -> Result<Vec<(NodeId, NodeId)>, CommandError> {
         self.require_node(link.from)?;
         self.require_node(link.to)?;
         if link.from == link.to {

@@ -1,8 +1,8 @@
 //! The commands for which the closed [`Command`] has no variant.
 
-use super::{Command, CommandFacts, CommandTarget, Place, PlaceLink};
+use super::{AwaitedMessage, Command, CommandFacts, CommandTarget, Place, PlaceLink};
 
-/// A command that names a site or the leader. New commands of any kind belong here too.
+/// A command that names a site, the leader or a message that is yet to be sent. New commands of any kind belong here too.
 ///
 /// Crashing, restarting, wiping or pausing a site makes one event per member. Nothing happens between those events.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -21,11 +21,28 @@ pub enum ExtendedCommand {
     Heal(PlaceLink),
     /// A server that is named by itself, or as the leader, leaves its site's group.
     Partition(Vec<Vec<Place>>),
+    /// `lose n1->n3 accept`: loses the message halfway, whenever it is sent.
+    Lose(AwaitedMessage),
+    /// `delay n1->n3 accept by 20`: adds these ticks to the message's latency, whenever it is sent.
+    Delay(AwaitedMessage, u32),
 }
 
 impl From<ExtendedCommand> for Command {
     fn from(command: ExtendedCommand) -> Self {
         Self::OfPlace(Box::new(command))
+    }
+}
+
+impl Command {
+    /// For `lose` and `delay`, returns the message and the ticks of the delay.
+    #[doc(hidden)]
+    pub fn awaited(&self) -> Option<(AwaitedMessage, Option<u32>)> {
+        let Self::OfPlace(command) = self else { return None };
+        match **command {
+            ExtendedCommand::Lose(message) => Some((message, None)),
+            ExtendedCommand::Delay(message, ticks) => Some((message, Some(ticks))),
+            _ => None,
+        }
     }
 }
 
@@ -42,6 +59,8 @@ impl ExtendedCommand {
             Self::Rejoin(place) => ("heal", place.to_string()),
             Self::Cut(link) => ("cut", link.to_string()),
             Self::Heal(link) => ("heal", link.to_string()),
+            Self::Lose(message) => ("lose", message.to_string()),
+            Self::Delay(message, ticks) => ("delay", format!("{message} by {ticks}")),
             Self::Partition(groups) => {
                 let names = |group: &Vec<Place>| group.iter().map(Place::to_string).collect::<Vec<_>>().join(" ");
                 ("partition", groups.iter().map(names).collect::<Vec<_>>().join(" | "))
@@ -55,6 +74,8 @@ impl ExtendedCommand {
             Self::Restart(_) | Self::Rejoin(_) | Self::Heal(_) => CommandFacts::ordinary(CommandTarget::Environment),
             Self::Crash(_) | Self::Pause(..) | Self::Isolate(_) | Self::Cut(_) | Self::Partition(_) => covered,
             Self::Wipe(_) => CommandFacts { is_tolerated: false, ..covered },
+            // The fault is the loss itself, which is an event of its own.
+            Self::Lose(_) | Self::Delay(..) => CommandFacts::ordinary(CommandTarget::Message),
         }
     }
 

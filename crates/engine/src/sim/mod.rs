@@ -4,6 +4,7 @@
 //! seed and the list of commands. A [`Timeline`] records one branch of a run, with keyframes from which it can
 //! restore any past moment.
 
+mod awaited;
 mod command;
 pub(crate) mod draw;
 mod entry;
@@ -26,6 +27,7 @@ mod streams;
 mod tests;
 mod timeline;
 
+pub use awaited::AwaitedMessage;
 pub use command::*;
 pub use draw::{DrawPurpose, digest_text, draw, scale};
 pub use entry::*;

@@ -3,6 +3,7 @@
 mod canonical;
 pub(super) mod timers;
 
+use super::awaited::Interceptor;
 use super::event_queue::{Due, EventQueue};
 use super::flight::{self, Flight};
 use super::limits::RunLimits;
@@ -57,6 +58,7 @@ pub struct Simulation<P: Protocol> {
     pub(super) event_queue: EventQueue<P::Timer>,
     pub(super) stream_queues: StreamQueues,
     pub(super) load_generator: LoadGenerator,
+    pub(super) interceptor: Interceptor,
     #[doc(hidden)]
     pub limits: RunLimits,
     /// The remaining parts of a command that acts on each member of a site. They precede everything else.
@@ -85,6 +87,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
             event_queue: EventQueue::default(),
             stream_queues: StreamQueues::default(),
             load_generator: LoadGenerator::default(),
+            interceptor: Interceptor::default(),
             limits: RunLimits::default(),
             unfinished: Vec::new(),
             next_entry: 0,
@@ -312,7 +315,9 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
                 let flight = &self.flights[&number];
                 let (from, to) = (flight.name.from, flight.name.to);
                 let lost_by_network = flight.loss_tick.is_some();
-                let cause = if lost_by_network {
+                let cause = if lost_by_network && self.interceptor.has_doomed(number) {
+                    Some(LossCause::ByHand)
+                } else if lost_by_network {
                     Some(LossCause::Network)
                 } else if self.world.cuts().contains(&(from, to)) {
                     Some(LossCause::LinkCut)
@@ -493,7 +498,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         let (from, to, label) = description::<P>(&envelope);
         let name = MessageName { from, to, label, occurrence: self.sends.next_occurrence((from, to, label)) };
         let fate = flight::fate(self.setup.seed, &self.profile, &name, send, copy);
-        let flight = Flight {
+        let mut flight = Flight {
             envelope,
             name,
             send,
@@ -506,6 +511,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         };
         let number = self.next_flight;
         self.next_flight += 1;
+        self.interceptor.intercept(number, &mut flight);
         let on_stream = P::channel(&flight.envelope.message) == Channel::Stream;
         self.flights.insert(number, Arc::new(flight));
         if on_stream {

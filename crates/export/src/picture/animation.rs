@@ -10,7 +10,6 @@ use super::slide::{HEIGHT, Heading, WIDTH, finish_slide, stage_room, without_hid
 use super::stage::{StagePicture, draw_node};
 use crate::{ExportError, ExportOptions, ExportScope, Format};
 use paxos_engine::sim::Moment;
-use paxos_presentation::drawing::diagram::time::{LEFT, TimeScale};
 use paxos_presentation::drawing::draw::{px, text_width, translate};
 use paxos_presentation::drawing::stage::geometry::Point;
 use paxos_presentation::drawing::stage::lanes::{Lanes, MessageQueues, updated_lanes};
@@ -159,20 +158,22 @@ fn states_after_events(session: &Session, stretches: &[Range<usize>]) -> Vec<Vec
     states
 }
 
+/// A wait beyond this number of ticks is shortened by the factor [`IDLE_SCALE`].
+const IDLE_TICKS: f64 = 60.0;
+const IDLE_SCALE: f64 = 0.12;
+
 /// Returns a timed frame for each of the [`states`].
 fn timed_frames(pen: &Pen, session: &Session, states: Vec<Vec<View>>) -> Vec<AnimationFrame> {
-    let moments: Vec<Moment> = states.iter().map(|views| views[0].moment).collect();
-    // Compress idle time in the same way as the diagram.
-    let scale = TimeScale::new(&moments, 1..moments.len(), 1.0, 0.0).cut_out();
     let mut frames: Vec<AnimationFrame> = Vec::with_capacity(states.len());
-    let (mut now, mut passed) = (0.0, LEFT);
-    for (index, views) in states.into_iter().enumerate() {
+    let mut now = 0.0;
+    for views in states {
         let view = &views[0];
         if let Some(before) = frames.last() {
             let is_step = before.views.iter().zip(&views).any(|(before, view)| before.position < view.position);
             let step = if is_step { STEP_SECONDS } else { 0.0 };
-            now += if view.manual { step } else { (scale.event(index) - passed).max(0.0) * TICK_SECONDS };
-            passed = scale.event(index);
+            let ticks = view.moment.tick.saturating_sub(before.views[0].moment.tick) as f64;
+            let idle = (ticks - IDLE_TICKS).max(0.0);
+            now += if view.manual { step } else { (ticks - idle + idle * IDLE_SCALE) * TICK_SECONDS };
         }
         let heading = Heading::new(pen, session, view, format!("t = {}", view.moment.tick), WIDTH);
         let is_new = frames.last().is_none_or(|before| before.heading.caption != heading.caption);

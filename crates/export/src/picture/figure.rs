@@ -14,6 +14,8 @@ fn color(pen: &Pen, paint: Paint, value: Option<&DrawnValue>) -> &'static str {
         Paint::Dim => palette.dim,
         Paint::Edge => pick("#8b8f96", "#767e8a"),
         Paint::Ground => palette.bg,
+        Paint::Panel => palette.panel,
+        Paint::Marker => pick("#ffe58a", "#5c4c17"),
         Paint::Memory => pick("#fff", "#262b35"),
         Paint::Disk => pick("#f3eee3", "#302d29"),
         Paint::DiskEdge => pick("#c4bba6", "#5f584c"),
@@ -40,7 +42,7 @@ fn draw_text(pen: &mut Pen, text: &StageText) {
     }
     match plain == bold {
         true => pen.svg.text(&layout, plain, &text.text),
-        false => pen.svg.text_with_value(&layout, plain, bold, &text.text),
+        false => pen.svg.text_with_value(&layout, plain, bold, text.parts()),
     }
 }
 

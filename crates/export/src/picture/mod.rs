@@ -1,4 +1,4 @@
-//! SVG pictures of a run: a single moment, a space-time diagram, an animation and a strip of its captioned moments.
+//! SVG pictures of a run: a single moment, its flow of messages, an animation and a strip of its captioned moments.
 //!
 //! The pictures use the same layout code as the page. They are self-contained, with colours and fonts as attributes and
 //! no external references.

@@ -2,7 +2,6 @@
 
 use crate::is_line_break;
 use paxos_presentation::drawing::draw::px;
-use paxos_presentation::drawing::stage::figure::around_value;
 
 /// Common system fonts. Office programs use only the first. Chinese fonts come last because their quotation marks are
 /// full-width.
@@ -83,9 +82,15 @@ impl Svg {
     }
 
     /// Writes a text in which only the quoted value has `value_color`.
-    pub(crate) fn text_with_value(&mut self, layout: &[(&str, &str)], color: &str, value_color: &str, text: &str) {
+    pub(crate) fn text_with_value(
+        &mut self,
+        layout: &[(&str, &str)],
+        color: &str,
+        value_color: &str,
+        parts: [&str; 3],
+    ) {
         self.open("text", layout);
-        for (part, color) in around_value(text).into_iter().zip([color, value_color, color]) {
+        for (part, color) in parts.into_iter().zip([color, value_color, color]) {
             if !part.is_empty() {
                 self.element("tspan", &[("fill", color)], Some(part));
             }

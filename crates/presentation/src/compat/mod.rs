@@ -3,6 +3,7 @@
 //! A function is named after its released path, under which the root crate offers it.
 
 pub mod catalogues;
+pub mod diagram;
 pub mod drawing;
 pub mod drawing_stage_caption;
 pub mod drawing_stage_room;

@@ -135,7 +135,7 @@ pub struct Task {
 pub enum Panel {
     /// The playback controls and the time slider.
     Transport,
-    /// The space-time diagram.
+    /// The flow.
     Diagram,
     /// The explanation of the last event.
     Why,

@@ -1,4 +1,4 @@
-//! The colours of values. Everything else on the stage and in the diagram is neutral, except faults, which are red.
+//! The colours of values. Everything else on the stage and in the flow is neutral, except faults, which are red.
 
 use paxos_engine::node::{Data, Value};
 use paxos_protocols::log::LogEntry;
@@ -88,7 +88,7 @@ impl DrawnValue {
     }
 }
 
-fn stored_values(event: &EventView) -> impl Iterator<Item = &Value> {
+pub(crate) fn stored_values(event: &EventView) -> impl Iterator<Item = &Value> {
     let stored = event.written.iter().filter_map(|written| match written {
         WrittenView::Voted(_, vote) => Some(&vote.value),
         WrittenView::Logged(_, value) => Some(value),
@@ -99,21 +99,4 @@ fn stored_values(event: &EventView) -> impl Iterator<Item = &Value> {
         _ => &[],
     });
     stored.chain(batches.map(|(_, value)| value))
-}
-
-/// Returns the colour of the value that an event chose, learned or stored, unless it dealt with several values.
-pub(crate) fn event_hue(event: &EventView, colors: &ValueColors) -> Option<Hue> {
-    let chosen = event.newly_chosen.iter().map(|(_, vote)| &vote.value);
-    common_hue(chosen.chain(event.decided.iter().map(|(_, value)| value)).chain(stored_values(event)), colors)
-}
-
-/// Like [`event_hue`], for the stored values alone. A follower often stores one entry and learns the one before it.
-pub(crate) fn stored_hue(event: &EventView, colors: &ValueColors) -> Option<Hue> {
-    common_hue(stored_values(event), colors)
-}
-
-fn common_hue<'a>(values: impl Iterator<Item = &'a Value>, colors: &ValueColors) -> Option<Hue> {
-    let mut hues = values.map(|value| DrawnValue::new(value, colors).hue);
-    let first = hues.next()?;
-    first.filter(|_| hues.all(|hue| hue == first))
 }

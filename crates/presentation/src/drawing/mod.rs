@@ -1,12 +1,12 @@
 //! The layout and label texts that the page and the exported pictures share.
 //!
 //! - `stage` lays out the cluster at one moment: nodes, captions, messages and quorums.
-//! - `diagram` lays out the space-time diagram.
+//! - `flow` lays out a whole run: ribbons, arrows and edits.
 //! - `palette` defines the colours of the themes, and `hues` those of values.
 //! - `draw` formats SVG attributes and estimates text widths.
 
-pub mod diagram;
 pub mod draw;
+pub mod flow;
 pub mod hues;
 pub mod palette;
 pub mod stage;

@@ -351,7 +351,8 @@ impl EventExplainer<'_> {
                     lead,
                     why: why.to_owned(),
                     line: None,
-                    weight: 60,
+                    // Playback should not wait at a plan, but where it takes effect.
+                    weight: if other.awaited().is_some() { 20 } else { 60 },
                     bad: !other.facts().is_tolerated,
                 };
             }

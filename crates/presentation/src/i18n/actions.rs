@@ -94,7 +94,7 @@ catalogue! {
         propose: "Propose" | "提案",
         propose_name: "Propose a value" | "提出一个值",
         propose_hint: "Tap a server, and it proposes a new value." | "点一台服务器，它就提出一个新值。",
-        request_hint: "Tap a client, and it sends a new request." | "点一个客户端，它就发出一个新请求。",
+        request_hint: "Tap a client or a server, and a client sends a new request." | "点一个客户端或一台服务器，客户端就发出一个新请求。",
         crash: "Crash" | "崩溃",
         crash_name: "Crash a node" | "使节点崩溃",
         crash_hint: "Tap a node to crash it, and again to restart it." | "点一个节点使它崩溃，再点一次则重启。",
@@ -106,7 +106,12 @@ catalogue! {
         drop_hint: "Tap a message to drop it." | "点一条消息即可丢弃。",
         log: "Log" | "日志",
         tree: "Tree and console" | "数据树与控制台",
-        fold: "Fold the panel" | "收起面板",
+        undo: "Undo" | "撤销",
+        slowed_hint: "Time is slowed. Tap a marked message to drop it." | "时间已放慢。点一条带标记的消息即可丢弃。",
+        flow_hint: "Click an arrow to drop it, or drag its head to delay it. Click a server’s line to propose or crash there." | "点击箭头即可丢弃，拖动箭头尖端即可延迟。点击服务器的线，即可在那里提议或使它崩溃。",
+        flow_touch_hint: "Tap an arrow or a server’s line." | "点一个箭头，或一台服务器的线。",
+        duel_hint: "Press both buttons to start a duel." | "两个按钮都按下，即可开始一场对决。",
+        shared_hint: "A shared run, paused where the sender left it. Your changes stay in your copy." | "这是别人分享的运行，停在对方离开的时刻。你的修改只影响你自己的副本。",
         gestures: "Drag a message away to drop it. Circle servers to split them off." | "把消息拖走即可丢弃。圈住几台服务器即可分区。",
     }
 }

@@ -13,7 +13,7 @@ catalogue! {
     pub struct ComparisonLabels {
         with: "With “{mistake}”" | "含“{mistake}”",
         without: "Without the mistake" | "不含该错误",
-        look: "Use this run for Why, the diagram and the keyboard" | "“为什么”、时空图与按键都针对这次运行",
+        look: "Use this run for Why, the flow and the keyboard" | "“为什么”、消息流图与按键都针对这次运行",
         both: "Both runs" | "两次运行",
         about: "Showing: {name}" | "所示运行：{name}",
         same: "Both runs follow one scenario on one clock. So far they match." | "两次运行使用同一场景、同一时钟。到目前为止，两侧的行为相同。",

@@ -92,6 +92,11 @@ pub fn describe(lang: Lang, command: &Command) -> FaultDescription {
             let (lead, why) = disk_set(lang, *node, *ticks);
             FaultDescription { name, lead, why, mark: None }
         }
+        Command::OfPlace(extended) if command.awaited().is_some() => {
+            let name = super::sites::command_name(lang, extended);
+            let (lead, why) = super::flow::awaited_sentences(lang, &name);
+            FaultDescription { name, lead, why, mark: None }
+        }
         Command::OfPlace(command) => named(super::sites::command_name(lang, command)),
         // The `naming` module handles these commands. They are listed one by one so that a new fault fails to compile
         // until it has texts.

@@ -21,6 +21,7 @@ pub mod exercise;
 pub mod facts;
 pub mod faults;
 pub mod fill;
+pub mod flow;
 pub mod frame;
 pub mod gestures;
 pub mod glossary;

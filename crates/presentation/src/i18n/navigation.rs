@@ -4,8 +4,14 @@ use super::fill::catalogue;
 
 catalogue! {
     pub struct NavigationWords {
-        protocol: "Protocol on the stage" | "图中的协议",
+        protocol: "{protocol} {servers}: protocols and examples" | "{protocol} {servers}：协议与示例",
         switch_to: "Switch to {protocol}" | "切换到 {protocol}",
+        servers: "{count:1 server|# servers}" | "{count} 台服务器",
+        pictures: "What to show" | "显示内容",
+        both: "Both" | "两者",
+        menu: "More" | "更多",
+        ask_why: "Why?" | "为什么？",
+        examples: "Examples" | "示例",
         search: "Search the scenarios" | "搜索场景",
         found: "{count:No scenario matches.|1 scenario matches.|# scenarios match.}" | "{count:没有匹配的场景。|找到 1 个场景。|找到 # 个场景。}",
         more: "More: bounds, random runs and your guess" | "更多：搜索范围、随机运行和你的猜测",
@@ -13,17 +19,26 @@ catalogue! {
 }
 
 catalogue! {
+    pub struct GreetingWords {
+        moves: "The sender’s moves:" | "分享者的操作：",
+        watch: "Watch from the start" | "从头观看",
+        go_on: "Continue from here" | "从这里继续",
+    }
+}
+
+catalogue! {
     pub struct LiveWords {
         title: "A live cluster" | "运行中的集群",
-        waits: "The cluster starts with your first action." | "你一操作，集群就开始运行。",
-        try_this: "Try this:" | "试一试：",
+        waits: "Three servers must agree on one value. Nothing happens until you propose one." | "三台服务器必须就一个值达成一致。你提议之前，什么都不会发生。",
+        offer: "Propose {value}" | "提议 {value}",
+        before_choice: "Paused just before “{value}” is chosen. Propose “{rival}” now for a duel, or press Play." | "已暂停：“{value}”马上就要被选定。现在提议“{rival}”即可开始对决，或按“播放”继续。",
+        won: "“{value}” is chosen. Could the loss of one message have changed that? The flow can tell you." | "“{value}”已被选定。丢失一条消息会改变这个结果吗？消息流图能告诉你。",
+        too_late: "“{value}” comes too late. “{chosen}” is already chosen, and every later ballot must carry that value." | "“{value}”来得太晚。“{chosen}”已被选定，之后的每个提案都必须沿用这个值。",
+        earlier: "Propose it earlier" | "提早提议",
         crash_leader: "Crash the leader" | "让领导者崩溃",
-        crash: "Crash {node}" | "让 {node} 崩溃",
         restart: "Restart {node}" | "重启 {node}",
-        propose: "Let {node} propose “{value}”" | "让 {node} 提议“{value}”",
         request: "Let {node} send “{value}”" | "让 {node} 发送“{value}”",
         chosen: "“{value}” is chosen. Paxos decides only once, so no later proposal can change that." | "“{value}”已被选定。Paxos 只做一次决定，之后的任何提案都改变不了它。",
-        rewind: "Go back, and crash n1" | "回到过去，让 n1 崩溃",
         again: "Start again" | "重新开始",
         story: "Guided story" | "带解说的示例",
         resting: "The cluster has run by itself for a long time, so it has paused." | "集群已经自行运行了很久，所以暂停了。",

@@ -29,7 +29,7 @@ catalogue! {
         seed_is: "Seed {seed}" | "种子 {seed}",
         undone: "Undone: {command}." | "已撤销：{command}。",
         redone: "Redone: {command}." | "已重做：{command}。",
-        branched: "You changed the past, which starts a new branch. The previous one is under “Branches”." | "你改动了过去的步骤，因此产生了新分支。原来的运行仍保留在“分支”中。",
+        branched: "You changed the past, which starts a new branch. The previous one is under “Branches” in the menu." | "你改动了过去的步骤，因此产生了新分支。原来的运行仍保留在菜单的“分支”中。",
         nothing_due: "The run is idle: no message is moving and no timer is running. Try a command." | "运行已静止：没有正在传送的消息，也没有正在计时的定时器。试试下达一条命令。",
         nothing_commanded: "This run is manual and has no commands left. Select a message or a node to continue." | "此次运行需要手动推进，已有的命令都执行完了。请选中一条消息或一个节点。",
         checked: "A check has finished." | "一项检查已经结束。",

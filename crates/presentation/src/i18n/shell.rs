@@ -19,11 +19,11 @@ catalogue! {
         skip: "Skip to the stage" | "跳到集群图",
         stage: "Stage" | "集群图",
         why: "Why: the last step and the selection" | "为什么：最近一步与所选对象",
-        diagram: "Space-time diagram" | "时空图",
+        diagram: "Flow" | "消息流",
         time: "Time" | "时间",
         jumps: "Parts of the page" | "页面各部分",
         why_short: "Why" | "为什么",
-        diagram_short: "Diagram" | "时空图",
+        diagram_short: "Flow" | "消息流",
 
         untitled: "Your own run" | "你自己的运行",
         choose_scenario: "Choose a scenario. Now open: {title}" | "选择场景。当前：{title}",

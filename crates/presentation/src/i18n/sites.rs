@@ -53,6 +53,8 @@ pub(super) fn command_name(lang: Lang, command: &ExtendedCommand) -> String {
         ExtendedCommand::Rejoin(place) => at(words.command_rejoin, place),
         ExtendedCommand::Cut(link) => fill(labels.command_cut, &[("link", &link_name(lang, link))]),
         ExtendedCommand::Heal(link) => fill(labels.command_heal, &[("link", &link_name(lang, link))]),
+        ExtendedCommand::Lose(message) => super::flow::awaited_name(lang, message, None),
+        ExtendedCommand::Delay(message, ticks) => super::flow::awaited_name(lang, message, Some(*ticks)),
         ExtendedCommand::Partition(_) => {
             let line = format_command(&command.clone().into());
             fill(labels.command_partition, &[("groups", &line.split_once(' ').unwrap_or_default().1)])

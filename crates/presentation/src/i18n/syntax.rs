@@ -105,6 +105,8 @@ fn statement(word: &str) -> Help {
         "duplicate" => ("The message is copied", "消息被复制"),
         "alter" => ("The message’s value is forged", "消息中的值被伪造"),
         "hold" => ("The message stops in transit", "消息停在途中"),
+        "lose" => ("A message is lost whenever it is sent", "消息无论何时发出都会丢失"),
+        "delay" => ("A message arrives later, whenever it is sent", "消息无论何时发出都会晚到"),
         "release" => ("A held message continues", "被扣留的消息继续前进"),
         "fire" => ("The node’s next timer fires now", "节点的下一个定时器立即触发"),
         "crash" => ("The node loses everything but its disk", "节点失去磁盘以外的一切"),

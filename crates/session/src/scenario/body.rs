@@ -1,6 +1,7 @@
 //! Parses the part of a body line after its time: a command, `run`, question, caption or expectation.
 
 mod ask;
+mod awaited;
 pub(super) mod commands;
 mod expect;
 mod places;
@@ -127,14 +128,25 @@ impl<'s> BodyReader<'s> {
         }
     }
 
-    fn label(self, rest: &mut TokenCursor<'_>) -> ParseResult<Label> {
+    /// Parses the type of a message that a user's code sends, unless the next word is one of the protocol's kinds.
+    fn custom_label(self, rest: &mut TokenCursor<'_>) -> ParseResult<Option<Label>> {
         let protocol = self.settings.protocol;
         let listed = rest.peek_word().and_then(|word| Kind::from_word(protocol, word.text));
-        if Kind::of(protocol).contains(&Kind::Custom) && matches!(listed, None | Some(Kind::Custom)) {
-            return Ok(Label::custom(rest.custom_name(&[ExpectedInput::MessageType])?));
-        }
+        let is_custom = Kind::of(protocol).contains(&Kind::Custom) && matches!(listed, None | Some(Kind::Custom));
+        is_custom.then(|| rest.custom_name(&[ExpectedInput::MessageType]).map(Label::custom)).transpose()
+    }
+
+    fn kind(self, rest: &mut TokenCursor<'_>) -> ParseResult<Kind> {
+        let protocol = self.settings.protocol;
         let kinds: &[ExpectedInput] = with_protocol!(protocol, P => &[ExpectedInput::Kind(P::NAME)]);
-        let kind = rest.choice(kinds, |word| Kind::from_word(protocol, word))?;
+        rest.choice(kinds, |word| Kind::from_word(protocol, word))
+    }
+
+    fn label(self, rest: &mut TokenCursor<'_>) -> ParseResult<Label> {
+        if let Some(label) = self.custom_label(rest)? {
+            return Ok(label);
+        }
+        let (protocol, kind) = (self.settings.protocol, self.kind(rest)?);
         let least = protocol.spec().first_round;
         if protocol.keeps_log() && kind.has_slot() {
             let (ballot, slot) = rest.word(ADDRESS)?.ballot_and_slot(least, self.nodes(), ADDRESS)?;

@@ -75,7 +75,10 @@ impl<'a> TokenizedLine<'a> {
         let is_of_message = self.tokens.iter().take(3).any(|token| commands::names_message(&token.text));
         let is_of_answer = self.tokens.iter().take(3).any(|token| token.text == "answer")
             && self.tokens.iter().rev().take(4).any(|token| token.kind == TokenKind::Arrow);
-        (is_of_message || is_of_answer)
+        // Older texts may use these words as names, so they count only as the line's keyword.
+        let keyword = self.tokens.get(if self.tokens.first().is_some_and(|first| first.text == "at") { 2 } else { 0 });
+        let is_awaited = keyword.is_some_and(|keyword| commands::awaits_message(&keyword.text));
+        (is_of_message || is_of_answer || is_awaited)
             && after_hash.chars().next().and_then(normalize_char).is_some_and(|first| first.is_ascii_digit())
     }
 }

@@ -30,6 +30,7 @@
 //! # Modules
 //!
 //! - `branches` owns the branches, the cursor and undo. `record` converts a run to and from texts and links.
+//! - `edits` changes a run anywhere, and previews such a change.
 //! - `history` simulates one branch under any protocol, and indexes its events.
 //! - `views` turns states and events into plain data, and `comparison` drives the comparison run.
 //! - `expectations` judges the `expect` lines, and `exercises` the `ask` lines.
@@ -38,6 +39,7 @@
 mod branches;
 pub(crate) mod checking;
 mod comparison;
+pub mod edits;
 pub mod exercises;
 mod expectations;
 pub mod history;
@@ -305,7 +307,7 @@ impl Session {
     }
 
     /// Removes the last executed command from the current branch and rewinds to before it. If the branch exists only
-    /// because of that command, the branch is closed.
+    /// because of that command, the branch is closed. After an edit in the flow, takes back the last change instead.
     ///
     /// Returns the command, or `None` if there is none or [`Session::undo_refusal`] returns an error.
     pub fn undo(&mut self) -> Option<Command> {
@@ -318,7 +320,7 @@ impl Session {
     /// Returns an error if undo would exceed a size limit. Undoing a shared command can grow the text, because each
     /// branch then needs its own copy of the lines that are no longer shared.
     pub fn undo_refusal(&self) -> Option<CommandError> {
-        let (index, _) = self.tree.undoable()?;
+        let (index, _) = self.tree.undoable().filter(|_| self.tree.last_revision().is_none())?;
         let shared = index < self.branch().shared || self.tree.has_children();
         if !shared || self.is_far_from_full() {
             return None;

@@ -36,7 +36,7 @@ impl Hover {
             return;
         }
         self.hide();
-        if let Some(element) = on_stage.or_else(|| target_within(event, ".spacetime-drawing")) {
+        if let Some(element) = on_stage {
             self.show_soon(element, position(event));
         }
     }
@@ -62,18 +62,23 @@ impl Hover {
         if !element.is_connected() || platform::document()?.query_selector(".popover").ok()?.is_some() {
             return None;
         }
-        let in_diagram = || element.get_attribute("data-hovered")?.parse().ok().map(Selection::Message);
-        let subject = selection_of(element).or_else(in_diagram)?;
-        let context = &self.context;
+        let (subject, context) = (selection_of(element)?, &self.context);
+        let preview = match subject {
+            Selection::Message(id) if super::closest(element, "[data-read-only]").is_none() => {
+                context.refusal.loss_preview(id, context.lang.get())
+            }
+            _ => None,
+        };
         let position = context.run_of(element).view.position;
-        context.controller.read(|session| {
+        let cause = context.controller.read(|session| {
             let run = session.comparison().filter(|_| context.is_in_comparison(element)).unwrap_or(session);
             match subject {
                 Selection::Message(id) => cause::of_message(context.lang.get(), run, id, position),
                 Selection::Node(node) => cause::of_last_step(context.lang.get(), run, node, position),
                 Selection::Nodes(_) | Selection::Link(..) | Selection::Site(_) => None,
             }
-        })
+        });
+        [preview, cause].into_iter().flatten().reduce(|first, second| format!("{first}\n{second}"))
     }
 
     fn hide(&self) {

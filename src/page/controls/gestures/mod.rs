@@ -1,14 +1,13 @@
-//! Pointer gestures on the stages and the diagram.
+//! Pointer gestures on the stages.
 //!
-//! `pointer` follows a press until its release and passes it to a `pull` on a message, a `lasso` or a `pan` of the
-//! diagram. `hover` shows the sentences from `cause`, and `feedback` draws over the page. The listeners are global and
+//! `pointer` follows a press until its release and passes it to a `pull` on a message or a `lasso`.
+//! `hover` shows the sentences from `cause`, and `feedback` draws over the page. The listeners are global and
 //! find their subject by its `data-pick`, so gestures add no work to rendering. All points are in viewport pixels.
 
 mod cause;
 mod feedback;
 mod hover;
 mod lasso;
-mod pan;
 mod pointer;
 mod pull;
 
@@ -16,6 +15,7 @@ use self::feedback::{Feedback, Overlay};
 use crate::page::browser::platform::Listener;
 use crate::page::effects::RunController;
 use crate::page::state::DisplayedRun;
+use crate::page::state::model::CommandValidator;
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::Command;
 use paxos_presentation::drawing::stage::geometry::Point;
@@ -31,8 +31,8 @@ use yew::prelude::*;
 pub struct GesturesProps {
     pub controller: RunController,
     pub lang: Lang,
-    /// Whether the diagram shows the comparison run.
-    pub looks_beside: bool,
+    /// Says what the loss of a message would change.
+    pub refusal: CommandValidator,
 }
 
 #[component]
@@ -41,12 +41,11 @@ pub fn Gestures(props: &GesturesProps) -> Html {
     let context = use_memo((), |()| GestureContext {
         controller: props.controller.clone(),
         lang: Cell::default(),
-        looks_beside: Cell::default(),
+        refusal: props.refusal.clone(),
         feedback: feedback.setter(),
     });
     let _listeners = use_memo((), |()| (hover::listen(&context), pointer::listen(&context)));
     context.lang.set(props.lang);
-    context.looks_beside.set(props.looks_beside);
     (*feedback).clone().map(overlay).unwrap_or_default()
 }
 
@@ -58,7 +57,7 @@ fn overlay(feedback: Rc<Feedback>) -> Html {
 struct GestureContext {
     controller: RunController,
     lang: Cell<Lang>,
-    looks_beside: Cell<bool>,
+    refusal: CommandValidator,
     feedback: UseStateSetter<Option<Rc<Feedback>>>,
 }
 
@@ -69,7 +68,6 @@ impl GestureContext {
 
     fn is_in_comparison(&self, element: &Element) -> bool {
         closest(element, "#stage-beside").is_some()
-            || (self.looks_beside.get() && closest(element, ".spacetime").is_some())
     }
 
     /// Returns the run that `element` depicts.

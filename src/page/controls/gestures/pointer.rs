@@ -5,7 +5,6 @@
 
 use super::feedback::Feedback;
 use super::lasso::LassoGesture;
-use super::pan::Pan;
 use super::pull::Pull;
 use super::{GestureContext, capture, closest, position, target_within};
 use crate::page::browser::platform::{self, Listener, Timeout};
@@ -24,7 +23,6 @@ const HOLD_MILLISECONDS: i32 = 400;
 enum Gesture {
     Pull(Box<Pull>),
     Lasso(LassoGesture),
-    Pan(Pan),
 }
 
 struct Press {
@@ -66,7 +64,7 @@ impl PointerTracker {
         // A second finger starts a pinch.
         self.cancel();
         self.dragged.set(false);
-        let Some(surface) = target_within(event, ".stage-drawing, .spacetime-drawing") else { return };
+        let Some(surface) = target_within(event, ".stage-drawing") else { return };
         let Some(gesture) = self.gesture_for(event, &surface) else { return };
         let (start, tracker) = (position(event), self.clone());
         let was_playing = self.context.controller.is_playing();
@@ -84,9 +82,6 @@ impl PointerTracker {
         let at = position(event);
         if event.button() != 0 || !event.is_primary() || closest(surface, "[data-read-only]").is_some() {
             return None;
-        }
-        if let Some(scroller) = closest(surface, ".spacetime-scroll") {
-            return (event.pointer_type() == "mouse").then(|| Gesture::Pan(Pan::new(scroller, at)));
         }
         Some(match picked_element(event.target()).and_then(|on| Pull::new(&self.context, surface, &on, at)) {
             Some(pull) => Gesture::Pull(Box::new(pull)),
@@ -132,10 +127,6 @@ impl PointerTracker {
         match &mut press.gesture {
             Gesture::Pull(pull) => Some(pull.move_to(&self.context, at)),
             Gesture::Lasso(lasso) => Some(lasso.move_to(&self.context, at)),
-            Gesture::Pan(pan) => {
-                pan.move_to(at);
-                None
-            }
         }
     }
 
@@ -146,8 +137,7 @@ impl PointerTracker {
         platform::soon(move || tracker.dragged.set(tracker.is_dragging()));
         let Some(press) = self.end_press().filter(|press| press.dragging) else { return };
         let notice = command.map(|command| self.execute(command));
-        // Playback would scroll the diagram straight back to the cursor.
-        if press.was_playing && !matches!(press.gesture, Gesture::Pan(_)) {
+        if press.was_playing {
             self.context.controller.play();
         }
         if let Some(notice) = notice.flatten() {
@@ -174,9 +164,6 @@ impl PointerTracker {
 
     fn cancel(&self) {
         let Some(press) = self.end_press() else { return };
-        if let Gesture::Pan(pan) = &press.gesture {
-            pan.move_to(press.start);
-        }
         if press.was_playing && !self.context.controller.is_playing() {
             self.context.controller.play();
         }

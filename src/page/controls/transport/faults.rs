@@ -1,34 +1,14 @@
-//! The menu for network faults: loss, duplication and latency.
+//! The panel for network faults: loss, duplication and latency.
 
 use super::TransportProps;
 use super::slider::Slider;
-use crate::page::widgets::icons::{Icon, icon};
-use crate::page::widgets::menu::{Menu, MenuPanel};
 use paxos_engine::sim::{Command, MAX_SPAN_TICKS, Percentage, Span};
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::panels::PanelWords;
-use paxos_presentation::i18n::shell::ShellLabels;
-use yew::{Callback, Html, classes, html};
+use yew::{Callback, Html, html};
 
 /// The highest latency on the sliders. The number fields accept more.
 const SLIDER_TICKS: u32 = 100;
-
-/// Renders the menu. Its button is highlighted while the network has faults.
-pub fn faults(props: &TransportProps) -> Html {
-    let words = ShellLabels::of(props.lang);
-    let view = &props.shown.view;
-    let network = &view.network;
-    let faulty =
-        network.loss != Percentage::default() || network.duplication != Percentage::default() || !view.cuts.is_empty();
-    let face = html! { <>{icon(Icon::Bolt)}<span>{words.faults}</span></> };
-    let inside = {
-        let props = props.clone();
-        MenuPanel::new(move || panel(&props))
-    };
-    html! {
-        <Menu id="faults" name={words.faults} {face} upwards={true} class={classes!(faulty.then_some("is-on"))} panel={inside} />
-    }
-}
 
 pub(super) fn panel(props: &TransportProps) -> Html {
     let panels = PanelWords::of(props.lang);

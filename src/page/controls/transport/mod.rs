@@ -1,4 +1,4 @@
-//! The playback bar: play and step buttons, scrubber, speed, and the menus for branches and network faults.
+//! The playback bar: play and step buttons, scrubber, time and speed. Also the panels for branches and network faults.
 
 mod branches;
 mod compact;
@@ -14,15 +14,16 @@ pub use compact::compact_transport;
 pub use readout::Readout;
 
 use crate::page::effects::RunController;
+use crate::page::state::model::Shared;
 use crate::page::state::{DisplayedRun, NORMAL_SPEED, PageState, SPEEDS};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::menu::{Menu, MenuPanel};
 use branches::branches;
-use faults::faults;
 use paxos_engine::sim::Moment;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::shell::{ShellLabels, speed_text};
+use paxos_session::views::scale::TimeScale;
 use scrubber::Scrubber;
 use std::rc::Rc;
 use yew::{Callback, Html, InputEvent, TargetCast, html};
@@ -39,11 +40,13 @@ pub struct TransportProps {
     in_course: bool,
     read_only: bool,
     end: Option<Moment>,
+    axis: Option<Shared<TimeScale>>,
+    hides_rest: bool,
 }
 
 impl TransportProps {
     pub fn new(controller: &RunController, page: &PageState) -> Self {
-        let PageState { playing, speed, lang, .. } = *page;
+        let (playing, speed, lang) = (page.playing, page.actual_speed(), page.lang);
         let (in_course, read_only, end) = (page.screen.in_course().is_some(), page.is_watch_only(), page.stretch.end);
         Self {
             controller: controller.clone(),
@@ -54,37 +57,44 @@ impl TransportProps {
             in_course,
             read_only,
             end,
+            axis: page.workbench.axis.clone(),
+            hides_rest: page.workbench.greeting.is_some(),
         }
     }
 }
 
-/// `add_menu` offers what an author can add at the cursor.
-pub fn transport(props: &TransportProps, add_menu: Option<Html>) -> Html {
+pub fn transport(props: &TransportProps) -> Html {
     let words = ShellLabels::of(props.lang);
-    let (at_start, view) = (is_at_start(props), &props.shown.view);
-    let at_end = view.position >= view.event_count && view.moment >= view.frontier;
     html! {
         <section class="transport" aria-label={words.time}>
             <div class="transport-buttons">
-                {button(props, Icon::Start, words.to_start, at_start, RunController::to_start)}
-                {button(props, Icon::Back, words.step_back, at_start, RunController::step_back)}
+                {button(props, Icon::Back, words.step_back, is_at_start(props), RunController::step_back)}
                 {play_button(props)}
                 {button(props, Icon::Step, words.step, false, RunController::step)}
-                {button(props, Icon::End, words.to_end, at_end, RunController::to_end)}
             </div>
-            {moment::moment(props)}
             {scrubber(props)}
             <div class="transport-more">
+                {moment::moment(props)}
                 {speed(props)}
-                if !props.in_course || view.branches.len() > 1 {
+                if props.in_course && props.shown.view.branches.len() > 1 {
                     {branches(props)}
                 }
-                if !props.in_course && !props.read_only {
-                    {faults(props)}
-                }
-                {add_menu}
             </div>
         </section>
+    }
+}
+
+/// Renders the branches and the network's faults as sections of a menu.
+pub fn run_sections(props: &TransportProps) -> Html {
+    let (words, view) = (ShellLabels::of(props.lang), &props.shown.view);
+    let number = (view.branches.len() > 1).then(|| format!(" {}/{}", view.branch + 1, view.branches.len()));
+    html! {
+        <>
+            <details><summary>{words.branches}{number}</summary>{branches::panel(props)}</details>
+            if !props.read_only {
+                <details><summary>{words.faults}</summary>{faults::panel(props)}</details>
+            }
+        </>
     }
 }
 
@@ -108,8 +118,8 @@ fn play_button(props: &TransportProps) -> Html {
     }
 }
 
-fn scrubber(TransportProps { controller, shown, lang, end, .. }: &TransportProps) -> Html {
-    html! { <Scrubber controller={controller.clone()} shown={shown.clone()} lang={*lang} end={*end} /> }
+fn scrubber(TransportProps { controller, shown, lang, end, axis, hides_rest, .. }: &TransportProps) -> Html {
+    html! { <Scrubber controller={controller.clone()} shown={shown.clone()} lang={*lang} end={*end} axis={axis.clone()} hides_rest={*hides_rest} /> }
 }
 
 /// Returns the slider for the speed, and the speed as text.
@@ -133,13 +143,7 @@ fn speed_slider(props: &TransportProps) -> (Html, String) {
 fn speed(props: &TransportProps) -> Html {
     let (words, (slider, text)) = (ShellLabels::of(props.lang), speed_slider(props));
     html! {
-        <>
-            <label class="speed" title={words.speed}>{slider.clone()}<span class="speed-text">{text.clone()}</span></label>
-            // Narrow layouts show the slider in a menu instead.
-            <div class="speed-narrow">
-                <Menu id="speed" name={format!("{} {text}", words.speed)} face={html! { <span class="count">{text}</span> }} upwards={true}
-                    panel={MenuPanel::new(move || html! { <label class="speed-sheet"><span>{words.speed}</span>{slider.clone()}</label> })} />
-            </div>
-        </>
+        <Menu id="speed" name={format!("{} {text}", words.speed)} face={html! { {text} }} upwards=true class="quiet speed-button"
+            panel={MenuPanel::new(move || html! { <label class="speed-sheet"><span>{words.speed}</span>{slider.clone()}</label> })} />
     }
 }

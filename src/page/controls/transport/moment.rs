@@ -7,25 +7,36 @@ use crate::page::effects::RunController;
 use crate::page::state::{Dialog, Notice};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::menu::{Menu, MenuPanel};
-use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::gestures::{GestureWords, MomentLabels};
+use paxos_presentation::i18n::shell::ShellLabels;
 use yew::{Html, html};
 
 /// Renders the time. The menu's button lies over the time instead of around it, so screen readers still read the time.
 pub fn moment(props: &TransportProps) -> Html {
-    let (controller, lang) = (props.controller.clone(), props.lang);
+    let (inside, lang) = (props.clone(), props.lang);
     html! {
         <div class="readout">
             <Readout clock={props.controller.clock()} shown={props.shown.clone()} playing={props.playing} {lang} />
             <Menu id="moment" name={MomentLabels::of(lang).menu} face={icon(Icon::Down)} upwards=true
-                panel={MenuPanel::new(move || panel(controller.clone(), lang))} />
+                panel={MenuPanel::new(move || panel(&inside))} />
         </div>
     }
 }
 
-fn panel(controller: RunController, lang: Lang) -> Html {
-    let onclick = move |_| copy_link(controller.clone());
-    html! { <button type="button" class="menu-item" data-closes="" {onclick}>{GestureWords::of(lang).copy_link}</button> }
+fn panel(props: &TransportProps) -> Html {
+    let (words, view) = (ShellLabels::of(props.lang), &props.shown.view);
+    let item = |name: &'static str, disabled: bool, call: fn(&RunController)| {
+        html! {
+            <button type="button" class="menu-item" data-closes="" {disabled} onclick={props.controller.callback(call)}>{name}</button>
+        }
+    };
+    html! {
+        <>
+            {item(words.to_start, super::is_at_start(props), RunController::to_start)}
+            {item(words.to_end, view.position >= view.event_count && view.moment >= view.frontier, RunController::to_end)}
+            {item(GestureWords::of(props.lang).copy_link, false, |controller| copy_link(controller.clone()))}
+        </>
+    }
 }
 
 /// Falls back to the Share dialog, which explains an oversized run and lets the user copy by hand.

@@ -13,10 +13,11 @@ use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::shell::ShellLabels;
 use paxos_session::Session;
 use paxos_session::views::outline::Outline;
+use paxos_session::views::scale::TimeScale;
 use std::cell::Cell;
 use std::rc::Rc;
 use web_sys::{HtmlElement, HtmlInputElement};
-use yew::{Html, InputEvent, NodeRef, Properties, TargetCast};
+use yew::{Callback, Html, InputEvent, KeyboardEvent, NodeRef, Properties, TargetCast};
 use yew::{component, hook, html, use_callback, use_effect_with, use_memo, use_node_ref};
 
 #[derive(Properties, PartialEq)]
@@ -26,6 +27,10 @@ pub struct ScrubberProps {
     pub lang: Lang,
     /// Where a frame ends the run.
     pub end: Option<Moment>,
+    /// The flow's time axis, which replaces the outline's own.
+    pub axis: Option<Shared<TimeScale>>,
+    /// Whether the outcomes beyond the cursor stay hidden.
+    pub hides_rest: bool,
 }
 
 #[component]
@@ -33,8 +38,12 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
     let ScrubberProps { controller, shown, lang, .. } = props;
     let (words, view) = (ShellLabels::of(*lang), &shown.view);
     let outline = Shared::from(controller.read(Session::outline));
-    let cut = use_memo((outline.clone(), props.end), |(outline, end)| end.map(|end| Shared::new(outline.until(end))));
-    let outline = (*cut).clone().unwrap_or(outline);
+    let adapted = use_memo((outline, props.end, props.axis.clone()), |(outline, end, axis)| match (end, axis) {
+        (Some(end), _) => Shared::new(outline.until(*end)),
+        (None, Some(axis)) => Shared::new(outline.with_scale(TimeScale::clone(axis))),
+        (None, None) => outline.clone(),
+    });
+    let outline = (*adapted).clone();
     let (by_events, end) = (outline.steps.is_some(), length(&outline));
     let now = if by_events { view.position as u64 } else { outline.scale.unit_of(view.moment.tick) };
     let (track, done, slider) = (use_node_ref(), use_node_ref(), use_node_ref());
@@ -43,6 +52,8 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
     let marks = use_marks(props, &outline, size.map(|(width, _)| width));
     let reached = marks.partition_point(|it| (it.mark.position, it.mark.moment) <= (view.position, view.moment));
     let on_seek = use_callback(controller.clone(), |moment, controller| seek(controller, moment));
+    let onkeydown =
+        props.axis.as_ref().filter(|_| !by_events).map(|_| step_by_ticks(&on_seek, view.moment.tick, outline.end));
     let oninput = on_seek.reform(move |event: InputEvent| {
         let value = event.target_unchecked_into::<HtmlInputElement>().value_as_number().max(0.0);
         moment_at(&outline, value as u64)
@@ -54,9 +65,23 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
             <div class="track" ref={track}><div class="track-done" ref={done}></div></div>
             <TrackMarks {marks} {reached} lang={*lang} {on_seek} />
             <input ref={slider} type="range" min="0" max={end.max(1).to_string()} step="1" value={now.to_string()} disabled={end == 0}
-                aria-label={words.scrubber} aria-valuetext={fill(words.scrubber_value, &values)} {oninput} />
+                aria-label={words.scrubber} aria-valuetext={fill(words.scrubber_value, &values)} {oninput} {onkeydown} />
         </div>
     }
+}
+
+/// On the flow's axis, the slider counts pixels, but an arrow key should still move by a tick.
+fn step_by_ticks(on_seek: &Callback<Moment>, tick: u64, end: u64) -> Callback<KeyboardEvent> {
+    let on_seek = on_seek.clone();
+    Callback::from(move |event: KeyboardEvent| {
+        let by = match event.key().as_str() {
+            "ArrowLeft" | "ArrowDown" => -1,
+            "ArrowRight" | "ArrowUp" => 1,
+            _ => return,
+        };
+        event.prevent_default();
+        on_seek.emit(Moment::after_tick(tick.saturating_add_signed(by).min(end)));
+    })
 }
 
 /// Returns the moment that a value of the slider stands for.
@@ -78,7 +103,10 @@ fn use_marks(props: &ScrubberProps, outline: &Shared<Outline>, width: Option<f64
     let ScrubberProps { controller, shown, lang, .. } = props;
     let secrets = Secrets {
         question: shown.tour.as_ref().and_then(|tour| Some(tour.stops[tour.first_open_question()?].moment)),
-        played: controller.is_exercise().then_some(shown.view.event_count),
+        played: controller
+            .is_exercise()
+            .then_some(shown.view.event_count)
+            .or(props.hides_rest.then_some(shown.view.position)),
         captions: shown.status.has_other_rules(),
     };
     let current = controller.read(|session| shown.caption_number(session));

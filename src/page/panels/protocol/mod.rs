@@ -26,16 +26,6 @@ use paxos_session::{CheckFrom, View, with_running};
 use yew::ContextProvider;
 use yew::{Callback, Html, Properties, html};
 
-/// What the dock below the stage shows.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum DockTab {
-    Folded,
-    Diagram,
-    /// The log, or whatever else the protocol shows below the stage.
-    Panel,
-    Why,
-}
-
 /// A heading in the bug lab and the mistakes below it.
 pub(crate) type MistakeGroup = (&'static str, &'static [Variant]);
 
@@ -46,6 +36,9 @@ pub(crate) type MistakeGroup = (&'static str, &'static [Variant]);
 pub(crate) trait PageHooks: Names {
     /// Whether a step without a caption gets a sentence, even in a run that has no captions at all.
     const COMMENTS_EVERY_STEP: bool = false;
+
+    /// Whether the panel below the stage is open at first. For a log, the trays already show its end.
+    const OPENS_PANEL: bool = false;
 
     /// Groups the protocol's mistakes by topic. Each mistake must appear exactly once.
     fn mistake_groups(lang: Lang) -> Vec<MistakeGroup>;
@@ -124,14 +117,9 @@ pub(crate) trait PageHooks: Names {
         Html::default()
     }
 
-    /// Returns the name of the panel's tab in the dock.
+    /// Returns the name of the panel in the menu.
     fn panel_name(lang: Lang) -> &'static str {
         ToolWords::of(lang).log
-    }
-
-    /// Returns what the dock shows at first, for a run that has a log. The trays already show the end of that log.
-    fn first_dock_tab() -> DockTab {
-        DockTab::Folded
     }
 
     /// Renders the panel below the stage, for a run that has a log.

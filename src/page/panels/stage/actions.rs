@@ -166,6 +166,15 @@ fn group_actions(nodes: &[NodeId], view: &View, lang: Lang) -> Vec<SelectionActi
     offers
 }
 
+/// Returns the node that makes a request for `node`. Where clients are built in, an idle one speaks for a server.
+pub(super) fn requester(node: NodeId, view: &View) -> NodeId {
+    let clients = view.nodes.iter().filter(|it| it.up && view.has_built_in_clients() && !node.is_client());
+    let clients = clients.filter_map(|it| Some((it.id, it.client.as_ref()?)));
+    clients
+        .min_by_key(|(_, client)| (client.waits_for.is_some(), client.server != Some(node)))
+        .map_or(node, |(id, _)| id)
+}
+
 /// Suggests a value to propose. For a log, this is the next numbered operation. For a single decision, it is the first
 /// unused colour name.
 pub fn suggestion(view: &View, lang: Lang) -> String {

@@ -25,6 +25,8 @@ fn paint_classes(paint: Paint) -> [Option<&'static str>; 2] {
         Paint::Dim => ("fill-dim", "line-dim"),
         Paint::Edge => ("fill-edge", "line-edge"),
         Paint::Ground => ("fill-ground", "line-ground"),
+        Paint::Panel => ("fill-panel", "line-panel"),
+        Paint::Marker => ("fill-marker", "line-marker"),
         Paint::Memory => ("fill-memory", "line-memory"),
         Paint::Disk => ("fill-disk", "line-disk"),
         Paint::DiskEdge => ("fill-disk-edge", "line-disk-edge"),
@@ -70,7 +72,7 @@ fn render_text(text: &StageText) -> Html {
     }
 }
 
-pub(super) fn render_shapes(figure: &Figure) -> Html {
+pub(crate) fn render_shapes(figure: &Figure) -> Html {
     let paths = figure.paths.iter().map(|(brush, data, value)| render_path(brush, data, value.as_ref(), false));
     paths.chain(figure.texts.iter().map(render_text)).collect()
 }

@@ -2,10 +2,12 @@
 
 use crate::page::state::route::CourseScreen;
 use crate::page::state::tour::{Detour, StopKind, Tour};
+use paxos_engine::specs::ProtocolName;
 use paxos_presentation::course::{self, Lesson, Panel};
 use paxos_presentation::drawing::stage::geometry::Ring;
 use paxos_presentation::drawing::stage::lanes::{Lanes, updated_lanes};
 use paxos_presentation::drawing::stage::least_height::least_height;
+use paxos_presentation::drawing::stage::resting::places;
 use paxos_presentation::drawing::stage::scene::{AnnotationCache, SceneInput, SceneLayout};
 use paxos_presentation::drawing::stage::scope::{StageScope, values_only};
 use paxos_presentation::drawing::stage::token::{Wording, tokens};
@@ -132,6 +134,67 @@ fn no_text_is_covered_or_leaves_the_stage_at_any_stop_of_any_lesson() {
     assert!(defects.is_empty(), "{} defects:\n{}", defects.len(), defects.join("\n"));
     // Messages without words would cover nothing either.
     assert!(wordless * 20 < messages, "{wordless} of {messages} messages have lost their words");
+}
+
+/// Returns the runs in which messages crowd most: each solution of an exercise, and elections among five servers.
+fn crowded_runs() -> Vec<(String, Session)> {
+    let mut runs = Vec::new();
+    for exercise in course::exercises() {
+        let mut session = Session::new(parse(exercise.text).expect("a scenario"));
+        session.play_out();
+        session.show_branch(session.view().branches.len() - 1);
+        session.play_out();
+        runs.push((exercise.id.to_owned(), session));
+    }
+    for protocol in ProtocolName::built_in().filter(|protocol| protocol.keeps_log()) {
+        let text = format!("paxos 1\nprotocol {}\nnodes 5\nlatency 6..14\ntimeout 100\n", protocol.word());
+        let mut session = Session::new(parse(&text).expect("a scenario"));
+        session.play_to(220);
+        runs.push((text, session));
+    }
+    runs
+}
+
+#[test]
+fn no_message_covers_the_words_of_another_at_rest_or_in_flight() {
+    let mut defects = Vec::new();
+    for (name, session) in crowded_runs() {
+        let (history, count) = (session.history(), session.history().event_count());
+        for view in (1..=count).step_by(count.div_ceil(40)).map(|position| session.view_at(position)) {
+            for (size, is_playing) in
+                [((1190.0, 330.0), true), ((1190.0, 330.0), false), ((900.0, 480.0), false), ((360.0, 370.0), false)]
+            {
+                let (scope, lang) = (StageScope::Everything, Lang::En);
+                let ring = Ring::within(scope, size.0, size.1, &view, history.sites());
+                let (ring, lanes) = (&ring, &updated_lanes(&Lanes::new(), &view, &ring));
+                let layout = SceneInput { ring, view: &view, history, lanes, scope, lang, is_playing }
+                    .lay_out(&mut AnnotationCache::default());
+                let mut at = places(
+                    ring,
+                    &view,
+                    lanes,
+                    view.next_tick.unwrap_or_default().midpoint(view.moment.tick).max(view.moment.tick),
+                );
+                layout.resting.swerve(&mut at);
+                let areas = layout
+                    .tokens
+                    .iter()
+                    .zip(at)
+                    .enumerate()
+                    .map(|(index, (token, at))| layout.resting.areas.get(index).copied().unwrap_or(token.area(at)));
+                let drawn: Vec<_> =
+                    layout.tokens.iter().zip(areas).filter(|(_, area)| area.middle.x > -1_000.0).collect();
+                for (index, (_, words)) in
+                    drawn.iter().enumerate().filter(|(_, (token, _))| token.wording != Wording::None)
+                {
+                    if drawn[index + 1..].iter().any(|(_, area)| area.meets(&words.padded(-4.0))) {
+                        defects.push(format!("{name} at {}, {size:?}, playing: {is_playing}", view.moment));
+                    }
+                }
+            }
+        }
+    }
+    assert!(defects.is_empty(), "{} defects:\n{}", defects.len(), defects.join("\n"));
 }
 
 /// Returns the texts of each node and message, at the least height of a lesson's stage and at its question or task.

@@ -6,7 +6,7 @@
 
 pub mod actions;
 pub(crate) mod connections;
-mod figure;
+pub(super) mod figure;
 mod hulls;
 #[cfg(test)]
 mod lesson_tests;
@@ -27,7 +27,7 @@ use self::message::MessageMark;
 use self::motion::StageAnimator;
 use self::node::{NodeProps, accessible_name, render_node};
 use self::popover::{InitialFocus, Popover};
-use self::tools::Tool;
+use self::tools::ChosenTool;
 use crate::page::browser::clock::DisplayClock;
 use crate::page::state::MAX_DRAWN_MESSAGES;
 use crate::page::state::model::{CommandValidator, HistoryHandle, Selection, Shared};
@@ -163,7 +163,7 @@ struct SelectionHandlers {
 
 #[hook]
 fn use_pick(props: &StageProps, open: &UseStateHandle<Option<OpenPopover>>) -> SelectionHandlers {
-    let tool = use_context::<Tool>().unwrap_or_default();
+    let ChosenTool { tool, is_armed } = use_context().unwrap_or_default();
     let choose = {
         let (before, on_select, open) = (props.selection.clone(), props.on_select.clone(), open.setter());
         Callback::from(move |(new, adding, by_key): (Option<Selection>, bool, bool)| {
@@ -185,6 +185,9 @@ fn use_pick(props: &StageProps, open: &UseStateHandle<Option<OpenPopover>>) -> S
         let (on_command, choose) = (props.on_command.clone(), choose.clone());
         Callback::from(move |(target, adding, by_key): (Option<Selection>, bool, bool)| {
             let commands = target.as_ref().filter(|_| !adding).map(|it| tool.commands(it, &view, lang));
+            if is_armed && !adding && !by_key && commands.as_ref().is_none_or(Vec::is_empty) {
+                return;
+            }
             // If the tool can't act, the target's menu says why, and offers what can be done.
             match commands.filter(|all| all.first().is_some_and(|first| refusal.of(first).is_none())) {
                 Some(commands) => {

@@ -148,7 +148,8 @@ impl StageAnimator {
     }
 
     fn paint_messages(&mut self, tick: f64) {
-        let positions = self.positions(tick);
+        let mut positions = self.positions(tick);
+        self.resting.swerve(&mut positions);
         for (animated, at) in self.messages.iter_mut().zip(&positions) {
             animated.move_to(*at);
         }
@@ -160,13 +161,16 @@ impl StageAnimator {
         let now = self.positions(tick);
         let farthest = now.iter().zip(self.positions(until)).map(|(now, then)| now.distance(then)).fold(0.0, f64::max);
         let steps = if farthest < 0.2 { 0 } else { ((farthest / KEYFRAME_DISTANCE) as usize + 1).min(MAX_KEYFRAMES) };
-        let moments: Vec<Vec<Point>> = match steps {
+        let straight: Vec<Vec<Point>> = match steps {
             0 => vec![now],
             _ => (0..=steps).map(|step| self.positions(tick + (until - tick) * step as f64 / steps as f64)).collect(),
         };
+        let mut moments = straight.clone();
+        moments.iter_mut().for_each(|positions| self.resting.swerve(positions));
         for index in 0..self.messages.len() {
             let message = &self.view.messages[index];
-            if self.files.follows(index) || self.resting.is_shifted(index) {
+            let swerves = moments.iter().zip(&straight).any(|(one, other)| one[index] != other[index]);
+            if swerves || self.files.follows(index) || self.resting.is_shifted(index) {
                 let points: Vec<Point> = moments.iter().map(|positions| positions[index]).collect();
                 let track = Track { from: tick, to: until, points: &points, jump: JUMP_DISTANCE };
                 self.messages[index].animate(&track, flow, None);

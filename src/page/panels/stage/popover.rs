@@ -1,6 +1,6 @@
 //! The popover that describes the selection and offers its actions.
 
-use super::actions::{SelectionAction, actions_for, deliver_and_crash, suggestion};
+use super::actions::{SelectionAction, actions_for, deliver_and_crash, requester, suggestion};
 use super::{countdown_tick, links, message, node, pick};
 use crate::page::browser::platform;
 use crate::page::panels::proposal::ProposalReader;
@@ -103,6 +103,10 @@ pub fn Popover(props: &PopoverProps) -> Html {
         move || restore_focus(stage, name)
     });
     let (title, lines) = describe_selection(&props.selection, &props.view, props.lang);
+    let preview = use_memo((props.selection.clone(), props.lang), |(selection, lang)| match selection {
+        Selection::Message(id) if !props.read_only => props.refusal.loss_preview(*id, *lang),
+        _ => None,
+    });
     let close = props.on_close.reform(|_: MouseEvent| ());
     let mut marks = GlossaryMarker::new(props.lang);
     html! {
@@ -111,8 +115,8 @@ pub fn Popover(props: &PopoverProps) -> Html {
                 <b>{ marks.explain(&title) }</b>
                 <button type="button" class="popover-close" aria-label={labels.close} onclick={close}>{ "×" }</button>
             </div>
-            for line in lines {
-                <p class="popover-line">{ marks.explain(&line) }</p>
+            if let Some(preview) = &*preview {
+                <p class="popover-preview">{ preview }</p>
             }
             if props.paired && matches!(props.selection, Selection::Message(_)) {
                 <p class="popover-line">{ ComparisonLabels::of(props.lang).no_messages }</p>
@@ -127,13 +131,17 @@ pub fn Popover(props: &PopoverProps) -> Html {
                 }
                 { buttons(props) }
             }
+            for line in lines {
+                <p class="popover-line">{ marks.explain(&line) }</p>
+            }
         </div>
     }
 }
 
-/// Returns the selected node if it can take a request now. Where clients are built in, only they do.
+/// Returns the node that would make a request for the selected one, if it can now.
 fn request_target(props: &PopoverProps) -> Option<NodeId> {
     let Selection::Node(node) = props.selection else { return None };
+    let node = requester(node, &props.view);
     let value = Value::new(&suggestion(&props.view, props.lang)).ok()?;
     let is_possible = props.refusal.of(&Command::Propose { node, value, crash_after: None }).is_none();
     (is_possible && (!props.view.has_built_in_clients() || node.is_client())).then_some(node)

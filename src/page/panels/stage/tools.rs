@@ -1,7 +1,7 @@
 //! The tools beside the stage. While a tool is chosen, one tap on a target acts without a menu.
 
-use super::actions::{heal_between, isolate_or_rejoin, suggestion};
-use crate::page::state::model::{Selection, Shared};
+use super::actions::{heal_between, isolate_or_rejoin, requester, suggestion};
+use crate::page::state::model::{Selection, Shared, Tool};
 use crate::page::widgets::icons::{Icon, icon};
 use paxos_engine::node::Value;
 use paxos_engine::sim::{Command, NetworkLink};
@@ -10,21 +10,9 @@ use paxos_presentation::i18n::actions::ToolWords;
 use paxos_session::View;
 use yew::prelude::*;
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub(crate) enum Tool {
-    /// A tap opens the target's menu.
-    #[default]
-    Select,
-    Deliver,
-    Propose,
-    Crash,
-    Cut,
-    Drop,
-}
-
 impl Tool {
     /// Returns the commands for a tap on a target. Returns none if the tool is not for such targets.
-    pub fn commands(self, target: &Selection, view: &View, lang: Lang) -> Vec<Command> {
+    pub(crate) fn commands(self, target: &Selection, view: &View, lang: Lang) -> Vec<Command> {
         let message = |id: &u32| view.messages.iter().find(|message| message.id == *id).map(|message| message.name);
         match (self, target) {
             (Self::Deliver, Selection::Message(id)) => {
@@ -33,7 +21,11 @@ impl Tool {
             (Self::Drop, Selection::Message(id)) => Vec::from_iter(message(id).map(Command::Drop)),
             (Self::Propose, Selection::Node(node)) => {
                 let value = Value::new(&suggestion(view, lang)).ok();
-                Vec::from_iter(value.map(|value| Command::Propose { node: *node, value, crash_after: None }))
+                Vec::from_iter(value.map(|value| Command::Propose {
+                    node: requester(*node, view),
+                    value,
+                    crash_after: None,
+                }))
             }
             (Self::Crash, Selection::Node(id)) => Vec::from_iter(
                 view.node(*id).map(|node| if node.up { Command::Crash(*id) } else { Command::Restart(*id) }),
@@ -64,47 +56,64 @@ impl Tool {
     }
 }
 
+/// The context that tells a stage what a tap does.
+#[derive(Clone, Copy, PartialEq, Default)]
+pub(super) struct ChosenTool {
+    pub tool: Tool,
+    /// Whether the user has armed it. A tap that misses its targets then does nothing.
+    pub is_armed: bool,
+}
+
 #[derive(Properties, PartialEq)]
 pub(crate) struct ToolsProps {
     /// Whether the user may act on the stage here.
     pub is_shown: bool,
-    /// The chosen tool is reset whenever this changes.
-    pub run: Option<u32>,
+    pub armed: Option<Tool>,
+    pub on_arm: Callback<Tool>,
     /// A lesson needs only one tool, so it preselects that tool and hides the toolbar.
-    #[prop_or_default]
     pub is_lesson: bool,
+    /// The hint while no tool is armed.
+    pub hint: &'static str,
+    /// The button after the tools.
+    pub undo: Html,
     pub view: Shared<View>,
     pub lang: Lang,
-    /// The stage, which reads the chosen [`Tool`] from its context.
+    /// The stage, or the flow.
     pub children: Html,
 }
 
 #[component]
 pub(crate) fn Tools(props: &ToolsProps) -> Html {
-    let chosen = use_state_eq(|| None::<(Option<u32>, Tool)>);
     let has_clients = props.view.has_built_in_clients();
     let is_offered = |tool: &Tool| props.is_shown && (props.view.manual || *tool != Tool::Deliver);
     // In a manual run, most taps deliver a message.
-    let picked = chosen.filter(|(run, _)| *run == props.run).map(|(_, tool)| tool);
     let defaults = [Some(Tool::Deliver), props.is_lesson.then_some(Tool::Crash)];
-    let tool = picked.into_iter().chain(defaults.into_iter().flatten()).find(is_offered).unwrap_or_default();
+    let tool = props.armed.into_iter().chain(defaults.into_iter().flatten()).find(is_offered).unwrap_or_default();
+    let is_armed = props.armed == Some(tool) && !matches!(tool, Tool::Select | Tool::Deliver);
     let button = |own: Tool| {
         let (sign, [label, name, _]) = own.look(has_clients, props.lang);
-        let (chosen, run) = (chosen.setter(), props.run);
-        let onclick = move |_| chosen.set(Some((run, if own == tool { Tool::Select } else { own })));
-        html! { <button type="button" aria-label={name} aria-pressed={(own == tool).to_string()} {onclick}>{icon(sign)}{label}</button> }
+        let onclick = props.on_arm.reform(move |_| if own == tool { Tool::Select } else { own });
+        html! {
+            <button type="button" class={(own == Tool::Drop).then_some("is-harsh")} aria-label={name}
+                aria-pressed={(own == tool).to_string()} {onclick}>{icon(sign)}{label}</button>
+        }
     };
-    let all = [Tool::Select, Tool::Deliver, Tool::Propose, Tool::Crash, Tool::Cut, Tool::Drop];
+    let hint = match tool {
+        Tool::Select => props.hint,
+        Tool::Deliver if props.view.messages.is_empty() => "",
+        Tool::Drop if !props.view.manual => ToolWords::of(props.lang).slowed_hint,
+        tool => tool.look(has_clients, props.lang).1[2],
+    };
+    let aim = is_armed.then_some(if tool == Tool::Drop { "aims-at-messages" } else { "aims-at-nodes" });
     html! {
-        <div class="workbench">
-            <ContextProvider<Tool> context={tool}>{props.children.clone()}</ContextProvider<Tool>>
+        <div class={classes!("workbench", aim)}>
+            <ContextProvider<ChosenTool> context={ChosenTool { tool, is_armed }}>{props.children.clone()}</ContextProvider<ChosenTool>>
             if props.is_shown && !props.is_lesson {
                 <div class="tools" role="group" aria-label={ToolWords::of(props.lang).tools}>
-                    {for all.into_iter().filter(is_offered).map(button)}
+                    {for [Tool::Deliver, Tool::Propose, Tool::Crash, Tool::Cut, Tool::Drop].into_iter().filter(is_offered).map(button)}
+                    {props.undo.clone()}
                 </div>
-                if tool != Tool::Deliver || !props.view.messages.is_empty() {
-                    <p class="tool-hint">{tool.look(has_clients, props.lang).1[2]}</p>
-                }
+                <p class="tool-hint">{hint}</p>
             }
         </div>
     }

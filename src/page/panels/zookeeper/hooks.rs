@@ -2,7 +2,7 @@
 
 use super::ZooKeeperPanel;
 use super::subject::Subject;
-use crate::page::panels::protocol::{BudgetWords, DockTab, LogPanelProps, MistakeGroup, PageHooks, SubjectProps};
+use crate::page::panels::protocol::{BudgetWords, LogPanelProps, MistakeGroup, PageHooks, SubjectProps};
 use paxos_engine::node::Variant;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::actions::{ActionLabels, ToolWords};
@@ -18,9 +18,7 @@ impl PageHooks for ZooKeeper {
         ToolWords::of(lang).tree
     }
 
-    fn first_dock_tab() -> DockTab {
-        DockTab::Panel
-    }
+    const OPENS_PANEL: bool = true;
 
     fn mistake_groups(lang: Lang) -> Vec<MistakeGroup> {
         use Variant::*;

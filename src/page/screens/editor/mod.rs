@@ -12,10 +12,8 @@ pub mod warnings;
 use crate::page::effects::RunController;
 use crate::page::state::editor::{Editor, Form, Quoted};
 use crate::page::state::import::Import;
-use crate::page::state::route::Screen;
 use crate::page::state::{Dialog, EditorAction, PageState, RunAction};
 use crate::page::widgets::icons::{Icon, icon};
-use crate::page::widgets::menu::{Menu, MenuPanel};
 use form::FormProps;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::dialogs::DialogLabels;
@@ -89,15 +87,11 @@ pub fn editor_pane(controller: &RunController, page: &PageState, editor: &Rc<Edi
     }
 }
 
-/// Renders the menu of the playback bar that adds something at the cursor. Learners don't get it.
-pub fn add_menu(controller: &RunController, page: &PageState) -> Option<Html> {
-    let is_learning = page.screen != Screen::Playground || (page.editor.is_none() && controller.is_exercise());
-    let (name, inside, lang) = (EditorLabels::of(page.lang).add, controller.clone(), page.lang);
+/// Renders the section of a menu that adds something at the cursor. Learners don't get it.
+pub fn add_section(controller: &RunController, page: &PageState) -> Option<Html> {
+    let is_learning = page.editor.is_none() && controller.is_exercise();
     (!is_learning && !page.is_watch_only()).then(|| {
-        html! {
-            <Menu id="add" {name} face={html! { <>{icon(Icon::Caption)}<span>{name}</span></> }} upwards=true
-                panel={MenuPanel::new(move || additions(&inside, lang, "menu-item"))} />
-        }
+        html! { <details><summary>{EditorLabels::of(page.lang).add}</summary>{additions(controller, page.lang, "menu-item")}</details> }
     })
 }
 

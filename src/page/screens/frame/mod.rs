@@ -7,16 +7,17 @@ mod words;
 pub use title::view_name;
 
 use super::dialogs::open_dialog;
+use super::flow::flow;
 use super::guide::{answer_buttons, way_on};
 use super::keyboard::use_keyboard;
-use super::regions::{Regions, use_diagram, use_panel, use_panels, use_regions};
+use super::regions::{Regions, use_panel, use_panels, use_regions};
 use crate::page::browser::platform;
 use crate::page::controls::announcer::Announcer;
 use crate::page::controls::host::Host;
 use crate::page::controls::notice::Notices;
 use crate::page::controls::transport::{TransportProps, compact_transport};
 use crate::page::effects::RunController;
-use crate::page::effects::hooks::use_playground;
+use crate::page::effects::hooks::{in_one_frame, use_playground};
 use crate::page::panels::protocol::{below_stage, logs};
 use crate::page::state::embed::{Controls, Embed, FrameView};
 use crate::page::state::tour::StopKind;
@@ -41,7 +42,7 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
     let view = Some(*chosen).filter(|view| view.exists_in(page.shown.view.protocol)).unwrap_or_default();
     let has_panels = use_panels(&page, view.is_panel());
     let why = use_panel(&regions, &page, (view == FrameView::Why && has_panels).then_some(&page.shown));
-    let diagram = use_diagram(&regions, &page, (view == FrameView::Diagram && has_panels).then_some(&page.shown));
+    let diagram = (view == FrameView::Diagram && has_panels).then(|| flow(&regions, &page));
     let views = (embed.controls == Controls::Full).then(|| title::views(&page, view, chosen.setter()));
     html! {
         <div class="app frame" data-digest={regions.digest.clone()}>
@@ -49,7 +50,7 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
                 {title::title(&controller, &page, embed, views.clone())}
                 {words::words(&regions, &page)}
                 <div class={classes!("frame-view", view_class(view))}>
-                    {picture(&regions, &page, view)}{(*diagram).clone()}{(*why).clone()}
+                    {picture(&regions, &page, view)}{diagram}{(*why).clone()}
                 </div>
                 if page.notice.is_some() {
                     <Notices controller={controller.clone()} notice={page.notice.clone()} lang={page.lang} end={Html::default()} />
@@ -61,6 +62,7 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
             if page.dialog.is_some() && has_panels {
                 {open_dialog(&controller, &page)}
             }
+            {in_one_frame(&controller, &page)}
             <Host controller={controller.clone()} shown={page.shown.clone()} playing={page.playing} story={page.story.clone()}
                 autoplay={embed.autoplay} />
         </div>
@@ -78,8 +80,8 @@ fn view_class(view: FrameView) -> &'static str {
 fn picture(regions: &Regions, page: &PageState, view: FrameView) -> Html {
     match (view, &page.shown.beside) {
         (FrameView::Diagram, _) => Html::default(),
-        (_, Some(beside)) => regions.both_stages(page, beside, false),
-        (FrameView::Stage | FrameView::Why, None) => regions.stage(page, false),
+        (_, Some(beside)) => regions.both_stages(page, beside, None),
+        (FrameView::Stage | FrameView::Why, None) => regions.stage(page, None),
         (FrameView::Log, None) => logs(regions.log_panel(page)),
         (FrameView::Tree, None) => below_stage(regions.log_panel(page)),
     }

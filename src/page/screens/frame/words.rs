@@ -1,7 +1,7 @@
 //! A frame's second row: the caption, the question or the task.
 
 use crate::page::screens::caption::caption_with;
-use crate::page::screens::commentary::Commentary;
+use crate::page::screens::commentary::commentary;
 use crate::page::screens::guide::Narrator;
 use crate::page::screens::regions::Regions;
 use crate::page::state::PageState;
@@ -45,7 +45,7 @@ fn text(regions: &Regions, page: &PageState) -> Html {
     match (shown.view.caption.is_some() || has_about, shown.view.position) {
         (true, _) => caption_with(controller, page, None),
         (false, 0) => introduction(page),
-        (false, _) => html! { <Commentary controller={controller.clone()} shown={shown.clone()} {lang} /> },
+        (false, _) => html! { {commentary(controller, page)} },
     }
 }
 

@@ -4,7 +4,7 @@ use super::question::{answers, detour_text, score, verdict};
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::screens::caption::warning;
-use crate::page::screens::commentary::Commentary;
+use crate::page::screens::commentary::commentary;
 use crate::page::state::tour::{Reply, StopKind, Tour, display_order};
 use crate::page::state::{PageAction, PageState, TourAction};
 use crate::page::widgets::icons::{Icon, icon};
@@ -145,7 +145,7 @@ fn stop_content(props: &NarratorProps) -> Html {
                 (StopKind::End, None) if page.editor.is_some() => html! { <p class="dim">{EditorWords::of(lang).score_here}</p> },
                 (StopKind::End, None) => score(controller, lang, tour),
                 (StopKind::Caption | StopKind::Move, _) if caption.is_none() => html! {
-                    <Commentary controller={controller.clone()} shown={page.shown.clone()} {lang} />
+                    {commentary(controller, page)}
                 },
                 _ => caption.map(paragraph).unwrap_or_default(),
             }}

@@ -3,16 +3,15 @@
 
 use crate::page::state::model::Selection;
 use crate::page::state::route::Screen;
-use crate::page::state::{AppState, Notice, PauseReason};
+use crate::page::state::{AppState, Notice, PauseReason, live};
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::{Command, ExtendedCommand};
 use paxos_session::part;
-use paxos_session::views::outline::MarkKind;
 
 /// Playback pauses after 150 timeouts without a command, which is about ten minutes at normal speed.
 const UNATTENDED_TIMEOUTS: u64 = 150;
-/// A live cluster hurries through its first election.
-const ELECTION_SECONDS: f64 = 1.3;
+/// Playback hurries so that a request is answered within this time, at speed 1.
+const ANSWER_SECONDS: f64 = 2.4;
 
 #[derive(Default)]
 pub(super) struct Autoplay {
@@ -22,6 +21,8 @@ pub(super) struct Autoplay {
     rests_at: Option<u64>,
     /// The client whose reply a held run plays to.
     awaited: Option<NodeId>,
+    /// The tick at which the last request is answered, and the speed factor that gets there in time.
+    hurry: Option<(u64, f64)>,
 }
 
 impl AppState {
@@ -83,6 +84,26 @@ impl AppState {
         if caller.is_some() && !self.page.playing && self.page.notice.is_none() {
             self.page.notify(Notice::ReplyWaits);
         }
+        if let (Command::Propose { node, .. }, true) =
+            (command, self.page.playing && (shown.facts.is_live || caller.is_some()))
+        {
+            self.pace_request(*node);
+        }
+    }
+
+    /// Hurries to a client's answer. A server's first proposal waits for a rival instead.
+    fn pace_request(&mut self, node: NodeId) {
+        let (outline, now) = (self.session().outline(), self.session().moment());
+        let Some(history) = outline.history() else { return };
+        if node.is_client() {
+            let answers = history.answer_events().filter(|(_, client)| *client == node);
+            let answered =
+                answers.last().map(|(event, _)| history.moments()[event].tick).filter(|tick| *tick > now.tick);
+            let speedup = |tick: u64| (tick - now.tick) as f64 / super::tempo::TICKS_PER_SECOND / ANSWER_SECONDS;
+            self.playback.autoplay.hurry = answered.map(|tick| (tick, speedup(tick)));
+        } else if let Some(end) = live::pause_for_rival(&outline).filter(|end| *end > now) {
+            self.playback.approach = Some(super::story::Approach { end, speedup: 1.0 });
+        }
     }
 
     /// Plays on if no further move is needed. A lesson takes only one move, so it also plays a wrong one out.
@@ -113,13 +134,13 @@ impl AppState {
         }
     }
 
-    /// Returns the speed factor for the first election of an untouched live cluster, while that lasts.
-    pub(super) fn election_speedup(&self) -> Option<f64> {
-        let shown = &self.page.shown;
-        let outline = (shown.facts.is_live && !shown.status.commanded).then(|| self.session().outline())?;
-        let elected = outline.marks.iter().find(|mark| matches!(mark.kind, MarkKind::Leader(_)))?.moment;
-        (self.session().moment() < elected)
-            .then(|| elected.tick as f64 / super::tempo::TICKS_PER_SECOND / ELECTION_SECONDS)
+    /// Returns the least speed factor while a request waits for its answer.
+    pub(super) fn hurry(&self) -> Option<f64> {
+        self.playback
+            .autoplay
+            .hurry
+            .filter(|(answered, _)| self.session().moment().tick < *answered)
+            .map(|(_, speedup)| speedup)
     }
 }
 

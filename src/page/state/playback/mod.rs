@@ -6,6 +6,7 @@ mod autoplay;
 mod driver;
 mod flow;
 mod pacing;
+pub mod speeds;
 mod story;
 mod stretch;
 pub mod tempo;

@@ -48,7 +48,7 @@ impl AppState {
 
     /// Returns the tempo after the events between `old` and `new`. With a comparison run, the slower tempo applies.
     pub(in crate::page::state) fn tempo(&mut self, old: &DisplayedRun, new: &DisplayedRun) -> Tempo {
-        if !self.is_readable() || self.playback.approach.is_some() {
+        if !self.is_readable() || self.playback.approach.is_some() || self.hurry().is_some() {
             return Tempo::EVEN;
         }
         let stops = self.stops(new.facts.run);
@@ -66,14 +66,10 @@ impl AppState {
             hold_milliseconds: tempo.hold_milliseconds.min(TOUR_HOLD_MILLISECONDS),
         });
         let is_settling = new.tour.as_ref().is_some_and(|tour| tour.target == Some(tour.at));
-        let tempo = if new.facts.is_live { self.live_tempo(tempo) } else { tempo };
+        let longest = if new.facts.is_live { LIVE_HOLD_MILLISECONDS } else { f64::INFINITY };
+        let tempo = Tempo { hold_milliseconds: tempo.hold_milliseconds.min(longest), ..tempo };
         let pauses_soon = is_settling || (has_new_caption(old, new) && self.pauses_at_captions());
         if pauses_soon { Tempo { hold_milliseconds: 0.0, ..tempo } } else { tempo }
-    }
-
-    fn live_tempo(&self, tempo: Tempo) -> Tempo {
-        let longest = if self.election_speedup().is_some() { 0.0 } else { LIVE_HOLD_MILLISECONDS };
-        Tempo { hold_milliseconds: tempo.hold_milliseconds.min(longest), ..tempo }
     }
 
     /// Returns the speed factor until the next event.
@@ -86,7 +82,7 @@ impl AppState {
             .speedup
             .max(lull_speedup(&self.session(), views, is_reading))
             .max(self.playback.approach.map_or(0.0, |approach| approach.speedup))
-            .max(self.election_speedup().unwrap_or(0.0))
+            .max(self.hurry().unwrap_or(0.0))
     }
 
     /// Sets the clock after the cursor has left `old`. Pauses if a caption has appeared or the scenario has ended.

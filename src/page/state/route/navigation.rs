@@ -27,7 +27,7 @@ use std::rc::Rc;
 impl AppState {
     /// Returns the state with which the page starts, and the effects that complete the start.
     pub fn start(startup: Startup, conditions: Conditions) -> (Self, Vec<Effect>) {
-        let Startup { visit, last, embed, expected, lang, theme, pause_at_captions } = startup;
+        let Startup { visit, last, embed, expected, lang, theme, pause_at_captions, panels } = startup;
         let is_embedded = embed.is_some();
         let screen = screen_of(&visit, is_embedded);
         let (restored, problem) = if screen.has_own_address() { (None, None) } else { restore_run(&visit, last) };
@@ -38,7 +38,7 @@ impl AppState {
         let run = OpenRun::new(session.unwrap_or_else(|| Session::new(stand_in.unwrap_or_else(first_scenario))));
         let mut page = PageState::new(Rc::new(run.display_at_start(source.is_none(), !is_embedded)), lang, theme);
         page.screen = if problem.is_some() { Screen::Playground } else { screen };
-        page.pause_at_captions = pause_at_captions;
+        (page.pause_at_captions, page.workbench.panels) = (pause_at_captions, panels);
         if let Some(embed) = embed {
             (page.stretch, page.speed) = (embed.stretch, embed.speed);
         }
@@ -72,6 +72,8 @@ impl AppState {
             // Save a copy for this tab, so that other tabs cannot displace it.
             self.store(StoreRequest::CopyToTab(self.route.entry.clone(), source));
             self.show_own_run_in_address();
+        } else {
+            self.greet();
         }
         if self.session().scenario().has_questions() {
             self.refresh(RefreshCause::Replaced);
@@ -115,6 +117,9 @@ impl AppState {
                 self.resume_writing(&source.link, source.draft.clone());
             }
             let changed = source.filter(|source| source.changed);
+            if changed.is_none() {
+                self.greet();
+            }
             (self.run.is_changed, self.run.saved_at) = changed.map_or((false, 0), |source| (true, source.at));
         }
         self.report_link(problem);

@@ -136,7 +136,9 @@ impl AppState {
             RunAction::Open(session) => self.open_own(*session),
             RunAction::OpenScenario(scenario) => self.open_own(Session::new(*scenario)),
             RunAction::OpenExample(scenario) => {
-                self.open_unchanged(Session::new(*scenario));
+                self.open_unchanged(super::live::open(*scenario));
+                // The menu has just said what opens, and a live cluster that the user has left is in *More*.
+                self.page.notice.take_if(|_| self.page.shown.facts.is_live);
                 self.run_if_live();
             }
             RunAction::OpenSaved(saved) => self.open_saved(&saved),
@@ -171,6 +173,9 @@ impl AppState {
         if self.page.editor.is_some() {
             return part::editor(|| self.write_command(command));
         }
+        if self.insert_before_later_commands(&command) {
+            return;
+        }
         let branches = self.page.shown.view.branches.len();
         let result = self.run.session_mut().execute(command.clone());
         if let Err(error) = result {
@@ -193,9 +198,18 @@ impl AppState {
 
     fn undo_or_redo(&mut self, which: fn(&mut Session) -> Option<Command>, say: fn(Command) -> Notice) {
         self.update_playback(PlaybackAction::Pause);
+        let was_edit = self.session().undoes_edit();
         let Some(command) = which(&mut self.run.session_mut()) else { return };
         self.record_edit(RefreshCause::Replaced);
-        self.page.notify(say(command));
+        // An edit may have removed or moved its command, and the flow shows what has changed.
+        let is_edit = if say(command.clone()) == Notice::Undone(command.clone()) {
+            was_edit
+        } else {
+            self.session().undoes_edit()
+        };
+        if !is_edit {
+            self.page.notify(say(command));
+        }
     }
 
     fn show_branch(&mut self, branch: usize) {
@@ -205,7 +219,7 @@ impl AppState {
         }
     }
 
-    fn record_edit(&mut self, cause: RefreshCause) {
+    pub(super) fn record_edit(&mut self, cause: RefreshCause) {
         self.run.is_changed = true;
         self.refresh(cause);
     }

@@ -141,6 +141,7 @@ pub struct Startup {
     pub lang: Lang,
     pub theme: Theme,
     pub pause_at_captions: bool,
+    pub panels: super::workbench::Panels,
 }
 
 pub struct Store {
@@ -171,6 +172,7 @@ impl Store {
             lang: embed.and_then(|embed| embed.lang).unwrap_or_else(|| settings::lang(storage, languages)),
             theme: embed.map_or_else(|| settings::theme(storage), |embed| embed.theme),
             pause_at_captions: waits_for_reader && settings::pauses_at_captions(storage),
+            panels: settings::panels(storage),
         }
     }
 

@@ -2,10 +2,12 @@
 
 use super::{Area, Storage};
 use crate::page::state::Theme;
+use crate::page::state::workbench::Panels;
 use paxos_presentation::i18n::Lang;
 
 const LANG_KEY: &str = "paxos-lang";
 const THEME_KEY: &str = "paxos-theme";
+const PANELS_KEY: &str = "paxos-panels";
 /// This key is present if the user has turned off pausing at captions.
 const CAPTIONS_KEY: &str = "paxos-captions";
 /// This key is in session storage once the user has chosen Just play in this tab.
@@ -16,13 +18,19 @@ pub enum Setting {
     Lang(Lang),
     Theme(Theme),
     PauseAtCaptions(bool),
+    Panels(Panels),
     SkipWelcome,
 }
 
 impl Setting {
     /// If saving fails, the setting lasts only until the next reload.
     pub fn save(self, storage: &dyn Storage) {
+        let panels;
         let (area, key, text) = match self {
+            Self::Panels(chosen) => {
+                panels = chosen.text();
+                (Area::Local, PANELS_KEY, Some(&*panels).filter(|text| !text.is_empty()))
+            }
             Self::Lang(lang) => (Area::Local, LANG_KEY, Some(lang.tag())),
             Self::Theme(theme) => (Area::Local, THEME_KEY, (theme != Theme::Auto).then(|| theme.word())),
             Self::PauseAtCaptions(pause) => (Area::Local, CAPTIONS_KEY, (!pause).then_some("pass")),
@@ -43,6 +51,10 @@ pub fn lang(storage: &dyn Storage, languages: &[String]) -> Lang {
 
 pub fn theme(storage: &dyn Storage) -> Theme {
     storage.get(Area::Local, THEME_KEY).and_then(|word| Theme::from_word(&word)).unwrap_or_default()
+}
+
+pub(super) fn panels(storage: &dyn Storage) -> Panels {
+    Panels::from_text(&storage.get(Area::Local, PANELS_KEY).unwrap_or_default())
 }
 
 pub(super) fn pauses_at_captions(storage: &dyn Storage) -> bool {

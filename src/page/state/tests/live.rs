@@ -3,14 +3,19 @@
 use super::tab::Tab;
 use super::user::course_screen;
 use crate::page::panels::stage::actions::suggestion;
-use crate::page::state::model::Selection;
+use crate::page::state::WorkbenchAction;
+use crate::page::state::model::{Selection, Tool};
 use crate::page::state::run::ExerciseAction;
+use crate::page::state::workbench::{Panels, Picture};
 use crate::page::state::{
     Dialog, Notice, PageAction, PauseReason, PlaybackAction, RouteAction, RunAction, SPEEDS, live,
 };
-use paxos_engine::node::Value;
+use paxos_engine::node::{Kind, Value};
+use paxos_engine::sim::{Command, Moment};
 use paxos_engine::specs::ProtocolName;
 use paxos_presentation::i18n::Lang;
+use paxos_session::Session;
+use paxos_session::edits::{Change, Edit};
 use paxos_session::scenario::format_command;
 
 fn live_tab(protocol: ProtocolName) -> Tab {
@@ -35,22 +40,115 @@ fn follow_hint(tab: &mut Tab) -> String {
     format_command(&hint)
 }
 
-#[test]
-fn just_play_chooses_a_value_without_a_stop_and_survives_a_reload() {
-    let mut tab = Tab::open("");
-    tab.send(RouteAction::JustPlay);
-    tab.wait_until(|tab| !tab.page().playing);
-    assert_eq!((tab.view().chosen[0].vote.value.as_str(), tab.view().next_tick), ("value1", None));
-    tab.reload();
-    assert!(tab.page().shown.facts.is_live);
+/// Presses the first of the duel's buttons that is left, and waits until playback rests.
+fn take_offer(tab: &mut Tab) {
+    let (node, value) = live::offers(&tab.state.session().outline(), tab.view(), Lang::En).remove(0);
+    tab.send(RunAction::Command(Command::Propose { node, value, crash_after: None }));
+    tab.idle();
+}
+
+fn winner(tab: &Tab) -> Option<&str> {
+    tab.view().chosen.first().map(|chosen| chosen.vote.value.as_str())
+}
+
+/// Returns the `accept` messages whose loss changes the winner.
+fn deciding_accepts(session: &Session) -> Vec<u32> {
+    let (trials, outline) = (session.trials().expect("trials"), session.outline());
+    let turns =
+        |id: &u32| trials.preview(&Edit::Drop(*id)).is_some_and(|it| matches!(it.change, Change::Replaces { .. }));
+    let messages = (0..).zip(outline.history().expect("a short run").messages());
+    messages.filter(|(_, it)| it.name.label.kind == Kind::Accept).map(|(id, _)| id).filter(turns).collect()
 }
 
 #[test]
-fn every_log_has_a_leader_within_two_seconds_and_replaces_it() {
+fn a_duel_waits_for_the_user_and_one_drop_turns_it() {
+    for animates in [true, false] {
+        let mut tab = Tab::open("");
+        tab.animates = animates;
+        tab.send(RouteAction::JustPlay);
+        tab.wait(3_000.0);
+        assert_eq!((tab.page().playing, tab.view().position), (false, 0));
+        take_offer(&mut tab);
+        assert_eq!((tab.page().rest, winner(&tab)), (Some(PauseReason::Caption), None));
+        take_offer(&mut tab);
+        assert_eq!((winner(&tab), tab.view().next_tick), (Some("blue"), None));
+        let deciding = deciding_accepts(&tab.state.session());
+        assert_eq!(deciding.len(), 1);
+        tab.send(WorkbenchAction::Edit(Edit::Drop(deciding[0])));
+        assert_eq!((winner(&tab), tab.view().next_tick, tab.view().branches.len()), (Some("green"), None, 1));
+        tab.idle();
+        tab.reload();
+        assert!(
+            tab.page().shown.facts.is_live && winner(&tab) == Some("green") && tab.page().workbench.greeting.is_none()
+        );
+    }
+}
+
+#[test]
+fn a_late_proposal_moves_to_where_it_wins() {
+    let mut tab = live_tab(ProtocolName::default());
+    take_offer(&mut tab);
+    tab.play();
+    take_offer(&mut tab);
+    assert!(live::late_proposal(&tab.state.session().outline()).is_some());
+    tab.send(WorkbenchAction::ProposeEarlier);
+    tab.idle();
+    assert_eq!(winner(&tab), Some("green"));
+}
+
+#[test]
+fn a_command_from_the_stage_keeps_the_later_ones() {
+    let mut tab = live_tab(ProtocolName::default());
+    take_offer(&mut tab);
+    take_offer(&mut tab);
+    tab.send(PlaybackAction::Seek(Moment::after_tick(2)));
+    tab.send(RunAction::Command(Command::Drop(tab.view().messages[0].name)));
+    tab.command("crash n2");
+    let text = tab.state.session().text(false);
+    assert!(["lose n1->n2 prepare", "crash n2", "\"green\""].iter().all(|line| text.contains(line)), "{text}");
+    assert_eq!((tab.view().branches.len(), tab.down().as_str()), (1, "n2"));
+}
+
+#[test]
+fn a_link_lists_the_moves_of_its_sender_until_the_reader_moves_on() {
+    let mut tab = live_tab(ProtocolName::default());
+    take_offer(&mut tab);
+    take_offer(&mut tab);
+    let deciding = deciding_accepts(&tab.state.session())[0];
+    tab.send(WorkbenchAction::Edit(Edit::Drop(deciding)));
+    let mut reader = Tab::open(&tab.share());
+    let moves = reader.page().workbench.greeting.iter().flat_map(|moves| moves.iter()).map(format_command);
+    assert_eq!(moves.collect::<Vec<_>>()[..1], ["propose n1 \"blue\""]);
+    reader.send(WorkbenchAction::WatchFromStart);
+    reader.idle();
+    let workbench = &reader.page().workbench;
+    assert_eq!((workbench.greeting.is_none(), workbench.sender_lines.len(), winner(&reader)), (true, 3, Some("green")));
+}
+
+#[test]
+fn arming_drop_slows_time_and_panels_outlast_a_reload() {
+    let mut tab = live_tab(ProtocolName::default());
+    tab.send(WorkbenchAction::Arm(Tool::Drop));
+    tab.command("propose n1 \"blue\"");
+    assert!(tab.wait_until(|tab| tab.view().position > 1) > 2_500.0);
+    let panels = Panels { picture: Some(Picture::Flow), why: true, log: Some(false) };
+    tab.send(WorkbenchAction::Show(panels));
+    tab.reload();
+    assert_eq!((tab.page().workbench.panels, tab.page().workbench.tool), (panels, None));
+}
+
+#[test]
+fn every_log_opens_with_a_leader_answers_within_three_seconds_and_replaces_the_leader() {
     for protocol in logs() {
         let mut tab = live_tab(protocol);
-        let milliseconds = tab.wait_until(has_leader);
-        assert!(milliseconds < 2_000.0, "{protocol:?}: {milliseconds}");
+        assert!(has_leader(&tab), "{protocol:?}");
+        for round in 1..=2 {
+            tab.command(&format!("propose c1 \"{}\"", suggestion(tab.view(), Lang::En)));
+            let answers = |tab: &Tab| tab.state.session().history().answer_events().count();
+            let before = answers(&tab);
+            let milliseconds = tab.wait_until(|tab| answers(tab) > before);
+            assert!(milliseconds < 3_000.0, "{protocol:?}, request {round}: {milliseconds}");
+        }
         assert_eq!(follow_hint(&mut tab), "crash leader");
         tab.wait_until(has_leader);
         assert!(follow_hint(&mut tab).starts_with("propose c1"), "{protocol:?}");
@@ -60,30 +158,9 @@ fn every_log_has_a_leader_within_two_seconds_and_replaces_it() {
 }
 
 #[test]
-fn the_hints_for_one_value_lead_through_a_crash_and_a_second_proposer() {
-    let mut tab = live_tab(ProtocolName::default());
-    tab.wait(300.0);
-    let mut next = || {
-        let line = follow_hint(&mut tab);
-        tab.idle();
-        line
-    };
-    assert_eq!([next(), next(), next()], ["crash n1", "propose n3 \"blue\"", "restart n1"]);
-}
-
-#[test]
-fn with_reduced_motion_it_waits_for_the_first_action() {
-    let mut tab = Tab::open("");
-    tab.animates = false;
-    tab.send(RouteAction::JustPlay);
-    assert!(!tab.page().playing);
-    follow_hint(&mut tab);
-    assert!(tab.page().playing);
-}
-
-#[test]
 fn a_dialog_or_a_selected_message_interrupts_it_and_only_a_pause_holds_it() {
     let mut tab = live_tab(ProtocolName::default());
+    tab.command("propose n1 \"blue\"");
     tab.wait(300.0);
     let message = Selection::Message(tab.view().messages[0].id);
     for (cover, uncover) in [

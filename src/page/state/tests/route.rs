@@ -130,7 +130,7 @@ fn leaving_the_course_opens_a_live_cluster_and_back_returns() {
     tab.go("#course/leader-crash");
     tab.idle();
     tab.send(RouteAction::JustPlay);
-    assert_eq!((tab.page().screen, &*tab.down(), tab.page().playing), (Screen::Playground, "", true));
+    assert_eq!((tab.page().screen, &*tab.down(), tab.page().shown.facts.is_live), (Screen::Playground, "", true));
     assert_eq!(tab.store.other_runs(tab.state.saved_at()).len(), 1);
     tab.back();
     assert_eq!(tab.page().screen, screen("leader-crash"));

@@ -44,6 +44,7 @@ impl<P: Protocol> Canonical for Simulation<P> {
             self.load_generator.project(out);
         }
         self.event_queue.project(out);
+        self.interceptor.project(out);
     }
 }
 

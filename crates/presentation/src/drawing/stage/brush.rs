@@ -9,6 +9,10 @@ pub enum Paint {
     Edge,
     /// The background of the stage.
     Ground,
+    /// The background of the flow.
+    Panel,
+    /// The yellow stroke below a message that decides the run.
+    Marker,
     Memory,
     Disk,
     DiskEdge,

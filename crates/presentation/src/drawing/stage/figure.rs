@@ -123,24 +123,24 @@ impl Figure {
 }
 
 /// Returns path data for a circle.
-pub(super) fn circle(at: Point, radius: f64) -> String {
+pub(crate) fn circle(at: Point, radius: f64) -> String {
     let (x, y, r, across) = (px(at.x - radius), px(at.y), px(radius), px(2.0 * radius));
     format!("M{x} {y}a{r} {r} 0 0 1 {across} 0a{r} {r} 0 0 1-{across} 0Z")
 }
 
 /// Returns path data for a diagonal cross.
-pub(super) fn cross(at: Point, half: f64) -> String {
+pub(crate) fn cross(at: Point, half: f64) -> String {
     let side = px(2.0 * half);
     format!("M{} {}l{side} {side}m0-{side}l-{side} {side}", px(at.x - half), px(at.y - half))
 }
 
 /// Returns path data for a sign whose commands are relative to its centre.
-pub(super) fn sign(at: Point, commands: &str) -> String {
+pub(crate) fn sign(at: Point, commands: &str) -> String {
     format!("M{} {}{commands}", px(at.x), px(at.y))
 }
 
 /// Returns the longest beginning of a text that fits a width in bold type.
-pub(super) fn fitted(text: &str, size: f64, width: f64) -> String {
+pub(crate) fn fitted(text: &str, size: f64, width: f64) -> String {
     fitted_up_to(16, text, size, width)
 }
 

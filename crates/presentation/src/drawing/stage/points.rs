@@ -62,7 +62,7 @@ impl Segment {
     }
 
     /// Returns the distance from the nearest point of the segment to `at`.
-    pub(super) fn distance(self, at: Point) -> f64 {
+    pub(crate) fn distance(self, at: Point) -> f64 {
         let (x, y) = (self.end.x - self.start.x, self.end.y - self.start.y);
         let part = ((at.x - self.start.x) * x + (at.y - self.start.y) * y) / (x * x + y * y).max(1.0);
         self.at(part.clamp(0.0, 1.0)).distance(at)

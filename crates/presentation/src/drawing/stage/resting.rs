@@ -1,4 +1,5 @@
 //! Moves resting messages apart, so that each label can be read and picked. A pile of messages becomes a list.
+//! Moving messages swerve around each other instead.
 
 use super::geometry::{Point, Ring};
 use super::lanes::{Lanes, MessageQueues, final_progress};
@@ -20,6 +21,9 @@ const NOSE_COST: f64 = 2.0;
 /// A token with fewer words is better than one that costs more than this.
 const MAX_WORDY_COST: f64 = 400.0;
 
+/// A moving token starts to swerve when it comes this close to another.
+const SWERVE_DISTANCE: f64 = 16.0;
+
 /// The messages of a paused run, in the view's order.
 #[derive(Clone, Default, PartialEq, Debug)]
 pub struct RestingMessages {
@@ -27,6 +31,8 @@ pub struct RestingMessages {
     shifts: Vec<Point>,
     /// The box of each message's token.
     pub areas: Vec<Area>,
+    /// The size of each token while the run plays.
+    moving: Vec<Area>,
 }
 
 /// Returns the place of each message on its route at `tick`. A message that waits for room in its queue is
@@ -51,6 +57,7 @@ impl RestingMessages {
         let mut taken: Vec<Area> = node_areas(ring).collect();
         let bodies = taken.len();
         taken.extend(labels);
+        let first_token = taken.len();
         let mut parts = MessageQueues::of(messages, ring).progress(messages, view.moment.tick as f64, view.manual);
         for (index, (message, token)) in messages.iter().zip(tokens).enumerate() {
             let (route, own) = (ring.lane_of(message, lanes), parts[index]);
@@ -68,7 +75,8 @@ impl RestingMessages {
                 slides.map(|(pixels, part)| (pixels.abs(), part, route.at(part))).collect();
             let mut has_stepped = false;
             let (part, area) = loop {
-                let (cost, part, area) = best_spot(ring, token, &spots, &taken, &taken[bodies..]);
+                let (cost, part, area) =
+                    best_spot(ring, token, &spots, &taken, [&taken[bodies..], &taken[first_token..]]);
                 match token.wording {
                     Wording::Full if cost > MAX_WORDY_COST => token.wording = Wording::Short,
                     Wording::Short if cost > 2.0 * MAX_WORDY_COST => token.wording = Wording::OneWord,
@@ -86,9 +94,34 @@ impl RestingMessages {
             parts[index] = part;
             resting.shifts.push(Point::new(area.middle.x - route.at(own).x, area.middle.y - route.at(own).y));
             resting.areas.push(area);
-            taken.push(area.padded(1.0));
+            taken.push(area.padded(2.0));
         }
         resting
+    }
+
+    pub fn moving(tokens: &[Token]) -> Self {
+        let few = tokens.iter().filter(|_| tokens.len() <= MAX_LABELLED_MESSAGES);
+        Self { moving: few.map(|token| token.area(OFFSCREEN)).collect(), ..Self::default() }
+    }
+
+    /// Moves each token of a playing run up or down, until it covers none of the earlier ones.
+    pub fn swerve(&self, places: &mut [Point]) {
+        for (index, own) in self.moving.iter().enumerate().take(places.len()) {
+            let (earlier, at) = (places[..index].to_vec(), &mut places[index]);
+            let near =
+                self.moving.iter().zip(earlier).filter(|(_, other)| *other != OFFSCREEN).filter_map(|(size, other)| {
+                    let gap = (at.x - other.x).abs() - own.half_width - size.half_width;
+                    let share = (1.0 - gap / SWERVE_DISTANCE).min(1.0);
+                    (share > 0.0).then_some((other.y, share * (own.half_height + size.half_height + 2.0)))
+                });
+            let mut near: Vec<(f64, f64)> = near.collect();
+            let Some((first, _)) = near.iter().find(|(y, apart)| (at.y - y).abs() < *apart) else { continue };
+            // Once it has turned one way, it passes every token that lies that way.
+            let sign = if at.y < *first { -1.0 } else { 1.0 };
+            near.sort_by(|one, other| (sign * one.0 - one.1).total_cmp(&(sign * other.0 - other.1)));
+            at.y =
+                near.iter().fold(at.y, |own, (y, apart)| if (own - y).abs() < *apart { y + sign * apart } else { own });
+        }
     }
 
     pub fn is_shifted(&self, index: usize) -> bool {
@@ -114,13 +147,13 @@ fn node_areas(ring: &Ring) -> impl Iterator<Item = Area> + '_ {
 }
 
 /// Returns the cost, the fraction of the route and the box of the best position at, above or below one of the `spots`.
-/// The token's nose may touch a node, but should keep off the `labels`.
+/// The token's nose may touch a node. It should keep off the `labels`, and must keep off the words of the `tokens`.
 fn best_spot(
     ring: &Ring,
     token: &Token,
     spots: &[(f64, f64, Point)],
     taken: &[Area],
-    labels: &[Area],
+    [labels, tokens]: [&[Area]; 2],
 ) -> (f64, f64, Area) {
     let shape = token.area(spots[0].2);
     let mut best = (f64::INFINITY, spots[0].1, shape);
@@ -134,7 +167,10 @@ fn best_spot(
             let middle = Point::new(at.x, (at.y + lift).min(ring.height - edge).max(edge));
             let area = Area { middle, ..shape }.moved_inside(ring);
             let covered = |area: Area, others: &[Area]| others.iter().map(|other| other.overlap(&area)).sum::<f64>();
-            let cost = moving + COVER_COST * covered(area, taken) + NOSE_COST * covered(token.nose(&area), labels);
+            let nose = token.nose(&area);
+            let cost = moving
+                + COVER_COST * (covered(area, taken) + covered(nose, tokens))
+                + NOSE_COST * covered(nose, labels);
             if cost < best.0 {
                 best = (cost, part, area);
             }

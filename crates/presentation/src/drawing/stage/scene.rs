@@ -78,9 +78,11 @@ impl SceneInput<'_> {
     /// Returns the tokens, and their places clear of the `labels` if they stand still.
     fn messages(self, is_still: bool, labels: &[Area]) -> (Vec<Token>, RestingMessages) {
         let mut tokens = tokens(self.ring, self.view, self.history, self.scope, self.lang);
-        let resting = (is_still && !tokens.is_empty())
-            .then(|| RestingMessages::new(self.ring, self.view, self.lanes, &mut tokens, labels));
-        (tokens, resting.unwrap_or_default())
+        let resting = match is_still && !tokens.is_empty() {
+            true => RestingMessages::new(self.ring, self.view, self.lanes, &mut tokens, labels),
+            false => RestingMessages::moving(&tokens),
+        };
+        (tokens, resting)
     }
 
     fn annotate(

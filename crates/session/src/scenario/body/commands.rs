@@ -62,7 +62,7 @@ commands! { |reader, rest|
         print: Command::Deliver { message, crash_after } => format!("{message}{}", crashing(*crash_after)),
     }
     "drop" {
-        synonyms: ["lose", "discard"],
+        synonyms: ["discard"],
         names_message: true,
         parse: Command::Drop(reader.message_at_end(rest)?),
         print: Command::Drop(message) => message.to_string(),
@@ -88,6 +88,13 @@ commands! { |reader, rest|
         names_message: true,
         parse: Command::Release(reader.message_at_end(rest)?),
         print: Command::Release(message) => message.to_string(),
+    }
+    "lose" {
+        parse: reader.lose_command(rest)?,
+    }
+    "delay" {
+        synonyms: ["postpone", "defer"],
+        parse: reader.delay_command(rest)?,
     }
     "fire" {
         parse: reader.fire_command(rest)?,
@@ -153,6 +160,11 @@ commands! { |reader, rest|
         print: Command::SetLatency { link: None, latency } => format!("latency {latency}"),
         print: Command::SetLatency { link: Some(link), latency } => format!("latency {link} {latency}"),
     }
+}
+
+/// Whether the keyword takes a message that is yet to be sent.
+pub(crate) fn awaits_message(word: &str) -> bool {
+    matches!(word, "lose" | "delay")
 }
 
 fn crashing(after: Option<u16>) -> String {

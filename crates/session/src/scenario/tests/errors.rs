@@ -154,7 +154,7 @@ fn saved_search_results() {
 fn header_keywords() {
     let settings = crate::scenario::ExpectedInput::Setting.words().join(", ");
     let all = format!(
-        "Expected a setting ({settings}), at, branch, propose, deliver, drop, duplicate, alter, hold, release, fire, \
+        "Expected a setting ({settings}), at, branch, propose, deliver, drop, duplicate, alter, hold, release, lose, delay, fire, \
          crash, restart, wipe, pause, cut, heal, partition, isolate, break, notice, set, run, ask, answer, \
          because, caption, prompt or expect."
     );
@@ -236,7 +236,7 @@ fn values() {
 
 #[test]
 fn script_keywords() {
-    let all = "propose, deliver, drop, duplicate, alter, hold, release, fire, crash, restart, wipe, pause, cut, heal, partition, isolate, break, notice, \
+    let all = "propose, deliver, drop, duplicate, alter, hold, release, lose, delay, fire, crash, restart, wipe, pause, cut, heal, partition, isolate, break, notice, \
                set, run, ask, answer, \
                because, caption, prompt or expect.";
     let typo = format!("“porpose” is not expected here. Did you mean “propose”? Expected at, branch, {all}");

@@ -1,5 +1,6 @@
 //! One branch of a run: its body lines, its timeline and its history.
 
+use super::revisions::Revision;
 use crate::scenario::{Expectation, ScriptLine, Settings, Statement};
 use crate::session::digest_of;
 use crate::session::history::any_timeline::{self, Advanced, AnyState, AnyTimeline};
@@ -37,6 +38,8 @@ pub(crate) struct Branch {
     pub verdicts: Vec<(usize, bool)>,
     /// The line index and end moment of the `run until` whose goal was met most recently.
     pub goal_met: Option<(usize, Moment)>,
+    /// The user's changes since their first edit, oldest first.
+    pub(super) revisions: Vec<Revision>,
 }
 
 impl BranchLine {
@@ -72,6 +75,7 @@ impl Branch {
             outline: Default::default(),
             verdicts: Vec::new(),
             goal_met: None,
+            revisions: Vec::new(),
         };
         branch.watch_goal(false);
         branch

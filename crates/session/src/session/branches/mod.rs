@@ -2,7 +2,8 @@
 
 pub(super) mod branch;
 mod forks;
-mod undo;
+mod revisions;
+pub(super) mod undo;
 mod until;
 
 use super::history::any_timeline::AnyState;
@@ -50,6 +51,14 @@ impl BranchTree {
         tree.current = 0;
         tree.seek_position(0);
         tree
+    }
+
+    /// Returns a tree with only this branch of a timed run. The cursor is at its start.
+    pub fn of_branch(mut branch: Branch) -> Self {
+        (branch.parent, branch.shared) = (None, 0);
+        let moment = Moment::default();
+        let cursor = RunCursor { moment, position: 0, state: branch.timeline.state_at(0, moment) };
+        Self { branches: vec![branch], current: 0, cursor, undone: Vec::new(), is_manual: false }
     }
 
     /// Adds the branch of one section, and leaves the cursor in its parent.
@@ -172,6 +181,9 @@ impl BranchTree {
     /// Inserts a command at the cursor, in a new branch if the cursor is in the past.
     pub fn insert(&mut self, command: Command) {
         let forks = self.in_the_past();
+        if !forks {
+            self.note_command(&command);
+        }
         self.clamp_past(self.cursor.moment);
         let lines = self.lines_with(Statement::Command(command), !forks);
         if forks {
@@ -208,6 +220,7 @@ impl BranchTree {
     /// Switches to a copy of the current branch, which forks at the cursor.
     fn fork(&mut self) {
         let mut branch = self.branch().clone();
+        branch.revisions.clear();
         branch.parent = Some((self.current, self.cursor.moment));
         branch.shared = if self.cursor.moment == Moment::default() { 0 } else { self.cursor.state.next_entry() };
         self.current = self.branches.len();

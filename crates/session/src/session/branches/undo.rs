@@ -3,6 +3,7 @@
 use super::BranchTree;
 use super::branch::{Branch, BranchLine};
 use super::forks::BranchPatch;
+use super::revisions::Revision;
 use crate::scenario::{ScriptLine, Statement};
 use paxos_engine::sim::{Command, MANUAL_PACE_TICKS, Moment, RunLength};
 
@@ -13,10 +14,16 @@ pub(super) enum Undone {
     Line { branch: usize, index: usize, changes: Vec<BranchPatch>, command: Command, moment: Moment },
     /// A closed branch, with the command that opened it.
     Branch { at: usize, branch: Box<Branch>, command: Command, moment: Moment },
+    /// An undone revision, which now has the newer lines.
+    Revision { branch: usize, revision: Revision, command: Command, moment: Moment },
 }
 
 impl BranchTree {
     pub fn undo(&mut self) -> Option<Command> {
+        if let Some(command) = self.undo_revision() {
+            return Some(command);
+        }
+        self.branch_mut().revisions.clear();
         let (index, command) = self.undoable().map(|(index, command)| (index, command.clone()))?;
         let (position, before) = self.branch().event_of_line(index)?;
         let moment = self.branch().timeline.moments()[position];
@@ -39,6 +46,10 @@ impl BranchTree {
                 self.seek(moment);
                 command
             }
+            Undone::Revision { branch, revision, command, moment } => {
+                self.redo_revision(branch, revision, moment);
+                command
+            }
             Undone::Branch { at, branch, command, moment } => {
                 let at = at.min(self.branches.len());
                 self.renumber(|parent| if parent >= at { parent + 1 } else { parent });
@@ -51,7 +62,11 @@ impl BranchTree {
 
     /// Iterates over the undone commands, the most recent first.
     pub fn undone(&self) -> impl Iterator<Item = &Command> {
-        self.undone.iter().rev().map(|(Undone::Line { command, .. } | Undone::Branch { command, .. })| command)
+        self.undone.iter().rev().map(
+            |(Undone::Line { command, .. } | Undone::Branch { command, .. } | Undone::Revision { command, .. })| {
+                command
+            },
+        )
     }
 
     /// Returns the last executed command of the current branch, with its line index. In an exercise, only the
@@ -88,7 +103,7 @@ impl BranchTree {
         !self.has_children() && others.map(|(_, line)| what(line)).eq(scripted.map(what))
     }
 
-    fn close_branch(&mut self, command: Command, moment: Moment) {
+    pub(super) fn close_branch(&mut self, command: Command, moment: Moment) {
         let at = self.current;
         let branch = self.branches.remove(at);
         let (parent, fork) = branch.parent.unwrap_or_default();
@@ -134,7 +149,7 @@ impl BranchTree {
 /// Retimes the line that follows a removed line, to keep it from running earlier than the removed line did.
 ///
 /// `before` is the moment of the removed line, and `base` is the moment at which the line above it finished.
-fn retime_after_removal(next: &mut ScriptLine, base: Moment, before: Moment, manual: bool) {
+pub(crate) fn retime_after_removal(next: &mut ScriptLine, base: Moment, before: Moment, manual: bool) {
     let start = next.at.unwrap_or(base);
     let paced = || Moment::at_tick(start.tick.saturating_add(MANUAL_PACE_TICKS));
     match &mut next.what {

@@ -361,6 +361,8 @@ fn command_of(branch: &Branch, event: &EventView) -> Option<Command> {
         EventKind::Crashed => at(Command::Crash),
         EventKind::Restarted => at(Command::Restart),
         EventKind::Wiped => at(Command::Wipe),
+        // The loss itself becomes a `drop`, and a manual run has no latency.
+        EventKind::Set(command) if command.awaited().is_some() => None,
         EventKind::Rewired { command, .. } | EventKind::Set(command) => Some(command.clone()),
         EventKind::Broken(one, other) => Some(Command::Break(*one, *other)),
         EventKind::Noticed(peer) => event.node.map(|node| Command::Notice { node, peer: *peer, crash_after }),

@@ -42,6 +42,8 @@ pub(crate) trait AnyTimeline {
     fn protocol(&self) -> ProtocolName;
     /// Returns the latest simulated state.
     fn frontier(&self) -> &dyn AnyState;
+    fn entries(&self) -> &[ScriptEntry];
+
     /// Returns the executed non-event lines in order.
     fn reached(&self) -> &[Reached];
     /// Returns the commands that vanished from every disk at some point.
@@ -259,7 +261,7 @@ fn event_record<P: Viewable>(
     let sent = flights.map(|flight| build_view::trace::<P>(flight, event.moment, index)).collect();
     let mut view = build_view::event(event);
     let broken = tracker.judge(event, state.world(), &mut view);
-    EventRecord { event: view, sent, broken }
+    EventRecord { event: view, sent, broken, voters: std::mem::take(&mut tracker.voters) }
 }
 
 impl<P: Viewable> AnyTimeline for TrackedTimeline<P> {
@@ -273,6 +275,10 @@ impl<P: Viewable> AnyTimeline for TrackedTimeline<P> {
 
     fn frontier(&self) -> &dyn AnyState {
         self.timeline.frontier()
+    }
+
+    fn entries(&self) -> &[ScriptEntry] {
+        self.timeline.script()
     }
 
     fn reached(&self) -> &[Reached] {

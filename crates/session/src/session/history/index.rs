@@ -4,6 +4,8 @@
 //! recent blocks are cached. A long run therefore needs little memory, and a short run stays cached entirely.
 
 use super::any_timeline::AnyTimeline;
+use super::blocks::{BlockCache, EventBlock};
+use super::commands::SubjectIndex;
 use super::lost::LostCommand;
 use super::reports::ElectionNotes;
 use super::responses::ResponseIndex;
@@ -13,15 +15,8 @@ use paxos_engine::node::{Map, NodeId, Slot, Value, Vote};
 use paxos_engine::sim::{KEYFRAME_EVENTS, LossCause, MessageName, Moment, Site};
 use paxos_engine::world::Property;
 use std::cell::RefCell;
-use std::collections::VecDeque;
 use std::fmt;
 use std::rc::Rc;
-
-/// The capacity of the block cache. [`MAX_CACHED_MESSAGES`] also limits the cache.
-const MAX_CACHED_BLOCKS: usize = 64;
-/// The maximum number of messages in the block cache. The limit leaves room for the 1,500 events that the diagram
-/// shows, even if each is a broadcast among 99 nodes.
-const MAX_CACHED_MESSAGES: usize = 200_000;
 
 /// The value of `MessageFate::ended_by` while the message is in flight.
 const IN_FLIGHT: u32 = u32::MAX;
@@ -176,10 +171,13 @@ impl<'a> RunHistory<'a> {
 
     /// Returns the moment at which `vote` was chosen in `slot`.
     pub fn chosen_at(self, slot: Slot, vote: &Vote) -> Option<Moment> {
+        self.moments().get(self.chosen(slot, vote)?.position).copied()
+    }
+
+    pub(super) fn chosen(self, slot: Slot, vote: &Vote) -> Option<&'a FirstChosen> {
         let first = self.event_index.first_chosen.get(usize::try_from(slot).ok()?)?.as_ref()?;
         let later = self.event_index.chosen_again.iter().filter(|(again, _)| *again == slot).map(|(_, chosen)| chosen);
-        let chosen = [first].into_iter().chain(later).find(|chosen| chosen.vote == *vote)?;
-        self.moments().get(chosen.position).copied()
+        [first].into_iter().chain(later).find(|chosen| chosen.vote == *vote)
     }
 
     /// Returns the first value chosen in `slot`, with its tick.
@@ -286,6 +284,8 @@ pub(crate) struct EventRecord {
     pub event: EventView,
     pub sent: Vec<TraceView>,
     pub broken: Vec<(Property, Slot)>,
+    /// For each newly chosen vote, a bit for each of its voters.
+    pub voters: Vec<u128>,
 }
 
 /// The permanent index of a branch's history, plus its cache of views.
@@ -313,6 +313,7 @@ pub(crate) struct EventIndex {
     broken: Vec<(usize, Property, Slot)>,
     pub captions: Vec<(usize, Moment, Words)>,
     pub responses: ResponseIndex,
+    pub subjects: SubjectIndex,
     blocks: RefCell<BlockCache>,
     /// A partial block that ends at the cursor, left over from the last seek. The next event clears it.
     partial_block: RefCell<Option<(usize, Rc<EventBlock>)>>,
@@ -335,40 +336,11 @@ pub(crate) struct HoldStatus {
 }
 
 #[derive(Clone, Debug)]
-struct FirstChosen {
+pub(super) struct FirstChosen {
     position: usize,
     tick: u64,
     vote: Vote,
-}
-
-/// The views of up to [`KEYFRAME_EVENTS`] consecutive events and of the messages they sent.
-#[derive(Clone, Default, Debug)]
-struct EventBlock {
-    first_message: u32,
-    events: Vec<Rc<EventView>>,
-    messages: Vec<Rc<TraceView>>,
-}
-
-/// Cached blocks with their numbers, oldest first.
-#[derive(Clone, Default, Debug)]
-struct BlockCache(VecDeque<(usize, Rc<EventBlock>)>);
-
-impl BlockCache {
-    fn get(&self, number: usize) -> Option<Rc<EventBlock>> {
-        self.0.iter().rev().find(|(known, _)| *known == number).map(|(_, block)| Rc::clone(block))
-    }
-
-    fn get_mut(&mut self, number: usize) -> Option<&mut EventBlock> {
-        self.0.iter_mut().rev().find(|(known, _)| *known == number).map(|(_, block)| Rc::make_mut(block))
-    }
-
-    fn put(&mut self, number: usize, block: Rc<EventBlock>) {
-        let messages = |cache: &Self| cache.0.iter().map(|(_, block)| block.messages.len()).sum::<usize>();
-        while self.0.len() >= MAX_CACHED_BLOCKS || messages(self) > MAX_CACHED_MESSAGES {
-            self.0.pop_front();
-        }
-        self.0.push_back((number, block));
-    }
+    pub voters: u128,
 }
 
 impl EventIndex {
@@ -387,7 +359,8 @@ impl EventIndex {
 
     pub fn append(&mut self, index: usize, record: EventRecord) {
         self.partial_block.take();
-        let EventRecord { event, sent, broken } = record;
+        let EventRecord { event, sent, broken, voters } = record;
+        self.subjects.record(index, &event, &sent);
         self.note(index, &event);
         let is_timer = matches!(event.what, EventKind::Fired(..));
         let changes_state = !event.written.is_empty() || !event.decided.is_empty();
@@ -398,8 +371,11 @@ impl EventIndex {
         if matches!(event.what, EventKind::Impossible(..)) {
             self.impossible.push((index, event.clone()));
         }
-        for (slot, vote) in &event.newly_chosen {
-            self.note_chosen(*slot, FirstChosen { position: index, tick: event.moment.tick, vote: vote.clone() });
+        for ((slot, vote), voters) in event.newly_chosen.iter().zip(voters) {
+            self.note_chosen(
+                *slot,
+                FirstChosen { position: index, tick: event.moment.tick, vote: vote.clone(), voters },
+            );
         }
         self.responses.record(index, &event);
         self.broken.extend(broken.into_iter().map(|(property, slot)| (index, property, slot)));
@@ -548,6 +524,7 @@ impl EventIndex {
         self.impossible.retain(|(index, _)| *index < position);
         let sent = self.sent_before(position);
         self.fates.truncate(sent);
+        self.subjects.truncate(position, sent);
         self.fates.iter_mut().filter(|fate| fate.ended_by as usize >= position).for_each(|fate| {
             (fate.ended_by, fate.lost, fate.progress_permille) = (IN_FLIGHT, None, 0);
         });

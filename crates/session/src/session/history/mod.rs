@@ -1,6 +1,8 @@
 //! What has happened in a branch.
 
 pub(super) mod any_timeline;
+mod blocks;
+pub mod commands;
 pub(super) mod index;
 pub(super) mod leaders;
 pub(crate) mod lost;

@@ -4,7 +4,7 @@ use crate::session::EventView;
 use crate::session::views::viewable::Viewable;
 use paxos_engine::node::{Map, Protocol, Set, Slot, Vote};
 use paxos_engine::sim::{Event, Simulation};
-use paxos_engine::world::{Ledger, Property, Violation, World, slots_touched};
+use paxos_engine::world::{Chosen, Ledger, Property, Violation, World, slots_touched};
 
 /// The chosen values and violations as of the last event.
 #[derive(Clone, Debug)]
@@ -17,6 +17,8 @@ pub(crate) struct PropertyTracker {
     broken: Set<(Property, Slot)>,
     /// Whether to skip property checks. Set when replaying events that are known to cause no violation.
     skips_checks: bool,
+    /// For each vote that the last event made chosen, a bit for each of its voters.
+    pub voters: Vec<u128>,
 }
 
 impl PropertyTracker {
@@ -27,6 +29,7 @@ impl PropertyTracker {
             chosen: Map::new_vec(),
             broken: Set::default(),
             skips_checks: false,
+            voters: Vec::new(),
         }
     }
 
@@ -72,12 +75,14 @@ impl PropertyTracker {
     }
 
     fn newly_chosen<P: Viewable>(&mut self, slot: Slot, world: &World<P>) -> Vec<Vote> {
-        let votes = |ledger: &Ledger| -> Vec<Vote> {
-            P::chosen_in(slot, ledger, P::quorums(world.config())).into_iter().map(|chosen| chosen.vote).collect()
-        };
-        let now = votes(world.ledger());
-        let known = self.chosen.insert(slot, now.clone()).unwrap_or_else(|| votes(&self.initial_ledger));
-        now.into_iter().filter(|vote| !known.contains(vote)).collect()
+        let chosen = |ledger: &Ledger| P::chosen_in(slot, ledger, P::quorums(world.config()));
+        let votes = |all: &[Chosen]| all.iter().map(|chosen| chosen.vote.clone()).collect::<Vec<_>>();
+        let mut now = chosen(world.ledger());
+        let known = self.chosen.insert(slot, votes(&now)).unwrap_or_else(|| votes(&chosen(&self.initial_ledger)));
+        now.retain(|chosen| !known.contains(&chosen.vote));
+        let bits = |chosen: &Chosen| chosen.voters.iter().fold(0, |bits: u128, voter| bits | 1 << voter.index());
+        self.voters.extend(now.iter().map(bits));
+        now.into_iter().map(|chosen| chosen.vote).collect()
     }
 
     /// Returns the new violations in `slots`, and forgets violations that have ended.

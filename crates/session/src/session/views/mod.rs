@@ -9,7 +9,7 @@ pub mod narration;
 pub mod outline;
 mod queries;
 pub(super) mod sampling;
-pub(crate) mod scale;
+pub mod scale;
 pub mod story;
 mod transcript;
 pub mod value_colors;
@@ -59,7 +59,7 @@ impl Session {
             manual: settings.manual,
             voters_fixed: settings.voters_fixed(),
             proposers: settings.request_targets(),
-            undo: self.tree.undoable().map(|(_, command)| command.clone()),
+            undo: (self.tree.last_revision().map(|it| &it.command)).or_else(|| Some(self.tree.undoable()?.1)).cloned(),
             redo: self.tree.undone().next().cloned(),
             branches: self.tree.branches().iter().map(branch_view).collect(),
             branch: self.tree.current(),

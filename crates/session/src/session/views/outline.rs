@@ -6,11 +6,12 @@
 use super::narration::{NarratedText, TextKind};
 use super::scale::TimeScale;
 use crate::scenario::{MAX_TICK, ScriptLine, Settings, Statement};
-use crate::session::TracedStep;
 use crate::session::branches::branch::Branch;
+use crate::session::{RunHistory, TracedStep};
 use paxos_engine::node::{NodeId, Value};
 use paxos_engine::sim::{Command, Moment, RunLength};
 use paxos_engine::world::Property;
+use std::rc::Rc;
 
 /// The number of events and sent messages that one look ahead may simulate.
 const MAX_WORK_AHEAD: usize = 20_000;
@@ -34,6 +35,18 @@ pub struct Outline {
     pub misstep: Option<TracedStep>,
     /// The sorted ticks that end a lull and that the branch's own history may lack.
     pub(super) cues: Vec<u64>,
+    played: Played,
+}
+
+/// The copy that has played ahead. A very long run has none.
+#[derive(Clone, Default, Debug)]
+struct Played(Option<Rc<Branch>>);
+
+/// The marks already tell two outlines apart.
+impl PartialEq for Played {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
 }
 
 impl Outline {
@@ -54,7 +67,21 @@ impl Outline {
         cues.sort_unstable();
         // Finding the lulls of a very long run would slow fast-forward down.
         let scale = if ahead.is_some() { scale(played, &marks, end, settings) } else { TimeScale::default() };
-        Self { end, steps: (settings.manual || end == 0).then(|| moments.to_vec()), marks, scale, misstep, cues }
+        let steps = (settings.manual || end == 0).then(|| moments.to_vec());
+        Self { end, steps, marks, scale, misstep, cues, played: Played(ahead.map(|(copy, _)| Rc::new(copy))) }
+    }
+
+    pub(in crate::session) fn played(&self) -> Option<&Rc<Branch>> {
+        self.played.0.as_ref()
+    }
+
+    /// Returns the history with its future, at least up to the last tick.
+    pub fn history(&self) -> Option<RunHistory<'_>> {
+        self.played().map(|branch| branch.history())
+    }
+
+    pub fn with_scale(&self, scale: TimeScale) -> Self {
+        Self { scale, ..self.clone() }
     }
 
     /// Returns the outline of a run that ends at `end`.
@@ -118,6 +145,8 @@ fn work(branch: &Branch) -> usize {
 /// Plays a copy of the branch, whose user has come as far as tick `now`. Returns the copy and the outline's last tick.
 fn look_ahead(branch: &Branch, now: u64, timeout: u64, is_draft: bool) -> (Branch, u64) {
     let (mut copy, limit) = (branch.clone(), work(branch) + MAX_WORK_AHEAD);
+    // Otherwise each outline would keep all earlier ones alive.
+    copy.outline.take();
     let advance = |copy: &mut Branch, tick| work(copy) < limit && copy.advance(Moment::after_tick(tick));
     let scripted = branch.lines.iter().rposition(|line| shapes_the_run(&line.item)).map_or(0, |last| last + 1);
     while copy.timeline.frontier().next_entry() < scripted && advance(&mut copy, MAX_TICK) {}
@@ -160,9 +189,13 @@ pub(super) fn body_end(branch: &Branch) -> u64 {
 fn marks(branch: &Branch) -> Vec<Mark> {
     let history = branch.history();
     let after = |index: usize, kind| Mark { position: index + 1, moment: history.moments()[index], kind };
-    let commands = history.commanded().zip(branch.commands());
+    let commands = history.commanded().zip(history.commands());
     let mut marks = text_marks(branch);
-    marks.extend(commands.map(|(noted, (_, command))| after(noted.place, command_kind(command, noted.fault))));
+    marks.extend(commands.filter_map(|(noted, it)| match it.command.awaited() {
+        None => Some(after(noted.place, command_kind(it.command, noted.fault))),
+        // `lose` and `delay` are marked where they take effect.
+        Some((_, delay)) => Some(after(history.ended_by(it.message?)?, command_kind(it.command, delay.is_none()))),
+    }));
     marks.extend(sample(branch.timeline.takeovers()).map(|it| after(it.event, MarkKind::Leader(it.leader))));
     marks.extend(sample(&history.decisions()).map(|&(index, value)| after(index, MarkKind::Decision(value.clone()))));
     marks.extend(sample(history.broken()).map(|&(index, property, _)| after(index, MarkKind::Broken(property))));

@@ -8,6 +8,8 @@ pub struct TimeScale {
     /// In order. Each is longer than `lull_units`.
     lulls: Vec<Range<u64>>,
     lull_units: u64,
+    /// Ticks with their units, in order. If there are any, they replace the lulls.
+    knots: Vec<(u64, u64)>,
 }
 
 impl TimeScale {
@@ -19,10 +21,20 @@ impl TimeScale {
         Self {
             lulls: gaps.filter(|gap| gap.end - gap.start > lull_units.max(1)).collect(),
             lull_units: lull_units.max(1),
+            knots: Vec::new(),
         }
     }
 
+    /// Returns the scale on which time passes evenly between these ticks and units. The first must be tick 0.
+    pub fn through(knots: Vec<(u64, u64)>) -> Self {
+        Self { knots, ..Self::default() }
+    }
+
     pub fn unit_of(&self, tick: u64) -> u64 {
+        let after = self.knots.partition_point(|(at, _)| *at <= tick);
+        if let Some((from, start)) = self.knots[..after].last() {
+            return start + self.knots.get(after).map_or(0, |(to, end)| (end - start) * (tick - from) / (to - from));
+        }
         let saved = |lull: &Range<u64>| {
             let ticks = tick.min(lull.end) - lull.start;
             ticks - ticks * self.lull_units / (lull.end - lull.start)
@@ -30,8 +42,16 @@ impl TimeScale {
         tick - self.lulls.iter().take_while(|lull| lull.start < tick).map(saved).sum::<u64>()
     }
 
-    /// Returns the first tick of a unit.
+    /// Returns the first tick of a unit or, between knots, the nearest one.
     pub fn tick_of(&self, unit: u64) -> u64 {
+        let after = self.knots.partition_point(|(_, at)| *at < unit);
+        if let Some((from, start)) = self.knots[..after].last() {
+            return from
+                + self
+                    .knots
+                    .get(after)
+                    .map_or(0, |(to, end)| ((to - from) * (unit - start) + (end - start) / 2) / (end - start));
+        }
         self.lulls.iter().fold(unit, |tick, lull| {
             let units = tick.saturating_sub(lull.start).min(self.lull_units);
             tick - units + (units * (lull.end - lull.start)).div_ceil(self.lull_units)

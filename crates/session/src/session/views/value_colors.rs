@@ -37,6 +37,13 @@ pub struct Hue {
     pub shade: usize,
 }
 
+impl Hue {
+    /// Returns the colour that a value such as `blue` gets if it is the first to ask for it.
+    pub fn named(value: &str) -> Option<Self> {
+        named_family(value).map(|family| Self { family, shade: 0 })
+    }
+}
+
 /// The proposed values, sorted, with their colours. Cheap to clone.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct ValueColors(Rc<Vec<(Value, Hue)>>);

@@ -9,10 +9,10 @@ use crate::i18n::profile::Profile;
 catalogue! {
     /// The protocol's name and the summary of its cluster.
     pub struct SynodWords {
-        name: "Synod" | "Synod",
-        cluster: "Synod · {nodes} servers · quorum {quorum} of {nodes}" | "Synod · {nodes} 台服务器 · 法定人数 {quorum}/{nodes}",
-        cluster_plain: "Synod · {nodes} servers" | "Synod · {nodes} 台服务器",
-        cluster_one: "Synod · 1 server" | "Synod · 1 台服务器",
+        name: "Paxos" | "Paxos",
+        cluster: "Paxos · {nodes} servers · quorum {quorum} of {nodes}" | "Paxos · {nodes} 台服务器 · 法定人数 {quorum}/{nodes}",
+        cluster_plain: "Paxos · {nodes} servers" | "Paxos · {nodes} 台服务器",
+        cluster_one: "Paxos · 1 server" | "Paxos · 1 台服务器",
     }
 }
 

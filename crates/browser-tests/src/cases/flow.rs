@@ -1,0 +1,176 @@
+//! The flow, edited by mouse, touch and keyboard, and the duel of *Just play*. Native tests cover the rules.
+
+use super::person::{follow, node_is, shared_link, shared_text, tab_to};
+use crate::axe::expect_no_violation;
+use crate::browser::{Endpoint, Engine, Preferences};
+use crate::cases;
+use crate::page::{Page, starts_with};
+use crate::suite::{Case, Fixture, Ignored};
+use anyhow::{Result, ensure};
+use serde_json::{Value, json};
+use std::rc::Rc;
+
+pub const CASES: &[Case] = cases![
+    a_duel_is_turned_and_shared_in_seven_clicks,
+    a_late_proposal_is_made_earlier,
+    the_mouse_delays_moves_and_crashes,
+    the_keys_drop_and_a_screen_reader_hears_it,
+    a_phone_shows_every_cluster_whole_and_drops_by_touch,
+];
+
+const TURNED: &str = "Without this message, green is chosen instead of blue.";
+
+type Point = (f64, f64);
+
+/// Returns a point on the first shape that matches, at this share of its length.
+async fn point_on(page: &Page, selector: &str, share: f64) -> Result<Point> {
+    page.settle().await?;
+    let script = format!(
+        "const path = document.querySelector('{selector}');
+         const at = path?.getPointAtLength(path.getTotalLength() * {share}).matrixTransform(path.getScreenCTM());
+         return at && [Math.round(at.x), Math.round(at.y)]"
+    );
+    Ok(serde_json::from_value(page.until(&format!("the flow has {selector}"), &script).await?)?)
+}
+
+/// Presses at the first point, and lets go at the last.
+async fn stroke(page: &Page, kind: &str, path: &[Point]) -> Result<()> {
+    let to = |(x, y): &Point| json!({ "type": "pointerMove", "duration": 20, "x": *x as i64, "y": *y as i64 });
+    let mut actions: Vec<Value> = path.iter().map(to).collect();
+    actions.insert(1, json!({ "type": "pointerDown", "button": 0 }));
+    actions.push(json!({ "type": "pointerUp", "button": 0 }));
+    let source = json!({ "type": "pointer", "id": kind, "parameters": { "pointerType": kind }, "actions": actions });
+    page.browser.client.issue_cmd(Endpoint::post("actions", json!({ "actions": [source] }))).await?;
+    page.settle().await
+}
+
+async fn just_play(fixture: &Fixture, wanted: &Preferences) -> Result<Rc<Page>> {
+    let page = fixture.blank(wanted).await?;
+    page.goto(&fixture.site.url("index.html")).await?;
+    page.click("button", "Just play").await?;
+    Ok(page)
+}
+
+/// Proposes blue, and green once playback waits for it. Blue wins.
+async fn duel(page: &Page) -> Result<()> {
+    page.click("button", "Propose blue").await?;
+    page.says("Paused just before “blue” is chosen.").await?;
+    page.click("button", "Propose green").await?;
+    page.says("“blue” is chosen. Could the loss").await
+}
+
+/// Marks the deciding messages, and returns a point on the last of them.
+async fn decider(page: &Page) -> Result<Point> {
+    page.click("switch", "Mark the deciding messages").await?;
+    page.until("the search ends", "return document.querySelector('.flow-deciders mark')").await?;
+    point_on(page, ".flow-marker", 0.88).await
+}
+
+async fn a_duel_is_turned_and_shared_in_seven_clicks(fixture: Fixture) -> Result<()> {
+    let page = just_play(&fixture, &Preferences::default()).await?;
+    duel(&page).await?;
+    let (x, y) = decider(&page).await?;
+    page.hover(x, y).await?;
+    page.says(TURNED).await?;
+    expect_no_violation(&page, "with a preview").await?;
+    stroke(&page, "mouse", &[(x, y)]).await?;
+    node_is(&page, "n2", "knows “green”").await?;
+    let reader = follow(&fixture, &shared_link(&page, true).await?).await?;
+    reader.says("The sender’s moves:").await?;
+    reader.says("drop Accept n1 → n2").await?;
+    reader.click("button", "Watch from the start").await?;
+    reader.says("“green” is chosen.").await?;
+    fixture.expect_no_errors(&reader).await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn a_late_proposal_is_made_earlier(fixture: Fixture) -> Result<()> {
+    let page = just_play(&fixture, &Preferences::default()).await?;
+    page.click("button", "Propose blue").await?;
+    page.says("Paused just before").await?;
+    page.click("button", "Play").await?;
+    page.says("Paxos decides only once").await?;
+    page.click("button", "Propose green").await?;
+    page.says("“green” comes too late.").await?;
+    page.click("button", "Propose it earlier").await?;
+    node_is(&page, "n1", "knows “green”").await?;
+    fixture.expect_no_errors(&page).await
+}
+
+/// Opens a run whose only arrows are a `prepare` and its answers.
+async fn two_servers(fixture: &Fixture) -> Result<Rc<Page>> {
+    let page = fixture.open("index.html").await?;
+    page.drop_file("paxos 1\nnodes 2\nlatency 10\nat 0 propose n1 \"blue\"\n").await?;
+    page.until("the stage has the focus", "return document.activeElement.id === 'stage'").await?;
+    Ok(page)
+}
+
+async fn text_has(page: &Page, line: &str) -> Result<()> {
+    let text = shared_text(page).await?;
+    ensure!(text.contains(line), "“{line}” is missing from:\n{text}");
+    Ok(())
+}
+
+async fn the_mouse_delays_moves_and_crashes(fixture: Fixture) -> Result<()> {
+    let page = two_servers(&fixture).await?;
+    let (x, y) = point_on(&page, ".flow-past .line-value[stroke-width=\"2\"]", 0.9).await?;
+    stroke(&page, "mouse", &[(x, y), (x + 30.0, y), (x + 90.0, y)]).await?;
+    text_has(&page, "at 0 delay n1->n2 prepare by ").await?;
+    let (x, y) = point_on(&page, ".flow-pin", 0.2).await?;
+    stroke(&page, "mouse", &[(x, y + 6.0), (x + 30.0, y), (x + 90.0, y)]).await?;
+    ensure!(!shared_text(&page).await?.contains("at 0 propose"), "the proposal has not moved");
+    let (x, y) = point_on(&page, ".flow-past .line-disk-edge", 0.95).await?;
+    stroke(&page, "mouse", &[(x, y)]).await?;
+    expect_no_violation(&page, "with a line's menu").await?;
+    page.click("button", "Crash here").await?;
+    text_has(&page, "crash n2").await?;
+    for _ in 0..3 {
+        page.click("button", starts_with("Undo")).await?;
+    }
+    ensure!(!shared_text(&page).await?.contains("delay"), "undo has left an edit");
+    fixture.expect_no_errors(&page).await
+}
+
+async fn the_keys_drop_and_a_screen_reader_hears_it(fixture: Fixture) -> Result<()> {
+    const HEARD: &str = "return document.querySelector('.flow [aria-live]').textContent";
+    let page = two_servers(&fixture).await?;
+    tab_to(&page, "application Flow of messages").await?;
+    for _ in 0..3 {
+        page.press("ArrowRight").await?;
+    }
+    page.until("the preview is read out", &format!("{HEARD}.startsWith('Without this message, blue is still chosen')"))
+        .await?;
+    page.press("Delete").await?;
+    page.until("the arrow offers its return", &format!("{HEARD}.startsWith('With this message')")).await?;
+    page.press("Enter").await?;
+    page.until("the card has the focus", "return document.activeElement.textContent === 'Restore'").await?;
+    page.press("Enter").await?;
+    page.press("Shift+ArrowRight").await?;
+    page.says("1 tick late").await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn a_phone_shows_every_cluster_whole_and_drops_by_touch(fixture: Fixture) -> Result<()> {
+    const HIDDEN: &str =
+        "return [...document.querySelectorAll('.node-hit, .tools button, .transport button')].filter((it) => {
+        const { x, y, width, height, bottom } = it.getBoundingClientRect();
+        const top = document.elementFromPoint(x + width / 2, y + height / 2);
+        return bottom > innerHeight || !(it.matches('.node-hit') ? top?.closest('.stage') : it.contains(top));
+    }).map((it) => it.ariaLabel).join() + (scrollY || '')";
+    ensure!(fixture.engine == Engine::Chromium, Ignored("only Chromium's driver can emulate touch"));
+    let page = just_play(&fixture, &Preferences { size: (360, 640), touch: true, ..Preferences::default() }).await?;
+    duel(&page).await?;
+    page.tap("button", "Flow").await?;
+    page.until("time runs down", "return document.querySelector('.flow.is-vertical')").await?;
+    stroke(&page, "touch", &[decider(&page).await?]).await?;
+    page.says(TURNED).await?;
+    page.tap("button", "Drop").await?;
+    page.says("“green” is chosen.").await?;
+    page.tap("button", "Stage").await?;
+    for protocol in ["Multi-Paxos", "Raft", "Zab", "ZooKeeper", "Paxos"] {
+        page.click("button", &format!("Switch to {protocol}")).await?;
+        page.find("button", &format!("{protocol} 3 servers: protocols and examples")).await?;
+        super::person::until_text(&page, &format!("what {protocol} hides"), HIDDEN, "").await?;
+    }
+    fixture.expect_no_errors(&page).await
+}

@@ -1,0 +1,224 @@
+//! Turns messages into arrows, and decides how much weight each one gets.
+
+use super::chart::{Chart, ChartOptions};
+use super::marks::ignores_message;
+use super::words::Words;
+use crate::drawing::hues::DrawnValue;
+use crate::drawing::stage::message::kind_name;
+use crate::i18n::fill::fill;
+use crate::i18n::flow::FlowWords;
+use crate::i18n::naming::shortened;
+use crate::i18n::protocol::{Outline, kind_style};
+use crate::i18n::stage::RoleWords;
+use paxos_engine::node::Kind;
+use paxos_engine::sim::{LossCause, MessageName};
+use paxos_session::history::commands::RunCommand;
+use paxos_session::{EventKind, EventView, RunHistory, Sample, TraceView};
+use std::rc::Rc;
+
+/// With more messages, the chart has a sample. That takes an election among dozens of servers.
+const MAX_ARROWS: usize = 4_000;
+/// A stretch of a long run looks back over this many messages for those that are still in flight.
+const MAX_EARLIER_MESSAGES: usize = 500;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Weight {
+    Request,
+    Reply,
+    /// The receiver is down, or has no use for the message.
+    Ignored,
+    /// A heartbeat or a repeat that changes nothing.
+    Routine,
+}
+
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub enum Fate {
+    /// It arrives at this step.
+    Delivered(usize),
+    /// `part` is the fraction of the way that it has come.
+    Lost {
+        step: usize,
+        cause: LossCause,
+        part: f64,
+    },
+    Held {
+        step: usize,
+        part: f64,
+    },
+    /// It is still in flight at the end of the chart.
+    Open,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct Arrow {
+    pub id: u32,
+    pub name: MessageName,
+    pub weight: Weight,
+    pub fate: Fate,
+    /// The tick at which it arrives, or would have.
+    pub due_tick: u64,
+    /// The ticks that `delay` has added.
+    pub delay_ticks: u32,
+    /// The line that drops or delays it.
+    pub line: Option<usize>,
+    pub(super) is_reply: bool,
+    /// Whether a label in the margin should name it. A client's first try has its command instead.
+    pub(super) has_flag: bool,
+    pub(super) sent: usize,
+    pub(super) from: usize,
+    pub(super) to: usize,
+    pub(super) words: Words,
+}
+
+impl Arrow {
+    pub fn is_dropped(&self) -> bool {
+        matches!(self.fate, Fate::Lost { cause: LossCause::ByHand, .. })
+    }
+
+    pub(super) fn arrival_step(&self) -> Option<usize> {
+        if let Fate::Delivered(step) = self.fate { Some(step) } else { None }
+    }
+
+    /// Returns the message's name, such as `accept blue`.
+    pub fn title(&self) -> String {
+        format!("{} {}", self.words.plain, self.words.bold).trim_end().to_owned()
+    }
+}
+
+pub(super) fn arrows(
+    chart: &Chart,
+    history: RunHistory<'_>,
+    (events, commands): (&[Rc<EventView>], &[RunCommand<'_>]),
+    options: &ChartOptions,
+) -> Vec<Arrow> {
+    let (first, last) = (history.sent_before(chart.events.start), history.sent_before(chart.events.end));
+    let reaches_in = |id: &u32| history.ended_by(*id).is_none_or(|end| end >= chart.events.start);
+    let ids: Vec<u32> = (first.saturating_sub(MAX_EARLIER_MESSAGES) as u32..last as u32).filter(reaches_in).collect();
+    let (sample, edits): (_, Vec<_>) =
+        (Sample::new(ids.len(), MAX_ARROWS), commands.iter().filter(|it| it.message.is_some()).collect());
+    let maker = ArrowMaker { chart, history, events, edits: &edits, options };
+    let is_shown = |id: &u32| sample.has(*id) && !history.hides_message(*id) || maker.edits_of(*id).next().is_some();
+    ids.into_iter().filter(is_shown).filter_map(|id| Some(maker.arrow(id, &*history.message(id)?))).collect()
+}
+
+struct ArrowMaker<'a> {
+    chart: &'a Chart,
+    history: RunHistory<'a>,
+    events: &'a [Rc<EventView>],
+    edits: &'a [&'a RunCommand<'a>],
+    options: &'a ChartOptions,
+}
+
+impl ArrowMaker<'_> {
+    fn edits_of(&self, id: u32) -> impl Iterator<Item = &RunCommand<'_>> {
+        self.edits.iter().copied().filter(move |it| it.message == Some(id) && it.event < self.chart.events.end)
+    }
+
+    fn arrow(&self, id: u32, trace: &TraceView) -> Arrow {
+        let (chart, name) = (self.chart, trace.name);
+        let sent = chart.step_of(trace.sent_by).unwrap_or(0);
+        let sender = sent.checked_sub(1).map(|index| &*self.events[index]);
+        let (fate, is_reply) = (self.fate(trace), self.is_reply(trace, sender));
+        let arrival = trace.end.as_ref().filter(|end| end.lost.is_none());
+        let arrival = arrival.filter(|_| fate != Fate::Open || !self.options.hides_rest);
+        let edit = self
+            .edits_of(id)
+            .find(|it| it.drops(id))
+            .or_else(|| self.edits_of(id).find(|it| it.delay_of(id).is_some()));
+        let is_asked =
+            sender.is_some_and(|event| matches!(event.what, EventKind::Proposed(_))) && name.from.is_client();
+        let mut arrow = Arrow {
+            id,
+            name,
+            weight: Weight::Routine,
+            fate,
+            due_tick: arrival.map_or(trace.first_due_tick, |end| end.moment.tick),
+            delay_ticks: self.edits_of(id).filter_map(|it| it.delay_of(id)).sum(),
+            line: edit.map(|it| it.line),
+            is_reply,
+            has_flag: !is_reply && !is_asked && !trace.copy && sender.is_some(),
+            sent,
+            from: chart.lane_of(name.from),
+            to: chart.lane_of(name.to),
+            words: self.words(trace, is_reply, sender),
+        };
+        let is_unfolded = self.options.unfolded.iter().any(|ticks| ticks.contains(&trace.sent.tick));
+        let is_repeat = name.is_resent() && name.label.kind != Kind::Custom || trace.copy;
+        let may_fold = (name.label.kind.is_keep_alive() || is_repeat && !trace.copy) && !chart.is_manual;
+        if !may_fold || is_unfolded || self.edits_of(id).next().is_some() || self.matters(&arrow) {
+            arrow.weight = self.weight(&arrow);
+        }
+        arrow
+    }
+
+    fn fate(&self, trace: &TraceView) -> Fate {
+        let part = |permille: u16| f64::from(permille) / 1_000.0;
+        if let Some((end, step)) = trace.end.as_ref().and_then(|end| Some((end, self.chart.step_of(end.event)?))) {
+            let lost = |cause| Fate::Lost { step, cause, part: part(end.progress_permille) };
+            return end.lost.map_or(Fate::Delivered(step), lost);
+        }
+        let held = |hold: &paxos_session::TraceHold| {
+            Some(Fate::Held { step: self.chart.step_of(hold.event)?, part: part(hold.progress_permille) })
+        };
+        trace.held.as_ref().and_then(held).unwrap_or(Fate::Open)
+    }
+
+    /// A user's code does not say which messages are replies, so a single message back to the sender counts as one.
+    fn is_reply(&self, trace: &TraceView, sender: Option<&EventView>) -> bool {
+        if trace.name.label.kind != Kind::Custom {
+            return matches!(kind_style(trace.name.label.kind).outline, Outline::Round | Outline::CrossedOctagon);
+        }
+        let Some(EventView { what: EventKind::Delivered(cause), sent, .. }) = sender else { return false };
+        sent.len() == 1 && self.history.message(*cause).is_some_and(|cause| cause.name.from == trace.name.to)
+    }
+
+    /// Whether the receiver changes its state, or sends more than a heartbeat in return.
+    fn matters(&self, arrow: &Arrow) -> bool {
+        let Some(step) = arrow.arrival_step() else { return false };
+        let event = &self.events[step - 1];
+        let is_news = |id: &u32| {
+            self.history.message(*id).is_some_and(|it| !it.name.label.kind.is_keep_alive() && !it.name.is_resent())
+        };
+        !(event.written.is_empty() && event.newly_chosen.is_empty() && event.newly_broken.is_empty())
+            || self.chart.ribbons.changes_at(step)
+            || event.sent.iter().any(is_news)
+    }
+
+    fn weight(&self, arrow: &Arrow) -> Weight {
+        let is_ignored = match arrow.fate {
+            Fate::Delivered(step) => {
+                let EventView { reasons, sent, .. } = &*self.events[step - 1];
+                sent.is_empty() && !reasons.is_empty() && reasons.iter().all(ignores_message)
+            }
+            Fate::Lost { cause, .. } => cause == LossCause::ReceiverDown,
+            Fate::Held { .. } | Fate::Open => false,
+        };
+        match (is_ignored, arrow.is_reply) {
+            (true, _) => Weight::Ignored,
+            (false, true) => Weight::Reply,
+            (false, false) => Weight::Request,
+        }
+    }
+
+    fn words(&self, trace: &TraceView, is_reply: bool, sender: Option<&EventView>) -> Words {
+        let (lang, label) = (self.chart.lang, trace.name.label);
+        let is_timeout = sender.is_some_and(|event| matches!(event.what, EventKind::Fired(_)));
+        let name = match label.custom_type() {
+            Some(name) => shortened(name, 16),
+            None if label.kind == Kind::Request && trace.name.occurrence > 1 && is_timeout => {
+                RoleWords::of(lang).retry.to_owned()
+            }
+            None => kind_name(label.kind, lang),
+        };
+        match DrawnValue::of_message(&trace.content, &self.chart.colors) {
+            Some(value) if trace.content.reported.is_some() => {
+                Words::naming(&fill(FlowWords::of(lang).reports, &[("kind", &name)]), value, lang)
+            }
+            Some(value) if !is_reply && (value.hue.is_some() || label.kind.carries_value()) => {
+                Words::naming(&name, value, lang)
+            }
+            _ if label.kind == Kind::Prepare => Words::new(name, label.ballot),
+            value => Words { value, ..Words::new(name, "") },
+        }
+    }
+}

@@ -1,0 +1,285 @@
+//! Collects what the flow shows of a run. Nothing here depends on the picture's size.
+
+use super::arrows::{Arrow, Weight, arrows};
+use super::marks::labels::label_of;
+use super::ribbons::Ribbons;
+use super::words::{Words, value_name};
+use crate::drawing::hues::DrawnValue;
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::flow::FlowWords;
+use crate::i18n::naming::{command_name, node_list, shortened};
+use paxos_engine::node::{NodeId, Slot, Value};
+use paxos_engine::sim::Command;
+use paxos_engine::specs::ProtocolName;
+use paxos_session::history::commands::RunCommand;
+use paxos_session::views::value_colors::ValueColors;
+use paxos_session::{EventKind, EventView, RunHistory, View};
+use std::ops::Range;
+use std::rc::Rc;
+
+/// A long run is drawn in stretches, which start at a multiple of this number of events.
+const STRIDE: usize = 1_024;
+pub const MAX_CHARTED_EVENTS: usize = 3 * STRIDE;
+/// This many routine messages in a row get a bracket.
+const MIN_FOLDED_MESSAGES: usize = 4;
+const MAX_COMMAND_CELLS: usize = 44;
+
+/// Returns the events to draw around the cursor, out of the first `count`.
+pub fn events_around(position: usize, count: usize) -> Range<usize> {
+    let first = if count <= MAX_CHARTED_EVENTS { 0 } else { (position / STRIDE).saturating_sub(1) * STRIDE };
+    first.min(count)..count.min(first + MAX_CHARTED_EVENTS)
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct ChartOptions {
+    pub lang: Lang,
+    pub events: Range<usize>,
+    /// The picture reaches at least this far.
+    pub end_tick: u64,
+    /// Whether the picture must not tell what becomes of the messages that are in flight at its end.
+    pub hides_rest: bool,
+    /// The ticks in which routine messages are drawn in full.
+    pub unfolded: Vec<Range<u64>>,
+    protocol: ProtocolName,
+    /// Clients come first, because their requests start everything.
+    lanes: Vec<NodeId>,
+    is_manual: bool,
+}
+
+impl ChartOptions {
+    /// `view` is any state of the run.
+    pub fn new(view: &View, events: Range<usize>, lang: Lang) -> Self {
+        let (servers, clients) = view.nodes.split_at(view.node_count.into());
+        let lanes = clients.iter().chain(servers).map(|node| node.id).collect();
+        let (protocol, is_manual) = (view.protocol, view.manual);
+        Self { lang, events, end_tick: 0, hides_rest: false, unfolded: Vec::new(), protocol, lanes, is_manual }
+    }
+}
+
+/// A command of the scenario or the user.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Pin {
+    /// The index of its line in the branch.
+    pub line: usize,
+    pub command: Command,
+    /// Whether it failed, or waits for a message that is never sent.
+    pub is_idle: bool,
+    pub(super) step: usize,
+    pub(super) lane: Option<usize>,
+    pub(super) words: Words,
+    /// Whether it is one end of a crash, which is a grip on the ribbon.
+    pub(super) is_grip: bool,
+    pub(super) is_rewiring: bool,
+}
+
+/// A value that becomes chosen, or a property that breaks.
+#[derive(Clone, PartialEq, Debug)]
+pub(super) struct Outcome {
+    pub step: usize,
+    /// A broken property has none.
+    pub value: Option<DrawnValue>,
+    pub lanes: Vec<usize>,
+    /// The label once it has happened, and before that.
+    pub titles: [String; 2],
+    pub detail: String,
+}
+
+/// A stretch with nothing but routine messages.
+#[derive(Clone, PartialEq, Debug)]
+pub(super) struct Fold {
+    pub steps: Range<usize>,
+    pub ticks: Range<u64>,
+    pub word: &'static str,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct Chart {
+    pub(super) lang: Lang,
+    pub(super) protocol: ProtocolName,
+    pub(super) is_manual: bool,
+    pub(super) colors: ValueColors,
+    pub lanes: Vec<NodeId>,
+    pub events: Range<usize>,
+    /// The tick of each step.
+    pub(super) ticks: Vec<u64>,
+    /// Whether each step gets room on the axis.
+    pub(super) is_key: Vec<bool>,
+    /// In the order of their ids.
+    pub arrows: Vec<Arrow>,
+    pub(super) ribbons: Ribbons,
+    pub(super) outcomes: Vec<Outcome>,
+    pub pins: Vec<Pin>,
+    pub(super) folds: Vec<Fold>,
+}
+
+impl Chart {
+    pub fn new(history: RunHistory<'_>, options: &ChartOptions) -> Self {
+        let (moments, first) = (history.moments(), options.events.start);
+        let events: Vec<Rc<EventView>> = options.events.clone().map_while(|index| history.event(index)).collect();
+        let start = first.checked_sub(1).and_then(|before| moments.get(before)).map_or(0, |moment| moment.tick);
+        let mut ticks: Vec<u64> = [start].into_iter().chain(events.iter().map(|event| event.moment.tick)).collect();
+        ticks.push(options.end_tick.max(ticks[events.len()]));
+        let (is_key, charted) = (vec![options.is_manual; ticks.len()], first..first + events.len());
+        let mut chart = Self { colors: history.value_colors(), events: charted, is_key, ticks, ..Self::empty(options) };
+        let commands = history.commands();
+        chart.ribbons = Ribbons::new(&chart, history, &events);
+        chart.arrows = arrows(&chart, history, (&events, &commands), options);
+        let mut chosen = Vec::new();
+        let outcomes =
+            (1..).zip(&events).flat_map(|(step, event)| chart.outcomes_of(history, (step, event), &mut chosen));
+        chart.outcomes = outcomes.collect();
+        chart.pins = commands.iter().filter_map(|command| chart.pin(command, &events, options)).collect();
+        chart.mark_key_steps();
+        chart.folds = chart.find_folds(&options.unfolded);
+        chart
+    }
+
+    /// Returns the chart of a run in which nothing has happened.
+    pub fn empty(options: &ChartOptions) -> Self {
+        Self {
+            lang: options.lang,
+            protocol: options.protocol,
+            is_manual: options.is_manual,
+            colors: ValueColors::default(),
+            lanes: options.lanes.clone(),
+            events: 0..0,
+            ticks: vec![0; 2],
+            is_key: vec![true; 2],
+            arrows: Vec::new(),
+            ribbons: Ribbons::blank(options.lanes.len()),
+            outcomes: Vec::new(),
+            pins: Vec::new(),
+            folds: Vec::new(),
+        }
+    }
+
+    pub(super) fn lane_of(&self, node: NodeId) -> usize {
+        let clients = self.lanes.partition_point(|lane| lane.is_client());
+        (node.index() + if node.is_client() { 0 } else { clients }).min(self.lanes.len() - 1)
+    }
+
+    /// Returns the step of an event, unless the chart lacks it.
+    pub(super) fn step_of(&self, event: usize) -> Option<usize> {
+        self.events.contains(&event).then(|| event - self.events.start + 1)
+    }
+
+    pub(super) fn last_step(&self) -> usize {
+        self.ticks.len() - 1
+    }
+
+    pub fn arrow(&self, id: u32) -> Option<&Arrow> {
+        self.arrow_index(id).map(|index| &self.arrows[index])
+    }
+
+    pub(super) fn arrow_index(&self, id: u32) -> Option<usize> {
+        self.arrows.binary_search_by_key(&id, |arrow| arrow.id).ok()
+    }
+
+    pub fn pin_of_line(&self, line: usize) -> Option<(&Pin, u64)> {
+        self.pins.iter().find(|pin| pin.line == line).map(|pin| (pin, self.ticks[pin.step]))
+    }
+
+    /// `chosen` has the earlier choices. A later ballot that chooses the same value again gets no mark.
+    fn outcomes_of(
+        &self,
+        history: RunHistory<'_>,
+        (step, event): (usize, &EventView),
+        chosen: &mut Vec<(Slot, Value)>,
+    ) -> Vec<Outcome> {
+        let (lang, words, mut all) = (self.lang, FlowWords::of(self.lang), Vec::new());
+        let own_lane = || Vec::from_iter(event.node.map(|node| self.lane_of(node)));
+        if let Some(label) = event.newly_broken.first().and_then(|_| label_of(event, lang)) {
+            let titles = [label.text.clone(), label.text];
+            all.push(Outcome { step, value: None, lanes: own_lane(), titles, detail: String::new() });
+        }
+        for (slot, vote) in &event.newly_chosen {
+            // A value without a colour is the protocol's own, such as a no-op.
+            let Some(value) = super::ribbons::requested(&vote.value, &self.colors) else { continue };
+            if chosen.iter().any(|(known, value)| (known, value) == (slot, &vote.value)) {
+                continue;
+            }
+            chosen.push((*slot, vote.value.clone()));
+            let (voters, name) = (history.first_voters(*slot, vote), value_name(&value, lang));
+            let (titles, detail) = match self.protocol.keeps_log() {
+                true => ([words.is_committed, words.will_be_committed], words.stored_on),
+                false => ([words.is_chosen, words.will_be_chosen], words.voted_in),
+            };
+            let has_quorum = (2..=5).contains(&voters.len());
+            let detail = fill(detail, &[("nodes", &node_list(lang, &voters)), ("ballot", &vote.ballot)]);
+            all.push(Outcome {
+                step,
+                value: Some(value),
+                lanes: if voters.is_empty() { own_lane() } else { voters.iter().map(|it| self.lane_of(*it)).collect() },
+                titles: titles.map(|title| fill(title, &[("value", &name)])),
+                detail: if has_quorum { detail } else { String::new() },
+            });
+        }
+        all
+    }
+
+    /// A command that acts on a message shows in that message's arrow instead.
+    fn pin(&self, it: &RunCommand<'_>, events: &[Rc<EventView>], options: &ChartOptions) -> Option<Pin> {
+        let (words, step) = (FlowWords::of(self.lang), self.step_of(it.event)?);
+        let event = &events[step - 1];
+        let named = || Words::new(shortened(&command_name(self.lang, it.command), MAX_COMMAND_CELLS), "");
+        let mut pin = Pin {
+            line: it.line,
+            command: it.command.clone(),
+            is_idle: matches!(event.what, EventKind::Impossible(..)),
+            step,
+            lane: event.node.map(|node| self.lane_of(node)),
+            words: Words::default(),
+            is_grip: matches!(event.what, EventKind::Crashed | EventKind::Restarted),
+            is_rewiring: matches!(event.what, EventKind::Rewired { .. } | EventKind::Broken(..)),
+        };
+        pin.words = match it.command {
+            Command::Propose { node, value, .. } => {
+                let verb = if node.is_client() { words.send } else { words.propose };
+                Words::naming(verb, DrawnValue::new(value, &self.colors), self.lang)
+            }
+            command if command.awaited().is_some() => {
+                // While the rest is hidden, the message may still come.
+                (it.message.is_none() && !options.hides_rest).then_some(())?;
+                (pin.is_idle, pin.step) = (true, self.last_step());
+                named()
+            }
+            Command::Alter(_) => named(),
+            _ if pin.is_idle => named(),
+            Command::Fire { .. } | Command::FireOf { .. } | Command::Notice { .. } => return None,
+            command if command.names_message() => return None,
+            _ => named(),
+        };
+        Some(pin)
+    }
+
+    fn mark_key_steps(&mut self) {
+        let drawn = self.arrows.iter().filter(|arrow| arrow.weight != Weight::Routine);
+        let steps = (drawn.flat_map(|arrow| [Some(arrow.sent), arrow.arrival_step()]).flatten())
+            .chain(self.ribbons.steps())
+            .chain(self.outcomes.iter().map(|outcome| outcome.step))
+            .chain(self.pins.iter().map(|pin| pin.step))
+            .chain([0, self.ticks.len() - 1]);
+        steps.for_each(|step| self.is_key[step] = true);
+    }
+
+    fn find_folds(&self, unfolded: &[Range<u64>]) -> Vec<Fold> {
+        let words = FlowWords::of(self.lang);
+        let word = |arrow: &Arrow| if arrow.name.label.kind.is_keep_alive() { words.heartbeats } else { words.repeats };
+        let keys: Vec<usize> = (0..self.ticks.len()).filter(|step| self.is_key[*step]).collect();
+        let closed = keys.windows(2).filter_map(|pair| {
+            let sent = |step: usize| self.arrows.partition_point(|arrow| arrow.sent < step);
+            let routine = self.arrows.get(sent(pair[0] + 1)..sent(pair[1]))?;
+            let ticks = self.ticks[pair[0]]..self.ticks[pair[1]] + 1;
+            let first = routine.first().filter(|_| routine.len() >= MIN_FOLDED_MESSAGES)?;
+            Some(Fold { steps: pair[0]..pair[1], ticks, word: word(first) })
+        });
+        let step_at = |tick: u64| self.ticks.partition_point(|at| *at < tick).min(self.last_step());
+        let open = unfolded.iter().map(|ticks| Fold {
+            steps: step_at(ticks.start)..step_at(ticks.end.saturating_sub(1)),
+            ticks: ticks.clone(),
+            word: words.fold,
+        });
+        open.chain(closed).collect()
+    }
+}

@@ -1,0 +1,176 @@
+//! Divides a picture into the heads' gutter, the lanes and the rows of the margins.
+
+use super::words::{Block, Words};
+use crate::drawing::stage::geometry::Point;
+use crate::drawing::stage::room::Area;
+use paxos_engine::node::NodeId;
+
+/// A wider picture has room for the servers' roles beside their heads.
+const WIDE: f64 = 760.0;
+/// The page's playback controls are as wide as this gutter, so that their track lines up with the time axis.
+const WIDE_GUTTER: f64 = 148.0;
+const NARROW_GUTTER: f64 = 48.0;
+/// The page's time and speed take this much room after the track.
+const WIDE_TAIL: f64 = 150.0;
+const AXIS_HEIGHT: f64 = 16.0;
+const ROW_HEIGHT: f64 = 26.0;
+/// The outermost row of a tall picture holds two lines.
+const TALL_ROW_HEIGHT: f64 = 40.0;
+/// The width of a margin if time runs down.
+const COLUMN_WIDTH: f64 = 60.0;
+/// The picture gives up rows of its margins to keep the lanes this far apart.
+const ROOMY_PITCH: f64 = 60.0;
+/// A client is only a line, so its lane needs less room.
+const CLIENT_SHARE: f64 = 0.7;
+const MAX_PITCH: f64 = 180.0;
+
+/// A row of labels in a margin. If time runs down, it is a column.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(super) struct Row {
+    pub middle: f64,
+    pub size: f64,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct Frame {
+    /// Whether time runs down.
+    pub is_vertical: bool,
+    /// The room for the heads, after which time starts.
+    pub gutter: f64,
+    /// The length that the run should fill. A long run exceeds it.
+    pub length: f64,
+    /// The room after the last step, for its labels.
+    pub tail: f64,
+    /// The size across the time. Many lanes make it exceed the picture's.
+    pub breadth: f64,
+    pub(super) thickness: f64,
+    pub(super) font: f64,
+    /// The middle of each lane.
+    pub(super) lanes: Vec<f64>,
+    /// The rows before the first lane and after the last, from the lanes outwards.
+    pub(super) rows: [Vec<Row>; 2],
+    /// The middle of the axis's numbers, if there are any.
+    pub(super) axis: Option<f64>,
+}
+
+impl Frame {
+    /// Time runs down in a narrow picture, unless that is only a strip.
+    pub fn new(width: f64, height: f64, lanes: &[NodeId]) -> Self {
+        if width < 600.0 && height >= f64::max(240.0, 0.7 * width) {
+            Self::upright(width, height, lanes)
+        } else {
+            Self::level(width, height, lanes)
+        }
+    }
+
+    /// Returns a frame in which time runs to the right.
+    pub fn level(width: f64, height: f64, lanes: &[NodeId]) -> Self {
+        // In a low picture, the clients' heads need as much room as the servers'.
+        let share =
+            |lane: &NodeId| if lane.is_client() && height > 60.0 * lanes.len() as f64 { CLIENT_SHARE } else { 1.0 };
+        let offset = |lane: usize| lanes[..lane].iter().map(share).sum::<f64>();
+        let gaps = offset(lanes.len() - 1).max(1.0);
+        let axis = if height >= 150.0 { AXIS_HEIGHT } else { 0.0 };
+        let sizes = |count: usize| (0..count).map(|row| if row == 2 { TALL_ROW_HEIGHT } else { ROW_HEIGHT });
+        let margins = |[top, bottom]: [usize; 2]| sizes(top).chain(sizes(bottom)).sum::<f64>() + axis + 8.0;
+        let pitch_with = |rows| (height - margins(rows) - 26.0) / gaps;
+        let roomy = [([3, 2], 1.5), ([2, 2], 1.0), ([2, 1], 0.75), ([1, 1], 0.45)];
+        let rows = roomy.into_iter().find(|(rows, share)| pitch_with(*rows) >= ROOMY_PITCH * share).map(|it| it.0);
+        let rows = rows.unwrap_or(if lanes.len() > 6 { [2, 1] } else { [1, 0] });
+        let pitch = pitch_with(rows).clamp(26.0, MAX_PITCH).floor();
+        let thickness =
+            [(140.0, 30.0), (70.0, 26.0), (40.0, 22.0)].iter().find(|it| pitch >= it.0).map_or(18.0, |it| it.1);
+        let used = margins(rows) + thickness + pitch * gaps;
+        let first = ((height - used).max(0.0) / 2.0 + sizes(rows[0]).sum::<f64>() + 5.0 + thickness / 2.0).round();
+        let middles: Vec<f64> = (0..lanes.len()).map(|lane| (first + pitch * offset(lane)).round()).collect();
+        let outwards = |from: f64, sign: f64, count| {
+            let row = |edge: &mut f64, size: f64| {
+                *edge += sign * size;
+                Some(Row { middle: *edge - sign * size / 2.0, size })
+            };
+            sizes(count).scan(from + sign * (thickness / 2.0 + 2.0), row).collect()
+        };
+        let breadth = height.max(used);
+        Self {
+            is_vertical: false,
+            gutter: if width >= WIDE { WIDE_GUTTER } else { NARROW_GUTTER },
+            length: width,
+            tail: if width >= WIDE { WIDE_TAIL } else { (width / 8.0).max(60.0) },
+            breadth,
+            thickness,
+            font: if thickness >= 22.0 { 12.0 } else { 11.0 },
+            rows: [outwards(first, -1.0, rows[0]), outwards(middles[lanes.len() - 1], 1.0, rows[1])],
+            lanes: middles,
+            axis: (axis > 0.0).then_some(breadth - axis / 2.0 - 1.0),
+        }
+    }
+
+    fn upright(width: f64, height: f64, lanes: &[NodeId]) -> Self {
+        let gaps = lanes.len().saturating_sub(1).max(1) as f64;
+        let (left, thickness) = match lanes.len() {
+            ..=3 => (COLUMN_WIDTH, 42.0),
+            4 => (4.0, 42.0),
+            _ => (4.0, 34.0),
+        };
+        let pitch = ((width - left - COLUMN_WIDTH - thickness) / gaps).max(thickness + 14.0).floor();
+        let middles: Vec<f64> = (0..lanes.len()).map(|lane| left + thickness / 2.0 + pitch * lane as f64).collect();
+        let right = middles[lanes.len() - 1] + thickness / 2.0;
+        let column = |start: f64| vec![Row { middle: start + COLUMN_WIDTH / 2.0, size: COLUMN_WIDTH }];
+        Self {
+            is_vertical: true,
+            gutter: 42.0,
+            length: height,
+            tail: 44.0,
+            breadth: width.max(right + COLUMN_WIDTH),
+            thickness,
+            font: 11.0,
+            rows: [if left < COLUMN_WIDTH { Vec::new() } else { column(0.0) }, column(right)],
+            lanes: middles,
+            axis: None,
+        }
+    }
+
+    /// Returns the frame with `factor` times as much room for the time.
+    pub fn stretched(self, factor: f64) -> Self {
+        Self { length: self.length * factor, ..self }
+    }
+
+    pub fn has_wide_gutter(&self) -> bool {
+        self.gutter >= WIDE_GUTTER
+    }
+
+    /// Returns the place across the time at which the first lane begins.
+    pub fn lanes_start(&self) -> f64 {
+        self.lanes[0] - self.thickness / 2.0
+    }
+
+    pub fn point(&self, along: f64, across: f64) -> Point {
+        if self.is_vertical { Point::new(across, along) } else { Point::new(along, across) }
+    }
+
+    /// Returns a point's place along the time, and across it.
+    pub fn split(&self, at: Point) -> (f64, f64) {
+        if self.is_vertical { (at.y, at.x) } else { (at.x, at.y) }
+    }
+
+    /// Returns the box that begins at `start`, and is centred on `across`.
+    pub(super) fn area(&self, start: f64, length: f64, across: f64, breadth: f64) -> Area {
+        let half = self.point(length / 2.0, breadth / 2.0);
+        Area::new(self.point(start + length / 2.0, across), half.x, half.y)
+    }
+
+    /// Returns the start and the end of a box along the time.
+    pub(super) fn extent(&self, area: &Area) -> (f64, f64) {
+        let (middle, half) = (self.split(area.middle).0, self.split(Point::new(area.half_width, area.half_height)).0);
+        (middle - half, middle + half)
+    }
+
+    /// Sets words on one line or, if time runs down, on lines no wider than `breadth`.
+    pub(super) fn block(&self, words: &Words, breadth: f64) -> Block {
+        if self.is_vertical { words.stacked(self.font, breadth) } else { words.line(self.font) }
+    }
+
+    pub(super) fn length_of(&self, block: &Block) -> f64 {
+        if self.is_vertical { block.height } else { block.width }
+    }
+}

@@ -1,0 +1,88 @@
+//! The texts of event labels.
+
+use super::{chosen_text, reason_label};
+use crate::i18n::Lang;
+use crate::i18n::connections::ConnectionWords;
+use crate::i18n::faults::{FaultWords, describe};
+use crate::i18n::fill::fill;
+use crate::i18n::naming::{command_name, group_list, link_list, property_name, shortened};
+use crate::i18n::spacetime::SpaceTimeWords;
+use paxos_engine::node::NodeId;
+use paxos_engine::sim::Command;
+use paxos_session::{EventKind, EventView};
+
+/// The colour category of a label.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Tone {
+    /// A step of a ballot that this node owns.
+    Owner(NodeId),
+    /// A decision or another success.
+    Good,
+    /// A loss, a fault or a violation.
+    Bad,
+    /// Secondary information.
+    Dim,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct EventLabel {
+    pub text: String,
+    pub tone: Tone,
+    /// The priority. Labels with a lower rank are placed first.
+    pub rank: u8,
+}
+
+pub(crate) fn label(text: String, tone: Tone, rank: u8) -> Option<EventLabel> {
+    Some(EventLabel { text, tone, rank })
+}
+
+/// Returns the most important label for an event, if it has any.
+pub fn label_of(event: &EventView, lang: Lang) -> Option<EventLabel> {
+    let words = SpaceTimeWords::of(lang);
+    if let Some(property) = event.newly_broken.first() {
+        let text = fill(words.broken, &[("property", &property_name(lang, *property))]);
+        return label(text, Tone::Bad, 0);
+    }
+    if let Some((slot, vote)) = event.newly_chosen.first() {
+        return label(chosen_text(event, *slot, &vote.value, lang), Tone::Good, 0);
+    }
+    match &event.what {
+        EventKind::Paused(_) => return label(FaultWords::of(lang).mark_paused.to_owned(), Tone::Bad, 1),
+        EventKind::Woke => return label(FaultWords::of(lang).mark_woke.to_owned(), Tone::Dim, 2),
+        EventKind::Crashed => return label(words.crashes.to_owned(), Tone::Bad, 1),
+        EventKind::Restarted => return label(words.restarts.to_owned(), Tone::Dim, 2),
+        EventKind::Wiped => return label(words.wiped.to_owned(), Tone::Bad, 1),
+        EventKind::Rewired { command, cut, healed } => return network_change_label(words, lang, command, cut, healed),
+        EventKind::Set(command) => return setting_label(command, lang),
+        EventKind::Broken(one, other) => return broken_label(*one, *other, lang),
+        _ => {}
+    }
+    event.reasons.iter().filter_map(|reason| reason_label(reason, event.node, lang)).min_by_key(|label| label.rank)
+}
+
+fn setting_label(command: &Command, lang: Lang) -> Option<EventLabel> {
+    label(describe(lang, command).mark.unwrap_or_else(|| command_name(lang, command)), Tone::Bad, 1)
+}
+
+fn broken_label(one: NodeId, other: NodeId, lang: Lang) -> Option<EventLabel> {
+    label(fill(ConnectionWords::of(lang).label_broken, &[("one", &one), ("other", &other)]), Tone::Bad, 1)
+}
+
+fn network_change_label(
+    words: &SpaceTimeWords,
+    lang: Lang,
+    command: &Command,
+    cut: &[(NodeId, NodeId)],
+    healed: &[(NodeId, NodeId)],
+) -> Option<EventLabel> {
+    match command {
+        Command::Partition(groups) => {
+            label(fill(words.partition, &[("groups", &shortened(&group_list(groups), 30))]), Tone::Bad, 1)
+        }
+        Command::OfPlace(_) => {
+            label(command_name(lang, command), if cut.is_empty() { Tone::Dim } else { Tone::Bad }, 1)
+        }
+        _ if cut.is_empty() => label(fill(words.healed, &[("links", &link_list(lang, healed))]), Tone::Dim, 2),
+        _ => label(fill(words.cut, &[("links", &link_list(lang, cut))]), Tone::Bad, 1),
+    }
+}

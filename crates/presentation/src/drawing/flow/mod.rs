@@ -1,0 +1,35 @@
+//! The flow: a whole run as one picture. Each server is a ribbon, each message an arrow, and time runs along them.
+//!
+//! | step | module | result |
+//! | --- | --- | --- |
+//! | 1 | `chart`, with `arrows`, `ribbons` and each protocol's `marks` | what to draw, at any size |
+//! | 2 | `frame` | where the lanes and the margins lie in a picture of some size |
+//! | 3 | `scale` | how time is warped, so that the labels have room |
+//! | 4 | `layout`, with `tags` | where each label goes, and which are left out |
+//! | 5 | `paint`, `overlay` | figures, which both the page and the exports draw |
+//!
+//! `targets` finds what the user points at.
+//!
+//! The picture can lie on its side, so positions are *along* the time and *across* it. A *step* is a place on the time
+//! axis: the start, each event, and the end.
+
+mod arrows;
+mod chart;
+mod frame;
+mod layout;
+pub mod marks;
+mod overlay;
+mod paint;
+mod ribbons;
+mod scale;
+mod tags;
+mod targets;
+#[cfg(test)]
+mod tests;
+mod words;
+
+pub use arrows::{Arrow, Fate, Weight};
+pub use chart::{Chart, ChartOptions, MAX_CHARTED_EVENTS, Pin, events_around};
+pub use frame::Frame;
+pub use layout::Layout;
+pub use targets::Target;

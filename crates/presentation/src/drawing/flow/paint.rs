@@ -1,0 +1,342 @@
+//! Paints the ribbons and the arrows. The page paints them twice, and shows the pale copy beyond the cursor.
+
+use super::arrows::{Arrow, Fate, Weight};
+use super::layout::{Item, ItemKind, Layout, Way};
+use super::marks::Look;
+use super::ribbons::{InsetKind, Span, head_of};
+use crate::drawing::draw::path;
+use crate::drawing::hues::DrawnValue;
+use crate::drawing::stage::brush::{Brush, Paint};
+use crate::drawing::stage::figure::{Emphasis, Figure, StageText, circle, cross, fitted, sign};
+use crate::drawing::stage::geometry::{Point, Segment};
+use crate::drawing::stage::head::Stance;
+use crate::drawing::stage::room::Area;
+use paxos_session::View;
+use std::ops::Range;
+
+const CROWN: &str = "m-5.5 4.5l-1.5-7 4 3 3-5 3 5 4-3-1.5 7Z";
+/// In a larger cluster, an arrow leaves no trace on the ribbons that it passes.
+const MAX_TRACED_LANES: usize = 9;
+
+/// The layers of a figure, from back to front.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Depth {
+    Ground,
+    Arrows,
+    Heads,
+    Beds,
+    Ribbons,
+    Traces,
+    Labels,
+    Signs,
+}
+
+/// Collects a figure. Paths that look alike become one, which keeps the page's elements few.
+#[derive(Default)]
+pub(super) struct Sheet {
+    paths: Vec<(Depth, Brush, Option<DrawnValue>, String)>,
+    pub texts: Vec<StageText>,
+}
+
+impl Sheet {
+    pub fn add(&mut self, depth: Depth, brush: Brush, value: Option<&DrawnValue>, data: &str) {
+        let value = value.filter(|value| value.hue.is_some() && [brush.fill, brush.line].contains(&Paint::Value));
+        let hue = |value: Option<&DrawnValue>| value.and_then(|value| value.hue);
+        match self.paths.iter_mut().find(|it| (it.0, it.1, hue(it.2.as_ref())) == (depth, brush, hue(value))) {
+            Some((.., all)) => all.push_str(data),
+            None => self.paths.push((depth, brush, value.cloned(), data.to_owned())),
+        }
+    }
+
+    pub fn figure(mut self) -> Figure {
+        self.paths.sort_by_key(|(depth, ..)| *depth);
+        Figure {
+            paths: self.paths.into_iter().map(|(_, brush, value, data)| (brush, data, value)).collect(),
+            texts: self.texts,
+        }
+    }
+}
+
+pub(super) fn line(from: Point, to: Point) -> String {
+    path(&[from, to], false)
+}
+
+/// Returns the arrowhead at the end of a line, and the point at which the shaft meets it.
+pub(super) fn arrowhead(way: Segment, length: f64) -> (String, Point) {
+    let (length, unit) = (length.min(0.7 * way.length()), way.direction());
+    let at = |back: f64, aside: f64| {
+        Point::new(way.end.x - unit.x * back - unit.y * aside, way.end.y - unit.y * back + unit.x * aside)
+    };
+    (path(&[at(1.0, 0.0), at(length, 0.38 * length), at(length, -0.38 * length)], true), at(length, 0.0))
+}
+
+impl Layout {
+    /// Paints what lies within `window` along the time. The messages in `marked` get a yellow stroke.
+    pub fn sheet(&self, window: &Range<f64>, is_ahead: bool, marked: &[u32]) -> Figure {
+        let mut painter = Painter { layout: self, sheet: Sheet::default(), window: window.clone(), is_ahead };
+        for (arrow, way) in self.chart.arrows.iter().zip(&self.ways) {
+            let end =
+                if matches!(arrow.fate, Fate::Held { .. }) { self.end() } else { self.frame.split(way.line.end).0 };
+            if painter.shows(self.frame.split(way.line.start).0, end) {
+                painter.arrow(arrow, way, marked.contains(&arrow.id));
+            }
+        }
+        (0..self.chart.lanes.len()).for_each(|lane| painter.lane(lane));
+        painter.axis();
+        painter.sheet.figure()
+    }
+
+    /// Paints each lane's head as it is in `view`, for the gutter.
+    pub fn heads(&self, view: &View) -> Figure {
+        let (frame, mut figure) = (&self.frame, Figure::default());
+        let pitch = frame.lanes.get(1).map_or(f64::INFINITY, |second| second - frame.lanes[0]);
+        let radius =
+            (pitch / 2.0 - 1.5).min(if frame.thickness >= 26.0 && frame.has_wide_gutter() { 20.0 } else { 15.0 });
+        for (node, lane) in
+            self.chart.lanes.iter().zip(&frame.lanes).filter_map(|(id, lane)| Some((view.node(*id)?, *lane)))
+        {
+            let (head, at) =
+                (head_of(&self.chart, node), frame.point(if frame.has_wide_gutter() { 36.0 } else { 22.0 }, lane));
+            let (brush, ink) = match head.stance {
+                Stance::Observer => (Brush::shape(Paint::Memory, Paint::Edge, 1.5), Paint::Ink),
+                Stance::Follower => (Brush::shape(Paint::Memory, Paint::Ink, 1.5), Paint::Ink),
+                Stance::Candidate => (Brush::shape(Paint::Memory, Paint::Ink, 3.5), Paint::Ink),
+                Stance::Proposer | Stance::Leader => (Brush::solid(Paint::Ink), Paint::OnFill),
+                Stance::Knows => (Brush::solid(Paint::Value), Paint::OnFill),
+                Stance::Paused => (Brush::shape(Paint::DiskEdge, Paint::Edge, 1.5), Paint::Ink),
+                Stance::Crashed => (Brush::line(Paint::Edge, 1.5).dashed("3 4"), Paint::Dim),
+            };
+            let value = head.knows.as_ref().map(|value| DrawnValue::new(value, &self.chart.colors));
+            let shape = if node.id.is_client() {
+                Area::new(at, radius, 0.75 * radius).rounded_path(5.0)
+            } else {
+                circle(at, radius)
+            };
+            figure.add_colored(brush, shape, value.as_ref());
+            let size = if radius > 15.0 { 14.0 } else { 11.0 };
+            figure.texts.push(StageText::new(at, node.id.to_string(), size, Emphasis::Strong).painted(ink));
+            if frame.has_wide_gutter() {
+                let word = head
+                    .badge
+                    .filter(|_| value.is_some())
+                    .map_or(head.word.clone(), |it| format!("{it} {}", head.word));
+                let start = Point::new(at.x + radius + 8.0, at.y);
+                let word = fitted(&word, 12.0, frame.gutter - start.x - 8.0);
+                figure.texts.push(StageText::new(start, word, 12.0, Emphasis::Dim).left_aligned());
+            }
+        }
+        figure
+    }
+}
+
+struct Painter<'a> {
+    layout: &'a Layout,
+    sheet: Sheet,
+    window: Range<f64>,
+    is_ahead: bool,
+}
+
+impl Painter<'_> {
+    fn shows(&self, from: f64, to: f64) -> bool {
+        from <= self.window.end && to >= self.window.start
+    }
+
+    fn faded(&self, brush: Brush) -> Brush {
+        if self.is_ahead { brush.faint(if brush.opacity.is_empty() { ".42" } else { ".3" }) } else { brush }
+    }
+
+    fn arrow(&mut self, arrow: &Arrow, way: &Way, is_marked: bool) {
+        let (layout, value) = (self.layout, arrow.words.value.as_ref());
+        let shaft = self.faded(match arrow.weight {
+            Weight::Request => Brush::line(Paint::Value, 2.0),
+            Weight::Reply => Brush::line(Paint::Value, 1.25),
+            Weight::Ignored => Brush::line(Paint::Value, 1.0).faint(".5"),
+            Weight::Routine => {
+                let hairline = Brush::line(Paint::Edge, 0.75).faint(".35");
+                return self.sheet.add(
+                    Depth::Ground,
+                    hairline,
+                    None,
+                    &line(way.line.start, layout.drawn_end(arrow, way)),
+                );
+            }
+        });
+        if is_marked {
+            let marker = Brush::line(Paint::Marker, 11.0).named("flow-marker");
+            self.sheet.add(Depth::Ground, marker, None, &line(way.line.start, way.line.end));
+        }
+        let mut end = layout.drawn_end(arrow, way);
+        match (arrow.fate, way.stop) {
+            (Fate::Delivered(_), _) => {
+                let (head, neck) = arrowhead(way.line, if arrow.weight == Weight::Request { 10.0 } else { 8.5 });
+                let fill = if arrow.is_reply { Paint::Panel } else { Paint::Value };
+                self.sheet.add(Depth::Heads, Brush { fill, width: shaft.width.min(1.25), ..shaft }, value, &head);
+                end = neck;
+            }
+            (Fate::Held { .. }, Some(stop)) => {
+                let parked = layout.frame.point(layout.end(), layout.frame.split(stop).1);
+                self.sheet.add(Depth::Arrows, shaft.wide(1.25).dashed("5 5"), value, &line(stop, parked));
+            }
+            (Fate::Lost { .. }, Some(stop)) if arrow.is_dropped() => {
+                self.sheet.add(Depth::Arrows, shaft.wide(1.25).dashed("1 5"), value, &line(stop, way.line.end));
+            }
+            (Fate::Lost { .. }, Some(stop)) => {
+                let brush = self.faded(Brush::CROSS.wide(1.8).named("flow-loss"));
+                self.sheet.add(Depth::Signs, brush, None, &cross(stop, 3.5));
+            }
+            _ => self.sheet.add(Depth::Heads, Brush { fill: Paint::Value, ..shaft }, value, &circle(end, 2.0)),
+        }
+        self.sheet.add(Depth::Arrows, shaft, value, &line(way.line.start, end));
+        if layout.chart.lanes.len() <= MAX_TRACED_LANES {
+            self.traces(arrow, Segment { start: way.line.start, end });
+        }
+    }
+
+    /// An arrow fades across other ribbons, and passes beneath their words.
+    fn traces(&mut self, arrow: &Arrow, drawn: Segment) {
+        let (layout, frame) = (self.layout, &self.layout.frame);
+        let (from, to) = (frame.split(drawn.start).1, frame.split(drawn.end).1);
+        for lane in arrow.from.min(arrow.to) + 1..arrow.from.max(arrow.to) {
+            let parts = [0, usize::MAX].map(|other| (layout.edge(lane, other) - from) / (to - from));
+            let trace = Segment { start: drawn.at(parts[0]), end: drawn.at(parts[1]) };
+            let (items, middle) = (&layout.items[lane], frame.split(trace.at(0.5)).0);
+            let near = items.partition_point(|item| frame.extent(&item.area).1 < middle - 60.0);
+            let is_covered = items[near..].iter().take(6).any(|item| item.area.is_crossed_by(trace));
+            if parts.iter().all(|part| (0.0..=1.0).contains(part)) && !is_covered {
+                let brush = Brush::line(Paint::Value, 1.0).faint(if self.is_ahead { ".2" } else { ".32" });
+                self.sheet.add(Depth::Traces, brush, arrow.words.value.as_ref(), &line(trace.start, trace.end));
+            }
+        }
+    }
+
+    fn lane(&mut self, lane: usize) {
+        let Layout { chart, frame, scale, .. } = self.layout;
+        let (ribbon, middle) = (&chart.ribbons.lanes[lane], frame.lanes[lane]);
+        let (low, high) = (self.window.start.max(frame.gutter), self.window.end.min(self.layout.end()));
+        let stretch = |from: f64, to: f64| line(frame.point(from.max(low), middle), frame.point(to.min(high), middle));
+        self.sheet.add(Depth::Ground, Brush::line(Paint::DiskEdge, 1.5), None, &stretch(low, high));
+        for (steps, request) in &ribbon.waits {
+            if self.shows(scale.steps[steps.start], scale.steps[steps.end]) {
+                let data = stretch(scale.steps[steps.start], scale.steps[steps.end]);
+                self.sheet.add(Depth::Arrows, self.faded(Brush::line(Paint::Value, 4.0)), Some(request), &data);
+            }
+        }
+        for (index, span) in ribbon.spans.iter().enumerate().filter(|(_, span)| span.look != Look::Blank) {
+            let from = scale.steps[span.step];
+            let to = ribbon.spans.get(index + 1).map_or(self.layout.end(), |next| scale.steps[next.step]);
+            if self.shows(from, to) && to > from {
+                let (from, to) = (from.max(low - 8.0), to.min(high + 8.0));
+                let bed = frame.area(from, to - from, middle, frame.thickness + 2.0);
+                self.sheet.add(Depth::Beds, Brush::solid(Paint::Panel), None, &bed.rounded_path(0.0));
+                self.span(span, frame.area(from + 0.5, (to - from - 2.5).max(0.5), middle, frame.thickness - 1.0));
+            }
+        }
+        for item in &self.layout.items[lane] {
+            let (from, to) = frame.extent(&item.area);
+            if self.shows(from, to) {
+                let spans = &ribbon.spans[..ribbon.spans.partition_point(|span| span.step <= item.step)];
+                self.item(item, spans.last().map_or(Look::Blank, |span| span.look));
+            }
+        }
+    }
+
+    fn span(&mut self, span: &Span, area: Area) {
+        let (shape, tint) = (area.rounded_path(4.0), span.tint.as_ref());
+        let hollow = |line, opacity| Brush::line(line, 1.0).faint(opacity);
+        let brushes = match (span.look, self.is_ahead) {
+            (Look::Down | Look::Paused, _) => {
+                if span.look == Look::Down {
+                    self.sheet.add(Depth::Ribbons, Brush::line(Paint::Edge, 2.0).faint(".2"), None, &hatching(area));
+                }
+                [Some(hollow(Paint::Edge, "").dashed("4 4")), None]
+            }
+            (Look::Leader, false) => [Some(Brush::solid(Paint::Ink).named("flow-leader")), None],
+            (Look::Leader, true) => [Some(Brush::solid(Paint::Ink).faint(".1")), Some(hollow(Paint::Ink, ".5"))],
+            (Look::Candidate, false) => [Some(Brush::shape(Paint::Disk, Paint::Ink, 1.5)), None],
+            (Look::Candidate, true) => [Some(hollow(Paint::Ink, ".5")), None],
+            (Look::Knows, false) => [Some(Brush::solid(Paint::Value)), None],
+            (Look::Knows, true) => [Some(Brush::solid(Paint::Value).faint(".08")), Some(hollow(Paint::Value, ".4"))],
+            (_, false) if tint.is_some() => [Some(Brush::solid(Paint::Value).faint(".17")), None],
+            (_, true) if tint.is_some() => [Some(hollow(Paint::Value, ".4")), None],
+            (_, false) => [Some(Brush::solid(Paint::Disk)), None],
+            (_, true) => [Some(hollow(Paint::DiskEdge, ".8")), None],
+        };
+        brushes.into_iter().flatten().for_each(|brush| self.sheet.add(Depth::Ribbons, brush, tint, &shape));
+    }
+
+    /// `ground` is the look of the ribbon below the item.
+    fn item(&mut self, item: &Item, ground: Look) {
+        let (value, is_level) = (item.value.as_ref(), !self.layout.frame.is_vertical);
+        let is_on_fill = matches!(ground, Look::Leader | Look::Knows) && !self.is_ahead;
+        let (indent, paint) = match item.kind {
+            ItemKind::Voter(_) | ItemKind::Grip(_) => return,
+            ItemKind::Words(look) => {
+                let paint = if is_on_fill { Some(Paint::OnFill) } else { (look == Look::Down).then_some(Paint::Bad) };
+                let is_crowned = look == Look::Leader && is_level;
+                if is_crowned {
+                    let at = Point::new(item.area.middle.x - item.area.half_width + 11.0, item.area.middle.y);
+                    self.sheet.add(Depth::Signs, Brush::solid(paint.unwrap_or(Paint::Dim)), None, &sign(at, CROWN));
+                }
+                (is_level.then_some(if is_crowned { 23.0 } else { 5.0 }), paint)
+            }
+            ItemKind::Inset(kind) => {
+                let paint = match kind {
+                    InsetKind::Cell => Paint::Value,
+                    InsetKind::Note => Paint::Dim,
+                    InsetKind::Alarm => Paint::Bad,
+                };
+                let shape = item.area.rounded_path(4.0);
+                self.sheet.add(Depth::Labels, Brush::solid(Paint::Panel), None, &shape);
+                self.sheet.add(Depth::Signs, self.faded(Brush::line(paint, 1.25)), value, &shape);
+                (None, Some(if self.is_ahead { Paint::Dim } else { paint }))
+            }
+        };
+        let emphasis = if self.is_ahead { Emphasis::Dim } else { Emphasis::Plain };
+        self.sheet.texts.extend(item.block.texts(item.area, indent, value).map(|text| StageText {
+            paint,
+            emphasis,
+            ..text
+        }));
+    }
+
+    fn axis(&mut self) {
+        let (frame, end) = (&self.layout.frame, self.window.end.min(self.layout.end()));
+        let Some(middle) = frame.axis else { return };
+        for (tick, place) in self.layout.scale.numbers(self.window.start, end) {
+            let at = frame.point(place + 4.0, middle);
+            self.sheet.texts.push(StageText::new(at, tick.to_string(), 11.0, Emphasis::Dim).left_aligned());
+            let data = line(frame.point(place, middle - 4.0), frame.point(place, middle + 8.0));
+            self.sheet.add(Depth::Ground, Brush::line(Paint::Edge, 1.0).faint(".6"), None, &data);
+        }
+    }
+}
+
+impl Layout {
+    /// Returns the point at which an arrow's solid line ends.
+    pub(super) fn drawn_end(&self, arrow: &Arrow, way: &Way) -> Point {
+        let (from, to) = (self.frame.split(way.line.start).0, self.frame.split(way.line.end).0);
+        match (arrow.fate, way.stop) {
+            (_, Some(stop)) => stop,
+            (Fate::Open, _) if self.chart.is_manual => way.line.at(0.45 / arrow.from.abs_diff(arrow.to) as f64),
+            (Fate::Open, _) => {
+                // A message that has only just left still shows where it is going.
+                let last = self.scale.steps[self.chart.last_step()].max(from + 0.2 * (to - from)).min(self.end());
+                way.line.at(((last - from) / (to - from).max(1.0)).clamp(0.0, 0.9))
+            }
+            _ => way.line.end,
+        }
+    }
+}
+
+/// Returns diagonal lines that fill a box. They keep their places however the box is cut.
+fn hatching(area: Area) -> String {
+    const PITCH: f64 = 9.0;
+    let (left, right) = (area.middle.x - area.half_width, area.middle.x + area.half_width);
+    let (top, bottom) = (area.middle.y - area.half_height + 1.0, area.middle.y + area.half_height - 1.0);
+    let sums = ((left + top) / PITCH).ceil() as i64..=((right + bottom) / PITCH) as i64;
+    let diagonal = |sum: f64| {
+        let (from, to) = (left.max(sum - bottom), right.min(sum - top));
+        line(Point::new(from, sum - from), Point::new(to, sum - to))
+    };
+    sums.map(|index| diagonal(index as f64 * PITCH)).collect()
+}

@@ -1,0 +1,307 @@
+//! Places the labels that lie outside the ribbons: commands, outcomes, flags and brackets in the margins, and the names
+//! of replies on their arrows.
+
+use super::arrows::{Arrow, Weight};
+use super::chart::{Chart, Outcome, Pin};
+use super::frame::{Frame, Row};
+use super::layout::{CROSS_RADIUS, Layout};
+use super::scale::Need;
+use super::words::{Block, Words};
+use crate::drawing::draw::text_width;
+use crate::drawing::hues::DrawnValue;
+use crate::drawing::stage::geometry::Segment;
+use crate::drawing::stage::room::Area;
+
+const GAP: f64 = 5.0;
+/// The room for a command's grip or number, and for an outcome's diamond.
+pub(super) const SIGN_LENGTH: f64 = 18.0;
+/// How far a command or an outcome may slide from its step to find room.
+const MAX_SLIDE: f64 = 260.0;
+const MAX_NAMED_REPLIES: usize = 40;
+
+/// Each variant has the index of its subject in the chart.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum TagKind {
+    Pin(usize),
+    Outcome(usize),
+    /// Names a fan of requests, and has its first arrow.
+    Flag(usize),
+    Reply(usize),
+    Fold(usize),
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub(super) struct Tag {
+    pub kind: TagKind,
+    pub step: usize,
+    pub area: Area,
+    pub block: Block,
+    pub value: Option<DrawnValue>,
+}
+
+/// A margin and one of its rows.
+type Slot = (usize, usize);
+
+fn tag_block(frame: &Frame, words: &Words) -> Block {
+    frame.block(words, 54.0)
+}
+
+fn tag_length(frame: &Frame, block: &Block, has_sign: bool) -> f64 {
+    frame.length_of(block) + if frame.is_vertical { 5.0 } else { 14.0 + if has_sign { SIGN_LENGTH } else { 0.0 } }
+}
+
+/// Returns the first arrow of each fan of requests, with its index.
+fn fans(chart: &Chart) -> impl Iterator<Item = (usize, &Arrow)> {
+    let flagged = chart.arrows.iter().enumerate().filter(|(_, it)| it.has_flag && it.weight != Weight::Routine);
+    let mut last = None;
+    flagged.filter(move |(_, it)| last.replace((it.sent, &it.words)) != Some((it.sent, &it.words)))
+}
+
+/// Returns the margin that is next to a lane, if there is one.
+fn own_side(frame: &Frame, lane: usize) -> Option<usize> {
+    [0, frame.lanes.len() - 1].iter().position(|outer| *outer == lane).filter(|side| !frame.rows[*side].is_empty())
+}
+
+/// A label that is not next to its lane begins with the lane's name.
+fn words_in(chart: &Chart, frame: &Frame, words: &Words, lane: Option<usize>, side: usize) -> Words {
+    match lane.filter(|lane| own_side(frame, *lane) != Some(side)) {
+        Some(lane) => Words { plain: format!("{}: {}", chart.lanes[lane], words.plain), ..words.clone() },
+        None => words.clone(),
+    }
+}
+
+fn flag_side(frame: &Frame, lane: usize) -> usize {
+    own_side(frame, lane).unwrap_or(usize::from(!frame.rows[1].is_empty()))
+}
+
+/// The future's title is the longer one.
+fn outcome_block(frame: &Frame, outcome: &Outcome) -> Block {
+    let title = if frame.is_vertical { Words::new(&outcome.titles[0], "") } else { Words::new("", &outcome.titles[1]) };
+    tag_block(frame, &title)
+}
+
+fn outcome_length(frame: &Frame, outcome: &Outcome, row: Row) -> f64 {
+    let title = frame.length_of(&outcome_block(frame, outcome));
+    let is_tall = !frame.is_vertical && row.size > 30.0;
+    SIGN_LENGTH + 4.0 + if is_tall { (title * 1.2).max(text_width(&outcome.detail, 12.0)) } else { title }
+}
+
+/// Returns the room that the labels of each margin need to lie side by side.
+pub(super) fn margin_needs(chart: &Chart, frame: &Frame) -> Vec<Need> {
+    let mut lists: [Vec<(usize, f64)>; 4] = Default::default();
+    for (_, arrow) in fans(chart).filter(|_| chart.lanes.len() <= 9) {
+        let side = flag_side(frame, arrow.from);
+        let block = tag_block(frame, &words_in(chart, frame, &arrow.words, Some(arrow.from), side));
+        lists[side].push((arrow.sent, tag_length(frame, &block, false)));
+    }
+    if let Some(row) = frame.rows[0].last().or(frame.rows[1].last()) {
+        let own = if frame.rows[0].len() > 1 { 2 } else { usize::from(frame.rows[0].is_empty()) };
+        lists[own].extend(chart.outcomes.iter().map(|it| (it.step, outcome_length(frame, it, *row))));
+    }
+    for pin in chart.pins.iter().filter(|pin| !pin.is_grip && !pin.is_idle) {
+        let side = pin_side(chart, frame, pin);
+        let own = if frame.rows[side].len() > 1 { 3 } else { side };
+        let block = tag_block(frame, &words_in(chart, frame, &pin.words, pin.lane, side));
+        lists[own].push((pin.step, tag_length(frame, &block, true)));
+    }
+    let mut needs = Vec::new();
+    for mut list in lists {
+        list.sort_by_key(|(step, _)| *step);
+        let groups: Vec<_> = list.chunk_by(|one, other| one.0 == other.0).collect();
+        let length = |group: &[(usize, f64)]| group.iter().map(|(_, length)| length + GAP).sum::<f64>() + 8.0;
+        needs.extend(groups.windows(2).map(|pair| Need {
+            from: pair[0][0].0,
+            to: pair[1][0].0,
+            length: length(pair[0]),
+        }));
+    }
+    let bracket = if frame.is_vertical { 26.0 } else { 76.0 };
+    needs.extend(chart.folds.iter().map(|fold| Need { from: fold.steps.start, to: fold.steps.end, length: bracket }));
+    needs
+}
+
+fn pin_side(chart: &Chart, frame: &Frame, pin: &Pin) -> usize {
+    match pin.lane {
+        Some(lane) if !chart.lanes[lane].is_client() => flag_side(frame, lane),
+        _ => usize::from(frame.rows[0].is_empty()),
+    }
+}
+
+/// Places the labels in order of importance.
+pub(super) fn place_tags(layout: &Layout) -> Vec<Tag> {
+    let (chart, frame) = (&layout.chart, &layout.frame);
+    let mut margins =
+        Margins { layout, taken: frame.rows.clone().map(|rows| vec![Vec::new(); rows.len()]), tags: Vec::new() };
+    chart.outcomes.iter().enumerate().for_each(|(index, outcome)| margins.place_outcome(index, outcome));
+    chart
+        .pins
+        .iter()
+        .enumerate()
+        .filter(|(_, pin)| !pin.is_grip)
+        .for_each(|(index, pin)| margins.place_pin(index, pin));
+    fans(chart).for_each(|(index, arrow)| margins.place_flag(index, arrow));
+    (0..chart.folds.len()).for_each(|index| margins.place_fold(index));
+    let mut tags = margins.tags;
+    tags.extend(name_replies(layout));
+    tags
+}
+
+struct Margins<'a> {
+    layout: &'a Layout,
+    /// For each margin and row, the sorted stretches that are in use.
+    taken: [Vec<Vec<(f64, f64)>>; 2],
+    tags: Vec<Tag>,
+}
+
+impl Margins<'_> {
+    /// Reserves the first free stretch that starts at `start`, or up to `slide` later. Returns its box.
+    fn take(&mut self, (side, row): Slot, start: f64, length: f64, slide: f64) -> Option<Area> {
+        let (frame, last) = (&self.layout.frame, self.layout.length - length - 2.0);
+        let (Row { middle, size }, taken) = (*frame.rows[side].get(row)?, &mut self.taken[side][row]);
+        let mut from = start.min(last);
+        let mut index = taken.partition_point(|(_, end)| *end + GAP <= from);
+        while let Some((_, end)) = taken.get(index).filter(|(next, _)| *next < from + length + GAP) {
+            (from, index) = (end + GAP, index + 1);
+        }
+        let is_inside = from <= last && from >= frame.gutter - 10.0 && start < self.layout.length;
+        (is_inside && from <= start + slide).then(|| {
+            taken.insert(index, (from, from + length));
+            frame.area(from, length, middle, size - 4.0)
+        })
+    }
+
+    /// Returns the rows of one margin and then those of the other. `first` is the preferred row.
+    fn slots(&self, side: usize, first: usize) -> Vec<Slot> {
+        let rows = |side: usize| {
+            let mut rows: Vec<Slot> = (0..self.taken[side].len()).map(|row| (side, row)).collect();
+            rows.sort_by_key(|(_, row)| row.abs_diff(first));
+            rows
+        };
+        [rows(side), rows(1 - side)].concat()
+    }
+
+    fn place_outcome(&mut self, index: usize, outcome: &Outcome) {
+        let (frame, start) = (&self.layout.frame, self.layout.scale.steps[outcome.step] - SIGN_LENGTH / 2.0);
+        let area = self
+            .slots(0, 2)
+            .into_iter()
+            .find_map(|slot| self.take(slot, start, outcome_length(frame, outcome, frame.rows[slot.0][slot.1]), 0.0));
+        let (kind, block, value) = (TagKind::Outcome(index), outcome_block(frame, outcome), outcome.value.clone());
+        self.tags.extend(area.map(|area| Tag { kind, step: outcome.step, area, block, value }));
+    }
+
+    fn place_pin(&mut self, index: usize, pin: &Pin) {
+        let Layout { chart, frame, scale, .. } = self.layout;
+        let (side, here) = (pin_side(chart, frame, pin), scale.steps[pin.step]);
+        // Commands that wait gather at the end, so they look for room before it.
+        let starts: &[f64] = if pin.step == chart.last_step() { &[0.0, -320.0, -640.0] } else { &[0.0] };
+        let tries = [0.0, MAX_SLIDE].into_iter().flat_map(|slide| starts.iter().map(move |back| (here + back, slide)));
+        for (start, slide) in tries {
+            for slot in self.slots(side, 1) {
+                let block = tag_block(frame, &words_in(chart, frame, &pin.words, pin.lane, slot.0));
+                if let Some(area) = self.take(slot, start, tag_length(frame, &block, true), slide) {
+                    let value = pin.words.value.clone();
+                    return self.tags.push(Tag { kind: TagKind::Pin(index), step: pin.step, area, block, value });
+                }
+            }
+        }
+    }
+
+    fn place_flag(&mut self, index: usize, arrow: &Arrow) {
+        let Layout { chart, frame, scale, .. } = self.layout;
+        let (side, start) = (flag_side(frame, arrow.from), scale.steps[arrow.sent]);
+        // In a single row, the flag follows the command that caused it.
+        let has_pin = chart.pins.iter().any(|pin| pin.step == arrow.sent) && frame.rows[side].len() == 1;
+        let slide = if has_pin { MAX_SLIDE / 1.6 } else { 0.0 };
+        for slot in self.slots(side, 0).into_iter().filter(|slot| slot.0 == side && slot.1 < 2) {
+            let block = tag_block(frame, &words_in(chart, frame, &arrow.words, Some(arrow.from), slot.0));
+            if let Some(area) = self.take(slot, start, tag_length(frame, &block, false), slide) {
+                let value = arrow.words.value.clone();
+                return self.tags.push(Tag { kind: TagKind::Flag(index), step: arrow.sent, area, block, value });
+            }
+        }
+    }
+
+    /// A bracket takes the part of its stretch that the flags have left.
+    fn place_fold(&mut self, index: usize) {
+        let Layout { chart, frame, scale, .. } = self.layout;
+        let fold = &chart.folds[index];
+        let (from, to) = (scale.steps[fold.steps.start] + 2.0, scale.steps[fold.steps.end] - GAP - 1.0);
+        let block = Words::new(fold.word, "").line(11.0);
+        let is_short = block.width > if frame.is_vertical { 58.0 } else { to - from };
+        let length = (to - from).min(if is_short { f64::INFINITY } else { 600.0 });
+        let area =
+            self.slots(1, 0).into_iter().filter(|_| length >= 16.0).find_map(|slot| self.take(slot, from, length, 0.0));
+        let block = if is_short { Words::new("⋯", "").line(11.0) } else { block };
+        self.tags.extend(area.map(|area| Tag {
+            kind: TagKind::Fold(index),
+            step: fold.steps.start,
+            area,
+            block,
+            value: None,
+        }));
+    }
+}
+
+/// Names one reply of each kind, ballot and value on its arrow, where nothing else passes.
+fn name_replies(layout: &Layout) -> Vec<Tag> {
+    let (arrows, mut tags) = (&layout.chart.arrows, Vec::<Tag>::new());
+    let mut tries: Vec<(&Arrow, usize)> = Vec::new();
+    let is_named = |arrow: &Arrow| arrow.weight == Weight::Reply && arrow.arrival_step().is_some();
+    for (index, arrow) in
+        arrows.iter().enumerate().filter(|(_, arrow)| is_named(arrow) && layout.chart.lanes.len() <= 9)
+    {
+        let is_alike = |other: &Arrow| {
+            (other.name.label.ballot, &other.words.plain) == (arrow.name.label.ballot, &arrow.words.plain)
+        };
+        let group = tries.iter().position(|(other, _)| is_alike(other)).unwrap_or_else(|| {
+            tries.push((arrow, 4));
+            tries.len() - 1
+        });
+        if group >= MAX_NAMED_REPLIES {
+            break;
+        }
+        if tries[group].1 > 0 {
+            let block = arrow.words.line(layout.frame.font);
+            let area = free_spot(layout, index, &block, &tags);
+            tries[group].1 = if area.is_some() { 0 } else { tries[group].1 - 1 };
+            let (kind, step, value) = (TagKind::Reply(index), arrow.sent, arrow.words.value.clone());
+            tags.extend(area.map(|area| Tag { kind, step, area, block, value }));
+        }
+    }
+    tags
+}
+
+fn free_spot(layout: &Layout, index: usize, block: &Block, named: &[Tag]) -> Option<Area> {
+    let (frame, own) = (&layout.frame, layout.ways[index].line);
+    let (from, to) = (frame.split(own.start).0 - block.width, frame.split(own.end).0 + block.width);
+    let is_near = |line: &Segment| frame.split(line.start).0 <= to && frame.split(line.end).0 >= from;
+    let others = layout.ways.iter().zip(&layout.chart.arrows).enumerate();
+    let others: Vec<_> = others
+        .filter(|(other, (way, arrow))| *other != index && arrow.weight != Weight::Routine && is_near(&way.line))
+        .map(|(_, (way, _))| way)
+        .collect();
+    let posts = (layout.chart.outcomes.iter().map(|it| it.step))
+        .chain(layout.chart.pins.iter().filter(|it| it.is_rewiring).map(|it| it.step));
+    let post = |step: usize| Segment {
+        start: frame.point(layout.scale.steps[step], 0.0),
+        end: frame.point(layout.scale.steps[step], frame.breadth),
+    };
+    let posts: Vec<Segment> = posts.map(post).filter(is_near).collect();
+    let is_free = |area: &Area| {
+        let (clear, (start, end)) = (area.padded(4.0), frame.extent(area));
+        let ribbon = |lane: &f64| frame.area(0.0, layout.length, *lane, frame.thickness);
+        start >= frame.gutter
+            && end <= layout.length
+            && !frame.lanes.iter().any(|lane| ribbon(lane).meets(&clear))
+            && !others.iter().any(|way| {
+                clear.is_crossed_by(way.line) || way.stop.is_some_and(|at| clear.distance(at) < CROSS_RADIUS)
+            })
+            && !posts.iter().any(|post| clear.padded(4.0).is_crossed_by(*post))
+            && !named.iter().any(|tag| tag.area.meets(&clear))
+    };
+    // From the middle outwards, and never on the arrowhead.
+    let parts = (0..15).map(|n| 0.48 + 0.05 * f64::from((n + 1) / 2) * if n % 2 == 0 { -1.0 } else { 1.0 });
+    let mut areas = parts.map(|part| Area::new(own.at(part), block.width / 2.0 + 7.0, 10.0));
+    areas.find(|area| area.distance(own.end) > 12.0 && is_free(area))
+}

@@ -1,0 +1,131 @@
+//! Tests of the flow's layout, on every run of the gallery and the course.
+
+use super::marks::Look;
+use super::{Chart, ChartOptions, Fate, Frame, Layout, Target, Weight, events_around};
+use crate::course::lessons;
+use crate::drawing::stage::head::Stance;
+use crate::i18n::Lang;
+use paxos_session::Session;
+use paxos_session::scenario::{gallery, parse};
+
+/// The flow alone and in *Both*, in a lesson, and on a phone in a lesson and alone.
+const SIZES: [(f64, f64); 5] = [(1280.0, 560.0), (1280.0, 296.0), (760.0, 200.0), (360.0, 122.0), (360.0, 350.0)];
+
+fn played(text: &str) -> Session {
+    let mut session = Session::new(parse(text).expect("a scenario"));
+    session.play_to(session.outline().end);
+    session
+}
+
+fn all_runs() -> impl Iterator<Item = (&'static str, Session)> {
+    let texts = gallery().iter().map(|it| (it.name, it.text)).chain(lessons().map(|it| (it.id, it.text)));
+    texts.map(|(name, text)| (name, played(text)))
+}
+
+fn chart(session: &Session, lang: Lang) -> Chart {
+    let view = session.view();
+    let mut options = ChartOptions::new(&view, events_around(0, view.event_count), lang);
+    options.end_tick = if options.events.end == view.event_count { view.moment.tick } else { 0 };
+    Chart::new(session.history(), &options)
+}
+
+fn layout(chart: &Chart, (width, height): (f64, f64)) -> Layout {
+    Layout::new(chart.clone(), Frame::new(width, height, &chart.lanes))
+}
+
+#[track_caller]
+fn assert_tidy(layout: &Layout, name: &str) {
+    let (size, mut labels) = (layout.size(), layout.label_areas());
+    labels.sort_by(|one, other| layout.frame.extent(&one.0).0.total_cmp(&layout.frame.extent(&other.0).0));
+    for (index, (area, text)) in labels.iter().enumerate() {
+        let is_within = |middle: f64, half: f64, size: f64| middle - half >= 0.0 && middle + half <= size;
+        let is_inside =
+            is_within(area.middle.x, area.half_width, size.x) && is_within(area.middle.y, area.half_height, size.y);
+        assert!(is_inside, "{name}: {text} at {area:?} leaves {size:?}");
+        let near = labels[index + 1..]
+            .iter()
+            .take_while(|(other, _)| layout.frame.extent(other).0 <= layout.frame.extent(area).1);
+        for (other, other_text) in near {
+            assert!(!area.meets(other), "{name} in {size:?}: {text} at {area:?} touches {other_text} at {other:?}");
+        }
+    }
+    assert!(layout.scale.steps.is_sorted(), "{name}: time is reordered");
+}
+
+#[test]
+fn no_label_touches_another_or_leaves_the_picture() {
+    for (name, session) in all_runs() {
+        for chart in Lang::ALL.map(|lang| chart(&session, lang)) {
+            for layout in SIZES.map(|size| layout(&chart, size)) {
+                assert_tidy(&layout, name);
+                let whole = 0.0..layout.length;
+                let texts =
+                    [layout.sheet(&whole, false, &[]), layout.overlay(&whole, usize::MAX, &[])].map(|it| it.texts);
+                assert!(texts.iter().flatten().all(|text| text.size >= 11.0), "{name}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_ribbon_ends_as_a_leader_or_crashed_exactly_if_its_server_does() {
+    for (name, session) in all_runs() {
+        let chart = chart(&session, Lang::En);
+        for node in session.history().nodes_at(chart.events.end).iter().filter(|node| !node.id.is_client()) {
+            let look = chart.ribbons.lanes[chart.lane_of(node.id)].spans.last().map(|span| span.look);
+            let stance = super::ribbons::head_of(&chart, node).stance;
+            let expected = (stance == Stance::Leader, stance == Stance::Crashed);
+            assert_eq!((look == Some(Look::Leader), look == Some(Look::Down)), expected, "{name}: {}", node.id);
+        }
+    }
+}
+
+#[test]
+fn a_short_run_fills_its_picture_and_each_arrow_can_be_hit() {
+    let session = played("paxos 1\nlatency 6..14\nat 0 propose n1 \"blue\"\nat 22 propose n3 \"green\"\n");
+    for size in [SIZES[0], SIZES[1], SIZES[4]] {
+        let layout = layout(&chart(&session, Lang::En), size);
+        let end = layout.frame.length - layout.frame.tail;
+        assert!(!layout.scrolls() && (layout.scale.steps[layout.chart.last_step()] - end).abs() < 1.0, "{size:?}");
+        for (arrow, way) in layout.chart.arrows.iter().zip(&layout.ways) {
+            let hits =
+                |tenth: i32| layout.target_at(way.line.at(f64::from(tenth) / 10.0), 12.0).and_then(Target::message);
+            assert!((1..10).any(|tenth| hits(tenth) == Some(arrow.id)), "{} in {size:?}", arrow.name);
+        }
+    }
+}
+
+#[test]
+fn heartbeats_fold_until_the_user_unfolds_them() {
+    let session = played("paxos 1\nprotocol raft\nrun to 2000\n");
+    let (folded, view) = (chart(&session, Lang::En), session.view());
+    let routine = |chart: &Chart| chart.arrows.iter().filter(|arrow| arrow.weight == Weight::Routine).count();
+    assert!(routine(&folded) > folded.arrows.len() / 2 && !layout(&folded, SIZES[1]).scrolls());
+    let mut options = ChartOptions::new(&view, 0..view.event_count, Lang::En);
+    options.unfolded = folded.folds.iter().map(|fold| fold.ticks.clone()).collect();
+    assert!(routine(&Chart::new(session.history(), &options)) < routine(&folded) / 4);
+}
+
+#[test]
+fn a_hidden_rest_does_not_tell_what_becomes_of_a_message() {
+    let session = played("paxos 1\nlatency 10\nat 0 propose n1 \"blue\"\nat 5 drop n1->n2 prepare 1.n1\n");
+    let mut options = ChartOptions::new(&session.view(), 0..1, Lang::En);
+    options.hides_rest = true;
+    let chart = Chart::new(session.history(), &options);
+    assert_eq!(chart.arrows.iter().map(|arrow| arrow.fate).collect::<Vec<_>>(), [Fate::Open; 2]);
+    assert!(chart.outcomes.is_empty() && chart.arrows.iter().all(|arrow| arrow.line.is_none()));
+}
+
+#[test]
+fn ninety_nine_servers_and_long_runs_paint_few_elements() {
+    for text in [
+        "nodes 99\nat 0 propose n1 \"blue\"\nrun",
+        "protocol raft\nnodes 99\nrun to 300",
+        "protocol raft\nnodes 5\nrun to 30000",
+    ] {
+        let layout = layout(&chart(&played(&format!("paxos 1\n{text}\n")), Lang::En), SIZES[1]);
+        assert_tidy(&layout, text);
+        let figure = layout.sheet(&(0.0..2_300.0), false, &[]);
+        assert!(figure.paths.len() < 60 && figure.texts.len() < 1_000, "{text}: {} texts", figure.texts.len());
+    }
+}

@@ -1,0 +1,100 @@
+//! The text of a label, and its lines in a picture.
+
+use crate::drawing::draw::text_width;
+use crate::drawing::hues::DrawnValue;
+use crate::drawing::stage::figure::{Emphasis, StageText, fitted};
+use crate::drawing::stage::geometry::Point;
+use crate::drawing::stage::room::Area;
+use crate::i18n::Lang;
+use crate::i18n::naming::{entry_name, shortened};
+
+const MAX_VALUE_CELLS: usize = 16;
+const LINE_HEIGHT: f64 = 13.0;
+/// Bold type is this much wider.
+const BOLD: f64 = 1.06;
+
+/// A label such as "voted **blue**".
+#[derive(Clone, Default, PartialEq, Debug)]
+pub struct Words {
+    pub plain: String,
+    pub bold: String,
+    /// The value whose colour the label has.
+    pub value: Option<DrawnValue>,
+}
+
+impl Words {
+    pub fn new(plain: impl ToString, bold: impl ToString) -> Self {
+        Self { plain: plain.to_string(), bold: bold.to_string(), value: None }
+    }
+
+    pub fn naming(plain: &str, value: DrawnValue, lang: Lang) -> Self {
+        Self { value: Some(value.clone()), ..Self::new(plain, value_name(&value, lang)) }
+    }
+
+    /// Returns the words on one line.
+    pub(super) fn line(&self, size: f64) -> Block {
+        let space = if self.plain.is_empty() || self.bold.is_empty() { "" } else { " " };
+        let plain = format!("{}{space}", self.plain);
+        Block::new(vec![(format!("{plain}{}", self.bold), plain.len())], size)
+    }
+
+    /// Returns the words on lines no wider than `width`. Words that are too long are shortened.
+    pub(super) fn stacked(&self, size: f64, width: f64) -> Block {
+        let mut lines: Vec<String> = Vec::new();
+        for word in self.plain.split_whitespace() {
+            match lines.last_mut().filter(|line| text_width(&format!("{line} {word}"), size) <= width) {
+                Some(line) => line.extend([" ", word]),
+                None => lines.push(fitted(word, size, width)),
+            }
+        }
+        lines.truncate(3);
+        let plain = lines.into_iter().map(|line| (line.len(), line)).map(|(length, line)| (line, length));
+        let bold = (!self.bold.is_empty()).then(|| (fitted(&self.bold, size, width / BOLD), 0));
+        Block::new(plain.chain(bold).collect(), size)
+    }
+
+    /// Leaves out the plain words that are wider than `width`, if the bold part says enough alone.
+    pub(super) fn narrowed(&self, size: f64, width: f64) -> Self {
+        let fits = |word: &&str| self.bold.is_empty() || text_width(word, size) <= width;
+        Self { plain: self.plain.split(' ').filter(fits).collect::<Vec<_>>().join(" "), ..self.clone() }
+    }
+}
+
+pub(super) fn value_name(value: &DrawnValue, lang: Lang) -> String {
+    shortened(&entry_name(lang, &value.name), MAX_VALUE_CELLS)
+}
+
+/// Lines of text, each with the byte at which its bold end begins.
+#[derive(Clone, Default, PartialEq, Debug)]
+pub(super) struct Block {
+    lines: Vec<(String, usize)>,
+    size: f64,
+    pub width: f64,
+    pub height: f64,
+}
+
+impl Block {
+    fn new(mut lines: Vec<(String, usize)>, size: f64) -> Self {
+        lines.retain(|(text, _)| !text.is_empty());
+        let width =
+            |(text, bold): &(String, usize)| text_width(&text[..*bold], size) + text_width(&text[*bold..], size) * BOLD;
+        let (width, height) = (lines.iter().map(width).fold(0.0, f64::max), LINE_HEIGHT * lines.len() as f64);
+        Self { lines, size, width, height }
+    }
+
+    /// Returns the lines, centred in `area`. With an `indent`, they start that far from its left edge.
+    pub fn texts(
+        &self,
+        area: Area,
+        indent: Option<f64>,
+        value: Option<&DrawnValue>,
+    ) -> impl Iterator<Item = StageText> {
+        let x = indent.map_or(area.middle.x, |indent| area.middle.x - area.half_width + indent);
+        let top = area.middle.y - (self.height - LINE_HEIGHT) / 2.0;
+        self.lines.iter().enumerate().map(move |(index, (text, bold))| {
+            let at = Point::new(x, top + LINE_HEIGHT * index as f64);
+            let text = StageText::new(at, text.clone(), self.size, Emphasis::Plain).naming(value.cloned());
+            StageText { bold_from: Some(*bold), is_left_aligned: indent.is_some(), ..text }
+        })
+    }
+}

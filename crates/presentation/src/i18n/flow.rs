@@ -1,0 +1,187 @@
+//! Texts for the flow: its labels, its previews and its controls.
+
+use super::Lang;
+use super::fill::{catalogue, fill};
+use super::naming::{entry_name, kind_word, property_name, shortened};
+use paxos_engine::node::Value;
+use paxos_engine::sim::AwaitedMessage;
+use paxos_session::edits::{Change, Effect};
+
+catalogue! {
+    pub struct FlowWords {
+        promised: "promised" | "承诺",
+        voted: "voted" | "投票",
+        knows: "knows" | "获知",
+        term: "term" | "任期",
+        candidate: "candidate" | "候选者",
+        polls: "pre-vote" | "预投票",
+        leads: "leads" | "领导",
+        leads_term: "leads term" | "领导 任期",
+        leads_epoch: "leads epoch" | "领导 纪元",
+        follows: "follows" | "跟随",
+        steps_down: "steps down" | "退位",
+        gave_up: "gave up" | "放弃",
+        looking: "looking" | "选举中",
+        elected: "elected" | "当选",
+        saved: "saved" | "保存",
+        decided: "decided" | "决定",
+        crashed: "crashed" | "崩溃",
+        paused: "paused" | "暂停",
+        restarted: "restarted" | "重启",
+        wiped: "disk wiped" | "磁盘清空",
+        client: "client" | "客户端",
+        propose: "propose" | "提议",
+        send: "send" | "发送",
+        reports: "{kind}, reports" | "{kind}，报告",
+        is_chosen: "{value} is chosen" | "{value} 被选定",
+        will_be_chosen: "{value} will be chosen" | "{value} 将被选定",
+        is_committed: "{value} is committed" | "{value} 已提交",
+        will_be_committed: "{value} will be committed" | "{value} 将被提交",
+        voted_in: "{nodes} voted in {ballot}" | "{nodes} 在 {ballot} 投票",
+        stored_on: "on {nodes}" | "已存于 {nodes}",
+        heartbeats: "heartbeats" | "心跳",
+        repeats: "repeats" | "重发",
+        fold: "fold" | "收起",
+    }
+}
+
+catalogue! {
+    pub struct FlowLabels {
+        name: "Flow of messages" | "消息流图",
+        keys: "Up and down choose a server, left and right its events and messages. Enter acts, Delete drops or restores, and Shift with left or right moves."
+            | "上下方向键选择服务器，左右方向键选择它的事件和消息。Enter 执行操作，Delete 丢弃或恢复，Shift 加左右方向键移动。",
+        empty: "Every message will be drawn here." | "每一条消息都会画在这里。",
+        hidden: "The ending is hidden until you watch." | "观看之前，结局暂不显示。",
+        route: "{message}, from {from} to {to}" | "{message}，从 {from} 到 {to}",
+        click_to_drop: "Click to drop it" | "点击即可丢弃",
+        click_to_restore: "Click to restore it" | "点击即可恢复",
+        drag_to_delay: "Drag to delay it" | "拖动即可延迟",
+        drag_to_move: "Drag to move it" | "拖动即可移动",
+        cancel: "Esc cancels" | "按 Esc 取消",
+        late: "{ticks:on time|1 tick late|# ticks late}" | "{ticks:准时|晚 1 拍|晚 # 拍}",
+        drop_it: "Drop" | "丢弃",
+        restore: "Restore" | "恢复",
+        remove: "Remove" | "移除",
+        at_tick: "{subject}, at tick {tick}" | "{subject}，第 {tick} 拍",
+        never_sent: "This message is never sent, so the edit waits." | "这条消息从未发出，所以这项修改还在等待。",
+        impossible: "This command is impossible here, so it does nothing." | "这条命令在此处无法执行，因此不起作用。",
+        bracket: "Heartbeats and repeats from tick {from} to {to}" | "第 {from} 拍到第 {to} 拍的心跳和重发",
+        click_to_fold: "Click to unfold or fold them" | "点击即可展开或收起",
+        propose_here: "Propose here" | "在此提议",
+        request_here: "Send a request here" | "在此发送请求",
+        crash_here: "Crash here" | "在此崩溃",
+        restart_here: "Restart here" | "在此重启",
+        cut_here: "Cut off here" | "在此隔离",
+        rejoin_here: "Reconnect here" | "在此恢复连接",
+        go_here: "Go to this moment" | "跳到这一时刻",
+        more: "More" | "更多",
+        find_deciders: "Mark the deciding messages" | "标出起决定作用的消息",
+        deciders: "{count} of {all}" | "{count}/{all} 条",
+        decide: "{count:messages decide|message decides|messages decide} this run" | "{count:消息|消息|消息}决定本次运行",
+        decide_until: "{count:decide|decides|decide}, up to tick {tick}" | "{count:起|起|起}决定作用，截至第 {tick} 拍",
+        trying: "Trying {tried} of {all} …" | "正在尝试 {tried}/{all}…",
+        picture_menu: "Zoom or save the flow" | "缩放或保存消息流图",
+    }
+}
+
+catalogue! {
+    pub struct PreviewWords {
+        without: "Without this message" | "没有这条消息",
+        with: "With this message" | "有了这条消息",
+        arriving: "If it arrives at {tick}" | "如果它在第 {tick} 拍到达",
+        moved: "At tick {tick}" | "如果改在第 {tick} 拍",
+        removed: "Without this command" | "没有这条命令",
+        sentence: "{premise}, {result}." | "{premise}，{result}。",
+        bounded: "{premise}, {result} (up to tick {tick})." | "{premise}，{result}（截至第 {tick} 拍）。",
+        chosen: "chosen" | "被选定",
+        committed: "committed" | "被提交",
+        breaks: "the run breaks {property}" | "{property} 会被破坏",
+        mends: "the run keeps {property}" | "{property} 不会被破坏",
+        replaces: "“{now}” is {chosen} instead of “{was}”" | "{chosen}的是“{now}”，而不是“{was}”",
+        not_chosen: "“{value}” is not {chosen}" | "“{value}”不会{chosen}",
+        also_chosen: "“{value}” is {chosen} after all" | "“{value}”最终会{chosen}",
+        reorders: "“{first}” comes before “{second}” in the log" | "日志中“{first}”会排在“{second}”之前",
+        unanswered: "{client} gets fewer answers" | "{client} 得到的答复会变少",
+        also_answered: "{client} gets more answers" | "{client} 得到的答复会变多",
+        other_answer: "{client} gets a different answer" | "{client} 会得到不同的答复",
+        other_leader: "{now} becomes the leader instead of {was}" | "成为领导者的是 {now}，而不是 {was}",
+        no_leader: "{leader} wins one election fewer" | "{leader} 会少当选一次",
+        also_leads: "{leader} wins another election" | "{leader} 会在又一次选举中当选",
+        chosen_at: "“{value}” is still {chosen}, {shift}" | "“{value}”仍会{chosen}，只是{shift}",
+        answered_at: "{client} is answered {shift}" | "{client} 会{shift}得到答复",
+        leads_at: "{leader} becomes the leader {shift}" | "{leader} 会{shift}成为领导者",
+        later: "{ticks:1 tick|# ticks} later" | "晚 {ticks} 拍",
+        earlier: "{ticks:1 tick|# ticks} earlier" | "早 {ticks} 拍",
+        still_chosen: "“{value}” is still {chosen}" | "“{value}”仍会{chosen}",
+        still_undecided: "still no value is {chosen}" | "仍然没有值{chosen}",
+        same: "the same values are {chosen} and answered at the same ticks" | "{chosen}的值、得到的答复及其时刻都不变",
+    }
+}
+
+/// Says what follows from `premise`. Values are in quotation marks.
+pub fn preview_sentence(lang: Lang, premise: &str, effect: &Effect, keeps_log: bool) -> String {
+    let words = PreviewWords::of(lang);
+    let chosen = if keeps_log { words.committed } else { words.chosen };
+    let name = |value: &Value| shortened(&entry_name(lang, value), 24);
+    let of_value = |text, value| fill(text, &[("value", &name(value)), ("chosen", &chosen)]);
+    let shift = |ticks: &i64| fill(if *ticks > 0 { words.later } else { words.earlier }, &[("ticks", &ticks.abs())]);
+    let result = match &effect.change {
+        Change::Breaks(property) => fill(words.breaks, &[("property", &property_name(lang, *property))]),
+        Change::Mends(property) => fill(words.mends, &[("property", &property_name(lang, *property))]),
+        Change::Replaces { was, now } => {
+            fill(words.replaces, &[("was", &name(was)), ("now", &name(now)), ("chosen", &chosen)])
+        }
+        Change::NotChosen(value) => of_value(words.not_chosen, value),
+        Change::AlsoChosen(value) => of_value(words.also_chosen, value),
+        Change::Reorders(first, second) => fill(words.reorders, &[("first", &name(first)), ("second", &name(second))]),
+        Change::Unanswered(client) => fill(words.unanswered, &[("client", client)]),
+        Change::AlsoAnswered(client) => fill(words.also_answered, &[("client", client)]),
+        Change::OtherAnswer(client) => fill(words.other_answer, &[("client", client)]),
+        Change::OtherLeader { was, now } => fill(words.other_leader, &[("was", was), ("now", now)]),
+        Change::NoLeader(leader) => fill(words.no_leader, &[("leader", leader)]),
+        Change::AlsoLeads(leader) => fill(words.also_leads, &[("leader", leader)]),
+        Change::ChosenAt(value, by) => {
+            fill(words.chosen_at, &[("value", &name(value)), ("chosen", &chosen), ("shift", &shift(by))])
+        }
+        Change::AnsweredAt(client, by) => fill(words.answered_at, &[("client", client), ("shift", &shift(by))]),
+        Change::LeadsAt(leader, by) => fill(words.leads_at, &[("leader", leader), ("shift", &shift(by))]),
+        Change::Nothing(Some(value)) => of_value(words.still_chosen, value),
+        Change::Nothing(None) if effect.is_undecided => fill(words.still_undecided, &[("chosen", &chosen)]),
+        Change::Nothing(None) => fill(words.same, &[("chosen", &chosen)]),
+    };
+    let text = if effect.horizon.is_some() { words.bounded } else { words.sentence };
+    fill(text, &[("premise", &premise), ("result", &result), ("tick", &effect.horizon.unwrap_or_default())])
+}
+
+catalogue! {
+    struct AwaitedWords {
+        message: "{kind} {from} → {to}" | "{kind} {from} → {to}",
+        in_slot: "{message} in slot {slot}" | "槽位 {slot} 的 {message}",
+        numbered: "{message} no. {number}" | "第 {number} 条 {message}",
+        lose: "drop {message}" | "丢弃 {message}",
+        delay: "delay {message} by {ticks:1 tick|# ticks}" | "将 {message} 延迟 {ticks} 拍",
+        lead: "Planned: {command}." | "已安排：{command}。",
+        why: "This waits for the message, and acts whenever it is sent." | "这条命令会等待该消息，在它发出时生效。",
+    }
+}
+
+/// Formats a `lose` or a `delay` as a short phrase.
+pub(super) fn awaited_name(lang: Lang, awaited: &AwaitedMessage, delay_ticks: Option<u32>) -> String {
+    let (words, label) = (AwaitedWords::of(lang), awaited.label());
+    let kind = label.custom_type().unwrap_or_else(|| kind_word(lang, awaited.kind));
+    let mut message = fill(words.message, &[("kind", &kind), ("from", &awaited.from), ("to", &awaited.to)]);
+    if let Some(slot) = label.log_slot() {
+        message = fill(words.in_slot, &[("message", &message), ("slot", &slot)]);
+    }
+    if awaited.occurrence > 1 {
+        message = fill(words.numbered, &[("message", &message), ("number", &awaited.occurrence)]);
+    }
+    let text = if delay_ticks.is_some() { words.delay } else { words.lose };
+    fill(text, &[("message", &message), ("ticks", &delay_ticks.unwrap_or_default())])
+}
+
+/// Returns the sentence for the event of a `lose` or a `delay` with this name, and its explanation.
+pub(super) fn awaited_sentences(lang: Lang, name: &str) -> (String, &'static str) {
+    let words = AwaitedWords::of(lang);
+    (fill(words.lead, &[("command", &name)]), words.why)
+}

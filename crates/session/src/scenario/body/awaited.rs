@@ -1,0 +1,53 @@
+//! Parses `lose` and `delay`, which name a message before it is sent.
+
+use super::BodyReader;
+use crate::scenario::cursor::{ColumnError, ParseResult, SourceWord, TokenCursor};
+use crate::scenario::{ExpectedInput, FoundInput, Problem, Quantity};
+use paxos_engine::node::{Kind, Slot};
+use paxos_engine::sim::{AwaitedMessage, Command, ExtendedCommand, MAX_EVENTS, MAX_SPAN_TICKS};
+
+impl BodyReader<'_> {
+    /// Parses the rest of `lose n1->n3 accept #2`.
+    pub(super) fn lose_command(self, rest: &mut TokenCursor<'_>) -> ParseResult<Command> {
+        let message = self.awaited_message(rest)?;
+        rest.end(&[ExpectedInput::Occurrence, ExpectedInput::EndOfLine])?;
+        Ok(ExtendedCommand::Lose(message).into())
+    }
+
+    /// Parses the rest of `delay n1->n3 accept by 20`.
+    pub(super) fn delay_command(self, rest: &mut TokenCursor<'_>) -> ParseResult<Command> {
+        let mut probe = rest.clone();
+        let is_latency = |word: SourceWord<'_>| word.span().is_ok();
+        // `delay n1->n2 50` is about a link, not about a message.
+        if probe.link(self.nodes(), &[ExpectedInput::Link]).is_ok() && probe.peek_word().is_some_and(is_latency) {
+            let (found, suggestion) = (FoundInput::Word("delay".to_owned()), Some("set latency".to_owned()));
+            return Err(rest.error(Problem::Unexpected { found, expected: &[ExpectedInput::BodyLine], suggestion }));
+        }
+        let message = self.awaited_message(rest)?;
+        rest.require("by", &[ExpectedInput::Word("by")])?;
+        let ticks = rest.word(&[ExpectedInput::Number])?.small_number(Quantity::SpanEnd, 1, MAX_SPAN_TICKS)?;
+        Ok(ExtendedCommand::Delay(message, ticks).into())
+    }
+
+    fn awaited_message(self, rest: &mut TokenCursor<'_>) -> ParseResult<AwaitedMessage> {
+        if self.settings.compares_protocols() {
+            return Err(ColumnError { column: rest.column(), problem: Problem::MessageOfTwo });
+        }
+        let (link, _) = rest.link(self.nodes(), &[ExpectedInput::Link])?;
+        let (kind, slot) = match self.custom_label(rest)? {
+            Some(label) => (label.kind, label.slot),
+            None => {
+                let kind = self.kind(rest)?;
+                (kind, self.awaited_slot(kind, rest)?)
+            }
+        };
+        Ok(AwaitedMessage::new(link.from, link.to, kind, slot, rest.occurrence()?.unwrap_or(1)))
+    }
+
+    fn awaited_slot(self, kind: Kind, rest: &mut TokenCursor<'_>) -> ParseResult<Option<Slot>> {
+        if !(self.settings.protocol.keeps_log() && kind.has_slot() && rest.accept("slot")) {
+            return Ok(None);
+        }
+        rest.word(&[ExpectedInput::Number])?.number(Quantity::Slot, 0, MAX_EVENTS as u64).map(Some)
+    }
+}

@@ -1,0 +1,98 @@
+//! Replaces all lines of a branch for an edit, and keeps the earlier lines for undo.
+//!
+//! An edit can lie anywhere, so undo cannot find it as the last executed command. Once a branch has a revision, its
+//! later commands get one too, and undo takes them all back in the order in which the user made them.
+
+use super::BranchTree;
+use super::branch::BranchLine;
+use super::undo::Undone;
+use paxos_engine::sim::{Command, Moment};
+
+/// Undo forgets older revisions, and then removes the last executed command as usual.
+const MAX_REVISIONS: usize = 200;
+
+#[derive(Clone, Debug)]
+pub(crate) struct Revision {
+    /// The lines to go back to.
+    lines: Vec<BranchLine>,
+    pub command: Command,
+    /// The cursor at which the command was executed. An edit leaves the cursor alone.
+    pub entered_at: Option<Moment>,
+    has_opened_branch: bool,
+}
+
+impl BranchTree {
+    /// Whether the current branch shares lines with its parent or a child.
+    pub fn shares_lines(&self) -> bool {
+        let forks = self.branches.iter().enumerate().filter_map(|(index, branch)| Some((index, branch.parent?)));
+        let mut related = forks.filter(|(index, (parent, _))| *index == self.current || *parent == self.current);
+        related.any(|(_, (_, fork))| fork > Moment::default())
+    }
+
+    pub fn last_revision(&self) -> Option<&Revision> {
+        self.branch().revisions.last().filter(|_| !self.shares_lines())
+    }
+
+    pub fn revise(&mut self, lines: Vec<BranchLine>, command: Command) {
+        let has_opened_branch = self.shares_lines();
+        if has_opened_branch {
+            let mut branch = self.branch().clone();
+            (branch.parent, branch.shared, branch.revisions) = (Some((self.current, Moment::default())), 0, Vec::new());
+            self.current = self.branches.len();
+            self.branches.push(branch);
+        }
+        let lines = self.replace_lines(self.retime_own_lines(self.current, lines), self.end_of_tick());
+        self.keep(Revision { lines, command, entered_at: None, has_opened_branch });
+        self.undone.clear();
+    }
+
+    /// Call this before a command is inserted into the current branch.
+    pub(super) fn note_command(&mut self, command: &Command) {
+        if self.last_revision().is_none() {
+            return self.branch_mut().revisions.clear();
+        }
+        let (lines, entered_at) = (self.branch().lines.clone(), Some(self.cursor.moment));
+        self.keep(Revision { lines, command: command.clone(), entered_at, has_opened_branch: false });
+    }
+
+    pub(super) fn undo_revision(&mut self) -> Option<Command> {
+        let last = self.last_revision()?;
+        let (command, moment) = (last.command.clone(), self.end_of_tick());
+        if last.has_opened_branch && !self.has_children() {
+            self.close_branch(command.clone(), moment);
+            self.seek(moment);
+            return Some(command);
+        }
+        let revision = self.branch_mut().revisions.pop()?;
+        let lines = self.replace_lines(revision.lines, revision.entered_at.map_or(moment, |at| at.min(moment)));
+        let revision = Revision { lines, ..revision };
+        self.undone.push(Undone::Revision { branch: self.current, revision, command: command.clone(), moment });
+        Some(command)
+    }
+
+    pub(super) fn redo_revision(&mut self, branch: usize, revision: Revision, moment: Moment) {
+        self.current = branch;
+        let lines = self.replace_lines(revision.lines, moment);
+        self.keep(Revision { lines, ..revision });
+    }
+
+    /// The number of events in the cursor's tick may change, so the cursor goes to the end of that tick.
+    fn end_of_tick(&self) -> Moment {
+        let now = self.cursor.moment;
+        if now.events == 0 { now } else { Moment::after_tick(now.tick) }
+    }
+
+    /// Plays other lines from the start up to `moment`, and returns the old ones.
+    fn replace_lines(&mut self, lines: Vec<BranchLine>, moment: Moment) -> Vec<BranchLine> {
+        let old = self.branch().lines.clone();
+        self.branch_mut().rewrite(0, Moment::default(), 0, lines);
+        self.seek(moment);
+        old
+    }
+
+    fn keep(&mut self, revision: Revision) {
+        let revisions = &mut self.branch_mut().revisions;
+        revisions.push(revision);
+        revisions.drain(..revisions.len().saturating_sub(MAX_REVISIONS));
+    }
+}

@@ -1,0 +1,151 @@
+//! Writes an edit as scenario lines.
+
+use super::{Edit, Trials};
+use crate::scenario::{MAX_TICK, ScriptLine, Statement, format_item};
+use crate::session::branches::BranchTree;
+use crate::session::branches::branch::{Branch, BranchLine};
+use crate::session::branches::undo::retime_after_removal;
+use crate::session::history::commands::RunCommand;
+use crate::session::{EventKind, RunHistory};
+use paxos_engine::sim::{
+    AwaitedMessage, Command, CommandError, ExtendedCommand, MAX_SPAN_TICKS, MessageName, Moment, RunLength,
+};
+
+type Lines = Vec<BranchLine>;
+
+fn gone() -> CommandError {
+    CommandError::Refused("the run has changed".to_owned())
+}
+
+impl Trials {
+    /// Returns the lines of the edited run, and the command that the edit is about.
+    pub(super) fn lines_with(&self, edit: &Edit) -> Result<(Lines, Command), CommandError> {
+        let (base, history) = (&*self.base, self.base.history());
+        let commands = history.commands();
+        let of_line = |line: usize| commands.iter().find(|it| it.line == line).ok_or_else(gone);
+        let removed = |it: &RunCommand<'_>| (self.without(base, &[it.line]), it.command.clone());
+        match edit {
+            Edit::Drop(id) => {
+                let command = Command::from(ExtendedCommand::Lose(awaited(history, *id).ok_or_else(gone)?));
+                Ok((with_first(base.lines.clone(), command.clone()), command))
+            }
+            Edit::Restore(id) => commands.iter().find(|it| it.drops(*id)).map(removed).ok_or_else(gone),
+            Edit::Delay(id, 0) => commands.iter().find(|it| it.delay_of(*id).is_some()).map(removed).ok_or_else(gone),
+            Edit::Delay(id, ticks) => {
+                let message = awaited(history, *id).ok_or_else(gone)?;
+                let command = Command::from(ExtendedCommand::Delay(message, (*ticks).min(MAX_SPAN_TICKS)));
+                let old: Vec<_> = commands.iter().filter(|it| it.delay_of(*id).is_some()).map(|it| it.line).collect();
+                Ok((with_first(self.without(base, &old), command.clone()), command))
+            }
+            Edit::Add(tick, command) => Ok((with_at(base.clone(), *tick, command)?, command.clone())),
+            Edit::Move(line, tick) => {
+                let (lines, command) = removed(of_line(*line)?);
+                Ok((with_at(Branch::new(&self.scenario.settings, lines), *tick, &command)?, command))
+            }
+            Edit::Remove(line) => Ok(removed(of_line(*line)?)),
+        }
+    }
+
+    /// Rewrites each `drop`, and each `hold` with its `release`, that the edit has made miss its message. They become
+    /// `lose` and `delay`, which follow that message. Returns `None` if there is none.
+    pub(super) fn with_stranded_lines_following(&self, edited: &Branch) -> Option<Lines> {
+        edited.history().impossible().next()?;
+        let (history, after) = (self.base.history(), edited.history().commands());
+        let before = history.commands();
+        let worked = |command: &Command| before.iter().find(|it| it.command == command && it.message.is_some());
+        let release_of = |name: MessageName| after.iter().find(|it| *it.command == Command::Release(name));
+        let (mut stranded, mut followers) = (Vec::new(), Vec::new());
+        for line in after.iter().filter(|it| has_failed(edited.history(), it)) {
+            let Some(old) = worked(line.command) else { continue };
+            let message = awaited(history, old.message?)?;
+            match *line.command {
+                Command::Drop(_) => followers.push(ExtendedCommand::Lose(message)),
+                Command::Hold(name)
+                    if let Some((old_end, end)) = worked(&Command::Release(name)).zip(release_of(name)) =>
+                {
+                    let ticks = history.moments()[old_end.event].tick.saturating_sub(history.moments()[old.event].tick);
+                    followers.push(ExtendedCommand::Delay(message, ticks.clamp(1, MAX_SPAN_TICKS.into()) as u32));
+                    stranded.push(end.line);
+                }
+                _ => continue,
+            }
+            stranded.push(line.line);
+        }
+        stranded.sort_unstable();
+        stranded.dedup();
+        let lines = (!stranded.is_empty()).then(|| self.without(edited, &stranded))?;
+        Some(followers.into_iter().map(Command::from).fold(lines, with_first))
+    }
+
+    /// Returns the branch's lines without these executed commands, whose indices must be sorted.
+    fn without(&self, branch: &Branch, indices: &[usize]) -> Lines {
+        let mut lines = branch.lines.clone();
+        for index in indices.iter().copied().rev() {
+            let Some((position, before)) = branch.event_of_line(index) else { continue };
+            let line = lines.remove(index);
+            shift_events(&mut lines[index..], before, -1);
+            let base = branch.timeline.state_at(position, before).entry_base();
+            if let Some(next) = lines[index..].iter_mut().find(|next| !matches!(next.item.what, Statement::Comment(_)))
+            {
+                retime_after_removal(&mut next.item, base, before, false);
+            }
+            // The author's captions may be false from here on. A line of the user's says so, in links too.
+            let is_narrated = lines[index..].iter().any(|later| later.item.what.caption().is_some());
+            if is_narrated && !line.is_manual && !self.is_draft {
+                lines.insert(index, entered(None, Statement::Comment(format_item(&line.item))));
+            }
+        }
+        lines
+    }
+}
+
+fn has_failed(history: RunHistory<'_>, command: &RunCommand<'_>) -> bool {
+    history.event(command.event).is_some_and(|event| matches!(event.what, EventKind::Impossible(..)))
+}
+
+/// Names a message for a command at the start of the run.
+fn awaited(history: RunHistory<'_>, id: u32) -> Option<AwaitedMessage> {
+    let mut awaited = AwaitedMessage::next_like(&history.message(id)?.name);
+    let earlier = history.messages().take(id as usize).filter(|trace| awaited.matches(&trace.name)).count();
+    awaited.occurrence += earlier as u32;
+    Some(awaited)
+}
+
+fn entered(at: Option<Moment>, what: Statement) -> BranchLine {
+    BranchLine { item: ScriptLine { at, what, line: 0 }, is_manual: true, interrupted_run: None }
+}
+
+/// Adds a `lose` or `delay` before any message is sent, and after the earlier ones.
+fn with_first(mut lines: Lines, command: Command) -> Lines {
+    let waits = |line: &&BranchLine| {
+        line.item.at == Some(Moment::default())
+            && matches!(&line.item.what, Statement::Command(command) if command.awaited().is_some())
+    };
+    let index = lines.iter().take_while(waits).count();
+    shift_events(&mut lines[index..], Moment::default(), 1);
+    lines.insert(index, entered(Some(Moment::default()), Statement::Command(command)));
+    lines
+}
+
+/// Adds a command before the events of a tick. In tick 0 it comes last, so that each `lose` and `delay` is in place.
+fn with_at(branch: Branch, tick: u64, command: &Command) -> Result<Lines, CommandError> {
+    let mut tree = BranchTree::of_branch(branch);
+    tree.seek(if tick == 0 { Moment::after_tick(0) } else { Moment::at_tick(tick.min(MAX_TICK)) });
+    let (now, index) = (tree.cursor().moment, tree.cursor().state.next_entry());
+    tree.cursor().state.refusal(command).map_or(Ok(()), Err)?;
+    tree.clamp_past(now);
+    let mut lines = tree.lines_with(Statement::Command(command.clone()), true);
+    shift_events(&mut lines[index + 1..], now, 1);
+    Ok(lines)
+}
+
+/// Keeps lines beside their events when an event is added or removed at `moment`.
+fn shift_events(lines: &mut [BranchLine], moment: Moment, by: i32) {
+    for ScriptLine { at, what, .. } in lines.iter_mut().map(|line| &mut line.item) {
+        let end = if let Statement::Run(RunLength::To(end)) = what { Some(end) } else { None };
+        for later in at.iter_mut().chain(end).filter(|later| later.tick == moment.tick && later.events > moment.events)
+        {
+            later.events = later.events.saturating_add_signed(by);
+        }
+    }
+}

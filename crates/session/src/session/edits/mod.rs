@@ -1,0 +1,149 @@
+//! Edits of a whole run: what the user does by hand in the flow.
+//!
+//! [`Session::execute`] acts at the cursor, and opens a branch in the past. An [`Edit`] acts anywhere and keeps the
+//! later lines, so the run is played again from its start. [`Trials`] plays an edit without making it, and says what it
+//! would change.
+
+mod lines;
+mod outcome;
+#[cfg(test)]
+mod tests;
+
+pub use outcome::{Change, Effect};
+
+use super::branches::branch::Branch;
+use super::views::outline::Outline;
+use super::{RunHistory, Session};
+use crate::scenario::{MAX_TICK, Scenario};
+use outcome::Outcome;
+use paxos_engine::sim::{Command, CommandError, Moment};
+use std::cell::OnceCell;
+use std::rc::Rc;
+
+/// A longer run takes too long to play again for every edit.
+pub const MAX_EDITED_EVENTS: usize = 8_000;
+/// Runs are compared for this many timeouts beyond the outline, which leaves time for a retry or an election.
+const TIMEOUTS_COMPARED: u64 = 4;
+/// A trial stops at this many events, because one edit can set off a storm of messages.
+const MAX_TRIAL_EVENTS: usize = 3 * MAX_EDITED_EVENTS;
+
+/// Message ids and line indices are those of [`Outline::history`].
+#[derive(Clone, PartialEq, Debug)]
+pub enum Edit {
+    Drop(u32),
+    /// Removes the line that drops the message.
+    Restore(u32),
+    /// Sets the ticks that are added to the message's latency.
+    Delay(u32, u32),
+    /// Adds a command at a tick.
+    Add(u64, Command),
+    /// Moves a line to a tick.
+    Move(usize, u64),
+    Remove(usize),
+}
+
+/// Plays edits of one run, and compares them with it.
+pub struct Trials {
+    scenario: Rc<Scenario>,
+    /// The run as it is, played to the end of its outline.
+    base: Rc<Branch>,
+    is_draft: bool,
+    horizon: u64,
+    outcome: OnceCell<Outcome>,
+}
+
+/// A run with one more edit.
+pub struct Trial {
+    branch: Branch,
+    /// The command that the edit adds, moves or removes.
+    command: Command,
+}
+
+impl Trial {
+    pub fn history(&self) -> RunHistory<'_> {
+        self.branch.history()
+    }
+}
+
+impl Trials {
+    /// The last tick of every comparison.
+    pub fn horizon(&self) -> u64 {
+        self.horizon
+    }
+
+    /// Plays the edited run up to the horizon.
+    ///
+    /// # Errors
+    /// Fails if the edit's command is impossible at its tick, or if its subject does not exist.
+    pub fn play(&self, edit: &Edit) -> Result<Trial, CommandError> {
+        let (mut lines, command) = self.lines_with(edit)?;
+        loop {
+            let mut branch = Branch::new(&self.scenario.settings, lines);
+            branch.play_within(Moment::after_tick(self.horizon), MAX_TRIAL_EVENTS);
+            match self.with_stranded_lines_following(&branch) {
+                Some(mended) => lines = mended,
+                None => return Ok(Trial { branch, command }),
+            }
+        }
+    }
+
+    /// Returns the most important difference between the trial and the run as it is.
+    pub fn effect_of(&self, trial: &Trial) -> Effect {
+        let own = self.outcome.get_or_init(|| {
+            let mut played = Branch::clone(&self.base);
+            played.play_within(Moment::after_tick(self.horizon), MAX_TRIAL_EVENTS);
+            Outcome::of(&played, self.horizon)
+        });
+        own.compare(&Outcome::of(&trial.branch, self.horizon))
+    }
+
+    /// Returns `None` if the edit is impossible.
+    pub fn preview(&self, edit: &Edit) -> Option<Effect> {
+        self.play(edit).ok().map(|trial| self.effect_of(&trial))
+    }
+}
+
+impl Session {
+    /// Returns `None` unless the run can be edited. A manual run has no time in which to move anything, two runs name
+    /// their messages differently, and a preview would give away a question or an exercise.
+    #[doc(hidden)]
+    pub fn trials(&self) -> Option<Trials> {
+        let (settings, outline): (_, Rc<Outline>) = (&self.scenario.settings, self.outline());
+        let is_fixed = settings.manual || settings.beside.is_some() || self.scenario.asks_anything();
+        let base = outline.played().filter(|base| !is_fixed && base.event_count() <= MAX_EDITED_EVENTS)?;
+        let horizon = (outline.end + TIMEOUTS_COMPARED * u64::from(settings.timeout_ticks)).min(MAX_TICK);
+        let (scenario, base) = (Rc::clone(&self.scenario), Rc::clone(base));
+        Some(Trials { scenario, base, is_draft: self.is_draft, horizon, outcome: OnceCell::new() })
+    }
+
+    /// Makes an edit, and keeps the cursor's tick. Opens a branch only if another one shares the changed lines.
+    ///
+    /// # Errors
+    /// Fails without changing the run if the edit is impossible or the run has reached a limit.
+    #[doc(hidden)]
+    pub fn edit(&mut self, edit: &Edit) -> Result<(), CommandError> {
+        let trials = self.trials().ok_or(CommandError::TooManyEvents(MAX_EDITED_EVENTS))?;
+        let Trial { branch, command } = trials.play(edit)?;
+        if self.tree.shares_lines() && self.tree.branches().len() >= super::MAX_BRANCHES {
+            return Err(CommandError::TooManyBranches(super::MAX_BRANCHES));
+        }
+        let mut edited = self.clone();
+        edited.tree.revise(branch.lines, command);
+        edited.check_text_capacity()?;
+        *self = edited;
+        debug_assert!(self.tree.is_consistent(), "{}", self.text(true));
+        Ok(())
+    }
+
+    /// Whether undo would take back an edit, which may be the removal of its command.
+    #[doc(hidden)]
+    pub fn undoes_edit(&self) -> bool {
+        self.tree.last_revision().is_some_and(|revision| revision.entered_at.is_none())
+    }
+
+    /// Returns the indices of the lines that the user entered.
+    #[doc(hidden)]
+    pub fn own_lines(&self) -> Vec<usize> {
+        self.branch().moves().map(|(line, _)| line).collect()
+    }
+}

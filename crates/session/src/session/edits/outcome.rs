@@ -1,0 +1,179 @@
+//! Compares what two runs achieve: what is chosen and answered, when, who leads, and which properties break.
+
+use crate::session::EntryView;
+use crate::session::branches::branch::Branch;
+use paxos_engine::node::{NodeId, Value};
+use paxos_engine::world::Property;
+
+/// What an edit changes. The variants are in order of importance, and an effect has the first that applies.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Change {
+    Breaks(Property),
+    Mends(Property),
+    Replaces {
+        was: Value,
+        now: Value,
+    },
+    NotChosen(Value),
+    AlsoChosen(Value),
+    /// The same values are chosen, but the first one now precedes the second.
+    Reorders(Value, Value),
+    Unanswered(NodeId),
+    AlsoAnswered(NodeId),
+    OtherAnswer(NodeId),
+    OtherLeader {
+        was: NodeId,
+        now: NodeId,
+    },
+    NoLeader(NodeId),
+    AlsoLeads(NodeId),
+    /// The last field is the number of ticks by which it comes later.
+    ChosenAt(Value, i64),
+    AnsweredAt(NodeId, i64),
+    LeadsAt(NodeId, i64),
+    /// Has the value, if the runs choose exactly one.
+    Nothing(Option<Value>),
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct Effect {
+    pub change: Change,
+    /// The last tick that was compared, unless both runs have come to rest by then.
+    pub horizon: Option<u64>,
+    /// Whether the edited run chooses no value at all.
+    pub is_undecided: bool,
+}
+
+impl Change {
+    /// Whether more than the timing changes.
+    pub fn is_decisive(&self) -> bool {
+        !matches!(self, Self::ChosenAt(..) | Self::AnsweredAt(..) | Self::LeadsAt(..) | Self::Nothing(_))
+    }
+}
+
+type Timed<T> = Vec<(u64, T)>;
+
+#[derive(Clone, PartialEq, Debug)]
+pub(super) struct Outcome {
+    /// In the order of the log, without no-ops and repeats.
+    chosen: Timed<Value>,
+    /// By client, and then in the order of time.
+    answers: Timed<(NodeId, Option<Value>)>,
+    leaders: Timed<NodeId>,
+    broken: Timed<Property>,
+    /// The last tick that is complete.
+    until: u64,
+    is_at_rest: bool,
+}
+
+impl Outcome {
+    /// `branch` may have stopped short of the horizon, or have been played beyond it.
+    pub fn of(branch: &Branch, horizon: u64) -> Self {
+        let history = branch.history();
+        let tick = |event: usize| history.moments()[event].tick;
+        let due = branch.timeline.next_tick();
+        let mut answers: Timed<_> = branch
+            .event_index
+            .responses
+            .answers()
+            .iter()
+            .map(|(at, to, text)| (tick(*at), (*to, text.clone())))
+            .collect();
+        answers.sort_by_key(|(_, (client, _))| *client);
+        let mut chosen = Timed::new();
+        for (event, value) in history.decisions() {
+            // A retry can put a command into the log twice, which changes nothing for its client.
+            let value = operation(value).filter(|value| !chosen.iter().any(|(_, known)| known == value));
+            chosen.extend(value.map(|value| (tick(event), value)));
+        }
+        Self {
+            chosen,
+            answers,
+            leaders: branch.timeline.takeovers().iter().map(|it| (it.tick, it.leader)).collect(),
+            broken: history.broken().iter().map(|(event, property, _)| (tick(*event), *property)).collect(),
+            until: due.map_or(horizon, |due| due.saturating_sub(1).min(horizon)),
+            is_at_rest: due.is_none() && branch.frontier().tick <= horizon,
+        }
+    }
+
+    fn cut_at(&self, until: u64) -> Self {
+        fn cut<T: Clone>(list: &Timed<T>, until: u64) -> Timed<T> {
+            list.iter().filter(|(tick, _)| *tick <= until).cloned().collect()
+        }
+        let (chosen, answers) = (cut(&self.chosen, until), cut(&self.answers, until));
+        Self { chosen, answers, leaders: cut(&self.leaders, until), broken: cut(&self.broken, until), until, ..*self }
+    }
+
+    pub fn compare(&self, edited: &Self) -> Effect {
+        let until = self.until.min(edited.until);
+        let (was, now) = (self.cut_at(until), edited.cut_at(until));
+        let change = (missing(&now.broken, &was.broken).copied().map(Change::Breaks))
+            .or_else(|| missing(&was.broken, &now.broken).copied().map(Change::Mends))
+            .or_else(|| other_choice(&was.chosen, &now.chosen))
+            .or_else(|| other_answer(&was.answers, &now.answers))
+            .or_else(|| other_leader(&was.leaders, &now.leaders))
+            .or_else(|| shift(&was.chosen, &now.chosen).map(|(value, by)| Change::ChosenAt(value.clone(), by)))
+            .or_else(|| shift(&was.answers, &now.answers).map(|((client, _), by)| Change::AnsweredAt(*client, by)))
+            .or_else(|| shift(&was.leaders, &now.leaders).map(|(leader, by)| Change::LeadsAt(*leader, by)))
+            .unwrap_or_else(|| {
+                Change::Nothing(now.chosen.first().filter(|_| now.chosen.len() == 1).map(|it| it.1.clone()))
+            });
+        let horizon = (!(self.is_at_rest && edited.is_at_rest)).then_some(until);
+        Effect { change, horizon, is_undecided: now.chosen.is_empty() }
+    }
+}
+
+/// Returns the value, or the operation of a log entry. A no-op has none.
+fn operation(value: &Value) -> Option<Value> {
+    match EntryView::from_value(value) {
+        Some(EntryView::Command { operation, .. }) => Some(operation),
+        Some(EntryView::NoOp) => None,
+        None => (!value.is_null()).then(|| value.clone()),
+    }
+}
+
+/// Returns the first item of `list` that `other` lacks.
+fn missing<'a, T: PartialEq>(list: &'a Timed<T>, other: &Timed<T>) -> Option<&'a T> {
+    list.iter().map(|(_, item)| item).find(|item| !other.iter().any(|(_, known)| known == *item))
+}
+
+/// Returns the items at the first position at which two lists differ, apart from their ticks.
+fn first_difference<'a, T: PartialEq>(was: &'a Timed<T>, now: &'a Timed<T>) -> (Option<&'a T>, Option<&'a T>) {
+    let same = was.iter().zip(now).take_while(|(was, now)| was.1 == now.1).count();
+    (was.get(same).map(|it| &it.1), now.get(same).map(|it| &it.1))
+}
+
+/// For lists with the same items, returns the first one that moves, and by how many ticks.
+fn shift<'a, T>(was: &'a Timed<T>, now: &Timed<T>) -> Option<(&'a T, i64)> {
+    was.iter().zip(now).find(|(was, now)| was.0 != now.0).map(|(was, now)| (&was.1, now.0 as i64 - was.0 as i64))
+}
+
+fn other_choice(was: &Timed<Value>, now: &Timed<Value>) -> Option<Change> {
+    match (missing(was, now).cloned(), missing(now, was).cloned()) {
+        (Some(was), Some(now)) => Some(Change::Replaces { was, now }),
+        (Some(was), None) => Some(Change::NotChosen(was)),
+        (None, Some(now)) => Some(Change::AlsoChosen(now)),
+        (None, None) => match first_difference(was, now) {
+            (Some(was), Some(now)) => Some(Change::Reorders(now.clone(), was.clone())),
+            _ => None,
+        },
+    }
+}
+
+fn other_answer(was: &Timed<(NodeId, Option<Value>)>, now: &Timed<(NodeId, Option<Value>)>) -> Option<Change> {
+    let (one, other) = first_difference(was, now);
+    let client = one.into_iter().chain(other).map(|(client, _)| *client).min()?;
+    let count = |answers: &Timed<(NodeId, _)>| answers.iter().filter(|(_, (to, _))| *to == client).count();
+    Some(match count(now).cmp(&count(was)) {
+        std::cmp::Ordering::Less => Change::Unanswered(client),
+        std::cmp::Ordering::Greater => Change::AlsoAnswered(client),
+        std::cmp::Ordering::Equal => Change::OtherAnswer(client),
+    })
+}
+
+fn other_leader(was: &Timed<NodeId>, now: &Timed<NodeId>) -> Option<Change> {
+    match first_difference(was, now) {
+        (Some(&was), Some(&now)) => Some(Change::OtherLeader { was, now }),
+        (was, now) => was.copied().map(Change::NoLeader).or(now.copied().map(Change::AlsoLeads)),
+    }
+}

@@ -1,0 +1,136 @@
+//! Tests of edits and their previews.
+
+use super::outcome::Outcome;
+use super::{Change, Edit};
+use crate::scenario::parse;
+use crate::session::{LinkOptions, Session};
+use paxos_engine::node::{NodeId, Value};
+use paxos_engine::sim::{Command, Moment};
+use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
+
+const DUEL: &str = "paxos 1\nnodes 3\nlatency 10\nat 0 propose n1 \"blue\"\nat 25 propose n3 \"green\"\n";
+
+fn open(text: &str) -> Session {
+    Session::new(parse(text).expect("a scenario"))
+}
+
+/// Returns the id of the first message whose name begins like this.
+fn message(session: &Session, name: &str) -> u32 {
+    let outline = session.outline();
+    let mut all = outline.history().expect("a short run").messages();
+    all.position(|it| it.name.to_string().starts_with(name)).expect(name) as u32
+}
+
+fn is_dropped(session: &Session, id: u32) -> bool {
+    session.outline().history().is_some_and(|history| history.commands().iter().any(|it| it.drops(id)))
+}
+
+/// Plays the run's text from scratch, so that nothing of the edit's own replay is left.
+fn outcome_of_text(session: &Session, horizon: u64) -> Outcome {
+    let mut fresh = open(&session.text(false));
+    fresh.seek(Moment::after_tick(horizon));
+    Outcome::of(fresh.branch(), horizon)
+}
+
+#[test]
+fn a_drop_follows_its_message_when_an_earlier_edit_moves_it() {
+    let mut session = open(DUEL);
+    session.edit(&Edit::Drop(message(&session, "n1->n2 accept"))).expect("a drop");
+    for name in ["n1->n2 prepare", "n1->n3 prepare"] {
+        session.edit(&Edit::Delay(message(&session, name), 3)).expect("a delay");
+    }
+    assert!(is_dropped(&session, message(&session, "n1->n2 accept")), "{}", session.text(false));
+    assert!(session.text(false).contains("at 0 lose n1->n2 accept\nat 0 delay n1->n2 prepare by 3\n"));
+}
+
+#[test]
+fn a_written_drop_is_kept_when_an_edit_would_make_it_miss() {
+    let mut session = open("paxos 1\nlatency 10\nat 0 propose n1 \"blue\"\nat 21 drop n1->n2 accept 1.n1\n");
+    let line = session.outline().history().expect("a short run").commands()[0].line;
+    session.edit(&Edit::Move(line, 40)).expect("a move");
+    assert!(is_dropped(&session, message(&session, "n1->n2 accept")), "{}", session.text(false));
+}
+
+#[test]
+fn an_edit_whose_message_is_never_sent_waits_for_it() {
+    let mut session = open("paxos 1\nlatency 10\nat 0 propose n1 \"blue\"\n");
+    session.edit(&Edit::Drop(message(&session, "n1->n2 accept"))).expect("a drop");
+    session.edit(&Edit::Add(5, Command::Crash(NodeId::new(1).expect("n1")))).expect("a crash");
+    let outline = session.outline();
+    let commands = outline.history().expect("a short run").commands();
+    assert!(commands.iter().any(|it| it.command.awaited().is_some() && it.message.is_none()));
+    session.undo();
+    assert!(is_dropped(&session, message(&session, "n1->n2 accept")));
+}
+
+#[test]
+fn a_preview_tells_a_deciding_message_from_one_that_changes_nothing() {
+    let session = open("paxos 1\nlatency 10\nat 0 propose n1 \"blue\"\nat 0 crash n3\nat 25 crash n1\n");
+    let change = |name| session.trials()?.preview(&Edit::Drop(message(&session, name))).map(|effect| effect.change);
+    let blue = Value::new("blue").expect("a value");
+    assert_eq!(change("n1->n2 accept"), Some(Change::NotChosen(blue.clone())));
+    assert_eq!(change("n2->n1 accepted"), Some(Change::Nothing(Some(blue))));
+}
+
+#[test]
+fn manual_runs_and_exercises_cannot_be_edited() {
+    for text in ["paxos 1\nmanual\npropose n1 \"a\"\n", "paxos 1\npropose n1 \"a\"\nask \"Do it\" moves 2\n"] {
+        assert!(open(text).edit(&Edit::Drop(0)).is_err(), "{text}");
+    }
+}
+
+/// Turns three numbers into an edit of the run.
+fn edit_of(session: &Session, (kind, index, tick): (u8, usize, u64)) -> Option<Edit> {
+    let outline = session.outline();
+    let (history, node) = (outline.history()?, NodeId::new(1 + (index % 3) as u8)?);
+    let (id, commands) = (index.checked_rem(history.message_count().min(60))? as u32, history.commands());
+    let movable: Vec<usize> = commands.iter().filter(|it| it.command.awaited().is_none()).map(|it| it.line).collect();
+    Some(match kind {
+        0 | 1 if is_dropped(session, id) => Edit::Restore(id),
+        0 | 1 => Edit::Drop(id),
+        2 => Edit::Delay(id, 1 + tick as u32 % 40),
+        3 => Edit::Add(tick, Command::Crash(node)),
+        4 => Edit::Move(movable[index.checked_rem(movable.len())?], tick),
+        _ => Edit::Remove(commands[index.checked_rem(commands.len())?].line),
+    })
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 48, rng_seed: RngSeed::Fixed(76), failure_persistence: None, ..ProptestConfig::default() })]
+
+    #[test]
+    fn a_preview_is_true_and_its_edit_survives_undo_and_links(
+        protocol in prop::sample::select(&["synod", "multipaxos", "raft", "zab", "zookeeper"][..]),
+        seed in 1..1_000_u32,
+        cursor in 0..150_u64,
+        steps in prop::collection::vec((0..6_u8, 0..1_000_usize, 0..150_u64), 1..5),
+    ) {
+        let body = match protocol {
+            "synod" => "at 0 propose n1 \"blue\"\nat 12 propose n3 \"green\"",
+            "zookeeper" => "at 90 propose c1 \"create /a x\"",
+            _ => "at 90 propose c1 \"x=1\"\nat 130 propose c1 \"x=2\"",
+        };
+        let mut session = open(&format!("paxos 1\nprotocol {protocol}\nseed {seed}\nlatency 3..9\ntimeout 40\n{body}\n"));
+        session.play_to(cursor);
+        for step in steps {
+            let (Some(edit), Some(trials)) = (edit_of(&session, step), session.trials()) else { continue };
+            let (before, text) = (outcome_of_text(&session, trials.horizon()), session.text(false));
+            let preview = trials.preview(&edit);
+            prop_assert_eq!(session.edit(&edit).is_ok(), preview.is_some());
+            let Some(preview) = preview else { continue };
+            prop_assert_eq!(preview, before.compare(&outcome_of_text(&session, trials.horizon())), "{:?}\n{}", edit, text);
+
+            let edited = session.text(false);
+            let link = session.link(LinkOptions { all_branches: true, here: true }).expect("a link");
+            let opened = Session::open(&link).expect("the link opens");
+            prop_assert!(opened.faithful && opened.session.digest() == session.digest(), "{}", edited);
+            prop_assert_eq!(opened.session.own_lines().len(), session.own_lines().len());
+            let lines = |text: &str| text.lines().filter(|line| !line.starts_with("run")).collect::<Vec<_>>().join("\n");
+            session.undo();
+            prop_assert_eq!(lines(&session.text(false)), lines(&text));
+            session.redo();
+            prop_assert_eq!(lines(&session.text(false)), lines(&edited));
+        }
+    }
+}

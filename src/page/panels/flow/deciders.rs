@@ -1,0 +1,110 @@
+//! Finds the messages whose loss changes the outcome. Each takes a replay, so they are tried between frames.
+
+use crate::page::browser::platform::{self, Timeout};
+use crate::page::state::model::Shared;
+use paxos_presentation::drawing::flow::{Fate, Layout, Weight};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::flow::FlowLabels;
+use paxos_session::edits::{Edit, Trials};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// A slice ends with the first replay that exceeds this time.
+const SLICE_MILLISECONDS: f64 = 6.0;
+/// The pause after each slice, which leaves the page a frame of its own.
+const PAUSE_MILLISECONDS: i32 = 12;
+
+#[derive(Clone, PartialEq)]
+pub(super) struct Search {
+    trials: Shared<Trials>,
+    /// The messages to try. Routine ones come last, because they rarely decide anything.
+    all: Rc<[u32]>,
+    tried: usize,
+    pub found: Rc<[u32]>,
+    /// The last tick that was compared, unless every run came to rest.
+    horizon: Option<u64>,
+}
+
+impl Search {
+    pub fn new(trials: &Shared<Trials>, layout: &Layout) -> Self {
+        let mut arrows: Vec<_> =
+            layout.chart.arrows.iter().filter(|it| !matches!(it.fate, Fate::Lost { .. })).collect();
+        arrows.sort_by_key(|arrow| arrow.weight == Weight::Routine);
+        let all = arrows.iter().map(|arrow| arrow.id).collect();
+        Self { trials: trials.clone(), all, tried: 0, found: Rc::default(), horizon: None }
+    }
+
+    /// Tries the next message. Returns false if none is left.
+    pub fn advance(&mut self) -> bool {
+        let Some(&id) = self.all.get(self.tried) else { return false };
+        self.tried += 1;
+        if let Some(effect) = self.trials.preview(&Edit::Drop(id)) {
+            self.horizon = self.horizon.into_iter().chain(effect.horizon).min();
+            if effect.change.is_decisive() {
+                self.found = self.found.iter().copied().chain([id]).collect();
+            }
+        }
+        true
+    }
+}
+
+pub(super) struct Deciders {
+    /// `None` if the run has no trials.
+    is_on: Option<UseStateHandle<bool>>,
+    search: Option<Search>,
+}
+
+#[hook]
+pub(super) fn use_deciders(trials: &Option<Shared<Trials>>, layout: &Shared<Layout>) -> Deciders {
+    let (is_on, progress) = (use_state_eq(|| false), use_state_eq(|| None::<Search>));
+    let wanted = trials.as_ref().filter(|_| *is_on);
+    let start = use_memo((wanted.cloned(), layout.chart.events.clone()), |(trials, _)| {
+        Some(Search::new(trials.as_ref()?, layout))
+    });
+    let is_current = |search: &Search| (*start).as_ref().is_some_and(|start| Rc::ptr_eq(&start.all, &search.all));
+    let search = (*progress).clone().filter(is_current).or_else(|| (*start).clone());
+    let progress = progress.setter();
+    use_effect_with(search.clone(), move |search| {
+        let slice = search.clone().filter(|search| search.tried < search.all.len()).and_then(|mut search| {
+            Timeout::new(PAUSE_MILLISECONDS, move || {
+                let deadline = platform::now() + SLICE_MILLISECONDS;
+                while search.advance() && platform::now() < deadline {}
+                progress.set(Some(search));
+            })
+        });
+        move || drop(slice)
+    });
+    Deciders { is_on: trials.as_ref().map(|_| is_on), search }
+}
+
+impl Deciders {
+    pub fn marked(&self) -> Rc<[u32]> {
+        self.search.as_ref().map(|search| Rc::clone(&search.found)).unwrap_or_default()
+    }
+
+    pub fn switch(&self, lang: Lang, layout: &Layout) -> Option<Html> {
+        let (words, is_on) = (FlowLabels::of(lang), self.is_on.clone().filter(|_| !layout.chart.arrows.is_empty())?);
+        let text = match &self.search {
+            None => html! { <span>{words.find_deciders}</span> },
+            Some(Search { all, tried, .. }) if *tried < all.len() => {
+                html! { <span>{fill(words.trying, &[("tried", tried), ("all", &all.len())])}</span> }
+            }
+            Some(Search { all, found, horizon, .. }) => {
+                let (count, text) = (found.len(), if horizon.is_some() { words.decide_until } else { words.decide });
+                html! {
+                    <span role="status">
+                        <mark>{fill(words.deciders, &[("count", &count), ("all", &all.len())])}</mark>{" "}
+                        {fill(text, &[("count", &count), ("tick", &horizon.unwrap_or_default())])}
+                    </span>
+                }
+            }
+        };
+        let checked = *is_on;
+        Some(html! {
+            <label class="flow-deciders">
+                <input type="checkbox" role="switch" {checked} aria-label={words.find_deciders} onchange={move |_| is_on.set(!checked)} />{text}
+            </label>
+        })
+    }
+}

@@ -1,0 +1,314 @@
+//! Decides what the pointer and the keys do in the flow. Nothing here uses the browser.
+
+use super::Request;
+use crate::page::state::model::{Selection, Tool};
+use paxos_engine::sim::Command;
+use paxos_presentation::drawing::flow::{Fate, Layout, Target};
+use paxos_presentation::drawing::stage::geometry::Point;
+use paxos_session::edits::Edit;
+use std::ops::Range;
+
+/// A press that moves less than this is a click.
+const CLICK_SLOP: f64 = 6.0;
+/// Half the width of a target, for a mouse and for a finger.
+const REACHES: [f64; 2] = [12.0, 22.0];
+
+#[derive(Clone, Copy, PartialEq, Default)]
+pub(super) struct Abilities {
+    pub edits: bool,
+    pub commands: bool,
+    pub tool: Tool,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub(super) enum Input {
+    Down {
+        at: Point,
+        is_touch: bool,
+    },
+    Move(Point),
+    Up,
+    /// A right click.
+    Menu(Point),
+    Leave,
+    /// Escape, or the browser has taken the pointer to scroll.
+    Cancel,
+    Key {
+        key: String,
+        shift: bool,
+    },
+    /// A button of the card. The close button has no request.
+    Choose(Option<Request>),
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub(super) enum Output {
+    Request(Request),
+    /// Unfolds the routine messages of these ticks, or folds them again.
+    Fold(Range<u64>),
+    /// Scrolls the picture by this much.
+    Pan(Point),
+}
+
+/// How the user has reached the target.
+#[derive(Clone, Copy, PartialEq, Default, Debug)]
+pub(super) enum Grip {
+    #[default]
+    Hover,
+    Keys,
+    /// By a tap or a click, so the target stays, and its card has buttons.
+    Held,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+struct Press {
+    start: Point,
+    is_touch: bool,
+    target: Option<Target>,
+    may_drag: bool,
+    is_dragging: bool,
+    edit: Option<Edit>,
+}
+
+#[derive(Clone, PartialEq, Default, Debug)]
+pub(super) struct Hand {
+    pub target: Option<Target>,
+    pub grip: Grip,
+    press: Option<Press>,
+    /// A command that has just moved to this tick, where it gets a new line.
+    moved: Option<(Command, u64)>,
+}
+
+/// Returns the edit that drops a message, or restores it. A message that is lost anyway has none.
+pub(super) fn drop_or_restore(layout: &Layout, id: u32) -> Option<Edit> {
+    let arrow = layout.chart.arrow(id)?;
+    match arrow.fate {
+        _ if arrow.is_dropped() => Some(Edit::Restore(id)),
+        Fate::Lost { .. } => None,
+        Fate::Delivered(_) | Fate::Held { .. } | Fate::Open => Some(Edit::Drop(id)),
+    }
+}
+
+/// Returns the tick that a drag of the target changes.
+fn tick_of(layout: &Layout, target: Target) -> Option<u64> {
+    match target {
+        Target::Message(id) | Target::Head(id) => {
+            let arrow = layout.chart.arrow(id)?;
+            matches!(arrow.fate, Fate::Delivered(_) | Fate::Open).then_some(arrow.due_tick)
+        }
+        Target::Pin(line) => {
+            layout.chart.pin_of_line(line).filter(|(pin, _)| pin.command.awaited().is_none()).map(|it| it.1)
+        }
+        Target::Line(..) | Target::Fold(..) => None,
+    }
+}
+
+/// Returns the edit that moves the target to a tick. No message arrives before its latency is over.
+fn moved_to(layout: &Layout, target: Target, tick: u64) -> Option<Edit> {
+    let old = tick_of(layout, target).filter(|old| *old != tick)?;
+    match (target, target.message().and_then(|id| layout.chart.arrow(id))) {
+        (Target::Pin(line), _) => Some(Edit::Move(line, tick)),
+        (_, Some(arrow)) => {
+            let ticks = u32::try_from((u64::from(arrow.delay_ticks) + tick).saturating_sub(old)).ok()?;
+            (ticks != arrow.delay_ticks).then_some(Edit::Delay(arrow.id, ticks))
+        }
+        _ => None,
+    }
+}
+
+impl Hand {
+    pub fn is_dragging(&self) -> bool {
+        self.press.as_ref().is_some_and(|press| press.is_dragging && press.may_drag)
+    }
+
+    pub fn dragged_edit(&self) -> Option<&Edit> {
+        self.press.as_ref()?.edit.as_ref()
+    }
+
+    /// Returns the class that chooses the pointer's shape, and keeps a finger from scrolling.
+    pub fn class(&self) -> Option<&'static str> {
+        match self.target? {
+            _ if self.is_dragging() => Some("is-dragging"),
+            Target::Message(_) | Target::Head(_) | Target::Pin(_) if self.grip == Grip::Held => Some("is-holding"),
+            Target::Head(_) | Target::Pin(_) => Some("can-drag"),
+            Target::Message(_) | Target::Line(..) | Target::Fold(..) => Some("can-click"),
+        }
+    }
+
+    /// Returns the place of the handle that drags an arrowhead.
+    pub fn handle(&self, layout: &Layout) -> Option<Point> {
+        let target =
+            self.target.filter(|it| matches!(it, Target::Head(_)) || self.grip == Grip::Held || self.is_dragging())?;
+        tick_of(layout, target).and(layout.anchor(&Target::Head(target.message()?)))
+    }
+
+    /// Keeps the target after the run has changed, if it still exists.
+    pub fn find_again(&mut self, layout: &Layout) {
+        if let Some((command, tick)) = self.moved.take() {
+            let same = layout.chart.pins.iter().filter(|pin| pin.command == command);
+            let at_tick = same.filter_map(|pin| layout.chart.pin_of_line(pin.line)).find(|(_, at)| *at == tick);
+            self.target = at_tick.map(|(pin, _)| Target::Pin(pin.line));
+        }
+        self.target.take_if(|target| layout.anchor(target).is_none());
+    }
+
+    pub fn handle_input(&mut self, input: Input, layout: &Layout, can: Abilities) -> Vec<Output> {
+        match input {
+            Input::Down { at, is_touch } => self.press_at(at, is_touch, layout, can),
+            Input::Move(at) if self.press.is_some() => return self.drag_to(at, layout),
+            Input::Move(_) | Input::Leave if self.grip == Grip::Held || self.press.is_some() => {}
+            Input::Move(at) => (self.target, self.grip) = (pointed_at(layout, at, false, can), Grip::Hover),
+            Input::Leave => _ = self.target.take_if(|_| self.grip == Grip::Hover),
+            Input::Up => return self.release(layout, can),
+            Input::Menu(at) => return self.hold(layout.target_at(at, REACHES[0])),
+            Input::Cancel => return self.let_go(),
+            Input::Key { key, shift } => return self.press_key(&key, shift, layout, can),
+            Input::Choose(request) => {
+                let mut outputs = self.let_go();
+                outputs.extend(request.map(Output::Request));
+                return outputs;
+            }
+        }
+        Vec::new()
+    }
+
+    fn let_go(&mut self) -> Vec<Output> {
+        let had_selected = self.grip == Grip::Held && self.target.and_then(Target::message).is_some();
+        *self = Self::default();
+        Vec::from_iter(had_selected.then_some(Output::Request(Request::Select(None))))
+    }
+
+    fn hold(&mut self, target: Option<Target>) -> Vec<Output> {
+        let mut outputs = self.let_go();
+        if let Some(Target::Fold(from, to)) = target {
+            outputs.push(Output::Fold(from..to));
+        } else if let Some(target) = target {
+            (self.target, self.grip) = (Some(target), Grip::Held);
+            outputs = vec![Output::Request(Request::Select(target.message().map(Selection::Message)))];
+        }
+        outputs
+    }
+
+    /// A finger drags only what it has tapped before, so that it can scroll everywhere else.
+    fn press_at(&mut self, start: Point, is_touch: bool, layout: &Layout, can: Abilities) {
+        let held = self.target.filter(|_| self.grip == Grip::Held);
+        let is_on_handle = self.handle(layout).is_some_and(|handle| handle.distance(start) <= REACHES[1] + 4.0);
+        let target = held.filter(|_| is_on_handle).or_else(|| pointed_at(layout, start, is_touch, can));
+        let is_movable = can.edits && target.and_then(|target| tick_of(layout, target)).is_some();
+        let may_drag = is_movable && (!is_touch || target == held);
+        self.press = Some(Press { start, is_touch, target, may_drag, is_dragging: false, edit: None });
+    }
+
+    fn drag_to(&mut self, at: Point, layout: &Layout) -> Vec<Output> {
+        let Some(press) = self.press.as_mut().filter(|it| it.is_dragging || it.start.distance(at) > CLICK_SLOP) else {
+            return Vec::new();
+        };
+        let has_begun = !std::mem::replace(&mut press.is_dragging, true);
+        let dragged =
+            press.target.filter(|_| press.may_drag).and_then(|target| Some((target, tick_of(layout, target)?)));
+        let Some((target, tick)) = dragged else {
+            let pan = Output::Pan(Point::new(press.start.x - at.x, press.start.y - at.y));
+            return if press.is_touch { Vec::new() } else { vec![Output::Request(Request::Pause), pan] };
+        };
+        let moved = layout.frame.split(at).0 - layout.frame.split(press.start).0;
+        press.edit = moved_to(layout, target, layout.tick_at(layout.place_of(tick) + moved));
+        self.target = Some(target);
+        Vec::from_iter(has_begun.then_some(Output::Request(Request::Pause)))
+    }
+
+    fn release(&mut self, layout: &Layout, can: Abilities) -> Vec<Output> {
+        let Some(press) = self.press.take() else { return Vec::new() };
+        if press.is_dragging {
+            return self.make(press.edit, layout);
+        }
+        let edit =
+            press.target.and_then(Target::message).and_then(|id| drop_or_restore(layout, id)).filter(|_| can.edits);
+        let along = layout.frame.split(press.start).0;
+        match press.target {
+            // A finger covers what it touches, so it sees the preview first, unless Drop is armed.
+            _ if edit.is_some() && (!press.is_touch || can.tool == Tool::Drop) => {
+                let mut outputs = self.let_go();
+                self.target = press.target.filter(|_| !press.is_touch);
+                outputs.extend(self.make(edit, layout));
+                outputs
+            }
+            Some(Target::Line(node, tick)) if can.commands && can.tool.acts_on_nodes() => {
+                vec![Output::Request(Request::Use(can.tool, node, tick))]
+            }
+            Some(Target::Line(..)) | None if self.grip == Grip::Held => self.let_go(),
+            None if can.commands && can.tool != Tool::Select && can.tool != Tool::Deliver => Vec::new(),
+            None => vec![seek(layout, along)],
+            Some(Target::Line(..)) if !can.commands => vec![seek(layout, along)],
+            target => self.hold(target),
+        }
+    }
+
+    fn make(&mut self, edit: Option<Edit>, layout: &Layout) -> Vec<Output> {
+        if let Some(Edit::Move(line, tick)) = edit {
+            self.moved = layout.chart.pin_of_line(line).map(|(pin, _)| (pin.command.clone(), tick));
+        }
+        Vec::from_iter(edit.map(|edit| Output::Request(Request::Edit(edit))))
+    }
+
+    fn press_key(&mut self, key: &str, shift: bool, layout: &Layout, can: Abilities) -> Vec<Output> {
+        let forward = matches!(key, "ArrowRight" | "ArrowDown");
+        let Some(target) = self.target else {
+            (self.target, self.grip) = (layout.stops(0).first().copied(), Grip::Keys);
+            return Vec::new();
+        };
+        let edit = match (key, target) {
+            ("Enter", Target::Line(node, tick)) if can.commands && can.tool.acts_on_nodes() => {
+                return vec![Output::Request(Request::Use(can.tool, node, tick))];
+            }
+            ("Enter", Target::Fold(from, to)) => return vec![Output::Fold(from..to)],
+            ("Enter", _) => return self.hold(Some(target)),
+            ("Delete" | "Backspace", Target::Pin(line)) => Some(Edit::Remove(line)),
+            ("Delete" | "Backspace", _) => target.message().and_then(|id| drop_or_restore(layout, id)),
+            ("ArrowLeft" | "ArrowRight", Target::Line(node, tick)) if shift => {
+                self.target = Some(Target::Line(node, tick.saturating_add_signed(if forward { 1 } else { -1 })));
+                None
+            }
+            ("ArrowLeft" | "ArrowRight", _) if shift => {
+                let tick = tick_of(layout, target).map(|tick| tick.saturating_add_signed(if forward { 1 } else { -1 }));
+                tick.and_then(|tick| moved_to(layout, target, tick))
+            }
+            _ => {
+                let next = neighbour(layout, target, matches!(key, "ArrowUp" | "ArrowDown"), forward);
+                (self.target, self.grip) = (next.or(self.target), Grip::Keys);
+                None
+            }
+        };
+        self.make(edit.filter(|_| can.edits), layout)
+    }
+}
+
+/// An armed tool finds only its own kind of target.
+fn pointed_at(layout: &Layout, at: Point, is_touch: bool, can: Abilities) -> Option<Target> {
+    let is_wanted = |target: &Target| match can.tool {
+        Tool::Drop if can.edits => target.message().is_some(),
+        tool if can.commands && tool.acts_on_nodes() => matches!(target, Target::Line(..) | Target::Pin(_)),
+        _ => true,
+    };
+    layout.target_among(at, REACHES[usize::from(is_touch)], &is_wanted)
+}
+
+pub(super) fn seek(layout: &Layout, along: f64) -> Output {
+    Output::Request(Request::Seek { position: layout.position_at(along), tick: layout.tick_at(along) })
+}
+
+/// Returns the next stop of the target's lane, or the nearest stop of the next lane.
+fn neighbour(layout: &Layout, target: Target, changes_lane: bool, forward: bool) -> Option<Target> {
+    let along = |target: &Target| layout.anchor(target).map_or(0.0, |at| layout.frame.split(at).0);
+    let nearest = |stops: &[Target]| {
+        let distance = |index: &usize| (along(&stops[*index]) - along(&target)).abs();
+        (0..stops.len()).min_by(|one, other| distance(one).total_cmp(&distance(other)))
+    };
+    let step = |index: usize| index.checked_add_signed(if forward { 1 } else { -1 });
+    if changes_lane {
+        let stops = layout.stops(step(layout.lane_of(&target)).filter(|lane| *lane < layout.chart.lanes.len())?);
+        return stops.get(nearest(&stops)?).copied();
+    }
+    let stops = layout.stops(layout.lane_of(&target));
+    let index = stops.iter().position(|stop| *stop == target).and_then(step).or_else(|| nearest(&stops));
+    stops.get(index?).copied()
+}

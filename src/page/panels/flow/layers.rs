@@ -1,0 +1,67 @@
+//! The layers of the picture. Each renders only when its own content changes.
+
+use crate::page::panels::stage::figure::render_shapes;
+use crate::page::state::model::Shared;
+use paxos_presentation::drawing::draw::px;
+use paxos_presentation::drawing::flow::Layout;
+use paxos_presentation::drawing::stage::figure::Figure;
+use paxos_presentation::drawing::stage::geometry::Point;
+use std::ops::Range;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Renders a drawing of this size, magnified by `scale`. Screen readers get the card instead.
+pub(super) fn canvas(class: &'static str, size: Point, scale: f64, element: Option<NodeRef>, content: Html) -> Html {
+    html! {
+        <svg {class} ref={element.unwrap_or_default()} viewBox={format!("0 0 {} {}", px(size.x), px(size.y))}
+            width={px((size.x * scale).floor())} height={px((size.y * scale).floor())} aria-hidden="true">{content}</svg>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct SheetProps {
+    pub layout: Shared<Layout>,
+    pub window: Range<f64>,
+    pub is_ahead: bool,
+    pub marked: Rc<[u32]>,
+}
+
+#[component]
+pub(super) fn Sheet(props: &SheetProps) -> Html {
+    render_shapes(&props.layout.sheet(&props.window, props.is_ahead, &props.marked))
+}
+
+#[derive(Properties)]
+pub(super) struct OverlayProps {
+    pub layout: Shared<Layout>,
+    pub window: Range<f64>,
+    pub position: usize,
+    pub numbered: Rc<[usize]>,
+}
+
+impl PartialEq for OverlayProps {
+    fn eq(&self, other: &Self) -> bool {
+        (&self.layout, &self.window, &self.numbered) == (&other.layout, &other.window, &other.numbered)
+            && self.layout.overlay_stage(self.position) == self.layout.overlay_stage(other.position)
+    }
+}
+
+#[component]
+pub(super) fn Overlay(props: &OverlayProps) -> Html {
+    render_shapes(&props.layout.overlay(&props.window, props.position, &props.numbered))
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct HeadsProps {
+    pub layout: Shared<Layout>,
+    pub figure: Figure,
+    pub scale: f64,
+}
+
+/// The heads stay in place while time scrolls beneath them.
+#[component]
+pub(super) fn Heads(HeadsProps { layout, figure, scale }: &HeadsProps) -> Html {
+    let frame = &layout.frame;
+    let size = frame.point(frame.gutter - if frame.has_wide_gutter() { 10.0 } else { 4.0 }, frame.breadth);
+    canvas("flow-heads", size, *scale, None, render_shapes(figure))
+}

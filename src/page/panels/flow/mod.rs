@@ -1,0 +1,217 @@
+//! The flow on the page. [`drawing::flow`](paxos_presentation::drawing::flow) lays it out and paints it.
+//!
+//! The picture has three layers. The past lies at the bottom. An opaque cover with a pale copy slides over it from the
+//! cursor on, so that playback repaints neither. Labels and edits lie on top.
+//!
+//! `hand` decides what the pointer and the keys do, and `input` feeds it. `card` says what that would change.
+//! `deciders` finds the messages that decide the run, and `viewport` moves the cursor and scrolls.
+
+mod card;
+mod deciders;
+mod hand;
+mod input;
+mod layers;
+mod menu;
+#[cfg(test)]
+mod tests;
+mod viewport;
+
+pub(crate) use card::loss_preview;
+
+use super::stage::figure::render_shapes;
+use crate::page::browser::clock::DisplayClock;
+use crate::page::state::model::{HistoryHandle, Selection, Shared, Tool};
+use crate::page::widgets::deferred_render::use_render_delay;
+use hand::{Abilities, Hand};
+use layers::{Overlay, Sheet, canvas};
+use paxos_engine::node::NodeId;
+use paxos_presentation::drawing::flow::{Chart, ChartOptions, Frame, Layout, Target, events_around};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::flow::FlowLabels;
+use paxos_session::View;
+use paxos_session::edits::{Edit, Effect, Trials};
+use paxos_session::views::scale::TimeScale;
+use std::ops::Range;
+use std::rc::Rc;
+use viewport::{Viewport, use_cursor, use_viewport};
+use yew::prelude::*;
+
+/// A run that grows while it plays is laid out again at this interval, unless it is short.
+const THROTTLE_MILLISECONDS: i32 = 240;
+const MAX_UNTHROTTLED_MESSAGES: usize = 300;
+
+/// The part of a run that the flow may show.
+#[derive(Clone, PartialEq)]
+pub(crate) struct FlowRun {
+    pub history: HistoryHandle,
+    pub event_count: usize,
+    pub end_tick: u64,
+    /// Whether the run goes on in a way that the picture must not give away.
+    pub hides_rest: bool,
+    /// Present if the user may edit the run.
+    pub trials: Option<Shared<Trials>>,
+}
+
+impl FlowRun {
+    /// Returns what has been simulated, without a look ahead.
+    pub fn so_far(history: &HistoryHandle, view: &View) -> Self {
+        let (event_count, end_tick) = (view.event_count, view.frontier.tick);
+        Self { history: history.clone(), event_count, end_tick, hides_rest: true, trials: None }
+    }
+}
+
+/// What the flow asks of the page.
+#[derive(Clone, PartialEq, Debug)]
+pub(crate) enum Request {
+    Select(Option<Selection>),
+    /// Goes to the state after this many events, and then on to the tick if no event comes first.
+    Seek {
+        position: usize,
+        tick: u64,
+    },
+    Edit(Edit),
+    /// Uses a tool on a node at a tick.
+    Use(Tool, NodeId, u64),
+    /// Goes to a tick, and opens the node's menu on the stage.
+    Inspect(NodeId, u64),
+    Pause,
+    /// The flow's time axis, unless it scrolls or runs down.
+    Axis(Option<Shared<TimeScale>>),
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct FlowProps {
+    pub run: FlowRun,
+    /// The state at the cursor.
+    pub view: Shared<View>,
+    pub lang: Lang,
+    pub selection: Option<Selection>,
+    pub clock: DisplayClock,
+    pub on_request: Callback<Request>,
+    /// Whether the user may give commands, even if the run has no trials.
+    #[prop_or_default]
+    pub takes_commands: bool,
+    #[prop_or_default]
+    pub is_playing: bool,
+    #[prop_or_default]
+    pub tool: Tool,
+    /// The lines whose edits get numbers, in that order.
+    #[prop_or_default]
+    pub numbered: Rc<[usize]>,
+}
+
+/// The flow, which fills its container.
+#[component]
+pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
+    let (words, hand, unfolded) = (FlowLabels::of(props.lang), use_mut_ref(Hand::default), use_state_eq(Vec::new));
+    let (viewport, zoom) = (use_viewport(), use_state_eq(|| 0));
+    let (layout, options) = use_layout(props, &viewport, &unfolded, menu::ZOOMS[*zoom]);
+    use_memo(layout.clone(), |layout| hand.borrow_mut().find_again(layout));
+    let (shown, effect) = use_dragged_layout(props, &layout, &options, hand.borrow().dragged_edit().cloned());
+    let deciders = deciders::use_deciders(&props.run.trials, &layout);
+    let abilities = Abilities { edits: props.run.trials.is_some(), commands: props.takes_commands, tool: props.tool };
+    let input = input::use_input(&hand, (&layout, &viewport), abilities, &props.on_request, &unfolded);
+    let card = card::use_card(props, &hand.borrow(), (&layout, &shown), effect);
+    use_axis(props, &layout, *zoom == 0);
+    let [cover, pale] = use_cursor(props, &layout, &viewport);
+    let (window, size, scale) = (viewport.window(&layout), layout.size(), viewport.scale);
+    let sheet = |is_ahead| html! { <Sheet layout={shown.clone()} window={window.clone()} {is_ahead} marked={deciders.marked()} /> };
+    let shape = if layout.frame.is_vertical {
+        Some("is-vertical")
+    } else {
+        layout.frame.has_wide_gutter().then_some("has-gutter")
+    };
+    let class = classes!("flow", shape, hand.borrow().class());
+    html! {
+        <div {class}>
+            <div ref={viewport.root.clone()} class="flow-scroll" tabindex="0" role="application" aria-label={words.name}
+                aria-description={words.keys} onscroll={viewport.onscroll.clone()} onkeydown={input.onkeydown.clone()} onblur={input.onblur.clone()}>
+                <div class="flow-sheet" ref={input.sheet.clone()}>
+                    {canvas("flow-past", size, scale, None, sheet(false))}
+                    <div class="flow-ahead" ref={cover}>{canvas("flow-pale", size, scale, Some(pale), sheet(true))}</div>
+                    {canvas("flow-overlay", size, scale, None, html! {
+                        <Overlay layout={shown.clone()} window={window.clone()} position={props.view.position} numbered={props.numbered.clone()} />
+                    })}
+                    {canvas("flow-hand", size, scale, None, under_hand(props, &shown, &hand.borrow()))}
+                </div>
+                <layers::Heads layout={layout.clone()} figure={layout.heads(&props.view)} {scale} />
+            </div>
+            if layout.chart.arrows.is_empty() && layout.chart.pins.is_empty() {
+                <p class="flow-empty">{words.empty}</p>
+            }
+            {deciders.switch(props.lang, &layout)}
+            {menu::menu(props, &zoom)}
+            <card::CardBox {card} place={card::place(&hand.borrow(), &shown, &viewport)} on_choice={input.on_choice.clone()} lang={props.lang} />
+        </div>
+    }
+}
+
+/// Renders the selection, what the user points at, and a dot for each message in flight during a pause.
+fn under_hand(props: &FlowProps, layout: &Layout, hand: &Hand) -> Html {
+    let selected = if let Some(Selection::Message(id)) = props.selection { Some(Target::Message(id)) } else { None };
+    let mut figures: Vec<_> = selected.iter().chain(&hand.target).map(|target| layout.highlight(target)).collect();
+    if !props.is_playing {
+        figures.push(layout.dots(layout.cursor(props.view.position, props.view.moment.tick as f64)));
+    }
+    figures.extend(hand.handle(layout).filter(|_| props.run.trials.is_some()).map(|at| layout.drag_handle(at)));
+    figures.iter().map(render_shapes).collect()
+}
+
+#[hook]
+fn use_layout(
+    props: &FlowProps,
+    viewport: &Viewport,
+    unfolded: &[Range<u64>],
+    zoom: f64,
+) -> (Shared<Layout>, ChartOptions) {
+    let FlowProps { run, view, lang, .. } = props;
+    let mut options = ChartOptions::new(view, events_around(view.position, run.event_count), *lang);
+    options.end_tick = if options.events.end == run.event_count { run.end_tick } else { 0 };
+    (options.hides_rest, options.unfolded) = (run.hides_rest, unfolded.to_vec());
+    let wanted = (run.history.clone(), options);
+    let drawn = use_mut_ref(|| wanted.clone());
+    let is_long = run.history.read(|history| history.message_count() > MAX_UNTHROTTLED_MESSAGES);
+    let is_stale = *drawn.borrow() != wanted && is_long && run.trials.is_none();
+    if !use_render_delay(is_stale.then_some(THROTTLE_MILLISECONDS)) {
+        drawn.replace(wanted);
+    }
+    let (history, options) = drawn.borrow().clone();
+    let chart = use_memo((history, options.clone()), |(history, options)| {
+        history.read(|history| Some(Chart::new(history, options))).unwrap_or_else(|| Chart::empty(options))
+    });
+    let layout = use_memo((Shared::from(chart), viewport.size, zoom), |(chart, (width, height), zoom)| {
+        let frame = Frame::new(*width, *height, &chart.lanes);
+        Layout::new(Chart::clone(chart), frame.stretched(*zoom))
+    });
+    (Shared::from(layout), options)
+}
+
+/// During a drag, returns the edited run on the frozen scale, and what the edit changes.
+#[hook]
+fn use_dragged_layout(
+    props: &FlowProps,
+    layout: &Shared<Layout>,
+    options: &ChartOptions,
+    edit: Option<Edit>,
+) -> (Shared<Layout>, Option<Effect>) {
+    let dragged = use_memo((edit, layout.clone()), |(edit, layout)| {
+        let trials = props.run.trials.as_ref()?;
+        let trial = trials.play(edit.as_ref()?).ok()?;
+        let (mut options, moments) = (options.clone(), trial.history().moments());
+        let count = moments.partition_point(|moment| moment.tick <= props.run.end_tick);
+        options.events = events_around(props.view.position, count);
+        Some((Shared::new(layout.frozen(Chart::new(trial.history(), &options))), trials.effect_of(&trial)))
+    });
+    (*dragged).clone().map_or((layout.clone(), None), |(layout, effect)| (layout, Some(effect)))
+}
+
+/// Lets the playback track follow the flow's time axis.
+#[hook]
+fn use_axis(props: &FlowProps, layout: &Shared<Layout>, is_unzoomed: bool) {
+    let on_request = props.on_request.clone();
+    let is_whole = layout.chart.events == (0..props.run.event_count) && !props.run.hides_rest;
+    let lines_up = is_whole && is_unzoomed && layout.frame.has_wide_gutter() && !layout.scrolls();
+    use_effect_with(lines_up.then(|| layout.clone()), move |layout| {
+        on_request.emit(Request::Axis(layout.as_ref().map(|layout| Shared::new(TimeScale::through(layout.knots())))));
+    });
+}

@@ -1,0 +1,153 @@
+//! Tests of what the pointer and the keys do in the flow.
+
+use super::Request;
+use super::deciders::Search;
+use super::hand::{Abilities, Grip, Hand, Input, Output};
+use crate::page::state::model::{Selection, Shared, Tool};
+use paxos_engine::node::NodeId;
+use paxos_presentation::drawing::flow::{Chart, ChartOptions, Frame, Layout, Target};
+use paxos_presentation::drawing::stage::geometry::Point;
+use paxos_presentation::i18n::Lang;
+use paxos_session::Session;
+use paxos_session::edits::Edit;
+use paxos_session::scenario::parse;
+
+/// A flow that makes the edits which its hand asks for.
+struct Bench {
+    session: Session,
+    layout: Layout,
+    hand: Hand,
+    can: Abilities,
+}
+
+fn lay_out(session: &Session) -> Layout {
+    let outline = session.outline();
+    let history = outline.history().expect("a short run");
+    let chart = Chart::new(history, &ChartOptions::new(&session.view(), 0..history.event_count(), Lang::En));
+    let frame = Frame::new(1280.0, 560.0, &chart.lanes);
+    Layout::new(chart, frame)
+}
+
+impl Bench {
+    fn new(body: &str) -> Self {
+        let session = Session::new(parse(&format!("paxos 1\nlatency 10\n{body}")).expect("a scenario"));
+        let can = Abilities { edits: true, commands: true, tool: Tool::Select };
+        Self { layout: lay_out(&session), session, hand: Hand::default(), can }
+    }
+
+    fn blue() -> Self {
+        Self::new("at 0 propose n1 \"blue\"\n")
+    }
+
+    /// Returns the last request.
+    fn send(&mut self, inputs: impl IntoIterator<Item = Input>) -> Option<Request> {
+        let outputs: Vec<_> =
+            inputs.into_iter().flat_map(|it| self.hand.handle_input(it, &self.layout, self.can)).collect();
+        let request =
+            outputs.into_iter().rev().find_map(|it| if let Output::Request(it) = it { Some(it) } else { None });
+        if let Some(Request::Edit(edit)) = &request {
+            self.session.edit(edit).expect("a possible edit");
+            self.layout = lay_out(&self.session);
+            self.hand.find_again(&self.layout);
+        }
+        request
+    }
+
+    fn at(&self, target: Target) -> Point {
+        self.layout.anchor(&target).expect("a target in the picture")
+    }
+
+    fn tap(&mut self, target: Target, is_touch: bool) -> Option<Request> {
+        self.send([Input::Down { at: self.at(target), is_touch }, Input::Up])
+    }
+
+    fn drag(&mut self, target: Target, (from, to): (u64, u64), is_touch: bool, end: Input) -> Option<Request> {
+        let at = self.at(target);
+        let there = Point::new(at.x + self.layout.place_of(to) - self.layout.place_of(from), at.y);
+        self.send([Input::Down { at, is_touch }, Input::Move(there), end])
+    }
+
+    /// A plus sign in front of a key stands for Shift.
+    fn keys(&mut self, keys: &str) -> Option<Request> {
+        let key = |key: &str| Input::Key { key: key.trim_start_matches('+').to_owned(), shift: key.starts_with('+') };
+        keys.split(' ').map(|it| self.send([key(it)])).last().flatten()
+    }
+}
+
+fn n2() -> NodeId {
+    NodeId::new(2).expect("n2")
+}
+
+#[test]
+fn a_click_drops_and_restores_but_a_finger_sees_the_preview_first() {
+    let mut bench = Bench::blue();
+    assert_eq!(bench.tap(Target::Message(0), true), Some(Request::Select(Some(Selection::Message(0)))));
+    assert_eq!(bench.hand.grip, Grip::Held);
+    assert_eq!(bench.tap(Target::Message(0), false), Some(Request::Edit(Edit::Drop(0))));
+    assert_eq!(bench.tap(Target::Message(0), false), Some(Request::Edit(Edit::Restore(0))));
+    bench.can.tool = Tool::Drop;
+    assert_eq!(bench.tap(Target::Message(0), true), Some(Request::Edit(Edit::Drop(0))));
+}
+
+#[test]
+fn dragging_an_arrowhead_delays_its_message_until_escape() {
+    let mut bench = Bench::blue();
+    assert_eq!(bench.drag(Target::Head(0), (10, 17), false, Input::Cancel), Some(Request::Pause));
+    assert_eq!(bench.drag(Target::Head(0), (10, 17), true, Input::Up), None, "a finger scrolls");
+    bench.tap(Target::Message(0), true);
+    assert_eq!(bench.drag(Target::Head(0), (10, 17), true, Input::Up), Some(Request::Edit(Edit::Delay(0, 7))));
+    assert_eq!(bench.drag(Target::Head(0), (17, 2), false, Input::Up), Some(Request::Edit(Edit::Delay(0, 0))));
+}
+
+#[test]
+fn a_proposal_moves_by_drag_and_by_key_and_keeps_the_focus() {
+    let mut bench = Bench::blue();
+    assert_eq!(bench.drag(Target::Pin(0), (0, 12), false, Input::Up), Some(Request::Edit(Edit::Move(0, 12))));
+    bench.keys("+ArrowRight +ArrowRight +ArrowLeft");
+    assert!(bench.session.text(false).contains("at 13 propose n1"), "{}", bench.session.text(false));
+}
+
+#[test]
+fn the_keys_reach_every_message() {
+    let (mut bench, mut seen) = (Bench::blue(), Vec::new());
+    bench.keys("ArrowRight");
+    for key in ["ArrowRight", "ArrowDown", "ArrowLeft", "ArrowRight", "ArrowDown", "ArrowLeft", "ArrowRight"] {
+        for _ in 0..if key == "ArrowDown" { 1 } else { 30 } {
+            bench.keys(key);
+            seen.extend(bench.hand.target.and_then(Target::message));
+        }
+    }
+    assert!(bench.layout.chart.arrows.iter().all(|arrow| seen.contains(&arrow.id)));
+    bench.hand.target = Some(Target::Message(1));
+    assert_eq!(bench.keys("+ArrowRight"), Some(Request::Edit(Edit::Delay(1, 1))));
+    assert_eq!(bench.keys("Delete"), Some(Request::Edit(Edit::Drop(1))));
+}
+
+#[test]
+fn an_armed_tool_skips_the_menu_and_a_miss_does_nothing() {
+    let mut bench = Bench::blue();
+    bench.can.tool = Tool::Crash;
+    assert_eq!(bench.tap(Target::Line(n2(), 15), false), Some(Request::Use(Tool::Crash, n2(), 15)));
+    assert_eq!(bench.tap(Target::Message(0), false), None);
+    bench.can.tool = Tool::Drop;
+    assert_eq!(bench.send([Input::Down { at: Point::new(1_200.0, 5.0), is_touch: false }, Input::Up]), None);
+}
+
+#[test]
+fn a_flow_that_cannot_be_edited_selects_and_seeks() {
+    let mut bench = Bench::blue();
+    bench.can = Abilities::default();
+    assert_eq!(bench.tap(Target::Message(0), false), Some(Request::Select(Some(Selection::Message(0)))));
+    assert_eq!(bench.keys("Delete"), None);
+    bench.send([Input::Cancel]);
+    assert!(matches!(bench.tap(Target::Line(n2(), 15), false), Some(Request::Seek { tick: 15, .. })));
+}
+
+#[test]
+fn the_search_marks_the_messages_without_which_nothing_is_chosen() {
+    let bench = Bench::new("at 0 crash n3\nat 0 propose n1 \"blue\"\nat 25 crash n1\n");
+    let mut search = Search::new(&Shared::new(bench.session.trials().expect("trials")), &bench.layout);
+    while search.advance() {}
+    let names = search.found.iter().filter_map(|id| Some(bench.layout.chart.arrow(*id)?.name.to_string()));
+    assert_eq!(names.collect::<Vec<_>>(), ["n1->n2 prepare 1.n1", "n2->n1 promise 1.n1", "n1->n2 accept 1.n1"]);
+}

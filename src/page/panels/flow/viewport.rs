@@ -1,0 +1,186 @@
+//! Measures and scrolls the picture, and moves the cursor outside the virtual DOM.
+
+use super::FlowProps;
+use crate::page::browser::clock::{Flow, Time};
+use crate::page::browser::platform;
+use crate::page::browser::web_animation::{RunningAnimation, Track, animate_along};
+use crate::page::state::model::Shared;
+use crate::page::widgets::measure::use_size;
+use paxos_presentation::drawing::draw::px;
+use paxos_presentation::drawing::flow::Layout;
+use paxos_presentation::drawing::stage::geometry::Point;
+use std::cell::{Cell, RefCell};
+use std::ops::Range;
+use std::rc::Rc;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+/// The picture is painted this far beyond the viewport, and again after it has scrolled this far.
+const MARGIN: f64 = 500.0;
+/// The cursor's speed varies between two events, because time is warped.
+const CURSOR_SEGMENTS: usize = 6;
+
+/// Lengths are in the picture's own pixels.
+#[derive(Clone)]
+pub(super) struct Viewport {
+    /// The scroll container.
+    pub root: NodeRef,
+    pub size: (f64, f64),
+    /// A large window magnifies the picture, as it does the page's text.
+    pub scale: f64,
+    pub onscroll: Callback<Event>,
+    /// Reading the offset from the DOM would force a layout in every frame.
+    offset: Rc<Cell<Point>>,
+    render: UseForceUpdateHandle,
+}
+
+#[hook]
+pub(super) fn use_viewport() -> Viewport {
+    let (root, render) = (use_node_ref(), use_force_update());
+    let (width, height) = use_size(&root).unwrap_or((800.0, 190.0));
+    let scale = *use_memo(width, |_| {
+        let steps = ["(min-width: 1800px)", "(min-width: 2400px)"].map(platform::media_matches);
+        1.0 + steps.iter().filter(|is_wide| **is_wide).count() as f64 / 7.0
+    });
+    let offset = use_memo((), |()| Cell::new(Point::new(0.0, 0.0)));
+    let onscroll = {
+        let (offset, render) = (Rc::clone(&offset), render.clone());
+        Callback::from(move |event: Event| {
+            offset.set(offset_of(&event.target_unchecked_into(), scale));
+            render.force_update();
+        })
+    };
+    Viewport { root, size: ((width / scale).floor(), (height / scale).floor()), scale, onscroll, offset, render }
+}
+
+fn offset_of(root: &Element, scale: f64) -> Point {
+    Point::new(f64::from(root.scroll_left()) / scale, f64::from(root.scroll_top()) / scale)
+}
+
+impl Viewport {
+    pub fn offset(&self) -> Point {
+        self.offset.get()
+    }
+
+    fn seen(&self, layout: &Layout) -> f64 {
+        layout.frame.split(Point::new(self.size.0, self.size.1)).0
+    }
+
+    /// Returns the stretch along the time that is worth painting.
+    pub fn window(&self, layout: &Layout) -> Range<f64> {
+        let start = layout.frame.split(self.offset()).0.min(layout.length - self.seen(layout));
+        let start = (start.max(0.0) / MARGIN).floor() * MARGIN;
+        start - MARGIN..start + self.seen(layout) + 2.0 * MARGIN
+    }
+
+    pub fn scroll_to(&self, offset: Point) {
+        if let Some(root) = self.root.cast::<Element>() {
+            root.scroll_to_with_x_and_y(offset.x * self.scale, offset.y * self.scale);
+            self.offset.set(offset_of(&root, self.scale));
+        }
+    }
+
+    /// Scrolls along the time if the place is out of sight, or close to it.
+    pub fn reveal(&self, layout: &Layout, place: f64) {
+        let (frame, seen) = (&layout.frame, self.seen(layout));
+        let (start, across) = frame.split(self.offset());
+        if (start + frame.gutter..=start + seen - frame.tail).contains(&place) {
+            return;
+        }
+        let wanted = (place - frame.gutter - (seen - frame.gutter) * 0.35).min(layout.length - seen).max(0.0).floor();
+        if (wanted - start).abs() >= 1.0 {
+            self.scroll_to(frame.point(wanted, across));
+            self.render.force_update();
+        }
+    }
+
+    /// Also scrolls across the time, for a cluster with more lanes than fit.
+    pub fn reveal_point(&self, layout: &Layout, at: Point) {
+        let frame = &layout.frame;
+        let ((along, across), seen) = (frame.split(at), frame.split(Point::new(self.size.0, self.size.1)).1);
+        self.reveal(layout, along);
+        let (start, side) = frame.split(self.offset());
+        self.scroll_to(frame.point(start, side.min(across - 24.0).max(across + 24.0 - seen)));
+    }
+}
+
+/// Returns the references for the cover over the future, and for the pale copy that moves back inside it.
+#[hook]
+pub(super) fn use_cursor(props: &FlowProps, layout: &Shared<Layout>, viewport: &Viewport) -> [NodeRef; 2] {
+    let elements = [use_node_ref(), use_node_ref()];
+    let cursor = use_mut_ref(|| None::<Cursor>);
+    use_effect_with((props.view.position, layout.clone(), viewport.size, props.view.moment), {
+        let (cursor, clock, viewport, elements) =
+            (Rc::clone(&cursor), props.clock.clone(), viewport.clone(), elements.clone());
+        move |(position, layout, size, moment)| {
+            // An edit must not scroll away from what the user has just changed.
+            let is_still = |old: &Cursor| old.tick == moment.tick && old.viewport.size == *size;
+            let follows = !cursor.borrow().as_ref().is_some_and(is_still);
+            let (position, layout, tick) = (*position, layout.clone(), moment.tick);
+            let mut new = Cursor { elements, position, tick, layout, viewport, follows, shown: None, animation: None };
+            new.paint(clock.time());
+            cursor.replace(Some(new));
+        }
+    });
+    use_effect_with(props.clock.clone(), move |clock| {
+        let cursor: Rc<RefCell<Option<Cursor>>> = cursor;
+        let subscription = clock.on_frame(move |time| cursor.borrow_mut().iter_mut().for_each(|it| it.paint(time)));
+        move || drop(subscription)
+    });
+    elements
+}
+
+struct Cursor {
+    elements: [NodeRef; 2],
+    position: usize,
+    tick: u64,
+    layout: Shared<Layout>,
+    viewport: Viewport,
+    follows: bool,
+    /// The place at which the cursor stands still.
+    shown: Option<f64>,
+    animation: Option<(Flow, Vec<RunningAnimation>)>,
+}
+
+impl Cursor {
+    fn paint(&mut self, time: Time) {
+        let place = self.layout.cursor(self.position, time.tick);
+        match time.flow {
+            Some(flow) if self.animation.as_ref().is_none_or(|(old, _)| *old != flow) => self.animate(time.tick, flow),
+            None if self.shown != Some(place) => self.stand_at(place),
+            _ => {}
+        }
+        let is_charted = (self.layout.chart.events.start..=self.layout.chart.events.end).contains(&self.position);
+        if is_charted && (std::mem::take(&mut self.follows) || time.flow.is_some()) {
+            self.viewport.reveal(&self.layout, place);
+        }
+    }
+
+    /// Returns the shift of the cover, whose `sign` is 1, or of the copy.
+    fn shift(&self, place: f64, sign: f64) -> Point {
+        self.layout.frame.point(sign * place * self.viewport.scale, 0.0)
+    }
+
+    fn stand_at(&mut self, place: f64) {
+        for (element, sign) in self.elements.iter().zip([1.0, -1.0]) {
+            let Point { x, y } = self.shift((place * self.viewport.scale).round() / self.viewport.scale, sign);
+            // An SVG element has the same `style`.
+            if let Some(element) = element.get().map(wasm_bindgen::JsCast::unchecked_into::<HtmlElement>) {
+                drop(element.style().set_property("transform", &format!("translate({}px,{}px)", px(x), px(y))));
+            }
+        }
+        (self.shown, self.animation) = (Some(place), None);
+    }
+
+    fn animate(&mut self, tick: f64, flow: Flow) {
+        let moment = |number: usize| tick + (flow.until - tick) * number as f64 / CURSOR_SEGMENTS as f64;
+        let places: Vec<f64> =
+            (0..=CURSOR_SEGMENTS).map(|number| self.layout.cursor(self.position, moment(number))).collect();
+        let running = self.elements.iter().zip([1.0, -1.0]).filter_map(|(element, sign)| {
+            let points: Vec<Point> = places.iter().map(|place| self.shift(*place, sign)).collect();
+            let track = Track { from: tick, to: flow.until, points: &points, jump: f64::INFINITY };
+            animate_along(&element.cast::<Element>()?, &track, &flow)
+        });
+        (self.shown, self.animation) = (None, Some((flow, running.collect())));
+    }
+}

@@ -1,0 +1,104 @@
+//! Decides which pictures and panels the playground shows, and renders the switches for them.
+
+use crate::page::browser::platform::{self, Listener};
+use crate::page::effects::RunController;
+use crate::page::panels::protocol::PageHooks;
+use crate::page::state::route::Screen;
+use crate::page::state::workbench::{Panels, Picture};
+use crate::page::state::{PageState, WorkbenchAction};
+use crate::page::widgets::icons::{Icon, icon};
+use paxos_presentation::course::Panel;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::navigation::NavigationWords;
+use paxos_presentation::i18n::shell::ShellLabels;
+use paxos_protocols::with_protocol;
+use yew::prelude::*;
+
+pub const WIDE: &str = "(min-width: 900px)";
+
+#[derive(Clone, Copy, PartialEq)]
+pub struct Arrangement {
+    pub picture: Picture,
+    pub why: bool,
+    pub log: bool,
+    /// The user's choice, on a screen that offers one.
+    chosen: Option<Panels>,
+    is_wide: bool,
+}
+
+#[hook]
+pub fn use_arrangement(controller: &RunController, page: &PageState) -> Arrangement {
+    let is_wide = use_state_eq(|| platform::media_matches(WIDE));
+    let setter = is_wide.setter();
+    use_effect_with((), move |()| {
+        let on_resize = move |_| setter.set(platform::media_matches(WIDE));
+        let listener = platform::window().map(|window| Listener::new(&window, "resize", on_resize));
+        move || drop(listener)
+    });
+    let (screen, is_wide) = (page.screen, *is_wide);
+    if page.lecture || (screen != Screen::Playground && screen.level().is_none()) {
+        let picture = if screen.shows(Panel::Diagram) && !page.lecture { Picture::Both } else { Picture::Stage };
+        let why = screen.shows(Panel::Why) && (page.is_why_open || screen.narrated().is_none());
+        return Arrangement { picture, why, log: true, chosen: None, is_wide };
+    }
+    let (chosen, shown) = (page.workbench.panels, &page.shown);
+    // The logs show where two runs differ.
+    let opens_log = shown.beside.is_some() || with_protocol!(shown.view.protocol, P => P::OPENS_PANEL);
+    let log = shown.view.log.is_some() && chosen.log.unwrap_or(opens_log && page.editor.is_none());
+    let needs_room = log || shown.beside.is_some() || page.editor.is_some() || controller.is_exercise();
+    let picture = chosen.picture.unwrap_or(if needs_room { Picture::Stage } else { Picture::Both });
+    // Beside the editor, Why takes the flow's place.
+    let has_no_room = !is_wide || (chosen.why && page.editor.is_some());
+    let picture = if picture == Picture::Both && has_no_room { Picture::Stage } else { picture };
+    Arrangement { picture, why: chosen.why, log, chosen: Some(chosen), is_wide }
+}
+
+impl Arrangement {
+    pub fn classes(self) -> Classes {
+        let flow = (self.picture == Picture::Flow).then_some("shows-only-flow");
+        classes!(self.chosen.map(|_| "has-panels"), flow, (!self.log).then_some("hides-log"))
+    }
+
+    fn shows(self, controller: &RunController, change: impl Fn(&mut Panels)) -> Callback<MouseEvent> {
+        let mut panels = self.chosen.unwrap_or_default();
+        change(&mut panels);
+        controller.callback(move |controller| controller.dispatch(WorkbenchAction::Show(panels)))
+    }
+
+    pub fn picture_switch(self, controller: &RunController, lang: Lang) -> Html {
+        let words = ShellLabels::of(lang);
+        let all = [
+            (Picture::Stage, Icon::Cluster, words.stage),
+            (Picture::Both, Icon::Split, NavigationWords::of(lang).both),
+            (Picture::Flow, Icon::Flow, words.diagram_short),
+        ];
+        html! {
+            <div class="switch" role="group" aria-label={NavigationWords::of(lang).pictures}>
+                for (picture, sign, name) in all.into_iter().filter(|(picture, ..)| self.is_wide || *picture != Picture::Both) {
+                    <button key={name} type="button" aria-pressed={(picture == self.picture).to_string()}
+                        onclick={self.shows(controller, |panels| panels.picture = Some(picture))}>{icon(sign)}{name}</button>
+                }
+            </div>
+        }
+    }
+
+    /// In one column, the panel opens below the first screen, so the page scrolls to it.
+    pub fn why_button(self, controller: &RunController, lang: Lang) -> Html {
+        let onclick = self.shows(controller, |panels| panels.why = !self.why).reform(move |event| {
+            if !self.is_wide && !self.why {
+                platform::in_next_frame(|| platform::bring_into_view("why"));
+            }
+            event
+        });
+        html! {
+            <button type="button" class="button quiet why-button" aria-expanded={self.why.to_string()} {onclick}>{NavigationWords::of(lang).ask_why}</button>
+        }
+    }
+
+    pub fn log_item(self, controller: &RunController, name: &'static str) -> Html {
+        html! {
+            <button type="button" class="menu-item" data-closes="" aria-pressed={self.log.to_string()}
+                onclick={self.shows(controller, |panels| panels.log = Some(!self.log))}>{name}</button>
+        }
+    }
+}

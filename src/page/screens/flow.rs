@@ -1,0 +1,115 @@
+//! Connects the flow to the open run: how much of it may show, and what the user's gestures do to it.
+
+use super::comparison::inspected_run;
+use super::regions::{Regions, run_name};
+use crate::page::effects::RunController;
+use crate::page::panels::flow::{FlowPicture, FlowRun, Request};
+use crate::page::panels::stage::actions::suggestion;
+use crate::page::state::history_source::outline_history;
+use crate::page::state::model::{Selection, Shared, Tool};
+use crate::page::state::{DisplayedRun, PageState, WorkbenchAction};
+use paxos_engine::node::{NodeId, Value};
+use paxos_engine::sim::{Command, Moment};
+use paxos_presentation::i18n::shell::ShellLabels;
+use paxos_session::views::outline::Outline;
+use paxos_session::{Session, part};
+use yew::prelude::*;
+
+/// Renders the flow. The part `panels` must have arrived.
+pub fn flow(regions: &Regions, page: &PageState) -> Html {
+    let (controller, read_only) = (regions.controller.clone(), regions.read_only);
+    part::panels(|| html! { <FlowRegion {controller} page={page.clone()} {read_only} /> })
+}
+
+#[derive(Properties, PartialEq)]
+struct FlowRegionProps {
+    controller: RunController,
+    page: PageState,
+    read_only: bool,
+}
+
+#[component]
+fn FlowRegion(FlowRegionProps { controller, page, read_only }: &FlowRegionProps) -> Html {
+    let shown = inspected_run(page, &page.shown);
+    let outline = Shared::from(controller.read(Session::outline));
+    let horizon = horizon(controller, page);
+    let ahead = use_memo((outline, horizon, *read_only), |(outline, horizon, read_only)| {
+        let trials = controller.read(Session::trials).filter(|_| !read_only && horizon.is_none()).map(Shared::new);
+        with_future(outline, *horizon).map(|run| FlowRun { trials, ..run })
+    });
+    // Only the main run has an outline.
+    let run =
+        (*ahead).clone().filter(|_| !page.looks_beside).unwrap_or_else(|| FlowRun::so_far(&shown.history, &shown.view));
+    let on_request = use_callback(controller.clone(), |request, controller| carry_out(controller, request));
+    use_effect_with(controller.clone(), |controller| {
+        let controller = controller.clone();
+        move || controller.dispatch(WorkbenchAction::Axis(None))
+    });
+    let takes_commands = !read_only && page.workbench.greeting.is_none() && !page.screen.is_lesson();
+    html! {
+        <section class="diagram" id="diagram" tabindex="-1" aria-label={ShellLabels::of(page.lang).diagram}>
+            {run_name(page)}
+            <FlowPicture key={shown.facts.run} {run} view={shown.view.clone()} lang={page.lang} selection={page.selection.clone()}
+                clock={controller.clock()} {on_request} {takes_commands} is_playing={page.playing}
+                tool={page.workbench.tool.unwrap_or_default()} numbered={page.workbench.sender_lines.clone()} />
+        </section>
+    }
+}
+
+/// Returns the moment beyond which the flow would give something away, or would leave a frame's stretch.
+fn horizon(controller: &RunController, page: &PageState) -> Option<Moment> {
+    let DisplayedRun { tour, view, .. } = &*page.shown;
+    let question = tour.as_ref().and_then(|tour| Some(tour.stops[tour.first_open_question()?].rest));
+    let greeting = page.workbench.greeting.as_ref().filter(|_| view.next_tick.is_some()).map(|_| view.moment);
+    [question, controller.is_exercise().then_some(view.frontier), greeting, page.stretch.end]
+        .into_iter()
+        .flatten()
+        .min()
+}
+
+/// Returns `None` for a run that is too long to be played ahead.
+fn with_future(outline: &Shared<Outline>, horizon: Option<Moment>) -> Option<FlowRun> {
+    let whole = Moment::after_tick(outline.end);
+    let end = horizon.map_or(whole, |horizon| horizon.min(whole));
+    let event_count = outline.history()?.moments().partition_point(|moment| *moment <= end);
+    Some(FlowRun {
+        history: outline_history(outline),
+        event_count,
+        end_tick: end.tick,
+        hides_rest: horizon.is_some(),
+        trials: None,
+    })
+}
+
+fn carry_out(controller: &RunController, request: Request) {
+    match request {
+        Request::Select(selection) => controller.select(selection),
+        Request::Seek { position, tick } => {
+            controller.dispatch(WorkbenchAction::Seek { position, tick: within_horizon(controller, tick) })
+        }
+        Request::Edit(edit) => controller.dispatch(WorkbenchAction::Edit(edit)),
+        Request::Use(tool, node, tick) => use_tool(controller, tool, node, within_horizon(controller, tick)),
+        Request::Inspect(node, tick) => {
+            controller.dispatch(WorkbenchAction::Inspect(node, within_horizon(controller, tick)))
+        }
+        Request::Pause => controller.pause(),
+        Request::Axis(axis) => controller.dispatch(WorkbenchAction::Axis(axis)),
+    }
+}
+
+fn within_horizon(controller: &RunController, tick: u64) -> u64 {
+    horizon(controller, &controller.page()).map_or(tick, |horizon| tick.min(horizon.tick))
+}
+
+/// The tool acts on the node as it is at that tick. A proposal gets a value that the whole run lacks.
+fn use_tool(controller: &RunController, tool: Tool, node: NodeId, tick: u64) {
+    let (lang, mut run) = (controller.page().lang, controller.read(Session::clone));
+    let end = run.outline().end;
+    run.seek(if tick == 0 { Moment::after_tick(0) } else { Moment::at_tick(tick) });
+    let mut commands = tool.commands(&Selection::Node(node), &run.view(), lang);
+    if let [Command::Propose { value, .. }] = &mut commands[..] {
+        run.seek(Moment::after_tick(end));
+        *value = Value::new(&suggestion(&run.view(), lang)).unwrap_or_else(|_| value.clone());
+    }
+    commands.into_iter().for_each(|command| controller.dispatch(WorkbenchAction::CommandAt(tick, command)));
+}

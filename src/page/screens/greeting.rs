@@ -1,0 +1,36 @@
+//! The row that introduces a shared run: what its sender did, and two ways to go on.
+
+use crate::page::effects::RunController;
+use crate::page::state::WorkbenchAction;
+use crate::page::widgets::icons::{Icon, icon};
+use paxos_engine::sim::Command;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::naming::command_name;
+use paxos_presentation::i18n::navigation::GreetingWords;
+use paxos_presentation::i18n::verdict::VerdictWords;
+use yew::{Html, html};
+
+const MAX_LISTED_MOVES: usize = 5;
+
+pub fn greeting(controller: &RunController, moves: &[Command], lang: Lang) -> Html {
+    let (words, omitted) = (GreetingWords::of(lang), moves.len().saturating_sub(MAX_LISTED_MOVES));
+    let sends = |action: fn() -> WorkbenchAction| controller.callback(move |controller| controller.dispatch(action()));
+    html! {
+        <div class="caption live greeting">
+            <p>
+                {words.moves}
+                for (index, command) in moves.iter().take(MAX_LISTED_MOVES).enumerate() {
+                    {" "}<span><b>{index + 1}</b>{" "}{command_name(lang, command)}</span>
+                }
+                if omitted > 0 {
+                    {" "}{fill(VerdictWords::of(lang).more_moves, &[("count", &omitted)])}
+                }
+            </p>
+            <div class="live-hint">
+                <button type="button" class="button" onclick={sends(|| WorkbenchAction::DismissGreeting)}>{words.go_on}</button>
+                <button type="button" class="button primary" onclick={sends(|| WorkbenchAction::WatchFromStart)}>{icon(Icon::Play)}{words.watch}</button>
+            </div>
+        </div>
+    }
+}

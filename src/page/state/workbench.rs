@@ -1,0 +1,208 @@
+//! What the user works with: the open panels, the armed tool, and edits of the whole run.
+
+use super::model::{Selection, Shared, Tool};
+use super::run::RefreshCause;
+use super::storage::StoreRequest;
+use super::storage::settings::Setting;
+use super::{AppState, Notice, PageAction, PlaybackAction, RunAction, live};
+use paxos_engine::node::NodeId;
+use paxos_engine::sim::{Command, Moment};
+use paxos_session::edits::Edit;
+use paxos_session::views::scale::TimeScale;
+use paxos_session::{Session, part};
+use std::rc::Rc;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Picture {
+    Stage,
+    Both,
+    Flow,
+}
+
+/// The user's choice of panels. `None` leaves it to the run.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub struct Panels {
+    pub picture: Option<Picture>,
+    pub why: bool,
+    /// The log, or whatever else the protocol shows below the stage.
+    pub log: Option<bool>,
+}
+
+impl Panels {
+    const PICTURES: [(&str, Picture); 3] =
+        [("stage", Picture::Stage), ("both", Picture::Both), ("flow", Picture::Flow)];
+
+    /// Returns the stored form, such as `flow why no-log`.
+    pub fn text(self) -> String {
+        let picture = Self::PICTURES.iter().find(|(_, it)| Some(*it) == self.picture).map(|(word, _)| *word);
+        let words =
+            [picture, self.why.then_some("why"), self.log.map(|is_open| if is_open { "log" } else { "no-log" })];
+        words.into_iter().flatten().collect::<Vec<_>>().join(" ")
+    }
+
+    pub fn from_text(text: &str) -> Self {
+        let has = |word: &str| text.split(' ').any(|it| it == word);
+        let picture = Self::PICTURES.iter().find(|(word, _)| has(word)).map(|(_, picture)| *picture);
+        Self { picture, why: has("why"), log: (has("log") || has("no-log")).then(|| has("log")) }
+    }
+}
+
+#[derive(Clone, PartialEq, Default)]
+pub struct Workbench {
+    pub panels: Panels,
+    pub tool: Option<Tool>,
+    /// The flow's time axis, which the playback track follows.
+    pub axis: Option<Shared<TimeScale>>,
+    /// The lines that the sender of a link has entered, in the order in which they take effect.
+    pub sender_lines: Rc<[usize]>,
+    /// The same commands, until the reader of the link moves on. The rest of the run is hidden meanwhile.
+    pub greeting: Option<Rc<[Command]>>,
+}
+
+pub enum WorkbenchAction {
+    Show(Panels),
+    Arm(Tool),
+    Axis(Option<Shared<TimeScale>>),
+    Edit(Edit),
+    /// Adds a command at a tick. A run that cannot be edited goes there first.
+    CommandAt(u64, Command),
+    /// Goes to the state after this many events, and then on to the tick if no event comes first.
+    Seek {
+        position: usize,
+        tick: u64,
+    },
+    /// Goes to a tick, and opens the node's menu.
+    Inspect(NodeId, u64),
+    /// Moves the proposal that came too late to where it can win, and plays it.
+    ProposeEarlier,
+    WatchFromStart,
+    DismissGreeting,
+}
+
+impl AppState {
+    pub(super) fn update_workbench(&mut self, action: WorkbenchAction) {
+        match action {
+            WorkbenchAction::Show(panels) => {
+                self.page.workbench.panels = panels;
+                self.store(StoreRequest::Set(Setting::Panels(panels)));
+            }
+            WorkbenchAction::Arm(tool) => {
+                // The time so far has passed at the old speed.
+                self.update_playback(PlaybackAction::Speed(self.page.speed));
+                self.page.workbench.tool = Some(tool);
+            }
+            WorkbenchAction::Axis(axis) => self.page.workbench.axis = axis,
+            WorkbenchAction::Edit(edit) => _ = part::panels(|| self.edit(&edit)),
+            WorkbenchAction::CommandAt(tick, command) => part::panels(|| self.command_at(tick, command)),
+            WorkbenchAction::Seek { position, tick } => self.seek_in_flow(position, tick),
+            WorkbenchAction::Inspect(node, tick) => {
+                self.update_playback(PlaybackAction::Seek(Moment::after_tick(tick)));
+                self.page.workbench.panels.picture.take_if(|picture| *picture == Picture::Flow);
+                self.update_page(PageAction::Select(Some(Selection::Node(node))));
+                self.update_page(PageAction::AskPanel);
+            }
+            WorkbenchAction::ProposeEarlier => part::panels(|| self.propose_earlier()),
+            WorkbenchAction::WatchFromStart => {
+                self.update_playback(PlaybackAction::ToStart);
+                self.update_playback(PlaybackAction::Play);
+            }
+            WorkbenchAction::DismissGreeting => self.page.workbench.greeting = None,
+        }
+    }
+
+    fn seek_in_flow(&mut self, position: usize, tick: u64) {
+        let outline = self.session().outline();
+        let moments = outline.history().map(|history| history.moments()).filter(|_| outline.steps.is_none());
+        let action = moments.map_or(PlaybackAction::SeekPosition(position), |moments| {
+            let last = position.checked_sub(1).and_then(|last| moments.get(last)).copied().unwrap_or_default();
+            let tick = moments.get(position).map_or(tick.min(outline.end), |next| tick.min(next.tick));
+            PlaybackAction::Seek(last.max(Moment::at_tick(tick)))
+        });
+        self.update_playback(action);
+    }
+
+    /// Returns whether the edit was made. A cursor at the end of the run stays at the end, to show the new outcome.
+    pub(super) fn edit(&mut self, edit: &Edit) -> bool {
+        let was_playing = self.page.playing;
+        self.pause();
+        let was_over = self.page.shown.view.next_tick.is_none() && self.page.shown.view.position > 0;
+        let result = self.run.session_mut().edit(edit);
+        if let Err(error) = result {
+            self.page.notify(Notice::Refused(error));
+            return false;
+        }
+        if was_over && !matches!(edit, Edit::Add(..)) {
+            let end = self.session().outline().end;
+            self.run.session_mut().seek(Moment::after_tick(end));
+        }
+        self.page.selection = None;
+        self.record_edit(RefreshCause::Replaced);
+        if was_playing && self.page.shown.view.next_tick.is_some() {
+            self.start_playing();
+        }
+        true
+    }
+
+    fn command_at(&mut self, tick: u64, command: Command) {
+        if self.session().trials().is_none() {
+            self.seek(Moment::after_tick(tick));
+            self.update_run(RunAction::Command(command));
+        } else if self.edit(&Edit::Add(tick, command.clone())) && tick >= self.page.shown.view.moment.tick {
+            self.play_consequences(&command);
+        }
+    }
+
+    /// In a live cluster, a command from the stage keeps the user's later ones. Returns false if there are none.
+    pub(super) fn insert_before_later_commands(&mut self, command: &Command) -> bool {
+        let view = self.page.shown.view.clone();
+        let has_later = self.page.shown.facts.is_live && !self.session().commands_ahead().is_empty();
+        let edit = match command {
+            Command::Drop(name) => view.messages.iter().find(|it| it.name == *name).map(|it| Edit::Drop(it.id)),
+            _ if command.names_message() || view.next_tick == Some(view.moment.tick) => None,
+            // An edit comes before the events of its tick, and the cursor has passed those of its own.
+            _ => Some(Edit::Add(view.moment.tick + 1, command.clone())),
+        };
+        let is_loaded = self.conditions.loaded.contains(super::parts::PartSet::named(["panels"]));
+        let Some(edit) = edit.filter(|_| has_later && is_loaded) else { return false };
+        let is_made = part::panels(|| self.session().trials().is_some() && self.edit(&edit));
+        if is_made {
+            if let Edit::Add(tick, _) = edit {
+                self.play_to(tick);
+            }
+            self.play_consequences(command);
+        }
+        is_made
+    }
+
+    fn propose_earlier(&mut self) {
+        let Some((line, tick)) = live::earlier_proposal(&self.session()) else { return };
+        if self.edit(&Edit::Move(line, tick)) {
+            self.update_playback(PlaybackAction::Seek(Moment::at_tick(tick.saturating_sub(3))));
+            self.update_playback(PlaybackAction::Play);
+        }
+    }
+
+    /// Introduces the run of a link, if its sender has acted in it.
+    pub(super) fn greet(&mut self) {
+        let shown = &self.page.shown;
+        let is_task = shown.tour.is_some() || self.session().scenario().asks_anything();
+        if shown.status.commanded && !is_task && !self.route.is_embedded && self.page.editor.is_none() {
+            let (lines, commands): (Vec<_>, Vec<_>) = sender_moves(&self.session()).into_iter().unzip();
+            self.page.workbench.greeting = Some(commands.into()).filter(|_| !lines.is_empty());
+            self.page.workbench.sender_lines = lines.into();
+        }
+    }
+}
+
+/// Returns the user's commands with their lines. A drop or a delay counts where its message ends.
+fn sender_moves(session: &Session) -> Vec<(usize, Command)> {
+    let (outline, own) = (session.outline(), session.own_lines());
+    let history = outline.history().unwrap_or_else(|| session.history());
+    let mut commands = history.commands();
+    commands.retain(|it| own.contains(&it.line));
+    commands.sort_by_key(|it| match it.command.awaited() {
+        Some(_) => it.message.and_then(|id| history.ended_by(id)).unwrap_or(usize::MAX),
+        None => it.event,
+    });
+    commands.into_iter().map(|it| (it.line, it.command.clone())).collect()
+}
