@@ -59,7 +59,7 @@ pub fn App() -> Html {
                 <Announcer shown={regions.debounced.clone()} playing={page.playing} notice={page.notice.clone()} lang={page.lang} />
             }
             {(*panel).clone()}
-            {flow_in(Picture::Both)}
+            {flow_in(Picture::Both).unwrap_or_default()}
             if screen.shows(Panel::Transport) {
                 {transport(&TransportProps::new(&controller, &page))}
             }
@@ -136,12 +136,13 @@ fn stage(regions: &Regions, page: &PageState, arrangement: Arrangement, flow: Op
 /// Returns the one line of advice while no tool is armed.
 fn hint(controller: &RunController, page: &PageState, arrangement: Arrangement) -> &'static str {
     let (words, view) = (ToolWords::of(page.lang), &page.shown.view);
-    let is_fixed = view.manual || page.shown.beside.is_some() || controller.read(|run| run.scenario().asks_anything());
+    let is_fixed = controller.read(|run| run.trials().is_none());
     match arrangement.picture {
         _ if page.workbench.greeting.is_some() => words.shared_hint,
         _ if page.shown.facts.is_live && view.event_count == 0 => words.duel_hint,
+        Picture::Flow if is_fixed => words.line_hint,
         Picture::Stage => words.gestures,
-        Picture::Both | Picture::Flow if is_fixed => words.gestures,
+        Picture::Both if is_fixed => words.gestures,
         Picture::Both | Picture::Flow if platform::media_matches("(pointer: coarse)") => words.flow_touch_hint,
         Picture::Both | Picture::Flow => words.flow_hint,
     }

@@ -46,7 +46,9 @@ pub fn use_arrangement(controller: &RunController, page: &PageState) -> Arrangem
     let opens_log = shown.beside.is_some() || with_protocol!(shown.view.protocol, P => P::OPENS_PANEL);
     let log = shown.view.log.is_some() && chosen.log.unwrap_or(opens_log && page.editor.is_none());
     let needs_room = log || shown.beside.is_some() || page.editor.is_some() || controller.is_exercise();
-    let picture = chosen.picture.unwrap_or(if needs_room { Picture::Stage } else { Picture::Both });
+    // Only the flow shows the moves of a link's sender.
+    let roomy = if is_wide || !page.workbench.is_shared { Picture::Both } else { Picture::Flow };
+    let picture = chosen.picture.unwrap_or(if needs_room { Picture::Stage } else { roomy });
     // Beside the editor, Why takes the flow's place.
     let has_no_room = !is_wide || (chosen.why && page.editor.is_some());
     let picture = if picture == Picture::Both && has_no_room { Picture::Stage } else { picture };

@@ -25,7 +25,7 @@ pub fn caption(controller: &RunController, page: &PageState) -> Html {
         return html! { <guide::Narrator controller={controller.clone()} page={page.clone()} tour={tour.clone()} /> };
     }
     if let Some(moves) = page.workbench.greeting.as_ref().filter(|_| !page.lecture) {
-        return super::greeting::greeting(controller, moves, page.lang);
+        return super::greeting::greeting(controller, moves, page);
     }
     if page.shown.view.position > 0 && page.shown.caption().is_none() && has_headline(controller, page) {
         return Html::default();

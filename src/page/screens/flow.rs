@@ -50,7 +50,7 @@ fn FlowRegion(FlowRegionProps { controller, page, read_only }: &FlowRegionProps)
         <section class="diagram" id="diagram" tabindex="-1" aria-label={ShellLabels::of(page.lang).diagram}>
             {run_name(page)}
             <FlowPicture key={shown.facts.run} {run} view={shown.view.clone()} lang={page.lang} selection={page.selection.clone()}
-                clock={controller.clock()} {on_request} {takes_commands} is_playing={page.playing}
+                clock={controller.clock()} {on_request} {takes_commands} is_playing={page.playing} marks_deciders={page.workbench.marks_deciders}
                 tool={page.workbench.tool.unwrap_or_default()} numbered={page.workbench.sender_lines.clone()} />
         </section>
     }
@@ -92,6 +92,7 @@ fn carry_out(controller: &RunController, request: Request) {
         Request::Inspect(node, tick) => {
             controller.dispatch(WorkbenchAction::Inspect(node, within_horizon(controller, tick)))
         }
+        Request::MarkDeciders(is_on) => controller.dispatch(WorkbenchAction::MarkDeciders(is_on)),
         Request::Pause => controller.pause(),
         Request::Axis(axis) => controller.dispatch(WorkbenchAction::Axis(axis)),
     }

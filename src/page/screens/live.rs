@@ -1,23 +1,27 @@
 //! The row above a live cluster: what has just happened, and what to try next.
 
 use super::commentary::commentary;
+use super::regions::has_panels;
 use crate::page::effects::RunController;
 use crate::page::panels::stage::actions::suggestion;
 use crate::page::state::{PageState, PauseReason, WorkbenchAction, live};
 use crate::page::widgets::icons::{Icon, icon};
 use paxos_engine::node::{NodeId, Value};
-use paxos_engine::sim::Command;
+use paxos_engine::sim::{Command, ExtendedCommand, Place};
 use paxos_presentation::drawing::hues::hue_class;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::navigation::LiveWords;
-use paxos_session::Session;
 use paxos_session::views::value_colors::Hue;
+use paxos_session::{Session, part};
 use yew::{Callback, Html, MouseEvent, classes, html};
 
 pub fn live_row(controller: &RunController, page: &PageState) -> Html {
-    let (text, buttons) =
-        if page.shown.view.log.is_some() { (None, log_hint(controller, page)) } else { duel(controller, page) };
+    let (text, buttons) = if page.shown.view.log.is_some() {
+        (invitation(controller, page), log_hint(controller, page))
+    } else {
+        duel(controller, page)
+    };
     html! {
         <div class="caption live">
             {text.map_or_else(|| commentary(controller, page), |text| html! { <p>{text}</p> })}
@@ -47,12 +51,20 @@ fn duel(controller: &RunController, page: &PageState) -> (Option<String>, Html) 
         (Some(winner), Some((_, rival))) if page.rest == Some(PauseReason::Caption) => {
             Some(fill(words.before_choice, &[("value", &winner), ("rival", &rival.as_str())]))
         }
+        (Some(winner), _) if is_over && let Some((_, rival)) = turning_drop(controller) => {
+            Some(fill(words.turned, &[("value", &winner), ("rival", &rival.as_str())]))
+        }
         (Some(winner), None) if is_over => Some(fill(words.won, &[("value", &winner)])),
         (Some(winner), _) if is_over => Some(fill(words.chosen, &[("value", &winner)])),
         _ => None,
     };
     let offers = offers.into_iter().map(|(node, value)| offer(controller, node, value, page.lang));
     (text, html! { <>{for offers}if is_over && view.position > 0 { {again} }</> })
+}
+
+/// Replays need the part `panels`.
+pub(super) fn turning_drop(controller: &RunController) -> Option<(usize, Value)> {
+    has_panels().then(|| part::panels(|| controller.read(live::turning_drop)))?
 }
 
 fn offer(controller: &RunController, node: NodeId, value: Value, lang: Lang) -> Html {
@@ -64,6 +76,12 @@ fn offer(controller: &RunController, node: NodeId, value: Value, lang: Lang) -> 
         <button {key} type="button" class={classes!("button", "primary", "offer", hue)} {disabled}
             onclick={controller.callback(move |it| it.command(command.clone()))}>{icon(Icon::Plus)}{label}</button>
     }
+}
+
+/// An untouched log has nothing to report but the end of its election.
+fn invitation(controller: &RunController, page: &PageState) -> Option<String> {
+    let has_leader = || controller.command_validator().of(&ExtendedCommand::Crash(Place::Leader).into()).is_none();
+    (!page.shown.status.commanded && has_leader()).then(|| LiveWords::of(page.lang).ready.to_owned())
 }
 
 fn log_hint(controller: &RunController, page: &PageState) -> Html {

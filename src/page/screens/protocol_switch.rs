@@ -23,8 +23,7 @@ pub fn protocol_switch(controller: &RunController, view: &View, lang: Lang) -> H
     let (words, controller, current) = (NavigationWords::of(lang), controller.clone(), view.protocol);
     let size = fill(words.servers, &[("count", &view.node_count)]);
     let name = fill(words.protocol, &[("protocol", &title(current, lang)), ("servers", &size)]);
-    let face =
-        html! { <><b class="ellipsis">{title(current, lang)}</b>{" "}<span class="dim">{size}</span>{icon(Icon::Down)}</> };
+    let face = html! { <><b class="ellipsis">{title(current, lang)}</b>{" "}<span class="dim">{size}</span>{icon(Icon::Down)}</> };
     html! { <Menu id="protocols" {name} {face} class="protocol-button" panel={MenuPanel::new(move || panel(&controller, current, lang))} /> }
 }
 

@@ -69,8 +69,7 @@ pub fn use_regions(controller: &RunController, page: &PageState, read_only: bool
 fn validator(controller: &RunController) -> CommandValidator {
     let reader = controller.clone();
     controller.command_validator().with_loss_previews(move |id, lang| {
-        let is_loaded = loader::loaded().contains(PartSet::named(["panels"]));
-        (is_loaded && reader.page().workbench.greeting.is_none())
+        (has_panels() && reader.page().workbench.greeting.is_none())
             .then(|| part::panels(|| reader.read(|session| loss_preview(session, id, lang))))?
     })
 }
@@ -176,7 +175,12 @@ impl Regions {
 
 /// The stage shows a menu for its selection, and that menu may not have loaded yet.
 pub fn selection_on_stage(page: &PageState) -> Option<Selection> {
-    page.selection.clone().filter(|_| loader::loaded().contains(PartSet::named(["panels"])))
+    page.selection.clone().filter(|_| has_panels())
+}
+
+/// Whether the part `panels` has arrived.
+pub fn has_panels() -> bool {
+    loader::loaded().contains(PartSet::named(["panels"]))
 }
 
 #[hook]

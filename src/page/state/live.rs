@@ -19,6 +19,7 @@ const DUEL_SEED: &str = "seed 5";
 const RIVAL_TICKS: u64 = 3;
 /// The search for a moment at which a late proposal wins goes back this far from the choice.
 const MAX_EARLIER_TICKS: u64 = 60;
+const MAX_TRIED_DROPS: usize = 4;
 
 pub fn scenario(protocol: ProtocolName) -> Scenario {
     let seed = if protocol.keeps_log() { "" } else { DUEL_SEED };
@@ -90,6 +91,17 @@ pub(super) fn pause_for_rival(outline: &Outline) -> Option<Moment> {
 pub fn late_proposal(outline: &Outline) -> Option<(&Mark, &Value)> {
     let ((chosen, winner), (mark, _, value)) = (choice(outline)?, proposals(outline).last()?);
     (mark.position > chosen.position && value != winner).then_some((mark, value))
+}
+
+/// Returns the line of the last drop without which another value wins, and that value.
+pub fn turning_drop(session: &Session) -> Option<(usize, Value)> {
+    let (outline, trials) = (session.outline(), session.trials()?);
+    let commands = outline.history()?.commands();
+    let mut drops = commands.iter().rev().filter(|it| it.message.is_some_and(|id| it.drops(id))).take(MAX_TRIED_DROPS);
+    drops.find_map(|it| match trials.preview(&Edit::Remove(it.line))?.change {
+        Change::Replaces { now, .. } => Some((it.line, now)),
+        _ => None,
+    })
 }
 
 /// Returns the line of the late proposal, and the latest tick at which it wins. If it never does, that is tick 0.

@@ -524,7 +524,7 @@ impl PageState {
             (self.forecast, self.workbench.greeting, self.workbench.sender_lines) = Default::default();
         }
         if another_run {
-            self.flaws = Rc::default();
+            (self.flaws, self.workbench.is_shared) = Default::default();
             // The editor replaces the run at every key.
             self.workbench.tool.take_if(|_| self.editor.is_none());
         }

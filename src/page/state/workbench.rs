@@ -51,10 +51,14 @@ impl Panels {
 pub struct Workbench {
     pub panels: Panels,
     pub tool: Option<Tool>,
+    /// Whether the flow marks the messages that decide the run.
+    pub marks_deciders: bool,
     /// The flow's time axis, which the playback track follows.
     pub axis: Option<Shared<TimeScale>>,
     /// The lines that the sender of a link has entered, in the order in which they take effect.
     pub sender_lines: Rc<[usize]>,
+    /// Whether the run comes from a link with moves. Unlike the lines, this outlasts the reader's own edits.
+    pub is_shared: bool,
     /// The same commands, until the reader of the link moves on. The rest of the run is hidden meanwhile.
     pub greeting: Option<Rc<[Command]>>,
 }
@@ -62,6 +66,7 @@ pub struct Workbench {
 pub enum WorkbenchAction {
     Show(Panels),
     Arm(Tool),
+    MarkDeciders(bool),
     Axis(Option<Shared<TimeScale>>),
     Edit(Edit),
     /// Adds a command at a tick. A run that cannot be edited goes there first.
@@ -91,13 +96,15 @@ impl AppState {
                 self.update_playback(PlaybackAction::Speed(self.page.speed));
                 self.page.workbench.tool = Some(tool);
             }
+            WorkbenchAction::MarkDeciders(is_on) => self.page.workbench.marks_deciders = is_on,
             WorkbenchAction::Axis(axis) => self.page.workbench.axis = axis,
             WorkbenchAction::Edit(edit) => _ = part::panels(|| self.edit(&edit)),
             WorkbenchAction::CommandAt(tick, command) => part::panels(|| self.command_at(tick, command)),
             WorkbenchAction::Seek { position, tick } => self.seek_in_flow(position, tick),
             WorkbenchAction::Inspect(node, tick) => {
                 self.update_playback(PlaybackAction::Seek(Moment::after_tick(tick)));
-                self.page.workbench.panels.picture.take_if(|picture| *picture == Picture::Flow);
+                let picture = &mut self.page.workbench.panels.picture;
+                *picture = Some(picture.filter(|picture| *picture != Picture::Flow).unwrap_or(Picture::Both));
                 self.update_page(PageAction::Select(Some(Selection::Node(node))));
                 self.update_page(PageAction::AskPanel);
             }
@@ -184,12 +191,15 @@ impl AppState {
 
     /// Introduces the run of a link, if its sender has acted in it.
     pub(super) fn greet(&mut self) {
-        let shown = &self.page.shown;
+        let shown = self.page.shown.clone();
         let is_task = shown.tour.is_some() || self.session().scenario().asks_anything();
         if shown.status.commanded && !is_task && !self.route.is_embedded && self.page.editor.is_none() {
             let (lines, commands): (Vec<_>, Vec<_>) = sender_moves(&self.session()).into_iter().unzip();
+            // What decides a finished duel is the point of sharing it. A log would take too many replays.
+            self.page.workbench.marks_deciders |=
+                shown.facts.is_live && shown.view.next_tick.is_none() && shown.view.log.is_none();
             self.page.workbench.greeting = Some(commands.into()).filter(|_| !lines.is_empty());
-            self.page.workbench.sender_lines = lines.into();
+            (self.page.workbench.is_shared, self.page.workbench.sender_lines) = (!lines.is_empty(), lines.into());
         }
     }
 }

@@ -22,7 +22,6 @@ pub enum Icon {
     Cross,
     Warning,
     Dice,
-    Pointer,
     Arrow,
     Plus,
     Scissors,
@@ -67,7 +66,6 @@ impl Icon {
             Icon::Cross => "M4 4l8 8M12 4l-8 8",
             Icon::Warning => "M8 2l6.5 12h-13zM8 6.5v3M8 11.8h.01",
             Icon::Dice => "M3 3h10v10H3zM6 6h.01M10 6h.01M8 8h.01M6 10h.01M10 10h.01",
-            Icon::Pointer => "M4 2.5l9 5-4 1.3-1.8 4.2z",
             Icon::Arrow => "M2.5 8h11M9.5 4l4 4-4 4",
             Icon::Plus => {
                 "M8 5.3v5.4M5.3 8h5.4M5 2.5h6A2.5 2.5 0 0 1 13.5 5v6a2.5 2.5 0 0 1-2.5 2.5H5A2.5 2.5 0 0 1 2.5 11V5A2.5 2.5 0 0 1 5 2.5z"

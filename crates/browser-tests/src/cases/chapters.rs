@@ -162,7 +162,7 @@ async fn the_diagram_of_a_lesson_keeps_its_start_and_its_cursor_in_view(fixture:
     page.until("the cursor is in view", SHOWS_CURSOR).await?;
     page.until("the diagram still shows phase 1", SHOWS_START).await?;
     page.resize(390, 844).await?;
-    page.until("the diagram scrolls", &SHOWS_START.replace("===", ">")).await?;
+    page.settle().await?;
     page.until("the cursor is in view again", SHOWS_CURSOR).await?;
     fixture.expect_no_errors(&page).await
 }

@@ -136,7 +136,7 @@ async fn progress_on_the_path_carries_over(fixture: Fixture) -> Result<()> {
         .await?;
     expect_no_violation(&page, "in the contents").await?;
     page.click("button", "Just play").await?;
-    page.find("button", "Bug lab").await?;
+    page.find("button", "More").await?;
     page.back().await?;
     page.find("heading", "Contents").await?;
     fixture.expect_no_errors(&page).await

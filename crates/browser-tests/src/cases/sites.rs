@@ -90,7 +90,7 @@ async fn a_pasted_configuration_fills_the_form(fixture: Fixture) -> Result<()> {
     page.script("document.querySelector('.plan-details').open = true", vec![]).await?;
     page.find("button", "ams goes dark").await?;
     page.click("button", "Just play").await?;
-    page.find("button", "Bug lab").await?;
+    page.find("button", "More").await?;
     fixture.expect_no_errors(&page).await
 }
 

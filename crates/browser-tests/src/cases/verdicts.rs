@@ -80,7 +80,7 @@ async fn a_broken_property_stays_broken(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     open_text(&page, LEARNED_TOO_EARLY).await?;
     step_to(&page, "100+1").await?;
-    page.says("Expectations: 2 met").await?;
+    super::person::why_says(&page, "Expectations: 2 met").await?;
     page.find("button", "Learned, but not chosen: details").await?;
     why_says(&page, "The run broke this at t = 90+1.").await?;
     let details = verdict(&page).await?;

@@ -46,6 +46,9 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
     }
 
     fn interception(&self, message: AwaitedMessage, delay_ticks: Option<u32>) -> Result<Expansion, CommandError> {
+        if self.setup().manual {
+            return Err(CommandError::Refused("messages do not travel by themselves in a manual run".to_owned()));
+        }
         self.directions(&NetworkLink { from: message.from, to: message.to, both_ways: false })?;
         Ok(Expansion::Interception(message, delay_ticks))
     }

@@ -87,7 +87,6 @@ catalogue! {
     /// The tools beside the stage, and the dock below it.
     pub struct ToolWords {
         tools: "Tools" | "工具",
-        select: "Select" | "选择",
         deliver: "Deliver" | "送达",
         deliver_name: "Deliver a message" | "送达一条消息",
         deliver_hint: "Tap a message to deliver it." | "点一条消息即可送达。",
@@ -110,6 +109,7 @@ catalogue! {
         slowed_hint: "Time is slowed. Tap a marked message to drop it." | "时间已放慢。点一条带标记的消息即可丢弃。",
         flow_hint: "Click an arrow to drop it, or drag its head to delay it. Click a server’s line to propose or crash there." | "点击箭头即可丢弃，拖动箭头尖端即可延迟。点击服务器的线，即可在那里提议或使它崩溃。",
         flow_touch_hint: "Tap an arrow or a server’s line." | "点一个箭头，或一台服务器的线。",
+        line_hint: "Choose a point on a server’s line to act there." | "在服务器的线上选一个点，即可在那里操作。",
         duel_hint: "Press both buttons to start a duel." | "两个按钮都按下，即可开始一场对决。",
         shared_hint: "A shared run, paused where the sender left it. Your changes stay in your copy." | "这是别人分享的运行，停在对方离开的时刻。你的修改只影响你自己的副本。",
         gestures: "Drag a message away to drop it. Circle servers to split them off." | "把消息拖走即可丢弃。圈住几台服务器即可分区。",

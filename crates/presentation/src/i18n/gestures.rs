@@ -22,7 +22,7 @@ catalogue! {
         help: "Mouse and touch" | "鼠标与触摸",
         drag: "Drag" | "拖动",
         drag_message: "Pull a message off its link to drop it" | "把消息拖离链路即可丢弃",
-        drag_diagram: "Scroll the flow" | "滚动消息流图",
+        drag_diagram: "In the flow: delay a message, move a command, or scroll" | "在消息流图中：延迟消息、移动命令或滚动",
         lasso: "Lasso" | "圈选",
         lasso_does: "Circle nodes to partition them, or all nodes to heal. On a touch screen, start sideways or press and hold first." | "圈住部分节点形成分区，全部圈住则恢复。触摸时请先横向划动或长按。",
         right_click: "Right-click" | "右键",

@@ -21,6 +21,7 @@ catalogue! {
 catalogue! {
     pub struct GreetingWords {
         moves: "The sender’s moves:" | "分享者的操作：",
+        turned: "Without move {number}, “{rival}” would have won." | "如果没有第 {number} 步，获胜的会是“{rival}”。",
         watch: "Watch from the start" | "从头观看",
         go_on: "Continue from here" | "从这里继续",
     }
@@ -32,7 +33,9 @@ catalogue! {
         waits: "Three servers must agree on one value. Nothing happens until you propose one." | "三台服务器必须就一个值达成一致。你提议之前，什么都不会发生。",
         offer: "Propose {value}" | "提议 {value}",
         before_choice: "Paused just before “{value}” is chosen. Propose “{rival}” now for a duel, or press Play." | "已暂停：“{value}”马上就要被选定。现在提议“{rival}”即可开始对决，或按“播放”继续。",
-        won: "“{value}” is chosen. Could the loss of one message have changed that? The flow can tell you." | "“{value}”已被选定。丢失一条消息会改变这个结果吗？消息流图能告诉你。",
+        won: "“{value}” is chosen. Could the loss of one message have changed that? Try the arrows in the flow." | "“{value}”已被选定。丢失一条消息会改变这个结果吗？试试消息流图里的箭头。",
+        ready: "The servers have elected a leader. Send a request, or crash a server." | "服务器已选出领导者。发送一个请求，或让一台服务器崩溃。",
+        turned: "“{value}” is chosen, because of one lost message. With that message, “{rival}” would have won." | "“{value}”被选定，只因丢了一条消息。如果它没有丢，获胜的会是“{rival}”。",
         too_late: "“{value}” comes too late. “{chosen}” is already chosen, and every later ballot must carry that value." | "“{value}”来得太晚。“{chosen}”已被选定，之后的每个提案都必须沿用这个值。",
         earlier: "Propose it earlier" | "提早提议",
         crash_leader: "Crash the leader" | "让领导者崩溃",

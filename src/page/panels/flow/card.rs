@@ -3,6 +3,7 @@
 use super::hand::{Grip, Hand, Output, drop_or_restore, seek};
 use super::viewport::Viewport;
 use super::{FlowProps, Request};
+use crate::page::browser::platform;
 use crate::page::state::model::{Shared, Tool};
 use crate::page::widgets::icons::{Icon, icon};
 use paxos_engine::node::{NodeId, Value};
@@ -23,6 +24,8 @@ use yew::prelude::*;
 
 /// The room that a card keeps from the window's edge, in pixels.
 const EDGE: f64 = 8.0;
+/// The height of the labels above the first lane, which a card leaves free if it can.
+const FLAG_ROWS: f64 = 58.0;
 
 #[derive(Clone, PartialEq, Default)]
 pub(super) struct Card {
@@ -106,6 +109,9 @@ impl Writer<'_> {
             fill(words.route, &[("message", &arrow.title()), ("from", &arrow.name.from), ("to", &arrow.name.to)]);
         let hint = if target == Target::Head(id) { words.drag_to_delay } else { hint };
         let mut notes = self.notes(route, edit.as_ref().map(|_| hint));
+        if self.grip == Grip::Held && matches!(edit, Some(Edit::Drop(_))) {
+            notes.push(words.drag_handle.to_owned());
+        }
         if arrow.delay_ticks > 0 {
             notes.insert(1, fill(words.late, &[("ticks", &arrow.delay_ticks)]));
         }
@@ -150,7 +156,10 @@ impl Writer<'_> {
         if let Output::Request(go) = seek(self.layout, self.layout.place_of(tick)) {
             buttons.push((Icon::Arrow, words.go_here, go));
         }
-        buttons.push((Icon::More, words.more, Request::Inspect(node, tick)));
+        // A frame shows the flow in place of the stage, which has the node's menu.
+        if !platform::is_embedded() {
+            buttons.push((Icon::More, words.more, Request::Inspect(node, tick)));
+        }
         Some(Card { notes, buttons, is_menu: true, ..Card::default() })
     }
 
@@ -222,7 +231,7 @@ fn position(card: &HtmlElement, (at, lanes_top): (Point, f64), is_menu: bool) {
     let Some(flow) = card.offset_parent().map(|flow| flow.get_bounding_client_rect()) else { return };
     let (width, height) = (f64::from(card.offset_width()), f64::from(card.offset_height()));
     let left = if is_menu { at.x + 12.0 } else { at.x - width / 2.0 };
-    let top = if is_menu { (at.y - 16.0).min(flow.height() - height - EDGE) } else { lanes_top - height - 6.0 };
+    let top = if is_menu { (at.y - 16.0).min(flow.height() - height - EDGE) } else { lanes_top - FLAG_ROWS - height };
     let place = [("--left", left.min(flow.width() - width - EDGE).max(EDGE)), ("--top", top.max(EDGE - flow.top()))];
     for (name, pixels) in place {
         drop(card.style().set_property(name, &format!("{}px", px(pixels))));
@@ -231,7 +240,7 @@ fn position(card: &HtmlElement, (at, lanes_top): (Point, f64), is_menu: bool) {
 
 /// Moves the focus into a card that the keyboard has opened.
 fn focus_first_button(card: &NodeRef) {
-    let flow = card.cast::<HtmlElement>().and_then(|card| card.offset_parent());
+    let flow = card.cast::<HtmlElement>().and_then(|card| card.closest(".flow").ok()?);
     let find = |selectors: &str| flow.as_ref()?.query_selector(selectors).ok().flatten();
     if let Some(button) = find(".flow-scroll:focus").and_then(|_| find(".flow-card button")) {
         drop(wasm_bindgen::JsCast::unchecked_into::<HtmlElement>(button).focus());

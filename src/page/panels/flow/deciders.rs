@@ -1,8 +1,10 @@
 //! Finds the messages whose loss changes the outcome. Each takes a replay, so they are tried between frames.
 
+use super::Request;
+use super::hand::drop_or_restore;
 use crate::page::browser::platform::{self, Timeout};
 use crate::page::state::model::Shared;
-use paxos_presentation::drawing::flow::{Fate, Layout, Weight};
+use paxos_presentation::drawing::flow::{Layout, Weight};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::flow::FlowLabels;
@@ -18,8 +20,8 @@ const PAUSE_MILLISECONDS: i32 = 12;
 #[derive(Clone, PartialEq)]
 pub(super) struct Search {
     trials: Shared<Trials>,
-    /// The messages to try. Routine ones come last, because they rarely decide anything.
-    all: Rc<[u32]>,
+    /// The messages to drop, or to restore. Routine ones come last, because they rarely decide anything.
+    all: Rc<[(u32, Edit)]>,
     tried: usize,
     pub found: Rc<[u32]>,
     /// The last tick that was compared, unless every run came to rest.
@@ -28,38 +30,35 @@ pub(super) struct Search {
 
 impl Search {
     pub fn new(trials: &Shared<Trials>, layout: &Layout) -> Self {
-        let mut arrows: Vec<_> =
-            layout.chart.arrows.iter().filter(|it| !matches!(it.fate, Fate::Lost { .. })).collect();
+        let mut arrows: Vec<_> = layout.chart.arrows.iter().collect();
         arrows.sort_by_key(|arrow| arrow.weight == Weight::Routine);
-        let all = arrows.iter().map(|arrow| arrow.id).collect();
+        let all = arrows.iter().filter_map(|arrow| Some((arrow.id, drop_or_restore(layout, arrow.id)?))).collect();
         Self { trials: trials.clone(), all, tried: 0, found: Rc::default(), horizon: None }
     }
 
     /// Tries the next message. Returns false if none is left.
     pub fn advance(&mut self) -> bool {
-        let Some(&id) = self.all.get(self.tried) else { return false };
+        let Some((id, edit)) = self.all.get(self.tried) else { return false };
         self.tried += 1;
-        if let Some(effect) = self.trials.preview(&Edit::Drop(id)) {
+        if let Some(effect) = self.trials.preview(edit) {
             self.horizon = self.horizon.into_iter().chain(effect.horizon).min();
             if effect.change.is_decisive() {
-                self.found = self.found.iter().copied().chain([id]).collect();
+                self.found = self.found.iter().copied().chain([*id]).collect();
             }
         }
         true
     }
 }
 
+/// The search, while the switch is on.
 pub(super) struct Deciders {
-    /// `None` if the run has no trials.
-    is_on: Option<UseStateHandle<bool>>,
     search: Option<Search>,
 }
 
 #[hook]
-pub(super) fn use_deciders(trials: &Option<Shared<Trials>>, layout: &Shared<Layout>) -> Deciders {
-    let (is_on, progress) = (use_state_eq(|| false), use_state_eq(|| None::<Search>));
-    let wanted = trials.as_ref().filter(|_| *is_on);
-    let start = use_memo((wanted.cloned(), layout.chart.events.clone()), |(trials, _)| {
+pub(super) fn use_deciders(trials: Option<&Shared<Trials>>, layout: &Shared<Layout>) -> Deciders {
+    let progress = use_state_eq(|| None::<Search>);
+    let start = use_memo((trials.cloned(), layout.chart.events.clone()), |(trials, _)| {
         Some(Search::new(trials.as_ref()?, layout))
     });
     let is_current = |search: &Search| (*start).as_ref().is_some_and(|start| Rc::ptr_eq(&start.all, &search.all));
@@ -75,7 +74,7 @@ pub(super) fn use_deciders(trials: &Option<Shared<Trials>>, layout: &Shared<Layo
         });
         move || drop(slice)
     });
-    Deciders { is_on: trials.as_ref().map(|_| is_on), search }
+    Deciders { search }
 }
 
 impl Deciders {
@@ -83,8 +82,8 @@ impl Deciders {
         self.search.as_ref().map(|search| Rc::clone(&search.found)).unwrap_or_default()
     }
 
-    pub fn switch(&self, lang: Lang, layout: &Layout) -> Option<Html> {
-        let (words, is_on) = (FlowLabels::of(lang), self.is_on.clone().filter(|_| !layout.chart.arrows.is_empty())?);
+    pub fn switch(&self, lang: Lang, on_request: &Callback<Request>) -> Html {
+        let (words, checked) = (FlowLabels::of(lang), self.search.is_some());
         let text = match &self.search {
             None => html! { <span>{words.find_deciders}</span> },
             Some(Search { all, tried, .. }) if *tried < all.len() => {
@@ -100,11 +99,10 @@ impl Deciders {
                 }
             }
         };
-        let checked = *is_on;
-        Some(html! {
+        html! {
             <label class="flow-deciders">
-                <input type="checkbox" role="switch" {checked} aria-label={words.find_deciders} onchange={move |_| is_on.set(!checked)} />{text}
+                <input type="checkbox" role="switch" {checked} aria-label={words.find_deciders} onchange={on_request.reform(move |_| Request::MarkDeciders(!checked))} />{text}
             </label>
-        })
+        }
     }
 }

@@ -55,13 +55,15 @@ pub(super) fn Overlay(props: &OverlayProps) -> Html {
 pub(super) struct HeadsProps {
     pub layout: Shared<Layout>,
     pub figure: Figure,
+    /// Whether the picture has scrolled beneath the heads.
+    pub is_opaque: bool,
     pub scale: f64,
 }
 
 /// The heads stay in place while time scrolls beneath them.
 #[component]
-pub(super) fn Heads(HeadsProps { layout, figure, scale }: &HeadsProps) -> Html {
+pub(super) fn Heads(HeadsProps { layout, figure, is_opaque, scale }: &HeadsProps) -> Html {
     let frame = &layout.frame;
     let size = frame.point(frame.gutter - if frame.has_wide_gutter() { 10.0 } else { 4.0 }, frame.breadth);
-    canvas("flow-heads", size, *scale, None, render_shapes(figure))
+    canvas(if *is_opaque { "flow-heads is-opaque" } else { "flow-heads" }, size, *scale, None, render_shapes(figure))
 }

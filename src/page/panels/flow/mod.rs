@@ -75,6 +75,7 @@ pub(crate) enum Request {
     /// Goes to a tick, and opens the node's menu on the stage.
     Inspect(NodeId, u64),
     Pause,
+    MarkDeciders(bool),
     /// The flow's time axis, unless it scrolls or runs down.
     Axis(Option<Shared<TimeScale>>),
 }
@@ -95,6 +96,8 @@ pub(crate) struct FlowProps {
     pub is_playing: bool,
     #[prop_or_default]
     pub tool: Tool,
+    #[prop_or_default]
+    pub marks_deciders: bool,
     /// The lines whose edits get numbers, in that order.
     #[prop_or_default]
     pub numbered: Rc<[usize]>,
@@ -108,7 +111,7 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
     let (layout, options) = use_layout(props, &viewport, &unfolded, menu::ZOOMS[*zoom]);
     use_memo(layout.clone(), |layout| hand.borrow_mut().find_again(layout));
     let (shown, effect) = use_dragged_layout(props, &layout, &options, hand.borrow().dragged_edit().cloned());
-    let deciders = deciders::use_deciders(&props.run.trials, &layout);
+    let deciders = deciders::use_deciders(props.run.trials.as_ref().filter(|_| props.marks_deciders), &layout);
     let abilities = Abilities { edits: props.run.trials.is_some(), commands: props.takes_commands, tool: props.tool };
     let input = input::use_input(&hand, (&layout, &viewport), abilities, &props.on_request, &unfolded);
     let card = card::use_card(props, &hand.borrow(), (&layout, &shown), effect);
@@ -116,12 +119,8 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
     let [cover, pale] = use_cursor(props, &layout, &viewport);
     let (window, size, scale) = (viewport.window(&layout), layout.size(), viewport.scale);
     let sheet = |is_ahead| html! { <Sheet layout={shown.clone()} window={window.clone()} {is_ahead} marked={deciders.marked()} /> };
-    let shape = if layout.frame.is_vertical {
-        Some("is-vertical")
-    } else {
-        layout.frame.has_wide_gutter().then_some("has-gutter")
-    };
-    let class = classes!("flow", shape, hand.borrow().class());
+    // The listeners stay with their elements, so the children below must keep their number.
+    let class = classes!("flow", look(props, &layout), hand.borrow().class());
     html! {
         <div {class}>
             <div ref={viewport.root.clone()} class="flow-scroll" tabindex="0" role="application" aria-label={words.name}
@@ -134,16 +133,27 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
                     })}
                     {canvas("flow-hand", size, scale, None, under_hand(props, &shown, &hand.borrow()))}
                 </div>
-                <layers::Heads layout={layout.clone()} figure={layout.heads(&props.view)} {scale} />
+                <layers::Heads is_opaque={layout.frame.split(viewport.offset()).0 > 0.0} layout={layout.clone()} figure={layout.heads(&props.view)} {scale} />
             </div>
             if layout.chart.arrows.is_empty() && layout.chart.pins.is_empty() {
                 <p class="flow-empty">{words.empty}</p>
             }
-            {deciders.switch(props.lang, &layout)}
+            if props.run.trials.is_some() && !layout.chart.arrows.is_empty() {
+                {deciders.switch(props.lang, &props.on_request)}
+            }
             {menu::menu(props, &zoom)}
             <card::CardBox {card} place={card::place(&hand.borrow(), &shown, &viewport)} on_choice={input.on_choice.clone()} lang={props.lang} />
         </div>
     }
+}
+
+fn look(props: &FlowProps, layout: &Layout) -> Classes {
+    let (frame, view) = (&layout.frame, &props.view);
+    let shape = if frame.is_vertical { Some("is-vertical") } else { frame.has_wide_gutter().then_some("has-gutter") };
+    // The cover would cut the last labels in two.
+    let has_no_future = view.next_tick.is_none() || (props.run.hides_rest && !props.is_playing);
+    let is_over = has_no_future && view.position >= props.run.event_count && view.position > 0;
+    classes!(shape, is_over.then_some("is-over"))
 }
 
 /// Renders the selection, what the user points at, and a dot for each message in flight during a pause.

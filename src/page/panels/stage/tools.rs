@@ -46,8 +46,7 @@ impl Tool {
         let words = ToolWords::of(lang);
         let propose_hint = if has_clients { words.request_hint } else { words.propose_hint };
         match self {
-            Self::Select => (Icon::Pointer, [words.select, words.select, ""]),
-            Self::Deliver => (Icon::Arrow, [words.deliver, words.deliver_name, words.deliver_hint]),
+            Self::Select | Self::Deliver => (Icon::Arrow, [words.deliver, words.deliver_name, words.deliver_hint]),
             Self::Propose => (Icon::Plus, [words.propose, words.propose_name, propose_hint]),
             Self::Crash => (Icon::Bolt, [words.crash, words.crash_name, words.crash_hint]),
             Self::Cut => (Icon::Scissors, [words.cut, words.cut_name, words.cut_hint]),

@@ -3,6 +3,7 @@
 use super::{DialogProps, Modal};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::dialogs::DialogLabels;
+use paxos_presentation::i18n::flow::FlowLabels;
 use paxos_presentation::i18n::gestures::{GestureWords, LectureWords};
 use yew::{Html, html};
 
@@ -12,7 +13,7 @@ pub fn keys_dialog(props: &DialogProps) -> Html {
         <Modal key="keys" title={words.keys} lang={props.lang} on_close={props.on_close.clone()} class="modal-wide">
             <p class="dim">{words.keys_about}</p>
             <div class="key-groups">
-                for (name, rows) in groups(words).into_iter().chain([gestures(props.lang), lecture(props.lang)]) {
+                for (name, rows) in groups(words).into_iter().chain([flow(props.lang), gestures(props.lang), lecture(props.lang)]) {
                     <section key={name}>
                         <h3>{name}</h3>
                         <dl class="key-list">
@@ -44,6 +45,17 @@ fn gestures(lang: Lang) -> (&'static str, Vec<ShortcutRow>) {
         ("Esc", words.cancel),
     ];
     (words.help, rows)
+}
+
+fn flow(lang: Lang) -> (&'static str, Vec<ShortcutRow>) {
+    let words = FlowLabels::of(lang);
+    let rows = vec![
+        ("↑|↓|←|→", words.key_walk),
+        ("Enter", words.key_act),
+        ("Del", words.key_drop),
+        ("⇧ ←|⇧ →", words.key_move),
+    ];
+    (words.name, rows)
 }
 
 fn lecture(lang: Lang) -> (&'static str, Vec<ShortcutRow>) {

@@ -42,7 +42,7 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
     let view = Some(*chosen).filter(|view| view.exists_in(page.shown.view.protocol)).unwrap_or_default();
     let has_panels = use_panels(&page, view.is_panel());
     let why = use_panel(&regions, &page, (view == FrameView::Why && has_panels).then_some(&page.shown));
-    let diagram = (view == FrameView::Diagram && has_panels).then(|| flow(&regions, &page));
+    let diagram = (view == FrameView::Diagram && has_panels).then(|| flow(&regions, &page)).unwrap_or_default();
     let views = (embed.controls == Controls::Full).then(|| title::views(&page, view, chosen.setter()));
     html! {
         <div class="app frame" data-digest={regions.digest.clone()}>

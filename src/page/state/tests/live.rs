@@ -76,6 +76,7 @@ fn a_duel_waits_for_the_user_and_one_drop_turns_it() {
         assert_eq!(deciding.len(), 1);
         tab.send(WorkbenchAction::Edit(Edit::Drop(deciding[0])));
         assert_eq!((winner(&tab), tab.view().next_tick, tab.view().branches.len()), (Some("green"), None, 1));
+        assert_eq!(live::turning_drop(&tab.state.session()).map(|(_, rival)| rival), Value::new("blue").ok());
         tab.idle();
         tab.reload();
         assert!(
@@ -123,6 +124,28 @@ fn a_link_lists_the_moves_of_its_sender_until_the_reader_moves_on() {
     reader.idle();
     let workbench = &reader.page().workbench;
     assert_eq!((workbench.greeting.is_none(), workbench.sender_lines.len(), winner(&reader)), (true, 3, Some("green")));
+}
+
+#[test]
+fn an_edit_is_written_into_the_open_editor_and_undone_there() {
+    let mut tab = Tab::with_text("paxos 1\n# A comment\nat 0 propose n1 \"blue\"\n");
+    tab.open_editor();
+    let text = |tab: &Tab| tab.page().editor.as_ref().map(|editor| editor.text.to_string()).unwrap_or_default();
+    let before = text(&tab);
+    tab.send(WorkbenchAction::Edit(Edit::Drop(0)));
+    assert!(text(&tab).contains("lose n1->n2 prepare\n") && text(&tab).contains("# A comment"), "{}", text(&tab));
+    tab.send(RunAction::Undo);
+    assert_eq!(text(&tab), before);
+}
+
+#[test]
+fn an_exercise_takes_only_its_own_moves_from_the_flow() {
+    let mut tab = Tab::open(&course_screen("ex-go-on").href());
+    tab.send(ExerciseAction::Start);
+    for action in [WorkbenchAction::Edit(Edit::Drop(0)), WorkbenchAction::CommandAt(250, tab.move_of("wipe n2").1)] {
+        tab.send(action);
+        assert!(matches!(tab.notice(), Some(Notice::Refused(_))) && !tab.page().shown.status.commanded);
+    }
 }
 
 #[test]

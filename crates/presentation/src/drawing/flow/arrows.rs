@@ -200,12 +200,24 @@ impl ArrowMaker<'_> {
         }
     }
 
+    /// A client's retry may go to another server, so its name alone does not tell.
+    fn was_sent_before(&self, trace: &TraceView) -> bool {
+        let earlier = (0..self.history.sent_before(trace.sent_by) as u32).rev().take(MAX_EARLIER_MESSAGES);
+        earlier
+            .filter_map(|id| self.history.message(id))
+            .any(|it| (it.name.from, it.name.label) == (trace.name.from, trace.name.label))
+    }
+
     fn words(&self, trace: &TraceView, is_reply: bool, sender: Option<&EventView>) -> Words {
         let (lang, label) = (self.chart.lang, trace.name.label);
         let is_timeout = sender.is_some_and(|event| matches!(event.what, EventKind::Fired(_)));
         let name = match label.custom_type() {
             Some(name) => shortened(name, 16),
-            None if label.kind == Kind::Request && trace.name.occurrence > 1 && is_timeout => {
+            None if label.kind == Kind::Request
+                && trace.name.from.is_client()
+                && is_timeout
+                && self.was_sent_before(trace) =>
+            {
                 RoleWords::of(lang).retry.to_owned()
             }
             None => kind_name(label.kind, lang),

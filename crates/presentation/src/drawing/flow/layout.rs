@@ -12,6 +12,7 @@ use crate::drawing::hues::DrawnValue;
 use crate::drawing::stage::geometry::{Point, Segment};
 use crate::drawing::stage::room::Area;
 use paxos_engine::sim::LossCause;
+use std::ops::Range;
 
 /// The room between two things on a ribbon, and after the last one of a span.
 const ITEM_GAP: f64 = 3.0;
@@ -176,6 +177,10 @@ impl Layout {
             let line = self.line_of(arrow);
             let part = match arrow.fate {
                 Fate::Lost { cause: LossCause::ReceiverDown, .. } => Some(None),
+                // A cross halfway could come before the cut that causes it.
+                Fate::Lost { cause: LossCause::LinkCut, step, .. } if self.is_rewired_within(arrow.sent + 1..step) => {
+                    Some(None)
+                }
                 Fate::Lost { part, .. } | Fate::Held { part, .. } => Some(Some(part)),
                 Fate::Delivered(_) | Fate::Open => None,
             };
@@ -186,6 +191,10 @@ impl Layout {
             ways.push(Way { line, stop });
         }
         ways
+    }
+
+    fn is_rewired_within(&self, steps: Range<usize>) -> bool {
+        self.chart.pins.iter().any(|pin| pin.is_rewiring && steps.contains(&pin.step))
     }
 
     fn line_of(&self, arrow: &Arrow) -> Segment {

@@ -307,19 +307,10 @@ impl Overlay<'_> {
         // At the very end of the picture, the label has moved back over the diamond's place.
         let at = frame.point(start + SIGN_LENGTH / 2.0, frame.split(at).1);
         self.sheet.add(Depth::Signs, mark.named("flow-outcome"), value, &sign(at, DIAMOND));
-        self.sheet.add(
-            Depth::Beds,
-            Brush::solid(Paint::Panel),
-            None,
-            &frame
-                .area(
-                    start + SIGN_LENGTH,
-                    frame.extent(&tag.area).1 - start - SIGN_LENGTH,
-                    across,
-                    2.0 * frame.split(Point::new(tag.area.half_width, tag.area.half_height)).1,
-                )
-                .rounded_path(0.0),
-        );
+        // The cursor passes beneath the words.
+        let (length, breadth) = frame.split(Point::new(2.0 * tag.area.half_width, 2.0 * tag.area.half_height));
+        let bed = frame.area(start + SIGN_LENGTH, length - SIGN_LENGTH, across, breadth);
+        self.sheet.add(Depth::Beds, Brush::solid(Paint::Panel), None, &bed.rounded_path(0.0));
         let title = &outcome.titles[usize::from(!is_past && !frame.is_vertical)];
         let texts: Vec<StageText> = if frame.is_vertical {
             let block = frame.block(&Words::new(title, ""), 54.0);

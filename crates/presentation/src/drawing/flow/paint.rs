@@ -12,11 +12,14 @@ use crate::drawing::stage::geometry::{Point, Segment};
 use crate::drawing::stage::head::Stance;
 use crate::drawing::stage::room::Area;
 use paxos_session::View;
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 const CROWN: &str = "m-5.5 4.5l-1.5-7 4 3 3-5 3 5 4-3-1.5 7Z";
 /// In a larger cluster, an arrow leaves no trace on the ribbons that it passes.
 const MAX_TRACED_LANES: usize = 9;
+/// Closer hairlines on one link would run together, so some are left out.
+const MIN_HAIRLINE_GAP: f64 = 7.0;
 
 /// The layers of a figure, from back to front.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -74,7 +77,16 @@ impl Layout {
     /// Paints what lies within `window` along the time. The messages in `marked` get a yellow stroke.
     pub fn sheet(&self, window: &Range<f64>, is_ahead: bool, marked: &[u32]) -> Figure {
         let mut painter = Painter { layout: self, sheet: Sheet::default(), window: window.clone(), is_ahead };
+        let mut last_hairlines = BTreeMap::new();
         for (arrow, way) in self.chart.arrows.iter().zip(&self.ways) {
+            if arrow.weight == Weight::Routine && !marked.contains(&arrow.id) {
+                let start = self.frame.split(way.line.start).0;
+                let last = last_hairlines.entry((arrow.from, arrow.to)).or_insert(f64::NEG_INFINITY);
+                if start < *last + MIN_HAIRLINE_GAP {
+                    continue;
+                }
+                *last = start;
+            }
             let end =
                 if matches!(arrow.fate, Fate::Held { .. }) { self.end() } else { self.frame.split(way.line.end).0 };
             if painter.shows(self.frame.split(way.line.start).0, end) {
@@ -147,6 +159,10 @@ impl Painter<'_> {
 
     fn arrow(&mut self, arrow: &Arrow, way: &Way, is_marked: bool) {
         let (layout, value) = (self.layout, arrow.words.value.as_ref());
+        if is_marked {
+            let marker = Brush::line(Paint::Marker, 11.0).named("flow-marker");
+            self.sheet.add(Depth::Ground, marker, None, &line(way.line.start, way.line.end));
+        }
         let shaft = self.faded(match arrow.weight {
             Weight::Request => Brush::line(Paint::Value, 2.0),
             Weight::Reply => Brush::line(Paint::Value, 1.25),
@@ -161,10 +177,6 @@ impl Painter<'_> {
                 );
             }
         });
-        if is_marked {
-            let marker = Brush::line(Paint::Marker, 11.0).named("flow-marker");
-            self.sheet.add(Depth::Ground, marker, None, &line(way.line.start, way.line.end));
-        }
         let mut end = layout.drawn_end(arrow, way);
         match (arrow.fate, way.stop) {
             (Fate::Delivered(_), _) => {

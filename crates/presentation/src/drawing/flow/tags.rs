@@ -228,7 +228,7 @@ impl Margins<'_> {
         let fold = &chart.folds[index];
         let (from, to) = (scale.steps[fold.steps.start] + 2.0, scale.steps[fold.steps.end] - GAP - 1.0);
         let block = Words::new(fold.word, "").line(11.0);
-        let is_short = block.width > if frame.is_vertical { 58.0 } else { to - from };
+        let is_short = block.width > if frame.is_vertical { 52.0 } else { to - from };
         let length = (to - from).min(if is_short { f64::INFINITY } else { 600.0 });
         let area =
             self.slots(1, 0).into_iter().filter(|_| length >= 16.0).find_map(|slot| self.take(slot, from, length, 0.0));

@@ -41,7 +41,7 @@ impl Words {
     /// Returns the words on lines no wider than `width`. Words that are too long are shortened.
     pub(super) fn stacked(&self, size: f64, width: f64) -> Block {
         let mut lines: Vec<String> = Vec::new();
-        for word in self.plain.split_whitespace() {
+        for word in self.plain.split_whitespace().flat_map(|word| halves(word, size, width)) {
             match lines.last_mut().filter(|line| text_width(&format!("{line} {word}"), size) <= width) {
                 Some(line) => line.extend([" ", word]),
                 None => lines.push(fitted(word, size, width)),
@@ -55,9 +55,21 @@ impl Words {
 
     /// Leaves out the plain words that are wider than `width`, if the bold part says enough alone.
     pub(super) fn narrowed(&self, size: f64, width: f64) -> Self {
-        let fits = |word: &&str| self.bold.is_empty() || text_width(word, size) <= width;
+        let is_telling = self.bold.contains(|letter: char| !letter.is_ascii_digit());
+        let fits = |word: &&str| !is_telling || text_width(word, size) <= width;
         Self { plain: self.plain.split(' ').filter(fits).collect::<Vec<_>>().join(" "), ..self.clone() }
     }
+}
+
+/// Splits a name such as `RequestVote` at its second capital, if it is too wide.
+fn halves(word: &str, size: f64, width: f64) -> impl Iterator<Item = &str> {
+    let pairs = word.char_indices().skip(1).zip(word.chars());
+    let capital = pairs
+        .filter(|((_, letter), before)| letter.is_uppercase() && before.is_lowercase())
+        .map(|((at, _), _)| at)
+        .next();
+    let (first, second) = word.split_at(capital.filter(|_| text_width(word, size) > width).unwrap_or(0));
+    [first, second].into_iter().filter(|half| !half.is_empty())
 }
 
 pub(super) fn value_name(value: &DrawnValue, lang: Lang) -> String {

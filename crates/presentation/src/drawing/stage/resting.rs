@@ -112,7 +112,7 @@ impl RestingMessages {
                 self.moving.iter().zip(earlier).filter(|(_, other)| *other != OFFSCREEN).filter_map(|(size, other)| {
                     let gap = (at.x - other.x).abs() - own.half_width - size.half_width;
                     let share = (1.0 - gap / SWERVE_DISTANCE).min(1.0);
-                    (share > 0.0).then_some((other.y, share * (own.half_height + size.half_height + 2.0)))
+                    (share > 0.0).then_some((other.y, share * (own.half_height + size.half_height + 8.0)))
                 });
             let mut near: Vec<(f64, f64)> = near.collect();
             let Some((first, _)) = near.iter().find(|(y, apart)| (at.y - y).abs() < *apart) else { continue };

@@ -33,7 +33,7 @@ impl BodyReader<'_> {
         if self.settings.compares_protocols() {
             return Err(ColumnError { column: rest.column(), problem: Problem::MessageOfTwo });
         }
-        let (link, _) = rest.link(self.nodes(), &[ExpectedInput::Link])?;
+        let (link, _) = rest.link(self.nodes(), &[ExpectedInput::Node])?;
         let (kind, slot) = match self.custom_label(rest)? {
             Some(label) => (label.kind, label.slot),
             None => {

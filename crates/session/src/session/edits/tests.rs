@@ -80,6 +80,27 @@ fn manual_runs_and_exercises_cannot_be_edited() {
     }
 }
 
+#[test]
+fn lose_and_delay_count_the_messages_after_their_line() {
+    let lines = "at 0 delay n1->n2 prepare #2 by 7\nat 0 propose n1 \"blue\"\nat 1 lose n1->n3 prepare\nat 2 fire n1\n";
+    let mut session = open(&format!("paxos 1\nlatency 10\n{lines}"));
+    session.play_to(30);
+    let prepares = session.history().messages().filter(|it| it.name.to_string().contains("prepare"));
+    let ends: Vec<_> =
+        prepares.filter_map(|it| it.end.as_ref().map(|end| (end.moment.tick, end.lost.is_some()))).collect();
+    assert_eq!(ends, [(10, false), (10, false), (19, false), (7, true)]);
+}
+
+#[test]
+fn a_line_that_could_never_act_is_refused() {
+    for line in ["lose n1--n2 accept", "lose n1->n2 accept 1.n1", "delay n1->n2 accept", "delay n1->n2 accept by 0"] {
+        assert!(parse(&format!("paxos 1\n{line}")).is_err(), "{line}");
+    }
+    let mut manual = open("paxos 1\nmanual\nlose n1->n2 prepare");
+    manual.play_out();
+    assert_eq!(manual.history().impossible().count(), 1);
+}
+
 /// Turns three numbers into an edit of the run.
 fn edit_of(session: &Session, (kind, index, tick): (u8, usize, u64)) -> Option<Edit> {
     let outline = session.outline();
