@@ -21,7 +21,7 @@
 
   // These parts load beside the core, which then asks for those of the run.
   function loadScreen() {
-    return loadOrStop(embedded ? ["core"] : ["core", "page", location.hash.startsWith("#course") ? "course" : "panels"]);
+    return loadOrStop(embedded ? ["core"] : ["core", "page", location.hash.startsWith("#course") ? "course" : "flow"]);
   }
 
   function loadOrStop(names) {

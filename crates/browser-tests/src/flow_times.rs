@@ -6,7 +6,7 @@ use anyhow::{Context, Result};
 use serde_json::json;
 
 /// Five servers that commit a few dozen commands.
-const RUN: &str = "paxos 1\nprotocol raft\nnodes 5\nclients 2\nload 50 pause 5\nlatency 3..9\ntimeout 100\n";
+pub const BUSY: &str = "paxos 1\nprotocol raft\nnodes 5\nclients 2\nload 60 pause 5\nlatency 3..9\ntimeout 100\n";
 
 /// Returns the milliseconds from each input to its next frame, and the number of events. The pointer's events are
 /// made in the page, so that the driver's own delay does not count.
@@ -44,7 +44,7 @@ const TIME: &str = "
 
 pub async fn run(page: &Page, url: &str, slow: f64) -> Result<()> {
     open(page, url, slow).await?;
-    page.drop_file(&format!("{RUN}run to 1650\n")).await?;
+    page.drop_file(&format!("{BUSY}run to 1950\n")).await?;
     page.until("the flow is drawn", "return document.querySelector('.flow-deciders')").await?;
     let seek = "const slider = document.querySelector('.scrubber input');
         slider.value = slider[arguments[0]];

@@ -17,8 +17,9 @@ use std::time::{Duration, Instant};
 const USAGE: &str = "\
 e2e measure [FILE][#LINK] [options]   main-thread time and frame rate of the built page, in Chromium
 
-Without FILE it measures four runs at speed 1: five nodes that choose a value, the same during a search, the same in
-ten frames, and 25 nodes with about 300 messages in flight. Bare pages with 12 and 300 moving drawings give the floor.
+Without FILE it measures five runs at speed 1: five nodes that choose a value, five busy Raft servers, the first run
+  during a search and in ten frames, and 25 nodes with about 300 messages in flight. Bare pages with 12 and 300 moving
+  drawings give the floor.
 
   --seconds N          the length of each measurement (5)
   --size WxH           the size of the page (1280x800)
@@ -115,7 +116,18 @@ async fn all(page: &Page, site: &Site, time: Duration, slow: f64) -> Result<()> 
     println!("  against the floor    {:.2} times all tasks of the bare page with 12 drawings", playing / few);
     let link = link(page).await?;
 
-    println!("the same, while every schedule of it is searched");
+    println!("five busy Raft servers in Both, at speed 1");
+    open(page, url, slow).await?;
+    page.drop_file(flow_times::BUSY).await?;
+    let seek = "const slider = document.querySelector('.scrubber input');
+        slider.value = slider.max / 2;
+        slider.dispatchEvent(new Event('input', { bubbles: true }))";
+    page.script(seek, vec![]).await?;
+    play(page).await?;
+    tokio::time::sleep(Duration::from_millis(500)).await;
+    println!("  against the floor    {:.2} times", measure_playing(page, time).await? / few);
+
+    println!("five nodes, while every schedule of them is searched");
     open(page, url, slow).await?;
     page.drop_file(&FIVE.replace("nodes 5", "nodes 5\nallow ballots 3 crashes 3")).await?;
     start_check(page).await?;
@@ -154,7 +166,7 @@ async fn floor(page: &Page, drawings: u32, time: Duration, slow: f64) -> Result<
 async fn link(page: &Page) -> Result<String> {
     play(page).await?;
     page.script("document.querySelector('.primary[aria-haspopup=dialog]').click()", vec![]).await?;
-    let found = "return [...document.querySelectorAll('dialog input, dialog textarea')].map((field) => field.value.match(/#p1[.][A-Za-z0-9._-]+/)?.[0]).find(Boolean)";
+    let found = "return [...document.querySelectorAll('dialog button')].map((field) => field.value.match(/#p1[.][A-Za-z0-9._-]+/)?.[0]).find(Boolean)";
     let link = page.until("there is a link", found).await?;
     Ok(link.as_str().unwrap_or_default().to_owned())
 }

@@ -27,7 +27,9 @@ macro_rules! gates {
 gates! {
     /// The course's texts and screens, and the panel of an exercise.
     course,
-    /// The flow, *Why*, a node's menu and the small dialogs, which a frame or a lesson loads on request.
+    /// The flow with its edits and previews, and the rows above a live or a shared run.
+    flow,
+    /// *Why*, a node's menu and the small dialogs, which a frame or a lesson loads on request.
     panels,
     /// What the whole page has around the stage, and the gallery's texts.
     page,

@@ -10,7 +10,7 @@ use super::guide;
 use super::header::{HeaderProps, header, run_bar};
 use super::keyboard::use_keyboard;
 use super::lecture::lecture;
-use super::regions::{Regions, active_lab_chips, use_panel, use_panels, use_regions};
+use super::regions::{Regions, active_lab_chips, use_panel, use_panels, use_part, use_regions};
 use super::welcome::use_welcome;
 use crate::page::browser::loader;
 use crate::page::browser::platform::{self, Listener};
@@ -41,9 +41,10 @@ pub fn App() -> Html {
     use_code_beside_its_run(&controller, &page);
     let (regions, screen) = (use_regions(&controller, &page, false), page.screen);
     let (editor, arrangement) = (page.editor.as_ref().filter(|_| !page.lecture), use_arrangement(&controller, &page));
-    let has_panels = use_panels(&page, arrangement.why || arrangement.picture != Picture::Stage);
+    let has_panels = use_panels(&page, arrangement.why);
+    let has_flow = use_part("flow", arrangement.picture != Picture::Stage || screen == Screen::Playground);
     let panel = use_panel(&regions, &page, (arrangement.why && has_panels).then_some(&page.shown));
-    let flow_in = |picture| (arrangement.picture == picture && has_panels).then(|| flow(&regions, &page));
+    let flow_in = |picture| (arrangement.picture == picture && has_flow).then(|| flow(&regions, &page));
     let class = classes!("app", screen_class(screen), arrangement.classes(), editor.map(|_| "is-writing"));
     html! {
         <div {class} data-digest={regions.digest.clone()}>

@@ -16,7 +16,7 @@ use paxos_presentation::i18n::guide::GuideWords;
 use paxos_presentation::i18n::shell::{bilingual, words};
 use paxos_presentation::i18n::timeline::TimelineWords;
 use paxos_protocols::with_protocol;
-use paxos_session::Session;
+use paxos_session::{Session, part};
 use yew::{Html, classes, html};
 
 /// Renders the current caption, or the scenario's description before the first one.
@@ -25,13 +25,13 @@ pub fn caption(controller: &RunController, page: &PageState) -> Html {
         return html! { <guide::Narrator controller={controller.clone()} page={page.clone()} tour={tour.clone()} /> };
     }
     if let Some(moves) = page.workbench.greeting.as_ref().filter(|_| !page.lecture) {
-        return super::greeting::greeting(controller, moves, page);
+        return part::flow(|| super::greeting::greeting(controller, moves, page));
     }
     if page.shown.view.position > 0 && page.shown.caption().is_none() && has_headline(controller, page) {
         return Html::default();
     }
-    if page.shown.facts.is_live && page.editor.is_none() && !page.lecture {
-        return super::live::live_row(controller, page);
+    if page.shown.facts.is_live && page.editor.is_none() && !page.lecture && super::regions::has_part("flow") {
+        return part::flow(|| super::live::live_row(controller, page));
     }
     // Why is closed at first, so a run without any text says what has just happened.
     let is_silent = !page.shown.facts.captioned && page.shown.beside.is_none() && !controller.is_exercise();

@@ -15,10 +15,10 @@ use paxos_session::views::outline::Outline;
 use paxos_session::{Session, part};
 use yew::prelude::*;
 
-/// Renders the flow. The part `panels` must have arrived.
+/// Renders the flow. The part `flow` must have arrived.
 pub fn flow(regions: &Regions, page: &PageState) -> Html {
     let (controller, read_only) = (regions.controller.clone(), regions.read_only);
-    part::panels(|| html! { <FlowRegion {controller} page={page.clone()} {read_only} /> })
+    part::flow(|| html! { <FlowRegion {controller} page={page.clone()} {read_only} /> })
 }
 
 #[derive(Properties, PartialEq)]

@@ -1,7 +1,7 @@
 //! The row that introduces a shared run: what its sender did, and two ways to go on.
 
 use crate::page::effects::RunController;
-use crate::page::state::{PageState, WorkbenchAction};
+use crate::page::state::{PageState, WorkbenchAction, live};
 use crate::page::widgets::icons::{Icon, icon};
 use paxos_engine::sim::Command;
 use paxos_presentation::i18n::fill::fill;
@@ -15,7 +15,7 @@ const MAX_LISTED_MOVES: usize = 5;
 pub fn greeting(controller: &RunController, moves: &[Command], page: &PageState) -> Html {
     let lang = page.lang;
     // In the middle of a run, this would give the ending away.
-    let turn = page.shown.view.next_tick.is_none().then(|| super::live::turning_drop(controller)).flatten();
+    let turn = page.shown.view.next_tick.is_none().then(|| controller.read(live::turning_drop)).flatten();
     let turn = turn.and_then(|(line, rival)| {
         let number = page.workbench.sender_lines.iter().position(|it| *it == line)? + 1;
         Some(fill(GreetingWords::of(lang).turned, &[("number", &number), ("rival", &rival.as_str())]))

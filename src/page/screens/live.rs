@@ -1,7 +1,6 @@
 //! The row above a live cluster: what has just happened, and what to try next.
 
 use super::commentary::commentary;
-use super::regions::has_panels;
 use crate::page::effects::RunController;
 use crate::page::panels::stage::actions::suggestion;
 use crate::page::state::{PageState, PauseReason, WorkbenchAction, live};
@@ -12,8 +11,8 @@ use paxos_presentation::drawing::hues::hue_class;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::navigation::LiveWords;
+use paxos_session::Session;
 use paxos_session::views::value_colors::Hue;
-use paxos_session::{Session, part};
 use yew::{Callback, Html, MouseEvent, classes, html};
 
 pub fn live_row(controller: &RunController, page: &PageState) -> Html {
@@ -51,7 +50,7 @@ fn duel(controller: &RunController, page: &PageState) -> (Option<String>, Html) 
         (Some(winner), Some((_, rival))) if page.rest == Some(PauseReason::Caption) => {
             Some(fill(words.before_choice, &[("value", &winner), ("rival", &rival.as_str())]))
         }
-        (Some(winner), _) if is_over && let Some((_, rival)) = turning_drop(controller) => {
+        (Some(winner), _) if is_over && let Some((_, rival)) = controller.read(live::turning_drop) => {
             Some(fill(words.turned, &[("value", &winner), ("rival", &rival.as_str())]))
         }
         (Some(winner), None) if is_over => Some(fill(words.won, &[("value", &winner)])),
@@ -60,11 +59,6 @@ fn duel(controller: &RunController, page: &PageState) -> (Option<String>, Html) 
     };
     let offers = offers.into_iter().map(|(node, value)| offer(controller, node, value, page.lang));
     (text, html! { <>{for offers}if is_over && view.position > 0 { {again} }</> })
-}
-
-/// Replays need the part `panels`.
-pub(super) fn turning_drop(controller: &RunController) -> Option<(usize, Value)> {
-    has_panels().then(|| part::panels(|| controller.read(live::turning_drop)))?
 }
 
 fn offer(controller: &RunController, node: NodeId, value: Value, lang: Lang) -> Html {

@@ -65,12 +65,12 @@ pub fn use_regions(controller: &RunController, page: &PageState, read_only: bool
     }
 }
 
-/// The previews are in the part `panels`.
+/// The previews are in the part `flow`.
 fn validator(controller: &RunController) -> CommandValidator {
     let reader = controller.clone();
     controller.command_validator().with_loss_previews(move |id, lang| {
-        (has_panels() && reader.page().workbench.greeting.is_none())
-            .then(|| part::panels(|| reader.read(|session| loss_preview(session, id, lang))))?
+        (has_part("flow") && reader.page().workbench.greeting.is_none())
+            .then(|| part::flow(|| reader.read(|session| loss_preview(session, id, lang))))?
     })
 }
 
@@ -175,12 +175,12 @@ impl Regions {
 
 /// The stage shows a menu for its selection, and that menu may not have loaded yet.
 pub fn selection_on_stage(page: &PageState) -> Option<Selection> {
-    page.selection.clone().filter(|_| has_panels())
+    page.selection.clone().filter(|_| has_part("panels"))
 }
 
-/// Whether the part `panels` has arrived.
-pub fn has_panels() -> bool {
-    loader::loaded().contains(PartSet::named(["panels"]))
+/// Whether this part of the program has arrived.
+pub fn has_part(name: &str) -> bool {
+    loader::loaded().contains(PartSet::named([name]))
 }
 
 #[hook]
@@ -211,18 +211,22 @@ fn use_debounced_run(shown: &Rc<DisplayedRun>) -> Rc<DisplayedRun> {
     debounced.borrow().clone()
 }
 
-/// Downloads the part `panels` once it is needed. Returns whether it has arrived.
+/// Downloads a part once it is needed. Returns whether it has arrived.
 #[hook]
-pub fn use_panels(page: &PageState, shows_panel: bool) -> bool {
-    let is_needed = shows_panel || page.dialog.is_some() || page.selection.is_some();
-    let (panels, render) = (PartSet::named(["panels"]), use_force_update());
-    let is_loaded = loader::loaded().contains(panels);
+pub fn use_part(name: &'static str, is_needed: bool) -> bool {
+    let (is_loaded, render) = (has_part(name), use_force_update());
     use_effect_with(is_needed && !is_loaded, move |is_missing| {
         if *is_missing {
-            loader::load(panels, move || render.force_update());
+            loader::load(PartSet::named([name]), move || render.force_update());
         }
     });
     is_loaded
+}
+
+/// A dialog and a selection's menu need the part `panels` too.
+#[hook]
+pub fn use_panels(page: &PageState, shows_why: bool) -> bool {
+    use_part("panels", shows_why || page.dialog.is_some() || page.selection.is_some())
 }
 
 /// Memoizes the inspector panel. `shown` is `None` in layouts without one.

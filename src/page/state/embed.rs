@@ -33,11 +33,6 @@ pub enum FrameView {
 }
 
 impl FrameView {
-    /// Whether the view belongs to the part `panels`.
-    pub(crate) fn is_panel(self) -> bool {
-        matches!(self, Self::Diagram | Self::Why)
-    }
-
     const WORDS: [(&str, Self); 4] =
         [("stage", Self::Stage), ("diagram", Self::Diagram), ("log", Self::Log), ("tree", Self::Tree)];
 

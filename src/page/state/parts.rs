@@ -2,11 +2,11 @@
 //!
 //! An action that lacks a part waits for it, while the open run stays usable. So whatever the page shows has its parts.
 
-use super::embed::requested_scenario;
+use super::embed::{FrameView, requested_scenario};
 use super::route::{CourseScreen, RouteAction};
 use super::storage::stuck::StuckCode;
 use super::storage::{Startup, Visit};
-use super::{Action, AppState, Dialog, EditorAction, Effect, PageAction, RunAction, WorkbenchAction};
+use super::{Action, AppState, Dialog, EditorAction, Effect, PageAction, RunAction};
 use paxos_engine::specs::ProtocolName;
 use paxos_presentation::course::Panel;
 use paxos_session::scenario::Scenario;
@@ -14,7 +14,8 @@ use paxos_session::scenario::link::{self, ShortAddress};
 use std::ops::BitOr;
 
 /// The parts besides the protocols.
-const NAMES: [&str; 9] = ["panels", "page", "course", "contents", "editor", "check", "print", "tools", "runtime"];
+const NAMES: [&str; 10] =
+    ["flow", "panels", "page", "course", "contents", "editor", "check", "print", "tools", "runtime"];
 /// If more actions wait, the oldest is dropped.
 const MAX_WAITING_ACTIONS: usize = 32;
 
@@ -100,11 +101,10 @@ impl PartSet {
             CourseScreen::Level(_) => Self::of_code_editor(),
             _ => {
                 // Panels that arrived later would move the stage.
-                let has_panels = screen.shows(Panel::Diagram)
-                    || matches!(screen, CourseScreen::Exercise(..) | CourseScreen::Puzzle(_));
+                let has_why = matches!(screen, CourseScreen::Exercise(..) | CourseScreen::Puzzle(_));
                 let run =
                     screen.scenario().map_or(Self::of_protocol(ProtocolName::default()), |it| Self::of_scenario(&it));
-                run | Self::named(["panels"]).when(has_panels)
+                run | Self::named(["panels"]).when(has_why) | Self::named(["flow"]).when(screen.shows(Panel::Diagram))
             }
         }
     }
@@ -137,13 +137,15 @@ impl PartSet {
         let needed = match (embed, expected) {
             (None, _) => {
                 Self::named(["page"])
-                    | Self::of_screen(visit, loaded).unwrap_or_else(|| run() | Self::named(["panels"]))
+                    | Self::of_screen(visit, loaded).unwrap_or_else(|| {
+                        run() | Self::named(["flow"]) | Self::named(["panels"]).when(startup.panels.why)
+                    })
             }
             (Some(_), Some(scenario)) => Self::of_scenario(scenario) | run().when(visit.entry.link.is_some()),
             (Some(_), None) => run(),
         };
-        let panels = Self::named(["panels"]).when(embed.is_some_and(|embed| embed.show.is_panel()));
-        (needed | panels | Self::of_stuck_code(visit)).without(loaded)
+        let flow = Self::named(["flow"]).when(embed.is_some_and(|embed| embed.show == FrameView::Diagram));
+        (needed | flow | Self::of_stuck_code(visit)).without(loaded)
     }
 }
 
@@ -174,7 +176,9 @@ impl AppState {
                 screen.flatten().unwrap_or_else(|| PartSet::of_first_link([link], self.conditions.loaded))
                     | PartSet::of_stuck_code(visit)
             }
-            Action::Route(RouteAction::JustPlay) => PartSet::of_protocol(ProtocolName::default()),
+            Action::Route(RouteAction::JustPlay) => {
+                PartSet::of_protocol(ProtocolName::default()) | PartSet::named(["flow"])
+            }
             Action::Run(RunAction::OpenScenario(scenario) | RunAction::OpenExample(scenario)) => {
                 PartSet::of_scenario(scenario)
             }
@@ -196,7 +200,7 @@ impl AppState {
             ) => PartSet::ALL,
             Action::Editor(EditorAction::OpenCode) if self.run.writing.restored.is_some() => PartSet::ALL,
             Action::Editor(_) => PartSet::of_code_editor(),
-            Action::Workbench(WorkbenchAction::ProposeEarlier) => PartSet::named(["panels"]),
+            Action::Workbench(action) => PartSet::named(["flow"]).when(action.needs_flow()),
             _ => PartSet::NONE,
         }
     }

@@ -84,6 +84,15 @@ pub enum WorkbenchAction {
     DismissGreeting,
 }
 
+impl WorkbenchAction {
+    pub(super) fn needs_flow(&self) -> bool {
+        matches!(
+            self,
+            Self::Edit(_) | Self::CommandAt(..) | Self::Seek { .. } | Self::Inspect(..) | Self::ProposeEarlier
+        )
+    }
+}
+
 impl AppState {
     pub(super) fn update_workbench(&mut self, action: WorkbenchAction) {
         match action {
@@ -98,23 +107,25 @@ impl AppState {
             }
             WorkbenchAction::MarkDeciders(is_on) => self.page.workbench.marks_deciders = is_on,
             WorkbenchAction::Axis(axis) => self.page.workbench.axis = axis,
-            WorkbenchAction::Edit(edit) => _ = part::panels(|| self.edit(&edit)),
-            WorkbenchAction::CommandAt(tick, command) => part::panels(|| self.command_at(tick, command)),
-            WorkbenchAction::Seek { position, tick } => self.seek_in_flow(position, tick),
-            WorkbenchAction::Inspect(node, tick) => {
-                self.update_playback(PlaybackAction::Seek(Moment::after_tick(tick)));
-                let picture = &mut self.page.workbench.panels.picture;
-                *picture = Some(picture.filter(|picture| *picture != Picture::Flow).unwrap_or(Picture::Both));
-                self.update_page(PageAction::Select(Some(Selection::Node(node))));
-                self.update_page(PageAction::AskPanel);
-            }
-            WorkbenchAction::ProposeEarlier => part::panels(|| self.propose_earlier()),
+            WorkbenchAction::Edit(edit) => _ = part::flow(|| self.edit(&edit)),
+            WorkbenchAction::CommandAt(tick, command) => part::flow(|| self.command_at(tick, command)),
+            WorkbenchAction::Seek { position, tick } => part::flow(|| self.seek_in_flow(position, tick)),
+            WorkbenchAction::Inspect(node, tick) => part::flow(|| self.inspect(node, tick)),
+            WorkbenchAction::ProposeEarlier => part::flow(|| self.propose_earlier()),
             WorkbenchAction::WatchFromStart => {
                 self.update_playback(PlaybackAction::ToStart);
                 self.update_playback(PlaybackAction::Play);
             }
             WorkbenchAction::DismissGreeting => self.page.workbench.greeting = None,
         }
+    }
+
+    fn inspect(&mut self, node: NodeId, tick: u64) {
+        self.update_playback(PlaybackAction::Seek(Moment::after_tick(tick)));
+        let picture = &mut self.page.workbench.panels.picture;
+        *picture = Some(picture.filter(|picture| *picture != Picture::Flow).unwrap_or(Picture::Both));
+        self.update_page(PageAction::Select(Some(Selection::Node(node))));
+        self.update_page(PageAction::AskPanel);
     }
 
     fn seek_in_flow(&mut self, position: usize, tick: u64) {
@@ -169,9 +180,8 @@ impl AppState {
             // An edit comes before the events of its tick, and the cursor has passed those of its own.
             _ => Some(Edit::Add(view.moment.tick + 1, command.clone())),
         };
-        let is_loaded = self.conditions.loaded.contains(super::parts::PartSet::named(["panels"]));
-        let Some(edit) = edit.filter(|_| has_later && is_loaded) else { return false };
-        let is_made = part::panels(|| self.session().trials().is_some() && self.edit(&edit));
+        let Some(edit) = edit.filter(|_| has_later && self.has_flow()) else { return false };
+        let is_made = part::flow(|| self.session().trials().is_some() && self.edit(&edit));
         if is_made {
             if let Edit::Add(tick, _) = edit {
                 self.play_to(tick);
@@ -179,6 +189,10 @@ impl AppState {
             self.play_consequences(command);
         }
         is_made
+    }
+
+    fn has_flow(&self) -> bool {
+        self.conditions.loaded.contains(super::parts::PartSet::named(["flow"]))
     }
 
     fn propose_earlier(&mut self) {
@@ -193,8 +207,13 @@ impl AppState {
     pub(super) fn greet(&mut self) {
         let shown = self.page.shown.clone();
         let is_task = shown.tour.is_some() || self.session().scenario().asks_anything();
-        if shown.status.commanded && !is_task && !self.route.is_embedded && self.page.editor.is_none() {
-            let (lines, commands): (Vec<_>, Vec<_>) = sender_moves(&self.session()).into_iter().unzip();
+        if shown.status.commanded
+            && !is_task
+            && !self.route.is_embedded
+            && self.page.editor.is_none()
+            && self.has_flow()
+        {
+            let (lines, commands): (Vec<_>, Vec<_>) = part::flow(|| sender_moves(&self.session()).into_iter().unzip());
             // What decides a finished duel is the point of sharing it. A log would take too many replays.
             self.page.workbench.marks_deciders |=
                 shown.facts.is_live && shown.view.next_tick.is_none() && shown.view.log.is_none();

@@ -442,7 +442,7 @@ async fn logs_are_searched_too(fixture: Fixture) -> Result<()> {
     page.click("button", "Play it").await?;
     page.gone("dialog", DIALOG).await?;
     page.says("“Confirmed commands survive” broken by chaos, seed 10").await?;
-    page.until("its log is on the stage", "return document.querySelector('.log') !== null").await?;
+    super::person::open_log(&page).await?;
     open_dialog(&page, "Bug lab", "Bug lab").await?;
     ensure!(
         !page.has("checkbox", containing("voting doesn’t raise the promise")).await?,

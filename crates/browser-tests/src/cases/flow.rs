@@ -16,6 +16,7 @@ pub const CASES: &[Case] = cases![
     the_mouse_delays_moves_and_crashes,
     the_keys_drop_and_a_screen_reader_hears_it,
     a_phone_shows_every_cluster_whole_and_drops_by_touch,
+    a_long_run_scrolls_with_its_cursor,
 ];
 
 const TURNED: &str = "Without this message, green is chosen instead of blue.";
@@ -147,6 +148,19 @@ async fn the_keys_drop_and_a_screen_reader_hears_it(fixture: Fixture) -> Result<
     page.press("Enter").await?;
     page.press("Shift+ArrowRight").await?;
     page.says("1 tick late").await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn a_long_run_scrolls_with_its_cursor(fixture: Fixture) -> Result<()> {
+    const SEEN: &str = "const scroller = document.querySelector('.flow-scroll');
+        const [frame, cursor] = [scroller, document.querySelector('.flow-ahead')].map((it) => it.getBoundingClientRect());
+        return scroller.scrollLeft > 0 && cursor.left > frame.left && cursor.left < frame.right";
+    let page = fixture.open("index.html").await?;
+    let requests: String = (1..9).map(|number| format!("at {number}00 propose c1 \"x={number}\"\n")).collect();
+    page.drop_file(&format!("paxos 1\nprotocol raft\nnodes 5\nclients 1\n{requests}")).await?;
+    page.until("the stage has the focus", "return document.activeElement.id === 'stage'").await?;
+    page.press("End").await?;
+    page.until("the flow has scrolled to the cursor", SEEN).await?;
     fixture.expect_no_errors(&page).await
 }
 

@@ -2,8 +2,8 @@
 
 use super::input::open_text;
 use super::person::{
-    call_api, command_node, digest, follow, moment, node_is, open_from_gallery, open_node, propose, shared_link,
-    step_to, tick, until_moment, why_says,
+    call_api, command_node, digest, follow, moment, node_is, open_from_gallery, propose, shared_link, step_to, tick,
+    until_moment, why_says,
 };
 use crate::axe::expect_no_violation;
 use crate::browser::Preferences;
@@ -18,7 +18,7 @@ use std::time::Instant;
 pub const CASES: &[Case] = cases![
     an_election_makes_a_leader,
     a_log_grows_slot_by_slot,
-    only_clients_accept_requests,
+    a_request_at_a_server_comes_from_a_client,
     a_new_leader_adopts_reported_votes,
     raft_elects_a_leader_and_commits,
     zab_elects_synchronizes_and_broadcasts,
@@ -30,6 +30,7 @@ pub const CASES: &[Case] = cases![
 
 /// Waits until a row of the log table has these cells. A vote is `BALLOT:COMMAND`, and `-` is an empty cell.
 async fn row(page: &Page, name: &str, wanted: &str) -> Result<()> {
+    super::person::open_log(page).await?;
     let find = format!(
         "const row = [...document.querySelectorAll('.log tr')].find((row) => row.cells[0].textContent === '{name}'); \
          return row !== undefined && [...row.cells].slice(1).map((cell) => \
@@ -87,14 +88,10 @@ async fn a_log_grows_slot_by_slot(fixture: Fixture) -> Result<()> {
     fixture.expect_no_errors(&page).await
 }
 
-async fn only_clients_accept_requests(fixture: Fixture) -> Result<()> {
+async fn a_request_at_a_server_comes_from_a_client(fixture: Fixture) -> Result<()> {
     let page = open_from_gallery(&fixture, "A leader is elected").await?;
     step_to(&page, "88+2").await?;
-    open_node(&page, "n2").await?;
-    page.find("button", "Crash").await?;
-    ensure!(!page.has("button", "Propose").await?, "a server offers Propose");
-    page.press("Escape").await?;
-    propose(&page, "c1", "k=9").await?;
+    propose(&page, "n2", "k=9").await?;
     row(&page, "slot", "").await?;
     why_says(&page, "c1 sends “k=9” to n1.").await?;
     for _ in 0..40 {
@@ -381,6 +378,7 @@ async fn until_fastest(page: &Page) -> Result<()> {
 async fn played_to_the_end(fixture: &Fixture, text: &str) -> Result<Rc<Page>> {
     let page = fixture.open("index.html").await?;
     open_text(&page, text).await?;
+    super::person::open_log(&page).await?;
     until_fastest(&page).await?;
     page.press("Space").await?;
     let all = format!(

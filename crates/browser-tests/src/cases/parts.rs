@@ -102,7 +102,7 @@ async fn a_missing_runtime_is_no_verdict(fixture: Fixture) -> Result<()> {
 
 async fn a_frame_offers_to_retry_its_diagram(fixture: Fixture) -> Result<()> {
     fixture.needs_split_build()?;
-    fixture.site.fail("part-panels.wasm", Fault::Cut);
+    fixture.site.fail("part-flow.wasm", Fault::Cut);
     let page = fixture.open("embed.html").await?;
     page.click("button", "Flow").await?;
     retry(&fixture.site, &page).await?;

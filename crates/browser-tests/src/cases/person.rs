@@ -228,6 +228,16 @@ pub async fn open_why(page: &Page) -> Result<()> {
     page.script("document.querySelector('.why-button[aria-expanded=false]')?.click()", vec![]).await.map(drop)
 }
 
+/// Opens the log below the stage, and gives the focus to the stage.
+pub async fn open_log(page: &Page) -> Result<()> {
+    if page.script("return !document.querySelector('.log, .realm')", vec![]).await? == true {
+        page.script(&crate::menus::choose(".more-button", "Log"), vec![]).await?;
+        page.until("the log is open", "return !!document.querySelector('.log')").await?;
+        page.script("document.getElementById('stage').focus()", vec![]).await?;
+    }
+    Ok(())
+}
+
 /// Waits until the Why panel contains `text`.
 pub async fn why_says(page: &Page, text: &str) -> Result<()> {
     open_why(page).await?;

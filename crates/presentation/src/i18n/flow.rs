@@ -79,7 +79,7 @@ catalogue! {
         rejoin_here: "Reconnect here" | "在此恢复连接",
         go_here: "Go to this moment" | "跳到这一时刻",
         more: "More" | "更多",
-        find_deciders: "Mark the deciding messages" | "标出起决定作用的消息",
+        find_deciders: "Mark the deciding messages" | "标出关键消息",
         deciders: "{count} of {all}" | "{count}/{all} 条",
         decide: "{count:messages decide|message decides|messages decide} this run" | "{count:消息|消息|消息}决定本次运行",
         decide_until: "{count:decide|decides|decide}, up to tick {tick}" | "{count:起|起|起}决定作用，截至第 {tick} 拍",

@@ -45,20 +45,23 @@ pub(crate) fn loss_preview(session: &Session, id: u32, lang: Lang) -> Option<Str
     Some(preview_sentence(lang, PreviewWords::of(lang).without, &effect, protocol.keeps_log()))
 }
 
-/// `layouts` has the run as it is, and as the drag would make it. `effect` is that of the drag.
+/// `layouts` has the run as it is, and as the drag would make it. `effect` is known once the drag has been replayed.
 #[hook]
 pub(super) fn use_card(
     props: &FlowProps,
     hand: &Hand,
     layouts: (&Shared<Layout>, &Shared<Layout>),
-    effect: Option<Effect>,
+    effect: Option<Option<Effect>>,
 ) -> Option<Shared<Card>> {
-    let drag = hand.is_dragging().then(|| hand.dragged_edit().cloned());
+    let drag = hand.is_dragging().then(|| (hand.dragged_edit().cloned(), effect.is_some()));
     let of = (hand.target, hand.grip, drag, layouts.0.clone(), props.takes_commands, props.lang);
     let card = use_memo(of, |(target, grip, drag, layout, ..)| {
         let writer = Writer { props, layout, grip: *grip, words: FlowLabels::of(props.lang) };
         let card = match (drag, (*target)?) {
-            (Some(edit), target) => writer.of_drag(target, edit.as_ref(), effect, layouts.1),
+            (Some((edit, _)), target) => match effect {
+                Some(effect) => writer.of_drag(target, edit.as_ref(), effect, layouts.1),
+                None => Card { notes: vec![writer.words.cancel.to_owned()], ..Card::default() },
+            },
             (None, target @ (Target::Message(id) | Target::Head(id))) => writer.of_message(id, target)?,
             (None, Target::Pin(line)) => writer.of_pin(line)?,
             (None, Target::Line(node, tick)) => writer.of_line(node, tick)?,

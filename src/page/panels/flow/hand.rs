@@ -68,6 +68,8 @@ struct Press {
     may_drag: bool,
     is_dragging: bool,
     edit: Option<Edit>,
+    /// The tick to which the target is dragged.
+    tick: u64,
 }
 
 #[derive(Clone, PartialEq, Default, Debug)]
@@ -123,6 +125,10 @@ impl Hand {
 
     pub fn dragged_edit(&self) -> Option<&Edit> {
         self.press.as_ref()?.edit.as_ref()
+    }
+
+    pub fn dragged_tick(&self) -> Option<u64> {
+        self.press.as_ref().filter(|_| self.is_dragging()).map(|press| press.tick)
     }
 
     /// Returns the class that chooses the pointer's shape, and keeps a finger from scrolling.
@@ -196,7 +202,7 @@ impl Hand {
         let target = held.filter(|_| is_on_handle).or_else(|| pointed_at(layout, start, is_touch, can));
         let is_movable = can.edits && target.and_then(|target| tick_of(layout, target)).is_some();
         let may_drag = is_movable && (!is_touch || target == held);
-        self.press = Some(Press { start, is_touch, target, may_drag, is_dragging: false, edit: None });
+        self.press = Some(Press { start, is_touch, target, may_drag, is_dragging: false, edit: None, tick: 0 });
     }
 
     fn drag_to(&mut self, at: Point, layout: &Layout) -> Vec<Output> {
@@ -211,7 +217,8 @@ impl Hand {
             return if press.is_touch { Vec::new() } else { vec![Output::Request(Request::Pause), pan] };
         };
         let moved = layout.frame.split(at).0 - layout.frame.split(press.start).0;
-        press.edit = moved_to(layout, target, layout.tick_at(layout.place_of(tick) + moved));
+        press.tick = layout.tick_at(layout.place_of(tick) + moved);
+        press.edit = moved_to(layout, target, press.tick);
         self.target = Some(target);
         Vec::from_iter(has_begun.then_some(Output::Request(Request::Pause)))
     }
@@ -228,7 +235,6 @@ impl Hand {
             // A finger covers what it touches, so it sees the preview first, unless Drop is armed.
             _ if edit.is_some() && (!press.is_touch || can.tool == Tool::Drop) => {
                 let mut outputs = self.let_go();
-                self.target = press.target.filter(|_| !press.is_touch);
                 outputs.extend(self.make(edit, layout));
                 outputs
             }

@@ -20,6 +20,7 @@ pub(crate) use card::loss_preview;
 
 use super::stage::figure::render_shapes;
 use crate::page::browser::clock::DisplayClock;
+use crate::page::browser::platform::Timeout;
 use crate::page::state::model::{HistoryHandle, Selection, Shared, Tool};
 use crate::page::widgets::deferred_render::use_render_delay;
 use hand::{Abilities, Hand};
@@ -39,6 +40,9 @@ use yew::prelude::*;
 /// A run that grows while it plays is laid out again at this interval, unless it is short.
 const THROTTLE_MILLISECONDS: i32 = 240;
 const MAX_UNTHROTTLED_MESSAGES: usize = 300;
+/// A longer run takes more than a frame to replay and draw.
+const MAX_FOLLOWING_EVENTS: usize = 400;
+const REST_MILLISECONDS: i32 = 90;
 
 /// The part of a run that the flow may show.
 #[derive(Clone, PartialEq)]
@@ -110,11 +114,13 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
     let (viewport, zoom) = (use_viewport(), use_state_eq(|| 0));
     let (layout, options) = use_layout(props, &viewport, &unfolded, menu::ZOOMS[*zoom]);
     use_memo(layout.clone(), |layout| hand.borrow_mut().find_again(layout));
-    let (shown, effect) = use_dragged_layout(props, &layout, &options, hand.borrow().dragged_edit().cloned());
+    let replayed = use_replayed_edit(props, hand.borrow().dragged_edit());
+    let lags = replayed.as_ref() != hand.borrow().dragged_edit();
+    let (shown, effect) = use_dragged_layout(props, &layout, &options, replayed);
     let deciders = deciders::use_deciders(props.run.trials.as_ref().filter(|_| props.marks_deciders), &layout);
     let abilities = Abilities { edits: props.run.trials.is_some(), commands: props.takes_commands, tool: props.tool };
     let input = input::use_input(&hand, (&layout, &viewport), abilities, &props.on_request, &unfolded);
-    let card = card::use_card(props, &hand.borrow(), (&layout, &shown), effect);
+    let card = card::use_card(props, &hand.borrow(), (&layout, &shown), (!lags).then_some(effect));
     use_axis(props, &layout, *zoom == 0);
     let [cover, pale] = use_cursor(props, &layout, &viewport);
     let (window, size, scale) = (viewport.window(&layout), layout.size(), viewport.scale);
@@ -131,7 +137,7 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
                     {canvas("flow-overlay", size, scale, None, html! {
                         <Overlay layout={shown.clone()} window={window.clone()} position={props.view.position} numbered={props.numbered.clone()} />
                     })}
-                    {canvas("flow-hand", size, scale, None, under_hand(props, &shown, &hand.borrow()))}
+                    {canvas("flow-hand", size, scale, None, under_hand(props, &shown, &hand.borrow(), lags))}
                 </div>
                 <layers::Heads is_opaque={layout.frame.split(viewport.offset()).0 > 0.0} layout={layout.clone()} figure={layout.heads(&props.view)} {scale} />
             </div>
@@ -157,7 +163,10 @@ fn look(props: &FlowProps, layout: &Layout) -> Classes {
 }
 
 /// Renders the selection, what the user points at, and a dot for each message in flight during a pause.
-fn under_hand(props: &FlowProps, layout: &Layout, hand: &Hand) -> Html {
+fn under_hand(props: &FlowProps, layout: &Layout, hand: &Hand, lags: bool) -> Html {
+    if let (Some(target), Some(tick), true) = (hand.target, hand.dragged_tick(), lags) {
+        return render_shapes(&layout.rubber_band(&target, layout.place_of(tick)));
+    }
     let selected = if let Some(Selection::Message(id)) = props.selection { Some(Target::Message(id)) } else { None };
     let mut figures: Vec<_> = selected.iter().chain(&hand.target).map(|target| layout.highlight(target)).collect();
     if !props.is_playing {
@@ -194,6 +203,19 @@ fn use_layout(
         Layout::new(Chart::clone(chart), frame.stretched(*zoom))
     });
     (Shared::from(layout), options)
+}
+
+/// Returns the dragged edit that the picture shows. A long run follows only once the pointer rests.
+#[hook]
+fn use_replayed_edit(props: &FlowProps, dragged: Option<&Edit>) -> Option<Edit> {
+    let (rested, is_long) = (use_state_eq(|| None), props.run.event_count > MAX_FOLLOWING_EVENTS);
+    let setter = rested.setter();
+    use_effect_with(dragged.filter(|_| is_long).cloned(), move |edit| {
+        let edit = edit.clone();
+        let timeout = Timeout::new(if edit.is_some() { REST_MILLISECONDS } else { 0 }, move || setter.set(edit));
+        move || drop(timeout)
+    });
+    dragged.and_then(|dragged| if is_long { (*rested).clone() } else { Some(dragged.clone()) })
 }
 
 /// During a drag, returns the edited run on the frozen scale, and what the edit changes.

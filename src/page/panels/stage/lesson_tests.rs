@@ -160,7 +160,7 @@ fn no_message_covers_the_words_of_another_at_rest_or_in_flight() {
     let mut defects = Vec::new();
     for (name, session) in crowded_runs() {
         let (history, count) = (session.history(), session.history().event_count());
-        for view in (1..=count).step_by(count.div_ceil(40)).map(|position| session.view_at(position)) {
+        for view in (1..=count).step_by(count / 40 + 1).map(|position| session.view_at(position)) {
             for (size, is_playing) in
                 [((1190.0, 330.0), true), ((1190.0, 330.0), false), ((900.0, 480.0), false), ((360.0, 370.0), false)]
             {

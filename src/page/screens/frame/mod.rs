@@ -10,7 +10,7 @@ use super::dialogs::open_dialog;
 use super::flow::flow;
 use super::guide::{answer_buttons, way_on};
 use super::keyboard::use_keyboard;
-use super::regions::{Regions, use_panel, use_panels, use_regions};
+use super::regions::{Regions, use_panel, use_panels, use_part, use_regions};
 use crate::page::browser::platform;
 use crate::page::controls::announcer::Announcer;
 use crate::page::controls::host::Host;
@@ -40,9 +40,10 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
     use_view_warning(embed.show, &page);
     let (regions, chosen) = (use_regions(&controller, &page, embed.read_only), use_state_eq(|| embed.show));
     let view = Some(*chosen).filter(|view| view.exists_in(page.shown.view.protocol)).unwrap_or_default();
-    let has_panels = use_panels(&page, view.is_panel());
+    let has_panels = use_panels(&page, view == FrameView::Why);
+    let has_flow = use_part("flow", view == FrameView::Diagram);
     let why = use_panel(&regions, &page, (view == FrameView::Why && has_panels).then_some(&page.shown));
-    let diagram = (view == FrameView::Diagram && has_panels).then(|| flow(&regions, &page)).unwrap_or_default();
+    let diagram = (view == FrameView::Diagram && has_flow).then(|| flow(&regions, &page));
     let views = (embed.controls == Controls::Full).then(|| title::views(&page, view, chosen.setter()));
     html! {
         <div class="app frame" data-digest={regions.digest.clone()}>

@@ -95,6 +95,7 @@ fn targets(command: &Command, view: &View) -> Vec<Vec<Selection>> {
             ExtendedCommand::Pause(at, _) | ExtendedCommand::Isolate(at) | ExtendedCommand::Rejoin(at) => place(at),
             ExtendedCommand::Cut(ends) | ExtendedCommand::Heal(ends) => place(&ends.from),
             ExtendedCommand::Partition(groups) => groups.iter().flatten().flat_map(place).collect(),
+            ExtendedCommand::Lose(message) | ExtendedCommand::Delay(message, _) => vec![nodes(&[message.from])],
             _ => Vec::new(),
         },
         _ => Vec::new(),

@@ -37,11 +37,11 @@ fn play(mut tab: Tab) {
 fn an_address_loads_only_what_it_shows() {
     assert_eq!(parts(&frame(&fragment(RAFT))), "raft");
     assert_eq!(parts(&frame(&fragment(&format!("{RAFT}\nbeside zab")))), "zab raft");
-    assert_eq!(parts(&Tab::open(&fragment(RAFT))), "panels page raft");
+    assert_eq!(parts(&Tab::open(&fragment(RAFT))), "flow page raft");
     assert_eq!(parts(&frame("#raft-election")), "page raft");
     assert_eq!(parts(&frame("#raft-elektion")), "page synod");
-    assert_eq!(parts(&Tab::open("#raft-election")), "panels page raft");
-    assert_eq!(parts(&Tab::open("#p1.broken")), "panels page synod");
+    assert_eq!(parts(&Tab::open("#raft-election")), "flow page raft");
+    assert_eq!(parts(&Tab::open("#p1.broken")), "flow page synod");
     assert_eq!(parts(&Tab::open("#course/two-answers")), "page course synod");
     assert_eq!(parts(&Tab::open("#course/search/lock")), "page course contents synod");
     assert_eq!(parts(&Tab::open("#course/level-01-majority")), "page course editor runtime script");

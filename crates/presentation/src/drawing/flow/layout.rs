@@ -19,6 +19,7 @@ const ITEM_GAP: f64 = 3.0;
 const CROWN_WIDTH: f64 = 18.0;
 /// An inset that would lie farther than this behind its event is left out.
 const MAX_DRIFT: f64 = 230.0;
+const MAX_SHORTENING: f64 = 5.0;
 pub(super) const CROSS_RADIUS: f64 = 9.0;
 
 /// How much room labels get, from most to least. A run that fits at none scrolls at the first.
@@ -84,14 +85,15 @@ impl Layout {
     pub fn new(chart: Chart, frame: Frame) -> Self {
         let room = frame.length - frame.gutter - frame.tail;
         let warp = |detail| Warp::new(&chart, needs(&chart, &frame, detail));
-        let fitted = |detail| {
-            let warp = warp(detail);
-            Some((detail, warp.scale(frame.gutter, warp.density_for(room)?)))
-        };
-        let (detail, scale) = [Detail::Everything, Detail::RibbonsOnly, Detail::Brief]
+        let full = warp(Detail::Everything);
+        let fitted = |detail, warp: &Warp<'_>| Some((detail, warp.scale(frame.gutter, warp.density_for(room)?)));
+        // Leaving out labels never shortens a run that much.
+        let briefer = [Detail::RibbonsOnly, Detail::Brief]
             .into_iter()
-            .find_map(fitted)
-            .unwrap_or_else(|| (Detail::Everything, warp(Detail::Everything).scale(frame.gutter, SCROLLING_DENSITY)));
+            .filter(|_| full.density_for(MAX_SHORTENING * room).is_some());
+        let (detail, scale) = fitted(Detail::Everything, &full)
+            .or_else(|| briefer.into_iter().find_map(|detail| fitted(detail, &warp(detail))))
+            .unwrap_or_else(|| (Detail::Everything, full.scale(frame.gutter, SCROLLING_DENSITY)));
         let length = (scale.steps[chart.last_step()] + frame.tail).max(frame.length).floor();
         Self::with_scale(chart, frame, length, (detail, scale))
     }
@@ -269,9 +271,7 @@ fn lane_items(chart: &Chart, frame: &Frame, lane: usize, detail: Detail) -> Vec<
     let (ribbon, breadth) = (&chart.ribbons.lanes[lane], frame.thickness - 4.0);
     let item = |kind, step, words: &Words, padding: f64| {
         let words = match kind {
-            ItemKind::Words(Look::Plain | Look::Voted | Look::Knows) if detail == Detail::Brief => {
-                words.narrowed(frame.font, 0.0)
-            }
+            ItemKind::Words(Look::Plain | Look::Voted | Look::Knows) if detail == Detail::Brief => words.brief(),
             ItemKind::Words(_) if frame.is_vertical => words.narrowed(frame.font, breadth),
             _ => words.clone(),
         };

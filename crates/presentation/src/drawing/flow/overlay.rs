@@ -96,6 +96,21 @@ impl Layout {
         figure
     }
 
+    /// Paints where a drag has taken the target, before the run has followed. `place` is along the time.
+    pub fn rubber_band(&self, target: &Target, place: f64) -> Figure {
+        let Some(way) = target.message().and_then(|id| self.chart.arrow_index(id)).map(|index| self.ways[index].line)
+        else {
+            let (mut figure, ends) =
+                (Figure::default(), [0.0, self.frame.breadth].map(|it| self.frame.point(place, it)));
+            figure.add(Brush::line(Paint::Ink, 1.5).dashed("4 4"), line(ends[0], ends[1]));
+            return figure;
+        };
+        let end = self.frame.point(place.max(self.frame.split(way.start).0), self.frame.split(way.end).1);
+        let mut figure = self.drag_handle(end);
+        figure.paths.insert(0, (Brush::line(Paint::Ink, 2.0).dashed("4 4"), line(way.start, end), None));
+        figure
+    }
+
     /// Paints the handle with which the user drags an arrowhead.
     pub fn drag_handle(&self, at: Point) -> Figure {
         let mut figure = Figure::default();

@@ -53,11 +53,16 @@ impl Words {
         Block::new(plain.chain(bold).collect(), size)
     }
 
-    /// Leaves out the plain words that are wider than `width`, if the bold part says enough alone.
+    /// Leaves out the plain words that are wider than `width`.
     pub(super) fn narrowed(&self, size: f64, width: f64) -> Self {
-        let is_telling = self.bold.contains(|letter: char| !letter.is_ascii_digit());
-        let fits = |word: &&str| !is_telling || text_width(word, size) <= width;
+        let fits = |word: &&str| text_width(word, size) <= width;
         Self { plain: self.plain.split(' ').filter(fits).collect::<Vec<_>>().join(" "), ..self.clone() }
+    }
+
+    /// Leaves out the plain words, if the bold part says enough alone.
+    pub(super) fn brief(&self) -> Self {
+        let is_telling = self.bold.contains(|letter: char| !letter.is_ascii_digit());
+        Self { plain: if is_telling { String::new() } else { self.plain.clone() }, ..self.clone() }
     }
 }
 

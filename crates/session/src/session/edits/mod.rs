@@ -11,10 +11,10 @@ mod tests;
 
 pub use outcome::{Change, Effect};
 
-use super::branches::branch::Branch;
+use super::branches::branch::{Branch, BranchLine};
 use super::views::outline::Outline;
 use super::{RunHistory, Session};
-use crate::scenario::{MAX_TICK, Scenario};
+use crate::scenario::{MAX_TICK, Scenario, Statement};
 use outcome::Outcome;
 use paxos_engine::sim::{Command, CommandError, Moment};
 use std::cell::OnceCell;
@@ -55,8 +55,6 @@ pub struct Trials {
 /// A run with one more edit.
 pub struct Trial {
     branch: Branch,
-    /// The command that the edit adds, moves or removes.
-    command: Command,
 }
 
 impl Trial {
@@ -76,13 +74,16 @@ impl Trials {
     /// # Errors
     /// Fails if the edit's command is impossible at its tick, or if its subject does not exist.
     pub fn play(&self, edit: &Edit) -> Result<Trial, CommandError> {
-        let (mut lines, command) = self.lines_with(edit)?;
+        Ok(Trial { branch: self.play_lines(self.lines_with(edit)?.0) })
+    }
+
+    fn play_lines(&self, mut lines: Vec<BranchLine>) -> Branch {
         loop {
             let mut branch = Branch::new(&self.scenario.settings, lines);
             branch.play_within(Moment::after_tick(self.horizon), MAX_TRIAL_EVENTS);
             match self.with_stranded_lines_following(&branch) {
                 Some(mended) => lines = mended,
-                None => return Ok(Trial { branch, command }),
+                None => return branch,
             }
         }
     }
@@ -123,12 +124,16 @@ impl Session {
     #[doc(hidden)]
     pub fn edit(&mut self, edit: &Edit) -> Result<(), CommandError> {
         let trials = self.trials().ok_or(CommandError::TooManyEvents(MAX_EDITED_EVENTS))?;
-        let Trial { branch, command } = trials.play(edit)?;
+        let (lines, command) = trials.lines_with(edit)?;
+        // Only a line that names a message can be stranded, and it takes a replay to tell.
+        let names_message =
+            |line: &BranchLine| matches!(line.item.what, Statement::Command(Command::Drop(_) | Command::Hold(_)));
+        let lines = if lines.iter().any(names_message) { trials.play_lines(lines).lines } else { lines };
         if self.tree.shares_lines() && self.tree.branches().len() >= super::MAX_BRANCHES {
             return Err(CommandError::TooManyBranches(super::MAX_BRANCHES));
         }
         let mut edited = self.clone();
-        edited.tree.revise(branch.lines, command);
+        edited.tree.revise(lines, command);
         edited.check_text_capacity()?;
         *self = edited;
         debug_assert!(self.tree.is_consistent(), "{}", self.text(true));
