@@ -159,7 +159,7 @@ async fn a_long_run_scrolls_with_its_cursor(fixture: Fixture) -> Result<()> {
     let requests: String = (1..9).map(|number| format!("at {number}00 propose c1 \"x={number}\"\n")).collect();
     page.drop_file(&format!("paxos 1\nprotocol raft\nnodes 5\nclients 1\n{requests}")).await?;
     page.until("the stage has the focus", "return document.activeElement.id === 'stage'").await?;
-    page.press("End").await?;
+    page.click("slider", "Point in time").await?;
     page.until("the flow has scrolled to the cursor", SEEN).await?;
     fixture.expect_no_errors(&page).await
 }
@@ -179,7 +179,7 @@ async fn a_phone_shows_every_cluster_whole_and_drops_by_touch(fixture: Fixture) 
     stroke(&page, "touch", &[decider(&page).await?]).await?;
     page.says(TURNED).await?;
     page.tap("button", "Drop").await?;
-    page.says("“green” is chosen.").await?;
+    page.says("“green” is chosen, because of one lost message.").await?;
     page.tap("button", "Stage").await?;
     for protocol in ["Multi-Paxos", "Raft", "Zab", "ZooKeeper", "Paxos"] {
         page.click("button", &format!("Switch to {protocol}")).await?;

@@ -2,7 +2,7 @@
 
 use super::{AwaitedMessage, Command, CommandFacts, CommandTarget, Place, PlaceLink};
 
-/// A command that names a site, the leader or a message that is yet to be sent. New commands of any kind belong here too.
+/// A command that names a site, the leader or a future message. New commands of any kind belong here too.
 ///
 /// Crashing, restarting, wiping or pausing a site makes one event per member. Nothing happens between those events.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -81,7 +81,7 @@ catalogue! {
         more: "More" | "更多",
         find_deciders: "Mark the deciding messages" | "标出关键消息",
         deciders: "{count} of {all}" | "{count}/{all} 条",
-        decide: "{count:messages decide|message decides|messages decide} this run" | "{count:消息|消息|消息}决定本次运行",
+        decide: "messages {count:decide|decides|decide} this run" | "消息{count:决定|决定|决定}本次运行",
         decide_until: "{count:decide|decides|decide}, up to tick {tick}" | "{count:起|起|起}决定作用，截至第 {tick} 拍",
         trying: "Trying {tried} of {all} …" | "正在尝试 {tried}/{all}…",
         picture_menu: "Zoom or save the flow" | "缩放或保存消息流图",
