@@ -139,7 +139,7 @@ fn the_animation_of_every_lesson_has_a_bounded_size() {
         let session = played(entry.text);
         let svg = picture(&session, "animation", &export_options(0, 400, false)).expect("a picture");
         assert_eq!(check(&svg), (1280.0, 720.0));
-        let limit = if session.comparison().is_some() { 400_000 } else { 220_000 };
+        let limit = if session.comparison().is_some() { 400_000 } else { 200_000 };
         assert!(svg.len() < limit, "{}: {} bytes", session.scenario().title.en.as_deref().unwrap_or(""), svg.len());
         assert!(svg.contains("prefers-reduced-motion"));
     }

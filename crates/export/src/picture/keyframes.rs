@@ -61,14 +61,14 @@ impl CssAnimation {
                 _ => write!(frames, "{percent}{{transform:translate({}px,{}px)}}", px(place.x), px(place.y)),
             };
         };
-        if begin > 0 {
-            at(&format!("0%,{}", percent(begin - 1)), OFF_SCREEN);
+        let before = (begin > 0).then(|| format!("0%,{}", percent(begin - 1)));
+        let after = (end < 10_000).then(|| format!("{},to", percent(end + 1)));
+        let outside: Vec<String> = before.into_iter().chain(after).collect();
+        if !outside.is_empty() {
+            at(&outside.join(","), OFF_SCREEN);
         }
         for (second, place) in &keyframes {
             at(&percent(self.part(*second)), *place);
-        }
-        if end < 10_000 {
-            at(&format!("{},to", percent(end + 1)), OFF_SCREEN);
         }
         frames.push('}');
         let _ = write!(self.styles, "{frames}.{class}{{animation-name:{class}}}");
