@@ -109,8 +109,6 @@ async fn only_chinese(page: &Page, when: &str) -> Result<()> {
         "Abraham Howard Mortier Ongaro Ousterhout",
         // Identifiers of protocols and scenarios.
         "znode zxid DIFF SNAP TRUNC COMMIT ConnectionLoss addWatch multi sync alpha disk",
-        // Keys.
-        "Tab",
         // Values in scenarios.
         "value blue green red teal ada app",
     ]

@@ -50,7 +50,7 @@ catalogue! {
         name: "Flow of messages" | "消息流图",
         keys: "Up and down choose a server, left and right its events and messages. Enter acts, Delete drops or restores, and Shift with left or right moves."
             | "上下方向键选择服务器，左右方向键选择它的事件和消息。Enter 执行操作，Delete 丢弃或恢复，Shift 加左右方向键移动。",
-        key_walk: "After Tab: choose a server, and then a message" | "按 Tab 进入后：选择服务器，再选择消息",
+        key_walk: "After Tab: choose a server, and then a message" | "消息流图获得焦点后：选择服务器，再选择消息",
         key_act: "Show what can be done there" | "显示可在此处执行的操作",
         key_drop: "Drop or restore the message" | "丢弃或恢复该消息",
         key_move: "Delay the message, or move the command" | "延迟该消息，或移动该命令",
