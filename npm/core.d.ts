@@ -5,3 +5,19 @@ export function initSync(given: { module: BufferSource | WebAssembly.Module }): 
 export const WASM: string;
 export const RUNTIME: string;
 export function supplyRuntime(bytes: () => Uint8Array): void;
+
+/** What src/api/figure.rs returns. */
+export interface Description {
+  poster: string;
+  alt: string;
+  /** Whether the figure has a comparison run. */
+  isPair: boolean;
+  /** The input of `readStrip`. */
+  strip: string;
+  /** The heading of the stills. */
+  summary: string;
+  /** The name of each caption, or "" for one without. */
+  names: string[];
+  problems: [line: number, text: string][];
+}
+export function describeFigure(scenario: string, attributes: string): Description;

@@ -1,14 +1,19 @@
 // @ts-check
 // Assembles the npm package:
 //
-//     node npm/pack.js BUILD FOLDER
+//     node npm/pack.js SITE FOLDER PACKAGES
 //
-// BUILD holds api.js, api_bg.wasm and runtime.wasm from a release build. FOLDER is recreated.
-import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+// SITE is a release build. FOLDER is recreated. PACKAGES is a node_modules with esbuild and parse5.
+import { copyFileSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { basename, join, resolve } from "node:path";
 
-const [build, folder] = process.argv.slice(2);
-if (!build || !folder) throw new Error("Usage: node npm/pack.js BUILD FOLDER");
+const [site, folder, packages] = process.argv.slice(2);
+if (!packages) throw new Error("Usage: node npm/pack.js SITE FOLDER PACKAGES");
+
+/** The files in the site's `www/` that a frame can ask for, and the two scripts for those who host them. */
+const SCRIPTS = "blocks boot chaos-pool chaos-worker checker checking download embed frame loader printer printout rescue shell unpack";
+const SHEETS = "boot frame panic rest style";
 
 /** Replaces `old`, which must occur exactly once. @param {string} text @param {string} old @param {string} now */
 function replaced(text, old, now) {
@@ -21,23 +26,54 @@ const put = (file, text) => writeFileSync(join(folder, file), text);
 /** @param {string} file */
 const read = (file) => readFileSync(file, "utf8");
 
-rmSync(folder, { recursive: true, force: true });
-mkdirSync(folder, { recursive: true });
+function packApi() {
+  // Remove the .wasm URL, which bundlers would try to resolve, and inline the bytes. Hex is longer than base64 but
+  // compresses a quarter smaller, because it keeps byte boundaries.
+  const glue = replaced(read(join(site, "api.js")), "module_or_path = new URL('api_bg.wasm', import.meta.url);", "");
+  const hex = (/** @type {string} */ file) => readFileSync(join(site, file)).toString("hex");
+  put("core.js", `${glue}\nexport const WASM = "${hex("api_bg.wasm")}";\nexport const RUNTIME = "${hex("runtime.wasm")}";\n`);
+  put("index.js", read("npm/index.js").replaceAll('"../www/api/', '"./'));
+  put("start.js", read("npm/start.js"));
+}
 
-// Remove the .wasm URL, which bundlers would try to resolve, and inline the bytes. Hex is longer than base64 but
-// compresses a quarter smaller, because it keeps byte boundaries.
-const glue = replaced(read(join(build, "api.js")), "module_or_path = new URL('api_bg.wasm', import.meta.url);", "");
-const hex = (/** @type {string} */ file) => readFileSync(join(build, file)).toString("hex");
-put("core.js", `${glue}\nexport const WASM = "${hex("api_bg.wasm")}";\nexport const RUNTIME = "${hex("runtime.wasm")}";\n`);
-const index = replaced(read("npm/index.js"), '"../www/api/picture.js"', '"./picture.js"');
-put("index.js", replaced(index, '"../www/api/playground.js"', '"./playground.js"'));
+/** Wraps each file of a frame in a module. Returns the source of `files.js`, which lists them. */
+function packFrame() {
+  const programs = readdirSync(site).filter((name) => /^(app_bg|checker_bg|runtime|part-(?!gif).*)\.wasm\.bin$/.test(name));
+  const inWww = (/** @type {string} */ names, /** @type {string} */ ending) => names.split(" ").map((name) => `www/${name}.${ending}`);
+  const paths = [...programs, "app.js", "checker.js", "www/icon.svg", ...inWww(SCRIPTS, "js"), ...inWww(SHEETS, "css")];
+  const files = paths.map((path) => [path, readFileSync(join(site, path), path.endsWith(".bin") ? "base64" : "utf8")]);
+  files.push(["embed.html", replaced(read(join(site, "embed.html")), "<html ", "<html data-alone ")], ["in-frame.js", read("npm/figure/in-frame.js")]);
+  const entries = files.map(([path, content]) => {
+    const module = `files/${path.replace(/\W/g, "-")}.js`;
+    put(module, `export default ${JSON.stringify(content)};\n`);
+    return `"${path}": () => import("./${module}")`;
+  });
+  return `export const FILES = { ${entries.join(", ")} };`;
+}
+
+/** @param {string} list the source of `files.js` */
+async function bundleEntryPoints(list) {
+  const setup = (/** @type {any} */ build) => {
+    build.onResolve({ filter: /^\.\.\/(core|start)\.js$|^\.\/files\// }, (/** @type {any} */ { path }) => ({ path: path.replace("../", "./"), external: true }));
+    build.onResolve({ filter: /\/files\.js$/ }, () => ({ path: "files", namespace: "list" }));
+    build.onLoad({ filter: /./, namespace: "list" }, () => ({ contents: list }));
+  };
+  const { build } = createRequire(import.meta.url)(resolve(packages, "esbuild"));
+  const shared = { bundle: true, format: "esm", target: "es2022", outdir: folder, nodePaths: [packages], plugins: [{ name: "package", setup }] };
+  await build({ ...shared, entryPoints: ["npm/figure/element.js"], minify: true });
+  await build({ ...shared, entryPoints: ["remark", "markdown-it", "command"].map((name) => `npm/build/${name}.js`), platform: "node", minifyWhitespace: true });
+}
+
+rmSync(folder, { recursive: true, force: true });
+mkdirSync(join(folder, "files"), { recursive: true });
+packApi();
+await bundleEntryPoints(packFrame());
 
 const [, version] = /^version = "(.*)"$/m.exec(read("Cargo.toml")) ?? [];
 const { name, ...rest } = JSON.parse(read("npm/package.json"));
 put("package.json", `${JSON.stringify({ name, version, ...rest }, null, 2)}\n`);
 
-const copies = { "www/api/picture.js": "picture.js", "www/api/playground.js": "playground.js", "www/api/paxos.d.ts": "index.d.ts", "npm/README.md": "README.md" };
-for (const [from, to] of Object.entries(copies)) copyFileSync(from, join(folder, to));
-copyFileSync("www/api/script.d.ts", join(folder, "script.d.ts"));
-copyFileSync("www/THIRD-PARTY-NOTICES.txt", join(folder, "THIRD-PARTY-NOTICES.txt"));
-for (const licence of ["LICENSE-MIT", "LICENSE-APACHE"]) copyFileSync(licence, join(folder, licence));
+const copies = ["www/api/picture.js", "www/api/playground.js", "www/api/script.d.ts", "npm/types/remark.d.ts", "npm/types/markdown-it.d.ts"];
+for (const file of [...copies, "npm/README.md", "www/THIRD-PARTY-NOTICES.txt", "LICENSE-MIT", "LICENSE-APACHE"]) copyFileSync(file, join(folder, basename(file)));
+copyFileSync("www/api/paxos.d.ts", join(folder, "index.d.ts"));
+copyFileSync("www/embed/embed.d.ts", join(folder, "element.d.ts"));

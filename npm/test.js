@@ -3,8 +3,8 @@
 //
 //     node npm/test.js PACKED FOLDER
 //
-// PACKED is the .tgz. `./dev test package` passes the tools in the environment: VITE, WEBPACK, ESBUILD and TYPESCRIPT
-// are package folders; OLDEST_NODE and CHROMIUM are executables. The case of a bundler that is not passed is ignored.
+// PACKED is the .tgz. `./dev test package` passes the tools in the environment: VITE, WEBPACK, ESBUILD, TYPESCRIPT,
+// MARKDOWN_IT and MDX are package folders; OLDEST_NODE and CHROMIUM are executables. The case of a bundler that is not passed is ignored.
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -18,7 +18,7 @@ import { promisify } from "node:util";
 const [packed, folder] = process.argv.slice(2).map((path) => resolve(path));
 const { VITE = "", WEBPACK = "", ESBUILD = "", TYPESCRIPT = "", OLDEST_NODE = "", CHROMIUM = "" } = process.env;
 
-/** The expected output of npm/cases/decides.js. */
+/** The expected output of decides.js and figure.js in npm/cases. */
 const TOLD = "blue blue";
 
 /** The timeout for a page's report, in milliseconds. */
@@ -27,14 +27,14 @@ const PATIENCE = 60_000;
 /** Runs a program and returns its stdout. @param {string} cwd @param {string} program @param {string[]} given */
 const run = (cwd, program, ...given) => execFileSync(program, given, { cwd, encoding: "utf8", stdio: ["ignore", "pipe", "pipe"] });
 
-/** Creates a project with the package and the test program. @param {string} name */
-function project(name) {
+/** Creates a project with the package and a test program. @param {string} name */
+function project(name, program = "decides.js") {
   const place = join(folder, name);
   rmSync(place, { recursive: true, force: true });
   mkdirSync(place, { recursive: true });
   writeFileSync(join(place, "package.json"), '{ "private": true, "type": "module" }\n');
   run(place, "npm", "install", "--offline", "--no-audit", "--no-fund", "--loglevel=error", packed);
-  copyFileSync("npm/cases/decides.js", join(place, "main.js"));
+  copyFileSync(join("npm/cases", program), join(place, "main.js"));
   return place;
 }
 
@@ -53,7 +53,7 @@ function page(place, head) {
 const TYPES = /** @type {Record<string, string>} */ ({ ".html": "text/html", ".js": "text/javascript" });
 
 /** Serves a folder; passes POST bodies to `tell`. @param {string} place @param {(body: string) => void} tell */
-async function served(place, tell) {
+async function served(place, tell, types = TYPES) {
   const server = createServer(async (request, response) => {
     if (request.method === "POST") {
       tell(await text(request));
@@ -64,7 +64,7 @@ async function served(place, tell) {
     const file = path === "/" ? "/index.html" : path;
     try {
       const content = readFileSync(join(place, file));
-      response.writeHead(200, { "content-type": TYPES[extname(file)] ?? "application/octet-stream" }).end(content);
+      response.writeHead(200, { "content-type": types[extname(file)] ?? "application/octet-stream", "access-control-allow-origin": "*" }).end(content);
     } catch {
       response.writeHead(404).end();
     }
@@ -135,28 +135,58 @@ const cases = {
     page(place, `<script type="importmap">${map}</script><script type="module" src="/main.js"></script>`);
     same(await told(place), TOLD);
   },
-  "a build of Vite runs": async () => {
-    const place = project("vite");
+  "the plugins and the command check and draw figures": () => {
+    const place = project("plugins", "plugins.js");
+    for (const node of [process.execPath, OLDEST_NODE]) run(place, node, "main.js");
+  },
+  "a figure plays from a CDN that serves HTML as text": async () => {
+    const place = project("cdn", "figure.js");
+    const cdn = await served(join(place, "node_modules"), () => {}, { ...TYPES, ".html": "text/plain" });
+    const { port } = /** @type {import("node:net").AddressInfo} */ (cdn.address());
+    figurePage(place, `<script type="module" src="http://127.0.0.1:${port}/paxos-playground/element.js"></script>`);
+    same(await told(place).finally(() => cdn.close()), TOLD);
+  },
+  "a figure plays from copied files": async () => {
+    const place = project("copy", "figure.js");
+    run(place, "npx", "--offline", "paxos-playground", "copy", "paxos");
+    figurePage(place, '<script defer src="/paxos/www/blocks.js"></script>');
+    same(await told(place), TOLD);
+  },
+};
+
+/** Writes a page that gets the element from a script line instead of an import. @param {string} place @param {string} line */
+function figurePage(place, line) {
+  page(place, `${line}<script type="module">${readFileSync(join(place, "main.js"), "utf8").replace(/^import .*/m, "")}</script>`);
+}
+
+/** Each bundler builds a project into its `dist`. @type {Record<string, (place: string) => unknown>} */
+const bundlers = {
+  Vite: (place) => {
     page(place, '<script type="module" src="/main.js"></script>');
     run(place, process.execPath, join(VITE, "bin/vite.js"), "build");
-    same(await told(join(place, "dist")), TOLD);
   },
-  "a build of webpack runs": async () => {
-    const place = project("webpack");
+  webpack: async (place) => {
     const webpack = createRequire(import.meta.url)(WEBPACK);
     const settings = { mode: "production", context: place, entry: "./main.js", output: { path: join(place, "dist") } };
     const stats = await promisify(webpack)(settings);
     if (stats.hasErrors()) throw new Error(stats.toString("errors-only"));
     page(join(place, "dist"), '<script defer src="/main.js"></script>');
-    same(await told(join(place, "dist")), TOLD);
   },
-  "a bundle of esbuild runs": async () => {
-    const place = project("esbuild");
+  esbuild: (place) => {
     run(place, join(ESBUILD, "bin/esbuild"), "main.js", "--bundle", "--outfile=dist/main.js", "--log-level=warning");
     page(join(place, "dist"), '<script defer src="/main.js"></script>');
-    same(await told(join(place, "dist")), TOLD);
   },
 };
+
+for (const [bundler, build] of Object.entries(bundlers)) {
+  for (const [what, program] of [["the API", "decides.js"], ["a figure", "figure.js"]]) {
+    cases[`${what} runs in a build of ${bundler}`] = async () => {
+      const place = project(bundler, program);
+      await build(place);
+      same(await told(join(place, "dist")), TOLD);
+    };
+  }
+}
 
 const missing = Object.entries({ Vite: VITE, webpack: WEBPACK, esbuild: ESBUILD }).filter(([, path]) => !path);
 let failed = 0;

@@ -20,6 +20,8 @@ mod command;
 #[allow(dead_code)]
 #[path = "../crates/export/src/event_object.rs"]
 mod event_object;
+#[cfg(feature = "api")]
+mod figure;
 #[cfg(feature = "checker")]
 mod goal;
 #[cfg(feature = "checker")]

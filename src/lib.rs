@@ -33,7 +33,7 @@
 //! | elsewhere | contents |
 //! | --- | --- |
 //! | `www` | styles, scripts and the code editor; the site serves `www/api/paxos.js` as `www/paxos.js` |
-//! | `npm` | the package of the JavaScript API |
+//! | `npm` | the package: the JavaScript API, the element, and the plugins that draw posters |
 //! | `crates/derive` | the derive macros |
 //! | `crates/script-runtime` | the sandbox for users' JavaScript |
 //! | `crates/zookeeper-files` | the reader of a real ZooKeeper's files |
@@ -114,7 +114,8 @@
 //!
 //! A release build splits the page's WebAssembly into a core and the parts in the session's `part.rs`.
 //! `page/state/parts.rs` says which parts an address or an action needs. If a download exceeds its limit,
-//! `target/split-report.txt` shows why each function is in its part.
+//! `target/split-report.txt` shows why each function is in its part. Browsers download each file in the packed form
+//! that `crates/xtask/src/site/pack.rs` writes.
 //!
 #![doc = include_str!("extending.md")]
 

@@ -40,13 +40,26 @@ fn options_select_a_time_range_a_branch_or_the_comparison_run() {
 }
 
 #[test]
+fn a_figure_is_selected_by_its_id_and_moves_from_its_moment() {
+    let body = "propose n1 \"a\"\ncaption \"Early\"\nat 30 caption late \"Late\"\nrun 5";
+    let block = |options| format!("```paxos\npaxos 1\n# embed: {options}\n{body}\n```\n");
+    let page = file("export-ids.md", &(block("id=whole") + &block("id=part moment=caption:late")));
+    let animation = |more: &[&str]| exported(&[&[page.as_str(), "--as", "animation", "--id"], more].concat());
+    assert_eq!(animation(&["part"]), animation(&["whole", "--from", "caption:late"]));
+    assert_ne!(animation(&["part"]), animation(&["whole"]));
+    let said = format!("error: {page}: no figure with a scenario has the id “prat”. The ids are: whole, part.");
+    check_error(&run_cli(&["export", &page, "--as", "stage", "--id", "prat"]), &said);
+}
+
+#[test]
 fn a_markdown_scenario_is_selected_by_line() {
     let two = file("export-two.md", TWO_SCENARIOS);
     assert!(exported(&[&two, "--as", "json", "--line", "4"]).contains("\"en\":\"Fine\""));
     assert!(exported(&[&two, "--as", "json", "--line", "17"]).contains("\"en\":null"));
     let one = file("export-one.md", "```paxos\npaxos 1\nnodes 1\nat 0 propose n1 \"a\"\n```\n");
     assert!(exported(&[&one, "--as", "shiviz"]).contains("0+1 n1 is asked for \"a\""));
-    let said = format!("error: {two} has several scenarios: choose one with --line. Scenarios start on lines 4, 17.");
+    let said =
+        format!("error: {two} has several scenarios: choose one with --line or --id. Scenarios start on lines 4, 17.");
     check_error(&run_cli(&["export", &two, "--as", "json"]), &said);
     let said = format!("error: {two}: no scenario starts on line 5. Scenarios start on lines 4, 17.");
     check_error(&run_cli(&["export", &two, "--as", "json", "--line", "5"]), &said);

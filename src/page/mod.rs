@@ -60,7 +60,7 @@ fn mount_when_loaded(root: web_sys::Element, embed: Option<Embed>) {
     match embed {
         Some(embed) => drop(yew::Renderer::<Frame>::with_root_and_props(root, FrameProps { embed }).render()),
         None => part::page(|| {
-            store.adopt_saved_runs();
+            store.adopt_saved_runs(loader::loaded().contains(PartSet::named(["gallery"])));
             store.persist_earlier_work();
             yew::Renderer::<App>::with_root(root).render();
         }),

@@ -4,6 +4,8 @@
 
 /** A download fails after this many milliseconds without data. */
 const PATIENCE = 30_000;
+/** The build fills this in. A debug build has no packed files (crates/xtask/src/site/pack.rs). */
+const PACKED_ENDING = "__PACKED__";
 
 /** @type {Map<string, { failures: number, result?: Promise<any> }>} */
 const files = new Map();
@@ -60,7 +62,10 @@ async function fetchBlob(address, signal, onData) {
 
 /** @param {string} path */
 function loadWasm(path) {
-  return once(path, async (...request) => WebAssembly.compile(await (await fetchBlob(...request)).arrayBuffer()));
+  return once(path + PACKED_ENDING, async (...request) => {
+    const [file, decoder] = await Promise.all([fetchBlob(...request), PACKED_ENDING && loadScript("./unpack.js")]);
+    return WebAssembly.compile(await (decoder ? decoder.unpack(file) : file.arrayBuffer()));
+  });
 }
 
 /** @param {string} path @returns {Promise<any>} */

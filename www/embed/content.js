@@ -1,5 +1,5 @@
 // @ts-check
-// Reads the scenario of a <paxos-playground> from its text or its file. The build joins this module to embed.js.
+// Reads the scenario of a <paxos-playground> from its text or its file.
 
 /** @typedef {import("./embed.d.ts").Failure} Failure */
 /** @typedef {{ scenario: string } | { link: string }} Content */
@@ -13,7 +13,7 @@ export function errorOf(failure) {
 }
 
 // Line numbers and buttons that tools insert into code blocks.
-const ADDED = "button,.linenos,.lineno,.ln,.lnt,.hljs-ln-numbers,.line-number,.line-numbers";
+const ADDED = "button,.linenos,.lineno,.ln,.lnt,.hljs-ln-numbers,.line-number,.line-numbers,.gutter";
 
 /** Unlike `instanceof`, this also works for nodes of another window. @param {Node} node @returns {node is Element} */
 const isElement = (node) => node.nodeType === Node.ELEMENT_NODE;
@@ -88,4 +88,23 @@ export async function fileAt(src, base) {
   const [first, second] = new Uint8Array(bytes);
   const encoding = first === 0xff && second === 0xfe ? "utf-16le" : first === 0xfe && second === 0xff ? "utf-16be" : "utf-8";
   return new TextDecoder(encoding).decode(bytes);
+}
+
+/** The attributes that a block's `# embed:` comment can set. Most tools drop the words after a block's language. */
+export const OPTIONS = ["show", "moment", "end", "speed", "loop", "autoplay", "readonly", "controls", "theme", "lang", "height", "id", "pin"];
+
+/**
+ * Reads a comment such as `# embed: id=failover pin end="caption:3"`. Switches that are off are left out.
+ * @param {string} text
+ * @returns {Map<string, string>}
+ */
+export function optionsIn(text) {
+  const words = (/#\s*embed:(.*)/.exec(text)?.[1] ?? "").matchAll(/([^\s,=]+)(?:\s*=\s*["']?([^\s,"']*)["']?)?/g);
+  const isOff = (/** @type {string[]} */ [, name, value]) => ["loop", "autoplay", "readonly", "pin"].includes(name) && ["0", "false"].includes(value);
+  return new Map([...words].filter((word) => !isOff(word)).map(([, name, value]) => [name, value ?? ""]));
+}
+
+/** Whether a code block should play. `# embed: off` keeps it as text. @param {string} text @param {boolean} isMarked as `paxos` */
+export function isFigure(text, isMarked) {
+  return (isMarked || /^\s*(#.*\n\s*)*paxos 1[ \t]*(#.*)?\r?\n\s*\S/.test(text)) && !optionsIn(text).has("off");
 }

@@ -4,7 +4,8 @@
  *     <script defer src="https://…/www/embed.js"></script>
  *     <paxos-playground src="duel.paxos"></paxos-playground>
  *
- * It shows the file at `src` (relative to the page), or else the run in `link`, or else its own text. `theme` (`light`,
+ * It shows the file at `src` (relative to the page), or else the run in `link`, the text in `scenario`, or its own text.
+ * A child `<img slot="poster">` stands in until it can be played. `theme` (`light`,
  * `dark`, or `auto` for the system's) and `lang` (`en`, `zh`) follow the page by default. `height` is in pixels
  * (default 480), or `auto` to fit the content. The other attributes are `controls` (`full`, `min`, `none`), `autoplay`,
  * `readonly`, `show` (`stage`, `diagram`, `log`, `tree`), `moment`, `end`, `speed` and `loop`.

@@ -1,5 +1,5 @@
 // @ts-check
-// One playground as a figure of the text around it: its links, their numbers, and its pin. The build joins this module to embed.js.
+// One playground as a figure of the text around it: its links, their numbers, and its pin.
 import { Pin } from "./pin.js";
 import { boxOf, mark, viewOf } from "./surroundings.js";
 

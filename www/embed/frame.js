@@ -29,6 +29,8 @@
   /** The height without which two stacked runs would not fit, or 0. */
   let least = 0;
   let isReady = false;
+  /** Whether the host is a <paxos-playground>, which repeats unused keys and can fill its window. */
+  let isInElement = false;
   /** Why the app cannot run. It may fail before the host says hello. @type {Record<string, unknown> | null} */
   let fatal = null;
   // The script of an element that moved to another document still posts from its first window, which is not this frame's parent.
@@ -50,15 +52,27 @@
     if (data.type === "hello") {
       const isFirst = host === null;
       host = origin;
+      isInElement = data.knowsRun === true;
+      offerFullScreen();
       // The element can name its run early, so that the app starts with the right protocol.
       if (isFirst && !here && data.knowsRun) tell("which-run", {});
       if (fatal) tell("failed", fatal);
       else if (here) beReady();
       return;
     }
-    if (data.type === "expect" && !here) root?.setAttribute("data-expected", asked({ ...data, type: "load" }) ?? "");
+    if (data.type === "expect" && !here) expect(data);
+    if (data.type === "press" && here) press(data);
     const line = host === null ? null : asked(data);
     if (line !== null) ask(line);
+  }
+
+  /** @param {Record<string, unknown>} content */
+  function expect(content) {
+    root?.setAttribute("data-expected", asked({ ...content, type: "load" }) ?? "");
+    if (typeof content.scenario !== "string") return;
+    // The core would ask for the protocol only after its own download. The app reports a failure then.
+    const protocol = /^[ \t]*protocol[ \t]+(\w+)/m.exec(content.scenario)?.[1] ?? "synod";
+    Promise.resolve(Reflect.get(globalThis, "paxosLoader")?.loadQuietly(protocol)).catch(() => {});
   }
 
   function beReady() {
@@ -175,6 +189,43 @@
     if (here) tell("height", { height, least });
   }
 
+  // ----- clicks, keys and the full screen
+
+  /** Carries out a click on the poster. One that hits no server and no message plays the run. @param {{ x?: number, y?: number }} place */
+  function press({ x = -1, y = -1 }) {
+    const hit = document.elementFromPoint(x, y);
+    const isPickable = hit?.closest("[data-pick], [data-selects]") && !hit.closest(".link-handle, [data-read-only]");
+    if (isPickable) hit?.dispatchEvent(new MouseEvent("click", { bubbles: true, clientX: x, clientY: y }));
+    else ask("play");
+  }
+
+  const isFull = () => document.documentElement.hasAttribute("data-full");
+
+  /** @param {KeyboardEvent} event */
+  function offerKey(event) {
+    const { key, code, keyCode, shiftKey, ctrlKey, altKey, metaKey, target } = event;
+    const isIn = (/** @type {string} */ selector) => target instanceof Element && target.closest(selector) !== null;
+    const isOwn = key === "Tab" || isIn("input:not([type=range]), textarea, select") || (["Enter", " "].includes(key) && isIn("button, summary, a"));
+    const isBusy = document.querySelector("dialog[open], .menu > [aria-expanded=true]") !== null;
+    if (!isInElement || isOwn || isBusy || (/^(Arrow|Home|End)/.test(key) && isIn("input"))) return;
+    // The app's own listeners come later.
+    setTimeout(() => {
+      if (event.defaultPrevented) return;
+      if (!isFull()) tell("key", { key, code, keyCode, shiftKey, ctrlKey, altKey, metaKey });
+      else if (key === "Escape") fill(false);
+    });
+  }
+
+  const offerFullScreen = () => document.documentElement.toggleAttribute("data-can-fill", document.fullscreenEnabled || isInElement);
+
+  /** An iPhone has no full screen for pages, so the element covers its window instead. @param {boolean} isOn */
+  function fill(isOn) {
+    if (document.fullscreenElement) return void document.exitFullscreen();
+    if (isOn && document.fullscreenEnabled) return void document.documentElement.requestFullscreen();
+    document.documentElement.toggleAttribute("data-full", isOn);
+    tell("fill", { isOn });
+  }
+
   // ----- scrolling
 
   // Panels scroll only while the frame has the focus (frame.css), so they do not trap readers scrolling the host page.
@@ -224,6 +275,10 @@
 
   const sandboxCheck = self.origin === "null" && fetch(script).catch(() => fetch(script, { mode: "no-cors" }).then(explainSandbox, () => {}));
 
+  offerFullScreen();
+  addEventListener("keydown", offerKey);
+  addEventListener("click", ({ target }) => target instanceof Element && target.closest(".frame-fill") && fill(!isFull()));
+  addEventListener("fullscreenchange", () => document.documentElement.toggleAttribute("data-full", document.fullscreenElement !== null));
   noteReader();
   addEventListener("focus", noteReader);
   addEventListener("blur", noteReader);

@@ -1,5 +1,5 @@
 // @ts-check
-// Lets plain links such as `#failover:3` and `#failover:takeover` drive the page's figures. The build joins this module to embed.js.
+// Lets plain links such as `#failover:3` and `#failover:takeover` drive the page's figures.
 import { Figure, endQuiet } from "./figure.js";
 import { PIN_STYLE } from "./pin.js";
 

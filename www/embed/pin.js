@@ -1,5 +1,5 @@
 // @ts-check
-// Keeps a figure in view while its text scrolls past. The build joins this module to embed.js.
+// Keeps a figure in view while its text scrolls past.
 //
 // In Markdown's output, the figure and its paragraphs are siblings, and no node may move. So the figure is sticky in the
 // whole column, and stays behind once its text has passed. The text ends at the first heading after its last link to the

@@ -1,18 +1,19 @@
 // @ts-check
-// Keeps the strip of each <paxos-playground> ready for paper. The build joins this module to embed.js.
+// Keeps the strip of each <paxos-playground> ready for paper.
 //
 // Printing waits for nothing, so one hidden frame (printer.js) draws all strips while the page is idle, and then goes.
 // Until then, a figure prints its title and its captions as text.
 import { titleOf } from "./content.js";
 import { addStyle, readStrip, showStrip } from "./printout.js";
+import { allLoaded } from "./shelf.js";
 
 /** @typedef {import("./content.js").Content} Content */
+/** @typedef {import("./element.js").FrameSource} FrameSource */
 /**
  * @typedef {object} Figure
- * @property {URL} home The address of embed.html.
+ * @property {FrameSource} source
  * @property {() => Promise<Content | null>} content
  * @property {() => string | undefined} language
- * @property {() => Promise<void> | null} turn Resolves when the first frame can share its module.
  */
 
 // An important rule of a shadow root outranks the page's.
@@ -56,8 +57,10 @@ class Printer {
   #closed = new AbortController();
   /** @type {Promise<MessagePort>} */
   #port;
+  /** @type {Promise<void>} */
+  #opened;
 
-  /** @param {URL} home */
+  /** @param {FrameSource} home */
   constructor(home) {
     this.#port = new Promise((resolve) => {
       const hear = (/** @type {MessageEvent} */ { source, origin, data, ports }) => {
@@ -66,12 +69,12 @@ class Printer {
       };
       addEventListener("message", hear, { signal: this.#closed.signal });
     });
-    this.#frame.src = `${home.href}?print`;
-    document.head.append(this.#frame);
+    this.#opened = home.open(this.#frame, "print").then(() => document.head.append(this.#frame), () => {});
   }
 
   /** Resolves with `null` after a crash, and with `undefined` if the page has removed the frame. @param {string} request */
   async draw(request) {
+    await this.#opened;
     let watch = 0;
     /** @type {string | null | undefined} */
     const stills = await new Promise((resolve) => {
@@ -109,23 +112,23 @@ function holdPrinting() {
 }
 
 /** @param {Figure} figure */
-async function drawAll({ home, turn }) {
+async function drawAll({ source }) {
   holdPrinting();
   // The figures in view load first.
   await new Promise((resolve) => setTimeout(resolve, 500));
-  await turn();
+  await allLoaded();
   /** @type {Printer | undefined} */
   let printer;
   /** @param {string} request @returns {Promise<string>} */
   const draw = async (request, retries = 1) => {
-    const stills = await (printer ??= new Printer(home)).draw(request);
+    const stills = await (printer ??= new Printer(source)).draw(request);
     if (typeof stills === "string") return stills;
     printer.close();
     printer = undefined;
     return stills === undefined && retries > 0 ? draw(request, retries - 1) : "";
   };
   for (const printout of due) {
-    await idle();
+    await Promise.all([idle(), allLoaded()]);
     due.delete(printout);
     await printout.update(draw);
   }
@@ -154,7 +157,7 @@ export class Printout {
     const room = /** @type {ShadowRoot} */ (this.#element.shadowRoot);
     room.append(this.#paper);
     addStyle(room, ON_PAPER);
-    // The page may give a height to the wrapper of a converted block (blocks.js).
+    // The page may give a height to the wrapper of a converted block (convert.js).
     const around = /** @type {ShadowRoot} */ (this.#element.getRootNode());
     if (around.host && this.#element.querySelector(":scope > slot")) addStyle(around, `@media print { :host { ${IN_FLOW} } }`);
     this.#shown = this.#drawn = "";

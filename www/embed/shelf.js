@@ -1,43 +1,68 @@
 // @ts-check
-// Lets all frames of a page share one WebAssembly module. The build joins this module to embed.js.
+// Decides when the frames of a page load, and lets them share one WebAssembly module.
 //
-// The first frame loads alone and shares its compiled modules (frame.js). Frames in shadow roots cannot see each other,
-// so they meet at a "shelf": a frame of their origin in the main document. Any passive file works for it.
+// Frames load one at a time, the nearest first, and share their compiled modules (frame.js). Frames in shadow roots
+// cannot see each other, so they meet at a "shelf": a frame of their origin in the main document.
 
 /** @type {WeakMap<Document, HTMLIFrameElement>} */
 const shelves = new WeakMap();
-/** Resolves when the first frame has loaded or failed. @type {Promise<void> | null} */
-let ahead = null;
-/** @type {(() => void) | null} */
-let release = null;
+/** @type {Map<Element, () => void>} */
+const waiting = new Map();
+/** @type {Set<Element>} */
+const loading = new Set();
+/** @type {(() => void)[]} */
+const idleListeners = [];
+/** Whether a frame has filled the shelf. */
+let isFilled = false;
 
-export const firstFrame = () => ahead;
-
-/** Lets the frames that wait for the first one load. */
-export function goOn() {
-  release?.();
-  release = null;
-}
-
-/** @param {Document} page @param {URL} file a passive file of the frames' origin */
+/** @param {Document} page @param {string} file a passive file of the frames' origin */
 export function addShelf(page, file) {
   if (shelves.get(page)?.isConnected) return;
   const shelf = page.createElement("iframe");
-  shelf.src = file.href;
+  shelf.src = file;
   shelf.style.setProperty("display", "none", "important");
   // Themes that navigate without reloading replace what is in the head and in the body.
   page.documentElement.append(shelf);
   shelves.set(page, shelf);
-  // A new shelf is empty, so the next frame has to fill it first.
-  if (!release) ahead = null;
+  isFilled = false;
 }
 
-/** @param {() => void} load */
-export function inTurn(load) {
-  if (ahead) {
-    ahead.then(load);
-    return;
+/** Returns 0 for a figure in the window. A hidden one, as on another slide, comes last. @param {Element} element */
+function distanceOf(element) {
+  const { top, bottom, left, right, width } = element.getBoundingClientRect();
+  return width === 0 ? Number.MAX_VALUE : Math.max(0, top - innerHeight, -bottom, left - innerWidth, -right);
+}
+
+/** Starts the frames whose turn has come. With a filled shelf, a figure in view waits for no other. */
+export function advance() {
+  for (const [element, load] of [...waiting].toSorted(([one], [other]) => distanceOf(one) - distanceOf(other))) {
+    if (loading.size > 0 && !(isFilled && distanceOf(element) === 0)) break;
+    waiting.delete(element);
+    loading.add(element);
+    load();
   }
-  ahead = new Promise((resolve) => (release = resolve));
-  load();
+  if (loading.size === 0) for (const listener of idleListeners.splice(0)) listener();
+}
+
+/** @param {Element} element @param {() => void} load */
+export function inTurn(element, load) {
+  waiting.set(element, load);
+  // The other figures near the window report in this same frame.
+  setTimeout(advance);
+}
+
+/** Call this when a frame has loaded, failed or gone. @param {Element} element @param {boolean} [hasLoaded] */
+export function endTurn(element, hasLoaded = false) {
+  waiting.delete(element);
+  loading.delete(element);
+  isFilled ||= hasLoaded;
+  setTimeout(advance);
+}
+
+/** Resolves when no frame loads. @returns {Promise<void>} */
+export function allLoaded() {
+  return new Promise((resolve) => {
+    idleListeners.push(resolve);
+    advance();
+  });
 }

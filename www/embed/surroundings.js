@@ -1,12 +1,12 @@
 // @ts-check
-// Measures the host page around a figure. The build joins this module to embed.js.
+// Measures the host page around a figure.
 
 /** Iterates from the element's parent up to `<html>`. @param {Element} element */
 export function* ancestorsOf(element) {
   for (let outer = element.parentElement; outer; outer = outer.parentElement) yield outer;
 }
 
-/** Returns the node that stands for a playground in the page. blocks.js shows one in a code block's shadow root. @param {HTMLElement} playground */
+/** Returns the node that stands for a playground in the page. convert.js shows one in a code block's shadow root. @param {HTMLElement} playground */
 export function boxOf(playground) {
   const root = playground.parentNode;
   let box = root instanceof ShadowRoot && root.childElementCount === 1 ? /** @type {HTMLElement} */ (root.host) : playground;
@@ -72,4 +72,24 @@ export function backgroundBehind(box) {
 export function mark(element, name, value) {
   if (value === null) element.removeAttribute(name);
   else if (element.getAttribute(name) !== value) element.setAttribute(name, value);
+}
+
+/** Without a `theme` attribute, a playground follows the page: light text implies a dark theme. @param {Element} playground */
+export function themeOf(playground) {
+  const asked = playground.getAttribute("theme");
+  if (asked) return asked;
+  // A converted code block (convert.js) may have its own colours, so look at its parent.
+  const around = /** @type {Partial<ShadowRoot>} */ (playground.getRootNode()).host?.parentElement;
+  const color = getComputedStyle(around ?? playground).color;
+  const [red, green, blue] = (color.match(/[\d.]+/g) ?? []).map(Number);
+  if (color.startsWith("rgb")) return red + green + blue > 382 ? "dark" : "light";
+  return color.startsWith("ok") ? (red > 0.6 ? "dark" : "light") : "auto";
+}
+
+/** Repeats a key that the frame did not use. @param {Element} playground @param {KeyboardEventInit} key */
+export function passKey(playground, key) {
+  const send = (/** @type {string} */ type) => playground.dispatchEvent(new KeyboardEvent(type, { ...key, bubbles: true, cancelable: true, composed: true }));
+  send("keydown");
+  // The frame may be hidden before the key is released. Some decks read their keys only once in a while.
+  setTimeout(send, 60, "keyup");
 }

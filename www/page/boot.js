@@ -12,7 +12,7 @@
 (() => {
   "use strict";
 
-  const { load, loadRest, settled, module, askToReloadIfOutdated } = globalThis.paxosLoader;
+  const { load, loadQuietly, loadRest, settled, module, askToReloadIfOutdated } = globalThis.paxosLoader;
   const page = document.documentElement;
   const root = document.getElementById("paxos-app");
   const embedded = root.hasAttribute("data-embed");
@@ -21,7 +21,7 @@
 
   // These parts load beside the core, which then asks for those of the run.
   function loadScreen() {
-    return loadOrStop(embedded ? ["core"] : ["core", "page", location.hash.startsWith("#course") ? "course" : "flow"]);
+    return loadOrStop(embedded ? ["core"] : ["core", "page", ...(location.hash.startsWith("#course") ? ["course"] : location.hash ? ["gallery"] : ["gallery", "flow"])]);
   }
 
   function loadOrStop(names) {
@@ -38,8 +38,8 @@
 
   async function loadAhead() {
     try {
-      // The error panel has to be there before the network goes.
-      await module("rescue.js");
+      // The error panel has to be there before the network goes. The page keeps a place for the flow.
+      await Promise.all([module("rescue.js"), embedded || loadQuietly("flow")]);
       if (embedded) return await prepareForPaper();
       if (navigator.connection?.saveData) return;
       await loadRest();
@@ -52,7 +52,7 @@
 
   // An element's frame has no run in its address, and the element prints for it.
   async function prepareForPaper() {
-    if (location.search === "?print") (await module("printer.js")).serveParent();
+    if ((page.dataset.query ?? location.search) === "?print") (await module("printer.js")).serveParent();
     else if (location.hash) await (await module("printer.js")).serveSelf();
   }
 

@@ -14,7 +14,7 @@
    * instead. It is a module, so sharing it would delay the first download by a request. */
   const STALL_MILLISECONDS = 30_000;
   /** Only the core can tell which protocol a run needs, so the progress bar keeps room for a typical one. */
-  const PROTOCOL_BYTES = 300_000;
+  const PROTOCOL_BYTES = 90_000;
 
   const script = new URL(/** @type {HTMLScriptElement} */ (document.currentScript).src);
   const box = /** @type {HTMLElement} */ (document.getElementById("paxos-loading"));
@@ -93,15 +93,14 @@
   /** @param {string} name @param {string} url @param {RequestCache} cache */
   async function download(name, url, cache) {
     noteProgress(name, 0);
-    const response = await fetch(url, { cache, signal: downloads.signal });
+    const isPacked = PARTS[name].file.endsWith(".bin");
+    const [response, decoder] = await Promise.all([fetch(url, { cache, signal: downloads.signal }), isPacked && module("unpack.js")]);
     const reader = response.clone().body?.getReader();
     if (!response.ok || !reader) throw new Error(`${response.status} ${url}`);
     const count = async () => {
       for (let chunk; (chunk = (await reader.read()).value); ) noteProgress(name, received[name] + chunk.length);
     };
-    // Browsers refuse to stream any other content type, even this one with a parameter such as a charset.
-    const canStream = response.headers.get("content-type") === "application/wasm";
-    const result = canStream ? WebAssembly.compileStreaming(response) : response.arrayBuffer().then(WebAssembly.compile);
+    const result = (decoder ? response.blob().then(decoder.unpack) : response.arrayBuffer()).then(WebAssembly.compile);
     const [code] = await Promise.all([result, count()]);
     // Unlike the parts, the runtime would link with any build.
     if (name === "runtime" && PARTS.runtime.bytes && received.runtime !== PARTS.runtime.bytes) throw new WebAssembly.LinkError(url);
@@ -135,7 +134,11 @@
     missing.delete(name);
     if (missing.size === 0) performance.mark("paxos-complete");
     watcher(missingNames());
+    dispatchEvent(new Event(`paxos-arrived-${name}`));
   });
+
+  /** @param {string} name @param {() => void} then */
+  const afterArrival = (name, then) => addEventListener(`paxos-arrived-${name}`, () => then(), { once: true });
 
   /** Reports the missing parts now, and again whenever one arrives. @param {typeof watcher} listener */
   function watch(listener) {
@@ -234,5 +237,5 @@
 
   inBox("[name=hide]").addEventListener("click", () => (box.hidden = isDismissed = true));
   inBox("[name=reload]").addEventListener("click", () => location.reload());
-  Reflect.set(globalThis, "paxosLoader", { load, loadGif, loadQuietly, loadRest, settled, module, askToReloadIfOutdated, watch, missing: missingNames });
+  Reflect.set(globalThis, "paxosLoader", { afterArrival, load, loadGif, loadQuietly, loadRest, settled, module, askToReloadIfOutdated, watch, missing: missingNames });
 })();

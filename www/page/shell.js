@@ -13,6 +13,8 @@
 
   const page = document.documentElement;
   const isFrame = page.dataset.screen === "frame";
+  /** The build lists the addresses that have a poster, with spaces around each. */
+  const POSTERS = "__POSTERS__";
   let hasApp = false;
   /** The choices made before the app arrived. Storage may have refused them. @type {{ lang?: string, play?: string }} */
   const early = {};
@@ -38,7 +40,7 @@
   }
 
   function setAppearance() {
-    const query = new URLSearchParams(isFrame ? location.search : "");
+    const query = new URLSearchParams(isFrame ? (page.dataset.query ?? location.search) : "");
     const tags = [query.get("lang"), read("localStorage", "paxos-lang"), ...navigator.languages];
     const known = tags.find((tag) => /^(en|zh)([-_]|$)/i.test(tag ?? ""));
     page.lang = /^zh/i.test(known ?? "") ? "zh-Hans" : "en";
@@ -64,8 +66,19 @@
     page.toggleAttribute("data-has-run", read("localStorage", "paxos-run") !== null);
   }
 
+  /** Fills the outline with the first picture of a run from the gallery or the course. */
+  function showPoster() {
+    const [, course = "", name] = /^#(course\/)?([a-z][a-z\d-]+)$/.exec(location.hash) ?? [];
+    const outline = document.querySelector(".boot");
+    outline?.querySelector("img")?.remove();
+    if (!outline || !POSTERS.includes(` ${course}${name} `)) return;
+    const poster = Object.assign(new Image(), { alt: "", fetchPriority: "high", src: `posters/${page.lang === "en" ? "" : "zh/"}${course}${name}.svg` });
+    poster.addEventListener("load", () => outline.append(poster));
+  }
+
   /** Shows the outline of what the user has chosen, and has boot.js load it. */
   function follow() {
+    showPoster();
     if (!hasApp) show(screenOfAddress());
     dispatchEvent(new Event("paxos-wanted"));
   }
@@ -111,6 +124,7 @@
     show(screenOfAddress());
     Reflect.set(globalThis, "paxosShowScreen", followApp);
     addEventListener("click", choose);
+    document.addEventListener("readystatechange", showPoster, { once: true });
     addEventListener("hashchange", () => page.dataset.screen !== "app" && follow());
   }
 })();

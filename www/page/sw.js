@@ -64,7 +64,7 @@ async function firstComplete(ids) {
  * @param {Cache} cache @param {string} file */
 async function store(cache, file) {
   // Some hosts add markup to pages and recompress pictures, so their hashes would not match.
-  const response = await (/\.(js|css|wasm)$/.test(file)
+  const response = await (/\.(js|css|bin)$/.test(file)
     ? fetch(`${home}${file}?v=${BUILD.id}`, { integrity: BUILD.hashes[file], priority: "low" })
     : fetch(file === "index.html" ? home : home + file, { cache: "no-cache", priority: "low" }));
   // A body that stayed unread after a failure would block one of the page's few connections.

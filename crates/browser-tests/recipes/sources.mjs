@@ -3,33 +3,18 @@
 //     node crates/browser-tests/recipes/sources.mjs FOLDER PLAYGROUND DECK
 //
 // DECK is the index.html that ships with Reveal.js.
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { ARTICLE as article, LESSON as lesson, recipesIn, scenarioOf, write as writeFile } from "./files.mjs";
 
 const [folder, playground, deck] = process.argv.slice(2);
-const beside = (name) => readFileSync(new URL(name, import.meta.url), "utf8");
-
-const lesson = beside("lesson.md");
-const article = beside("../../../www/articles/zookeeper.md");
-const scenario = /```paxos\n([^]*?)```/.exec(lesson)[1];
-
-// A recipe is a paragraph that starts with "**Tool**: " and names a file, followed by a code block.
-const recipes = {};
-for (const [, tool, said, text] of beside("../../../docs/embedding.md").matchAll(/^\*\*(.+?)\*\*: ([^]*?)\n\n```\w+\n([^]*?)```/gm)) {
-  const file = /`([^`]+\.\w+)`/.exec(said)?.[1];
-  recipes[tool] = { file, text: text.replaceAll("https://example.org/paxos/", playground).replaceAll("https://example.org", new URL(playground).origin) };
-}
-
-function write(path, text) {
-  const file = join(folder, path);
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, text);
-}
+const [recipes, scenario] = [recipesIn("docs/embedding.md"), scenarioOf(lesson)];
+const write = (path, text) => writeFile(join(folder, path), text);
 
 /** Writes a tool's recipe to its file under `into`. `put` can wrap the snippet in a complete file. */
 function follow(tool, into, put = (text) => text) {
   const { file, text } = recipes[tool];
-  write(join(into, file), put(text));
+  write(join(into, file), put(text.replaceAll("https://example.org/paxos/", playground).replaceAll("https://example.org", new URL(playground).origin)));
 }
 
 follow("A page of your own", "page");
@@ -47,6 +32,17 @@ write("mkdocs/docs/article.md", article);
 
 follow("VitePress", "vitepress");
 write("vitepress/index.md", lesson);
+
+follow("Sphinx", "sphinx", (text) => `extensions = ["myst_parser"]\nhtml_theme = "furo"\n${text}`);
+write("sphinx/index.md", `${lesson}\n\n\`\`\`{toctree}\narticle\n\`\`\`\n`);
+write("sphinx/article.md", article);
+
+follow("Hugo", "hugo");
+write("hugo/hugo.toml", 'title = "Lessons"\nuglyURLs = true\ndisableKinds = ["taxonomy", "term"]\n[markup.highlight]\nguessSyntax = true\nlineNos = true\n');
+write("hugo/content/_index.md", lesson);
+write("hugo/content/article.md", article);
+const layout = '<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><main>{{ .Content }}</main>';
+for (const kind of ["list", "single"]) write(`hugo/layouts/_default/${kind}.html`, layout);
 
 const slide = `<section data-markdown><textarea data-template>## A late message\n\n\`\`\`paxos\n${scenario}\`\`\`</textarea></section>`;
 follow("Reveal.js", "reveal", (line) => readFileSync(deck, "utf8").replace("</head>", `${line}</head>`).replace("<section>Slide 1</section>", slide));

@@ -1,17 +1,30 @@
 // @ts-check
-// Measures a visit from inside its page. weight.rs calls `untilPlayable` and `untilReadable`.
+// Measures a visit from inside its page. weight.rs appends a call of one of the last functions.
 // oxlint-disable no-unused-vars -- weight.rs appends the call.
 
 /** @typedef {{ milliseconds: number, files: Record<string, number> }} Visit */
 
 const pause = () => new Promise((done) => setTimeout(done, 100));
 
-const downloads = () => /** @type {PerformanceResourceTiming[]} */ (["navigation", "resource"].flatMap((type) => performance.getEntriesByType(type)));
+/** The page and the frames of its figures. */
+const windows = () => [window, ...[...document.querySelectorAll("paxos-playground")].flatMap((one) => one.shadowRoot?.querySelector("iframe")?.contentWindow ?? [])];
+
+/** Returns the entries of all windows, with their times since the page's start. @param {string[]} types */
+function entries(...types) {
+  return windows().flatMap(({ performance: own }) => {
+    const shift = own.timeOrigin - performance.timeOrigin;
+    const all = /** @type {PerformanceResourceTiming[]} */ (types.flatMap((type) => own.getEntriesByType(type)));
+    return all.map(({ name, startTime, responseEnd, encodedBodySize }) => ({ name, startTime: startTime + shift, end: responseEnd + shift, encodedBodySize }));
+  });
+}
+
+const downloads = () => entries("navigation", "resource");
 
 /** @param {string} name */
 async function timeOf(name) {
-  while (performance.getEntriesByName(name).length === 0) await pause();
-  return performance.getEntriesByName(name)[0].startTime;
+  const times = () => entries("mark", "paint").flatMap((entry) => (entry.name === name ? entry.startTime : []));
+  while (times().length === 0) await pause();
+  return Math.min(...times());
 }
 
 /** The browser lists a download only once it has ended, so this waits until the list stops growing. */
@@ -23,8 +36,8 @@ async function allDownloads() {
   return downloads();
 }
 
-/** @param {PerformanceResourceTiming[]} entries */
-const sizes = (entries) => Object.fromEntries(entries.map(({ name, encodedBodySize }) => [new URL(name).pathname, encodedBodySize]));
+/** A file may be listed again, without a size. @param {ReturnType<typeof entries>} files */
+const sizes = (files) => Object.fromEntries(files.filter(({ encodedBodySize }) => encodedBodySize > 0).map(({ name, encodedBodySize }) => [new URL(name).pathname, encodedBodySize]));
 
 /** Counts what the page had requested when it could be played. @returns {Promise<Visit>} */
 async function untilPlayable() {
@@ -32,11 +45,27 @@ async function untilPlayable() {
   return { milliseconds, files: sizes((await allDownloads()).filter(({ startTime }) => startTime < milliseconds)) };
 }
 
-/** Counts the HTML file and the files that it names. @returns {Promise<Visit>} */
+/** Counts the HTML file, the files that it names and does not put off, and a poster. @returns {Promise<Visit>} */
 async function untilReadable() {
-  const milliseconds = await timeOf("first-contentful-paint");
+  const painted = await timeOf("first-contentful-paint");
   const [page, ...others] = await allDownloads();
   const html = await (await fetch(page.name)).text();
-  const named = [...html.matchAll(/ (?:href|src)="([^"]+)"/g)].map(([, address]) => new URL(address, page.name).href);
-  return { milliseconds, files: sizes([page, ...others.filter(({ name }) => named.includes(name))]) };
+  const named = [...html.matchAll(/ (?:href|src)="([^"]+)"(?![^>]*loading="lazy")/g)].map(([, address]) => new URL(address, page.name).href);
+  const poster = others.find(({ name }) => name.includes("poster"));
+  return { milliseconds: Math.max(painted, poster?.end ?? 0), files: sizes([page, ...others.filter((one) => one === poster || named.includes(one.name))]) };
+}
+
+/** @returns {Promise<Visit>} */
+async function untilPoster() {
+  const visit = await untilReadable();
+  if (!Object.keys(visit.files).some((name) => name.includes("poster"))) throw new Error("The page has no poster.");
+  return visit;
+}
+
+/** Counts the files that the service worker lists. @returns {Promise<Visit>} */
+async function allStored() {
+  const names = [...(await (await fetch("/sw.js")).text()).matchAll(/"([^"]+)":"sha256-/g)].map(([, name]) => new URL(`/${name}`, location.href).href);
+  performance.setResourceTimingBufferSize(2 * names.length);
+  for (const name of names) await (await fetch(name)).arrayBuffer();
+  return { milliseconds: 0, files: sizes((await allDownloads()).filter(({ name }) => names.includes(name))) };
 }

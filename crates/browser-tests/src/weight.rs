@@ -13,6 +13,7 @@ const USAGE: &str = "\
 e2e weight [options]   the bytes and seconds of a first visit, with gzip at 1.6 Mbit/s and 150 ms
 
   --bytes              only checks the bytes against their limits
+  --only WORD          only measures the rows whose name contains WORD
   --files              lists the files of each visit
   --mermaid FOLDER     also measures a Mermaid diagram, using the npm package in FOLDER
   --dir DIR            the folder that is served (dist)
@@ -29,13 +30,20 @@ const DIAGRAM: &str = include_str!("five.mermaid");
 const PLAYABLE: &str = concat!(include_str!("weight.js"), "return untilPlayable()");
 const READABLE: &str = concat!(include_str!("weight.js"), "return untilReadable()");
 
+const POSTER: &str = concat!(include_str!("weight.js"), "return untilPoster()");
+const STORED: &str = concat!(include_str!("weight.js"), "return allStored()");
+
 /// The ways into the site: name, file, fragment, measuring script, and the limit in units of 1,000 bytes.
-const WAYS: [(&str, &str, &str, &str, u64); 5] = [
-    ("a frame with five Raft servers", "embed.html", RAFT, PLAYABLE, 915),
-    ("the same run as a link", "index.html", RAFT, PLAYABLE, 1_135),
-    ("lesson 1.1", "index.html", "#course/two-answers", PLAYABLE, 1_150),
-    ("level 1", "index.html", "#course/level-01-majority", PLAYABLE, 1_865),
-    ("the welcome screen, until it can be read", "index.html", "", READABLE, 18),
+const WAYS: [(&str, &str, &str, &str, u64); 9] = [
+    ("the article's first picture", "articles/zookeeper.html", "", POSTER, 40),
+    ("a gallery link's first picture", "index.html", "#raft-election", POSTER, 40),
+    ("the welcome screen can be read", "index.html", "", READABLE, 19),
+    ("a frame with five Raft servers plays", "embed.html", RAFT, PLAYABLE, 650),
+    ("the same run plays as a link", "index.html", RAFT, PLAYABLE, 750),
+    ("lesson 1.1 plays", "index.html", "#course/two-answers", PLAYABLE, 880),
+    ("the article's first figure plays", "articles/zookeeper.html", "", PLAYABLE, 850),
+    ("level 1 plays", "index.html", "#course/level-01-majority", PLAYABLE, 1_500),
+    ("all that is stored for offline use", "manual/", "", STORED, 4_500),
 ];
 
 /// `e2e weight`. Returns whether every way is within its limit.
@@ -47,19 +55,20 @@ pub async fn run(mut options: Options) -> Result<bool> {
     let folder = PathBuf::from(options.value("--dir")?.unwrap_or_else(|| "dist".into()));
     let mermaid = options.value("--mermaid")?.map(PathBuf::from);
     let (has_seconds, lists_files) = (!options.flag("--bytes"), options.flag("--files"));
+    let only = options.value("--only")?.unwrap_or_default();
     options.done()?;
     ensure!(folder.join("index.html").is_file(), "there is no build in {}: ./dev build first", folder.display());
     let table = Table { browsers: Browsers::new(Path::new("target/e2e"))?, has_seconds, lists_files };
-    println!("| until it can be played | KB | limit | seconds |\n| --- | --- | --- | --- |");
+    println!("| | KB | limit | seconds | without a limit on the line |\n| --- | --- | --- | --- | --- |");
     let site = serve(&folder).await?;
     let mut is_within_limits = true;
-    for (name, file, fragment, script, limit) in WAYS {
+    for (name, file, fragment, script, limit) in WAYS.into_iter().filter(|(name, ..)| name.contains(&only)) {
         is_within_limits &= table.print_row(name, &site.url(&[file, fragment].concat()), script, Some(limit)).await?;
     }
     if let Some(package) = mermaid {
         let site = serve(&package.join("dist")).await?;
         let url = site.put("/diagram.html", &diagram_page());
-        table.print_row("a Mermaid diagram, until it is drawn", &url, PLAYABLE, None).await?;
+        table.print_row("a Mermaid diagram is drawn", &url, PLAYABLE, None).await?;
     }
     Ok(is_within_limits)
 }
@@ -96,10 +105,13 @@ impl Table {
     async fn print_row(&self, name: &str, url: &str, script: &str, limit: Option<u64>) -> Result<bool> {
         // The server compresses the files during this visit, so only a second one can be timed.
         let files = self.visit(url, script, false).await?.files;
-        let seconds = match self.has_seconds {
-            true => format!("{:.1}", self.visit(url, script, true).await?.seconds),
-            false => String::new(),
-        };
+        let mut seconds = [String::new(), String::new()];
+        for (text, is_throttled) in
+            seconds.iter_mut().zip([true, false]).filter(|_| self.has_seconds && script != STORED)
+        {
+            *text = format!("{:.2}", self.visit(url, script, is_throttled).await?.seconds);
+        }
+        let seconds = seconds.join(" | ");
         let kilobytes = files.values().sum::<u64>().div_ceil(1_000);
         let is_over = limit.is_some_and(|limit| kilobytes > limit);
         let limit = limit.map(|limit| limit.to_string()).unwrap_or_default();

@@ -4,6 +4,7 @@
 
 mod common;
 mod export;
+mod figures;
 mod pictures;
 mod tla;
 mod tla_multipaxos;

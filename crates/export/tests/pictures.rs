@@ -8,7 +8,7 @@ use paxos_session::Session;
 use paxos_session::scenario::{gallery, parse};
 use roxmltree::{Document, Node};
 
-fn played(text: &str) -> Session {
+pub fn played(text: &str) -> Session {
     let mut session = Session::new(parse(text).expect("a scenario"));
     session.play_out();
     session

@@ -1,16 +1,12 @@
-//! The article in both languages. Its Markdown needs only `blocks.js`, like any author's.
+//! The article in both languages. Its Markdown is like any author's.
 
 use crate::Site;
+use crate::figures::Figure;
 use crate::manual::{opening, text_inside};
-use crate::page::{PREVIEW, Page, escaped, root_of};
-use anyhow::{Context, Result};
-use paxos_playground::engine::sim::Moment;
-use paxos_playground::export::{ExportOptions, Format};
+use crate::page::{PREVIEW, Page, root_of};
+use anyhow::Result;
 use paxos_playground::i18n::Lang;
-use paxos_playground::i18n::shell::bilingual;
-use paxos_playground::scenario::parse;
-use paxos_playground::session::Session;
-use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, html};
+use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd, html};
 
 pub fn path(lang: Lang) -> &'static str {
     lang.pick("articles/zookeeper.html", "articles/zh/zookeeper.html")
@@ -23,7 +19,7 @@ pub fn page(site: &Site, lang: Lang) -> Result<Page> {
     let (title, description) = opening(&events);
     let root = root_of(path(lang));
     let mut text = String::new();
-    html::push_html(&mut text, with_stills(site, &events, lang)?.into_iter());
+    html::push_html(&mut text, with_figures(site, &events, lang)?.into_iter());
     let body = format!(
         "<article>\n<p class=\"about\">{about}</p>\n{text}</article>\n\
          <footer class=\"onwards\"><a href=\"{root}#course/two-answers\">{course}</a>\
@@ -37,33 +33,26 @@ pub fn page(site: &Site, lang: Lang) -> Result<Page> {
     );
     let translation = Some(path(if lang == Lang::En { Lang::Zh } else { Lang::En }).into());
     let (path, preview) = (path(lang).into(), PREVIEW.into());
-    Ok(Page { path, lang, title, description, preview, translation, script: Some("blocks.js"), body })
+    Ok(Page { path, lang, title, description, preview, translation, script: Some("embed.js"), body })
 }
 
-/// Puts a picture before each scenario, which readers without scripts see in its place.
-fn with_stills<'a>(site: &Site, events: &[Event<'a>], lang: Lang) -> Result<Vec<Event<'a>>> {
-    let (mut result, mut number) = (Vec::new(), 0);
-    for (index, event) in events.iter().enumerate() {
-        if matches!(event, Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(language))) if &**language == "paxos") {
-            number += 1;
-            let file = path(lang).replace(".html", &format!("-{number}.svg"));
-            let (svg, captions) = strip(&text_inside(&events[index..]), lang)?;
-            site.write(&file, svg)?;
-            let image = format!("<img src=\"{}{file}\" alt=\"{}\">", root_of(&file), escaped(&captions));
-            result.push(Event::Html(format!("<noscript>{image}</noscript>\n").into()));
+/// Replaces each scenario with its figure.
+fn with_figures<'a>(site: &Site, events: &[Event<'a>], lang: Lang) -> Result<Vec<Event<'a>>> {
+    let (mut result, mut number, mut rest) = (Vec::new(), 0, events.iter());
+    while let Some(event) = rest.next() {
+        if !matches!(event, Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(language))) if &**language == "paxos") {
+            result.push(event.clone());
+            continue;
         }
-        result.push(event.clone());
+        let scenario = &text_inside(&events[events.len() - rest.len() - 1..]);
+        rest.find(|event| **event == Event::End(TagEnd::CodeBlock));
+        number += 1;
+        let options = scenario.lines().find_map(|line| line.strip_prefix("# embed:")).unwrap_or_default();
+        let attributes = options.split_whitespace().map(|word| word.split_once('=').unwrap_or((word, "")));
+        let attributes = attributes.chain([("scenario", scenario.as_str())]).collect();
+        let stem = path(lang).replace(".html", &format!("-{number}"));
+        let figure = Figure { stem, lang, scenario, attributes, is_first: number == 1 };
+        result.push(Event::Html(figure.html(site, true)?.into()));
     }
     Ok(result)
-}
-
-/// Returns a scenario's captioned moments as a picture, and its captions as text.
-fn strip(scenario: &str, lang: Lang) -> Result<(String, String)> {
-    let mut run = Session::new(parse(scenario)?);
-    run.play_out();
-    let options = ExportOptions { to: Moment::END, chinese: lang == Lang::Zh, ..ExportOptions::up_to_here(&run) };
-    let svg = Format::of("strip").context("there is no format for strips")?.write(&run, &options)?;
-    let captions: Vec<_> = run.scenario().body.iter().filter_map(|line| line.what.caption()).collect();
-    let texts: Vec<_> = captions.iter().filter_map(|caption| bilingual(lang, caption)).collect();
-    Ok((svg, texts.join(" ")))
 }

@@ -1,6 +1,7 @@
 //! A page for each lesson in each language, and their lists.
 
 use crate::Site;
+use crate::figures::Figure;
 use crate::page::{PREVIEW, Page, escaped, root_of};
 use anyhow::{Context, Result};
 use paxos_playground::course::{Lesson, chapters, lessons, level_chapters};
@@ -43,7 +44,7 @@ pub fn pages(site: &Site) -> Result<Vec<Page>> {
         site.write(&format!("lessons/{}.paxos", played.lesson.id), played.lesson.text)?;
         for lang in Lang::ALL {
             site.write(&format!("{}{}.svg", folder(lang), played.lesson.id), picture(&played.run, lang)?)?;
-            pages.push(lesson_page(played, all.get(index + 1), lang));
+            pages.push(lesson_page(played, all.get(index + 1), lang, &figure(site, played.lesson, lang)?));
         }
     }
     Ok(pages)
@@ -137,7 +138,16 @@ fn list(all: &[Played], lang: Lang) -> Page {
     }
 }
 
-fn lesson_page(played: &Played, next: Option<&Played>, lang: Lang) -> Page {
+/// The page tells the lesson step by step anyway, so its figure needs no stills.
+fn figure(site: &Site, lesson: &Lesson, lang: Lang) -> Result<String> {
+    let stem = format!("{}{}", folder(lang), lesson.id);
+    let src = format!("{}lessons/{}.paxos", root_of(&stem), lesson.id);
+    let more = if lesson.is_exercise() { ("height", "auto") } else { ("readonly", "") };
+    Figure { stem, lang, scenario: lesson.text, attributes: vec![("src", &src), more], is_first: true }
+        .html(site, false)
+}
+
+fn lesson_page(played: &Played, next: Option<&Played>, lang: Lang, figure: &str) -> Page {
     let (id, scenario) = (played.lesson.id, played.run.scenario());
     let (path, title, about) =
         (format!("{}{id}.html", folder(lang)), text(lang, &scenario.title), text(lang, &scenario.about));
@@ -148,14 +158,12 @@ fn lesson_page(played: &Played, next: Option<&Played>, lang: Lang) -> Page {
     });
     let body = format!(
         "<h1>{title} {subtitle}</h1>\n<p class=\"lead\">{about}</p>\n\
-         <paxos-playground src=\"{root}lessons/{id}.paxos\" height=\"auto\"{readonly}><p>{needs_scripts}</p></paxos-playground>\n\
+         {figure}\
          <h2>{steps}</h2>\n{story}<p class=\"takeaway\">{takeaway}</p>\n\
          <p class=\"onwards\"><a href=\"{root}#course/{id}\">{in_course}</a>{next}</p>\n",
         title = escaped(title),
         subtitle = subtitle(played.lesson, lang),
         about = markup(about),
-        readonly = if played.lesson.is_exercise() { "" } else { " readonly" },
-        needs_scripts = lang.pick("With JavaScript, the lesson plays here.", "启用 JavaScript 后，本课会在这里播放。"),
         steps = lang.pick("Step by step", "逐步回顾"),
         story = story(played, lang),
         takeaway = escaped(played.lesson.takeaway.get(lang)),

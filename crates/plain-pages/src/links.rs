@@ -26,10 +26,6 @@ fn exists(page: &Path, link: &str) -> bool {
     if file.is_dir() {
         return file.join("index.html").is_file();
     }
-    // In `#figure:caption`, only the figure is checked here. `run --strict` checks the caption.
-    let mark = match anchor.split_once(':') {
-        Some((figure, _)) => format!(" id={figure} "),
-        None => format!(" id=\"{anchor}\""),
-    };
+    let mark = format!(" id=\"{anchor}\"");
     file.is_file() && (anchor.is_empty() || std::fs::read_to_string(file).is_ok_and(|it| it.contains(&mark)))
 }

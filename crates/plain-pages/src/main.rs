@@ -5,6 +5,7 @@
 //! `./dev build` runs this in the repository's root. It fails if a page links to something that does not exist.
 
 mod article;
+mod figures;
 mod lessons;
 mod links;
 mod manual;
@@ -49,6 +50,7 @@ fn main() -> Result<()> {
     let site = Site { folder, address: arguments.next(), renderer: png::Renderer::new() };
     let icon = std::fs::read_to_string("www/page/icon.svg")?;
     site.write_png("www/icon-512.png", &icon.replacen("<svg ", "<svg width=\"256\" height=\"256\" ", 1))?;
+    figures::write_for_addresses(&site)?;
     let articles = Lang::ALL.iter().map(|&lang| article::page(&site, lang)).collect::<Result<Vec<_>>>()?;
     let pages = [articles, lessons::pages(&site)?, manual::pages(&site)?].into_iter().flatten().collect::<Vec<_>>();
     pages.iter().try_for_each(|page| site.write(&page.path, page.html(site.address.as_deref())))?;

@@ -1,4 +1,4 @@
-//! The manual: README and `docs/` as HTML.
+//! The manual: README, `docs/` and the README of the npm package as HTML.
 
 use crate::Site;
 use crate::page::{PREVIEW, Page};
@@ -8,8 +8,11 @@ use paxos_playground::scenario::parse;
 use paxos_playground::session::{LinkOptions, Session};
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd, html};
 
+const PACKAGE: &str = "npm/README.md";
+
 pub fn pages(site: &Site) -> Result<Vec<Page>> {
     let mut pages = vec![Page { title: "Manual".into(), ..page("index", &std::fs::read_to_string("README.md")?) }];
+    pages.push(Page { title: "The npm package".into(), ..page("package", &std::fs::read_to_string(PACKAGE)?) });
     let mut files = std::fs::read_dir("docs")?.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>>>()?;
     files.sort();
     for file in files.iter().filter(|file| file.is_file()) {
@@ -104,6 +107,9 @@ fn target(link: &str) -> Option<String> {
     let articles = [(Lang::En, "articles/zookeeper.md"), (Lang::Zh, "articles/zookeeper.zh.md")];
     if let Some((lang, _)) = articles.into_iter().find(|(_, source)| link.ends_with(source)) {
         return Some(format!("../{}", crate::article::path(lang)));
+    }
+    if let Some(anchor) = link.trim_start_matches("../").strip_prefix(PACKAGE) {
+        return Some(format!("package.html{anchor}"));
     }
     // The build flattens the folders of `www/`, and moves its other files to the top of the site.
     if let Some(source) = link.trim_start_matches("../").strip_prefix("www/") {

@@ -27,12 +27,16 @@ macro_rules! gates {
 gates! {
     /// The course's texts and screens, and the panel of an exercise.
     course,
+    /// The narrator of a run with questions, and the search for their flaws.
+    questions,
     /// The flow with its edits and previews, and the rows above a live or a shared run.
     flow,
     /// *Why*, a node's menu and the small dialogs, which a frame or a lesson loads on request.
     panels,
-    /// What the whole page has around the stage, and the gallery's texts.
+    /// What the whole page has around the stage.
     page,
+    /// The gallery's texts.
+    gallery,
     editor,
     /// The course's contents, with the search and the glossary.
     contents,

@@ -75,6 +75,7 @@ fn run(args: &[&str]) -> Result<()> {
         ["notices"] => jobs::notices::run(),
         ["weight", options @ ..] => jobs::e2e::weigh(options),
         ["package"] => jobs::package::pack(None).map(drop),
+        ["package", "--built"] => jobs::package::pack(Some(std::path::Path::new("dist"))).map(drop),
         ["release", parts @ ..] => jobs::release::run(parts),
         ["lint"] => jobs::test::run(args),
         ["fmt"] => jobs::lint::format(&[]),

@@ -1,5 +1,7 @@
 //! `export FILE` writes a run in a format for other tools.
 
+use super::describe::first_few;
+use super::document::{DocumentKind, Figure};
 use super::input::{self, InputFile, LocatedScenario};
 use super::output::{self, CliError, CliOutcome};
 use super::values::number;
@@ -74,6 +76,9 @@ pub struct ExportArgs {
     /// Select the Markdown scenario whose block starts on this line
     #[arg(long, value_parser = number(1, u32::MAX))]
     line: Option<u32>,
+    /// Select a document's figure by its id
+    #[arg(long, conflicts_with = "line")]
+    id: Option<String>,
     /// Select a branch; 1 is the main branch
     #[arg(long, value_name = "N", default_value_t = 1, value_parser = number(1, usize::MAX))]
     branch: usize,
@@ -99,9 +104,12 @@ pub fn main(args: &ExportArgs) -> Result<CliOutcome, CliError> {
     let format = args.format()?;
     args.validate(format).map_err(|problem| CliError::general(&problem))?;
     let input = input::read(&args.file)?;
-    let run = args.run(select_scenario(&input, args.line)?)?;
+    let (located, figure) = select_figure(&input, args)?;
+    let run = args.run(located)?;
     let run = if args.no_pings { run.without_pings() } else { run };
-    let (from, to) = args.range(&run).map_err(|problem| CliError::general(&problem))?;
+    // A moving picture stands in for the figure, so it plays the same stretch.
+    let own = |name| figure.as_ref().filter(|_| moves(format)).and_then(|it| run.figure_moment(it.options.get(name)?));
+    let (from, to) = args.range(&run, [own("moment"), own("end")]).map_err(|problem| CliError::general(&problem))?;
     let options = ExportOptions { from, to, dark: args.dark, chinese: args.chinese };
     if format.word == GIF.word {
         let gif = gif::make(&run, &options).map_err(|error| CliError::general(&error))?;
@@ -235,7 +243,8 @@ impl ExportArgs {
         })
     }
 
-    fn range(&self, run: &Session) -> Result<(Moment, Moment), String> {
+    /// `own` is the figure's range, which applies unless it contradicts the options.
+    fn range(&self, run: &Session, own: [Option<Moment>; 2]) -> Result<(Moment, Moment), String> {
         let moment = |bound: &Option<Bound>, default| match bound {
             None => Ok(default),
             Some(Bound::Moment(moment)) => Ok(*moment),
@@ -244,6 +253,8 @@ impl ExportArgs {
                 .ok_or_else(|| format!("there is no caption “{name}”, or it comes after an unanswered question.")),
         };
         let (from, to) = (moment(&self.from, Moment::default())?, moment(&self.to, Moment::END)?);
+        let from = own[0].filter(|start| self.from.is_none() && *start < to).unwrap_or(from);
+        let to = own[1].filter(|end| self.to.is_none() && from < *end).unwrap_or(to);
         if from > to { Err("--from must not be later than --to.".to_owned()) } else { Ok((from, to)) }
     }
 
@@ -273,6 +284,32 @@ impl ExportArgs {
     }
 }
 
+/// Returns the selected scenario, and its figure if the file is a document.
+fn select_figure<'a>(
+    input: &'a InputFile,
+    args: &ExportArgs,
+) -> Result<(&'a LocatedScenario, Option<Figure>), CliError> {
+    let kind = input::document_kind(&args.file).unwrap_or(DocumentKind::Markdown);
+    let mut figures = if input.is_document { kind.figures_and_links(&input.text).0 } else { Vec::new() };
+    figures.retain(|figure| figure.scenario_line.is_some());
+    let ids: Vec<_> = figures.iter().filter_map(|figure| figure.options.get("id")).collect();
+    let line = match &args.id {
+        None => args.line,
+        Some(id) if let Some(figure) = figures.iter().find(|it| it.options.get("id") == Some(id)) => {
+            figure.scenario_line
+        }
+        Some(id) => {
+            let known = if ids.is_empty() { String::new() } else { format!(" The ids are: {}.", first_few(&ids)) };
+            return Err(CliError::general(&format!(
+                "{}: no figure with a scenario has the id “{id}”.{known}",
+                input.name
+            )));
+        }
+    };
+    let located = select_scenario(input, line)?;
+    Ok((located, figures.into_iter().find(|figure| figure.scenario_line == Some(located.line))))
+}
+
 /// Returns the scenario that `--line` selects, or the file's only scenario.
 fn select_scenario(input: &InputFile, line: Option<u32>) -> Result<&LocatedScenario, CliError> {
     let found = match (line, input.scenarios.as_slice()) {
@@ -285,7 +322,9 @@ fn select_scenario(input: &InputFile, line: Option<u32>) -> Result<&LocatedScena
         let (name, lines) = (&input.name, lines.join(", "));
         CliError::general(&match line {
             Some(line) => format!("{name}: no scenario starts on line {line}. Scenarios start on lines {lines}."),
-            None => format!("{name} has several scenarios: choose one with --line. Scenarios start on lines {lines}."),
+            None => format!(
+                "{name} has several scenarios: choose one with --line or --id. Scenarios start on lines {lines}."
+            ),
         })
     })
 }

@@ -15,7 +15,7 @@ use std::path::{Path, PathBuf};
 const GENERATED_ANCHORS: &str = "fn fnref footnote note fig eq tbl tab lst sec ch chap ref cite bib";
 
 /// The words that blocks.js reads after `# embed:`.
-const BLOCK_OPTIONS: &str = "show moment end speed loop autoplay readonly controls theme lang height id pin";
+const BLOCK_OPTIONS: &str = "show moment end speed loop autoplay readonly controls theme lang height id pin off";
 
 struct Tutorial {
     path: PathBuf,

@@ -11,6 +11,9 @@ extern "C" {
 
     #[wasm_bindgen(js_name = paxosLoad)]
     fn load_names(names: &str, then: &JsValue);
+
+    #[wasm_bindgen(js_namespace = paxosLoader, js_name = afterArrival)]
+    fn after_arrival(name: &str, then: &JsValue);
 }
 
 thread_local! {
@@ -26,6 +29,11 @@ pub fn watch() {
 /// Returns the parts that have arrived.
 pub fn loaded() -> PartSet {
     LOADED.get()
+}
+
+/// Calls back once a part has arrived. boot.js starts its download when the page can be played.
+pub fn load_later(name: &str, then: impl FnOnce() + 'static) {
+    after_arrival(name, &Closure::once_into_js(then));
 }
 
 /// Downloads the parts, and tries again after a failure. The callback runs later even if they are all there.

@@ -150,7 +150,9 @@ pub fn warn(sentence: String) {
 
 /// Returns the value without an ending that an app has added to the address.
 pub fn query_parameter(name: &str) -> Option<String> {
-    let search = window()?.location().search().ok()?;
+    // A frame of the npm package has no address of its own.
+    let given = document()?.document_element()?.get_attribute("data-query");
+    let search = given.or_else(|| window()?.location().search().ok())?;
     UrlSearchParams::new_with_str(&search)
         .ok()?
         .get(name)

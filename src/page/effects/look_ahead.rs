@@ -5,7 +5,7 @@ use super::RunController;
 use crate::page::browser::platform;
 use crate::page::state::model::Shared;
 use crate::page::state::{Departure, ExpectationCounts, Forecast, MAX_LOOK_AHEAD_EVENTS, PageAction};
-use paxos_session::Session;
+use paxos_session::{Session, part};
 use std::cell::Cell;
 use std::rc::Rc;
 
@@ -23,7 +23,8 @@ pub fn start(controller: &RunController) {
     let status = shown.status;
     // A mistake from the bug lab or an undone command changes the answers, which is not the author's fault.
     let is_as_written = !matches!(status.departure, Some(Departure::Lab | Departure::Undone));
-    if REVIEWED_RUN.replace(Some(shown.facts.run)) != Some(shown.facts.run) && is_as_written {
+    let asks = controller.read(|session| session.scenario().asks_anything());
+    if REVIEWED_RUN.replace(Some(shown.facts.run)) != Some(shown.facts.run) && is_as_written && asks {
         review_soon(controller.clone(), shown.facts.run);
     }
     if !status.is_changed()
@@ -39,7 +40,7 @@ fn review_soon(controller: RunController, run: u32) {
         if controller.shown().facts.run != run {
             return;
         }
-        let flaws = controller.read(|session| session.review().flaws);
+        let flaws = controller.read(|session| part::questions(|| session.review().flaws));
         if !flaws.is_empty() {
             controller.dispatch(PageAction::Flaws(Rc::new(flaws)));
         }

@@ -10,7 +10,7 @@ use super::guide;
 use super::header::{HeaderProps, header, run_bar};
 use super::keyboard::use_keyboard;
 use super::lecture::lecture;
-use super::regions::{Regions, active_lab_chips, use_panel, use_panels, use_part, use_regions};
+use super::regions::{Regions, active_lab_chips, use_later_part, use_panel, use_panels, use_part, use_regions};
 use super::welcome::use_welcome;
 use crate::page::browser::loader;
 use crate::page::browser::platform::{self, Listener};
@@ -42,9 +42,20 @@ pub fn App() -> Html {
     let (regions, screen) = (use_regions(&controller, &page, false), page.screen);
     let (editor, arrangement) = (page.editor.as_ref().filter(|_| !page.lecture), use_arrangement(&controller, &page));
     let has_panels = use_panels(&page, arrangement.why);
-    let has_flow = use_part("flow", arrangement.picture != Picture::Stage || screen == Screen::Playground);
+    // Below a stage, the flow follows later, into a place that is kept for it.
+    let is_below_stage = arrangement.picture == Picture::Both && screen == Screen::Playground;
+    let waits_for_flow = arrangement.picture != Picture::Stage && !is_below_stage || page.shown.facts.is_live;
+    let has_flow = use_part("flow", waits_for_flow);
+    use_later_part("flow");
     let panel = use_panel(&regions, &page, (arrangement.why && has_panels).then_some(&page.shown));
-    let flow_in = |picture| (arrangement.picture == picture && has_flow).then(|| flow(&regions, &page));
+    let flow_or_room = || {
+        if has_flow {
+            flow(&regions, &page)
+        } else {
+            html! { <div class="diagram"></div> }
+        }
+    };
+    let flow_in = |picture| (arrangement.picture == picture).then(flow_or_room);
     let class = classes!("app", screen_class(screen), arrangement.classes(), editor.map(|_| "is-writing"));
     html! {
         <div {class} data-digest={regions.digest.clone()}>

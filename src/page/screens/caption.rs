@@ -22,7 +22,8 @@ use yew::{Html, classes, html};
 /// Renders the current caption, or the scenario's description before the first one.
 pub fn caption(controller: &RunController, page: &PageState) -> Html {
     if let Some(tour) = &page.shown.tour {
-        return html! { <guide::Narrator controller={controller.clone()} page={page.clone()} tour={tour.clone()} /> };
+        let (controller, page, tour) = (controller.clone(), page.clone(), tour.clone());
+        return part::questions(|| html! { <guide::Narrator {controller} {page} {tour} /> });
     }
     if let Some(moves) = page.workbench.greeting.as_ref().filter(|_| !page.lecture) {
         return part::flow(|| super::greeting::greeting(controller, moves, page));

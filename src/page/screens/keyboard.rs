@@ -8,7 +8,7 @@ use crate::page::effects::RunController;
 use crate::page::panels::stage::actions::{isolate_or_rejoin, partition};
 use crate::page::panels::stage::popover::focus_value;
 use crate::page::state::model::{Selection, Tool};
-use crate::page::state::{Dialog, PageAction, PageState, WorkbenchAction};
+use crate::page::state::{Dialog, PageAction, PageState, PauseReason, WorkbenchAction};
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::{Command, MessageName, NetworkLink};
 use paxos_session::{View, part};
@@ -129,6 +129,11 @@ fn on_plain_key(controller: &RunController, page: &PageState, context: &KeyConte
     let read_only = context.read_only || page.is_watch_only();
     match key {
         " " => controller.toggle(),
+        // A slide deck around the frame gets the arrows that have nothing left to do.
+        "ArrowRight" if platform::is_embedded() && is_at_end(page) => return false,
+        "ArrowLeft" if platform::is_embedded() && page.shown.view.moment <= page.stretch.start.unwrap_or_default() => {
+            return false;
+        }
         "ArrowRight" => controller.step(),
         "ArrowLeft" => controller.step_back(),
         "Home" => controller.to_start(),
@@ -150,6 +155,13 @@ fn on_plain_key(controller: &RunController, page: &PageState, context: &KeyConte
         _ => return select(controller, page, key) || (!read_only && act_on_selection(controller, page, key)),
     }
     true
+}
+
+fn is_at_end(page: &PageState) -> bool {
+    let view = &page.shown.view;
+    let has_no_event = view.next_tick.is_none() && view.position == view.event_count && page.shown.beside.is_none();
+    let is_over = page.rest == Some(PauseReason::Over) || page.stretch.end.is_some_and(|end| view.moment >= end);
+    (has_no_event || is_over) && page.shown.tour.as_ref().is_none_or(|tour| tour.is_at_last_stop())
 }
 
 /// A digit selects the node with that number, and 0 clears the selection.

@@ -1,7 +1,9 @@
 //! The header's first menu: a live cluster of each protocol, the examples, and a new run.
 
+use crate::page::browser::loader;
 use crate::page::effects::RunController;
 use crate::page::panels::protocol::PageHooks;
+use crate::page::state::parts::PartSet;
 use crate::page::state::{Dialog, live};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::menu::{Menu, MenuPanel};
@@ -11,8 +13,8 @@ use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::navigation::{LiveWords, NavigationWords};
 use paxos_presentation::i18n::shell::ShellLabels;
 use paxos_protocols::with_protocol;
-use paxos_session::View;
 use paxos_session::scenario::{gallery_of, parse};
+use paxos_session::{View, part};
 use yew::{Html, html};
 
 fn title(protocol: ProtocolName, lang: Lang) -> &'static str {
@@ -58,8 +60,10 @@ fn switch_to(controller: &RunController, protocol: ProtocolName) {
 }
 
 fn open_story(controller: &RunController) {
-    let first = gallery_of(controller.shown().view.protocol).next();
-    if let Some(scenario) = first.and_then(|entry| parse(entry.text).ok()) {
-        controller.open_example(scenario);
-    }
+    let (controller, protocol) = (controller.clone(), controller.shown().view.protocol);
+    loader::load(PartSet::named(["gallery"]), move || {
+        if let Some(scenario) = part::gallery(|| gallery_of(protocol).next()).and_then(|it| parse(it.text).ok()) {
+            controller.open_example(scenario);
+        }
+    });
 }

@@ -135,10 +135,10 @@ impl Regions {
         html! {
             <>
                 if let Some((tour, question)) = asking {
-                    <Candidates controller={controller.clone()} {tour} {question} />
+                    {part::questions(|| html! { <Candidates controller={controller.clone()} {tour} {question} /> })}
                 }
                 if let Some(tour) = shown.tour.clone().filter(|tour| tour.awaited_move().is_some() && page.editor.is_none()) {
-                    <super::guide::MoveRings controller={controller.clone()} {tour} />
+                    {part::questions(|| html! { <guide::MoveRings controller={controller.clone()} {tour} /> })}
                 }
                 <TermTip lang={page.lang} revision={shown.revision} />
                 <Gestures controller={controller.clone()} lang={page.lang} refusal={(*self.refusal).clone()} />
@@ -221,6 +221,17 @@ pub fn use_part(name: &'static str, is_needed: bool) -> bool {
         }
     });
     is_loaded
+}
+
+/// Like [`use_part`], for a part that nobody waits for, and that therefore shows no progress.
+#[hook]
+pub fn use_later_part(name: &'static str) {
+    let render = use_force_update();
+    use_effect_with((), move |()| {
+        if !has_part(name) {
+            loader::load_later(name, move || render.force_update());
+        }
+    });
 }
 
 /// A dialog and a selection's menu need the part `panels` too.

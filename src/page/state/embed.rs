@@ -5,7 +5,8 @@ use paxos_engine::sim::Moment;
 use paxos_engine::specs::ProtocolName;
 use paxos_presentation::i18n::Lang;
 use paxos_session::MAX_TASK_EVENTS;
-use paxos_session::scenario::{Problem, Scenario, link, parse, parse_moment};
+use paxos_session::scenario::{Scenario, link, parse};
+use paxos_session::views::figure::{host_moment, named_caption};
 use paxos_session::views::story::CaptionPlace;
 
 /// The controls that a frame has.
@@ -64,6 +65,8 @@ pub struct Embed {
     pub stretch: Stretch,
     /// An index into [`SPEEDS`].
     pub speed: usize,
+    /// Whether the frame replaces a poster, whose layout it must keep.
+    pub has_poster: bool,
 }
 
 /// The part of the run that a frame plays.
@@ -100,6 +103,7 @@ impl Embed {
             controls: query.read("controls", "full, min or none", |word| lookup(&controls, word)).unwrap_or_default(),
             autoplay: query.flag("autoplay"),
             read_only: query.flag("readonly"),
+            has_poster: query.flag("poster"),
             show: query
                 .read("show", "stage, diagram, log or tree", |it| lookup(&FrameView::WORDS, it))
                 .unwrap_or_default(),
@@ -148,11 +152,6 @@ pub fn requested_scenario(request: &str) -> Option<Scenario> {
     }
 }
 
-/// Returns the name or number in `caption:takeover` or `caption:3`.
-pub fn named_caption(text: &str) -> Option<&str> {
-    text.trim().strip_prefix("caption:")
-}
-
 /// Returns the number of a caption that the run reaches, or else a sentence for the author.
 pub fn find_caption(story: Option<&Scenario>, caption: &str) -> Result<usize, String> {
     let Some((story, number)) = story.and_then(|story| Some((story, story.caption_number(caption)?))) else {
@@ -163,17 +162,18 @@ pub fn find_caption(story: Option<&Scenario>, caption: &str) -> Result<usize, St
     CaptionPlace::of(story, number).map(|_| number).ok_or_else(too_late)
 }
 
-/// Reads a moment that a host page names. A bare tick means the end of that tick.
-pub fn host_moment(text: &str) -> Result<Moment, Problem> {
-    // In a query string, a plus sign stands for a space.
-    let text = text.trim().replace(' ', "+");
-    let moment = parse_moment(&text).map_err(|error| error.problem)?;
-    Ok(if text.contains('+') { moment } else { Moment::after_tick(moment.tick) })
+/// Reads a number without a sign. The standard library's parser would add 10 KB to every download.
+fn decimal(text: &str) -> Option<f64> {
+    let (digits, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
+    let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
+    let add = |sum: f64, digit: char| Some(sum * 10.0 + f64::from(digit.to_digit(10)?));
+    let number = whole.chars().chain(fraction.chars()).try_fold(0.0, add)?;
+    Some(number / 10_f64.powi((fraction.len() as i32).checked_sub(exponent.parse().ok()?)?))
 }
 
 /// Returns the index of the speed that is closest to the number in `text`.
 fn nearest_speed(text: &str) -> Option<usize> {
-    let wanted: f64 = text.trim_end_matches(['x', '×']).parse().ok()?;
+    let wanted = decimal(text.trim_end_matches(['x', '×']).trim_start_matches('+'))?;
     let distance = |index: &usize| (f64::from(SPEEDS[*index].0) / f64::from(SPEEDS[*index].1) - wanted).abs();
     let nearest = (0..SPEEDS.len()).min_by(|one, other| distance(one).total_cmp(&distance(other)));
     nearest.filter(|_| (0.05..=MAX_ANIMATED_SPEED).contains(&wanted))

@@ -14,8 +14,20 @@ use paxos_session::scenario::link::{self, ShortAddress};
 use std::ops::BitOr;
 
 /// The parts besides the protocols.
-const NAMES: [&str; 10] =
-    ["flow", "panels", "page", "course", "contents", "editor", "check", "print", "tools", "runtime"];
+const NAMES: [&str; 12] = [
+    "flow",
+    "panels",
+    "page",
+    "gallery",
+    "questions",
+    "course",
+    "contents",
+    "editor",
+    "check",
+    "print",
+    "tools",
+    "runtime",
+];
 /// If more actions wait, the oldest is dropped.
 const MAX_WAITING_ACTIONS: usize = 32;
 
@@ -57,12 +69,16 @@ impl PartSet {
 
     pub fn of_scenario(scenario: &Scenario) -> Self {
         let beside = scenario.settings.comparison_settings().map_or(Self::NONE, |it| Self::of_protocol(it.protocol));
-        Self::of_protocol(scenario.settings.protocol) | beside | Self::named(["course"]).when(scenario.is_exercise())
+        let questions = Self::named(["questions"]).when(scenario.asks_anything());
+        Self::of_protocol(scenario.settings.protocol)
+            | beside
+            | questions
+            | Self::named(["course"]).when(scenario.is_exercise())
     }
 
     /// Returns `None` if the link is broken. Only the gallery knows what a short address needs.
     fn of_link(link: &str, loaded: Self) -> Option<Self> {
-        let gallery = Self::named(["page"]);
+        let gallery = Self::named(["gallery"]);
         match ShortAddress::find(link) {
             Some(_) if !loaded.contains(gallery) => Some(gallery),
             Some(address) => address.scenario().ok().map(|scenario| Self::of_scenario(&scenario)),
@@ -86,7 +102,7 @@ impl PartSet {
 
     /// The editor while it shows only code, which cannot choose another protocol.
     pub fn of_code_editor() -> Self {
-        Self::named(["editor", "course"]) | Self::of_protocol(ProtocolName::of_code())
+        Self::named(["editor", "gallery", "questions", "course"]) | Self::of_protocol(ProtocolName::of_code())
     }
 
     fn of_course_screen(screen: CourseScreen) -> Self {
@@ -96,7 +112,7 @@ impl PartSet {
                 Self::ALL.without(Self::named(["contents", "editor", "check", "print", "tools"]))
             }
             CourseScreen::Contents | CourseScreen::Glossary => {
-                Self::named(["contents"]) | Self::of_protocol(ProtocolName::default())
+                Self::named(["contents", "gallery"]) | Self::of_protocol(ProtocolName::default())
             }
             CourseScreen::Level(_) => Self::of_code_editor(),
             _ => {
@@ -120,7 +136,7 @@ impl PartSet {
         }
         let screen = CourseScreen::from_fragment(fragment)?;
         let saved = visit.saved_run.as_ref().and_then(|run| Self::of_link(&run.link, loaded));
-        Some(Self::of_course_screen(screen) | saved.unwrap_or(Self::NONE))
+        Some(Self::of_course_screen(screen) | Self::named(["questions"]) | saved.unwrap_or(Self::NONE))
     }
 
     /// An empty run of the default protocol stands in for one with stuck code.
@@ -134,11 +150,17 @@ impl PartSet {
         let saved = visit.saved_run.as_ref().map(|run| &run.link);
         let run =
             || Self::of_first_link([saved, visit.entry.link.as_ref(), last.as_ref().map(|run| &run.link)], loaded);
+        // The flow shows what the sender of a link has done.
+        let greets =
+            || visit.entry.link.iter().flat_map(|it| link::decode(it)).any(|link| link.by_hand.contains(&true));
         let needed = match (embed, expected) {
             (None, _) => {
                 Self::named(["page"])
                     | Self::of_screen(visit, loaded).unwrap_or_else(|| {
-                        run() | Self::named(["flow"]) | Self::named(["panels"]).when(startup.panels.why)
+                        run()
+                            | Self::named(["gallery"])
+                            | Self::named(["flow"]).when(greets())
+                            | Self::named(["panels"]).when(startup.panels.why)
                     })
             }
             (Some(_), Some(scenario)) => Self::of_scenario(scenario) | run().when(visit.entry.link.is_some()),
@@ -165,7 +187,13 @@ impl Dialog {
 }
 
 impl AppState {
+    /// A frame never compares its run with the gallery, and the course has not always loaded it.
+    pub(super) fn has_gallery(&self) -> bool {
+        !self.route.is_embedded && self.conditions.loaded.contains(PartSet::named(["gallery"]))
+    }
+
     fn parts_for(&self, action: &Action) -> PartSet {
+        let playground = PartSet::named(["gallery", "flow"]).when(!self.route.is_embedded);
         match action {
             Action::Route(RouteAction::Navigated(visit)) if visit.entry.has_same_run(&self.route.entry) => {
                 PartSet::NONE
@@ -173,16 +201,16 @@ impl AppState {
             Action::Route(RouteAction::Navigated(visit)) => {
                 let screen = (!self.route.is_embedded).then(|| PartSet::of_screen(visit, self.conditions.loaded));
                 let link = visit.saved_run.as_ref().map(|run| &run.link).or(visit.entry.link.as_ref());
-                screen.flatten().unwrap_or_else(|| PartSet::of_first_link([link], self.conditions.loaded))
+                screen.flatten().unwrap_or_else(|| PartSet::of_first_link([link], self.conditions.loaded) | playground)
                     | PartSet::of_stuck_code(visit)
             }
-            Action::Route(RouteAction::JustPlay) => {
-                PartSet::of_protocol(ProtocolName::default()) | PartSet::named(["flow"])
-            }
+            Action::Route(RouteAction::JustPlay) => PartSet::of_protocol(ProtocolName::default()) | playground,
             Action::Run(RunAction::OpenScenario(scenario) | RunAction::OpenExample(scenario)) => {
-                PartSet::of_scenario(scenario)
+                PartSet::of_scenario(scenario) | playground
             }
             Action::Run(RunAction::Open(session)) => PartSet::of_scenario(session.scenario()),
+            // Only an edit of the flow keeps the user's later commands.
+            Action::Run(RunAction::Command(_)) => playground.when(self.page.shown.facts.is_live),
             Action::Run(RunAction::Import(_) | RunAction::OpenSaved(_)) => PartSet::ALL,
             // The example of a mistake may use another protocol.
             Action::Page(PageAction::Dialog(Some(Dialog::Check | Dialog::CheckMistake)))

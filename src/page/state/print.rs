@@ -3,9 +3,7 @@
 //! Its tab-separated fields are the language, `moment`, `end`, the word `scenario` or `link`, and the text.
 //! An element without content has the word `first`.
 
-use super::embed::{host_moment, named_caption};
 use super::parts::PartSet;
-use paxos_engine::sim::Moment;
 use paxos_engine::specs::ProtocolName;
 use paxos_export::ExportOptions;
 use paxos_presentation::i18n::Lang;
@@ -27,14 +25,7 @@ pub fn printed_run(request: &str) -> Option<(Session, ExportOptions)> {
         _ => Session::new(first_scenario()),
     };
     session.play_story();
-    let story = session.story();
-    let moment_of = |given: &str| match named_caption(given) {
-        Some(name) => session.caption_moment(name),
-        None => host_moment(given).ok(),
-    };
-    let (start, to) = (moment_of(start).unwrap_or_default(), moment_of(end).unwrap_or(Moment::END));
-    // A figure that starts between two captions opens with the earlier one.
-    let from = story.iter().map(|text| text.moment).rfind(|moment| *moment <= start).unwrap_or(start);
+    let (from, to) = session.figure_range(start, end);
     let options = ExportOptions { from, to, dark: false, chinese: Lang::from_tag(lang) == Some(Lang::Zh) };
     Some((session, options))
 }

@@ -204,7 +204,7 @@ fn position_tooltip(tip: &HtmlElement, term: &Element) {
             (word.left(), if fits { below } else { text.top() - own.height() - GAP })
         }
     };
-    let within = |at: f64, room: f64| format!("{}px", at.min(room - GAP).max(GAP));
+    let within = |at: f64, room: f64| format!("{}px", at.min(room - GAP).max(GAP).round() as i32);
     let style = tip.style();
     let _ = style.set_property("left", &within(left, width - own.width()));
     let _ = style.set_property("top", &within(top, height - own.height()));

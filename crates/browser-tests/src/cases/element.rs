@@ -18,6 +18,8 @@ pub const CASES: &[Case] = cases![
     the_element_explains_failures,
     a_quiz_shows_only_its_title_until_it_plays,
     blocks_of_every_tool_are_read_as_they_were_written,
+    no_style_collapses_a_figure,
+    unused_keys_reach_the_page,
     elements_share_the_compiled_module,
     a_figure_out_of_sight_is_ready_for_paper,
     a_wheel_over_the_element_scrolls_the_page,
@@ -48,15 +50,15 @@ pub async fn plays(page: &Page, value: &str) -> Result<()> {
 }
 
 /// Waits until the playground with this index shows its content.
-async fn shows(page: &Page, number: usize) -> Result<()> {
+pub async fn shows(page: &Page, number: usize) -> Result<()> {
     let script = format!(
         "{ALL} const one = all[{number}]; one?.scrollIntoView({{ block: 'center' }});
-        const frame = one?.shadowRoot.querySelector('iframe'); return frame && !frame.inert"
+        const frame = one?.shadowRoot.querySelector('iframe'); return frame && !frame.inert && frame.offsetWidth > 250 && frame.offsetHeight > 250"
     );
     page.until(&format!("playground {number} plays"), &script).await.map(|_| ())
 }
 
-async fn frame(page: &Page, number: usize) -> Result<Element> {
+pub async fn frame(page: &Page, number: usize) -> Result<Element> {
     let script = format!("{ALL} return all[{number}].shadowRoot.querySelector('iframe')");
     page.element(page.script(&script, vec![]).await?)
 }
@@ -219,6 +221,44 @@ async fn blocks_of_every_tool_are_read_as_they_were_written(fixture: Fixture) ->
         .await?;
     ensure!(rest == json!([300, false]), "{rest}");
     expect_no_errors(&page).await
+}
+
+/// These are the styles of Starlight and Furo, and a block whose language Hugo has guessed.
+async fn no_style_collapses_a_figure(fixture: Fixture) -> Result<()> {
+    let (playground, text) = (playground(&fixture).await?, scenario(3));
+    let html = format!(
+        "<!doctype html><meta charset=utf-8><script defer src={}></script>
+        <style>.reset * {{ all: revert }} .highlight-paxos {{ display: flex }}</style>
+        <div class=reset><figure><pre data-language=paxos><code>{text}</code></pre></figure></div>
+        <div class=highlight-paxos><div class=highlight><pre>{text}</pre></div></div>
+        <div class=highlight><pre><code class=language-gdscript3>{text}</code></pre></div>",
+        playground.url("www/blocks.js")
+    );
+    let page = fixture.blank(&Preferences::default()).await?;
+    page.goto(&fixture.elsewhere.put("/styled.html", &html)).await?;
+    for number in 0..3 {
+        shows(&page, number).await?;
+    }
+    expect_no_errors(&page).await
+}
+
+/// The arrow to the left is unused only at the run's start.
+async fn unused_keys_reach_the_page(fixture: Fixture) -> Result<()> {
+    ensure!(fixture.engine != Engine::Webkit, Ignored("the keys of WebKit's driver do not reach a frame"));
+    let playground = playground(&fixture).await?;
+    let element = format!("<paxos-playground><pre>{}</pre></paxos-playground>", scenario(3));
+    let page = page_with(&fixture, &playground, &element).await?;
+    shows(&page, 0).await?;
+    let listen = "window.heard = []; addEventListener('keydown', ({ key }) => heard.push(key));";
+    page.script(&format!("{ALL} {listen} all[0].shadowRoot.querySelector('iframe').focus()"), vec![]).await?;
+    frame(&page, 0).await?.enter_frame().await?;
+    for key in ["ArrowLeft", "ArrowRight", "ArrowDown"] {
+        page.press(key).await?;
+    }
+    page.leave_frame().await?;
+    let heard = page.until("the last key arrives", "return heard.includes('ArrowDown') && heard").await?;
+    ensure!(heard == json!(["ArrowLeft", "ArrowDown"]), "the page heard {heard}");
+    Ok(())
 }
 
 /// Only the first playground fetches and compiles the WebAssembly file.

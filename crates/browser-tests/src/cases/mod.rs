@@ -32,6 +32,7 @@ mod motion;
 mod offline;
 mod parts;
 mod person;
+mod posters;
 mod recipes;
 mod selection;
 mod settings;
@@ -90,6 +91,7 @@ fn all() -> impl Iterator<Item = &'static Case> {
         frame::CASES,
         element::CASES,
         figures::CASES,
+        posters::CASES,
         hosts::CASES,
         offline::CASES,
         access::CASES,

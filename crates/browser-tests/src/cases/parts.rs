@@ -62,7 +62,7 @@ async fn an_early_click_waits_while_the_run_goes_on(fixture: Fixture) -> Result<
 async fn every_part_survives_a_stall_and_a_cut(fixture: Fixture) -> Result<()> {
     fixture.needs_split_build()?;
     let names = std::fs::read_dir(&fixture.dist)?.flatten().map(|file| file.file_name().display().to_string());
-    let parts = names.filter(|name| name.starts_with("part-") && name != "part-gif.wasm");
+    let parts = names.filter(|name| name.starts_with("part-") && name.ends_with(".wasm") && name != "part-gif.wasm");
     let page = fixture.blank(&Preferences::default()).await?;
     for file in parts.chain(["app_bg.wasm", "runtime.wasm", "app.js", "rest.css"].map(String::from)) {
         // A stalled style sheet would delay the `load` event, for which the driver waits.

@@ -110,6 +110,10 @@ const RELEASE: &[&str] = &[
     "sites::the_first_screen_leads_to_a_plan_and_its_run",
     // Frames, sandboxes and other origins.
     "element::scripts_control_the_element",
+    "element::no_style_collapses_a_figure",
+    "element::unused_keys_reach_the_page",
+    "posters::a_click_on_a_poster_plays_the_figure_when_it_wakes",
+    "posters::a_gallery_link_shows_its_poster",
     "code::a_sandboxed_frame_and_the_api_run_code",
     "embed::the_tutorial_on_another_origin",
     "hosts::the_element_plays_in_a_sandboxed_page",

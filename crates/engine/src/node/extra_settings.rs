@@ -13,6 +13,8 @@ pub struct ExtraSettings {
     /// The number of a server in each client's site, or 0 if there is none.
     pub near_servers: [u8; MAX_CLIENTS as usize],
     pub timing: Timing,
+    /// The words of the line `hide`. Only pictures depend on them.
+    pub hidden: Option<InternedText>,
 }
 
 /// The settings that make a protocol as slow as the real system. A tick is then a millisecond, and 0 means not set.

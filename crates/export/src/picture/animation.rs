@@ -1,13 +1,12 @@
 //! The `animation` format, which exports a range of events as one looping SVG.
 
 use super::diagram::stretch;
-use super::figure::draw_figure;
 use super::keyframes::{CssAnimation, OFF_SCREEN, SharedFragments};
 use super::log::LogTableLayout;
 use super::pen::Pen;
 use super::runs::{Pane, lay_out, panes, runs};
-use super::slide::{HEIGHT, Heading, WIDTH, finish_slide, stage_room, without_hidden_messages};
-use super::stage::{StagePicture, draw_node};
+use super::slide::{HEIGHT, Heading, WIDTH, finish_slide, stage_room, without_hidden};
+use super::stage::{StagePicture, draw_node, draw_token};
 use crate::{ExportError, ExportOptions, ExportScope, Format};
 use paxos_engine::sim::Moment;
 use paxos_presentation::drawing::draw::{px, text_width, translate};
@@ -77,7 +76,8 @@ fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportErr
     let panes = panes(&pen, session, stage_room(Heading::height(lines)));
     let mut sides = Vec::new();
     for (index, (run, pane)) in runs(session).zip(&panes).enumerate() {
-        let (stage, table) = lay_out(&run.view_at(stretches[index].end), run.history().sites(), pane.body, true);
+        let (stage, table) =
+            lay_out(&without_hidden(run, run.view_at(stretches[index].end)), run.history().sites(), pane.body, true);
         pen.colors = run.history().value_colors();
         sides.push((render_frames(&mut pen, (run, index, pane), &frames, &stage, table.as_ref()), stage));
     }
@@ -138,7 +138,7 @@ fn states(session: &Session, stretches: &[Range<usize>], options: &ExportOptions
 
 fn states_after_events(session: &Session, stretches: &[Range<usize>]) -> Vec<Vec<View>> {
     let runs: Vec<&Session> = runs(session).collect();
-    let view_at = |side: usize, position| without_hidden_messages(runs[side], runs[side].view_at(position));
+    let view_at = |side: usize, position| without_hidden(runs[side], runs[side].view_at(position));
     let mut events: Vec<(Moment, usize, usize)> = Vec::new();
     for (side, stretch) in stretches.iter().enumerate() {
         events.extend(stretch.clone().map(|index| (runs[side].history().moments()[index], side, index + 1)));
@@ -307,7 +307,7 @@ fn track_messages(
     for (index, [start, end]) in flights(view, frame.next_tick, stage, lanes, resting) {
         let track = tracks.entry(view.messages[index].id).or_default();
         track.places.extend([(frame.from, start), (frame.moves, start), (frame.until, end)]);
-        draw_figure(pen, &tokens[index].figure());
+        draw_token(pen, &tokens[index]);
         show_during(&mut track.looks, pen.svg.take(), frame);
     }
 }

@@ -2,16 +2,32 @@
 
 use super::pen::Pen;
 use paxos_presentation::drawing::draw::px;
-use paxos_presentation::drawing::hues::DrawnValue;
+use paxos_presentation::drawing::hues::{DrawnValue, hue_color};
+use paxos_presentation::drawing::palette::{DARK, LIGHT, OWNER_COLORS, Palette};
 use paxos_presentation::drawing::stage::brush::{Brush, Paint};
 use paxos_presentation::drawing::stage::figure::{Emphasis, Figure, StageText};
+use paxos_session::views::value_colors::{FAMILIES, Hue, SHADES};
 
 fn color(pen: &Pen, paint: Paint, value: Option<&DrawnValue>) -> &'static str {
-    let (palette, pick) = (pen.palette, |light, dark| if pen.dark { dark } else { light });
+    pen.color_of(value).filter(|_| paint == Paint::Value).unwrap_or_else(|| paint_color(paint, pen.palette, pen.dark))
+}
+
+/// Returns every light colour with its dark one. No two paints spell their light colours alike.
+pub(super) fn dark_twins() -> impl Iterator<Item = [&'static str; 2]> {
+    use Paint::{Bad, Dim, Disk, DiskEdge, Edge, Ground, Ink, Marker, Memory, OnFill, Owner, Panel};
+    let paints = [Ink, Dim, Edge, Ground, Panel, Marker, Memory, Disk, DiskEdge, OnFill, Bad];
+    let paints = paints.into_iter().chain((0..OWNER_COLORS).map(Owner));
+    let hues = (0..FAMILIES * SHADES).map(|index| Hue { family: index / SHADES, shade: index % SHADES });
+    let paints = paints.map(|paint| [paint_color(paint, &LIGHT, false), paint_color(paint, &DARK, true)]);
+    paints.chain(hues.map(|hue| [false, true].map(|dark| hue_color(hue, dark)))).chain([[LIGHT.line, DARK.line]])
+}
+
+fn paint_color(paint: Paint, palette: &Palette, is_dark: bool) -> &'static str {
+    let pick = |light, dark| if is_dark { dark } else { light };
     match paint {
         Paint::None => "",
         Paint::Ink => palette.ink,
-        Paint::Dim => palette.dim,
+        Paint::Dim | Paint::Value => palette.dim,
         Paint::Edge => pick("#8b8f96", "#767e8a"),
         Paint::Ground => palette.bg,
         Paint::Panel => palette.panel,
@@ -19,9 +35,8 @@ fn color(pen: &Pen, paint: Paint, value: Option<&DrawnValue>) -> &'static str {
         Paint::Memory => pick("#fff", "#262b35"),
         Paint::Disk => pick("#f3eee3", "#302d29"),
         Paint::DiskEdge => pick("#c4bba6", "#5f584c"),
-        Paint::OnFill => pick("#fff", "#12141a"),
+        Paint::OnFill => pick("#FFF", "#12141a"),
         Paint::Bad => palette.bad,
-        Paint::Value => pen.color_of(value).unwrap_or(palette.dim),
         Paint::Owner(index) => palette.owners[index],
     }
 }

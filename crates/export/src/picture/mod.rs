@@ -1,7 +1,7 @@
 //! SVG pictures of a run: a single moment, its flow of messages, an animation and a strip of its captioned moments.
 //!
 //! The pictures use the same layout code as the page. They are self-contained, with colours and fonts as attributes and
-//! no external references.
+//! no external references. Only a `poster` needs a browser.
 
 pub mod animation;
 pub mod diagram;
@@ -12,6 +12,7 @@ mod keyframes;
 mod log;
 pub mod moment;
 mod pen;
+pub mod poster;
 pub(crate) mod runs;
 mod slide;
 mod spacetime;

@@ -2,12 +2,12 @@
 
 use super::log::LogTableLayout;
 use super::pen::{Pen, TextStyle, truncated};
-use super::slide::{MARGIN, without_hidden_messages};
+use super::slide::{MARGIN, without_hidden};
 use super::stage::StagePicture;
 use paxos_engine::sim::Site;
 use paxos_presentation::drawing::draw::{px, text_width};
 use paxos_presentation::drawing::stage::geometry::Point;
-use paxos_presentation::drawing::stage::lanes::{Lanes, updated_lanes};
+use paxos_presentation::drawing::stage::scope::StageScope;
 use paxos_presentation::i18n::comparison::run_names;
 use paxos_presentation::i18n::shell::ShellLabels;
 use paxos_session::{Session, View};
@@ -40,14 +40,14 @@ pub(crate) fn runs(session: &Session) -> impl Iterator<Item = &Session> {
 /// Draws the stage of each run at its cursor. `has_tables` adds the table of each log below its stage.
 pub(crate) fn draw_runs(pen: &mut Pen, session: &Session, rect: Rect, has_tables: bool) {
     for (run, pane) in runs(session).zip(panes(pen, session, rect)) {
-        let view = without_hidden_messages(run, run.view());
+        let view = without_hidden(run, run.view());
         let (stage, table) = lay_out(&view, run.history().sites(), pane.body, has_tables);
         pen.colors = run.history().value_colors();
         pane.draw_head(pen, run, &view);
         if let Some(table) = table {
             table.cells().for_each(|cell| table.cell(pen, &view, cell));
         }
-        stage.draw(pen, &view, run.history(), &updated_lanes(&Lanes::new(), &view, &stage.ring));
+        stage.draw(pen, &view, run.history(), StageScope::Everything);
     }
     pen.colors = session.history().value_colors();
 }
@@ -75,18 +75,20 @@ pub(crate) struct Pane {
     font_size: f64,
 }
 
-/// Returns a pane for each of the session's [`runs`].
+/// Returns a pane for each of the session's [`runs`]. They stand side by side, unless the rectangle is upright.
 pub(crate) fn panes(pen: &Pen, session: &Session, rect: Rect) -> Vec<Pane> {
-    let (width, font_size) = (rect.width / 2.0, (rect.width / 64.0).clamp(12.0, 19.0));
+    let font_size = (rect.width / 64.0).clamp(12.0, 19.0);
+    let (width, height) =
+        if rect.height > rect.width { (rect.width, rect.height / 2.0) } else { (rect.width / 2.0, rect.height) };
     let Some(names) = run_names(pen.lang, &session.scenario().settings) else {
         return vec![Pane { body: rect, name: None, font_size }];
     };
-    let pane = |(name, left): (String, f64)| {
+    let pane = |(name, (left, top)): (String, (f64, f64))| {
         let (head, gap) = (3.0 * font_size, 0.3 * font_size);
-        let body = Rect::new(rect.corner.x + left + gap, rect.corner.y + head, width - 2.0 * gap, rect.height - head);
+        let body = Rect::new(rect.corner.x + left + gap, rect.corner.y + top + head, width - 2.0 * gap, height - head);
         Pane { body, name: Some(name), font_size }
     };
-    names.into_iter().zip([0.0, width]).map(pane).collect()
+    names.into_iter().zip([(0.0, 0.0), (rect.width - width, rect.height - height)]).map(pane).collect()
 }
 
 impl Pane {

@@ -96,7 +96,7 @@ pub(super) fn run_at_end(session: &Session, options: &ExportOptions) -> Session 
 
 /// Returns the state at the end of the exported range. Its caption may be newer than that of the last event.
 pub(super) fn view_at_end(session: &Session, options: &ExportOptions) -> View {
-    without_hidden_messages(session, run_at_end(session, options).view())
+    without_hidden(session, run_at_end(session, options).view())
 }
 
 /// Returns the room for the stage, below a heading that ends at `top`.
@@ -104,10 +104,10 @@ pub(super) fn stage_room(top: f64) -> Rect {
     Rect::new(MARGIN * 0.5, top + 8.0, WIDTH - MARGIN, HEIGHT - MARGIN * 0.5 - (top + 8.0))
 }
 
-/// Removes the pings that the run hides.
-pub(super) fn without_hidden_messages(session: &Session, mut view: View) -> View {
+/// Removes what the scenario hides, and the pings that the export hides.
+pub(super) fn without_hidden(session: &Session, mut view: View) -> View {
     view.messages.retain(|message| !session.history().hides_message(message.id));
-    view
+    session.history().without_hidden(view)
 }
 
 /// Takes the pen's output and returns a complete SVG document with a background.

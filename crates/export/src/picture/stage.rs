@@ -5,17 +5,19 @@ use super::pen::{Pen, zoom_transform};
 use paxos_engine::sim::Site;
 use paxos_presentation::drawing::draw::{px, translate};
 use paxos_presentation::drawing::stage::annotations::Annotations;
+use paxos_presentation::drawing::stage::figure::OUT_OF_FOCUS;
 use paxos_presentation::drawing::stage::geometry::{MessageRoute, Point, Ring};
-use paxos_presentation::drawing::stage::lanes::Lanes;
+use paxos_presentation::drawing::stage::lanes::{Lanes, updated_lanes};
 use paxos_presentation::drawing::stage::links::{self, ExtraLines, MAX_NODES_WITH_LINKS};
 use paxos_presentation::drawing::stage::marks::{self, MarksProps, marks_figure};
-use paxos_presentation::drawing::stage::node::{PlacedNode, label_areas, place_nodes, shown_timers};
-use paxos_presentation::drawing::stage::resting::{RestingMessages, places};
+use paxos_presentation::drawing::stage::node::{PlacedNode, label_areas, shown_timers};
+use paxos_presentation::drawing::stage::resting::places;
 use paxos_presentation::drawing::stage::room::Area;
+use paxos_presentation::drawing::stage::scene::{AnnotationCache, SceneInput, SceneLayout};
 use paxos_presentation::drawing::stage::scope::StageScope;
 use paxos_presentation::drawing::stage::sites::regions;
 use paxos_presentation::drawing::stage::size::ServerSize;
-use paxos_presentation::drawing::stage::token::{OFFSCREEN, tokens};
+use paxos_presentation::drawing::stage::token::{OFFSCREEN, Token};
 use paxos_session::{MessageView, RunHistory, View};
 
 /// The zoom factors to try, relative to the page.
@@ -49,6 +51,11 @@ impl StagePicture {
         Self { ring: ring(zoom), sites: sites.to_vec(), zoom, corner }
     }
 
+    /// Wraps a layout that is drawn at its own size.
+    pub(super) fn of_ring(ring: Ring) -> Self {
+        Self { ring, sites: Vec::new(), zoom: 1.0, corner: Point::new(0.0, 0.0) }
+    }
+
     /// As on the page, a cluster with sites has no bands for its quorums.
     fn scope(&self) -> StageScope {
         if self.sites.is_empty() { StageScope::Everything } else { StageScope::WithoutQuorums }
@@ -75,12 +82,16 @@ impl StagePicture {
         let regions = regions(&self.ring, view, &self.sites, &[]);
         regions.iter().for_each(|region| draw_figure(pen, &region.ground));
         draw_figure(pen, &Annotations::of_hulls(view, &pen.colors, pen.lang).within(self.scope()).bands(&self.ring));
+        self.draw_links(pen, view, &ExtraLines::new(view, &[]));
+        regions.iter().for_each(|region| draw_figure(pen, &region.label));
+    }
+
+    fn draw_links(&self, pen: &mut Pen, view: &View, extra: &ExtraLines) {
         let shows_intact = view.node_count as usize <= MAX_NODES_WITH_LINKS;
         let lines = links::lines_avoiding(&self.ring, &view.cuts, &view.connections, |_, _| shows_intact);
         draw_figure(pen, &lines.into_figure(&self.ring));
-        draw_figure(pen, &ExtraLines::new(view, &[]).figure(&self.ring));
+        draw_figure(pen, &extra.figure(&self.ring));
         draw_figure(pen, &links::votes_figure(&self.ring, view));
-        regions.iter().for_each(|region| draw_figure(pen, &region.label));
     }
 
     /// Draws the ladders, the labels of hulls and the loss marks, clear of the `tokens`.
@@ -116,12 +127,16 @@ impl StagePicture {
         Point::new(to.x - from.x, to.y - from.y)
     }
 
-    /// Draws the whole stage.
-    pub(super) fn draw(&self, pen: &mut Pen, view: &View, history: RunHistory<'_>, lanes: &Lanes) {
-        let ring = &self.ring;
+    /// Draws the whole stage, as the page does in a pause.
+    pub(super) fn draw(&self, pen: &mut Pen, view: &View, history: RunHistory<'_>, scope: StageScope) {
+        let (ring, lanes) = (&self.ring, &updated_lanes(&Lanes::new(), view, &self.ring));
+        let input = SceneInput { ring, view, history, lanes, scope, lang: pen.lang, is_playing: false };
+        let SceneLayout { nodes, regions, lines, tokens, resting, annotations, placed, marks } =
+            input.lay_out(&mut AnnotationCache::default());
         self.open(pen);
-        self.background(pen, view);
-        let nodes = place_nodes(ring, view, history, StageScope::Everything, pen.lang);
+        regions.iter().for_each(|region| draw_figure(pen, &region.ground));
+        draw_figure(pen, &annotations.bands(ring));
+        self.draw_links(pen, view, &lines);
         for (placed, node) in nodes.iter().zip(&view.nodes) {
             let timers = shown_timers(node).iter().map(|timer| {
                 let whole = timer.due_tick.saturating_sub(timer.set_tick).max(1) as f64;
@@ -129,13 +144,12 @@ impl StagePicture {
             });
             draw_node(pen, placed, &timers.collect::<Vec<_>>());
         }
-        let mut tokens = tokens(ring, view, history, StageScope::Everything, pen.lang);
-        let resting = RestingMessages::new(ring, view, lanes, &mut tokens, &label_areas(&nodes));
-        self.overlays(pen, (view, history), &nodes, lanes, &resting.areas);
+        let labels = regions.iter().map(|region| &region.label).chain(&marks);
+        labels.chain([&placed.quorums]).chain(&placed.ladders).for_each(|figure| draw_figure(pen, figure));
         for (index, (token, at)) in tokens.iter().zip(places(ring, view, lanes, view.moment.tick)).enumerate() {
             if at != OFFSCREEN {
                 pen.svg.open("g", &[("transform", &translate(resting.areas.get(index).map_or(at, |it| it.middle)))]);
-                draw_figure(pen, &token.figure());
+                draw_token(pen, token);
                 pen.svg.close("g");
             }
         }
@@ -143,13 +157,30 @@ impl StagePicture {
     }
 }
 
+/// Draws a message around the origin.
+pub(super) fn draw_token(pen: &mut Pen, token: &Token) {
+    if !token.is_out_of_focus {
+        return draw_figure(pen, &token.figure());
+    }
+    pen.svg.open("g", &[("opacity", OUT_OF_FOCUS)]);
+    draw_figure(pen, &token.figure());
+    pen.svg.close("g");
+}
+
 /// Draws a node. `timers` has the fraction that is left of each timer.
 pub(super) fn draw_node(pen: &mut Pen, node: &PlacedNode, timers: &[f64]) {
     pen.svg.open("g", &[("transform", &translate(node.site.at))]);
+    if node.is_out_of_focus {
+        draw_figure(pen, &node.backing());
+        pen.svg.open("g", &[("opacity", OUT_OF_FOCUS)]);
+    }
     for (gauge, left) in node.gauges().iter().zip(timers).filter(|(_, left)| **left > 0.0) {
         let dash = format!("{} {}", px(gauge.length * left), px(gauge.length + 1.0));
         draw_path(pen, &gauge.brush, &gauge.data, None, &dash);
     }
     draw_figure(pen, &node.figure());
+    if node.is_out_of_focus {
+        pen.svg.close("g");
+    }
     pen.svg.close("g");
 }

@@ -29,7 +29,7 @@ const LEADING: f64 = 26.0;
 
 /// Returns the number of stills in a row, and their height in a row of [`ROW_WIDTH`].
 fn grid(session: &Session, count: usize) -> (usize, f64) {
-    let view = session.view_at(0);
+    let view = session.history().without_hidden(session.view_at(0));
     let has_clients = view.nodes.len() > usize::from(view.node_count);
     // A narrow stage must be tall, so that its clients stand above the servers and leave them the whole width.
     let narrow = if has_clients { 320.0 } else { 250.0 };

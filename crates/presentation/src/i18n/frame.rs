@@ -1,6 +1,26 @@
 //! Texts of an embedded playground.
 
-use super::fill::catalogue;
+use super::Lang;
+use super::fill::{catalogue, fill};
+use super::naming::protocol_title;
+use super::shell::bilingual;
+use paxos_session::View;
+use paxos_session::scenario::Scenario;
+
+/// Says what a run without a description is.
+pub fn introduction(view: &View, lang: Lang) -> String {
+    let (words, protocol) = (FrameWords::of(lang), protocol_title(lang, view.protocol));
+    let cluster = fill(words.introduction, &[("protocol", &protocol), ("count", &view.node_count)]);
+    format!("{cluster}{}{}", lang.pick(" ", ""), words.press_play)
+}
+
+/// Returns the text for which a frame keeps room, so that its stage has one size for the whole run.
+pub fn longest_text(scenario: &Scenario, lang: Lang) -> Option<String> {
+    let told = scenario.body.iter().filter(|line| !line.what.is_exercise()).filter_map(|line| line.what.caption());
+    let told: Vec<_> = told.collect();
+    let texts = told.iter().map(|text| &**text).chain([&scenario.about]).filter_map(|text| bilingual(lang, text));
+    texts.max_by_key(|text| text.len()).filter(|_| !scenario.is_exercise()).map(str::to_owned)
+}
 
 catalogue! {
     pub struct FrameWords {
@@ -10,6 +30,8 @@ catalogue! {
         tree: "Tree" | "节点树",
         more: "More" | "更多",
         again: "Again" | "重播",
+        full_screen: "Full screen" | "全屏",
+        step_by_step: "Step by step" | "逐步查看",
         skip: "Skip" | "跳过",
         authors_run: "This is the author’s run." | "现在显示的是作者的运行。",
         own_run: "Back to yours" | "回到你的运行",

@@ -105,7 +105,7 @@ pub(crate) fn message_subject(lang: Lang, title: &str, name: &MessageName) -> St
 
 /// Rounds to a non-negative integer and adds thousands separators.
 pub fn with_thousands_separators(number: f64) -> String {
-    let digits = format!("{:.0}", number.max(0.0));
+    let digits = (number.round_ties_even() as u64).to_string();
     let mut grouped = String::with_capacity(digits.len() * 4 / 3);
     for (index, digit) in digits.chars().enumerate() {
         if index > 0 && (digits.len() - index).is_multiple_of(3) {

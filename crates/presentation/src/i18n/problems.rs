@@ -35,7 +35,8 @@ pub fn problem_sentence(lang: Lang, what: &Problem) -> String {
 
 pub fn sentence_case(text: &str) -> String {
     let mut chars = text.chars();
-    chars.next().map(|first| first.to_uppercase().chain(chars).collect()).unwrap_or_default()
+    // Unicode's table of capitals would add 5 KB to every download.
+    chars.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(chars).collect()
 }
 
 fn link_problem(error: &LinkError) -> String {

@@ -79,6 +79,7 @@ fn setting(word: &str) -> Help {
         "allow" => ("Bounds a search or an exercise", "限定搜索或练习的范围"),
         "beside" => ("The comparison run, with another protocol or mistake", "使用另一协议或错误的对照运行"),
         "manual" => ("Only commands move the run", "只有命令才能推进运行"),
+        "hide" => ("Pictures leave out these messages or clients", "图中不画这些消息或客户端"),
         "captions" => ("Whether playback pauses at captions", "播放是否在解说处暂停"),
         "checked" => ("The result of a search", "一次搜索的结果"),
         "batch" => ("The most entries in one message", "一条消息最多携带的条目数"),
@@ -172,6 +173,9 @@ fn fact(word: &str) -> Help {
 
 fn argument(word: &str) -> Help {
     Some(match word {
+        "focus" => ("The other nodes fade while this caption shows", "显示这条解说时，其他节点变淡"),
+        "heartbeats" => ("Heartbeats, pings and their replies", "心跳、ping 及其回复"),
+        "old-faults" => ("The losses that follow from earlier faults", "先前的故障造成的消息丢失"),
         "zh" => ("The Chinese translation", "中文译文"),
         "from" => ("The parent branch; the main run is 1", "父分支；主运行为 1"),
         "to" => ("Up to this moment", "直到该时刻"),

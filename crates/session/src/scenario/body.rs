@@ -58,8 +58,8 @@ impl<'s> BodyReader<'s> {
             // The comparison run waits for the same goal independently, so a goal cannot use `beside`.
             "run" if rest.accept("until") => Statement::RunUntil(self.own_expectation(rest)?),
             "run" => Statement::Run(self.run(rest)?),
-            "caption" => Statement::Caption(caption::read(rest)?),
-            "prompt" => Statement::Prompt(caption::read(rest)?),
+            "caption" => Statement::Caption(caption::read(rest, self.settings.roster())?),
+            "prompt" => Statement::Prompt(caption::read(rest, self.settings.roster())?),
             "because" => Statement::Because(rest.bilingual(TextRole::Caption, MAX_CAPTION_CHARS)?),
             "ask" => self.ask(rest)?,
             "answer" => self.answer(rest)?,

@@ -1,32 +1,54 @@
-//! The names and numbers by which a tutorial refers to captions: `caption takeover "n2 takes over."`.
+//! The names and numbers by which a tutorial refers to captions, and the nodes that a caption puts in focus:
+//! `caption takeover "n2 takes over." focus n2`.
 //!
-//! [`Statement`] is closed, so a name is stored at the end of the caption's first text, after a control character that
-//! no scenario can write. It therefore moves with its line through every edit. Only this file knows that.
+//! [`Statement`] is closed, so the name and the focus are stored at the end of the caption's first text, each after a
+//! control character that no scenario can write. They therefore move with their line through every edit. Only this file
+//! knows that.
 
 use super::cursor::{ColumnError, ParseResult, TokenCursor, shortened};
-use super::error::{Problem, ScenarioError, TextRole};
+use super::error::{ExpectedInput, Problem, ScenarioError, TextRole};
 use super::limits::{MAX_CAPTION_CHARS, MAX_CAPTION_NAME_CHARS};
 use super::{Ask, Bilingual, ExtendedProblem, Scenario, Statement};
+use paxos_engine::node::{NodeId, Roster};
 use std::borrow::Cow;
 
+pub(super) const FOCUS: &str = "focus";
 const BEFORE_NAME: char = '\u{1f}';
+/// Each node of the focus follows this, as an `n` or a `c` with its number.
+const BEFORE_NODE: char = '\u{1e}';
 
 impl Statement {
-    /// Returns the text that the page shows from this line on, without the name of a caption.
+    /// Returns the text that the page shows from this line on, without a caption's name and focus.
     pub fn caption(&self) -> Option<Cow<'_, Bilingual>> {
         let (Self::Caption(text) | Self::Prompt(text) | Self::Ask(Ask { text, .. })) = self else { return None };
-        let unnamed = |text: &Option<String>| Some(text.as_ref()?.split(BEFORE_NAME).next()?.to_owned());
-        Some(match self.caption_name() {
-            Some(_) => Cow::Owned(Bilingual { en: unnamed(&text.en), zh: unnamed(&text.zh) }),
-            None => Cow::Borrowed(text),
+        let bare = |text: &Option<String>| Some(text.as_ref()?.split([BEFORE_NAME, BEFORE_NODE]).next()?.to_owned());
+        Some(match self.caption_name().is_some() || !self.caption_focus().is_empty() {
+            true => Cow::Owned(Bilingual { en: bare(&text.en), zh: bare(&text.zh) }),
+            false => Cow::Borrowed(text),
         })
     }
 
     /// Returns the name of a `caption` or a `prompt`, if it has one.
     pub fn caption_name(&self) -> Option<&str> {
-        let (Self::Caption(text) | Self::Prompt(text)) = self else { return None };
-        let (_, name) = text.en.as_ref().or(text.zh.as_ref())?.split_once(BEFORE_NAME)?;
+        let (_, name) = self.first_text()?.split_once(BEFORE_NAME)?;
         Some(name).filter(|name| is_name(name))
+    }
+
+    /// Returns the nodes that a `caption` or a `prompt` puts in focus.
+    #[doc(hidden)]
+    pub fn caption_focus(&self) -> Vec<NodeId> {
+        let before_name = self.first_text().and_then(|text| text.split(BEFORE_NAME).next()).unwrap_or_default();
+        let node = |word: &str| match word.split_at_checked(1)? {
+            ("n", number) => NodeId::new(number.parse().ok()?),
+            ("c", number) => NodeId::client(number.parse().ok()?),
+            _ => None,
+        };
+        before_name.split(BEFORE_NODE).skip(1).filter_map(node).collect()
+    }
+
+    fn first_text(&self) -> Option<&str> {
+        let (Self::Caption(text) | Self::Prompt(text)) = self else { return None };
+        text.en.as_deref().or(text.zh.as_deref())
     }
 
     /// Whether the timeline gives this line a number. A question has none.
@@ -60,23 +82,38 @@ fn is_name(word: &str) -> bool {
 }
 
 /// Parses the rest of a `caption` or `prompt` line.
-pub(super) fn read(rest: &mut TokenCursor<'_>) -> ParseResult<Bilingual> {
+pub(super) fn read(rest: &mut TokenCursor<'_>, roster: Roster) -> ParseResult<Bilingual> {
+    let name = read_name(rest)?;
+    let mut words = rest.leading_bilingual(TextRole::Caption, MAX_CAPTION_CHARS)?;
+    let mut ending = String::new();
+    if rest.accept(FOCUS) {
+        while ending.is_empty() || !rest.is_at_end() {
+            ending += &format!("{BEFORE_NODE}{}", rest.node(roster)?);
+        }
+    }
+    rest.end(match words.zh {
+        Some(_) => &[ExpectedInput::Word(FOCUS), ExpectedInput::EndOfLine],
+        None => &[ExpectedInput::Word("zh"), ExpectedInput::Word(FOCUS), ExpectedInput::EndOfLine],
+    })?;
+    ending.extend(name.map(|name| format!("{BEFORE_NAME}{name}")));
+    if let Some(first) = words.en.as_mut().or(words.zh.as_mut()) {
+        first.push_str(&ending);
+    }
+    Ok(words)
+}
+
+fn read_name<'a>(rest: &mut TokenCursor<'a>) -> ParseResult<Option<&'a str>> {
     // A word that no string follows is more likely a text without its quotes.
     let mut ahead = rest.clone();
     let word = ahead.word(&[]).ok().filter(|word| word.text != "zh");
     let name = word.filter(|_| ahead.clone().accept("zh") || ahead.clone().text(&[]).is_ok());
-    let Some(name) = name else { return rest.bilingual(TextRole::Caption, MAX_CAPTION_CHARS) };
+    let Some(name) = name else { return Ok(None) };
     if !is_name(name.text) {
         let problem = Problem::Site(ExtendedProblem::CaptionName(shortened(name.text)));
         return Err(ColumnError { column: name.column, problem });
     }
     *rest = ahead;
-    let mut words = rest.bilingual(TextRole::Caption, MAX_CAPTION_CHARS)?;
-    if let Some(first) = words.en.as_mut().or(words.zh.as_mut()) {
-        first.push(BEFORE_NAME);
-        first.push_str(name.text);
-    }
-    Ok(words)
+    Ok(Some(name.text))
 }
 
 /// Refuses a name that one section uses twice. A branch may repeat its parent's captions.

@@ -4,10 +4,10 @@
 //! Such a line is a claim that only a new search can confirm. It includes a digest of the search's input, to reveal
 //! when an edit has made the result stale.
 
+use super::allowance::allowance_words;
 use super::cursor::{ParseResult, TokenCursor};
 use super::error::{ExpectedInput, Quantity};
 use super::format::quoted;
-use super::settings::allowance_words;
 use crate::scenario::ScenarioProtocol;
 use paxos_engine::node::Value;
 use paxos_engine::search::SearchBudget;

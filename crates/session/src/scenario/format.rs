@@ -3,12 +3,14 @@
 //! Settings have a fixed order, and defaults are omitted except for `protocol`, `nodes` and `seed`. One space separates
 //! words, and one empty line precedes the body and each branch.
 
+use super::allowance::allowance_words;
 use super::ask::{AnswerLabel, AnswerTarget, Ask, AskKind};
 use super::ast::{Bilingual, Expectation, Scenario, ScriptLine, Settings, SlotContent, Statement};
 use super::body::commands;
+use super::caption::FOCUS;
 use super::code::{CODE, TASK};
 use super::parse::FORMAT_VERSION;
-use super::settings::{allowance_words, election_word, learning_word};
+use super::settings::{election_word, learning_word};
 use crate::scenario::Assertion;
 use paxos_engine::node::{Ballot, Membership, NodeId};
 use paxos_engine::sim::{Command, Load, RunLength};
@@ -76,7 +78,9 @@ pub fn format_what(what: &Statement) -> String {
 
 fn format_caption(keyword: &str, what: &Statement) -> String {
     let name = what.caption_name().map(|name| format!(" {name}")).unwrap_or_default();
-    format!("{keyword}{name} {}", bilingual(&what.caption().unwrap_or_default()))
+    let focus = what.caption_focus();
+    let focus = if focus.is_empty() { String::new() } else { format!(" {FOCUS} {}", nodes(&focus)) };
+    format!("{keyword}{name} {}{focus}", bilingual(&what.caption().unwrap_or_default()))
 }
 
 fn format_ask(Ask { text, kind }: &Ask) -> String {
@@ -266,6 +270,7 @@ fn push_settings(text: &mut String, settings: &Settings) {
     if settings.captions_pass {
         push_line(text, "captions pass");
     }
+    settings.hide_line().into_iter().for_each(|line| push_line(text, &line));
 }
 
 /// Writes a setting unless it has its default value.

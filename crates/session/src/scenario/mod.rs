@@ -7,7 +7,8 @@
 //!
 //! - `ast` defines a [`Scenario`], `ask` its questions and exercises, and `limits` bounds its size.
 //! - `parse` reads a text line by line. `spelling` normalizes characters, `lexer` makes tokens, and `cursor` turns them
-//!   into values. `settings`, `sites` and `checked` parse the header, `body` the rest, and `code` the JavaScript.
+//!   into values. `settings` and its helpers, such as `sites`, parse the header, `body` the rest, and `code` the
+//!   JavaScript.
 //! - `error`, `extended_problem`, `expected` and `suggest` build the error messages, and `assist` answers an editor.
 //! - `assertion` says what an expectation asserts, and `caption` names and numbers the captions.
 //! - `markup` finds bold text, code and links in a caption.
@@ -16,6 +17,7 @@
 //! - `model` turns a scenario into the input of a search, and `schedule` turns the result back into a scenario.
 //! - `gallery` lists the built-in scenarios, `path` orders some as a course, and `first` builds the opening one.
 
+mod allowance;
 mod ask;
 mod assertion;
 pub mod assist;
@@ -31,6 +33,7 @@ mod extended_problem;
 mod first;
 mod format;
 mod gallery;
+mod hidden;
 mod lexer;
 mod limits;
 pub mod link;
@@ -62,6 +65,7 @@ pub use first::first_scenario;
 pub use format::*;
 pub use gallery::{GalleryEntry, gallery, gallery_of};
 pub(crate) use gallery::{Lessons, lessons};
+pub use hidden::Hidden;
 pub use limits::*;
 pub use markup::plain_text;
 pub use markup::{Inline, inlines};

@@ -1,12 +1,14 @@
 //! Parses and validates a scenario's header. Settings may appear in any order. Each may appear once, except for
 //! `variant`, `site`, `between` and `checked`. A `checked` line must follow `protocol`, which defines its properties.
 
+use super::allowance::allowance;
 use super::ast::{Bilingual, ComparisonMode, Settings};
 use super::checked::Checked;
 use super::code::{TASK, read_task};
 use super::cursor::{ColumnError, ParseResult, TokenCursor, UncheckedNode, UncheckedNumber, shortened};
 use super::error::{ExpectedInput, FoundInput, Problem, Quantity, ScenarioError, TextRole};
 use super::expected::setting_words;
+use super::hidden::{HIDE, HideLine};
 use super::limits::{MAX_ABOUT_CHARS, MAX_CHECKED, MAX_LOAD, MAX_SNAPSHOT_EVERY, MAX_TITLE_CHARS};
 use super::options::{self, OptionLine};
 use super::sites::{SITE_WORDS, SiteLines};
@@ -18,7 +20,7 @@ use paxos_engine::node::{
 };
 use paxos_engine::search::SearchBudget;
 use paxos_engine::sim::{Load, MAX_SPAN_TICKS, Percentage, Span};
-use paxos_engine::specs::{BudgetUnit, ProtocolName};
+use paxos_engine::specs::ProtocolName;
 use paxos_protocols::with_protocol;
 
 const DEFAULT_NODE_COUNT: u8 = 3;
@@ -70,6 +72,7 @@ pub(super) struct ScenarioHeader {
     variants: Variants,
     options: Vec<OptionLine>,
     sites: SiteLines,
+    hide: HideLine,
     timing: Timing,
     task: Option<CodeTask>,
     allow: Option<SearchBudget>,
@@ -139,6 +142,7 @@ impl ScenarioHeader {
                 self.beside = Some(UncheckedComparison { found, line, column });
             }
             TASK => self.task = Some(read_task(rest)?),
+            HIDE => self.hide = HideLine::read(line, rest, self.protocol)?,
             "manual" => self.manual = true,
             "signed" => self.signed = true,
             "captions" => self.captions_pass = rest.choice(CAPTIONS, captions_pass)?,
@@ -298,6 +302,7 @@ impl ScenarioHeader {
         settings.membership = self.membership(settings.node_count)?;
         settings.observer_count = self.observers(settings.node_count)?;
         settings.set_sites(&self.sites.checked(settings.roster())?);
+        self.hide.add_to(&mut settings)?;
         Ok(settings)
     }
 
@@ -514,47 +519,6 @@ fn load(rest: &mut TokenCursor<'_>) -> ParseResult<Load> {
         load.pause_ticks = rest.word(&[ExpectedInput::Number])?.small_number(Quantity::Pause, 1, MAX_SPAN_TICKS)?;
     }
     Ok(load)
-}
-
-/// Parses pairs such as `ballots 2 crashes 1`, in any order. Also returns the column of `breaks`, which only protocols
-/// with connections support.
-fn allowance(rest: &mut TokenCursor<'_>, protocol: ProtocolName) -> ParseResult<(SearchBudget, Option<u32>)> {
-    const WITH_TIMEOUTS: &[ExpectedInput] =
-        &[ExpectedInput::Word("timeouts"), ExpectedInput::Word("crashes"), ExpectedInput::Word("wipes")];
-    #[deny(clippy::wildcard_enum_match_arm, reason = "each new variant needs an arm")]
-    let expected = match protocol.budget_unit() {
-        BudgetUnit::Timeouts => WITH_TIMEOUTS,
-        BudgetUnit::Ballots | BudgetUnit::Elections => &[ExpectedInput::Allowance],
-        _ => unreachable!(),
-    };
-    let mut allow = protocol.default_allowance();
-    let mut given = Vec::new();
-    let mut breaks_column = None;
-    while given.is_empty() || !rest.is_at_end() {
-        let column = rest.column();
-        let known = |word: &str| expected.iter().flat_map(|one| one.words()).find(|known| *known == word);
-        let word = rest.choice(expected, known)?;
-        if given.contains(&word) {
-            return Err(ColumnError { column, problem: Problem::AllowedTwice(word) });
-        }
-        given.push(word);
-        if word == "breaks" {
-            breaks_column = Some(column);
-        }
-        let number =
-            rest.word(&[ExpectedInput::Number])?.small_number(Quantity::Allowed, 0, SearchBudget::MAX.into())?;
-        if let Some(allowed) = allow.of_mut(if word == protocol.budget_word() { "ballots" } else { word }) {
-            *allowed = u8::try_from(number).unwrap_or(SearchBudget::MAX);
-        }
-    }
-    Ok((allow, breaks_column))
-}
-
-/// Formats an allowance, omitting `breaks 0`.
-pub(super) fn allowance_words(allow: SearchBudget, protocol: ProtocolName) -> String {
-    let SearchBudget { ballots, crashes, wipes, breaks } = allow;
-    let breaks = if breaks > 0 { format!(" breaks {breaks}") } else { String::new() };
-    format!("{} {ballots} crashes {crashes} wipes {wipes}{breaks}", protocol.budget_word())
 }
 
 const CAPTIONS: &[ExpectedInput] = &[ExpectedInput::Word("pause"), ExpectedInput::Word("pass")];

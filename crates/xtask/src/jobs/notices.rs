@@ -70,9 +70,9 @@ fn of_crates() -> Result<Vec<Notice>> {
     Ok(notices)
 }
 
-/// Leaves out esbuild, which only bundles, and the editor's own private package.
+/// Leaves out esbuild, which only bundles, and the editor's own private package. The preface covers xz-decompress.
 fn of_editor() -> Result<Vec<Notice>> {
-    let mut npm = command("npm query :not([name*=esbuild])");
+    let mut npm = command("npm query :not([name*=esbuild],[name=xz-decompress])");
     let packages: Vec<Value> = serde_json::from_str(&npm.current_dir(editor::workspace()?).read()?)?;
     let notice = |package: &Value| {
         let text = files::read_text(Path::new(string(&package["path"])?).join("LICENSE"))?;

@@ -1,6 +1,6 @@
-//! `./dev test recipes`: builds each recipe of `docs/embedding.md` with its real tool and plays it in Chromium.
+//! `./dev test recipes`: builds each recipe with its real tool and plays it in Chromium.
 
-use super::e2e;
+use super::{e2e, package};
 use crate::files;
 use crate::install::tools;
 use crate::process::Run;
@@ -18,11 +18,29 @@ pub fn test() -> Result<()> {
     let sources = std::path::absolute("target/recipes")?;
     let built = sources.join("built");
     build(&sources, &built, &format!("http://127.0.0.1:{port}/paxos/"))?;
+    build_with_package(&sources, &built)?;
     e2e::harness("chromium")?
         .args(["test", "--engine", "chromium", "--filter", "recipes"])
         .env("E2E_RECIPES", built)
         .env("E2E_RECIPES_PORT", port.to_string())
         .run()
+}
+
+/// Builds the recipes of the npm package, and those whose sites get their posters from its command.
+fn build_with_package(sources: &Path, built: &Path) -> Result<()> {
+    let archive = std::path::absolute(package::pack(Some(Path::new("dist")))?)?;
+    let mut sphinx = Command::new(tools::python_program("sphinx-build", "sphinx", &["furo", "myst-parser"])?);
+    sphinx.args(["--quiet", "--fail-on-warning"]).arg(sources.join("sphinx")).arg(built.join("sphinx")).run()?;
+    let mut hugo = Command::new(tools::python_program("hugo", "hugo", &[])?);
+    hugo.arg("--source").arg(sources.join("hugo")).arg("--destination").arg(built.join("hugo")).run()?;
+    for tool in ["sphinx", "hugo"] {
+        files::copy(&built.join(tool), &built.join(format!("{tool}-posters")))?;
+        tools::node()?
+            .args(["target/package/content/command.js", "posters"])
+            .arg(built.join(format!("{tool}-posters")))
+            .run()?;
+    }
+    tools::node()?.arg("crates/browser-tests/recipes/generators.mjs").args([sources, built, &archive]).run()
 }
 
 fn build(sources: &Path, built: &Path, playground_url: &str) -> Result<()> {

@@ -32,6 +32,7 @@ pub fn workspace() -> Result<PathBuf> {
 pub fn minified(file: &Path, options: &[&str]) -> Result<String> {
     let mut esbuild = tools::node()?;
     esbuild.arg(workspace()?.join("node_modules/esbuild/bin/esbuild")).arg(file).args(options);
+    esbuild.env("NODE_PATH", std::path::absolute(workspace()?.join("node_modules"))?);
     esbuild.args(["--minify", "--target=es2022", "--log-level=warning"]).read()
 }
 

@@ -8,6 +8,7 @@ pub mod compile;
 mod content_type;
 pub mod editor;
 mod offline;
+mod pack;
 pub mod pages;
 pub mod plan;
 mod queue;

@@ -7,12 +7,17 @@ use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 use std::path::Path;
 
-/// The worker stores all that a browser shows or runs, except the plain copies of the lessons, which the page has too.
+/// The worker stores what the playground, the article and the manual need, without their large pictures. The page has
+/// the lessons too, and only other people's scripts use the API.
 fn is_stored(name: &str) -> bool {
-    let extensions = [".html", ".js", ".css", ".wasm", ".svg", ".png", ".json", ".webmanifest"];
-    // Only a browser without scripts shows the article's pictures, and it runs no worker.
-    let is_fallback = name.starts_with("articles/") && name.ends_with(".svg");
-    extensions.iter().any(|extension| name.ends_with(extension)) && !name.starts_with("lessons/") && !is_fallback
+    let has_ending = |endings: &[&str]| endings.iter().any(|ending| name.ends_with(ending));
+    let is_left_out = ["lessons/", "posters/", "api", "www/paxos.js", "www/tutorial.", "www/preview.png"]
+        .iter()
+        .any(|start| name.starts_with(start))
+        || name.starts_with("articles/") && has_ending(&[".svg"])
+        || name.starts_with("manual/") && has_ending(&[".png"]);
+    has_ending(&[".html", ".js", ".css", ".bin", ".svg", ".png", ".json", ".webmanifest"])
+        && (!is_left_out || name == "www/tutorial.css")
 }
 
 /// Moves the worker to the top of `site`, from where it can serve the whole site. The files must not change afterwards.

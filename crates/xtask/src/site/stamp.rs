@@ -3,7 +3,7 @@
 use super::compile::{keeps_names, linker_output, wasm_opt};
 use super::plan::Plan;
 use super::texts::Texts;
-use super::{editor, offline, pages, runtime, www};
+use super::{editor, offline, pack, pages, runtime, www};
 use crate::files;
 use crate::install::rust::Toolchain;
 use crate::process::{Run, in_parallel};
@@ -19,7 +19,11 @@ pub const FEATURES: [&str; 6] =
 
 /// The files in `www/` that a first visit waits for.
 const MINIFIED: [&str; 9] =
-    ["../app.js", "blocks.js", "boot.css", "boot.js", "frame.js", "loader.js", "rest.css", "shell.js", "style.css"];
+    ["../app.js", "frame.css", "boot.css", "boot.js", "frame.js", "loader.js", "rest.css", "shell.js", "style.css"];
+
+/// The modules that only `embed.js` and `blocks.js` import.
+const ELEMENT_MODULES: [&str; 10] =
+    ["content", "convert", "cover", "element", "figure", "links", "pin", "print", "shelf", "surroundings"];
 
 /// The modules that a tab may load long after it opened, when the host has another build. Each one refuses to run
 /// under another build's id. Those of the JavaScript API are left out, because other people's pages cannot reload.
@@ -50,7 +54,10 @@ pub fn trunk_hook() -> Result<()> {
 
 /// A release build also gets its plain pages.
 pub fn finish(plan: &Plan, folder: &Path, release: bool) -> Result<()> {
-    list_parts(folder, if release { split_and_optimize(plan, folder)? } else { vec![PartFile::core()] })?;
+    let parts = if release { split_and_optimize(plan, folder)? } else { vec![PartFile::core()] };
+    let ending =
+        if release { step("packing the WebAssembly", || pack::all(folder).map(|()| pack::ENDING))? } else { "" };
+    list_parts(folder, parts, ending)?;
     let id = step("scripts and styles", || {
         let id = bundle(folder)?;
         for file in MINIFIED.iter().filter(|_| release).map(|name| folder.join("www").join(name)) {
@@ -61,6 +68,7 @@ pub fn finish(plan: &Plan, folder: &Path, release: bool) -> Result<()> {
     if release {
         pages::write(folder, plan.shares_tests)?;
     }
+    list_posters(folder)?;
     offline::complete_worker(folder, &id, release)
 }
 
@@ -77,15 +85,20 @@ fn split_and_optimize(plan: &Plan, folder: &Path) -> Result<Vec<PartFile>> {
     // A name section has to stay in the order of its functions.
     if !keeps_names() {
         let reorder = |file: PathBuf| files::write(&file, split::order::by_similarity(&files::read(&file)?)?);
-        step("ordering their functions", || in_parallel(part_files(), reorder))?;
+        // wasm-opt has removed the names of the other programs too, unless it has skipped them.
+        let others = plan.programs.iter().filter(|program| program.optimize != "0");
+        let others = others.map(|program| folder.join(format!("{}_bg.wasm", program.name)));
+        step("ordering the functions", || in_parallel(others.chain(part_files()), reorder))?;
     }
     Ok(parts)
 }
 
 /// Tells the loader which files there are.
-fn list_parts(folder: &Path, parts: Vec<PartFile>) -> Result<()> {
+fn list_parts(folder: &Path, parts: Vec<PartFile>, ending: &str) -> Result<()> {
+    files::edit(&folder.join("www/download.js"), |script| Ok(script.replace("__PACKED__", ending)))?;
     let runtime = PartFile { name: "runtime".to_owned(), file: runtime::FILE.to_owned(), bases: Vec::new() };
     let entries = parts.into_iter().chain([runtime]).map(|PartFile { name, file, bases }| {
+        let file = file + ending;
         // `./dev serve` builds the runtime later.
         let bytes = folder.join(&file).metadata().map_or(0, |file| file.len());
         (name, json!({ "file": file, "bytes": bytes, "bases": bases }))
@@ -94,16 +107,27 @@ fn list_parts(folder: &Path, parts: Vec<PartFile>) -> Result<()> {
     files::edit(&folder.join("www/loader.js"), |script| Ok(script.replace("JSON.parse(\"__PARTS__\")", &list)))
 }
 
+/// Tells the first script which addresses have a poster, so that it asks for no other.
+fn list_posters(folder: &Path) -> Result<()> {
+    let posters = folder.join("posters");
+    let name = |file: &Path| Some(file.strip_prefix(&posters).ok()?.with_extension("").to_str()?.replace('\\', "/"));
+    let mut names: Vec<_> = files::find(&posters, "svg").iter().filter_map(|file| name(file)).collect();
+    names.retain(|name| !name.starts_with("zh/"));
+    files::edit(&folder.join("www/shell.js"), |script| {
+        Ok(script.replace("__POSTERS__", &format!(" {} ", names.join(" "))))
+    })
+}
+
 /// Joins files to save requests, and adds the build's id to every URL so that no cache mixes two builds. Returns
 /// that id.
 fn bundle(folder: &Path) -> Result<String> {
     let www = folder.join("www");
-    let element = editor::minified(&www.join("embed.js"), &["--bundle"])?;
-    for module in ["content.js", "figure.js", "links.js", "pin.js", "print.js", "shelf.js", "surroundings.js"] {
-        std::fs::remove_file(www.join(module))?;
+    // blocks.js imports embed.js, so it comes first.
+    for (entry, format) in [("blocks.js", "iife"), ("embed.js", "iife"), ("unpack.js", "esm")] {
+        let file = www.join(entry);
+        files::write(&file, editor::minified(&file, &["--bundle", &format!("--format={format}")])?)?;
     }
-    files::write(www.join("embed.js"), &element)?;
-    files::edit(&www.join("blocks.js"), |blocks| Ok(format!("{element}\n{blocks}")))?;
+    ELEMENT_MODULES.iter().try_for_each(|module| std::fs::remove_file(www.join(format!("{module}.js"))))?;
     for sheet in ["style.css", "rest.css"] {
         files::edit(&www.join(sheet), |text| inline_imports(text, &www))?;
     }

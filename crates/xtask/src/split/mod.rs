@@ -31,7 +31,8 @@ fn bases<'a>(part: &str, all: &[&'a str]) -> Vec<&'a str> {
     match part {
         CORE => vec![],
         "check" => vec![CORE, "panels"],
-        "contents" | "editor" => vec![CORE, "page", "course"],
+        "course" => vec![CORE, "questions"],
+        "contents" | "editor" => vec![CORE, "page", "gallery", "questions", "course"],
         "tools" => all.iter().copied().filter(|other| ![part, "gif"].contains(other)).collect(),
         _ => vec![CORE],
     }

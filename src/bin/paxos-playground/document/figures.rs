@@ -12,6 +12,8 @@ pub struct Figure {
     /// An element's attributes, or a block's id and the words of its `# embed:` comment.
     pub options: BTreeMap<String, String>,
     pub text: Option<String>,
+    /// The line on which that text's block starts.
+    pub scenario_line: Option<u32>,
     pub is_block: bool,
 }
 
@@ -39,7 +41,8 @@ impl DocumentKind {
         let (mut blocks, mut figures) = (self.scenarios(text), Vec::new());
         for (element, last_line) in markup.elements.into_values() {
             let own = blocks.iter().position(|block| (element.line..=last_line).contains(&block.line));
-            figures.push(Figure { text: own.map(|index| blocks.remove(index).text), ..element });
+            let (scenario_line, text) = own.map(|index| blocks.remove(index)).map(|it| (it.line, it.text)).unzip();
+            figures.push(Figure { text, scenario_line, ..element });
         }
         let lines: Vec<&str> = text.lines().collect();
         for block in blocks {
@@ -84,7 +87,7 @@ impl Markup {
                             let place = open.filter(|(above, _)| *above == line).map_or(0, |(_, place)| place + 1);
                             self.elements.insert(
                                 *open.insert((line, place)),
-                                (Figure { line, options, text: None, is_block: false }, line),
+                                (Figure { line, options, text: None, scenario_line: None, is_block: false }, line),
                             );
                         }
                         b"a" => self.links.extend(options.remove("href").map(|href| (line, href))),
@@ -112,7 +115,7 @@ fn block_figure(id: Option<String>, block: Excerpt) -> Figure {
     if let Some(id) = id {
         options.entry("id".to_owned()).or_insert(id);
     }
-    Figure { line, options, text: Some(block.text), is_block: true }
+    Figure { line, options, scenario_line: Some(block.line), text: Some(block.text), is_block: true }
 }
 
 /// Reads the id after a fence, as in `{.paxos #failover}` or `paxos id="failover"`.

@@ -7,6 +7,7 @@ use crate::page::browser::web_animation::{RunningAnimation, Track, animate_along
 use crate::page::state::model::Shared;
 use crate::page::widgets::measure::use_size;
 use paxos_presentation::drawing::draw::px;
+use paxos_presentation::drawing::fixed::FixedLayout;
 use paxos_presentation::drawing::flow::Layout;
 use paxos_presentation::drawing::stage::geometry::Point;
 use std::cell::{Cell, RefCell};
@@ -42,6 +43,9 @@ pub(super) fn use_viewport() -> Viewport {
         let steps = ["(min-width: 1800px)", "(min-width: 2400px)"].map(platform::media_matches);
         1.0 + steps.iter().filter(|is_wide| **is_wide).count() as f64 / 7.0
     });
+    let fixed = use_context::<Option<FixedLayout>>().flatten();
+    let scale = fixed.map_or(scale, |fixed| width / fixed.width);
+    let size = (fixed.map_or((width / scale).floor(), |fixed| fixed.width), (height / scale).floor());
     let offset = use_memo((), |()| Cell::new(Point::new(0.0, 0.0)));
     let onscroll = {
         let (offset, render) = (Rc::clone(&offset), render.clone());
@@ -50,7 +54,7 @@ pub(super) fn use_viewport() -> Viewport {
             render.force_update();
         })
     };
-    Viewport { root, size: ((width / scale).floor(), (height / scale).floor()), scale, onscroll, offset, render }
+    Viewport { root, size, scale, onscroll, offset, render }
 }
 
 fn offset_of(root: &Element, scale: f64) -> Point {
@@ -82,14 +86,10 @@ impl Viewport {
 
     /// Scrolls along the time if the place is out of sight, or close to it.
     pub fn reveal(&self, layout: &Layout, place: f64) {
-        let (frame, seen) = (&layout.frame, self.seen(layout));
-        let (start, across) = frame.split(self.offset());
-        if (start + frame.gutter..=start + seen - frame.tail).contains(&place) {
-            return;
-        }
-        let wanted = (place - frame.gutter - (seen - frame.gutter) * 0.35).min(layout.length - seen).max(0.0).floor();
+        let (start, across) = layout.frame.split(self.offset());
+        let wanted = layout.offset_that_shows(place, start, self.seen(layout));
         if (wanted - start).abs() >= 1.0 {
-            self.scroll_to(frame.point(wanted, across));
+            self.scroll_to(layout.frame.point(wanted, across));
             self.render.force_update();
         }
     }

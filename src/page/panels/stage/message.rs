@@ -2,6 +2,7 @@
 
 use super::figure::{data_value, render_shapes};
 use paxos_presentation::drawing::draw::px;
+use paxos_presentation::drawing::stage::figure::OUT_OF_FOCUS;
 use paxos_presentation::drawing::stage::geometry::Point;
 use paxos_presentation::drawing::stage::token::Token;
 use paxos_presentation::i18n::Lang;
@@ -90,5 +91,5 @@ struct TokenFigureProps {
 /// The visible part of a message. Unlike the description, it does not change with every tick.
 #[component]
 fn TokenFigure(TokenFigureProps { token }: &TokenFigureProps) -> Html {
-    html! { <g class="token" aria-hidden="true">{ render_shapes(&token.figure()) }</g> }
+    html! { <g class="token" aria-hidden="true" opacity={token.is_out_of_focus.then_some(OUT_OF_FOCUS)}>{ render_shapes(&token.figure()) }</g> }
 }

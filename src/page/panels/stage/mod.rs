@@ -35,6 +35,7 @@ use crate::page::widgets::measure::use_size;
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::Command;
 use paxos_presentation::drawing::draw::px;
+use paxos_presentation::drawing::fixed::FixedLayout;
 use paxos_presentation::drawing::stage::figure::MIN_FONT_SIZE;
 use paxos_presentation::drawing::stage::geometry::{Detail, Point, Ring};
 use paxos_presentation::drawing::stage::lanes::{self, Lanes, MessageQueues};
@@ -49,7 +50,7 @@ use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::naming::with_thousands_separators;
 use paxos_presentation::i18n::stage::StageWords;
-use paxos_session::{View, part};
+use paxos_session::{RunHistory, View, part};
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::{Element, HtmlElement};
@@ -93,13 +94,13 @@ struct OpenPopover {
 pub fn Stage(props: &StageProps) -> Html {
     let root = use_node_ref();
     let size = use_size(&root);
-    let zoom = *use_memo((size, props.view.nodes.len(), props.paired), |(size, nodes, paired)| {
+    let view = use_memo((props.view.clone(), props.scope), |(view, scope)| drawn_view(view, *scope, &props.history));
+    let zoom = *use_memo((size, view.nodes.len(), props.paired), |(size, nodes, paired)| {
         size.map_or(1.0, |size| zoom(size, *nodes, *paired, &root))
     });
-    let view = use_memo((props.view.clone(), props.scope), |(view, scope)| match scope {
-        StageScope::Values => Shared::new(values_only(view)),
-        StageScope::WithoutQuorums | StageScope::Everything => view.clone(),
-    });
+    let fixed = use_context::<Option<FixedLayout>>().flatten();
+    let layout =
+        size.map(|(width, height)| fixed.unwrap_or(FixedLayout { width: width / zoom, height: height / zoom, zoom }));
     use_least_height(props, &root, &view, size.map(|(width, _)| width));
     let open = use_state_eq(|| None::<OpenPopover>);
     let pick = use_pick(props, &open);
@@ -109,16 +110,25 @@ pub fn Stage(props: &StageProps) -> Html {
     let onkeydown = use_keys(props, &pick, &open, &root);
     html! {
         <div ref={root.clone()} class="stage" {onclick} {oncontextmenu} {onkeydown} data-read-only={props.read_only.then_some("")}>
-            if let Some((width, height)) = size {
+            if let Some(FixedLayout { width, height, zoom }) = layout {
                 <Scene
-                    root={root.clone()} width={width / zoom} height={height / zoom} {zoom} open={(*open).clone()} on_close={pick.close.clone()}
-                    view={(*view).clone()} history={props.history.clone()} clock={props.clock.clone()} lang={props.lang}
+                    root={root.clone()} {width} {height} {zoom} open={(*open).clone()} on_close={pick.close.clone()}
+                    view={(*view).clone()}
+                    whole={props.view.clone()} history={props.history.clone()} clock={props.clock.clone()} lang={props.lang}
                     selection={props.selection.clone()} on_command={props.on_command.clone()} refusal={props.refusal.clone()}
                     read_only={props.read_only} paired={props.paired} scope={props.scope}
                 />
             }
         </div>
     }
+}
+
+fn drawn_view(view: &Shared<View>, scope: StageScope, history: &HistoryHandle) -> Shared<View> {
+    let without_hidden = |history: RunHistory<'_>| {
+        (!history.hidden().is_empty()).then(|| Shared::new(history.without_hidden(View::clone(view))))
+    };
+    let view = history.read(without_hidden).unwrap_or_else(|| view.clone());
+    if scope == StageScope::Values { Shared::new(values_only(&view)) } else { view }
 }
 
 /// Tells the style sheet how much height the stage needs at its width.
@@ -302,6 +312,8 @@ struct SceneProps {
     open: Option<OpenPopover>,
     on_close: Callback<()>,
     view: Shared<View>,
+    /// The view with what the scenario hides, for the commands of a menu.
+    whole: Shared<View>,
     history: HistoryHandle,
     clock: DisplayClock,
     lang: Lang,
@@ -319,7 +331,7 @@ fn Scene(props: &SceneProps) -> Html {
     let SceneProps { view, lang, selection, width, height, .. } = props;
     let lang = *lang;
     let words = StageWords::of(lang);
-    let clients = view.nodes.len() - usize::from(view.node_count);
+    let clients: Vec<_> = view.nodes[view.node_count.into()..].iter().map(|client| client.id).collect();
     let sites = props.history.read(|history| history.sites().to_vec());
     let cluster = (view.node_count, clients, view.protocol, props.scope == StageScope::Values, sites.clone());
     let ring = use_memo((*width, *height, cluster), |&(width, height, _)| {
@@ -498,7 +510,7 @@ fn popover(props: &SceneProps, ring: &Shared<Ring>, lanes: &Lanes, resting: &Res
     };
     html! {
         <Popover
-            view={props.view.clone()} selection={open.selection.clone()} anchor={at} {reach} ring={ring.clone()} zoom={props.zoom}
+            view={props.whole.clone()} selection={open.selection.clone()} anchor={at} {reach} ring={ring.clone()} zoom={props.zoom}
             entry={open.entry} read_only={props.read_only} paired={props.paired} refusal={props.refusal.clone()}
             on_command={props.on_command.clone()} on_close={props.on_close.clone()} lang={props.lang}
         />

@@ -5,6 +5,7 @@ use super::log::spoken_client;
 use paxos_engine::specs::ProtocolName;
 use paxos_presentation::drawing::draw::{px, translate};
 use paxos_presentation::drawing::stage::face::TIMERS_SHOWN;
+use paxos_presentation::drawing::stage::figure::OUT_OF_FOCUS;
 use paxos_presentation::drawing::stage::log::paused_role;
 use paxos_presentation::drawing::stage::node::PlacedNode;
 use paxos_presentation::drawing::stage::protocol::Faces;
@@ -63,6 +64,7 @@ pub fn render_node(NodeProps { node, is_up, picked, tabbable, spoken }: NodeProp
     let (id, site, value) = (node.id.to_string(), node.site, data_value(node.value.as_ref()));
     html! {
         <g key={id.clone()} {class} transform={translate(site.at)}>
+            {render_shapes(&node.backing())}
             <NodeFigure {node} />
             // The click target contains no text. Its accessible name covers everything visible.
             <circle
@@ -82,7 +84,7 @@ struct NodeFigureProps {
 #[component]
 fn NodeFigure(NodeFigureProps { node }: &NodeFigureProps) -> Html {
     html! {
-        <g data-selects={node.id.to_string()}>
+        <g data-selects={node.id.to_string()} opacity={node.is_out_of_focus.then_some(OUT_OF_FOCUS)}>
             for gauge in node.gauges() {
                 { render_path(&gauge.brush.dashed("100 102").named("timer-arc"), &gauge.data, None, true) }
             }

@@ -1,6 +1,7 @@
 //! The root component of an embedded playground. It has four rows: the title, the words, one view of the run, and the
 //! controls. The answers of an open question take the place of the controls.
 
+mod poster;
 mod title;
 mod words;
 
@@ -23,10 +24,12 @@ use crate::page::state::embed::{Controls, Embed, FrameView};
 use crate::page::state::tour::StopKind;
 use crate::page::state::{PageState, PauseReason, TourAction};
 use crate::page::widgets::icons::{Icon, icon};
+use paxos_presentation::drawing::fixed::FixedLayout;
 use paxos_presentation::i18n::frame::FrameWords;
 use paxos_presentation::i18n::guide::GuideWords;
 use paxos_presentation::i18n::shell::ShellLabels;
-use yew::{Html, Properties, classes, component, hook, html, use_effect_with, use_state_eq};
+use paxos_session::part;
+use yew::{ContextProvider, Html, Properties, classes, component, hook, html, use_effect_with, use_state_eq};
 
 #[derive(Properties, PartialEq)]
 pub struct FrameProps {
@@ -44,14 +47,19 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
     let has_flow = use_part("flow", view == FrameView::Diagram);
     let why = use_panel(&regions, &page, (view == FrameView::Why && has_panels).then_some(&page.shown));
     let diagram = (view == FrameView::Diagram && has_flow).then(|| flow(&regions, &page));
+    let is_as_on_poster = view == embed.show && matches!(view, FrameView::Stage | FrameView::Diagram);
+    let (room, fixed) = poster::use_poster_layout(embed.has_poster && is_as_on_poster && page.shown.beside.is_none());
     let views = (embed.controls == Controls::Full).then(|| title::views(&page, view, chosen.setter()));
     html! {
         <div class="app frame" data-digest={regions.digest.clone()}>
             <main class="stage-area" aria-label={ShellLabels::of(page.lang).stage}>
                 {title::title(&controller, &page, embed, views.clone())}
                 {words::words(&regions, &page)}
-                <div class={classes!("frame-view", view_class(view))}>
-                    {picture(&regions, &page, view)}{diagram}{(*why).clone()}
+                <div ref={room} class={classes!("frame-view", view_class(view))}>
+                    <ContextProvider<Option<FixedLayout>> context={fixed}>
+                        {picture(&regions, &page, view)}{diagram}
+                    </ContextProvider<Option<FixedLayout>>>
+                    {(*why).clone()}
                 </div>
                 if page.notice.is_some() {
                     <Notices controller={controller.clone()} notice={page.notice.clone()} lang={page.lang} end={Html::default()} />
@@ -91,7 +99,7 @@ fn picture(regions: &Regions, page: &PageState, view: FrameView) -> Html {
 fn controls(controller: &RunController, page: &PageState, embed: Embed, views: Option<Html>) -> Html {
     let tour = page.shown.tour.as_ref();
     if let Some((tour, question)) = tour.filter(|tour| tour.awaits_answer()).and_then(|it| Some((it, it.asking()?))) {
-        let answers = answer_buttons(controller, page.lang, tour, question);
+        let answers = part::questions(|| answer_buttons(controller, page.lang, tour, question));
         return html! { <section class="frame-controls" aria-labelledby="question">{answers}</section> };
     }
     match embed.controls {
@@ -115,7 +123,7 @@ fn lead(controller: &RunController, page: &PageState) -> Option<Html> {
         _ if is_over => {
             (Icon::Replay, (FrameWords::of(page.lang).again, Some(controller.callback(RunController::play_again))))
         }
-        Some(tour) => (Icon::Arrow, way_on(controller, page.lang, tour)),
+        Some(tour) => (Icon::Arrow, part::questions(|| way_on(controller, page.lang, tour))),
         None if shown.facts.captioned && controller.pauses_at_captions() && !controller.is_exercise() => {
             (Icon::Arrow, (GuideWords::of(page.lang).go_on, Some(go_on)))
         }

@@ -19,7 +19,7 @@ use yew::{Html, UseStateSetter, html};
 pub fn title(controller: &RunController, page: &PageState, embed: Embed, views: Option<Html>) -> Html {
     let (lang, shown) = (page.lang, &page.shown);
     let protocol = protocol_title(lang, shown.view.protocol);
-    let title = bilingual(lang, &shown.facts.title);
+    let (title, full_screen) = (bilingual(lang, &shown.facts.title), FrameWords::of(lang).full_screen);
     let skip = controller.callback(|controller| controller.dispatch(TourAction::GoOn));
     html! {
         <div class="frame-title">
@@ -39,6 +39,10 @@ pub fn title(controller: &RunController, page: &PageState, embed: Embed, views: 
                     }
                 </button>
             }
+            // frame.js operates this button, and hides it where the frame cannot fill the screen.
+            <button type="button" class="button icon-button quiet frame-fill" title={full_screen} aria-label={full_screen}>
+                {icon(Icon::Large)}{icon(Icon::Close)}
+            </button>
             <WholePageLink controller={controller.clone()} {lang} />
         </div>
     }

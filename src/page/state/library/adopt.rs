@@ -7,9 +7,9 @@ use paxos_session::scenario::{format, link};
 
 const DONE_KEY: &str = "paxos-runs-adopted";
 
-/// Copies the saved runs that are not from the gallery, once for each browser.
-pub fn adopt_saved_runs(storage: &dyn Storage) {
-    if storage.get(Area::Local, DONE_KEY).is_some() {
+/// Copies the saved runs that are not from the gallery, once for each browser. That may have to wait for a later visit.
+pub fn adopt_saved_runs(storage: &dyn Storage, has_gallery: bool) {
+    if storage.get(Area::Local, DONE_KEY).is_some() || !(has_gallery || runs::others(storage, 0).is_empty()) {
         return;
     }
     for run in runs::others(storage, 0).into_iter().rev() {

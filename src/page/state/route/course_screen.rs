@@ -1,7 +1,7 @@
 //! The screens of the course, with their addresses and their order.
 
-use paxos_presentation::course::{Chapter, Lesson, Level, Panel, Task, chapters, exercises, lessons, levels, quiz};
-use paxos_presentation::drawing::stage::scope::StageScope;
+use paxos_presentation::course::{Chapter, Lesson, Level, Panel, Task, chapters, exercises, levels, quiz};
+use paxos_presentation::drawing::stage::scope::{StageScope, scope_of};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::course::CourseWords;
 use paxos_presentation::i18n::fill::fill;
@@ -9,9 +9,6 @@ use paxos_presentation::i18n::shell::bilingual;
 use paxos_presentation::i18n::testing::LevelWords;
 use paxos_session::part;
 use paxos_session::scenario::{Scenario, parse};
-
-/// The first lessons try simpler rules than Paxos, so their stage shows only values.
-const LESSONS_BEFORE_PAXOS: usize = 4;
 
 /// The URL fragment of the contents. Other screens append `/` and their id. A short path or a query can follow.
 const ADDRESS: &str = "course";
@@ -147,15 +144,10 @@ impl CourseScreen {
         }
     }
 
-    /// Returns how much the stage shows. The first lesson comes before ballots are explained.
     pub fn scope(self) -> StageScope {
         match self {
-            Self::Lesson(_, lesson) if lessons().take(LESSONS_BEFORE_PAXOS).any(|early| early.id == lesson.id) => {
-                StageScope::Values
-            }
-            Self::Lesson(chapter, _) | Self::Placement(chapter, _) | Self::Quiz(chapter, _)
-                if !chapter.explains_quorums() =>
-            {
+            Self::Lesson(_, lesson) => scope_of(lesson),
+            Self::Placement(chapter, _) | Self::Quiz(chapter, _) if !chapter.explains_quorums() => {
                 StageScope::WithoutQuorums
             }
             _ => StageScope::Everything,

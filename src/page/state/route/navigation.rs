@@ -12,6 +12,7 @@
 use super::writing::open_unless_stuck;
 use super::{CourseScreen, Route, Screen};
 use crate::page::state::embed::Stretch;
+use crate::page::state::parts::PartSet;
 use crate::page::state::run::{OpenRun, RefreshCause};
 use crate::page::state::storage::progress::ProgressChange;
 use crate::page::state::storage::runs::SavedRun;
@@ -36,7 +37,8 @@ impl AppState {
         let stand_in =
             screen.in_course().and_then(CourseScreen::scenario).or(expected).map(|it| Scenario::new(it.settings));
         let run = OpenRun::new(session.unwrap_or_else(|| Session::new(stand_in.unwrap_or_else(first_scenario))));
-        let mut page = PageState::new(Rc::new(run.display_at_start(source.is_none(), !is_embedded)), lang, theme);
+        let has_gallery = !is_embedded && conditions.loaded.contains(PartSet::named(["gallery"]));
+        let mut page = PageState::new(Rc::new(run.display_at_start(source.is_none(), has_gallery)), lang, theme);
         page.screen = if problem.is_some() { Screen::Playground } else { screen };
         (page.pause_at_captions, page.workbench.panels) = (pause_at_captions, panels);
         if let Some(embed) = embed {

@@ -51,7 +51,7 @@ impl AppState {
 
     /// Returns the short address of an untouched gallery run. A frame has no gallery to compare with.
     pub fn short_address(&self, options: LinkOptions) -> Option<String> {
-        if self.route.is_embedded { None } else { part::page(|| self.session().short_address(options)) }
+        self.has_gallery().then(|| part::gallery(|| self.session().short_address(options)))?
     }
 
     /// Returns the run's link. A run of the course, or one that is only viewed, is stored only for this tab.

@@ -26,7 +26,7 @@ impl AppState {
         let is_at_end = self.keep_within_end();
         self.follow_tour(cause);
         let old = self.page.shown.clone();
-        let mut new = self.run.display(&old, self.touring.snapshot(), cause, !self.route.is_embedded);
+        let mut new = self.run.display(&old, self.touring.snapshot(), cause, self.has_gallery());
         new.tempo = self.tempo(&old, &new);
         self.page.show(Rc::new(new));
         self.follow_cursor(&old);

@@ -15,7 +15,7 @@ pub(crate) fn after_edit(
     old: ScenarioStatus,
     has_gallery: bool,
 ) -> ScenarioStatus {
-    let original = has_gallery.then(|| part::page(|| original_of(session.scenario()))).flatten();
+    let original = has_gallery.then(|| original_of(session.scenario())).flatten();
     let from_lab = original.is_none() && previous.is_some_and(|it| adds_mistake(it.scenario(), session.scenario()));
     ScenarioStatus {
         history_version: old.history_version + 1,
@@ -75,7 +75,7 @@ fn adds_mistake(before: &Scenario, after: &Scenario) -> bool {
 /// Returns the gallery scenario with the same title.
 pub fn original_of(scenario: &Scenario) -> Option<Scenario> {
     let title = scenario.title.en.as_deref()?;
-    let candidates = gallery().iter().filter(|entry| entry.text.contains(title));
+    let candidates = part::gallery(gallery).iter().filter(|entry| entry.text.contains(title));
     candidates.filter_map(|entry| parse(entry.text).ok()).find(|original| original.title == scenario.title)
 }
 

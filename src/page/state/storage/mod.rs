@@ -192,8 +192,8 @@ impl Store {
         self.storage.get(Area::Tab, LAYOUT_KEY).or_else(newest)
     }
 
-    pub fn adopt_saved_runs(&self) {
-        library::adopt_saved_runs(&*self.storage);
+    pub fn adopt_saved_runs(&self, has_gallery: bool) {
+        library::adopt_saved_runs(&*self.storage, has_gallery);
     }
 
     /// Asks for persistent storage if an earlier visit has left a text or code.

@@ -175,7 +175,7 @@ fn scenarios_from_before_my_scenarios_are_adopted_once() {
     let (tab, example) = (Tab::playground(), with_n3_down().share());
     let runs = format!("2 {}\n1 {}\np1.broken", &example[1..], &Tab::writing(VALID, 0).share()[1..]);
     tab.storage.set(Area::Local, "paxos-old", &runs).expect("there is room");
-    (0..2).for_each(|_| tab.store.adopt_saved_runs());
+    (0..2).for_each(|_| tab.store.adopt_saved_runs(true));
     let names: Vec<String> = tab.store.own_scenarios().iter().map(|it| name_of(it, Lang::En)).collect();
     assert_eq!(names, ["Mine"]);
 }

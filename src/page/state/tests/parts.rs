@@ -37,21 +37,21 @@ fn play(mut tab: Tab) {
 fn an_address_loads_only_what_it_shows() {
     assert_eq!(parts(&frame(&fragment(RAFT))), "raft");
     assert_eq!(parts(&frame(&fragment(&format!("{RAFT}\nbeside zab")))), "zab raft");
-    assert_eq!(parts(&Tab::open(&fragment(RAFT))), "flow page raft");
-    assert_eq!(parts(&frame("#raft-election")), "page raft");
-    assert_eq!(parts(&frame("#raft-elektion")), "page synod");
-    assert_eq!(parts(&Tab::open("#raft-election")), "flow page raft");
-    assert_eq!(parts(&Tab::open("#p1.broken")), "flow page synod");
-    assert_eq!(parts(&Tab::open("#course/two-answers")), "page course synod");
-    assert_eq!(parts(&Tab::open("#course/search/lock")), "page course contents synod");
-    assert_eq!(parts(&Tab::open("#course/level-01-majority")), "page course editor runtime script");
+    assert_eq!(parts(&Tab::open(&fragment(RAFT))), "page gallery raft");
+    assert_eq!(parts(&frame("#raft-election")), "gallery raft");
+    assert_eq!(parts(&frame("#raft-elektion")), "gallery synod");
+    assert_eq!(parts(&Tab::open("#raft-election")), "page gallery raft");
+    assert_eq!(parts(&Tab::open("#p1.broken")), "page gallery synod");
+    assert_eq!(parts(&Tab::open("#course/two-answers")), "page questions course synod");
+    assert_eq!(parts(&Tab::open("#course/search/lock")), "page gallery questions course contents synod");
+    assert_eq!(parts(&Tab::open("#course/level-01-majority")), "page gallery questions course editor runtime script");
 }
 
 #[test]
 fn a_frame_follows_a_short_address_once_the_gallery_has_arrived() {
     let mut tab = frame(&fragment(RAFT));
     tab.go("#zab-election");
-    assert_eq!((parts(&tab).as_str(), tab.view().protocol.word()), ("page zab raft", "zab"));
+    assert_eq!((parts(&tab).as_str(), tab.view().protocol.word()), ("gallery zab raft", "zab"));
 }
 
 #[test]

@@ -4,11 +4,10 @@ use super::WIDTH;
 use super::timing::{FilmTooLong, Shot, position, shots};
 use crate::ExportOptions;
 use crate::picture::animation::flights;
-use crate::picture::figure::draw_figure;
 use crate::picture::pen::{Pen, TextStyle, truncated, wrapped};
 use crate::picture::runs::{Pane, Rect, panes, runs};
-use crate::picture::slide::{run_at_end, without_hidden_messages};
-use crate::picture::stage::{StagePicture, draw_node};
+use crate::picture::slide::{run_at_end, without_hidden};
+use crate::picture::stage::{StagePicture, draw_node, draw_token};
 use crate::picture::svg::Svg;
 use paxos_presentation::drawing::draw::px;
 use paxos_presentation::drawing::stage::geometry::Point;
@@ -87,7 +86,7 @@ struct SpriteSheet {
 impl SpriteSheet {
     fn cell(&mut self, pen: &mut Pen, stage: &StagePicture, token: &Token) -> SheetCell {
         stage.open_at(pen, Point::new(0.0, 0.0));
-        draw_figure(pen, &token.figure());
+        draw_token(pen, token);
         pen.svg.close("g");
         let drawn = pen.svg.take();
         if let Some((_, cell)) = self.cells.iter().find(|(other, _)| *other == drawn) {
@@ -123,7 +122,16 @@ impl Film {
         let stages = runs(&session).zip(panes).map(|(run, pane)| {
             let Rect { corner, width, height } = pane.body;
             let zoom = if width < TEXT_WIDTH { 1.0 } else { MAX_ZOOM };
-            (pane, StagePicture::zoomed_up_to(zoom, &run.view(), run.history().sites(), corner, (width, height)))
+            (
+                pane,
+                StagePicture::zoomed_up_to(
+                    zoom,
+                    &without_hidden(run, run.view()),
+                    run.history().sites(),
+                    corner,
+                    (width, height),
+                ),
+            )
         });
         // Chat apps convert a GIF to a video, whose sides must be even.
         let (stages, height) = (stages.collect(), (bottom as usize + 12).next_multiple_of(2));
@@ -192,7 +200,7 @@ fn caption_lines(caption: &str) -> Vec<String> {
 }
 
 fn place_panes(pen: &Pen, session: &Session, top: f64) -> Vec<Pane> {
-    let is_compact = session.view().nodes.len() <= MAX_COMPACT_NODES;
+    let is_compact = without_hidden(session, session.view()).nodes.len() <= MAX_COMPACT_NODES;
     let room = Rect::new(4.0, top, WIDTH as f64 - 8.0, if is_compact { 410.0 } else { 500.0 });
     let mut panes = panes(pen, session, room);
     if !is_compact && panes.len() > 1 {
@@ -211,7 +219,7 @@ fn draw_run(
     (pane, stage): (&Pane, &StagePicture),
     lanes: &mut Lanes,
 ) -> Vec<(Token, [Point; 2])> {
-    let (mut view, history) = (without_hidden_messages(run, run.view_at(position(run, shot.moment))), run.history());
+    let (mut view, history) = (without_hidden(run, run.view_at(position(run, shot.moment))), run.history());
     view.moment = shot.moment;
     *lanes = updated_lanes(lanes, &view, &stage.ring);
     pen.colors = history.value_colors();

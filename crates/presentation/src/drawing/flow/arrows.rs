@@ -98,7 +98,11 @@ pub(super) fn arrows(
         (Sample::new(ids.len(), MAX_ARROWS), commands.iter().filter(|it| it.message.is_some()).collect());
     let maker = ArrowMaker { chart, history, events, edits: &edits, options };
     let is_shown = |id: &u32| sample.has(*id) && !history.hides_message(*id) || maker.edits_of(*id).next().is_some();
-    ids.into_iter().filter(is_shown).filter_map(|id| Some(maker.arrow(id, &*history.message(id)?))).collect()
+    let traces = ids.into_iter().filter(is_shown).filter_map(|id| Some((id, history.message(id)?)));
+    traces
+        .filter(|(_, trace)| !history.hidden().has_message(&trace.name))
+        .map(|(id, it)| maker.arrow(id, &it))
+        .collect()
 }
 
 struct ArrowMaker<'a> {

@@ -122,6 +122,7 @@ impl Chart {
         ticks.push(options.end_tick.max(ticks[events.len()]));
         let (is_key, charted) = (vec![options.is_manual; ticks.len()], first..first + events.len());
         let mut chart = Self { colors: history.value_colors(), events: charted, is_key, ticks, ..Self::empty(options) };
+        chart.lanes.retain(|lane| !history.hidden().has_node(*lane));
         let commands = history.commands();
         chart.ribbons = Ribbons::new(&chart, history, &events);
         chart.arrows = arrows(&chart, history, (&events, &commands), options);
@@ -155,8 +156,16 @@ impl Chart {
     }
 
     pub(super) fn lane_of(&self, node: NodeId) -> usize {
+        self.find_lane(node).unwrap_or(self.lanes.len() - 1)
+    }
+
+    /// A client that the scenario hides has no lane.
+    pub(super) fn find_lane(&self, node: NodeId) -> Option<usize> {
         let clients = self.lanes.partition_point(|lane| lane.is_client());
-        (node.index() + if node.is_client() { 0 } else { clients }).min(self.lanes.len() - 1)
+        match node.is_client() {
+            true => self.lanes[..clients].iter().position(|lane| *lane == node),
+            false => Some(clients + node.index()).filter(|lane| *lane < self.lanes.len()),
+        }
     }
 
     /// Returns the step of an event, unless the chart lacks it.
@@ -188,7 +197,7 @@ impl Chart {
         chosen: &mut Vec<(Slot, Value)>,
     ) -> Vec<Outcome> {
         let (lang, words, mut all) = (self.lang, FlowWords::of(self.lang), Vec::new());
-        let own_lane = || Vec::from_iter(event.node.map(|node| self.lane_of(node)));
+        let own_lane = || Vec::from_iter(event.node.and_then(|node| self.find_lane(node)));
         if let Some(label) = event.newly_broken.first().and_then(|_| label_of(event, lang)) {
             let titles = [label.text.clone(), label.text];
             all.push(Outcome { step, value: None, lanes: own_lane(), titles, detail: String::new() });
@@ -228,7 +237,10 @@ impl Chart {
             command: it.command.clone(),
             is_idle: matches!(event.what, EventKind::Impossible(..)),
             step,
-            lane: event.node.map(|node| self.lane_of(node)),
+            lane: match event.node {
+                Some(node) => Some(self.find_lane(node)?),
+                None => None,
+            },
             words: Words::default(),
             is_grip: matches!(event.what, EventKind::Crashed | EventKind::Restarted),
             is_rewiring: matches!(event.what, EventKind::Rewired { .. } | EventKind::Broken(..)),

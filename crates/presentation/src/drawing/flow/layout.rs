@@ -127,6 +127,15 @@ impl Layout {
         self.length > self.frame.length
     }
 
+    /// Returns how far to scroll along the time so that a window of the length `seen` shows `place`.
+    pub fn offset_that_shows(&self, place: f64, offset: f64, seen: f64) -> f64 {
+        let Frame { gutter, tail, .. } = self.frame;
+        match (offset + gutter..=offset + seen - tail).contains(&place) {
+            true => offset,
+            false => (place - gutter - (seen - gutter) * 0.35).min(self.length - seen).max(0.0).floor(),
+        }
+    }
+
     /// Returns the place at which the ribbons end.
     pub(super) fn end(&self) -> f64 {
         self.length - if self.frame.is_vertical { 6.0 } else { 14.0 }

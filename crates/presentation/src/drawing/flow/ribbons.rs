@@ -85,11 +85,14 @@ impl Ribbons {
         let mut ribbons = Self::blank(chart.lanes.len());
         if chart.events.start > 0 {
             for node in history.nodes_at(chart.events.start).iter().filter(|node| !node.id.is_client() || !node.up) {
-                ribbons.lanes[chart.lane_of(node.id)].spans.push(first_span(chart, node));
+                let Some(lane) = chart.find_lane(node.id) else { continue };
+                ribbons.lanes[lane].spans.push(first_span(chart, node));
             }
         }
         for (step, event) in (1..).zip(events) {
-            let Some(ribbon) = event.node.map(|node| &mut ribbons.lanes[chart.lane_of(node)]) else { continue };
+            let Some(ribbon) = event.node.and_then(|node| ribbons.lanes.get_mut(chart.find_lane(node)?)) else {
+                continue;
+            };
             let span = ribbon.next_span(chart, step, event);
             ribbons.changes.extend(span.as_ref().map(|span| span.step));
             ribbon.spans.extend(span);
@@ -98,10 +101,9 @@ impl Ribbons {
                 ribbon.waits.push((step..chart.last_step(), DrawnValue::new(value, &chart.colors)));
             }
         }
-        for (step, client) in
-            history.answer_events().filter_map(|(event, client)| Some((chart.step_of(event)?, client)))
-        {
-            let waits = ribbons.lanes[chart.lane_of(client)].waits.iter_mut();
+        for (event, client) in history.answer_events() {
+            let Some((step, lane)) = chart.step_of(event).zip(chart.find_lane(client)) else { continue };
+            let waits = ribbons.lanes[lane].waits.iter_mut();
             waits.filter(|(steps, _)| steps.contains(&step)).for_each(|(steps, _)| steps.end = step);
         }
         ribbons

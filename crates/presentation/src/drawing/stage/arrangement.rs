@@ -20,17 +20,19 @@ pub(super) fn arrange(width: f64, height: f64, count: usize, has_cards: bool) ->
         _ => ServerSize::LARGE,
     };
     let mut sizes = cards.chain(std::iter::successors(Some(largest), |size| Some(ServerSize::of(size.radius - 1.0))));
-    let place = |size: ServerSize| {
-        let (middle, half) = frame(width, height, &size, count);
-        let scaled = |unit: Vec<Point>| -> Vec<Point> {
-            unit.iter().map(|at| Point::new(middle.x + at.x * half.x, middle.y + at.y * half.y)).collect()
-        };
-        let mut candidates = outlines(count, half, &size).into_iter().map(scaled);
-        let is_last = size.radius <= SMALLEST_RADIUS;
-        let is_inside = height >= size.above() + size.below();
-        Some((size, candidates.find(|places| is_last || is_inside && has_room(places, &size))?))
+    sizes.find_map(|size| Some((size, places(width, height, count, size)?))).expect("the smallest size always fits")
+}
+
+/// Returns the centres of the servers, if the stage has room for them in this size.
+pub(super) fn places(width: f64, height: f64, count: usize, size: ServerSize) -> Option<Vec<Point>> {
+    let (middle, half) = frame(width, height, &size, count);
+    let scaled = |unit: Vec<Point>| -> Vec<Point> {
+        unit.iter().map(|at| Point::new(middle.x + at.x * half.x, middle.y + at.y * half.y)).collect()
     };
-    sizes.find_map(place).expect("the smallest size always fits")
+    let mut candidates = outlines(count, half, &size).into_iter().map(scaled);
+    let is_last = size.radius <= SMALLEST_RADIUS;
+    let is_inside = height >= size.above() + size.below();
+    candidates.find(|places| is_last || is_inside && has_room(places, &size))
 }
 
 /// Returns the centre of the box that holds the heads' centres, and its half width and half height.

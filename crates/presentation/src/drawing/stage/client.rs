@@ -56,7 +56,8 @@ pub(super) fn place_caption(
         }
         let is_clear = |other: Area| !other.meets(&area.padded(1.0));
         let is_off_heads = ring.servers().iter().all(|at| area.distance(*at) >= ring.radius + 10.0);
-        let is_free = is_off_heads && ring.trays().chain(taken.iter().copied()).all(is_clear);
+        let is_cut_off = area.middle.y - half_height < -LINE_HEIGHT / 2.0;
+        let is_free = is_off_heads && !is_cut_off && ring.trays().chain(taken.iter().copied()).all(is_clear);
         (is_free && 2.0 * half_width <= site.caption_room).then_some(ClientCaption { lines, area })
     };
     // The request matters more than the wait.

@@ -9,6 +9,9 @@ use crate::i18n::naming::shortened;
 /// The smallest font size on the stage. A text that does not fit at this size is shortened or omitted.
 pub const MIN_FONT_SIZE: f64 = 11.0;
 
+/// The SVG opacity of the nodes and messages that a caption leaves out of focus.
+pub const OUT_OF_FOCUS: &str = ".3";
+
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Emphasis {
     Dim,

@@ -2,12 +2,13 @@
 
 pub use super::points::{MessageRoute, Point, Segment};
 
-use super::arrangement::arrange;
+use super::arrangement::{self, arrange};
 use super::protocol::Faces;
 use super::room::Area;
 use super::scope::StageScope;
 use super::size::ServerSize;
-use paxos_engine::node::{NodeId, Roster};
+use super::token::OFFSCREEN;
+use paxos_engine::node::NodeId;
 use paxos_engine::sim;
 use paxos_protocols::with_protocol;
 use paxos_session::View;
@@ -72,6 +73,10 @@ const STUB_LENGTH: f64 = 30.0;
 const MAX_PAIR_DROP: f64 = 320.0;
 const LARGE_CLIENT_RADIUS: f64 = 23.0;
 const CLIENT_RADIUS: f64 = 18.0;
+const SMALL_CLIENT_RADIUS: f64 = 13.0;
+/// The distances that a client in a corner keeps from the servers.
+const CORNER_GAP: f64 = 26.0;
+const SMALL_CLIENT_GAP: f64 = 6.0;
 /// Up to this number of servers, labels and messages make way for every link.
 pub(crate) const MAX_SMALL_CLUSTER: usize = 6;
 /// The distance from a network link's centre line to its first lane. Messages keep to the right.
@@ -102,21 +107,57 @@ impl Ring {
     pub fn within(scope: StageScope, width: f64, height: f64, view: &View, sites: &[sim::Site]) -> Ring {
         let has_cards =
             scope != StageScope::Values && view.log.is_none() && with_protocol!(view.protocol, P => P::HAS_CARDS);
-        let nodes = view.node_count;
-        let clients = view.nodes.len() - usize::from(nodes);
-        match sites {
-            [] => Ring::of_cluster(width, height, nodes, clients, has_cards),
-            _ => super::sites::ring_of_sites(width, height, Roster { nodes, clients: clients as u8 }, sites, has_cards),
+        if !sites.is_empty() {
+            return super::sites::ring_of_sites(width, height, view, sites, has_cards);
         }
+        let clients = &view.nodes[view.node_count.into()..];
+        let mut ring = Ring::of_cluster(width, height, view.node_count, clients.len(), has_cards);
+        if ring.detail == Detail::Brief && view.log.is_some() && scope != StageScope::Values {
+            ring = ServerSize::WITH_TERMS.iter().find_map(|size| ring.with_terms(*size, clients.len())).unwrap_or(ring);
+        }
+        let places = ring.places.split_off(view.node_count.into());
+        clients.iter().zip(places).for_each(|(client, at)| ring.add_place(client.id, at));
+        ring
+    }
+
+    /// Makes room for the terms of a few small servers, at the cost of the clients.
+    fn with_terms(&self, size: ServerSize, clients: usize) -> Option<Ring> {
+        if !matches!((self.nodes, clients), (3..=5, 0..=2)) || self.height < 2.0 * (size.above() + size.below()) {
+            return None;
+        }
+        let places = arrangement::places(self.width, self.height, self.nodes.into(), size)?;
+        let servers = Ring { radius: size.radius, detail: size.detail, places, crowded_clients: false, ..self.clone() };
+        let beside_top = Point::new(self.width / 2.0 - 78.0, 30.0);
+        (servers.with_clients_in_corners(clients, CLIENT_RADIUS, CORNER_GAP))
+            .or_else(|| servers.with_clients_in_corners(clients, SMALL_CLIENT_RADIUS, 2.0 * SMALL_CLIENT_GAP))
+            .or_else(|| {
+                Ring { client_radius: SMALL_CLIENT_RADIUS, ..servers }.with_clients_at(
+                    beside_top,
+                    clients,
+                    SMALL_CLIENT_GAP,
+                )
+            })
+    }
+
+    /// Places the next node. The clients that a scenario hides before it stay off the stage.
+    pub(super) fn add_place(&mut self, node: NodeId, at: Point) {
+        self.places.resize(node.host_index(self.nodes), OFFSCREEN);
+        self.places.push(at);
     }
 
     /// Lays out a cluster that may or may not have clients.
     pub(crate) fn of_cluster(width: f64, height: f64, nodes: u8, clients: usize, has_cards: bool) -> Ring {
-        match clients {
-            0 => Ring::of_servers(width, height, nodes.into(), has_cards),
-            _ => Ring::with_clients_in_corners(width, height, nodes, clients, has_cards)
-                .unwrap_or_else(|| Ring::with_clients_in_strip(width, height, nodes, clients, has_cards)),
+        let servers = Ring::of_servers(width, height, nodes.into(), has_cards);
+        if clients == 0 {
+            return servers;
         }
+        servers.with_clients_in_corners(clients, servers.usual_client_radius(), CORNER_GAP).unwrap_or_else(|| {
+            let strip = Ring::with_clients_in_strip(width, height, nodes, clients, has_cards);
+            // Small clients are better than servers without their roles and terms.
+            let small = (strip.detail < servers.detail && servers.detail == Detail::Full)
+                .then(|| servers.with_clients_in_corners(clients, SMALL_CLIENT_RADIUS, SMALL_CLIENT_GAP));
+            small.flatten().unwrap_or(strip)
+        })
     }
 
     /// Like [`Ring::new`], with clients in the top corners, to the left of the ring or, on a tall stage, above it.
@@ -150,20 +191,24 @@ impl Ring {
         ring
     }
 
-    /// Lays out the nodes across the whole stage, if the corners beside the top node have room for the clients.
-    fn with_clients_in_corners(width: f64, height: f64, nodes: u8, clients: usize, has_cards: bool) -> Option<Ring> {
+    /// Adds clients in the corners beside the top node, if they keep this distance from the servers there.
+    fn with_clients_in_corners(&self, clients: usize, client_radius: f64, gap: f64) -> Option<Ring> {
+        let (mut ring, nodes, width) = (Ring { client_radius, ..self.clone() }, self.nodes, self.width);
         if !matches!((nodes, clients), (2..=5, 1 | 2)) {
             return None;
         }
-        let mut ring = Ring::of_servers(width, height, nodes.into(), has_cards);
-        ring.client_radius = ring.usual_client_radius();
         let y = (ring.place(0).y - 8.0).max(ring.client_radius + CAPTION_HEIGHT);
         let y = if nodes == 2 { ring.lower_pair()? } else { y };
         let x = (width - ring.place(1).x - if nodes == 5 { 40.0 } else { 0.0 }).max(40.0);
-        let client = Area::new(Point::new(x, y), ring.client_radius, ring.client_radius);
-        let is_clear = ring.bodies().all(|body| body.gap_to(&client) >= 26.0);
-        ring.places.extend([x, width - x].into_iter().take(clients).map(|x| Point::new(x, y)));
-        is_clear.then_some(ring)
+        ring.with_clients_at(Point::new(x, y), clients, gap)
+    }
+
+    /// Adds a client at `left` and a second one opposite, if they keep this distance from the servers.
+    fn with_clients_at(mut self, left: Point, clients: usize, gap: f64) -> Option<Ring> {
+        self.places.extend([left, Point::new(self.width - left.x, left.y)].into_iter().take(clients));
+        let area = |at| Area::new(at, self.client_radius, self.client_radius);
+        let is_clear = self.clients().all(|at| self.bodies().all(|body| body.gap_to(&area(at)) >= gap));
+        is_clear.then_some(self)
     }
 
     /// Moves two servers that stand side by side to the bottom, so that no client's link passes behind one of them.
@@ -189,6 +234,11 @@ impl Ring {
     /// Returns the centres of the servers' heads.
     pub(crate) fn servers(&self) -> &[Point] {
         &self.places[..usize::from(self.nodes).min(self.places.len())]
+    }
+
+    /// Returns the centres of the clients that are shown.
+    pub(crate) fn clients(&self) -> impl Iterator<Item = Point> + '_ {
+        self.places[self.servers().len()..].iter().copied().filter(|at| *at != OFFSCREEN)
     }
 
     /// Returns the box around each server's head and tray.
@@ -256,8 +306,7 @@ impl Ring {
 
     /// Returns the direction from a node to its caption: down for a client in the column on the left, and otherwise up.
     pub fn caption_way(&self, index: usize) -> Point {
-        let clients = &self.places[self.servers().len()..];
-        let is_column = clients.iter().all(|at| at.x < CLIENTS_WIDTH) && clients.len() > 1;
+        let is_column = self.clients().all(|at| at.x < CLIENTS_WIDTH) && self.clients().count() > 1;
         Point::new(0.0, if is_column && index >= usize::from(self.nodes) { 1.0 } else { -1.0 })
     }
 }
@@ -316,7 +365,7 @@ pub fn place_panel(anchor: Point, radius: f64, panel: (f64, f64), ring: &Ring) -
     for spot in spots {
         let at = fit(spot);
         let panel = Area::new(Point::new(at.x + width / 2.0, at.y + height / 2.0), width / 2.0, height / 2.0);
-        let clients = ring.places[ring.servers().len()..].iter().map(|at| Area::new(*at, 30.0, 30.0));
+        let clients = ring.clients().map(|at| Area::new(at, 30.0, 30.0));
         let hidden: f64 = ring.bodies().chain(clients).map(|node| panel.overlap(&node)).sum();
         let cost = hidden + 20.0 * panel.overlap(&Area::new(anchor, radius, radius));
         if cost < best.0 - 1.0 {

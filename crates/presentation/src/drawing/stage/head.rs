@@ -76,6 +76,12 @@ impl Head {
 
     /// Returns the badge's text and its box, relative to the head's centre.
     fn badge(&self, size: &ServerSize) -> Option<(String, Area)> {
+        // A small head has no room for its role, and only a leader has a crown.
+        if self.stance == Stance::Candidate && size.detail == Detail::Brief && size.foot > 0.0 {
+            let half_width = text_width(&self.word, MIN_FONT_SIZE) / 2.0 + 5.0;
+            let fits = half_width <= size.body(Point::new(0.0, 0.0)).half_width + 8.0;
+            return fits.then(|| (self.word.clone(), Area::new(Point::new(0.0, -size.radius - 3.0), half_width, 9.0)));
+        }
         let badge = self.badge.as_ref().filter(|_| size.detail == Detail::Full)?;
         // A leader's badge takes the place of its crown.
         let text = if self.stance == Stance::Leader { format!("♛ {badge}") } else { badge.clone() };

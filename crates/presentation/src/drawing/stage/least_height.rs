@@ -22,10 +22,11 @@ pub fn least_height(hosts: usize, ring_at: &dyn Fn(f64) -> Ring) -> f64 {
 /// Up to three servers show their roles and disks in full. More have to do with one readable cell each.
 fn shows_nodes_well(ring: &Ring) -> bool {
     let least = match ring.nodes {
+        ..=3 if ring.size().rows == 0 => ServerSize::SMALL.radius,
         ..=3 => ServerSize::COMPACT.radius + 1.0,
-        4 | 5 if ring.places.len() <= MAX_SMALL_CLUSTER + 1 => ServerSize::COMPACT.radius,
+        4 | 5 if ring.places.len() <= MAX_SMALL_CLUSTER + 1 => ServerSize::WITH_TERMS[2].radius,
         _ => ServerSize::TINY.radius,
     };
-    let clients = &ring.places[ring.servers().len()..];
+    let clients: Vec<_> = ring.clients().collect();
     ring.radius >= least && clients.windows(2).all(|pair| pair[0].distance(pair[1]) >= CLIENT_ROW)
 }

@@ -50,6 +50,8 @@ pub fn marks(history: RunHistory<'_>, view: &View) -> Vec<LossMark> {
     let now = view.moment.tick;
     let mut found = Vec::new();
     let noted = history.noted();
+    let (hidden, captions) = (history.hidden(), history.captions_up_to(view));
+    let previous_caption = captions.iter().nth_back(1).map_or(0, |(position, ..)| *position);
     let until = noted.partition_point(|noted| noted.place < view.position);
     for noted in noted[..until].iter().rev() {
         let index = noted.place;
@@ -61,7 +63,9 @@ pub fn marks(history: RunHistory<'_>, view: &View) -> Vec<LossMark> {
         let age = (age * 3 / (SHOWN_TICKS + 1)) as u8;
         match &event.what {
             EventKind::Lost(message, cause) => {
-                let Some(trace) = history.message(*message) else { continue };
+                let Some(trace) = history.message(*message).filter(|it| !hidden.has_message(&it.name)) else {
+                    continue;
+                };
                 found.push(LossMark {
                     event: index,
                     message: Some(*message),
@@ -88,6 +92,14 @@ pub fn marks(history: RunHistory<'_>, view: &View) -> Vec<LossMark> {
             _ => {}
         }
     }
+    let is_old = |mark: &LossMark| {
+        mark.event < previous_caption
+            || mark.message.is_some()
+                && matches!(mark.cause, LossCause::LinkCut | LossCause::ReceiverDown | LossCause::Disconnected)
+    };
+    found.retain(|mark| {
+        !(hidden.has_node(mark.from) || hidden.has_node(mark.to) || hidden.has_old_faults() && is_old(mark))
+    });
     found.reverse();
     found
 }

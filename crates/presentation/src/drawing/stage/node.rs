@@ -4,14 +4,14 @@ use super::brush::{Brush, Paint};
 use super::card::Card;
 use super::client::{self, ClientCaption};
 use super::face::{RoleCaption, TIMERS_SHOWN, face_in_ring};
-use super::figure::Figure;
+use super::figure::{Figure, circle};
 use super::geometry::{Detail, NodePlacement, Point, Ring};
 use super::head::{Head, Stance};
 use super::protocol::{Faces, correct_client_caption};
 use super::room::Area;
 use super::scope::{StageScope, told_value};
 use super::size::ServerSize;
-use super::tray::{Tray, shown_slots};
+use super::tray::{Tray, shown_slots, with_snapshots_filled};
 use crate::drawing::draw::{path, px};
 use crate::drawing::hues::DrawnValue;
 use crate::i18n::Lang;
@@ -29,6 +29,7 @@ pub struct PlacedNode {
     pub body: NodeBody,
     /// The value that a click on the node picks: the one that it knows, or else the one that it voted for.
     pub value: Option<DrawnValue>,
+    pub is_out_of_focus: bool,
     /// The number of timers to draw.
     timers: usize,
 }
@@ -60,13 +61,15 @@ pub fn place_nodes(
     lang: Lang,
 ) -> Vec<PlacedNode> {
     let (colors, mut placed) = (history.value_colors(), Vec::<PlacedNode>::with_capacity(view.nodes.len()));
-    let slots = view.log.as_ref().map(|log| (log, shown_slots(log, &ring.size())));
-    for (index, node) in view.nodes.iter().enumerate() {
+    let log = view.log.as_ref().map(|log| with_snapshots_filled(log, history));
+    let slots = log.as_deref().map(|log| (log, shown_slots(log, &ring.size())));
+    for node in &view.nodes {
+        let (index, is_out_of_focus) = (node.id.host_index(view.node_count), history.is_out_of_focus(node.id, view));
         let (site, timers) = (ring.site(index), shown_timers(node).len());
         if node.id.is_client() {
             let taken = label_areas(&placed);
             let body = client_body(node, view, history, (ring, &site), &taken, lang);
-            placed.push(PlacedNode { id: node.id, site, body, value: None, timers });
+            placed.push(PlacedNode { id: node.id, site, body, value: None, is_out_of_focus, timers });
             continue;
         }
         let note = with_running!(view.protocol, P => <P as Faces>::disk_note(node, lang));
@@ -75,13 +78,20 @@ pub fn place_nodes(
         let card = || with_running!(view.protocol, P => P::card(node, (history, view.position), rows, lang));
         let card = has_card.then(card).flatten().map(Box::new);
         let tray = (scope != StageScope::Values && card.is_none()).then(|| match &slots {
-            Some((log, slots)) => Tray::of_log(log, index, slots.clone(), note, &colors, lang),
+            Some((log, slots)) => Tray::of_log((view.protocol, log), index, slots.clone(), note, &colors, lang),
             None => Tray::of_vote(node, note, &colors, lang),
         });
         let mut head = head_of(node, view, scope, lang);
         head.badge = role.map(str::to_owned).or(head.badge);
         let value = value_of(&head, tray.as_ref(), &colors).or_else(|| card.as_ref()?.value().cloned());
-        placed.push(PlacedNode { id: node.id, site, body: NodeBody::Server { head, tray, card }, value, timers });
+        placed.push(PlacedNode {
+            id: node.id,
+            site,
+            body: NodeBody::Server { head, tray, card },
+            value,
+            is_out_of_focus,
+            timers,
+        });
     }
     placed
 }
@@ -144,6 +154,18 @@ pub fn wait_text(node: &NodeView, view: &View, history: RunHistory<'_>, lang: La
 }
 
 impl PlacedNode {
+    /// Returns what keeps the links from showing through a faint node.
+    pub fn backing(&self) -> Figure {
+        let mut figure = Figure::default();
+        if self.is_out_of_focus {
+            figure.add(Brush::solid(Paint::Ground), circle(Point::new(0.0, 0.0), self.site.radius));
+            let has_tray = matches!(self.body, NodeBody::Server { tray: Some(_), .. });
+            let tray = ServerSize::of(self.site.radius).tray(Point::new(0.0, 0.0)).filter(|_| has_tray);
+            tray.iter().for_each(|tray| figure.add(Brush::solid(Paint::Ground), tray.rounded_path(9.0)));
+        }
+        figure
+    }
+
     /// Returns the box of a server's badge or crown, or of a client's caption.
     pub fn label_area(&self) -> Option<Area> {
         match &self.body {

@@ -1,5 +1,6 @@
 //! Leaves out the parts of the stage that would distract from a lesson's point.
 
+use crate::course::{Lesson, chapters, lessons};
 use paxos_engine::node::{Kind, NodeId, Value};
 use paxos_session::{ClientView, NodeView, View};
 
@@ -12,6 +13,17 @@ pub enum StageScope {
     /// Everything but the outlines of quorums.
     WithoutQuorums,
     Everything,
+}
+
+/// The first lessons try simpler rules than Paxos, so their stage shows only values.
+const LESSONS_BEFORE_PAXOS: usize = 4;
+
+pub fn scope_of(lesson: &Lesson) -> StageScope {
+    match chapters().iter().find(|chapter| chapter.lessons.iter().any(|own| own.id == lesson.id)) {
+        _ if lessons().take(LESSONS_BEFORE_PAXOS).any(|early| early.id == lesson.id) => StageScope::Values,
+        Some(chapter) if !chapter.explains_quorums() => StageScope::WithoutQuorums,
+        _ => StageScope::Everything,
+    }
 }
 
 /// Returns the part of a view that [`StageScope::Values`] shows.

@@ -5,7 +5,7 @@ use super::figure::{Emphasis, Figure, StageText, fitted_up_to};
 use super::geometry::{Point, Ring, hull};
 use super::room::Area;
 use crate::drawing::draw::path;
-use paxos_engine::node::{NodeId, Roster};
+use paxos_engine::node::NodeId;
 use paxos_engine::sim::Site;
 use paxos_session::View;
 
@@ -24,21 +24,26 @@ pub struct SiteRegion {
 }
 
 /// Puts the members of each site next to each other on one ring, clients included. No region then covers another.
-pub(super) fn ring_of_sites(width: f64, height: f64, roster: Roster, sites: &[Site], has_cards: bool) -> Ring {
-    let mut order: Vec<_> = sites.iter().flat_map(|site| client_in_the_middle(*site)).collect();
-    order.extend(roster.ids().filter(|id| !sites.iter().any(|site| site.has(*id))));
+pub(super) fn ring_of_sites(width: f64, height: f64, view: &View, sites: &[Site], has_cards: bool) -> Ring {
+    let ids = || view.nodes.iter().map(|node| node.id);
+    let mut order: Vec<_> = sites.iter().flat_map(|site| client_in_the_middle(*site, view)).collect();
+    order.extend(ids().filter(|id| !sites.iter().any(|site| site.has(*id))));
     // The ring starts at the top, which should be the middle of the first site.
-    order.rotate_left(sites.first().map_or(0, |site| site.members().count() / 2));
+    order.rotate_left(sites.first().map_or(0, |site| client_in_the_middle(*site, view).len() / 2));
     let all = Ring::of_servers(width - 2.0 * RIM, height - 2.0 * RIM, order.len(), has_cards);
-    let place = |id| all.place(order.iter().position(|other| *other == id).unwrap_or_default());
-    let places = roster.ids().map(place).map(|at| Point::new(at.x + RIM, at.y + RIM)).collect();
-    let client_radius = all.usual_client_radius().min(all.radius).max(11.0);
-    Ring { width, height, nodes: roster.nodes, client_radius, places, crowded_clients: order.len() > 12, ..all }
+    let (client_radius, crowded_clients) = (all.usual_client_radius().min(all.radius).max(11.0), order.len() > 12);
+    let mut ring =
+        Ring { width, height, nodes: view.node_count, client_radius, places: Vec::new(), crowded_clients, ..all };
+    for id in ids() {
+        let at = all.place(order.iter().position(|other| *other == id).unwrap_or_default());
+        ring.add_place(id, Point::new(at.x + RIM, at.y + RIM));
+    }
+    ring
 }
 
 /// Keeps the clients away from the region's ends, where their captions would meet the neighbours.
-fn client_in_the_middle(site: Site) -> Vec<NodeId> {
-    let mut members: Vec<_> = site.members().collect();
+fn client_in_the_middle(site: Site, view: &View) -> Vec<NodeId> {
+    let mut members: Vec<_> = site.members().filter(|id| view.node(*id).is_some()).collect();
     let servers = site.servers().count();
     members[servers / 2..].rotate_left(servers - servers / 2);
     members
@@ -61,11 +66,11 @@ pub fn regions(ring: &Ring, view: &View, sites: &[Site], taken: &[Area]) -> Vec<
                 .map(|(x, y)| Point::new(middle.x + x * half_width, middle.y + y * half_height))
         };
         let around = |ids: &[NodeId]| hull(&ids.iter().copied().flat_map(corners).collect::<Vec<_>>());
-        let members = client_in_the_middle(*site);
+        let members = client_in_the_middle(*site, view);
         let outline = around(&members);
         // The ground follows the ring from member to member. A single hull could cut across to another site's servers.
         let band: String = members.windows(members.len().min(2)).map(|pair| path(&around(pair), true)).collect();
-        let is_down = site.members().all(|id| view.node(id).is_some_and(|node| !node.up));
+        let is_down = members.iter().all(|id| view.node(*id).is_some_and(|node| !node.up));
         let paint = if is_down { Paint::Bad } else { Paint::Dim };
         let mut ground = Figure::default();
         ground.add(Brush::shape(paint, paint, 2.0 * (RIM + ROUNDING)).faint(".11").named("site-ground"), band);
@@ -82,7 +87,7 @@ pub fn regions(ring: &Ring, view: &View, sites: &[Site], taken: &[Area]) -> Vec<
         label.texts.push(if is_down { text.painted(Paint::Bad) } else { text });
         SiteRegion { site: *site, ground, label, label_area }
     };
-    sites.iter().map(region).collect()
+    sites.iter().filter(|site| site.members().any(|id| view.node(id).is_some())).map(region).collect()
 }
 
 /// Returns the box on the outline that covers the least, and is otherwise farthest from the traffic in the middle.

@@ -78,6 +78,13 @@ impl ServerSize {
         ..Self::SMALL
     };
 
+    /// The sizes of small servers that show one entry and their term. No other size has one of these radii.
+    pub const WITH_TERMS: [Self; 3] = [
+        Self { radius: 27.5, cells: 1, cell: (66.0, 18.0), padding: 4.0, gap: 8.0, ..Self::SMALL },
+        Self { radius: 19.5, cell: (58.0, 17.0), padding: 3.0, foot: 12.0, ..Self::COMPACT },
+        Self { radius: 18.5, cell: (48.0, 17.0), padding: 3.0, foot: 12.0, ..Self::TINY },
+    ];
+
     /// The sizes of servers with a card, the largest first. No other size has one of these radii.
     pub const CARDS: [Self; 5] = [
         Self { text: 12.0, name: 20.0, gap: 48.0, ..Self::card(36.5, 8, (166.0, 16.5)) },
@@ -93,8 +100,8 @@ impl ServerSize {
 
     /// Returns the size of a server whose head has this radius. Below the tiny size, a server is a numbered dot.
     pub fn of(radius: f64) -> Self {
-        if let Some(card) = Self::CARDS.into_iter().find(|card| card.radius == radius) {
-            return card;
+        if let Some(size) = Self::CARDS.iter().chain(&Self::WITH_TERMS).find(|size| size.radius == radius) {
+            return *size;
         }
         let dot = Self { radius, detail: Detail::Dot, cells: 0, name: 11.0, half_message: 8.0, ..Self::TINY };
         let sizes = [Self::LARGE, Self::MEDIUM, Self::SMALL, Self::COMPACT, Self::TINY];

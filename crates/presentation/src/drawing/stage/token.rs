@@ -53,6 +53,8 @@ pub struct Token {
     /// The label for each wording. It has a plain part and a bold part.
     labels: [(String, String); 3],
     pub value: Option<DrawnValue>,
+    /// Whether a caption leaves both the sender and the receiver out of focus.
+    pub is_out_of_focus: bool,
     kind: TokenKind,
     /// The unit vector from the sender to the receiver.
     way: Point,
@@ -92,6 +94,7 @@ pub fn tokens(ring: &Ring, view: &View, history: RunHistory<'_>, scope: StageSco
                 labels(message, view, history, scope, lang)
             },
             value: DrawnValue::of_message(&message.content, &colors),
+            is_out_of_focus: [message.name.from, message.name.to].iter().all(|end| history.is_out_of_focus(*end, view)),
             kind,
             way: Segment { start: ring.at(message.name.from), end: ring.at(message.name.to) }.direction(),
             size: ring.size(),
@@ -129,7 +132,10 @@ fn labels(
     }
     // In a single decision, the ballot decides what happens to a value.
     let full = match (&view.log, &message.content.reported) {
-        (Some(_), _) => name.clone(),
+        (Some(_), _) => match message.content.zxid.filter(|_| message.content.entries_after().is_none()) {
+            Some(zxid) => format!("{name} {zxid}"),
+            None => name.clone(),
+        },
         (None, Some(vote)) => format!("{name} · {}", fill(RoleWords::of(lang).voted, &[("ballot", &vote.ballot)])),
         (None, None) => format!("{name} {}", message.name.label.ballot),
     };

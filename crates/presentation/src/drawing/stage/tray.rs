@@ -3,6 +3,7 @@
 use super::brush::{Brush, Paint};
 use super::figure::{Emphasis, Figure, MIN_FONT_SIZE, StageText, fitted, sign};
 use super::geometry::{MAX_SMALL_CLUSTER, Point};
+use super::protocol::entry_id;
 use super::room::Area;
 use super::size::{CELL_GAP, LIP, ServerSize};
 use crate::drawing::draw::text_width;
@@ -12,8 +13,10 @@ use crate::i18n::choice::ChoiceWords;
 use crate::i18n::fill::fill;
 use crate::i18n::stage::RoleWords;
 use paxos_engine::node::Slot;
+use paxos_engine::specs::ProtocolName;
 use paxos_session::views::value_colors::ValueColors;
-use paxos_session::{CellView, EntryView, LogView, NodeView};
+use paxos_session::{CellView, EntryView, LogView, NodeView, RunHistory};
+use std::borrow::Cow;
 use std::ops::Range;
 
 /// A small cylinder.
@@ -49,8 +52,28 @@ pub struct Tray {
     pub ballot: Option<[String; 2]>,
     /// The promise, the term or the epoch.
     pub note: String,
-    /// The slots of the cells.
+    /// The zxids or the slots of the cells.
     pub slots: String,
+}
+
+/// Shows what a snapshot holds, as long as another server has that committed entry in its log. A run that breaks a
+/// property may have a snapshot with something else.
+pub(super) fn with_snapshots_filled<'a>(log: &'a LogView, history: RunHistory<'_>) -> Cow<'a, LogView> {
+    let mut filled = Cow::Borrowed(log);
+    for (index, slot) in log.slots.iter().enumerate().filter(|_| history.broken().is_empty()) {
+        let is_committed = |cell: &&CellView| matches!(cell, CellView::Vote { applied: true, .. });
+        let Some(committed) = slot.servers.iter().find(is_committed) else { continue };
+        for server in (0..slot.servers.len()).filter(|server| slot.servers[*server] == CellView::Snapshot) {
+            filled.to_mut().slots[index].servers[server] = committed.clone();
+        }
+    }
+    filled
+}
+
+/// Returns the id of a cell's entry, if the protocol has such ids.
+fn id_of(protocol: ProtocolName, cell: &CellView) -> Option<String> {
+    let (CellView::Vote { ballot, counter, .. } | CellView::Late { ballot, counter, .. }) = cell else { return None };
+    counter.and_then(|_| entry_id(protocol, *ballot, *counter))
 }
 
 /// Returns the slots that all trays show: the last ones of the longest log. Long entries get fewer and wider cells.
@@ -141,7 +164,7 @@ impl Cell {
 
 impl Tray {
     pub(super) fn of_log(
-        log: &LogView,
+        (protocol, log): (ProtocolName, &LogView),
         server: usize,
         slots: Range<Slot>,
         note: String,
@@ -170,6 +193,12 @@ impl Tray {
             Vec::new()
         };
         let range = fill(RoleWords::of(lang).slots, &[("first", &slots.start), ("last", &slots.end.saturating_sub(1))]);
+        let ids: Vec<String> = slots.clone().filter_map(|slot| id_of(protocol, cell(slot)?)).collect();
+        let range = match &ids[..] {
+            [] => range,
+            [first, _, .., last] => format!("{first} … {last}"),
+            few => few.join(", "),
+        };
         let cells = slots.map(|slot| cell(slot).map_or(Cell::EMPTY, |cell| Cell::of(cell, &rivals, colors))).collect();
         Self { cells, ballot: None, note, slots: range }
     }
@@ -213,14 +242,22 @@ impl Tray {
         let mut ballots = self.ballot.iter().flatten();
         figure.texts.extend(ballots.find_map(|text| right_aligned(text, left + width + 2.0, Point::new(-left, y))));
         let y = area.middle.y + area.half_height - (size.foot + size.padding) / 2.0;
-        // On a small tray, the sign gives way to a long note.
-        let has_sign = text_width(&self.note, MIN_FONT_SIZE) <= -2.0 * left - 13.0;
+        // On a small tray, the sign gives way to a long note. The smallest keep only its number.
+        let is_too_long =
+            size.cells == 1 && text_width(&self.note, MIN_FONT_SIZE) > 2.0 * area.half_width - size.padding;
+        let note = if is_too_long { self.note.trim_start_matches(|it: char| !it.is_ascii_digit()) } else { &self.note };
+        let has_sign = text_width(note, MIN_FONT_SIZE) <= -2.0 * left - 13.0;
         if has_sign {
             figure.add(Brush::line(Paint::Dim, 1.1), sign(Point::new(left + 5.0, y), DISK_SIGN));
         }
         let at = Point::new(if has_sign { left + 14.0 } else { left }, y);
-        let note = StageText::new(at, self.note.clone(), MIN_FONT_SIZE, Emphasis::Dim).left_aligned();
-        figure.texts.extend(right_aligned(&self.slots, at.x + note.width() + 6.0, Point::new(-left, y)));
+        let note = StageText::new(at, note.to_owned(), MIN_FONT_SIZE, Emphasis::Dim).left_aligned();
+        // The last zxid alone still tells how far a log goes.
+        let mut wordings =
+            [Some(&*self.slots), self.slots.rsplit(' ').next().filter(|it| it.contains(':'))].into_iter();
+        figure
+            .texts
+            .extend(wordings.find_map(|it| right_aligned(it?, at.x + note.width() + 6.0, Point::new(-left, y))));
         figure.texts.push(note);
     }
 }

@@ -99,5 +99,6 @@ impl ParsedOptions {
 /// Whether the word is an option rather than a value. Negative numbers are values.
 fn is_option(known: &[OptionSpec], word: &str) -> bool {
     let first = word.strip_prefix('-').and_then(|rest| rest.chars().next());
-    word.parse::<f64>().is_err() && first.is_some_and(|first| known.iter().any(|(letter, _)| *letter == first))
+    let is_number = ["-inf", "-infinity", "-nan"].iter().any(|number| word.eq_ignore_ascii_case(number));
+    !is_number && first.is_some_and(|first| known.iter().any(|(letter, _)| *letter == first))
 }

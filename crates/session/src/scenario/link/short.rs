@@ -33,7 +33,7 @@ impl ShortAddress {
         Some(Self { name: name.to_ascii_lowercase(), moment: parse_moment(&moment.replace('-', "+")).ok()? })
     }
 
-    /// In the page, this needs the part `page`.
+    /// In the page, this needs the part `gallery`.
     pub fn scenario(&self) -> Result<Scenario, LinkError> {
         let entry = entries().iter().find(|entry| entry.name == self.name);
         let entry = entry.ok_or_else(|| LinkError::NotOurs { found: format!("#{}", self.name) })?;
@@ -57,5 +57,5 @@ pub fn closest_name(name: &str) -> Option<&'static str> {
 
 /// The gate keeps the gallery's texts out of the download of a frame that has an exact link.
 fn entries() -> &'static [GalleryEntry] {
-    crate::part::page(gallery)
+    crate::part::gallery(gallery)
 }

@@ -70,7 +70,7 @@ impl Branch {
             lines,
             shared: 0,
             timeline,
-            event_index: EventIndex::default(),
+            event_index: EventIndex::new(settings.hidden()),
             digest: Cell::default(),
             outline: Default::default(),
             verdicts: Vec::new(),
@@ -96,6 +96,7 @@ impl Branch {
         let is_caption =
             |reached: &&Reached| self.lines.get(reached.place).is_some_and(|line| line.item.what.caption().is_some());
         self.event_index.captions.truncate(self.timeline.reached().iter().filter(is_caption).count());
+        self.event_index.focus.truncate(self.event_index.captions.len());
         let done = self.timeline.frontier().next_entry();
         self.verdicts.retain(|(index, _)| *index < done);
         // Execute the lines that are already due. A link records only the latest simulated moment, so that moment alone
@@ -222,6 +223,7 @@ impl Branch {
             Some(statement) if let Some(words) = statement.caption() => {
                 let caption = (events_before, moment, build_view::words(&words));
                 self.event_index.captions.push(caption);
+                self.event_index.focus.push(statement.caption_focus());
             }
             Some(Statement::Expect(expectation)) => self.verdicts.push((index, self.holds(expectation))),
             Some(Statement::RunUntil(goal)) => self.verdicts.push((index, self.meets(goal))),

@@ -9,6 +9,7 @@ use super::commands::SubjectIndex;
 use super::lost::LostCommand;
 use super::reports::ElectionNotes;
 use super::responses::ResponseIndex;
+use crate::scenario::Hidden;
 use crate::session::views::value_colors::ValueColors;
 use crate::session::{EventKind, EventView, TraceEnd, TraceHold, TraceView, Words};
 use paxos_engine::node::{Map, NodeId, Slot, Value, Vote};
@@ -312,6 +313,9 @@ pub(crate) struct EventIndex {
     impossible: Vec<(usize, EventView)>,
     broken: Vec<(usize, Property, Slot)>,
     pub captions: Vec<(usize, Moment, Words)>,
+    /// The nodes that each caption puts in focus.
+    pub focus: Vec<Vec<NodeId>>,
+    pub hidden: Hidden,
     pub responses: ResponseIndex,
     pub subjects: SubjectIndex,
     blocks: RefCell<BlockCache>,
@@ -344,6 +348,10 @@ pub(super) struct FirstChosen {
 }
 
 impl EventIndex {
+    pub fn new(hidden: Hidden) -> Self {
+        Self { hidden, ..Self::default() }
+    }
+
     pub fn history<'a>(&'a self, timeline: &'a dyn AnyTimeline) -> RunHistory<'a> {
         RunHistory { event_index: self, timeline, hides_pings: false }
     }

@@ -4,6 +4,7 @@ mod activity;
 pub mod breach;
 pub(super) mod build_view;
 pub mod data;
+pub mod figure;
 pub mod landmarks;
 pub mod narration;
 pub mod outline;

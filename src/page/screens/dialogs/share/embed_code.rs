@@ -56,7 +56,7 @@ impl FrameOptions {
             if self.sandbox { " sandbox=\"allow-scripts allow-popups allow-popups-to-escape-sandbox\"" } else { "" };
         let (src, title) = (attribute(&self.address(site, link)), attribute(title));
         format!(
-            "<iframe src=\"{src}\" title=\"{title}\" width=\"100%\" height=\"{height}\" style=\"{BORDER}\" loading=\"lazy\" allow=\"clipboard-write\"{sandbox}></iframe>"
+            "<iframe src=\"{src}\" title=\"{title}\" width=\"100%\" height=\"{height}\" style=\"{BORDER}\" loading=\"lazy\" allow=\"clipboard-write; fullscreen\"{sandbox}></iframe>"
         )
     }
 

@@ -73,11 +73,16 @@ fn a_client_that_is_cut_off_has_a_stub_for_each_link() {
     }
 }
 
+fn with_two_in_corners(width: f64, height: i32, nodes: u8) -> Option<Ring> {
+    let servers = Ring::of_servers(width, f64::from(height), nodes.into(), false);
+    servers.with_clients_in_corners(2, servers.usual_client_radius(), CORNER_GAP)
+}
+
 #[test]
 fn clients_stay_on_their_side_when_a_caption_resizes_a_lesson() {
     for width in [390.0, 441.0] {
         assert!((300..=560).all(|height| has_clients_beside(width, f64::from(height))), "{width}");
-        let is_in_corner = |height| Ring::with_clients_in_corners(width, f64::from(height), 3, 2, false).is_some();
+        let is_in_corner = |height| with_two_in_corners(width, height, 3).is_some();
         assert!((300..=560).all(is_in_corner), "{width}");
     }
 }
@@ -223,9 +228,7 @@ fn a_tall_stage_has_room_between_and_below_its_bottom_nodes() {
 fn a_client_in_a_corner_keeps_clear_of_the_servers() {
     let mut checked = 0;
     for (width, nodes) in [(360.0, 3), (360.0, 5), (390.0, 3), (390.0, 5)] {
-        for ring in
-            (240..420).filter_map(|height| Ring::with_clients_in_corners(width, f64::from(height), nodes, 2, false))
-        {
+        for ring in (240..420).filter_map(|height| with_two_in_corners(width, height, nodes)) {
             let (servers, clients) = ring.places.split_at(nodes.into());
             let distances = clients.iter().flat_map(|client| servers.iter().map(|server| server.distance(*client)));
             let gap = distances.fold(width, f64::min) - ring.radius - ring.client_radius;

@@ -83,7 +83,9 @@ pub struct View {
 impl View {
     /// Looks up a node or a client.
     pub fn node(&self, id: NodeId) -> Option<&NodeView> {
-        self.nodes.get(id.host_index(self.node_count))
+        // A picture's view may lack some clients.
+        let usual = self.nodes.get(id.host_index(self.node_count)).filter(|node| node.id == id);
+        usual.or_else(|| self.nodes.iter().find(|node| node.id == id))
     }
 }
 

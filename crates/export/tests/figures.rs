@@ -1,0 +1,99 @@
+//! Checks posters, and that every picture obeys `hide` and `focus`.
+
+use crate::pictures::played;
+use paxos_engine::sim::Moment;
+use paxos_export::picture::poster::{PosterOptions, poster};
+use paxos_export::{ExportOptions, Format};
+use paxos_presentation::drawing::fixed::{HEIGHTS, WIDTHS};
+use paxos_presentation::drawing::stage::figure::OUT_OF_FOCUS;
+use paxos_presentation::i18n::Lang;
+use paxos_session::Session;
+use paxos_session::scenario::{gallery, parse};
+use roxmltree::{Document, Node};
+
+const ELECTION: &str = "paxos 1\nprotocol raft\nnodes 5\nlatency 10\ntimeout 300\n\n\
+    fire n1\nat 5 caption asks \"n1 stands.\"\nat 60 propose c1 \"x=1\"\nrun until c1 answered 1\n\
+    caption stored \"It is <b> & stored.\"\nrun 5";
+
+fn poster_of(text: &str, attributes: &[(&str, &str)]) -> String {
+    let mut run = Session::new(parse(text).expect("a scenario"));
+    run.play_story();
+    let attribute = |name: &str| attributes.iter().find(|(own, _)| *own == name).map(|(_, value)| *value);
+    poster(&run, &PosterOptions::new(Lang::En, attribute)).svg
+}
+
+fn texts_in(node: Node<'_, '_>, tag: &str) -> Vec<String> {
+    let text = |node: Node<'_, '_>| node.descendants().filter(Node::is_text).filter_map(|it| it.text()).collect();
+    node.descendants().filter(|node| node.has_tag_name(tag)).map(text).collect()
+}
+
+fn texts(svg: &str, tag: &str) -> Vec<String> {
+    texts_in(Document::parse(svg).expect("XML").root(), tag)
+}
+
+/// Draws a run up to a caption in the given formats, and as a poster.
+fn pictures(text: &str, caption: &str, formats: &[&str]) -> Vec<String> {
+    let run = played(text);
+    let to = run.caption_moment(caption).expect("a caption");
+    let options = ExportOptions { from: Moment::default(), to, dark: false, chinese: false };
+    let write = |word: &&str| Format::of(word).expect("a format").write(&run, &options).expect("a picture");
+    formats.iter().map(write).chain([poster_of(text, &[("moment", &format!("caption:{caption}"))])]).collect()
+}
+
+#[test]
+fn every_colour_of_a_poster_has_a_dark_twin() {
+    let views = gallery().iter().step_by(3).zip(["stage", "diagram"].into_iter().cycle());
+    for (entry, show) in views {
+        let svg = poster_of(entry.text, &[("show", show), ("moment", "caption:2")]);
+        let document = Document::parse(&svg).expect(entry.name);
+        let rules = texts_in(document.root(), "style").concat();
+        for (node, name) in document.descendants().flat_map(|node| [(node, "fill"), (node, "stroke")]) {
+            let colour = node.attribute(name).filter(|colour| colour.starts_with('#'));
+            assert!(colour.is_none_or(|it| rules.contains(&format!("[{name}='{it}']"))), "{}: {colour:?}", entry.name);
+        }
+    }
+}
+
+#[test]
+fn a_poster_shows_its_caption_and_the_terms_at_every_size() {
+    let svg = poster_of(ELECTION, &[("moment", "caption:stored"), ("pin", "")]);
+    assert_eq!([texts(&svg, "mark"), texts(&svg, "p")], [["2"], ["It is <b> & stored."]]);
+    let document = Document::parse(&svg).expect("XML");
+    let layouts = document.descendants().filter(|node| node.has_attribute("viewBox"));
+    let terms = |layout| texts_in(layout, "text").iter().filter(|text| *text == "term 1").count();
+    assert_eq!(layouts.map(terms).collect::<Vec<_>>(), [5; WIDTHS.len() * HEIGHTS.len()]);
+}
+
+#[test]
+fn a_poster_stops_at_the_first_question() {
+    let quiz = "paxos 1\npropose n1 \"a\"\nask \"Which?\"\nrun\nanswer \"a\" expect chosen \"a\"\ncaption end \"Yes\"";
+    for moment in ["caption:end", "900"] {
+        assert_eq!(texts(&poster_of(quiz, &[("moment", moment)]), "p"), ["Which?"]);
+    }
+}
+
+#[test]
+fn pictures_leave_out_what_the_author_hides_and_the_run_stays_the_same() {
+    let synod = "paxos 1\nlatency 10\n\npropose n1 \"a\"\nat 5 caption asks \"n1 asks.\"\nrun";
+    for (text, word, drawn) in [(ELECTION, "clients", "c1"), (ELECTION, "c1", "c1"), (synod, "prepare", "prepare")] {
+        let hiding = text.replace("\n\n", &format!("\nhide {word}\n"));
+        let draws = |text| {
+            let all = pictures(text, "asks", &["stage", "diagram", "animation", "strip"]);
+            all.iter().map(|svg| texts(svg, "text").iter().any(|it| it.starts_with(drawn))).collect::<Vec<_>>()
+        };
+        assert_eq!([draws(text), draws(&hiding)], [[true; 5], [false; 5]], "{word}");
+        assert_eq!(played(text).digest(), played(&hiding).digest());
+    }
+}
+
+#[test]
+fn a_caption_fades_the_nodes_outside_its_focus() {
+    let focused = ELECTION.replace("stored.\"", "stored.\" focus n1 n3 c1");
+    for svg in pictures(&focused, "stored", &["stage", "animation", "strip"]) {
+        let document = Document::parse(&svg).expect("XML");
+        let faint = document.descendants().filter(|node| node.attribute("opacity") == Some(OUT_OF_FOCUS));
+        let faint: Vec<_> = faint.flat_map(|node| texts_in(node, "text")).collect();
+        let is_faint = ["n1", "n2", "n3", "n4", "c1"].map(|name| faint.iter().any(|text| text == name));
+        assert_eq!(is_faint, [false, true, false, true, false]);
+    }
+}

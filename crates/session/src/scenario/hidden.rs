@@ -1,0 +1,136 @@
+//! The setting `hide`, which keeps what a text is not about out of its pictures. The run itself stays the same.
+
+use super::cursor::{ColumnError, ParseResult, SourceWord, TokenCursor};
+use super::{ExpectedInput, ScenarioError, ScenarioProtocol, Settings};
+use paxos_engine::node::{InternedText, Kind, NodeId};
+use paxos_engine::sim::MessageName;
+use paxos_engine::specs::ProtocolName;
+use paxos_protocols::with_protocol;
+
+pub(super) const HIDE: &str = "hide";
+const CLIENTS: &str = "clients";
+const HEARTBEATS: &str = "heartbeats";
+const OLD_FAULTS: &str = "old-faults";
+const QUORUMS: &str = "quorums";
+const GROUPS: [&str; 4] = [HEARTBEATS, CLIENTS, OLD_FAULTS, QUORUMS];
+
+/// The words of a `hide` line.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub struct Hidden(&'static str);
+
+impl Hidden {
+    pub fn is_empty(self) -> bool {
+        self.0.is_empty()
+    }
+
+    fn has(self, word: &str) -> bool {
+        self.0.split_whitespace().any(|own| own == word)
+    }
+
+    pub fn has_node(self, node: NodeId) -> bool {
+        !self.is_empty() && node.is_client() && (self.has(CLIENTS) || self.has(&node.to_string()))
+    }
+
+    pub fn has_message(self, MessageName { from, to, label, .. }: &MessageName) -> bool {
+        !self.is_empty()
+            && (self.has(label.custom_type().unwrap_or(label.kind.word()))
+                || label.kind.is_keep_alive() && self.has(HEARTBEATS)
+                || self.has_node(*from)
+                || self.has_node(*to))
+    }
+
+    pub fn has_old_faults(self) -> bool {
+        self.has(OLD_FAULTS)
+    }
+
+    pub fn has_quorums(self) -> bool {
+        self.has(QUORUMS)
+    }
+}
+
+impl Settings {
+    #[doc(hidden)]
+    pub fn hidden(&self) -> Hidden {
+        Hidden(self.extra().hidden.map_or("", InternedText::as_str))
+    }
+
+    pub(super) fn hide_line(&self) -> Option<String> {
+        self.extra().hidden.map(|words| format!("{HIDE} {words}"))
+    }
+}
+
+/// A `hide` line in a header. Its words are checked once the protocols and the clients are known.
+#[derive(Default, Debug)]
+pub(super) struct HideLine {
+    line: u32,
+    /// Each word as it was typed, and its column.
+    words: Vec<(InternedText, u32)>,
+}
+
+impl HideLine {
+    pub fn read(line: u32, rest: &mut TokenCursor<'_>, protocol: ProtocolName) -> ParseResult<Self> {
+        let mut words = Vec::new();
+        while words.is_empty() || !rest.is_at_end() {
+            let column = rest.column();
+            words.push((rest.custom_name(expected(protocol))?, column));
+        }
+        Ok(Self { line, words })
+    }
+
+    pub fn add_to(&self, settings: &mut Settings) -> Result<(), ScenarioError> {
+        let located = |ColumnError { column, problem }| ScenarioError { line: self.line, column, problem };
+        let words = self.words.iter().map(|(typed, column)| checked(typed.as_str(), *column, settings));
+        let words = words.collect::<ParseResult<Vec<_>>>().map_err(located)?;
+        settings.extra_mut().hidden = InternedText::new(&words.join(" ")).filter(|_| !words.is_empty());
+        Ok(())
+    }
+}
+
+/// Returns a word in its canonical spelling.
+fn checked(typed: &str, column: u32, settings: &Settings) -> ParseResult<String> {
+    let (lower, protocol) = (typed.to_ascii_lowercase(), settings.protocol);
+    let word = SourceWord { text: &lower, column };
+    let other = settings.comparison_settings().map(|other| other.protocol);
+    let kind = [protocol].into_iter().chain(other).find_map(|protocol| Kind::from_word(protocol, &lower));
+    match kind {
+        _ if GROUPS.contains(&word.text) => Ok(lower),
+        Some(kind) if kind != Kind::Custom => Ok(kind.word().to_owned()),
+        _ if lower.starts_with('c') && word.named_node(&[]).is_ok() => Ok(word.node(settings.roster())?.to_string()),
+        _ if Kind::of(protocol).contains(&Kind::Custom) => Ok(typed.to_owned()),
+        _ => Err(word.unexpected(expected(protocol), None)),
+    }
+}
+
+fn expected(protocol: ProtocolName) -> &'static [ExpectedInput] {
+    use ExpectedInput::Word;
+    with_protocol!(protocol, P => &[Word(HEARTBEATS), Word(CLIENTS), Word(OLD_FAULTS), Word(QUORUMS), ExpectedInput::Kind(P::NAME)])
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::scenario::{format, parse};
+
+    #[test]
+    fn a_hide_line_is_written_in_its_canonical_spelling() {
+        for (header, words, canonical) in [
+            ("protocol zab\nclients 2", "PING C02 old-faults", "ping c2 old-faults"),
+            ("protocol raft\nbeside zab", "ping heartbeat", "ping heartbeat"),
+            ("protocol script", "Gossip clients", "Gossip clients"),
+        ] {
+            let scenario = parse(&format!("paxos 1\nhide {words}\n{header}")).expect("a scenario");
+            let text = format(&scenario);
+            assert!(text.contains(&format!("\nhide {canonical}\n")), "{text}");
+            assert_eq!(parse(&text), Ok(scenario));
+        }
+    }
+
+    #[test]
+    fn a_wrong_word_is_an_error_at_its_place() {
+        for (words, column, part) in [("ping pnig", 11, "“ping”"), ("c2", 6, "c2"), ("n1", 6, "n1"), ("", 5, "clients")]
+        {
+            let error = parse(format!("paxos 1\nprotocol zab\nhide {words}").trim_end()).expect_err(words);
+            assert_eq!((error.line, error.column), (3, column), "{error}");
+            assert!(error.to_string().contains(part), "{error}");
+        }
+    }
+}

@@ -1,0 +1,19 @@
+// @ts-check
+// Site generators remove a file's front matter, or cut it into slides, before a plugin sees it. This finds the real lines.
+import { existsSync, readFileSync } from "node:fs";
+
+/**
+ * Returns a function from a line of `text` to that line in the file.
+ * @param {string} file @param {string} text
+ * @returns {(line: number) => number}
+ */
+export function lineFinder(file, text) {
+  const linesOf = (/** @type {string} */ all) => all.split("\n").map((line) => line.trim());
+  const [part, whole] = [linesOf(text), linesOf(existsSync(file) ? readFileSync(file, "utf8") : "")];
+  // A line may occur many times, so its neighbours decide.
+  const agreement = (/** @type {number} */ shift) => part.filter((line, index) => line === whole[index + shift]).length;
+  return (line) => {
+    const shifts = whole.flatMap((other, index) => (other === part[line - 1] ? [index + 1 - line] : []));
+    return line + shifts.reduce((best, shift) => (agreement(shift) > agreement(best) ? shift : best), shifts[0] ?? 0);
+  };
+}

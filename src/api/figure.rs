@@ -1,0 +1,68 @@
+//! Plays a tutorial's figure while its site is built. Only the npm package's plugins call this.
+
+use super::run::scenario_error;
+use super::to_js;
+use paxos_export::ExportOptions;
+use paxos_export::picture::poster::{Poster, PosterOptions, poster};
+use paxos_export::picture::strip::printout;
+use paxos_presentation::i18n::frame::FrameWords;
+use paxos_presentation::i18n::{Lang, facts};
+use paxos_session::Session;
+use paxos_session::scenario::parse;
+use serde::Serialize;
+use std::collections::BTreeMap;
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+/// `npm/core.d.ts` has the type.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct FigureObject<'a> {
+    poster: String,
+    alt: String,
+    is_pair: bool,
+    strip: String,
+    summary: &'static str,
+    names: Vec<&'a str>,
+    problems: Vec<(u32, String)>,
+}
+
+/// `attributes` has a name and a value in each line, with a space between them.
+///
+/// # Errors
+/// Throws an `Error` with `line` and `column` if the text does not parse.
+#[wasm_bindgen(js_name = describeFigure)]
+pub fn describe_figure(text: &str, attributes: &str) -> Result<JsValue, JsValue> {
+    let mut session = Session::new(parse(text).map_err(|error| scenario_error(&error))?);
+    let problems = problems(session.clone()).into_iter().collect();
+    let attribute = |name: &str| attributes.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' '));
+    let lang = attribute("lang").and_then(Lang::from_tag).unwrap_or(Lang::En);
+    let options = PosterOptions::new(lang, attribute);
+    session.play_story();
+    let ((from, to), Poster { svg, alt }) =
+        (session.figure_range(options.moment, options.end), poster(&session, &options));
+    to_js(&FigureObject {
+        poster: svg,
+        alt,
+        is_pair: session.comparison().is_some() && !options.shows_flow,
+        strip: printout(&session, &ExportOptions { from, to, dark: false, chinese: lang == Lang::Zh }),
+        summary: FrameWords::of(lang).step_by_step,
+        names: session.scenario().caption_names().map(Option::unwrap_or_default).collect(),
+        problems,
+    })
+}
+
+/// Returns the false expectations of all branches and the flawed questions, by their lines.
+fn problems(mut session: Session) -> BTreeMap<u32, String> {
+    let mut found: BTreeMap<_, _> = session.review().flaws.into_iter().map(|flaw| (flaw.line, flaw.text)).collect();
+    for branch in 0..=session.scenario().branches.len() {
+        session.show_branch(branch);
+        session.play_out();
+        for failed in session.expectations().iter().filter(|expected| expected.held != Some(true)) {
+            let actual = facts::sentence(Lang::En, &session.scenario().settings, &session.actual_values(failed));
+            let verdict = if failed.held.is_some() { "does not hold" } else { "is never reached" };
+            found.entry(failed.line).or_insert(format!("“{}” {verdict}. {actual}", failed.text).trim_end().to_owned());
+        }
+    }
+    found
+}
