@@ -17,14 +17,14 @@ fn its_expectations_hold_and_its_links_lead_to_captions() {
     let files = ["www/articles/zookeeper.md", "www/articles/zookeeper.zh.md"];
     let output = program.args(["run", "--strict"]).args(files).output().expect("the program starts");
     let printed = String::from_utf8_lossy(&output.stdout) + String::from_utf8_lossy(&output.stderr);
-    assert!(output.status.success() && printed.contains("12 of 12 scenarios passed"), "{printed}");
+    assert!(output.status.success() && printed.contains("16 of 16 scenarios passed"), "{printed}");
 }
 
 #[test]
 fn both_languages_show_the_same_runs_and_moments() {
     let runs = |page| {
         let lines = blocks(page, "paxos").into_iter().flat_map(str::lines).filter(|line| !line.starts_with(['#', '/']));
-        let is_text = |line: &str| line.starts_with("title ") || line.contains("caption ");
+        let is_text = |line: &str| ["title ", "caption ", "ask ", "because "].iter().any(|word| line.contains(word));
         lines.map(|line| if is_text(line) { line.split('"').next() } else { Some(line) }).collect::<Vec<_>>()
     };
     let links = |page: &'static str| page.split("](#").skip(1).map(|it| it.split(')').next()).collect::<Vec<_>>();
