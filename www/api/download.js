@@ -79,6 +79,8 @@ const started = {};
 /** Starts a program, and returns its exports. @param {"api" | "checker" | "data"} name */
 export async function loadProgram(name) {
   const [program, module] = await Promise.all([loadScript(`../${name}.js`), loadWasm(`../${name}_bg.wasm`)]);
+  // chaos-pool.js passes the module on, so that its workers need not unpack and compile it again.
+  if (name === "checker") Reflect.set(globalThis, "paxosChecker", module);
   await (started[name] ??= program.default({ module_or_path: module }));
   return program;
 }

@@ -27,7 +27,7 @@ const BATCH_TIMEOUT = 10_000;
  */
 /** @typedef {{ runs: number }} Passed The counters of a batch, up to its first failing run. */
 /** @typedef {{ start: number, end: number, done: boolean, passed?: Passed }} Batch It counts from the first seed. */
-/** @typedef {{ job: object, runtime?: WebAssembly.Module }} Setup `job` is a CheckerJob of src/checker_messages.rs. */
+/** @typedef {{ job: object, program: WebAssembly.Module, runtime?: WebAssembly.Module }} Setup `job` is a CheckerJob of src/checker_messages.rs. */
 
 // A host may send its content security policy with scripts too. Then it requires Trusted Types here as on the page.
 const policy = /** @type {any} */ (globalThis).trustedTypes?.createPolicy("paxos-worker", {
@@ -54,8 +54,8 @@ export class ChaosPool {
   constructor(chaos, job, slice, workers = navigator.hardwareConcurrency) {
     this.#chaos = chaos;
     this.#slice = slice;
-    const runtime = Reflect.get(globalThis, "paxosRuntime");
-    const start = () => this.#start(Math.min(workers, MAX_WORKERS), { job, runtime });
+    const [program, runtime] = ["paxosChecker", "paxosRuntime"].map((name) => Reflect.get(globalThis, name));
+    const start = () => this.#start(Math.min(workers, MAX_WORKERS), { job, program, runtime });
     this.#starting = workers > 1 ? setTimeout(start, START_DELAY) : undefined;
   }
 

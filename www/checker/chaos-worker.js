@@ -1,16 +1,16 @@
 // @ts-check
 // Plays batches of runs for chaos-pool.js.
 //
-// In:  { job, runtime } once, then { start, runs } for each batch
+// In:  { job, program, runtime } once, then { start, runs } for each batch
 // Out: { kind: "ready" } or { kind: "failed" }, then { kind: "batch", passed, took } for each batch
 
 /** @param {import("./chaos-pool.js").Setup} setup */
-async function serve({ job, runtime }) {
+async function serve({ job, program, runtime }) {
   Reflect.set(globalThis, "paxosRuntime", runtime);
   // The query names the build.
   const beside = (/** @type {string} */ path) => new URL(path + new URL(import.meta.url).search, import.meta.url).href;
   const checker = await import(beside("../checker.js"));
-  await checker.default({ module_or_path: beside("../checker_bg.wasm") });
+  await checker.default({ module_or_path: program });
   const chaos = checker.startJob(job);
   addEventListener("message", ({ data }) => {
     const began = performance.now();

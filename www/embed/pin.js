@@ -14,6 +14,9 @@ const GAP = 24;
 // Themes put their buttons for the next chapter at the window's edge.
 const KEPT_MARGIN = 100;
 
+// Starlight wraps each heading.
+const ENDS_TEXT = "h1,h2,h3,h4,h5,h6,hr,section,footer,div:has(>:is(h2,h3,h4):first-child)";
+
 export const PIN_STYLE = `@media screen {
   [data-paxos-pin] { position: sticky !important; top: var(--paxos-top) !important; z-index: 2; box-sizing: border-box; max-height: var(--paxos-height); overflow-anchor: none }
   [data-paxos-pin][data-paxos-state=passed] { position: relative !important; top: var(--paxos-shift) !important }
@@ -26,7 +29,7 @@ export const PIN_STYLE = `@media screen {
     box-shadow: 0 0 0 6px var(--paxos-background), 0 calc(-1 * var(--paxos-top)) 0 6px var(--paxos-background);
   }
   [data-paxos-text=above], [data-paxos-text=above] * { scroll-margin-top: 66svh }
-  [data-paxos-unclipped] { overflow: visible !important; overflow-x: clip !important }
+  [data-paxos-unclipped] { overflow: visible !important; overflow-x: clip !important; min-width: 0 }
 }`;
 
 /**
@@ -40,7 +43,7 @@ function textOf(box, links, boxes) {
   const later = [];
   for (let it = box.nextElementSibling; it && !boxes.some((other) => it?.contains(other)); it = it.nextElementSibling) later.push(it);
   const linked = later.findLastIndex((it) => links.some((link) => it.contains(link)));
-  const heading = later.findIndex((it, index) => index > linked && it.matches("h1,h2,h3,h4,h5,h6,hr,section,footer"));
+  const heading = later.findIndex((it, index) => index > linked && it.matches(ENDS_TEXT));
   return heading < 0 ? later : later.slice(0, heading);
 }
 

@@ -15,6 +15,8 @@
   const STALL_MILLISECONDS = 30_000;
   /** Only the core can tell which protocol a run needs, so the progress bar keeps room for a typical one. */
   const PROTOCOL_BYTES = 90_000;
+  /** A slow line carries about this much while a request is on its way. */
+  const BYTES_IN_FLIGHT = 40_000;
 
   const script = new URL(/** @type {HTMLScriptElement} */ (document.currentScript).src);
   const box = /** @type {HTMLElement} */ (document.getElementById("paxos-loading"));
@@ -39,6 +41,9 @@
   let stallTimer = 0;
   /** Whether the user has closed the message about a failure, which covers part of the run. */
   let isDismissed = false;
+  /** The parts follow the core. They then keep the line busy while the core starts and asks for its protocol. */
+  let letPartsStart = () => {};
+  const partsMayStart = new Promise((resolve) => (letPartsStart = () => resolve(undefined)));
 
   /** Browsers remember that a module failed to load, so each attempt has its own address. @param {string} path */
   function address(path, attempt = 0) {
@@ -92,6 +97,7 @@
 
   /** @param {string} name @param {string} url @param {RequestCache} cache */
   async function download(name, url, cache) {
+    if (name !== "core") await partsMayStart;
     noteProgress(name, 0);
     const isPacked = PARTS[name].file.endsWith(".bin");
     const [response, decoder] = await Promise.all([fetch(url, { cache, signal: downloads.signal }), isPacked && module("unpack.js")]);
@@ -100,7 +106,8 @@
     const count = async () => {
       for (let chunk; (chunk = (await reader.read()).value); ) noteProgress(name, received[name] + chunk.length);
     };
-    const result = (decoder ? response.blob().then(decoder.unpack) : response.arrayBuffer()).then(WebAssembly.compile);
+    const unpacked = async () => (name === "core" ? decoder.unpackWhileLoading(response.body) : decoder.unpack(await response.blob()));
+    const result = (decoder ? unpacked() : response.arrayBuffer()).then(WebAssembly.compile);
     const [code] = await Promise.all([result, count()]);
     // Unlike the parts, the runtime would link with any build.
     if (name === "runtime" && PARTS.runtime.bytes && received.runtime !== PARTS.runtime.bytes) throw new WebAssembly.LinkError(url);
@@ -110,6 +117,7 @@
   /** @param {string} name @param {number} bytes */
   function noteProgress(name, bytes) {
     received[name] = bytes;
+    if (name === "core" && bytes > PARTS.core.bytes - BYTES_IN_FLIGHT) letPartsStart();
     const sum = (/** @type {(name: string) => number} */ size) => [...counted].reduce((all, one) => all + size(one), 0);
     const total = sum((one) => PARTS[one].bytes) + (missing.has("core") ? PROTOCOL_BYTES : 0);
     if (total > 0) bar.value = Math.max(bar.value, sum((one) => received[one] ?? 0) / total);
@@ -128,6 +136,8 @@
   const part = once(async (name) => {
     const glue = name === "core" && Promise.all([module("../app.js"), style("rest.css")]);
     const [code, scripts] = await Promise.all([compiled(name), glue, ...PARTS[name].bases.map(part)]);
+    // Another frame may have downloaded the core.
+    letPartsStart();
     if (scripts) Object.assign(program, await scripts[0].default({ module_or_path: code }));
     else if (name === "runtime") Reflect.set(globalThis, "paxosRuntime", code);
     else Object.assign(program, (await WebAssembly.instantiate(code, { program })).exports);

@@ -10,10 +10,14 @@ const STREAM_AFTER = new Uint8Array(256);
   STREAM_AFTER.fill(index + 1, first, last + 1);
 });
 
-/** The decoder takes one file at a time, so it gets only files that have arrived whole. A plain file passes as it is. @param {Blob} file */
+/** A plain file passes as it is. @param {Blob} file */
 export async function unpack(file) {
-  if ((await file.slice(0, 4).text()) === "\0asm") return file.arrayBuffer();
-  const content = await new Response(new XzReadableStream(file.stream())).arrayBuffer();
+  return (await file.slice(0, 4).text()) === "\0asm" ? file.arrayBuffer() : unpackWhileLoading(file.stream());
+}
+
+/** The decoder takes one file at a time, so all others wait for this download. @param {ReadableStream<Uint8Array>} body */
+export async function unpackWhileLoading(body) {
+  const content = await new Response(new XzReadableStream(body)).arrayBuffer();
   const [bytes, header] = [new Uint8Array(content), new DataView(content)];
   const [start, end, ...lengths] = Array.from({ length: 2 + STREAMS }, (_, index) => header.getUint32(4 * index, true));
   const next = new Uint32Array(STREAMS).fill(4 * (2 + STREAMS));

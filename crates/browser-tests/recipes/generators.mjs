@@ -12,7 +12,7 @@ const [folder, built, packed] = process.argv.slice(2);
 const recipes = recipesIn("npm/README.md");
 const pinned = (/** @type {string} */ name) => `${name}@${read("crates/xtask/versions").split(`\n${name}=`)[1].split("\n")[0]}`;
 
-/** Astro needs a newer Node than the other tools. */
+/** Astro and Slidev need a newer Node than the other tools. */
 const NODE = `node@${pinned("node-for-generators").split("@")[1]}`;
 
 /** @param {string} tool @param {string[]} packages @param {Record<string, string>} files @param {string} command */

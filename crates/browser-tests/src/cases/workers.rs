@@ -140,7 +140,7 @@ async fn the_api_loads_only_with_its_runtime(fixture: Fixture) -> Result<()> {
     let page = fixture.blank(&Preferences::default()).await?;
     page.goto(&fixture.elsewhere.put("/host.html", "<!doctype html><title>Host</title>")).await?;
     fixture.site.fail("runtime.wasm", Fault::Cut);
-    for expected in ["runtime.wasm could not be loaded", "blue"] {
+    for expected in ["/runtime.wasm", "blue"] {
         let told = page.script(PLAY, vec![json!(fixture.site.url("www/paxos.js")), json!(TEXT)]).await?;
         ensure!(told.to_string().contains(expected), "{told}");
         fixture.site.clear_faults();

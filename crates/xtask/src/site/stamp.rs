@@ -95,7 +95,9 @@ fn split_and_optimize(plan: &Plan, folder: &Path) -> Result<Vec<PartFile>> {
 
 /// Tells the loader which files there are.
 fn list_parts(folder: &Path, parts: Vec<PartFile>, ending: &str) -> Result<()> {
-    files::edit(&folder.join("www/download.js"), |script| Ok(script.replace("__PACKED__", ending)))?;
+    for file in ["www/download.js", "data.html"] {
+        files::edit(&folder.join(file), |text| Ok(text.replace("__PACKED__", ending)))?;
+    }
     let runtime = PartFile { name: "runtime".to_owned(), file: runtime::FILE.to_owned(), bases: Vec::new() };
     let entries = parts.into_iter().chain([runtime]).map(|PartFile { name, file, bases }| {
         let file = file + ending;
