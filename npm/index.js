@@ -2,7 +2,6 @@
 // The entry point of the API.
 import { png } from "../www/api/picture.js";
 import { Playground, bring, frameAt } from "../www/api/playground.js";
-
 import { bytes, started } from "./start.js";
 
 export { Playground, png };

@@ -3,7 +3,7 @@
 //
 //     node npm/pack.js SITE FOLDER PACKAGES
 //
-// SITE is a release build. FOLDER is recreated. PACKAGES is a node_modules with esbuild and parse5.
+// SITE is a release build. FOLDER is recreated. PACKAGES is a node_modules with esbuild, parse5 and xz-decompress.
 import { copyFileSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, join, resolve } from "node:path";
@@ -26,14 +26,21 @@ const put = (file, text) => writeFileSync(join(folder, file), text);
 /** @param {string} file */
 const read = (file) => readFileSync(file, "utf8");
 
-function packApi() {
+const installed = (/** @type {string} */ name) => createRequire(import.meta.url)(resolve(packages, name));
+
+/** Returns a program's separated streams, which a host compresses better than the program. @param {string} file */
+async function hex(file) {
+  const packed = new Blob([readFileSync(join(site, `${file}.bin`))]).stream();
+  return Buffer.from(await new Response(new (installed("xz-decompress").XzReadableStream)(packed)).arrayBuffer()).toString("hex");
+}
+
+async function packApi() {
   // Remove the .wasm URL, which bundlers would try to resolve, and inline the bytes. Hex is longer than base64 but
   // compresses a quarter smaller, because it keeps byte boundaries.
   const glue = replaced(read(join(site, "api.js")), "module_or_path = new URL('api_bg.wasm', import.meta.url);", "");
-  const hex = (/** @type {string} */ file) => readFileSync(join(site, file)).toString("hex");
-  put("core.js", `${glue}\nexport const WASM = "${hex("api_bg.wasm")}";\nexport const RUNTIME = "${hex("runtime.wasm")}";\n`);
+  put("core.js", `${glue}\nexport const WASM = "${await hex("api_bg.wasm")}";\nexport const RUNTIME = "${await hex("runtime.wasm")}";\n`);
   put("index.js", read("npm/index.js").replaceAll('"../www/api/', '"./'));
-  put("start.js", read("npm/start.js"));
+  put("start.js", replaced(read("npm/start.js"), '"../www/page/', '"./'));
 }
 
 /** Wraps each file of a frame in a module. Returns the source of `files.js`, which lists them. */
@@ -58,7 +65,7 @@ async function bundleEntryPoints(list) {
     build.onResolve({ filter: /\/files\.js$/ }, () => ({ path: "files", namespace: "list" }));
     build.onLoad({ filter: /./, namespace: "list" }, () => ({ contents: list }));
   };
-  const { build } = createRequire(import.meta.url)(resolve(packages, "esbuild"));
+  const { build } = installed("esbuild");
   const shared = { bundle: true, format: "esm", target: "es2022", outdir: folder, nodePaths: [packages], plugins: [{ name: "package", setup }] };
   await build({ ...shared, entryPoints: ["npm/figure/element.js"], minify: true });
   await build({ ...shared, entryPoints: ["remark", "markdown-it", "command"].map((name) => `npm/build/${name}.js`), platform: "node", minifyWhitespace: true });
@@ -66,14 +73,14 @@ async function bundleEntryPoints(list) {
 
 rmSync(folder, { recursive: true, force: true });
 mkdirSync(join(folder, "files"), { recursive: true });
-packApi();
+await packApi();
 await bundleEntryPoints(packFrame());
 
 const [, version] = /^version = "(.*)"$/m.exec(read("Cargo.toml")) ?? [];
 const { name, ...rest } = JSON.parse(read("npm/package.json"));
 put("package.json", `${JSON.stringify({ name, version, ...rest }, null, 2)}\n`);
 
-const copies = ["www/api/picture.js", "www/api/playground.js", "www/api/script.d.ts", "npm/types/remark.d.ts", "npm/types/markdown-it.d.ts"];
+const copies = ["www/page/streams.js", "www/api/picture.js", "www/api/playground.js", "www/api/script.d.ts", "npm/types/remark.d.ts", "npm/types/markdown-it.d.ts"];
 for (const file of [...copies, "npm/README.md", "www/THIRD-PARTY-NOTICES.txt", "LICENSE-MIT", "LICENSE-APACHE"]) copyFileSync(file, join(folder, basename(file)));
 copyFileSync("www/api/paxos.d.ts", join(folder, "index.d.ts"));
 copyFileSync("www/embed/embed.d.ts", join(folder, "element.d.ts"));

@@ -52,6 +52,18 @@ fn a_figure_is_selected_by_its_id_and_moves_from_its_moment() {
 }
 
 #[test]
+fn a_gif_shows_the_focus_of_a_first_caption_between_two_events() {
+    let [plain, focused] = ["", "focus n1"].map(|focus| {
+        let text = format!("paxos 1\nlatency 50\npropose n1 \"a\"\nat 2 caption \"Look\" {focus}\nrun 1");
+        let run = file("export-focus.paxos", text);
+        let gif = format!("{run}.gif");
+        assert_eq!(run_cli(&["export", &run, "-o", &gif]).status, Some(SUCCESS));
+        fs::read(gif).expect("a GIF")
+    });
+    assert!(plain != focused);
+}
+
+#[test]
 fn a_markdown_scenario_is_selected_by_line() {
     let two = file("export-two.md", TWO_SCENARIOS);
     assert!(exported(&[&two, "--as", "json", "--line", "4"]).contains("\"en\":\"Fine\""));

@@ -7,7 +7,7 @@ import { ASKS, OPTIONS, captionNamesOf, errorOf, fileAt, optionsIn, scenarioIn, 
 import { Cover, canRetry } from "./cover.js";
 import { addFigure, removeFigure, updateFigures } from "./links.js";
 import { Printout } from "./print.js";
-import { addShelf, advance, endTurn, inTurn } from "./shelf.js";
+import { addShelf, advanceSoon, endTurn, inTurn } from "./shelf.js";
 import { passKey, themeOf } from "./surroundings.js";
 
 /** @typedef {import("./embed.d.ts").PaxosPlaygroundElement} Declared */
@@ -138,7 +138,7 @@ class PaxosPlayground extends (globalThis.HTMLElement ?? Object) {
     this.#near = new view.IntersectionObserver((all) => all.some((one) => one.isIntersecting) && this.#begin(), margins);
     this.#seen = new view.IntersectionObserver((all) => all.some((one) => one.isIntersecting) && this.#playAlone());
     // Keys must not go to a figure on a slide that has passed.
-    this.#inView = new view.IntersectionObserver((all) => (all.at(-1)?.isIntersecting ? advance() : this.#frame?.blur()));
+    this.#inView = new view.IntersectionObserver((all) => (all.at(-1)?.isIntersecting ? advanceSoon() : this.#frame?.blur()));
     this.#near.observe(this);
     this.#inView.observe(this);
     this.#showTitle();

@@ -34,7 +34,7 @@ function distanceOf(element) {
 }
 
 /** Starts the frames whose turn has come. With a filled shelf, a figure in view waits for no other. */
-export function advance() {
+function advance() {
   for (const [element, load] of [...waiting].toSorted(([one], [other]) => distanceOf(one) - distanceOf(other))) {
     if (loading.size > 0 && !(isFilled && distanceOf(element) === 0)) break;
     waiting.delete(element);
@@ -44,11 +44,13 @@ export function advance() {
   if (loading.size === 0) for (const listener of idleListeners.splice(0)) listener();
 }
 
+/** The observers of a page's figures report in any order, so this waits for all of them. */
+export const advanceSoon = () => setTimeout(advance);
+
 /** @param {Element} element @param {() => void} load */
 export function inTurn(element, load) {
   waiting.set(element, load);
-  // The other figures near the window report in this same frame.
-  setTimeout(advance);
+  advanceSoon();
 }
 
 /** Call this when a frame has loaded, failed or gone. @param {Element} element @param {boolean} [hasLoaded] */
@@ -56,7 +58,7 @@ export function endTurn(element, hasLoaded = false) {
   waiting.delete(element);
   loading.delete(element);
   isFilled ||= hasLoaded;
-  setTimeout(advance);
+  advanceSoon();
 }
 
 /** Resolves when no frame loads. @returns {Promise<void>} */

@@ -59,7 +59,7 @@ pub async fn run(mut options: Options) -> Result<bool> {
     options.done()?;
     ensure!(folder.join("index.html").is_file(), "there is no build in {}: ./dev build first", folder.display());
     let table = Table { browsers: Browsers::new(Path::new("target/e2e"))?, has_seconds, lists_files };
-    println!("| | KB | limit | seconds | without a limit on the line |\n| --- | --- | --- | --- | --- |");
+    println!("| | KB | limit | seconds | seconds on a fast line |\n| --- | --- | --- | --- | --- |");
     let site = serve(&folder).await?;
     let mut is_within_limits = true;
     for (name, file, fragment, script, limit) in WAYS.into_iter().filter(|(name, ..)| name.contains(&only)) {

@@ -11,8 +11,22 @@ use anyhow::{Context, Result, ensure};
 use std::env::var;
 use std::path::Path;
 
-pub const CASES: &[Case] =
-    cases![a_page_of_ones_own, mdbook, mkdocs, vitepress, reveal, jupyter, sphinx, hugo, docusaurus, starlight, slidev];
+pub const CASES: &[Case] = cases![
+    a_page_of_ones_own,
+    mdbook,
+    mkdocs,
+    vitepress,
+    vitepress_with_plugin,
+    reveal,
+    jupyter,
+    sphinx,
+    sphinx_with_posters,
+    hugo,
+    hugo_with_posters,
+    docusaurus,
+    starlight,
+    slidev
+];
 
 async fn a_page_of_ones_own(fixture: Fixture) -> Result<()> {
     plays_in(&fixture, "page", None).await
@@ -27,7 +41,10 @@ async fn mkdocs(fixture: Fixture) -> Result<()> {
 }
 
 async fn vitepress(fixture: Fixture) -> Result<()> {
-    plays_in(&fixture, "vitepress", None).await?;
+    plays_in(&fixture, "vitepress", None).await
+}
+
+async fn vitepress_with_plugin(fixture: Fixture) -> Result<()> {
     plays_in(&fixture, "vitepress-plugin", Some("article.html")).await
 }
 
@@ -40,12 +57,18 @@ async fn jupyter(fixture: Fixture) -> Result<()> {
 }
 
 async fn sphinx(fixture: Fixture) -> Result<()> {
-    plays_in(&fixture, "sphinx", Some("article.html")).await?;
+    plays_in(&fixture, "sphinx", Some("article.html")).await
+}
+
+async fn sphinx_with_posters(fixture: Fixture) -> Result<()> {
     plays_in(&fixture, "sphinx-posters", Some("article.html")).await
 }
 
 async fn hugo(fixture: Fixture) -> Result<()> {
-    plays_in(&fixture, "hugo", Some("article.html")).await?;
+    plays_in(&fixture, "hugo", Some("article.html")).await
+}
+
+async fn hugo_with_posters(fixture: Fixture) -> Result<()> {
     plays_in(&fixture, "hugo-posters", Some("article.html")).await
 }
 

@@ -21,9 +21,9 @@ pub const FEATURES: [&str; 6] =
 const MINIFIED: [&str; 9] =
     ["../app.js", "frame.css", "boot.css", "boot.js", "frame.js", "loader.js", "rest.css", "shell.js", "style.css"];
 
-/// The modules that only `embed.js` and `blocks.js` import.
-const ELEMENT_MODULES: [&str; 10] =
-    ["content", "convert", "cover", "element", "figure", "links", "pin", "print", "shelf", "surroundings"];
+/// The modules that only `embed.js`, `blocks.js` and `unpack.js` import.
+const BUNDLED_MODULES: [&str; 11] =
+    ["content", "convert", "cover", "element", "figure", "links", "pin", "print", "shelf", "streams", "surroundings"];
 
 /// The modules that a tab may load long after it opened, when the host has another build. Each one refuses to run
 /// under another build's id. Those of the JavaScript API are left out, because other people's pages cannot reload.
@@ -129,7 +129,7 @@ fn bundle(folder: &Path) -> Result<String> {
         let file = www.join(entry);
         files::write(&file, editor::minified(&file, &["--bundle", &format!("--format={format}")])?)?;
     }
-    ELEMENT_MODULES.iter().try_for_each(|module| std::fs::remove_file(www.join(format!("{module}.js"))))?;
+    BUNDLED_MODULES.iter().try_for_each(|module| std::fs::remove_file(www.join(format!("{module}.js"))))?;
     for sheet in ["style.css", "rest.css"] {
         files::edit(&www.join(sheet), |text| inline_imports(text, &www))?;
     }

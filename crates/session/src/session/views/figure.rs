@@ -73,7 +73,7 @@ impl<'a> RunHistory<'a> {
         let focus = &self.event_index.focus[reached.len() - 1];
         !focus.is_empty()
             && !focus.contains(&node)
-            && view.caption.as_ref().is_some_and(|caption| !caption.run_changed)
+            && view.caption.as_ref().is_none_or(|caption| !caption.run_changed)
             && !self.has_moved_on(moment.tick, view.position)
     }
 }
