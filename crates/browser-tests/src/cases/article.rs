@@ -26,7 +26,7 @@ async fn the_welcome_screen_leads_to_the_article(fixture: Fixture) -> Result<()>
 pub async fn a_phrase_moves_its_figure(page: &Page) -> Result<()> {
     let link = "const link = document.querySelector('a[href$=\"#write:stale\"]');";
     page.until("the link has its number", &format!("{link} return link?.dataset.paxosCaption === '4'")).await?;
-    let listen = "addEventListener('moved', ({ detail }) => (window.shown = detail.caption), true);";
+    let listen = "addEventListener('moved', (it) => it.composedPath()[0].id === 'write' && (window.shown = it.detail.caption), true);";
     page.script(&format!("{link} {listen} link.click()"), vec![]).await?;
     page.until("the figure shows the stale read", "return window.shown === 4").await.map(drop)
 }
