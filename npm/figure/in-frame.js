@@ -1,5 +1,5 @@
 // @ts-check
-// The first script of a frame from the npm package. It has the element (element.js) answer the frame's downloads.
+// The first script of a frame from the npm package. It redirects the frame's downloads to element.js.
 (() => {
   "use strict";
 

@@ -223,7 +223,7 @@ pub fn use_part(name: &'static str, is_needed: bool) -> bool {
     is_loaded
 }
 
-/// Like [`use_part`], for a part that nobody waits for, and that therefore shows no progress.
+/// Renders again when a part has loaded in the background. Unlike [`use_part`], it shows no progress bar.
 #[hook]
 pub fn use_later_part(name: &'static str) {
     let render = use_force_update();

@@ -74,8 +74,9 @@ async fn every_part_survives_a_stall_and_a_cut(fixture: Fixture) -> Result<()> {
                 retry(&site, &page).await.with_context(|| file.clone())?;
             } else {
                 // The parts follow the core, so the bar stays empty while the core stalls.
-                let measure = if file == "app_bg.wasm" { "offsetWidth" } else { "value" };
-                let script = format!("return document.getElementById('paxos-progress').{measure} > 0");
+                let expected = if file == "app_bg.wasm" { "=== 0" } else { "> 0" };
+                let script =
+                    format!("const bar = window['paxos-progress']; return bar.offsetWidth && bar.value {expected}");
                 page.until("the bar shows the progress", &script).await?;
                 page.settle().await?;
                 site.clear_faults();

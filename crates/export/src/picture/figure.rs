@@ -12,7 +12,7 @@ fn color(pen: &Pen, paint: Paint, value: Option<&DrawnValue>) -> &'static str {
     pen.color_of(value).filter(|_| paint == Paint::Value).unwrap_or_else(|| paint_color(paint, pen.palette, pen.dark))
 }
 
-/// Returns every light colour with its dark one. No two paints spell their light colours alike.
+/// Returns every light colour with its dark one. The light spelling is the key, so `#fff` and `#FFF` differ.
 pub(super) fn dark_twins() -> impl Iterator<Item = [&'static str; 2]> {
     use Paint::{Bad, Dim, Disk, DiskEdge, Edge, Ground, Ink, Marker, Memory, OnFill, Owner, Panel};
     let paints = [Ink, Dim, Edge, Ground, Panel, Marker, Memory, Disk, DiskEdge, OnFill, Bad];
