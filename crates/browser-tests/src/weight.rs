@@ -37,7 +37,7 @@ const STORED: &str = concat!(include_str!("weight.js"), "return allStored()");
 const WAYS: [(&str, &str, &str, &str, u64); 9] = [
     ("the article's first picture", "articles/zookeeper.html", "", POSTER, 40),
     ("a gallery link's first picture", "index.html", "#raft-election", POSTER, 40),
-    ("the welcome screen can be read", "index.html", "", READABLE, 19),
+    ("the welcome screen can be read", "index.html", "", READABLE, 18),
     ("a frame with five Raft servers plays", "embed.html", RAFT, PLAYABLE, 650),
     ("the same run plays as a link", "index.html", RAFT, PLAYABLE, 750),
     ("lesson 1.1 plays", "index.html", "#course/two-answers", PLAYABLE, 880),
