@@ -14,8 +14,8 @@ use std::rc::Rc;
 use std::time::{Duration, Instant};
 use tokio::task::{JoinSet, LocalSet};
 
-/// The time after which a case counts as hung and fails. WebKit needs ten minutes for the course on a busy machine.
-const CASE_LIMIT: Duration = Duration::from_secs(900);
+/// Only ends a case that hangs. On a busy machine, WebKit needs more than a quarter of an hour for the course.
+const CASE_LIMIT: Duration = Duration::from_secs(3600);
 
 const RESET_LIMIT: Duration = Duration::from_secs(10);
 
