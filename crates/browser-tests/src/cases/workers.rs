@@ -130,18 +130,22 @@ async fn a_claim_is_judged_after_a_cut_download(fixture: Fixture) -> Result<()> 
 }
 
 async fn the_api_loads_only_with_its_runtime(fixture: Fixture) -> Result<()> {
-    const PLAY: &str = "return import(arguments[0]).then(({ load }) => load()).then(({ Playground }) => {
-        const run = new Playground(arguments[1]);
-        run.step();
-        return JSON.stringify(run.view().nodes[0].code.disk);
-    }).catch(String)";
+    // The page imports the API itself. Firefox's driver would import it into a sandbox with its own `globalThis`.
+    const HOST: &str = "<!doctype html><title>Host</title><script>
+        window.play = (api, text) => import(api).then(({ load }) => load()).then(({ Playground }) => {
+            const run = new Playground(text);
+            run.step();
+            return JSON.stringify(run.view().nodes[0].code.disk);
+        }).catch(String);
+    </script>";
     const TEXT: &str = "paxos 1\nprotocol script\nat 0 propose n1 \"blue\"\ncode\n\
         function onRequest(node, value) { node.save({ value }); }";
     let page = fixture.blank(&Preferences::default()).await?;
-    page.goto(&fixture.elsewhere.put("/host.html", "<!doctype html><title>Host</title>")).await?;
+    page.goto(&fixture.elsewhere.put("/host.html", HOST)).await?;
     fixture.site.fail("runtime.wasm", Fault::Cut);
     for expected in ["/runtime.wasm", "blue"] {
-        let told = page.script(PLAY, vec![json!(fixture.site.url("www/paxos.js")), json!(TEXT)]).await?;
+        let arguments = vec![json!(fixture.site.url("www/paxos.js")), json!(TEXT)];
+        let told = page.script("return window.play(...arguments)", arguments).await?;
         ensure!(told.to_string().contains(expected), "{told}");
         fixture.site.clear_faults();
     }
