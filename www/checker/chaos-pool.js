@@ -9,8 +9,11 @@
 const MAX_WORKERS = 8;
 /** A search that ends within this many milliseconds starts no workers. */
 const START_DELAY = 100;
-/** A browser may end a worker without an event, so a batch counts as lost after this many milliseconds. */
-const BATCH_TIMEOUT = 10_000;
+/**
+ * A browser may end a worker without an event, so a batch counts as lost after this many milliseconds. In a browser
+ * that only interprets WebAssembly, one batch of a Test can take more than ten seconds.
+ */
+const BATCH_TIMEOUT = 120_000;
 
 /**
  * The class of src/api/chaos.rs, or that of src/api/testing.rs.
