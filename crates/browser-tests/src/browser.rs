@@ -192,12 +192,16 @@ impl Browser {
         }
     }
 
+    /// Opens a tab, which is much cheaper than a window. WebKit gets a window: its tab bar would shrink the page, and
+    /// its new tab may never be drawn.
+    pub async fn open_tab(&self) -> Result<fantoccini::wd::WindowHandle> {
+        Ok(self.client.new_window(self.engine != Engine::Webkit).await?.handle)
+    }
+
     /// Replaces all tabs with an empty one. Storage needs no clearing, because each case has new origins.
     pub async fn reset(&self) -> Result<()> {
         let old = self.client.windows().await?;
-        // Open a tab, which is much cheaper than a window. WebKit gets a window, because a tab bar would shrink the
-        // page.
-        let new = self.client.new_window(self.engine != Engine::Webkit).await?.handle;
+        let new = self.open_tab().await?;
         for window in old {
             self.client.switch_to_window(window).await?;
             self.client.close_window().await?;

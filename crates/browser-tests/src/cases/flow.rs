@@ -143,6 +143,7 @@ async fn the_keys_drop_and_a_screen_reader_hears_it(fixture: Fixture) -> Result<
         .await?;
     page.press("Delete").await?;
     page.until("the arrow offers its return", &format!("{HEARD}.startsWith('With this message')")).await?;
+    ensure!(fixture.engine != Engine::Webkit, Ignored("without a window manager, nothing in WebKit matches :focus"));
     page.press("Enter").await?;
     page.until("the card has the focus", "return document.activeElement.textContent === 'Restore'").await?;
     page.press("Enter").await?;

@@ -98,6 +98,11 @@ fn stroke(path: &[Point], button: u8) -> Vec<Value> {
     [press_along(path, button), release(button)].concat()
 }
 
+/// Clicks the center of an element. The drivers of Firefox and WebKit cannot click an SVG group by themselves.
+pub async fn click_center(page: &Page, selector: &str) -> Result<()> {
+    perform(page, "mouse", stroke(&[center(page, selector).await?], 0)).await
+}
+
 async fn perform(page: &Page, kind: &str, actions: Vec<Value>) -> Result<()> {
     let source = json!({ "type": "pointer", "id": kind, "parameters": { "pointerType": kind }, "actions": actions });
     page.browser.client.issue_cmd(Endpoint::post("actions", json!({ "actions": [source] }))).await?;
@@ -136,8 +141,8 @@ async fn gestures_drop_partition_and_pan(fixture: Fixture) -> Result<()> {
     page.press("Escape").await?;
     page.press("Home").await?;
     until_moment(&page, "0").await?;
-    // The axis has nothing that a drag could edit.
-    let (x, y) = (500.0, center(&page, ".flow > .menu").await?.1);
+    // Just above the axis, a drag has nothing to edit. On the axis, it would take WebKitGTK's scroll bar.
+    let (x, y) = (500.0, center(&page, ".flow > .menu").await?.1 - 16.0);
     perform(&page, "mouse", stroke(&[(x, y), (x - 20.0, y), (x - 50.0, y)], 0)).await?;
     page.until("the diagram follows", "return document.querySelector('.flow-scroll').scrollLeft === 50").await?;
     ensure!(moment(&page).await? == "0", "dragging the diagram moved the cursor");
@@ -152,7 +157,7 @@ async fn a_large_window_magnifies_the_diagram_and_its_clicks(fixture: Fixture) -
     step_to(&page, "10+1").await?;
     page.resize(1920, 1080).await?;
     page.until("the labels have grown", HAS_LARGE_TYPE).await?;
-    perform(&page, "mouse", stroke(&[center(&page, ".flow-past .line-value[stroke-width=\"2\"]").await?], 0)).await?;
+    click_center(&page, ".flow-past .line-value[stroke-width=\"2\"]").await?;
     count_is(&page, ".flow-drop", 1).await?;
     fixture.expect_no_errors(&page).await
 }

@@ -44,11 +44,12 @@ async fn is_open(page: &Page, title: &str) -> Result<()> {
 async fn enter_submits_what_the_field_holds(fixture: Fixture) -> Result<()> {
     let page = open_from_gallery(&fixture, "Three clients share a lock").await?;
     page.find("textbox", "Next command").await?;
-    submit_at_once(&page, ".console-form input", &["create /k hello-world-17", "get /k"]).await?;
+    // Click the client before a command starts the run, because a click can miss while the stage moves.
     open_node(&page, "c2").await?;
     submit_at_once(&page, ".popover input", &["ls /k"]).await?;
+    submit_at_once(&page, ".console-form input", &["create /k hello-world-17", "get /k"]).await?;
     let text = shared_text(&page).await?;
-    for line in ["propose c1 \"create /k hello-world-17\"", "propose c1 \"get /k\"", "propose c2 \"ls /k\""] {
+    for line in ["propose c2 \"ls /k\"", "propose c2 \"create /k hello-world-17\"", "propose c2 \"get /k\""] {
         ensure!(text.contains(line), "{line} is missing from {text}");
     }
     open_dialog(&page, "New run", "New run").await?;

@@ -26,8 +26,7 @@ pub const CASES: &[Case] = cases![
 /// Opens `url` in a new tab and switches to it. Returns the previous tab.
 async fn new_tab(page: &Page, url: &str) -> Result<fantoccini::wd::WindowHandle> {
     let before = page.browser.client.window().await?;
-    let tab = page.browser.client.new_window(true).await?;
-    page.browser.client.switch_to_window(tab.handle).await?;
+    page.browser.client.switch_to_window(page.browser.open_tab().await?).await?;
     page.goto(url).await?;
     page.mounted().await?;
     Ok(before)
@@ -38,6 +37,8 @@ async fn crash(page: &Page, node: &str) -> Result<()> {
     command_node(page, node, "Crash").await?;
     page.press("Escape").await?;
     node_is(page, node, &format!("{node}, down")).await?;
+    // Saving waits until playback stops.
+    page.script("document.querySelector('.play-button[aria-label=Pause]')?.click()", vec![]).await?;
     page.idle().await
 }
 

@@ -6,11 +6,11 @@ use super::person::{
     press_and_advance, propose, shared_link, shared_text, state, step_to, until_moment, until_text, value,
 };
 use crate::axe::expect_no_violation;
-use crate::browser::Preferences;
+use crate::browser::{Engine, Preferences};
 use crate::cases;
 use crate::menus::open_section;
 use crate::page::{Page, containing, starts_with};
-use crate::suite::{Case, Fixture};
+use crate::suite::{Case, Fixture, Ignored};
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
 
@@ -217,8 +217,7 @@ async fn the_link_and_the_code_for_students_hold_no_solution(fixture: Fixture) -
     until_text(&page, "the main button", "return document.querySelector('dialog .primary').value", &link).await?;
     expect_no_violation(&page, "with a link for students").await?;
     open_dialog(&page, "Show large", "Paxos Playground").await?;
-    page.settle().await?;
-    let scanned = scan(&page.browser.client.screenshot().await?)?;
+    let scanned = scan(&page).await?;
     ensure!(scanned == link, "the QR code holds {scanned}");
     page.press("Escape").await?;
     page.find("dialog", "Share").await?;
@@ -233,16 +232,18 @@ async fn a_short_address_survives_endings_and_can_be_scanned(fixture: Fixture) -
     let page = follow(&fixture, &format!("{address}?from=timeline#wechat_redirect")).await?;
     until_moment(&page, "48+1").await?;
     open_dialog(&page, "Share", "Share").await?;
-    page.settle().await?;
-    let scanned = scan(&page.browser.client.screenshot().await?)?;
+    let scanned = scan(&page).await?;
     ensure!(scanned == address, "the QR code holds {scanned}");
     page.goto(&fixture.site.url("embed.html#late-message/48-1.")).await?;
     page.says("A late accept request").await?;
     fixture.expect_no_errors(&page).await
 }
 
-/// Reads the QR code in a screenshot.
-fn scan(screenshot: &[u8]) -> Result<String> {
+/// Reads the QR code on the screen.
+async fn scan(page: &Page) -> Result<String> {
+    ensure!(page.engine() != Engine::Webkit, Ignored("WebKit's driver hangs on a screenshot of this dialog"));
+    page.settle().await?;
+    let screenshot = page.browser.client.screenshot().await?;
     let mut reader = png::Decoder::new(std::io::Cursor::new(screenshot)).read_info()?;
     let mut pixels = vec![0; reader.output_buffer_size().context("the screenshot is too large")?];
     let frame = reader.next_frame(&mut pixels)?;

@@ -1,5 +1,6 @@
 //! Sites on the stage, *Plan a cluster*, and the lessons' moves by hand.
 
+use super::gestures::click_center;
 use crate::axe::expect_no_violation;
 use crate::browser::Preferences;
 use crate::cases;
@@ -94,18 +95,12 @@ async fn a_pasted_configuration_fills_the_form(fixture: Fixture) -> Result<()> {
     fixture.expect_no_errors(&page).await
 }
 
-/// Presses the mouse on a site's label. Firefox's driver refuses to click an SVG group.
-async fn press_site(page: &Page, site: &str) -> Result<()> {
-    const CENTER: (f64, f64) = (0.5, 0.5);
-    page.drag(&page.find("button", format!("Site {site}").as_str()).await?, CENTER, CENTER).await
-}
-
 async fn one_tap_crashes_or_cuts_off_a_site(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     page.drop_file("paxos 1\nnodes 5\nsite east n1 n2\nsite west n3 n4 n5").await?;
     page.find("button", "Site east").await?;
     expect_no_violation(&page, "with sites").await?;
-    press_site(&page, "west").await?;
+    click_center(&page, "[aria-label='Site west']").await?;
     page.click("button", "Cut the site off").await?;
     page.until("six links are cut", "return document.querySelector('.link-cut')").await?;
     page.script(
@@ -114,7 +109,7 @@ async fn one_tap_crashes_or_cuts_off_a_site(fixture: Fixture) -> Result<()> {
     )
     .await?;
     for down in [2, 0] {
-        press_site(&page, "east").await?;
+        click_center(&page, "[aria-label='Site east']").await?;
         let count = format!("return document.querySelectorAll('.node.is-down').length === {down}");
         page.until(&format!("{down} servers are down"), &count).await?;
     }
