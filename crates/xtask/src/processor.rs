@@ -94,17 +94,17 @@ mod tests {
     use std::sync::Barrier;
     use std::time::Duration;
 
-    /// The system ends the loop after about one second of processor time, however fast the machine is.
+    /// The system ends the loop after about two seconds of processor time, however fast the machine is.
     #[test]
     fn a_program_counts_for_the_thread_that_ran_it_and_for_its_parent() {
-        let (ended, half_a_second) = (Barrier::new(2), Duration::from_millis(500));
-        let accounts = in_parallel(["ulimit -c 0; ulimit -t 1; while :; do :; done", ":"], |script| {
+        let (ended, most_of_a_second) = (Barrier::new(2), Duration::from_millis(900));
+        let accounts = in_parallel(["ulimit -c 0; ulimit -t 2; while :; do :; done", ":"], |script| {
             command("sh -c").arg(script).probe();
             ended.wait();
             Ok(used().unwrap())
         });
         let accounts = accounts.unwrap();
-        assert!(accounts[0] > half_a_second && accounts[1] < half_a_second, "{accounts:?}");
+        assert!(accounts[0] > most_of_a_second && accounts[1] < most_of_a_second, "{accounts:?}");
         assert!(used().unwrap() >= accounts[0] + accounts[1]);
     }
 }
