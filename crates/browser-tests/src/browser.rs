@@ -192,8 +192,8 @@ impl Browser {
         }
     }
 
-    /// Opens a tab, which is much cheaper than a window. WebKit gets a window: its tab bar would shrink the page, and
-    /// its new tab may never be drawn.
+    /// Opens a tab, which is much cheaper than a window. WebKit gets a window, because a tab bar would shrink the
+    /// page.
     pub async fn open_tab(&self) -> Result<fantoccini::wd::WindowHandle> {
         Ok(self.client.new_window(self.engine != Engine::Webkit).await?.handle)
     }
