@@ -131,6 +131,14 @@ fn a_timed_exercise_is_never_called_impossible() {
 }
 
 #[test]
+fn a_timed_search_ends_when_no_move_changes_anything() {
+    let mut session = at_task("paxos 1\nnodes 1\nask \"?\" moves 1\nat 90 expect chosen \"blue\"");
+    play(&mut session, "propose n1 \"red\"");
+    let mut search = session.search_goal(CheckFrom::Here, GoalOptions::default()).expect("a goal");
+    assert_eq!(search.advance(1_000), Some(&GoalVerdict::Undecided));
+}
+
+#[test]
 fn retry_keeps_the_first_attempt_as_a_branch() {
     for (id, a_move) in
         [("ex-unknown", "propose n1 \"red\""), ("ex-adopt", "isolate n1"), ("ex-go-on", "at 300 fire n2")]

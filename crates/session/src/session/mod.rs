@@ -397,7 +397,7 @@ impl Session {
 fn digest_of<'a>(states: impl IntoIterator<Item = &'a dyn AnyState>) -> u64 {
     let mut projection = Projection::default();
     for state in states {
-        state.project(&mut projection);
+        state.project_at(state.now(), &mut projection);
     }
     projection.digest()
 }

@@ -2,7 +2,7 @@
 
 use super::Simulation;
 use crate::node::{Canonical, Projection, Protocol};
-use crate::sim::Flight;
+use crate::sim::{Flight, Moment};
 
 /// The version of the encoding below. Changing it changes every digest.
 const PROJECTION_VERSION: u32 = 1;
@@ -15,12 +15,20 @@ impl<P: Protocol> Canonical for Simulation<P> {
     /// reach the same state) and the message numbers (they are local to a branch). The timestamps of transactions show
     /// only in the timers that count from them, which keeps existing digests stable.
     fn project(&self, out: &mut Projection) {
+        self.project_at(self.now, out);
+    }
+}
+
+impl<P: Protocol> Simulation<P> {
+    /// Encodes the state as if the time were `now`.
+    #[doc(hidden)]
+    pub fn project_at(&self, now: Moment, out: &mut Projection) {
         out.u32(PROJECTION_VERSION);
         self.world.project(out);
         self.profile.project(out);
         out.u64(self.setup.seed);
-        out.u64(self.now.tick);
-        out.u32(self.now.events);
+        out.u64(now.tick);
+        out.u32(now.events);
         self.flights.len().project(out);
         for flight in self.flights.values() {
             flight.project(out);

@@ -101,8 +101,8 @@ pub(crate) trait AnyState {
     fn is_mid_command(&self) -> bool;
     fn writes_before_answer(&self, message: u32) -> Option<u16>;
     fn code_steps(&self, event: &EventView) -> Vec<crate::session::CodeStep>;
-    /// Appends the whole state to a digest.
-    fn project(&self, out: &mut Projection);
+    /// Appends the whole state to a digest, as if the time were `now`.
+    fn project_at(&self, now: Moment, out: &mut Projection);
     fn holds(&self, expectation: &Expectation) -> bool;
     /// See [`ScenarioProtocol::progress`](crate::scenario::ScenarioProtocol::progress).
     fn progress(&self, node: NodeId) -> Option<u64>;
@@ -430,8 +430,8 @@ impl<P: Viewable> AnyState for Simulation<P> {
         P::code_steps(self.world().config(), event)
     }
 
-    fn project(&self, out: &mut Projection) {
-        Canonical::project(self, out);
+    fn project_at(&self, now: Moment, out: &mut Projection) {
+        Simulation::project_at(self, now, out);
     }
 
     fn holds(&self, expectation: &Expectation) -> bool {

@@ -6,7 +6,7 @@ use crate::session::exercises::retry::PATIENCE_EVENTS;
 use crate::session::{Session, TimedMove, View};
 use paxos_engine::node::{NodeId, Projection, Value};
 use paxos_engine::search::Bounds;
-use paxos_engine::sim::{Command, NetworkLink};
+use paxos_engine::sim::{Command, Moment, NetworkLink};
 use std::collections::{BTreeSet, VecDeque};
 
 /// The number of simulated events after which the search gives up, unless the caller has set a limit on states.
@@ -103,11 +103,14 @@ fn stage_moves(view: &View, first_message: u32) -> Vec<Command> {
 
 /// Identifies the state at the cursor. Times are left out if nothing depends on them.
 fn digest(run: &Session) -> u64 {
+    let (state, mut projection) = (&run.cursor().state, Projection::default());
     if run.is_anything_due() {
-        return run.digest();
+        // Ignore the number of events in this tick. Otherwise a move without effect would always reach a new state, and
+        // the search would spend its budget on ever longer chains of such moves.
+        state.project_at(Moment::at_tick(state.now().tick), &mut projection);
+    } else {
+        state.project_world(&mut projection);
     }
-    let mut projection = Projection::default();
-    run.cursor().state.project_world(&mut projection);
     projection.digest()
 }
 
