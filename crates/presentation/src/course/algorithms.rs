@@ -126,8 +126,8 @@ pub(super) fn of_chapter(number: u8) -> Algorithm {
                 => "The leader expires the session of the silent client, and ZooKeeper deletes that session’s ephemeral znodes."
                 | "领导者宣布这个沉默的客户端的会话过期，ZooKeeper 删除该会话的临时 znode。";
             "The connection is lost" | "连接丢失"
-                => "An unanswered write may or may not have happened. The client reconnects, and must check before it retries."
-                | "没有得到答复的写入可能成功，也可能没有。客户端重新连接，重试之前必须先检查。";
+                => "An unanswered write may or may not have happened. The client reconnects, and must sync and check before it retries."
+                | "没有得到答复的写入可能成功，也可能没有。客户端重新连接，重试之前必须先 sync，再检查。";
             "A write names a version" | "写入带有版本号"
                 => "It succeeds only if the znode still has that version. Otherwise the client reads again and retries."
                 | "只有 znode 仍是这个版本，写入才会成功；否则客户端重新读取，再重试。";

@@ -94,8 +94,8 @@ const LOG: Chapter = Chapter {
     number: 2,
     title: Translated { en: "A log of commands", zh: "命令日志" },
     summary: Translated {
-        en: "A leader collects promises once, and then each command takes one round trip. A new leader finishes what the old one started.",
-        zh: "领导者只收集一次承诺，之后每条命令只需一次往返。新领导者会完成前任没做完的事。",
+        en: "A leader collects promises once, and then each command takes one round trip. A new leader keeps whatever may already be chosen.",
+        zh: "领导者只收集一次承诺，之后每条命令只需一次往返。新领导者会保留所有可能已被选定的命令。",
     },
     lessons: lessons![
         "two-proposers", "livelock" | "活锁", panels: [Diagram], path_step: Some(4),
@@ -138,17 +138,17 @@ pub(super) const COMPARISON: Chapter = Chapter {
             "The leader steps back until a follower’s log matches its own. The follower then deletes any conflicting entry and all entries after it."
             | "领导者不断往回退，直到跟随者的日志与自己的相符；跟随者再删除冲突的条目及其后的所有条目。";
         "who-may-lead", "election restriction" | "选举限制", panels: [Transport], path_step: None,
-            "In Raft, only a server that has every committed command can lead. In Multi-Paxos, any server can, and it then catches up."
-            | "在 Raft 中，拥有全部已提交命令的服务器才能当领导者；在 Multi-Paxos 中，谁都可以当，缺的内容再补。";
+            "Unlike in Multi-Paxos, a Raft server needs every committed entry to win. As leader, it counts copies only for entries of its own term; older ones commit with them."
+            | "与 Multi-Paxos 不同，Raft 的服务器要有全部已提交的条目才能当选。当选后，它只对本任期的条目靠数副本来提交，更早的条目随之提交。";
         "three-copies", "Figure 8" | "Raft 论文图 8", panels: [Transport], path_step: None,
-            "In Raft, an entry from an older term can still be overwritten, even after it has been copied to a majority."
-            | "在 Raft 中，旧任期的条目即使后来复制到了多数派，仍可能被覆盖。";
+            "A Raft leader counts copies only for entries of its own term; older ones commit with them. Until it commits, even an entry on a majority can be overwritten."
+            | "Raft 的领导者只对本任期的条目靠数副本来提交，更早的条目随之提交。条目在提交之前，即使已复制到多数派，仍可能被覆盖。";
         "old-command", "commit rule" | "提交规则", panels: [Transport, Why], path_step: None,
             "To make an old command safe, Multi-Paxos votes for it again. Raft commits a new entry after it."
             | "要保住一条旧命令，Multi-Paxos 会为它重新投票，Raft 则在它后面提交一个新条目。";
         "deaf-leader", "check-quorum" | "check-quorum", panels: [Transport], path_step: None,
-            "A leader that stops hearing from a majority must step down. Otherwise its heartbeats keep everyone waiting."
-            | "领导者收不到多数派的回应就应当退位，否则它的心跳会让大家一直等下去。";
+            "A leader that stops hearing from a majority should step down. Otherwise its heartbeats can keep everyone waiting."
+            | "领导者收不到多数派的回应就应当退位，否则它的心跳可能让大家一直等下去。";
         "power-cut", "persistent state" | "持久化状态", panels: [Transport], path_step: None,
             "A Raft server saves its term, vote and log before it answers. It needn’t save the commit index, because a leader can work that out again."
             | "Raft 服务器先把任期、投票和日志写入磁盘，再答复。提交索引不必保存，因为领导者可以重新确定它。";
@@ -160,8 +160,8 @@ pub(super) const BROADCAST: Chapter = Chapter {
     number: 4,
     title: Translated { en: "Zab and the order of writes", zh: "Zab 与写入顺序" },
     summary: Translated {
-        en: "Zab keeps a leader’s writes in order, even across crashes. A write never survives without the writes before it.",
-        zh: "即使发生崩溃，Zab 也会保持领导者各次写入的顺序：一次写入要保留，它之前的写入必须都保留。",
+        en: "Zab keeps a leader’s writes in order, even across crashes. A write never survives without those that its leader made before it.",
+        zh: "即使发生崩溃，Zab 也会保持领导者各次写入的顺序：一次写入要保留，这任领导者此前的写入必须都保留。",
     },
     lessons: lessons![
         "one-write", "atomic broadcast" | "原子广播", panels: [Transport, Diagram], path_step: Some(8),
@@ -174,7 +174,7 @@ pub(super) const BROADCAST: Chapter = Chapter {
             "ZooKeeper uses Zab because each write can depend on the one before it. Multi-Paxos can keep the later write and lose the earlier one."
             | "ZooKeeper 使用 Zab，是因为每次写入都可能依赖前一次，而 Multi-Paxos 可能留下后一次、丢掉前一次。";
         "next-leader", "fast leader election" | "快速选举", panels: [Transport, Why], path_step: None,
-            "A majority elects the server with the newest history, so no committed write is lost."
+            "A majority elects its member with the newest history, so no committed write is lost."
             | "多数派会选出其中历史最新的服务器，所以已提交的写入不会丢失。";
         "old-leader-returns", "recovery in Zab" | "Zab 的崩溃恢复", panels: [Transport, Why], path_step: None,
             "A returning server discards writes that the new leader lacks. They were never committed, so no client was told they succeeded."
@@ -204,11 +204,11 @@ const CLIENTS: Chapter = Chapter {
             "A watch says only that something changed, so read again to get the value. A watch set by a read fires once; one set with addWatch stays."
             | "监听只告诉你“有变化”，要再读一次才能拿到新值。读取时设置的监听只触发一次，用 addWatch 设置的则持续有效。";
         "connection-loss", "ConnectionLoss" | "ConnectionLoss", panels: [Transport, Tree], path_step: None,
-            "ConnectionLoss means that the write may or may not have happened. Check before you retry."
-            | "ConnectionLoss 表示写入可能成功，也可能没有。重试之前要先检查。";
+            "ConnectionLoss means that the write may or may not have happened. Sync and check before you retry."
+            | "ConnectionLoss 表示写入可能成功，也可能没有。重试之前要先 sync，再检查。";
         "counter", "compare-and-set" | "乐观锁", panels: [Transport, Tree], path_step: None,
-            "If your write names the version that you read, it can’t overwrite a change that you haven’t seen."
-            | "写入时带上读到的版本号，就不会覆盖自己还没见过的修改。";
+            "If your write names the version that you read, it can’t overwrite a change that you haven’t seen, unless the znode was deleted and created again."
+            | "写入时带上读到的版本号，就不会覆盖自己还没见过的修改，除非这个 znode 被删除后又重新创建过。";
     ],
     quiz: tasks!["quiz": "sync-cut-off", "changing-servers", "transfer"],
 };
@@ -222,8 +222,8 @@ const RECIPES: Chapter = Chapter {
     },
     lessons: lessons![
         "lock", "distributed lock" | "分布式锁", panels: [Transport, Tree], path_step: Some(12),
-            "A lock is a queue. Each client watches the one ahead of it, so a release wakes only one client."
-            | "锁就是一个队列。每个客户端只监听排在自己前面的那一个，所以释放一次只唤醒一个客户端。";
+            "A lock is a queue, and each client watches only the one ahead of it. A notified client lists the queue again, and holds the lock only if it is now first."
+            | "锁就是一个队列。每个客户端只监听排在自己前面的那一个；收到通知后要重新列出队列，排在第一才算持有锁。";
         "sleeping-holder", "process pause" | "假死", panels: [Transport, Tree], path_step: Some(13),
             "A client can lose its lock without noticing. Fencing protects the data: it makes checking the lock and writing one indivisible step."
             | "客户端可能丢了锁却毫不知情。所以数据需要防护：把检查锁和写入合成不可分割的一步。";
@@ -256,14 +256,14 @@ pub(super) const OPERATIONS: Chapter = Chapter {
             "Four servers need three for a majority, so they survive only one failure, as three servers do. Surviving two takes five."
             | "四台服务器的多数派是三台，所以和三台一样，只能承受一台故障。要承受两台故障，需要五台。";
         "two-sites", "failure domains" | "跨机房容灾", panels: [Transport], path_step: None,
-            "With two sites, there is always one whose loss stops the cluster. One voter in a third site fixes that, but writes wait for a round trip between sites."
-            | "只有两个机房时，总有一个机房一旦失去，集群就会停下。在第三个机房放一个投票者即可解决，但写入要等待跨机房的往返。";
+            "With two sites, there is always one whose loss stops the cluster. Three sites with 2 + 2 + 1 voters fix that, but writes wait for a round trip between sites."
+            | "只有两个机房时，总有一个机房一旦失去，集群就会停下。把投票者按 2 + 2 + 1 分到三个机房即可解决，但写入要等待跨机房的往返。";
         "dead-disk", "membership change" | "成员变更", panels: [Transport], path_step: None,
             "A server that has lost its disk must not return as if nothing had happened. Remove it, then add a new server, one change at a time."
             | "丢了磁盘的服务器不能若无其事地回来。先移除它，再添加新服务器，每次只做一项变更。";
         "no-promise", "FLP theorem" | "FLP 不可能定理", panels: [Transport], path_step: None,
-            "If delays have no limit, a slow server looks like a dead one, so no protocol can promise to finish. Timeouts bring progress once the network is calm."
-            | "延迟没有上限时，慢的服务器和宕机的服务器看起来一样，所以没有协议能保证一定完成。网络平稳后，超时能带来进展。";
+            "If delays have no limit, a slow server looks dead, so no deterministic protocol can promise to agree and finish. Timeouts bring progress once the network is calm."
+            | "延迟没有上限时，慢的服务器和宕机的服务器看起来一样，所以确定性的协议无法既保证一致，又保证完成。网络平稳后，超时能带来进展。";
         "leases", "leader lease" | "租约读", panels: [Transport], path_step: None,
             "A lease lets a leader answer reads alone, but not writes. In return, its successor must wait, and correct reads depend on clocks."
             | "租约让领导者可以独自处理读取，但写入不行。代价是继任者必须等待，而且读取是否正确要依赖时钟。";

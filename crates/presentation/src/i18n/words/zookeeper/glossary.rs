@@ -22,6 +22,6 @@ pub(crate) const TERMS: &[Term] = glossary![
         "A request that makes the client’s server catch up with its leader before the next read."
         | "一种请求，让客户端所连的服务器在下一次读取之前追上它的领导者。",
     ["fencing", "fenced", "fences"] ["防护"]
-        "Fencing checks the lock and writes in one indivisible step. So a fenced write fails if the client has lost its lock."
-        | "把检查锁和写入合成不可分割的一步。客户端如果已经失去锁，有防护的写入就会失败。",
+        "Fencing checks the lock and writes in one indivisible step. So a client that has lost its lock can’t overwrite the next holder’s work."
+        | "把检查锁和写入合成不可分割的一步。这样，已经失去锁的客户端就无法覆盖下一个持有者的写入。",
 ];
