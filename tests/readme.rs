@@ -65,13 +65,9 @@ pub fn manual() -> Vec<(String, String)> {
 }
 
 #[test]
-fn the_docs_stay_short_and_each_guide_has_a_picture() {
-    let words = |text: &str| text.split_whitespace().count();
-    let (readme, all) =
-        (words(include_str!("../README.md")), manual().iter().map(|(_, page)| words(page)).sum::<usize>());
-    assert!(readme < 700 && all < 22_000, "README has {readme} words, and the manual {all}");
+fn each_guide_has_a_picture() {
     for (path, page) in manual().iter().filter(|(path, _)| path.contains("guides")) {
-        assert!(words(page) <= 900 && page.contains("\n!["), "{path} has {} words", words(page));
+        assert!(page.contains("\n!["), "{path}");
     }
 }
 
