@@ -3,7 +3,7 @@
 
 use crate::common::program::{check_error, check_usage_error, one_object, run_cli};
 use paxos_playground_data::writer::Request::{Create, Delete, Set};
-use paxos_playground_data::writer::{Release, Writer, example};
+use paxos_playground_data::writer::{Compression, Release, Writer, example};
 use paxos_playground_data::{SessionId, Time};
 use serde_json::json;
 use std::fs;
@@ -42,12 +42,12 @@ fn the_summary_in_the_manual_is_what_the_example_prints() {
     }
 }
 
-/// Removes the parts of a plan that name the folders.
+/// Removes the tables of folders.
 fn without_folders(json: &mut serde_json::Value) {
     match json {
         serde_json::Value::Array(items) => items.iter_mut().for_each(without_folders),
         serde_json::Value::Object(fields) => {
-            fields.retain(|key, _| key != "command" && key != "folders");
+            fields.retain(|key, _| key != "folders");
             fields.values_mut().for_each(without_folders);
         }
         _ => {}
@@ -92,16 +92,55 @@ fn several_folders_and_files_are_read_together() {
     assert_eq!(whole["left_out"], json!([{"path": "s1/notes.txt", "why": "not-zookeeper"}]));
 }
 
-#[test]
-fn a_plan_says_what_it_loses_and_saves_that_before_it_changes_a_file() {
+fn with_damaged_log() -> Vec<(String, Vec<u8>)> {
     let mut files = example();
     let (_, log) = files.iter_mut().rfind(|(path, _)| path.starts_with("s3/") && path.contains("log.")).expect("a log");
     log[100] ^= 1;
-    let printed = run_cli(&["data", &folder("data-remedy", files)]).stdout;
-    let remedy: Vec<&str> = printed.lines().skip_while(|line| *line != "Rescue plan for s1, s2, s3").collect();
-    let parts = ["s3/version-2", "It loses 1 transaction", "cp -RLp", "--export /", "set-aside-", "To go back"];
-    let lines = parts.map(|part| remedy.iter().position(|line| line.contains(part)));
-    assert!(lines[0].is_some() && lines.is_sorted(), "{lines:?}\n{printed}");
+    files
+}
+
+#[test]
+fn damage_gets_facts_about_the_files_and_no_steps() {
+    let ran = run_cli(&["data", &folder("data-remedy", with_damaged_log()), "--check"]);
+    let facts: Vec<&str> = ran.stdout.lines().skip_while(|line| *line != "What the files of s1, s2, s3 show").collect();
+    let parts = ["s3/version-2", "still running may hold newer data", "It lacks 1 transaction", "guides/rescue.md"];
+    let lines = parts.map(|part| facts.iter().position(|line| line.contains(part)));
+    assert!(lines[0].is_some() && lines.is_sorted(), "{lines:?}\n{}", ran.stdout);
+    assert!(ran.status == Some(1) && ran.stderr.contains("guides/rescue.md"), "{ran:?}");
+    for claim in ["loses nothing", "must show", "Stop ", "$DATA", "paxos-playground data"] {
+        assert!(!ran.stdout.contains(claim), "{claim}\n{}", ran.stdout);
+    }
+}
+
+#[test]
+fn the_json_has_the_procedure_of_the_guide_whatever_the_files_are() {
+    let without_logs = healthy().into_iter().filter(|(path, _)| !path.contains("/log."));
+    let [one, other] = [folder("data-steps-damaged", with_damaged_log()), folder("data-steps-unsettled", without_logs)]
+        .map(|folder| one_object(&run_cli(&["data", &folder, "--json"]).stdout)["rescues"][0].clone());
+    assert_eq!((&one["steps"], &one["way_back"]), (&other["steps"], &other["way_back"]));
+    assert_eq!(one["steps"][0]["action"], "ask");
+    let guide = include_str!("../docs/guides/rescue.md");
+    let steps = ["steps", "way_back"].into_iter().flat_map(|key| one[key].as_array().expect("a list"));
+    for line in steps.filter_map(|step| step["command"].as_str()).flat_map(str::lines) {
+        assert!(guide.lines().any(|other| other.trim() == line.trim()), "the guide lacks {line}");
+    }
+}
+
+#[test]
+fn an_export_names_the_acls_that_no_file_holds() {
+    let mut writer = Writer::new(Release::V3_8, Time(0));
+    let snapshot = writer.begin_snapshot();
+    writer.create_for(SessionId(1), "/secret", "bob");
+    writer.files.clear();
+    snapshot.finish(&mut writer, Compression::None);
+    let root = folder("data-unknown-acl", writer.files);
+    let ran = run_cli(&["data", &root, "--export", "/secret", "--as", "zkcli"]);
+    assert_eq!(ran.stdout, "create /secret ''\nsetAcl /secret world:anyone:\n");
+    assert!(ran.stderr.contains("No file holds the ACL of 1 znode") && ran.stderr.contains(": /secret."), "{ran:?}");
+    assert_eq!(
+        one_object(&run_cli(&["data", &root, "--get", "/secret", "--json"]).stdout)["nodes"][0]["acl_unknown"],
+        true
+    );
 }
 
 #[test]
@@ -267,7 +306,8 @@ fn check_fails_if_a_file_could_not_be_read() {
         (ran.status, ran.stderr)
     };
     let cut = "s4.tgz: this could not be read whole: it is cut off.\n";
-    assert_eq!(check("s4.tgz", b"\x1f\x8b\x08\0"), (Some(1), cut.to_owned()));
+    let (status, stderr) = check("s4.tgz", b"\x1f\x8b\x08\0");
+    assert!(status == Some(1) && stderr.starts_with(cut), "{stderr}");
     assert_eq!([check("s4.tar.bz2", b"BZh9").0, check("notes.txt", b"text").0], [Some(1), Some(0)]);
 }
 

@@ -138,14 +138,10 @@ messages! {
         pub table: Vec<[String; 4]>,
         pub has_doubts: bool,
         pub warnings: Vec<String>,
-        /// Each step, and its command.
-        pub steps: Vec<(String, Option<String>)>,
-        /// The step that writes the repaired folder, and the question that returns it.
-        pub repair: Option<(usize, Topic)>,
-        pub fallback: Option<Box<RescueView>>,
-        /// Each server whose history can be kept, what that leads to, and its plan.
-        pub choices: Vec<(String, String, RescueView)>,
-        pub way_back: Vec<(String, Option<String>)>,
+        /// The question that returns the repaired folder.
+        pub repair: Option<Topic>,
+        /// Each server whose history can be kept, what its repaired folder holds, and the question that returns it.
+        pub choices: Vec<(String, String, Topic)>,
     }
 
     pub struct FileRow {

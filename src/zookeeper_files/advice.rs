@@ -1,8 +1,11 @@
-//! Puts a rescue plan into words.
+//! Puts into words what an ensemble's files show about its rescue.
 
+pub use super::procedure::how_to_run;
+
+use super::procedure::in_words;
 use super::sentences::{number, range};
 use super::words::AdviceWords;
-use paxos_playground_data::{Action, Contradiction, Doubt, Ensemble, Folder, Instruction, Loss, Outcome, Recipe};
+use paxos_playground_data::{Contradiction, Doubt, Ensemble, Folder, Guess, Loss, Outcome};
 use paxos_playground_data::{Refusal, Remark, Rescue, Risk, Server, ServerRole, Unseen, ZxidRange};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
@@ -10,15 +13,15 @@ use paxos_presentation::i18n::fill::fill;
 /// The length of a list within a sentence. The JSON has the whole lists.
 const LISTED: usize = 20;
 
-/// A rescue plan, ready to show.
+/// A [`Rescue`], ready to show.
 #[non_exhaustive]
 pub struct AdviceText {
     pub title: String,
-    /// What the plan took each folder to be. The first row has the headings.
+    /// What the reader took each folder to be. The first row has the headings.
     pub table: Vec<[String; 4]>,
-    /// What to know before the steps. Above all, that is what they lose.
+    /// The facts about the files. Above all, that is what a repaired folder contains and lacks.
     pub warnings: Vec<String>,
-    /// Each step, and its command for a POSIX shell.
+    /// Each step of the guide's procedure, and its command for a POSIX shell. They are the same for all files.
     pub steps: Vec<(String, Option<String>)>,
     /// The servers whose history can be kept, each with what that leads to.
     pub choices: Vec<(String, String)>,
@@ -26,59 +29,63 @@ pub struct AdviceText {
     pub way_back: Vec<(String, Option<String>)>,
 }
 
-/// Returns the plan for the server's whole ensemble, or `None` if the server needs no help.
+/// Returns the text for the server's whole ensemble, or `None` if its files need no rescue.
 pub fn advice(lang: Lang, server: &Server) -> Option<AdviceText> {
-    server.advice().and(server.rescue()).map(|plan| rescue(lang, plan, std::slice::from_ref(server)))
+    server.rescue().map(|found| rescue(lang, found, std::slice::from_ref(server)))
 }
 
-/// `servers` may be more than those of the plan.
-pub fn rescue(lang: Lang, plan: &Rescue, servers: &[Server]) -> AdviceText {
-    let words = AdviceWords::of(lang);
-    let step = |step: &Instruction| (action(lang, step), step.command.clone());
-    let title = if plan.contradictions.is_empty() { words.title } else { words.no_plan_title };
+/// `servers` may be more than those of the rescue.
+pub fn rescue(lang: Lang, rescue: &Rescue, servers: &[Server]) -> AdviceText {
     AdviceText {
-        title: fill(title, &[("servers", &names(lang, &plan.servers))]),
-        table: table(lang, &plan.folders),
-        warnings: warnings(lang, plan, servers),
-        steps: plan.steps.iter().map(step).collect(),
-        choices: plan.choices.iter().map(|one| (one.source.clone(), outcome(lang, words.choice, one, plan))).collect(),
-        way_back: plan.way_back.iter().map(step).collect(),
+        steps: in_words(lang, &rescue.steps),
+        way_back: in_words(lang, &rescue.way_back),
+        ..facts(lang, rescue, servers)
     }
 }
 
-fn warnings(lang: Lang, plan: &Rescue, servers: &[Server]) -> Vec<String> {
+/// Like [`rescue`], without the procedure.
+#[doc(hidden)]
+pub fn facts(lang: Lang, rescue: &Rescue, servers: &[Server]) -> AdviceText {
+    let words = AdviceWords::of(lang);
+    let choice = |one: &Outcome| (one.source.clone(), outcome(lang, words.choice, one));
+    AdviceText {
+        title: fill(words.title, &[("servers", &names(lang, &rescue.servers))]),
+        table: table(lang, &rescue.folders),
+        warnings: warnings(lang, rescue, servers),
+        steps: Vec::new(),
+        choices: rescue.choices.iter().map(choice).collect(),
+        way_back: Vec::new(),
+    }
+}
+
+fn warnings(lang: Lang, rescue: &Rescue, servers: &[Server]) -> Vec<String> {
     let words = AdviceWords::of(lang);
     let lacks_snapshot = |server: &&Server| {
-        plan.servers.contains(&server.name)
+        rescue.servers.contains(&server.name)
             && matches!(server.start(), Err(Refusal::NoSnapshot | Refusal::NoWholeSnapshot))
     };
     let first = servers.iter().filter(lacks_snapshot).find_map(|server| server.transactions().next());
-    let has_doubts = !plan.contradictions.is_empty();
-    let is_hopeless = plan.steps.is_empty() && !has_doubts;
-    let rejoining = Vec::from_iter(plan.way_back.iter().filter_map(|step| step.on.clone()));
-    let is_rejoin = plan.recipe == Some(Recipe::Rejoin);
-    let result = if is_rejoin { words.rejoin_result } else { words.result };
-    let risk = plan.risk.as_ref().map(|one| risk(lang, one, plan));
-    let folders = plan.folders.chunk_by(|one, other| one.server == other.server);
+    let has_doubts = !rescue.contradictions.is_empty();
+    let is_hopeless = rescue.outcome.is_none() && rescue.choices.is_empty() && !has_doubts;
+    let folders = rescue.folders.chunk_by(|one, other| one.server == other.server);
     let lack_logs = Vec::from_iter(folders.filter_map(|own| match own {
         [only] if only.logs == 0 && only.last.is_some() && only.role != ServerRole::Backup => Some(only.server.clone()),
         _ => None,
     }));
     let warnings = [
-        has_doubts.then(|| words.no_plan.to_owned()),
-        (!plan.is_needed).then(|| words.not_needed.to_owned()),
-        risk.clone().filter(|_| !is_rejoin),
+        has_doubts.then(|| words.unanswered.to_owned()),
+        (!rescue.is_needed).then(|| words.not_needed.to_owned()),
+        rescue.risk.as_ref().map(|one| risk(lang, one, rescue)),
         (!lack_logs.is_empty() && !has_doubts)
             .then(|| fill(words.no_logs, &[("servers", &names(lang, &lack_logs)), ("count", &lack_logs.len())])),
-        unseen(lang, &plan.unseen).filter(|_| !has_doubts).map(|text| text + words.unseen_peers),
+        unseen(lang, &rescue.unseen).filter(|_| !has_doubts),
         is_hopeless.then(|| words.no_remedy.to_owned()),
         first.filter(|_| is_hopeless).map(|first| fill(words.do_not_trust, &[("zxid", &first.zxid)])),
-        is_rejoin.then(|| fill(words.rejoin, &[("servers", &names(lang, &rejoining))])),
-        risk.filter(|_| is_rejoin).map(|risk| fill(words.if_stopped, &[("risk", &risk)])),
-        plan.outcome.as_ref().map(|one| outcome(lang, result, one, plan)),
-        (!plan.choices.is_empty() && !has_doubts).then(|| words.unsettled.to_owned()),
+        rescue.outcome.as_ref().map(|one| outcome(lang, words.result, one)),
+        (!rescue.choices.is_empty() && !has_doubts).then(|| words.unsettled.to_owned()),
     ];
-    contradictions(lang, plan).into_iter().chain(warnings.into_iter().flatten()).collect()
+    let opening = [words.only_files.to_owned()].into_iter().chain(contradictions(lang, rescue));
+    opening.chain(warnings.into_iter().flatten()).collect()
 }
 
 fn table(lang: Lang, folders: &[Folder]) -> Vec<[String; 4]> {
@@ -102,8 +109,8 @@ fn table(lang: Lang, folders: &[Folder]) -> Vec<[String; 4]> {
     [headings].into_iter().chain(folders.iter().map(row)).collect()
 }
 
-/// Names each doubt that keeps a plan from being made.
-pub fn contradictions(lang: Lang, plan: &Rescue) -> Vec<String> {
+/// Names each doubt that keeps a folder from being repaired.
+pub fn contradictions(lang: Lang, rescue: &Rescue) -> Vec<String> {
     let words = AdviceWords::of(lang);
     let about = |template, servers: &[String], (name, value): (&str, String)| {
         fill(template, &[("servers", &names(lang, servers)), ("count", &servers.len()), (name, &value)])
@@ -113,7 +120,7 @@ pub fn contradictions(lang: Lang, plan: &Rescue) -> Vec<String> {
             about(words.unknown_id, servers, ("ids", list(lang, members.iter().map(u64::to_string))))
         }
         Contradiction::TooManyServers { members, .. } => {
-            about(words.too_many, &plan.servers, ("members", members.len().to_string()))
+            about(words.too_many, &rescue.servers, ("members", members.len().to_string()))
         }
         Contradiction::SameServer { servers, id: Some(id) } => about(words.same_id, servers, ("id", id.to_string())),
         Contradiction::SameServer { servers, .. } => about(words.same_history, servers, Default::default()),
@@ -122,16 +129,10 @@ pub fn contradictions(lang: Lang, plan: &Rescue) -> Vec<String> {
         // A later release of the reader may know more doubts.
         other => format!("{other:?}"),
     };
-    plan.contradictions.iter().map(sentence).collect()
+    rescue.contradictions.iter().map(sentence).collect()
 }
 
-/// Says where and how to run a plan's commands.
-pub fn how_to_run(lang: Lang, folder: &str) -> String {
-    let words = AdviceWords::of(lang);
-    [&fill(words.run_commands, &[("folder", &folder)]), words.variables].join(lang.pick(" ", ""))
-}
-
-/// Explains why folders that end at different zxids have no plan.
+/// Explains why folders that end at different zxids may need no rescue.
 pub fn uneven_copies(lang: Lang, ensemble: &Ensemble) -> Option<String> {
     let ahead = |server: &Server| {
         server.remarks().into_iter().find_map(|one| if let Remark::Ahead { zxids } = one { Some(zxids) } else { None })
@@ -140,7 +141,7 @@ pub fn uneven_copies(lang: Lang, ensemble: &Ensemble) -> Option<String> {
     Some(fill(AdviceWords::of(lang).ahead, &[("server", server), ("range", &range(lang, zxids))]))
 }
 
-/// Names the missing members of the ensembles that have no plan. A plan names them itself.
+/// Names the missing members of the ensembles that need no rescue. The text of a rescue names them itself.
 pub fn unseen_members(lang: Lang, ensemble: &Ensemble) -> Vec<String> {
     let servers = ensemble.servers.iter().filter(|server| server.rescue().is_none());
     let mut notes: Vec<String> = servers.filter_map(|server| unseen(lang, server.unseen())).collect();
@@ -155,7 +156,7 @@ fn unseen(lang: Lang, unseen: &Unseen) -> Option<String> {
 }
 
 /// Says what starting the servers as they are could do.
-pub fn risk(lang: Lang, risk: &Risk, plan: &Rescue) -> String {
+pub fn risk(lang: Lang, risk: &Risk, rescue: &Rescue) -> String {
     let (words, leader) = (AdviceWords::of(lang), &risk.leader);
     let about = |template, servers: &[String]| {
         if servers.is_empty() { String::new() } else { fill(template, &[("servers", &names(lang, servers))]) }
@@ -167,11 +168,11 @@ pub fn risk(lang: Lang, risk: &Risk, plan: &Rescue) -> String {
             fill(template, &[("leader", leader), ("loss", &loss(lang, &risk.loss))])
         }
     };
-    let start = if plan.servers.len() == 1 {
+    let start = if rescue.servers.len() == 1 {
         lost(words.risk_alone)
     } else {
         let mut voters: Vec<String> = risk.voters.iter().filter(|voter| *voter != leader).cloned().collect();
-        voters.extend((plan.unseen.count > 0 || voters.is_empty()).then(|| words.other_members.to_owned()));
+        voters.extend((rescue.unseen.count > 0 || voters.is_empty()).then(|| words.other_members.to_owned()));
         fill(words.risk_quorum, &[("leader", leader), ("voters", &names(lang, &voters))]) + &lost(words.risk_loses)
     };
     (start + &about(words.shut_out, &risk.shut_out) + &about(words.diverging, &risk.diverging)).trim_start().to_owned()
@@ -191,19 +192,44 @@ fn ranges(lang: Lang, ranges: &[ZxidRange]) -> String {
     list(lang, ranges.iter().map(|one| range(lang, *one)))
 }
 
-fn outcome(lang: Lang, template: &str, outcome: &Outcome, plan: &Rescue) -> String {
+fn outcome(lang: Lang, template: &str, outcome: &Outcome) -> String {
     let (words, Outcome { source, zxid, znodes, doubt, .. }) = (AdviceWords::of(lang), outcome);
-    let text = fill(template, &[("server", source), ("zxid", zxid), ("znodes", &number(*znodes))]);
-    let lost = match outcome.loss.is_empty() {
-        false if !outcome.loss.uncertain.is_empty() => fill(words.may_lose, &[("loss", &loss(lang, &outcome.loss))]),
-        false => fill(words.loses, &[("loss", &loss(lang, &outcome.loss))]),
-        true if doubt.is_some() => String::new(),
-        true if plan.unseen.count > 0 => words.keeps_given.to_owned(),
-        true => words.loses_nothing.to_owned(),
-    };
-    let doubt = doubt.map(|doubt| if doubt == Doubt::NotReplayed { words.not_replayed } else { words.wrong_digests });
-    let replaces = plan.unseen.count > 0 && plan.recipe != Some(Recipe::Rejoin);
-    text + &lost + doubt.unwrap_or_default() + if replaces { words.replaces_unseen } else { "" }
+    let mut text = fill(template, &[("server", source), ("zxid", zxid), ("znodes", &number(*znodes))]);
+    if !outcome.loss.is_empty() {
+        let template = if outcome.loss.uncertain.is_empty() { words.loses } else { words.may_lose };
+        text += &fill(template, &[("loss", &loss(lang, &outcome.loss))]);
+    }
+    text.extend(doubt.map(|doubt| if doubt == Doubt::NotReplayed { words.not_replayed } else { words.wrong_digests }));
+    text.extend(outcome.guesses.iter().map(|one| guess(lang, one)));
+    text.extend(outcome.max_buffer.map(|bytes| fill(words.max_buffer, &[("bytes", &bytes)])));
+    text
+}
+
+fn guess(lang: Lang, guess: &Guess) -> String {
+    let words = AdviceWords::of(lang);
+    match guess {
+        Guess::Mended { zxids, znodes, .. } => {
+            let count: u64 = zxids.iter().map(|range| range.count()).sum();
+            let mut text = fill(words.mended, &[("count", &number(count)), ("ranges", &ranges(lang, zxids))]);
+            if !znodes.is_empty() {
+                text +=
+                    &fill(words.mended_znodes, &[("count", &number(znodes.len())), ("paths", &names(lang, znodes))]);
+            }
+            text
+        }
+        Guess::ClosedAcls { znodes, .. } => lang.pick(" ", "").to_owned() + &closed_acls(lang, znodes),
+        Guess::Timeouts { sessions, milliseconds, .. } => {
+            let listed = list(lang, sessions.iter().map(ToString::to_string));
+            let count = number(sessions.len());
+            fill(words.timeouts, &[("count", &count), ("seconds", &(milliseconds / 1000)), ("sessions", &listed)])
+        }
+        // A later release of the reader may know more guesses.
+        other => format!(" {other:?}"),
+    }
+}
+
+pub(super) fn closed_acls(lang: Lang, znodes: &[String]) -> String {
+    fill(AdviceWords::of(lang).closed_acls, &[("count", &number(znodes.len())), ("paths", &names(lang, znodes))])
 }
 
 fn loss(lang: Lang, Loss { transactions, zxids, unreadable, discarded, znodes, uncertain, .. }: &Loss) -> String {
@@ -219,31 +245,4 @@ fn loss(lang: Lang, Loss { transactions, zxids, unreadable, discarded, znodes, u
     text.extend((znodes.is_empty() && *unreadable == 0).then_some(words.no_znodes));
     text.extend((!uncertain.is_empty()).then(|| fill(words.uncertain, &[("ranges", &ranges(lang, uncertain))])));
     text
-}
-
-fn action(lang: Lang, Instruction { action, on, .. }: &Instruction) -> String {
-    let (words, server) = (AdviceWords::of(lang), on.as_deref().unwrap_or_default());
-    let with_server = |template| fill(template, &[("server", &server)]);
-    match action {
-        Action::StopAll => words.stop_all.to_owned(),
-        Action::BackUp => words.back_up.to_owned(),
-        Action::Export { zxid } => fill(words.export, &[("server", &server), ("zxid", zxid)]),
-        Action::Choose => words.choose.to_owned(),
-        Action::Repair { epoch } => fill(words.repair, &[("epoch", epoch)]),
-        Action::Distribute => words.distribute.to_owned(),
-        Action::TakeOver { .. } => words.take_over.to_owned(),
-        Action::RaiseMaxBuffer { bytes } => fill(words.raise_max_buffer, &[("bytes", bytes)]),
-        Action::StartServers { .. } => words.start_servers.to_owned(),
-        Action::Verify { node_count } => fill(words.verify, &[("count", node_count)]),
-        Action::Stop => with_server(words.stop),
-        Action::CheckLeader { not, zxids: ZxidRange(first, last) } => {
-            fill(words.check_leader, &[("servers", &names(lang, not)), ("first", first), ("last", last)])
-        }
-        Action::Empty => with_server(words.empty),
-        Action::Start { .. } => with_server(words.start),
-        Action::Restore if on.is_none() => words.go_back.to_owned(),
-        Action::Restore => with_server(words.go_back_on),
-        // A later release of the reader may know more steps.
-        other => format!("{other:?}"),
-    }
 }

@@ -1,5 +1,6 @@
 //! Puts the answers of `paxos_playground_data::query` into words.
 
+use super::advice::closed_acls;
 use super::sentences::{number, size, unknown};
 use super::words::AnswerWords;
 use paxos_playground_data::query::{Caveat, Found, Load, Match, Misread, Moment, Size};
@@ -27,6 +28,13 @@ pub fn warnings(lang: Lang, moment: &Moment<'_>) -> Vec<String> {
     let doubt = moment.doubt.map(|doubt| fill(words.doubtful, &[("why", &unknown(lang, doubt))]));
     let discarded = moment.is_discarded().then(|| fill(words.discarded, &[("zxid", &moment.header().zxid)]));
     doubt.into_iter().chain(discarded).collect()
+}
+
+/// Names the znodes of a subtree whose ACL an export closes.
+#[doc(hidden)]
+pub fn unknown_acls(lang: Lang, found: &Found<'_>) -> Option<String> {
+    let znodes = found.unknown_acls();
+    (!znodes.is_empty()).then(|| closed_acls(lang, &znodes))
 }
 
 /// Says that a subtree had lost znodes before the moment.

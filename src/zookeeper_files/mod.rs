@@ -2,6 +2,7 @@
 
 pub mod advice;
 pub mod answers;
+mod procedure;
 pub mod remarks;
 #[cfg(feature = "page")]
 pub(crate) mod run;

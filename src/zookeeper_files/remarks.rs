@@ -36,6 +36,9 @@ fn remark(lang: Lang, remark: Remark<'_>) -> String {
         Remark::WrongZxid { name, zxid } => about(words.wrong_zxid, name, zxid),
         Remark::WrongExtension { name } => fill(words.wrong_extension, &[("name", &name)]),
         Remark::LongData { name, bytes } => fill(words.long_data, &[("name", &name), ("size", &size(bytes as u64))]),
+        Remark::MissingAcls { name, znodes } => {
+            fill(words.missing_acls, &[("name", &name), ("count", &number(znodes))])
+        }
         // A later release of the reader may know more remarks.
         other => format!("{other:?}"),
     }

@@ -69,6 +69,9 @@ pub fn refusal(lang: Lang, refusal: &Refusal<'_>) -> String {
     if let Some(log) = refusal.misplaced_log() {
         return fill(words.misplaced_log, &[("name", &log.name)]);
     }
+    if let Some(log) = refusal.log_with_missing_acl() {
+        return fill(words.missing_acl, &[("name", &log.name)]);
+    }
     match *refusal {
         Refusal::NoSnapshot => words.no_snapshot.to_owned(),
         Refusal::NoWholeSnapshot => words.no_whole_snapshot.to_owned(),

@@ -35,7 +35,7 @@ catalogue! {
             | "日志中有 {range}（{count} 个事务），后来的领导者的历史中却没有。要么集群从未提交过，要么随其他服务器的文件一起丢失了。",
         digests_match: "{count:One digest in the logs confirms|# digests in the logs confirm} the replayed tree." | "日志中有 {count} 个摘要证实了重放得到的树。",
         digests_differ: "Not every digest in the logs matches the replayed tree." | "日志中的摘要并非都与重放得到的树相符。",
-        no_digests: "No digest could be checked. That needs a snapshot, and logs of release 3.6 or later." | "没有可以核对的摘要。核对需要一个快照，以及 3.6 或更新版本的日志。",
+        no_digests: "No digest could be checked. That needs a snapshot, and a later change in a log of release 3.6 or later." | "没有可以核对的摘要。核对需要一个快照，以及 3.6 或更新版本的日志中在它之后的修改。",
         starts: "ZooKeeper 3.8 would start at {zxid}, from {snapshot}." | "ZooKeeper 3.8 可以启动：从 {snapshot} 恢复到 {zxid}。",
         starts_empty: "ZooKeeper 3.8 would start with an empty tree." | "ZooKeeper 3.8 可以启动，但树是空的。",
         skips: " It would skip {range} without an error, so its tree may differ from the other servers’." | "它会跳过 {range} 而不报错，因此它的树可能与其他服务器不同。",
@@ -49,6 +49,8 @@ catalogue! {
         damaged_log: "It needs {name}, which is damaged." | "它需要 {name}，而该文件已损坏。",
         packed_log: "It needs {name}, which is packed." | "它需要 {name}，而该文件是压缩过的。",
         misplaced_log: "It has a dataLogDir, but {name} lies in its dataDir." | "它设置了 dataLogDir，但 {name} 却在 dataDir 中。",
+        missing_acl: "It reports “Failed to fetch acls” while it replays {name}, because the snapshot lacks an ACL (ZOOKEEPER-4846). Some other releases start all the same."
+            | "它在重放 {name} 时会报“Failed to fetch acls”，因为快照缺少某个 ACL（ZOOKEEPER-4846）。其他一些版本仍能启动。",
         long_record: "{name} has a record of {size}, so it reports “Unreasonable length”." | "{name} 中有一条 {size} 的记录，它会报“Unreasonable length”。",
         epoch_file: "The file {name} holds no number." | "文件 {name} 中没有数字。",
         old_epoch: "Its {name} is {epoch}, but must be at least {needed}." | "它的 {name} 是 {epoch}，但至少应为 {needed}。",
@@ -136,8 +138,7 @@ catalogue! {
 
 catalogue! {
     pub(super) struct AdviceWords {
-        title: "Rescue plan for {servers}" | "{servers} 的救援方案",
-        no_plan_title: "No rescue plan yet" | "暂时没有救援方案",
+        title: "What the files of {servers} show" | "{servers} 的文件说明了什么",
         folder: "Folder" | "文件夹",
         holds: "Holds" | "内容",
         taken_as: "Taken as" | "视为",
@@ -159,63 +160,31 @@ catalogue! {
             | "{servers}（{count} 个备份）中有任何服务器都没有的数据。服务器启动时不会带上这些数据。如果你已放弃这些数据，请不要打开这些文件夹。",
         no_logs: "{servers} {count:has|have} snapshots but no logs, so the newest changes may be missing. If zoo.cfg has a dataLogDir, open that folder too."
             | "{servers}（{count} 台）只有快照而没有日志，可能缺少最新的修改。如果 zoo.cfg 设置了 dataLogDir，请把那个文件夹也一起打开。",
-        no_plan: "There is no plan until you settle this. Until then, change no file and start no server." | "这些疑问解决之前不会给出方案。在此之前，请不要修改任何文件，也不要启动任何服务器。",
-        ahead: "A quorum of the folders lacks {range}, which {server} has. That is normal if you copied running servers one after another. If you stopped them first, they could elect a leader without those transactions, so restore them from {server}."
-            | "{server} 含有 {range}，而缺少这些事务的文件夹足以组成法定人数。如果你是从运行中的服务器上逐台复制的，这很正常。如果是先停止再复制的，它们可能选出一个没有这些事务的领导者，请以 {server} 为来源做一次恢复。",
-        unseen_peers: " If you can, open their folders too before you follow this plan." | "如果可以，请先把它们的文件夹也一起打开，再执行本方案。",
-        not_needed: "The servers could start as they are. This plan is here because you asked for it." | "这些服务器可以按现状启动。本方案是应你的要求给出的。",
-        rejoin: "Rejoin: if the other servers are serving now, {servers} can start empty and get all data from the leader. If they are not, restore all servers instead."
-            | "重新加入：如果其他服务器此刻正在服务，{servers} 可以清空后启动，从领导者那里取得全部数据。否则请改为恢复所有服务器。",
-        if_stopped: "If the servers are stopped: {risk}" | "如果服务器已经停止：{risk}",
-        rejoin_result: "The rejoin keeps the leader’s history, which must include that of {server}: {znodes:1 znode|# znodes} at {zxid}."
-            | "重新加入会保留领导者的历史，其中必须包含 {server} 的历史：位于 {zxid}，共 {znodes} 个 znode。",
-        result: "Restore: all servers stop, and each one gets the history of {server}: {znodes:1 znode|# znodes} at {zxid}."
-            | "恢复：停止所有服务器，让每一台都得到 {server} 的历史：位于 {zxid}，共 {znodes} 个 znode。",
-        keeps_given: " It keeps all that these files show." | "这些文件中的内容都会保留。",
-        replaces_unseen: " Data that only the other members have is not restored, but stays in their backups." | "只有其他成员才有的数据不会恢复，但仍留在它们的备份中。",
-        unsettled: "The files do not settle which history is right. These steps change nothing." | "仅凭这些文件无法确定哪段历史是对的。以下步骤不做任何修改。",
-        run_commands: "Follow the steps in order, and stop at the first error. No command deletes or overwrites a file. Run paxos-playground in {folder}, and the other commands on each server’s own machine, as the user who runs ZooKeeper."
-            | "请按顺序执行，一出错就停下。没有任何命令会删除或覆盖文件。paxos-playground 在 {folder} 中运行；其他命令在各台服务器自己的机器上运行，使用运行 ZooKeeper 的那个用户。",
-        variables: "On each server, first set three shell variables to absolute paths: DATA to the dataDir in its zoo.cfg, LOGS to its dataLogDir (or to the dataDir if it has none), and BACKUP to a folder elsewhere that does not exist yet."
-            | "在每台服务器上，先把三个 shell 变量设为绝对路径：DATA 是它的 zoo.cfg 中的 dataDir；LOGS 是它的 dataLogDir（没有就用 dataDir）；BACKUP 是别处一个尚不存在的文件夹。",
-        stop_all: "Stop every server in zoo.cfg." | "停止 zoo.cfg 中的每一台服务器。",
-        back_up: "On every server in zoo.cfg, back up its files. If its disk is new, first create its dataDir and dataLogDir."
-            | "在 zoo.cfg 中的每一台服务器上备份它的文件。如果是新磁盘，请先创建它的 dataDir 和 dataLogDir。",
-        choose: "Choose the history to keep. Its plan exports what it loses." | "选择要保留的历史。对应的方案会先导出它将丢失的内容。",
-        repair: "Write the repaired folder, which begins epoch {epoch}. If a server has run since you copied its files, or the table lacks one of its folders, this plan is out of date. In that case, copy the BACKUP folders to one machine, and open those instead."
-            | "写出修复好的文件夹，它从纪元 {epoch} 开始。如果复制文件之后还有服务器运行过，或者表中缺少某台服务器的文件夹，本方案就已过时：请把各个 BACKUP 文件夹复制到同一台机器上，改为打开它们。",
-        distribute: "Copy the repaired folder to every server, as with scp -r. There, set the variable REPAIRED to its absolute path."
-            | "把修复好的文件夹复制到每一台服务器上（例如用 scp -r），并在那里把变量 REPAIRED 设为它的绝对路径。",
-        take_over: "On every server, including new and blank ones, set its version-2 folders aside and put the repaired one in place."
-            | "在每一台服务器上（包括新的和空白的），把它的 version-2 文件夹移到一旁，换上修复好的那个。",
-        start_servers: "In an ensemble, check that each server’s myid is its number in zoo.cfg. Once every server has the repaired folder, start them in any order."
-            | "如果是集群，请确认每台服务器的 myid 就是它在 zoo.cfg 中的编号。每台服务器都换好之后再启动它们，顺序不限。",
-        stop: "Stop {server}, and keep it from restarting." | "停止 {server}，并确保它不会自动重启。",
-        check_leader: "Run “echo srvr | nc HOST PORT” for each of the other servers. One must show “Mode: leader” and a Zxid from {first} to {last}, and that one must not be {servers}. Otherwise stop here: open fresh copies of all folders, or restore all servers."
-            | "对其他每台服务器运行“echo srvr | nc HOST PORT”。必须有一台显示“Mode: leader”，其 Zxid 在 {first} 到 {last} 之间，而且它不能是 {servers}。否则请就此停下：重新复制并打开所有文件夹，或者恢复所有服务器。",
-        empty: "On {server}, set its version-2 folders aside." | "在 {server} 上，把它的 version-2 文件夹移到一旁。",
-        start: "Start {server}. Wait until srvr shows a Mode on it, and the same Node count as on the leader."
-            | "启动 {server}。等到 srvr 在它上面显示 Mode，且 Node count 与领导者相同。",
-        go_back: "To go back, stop every server, and run this on each one. What clients have written since is then only in a set-aside folder."
-            | "如需回退，请停止所有服务器，并在每一台上运行下面的命令。此后客户端写入的内容只会留在移到一旁的文件夹中。",
-        go_back_on: "To go back on {server}, stop it and run this there." | "如需在 {server} 上回退，请停止它，并在那里运行下面的命令。",
-        risk_alone: "Starting {leader} as it is would lose {loss}" | "按现状启动 {leader} 会丢失 {loss}",
-        risk_quorum: "Do not start the servers as they are. {leader} could win the election in a quorum with {voters}."
-            | "不要按现状启动这些服务器。{leader} 可能与 {voters} 组成法定人数并赢得选举。",
+        unanswered: "What a repair can save depends on the answer." | "修复能保住哪些数据，取决于这些疑问的答案。",
+        ahead: "A quorum of the folders lacks {range}, which {server} has. That is normal if you copied running servers one after another. If you stopped them first, they could elect a leader without those transactions."
+            | "{server} 含有 {range}，而缺少这些事务的文件夹足以组成法定人数。如果你是从运行中的服务器上逐台复制的，这很正常。如果是先停止再复制的，它们可能选出一个没有这些事务的领导者。",
+        not_needed: "Every server would start with these files." | "每台服务器都能用这些文件启动。",
+        result: "The repaired folder has the history of {server}: {znodes:1 znode|# znodes} at {zxid}."
+            | "修复好的文件夹含有 {server} 的历史：位于 {zxid}，共 {znodes} 个 znode。",
+        unsettled: "The files do not settle which history is right." | "仅凭这些文件无法确定哪段历史是对的。",
+        risk_alone: "Starting {leader} with these files would lose {loss}" | "用这些文件启动 {leader} 会丢失 {loss}",
+        risk_quorum: "In an election among these files, {leader} could win in a quorum with {voters}."
+            | "如果用这些文件选举，{leader} 可能与 {voters} 组成法定人数并获胜。",
         risk_loses: " That would lose {loss}" | "那样会丢失 {loss}",
         shut_out: " {servers} could not join, because of a later accepted epoch." | "{servers} 已接受更晚的纪元，将无法加入。",
         diverging: " {servers} could go on with a wrong tree." | "{servers} 可能带着错误的树继续运行。",
         other_members: "members whose files were not given" | "未提供文件的成员",
-        unseen: "The files of {count:1 member|# members} of the ensemble{ids} were not given. They may hold other transactions, or win the election."
-            | "集群中有 {count} 个成员{ids}的文件没有提供。它们可能含有别的事务，也可能赢得选举。",
+        unseen: "The files of {count:1 member|# members} of the ensemble{ids} were not given, or list other addresses. They may hold other transactions, or win the election."
+            | "集群中有 {count} 个成员{ids}的文件没有提供，或者其中列出的地址不同。它们可能含有别的事务，也可能赢得选举。",
         ids: " ({ids})" | "（{ids}）",
-        no_remedy: "These files hold no remedy. Look for the missing files in dataDir, in dataLogDir, in a backup or on another server."
-            | "这些文件里没有补救办法。请到 dataDir、dataLogDir、备份或其他服务器上寻找缺少的文件。",
-        do_not_trust: "Do not set snapshot.trust.empty: the logs begin at {zxid}, so ZooKeeper would start without the znodes of all earlier transactions."
-            | "不要设置 snapshot.trust.empty：日志从 {zxid} 才开始，ZooKeeper 启动后会缺少此前所有事务创建的 znode。",
-        loses_nothing: " It loses nothing that the files show a trace of." | "凡是在文件中留有痕迹的内容都不会丢失。",
-        loses: " It loses {loss}" | "它会丢失 {loss}",
-        may_lose: " It may lose {loss}" | "它可能丢失 {loss}",
+        no_remedy: "These files hold no tree to repair. The missing files may be in dataDir, in dataLogDir, in a backup or on another server."
+            | "这些文件里没有可以修复的树。缺少的文件可能在 dataDir、dataLogDir、备份或其他服务器上。",
+        do_not_trust: "The logs begin at {zxid}. With snapshot.trust.empty, ZooKeeper would start without the znodes of all earlier transactions."
+            | "日志从 {zxid} 才开始。如果设置 snapshot.trust.empty，ZooKeeper 启动后会缺少此前所有事务创建的 znode。",
+        only_files: "These are facts about the files. A server that is still running may hold newer data in its memory, and clients may have seen more."
+            | "以上只是关于这些文件的事实。仍在运行的服务器的内存中可能有更新的数据，客户端也可能见过更多内容。",
+        loses: " It lacks {loss}" | "它缺少 {loss}",
+        may_lose: " It may lack {loss}" | "它可能缺少 {loss}",
         uncertain: " The files do not show when the servers’ histories parted, so the changes of {ranges} may survive after all."
             | "这些文件看不出各服务器的历史是何时分叉的，因此 {ranges} 的修改也可能得以保留。",
         lost_transactions: "{count:1 transaction|# transactions}: {ranges}." | "{count} 个事务：{ranges}。",
@@ -224,16 +193,54 @@ catalogue! {
         discarded: " A later leader’s history already lacks {count:1 lost transaction|# lost transactions}." | "其中 {count} 个事务不在后来的领导者的历史中。",
         wrong_digests: " The digests in the logs contradict this tree, so more may be missing." | "日志中的摘要与这棵树不符，因此可能还缺少更多内容。",
         not_replayed: " There was not enough memory to replay the repaired files, so this is an estimate." | "内存不足，无法重放修复后的文件，因此这只是估计。",
-        choice: "Keeping the history of {server} gives {znodes:1 znode|# znodes} at {zxid}." | "保留 {server} 的历史：位于 {zxid}，共 {znodes} 个 znode。",
-        export: "Export what {server} shows at {zxid}, so that you can put lost data back by hand later." | "导出 {server} 在 {zxid} 时的内容，以便日后手动补回丢失的数据。",
-        verify: "Verify the result: on every server, “echo srvr | nc HOST PORT” must show a Mode and “Node count: {count}”. That counts the root twice, and changes once clients write or sessions expire."
-            | "验证结果：在每台服务器上，“echo srvr | nc HOST PORT”都必须显示 Mode 和“Node count: {count}”。这个数把根节点算了两次；客户端写入或会话过期后它会变化。",
+        choice: "A folder repaired from {server} has {znodes:1 znode|# znodes} at {zxid}."
+            | "以 {server} 为来源修复的文件夹：位于 {zxid}，共 {znodes} 个 znode。",
         znodes: " The loss affects {count:1 znode|# znodes}: {paths}." | "有 {count} 个 znode 受到影响：{paths}。",
         unreadable: " No file has a whole record of {count:1 lost transaction|# lost transactions}, so any znode that {count:it|they} changed may be wrong."
             | "其中 {count} 个事务在任何文件中都没有完整的记录，它们修改过的任何 znode 都可能不正确。",
         and_more: "{list} and {count} more" | "{list} 等（另有 {count} 个）",
-        raise_max_buffer: "Add -Djute.maxbuffer={bytes} to the Java options of all servers, and of the clients that read the large znode."
-            | "在所有服务器以及要读取这个大 znode 的客户端的 Java 选项中加上 -Djute.maxbuffer={bytes}。",
+        max_buffer: " One of its znodes is so large that servers and clients need a jute.maxbuffer of {bytes}."
+            | "其中有一个 znode 很大，服务器和客户端的 jute.maxbuffer 须设为 {bytes}。",
+        mended: " {count:One damaged record was|# damaged records were} mended by checksum alone, which is a guess: {ranges}."
+            | "有 {count} 条损坏的记录仅凭校验和修补，这只是猜测：{ranges}。",
+        mended_znodes: " {count:This znode|These # znodes} may therefore be wrong: {paths}."
+            | "因此这 {count} 个 znode 可能不正确：{paths}。",
+        closed_acls: "No file holds the ACL of {count:1 znode, so it gets|# znodes, so they get} “world:anyone:”, which permits nothing: {paths}."
+            | "任何文件中都没有 {count} 个 znode 的 ACL，因此它们得到的是不含任何权限的“world:anyone:”：{paths}。",
+        timeouts: " No file holds the timeout of {count:1 session that owns|# sessions that own} ephemeral znodes, so it is guessed as {seconds} seconds: {sessions}."
+            | "任何文件中都没有 {count} 个持有临时 znode 的会话的超时时间，因此按 {seconds} 秒计：{sessions}。",
+    }
+}
+
+catalogue! {
+    /// The steps of the guide, for programs.
+    pub(super) struct ProcedureWords {
+        how_to_run: "Follow the guide “Rescue a ZooKeeper”, which names the variables of the commands. Run paxos-playground in {folder}."
+            | "请按照指南“Rescue a ZooKeeper”操作，命令中的变量也在其中说明。paxos-playground 在 {folder} 中运行。",
+        ask: "Ask each server whether it still serves. Stop none that shows a Mode before its tree is saved."
+            | "询问每台服务器是否仍在服务。显示 Mode 的服务器，在它的树保存好之前不要停止。",
+        create_folders: "On each server that serves, check that its folders exist and that its disks have room."
+            | "在每台仍在服务的服务器上，确认它的文件夹存在、磁盘还有空间。",
+        save_tree: "If a server serves, make it write its tree. Go on once each such server has two new snapshots."
+            | "如果有服务器仍在服务，让它把树写入磁盘。每台这样的服务器都有两个新快照之后再继续。",
+        back_up: "Back up each server into a new folder, and copy the backups into the folder “servers”."
+            | "把每台服务器备份到一个新文件夹，再把这些备份复制到文件夹“servers”中。",
+        choose: "Read the backups, and choose either the rejoin or the restore." | "读取这些备份，在重新加入和恢复之间选择一种。",
+        stop: "Rejoin: stop the damaged server, if a majority with the right tree serves without it."
+            | "重新加入：如果没有它也有多数服务器带着正确的树在服务，就停止损坏的服务器。",
+        empty: "Rejoin: set its files aside." | "重新加入：把它的文件移到一旁。",
+        start: "Rejoin: start it, and wait until srvr shows a Mode." | "重新加入：启动它，等到 srvr 显示 Mode。",
+        stop_clients: "Restore: stop the clients." | "恢复：停止客户端。",
+        stop_all: "Restore: stop every server." | "恢复：停止每一台服务器。",
+        write_repaired: "Restore: write the repaired folder, and read what it lacks." | "恢复：写出修复好的文件夹，并查看它缺少什么。",
+        distribute: "Restore: copy the repaired folder to every server." | "恢复：把修复好的文件夹复制到每一台服务器上。",
+        install: "Restore: on every server, set its files aside and put the repaired ones in place."
+            | "恢复：在每一台服务器上，把原有文件移到一旁，换上修复好的文件。",
+        start_servers: "Restore: start all servers, and wait until srvr shows a Mode on each."
+            | "恢复：启动所有服务器，等到 srvr 在每一台上都显示 Mode。",
+        restart_clients: "Restart every client." | "重启每一个客户端。",
+        go_back: "To go back, stop the servers that you changed, run this on each, and start them again."
+            | "如需回退，请停止改动过的服务器，在每一台上运行这条命令，然后重新启动它们。",
     }
 }
 
@@ -261,6 +268,8 @@ catalogue! {
         wrong_zxid: "The name {name} does not fit the file’s content. It is read here as the file for {zxid}, but ZooKeeper goes by the name."
             | "{name} 这个名字与文件内容不符。这里把它当作 {zxid} 的文件读取，而 ZooKeeper 只看名字。",
         wrong_extension: "ZooKeeper skips {name}, because its extension does not match how it is packed." | "{name} 的扩展名与它的压缩方式不符，ZooKeeper 会跳过它。",
+        missing_acls: "{name} refers to ACLs that it does not hold. A server that starts from it has a missing or a wrong ACL on {count:1 znode|# znodes} (ZOOKEEPER-4689)."
+            | "{name} 引用了它自己没有保存的 ACL。从它启动的服务器上，会有 {count} 个 znode 的 ACL 缺失或错误（ZOOKEEPER-4689）。",
         long_data: "{name} has a znode of {size}. ZooKeeper reports “Unreasonable length” unless jute.maxbuffer is raised."
             | "{name} 中有一个 {size} 的 znode。不调大 jute.maxbuffer，ZooKeeper 就会报“Unreasonable length”。",
         unreadable: "Left out, or read only in part ({message}): {paths}" | "未读取或只读取了一部分（{message}）：{paths}",

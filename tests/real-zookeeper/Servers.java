@@ -17,9 +17,12 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.zip.CRC32;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
-import org.apache.zookeeper.client.FourLetterWordMain;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
+import org.apache.zookeeper.data.StatPersisted;
 import org.apache.zookeeper.server.DataNode;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.ServerCnxnFactory;
@@ -67,7 +70,7 @@ public final class Servers {
     return switch (words[0]) {
       case "members" -> members = Integer.parseInt(words[1]);
       case "alone" -> runAlone(new File(words[1]), Integer.parseInt(words[2]));
-      case "srvr" -> srvr();
+      case "address" -> List.of(host, CLIENT_PORTS.get(Integer.parseInt(words[1]) - 1));
       case "load" -> load(new File(words[1]));
       case "start" -> RUNNING.add(new Member(new File(words[1])));
       case "write" -> write(RUNNING.get(0).id, words[1], Integer.parseInt(words[2]));
@@ -130,21 +133,11 @@ public final class Servers {
     }
   }
 
-  /** Returns what each running server answers to the four-letter word, by its id. */
-  private static Map<Integer, String> srvr() throws Exception {
-    Map<Integer, String> answers = new TreeMap<>();
-    for (Member member : RUNNING) {
-      int port = Integer.parseInt(CLIENT_PORTS.get(member.id - 1));
-      answers.put(member.id, FourLetterWordMain.send4LetterWord(host, port, "srvr"));
-    }
-    return answers;
-  }
-
   private static boolean observes(int id) {
     return members == 4 && id == 4;
   }
 
-  /** Creates groups of znodes below a path, and changes and deletes some. No path is created twice. */
+  /** Creates groups of znodes below a path, and changes, protects and deletes some. No path is created twice. */
   private static boolean write(int id, String top, int count) throws Exception {
     ZooKeeper client = new ZooKeeper(host + ":" + CLIENT_PORTS.get(id - 1), 30_000, event -> {});
     try {
@@ -154,6 +147,8 @@ public final class Servers {
         switch (index % 12) {
           case 0 -> client.create(group, data, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
           case 5, 9 -> client.setData(group + "/n" + (index - 3), data, -1);
+          case 2, 8 -> client.create(group + "/n" + index, data, acl(group + index), CreateMode.PERSISTENT);
+          case 11 -> client.setACL(group + "/n" + (index - 1), acl(group + index), -1);
           case 7 -> client.delete(group + "/n" + (index - 4), -1);
           default -> client.create(group + "/n" + index, data, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         }
@@ -165,6 +160,12 @@ public final class Servers {
     // The followers need a moment to log the end of the session.
     Thread.sleep(200);
     return true;
+  }
+
+  /** Returns an ACL of its own for each user. It lets this machine's clients go on. */
+  private static List<ACL> acl(String user) {
+    ACL own = new ACL(ZooDefs.Perms.READ, new Id("digest", user + ":x"));
+    return new ArrayList<>(List.of(own, new ACL(ZooDefs.Perms.ALL, new Id("ip", "127.0.0.0/8"))));
   }
 
   private static boolean allServe() throws InterruptedException {
@@ -224,20 +225,49 @@ public final class Servers {
       return quorumPeer == null ? null : quorumPeer.getActiveServer();
     }
 
-    /** Returns the tree and the node count. Each server writes its own /zookeeper/config, so that data is left out. */
-    List<Object> tree() {
+    Map<String, Row> tree() {
       DataTree tree = server().getZKDatabase().getDataTree();
-      Map<String, List<Long>> rows = new TreeMap<>();
+      Map<String, Row> rows = new TreeMap<>();
       for (List<String> paths = new ArrayList<>(List.of("/")); !paths.isEmpty(); ) {
         String path = paths.remove(paths.size() - 1);
         DataNode node = tree.getNode(path);
-        CRC32 crc = new CRC32();
-        crc.update(node.getData() == null ? new byte[0] : node.getData());
-        List<Long> row = List.of(crc.getValue(), (long) node.stat.getVersion(), node.stat.getMzxid());
-        rows.put(path, path.equals("/zookeeper/config") ? List.of(0L, 0L, 0L) : row);
+        rows.put(path, Row.of(tree, node));
         node.getChildren().forEach(child -> paths.add((path.equals("/") ? "" : path) + "/" + child));
       }
-      return List.of(rows, tree.getNodeCount());
+      return rows;
+    }
+  }
+
+  /** All that a server stores of a znode. `data` is a CRC-32, or null. */
+  private record Row(
+      Long data, String acl, long czxid, long mzxid, long pzxid, long ctime, long mtime, int version, int cversion,
+      int aversion, long owner) {
+    static Row of(DataTree tree, DataNode node) {
+      StatPersisted stat = node.stat;
+      return new Row(
+          crc(node.getData()), acl(tree, node), stat.getCzxid(), stat.getMzxid(), stat.getPzxid(), stat.getCtime(),
+          stat.getMtime(), stat.getVersion(), stat.getCversion(), stat.getAversion(), stat.getEphemeralOwner());
+    }
+
+    private static Long crc(byte[] data) {
+      if (data == null) {
+        return null;
+      }
+      CRC32 crc = new CRC32();
+      crc.update(data);
+      return crc.getValue();
+    }
+
+    private static String acl(DataTree tree, DataNode node) {
+      try {
+        return String.join(",", tree.getACL(node).stream().map(Row::text).toList());
+      } catch (RuntimeException missing) {
+        return "missing";
+      }
+    }
+
+    private static String text(ACL entry) {
+      return entry.getId().getScheme() + ":" + entry.getId().getId() + ":" + ZKUtil.getPermString(entry.getPerms());
     }
   }
 }

@@ -21,6 +21,11 @@ const NOT_LOADED = {
   "zh-Hans": ["查看器未能下载。请检查网络连接。", "重试"],
 };
 
+const FORBIDDEN = {
+  en: ["This site’s Content Security Policy forbids WebAssembly. Its owner has to add 'wasm-unsafe-eval' to script-src.", "Retry"],
+  "zh-Hans": ["本网站的内容安全策略（CSP）禁止了 WebAssembly。网站的所有者需要在 script-src 中加上 'wasm-unsafe-eval'。", "重试"],
+};
+
 const policy = Reflect.get(globalThis, "trustedTypes")?.createPolicy("paxos-worker", {
   createScriptURL: (/** @type {string} */ address) => address,
 });
@@ -217,11 +222,13 @@ Reflect.set(globalThis, "paxosData", {
 /** Shows that the program is missing, until the user asks for another attempt. */
 async function offerRetry() {
   void offerReloadIfOutdated();
+  // Under such a policy, even an empty module fails to compile.
+  const isForbidden = await globalThis.WebAssembly?.compile(new Uint8Array([0, 97, 115, 109, 1, 0, 0, 0])).then(() => false, () => true);
   const root = /** @type {HTMLElement} */ (document.getElementById("paxos-data"));
   const loading = [...root.children];
   const panel = Object.assign(document.createElement("main"), { className: "files-start" });
   await new Promise((onclick) => {
-    for (const [lang, [text, label]] of Object.entries(NOT_LOADED)) {
+    for (const [lang, [text, label]] of Object.entries(isForbidden ? FORBIDDEN : NOT_LOADED)) {
       const line = Object.assign(document.createElement("p"), { lang, role: "alert" });
       const button = Object.assign(document.createElement("button"), { className: "button", onclick });
       button.append(label);

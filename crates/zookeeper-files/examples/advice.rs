@@ -1,4 +1,4 @@
-//! Damages the folders of live ensembles, follows the rescue plan, and compares the result with its claims.
+//! Damages the folders of live ensembles, follows the rescue guide, and compares the result with the reader's claims.
 //! `./dev compare advice` runs this program.
 //!
 //! Usage: `advice SCRATCH CASES SEED SERVERS…`, where SERVERS is the command that runs
@@ -23,13 +23,16 @@ use std::io::{BufRead, BufReader, Write};
 use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdout, Command, ExitCode, Stdio};
 use trial::{Cluster, Trial};
-use truth::{Tree, Truth};
+use truth::{Tree, Truth, comparable, tree_at};
 
 type Files = Vec<(String, Vec<u8>)>;
 
 /// The sizes of the ensembles that run at once, because servers mostly wait. That of four has an observer.
 const SIZES: [usize; 4] = [3, 3, 5, 4];
 const ENSEMBLES: u64 = SIZES.len() as u64;
+/// The kinds of `Servers::mislead`, which come before those of `Servers::hide`.
+const MISLEADING_KINDS: u64 = 7;
+const HIDING_KINDS: u64 = 6;
 
 fn ensemble(files: &Files) -> Ensemble {
     Ensemble::from_memory(files, Limits::NATIVE).expect("the files can be read")
@@ -40,6 +43,8 @@ struct Servers {
     answers: BufReader<ChildStdout>,
     scratch: PathBuf,
     names: Vec<String>,
+    /// The tree at the end of the last `work`.
+    served: Tree,
 }
 
 impl Servers {
@@ -50,7 +55,7 @@ impl Servers {
         let mut java = java.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().expect("Java");
         let (answers, names) =
             (BufReader::new(java.stdout.take().expect("a pipe")), (1..=size).map(|id| format!("s{id}")));
-        Self { java, answers, scratch: scratch.join(index.to_string()), names: names.collect() }
+        Self { java, answers, scratch: scratch.join(index.to_string()), names: names.collect(), served: Tree::new() }
     }
 
     fn ask(&mut self, request: &str) -> serde_json::Value {
@@ -67,6 +72,7 @@ impl Servers {
         self.ask(&format!("members\t{}", self.names.len()));
         servers.iter().for_each(|server| self.start(&root.join(server)));
         let has_written = self.trees().is_some() && self.ask(&format!("write\t{path}\t{writes}")) == true;
+        self.served = self.trees().and_then(|mut trees| trees.pop()).unwrap_or_default();
         self.stop();
         has_written.then(|| trial::read(&root))
     }
@@ -79,6 +85,9 @@ impl Servers {
             let files = self.work(&stages[stages.len() - 1], &names, path, 40 + random.below(40));
             stages.push(files.expect("a healthy ensemble works"));
         }
+        // The reader's tree of these files is the truth for all cases.
+        let read = &ensemble(&stages[3]).servers[0];
+        assert_eq!(tree_at(read, read.last_zxid().unwrap_or_default()), self.served);
         stages.split_off(1)
     }
 
@@ -108,7 +117,7 @@ impl Servers {
         harm::harm(&mut damaged, 1 + random.below(2), backup, random);
         damaged.iter_mut().for_each(|(path, _)| *path = path.replace("/datalog/", "/"));
         damaged.sort();
-        let (name, case) = match kind % 7 {
+        let (name, case) = match kind {
             0 => ("a majority moved version-2 aside", Case::plain(&case::move_aside(whole, size / 2 + 1))),
             1 if random.below(2) == 0 => ("all moved version-2 aside", Case::asking(&case::move_aside(whole, size))),
             1 => {
@@ -137,6 +146,45 @@ impl Servers {
         (name, case, Files::new())
     }
 
+    /// Damages the files so that they no longer show something, or show it wrongly. Returns the kind, and the case.
+    fn hide(&mut self, whole: &Files, kind: u64, random: &mut Random) -> (&'static str, Case) {
+        let mut files = whole.clone();
+        let forget_acls = |files: &mut Files| {
+            files.iter_mut().filter(|(path, _)| path.contains("/snapshot.")).for_each(|(_, it)| harm::forget_acl(it));
+        };
+        match kind {
+            0 => ("the logs are deleted under servers that serve", Case { is_serving: true, ..Case::plain(whole) }),
+            1 => {
+                files.retain(|(path, _)| !path.contains("/snapshot."));
+                ("all snapshots are lost", Case::plain(&files))
+            }
+            2 => {
+                forget_acls(&mut files);
+                ("all snapshots lack an ACL", Case::plain(&files))
+            }
+            3 => {
+                forget_acls(&mut files);
+                files.retain(|(path, _)| {
+                    !path.contains("/log.1") && !path.contains("/snapshot.1") && !path.ends_with(".0")
+                });
+                ("no file holds an ACL", Case::plain(&files))
+            }
+            _ => {
+                // Without snapshots, the repair needs every record.
+                files.retain(|(path, _)| !path.contains("/snapshot.") || path.ends_with(".0"));
+                let is_damaged =
+                    |path: &str| path.ends_with("/log.100000001") && (kind == 4 || path.starts_with("s2/"));
+                let seed = random.below(1000) as u64;
+                for (_, log) in files.iter_mut().filter(|(path, _)| is_damaged(path)) {
+                    harm::flip_two_bits(log, &mut Random::new(seed));
+                }
+                let name =
+                    if kind == 4 { "two flipped bits everywhere" } else { "two flipped bits on the kept server" };
+                (name, Case { keep: Some("s2".to_owned()), ..Case::plain(&files) })
+            }
+        }
+    }
+
     /// Returns the copies, and the files at the end.
     fn copy_while_running(&mut self, whole: &Files) -> (Files, Files) {
         let (root, mut copies) = (self.scratch.join("servers"), Files::new());
@@ -145,7 +193,7 @@ impl Servers {
         self.names.clone().iter().for_each(|server| self.start(&root.join(server)));
         self.trees().expect("a healthy ensemble works");
         for server in self.names.clone() {
-            // A copy that ends at a snapshot cannot be told from one whose last log is lost, and rightly gets a plan.
+            // A copy that ends at a snapshot cannot be told from one whose last log is lost, and rightly fails the check.
             for attempt in 0..=5 {
                 self.ask(&format!("write\t/while-{server}-{attempt}-\t12"));
                 let mut copy = trial::read(&root);
@@ -164,11 +212,16 @@ impl Servers {
     /// Plays one case, and returns what to count it as.
     fn play(&mut self, stages: &[Files], number: u64, random: &mut Random) -> Vec<String> {
         let (round, mut story) = (number / ENSEMBLES, Vec::new());
-        let (kind, case, later) = if round % 3 == 2 {
-            self.mislead(stages, round / 3, random)
-        } else {
-            let (case, later) = self.damage(stages, &mut story, random);
-            ("random damage", case, later)
+        let (kind, case, later) = match (round % 2, round / 2 % (MISLEADING_KINDS + HIDING_KINDS)) {
+            (0, _) => {
+                let (case, later) = self.damage(stages, &mut story, random);
+                ("random damage", case, later)
+            }
+            (_, kind @ ..MISLEADING_KINDS) => self.mislead(stages, kind, random),
+            (_, kind) => {
+                let (name, case) = self.hide(&stages[2], kind - MISLEADING_KINDS, random);
+                (name, case, Files::new())
+            }
         };
         let Ok(first) = Ensemble::from_memory(&case.opened, Limits::NATIVE) else {
             return vec!["no file is left".to_owned()];
@@ -178,7 +231,7 @@ impl Servers {
         let mut result =
             Trial::run(&truth, &case, &scratch, self).map(|all| Vec::from_iter(all.into_iter().map(String::from)));
         if kind.contains("running") && first.rescues().next().is_some() {
-            result = Err("healthy servers get a plan".to_owned());
+            result = Err("healthy servers need a rescue".to_owned());
         }
         if let Err(error) = &result {
             trial::write(&scratch.with_file_name(format!("failed-{number}")), &case.complete);
@@ -211,15 +264,13 @@ impl Cluster for Servers {
         self.ask(&format!("start\t{}", folder.display()));
     }
 
-    fn trees(&mut self) -> Option<Vec<(Tree, u64)>> {
-        serde_json::from_value(self.ask("trees")).expect("trees")
+    fn trees(&mut self) -> Option<Vec<Tree>> {
+        let trees: Option<Vec<Tree>> = serde_json::from_value(self.ask("trees")).expect("trees");
+        Some(trees?.into_iter().map(comparable).collect())
     }
 
-    fn leader(&mut self) -> Option<(String, Zxid)> {
-        let answers: BTreeMap<String, String> =
-            serde_json::from_value(self.ask("srvr")).expect("an answer for each id");
-        let (id, answer) = answers.into_iter().find(|(_, answer)| answer.contains("Mode: leader"))?;
-        Some((format!("s{id}"), Zxid::parse(answer.lines().find_map(|line| line.strip_prefix("Zxid: "))?)?))
+    fn address(&mut self, server: &str) -> [String; 2] {
+        serde_json::from_value(self.ask(&format!("address\t{}", &server[1..]))).expect("a host and a port")
     }
 
     fn stop(&mut self) {

@@ -1,8 +1,9 @@
 //! A server's files as ZooKeeper finds them: their names, and where each log has which records. That is enough to tell
 //! how it would start, before and after a repair.
 
+use crate::acl_cache::AclTrouble;
 use crate::format::compression::Packing;
-use crate::format::mend::{Diagnosis, Patch};
+use crate::format::mend::{Cure, Diagnosis};
 use crate::intake::LogHead;
 use crate::names::{self, listed_zxid};
 use crate::{Fault, LogFile, SnapshotFile, Zxid, ZxidRange};
@@ -70,8 +71,8 @@ pub(crate) struct Run {
 #[derive(Clone)]
 pub(crate) enum Origin {
     Own,
-    /// A damaged record that gets a right checksum, after this patch if there is one.
-    Salvaged(Option<Box<Patch>>),
+    /// A damaged record that gets a right checksum, after this cure if there is one.
+    Salvaged(Option<Box<Cure>>),
     /// Another member of the intake.
     Foreign(usize),
 }
@@ -152,6 +153,7 @@ pub(crate) struct DiskSnapshot {
     /// Whether the file passes ZooKeeper's first look, at the start of a packed file or at the end of a plain one.
     pub is_tried: bool,
     pub longest_data: usize,
+    pub acl_trouble: AclTrouble,
 }
 
 impl DiskSnapshot {

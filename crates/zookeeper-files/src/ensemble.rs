@@ -1,6 +1,7 @@
 //! The servers whose files were opened together.
 
 use crate::intake::{Intake, Role, archive_folder};
+use crate::kin::kin_of;
 use crate::reading::Reader;
 use crate::{LeftOut, Omission, Rescue, Server, advice, compare, layout, names};
 use std::ops::Range;
@@ -74,7 +75,7 @@ pub struct Options {
     pub members: Vec<Vec<String>>,
     /// The server or backup whose history a restore keeps, as for [`Ensemble::find`].
     pub keep: Option<String>,
-    /// Asks for a restore, even if the servers could rejoin or start as they are.
+    /// Asks for a repair, even if the servers could start as they are.
     pub restores: bool,
 }
 
@@ -137,7 +138,8 @@ impl Ensemble {
         let Some(first) = servers.first_mut() else { return Err(without_files(left_out)) };
         first.left_out = left_out;
         compare::find_discarded(&mut servers);
-        advice::advise(&mut servers, inputs, options, &mut reader)?;
+        share_acls(&mut servers);
+        advice::advise(&mut servers, options, &mut reader)?;
         Ok(Self { servers })
     }
 
@@ -150,12 +152,12 @@ impl Ensemble {
         Self::read("", &files.iter().map(entry).collect::<Vec<_>>(), &mut files, limits)
     }
 
-    /// Returns the plan for each ensemble, or single server, that cannot safely start as it is.
+    /// Returns the facts about each ensemble, or single server, whose files need a rescue.
     pub fn rescues(&self) -> impl Iterator<Item = &Rescue> {
         self.servers.iter().filter_map(|server| server.rescue().filter(|rescue| rescue.servers[0] == server.name))
     }
 
-    /// Settles a plan's choice in favour of a server's history. Returns `false` if no plan offers that.
+    /// Settles a choice in favour of a server's history. Returns `false` if no [`Rescue`] offers that.
     pub fn keep(&mut self, server: &str) -> bool {
         let chosen = self.rescues().find_map(|rescue| rescue.after_choice(server)).cloned();
         chosen.map(|rescue| advice::hand_out(rescue, &mut self.servers)).is_some()
@@ -164,6 +166,17 @@ impl Ensemble {
     /// Returns the files that the reader did not use, apart from usual ones such as `myid`. The gravest come first.
     pub fn left_out(&self) -> impl Iterator<Item = &LeftOut> {
         self.servers.iter().flat_map(|server| &server.left_out)
+    }
+}
+
+/// Corrects the ACLs that a server's snapshots have got wrong, with what the servers of its history know.
+fn share_acls(servers: &mut [Server]) {
+    for index in 0..servers.len() {
+        if servers[index].tree.has_doubtful_acls() {
+            let witnesses = Vec::from_iter(kin_of(servers, index).into_iter().map(|other| &servers[other].tree));
+            let corrections = servers[index].tree.acl_corrections(&witnesses);
+            servers[index].tree.correct_acls(corrections);
+        }
     }
 }
 

@@ -14,15 +14,16 @@
 //! | `reading` | reads each server's files in order |
 //! | `replay` | applies records and snapshots in order, and checks each digest |
 //! | `server` | the result for one server, and the questions that it answers |
-//! | `disk`, `startup` | the files as ZooKeeper finds them, and whether it would start |
+//! | `disk`, `startup`, `acl_cache` | the files as ZooKeeper finds them, and whether it would start |
 //! | `findings`, `remarks` | what is damaged, and what else is unusual |
 //! | `compare`, `kin` | the differences between servers, and what they know together |
-//! | `advice` | one rescue plan for each ensemble, and its outcome |
+//! | `advice` | what an election among an ensemble's files would discard, and what a repair can save |
 //! | `repaired` | the data folder that a restore gives to every server |
 //! | [`query`] | exports and searches the data, filters the transactions, and reads typed moments |
 //! | [`report`] | the JSON of the command line |
 //! | [`writer`] | writes files, for the page's example, the tests and the benchmark |
 
+mod acl_cache;
 mod advice;
 mod compare;
 mod disk;
@@ -49,7 +50,9 @@ mod startup;
 mod tree;
 pub mod writer;
 
-pub use advice::{Action, Advice, Contradiction, Doubt, Instruction, Loss, Outcome, Recipe, Rescue, Risk, Unseen};
+pub use advice::{
+    Action, Advice, Contradiction, Doubt, Guess, Instruction, Loss, Outcome, Recipe, Rescue, Risk, Unseen,
+};
 pub use compare::{Difference, Relation};
 pub use ensemble::{Ensemble, FileEntry, Limits, Options, ReadError, Source};
 pub use files::{Damage, Fault, LogFile, SnapshotFile};

@@ -1,5 +1,6 @@
 //! Reads the files of one server after another, one file at a time, and feeds them to the replay.
 
+use crate::acl_cache::{AclCache, AclTrouble};
 use crate::disk::{Disk, DiskLog, DiskSnapshot, EpochFile, Epochs, Origin, Piece, Run};
 use crate::format::batch::{Batch, Parsed};
 use crate::format::compression::{Packing, UnpackError, unpack};
@@ -46,9 +47,27 @@ struct Reading {
     next_log: Option<LogHead>,
     /// Whether ZooKeeper starts from a snapshot so late that it no longer reads the current log.
     is_superseded: bool,
+    /// The index of the newest whole snapshot so far, and the ACLs of a server that starts from it, if it lacks some.
+    acl_cache: Option<(usize, AclCache)>,
 }
 
 impl Reading {
+    fn close_acl_cache(&mut self) {
+        if let Some((snapshot, cache)) = self.acl_cache.take() {
+            self.replay.server.disk.snapshots[snapshot].acl_trouble = cache.trouble();
+        }
+    }
+
+    fn add_snapshot(&mut self, snapshot: DiskSnapshot, content: Option<&Pending>) {
+        if let Some(Pending { contents, bytes, .. }) = content {
+            self.close_acl_cache();
+            let server = &mut self.replay.server;
+            let cache = AclCache::load(contents, bytes, &mut server.tree.paths);
+            self.acl_cache = cache.map(|cache| (server.disk.snapshots.len(), cache));
+        }
+        self.replay.server.disk.snapshots.push(snapshot);
+    }
+
     /// A server that stops reading at damage uses the later zxids again, in a new log. A log that was copied in from a
     /// peer overlaps too, but with the same records.
     fn abandons(&mut self, Parsed { entry, record, .. }: &Parsed<'_>, log: &DiskLog) -> bool {
@@ -69,13 +88,15 @@ impl<'a> Reader<'a> {
         let newest = files.snapshots.iter().filter_map(|member| listed_zxid(self.path(*member), names::SNAPSHOT)).max();
         let (replayed, mut logs) = self.choose_logs(&files.logs, &snapshots)?;
         let replay = Replay::new(files.name.clone());
-        let mut reading = Reading { replay, snapshots, pending: None, next_log: None, is_superseded: false };
+        let mut reading =
+            Reading { replay, snapshots, pending: None, next_log: None, is_superseded: false, acl_cache: None };
         for (index, (member, head)) in replayed.iter().enumerate() {
             reading.next_log = replayed.get(index + 1).map(|(_, next)| *next);
             reading.is_superseded = reading.next_log.is_some_and(|next| Some(next.first) <= newest);
             logs.push(self.log(Some(&mut reading), *member, *head)?);
         }
         self.snapshots_before(&mut reading, None)?;
+        reading.close_acl_cache();
         let mut server = reading.replay.finish();
         let mut snapshots = std::mem::take(&mut server.disk.snapshots);
         logs.sort_by(|one, other| (one.file.zxid, &one.path).cmp(&(other.file.zxid, &other.path)));
@@ -277,6 +298,9 @@ impl<'a> Reader<'a> {
         if !reading.replay.has_passed(record) {
             self.snapshots_before(reading, Some(record.zxid))?;
             reading.replay.record(record, &operations[own.clone()], &nodes[own.clone()]);
+            if let Some((_, cache)) = &mut reading.acl_cache {
+                cache.apply(record.zxid, &operations[own.clone()], &nodes[own.clone()], reading.replay.server.paths());
+            }
             if let Some(pending) = reading.pending.as_mut().filter(|pending| pending.contents.zxid < record.zxid) {
                 pending.entries.push(entry.bytes.to_vec());
             }
@@ -302,7 +326,7 @@ impl<'a> Reader<'a> {
             let (snapshot, pending) = self.snapshot(member)?;
             self.report(snapshot.file.size as usize / 3);
             self.done += snapshot.file.size;
-            reading.replay.server.disk.snapshots.push(snapshot);
+            reading.add_snapshot(snapshot, pending.as_ref());
             // The replay has passed the start of a snapshot that overlaps the previous one.
             reading.pending = pending.filter(|pending| reading.replay.highest() <= Some(pending.contents.zxid));
         }
@@ -340,7 +364,8 @@ impl<'a> Reader<'a> {
             sessions: whole.map(|contents| contents.sessions.len()),
         };
         let longest_data = whole.map_or(0, |contents| contents.longest_data);
-        let snapshot = DiskSnapshot { file, path: path.clone(), member, packing, is_tried, longest_data };
+        let acl_trouble = AclTrouble::default();
+        let snapshot = DiskSnapshot { file, path: path.clone(), member, packing, is_tried, longest_data, acl_trouble };
         Ok((snapshot, contents.ok().map(|contents| Pending { contents, bytes, entries: Vec::new() })))
     }
 }

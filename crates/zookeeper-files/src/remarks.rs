@@ -2,6 +2,7 @@
 
 use crate::disk::{DiskLog, DiskSnapshot, Piece};
 use crate::format::log::MAX_DEFAULT_ENTRY_BYTES;
+use crate::startup::Settings;
 use crate::{Server, Zxid, ZxidRange};
 use serde::Serialize;
 
@@ -36,6 +37,8 @@ pub enum Remark<'a> {
     /// A quorum of the other folders lacks these transactions. That is harmless if the servers were running while their
     /// folders were copied.
     Ahead { zxids: ZxidRange },
+    /// The snapshot that ZooKeeper starts from lacks ACLs, which leaves this many znodes with a missing or a wrong one.
+    MissingAcls { name: &'a str, znodes: usize },
 }
 
 impl Server {
@@ -45,7 +48,11 @@ impl Server {
         let lost = self.lost.iter().map(|&(zxids, committed_to)| Remark::Lost { zxids, committed_to });
         let listed: Vec<&DiskLog> = self.disk.logs.iter().filter(|log| log.listed_zxid().is_some()).collect();
         let twins = listed.windows(2).filter(|pair| pair[0].file.zxid == pair[1].file.zxid);
-        (no_logs.into_iter().chain(lost))
+        let loaded = self.disk.loaded_snapshot(Settings::Default).ok().flatten();
+        let missing_acls = loaded
+            .filter(|snapshot| snapshot.acl_trouble.spoiled > 0)
+            .map(|snapshot| Remark::MissingAcls { name: &snapshot.file.name, znodes: snapshot.acl_trouble.spoiled });
+        (no_logs.into_iter().chain(lost).chain(missing_acls))
             .chain(self.at_risk.map(|zxids| Remark::AtRisk { zxids }))
             .chain(self.ahead.map(|zxids| Remark::Ahead { zxids }))
             .chain(

@@ -5,16 +5,14 @@
 
 use crate::format::snapshot::{self, Contents};
 use crate::names::{ACCEPTED_EPOCH, CURRENT_EPOCH, DATA_FOLDER, SNAPSHOT, join};
-use crate::tree::OPEN_ACL;
+use crate::tree::{OPEN_ACL, OPEN_ACL_NUMBER};
 use crate::writer::Bytes;
 use crate::{Server, SessionId, StepId, TreeAt, Zxid};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::{fmt, io};
 
 /// The timeout of a session whose beginning no file shows, in milliseconds. It is zkCli's.
-const USUAL_TIMEOUT: i32 = 30_000;
-/// The number that stands for the open ACL in a snapshot.
-const OPEN: u64 = u64::MAX;
+pub(crate) const USUAL_TIMEOUT: i32 = 30_000;
 
 /// The folder that a restore gives to every server.
 #[derive(Clone, PartialEq, Eq)]
@@ -30,14 +28,16 @@ impl fmt::Debug for RepairedFolder {
     }
 }
 
-pub(crate) fn snapshot_path(epoch: u32) -> String {
+fn snapshot_path(epoch: u32) -> String {
     join(DATA_FOLDER, &format!("{SNAPSHOT}.{:x}", Zxid::new(epoch, 0).0))
 }
 
 impl RepairedFolder {
     /// `tree` is the server's tree after `step`. Returns `None` unless the snapshot reads back as that tree.
     pub(crate) fn new(server: &Server, step: StepId, tree: &TreeAt<'_>, epoch: u32) -> Option<Self> {
-        let sessions = open_sessions(server, step, tree);
+        let mut sessions = Vec::from_iter(open_sessions(server, step));
+        sessions.extend(sessions_without_timeout(server, step, tree).into_iter().map(|id| (id, USUAL_TIMEOUT)));
+        sessions.sort_unstable();
         let bytes = write(tree, &sessions);
         let epochs = [CURRENT_EPOCH, ACCEPTED_EPOCH].map(|name| (join(DATA_FOLDER, name), epoch.to_string().into()));
         reads_back(&bytes, tree, &sessions)
@@ -62,15 +62,19 @@ impl RepairedFolder {
     }
 }
 
-/// Every ephemeral znode needs its session. Otherwise only the leader would delete it, without a transaction.
-fn open_sessions(server: &Server, step: StepId, tree: &TreeAt<'_>) -> Vec<(SessionId, i32)> {
-    let owners = tree.nodes().filter_map(|node| tree.get(node)?.stat.session());
-    let mut sessions: BTreeMap<SessionId, i32> = owners.map(|owner| (owner, USUAL_TIMEOUT)).collect();
+fn open_sessions(server: &Server, step: StepId) -> BTreeMap<SessionId, i32> {
     let open = server.sessions().iter().filter(|session| {
         session.begin.is_none_or(|begin| begin <= step) && session.ending.step().is_none_or(|end| end > step)
     });
-    sessions.extend(open.filter_map(|session| Some((session.id, session.timeout?))));
-    sessions.into_iter().collect()
+    open.filter_map(|session| Some((session.id, session.timeout?))).collect()
+}
+
+/// Returns the owners of ephemeral znodes that no file shows as open sessions. Every ephemeral znode needs its session.
+/// Otherwise only the leader would delete it, without a transaction.
+pub(crate) fn sessions_without_timeout(server: &Server, step: StepId, tree: &TreeAt<'_>) -> Vec<SessionId> {
+    let open = open_sessions(server, step);
+    let owners: BTreeSet<SessionId> = tree.nodes().filter_map(|node| tree.get(node)?.stat.session()).collect();
+    owners.into_iter().filter(|owner| !open.contains_key(owner)).collect()
 }
 
 /// Uses the format of release 3.4, without a digest. Every later release reads that, whatever its settings are.
@@ -85,7 +89,12 @@ fn write(tree: &TreeAt<'_>, sessions: &[(SessionId, i32)]) -> Vec<u8> {
     let (mut bytes, mut path) = (acls.iter().fold(header, |bytes, (acl, number)| bytes.long(*number).raw(acl)), vec![]);
     for (node, znode) in znodes() {
         tree.paths().write_path(node, &mut path);
-        bytes = bytes.znode(&path, znode.data.as_deref(), acls.get(znode.acl).copied().unwrap_or(OPEN), znode.stat);
+        bytes = bytes.znode(
+            &path,
+            znode.data.as_deref(),
+            acls.get(znode.acl).copied().unwrap_or(OPEN_ACL_NUMBER),
+            znode.stat,
+        );
     }
     bytes.raw(snapshot::END).seal().0
 }

@@ -112,7 +112,7 @@ pub struct Server {
     /// Whether the operator has said which folders make up this server.
     pub(crate) is_stated: bool,
     pub(crate) advice: Option<Advice>,
-    /// The servers of an ensemble share one plan.
+    /// The servers of an ensemble share one.
     pub(crate) rescue: Option<Arc<Rescue>>,
     /// The members of its ensemble whose files were not given.
     pub(crate) unseen: Unseen,
@@ -249,7 +249,7 @@ impl Server {
         all
     }
 
-    /// Returns the plan for the server's ensemble. It is `None` if the servers can start as they are.
+    /// Returns the facts about the rescue of the server's ensemble. It is `None` if the servers can start as they are.
     pub fn rescue(&self) -> Option<&Rescue> {
         self.rescue.as_deref()
     }
@@ -269,7 +269,7 @@ impl Server {
         self.verdicts.iter().rfind(|(from, _)| *from <= zxid)?.1
     }
 
-    /// Returns this server's part of [`Server::rescue`]. It is `None` if the plan leaves the server alone.
+    /// Returns this server's part of [`Server::rescue`].
     pub fn advice(&self) -> Option<&Advice> {
         self.advice.as_ref()
     }

@@ -34,7 +34,7 @@ pub enum Refusal<'a> {
     /// ZooKeeper can read none of the snapshots.
     NoWholeSnapshot,
     /// A log that ZooKeeper needs is damaged or packed. The zxid is that of the snapshot that ZooKeeper starts from.
-    /// This also stands for [`Refusal::misplaced_log`].
+    /// This also stands for [`Refusal::misplaced_log`] and [`Refusal::log_with_missing_acl`].
     Log(&'a LogFile, Zxid),
     /// A log that ZooKeeper needs has a record that is too long for the default `jute.maxbuffer`.
     LongRecord(&'a LogFile),
@@ -46,18 +46,25 @@ pub enum Refusal<'a> {
 
 /// [`Refusal`] is closed, so a misplaced log poses as a damaged one after this snapshot, which no name can have.
 const MISPLACED: Zxid = Zxid(u64::MAX);
+/// The same for a log that needs a missing ACL.
+const MISSING_ACL: Zxid = Zxid(u64::MAX - 1);
 
 impl<'a> Refusal<'a> {
     /// Returns a log that lies in `dataDir` although the server has a `dataLogDir`, if that is the reason.
     pub fn misplaced_log(&self) -> Option<&'a LogFile> {
         if let Self::Log(log, MISPLACED) = *self { Some(log) } else { None }
     }
+
+    /// Returns a log whose replay needs an ACL that the snapshot lacks, if that is the reason.
+    pub fn log_with_missing_acl(&self) -> Option<&'a LogFile> {
+        if let Self::Log(log, MISSING_ACL) = *self { Some(log) } else { None }
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Settings {
     Default,
-    /// For the replay of a repair: buffers have no limit, and logs need no snapshot.
+    /// For the replay of a repair: buffers have no limit, logs need no snapshot, and ACLs may be missing.
     Lenient,
 }
 
@@ -114,8 +121,12 @@ impl Disk {
         let snapshot = self.loaded_snapshot(settings)?;
         let base = snapshot.and_then(DiskSnapshot::listed_zxid).unwrap_or_default();
         let (logs, mut applied) = (self.needed_logs(base), Vec::new());
+        let fails_at = snapshot.and_then(|one| one.acl_trouble.fails_at).filter(|_| settings == Settings::Default);
         for log in &logs {
             apply(log, base, settings, &mut applied)?;
+            if fails_at.is_some_and(|zxid| applied.iter().any(|range| range.contains(zxid))) {
+                return Err(Refusal::Log(&log.file, MISSING_ACL));
+            }
         }
         Ok(Loaded { snapshot, logs, base, applied })
     }
@@ -124,7 +135,7 @@ impl Disk {
         log.listed_zxid().is_some() && folder(&log.path) != self.log_folder
     }
 
-    fn loaded_snapshot(&self, settings: Settings) -> Result<Option<&DiskSnapshot>, Refusal<'_>> {
+    pub fn loaded_snapshot(&self, settings: Settings) -> Result<Option<&DiskSnapshot>, Refusal<'_>> {
         let listed = || self.snapshots.iter().filter(|snapshot| snapshot.listed_zxid().is_some());
         let is_tried =
             |snapshot: &&DiskSnapshot| snapshot.is_tried && snapshot.packing == Packing::by_name(&snapshot.path);

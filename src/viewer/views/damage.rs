@@ -1,12 +1,11 @@
-//! The rescue plan, and each server's files: what is wrong with them, and whether ZooKeeper would start.
+//! What is wrong with each server's files, whether ZooKeeper would start, and what a repair can save.
 
 use super::folders::FolderForm;
 use super::restore::RepairButton;
 use super::widgets;
 use crate::page::widgets::icons::{Icon, icon};
-use crate::viewer::messages::{REPAIRED, RescueView, ServerView};
+use crate::viewer::messages::{RescueView, ServerView};
 use crate::viewer::state::Viewer;
-use crate::zookeeper_files::advice::how_to_run;
 use paxos_presentation::i18n::fill::fill;
 use yew::{Html, html};
 
@@ -15,11 +14,11 @@ pub fn damage_tab(viewer: &Viewer, is_example: bool) -> Html {
     servers.sort_by_key(|server| (server.starts_well, server.findings.total == 0));
     html! {
         <section class="files-stack" aria-label={viewer.words().damage}>
-            for plan in &viewer.overview.rescues {
+            for found in &viewer.overview.rescues {
                 <div class="files-card">
-                    <h2>{plan.title.clone()}</h2>
-                    {table(&plan.table)}
-                    {rescue(viewer, plan)}
+                    <h2>{found.title.clone()}</h2>
+                    {table(&found.table)}
+                    {rescue(viewer, found)}
                 </div>
             }
             for note in &viewer.overview.notes {
@@ -61,44 +60,21 @@ fn table(rows: &[[String; 4]]) -> Html {
     }
 }
 
-fn step((text, command): &(String, Option<String>)) -> Html {
-    html! { <>{text.clone()}{command.as_deref().map(shell)}</> }
-}
-
-fn shell(command: &str) -> Html {
-    html! { <pre class="files-data">{command.to_owned()}</pre> }
-}
-
-fn rescue(viewer: &Viewer, plan: &RescueView) -> Html {
-    let (words, RescueView { warnings, steps, choices, way_back, .. }) = (viewer.words(), plan);
-    let numbered = |(index, one): (usize, &(String, Option<String>))| match &plan.repair {
-        Some((repair, topic)) if *repair == index => html! {
-            <li>{one.0.clone()}<RepairButton topic={topic.clone()} />{shell(&format!("tar -xkzf {REPAIRED}.tar.gz"))}</li>
-        },
-        _ => html! { <li>{step(one)}</li> },
-    };
-    let exports = steps.iter().any(|(_, command)| command.as_ref().is_some_and(|one| one.contains(" --export ")));
+fn rescue(viewer: &Viewer, RescueView { warnings, repair, choices, .. }: &RescueView) -> Html {
+    let words = viewer.words();
     html! {
         <div class="files-remedy">
             for warning in warnings {
                 <p>{warning.clone()}</p>
             }
-            if !steps.is_empty() {
-                <p>{how_to_run(viewer.lang, words.opened_folder)}</p>
-                {exports.then(|| html! { <p class="dim">{words.export_here}</p> })}
-                <ol>{for steps.iter().enumerate().map(numbered)}</ol>
+            if let Some(topic) = repair {
+                <RepairButton topic={topic.clone()} label={words.save_repaired} />
             }
-            for (server, outcome, plan) in choices {
+            for (server, outcome, topic) in choices {
                 <p>{outcome.clone()}</p>
-                <details>
-                    <summary>{fill(words.keep, &[("server", server)])}</summary>
-                    {rescue(viewer, plan)}
-                </details>
+                <RepairButton topic={topic.clone()} label={fill(words.keep, &[("server", server)])} />
             }
-            {for way_back.iter().map(|one| html! { <div>{step(one)}</div> })}
-            if let Some(restore) = &plan.fallback {
-                <details><summary>{words.fallback}</summary>{rescue(viewer, restore)}</details>
-            }
+            {widgets::guide_link(words.read_the_guide, "rescue-an-ensemble")}
         </div>
     }
 }

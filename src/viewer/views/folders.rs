@@ -68,7 +68,7 @@ pub fn FolderForm() -> Html {
         members(folders, &servers).map(|members| Answers { members, source: source.map(|at| sources[at].clone()) });
     let (is_valid, setter) = (answers.is_some(), source.setter());
     html! {
-        <details class="files-card files-answers" open={overview.rescues.iter().any(|plan| plan.has_doubts)}>
+        <details class="files-card files-answers" open={overview.rescues.iter().any(|rescue| rescue.has_doubts)}>
             <summary>{words.state_folders}</summary>
             <p class="dim">{words.state_folders_about}</p>
             {for folders.iter().enumerate().map(row)}

@@ -82,15 +82,16 @@ pub fn DataButtons(&DataButtonsProps { query, is_text }: &DataButtonsProps) -> H
 #[derive(Properties, PartialEq)]
 pub struct RepairButtonProps {
     pub topic: Topic,
+    pub label: AttrValue,
 }
 
 #[component]
-pub fn RepairButton(RepairButtonProps { topic }: &RepairButtonProps) -> Html {
+pub fn RepairButton(RepairButtonProps { topic, label }: &RepairButtonProps) -> Html {
     let (viewer, outcome) = (use_viewer(), use_state(|| None));
     let onclick = with_file(&viewer, topic.clone(), &outcome, save);
     html! {
         <div class="files-row">
-            <button type="button" class="button primary" {onclick}>{viewer.words().save_repaired}</button>
+            <button type="button" class="button primary" {onclick}>{label.clone()}</button>
             {status(&outcome)}
         </div>
     }
@@ -130,7 +131,7 @@ pub fn ExportDetail(props: &ExportProps) -> Html {
                 {save_button(FileForm::Json, words.save_json, &json)}
                 <h3>{words.zkcli}</h3>
                 <p class="dim">{words.zkcli_about}</p>
-                <p class="files-value">{"LC_ALL=C.UTF-8 zkCli.sh -server HOST:2181 < FILE"}</p>
+                {widgets::guide_link(words.how_to_run_script, "get-a-znode-back")}
                 {for view.caveats.iter().map(|(heading, paths)| caveat(&viewer, heading, paths, &limit))}
                 {save_button(FileForm::ZkCli, words.save_zkcli, &zkcli)}
             }

@@ -151,3 +151,8 @@ pub fn search_field(text: &UseStateHandle<String>, label: &'static str) -> Html 
             autocapitalize="off" value={(**text).clone()} {oninput} />
     }
 }
+
+/// Links to a section of the guide “Rescue a ZooKeeper”.
+pub fn guide_link(text: &'static str, section: &str) -> Html {
+    html! { <p><a href={format!("./manual/rescue.html#{section}")} target="_blank" rel="noopener">{text}</a></p> }
+}

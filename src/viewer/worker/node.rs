@@ -82,6 +82,7 @@ impl Worker {
         let (stat, bytes) = (znode.stat, znode.data.as_deref().unwrap_or_default());
         let children = self.children().of(node).iter().filter(|child| tree.exists(**child)).count();
         let acl = |AclEntry { scheme, id, permissions }| format!("{scheme}:{id}:{permissions}");
+        let entries = Vec::from_iter(znode.acl().into_iter().map(acl));
         let lifetime = match stat.lifetime() {
             Lifetime::Container => Some(words.container.to_owned()),
             Lifetime::Ttl(milliseconds) => Some(fill(words.ttl, &[("milliseconds", &number(milliseconds))])),
@@ -98,7 +99,7 @@ impl Worker {
             ("dataVersion", stat.version.to_string()),
             ("aclVersion", stat.aversion.to_string()),
             ("numChildren", children.to_string()),
-            ("ACL", znode.acl().into_iter().map(acl).collect::<Vec<_>>().join(", ")),
+            ("ACL", if znode.is_acl_known() { entries.join(", ") } else { words.unknown_acl.to_owned() }),
         ];
         let fields = lifetime.map(|lifetime| (words.lifetime, lifetime)).into_iter().chain(fields);
         Some(NodeContent {

@@ -5,7 +5,7 @@ use crate::viewer::messages::{FileRow, FolderRow, Limited, Overview, RescueView,
 use crate::zookeeper_files::advice::{self, AdviceText};
 use crate::zookeeper_files::remarks;
 use crate::zookeeper_files::sentences::{self, number, size};
-use paxos_playground_data::{Action, Folder, LogFile, Rescue, Server, SnapshotFile, ZxidRange};
+use paxos_playground_data::{Folder, LogFile, Rescue, Server, SnapshotFile, ZxidRange};
 use paxos_presentation::i18n::fill::fill;
 
 const MAX_FINDINGS: usize = 100;
@@ -18,34 +18,24 @@ impl Worker {
             servers,
             most_recent: self.ensemble.most_recent(),
             left_out: remarks::left_out(self.lang, self.ensemble),
-            rescues: self.ensemble.rescues().enumerate().map(|(index, plan)| self.rescue_view(index, plan)).collect(),
+            rescues: self.ensemble.rescues().enumerate().map(|(index, one)| self.rescue_view(index, one)).collect(),
             notes: notes.chain(advice::uneven_copies(self.lang, self.ensemble)).collect(),
             folders: self.ensemble.servers.iter().enumerate().flat_map(folder_rows).collect(),
             answers: self.answers.clone(),
         }
     }
 
-    /// `index` is that of the ensemble's plan, which may have this one as a choice or a fallback.
-    fn rescue_view(&self, index: usize, plan: &Rescue) -> RescueView {
-        let AdviceText { title, table, warnings, steps, choices, way_back } =
-            advice::rescue(self.lang, plan, &self.ensemble.servers);
-        let with_plan = |(server, text): (String, String)| {
-            let chosen = self.rescue_view(index, plan.after_choice(&server)?);
-            Some((server, text, chosen))
-        };
-        let repair = plan.steps.iter().position(|step| matches!(step.action, Action::Repair { .. }));
-        let topic =
-            plan.outcome.as_ref().map(|outcome| Topic::Repaired { plan: index, source: outcome.source.clone() });
+    fn rescue_view(&self, index: usize, rescue: &Rescue) -> RescueView {
+        let AdviceText { title, table, warnings, choices, .. } =
+            advice::facts(self.lang, rescue, &self.ensemble.servers);
+        let topic = |source: &str| Topic::Repaired { plan: index, source: source.to_owned() };
         RescueView {
             title,
             table,
-            has_doubts: !plan.contradictions.is_empty(),
+            has_doubts: !rescue.contradictions.is_empty(),
             warnings,
-            steps,
-            repair: repair.zip(topic),
-            fallback: plan.fallback.as_ref().map(|restore| Box::new(self.rescue_view(index, restore))),
-            choices: choices.into_iter().filter_map(with_plan).collect(),
-            way_back,
+            repair: rescue.outcome.as_ref().map(|outcome| topic(&outcome.source)),
+            choices: choices.into_iter().map(|(server, text)| (server.clone(), text, topic(&server))).collect(),
         }
     }
 

@@ -38,7 +38,9 @@ impl Worker {
         if found.weight().bytes > MAX_BYTES || found.weight().nodes > MAX_NODES {
             return Err(fill(self.words().export_large, &[("bytes", &size(MAX_BYTES)), ("nodes", &number(MAX_NODES))]));
         }
-        let (server, warnings) = (found.moment.server, answers::warnings(self.lang, &found.moment));
+        let server = found.moment.server;
+        let mut warnings = answers::warnings(self.lang, &found.moment);
+        warnings.extend(answers::unknown_acls(self.lang, found));
         Ok(match std::ptr::eq(server, self.server()) {
             true => found.subtree(self.children(), warnings),
             false => found.subtree(&mut Children::new(server.paths()), warnings),
@@ -66,10 +68,9 @@ impl Worker {
         (self.server().paths().path(query.node), view)
     }
 
-    pub(super) fn repaired(&self, plan: usize, source: &str) -> Result<SavedFile, String> {
-        let plan = self.ensemble.rescues().nth(plan);
-        let restore = plan.map(|plan| plan.after_choice(source).or(plan.fallback.as_deref()).unwrap_or(plan));
-        let archive = restore.and_then(|restore| restore.repaired()?.archive(REPAIRED).ok());
+    pub(super) fn repaired(&self, index: usize, source: &str) -> Result<SavedFile, String> {
+        let rescue = self.ensemble.rescues().nth(index).map(|rescue| rescue.after_choice(source).unwrap_or(rescue));
+        let archive = rescue.and_then(|rescue| rescue.repaired()?.archive(REPAIRED).ok());
         let archive = archive.filter(|bytes| bytes.len() as u64 <= MAX_BYTES).ok_or(self.words().repair_large)?;
         Ok(SavedFile { name: format!("{REPAIRED}.tar.gz"), content: BASE64.encode(&archive), is_base64: true })
     }

@@ -16,7 +16,7 @@ use std::rc::Rc;
 pub const CASES: &[Case] = cases![
     a_dropped_folder_shows_who_deleted_a_znode,
     a_deleted_znode_is_found_by_its_data_and_saved,
-    a_dropped_archive_shows_the_remedy_for_its_broken_server,
+    a_dropped_archive_shows_what_a_repair_can_save,
     an_operator_settles_a_doubt_and_saves_the_repaired_folder,
     the_example_has_every_view,
     on_a_phone_the_details_make_room_for_the_tree,
@@ -113,7 +113,7 @@ async fn a_deleted_znode_is_found_by_its_data_and_saved(fixture: Fixture) -> Res
     fixture.expect_no_errors(&page).await
 }
 
-async fn a_dropped_archive_shows_the_remedy_for_its_broken_server(fixture: Fixture) -> Result<()> {
+async fn a_dropped_archive_shows_what_a_repair_can_save(fixture: Fixture) -> Result<()> {
     let mut archive = tar::Builder::new(GzEncoder::new(Vec::new(), Compression::fast()));
     for (path, mut bytes) in example().into_iter().chain([("notes.txt".to_owned(), vec![1])]) {
         if path == "s3/version-2/log.100000029" {
@@ -126,11 +126,11 @@ async fn a_dropped_archive_shows_the_remedy_for_its_broken_server(fixture: Fixtu
     let page = open(&fixture, (390, 844)).await?;
     drop_folder(&page, "dropped-remedy", vec![("zk.tar.gz".to_owned(), archive.into_inner()?.finish()?)]).await?;
     page.click("button", starts_with("Damage")).await?;
-    for text in ["zk/s3/version-2", "back up its files", "To go back", "set-aside-", "zk/notes.txt"] {
+    for text in ["zk/s3/version-2", "The repaired folder has", "read the rescue guide", "zk/notes.txt"] {
         page.says(text).await?;
     }
     let first = page.text_of("return document.querySelector('.files-card h2').textContent").await?;
-    ensure!(first == "Rescue plan for s1, s2, s3", "{first} comes before the plan");
+    ensure!(first == "What the files of s1, s2, s3 show", "{first} comes first");
     let overflow = page.script("return document.documentElement.scrollWidth > innerWidth", vec![]).await?;
     ensure!(overflow == false, "the remedy is wider than the window");
     expect_no_violation(&page, "with a remedy").await?;
@@ -154,7 +154,7 @@ async fn an_operator_settles_a_doubt_and_saves_the_repaired_folder(fixture: Fixt
         page.script(ANSWER, vec![json!(list)]).await?;
     }
     page.click("button", "Read the files this way").await?;
-    page.says("each one gets the history of s2").await?;
+    page.says("The repaired folder has the history of s2").await?;
     page.script(RECORD, vec![]).await?;
     page.click("button", "Download the repaired folder").await?;
     page.until("a gzip file is saved", r"return window.saved?.startsWith('\x1f\x8b')").await?;

@@ -1,4 +1,4 @@
-//! `./dev compare advice`: damages live ensembles, follows the rescue plan, and compares the result with its claims.
+//! `./dev compare advice`: damages live ensembles, follows the rescue guide, and checks the reader's claims.
 
 use super::compare::{classpath, install_zookeeper};
 use crate::files;
@@ -9,10 +9,10 @@ use std::path::Path;
 
 const FOLDER: &str = "target/compare-advice";
 const QUICK_JAVA: &str = "-Xmx300m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
-/// Small logs, frequent snapshots, and short pauses between the rounds of an election.
+/// Small logs, and short pauses between the rounds of an election.
 const SETTINGS: &str = "-Dzookeeper.admin.enableServer=false -Dzookeeper.jmx.log4j.disable=true \
-    -Dzookeeper.forceSync=no -Dzookeeper.preAllocSize=8 -Dzookeeper.snapCount=60 \
-    -Dzookeeper.fastleader.maxNotificationInterval=400";
+    -Dzookeeper.forceSync=no -Dzookeeper.preAllocSize=8 -Dzookeeper.fastleader.maxNotificationInterval=400";
+const SNAP_COUNT: &str = "60";
 
 pub fn run(options: &[&str]) -> Result<()> {
     ensure!(options.len() <= 2, "usage: ./dev compare advice [CASES] [SEED]");
@@ -22,13 +22,24 @@ pub fn run(options: &[&str]) -> Result<()> {
     command("javac -Xlint:all,-classfile,-path -Werror tests/real-zookeeper/Servers.java")
         .args(["-cp", &classes, "-d", FOLDER])
         .run()?;
-    // The plans call the command line.
+    install_programs(&classes)?;
+    command("cargo run --quiet --example advice -p")
+        .args([READER, "--", FOLDER, options.first().unwrap_or(&"120"), options.get(1).unwrap_or(&"1")])
+        .args(["java", "-cp", &classes, &format!("-Dzookeeper.snapCount={SNAP_COUNT}")])
+        .args(QUICK_JAVA.split_whitespace().chain(SETTINGS.split_whitespace()).chain(["Servers"]))
+        .env("SNAP_COUNT", SNAP_COUNT)
+        .run()
+}
+
+/// The guide's commands call the command line and zkCli.
+fn install_programs(classes: &str) -> Result<()> {
     files::empty_folder(Path::new(&format!("{FOLDER}/bin")))?;
     command("cargo build --quiet").run()?;
     command("cp target/debug/paxos-playground").arg(format!("{FOLDER}/bin")).run()?;
-    command("cargo run --quiet --example advice -p")
-        .args([READER, "--", FOLDER, options.first().unwrap_or(&"120"), options.get(1).unwrap_or(&"1")])
-        .args(["java", "-cp", &classes])
-        .args(QUICK_JAVA.split_whitespace().chain(SETTINGS.split_whitespace()).chain(["Servers"]))
-        .run()
+    let zkcli = format!("{FOLDER}/bin/zkCli.sh");
+    files::write(
+        &zkcli,
+        format!("#!/bin/sh\nexec java {QUICK_JAVA} -cp {classes} org.apache.zookeeper.ZooKeeperMain \"$@\"\n"),
+    )?;
+    command("chmod +x").arg(zkcli).run()
 }

@@ -1,6 +1,6 @@
-//! The steps of a rescue plan.
+//! The kinds of steps in the guide's procedure.
 
-use crate::{Zxid, ZxidRange};
+use crate::{Recipe, Zxid, ZxidRange};
 use serde::Serialize;
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -8,17 +8,19 @@ use serde::Serialize;
 pub struct Instruction {
     #[serde(flatten)]
     pub action: Action,
-    /// A command for a server needs the variables `DATA`, `LOGS`, `BACKUP` and `REPAIRED`.
+    /// For a POSIX shell, with the variables that the guide names.
     pub command: Option<String>,
-    /// The server or the backup whose files the step is about.
+    /// Always `None`, because the procedure names no server.
     pub on: Option<String>,
     /// Whether the step is for each server in `zoo.cfg`, including those whose files were not given.
     pub on_every_server: bool,
+    /// The alternative that the step belongs to. The operator follows either the rejoin or the restore.
+    pub recipe: Option<Recipe>,
 }
 
 impl From<Action> for Instruction {
     fn from(action: Action) -> Self {
-        Self { action, command: None, on: None, on_every_server: false }
+        Self { action, command: None, on: None, on_every_server: false, recipe: None }
     }
 }
 
@@ -27,15 +29,14 @@ impl From<Action> for Instruction {
 #[non_exhaustive]
 #[rustfmt::skip]
 pub enum Action {
-    // No plan has the hidden variants any more, but programs may still name them.
+    // The procedure has none of the hidden variants, but programs may still name them.
     #[doc(hidden)] Extract { name: String },
     BackUp,
     #[doc(hidden)] AwaitQuorum { server: String },
     #[doc(hidden)] AwaitRepair { server: String },
-    /// Set the server's folders aside.
+    /// Set the damaged server's folders aside.
     Empty,
-    /// Set the server's folders aside, and give it the repaired folder, which has the history of this server.
-    TakeOver { server: String },
+    #[doc(hidden)] TakeOver { server: String },
     #[doc(hidden)] MoveAside { name: String },
     #[doc(hidden)] Rename { name: String, to: String },
     #[doc(hidden)] Copy { path: String },
@@ -45,32 +46,40 @@ pub enum Action {
     #[doc(hidden)] Cut { name: String },
     #[doc(hidden)] Assemble { name: String, takes: Vec<ZxidRange> },
     #[doc(hidden)] WriteEpoch { name: &'static str, epoch: u32 },
-    /// Set `jute.maxbuffer`.
-    RaiseMaxBuffer { bytes: usize },
+    #[doc(hidden)] RaiseMaxBuffer { bytes: usize },
     #[doc(hidden)] TrustEmpty,
-    /// Start the server, and wait until it has caught up. `after` is always `None`.
+    /// Start the damaged server, and wait until it serves. `after` is always `None`.
     Start { after: Option<String> },
     #[doc(hidden)] StartFirst,
     StopAll,
-    /// Save the tree at a zxid as JSON, or the list of transactions if the files hold no tree.
-    Export { zxid: Zxid },
+    #[doc(hidden)] Export { zxid: Zxid },
     #[doc(hidden)] MoveLog { name: String },
     #[doc(hidden)] ReplaceUnseen { server: String },
-    /// Start these servers, and the members whose files were not given, in any order.
+    /// Start all servers, in any order. `servers` is always empty.
     StartServers { servers: Vec<String> },
     #[doc(hidden)] StartUnseen,
-    /// Decide which history to keep.
+    /// Read the backups, and decide between the rejoin and the restore.
     Choose,
-    /// Compare each server's `Node count` with this one.
-    Verify { node_count: u64 },
+    #[doc(hidden)] Verify { node_count: u64 },
     #[doc(hidden)] VerifyBackup,
-    /// Put the backed-up files back.
+    /// Check the backup, and put its files back.
     Restore,
+    /// Stop the damaged server.
     Stop,
-    /// Go on only if `srvr` shows a leader that is `not` one of these servers, and whose zxid is in this range.
-    CheckLeader { not: Vec<String>, zxids: ZxidRange },
-    /// Write the repaired folder, which begins this epoch.
-    Repair { epoch: u32 },
+    #[doc(hidden)] CheckLeader { not: Vec<String>, zxids: ZxidRange },
+    #[doc(hidden)] Repair { epoch: u32 },
     /// Copy the repaired folder to the server's machine.
     Distribute,
+    /// Ask with `srvr` whether the server still serves.
+    Ask,
+    /// Make sure that a server that serves can write a snapshot.
+    CreateFolders,
+    /// Make the servers that serve write their trees to snapshots.
+    SaveTree,
+    StopClients,
+    /// Write the repaired folder.
+    WriteRepaired,
+    /// Set the server's folders aside, and give it the repaired folder.
+    Install,
+    RestartClients,
 }

@@ -1,4 +1,4 @@
-//! Finds what the files cannot settle. Input with such a contradiction gets no plan until the operator settles it.
+//! Finds what the files cannot settle. Input with such a contradiction gets no repair until the operator settles it.
 
 use super::election::Peer;
 use super::group::Group;

@@ -24,7 +24,7 @@ pub struct Unseen {
 pub(super) struct Group<'a> {
     pub servers: &'a [Server],
     pub live: Vec<usize>,
-    /// The live servers, and then the folders that the plan only reads.
+    /// The live servers, and then the backups.
     pub folders: Vec<usize>,
     pub unseen: Unseen,
     pub unseen_voters: usize,

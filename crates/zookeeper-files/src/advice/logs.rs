@@ -1,7 +1,7 @@
 //! Rebuilds the logs after a snapshot, as lists of the pieces to take from the files.
 //!
-//! A damaged record is mended if its checksum tells how. Otherwise it comes from another file, or it is accepted as it
-//! is, as `zkTxnLogToolkit -r` would, or it is left out. No whole record is ever given up.
+//! A damaged record comes from another file if one has it whole. Otherwise it is mended if its checksum tells how, or
+//! it is accepted as it is, as `zkTxnLogToolkit -r` would, or it is left out. No whole record is ever given up.
 
 use super::zxids::ZxidSet;
 use crate::disk::{Disk, DiskLog, Flaw, Origin, Piece, Run, log_name};
@@ -12,7 +12,7 @@ use crate::reading::Reader;
 use crate::{Fault, ReadError, Zxid, ZxidRange};
 use std::ops::Range;
 
-/// A plan takes at most this many pieces from other files, because each needs a pass over its file.
+/// A repair takes at most this many pieces from other files, because each needs a pass over its file.
 const MAX_BORROWED: usize = 20;
 
 pub(super) struct LogRepair<'a, 'b, 'c> {
@@ -96,14 +96,16 @@ impl<'a, 'b, 'c> LogRepair<'a, 'b, 'c> {
         Ok(runs)
     }
 
-    /// Keeps a damaged record if it can be mended, or if it still parses and no other file has it. Its zxid must be the
-    /// `first` that can follow, or come directly before the `next` whole record.
+    /// Keeps a damaged record if only its framing is wrong, or if no other file has it and it can be mended or parsed.
+    /// Its zxid must be the `first` that can follow, or come directly before the `next` whole record.
     fn salvage(&mut self, flaw: &Flaw, first: Zxid, next: Option<Zxid>) -> Option<Run> {
         let is_free = |zxid: Zxid| zxid >= first && next.is_none_or(|next| zxid < next);
         let fits = |zxid: &Zxid| is_free(*zxid) && (*zxid == first || next == zxid.0.checked_add(1).map(Zxid));
         let has_copy = |zxid: Zxid| self.spare.iter().flat_map(|log| log.runs()).any(|run| run.zxids.contains(zxid));
-        let (zxid, patch) = match flaw.diagnosis.cure.as_ref().filter(|(_, zxid)| is_free(*zxid)) {
-            Some((patch, zxid)) => (*zxid, Some(Box::new(patch.clone()))),
+        let can_borrow = |zxid: Zxid| self.borrowed < MAX_BORROWED && self.lacking.contains(zxid) && has_copy(zxid);
+        let (zxid, cure) = match flaw.diagnosis.cure.as_ref().filter(|cure| is_free(cure.zxid)) {
+            Some(cure) if cure.is_guess && can_borrow(cure.zxid) => return None,
+            Some(cure) => (cure.zxid, Some(Box::new(cure.clone()))),
             None => {
                 let zxid =
                     flaw.diagnosis.parsed.filter(|zxid| fits(zxid) && (*zxid <= self.base || !has_copy(*zxid)))?;
@@ -113,7 +115,7 @@ impl<'a, 'b, 'c> LogRepair<'a, 'b, 'c> {
         };
         let (zxids, bytes) = (ZxidRange(zxid, zxid), flaw.bytes.start..flaw.diagnosis.end);
         self.lacking = self.lacking.without(&ZxidSet::from_iter([zxids]));
-        Some(Run { zxids, longest_entry: bytes.len(), bytes, is_abandoned: false, origin: Origin::Salvaged(patch) })
+        Some(Run { zxids, longest_entry: bytes.len(), bytes, is_abandoned: false, origin: Origin::Salvaged(cure) })
     }
 
     /// Returns as much of a hole as the other files have.

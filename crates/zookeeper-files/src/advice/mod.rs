@@ -1,4 +1,6 @@
-//! Makes one rescue plan for each ensemble, and computes its outcome.
+//! Assesses each ensemble's files: what an election among them would discard, and what a repair can save.
+//!
+//! All results are facts about the files. Running servers and their clients may hold more.
 //!
 //! | module | job |
 //! | --- | --- |
@@ -10,19 +12,19 @@
 //! | `loss`, `zxids` | compares a state with everything that the files show |
 //! | `election` | who can win ZooKeeper's election, and what its followers end up with |
 //! | `source` | finds the state that loses least, and the histories that compete with it |
-//! | `plan`, `recipes`, `exports` | whether a plan is needed, its steps, and the trees that it saves first |
-//! | `action`, `commands` | the kinds of steps, and their commands |
+//! | `guess` | what a repaired folder holds although no file proves it |
+//! | `assessment` | whether the files need a rescue, and what they leave to choose |
+//! | `procedure`, `action` | the guide's fixed procedure |
 
 mod action;
-mod commands;
+mod assessment;
 mod contradiction;
 mod election;
-mod exports;
 mod group;
+mod guess;
 mod logs;
 mod loss;
-mod plan;
-mod recipes;
+mod procedure;
 mod rehearsal;
 mod repair;
 mod source;
@@ -33,43 +35,45 @@ pub use action::{Action, Instruction};
 pub use contradiction::Contradiction;
 pub use election::Risk;
 pub use group::Unseen;
+pub use guess::Guess;
 pub use loss::Loss;
 
 use crate::reading::Reader;
 use crate::{Folder, Options, ReadError, RepairedFolder, Server, Zxid, folders};
-use commands::Invocation;
-use plan::{Request, Verdict};
+use assessment::{Request, Verdict};
 use serde::Serialize;
 use std::sync::Arc;
 
-/// The plan for an ensemble, or for a single server.
+/// What the files of an ensemble, or of a single server, show about its rescue.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Rescue {
     /// The servers whose files were given. There is at least one.
     pub servers: Vec<String>,
-    /// The folders that count as backups. The plan only reads them.
+    /// The folders that count as backups.
     pub backups: Vec<String>,
-    /// What the plan took each folder to be.
+    /// What the reader took each folder to be.
     pub folders: Vec<Folder>,
     pub unseen: Unseen,
-    /// What the files cannot settle. If there is any, there are no steps.
+    /// What the files cannot settle. If there is any, there is no outcome.
     pub contradictions: Vec<Contradiction>,
     /// The worst that can happen if the servers start as they are.
     pub risk: Option<Risk>,
-    /// It is `false` if the servers could start as they are, and the operator has asked for a restore all the same.
+    /// It is `false` if the servers could start as they are, and the operator has asked for a repair all the same.
     pub is_needed: bool,
+    /// [`Recipe::Restore`] if there is an outcome. Only the running servers can show whether a rejoin would do.
     pub recipe: Option<Recipe>,
-    /// What every server has after the steps. It is `None` if there are choices, or if no server can be made to start.
+    /// What the repaired folder holds. It is `None` if there are choices, or if the files hold no tree.
     pub outcome: Option<Outcome>,
-    /// The histories to choose from, if the files do not settle that. The steps then change nothing.
+    /// The histories to choose from, if the files do not settle that.
     pub choices: Vec<Outcome>,
+    /// The guide's procedure, which is the same for all files.
     pub steps: Vec<Instruction>,
-    /// The steps that undo the plan.
+    /// The steps that undo the procedure.
     pub way_back: Vec<Instruction>,
-    /// The restore to follow instead of a rejoin whose condition does not hold.
+    /// Always `None`.
     pub fallback: Option<Box<Rescue>>,
-    /// The plan for each choice.
+    /// The result of each choice.
     #[serde(skip)]
     chosen: Vec<Rescue>,
     #[serde(skip)]
@@ -80,23 +84,26 @@ pub struct Rescue {
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum Recipe {
-    /// The damaged servers start empty, while the others go on serving.
+    /// A damaged server starts empty, while the others go on serving.
     Rejoin,
     /// All servers stop, and each one gets the same repaired folder.
     Restore,
 }
 
-/// What a plan leads to.
+/// What a repaired folder contains and lacks.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Outcome {
-    /// The server whose history all servers get.
+    /// The server whose history it has.
     pub source: String,
     pub zxid: Zxid,
     /// The size of the tree, including the root and `/zookeeper`.
     pub znodes: u64,
     pub loss: Loss,
     pub doubt: Option<Doubt>,
+    pub guesses: Vec<Guess>,
+    /// The `jute.maxbuffer` that the tree needs, if the default is too low.
+    pub max_buffer: Option<usize>,
 }
 
 /// Why a tree may lack more than its loss says.
@@ -114,18 +121,18 @@ pub enum Doubt {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Advice {
-    /// There are none if the files allow no improvement.
+    /// The guide's procedure.
     pub steps: Vec<Instruction>,
-    /// The last transaction that the server has after the steps, if it starts.
+    /// The last transaction in the repaired folder, if there is one.
     pub starts_at: Option<Zxid>,
-    /// What the plan loses or, before a choice, what the first choice loses.
+    /// What the repaired folder lacks or, before a choice, what the first choice lacks.
     pub loss: Loss,
     /// Whether the server belongs to an ensemble whose other folders are not among the files, and could use them.
     pub has_unseen_peers: bool,
 }
 
 impl Rescue {
-    /// Returns the plan that keeps a server's history, if that is one of the choices.
+    /// Returns the result of keeping a server's history, if that is one of the choices.
     pub fn after_choice(&self, server: &str) -> Option<&Rescue> {
         self.chosen.get(self.choices.iter().position(|choice| choice.source == server)?)
     }
@@ -135,39 +142,32 @@ impl Rescue {
         self.repaired.as_deref()
     }
 
-    /// Whether every server ends up with all that the files show, whichever server wins the election.
+    /// Whether the repaired folder has all that the members' files show. A running server may hold more.
     pub fn loses_nothing(&self) -> bool {
         let is_whole = |outcome: &Outcome| outcome.loss.is_empty() && outcome.doubt.is_none();
         self.unseen.count == 0 && self.outcome.as_ref().is_some_and(is_whole)
     }
 
-    fn advice(&self, server: &Server) -> Option<Advice> {
-        let is_own = |step: &Instruction| step.on.as_ref() == Some(&server.name);
-        let steps = self.steps.iter().filter(|step| step.on.is_none() || is_own(step)).cloned().collect();
+    fn advice(&self) -> Advice {
         let loss = self.outcome.iter().chain(&self.choices).next().map(|outcome| outcome.loss.clone());
-        (self.recipe != Some(Recipe::Rejoin) || self.steps.iter().any(is_own)).then(|| Advice {
-            steps,
+        Advice {
+            steps: self.steps.clone(),
             starts_at: self.outcome.as_ref().map(|outcome| outcome.zxid),
             loss: loss.unwrap_or_default(),
             has_unseen_peers: self.unseen.count > 0,
-        })
+        }
     }
 }
 
-/// Gives each ensemble its plan, if it needs one.
-pub(crate) fn advise(
-    servers: &mut [Server],
-    inputs: &[String],
-    options: &Options,
-    reader: &mut Reader<'_>,
-) -> Result<(), ReadError> {
-    let (invocation, mut results) = (&Invocation::new(inputs, options), Vec::new());
+/// Gives each ensemble its [`Rescue`], if it needs one.
+pub(crate) fn advise(servers: &mut [Server], options: &Options, reader: &mut Reader<'_>) -> Result<(), ReadError> {
+    let mut results = Vec::new();
     let kept = options.keep.as_ref().and_then(|name| folders::find(servers, name));
     for group in group::groups(servers) {
         let own = kept.filter(|kept| group.folders.contains(kept));
-        let request = Request { invocation, kept: own, restores: options.restores && kept.is_none() };
+        let request = Request { kept: own, restores: options.restores && kept.is_none() };
         let roles = Vec::from_iter(group.live.iter().map(|server| (*server, group.role(*server))));
-        results.push((plan::assess(&group, &request, reader)?, roles, group.unseen));
+        results.push((assessment::assess(&group, &request, reader)?, roles, group.unseen));
     }
     for (verdict, roles, unseen) in results {
         for (index, role) in roles {
@@ -175,7 +175,7 @@ pub(crate) fn advise(
             (server.role, server.unseen) = (role, unseen.clone());
             server.ahead = if let Verdict::Uneven(risk) = &verdict { risk.last_of(server) } else { None };
         }
-        if let Verdict::Plan(rescue) = verdict {
+        if let Verdict::Rescue(rescue) = verdict {
             hand_out(*rescue, servers);
         }
     }
@@ -186,6 +186,7 @@ pub(crate) fn hand_out(rescue: Rescue, servers: &mut [Server]) {
     let rescue = Arc::new(rescue);
     for server in servers.iter_mut().filter(|server| rescue.servers.contains(&server.name)) {
         server.at_risk = rescue.risk.as_ref().and_then(|risk| risk.last_of(server));
-        (server.advice, server.rescue) = (rescue.advice(server), Some(rescue.clone()));
+        server.advice = Some(rescue.advice());
+        server.rescue = Some(rescue.clone());
     }
 }

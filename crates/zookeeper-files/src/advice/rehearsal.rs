@@ -55,9 +55,9 @@ impl Repaired<'_, '_> {
             }
             let start = built.len();
             built.extend_from_slice(content.get(run.bytes.clone())?);
-            if let Origin::Salvaged(patch) = &run.origin {
+            if let Origin::Salvaged(cure) = &run.origin {
                 let record = &mut built[start..];
-                if let Some(patch) = patch {
+                if let Some(patch) = cure.as_ref().map(|cure| &cure.patch) {
                     let place = record.get_mut(patch.offset - run.bytes.start..)?.get_mut(..patch.bytes.len())?;
                     place.copy_from_slice(&patch.bytes);
                 }

@@ -1,6 +1,7 @@
 //! Finds the state that loses least, and the histories that compete with it.
 
 use super::group::Group;
+use super::guess::guesses;
 use super::loss::{Lack, lack, lacking, logged};
 use super::rehearsal::rehearse;
 use super::repair::repairs;
@@ -27,15 +28,16 @@ pub(super) struct Source {
     /// For each of the group's folders.
     pub lacks: Vec<Lack>,
     pub repaired: Option<Arc<RepairedFolder>>,
-    /// The `jute.maxbuffer` that the tree needs, if the default is too low.
-    pub max_buffer: Option<usize>,
 }
 
 impl Source {
     fn new(group: &Group<'_>, mut state: State, reader: &mut Reader<'_>) -> Result<Self, ReadError> {
         let own = &group.servers[state.owner()];
         let is_plain = state.settings == Settings::Default && own.known_step(state.zxid).is_ok();
-        let replayed = if is_plain { None } else { rehearse(&state, reader)? };
+        let mut replayed = if is_plain { None } else { rehearse(&state, reader)? };
+        if let Some(replayed) = &mut replayed {
+            settle_acls(group, &state, replayed);
+        }
         let history = replayed.as_ref().unwrap_or(own);
         state.examine(group, history);
         state.kept = state.kept.with(&held_early(group, &state, history));
@@ -52,8 +54,10 @@ impl Source {
         let longest = tree.nodes().filter_map(|node| Some(tree.get(node)?.data?.len())).max().unwrap_or(0);
         // Clients can read a znode only if it fits into the buffer once.
         let max_buffer = (longest > MAX_DEFAULT_ENTRY_BYTES).then(|| (longest + 1024).next_multiple_of(1 << 20));
-        let outcome = Outcome { source: own.name.clone(), zxid: state.zxid, znodes: size.nodes, loss, doubt };
-        Ok(Self { state, outcome, lacks, repaired: repaired.map(Arc::new), max_buffer })
+        let guesses = guesses(&state, history, step, &tree);
+        let source = own.name.clone();
+        let outcome = Outcome { source, zxid: state.zxid, znodes: size.nodes, loss, doubt, guesses, max_buffer };
+        Ok(Self { state, outcome, lacks, repaired: repaired.map(Arc::new) })
     }
 
     fn lack_of(&self, folder: usize) -> &Lack {
@@ -61,10 +65,21 @@ impl Source {
     }
 }
 
+/// A replay begins at one snapshot, so the older logs and the other folders may know its ACLs better.
+fn settle_acls(group: &Group<'_>, state: &State, replayed: &mut Server) {
+    let witnesses = Vec::from_iter(group.lineage(state.owner()).into_iter().map(|folder| &group.servers[folder].tree));
+    let damaged = state.salvaged().filter(|(_, cure)| cure.is_none()).filter_map(|(zxid, _)| replayed.step_at(zxid));
+    let versions = damaged.flat_map(|step| replayed.steps[step].first_version..replayed.versions_end(step));
+    replayed.tree.distrust_acls(&Vec::from_iter(versions), &witnesses);
+    if replayed.tree.has_doubtful_acls() || witnesses.iter().any(|tree| tree.has_doubtful_acls()) {
+        let corrections = replayed.tree.acl_corrections(&witnesses);
+        replayed.tree.correct_acls(corrections);
+    }
+}
+
 /// Returns the transactions that the logs lack, but whose changes reached the snapshot while it was being written.
 fn held_early(group: &Group<'_>, state: &State, history: &Server) -> ZxidSet {
-    let snapshot = state.disk.load(state.settings).ok().and_then(|loaded| loaded.snapshot);
-    let end = snapshot.and_then(|snapshot| snapshot.file.holds_to).unwrap_or_default();
+    let end = state.snapshot().and_then(|snapshot| snapshot.file.holds_to).unwrap_or_default();
     let unapplied = group.all.up_to(end).without(&state.kept);
     let Some(tree) = state.step_in(history).filter(|_| !unapplied.is_empty()).map(|step| history.tree_at(step)) else {
         return ZxidSet::default();
@@ -149,7 +164,7 @@ fn best_for(
     states.sort_by_cached_key(|state| {
         let end = group.traced(state.owner()).last();
         let is_worse = (!group.votes(state.owner()), Reverse(end), state.settings, state.disk.snapshots.is_empty());
-        (state.is_wrong, expected(state), is_worse, Reverse(state.zxid))
+        (state.is_wrong, expected(state), state.guessed_cures().count(), is_worse, Reverse(state.zxid))
     });
     let mut best: Option<(_, Source)> = None;
     for state in states.into_iter().take(MAX_REHEARSALS) {

@@ -2,7 +2,8 @@
 
 use super::group::Group;
 use super::zxids::ZxidSet;
-use crate::disk::Disk;
+use crate::disk::{Disk, DiskSnapshot, Origin};
+use crate::format::mend::Cure;
 use crate::startup::Settings;
 use crate::{Server, StepId, Unknown, Zxid, ZxidRange};
 
@@ -67,6 +68,28 @@ impl State {
         self.lineage[0]
     }
 
+    pub fn snapshot(&self) -> Option<&DiskSnapshot> {
+        self.disk.load(self.settings).ok()?.snapshot
+    }
+
+    /// Whether ZooKeeper would give a znode another ACL than the record that it replays.
+    pub fn spoils_acls(&self) -> bool {
+        self.snapshot().is_some_and(|snapshot| snapshot.acl_trouble.spoiled_by_start)
+    }
+
+    /// Returns the damaged records that take effect, each with its cure. Those without one are taken as they are.
+    pub fn salvaged(&self) -> impl Iterator<Item = (Zxid, Option<&Cure>)> {
+        let base = self.snapshot().map_or(Zxid(0), |snapshot| snapshot.file.zxid);
+        self.disk.logs.iter().flat_map(|log| log.runs()).filter_map(move |run| match &run.origin {
+            Origin::Salvaged(cure) if run.zxids.0 > base => Some((run.zxids.0, cure.as_deref())),
+            _ => None,
+        })
+    }
+
+    pub fn guessed_cures(&self) -> impl Iterator<Item = &Cure> {
+        self.salvaged().filter_map(|(_, cure)| cure).filter(|cure| cure.is_guess)
+    }
+
     /// Whether a folder uses some of the state's zxids for other transactions.
     pub fn is_foreign_to(&self, group: &Group<'_>, folder: usize) -> bool {
         self.zxid > Zxid(0) && self.lineage.iter().any(|own| !group.are_kin(*own, folder))
@@ -80,8 +103,7 @@ impl State {
 
     /// Returns the step of a history at which it has the state's tree. A snapshot may hold changes beyond the logs.
     pub fn step_in(&self, history: &Server) -> Option<StepId> {
-        let snapshot = self.disk.load(self.settings).ok()?.snapshot;
-        history.step_at(snapshot.and_then(|snapshot| snapshot.file.holds_to).unwrap_or_default().max(self.zxid))
+        history.step_at(self.snapshot().and_then(|snapshot| snapshot.file.holds_to).unwrap_or_default().max(self.zxid))
     }
 
     /// Checks the tree against the digests in the replayed `history`, and against the other folders' trees. After a

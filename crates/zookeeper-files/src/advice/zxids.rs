@@ -113,7 +113,7 @@ fn damaged_end(log: &DiskLog) -> Option<Zxid> {
     let next = log.file.last.map_or(log.head.first, |last| Zxid(last.0.saturating_add(1)));
     let is_record = flaw.fault != Fault::Torn && flaw.bytes.len() > record::HEADER_BYTES;
     let is_abandoned = log.pieces.iter().filter_map(Piece::run).any(|run| run.is_abandoned);
-    flaw.diagnosis.cure.as_ref().map(|(_, zxid)| *zxid).or(is_record.then_some(next)).filter(|_| !is_abandoned)
+    flaw.diagnosis.cure.as_ref().map(|cure| cure.zxid).or(is_record.then_some(next)).filter(|_| !is_abandoned)
 }
 
 #[cfg(test)]

@@ -16,11 +16,20 @@ pub(crate) struct Patch {
     pub bytes: Vec<u8>,
 }
 
+/// A change that makes a damaged record's checksum right again.
+#[derive(Clone, Debug)]
+pub(crate) struct Cure {
+    pub patch: Patch,
+    pub zxid: Zxid,
+    /// Whether it changes the content or the checksum. Adler-32 is weak, so other damage can look the same.
+    pub is_guess: bool,
+    pub has_digest: bool,
+}
+
 /// What a damaged record still tells.
 #[derive(Clone, Default, Debug)]
 pub(crate) struct Diagnosis {
-    /// The change that restores the record, and the record's zxid.
-    pub cure: Option<(Patch, Zxid)>,
+    pub cure: Option<Cure>,
     /// The record's zxid, if its framing is whole and it parses as it is. `zkTxnLogToolkit -r` needs both.
     pub parsed: Option<Zxid>,
     /// The paths in the record as it is. They may be damaged too.
@@ -39,24 +48,31 @@ pub(crate) fn diagnose(rest: &[u8], offset: usize, extent: Option<usize>) -> Dia
         return Diagnosis::default();
     };
     let mut operations = Vec::new();
-    let zxid = Record::parse(entry, &mut operations).map(|record| record.zxid);
+    let record = Record::parse(entry, &mut operations);
     let patch = |at: usize, bytes: &[u8]| Patch { offset: offset + at, bytes: bytes.to_vec() };
     let (actual, has_length, has_mark) = (adler32(entry), stated == length, *mark == END_MARK);
     let cure = match (actual == checksum, has_length, has_mark) {
-        (true, false, true) => Some(patch(8, &(entry.len() as u32).to_be_bytes())).zip(zxid),
-        (true, true, false) => Some(patch(PREFIX_BYTES + entry.len(), &[END_MARK])).zip(zxid),
+        (true, false, true) => Some(patch(8, &(entry.len() as u32).to_be_bytes())).zip(record),
+        (true, true, false) => Some(patch(PREFIX_BYTES + entry.len(), &[END_MARK])).zip(record),
         // A wrong byte in the entry changes both halves of the checksum.
-        (false, true, true) if differs_in_one_byte(actual, checksum) => Some(patch(0, &actual.to_be_bytes())).zip(zxid),
+        (false, true, true) if differs_in_one_byte(actual, checksum) => {
+            Some(patch(0, &actual.to_be_bytes())).zip(record)
+        }
         (false, true, true) => flipped_bit(entry, checksum).and_then(|(index, byte)| {
             let mended = [&entry[..index], &[byte], &entry[index + 1..]].concat();
-            Some((patch(PREFIX_BYTES + index, &[byte]), Record::parse(&mended, &mut Vec::new())?.zxid))
+            Some((patch(PREFIX_BYTES + index, &[byte]), Record::parse(&mended, &mut Vec::new())?))
         }),
         _ => None,
     };
     let paths = operations.iter().map(|operation| text(operation.path()).into_owned()).collect();
     Diagnosis {
-        cure,
-        parsed: zxid.filter(|_| has_length && has_mark),
+        cure: cure.map(|(patch, Record { zxid, digest, .. })| Cure {
+            patch,
+            zxid,
+            is_guess: actual != checksum,
+            has_digest: digest.is_some(),
+        }),
+        parsed: record.map(|record| record.zxid).filter(|_| has_length && has_mark),
         paths,
         end: offset + PREFIX_BYTES + entry.len() + 1,
     }
@@ -96,7 +112,8 @@ mod tests {
         for bit in 0..record.len() * 8 {
             let mut damaged = record.to_vec();
             damaged[bit / 8] ^= 1 << (bit % 8);
-            let (Patch { offset, bytes }, zxid) = diagnose(&damaged, 0, Some(record.len())).cure.expect("a cure");
+            let Cure { patch: Patch { offset, bytes }, zxid, .. } =
+                diagnose(&damaged, 0, Some(record.len())).cure.expect("a cure");
             damaged[offset..][..bytes.len()].copy_from_slice(&bytes);
             assert_eq!((&damaged[..], zxid), (record, Zxid(1)), "bit {bit}");
         }

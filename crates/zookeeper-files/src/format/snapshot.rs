@@ -6,8 +6,10 @@
 use super::jute::Cursor;
 use super::{adler32, record};
 use crate::names::{SNAPSHOT, listed_zxid, mentioned_zxid};
+use crate::tree::OPEN_ACL_NUMBER;
 use crate::{Fault, SessionId, Stat, Time, Zxid};
 use std::cmp::Ordering;
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 pub(crate) const MAGIC: &[u8] = b"ZKSN";
@@ -62,6 +64,8 @@ pub(crate) struct Contents {
     pub zxid: Zxid,
     pub sessions: Vec<(SessionId, i32)>,
     pub acls: Vec<(u64, Range<usize>)>,
+    /// Whether a znode has a number that `acls` lacks.
+    pub lacks_acls: bool,
     first_node: usize,
     pub node_count: usize,
     pub longest_data: usize,
@@ -106,12 +110,15 @@ impl Contents {
             let (number, length) = (rest.long()?, record::acl(&mut rest)?.len());
             Some((number, offset(&rest) - length..offset(&rest)))
         });
-        let acls = acls.collect::<Option<_>>()?;
+        let acls: Vec<_> = acls.collect::<Option<_>>()?;
+        let numbers = BTreeSet::from_iter(acls.iter().map(|(number, _)| *number).chain([OPEN_ACL_NUMBER]));
+        let mut lacks_acls = false;
         let first_node = offset(&rest);
         let (mut node_count, mut longest_data, mut last) = (0, 0, Zxid(0));
         let (mut first_after_name, mut newest_time) = (Time(i64::MAX), Time(0));
         while !rest.0.starts_with(END) {
-            let StoredNode { path, data, stat: Stat { czxid, mzxid, pzxid, mtime, .. }, .. } = node(&mut rest)?;
+            let StoredNode { path, data, acl_number, stat: Stat { czxid, mzxid, pzxid, mtime, .. } } = node(&mut rest)?;
+            lacks_acls |= !numbers.contains(&acl_number);
             // A server sets its configuration without a transaction, and a new leader's has a zxid of the new epoch.
             if path != b"/zookeeper/config" {
                 last = last.max(czxid).max(mzxid).max(pzxid);
@@ -128,7 +135,18 @@ impl Contents {
         let zxid =
             named.filter(|named| named.fits(last, end > Some(Zxid(0)), writing)).map_or(last, |named| named.zxid);
         let (holds_to, states_its_end) = (last.max(zxid), end.is_some());
-        Some(Self { zxid, sessions, acls, first_node, node_count, longest_data, holds_to, states_its_end, newest_time })
+        Some(Self {
+            zxid,
+            sessions,
+            acls,
+            lacks_acls,
+            first_node,
+            node_count,
+            longest_data,
+            holds_to,
+            states_its_end,
+            newest_time,
+        })
     }
 
     pub fn nodes<'a>(&self, bytes: &'a [u8]) -> impl Iterator<Item = StoredNode<'a>> + use<'a> {

@@ -31,6 +31,8 @@ pub struct ExportedZnode<'a> {
     pub content: Content<'a>,
     #[serde(serialize_with = "acl")]
     pub acl: Vec<AclEntry>,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    acl_unknown: bool,
     #[serde(flatten, serialize_with = "lifetime")]
     pub lifetime: Lifetime,
     czxid: Zxid,
@@ -85,6 +87,15 @@ impl<'a> Found<'a> {
         self.tree.weight(self.node)
     }
 
+    /// Returns the paths in the subtree whose ACL no file tells. An export gives them one that permits nothing.
+    pub fn unknown_acls(&self) -> Vec<String> {
+        if !self.moment.server.tree.has_doubtful_acls() {
+            return Vec::new();
+        }
+        let is_within = |node: &NodeId| self.tree.paths().lineage(*node).any(|above| above == self.node);
+        self.tree.unknown_acls(self.tree.nodes().filter(is_within))
+    }
+
     /// Exports the znode without its children.
     pub fn alone(&self, warnings: Vec<String>) -> Subtree<'a> {
         self.export(vec![self.node], warnings)
@@ -107,8 +118,9 @@ impl<'a> Found<'a> {
             let znode = self.tree.get(node)?;
             let crate::Stat { czxid, mzxid, ctime, mtime, version, .. } = *znode.stat;
             let (path, acl, lifetime) = (self.tree.paths().path(node), znode.acl(), znode.stat.lifetime());
+            let acl_unknown = !znode.is_acl_known();
             let content = Content(znode.data);
-            Some(ExportedZnode { path, content, acl, lifetime, czxid, mzxid, ctime, mtime, version })
+            Some(ExportedZnode { path, content, acl, acl_unknown, lifetime, czxid, mzxid, ctime, mtime, version })
         };
         let (server, header) = (&self.moment.server.name, self.moment.header());
         let nodes = nodes.into_iter().filter_map(export).collect();
@@ -122,6 +134,17 @@ impl ExportedZnode<'static> {
         let (path, content) = (path.to_owned(), Content(data.map(|data| data.to_vec().into())));
         let (acl, lifetime) = (AclEntry::parse_all(crate::tree::OPEN_ACL), Lifetime::Persistent);
         let (zxid, time) = Default::default();
-        Self { path, content, acl, lifetime, czxid: zxid, mzxid: zxid, ctime: time, mtime: time, version: 0 }
+        Self {
+            path,
+            content,
+            acl,
+            acl_unknown: false,
+            lifetime,
+            czxid: zxid,
+            mzxid: zxid,
+            ctime: time,
+            mtime: time,
+            version: 0,
+        }
     }
 }

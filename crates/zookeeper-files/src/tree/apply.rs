@@ -1,13 +1,11 @@
 //! Changes the tree by a record or by a snapshot, as ZooKeeper's `DataTree` does.
 
+use super::acl::{AclId, OPEN_ACL, OPEN_ACL_NUMBER, READ_ACL, StrayAcl};
 use super::{Cause, NodeId, Stat, State, Tree, VersionId};
 use crate::format::record::{Operation, Record};
 use crate::format::snapshot::Contents;
 use crate::{Change, Kind, Zxid};
 use std::collections::{BTreeMap, HashMap};
-
-/// The ACL `world:anyone:cdrwa`, which a snapshot writes as the number -1.
-pub(crate) const OPEN_ACL: &[u8] = b"\0\0\0\x01\0\0\0\x1f\0\0\0\x05world\0\0\0\x06anyone";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Mode {
@@ -22,10 +20,12 @@ pub(crate) enum Mode {
 impl Tree {
     /// Creates the znodes that a new server has. Releases before 3.5 have no `/zookeeper/config`.
     pub fn plant(&mut self, with_config: bool) {
-        let acl = self.acl_number(OPEN_ACL);
-        let paths: [&[u8]; 4] = [b"", b"/zookeeper", b"/zookeeper/quota", b"/zookeeper/config"];
-        for path in &paths[..3 + usize::from(with_config)] {
-            let (node, state) = (self.paths.intern(path), self.new_state(path, Some(b""), acl, Stat::default()));
+        let open = [&b""[..], b"/zookeeper", b"/zookeeper/quota"].map(|path| (path, OPEN_ACL, 0));
+        let config = with_config.then_some((&b"/zookeeper/config"[..], READ_ACL, -1));
+        for (path, acl, aversion) in open.into_iter().chain(config) {
+            let acl = self.acl_id(acl);
+            let state = self.new_state(path, Some(b""), acl, Stat { aversion, ..Stat::default() });
+            let node = self.paths.intern(path);
             self.push(node, Cause::Snapshot, Some(state));
         }
     }
@@ -53,7 +53,7 @@ impl Tree {
         let Record { zxid, time, .. } = *record;
         match *operation {
             Operation::Create { path, data, acl, owner, parent_cversion } => {
-                let acl = self.acl_number(acl);
+                let acl = self.acl_id(acl);
                 let mut is_next = false;
                 let has_parent = self.update_parent(node, |parent| {
                     let next = parent.cversion.wrapping_add(1);
@@ -87,7 +87,10 @@ impl Tree {
                 old.is_some_and(|old| version == old.stat.version.wrapping_add(1) || version == -1)
             }
             Operation::SetAcl { acl, version, .. } => {
-                let (acl, old) = (self.acl_number(acl), self.state(node));
+                let (acl, old) = (self.acl_id(acl), self.state(node));
+                if old.is_none() {
+                    self.stray_acls.insert(node, StrayAcl { zxid, version, acl });
+                }
                 let with_acl = |old: State| State { acl, stat: Stat { aversion: version, ..old.stat }, ..old };
                 self.write(node, mode, Change::Acl, old.or_else(|| self.orphan(node)).map(with_acl), old.is_some());
                 old.is_some()
@@ -126,17 +129,20 @@ impl Tree {
     /// the tree takes more than `max_bytes`.
     #[must_use]
     pub fn adopt(&mut self, contents: &Contents, bytes: &[u8], max_bytes: usize) -> bool {
-        let open = self.acl_number(OPEN_ACL);
-        let acls = contents.acls.iter().map(|(number, range)| (*number, self.acl_number(&bytes[range.clone()])));
-        let acls: HashMap<u64, u32, foldhash::fast::FixedState> = acls.collect();
+        let open = self.acl_id(OPEN_ACL);
+        let acls = contents.acls.iter().map(|(number, range)| (*number, self.acl_id(&bytes[range.clone()])));
+        let mut acls: HashMap<u64, AclId, foldhash::fast::FixedState> = acls.collect();
+        acls.insert(OPEN_ACL_NUMBER, open);
         let mut is_absent = vec![true; self.paths.count()];
         for stored in contents.nodes(bytes) {
-            let (node, acl) = (self.paths.intern(stored.path), acls.get(&stored.acl_number).copied().unwrap_or(open));
+            let node = self.paths.intern(stored.path);
+            let old = self.state(node);
+            let acl = self.stored_acl(&stored.stat, acls.get(&stored.acl_number).copied(), old.as_ref());
             if let Some(is_absent) = is_absent.get_mut(node.index()) {
                 *is_absent = false;
             }
             let is_same = |old: State| old.stat == stored.stat && old.acl == acl && self.data(&old) == stored.data;
-            if !self.state(node).is_some_and(is_same) {
+            if !old.is_some_and(is_same) {
                 let state = self.new_state(stored.path, stored.data, acl, stored.stat);
                 self.push(node, Cause::Snapshot, Some(state));
                 if self.bytes() > max_bytes {

@@ -1,5 +1,6 @@
 //! The tree at one moment, with the weight of every subtree.
 
+use super::acl::UNKNOWN_ACL;
 use super::{NO_VERSION, NodeId, Paths, Stat, Tree, VersionId};
 use crate::AclEntry;
 use std::borrow::Cow;
@@ -18,11 +19,18 @@ pub struct Znode<'a> {
     /// `None` is null data, which differs from empty data.
     pub data: Option<Cow<'a, [u8]>>,
     pub(crate) acl: &'a [u8],
+    is_acl_known: bool,
 }
 
 impl Znode<'_> {
+    /// An unknown ACL is returned as one that permits nothing.
     pub fn acl(&self) -> Vec<AclEntry> {
         AclEntry::parse_all(self.acl)
+    }
+
+    /// It is `false` if a snapshot refers to an ACL that no file holds.
+    pub fn is_acl_known(&self) -> bool {
+        self.is_acl_known
     }
 
     /// Whether a client would see the same data, version, mzxid and owner in both.
@@ -120,7 +128,15 @@ impl<'a> TreeAt<'a> {
             Ok(index) => Some(self.quota_stats[index].1.clone().into_bytes().into()),
             Err(_) => tree.data(state).map(Cow::from),
         };
-        Some(Znode { stat: &state.stat, data, acl: tree.data.get(tree.acls[state.acl as usize]) })
+        Some(Znode { stat: &state.stat, data, acl: tree.acl(state.acl), is_acl_known: state.acl != UNKNOWN_ACL })
+    }
+
+    /// Returns the paths of those znodes whose ACL no file tells, in order.
+    pub(crate) fn unknown_acls(&self, nodes: impl Iterator<Item = NodeId>) -> Vec<String> {
+        let unknown = nodes.filter(|node| self.get(*node).is_some_and(|znode| !znode.is_acl_known));
+        let mut paths = Vec::from_iter(unknown.map(|node| self.paths().path(node)));
+        paths.sort_unstable();
+        paths
     }
 
     /// Returns the znodes that exist, parents first.

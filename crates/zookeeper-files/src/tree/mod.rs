@@ -3,13 +3,15 @@
 //! Each version links to the previous version of its znode. Following those links gives a znode's story, and undoing
 //! the end of the list gives the tree at an earlier moment.
 
+mod acl;
 mod apply;
 mod at;
 mod paths;
 mod stat;
 mod storage;
 
-pub(crate) use apply::{Mode, OPEN_ACL};
+pub(crate) use acl::{OPEN_ACL, OPEN_ACL_NUMBER, READ_ACL};
+pub(crate) use apply::Mode;
 pub use at::{TreeAt, Weight, Znode};
 pub use paths::{Children, NodeId, Paths};
 pub(crate) use stat::content_crc;
@@ -17,6 +19,7 @@ pub use stat::{Lifetime, Stat};
 
 use crate::format::record::Operation;
 use crate::{Change, SessionId, text};
+use acl::{AclId, StrayAcl};
 use std::collections::{BTreeMap, HashMap};
 use storage::{Arena, Chunks, Span};
 
@@ -29,7 +32,7 @@ pub(crate) struct State {
     pub stat: Stat,
     data: Span,
     has_data: bool,
-    acl: u32,
+    acl: AclId,
     content_crc: u32,
     digest: u32,
 }
@@ -58,7 +61,9 @@ pub(crate) struct Tree {
     latest: Vec<VersionId>,
     data: Arena,
     acls: Vec<Span>,
-    acl_numbers: HashMap<Box<[u8]>, u32>,
+    acl_ids: HashMap<Box<[u8]>, AclId>,
+    stray_acls: BTreeMap<NodeId, StrayAcl>,
+    has_doubtful_acls: bool,
     /// The znodes that each session has owned since it was last closed.
     ephemerals: BTreeMap<SessionId, Vec<NodeId>>,
     /// What records wrote to znodes whose parent was missing. ZooKeeper drops that, but an export can still save it.
@@ -76,7 +81,9 @@ impl Tree {
             latest: Vec::new(),
             data: Arena::default(),
             acls: Vec::new(),
-            acl_numbers: HashMap::new(),
+            acl_ids: HashMap::new(),
+            stray_acls: BTreeMap::new(),
+            has_doubtful_acls: false,
             ephemerals: BTreeMap::new(),
             orphans: BTreeMap::new(),
             digest: 0,
@@ -94,7 +101,7 @@ impl Tree {
             + self.versions.bytes()
             + self.data.bytes()
             + self.latest.capacity() * 4
-            + self.acls.len() * 64
+            + (self.acls.len() + self.stray_acls.len()) * 64
             + self.orphans.len() * 2 * size_of::<State>()
     }
 
@@ -150,18 +157,7 @@ impl Tree {
         state.has_data.then(|| self.data.get(state.data))
     }
 
-    fn acl_number(&mut self, acl: &[u8]) -> u32 {
-        // Most installations have one or two ACLs, and comparing is cheaper than hashing.
-        let early = self.acls.iter().take(4).position(|span| self.data.get(*span) == acl);
-        early.map(|number| number as u32).or_else(|| self.acl_numbers.get(acl).copied()).unwrap_or_else(|| {
-            let number = self.acls.len() as u32;
-            self.acls.push(self.data.push(acl));
-            self.acl_numbers.insert(acl.into(), number);
-            number
-        })
-    }
-
-    fn new_state(&mut self, path: &[u8], data: Option<&[u8]>, acl: u32, stat: Stat) -> State {
+    fn new_state(&mut self, path: &[u8], data: Option<&[u8]>, acl: AclId, stat: Stat) -> State {
         let (span, content_crc) = (self.data.push(data.unwrap_or_default()), content_crc(path, data));
         State { stat, data: span, has_data: data.is_some(), acl, content_crc, digest: 0 }
     }

@@ -58,7 +58,7 @@ impl Paths {
     }
 
     /// Returns the id of a path, and numbers the path and its ancestors if they are new. The root's path is empty.
-    pub(super) fn intern(&mut self, path: &[u8]) -> NodeId {
+    pub(crate) fn intern(&mut self, path: &[u8]) -> NodeId {
         self.split(path).map_or(NodeId::ROOT, |(parent, name)| self.intern_child(parent, name, hash(name)))
     }
 

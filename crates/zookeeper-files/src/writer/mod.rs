@@ -12,7 +12,7 @@ pub use snapshot::{Compression, SnapshotWriter};
 use crate::format::record::{DIGEST_VERSION, code};
 use crate::format::{adler32, log};
 use crate::report::NodeRow;
-use crate::tree::{OPEN_ACL, content_crc};
+use crate::tree::{OPEN_ACL, READ_ACL, content_crc};
 use crate::{SessionId, Stat, Time, Zxid};
 use std::collections::BTreeMap;
 
@@ -44,6 +44,8 @@ struct Node {
     data: Vec<u8>,
     stat: Stat,
     children: usize,
+    /// An index into the writer's ACLs, or `None` for the open ACL.
+    acl: Option<usize>,
 }
 
 /// A server that logs every request. Clone it to let servers share a history up to a point.
@@ -52,6 +54,9 @@ pub struct Writer {
     release: Release,
     /// By path. The root's path is empty.
     nodes: BTreeMap<String, Node>,
+    acls: Vec<Vec<u8>>,
+    /// The ACL of the znodes that are created next.
+    next_acl: Option<usize>,
     digest: u64,
     sessions: BTreeMap<SessionId, i32>,
     pub zxid: Zxid,
@@ -65,12 +70,25 @@ pub struct Writer {
 impl Writer {
     pub fn new(release: Release, time: Time) -> Self {
         let (nodes, sessions, files) = (BTreeMap::new(), BTreeMap::new(), Vec::new());
-        let mut writer = Self { release, nodes, digest: 0, sessions, zxid: Zxid(0), time, files, open_log: None };
+        let mut writer = Self {
+            release,
+            nodes,
+            acls: Vec::new(),
+            next_acl: None,
+            digest: 0,
+            sessions,
+            zxid: Zxid(0),
+            time,
+            files,
+            open_log: None,
+        };
         for path in ["", "/zookeeper", "/zookeeper/quota"] {
             writer.put(path, Some(Node::default()));
         }
         if release > Release::V3_4 {
-            writer.put("/zookeeper/config", Some(Node::default()));
+            writer.acls.push(READ_ACL.to_vec());
+            let stat = Stat { aversion: -1, ..Stat::default() };
+            writer.put("/zookeeper/config", Some(Node { stat, acl: Some(0), ..Node::default() }));
             writer.snapshot(Compression::None);
         }
         writer
@@ -122,6 +140,15 @@ impl Writer {
         self.log(session, 1, code, &body);
     }
 
+    /// Creates a znode with a new ACL, `digest:USER:x:cdrwa`.
+    #[doc(hidden)]
+    pub fn create_for(&mut self, session: SessionId, path: &str, user: &str) {
+        self.next_acl = Some(self.acls.len());
+        self.acls.push(Bytes::default().count(1).int(31).buffer(b"digest").buffer(format!("{user}:x").as_bytes()).0);
+        self.request(session, Request::Create(path, b""));
+        self.next_acl = None;
+    }
+
     /// Logs a multi. If one request fails, the earlier ones are logged as they are but take no effect.
     pub fn multi(&mut self, session: SessionId, requests: &[Request<'_>]) {
         self.advance();
@@ -164,7 +191,7 @@ impl Writer {
             Request::Set(path, data) => {
                 let old = self.nodes.get(path).ok_or(NO_NODE)?;
                 let stat = Stat { mzxid: zxid, mtime: time, version: old.stat.version + 1, ..old.stat };
-                self.put(path, Some(Node { data: data.to_vec(), stat, children: old.children }));
+                self.put(path, Some(Node { data: data.to_vec(), stat, children: old.children, acl: old.acl }));
                 Ok((code::SET_DATA, Bytes::default().buffer(path.as_bytes()).buffer(data).int(stat.version)))
             }
             Request::Delete(path) => {
@@ -191,11 +218,10 @@ impl Writer {
         let cversion = parent.stat.cversion + 1;
         (parent.stat.cversion, parent.stat.pzxid, parent.children) = (cversion, self.zxid, parent.children + 1);
         self.put(parent_path(path), Some(parent));
-        self.put(
-            path,
-            Some(Node { data: data.to_vec(), stat: Stat::created(self.zxid, self.time, owner), children: 0 }),
-        );
-        let body = Bytes::default().buffer(path.as_bytes()).buffer(data).raw(OPEN_ACL);
+        let stat = Stat::created(self.zxid, self.time, owner);
+        self.put(path, Some(Node { data: data.to_vec(), stat, children: 0, acl: self.next_acl }));
+        let acl = self.next_acl.map_or(OPEN_ACL, |index| &self.acls[index]);
+        let body = Bytes::default().buffer(path.as_bytes()).buffer(data).raw(acl);
         Ok((code::CREATE, body.raw(&[u8::from(owner != 0)]).int(cversion)))
     }
 

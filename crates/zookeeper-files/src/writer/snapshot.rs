@@ -5,6 +5,7 @@ use super::{Node, Release, Writer, parent_path};
 use crate::Zxid;
 use crate::format::record::DIGEST_VERSION;
 use crate::format::{compression, snapshot};
+use crate::tree::OPEN_ACL_NUMBER;
 use std::collections::BTreeSet;
 use std::io::Write;
 use std::ops::Bound;
@@ -31,8 +32,9 @@ impl Writer {
     pub fn begin_snapshot(&mut self) -> SnapshotWriter {
         self.roll_log();
         let sessions = Bytes::snapshot_header(self.sessions.iter().map(|(id, timeout)| (*id, *timeout)));
-        // Every znode has the open ACL, which needs no entry in the table of ACLs.
-        SnapshotWriter { zxid: self.zxid, bytes: sessions.count(0), last_path: None, written: BTreeSet::new() }
+        let acls = (1..).zip(&self.acls);
+        let bytes = acls.fold(sessions.count(self.acls.len()), |bytes, (number, acl)| bytes.long(number).raw(acl));
+        SnapshotWriter { zxid: self.zxid, bytes, last_path: None, written: BTreeSet::new() }
     }
 }
 
@@ -40,11 +42,12 @@ impl SnapshotWriter {
     /// Writes the next `count` znodes as they are now.
     pub fn write_nodes(&mut self, writer: &Writer, count: usize) {
         let start = self.last_path.clone().map_or(Bound::Unbounded, Bound::Excluded);
-        for (path, Node { data, stat, .. }) in writer.nodes.range((start, Bound::Unbounded)).take(count) {
+        for (path, Node { data, stat, acl, .. }) in writer.nodes.range((start, Bound::Unbounded)).take(count) {
             self.last_path = Some(path.clone());
             if path.is_empty() || self.written.contains(parent_path(path)) {
                 self.written.insert(path.clone());
-                self.bytes = std::mem::take(&mut self.bytes).znode(path.as_bytes(), Some(data), u64::MAX, stat);
+                let acl = acl.map_or(OPEN_ACL_NUMBER, |index| index as u64 + 1);
+                self.bytes = std::mem::take(&mut self.bytes).znode(path.as_bytes(), Some(data), acl, stat);
             }
         }
     }

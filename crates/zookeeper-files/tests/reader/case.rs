@@ -14,6 +14,10 @@ pub struct Case {
     /// What they then state as each server's folders.
     pub members: Vec<Vec<String>>,
     pub must_ask: bool,
+    /// The server that the operator insists on repairing from.
+    pub keep: Option<String>,
+    /// Whether the servers go on serving while their logs are deleted. That needs real servers.
+    pub is_serving: bool,
 }
 
 fn renamed(files: &Files, rename: impl Fn(&str) -> String) -> Files {
@@ -38,7 +42,16 @@ impl Case {
         let mut names = Vec::from_iter(files.iter().map(|(path, _)| server_of(path).to_owned()));
         names.dedup();
         let members = names.iter().map(|name| vec![name.clone()]).collect();
-        Self { names, real: files.clone(), opened: files.clone(), complete: files.clone(), members, must_ask: false }
+        Self {
+            names,
+            real: files.clone(),
+            opened: files.clone(),
+            complete: files.clone(),
+            members,
+            must_ask: false,
+            keep: None,
+            is_serving: false,
+        }
     }
 
     pub fn asking(files: &Files) -> Self {

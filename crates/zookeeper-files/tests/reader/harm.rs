@@ -7,9 +7,13 @@ use std::io::Write;
 /// Damages the files of the named server.
 type Harm = fn(&mut Files, &str, &mut Random);
 
-const HARMS: [(&str, Harm); 17] = [
+const HARMS: [(&str, Harm); 19] = [
     ("flip a bit", |files, server, random| change(files, (server, "log."), random, flip_bit)),
     ("flip a bit", |files, server, random| change(files, (server, "log."), random, flip_bit)),
+    ("flip two bits", |files, server, random| change(files, (server, "log."), random, flip_two_bits)),
+    ("forget an ACL", |files, server, random| {
+        change(files, (server, "snapshot."), random, |bytes, _| forget_acl(bytes))
+    }),
     ("garble some bytes", |files, server, random| change(files, (server, "log."), random, garble::<4>)),
     ("garble many bytes", |files, server, random| change(files, (server, "log."), random, garble::<300>)),
     ("zero a sector", |files, server, random| change(files, (server, "log."), random, zero_sector)),
@@ -149,6 +153,33 @@ fn place(bytes: &[u8], random: &mut Random) -> usize {
 fn flip_bit(bytes: &mut Vec<u8>, random: &mut Random) {
     let place = place(bytes, random);
     bytes.iter_mut().skip(place).take(1).for_each(|byte| *byte ^= 1 << random.below(8));
+}
+
+/// Moves a bit to the next byte. That changes one byte of the checksum, which then looks like the damaged part.
+pub fn flip_two_bits(bytes: &mut Vec<u8>, random: &mut Random) {
+    let place = place(bytes, random);
+    if let Some(at) = (place..bytes.len().saturating_sub(1)).find(|at| (bytes[*at] ^ bytes[at + 1]) & 1 == 1) {
+        bytes[at..][..2].iter_mut().for_each(|byte| *byte ^= 1);
+    }
+}
+
+/// Gives the first digest ACL in a snapshot's table another number, so that its znodes refer to none. The snapshot must
+/// be one of release 3.8, and its checksums stay right.
+pub fn forget_acl(bytes: &mut [u8]) {
+    const SEAL: usize = 13;
+    const DIGEST: usize = 20;
+    // An entry is a number, the length of the list, and the first item's permissions and scheme.
+    const FROM_NUMBER_TO_SCHEME: usize = 8 + 4 + 4;
+    let Some(scheme) = bytes.windows(10).position(|part| part == b"\0\0\0\x06digest") else { return };
+    let seals = [bytes.len() - 2 * SEAL - DIGEST, bytes.len() - SEAL];
+    let seal = |bytes: &[u8], at: usize| u64::from(simd_adler32::adler32(&&bytes[..at])).to_be_bytes();
+    if seals.iter().all(|at| bytes[*at..].starts_with(&seal(bytes, *at))) {
+        bytes[scheme - FROM_NUMBER_TO_SCHEME + 5] ^= 1;
+        for at in seals {
+            let checksum = seal(bytes, at);
+            bytes[at..][..8].copy_from_slice(&checksum);
+        }
+    }
 }
 
 fn garble<const MOST: usize>(bytes: &mut Vec<u8>, random: &mut Random) {

@@ -60,7 +60,7 @@ fn an_archive_gives_the_same_answers_as_its_files() {
     // Long names need a second tar header, and the padding makes the reader resume in the middle of the stream.
     let folder = "a-long-name/".repeat(10);
     let mut files: Files = example().into_iter().map(|(path, bytes)| (format!("{folder}{path}"), bytes)).collect();
-    // The table of a rescue plan would name the archive.
+    // The table of a rescue would name the archive.
     files.retain(|(path, _)| !path.contains("/s1/"));
     files.extend(
         files

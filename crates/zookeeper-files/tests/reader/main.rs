@@ -2,6 +2,7 @@
 
 mod case;
 mod damage;
+mod guesses;
 mod harm;
 mod histories;
 mod intake;

@@ -1,11 +1,11 @@
-//! Folders that mislead: the reader asks, or its plan is safe all the same.
+//! Folders that mislead: the reader asks, or its repair is right all the same.
 
 use super::case::{Case, move_aside};
 use super::damage::RECORD;
 use super::histories::CLIENT;
 use super::remedies::{follow, garble, servers_up_to};
 use super::rescues::{VOTERS, early_and_late, elected, member};
-use super::trial::{files_of, open, read, write};
+use super::trial::{command_of, files_of, open, read, write};
 use super::truth::Truth;
 use super::{Files, ensemble, server};
 use paxos_playground_data::report::node_rows;
@@ -17,17 +17,17 @@ use paxos_playground_data::{
 use std::path::Path;
 use std::process::Command;
 
-fn three(writers: [&Writer; 3]) -> Files {
+pub fn three(writers: [&Writer; 3]) -> Files {
     let mut files = Files::from_iter((1..).zip(writers).flat_map(|(id, writer)| member(id, writer)));
     files.sort();
     files
 }
 
-fn plan(files: &Files, options: &Options) -> Rescue {
-    open(files, options).rescues().next().expect("a plan").clone()
+fn rescue(files: &Files, options: &Options) -> Rescue {
+    open(files, options).rescues().next().expect("a rescue").clone()
 }
 
-fn keeping(name: &str) -> Options {
+pub fn keeping(name: &str) -> Options {
     let mut options = Options::default();
     options.keep = Some(name.to_owned());
     options
@@ -37,11 +37,11 @@ fn keeping(name: &str) -> Options {
 fn doubts(name: &str, case: &Case) -> String {
     follow(name, &Truth::new(&case.complete, &case.complete), case);
     let kind = |doubt| serde_json::to_value(doubt).expect("JSON")["kind"].as_str().expect("a kind").to_owned();
-    Vec::from_iter(plan(&case.opened, &Options::default()).contradictions.iter().map(kind)).join(" ")
+    Vec::from_iter(rescue(&case.opened, &Options::default()).contradictions.iter().map(kind)).join(" ")
 }
 
 #[test]
-fn input_that_contradicts_itself_gets_no_plan_until_the_operator_answers() {
+fn input_that_contradicts_itself_gets_no_rescue_until_the_operator_answers() {
     let (early, late) = early_and_late(VOTERS);
     let (whole, mut damaged) = (three([&late; 3]), three([&early, &late, &late]));
     garble(&mut damaged, "s2/version-2/log.100000007", 50, &[3, 7]);
@@ -77,10 +77,10 @@ fn a_standalone_server_that_grows_is_not_outvoted_by_the_blank_ones() {
     files.sort();
     let case = Case::growing(&files, 3);
     assert_eq!(doubts("standalone", &case), "");
-    assert!(plan(&case.opened, &Options::default()).loses_nothing());
+    assert!(rescue(&case.opened, &Options::default()).loses_nothing());
 
     files.retain(|(path, _)| !path.ends_with("myid"));
-    let renamed = plan(&move_aside(&files, 1), &Options::default());
+    let renamed = rescue(&move_aside(&files, 1), &Options::default());
     assert_eq!((renamed.contradictions.len(), renamed.choices[0].znodes), (1, 5));
     let restore = renamed.after_choice(&renamed.choices[0].source).and_then(Rescue::repaired).expect("a folder");
     assert_eq!(server(&restore.files).unseen().count, 0);
@@ -93,7 +93,7 @@ fn blank_new_servers_do_not_make_the_damaged_ones_a_minority() {
     garble(&mut files, "s2/version-2/log.100000007", 50, &[3, 7]);
     let (case, mut options) = (Case::growing(&files, 5), Options::default());
     options.members = case.members;
-    assert_eq!(plan(&case.real, &options).recipe, Some(Recipe::Restore));
+    assert_eq!(rescue(&case.real, &options).recipe, Some(Recipe::Restore));
 }
 
 #[test]
@@ -111,15 +111,16 @@ fn a_log_that_was_copied_in_from_a_peer_hides_no_record() {
 #[cfg(unix)]
 fn a_restore_keeps_a_link_to_the_data_folder() {
     let (files, root) = (servers_up_to([30; 3]), Path::new(env!("CARGO_TARGET_TMPDIR")).join("linked"));
-    let plan = plan(&files, &keeping("s1"));
+    let rescue = rescue(&files, &keeping("s1"));
     let own =
         files_of(&files, "s1").into_iter().map(|(path, bytes)| (path.replace("version-2", "other disk/zk"), bytes));
-    let repaired = plan.repaired().expect("a folder").files.iter();
+    let repaired = rescue.repaired().expect("a folder").files.iter();
     write(&root, &own.chain(repaired.map(|(path, bytes)| (format!("repaired/{path}"), bytes.clone()))).collect());
     std::os::unix::fs::symlink("other disk/zk", root.join("version-2")).expect("a link");
-    let step = plan.steps.iter().find(|step| matches!(step.action, Action::TakeOver { .. })).expect("such a step");
     let mut shell = Command::new("sh");
-    shell.args(["-c", step.command.as_ref().expect("a command")]).env("REPAIRED", root.join("repaired"));
+    shell
+        .args(["-c", command_of(&rescue, &Action::Install).expect("a command")])
+        .env("REPAIRED", root.join("repaired"));
     assert!(shell.env("DATA", &root).env("LOGS", &root).output().expect("a shell").status.success());
     assert!(root.join("version-2").is_symlink());
     assert_eq!(read(&root.join("other disk/zk")), read(&root.join("repaired/version-2")));
@@ -131,7 +132,7 @@ fn any_backup_can_be_the_source_and_nothing_later_is_added_to_it() {
     let old = old.map(|(path, bytes)| (path.replace("s1", "backup"), bytes));
     let files = servers_up_to([30; 3]).into_iter().chain(old).collect();
     assert_eq!(ensemble(&files).rescues().count(), 0);
-    let outcome = plan(&files, &keeping("backup/version-2")).outcome.expect("an outcome");
+    let outcome = rescue(&files, &keeping("backup/version-2")).outcome.expect("an outcome");
     assert_eq!((outcome.source.as_str(), outcome.zxid.counter(), outcome.loss.transactions), ("backup", 12, 18));
 }
 
@@ -142,7 +143,7 @@ fn the_repaired_folder_has_the_tree_and_its_sessions_in_an_epoch_that_nobody_has
     late.request(CLIENT, CreateEphemeral("/lock", b"held"));
     let mut files = three([&late; 3]);
     files.iter_mut().filter(|(path, _)| path == "s3/version-2/acceptedEpoch").for_each(|(_, text)| *text = "8".into());
-    let repaired = plan(&files, &keeping("s1")).repaired().expect("a folder").clone();
+    let repaired = rescue(&files, &keeping("s1")).repaired().expect("a folder").clone();
     let read = server(&vec![("zk.tar.gz".to_owned(), repaired.archive("zk").expect("a short name"))]);
     assert_eq!((read.start().map(|start| start.zxid), read.rescue()), (Ok(Zxid::new(9, 0)), None));
     assert_eq!(node_rows(&read.last_tree()), late.rows());
@@ -177,6 +178,6 @@ fn a_chosen_folder_without_a_tree_leads_to_the_other_sources() {
     let (_, late) = early_and_late(VOTERS);
     let mut files = three([&late; 3]);
     files.retain(|(path, _)| !path.starts_with("s3/version-2"));
-    let asked = plan(&files, &keeping("s3"));
+    let asked = rescue(&files, &keeping("s3"));
     assert_eq!((asked.recipe, asked.choices.len()), (None, 1));
 }

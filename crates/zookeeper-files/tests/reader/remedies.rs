@@ -1,14 +1,14 @@
-//! The repairs of one folder, and that following a plan gives what it announces.
+//! The repairs of one folder, and that a restore gives what the reader announces.
 
 use super::case::Case;
 use super::damage::{HEADER, RECORD, files, zxid};
 use super::histories::{CLIENT, writer};
 use super::trial::{self, Cluster, Trial};
-use super::truth::{Tree, Truth, tree_at};
+use super::truth::{CONFIG, Tree, Truth, tree_at};
 use super::{Files, Random, ensemble, harm, server};
 use paxos_playground_data::writer::Request::Create;
 use paxos_playground_data::writer::{Compression, Release};
-use paxos_playground_data::{Action, Contradiction, Ensemble, Limits, Options, Recipe, Refusal, Remark, Rescue};
+use paxos_playground_data::{Contradiction, Ensemble, Limits, Options, Recipe, Refusal, Remark, Rescue};
 use paxos_playground_data::{Server, Zxid, ZxidRange};
 use std::path::Path;
 
@@ -32,7 +32,7 @@ fn load(folder: &Path) -> Option<Started> {
     };
     let zxid = servers[0].start().ok()?.zxid;
     let mut tree = tree_at(&servers[0], zxid);
-    tree.entry("/zookeeper/config".to_owned()).or_default();
+    tree.entry(CONFIG.to_owned()).or_default();
     Some((epoch.unwrap_or(zxid.epoch()), zxid, name, tree))
 }
 
@@ -47,15 +47,14 @@ impl Cluster for StandIn {
         self.started.push(load(folder));
     }
 
-    fn trees(&mut self) -> Option<Vec<(Tree, u64)>> {
+    fn trees(&mut self) -> Option<Vec<Tree>> {
         let started = self.started.iter().cloned().collect::<Option<Vec<_>>>()?;
         let (_, last, _, best) = self.leader.get_or_insert(started.iter().max()?.clone());
-        let synced = started.into_iter().map(|(_, zxid, _, own)| if zxid == *last { own } else { best.clone() });
-        Some(synced.map(|tree| (tree.clone(), tree.len() as u64 + 1)).collect())
+        Some(started.into_iter().map(|(_, zxid, _, own)| if zxid == *last { own } else { best.clone() }).collect())
     }
 
-    fn leader(&mut self) -> Option<(String, Zxid)> {
-        self.leader.clone().map(|(epoch, zxid, name, _)| (name, zxid.max(Zxid::new(epoch, 0))))
+    fn address(&mut self, _server: &str) -> [String; 2] {
+        Default::default()
     }
 
     fn stop(&mut self) {
@@ -63,7 +62,7 @@ impl Cluster for StandIn {
     }
 }
 
-/// Follows the plan with the stand-in, and returns what happened. It needs a POSIX shell.
+/// Follows the procedure with the stand-in, and returns what happened. It needs a POSIX shell.
 pub fn follow(name: &str, truth: &Truth, case: &Case) -> Vec<String> {
     let (scratch, mut cluster) = (Path::new(env!("CARGO_TARGET_TMPDIR")).join(name), StandIn::default());
     let labels = if cfg!(unix) { Trial::run(truth, case, &scratch, &mut cluster) } else { Ok(Vec::new()) };
@@ -96,24 +95,24 @@ pub fn garble(files: &mut Files, path: &str, offset: usize, bytes: &[u8]) {
     log[HEADER + offset..].iter_mut().zip(bytes).for_each(|(byte, mask)| *byte ^= mask);
 }
 
-/// Returns the plan that keeps the server's own history if there is a choice.
-fn plan_for(server: &Server) -> &Rescue {
-    let plan = server.rescue().expect("a plan");
-    plan.after_choice(&server.name).unwrap_or(plan)
+/// Returns the rescue that keeps the server's own history if there is a choice.
+fn rescue_of(server: &Server) -> &Rescue {
+    let rescue = server.rescue().expect("a rescue");
+    rescue.after_choice(&server.name).unwrap_or(rescue)
 }
 
-/// Returns the zxid after the plan, and the number of lost transactions.
+/// Returns the zxid of the repaired folder, and the number of lost transactions.
 fn remedy(server: &Server) -> Option<(u32, u64)> {
-    plan_for(server).outcome.as_ref().map(|one| (one.zxid.counter(), one.loss.transactions))
+    rescue_of(server).outcome.as_ref().map(|one| (one.zxid.counter(), one.loss.transactions))
 }
 
 #[test]
 #[cfg(unix)]
-fn following_the_plan_gives_what_it_announces() {
-    let (whole, backup) = (three_servers(), servers_up_to([7; 3]));
+fn following_the_procedure_gives_what_the_reader_announces() {
+    let (whole, backup) = (servers_up_to([30; 3]), servers_up_to([7; 3]));
     let (truth, mut labels) = (Truth::new(&whole, &Files::new()), Vec::new());
     for seed in 0..24 {
-        let (mut damaged, is_alone) = (whole.clone(), seed % 4 == 0);
+        let (mut damaged, is_alone) = (if seed % 2 == 0 { three_servers() } else { whole.clone() }, seed % 4 == 0);
         damaged.retain(|(path, _)| !is_alone || path.starts_with("s2/"));
         let backup = if is_alone { &Files::new() } else { &backup };
         harm::harm(&mut damaged, 1 + seed as usize % 3, backup, &mut Random::new(seed));
@@ -124,19 +123,12 @@ fn following_the_plan_gives_what_it_announces() {
 }
 
 #[test]
-fn a_damaged_minority_rejoins_only_if_the_leader_shows_the_same_epoch() {
+fn the_files_never_settle_that_a_rejoin_is_safe() {
     let mut files = three_servers();
     garble(&mut files, "s2/version-2/log.100000017", RECORD + 50, &[3, 7]);
-    let before = ensemble(&files);
-    let (plan, zxids) = (plan_for(&before.servers[1]), ZxidRange(zxid(30), zxid(u32::MAX)));
-    assert!(plan.steps[0].action == Action::BackUp && plan.steps[0].on_every_server);
-    assert_eq!(plan.steps[2].action, Action::CheckLeader { not: vec!["s2".into()], zxids });
-    assert_eq!(plan.fallback.as_ref().and_then(|plan| plan.recipe), Some(Recipe::Restore));
-    assert_eq!((before.most_recent(), before.servers[0].advice(), before.servers[2].advice()), (2, None, None));
-
-    files.retain(|(path, _)| !path.starts_with("s1/version-2/snapshot"));
     let server = &ensemble(&files).servers[1];
-    assert_eq!((plan_for(server).recipe, remedy(server)), (Some(Recipe::Restore), Some((30, 0))));
+    assert_eq!((rescue_of(server).recipe, remedy(server)), (Some(Recipe::Restore), Some((30, 0))));
+    assert_eq!(rescue_of(server).fallback, None);
 }
 
 #[test]
@@ -149,7 +141,7 @@ fn transactions_that_only_one_server_has_are_at_risk() {
 }
 
 #[test]
-fn copies_of_running_servers_need_no_plan_unless_a_last_log_is_missing() {
+fn copies_of_running_servers_need_no_rescue_unless_a_last_log_is_missing() {
     let mut files = servers_up_to([12, 25, 30]);
     let copied = ensemble(&files);
     let ahead = Remark::Ahead { zxids: ZxidRange(zxid(26), zxid(30)) };
@@ -232,9 +224,7 @@ fn a_large_znode_in_a_snapshot_needs_a_larger_buffer() {
     let mut options = Options::default();
     options.members = vec![vec![".".to_owned()]];
     let stated = trial::open(&writer.files, &options);
-    assert!(
-        plan_for(&stated.servers[0]).steps.iter().any(|step| step.action == Action::RaiseMaxBuffer { bytes: 4 << 20 })
-    );
+    assert_eq!(rescue_of(&stated.servers[0]).outcome.as_ref().and_then(|outcome| outcome.max_buffer), Some(4 << 20));
 }
 
 #[test]
@@ -254,10 +244,10 @@ fn a_second_folder_with_one_myid_is_a_backup_only_if_its_name_says_so() {
         let mut files = three_servers();
         let own = trial::files_of(&files, "s2").into_iter().map(|(path, bytes)| (format!("{copy}/{path}"), bytes));
         garble(&mut files, "s2/version-2/log.100000017", RECORD + 50, &[3, 7]);
-        ensemble(&files.into_iter().chain(own).collect()).rescues().next().expect("a plan").clone()
+        ensemble(&files.into_iter().chain(own).collect()).rescues().next().expect("a rescue").clone()
     };
     for copy in ["s2-2026-03-01", "20260301", "s2.old"] {
-        assert_eq!((beside(copy).backups, beside(copy).recipe), (vec![copy.to_owned()], Some(Recipe::Rejoin)));
+        assert_eq!((beside(copy).backups, beside(copy).recipe), (vec![copy.to_owned()], Some(Recipe::Restore)));
     }
     let servers = vec!["monday".to_owned(), "s2".to_owned()];
     assert_eq!(beside("monday").contradictions, [Contradiction::SameServer { servers, id: Some(2) }]);

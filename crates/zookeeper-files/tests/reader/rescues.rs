@@ -1,4 +1,4 @@
-//! Plans for whole ensembles: elections, blank and missing members, wrong trees, and histories that compete.
+//! Rescues of whole ensembles: elections, blank and missing members, wrong trees, and histories that compete.
 
 use super::case::Case;
 use super::histories::CLIENT;
@@ -8,7 +8,7 @@ use super::{Files, ensemble, server};
 use paxos_playground_data::query::{self, When};
 use paxos_playground_data::writer::Request::{Create, Delete, Set};
 use paxos_playground_data::writer::{Compression, Release, Writer};
-use paxos_playground_data::{Action, Children, Recipe, Rescue, SessionId, Time, Zxid, ZxidRange};
+use paxos_playground_data::{Children, Recipe, Rescue, SessionId, Time, Zxid, ZxidRange};
 
 pub const VOTERS: &str = "server.1=a:1:2:participant\nserver.2=b:1:2:participant\nserver.3=c:1:2:participant\n";
 
@@ -48,40 +48,40 @@ pub fn elected(writer: &Writer, epoch: u32, writes: usize) -> Writer {
     writer
 }
 
-/// Returns the only plan, after following it.
-fn plan(name: &str, members: &[Files]) -> Rescue {
+/// Returns the only rescue, after following it.
+fn rescue(name: &str, members: &[Files]) -> Rescue {
     let mut files = members.concat();
     files.sort();
     follow(name, &Truth::new(&files, &files), &Case::plain(&files));
-    ensemble(&files).rescues().next().expect("a plan").clone()
+    ensemble(&files).rescues().next().expect("a rescue").clone()
 }
 
 /// Returns the source of a restore that loses nothing.
-fn restored(plan: &Rescue) -> &str {
-    assert_eq!((plan.recipe, plan.loses_nothing()), (Some(Recipe::Restore), true));
-    plan.outcome.as_ref().map_or("", |outcome| &outcome.source)
+fn restored(rescue: &Rescue) -> &str {
+    assert_eq!((rescue.recipe, rescue.loses_nothing()), (Some(Recipe::Restore), true));
+    rescue.outcome.as_ref().map_or("", |outcome| &outcome.source)
 }
 
-fn losses(plan: &Rescue) -> Vec<(&str, u64, usize)> {
-    plan.choices.iter().map(|one| (one.source.as_str(), one.loss.transactions, one.loss.znodes.len())).collect()
+fn losses(rescue: &Rescue) -> Vec<(&str, u64, usize)> {
+    rescue.choices.iter().map(|one| (one.source.as_str(), one.loss.transactions, one.loss.znodes.len())).collect()
 }
 
 #[test]
 fn a_higher_epoch_wins_the_election_with_less_data() {
     let (early, late) = early_and_late(VOTERS);
-    let plan = plan("higher-epoch", &[member(1, &elected(&early, 2, 0)), member(2, &late), member(3, &late)]);
-    let risk = plan.risk.as_ref().expect("a risk");
+    let rescue = rescue("higher-epoch", &[member(1, &elected(&early, 2, 0)), member(2, &late), member(3, &late)]);
+    let risk = rescue.risk.as_ref().expect("a risk");
     assert_eq!((risk.leader.as_str(), risk.loss.transactions), ("s1", 10));
-    assert_eq!(restored(&plan), "s2");
-    assert!(plan.steps.iter().any(|step| step.action == Action::Repair { epoch: 3 }));
+    assert_eq!(restored(&rescue), "s2");
+    assert_eq!(rescue.repaired().expect("a folder").files[0].0, "version-2/snapshot.300000000");
 }
 
 #[test]
 fn blank_servers_vote_and_shut_out_the_one_with_data() {
     let late = elected(&early_and_late(VOTERS).1, 2, 1);
-    let plan = plan("two-blank", &[blank(1), blank(2), member(3, &late)]);
-    assert_eq!(plan.risk.as_ref().expect("a risk").shut_out, ["s3"]);
-    assert_eq!(restored(&plan), "s3");
+    let rescue = rescue("two-blank", &[blank(1), blank(2), member(3, &late)]);
+    assert_eq!(rescue.risk.as_ref().expect("a risk").shut_out, ["s3"]);
+    assert_eq!(restored(&rescue), "s3");
     assert_eq!(ensemble(&[blank(1), member(2, &late), member(3, &late)].concat()).rescues().count(), 0);
 }
 
@@ -90,8 +90,8 @@ fn an_observer_does_not_make_a_quorum() {
     let (_, late) = early_and_late(&format!("{VOTERS}server.4=d:1:2:observer\n"));
     let mut damaged = late.clone();
     damaged.files[2].1[60] ^= 1;
-    let plan = plan("observer", &[member(1, &damaged), member(2, &damaged), member(3, &late), member(4, &late)]);
-    assert_eq!(restored(&plan), "s3");
+    let rescue = rescue("observer", &[member(1, &damaged), member(2, &damaged), member(3, &late), member(4, &late)]);
+    assert_eq!(restored(&rescue), "s3");
 }
 
 #[test]
@@ -105,13 +105,13 @@ fn a_tree_with_wrong_digests_is_no_source() {
     create(&mut late, "last", 3);
     diverged.files.push(late.files[before + 1].clone());
     late.files[before + 1].1[60] ^= 1;
-    let plan = plan("diverged", &[member(1, &late), member(2, &late), member(3, &diverged)]);
-    assert_eq!(restored(&plan), "s1");
-    assert_eq!(plan.outcome.map(|outcome| outcome.znodes), Some(4 + 18));
+    let rescue = rescue("diverged", &[member(1, &late), member(2, &late), member(3, &diverged)]);
+    assert_eq!(restored(&rescue), "s1");
+    assert_eq!(rescue.outcome.map(|outcome| outcome.znodes), Some(4 + 18));
 }
 
 #[test]
-fn competing_histories_leave_the_choice_and_change_nothing() {
+fn competing_histories_leave_the_choice() {
     let (early, late) = early_and_late(VOTERS);
     let restored = elected(&early, 2, 2);
     let mut purged = restored.clone();
@@ -120,12 +120,10 @@ fn competing_histories_leave_the_choice_and_change_nothing() {
     for (restored, complete, lost) in
         [(&restored, &late, 10), (&purged, &late, 10), (&restored, &elected(&late, 2, 3), 13)]
     {
-        let plan = plan("competing", &[member(1, restored), member(2, restored), member(3, complete)]);
-        let mut found = losses(&plan);
+        let rescue = rescue("competing", &[member(1, restored), member(2, restored), member(3, complete)]);
+        let mut found = losses(&rescue);
         found.sort_unstable();
         assert_eq!(found, [("s1", lost, lost as usize), ("s3", 2, 2)]);
-        let steps = &plan.after_choice("s1").expect("a plan").steps;
-        assert!(steps.iter().any(|step| step.action == Action::Export { zxid: complete.zxid }));
     }
 }
 
@@ -136,7 +134,7 @@ fn a_server_without_snapshots_still_belongs_to_its_ensemble_after_a_fork() {
     restored.request(CLIENT, Set("/zookeeper/config", VOTERS.as_bytes()));
     complete.files.retain(|(name, _)| name.starts_with("log."));
     let opened = ensemble(&[member(1, &complete), member(2, &restored), member(3, &restored)].concat());
-    assert_eq!(Vec::from_iter(opened.rescues().map(|plan| (plan.servers.len(), plan.choices.len()))), [(3, 2)]);
+    assert_eq!(Vec::from_iter(opened.rescues().map(|rescue| (rescue.servers.len(), rescue.choices.len()))), [(3, 2)]);
 }
 
 #[test]
@@ -146,7 +144,7 @@ fn a_snapshot_alone_shows_that_an_epoch_was_used_twice() {
     complete.files.clear();
     complete.snapshot(Compression::None);
     let opened = ensemble(&[member(1, &complete), member(2, &restored), member(3, &restored)].concat());
-    let losses = losses(opened.rescues().next().expect("a plan"));
+    let losses = losses(opened.rescues().next().expect("a rescue"));
     assert!(losses.contains(&("s1", 2, 2)), "{losses:?}");
 }
 
@@ -161,27 +159,26 @@ fn a_loss_is_uncertain_where_nothing_links_two_histories() {
     let mut restored = elected(&early, 2, 2);
     restored.files.clear();
     restored.snapshot(Compression::None);
-    let plan = plan("unlinked", &[member(1, &complete), member(2, &restored), member(3, &restored)]);
-    let kept = plan.outcome.iter().chain(&plan.choices).find(|outcome| outcome.source != "s1").expect("an outcome");
+    let rescue = rescue("unlinked", &[member(1, &complete), member(2, &restored), member(3, &restored)]);
+    let kept = rescue.outcome.iter().chain(&rescue.choices).find(|outcome| outcome.source != "s1").expect("an outcome");
     assert_eq!(kept.loss.uncertain, [ZxidRange(Zxid::new(1, 1), early.zxid)]);
 }
 
 #[test]
-fn a_deposed_leader_s_last_proposal_is_exported_and_leaves_no_choice() {
+fn a_deposed_leader_s_last_proposal_is_named_and_leaves_no_choice() {
     let (early, _) = early_and_late(VOTERS);
     let (mut deposed, next) = (early.clone(), elected(&early, 2, 2));
     create(&mut deposed, "ghost", 1);
-    let plan = plan("deposed", &[member(1, &deposed), member(2, &next), member(3, &next)]);
-    assert_eq!(plan.outcome.map(|outcome| outcome.loss.znodes), Some(vec!["/ghost0".to_owned()]));
-    assert_eq!(plan.steps[1].action, Action::Export { zxid: deposed.zxid });
+    let rescue = rescue("deposed", &[member(1, &deposed), member(2, &next), member(3, &next)]);
+    assert_eq!(rescue.outcome.map(|outcome| outcome.loss.znodes), Some(vec!["/ghost0".to_owned()]));
 }
 
 #[test]
 fn members_whose_files_were_not_given_count() {
     let (early, late) = early_and_late(VOTERS);
-    let plan = plan("unseen", &[member(1, &early), member(3, &elected(&late, 2, 1))]);
-    assert_eq!((&plan.unseen.ids[..], plan.loses_nothing()), (&[2][..], false));
-    assert_eq!(plan.risk.map(|risk| risk.loss.transactions), Some(11));
+    let rescue = rescue("unseen", &[member(1, &early), member(3, &elected(&late, 2, 1))]);
+    assert_eq!((&rescue.unseen.ids[..], rescue.loses_nothing()), (&[2][..], false));
+    assert_eq!(rescue.risk.map(|risk| risk.loss.transactions), Some(11));
     let alone = server(&member(3, &late));
     assert_eq!((alone.unseen().count, alone.rescue()), (2, None));
 }

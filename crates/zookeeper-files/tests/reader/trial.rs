@@ -1,28 +1,29 @@
-//! Follows a rescue plan with a shell, starts the servers in the worst order that it allows, and checks every claim.
+//! Follows the guide's procedure with a shell, starts the servers in the worst order, and checks every claim.
 
 use super::Files;
 use super::case::Case;
 use super::harm::server_of;
 use super::truth::{Tree, Truth};
-use paxos_playground_data::{Action, Ensemble, FileEntry, Instruction, Limits, Loss, Options, Recipe};
+use paxos_playground_data::{Action, Ensemble, FileEntry, Limits, Loss, Options};
 use paxos_playground_data::{Remark, Rescue, Server, Zxid};
 use std::collections::BTreeSet;
+use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// Real servers, or a stand-in for them.
 pub trait Cluster {
-    /// Whether `paxos-playground` is in PATH.
+    /// Whether `paxos-playground` and `zkCli.sh` are in PATH.
     const HAS_PROGRAMS: bool;
 
     /// Returns the zxid at which a server's folder loads.
     fn load(&mut self, folder: &Path) -> Option<Zxid>;
     fn start(&mut self, folder: &Path);
-    /// Waits until all started servers serve, and returns each one's tree and `Node count`.
-    fn trees(&mut self) -> Option<Vec<(Tree, u64)>>;
-    /// Returns the leader's name, and the zxid that `srvr` shows on it.
-    fn leader(&mut self) -> Option<(String, Zxid)>;
+    /// Waits until all started servers serve, and returns each one's tree.
+    fn trees(&mut self) -> Option<Vec<Tree>>;
+    /// Returns the host and the port at which a server takes clients.
+    fn address(&mut self, server: &str) -> [String; 2];
     fn stop(&mut self);
 }
 
@@ -61,10 +62,15 @@ pub fn files_of(files: &Files, server: &str) -> Files {
     own.map(|(path, bytes)| (path[server.len() + 1..].to_owned(), bytes.clone())).collect()
 }
 
-fn only_plan(ensemble: &Ensemble) -> Result<Option<&Rescue>, String> {
-    let mut plans = ensemble.rescues();
-    let first = plans.next();
-    if plans.next().is_none() { Ok(first) } else { Err("one ensemble has several plans".to_owned()) }
+fn only_rescue(ensemble: &Ensemble) -> Result<Option<&Rescue>, String> {
+    let mut rescues = ensemble.rescues();
+    let first = rescues.next();
+    if rescues.next().is_none() { Ok(first) } else { Err("one ensemble has several rescues".to_owned()) }
+}
+
+pub fn command_of<'a>(rescue: &'a Rescue, action: &Action) -> Result<&'a str, String> {
+    let step = rescue.steps.iter().chain(&rescue.way_back).find(|step| step.action == *action);
+    step.and_then(|step| step.command.as_deref()).ok_or(format!("{action:?} has no command"))
 }
 
 pub struct Trial<'a, C> {
@@ -78,8 +84,8 @@ pub struct Trial<'a, C> {
 }
 
 impl<'a, C: Cluster> Trial<'a, C> {
-    /// Answers the reader's questions, and follows the plan. Where that offers a choice, it tries each one. Returns
-    /// what to count the case as.
+    /// Answers the reader's questions, and follows the procedure. Where the files offer a choice, it tries each one.
+    /// Returns what to count the case as.
     pub fn run(
         truth: &'a Truth,
         case: &'a Case,
@@ -87,16 +93,17 @@ impl<'a, C: Cluster> Trial<'a, C> {
         cluster: &'a mut C,
     ) -> Result<Vec<&'a str>, String> {
         let mut trial = Self { truth, case, scratch, cluster, labels: BTreeSet::new() };
-        let result = trial.answer_and_follow();
+        let result = if case.is_serving { trial.restore_serving() } else { trial.answer_and_follow() };
         trial.cluster.stop();
         result.map(|()| trial.labels.into_iter().collect())
     }
 
     fn answer_and_follow(&mut self) -> Result<(), String> {
         let (case, mut options) = (self.case, Options::default());
+        options.keep = case.keep.clone();
         let (mut opened, mut ensemble) = (&case.opened, open(&case.opened, &options));
-        match only_plan(&ensemble)?.filter(|plan| !plan.contradictions.is_empty()) {
-            Some(plan) if !plan.steps.is_empty() || plan.outcome.is_some() => return Err("a doubt has a plan".into()),
+        match only_rescue(&ensemble)?.filter(|rescue| !rescue.contradictions.is_empty()) {
+            Some(rescue) if rescue.outcome.is_some() => return Err("a doubt has an outcome".into()),
             Some(_) => {
                 self.labels.insert("asked first");
                 (opened, options.members) = (&case.complete, case.members.clone());
@@ -106,39 +113,34 @@ impl<'a, C: Cluster> Trial<'a, C> {
             None => {}
         }
         ensemble.servers.iter().filter(|server| !server.is_backup()).try_for_each(|server| self.check_start(server))?;
-        if ensemble.servers.iter().flat_map(Server::remarks).any(|remark| matches!(remark, Remark::Ahead { .. })) {
-            self.labels.insert("restored on request, because the folders end at different zxids");
+        let worries = |remark| matches!(remark, Remark::Ahead { .. } | Remark::MissingAcls { .. });
+        if ensemble.servers.iter().flat_map(Server::remarks).any(worries) {
+            self.labels.insert("restored on request, because of a remark");
             options.restores = true;
             ensemble = open(opened, &options);
         }
-        let Some(plan) = only_plan(&ensemble)? else { return self.start_as_they_are(&ensemble) };
-        if !plan.choices.is_empty() {
-            self.labels.insert("plan: a choice, of which each was followed");
-            self.lay_out(opened);
-            self.follow(plan, opened)?;
-            if read(&self.root()) != case.real {
-                return Err("files changed before the choice".to_owned());
-            }
-        }
-        let chosen = plan.choices.iter().filter_map(|choice| plan.after_choice(&choice.source));
-        for restore in chosen.chain(plan.fallback.as_deref().or(plan.recipe.and(Some(plan)))) {
+        let Some(rescue) = only_rescue(&ensemble)? else { return self.start_as_they_are(&ensemble) };
+        self.labels.extend((!rescue.choices.is_empty()).then_some("a choice, of which each was followed"));
+        self.labels.extend((rescue.outcome.is_none() && rescue.choices.is_empty()).then_some("no tree to repair"));
+        let chosen = rescue.choices.iter().filter_map(|choice| rescue.after_choice(&choice.source));
+        for restore in chosen.chain(rescue.outcome.as_ref().and(Some(rescue))) {
             self.labels.insert(if restore.loses_nothing() { "restored without loss" } else { "restored with a loss" });
-            self.lay_out(opened);
-            self.follow(restore, opened)?;
+            self.restore_stopped(restore, opened, &options)?;
         }
-        self.labels.extend((plan.steps.is_empty() && plan.choices.is_empty()).then_some("plan: no remedy"));
-        let can_rejoin = plan.recipe == Some(Recipe::Rejoin) && plan.unseen.count == 0 && *opened == case.real;
-        if can_rejoin { self.rejoin(plan, &options) } else { Ok(()) }
+        if *opened == case.real { self.rejoin(rescue, &ensemble) } else { Ok(()) }
     }
 
     fn root(&self) -> PathBuf {
         self.scratch.join("servers")
     }
 
-    fn lay_out(&self, opened: &Files) {
+    fn home(&self) -> PathBuf {
+        self.scratch.join("home")
+    }
+
+    fn lay_out(&self) {
         write(&self.root(), &self.case.real);
-        write(&self.scratch.join("opened"), opened);
-        write(&self.scratch.join("home"), &Files::new());
+        write(&self.home(), &Files::new());
     }
 
     /// Loads a copy, because ZooKeeper writes to its folder.
@@ -153,7 +155,7 @@ impl<'a, C: Cluster> Trial<'a, C> {
         if claimed == found || depends_on_order { Ok(()) } else { Err(format!("{} starts at {found:?}", server.name)) }
     }
 
-    /// Returns the voters in order of the data that they had before the plan, and then the observer.
+    /// Returns the voters in order of the data that they had before the rescue, and then the observer.
     fn poorest_first(&mut self) -> Vec<String> {
         let mut servers = self.case.names.clone();
         let has_observer = servers.len() == 4;
@@ -172,76 +174,127 @@ impl<'a, C: Cluster> Trial<'a, C> {
         Ok(())
     }
 
-    fn same_tree_everywhere(&mut self) -> Result<(Tree, u64), String> {
+    fn same_tree_everywhere(&mut self) -> Result<Tree, String> {
         let mut trees = self.cluster.trees().ok_or("a server does not serve")?;
-        self.cluster.stop();
         trees.dedup();
         trees.pop().filter(|_| trees.is_empty()).ok_or("the servers' trees differ".to_owned())
     }
 
-    /// Without a plan, nothing may be lost.
+    /// If the files need no rescue, nothing may be lost.
     fn start_as_they_are(&mut self, before: &Ensemble) -> Result<(), String> {
-        self.labels.insert("plan: none is needed");
-        write(&self.root(), &self.case.real);
+        self.labels.insert("no rescue is needed");
+        self.lay_out();
         self.start_in_worst_order()?;
-        let (tree, _) = self.same_tree_everywhere()?;
+        let tree = self.same_tree_everywhere()?;
         let has_lost_already = before.servers.iter().any(|server| !server.discarded().is_empty());
         if has_lost_already { Ok(()) } else { self.truth.check_records(&self.case.complete, &tree, &Loss::default()) }
     }
 
-    /// Lets the sound servers serve, copies all folders again, and follows the plan for those copies.
-    fn rejoin(&mut self, plan: &Rescue, options: &Options) -> Result<(), String> {
-        self.lay_out(&self.case.real);
-        let is_damaged = |server: &&String| plan.way_back.iter().any(|step| step.on.as_ref() == Some(*server));
-        for server in self.poorest_first().iter().rev().filter(|server| !is_damaged(server)) {
-            self.cluster.start(&self.root().join(server));
+    /// Restores servers of which none serves, and goes back.
+    fn restore_stopped(&mut self, rescue: &Rescue, opened: &Files, options: &Options) -> Result<(), String> {
+        let outcome = rescue.outcome.as_ref().ok_or("no outcome")?;
+        self.lay_out();
+        self.run_step(rescue, &Action::BackUp, &self.case.names)?;
+        self.check_backups(&self.case.real)?;
+        let tree = self.restore(rescue, opened, options)?;
+        if tree.len() as u64 != outcome.znodes {
+            return Err(format!("the tree has {} znodes", tree.len()));
         }
-        self.cluster.trees().ok_or("the sound servers form no quorum")?;
-        let copies = read(&self.root());
-        write(&self.scratch.join("opened"), &copies);
-        let ensemble = open(&copies, options);
-        let Some(plan) = only_plan(&ensemble)?.filter(|plan| plan.recipe == Some(Recipe::Rejoin)) else {
-            return Ok(());
-        };
-        self.labels.insert("rejoined while the others were serving");
-        self.follow(plan, &copies)
+        self.labels.extend((!outcome.guesses.is_empty()).then_some("restored with a guess"));
+        self.truth.check(opened, &tree, outcome)?;
+        self.go_back(rescue)
     }
 
-    fn follow(&mut self, plan: &Rescue, opened: &Files) -> Result<(), String> {
+    /// Deletes the logs of servers that go on serving. Their tree must survive the restore.
+    fn restore_serving(&mut self) -> Result<(), String> {
+        self.lay_out();
+        self.start_in_worst_order()?;
+        let served = self.same_tree_everywhere()?;
+        for (path, _) in read(&self.root()).iter().filter(|(path, _)| path.contains("/log.")) {
+            fs::remove_file(self.root().join(path)).map_err(|error| error.to_string())?;
+        }
+        let mut options = Options::default();
+        options.restores = true;
+        let damaged = open(&read(&self.root()), &options);
+        let procedure = only_rescue(&damaged)?.ok_or("no procedure")?;
+        self.save_trees(procedure, &self.case.names)?;
+        self.cluster.stop();
+        self.run_step(procedure, &Action::BackUp, &self.case.names)?;
+        let backups = read(&self.home()).into_iter();
+        let backups =
+            backups.filter_map(|(path, bytes)| Some((path.strip_prefix("backup-")?.to_owned(), bytes))).collect();
+        let saved = open(&backups, &options);
+        let tree = self.restore(only_rescue(&saved)?.ok_or("no rescue")?, &backups, &options)?;
+        self.labels.insert("restored from the trees of servers that were serving");
+        if tree == served { Ok(()) } else { Err("the served tree is lost".to_owned()) }
+    }
+
+    fn save_trees(&mut self, rescue: &Rescue, serving: &[String]) -> Result<(), String> {
+        self.run_step(rescue, &Action::CreateFolders, serving)?;
+        if C::HAS_PROGRAMS { self.run_step(rescue, &Action::SaveTree, &serving[..1]) } else { Ok(()) }
+    }
+
+    /// Gives the repaired folder to the stopped servers, and returns the tree that they then serve.
+    fn restore(&mut self, rescue: &Rescue, opened: &Files, options: &Options) -> Result<Tree, String> {
         let before = read(&self.root());
-        for step in &plan.steps {
-            self.run_step(plan, step)?;
-            match &step.action {
-                Action::BackUp => self.check_backups(&before)?,
-                Action::Empty | Action::TakeOver { .. } => self.check_nothing_is_gone(&before, step)?,
-                Action::StartServers { .. } => self.start_in_worst_order()?,
-                Action::Start { .. } => {
-                    self.cluster.start(&self.root().join(step.on.as_ref().ok_or("no server")?));
-                    self.cluster.trees().ok_or("a server does not rejoin")?;
-                }
-                Action::CheckLeader { not, zxids } => match self.cluster.leader() {
-                    Some((leader, zxid)) if !not.contains(&leader) && zxids.contains(zxid) => {}
-                    shown => return Err(format!("srvr shows {shown:?}, and not {:?}", step.action)),
-                },
-                _ => {}
+        if C::HAS_PROGRAMS {
+            write(&self.home().join("servers"), opened);
+            let members = options.members.iter().map(|folders| format!(" --member '{}'", folders.join(",")));
+            let source = &rescue.outcome.as_ref().ok_or("no outcome")?.source;
+            let command = command_of(rescue, &Action::WriteRepaired)?;
+            self.shell(&format!("{command} --keep '{source}'{}", String::from_iter(members)), &[])?;
+        } else {
+            write(&self.home().join("repaired"), &rescue.repaired().ok_or("no repaired folder")?.files);
+        }
+        self.run_step(rescue, &Action::Install, &self.case.names)?;
+        self.check_nothing_is_gone(&before, &self.case.names)?;
+        self.start_in_worst_order()?;
+        let tree = self.same_tree_everywhere();
+        self.cluster.stop();
+        tree
+    }
+
+    /// If a majority with equal, sound files can serve, the other servers rejoin it, and must get its tree.
+    fn rejoin(&mut self, rescue: &Rescue, ensemble: &Ensemble) -> Result<(), String> {
+        let end = |server: &Server| {
+            let is_sound = server.findings().is_empty() && server.remarks().is_empty() && !server.is_backup();
+            let epochs = files_of(&self.case.real, server_of(&server.name));
+            let epochs = Files::from_iter(epochs.into_iter().filter(|(path, _)| path.ends_with("Epoch")));
+            server.start().ok().filter(|_| is_sound).map(|start| (start.zxid, epochs))
+        };
+        let newest = ensemble.servers.iter().filter_map(end).max();
+        let sound = ensemble.servers.iter().filter(|server| newest.is_some() && end(server) == newest);
+        let sound = Vec::from_iter(sound.map(|server| server_of(&server.name).to_owned()));
+        let damaged = Vec::from_iter(self.case.names.iter().filter(|name| !sound.contains(name)).cloned());
+        let voters = (self.case.names.len() - 1) | 1;
+        let serving = self.case.names[..voters].iter().filter(|name| sound.contains(name)).count();
+        if damaged.is_empty() || 2 * serving <= voters || rescue.unseen.count > 0 {
+            return Ok(());
+        }
+        self.labels.insert("rejoined while the others were serving");
+        self.lay_out();
+        sound.iter().for_each(|server| self.cluster.start(&self.scratch.join("servers").join(server)));
+        let served = self.same_tree_everywhere()?;
+        self.save_trees(rescue, &sound)?;
+        self.run_step(rescue, &Action::BackUp, &self.case.names)?;
+        for server in damaged.chunks(1) {
+            self.run_step(rescue, &Action::Empty, server)?;
+            self.check_nothing_is_gone(&self.case.real, server)?;
+            self.cluster.start(&self.root().join(&server[0]));
+            if self.same_tree_everywhere()? != served {
+                return Err("the rejoin has changed the tree".to_owned());
             }
         }
-        let Some(outcome) = &plan.outcome else { return Ok(()) };
-        let (tree, count) = self.same_tree_everywhere()?;
-        let is_wrong = |step: &Instruction| matches!(step.action, Action::Verify { node_count } if node_count != count);
-        if tree.len() as u64 != outcome.znodes || plan.steps.iter().any(is_wrong) {
-            return Err(format!("the tree has {} znodes, and the node count is {count}", tree.len()));
-        }
-        self.truth.check(opened, &tree, outcome)?;
-        if C::HAS_PROGRAMS {
-            self.truth.check_exports(opened, &tree, &read(&self.scratch.join("home")))?;
-        }
-        self.go_back(plan, &before)
+        Ok(())
+    }
+
+    fn backup(&self, server: &str) -> PathBuf {
+        self.home().join(format!("backup-{server}"))
     }
 
     fn check_backups(&self, before: &Files) -> Result<(), String> {
         let is_whole = |server: &&String| {
-            let backup = read(&self.scratch.join(format!("home/backup-{server}"))).into_iter();
+            let backup = read(&self.backup(server)).into_iter().filter(|(path, _)| path != "checksums");
             let backup = backup.map(|(path, bytes)| (path.trim_start_matches("data/").to_owned(), bytes));
             BTreeSet::from_iter(backup) == BTreeSet::from_iter(files_of(before, server))
         };
@@ -249,12 +302,8 @@ impl<'a, C: Cluster> Trial<'a, C> {
         incomplete.map_or(Ok(()), |server| Err(format!("the backup of {server} is incomplete")))
     }
 
-    fn servers_of(&self, step: &Instruction) -> Vec<&'a String> {
-        self.case.names.iter().filter(|server| step.on_every_server || step.on.as_ref() == Some(*server)).collect()
-    }
-
-    fn check_nothing_is_gone(&self, before: &Files, step: &Instruction) -> Result<(), String> {
-        for server in self.servers_of(step) {
+    fn check_nothing_is_gone(&self, before: &Files, servers: &[String]) -> Result<(), String> {
+        for server in servers {
             let now = read(&self.root().join(server));
             let is_kept = |(path, bytes): &&(String, Vec<u8>)| {
                 now.iter()
@@ -267,47 +316,46 @@ impl<'a, C: Cluster> Trial<'a, C> {
         Ok(())
     }
 
-    fn go_back(&self, plan: &Rescue, before: &Files) -> Result<(), String> {
-        for step in &plan.way_back {
-            self.run_step(plan, step)?;
-            let mut files = read(&self.root());
-            files.retain(|(path, _)| !path.contains("/set-aside-"));
-            if let Some(server) =
-                self.servers_of(step).iter().find(|one| files_of(&files, one) != files_of(before, one))
-            {
-                return Err(format!("going back does not restore {server}"));
-            }
+    /// The way back must refuse a backup that has changed, and restore one that has not.
+    fn go_back(&mut self, rescue: &Rescue) -> Result<(), String> {
+        let (names, restored) = (&self.case.names, read(&self.root()));
+        let intruder = self.backup(&names[0]).join("data/intruder");
+        fs::write(&intruder, "").map_err(|error| error.to_string())?;
+        if self.run_step(rescue, &Action::Restore, &names[..1]).is_ok() || read(&self.root()) != restored {
+            return Err("the way back trusts a changed backup".to_owned());
         }
-        Ok(())
+        fs::remove_file(intruder).map_err(|error| error.to_string())?;
+        self.run_step(rescue, &Action::Restore, names)?;
+        let mut files = read(&self.root());
+        files.retain(|(path, _)| !path.contains("/set-aside-"));
+        let other = names.iter().find(|server| files_of(&files, server) != files_of(&self.case.real, server));
+        other.map_or(Ok(()), |server| Err(format!("going back does not restore {server}")))
     }
 
-    /// A server's commands get only the variables that the plan names, and run outside its folders.
-    fn run_step(&self, plan: &Rescue, step: &Instruction) -> Result<(), String> {
-        let (Some(command), home) = (&step.command, self.scratch.join("home")) else { return Ok(()) };
-        let repaired = home.join("zookeeper-repaired");
-        match step.action {
-            Action::Repair { .. } | Action::Export { .. } if C::HAS_PROGRAMS => self.shell(command, "opened", &[]),
-            Action::Repair { .. } => plan.repaired().map(|folder| write(&repaired, &folder.files)).ok_or("none".into()),
-            Action::Export { .. } => Ok(()),
-            _ => self.servers_of(step).into_iter().try_for_each(|server| {
-                let (data, backup) = (self.root().join(server), home.join(format!("backup-{server}")));
-                let logs = Some(data.join("datalog")).filter(|logs| logs.exists()).unwrap_or(data.clone());
-                self.shell(
-                    command,
-                    "home",
-                    &[("DATA", &data), ("LOGS", &logs), ("BACKUP", &backup), ("REPAIRED", &repaired)],
-                )
-            }),
-        }
+    /// A server's commands get only the variables that the guide names, and run outside its folders.
+    fn run_step(&mut self, rescue: &Rescue, action: &Action, servers: &[String]) -> Result<(), String> {
+        servers.iter().try_for_each(|server| {
+            let data = self.root().join(server);
+            let logs = Some(data.join("datalog")).filter(|logs| logs.exists()).unwrap_or(data.clone());
+            let [host, port] = self.cluster.address(server).map(OsString::from);
+            let variables = [
+                ("HOST", host),
+                ("PORT", port),
+                ("DATA", data.into()),
+                ("LOGS", logs.into()),
+                ("BACKUP", self.backup(server).into()),
+                ("REPAIRED", self.home().join("repaired").into()),
+            ];
+            self.shell(command_of(rescue, action)?, &variables)
+        })
     }
 
-    fn shell(&self, command: &str, folder: &str, variables: &[(&str, &PathBuf)]) -> Result<(), String> {
+    fn shell(&self, command: &str, variables: &[(&str, OsString)]) -> Result<(), String> {
         let path =
             format!("{}:{}", self.scratch.with_file_name("bin").display(), std::env::var("PATH").unwrap_or_default());
         let mut shell = Command::new("sh");
-        shell.args(["-c", command]).current_dir(self.scratch.join(folder)).envs(variables.iter().copied());
-        let output = shell.env("HOME", self.scratch.join("home")).env("PATH", path).output();
-        let output = output.map_err(|error| format!("sh: {error}"))?;
+        shell.args(["-c", command]).current_dir(self.home()).envs(variables.iter().cloned());
+        let output = shell.env("PATH", path).output().map_err(|error| format!("sh: {error}"))?;
         output.status.success().then_some(()).ok_or(format!("{command}\n{}", String::from_utf8_lossy(&output.stderr)))
     }
 }

@@ -35,7 +35,8 @@ Moments:
 JSON:
   One object with main, servers, rescues, trees, history, never_committed, sessions, heaviest,
   differences and left_out, or with the data or the lists that were asked for.
-  Its lists are whole without --limit.
+  Its lists are whole without --limit. Each steps and way_back is the procedure of the manual's
+  guide “Rescue a ZooKeeper”, which is the same for all files.
 
 Exit status:
   0  the files were read, whatever damage they have
@@ -66,7 +67,7 @@ pub struct DataArgs {
     /// Print one JSON object
     #[arg(long)]
     json: bool,
-    /// Exit with 1 if the servers cannot safely start, or a file could not be read
+    /// Exit with 1 if a start could fail or lose data, or a file could not be read
     #[arg(long)]
     check: bool,
     #[command(flatten)]
@@ -91,12 +92,11 @@ pub fn main(args: &DataArgs) -> Result<CliOutcome, CliError> {
     args.rescue.options(&root).keep.iter().try_for_each(|name| check_source(&ensemble, name))?;
     let repaired = args.rescue.repair.as_deref().map(|target| rescue::repair(&ensemble, target)).transpose()?;
     let answered = match repaired {
-        Some(outcome) if !args.json => {
-            let written = args.rescue.repair.as_deref().filter(|_| outcome == CliOutcome::Success);
-            let plans = ensemble.rescues().map(|plan| rescue::section(plan, &ensemble, &root, written));
-            output::print(&summary::print(summary::left_out(&ensemble).into_iter().chain(plans).collect()))?
+        Some(_) if !args.json => {
+            let rescues = ensemble.rescues().map(|found| rescue::section(found, &ensemble));
+            output::print(&summary::print(summary::left_out(&ensemble).into_iter().chain(rescues).collect()))?
         }
-        _ => answer(args, &ensemble, &root)?,
+        _ => answer(args, &ensemble)?,
     };
     let checked = args.check.then(|| check(&ensemble, &unread));
     let outcome = repaired.into_iter().chain(checked).fold(answered, CliOutcome::and);
@@ -113,7 +113,7 @@ fn write_example(folder: &Path) -> std::io::Result<()> {
     })
 }
 
-fn answer(args: &DataArgs, ensemble: &Ensemble, root: &Path) -> Result<CliOutcome, CliError> {
+fn answer(args: &DataArgs, ensemble: &Ensemble) -> Result<CliOutcome, CliError> {
     let main = args.server.as_ref().map_or(Ok(ensemble.most_recent()), |name| find_server(ensemble, name))?;
     let kin: Vec<&Server> = ensemble.with_kin(main).into_iter().map(|index| &ensemble.servers[index]).collect();
     let servers = if args.server.is_some() { &kin[..1] } else { &kin[..] };
@@ -133,14 +133,14 @@ fn answer(args: &DataArgs, ensemble: &Ensemble, root: &Path) -> Result<CliOutcom
         let sentences = Sentences { refusal, unknown: &|unknown| sentences::unknown(Lang::En, unknown) };
         output::print_object(&Report::new(ensemble, &questions, &sentences))
     } else {
-        output::print(&summary(ensemble, &questions, root))
+        output::print(&summary(ensemble, &questions))
     }
 }
 
 fn check_source(ensemble: &Ensemble, name: &str) -> Result<(), CliError> {
     let name = &ensemble.servers[find_server(ensemble, name)?].name;
-    let mut plans = ensemble.rescues().filter(|plan| plan.servers.contains(name) || plan.backups.contains(name));
-    if plans.any(|plan| plan.outcome.is_some() || !plan.contradictions.is_empty()) {
+    let mut rescues = ensemble.rescues().filter(|found| found.servers.contains(name) || found.backups.contains(name));
+    if rescues.any(|found| found.outcome.is_some() || !found.contradictions.is_empty()) {
         return Ok(());
     }
     let message = format!("the files of “{name}” hold no tree to restore. Choose another source, or leave out --keep.");
@@ -152,19 +152,24 @@ fn check(ensemble: &Ensemble, unread: &[(String, String)]) -> CliOutcome {
     let servers = || ensemble.servers.iter().filter(|server| !server.is_backup());
     let refusing = servers().filter(|server| server.start().is_err());
     let refusing = refusing.map(|server| format!("{}: ZooKeeper would not start with these files.", server.name));
-    let risks = ensemble.rescues().filter(|plan| plan.is_needed && plan.contradictions.is_empty()).filter_map(|plan| {
-        let all_start = servers().all(|server| server.start().is_ok());
-        let names = plan.servers.join(", ");
-        let misreads = all_start.then(|| format!("{names}: a server would not load all that its files hold."));
-        plan.risk.as_ref().map(|risk| advice::risk(Lang::En, risk, plan)).or(misreads)
-    });
-    let doubts = ensemble.rescues().flat_map(|plan| advice::contradictions(Lang::En, plan));
+    let risks =
+        ensemble.rescues().filter(|found| found.is_needed && found.contradictions.is_empty()).filter_map(|found| {
+            let all_start = servers().all(|server| server.start().is_ok());
+            let names = found.servers.join(", ");
+            let misreads = all_start.then(|| format!("{names}: a server would not load all that its files hold."));
+            found.risk.as_ref().map(|risk| advice::risk(Lang::En, risk, found)).or(misreads)
+        });
+    let doubts = ensemble.rescues().flat_map(|found| advice::contradictions(Lang::En, found));
     let unread = unread.iter().map(|(path, why)| (path, why.as_str()));
     let unread = unread.chain(ensemble.left_out().filter_map(|file| Some((&file.path, why_unread(file)?))));
     let unread = unread.map(|(path, why)| format!("{path}: this could not be read whole: {why}."));
     let problems: Vec<String> = refusing.chain(doubts).chain(risks).chain(unread).collect();
     problems.iter().for_each(|problem| output::print_problems(&printable(problem)));
-    if problems.is_empty() { CliOutcome::Success } else { CliOutcome::Refuted }
+    if problems.is_empty() {
+        return CliOutcome::Success;
+    }
+    output::print_problems(rescue::SEE_THE_GUIDE);
+    CliOutcome::Refuted
 }
 
 fn why_unread(file: &LeftOut) -> Option<&str> {

@@ -1,11 +1,11 @@
-//! The rescue plan of `data`: the operator's answers, the plan as text, and `--repair`.
+//! What `data` says about a rescue: the operator's answers, the facts as text, and `--repair`.
 
 use super::summary::{Section, counted};
 use crate::output::{self, CliError, CliOutcome, printable};
 use clap::{Args, ValueHint};
 use paxos_playground::i18n::Lang::En;
 use paxos_playground::protocols::zookeeper::files::advice::{self, AdviceText};
-use paxos_playground_data::{Action, Contradiction, Ensemble, Options, Recipe, RepairedFolder, Rescue};
+use paxos_playground_data::{Contradiction, Ensemble, Options, RepairedFolder, Rescue};
 use std::fs::{self, File};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
@@ -14,8 +14,9 @@ use unicode_width::UnicodeWidthStr;
 const STATE_MEMBERS: &str = "To say which folders make up each server, add --member DATADIR or --member \
     DATADIR,DATALOGDIR once for each server. The other folders then count as backups.";
 const LOGS_ARE_LOST: &str = "If a server’s logs are lost for good, name its dataDir alone.";
-const CHOOSE_SOURCE: &str = "To restore all servers from one server or backup, add --keep with its name in the table.";
-pub const ASK_FOR_RESTORE: &str = "For the plan that restores all servers, add --repair FOLDER.";
+const CHOOSE_SOURCE: &str = "To repair from one server or backup, add --keep with its name in the table.";
+pub const SEE_THE_GUIDE: &str = "Before you stop or start a server, read “Rescue a ZooKeeper” in the manual \
+    (docs/guides/rescue.md).";
 
 #[derive(Args)]
 #[command(next_help_heading = "Rescue")]
@@ -23,7 +24,7 @@ pub struct RescueArgs {
     /// Write the data folder that a restore gives to every server
     #[arg(long, value_name = "FOLDER", value_hint = ValueHint::DirPath, conflicts_with_all = ["restore", "ListArgs"])]
     pub repair: Option<PathBuf>,
-    /// Restore the history of this server or backup
+    /// Repair from the history of this server or backup
     #[arg(long, value_name = "NAME")]
     pub keep: Option<String>,
     /// Say which folders make up a server; repeat it for each
@@ -60,16 +61,20 @@ impl RescueArgs {
     }
 }
 
-/// Writes the repaired folder. Refutes if there is no restore yet; its plan says why.
+/// Writes the repaired folder. Refutes if the files do not settle what it holds; their section says why.
 pub fn repair(ensemble: &Ensemble, target: &Path) -> Result<CliOutcome, CliError> {
-    let restores = Vec::from_iter(ensemble.rescues().filter(|plan| plan.recipe == Some(Recipe::Restore)));
-    let (folder, outcome) = match restores[..] {
+    let settled = Vec::from_iter(ensemble.rescues().filter(|rescue| rescue.outcome.is_some()));
+    let (folder, outcome) = match settled[..] {
         [] => {
-            output::print_problems("No folder was written, because there is no restore to write it for.");
+            output::print_problems("No folder was written, because these files do not settle what it would hold.");
             return Ok(CliOutcome::Refuted);
         }
-        [plan] => plan.repaired().zip(plan.outcome.as_ref()),
-        _ => return Err(CliError::general("these folders belong to several ensembles. Add --keep to choose one.")),
+        [rescue] => rescue.repaired().zip(rescue.outcome.as_ref()),
+        _ => {
+            let sources = settled.iter().filter_map(|rescue| rescue.outcome.as_ref()).map(|it| printable(&it.source));
+            let names = Vec::from_iter(sources).join(" or ");
+            return Err(CliError::general(&format!("these folders belong to several ensembles. Add --keep {names}.")));
+        }
     }
     .ok_or_else(|| CliError::general("there is not enough memory to build and verify the repaired folder."))?;
     let shown = printable(&target.to_string_lossy());
@@ -92,38 +97,23 @@ fn write(folder: &RepairedFolder, target: &Path) -> io::Result<()> {
     Ok(())
 }
 
-/// `written` is the folder that `--repair` has written.
-pub fn section(plan: &Rescue, ensemble: &Ensemble, root: &Path, written: Option<&Path>) -> Section {
-    let AdviceText { title, table, warnings, mut steps, choices, way_back, .. } =
-        advice::rescue(En, plan, &ensemble.servers);
-    let repair = plan.steps.iter().position(|step| matches!(step.action, Action::Repair { .. }));
-    if let Some(((text, command), folder)) = repair.map(|index| &mut steps[index]).zip(written) {
-        let folder = std::path::absolute(folder).unwrap_or_else(|_| folder.to_owned());
-        (*text, *command) = (format!("{text} Otherwise this step is done: the folder is {}.", folder.display()), None);
-    }
-    let with_command = |text: String, command: Option<String>| {
-        let lines = command.iter().flat_map(|command| command.split_inclusive("&&\n"));
-        [text].into_iter().chain(lines.map(|line| format!("     {}", line.trim_end_matches('\n')))).collect::<Vec<_>>()
-    };
+pub fn section(rescue: &Rescue, ensemble: &Ensemble) -> Section {
+    let AdviceText { title, table, warnings, choices, .. } = advice::facts(En, rescue, &ensemble.servers);
     let mut lines = aligned(&table);
-    lines.extend([String::new()].into_iter().chain(warnings).chain(hints(plan)));
-    lines.extend((!steps.is_empty()).then(|| advice::how_to_run(En, &root.to_string_lossy())));
-    lines.extend(
-        (1..).zip(steps).flat_map(|(number, (text, command))| with_command(format!("{number}. {text}"), command)),
-    );
-    lines.extend(choices.into_iter().map(|(name, text)| format!("   - {text} For this plan, add --keep '{name}'.")));
-    lines.extend(way_back.into_iter().flat_map(|(text, command)| with_command(text, command)));
+    lines.push(String::new());
+    lines.extend(warnings.into_iter().chain(hints(rescue)));
+    lines.extend(choices.into_iter().map(|(name, text)| format!("- {text} To choose it, add --keep '{name}'.")));
+    lines.push(SEE_THE_GUIDE.to_owned());
     (title, lines)
 }
 
-/// Names the options that answer the plan's questions.
-fn hints(plan: &Rescue) -> impl Iterator<Item = String> {
-    let has = |test: fn(&Contradiction) -> bool| plan.contradictions.iter().any(test);
+/// Names the options that answer the open questions.
+fn hints(rescue: &Rescue) -> impl Iterator<Item = String> {
+    let has = |test: fn(&Contradiction) -> bool| rescue.contradictions.iter().any(test);
     let hints = [
         (has(|doubt| !matches!(doubt, Contradiction::SetAside { .. })), STATE_MEMBERS),
         (has(|doubt| matches!(doubt, Contradiction::NoLogs { .. })), LOGS_ARE_LOST),
-        (!plan.contradictions.is_empty() && !plan.choices.is_empty(), CHOOSE_SOURCE),
-        (plan.recipe == Some(Recipe::Rejoin), ASK_FOR_RESTORE),
+        (!rescue.contradictions.is_empty() && !rescue.choices.is_empty(), CHOOSE_SOURCE),
     ];
     hints.into_iter().filter(|(applies, _)| *applies).map(|(_, hint)| hint.to_owned())
 }

@@ -58,7 +58,8 @@ impl Restore<'_> {
         let found = self.find()?;
         let (nodes, bytes) = (counted(found.weight().nodes, "znode"), sentences::size(found.weight().bytes));
         let mut warnings = self.announce(&found, &format!("{nodes} with {bytes} of data"));
-        if let Some(note) = self.when.before_deletion.then(|| answers::earlier_deletion(En, &found)).flatten() {
+        let earlier_deletion = self.when.before_deletion.then(|| answers::earlier_deletion(En, &found)).flatten();
+        for note in earlier_deletion.into_iter().chain(answers::unknown_acls(En, &found)) {
             output::print_note(None, &note);
             warnings.push(note);
         }

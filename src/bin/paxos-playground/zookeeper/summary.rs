@@ -1,6 +1,6 @@
 //! What `data` prints without `--json`.
 
-use super::rescue::{self, ASK_FOR_RESTORE};
+use super::rescue::{self, SEE_THE_GUIDE};
 use crate::color::{CAUTION, STRONG, paint};
 use crate::output::printable;
 use paxos_playground::i18n::Lang::En;
@@ -10,7 +10,6 @@ use paxos_playground::protocols::zookeeper::files::remarks;
 use paxos_playground::protocols::zookeeper::files::sentences::{self, number, size};
 use paxos_playground_data::report::{Questions, node_rows};
 use paxos_playground_data::{Change, Ending, Ensemble, Event, NodeId, Server, SessionId, StepId, Zxid, ZxidRange};
-use std::path::Path;
 
 /// The length of each list. `--json` has the whole lists.
 const SHOWN: usize = 5;
@@ -18,15 +17,15 @@ const SHOWN: usize = 5;
 /// A heading and the lines below it.
 pub type Section = (String, Vec<String>);
 
-pub fn summary(ensemble: &Ensemble, questions: &Questions<'_>, root: &Path) -> String {
+pub fn summary(ensemble: &Ensemble, questions: &Questions<'_>) -> String {
     let main = &ensemble.servers[questions.main];
     let others = ensemble.servers.iter().filter(|server| server.name != main.name && !server.is_blank());
     let mut sections: Vec<Section> = ensemble.servers.iter().map(files).collect();
     sections.extend(left_out(ensemble));
     let mut unseen = advice::unseen_members(En, ensemble);
-    unseen.extend(advice::uneven_copies(En, ensemble).map(|note| format!("{note} {ASK_FOR_RESTORE}")));
+    unseen.extend(advice::uneven_copies(En, ensemble).map(|note| format!("{note} {SEE_THE_GUIDE}")));
     sections.extend((!unseen.is_empty()).then(|| ("Other servers".to_owned(), unseen)));
-    sections.extend(ensemble.rescues().map(|plan| rescue::section(plan, ensemble, root, None)));
+    sections.extend(ensemble.rescues().map(|found| rescue::section(found, ensemble)));
     sections.extend(others.map(|server| difference(server, main)));
     sections.extend([space(main), sessions(main)].into_iter().chain(deletions(main)));
     sections.extend(questions.histories_of.iter().map(|path| history(ensemble, questions.main, path)));

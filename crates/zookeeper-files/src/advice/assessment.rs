@@ -1,13 +1,11 @@
-//! Decides whether an ensemble needs a plan, and by which recipe.
+//! Decides whether an ensemble's files need a rescue, and which histories they leave to choose from.
 
-use super::commands::Invocation;
 use super::contradiction::{Contradiction, about_servers, backups_with_own_data};
 use super::election::{Peer, risk};
 use super::group::Group;
-use super::recipes::Recipes;
 use super::source::{Source, own_source, sources};
 use super::state::State;
-use super::{Rescue, Risk};
+use super::{Recipe, Rescue, Risk, procedure};
 use crate::reading::Reader;
 use crate::{ReadError, Server};
 
@@ -15,8 +13,7 @@ use crate::{ReadError, Server};
 const LONGEST_COPYING: i64 = 3_600_000;
 
 /// What the operator has asked for.
-pub(super) struct Request<'a> {
-    pub invocation: &'a Invocation,
+pub(super) struct Request {
     /// The folder whose history is to be kept, if it belongs to this ensemble.
     pub kept: Option<usize>,
     pub restores: bool,
@@ -26,14 +23,16 @@ pub(super) enum Verdict {
     Sound,
     /// The servers only seem to be at this risk if they were running while their folders were copied.
     Uneven(Risk),
-    Plan(Box<Rescue>),
+    Rescue(Box<Rescue>),
 }
 
-pub(super) fn assess(group: &Group<'_>, request: &Request<'_>, reader: &mut Reader<'_>) -> Result<Verdict, ReadError> {
+pub(super) fn assess(group: &Group<'_>, request: &Request, reader: &mut Reader<'_>) -> Result<Verdict, ReadError> {
     let as_is: Vec<State> = group.folders.iter().filter_map(|folder| State::as_is(group, *folder)).collect();
     let peers = Vec::from_iter(as_is.iter().map(|state| (state.owner(), state)).filter(|one| group.is_live(one.0)));
     let is_whole = |(server, state): &Peer<'_>| {
-        !state.is_misled && group.traced(*server).without(&group.discarded).without(&state.kept).is_empty()
+        !state.is_misled
+            && !state.spoils_acls()
+            && group.traced(*server).without(&group.discarded).without(&state.kept).is_empty()
     };
     let whole: Vec<Peer<'_>> = peers.iter().copied().filter(is_whole).collect();
     let (mut doubts, set_aside) = (about_servers(group), backups_with_own_data(group, &whole));
@@ -51,28 +50,60 @@ pub(super) fn assess(group: &Group<'_>, request: &Request<'_>, reader: &mut Read
         }
     }
     doubts.extend(has_copies.then(|| Contradiction::SameServer { servers: group.names(&group.live), id: None }));
-    let recipes = Recipes::new(group, request.invocation, risk);
+    let base = Rescue { is_needed, ..without_outcome(group, risk) };
     if !doubts.iter().all(Contradiction::is_about_the_source) {
-        return Ok(Verdict::Plan(Box::new(recipes.question(doubts, &[]))));
+        return Ok(Verdict::Rescue(Box::new(Rescue { contradictions: doubts, ..base })));
     }
     let sources = sources(group, &[&group.live[..], &set_aside].concat(), &as_is, reader)?;
-    let plan = match (request.kept, &sources[..]) {
+    let rescue = match (request.kept, &sources[..]) {
         (Some(kept), _) => match sources.iter().find(|source| source.state.owner() == kept) {
-            Some(source) => recipes.restore(source),
+            Some(source) => with_outcome(&base, source),
             None => match own_source(group, kept, &as_is, reader)? {
-                Some(source) => recipes.restore(&source),
-                None if sources.is_empty() => recipes.nothing(),
-                None => recipes.choice(&sources),
+                Some(source) => with_outcome(&base, &source),
+                None => with_choices(base, &sources),
             },
         },
-        _ if !doubts.is_empty() => recipes.question(doubts, &sources),
-        (_, []) => recipes.nothing(),
-        (_, [only]) => (recipes.rejoin(only, &whole).filter(|_| !restores))
-            .or_else(|| is_settled(group, only).then(|| recipes.restore(only)))
-            .unwrap_or_else(|| recipes.choice(&sources)),
-        _ => recipes.choice(&sources),
+        (None, [only]) if doubts.is_empty() && is_settled(group, only) => with_outcome(&base, only),
+        (None, _) => Rescue { contradictions: doubts, ..with_choices(base, &sources) },
     };
-    Ok(Verdict::Plan(Box::new(Rescue { is_needed, ..plan })))
+    Ok(Verdict::Rescue(Box::new(rescue)))
+}
+
+fn without_outcome(group: &Group<'_>, risk: Option<Risk>) -> Rescue {
+    Rescue {
+        servers: group.names(&group.live),
+        backups: group.names(group.backups()),
+        folders: group.folders.iter().flat_map(|one| group.servers[*one].folders_as(group.role(*one))).collect(),
+        unseen: group.unseen.clone(),
+        contradictions: Vec::new(),
+        risk,
+        is_needed: true,
+        recipe: None,
+        outcome: None,
+        choices: Vec::new(),
+        steps: procedure::steps(),
+        way_back: procedure::way_back(),
+        fallback: None,
+        chosen: Vec::new(),
+        repaired: None,
+    }
+}
+
+fn with_outcome(base: &Rescue, source: &Source) -> Rescue {
+    Rescue {
+        recipe: Some(Recipe::Restore),
+        outcome: Some(source.outcome.clone()),
+        repaired: source.repaired.clone(),
+        ..base.clone()
+    }
+}
+
+fn with_choices(base: Rescue, sources: &[Source]) -> Rescue {
+    Rescue {
+        choices: sources.iter().map(|source| source.outcome.clone()).collect(),
+        chosen: sources.iter().map(|source| with_outcome(&base, source)).collect(),
+        ..base
+    }
 }
 
 /// Whether the folders look like copies of running servers: undamaged logs of one leader, which end at different times.
@@ -94,7 +125,7 @@ fn may_be_running(group: &Group<'_>, whole: &[Peer<'_>], risk: &Risk) -> bool {
     risk.diverging.is_empty() && risk.shut_out.is_empty() && whole.iter().all(follows)
 }
 
-/// The operator has to agree before a restore spreads a doubtful tree, or gives up data that the members whose files
+/// The operator has to agree before a repair takes a doubtful tree, or gives up data that the members whose files
 /// were not given may have.
 fn is_settled(group: &Group<'_>, source: &Source) -> bool {
     let loss = &source.outcome.loss;
