@@ -229,6 +229,7 @@ messages! {
         pub runs: u64,
         pub healed: u64,
         pub crowded: u64,
+        pub idle: u64,
         /// The number of runs that a verdict needs.
         pub needed: u64,
         pub work: u64,

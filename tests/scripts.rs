@@ -37,7 +37,9 @@ pub fn assert_passes(name: &str, scenario: &Scenario, seed: u64, work: u64) {
     let mut test = NodeTest::new(scenario, seed).expect("a test");
     assert!(matches!(test.advance(work), None | Some(TestVerdict::FoundNothing)), "{name}");
     let progress = test.progress();
-    assert!(progress.counted_runs() * TEST_WORK >= test.needed_runs() * progress.work, "{name}: {progress:?}");
+    // Few of a test's first runs count, so a part of it is judged by all its runs.
+    let runs = if work < TEST_WORK { progress.runs - progress.crowded } else { progress.counted_runs() };
+    assert!(runs * TEST_WORK >= test.needed_runs() * progress.work, "{name}: {progress:?}");
 }
 
 fn with_code(mut scenario: Scenario, code: &str) -> Scenario {

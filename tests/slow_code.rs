@@ -1,4 +1,4 @@
-//! Code that leaves *Test* too few runs never passes.
+//! *Test* waits for code that starts or elects slowly. Code that leaves it too few runs never passes.
 #![cfg(feature = "cli")]
 
 use crate::common::long::{is_long, usual_or_long};
@@ -26,6 +26,76 @@ fn slowed(level: usize, handler: &str, statement: &str) -> Scenario {
     let rest = rest.replacen(") {\n", &format!(") {{\n{statement}\n"), 1);
     scenario.settings.set_code(&format!("{before}function {handler}({rest}\n{WASTE}")).expect("short code");
     scenario
+}
+
+/// Makes code greet a peer for 60 short timeouts before it starts, if `when` holds.
+fn napping(mut scenario: Scenario, when: &str) -> Scenario {
+    let code = scenario.settings.code().replace(" on", " awakeOn");
+    let nap = format!(
+        "function onStart(node) {{
+          if ({when}) {{ node.memory.nap = 60; node.setTimer('nap', 'short'); }} else awakeOnStart(node);
+          node.save({{ hasStarted: true }});
+        }}
+        function onTimer(node, name) {{
+          if (name !== 'nap') return awakeOnTimer(node, name);
+          node.send(node.id % node.all.length + 1, {{ type: 'hello' }});
+          if (--node.memory.nap) node.setTimer('nap', 'short'); else awakeOnStart(node);
+        }}
+        function onMessage(node, from, message) {{
+          if (!node.memory.nap && message.type !== 'hello') awakeOnMessage(node, from, message);
+        }}"
+    );
+    let requests = "function onRequest(node, ...rest) { if (!node.memory.nap) awakeOnRequest(node, ...rest); }";
+    let requests = if code.contains("awakeOnRequest") { requests } else { "" };
+    scenario.settings.set_code(&format!("{code}\n{nap}\n{requests}")).expect("short code");
+    scenario
+}
+
+/// Makes Raft ping its peers on every tick, and stand only after more than 20 silent ticks.
+fn ticking(mut scenario: Scenario) -> Scenario {
+    let code = (scenario.settings.code())
+        .replace("node.setTimer(\"election\")", "node.memory.left = 20 + 2 * node.id")
+        .replace("node.cancelTimer(\"election\")", "node.memory.left = 0")
+        .replace("function onStart(node) {", "function onStart(node) { node.setTimer('tick', 'short');")
+        .replace("function onTimer(node, name) {", "function onTimer(node, name) { if (name === 'tick') tick(node);")
+        .replace("const { type, term } = message;", "const { type, term } = message; if (type === 'ping') return;");
+    let tick = "function tick(node) {
+      node.setTimer('tick', 'short');
+      for (const id of peers(node)) node.send(id, { type: 'ping' });
+      if (node.memory.left && !--node.memory.left) stand(node);
+    }";
+    scenario.settings.set_code(&format!("{code}\n{tick}")).expect("short code");
+    scenario
+}
+
+fn failure(scenario: &Scenario) -> Option<&'static str> {
+    match NodeTest::new(scenario, TEST_SEED).expect("a test").finish() {
+        TestVerdict::Found(finding) => Some(finding.failure.word()),
+        TestVerdict::FoundNothing => None,
+    }
+}
+
+#[test]
+fn a_slow_start_hides_no_bug() {
+    for when in ["true", "node.disk.hasStarted"] {
+        let found = [9, 12, 19].map(|level| failure(&napping(start(&levels()[level - 1]), when)));
+        assert_eq!(found, ["one-leader", "agreement", "contract"].map(Some), "{when}");
+    }
+}
+
+#[test]
+fn a_slow_election_hides_no_stale_read() {
+    assert_eq!(failure(&ticking(start(&levels()[20]))), Some("contract"));
+}
+
+#[test]
+#[ignore = "plays three whole tests: ./dev test full"]
+fn long_correct_code_passes_however_slowly_it_starts_or_elects() {
+    let [election, store] = [9, 21].map(|level| solved(&levels()[level - 1]));
+    for scenario in [napping(election, "true"), napping(store.clone(), "true"), ticking(store)] {
+        let mut test = NodeTest::new(&scenario, TEST_SEED).expect("a test");
+        assert!(test.finish() == TestVerdict::FoundNothing && !test.is_too_slow(), "{:?}", test.progress());
+    }
 }
 
 #[track_caller]
@@ -66,7 +136,11 @@ fn slow_code_is_not_marked_as_solved() {
     let link = Session::new(slowed(21, "onMessage", "waste(900);")).link(LinkOptions::default()).expect("a link");
     let marker = ClassMarker::new(&Session::new(start(&levels()[20])), Lang::En).expect("a task");
     let mark = marker.mark(&read_class_list(&format!("s01 #{link}")).expect("a list")[0]);
-    assert!(mark.outcome == Outcome::TooSlow && mark.note.starts_with("Too slow to test."), "{}", mark.note);
+    assert!(
+        mark.outcome == Outcome::TooSlow && mark.note.starts_with("The code could not be tested."),
+        "{}",
+        mark.note
+    );
 }
 
 /// Runs `test` on one thread and on three, and returns the exit status and the report that both agree on.
@@ -88,7 +162,7 @@ fn the_command_line_fails_for_slow_code() {
 }
 
 #[test]
-#[ignore = "plays 600 runs twice: ./dev test full"]
+#[ignore = "plays all its runs twice: ./dev test full"]
 fn long_somewhat_slow_code_passes_in_overtime() {
     let (status, report) = on_any_threads(&slowed(11, "onMessage", "waste(30);"));
     let number = |key: &str| report[key].as_u64().expect(key);

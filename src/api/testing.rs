@@ -18,8 +18,8 @@ pub struct Test {
 #[derive(Serialize, Deserialize)]
 struct PassedObject {
     runs: usize,
-    /// The runs, healed runs, crowded runs and work of each batch.
-    counters: Vec<[u64; 4]>,
+    /// The runs, healed runs, crowded runs, idle runs and work of each batch.
+    counters: Vec<[u64; 5]>,
 }
 
 #[wasm_bindgen]
@@ -60,7 +60,7 @@ impl Test {
     #[wasm_bindgen(js_name = playBatch)]
     pub fn play_batch(&self, start: u32, count: u32) -> Result<JsValue, JsValue> {
         let passed = (start..start + count).map_while(|index| self.test.play_batch(index));
-        let counters: Vec<_> = passed.map(|it| [it.runs, it.healed, it.crowded, it.work]).collect();
+        let counters: Vec<_> = passed.map(|it| [it.runs, it.healed, it.crowded, it.idle, it.work]).collect();
         to_js(&PassedObject { runs: counters.len(), counters })
     }
 
@@ -70,8 +70,8 @@ impl Test {
     /// Throws if the value is no such result.
     pub fn merge(&mut self, passed: JsValue) -> Result<(), JsValue> {
         let PassedObject { counters, .. } = serde_wasm_bindgen::from_value(passed)?;
-        for [runs, healed, crowded, work] in counters {
-            self.test.count_batch(TestProgress::new(runs, healed, crowded, work));
+        for [runs, healed, crowded, idle, work] in counters {
+            self.test.count_batch(TestProgress::new(runs, healed, crowded, idle, work));
         }
         Ok(())
     }
@@ -96,12 +96,13 @@ impl Test {
             Some(TestVerdict::FoundNothing) => (TestEnd::Passes, None),
             Some(TestVerdict::Found(finding)) => (TestEnd::Fails, Some(finding)),
         };
-        let TestProgress { runs, healed, crowded, work, .. } = self.test.progress();
+        let TestProgress { runs, healed, crowded, idle, work, .. } = self.test.progress();
         to_js(&TestStatus {
             verdict,
             runs,
             healed,
             crowded,
+            idle,
             needed: self.test.needed_runs(),
             work,
             failure: finding.map(|it| it.failure.word().to_owned()),

@@ -47,25 +47,26 @@ must last five timeouts. The scenario's other lines and settings do not matter.
 A scenario of “protocol synod” keeps its settings and mistakes, and is only checked for safety.
 
 The work is counted, so every machine and the page find the same run. It is shrunk, and printed as a
-scenario and a link. Finding nothing is not a proof. Code that leaves too few runs
-is too slow to test.
+scenario and a link. Finding nothing is not a proof. A run counts only if the code serves a request
+after a crash or a change of leader. With too few such runs, the code could not be tested.
 
 JSON:
   {"verdict": "fails", "runs": 12, "progress_checks": 1, "work": 9313, "seconds": 0.01,
-   "crowded_runs": 0, "needed_runs": 6000,
+   "crowded_runs": 0, "idle_runs": 3, "needed_runs": 3000,
    "found": {"property": "agreement", "why": "…", "nodes": 3, "moves": 10,
              "scenario": "paxos 1\n…", "link": "#p1.…"}}
   verdict is "passes" if nothing was found, "fails", "refused", "too-slow" or "cancelled". For
   refused code, property is "contract", and found also has "rule" and the "line" within the code.
   A run can also fail with the property "linearizable", "assertion" or "majority".
-  Runs that are crowded with messages or timers do not count towards needed_runs.
+  "too-slow" means that the code could not be tested, and "why" then has the reason. Runs that are
+  crowded with messages or timers, or in which the code is idle, do not count towards needed_runs.
   If one step is to blame, found also has "misstep": {"step": 7, "node": "n2", "what": "…",
   "line": 133, "source": "node.save(…);"}. For a crash, line and source are null. In a store,
   its "story" lists such steps, from the acknowledged write to the answer that contradicts it.
 
 Exit status:
   0    nothing was found
-  1    a run failed, or the code is too slow to test
+  1    a run failed, or the code could not be tested
   2    the code is refused, or the input or usage is invalid
   130  cancelled with Ctrl-C, after printing the partial result"##;
 
@@ -190,7 +191,8 @@ fn play(args: &TestArgs, scenario: &Scenario) -> Result<TestReport, String> {
         }
     };
     let (counters, needed_runs) = (test.progress(), test.needed_runs());
-    let TestProgress { runs, healed: progress_checks, crowded: crowded_runs, work, .. } = counters;
+    let TestProgress { runs, healed: progress_checks, crowded: crowded_runs, idle: idle_runs, work, .. } = counters;
+    let why = (verdict == "too-slow").then(|| too_slow_text(Lang::En, counters, needed_runs));
     let seconds = progress.elapsed().as_secs_f64();
     Ok(TestReport {
         verdict,
@@ -199,7 +201,9 @@ fn play(args: &TestArgs, scenario: &Scenario) -> Result<TestReport, String> {
         work,
         seconds,
         crowded_runs,
+        idle_runs,
         needed_runs,
+        why,
         found,
         counters,
         warnings,
@@ -215,7 +219,11 @@ struct TestReport {
     work: u64,
     seconds: f64,
     crowded_runs: u64,
+    idle_runs: u64,
     needed_runs: u64,
+    /// Why the code could not be tested.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    why: Option<String>,
     found: Option<FailedRun>,
     #[serde(skip)]
     counters: TestProgress,
@@ -302,17 +310,17 @@ impl TestReport {
         match self.found {
             Some(_) => CliOutcome::Refuted,
             None if self.verdict == "cancelled" => CliOutcome::Cancelled,
-            None if self.verdict == "too-slow" => CliOutcome::Refuted,
+            None if self.why.is_some() => CliOutcome::Refuted,
             None => CliOutcome::Success,
         }
     }
 
     fn to_text(&self, scenario: &Scenario, page: &PageArgs) -> String {
-        let runs = format!("{} {}", grouped(self.runs), if self.runs == 1 { "run" } else { "runs" });
+        let count = if self.verdict == "passes" { self.counters.counted_runs() } else { self.runs };
+        let runs = format!("{} {}", grouped(count), if count == 1 { "run" } else { "runs" });
         let time = duration(self.seconds);
-        if self.verdict == "too-slow" {
-            let why = too_slow_text(Lang::En, self.counters, self.needed_runs);
-            return format!("{}\n{why}\n", paint(BAD, "the code is too slow to test."));
+        if let Some(why) = &self.why {
+            return format!("{}\n{why}\n", paint(BAD, "the code could not be tested."));
         }
         let Some(found) = &self.found else {
             let verdict = match self.verdict {

@@ -83,9 +83,12 @@ impl Tester {
             TestReport::Running(progress) => {
                 (None, words.testing.to_owned(), Some(self.cancel_button(words)), bar(words, progress))
             }
-            TestReport::Cancelled(progress) => {
-                (None, words.cancelled.to_owned(), None, html! { <p>{with_runs(words.cancelled_about, progress)}</p> })
-            }
+            TestReport::Cancelled(progress) => (
+                None,
+                words.cancelled.to_owned(),
+                None,
+                html! { <p>{with_runs(words.cancelled_about, progress.runs)}</p> },
+            ),
             TestReport::Failed(None) => {
                 (None, words.not_loaded.to_owned(), Some(self.retry_button(lang, scenario)), Html::default())
             }
@@ -94,7 +97,7 @@ impl Tester {
             }
             TestReport::FoundNothing(progress) => {
                 let body = html! { <><p class="dim">{tried(lang, scenario, progress)}</p>{passed}</> };
-                (Some("is-ok"), with_runs(words.nothing_found, progress), None, body)
+                (Some("is-ok"), with_runs(words.nothing_found, progress.counted_runs()), None, body)
             }
             TestReport::TooSlow(progress, needed) => {
                 let body = html! { <p>{too_slow_text(lang, *progress, *needed)}</p> };
@@ -168,14 +171,14 @@ fn described(finding: &TestFinding, evidence: &TestEvidence) -> Scenario {
     Scenario { about: Bilingual { en, zh }, ..finding.scenario.clone() }
 }
 
-fn with_runs(text: &str, progress: &TestProgress) -> String {
-    text.replace("{runs}", &with_thousands_separators(progress.runs as f64))
+fn with_runs(text: &str, runs: u64) -> String {
+    text.replace("{runs}", &with_thousands_separators(runs as f64))
 }
 
 fn bar(words: &TestWords, progress: &TestProgress) -> Html {
     html! {
         <label class="test-progress dim">
-            <progress max={TEST_WORK.to_string()} value={progress.work.to_string()} />{with_runs(words.runs, progress)}
+            <progress max={TEST_WORK.to_string()} value={progress.work.to_string()} />{with_runs(words.runs, progress.runs)}
         </label>
     }
 }

@@ -131,12 +131,13 @@ async fn reset_code_is_restored_and_the_browser_is_asked_to_keep_it(fixture: Fix
     page.press("Escape").await?;
     page.script("location.hash = 'course/level-01-majority'", vec![]).await?;
     until_editor(&page).await?;
-    ensure!(page.script("return !!window.isAsked", vec![]).await? == false, "the page asks before there is work");
     paste(&page, "// Mine").await?;
     page.click("button", starts_with("More")).await?;
     page.click("button", "Reset the code").await?;
     page.back().await?;
     open_dialog(&page, starts_with("Choose a scenario"), "Scenarios").await?;
+    ensure!(page.script("return !!window.isAsked", vec![]).await? == false, "the page asks by itself");
+    page.click("button", "Protect from deletion").await?;
     page.says("The browser has agreed to keep your work").await?;
 
     page.goto(&fixture.site.url("index.html?again#course/level-01-majority")).await?;

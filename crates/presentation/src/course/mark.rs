@@ -73,7 +73,7 @@ pub enum Outcome {
     /// A move is impossible or against the rules of the exercise.
     RefusedMove,
     TooLong,
-    /// The code left *Test* too few runs for a verdict.
+    /// The code could not be tested, because it left *Test* too few runs that count.
     TooSlow,
 }
 

@@ -41,6 +41,8 @@ catalogue! {
         all_up: "all servers are up" | "所有服务器都未崩溃",
         only_down: "only {nodes} {count:is|are} down" | "只有 {nodes} 这 {count} 台宕机",
         too_few_runs: "Test managed only {runs} of the {needed} runs that it needs. Look for long loops, large data, and needless messages or timers." | "测试需要运行 {needed} 次，却只完成了 {runs} 次。请检查有没有很长的循环、很大的数据，或多余的消息和定时器。",
+        idle_runs: "Test needs {needed} runs in which the code works on after a crash or a change of leader, but got only {runs}. Look for long waits before a server starts, stands for election or answers."
+            | "测试需要 {needed} 次在崩溃或更换领导者之后代码仍能继续工作的运行，却只得到了 {runs} 次。请检查服务器在启动、参选或答复之前是否等待过久。",
         crowded_runs: "Test needs {needed} runs, but only {runs} were free of floods. Send fewer messages in one step, and set fewer timers." | "测试需要运行 {needed} 次，但只有 {runs} 次没有被消息或定时器淹没。请减少一步之内发送的消息，并少设置一些定时器。",
         steps: "What the code did" | "代码做了什么",
         line: "line {line}" | "第 {line} 行",
@@ -149,7 +151,11 @@ pub(super) fn anomaly_text(lang: Lang, anomaly: &Anomaly) -> String {
 pub fn too_slow_text(lang: Lang, progress: TestProgress, needed_runs: u64) -> String {
     let (words, counted) = (CodeWords::of(lang), progress.counted_runs());
     let [runs, needed] = [counted, needed_runs].map(|count| with_thousands_separators(count as f64));
-    let template = if progress.crowded > counted { words.crowded_runs } else { words.too_few_runs };
+    let template = match progress {
+        TestProgress { crowded, idle, .. } if crowded > counted + idle => words.crowded_runs,
+        TestProgress { idle, .. } if idle > counted && counted + idle >= needed_runs => words.idle_runs,
+        _ => words.too_few_runs,
+    };
     fill(template, &[("runs", &runs), ("needed", &needed)])
 }
 

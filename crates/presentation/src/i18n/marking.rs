@@ -28,7 +28,7 @@ catalogue! {
         no_answer: "Question {number} has no answer." | "第 {number} 题未作答。",
         other_code: "The link has another title or no code, so it belongs to another task." | "链接的标题不同或没有代码，属于另一道题。",
         found_nothing: "No failure in {runs} runs." | "{runs} 次运行均未出错。",
-        too_slow: "Too slow to test. {why}" | "代码太慢，无法测试。{why}",
+        too_slow: "The code could not be tested. {why}" | "无法测试这段代码。{why}",
         fewer_moves: "Fewer moves would do." | "还可以用更少的操作完成。",
     }
 }
@@ -47,6 +47,8 @@ pub fn flaw_text(lang: Lang, flaw: &Flaw) -> &str {
         "solution-refused" => "参考解法中有一步操作无法执行，或违反了练习的规则",
         "solution-fails" => "参考解法没有达成练习的全部目标",
         "solution-too-long" => "参考解法的操作次数超过了“moves”规定的次数",
+        "hidden-answer" => "“hide”隐藏了这个答案，学习者无法点选它",
+        "hidden-move" => "“hide”隐藏了学习者需要操作的消息或客户端。请删去它，或加一个用不到它们的参考解法",
         "solvable" => "练习标明了“moves none”（无解），但这个分支解出了它",
         _ => flaw.text.as_str(),
     };

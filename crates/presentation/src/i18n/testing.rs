@@ -62,7 +62,7 @@ catalogue! {
         only_safety: "These runs check only safety. Test, beside the code, checks progress too." | "这些运行只检查安全性。代码旁的“测试”还会检查进展。",
         no_proof: "That is no proof: a rarer run may still fail." | "这并不是证明：更罕见的运行仍可能出错。",
 
-        too_slow: "Too slow to test" | "代码太慢，无法测试",
+        too_slow: "The code could not be tested" | "无法测试这段代码",
 
         breaks: "{property} breaks in {moves:1 move|# moves}" | "共操作 {moves} 次，{property}被破坏",
         breaks_clause: "“{property}” breaks in {moves:1 move|# moves}" | "共操作 {moves} 次，“{property}”被破坏",

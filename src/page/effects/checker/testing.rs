@@ -48,8 +48,8 @@ fn report_of(news: News<TestStatus>) -> TestReport {
     }
 }
 
-fn progress(&TestStatus { runs, healed, crowded, work, .. }: &TestStatus) -> TestProgress {
-    TestProgress::new(runs, healed, crowded, work)
+fn progress(&TestStatus { runs, healed, crowded, idle, work, .. }: &TestStatus) -> TestProgress {
+    TestProgress::new(runs, healed, crowded, idle, work)
 }
 
 fn failed_run(status: TestStatus) -> Option<FailedRun> {

@@ -111,7 +111,7 @@ fn the_other_reports_keep_their_released_form() {
     }
     for word in ["passes", "too-slow", "fails", "stopped"] {
         round_trip::<TestStatus>(json!({
-            "verdict": word, "runs": 1, "healed": 2, "crowded": 3, "needed": 4, "work": 5,
+            "verdict": word, "runs": 1, "healed": 2, "crowded": 3, "idle": 6, "needed": 4, "work": 5,
             "failure": "agreement", "moves": 6, "text": null,
         }));
     }

@@ -179,30 +179,6 @@ fn without_room_for_a_copy_a_reset_warns_and_overwrites_nothing() {
 }
 
 #[test]
-fn only_work_asks_for_persistent_storage() {
-    let works: [fn(&mut Tab); 2] = [|tab| tab.type_code(DECIDES), |tab| tab.send(ExerciseAction::Solved)];
-    for work in works {
-        let mut tab = Tab::open(&course_screen(LEVEL).href());
-        tab.command("crash n2");
-        tab.send(PageAction::Lang(Lang::Zh));
-        tab.send(EditorAction::RestartLevel);
-        tab.idle();
-        assert!(!tab.storage.was_asked_to_persist.get());
-        work(&mut tab);
-        assert!(tab.storage.was_asked_to_persist.get());
-    }
-    let mut tab = Tab::coding();
-    tab.command("crash n2");
-    tab.idle();
-    tab.store.persist_earlier_work();
-    assert!(!tab.storage.was_asked_to_persist.get());
-    tab.type_code(DECIDES);
-    assert!(tab.storage.was_asked_to_persist.take());
-    tab.store.persist_earlier_work();
-    assert!(tab.storage.was_asked_to_persist.get());
-}
-
-#[test]
 fn comments_follow_the_language_until_the_learner_changes_the_code() {
     let mut tab = Tab::open(&course_screen(LEVEL).href());
     let stored = |tab: &Tab| tab.storage.get(Area::Local, "paxos-code-1/level-02-promise");

@@ -67,7 +67,7 @@ impl CodeTest {
                 (Outcome::TooSlow, fill(words.too_slow, &[("why", &why)]))
             }
             TestVerdict::FoundNothing => {
-                let runs = with_thousands_separators(self.test.progress().runs as f64);
+                let runs = with_thousands_separators(self.test.progress().counted_runs() as f64);
                 (Outcome::Solved, fill(words.found_nothing, &[("runs", &runs)]))
             }
             TestVerdict::Found(finding) => (Outcome::Unsolved, self.failure_text(finding)),

@@ -3,6 +3,7 @@
 use super::cluster::CachedCluster;
 use super::dice::Dice;
 use super::explore::{self, Knowledge};
+use super::patience::Patience;
 use super::run::{Move, Run};
 use super::strategy::Strategy;
 use super::{TEST_WORK, TestFinding, TestProgress, TestVerdict, confirm, healing, shrink};
@@ -57,6 +58,7 @@ pub struct Batch<P: Liveness> {
     dice: Dice,
     progress: TestProgress,
     known: Knowledge,
+    patience: Patience,
     /// The work spent on further endings of suspicious runs.
     retry_work: u64,
     healing_work: u64,
@@ -109,8 +111,8 @@ impl<P: Liveness> Batch<P> {
             }
         };
         let (title, is_calm) = (scenario.title.clone(), cluster.keeps_log() && index == 0);
-        let (progress, known, [retry_work, healing_work]) = Default::default();
-        Self { method, budget, is_calm, title, cluster, dice, progress, known, retry_work, healing_work }
+        let (progress, known, patience, [retry_work, healing_work]) = Default::default();
+        Self { method, budget, is_calm, title, cluster, dice, progress, known, patience, retry_work, healing_work }
     }
 
     /// Plays runs until one fails, or the work reaches `until`.
@@ -127,7 +129,6 @@ impl<P: Liveness> Batch<P> {
 
     /// Plays one run with this number of nodes, and returns it if it fails.
     fn failing_run(&mut self, size: u8) -> Option<Run> {
-        self.progress.runs += 1;
         self.cluster.begin_run();
         let (mut run, is_calm) = (self.cluster.start(size), std::mem::take(&mut self.is_calm));
         match self.method {
@@ -139,7 +140,7 @@ impl<P: Liveness> Batch<P> {
             Method::Explore(_) => unreachable!("only a user's code has a task"),
             Method::Partitions => healing::partition(&mut run, &mut self.cluster, &mut self.dice),
         }
-        self.progress.crowded += u64::from(run.is_crowded);
+        self.count(&run);
         if run.failure.is_none() && P::TESTS_PROGRESS && (is_calm || self.is_healing_due()) {
             let before = self.cluster.work;
             self.progress.healed += 1;
@@ -151,6 +152,16 @@ impl<P: Liveness> Batch<P> {
             self.healing_work += self.cluster.work - before;
         }
         run.failure.is_some().then_some(run)
+    }
+
+    /// Counts a run before its healing, in which any working code serves.
+    fn count(&mut self, run: &Run) {
+        self.progress.runs += 1;
+        self.progress.crowded += u64::from(run.is_crowded);
+        self.progress.idle += u64::from(!run.is_crowded && !run.service.counts());
+        if self.cluster.has_single_outcome() {
+            self.patience.runs.note(run.service.counts());
+        }
     }
 
     fn is_healing_due(&mut self) -> bool {
@@ -171,8 +182,8 @@ impl<P: Liveness> Batch<P> {
     }
 
     fn play_bare_majorities(&mut self, mut run: Run) -> Run {
-        let mut strategy = Strategy::new(run.size, &mut self.dice);
-        while strategy.turn(&mut run, &mut self.cluster, &mut self.dice) {
+        let mut strategy = Strategy::new(run.size, &mut self.dice, &self.patience);
+        while strategy.turn(&mut run, &mut self.cluster, &mut self.dice, &mut self.patience) {
             let may_retry = run.has_just_decided && self.retry_work < self.cluster.work / 4;
             if may_retry
                 && self.cluster.is_thinly_stored(&run)
@@ -189,10 +200,9 @@ impl<P: Liveness> Batch<P> {
         let before = self.cluster.work;
         let failed = (0..RETRIES).find_map(|_| {
             let (mut run, mut strategy) = (run.clone(), strategy.afresh(&mut self.dice));
-            self.progress.runs += 1;
             self.cluster.begin_run();
-            while strategy.turn(&mut run, &mut self.cluster, &mut self.dice) {}
-            self.progress.crowded += u64::from(run.is_crowded);
+            while strategy.turn(&mut run, &mut self.cluster, &mut self.dice, &mut self.patience) {}
+            self.count(&run);
             run.failure.is_some().then_some(run)
         });
         self.retry_work += self.cluster.work - before;

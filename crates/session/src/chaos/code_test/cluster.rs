@@ -33,11 +33,25 @@ pub struct Transition {
     pub lasting: u16,
     /// The crash points just before a write that follows a write or a send of the same handler.
     pub risky: Box<[u16]>,
+    /// Whether it changes the disk.
+    pub saves: bool,
     pub decides: bool,
     /// The last value that it decides, apart from no-ops.
     pub decided: Option<Value>,
     pub leads: Option<u64>,
     facts: Option<u32>,
+}
+
+impl Transition {
+    /// Whether it does something that outlasts a crash, or that the properties check.
+    pub fn is_binding(&self) -> bool {
+        self.saves || self.decides || self.leads.is_some()
+    }
+
+    /// Whether it shows that the node has taken its input in.
+    pub fn is_reaction(&self) -> bool {
+        self.is_binding() || !self.sent.is_empty()
+    }
 }
 
 pub struct HostInfo {
@@ -108,6 +122,11 @@ impl<P: Liveness> CachedCluster<P> {
 
     pub fn keeps_log(&self) -> bool {
         self.task().is_some_and(CodeTask::keeps_log)
+    }
+
+    /// Whether a user's code decides one value or elects a leader.
+    pub fn has_single_outcome(&self) -> bool {
+        P::TESTS_PROGRESS && !self.keeps_log()
     }
 
     /// Keeps code from passing by guessing the requests.
@@ -236,6 +255,13 @@ impl<P: Liveness> CachedCluster<P> {
         })
     }
 
+    /// Like [`Self::step`], for a step that is about to be made and counted.
+    pub fn peek(&mut self, host: HostId, action: ActionId) -> u32 {
+        let number = self.step(host, action, 0);
+        self.work -= 1;
+        number
+    }
+
     pub fn transition(&self, number: u32) -> &Transition {
         &self.transitions[number as usize]
     }
@@ -295,6 +321,7 @@ impl<P: Liveness> CachedCluster<P> {
                 .try_into()
                 .unwrap_or(u16::MAX),
             risky: risky_points(&outcome.performed),
+            saves: after.disk != self.hosts.get(host).2.disk,
             decides: effects().any(|effect| matches!(effect, Effect::Decide { .. })),
             decided: effects().rev().find_map(decided_value),
             leads: facts.iter().rev().find_map(led),

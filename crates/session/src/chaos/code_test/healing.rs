@@ -85,16 +85,21 @@ fn await_outcome<P: Liveness>(run: &mut Run, cluster: &mut CachedCluster<P>, end
 }
 
 /// Cuts off one minority after another, while both sides get requests. This drives any code that works at all. Some
-/// partitions last as long as progress may take, so code cannot pass by waiting until the faults are over.
+/// partitions last as long as progress may take, so code cannot pass by waiting until the faults are over. Code with a
+/// single outcome also has to remember it through a restart of all servers.
 pub fn partition<P: Liveness>(run: &mut Run, cluster: &mut CachedCluster<P>, dice: &mut Dice) {
     let mut clock = Clock::start(run, cluster, &[], dice.bits());
     let (servers, clients): (Vec<_>, Vec<_>) = (NodeId::all(run.size).collect(), run.clients().collect());
     let durations: &[u32] = match cluster.keeps_log() {
         true if dice.chance(88) => &[3, 4, 4],
         true => &[REQUEST_TIMEOUTS],
-        false => &[PATIENCE_TIMEOUTS; 2],
+        false => &[PATIENCE_TIMEOUTS; 3],
     };
-    for duration in durations {
+    for (index, duration) in durations.iter().enumerate() {
+        if index == 2 && cluster.has_single_outcome() && run.failure.is_none() {
+            servers.iter().for_each(|server| _ = run.act(cluster, Action::Crash(*server)));
+            clock = Clock::start(run, cluster, &[], dice.bits());
+        }
         let leader = run.leads.map(|(_, leader)| leader).filter(|_| dice.chance(70));
         clock.apart =
             leader.into_iter().chain(std::iter::repeat_with(|| dice.pick(&servers))).take(servers.len() / 2).collect();

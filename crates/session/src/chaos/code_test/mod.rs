@@ -9,7 +9,10 @@
 //!
 //! Work is counted and not timed, so every machine tries the same runs. They form a sequence of independent batches,
 //! and the first `batch` that fails gives the result, however many threads play them. Slow code gets overtime for the
-//! runs that a verdict needs. If that cannot suffice, the code is too slow to test.
+//! runs that a verdict needs. If that cannot suffice, the code could not be tested.
+//!
+//! A run counts only if it shows some `service` after a fault. Code that starts or elects slowly gives none in a short
+//! run, so a batch learns `patience` with it, and lets time pass.
 
 mod batch;
 mod clock;
@@ -19,7 +22,9 @@ mod demand;
 mod dice;
 mod explore;
 mod healing;
+mod patience;
 mod run;
+mod service;
 mod shrink;
 mod spread;
 mod strategy;
@@ -66,14 +71,16 @@ pub struct TestProgress {
     pub healed: u64,
     /// The runs that had too many messages or timers to count as a test.
     pub crowded: u64,
+    /// The other runs that do not count, because the code served nothing after a crash or a change of leader.
+    pub idle: u64,
     /// The work so far, out of [`TEST_WORK`]. Shrinking and overtime may exceed it.
     pub work: u64,
 }
 
 impl TestProgress {
     #[doc(hidden)]
-    pub fn new(runs: u64, healed: u64, crowded: u64, work: u64) -> Self {
-        Self { runs, healed, crowded, work }
+    pub fn new(runs: u64, healed: u64, crowded: u64, idle: u64, work: u64) -> Self {
+        Self { runs, healed, crowded, idle, work }
     }
 
     fn plus(self, other: Self) -> Self {
@@ -81,13 +88,14 @@ impl TestProgress {
             runs: self.runs + other.runs,
             healed: self.healed + other.healed,
             crowded: self.crowded + other.crowded,
+            idle: self.idle + other.idle,
             work: self.work + other.work,
         }
     }
 
     /// Returns the runs that count towards [`NodeTest::needed_runs`].
     pub fn counted_runs(self) -> u64 {
-        self.runs - self.crowded
+        self.runs - self.crowded - self.idle
     }
 }
 
@@ -182,7 +190,7 @@ impl NodeTest {
         with_protocol!(settings.protocol, P => P::needed_runs(settings))
     }
 
-    /// Whether the test has ended with too few runs to say anything.
+    /// Whether the test has ended with too few runs that count, so that the code could not be tested.
     pub fn is_too_slow(&self) -> bool {
         self.is_over() && self.passed.counted_runs() < self.needed_runs()
     }

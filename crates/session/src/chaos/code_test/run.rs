@@ -3,8 +3,9 @@
 use super::TestFailure;
 use super::cluster::{ActionId, CachedCluster, HostId, HostInfo, LedgerId};
 use super::healing::Ending;
+use super::service::Service;
 use crate::chaos::liveness::Liveness;
-use paxos_engine::node::NodeId;
+use paxos_engine::node::{CodeTask, NodeId};
 use paxos_engine::world::Action;
 
 /// A run is crowded once a step sends more messages than this for each server, or a node has more timers.
@@ -37,6 +38,7 @@ pub struct Run {
     pub leads: Option<(u64, NodeId)>,
     /// Whether the run exceeded `MAX_SENT_EACH` or `MAX_TIMERS`. A random choice then seldom hits a step that matters.
     pub is_crowded: bool,
+    pub service: Service,
     pub failure: Option<TestFailure>,
     /// How the faults ended, if they did, and the number of moves before that.
     pub ending: Option<(Ending, usize)>,
@@ -56,6 +58,7 @@ impl Run {
             outcomes: 0,
             leads: None,
             is_crowded: false,
+            service: Service::default(),
             failure: None,
             ending: None,
         }
@@ -79,7 +82,9 @@ impl Run {
         let node = action.node();
         self.requests += usize::from(matches!(action, Action::Request(..)));
         let number = cluster.step(self.host(node), a_move.action, a_move.crash_after);
-        self.ledger = cluster.next_ledger(self, number);
+        let next_ledger = cluster.next_ledger(self, number);
+        self.note_service(cluster, a_move.action, number, next_ledger);
+        self.ledger = next_ledger;
         let (transition, ledger) = (cluster.transition(number), cluster.ledger(self.ledger));
         self.moves.push(a_move);
         self.hosts[node.host_index(self.size)] = transition.host;
@@ -96,6 +101,37 @@ impl Run {
         }
         self.failure = ledger.broken.map(TestFailure::Broken);
         number
+    }
+
+    /// Call this before the run takes on the transition's host and ledger.
+    fn note_service<P: Liveness>(
+        &mut self,
+        cluster: &CachedCluster<P>,
+        action: ActionId,
+        number: u32,
+        ledger: LedgerId,
+    ) {
+        let (action, transition) = (cluster.action(action), cluster.transition(number));
+        let node = action.node();
+        let has_new_slot = || cluster.ledger(ledger).slots > cluster.ledger(self.ledger).slots;
+        let server = match (cluster.task(), action) {
+            (Some(CodeTask::Store), Action::Deliver(reply)) if node.is_client() => {
+                (transition.host != self.host(node)).then_some(reply.from)
+            }
+            (Some(CodeTask::Store), _) => None,
+            (Some(CodeTask::Log), _) => (transition.decided.is_some() && has_new_slot()).then_some(node),
+            _ if cluster.has_requests => transition.decides.then_some(node),
+            _ => transition.leads.map(|_| node),
+        };
+        if let Some(leader) = transition.leads.map(|_| node).or(server.filter(|_| !cluster.has_leaders)) {
+            self.service.note_charge(leader);
+        }
+        if server.is_some() {
+            self.service.note_served();
+        }
+        if !cluster.host(transition.host).is_up {
+            self.service.note_crash(node);
+        }
     }
 
     pub fn act<P: Liveness>(&mut self, cluster: &mut CachedCluster<P>, action: Action<P>) -> u32 {

@@ -4,6 +4,7 @@
 
 use super::cluster::{ActionId, CachedCluster};
 use super::dice::Dice;
+use super::patience::Patience;
 use super::run::{Move, Run};
 use crate::chaos::liveness::Liveness;
 use paxos_engine::node::NodeId;
@@ -65,6 +66,8 @@ pub struct Strategy {
     paused: Vec<ActionId>,
     /// The turn in which each node last acted, by its number.
     last_active: Vec<u32>,
+    /// Whether each node has reacted to an input since its start, by its number.
+    is_awake: Vec<bool>,
     /// The number of timeouts and requests that are still to come.
     prods: usize,
     outcomes: u32,
@@ -72,9 +75,12 @@ pub struct Strategy {
 }
 
 impl Strategy {
-    pub fn new(size: u8, dice: &mut Dice) -> Self {
-        let (mix, prods, last_active) = (Mix::draw(dice), dice.between(3, 6), vec![0; usize::from(size) + 1]);
-        Self { mix, ready: Vec::new(), paused: Vec::new(), last_active, prods, outcomes: 0, turn: 0 }
+    pub fn new(size: u8, dice: &mut Dice, patience: &Patience) -> Self {
+        let (mix, last_active) = (Mix::draw(dice), vec![0; usize::from(size) + 1]);
+        // Slow code may spend a timeout on each server's start.
+        let prods = dice.between(3, 6) + if patience.runs.are_poor { usize::from(size) } else { 0 };
+        let is_awake = vec![false; usize::from(size) + 1];
+        Self { mix, ready: Vec::new(), paused: Vec::new(), last_active, is_awake, prods, outcomes: 0, turn: 0 }
     }
 
     /// Continues from here with another mix, and with one or two more attempts.
@@ -85,7 +91,13 @@ impl Strategy {
     }
 
     /// Takes one turn, and returns whether the run goes on.
-    pub fn turn<P: Liveness>(&mut self, run: &mut Run, cluster: &mut CachedCluster<P>, dice: &mut Dice) -> bool {
+    pub fn turn<P: Liveness>(
+        &mut self,
+        run: &mut Run,
+        cluster: &mut CachedCluster<P>,
+        dice: &mut Dice,
+        patience: &mut Patience,
+    ) -> bool {
         self.turn += 1;
         run.has_just_decided = false;
         if run.failure.is_some() || self.turn > MAX_TURNS {
@@ -96,18 +108,18 @@ impl Strategy {
         let any_node = |dice: &mut Dice| NodeId::all(size).nth(dice.below(size.into())).expect("a node");
         if !self.ready.is_empty() && !dice.chance(self.mix.interrupt) {
             let message = dice.take(&mut self.ready);
-            self.deliver(message, run, cluster, dice);
+            self.deliver(message, run, cluster, dice, patience);
         } else if !self.paused.is_empty() && dice.chance(self.mix.resume) {
             let message = dice.take(&mut self.paused);
-            self.deliver(message, run, cluster, dice);
+            self.deliver(message, run, cluster, dice, patience);
         } else if dice.chance(self.mix.crash) {
             let node = any_node(dice);
             run.act(cluster, Action::Crash(node));
-            run.act(cluster, Action::Restart(node));
+            self.restart(node, run, cluster);
         } else if self.prods > 0 {
             self.prods -= 1;
             let node = Some(any_node(dice)).filter(|node| !run.has_decided(*node)).unwrap_or_else(|| any_node(dice));
-            self.prod(node, run, cluster, dice);
+            self.prod(node, run, cluster, dice, patience);
         } else if self.ready.is_empty() && self.paused.is_empty() {
             return false;
         }
@@ -153,30 +165,66 @@ impl Strategy {
         run: &mut Run,
         cluster: &mut CachedCluster<P>,
         dice: &mut Dice,
+        patience: &mut Patience,
     ) {
         if dice.chance(self.mix.copy) {
             if dice.chance(50) { &mut self.paused } else { &mut self.ready }.push(message);
         }
-        self.act(message, run, cluster, dice);
+        self.give(message, run, cluster, dice, patience);
+    }
+
+    /// Gives a node a message or a request. Slow code first gets the time to start.
+    fn give<P: Liveness>(
+        &mut self,
+        input: ActionId,
+        run: &mut Run,
+        cluster: &mut CachedCluster<P>,
+        dice: &mut Dice,
+        patience: &mut Patience,
+    ) {
+        let node = cluster.action(input).node();
+        if !self.is_awake[usize::from(node.number())] && cluster.has_single_outcome() {
+            patience.wake(input, run, cluster, dice);
+            let number = cluster.peek(run.host(node), input);
+            let reacts = cluster.transition(number).is_reaction();
+            patience.note_reaction(run.service.has_crashed(node), reacts);
+            self.is_awake[usize::from(node.number())] = reacts;
+        }
+        self.act(input, run, cluster, dice);
+    }
+
+    fn restart<P: Liveness>(&mut self, node: NodeId, run: &mut Run, cluster: &mut CachedCluster<P>) {
+        run.act(cluster, Action::Restart(node));
+        self.is_awake[usize::from(node.number())] = false;
     }
 
     /// Gives a node a reason to act: one of its timers fires, or it gets a request.
-    fn prod<P: Liveness>(&mut self, node: NodeId, run: &mut Run, cluster: &mut CachedCluster<P>, dice: &mut Dice) {
+    fn prod<P: Liveness>(
+        &mut self,
+        node: NodeId,
+        run: &mut Run,
+        cluster: &mut CachedCluster<P>,
+        dice: &mut Dice,
+        patience: &mut Patience,
+    ) {
         let timers = &cluster.host(run.host(node)).timers;
         if !timers.is_empty() && (!cluster.has_requests || dice.chance(50)) {
-            self.act(dice.pick(timers).0, run, cluster, dice);
+            let (timer, _) = dice.pick(timers);
+            let action = patience.time_out(node, run, cluster, dice).unwrap_or(timer);
+            self.act(action, run, cluster, dice);
         } else if cluster.has_requests {
-            self.act(cluster.request(node, run.requests), run, cluster, dice);
+            self.give(cluster.request(node, run.requests), run, cluster, dice, patience);
         }
     }
 
     /// A node that crashes restarts at once. To the others, a longer absence would only look like lost messages.
     fn act<P: Liveness>(&mut self, action: ActionId, run: &mut Run, cluster: &mut CachedCluster<P>, dice: &mut Dice) {
+        if run.failure.is_some() {
+            return;
+        }
         let node = cluster.action(action).node();
         self.last_active[usize::from(node.number())] = self.turn;
-        let number = cluster.step(run.host(node), action, 0);
-        // `Run::make` counts this step again.
-        cluster.work -= 1;
+        let number = cluster.peek(run.host(node), action);
         let whole = cluster.transition(number);
         let crash_after = match whole.lasting {
             _ if !whole.risky.is_empty() && dice.chance(self.mix.unsaved) => dice.pick(&whole.risky),
@@ -186,7 +234,7 @@ impl Strategy {
         };
         run.make(cluster, Move { action, crash_after: crash_after.min(crate::scenario::MAX_CRASH_AFTER) });
         if crash_after > 0 && run.failure.is_none() {
-            run.act(cluster, Action::Restart(node));
+            self.restart(node, run, cluster);
         }
     }
 }

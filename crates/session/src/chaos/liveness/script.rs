@@ -29,9 +29,9 @@ impl Liveness for ScriptNode {
         resized
     }
 
-    /// The levels' rarest bugs take about 200 runs of a log, and 4,000 runs of one value.
+    /// The levels' rarest bugs take about 200 counted runs of a log, and 2,900 of one value.
     fn needed_runs(settings: &Settings) -> u64 {
-        if settings.task().is_some_and(CodeTask::keeps_log) { 600 } else { 6_000 }
+        if settings.task().is_some_and(CodeTask::keeps_log) { 300 } else { 3_000 }
     }
 
     fn sample_request(number: u32) -> String {

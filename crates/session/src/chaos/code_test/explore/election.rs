@@ -40,6 +40,7 @@ impl<P: Liveness> Explorer<'_, P> {
             self.exchange();
         }
         self.campaign();
+        self.await_leader(last.is_some());
         self.at.notes.leader.get_or_insert(candidate);
         self.read_early();
     }

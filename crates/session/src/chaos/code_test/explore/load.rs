@@ -88,6 +88,9 @@ impl<P: Liveness> Explorer<'_, P> {
             }
             self.exchange();
         }
+        if has_asked {
+            self.await_service();
+        }
         if self.scene.is_served && !self.scene.is_over && !self.is_ending && self.dice.chance(self.at.mix.heartbeat) {
             if self.dice.chance(50) {
                 self.scene.group = self.servers_except(&[]);

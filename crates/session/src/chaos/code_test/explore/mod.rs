@@ -7,8 +7,9 @@
 //! - The `archive` keeps a state for each kind of behaviour. Most runs branch from a rare or a risky one.
 //! - `echoes` delivers old messages, and learns which kinds have an effect.
 //!
-//! `steps` makes the moves, and `disks` compares what the servers have stored. All chances are in percent. They were
-//! tuned on `tests/scripts/lab`, so measure any change with `./dev measure --scripts`.
+//! `steps` makes the moves, `disks` compares what the servers have stored, and `waiting` gives slow code its time.
+//! All chances are in percent. They were tuned on `tests/scripts/lab`, so measure any change with
+//! `./dev measure --scripts`.
 
 mod archive;
 mod disks;
@@ -19,11 +20,13 @@ mod mix;
 mod network;
 mod reads;
 mod steps;
+mod waiting;
 
 use self::archive::{Archive, Sign};
 use self::disks::Disks;
 use self::echoes::{Age, EchoStats, Letter};
 use self::mix::Mix;
+use self::waiting::Pace;
 use super::cluster::CachedCluster;
 use super::dice::Dice;
 use super::run::Run;
@@ -48,6 +51,7 @@ pub struct Knowledge {
     archive: Archive,
     disks: Disks,
     echoes: EchoStats,
+    pace: Pace,
     /// The types that servers send each other.
     types: Vec<MessageType>,
     /// The types that a server has sent to several others at once.
@@ -148,6 +152,8 @@ struct Scene {
     value: Option<Value>,
     is_taken: bool,
     is_served: bool,
+    /// Whether a server has come to lead, or seems to.
+    is_won: bool,
 }
 
 struct Explorer<'a, P: Liveness> {
@@ -271,7 +277,12 @@ impl<P: Liveness> Explorer<'_, P> {
     }
 
     fn begin(&mut self, group: Vec<NodeId>) {
-        self.scene = Scene { group, deadline: self.at.notes.now + 20 * self.size() as u32, ..Scene::default() };
+        self.scene = Scene { group, ..Scene::default() };
+        self.extend_deadline();
+    }
+
+    fn extend_deadline(&mut self) {
+        self.scene.deadline = self.at.notes.now + 20 * self.size() as u32;
     }
 
     fn has_failed(&self) -> bool {

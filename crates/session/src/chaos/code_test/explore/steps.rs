@@ -179,7 +179,10 @@ impl<P: Liveness> Explorer<'_, P> {
         match self.scene.goal {
             _ if self.has_failed() => true,
             Goal::Candidate if step.broadcasts && step.saved.is_some() => true,
-            Goal::Candidate | Goal::Leader if step.leads || step.is_outcome || seems_to_lead => true,
+            Goal::Candidate | Goal::Leader if step.leads || step.is_outcome || seems_to_lead => {
+                self.scene.is_won = true;
+                true
+            }
             _ if self.is_ending => self.scene.is_served && step.is_outcome && self.dice.chance(60),
             _ if step.is_outcome => {
                 (replies || self.scene.client.is_none() || self.dice.chance(40)) && self.dice.chance(self.at.mix.hush)
