@@ -8,6 +8,7 @@
 //! This crate is internal, and any release may change it. Programs use `paxos-playground`.
 
 mod compat;
+mod departures;
 mod event_object;
 mod events;
 mod json;

@@ -6,8 +6,10 @@
 
 use super::range::EventRange;
 use super::{ExportError, ExportOptions, is_line_break, words};
+use crate::departures::{departures, with_departures};
 use paxos_engine::node::{NodeId, Value};
 use paxos_engine::sim::Moment;
+use paxos_presentation::i18n::Lang;
 use paxos_session::scenario::{Bilingual, format_command};
 use paxos_session::{EventKind, EventView, Session, Words};
 
@@ -17,6 +19,7 @@ const MAX_CHARACTERS: usize = 50_000;
 pub(super) struct Sequence<'a> {
     stretch: EventRange<'a>,
     title: &'a Bilingual,
+    departures: Option<String>,
     from: Moment,
     to: Moment,
     has_terms: bool,
@@ -61,14 +64,16 @@ impl<'a> Sequence<'a> {
         stretch.require_events()?;
         let has_terms = session.scenario().settings.protocol.has_terms();
         let ExportOptions { from, to, chinese, .. } = *options;
-        Ok(Self { stretch, title: &session.scenario().title, from, to, has_terms, chinese })
+        let departures = departures(if chinese { Lang::Zh } else { Lang::En }, session);
+        Ok(Self { stretch, title: &session.scenario().title, departures, from, to, has_terms, chinese })
     }
 
-    /// Returns the scenario's title on one line, if it has a title.
+    /// Returns the scenario's title and its mistakes on one line, if it has either.
     pub fn title(&self) -> Option<String> {
         let (first, second) = (&self.title.en, &self.title.zh);
         let (first, second) = if self.chinese { (second, first) } else { (first, second) };
-        let title = first.as_deref().or(second.as_deref())?.replace(is_line_break, " ");
+        let title = first.as_deref().or(second.as_deref()).unwrap_or_default().replace(is_line_break, " ");
+        let title = with_departures(&title, self.departures.clone());
         (!title.trim().is_empty()).then_some(title)
     }
 

@@ -97,3 +97,16 @@ fn a_caption_fades_the_nodes_outside_its_focus() {
         assert_eq!(is_faint, [false, true, false, true, false]);
     }
 }
+
+#[test]
+fn every_picture_of_a_run_with_a_mistake_names_it() {
+    let faithful = "paxos 1\nnodes 4\n\npropose n1 \"blue\"\nrun 60\ncaption end \"Done.\"";
+    let says = |line: &str, words: &str| {
+        let all = pictures(&faithful.replace("\n\n", line), "end", &["stage", "diagram", "animation", "strip"]);
+        let has_words = |svg: &String| [texts(svg, "text"), texts(svg, "small")].concat().concat().contains(words);
+        all.iter().map(has_words).collect::<Vec<_>>()
+    };
+    assert_eq!(says("\nvariant half-quorum\n", "With a mistake"), [true; 5]);
+    assert_eq!(says("\nquorums 2 2\n", "Quorums 2 and 2"), [true; 5]);
+    assert_eq!([says("\n", "mistake"), says("\n", "Quorums")], [[false; 5]; 2]);
+}

@@ -5,8 +5,7 @@ use crate::page::state::Dialog;
 use paxos_engine::node::{Quorums, Variant};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
-use paxos_presentation::i18n::lab::{LabLabels, variant_about, variant_name};
-use paxos_presentation::i18n::why::WhyWords;
+use paxos_presentation::i18n::lab::{LabLabels, mistakes_text, quorums_text, shows_quorum_sizes, variant_about};
 use paxos_session::View;
 use yew::{Callback, Html, MouseEvent, classes, html};
 
@@ -38,11 +37,6 @@ pub fn lab_sentences(lang: Lang, view: &View) -> Vec<String> {
     mistakes.into_iter().chain(sizes).collect()
 }
 
-/// Whether to show the quorum sizes. They are hidden if they are majorities or if a mistake sets them.
-fn shows_quorum_sizes(variants: &[Variant], quorums: Quorums, node_count: u8) -> bool {
-    quorums != Quorums::majorities(node_count) && !variants.contains(&Variant::HalfQuorum)
-}
-
 /// Renders a chip with `about` as its tooltip. Screen readers get `about` as the button's description, or as part of
 /// the label if the chip is not a button.
 fn chip(text: &str, about: &str, bad: bool, opens: Option<Callback<MouseEvent>>) -> Html {
@@ -59,23 +53,9 @@ fn chip(text: &str, about: &str, bad: bool, opens: Option<Callback<MouseEvent>>)
     }
 }
 
-fn mistakes_text(lang: Lang, variants: &[Variant]) -> String {
-    let names: Vec<_> = variants.iter().map(|variant| variant_name(lang, *variant)).collect();
-    let list = names.join(WhyWords::of(lang).comma);
-    let words = LabLabels::of(lang);
-    fill(
-        if variants == [Variant::NoFencing] { words.plain_lock } else { words.mistakes },
-        &[("count", &names.len()), ("names", &list)],
-    )
-}
-
 fn mistakes_about(lang: Lang, variants: &[Variant]) -> String {
     let about: Vec<_> = variants.iter().map(|variant| variant_about(lang, *variant)).collect();
     about.join("\n")
-}
-
-fn quorums_text(lang: Lang, quorums: Quorums) -> String {
-    fill(LabLabels::of(lang).quorums, &[("phase1", &quorums.phase1), ("phase2", &quorums.phase2)])
 }
 
 /// Explains whether quorums of these sizes intersect, and the consequence.

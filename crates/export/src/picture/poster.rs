@@ -10,6 +10,7 @@ use super::slide::without_hidden;
 use super::stage::StagePicture;
 use super::svg::{Svg, escape};
 use crate::ExportOptions;
+use crate::departures::{departures, with_departures};
 use paxos_engine::sim::Moment;
 use paxos_presentation::drawing::draw::{px, translate};
 use paxos_presentation::drawing::fixed::{HEIGHTS, WIDTHS};
@@ -75,7 +76,9 @@ pub fn poster(session: &Session, options: &PosterOptions<'_>) -> Poster {
     let told = view.caption.as_ref().map(|it| words(lang, &it.words)).or(bilingual(lang, &scenario.about));
     let text = told.map_or_else(|| introduction(&view, lang), str::to_owned);
     let (pictures, rules) = layouts(&run, options);
-    let alt = format!("{}{}{}", title.unwrap_or(protocol), lang.pick(": ", "："), plain_text(&text));
+    let departures = departures(lang, session);
+    let name = with_departures(title.unwrap_or(protocol), departures.clone());
+    let alt = format!("{name}{}{}", lang.pick(": ", "："), plain_text(&text));
 
     let mut svg = Svg::default();
     svg.open("svg", &[("xmlns", SVG), ("width", "100%"), ("height", "100%")]);
@@ -84,7 +87,9 @@ pub fn poster(session: &Session, options: &PosterOptions<'_>) -> Poster {
     svg.open("main", &[("xmlns", "http://www.w3.org/1999/xhtml"), ("lang", lang.tag())]);
     svg.open("header", &[]);
     svg.element("h1", &[], title.or(Some(protocol)));
-    if title.is_some() {
+    if let Some(departures) = &departures {
+        svg.element("small", &[("class", "bad")], Some(departures));
+    } else if title.is_some() {
         svg.element("small", &[], Some(protocol));
     }
     svg.close("header");

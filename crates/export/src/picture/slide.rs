@@ -4,6 +4,7 @@ use super::pen::{Pen, TextStyle, truncated, wrapped};
 use super::runs::{Rect, runs};
 use super::svg::Svg;
 use crate::ExportOptions;
+use crate::departures::{departures, with_departures};
 use paxos_presentation::drawing::draw::{px, text_width};
 use paxos_presentation::drawing::stage::geometry::Point;
 use paxos_presentation::i18n::shell::{bilingual, words};
@@ -19,15 +20,21 @@ pub const MARGIN: f64 = 36.0;
 const CHINESE_FONTS: &str = "'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', 'Noto Sans SC', sans-serif";
 
 const TITLE: f64 = 28.0;
+const NOTE: f64 = 17.0;
+/// The room for the time label.
+const MOMENT_WIDTH: f64 = 150.0;
 const CAPTION: f64 = 19.0;
 const LEADING: f64 = 26.0;
 /// A description is cut off after this many lines. A caption is short enough to show in full.
 const MAX_ABOUT_LINES: usize = 3;
 
 /// The text above a drawing.
+#[derive(Default)]
 pub struct Heading {
     /// The scenario's title, truncated to fit.
     pub title: String,
+    /// The run's mistakes, and where that text ends.
+    pub departures: Option<(String, f64)>,
     /// The time label, such as `t = 58`.
     pub moment: String,
     /// The current caption or the scenario's description, wrapped into lines.
@@ -37,7 +44,16 @@ pub struct Heading {
 }
 
 impl Heading {
-    pub(super) const TITLE_SIZE: f64 = TITLE;
+    /// Returns a heading without a caption. `beside` is the room that the time label needs.
+    pub fn of_title(pen: &Pen, session: &Session, width: f64, beside: f64) -> Self {
+        let departures = departures(pen.lang, session);
+        // The time changes in an animation, and the note stays where it is.
+        let beside = if departures.is_some() && beside > 0.0 { beside.max(MOMENT_WIDTH) } else { beside };
+        let room = width - 2.0 * MARGIN - beside;
+        let title = bilingual(pen.lang, &session.scenario().title).unwrap_or_default();
+        let (title, note) = share_row((title, TITLE), (departures, NOTE), room);
+        Self { title, departures: note.map(|note| (note, MARGIN + room)), width, ..Self::default() }
+    }
 
     pub fn new(pen: &Pen, session: &Session, view: &View, moment: String, width: f64) -> Self {
         let scenario = session.scenario();
@@ -49,14 +65,9 @@ impl Heading {
             None => bilingual(pen.lang, &scenario.about),
         };
         let max_lines = if view.caption.is_some() { usize::MAX } else { MAX_ABOUT_LINES };
-        let title = bilingual(pen.lang, &scenario.title).unwrap_or_default();
-        let beside = text_width(&moment, 17.0) + 24.0;
-        Self {
-            title: truncated(title, TITLE, room - beside),
-            moment,
-            caption: wrapped(&plain_text(caption.unwrap_or_default()), CAPTION, room, max_lines),
-            width,
-        }
+        let beside = text_width(&moment, NOTE) + 24.0;
+        let caption = wrapped(&plain_text(caption.unwrap_or_default()), CAPTION, room, max_lines);
+        Self { moment, caption, ..Self::of_title(pen, session, width, beside) }
     }
 
     /// Returns the height of a heading with the given number of caption lines.
@@ -69,11 +80,15 @@ impl Heading {
         // Name the Chinese fonts first, because some renderers do not apply bold to a fallback font.
         pen.svg.open("g", &[("font-family", pen.lang.pick("", CHINESE_FONTS))]);
         pen.text(Point::new(MARGIN, MARGIN + TITLE * 0.75), &self.title, style);
+        if let Some((note, end)) = &self.departures {
+            let style = TextStyle::plain(NOTE, pen.palette.bad).anchored("end").bold();
+            pen.text(Point::new(*end, MARGIN + TITLE * 0.75), note, style);
+        }
         pen.svg.close("g");
     }
 
     pub fn draw_moment(&self, pen: &mut Pen) {
-        let style = TextStyle::plain(17.0, pen.palette.dim).anchored("end");
+        let style = TextStyle::plain(NOTE, pen.palette.dim).anchored("end");
         pen.text(Point::new(self.width - MARGIN, MARGIN + TITLE * 0.75), &self.moment, style);
     }
 
@@ -83,6 +98,23 @@ impl Heading {
             pen.text(at, line, TextStyle::plain(CAPTION, pen.palette.ink).anchored("start"));
         }
     }
+}
+
+/// Fits a title and a note, each with its font size, into one row. The title gives way first.
+pub(super) fn share_row(
+    (title, size): (&str, f64),
+    (note, note_size): (Option<String>, f64),
+    room: f64,
+) -> (String, Option<String>) {
+    /// Bold letters are wider than the estimate.
+    const BOLD: f64 = 1.15;
+    let most = if title.is_empty() { room } else { 0.65 * room };
+    let note = note.map(|note| truncated(&note, note_size * BOLD, most));
+    let title = match &note {
+        Some(note) => truncated(title, size * BOLD, room - text_width(note, note_size * BOLD) - size),
+        None => truncated(title, size, room),
+    };
+    (title, note)
 }
 
 /// Returns the run at the end of the exported range.
@@ -113,7 +145,8 @@ pub(super) fn without_hidden(session: &Session, mut view: View) -> View {
 /// Takes the pen's output and returns a complete SVG document with a background.
 pub fn finish_slide(pen: &mut Pen, (width, height): (f64, f64), heading: &Heading) -> String {
     let drawn = pen.svg.take();
-    let title = format!("{} · {}", heading.title, heading.moment);
+    let title = with_departures(&heading.title, heading.departures.clone().map(|(note, _)| note));
+    let title = format!("{title} · {}", heading.moment);
     let mut svg = Svg::begin(width, height, title.trim_start_matches(" · ").trim_end_matches(" · "));
     svg.element("rect", &[("width", &px(width)), ("height", &px(height)), ("fill", pen.palette.bg)], None);
     svg.put(&drawn);

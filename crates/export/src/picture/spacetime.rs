@@ -1,7 +1,7 @@
 //! Draws the flow as a standalone SVG, with colours as attributes and no external references.
 
 use super::figure::draw_figure;
-use super::pen::Pen;
+use super::pen::{Pen, TextStyle};
 use super::svg::Svg;
 use paxos_presentation::drawing::draw::px;
 use paxos_presentation::drawing::flow::{Chart, ChartOptions, Frame, Layout, events_around};
@@ -10,6 +10,7 @@ use paxos_presentation::drawing::stage::geometry::Point;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::flow::FlowLabels;
+use paxos_presentation::i18n::lab::departures_text;
 use paxos_presentation::i18n::spacetime::SpaceTimeWords;
 use paxos_session::{RunHistory, View};
 
@@ -43,6 +44,9 @@ pub fn spacetime_svg(history: RunHistory<'_>, view: &View, options: &SvgOptions)
     let mut pen = Pen { svg, palette, lang, dark, colors: history.value_colors() };
     pen.svg.element("rect", &[("width", &px(width)), ("height", &px(height)), ("fill", palette.panel)], None);
     draw_flow(&mut pen, &layout, view, "");
+    if let Some(note) = departures_text(lang, view, None) {
+        pen.text(Point::new(8.0, height - 6.0), &note, TextStyle::plain(13.0, palette.bad).anchored("start").bold());
+    }
     pen.svg.end()
 }
 

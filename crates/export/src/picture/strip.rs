@@ -1,9 +1,10 @@
 //! The `strip` format, which shows a stage for each caption. It also draws them one by one, and for a printed figure.
 
-use super::pen::{Pen, TextStyle, truncated, wrapped};
+use super::pen::{Pen, TextStyle, wrapped};
 use super::runs::{Rect, draw_runs};
 use super::slide::{Heading, MARGIN, WIDTH, finish_slide};
 use super::storyboard::{Still, storyboard};
+use crate::departures::{departures, with_departures};
 use crate::{ExportError, ExportOptions, ExportScope, Format};
 use paxos_presentation::drawing::draw::text_width;
 use paxos_presentation::drawing::stage::geometry::Point;
@@ -89,11 +90,9 @@ pub fn stills(session: &Session, options: &ExportOptions) -> Result<Vec<String>,
 
 /// Returns the heading, and the top of the room below it.
 fn draw_title(pen: &mut Pen, session: &Session, width: f64) -> (Heading, f64) {
-    let title = bilingual(pen.lang, &session.scenario().title).unwrap_or_default();
-    let title = truncated(title, Heading::TITLE_SIZE, width - 2.0 * MARGIN);
-    let heading = Heading { title, moment: String::new(), caption: Vec::new(), width };
+    let heading = Heading::of_title(pen, session, width, 0.0);
     heading.draw_title(pen);
-    let top = if heading.title.is_empty() { MARGIN } else { Heading::height(0) + GAP };
+    let top = if heading.title.is_empty() && heading.departures.is_none() { MARGIN } else { Heading::height(0) + GAP };
     (heading, top)
 }
 
@@ -124,13 +123,14 @@ pub fn printout(session: &Session, options: &ExportOptions) -> String {
     let (columns, height) = grid(session, stills.len());
     let rect = Rect::new(0.0, 0.0, (ROW_WIDTH / columns as f64).floor() - 10.0, height);
     let title = bilingual(pen.lang, &session.scenario().title).unwrap_or_default();
+    let title = with_departures(title, departures(pen.lang, session));
     let mut lines = vec![format!("{}\t{columns}", title.replace(['\t', '\n'], " "))];
     for (index, still) in stills.iter().enumerate() {
         let mut stage = String::new();
         if index < MAX_STILLS {
             still.seek(&mut run);
             draw_runs(&mut pen, &run, rect, false);
-            let heading = Heading { title: String::new(), moment: still.label.clone(), caption: vec![], width: 0.0 };
+            let heading = Heading { moment: still.label.clone(), ..Heading::default() };
             stage = finish_slide(&mut pen, (rect.width, height), &heading);
         }
         let text = still.text.replace('\t', " ").replace('\n', "\t");

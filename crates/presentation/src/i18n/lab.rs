@@ -1,11 +1,13 @@
 //! Texts for the bug lab.
 
 use super::Lang;
-use super::fill::catalogue;
+use super::fill::{catalogue, fill};
 use super::protocol::Names;
-use paxos_engine::node::Variant;
+use super::why::WhyWords;
+use paxos_engine::node::{Quorums, Variant};
 use paxos_engine::specs::ProtocolName;
 use paxos_protocols::with_protocol;
+use paxos_session::View;
 
 catalogue! {
     /// Labels for the mistakes and quorum sizes of a run.
@@ -76,6 +78,35 @@ pub fn variant_about(lang: Lang, variant: Variant) -> &'static str {
 fn name_and_origin(lang: Lang, variant: Variant) -> (&'static str, &'static str) {
     let words_in = |protocol| with_protocol!(protocol, P => <P as Names>::mistake(variant, lang));
     ProtocolName::ALL.into_iter().find_map(words_in).unwrap_or((variant.word(), ""))
+}
+
+pub fn mistakes_text(lang: Lang, variants: &[Variant]) -> String {
+    let names: Vec<_> = variants.iter().map(|variant| variant_name(lang, *variant)).collect();
+    let list = names.join(WhyWords::of(lang).comma);
+    let words = LabLabels::of(lang);
+    fill(
+        if variants == [Variant::NoFencing] { words.plain_lock } else { words.mistakes },
+        &[("count", &names.len()), ("names", &list)],
+    )
+}
+
+pub fn quorums_text(lang: Lang, quorums: Quorums) -> String {
+    fill(LabLabels::of(lang).quorums, &[("phase1", &quorums.phase1), ("phase2", &quorums.phase2)])
+}
+
+/// Whether to show the quorum sizes. They are hidden if they are majorities or if a mistake sets them.
+pub fn shows_quorum_sizes(variants: &[Variant], quorums: Quorums, node_count: u8) -> bool {
+    quorums != Quorums::majorities(node_count) && !variants.contains(&Variant::HalfQuorum)
+}
+
+/// Says how a run departs from its protocol, so that no picture blames the protocol for the result. A comparison names
+/// its own mistake, which is `compared`.
+pub fn departures_text(lang: Lang, view: &View, compared: Option<Variant>) -> Option<String> {
+    let variants = Vec::from_iter(view.variants.iter().copied().filter(|variant| Some(*variant) != compared));
+    let mistakes = (!variants.is_empty()).then(|| mistakes_text(lang, &variants));
+    let has_own_sizes = shows_quorum_sizes(&view.variants, view.quorum_sizes, view.voter_count);
+    let sizes = has_own_sizes.then(|| quorums_text(lang, view.quorum_sizes));
+    mistakes.into_iter().chain(sizes).reduce(|one, other| format!("{one} · {other}"))
 }
 
 #[cfg(test)]

@@ -3,10 +3,11 @@
 use super::WIDTH;
 use super::timing::{FilmTooLong, Shot, position, shots};
 use crate::ExportOptions;
+use crate::departures::departures;
 use crate::picture::animation::flights;
-use crate::picture::pen::{Pen, TextStyle, truncated, wrapped};
+use crate::picture::pen::{Pen, TextStyle, wrapped};
 use crate::picture::runs::{Pane, Rect, panes, runs};
-use crate::picture::slide::{run_at_end, without_hidden};
+use crate::picture::slide::{run_at_end, share_row, without_hidden};
 use crate::picture::stage::{StagePicture, draw_node, draw_token};
 use crate::picture::svg::Svg;
 use paxos_presentation::drawing::draw::px;
@@ -182,7 +183,12 @@ impl FilmPlan {
         Rect::new(0.0, 0.0, width, height).draw(pen, 0.0, palette.bg, "");
         let small = TextStyle::plain(15.0, palette.dim);
         let title = bilingual(pen.lang, &self.session.scenario().title).unwrap_or_default();
-        let title = truncated(title, small.size, TEXT_WIDTH - 110.0);
+        let (room, note) = (TEXT_WIDTH - 110.0, departures(pen.lang, &self.session));
+        let (title, note) = share_row((title, small.size), (note, small.size), room);
+        if let Some(note) = note {
+            let style = TextStyle::plain(small.size, palette.bad).anchored("end").bold();
+            pen.text(Point::new(MARGIN + room, TITLE_BASELINE), &note, style);
+        }
         pen.text(Point::new(MARGIN, TITLE_BASELINE), &title, small.anchored("start").bold());
         let clock = format!("t = {}", shot.moment.tick);
         pen.text(Point::new(width - MARGIN, TITLE_BASELINE), &clock, small.anchored("end"));
