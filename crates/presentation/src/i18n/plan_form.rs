@@ -41,6 +41,8 @@ catalogue! {
         cfg_long: "This text is longer than {size} KB, which is the limit." | "这段文本超过了 {size} KB 的上限。",
         cfg_large: "This file lists more than {servers} servers, which is the limit." | "这个文件列出的服务器超过了 {servers} 台的上限。",
         cfg_address: "{server} has no address such as “host:2888:3888”." | "{server} 没有“host:2888:3888”这样的地址。",
+        cfg_role: "Is {server} a voter? “{role}” after its ports is neither “participant” nor “observer”. If it has a variable, add its value."
+            | "{server} 是投票者吗？它的端口后面的“{role}”既不是“participant”，也不是“observer”。如果其中有变量，请补上它的值。",
         cfg_number: "“{key}” must be a whole number, not “{value}”." | "“{key}”必须是整数，而不是“{value}”。",
         cfg_no_group: "{server} is in no group. With groups or weights, ZooKeeper needs every voter in one." | "{server} 不属于任何分组。使用分组或权重时，ZooKeeper 要求每个投票者都属于一个分组。",
         cfg_group_member: "The groups name {server}, which is not in the list or is in two groups." | "分组里提到的 {server} 不在服务器列表中，或者同时属于两个分组。",

@@ -96,6 +96,12 @@ pub(super) fn problem_in_chinese(problem: &ExtendedProblem) -> String {
         ExtendedProblem::CaptionName(found) => format!(
             "“{found}”不能用作解说的名字。请以字母开头，使用不超过 {MAX_CAPTION_NAME_CHARS} 个英文字母、数字或连字符。"
         ),
+        ExtendedProblem::NeedsBallot { verb, other } => {
+            format!("“{verb}”针对传输中的消息，因此需要提案编号（如 2.n1）。要针对下一条这样的消息，请写“{other}”。")
+        }
+        ExtendedProblem::TakesNoBallot { verb, other } => {
+            format!("“{verb}”等待下一条这样的消息，因此不带提案编号。要针对传输中的消息，请写“{other}”。")
+        }
         ExtendedProblem::CaptionNameTwice { name, first_line } => {
             format!("第 {first_line} 行的解说已经叫“{name}”。")
         }

@@ -80,7 +80,8 @@ pub fn starts_with_address(text: &str) -> bool {
 /// A port mapping such as `127.0.0.1:2181:2181`, and a time of day, are no addresses of servers.
 fn has_two_ports(address: &str) -> bool {
     let (host, ports) = address.split_once("]:").or_else(|| address.split_once(':')).unwrap_or_default();
-    let ports: Vec<u16> = ports.split(':').take(2).filter_map(|port| port.parse().ok()).collect();
+    let digits = |port: &str| port.split('$').next()?.parse().ok();
+    let ports: Vec<u16> = ports.split(':').take(2).filter_map(digits).collect();
     !host.is_empty()
         && !host.contains('=')
         && matches!(ports[..], [one, other] if one != other && one.min(other) > 1023)
@@ -118,7 +119,7 @@ fn add_servers(list: &mut MemberList, text: &str, words: &PlanFormWords) -> Resu
     let mut position = 0;
     for entry in entries(text) {
         match numbered(entry) {
-            Some((id, address)) if address.contains(':') => list.add(format!("server.{id}"), address),
+            Some((id, address)) if address.contains(':') => add_server(list, id, address, words)?,
             Some((id, _)) => return no_address(&format!("server.{id}")),
             // Another setting may stand among the servers.
             None if entry.contains('=') && !entry.starts_with("server.") => {}
@@ -127,12 +128,46 @@ fn add_servers(list: &mut MemberList, text: &str, words: &PlanFormWords) -> Resu
                 for address in entry.split(';').filter(|address| has_two_ports(address)) {
                     (position, list.is_unnumbered) = (position + 1, true);
                     let id = address.rsplit_once("::").and_then(|(_, id)| id.parse().ok()).unwrap_or(position);
-                    list.add(format!("server.{id}"), address);
+                    add_server(list, id, address, words)?;
                 }
             }
         }
     }
     Ok(())
+}
+
+fn add_server(list: &mut MemberList, id: u64, address: &str, words: &PlanFormWords) -> Result<(), String> {
+    let server = format!("server.{id}");
+    if let Some(role) = unknown_role(address) {
+        return Err(fill(words.cfg_role, &[("server", &server), ("role", &role)]));
+    }
+    list.add(server, address);
+    Ok(())
+}
+
+/// Returns what follows the ports of `host:2888:3888:observer;2181`, unless that is a role or a number. A misspelt
+/// observer, or a variable, must not count as a voter.
+fn unknown_role(address: &str) -> Option<&str> {
+    let is_known = |part: &&str| {
+        ["observer", "participant"].iter().any(|role| part.eq_ignore_ascii_case(role))
+            || part.bytes().all(|byte| byte.is_ascii_digit())
+    };
+    address.split(';').next()?.split('|').find_map(|one| {
+        let mut parts = fields(one).skip(2);
+        // A port may be a variable, but one that only follows its digits could hold a role.
+        let after_port = parts.next().filter(|port| port.starts_with(|it: char| it.is_ascii_digit()));
+        let after_port = after_port.map(|port| port.trim_start_matches(|it: char| it.is_ascii_digit()));
+        after_port.into_iter().chain(parts).find(|part| !is_known(part))
+    })
+}
+
+/// Splits an address at its colons, except for those in an IPv6 address or in a variable.
+fn fields(address: &str) -> impl Iterator<Item = &str> {
+    let mut depth = 0;
+    address.split(move |letter| {
+        depth += i32::from("[{(".contains(letter)) - i32::from("]})".contains(letter));
+        letter == ':' && depth <= 0
+    })
 }
 
 /// Returns each value of `--initial-cluster`, the one that takes effect last. Without that key, a bare list counts.

@@ -181,6 +181,11 @@ fn a_value_that_its_system_would_refuse_gets_no_verdict() {
         ("ETCD_NAME=a\nETCD_LISTEN_PEER_URLS=http://e1:2380\nETCD_LISTEN_CLIENT_URLS=http://e1:2379".into(), "no list"),
         (servers("z1") + "syncLimit=5 # ten seconds", "comment after “syncLimit”"),
         (servers("z1") + "server.2=z2:2888:3888 # :observer", "comment after “server.2”"),
+        (servers("z1") + "server.2=z2:2888:3888:observer${X}", "Is server.2 a voter? “observer${X}”"),
+        (servers("z1") + "server.2=[::2]:2888:3888:obsrever;2181", "Is server.2 a voter? “obsrever”"),
+        (servers("z1") + "server.2=z2:2888:3888${ROLE}", "Is server.2 a voter? “${ROLE}”"),
+        (servers("z1") + "server.2=a:2888:3888|b:2888:3888:$ROLE", "Is server.2 a voter? “$ROLE”"),
+        ("ZOO_SERVERS=z1:2888:3888,z2:2888:3888:watcher::7".into(), "Is server.7 a voter? “watcher”"),
         (servers("z1") + "syncLimit=\"5\"", "whole number"),
         ("ZOO_SERVERS=server.1=z1:2888:3888,$OTHERS".into(), "“$OTHERS” has no address"),
     ] {
@@ -230,5 +235,17 @@ fn no_text_panics_or_expands_without_end() {
             problem(&text[..cut]);
             problem(&format!("é{}", &text[cut..]));
         }
+    }
+}
+
+#[test]
+fn a_variable_may_hold_the_whole_flag() {
+    let expected = sites(&format!("--initial-cluster={PEERS}"));
+    for text in [
+        format!("initial_cluster: \"--initial-cluster={PEERS}\""),
+        format!("etcd_initial_cluster: --initial-cluster {PEERS} --name a"),
+        format!("INITIAL_CLUSTER=\"--initial-cluster={PEERS}\""),
+    ] {
+        assert_eq!(sites(&text), expected, "{text}");
     }
 }

@@ -171,6 +171,10 @@ impl Reader {
     /// Records a setting, and those that its value contains.
     fn add(&mut self, key: &str, value: &str, syntax: Syntax) {
         let value = value.trim();
+        // A template may keep the whole flag in a variable of the same name.
+        if is_list(key) && is_flag(value) {
+            return self.read(value);
+        }
         self.settings.push(Setting { key: key.to_owned(), value: value.to_owned(), syntax });
         if self.depth == MAX_DEPTH {
             return;
