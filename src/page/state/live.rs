@@ -9,7 +9,7 @@ use paxos_presentation::i18n::navigation::LiveWords;
 use paxos_session::edits::{Change, Edit};
 use paxos_session::scenario::{Bilingual, Scenario, parse};
 use paxos_session::views::outline::{Mark, MarkKind, Outline};
-use paxos_session::{Session, View};
+use paxos_session::{ClientView, NodeView, Session, View};
 
 /// A message takes under a second, which is just long enough to read it.
 const SETTINGS: &str = "nodes 3\nlatency 6..9\ntimeout 100";
@@ -50,7 +50,10 @@ pub(super) fn open(scenario: Scenario) -> Session {
 pub fn suggestions(view: &View, request: Value) -> Vec<Command> {
     let (servers, clients) = view.nodes.split_at(view.node_count.into());
     let restart = servers.iter().find(|server| !server.up).map(|server| Command::Restart(server.id));
-    let client = clients.first().filter(|_| !matches!(view.undo, Some(Command::Propose { .. })));
+    // A console queues its lines, but any other client would refuse a second request.
+    let is_busy = |client: &ClientView| client.waits_for.is_some() && client.program.is_none();
+    let is_free = |node: &&NodeView| !node.client.as_ref().is_some_and(is_busy);
+    let client = clients.first().filter(is_free).filter(|_| !matches!(view.undo, Some(Command::Propose { .. })));
     let propose = client.map(|client| Command::Propose { node: client.id, value: request, crash_after: None });
     // A second crash would stop the cluster.
     let crash = restart.is_none().then(|| ExtendedCommand::Crash(Place::Leader).into());

@@ -32,6 +32,7 @@ catalogue! {
         client: "client" | "客户端",
         propose: "propose" | "提议",
         send: "send" | "发送",
+        refused: "busy, refuses" | "正忙，拒绝",
         reports: "{kind}, reports" | "{kind}，报告",
         is_chosen: "{value} is chosen" | "{value} 被选定",
         will_be_chosen: "{value} will be chosen" | "{value} 将被选定",

@@ -269,3 +269,14 @@ fn an_exercise_plays_to_its_verdict_once_no_move_is_missing() {
         }
     }
 }
+
+#[test]
+fn a_client_that_still_waits_is_offered_no_second_request() {
+    for protocol in logs().filter(|protocol| protocol.keeps_store()) {
+        let mut tab = live_tab(protocol);
+        tab.command("propose c1 \"x=1\"");
+        tab.command("crash leader");
+        let offered = live::suggestions(tab.view(), Value::new("x=2").expect("a value"));
+        assert!(matches!(offered[..], [Command::Restart(_)]), "{protocol:?}: {offered:?}");
+    }
+}

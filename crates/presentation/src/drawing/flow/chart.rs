@@ -66,7 +66,7 @@ pub struct Pin {
     /// The index of its line in the branch.
     pub line: usize,
     pub command: Command,
-    /// Whether it failed, or waits for a message that is never sent.
+    /// Whether it failed, was refused, or waits for a message that is never sent.
     pub is_idle: bool,
     pub(super) step: usize,
     pub(super) lane: Option<usize>,
@@ -244,7 +244,7 @@ impl Chart {
         let mut pin = Pin {
             line: it.line,
             command: it.command.clone(),
-            is_idle: matches!(event.what, EventKind::Impossible(..)),
+            is_idle: matches!(event.what, EventKind::Impossible(..)) || is_refused_request(event),
             step,
             lane: match event.node {
                 Some(node) => Some(self.find_lane(node)?),
@@ -256,7 +256,11 @@ impl Chart {
         };
         pin.words = match it.command {
             Command::Propose { node, value, .. } => {
-                let verb = if node.is_client() { words.send } else { words.propose };
+                let verb = match node.is_client() {
+                    _ if is_refused_request(event) => words.refused,
+                    true => words.send,
+                    false => words.propose,
+                };
                 Words::naming(verb, DrawnValue::new(value, &self.colors), self.lang)
             }
             command if command.awaited().is_some() => {
@@ -303,4 +307,8 @@ impl Chart {
         });
         open.chain(closed).collect()
     }
+}
+
+pub(super) fn is_refused_request(event: &EventView) -> bool {
+    event.reasons.iter().any(|reason| reason.refuses_request())
 }

@@ -1,6 +1,7 @@
 //! Follows each server's state through the events. Words give the latest change, colour the vote, and ink the leader.
 
 use super::chart::Chart;
+use super::chart::is_refused_request;
 use super::marks::labels::Tone;
 use super::marks::{Look, Standing, reason_label, standing};
 use super::words::{Words, value_name};
@@ -97,7 +98,9 @@ impl Ribbons {
             ribbons.changes.extend(span.as_ref().map(|span| span.step));
             ribbon.spans.extend(span);
             ribbon.insets.extend(cells(chart, step, event).chain(note(chart, step, event)));
-            if let (EventKind::Proposed(value), true) = (&event.what, event.node.is_some_and(|node| node.is_client())) {
+            if let (EventKind::Proposed(value), true) = (&event.what, event.node.is_some_and(|node| node.is_client()))
+                && !is_refused_request(event)
+            {
                 ribbon.waits.push((step..chart.last_step(), DrawnValue::new(value, &chart.colors)));
             }
         }

@@ -129,3 +129,14 @@ fn ninety_nine_servers_and_long_runs_paint_few_elements() {
         assert!(figure.paths.len() < 60 && figure.texts.len() < 1_000, "{text}: {} texts", figure.texts.len());
     }
 }
+
+#[test]
+fn a_refused_request_is_not_drawn_as_sent() {
+    for protocol in ["raft", "multipaxos", "zab"] {
+        let text = format!("paxos 1\nprotocol {protocol}\nat 900 propose c1 \"x=1\"\npropose c1 \"x=2\"\nrun 900");
+        let chart = chart(&played(&text), Lang::En);
+        assert_eq!(chart.pins.iter().map(|pin| pin.is_idle).collect::<Vec<_>>(), [false, true], "{protocol}");
+        let waits = chart.ribbons.lanes.iter().flat_map(|ribbon| &ribbon.waits);
+        assert_eq!(waits.count(), 1, "{protocol}");
+    }
+}

@@ -63,6 +63,10 @@ pub trait Viewable: ScenarioProtocol {
     fn is_idle_call(_reason: &ReasonView) -> bool {
         false
     }
+    /// Whether the reason says that a node has turned a request down, because it is busy with an earlier one.
+    fn refuses_request(_reason: &ReasonView) -> bool {
+        false
+    }
     /// Returns the answer that a client received, if the reason reports one.
     fn answer(_reason: &ReasonView) -> Option<&Option<Value>> {
         None
@@ -111,6 +115,11 @@ impl ReasonView {
 
     pub(in crate::session) fn notification(&self) -> Option<Value> {
         ProtocolName::ALL.into_iter().find_map(|name| with_protocol!(name, P => P::notification(self)))
+    }
+
+    #[doc(hidden)]
+    pub fn refuses_request(&self) -> bool {
+        ProtocolName::ALL.into_iter().any(|name| with_protocol!(name, P => P::refuses_request(self)))
     }
 
     pub(in crate::session) fn is_idle_call(&self) -> bool {

@@ -119,6 +119,10 @@ impl Viewable for KeyValuePaxos {
         ReasonView::MultiPaxos(reason.clone())
     }
 
+    fn refuses_request(reason: &ReasonView) -> bool {
+        matches!(reason, ReasonView::MultiPaxos(Reason::Client(ClientReason::Busy { .. })))
+    }
+
     fn answer(reason: &ReasonView) -> Option<&Option<Value>> {
         let ReasonView::MultiPaxos(Reason::Client(ClientReason::Answered { answer, .. })) = reason else { return None };
         Some(answer)

@@ -113,6 +113,10 @@ impl Viewable for Raft {
         ReasonView::Raft(reason.clone())
     }
 
+    fn refuses_request(reason: &ReasonView) -> bool {
+        matches!(reason, ReasonView::Raft(Reason::Client(ClientReason::Busy { .. })))
+    }
+
     fn answer(reason: &ReasonView) -> Option<&Option<Value>> {
         let ReasonView::Raft(Reason::Client(ClientReason::Answered { answer, .. })) = reason else { return None };
         Some(answer)

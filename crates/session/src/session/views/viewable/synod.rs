@@ -15,6 +15,10 @@ impl ReasonView {
 impl Viewable for Synod {
     type Lost = ();
 
+    fn refuses_request(reason: &ReasonView) -> bool {
+        matches!(reason, ReasonView::Synod(Reason::Busy { .. }))
+    }
+
     fn node_details(_id: NodeId, host: &NodeHost<Self>, _config: &Self::Config, _voters: &[NodeId]) -> NodeDetails {
         NodeDetails {
             disk_promised: host.disk.promised,

@@ -173,6 +173,10 @@ impl<S: ViewableService> Viewable for Zab<S> {
         ReasonView::Zab(reason.clone())
     }
 
+    fn refuses_request(reason: &ReasonView) -> bool {
+        matches!(reason.broadcast(), Some(Reason::Client(ClientReason::Busy { .. })))
+    }
+
     fn answer(reason: &ReasonView) -> Option<&Option<Value>> {
         S::answer(reason)
     }
