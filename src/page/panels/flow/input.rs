@@ -68,7 +68,7 @@ impl Context {
         match event.type_().as_str() {
             "pointerdown" if event.button() == 0 && event.is_primary() => {
                 drop(sheet.set_pointer_capture(event.pointer_id()));
-                self.send(Input::Down { at, is_touch: event.pointer_type() == "touch" });
+                self.send(Input::Down { at, is_touch: matches!(event.pointer_type().as_str(), "touch" | "pen") });
             }
             "pointermove" if event.is_primary() => self.send(Input::Move(at)),
             "pointerup" => self.send(Input::Up),
