@@ -64,7 +64,16 @@
     return overflow && /wasm/.test(String(error.stack));
   }
 
-  // `cause`: trap, or old (the browser is).
+  // Even an empty module fails to compile under a Content Security Policy without 'wasm-unsafe-eval'.
+  function isWasmForbidden() {
+    try {
+      return !new WebAssembly.Module(new Uint8Array([0, 97, 115, 109, 1, 0, 0, 0]));
+    } catch {
+      return true;
+    }
+  }
+
+  // `cause`: trap, old (the browser is), or policy (the host's).
   function stop(cause, detail) {
     if (dead) return;
     dead = true;
@@ -100,8 +109,9 @@
   }
 
   if (location.protocol === "file:") return;
-  addEventListener("paxos-wanted", loadScreen);
+  addEventListener("paxos-wanted", () => dead || loadScreen());
   if (typeof WebAssembly !== "object") stop("old", "");
+  else if (isWasmForbidden()) stop("policy", "");
   else if (page.dataset.screen === "welcome") requestAnimationFrame(() => setTimeout(start));
   else start();
 })();

@@ -3,9 +3,10 @@
 
 const TEXTS = {
   en: {
-    title: { trap: "The playground has stopped", old: "The playground needs another browser" },
+    title: { trap: "The playground has stopped", old: "The playground needs another browser", policy: "This site forbids WebAssembly" },
     trap: "An internal error occurred.",
     old: "This browser lacks the WebAssembly support that the playground needs. Please open it in Chrome 117, Firefox 121, Safari 16.4 or newer.",
+    policy: "Its Content Security Policy keeps the playground from running. The site’s owner has to add 'wasm-unsafe-eval' to script-src.",
     link: "Your run is saved in this link:",
     kept: "Nothing is lost: this browser keeps your last run.",
     linkLabel: "Link to this run",
@@ -19,9 +20,10 @@ const TEXTS = {
     details: "Technical details",
   },
   zh: {
-    title: { trap: "页面已停止运行", old: "需要换用其他浏览器" },
+    title: { trap: "页面已停止运行", old: "需要换用其他浏览器", policy: "本网站禁止了 WebAssembly" },
     trap: "内部出现了错误，无法继续。",
     old: "此浏览器缺少所需的 WebAssembly 支持。请用 Chrome 117、Firefox 121、Safari 16.4 或更新的版本打开。",
+    policy: "本网站的内容安全策略（CSP）使 Playground 无法运行。网站的所有者需要在 script-src 中加上 'wasm-unsafe-eval'。",
     link: "你的运行已保存在下面的链接中：",
     kept: "没有丢失任何内容：此浏览器保存着你上次的运行。",
     linkLabel: "此次运行的链接",
@@ -62,7 +64,7 @@ function button(label, action) {
   return made;
 }
 
-/** Shows the fatal error panel with recovery options. `cause` is trap or old. */
+/** Shows the fatal error panel with recovery options. `cause` is trap, old or policy. */
 export function showPanel(boot, cause, detail) {
   const say = texts();
   const link = boot.link();

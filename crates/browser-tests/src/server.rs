@@ -42,6 +42,8 @@ struct Shared {
     faults: Mutex<Vec<(String, Fault)>>,
     /// Whether `Access-Control-Allow-Origin` is sent.
     cors: AtomicBool,
+    /// The `Content-Security-Policy` that is sent, if any.
+    policy: Mutex<Option<http::HeaderValue>>,
     /// Whether pages with the probe can install the service worker, which would hide the faults of other cases.
     service_worker: AtomicBool,
     /// The files that were compressed so far, or `None` if the site does not compress.
@@ -76,6 +78,7 @@ impl Site {
             asked: Mutex::default(),
             faults: Mutex::default(),
             cors: AtomicBool::new(true),
+            policy: Mutex::default(),
             service_worker: AtomicBool::new(false),
             compressed: Mutex::default(),
         });
@@ -114,6 +117,11 @@ impl Site {
     /// Stops sending `Access-Control-Allow-Origin`, which most hosts do not send.
     pub fn disable_cors(&self) {
         self.shared.cors.store(false, Ordering::Relaxed);
+    }
+
+    /// Sends a `Content-Security-Policy` with every file.
+    pub fn send_policy(&self, policy: &'static str) {
+        *lock(&self.shared.policy) = Some(http::HeaderValue::from_static(policy));
     }
 
     pub fn allow_service_worker(&self) {
@@ -186,6 +194,9 @@ impl Shared {
         }
         if !self.cors.load(Ordering::Relaxed) {
             answer.headers_mut().remove(header::ACCESS_CONTROL_ALLOW_ORIGIN);
+        }
+        if let Some(policy) = lock(&self.policy).clone() {
+            answer.headers_mut().insert(header::CONTENT_SECURITY_POLICY, policy);
         }
         Ok(answer)
     }
