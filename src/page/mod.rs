@@ -61,7 +61,6 @@ fn mount_when_loaded(root: web_sys::Element, embed: Option<Embed>) {
         Some(embed) => drop(yew::Renderer::<Frame>::with_root_and_props(root, FrameProps { embed }).render()),
         None => part::page(|| {
             store.adopt_saved_runs(loader::loaded().contains(PartSet::named(["gallery"])));
-            store.persist_earlier_work();
             yew::Renderer::<App>::with_root(root).render();
         }),
     }

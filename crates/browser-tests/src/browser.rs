@@ -373,9 +373,6 @@ fn firefox(port: u16) -> Result<Start> {
             "args": ["-headless"],
             "prefs": {
                 "dom.disable_beforeunload": true,
-                // Refuses persistent storage without a prompt.
-                "dom.storageManager.prompt.testing": true,
-                "dom.storageManager.prompt.testing.allow": false,
                 // The rest saves processor time: fewer frames, fewer new processes and fewer disk writes.
                 "layout.frame_rate": 30,
                 "dom.ipc.processPrelaunch.enabled": false,

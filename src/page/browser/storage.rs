@@ -1,10 +1,9 @@
 //! The browser's storage and history. Blocked or full storage becomes a return value instead of an exception.
 
-use super::platform::{is_embedded, now, window};
+use super::platform::{now, window};
 use crate::page::state::storage::tab::TabEntry;
 use crate::page::state::storage::{Area, Storage, StorageError};
 use js_sys::{Array, Promise, Reflect};
-use std::cell::OnceCell;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::{Closure, wasm_bindgen};
 use web_sys::History;
@@ -21,31 +20,22 @@ extern "C" {
     fn persisted() -> Result<Promise, JsValue>;
 }
 
-thread_local! {
-    /// The browser's answer to the page's only request for persistent storage.
-    static PERSISTENCE: OnceCell<Option<Promise>> = const { OnceCell::new() };
+/// Tells `then` whether the browser has promised not to clear the storage by itself.
+pub fn is_persistent(then: impl FnOnce(bool) + 'static) {
+    on_answer(persisted(), then);
 }
 
-/// Calls `granted` if the browser has promised not to clear the storage by itself.
-pub fn when_persistent(granted: impl FnOnce() + 'static) {
-    if let Some(answer) = PERSISTENCE.with(|asked| asked.get().cloned()).unwrap_or_else(|| persisted().ok()) {
-        on_yes(&answer, granted);
-    }
+/// Asks for that promise. Firefox passes the question on to the user, so only a button may call this.
+pub fn ask_to_persist(then: impl FnOnce(bool) + 'static) {
+    on_answer(persist(), then);
 }
 
-fn on_yes(answer: &Promise, then: impl FnOnce() + 'static) {
-    let on_answer = Closure::once(move |answer: JsValue| {
-        if answer == JsValue::TRUE {
-            then();
-        }
-    });
+fn on_answer(answer: Result<Promise, JsValue>, then: impl FnOnce(bool) + 'static) {
+    let Ok(answer) = answer else { return then(false) };
+    let listener = Closure::once(move |answer: JsValue| then(answer == JsValue::TRUE));
     // A rejection counts as a no.
-    let _ = answer.then2(&on_answer, &on_answer);
-    on_answer.forget();
-}
-
-fn is_in_frame() -> bool {
-    is_embedded() || window().is_some_and(|window| Reflect::get(&window, &"parent".into()) != Ok(window.into()))
+    let _ = answer.then2(&listener, &listener);
+    listener.forget();
 }
 
 pub struct BrowserStorage;
@@ -68,11 +58,6 @@ impl Storage for BrowserStorage {
     fn keys(&self, area: Area) -> Vec<String> {
         let Some(storage) = open(area) else { return Vec::new() };
         (0..storage.length().unwrap_or_default()).filter_map(|index| storage.key(index).ok().flatten()).collect()
-    }
-
-    fn ask_to_persist(&self) {
-        let ask = || if is_in_frame() { None } else { persist().ok().inspect(|answer| on_yes(answer, || ())) };
-        PERSISTENCE.with(|asked| _ = asked.get_or_init(ask));
     }
 
     fn entry(&self) -> TabEntry {

@@ -20,6 +20,7 @@ pub const CASES: &[Case] = cases![
     a_slow_stylesheet_hides_no_new_element,
     a_failed_load_keeps_the_saved_run,
     without_its_script_the_page_says_what_to_do,
+    a_policy_that_forbids_webassembly_is_named,
     a_check_after_a_failure_works,
 ];
 
@@ -197,6 +198,17 @@ async fn without_its_script_the_page_says_what_to_do(fixture: Fixture) -> Result
         let later = "return document.getAnimations().filter((one) => one.animationName === 'boot-hint').map((one) => (one.currentTime = 12_000)).length";
         ensure!(page.script(later, vec![]).await? == 1, "{file} has no delayed hint");
         page.says(hint).await?;
+    }
+    Ok(())
+}
+
+async fn a_policy_that_forbids_webassembly_is_named(fixture: Fixture) -> Result<()> {
+    let site = own_site(&fixture).await?;
+    site.send_policy("default-src 'self'");
+    for file in ["index.html", "index.html#course", "embed.html#raft-leader-crash", "data.html"] {
+        let page = fixture.blank(&Preferences::default()).await?;
+        page.goto(&site.url(file)).await?;
+        page.says("add 'wasm-unsafe-eval' to script-src").await?;
     }
     Ok(())
 }

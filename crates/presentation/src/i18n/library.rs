@@ -8,6 +8,9 @@ catalogue! {
         about: "This browser saves what you write. It has room for about {megabytes} MB: {long} texts of {kilobytes} KB, or {short} short ones. An export also holds your levels’ code and your course progress." | "你写的内容保存在此浏览器中，容量约 {megabytes} MB：可存 {long} 篇 {kilobytes} KB 的文本，或 {short} 篇短文本。导出的文件还包含各关卡的代码和课程进度。",
         persistent: "The browser has agreed to keep your work until you clear this site’s data." | "浏览器已同意保留你的内容，直到你清除本网站的数据。",
         not_persistent: "The browser has not promised to keep your work. It may delete it when space runs short, and Safari does after seven days without a visit. Export it to be safe." | "浏览器没有承诺保留你的内容：空间不足时可能将其删除，Safari 还会在七天未访问后删除。请导出备份。",
+        persistence_refused: "The browser has declined, so it may still delete your work. Export it to be safe."
+            | "浏览器拒绝了，因此它仍可能删除你的内容。请导出备份。",
+        persist: "Protect from deletion" | "防止被删除",
         restore: "Restore the code of {time}" | "恢复 {time} 的代码",
         export: "Export all" | "全部导出",
         import: "Import" | "导入",

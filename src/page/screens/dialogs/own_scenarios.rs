@@ -2,7 +2,7 @@
 
 use super::own_scenario::{HEADING_ID, OwnCard};
 use crate::page::browser::platform::{self, Listener};
-use crate::page::browser::storage::when_persistent;
+use crate::page::browser::storage;
 use crate::page::controls::dropped::read_chosen;
 use crate::page::effects::RunController;
 use crate::page::screens::editor::warnings::with_reason;
@@ -42,6 +42,24 @@ pub fn use_own_scenarios(
     found
 }
 
+/// Whether the browser has promised to keep the user's work.
+#[derive(Clone, Copy, PartialEq)]
+enum Persistence {
+    NotAsked,
+    Granted,
+    Refused,
+}
+
+impl Persistence {
+    fn text(self, words: &LibraryWords) -> &'static str {
+        match self {
+            Self::NotAsked => words.not_persistent,
+            Self::Granted => words.persistent,
+            Self::Refused => words.persistence_refused,
+        }
+    }
+}
+
 #[derive(Properties, PartialEq)]
 pub struct OwnScenariosProps {
     pub controller: RunController,
@@ -53,10 +71,18 @@ pub struct OwnScenariosProps {
 #[component]
 pub fn OwnScenarios(OwnScenariosProps { controller, scenarios, report, lang }: &OwnScenariosProps) -> Html {
     let (words, input) = (LibraryWords::of(*lang), use_node_ref());
-    let is_persistent = use_state(|| false);
-    let setter = is_persistent.setter();
-    // An import may have asked the browser.
-    use_effect_with(report.clone(), |_| when_persistent(move || setter.set(true)));
+    let persistence = use_state(|| Persistence::NotAsked);
+    let setter = persistence.setter();
+    use_effect_with((), |()| {
+        storage::is_persistent(move |is| setter.set(if is { Persistence::Granted } else { Persistence::NotAsked }))
+    });
+    let ask = {
+        let setter = persistence.setter();
+        move |_: MouseEvent| {
+            let setter = setter.clone();
+            storage::ask_to_persist(move |is| setter.set(if is { Persistence::Granted } else { Persistence::Refused }));
+        }
+    };
     let export =
         controller.callback(|it| _ = platform::save_file("paxos-playground.json", "application/json", &it.archive()));
     let choose = {
@@ -72,10 +98,13 @@ pub fn OwnScenarios(OwnScenariosProps { controller, scenarios, report, lang }: &
             <div class="own-head">
                 <h3 id={HEADING_ID} class="grow" tabindex="-1">{words.heading}</h3>
                 <button type="button" class="button" onclick={export}>{words.export}</button>
+                if *persistence != Persistence::Granted {
+                    <button type="button" class="button" onclick={ask}>{words.persist}</button>
+                }
                 <button type="button" class="button" onclick={choose}>{words.import}</button>
                 <input type="file" hidden=true ref={input} {onchange} />
             </div>
-            <p class="dim">{if *is_persistent { words.persistent } else { words.not_persistent }}</p>
+            <p class="dim" aria-live="polite">{persistence.text(words)}</p>
             <div role="status">
                 if let Some(report) = report {
                     <p class="warning">{report_text(**report, *lang)}</p>

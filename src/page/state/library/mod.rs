@@ -99,9 +99,7 @@ fn save(storage: &dyn Storage, scenario: &OwnScenario) -> Result<u64, KeepError>
 
 fn save_code(storage: &dyn Storage, level: &str, code: &str) -> Result<(), KeepError> {
     check_length(code)?;
-    storage.set(Area::Local, &[CODE_KEY, level].concat(), code).map_err(KeepError::Browser)?;
-    storage.ask_to_persist();
-    Ok(())
+    storage.set(Area::Local, &[CODE_KEY, level].concat(), code).map_err(KeepError::Browser)
 }
 
 /// Returns the new scenario's id.

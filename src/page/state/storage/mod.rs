@@ -38,8 +38,6 @@ pub trait Storage {
     fn set(&self, area: Area, key: &str, text: &str) -> Result<(), StorageError>;
     fn remove(&self, area: Area, key: &str);
     fn keys(&self, area: Area) -> Vec<String>;
-    /// Asks the browser not to clear local storage by itself. Some browsers ask the user, so wait until there is work.
-    fn ask_to_persist(&self);
     /// Returns the current history entry.
     fn entry(&self) -> TabEntry;
     /// Overwrites the current history entry. The browser may refuse silently.
@@ -194,14 +192,6 @@ impl Store {
 
     pub fn adopt_saved_runs(&self, has_gallery: bool) {
         library::adopt_saved_runs(&*self.storage, has_gallery);
-    }
-
-    /// Asks for persistent storage if an earlier visit has left a text or code.
-    pub fn persist_earlier_work(&self) {
-        let has_code = self.storage.keys(Area::Local).iter().any(|key| key.starts_with(CODE_KEY));
-        if has_code || !scenarios::ids(&*self.storage).is_empty() {
-            self.storage.ask_to_persist();
-        }
     }
 
     pub fn own_scenarios(&self) -> Vec<OwnScenario> {

@@ -62,9 +62,6 @@ impl ProgressStore {
         progress.apply(change);
         let text = progress.text();
         self.unsaved = storage.set(Area::Local, KEY, &text).is_err().then_some(text);
-        if matches!(change, ProgressChange::Finish(_)) {
-            storage.ask_to_persist();
-        }
         let is_lost = self.unsaved.is_some() && !matches!(change, ProgressChange::Visit(_));
         is_lost && !std::mem::replace(&mut self.has_warned, true)
     }
@@ -76,7 +73,6 @@ impl ProgressStore {
         let merged = Progress::read(&format!("{other}\n{own}"), "").text();
         if merged != own {
             storage.set(Area::Local, KEY, &merged)?;
-            storage.ask_to_persist();
             self.unsaved = None;
         }
         Ok(merged != own)

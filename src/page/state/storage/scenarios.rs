@@ -41,7 +41,7 @@ pub fn read(storage: &dyn Storage, id: u64) -> Option<OwnScenario> {
 }
 
 pub fn write(storage: &dyn Storage, OwnScenario { id, at, name, text }: &OwnScenario) -> Result<(), StorageError> {
-    storage.set(Area::Local, &key(*id), &format!("{at} {name}\n{text}")).inspect(|()| storage.ask_to_persist())
+    storage.set(Area::Local, &key(*id), &format!("{at} {name}\n{text}"))
 }
 
 pub fn remove(storage: &dyn Storage, id: u64) {

@@ -41,7 +41,6 @@ pub struct MemoryStorage {
     session: Rc<RefCell<Shelf>>,
     history: Rc<RefCell<History>>,
     pub was_reloaded: Rc<Cell<bool>>,
-    pub was_asked_to_persist: Rc<Cell<bool>>,
     /// The page time in milliseconds.
     pub clock: Rc<Cell<f64>>,
 }
@@ -115,10 +114,6 @@ impl Storage for MemoryStorage {
 
     fn keys(&self, area: Area) -> Vec<String> {
         self.shelf(area).borrow().items.keys().cloned().collect()
-    }
-
-    fn ask_to_persist(&self) {
-        self.was_asked_to_persist.set(true);
     }
 
     fn entry(&self) -> TabEntry {
