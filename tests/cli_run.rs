@@ -250,6 +250,34 @@ fn a_time_that_has_already_passed_gets_a_note() {
 }
 
 #[test]
+fn a_line_that_catches_no_message_gets_a_note() {
+    let run = |lines: &str| run_cli_with(&["run", "--strict", "-"], format!("paxos 1\n{lines}\nrun 50").as_bytes());
+    for line in ["lose n1->n2 prepare", "delay n1->n2 prepare by 5"] {
+        let late = run(&format!("propose n1 \"a\"\n{line}"));
+        assert_eq!(late.status, Some(SUCCESS));
+        assert!(late.stderr.starts_with(&format!("stdin:3: note: “{line}” does nothing")), "{}", late.stderr);
+        assert_eq!(run(&format!("{line}\npropose n1 \"a\"")).stderr, "");
+    }
+}
+
+#[test]
+fn a_command_that_is_refused_at_any_time_is_named_as_the_failure() {
+    let output = run_cli_with(&["run", "-"], b"paxos 1\nmanual\nlose n1->n2 prepare");
+    assert_eq!(output.status, Some(EXPECTATION_FAILED));
+    assert!(output.stderr.contains("the run fails, because"), "{}", output.stderr);
+}
+
+#[test]
+fn markdown_may_end_its_lines_in_any_way() {
+    let markdown = "# Title\n\n```paxos\npaxos 1\npropose n1 \"a\"\nrun\n```\n";
+    let [feeds, returns, both] = ["\n", "\r", "\r\n"].map(|end| {
+        let output = run_cli_with(&["run", "-"], markdown.replace('\n', end).as_bytes());
+        (output.status, output.stdout)
+    });
+    assert_eq!((feeds.0, &returns, &both), (Some(SUCCESS), &feeds, &feeds));
+}
+
+#[test]
 fn markdown_is_detected_by_its_content() {
     let markdown = "# paxos\n\n```paxos\npaxos 1\n```\n";
     let on_stdin = run_cli_with(&["run", "-"], markdown.as_bytes());

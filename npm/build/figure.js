@@ -60,7 +60,7 @@ function playBlock(block, language, problems) {
   const options = optionsIn(block.text);
   const attributes = { ...Object.fromEntries([...options].filter(([name]) => OPTIONS.includes(name))), ...block.attributes };
   const report = (/** @type {number} */ line, /** @type {string} */ text) => problems.push([block.line + line - 1, text]);
-  const comment = Math.max(1, block.text.split("\n").findIndex((line) => /#\s*embed:/.test(line)) + 1);
+  const comment = Math.max(1, block.text.split(/\r\n?|\n/).findIndex((line) => /#\s*embed:/.test(line)) + 1);
   for (const name of options.keys()) if (!OPTIONS.includes(name)) report(comment, `there is no option “${name}”. The options are: ${OPTIONS.join(", ")}.`);
   try {
     started();

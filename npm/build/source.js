@@ -8,7 +8,7 @@ import { existsSync, readFileSync } from "node:fs";
  * @returns {(line: number) => number}
  */
 export function lineFinder(file, text) {
-  const linesOf = (/** @type {string} */ all) => all.split("\n").map((line) => line.trim());
+  const linesOf = (/** @type {string} */ all) => all.split(/\r\n?|\n/).map((line) => line.trim());
   const [part, whole] = [linesOf(text), linesOf(existsSync(file) ? readFileSync(file, "utf8") : "")];
   // A line may occur many times, so its neighbours decide.
   const agreement = (/** @type {number} */ shift) => part.filter((line, index) => line === whole[index + shift]).length;

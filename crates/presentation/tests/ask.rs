@@ -140,6 +140,8 @@ fn the_rules_refuse_moves() {
         (timed(), "", "at 401 crash n2", "is over"),
         (timed(), "at 110 crash n2\nrestart n2", "crash n3", "only one crash"),
         (timed(), "", "at 110 set loss 100%", "no changes to its settings"),
+        (timed(), "", "at 110 lose n1->n2 accept", "cannot wait for a later message"),
+        (timed(), "", "at 110 delay n1->n2 accept by 5", "cannot wait for a later message"),
         (timed(), "", "at 110 wipe n2", "no wiped disks"),
         (manual(), FOUR_MOVES, "alter n1->n3 accept 1.n1", "no forged messages"),
         (manual(), "", "propose n1 \"a\" crashing after 1", "no crashes"),
@@ -168,6 +170,9 @@ fn a_review_finds_each_flaw() {
         (solved.replace("moves 4", "moves none"), "solvable"),
         (solved.replace("n1 \"blue\"", "n1 \"red\""), "solution-fails"),
         (solved.clone() + "crash n3", "solution-refused"),
+        (hiding("prepare", &manual()), "hidden-move"),
+        (hiding("prepare", &solved), "hidden-move"),
+        (hiding("prepare", HIDDEN_ANSWER), "hidden-answer"),
     ] {
         assert_eq!(start(&text).review().flaws.iter().map(|flaw| flaw.kind).collect::<Vec<_>>(), [kind], "{text}");
     }
@@ -178,5 +183,19 @@ fn a_model_solution_may_repeat_the_later_lines() {
     for later in ["", "at 120 propose c1 \"x=1\"\n"] {
         let session = start(&format!("{}branch from 1 at 100\n{later}{TWO_MOVES}", timed()));
         assert_eq!(session.model_solution().map(|moves| moves.len()), Some(2));
+    }
+}
+
+const HIDDEN_ANSWER: &str = "paxos 1\npropose n1 \"a\"\nask \"Which one?\"\nrun\n\
+    answer n1->n2 prepare 1.n1 expect chosen \"a\"\nanswer n3 expect nothing chosen";
+
+fn hiding(words: &str, text: &str) -> String {
+    text.replacen("paxos 1\n", &format!("paxos 1\nhide {words}\n"), 1)
+}
+
+#[test]
+fn hiding_what_no_move_or_answer_needs_is_no_flaw() {
+    for text in [hiding("quorums old-faults", &manual()), hiding("promise", HIDDEN_ANSWER)] {
+        assert_eq!(start(&text).review().flaws, [], "{text}");
     }
 }

@@ -5,6 +5,7 @@ use super::output::{self, CliError};
 use super::tips;
 use paxos_playground::scenario::{Bilingual, Problem, Scenario, ScenarioError, parse_all};
 use paxos_playground::session::Session;
+use paxos_session::scenario::with_line_feeds;
 use std::ffi::OsStr;
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Read};
@@ -183,7 +184,7 @@ pub fn text(file: &OsStr) -> Result<(String, String), CliError> {
         Some(text) => text,
         None => utf8(bytes, &name)?,
     };
-    Ok((name, text))
+    Ok((name, with_line_feeds(&text).into_owned()))
 }
 
 /// Returns the file's name for messages, and its bytes.

@@ -10,7 +10,7 @@ use paxos_playground::i18n::Lang;
 use paxos_playground::protocols::log::{FixedMembership, Misread};
 use paxos_playground::scenario::{Expectation, Scenario, ScriptLine, Statement, format_command};
 use paxos_playground::session::{EventKind, ExpectationView, Session, View, digest_text};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of events in a transcript.
 const MAX_TRANSCRIPT_EVENTS: usize = 10_000;
@@ -35,8 +35,7 @@ pub struct PlayedScenario {
     pub expectations: Vec<CheckedExpectation>,
     /// Warnings for the scenario's author, in branch order.
     pub notes: Vec<RunWarning>,
-    /// Whether a client's console rejected a command, such as `connect nowhere`. This always fails the run, because the
-    /// command would be invalid at any time.
+    /// Whether a command would be invalid at any time, such as `connect nowhere`. This always fails the run.
     pub has_refused_line: bool,
     /// The judged questions and exercise, if the scenario has any.
     pub review: Option<ReviewReport>,
@@ -111,6 +110,7 @@ fn play_with(scenario: Scenario, detail: Transcript, play_out: impl Fn(&mut Sess
     let sections: Vec<u32> = session.scenario().branches.iter().map(|section| section.line).collect();
     // A branch shares its parent's lines up to the fork. Report each line only once.
     let (mut noted, mut seen) = (BTreeSet::new(), BTreeSet::new());
+    let mut waiting = WaitingLines::default();
     for (branch, line) in std::iter::once(None).chain(sections.into_iter().map(Some)).enumerate() {
         session.show_branch(branch);
         let all_done = play_out(&mut session);
@@ -130,9 +130,40 @@ fn play_with(scenario: Scenario, detail: Transcript, play_out: impl Fn(&mut Sess
         played.has_refused_line |= session.history().impossible().any(|(_, event)| {
             matches!(event.what, EventKind::Impossible(_, CommandError::Refused(_) | CommandError::NeedsSetting(_)))
         });
+        waiting.add_branch(&session);
         played.ends.push(end);
     }
+    played.notes.extend(waiting.warnings());
     played
+}
+
+/// The text of each `lose` and `delay` by its line, and whether it has caught a message in any branch.
+#[derive(Default)]
+struct WaitingLines(BTreeMap<u32, (String, bool)>);
+
+impl WaitingLines {
+    fn add_branch(&mut self, session: &Session) {
+        let (history, lines) = (session.history(), session.to_scenario(false).body);
+        let lines = lines.iter().filter(|item| matches!(item.what, Statement::Command(_)));
+        let refused: BTreeSet<usize> = history.impossible().map(|(index, _)| index).collect();
+        for (index, (item, run)) in lines.zip(history.commands()).enumerate() {
+            if run.command.awaited().is_some() && !refused.contains(&index) {
+                let (_, has_caught) = self.0.entry(item.line).or_insert_with(|| (format_command(run.command), false));
+                *has_caught |= run.message.is_some();
+            }
+        }
+    }
+
+    fn warnings(self) -> impl Iterator<Item = RunWarning> {
+        self.0.into_iter().filter(|(_, (_, has_caught))| !has_caught).map(|(line, (command, _))| RunWarning {
+            line: Some(line),
+            text: format!(
+                "“{command}” does nothing, because no such message is sent after it. To catch an earlier message, move \
+                 this line above the one that causes it"
+            ),
+            impossible: false,
+        })
+    }
 }
 
 fn end(session: &Session, line: Option<u32>) -> BranchEnd {

@@ -46,9 +46,9 @@ JSON:
 
 Exit status:
   0  success
-  1  an expectation or “run until” failed, a console refused a line, a property is broken at the
-     end without an “expect … broken” line, a question or exercise has a flaw, or --strict found
-     an impossible command or a broken reference
+  1  an expectation or “run until” failed, a command is refused at any time, a property is broken
+     at the end without an “expect … broken” line, a question or exercise has a flaw, or --strict
+     found an impossible command or a broken reference
   2  invalid input or usage; nothing is printed on stdout"#;
 
 /// Play scenarios to their last line and check their expectations
@@ -137,7 +137,7 @@ impl RunArgs {
     ) -> Result<bool, CliError> {
         let location = input.location(located);
         let failures = failures(played, self.strict);
-        let has_failed = played.has_refused_line || !failures.is_empty();
+        let has_failed = !failures.is_empty();
         if !self.json {
             let heading = match input::in_english(&located.scenario.title) {
                 Some(title) => printable(&format!("{location}: {title}")),
@@ -219,7 +219,9 @@ fn failures(played: &PlayedScenario, is_strict: bool) -> Vec<(Option<u32>, Strin
             failures.push((end.line, format!("{words} {are} broken at the end, and no line expects that")));
         }
     }
-    if is_strict && played.notes.iter().any(|note| note.impossible) {
+    if played.has_refused_line {
+        failures.push((None, "the run fails, because this scenario refuses that command at any time".to_owned()));
+    } else if is_strict && played.notes.iter().any(|note| note.impossible) {
         failures.push((None, "a command was not possible, which --strict treats as a failure".to_owned()));
     }
     failures

@@ -95,6 +95,16 @@ pub enum ExerciseRule {
     Timeouts(u8),
 }
 
+/// The enum is closed, so these two pose as limits that no exercise has.
+impl ExerciseRule {
+    /// The command is `lose` or `delay`.
+    #[doc(hidden)]
+    pub const FUTURE_MESSAGE: Self = Self::Moves(0);
+    /// A lesson's task does not need the command.
+    #[doc(hidden)]
+    pub const NOT_IN_LESSON: Self = Self::Moves(u32::MAX);
+}
+
 impl fmt::Display for ExerciseRule {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let allows = |most: u8, one: &str, many: &str| match most {
@@ -106,6 +116,10 @@ impl fmt::Display for ExerciseRule {
             Self::TooEarly => f.write_str("the exercise has not started at this moment"),
             Self::TooLate => f.write_str("the exercise is over at this moment, so the move must come earlier"),
             Self::NoMove => f.write_str("an exercise allows no forged messages and no changes to its settings"),
+            Self::FUTURE_MESSAGE => f.write_str(
+                "a move in an exercise cannot wait for a later message: use “drop” or “hold” once the message is in flight",
+            ),
+            Self::NOT_IN_LESSON => f.write_str("in this lesson, you can only deliver messages, fire timers and crash servers"),
             Self::NoProposer(node) => write!(f, "in this exercise, {node} is not a proposer"),
             Self::Moves(most) => write!(f, "an attempt can have at most {most} moves"),
             Self::Ballots(node, most) => write!(f, "{} for {node}", allows(most, "new ballot", "new ballots")),

@@ -31,6 +31,16 @@ pub enum ExtendedProblem {
         name: String,
         first_line: u32,
     },
+    /// The message of `verb` lacks its ballot. The verb `other` would take it as it is.
+    NeedsBallot {
+        verb: &'static str,
+        other: &'static str,
+    },
+    /// The message of `verb` has a ballot. The verb `other` would take it as it is.
+    TakesNoBallot {
+        verb: &'static str,
+        other: &'static str,
+    },
 }
 
 impl fmt::Display for ExtendedProblem {
@@ -55,6 +65,14 @@ impl fmt::Display for ExtendedProblem {
             Self::CaptionName(found) => write!(
                 f,
                 "“{found}” cannot name a caption. Start with a letter, and use up to {MAX_CAPTION_NAME_CHARS} letters from a to z, digits and hyphens."
+            ),
+            Self::NeedsBallot { verb, other } => write!(
+                f,
+                "“{verb}” names a message in flight, so it needs a ballot (2.n1). For the next such message, write “{other}”."
+            ),
+            Self::TakesNoBallot { verb, other } => write!(
+                f,
+                "“{verb}” waits for the next such message, so it takes no ballot. For a message in flight, write “{other}”."
             ),
             Self::CaptionNameTwice { name, first_line } => {
                 write!(f, "the caption on line {first_line} already has the name “{name}”.")

@@ -3,7 +3,7 @@
 use super::cursor::{ColumnError, ParseResult, SourceWord, TokenCursor};
 use super::{ExpectedInput, ScenarioError, ScenarioProtocol, Settings};
 use paxos_engine::node::{InternedText, Kind, NodeId};
-use paxos_engine::sim::MessageName;
+use paxos_engine::sim::{Command, MessageName};
 use paxos_engine::specs::ProtocolName;
 use paxos_protocols::with_protocol;
 
@@ -37,6 +37,29 @@ impl Hidden {
                 || label.kind.is_keep_alive() && self.has(HEARTBEATS)
                 || self.has_node(*from)
                 || self.has_node(*to))
+    }
+
+    /// Returns the words that hide messages.
+    pub(crate) fn of_messages(self) -> Vec<&'static str> {
+        self.0.split_whitespace().filter(|word| ![OLD_FAULTS, QUORUMS].contains(word)).collect()
+    }
+
+    /// Whether a learner could not find on the stage what the command acts on.
+    pub(crate) fn has_target_of(self, command: &Command) -> bool {
+        match command {
+            Command::Deliver { message, .. }
+            | Command::Drop(message)
+            | Command::Duplicate(message)
+            | Command::Hold(message)
+            | Command::Release(message) => self.has_message(message),
+            Command::Propose { node, .. }
+            | Command::Fire { node, .. }
+            | Command::FireOf { node, .. }
+            | Command::Pause { node, .. }
+            | Command::Crash(node)
+            | Command::Restart(node) => self.has_node(*node),
+            _ => false,
+        }
     }
 
     pub fn has_old_faults(self) -> bool {

@@ -77,7 +77,7 @@ pub(crate) use schedule::command_for_step;
 pub use schedule::{Scheduled, Unplayable};
 pub use sites::is_site_name;
 pub use spelling::lines;
-pub use spelling::reveal_blanks;
+pub use spelling::{reveal_blanks, with_line_feeds};
 pub use suggest::closest;
 pub use visitor::ProtocolVisitor;
 

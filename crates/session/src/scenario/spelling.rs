@@ -55,6 +55,12 @@ fn ends_line(character: char) -> bool {
     matches!(character, '\n' | '\r' | '\u{b}' | '\u{c}' | '\u{85}' | '\u{2028}' | '\u{2029}')
 }
 
+/// Gives line feeds to a document whose lines end with carriage returns alone, as on old Macs.
+pub fn with_line_feeds(text: &str) -> Cow<'_, str> {
+    let is_mostly_returns = text.matches('\r').count() > 2 * text.matches('\n').count();
+    if is_mostly_returns { text.replace("\r\n", "\n").replace('\r', "\n").into() } else { text.into() }
+}
+
 /// Splits a text at every kind of line break, with two exceptions. If the text contains line feeds, only a line feed
 /// ends a comment. Inside a quoted string, U+2028 and U+2029 are ordinary characters.
 pub fn lines(text: &str) -> impl Iterator<Item = &str> {

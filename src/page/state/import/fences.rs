@@ -1,7 +1,7 @@
 //! Finds the scenarios in pasted Markdown. Unlike the command line's CommonMark parser, it takes blocks at any
 //! indentation and blocks without a language: a paste is often a fragment of a document or a chat message.
 
-use paxos_session::scenario::{Problem, Scenario, ScenarioError, parse_all};
+use paxos_session::scenario::{Problem, Scenario, ScenarioError, parse_all, with_line_feeds};
 
 /// The line that opens a block.
 struct Fence<'a> {
@@ -38,6 +38,7 @@ impl<'a> Fence<'a> {
 
 /// Returns each scenario with the line of its opening fence, or the errors of the first invalid one.
 pub fn scenarios(markdown: &str) -> Result<Vec<(u32, Scenario)>, Vec<ScenarioError>> {
+    let markdown = with_line_feeds(markdown);
     let mut lines = markdown.trim_start_matches('\u{feff}').lines().zip(1..);
     let mut found = Vec::new();
     while let Some((fence, fence_line)) = lines.find_map(|(line, number)| Some((Fence::of(line)?, number))) {

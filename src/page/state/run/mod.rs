@@ -116,7 +116,7 @@ impl AppState {
         let is_needed =
             matches!(command, Command::Deliver { crash_after: None, .. } | Command::Fire { .. } | Command::Crash(_));
         let is_task = self.page.screen.is_lesson() && self.page.screen.narrated().is_none();
-        let needless = (is_task && !is_needed).then_some(CommandError::AgainstRules(ExerciseRule::NoMove));
+        let needless = (is_task && !is_needed).then_some(CommandError::AgainstRules(ExerciseRule::NOT_IN_LESSON));
         needless.or_else(|| self.session().refusal(command))
     }
 

@@ -2,14 +2,14 @@
 
 use super::BodyReader;
 use crate::scenario::cursor::{ColumnError, ParseResult, SourceWord, TokenCursor};
-use crate::scenario::{ExpectedInput, FoundInput, Problem, Quantity};
+use crate::scenario::{ExpectedInput, ExtendedProblem, FoundInput, Problem, Quantity};
 use paxos_engine::node::{Kind, Slot};
-use paxos_engine::sim::{AwaitedMessage, Command, ExtendedCommand, MAX_EVENTS, MAX_SPAN_TICKS};
+use paxos_engine::sim::{AwaitedMessage, Command, ExtendedCommand, MAX_EVENTS, MAX_SPAN_TICKS, MessageName};
 
 impl BodyReader<'_> {
     /// Parses the rest of `lose n1->n3 accept #2`.
     pub(super) fn lose_command(self, rest: &mut TokenCursor<'_>) -> ParseResult<Command> {
-        let message = self.awaited_message(rest)?;
+        let message = self.future_message(rest, "lose", "drop")?;
         rest.end(&[ExpectedInput::Occurrence, ExpectedInput::EndOfLine])?;
         Ok(ExtendedCommand::Lose(message).into())
     }
@@ -23,10 +23,42 @@ impl BodyReader<'_> {
             let (found, suggestion) = (FoundInput::Word("delay".to_owned()), Some("set latency".to_owned()));
             return Err(rest.error(Problem::Unexpected { found, expected: &[ExpectedInput::BodyLine], suggestion }));
         }
-        let message = self.awaited_message(rest)?;
+        let message = self.future_message(rest, "delay", "hold")?;
         rest.require("by", &[ExpectedInput::Word("by")])?;
         let ticks = rest.word(&[ExpectedInput::Number])?.small_number(Quantity::SpanEnd, 1, MAX_SPAN_TICKS)?;
         Ok(ExtendedCommand::Delay(message, ticks).into())
+    }
+
+    /// Parses the message of `verb`, which ends the line. Without a ballot, the writer probably means `other`.
+    pub(super) fn message_in_flight(
+        self,
+        rest: &mut TokenCursor<'_>,
+        verb: &'static str,
+        other: &'static str,
+    ) -> ParseResult<MessageName> {
+        let mut probe = rest.clone();
+        self.message_at_end(rest).map_err(|error| match self.awaited_message(&mut probe) {
+            Ok(_) if probe.is_at_end() || probe.accept("by") => {
+                ColumnError { problem: Problem::Site(ExtendedProblem::NeedsBallot { verb, other }), ..error }
+            }
+            _ => error,
+        })
+    }
+
+    /// Parses the message of `verb`. With a ballot, the writer probably means `other`.
+    fn future_message(
+        self,
+        rest: &mut TokenCursor<'_>,
+        verb: &'static str,
+        other: &'static str,
+    ) -> ParseResult<AwaitedMessage> {
+        let has_ballot = self.message(&mut rest.clone()).is_ok_and(|(name, _)| name.label.custom_type().is_none());
+        let message = self.awaited_message(rest)?;
+        if has_ballot {
+            let problem = Problem::Site(ExtendedProblem::TakesNoBallot { verb, other });
+            return Err(ColumnError { column: rest.column(), problem });
+        }
+        Ok(message)
     }
 
     fn awaited_message(self, rest: &mut TokenCursor<'_>) -> ParseResult<AwaitedMessage> {
@@ -49,5 +81,25 @@ impl BodyReader<'_> {
             return Ok(None);
         }
         rest.word(&[ExpectedInput::Number])?.number(Quantity::Slot, 0, MAX_EVENTS as u64).map(Some)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::scenario::parse;
+
+    #[test]
+    fn a_message_in_the_form_of_the_other_verb_names_that_verb() {
+        for (protocol, line, other) in [
+            ("synod", "drop n1->n2 prepare", "“lose”"),
+            ("synod", "hold n1->n2 prepare #2", "“delay”"),
+            ("multipaxos", "drop n1->n2 accept slot 3", "“lose”"),
+            ("synod", "lose n1->n2 prepare 1.n1", "“drop”"),
+            ("synod", "delay n1->n2 prepare 1.n1 by 4", "“hold”"),
+            ("multipaxos", "lose n1->n2 accept 1.n1@3", "“drop”"),
+        ] {
+            let error = parse(&format!("paxos 1\nprotocol {protocol}\n{line}")).expect_err(line).to_string();
+            assert!(error.contains(other), "{line}: {error}");
+        }
     }
 }

@@ -64,7 +64,7 @@ commands! { |reader, rest|
     "drop" {
         synonyms: ["discard"],
         names_message: true,
-        parse: Command::Drop(reader.message_at_end(rest)?),
+        parse: Command::Drop(reader.message_in_flight(rest, "drop", "lose")?),
         print: Command::Drop(message) => message.to_string(),
     }
     "duplicate" {
@@ -81,7 +81,7 @@ commands! { |reader, rest|
     }
     "hold" {
         names_message: true,
-        parse: Command::Hold(reader.message_at_end(rest)?),
+        parse: Command::Hold(reader.message_in_flight(rest, "hold", "delay")?),
         print: Command::Hold(message) => message.to_string(),
     }
     "release" {

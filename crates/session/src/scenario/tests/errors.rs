@@ -285,7 +285,7 @@ fn messages() {
     check_body("drop prepare n1->n3", "column 6: “prepare” is not a message. Expected a message (n1->n3 accept 2.n1).");
     check_body("drop n1--n3 prepare 1.n1", "column 8: “--” is not expected here. Did you mean “->”? Expected ->.");
     check_body("drop n1->n1 prepare 1.n1", "column 10: n1 has no link to itself: name two different nodes.");
-    check_body("drop n1->n3 prepare", "column 20: the line ends too early. Expected a ballot (2.n1).");
+    check_body("duplicate n1->n3 prepare", "column 25: the line ends too early. Expected a ballot (2.n1).");
     let ballot = "is not a ballot. Expected a ballot (2.n1).";
     check_body("drop n1->n3 prepare 7", &format!("column 21: “7” {ballot}"));
     check_body("drop n1->n3 prepare 1.1", &format!("column 21: “1.1” {}", suggesting(ballot, "1.n1")));

@@ -1,7 +1,8 @@
 //! Checks the questions and the exercise of a scenario for its author.
 
 use super::attempt::{Attempt, AttemptError, model_attempts, replay_branch};
-use crate::scenario::{ComparisonMode, Expectation, Scenario, Settings, format_command, format_expectation};
+use crate::scenario::{AnswerTarget, ComparisonMode, Expectation, Hidden, Scenario, Settings};
+use crate::scenario::{format_command, format_expectation};
 use crate::session::{ExerciseView, MAX_TASK_EVENTS, QuestionView, Session};
 use paxos_engine::node::Variant;
 use paxos_engine::sim::{CommandError, ExerciseRule};
@@ -55,6 +56,7 @@ impl Review {
                 let line = run.scenario.branches.get(branch - 1).map_or(ask.line, |section| section.line);
                 review.check_solution(line, branch, attempt);
             }
+            review.check_moves_are_shown(ask.line, &run.scenario);
             if run.branch().moves().next().is_some() {
                 review.attempt = replay_branch(run, run.branch()).ok().map(|attempt| attempt.exercise);
             }
@@ -95,7 +97,38 @@ impl Review {
                 self.check_mistake(run, *index, &answer.expectation, mistake);
             }
         }
+        questions.iter().for_each(|question| self.check_answers_are_shown(question, handout.settings.hidden()));
         self.questions = questions;
+    }
+
+    fn check_answers_are_shown(&mut self, question: &QuestionView, hidden: Hidden) {
+        for answer in &question.answers {
+            let is_hidden = match &answer.target {
+                Some(AnswerTarget::Message(message)) => hidden.has_message(message),
+                Some(AnswerTarget::Node(node)) => hidden.has_node(*node),
+                Some(AnswerTarget::Value(_)) | None => false,
+            };
+            if is_hidden {
+                self.flaw(answer.line, "hidden-answer", "the learner cannot tap this answer, because “hide” hides it");
+            }
+        }
+    }
+
+    /// In a manual run, a message arrives only if the learner taps it. A model solution shows which ones are needed.
+    fn check_moves_are_shown(&mut self, line: u32, scenario: &Scenario) {
+        let hidden = scenario.settings.hidden();
+        let mut moves = self.solutions.iter().flat_map(|(_, solution)| &solution.moves);
+        if let Some(command) = moves.find(|command| hidden.has_target_of(command)).map(format_command) {
+            let text = format!("the learner cannot make the move “{command}”, because “hide” hides what it acts on");
+            self.flaw(line, "hidden-move", text);
+        } else if scenario.settings.manual && self.solutions.is_empty() && !hidden.of_messages().is_empty() {
+            let text = format!(
+                "the learner delivers each message by tapping it, but “hide {}” hides some. Remove that, or add a model \
+                 solution that needs none of them",
+                hidden.of_messages().join(" ")
+            );
+            self.flaw(line, "hidden-move", text);
+        }
     }
 
     fn check_one_is_right(&mut self, question: &QuestionView) {

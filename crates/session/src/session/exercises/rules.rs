@@ -28,6 +28,7 @@ impl<'a> Rules<'a> {
         match command {
             _ if done <= ask => Some(ExerciseRule::TooEarly),
             _ if !goals.is_empty() && goals.iter().all(|goal| goal.is_past(done)) => Some(ExerciseRule::TooLate),
+            _ if command.awaited().is_some() => Some(ExerciseRule::FUTURE_MESSAGE),
             _ if !command.is_move() => Some(ExerciseRule::NoMove),
             _ if self.past_moves().count() >= MAX_MOVES as usize => Some(ExerciseRule::Moves(MAX_MOVES)),
             Command::Propose { node, .. } if !self.settings.request_targets().contains(node) => {
