@@ -34,7 +34,7 @@ pub(super) fn guesses(state: &State, history: &Server, step: StepId, tree: &Tree
 }
 
 fn mended(state: &State, history: &Server) -> Option<Guess> {
-    let is_confirmed = |cure: &Cure| cure.has_digest && history.verdict_at(cure.zxid) == Some(true);
+    let is_confirmed = |cure: &Cure| cure.is_checkable && history.verdict_at(cure.zxid) == Some(true);
     let unconfirmed = state.guessed_cures().filter(|cure| !is_confirmed(cure));
     let zxids: ZxidSet = unconfirmed.map(|cure| ZxidRange(cure.zxid, cure.zxid)).collect();
     let changes = logged(history, &zxids).flat_map(|step| history.changes(step));

@@ -68,7 +68,7 @@ impl Source {
 /// A replay begins at one snapshot, so the older logs and the other folders may know its ACLs better.
 fn settle_acls(group: &Group<'_>, state: &State, replayed: &mut Server) {
     let witnesses = Vec::from_iter(group.lineage(state.owner()).into_iter().map(|folder| &group.servers[folder].tree));
-    let damaged = state.salvaged().filter(|(_, cure)| cure.is_none()).filter_map(|(zxid, _)| replayed.step_at(zxid));
+    let damaged = state.unreliable_records().filter_map(|zxid| replayed.step_at(zxid));
     let versions = damaged.flat_map(|step| replayed.steps[step].first_version..replayed.versions_end(step));
     replayed.tree.distrust_acls(&Vec::from_iter(versions), &witnesses);
     if replayed.tree.has_doubtful_acls() || witnesses.iter().any(|tree| tree.has_doubtful_acls()) {

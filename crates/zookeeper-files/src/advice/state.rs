@@ -77,17 +77,29 @@ impl State {
         self.snapshot().is_some_and(|snapshot| snapshot.acl_trouble.spoiled_by_start)
     }
 
-    /// Returns the damaged records that take effect, each with its cure. Those without one are taken as they are.
-    pub fn salvaged(&self) -> impl Iterator<Item = (Zxid, Option<&Cure>)> {
-        let base = self.snapshot().map_or(Zxid(0), |snapshot| snapshot.file.zxid);
-        self.disk.logs.iter().flat_map(|log| log.runs()).filter_map(move |run| match &run.origin {
-            Origin::Salvaged(cure) if run.zxids.0 > base => Some((run.zxids.0, cure.as_deref())),
+    /// Returns the damaged records in the logs, each with its cure. Those without one are taken as they are.
+    fn salvaged(&self) -> impl Iterator<Item = (Zxid, Option<&Cure>)> {
+        self.disk.logs.iter().flat_map(|log| log.runs()).filter_map(|run| match &run.origin {
+            Origin::Salvaged(cure) => Some((run.zxids.0, cure.as_deref())),
             _ => None,
         })
     }
 
+    fn base(&self) -> Zxid {
+        self.snapshot().map_or(Zxid(0), |snapshot| snapshot.file.zxid)
+    }
+
+    /// Returns the guesses that take effect.
     pub fn guessed_cures(&self) -> impl Iterator<Item = &Cure> {
-        self.salvaged().filter_map(|(_, cure)| cure).filter(|cure| cure.is_guess)
+        let base = self.base();
+        self.salvaged().filter_map(|(_, cure)| cure).filter(move |cure| cure.is_guess && cure.zxid > base)
+    }
+
+    /// Returns the records whose ACLs prove nothing: those that stay damaged, and guesses that the snapshot supersedes.
+    pub fn unreliable_records(&self) -> impl Iterator<Item = Zxid> {
+        let base = self.base();
+        let is_unreliable = move |cure: Option<&Cure>| cure.is_none_or(|cure| cure.is_guess && cure.zxid <= base);
+        self.salvaged().filter(move |(_, cure)| is_unreliable(*cure)).map(|(zxid, _)| zxid)
     }
 
     /// Whether a folder uses some of the state's zxids for other transactions.

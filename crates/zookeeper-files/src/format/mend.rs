@@ -3,8 +3,9 @@
 use super::adler32;
 use super::jute::{Cursor, text};
 use super::log::{END_MARK, PREFIX_BYTES};
-use super::record::Record;
+use super::record::{Operation, Record};
 use crate::Zxid;
+use crate::tree::OPEN_ACL;
 
 /// Adler-32 adds modulo this prime.
 const MODULUS: i64 = 65_521;
@@ -23,7 +24,8 @@ pub(crate) struct Cure {
     pub zxid: Zxid,
     /// Whether it changes the content or the checksum. Adler-32 is weak, so other damage can look the same.
     pub is_guess: bool,
-    pub has_digest: bool,
+    /// Whether the record's digest can confirm it. A digest covers no ACL, but no wrong mend yields the open one.
+    pub is_checkable: bool,
 }
 
 /// What a damaged record still tells.
@@ -51,6 +53,7 @@ pub(crate) fn diagnose(rest: &[u8], offset: usize, extent: Option<usize>) -> Dia
     let record = Record::parse(entry, &mut operations);
     let patch = |at: usize, bytes: &[u8]| Patch { offset: offset + at, bytes: bytes.to_vec() };
     let (actual, has_length, has_mark) = (adler32(entry), stated == length, *mark == END_MARK);
+    let mut has_own_acl = sets_own_acl(&operations);
     let cure = match (actual == checksum, has_length, has_mark) {
         (true, false, true) => Some(patch(8, &(entry.len() as u32).to_be_bytes())).zip(record),
         (true, true, false) => Some(patch(PREFIX_BYTES + entry.len(), &[END_MARK])).zip(record),
@@ -60,7 +63,10 @@ pub(crate) fn diagnose(rest: &[u8], offset: usize, extent: Option<usize>) -> Dia
         }
         (false, true, true) => flipped_bit(entry, checksum).and_then(|(index, byte)| {
             let mended = [&entry[..index], &[byte], &entry[index + 1..]].concat();
-            Some((patch(PREFIX_BYTES + index, &[byte]), Record::parse(&mended, &mut Vec::new())?))
+            let mut operations = Vec::new();
+            let record = Record::parse(&mended, &mut operations)?;
+            has_own_acl = sets_own_acl(&operations);
+            Some((patch(PREFIX_BYTES + index, &[byte]), record))
         }),
         _ => None,
     };
@@ -70,12 +76,17 @@ pub(crate) fn diagnose(rest: &[u8], offset: usize, extent: Option<usize>) -> Dia
             patch,
             zxid,
             is_guess: actual != checksum,
-            has_digest: digest.is_some(),
+            is_checkable: digest.is_some() && !has_own_acl,
         }),
         parsed: record.map(|record| record.zxid).filter(|_| has_length && has_mark),
         paths,
         end: offset + PREFIX_BYTES + entry.len() + 1,
     }
+}
+
+fn sets_own_acl(operations: &[Operation<'_>]) -> bool {
+    use Operation::{Create, SetAcl};
+    operations.iter().any(|operation| matches!(operation, Create { acl, .. } | SetAcl { acl, .. } if *acl != OPEN_ACL))
 }
 
 fn differs_in_one_byte(one: u64, other: u64) -> bool {

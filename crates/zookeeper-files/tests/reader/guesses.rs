@@ -134,15 +134,37 @@ fn a_mend_is_a_guess_unless_a_digest_confirms_it() {
     }
 }
 
-#[test]
-fn a_garbled_acl_is_closed() {
+/// Returns the files of three servers, in whose logs the user of the ACL of `/secret` has changed from `bob`.
+fn with_garbled_acl(user: &[u8; 3], has_later_snapshot: bool) -> Files {
     let (mut writer, _) = early_and_late(VOTERS);
     writer.create_for(CLIENT, "/secret", "bob");
     writer.request(CLIENT, Create("/later", b""));
     let (_, log) = writer.files.last_mut().expect("a log");
-    let user = log.windows(3).position(|part| part == b"bob").expect("the ACL");
-    log[user..][..3].copy_from_slice(b"eve");
-    assert_eq!(acl(&repaired(&three([&writer; 3]), "s1").0, "/secret"), CLOSED);
+    let start = log.windows(3).position(|part| part == b"bob").expect("the ACL");
+    log[start..][..3].copy_from_slice(user);
+    if has_later_snapshot {
+        writer.snapshot(Compression::None);
+    }
+    three([&writer; 3])
+}
+
+#[test]
+fn a_garbled_acl_is_closed() {
+    assert_eq!(acl(&repaired(&with_garbled_acl(b"eve", false), "s1").0, "/secret"), CLOSED);
+}
+
+#[test]
+fn a_damaged_record_does_not_overrule_the_acl_in_a_snapshot() {
+    // The second damage looks like one flipped bit.
+    for user in [b"eve", b"coc"] {
+        assert_eq!(acl(&repaired(&with_garbled_acl(user, true), "s1").0, "/secret"), "digest:bob:x:cdrwa");
+    }
+}
+
+#[test]
+fn no_digest_confirms_a_mended_acl() {
+    let (_, guesses) = repaired(&with_garbled_acl(b"coc", false), "s1");
+    assert_eq!([&guesses[0]["kind"], &guesses[0]["znodes"][0]], ["mended", "/secret"]);
 }
 
 #[test]
