@@ -64,15 +64,6 @@
     return overflow && /wasm/.test(String(error.stack));
   }
 
-  // Even an empty module fails to compile under a Content Security Policy without 'wasm-unsafe-eval'.
-  function isWasmForbidden() {
-    try {
-      return !new WebAssembly.Module(new Uint8Array([0, 97, 115, 109, 1, 0, 0, 0]));
-    } catch {
-      return true;
-    }
-  }
-
   // `cause`: trap, old (the browser is), or policy (the host's).
   function stop(cause, detail) {
     if (dead) return;
@@ -110,8 +101,12 @@
 
   if (location.protocol === "file:") return;
   addEventListener("paxos-wanted", () => dead || loadScreen());
-  if (typeof WebAssembly !== "object") stop("old", "");
-  else if (isWasmForbidden()) stop("policy", "");
-  else if (page.dataset.screen === "welcome") requestAnimationFrame(() => setTimeout(start));
+  try {
+    // Even an empty module fails to compile under a Content Security Policy without 'wasm-unsafe-eval'.
+    new WebAssembly.Module(new Uint8Array([0, 97, 115, 109, 1, 0, 0, 0]));
+  } catch {
+    return stop(typeof WebAssembly !== "object" ? "old" : "policy", "");
+  }
+  if (page.dataset.screen === "welcome") requestAnimationFrame(() => setTimeout(start));
   else start();
 })();
