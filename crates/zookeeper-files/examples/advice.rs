@@ -193,7 +193,7 @@ impl Servers {
         self.names.clone().iter().for_each(|server| self.start(&root.join(server)));
         self.trees().expect("a healthy ensemble works");
         for server in self.names.clone() {
-            // A copy that ends at a snapshot cannot be told from one whose last log is lost, and rightly fails the check.
+            // A copy that ends at a snapshot looks like one whose last log is lost, and rightly fails the check.
             for attempt in 0..=5 {
                 self.ask(&format!("write\t/while-{server}-{attempt}-\t12"));
                 let mut copy = trial::read(&root);

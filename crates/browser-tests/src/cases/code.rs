@@ -184,7 +184,7 @@ async fn slow_code_solves_no_level(fixture: Fixture) -> Result<()> {
     let solution = scripts::read("crates/presentation/src/course/levels/level-21-stale-read.js")?;
     paste(&page, &solution.replace(HANDLER, &format!("{HANDLER} {WASTE}"))).await?;
     page.click("button", "Test").await?;
-    until_verdict(&page, "Too slow to test").await?;
+    until_verdict(&page, "The code could not be tested").await?;
     fixture.expect_no_errors(&page).await
 }
 

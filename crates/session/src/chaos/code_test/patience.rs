@@ -1,8 +1,8 @@
 //! Gives time to code that starts or elects slowly.
 //!
-//! The strategies fire a few timers and expect a result, which keeps runs short. Some code greets its peers for a while,
-//! or counts many ticks before it stands for election. A batch notices that by its failures, and then lets time pass.
-//! Other code never gets there, so patience costs it nothing.
+//! The strategies fire a few timers and expect a result, which keeps runs short. Some code greets its peers for a
+//! while, or counts many ticks before it stands for election. A batch notices that by its failures, and then lets time
+//! pass. Other code never gets there, so patience costs it nothing.
 
 use super::clock::Clock;
 use super::cluster::{ActionId, CachedCluster};
