@@ -15,6 +15,7 @@ pub const CASES: &[Case] = cases![
     a_late_proposal_is_made_earlier,
     the_mouse_delays_moves_and_crashes,
     the_keys_drop_and_a_screen_reader_hears_it,
+    a_pen_previews_a_drop_as_a_finger_does,
     a_phone_shows_every_cluster_whole_and_drops_by_touch,
     a_long_run_scrolls_with_its_cursor,
 ];
@@ -162,6 +163,21 @@ async fn a_long_run_scrolls_with_its_cursor(fixture: Fixture) -> Result<()> {
     page.until("the stage has the focus", "return document.activeElement.id === 'stage'").await?;
     page.click("slider", "Point in time").await?;
     page.until("the flow has scrolled to the cursor", SEEN).await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn a_pen_previews_a_drop_as_a_finger_does(fixture: Fixture) -> Result<()> {
+    ensure!(fixture.engine == Engine::Chromium, Ignored("only Chromium's driver can emulate a pen"));
+    let page = just_play(&fixture, &Preferences::default()).await?;
+    duel(&page).await?;
+    stroke(&page, "pen", &[decider(&page).await?]).await?;
+    page.says(TURNED).await?;
+    page.script(
+        "[...document.querySelectorAll('.flow button')].find((it) => it.textContent === 'Drop').click()",
+        vec![],
+    )
+    .await?;
+    page.says("“green” is chosen, because of one lost message.").await?;
     fixture.expect_no_errors(&page).await
 }
 
