@@ -36,3 +36,10 @@ mod sites;
 mod slow_code;
 mod tasks;
 mod zookeeper_clients;
+
+/// Cargo cannot list the tests that it does not build, so this says which ones they are.
+#[cfg(not(feature = "page"))]
+#[test]
+#[ignore = "without --all-features and --workspace, cargo leaves out the tests of the page, the JavaScript API and the \
+            helper crates: ./dev test runs them all"]
+fn other_tests() {}
