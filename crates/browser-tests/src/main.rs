@@ -72,7 +72,7 @@ use options::Options;
 use std::process::ExitCode;
 
 const USAGE: &str = "\
-e2e test    [--engine chromium|firefox|webkit] [--cases quick|debug|release|all] [--filter TEXT,…]
+e2e test    [--engine chromium|firefox|webkit] [--cases release|all] [--filter TEXT,…]
             [--at-a-time N] [--dir dist] [--out target/e2e]
 e2e shot    [FILE][#LINK] [--actions '…'] [--out shot.png] …   takes a screenshot (`e2e shot --help`)
 e2e screens [TEXT,…] [--dir dist]                              takes the fixed set of screenshots

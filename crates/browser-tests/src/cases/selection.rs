@@ -1,14 +1,12 @@
-//! The cases that `./dev test` and `./dev test release` run. CI runs each of them once in Chromium, on the release
-//! build if both name it. `./dev test full` runs all cases in all engines.
+//! The cases that `./dev test release` runs, and so CI. `./dev test full` runs all cases in all engines.
 
 use crate::browser::Engine;
 use crate::suite::Case;
 use anyhow::{Context, Result};
 use std::str::FromStr;
 
-/// At least one case for each thing that README says the page does. They run in Chromium on a debug build, so they
-/// must not search or simulate much.
-const QUICK: &[&str] = &[
+/// With the lists below, at least one case for each thing that README says the page does. They run in Chromium.
+const FEATURES: &[&str] = &[
     // It loads from any folder, plays, explains each step and steps back.
     "smoke::loads_under_a_subpath",
     "welcome::choices_work_after_the_app_arrives",
@@ -44,12 +42,10 @@ const QUICK: &[&str] = &[
     "exercise::an_exercise_is_solved_by_hand_and_handed_in",
     "settings::the_language_is_switched_and_kept",
     // Authors write a scenario beside the stage.
-    "editor::the_stage_follows_the_text",
     "editor::the_forms_write_captions_and_questions",
     // Users write their own node, and watch it fail.
     "code::the_editor_completes_marks_and_refuses",
     "sites::one_tap_crashes_or_cuts_off_a_site",
-    "code::a_test_finds_the_run_that_it_finds_natively",
     // Teachers hand out exercises and mark a class.
     "marking::an_exercise_is_handed_in_and_marked",
     // A link reproduces a run, and an expectation makes it a test.
@@ -58,18 +54,14 @@ const QUICK: &[&str] = &[
     "verdicts::a_failing_expectation_is_reported_before_playing",
     // The bug lab switches on mistakes. Check searches every schedule or plays random runs.
     "guide::a_mistake_without_harm_leads_to_check",
-    "check::a_mistake_is_found_and_played",
     "check::chaos_finds_a_mistake_shrinks_it_and_plays_it",
     // ZooKeeper's files show who deleted a znode and why servers differ.
-    "data::a_dropped_folder_shows_who_deleted_a_znode",
     "data::a_deleted_znode_is_found_by_its_data_and_saved",
     "data::the_example_has_every_view",
     // Runs are exported as pictures and in other formats.
-    "api::a_picture_becomes_a_png",
     "share::the_link_and_the_code_for_students_hold_no_solution",
     "share::tla_files_are_named_after_their_module",
     // Tutorials embed it, and scripts use its API.
-    "smoke::embed_loads_in_a_sandbox_of_another_origin",
     "embed::frame_parameters_take_effect",
     "frame::a_code_block_sets_the_options",
     "element::a_quiz_shows_only_its_title_until_it_plays",
@@ -80,7 +72,7 @@ const QUICK: &[&str] = &[
     "guide::every_panel_is_one_tap_away_on_a_phone",
 ];
 
-/// The cases that depend most on the engine. They run on the release build, in Chromium and in Firefox.
+/// The cases that depend most on the engine. They run in Chromium and in Firefox.
 const EVERY_ENGINE: &[&str] = &[
     "parts::the_rest_arrives_once_and_by_itself",
     "api::draws_and_digests_are_the_golden_ones",
@@ -148,20 +140,14 @@ const RELEASE: &[&str] = &[
 
 #[derive(Clone, Copy)]
 pub enum Selection {
-    Quick,
-    /// The quick cases that `Release` leaves out.
-    Debug,
     Release,
     All,
 }
 
 impl Selection {
     pub fn cases(self, engine: Engine) -> Result<Vec<&'static Case>> {
-        let release = [EVERY_ENGINE, RELEASE].concat();
         let names = match self {
-            Self::Quick => QUICK.to_vec(),
-            Self::Debug => QUICK.iter().copied().filter(|name| !release.contains(name)).collect(),
-            Self::Release if engine == Engine::Chromium => release,
+            Self::Release if engine == Engine::Chromium => [FEATURES, EVERY_ENGINE, RELEASE].concat(),
             Self::Release => EVERY_ENGINE.to_vec(),
             Self::All => return Ok(super::all().collect()),
         };
@@ -180,8 +166,6 @@ impl FromStr for Selection {
 
     fn from_str(name: &str) -> Result<Self, ()> {
         match name {
-            "quick" => Ok(Self::Quick),
-            "debug" => Ok(Self::Debug),
             "release" => Ok(Self::Release),
             "all" => Ok(Self::All),
             _ => Err(()),

@@ -24,7 +24,7 @@ pub fn run(options: &[&str]) -> Result<()> {
     let dist = match options[..] {
         [] => &plan.dist,
         ["--dist", folder] => Path::new(folder),
-        ["--debug", ref names @ ..] => return timed(&format!("building {}", options.join(" ")), || debug(names, None)),
+        ["--debug", ref names @ ..] => return timed(&format!("building {}", options.join(" ")), || debug(names)),
         _ => bail!("usage: ./dev build [--quick] [--dist FOLDER | --debug [PROGRAM…]]"),
     };
     let toolchain = Toolchain::install(true)?;
@@ -34,13 +34,13 @@ pub fn run(options: &[&str]) -> Result<()> {
     timed(&name, || site::build(&plan, &plan.programs, &toolchain, dist))
 }
 
-/// Builds the named programs, or all of them, without optimization. The default folder is `dist/`.
-pub fn debug(names: &[&str], folder: Option<&Path>) -> Result<()> {
+/// Builds the named programs, or all of them, without optimization.
+fn debug(names: &[&str]) -> Result<()> {
     let mut plan = Plan::read(Path::new("."))?;
     names.iter().try_for_each(|name| plan.program(name).map(drop))?;
     plan.hurry_workers()?;
     plan.programs.retain(|program| names.is_empty() || names.contains(&program.name.as_str()));
-    site::build(&plan, &plan.programs, &Toolchain::install(false)?, folder.unwrap_or(&plan.dist))
+    site::build(&plan, &plan.programs, &Toolchain::install(false)?, &plan.dist)
 }
 
 /// Builds the command line as `cargo install` does, and returns the program.

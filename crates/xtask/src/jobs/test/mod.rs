@@ -21,8 +21,6 @@ use std::path::Path;
 use std::sync::OnceLock;
 use summary::Outcome;
 
-/// The debug build under test. It has a folder of its own, so that a release build in `dist/` stays.
-const DEBUG_SITE: &str = "target/debug-site";
 /// The number of browser cases that run at once. Cases often wait, so it takes three to keep two cores busy.
 const AT_A_TIME: [&str; 2] = ["--at-a-time", "3"];
 
@@ -34,9 +32,8 @@ struct Round {
     builds: &'static [&'static str],
     /// The stages that need no browser.
     checks: &'static [&'static str],
-    /// The selection of browser cases for the debug build, if there is one.
-    debug_cases: Option<&'static str>,
-    release_cases: &'static str,
+    /// The selection of browser cases.
+    cases: &'static str,
     package_options: &'static [&'static str],
 }
 
@@ -46,17 +43,8 @@ const RELEASE: Round = Round {
     engines: &["chromium", "firefox"],
     builds: &["native build", "harness"],
     checks: &["lints", "released API"],
-    debug_cases: None,
-    release_cases: "release",
+    cases: "release",
     package_options: &["--built", "--no-bundlers"],
-};
-
-/// `./dev test ci`: `./dev test` and `./dev test release` at once. Neither could keep two cores busy alone.
-const CI: Round = Round {
-    builds: &["native build", "debug build", "harness"],
-    checks: &["native tests", "lints", "released API"],
-    debug_cases: Some("debug"),
-    ..RELEASE
 };
 
 /// `./dev test full`, apart from Trunk: the long forms of the native tests, and every browser case in every engine.
@@ -65,8 +53,7 @@ const FULL: Round = Round {
     engines: &ENGINES,
     builds: &["long build", "harness"],
     checks: &["lints", "more lints", "released API", "long tests"],
-    debug_cases: None,
-    release_cases: "all",
+    cases: "all",
     package_options: &["--built"],
 };
 
@@ -85,14 +72,12 @@ fn stages(args: &[&str]) -> Result<Option<Vec<Outcome>>> {
         outcomes.push(foreground("release build", &[])?);
     }
     outcomes.extend(match args {
-        [] => quick()?,
+        [] => vec![foreground("native tests", &[])?],
         ["release"] => RELEASE.run()?,
-        ["ci"] => CI.run()?,
         ["full" | "all"] => FULL.run()?.into_iter().chain([foreground("trunk", &[])?]).collect(),
         ["lint"] => vec![foreground("formatting", &[])?, foreground("lints", &[])?],
         ["api", options @ ..] => vec![foreground("released API", options)?],
         ["trunk", options @ ..] => vec![foreground("trunk", options)?],
-        ["native"] => vec![foreground("native tests", &[])?],
         ["long"] => vec![foreground("long tests", &[])?],
         ["build"] => vec![foreground("release build", &[])?],
         ["package"] => vec![foreground("npm package", &[])?],
@@ -101,22 +86,6 @@ fn stages(args: &[&str]) -> Result<Option<Vec<Outcome>>> {
         _ => return Ok(None),
     });
     Ok(Some(outcomes))
-}
-
-/// `./dev test`: the native tests, and the quick browser cases on a debug build.
-fn quick() -> Result<Vec<Outcome>> {
-    rust::Toolchain::install(false)?;
-    files::remove_folder(Path::new(DEBUG_SITE))?;
-    let mut outcomes =
-        side_by_side(&[&|| Ok(vec![foreground("debug build", &[])?]), &|| in_background(&["harness"]), &|| {
-            Ok(vec![background("browsers", &["chromium"])?])
-        }])?;
-    if outcomes.iter().any(|outcome| outcome.failed > 0) {
-        return Ok(outcomes);
-    }
-    // Browser cases often wait, and the native tests use that time.
-    outcomes.extend(side_by_side(&[&|| test_debug_build("quick"), &|| in_background(&["native tests"])])?);
-    Ok(outcomes)
 }
 
 impl Round {
@@ -128,14 +97,12 @@ impl Round {
         rust::Toolchain::install(true)?;
         rust::component("clippy", "clippy")?;
         files::remove_folder(Path::new("dist"))?;
-        files::remove_folder(Path::new(DEBUG_SITE))?;
         let (built, installed) = (OnceLock::new(), OnceLock::new());
         outcomes.extend(side_by_side(&[
             &|| {
                 let mut outcomes = vec![foreground("release build", self.build_options)?];
                 built.wait();
                 installed.wait();
-                outcomes.extend(self.debug_cases.map(test_debug_build).transpose()?.into_iter().flatten());
                 outcomes.extend(self.test_release_build()?);
                 Ok(outcomes)
             },
@@ -159,14 +126,10 @@ impl Round {
             return Ok(Vec::new());
         }
         let mut outcomes = vec![foreground("npm package", self.package_options)?, foreground("weight", &[])?];
-        let options = [["--cases", self.release_cases], AT_A_TIME].concat();
+        let options = [["--cases", self.cases], AT_A_TIME].concat();
         outcomes.extend(in_browsers(self.engines.iter().copied(), &options)?);
         Ok(outcomes)
     }
-}
-
-fn test_debug_build(cases: &str) -> Result<Vec<Outcome>> {
-    Ok(vec![foreground("e2e debug", &[["--cases", cases], ["--dir", DEBUG_SITE], AT_A_TIME].concat())?])
 }
 
 /// `./dev test e2e`.

@@ -1,13 +1,20 @@
 //! Builds and runs the native tests.
 
+use crate::install::apt;
 use crate::packages;
-use crate::process::{Run, command};
+use crate::process::{Run, command, have};
 use anyhow::Result;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// The reader's test of recorded folders looks here, unless `ZOOKEEPER_FILES` names another place.
 const RECORDED_FOLDERS: &str = "../shared/zookeeper-files";
+
+/// Makes each test program print the time of each test. That option is unstable, but only the program is told to accept
+/// it, so nothing is compiled differently.
+const TIMING_RUNNER: &str = r#"target."cfg(unix)".runner = [
+    "sh", "-c", 'RUSTC_BOOTSTRAP=1 exec "$0" "$@" -Zunstable-options --report-time'
+]"#;
 
 /// Which form the tests that search or play random runs take. See `tests/common/long.rs`.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -40,9 +47,16 @@ pub fn build(size: Size) -> Result<()> {
     cargo_test(size).args(["--quiet", "determinism::golden_values"]).read().map(drop)
 }
 
+/// The command line refuses to draw a PNG without a font.
+fn install_font() -> Result<()> {
+    let lacks_fonts = have("dpkg-query") && !Path::new("/usr/share/fonts").exists();
+    if lacks_fonts { apt::install("the tests of pictures", &["fonts-dejavu-core"]) } else { Ok(()) }
+}
+
 pub fn test(size: Size) -> Result<()> {
+    install_font()?;
     let mut product = cargo_test(size);
-    product.arg("--no-fail-fast");
+    product.args(["--no-fail-fast", "--config", TIMING_RUNNER]);
     let mut results = Vec::new();
     if size == Size::Long {
         product.env("PAXOS_LONG", "1");

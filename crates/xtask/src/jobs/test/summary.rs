@@ -7,6 +7,8 @@ use std::fmt;
 
 /// The summary repeats at most this many lines about failed tests.
 const MAX_REPEATED_LINES: usize = 60;
+/// The summary lists this many of the slowest native tests.
+const SLOWEST_TESTS: usize = 20;
 
 /// How a stage adds to the number of passed and failed tests.
 #[derive(Clone, Copy)]
@@ -26,6 +28,22 @@ pub struct Outcome {
     ignored: usize,
     /// The lines of the log that name failed tests and their causes.
     failures: Vec<String>,
+    /// The slowest native tests, in order.
+    slowest: Vec<TimedTest>,
+}
+
+struct TimedTest {
+    name: String,
+    seconds: f64,
+}
+
+impl TimedTest {
+    /// Reads a line such as `test raft::elects ... ok <1.250s>`.
+    fn read(line: &str) -> Option<Self> {
+        let (name, result) = line.strip_prefix("test ")?.split_once(" ... ")?;
+        let (_, seconds) = result.strip_suffix("s>")?.rsplit_once('<')?;
+        Some(Self { name: name.to_owned(), seconds: seconds.parse().ok()? })
+    }
 }
 
 /// The error for failed tests. The failures have already been printed.
@@ -53,8 +71,15 @@ impl Outcome {
                 (passed, sum(" failed").max(usize::from(!succeeded || passed == 0)), sum(" ignored"))
             }
         };
-        Self { name, times, passed, failed, ignored, failures: failures(log) }
+        Self { name, times, passed, failed, ignored, failures: failures(log), slowest: slowest(log) }
     }
+}
+
+fn slowest(log: &str) -> Vec<TimedTest> {
+    let mut tests: Vec<_> = log.lines().filter_map(TimedTest::read).collect();
+    tests.sort_by(|one, other| other.seconds.total_cmp(&one.seconds));
+    tests.truncate(SLOWEST_TESTS);
+    tests
 }
 
 /// Returns the line of each failed test, with the indented lines below it.
@@ -68,6 +93,12 @@ fn failures(log: &str) -> Vec<String> {
 }
 
 pub fn print(outcomes: &[Outcome], total: Times) -> Result<()> {
+    for outcome in outcomes.iter().filter(|outcome| !outcome.slowest.is_empty()) {
+        println!("\n    the slowest {}", outcome.name);
+        for TimedTest { name, seconds } in &outcome.slowest {
+            println!("    {seconds:>7.1} s  {name}");
+        }
+    }
     println!("\n    {:<18}{:>7}{:>11}   (stages overlap on the clock)", "stage", "clock", "processor");
     for (name, times) in outcomes.iter().map(|outcome| (outcome.name, outcome.times)).chain([("total", total)]) {
         println!("    {name:<18}{:>7}{:>11}", minutes(times.clock), times.processor.map(minutes).unwrap_or_default());
@@ -89,7 +120,7 @@ pub fn print(outcomes: &[Outcome], total: Times) -> Result<()> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Counts, Outcome, Times, failures};
+    use super::{Counts, Outcome, Times, failures, slowest};
 
     fn count(succeeded: bool, log: &str) -> (usize, usize, usize) {
         let outcome = Outcome::of("suite", Times::default(), Counts::Suite, succeeded, log);
@@ -106,6 +137,13 @@ mod tests {
     fn a_failure_is_repeated_with_its_cause() {
         let log = "test a ... FAILED (3.0 s)\n    webkit: timed out\ntest b ... ok\n    a note\ntest c ... FAILED\n";
         assert_eq!(failures(log), ["test a ... FAILED (3.0 s)", "    webkit: timed out", "test c ... FAILED"]);
+    }
+
+    #[test]
+    fn the_slowest_tests_come_first() {
+        let log = "test a ... ok <0.5s>\ntest b ... ignored\ntest c ... FAILED <12.0s>\ntest d ... ok <3.0s>\n";
+        let names: Vec<_> = slowest(log).into_iter().map(|test| test.name).collect();
+        assert_eq!(names, ["c", "d", "a"]);
     }
 
     #[test]
