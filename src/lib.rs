@@ -69,6 +69,8 @@
 //!
 //! # Following a dropped message
 //!
+//! On the stage, a drop is a command at the cursor:
+//!
 //! 1. The user chooses *Drop* on a message. `page/panels/stage/actions.rs` has attached a
 //!    [`Command::Drop`](engine::sim::Command::Drop) to that button.
 //! 2. `page/state/run/mod.rs` passes it to [`Session::execute`](session::Session::execute), which adds a line to the
@@ -78,6 +80,20 @@
 //!    applies `Action::Break`, and both ends notice later.
 //! 4. `session/views/build_view.rs` turns the event into an [`EventView`](session::EventView), and the page renders it
 //!    with the new [`View`](session::View). `explain` supplies the sentence, and `drawing` places the cross.
+//!
+//! In the flow, a drop is an edit of the whole run, which keeps the later lines. In *Just play*, a drop on the stage
+//! takes this path too if later commands exist.
+//!
+//! 1. The user points at an arrow. In `page/panels/flow`, `input.rs` passes the pointer to `hand.rs`, and `card.rs`
+//!    asks `Trials::preview` what `Edit::Drop` would change. That plays a copy of the run with the edit, and
+//!    `session/edits/outcome.rs` compares the two.
+//! 2. On a click, `hand.rs` returns `Request::Edit`. `page/screens/flow.rs` dispatches it as `WorkbenchAction::Edit`,
+//!    and `page/state/workbench.rs` calls `Session::edit` in `session/edits/mod.rs`.
+//! 3. `session/edits/lines.rs` adds a `lose` line at tick 0. It names the message by its link, kind and count, so it
+//!    still fits when another edit changes ticks or ballots. The session replaces the branch's lines and replays them.
+//!    It opens a branch only if another one shares those lines.
+//! 4. The `Interceptor` in `sim/awaited.rs` waits until the message is sent, and marks it to be lost halfway. There the
+//!    simulation calls the same `lose` as above. `drawing/flow` then lays out the new run.
 //!
 //! # Following a click on an answer
 //!
@@ -97,7 +113,8 @@
 //! - Properties are checked on the [`Ledger`](engine::world::Ledger), which records every vote even if a node forgets.
 //! - Shared code names no protocol. It asks the spec, or calls an [adapter](#a-protocol) through `with_protocol!`.
 //! - Translated texts are in `i18n`, in a `words.rs` of the root, or with their lesson or random run.
-//! - The five internal crates have no Cargo feature except `threads`, so they compile once.
+//! - The five internal crates have no Cargo feature except `threads`. Cargo already compiles them for each target and
+//!   profile, with and without `threads`, and each further feature would add to those builds.
 //! - Everything that can grow has a limit, and a message for the user who reaches it.
 //!
 //! `tests/architecture` checks the folders' order, the purity, the naming of protocols, the texts and the features.
