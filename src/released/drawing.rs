@@ -90,6 +90,6 @@ pub mod stage {
     pub mod room {
         #[doc(hidden)]
         pub use crate::compat::drawing_stage_room::*;
-        pub use paxos_presentation::drawing::stage::room::Area;
+        pub use paxos_presentation::drawing::area::Area;
     }
 }

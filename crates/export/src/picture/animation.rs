@@ -9,12 +9,12 @@ use super::slide::{HEIGHT, Heading, WIDTH, finish_slide, stage_room, without_hid
 use super::stage::{StagePicture, draw_node, draw_token};
 use crate::{ExportError, ExportOptions, ExportScope, Format};
 use paxos_engine::sim::Moment;
+use paxos_presentation::drawing::area::Area;
 use paxos_presentation::drawing::draw::{px, text_width, translate};
 use paxos_presentation::drawing::stage::geometry::Point;
 use paxos_presentation::drawing::stage::lanes::{Lanes, MessageQueues, updated_lanes};
 use paxos_presentation::drawing::stage::node::{label_areas, place_nodes};
 use paxos_presentation::drawing::stage::resting::RestingMessages;
-use paxos_presentation::drawing::stage::room::Area;
 use paxos_presentation::drawing::stage::scope::StageScope;
 use paxos_presentation::drawing::stage::token::{Token, tokens};
 use paxos_session::{CaptionView, Session, View};

@@ -1,10 +1,10 @@
 //! Translates the figures of `drawing` into SVG with the colours of a palette.
 
 use super::pen::Pen;
+use paxos_presentation::drawing::brush::{Brush, Paint};
 use paxos_presentation::drawing::draw::px;
 use paxos_presentation::drawing::hues::{DrawnValue, hue_color};
 use paxos_presentation::drawing::palette::{DARK, LIGHT, OWNER_COLORS, Palette};
-use paxos_presentation::drawing::stage::brush::{Brush, Paint};
 use paxos_presentation::drawing::stage::figure::{Emphasis, Figure, StageText};
 use paxos_session::views::value_colors::{FAMILIES, Hue, SHADES};
 

@@ -3,6 +3,7 @@
 use super::figure::{draw_figure, draw_path};
 use super::pen::{Pen, zoom_transform};
 use paxos_engine::sim::Site;
+use paxos_presentation::drawing::area::Area;
 use paxos_presentation::drawing::draw::{px, translate};
 use paxos_presentation::drawing::stage::annotations::Annotations;
 use paxos_presentation::drawing::stage::figure::OUT_OF_FOCUS;
@@ -12,7 +13,6 @@ use paxos_presentation::drawing::stage::links::{self, ExtraLines, MAX_NODES_WITH
 use paxos_presentation::drawing::stage::marks::{self, MarksProps, marks_figure};
 use paxos_presentation::drawing::stage::node::{PlacedNode, label_areas, shown_timers};
 use paxos_presentation::drawing::stage::resting::places;
-use paxos_presentation::drawing::stage::room::Area;
 use paxos_presentation::drawing::stage::scene::{AnnotationCache, SceneInput, SceneLayout};
 use paxos_presentation::drawing::stage::scope::StageScope;
 use paxos_presentation::drawing::stage::sites::regions;

@@ -1,6 +1,7 @@
 //! Released drawing functions that the stage does not need.
 
 use crate::compat::drawing_stage_caption::caption_area;
+use crate::drawing::area::Area;
 use crate::drawing::draw::{px, text_width};
 use crate::drawing::palette::{OWNER_CLASSES, owner_color_index};
 use crate::drawing::stage::face::face_in_ring;
@@ -8,7 +9,6 @@ use crate::drawing::stage::geometry::{Detail, Ring};
 use crate::drawing::stage::hulls::{hulls, place_labels};
 use crate::drawing::stage::log::slot_label;
 use crate::drawing::stage::marks::{MarksProps, PlacedMark, place_marks};
-use crate::drawing::stage::room::Area;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::shortened;

@@ -1,10 +1,10 @@
 //! The released placement of a caption with a node's role.
 
+use crate::drawing::area::Area;
 use crate::drawing::draw::text_width;
 use crate::drawing::stage::face::RoleCaption;
 use crate::drawing::stage::figure::MIN_FONT_SIZE;
 use crate::drawing::stage::geometry::{Detail, NodePlacement, Point, Ring};
-use crate::drawing::stage::room::Area;
 
 pub use max_width as room;
 

@@ -1,7 +1,8 @@
 //! The released placement of a one-line label below a message.
 
+use crate::drawing::area::Area;
 use crate::drawing::stage::geometry::{Point, Ring};
-use crate::drawing::stage::room::{Area, STAGE_MARGIN, discs};
+use crate::drawing::stage::room::{STAGE_MARGIN, discs};
 
 /// The vertical distance between the centres of a message's token and its label.
 const LABEL_OFFSET: f64 = 22.5;

@@ -4,11 +4,15 @@
 //! - `flow` lays out a whole run: ribbons, arrows and edits.
 //! - `fixed` lists the sizes at which a poster is laid out.
 //! - `palette` defines the colours of the themes, and `hues` those of values.
+//! - `points`, `area` and `brush` say where a shape is, how much room it takes, and how it is painted.
 //! - `draw` formats SVG attributes and estimates text widths.
 
+pub mod area;
+pub mod brush;
 pub mod draw;
 pub mod fixed;
 pub mod flow;
 pub mod hues;
 pub mod palette;
+pub mod points;
 pub mod stage;

@@ -1,9 +1,9 @@
 //! Translates the figures of `drawing` into SVG elements. The style sheet gives each paint its colour.
 
+use paxos_presentation::drawing::brush::{Brush, Paint};
 use paxos_presentation::drawing::draw::px;
 use paxos_presentation::drawing::hues::{DrawnValue, hue_class};
 use paxos_presentation::drawing::palette::OWNER_CLASSES;
-use paxos_presentation::drawing::stage::brush::{Brush, Paint};
 use paxos_presentation::drawing::stage::figure::{Emphasis, Figure, StageText};
 use yew::prelude::*;
 

@@ -1,9 +1,9 @@
 //! Finds room for labels. A label never covers another label, a marker or a lifeline, and crosses few arrows.
 
 use super::LABEL_SIZE;
+use crate::drawing::area::Area;
 use crate::drawing::draw::text_width;
 use crate::drawing::stage::geometry::{Point, Segment};
-use crate::drawing::stage::room::Area;
 
 /// The distance from the middle of a label down to its baseline.
 pub(super) const BASELINE: f64 = 3.5;

@@ -1,8 +1,8 @@
 //! Divides a picture into the heads' gutter, the lanes and the rows of the margins.
 
 use super::words::{Block, Words};
-use crate::drawing::stage::geometry::Point;
-use crate::drawing::stage::room::Area;
+use crate::drawing::area::Area;
+use crate::drawing::points::Point;
 use paxos_engine::node::NodeId;
 
 /// A wider picture has room for the servers' roles beside their heads.

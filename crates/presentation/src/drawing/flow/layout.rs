@@ -8,9 +8,9 @@ use super::ribbons::InsetKind;
 use super::scale::{Need, SCROLLING_DENSITY, Scale, Warp};
 use super::tags::{Tag, margin_needs, place_tags};
 use super::words::{Block, Words};
+use crate::drawing::area::Area;
 use crate::drawing::hues::DrawnValue;
-use crate::drawing::stage::geometry::{Point, Segment};
-use crate::drawing::stage::room::Area;
+use crate::drawing::points::{Point, Segment};
 use paxos_engine::sim::LossCause;
 use std::ops::Range;
 

@@ -8,10 +8,10 @@ use super::paint::{Depth, Sheet, arrowhead, line};
 use super::tags::{SIGN_LENGTH, Tag, TagKind};
 use super::targets::Target;
 use super::words::Words;
-use crate::drawing::stage::brush::{Brush, Paint};
+use crate::drawing::area::Area;
+use crate::drawing::brush::{Brush, Paint};
+use crate::drawing::points::Point;
 use crate::drawing::stage::figure::{Emphasis, Figure, StageText, circle, cross, sign};
-use crate::drawing::stage::geometry::Point;
-use crate::drawing::stage::room::Area;
 use std::ops::Range;
 
 const DIAMOND: &str = "m0-7l7 7-7 7-7-7Z";

@@ -7,10 +7,10 @@ use super::frame::{Frame, Row};
 use super::layout::{CROSS_RADIUS, Layout};
 use super::scale::Need;
 use super::words::{Block, Words};
+use crate::drawing::area::Area;
 use crate::drawing::draw::text_width;
 use crate::drawing::hues::DrawnValue;
-use crate::drawing::stage::geometry::Segment;
-use crate::drawing::stage::room::Area;
+use crate::drawing::points::Segment;
 
 const GAP: f64 = 5.0;
 /// The room for a command's grip or number, and for an outcome's diamond.

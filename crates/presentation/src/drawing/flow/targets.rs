@@ -3,8 +3,8 @@
 use super::arrows::Weight;
 use super::layout::{CROSS_RADIUS, ItemKind, Layout};
 use super::tags::TagKind;
-use crate::drawing::stage::geometry::{Point, Segment};
-use crate::drawing::stage::room::Area;
+use crate::drawing::area::Area;
+use crate::drawing::points::{Point, Segment};
 use paxos_engine::node::NodeId;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

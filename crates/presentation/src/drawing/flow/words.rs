@@ -1,10 +1,10 @@
 //! The text of a label, and its lines in a picture.
 
+use crate::drawing::area::Area;
 use crate::drawing::draw::text_width;
 use crate::drawing::hues::DrawnValue;
+use crate::drawing::points::Point;
 use crate::drawing::stage::figure::{Emphasis, StageText, fitted};
-use crate::drawing::stage::geometry::Point;
-use crate::drawing::stage::room::Area;
 use crate::i18n::Lang;
 use crate::i18n::naming::{entry_name, shortened};
 

@@ -1,14 +1,15 @@
 //! Places the ladders, the labels of hulls, and the rings where two quorums meet.
 
-use super::brush::Brush;
 use super::figure::{Emphasis, Figure, StageText, circle};
 use super::geometry::{Point, Ring, Segment};
 use super::hulls::{Hull, edges, fit_label, hulls, outlines};
 use super::ladder::{Ladder, MAX_LADDERS};
 use super::protocol::Faces;
-use super::room::{Area, rings_width, spot_near};
+use super::room::{rings_width, spot_near};
 use super::scope::StageScope;
 use super::token::MAX_LABELLED_MESSAGES;
+use crate::drawing::area::Area;
+use crate::drawing::brush::Brush;
 use crate::drawing::draw::{path, px};
 use crate::drawing::hues::DrawnValue;
 use crate::i18n::Lang;

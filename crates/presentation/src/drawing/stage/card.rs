@@ -1,11 +1,11 @@
 //! The card of a server that runs a user's code. It lists the memory on top of the disk, one field in each row.
 
-use super::brush::{Brush, Paint};
 use super::figure::{Emphasis, Figure, StageText, circle, sign};
 use super::geometry::Point;
-use super::room::Area;
 use super::size::{LIP, ServerSize};
 use super::tray::DISK_SIGN;
+use crate::drawing::area::Area;
+use crate::drawing::brush::{Brush, Paint};
 use crate::drawing::draw::text_width;
 use crate::drawing::hues::DrawnValue;
 use crate::i18n::Lang;

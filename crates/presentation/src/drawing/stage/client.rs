@@ -1,10 +1,10 @@
 //! A client, drawn as a small screen with a caption that says what it waits for, and for how long.
 
-use super::brush::{Brush, Paint};
 use super::face::RoleCaption;
 use super::figure::{Emphasis, Figure, MIN_FONT_SIZE, StageText, cross};
 use super::geometry::{NodePlacement, Point, Ring};
-use super::room::Area;
+use crate::drawing::area::Area;
+use crate::drawing::brush::{Brush, Paint};
 use crate::drawing::draw::path;
 use crate::drawing::hues::DrawnValue;
 use crate::drawing::palette::client_color_index;

@@ -2,9 +2,9 @@
 
 use super::figure::{Figure, MIN_FONT_SIZE};
 use super::geometry::{Point, Ring};
-use super::room::Area;
 use super::scene::SceneLayout;
 use super::token::OFFSCREEN;
+use crate::drawing::area::Area;
 
 impl SceneLayout {
     /// Returns every figure with its position, and the box of a token, which hides what lies beneath it.

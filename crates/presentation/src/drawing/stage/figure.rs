@@ -1,7 +1,7 @@
 //! The list of shapes and texts from which both the page and the pictures draw the stage.
 
-use super::brush::{Brush, Paint};
 use super::geometry::Point;
+use crate::drawing::brush::{Brush, Paint};
 use crate::drawing::draw::{px, text_width};
 use crate::drawing::hues::DrawnValue;
 use crate::i18n::naming::shortened;

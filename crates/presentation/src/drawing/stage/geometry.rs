@@ -1,13 +1,13 @@
 //! Positions nodes, clients and message routes on the stage. Units are pixels, and y increases downwards.
 
-pub use super::points::{MessageRoute, Point, Segment};
+pub use crate::drawing::points::{MessageRoute, Point, Segment};
 
 use super::arrangement::{self, arrange};
 use super::protocol::Faces;
-use super::room::Area;
 use super::scope::StageScope;
 use super::size::ServerSize;
 use super::token::OFFSCREEN;
+use crate::drawing::area::Area;
 use paxos_engine::node::NodeId;
 use paxos_engine::sim;
 use paxos_protocols::with_protocol;

@@ -1,10 +1,10 @@
 //! A server's head, which stands for its memory. The more authority a server has, the more ink its head has.
 
-use super::brush::{Brush, Paint};
 use super::figure::{Emphasis, Figure, MIN_FONT_SIZE, StageText, circle, cross, fitted};
 use super::geometry::{Detail, Point};
-use super::room::Area;
 use super::size::ServerSize;
+use crate::drawing::area::Area;
+use crate::drawing::brush::{Brush, Paint};
 use crate::drawing::draw::{path, text_width};
 use crate::drawing::hues::DrawnValue;
 use crate::i18n::Lang;

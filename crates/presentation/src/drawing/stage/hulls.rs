@@ -5,7 +5,7 @@ mod arms;
 use self::arms::{arm_radius, arms};
 use super::geometry::{Detail, Point, Ring, Segment, hull};
 use super::protocol::Faces;
-use super::room::Area;
+use crate::drawing::area::Area;
 use crate::drawing::draw::{path, text_width};
 use crate::i18n::Lang;
 use crate::i18n::choice::ChoiceWords;

@@ -1,9 +1,10 @@
 //! The ladder beside a proposer: the reported votes, highest ballot on top, and the value that flows into the proposal.
 
-use super::brush::Brush;
 use super::figure::{Emphasis, Figure, MIN_FONT_SIZE, StageText};
 use super::geometry::{Point, Ring, Segment};
-use super::room::{Area, spot_near};
+use super::room::spot_near;
+use crate::drawing::area::Area;
+use crate::drawing::brush::Brush;
 use crate::drawing::draw::path;
 use crate::drawing::hues::DrawnValue;
 use crate::i18n::Lang;

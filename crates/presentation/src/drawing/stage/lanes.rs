@@ -2,7 +2,7 @@
 //! except on an ordered connection, where they queue behind each other.
 
 use super::geometry::Ring;
-use super::room::Area;
+use crate::drawing::area::Area;
 use paxos_session::{DeliveryObstacle, MessageView, View};
 use std::collections::BTreeMap;
 

@@ -1,9 +1,9 @@
 //! The lines of network links, connections and election votes.
 
-use super::brush::Brush;
 use super::figure::Figure;
 use super::geometry::{Detail, MessageRoute, Point, Ring, Segment};
 use super::protocol::supported_candidate;
+use crate::drawing::brush::Brush;
 use crate::drawing::draw::path;
 use paxos_engine::node::NodeId;
 use paxos_session::{NodeView, View};

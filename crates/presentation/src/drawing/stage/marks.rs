@@ -2,14 +2,14 @@
 //! seeking.
 
 use super::annotations::PlacedAnnotations;
-use super::brush::{Brush, Paint};
 use super::figure::{self, Emphasis, Figure, StageText};
 use super::geometry::{MAX_SMALL_CLUSTER, Point, Ring, SMALL_STAGE, Segment};
 use super::lanes::{BEFORE_CUT, Lanes};
 use super::links::pairs;
 use super::message::kind_name;
-use super::room::Area;
 use super::token::MAX_LABELLED_MESSAGES;
+use crate::drawing::area::Area;
+use crate::drawing::brush::{Brush, Paint};
 use crate::drawing::draw::text_width;
 use crate::i18n::Lang;
 use crate::i18n::naming::loss_word;

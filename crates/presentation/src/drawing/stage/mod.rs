@@ -12,7 +12,6 @@
 
 pub mod annotations;
 mod arrangement;
-pub mod brush;
 pub(crate) mod card;
 mod client;
 mod defects;
@@ -29,10 +28,9 @@ pub mod log;
 pub mod marks;
 pub mod message;
 pub mod node;
-mod points;
 pub mod protocol;
 pub mod resting;
-pub mod room;
+pub(crate) mod room;
 mod routes;
 pub mod scene;
 pub mod scope;

@@ -1,6 +1,5 @@
 //! Places the servers and clients of a view, with everything that their drawings depend on.
 
-use super::brush::{Brush, Paint};
 use super::card::Card;
 use super::client::{self, ClientCaption};
 use super::face::{RoleCaption, TIMERS_SHOWN, face_in_ring};
@@ -8,10 +7,11 @@ use super::figure::{Figure, circle};
 use super::geometry::{Detail, NodePlacement, Point, Ring};
 use super::head::{Head, Stance};
 use super::protocol::{Faces, correct_client_caption};
-use super::room::Area;
 use super::scope::{StageScope, told_value};
 use super::size::ServerSize;
 use super::tray::{Tray, shown_slots, with_snapshots_filled};
+use crate::drawing::area::Area;
+use crate::drawing::brush::{Brush, Paint};
 use crate::drawing::draw::{path, px};
 use crate::drawing::hues::DrawnValue;
 use crate::i18n::Lang;

@@ -3,8 +3,9 @@
 
 use super::geometry::{Point, Ring};
 use super::lanes::{Lanes, MessageQueues, final_progress};
-use super::room::{Area, STAGE_MARGIN};
+use super::room::STAGE_MARGIN;
 use super::token::{MAX_LABELLED_MESSAGES, OFFSCREEN, Token, Wording};
+use crate::drawing::area::Area;
 use paxos_session::{MessageView, View};
 
 /// The distance between the positions that a message tries along its link, and their number in each direction.

@@ -2,8 +2,8 @@
 
 use super::geometry::{Detail, LANE_OFFSET, Ring};
 use super::lanes::Lanes;
-use super::points::{MessageRoute, Point, Segment};
-use super::room::Area;
+use crate::drawing::area::Area;
+use crate::drawing::points::{MessageRoute, Point, Segment};
 use paxos_engine::node::NodeId;
 use paxos_session::MessageView;
 

@@ -1,9 +1,9 @@
 //! Lays out a cluster by its sites, and draws each site as a region with its name.
 
-use super::brush::{Brush, Paint};
 use super::figure::{Emphasis, Figure, StageText, fitted_up_to};
 use super::geometry::{Point, Ring, hull};
-use super::room::Area;
+use crate::drawing::area::Area;
+use crate::drawing::brush::{Brush, Paint};
 use crate::drawing::draw::path;
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::Site;

@@ -1,7 +1,7 @@
 //! The sizes in which servers are drawn. A smaller server sheds detail, and its letters never shrink below 11 pixels.
 
 use super::geometry::{Detail, Point};
-use super::room::Area;
+use crate::drawing::area::Area;
 
 /// The measures of a server: a round head on a tray.
 #[derive(Clone, Copy, PartialEq, Debug)]

@@ -1,7 +1,6 @@
 //! Lays out whole stages, as the page and the pictures do.
 
 use super::annotations::Annotations;
-use super::brush::Brush;
 use super::figure::StageText;
 use super::geometry::Ring;
 use super::head::Stance;
@@ -9,12 +8,13 @@ use super::lanes::{Lanes, updated_lanes};
 use super::links::ExtraLines;
 use super::marks::message_ends;
 use super::node::{NodeBody, place_nodes};
-use super::room::Area;
 use super::scene::{AnnotationCache, SceneInput};
 use super::scope::{StageScope, values_only};
 use super::token::{Token, Wording, tokens};
 use super::tray::CellState;
 use crate::course;
+use crate::drawing::area::Area;
+use crate::drawing::brush::Brush;
 use crate::i18n::Lang;
 use paxos_engine::sim::Moment;
 use paxos_session::scenario::{gallery, parse};

@@ -1,13 +1,13 @@
 //! The token of a message: an upright label that says what the message is, with a nose towards its receiver.
 
-use super::brush::{Brush, Paint};
 use super::figure::{Emphasis, Figure, StageText, sign};
 use super::geometry::{Detail, Point, Ring, SMALL_STAGE, Segment};
 use super::message::{kind_name, label};
 use super::protocol::Faces;
-use super::room::Area;
 use super::scope::StageScope;
 use super::size::ServerSize;
+use crate::drawing::area::Area;
+use crate::drawing::brush::{Brush, Paint};
 use crate::drawing::draw::{path, text_width};
 use crate::drawing::hues::DrawnValue;
 use crate::i18n::Lang;

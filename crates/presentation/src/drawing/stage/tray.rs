@@ -1,11 +1,11 @@
 //! A server's tray, which stands for its disk. It shows the end of the log, or the vote of a single decision.
 
-use super::brush::{Brush, Paint};
 use super::figure::{Emphasis, Figure, MIN_FONT_SIZE, StageText, fitted, sign};
 use super::geometry::{MAX_SMALL_CLUSTER, Point};
 use super::protocol::entry_id;
-use super::room::Area;
 use super::size::{CELL_GAP, LIP, ServerSize};
+use crate::drawing::area::Area;
+use crate::drawing::brush::{Brush, Paint};
 use crate::drawing::draw::text_width;
 use crate::drawing::hues::DrawnValue;
 use crate::i18n::Lang;

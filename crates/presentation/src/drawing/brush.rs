@@ -1,4 +1,4 @@
-//! How each shape on the stage is painted. Colour means a value, ink means authority, and red means a fault.
+//! How each shape is painted. Colour means a value, ink means authority, and red means a fault.
 
 /// A colour by its purpose. The page takes it from the style sheet, and a picture from its palette.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

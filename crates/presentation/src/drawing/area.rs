@@ -1,0 +1,104 @@
+//! Bounding boxes.
+
+use super::draw::px;
+use super::points::{Point, Segment};
+
+/// The bounding box of a label or an obstacle.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct Area {
+    pub middle: Point,
+    pub half_width: f64,
+    pub half_height: f64,
+}
+
+impl Area {
+    pub fn new(middle: Point, half_width: f64, half_height: f64) -> Self {
+        Self { middle, half_width, half_height }
+    }
+
+    /// Returns the box with a margin on all sides.
+    #[doc(hidden)]
+    pub fn padded(&self, by: f64) -> Area {
+        Area::new(self.middle, self.half_width + by, self.half_height + by)
+    }
+
+    pub(crate) fn is_crossed_by(&self, line: Segment) -> bool {
+        self.gap_to_line(line.start, line.end) < 0.0
+    }
+
+    /// Whether the two boxes overlap.
+    pub fn meets(&self, other: &Area) -> bool {
+        (self.middle.x - other.middle.x).abs() < self.half_width + other.half_width
+            && (self.middle.y - other.middle.y).abs() < self.half_height + other.half_height
+    }
+
+    /// Returns the distance to another box, which is 0 if they overlap.
+    pub(crate) fn gap_to(&self, other: &Area) -> f64 {
+        let (half_width, half_height) = (self.half_width + other.half_width, self.half_height + other.half_height);
+        Area::new(self.middle, half_width, half_height).distance(other.middle)
+    }
+
+    /// Returns the number of square pixels that the two boxes share.
+    pub(crate) fn overlap(&self, other: &Area) -> f64 {
+        let shared = |apart: f64, one: f64, other: f64| (one + other - apart.abs()).clamp(0.0, 2.0 * one.min(other));
+        shared(self.middle.x - other.middle.x, self.half_width, other.half_width)
+            * shared(self.middle.y - other.middle.y, self.half_height, other.half_height)
+    }
+
+    /// Returns the distance from the centre to the edge, in the direction of a unit vector.
+    pub(crate) fn reach(&self, way: Point) -> f64 {
+        (self.half_width / way.x.abs().max(1e-9)).min(self.half_height / way.y.abs().max(1e-9))
+    }
+
+    /// Returns the distance to a point, which is 0 inside the box.
+    pub fn distance(&self, to: Point) -> f64 {
+        let beyond = |one: f64, other: f64, half: f64| ((one - other).abs() - half).max(0.0);
+        let (x, y) = (beyond(self.middle.x, to.x, self.half_width), beyond(self.middle.y, to.y, self.half_height));
+        Point::new(x, y).distance(Point::new(0.0, 0.0))
+    }
+
+    /// Returns path data for the box with rounded corners.
+    #[doc(hidden)]
+    pub fn rounded_path(&self, radius: f64) -> String {
+        let radius = radius.min(self.half_width).min(self.half_height);
+        let (x, y) = (px(self.middle.x - self.half_width + radius), px(self.middle.y - self.half_height));
+        let (w, h, r) = (px(2.0 * (self.half_width - radius)), px(2.0 * (self.half_height - radius)), px(radius));
+        let arc = format!("a{r} {r} 0 0 1");
+        format!("M{x} {y}h{w}{arc} {r} {r}v{h}{arc}-{r} {r}h-{w}{arc}-{r}-{r}v-{h}{arc} {r}-{r}Z")
+    }
+
+    /// Returns the point of the box that is nearest to `to`.
+    pub(super) fn nearest(&self, to: Point) -> Point {
+        let within = |to: f64, middle: f64, half: f64| to.max(middle - half).min(middle + half);
+        Point::new(within(to.x, self.middle.x, self.half_width), within(to.y, self.middle.y, self.half_height))
+    }
+
+    /// Returns small boxes that cover a line.
+    pub(crate) fn along(line: Segment) -> impl Iterator<Item = Area> {
+        const STEP: f64 = 8.0;
+        let length = line.length().max(1.0);
+        (0..=(length / STEP) as u32).map(move |step| Area::new(line.at(f64::from(step) * STEP / length), 2.0, 2.0))
+    }
+
+    /// Returns the widest gap between the box and a line segment: horizontal, vertical or across the line.
+    pub(super) fn gap_to_line(&self, from: Point, to: Point) -> f64 {
+        let (dx, dy, centre) = (to.x - from.x, to.y - from.y, from.towards(to, 0.5));
+        let (x, y) = (self.middle.x - centre.x, self.middle.y - centre.y);
+        let across = (x * dy - y * dx).abs() - self.half_width * dy.abs() - self.half_height * dx.abs();
+        let (beside, above) = (x.abs() - self.half_width - dx.abs() / 2.0, y.abs() - self.half_height - dy.abs() / 2.0);
+        (across / from.distance(to).max(1.0)).max(beside).max(above)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_box_is_as_far_from_a_point_as_its_nearest_edge() {
+        let area = Area::new(Point::new(0.0, 0.0), 10.0, 5.0);
+        for (x, y, distance) in [(3.0, 2.0, 0.0), (14.0, 0.0, 4.0), (13.0, 9.0, 5.0), (-10.0, -8.0, 3.0)] {
+            assert!((area.distance(Point::new(x, y)) - distance).abs() < 1e-9, "{x} {y}");
+        }
+    }
+}
