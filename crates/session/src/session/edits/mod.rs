@@ -110,11 +110,22 @@ impl Session {
     #[doc(hidden)]
     pub fn trials(&self) -> Option<Trials> {
         let (settings, outline): (_, Rc<Outline>) = (&self.scenario.settings, self.outline());
-        let is_fixed = settings.manual || settings.beside.is_some() || self.scenario.asks_anything();
+        let is_fixed = self.why_fixed().is_some();
         let base = outline.played().filter(|base| !is_fixed && base.event_count() <= MAX_EDITED_EVENTS)?;
         let horizon = (outline.end + TIMEOUTS_COMPARED * u64::from(settings.timeout_ticks)).min(MAX_TICK);
         let (scenario, base) = (Rc::clone(&self.scenario), Rc::clone(base));
         Some(Trials { scenario, base, is_draft: self.is_draft, horizon, outcome: OnceCell::new() })
+    }
+
+    /// Says why no run of this scenario can be edited, however short it is.
+    fn why_fixed(&self) -> Option<&'static str> {
+        let settings = &self.scenario.settings;
+        match () {
+            () if settings.manual => Some("a manual run cannot be edited"),
+            () if settings.beside.is_some() => Some("two runs side by side cannot be edited"),
+            () if self.scenario.asks_anything() => Some("a run with a question or an exercise cannot be edited"),
+            () => None,
+        }
     }
 
     /// Makes an edit, and keeps the cursor's tick. Opens a branch only if another one shares the changed lines.
@@ -123,6 +134,9 @@ impl Session {
     /// Fails without changing the run if the edit is impossible or the run has reached a limit.
     #[doc(hidden)]
     pub fn edit(&mut self, edit: &Edit) -> Result<(), CommandError> {
+        if let Some(reason) = self.why_fixed() {
+            return Err(CommandError::Refused(reason.to_owned()));
+        }
         let trials = self.trials().ok_or(CommandError::TooManyEvents(MAX_EDITED_EVENTS))?;
         let (lines, command) = trials.lines_with(edit)?;
         // Only a line that names a message can be stranded, and it takes a replay to tell.

@@ -34,6 +34,13 @@ fn outcome_of_text(session: &Session, horizon: u64) -> Outcome {
 }
 
 #[test]
+fn a_manual_run_refuses_an_edit_for_that_reason() {
+    let edit = Edit::Drop(message(&open(DUEL), "n1->n2 prepare"));
+    let refusal = open("paxos 1\nmanual\npropose n1 \"blue\"").edit(&edit).expect_err("a refusal");
+    assert!(refusal.to_string().ends_with("a manual run cannot be edited"), "{refusal}");
+}
+
+#[test]
 fn a_drop_follows_its_message_when_an_earlier_edit_moves_it() {
     let mut session = open(DUEL);
     session.edit(&Edit::Drop(message(&session, "n1->n2 accept"))).expect("a drop");
