@@ -33,12 +33,14 @@
 //! - `edits` changes a run anywhere, and previews such a change.
 //! - `history` simulates one branch under any protocol, and indexes its events.
 //! - `views` turns states and events into plain data, and `comparison` drives the comparison run.
+//! - `diagnosis` finds the step at which a user's code went wrong.
 //! - `expectations` judges the `expect` lines, and `exercises` the `ask` lines.
 //! - `checking` starts searches and random runs, and says what they leave out.
 
 mod branches;
 pub(crate) mod checking;
 mod comparison;
+mod diagnosis;
 pub mod edits;
 pub mod exercises;
 mod expectations;

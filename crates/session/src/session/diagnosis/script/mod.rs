@@ -3,8 +3,10 @@
 //! The result states only what happened in that step. Which step is to blame is a guess: the logs give the best
 //! one, and without them it is the decision or leadership that the violation names. `story` traces a store's replies.
 
-use super::entry::Entry;
-use super::sketch::{Log, Sketch};
+mod story;
+
+use crate::session::views::viewable::script::entry::Entry;
+use crate::session::views::viewable::script::sketch::{Log, Sketch};
 use crate::session::{Blame, BlameDetail as Detail, CustomRole, TracedStep};
 use paxos_engine::node::{ContractRule, Data, Effect, NodeId, Slot, Value};
 use paxos_engine::sim::{KEYFRAME_EVENTS, Moment, SimEventKind, Timeline};
@@ -15,7 +17,7 @@ use paxos_protocols::script::{Config, Deed, Reason, ScriptNode, call};
 const MAX_EVENTS: usize = 1_000;
 
 /// An event at a node, and the servers after it.
-pub(super) struct Step {
+struct Step {
     pub position: usize,
     moment: Moment,
     pub node: NodeId,
@@ -28,7 +30,7 @@ pub(super) struct Step {
 
 /// One of a step's reasons.
 #[derive(Clone, Copy)]
-pub(super) struct Act<'a> {
+struct Act<'a> {
     pub step: &'a Step,
     pub reason: usize,
 }
@@ -41,15 +43,19 @@ struct Decision<'a> {
     entry: &'a Entry,
 }
 
-pub(super) type Details = Vec<(&'static str, Detail)>;
+type Details = Vec<(&'static str, Detail)>;
 
-pub(super) struct Run<'a> {
+struct Run<'a> {
     pub config: &'a Config,
     pub steps: Vec<Step>,
 }
 
 /// `broken_by` is the index of the event that completed the violation.
-pub(super) fn find(timeline: &Timeline<ScriptNode>, broken_by: usize, violation: &CodeViolation) -> Option<TracedStep> {
+pub(in crate::session) fn misstep(
+    timeline: &Timeline<ScriptNode>,
+    broken_by: usize,
+    violation: &CodeViolation,
+) -> Option<TracedStep> {
     let is_refusal = matches!(violation, CodeViolation::Refused(_, error) if !error.rule.is_property());
     let run = (broken_by < MAX_EVENTS && !is_refusal).then(|| Run::replay(timeline, broken_by))?;
     match violation {

@@ -1,8 +1,8 @@
 //! Tells how a store came to contradict itself: the write that it acknowledged, what became of that write on the server
 //! that answered next, and that answer.
 
-use super::misstep::{Act, Details, Run, Step};
-use super::sketch::Log;
+use super::{Act, Details, Run, Step};
+use crate::session::views::viewable::script::sketch::Log;
 use crate::session::{Blame, BlameDetail as Detail, CustomRole, TracedStep};
 use paxos_engine::node::{Anomaly, AnsweredRequest, ClientStep, NodeId, Value};
 use paxos_protocols::script::client::number_in;

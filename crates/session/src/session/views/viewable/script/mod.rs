@@ -1,12 +1,11 @@
 //! Builds the views of a user's code.
 
 pub mod entry;
-mod misstep;
-mod sketch;
-mod story;
+pub(in crate::session) mod sketch;
 mod table;
 
 use crate::scenario::{Expectation, ScenarioProtocol, Settings};
+use crate::session::diagnosis::script::misstep;
 use crate::session::views::viewable::{NodeDetails, Viewable};
 use crate::session::{
     ClientView, CodeStep, CustomState, EventView, LogView, MessageContent, QuorumView, ReasonView, RoleView,
@@ -108,7 +107,7 @@ impl Viewable for ScriptNode {
     }
 
     fn misstep(timeline: &Timeline<Self>, broken_by: usize, violation: &Violation) -> Option<TracedStep> {
-        if let Violation::Code(violation) = violation { misstep::find(timeline, broken_by, violation) } else { None }
+        if let Violation::Code(violation) = violation { misstep(timeline, broken_by, violation) } else { None }
     }
 
     fn code_warnings(settings: &Settings, history: RunHistory<'_>, events: Range<usize>) -> Vec<ContractError> {

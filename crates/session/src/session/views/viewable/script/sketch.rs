@@ -15,14 +15,14 @@ const COMMIT: &str = "commitindex commitidx commitlength commit committed";
 const SNAPSHOT_END: &str = "lastincludedindex snapshotindex snapindex";
 
 #[derive(Clone, Default, Debug)]
-pub(super) struct Sketch {
+pub(in crate::session) struct Sketch {
     pub role: Option<CustomRole>,
     pub term: Option<u64>,
     pub log: Option<Log>,
 }
 
 #[derive(Clone, Default, Debug)]
-pub(super) struct Log {
+pub(in crate::session) struct Log {
     pub entries: BTreeMap<Slot, Entry>,
     pub first: Slot,
     /// The highest slot that the server takes for committed.
