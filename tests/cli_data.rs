@@ -306,8 +306,8 @@ fn check_fails_if_a_file_could_not_be_read() {
         (ran.status, ran.stderr)
     };
     let cut = "s4.tgz: this could not be read whole: it is cut off.\n";
-    let (status, stderr) = check("s4.tgz", b"\x1f\x8b\x08\0");
-    assert!(status == Some(1) && stderr.starts_with(cut), "{stderr}");
+    let guide = "Before you stop or start a server, read “Rescue a ZooKeeper” in the manual (docs/guides/rescue.md).\n";
+    assert_eq!(check("s4.tgz", b"\x1f\x8b\x08\0"), (Some(1), [cut, guide].concat()));
     assert_eq!([check("s4.tar.bz2", b"BZh9").0, check("notes.txt", b"text").0], [Some(1), Some(0)]);
 }
 
