@@ -143,7 +143,8 @@ struct WaitingLines(BTreeMap<u32, (String, bool)>);
 
 impl WaitingLines {
     fn add_branch(&mut self, session: &Session) {
-        let (history, lines) = (session.history(), session.to_scenario(false).body);
+        let history = session.history();
+        let lines = session.to_scenario(false).body;
         let lines = lines.iter().filter(|item| matches!(item.what, Statement::Command(_)));
         let refused: BTreeSet<usize> = history.impossible().map(|(index, _)| index).collect();
         for (index, (item, run)) in lines.zip(history.commands()).enumerate() {

@@ -62,7 +62,9 @@ impl Area {
     pub fn rounded_path(&self, radius: f64) -> String {
         let radius = radius.min(self.half_width).min(self.half_height);
         let (x, y) = (px(self.middle.x - self.half_width + radius), px(self.middle.y - self.half_height));
-        let (w, h, r) = (px(2.0 * (self.half_width - radius)), px(2.0 * (self.half_height - radius)), px(radius));
+        let w = px(2.0 * (self.half_width - radius));
+        let h = px(2.0 * (self.half_height - radius));
+        let r = px(radius);
         let arc = format!("a{r} {r} 0 0 1");
         format!("M{x} {y}h{w}{arc} {r} {r}v{h}{arc}-{r} {r}h-{w}{arc}-{r}-{r}v-{h}{arc} {r}-{r}Z")
     }
@@ -82,10 +84,12 @@ impl Area {
 
     /// Returns the widest gap between the box and a line segment: horizontal, vertical or across the line.
     pub(super) fn gap_to_line(&self, from: Point, to: Point) -> f64 {
-        let (dx, dy, centre) = (to.x - from.x, to.y - from.y, from.towards(to, 0.5));
+        let (dx, dy) = (to.x - from.x, to.y - from.y);
+        let centre = from.towards(to, 0.5);
         let (x, y) = (self.middle.x - centre.x, self.middle.y - centre.y);
         let across = (x * dy - y * dx).abs() - self.half_width * dy.abs() - self.half_height * dx.abs();
-        let (beside, above) = (x.abs() - self.half_width - dx.abs() / 2.0, y.abs() - self.half_height - dy.abs() / 2.0);
+        let beside = x.abs() - self.half_width - dx.abs() / 2.0;
+        let above = y.abs() - self.half_height - dy.abs() / 2.0;
         (across / from.distance(to).max(1.0)).max(beside).max(above)
     }
 }

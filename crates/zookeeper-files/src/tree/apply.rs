@@ -87,7 +87,8 @@ impl Tree {
                 old.is_some_and(|old| version == old.stat.version.wrapping_add(1) || version == -1)
             }
             Operation::SetAcl { acl, version, .. } => {
-                let (acl, old) = (self.acl_id(acl), self.state(node));
+                let acl = self.acl_id(acl);
+                let old = self.state(node);
                 if old.is_none() {
                     self.stray_acls.insert(node, StrayAcl { zxid, version, acl });
                 }

@@ -183,7 +183,8 @@ impl FilmPlan {
         Rect::new(0.0, 0.0, width, height).draw(pen, 0.0, palette.bg, "");
         let small = TextStyle::plain(15.0, palette.dim);
         let title = bilingual(pen.lang, &self.session.scenario().title).unwrap_or_default();
-        let (room, note) = (TEXT_WIDTH - 110.0, departures(pen.lang, &self.session));
+        let room = TEXT_WIDTH - 110.0;
+        let note = departures(pen.lang, &self.session);
         let (title, note) = share_row((title, small.size), (note, small.size), room);
         if let Some(note) = note {
             let style = TextStyle::plain(small.size, palette.bad).anchored("end").bold();

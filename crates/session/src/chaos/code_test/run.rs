@@ -111,7 +111,8 @@ impl Run {
         number: u32,
         ledger: LedgerId,
     ) {
-        let (action, transition) = (cluster.action(action), cluster.transition(number));
+        let action = cluster.action(action);
+        let transition = cluster.transition(number);
         let node = action.node();
         let has_new_slot = || cluster.ledger(ledger).slots > cluster.ledger(self.ledger).slots;
         let server = match (cluster.task(), action) {

@@ -76,7 +76,8 @@ pub struct Strategy {
 
 impl Strategy {
     pub fn new(size: u8, dice: &mut Dice, patience: &Patience) -> Self {
-        let (mix, last_active) = (Mix::draw(dice), vec![0; usize::from(size) + 1]);
+        let mix = Mix::draw(dice);
+        let last_active = vec![0; usize::from(size) + 1];
         // Slow code may spend a timeout on each server's start.
         let prods = dice.between(3, 6) + if patience.runs.are_poor { usize::from(size) } else { 0 };
         let is_awake = vec![false; usize::from(size) + 1];

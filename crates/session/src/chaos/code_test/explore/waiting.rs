@@ -53,7 +53,8 @@ impl<P: Liveness> Explorer<'_, P> {
     /// Lets the group's timers fire until the scene is over. The routine steps leave no notes.
     fn wait(&mut self) {
         let timeout = self.cluster.settings(self.at.run.size).timeout_ticks;
-        let (mut now, mut next_request) = (0, LONGEST_TIMER * timeout);
+        let mut now = 0;
+        let mut next_request = LONGEST_TIMER * timeout;
         self.scene.is_over = false;
         while now < MAX_TIMEOUTS * timeout && !self.scene.is_over && !self.scene.is_served && !self.has_failed() {
             self.hold_all();
