@@ -20,6 +20,7 @@
 //! | `session` | [`scenario`] | the text format, links and the gallery |
 //! | | [`chaos`] | random runs with faults, *Test*, and the shrinking of a failed run |
 //! | | [`session`] | one run with its cursor, branches and undo: commands go in, plain-data views come out |
+//! | | `drill` | a cluster that suffers one outage while its clients write |
 //! | `presentation` | [`i18n`] | the texts, in English and Chinese |
 //! | | [`course`], `plan` | lessons, exercises, levels and marking; *Plan a cluster* and `survive` |
 //! | | [`drawing`] | the geometry of the stage (the picture of the cluster) and of the flow (the picture of a run) |

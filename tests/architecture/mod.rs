@@ -22,6 +22,7 @@ const LAYERS: &[&[&str]] = &[
     &["session/scenario"],
     &["session/chaos"],
     &["session/session"],
+    &["session/drill"],
     &["presentation/i18n"],
     &["presentation/course", "presentation/plan"],
     &["presentation/drawing"],

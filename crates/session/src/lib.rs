@@ -9,6 +9,7 @@
 
 pub mod chaos;
 mod compat;
+pub mod drill;
 #[cfg(test)]
 #[path = "../../../tests/common/long.rs"]
 mod long;

@@ -3,6 +3,7 @@
 
 use super::failure::Failure;
 use paxos_engine::node::NodeId;
+use paxos_session::drill::Disruption;
 
 const PREFIX: &str = "plan:";
 

@@ -8,8 +8,10 @@ use paxos_engine::node::{InternedText, MAX_CLIENTS, NodeId};
 use paxos_engine::sim::{Command, MAX_SPAN_TICKS, Site};
 use paxos_engine::world::{NetworkKind, World};
 use paxos_protocols::with_protocol;
+use paxos_session::drill::Cluster;
 use paxos_session::scenario::{Scenario, ScenarioProtocol, Settings, Statement};
 use paxos_session::views::viewable::Viewable;
+use std::rc::Rc;
 
 pub const MAX_SITES: usize = 5;
 pub const MAX_VOTERS: usize = 9;
@@ -36,7 +38,7 @@ pub(super) struct Deployment {
     pub voters: Vec<NodeId>,
     /// The `set` commands that open the scenario's body. They describe the network as much as the settings do.
     pub network: Vec<Command>,
-    /// Whether the body has further lines, which no trial plays.
+    /// Whether the body has further lines, which no drill plays.
     pub has_unused_lines: bool,
     /// Whether it has settings that suit only a search or a run by hand.
     pub has_unused_settings: bool,
@@ -106,6 +108,17 @@ impl Deployment {
             settings.session_ticks = ticks.min(MAX_SPAN_TICKS);
         }
         self.has_assumed_tick_time = settings.timeout_ticks >= REAL_TIMEOUT && assume_tick_time(settings);
+    }
+
+    pub fn cluster(&self) -> Rc<Cluster> {
+        Rc::new(Cluster {
+            settings: self.settings.clone(),
+            sites: self.sites.clone(),
+            voters: self.voters.clone(),
+            network: self.network.clone(),
+            longest_round_trip: self.longest_round_trip(),
+            has_sessions: self.has_sessions(),
+        })
     }
 
     pub fn is_etcd(&self) -> bool {

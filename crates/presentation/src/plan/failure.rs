@@ -6,7 +6,13 @@ use crate::i18n::fill::fill;
 use crate::i18n::plan::PlanWords;
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::{Command, ExtendedCommand, Place, PlaceLink, Site};
-use paxos_session::scenario::format_command;
+use paxos_session::drill::Disruption;
+use paxos_session::scenario::{Settings, format_command};
+
+/// Within this many timeouts, every server has noticed a silent peer and acted on it.
+const SILENCE_TIMEOUTS: u64 = 2;
+/// Across a cut, servers that count terms can depose each other again and again, so a drill watches for longer.
+const DEPOSING_TIMEOUTS: u64 = 8;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
@@ -79,12 +85,33 @@ impl Failure {
         }
     }
 
-    /// Returns the failure that must have happened first.
-    pub(super) fn prelude(self) -> Option<Self> {
+    /// Returns the failure as lines of a scenario.
+    pub fn lines(self) -> Vec<String> {
+        self.prelude().into_iter().chain([self]).flat_map(Self::commands).map(|it| format_command(&it)).collect()
+    }
+
+    /// Returns a clause that says what happens.
+    pub(super) fn text(self, lang: Lang) -> String {
+        let words = PlanWords::of(lang);
+        match self {
+            Self::Server(server) => fill(words.server_dies, &[("server", &server)]),
+            Self::TwoServers(one, other) => fill(words.two_die, &[("one", &one), ("other", &other)]),
+            Self::Site(site) => fill(words.site_dies, &[("site", &site.name())]),
+            Self::SiteAndServer(site, server) => fill(words.both_die, &[("site", &site.name()), ("server", &server)]),
+            Self::DarkSite(site) => fill(words.goes_dark, &[("site", &site.name())]),
+            Self::IsolatedSite(site) => fill(words.is_cut_off, &[("site", &site.name())]),
+            Self::ReturningSite(site) => fill(words.comes_back, &[("site", &site.name())]),
+            Self::Cut(one, other) => fill(words.link_fails, &[("one", &one.name()), ("other", &other.name())]),
+        }
+    }
+}
+
+impl Disruption for Failure {
+    fn prelude(self) -> Option<Self> {
         if let Self::ReturningSite(site) = self { Some(Self::IsolatedSite(site)) } else { None }
     }
 
-    pub(super) fn commands(self) -> Vec<Command> {
+    fn commands(self) -> Vec<Command> {
         let at = |command: fn(Place) -> ExtendedCommand, site| Command::from(command(Place::Site(site)));
         match self {
             Self::Server(server) => vec![Command::Crash(server)],
@@ -101,12 +128,7 @@ impl Failure {
         }
     }
 
-    /// Returns the failure as lines of a scenario.
-    pub fn lines(self) -> Vec<String> {
-        self.prelude().into_iter().chain([self]).flat_map(Self::commands).map(|it| format_command(&it)).collect()
-    }
-
-    pub(super) fn stops(self, node: NodeId) -> bool {
+    fn stops(self, node: NodeId) -> bool {
         match self {
             Self::Server(server) => node == server,
             Self::TwoServers(one, other) => node == one || node == other,
@@ -116,8 +138,7 @@ impl Failure {
         }
     }
 
-    /// Whether both nodes run, and the link between them works.
-    pub(super) fn connects(self, one: NodeId, other: NodeId) -> bool {
+    fn connects(self, one: NodeId, other: NodeId) -> bool {
         let is_cut = match self {
             Self::IsolatedSite(site) => site.has(one) != site.has(other),
             Self::Cut(a, b) => (a.has(one) && b.has(other)) || (a.has(other) && b.has(one)),
@@ -126,18 +147,11 @@ impl Failure {
         !is_cut && !self.stops(one) && !self.stops(other)
     }
 
-    /// Returns a clause that says what happens.
-    pub(super) fn text(self, lang: Lang) -> String {
-        let words = PlanWords::of(lang);
+    fn watched_timeouts(self, settings: &Settings) -> u64 {
         match self {
-            Self::Server(server) => fill(words.server_dies, &[("server", &server)]),
-            Self::TwoServers(one, other) => fill(words.two_die, &[("one", &one), ("other", &other)]),
-            Self::Site(site) => fill(words.site_dies, &[("site", &site.name())]),
-            Self::SiteAndServer(site, server) => fill(words.both_die, &[("site", &site.name()), ("server", &server)]),
-            Self::DarkSite(site) => fill(words.goes_dark, &[("site", &site.name())]),
-            Self::IsolatedSite(site) => fill(words.is_cut_off, &[("site", &site.name())]),
-            Self::ReturningSite(site) => fill(words.comes_back, &[("site", &site.name())]),
-            Self::Cut(one, other) => fill(words.link_fails, &[("one", &one.name()), ("other", &other.name())]),
+            Self::Cut(..) if !settings.protocol.has_setting("silent-cuts") => DEPOSING_TIMEOUTS,
+            Self::Cut(..) | Self::IsolatedSite(_) | Self::ReturningSite(_) => SILENCE_TIMEOUTS,
+            _ => 0,
         }
     }
 }

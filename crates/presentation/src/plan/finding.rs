@@ -4,11 +4,11 @@ use super::advice::even_layout;
 use super::deployment::{Deployment, MAX_VOTERS, layout_text};
 use super::failure::{Failure, FailureKind};
 use super::table::{Row, harm};
-use super::trial::TrialResult;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::plan::AnswerWords;
 use paxos_engine::sim::Site;
+use paxos_session::drill::DrillResult;
 use serde::{Deserialize, Serialize};
 
 /// etcd's documentation advises no more members than this.
@@ -60,8 +60,8 @@ pub struct Finding {
 }
 
 impl Pause {
-    fn of<'a>(runs: impl Iterator<Item = &'a TrialResult>, lost_leader: bool) -> Option<Self> {
-        let waits = |run: &TrialResult| -> Vec<u64> {
+    fn of<'a>(runs: impl Iterator<Item = &'a DrillResult>, lost_leader: bool) -> Option<Self> {
+        let waits = |run: &DrillResult| -> Vec<u64> {
             let clients = run.clients.iter().filter(|client| client.lost_leader == lost_leader);
             clients.filter_map(|client| Some(client.served?.0)).collect()
         };
@@ -97,7 +97,7 @@ impl Finding {
         let (kind, words) = (cases[0].failure.kind(), AnswerWords::of(lang));
         let rows = || cases.iter().filter_map(|case| case.row);
         let runs: Vec<_> = rows().flat_map(|(_, row)| &row.results).collect();
-        let count = |holds: fn(&TrialResult) -> bool| runs.iter().filter(|run| holds(run)).count();
+        let count = |holds: fn(&DrillResult) -> bool| runs.iter().filter(|run| holds(run)).count();
         let mut finding = Self {
             kind,
             name: name(kind, words).to_owned(),
@@ -107,7 +107,7 @@ impl Finding {
             leader_lost: Pause::of(runs.iter().copied(), true),
             otherwise: Pause::of(runs.iter().copied(), false),
             shown: None,
-            runs_with_expiry: count(TrialResult::expires_a_survivor),
+            runs_with_expiry: count(DrillResult::expires_a_survivor),
             runs_with_repeated_elections: count(|run| run.elections > 1),
             pause: Default::default(),
             remark: String::new(),
@@ -133,7 +133,7 @@ impl Finding {
         self.cases_available == self.cases
     }
 
-    fn describe_pause(&mut self, runs: &[&TrialResult], deployment: &Deployment, words: &AnswerWords) {
+    fn describe_pause(&mut self, runs: &[&DrillResult], deployment: &Deployment, words: &AnswerWords) {
         let clients = runs.iter().flat_map(|run| &run.clients);
         let Some(slowest) = clients.filter_map(|it| Some(it.write_before.max(it.served?.1))).max() else { return };
         // A write that takes a detour or queues behind another is no pause.
@@ -182,7 +182,7 @@ impl Finding {
         fill(text, &[("some", &some), ("all", &self.runs)])
     }
 
-    fn remark_on(&self, runs: &[&TrialResult], deployment: &Deployment, words: &AnswerWords) -> String {
+    fn remark_on(&self, runs: &[&DrillResult], deployment: &Deployment, words: &AnswerWords) -> String {
         let (settings, voters) = (&deployment.settings, deployment.voters.len());
         let timeout = duration(settings.timeout_ticks.into());
         match self.kind {
@@ -199,7 +199,7 @@ impl Finding {
         }
     }
 
-    fn warn_of(&mut self, runs: &[&TrialResult], words: &AnswerWords) {
+    fn warn_of(&mut self, runs: &[&DrillResult], words: &AnswerWords) {
         let left_out = match self.kind {
             FailureKind::IsolatedSite if runs.iter().any(|run| !run.expired.is_empty()) => words.minority_expires,
             FailureKind::IsolatedSite => words.minority_stuck,

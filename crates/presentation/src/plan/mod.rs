@@ -1,8 +1,8 @@
 //! Plays the outages of a cluster that is spread over sites, and reports which ones it survives.
 //!
-//! A [`Survey`] takes a `deployment` from a scenario's settings and lists its `failure`s. Each `trial` brings a leader
-//! to power in one site, suffers one failure, and times its `writers`. The `table` has a row for each failure, and the
-//! `answer` has one `finding` for each kind of failure, with `advice` on what to change.
+//! A [`Survey`] takes a `deployment` from a scenario's settings and lists its `failure`s. Each [`Drill`] brings a
+//! leader to power in one site, suffers one failure, and times the writes. The `table` has a row for each failure, and
+//! the `answer` has one `finding` for each kind of failure, with `advice` on what to change.
 //!
 //! The page's `form` produces such settings, and `config` fills it from a pasted file. A `job` in the page's worker
 //! replies with a `report`. The command line reaches the same form through `configured`.
@@ -24,8 +24,6 @@ pub mod report;
 mod table;
 #[cfg(test)]
 mod tests;
-mod trial;
-mod writers;
 
 pub use answer::Answer;
 pub use configured::ConfiguredCluster;
@@ -40,8 +38,8 @@ pub use table::{Row, SiteOutcome, Spread, Table};
 
 use deployment::Deployment;
 use paxos_engine::node::NodeId;
+use paxos_session::drill::{Drill, DrillResult};
 use paxos_session::scenario::Scenario;
-use trial::{AnyTrial, TrialResult};
 
 /// The number of seeds for each site that leads, unless the user asks for more.
 pub const DEFAULT_SEEDS: u32 = 3;
@@ -55,9 +53,9 @@ pub struct Survey {
     starts: Vec<(NodeId, u64)>,
     start_count: usize,
     /// The cluster that is running steadily, and the index of its next outage.
-    current: Option<(Box<dyn AnyTrial>, usize)>,
+    current: Option<(Drill, usize)>,
     /// The results so far, by outage.
-    results: Vec<Vec<TrialResult>>,
+    results: Vec<Vec<DrillResult>>,
 }
 
 impl Survey {
@@ -88,12 +86,12 @@ impl Survey {
         match self.current.take() {
             Some((steady, index)) => {
                 let results = &mut self.results[index];
-                results.push(steady.suffer(self.failures[index], &self.deployment, results.is_empty()));
+                results.push(steady.suffer(self.failures[index], results.is_empty()));
                 self.current = (index + 1 < self.failures.len()).then_some((steady, index + 1));
             }
             None => {
                 let Some((leader, seed)) = self.starts.pop() else { return false };
-                self.current = trial::steady(&self.deployment, leader, seed).map(|steady| (steady, 0));
+                self.current = Drill::steady(&self.deployment.cluster(), leader, seed).map(|steady| (steady, 0));
             }
         }
         true

@@ -1,4 +1,4 @@
-//! Sums up the trials of each outage.
+//! Sums up the drills of each outage.
 
 use super::advice::Advice;
 use super::answer::Answer;
@@ -6,12 +6,13 @@ use super::deployment::Deployment;
 use super::failure::Failure;
 use super::finding::Case;
 use super::outage::Outage;
-use super::trial::{ClientResult, TrialResult};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
+use crate::i18n::naming::node_list;
 use crate::i18n::plan::PlanWords;
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::{Moment, ScriptAction, Site};
+use paxos_session::drill::{ClientResult, DrillResult};
 use paxos_session::scenario::link::LinkError;
 use paxos_session::scenario::{Bilingual, Scenario, ScriptLine, Settings, Statement};
 use paxos_session::{LinkOptions, Session};
@@ -42,7 +43,7 @@ pub struct Row {
     /// The clients that lost their session in some run.
     pub expired: Vec<NodeId>,
     /// The worst run comes last.
-    pub(super) results: Vec<TrialResult>,
+    pub(super) results: Vec<DrillResult>,
 }
 
 /// What the clients of one site see of an outage.
@@ -80,8 +81,8 @@ impl Spread {
 }
 
 impl SiteOutcome {
-    fn of(site: Site, results: &[TrialResult]) -> Self {
-        let clients = |result: &TrialResult| -> Vec<ClientResult> {
+    fn of(site: Site, results: &[DrillResult]) -> Self {
+        let clients = |result: &DrillResult| -> Vec<ClientResult> {
             site.members().filter(|id| id.is_client()).map(|id| result.clients[id.index()]).collect()
         };
         let runs: Vec<_> = results.iter().map(clients).collect();
@@ -100,13 +101,13 @@ impl SiteOutcome {
 }
 
 /// Ranks a run by whether it stops, by its longest wait, and by the running clients that it leaves out.
-pub(super) fn harm(result: &TrialResult) -> (bool, Option<u64>, usize) {
+pub(super) fn harm(result: &DrillResult) -> (bool, Option<u64>, usize) {
     let longest = result.clients.iter().filter_map(|client| client.served).map(|(wait, _)| wait).max();
     (!result.goes_on(), longest, result.clients.iter().filter(|it| !it.is_down && it.served.is_none()).count())
 }
 
 impl Row {
-    fn new(failure: Failure, mut results: Vec<TrialResult>, sites: &[Site]) -> Self {
+    fn new(failure: Failure, mut results: Vec<DrillResult>, sites: &[Site]) -> Self {
         let mut expired: Vec<_> = results.iter().flat_map(|result| &result.expired).copied().collect();
         expired.sort_unstable();
         expired.dedup();
@@ -126,7 +127,7 @@ impl Row {
         self.failure
     }
 
-    pub(super) fn worst(&self) -> &TrialResult {
+    pub(super) fn worst(&self) -> &DrillResult {
         self.results.last().expect("every failure has a run")
     }
 
@@ -140,10 +141,10 @@ impl Table {
     pub(super) fn new(
         deployment: Deployment,
         runs: usize,
-        results: impl Iterator<Item = (Failure, Vec<TrialResult>)>,
+        results: impl Iterator<Item = (Failure, Vec<DrillResult>)>,
     ) -> Self {
         let mut leaders = Vec::new();
-        let row = |(failure, results): (Failure, Vec<TrialResult>)| {
+        let row = |(failure, results): (Failure, Vec<DrillResult>)| {
             leaders.extend(results.iter().map(|result| result.leader));
             Row::new(failure, results, &deployment.sites)
         };
@@ -223,7 +224,7 @@ impl Table {
 
     /// Returns the row's worst run: one that stops, or else the one with the longest wait.
     pub fn worst_run(&self, row: &Row) -> Scenario {
-        let TrialResult { seed, entries, failure_tick, end_tick, leader, .. } = row.worst();
+        let DrillResult { seed, entries, failure_tick, end_tick, leader, .. } = row.worst();
         let both = |text: &dyn Fn(Lang) -> String| Bilingual { en: Some(text(Lang::En)), zh: Some(text(Lang::Zh)) };
         let line = |at, what| ScriptLine { at, what, line: 0 };
         let mut scenario = Scenario::new(Settings { seed: *seed, ..self.deployment.settings.clone() });
@@ -242,7 +243,7 @@ impl Table {
         scenario
             .body
             .insert(scenario.body.partition_point(|line| line.at < outage), line(outage, Statement::Caption(caption)));
-        let ending = both(&|lang| row.worst().ending(lang));
+        let ending = both(&|lang| ending(row.worst(), lang));
         scenario.body.push(line(Some(Moment::at_tick(*end_tick)), Statement::Caption(ending)));
         scenario
     }
@@ -255,5 +256,17 @@ impl Table {
         let mut session = Session::new(self.worst_run(row));
         session.seek(Moment::at_tick(row.worst().failure_tick));
         session.link(LinkOptions { all_branches: false, here: true })
+    }
+}
+
+/// Returns the caption at the end of a run.
+fn ending(result: &DrillResult, lang: Lang) -> String {
+    let words = PlanWords::of(lang);
+    let all = NodeId::clients(result.clients.len() as u8).zip(&result.clients);
+    let unserved: Vec<_> = all.filter(|(_, it)| !it.is_down && it.served.is_none()).map(|(id, _)| id).collect();
+    match result.clients.iter().filter_map(|client| client.served).max() {
+        None => words.run_stops.to_owned(),
+        Some((wait, _)) if unserved.is_empty() => fill(words.run_goes_on, &[("ticks", &wait)]),
+        Some(_) => fill(words.run_leaves_out, &[("clients", &node_list(lang, &unserved))]),
     }
 }

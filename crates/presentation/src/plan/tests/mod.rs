@@ -92,7 +92,7 @@ fn a_write_takes_the_leaders_round_trip_to_its_nearest_quorum() {
             let nearest = (0..5).filter(|it| *it != leader.index()).min_by_key(|it| latency(leader.index(), *it));
             let outage = Failure::Site(deployment.sites[nearest.expect("another site")]);
             let result =
-                trial::steady(&deployment, leader, 1).expect("a steady cluster").suffer(outage, &deployment, false);
+                Drill::steady(&deployment.cluster(), leader, 1).expect("a steady cluster").suffer(outage, false);
             let own = result.clients[leader.index()];
             let times = (result.leader, own.write_before, own.served.map(|(_, write)| write));
             assert_eq!(times, (leader, 2 + round_trips[1], Some(2 + round_trips[2])), "{protocol:?}");
@@ -106,8 +106,7 @@ fn a_client_connects_to_a_server_in_its_own_site() {
     for protocol in log_protocols() {
         let deployment = Deployment::of(&scenario(protocol, &[2, 3], "")).expect("a deployment");
         let (leader, outage) = (deployment.voters[2], Failure::Server(NodeId::FIRST));
-        let result =
-            trial::steady(&deployment, leader, 1).expect("a steady cluster").suffer(outage, &deployment, false);
+        let result = Drill::steady(&deployment.cluster(), leader, 1).expect("a steady cluster").suffer(outage, false);
         // A write through a follower takes three round trips within the site.
         assert!(result.leader == leader && result.clients[1].write_before <= 6, "{protocol:?}: {result:?}");
     }

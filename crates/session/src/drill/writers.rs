@@ -1,14 +1,14 @@
 //! A run whose clients write when they are told to. It records its commands as it goes, so that a link can replay it.
 
+use super::any_simulation::{AnySimulation, Happening, new_simulation};
+use crate::scenario::Settings;
+use crate::views::viewable::ClientNews;
 use paxos_engine::node::{NodeId, Value};
-use paxos_engine::sim::{Advance, Command, Event, Moment, ScriptAction, ScriptEntry, SimEventKind, Simulation};
-use paxos_session::scenario::Settings;
-use paxos_session::views::viewable::{ClientNews, Viewable};
-use std::sync::Arc;
+use paxos_engine::sim::{Command, Moment, ScriptAction, ScriptEntry};
 
 #[derive(Clone)]
-pub(super) struct Writers<P: Viewable> {
-    pub simulation: Simulation<P>,
+pub(super) struct Writers {
+    pub simulation: Box<dyn AnySimulation>,
     pub entries: Vec<ScriptEntry>,
     /// The first tick at which a command can still be given.
     pub tick: u64,
@@ -32,10 +32,10 @@ pub(super) struct Writer {
     pub longest_wait: Option<u64>,
 }
 
-impl<P: Viewable> Writers<P> {
+impl Writers {
     pub fn new(settings: &Settings) -> Self {
         Self {
-            simulation: Simulation::new(P::config(settings), Arc::new(settings.setup())),
+            simulation: new_simulation(settings),
             entries: Vec::new(),
             tick: 0,
             writers: vec![Writer::default(); settings.client_count.into()],
@@ -45,16 +45,12 @@ impl<P: Viewable> Writers<P> {
         }
     }
 
-    pub fn clients(&self) -> impl Iterator<Item = NodeId> + Clone + use<P> {
+    pub fn clients(&self) -> impl Iterator<Item = NodeId> + Clone + use<> {
         NodeId::clients(self.writers.len() as u8)
     }
 
     pub fn writer(&self, client: NodeId) -> Writer {
         self.writers[client.index()]
-    }
-
-    pub fn timeout(&self) -> u64 {
-        self.simulation.setup().timeout_ticks.into()
     }
 
     /// Whether the client has had an answer, and waits for no other.
@@ -66,9 +62,11 @@ impl<P: Viewable> Writers<P> {
     /// Forgets the waits, expiries and elections so far.
     pub fn start_counting(&mut self) {
         for writer in &mut self.writers {
-            (writer.longest_wait, writer.waiting_since) = (None, writer.waiting_since.map(|_| self.tick));
+            writer.longest_wait = None;
+            writer.waiting_since = writer.waiting_since.map(|_| self.tick);
         }
-        (self.expired, self.elections) = (Vec::new(), 0);
+        self.expired.clear();
+        self.elections = 0;
     }
 
     pub fn give(&mut self, commands: impl IntoIterator<Item = Command>) {
@@ -83,18 +81,14 @@ impl<P: Viewable> Writers<P> {
 
     /// Makes the client write, now or once it is able to. Does nothing for a client that is down.
     pub fn write(&mut self, client: NodeId) {
-        let Some(is_idle) = self.is_idle(client) else { return };
+        let Some(is_idle) = self.simulation.is_idle(client) else { return };
         let writer = &mut self.writers[client.index()];
         writer.waiting_since.get_or_insert(self.tick);
         if is_idle && !std::mem::replace(&mut writer.is_write_due, true) {
             writer.writes += 1;
-            let request = P::demand(client, 0, writer.writes == 1, writer.writes);
+            let request = self.simulation.write_request(client, writer.writes);
             self.request(client, &request);
         }
-    }
-
-    fn is_idle(&self, client: NodeId) -> Option<bool> {
-        self.simulation.world().running_node(client).map(P::is_idle_client)
     }
 
     pub fn play(&mut self, ticks: u64) {
@@ -105,33 +99,31 @@ impl<P: Viewable> Writers<P> {
     pub fn play_until(&mut self, ticks: u64, is_done: impl Fn(&Self) -> bool) {
         let end = self.tick + ticks.max(1);
         while !is_done(self) {
-            match self.simulation.advance(&self.entries, Moment::after_tick(end - 1)) {
-                Some(Advance::Event(event)) => self.note(&event),
-                Some(Advance::Reached(_)) => {}
+            match self.simulation.next_event(&self.entries, Moment::after_tick(end - 1)) {
+                Some(event) => self.note(event),
                 None => return self.tick = end,
             }
         }
     }
 
-    fn note(&mut self, event: &Event<P>) {
-        let now = event.moment.tick;
-        self.tick = now + 1;
+    fn note(&mut self, event: Happening) {
+        self.tick = event.tick + 1;
         let Some(node) = event.node else { return };
-        let led_round = self.simulation.world().running_node(node).and_then(P::led_round);
-        if led_round > self.led_round {
-            (self.led_round, self.elections) = (led_round, self.elections + 1);
+        if event.led_round > self.led_round {
+            self.led_round = event.led_round;
+            self.elections += 1;
         }
-        for news in event.performed.iter().filter_map(|performed| P::client_news(&performed.effect)) {
+        for news in event.news {
             match news {
-                ClientNews::Answered => self.writers[node.index()].on_answer(now),
+                ClientNews::Answered => self.writers[node.index()].on_answer(event.tick),
                 ClientNews::SessionEnded(client) => self.expired.push(client),
                 ClientNews::MustRequest(request) => self.request(node, request),
             }
         }
         if node.is_client() {
-            let is_busy = self.is_idle(node) == Some(false);
+            let is_busy = self.simulation.is_idle(node) == Some(false);
             let writer = &mut self.writers[node.index()];
-            writer.is_write_due &= !matches!(event.what, SimEventKind::Requested(_));
+            writer.is_write_due &= !event.is_request;
             // A client that has lost its connection could not write either.
             if is_busy || writer.waiting_since.is_some() {
                 self.write(node);
