@@ -88,7 +88,7 @@ fn disjoint_quorums_are_found() {
 }
 
 /// The starting state, client requests and budget of a search.
-struct Trial {
+struct SearchSetup {
     config: Config,
     start: fn(Config) -> MultiPaxosHarness,
     operations: &'static [(u8, &'static str)],
@@ -101,15 +101,15 @@ const MAX_STATES: u64 = 2_500_000;
 /// Asserts that the mistake's shortest counterexample has the expected length, and that the correct protocol has no
 /// counterexample up to that length.
 #[track_caller]
-fn assert_found(variant: Variant, question: &Question, trial: &Trial, steps: usize) {
+fn assert_found(variant: Variant, question: &Question, setup: &SearchSetup, steps: usize) {
     let run = |config: Config, max_depth: u32| {
-        let model = cluster_from((trial.start)(config), trial.operations, trial.allowance);
+        let model = cluster_from((setup.start)(config), setup.operations, setup.allowance);
         run(model.with_questions(vec![question.clone()]), max_depth)
     };
     let (verdict, seen) =
-        run(Config { variants: trial.config.variants.with(variant), ..trial.config.clone() }, u32::MAX);
+        run(Config { variants: setup.config.variants.with(variant), ..setup.config.clone() }, u32::MAX);
     let SearchVerdict::Violated { script, .. } = verdict else { panic!("{}: {verdict:?}", variant.word()) };
-    let (verdict, without) = run(trial.config.clone(), steps as u32);
+    let (verdict, without) = run(setup.config.clone(), steps as u32);
     eprintln!("{}: {} steps, {seen} states; without it {without}", variant.word(), script.len());
     assert_eq!(script.len(), steps, "{}", variant.word());
     assert!(seen <= MAX_STATES, "{}: {seen} states", variant.word());
@@ -142,15 +142,15 @@ fn chosen_unknown(config: Config) -> MultiPaxosHarness {
 fn a_leader_that_ignores_reports_is_found() {
     let question = Question::Holds(Property::VotesSafe);
     let config = Config::majorities(3, 2);
-    let trial =
-        Trial { config: config.clone(), start: chosen_unknown, operations: &[(2, "x=2")], allowance: ONE_BALLOT };
-    assert_found(Variant::IgnorePromises, &question, &trial, 5);
+    let setup =
+        SearchSetup { config: config.clone(), start: chosen_unknown, operations: &[(2, "x=2")], allowance: ONE_BALLOT };
+    assert_found(Variant::IgnorePromises, &question, &setup, 5);
     if is_long() {
         let operations = &[(1, "x=1"), (1, "x=2")];
         assert_found(
             Variant::IgnorePromises,
             &question,
-            &Trial { config, start: fresh, operations, allowance: ONE_BALLOT },
+            &SearchSetup { config, start: fresh, operations, allowance: ONE_BALLOT },
             14,
         );
     }
@@ -159,13 +159,13 @@ fn a_leader_that_ignores_reports_is_found() {
 /// A retried command gets a second slot and is applied again.
 #[test]
 fn a_command_applied_twice_is_found() {
-    let trial = Trial {
+    let setup = SearchSetup {
         config: Config::majorities(3, 1),
         start: with_leader,
         operations: &[(1, "x=1")],
         allowance: ONE_BALLOT,
     };
-    assert_found(Variant::ApplyTwice, &Question::Holds(Property::Order(PrimaryOrder::DoneOnce)), &trial, 7);
+    assert_found(Variant::ApplyTwice, &Question::Holds(Property::Order(PrimaryOrder::DoneOnce)), &setup, 7);
 }
 
 /// n1 proposed in slots 0 and 1 and crashed. Only the accept for slot 1 arrived, at n2.
@@ -184,8 +184,9 @@ fn gap_left(config: Config) -> MultiPaxosHarness {
 /// n2 becomes leader without n1 and skips slot 0.
 #[test]
 fn a_skipped_gap_is_found() {
-    let trial = Trial { config: Config::majorities(3, 2), start: gap_left, operations: &[], allowance: ONE_BALLOT };
-    assert_found(Variant::SkipGap, &Question::Holds(Property::NothingSkipped), &trial, 5);
+    let setup =
+        SearchSetup { config: Config::majorities(3, 2), start: gap_left, operations: &[], allowance: ONE_BALLOT };
+    assert_found(Variant::SkipGap, &Question::Holds(Property::NothingSkipped), &setup, 5);
 }
 
 /// n1 proposed x in 1.n1, n2 voted for it, and n1 restarted. From here n1 can propose x in 2.n1 and get n3's vote. That
@@ -202,9 +203,13 @@ fn voted_in_two_ballots(config: Config) -> MultiPaxosHarness {
 
 #[test]
 fn votes_of_different_ballots_counted_together_are_found() {
-    let trial =
-        Trial { config: Config::majorities(4, 1), start: voted_in_two_ballots, operations: &[], allowance: ONE_BALLOT };
-    assert_found(Variant::VotesAcrossBallots, &Question::Holds(Property::LearnedChosen), &trial, 8);
+    let setup = SearchSetup {
+        config: Config::majorities(4, 1),
+        start: voted_in_two_ballots,
+        operations: &[],
+        allowance: ONE_BALLOT,
+    };
+    assert_found(Variant::VotesAcrossBallots, &Question::Holds(Property::LearnedChosen), &setup, 8);
 }
 
 /// Searches from the initial state. If a crash erases a promise or vote, the search reports the first illegal vote that
@@ -235,7 +240,7 @@ fn mistakes_are_found_from_the_start() {
     for (variant, question, config, operations, allowance, steps) in
         cases.into_iter().take(usual_or_long(3, usize::MAX))
     {
-        assert_found(variant, &question, &Trial { config, start: fresh, operations, allowance }, steps);
+        assert_found(variant, &question, &SearchSetup { config, start: fresh, operations, allowance }, steps);
     }
 }
 
@@ -259,8 +264,8 @@ const READ: &[(u8, &str)] = &[(1, "x?")];
 /// n2 promises n3's ballot while n1 still relies on its lease, so n1 serves a stale read.
 #[test]
 fn a_lease_that_lasts_too_long_is_found() {
-    let trial = Trial { config: leasing(3, 2), start: leased, operations: READ, allowance: ONE_BALLOT };
-    assert_found(Variant::LongLease, &Question::Holds(Property::FreshReads), &trial, 11);
+    let setup = SearchSetup { config: leasing(3, 2), start: leased, operations: READ, allowance: ONE_BALLOT };
+    assert_found(Variant::LongLease, &Question::Holds(Property::FreshReads), &setup, 11);
 }
 
 /// With clock drift, n2's grant can expire before n1's lease. The margin prevents that.
@@ -304,8 +309,8 @@ fn about_to_change(config: Config) -> MultiPaxosHarness {
 #[test]
 fn a_window_wider_than_alpha_is_found() {
     let config = Config { alpha: Some(1), members: 3, ..Config::majorities(4, 2) };
-    let trial = Trial { config, start: about_to_change, operations: &[], allowance: ONE_BALLOT };
-    assert_found(Variant::WideWindow, &Question::Holds(Property::LearnedChosen), &trial, 4);
+    let setup = SearchSetup { config, start: about_to_change, operations: &[], allowance: ONE_BALLOT };
+    assert_found(Variant::WideWindow, &Question::Holds(Property::LearnedChosen), &setup, 4);
 }
 
 /// Exhaustively searches the removal of one of two voters. The count includes the states in which the removed

@@ -78,7 +78,7 @@ fn two_servers_with_fast_leader_election() {
 }
 
 /// The starting state, client requests and allowed faults of a search.
-struct Trial {
+struct SearchSetup {
     start: fn(Config) -> ZabHarness,
     operations: &'static [(u8, &'static str)],
     allowed: Allowed,
@@ -90,10 +90,10 @@ const MAX_STATES: u64 = 1_100_000;
 /// Asserts that the mistake's shortest counterexample has the expected length, and that the correct protocol has no
 /// counterexample up to that length.
 #[track_caller]
-fn assert_found(variant: Variant, property: PrimaryOrder, trial: &Trial, steps: usize) {
+fn assert_found(variant: Variant, property: PrimaryOrder, setup: &SearchSetup, steps: usize) {
     let model = |config: Config| {
-        let start = (trial.start)(config).world;
-        cluster(start, trial.operations, trial.allowed).with_questions(vec![Question::Holds(Property::Order(property))])
+        let start = (setup.start)(config).world;
+        cluster(start, setup.operations, setup.allowed).with_questions(vec![Question::Holds(Property::Order(property))])
     };
     let (verdict, seen) = search(model(with_mistake(oracle(3, 2), variant)), u32::MAX);
     let SearchVerdict::Violated { script, .. } = verdict else { panic!("{}: {verdict:?}", variant.word()) };
@@ -116,28 +116,28 @@ const LOOKS: Allowed = Allowed { looks: 1, ..NOTHING };
 /// The primary answers the client without waiting for a quorum, then loses leadership.
 #[test]
 fn commit_without_quorum_is_found() {
-    let trial = Trial { start: with_leader, operations: &[(1, "x=1")], allowed: LOOKS };
-    assert_found(Variant::CommitWithoutQuorum, PrimaryOrder::AnsweredKept, &trial, 11);
+    let setup = SearchSetup { start: with_leader, operations: &[(1, "x=1")], allowed: LOOKS };
+    assert_found(Variant::CommitWithoutQuorum, PrimaryOrder::AnsweredKept, &setup, 11);
 }
 
 /// n3 misses a proposal made during its synchronization, then acknowledges the next one.
 #[test]
 fn forget_late_joiner_is_found() {
-    let trial = Trial { start: with_leader, operations: &[(1, "x=1"), (2, "x=2")], allowed: NOTHING };
-    assert_found(Variant::ForgetLateJoiner, PrimaryOrder::LocalPrimaryOrder, &trial, 19);
+    let setup = SearchSetup { start: with_leader, operations: &[(1, "x=1"), (2, "x=2")], allowed: NOTHING };
+    assert_found(Variant::ForgetLateJoiner, PrimaryOrder::LocalPrimaryOrder, &setup, 19);
 }
 
 #[test]
 fn apply_twice_is_found() {
-    let trial = Trial { start: with_leader, operations: &[(1, "x=1")], allowed: NOTHING };
-    assert_found(Variant::ApplyTwice, PrimaryOrder::DoneOnce, &trial, 7);
+    let setup = SearchSetup { start: with_leader, operations: &[(1, "x=1")], allowed: NOTHING };
+    assert_found(Variant::ApplyTwice, PrimaryOrder::DoneOnce, &setup, 7);
 }
 
 /// n2 switches from n1 to n3 but still acknowledges a proposal from n1.
 #[test]
 fn old_epoch_proposal_is_found() {
-    let trial = Trial { start: with_leader, operations: &[(1, "x=1")], allowed: LOOKS };
-    assert_found(Variant::OldEpochProposal, PrimaryOrder::AnsweredKept, &trial, 13);
+    let setup = SearchSetup { start: with_leader, operations: &[(1, "x=1")], allowed: LOOKS };
+    assert_found(Variant::OldEpochProposal, PrimaryOrder::AnsweredKept, &setup, 13);
 }
 
 /// n1 logged a proposal that no follower received, and restarted. n2 leads n3, so n1 must truncate when it joins.
@@ -156,8 +156,8 @@ fn with_orphaned_proposal(config: Config) -> ZabHarness {
 
 #[test]
 fn skip_trunc_is_found() {
-    let trial = Trial { start: with_orphaned_proposal, operations: &[(2, "x=2")], allowed: NOTHING };
-    assert_found(Variant::SkipTrunc, PrimaryOrder::TotalOrder, &trial, 13);
+    let setup = SearchSetup { start: with_orphaned_proposal, operations: &[(2, "x=2")], allowed: NOTHING };
+    assert_found(Variant::SkipTrunc, PrimaryOrder::TotalOrder, &setup, 13);
 }
 
 /// n2 receives n1's new epoch, performs one effect and crashes. That effect is normally the disk write, but with the
@@ -175,15 +175,15 @@ fn crashed_in_discovery(config: Config) -> ZabHarness {
 /// n3 establishes epoch 1 with n2. Then n2 joins n1, and n1 establishes epoch 1 too.
 #[test]
 fn ack_epoch_unwritten_is_found() {
-    let trial = Trial { start: crashed_in_discovery, operations: &[], allowed: LOOKS };
-    assert_found(Variant::AckEpochUnwritten, PrimaryOrder::OnePrimary, &trial, 18);
+    let setup = SearchSetup { start: crashed_in_discovery, operations: &[], allowed: LOOKS };
+    assert_found(Variant::AckEpochUnwritten, PrimaryOrder::OnePrimary, &setup, 18);
 }
 
 /// n1 starts serving before any follower has its history, so it delivers a transaction that no quorum has logged.
 #[test]
 fn active_unsynchronized_is_found() {
-    let trial = Trial { start: with_orphaned_proposal, operations: &[], allowed: LOOKS };
-    assert_found(Variant::ActiveUnsynchronized, PrimaryOrder::QuorumLogged, &trial, 8);
+    let setup = SearchSetup { start: with_orphaned_proposal, operations: &[], allowed: LOOKS };
+    assert_found(Variant::ActiveUnsynchronized, PrimaryOrder::QuorumLogged, &setup, 8);
 }
 
 #[test]

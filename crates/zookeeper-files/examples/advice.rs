@@ -10,19 +10,19 @@ mod case;
 mod harm;
 #[path = "../tests/reader/random.rs"]
 mod random;
-#[path = "../tests/reader/trial.rs"]
-mod trial;
+#[path = "../tests/reader/rehearsal.rs"]
+mod rehearsal;
 #[path = "../tests/reader/truth.rs"]
 mod truth;
 
 use case::Case;
 use paxos_playground_data::{Ensemble, Limits, Zxid};
 use random::Random;
+use rehearsal::{Cluster, Rehearsal};
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader, Write};
 use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdout, Command, ExitCode, Stdio};
-use trial::{Cluster, Trial};
 use truth::{Tree, Truth, comparable, tree_at};
 
 type Files = Vec<(String, Vec<u8>)>;
@@ -68,13 +68,13 @@ impl Servers {
     /// Starts some servers, lets a client write below `path`, and returns the files after they have stopped.
     fn work(&mut self, files: &Files, servers: &[String], path: &str, writes: usize) -> Option<Files> {
         let root = self.scratch.join("servers");
-        trial::write(&root, files);
+        rehearsal::write(&root, files);
         self.ask(&format!("members\t{}", self.names.len()));
         servers.iter().for_each(|server| self.start(&root.join(server)));
         let has_written = self.trees().is_some() && self.ask(&format!("write\t{path}\t{writes}")) == true;
         self.served = self.trees().and_then(|mut trees| trees.pop()).unwrap_or_default();
         self.stop();
-        has_written.then(|| trial::read(&root))
+        has_written.then(|| rehearsal::read(&root))
     }
 
     /// Returns the files after each of three epochs. The earlier ones serve as backups.
@@ -133,9 +133,9 @@ impl Servers {
             5 if size == 3 => ("three servers grow to five", Case::growing(&damaged, 5)),
             5 => {
                 let folder = self.scratch.join("servers");
-                trial::write(&folder, &vec![("s1/myid".to_owned(), "1".into())]);
+                rehearsal::write(&folder, &vec![("s1/myid".to_owned(), "1".into())]);
                 self.ask(&format!("alone\t{}\t{}", folder.join("s1").display(), 60 + random.below(60)));
-                let alone = trial::read(&folder);
+                let alone = rehearsal::read(&folder);
                 return ("a standalone server grows to three", Case::growing(&alone, 3), alone);
             }
             _ => {
@@ -188,7 +188,7 @@ impl Servers {
     /// Returns the copies, and the files at the end.
     fn copy_while_running(&mut self, whole: &Files) -> (Files, Files) {
         let (root, mut copies) = (self.scratch.join("servers"), Files::new());
-        trial::write(&root, whole);
+        rehearsal::write(&root, whole);
         self.ask(&format!("members\t{}", self.names.len()));
         self.names.clone().iter().for_each(|server| self.start(&root.join(server)));
         self.trees().expect("a healthy ensemble works");
@@ -196,7 +196,7 @@ impl Servers {
             // A copy that ends at a snapshot looks like one whose last log is lost, and rightly fails the check.
             for attempt in 0..=5 {
                 self.ask(&format!("write\t/while-{server}-{attempt}-\t12"));
-                let mut copy = trial::read(&root);
+                let mut copy = rehearsal::read(&root);
                 copy.retain(|(path, _)| harm::server_of(path) == server);
                 let read = &ensemble(&copy).servers[0];
                 if attempt == 5 || read.snapshots.last().map(|last| Zxid(last.zxid.0 + 3)) < read.last_zxid() {
@@ -206,7 +206,7 @@ impl Servers {
             }
         }
         self.stop();
-        (copies, trial::read(&root))
+        (copies, rehearsal::read(&root))
     }
 
     /// Plays one case, and returns what to count it as.
@@ -229,12 +229,12 @@ impl Servers {
         self.ask(&format!("members\t{}", case.names.len()));
         let (truth, scratch) = (Truth::new(&stages[2], &later), self.scratch.clone());
         let mut result =
-            Trial::run(&truth, &case, &scratch, self).map(|all| Vec::from_iter(all.into_iter().map(String::from)));
+            Rehearsal::run(&truth, &case, &scratch, self).map(|all| Vec::from_iter(all.into_iter().map(String::from)));
         if kind.contains("running") && first.rescues().next().is_some() {
             result = Err("healthy servers need a rescue".to_owned());
         }
         if let Err(error) = &result {
-            trial::write(&scratch.with_file_name(format!("failed-{number}")), &case.complete);
+            rehearsal::write(&scratch.with_file_name(format!("failed-{number}")), &case.complete);
             println!("Case {number}, {kind}: {}\n{error}", story.join(", "));
         }
         let has = |word: &str| story.iter().any(|part| part.contains(word));

@@ -3,7 +3,9 @@
 //! Painters are callbacks that update elements when the time changes. While the rate is constant, they can start
 //! browser animations that need no script between events.
 
-pub use crate::page::state::playback::Flow;
+pub(crate) use crate::page::state::playback::Pace;
+/// The released name of the clock's pace.
+pub use crate::page::state::playback::Pace as Flow;
 
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
@@ -22,7 +24,7 @@ pub struct Time {
     /// The current time, in fractional ticks.
     pub tick: f64,
     /// Set while time runs at a constant rate.
-    pub flow: Option<Flow>,
+    pub flow: Option<Pace>,
 }
 
 /// A shared handle to the displayed time. The playback driver sets the time, and animated components register painters.
@@ -36,7 +38,7 @@ type Painter = Rc<RefCell<dyn FnMut(Time)>>;
 
 struct ClockState {
     tick: Cell<f64>,
-    flow: Cell<Option<Flow>>,
+    pace: Cell<Option<Pace>>,
     /// Whether the painters still have to run for the current time.
     needs_paint: Cell<bool>,
     next_key: Cell<u64>,
@@ -53,7 +55,7 @@ impl Default for DisplayClock {
     fn default() -> Self {
         let state = ClockState {
             tick: Cell::new(0.0),
-            flow: Cell::new(None),
+            pace: Cell::new(None),
             needs_paint: Cell::new(false),
             next_key: Cell::new(0),
             painters: RefCell::default(),
@@ -74,7 +76,7 @@ impl DisplayClock {
     }
 
     pub fn time(&self) -> Time {
-        let flow = self.0.flow.get();
+        let flow = self.0.pace.get();
         Time { tick: flow.map_or_else(|| self.0.tick.get(), |flow| flow.tick_at(page_now())), flow }
     }
 
@@ -86,7 +88,7 @@ impl DisplayClock {
 
     /// Sets the time but leaves painting to [`DisplayClock::settle`], so that the new state can render first.
     pub fn turn(&self, tick: f64) {
-        let flowed = self.0.flow.take().is_some();
+        let flowed = self.0.pace.take().is_some();
         if self.0.tick.replace(tick).to_bits() != tick.to_bits() || flowed {
             self.0.needs_paint.set(true);
         }
@@ -94,10 +96,10 @@ impl DisplayClock {
 
     /// Lets time run at a constant rate. Painters run at the next [`DisplayClock::settle`], and whenever the driver
     /// wakes, to update whatever the browser cannot animate.
-    pub fn flow(&self, flow: Flow) {
+    pub fn flow(&self, pace: Pace) {
         // If the new mapping is nearly the same, keep the old one's exact values to avoid restarting the animations.
-        let same = self.0.flow.get().filter(|old| old.continues(&flow));
-        self.0.flow.set(Some(same.map_or(flow, |old| Flow { until: flow.until, ..old })));
+        let same = self.0.pace.get().filter(|old| old.continues(&pace));
+        self.0.pace.set(Some(same.map_or(pace, |old| Pace { until: pace.until, ..old })));
         self.0.needs_paint.set(true);
     }
 

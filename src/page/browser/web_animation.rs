@@ -1,7 +1,7 @@
 //! Moves elements with the Web Animations API. Chromium runs such an animation without script, style, layout or paint
 //! work, at a tenth of the cost of moving the element in every frame.
 
-use super::clock::Flow;
+use super::clock::Pace;
 use js_sys::{Array, Object, Reflect};
 use paxos_presentation::drawing::draw::push_px;
 use paxos_presentation::drawing::stage::geometry::Point;
@@ -52,8 +52,8 @@ pub struct Track<'a> {
 const HOLD_MILLISECONDS: f64 = 300.0;
 
 /// Animates the element along `track` and holds it at the end. Returns `None` if the browser refuses.
-pub fn animate_along(element: &Element, track: &Track<'_>, flow: &Flow) -> Option<RunningAnimation> {
-    let moving = (track.to - track.from) / flow.per_millisecond;
+pub fn animate_along(element: &Element, track: &Track<'_>, pace: &Pace) -> Option<RunningAnimation> {
+    let moving = (track.to - track.from) / pace.per_millisecond;
     let whole = moving + HOLD_MILLISECONDS;
     let last = track.points.len().saturating_sub(1);
     let (transforms, moments, easings) = (Array::new(), Array::new(), Array::new());
@@ -71,7 +71,7 @@ pub fn animate_along(element: &Element, track: &Track<'_>, flow: &Flow) -> Optio
     let frames = object(&[("transform", transforms.into()), ("offset", moments.into()), ("easing", easings.into())]);
     let options = object(&[("duration", whole.into()), ("fill", "both".into())]);
     let animation = element.unchecked_ref::<Animated>().animate(&frames, &options).ok()?;
-    animation.set_start_time(flow.moment_of(track.from));
+    animation.set_start_time(pace.moment_of(track.from));
     Some(RunningAnimation(animation))
 }
 

@@ -17,7 +17,7 @@ use super::browser::storage::BrowserStorage;
 use super::state::embed::{Embed, requested_scenario};
 use super::state::playback::ClockSetting;
 use super::state::storage::{Startup, Store};
-use super::state::{Action, AppState, Conditions, Effect, PageState, PlaybackAction, Timer};
+use super::state::{Action, AppState, Conditions, PageEffect, PageState, PlaybackAction, Timer};
 use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -89,27 +89,27 @@ impl RunController {
         }
     }
 
-    fn perform(&self, effect: Effect) {
+    fn perform(&self, effect: PageEffect) {
         match effect {
-            Effect::SetClock(ClockSetting::Still(tick)) => self.0.clock.turn(tick),
-            Effect::SetClock(ClockSetting::Running(flow)) => self.0.clock.flow(flow),
-            Effect::Paint => self.0.clock.settle(),
-            Effect::RequestFrame => self.request_frame(),
-            Effect::StartTimer(timer, milliseconds) => self.start_timer(timer, milliseconds),
-            Effect::CancelTimer(timer) => self.cancel_timer(timer),
-            Effect::Store(request) => {
+            PageEffect::SetClock(ClockSetting::Still(tick)) => self.0.clock.turn(tick),
+            PageEffect::SetClock(ClockSetting::Running(pace)) => self.0.clock.flow(pace),
+            PageEffect::Paint => self.0.clock.settle(),
+            PageEffect::RequestFrame => self.request_frame(),
+            PageEffect::StartTimer(timer, milliseconds) => self.start_timer(timer, milliseconds),
+            PageEffect::CancelTimer(timer) => self.cancel_timer(timer),
+            PageEffect::Store(request) => {
                 let answer = self.0.store.borrow_mut().perform(request);
                 if let Some(answer) = answer {
                     self.dispatch(answer);
                 }
             }
-            Effect::Load(parts) => {
+            PageEffect::Load(parts) => {
                 let controller = self.clone();
                 loader::load(parts, move || controller.update(Action::PartsArrived));
             }
-            Effect::KeepForRescue(link) => platform::call_boot("paxosKeepLink", &link),
-            Effect::FocusStage => platform::focus("stage"),
-            Effect::ScrollToTop => platform::scroll_to_top(),
+            PageEffect::KeepForRescue(link) => platform::call_boot("paxosKeepLink", &link),
+            PageEffect::FocusStage => platform::focus("stage"),
+            PageEffect::ScrollToTop => platform::scroll_to_top(),
         }
     }
 

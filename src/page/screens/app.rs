@@ -150,7 +150,7 @@ fn stage(regions: &Regions, page: &PageState, arrangement: Arrangement, flow: Op
 /// Returns the one line of advice while no tool is armed.
 fn hint(controller: &RunController, page: &PageState, arrangement: Arrangement) -> &'static str {
     let (words, view) = (ToolWords::of(page.lang), &page.shown.view);
-    let is_fixed = controller.read(|run| run.trials().is_none());
+    let is_fixed = controller.read(|run| run.previewer().is_none());
     match arrangement.picture {
         _ if page.workbench.greeting.is_some() => words.shared_hint,
         _ if page.shown.facts.is_live && view.event_count == 0 => words.duel_hint,

@@ -35,10 +35,11 @@ fn FlowRegion(FlowRegionProps { controller, page, read_only }: &FlowRegionProps)
     let outline = Shared::from(controller.read(Session::outline));
     let horizon = horizon(controller, page);
     let ahead = use_memo((outline, horizon, *read_only, page.lang), |(outline, horizon, read_only, lang)| {
-        let trials = controller.read(Session::trials).filter(|_| !read_only && horizon.is_none()).map(Shared::new);
+        let previewer =
+            controller.read(Session::previewer).filter(|_| !read_only && horizon.is_none()).map(Shared::new);
         let story =
             outline.misstep.as_ref().map(|it| part::protocol::script(|| story_labels(it, *lang))).unwrap_or_default();
-        with_future(outline, *horizon).map(|run| FlowRun { trials, story, ..run })
+        with_future(outline, *horizon).map(|run| FlowRun { previewer, story, ..run })
     });
     // Only the main run has an outline.
     let run =
@@ -80,7 +81,7 @@ fn with_future(outline: &Shared<Outline>, horizon: Option<Moment>) -> Option<Flo
         event_count,
         end_tick: end.tick,
         hides_rest: horizon.is_some(),
-        trials: None,
+        previewer: None,
         story: Vec::new(),
     })
 }

@@ -8,7 +8,7 @@ use super::run::{OpenRun, RunAction};
 use super::storage::StoreRequest;
 use super::storage::settings::Setting;
 use super::tour::{TourAction, Touring};
-use super::{EditorAction, Effect, PageAction, PageState, Timer, WorkbenchAction};
+use super::{EditorAction, PageAction, PageEffect, PageState, Timer, WorkbenchAction};
 use paxos_session::part;
 
 pub struct AppState {
@@ -22,7 +22,7 @@ pub struct AppState {
     /// The conditions of the current update.
     pub(super) conditions: Conditions,
     /// The effects of the current update so far.
-    pub(super) effects: Vec<Effect>,
+    pub(super) effects: Vec<PageEffect>,
 }
 
 pub enum Action {
@@ -72,7 +72,7 @@ pub struct Conditions {
 
 impl AppState {
     /// Applies an action. The caller must perform the effects in their order.
-    pub fn update(&mut self, action: Action, conditions: Conditions) -> Vec<Effect> {
+    pub fn update(&mut self, action: Action, conditions: Conditions) -> Vec<PageEffect> {
         self.conditions = conditions;
         self.apply(action);
         std::mem::take(&mut self.effects)
@@ -93,10 +93,10 @@ impl AppState {
             Action::TimerFired(Timer::Loop) => self.start_next_round(),
             Action::TimerFired(Timer::Review) if self.page.editor.is_none() => {}
             Action::TimerFired(Timer::Review) => part::editor(|| self.review_text()),
-            Action::TimerFired(Timer::Wake) => self.emit(Effect::RequestFrame),
+            Action::TimerFired(Timer::Wake) => self.emit(PageEffect::RequestFrame),
             Action::TimerFired(Timer::Caption) => self.wait_for_reader(),
             Action::TimerFired(Timer::Save) => self.save_run(),
-            Action::TimerFired(Timer::Focus) => self.emit(Effect::FocusStage),
+            Action::TimerFired(Timer::Focus) => self.emit(PageEffect::FocusStage),
         }
         if self.page.editor.is_some() {
             part::editor(|| self.let_editor_follow());
@@ -126,7 +126,7 @@ impl AppState {
             _ if self.route.is_embedded => {}
             PageAction::Lang(lang) if lang != self.page.lang => {
                 self.store(StoreRequest::Set(Setting::Lang(lang)));
-                self.emit(Effect::StartTimer(Timer::Review, 0.0));
+                self.emit(PageEffect::StartTimer(Timer::Review, 0.0));
             }
             PageAction::Theme(theme) => self.store(StoreRequest::Set(Setting::Theme(theme))),
             _ => {}
@@ -137,11 +137,11 @@ impl AppState {
         }
     }
 
-    pub(super) fn emit(&mut self, effect: Effect) {
+    pub(super) fn emit(&mut self, effect: PageEffect) {
         self.effects.push(effect);
     }
 
     pub(super) fn store(&mut self, request: StoreRequest) {
-        self.emit(Effect::Store(request));
+        self.emit(PageEffect::Store(request));
     }
 }

@@ -5,7 +5,7 @@ use super::playback::ClockSetting;
 use super::storage::StoreRequest;
 
 #[derive(Clone, PartialEq, Debug)]
-pub enum Effect {
+pub enum PageEffect {
     /// Sets the displayed time. The painters wait until the new state has rendered.
     SetClock(ClockSetting),
     /// Runs the clock's painters now, because nothing is going to render.

@@ -98,10 +98,10 @@ pub fn late_proposal(outline: &Outline) -> Option<(&Mark, &Value)> {
 
 /// Returns the line of the last drop without which another value wins, and that value.
 pub fn turning_drop(session: &Session) -> Option<(usize, Value)> {
-    let (outline, trials) = (session.outline(), session.trials()?);
+    let (outline, previewer) = (session.outline(), session.previewer()?);
     let commands = outline.history()?.commands();
     let mut drops = commands.iter().rev().filter(|it| it.message.is_some_and(|id| it.drops(id))).take(MAX_TRIED_DROPS);
-    drops.find_map(|it| match trials.preview(&Edit::Remove(it.line))?.change {
+    drops.find_map(|it| match previewer.preview(&Edit::Remove(it.line))?.change {
         Change::Replaces { now, .. } => Some((it.line, now)),
         _ => None,
     })
@@ -109,11 +109,11 @@ pub fn turning_drop(session: &Session) -> Option<(usize, Value)> {
 
 /// Returns the line of the late proposal, and the latest tick at which it wins. If it never does, that is tick 0.
 pub(super) fn earlier_proposal(session: &Session) -> Option<(usize, u64)> {
-    let (outline, trials) = (session.outline(), session.trials()?);
+    let (outline, previewer) = (session.outline(), session.previewer()?);
     let ((late, value), chosen) = (late_proposal(&outline)?, choice(&outline)?.0.moment.tick);
     let line = outline.history()?.commands().iter().find(|it| it.event + 1 == late.position)?.line;
     let wins = |tick: &u64| {
-        let effect = trials.preview(&Edit::Move(line, *tick));
+        let effect = previewer.preview(&Edit::Move(line, *tick));
         effect.is_some_and(|effect| matches!(effect.change, Change::Replaces { now, .. } if now == *value))
     };
     Some((line, (chosen.saturating_sub(MAX_EARLIER_TICKS)..=chosen).rev().find(wins).unwrap_or_default()))

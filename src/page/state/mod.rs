@@ -1,7 +1,7 @@
 //! Everything that the page knows and decides, as plain data. Nothing here uses Yew or the browser, so it is all tested
 //! natively.
 //!
-//! [`AppState::update`] takes an [`Action`] and returns [`Effect`]s. Each subject has a folder with its data, its
+//! [`AppState::update`] takes an [`Action`] and returns [`PageEffect`]s. Each subject has a folder with its data, its
 //! actions and their rules:
 //!
 //! | folder | decides |
@@ -42,7 +42,7 @@ pub mod workbench;
 
 pub use app_state::{Action, AppState, Conditions};
 pub use editor::EditorAction;
-pub use effect::{Effect, Timer};
+pub use effect::{PageEffect, Timer};
 pub use page_state::*;
 pub use playback::PlaybackAction;
 pub use playback::speeds::{MAX_ANIMATED_SPEED, NORMAL_SPEED, SPEEDS};

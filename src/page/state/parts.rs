@@ -6,7 +6,7 @@ use super::embed::{FrameView, requested_scenario};
 use super::route::{CourseScreen, RouteAction};
 use super::storage::stuck::StuckCode;
 use super::storage::{Startup, Visit};
-use super::{Action, AppState, Dialog, EditorAction, Effect, PageAction, RunAction};
+use super::{Action, AppState, Dialog, EditorAction, PageAction, PageEffect, RunAction};
 use paxos_engine::specs::ProtocolName;
 use paxos_presentation::course::Panel;
 use paxos_session::scenario::Scenario;
@@ -260,7 +260,7 @@ impl AppState {
         if matches!(action, Action::Editor(EditorAction::OpenCode)) && self.waiting.iter().any(reopens) {
             return None;
         }
-        self.emit(Effect::Load(missing));
+        self.emit(PageEffect::Load(missing));
         if self.waiting.len() == MAX_WAITING_ACTIONS {
             self.waiting.remove(0);
         }

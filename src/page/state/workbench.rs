@@ -162,7 +162,7 @@ impl AppState {
     }
 
     fn command_at(&mut self, tick: u64, command: Command) {
-        if self.session().trials().is_none() {
+        if self.session().previewer().is_none() {
             self.seek(Moment::after_tick(tick));
             self.update_run(RunAction::Command(command));
         } else if self.edit(&Edit::Add(tick, command.clone())) && tick >= self.page.shown.view.moment.tick {
@@ -181,7 +181,7 @@ impl AppState {
             _ => Some(Edit::Add(view.moment.tick + 1, command.clone())),
         };
         let Some(edit) = edit.filter(|_| has_later && self.has_flow()) else { return false };
-        let is_made = part::flow(|| self.session().trials().is_some() && self.edit(&edit));
+        let is_made = part::flow(|| self.session().previewer().is_some() && self.edit(&edit));
         if is_made {
             if let Edit::Add(tick, _) = edit {
                 self.play_to(tick);

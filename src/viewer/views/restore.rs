@@ -10,14 +10,14 @@ use paxos_playground_data::NodeId;
 use yew::prelude::*;
 
 /// What the last click did, or why it failed.
-type Outcome = UseStateHandle<Option<Result<String, String>>>;
+type SaveResult = UseStateHandle<Option<Result<String, String>>>;
 
 /// Returns a callback that fetches a file from the worker.
 fn with_file(
     viewer: &Viewer,
     topic: Topic,
-    outcome: &Outcome,
-    then: fn(SavedFile, Viewer, Outcome),
+    outcome: &SaveResult,
+    then: fn(SavedFile, Viewer, SaveResult),
 ) -> Callback<MouseEvent> {
     let (viewer, outcome) = (viewer.clone(), outcome.clone());
     Callback::from(move |_| {
@@ -29,20 +29,20 @@ fn with_file(
     })
 }
 
-fn save(SavedFile { name, content, is_base64 }: SavedFile, viewer: Viewer, outcome: Outcome) {
+fn save(SavedFile { name, content, is_base64 }: SavedFile, viewer: Viewer, outcome: SaveResult) {
     let bytes = if is_base64 { BASE64.decode(content.as_bytes()).ok() } else { Some(content.into_bytes()) };
     let is_saved = bytes.is_some_and(|bytes| platform::save_bytes(&name, &bytes));
     outcome.set(Some(if is_saved { Ok(name) } else { Err(viewer.words().not_saved.to_owned()) }));
 }
 
-fn copy(file: SavedFile, viewer: Viewer, outcome: Outcome) {
+fn copy(file: SavedFile, viewer: Viewer, outcome: SaveResult) {
     let words = viewer.words();
     platform::copy(&file.content, move |is_copied| {
         outcome.set(Some(if is_copied { Ok(words.copied.to_owned()) } else { Err(words.not_copied.to_owned()) }));
     });
 }
 
-fn status(outcome: &Outcome) -> Html {
+fn status(outcome: &SaveResult) -> Html {
     let (class, text) = match (**outcome).clone() {
         None => ("dim", String::new()),
         Some(Ok(text)) => ("dim", format!("✓ {text}")),
@@ -53,7 +53,7 @@ fn status(outcome: &Outcome) -> Html {
 
 /// Forgets the outcome when the buttons get another meaning.
 #[hook]
-fn use_outcome(query: SubtreeQuery) -> Outcome {
+fn use_outcome(query: SubtreeQuery) -> SaveResult {
     let outcome = use_state_eq(|| None);
     let setter = outcome.setter();
     use_effect_with(query, move |_| setter.set(None));
@@ -110,7 +110,7 @@ pub fn ExportDetail(props: &ExportProps) -> Html {
     let answer = use_answer::<(String, Result<ExportView, String>)>(Topic::Export { query, limit: *limit });
     let (json, zkcli, words) = (use_outcome(query), use_outcome(query), viewer.words());
     let Some((path, view)) = answer.as_deref() else { return Html::default() };
-    let save_button = |form, name: &'static str, outcome: &Outcome| {
+    let save_button = |form, name: &'static str, outcome: &SaveResult| {
         let onclick = with_file(&viewer, Topic::File(query, form), outcome, save);
         html! {
             <div class="files-row"><button type="button" class="button primary" {onclick}>{name}</button>{status(outcome)}</div>

@@ -202,7 +202,7 @@ fn chart(run: &Session, options: &PosterOptions<'_>) -> Chart {
 
 /// Draws the layers of the page's flow: the past, the pale future behind the cursor, the labels and the heads.
 fn draw_flow(pen: &mut Pen, run: &Session, chart: &Chart, (width, height): (f64, f64), options: &PosterOptions<'_>) {
-    let has_switch = !options.is_read_only && run.figure_moment(options.end).is_none() && run.trials().is_some();
+    let has_switch = !options.is_read_only && run.figure_moment(options.end).is_none() && run.previewer().is_some();
     let has_gutter = Frame::new(width, height, &chart.lanes).has_wide_gutter();
     let top = if has_switch && !has_gutter { SWITCH_HEIGHT } else { 0.0 };
     let layout = Layout::new(chart.clone(), Frame::new(width, height - top - 1.0, &chart.lanes));

@@ -5,7 +5,7 @@ use super::fill::{catalogue, fill};
 use super::naming::{entry_name, kind_word, property_name, shortened};
 use paxos_engine::node::Value;
 use paxos_engine::sim::AwaitedMessage;
-use paxos_session::edits::{Change, Effect};
+use paxos_session::edits::{Change, Consequence};
 
 catalogue! {
     pub struct FlowWords {
@@ -124,13 +124,13 @@ catalogue! {
 }
 
 /// Says what follows from `premise`. Values are in quotation marks.
-pub fn preview_sentence(lang: Lang, premise: &str, effect: &Effect, keeps_log: bool) -> String {
+pub fn preview_sentence(lang: Lang, premise: &str, consequence: &Consequence, keeps_log: bool) -> String {
     let words = PreviewWords::of(lang);
     let chosen = if keeps_log { words.committed } else { words.chosen };
     let name = |value: &Value| shortened(&entry_name(lang, value), 24);
     let of_value = |text, value| fill(text, &[("value", &name(value)), ("chosen", &chosen)]);
     let shift = |ticks: &i64| fill(if *ticks > 0 { words.later } else { words.earlier }, &[("ticks", &ticks.abs())]);
-    let result = match &effect.change {
+    let result = match &consequence.change {
         Change::Breaks(property) => fill(words.breaks, &[("property", &property_name(lang, *property))]),
         Change::Mends(property) => fill(words.mends, &[("property", &property_name(lang, *property))]),
         Change::Replaces { was, now } => {
@@ -151,11 +151,11 @@ pub fn preview_sentence(lang: Lang, premise: &str, effect: &Effect, keeps_log: b
         Change::AnsweredAt(client, by) => fill(words.answered_at, &[("client", client), ("shift", &shift(by))]),
         Change::LeadsAt(leader, by) => fill(words.leads_at, &[("leader", leader), ("shift", &shift(by))]),
         Change::Nothing(Some(value)) => of_value(words.still_chosen, value),
-        Change::Nothing(None) if effect.is_undecided => fill(words.still_undecided, &[("chosen", &chosen)]),
+        Change::Nothing(None) if consequence.is_undecided => fill(words.still_undecided, &[("chosen", &chosen)]),
         Change::Nothing(None) => fill(words.same, &[("chosen", &chosen)]),
     };
-    let text = if effect.horizon.is_some() { words.bounded } else { words.sentence };
-    fill(text, &[("premise", &premise), ("result", &result), ("tick", &effect.horizon.unwrap_or_default())])
+    let text = if consequence.horizon.is_some() { words.bounded } else { words.sentence };
+    fill(text, &[("premise", &premise), ("result", &result), ("tick", &consequence.horizon.unwrap_or_default())])
 }
 
 catalogue! {

@@ -3,8 +3,8 @@
 use super::harm::forget_acl;
 use super::histories::CLIENT;
 use super::misreadings::{keeping, three};
+use super::rehearsal::open;
 use super::rescues::{VOTERS, early_and_late, member};
-use super::trial::open;
 use super::{Files, ensemble, server};
 use paxos_playground_data::writer::Request::{Create, CreateEphemeral, Set};
 use paxos_playground_data::writer::{Compression, Release, Writer};

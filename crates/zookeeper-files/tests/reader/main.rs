@@ -10,9 +10,9 @@ mod misreadings;
 mod queries;
 mod random;
 mod recorded;
+mod rehearsal;
 mod remedies;
 mod rescues;
-mod trial;
 mod truth;
 
 use paxos_playground_data::{Ensemble, Limits, Server};

@@ -3,9 +3,9 @@
 use super::case::{Case, move_aside};
 use super::damage::RECORD;
 use super::histories::CLIENT;
+use super::rehearsal::{command_of, files_of, open, read, write};
 use super::remedies::{follow, garble, servers_up_to};
 use super::rescues::{VOTERS, early_and_late, elected, member};
-use super::trial::{command_of, files_of, open, read, write};
 use super::truth::Truth;
 use super::{Files, ensemble, server};
 use paxos_playground_data::report::node_rows;

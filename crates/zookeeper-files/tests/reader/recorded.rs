@@ -1,7 +1,7 @@
 //! Compares the report with the answers for folders that a real ZooKeeper wrote. They are not part of the repository:
 //! `ZOOKEEPER_FILES` names their folder, and without it the test looks beside the clone.
 
-use super::{ensemble, trial};
+use super::{ensemble, rehearsal};
 use paxos_playground_data::Zxid;
 use paxos_playground_data::report::{Questions, Report, Sentences};
 use serde_json::Value;
@@ -30,7 +30,7 @@ fn differences(place: &str, expected: &Value, actual: &Value) -> Vec<String> {
 fn check(folder: &Path) -> Vec<String> {
     let answers = std::fs::read(folder.join("answers.json")).expect("answers");
     let answers: Value = serde_json::from_slice(&answers).expect("JSON");
-    let ensemble = ensemble(&trial::read(folder));
+    let ensemble = ensemble(&rehearsal::read(folder));
     let main = ensemble.servers.iter().position(|server| answers["main"] == server.name).expect("the main server");
     let trees = answers["trees"].as_array().expect("trees");
     let trees_at: Vec<Zxid> = trees.iter().filter_map(|tree| Zxid::parse(tree["zxid"].as_str()?)).collect();

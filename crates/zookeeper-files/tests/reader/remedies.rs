@@ -3,7 +3,7 @@
 use super::case::Case;
 use super::damage::{HEADER, RECORD, files, zxid};
 use super::histories::{CLIENT, writer};
-use super::trial::{self, Cluster, Trial};
+use super::rehearsal::{self, Cluster, Rehearsal};
 use super::truth::{CONFIG, Tree, Truth, tree_at};
 use super::{Files, Random, ensemble, harm, server};
 use paxos_playground_data::writer::Request::Create;
@@ -23,7 +23,7 @@ pub struct StandIn {
 type Started = (u32, Zxid, String, Tree);
 
 fn load(folder: &Path) -> Option<Started> {
-    let (mut files, name) = (trial::read(folder), folder.file_name()?.to_string_lossy().into_owned());
+    let (mut files, name) = (rehearsal::read(folder), folder.file_name()?.to_string_lossy().into_owned());
     files.retain(|(path, _)| path.trim_start_matches("datalog/").starts_with("version-2/"));
     let epoch = files.iter().find(|(path, _)| path.ends_with("currentEpoch"));
     let epoch = epoch.and_then(|(_, text)| str::from_utf8(text).ok()?.parse().ok());
@@ -65,7 +65,7 @@ impl Cluster for StandIn {
 /// Follows the procedure with the stand-in, and returns what happened. It needs a POSIX shell.
 pub fn follow(name: &str, truth: &Truth, case: &Case) -> Vec<String> {
     let (scratch, mut cluster) = (Path::new(env!("CARGO_TARGET_TMPDIR")).join(name), StandIn::default());
-    let labels = if cfg!(unix) { Trial::run(truth, case, &scratch, &mut cluster) } else { Ok(Vec::new()) };
+    let labels = if cfg!(unix) { Rehearsal::run(truth, case, &scratch, &mut cluster) } else { Ok(Vec::new()) };
     labels.unwrap_or_else(|error| panic!("{name}: {error}")).into_iter().map(String::from).collect()
 }
 
@@ -223,7 +223,7 @@ fn a_large_znode_in_a_snapshot_needs_a_larger_buffer() {
     assert_eq!(server.start(), Err(Refusal::NoWholeSnapshot));
     let mut options = Options::default();
     options.members = vec![vec![".".to_owned()]];
-    let stated = trial::open(&writer.files, &options);
+    let stated = rehearsal::open(&writer.files, &options);
     assert_eq!(rescue_of(&stated.servers[0]).outcome.as_ref().and_then(|outcome| outcome.max_buffer), Some(4 << 20));
 }
 
@@ -242,7 +242,7 @@ fn an_unfinished_change_of_the_epoch_counts() {
 fn a_second_folder_with_one_myid_is_a_backup_only_if_its_name_says_so() {
     let beside = |copy: &str| {
         let mut files = three_servers();
-        let own = trial::files_of(&files, "s2").into_iter().map(|(path, bytes)| (format!("{copy}/{path}"), bytes));
+        let own = rehearsal::files_of(&files, "s2").into_iter().map(|(path, bytes)| (format!("{copy}/{path}"), bytes));
         garble(&mut files, "s2/version-2/log.100000017", RECORD + 50, &[3, 7]);
         ensemble(&files.into_iter().chain(own).collect()).rescues().next().expect("a rescue").clone()
     };

@@ -17,7 +17,7 @@ use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::flow::{FlowLabels, PreviewWords, preview_sentence};
 use paxos_presentation::i18n::naming::command_name;
 use paxos_session::Session;
-use paxos_session::edits::{Edit, Effect};
+use paxos_session::edits::{Consequence, Edit};
 use paxos_session::views::value_colors::ValueColors;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -41,25 +41,26 @@ pub(super) struct Card {
 
 /// Says what the loss of a message would change, if the run can be edited.
 pub(crate) fn loss_preview(session: &Session, id: u32, lang: Lang) -> Option<String> {
-    let (effect, protocol) = (session.trials()?.preview(&Edit::Drop(id))?, session.scenario().settings.protocol);
-    Some(preview_sentence(lang, PreviewWords::of(lang).without, &effect, protocol.keeps_log()))
+    let (consequence, protocol) =
+        (session.previewer()?.preview(&Edit::Drop(id))?, session.scenario().settings.protocol);
+    Some(preview_sentence(lang, PreviewWords::of(lang).without, &consequence, protocol.keeps_log()))
 }
 
-/// `layouts` has the run as it is, and as the drag would make it. `effect` is known once the drag has been replayed.
+/// `layouts` has the run as it is, and as the drag would make it. `consequence` is known once the drag has been replayed.
 #[hook]
 pub(super) fn use_card(
     props: &FlowProps,
     hand: &Hand,
     layouts: (&Shared<Layout>, &Shared<Layout>),
-    effect: Option<Option<Effect>>,
+    consequence: Option<Option<Consequence>>,
 ) -> Option<Shared<Card>> {
-    let drag = hand.is_dragging().then(|| (hand.dragged_edit().cloned(), effect.is_some()));
+    let drag = hand.is_dragging().then(|| (hand.dragged_edit().cloned(), consequence.is_some()));
     let of = (hand.target, hand.grip, drag, layouts.0.clone(), props.takes_commands, props.lang);
     let card = use_memo(of, |(target, grip, drag, layout, ..)| {
         let writer = Writer { props, layout, grip: *grip, words: FlowLabels::of(props.lang) };
         let card = match (drag, (*target)?) {
-            (Some((edit, _)), target) => match effect {
-                Some(effect) => writer.of_drag(target, edit.as_ref(), effect, layouts.1),
+            (Some((edit, _)), target) => match consequence {
+                Some(consequence) => writer.of_drag(target, edit.as_ref(), consequence, layouts.1),
                 None => Card { notes: vec![writer.words.cancel.to_owned()], ..Card::default() },
             },
             (None, target @ (Target::Message(id) | Target::Head(id))) => writer.of_message(id, target)?,
@@ -83,12 +84,12 @@ struct Writer<'a> {
 }
 
 impl Writer<'_> {
-    fn sentence(&self, premise: &str, effect: Option<Effect>) -> Option<String> {
-        Some(preview_sentence(self.props.lang, premise, &effect?, self.props.view.protocol.keeps_log()))
+    fn sentence(&self, premise: &str, consequence: Option<Consequence>) -> Option<String> {
+        Some(preview_sentence(self.props.lang, premise, &consequence?, self.props.view.protocol.keeps_log()))
     }
 
     fn preview(&self, premise: &str, edit: &Edit) -> Option<String> {
-        self.sentence(premise, self.props.run.trials.as_ref()?.preview(edit))
+        self.sentence(premise, self.props.run.previewer.as_ref()?.preview(edit))
     }
 
     /// Only a mouse gets the hint. The other ways have buttons or keys.
@@ -97,13 +98,13 @@ impl Writer<'_> {
     }
 
     fn button(&self, sign: Icon, name: &'static str, edit: Option<Edit>) -> Option<(Icon, &'static str, Request)> {
-        edit.filter(|_| self.grip == Grip::Held && self.props.run.trials.is_some())
+        edit.filter(|_| self.grip == Grip::Held && self.props.run.previewer.is_some())
             .map(|edit| (sign, name, Request::Edit(edit)))
     }
 
     fn of_message(&self, id: u32, target: Target) -> Option<Card> {
         let (words, premises, arrow) = (self.words, PreviewWords::of(self.props.lang), self.layout.chart.arrow(id)?);
-        let edit = drop_or_restore(self.layout, id).filter(|_| self.props.run.trials.is_some());
+        let edit = drop_or_restore(self.layout, id).filter(|_| self.props.run.previewer.is_some());
         let (premise, hint, sign, name) = match edit {
             Some(Edit::Restore(_)) => (premises.with, words.click_to_restore, Icon::Undo, words.restore),
             _ => (premises.without, words.click_to_drop, Icon::Bin, words.drop_it),
@@ -130,7 +131,7 @@ impl Writer<'_> {
             false => self.preview(PreviewWords::of(self.props.lang).removed, &Edit::Remove(line)),
         };
         let name = if waits { name } else { fill(words.at_tick, &[("subject", &name), ("tick", &tick)]) };
-        let notes = self.notes(name, self.props.run.trials.as_ref().filter(|_| !waits).map(|_| words.drag_to_move));
+        let notes = self.notes(name, self.props.run.previewer.as_ref().filter(|_| !waits).map(|_| words.drag_to_move));
         let buttons = Vec::from_iter(self.button(Icon::Bin, words.remove, Some(Edit::Remove(line))));
         Some(Card { sentence, notes, buttons, ..Card::default() })
     }
@@ -166,13 +167,13 @@ impl Writer<'_> {
         Some(Card { notes, buttons, is_menu: true, ..Card::default() })
     }
 
-    fn of_drag(&self, target: Target, edit: Option<&Edit>, effect: Option<Effect>, edited: &Layout) -> Card {
+    fn of_drag(&self, target: Target, edit: Option<&Edit>, consequence: Option<Consequence>, edited: &Layout) -> Card {
         let (words, premises) = (self.words, PreviewWords::of(self.props.lang));
         let arrow = target.message().and_then(|id| edited.chart.arrow(id));
         let sentence = match (edit, arrow) {
-            (Some(_), _) if effect.is_none() => Some(words.impossible.to_owned()),
-            (Some(Edit::Move(_, tick)), _) => self.sentence(&fill(premises.moved, &[("tick", tick)]), effect),
-            (_, Some(arrow)) => self.sentence(&fill(premises.arriving, &[("tick", &arrow.due_tick)]), effect),
+            (Some(_), _) if consequence.is_none() => Some(words.impossible.to_owned()),
+            (Some(Edit::Move(_, tick)), _) => self.sentence(&fill(premises.moved, &[("tick", tick)]), consequence),
+            (_, Some(arrow)) => self.sentence(&fill(premises.arriving, &[("tick", &arrow.due_tick)]), consequence),
             _ => None,
         };
         let late = arrow.map(|arrow| fill(words.late, &[("ticks", &arrow.delay_ticks)]));

@@ -8,7 +8,7 @@ use paxos_presentation::drawing::flow::{Layout, Weight};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::flow::FlowLabels;
-use paxos_session::edits::{Edit, Trials};
+use paxos_session::edits::{Edit, Previewer};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -19,7 +19,7 @@ const PAUSE_MILLISECONDS: i32 = 12;
 
 #[derive(Clone, PartialEq)]
 pub(super) struct Search {
-    trials: Shared<Trials>,
+    previewer: Shared<Previewer>,
     /// The messages to drop, or to restore. Routine ones come last, because they rarely decide anything.
     all: Rc<[(u32, Edit)]>,
     tried: usize,
@@ -29,20 +29,20 @@ pub(super) struct Search {
 }
 
 impl Search {
-    pub fn new(trials: &Shared<Trials>, layout: &Layout) -> Self {
+    pub fn new(previewer: &Shared<Previewer>, layout: &Layout) -> Self {
         let mut arrows: Vec<_> = layout.chart.arrows.iter().collect();
         arrows.sort_by_key(|arrow| arrow.weight == Weight::Routine);
         let all = arrows.iter().filter_map(|arrow| Some((arrow.id, drop_or_restore(layout, arrow.id)?))).collect();
-        Self { trials: trials.clone(), all, tried: 0, found: Rc::default(), horizon: None }
+        Self { previewer: previewer.clone(), all, tried: 0, found: Rc::default(), horizon: None }
     }
 
     /// Tries the next message. Returns false if none is left.
     pub fn advance(&mut self) -> bool {
         let Some((id, edit)) = self.all.get(self.tried) else { return false };
         self.tried += 1;
-        if let Some(effect) = self.trials.preview(edit) {
-            self.horizon = self.horizon.into_iter().chain(effect.horizon).min();
-            if effect.change.is_decisive() {
+        if let Some(consequence) = self.previewer.preview(edit) {
+            self.horizon = self.horizon.into_iter().chain(consequence.horizon).min();
+            if consequence.change.is_decisive() {
                 self.found = self.found.iter().copied().chain([*id]).collect();
             }
         }
@@ -56,10 +56,10 @@ pub(super) struct Deciders {
 }
 
 #[hook]
-pub(super) fn use_deciders(trials: Option<&Shared<Trials>>, layout: &Shared<Layout>) -> Deciders {
+pub(super) fn use_deciders(previewer: Option<&Shared<Previewer>>, layout: &Shared<Layout>) -> Deciders {
     let progress = use_state_eq(|| None::<Search>);
-    let start = use_memo((trials.cloned(), layout.chart.events.clone()), |(trials, _)| {
-        Some(Search::new(trials.as_ref()?, layout))
+    let start = use_memo((previewer.cloned(), layout.chart.events.clone()), |(previewer, _)| {
+        Some(Search::new(previewer.as_ref()?, layout))
     });
     let is_current = |search: &Search| (*start).as_ref().is_some_and(|start| Rc::ptr_eq(&start.all, &search.all));
     let search = (*progress).clone().filter(is_current).or_else(|| (*start).clone());

@@ -30,7 +30,7 @@ use paxos_presentation::drawing::flow::{Chart, ChartOptions, Frame, Layout, Targ
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::flow::FlowLabels;
 use paxos_session::View;
-use paxos_session::edits::{Edit, Effect, Trials};
+use paxos_session::edits::{Consequence, Edit, Previewer};
 use paxos_session::views::scale::TimeScale;
 use std::ops::Range;
 use std::rc::Rc;
@@ -53,7 +53,7 @@ pub(crate) struct FlowRun {
     /// Whether the run goes on in a way that the picture must not give away.
     pub hides_rest: bool,
     /// Present if the user may edit the run.
-    pub trials: Option<Shared<Trials>>,
+    pub previewer: Option<Shared<Previewer>>,
     /// See [`ChartOptions::story`].
     pub story: Vec<(usize, NodeId, String)>,
 }
@@ -62,7 +62,7 @@ impl FlowRun {
     /// Returns what has been simulated, without a look ahead.
     pub fn so_far(history: &HistoryHandle, view: &View) -> Self {
         let (event_count, end_tick) = (view.event_count, view.frontier.tick);
-        Self { history: history.clone(), event_count, end_tick, hides_rest: true, trials: None, story: Vec::new() }
+        Self { history: history.clone(), event_count, end_tick, hides_rest: true, previewer: None, story: Vec::new() }
     }
 }
 
@@ -95,7 +95,7 @@ pub(crate) struct FlowProps {
     pub selection: Option<Selection>,
     pub clock: DisplayClock,
     pub on_request: Callback<Request>,
-    /// Whether the user may give commands, even if the run has no trials.
+    /// Whether the user may give commands, even if the run cannot be edited.
     #[prop_or_default]
     pub takes_commands: bool,
     #[prop_or_default]
@@ -118,11 +118,12 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
     use_memo(layout.clone(), |layout| hand.borrow_mut().find_again(layout));
     let replayed = use_replayed_edit(props, hand.borrow().dragged_edit());
     let lags = replayed.as_ref() != hand.borrow().dragged_edit();
-    let (shown, effect) = use_dragged_layout(props, &layout, &options, replayed);
-    let deciders = deciders::use_deciders(props.run.trials.as_ref().filter(|_| props.marks_deciders), &layout);
-    let abilities = Abilities { edits: props.run.trials.is_some(), commands: props.takes_commands, tool: props.tool };
+    let (shown, consequence) = use_dragged_layout(props, &layout, &options, replayed);
+    let deciders = deciders::use_deciders(props.run.previewer.as_ref().filter(|_| props.marks_deciders), &layout);
+    let abilities =
+        Abilities { edits: props.run.previewer.is_some(), commands: props.takes_commands, tool: props.tool };
     let input = input::use_input(&hand, (&layout, &viewport), abilities, &props.on_request, &unfolded);
-    let card = card::use_card(props, &hand.borrow(), (&layout, &shown), (!lags).then_some(effect));
+    let card = card::use_card(props, &hand.borrow(), (&layout, &shown), (!lags).then_some(consequence));
     use_axis(props, &layout, *zoom == 0);
     let [cover, pale] = use_cursor(props, &layout, &viewport);
     let (window, size, scale) = (viewport.window(&layout), layout.size(), viewport.scale);
@@ -146,7 +147,7 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
             if layout.chart.arrows.is_empty() && layout.chart.pins.is_empty() {
                 <p class="flow-empty">{words.empty}</p>
             }
-            if props.run.trials.is_some() && !layout.chart.arrows.is_empty() {
+            if props.run.previewer.is_some() && !layout.chart.arrows.is_empty() {
                 {deciders.switch(props.lang, &props.on_request)}
             }
             {menu::menu(props, &zoom)}
@@ -174,7 +175,7 @@ fn under_hand(props: &FlowProps, layout: &Layout, hand: &Hand, lags: bool) -> Ht
     if !props.is_playing {
         figures.push(layout.dots(layout.cursor(props.view.position, props.view.moment.tick as f64)));
     }
-    figures.extend(hand.handle(layout).filter(|_| props.run.trials.is_some()).map(|at| layout.drag_handle(at)));
+    figures.extend(hand.handle(layout).filter(|_| props.run.previewer.is_some()).map(|at| layout.drag_handle(at)));
     figures.iter().map(render_shapes).collect()
 }
 
@@ -193,7 +194,7 @@ fn use_layout(
     let wanted = (run.history.clone(), options);
     let drawn = use_mut_ref(|| wanted.clone());
     let is_long = run.history.read(|history| history.message_count() > MAX_UNTHROTTLED_MESSAGES);
-    let is_stale = *drawn.borrow() != wanted && is_long && run.trials.is_none();
+    let is_stale = *drawn.borrow() != wanted && is_long && run.previewer.is_none();
     if !use_render_delay(is_stale.then_some(THROTTLE_MILLISECONDS)) {
         drawn.replace(wanted);
     }
@@ -228,16 +229,16 @@ fn use_dragged_layout(
     layout: &Shared<Layout>,
     options: &ChartOptions,
     edit: Option<Edit>,
-) -> (Shared<Layout>, Option<Effect>) {
+) -> (Shared<Layout>, Option<Consequence>) {
     let dragged = use_memo((edit, layout.clone()), |(edit, layout)| {
-        let trials = props.run.trials.as_ref()?;
-        let trial = trials.play(edit.as_ref()?).ok()?;
-        let (mut options, moments) = (options.clone(), trial.history().moments());
+        let previewer = props.run.previewer.as_ref()?;
+        let edited = previewer.play(edit.as_ref()?).ok()?;
+        let (mut options, moments) = (options.clone(), edited.history().moments());
         let count = moments.partition_point(|moment| moment.tick <= props.run.end_tick);
         (options.events, options.story) = (events_around(props.view.position, count), Vec::new());
-        Some((Shared::new(layout.frozen(Chart::new(trial.history(), &options))), trials.effect_of(&trial)))
+        Some((Shared::new(layout.frozen(Chart::new(edited.history(), &options))), previewer.consequence_of(&edited)))
     });
-    (*dragged).clone().map_or((layout.clone(), None), |(layout, effect)| (layout, Some(effect)))
+    (*dragged).clone().map_or((layout.clone(), None), |(layout, consequence)| (layout, Some(consequence)))
 }
 
 /// Lets the playback track follow the flow's time axis.

@@ -146,7 +146,7 @@ fn a_flow_that_cannot_be_edited_selects_and_seeks() {
 #[test]
 fn the_search_marks_the_messages_without_which_nothing_is_chosen() {
     let bench = Bench::new("at 0 crash n3\nat 0 propose n1 \"blue\"\nat 25 crash n1\n");
-    let mut search = Search::new(&Shared::new(bench.session.trials().expect("trials")), &bench.layout);
+    let mut search = Search::new(&Shared::new(bench.session.previewer().expect("previewer")), &bench.layout);
     while search.advance() {}
     let names = search.found.iter().filter_map(|id| Some(bench.layout.chart.arrow(*id)?.name.to_string()));
     assert_eq!(names.collect::<Vec<_>>(), ["n1->n2 prepare 1.n1", "n2->n1 promise 1.n1", "n1->n2 accept 1.n1"]);

@@ -1,7 +1,7 @@
 //! Measures and scrolls the picture, and moves the cursor outside the virtual DOM.
 
 use super::FlowProps;
-use crate::page::browser::clock::{Flow, Time};
+use crate::page::browser::clock::{Pace, Time};
 use crate::page::browser::platform;
 use crate::page::browser::web_animation::{RunningAnimation, Track, animate_along};
 use crate::page::state::model::Shared;
@@ -139,14 +139,14 @@ struct Cursor {
     follows: bool,
     /// The place at which the cursor stands still.
     shown: Option<f64>,
-    animation: Option<(Flow, Vec<RunningAnimation>)>,
+    animation: Option<(Pace, Vec<RunningAnimation>)>,
 }
 
 impl Cursor {
     fn paint(&mut self, time: Time) {
         let place = self.layout.cursor(self.position, time.tick);
         match time.flow {
-            Some(flow) if self.animation.as_ref().is_none_or(|(old, _)| *old != flow) => self.animate(time.tick, flow),
+            Some(pace) if self.animation.as_ref().is_none_or(|(old, _)| *old != pace) => self.animate(time.tick, pace),
             None if self.shown != Some(place) => self.stand_at(place),
             _ => {}
         }
@@ -172,15 +172,15 @@ impl Cursor {
         (self.shown, self.animation) = (Some(place), None);
     }
 
-    fn animate(&mut self, tick: f64, flow: Flow) {
-        let moment = |number: usize| tick + (flow.until - tick) * number as f64 / CURSOR_SEGMENTS as f64;
+    fn animate(&mut self, tick: f64, pace: Pace) {
+        let moment = |number: usize| tick + (pace.until - tick) * number as f64 / CURSOR_SEGMENTS as f64;
         let places: Vec<f64> =
             (0..=CURSOR_SEGMENTS).map(|number| self.layout.cursor(self.position, moment(number))).collect();
         let running = self.elements.iter().zip([1.0, -1.0]).filter_map(|(element, sign)| {
             let points: Vec<Point> = places.iter().map(|place| self.shift(*place, sign)).collect();
-            let track = Track { from: tick, to: flow.until, points: &points, jump: f64::INFINITY };
-            animate_along(&element.cast::<Element>()?, &track, &flow)
+            let track = Track { from: tick, to: pace.until, points: &points, jump: f64::INFINITY };
+            animate_along(&element.cast::<Element>()?, &track, &pace)
         });
-        (self.shown, self.animation) = (None, Some((flow, running.collect())));
+        (self.shown, self.animation) = (None, Some((pace, running.collect())));
     }
 }

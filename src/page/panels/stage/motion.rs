@@ -4,7 +4,7 @@
 //! While time runs at a constant rate, messages use browser animations. Otherwise their `transform` is set
 //! directly. Arcs are updated whenever the clock paints.
 
-use crate::page::browser::clock::{Flow, Time};
+use crate::page::browser::clock::{Pace, Time};
 use crate::page::browser::platform::{self, elements};
 use crate::page::browser::web_animation::{RunningAnimation, Track, animate_along};
 use crate::page::state::model::Shared;
@@ -28,7 +28,7 @@ pub struct StageAnimator {
     files: MessageQueues,
     arcs: Vec<TimerArc>,
     /// The time mapping of the running animations.
-    flow: Option<Flow>,
+    pace: Option<Pace>,
 }
 
 /// The maximum distance that a message travels between two keyframes.
@@ -93,7 +93,7 @@ impl StageAnimator {
             resting: Rc::clone(resting),
             files: MessageQueues::default(),
             arcs: arcs.collect(),
-            flow: None,
+            pace: None,
         };
         found.find_messages(root, lanes, before);
         found
@@ -118,10 +118,10 @@ impl StageAnimator {
 
     /// Positions all elements for `time`, or animates them if time is running. Skips negligible movements.
     pub fn paint(&mut self, time: Time) {
-        if !self.messages.is_empty() && (time.flow.is_none() || time.flow != self.flow) {
-            self.flow = time.flow;
+        if !self.messages.is_empty() && (time.flow.is_none() || time.flow != self.pace) {
+            self.pace = time.flow;
             match &time.flow {
-                Some(flow) if !self.view.manual => self.animate_messages(time.tick, flow),
+                Some(pace) if !self.view.manual => self.animate_messages(time.tick, pace),
                 _ => self.paint_messages(time.tick),
             }
         }
@@ -156,8 +156,8 @@ impl StageAnimator {
     }
 
     /// Starts browser animations for all messages.
-    fn animate_messages(&mut self, tick: f64, flow: &Flow) {
-        let until = flow.until.max(tick);
+    fn animate_messages(&mut self, tick: f64, pace: &Pace) {
+        let until = pace.until.max(tick);
         let now = self.positions(tick);
         let farthest = now.iter().zip(self.positions(until)).map(|(now, then)| now.distance(then)).fold(0.0, f64::max);
         let steps = if farthest < 0.2 { 0 } else { ((farthest / KEYFRAME_DISTANCE) as usize + 1).min(MAX_KEYFRAMES) };
@@ -173,9 +173,9 @@ impl StageAnimator {
             if swerves || self.files.follows(index) || self.resting.is_shifted(index) {
                 let points: Vec<Point> = moments.iter().map(|positions| positions[index]).collect();
                 let track = Track { from: tick, to: until, points: &points, jump: JUMP_DISTANCE };
-                self.messages[index].animate(&track, flow, None);
+                self.messages[index].animate(&track, pace, None);
             } else {
-                self.messages[index].animate_to_receiver(message, tick, flow);
+                self.messages[index].animate_to_receiver(message, tick, pace);
             }
         }
     }
@@ -208,14 +208,14 @@ impl AnimatedMessage {
     }
 
     /// Animates an unqueued message all the way to its receiver, across any events in between.
-    fn animate_to_receiver(&mut self, message: &MessageView, tick: f64, flow: &Flow) {
+    fn animate_to_receiver(&mut self, message: &MessageView, tick: f64, pace: &Pace) {
         let (sent_tick, due_tick) = (message.sent_tick, message.due_tick);
         let part = |tick: f64| paxos_presentation::drawing::stage::lanes::progress(message, tick, false);
         if message.held_since_tick.is_some() || due_tick as f64 <= tick {
             self.move_to(self.way.at(part(tick)));
             return;
         }
-        let Flow { zero, per_millisecond, .. } = *flow;
+        let Pace { zero, per_millisecond, .. } = *pace;
         let end = part(due_tick as f64);
         let trajectory = Trajectory { way: self.way, end, sent_tick, due_tick, zero, per_millisecond };
         if self.animation.as_ref().is_some_and(|(_, old)| *old == Some(trajectory)) {
@@ -226,12 +226,12 @@ impl AnimatedMessage {
         let at = |bend: usize| self.way.at(begin + (end - begin) * bend as f64 / bends as f64);
         let points: Vec<Point> = (0..=bends).map(at).collect();
         let track = Track { from: tick, to: due_tick as f64, points: &points, jump: JUMP_DISTANCE };
-        self.animate(&track, flow, Some(trajectory));
+        self.animate(&track, pace, Some(trajectory));
     }
 
-    fn animate(&mut self, track: &Track<'_>, flow: &Flow, trajectory: Option<Trajectory>) {
+    fn animate(&mut self, track: &Track<'_>, pace: &Pace, trajectory: Option<Trajectory>) {
         let several = self.element.as_ref().filter(|_| track.points.len() > 1);
-        match several.and_then(|element| animate_along(element, track, flow)) {
+        match several.and_then(|element| animate_along(element, track, pace)) {
             Some(running) => self.animation = Some((running, trajectory)),
             None => {
                 self.move_to(track.points[0]);

@@ -1,7 +1,7 @@
 //! The top of the screen: each layout's sentence and map, or the question that must be answered first.
 
 use super::map::map;
-use super::{Layout, Outcome, PlanMessage, PlanScreen, edits, layout_name};
+use super::{Layout, PlanMessage, PlanScreen, PlanStatus, edits, layout_name};
 use crate::page::widgets::icons::{Icon, icon};
 use paxos_presentation::i18n::course::with_break_marks;
 use paxos_presentation::i18n::fill::fill;
@@ -52,23 +52,23 @@ fn statement(plan: &PlanScreen, index: usize, context: &Context<PlanScreen>) -> 
     };
     let problem = |text: &str| html! { <p class="plan-problem" role="alert">{text.to_owned()}</p> };
     let (headline, body) = match &layout.outcome {
-        Outcome::Done(result) => match result.get(lang) {
+        PlanStatus::Done(result) => match result.get(lang) {
             Ok(report) => (report.answer.headline.as_str(), explanation(&report.answer, index, context)),
             Err(reason) => (words.no_verdict, problem(reason)),
         },
-        Outcome::Unread(reason) => (words.no_verdict, problem(reason)),
-        Outcome::Unplayed(_) => {
+        PlanStatus::Unread(reason) => (words.no_verdict, problem(reason)),
+        PlanStatus::Unplayed(_) => {
             let is_next = plan.first_unplayed().is_some_and(|(first, _)| first == index);
             let headline = if plan.share().is_some() { words.playing } else { words.unfinished };
             (headline, html! { if is_next { {plan.status(context)} } })
         }
-        Outcome::Unplayable if let Err(reason) = layout.form.scenario(lang) => (words.check_form, problem(&reason)),
-        Outcome::Unplayable if !caveats.unmodelled.is_empty() => {
+        PlanStatus::Unplayable if let Err(reason) = layout.form.scenario(lang) => (words.check_form, problem(&reason)),
+        PlanStatus::Unplayable if !caveats.unmodelled.is_empty() => {
             let named = |text| fill(text, &[("settings", &caveats.unmodelled.join(", "))]);
             let without = button("link-button", named(words.drop_unmodelled), |form| form.caveats.unmodelled.clear());
             (words.no_verdict, html! { <p class="dim">{named(words.unmodelled)}{" "}{without}</p> })
         }
-        Outcome::Unplayable => {
+        PlanStatus::Unplayable => {
             let yes =
                 button("button primary", words.confirm_sites.to_owned(), |form| form.caveats.has_guessed_sites = false);
             let no = button("button", words.merge_sites.to_owned(), PlanForm::merge_sites);

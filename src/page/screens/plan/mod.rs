@@ -45,7 +45,7 @@ struct PlanProps {
     lang: Lang,
 }
 
-enum Outcome {
+enum PlanStatus {
     /// A field is wrong, or the form has a caveat that rules out a verdict.
     Unplayable,
     /// The pasted text has this problem. The answer for the old form would pass for that of the text.
@@ -56,7 +56,7 @@ enum Outcome {
 
 struct Layout {
     form: PlanForm,
-    outcome: Outcome,
+    outcome: PlanStatus,
     /// The pasted configuration, and the sentences about it.
     pasted: (String, Vec<String>),
 }
@@ -74,26 +74,26 @@ impl Layout {
                 (start(&self.form), notes)
             }
             Err(_) if text.trim().is_empty() => (start(&self.form), Vec::new()),
-            Err(problem) => (Outcome::Unread(problem.clone()), vec![problem]),
+            Err(problem) => (PlanStatus::Unread(problem.clone()), vec![problem]),
         };
         self.pasted = (text, notes);
     }
 
     fn report(&self, lang: Lang) -> Option<&PlanReport> {
-        if let Outcome::Done(result) = &self.outcome { result.get(lang).as_ref().ok() } else { None }
+        if let PlanStatus::Done(result) = &self.outcome { result.get(lang).as_ref().ok() } else { None }
     }
 
     /// Returns a callback that opens the worst run of a row, if that has a link.
     fn watch<T>(&self, row: usize) -> Option<Callback<T>> {
-        let Outcome::Done(result) = &self.outcome else { return None };
+        let PlanStatus::Done(result) = &self.outcome else { return None };
         let link = result.links.get(row)?.clone()?;
         Some(Callback::from(move |_| platform::go_to(&link)))
     }
 }
 
-fn start(form: &PlanForm) -> Outcome {
+fn start(form: &PlanForm) -> PlanStatus {
     let scenario = form.scenario(Lang::En).ok().filter(|_| !form.caveats.withholds_verdict());
-    scenario.map_or(Outcome::Unplayable, |scenario| Outcome::Unplayed(Box::new(scenario)))
+    scenario.map_or(PlanStatus::Unplayable, |scenario| PlanStatus::Unplayed(Box::new(scenario)))
 }
 
 /// Returns a callback that changes the form of the layout with this index.
@@ -251,7 +251,7 @@ impl PlanScreen {
 
     fn first_unplayed(&self) -> Option<(usize, &Scenario)> {
         self.layouts.iter().enumerate().find_map(|(index, layout)| match &layout.outcome {
-            Outcome::Unplayed(scenario) => Some((index, &**scenario)),
+            PlanStatus::Unplayed(scenario) => Some((index, &**scenario)),
             _ => None,
         })
     }
@@ -270,7 +270,7 @@ impl PlanScreen {
             JobReport::Progress(done) => *share = done,
             JobReport::Failed(failure) => self.work = PlanWork::Failed(failure),
             JobReport::Done(result) => {
-                self.layouts[*index].outcome = Outcome::Done(result);
+                self.layouts[*index].outcome = PlanStatus::Done(result);
                 self.play_next(context);
             }
         }

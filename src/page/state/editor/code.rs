@@ -4,7 +4,7 @@ use super::{Editor, EditorAction};
 use crate::authoring::problems::LineProblem;
 use crate::page::state::library::Version;
 use crate::page::state::storage::stuck::Mark;
-use crate::page::state::{AppState, Effect, Timer};
+use crate::page::state::{AppState, PageEffect, Timer};
 use paxos_engine::sim::Moment;
 use paxos_engine::specs::ProtocolName;
 use paxos_presentation::i18n::Lang;
@@ -44,12 +44,12 @@ impl AppState {
             self.open_unchanged(Session::new(parse(text).expect("both texts have been played")));
             self.run.imported_text = last.as_deref().map(str::to_owned);
             // On a phone, the stage would scroll the code out of sight.
-            self.emit(Effect::CancelTimer(Timer::Focus));
+            self.emit(PageEffect::CancelTimer(Timer::Focus));
         }
         self.open_editor(None, None);
         self.let_editor_follow();
         self.change_editor(|editor| editor.shows_code = true);
-        self.emit(Effect::ScrollToTop);
+        self.emit(PageEffect::ScrollToTop);
     }
 
     pub(super) fn type_code(&mut self, code: &str) {

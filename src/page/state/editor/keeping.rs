@@ -1,12 +1,12 @@
 //! Saves the editor's text at every change, and brings a saved text back.
 
-use crate::page::state::library::{Edit, KeepError, LibraryReport, Version};
+use crate::page::state::library::{KeepError, LibraryReport, TextChange, Version};
 use crate::page::state::model::Shared;
 use crate::page::state::route::writing::empty_run;
 use crate::page::state::storage::StoreRequest;
 use crate::page::state::storage::draft::{Draft, Pane};
 use crate::page::state::storage::scenarios::OwnScenario;
-use crate::page::state::{AppState, Effect, Timer};
+use crate::page::state::{AppState, PageEffect, Timer};
 use std::rc::Rc;
 
 impl AppState {
@@ -32,7 +32,7 @@ impl AppState {
             self.begin_writing();
         }
         if let Some(old) = self.run.writing.saved.clone() {
-            self.store(StoreRequest::KeepEdit(Edit { level, old, text: text.into() }));
+            self.store(StoreRequest::KeepChange(TextChange { level, old, text: text.into() }));
         }
     }
 
@@ -83,7 +83,7 @@ impl AppState {
         self.change_editor(|editor| editor.shows_code = shows_code);
         self.page.dialog = dialog;
         // On a phone, the stage would scroll the text out of sight.
-        self.emit(Effect::CancelTimer(Timer::Focus));
+        self.emit(PageEffect::CancelTimer(Timer::Focus));
     }
 
     /// Shows the text that has waited for the editor to open, if there is one.

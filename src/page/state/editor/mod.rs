@@ -11,7 +11,7 @@ use super::library::{KeepError, LibraryChange, LibraryReport, Version};
 use super::run::RefreshCause;
 use super::storage::StoreRequest;
 use super::storage::scenarios::OwnScenario;
-use super::{AppState, Effect, Notice, Timer};
+use super::{AppState, Notice, PageEffect, Timer};
 use crate::authoring::compose::{Addition, add};
 use crate::authoring::merge::{merge, says_the_same};
 use crate::authoring::problems::{self, LineProblem};
@@ -59,7 +59,7 @@ pub enum EditorAction {
     Add(Addition),
     /// Runs the code although its last run never ended.
     RunAnyway,
-    /// The answer to [`StoreRequest::KeepEdit`].
+    /// The answer to [`StoreRequest::KeepChange`].
     Kept(Result<Version, KeepError>),
     ChangeLibrary(LibraryChange),
     /// The answer to [`StoreRequest::ChangeLibrary`].
@@ -135,7 +135,7 @@ impl AppState {
                 self.begin_writing();
                 self.remember_text(true);
                 self.play_text(text, self.cursor_now());
-                self.emit(Effect::StartTimer(Timer::Review, REVIEW_AFTER_MILLISECONDS));
+                self.emit(PageEffect::StartTimer(Timer::Review, REVIEW_AFTER_MILLISECONDS));
             }
             EditorAction::Replace(text) => self.replace_text(&text),
             EditorAction::GoToLine(line) => self.go_to_line(line),
@@ -263,7 +263,7 @@ impl AppState {
             seen: self.run_version(),
         }));
         self.store(StoreRequest::KeepLayout(text));
-        self.emit(Effect::StartTimer(Timer::Review, REVIEW_AFTER_MILLISECONDS));
+        self.emit(PageEffect::StartTimer(Timer::Review, REVIEW_AFTER_MILLISECONDS));
     }
 
     fn show_errors(&mut self, text: String) {

@@ -19,13 +19,13 @@ pub struct Version {
 }
 
 #[derive(Clone, PartialEq, Debug)]
-pub struct Edit {
+pub struct TextChange {
     pub level: Option<&'static Level>,
     pub old: Version,
     pub text: Rc<str>,
 }
 
-impl Edit {
+impl TextChange {
     pub fn keep(self, storage: &dyn Storage) -> Result<Version, KeepError> {
         let id = match self.level {
             Some(level) => self.keep_code(storage, level).map(|()| None)?,

@@ -6,7 +6,7 @@ pub mod archive;
 mod edit;
 
 pub use adopt::adopt_saved_runs;
-pub use edit::{Edit, Version, is_of_level};
+pub use edit::{TextChange, Version, is_of_level};
 
 use super::storage::progress::ProgressStore;
 use super::storage::scenarios::{self, MAX_KEPT_BYTES, OwnScenario};

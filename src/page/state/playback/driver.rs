@@ -2,9 +2,9 @@
 //! driver sleeps, waking at whole ticks to update the readouts. It paints every frame only if there are too many
 //! messages for browser animations.
 
-use super::{ClockSetting, Flow};
+use super::{ClockSetting, Pace};
 use crate::page::state::run::RefreshCause;
-use crate::page::state::{AppState, Effect, MAX_ANIMATED_SPEED, PauseReason, SPEEDS, Timer};
+use crate::page::state::{AppState, MAX_ANIMATED_SPEED, PageEffect, PauseReason, SPEEDS, Timer};
 
 /// The playback rate at speed 1. A latency of 10 ticks takes just over a second, long enough to see messages overtake
 /// each other.
@@ -88,7 +88,7 @@ impl AppState {
             // dropped.
             let passed = driver.ticks_passed(self.conditions.now, old);
             driver.pending_ticks = if old > MAX_ANIMATED_SPEED { 0.0 } else { passed };
-            self.emit(Effect::RequestFrame);
+            self.emit(PageEffect::RequestFrame);
         }
         self.page.speed = speed.min(SPEEDS.len() - 1);
     }
@@ -129,7 +129,7 @@ impl AppState {
         if !std::mem::take(&mut self.page.playing) {
             return None;
         }
-        self.emit(Effect::CancelTimer(Timer::Wake));
+        self.emit(PageEffect::CancelTimer(Timer::Wake));
         let (driver, speed) = (&mut self.playback.driver, self.page.speed_factor());
         let since = if driver.clock_running { driver.ticks_passed(self.conditions.now, speed) } else { 0.0 };
         Some(driver.time + since)
@@ -139,7 +139,7 @@ impl AppState {
         let Driver { glide, waited, fast_forwarded_at, .. } = self.playback.driver;
         let time = self.displayed_tick();
         self.playback.driver = Driver { glide, time, waited, fast_forwarded_at, ..Driver::default() };
-        self.emit(Effect::RequestFrame);
+        self.emit(PageEffect::RequestFrame);
     }
 
     pub(super) fn frame(&mut self, now: f64) {
@@ -151,7 +151,7 @@ impl AppState {
             self.end_autoplay_if_due();
         }
         if self.playback.driver.glide.is_some() {
-            self.emit(Effect::RequestFrame);
+            self.emit(PageEffect::RequestFrame);
         } else if self.page.playing {
             self.schedule_next_frame(now);
         } else if matches!(self.playback.clock, ClockSetting::Running(_)) {
@@ -160,7 +160,7 @@ impl AppState {
         }
         // If the state changed, the app calls the painters after rendering it.
         if self.page.shown.revision == revision {
-            self.emit(Effect::Paint);
+            self.emit(PageEffect::Paint);
         }
     }
 
@@ -279,7 +279,7 @@ impl AppState {
         let rate = TICKS_PER_MILLISECOND * speed * self.playback.driver.tempo_factor;
         self.playback.driver.clock_running = false;
         if speed > MAX_ANIMATED_SPEED {
-            return self.emit(Effect::RequestFrame);
+            return self.emit(PageEffect::RequestFrame);
         }
         if held > 0.0 || self.waits_for_command() {
             self.set_clock(ClockSetting::Still(time));
@@ -291,9 +291,9 @@ impl AppState {
             let beside = shown.beside.as_ref().map_or(0, |beside| beside.shown.view.messages.len());
             if shown.view.messages.len() + beside > MAX_BROWSER_ANIMATIONS {
                 self.set_clock(ClockSetting::Still(time));
-                return self.emit(Effect::RequestFrame);
+                return self.emit(PageEffect::RequestFrame);
             }
-            self.set_clock(ClockSetting::Running(Flow::new(now, time, rate, due)));
+            self.set_clock(ClockSetting::Running(Pace::new(now, time, rate, due)));
             self.playback.driver.clock_running = true;
         }
         self.sleep((next - time) / rate);
@@ -302,9 +302,9 @@ impl AppState {
     /// Requests the next frame after `milliseconds`.
     fn sleep(&mut self, milliseconds: f64) {
         if milliseconds < FRAME_MILLISECONDS {
-            return self.emit(Effect::RequestFrame);
+            return self.emit(PageEffect::RequestFrame);
         }
         self.playback.driver.sleep = milliseconds;
-        self.emit(Effect::StartTimer(Timer::Wake, milliseconds.ceil()));
+        self.emit(PageEffect::StartTimer(Timer::Wake, milliseconds.ceil()));
     }
 }

@@ -4,19 +4,19 @@
 
 mod autoplay;
 mod driver;
-mod flow;
+mod pace;
 mod pacing;
 pub mod speeds;
 mod story;
 mod stretch;
 pub mod tempo;
 
-pub use flow::{ClockSetting, Flow};
+pub use pace::{ClockSetting, Pace};
 
 use super::run::RefreshCause;
 use super::storage::StoreRequest;
 use super::storage::settings::Setting;
-use super::{AppState, Effect, Notice, PauseReason};
+use super::{AppState, Notice, PageEffect, PauseReason};
 use autoplay::Autoplay;
 use driver::Driver;
 use pacing::Pacing;
@@ -211,7 +211,7 @@ impl AppState {
 
     fn set_clock(&mut self, setting: ClockSetting) {
         self.playback.clock = setting;
-        self.emit(Effect::SetClock(setting));
+        self.emit(PageEffect::SetClock(setting));
     }
 
     pub(super) fn set_clock_to_cursor(&mut self) {

@@ -2,7 +2,7 @@
 //! scenario.
 
 use super::tempo::{CaptionTimes, TICKS_PER_SECOND, Tempo, lull_speedup, tempo_after};
-use crate::page::state::{AppState, DisplayedRun, Effect, MAX_ANIMATED_SPEED, PauseReason, Timer};
+use crate::page::state::{AppState, DisplayedRun, MAX_ANIMATED_SPEED, PageEffect, PauseReason, Timer};
 use std::rc::Rc;
 
 /// Playback continues for up to this many ticks after a caption appears.
@@ -122,12 +122,12 @@ impl AppState {
         }
         let milliseconds = ticks / (TICKS_PER_SECOND / 1_000.0 * self.page.speed_factor() * self.speedup());
         self.playback.pacing.is_pause_due = true;
-        self.emit(Effect::StartTimer(Timer::Caption, milliseconds.min(CAPTION_DELAY_MILLISECONDS)));
+        self.emit(PageEffect::StartTimer(Timer::Caption, milliseconds.min(CAPTION_DELAY_MILLISECONDS)));
     }
 
     pub(super) fn cancel_caption_pause(&mut self) {
         if std::mem::take(&mut self.playback.pacing.is_pause_due) {
-            self.emit(Effect::CancelTimer(Timer::Caption));
+            self.emit(PageEffect::CancelTimer(Timer::Caption));
         }
     }
 

@@ -1,6 +1,6 @@
 //! Keeps a frame's playback between its start and its end, and repeats it.
 
-use crate::page::state::{AppState, Effect, PauseReason, Timer};
+use crate::page::state::{AppState, PageEffect, PauseReason, Timer};
 use paxos_engine::sim::Moment;
 
 /// How long the last picture stays before a loop starts again.
@@ -41,7 +41,7 @@ impl AppState {
     pub(in crate::page::state) fn loop_soon(&mut self) {
         if self.page.stretch.loops && self.has_played_stretch() {
             self.playback.is_between_rounds = true;
-            self.emit(Effect::StartTimer(Timer::Loop, LOOP_PAUSE_MILLISECONDS));
+            self.emit(PageEffect::StartTimer(Timer::Loop, LOOP_PAUSE_MILLISECONDS));
         }
     }
 

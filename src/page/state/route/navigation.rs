@@ -19,7 +19,7 @@ use crate::page::state::storage::runs::SavedRun;
 use crate::page::state::storage::settings::Setting;
 use crate::page::state::storage::tab::{TabEntry, TabRun};
 use crate::page::state::storage::{Startup, StoreRequest, Visit};
-use crate::page::state::{AppState, Conditions, Effect, LinkProblem, PageState, live};
+use crate::page::state::{AppState, Conditions, LinkProblem, PageEffect, PageState, live};
 use paxos_engine::specs::ProtocolName;
 use paxos_session::Session;
 use paxos_session::scenario::{Scenario, first_scenario};
@@ -27,7 +27,7 @@ use std::rc::Rc;
 
 impl AppState {
     /// Returns the state with which the page starts, and the effects that complete the start.
-    pub fn start(startup: Startup, conditions: Conditions) -> (Self, Vec<Effect>) {
+    pub fn start(startup: Startup, conditions: Conditions) -> (Self, Vec<PageEffect>) {
         let Startup { visit, last, embed, expected, lang, theme, pause_at_captions, panels } = startup;
         let is_embedded = embed.is_some();
         let screen = screen_of(&visit, is_embedded);
@@ -48,7 +48,7 @@ impl AppState {
         let (playback, touring, waiting, effects) = Default::default();
         let mut state = Self { page, run, playback, touring, route, waiting, conditions, effects };
         state.set_clock_to_cursor();
-        state.emit(Effect::Paint);
+        state.emit(PageEffect::Paint);
         if let Some(screen) = screen.in_course() {
             state.show_course_screen(screen, visit.saved_run);
         } else if screen == Screen::Plan {
@@ -136,7 +136,7 @@ impl AppState {
     }
 
     fn open_screen(&mut self) {
-        self.emit(Effect::ScrollToTop);
+        self.emit(PageEffect::ScrollToTop);
         self.page.opened = (self.page.opened.0 + 1, self.route.entry.link.as_deref().unwrap_or_default().into());
     }
 

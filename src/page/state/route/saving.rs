@@ -4,7 +4,7 @@ use super::Screen;
 use crate::page::state::storage::runs::MAX_SAVED_CHARS;
 use crate::page::state::storage::tab::{TabEntry, TabRun};
 use crate::page::state::storage::{SaveOutcome, StoreRequest};
-use crate::page::state::{AppState, Effect, LinkProblem, Notice, SaveProblem, Timer};
+use crate::page::state::{AppState, LinkProblem, Notice, PageEffect, SaveProblem, Timer};
 use paxos_session::{LinkOptions, part};
 
 /// The delay before saving: short enough to precede a reload, long enough to combine a series of clicks.
@@ -14,7 +14,7 @@ impl AppState {
     /// During playback, saving waits until playback stops or the user leaves.
     pub(in crate::page::state) fn save_soon(&mut self) {
         if !self.page.playing && (self.page.shown.revision > 0 || self.needs_saving()) {
-            self.emit(Effect::StartTimer(Timer::Save, SAVE_DELAY_MILLISECONDS));
+            self.emit(PageEffect::StartTimer(Timer::Save, SAVE_DELAY_MILLISECONDS));
         }
     }
 
@@ -96,7 +96,7 @@ impl AppState {
     fn keep_for_rescue(&mut self) -> Option<String> {
         let stuck = self.run.writing.stuck_link.clone();
         let link = stuck.or_else(|| self.session().link(LinkOptions { all_branches: true, here: true }).ok())?;
-        self.emit(Effect::KeepForRescue(link.clone()));
+        self.emit(PageEffect::KeepForRescue(link.clone()));
         Some(link)
     }
 

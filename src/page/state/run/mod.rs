@@ -17,7 +17,7 @@ use super::import::Import;
 use super::route::writing::{Writing, open_unless_stuck};
 use super::storage::runs::SavedRun;
 use super::tour::Touring;
-use super::{AppState, Dialog, Effect, LinkProblem, Notice, PageAction, PlaybackAction, Timer};
+use super::{AppState, Dialog, LinkProblem, Notice, PageAction, PageEffect, PlaybackAction, Timer};
 use paxos_engine::sim::{Command, CommandError, ExerciseRule, Moment};
 use paxos_session::scenario::{Checked, Scenario};
 use paxos_session::{Session, part};
@@ -278,7 +278,7 @@ impl AppState {
         self.page.notify(Notice::Opened);
         // Focus the stage after the closing dialog has restored the focus. Otherwise Space would reopen the dialog
         // instead of playing.
-        self.emit(Effect::StartTimer(Timer::Focus, FOCUS_AFTER_MILLISECONDS));
+        self.emit(PageEffect::StartTimer(Timer::Focus, FOCUS_AFTER_MILLISECONDS));
     }
 
     pub(super) fn swap_run(&mut self, session: Session, keep_old: bool) {

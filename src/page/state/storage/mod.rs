@@ -13,7 +13,7 @@ pub mod stuck;
 pub mod tab;
 
 use super::embed::{Controls, Embed};
-use super::library::{self, Edit, LibraryChange};
+use super::library::{self, LibraryChange, TextChange};
 use super::{Action, EditorAction, LinkProblem, Notice, PageAction, RouteAction, SaveProblem, Theme};
 use paxos_presentation::i18n::Lang;
 use paxos_session::part;
@@ -94,7 +94,7 @@ pub enum StoreRequest {
     /// Keeps the editor's text for this tab, because a link has no room for the author's layout.
     KeepLayout(String),
     /// Keeps the editor's text in *My scenarios*, or as a level's code.
-    KeepEdit(Edit),
+    KeepChange(TextChange),
     /// Asks for [`EditorAction::Reopen`] for the run with this id, and for the text of the scenario with that id.
     ReadDraft(u32, Option<u64>),
     ChangeLibrary(LibraryChange),
@@ -240,7 +240,7 @@ impl Store {
                 return warns.then(|| PageAction::Notify(Notice::NotKept(SaveProblem::Progress)).into());
             }
             StoreRequest::Set(setting) => setting.save(storage),
-            StoreRequest::KeepEdit(edit) => {
+            StoreRequest::KeepChange(edit) => {
                 return Some(EditorAction::Kept(part::editor(|| edit.keep(storage))).into());
             }
             StoreRequest::ReadDraft(run, id) => {

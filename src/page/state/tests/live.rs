@@ -53,9 +53,9 @@ fn winner(tab: &Tab) -> Option<&str> {
 
 /// Returns the `accept` messages whose loss changes the winner.
 fn deciding_accepts(session: &Session) -> Vec<u32> {
-    let (trials, outline) = (session.trials().expect("trials"), session.outline());
+    let (previewer, outline) = (session.previewer().expect("previewer"), session.outline());
     let turns =
-        |id: &u32| trials.preview(&Edit::Drop(*id)).is_some_and(|it| matches!(it.change, Change::Replaces { .. }));
+        |id: &u32| previewer.preview(&Edit::Drop(*id)).is_some_and(|it| matches!(it.change, Change::Replaces { .. }));
     let messages = (0..).zip(outline.history().expect("a short run").messages());
     messages.filter(|(_, it)| it.name.label.kind == Kind::Accept).map(|(id, _)| id).filter(turns).collect()
 }

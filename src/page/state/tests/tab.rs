@@ -6,7 +6,7 @@ use crate::page::state::parts::PartSet;
 use crate::page::state::playback::ClockSetting;
 use crate::page::state::storage::tab::TabEntry;
 use crate::page::state::storage::{Storage, Store};
-use crate::page::state::{Action, AppState, Conditions, Effect, PlaybackAction, RouteAction, Timer};
+use crate::page::state::{Action, AppState, Conditions, PageEffect, PlaybackAction, RouteAction, Timer};
 use std::cell::Cell;
 
 const FRAME_MILLISECONDS: f64 = 16.0;
@@ -174,32 +174,32 @@ impl Tab {
             .for_each(|effect| self.perform(effect));
     }
 
-    fn perform(&mut self, effect: Effect) {
+    fn perform(&mut self, effect: PageEffect) {
         match effect {
-            Effect::SetClock(setting) => self.clock = setting,
-            Effect::RequestFrame => {
+            PageEffect::SetClock(setting) => self.clock = setting,
+            PageEffect::RequestFrame => {
                 let next = ((self.now() / FRAME_MILLISECONDS).floor() + 1.0) * FRAME_MILLISECONDS;
                 self.next_frame.get_or_insert(next);
             }
-            Effect::StartTimer(timer, milliseconds) => {
+            PageEffect::StartTimer(timer, milliseconds) => {
                 self.cancel_timer(timer);
                 self.timers.push((timer, self.now() + milliseconds.trunc()));
             }
-            Effect::CancelTimer(timer) => self.cancel_timer(timer),
-            Effect::Store(request) => {
+            PageEffect::CancelTimer(timer) => self.cancel_timer(timer),
+            PageEffect::Store(request) => {
                 if let Some(answer) = with_only(self.loaded, || self.store.perform(request)) {
                     self.update(answer);
                 }
             }
-            Effect::Load(parts) => {
+            PageEffect::Load(parts) => {
                 self.requested = self.requested | parts;
                 if !self.is_offline {
                     self.go_online();
                 }
             }
-            Effect::KeepForRescue(link) => self.rescue_link = Some(link),
-            Effect::FocusStage => self.is_stage_focused = true,
-            Effect::Paint | Effect::ScrollToTop => {}
+            PageEffect::KeepForRescue(link) => self.rescue_link = Some(link),
+            PageEffect::FocusStage => self.is_stage_focused = true,
+            PageEffect::Paint | PageEffect::ScrollToTop => {}
         }
     }
 

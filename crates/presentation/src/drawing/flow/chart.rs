@@ -78,7 +78,7 @@ pub struct Pin {
 
 /// A value that becomes chosen, a property that breaks, or a step on the way to that.
 #[derive(Clone, PartialEq, Debug)]
-pub(super) struct Outcome {
+pub(super) struct OutcomeMark {
     pub step: usize,
     /// A broken property has none.
     pub value: Option<DrawnValue>,
@@ -111,7 +111,7 @@ pub struct Chart {
     /// In the order of their ids.
     pub arrows: Vec<Arrow>,
     pub(super) ribbons: Ribbons,
-    pub(super) outcomes: Vec<Outcome>,
+    pub(super) outcomes: Vec<OutcomeMark>,
     pub pins: Vec<Pin>,
     pub(super) folds: Vec<Fold>,
 }
@@ -193,9 +193,9 @@ impl Chart {
         self.pins.iter().find(|pin| pin.line == line).map(|pin| (pin, self.ticks[pin.step]))
     }
 
-    fn story_step(&self, (position, node, label): &(usize, NodeId, String)) -> Option<Outcome> {
+    fn story_step(&self, (position, node, label): &(usize, NodeId, String)) -> Option<OutcomeMark> {
         let (step, lanes) = (self.step_of(position.checked_sub(1)?)?, vec![self.find_lane(*node)?]);
-        Some(Outcome { step, value: None, lanes, titles: [label.clone(), label.clone()], detail: String::new() })
+        Some(OutcomeMark { step, value: None, lanes, titles: [label.clone(), label.clone()], detail: String::new() })
     }
 
     /// `chosen` has the earlier choices. A later ballot that chooses the same value again gets no mark.
@@ -204,12 +204,12 @@ impl Chart {
         history: RunHistory<'_>,
         (step, event): (usize, &EventView),
         chosen: &mut Vec<(Slot, Value)>,
-    ) -> Vec<Outcome> {
+    ) -> Vec<OutcomeMark> {
         let (lang, words, mut all) = (self.lang, FlowWords::of(self.lang), Vec::new());
         let own_lane = || Vec::from_iter(event.node.and_then(|node| self.find_lane(node)));
         if let Some(label) = event.newly_broken.first().and_then(|_| label_of(event, lang)) {
             let titles = [label.text.clone(), label.text];
-            all.push(Outcome { step, value: None, lanes: own_lane(), titles, detail: String::new() });
+            all.push(OutcomeMark { step, value: None, lanes: own_lane(), titles, detail: String::new() });
         }
         for (slot, vote) in &event.newly_chosen {
             // A value without a colour is the protocol's own, such as a no-op.
@@ -225,7 +225,7 @@ impl Chart {
             };
             let has_quorum = (2..=5).contains(&voters.len());
             let detail = fill(detail, &[("nodes", &node_list(lang, &voters)), ("ballot", &vote.ballot)]);
-            all.push(Outcome {
+            all.push(OutcomeMark {
                 step,
                 value: Some(value),
                 lanes: if voters.is_empty() { own_lane() } else { voters.iter().map(|it| self.lane_of(*it)).collect() },

@@ -2,7 +2,7 @@
 //! is raised, and what the protocol did is flat.
 
 use super::arrows::{Fate, Weight};
-use super::chart::{Outcome, Pin};
+use super::chart::{OutcomeMark, Pin};
 use super::layout::{CROSS_RADIUS, ItemKind, Layout};
 use super::paint::{Depth, Sheet, arrowhead, line};
 use super::tags::{SIGN_LENGTH, Tag, TagKind};
@@ -294,7 +294,7 @@ impl Overlay<'_> {
     }
 
     /// A choice is one mark: a diamond, a band, and a dot on each voter.
-    fn outcome(&mut self, outcome: &Outcome, tag: Option<&Tag>) {
+    fn outcome(&mut self, outcome: &OutcomeMark, tag: Option<&Tag>) {
         let (frame, value, is_past) = (&self.layout.frame, outcome.value.as_ref(), outcome.step <= self.now);
         let (paint, place) =
             (if value.is_some() { Paint::Value } else { Paint::Bad }, self.layout.scale.steps[outcome.step]);

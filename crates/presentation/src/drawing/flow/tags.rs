@@ -2,7 +2,7 @@
 //! of replies on their arrows.
 
 use super::arrows::{Arrow, Weight};
-use super::chart::{Chart, Outcome, Pin};
+use super::chart::{Chart, OutcomeMark, Pin};
 use super::frame::{Frame, Row};
 use super::layout::{CROSS_RADIUS, Layout};
 use super::scale::Need;
@@ -75,12 +75,12 @@ fn flag_side(frame: &Frame, lane: usize) -> usize {
 }
 
 /// The future's title is the longer one.
-fn outcome_block(frame: &Frame, outcome: &Outcome) -> Block {
+fn outcome_block(frame: &Frame, outcome: &OutcomeMark) -> Block {
     let title = if frame.is_vertical { Words::new(&outcome.titles[0], "") } else { Words::new("", &outcome.titles[1]) };
     tag_block(frame, &title)
 }
 
-fn outcome_length(frame: &Frame, outcome: &Outcome, row: Row) -> f64 {
+fn outcome_length(frame: &Frame, outcome: &OutcomeMark, row: Row) -> f64 {
     let title = frame.length_of(&outcome_block(frame, outcome));
     let is_tall = !frame.is_vertical && row.size > 30.0;
     SIGN_LENGTH + 4.0 + if is_tall { (title * 1.2).max(text_width(&outcome.detail, 12.0)) } else { title }
@@ -180,7 +180,7 @@ impl Margins<'_> {
         [rows(side), rows(1 - side)].concat()
     }
 
-    fn place_outcome(&mut self, index: usize, outcome: &Outcome) {
+    fn place_outcome(&mut self, index: usize, outcome: &OutcomeMark) {
         let (frame, start) = (&self.layout.frame, self.layout.scale.steps[outcome.step] - SIGN_LENGTH / 2.0);
         let area = self
             .slots(0, 2)

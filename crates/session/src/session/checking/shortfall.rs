@@ -68,22 +68,22 @@ pub(super) fn find(run: &Session, from: CheckFrom, questions: &[Question], allow
             requests_of(&run.remaining_commands(CheckFrom::Start))
         }
     };
-    let trial = Trial { protocol: settings.protocol, node_count: settings.node_count, requests, allowance };
+    let demand = Demand { protocol: settings.protocol, node_count: settings.node_count, requests, allowance };
     let is_about_safety = questions.iter().any(|asked| matches!(asked, Question::Holds(_) | Question::VotingStep));
     let quorums = settings.disjoint_quorums().filter(|_| is_about_safety);
     let quorums = quorums.map(|sizes| Shortfall::Quorums(sizes, settings.node_count));
-    quorums.into_iter().chain(trial.shortfall(questions)).collect()
+    quorums.into_iter().chain(demand.shortfall(questions)).collect()
 }
 
 /// What a search asks of the cluster.
-struct Trial {
+struct Demand {
     protocol: ProtocolName,
     node_count: u8,
     requests: Vec<(NodeId, Value)>,
     allowance: SearchBudget,
 }
 
-impl Trial {
+impl Demand {
     /// A single decision is all about agreement, so each question must be tested. A log has many properties that one
     /// command can break, so it falls short only if none is tested.
     fn shortfall(&self, questions: &[Question]) -> Option<Shortfall> {

@@ -1,6 +1,6 @@
 //! Writes an edit as scenario lines.
 
-use super::{Edit, Trials};
+use super::{Edit, Previewer};
 use crate::scenario::{MAX_TICK, ScriptLine, Statement, format_item};
 use crate::session::branches::BranchTree;
 use crate::session::branches::branch::{Branch, BranchLine};
@@ -17,7 +17,7 @@ fn gone() -> CommandError {
     CommandError::Refused("the run has changed".to_owned())
 }
 
-impl Trials {
+impl Previewer {
     /// Returns the lines of the edited run, and the command that the edit is about.
     pub(super) fn lines_with(&self, edit: &Edit) -> Result<(Lines, Command), CommandError> {
         let (base, history) = (&*self.base, self.base.history());

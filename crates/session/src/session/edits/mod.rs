@@ -1,31 +1,31 @@
 //! Edits of a whole run: what the user does by hand in the flow.
 //!
 //! [`Session::execute`] acts at the cursor, and opens a branch in the past. An [`Edit`] acts anywhere and keeps the
-//! later lines, so the run is played again from its start. [`Trials`] plays an edit without making it, and says what it
+//! later lines, so the run is played again from its start. [`Previewer`] plays an edit without making it, and says what it
 //! would change.
 
 mod lines;
-mod outcome;
+mod summary;
 #[cfg(test)]
 mod tests;
 
-pub use outcome::{Change, Effect};
+pub use summary::{Change, Consequence};
 
 use super::branches::branch::{Branch, BranchLine};
 use super::views::outline::Outline;
 use super::{RunHistory, Session};
 use crate::scenario::{MAX_TICK, Scenario, Statement};
-use outcome::Outcome;
 use paxos_engine::sim::{Command, CommandError, Moment};
 use std::cell::OnceCell;
 use std::rc::Rc;
+use summary::RunSummary;
 
 /// A longer run takes too long to play again for every edit.
 pub const MAX_EDITED_EVENTS: usize = 8_000;
 /// Runs are compared for this many timeouts beyond the outline, which leaves time for a retry or an election.
 const TIMEOUTS_COMPARED: u64 = 4;
-/// A trial stops at this many events, because one edit can set off a storm of messages.
-const MAX_TRIAL_EVENTS: usize = 3 * MAX_EDITED_EVENTS;
+/// A preview stops at this many events, because one edit can set off a storm of messages.
+const MAX_PREVIEW_EVENTS: usize = 3 * MAX_EDITED_EVENTS;
 
 /// Message ids and line indices are those of [`Outline::history`].
 #[derive(Clone, PartialEq, Debug)]
@@ -43,27 +43,27 @@ pub enum Edit {
 }
 
 /// Plays edits of one run, and compares them with it.
-pub struct Trials {
+pub struct Previewer {
     scenario: Rc<Scenario>,
     /// The run as it is, played to the end of its outline.
     base: Rc<Branch>,
     is_draft: bool,
     horizon: u64,
-    outcome: OnceCell<Outcome>,
+    summary: OnceCell<RunSummary>,
 }
 
 /// A run with one more edit.
-pub struct Trial {
+pub struct EditedRun {
     branch: Branch,
 }
 
-impl Trial {
+impl EditedRun {
     pub fn history(&self) -> RunHistory<'_> {
         self.branch.history()
     }
 }
 
-impl Trials {
+impl Previewer {
     /// The last tick of every comparison.
     pub fn horizon(&self) -> u64 {
         self.horizon
@@ -73,14 +73,14 @@ impl Trials {
     ///
     /// # Errors
     /// Fails if the edit's command is impossible at its tick, or if its subject does not exist.
-    pub fn play(&self, edit: &Edit) -> Result<Trial, CommandError> {
-        Ok(Trial { branch: self.play_lines(self.lines_with(edit)?.0) })
+    pub fn play(&self, edit: &Edit) -> Result<EditedRun, CommandError> {
+        Ok(EditedRun { branch: self.play_lines(self.lines_with(edit)?.0) })
     }
 
     fn play_lines(&self, mut lines: Vec<BranchLine>) -> Branch {
         loop {
             let mut branch = Branch::new(&self.scenario.settings, lines);
-            branch.play_within(Moment::after_tick(self.horizon), MAX_TRIAL_EVENTS);
+            branch.play_within(Moment::after_tick(self.horizon), MAX_PREVIEW_EVENTS);
             match self.with_stranded_lines_following(&branch) {
                 Some(mended) => lines = mended,
                 None => return branch,
@@ -88,19 +88,19 @@ impl Trials {
         }
     }
 
-    /// Returns the most important difference between the trial and the run as it is.
-    pub fn effect_of(&self, trial: &Trial) -> Effect {
-        let own = self.outcome.get_or_init(|| {
+    /// Returns the most important difference between the edited run and the run as it is.
+    pub fn consequence_of(&self, edited: &EditedRun) -> Consequence {
+        let own = self.summary.get_or_init(|| {
             let mut played = Branch::clone(&self.base);
-            played.play_within(Moment::after_tick(self.horizon), MAX_TRIAL_EVENTS);
-            Outcome::of(&played, self.horizon)
+            played.play_within(Moment::after_tick(self.horizon), MAX_PREVIEW_EVENTS);
+            RunSummary::of(&played, self.horizon)
         });
-        own.compare(&Outcome::of(&trial.branch, self.horizon))
+        own.compare(&RunSummary::of(&edited.branch, self.horizon))
     }
 
     /// Returns `None` if the edit is impossible.
-    pub fn preview(&self, edit: &Edit) -> Option<Effect> {
-        self.play(edit).ok().map(|trial| self.effect_of(&trial))
+    pub fn preview(&self, edit: &Edit) -> Option<Consequence> {
+        self.play(edit).ok().map(|edited| self.consequence_of(&edited))
     }
 }
 
@@ -108,13 +108,13 @@ impl Session {
     /// Returns `None` unless the run can be edited. A manual run has no time in which to move anything, two runs name
     /// their messages differently, and a preview would give away a question or an exercise.
     #[doc(hidden)]
-    pub fn trials(&self) -> Option<Trials> {
+    pub fn previewer(&self) -> Option<Previewer> {
         let (settings, outline): (_, Rc<Outline>) = (&self.scenario.settings, self.outline());
         let is_fixed = self.why_fixed().is_some();
         let base = outline.played().filter(|base| !is_fixed && base.event_count() <= MAX_EDITED_EVENTS)?;
         let horizon = (outline.end + TIMEOUTS_COMPARED * u64::from(settings.timeout_ticks)).min(MAX_TICK);
         let (scenario, base) = (Rc::clone(&self.scenario), Rc::clone(base));
-        Some(Trials { scenario, base, is_draft: self.is_draft, horizon, outcome: OnceCell::new() })
+        Some(Previewer { scenario, base, is_draft: self.is_draft, horizon, summary: OnceCell::new() })
     }
 
     /// Says why no run of this scenario can be edited, however short it is.
@@ -137,12 +137,12 @@ impl Session {
         if let Some(reason) = self.why_fixed() {
             return Err(CommandError::Refused(reason.to_owned()));
         }
-        let trials = self.trials().ok_or(CommandError::TooManyEvents(MAX_EDITED_EVENTS))?;
-        let (lines, command) = trials.lines_with(edit)?;
+        let previewer = self.previewer().ok_or(CommandError::TooManyEvents(MAX_EDITED_EVENTS))?;
+        let (lines, command) = previewer.lines_with(edit)?;
         // Only a line that names a message can be stranded, and it takes a replay to tell.
         let names_message =
             |line: &BranchLine| matches!(line.item.what, Statement::Command(Command::Drop(_) | Command::Hold(_)));
-        let lines = if lines.iter().any(names_message) { trials.play_lines(lines).lines } else { lines };
+        let lines = if lines.iter().any(names_message) { previewer.play_lines(lines).lines } else { lines };
         if self.tree.shares_lines() && self.tree.branches().len() >= super::MAX_BRANCHES {
             return Err(CommandError::TooManyBranches(super::MAX_BRANCHES));
         }

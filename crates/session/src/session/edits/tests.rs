@@ -1,6 +1,6 @@
 //! Tests of edits and their previews.
 
-use super::outcome::Outcome;
+use super::summary::RunSummary;
 use super::{Change, Edit};
 use crate::scenario::parse;
 use crate::session::{LinkOptions, Session};
@@ -27,10 +27,10 @@ fn is_dropped(session: &Session, id: u32) -> bool {
 }
 
 /// Plays the run's text from scratch, so that nothing of the edit's own replay is left.
-fn outcome_of_text(session: &Session, horizon: u64) -> Outcome {
+fn outcome_of_text(session: &Session, horizon: u64) -> RunSummary {
     let mut fresh = open(&session.text(false));
     fresh.seek(Moment::after_tick(horizon));
-    Outcome::of(fresh.branch(), horizon)
+    RunSummary::of(fresh.branch(), horizon)
 }
 
 #[test]
@@ -74,7 +74,8 @@ fn an_edit_whose_message_is_never_sent_waits_for_it() {
 #[test]
 fn a_preview_tells_a_deciding_message_from_one_that_changes_nothing() {
     let session = open("paxos 1\nlatency 10\nat 0 propose n1 \"blue\"\nat 0 crash n3\nat 25 crash n1\n");
-    let change = |name| session.trials()?.preview(&Edit::Drop(message(&session, name))).map(|effect| effect.change);
+    let change =
+        |name| session.previewer()?.preview(&Edit::Drop(message(&session, name))).map(|consequence| consequence.change);
     let blue = Value::new("blue").expect("a value");
     assert_eq!(change("n1->n2 accept"), Some(Change::NotChosen(blue.clone())));
     assert_eq!(change("n2->n1 accepted"), Some(Change::Nothing(Some(blue))));
@@ -142,12 +143,12 @@ proptest! {
         let mut session = open(&format!("paxos 1\nprotocol {protocol}\nseed {seed}\nlatency 3..9\ntimeout 40\n{body}\n"));
         session.play_to(cursor);
         for step in steps {
-            let (Some(edit), Some(trials)) = (edit_of(&session, step), session.trials()) else { continue };
-            let (before, text) = (outcome_of_text(&session, trials.horizon()), session.text(false));
-            let preview = trials.preview(&edit);
+            let (Some(edit), Some(previewer)) = (edit_of(&session, step), session.previewer()) else { continue };
+            let (before, text) = (outcome_of_text(&session, previewer.horizon()), session.text(false));
+            let preview = previewer.preview(&edit);
             prop_assert_eq!(session.edit(&edit).is_ok(), preview.is_some());
             let Some(preview) = preview else { continue };
-            prop_assert_eq!(preview, before.compare(&outcome_of_text(&session, trials.horizon())), "{:?}\n{}", edit, text);
+            prop_assert_eq!(preview, before.compare(&outcome_of_text(&session, previewer.horizon())), "{:?}\n{}", edit, text);
 
             let edited = session.text(false);
             let link = session.link(LinkOptions { all_branches: true, here: true }).expect("a link");

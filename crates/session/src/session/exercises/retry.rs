@@ -7,7 +7,7 @@ use paxos_engine::sim::{Command, CommandError, Moment};
 /// A command and the moment at which the learner gives it.
 pub type TimedMove = (Moment, Command);
 
-/// The number of events for which a trial waits for a goal that has no time.
+/// The number of events for which an attempt waits for a goal that has no time.
 pub(super) const PATIENCE_EVENTS: usize = 200;
 
 impl Session {
@@ -79,17 +79,17 @@ impl Session {
 
     /// Returns the moves of `solution` that the learner has not made yet, if they solve the exercise from the cursor.
     pub fn rest_of_solution(&self, solution: &[TimedMove]) -> Option<Vec<TimedMove>> {
-        let mut trial = self.scratch_copy();
+        let mut attempt = self.scratch_copy();
         let mut rest = solution.to_vec();
-        for made in trial.exercise()?.moves {
+        for made in attempt.exercise()?.moves {
             if let Some(index) = rest.iter().position(|(_, command)| *command == made) {
                 rest.remove(index);
             }
         }
         for a_move in &mut rest {
-            a_move.0 = trial.play_move(a_move).ok()?;
+            a_move.0 = attempt.play_move(a_move).ok()?;
         }
-        trial.play_to_outcome().then_some(rest)
+        attempt.play_to_outcome().then_some(rest)
     }
 
     /// Parses body lines as moves in this run's cluster. A line without a time follows the previous move at once.

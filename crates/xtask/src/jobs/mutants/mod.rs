@@ -2,16 +2,16 @@
 //! rules and the properties.
 //!
 //! cargo-mutants would compile the crate once for each mutant, which takes hours. So [`sample`] only asks it for the
-//! mutants, [`workspace`] compiles all of them into one copy of the crates, and [`trial`] switches on one at a time.
+//! mutants, [`workspace`] compiles all of them into one copy of the crates, and [`suite`] switches on one at a time.
 
 mod sample;
-mod trial;
+mod suite;
 mod workspace;
 
 use crate::progress::timed;
 use anyhow::{Context, Result, bail};
 use sample::Mutant;
-use trial::{Suite, Verdict};
+use suite::{Suite, Verdict};
 use workspace::Workspace;
 
 const DEFAULT_COUNT: usize = 150;

@@ -19,7 +19,7 @@ use anyhow::Result;
 use stage::{background, foreground};
 use std::path::Path;
 use std::sync::OnceLock;
-use summary::Outcome;
+use summary::StageReport;
 
 /// The number of browser cases that run at once. Cases often wait, so it takes three to keep two cores busy.
 const AT_A_TIME: [&str; 2] = ["--at-a-time", "3"];
@@ -58,20 +58,20 @@ const FULL: Round = Round {
 };
 
 pub fn run(args: &[&str]) -> Result<()> {
-    let (outcomes, total) = measure(|| stages(args));
-    match outcomes? {
-        Some(outcomes) => summary::print(&outcomes, total),
+    let (reports, total) = measure(|| stages(args));
+    match reports? {
+        Some(reports) => summary::print(&reports, total),
         None => module::run(args[0], &args[1..]),
     }
 }
 
 /// Runs the stages of a command. Returns `None` if the first argument names no command.
-fn stages(args: &[&str]) -> Result<Option<Vec<Outcome>>> {
-    let mut outcomes = Vec::new();
+fn stages(args: &[&str]) -> Result<Option<Vec<StageReport>>> {
+    let mut reports = Vec::new();
     if matches!(args, ["e2e" | "recipes", ..]) && !build::exists() && !args.contains(&"--dir") {
-        outcomes.push(foreground("release build", &[])?);
+        reports.push(foreground("release build", &[])?);
     }
-    outcomes.extend(match args {
+    reports.extend(match args {
         [] => vec![foreground("native tests", &[])?],
         ["release"] => RELEASE.run()?,
         ["full" | "all"] => FULL.run()?.into_iter().chain([foreground("trunk", &[])?]).collect(),
@@ -85,26 +85,26 @@ fn stages(args: &[&str]) -> Result<Option<Vec<Outcome>>> {
         ["e2e", options @ ..] => chosen_cases(options)?,
         _ => return Ok(None),
     });
-    Ok(Some(outcomes))
+    Ok(Some(reports))
 }
 
 impl Round {
     /// The foreground has the release build, which is a long chain of single-threaded steps, and then the browser
     /// cases, which often wait. The background fills the gaps of both.
-    fn run(&self) -> Result<Vec<Outcome>> {
-        let mut outcomes = vec![foreground("formatting", &[])?];
+    fn run(&self) -> Result<Vec<StageReport>> {
+        let mut reports = vec![foreground("formatting", &[])?];
         // Install the toolchain first, because it must not change while stages use it.
         rust::Toolchain::install(true)?;
         rust::component("clippy", "clippy")?;
         files::remove_folder(Path::new("dist"))?;
         let (built, installed) = (OnceLock::new(), OnceLock::new());
-        outcomes.extend(side_by_side(&[
+        reports.extend(side_by_side(&[
             &|| {
-                let mut outcomes = vec![foreground("release build", self.build_options)?];
+                let mut reports = vec![foreground("release build", self.build_options)?];
                 built.wait();
                 installed.wait();
-                outcomes.extend(self.test_release_build()?);
-                Ok(outcomes)
+                reports.extend(self.test_release_build()?);
+                Ok(reports)
             },
             &|| {
                 let builds = in_background(self.builds);
@@ -117,39 +117,39 @@ impl Round {
                 Ok(vec![browsers?])
             },
         ])?);
-        Ok(outcomes)
+        Ok(reports)
     }
 
-    fn test_release_build(&self) -> Result<Vec<Outcome>> {
+    fn test_release_build(&self) -> Result<Vec<StageReport>> {
         if !build::exists() {
             note("Skipping the npm package, the weight and the browser cases, which need the release build.");
             return Ok(Vec::new());
         }
-        let mut outcomes = vec![foreground("npm package", self.package_options)?, foreground("weight", &[])?];
+        let mut reports = vec![foreground("npm package", self.package_options)?, foreground("weight", &[])?];
         let options = [["--cases", self.cases], AT_A_TIME].concat();
-        outcomes.extend(in_browsers(self.engines.iter().copied(), &options)?);
-        Ok(outcomes)
+        reports.extend(in_browsers(self.engines.iter().copied(), &options)?);
+        Ok(reports)
     }
 }
 
 /// `./dev test e2e`.
-fn chosen_cases(args: &[&str]) -> Result<Vec<Outcome>> {
-    let mut outcomes = vec![foreground("native build", &[])?, foreground("harness", &[])?];
-    outcomes.extend(match args {
+fn chosen_cases(args: &[&str]) -> Result<Vec<StageReport>> {
+    let mut reports = vec![foreground("native build", &[])?, foreground("harness", &[])?];
+    reports.extend(match args {
         [engines, options @ ..] if !engines.starts_with('-') => in_browsers(engines.split(','), options)?,
         options => in_browsers(ENGINES, options)?,
     });
-    Ok(outcomes)
+    Ok(reports)
 }
 
-fn in_browsers<'a>(engines: impl IntoIterator<Item = &'a str>, options: &[&str]) -> Result<Vec<Outcome>> {
+fn in_browsers<'a>(engines: impl IntoIterator<Item = &'a str>, options: &[&str]) -> Result<Vec<StageReport>> {
     engines.into_iter().map(|engine| foreground(&format!("e2e {engine}"), options)).collect()
 }
 
-fn in_background(stages: &[&str]) -> Result<Vec<Outcome>> {
+fn in_background(stages: &[&str]) -> Result<Vec<StageReport>> {
     stages.iter().map(|name| background(name, &[])).collect()
 }
 
-fn side_by_side(lanes: &[Lane<Vec<Outcome>>]) -> Result<Vec<Outcome>> {
+fn side_by_side(lanes: &[Lane<Vec<StageReport>>]) -> Result<Vec<StageReport>> {
     Ok(process::side_by_side(lanes)?.into_iter().flatten().collect())
 }

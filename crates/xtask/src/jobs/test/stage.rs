@@ -2,7 +2,7 @@
 //! priority.
 
 use super::native::{self, Size};
-use super::summary::{Counts, Outcome};
+use super::summary::{Counts, StageReport};
 use crate::files;
 use crate::install::browsers;
 use crate::jobs::{build, e2e, lint, package, recipes, released_api, trunk};
@@ -61,21 +61,21 @@ pub fn run_here(name: &str, options: &[&str]) -> Result<()> {
 }
 
 /// Runs a stage and shows its output as it comes.
-pub fn foreground(name: &str, options: &[&str]) -> Result<Outcome> {
-    let outcome = find(name)?.run_child(name, options, "0", |line| println!("{line}"))?;
-    note(&format!("{name}: {}", outcome.times));
-    Ok(outcome)
+pub fn foreground(name: &str, options: &[&str]) -> Result<StageReport> {
+    let report = find(name)?.run_child(name, options, "0", |line| println!("{line}"))?;
+    note(&format!("{name}: {}", report.times));
+    Ok(report)
 }
 
 /// Runs a stage at low priority and shows its output at the end.
-pub fn background(name: &str, options: &[&str]) -> Result<Outcome> {
-    let outcome = find(name)?.run_child(&format!("in the background: {name}"), options, "10", |_| ())?;
-    print!("\n==> {name} ended after {}\n{}", outcome.times, files::read_text(log_file(name)?)?);
-    Ok(outcome)
+pub fn background(name: &str, options: &[&str]) -> Result<StageReport> {
+    let report = find(name)?.run_child(&format!("in the background: {name}"), options, "10", |_| ())?;
+    print!("\n==> {name} ended after {}\n{}", report.times, files::read_text(log_file(name)?)?);
+    Ok(report)
 }
 
 impl Stage {
-    fn run_child(&self, title: &str, options: &[&str], niceness: &str, show: impl Fn(&str)) -> Result<Outcome> {
+    fn run_child(&self, title: &str, options: &[&str], niceness: &str, show: impl Fn(&str)) -> Result<StageReport> {
         let (title, path) = ([&[title], options].concat().join(" "), log_file(self.name)?);
         let mut log = File::create(&path)?;
         let mut child = command("nice -n");
@@ -90,7 +90,7 @@ impl Stage {
         if result.is_ok() {
             remember(&title, times);
         }
-        Ok(Outcome::of(self.name, times, self.counts, result.is_ok(), &files::read_text(path)?))
+        Ok(StageReport::of(self.name, times, self.counts, result.is_ok(), &files::read_text(path)?))
     }
 }
 

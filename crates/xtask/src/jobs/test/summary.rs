@@ -20,7 +20,7 @@ pub enum Counts {
     Suite,
 }
 
-pub struct Outcome {
+pub struct StageReport {
     name: &'static str,
     pub times: Times,
     passed: usize,
@@ -56,7 +56,7 @@ impl fmt::Display for TestsFailed {
     }
 }
 
-impl Outcome {
+impl StageReport {
     /// A suite that crashes or runs no test counts as one failure.
     pub fn of(name: &'static str, times: Times, counts: Counts, succeeded: bool, log: &str) -> Self {
         let sum = |label: &str| -> usize {
@@ -92,27 +92,27 @@ fn failures(log: &str) -> Vec<String> {
     lines.map(str::to_owned).collect()
 }
 
-pub fn print(outcomes: &[Outcome], total: Times) -> Result<()> {
-    for outcome in outcomes.iter().filter(|outcome| !outcome.slowest.is_empty()) {
-        println!("\n    the slowest {}", outcome.name);
-        for TimedTest { name, seconds } in &outcome.slowest {
+pub fn print(reports: &[StageReport], total: Times) -> Result<()> {
+    for report in reports.iter().filter(|report| !report.slowest.is_empty()) {
+        println!("\n    the slowest {}", report.name);
+        for TimedTest { name, seconds } in &report.slowest {
             println!("    {seconds:>7.1} s  {name}");
         }
     }
     println!("\n    {:<18}{:>7}{:>11}   (stages overlap on the clock)", "stage", "clock", "processor");
-    for (name, times) in outcomes.iter().map(|outcome| (outcome.name, outcome.times)).chain([("total", total)]) {
+    for (name, times) in reports.iter().map(|report| (report.name, report.times)).chain([("total", total)]) {
         println!("    {name:<18}{:>7}{:>11}", minutes(times.clock), times.processor.map(minutes).unwrap_or_default());
     }
-    let broken: Vec<_> = outcomes.iter().filter(|outcome| outcome.failed > 0).map(|outcome| outcome.name).collect();
+    let broken: Vec<_> = reports.iter().filter(|report| report.failed > 0).map(|report| report.name).collect();
     if !broken.is_empty() {
         println!("\nfailed: {}   (the logs are in {LOGS}/)", broken.join(", "));
     }
     // CI often shows only the end of a long output.
-    for line in outcomes.iter().flat_map(|outcome| &outcome.failures).take(MAX_REPEATED_LINES) {
+    for line in reports.iter().flat_map(|report| &report.failures).take(MAX_REPEATED_LINES) {
         println!("    {line}");
     }
-    let total = |count: fn(&Outcome) -> usize| outcomes.iter().map(count).sum::<usize>();
-    let failed = total(|outcome| outcome.failed);
+    let total = |count: fn(&StageReport) -> usize| reports.iter().map(count).sum::<usize>();
+    let failed = total(|report| report.failed);
     println!("\n{} passed, {failed} failed, {} skipped", total(|it| it.passed), total(|it| it.ignored));
     ensure!(failed == 0, TestsFailed);
     Ok(())
@@ -120,11 +120,11 @@ pub fn print(outcomes: &[Outcome], total: Times) -> Result<()> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Counts, Outcome, Times, failures, slowest};
+    use super::{Counts, StageReport, Times, failures, slowest};
 
     fn count(succeeded: bool, log: &str) -> (usize, usize, usize) {
-        let outcome = Outcome::of("suite", Times::default(), Counts::Suite, succeeded, log);
-        (outcome.passed, outcome.failed, outcome.ignored)
+        let report = StageReport::of("suite", Times::default(), Counts::Suite, succeeded, log);
+        (report.passed, report.failed, report.ignored)
     }
 
     #[test]

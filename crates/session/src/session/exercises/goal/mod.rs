@@ -1,12 +1,12 @@
 //! Searches for moves that make several expectations hold.
 //!
-//! `schedules` explores every order of events, so it can show that a goal is unreachable. It knows no time. `trials`
+//! `schedules` explores every order of events, so it can show that a goal is unreachable. It knows no time. `attempts`
 //! plays the simulated run with moves inserted, so it handles any exercise, but proves nothing by failing. Both replay
 //! their solution in a session, which enforces the rules that a learner has to follow.
 
+mod attempts;
 mod requests;
 mod schedules;
-mod trials;
 
 use super::rules::Rules;
 use crate::scenario::{
@@ -153,7 +153,7 @@ impl GoalSearch {
         let by_schedules = !scope.is_exercise || has_timeless_goals(&start);
         let mut strategies: VecDeque<Box<dyn GoalStrategy>> = VecDeque::new();
         if scope.is_exercise && !(by_schedules && run.scenario.settings.manual) {
-            strategies.push_back(Box::new(trials::TrialSearch::new(&start, &scope, options.bounds)));
+            strategies.push_back(Box::new(attempts::AttemptSearch::new(&start, &scope, options.bounds)));
         }
         if by_schedules {
             strategies.push_back(schedules::search(&start, &scope, options));

@@ -55,7 +55,7 @@ impl<P: ScenarioProtocol> ScheduleSearch<P> {
         let cluster = if options.without_symmetry { cluster.without_symmetry() } else { cluster };
         let cluster = if options.unreduced { cluster.unreduced() } else { cluster };
         let condition = |goal: Expectation| {
-            let (node, detail) = reads(&goal).expect("other goals are left to the trials");
+            let (node, detail) = reads(&goal).expect("other goals are left to the attempts");
             GoalCondition { node, detail, test: Box::new(move |world| P::holds(&goal, world)) }
         };
         let conditions = scope.goals.iter().cloned().map(condition).collect();

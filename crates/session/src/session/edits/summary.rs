@@ -5,7 +5,7 @@ use crate::session::branches::branch::Branch;
 use paxos_engine::node::{NodeId, Value};
 use paxos_engine::world::Property;
 
-/// What an edit changes. The variants are in order of importance, and an effect has the first that applies.
+/// What an edit changes. The variants are in order of importance, and a consequence has the first that applies.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Change {
     Breaks(Property),
@@ -36,7 +36,7 @@ pub enum Change {
 }
 
 #[derive(Clone, PartialEq, Debug)]
-pub struct Effect {
+pub struct Consequence {
     pub change: Change,
     /// The last tick that was compared, unless both runs have come to rest by then.
     pub horizon: Option<u64>,
@@ -54,7 +54,7 @@ impl Change {
 type Timed<T> = Vec<(u64, T)>;
 
 #[derive(Clone, PartialEq, Debug)]
-pub(super) struct Outcome {
+pub(super) struct RunSummary {
     /// In the order of the log, without no-ops and repeats.
     chosen: Timed<Value>,
     /// By client, and then in the order of time.
@@ -66,7 +66,7 @@ pub(super) struct Outcome {
     is_at_rest: bool,
 }
 
-impl Outcome {
+impl RunSummary {
     /// `branch` may have stopped short of the horizon, or have been played beyond it.
     pub fn of(branch: &Branch, horizon: u64) -> Self {
         let history = branch.history();
@@ -104,7 +104,7 @@ impl Outcome {
         Self { chosen, answers, leaders: cut(&self.leaders, until), broken: cut(&self.broken, until), until, ..*self }
     }
 
-    pub fn compare(&self, edited: &Self) -> Effect {
+    pub fn compare(&self, edited: &Self) -> Consequence {
         let until = self.until.min(edited.until);
         let (was, now) = (self.cut_at(until), edited.cut_at(until));
         let change = (missing(&now.broken, &was.broken).copied().map(Change::Breaks))
@@ -119,7 +119,7 @@ impl Outcome {
                 Change::Nothing(now.chosen.first().filter(|_| now.chosen.len() == 1).map(|it| it.1.clone()))
             });
         let horizon = (!(self.is_at_rest && edited.is_at_rest)).then_some(until);
-        Effect { change, horizon, is_undecided: now.chosen.is_empty() }
+        Consequence { change, horizon, is_undecided: now.chosen.is_empty() }
     }
 }
 

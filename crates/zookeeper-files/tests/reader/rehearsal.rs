@@ -73,7 +73,7 @@ pub fn command_of<'a>(rescue: &'a Rescue, action: &Action) -> Result<&'a str, St
     step.and_then(|step| step.command.as_deref()).ok_or(format!("{action:?} has no command"))
 }
 
-pub struct Trial<'a, C> {
+pub struct Rehearsal<'a, C> {
     truth: &'a Truth,
     case: &'a Case,
     /// A folder to work in. The folder `bin` beside it comes first in PATH.
@@ -83,7 +83,7 @@ pub struct Trial<'a, C> {
     labels: BTreeSet<&'static str>,
 }
 
-impl<'a, C: Cluster> Trial<'a, C> {
+impl<'a, C: Cluster> Rehearsal<'a, C> {
     /// Answers the reader's questions, and follows the procedure. Where the files offer a choice, it tries each one.
     /// Returns what to count the case as.
     pub fn run(
@@ -92,10 +92,10 @@ impl<'a, C: Cluster> Trial<'a, C> {
         scratch: &'a Path,
         cluster: &'a mut C,
     ) -> Result<Vec<&'a str>, String> {
-        let mut trial = Self { truth, case, scratch, cluster, labels: BTreeSet::new() };
-        let result = if case.is_serving { trial.restore_serving() } else { trial.answer_and_follow() };
-        trial.cluster.stop();
-        result.map(|()| trial.labels.into_iter().collect())
+        let mut rehearsal = Self { truth, case, scratch, cluster, labels: BTreeSet::new() };
+        let result = if case.is_serving { rehearsal.restore_serving() } else { rehearsal.answer_and_follow() };
+        rehearsal.cluster.stop();
+        result.map(|()| rehearsal.labels.into_iter().collect())
     }
 
     fn answer_and_follow(&mut self) -> Result<(), String> {

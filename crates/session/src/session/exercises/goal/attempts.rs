@@ -14,7 +14,7 @@ const DEFAULT_MAX_EVENTS: u32 = 2_000_000;
 /// The maximum number of failed attempts that are kept to be extended by another move.
 const MAX_KEPT_ATTEMPTS: usize = 100_000;
 
-pub(super) struct TrialSearch {
+pub(super) struct AttemptSearch {
     start: Session,
     requests: Vec<(NodeId, Value)>,
     bounds: Bounds,
@@ -114,7 +114,7 @@ fn digest(run: &Session) -> u64 {
     projection.digest()
 }
 
-impl TrialSearch {
+impl AttemptSearch {
     pub fn new(start: &Session, scope: &GoalScope, mut bounds: Bounds) -> Self {
         if bounds.max_states == Bounds::default().max_states {
             bounds.max_states = DEFAULT_MAX_EVENTS;
@@ -146,7 +146,7 @@ impl TrialSearch {
     }
 }
 
-impl GoalStrategy for TrialSearch {
+impl GoalStrategy for AttemptSearch {
     fn advance(&mut self, budget: usize) -> Option<GoalVerdict> {
         let pause_at = self.events.saturating_add(budget as u64);
         while self.events < pause_at {
