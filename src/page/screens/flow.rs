@@ -18,7 +18,8 @@ use yew::prelude::*;
 
 /// Renders the flow. The part `flow` must have arrived.
 pub fn flow(regions: &Regions, page: &PageState) -> Html {
-    let (controller, read_only) = (regions.controller.clone(), regions.read_only);
+    let controller = regions.controller.clone();
+    let read_only = regions.read_only;
     part::flow(|| html! { <FlowRegion {controller} page={page.clone()} {read_only} /> })
 }
 
@@ -109,7 +110,8 @@ fn within_horizon(controller: &RunController, tick: u64) -> u64 {
 
 /// The tool acts on the node as it is at that tick. A proposal gets a value that the whole run lacks.
 fn use_tool(controller: &RunController, tool: Tool, node: NodeId, tick: u64) {
-    let (lang, mut run) = (controller.page().lang, controller.read(Session::clone));
+    let lang = controller.page().lang;
+    let mut run = controller.read(Session::clone);
     let end = run.outline().end;
     run.seek(if tick == 0 { Moment::after_tick(0) } else { Moment::at_tick(tick) });
     let mut commands = tool.commands(&Selection::Node(node), &run.view(), lang);

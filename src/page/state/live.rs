@@ -92,13 +92,15 @@ pub(super) fn pause_for_rival(outline: &Outline) -> Option<Moment> {
 
 /// Returns the last proposal, if it has another value than the chosen one and comes after the choice.
 pub fn late_proposal(outline: &Outline) -> Option<(&Mark, &Value)> {
-    let ((chosen, winner), (mark, _, value)) = (choice(outline)?, proposals(outline).last()?);
+    let (chosen, winner) = choice(outline)?;
+    let (mark, _, value) = proposals(outline).last()?;
     (mark.position > chosen.position && value != winner).then_some((mark, value))
 }
 
 /// Returns the line of the last drop without which another value wins, and that value.
 pub fn turning_drop(session: &Session) -> Option<(usize, Value)> {
-    let (outline, previewer) = (session.outline(), session.previewer()?);
+    let outline = session.outline();
+    let previewer = session.previewer()?;
     let commands = outline.history()?.commands();
     let mut drops = commands.iter().rev().filter(|it| it.message.is_some_and(|id| it.drops(id))).take(MAX_TRIED_DROPS);
     drops.find_map(|it| match previewer.preview(&Edit::Remove(it.line))?.change {
@@ -109,8 +111,10 @@ pub fn turning_drop(session: &Session) -> Option<(usize, Value)> {
 
 /// Returns the line of the late proposal, and the latest tick at which it wins. If it never does, that is tick 0.
 pub(super) fn earlier_proposal(session: &Session) -> Option<(usize, u64)> {
-    let (outline, previewer) = (session.outline(), session.previewer()?);
-    let ((late, value), chosen) = (late_proposal(&outline)?, choice(&outline)?.0.moment.tick);
+    let outline = session.outline();
+    let previewer = session.previewer()?;
+    let (late, value) = late_proposal(&outline)?;
+    let chosen = choice(&outline)?.0.moment.tick;
     let line = outline.history()?.commands().iter().find(|it| it.event + 1 == late.position)?.line;
     let wins = |tick: &u64| {
         let effect = previewer.preview(&Edit::Move(line, *tick));

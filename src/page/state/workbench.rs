@@ -218,14 +218,16 @@ impl AppState {
             self.page.workbench.marks_deciders |=
                 shown.facts.is_live && shown.view.next_tick.is_none() && shown.view.log.is_none();
             self.page.workbench.greeting = Some(commands.into()).filter(|_| !lines.is_empty());
-            (self.page.workbench.is_shared, self.page.workbench.sender_lines) = (!lines.is_empty(), lines.into());
+            self.page.workbench.is_shared = !lines.is_empty();
+            self.page.workbench.sender_lines = lines.into();
         }
     }
 }
 
 /// Returns the user's commands with their lines. A drop or a delay counts where its message ends.
 fn sender_moves(session: &Session) -> Vec<(usize, Command)> {
-    let (outline, own) = (session.outline(), session.own_lines());
+    let outline = session.outline();
+    let own = session.own_lines();
     let history = outline.history().unwrap_or_else(|| session.history());
     let mut commands = history.commands();
     commands.retain(|it| own.contains(&it.line));

@@ -48,7 +48,8 @@ pub fn stretch(session: &Session, options: &ExportOptions, most: usize) -> Resul
 
 fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportError> {
     let stretches = runs(session).map(|run| stretch(run, options, MAX_EVENTS)).collect::<Result<Vec<_>, _>>()?;
-    let (end, mut pen) = (view_at_end(session, options), Pen::new(session, options));
+    let end = view_at_end(session, options);
+    let mut pen = Pen::new(session, options);
     let now = end.moment.tick;
     let heading = Heading::new(&pen, session, &end, format!("t = {}–{now}", options.from.tick), WIDTH);
     let mut top = Heading::height(heading.caption.len()) + 12.0;
@@ -58,7 +59,8 @@ fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportErr
     let planned = runs(session).zip(stretches).map(|(run, stretch)| {
         let view = run.view_at(stretch.end);
         let mut options = ChartOptions::new(&view, stretch, pen.lang);
-        (options.end_tick, options.hides_rest) = (now, true);
+        options.end_tick = now;
+        options.hides_rest = true;
         (fit_to_slide(&Chart::new(run.history(), &options), room), view)
     });
     let planned: Vec<_> = planned.collect();

@@ -70,7 +70,7 @@ pub fn draw_path(pen: &mut Pen, brush: &Brush, data: &str, value: Option<&DrawnV
         ("stroke", line),
         ("stroke-width", &width),
         ("stroke-dasharray", dash),
-        ("opacity", brush.opacity),
+        ("opacity", &brush.opacity.attribute().unwrap_or_default()),
     ];
     pen.path(data, &attributes);
 }

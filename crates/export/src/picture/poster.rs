@@ -14,7 +14,7 @@ use crate::departures::{departures, with_departures};
 use paxos_engine::sim::Moment;
 use paxos_presentation::drawing::draw::{px, translate};
 use paxos_presentation::drawing::fixed::{HEIGHTS, WIDTHS};
-use paxos_presentation::drawing::flow::{Chart, ChartOptions, Frame, Layout, events_around};
+use paxos_presentation::drawing::flow::{Chart, ChartOptions, Frame, Layout, Tense, events_around};
 use paxos_presentation::drawing::stage::geometry::{Point, Ring};
 use paxos_presentation::drawing::stage::scope::{StageScope, values_only};
 use paxos_presentation::i18n::Lang;
@@ -215,8 +215,8 @@ fn draw_flow(pen: &mut Pen, run: &Session, chart: &Chart, (width, height): (f64,
     Rect::new(0.0, 0.0, width, height).draw(pen, 0.0, panel, "");
     let round = [("stroke-linecap", "round"), ("stroke-linejoin", "round")];
     pen.svg.open("g", &[("transform", &translate(Point::new(0.0, top))), ("fill", "none"), round[0], round[1]]);
-    let past = (offset, cursor.max(offset), layout.sheet(&window, false, &[]));
-    let future = (cursor.max(offset), window.end, layout.sheet(&window, true, &[]));
+    let past = (offset, cursor.max(offset), layout.sheet(&window, Tense::Past, &[]));
+    let future = (cursor.max(offset), window.end, layout.sheet(&window, Tense::Future, &[]));
     let labels = (offset, window.end, layout.overlay(&window, view.position, &[]));
     for (start, end, figure) in [past, future, labels, (offset, window.end, layout.dots(cursor))] {
         // A nested picture clips its content.

@@ -4,7 +4,7 @@ use super::figure::draw_figure;
 use super::pen::{Pen, TextStyle};
 use super::svg::Svg;
 use paxos_presentation::drawing::draw::px;
-use paxos_presentation::drawing::flow::{Chart, ChartOptions, Frame, Layout, events_around};
+use paxos_presentation::drawing::flow::{Chart, ChartOptions, Frame, Layout, Tense, events_around};
 use paxos_presentation::drawing::palette::{DARK, LIGHT};
 use paxos_presentation::drawing::stage::geometry::Point;
 use paxos_presentation::i18n::Lang;
@@ -31,7 +31,8 @@ const WIDTHS: (f64, f64) = (1_000.0, 8_000.0);
 pub fn spacetime_svg(history: RunHistory<'_>, view: &View, options: &SvgOptions) -> String {
     let SvgOptions { lang, dark, per_tick } = *options;
     let mut charted = ChartOptions::new(view, events_around(view.position, view.position), lang);
-    (charted.end_tick, charted.hides_rest) = (view.moment.tick, true);
+    charted.end_tick = view.moment.tick;
+    charted.hides_rest = true;
     let chart = Chart::new(history, &charted);
     let pitch = if chart.lanes.len() <= 7 { 90.0 } else { 30.0 };
     let width = (per_tick * view.moment.tick as f64).max(WIDTHS.0).min(WIDTHS.1);
@@ -39,7 +40,8 @@ pub fn spacetime_svg(history: RunHistory<'_>, view: &View, options: &SvgOptions)
     let layout = Layout::new(chart, frame);
     let values: [(&str, &dyn std::fmt::Display); 2] =
         [("title", &FlowLabels::of(lang).name), ("tick", &view.moment.tick)];
-    let (Point { x: width, y: height }, palette) = (layout.size(), if dark { &DARK } else { &LIGHT });
+    let Point { x: width, y: height } = layout.size();
+    let palette = if dark { &DARK } else { &LIGHT };
     let svg = Svg::begin(width, height, &fill(SpaceTimeWords::of(lang).title, &values));
     let mut pen = Pen { svg, palette, lang, dark, colors: history.value_colors() };
     pen.svg.element("rect", &[("width", &px(width)), ("height", &px(height)), ("fill", palette.panel)], None);
@@ -55,7 +57,8 @@ pub(super) fn draw_flow(pen: &mut Pen, layout: &Layout, view: &View, transform: 
     let round = [("stroke-linecap", "round"), ("stroke-linejoin", "round")];
     pen.svg.open("g", &[("transform", transform), ("fill", "none"), round[0], round[1]]);
     let whole = 0.0..layout.length;
-    for figure in [layout.sheet(&whole, false, &[]), layout.overlay(&whole, usize::MAX, &[]), layout.heads(view)] {
+    for figure in [layout.sheet(&whole, Tense::Past, &[]), layout.overlay(&whole, usize::MAX, &[]), layout.heads(view)]
+    {
         draw_figure(pen, &figure);
     }
     pen.svg.close("g");

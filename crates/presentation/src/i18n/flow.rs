@@ -172,7 +172,8 @@ catalogue! {
 
 /// Formats a `lose` or a `delay` as a short phrase.
 pub(super) fn awaited_name(lang: Lang, awaited: &AwaitedMessage, delay_ticks: Option<u32>) -> String {
-    let (words, label) = (AwaitedWords::of(lang), awaited.label());
+    let words = AwaitedWords::of(lang);
+    let label = awaited.label();
     let kind = label.custom_type().unwrap_or_else(|| kind_word(lang, awaited.kind));
     let mut message = fill(words.message, &[("kind", &kind), ("from", &awaited.from), ("to", &awaited.to)]);
     if let Some(slot) = label.log_slot() {

@@ -33,34 +33,49 @@ pub(super) struct Card {
     pub sentence: Option<String>,
     /// What the target is, and how to act on it.
     pub notes: Vec<String>,
-    pub buttons: Vec<(Icon, &'static str, Request)>,
+    pub buttons: Vec<CardButton>,
     /// A server's line gets a list of commands beside the pointer.
     is_menu: bool,
     colors: ValueColors,
 }
 
+#[derive(Clone, PartialEq)]
+pub(super) struct CardButton {
+    sign: Icon,
+    name: &'static str,
+    request: Request,
+}
+
+/// Where a card belongs, in the page's pixels within the viewport.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) struct CardPlace {
+    target: Point,
+    lanes_top: f64,
+}
+
 /// Says what the loss of a message would change, if the run can be edited.
 pub(crate) fn loss_preview(session: &Session, id: u32, lang: Lang) -> Option<String> {
-    let (consequence, protocol) =
-        (session.previewer()?.preview(&Edit::Drop(id))?, session.scenario().settings.protocol);
+    let consequence = session.previewer()?.preview(&Edit::Drop(id))?;
+    let protocol = session.scenario().settings.protocol;
     Some(preview_sentence(lang, PreviewWords::of(lang).without, &consequence, protocol.keeps_log()))
 }
 
-/// `layouts` has the run as it is, and as the drag would make it. `consequence` is known once the drag has been replayed.
+/// `dragged` has the run as the drag would make it. `consequence` is known once the drag has been replayed.
 #[hook]
 pub(super) fn use_card(
     props: &FlowProps,
     hand: &Hand,
-    layouts: (&Shared<Layout>, &Shared<Layout>),
+    layout: &Shared<Layout>,
+    dragged: &Layout,
     consequence: Option<Option<Consequence>>,
 ) -> Option<Shared<Card>> {
     let drag = hand.is_dragging().then(|| (hand.dragged_edit().cloned(), consequence.is_some()));
-    let of = (hand.target, hand.grip, drag, layouts.0.clone(), props.takes_commands, props.lang);
+    let of = (hand.target, hand.grip, drag, layout.clone(), props.takes_commands, props.lang);
     let card = use_memo(of, |(target, grip, drag, layout, ..)| {
         let writer = Writer { props, layout, grip: *grip, words: FlowLabels::of(props.lang) };
         let card = match (drag, (*target)?) {
             (Some((edit, _)), target) => match consequence {
-                Some(consequence) => writer.of_drag(target, edit.as_ref(), consequence, layouts.1),
+                Some(consequence) => writer.of_drag(target, edit.as_ref(), consequence, dragged),
                 None => Card { notes: vec![writer.words.cancel.to_owned()], ..Card::default() },
             },
             (None, target @ (Target::Message(id) | Target::Head(id))) => writer.of_message(id, target)?,
@@ -97,18 +112,24 @@ impl Writer<'_> {
         [name].into_iter().chain(hint.filter(|_| self.grip == Grip::Hover).map(str::to_owned)).collect()
     }
 
-    fn button(&self, sign: Icon, name: &'static str, edit: Option<Edit>) -> Option<(Icon, &'static str, Request)> {
-        edit.filter(|_| self.grip == Grip::Held && self.props.run.previewer.is_some())
-            .map(|edit| (sign, name, Request::Edit(edit)))
+    fn button(&self, sign: Icon, name: &'static str, edit: Option<Edit>) -> Option<CardButton> {
+        edit.filter(|_| self.grip == Grip::Held && self.props.run.previewer.is_some()).map(|edit| CardButton {
+            sign,
+            name,
+            request: Request::Edit(edit),
+        })
     }
 
     fn of_message(&self, id: u32, target: Target) -> Option<Card> {
-        let (words, premises, arrow) = (self.words, PreviewWords::of(self.props.lang), self.layout.chart.arrow(id)?);
+        let words = self.words;
+        let premises = PreviewWords::of(self.props.lang);
+        let arrow = self.layout.chart.arrow(id)?;
         let edit = drop_or_restore(self.layout, id).filter(|_| self.props.run.previewer.is_some());
-        let (premise, hint, sign, name) = match edit {
-            Some(Edit::Restore(_)) => (premises.with, words.click_to_restore, Icon::Undo, words.restore),
-            _ => (premises.without, words.click_to_drop, Icon::Bin, words.drop_it),
-        };
+        let is_dropped = matches!(edit, Some(Edit::Restore(_)));
+        let premise = if is_dropped { premises.with } else { premises.without };
+        let hint = if is_dropped { words.click_to_restore } else { words.click_to_drop };
+        let sign = if is_dropped { Icon::Undo } else { Icon::Bin };
+        let name = if is_dropped { words.restore } else { words.drop_it };
         let route =
             fill(words.route, &[("message", &arrow.title()), ("from", &arrow.name.from), ("to", &arrow.name.to)]);
         let hint = if target == Target::Head(id) { words.drag_to_delay } else { hint };
@@ -124,8 +145,10 @@ impl Writer<'_> {
     }
 
     fn of_pin(&self, line: usize) -> Option<Card> {
-        let (words, (pin, tick)) = (self.words, self.layout.chart.pin_of_line(line)?);
-        let (name, waits) = (command_name(self.props.lang, &pin.command), pin.command.awaited().is_some());
+        let words = self.words;
+        let (pin, tick) = self.layout.chart.pin_of_line(line)?;
+        let name = command_name(self.props.lang, &pin.command);
+        let waits = pin.command.awaited().is_some();
         let sentence = match pin.is_idle {
             true => Some(if waits { words.never_sent } else { words.impossible }.to_owned()),
             false => self.preview(PreviewWords::of(self.props.lang).removed, &Edit::Remove(line)),
@@ -148,27 +171,30 @@ impl Writer<'_> {
             history.nodes_at(position).into_iter().find(|it| it.id == node)
         })?;
         let propose = if self.props.view.has_built_in_clients() { words.request_here } else { words.propose_here };
-        let tools = [
-            (Icon::Plus, propose, Tool::Propose),
-            (Icon::Bolt, if state.up { words.crash_here } else { words.restart_here }, Tool::Crash),
-            (Icon::Scissors, if state.isolated { words.rejoin_here } else { words.cut_here }, Tool::Cut),
-        ];
-        let offered =
-            tools.into_iter().filter(|(.., tool)| self.props.takes_commands && (state.up || *tool != Tool::Propose));
-        let mut buttons: Vec<_> =
-            offered.map(|(sign, name, tool)| (sign, name, Request::Use(tool, node, tick))).collect();
+        let tool = |sign, name, tool| CardButton { sign, name, request: Request::Use(tool, node, tick) };
+        let mut buttons = Vec::new();
+        if self.props.takes_commands {
+            buttons.extend(state.up.then(|| tool(Icon::Plus, propose, Tool::Propose)));
+            buttons.push(tool(Icon::Bolt, if state.up { words.crash_here } else { words.restart_here }, Tool::Crash));
+            buttons.push(tool(
+                Icon::Scissors,
+                if state.isolated { words.rejoin_here } else { words.cut_here },
+                Tool::Cut,
+            ));
+        }
         if let Output::Request(go) = seek(self.layout, self.layout.place_of(tick)) {
-            buttons.push((Icon::Arrow, words.go_here, go));
+            buttons.push(CardButton { sign: Icon::Arrow, name: words.go_here, request: go });
         }
         // A frame shows the flow in place of the stage, which has the node's menu.
         if !platform::is_embedded() {
-            buttons.push((Icon::More, words.more, Request::Inspect(node, tick)));
+            buttons.push(CardButton { sign: Icon::More, name: words.more, request: Request::Inspect(node, tick) });
         }
         Some(Card { notes, buttons, is_menu: true, ..Card::default() })
     }
 
     fn of_drag(&self, target: Target, edit: Option<&Edit>, consequence: Option<Consequence>, edited: &Layout) -> Card {
-        let (words, premises) = (self.words, PreviewWords::of(self.props.lang));
+        let words = self.words;
+        let premises = PreviewWords::of(self.props.lang);
         let arrow = target.message().and_then(|id| edited.chart.arrow(id));
         let sentence = match (edit, arrow) {
             (Some(_), _) if consequence.is_none() => Some(words.impossible.to_owned()),
@@ -181,18 +207,19 @@ impl Writer<'_> {
     }
 }
 
-/// Returns the target's point in the viewport, and the top of the lanes, in the page's pixels.
-pub(super) fn place(hand: &Hand, layout: &Layout, viewport: &Viewport) -> Option<(Point, f64)> {
-    let (at, offset, scale) = (layout.anchor(&hand.target?), viewport.offset(), viewport.scale);
+pub(super) fn place(hand: &Hand, layout: &Layout, viewport: &Viewport) -> Option<CardPlace> {
+    let at = layout.anchor(&hand.target?);
+    let offset = viewport.offset();
+    let scale = viewport.scale;
     let at = at.unwrap_or(Point::new(offset.x + viewport.size.0 / 2.0, offset.y));
     let top = (layout.frame.lanes_start() - offset.y).max(0.0);
-    Some((Point::new((at.x - offset.x) * scale, (at.y - offset.y) * scale), top * scale))
+    Some(CardPlace { target: Point::new((at.x - offset.x) * scale, (at.y - offset.y) * scale), lanes_top: top * scale })
 }
 
 #[derive(Properties, PartialEq)]
 pub(super) struct CardBoxProps {
     pub card: Option<Shared<Card>>,
-    pub place: Option<(Point, f64)>,
+    pub place: Option<CardPlace>,
     pub on_choice: Callback<Option<Request>>,
     pub lang: Lang,
 }
@@ -208,8 +235,9 @@ pub(super) fn CardBox(CardBoxProps { card, place, on_choice, lang }: &CardBoxPro
     });
     use_effect_with((card.clone(), element.clone()), |(_, element)| focus_first_button(element));
     let content = card.as_ref().map(|card| {
-        let button = |(sign, name, request): &(Icon, &'static str, Request)| {
-            let (request, is_harsh) = (request.clone(), *sign == Icon::Bin);
+        let button = |CardButton { sign, name, request }: &CardButton| {
+            let request = request.clone();
+            let is_harsh = *sign == Icon::Bin;
             let class = if card.is_menu { classes!("menu-item") } else { classes!("button", is_harsh.then_some("is-harsh")) };
             html! { <button type="button" {class} onclick={on_choice.reform(move |_| Some(request.clone()))}>{icon(*sign)}{*name}</button> }
         };
@@ -231,9 +259,10 @@ pub(super) fn CardBox(CardBoxProps { card, place, on_choice, lang }: &CardBoxPro
 }
 
 /// Puts a card above the lanes, where it covers no arrow, and a menu beside its point. Both stay in the window.
-fn position(card: &HtmlElement, (at, lanes_top): (Point, f64), is_menu: bool) {
+fn position(card: &HtmlElement, CardPlace { target: at, lanes_top }: CardPlace, is_menu: bool) {
     let Some(flow) = card.offset_parent().map(|flow| flow.get_bounding_client_rect()) else { return };
-    let (width, height) = (f64::from(card.offset_width()), f64::from(card.offset_height()));
+    let width = f64::from(card.offset_width());
+    let height = f64::from(card.offset_height());
     let left = if is_menu { at.x + 12.0 } else { at.x - width / 2.0 };
     let top = if is_menu { (at.y - 16.0).min(flow.height() - height - EDGE) } else { lanes_top - FLAG_ROWS - height };
     let place = [("--left", left.min(flow.width() - width - EDGE).max(EDGE)), ("--top", top.max(EDGE - flow.top()))];

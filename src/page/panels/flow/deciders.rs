@@ -83,14 +83,16 @@ impl Deciders {
     }
 
     pub fn switch(&self, lang: Lang, on_request: &Callback<Request>) -> Html {
-        let (words, checked) = (FlowLabels::of(lang), self.search.is_some());
+        let words = FlowLabels::of(lang);
+        let checked = self.search.is_some();
         let text = match &self.search {
             None => html! { <span>{words.find_deciders}</span> },
             Some(Search { all, tried, .. }) if *tried < all.len() => {
                 html! { <span>{fill(words.trying, &[("tried", tried), ("all", &all.len())])}</span> }
             }
             Some(Search { all, found, horizon, .. }) => {
-                let (count, text) = (found.len(), if horizon.is_some() { words.decide_until } else { words.decide });
+                let count = found.len();
+                let text = if horizon.is_some() { words.decide_until } else { words.decide };
                 html! {
                     <span role="status">
                         <mark>{fill(words.deciders, &[("count", &count), ("all", &all.len())])}</mark>{" "}

@@ -10,8 +10,34 @@ use std::ops::Range;
 
 /// A press that moves less than this is a click.
 const CLICK_SLOP: f64 = 6.0;
-/// Half the width of a target, for a mouse and for a finger.
-const REACHES: [f64; 2] = [12.0, 22.0];
+/// Half the width of a target.
+const MOUSE_REACH: f64 = 12.0;
+const FINGER_REACH: f64 = 22.0;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Key {
+    Left,
+    Right,
+    Up,
+    Down,
+    Enter,
+    Delete,
+}
+
+impl Key {
+    /// Reads the browser's name of a key. Returns `None` if the flow has no use for that key.
+    pub fn named(name: &str) -> Option<Self> {
+        Some(match name {
+            "ArrowLeft" => Self::Left,
+            "ArrowRight" => Self::Right,
+            "ArrowUp" => Self::Up,
+            "ArrowDown" => Self::Down,
+            "Enter" => Self::Enter,
+            "Delete" | "Backspace" => Self::Delete,
+            _ => return None,
+        })
+    }
+}
 
 #[derive(Clone, Copy, PartialEq, Default)]
 pub(super) struct Abilities {
@@ -34,7 +60,7 @@ pub(super) enum Input {
     /// Escape, or the browser has taken the pointer to scroll.
     Cancel,
     Key {
-        key: String,
+        key: Key,
         shift: bool,
     },
     /// A button of the card. The close button has no request.
@@ -163,12 +189,15 @@ impl Hand {
             Input::Down { at, is_touch } => self.press_at(at, is_touch, layout, can),
             Input::Move(at) if self.press.is_some() => return self.drag_to(at, layout),
             Input::Move(_) | Input::Leave if self.grip == Grip::Held || self.press.is_some() => {}
-            Input::Move(at) => (self.target, self.grip) = (pointed_at(layout, at, false, can), Grip::Hover),
+            Input::Move(at) => {
+                self.target = pointed_at(layout, at, false, can);
+                self.grip = Grip::Hover;
+            }
             Input::Leave => _ = self.target.take_if(|_| self.grip == Grip::Hover),
             Input::Up => return self.release(layout, can),
-            Input::Menu(at) => return self.hold(layout.target_at(at, REACHES[0])),
+            Input::Menu(at) => return self.hold(layout.target_at(at, MOUSE_REACH)),
             Input::Cancel => return self.let_go(),
-            Input::Key { key, shift } => return self.press_key(&key, shift, layout, can),
+            Input::Key { key, shift } => return self.press_key(key, shift, layout, can),
             Input::Choose(request) => {
                 let mut outputs = self.let_go();
                 outputs.extend(request.map(Output::Request));
@@ -189,7 +218,8 @@ impl Hand {
         if let Some(Target::Fold(from, to)) = target {
             outputs.push(Output::Fold(from..to));
         } else if let Some(target) = target {
-            (self.target, self.grip) = (Some(target), Grip::Held);
+            self.target = Some(target);
+            self.grip = Grip::Held;
             outputs = vec![Output::Request(Request::Select(target.message().map(Selection::Message)))];
         }
         outputs
@@ -198,7 +228,7 @@ impl Hand {
     /// A finger drags only what it has tapped before, so that it can scroll everywhere else.
     fn press_at(&mut self, start: Point, is_touch: bool, layout: &Layout, can: Abilities) {
         let held = self.target.filter(|_| self.grip == Grip::Held);
-        let is_on_handle = self.handle(layout).is_some_and(|handle| handle.distance(start) <= REACHES[1] + 4.0);
+        let is_on_handle = self.handle(layout).is_some_and(|handle| handle.distance(start) <= FINGER_REACH + 4.0);
         let target = held.filter(|_| is_on_handle).or_else(|| pointed_at(layout, start, is_touch, can));
         let is_movable = can.edits && target.and_then(|target| tick_of(layout, target)).is_some();
         let may_drag = is_movable && (!is_touch || target == held);
@@ -256,31 +286,33 @@ impl Hand {
         Vec::from_iter(edit.map(|edit| Output::Request(Request::Edit(edit))))
     }
 
-    fn press_key(&mut self, key: &str, shift: bool, layout: &Layout, can: Abilities) -> Vec<Output> {
-        let forward = matches!(key, "ArrowRight" | "ArrowDown");
+    fn press_key(&mut self, key: Key, shift: bool, layout: &Layout, can: Abilities) -> Vec<Output> {
+        let forward = matches!(key, Key::Right | Key::Down);
         let Some(target) = self.target else {
-            (self.target, self.grip) = (layout.stops(0).first().copied(), Grip::Keys);
+            self.target = layout.stops(0).first().copied();
+            self.grip = Grip::Keys;
             return Vec::new();
         };
         let edit = match (key, target) {
-            ("Enter", Target::Line(node, tick)) if can.commands && can.tool.acts_on_nodes() => {
+            (Key::Enter, Target::Line(node, tick)) if can.commands && can.tool.acts_on_nodes() => {
                 return vec![Output::Request(Request::Use(can.tool, node, tick))];
             }
-            ("Enter", Target::Fold(from, to)) => return vec![Output::Fold(from..to)],
-            ("Enter", _) => return self.hold(Some(target)),
-            ("Delete" | "Backspace", Target::Pin(line)) => Some(Edit::Remove(line)),
-            ("Delete" | "Backspace", _) => target.message().and_then(|id| drop_or_restore(layout, id)),
-            ("ArrowLeft" | "ArrowRight", Target::Line(node, tick)) if shift => {
+            (Key::Enter, Target::Fold(from, to)) => return vec![Output::Fold(from..to)],
+            (Key::Enter, _) => return self.hold(Some(target)),
+            (Key::Delete, Target::Pin(line)) => Some(Edit::Remove(line)),
+            (Key::Delete, _) => target.message().and_then(|id| drop_or_restore(layout, id)),
+            (Key::Left | Key::Right, Target::Line(node, tick)) if shift => {
                 self.target = Some(Target::Line(node, tick.saturating_add_signed(if forward { 1 } else { -1 })));
                 None
             }
-            ("ArrowLeft" | "ArrowRight", _) if shift => {
+            (Key::Left | Key::Right, _) if shift => {
                 let tick = tick_of(layout, target).map(|tick| tick.saturating_add_signed(if forward { 1 } else { -1 }));
                 tick.and_then(|tick| moved_to(layout, target, tick))
             }
             _ => {
-                let next = neighbour(layout, target, matches!(key, "ArrowUp" | "ArrowDown"), forward);
-                (self.target, self.grip) = (next.or(self.target), Grip::Keys);
+                let next = neighbour(layout, target, matches!(key, Key::Up | Key::Down), forward);
+                self.target = next.or(self.target);
+                self.grip = Grip::Keys;
                 None
             }
         };
@@ -295,7 +327,7 @@ fn pointed_at(layout: &Layout, at: Point, is_touch: bool, can: Abilities) -> Opt
         tool if can.commands && tool.acts_on_nodes() => matches!(target, Target::Line(..) | Target::Pin(_)),
         _ => true,
     };
-    layout.target_among(at, REACHES[usize::from(is_touch)], &is_wanted)
+    layout.target_among(at, if is_touch { FINGER_REACH } else { MOUSE_REACH }, &is_wanted)
 }
 
 pub(super) fn seek(layout: &Layout, along: f64) -> Output {

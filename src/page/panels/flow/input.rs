@@ -1,7 +1,7 @@
 //! Passes the browser's events to the [`Hand`], and carries out what it decides.
 
 use super::Request;
-use super::hand::{Abilities, Grip, Hand, Input, Output};
+use super::hand::{Abilities, Grip, Hand, Input, Key, Output};
 use super::viewport::Viewport;
 use crate::page::browser::platform::Listener;
 use crate::page::state::model::Shared;
@@ -13,8 +13,6 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
-
-const KEYS: [&str; 7] = ["ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown", "Enter", "Delete", "Backspace"];
 
 pub(super) struct Handlers {
     /// The element that takes the pointer's events.
@@ -60,7 +58,8 @@ impl Context {
     }
 
     fn on_pointer(&self, sheet: &Element, event: &PointerEvent) {
-        let (area, scale) = (sheet.get_bounding_client_rect(), self.viewport.scale);
+        let area = sheet.get_bounding_client_rect();
+        let scale = self.viewport.scale;
         let at = Point::new(
             (f64::from(event.client_x()) - area.x()) / scale,
             (f64::from(event.client_y()) - area.y()) / scale,
@@ -85,10 +84,8 @@ impl Context {
     }
 
     fn on_key(&self, event: &KeyboardEvent) {
-        let key = event.key();
-        if !KEYS.contains(&key.as_str()) || event.ctrl_key() || event.meta_key() || event.alt_key() {
-            return;
-        }
+        let is_shortcut = event.ctrl_key() || event.meta_key() || event.alt_key();
+        let Some(key) = Key::named(&event.key()).filter(|_| !is_shortcut) else { return };
         event.prevent_default();
         self.send(Input::Key { key, shift: event.shift_key() });
         let target = self.hand.borrow().target;
@@ -121,7 +118,8 @@ impl Context {
         self.send(Input::Choose(request));
         if let Some(root) = root.filter(|_| is_by_key) {
             let mut hand = self.hand.borrow_mut();
-            (hand.target, hand.grip) = (target, Grip::Keys);
+            hand.target = target;
+            hand.grip = Grip::Keys;
             drop(hand);
             drop(root.focus());
         }
@@ -131,14 +129,18 @@ impl Context {
 #[hook]
 pub(super) fn use_input(
     hand: &Rc<RefCell<Hand>>,
-    picture: (&Shared<Layout>, &Viewport),
+    layout: &Shared<Layout>,
+    viewport: &Viewport,
     abilities: Abilities,
     on_request: &Callback<Request>,
     unfolded: &UseStateHandle<Vec<Range<u64>>>,
 ) -> Handlers {
-    let (sheet, render) = (use_node_ref(), use_force_update());
-    let (layout, viewport, on_request, unfolded) =
-        (picture.0.clone(), picture.1.clone(), on_request.clone(), unfolded.clone());
+    let sheet = use_node_ref();
+    let render = use_force_update();
+    let layout = layout.clone();
+    let viewport = viewport.clone();
+    let on_request = on_request.clone();
+    let unfolded = unfolded.clone();
     let context = Context { hand: Rc::clone(hand), layout, viewport, abilities, on_request, unfolded, render };
     let latest = use_mut_ref(|| context.clone());
     latest.replace(context.clone());
@@ -146,7 +148,8 @@ pub(super) fn use_input(
         let listeners = sheet.cast::<Element>().map(|sheet| listen(&sheet, &latest));
         move || drop(listeners)
     });
-    let (on_key, on_blur) = (context.clone(), context.clone());
+    let on_key = context.clone();
+    let on_blur = context.clone();
     let onblur = move |_| {
         if on_blur.hand.borrow().grip == Grip::Keys {
             on_blur.send(Input::Cancel);
@@ -164,7 +167,8 @@ fn listen(sheet: &Element, latest: &Rc<RefCell<Context>>) -> Vec<Listener> {
     let kinds =
         ["pointerdown", "pointermove", "pointerup", "pointerleave", "pointercancel", "contextmenu", "mousedown"];
     let on_sheet = kinds.map(|kind| {
-        let (element, latest) = (sheet.clone(), Rc::clone(latest));
+        let element = sheet.clone();
+        let latest = Rc::clone(latest);
         Listener::new(sheet, kind, move |event| {
             let context = latest.borrow().clone();
             context.on_pointer(&element, event.unchecked_ref());

@@ -3,7 +3,7 @@
 use crate::page::panels::stage::figure::render_shapes;
 use crate::page::state::model::Shared;
 use paxos_presentation::drawing::draw::px;
-use paxos_presentation::drawing::flow::Layout;
+use paxos_presentation::drawing::flow::{Layout, Tense};
 use paxos_presentation::drawing::stage::figure::Figure;
 use paxos_presentation::drawing::stage::geometry::Point;
 use std::ops::Range;
@@ -22,13 +22,13 @@ pub(super) fn canvas(class: &'static str, size: Point, scale: f64, element: Opti
 pub(super) struct SheetProps {
     pub layout: Shared<Layout>,
     pub window: Range<f64>,
-    pub is_ahead: bool,
+    pub tense: Tense,
     pub marked: Rc<[u32]>,
 }
 
 #[component]
 pub(super) fn Sheet(props: &SheetProps) -> Html {
-    render_shapes(&props.layout.sheet(&props.window, props.is_ahead, &props.marked))
+    render_shapes(&props.layout.sheet(&props.window, props.tense, &props.marked))
 }
 
 #[derive(Properties)]

@@ -14,16 +14,21 @@ pub(super) const ZOOMS: [f64; 6] = [1.0, 1.6, 2.5, 4.0, 8.0, 16.0];
 
 /// `zoom` is an index into [`ZOOMS`].
 pub(super) fn menu(props: &FlowProps, zoom: &UseStateHandle<usize>) -> Html {
-    let (history, view, lang, zoom) = (props.run.history.clone(), props.view.clone(), props.lang, zoom.clone());
+    let history = props.run.history.clone();
+    let view = props.view.clone();
+    let lang = props.lang;
+    let zoom = zoom.clone();
     let panel = move || {
         let words = SpaceTimeWords::of(lang);
         let zoom_to = |name: &'static str, level: Option<usize>| {
-            let (zoom, level) = (zoom.setter(), level.filter(|level| *level < ZOOMS.len()));
+            let zoom = zoom.setter();
+            let level = level.filter(|level| *level < ZOOMS.len());
             let onclick = move |_| level.into_iter().for_each(|level| zoom.set(level));
             html! { <button type="button" class="menu-item" aria-disabled={level.is_none().then_some("true")} {onclick}>{name}</button> }
         };
         let export = |name: &'static str, act: fn(&str)| {
-            let (history, view) = (history.clone(), view.clone());
+            let history = history.clone();
+            let view = view.clone();
             let onclick = move |_| {
                 let options = SvgOptions { lang, dark: platform::is_dark(), per_tick: 6.0 };
                 act(&history.read(|history| spacetime_svg(history, &view, &options)));

@@ -26,7 +26,7 @@ use crate::page::widgets::deferred_render::use_render_delay;
 use hand::{Abilities, Hand};
 use layers::{Overlay, Sheet, canvas};
 use paxos_engine::node::NodeId;
-use paxos_presentation::drawing::flow::{Chart, ChartOptions, Frame, Layout, Target, events_around};
+use paxos_presentation::drawing::flow::{Chart, ChartOptions, Frame, Layout, StoryLabel, Target, Tense, events_around};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::flow::FlowLabels;
 use paxos_session::View;
@@ -54,14 +54,14 @@ pub(crate) struct FlowRun {
     pub hides_rest: bool,
     /// Present if the user may edit the run.
     pub previewer: Option<Shared<Previewer>>,
-    /// See [`ChartOptions::story`].
-    pub story: Vec<(usize, NodeId, String)>,
+    pub story: Vec<StoryLabel>,
 }
 
 impl FlowRun {
     /// Returns what has been simulated, without a look ahead.
     pub fn so_far(history: &HistoryHandle, view: &View) -> Self {
-        let (event_count, end_tick) = (view.event_count, view.frontier.tick);
+        let event_count = view.event_count;
+        let end_tick = view.frontier.tick;
         Self { history: history.clone(), event_count, end_tick, hides_rest: true, previewer: None, story: Vec::new() }
     }
 }
@@ -112,8 +112,11 @@ pub(crate) struct FlowProps {
 /// The flow, which fills its container.
 #[component]
 pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
-    let (words, hand, unfolded) = (FlowLabels::of(props.lang), use_mut_ref(Hand::default), use_state_eq(Vec::new));
-    let (viewport, zoom) = (use_viewport(), use_state_eq(|| 0));
+    let words = FlowLabels::of(props.lang);
+    let hand = use_mut_ref(Hand::default);
+    let unfolded = use_state_eq(Vec::new);
+    let viewport = use_viewport();
+    let zoom = use_state_eq(|| 0);
     let (layout, options) = use_layout(props, &viewport, &unfolded, menu::ZOOMS[*zoom]);
     use_memo(layout.clone(), |layout| hand.borrow_mut().find_again(layout));
     let replayed = use_replayed_edit(props, hand.borrow().dragged_edit());
@@ -122,12 +125,15 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
     let deciders = deciders::use_deciders(props.run.previewer.as_ref().filter(|_| props.marks_deciders), &layout);
     let abilities =
         Abilities { edits: props.run.previewer.is_some(), commands: props.takes_commands, tool: props.tool };
-    let input = input::use_input(&hand, (&layout, &viewport), abilities, &props.on_request, &unfolded);
-    let card = card::use_card(props, &hand.borrow(), (&layout, &shown), (!lags).then_some(consequence));
+    let input = input::use_input(&hand, &layout, &viewport, abilities, &props.on_request, &unfolded);
+    let card = card::use_card(props, &hand.borrow(), &layout, &shown, (!lags).then_some(consequence));
     use_axis(props, &layout, *zoom == 0);
     let [cover, pale] = use_cursor(props, &layout, &viewport);
-    let (window, size, scale) = (viewport.window(&layout), layout.size(), viewport.scale);
-    let sheet = |is_ahead| html! { <Sheet layout={shown.clone()} window={window.clone()} {is_ahead} marked={deciders.marked()} /> };
+    let window = viewport.window(&layout);
+    let size = layout.size();
+    let scale = viewport.scale;
+    let sheet =
+        |tense| html! { <Sheet layout={shown.clone()} window={window.clone()} {tense} marked={deciders.marked()} /> };
     // The listeners stay with their elements, so the children below must keep their number.
     let class = classes!("flow", look(props, &layout), hand.borrow().class());
     html! {
@@ -135,8 +141,8 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
             <div ref={viewport.root.clone()} class="flow-scroll" tabindex="0" role="application" aria-label={words.name}
                 aria-description={words.keys} onscroll={viewport.onscroll.clone()} onkeydown={input.onkeydown.clone()} onblur={input.onblur.clone()}>
                 <div class="flow-sheet" ref={input.sheet.clone()}>
-                    {canvas("flow-past", size, scale, None, sheet(false))}
-                    <div class="flow-ahead" ref={cover}>{canvas("flow-pale", size, scale, Some(pale), sheet(true))}</div>
+                    {canvas("flow-past", size, scale, None, sheet(Tense::Past))}
+                    <div class="flow-ahead" ref={cover}>{canvas("flow-pale", size, scale, Some(pale), sheet(Tense::Future))}</div>
                     {canvas("flow-overlay", size, scale, None, html! {
                         <Overlay layout={shown.clone()} window={window.clone()} position={props.view.position} numbered={props.numbered.clone()} />
                     })}
@@ -157,7 +163,8 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
 }
 
 fn look(props: &FlowProps, layout: &Layout) -> Classes {
-    let (frame, view) = (&layout.frame, &props.view);
+    let frame = &layout.frame;
+    let view = &props.view;
     let shape = if frame.is_vertical { Some("is-vertical") } else { frame.has_wide_gutter().then_some("has-gutter") };
     // The cover would cut the last labels in two.
     let has_no_future = view.next_tick.is_none() || (props.run.hides_rest && !props.is_playing);
@@ -189,7 +196,8 @@ fn use_layout(
     let FlowProps { run, view, lang, .. } = props;
     let mut options = ChartOptions::new(view, events_around(view.position, run.event_count), *lang);
     options.end_tick = if options.events.end == run.event_count { run.end_tick } else { 0 };
-    (options.hides_rest, options.unfolded) = (run.hides_rest, unfolded.to_vec());
+    options.hides_rest = run.hides_rest;
+    options.unfolded = unfolded.to_vec();
     options.story.clone_from(&run.story);
     let wanted = (run.history.clone(), options);
     let drawn = use_mut_ref(|| wanted.clone());
@@ -212,7 +220,8 @@ fn use_layout(
 /// Returns the dragged edit that the picture shows. A long run follows only once the pointer rests.
 #[hook]
 fn use_replayed_edit(props: &FlowProps, dragged: Option<&Edit>) -> Option<Edit> {
-    let (rested, is_long) = (use_state_eq(|| None), props.run.event_count > MAX_FOLLOWING_EVENTS);
+    let rested = use_state_eq(|| None);
+    let is_long = props.run.event_count > MAX_FOLLOWING_EVENTS;
     let setter = rested.setter();
     use_effect_with(dragged.filter(|_| is_long).cloned(), move |edit| {
         let edit = edit.clone();
@@ -233,9 +242,11 @@ fn use_dragged_layout(
     let dragged = use_memo((edit, layout.clone()), |(edit, layout)| {
         let previewer = props.run.previewer.as_ref()?;
         let edited = previewer.play(edit.as_ref()?).ok()?;
-        let (mut options, moments) = (options.clone(), edited.history().moments());
+        let mut options = options.clone();
+        let moments = edited.history().moments();
         let count = moments.partition_point(|moment| moment.tick <= props.run.end_tick);
-        (options.events, options.story) = (events_around(props.view.position, count), Vec::new());
+        options.events = events_around(props.view.position, count);
+        options.story = Vec::new();
         Some((Shared::new(layout.frozen(Chart::new(edited.history(), &options))), previewer.consequence_of(&edited)))
     });
     (*dragged).clone().map_or((layout.clone(), None), |(layout, consequence)| (layout, Some(consequence)))

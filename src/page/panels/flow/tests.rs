@@ -2,7 +2,7 @@
 
 use super::Request;
 use super::deciders::Search;
-use super::hand::{Abilities, Grip, Hand, Input, Output};
+use super::hand::{Abilities, Grip, Hand, Input, Key, Output};
 use crate::page::state::model::{Selection, Shared, Tool};
 use paxos_engine::node::NodeId;
 use paxos_presentation::drawing::flow::{Chart, ChartOptions, Frame, Layout, Target};
@@ -69,7 +69,10 @@ impl Bench {
 
     /// A plus sign in front of a key stands for Shift.
     fn keys(&mut self, keys: &str) -> Option<Request> {
-        let key = |key: &str| Input::Key { key: key.trim_start_matches('+').to_owned(), shift: key.starts_with('+') };
+        let key = |key: &str| Input::Key {
+            key: Key::named(key.trim_start_matches('+')).expect("a key"),
+            shift: key.starts_with('+'),
+        };
         keys.split(' ').map(|it| self.send([key(it)])).last().flatten()
     }
 }
@@ -109,7 +112,8 @@ fn a_proposal_moves_by_drag_and_by_key_and_keeps_the_focus() {
 
 #[test]
 fn the_keys_reach_every_message() {
-    let (mut bench, mut seen) = (Bench::blue(), Vec::new());
+    let mut bench = Bench::blue();
+    let mut seen = Vec::new();
     bench.keys("ArrowRight");
     for key in ["ArrowRight", "ArrowDown", "ArrowLeft", "ArrowRight", "ArrowDown", "ArrowLeft", "ArrowRight"] {
         for _ in 0..if key == "ArrowDown" { 1 } else { 30 } {

@@ -37,7 +37,8 @@ pub(super) struct Viewport {
 
 #[hook]
 pub(super) fn use_viewport() -> Viewport {
-    let (root, render) = (use_node_ref(), use_force_update());
+    let root = use_node_ref();
+    let render = use_force_update();
     let (width, height) = use_size(&root).unwrap_or((800.0, 190.0));
     let scale = *use_memo(width, |_| {
         let steps = ["(min-width: 1800px)", "(min-width: 2400px)"].map(platform::media_matches);
@@ -48,7 +49,8 @@ pub(super) fn use_viewport() -> Viewport {
     let size = (fixed.map_or((width / scale).floor(), |fixed| fixed.width), (height / scale).floor());
     let offset = use_memo((), |()| Cell::new(Point::new(0.0, 0.0)));
     let onscroll = {
-        let (offset, render) = (Rc::clone(&offset), render.clone());
+        let offset = Rc::clone(&offset);
+        let render = render.clone();
         Callback::from(move |event: Event| {
             offset.set(offset_of(&event.target_unchecked_into(), scale));
             render.force_update();
@@ -97,7 +99,8 @@ impl Viewport {
     /// Also scrolls across the time, for a cluster with more lanes than fit.
     pub fn reveal_point(&self, layout: &Layout, at: Point) {
         let frame = &layout.frame;
-        let ((along, across), seen) = (frame.split(at), frame.split(Point::new(self.size.0, self.size.1)).1);
+        let (along, across) = frame.split(at);
+        let seen = frame.split(Point::new(self.size.0, self.size.1)).1;
         self.reveal(layout, along);
         let (start, side) = frame.split(self.offset());
         self.scroll_to(frame.point(start, side.min(across - 24.0).max(across + 24.0 - seen)));
@@ -110,13 +113,17 @@ pub(super) fn use_cursor(props: &FlowProps, layout: &Shared<Layout>, viewport: &
     let elements = [use_node_ref(), use_node_ref()];
     let cursor = use_mut_ref(|| None::<Cursor>);
     use_effect_with((props.view.position, layout.clone(), viewport.size, props.view.moment), {
-        let (cursor, clock, viewport, elements) =
-            (Rc::clone(&cursor), props.clock.clone(), viewport.clone(), elements.clone());
+        let cursor = Rc::clone(&cursor);
+        let clock = props.clock.clone();
+        let viewport = viewport.clone();
+        let elements = elements.clone();
         move |(position, layout, size, moment)| {
             // An edit must not scroll away from what the user has just changed.
             let is_still = |old: &Cursor| old.tick == moment.tick && old.viewport.size == *size;
             let follows = !cursor.borrow().as_ref().is_some_and(is_still);
-            let (position, layout, tick) = (*position, layout.clone(), moment.tick);
+            let position = *position;
+            let layout = layout.clone();
+            let tick = moment.tick;
             let mut new = Cursor { elements, position, tick, layout, viewport, follows, shown: None, animation: None };
             new.paint(clock.time());
             cursor.replace(Some(new));
@@ -169,7 +176,8 @@ impl Cursor {
                 drop(element.style().set_property("transform", &format!("translate({}px,{}px)", px(x), px(y))));
             }
         }
-        (self.shown, self.animation) = (Some(place), None);
+        self.shown = Some(place);
+        self.animation = None;
     }
 
     fn animate(&mut self, tick: f64, pace: Pace) {
@@ -181,6 +189,7 @@ impl Cursor {
             let track = Track { from: tick, to: pace.until, points: &points, jump: f64::INFINITY };
             animate_along(&element.cast::<Element>()?, &track, &pace)
         });
-        (self.shown, self.animation) = (None, Some((pace, running.collect())));
+        self.animation = Some((pace, running.collect()));
+        self.shown = None;
     }
 }

@@ -46,7 +46,7 @@ pub(super) fn render_path(brush: &Brush, data: &str, value: Option<&DrawnValue>,
     html! {
         <path
             class={classes!(given(brush.name), fill, line, owner, value_class(value))} d={data.to_owned()}
-            stroke-width={line.map(|_| px(brush.width))} stroke-dasharray={given(brush.dash)} opacity={given(brush.opacity)}
+            stroke-width={line.map(|_| px(brush.width))} stroke-dasharray={given(brush.dash)} opacity={brush.opacity.attribute()}
             pathLength={is_measured.then_some("100")}
         />
     }

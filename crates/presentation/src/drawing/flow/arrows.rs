@@ -88,14 +88,16 @@ impl Arrow {
 pub(super) fn arrows(
     chart: &Chart,
     history: RunHistory<'_>,
-    (events, commands): (&[Rc<EventView>], &[RunCommand<'_>]),
+    events: &[Rc<EventView>],
+    commands: &[RunCommand<'_>],
     options: &ChartOptions,
 ) -> Vec<Arrow> {
-    let (first, last) = (history.sent_before(chart.events.start), history.sent_before(chart.events.end));
+    let first = history.sent_before(chart.events.start);
+    let last = history.sent_before(chart.events.end);
     let reaches_in = |id: &u32| history.ended_by(*id).is_none_or(|end| end >= chart.events.start);
     let ids: Vec<u32> = (first.saturating_sub(MAX_EARLIER_MESSAGES) as u32..last as u32).filter(reaches_in).collect();
-    let (sample, edits): (_, Vec<_>) =
-        (Sample::new(ids.len(), MAX_ARROWS), commands.iter().filter(|it| it.message.is_some()).collect());
+    let sample = Sample::new(ids.len(), MAX_ARROWS);
+    let edits: Vec<_> = commands.iter().filter(|it| it.message.is_some()).collect();
     let maker = ArrowMaker { chart, history, events, edits: &edits, options };
     let is_shown = |id: &u32| sample.has(*id) && !history.hides_message(*id) || maker.edits_of(*id).next().is_some();
     let traces = ids.into_iter().filter(is_shown).filter_map(|id| Some((id, history.message(id)?)));
@@ -119,10 +121,12 @@ impl ArrowMaker<'_> {
     }
 
     fn arrow(&self, id: u32, trace: &TraceView) -> Arrow {
-        let (chart, name) = (self.chart, trace.name);
+        let chart = self.chart;
+        let name = trace.name;
         let sent = chart.step_of(trace.sent_by).unwrap_or(0);
         let sender = sent.checked_sub(1).map(|index| &*self.events[index]);
-        let (fate, is_reply) = (self.fate(trace), self.is_reply(trace, sender));
+        let fate = self.fate(trace);
+        let is_reply = self.is_reply(trace, sender);
         let arrival = trace.end.as_ref().filter(|end| end.lost.is_none());
         let arrival = arrival.filter(|_| fate != Fate::Open || !self.options.hides_rest);
         let edit = self
@@ -213,7 +217,8 @@ impl ArrowMaker<'_> {
     }
 
     fn words(&self, trace: &TraceView, is_reply: bool, sender: Option<&EventView>) -> Words {
-        let (lang, label) = (self.chart.lang, trace.name.label);
+        let lang = self.chart.lang;
+        let label = trace.name.label;
         let is_timeout = sender.is_some_and(|event| matches!(event.what, EventKind::Fired(_)));
         let name = match label.custom_type() {
             Some(name) => shortened(name, 16),

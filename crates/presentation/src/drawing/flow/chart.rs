@@ -23,6 +23,7 @@ const STRIDE: usize = 1_024;
 pub const MAX_CHARTED_EVENTS: usize = 3 * STRIDE;
 /// This many routine messages in a row get a bracket.
 const MIN_FOLDED_MESSAGES: usize = 4;
+const MAX_UNCROWDED_LANES: usize = 9;
 const MAX_COMMAND_CELLS: usize = 44;
 
 /// Returns the events to draw around the cursor, out of the first `count`.
@@ -41,8 +42,7 @@ pub struct ChartOptions {
     pub hides_rest: bool,
     /// The ticks in which routine messages are drawn in full.
     pub unfolded: Vec<Range<u64>>,
-    /// The steps that explain a failure: the number of events up to each, its server and its label.
-    pub story: Vec<(usize, NodeId, String)>,
+    pub story: Vec<StoryLabel>,
     protocol: ProtocolName,
     /// Clients come first, because their requests start everything.
     lanes: Vec<NodeId>,
@@ -54,10 +54,27 @@ impl ChartOptions {
     pub fn new(view: &View, events: Range<usize>, lang: Lang) -> Self {
         let (servers, clients) = view.nodes.split_at(view.node_count.into());
         let lanes = clients.iter().chain(servers).map(|node| node.id).collect();
-        let (protocol, is_manual) = (view.protocol, view.manual);
-        let (unfolded, story) = Default::default();
-        Self { lang, events, end_tick: 0, hides_rest: false, unfolded, story, protocol, lanes, is_manual }
+        Self {
+            lang,
+            events,
+            end_tick: 0,
+            hides_rest: false,
+            unfolded: Vec::new(),
+            story: Vec::new(),
+            protocol: view.protocol,
+            lanes,
+            is_manual: view.manual,
+        }
     }
+}
+
+/// A step that explains a failure.
+#[derive(Clone, PartialEq, Debug)]
+pub struct StoryLabel {
+    /// The number of events up to the step.
+    pub position: usize,
+    pub node: NodeId,
+    pub text: String,
 }
 
 /// A command of the scenario or the user.
@@ -83,9 +100,16 @@ pub(super) struct OutcomeMark {
     /// A broken property has none.
     pub value: Option<DrawnValue>,
     pub lanes: Vec<usize>,
-    /// The label once it has happened, and before that.
-    pub titles: [String; 2],
+    pub title: String,
+    /// The title while the cursor is before the step.
+    pub future_title: String,
     pub detail: String,
+}
+
+impl OutcomeMark {
+    fn of_failure(step: usize, lanes: Vec<usize>, title: String) -> Self {
+        Self { step, value: None, lanes, future_title: title.clone(), title, detail: String::new() }
+    }
 }
 
 /// A stretch with nothing but routine messages.
@@ -118,20 +142,22 @@ pub struct Chart {
 
 impl Chart {
     pub fn new(history: RunHistory<'_>, options: &ChartOptions) -> Self {
-        let (moments, first) = (history.moments(), options.events.start);
+        let moments = history.moments();
+        let first = options.events.start;
         let events: Vec<Rc<EventView>> = options.events.clone().map_while(|index| history.event(index)).collect();
         let start = first.checked_sub(1).and_then(|before| moments.get(before)).map_or(0, |moment| moment.tick);
         let mut ticks: Vec<u64> = [start].into_iter().chain(events.iter().map(|event| event.moment.tick)).collect();
         ticks.push(options.end_tick.max(ticks[events.len()]));
-        let (is_key, charted) = (vec![options.is_manual; ticks.len()], first..first + events.len());
+        let is_key = vec![options.is_manual; ticks.len()];
+        let charted = first..first + events.len();
         let mut chart = Self { colors: history.value_colors(), events: charted, is_key, ticks, ..Self::empty(options) };
         chart.lanes.retain(|lane| !history.hidden().has_node(*lane));
         let commands = history.commands();
         chart.ribbons = Ribbons::new(&chart, history, &events);
-        chart.arrows = arrows(&chart, history, (&events, &commands), options);
+        chart.arrows = arrows(&chart, history, &events, &commands, options);
         let mut chosen = Vec::new();
         let outcomes =
-            (1..).zip(&events).flat_map(|(step, event)| chart.outcomes_of(history, (step, event), &mut chosen));
+            (1..).zip(&events).flat_map(|(step, event)| chart.outcomes_of(history, step, event, &mut chosen));
         // Earlier labels get the room, so the story goes first.
         chart.outcomes = options.story.iter().filter_map(|it| chart.story_step(it)).chain(outcomes).collect();
         chart.pins = commands.iter().filter_map(|command| chart.pin(command, &events, options)).collect();
@@ -157,6 +183,11 @@ impl Chart {
             pins: Vec::new(),
             folds: Vec::new(),
         }
+    }
+
+    /// With this many lanes, the picture leaves out its finer marks.
+    pub(super) fn is_crowded(&self) -> bool {
+        self.lanes.len() > MAX_UNCROWDED_LANES
     }
 
     pub(super) fn lane_of(&self, node: NodeId) -> usize {
@@ -193,23 +224,25 @@ impl Chart {
         self.pins.iter().find(|pin| pin.line == line).map(|pin| (pin, self.ticks[pin.step]))
     }
 
-    fn story_step(&self, (position, node, label): &(usize, NodeId, String)) -> Option<OutcomeMark> {
-        let (step, lanes) = (self.step_of(position.checked_sub(1)?)?, vec![self.find_lane(*node)?]);
-        Some(OutcomeMark { step, value: None, lanes, titles: [label.clone(), label.clone()], detail: String::new() })
+    fn story_step(&self, label: &StoryLabel) -> Option<OutcomeMark> {
+        let step = self.step_of(label.position.checked_sub(1)?)?;
+        Some(OutcomeMark::of_failure(step, vec![self.find_lane(label.node)?], label.text.clone()))
     }
 
     /// `chosen` has the earlier choices. A later ballot that chooses the same value again gets no mark.
     fn outcomes_of(
         &self,
         history: RunHistory<'_>,
-        (step, event): (usize, &EventView),
+        step: usize,
+        event: &EventView,
         chosen: &mut Vec<(Slot, Value)>,
     ) -> Vec<OutcomeMark> {
-        let (lang, words, mut all) = (self.lang, FlowWords::of(self.lang), Vec::new());
+        let lang = self.lang;
+        let words = FlowWords::of(self.lang);
+        let mut all = Vec::new();
         let own_lane = || Vec::from_iter(event.node.and_then(|node| self.find_lane(node)));
         if let Some(label) = event.newly_broken.first().and_then(|_| label_of(event, lang)) {
-            let titles = [label.text.clone(), label.text];
-            all.push(OutcomeMark { step, value: None, lanes: own_lane(), titles, detail: String::new() });
+            all.push(OutcomeMark::of_failure(step, own_lane(), label.text));
         }
         for (slot, vote) in &event.newly_chosen {
             // A value without a colour is the protocol's own, such as a no-op.
@@ -218,18 +251,20 @@ impl Chart {
                 continue;
             }
             chosen.push((*slot, vote.value.clone()));
-            let (voters, name) = (history.first_voters(*slot, vote), value_name(&value, lang));
-            let (titles, detail) = match self.protocol.keeps_log() {
-                true => ([words.is_committed, words.will_be_committed], words.stored_on),
-                false => ([words.is_chosen, words.will_be_chosen], words.voted_in),
-            };
+            let voters = history.first_voters(*slot, vote);
+            let name = value_name(&value, lang);
+            let keeps_log = self.protocol.keeps_log();
+            let title = if keeps_log { words.is_committed } else { words.is_chosen };
+            let future_title = if keeps_log { words.will_be_committed } else { words.will_be_chosen };
+            let detail = if keeps_log { words.stored_on } else { words.voted_in };
             let has_quorum = (2..=5).contains(&voters.len());
             let detail = fill(detail, &[("nodes", &node_list(lang, &voters)), ("ballot", &vote.ballot)]);
             all.push(OutcomeMark {
                 step,
                 value: Some(value),
                 lanes: if voters.is_empty() { own_lane() } else { voters.iter().map(|it| self.lane_of(*it)).collect() },
-                titles: titles.map(|title| fill(title, &[("value", &name)])),
+                title: fill(title, &[("value", &name)]),
+                future_title: fill(future_title, &[("value", &name)]),
                 detail: if has_quorum { detail } else { String::new() },
             });
         }
@@ -238,7 +273,8 @@ impl Chart {
 
     /// A command that acts on a message shows in that message's arrow instead.
     fn pin(&self, it: &RunCommand<'_>, events: &[Rc<EventView>], options: &ChartOptions) -> Option<Pin> {
-        let (words, step) = (FlowWords::of(self.lang), self.step_of(it.event)?);
+        let words = FlowWords::of(self.lang);
+        let step = self.step_of(it.event)?;
         let event = &events[step - 1];
         let named = || Words::new(shortened(&command_name(self.lang, it.command), MAX_COMMAND_CELLS), "");
         let mut pin = Pin {
@@ -266,7 +302,8 @@ impl Chart {
             command if command.awaited().is_some() => {
                 // While the rest is hidden, the message may still come.
                 (it.message.is_none() && !options.hides_rest).then_some(())?;
-                (pin.is_idle, pin.step) = (true, self.last_step());
+                pin.is_idle = true;
+                pin.step = self.last_step();
                 named()
             }
             Command::Alter(_) => named(),

@@ -4,6 +4,7 @@ use super::words::{Block, Words};
 use crate::drawing::area::Area;
 use crate::drawing::points::Point;
 use paxos_engine::node::NodeId;
+use std::ops::{Index, IndexMut};
 
 /// A wider picture has room for the servers' roles beside their heads.
 const WIDE: f64 = 760.0;
@@ -18,17 +19,63 @@ const ROW_HEIGHT: f64 = 26.0;
 const TALL_ROW_HEIGHT: f64 = 40.0;
 /// The width of a margin if time runs down.
 const COLUMN_WIDTH: f64 = 60.0;
-/// The picture gives up rows of its margins to keep the lanes this far apart.
-const ROOMY_PITCH: f64 = 60.0;
+/// The picture gives up rows of its margins to keep the lanes apart. It takes the first plan that it has room for.
+const MARGIN_PLANS: [MarginPlan; 4] = [
+    MarginPlan { rows: BySide { near: 3, far: 2 }, min_pitch: 90.0 },
+    MarginPlan { rows: BySide { near: 2, far: 2 }, min_pitch: 60.0 },
+    MarginPlan { rows: BySide { near: 2, far: 1 }, min_pitch: 45.0 },
+    MarginPlan { rows: BySide { near: 1, far: 1 }, min_pitch: 27.0 },
+];
 /// A client is only a line, so its lane needs less room.
 const CLIENT_SHARE: f64 = 0.7;
 const MAX_PITCH: f64 = 180.0;
+
+struct MarginPlan {
+    rows: BySide<usize>,
+    /// The least distance between two lanes.
+    min_pitch: f64,
+}
 
 /// A row of labels in a margin. If time runs down, it is a column.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(super) struct Row {
     pub middle: f64,
     pub size: f64,
+}
+
+/// One of the two margins.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Side {
+    /// Before the first lane.
+    Near,
+    /// After the last lane.
+    Far,
+}
+
+impl Side {
+    pub fn opposite(self) -> Self {
+        if self == Self::Near { Self::Far } else { Self::Near }
+    }
+}
+
+#[derive(Clone, Default, PartialEq, Debug)]
+pub(super) struct BySide<T> {
+    pub near: T,
+    pub far: T,
+}
+
+impl<T> Index<Side> for BySide<T> {
+    type Output = T;
+
+    fn index(&self, side: Side) -> &T {
+        if side == Side::Near { &self.near } else { &self.far }
+    }
+}
+
+impl<T> IndexMut<Side> for BySide<T> {
+    fn index_mut(&mut self, side: Side) -> &mut T {
+        if side == Side::Near { &mut self.near } else { &mut self.far }
+    }
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -47,8 +94,8 @@ pub struct Frame {
     pub(super) font: f64,
     /// The middle of each lane.
     pub(super) lanes: Vec<f64>,
-    /// The rows before the first lane and after the last, from the lanes outwards.
-    pub(super) rows: [Vec<Row>; 2],
+    /// The rows of each margin, from the lanes outwards.
+    pub(super) rows: BySide<Vec<Row>>,
     /// The middle of the axis's numbers, if there are any.
     pub(super) axis: Option<f64>,
 }
@@ -72,16 +119,21 @@ impl Frame {
         let gaps = offset(lanes.len() - 1).max(1.0);
         let axis = if height >= 150.0 { AXIS_HEIGHT } else { 0.0 };
         let sizes = |count: usize| (0..count).map(|row| if row == 2 { TALL_ROW_HEIGHT } else { ROW_HEIGHT });
-        let margins = |[top, bottom]: [usize; 2]| sizes(top).chain(sizes(bottom)).sum::<f64>() + axis + 8.0;
-        let pitch_with = |rows| (height - margins(rows) - 26.0) / gaps;
-        let roomy = [([3, 2], 1.5), ([2, 2], 1.0), ([2, 1], 0.75), ([1, 1], 0.45)];
-        let rows = roomy.into_iter().find(|(rows, share)| pitch_with(*rows) >= ROOMY_PITCH * share).map(|it| it.0);
-        let rows = rows.unwrap_or(if lanes.len() > 6 { [2, 1] } else { [1, 0] });
-        let pitch = pitch_with(rows).clamp(26.0, MAX_PITCH).floor();
-        let thickness =
-            [(140.0, 30.0), (70.0, 26.0), (40.0, 22.0)].iter().find(|it| pitch >= it.0).map_or(18.0, |it| it.1);
-        let used = margins(rows) + thickness + pitch * gaps;
-        let first = ((height - used).max(0.0) / 2.0 + sizes(rows[0]).sum::<f64>() + 5.0 + thickness / 2.0).round();
+        let margins = |rows: &BySide<usize>| sizes(rows.near).chain(sizes(rows.far)).sum::<f64>() + axis + 8.0;
+        let pitch_with = |rows: &BySide<usize>| (height - margins(rows) - 26.0) / gaps;
+        let roomy = MARGIN_PLANS.into_iter().find(|plan| pitch_with(&plan.rows) >= plan.min_pitch);
+        // Many lanes scroll anyway.
+        let cramped = if lanes.len() > 6 { BySide { near: 2, far: 1 } } else { BySide { near: 1, far: 0 } };
+        let rows = roomy.map_or(cramped, |plan| plan.rows);
+        let pitch = pitch_with(&rows).clamp(26.0, MAX_PITCH).floor();
+        let thickness = match pitch {
+            140.0.. => 30.0,
+            70.0.. => 26.0,
+            40.0.. => 22.0,
+            _ => 18.0,
+        };
+        let used = margins(&rows) + thickness + pitch * gaps;
+        let first = ((height - used).max(0.0) / 2.0 + sizes(rows.near).sum::<f64>() + 5.0 + thickness / 2.0).round();
         let middles: Vec<f64> = (0..lanes.len()).map(|lane| (first + pitch * offset(lane)).round()).collect();
         let outwards = |from: f64, sign: f64, count| {
             let row = |edge: &mut f64, size: f64| {
@@ -99,7 +151,10 @@ impl Frame {
             breadth,
             thickness,
             font: if thickness >= 22.0 { 12.0 } else { 11.0 },
-            rows: [outwards(first, -1.0, rows[0]), outwards(middles[lanes.len() - 1], 1.0, rows[1])],
+            rows: BySide {
+                near: outwards(first, -1.0, rows.near),
+                far: outwards(middles[lanes.len() - 1], 1.0, rows.far),
+            },
             lanes: middles,
             axis: (axis > 0.0).then_some(breadth - axis / 2.0 - 1.0),
         }
@@ -107,11 +162,8 @@ impl Frame {
 
     fn upright(width: f64, height: f64, lanes: &[NodeId]) -> Self {
         let gaps = lanes.len().saturating_sub(1).max(1) as f64;
-        let (left, thickness) = match lanes.len() {
-            ..=3 => (COLUMN_WIDTH, 42.0),
-            4 => (4.0, 42.0),
-            _ => (4.0, 34.0),
-        };
+        let left = if lanes.len() <= 3 { COLUMN_WIDTH } else { 4.0 };
+        let thickness = if lanes.len() <= 4 { 42.0 } else { 34.0 };
         let pitch = ((width - left - COLUMN_WIDTH - thickness) / gaps).max(thickness + 14.0).floor();
         let middles: Vec<f64> = (0..lanes.len()).map(|lane| left + thickness / 2.0 + pitch * lane as f64).collect();
         let right = middles[lanes.len() - 1] + thickness / 2.0;
@@ -124,7 +176,7 @@ impl Frame {
             breadth: width.max(right + COLUMN_WIDTH),
             thickness,
             font: 11.0,
-            rows: [if left < COLUMN_WIDTH { Vec::new() } else { column(0.0) }, column(right)],
+            rows: BySide { near: if left < COLUMN_WIDTH { Vec::new() } else { column(0.0) }, far: column(right) },
             lanes: middles,
             axis: None,
         }
@@ -161,7 +213,8 @@ impl Frame {
 
     /// Returns the start and the end of a box along the time.
     pub(super) fn extent(&self, area: &Area) -> (f64, f64) {
-        let (middle, half) = (self.split(area.middle).0, self.split(Point::new(area.half_width, area.half_height)).0);
+        let middle = self.split(area.middle).0;
+        let half = self.split(Point::new(area.half_width, area.half_height)).0;
         (middle - half, middle + half)
     }
 

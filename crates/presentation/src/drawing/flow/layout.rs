@@ -95,16 +95,16 @@ impl Layout {
             .or_else(|| briefer.into_iter().find_map(|detail| fitted(detail, &warp(detail))))
             .unwrap_or_else(|| (Detail::Everything, full.scale(frame.gutter, SCROLLING_DENSITY)));
         let length = (scale.steps[chart.last_step()] + frame.tail).max(frame.length).floor();
-        Self::with_scale(chart, frame, length, (detail, scale))
+        Self::with_scale(chart, frame, length, detail, scale)
     }
 
     /// Lays out another chart on this layout's scale.
     pub fn frozen(&self, chart: Chart) -> Self {
         let scale = self.scale.clone().for_ticks(&chart.ticks);
-        Self::with_scale(chart, self.frame.clone(), self.length, (self.detail, scale))
+        Self::with_scale(chart, self.frame.clone(), self.length, self.detail, scale)
     }
 
-    fn with_scale(chart: Chart, frame: Frame, length: f64, (detail, scale): (Detail, Scale)) -> Self {
+    fn with_scale(chart: Chart, frame: Frame, length: f64, detail: Detail, scale: Scale) -> Self {
         let mut layout =
             Self { chart, frame, length, detail, scale, ways: Vec::new(), items: Vec::new(), tags: Vec::new() };
         layout.ways = layout.place_ways();
@@ -209,7 +209,8 @@ impl Layout {
     }
 
     fn line_of(&self, arrow: &Arrow) -> Segment {
-        let (steps, start) = (&self.scale.steps, self.scale.steps[arrow.sent]);
+        let steps = &self.scale.steps;
+        let start = self.scale.steps[arrow.sent];
         let end = match arrow.fate {
             Fate::Delivered(step) => steps[step],
             // In a manual run, nothing is ever due.
@@ -217,7 +218,8 @@ impl Layout {
             Fate::Open if self.chart.is_manual => start + 36.0,
             Fate::Lost { .. } | Fate::Held { .. } | Fate::Open => self.place_of(arrow.due_tick).max(start),
         };
-        let (from, to) = (self.edge(arrow.from, arrow.to), self.edge(arrow.to, arrow.from));
+        let from = self.edge(arrow.from, arrow.to);
+        let to = self.edge(arrow.to, arrow.from);
         Segment { start: self.frame.point(start, from), end: self.frame.point(end, to) }
     }
 
@@ -225,10 +227,12 @@ impl Layout {
     fn stop_between_lanes(&self, arrow: &Arrow, line: Segment, part: f64, recent: &[Way]) -> Point {
         let gaps = arrow.from.abs_diff(arrow.to);
         let wanted = ((part.clamp(0.2, 0.7) * gaps as f64) as usize).min(gaps.saturating_sub(1));
-        let (from, to) = (self.frame.split(line.start).1, self.frame.split(line.end).1);
+        let from = self.frame.split(line.start).1;
+        let to = self.frame.split(line.end).1;
         let in_gap = |gap: usize, share: f64| {
             let lane = |passed: usize| if arrow.to > arrow.from { arrow.from + passed } else { arrow.from - passed };
-            let (near, far) = (self.edge(lane(gap), arrow.to), self.edge(lane(gap + 1), arrow.from));
+            let near = self.edge(lane(gap), arrow.to);
+            let far = self.edge(lane(gap + 1), arrow.from);
             line.at((near + (far - near) * share - from) / (to - from))
         };
         let order = [wanted].into_iter().chain(0..gaps.min(4));
@@ -239,12 +243,14 @@ impl Layout {
     }
 
     fn place_items(&self, lane: usize) -> Vec<Item> {
-        let (frame, spans) = (&self.frame, &self.chart.ribbons.lanes[lane].spans);
+        let frame = &self.frame;
+        let spans = &self.chart.ribbons.lanes[lane].spans;
         let wanted = lane_items(&self.chart, frame, lane, self.detail);
         let fixed: Vec<(usize, f64)> = (wanted.iter().filter(|item| item.is_centred()))
             .map(|item| (item.step, self.scale.steps[item.step] - item.length / 2.0))
             .collect();
-        let (mut placed, mut free) = (Vec::new(), f64::NEG_INFINITY);
+        let mut placed = Vec::new();
+        let mut free = f64::NEG_INFINITY;
         for mut item in wanted {
             let here = self.scale.steps[item.step];
             let next_span = spans.get(spans.partition_point(|span| span.step <= item.step));
@@ -277,7 +283,8 @@ impl Layout {
 
 /// Returns what wants room on a lane, in order.
 fn lane_items(chart: &Chart, frame: &Frame, lane: usize, detail: Detail) -> Vec<Item> {
-    let (ribbon, breadth) = (&chart.ribbons.lanes[lane], frame.thickness - 4.0);
+    let ribbon = &chart.ribbons.lanes[lane];
+    let breadth = frame.thickness - 4.0;
     let item = |kind, step, words: &Words, padding: f64| {
         let words = match kind {
             ItemKind::Words(Look::Plain | Look::Voted | Look::Knows) if detail == Detail::Brief => words.brief(),
@@ -313,7 +320,7 @@ fn needs(chart: &Chart, frame: &Frame, detail: Detail) -> Vec<Need> {
             needs.push(Need { from: arrow.sent, to: step, length: 12.0 });
         }
     }
-    let apart = if chart.lanes.len() > 9 {
+    let apart = if chart.is_crowded() {
         1.5
     } else if detail == Detail::Everything {
         10.0
@@ -329,8 +336,9 @@ fn needs(chart: &Chart, frame: &Frame, detail: Detail) -> Vec<Need> {
             let lead = |group: &[Item]| if group[0].is_centred() { group[0].length / 2.0 } else { 0.0 };
             let length = group.iter().map(|item| item.length + ITEM_GAP).sum::<f64>() - lead(group) + ITEM_GAP;
             // The last labels may use the tail.
-            let (to, more) =
-                groups.get(index + 1).map_or((chart.last_step(), 16.0 - frame.tail), |next| (next[0].step, lead(next)));
+            let next = groups.get(index + 1);
+            let to = next.map_or(chart.last_step(), |next| next[0].step);
+            let more = next.map_or(16.0 - frame.tail, |next| lead(next));
             needs.push(Need { from: group[0].step, to, length: length + more });
         }
     }

@@ -29,7 +29,8 @@ mod tests;
 mod words;
 
 pub use arrows::{Arrow, Fate, Weight};
-pub use chart::{Chart, ChartOptions, MAX_CHARTED_EVENTS, Pin, events_around};
+pub use chart::{Chart, ChartOptions, MAX_CHARTED_EVENTS, Pin, StoryLabel, events_around};
 pub use frame::Frame;
 pub use layout::Layout;
+pub use paint::Tense;
 pub use targets::Target;

@@ -9,7 +9,7 @@ use super::tags::{SIGN_LENGTH, Tag, TagKind};
 use super::targets::Target;
 use super::words::Words;
 use crate::drawing::area::Area;
-use crate::drawing::brush::{Brush, Paint};
+use crate::drawing::brush::{Brush, Opacity, Paint};
 use crate::drawing::points::Point;
 use crate::drawing::stage::figure::{Emphasis, Figure, StageText, circle, cross, sign};
 use std::ops::Range;
@@ -63,12 +63,15 @@ impl Layout {
 
     /// Paints the thing that the user points at or has selected.
     pub fn highlight(&self, target: &Target) -> Figure {
-        let (mut figure, ring) = (Figure::default(), Brush::line(Paint::Ink, 2.0).named("is-picked"));
+        let mut figure = Figure::default();
+        let ring = Brush::line(Paint::Ink, 2.0).named("is-picked");
         match *target {
             Target::Message(id) | Target::Head(id) => {
                 let Some(index) = self.chart.arrow_index(id) else { return figure };
-                let (arrow, way) = (&self.chart.arrows[index], &self.ways[index]);
-                let (brush, value) = (Brush::line(Paint::Value, 3.5).named("is-picked"), arrow.words.value.as_ref());
+                let arrow = &self.chart.arrows[index];
+                let way = &self.ways[index];
+                let brush = Brush::line(Paint::Value, 3.5).named("is-picked");
+                let value = arrow.words.value.as_ref();
                 if arrow.is_dropped() {
                     figure.add(ring, circle(way.stop.unwrap_or(way.line.end), CROSS_RADIUS + 3.0));
                 } else if matches!(arrow.fate, Fate::Delivered(_)) {
@@ -81,7 +84,8 @@ impl Layout {
             }
             Target::Line(..) => {
                 let Some(at) = self.anchor(target) else { return figure };
-                let ((along, across), reach) = (self.frame.split(at), self.frame.thickness / 2.0 + 6.0);
+                let (along, across) = self.frame.split(at);
+                let reach = self.frame.thickness / 2.0 + 6.0;
                 let ends = [-reach, reach].map(|by| self.frame.point(along, across + by));
                 figure.add(Brush::line(Paint::Ink, 1.0), line(ends[0], ends[1]));
                 figure.add(Brush::shape(Paint::Memory, Paint::Ink, 1.0), circle(at, 4.5));
@@ -100,8 +104,8 @@ impl Layout {
     pub fn rubber_band(&self, target: &Target, place: f64) -> Figure {
         let Some(way) = target.message().and_then(|id| self.chart.arrow_index(id)).map(|index| self.ways[index].line)
         else {
-            let (mut figure, ends) =
-                (Figure::default(), [0.0, self.frame.breadth].map(|it| self.frame.point(place, it)));
+            let mut figure = Figure::default();
+            let ends = [0.0, self.frame.breadth].map(|it| self.frame.point(place, it));
             figure.add(Brush::line(Paint::Ink, 1.5).dashed("4 4"), line(ends[0], ends[1]));
             return figure;
         };
@@ -126,7 +130,8 @@ impl Layout {
         for (arrow, way) in
             self.chart.arrows.iter().zip(&self.ways).filter(|(arrow, _)| arrow.weight != Weight::Routine)
         {
-            let (from, end) = (self.frame.split(way.line.start).0, self.drawn_end(arrow, way));
+            let from = self.frame.split(way.line.start).0;
+            let end = self.drawn_end(arrow, way);
             let part = (cursor - from) / (self.frame.split(end).0 - from).max(0.1);
             let at = way.line.start.towards(end, part);
             let is_on_ribbon = |lane: &f64| (lane - self.frame.split(at).1).abs() < self.frame.thickness / 2.0 + 3.0;
@@ -150,8 +155,11 @@ struct Overlay<'a> {
 impl Overlay<'_> {
     /// Returns a line across the time that leaves out the ribbons on its way.
     fn post(&self, step: usize, from: f64, to: f64) -> String {
-        let (frame, place) = (&self.layout.frame, self.layout.scale.steps[step]);
-        let (mut start, end, mut data) = (from.min(to), from.max(to), String::new());
+        let frame = &self.layout.frame;
+        let place = self.layout.scale.steps[step];
+        let mut start = from.min(to);
+        let end = from.max(to);
+        let mut data = String::new();
         for lane in (0..frame.lanes.len()).filter(|lane| (from.min(to)..=end).contains(&frame.lanes[*lane])) {
             let near = self.layout.edge(lane, 0).min(frame.lanes[lane] - self.layout.half_thickness(lane));
             if near > start {
@@ -168,14 +176,15 @@ impl Overlay<'_> {
     /// Joins a label in the margin to its lane. A long stem is dotted, so that it does not read as a message.
     fn stem(&mut self, tag: &Tag, lane: usize) {
         let frame = &self.layout.frame;
-        let (from, to) = (frame.split(tag.area.middle).1, frame.lanes[lane]);
+        let from = frame.split(tag.area.middle).1;
+        let to = frame.lanes[lane];
         let is_far = frame.lanes.iter().any(|other| (other - from) * (other - to) < 0.0);
         let brush = if is_far {
-            Brush::line(Paint::Value, 1.0).dashed("1 4").faint(".6")
+            Brush::line(Paint::Value, 1.0).dashed("1 4").faint(Opacity::percent(60))
         } else {
             Brush::line(Paint::Value, 1.25)
         };
-        if frame.lanes.len() <= 9 || !is_far {
+        if !self.layout.chart.is_crowded() || !is_far {
             self.sheet.add(Depth::Ground, brush, tag.value.as_ref(), &self.post(tag.step, from, to));
         }
     }
@@ -186,12 +195,14 @@ impl Overlay<'_> {
     }
 
     fn flag(&mut self, lane: usize, tag: &Tag) {
-        let (shape, value, is_past) = (tag.area.rounded_path(5.0), tag.value.as_ref(), tag.step <= self.now);
+        let shape = tag.area.rounded_path(5.0);
+        let value = tag.value.as_ref();
+        let is_past = tag.step <= self.now;
         self.stem(tag, lane);
         self.sheet.add(Depth::Beds, Brush::solid(Paint::Panel), None, &shape);
         self.sheet.add(
             Depth::Labels,
-            Brush::solid(Paint::Value).faint(if is_past { "" } else { ".12" }),
+            Brush::solid(Paint::Value).faint(if is_past { Opacity::FULL } else { Opacity::percent(12) }),
             value,
             &shape,
         );
@@ -199,7 +210,8 @@ impl Overlay<'_> {
     }
 
     fn reply(&mut self, tag: &Tag) {
-        let (shape, opacity) = (tag.area.rounded_path(10.0), if tag.step <= self.now { "" } else { ".4" });
+        let shape = tag.area.rounded_path(10.0);
+        let opacity = if tag.step <= self.now { Opacity::FULL } else { Opacity::percent(40) };
         self.sheet.add(Depth::Beds, Brush::solid(Paint::Panel), None, &shape);
         self.sheet.add(Depth::Labels, Brush::line(Paint::Value, 1.0).faint(opacity), tag.value.as_ref(), &shape);
         self.write(tag, None, Some(Paint::Value));
@@ -207,7 +219,8 @@ impl Overlay<'_> {
 
     fn bracket(&mut self, tag: &Tag) {
         let frame = &self.layout.frame;
-        let ((from, to), across) = (frame.extent(&tag.area), frame.split(tag.area.middle).1);
+        let (from, to) = frame.extent(&tag.area);
+        let across = frame.split(tag.area.middle).1;
         let outwards = if across > frame.lanes[0] { 1.0 } else { -1.0 };
         let edge = across - outwards * frame.split(Point::new(tag.area.half_width, tag.area.half_height)).1;
         let corners = [(from, 0.0), (from, 4.0), (to, 4.0), (to, 0.0)]
@@ -220,7 +233,12 @@ impl Overlay<'_> {
 
     fn raise(&mut self, area: Area, brush: Brush) {
         let shadow = Area { middle: Point::new(area.middle.x, area.middle.y + 1.5), ..area };
-        self.sheet.add(Depth::Beds, Brush::solid(Paint::Edge).faint(".35"), None, &shadow.rounded_path(11.0));
+        self.sheet.add(
+            Depth::Beds,
+            Brush::solid(Paint::Edge).faint(Opacity::percent(35)),
+            None,
+            &shadow.rounded_path(11.0),
+        );
         self.sheet.add(Depth::Labels, brush, None, &area.rounded_path(11.0));
     }
 
@@ -295,22 +313,31 @@ impl Overlay<'_> {
 
     /// A choice is one mark: a diamond, a band, and a dot on each voter.
     fn outcome(&mut self, outcome: &OutcomeMark, tag: Option<&Tag>) {
-        let (frame, value, is_past) = (&self.layout.frame, outcome.value.as_ref(), outcome.step <= self.now);
-        let (paint, place) =
-            (if value.is_some() { Paint::Value } else { Paint::Bad }, self.layout.scale.steps[outcome.step]);
+        let frame = &self.layout.frame;
+        let value = outcome.value.as_ref();
+        let is_past = outcome.step <= self.now;
+        let paint = if value.is_some() { Paint::Value } else { Paint::Bad };
+        let place = self.layout.scale.steps[outcome.step];
         let voters = || outcome.lanes.iter().map(|lane| frame.lanes[*lane]);
-        let (near, far) = (voters().fold(frame.breadth, f64::min), voters().fold(0.0, f64::max));
+        let near = voters().fold(frame.breadth, f64::min);
+        let far = voters().fold(0.0, f64::max);
         let mark =
             if is_past { Brush::shape(paint, Paint::Panel, 1.5) } else { Brush::shape(Paint::Panel, paint, 1.5) };
         let thread = |width| if is_past { Brush::line(paint, width) } else { Brush::line(paint, 1.25).dashed("4 4") };
         if is_past && far > near {
             let band = frame.area(place - 8.0, 16.0, (near + far) / 2.0, far - near + frame.thickness + 12.0);
-            self.sheet.add(Depth::Ground, Brush::solid(paint).faint(".13"), value, &band.rounded_path(8.0));
+            self.sheet.add(
+                Depth::Ground,
+                Brush::solid(paint).faint(Opacity::percent(13)),
+                value,
+                &band.rounded_path(8.0),
+            );
         }
         self.sheet.add(Depth::Arrows, thread(2.5), value, &self.post(outcome.step, near.min(far), far));
         voters().for_each(|lane| self.sheet.add(Depth::Labels, mark, value, &circle(frame.point(place, lane), 4.5)));
         let Some(tag) = tag else { return };
-        let (start, across) = (frame.extent(&tag.area).0, frame.split(tag.area.middle).1);
+        let start = frame.extent(&tag.area).0;
+        let across = frame.split(tag.area.middle).1;
         let is_tall = !frame.is_vertical && tag.area.half_height > 14.0;
         let at = frame.point(place, if is_tall { across - 8.0 } else { across });
         self.sheet.add(
@@ -326,7 +353,7 @@ impl Overlay<'_> {
         let (length, breadth) = frame.split(Point::new(2.0 * tag.area.half_width, 2.0 * tag.area.half_height));
         let bed = frame.area(start + SIGN_LENGTH, length - SIGN_LENGTH, across, breadth);
         self.sheet.add(Depth::Beds, Brush::solid(Paint::Panel), None, &bed.rounded_path(0.0));
-        let title = &outcome.titles[usize::from(!is_past && !frame.is_vertical)];
+        let title = if is_past || frame.is_vertical { &outcome.title } else { &outcome.future_title };
         let texts: Vec<StageText> = if frame.is_vertical {
             let block = frame.block(&Words::new(title, ""), 54.0);
             block.texts(frame.area(start + SIGN_LENGTH, block.height, across, 54.0), None, value).collect()

@@ -5,7 +5,7 @@ use super::layout::{Item, ItemKind, Layout, Way};
 use super::marks::Look;
 use super::ribbons::{InsetKind, Span, head_of};
 use crate::drawing::area::Area;
-use crate::drawing::brush::{Brush, Paint};
+use crate::drawing::brush::{Brush, Opacity, Paint};
 use crate::drawing::draw::path;
 use crate::drawing::hues::DrawnValue;
 use crate::drawing::points::{Point, Segment};
@@ -16,10 +16,15 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 const CROWN: &str = "m-5.5 4.5l-1.5-7 4 3 3-5 3 5 4-3-1.5 7Z";
-/// In a larger cluster, an arrow leaves no trace on the ribbons that it passes.
-const MAX_TRACED_LANES: usize = 9;
 /// Closer hairlines on one link would run together, so some are left out.
 const MIN_HAIRLINE_GAP: f64 = 7.0;
+
+/// Which side of the cursor a copy of the picture is for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Tense {
+    Past,
+    Future,
+}
 
 /// The layers of a figure, from back to front.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -37,26 +42,33 @@ pub(super) enum Depth {
 /// Collects a figure. Paths that look alike become one, which keeps the page's elements few.
 #[derive(Default)]
 pub(super) struct Sheet {
-    paths: Vec<(Depth, Brush, Option<DrawnValue>, String)>,
+    paths: Vec<JoinedPath>,
     pub texts: Vec<StageText>,
+}
+
+struct JoinedPath {
+    depth: Depth,
+    brush: Brush,
+    value: Option<DrawnValue>,
+    data: String,
 }
 
 impl Sheet {
     pub fn add(&mut self, depth: Depth, brush: Brush, value: Option<&DrawnValue>, data: &str) {
         let value = value.filter(|value| value.hue.is_some() && [brush.fill, brush.line].contains(&Paint::Value));
         let hue = |value: Option<&DrawnValue>| value.and_then(|value| value.hue);
-        match self.paths.iter_mut().find(|it| (it.0, it.1, hue(it.2.as_ref())) == (depth, brush, hue(value))) {
-            Some((.., all)) => all.push_str(data),
-            None => self.paths.push((depth, brush, value.cloned(), data.to_owned())),
+        let looks_alike =
+            |it: &JoinedPath| it.depth == depth && it.brush == brush && hue(it.value.as_ref()) == hue(value);
+        match self.paths.iter_mut().find(|it| looks_alike(it)) {
+            Some(joined) => joined.data.push_str(data),
+            None => self.paths.push(JoinedPath { depth, brush, value: value.cloned(), data: data.to_owned() }),
         }
     }
 
     pub fn figure(mut self) -> Figure {
-        self.paths.sort_by_key(|(depth, ..)| *depth);
-        Figure {
-            paths: self.paths.into_iter().map(|(_, brush, value, data)| (brush, data, value)).collect(),
-            texts: self.texts,
-        }
+        self.paths.sort_by_key(|path| path.depth);
+        let paths = self.paths.into_iter().map(|path| (path.brush, path.data, path.value)).collect();
+        Figure { paths, texts: self.texts }
     }
 }
 
@@ -66,7 +78,8 @@ pub(super) fn line(from: Point, to: Point) -> String {
 
 /// Returns the arrowhead at the end of a line, and the point at which the shaft meets it.
 pub(super) fn arrowhead(way: Segment, length: f64) -> (String, Point) {
-    let (length, unit) = (length.min(0.7 * way.length()), way.direction());
+    let length = length.min(0.7 * way.length());
+    let unit = way.direction();
     let at = |back: f64, aside: f64| {
         Point::new(way.end.x - unit.x * back - unit.y * aside, way.end.y - unit.y * back + unit.x * aside)
     };
@@ -75,7 +88,8 @@ pub(super) fn arrowhead(way: Segment, length: f64) -> (String, Point) {
 
 impl Layout {
     /// Paints what lies within `window` along the time. The messages in `marked` get a yellow stroke.
-    pub fn sheet(&self, window: &Range<f64>, is_ahead: bool, marked: &[u32]) -> Figure {
+    pub fn sheet(&self, window: &Range<f64>, tense: Tense, marked: &[u32]) -> Figure {
+        let is_ahead = tense == Tense::Future;
         let mut painter = Painter { layout: self, sheet: Sheet::default(), window: window.clone(), is_ahead };
         let mut last_hairlines = BTreeMap::new();
         for (arrow, way) in self.chart.arrows.iter().zip(&self.ways) {
@@ -100,15 +114,16 @@ impl Layout {
 
     /// Paints each lane's head as it is in `view`, for the gutter.
     pub fn heads(&self, view: &View) -> Figure {
-        let (frame, mut figure) = (&self.frame, Figure::default());
+        let frame = &self.frame;
+        let mut figure = Figure::default();
         let pitch = frame.lanes.get(1).map_or(f64::INFINITY, |second| second - frame.lanes[0]);
         let radius =
             (pitch / 2.0 - 1.5).min(if frame.thickness >= 26.0 && frame.has_wide_gutter() { 20.0 } else { 15.0 });
         for (node, lane) in
             self.chart.lanes.iter().zip(&frame.lanes).filter_map(|(id, lane)| Some((view.node(*id)?, *lane)))
         {
-            let (head, at) =
-                (head_of(&self.chart, node), frame.point(if frame.has_wide_gutter() { 36.0 } else { 22.0 }, lane));
+            let head = head_of(&self.chart, node);
+            let at = frame.point(if frame.has_wide_gutter() { 36.0 } else { 22.0 }, lane);
             let (brush, ink) = match head.stance {
                 Stance::Observer => (Brush::shape(Paint::Memory, Paint::Edge, 1.5), Paint::Ink),
                 Stance::Follower => (Brush::shape(Paint::Memory, Paint::Ink, 1.5), Paint::Ink),
@@ -154,11 +169,13 @@ impl Painter<'_> {
     }
 
     fn faded(&self, brush: Brush) -> Brush {
-        if self.is_ahead { brush.faint(if brush.opacity.is_empty() { ".42" } else { ".3" }) } else { brush }
+        let percent = if brush.opacity == Opacity::FULL { 42 } else { 30 };
+        if self.is_ahead { brush.faint(Opacity::percent(percent)) } else { brush }
     }
 
     fn arrow(&mut self, arrow: &Arrow, way: &Way, is_marked: bool) {
-        let (layout, value) = (self.layout, arrow.words.value.as_ref());
+        let layout = self.layout;
+        let value = arrow.words.value.as_ref();
         if is_marked {
             let marker = Brush::line(Paint::Marker, 11.0).named("flow-marker");
             self.sheet.add(Depth::Ground, marker, None, &line(way.line.start, way.line.end));
@@ -166,9 +183,9 @@ impl Painter<'_> {
         let shaft = self.faded(match arrow.weight {
             Weight::Request => Brush::line(Paint::Value, 2.0),
             Weight::Reply => Brush::line(Paint::Value, 1.25),
-            Weight::Ignored => Brush::line(Paint::Value, 1.0).faint(".5"),
+            Weight::Ignored => Brush::line(Paint::Value, 1.0).faint(Opacity::percent(50)),
             Weight::Routine => {
-                let hairline = Brush::line(Paint::Edge, 0.75).faint(".35");
+                let hairline = Brush::line(Paint::Edge, 0.75).faint(Opacity::percent(35));
                 return self.sheet.add(
                     Depth::Ground,
                     hairline,
@@ -199,23 +216,26 @@ impl Painter<'_> {
             _ => self.sheet.add(Depth::Heads, Brush { fill: Paint::Value, ..shaft }, value, &circle(end, 2.0)),
         }
         self.sheet.add(Depth::Arrows, shaft, value, &line(way.line.start, end));
-        if layout.chart.lanes.len() <= MAX_TRACED_LANES {
+        if !layout.chart.is_crowded() {
             self.traces(arrow, Segment { start: way.line.start, end });
         }
     }
 
     /// An arrow fades across other ribbons, and passes beneath their words.
     fn traces(&mut self, arrow: &Arrow, drawn: Segment) {
-        let (layout, frame) = (self.layout, &self.layout.frame);
-        let (from, to) = (frame.split(drawn.start).1, frame.split(drawn.end).1);
+        let layout = self.layout;
+        let frame = &self.layout.frame;
+        let from = frame.split(drawn.start).1;
+        let to = frame.split(drawn.end).1;
         for lane in arrow.from.min(arrow.to) + 1..arrow.from.max(arrow.to) {
             let parts = [0, usize::MAX].map(|other| (layout.edge(lane, other) - from) / (to - from));
             let trace = Segment { start: drawn.at(parts[0]), end: drawn.at(parts[1]) };
-            let (items, middle) = (&layout.items[lane], frame.split(trace.at(0.5)).0);
+            let items = &layout.items[lane];
+            let middle = frame.split(trace.at(0.5)).0;
             let near = items.partition_point(|item| frame.extent(&item.area).1 < middle - 60.0);
             let is_covered = items[near..].iter().take(6).any(|item| item.area.is_crossed_by(trace));
             if parts.iter().all(|part| (0.0..=1.0).contains(part)) && !is_covered {
-                let brush = Brush::line(Paint::Value, 1.0).faint(if self.is_ahead { ".2" } else { ".32" });
+                let brush = Brush::line(Paint::Value, 1.0).faint(Opacity::percent(if self.is_ahead { 20 } else { 32 }));
                 self.sheet.add(Depth::Traces, brush, arrow.words.value.as_ref(), &line(trace.start, trace.end));
             }
         }
@@ -223,8 +243,10 @@ impl Painter<'_> {
 
     fn lane(&mut self, lane: usize) {
         let Layout { chart, frame, scale, .. } = self.layout;
-        let (ribbon, middle) = (&chart.ribbons.lanes[lane], frame.lanes[lane]);
-        let (low, high) = (self.window.start.max(frame.gutter), self.window.end.min(self.layout.end()));
+        let ribbon = &chart.ribbons.lanes[lane];
+        let middle = frame.lanes[lane];
+        let low = self.window.start.max(frame.gutter);
+        let high = self.window.end.min(self.layout.end());
         let stretch = |from: f64, to: f64| line(frame.point(from.max(low), middle), frame.point(to.min(high), middle));
         self.sheet.add(Depth::Ground, Brush::line(Paint::DiskEdge, 1.5), None, &stretch(low, high));
         for (steps, request) in &ribbon.waits {
@@ -237,7 +259,8 @@ impl Painter<'_> {
             let from = scale.steps[span.step];
             let to = ribbon.spans.get(index + 1).map_or(self.layout.end(), |next| scale.steps[next.step]);
             if self.shows(from, to) && to > from {
-                let (from, to) = (from.max(low - 8.0), to.min(high + 8.0));
+                let from = from.max(low - 8.0);
+                let to = to.min(high + 8.0);
                 let bed = frame.area(from, to - from, middle, frame.thickness + 2.0);
                 self.sheet.add(Depth::Beds, Brush::solid(Paint::Panel), None, &bed.rounded_path(0.0));
                 self.span(span, frame.area(from + 0.5, (to - from - 2.5).max(0.5), middle, frame.thickness - 1.0));
@@ -253,32 +276,43 @@ impl Painter<'_> {
     }
 
     fn span(&mut self, span: &Span, area: Area) {
-        let (shape, tint) = (area.rounded_path(4.0), span.tint.as_ref());
-        let hollow = |line, opacity| Brush::line(line, 1.0).faint(opacity);
+        let shape = area.rounded_path(4.0);
+        let tint = span.tint.as_ref();
+        let hollow = |line, percent| Brush::line(line, 1.0).faint(Opacity::percent(percent));
         let brushes = match (span.look, self.is_ahead) {
             (Look::Down | Look::Paused, _) => {
                 if span.look == Look::Down {
-                    self.sheet.add(Depth::Ribbons, Brush::line(Paint::Edge, 2.0).faint(".2"), None, &hatching(area));
+                    self.sheet.add(
+                        Depth::Ribbons,
+                        Brush::line(Paint::Edge, 2.0).faint(Opacity::percent(20)),
+                        None,
+                        &hatching(area),
+                    );
                 }
-                [Some(hollow(Paint::Edge, "").dashed("4 4")), None]
+                [Some(Brush::line(Paint::Edge, 1.0).dashed("4 4")), None]
             }
             (Look::Leader, false) => [Some(Brush::solid(Paint::Ink).named("flow-leader")), None],
-            (Look::Leader, true) => [Some(Brush::solid(Paint::Ink).faint(".1")), Some(hollow(Paint::Ink, ".5"))],
+            (Look::Leader, true) => {
+                [Some(Brush::solid(Paint::Ink).faint(Opacity::percent(10))), Some(hollow(Paint::Ink, 50))]
+            }
             (Look::Candidate, false) => [Some(Brush::shape(Paint::Disk, Paint::Ink, 1.5)), None],
-            (Look::Candidate, true) => [Some(hollow(Paint::Ink, ".5")), None],
+            (Look::Candidate, true) => [Some(hollow(Paint::Ink, 50)), None],
             (Look::Knows, false) => [Some(Brush::solid(Paint::Value)), None],
-            (Look::Knows, true) => [Some(Brush::solid(Paint::Value).faint(".08")), Some(hollow(Paint::Value, ".4"))],
-            (_, false) if tint.is_some() => [Some(Brush::solid(Paint::Value).faint(".17")), None],
-            (_, true) if tint.is_some() => [Some(hollow(Paint::Value, ".4")), None],
+            (Look::Knows, true) => {
+                [Some(Brush::solid(Paint::Value).faint(Opacity::percent(8))), Some(hollow(Paint::Value, 40))]
+            }
+            (_, false) if tint.is_some() => [Some(Brush::solid(Paint::Value).faint(Opacity::percent(17))), None],
+            (_, true) if tint.is_some() => [Some(hollow(Paint::Value, 40)), None],
             (_, false) => [Some(Brush::solid(Paint::Disk)), None],
-            (_, true) => [Some(hollow(Paint::DiskEdge, ".8")), None],
+            (_, true) => [Some(hollow(Paint::DiskEdge, 80)), None],
         };
         brushes.into_iter().flatten().for_each(|brush| self.sheet.add(Depth::Ribbons, brush, tint, &shape));
     }
 
     /// `ground` is the look of the ribbon below the item.
     fn item(&mut self, item: &Item, ground: Look) {
-        let (value, is_level) = (item.value.as_ref(), !self.layout.frame.is_vertical);
+        let value = item.value.as_ref();
+        let is_level = !self.layout.frame.is_vertical;
         let is_on_fill = matches!(ground, Look::Leader | Look::Knows) && !self.is_ahead;
         let (indent, paint) = match item.kind {
             ItemKind::Voter(_) | ItemKind::Grip(_) => return,
@@ -312,13 +346,14 @@ impl Painter<'_> {
     }
 
     fn axis(&mut self) {
-        let (frame, end) = (&self.layout.frame, self.window.end.min(self.layout.end()));
+        let frame = &self.layout.frame;
+        let end = self.window.end.min(self.layout.end());
         let Some(middle) = frame.axis else { return };
         for (tick, place) in self.layout.scale.numbers(self.window.start, end) {
             let at = frame.point(place + 4.0, middle);
             self.sheet.texts.push(StageText::new(at, tick.to_string(), 11.0, Emphasis::Dim).left_aligned());
             let data = line(frame.point(place, middle - 4.0), frame.point(place, middle + 8.0));
-            self.sheet.add(Depth::Ground, Brush::line(Paint::Edge, 1.0).faint(".6"), None, &data);
+            self.sheet.add(Depth::Ground, Brush::line(Paint::Edge, 1.0).faint(Opacity::percent(60)), None, &data);
         }
     }
 }
@@ -326,7 +361,8 @@ impl Painter<'_> {
 impl Layout {
     /// Returns the point at which an arrow's solid line ends.
     pub(super) fn drawn_end(&self, arrow: &Arrow, way: &Way) -> Point {
-        let (from, to) = (self.frame.split(way.line.start).0, self.frame.split(way.line.end).0);
+        let from = self.frame.split(way.line.start).0;
+        let to = self.frame.split(way.line.end).0;
         match (arrow.fate, way.stop) {
             (_, Some(stop)) => stop,
             (Fate::Open, _) if self.chart.is_manual => way.line.at(0.45 / arrow.from.abs_diff(arrow.to) as f64),
@@ -343,11 +379,14 @@ impl Layout {
 /// Returns diagonal lines that fill a box. They keep their places however the box is cut.
 fn hatching(area: Area) -> String {
     const PITCH: f64 = 9.0;
-    let (left, right) = (area.middle.x - area.half_width, area.middle.x + area.half_width);
-    let (top, bottom) = (area.middle.y - area.half_height + 1.0, area.middle.y + area.half_height - 1.0);
+    let left = area.middle.x - area.half_width;
+    let right = area.middle.x + area.half_width;
+    let top = area.middle.y - area.half_height + 1.0;
+    let bottom = area.middle.y + area.half_height - 1.0;
     let sums = ((left + top) / PITCH).ceil() as i64..=((right + bottom) / PITCH) as i64;
     let diagonal = |sum: f64| {
-        let (from, to) = (left.max(sum - bottom), right.min(sum - top));
+        let from = left.max(sum - bottom);
+        let to = right.min(sum - top);
         line(Point::new(from, sum - from), Point::new(to, sum - to))
     };
     sums.map(|index| diagonal(index as f64 * PITCH)).collect()

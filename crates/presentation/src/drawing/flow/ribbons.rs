@@ -138,7 +138,8 @@ fn first_span(chart: &Chart, node: &NodeView) -> Span {
 
 impl Ribbon {
     fn next_span(&self, chart: &Chart, step: usize, event: &EventView) -> Option<Span> {
-        let (words, last) = (FlowWords::of(chart.lang), self.spans.last());
+        let words = FlowWords::of(chart.lang);
+        let last = self.spans.last();
         let bare = |look, word: &str| Span { step, look, words: Words::new(word, ""), tint: None };
         let mut span = match event.what {
             _ if event.crashed_after.is_some() => return Some(bare(Look::Down, words.crashed)),

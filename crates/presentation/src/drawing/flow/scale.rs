@@ -1,11 +1,12 @@
 //! Warps time to fill the picture. Waits shrink, labels get room, and the order of events stays.
 
 use super::chart::Chart;
+use std::ops::Range;
 
 /// A longer wait takes no more room.
 const LONGEST_WAIT_TICKS: u64 = 30;
 /// The least and the most pixels for a wait of one tick. Below the least, the picture scrolls instead.
-const DENSITIES: (f64, f64) = (2.5, 400.0);
+const DENSITIES: Range<f64> = 2.5..400.0;
 pub(super) const SCROLLING_DENSITY: f64 = 6.0;
 
 /// The least distance between two key steps.
@@ -53,7 +54,9 @@ impl<'a> Warp<'a> {
 
     /// Returns the distance of each key step from the start. The other steps get 0.
     fn places(&self, density: f64) -> Vec<f64> {
-        let (mut places, mut needs, mut here) = (vec![0.0; self.chart.ticks.len()], self.needs.iter().peekable(), 0.0);
+        let mut places = vec![0.0; self.chart.ticks.len()];
+        let mut needs = self.needs.iter().peekable();
+        let mut here = 0.0;
         for (step, weight) in &self.keys {
             here += density * weight;
             while let Some(need) = needs.next_if(|need| need.to <= *step) {
@@ -70,7 +73,7 @@ impl<'a> Warp<'a> {
 
     /// Returns the density at which the run fills `length`, unless it is too long for that.
     pub fn density_for(&self, length: f64) -> Option<f64> {
-        let (mut low, mut high) = DENSITIES;
+        let Range { start: mut low, end: mut high } = DENSITIES;
         (self.length(low) <= length).then_some(())?;
         for _ in 0..18 {
             let middle = (low + high) / 2.0;
@@ -80,7 +83,8 @@ impl<'a> Warp<'a> {
     }
 
     pub fn scale(&self, start: f64, density: f64) -> Scale {
-        let (chart, places) = (self.chart, self.places(density));
+        let chart = self.chart;
+        let places = self.places(density);
         let knots = self.keys.iter().map(|(step, _)| (chart.ticks[*step], start + places[*step])).collect();
         let mut scale = Scale { steps: Vec::new(), knots }.for_ticks(&chart.ticks);
         // A step between two key steps of its own tick must not pass the later one.
@@ -122,8 +126,10 @@ impl Scale {
     /// Returns the ticks to number on the axis, with their places. Rounder numbers come first.
     pub fn numbers(&self, from: f64, to: f64) -> Vec<(u64, f64)> {
         const APART: f64 = 64.0;
-        let (first, last) = (self.knots[0].0, self.knots[self.knots.len() - 1].0);
-        let (low, high) = (self.tick_at(from).max(first), self.tick_at(to).min(last));
+        let first = self.knots[0].0;
+        let last = self.knots[self.knots.len() - 1].0;
+        let low = self.tick_at(from).max(first);
+        let high = self.tick_at(to).min(last);
         let mut numbers: Vec<(u64, f64)> = Vec::new();
         for step in [100_000, 10_000, 1_000, 500, 100, 50, 10, 5] {
             let ticks = (low.next_multiple_of(step)..=high).step_by(step as usize).take(400);

@@ -3,7 +3,7 @@
 
 use super::arrows::{Arrow, Weight};
 use super::chart::{Chart, OutcomeMark, Pin};
-use super::frame::{Frame, Row};
+use super::frame::{BySide, Frame, Row, Side};
 use super::layout::{CROSS_RADIUS, Layout};
 use super::scale::Need;
 use super::words::{Block, Words};
@@ -11,6 +11,7 @@ use crate::drawing::area::Area;
 use crate::drawing::draw::text_width;
 use crate::drawing::hues::DrawnValue;
 use crate::drawing::points::Segment;
+use std::ops::Range;
 
 const GAP: f64 = 5.0;
 /// The room for a command's grip or number, and for an outcome's diamond.
@@ -39,8 +40,18 @@ pub(super) struct Tag {
     pub value: Option<DrawnValue>,
 }
 
-/// A margin and one of its rows.
-type Slot = (usize, usize);
+/// A row of a margin.
+#[derive(Clone, Copy)]
+struct Slot {
+    side: Side,
+    row: usize,
+}
+
+/// The room that a label takes along the time, from its step on.
+struct Claim {
+    step: usize,
+    length: f64,
+}
 
 fn tag_block(frame: &Frame, words: &Words) -> Block {
     frame.block(words, 54.0)
@@ -58,25 +69,31 @@ fn fans(chart: &Chart) -> impl Iterator<Item = (usize, &Arrow)> {
 }
 
 /// Returns the margin that is next to a lane, if there is one.
-fn own_side(frame: &Frame, lane: usize) -> Option<usize> {
-    [0, frame.lanes.len() - 1].iter().position(|outer| *outer == lane).filter(|side| !frame.rows[*side].is_empty())
+fn own_side(frame: &Frame, lane: usize) -> Option<Side> {
+    let side = if lane == 0 { Some(Side::Near) } else { (lane == frame.lanes.len() - 1).then_some(Side::Far) };
+    side.filter(|side| !frame.rows[*side].is_empty())
+}
+
+/// Returns the wanted margin, or the other one if the wanted one has no rows.
+fn side_with_rows(frame: &Frame, wanted: Side) -> Side {
+    if frame.rows[wanted].is_empty() { wanted.opposite() } else { wanted }
 }
 
 /// A label that is not next to its lane begins with the lane's name.
-fn words_in(chart: &Chart, frame: &Frame, words: &Words, lane: Option<usize>, side: usize) -> Words {
+fn words_in(chart: &Chart, frame: &Frame, words: &Words, lane: Option<usize>, side: Side) -> Words {
     match lane.filter(|lane| own_side(frame, *lane) != Some(side)) {
         Some(lane) => Words { plain: format!("{}: {}", chart.lanes[lane], words.plain), ..words.clone() },
         None => words.clone(),
     }
 }
 
-fn flag_side(frame: &Frame, lane: usize) -> usize {
-    own_side(frame, lane).unwrap_or(usize::from(!frame.rows[1].is_empty()))
+fn flag_side(frame: &Frame, lane: usize) -> Side {
+    own_side(frame, lane).unwrap_or(side_with_rows(frame, Side::Far))
 }
 
 /// The future's title is the longer one.
 fn outcome_block(frame: &Frame, outcome: &OutcomeMark) -> Block {
-    let title = if frame.is_vertical { Words::new(&outcome.titles[0], "") } else { Words::new("", &outcome.titles[1]) };
+    let title = if frame.is_vertical { Words::new(&outcome.title, "") } else { Words::new("", &outcome.future_title) };
     tag_block(frame, &title)
 }
 
@@ -88,50 +105,53 @@ fn outcome_length(frame: &Frame, outcome: &OutcomeMark, row: Row) -> f64 {
 
 /// Returns the room that the labels of each margin need to lie side by side.
 pub(super) fn margin_needs(chart: &Chart, frame: &Frame) -> Vec<Need> {
-    let mut lists: [Vec<(usize, f64)>; 4] = Default::default();
-    for (_, arrow) in fans(chart).filter(|_| chart.lanes.len() <= 9) {
+    // A margin's first row takes whatever has no row of its own.
+    let mut shared = BySide::<Vec<Claim>>::default();
+    let mut outcomes = Vec::new();
+    let mut pins = Vec::new();
+    for (_, arrow) in fans(chart).filter(|_| !chart.is_crowded()) {
         let side = flag_side(frame, arrow.from);
         let block = tag_block(frame, &words_in(chart, frame, &arrow.words, Some(arrow.from), side));
-        lists[side].push((arrow.sent, tag_length(frame, &block, false)));
+        shared[side].push(Claim { step: arrow.sent, length: tag_length(frame, &block, false) });
     }
-    if let Some(row) = frame.rows[0].last().or(frame.rows[1].last()) {
-        let own = if frame.rows[0].len() > 1 { 2 } else { usize::from(frame.rows[0].is_empty()) };
-        lists[own].extend(chart.outcomes.iter().map(|it| (it.step, outcome_length(frame, it, *row))));
+    let side = side_with_rows(frame, Side::Near);
+    if let Some(row) = frame.rows[side].last() {
+        let claims = if frame.rows.near.len() > 1 { &mut outcomes } else { &mut shared[side] };
+        claims.extend(chart.outcomes.iter().map(|it| Claim { step: it.step, length: outcome_length(frame, it, *row) }));
     }
     for pin in chart.pins.iter().filter(|pin| !pin.is_grip && !pin.is_idle) {
         let side = pin_side(chart, frame, pin);
-        let own = if frame.rows[side].len() > 1 { 3 } else { side };
+        let claims = if frame.rows[side].len() > 1 { &mut pins } else { &mut shared[side] };
         let block = tag_block(frame, &words_in(chart, frame, &pin.words, pin.lane, side));
-        lists[own].push((pin.step, tag_length(frame, &block, true)));
+        claims.push(Claim { step: pin.step, length: tag_length(frame, &block, true) });
     }
-    let mut needs = Vec::new();
-    for mut list in lists {
-        list.sort_by_key(|(step, _)| *step);
-        let groups: Vec<_> = list.chunk_by(|one, other| one.0 == other.0).collect();
-        let length = |group: &[(usize, f64)]| group.iter().map(|(_, length)| length + GAP).sum::<f64>() + 8.0;
-        needs.extend(groups.windows(2).map(|pair| Need {
-            from: pair[0][0].0,
-            to: pair[1][0].0,
-            length: length(pair[0]),
-        }));
-    }
+    let mut needs: Vec<_> = [shared.near, shared.far, outcomes, pins].into_iter().flat_map(row_needs).collect();
     let bracket = if frame.is_vertical { 26.0 } else { 76.0 };
     needs.extend(chart.folds.iter().map(|fold| Need { from: fold.steps.start, to: fold.steps.end, length: bracket }));
     needs
 }
 
-fn pin_side(chart: &Chart, frame: &Frame, pin: &Pin) -> usize {
+fn row_needs(mut claims: Vec<Claim>) -> Vec<Need> {
+    claims.sort_by_key(|claim| claim.step);
+    let groups: Vec<_> = claims.chunk_by(|one, other| one.step == other.step).collect();
+    let length = |group: &[Claim]| group.iter().map(|claim| claim.length + GAP).sum::<f64>() + 8.0;
+    groups.windows(2).map(|pair| Need { from: pair[0][0].step, to: pair[1][0].step, length: length(pair[0]) }).collect()
+}
+
+fn pin_side(chart: &Chart, frame: &Frame, pin: &Pin) -> Side {
     match pin.lane {
         Some(lane) if !chart.lanes[lane].is_client() => flag_side(frame, lane),
-        _ => usize::from(frame.rows[0].is_empty()),
+        _ => side_with_rows(frame, Side::Near),
     }
 }
 
 /// Places the labels in order of importance.
 pub(super) fn place_tags(layout: &Layout) -> Vec<Tag> {
-    let (chart, frame) = (&layout.chart, &layout.frame);
-    let mut margins =
-        Margins { layout, taken: frame.rows.clone().map(|rows| vec![Vec::new(); rows.len()]), tags: Vec::new() };
+    let chart = &layout.chart;
+    let frame = &layout.frame;
+    let free = |rows: &[Row]| vec![Vec::new(); rows.len()];
+    let taken = BySide { near: free(&frame.rows.near), far: free(&frame.rows.far) };
+    let mut margins = Margins { layout, taken, tags: Vec::new() };
     chart.outcomes.iter().enumerate().for_each(|(index, outcome)| margins.place_outcome(index, outcome));
     chart
         .pins
@@ -149,56 +169,62 @@ pub(super) fn place_tags(layout: &Layout) -> Vec<Tag> {
 struct Margins<'a> {
     layout: &'a Layout,
     /// For each margin and row, the sorted stretches that are in use.
-    taken: [Vec<Vec<(f64, f64)>>; 2],
+    taken: BySide<Vec<Vec<Range<f64>>>>,
     tags: Vec<Tag>,
 }
 
 impl Margins<'_> {
     /// Reserves the first free stretch that starts at `start`, or up to `slide` later. Returns its box.
-    fn take(&mut self, (side, row): Slot, start: f64, length: f64, slide: f64) -> Option<Area> {
-        let (frame, last) = (&self.layout.frame, self.layout.length - length - 2.0);
-        let (Row { middle, size }, taken) = (*frame.rows[side].get(row)?, &mut self.taken[side][row]);
+    fn take(&mut self, Slot { side, row }: Slot, start: f64, length: f64, slide: f64) -> Option<Area> {
+        let frame = &self.layout.frame;
+        let last = self.layout.length - length - 2.0;
+        let Row { middle, size } = *frame.rows[side].get(row)?;
+        let taken = &mut self.taken[side][row];
         let mut from = start.min(last);
-        let mut index = taken.partition_point(|(_, end)| *end + GAP <= from);
-        while let Some((_, end)) = taken.get(index).filter(|(next, _)| *next < from + length + GAP) {
-            (from, index) = (end + GAP, index + 1);
+        let mut index = taken.partition_point(|used| used.end + GAP <= from);
+        while let Some(used) = taken.get(index).filter(|used| used.start < from + length + GAP) {
+            from = used.end + GAP;
+            index += 1;
         }
         let is_inside = from <= last && from >= frame.gutter - 10.0 && start < self.layout.length;
         (is_inside && from <= start + slide).then(|| {
-            taken.insert(index, (from, from + length));
+            taken.insert(index, from..from + length);
             frame.area(from, length, middle, size - 4.0)
         })
     }
 
     /// Returns the rows of one margin and then those of the other. `first` is the preferred row.
-    fn slots(&self, side: usize, first: usize) -> Vec<Slot> {
-        let rows = |side: usize| {
-            let mut rows: Vec<Slot> = (0..self.taken[side].len()).map(|row| (side, row)).collect();
-            rows.sort_by_key(|(_, row)| row.abs_diff(first));
+    fn slots(&self, side: Side, first: usize) -> Vec<Slot> {
+        let rows = |side: Side| {
+            let mut rows: Vec<Slot> = (0..self.taken[side].len()).map(|row| Slot { side, row }).collect();
+            rows.sort_by_key(|slot| slot.row.abs_diff(first));
             rows
         };
-        [rows(side), rows(1 - side)].concat()
+        [rows(side), rows(side.opposite())].concat()
     }
 
     fn place_outcome(&mut self, index: usize, outcome: &OutcomeMark) {
-        let (frame, start) = (&self.layout.frame, self.layout.scale.steps[outcome.step] - SIGN_LENGTH / 2.0);
-        let area = self
-            .slots(0, 2)
-            .into_iter()
-            .find_map(|slot| self.take(slot, start, outcome_length(frame, outcome, frame.rows[slot.0][slot.1]), 0.0));
-        let (kind, block, value) = (TagKind::Outcome(index), outcome_block(frame, outcome), outcome.value.clone());
+        let frame = &self.layout.frame;
+        let start = self.layout.scale.steps[outcome.step] - SIGN_LENGTH / 2.0;
+        let area = self.slots(Side::Near, 2).into_iter().find_map(|slot| {
+            self.take(slot, start, outcome_length(frame, outcome, frame.rows[slot.side][slot.row]), 0.0)
+        });
+        let kind = TagKind::Outcome(index);
+        let block = outcome_block(frame, outcome);
+        let value = outcome.value.clone();
         self.tags.extend(area.map(|area| Tag { kind, step: outcome.step, area, block, value }));
     }
 
     fn place_pin(&mut self, index: usize, pin: &Pin) {
         let Layout { chart, frame, scale, .. } = self.layout;
-        let (side, here) = (pin_side(chart, frame, pin), scale.steps[pin.step]);
+        let side = pin_side(chart, frame, pin);
+        let here = scale.steps[pin.step];
         // Commands that wait gather at the end, so they look for room before it.
         let starts: &[f64] = if pin.step == chart.last_step() { &[0.0, -320.0, -640.0] } else { &[0.0] };
         let tries = [0.0, MAX_SLIDE].into_iter().flat_map(|slide| starts.iter().map(move |back| (here + back, slide)));
         for (start, slide) in tries {
             for slot in self.slots(side, 1) {
-                let block = tag_block(frame, &words_in(chart, frame, &pin.words, pin.lane, slot.0));
+                let block = tag_block(frame, &words_in(chart, frame, &pin.words, pin.lane, slot.side));
                 if let Some(area) = self.take(slot, start, tag_length(frame, &block, true), slide) {
                     let value = pin.words.value.clone();
                     return self.tags.push(Tag { kind: TagKind::Pin(index), step: pin.step, area, block, value });
@@ -209,12 +235,13 @@ impl Margins<'_> {
 
     fn place_flag(&mut self, index: usize, arrow: &Arrow) {
         let Layout { chart, frame, scale, .. } = self.layout;
-        let (side, start) = (flag_side(frame, arrow.from), scale.steps[arrow.sent]);
+        let side = flag_side(frame, arrow.from);
+        let start = scale.steps[arrow.sent];
         // In a single row, the flag follows the command that caused it.
         let has_pin = chart.pins.iter().any(|pin| pin.step == arrow.sent) && frame.rows[side].len() == 1;
         let slide = if has_pin { MAX_SLIDE / 1.6 } else { 0.0 };
-        for slot in self.slots(side, 0).into_iter().filter(|slot| slot.0 == side && slot.1 < 2) {
-            let block = tag_block(frame, &words_in(chart, frame, &arrow.words, Some(arrow.from), slot.0));
+        for slot in self.slots(side, 0).into_iter().filter(|slot| slot.side == side && slot.row < 2) {
+            let block = tag_block(frame, &words_in(chart, frame, &arrow.words, Some(arrow.from), slot.side));
             if let Some(area) = self.take(slot, start, tag_length(frame, &block, false), slide) {
                 let value = arrow.words.value.clone();
                 return self.tags.push(Tag { kind: TagKind::Flag(index), step: arrow.sent, area, block, value });
@@ -226,12 +253,16 @@ impl Margins<'_> {
     fn place_fold(&mut self, index: usize) {
         let Layout { chart, frame, scale, .. } = self.layout;
         let fold = &chart.folds[index];
-        let (from, to) = (scale.steps[fold.steps.start] + 2.0, scale.steps[fold.steps.end] - GAP - 1.0);
+        let from = scale.steps[fold.steps.start] + 2.0;
+        let to = scale.steps[fold.steps.end] - GAP - 1.0;
         let block = Words::new(fold.word, "").line(11.0);
         let is_short = block.width > if frame.is_vertical { 52.0 } else { to - from };
         let length = (to - from).min(if is_short { f64::INFINITY } else { 600.0 });
-        let area =
-            self.slots(1, 0).into_iter().filter(|_| length >= 16.0).find_map(|slot| self.take(slot, from, length, 0.0));
+        let area = self
+            .slots(Side::Far, 0)
+            .into_iter()
+            .filter(|_| length >= 16.0)
+            .find_map(|slot| self.take(slot, from, length, 0.0));
         let block = if is_short { Words::new("⋯", "").line(11.0) } else { block };
         self.tags.extend(area.map(|area| Tag {
             kind: TagKind::Fold(index),
@@ -245,12 +276,11 @@ impl Margins<'_> {
 
 /// Names one reply of each kind, ballot and value on its arrow, where nothing else passes.
 fn name_replies(layout: &Layout) -> Vec<Tag> {
-    let (arrows, mut tags) = (&layout.chart.arrows, Vec::<Tag>::new());
+    let arrows = &layout.chart.arrows;
+    let mut tags = Vec::<Tag>::new();
     let mut tries: Vec<(&Arrow, usize)> = Vec::new();
     let is_named = |arrow: &Arrow| arrow.weight == Weight::Reply && arrow.arrival_step().is_some();
-    for (index, arrow) in
-        arrows.iter().enumerate().filter(|(_, arrow)| is_named(arrow) && layout.chart.lanes.len() <= 9)
-    {
+    for (index, arrow) in arrows.iter().enumerate().filter(|(_, arrow)| is_named(arrow) && !layout.chart.is_crowded()) {
         let is_alike = |other: &Arrow| {
             (other.name.label.ballot, &other.words.plain) == (arrow.name.label.ballot, &arrow.words.plain)
         };
@@ -265,7 +295,9 @@ fn name_replies(layout: &Layout) -> Vec<Tag> {
             let block = arrow.words.line(layout.frame.font);
             let area = free_spot(layout, index, &block, &tags);
             tries[group].1 = if area.is_some() { 0 } else { tries[group].1 - 1 };
-            let (kind, step, value) = (TagKind::Reply(index), arrow.sent, arrow.words.value.clone());
+            let kind = TagKind::Reply(index);
+            let step = arrow.sent;
+            let value = arrow.words.value.clone();
             tags.extend(area.map(|area| Tag { kind, step, area, block, value }));
         }
     }
@@ -273,8 +305,10 @@ fn name_replies(layout: &Layout) -> Vec<Tag> {
 }
 
 fn free_spot(layout: &Layout, index: usize, block: &Block, named: &[Tag]) -> Option<Area> {
-    let (frame, own) = (&layout.frame, layout.ways[index].line);
-    let (from, to) = (frame.split(own.start).0 - block.width, frame.split(own.end).0 + block.width);
+    let frame = &layout.frame;
+    let own = layout.ways[index].line;
+    let from = frame.split(own.start).0 - block.width;
+    let to = frame.split(own.end).0 + block.width;
     let is_near = |line: &Segment| frame.split(line.start).0 <= to && frame.split(line.end).0 >= from;
     let others = layout.ways.iter().zip(&layout.chart.arrows).enumerate();
     let others: Vec<_> = others
@@ -289,7 +323,8 @@ fn free_spot(layout: &Layout, index: usize, block: &Block, named: &[Tag]) -> Opt
     };
     let posts: Vec<Segment> = posts.map(post).filter(is_near).collect();
     let is_free = |area: &Area| {
-        let (clear, (start, end)) = (area.padded(4.0), frame.extent(area));
+        let clear = area.padded(4.0);
+        let (start, end) = frame.extent(area);
         let ribbon = |lane: &f64| frame.area(0.0, layout.length, *lane, frame.thickness);
         start >= frame.gutter
             && end <= layout.length

@@ -63,7 +63,8 @@ impl Layout {
     }
 
     fn boxed_targets(&self) -> impl Iterator<Item = (Target, Area)> {
-        let (chart, frame) = (&self.chart, &self.frame);
+        let chart = &self.chart;
+        let frame = &self.frame;
         let tags = self.tags.iter().filter_map(|tag| {
             let target = match tag.kind {
                 TagKind::Pin(index) => Target::Pin(chart.pins[index].line),
@@ -74,9 +75,8 @@ impl Layout {
             Some((target, tag.area))
         });
         let grips = self.items.iter().flatten().filter_map(|item| {
-            let (ItemKind::Grip(index), (along, across)) = (item.kind, frame.split(item.area.middle)) else {
-                return None;
-            };
+            let ItemKind::Grip(index) = item.kind else { return None };
+            let (along, across) = frame.split(item.area.middle);
             Some((Target::Pin(chart.pins[index].line), frame.area(along - 7.0, 14.0, across, frame.thickness + 6.0)))
         });
         tags.chain(grips)
@@ -91,7 +91,8 @@ impl Layout {
         match *target {
             Target::Message(id) => {
                 let index = self.chart.arrow_index(id)?;
-                let (arrow, way) = (&self.chart.arrows[index], &self.ways[index]);
+                let arrow = &self.chart.arrows[index];
+                let way = &self.ways[index];
                 // The middle of a long arrow would lie on a ribbon.
                 Some(way.stop.unwrap_or_else(|| way.line.at(0.45 / arrow.from.abs_diff(arrow.to) as f64)))
             }
@@ -106,7 +107,8 @@ impl Layout {
     /// Returns a lane's events, the messages that it sends and its commands, in the order of time. The first lane also
     /// has the commands and brackets that belong to none.
     pub fn stops(&self, lane: usize) -> Vec<Target> {
-        let (chart, node) = (&self.chart, self.chart.lanes[lane]);
+        let chart = &self.chart;
+        let node = self.chart.lanes[lane];
         let line = |step: usize| (step, Target::Line(node, chart.ticks[step]));
         let arrows = || chart.arrows.iter().filter(|arrow| arrow.weight != Weight::Routine);
         let pins =

@@ -1,7 +1,7 @@
 //! Tests of the flow's layout, on every run of the gallery and the course.
 
 use super::marks::Look;
-use super::{Chart, ChartOptions, Fate, Frame, Layout, Target, Weight, events_around};
+use super::{Chart, ChartOptions, Fate, Frame, Layout, Target, Tense, Weight, events_around};
 use crate::course::lessons;
 use crate::drawing::stage::head::Stance;
 use crate::i18n::Lang;
@@ -35,7 +35,8 @@ fn layout(chart: &Chart, (width, height): (f64, f64)) -> Layout {
 
 #[track_caller]
 fn assert_tidy(layout: &Layout, name: &str) {
-    let (size, mut labels) = (layout.size(), layout.label_areas());
+    let size = layout.size();
+    let mut labels = layout.label_areas();
     labels.sort_by(|one, other| layout.frame.extent(&one.0).0.total_cmp(&layout.frame.extent(&other.0).0));
     for (index, (area, text)) in labels.iter().enumerate() {
         let is_within = |middle: f64, half: f64, size: f64| middle - half >= 0.0 && middle + half <= size;
@@ -59,8 +60,8 @@ fn no_label_touches_another_or_leaves_the_picture() {
             for layout in SIZES.map(|size| layout(&chart, size)) {
                 assert_tidy(&layout, name);
                 let whole = 0.0..layout.length;
-                let texts =
-                    [layout.sheet(&whole, false, &[]), layout.overlay(&whole, usize::MAX, &[])].map(|it| it.texts);
+                let texts = [layout.sheet(&whole, Tense::Past, &[]), layout.overlay(&whole, usize::MAX, &[])]
+                    .map(|it| it.texts);
                 assert!(texts.iter().flatten().all(|text| text.size >= 11.0), "{name}");
             }
         }
@@ -98,7 +99,8 @@ fn a_short_run_fills_its_picture_and_each_arrow_can_be_hit() {
 #[test]
 fn heartbeats_fold_until_the_user_unfolds_them() {
     let session = played("paxos 1\nprotocol raft\nrun to 2000\n");
-    let (folded, view) = (chart(&session, Lang::En), session.view());
+    let folded = chart(&session, Lang::En);
+    let view = session.view();
     let routine = |chart: &Chart| chart.arrows.iter().filter(|arrow| arrow.weight == Weight::Routine).count();
     assert!(routine(&folded) > folded.arrows.len() / 2 && !layout(&folded, SIZES[1]).scrolls());
     let mut options = ChartOptions::new(&view, 0..view.event_count, Lang::En);
@@ -125,7 +127,7 @@ fn ninety_nine_servers_and_long_runs_paint_few_elements() {
     ] {
         let layout = layout(&chart(&played(&format!("paxos 1\n{text}\n")), Lang::En), SIZES[1]);
         assert_tidy(&layout, text);
-        let figure = layout.sheet(&(0.0..2_300.0), false, &[]);
+        let figure = layout.sheet(&(0.0..2_300.0), Tense::Past, &[]);
         assert!(figure.paths.len() < 60 && figure.texts.len() < 1_000, "{text}: {} texts", figure.texts.len());
     }
 }

@@ -95,7 +95,8 @@ impl Block {
         lines.retain(|(text, _)| !text.is_empty());
         let width =
             |(text, bold): &(String, usize)| text_width(&text[..*bold], size) + text_width(&text[*bold..], size) * BOLD;
-        let (width, height) = (lines.iter().map(width).fold(0.0, f64::max), LINE_HEIGHT * lines.len() as f64);
+        let width = lines.iter().map(width).fold(0.0, f64::max);
+        let height = LINE_HEIGHT * lines.len() as f64;
         Self { lines, size, width, height }
     }
 

@@ -4,7 +4,7 @@ use super::face::RoleCaption;
 use super::figure::{Emphasis, Figure, MIN_FONT_SIZE, StageText, cross};
 use super::geometry::{NodePlacement, Point, Ring};
 use crate::drawing::area::Area;
-use crate::drawing::brush::{Brush, Paint};
+use crate::drawing::brush::{Brush, Opacity, Paint};
 use crate::drawing::draw::path;
 use crate::drawing::hues::DrawnValue;
 use crate::drawing::palette::client_color_index;
@@ -75,7 +75,7 @@ pub(super) fn draw(figure: &mut Figure, id: NodeId, radius: f64, is_up: bool, ow
     };
     let area = screen(radius);
     figure.add(brush.named("node-body"), area.rounded_path(0.3 * radius));
-    figure.add(Brush::line(Paint::Ink, 2.0).faint(".25"), path(&foot(radius), false));
+    figure.add(Brush::line(Paint::Ink, 2.0).faint(Opacity::percent(25)), path(&foot(radius), false));
     if !is_up {
         figure.add(Brush::CROSS.wide(2.5), cross(Point::new(area.half_width, 2.0 - area.half_height), 4.0));
     }

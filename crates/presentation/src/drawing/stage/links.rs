@@ -3,7 +3,7 @@
 use super::figure::Figure;
 use super::geometry::{Detail, MessageRoute, Point, Ring, Segment};
 use super::protocol::supported_candidate;
-use crate::drawing::brush::Brush;
+use crate::drawing::brush::{Brush, Opacity};
 use crate::drawing::draw::path;
 use paxos_engine::node::NodeId;
 use paxos_session::{NodeView, View};
@@ -120,7 +120,7 @@ impl LinkLines {
         let is_many = usize::from(ring.nodes) > MAX_BOLD_LINES;
         let mut figure = Figure::default();
         for (brush, data) in [(Brush::LINK, self.whole), (Brush::CUT, self.cut), (Brush::BAR, self.bars)] {
-            let opacity = if brush == Brush::LINK { ".16" } else { ".4" };
+            let opacity = Opacity::percent(if brush == Brush::LINK { 16 } else { 40 });
             figure.add(if is_many { Brush { opacity, ..brush.wide(1.0) } } else { brush }, data);
         }
         figure

@@ -3,7 +3,7 @@
 use super::figure::{Emphasis, Figure, StageText, fitted_up_to};
 use super::geometry::{Point, Ring, hull};
 use crate::drawing::area::Area;
-use crate::drawing::brush::{Brush, Paint};
+use crate::drawing::brush::{Brush, Opacity, Paint};
 use crate::drawing::draw::path;
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::Site;
@@ -73,7 +73,10 @@ pub fn regions(ring: &Ring, view: &View, sites: &[Site], taken: &[Area]) -> Vec<
         let is_down = members.iter().all(|id| view.node(*id).is_some_and(|node| !node.up));
         let paint = if is_down { Paint::Bad } else { Paint::Dim };
         let mut ground = Figure::default();
-        ground.add(Brush::shape(paint, paint, 2.0 * (RIM + ROUNDING)).faint(".11").named("site-ground"), band);
+        ground.add(
+            Brush::shape(paint, paint, 2.0 * (RIM + ROUNDING)).faint(Opacity::percent(11)).named("site-ground"),
+            band,
+        );
         let name = fitted_up_to(20, site.name(), LABEL_SIZE, ring.width / 4.0);
         let mut text = StageText::new(Point::new(0.0, 0.0), name, LABEL_SIZE, Emphasis::Strong);
         let label_area = label_spot(ring, &outline, text.width() / 2.0 + 9.0, &taken);

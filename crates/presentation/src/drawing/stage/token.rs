@@ -7,7 +7,7 @@ use super::protocol::Faces;
 use super::scope::StageScope;
 use super::size::ServerSize;
 use crate::drawing::area::Area;
-use crate::drawing::brush::{Brush, Paint};
+use crate::drawing::brush::{Brush, Opacity, Paint};
 use crate::drawing::draw::{path, text_width};
 use crate::drawing::hues::DrawnValue;
 use crate::i18n::Lang;
@@ -197,7 +197,7 @@ impl Token {
             let at = |along: f64, aside: f64| Point::new(way.x * along - way.y * aside, way.y * along + way.x * aside);
             if !self.is_held {
                 let trail = path(&[at(-edge, 0.0), at(-edge - 0.4 * self.size.half_message, 0.0)], false);
-                figure.add_colored(Brush::line(color, 6.0).faint(".25"), trail, value);
+                figure.add_colored(Brush::line(color, 6.0).faint(Opacity::percent(25)), trail, value);
             }
             let nose = path(&[at(edge + 5.0, 4.0), at(edge + 13.0, 0.0), at(edge + 5.0, -4.0)], true);
             let paint = if self.is_doomed { Paint::Bad } else { color };

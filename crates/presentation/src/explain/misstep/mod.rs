@@ -1,5 +1,6 @@
 //! Says what a user's code did in the step that a violation was traced back to.
 
+use crate::drawing::flow::StoryLabel;
 use crate::i18n::Lang;
 use crate::i18n::code::CodeWords;
 use crate::i18n::fill::fill;
@@ -42,8 +43,8 @@ pub fn misstep(step: &TracedStep) -> Misstep {
     Misstep { position, moment, node, line, source, words: Words { en, zh }, story }
 }
 
-/// Returns a numbered label for each step of the story, with its position and its server.
-pub fn story_labels(cause: &TracedStep, lang: Lang) -> Vec<(usize, NodeId, String)> {
+/// Returns a numbered label for each step of the story.
+pub fn story_labels(cause: &TracedStep, lang: Lang) -> Vec<StoryLabel> {
     let words = MisstepWords::of(lang);
     let label = |(number, step): (usize, &TracedStep)| {
         let template = match step.blame {
@@ -57,11 +58,11 @@ pub fn story_labels(cause: &TracedStep, lang: Lang) -> Vec<(usize, NodeId, Strin
         };
         // A narrow flow has room for one label at each step.
         let is_shared = cause.story.get(number).is_some_and(|next| next.position == step.position);
-        (
-            step.position - usize::from(is_shared && step.blame == Blame::LacksWrite),
-            step.node,
-            format!("{number}. {}", filled(template, step, lang)),
-        )
+        StoryLabel {
+            position: step.position - usize::from(is_shared && step.blame == Blame::LacksWrite),
+            node: step.node,
+            text: format!("{number}. {}", filled(template, step, lang)),
+        }
     };
     (1..).zip(&cause.story).map(label).collect()
 }

@@ -20,7 +20,8 @@ fn gone() -> CommandError {
 impl Previewer {
     /// Returns the lines of the edited run, and the command that the edit is about.
     pub(super) fn lines_with(&self, edit: &Edit) -> Result<(Lines, Command), CommandError> {
-        let (base, history) = (&*self.base, self.base.history());
+        let base = &*self.base;
+        let history = self.base.history();
         let commands = history.commands();
         let of_line = |line: usize| commands.iter().find(|it| it.line == line).ok_or_else(gone);
         let removed = |it: &RunCommand<'_>| (self.without(base, &[it.line]), it.command.clone());
@@ -50,11 +51,13 @@ impl Previewer {
     /// `lose` and `delay`, which follow that message. Returns `None` if there is none.
     pub(super) fn with_stranded_lines_following(&self, edited: &Branch) -> Option<Lines> {
         edited.history().impossible().next()?;
-        let (history, after) = (self.base.history(), edited.history().commands());
+        let history = self.base.history();
+        let after = edited.history().commands();
         let before = history.commands();
         let worked = |command: &Command| before.iter().find(|it| it.command == command && it.message.is_some());
         let release_of = |name: MessageName| after.iter().find(|it| *it.command == Command::Release(name));
-        let (mut stranded, mut followers) = (Vec::new(), Vec::new());
+        let mut stranded = Vec::new();
+        let mut followers = Vec::new();
         for line in after.iter().filter(|it| has_failed(edited.history(), it)) {
             let Some(old) = worked(line.command) else { continue };
             let message = awaited(history, old.message?)?;
@@ -131,7 +134,8 @@ fn with_first(mut lines: Lines, command: Command) -> Lines {
 fn with_at(branch: Branch, tick: u64, command: &Command) -> Result<Lines, CommandError> {
     let mut tree = BranchTree::of_branch(branch);
     tree.seek(if tick == 0 { Moment::after_tick(0) } else { Moment::at_tick(tick.min(MAX_TICK)) });
-    let (now, index) = (tree.cursor().moment, tree.cursor().state.next_entry());
+    let now = tree.cursor().moment;
+    let index = tree.cursor().state.next_entry();
     tree.cursor().state.refusal(command).map_or(Ok(()), Err)?;
     tree.clamp_past(now);
     let mut lines = tree.lines_with(Statement::Command(command.clone()), true);

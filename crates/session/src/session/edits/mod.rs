@@ -12,7 +12,6 @@ mod tests;
 pub use summary::{Change, Consequence};
 
 use super::branches::branch::{Branch, BranchLine};
-use super::views::outline::Outline;
 use super::{RunHistory, Session};
 use crate::scenario::{MAX_TICK, Scenario, Statement};
 use paxos_engine::sim::{Command, CommandError, Moment};
@@ -27,7 +26,7 @@ const TIMEOUTS_COMPARED: u64 = 4;
 /// A preview stops at this many events, because one edit can set off a storm of messages.
 const MAX_PREVIEW_EVENTS: usize = 3 * MAX_EDITED_EVENTS;
 
-/// Message ids and line indices are those of [`Outline::history`].
+/// Message ids and line indices are those of [`Outline::history`](super::views::outline::Outline::history).
 #[derive(Clone, PartialEq, Debug)]
 pub enum Edit {
     Drop(u32),
@@ -109,11 +108,13 @@ impl Session {
     /// their messages differently, and a preview would give away a question or an exercise.
     #[doc(hidden)]
     pub fn previewer(&self) -> Option<Previewer> {
-        let (settings, outline): (_, Rc<Outline>) = (&self.scenario.settings, self.outline());
+        let settings = &self.scenario.settings;
+        let outline = self.outline();
         let is_fixed = self.why_fixed().is_some();
         let base = outline.played().filter(|base| !is_fixed && base.event_count() <= MAX_EDITED_EVENTS)?;
         let horizon = (outline.end + TIMEOUTS_COMPARED * u64::from(settings.timeout_ticks)).min(MAX_TICK);
-        let (scenario, base) = (Rc::clone(&self.scenario), Rc::clone(base));
+        let scenario = Rc::clone(&self.scenario);
+        let base = Rc::clone(base);
         Some(Previewer { scenario, base, is_draft: self.is_draft, horizon, summary: OnceCell::new() })
     }
 

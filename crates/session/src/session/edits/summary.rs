@@ -100,13 +100,15 @@ impl RunSummary {
         fn cut<T: Clone>(list: &Timed<T>, until: u64) -> Timed<T> {
             list.iter().filter(|(tick, _)| *tick <= until).cloned().collect()
         }
-        let (chosen, answers) = (cut(&self.chosen, until), cut(&self.answers, until));
+        let chosen = cut(&self.chosen, until);
+        let answers = cut(&self.answers, until);
         Self { chosen, answers, leaders: cut(&self.leaders, until), broken: cut(&self.broken, until), until, ..*self }
     }
 
     pub fn compare(&self, edited: &Self) -> Consequence {
         let until = self.until.min(edited.until);
-        let (was, now) = (self.cut_at(until), edited.cut_at(until));
+        let was = self.cut_at(until);
+        let now = edited.cut_at(until);
         let change = (missing(&now.broken, &was.broken).copied().map(Change::Breaks))
             .or_else(|| missing(&was.broken, &now.broken).copied().map(Change::Mends))
             .or_else(|| other_choice(&was.chosen, &now.chosen))

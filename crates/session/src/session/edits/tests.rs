@@ -112,8 +112,10 @@ fn a_line_that_could_never_act_is_refused() {
 /// Turns three numbers into an edit of the run.
 fn edit_of(session: &Session, (kind, index, tick): (u8, usize, u64)) -> Option<Edit> {
     let outline = session.outline();
-    let (history, node) = (outline.history()?, NodeId::new(1 + (index % 3) as u8)?);
-    let (id, commands) = (index.checked_rem(history.message_count().min(60))? as u32, history.commands());
+    let history = outline.history()?;
+    let node = NodeId::new(1 + (index % 3) as u8)?;
+    let id = index.checked_rem(history.message_count().min(60))? as u32;
+    let commands = history.commands();
     let movable: Vec<usize> = commands.iter().filter(|it| it.command.awaited().is_none()).map(|it| it.line).collect();
     Some(match kind {
         0 | 1 if is_dropped(session, id) => Edit::Restore(id),
@@ -144,7 +146,8 @@ proptest! {
         session.play_to(cursor);
         for step in steps {
             let (Some(edit), Some(previewer)) = (edit_of(&session, step), session.previewer()) else { continue };
-            let (before, text) = (outcome_of_text(&session, previewer.horizon()), session.text(false));
+            let before = outcome_of_text(&session, previewer.horizon());
+            let text = session.text(false);
             let preview = previewer.preview(&edit);
             prop_assert_eq!(session.edit(&edit).is_ok(), preview.is_some());
             let Some(preview) = preview else { continue };

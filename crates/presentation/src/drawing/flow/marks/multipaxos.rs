@@ -20,7 +20,8 @@ impl Marks for MultiPaxos<KeyValue> {
     }
 
     fn reason_label(reason: &Reason, _node: Option<NodeId>, lang: Lang) -> Option<EventLabel> {
-        let (words, log) = (SpaceTimeWords::of(lang), LogWords::of(lang));
+        let words = SpaceTimeWords::of(lang);
+        let log = LogWords::of(lang);
         match reason {
             Reason::Began { ballot, .. } => {
                 label(fill(words.begins, &[("ballot", ballot)]), Tone::Owner(ballot.node), 3)

@@ -32,7 +32,8 @@ impl Marks for Raft {
     }
 
     fn standing(reason: &Reason, _node: NodeId, lang: Lang) -> Option<Standing> {
-        let (words, Reason::Election(reason)) = (FlowWords::of(lang), reason) else { return None };
+        let Reason::Election(reason) = reason else { return None };
+        let words = FlowWords::of(lang);
         Some(match reason {
             ElectionReason::Campaigns { campaign: Campaign::PreVote, .. } => {
                 Standing::new(Look::Candidate, words.polls, &"")
@@ -81,7 +82,8 @@ fn election_label(reason: &ElectionReason, lang: Lang) -> Option<EventLabel> {
 }
 
 fn log_label(reason: &LogReason, lang: Lang) -> Option<EventLabel> {
-    let (words, log) = (RaftWords::of(lang), LogWords::of(lang));
+    let words = RaftWords::of(lang);
+    let log = LogWords::of(lang);
     match reason {
         LogReason::Truncates { slot, .. } => label(fill(words.label_truncates, &[("slot", slot)]), Tone::Bad, 2),
         LogReason::Rejects { .. } => label(words.label_rejects.to_owned(), Tone::Dim, 5),

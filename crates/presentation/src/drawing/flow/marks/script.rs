@@ -40,7 +40,8 @@ impl Marks for ScriptNode {
 
     /// The code says when it leads, but not when it stops. So its ribbon shows only what it did last.
     fn standing(reason: &Reason, _node: NodeId, lang: Lang) -> Option<Standing> {
-        let (words, Reason::Did(deed)) = (FlowWords::of(lang), reason) else { return None };
+        let Reason::Did(deed) = reason else { return None };
+        let words = FlowWords::of(lang);
         Some(match deed {
             Deed::Decided(_, value) => Standing::of_value(Look::Voted, words.decided, value),
             Deed::Led(term) => Standing::new(Look::Leader, words.leads_term, term),
