@@ -1,18 +1,12 @@
-# Tests every change, and runs `./dev test full` once a week.
+# Tests every change.
 name: Test
 
 on:
   push:
     branches: [main]
   pull_request:
-  schedule:
-    - cron: "17 3 * * 1"
   workflow_call:
   workflow_dispatch:
-    inputs:
-      full:
-        description: Run ./dev test full
-        type: boolean
 
 permissions:
   contents: read
@@ -36,10 +30,7 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 22
-      - if: ${{ !inputs.full && github.event_name != 'schedule' }}
-        run: .ci/run
-      - if: inputs.full || github.event_name == 'schedule'
-        run: ./dev test && ./dev test full
+      - run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

@@ -73,7 +73,7 @@ use std::process::ExitCode;
 
 const USAGE: &str = "\
 e2e test    [--engine chromium|firefox|webkit] [--cases release|all] [--filter TEXT,…]
-            [--at-a-time N] [--dir dist] [--out target/e2e]
+            [--share K/N] [--at-a-time N] [--dir dist] [--out target/e2e]
 e2e shot    [FILE][#LINK] [--actions '…'] [--out shot.png] …   takes a screenshot (`e2e shot --help`)
 e2e screens [TEXT,…] [--dir dist]                              takes the fixed set of screenshots
 e2e measure [FILE][#LINK] [--seconds N] …                      main-thread time and frame rate (`e2e measure --help`)

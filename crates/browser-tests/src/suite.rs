@@ -122,6 +122,26 @@ impl Fixture {
     }
 }
 
+/// One of several equal parts of the cases, written `2/3`.
+struct Share {
+    number: usize,
+    of: usize,
+}
+
+impl Share {
+    const WHOLE: Self = Self { number: 1, of: 1 };
+}
+
+impl std::str::FromStr for Share {
+    type Err = ();
+
+    fn from_str(text: &str) -> Result<Self, ()> {
+        let (number, of) = text.split_once('/').ok_or(())?;
+        let share = Self { number: number.parse().map_err(drop)?, of: of.parse().map_err(drop)? };
+        (1..=share.of).contains(&share.number).then_some(share).ok_or(())
+    }
+}
+
 /// `e2e test`. Returns whether no case failed.
 pub async fn run(mut options: Options) -> Result<bool> {
     let engines = match options.value("--engine")?.as_deref() {
@@ -136,6 +156,7 @@ pub async fn run(mut options: Options) -> Result<bool> {
     let dist = PathBuf::from(options.value("--dir")?.unwrap_or_else(|| "dist".into()));
     let out = PathBuf::from(options.value("--out")?.unwrap_or_else(|| "target/e2e".into()));
     let at_a_time: usize = options.parsed("--at-a-time", 1)?;
+    let share = options.parsed("--share", Share::WHOLE)?;
     options.done()?;
     if !dist.join("index.html").is_file() {
         bail!("{} holds no built page; ./dev build makes it", dist.display());
@@ -146,6 +167,7 @@ pub async fn run(mut options: Options) -> Result<bool> {
         cases.retain(|case| filter.split(',').any(|part| case.short_name().contains(part)));
         ensure!(!cases.is_empty(), "no case has “{filter}” in its name");
         cases.sort_by_key(|case| (!case.name.contains(LONGEST), case.short_name().starts_with(FRAME_TIMING)));
+        let cases: Vec<_> = cases.into_iter().skip(share.number - 1).step_by(share.of).collect();
         let browsers = Browsers::new(&out)?;
         let runner = Runner { engine, dist: dist.clone(), out: out.clone(), browsers, idle: RefCell::default() };
         passed &= Rc::new(runner).run_all(&cases, at_a_time).await;

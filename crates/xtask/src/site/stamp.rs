@@ -49,7 +49,7 @@ pub fn trunk_hook() -> Result<()> {
     runtime::build(&Toolchain::install(release)?, Path::new(&folder))?;
     finish(&Plan::read(Path::new("."))?, Path::new(&folder), release)?;
     // Trunk cannot add the plain pages while it serves, as `./dev serve` does.
-    if release { Ok(()) } else { pages::write(Path::new(&folder), false) }
+    if release { Ok(()) } else { pages::write_or_reuse(Path::new(&folder)) }
 }
 
 /// A release build also gets its plain pages.
