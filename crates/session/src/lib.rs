@@ -10,9 +10,6 @@
 pub mod chaos;
 mod compat;
 pub mod drill;
-#[cfg(test)]
-#[path = "../../../tests/common/long.rs"]
-mod long;
 pub mod part;
 pub mod scenario;
 mod session;

@@ -1,9 +1,12 @@
 //! The tests that play scenarios, including those of rules that are written as scenario lines.
 //!
+//! Every test that simulates belongs here. As a unit test, it would make the compiler optimize the simulators twice.
+//!
 //! They are one program, because each program costs a link. `./dev test FILE` runs the tests of one file.
 
 mod adapter;
 mod chaos;
+mod chaos_runs;
 mod client_histories;
 mod common;
 mod determinism;
@@ -20,6 +23,7 @@ mod reachable;
 mod reductions;
 mod schedule;
 mod seek;
+mod session;
 mod short_addresses;
 mod stateright;
 mod zab_recovery;

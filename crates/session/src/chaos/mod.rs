@@ -42,7 +42,9 @@ pub use config::ChaosConfig;
 pub use replay::Script;
 pub use rng::SeededRng;
 pub use run::{ChaosRun, run};
+pub use runner::{deadline, healing_commands, is_up};
 pub use search::{ChaosBatch, ChaosFinding, ChaosProgress, ChaosSearch, ChaosVerdict, MAX_TRIALS};
+pub use shrink::Shrinker;
 
 use paxos_engine::sim::Moment;
 use paxos_engine::world::Property;
@@ -79,6 +81,3 @@ pub struct TimedFailure {
     /// The moment right after the violating event, or the deadline for missing progress.
     pub moment: Moment,
 }
-
-#[cfg(test)]
-mod tests;

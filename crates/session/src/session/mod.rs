@@ -45,6 +45,7 @@ pub mod edits;
 pub mod exercises;
 mod expectations;
 pub mod history;
+pub mod probe;
 mod record;
 pub mod views;
 
@@ -403,6 +404,3 @@ fn digest_of<'a>(states: impl IntoIterator<Item = &'a dyn AnyState>) -> u64 {
     }
     projection.digest()
 }
-
-#[cfg(test)]
-mod tests;

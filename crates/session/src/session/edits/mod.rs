@@ -6,10 +6,8 @@
 
 mod lines;
 mod summary;
-#[cfg(test)]
-mod tests;
 
-pub use summary::{Change, Consequence};
+pub use summary::{Change, Consequence, RunSummary};
 
 use super::branches::branch::{Branch, BranchLine};
 use super::{RunHistory, Session};
@@ -17,7 +15,6 @@ use crate::scenario::{MAX_TICK, Scenario, Statement};
 use paxos_engine::sim::{Command, CommandError, Moment};
 use std::cell::OnceCell;
 use std::rc::Rc;
-use summary::RunSummary;
 
 /// A longer run takes too long to play again for every edit.
 pub const MAX_EDITED_EVENTS: usize = 8_000;

@@ -54,7 +54,7 @@ impl Change {
 type Timed<T> = Vec<(u64, T)>;
 
 #[derive(Clone, PartialEq, Debug)]
-pub(super) struct RunSummary {
+pub struct RunSummary {
     /// In the order of the log, without no-ops and repeats.
     chosen: Timed<Value>,
     /// By client, and then in the order of time.
@@ -68,7 +68,7 @@ pub(super) struct RunSummary {
 
 impl RunSummary {
     /// `branch` may have stopped short of the horizon, or have been played beyond it.
-    pub fn of(branch: &Branch, horizon: u64) -> Self {
+    pub(in crate::session) fn of(branch: &Branch, horizon: u64) -> Self {
         let history = branch.history();
         let tick = |event: usize| history.moments()[event].tick;
         let due = branch.timeline.next_tick();

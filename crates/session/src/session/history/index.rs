@@ -188,7 +188,8 @@ impl<'a> RunHistory<'a> {
     }
 
     /// Returns each chosen value with the index of the event that chose it. A second value in a slot comes last.
-    pub(in crate::session) fn decisions(self) -> Vec<(usize, &'a Value)> {
+    #[doc(hidden)]
+    pub fn decisions(self) -> Vec<(usize, &'a Value)> {
         let is_rival =
             |(slot, it): &&(Slot, FirstChosen)| self.first_chosen(*slot).is_some_and(|first| *first.1 != it.vote.value);
         let rivals = self.event_index.chosen_again.iter().filter(is_rival).map(|(_, chosen)| chosen);
@@ -212,7 +213,8 @@ impl<'a> RunHistory<'a> {
     }
 
     /// Returns the commands that vanished from every disk at some point.
-    pub(in crate::session) fn lost(self) -> &'a [LostCommand] {
+    #[doc(hidden)]
+    pub fn lost(self) -> &'a [LostCommand] {
         self.timeline.lost()
     }
 
@@ -548,13 +550,11 @@ impl EventIndex {
         }
     }
 
-    #[cfg(test)]
     pub fn has_no_blocks(&self) -> bool {
         self.blocks.borrow().0.is_empty()
     }
 
     /// Clears the cache to force a replay.
-    #[cfg(test)]
     pub fn forget_blocks(&self) {
         self.blocks.borrow_mut().0.clear();
         self.partial_block.take();

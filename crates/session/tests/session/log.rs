@@ -1,10 +1,10 @@
 //! Tests of log protocols: lease timers, broken connections, membership changes and removed entries.
 
 use super::{command, give, operation};
-use crate::scenario::parse;
-use crate::session::{CellView, EventView, Session, WrittenView};
 use paxos_engine::node::{Kind, NodeId};
 use paxos_engine::sim::CommandError;
+use paxos_session::scenario::parse;
+use paxos_session::{CellView, EventView, Session, WrittenView};
 use std::rc::Rc;
 
 fn session(text: &str) -> Session {

@@ -1,10 +1,10 @@
 //! Tests of history replay and of generated client load.
 
 use super::*;
-use crate::long::usual_or_long;
-use crate::scenario::gallery;
-use crate::session::{EventView, LinkOptions, NodeView, TraceView};
+use crate::common::long::usual_or_long;
 use paxos_engine::sim::KEYFRAME_EVENTS;
+use paxos_session::scenario::gallery;
+use paxos_session::{EventView, LinkOptions, NodeView, TraceView, probe};
 use std::rc::Rc;
 
 fn all_views(session: &Session) -> (Vec<Rc<EventView>>, Vec<Rc<TraceView>>) {
@@ -15,7 +15,7 @@ fn all_views(session: &Session) -> (Vec<Rc<EventView>>, Vec<Rc<TraceView>>) {
 fn assert_replay_matches(session: &Session) {
     assert!(session.history().event_count() <= 64 * KEYFRAME_EVENTS, "the whole run fits in the cache");
     let cached = all_views(session);
-    session.branch().event_index.forget_blocks();
+    probe::forget_cached_views(session);
     let (events, messages) = all_views(session);
     for (index, (again, cached)) in events.iter().zip(&cached.0).enumerate() {
         assert_eq!(again, cached, "event {index}");
@@ -32,7 +32,7 @@ fn assert_seeks_match(session: &mut Session) {
     // Evict the first step from the replay cache. The loop skips the last position, whose state needs no replay.
     session.seek_position(3);
     for position in if events.len() > 3 { 1..events.len() } else { 0..0 } {
-        session.branch().event_index.forget_blocks();
+        probe::forget_cached_views(session);
         session.seek_position(position);
         let (history, event) = (session.history(), &events[position - 1]);
         // The seek replayed and cached the events since the last keyframe (a saved state).
@@ -43,11 +43,11 @@ fn assert_seeks_match(session: &mut Session) {
         let again: Vec<_> = sent.clone().filter_map(|id| history.message(id as u32)).collect();
         assert!(again == messages[sent], "messages of events {passed:?}");
         // The last event is available even without that cache.
-        session.branch().event_index.forget_blocks();
+        probe::forget_cached_views(session);
         assert_eq!(history.event(position - 1).as_ref(), Some(event), "event {}", position - 1);
         // Comparing two runs reads their histories, which fills the cache.
         let compared = session.scenario().settings.beside.is_some();
-        assert!(compared || session.branch().event_index.has_no_blocks(), "event {}", position - 1);
+        assert!(compared || probe::has_no_cached_views(session), "event {}", position - 1);
         let in_flight = session.view().messages.into_iter().map(|message| message.id);
         let ended = match event.what {
             EventKind::Delivered(id) => Some(id),
@@ -116,7 +116,7 @@ fn replay_rebuilds_blocks_without_keyframes() {
     assert_replay_matches(&session);
     let events = all_views(&session).0;
     for position in [1, 700, 701, events.len() / 2, 300] {
-        session.branch().event_index.forget_blocks();
+        probe::forget_cached_views(&session);
         session.seek_position(position);
         assert_eq!(session.history().event(position - 1).as_ref(), Some(&events[position - 1]), "event {position}");
     }

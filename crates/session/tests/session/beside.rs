@@ -1,9 +1,9 @@
 //! Tests of the comparison run.
 
 use super::operation;
-use crate::scenario::{format, gallery, parse};
-use crate::session::{DifferenceKind, LinkOptions, Session, View};
 use paxos_engine::sim::{Command, CommandError, Moment};
+use paxos_session::scenario::{format, gallery, parse};
+use paxos_session::{DifferenceKind, LinkOptions, Session, View};
 
 /// Multi-Paxos and Zab each elect a leader, and a client sends a request at tick 500.
 const PAIR: &str = "paxos 1\nprotocol multipaxos\nnodes 3\nseed 42\nlatency 20..28\ntimeout 400\nbeside zab\n\n\
@@ -82,7 +82,7 @@ fn two_protocols_diverge_at_the_first_differing_command() {
 
 #[test]
 fn two_protocols_diverge_when_one_loses_a_command_that_the_other_chose() {
-    let text = include_str!("../../scenario/gallery/multipaxos/log-dependent.paxos");
+    let text = include_str!("../../src/scenario/gallery/multipaxos/log-dependent.paxos");
     let mut session = session(text);
     session.play_to(1_406);
     assert_eq!(session.difference(), None, "one run is only ahead of the other");

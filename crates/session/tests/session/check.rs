@@ -1,15 +1,15 @@
 //! Tests of searches started from a session.
 
 use super::{at, give, session_of, session_under};
-use crate::scenario::{Checked, CheckedOutcome, CheckedQuestion, Limit, MAX_CHECKED, Scheduled, format, parse};
-use crate::session::{
-    COVERED, CheckFrom, CheckRefusal, CheckResult, CheckSchedule, CheckVerdict, EventKind, LinkOptions, SAMPLE_RUNS,
-    Session,
-};
 use paxos_engine::node::Value;
 use paxos_engine::search::{Bounds, Question};
 use paxos_engine::specs::ProtocolName;
 use paxos_engine::world::Property;
+use paxos_session::scenario::{Checked, CheckedOutcome, CheckedQuestion, Limit, MAX_CHECKED, Scheduled, format, parse};
+use paxos_session::{
+    COVERED, CheckFrom, CheckRefusal, CheckResult, CheckSchedule, CheckVerdict, EventKind, LinkOptions, SAMPLE_RUNS,
+    Session,
+};
 
 fn asked(session: &Session, from: CheckFrom, questions: Vec<Question>) -> CheckResult {
     let bounds = Bounds { max_states: 400_000, ..Bounds::default() };

@@ -1,9 +1,9 @@
 //! Undo and redo.
 
 use super::{at, check_text_round_trip, command, crashes, give, session, session_of, shown, without_redo};
-use crate::scenario::{MAX_ITEMS, parse};
-use crate::session::{LinkOptions, Session};
 use paxos_engine::sim::{CommandError, Moment};
+use paxos_session::scenario::{MAX_ITEMS, parse};
+use paxos_session::{LinkOptions, Session, probe};
 
 #[test]
 fn undo_and_redo_restore_the_exact_view() {
@@ -248,7 +248,7 @@ fn a_branch_that_forks_during_a_run_line_can_be_exported() {
     let text = session.text(true);
     assert!(text.contains("branch from 1 at 42\nrun to 52\nheal\n"), "{text}");
     let again = parse(&text).unwrap_or_else(|error| panic!("{error:?}\n{text}"));
-    assert_eq!(crate::session::Session::new(again).text(true), text);
+    assert_eq!(paxos_session::Session::new(again).text(true), text);
 }
 
 /// Exports a link, opens it and asserts that the views match.
@@ -364,7 +364,7 @@ fn a_link_with_a_fork_beyond_the_parents_frontier_opens_unchanged() {
     session.seek(at(30, 0));
     give(&mut session, "crash n3");
     let record = shown(&mut session, 1);
-    session.tree.set_frontiers(&[at(20, 0)]);
+    probe::set_frontiers(&mut session, &[at(20, 0)]);
     session.show_branch(0);
     let mut again = opened(&session);
     let (frontier, fork) = frontier_and_fork(&again);
@@ -413,7 +413,7 @@ fn undo_of_a_shared_command_in_the_child_moves_its_fork_back() {
     for _ in 0..2 {
         assert!(session.undo().is_some());
     }
-    assert_eq!(session.tree.branches()[1].shared, 1, "only the first line is still shared");
+    assert_eq!(probe::shared_lines(&session, 1), 1, "only the first line is still shared");
     let expected = shown(&mut session, 1);
     let text = session.text(true);
     let mut again = Session::new(parse(&text).unwrap_or_else(|error| panic!("{error:?}\n{text}")));

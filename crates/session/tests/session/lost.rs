@@ -1,11 +1,11 @@
 //! Compares the tracked lost commands with the actual disk contents after each tick.
 
 use super::give;
-use crate::chaos::{ChaosConfig, run};
-use crate::long::usual_or_long;
-use crate::scenario::{Scenario, gallery, parse};
-use crate::session::{CellView, EntryView, Session, View};
+use crate::common::long::usual_or_long;
 use paxos_engine::node::Value;
+use paxos_session::chaos::{ChaosConfig, run};
+use paxos_session::scenario::{Scenario, gallery, parse};
+use paxos_session::{CellView, EntryView, Session, View};
 use std::collections::BTreeSet;
 
 type Commands = BTreeSet<(String, String)>;
@@ -105,7 +105,8 @@ fn tracked_losses_match_the_disks_under_random_faults() {
 #[test]
 fn rewinding_discards_later_losses() {
     let alone = |protocol: &str| {
-        let text = include_str!("../../scenario/gallery/multipaxos/log-dependent.paxos").replace("beside zab\n", "");
+        let text =
+            include_str!("../../src/scenario/gallery/multipaxos/log-dependent.paxos").replace("beside zab\n", "");
         let own = |line: &&str| !line.contains("expect") && !line.contains("caption");
         let text: Vec<&str> = text.lines().filter(own).collect();
         Session::new(scenario(&text.join("\n").replace("protocol multipaxos", &format!("protocol {protocol}"))))

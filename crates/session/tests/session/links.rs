@@ -1,10 +1,10 @@
 //! Tests of exporting a run as a link and opening it.
 
 use super::{at, crashes, give, session};
-use crate::scenario::link::{RunLink, decode, encode};
-use crate::scenario::{gallery, parse};
-use crate::session::{LinkOptions, Session};
 use paxos_engine::sim::Moment;
+use paxos_session::scenario::link::{RunLink, decode, encode};
+use paxos_session::scenario::{gallery, parse};
+use paxos_session::{LinkOptions, Session};
 
 /// Exports a link, opens it and asserts that the replay matches.
 fn reopened(session: &Session, options: LinkOptions) -> Session {
@@ -112,7 +112,7 @@ fn a_replay_that_reaches_a_different_state_is_not_faithful() {
 #[test]
 fn a_far_frontier_is_played_only_to_the_last_event() {
     let mut link = RunLink::unplayed(parse("paxos 1\nat 0 propose n1 \"blue\"").expect("a scenario"), 0);
-    link.frontiers = vec![at(crate::scenario::MAX_TICK, 7)];
+    link.frontiers = vec![at(paxos_session::scenario::MAX_TICK, 7)];
     let opened = encode(&link).and_then(|link| Session::open(&link)).expect("a link");
     let view = opened.session.view();
     assert!(!opened.faithful);

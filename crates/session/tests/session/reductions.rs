@@ -1,15 +1,14 @@
 //! Compares searches of logs with and without each reduction.
 
-use crate::long::usual_or_long;
-use crate::scenario::{Scenario, ScenarioProtocol, allowance_of, parse, requests_of};
-use crate::session::{CheckFrom, Example};
+use crate::common::long::usual_or_long;
 use paxos_engine::node::{NodeId, Relabeling, Renamed, Variant};
 use paxos_engine::search::{Bounds, Cluster, Fingerprint, Model, Question, Saturated, Search, SearchVerdict};
-use paxos_engine::sim::Simulation;
 use paxos_engine::specs::ProtocolName;
 use paxos_engine::world::{Ledger, NetworkKind, Step, World};
 use paxos_protocols::raft::Raft;
 use paxos_protocols::with_protocol;
+use paxos_session::scenario::{Scenario, ScenarioProtocol, allowance_of, parse, requests_of};
+use paxos_session::{CheckFrom, Example};
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 /// Returns the state at which the example's search starts, and its model.
@@ -17,7 +16,7 @@ fn model_of<P: ScenarioProtocol>(example: &Example) -> (World<P>, Cluster<P>) {
     let session = example.session();
     let config = P::config(&session.scenario().settings);
     let quorums = P::quorums(&config);
-    let here = session.cursor().state.as_any().downcast_ref::<Simulation<P>>().expect("the example's protocol");
+    let here = paxos_session::probe::state::<P>(&session).expect("the example's protocol");
     let start = match example.from() {
         CheckFrom::Start => World::new(config, NetworkKind::Set),
         CheckFrom::Here => here.world().clone(),

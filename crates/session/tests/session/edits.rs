@@ -1,11 +1,10 @@
 //! Tests of edits and their previews.
 
-use super::summary::RunSummary;
-use super::{Change, Edit};
-use crate::scenario::parse;
-use crate::session::{LinkOptions, Session};
 use paxos_engine::node::{NodeId, Value};
 use paxos_engine::sim::{Command, Moment};
+use paxos_session::edits::{Change, Edit, RunSummary};
+use paxos_session::scenario::parse;
+use paxos_session::{LinkOptions, Session};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
@@ -30,7 +29,7 @@ fn is_dropped(session: &Session, id: u32) -> bool {
 fn outcome_of_text(session: &Session, horizon: u64) -> RunSummary {
     let mut fresh = open(&session.text(false));
     fresh.seek(Moment::after_tick(horizon));
-    RunSummary::of(fresh.branch(), horizon)
+    paxos_session::probe::summary(&fresh, horizon)
 }
 
 #[test]

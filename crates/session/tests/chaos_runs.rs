@@ -1,8 +1,7 @@
-use super::runner::{healing_commands, is_up};
-use super::shrink::Shrinker;
-use super::*;
-use crate::scenario::{ScenarioProtocol, Settings, format_command, gallery_of, parse};
+//! Tests of single random runs: their faults, their healing and their shrinking.
+
 use paxos_engine::node::{NodeId, Variant, Variants};
+use paxos_engine::sim::Moment;
 use paxos_engine::sim::{Advance, Command, ScriptAction, ScriptEntry, SimEventKind, Simulation};
 use paxos_engine::specs::ProtocolName;
 use paxos_engine::world::{Property, Violation};
@@ -11,6 +10,8 @@ use paxos_protocols::multipaxos::MultiPaxos;
 use paxos_protocols::raft::Raft;
 use paxos_protocols::synod::Synod;
 use paxos_protocols::zab::Zab;
+use paxos_session::chaos::*;
+use paxos_session::scenario::{ScenarioProtocol, Settings, format_command, gallery_of, parse};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -519,7 +520,7 @@ fn the_last_request_waits_for_a_paused_node() {
         let config = config_of(head);
         for seed in 0..60 {
             let ChaosRun { script, failed, .. } = run(&config, seed);
-            let end = Moment::after_tick(runner::deadline(&script.entries, 0));
+            let end = Moment::after_tick(deadline(&script.entries, 0));
             paxos_protocols::with_protocol!(script.settings.protocol, P => {
                 play::<P>(&script, end, |_, what| assert!(!matches!(what, SimEventKind::Impossible(..)), "{seed}"));
             });

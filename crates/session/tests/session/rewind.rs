@@ -3,11 +3,11 @@
 //! A link to the current branch is the fresh replay, because opening it plays only forwards.
 
 use super::without_redo;
-use crate::long::usual_or_long;
-use crate::scenario::{Expectation, Statement, gallery_of, parse, parse_line};
-use crate::session::{LinkOptions, Session, View};
+use crate::common::long::usual_or_long;
 use paxos_engine::sim::Moment;
 use paxos_engine::specs::ProtocolName;
+use paxos_session::scenario::{Expectation, Statement, gallery_of, parse, parse_line};
+use paxos_session::{LinkOptions, Session, View, probe};
 use proptest::prelude::Rng;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 
@@ -39,8 +39,8 @@ fn act(run: &mut Session, dice: &mut TestRng) {
     match below(dice, 12) {
         0 | 1 => _ = (0..below(dice, 40)).all(|_| run.step()),
         2 | 3 => run.seek_position(below(dice, run.history().event_count())),
-        4 => run.seek(Moment::at_tick(below(dice, run.tree.frontier().tick as usize) as u64)),
-        5 => _ = run.show_branch(below(dice, run.tree.branches().len())),
+        4 => run.seek(Moment::at_tick(below(dice, run.view().frontier.tick as usize) as u64)),
+        5 => _ = run.show_branch(below(dice, run.view().branches.len())),
         6 | 7 => _ = run.undo(),
         8 => _ = run.redo(),
         _ => give_any(run, dice),
@@ -49,7 +49,7 @@ fn act(run: &mut Session, dice: &mut TestRng) {
 
 /// Returns each thing that the run shows or records, by name. The other branches are left out.
 fn shown(run: &Session) -> Vec<(&'static str, String)> {
-    let (history, branch) = (run.history(), run.branch());
+    let history = run.history();
     let alone = |view| View { branches: Vec::new(), branch: 0, ..without_redo(view) };
     // A link does not say how far the comparison run has been played beyond the cursor.
     let own = run.expectations().into_iter().filter(|it| !matches!(it.expectation, Expectation::Beside(_)));
@@ -61,13 +61,12 @@ fn shown(run: &Session) -> Vec<(&'static str, String)> {
         ("the last view", format!("{:?}", alone(run.view_at(usize::MAX)))),
         ("the verdicts", format!("{verdicts:?}")),
         ("the captions", format!("{:?}", history.captions())),
-        ("the notable events", format!("{:?}", (history.noted(), &branch.event_index.active))),
+        ("the notable events", format!("{:?}", history.noted())),
         ("the impossible commands", format!("{:?}", history.impossible().collect::<Vec<_>>())),
         ("the faults", format!("{:?}", (history.first_forged_delivery(), history.first_untolerated_command()))),
         ("the violations", format!("{:?}", history.broken())),
         ("the decisions", format!("{:?}", history.decisions())),
-        ("the responses", format!("{:?}", branch.event_index.responses)),
-        ("the leaders", format!("{:?}", branch.timeline.takeovers())),
+        ("the activity, the responses and the leaders", probe::index_text(run)),
         ("the elections", format!("{:?}", history.elections())),
         ("the lost commands", format!("{:?}", history.lost())),
         ("the colours", format!("{:?}", history.value_colors())),
@@ -102,7 +101,7 @@ fn every_view_equals_that_of_a_fresh_replay() {
                     check_against_replay(&run, &format!("{} with seed {seed} after {action} actions", lesson.name));
                 }
             }
-            branches += run.tree.branches().len() - 1;
+            branches += run.view().branches.len() - 1;
         }
         assert!(branches > 0, "{protocol:?} never branched");
     }

@@ -1,19 +1,28 @@
 //! Tests of the cursor, branches and text export, and helpers for the other session tests.
 
-use super::{EntryView, EventKind, Session, View};
-use crate::scenario::{Problem, Statement, parse, parse_line};
 use paxos_engine::sim::{Command, CommandError, Moment};
+use paxos_session::scenario::{Problem, Statement, parse, parse_line};
+use paxos_session::{EntryView, EventKind, Session, View};
 
+mod activity;
+mod actual_values;
 mod beside;
+mod breach;
+mod captions;
 mod chaos;
 mod check;
+mod edits;
 mod history;
 mod links;
 mod log;
 mod lost;
+mod narration;
+mod outline;
 mod reductions;
 mod rewind;
+mod sampling;
 mod undo;
+mod waiting;
 
 fn session(body: &str) -> Session {
     session_of("nodes 3\nseed 1", body)
@@ -337,7 +346,7 @@ fn a_run_at_the_size_limits_exports_valid_text() {
 fn a_run_with_many_branches_exports_valid_text() {
     let mut session = session("at 0 propose n1 \"blue\"");
     session.play_to(400);
-    'full: for _ in 0..super::MAX_BRANCHES {
+    'full: for _ in 0..paxos_session::MAX_BRANCHES {
         session.show_branch(0);
         session.seek(at(10, 0));
         for text in ["crash n3"].into_iter().chain(["isolate n1", "heal"].into_iter().cycle().take(40)) {
@@ -356,7 +365,7 @@ fn a_run_with_many_branches_exports_valid_text() {
 fn commands_open_as_many_branches_as_a_text_can_have() {
     let mut session = session("at 0 propose n1 \"blue\"");
     session.play_to(400);
-    let refusal = (0..=super::MAX_BRANCHES).find_map(|_| {
+    let refusal = (0..=paxos_session::MAX_BRANCHES).find_map(|_| {
         session.show_branch(0);
         session.seek(at(10, 0));
         session.execute(command(&session, "crash n3")).err()
@@ -453,7 +462,8 @@ fn ninety_nine_nodes_run() {
 
 #[test]
 fn a_deposed_leader_is_shown_without_a_quorum() {
-    let entry = crate::scenario::gallery().iter().find(|entry| entry.name == "log-old-leader").expect("in the gallery");
+    let entry =
+        paxos_session::scenario::gallery().iter().find(|entry| entry.name == "log-old-leader").expect("in the gallery");
     let mut session = Session::new(parse(entry.text).expect("a valid scenario"));
     let mut led = std::collections::BTreeSet::new();
     // The last line is at tick 460.

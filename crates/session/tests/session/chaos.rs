@@ -1,10 +1,10 @@
 //! Tests of chaos runs started from a session.
 
 use super::{give, session_of};
-use crate::chaos::{ChaosFailure, ChaosFinding, ChaosSearch, ChaosVerdict};
-use crate::scenario::format;
-use crate::session::{LinkOptions, Session};
 use paxos_engine::world::Property;
+use paxos_session::chaos::{ChaosFailure, ChaosFinding, ChaosSearch, ChaosVerdict};
+use paxos_session::scenario::format;
+use paxos_session::{LinkOptions, Session};
 
 fn found(mut chaos: ChaosSearch) -> Option<ChaosFinding> {
     while !chaos.advance(100) {}

@@ -1,0 +1,41 @@
+//! Lets the tests in `tests/` see and disturb what a session keeps to itself.
+
+use super::Session;
+use super::edits::RunSummary;
+use crate::scenario::ScenarioProtocol;
+use paxos_engine::sim::{Moment, Simulation};
+
+/// Empties the cache of event views, so that the next ones come from a replay.
+pub fn forget_cached_views(session: &Session) {
+    session.branch().event_index.forget_blocks();
+}
+
+pub fn has_no_cached_views(session: &Session) -> bool {
+    session.branch().event_index.has_no_blocks()
+}
+
+/// Prints the parts of the current branch's index that no view shows whole.
+pub fn index_text(session: &Session) -> String {
+    let branch = session.branch();
+    format!("{:?}\n{:?}\n{:?}", branch.event_index.active, branch.event_index.responses, branch.timeline.takeovers())
+}
+
+/// Sets how far each branch counts as played, as a link does.
+pub fn set_frontiers(session: &mut Session, frontiers: &[Moment]) {
+    session.tree.set_frontiers(frontiers);
+}
+
+/// Returns the number of lines that a branch shares with its parent.
+pub fn shared_lines(session: &Session, branch: usize) -> usize {
+    session.tree.branches()[branch].shared
+}
+
+/// Sums up the current branch, as a preview does.
+pub fn summary(session: &Session, horizon: u64) -> RunSummary {
+    RunSummary::of(session.branch(), horizon)
+}
+
+/// Returns the state at the cursor, if the run is one of this protocol.
+pub fn state<P: ScenarioProtocol>(session: &Session) -> Option<&Simulation<P>> {
+    session.cursor().state.as_any().downcast_ref()
+}
