@@ -66,7 +66,7 @@
 //!    `i18n/words/raft/steps.rs`. Edit both languages, and run `./dev test presentation::explain`. Also update the
 //!    pseudocode in that file and `docs/raft.md`, because no test compares them with the rule.
 //! 5. Run `./dev test`. If you corrected a run in the gallery, record it with
-//!    `UPDATE_TRANSCRIPTS=1 ./dev test crates/session/tests/gallery.rs`. Before you submit, run `./dev test full`.
+//!    `UPDATE_TRANSCRIPTS=1 ./dev test crates/session/tests/gallery.rs`. Before you submit, run `./dev test long`.
 //!
 //! # Following a dropped message
 //!

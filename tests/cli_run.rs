@@ -379,7 +379,7 @@ fn the_summary_reports_a_violation_that_has_ended() {
 
 /// The wording of the note also has a unit test, which always runs.
 #[test]
-#[ignore = "plays 1,500,000 events: ./dev test full"]
+#[ignore = "plays 1,500,000 events: ./dev test long"]
 fn long_runs_stop_at_the_event_limit_with_a_note() {
     // An isolated proposer that keeps retrying is the cheapest source of a million events.
     let lonely = "paxos 1\nnodes 3\nlatency 1\ntimeout 1\nbackoff 0\nat 0 propose n1 \"a\"\nisolate n1\nrun 1000000\nexpect nothing chosen\n";

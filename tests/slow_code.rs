@@ -89,7 +89,7 @@ fn a_slow_election_hides_no_stale_read() {
 }
 
 #[test]
-#[ignore = "plays three whole tests: ./dev test full"]
+#[ignore = "plays three whole tests: ./dev test long"]
 fn long_correct_code_passes_however_slowly_it_starts_or_elects() {
     let [election, store] = [9, 21].map(|level| solved(&levels()[level - 1]));
     for scenario in [napping(election, "true"), napping(store.clone(), "true"), ticking(store)] {
@@ -162,7 +162,7 @@ fn the_command_line_fails_for_slow_code() {
 }
 
 #[test]
-#[ignore = "plays all its runs twice: ./dev test full"]
+#[ignore = "plays all its runs twice: ./dev test long"]
 fn long_somewhat_slow_code_passes_in_overtime() {
     let (status, report) = on_any_threads(&slowed(11, "onMessage", "waste(30);"));
     let number = |key: &str| report[key].as_u64().expect(key);

@@ -187,7 +187,7 @@ fn active_unsynchronized_is_found() {
 }
 
 #[test]
-#[ignore = "takes minutes: ./dev test full"]
+#[ignore = "takes minutes: ./dev test long"]
 fn long_searches_find_deep_mistakes_from_the_initial_state() {
     let crash = Allowed { crashes: 1, ..LOOKS };
     let operations: &[(u8, &str)] = &[(1, "x=1"), (1, "x=2")];

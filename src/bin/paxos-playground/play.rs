@@ -351,7 +351,7 @@ mod tests {
     use super::*;
     use paxos_playground::scenario::parse;
 
-    /// Simulates a limit of ten events. Reaching the real limit is slow, so only `./dev test full` tests that.
+    /// Simulates a limit of ten events. Reaching the real limit is slow, so only `./dev test long` tests that.
     #[test]
     fn lines_beyond_the_event_limit_are_reported() {
         let text = "paxos 1\nnodes 3\nat 0 propose n1 \"a\"\nrun 20\nexpect nothing chosen\nrun\nexpect chosen \"a\"\n";

@@ -3,7 +3,8 @@
 use crate::install::apt;
 use crate::packages;
 use crate::process::{Run, command, have};
-use anyhow::Result;
+use crate::progress::note;
+use anyhow::{Result, ensure};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -53,23 +54,49 @@ fn install_font() -> Result<()> {
     if lacks_fonts { apt::install("the tests of pictures", &["fonts-dejavu-core"]) } else { Ok(()) }
 }
 
-pub fn test(size: Size) -> Result<()> {
+/// Returns a command that runs the product's tests and prints their times. Further arguments go to the test programs.
+fn timed_tests(size: Size) -> Command {
+    let mut cargo = cargo_test(size);
+    cargo.args(["--no-fail-fast", "--config", TIMING_RUNNER, "--"]);
+    cargo
+}
+
+fn slow_tests() -> impl Iterator<Item = &'static str> {
+    include_str!("slow.txt").lines().filter(|line| !line.starts_with('#'))
+}
+
+/// Runs all tests in their small form, except for the slow ones.
+pub fn test_quick() -> Result<()> {
     install_font()?;
-    let mut product = cargo_test(size);
-    product.args(["--no-fail-fast", "--config", TIMING_RUNNER]);
-    let mut results = Vec::new();
-    if size == Size::Long {
-        product.env("PAXOS_LONG", "1");
-        // Tests without a small form are ignored, and their names start with `long_`. Other ignored tests need TLC.
-        results.push(cargo_test(size).args(["--", "--ignored", "::long_"]).env("PAXOS_LONG", "1").run());
+    let product = timed_tests(Size::Small).arg("--exact").args(slow_tests().flat_map(|name| ["--skip", name])).run();
+    let others = test_others(Size::Small);
+    note(&format!("{} slow tests were left out. ./dev test slow runs them.", slow_tests().count()));
+    product.and(others)
+}
+
+pub fn test_slow() -> Result<()> {
+    install_font()?;
+    let listed = cargo_test(Size::Small).args(["--quiet", "--", "--list", "--format", "terse"]).read()?;
+    for name in slow_tests() {
+        let exists = listed.lines().any(|line| line.strip_suffix(": test") == Some(name));
+        ensure!(exists, "slow.txt lists {name}, but no test has that name");
     }
-    results.push(product.run());
-    if recorded_folders().is_some() {
-        results.push(cargo_test(size).args(["--", "--ignored", "recorded::"]).run());
-    }
+    timed_tests(Size::Small).arg("--exact").args(slow_tests()).run()
+}
+
+pub fn test_long() -> Result<()> {
+    install_font()?;
+    // Tests without a small form are ignored, and their names start with `long_`. Other ignored tests need TLC.
+    let only_long = timed_tests(Size::Long).args(["--ignored", "::long_"]).env("PAXOS_LONG", "1").run();
+    let product = timed_tests(Size::Long).env("PAXOS_LONG", "1").run();
+    only_long.and(product).and(test_others(Size::Long))
+}
+
+/// Runs the tests of recorded folders, and those of this program.
+fn test_others(size: Size) -> Result<()> {
+    let recorded = recorded_folders().map_or(Ok(()), |_| timed_tests(size).args(["--ignored", "recorded::"]).run());
     // On its own, and in this profile, it reuses what `./dev` has built.
-    results.push(command("cargo test --profile dev --package xtask").run());
-    results.into_iter().collect()
+    recorded.and(command("cargo test --profile dev --package xtask").run())
 }
 
 pub fn recorded_folders() -> Option<PathBuf> {
