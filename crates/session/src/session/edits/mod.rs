@@ -1,8 +1,8 @@
 //! Edits of a whole run: what the user does by hand in the flow.
 //!
 //! [`Session::execute`] acts at the cursor, and opens a branch in the past. An [`Edit`] acts anywhere and keeps the
-//! later lines, so the run is played again from its start. [`Previewer`] plays an edit without making it, and says what it
-//! would change.
+//! later lines, so the run is played again from its start. A [`Previewer`] plays an edit without making it, and says
+//! what it would change.
 
 mod lines;
 mod summary;
