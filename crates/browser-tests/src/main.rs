@@ -62,7 +62,6 @@ mod server;
 mod shot;
 mod soak;
 mod suite;
-mod typing;
 mod verdict_times;
 mod weight;
 mod znodes;

@@ -7,7 +7,7 @@ use crate::options::Options;
 use crate::page::Page;
 use crate::server::Site;
 use crate::shot;
-use crate::{flow_times, menus, plan_times, playgrounds, typing, verdict_times, znodes};
+use crate::{flow_times, menus, plan_times, playgrounds, verdict_times, znodes};
 use anyhow::{Context, Result};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -32,7 +32,6 @@ Without FILE it measures five runs at speed 1: five nodes that choose a value, f
   --plan               measures the time that Plan a cluster takes for a 2+2+1 table, for each protocol
   --scripts            measures the time from Test to its verdict, for each script of tests/scripts
   --flow               measures previews, edits and drags in the flow of a run of 2,000 events
-  --typing             measures the time from a key in the editor to the stage, for each scenario of the gallery
   --znodes N           measures scrolling through a ZooKeeper tree with N nodes
   --actions 'A; B'     with FILE: the actions that start the run, as in `e2e shot`
   --dir DIR            the folder that is served (dist)
@@ -61,7 +60,7 @@ pub async fn run(mut options: Options) -> Result<()> {
     let profile = options.value("--profile")?.map(PathBuf::from);
     let is_lesson = options.flag("--playgrounds");
     let (tests_scripts, plans) = (options.flag("--scripts"), options.flag("--plan"));
-    let (znodes, is_typing) = (options.value("--znodes")?, options.flag("--typing"));
+    let znodes = options.value("--znodes")?;
     let is_flow = options.flag("--flow");
     let file = options.word();
     options.done()?;
@@ -76,7 +75,6 @@ pub async fn run(mut options: Options) -> Result<()> {
         _ if tests_scripts => verdict_times::run(&page, &site.url("index.html")).await,
         _ if plans => plan_times::run(&page, &site.url("index.html")).await,
         _ if is_flow => flow_times::run(&page, &site.url("index.html"), slow).await,
-        _ if is_typing => typing::run(&page, &site.url("index.html")).await,
         _ if znodes.is_some() => {
             let count = znodes.unwrap_or_default().parse().context("--znodes needs a number of nodes")?;
             znodes::run(&page, &site.url("index.html"), count, slow).await
