@@ -93,6 +93,21 @@ crates/session/src/scenario/gallery/synod/duel.paxos: A duel, and how it ends
 }
 
 #[test]
+fn why_prints_the_chain_of_each_outcome() {
+    let duel = gallery_file("duel");
+    let text = run_cli(&["run", "--why", &duel]).stdout;
+    assert!(
+        text.contains("  at 281+1: Why is “blue” chosen in n3’s ballot, when n3 wanted “green”?\n    1. "),
+        "{text}"
+    );
+    let why = one_object(&run_cli(&["run", "--why", "--json", &duel]).stdout)["why"].clone();
+    assert_eq!(why["events"], 45);
+    assert_eq!(why["chains"][0]["moment"], "281+1");
+    let steps = why["chains"][0]["steps"].as_array().expect("steps");
+    assert!(!steps.is_empty() && steps.iter().all(|step| text.contains(step["text"].as_str().expect("a text"))));
+}
+
+#[test]
 fn a_clients_answer_can_be_expected() {
     for protocol in ["multipaxos", "zab", "raft"] {
         let text = format!(

@@ -3,7 +3,9 @@
 use super::plain::ask::{ExerciseObject, QuestionObject};
 use super::{command, error, link_error, plain, to_js};
 use paxos_engine::sim::{CommandError, Moment};
+use paxos_export::chain_object::ChainList;
 use paxos_export::{ExportOptions, Format, RunEvent, formats};
+use paxos_presentation::i18n::Lang;
 use paxos_session::scenario::{ScenarioError, parse, parse_moment};
 use paxos_session::{LinkOptions, Session};
 use wasm_bindgen::JsValue;
@@ -122,6 +124,14 @@ impl Playground {
             Some(true) => to_js(&self.session.comparison().map(RunEvent::all).unwrap_or_default()),
             _ => to_js(&RunEvent::all(&self.session)),
         }
+    }
+
+    /// Returns the chains of the current branch's outcomes (see `Why` in `paxos.d.ts`).
+    ///
+    /// # Errors
+    /// Throws only if serialization fails.
+    pub fn why(&self, chinese: bool) -> Result<JsValue, JsValue> {
+        to_js(&ChainList::of(&self.session, if chinese { Lang::Zh } else { Lang::En }))
     }
 
     /// Returns the scenario's expectations, with the outcomes of those that the run has reached.

@@ -75,6 +75,8 @@ export class Playground {
   view(): View;
   /** Returns all events of the current branch, or of the comparison run if `beside` is true. */
   events(beside?: boolean): RunEvent[];
+  /** Says why each outcome of the current branch came about, as far as it has been played. */
+  why(lang?: "en" | "zh"): Why;
   /** Returns the scenario's expectations and their results, including those of the comparison run. */
   expectations(): Expectation[];
   /** Returns the questions of the current branch, including those after the cursor. Plays a copy to judge them. */
@@ -104,6 +106,25 @@ export function png(svg: string): Promise<Png>;
 
 /** A `Blob`, if the environment declares that type. */
 export type Png = typeof globalThis extends { Blob: { prototype: infer Known } } ? Known : unknown;
+
+/** The result of `why()`. Later releases may word and choose the steps differently. */
+export interface Why {
+  /** One for each outcome, in the order of time. */
+  chains: Chain[];
+  /** The number of earlier outcomes that are left out. */
+  omitted: number;
+  /** The number of events that the chains cover. */
+  events: number;
+}
+
+/** An outcome, and at most four steps that it rests on. */
+export interface Chain {
+  outcome: string;
+  question: string;
+  moment: string;
+  /** In the order of time. `messages` are those that the step counted or missed. */
+  steps: { text: string; moment: string; node: string; messages: string[] }[];
+}
 
 /** The options of `export()`. */
 export interface ExportOptions {

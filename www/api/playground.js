@@ -134,6 +134,11 @@ export class Playground {
     return within(this).events(Boolean(beside));
   }
 
+  /** @param {"en" | "zh"} [lang] */
+  why(lang = "en") {
+    return within(this).why(isChinese(lang));
+  }
+
   expectations() {
     return within(this).expectations();
   }
@@ -167,8 +172,8 @@ export class Playground {
   export(format, options = {}) {
     if (typeof options !== "object" || options === null) throw wrong("The export options", "an object", options);
     const { from, to, dark, lang = "en" } = options;
-    if (lang !== "en" && lang !== "zh") throw new TypeError('`lang` must be "en" or "zh".');
-    return within(this).export(text("A format", format), from, to, Boolean(dark), lang === "zh");
+    const chinese = isChinese(lang);
+    return within(this).export(text("A format", format), from, to, Boolean(dark), chinese);
   }
 
   free() {
@@ -176,6 +181,12 @@ export class Playground {
     runs.delete(this);
     run?.free();
   }
+}
+
+/** @param {unknown} lang */
+function isChinese(lang) {
+  if (lang !== "en" && lang !== "zh") throw new TypeError('`lang` must be "en" or "zh".');
+  return lang === "zh";
 }
 
 // Support `using` where the runtime has it.

@@ -7,6 +7,7 @@
 //!
 //! This crate is internal, and any release may change it. Programs use `paxos-playground`.
 
+pub mod chain_object;
 mod compat;
 mod departures;
 mod event_object;

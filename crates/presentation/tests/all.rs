@@ -3,6 +3,7 @@
 //! They are one program, because each program costs a link. `./dev test FILE` runs the tests of one file.
 
 mod ask;
+mod chains;
 mod common;
 mod compared;
 mod course;

@@ -3,6 +3,7 @@
 use super::describe;
 use super::differences::{DifferenceReport, differences_by};
 use super::review::ReviewReport;
+use paxos_export::chain_object::ChainList;
 use paxos_playground::engine::sim::{Command, CommandError, MAX_EVENTS, Moment, QUIET_LIMIT_TICKS, RunLength};
 use paxos_playground::engine::world::Property;
 use paxos_playground::explain::sentences;
@@ -27,6 +28,13 @@ pub enum Transcript {
     WithoutPings,
 }
 
+/// What to explain besides the results.
+#[derive(Clone, Copy)]
+pub struct Detail {
+    pub transcript: Transcript,
+    pub has_chains: bool,
+}
+
 /// The results of playing a scenario.
 pub struct PlayedScenario {
     /// The final state of each branch, starting with the main branch.
@@ -49,6 +57,8 @@ pub struct BranchEnd {
     pub line: Option<u32>,
     /// The branch's transcript, if the user requested one.
     pub transcript: Option<String>,
+    /// The chains of the branch's outcomes, if the user requested them.
+    pub why: Option<ChainList>,
     /// The final state.
     pub view: View,
     /// The digest of the final state.
@@ -89,12 +99,12 @@ pub struct RunWarning {
 }
 
 /// Plays a scenario. Each branch stops at the event limit at the latest.
-pub fn play(scenario: Scenario, detail: Transcript) -> PlayedScenario {
+pub fn play(scenario: Scenario, detail: Detail) -> PlayedScenario {
     play_with(scenario, detail, Session::play_out)
 }
 
 /// Like [`play`], but `play_out` plays the current branch and returns whether it reached the last line.
-fn play_with(scenario: Scenario, detail: Transcript, play_out: impl Fn(&mut Session) -> bool) -> PlayedScenario {
+fn play_with(scenario: Scenario, detail: Detail, play_out: impl Fn(&mut Session) -> bool) -> PlayedScenario {
     let mut session = Session::new(scenario);
     let review = session.review();
     let right = review.questions.iter().flat_map(|question| &question.answers).filter(|answer| answer.holds);
@@ -114,7 +124,9 @@ fn play_with(scenario: Scenario, detail: Transcript, play_out: impl Fn(&mut Sess
     for (branch, line) in std::iter::once(None).chain(sections.into_iter().map(Some)).enumerate() {
         session.show_branch(branch);
         let all_done = play_out(&mut session);
-        let end = BranchEnd { transcript: explained_transcript(&session, detail), ..end(&session, line) };
+        let transcript = explained_transcript(&session, detail.transcript);
+        let why = detail.has_chains.then(|| ChainList::of(&session, Lang::En));
+        let end = BranchEnd { transcript, why, ..end(&session, line) };
         let notes = impossible(&session)
             .into_iter()
             .chain(late_line_warnings(&session))
@@ -173,6 +185,7 @@ fn end(session: &Session, line: Option<u32>) -> BranchEnd {
     BranchEnd {
         line,
         transcript: None,
+        why: None,
         digest: digest_text(session.end_digest()),
         chosen_at: view.chosen.iter().map(|chosen| history.chosen_at(chosen.slot, &chosen.vote)).collect(),
         broken_earlier: (view.properties.iter().filter(|judged| judged.breach.is_none()))
@@ -359,7 +372,11 @@ mod tests {
             while session.history().event_count() < 10 && session.step() {}
             false
         };
-        let played = play_with(parse(text).expect("a scenario"), Transcript::None, stops);
+        let played = play_with(
+            parse(text).expect("a scenario"),
+            Detail { transcript: Transcript::None, has_chains: false },
+            stops,
+        );
         let notes: Vec<_> = played.notes.iter().map(|note| (note.line, note.text.as_str())).collect();
         let cut = "the run hit the limit of 1500000 events, so its remaining lines were not played";
         assert_eq!(notes, [(None, cut)]);

@@ -1,12 +1,13 @@
 //! Formats the results of a scenario as text and as JSON.
 
-use super::color::{BAD, CAUTION, GOOD, paint};
+use super::color::{BAD, CAUTION, GOOD, STRONG, paint};
 use super::describe;
 use super::differences::DifferenceReport;
 use super::input::InputFile;
-use super::output::{self, CliError, CliOutcome};
+use super::output::{self, CliError, CliOutcome, printable};
 use super::play::{BranchEnd, PlayedScenario};
 use super::review::ReviewReport;
+use paxos_export::chain_object::ChainList;
 use paxos_playground::engine::node::{NodeId, Slot};
 use paxos_playground::engine::sim::Moment;
 use paxos_playground::i18n::naming::with_thousands_separators;
@@ -35,6 +36,8 @@ pub struct RunReport {
     expectations: Expectations,
     #[serde(skip_serializing_if = "Option::is_none")]
     beside: Option<ComparisonReport>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    why: Option<ChainList>,
     #[serde(flatten)]
     review: Option<ReviewReport>,
 }
@@ -130,6 +133,7 @@ impl From<&PlayedScenario> for RunReport {
             properties: properties(view),
             broken_earlier: broken_earlier(&played.ends[0]),
             expectations: Expectations { passed: passed(played), failed: played.expectations.len() - passed(played) },
+            why: played.ends[0].why.clone(),
             review: played.review.clone(),
             beside: beside.as_ref().map(|(with, other)| ComparisonReport {
                 with,
@@ -174,6 +178,8 @@ pub fn details(played: &PlayedScenario, in_full: bool) -> String {
         let transcript = end.transcript.iter().flat_map(|text| text.lines());
         lines.extend(transcript.map(|line| format!("{indent}{line}").trim_end().to_owned()));
         lines.extend(facts(end, in_full).into_iter().map(|fact| format!("{indent}{fact}")));
+        let chains = end.why.iter().flat_map(|why| chain_lines(why, end.view.event_count));
+        lines.extend(chains.map(|line| format!("{indent}{line}")));
         if let Some((with, other)) = &end.comparison {
             lines.push(format!("{indent}beside {with}: digest {}", other.digest));
             let facts = chosen_lines(&other.view, &[], in_full).into_iter().chain(property_lines(other));
@@ -199,6 +205,24 @@ pub fn details(played: &PlayedScenario, in_full: bool) -> String {
         }
     }
     lines.join("\n") + "\n"
+}
+
+fn chain_lines(why: &ChainList, event_count: usize) -> Vec<String> {
+    let mut lines = Vec::new();
+    if why.events < event_count {
+        lines.push(format!("only the first {} events are explained", why.events));
+    }
+    if why.omitted > 0 {
+        lines.push(format!("{} left out", counted(why.omitted, "earlier outcome")));
+    }
+    if why.chains.is_empty() {
+        lines.push("no outcome to explain".to_owned());
+    }
+    for chain in &why.chains {
+        lines.push(paint(STRONG, &printable(&format!("at {}: {}", chain.moment, chain.question))));
+        lines.extend((1..).zip(&chain.steps).map(|(number, step)| printable(&format!("  {number}. {}", step.text))));
+    }
+    lines
 }
 
 fn facts(end: &BranchEnd, in_full: bool) -> Vec<String> {

@@ -4,7 +4,7 @@ use super::color::{BAD, GOOD, STRONG, paint};
 use super::describe::{disjoint_quorums, first_few};
 use super::input::{self, InputFile, LocatedScenario};
 use super::output::{self, CliError, CliOutcome, printable};
-use super::play::{PlayedScenario, Transcript, play};
+use super::play::{Detail, PlayedScenario, Transcript, play};
 use super::progress::Progress;
 use super::report::{FileReport, FilesReport, LocatedReport, NamedReport, RunReport, details, passed};
 use super::review::ReviewReport;
@@ -41,6 +41,7 @@ JSON:
   "broken_earlier" says when a property broke that holds again at the end.
   The expectations cover all branches; the other fields describe the main branch.
   A scenario with “ask” lines also has "questions", "exercise" and "flaws".
+  With --why, "why" has "chains": [{"outcome", "question", "moment", "steps": [{"text", …}]}].
   For Markdown: {"scenarios": [{"line": 33, "digest": …}, …]}
   For several files or a folder: {"files": [{"file": "duel.paxos", "digest": …}, …]}
 
@@ -67,6 +68,9 @@ pub struct RunArgs {
     /// Print the transcript without the pings and heartbeats that change nothing
     #[arg(long)]
     no_pings: bool,
+    /// Print the steps that each outcome rests on
+    #[arg(long)]
+    why: bool,
     /// Also fail for an impossible command, or a link to a missing caption
     #[arg(long)]
     strict: bool,
@@ -120,7 +124,7 @@ impl RunArgs {
             (false, true) => Transcript::All,
             (false, false) => Transcript::None,
         };
-        let mut played = play(located.scenario.clone(), transcript);
+        let mut played = play(located.scenario.clone(), Detail { transcript, has_chains: self.why });
         if let Some(run) = &located.linked_run {
             played.review = ReviewReport::new(&run.review(), &located.scenario.settings);
         }
@@ -149,7 +153,7 @@ impl RunArgs {
                 (true, true) => format!("{}  {heading}", paint(BAD, "FAILED")),
             };
             let in_full = self.verbose || self.transcript || self.no_pings;
-            let has_details = in_full || has_failed || !is_one_of_several;
+            let has_details = in_full || self.why || has_failed || !is_one_of_several;
             let details = if has_details { details(played, in_full) } else { String::new() };
             let quorums = disjoint_quorums(&located.scenario.settings);
             let indent = if quorums.is_empty() { "" } else { "  " };

@@ -57,6 +57,9 @@ export async function the_first_scenario_plays_to_its_decision({ load, first }) 
   while (run.step());
   const view = run.view();
   same([view.chosen[0].value, view.nodes[2].learned], ["value1", "value1"]);
+  const [chain] = run.why().chains;
+  same([chain.question, keys(chain.steps[0])], ["Why is “value1” chosen?", ["messages", "moment", "node", "text"]]);
+  same(run.why("zh").chains[0].question, "为什么“value1”被选定？");
   all_expected(run);
 }
 

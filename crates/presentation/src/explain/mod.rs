@@ -3,12 +3,14 @@
 //! - `event` turns an event into sentences. Start reading at [`sentences`].
 //! - `protocol` defines the `Explain` trait, which each protocol implements for its own steps and state.
 //! - `faults` explains pauses and forged messages, and `log` explains the steps that replicated logs share.
+//! - `chain` puts the steps that an outcome rests on into words.
 //! - `code` lists the steps of a user's code.
 //! - `misstep` describes the step at which that code went wrong.
 //! - `proof` describes the evidence for a violation.
 //! - `rules` identifies the line of pseudocode that a sentence highlights.
 //! - `state` builds the table of a node's disk and memory.
 
+pub mod chain;
 pub mod code;
 pub mod event;
 mod faults;

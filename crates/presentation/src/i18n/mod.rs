@@ -6,6 +6,7 @@
 
 pub mod actions;
 mod ask;
+pub mod chain;
 pub mod chaos;
 pub mod check;
 pub mod choice;

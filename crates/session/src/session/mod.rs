@@ -33,6 +33,7 @@
 //! - `edits` changes a run anywhere, and previews such a change.
 //! - `history` simulates one branch under any protocol, and indexes its events.
 //! - `views` turns states and events into plain data, and `comparison` drives the comparison run.
+//! - `why` derives the chain of steps that each outcome rests on.
 //! - `diagnosis` finds the step at which a user's code went wrong.
 //! - `expectations` judges the `expect` lines, and `exercises` the `ask` lines.
 //! - `checking` starts searches and random runs, and says what they leave out.
@@ -48,6 +49,7 @@ pub mod history;
 pub mod probe;
 mod record;
 pub mod views;
+pub mod why;
 
 pub use checking::check::{
     COVERED, CheckFrom, CheckProgress, CheckRefusal, CheckResult, CheckSchedule, CheckVerdict, SAMPLE_RUNS,

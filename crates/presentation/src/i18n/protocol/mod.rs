@@ -16,8 +16,18 @@ use paxos_engine::specs::ProtocolName;
 use paxos_protocols::with_protocol;
 use paxos_session::{NodeView, TimerView, View};
 
+/// What a protocol calls the time for which one leader is elected.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Reign {
+    Ballot,
+    Term,
+    Epoch,
+}
+
 /// Names a protocol and its messages, timers, mistakes and technical terms.
 pub trait Names {
+    const REIGN: Reign = Reign::Term;
+
     /// Returns the protocol's display name.
     fn title(lang: Lang) -> &'static str;
 

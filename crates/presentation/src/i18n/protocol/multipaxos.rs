@@ -4,6 +4,7 @@ use crate::i18n::Lang;
 use crate::i18n::glossary::Term;
 use crate::i18n::profile::Profile;
 use crate::i18n::protocol::Outline::{Round, Square};
+use crate::i18n::protocol::Reign;
 use crate::i18n::protocol::{KindRow, Names};
 use crate::i18n::stage::StageWords;
 use crate::i18n::words::log::granted;
@@ -15,6 +16,8 @@ use paxos_protocols::log::KeyValue;
 use paxos_protocols::multipaxos::MultiPaxos;
 
 impl Names for MultiPaxos<KeyValue> {
+    const REIGN: Reign = Reign::Ballot;
+
     fn title(lang: Lang) -> &'static str {
         MultiPaxosWords::of(lang).name
     }

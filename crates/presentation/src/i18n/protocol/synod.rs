@@ -5,6 +5,7 @@ use crate::i18n::fill::fill;
 use crate::i18n::glossary::Term;
 use crate::i18n::profile::Profile;
 use crate::i18n::protocol::Outline::{CrossedOctagon, Round, Square, Star};
+use crate::i18n::protocol::Reign;
 use crate::i18n::protocol::{KindRow, Names};
 use crate::i18n::stage::StageWords;
 use crate::i18n::words::synod::glossary::TERMS;
@@ -15,6 +16,8 @@ use paxos_protocols::synod::Synod;
 use paxos_session::{NodeView, TimerView, View};
 
 impl Names for Synod {
+    const REIGN: Reign = Reign::Ballot;
+
     fn title(lang: Lang) -> &'static str {
         SynodWords::of(lang).name
     }

@@ -6,6 +6,7 @@ use crate::i18n::Lang;
 use crate::i18n::glossary::Term;
 use crate::i18n::profile::Profile;
 use crate::i18n::protocol::Outline::{Diamond, Round, Square};
+use crate::i18n::protocol::Reign;
 use crate::i18n::protocol::{KindRow, Names};
 use crate::i18n::words::log::log_timer_words;
 use crate::i18n::words::zab::glossary::TERMS;
@@ -17,6 +18,8 @@ use paxos_protocols::zab::Zab;
 use paxos_session::{NodeView, TimerView};
 
 impl Names for Zab<KeyValue> {
+    const REIGN: Reign = Reign::Epoch;
+
     fn title(lang: Lang) -> &'static str {
         ZabWords::of(lang).name
     }

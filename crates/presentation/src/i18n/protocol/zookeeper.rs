@@ -3,6 +3,7 @@
 use crate::i18n::Lang;
 use crate::i18n::glossary::Term;
 use crate::i18n::protocol::Outline::{Round, Square, Star};
+use crate::i18n::protocol::Reign;
 use crate::i18n::protocol::{KindRow, Names};
 use crate::i18n::words::zookeeper::glossary::TERMS;
 use crate::i18n::words::zookeeper::mistakes::mistake_words;
@@ -13,6 +14,8 @@ use paxos_protocols::zookeeper::{BroadcastLayer, ZooKeeper};
 use paxos_session::{NodeView, TimerView};
 
 impl Names for ZooKeeper {
+    const REIGN: Reign = Reign::Epoch;
+
     fn title(lang: Lang) -> &'static str {
         ZooKeeperWords::of(lang).name
     }

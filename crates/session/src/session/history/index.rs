@@ -187,6 +187,11 @@ impl<'a> RunHistory<'a> {
         Some((first.tick, &first.vote.value))
     }
 
+    /// Whether the slot has been chosen in more than one ballot.
+    pub(in crate::session) fn is_chosen_again(self, slot: Slot) -> bool {
+        self.event_index.chosen_again.iter().any(|(again, _)| *again == slot)
+    }
+
     /// Returns each chosen value with the index of the event that chose it. A second value in a slot comes last.
     #[doc(hidden)]
     pub fn decisions(self) -> Vec<(usize, &'a Value)> {

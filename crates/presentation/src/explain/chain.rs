@@ -1,0 +1,330 @@
+//! Puts the steps of a chain into words. Values are in quotation marks.
+
+use crate::drawing::stage::message::kind_name;
+use crate::i18n::Lang;
+use crate::i18n::chain::{ElectionSteps, FaultSteps, LogSteps, OutcomeWords, ReignWords, VotingSteps};
+use crate::i18n::fill::fill;
+use crate::i18n::flow::PreviewWords;
+use crate::i18n::lab::variant_name;
+use crate::i18n::naming::{command_name, entry_name, group_list, link_text, node_list, property_name, shortened};
+use crate::i18n::protocol::{Names, Reign};
+use paxos_engine::node::{Ballot, Kind, NodeId, Value};
+use paxos_engine::sim::{Command, LossCause, MessageName};
+use paxos_engine::specs::ProtocolName;
+use paxos_protocols::log::LogEntry;
+use paxos_protocols::with_protocol;
+use paxos_session::why::{Fact, Mishap, Objection, Step};
+use std::fmt::Display;
+
+const MAX_VALUE_CELLS: usize = 48;
+/// A longer list of servers becomes a count.
+const MAX_LISTED_NODES: usize = 4;
+
+/// Writes about the steps of one run.
+#[derive(Clone, Copy)]
+pub struct ChainWriter {
+    pub protocol: ProtocolName,
+    pub lang: Lang,
+}
+
+/// The two ways to name an outcome.
+pub struct Heading {
+    pub title: String,
+    pub question: String,
+}
+
+/// A template with the values that are known so far.
+struct Text {
+    template: &'static str,
+    values: Vec<(&'static str, String)>,
+}
+
+impl Text {
+    fn with(mut self, name: &'static str, value: impl Display) -> Self {
+        self.values.push((name, value.to_string()));
+        self
+    }
+
+    fn filled(&self, template: &str) -> String {
+        let values: Vec<(&str, &dyn Display)> = self.values.iter().map(|(name, value)| (*name, value as _)).collect();
+        fill(template, &values)
+    }
+}
+
+impl ChainWriter {
+    pub fn sentence(self, step: &Step) -> String {
+        let text = (self.of_fault(step))
+            .or_else(|| self.of_voting(step))
+            .or_else(|| self.of_election(step))
+            .or_else(|| self.of_log(step))
+            .or_else(|| self.of_client(step))
+            .expect("every fact has a sentence")
+            .with("node", step.node);
+        text.filled(text.template)
+    }
+
+    pub fn heading(self, step: &Step) -> Heading {
+        let words = OutcomeWords::of(self.lang);
+        let heading = |title: Text, question| {
+            let title = title.with("node", step.node).with("chosen", self.chosen_word());
+            Heading { title: title.filled(title.template), question: title.filled(question) }
+        };
+        match &step.fact {
+            Fact::Chosen { vote, wanted: Some(own), .. } => {
+                let title = self.about(words.forced, &vote.value).with("ballot", vote.ballot);
+                heading(title.with("own", self.name(own)).with("node", vote.ballot.node), words.why_forced)
+            }
+            Fact::Chosen { vote, .. } => heading(self.about(words.chosen, &vote.value), words.why_chosen),
+            Fact::Committed { value, .. } => heading(self.about(words.chosen, value), words.why_chosen),
+            Fact::Elected { ballot, .. } => heading(self.in_reign(words.leads, *ballot), words.why_leads),
+            Fact::Discards(entry) => heading(self.about(words.discards, &entry.value), words.why_discards),
+            Fact::Answered { answer: Some(answer), .. } => heading(self.quoting(words.told, answer), words.why_told),
+            Fact::Answered { .. } => heading(text(words.answered), words.why_answered),
+            Fact::Breaks { property, .. } => {
+                heading(text(words.breaks).with("property", property_name(self.lang, *property)), words.why_breaks)
+            }
+            Fact::Undecided => heading(text(words.undecided), words.why_undecided),
+            Fact::Unknown(value) => heading(self.about(words.unknown, value), words.why_unknown),
+            Fact::Unelected(round) => heading(self.in_round(words.unelected, *round), words.why_unelected),
+            Fact::StillLeads(_) => heading(text(words.still_leads), words.why_still_leads),
+            _ => Heading { title: self.sentence(step), question: words.why_step.to_owned() },
+        }
+    }
+
+    fn chosen_word(self) -> &'static str {
+        let words = PreviewWords::of(self.lang);
+        if self.protocol.keeps_log() { words.committed } else { words.chosen }
+    }
+
+    fn name(self, value: &Value) -> String {
+        shortened(&entry_name(self.lang, value), MAX_VALUE_CELLS)
+    }
+
+    fn about(self, template: &'static str, value: &Value) -> Text {
+        text(template).with("value", self.name(value))
+    }
+
+    /// An answer is no log entry, even if it looks like one, and it may have several lines.
+    fn quoting(self, template: &'static str, answer: &Value) -> Text {
+        text(template).with("value", shortened(&answer.as_str().replace('\n', " "), MAX_VALUE_CELLS))
+    }
+
+    fn reign(self) -> Reign {
+        with_protocol!(self.protocol, P => <P as Names>::REIGN)
+    }
+
+    fn in_reign(self, template: &'static str, ballot: Ballot) -> Text {
+        match self.reign() {
+            Reign::Ballot => {
+                text(template).with("reign", fill(ReignWords::of(self.lang).ballot, &[("ballot", &ballot)]))
+            }
+            Reign::Term | Reign::Epoch => self.in_round(template, ballot.round),
+        }
+    }
+
+    fn in_round(self, template: &'static str, round: u32) -> Text {
+        let words = ReignWords::of(self.lang);
+        let name = match self.reign() {
+            Reign::Ballot => words.round,
+            Reign::Term => words.term,
+            Reign::Epoch => words.epoch,
+        };
+        text(template).with("reign", fill(name, &[("round", &round)]))
+    }
+
+    fn listing(self, text: Text, nodes: &[NodeId]) -> Text {
+        let list = match nodes.len() {
+            ..=MAX_LISTED_NODES => node_list(self.lang, nodes),
+            count => fill(VotingSteps::of(self.lang).many, &[("count", &count)]),
+        };
+        text.with("nodes", list).with("count", nodes.len())
+    }
+
+    fn of_message(self, template: &'static str, message: &MessageName) -> Text {
+        let kind = message.label.custom_type().map_or_else(|| kind_name(message.label.kind, self.lang), str::to_owned);
+        // These names are no nouns.
+        let kind = match message.label.kind {
+            Kind::Accepted | Kind::Appended | Kind::Alive | Kind::Granted | Kind::Connected | Kind::Outdated => {
+                fill(FaultSteps::of(self.lang).reply, &[("kind", &kind)])
+            }
+            _ => kind,
+        };
+        text(template).with("from", message.from).with("kind", kind)
+    }
+
+    fn of_fault(self, step: &Step) -> Option<Text> {
+        let words = FaultSteps::of(self.lang);
+        Some(match &step.fact {
+            Fact::Crashes => text(words.crashes),
+            Fact::Restarts => text(words.restarts),
+            Fact::Wiped => text(words.wiped),
+            Fact::Paused => text(words.paused),
+            Fact::Cut { command: Command::Isolate(node), .. } => text(words.isolated).with("node", node),
+            Fact::Cut { command: Command::Cut(link), .. } => text(words.cut_link).with("link", link_text(link)),
+            Fact::Cut { command: Command::Partition(groups), .. } => {
+                text(words.partition).with("groups", group_list(groups))
+            }
+            Fact::Cut { command, .. } => text(words.cut).with("command", command_name(self.lang, command)),
+            Fact::Severed(peer) => text(words.severed).with("peer", peer),
+            Fact::Forged(message) => self.of_message(words.forged, message),
+            Fact::Errs(variant) => text(words.errs).with("mistake", variant_name(self.lang, *variant)),
+            Fact::Forgets { vote: Some(value), is_wiped, .. } => {
+                self.about(if *is_wiped { words.wiped_vote } else { words.forgets_vote }, value)
+            }
+            Fact::Forgets { promise, is_wiped, .. } => {
+                text(if *is_wiped { words.wiped_promise } else { words.forgets_promise }).with("ballot", (*promise)?)
+            }
+            Fact::Mishap { message, mishap, missed, .. } => {
+                let what = self.of_message(mishap_template(words, *mishap), message).with("node", step.node);
+                let sentence = match missed {
+                    Some(entry) if LogEntry::is_no_op(&entry.value) => self.in_round(words.misses_no_op, entry.round),
+                    Some(entry) => self.about(words.misses, &entry.value),
+                    None => text(words.mishap),
+                };
+                sentence.with("mishap", what.filled(what.template))
+            }
+            _ => return None,
+        })
+    }
+
+    fn of_voting(self, step: &Step) -> Option<Text> {
+        let words = VotingSteps::of(self.lang);
+        Some(match &step.fact {
+            Fact::Begins { wants, .. } => self.about(words.begins, wants),
+            Fact::Promises { reports: Some(vote), .. } => self.about(words.reports, &vote.value),
+            Fact::Promises { ballot, .. } => self.in_reign(words.promises, *ballot),
+            Fact::Refuses { ballot, promised } => text(words.refuses).with("ballot", ballot).with("promised", promised),
+            Fact::IsFree { vote, .. } => self.about(words.is_free, &vote.value),
+            Fact::Adopts { reported, wants, .. } if *wants != reported.value => {
+                self.about(words.gives_up_own, &reported.value).with("own", self.name(wants))
+            }
+            Fact::Adopts { reported, outranked: Some(lower), .. } => {
+                self.about(words.outranks, &reported.value).with("lower", self.name(&lower.value))
+            }
+            Fact::Adopts { reported, .. } => self.about(words.adopts, &reported.value),
+            Fact::Votes(vote) => self.about(words.votes, &vote.value).with("ballot", vote.ballot),
+            Fact::Unheard { value, ballot } => self.about(words.unheard, value).with("proposer", ballot.node),
+            Fact::Scattered { value, voters } => self.listing(self.about(words.scattered, value), voters),
+            Fact::Chosen { vote, voters, .. } => {
+                self.listing(self.about(words.chosen, &vote.value), voters).with("ballot", vote.ballot)
+            }
+            Fact::Learns => text(words.learns),
+            Fact::Undecided => text(words.undecided),
+            Fact::Unknown(value) => self.about(words.unknown, value),
+            _ => return None,
+        })
+    }
+
+    fn of_election(self, step: &Step) -> Option<Text> {
+        let words = ElectionSteps::of(self.lang);
+        Some(match &step.fact {
+            Fact::Campaigns { ballot, has_timed_out } => {
+                self.in_reign(if *has_timed_out { words.times_out } else { words.stands }, *ballot)
+            }
+            Fact::Grants(ballot) => self.in_reign(words.grants, *ballot).with("candidate", ballot.node),
+            Fact::Denies { ballot, objection } => denial(words, step.node, *objection).with("candidate", ballot.node),
+            Fact::Prefers { candidate, is_newer } => {
+                text(if *is_newer { words.prefers_newer } else { words.prefers_higher }).with("candidate", candidate)
+            }
+            Fact::Looks { lost: Some(leader) } => text(words.loses_leader).with("leader", leader),
+            Fact::Looks { lost: None } => text(words.loses_quorum),
+            Fact::IsNamed => text(words.is_named),
+            Fact::HasSynchronized(follower) => text(words.synchronized).with("follower", follower),
+            Fact::Elected { ballot, voters } => {
+                let others: Vec<NodeId> = voters.iter().copied().filter(|voter| *voter != step.node).collect();
+                let template = if others.is_empty() { words.leads } else { words.elected };
+                self.listing(self.in_reign(template, *ballot), &others)
+            }
+            Fact::Unelected(round) => self.in_round(words.unelected, *round),
+            Fact::StillLeads(ballot) => self.in_reign(words.still_leads, *ballot),
+            _ => return None,
+        })
+    }
+
+    fn of_log(self, step: &Step) -> Option<Text> {
+        let words = LogSteps::of(self.lang);
+        Some(match &step.fact {
+            Fact::Appends(entry) => self.about(words.appends, &entry.value),
+            Fact::Takes(value) => self.about(words.takes, value),
+            Fact::Stores(entry) if LogEntry::is_no_op(&entry.value) => self.in_round(words.stores_no_op, entry.round),
+            Fact::Stores(entry) => self.about(words.stores, &entry.value),
+            Fact::Discards(entry) => self.about(words.discards, &entry.value),
+            Fact::Installs => text(words.installs),
+            Fact::CannotCommit(entry) => self.about(words.cannot_commit, &entry.value),
+            Fact::GrantsDespite { value, ballot } => {
+                self.about(words.grants_despite, value).with("candidate", ballot.node)
+            }
+            Fact::LeadsWithout { value, ballot } => {
+                self.in_reign(words.leads_without, *ballot).with("value", self.name(value))
+            }
+            Fact::Inherits(value) => self.about(words.inherits, value),
+            Fact::Committed { value, holders, .. } if holders.is_empty() => {
+                self.about(if self.protocol.keeps_log() { words.is_committed } else { words.decides }, value)
+            }
+            Fact::Committed { value, holders, .. } => self.listing(self.about(words.committed, value), holders),
+            Fact::Receives(message) => self.of_message(words.receives, message),
+            Fact::TimesOut => text(words.timer),
+            Fact::Saves(fields) => text(words.saves).with("fields", shortened(&fields.to_string(), MAX_VALUE_CELLS)),
+            Fact::Breaks { property, rival } => {
+                let sentence = rival.as_ref().map_or(text(words.breaks), |value| self.about(words.second_value, value));
+                sentence.with("property", property_name(self.lang, *property)).with("chosen", self.chosen_word())
+            }
+            _ => return None,
+        })
+    }
+
+    fn of_client(self, step: &Step) -> Option<Text> {
+        let words = LogSteps::of(self.lang);
+        Some(match &step.fact {
+            Fact::Asks(value) => {
+                self.quoting(if step.node.is_client() { words.requests } else { words.is_asked }, value)
+            }
+            Fact::Reads { missed: Some(value), .. } => self.about(words.reads_without, value),
+            Fact::Reads { .. } => text(words.reads),
+            Fact::Lags(value) => self.about(words.lags, value),
+            Fact::Disconnected(server) => text(words.disconnected).with("server", server),
+            Fact::Expires(client) => text(words.expires).with("client", client),
+            Fact::HearsOfExpiry => text(words.hears_of_expiry),
+            Fact::MissesExpiry => text(words.misses_expiry),
+            Fact::Answered { answer: Some(answer), .. } => self.quoting(words.told, answer),
+            Fact::Answered { request: Some(request), .. } => {
+                let is_read = request.as_str().ends_with('?') && !request.as_str().contains(['=', ' ']);
+                self.quoting(if is_read { words.finds_nothing } else { words.answered }, request)
+            }
+            Fact::Answered { .. } => text(words.done),
+            _ => return None,
+        })
+    }
+}
+
+fn text(template: &'static str) -> Text {
+    Text { template, values: Vec::new() }
+}
+
+fn mishap_template(words: &FaultSteps, mishap: Mishap) -> &'static str {
+    match mishap {
+        Mishap::Lost(LossCause::ByHand) => words.dropped,
+        Mishap::Lost(LossCause::Network) => words.lost,
+        Mishap::Lost(LossCause::LinkCut) => words.blocked,
+        Mishap::Lost(LossCause::ReceiverDown) => words.finds_down,
+        Mishap::Lost(LossCause::Disconnected) => words.disconnected,
+        Mishap::Lost(LossCause::Forged) => words.discarded,
+        Mishap::Delayed(_) => words.delayed,
+        Mishap::Held => words.held,
+        Mishap::Late => words.late,
+    }
+}
+
+/// A mistake may compare logs in another way, so each sentence checks what it claims.
+fn denial(words: &ElectionSteps, voter: NodeId, objection: Objection) -> Text {
+    match objection {
+        Objection::VotedFor(other) if other == voter => text(words.voted_for_itself),
+        Objection::VotedFor(other) => text(words.voted_for).with("other", other),
+        Objection::OlderLog { candidate, own } if candidate.term < own.term => {
+            text(if candidate.length > own.length { words.longer_but_older } else { words.older })
+        }
+        Objection::OlderLog { candidate, own } if candidate.length < own.length => text(words.shorter),
+        Objection::OlderLog { .. } => text(words.denies),
+        Objection::HasLeader => text(words.has_leader),
+    }
+}

@@ -1,0 +1,113 @@
+//! Why a ballot or an election has failed.
+
+use super::fact::{Fact, Objection, Step};
+use super::record::Record;
+use paxos_engine::node::{Ballot, Kind, NodeId};
+
+/// A request that a ballot's owner sends to all servers, and the reply that counts for it.
+#[derive(Clone, Copy)]
+pub(super) struct Exchange {
+    pub request: Kind,
+    pub reply: Kind,
+}
+
+pub(super) const PROMISES: Exchange = Exchange { request: Kind::Prepare, reply: Kind::Promise };
+
+impl Record<'_> {
+    /// Says why the ballot's owner lacks this server's reply at an event: the server has refused, or the request or
+    /// the reply has not arrived.
+    pub fn unanswered(&self, server: NodeId, ballot: Ballot, exchange: Exchange, event: usize) -> Option<Step> {
+        let miss = |kind, from, to| {
+            self.miss(0..=event, |trace| {
+                let name = trace.name;
+                name.label.kind == kind && name.label.ballot == ballot && name.from == from && name.to == to
+            })
+        };
+        let refuses = |fact: &Fact| match fact {
+            Fact::Refuses { ballot: refused, .. } | Fact::Denies { ballot: refused, .. } => *refused == ballot,
+            _ => false,
+        };
+        self.last_of(server, event, refuses)
+            .or_else(|| miss(exchange.request, ballot.node, server))
+            .or_else(|| miss(exchange.reply, server, ballot.node))
+    }
+
+    /// Returns the refusal or the fault behind each reply that the ballot lacks at an event.
+    pub fn obstacles(&self, ballot: Ballot, exchange: Exchange, event: usize) -> Vec<Step> {
+        let all = self.servers().filter_map(|server| self.unanswered(server, ballot, exchange, event));
+        all.filter(|step| !step.is_lateness()).collect()
+    }
+
+    /// Returns the ballots that have been put up for election, by this event and in this round.
+    pub fn candidacies(&self, round: u32, event: usize) -> Vec<Ballot> {
+        let ballot = |step: &Step| if let Fact::Campaigns { ballot, .. } = step.fact { Some(ballot) } else { None };
+        self.until(event).iter().filter_map(ballot).filter(|ballot| ballot.round == round).collect()
+    }
+
+    /// Returns what has kept the candidates of a round from winning, apart from the winner.
+    pub fn obstacles_of_round(
+        &self,
+        round: u32,
+        winner: Option<NodeId>,
+        exchange: Exchange,
+        event: usize,
+    ) -> Vec<Step> {
+        let losers = self.candidacies(round, event).into_iter().filter(|ballot| Some(ballot.node) != winner);
+        let mut all: Vec<Step> = losers.flat_map(|ballot| self.obstacles(ballot, exchange, event)).collect();
+        // It is no news that candidates vote for themselves.
+        all.sort_by_key(
+            |step| matches!(step.fact, Fact::Denies { objection: Objection::VotedFor(it), .. } if it == step.node),
+        );
+        all
+    }
+
+    /// Returns the failure of the last election, if something has stood in its way.
+    pub fn failed_election(&self, exchange: Exchange, end: usize) -> Option<Step> {
+        let last = self.last(end, |fact| matches!(fact, Fact::Campaigns { .. } | Fact::Elected { .. }))?;
+        let Fact::Campaigns { ballot: Ballot { round, .. }, .. } = last.fact else { return None };
+        let winner = self.last(end, |fact| matches!(fact, Fact::Elected { ballot, .. } if ballot.round >= round));
+        let has_failed = winner.is_none() && !self.obstacles_of_round(round, None, exchange, end).is_empty();
+        has_failed.then_some(Step { event: end, node: last.node, fact: Fact::Unelected(round) })
+    }
+
+    /// Returns what an election by ballots or terms rests on.
+    pub fn grounds_of_election(&self, step: &Step, exchange: Exchange) -> Option<Vec<Step>> {
+        let event = step.event;
+        Some(match &step.fact {
+            Fact::Elected { ballot, voters } => {
+                let own = self.last(event, |it| matches!(it, Fact::Campaigns { ballot: own, .. } if own == ballot));
+                let supports = |fact: &Fact| match fact {
+                    Fact::Grants(granted) | Fact::Promises { ballot: granted, .. } => granted == ballot,
+                    _ => false,
+                };
+                let others = voters.iter().filter(|voter| **voter != step.node);
+                let votes = others.filter_map(|voter| self.last_of(*voter, event, supports));
+                own.into_iter().chain(self.refused_rivals(step, *ballot)).chain(votes).collect()
+            }
+            Fact::Campaigns { has_timed_out: true, .. } => {
+                let leader = self.last(event, |fact| matches!(fact, Fact::Elected { .. })).map(|it| it.node);
+                let leader = leader.filter(|leader| *leader != step.node);
+                Vec::from_iter(leader.and_then(|leader| self.silence(step.node, leader, event)))
+            }
+            Fact::Unelected(round) => self.obstacles_of_round(*round, None, exchange, event),
+            Fact::Refuses { promised, .. } => {
+                let promises = |fact: &Fact| matches!(fact, Fact::Promises { ballot, .. } if ballot == promised);
+                Vec::from_iter(self.last_of(step.node, event, promises))
+            }
+            _ => return None,
+        })
+    }
+
+    /// Returns the refusals that other candidates have met since the previous leader was elected.
+    fn refused_rivals(&self, election: &Step, winner: Ballot) -> Vec<Step> {
+        let earlier = |fact: &Fact| matches!(fact, Fact::Elected { ballot, .. } if *ballot != winner);
+        let since = self.last(election.event, earlier).map_or(0, |it| it.event);
+        let refuses_rival = |step: &&Step| match step.fact {
+            Fact::Denies { ballot, objection: Objection::OlderLog { .. } } => ballot.node != winner.node,
+            Fact::Denies { ballot, .. } => ballot.node != winner.node && ballot.round == winner.round,
+            Fact::Refuses { ballot, promised } => ballot.node != winner.node && promised == winner,
+            _ => false,
+        };
+        self.between(since, election.event).rev().filter(refuses_rival).take(2).cloned().collect()
+    }
+}

@@ -1,0 +1,112 @@
+//! Derives from a run why each of its outcomes came about.
+//!
+//! 1. `record` reads the events once, and keeps what they mean as [`Step`]s. Each `protocol` translates its own
+//!    reasons into the shared [`Fact`]s.
+//! 2. Each protocol says what a step rests on: what it counted, read and missed. `ballots` and `log` have the rules
+//!    that several protocols share, and `faults` follows a missed message to the fault that stopped it.
+//! 3. `cut` walks back from an outcome along those rules, and keeps the few steps that explain the most.
+//!
+//! A fact is true of the run whichever chain it appears in. Only the choice of steps is a matter of judgement.
+
+mod ballots;
+mod cut;
+mod fact;
+mod faults;
+mod log;
+mod protocol;
+mod record;
+
+pub use cut::MAX_CHAIN_STEPS;
+pub use fact::{Entry, Fact, Mishap, Objection, Step};
+
+use crate::session::RunHistory;
+use paxos_engine::node::Kind;
+use record::Record;
+
+/// Chains cover this many events from the start of a run.
+pub const MAX_EXPLAINED_EVENTS: usize = 50_000;
+
+/// Why something happened.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Chain {
+    pub outcome: Step,
+    /// In the order of time. The last one is the outcome, or a step that says it already.
+    pub links: Vec<Link>,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct Link {
+    pub step: Step,
+    /// The messages that the step counted or missed.
+    pub messages: Vec<u32>,
+}
+
+/// The outcomes of a run, and their chains.
+pub struct Chains<'a> {
+    record: Record<'a>,
+}
+
+impl<'a> Chains<'a> {
+    /// Reads the first `event_count` events, up to [`MAX_EXPLAINED_EVENTS`].
+    pub fn new(history: RunHistory<'a>, event_count: usize) -> Self {
+        Self { record: Record::read(history, event_count.min(history.event_count()).min(MAX_EXPLAINED_EVENTS)) }
+    }
+
+    /// Returns the number of events that the chains cover.
+    pub fn event_count(&self) -> usize {
+        self.record.last_event().map_or(0, |last| last + 1)
+    }
+
+    /// Returns the outcomes in the order of time. What has failed to happen by the end comes last.
+    pub fn outcomes(&self) -> Vec<Step> {
+        let record = &self.record;
+        let happened = record.steps.iter().filter(|step| self.is_outcome(step)).cloned();
+        happened.chain(record.last_event().map(|end| protocol::endings(record, end)).unwrap_or_default()).collect()
+    }
+
+    fn is_outcome(&self, step: &Step) -> bool {
+        let record = &self.record;
+        match &step.fact {
+            Fact::Chosen { .. } | Fact::Elected { .. } | Fact::Answered { .. } | Fact::Breaks { .. } => true,
+            Fact::Committed { value, .. } => record.is_requested(value),
+            // A leader may have a follower truncate its own proposals, and send them again.
+            Fact::Discards(entry) => {
+                let later = &record.steps[record.until(step.event).len()..];
+                let stores_again = |it: &Step| it.node == step.node && it.fact == Fact::Stores(entry.clone());
+                record.is_requested(&entry.value) && !later.iter().any(stores_again)
+            }
+            _ => false,
+        }
+    }
+
+    /// Explains an outcome, or any step of another chain.
+    pub fn chain(&self, outcome: &Step) -> Chain {
+        let link = |step: Step| Link { messages: self.messages_of(&step), step };
+        Chain { outcome: outcome.clone(), links: cut::steps(outcome, &self.record).into_iter().map(link).collect() }
+    }
+
+    fn messages_of(&self, step: &Step) -> Vec<u32> {
+        let record = &self.record;
+        let trigger = |step: &Step| record.delivered(step.event);
+        let sent = |kinds: &[Kind]| record.sent(step.event, kinds);
+        match &step.fact {
+            Fact::Mishap { id, .. } => vec![*id],
+            Fact::Promises { .. } => trigger(step).into_iter().chain(sent(&[Kind::Promise])).collect(),
+            Fact::Chosen { vote, voters, .. } => {
+                let vote_of = |voter| record.last_of(voter, step.event, |fact| *fact == Fact::Votes(vote.clone()));
+                voters.iter().filter_map(|voter| trigger(&vote_of(*voter)?)).collect()
+            }
+            Fact::Committed { value, holders, .. } => {
+                let copies = holders.iter().filter_map(|holder| trigger(&record.stored(*holder, value, step.event)?));
+                copies.chain(trigger(step)).collect()
+            }
+            Fact::Elected { .. } | Fact::LeadsWithout { .. } | Fact::IsFree { .. } => {
+                let reply = trigger(step);
+                let request = reply.and_then(|id| record.delivered(record.messages[id as usize].sent_by));
+                request.into_iter().chain(reply).collect()
+            }
+            fact if fact.is_state() => Vec::new(),
+            _ => Vec::from_iter(trigger(step)),
+        }
+    }
+}

@@ -1,0 +1,271 @@
+//! What the steps of single-decree Paxos rest on.
+
+use super::Causes;
+use crate::session::why::ballots::{Exchange, PROMISES};
+use crate::session::why::fact::{Entry, Fact, Step};
+use crate::session::why::record::{Reader, Record};
+use crate::session::{EventKind, ReasonView, TraceView, WrittenView};
+use paxos_engine::node::{Ballot, Kind, NodeId, Value, Vote};
+use paxos_protocols::synod::{BallotCause, Reason, Synod};
+
+const VOTES: Exchange = Exchange { request: Kind::Accept, reply: Kind::Accepted };
+/// A run without a choice is explained by this many of its last ballots.
+const LAST_BALLOTS: usize = 4;
+
+impl Causes for Synod {
+    fn read(reader: &mut Reader<'_, '_>) {
+        if matches!(reader.event.what, EventKind::Restarted | EventKind::Wiped)
+            && let Some(fact) = forgotten(reader)
+        {
+            reader.note(fact);
+        }
+        for reason in &reader.event.reasons {
+            if let ReasonView::Synod(reason) = reason
+                && let Some(fact) = fact_of(reason, reader)
+            {
+                reader.note(fact);
+            }
+        }
+        for (slot, vote) in &reader.event.newly_chosen {
+            let wanted = match proposal(reader.record, vote.ballot, reader.index).map(|step| step.fact) {
+                Some(Fact::Adopts { wants, reported, .. }) if reported.value == vote.value => Some(wants),
+                _ => None,
+            };
+            let voters = reader.record.history.first_voters(*slot, vote);
+            reader.note(Fact::Chosen { vote: vote.clone(), voters, wanted: wanted.filter(|it| *it != vote.value) });
+        }
+    }
+
+    fn grounds(step: &Step, record: &Record<'_>) -> Vec<Step> {
+        let event = step.event;
+        match &step.fact {
+            Fact::Chosen { vote, .. } => grounds_of_choice(step, vote, record),
+            Fact::Votes(vote) => Vec::from_iter(proposal(record, vote.ballot, event)),
+            Fact::IsFree { vote, promised_by } => grounds_of_freedom(step, vote, promised_by, record),
+            Fact::Adopts { ballot, reporter, reported, .. } => {
+                let mut grounds = unheard(record, *ballot, &reported.value, Some(reported.ballot), event);
+                grounds.extend(promise(record, *reporter, *ballot, event).filter(|it| it.node != step.node));
+                grounds.extend(record.last_of(*reporter, event, |fact| *fact == Fact::Votes(reported.clone())));
+                grounds.extend(beginning(record, *ballot, event));
+                grounds
+            }
+            Fact::Promises { ballot, reports } => {
+                let delay = record.delivered(event).and_then(|prepare| record.delay(prepare, event));
+                let vote = reports
+                    .clone()
+                    .and_then(|vote| record.last_of(step.node, event, |it| *it == Fact::Votes(vote.clone())));
+                delay.into_iter().chain(vote).chain(beginning(record, *ballot, event)).collect()
+            }
+            Fact::Unheard { ballot, .. } => {
+                Vec::from_iter(record.unanswered(step.node, *ballot, PROMISES, event).filter(|it| !it.is_lateness()))
+            }
+            Fact::Undecided => obstacles_of_last_ballots(record, event),
+            Fact::Unknown(_) => {
+                let choice = record.last(event, |fact| matches!(fact, Fact::Chosen { .. }));
+                lost_votes(record, event).into_iter().chain(choice).collect()
+            }
+            _ => record.grounds_of_election(step, PROMISES).unwrap_or_default(),
+        }
+    }
+
+    fn endings(record: &Record<'_>, end: usize) -> Vec<Step> {
+        let at_end = |node, fact| Step { event: end, node, fact };
+        let ending = match record.last(end, |fact| matches!(fact, Fact::Chosen { .. })) {
+            Some(Step { fact: Fact::Chosen { vote, .. }, .. }) => {
+                let is_unknown = record.last(end, |fact| *fact == Fact::Learns).is_none();
+                (is_unknown && !lost_votes(record, end).is_empty())
+                    .then(|| at_end(vote.ballot.node, Fact::Unknown(vote.value)))
+            }
+            _ => obstacles_of_last_ballots(record, end).first().map(|last| at_end(last.node, Fact::Undecided)),
+        };
+        Vec::from_iter(ending)
+    }
+}
+
+fn fact_of(reason: &Reason, reader: &Reader<'_, '_>) -> Option<Fact> {
+    Some(match reason {
+        Reason::Began { ballot, cause: BallotCause::Asked(wants) } => {
+            Fact::Begins { ballot: *ballot, wants: wants.clone() }
+        }
+        Reason::Began { ballot, .. } => {
+            let Fact::Begins { wants, .. } = reader.last(|fact| matches!(fact, Fact::Begins { .. }))?.fact else {
+                return None;
+            };
+            Fact::Begins { ballot: *ballot, wants }
+        }
+        Reason::Promised { .. } if reader.crashes_before(|it| matches!(it, WrittenView::Promised(_))) => return None,
+        Reason::Voted { .. } if reader.crashes_before(|it| matches!(it, WrittenView::Voted(..))) => return None,
+        Reason::Promised { ballot, vote, .. } => Fact::Promises { ballot: *ballot, reports: vote.clone() },
+        Reason::Refused { ballot, promised, .. } => Fact::Refuses { ballot: *ballot, promised: *promised },
+        Reason::Proposes { ballot, value, reported: None, promised_by, .. } => {
+            Fact::IsFree { vote: Vote { ballot: *ballot, value: value.clone() }, promised_by: promised_by.clone() }
+        }
+        Reason::Proposes { ballot, wants, reported: Some((reporter, reported)), promised_by, .. } => {
+            let report = |server: &NodeId| match promise(reader.record, *server, *ballot, reader.index)?.fact {
+                Fact::Promises { reports, .. } => reports,
+                _ => None,
+            };
+            let is_outranked = |vote: &Vote| vote.value != reported.value && vote.ballot < reported.ballot;
+            let outranked = promised_by.iter().filter_map(report).find(is_outranked);
+            Fact::Adopts {
+                ballot: *ballot,
+                reporter: *reporter,
+                reported: reported.clone(),
+                outranked,
+                wants: wants.clone(),
+            }
+        }
+        Reason::Voted { vote, again: false, .. } => Fact::Votes(vote.clone()),
+        Reason::LearnedByVotes { .. } | Reason::LearnedByNotification { .. } => Fact::Learns,
+        Reason::Mistake(mistake) => Fact::Errs(mistake.variant()),
+        _ => return None,
+    })
+}
+
+/// Compares what a server finds on its disk with what it last promised and voted for.
+fn forgotten(reader: &Reader<'_, '_>) -> Option<Fact> {
+    let state = reader.record.history.nodes_at(reader.index + 1).swap_remove(reader.node.index());
+    let own = reader.record.steps.iter().rev().filter(|step| step.node == reader.node).map(|step| &step.fact);
+    let since_last_loss = || own.clone().take_while(|fact| !matches!(fact, Fact::Forgets { .. }));
+    let last_vote = since_last_loss().find_map(|fact| if let Fact::Votes(vote) = fact { Some(vote) } else { None });
+    let last_promise =
+        since_last_loss().find_map(|fact| if let Fact::Promises { ballot, .. } = fact { Some(*ballot) } else { None });
+    let promise = last_promise.filter(|last| Some(*last) > state.disk_promised);
+    let vote = last_vote
+        .filter(|last| Some(last.ballot) > state.disk_vote.as_ref().map(|vote| vote.ballot))
+        .map(|last| last.value.clone());
+    let is_wiped = reader.event.what == EventKind::Wiped;
+    (promise.is_some() || vote.is_some()).then_some(Fact::Forgets { promise, vote, is_wiped })
+}
+
+fn beginning(record: &Record<'_>, ballot: Ballot, event: usize) -> Option<Step> {
+    record.last(event, |fact| matches!(fact, Fact::Begins { ballot: begun, .. } if *begun == ballot))
+}
+
+fn promise(record: &Record<'_>, server: NodeId, ballot: Ballot, event: usize) -> Option<Step> {
+    record.last_of(server, event, |fact| matches!(fact, Fact::Promises { ballot: own, .. } if *own == ballot))
+}
+
+fn proposed_vote(fact: &Fact) -> Option<Vote> {
+    match fact {
+        Fact::IsFree { vote, .. } => Some(vote.clone()),
+        Fact::Adopts { ballot, reported, .. } => Some(Vote { ballot: *ballot, value: reported.value.clone() }),
+        _ => None,
+    }
+}
+
+fn proposal(record: &Record<'_>, ballot: Ballot, event: usize) -> Option<Step> {
+    record.last(event, |fact| proposed_vote(fact).is_some_and(|vote| vote.ballot == ballot))
+}
+
+/// Iterates over the votes up to this event, each with its server.
+fn votes<'r>(record: &'r Record<'_>, event: usize) -> impl DoubleEndedIterator<Item = (NodeId, &'r Vote)> {
+    record
+        .until(event)
+        .iter()
+        .filter_map(|step| if let Fact::Votes(vote) = &step.fact { Some((step.node, vote)) } else { None })
+}
+
+fn grounds_of_choice(choice: &Step, vote: &Vote, record: &Record<'_>) -> Vec<Step> {
+    let event = choice.event;
+    let mut grounds = Vec::from_iter(scattered_rival(choice, vote, record));
+    grounds.extend(proposal(record, vote.ballot, event));
+    // A rival with votes shows in what the proposer heard. One without votes would not show at all.
+    let has_no_votes = |value: &Value| votes(record, event).all(|(_, vote)| vote.value != *value);
+    let is_rival =
+        |fact: &Fact| matches!(fact, Fact::Begins { wants, .. } if *wants != vote.value && has_no_votes(wants));
+    if let Some(Step { fact: Fact::Begins { ballot, .. }, .. }) = record.last(event, is_rival)
+        && ballot != vote.ballot
+    {
+        grounds.extend(obstacles(record, ballot, event));
+    }
+    grounds
+}
+
+/// Returns another value for which as many servers have voted as for the chosen one.
+fn scattered_rival(choice: &Step, chosen: &Vote, record: &Record<'_>) -> Option<Step> {
+    let Fact::Chosen { voters: quorum, .. } = &choice.fact else { return None };
+    let is_chosen = |value: &Value| {
+        record.last(choice.event, |fact| matches!(fact, Fact::Chosen { vote, .. } if vote.value == *value)).is_some()
+    };
+    record.until(choice.event).iter().find_map(|step| {
+        let Fact::Votes(Vote { value, .. }) = &step.fact else { return None };
+        let mut voters: Vec<_> = votes(record, step.event).filter(|it| it.1.value == *value).map(|it| it.0).collect();
+        voters.sort_unstable();
+        voters.dedup();
+        let is_scattered = *value != chosen.value && voters.len() >= quorum.len().max(2) && !is_chosen(value);
+        is_scattered.then(|| step.with(Fact::Scattered { value: value.clone(), voters }))
+    })
+}
+
+fn grounds_of_freedom(step: &Step, own: &Vote, promised_by: &[NodeId], record: &Record<'_>) -> Vec<Step> {
+    let event = step.event;
+    let earlier = record.until(event).iter().rev().filter_map(|step| proposed_vote(&step.fact));
+    let rival = earlier.filter(|vote| vote.ballot < own.ballot).find(|vote| vote.value != own.value);
+    let promises: Vec<Step> = promised_by.iter().filter_map(|it| promise(record, *it, own.ballot, event)).collect();
+    let mut grounds = Vec::new();
+    for promise in &promises {
+        let forgets = |fact: &Fact| matches!(fact, Fact::Forgets { vote: Some(_), .. });
+        grounds.extend(record.last_of(promise.node, promise.event, forgets));
+        grounds.extend(rival.as_ref().and_then(|rival| missed_vote(record, promise, rival)));
+    }
+    // One fault says enough. Without any, the message was merely too late.
+    grounds.sort_by_key(Step::is_lateness);
+    grounds.truncate(1);
+    grounds.extend(unheard(record, own.ballot, &own.value, None, event));
+    grounds.extend(beginning(record, own.ballot, event));
+    grounds.extend(promises.into_iter().find(|promise| promise.node != step.node));
+    grounds
+}
+
+/// Says why a server had not voted for a rival when it made its promise.
+fn missed_vote(record: &Record<'_>, promise: &Step, rival: &Vote) -> Option<Step> {
+    let is_accept = |trace: &TraceView| {
+        trace.name.to == promise.node
+            && trace.name.label.kind == Kind::Accept
+            && trace.name.label.ballot == rival.ballot
+    };
+    let has_voted = votes(record, promise.event).any(|(node, vote)| node == promise.node && vote.value == rival.value);
+    record
+        .miss(0..=promise.event, is_accept)
+        .filter(|_| !has_voted)
+        .map(|miss| miss.missing(Entry { round: rival.ballot.round, index: 0, value: rival.value.clone() }))
+}
+
+/// Returns the servers whose votes would have changed a proposal, if their promises had reached it. Those are the votes
+/// for another value in a ballot above `highest`.
+fn unheard(record: &Record<'_>, ballot: Ballot, value: &Value, highest: Option<Ballot>, event: usize) -> Vec<Step> {
+    let is_promise = |trace: &TraceView| trace.name.label.kind == Kind::Promise && trace.name.label.ballot == ballot;
+    let heard = record.senders(0..=event, is_promise);
+    let is_heard = |server: NodeId| server == ballot.node || heard.contains(&server);
+    let step = |server: NodeId| {
+        let (_, vote) = votes(record, event).rfind(|(node, _)| *node == server)?;
+        let matters = vote.value != *value && Some(vote.ballot) > highest && vote.ballot < ballot && !is_heard(server);
+        matters.then(|| Step { event, node: server, fact: Fact::Unheard { value: vote.value.clone(), ballot } })
+    };
+    record.servers().filter_map(step).collect()
+}
+
+/// Returns what has kept a ballot from getting its votes, or else its promises.
+fn obstacles(record: &Record<'_>, ballot: Ballot, event: usize) -> Vec<Step> {
+    let mut all =
+        record.obstacles(ballot, if proposal(record, ballot, event).is_some() { VOTES } else { PROMISES }, event);
+    // A vote counts even if its message is lost.
+    all.retain(|step| !matches!(step.fact, Fact::Mishap { message, .. } if message.label.kind == Kind::Accepted));
+    all
+}
+
+fn obstacles_of_last_ballots(record: &Record<'_>, end: usize) -> Vec<Step> {
+    let begun = |step: &Step| if let Fact::Begins { ballot, .. } = step.fact { Some(ballot) } else { None };
+    let ballots = record.until(end).iter().rev().filter_map(begun).take(LAST_BALLOTS);
+    let mut all: Vec<Step> = ballots.flat_map(|ballot| obstacles(record, ballot, end)).collect();
+    // A server that is down misses every ballot, and its crash says so once.
+    for step in &mut all {
+        *step = record.cause_of_loss(step).unwrap_or_else(|| step.clone());
+    }
+    all
+}
+
+fn lost_votes(record: &Record<'_>, end: usize) -> Vec<Step> {
+    record.losses(0..=end, |trace| trace.name.label.kind == Kind::Accepted)
+}

@@ -1,0 +1,162 @@
+//! The steps of a run in order, and the ways to look them up.
+
+use super::fact::{Fact, Step};
+use super::protocol;
+use crate::session::history::commands::RunCommand;
+use crate::session::views::value_colors::ValueColors;
+use crate::session::{EventKind, EventView, RunHistory, TraceView, WrittenView};
+use paxos_engine::node::{Kind, NodeId, Value};
+use std::rc::Rc;
+
+pub(super) struct Record<'a> {
+    pub history: RunHistory<'a>,
+    pub steps: Vec<Step>,
+    /// By id. Their ends may lie beyond the record's last event.
+    pub messages: Vec<Rc<TraceView>>,
+    pub commands: Vec<RunCommand<'a>>,
+    event_count: usize,
+    colors: ValueColors,
+}
+
+impl<'a> Record<'a> {
+    pub fn read(history: RunHistory<'a>, event_count: usize) -> Self {
+        let commands = history.commands();
+        let colors = history.value_colors();
+        let mut record = Self { history, steps: Vec::new(), messages: Vec::new(), commands, event_count, colors };
+        for (index, event) in history.events().take(event_count).enumerate() {
+            record.messages.extend(event.sent.iter().filter_map(|id| history.message(*id)));
+            record.note_occasion(index, &event);
+            let Some(node) = event.node else { continue };
+            protocol::read(&mut Reader { record: &mut record, index, node, event: &event });
+            record.note_results(index, node, &event);
+        }
+        debug_assert_eq!(record.messages.len(), history.sent_before(event_count));
+        record
+    }
+
+    fn note(&mut self, event: usize, node: NodeId, fact: Fact) {
+        self.steps.push(Step { event, node, fact });
+    }
+
+    /// Notes what happens to a node from outside.
+    fn note_occasion(&mut self, index: usize, event: &EventView) {
+        match (&event.what, event.node) {
+            (EventKind::Rewired { command, cut, .. }, _) if let Some((from, _)) = cut.first() => {
+                self.note(index, *from, Fact::Cut { command: command.clone(), links: cut.clone() });
+            }
+            (EventKind::Broken(one, other), _) => self.note(index, *one, Fact::Severed(*other)),
+            (EventKind::Altered(id), _) => {
+                let message = self.messages[*id as usize].name;
+                self.note(index, message.to, Fact::Forged(message));
+            }
+            (EventKind::Crashed, Some(node)) => self.note(index, node, Fact::Crashes),
+            (EventKind::Restarted, Some(node)) => self.note(index, node, Fact::Restarts),
+            (EventKind::Wiped, Some(node)) => self.note(index, node, Fact::Wiped),
+            (EventKind::Paused(_), Some(node)) => self.note(index, node, Fact::Paused),
+            (EventKind::Proposed(value), Some(node)) if !event.reasons.iter().any(|it| it.refuses_request()) => {
+                self.note(index, node, Fact::Asks(value.clone()));
+            }
+            _ => {}
+        }
+    }
+
+    fn note_results(&mut self, index: usize, node: NodeId, event: &EventView) {
+        if let Some(property) = event.newly_broken.first() {
+            let is_second = |slot, value: &Value| self.history.first_chosen(slot).is_some_and(|it| it.1 != value);
+            let rival = event.newly_chosen.iter().find(|(slot, vote)| is_second(*slot, &vote.value));
+            let rival = rival.map(|(_, vote)| vote.value.clone());
+            self.note(index, node, Fact::Breaks { property: *property, rival });
+        }
+        if event.crashed_after.is_some() {
+            self.note(index, node, Fact::Crashes);
+        }
+    }
+
+    pub fn last_event(&self) -> Option<usize> {
+        self.event_count.checked_sub(1)
+    }
+
+    /// Whether somebody asked for the value. No-ops and the entries of sessions are the protocol's own.
+    pub fn is_requested(&self, value: &Value) -> bool {
+        self.colors.of(value.as_str()).or_else(|| self.colors.of(operation(value).as_str())).is_some()
+    }
+
+    /// Returns the steps up to and including this event.
+    pub fn until(&self, event: usize) -> &[Step] {
+        &self.steps[..self.steps.partition_point(|step| step.event <= event)]
+    }
+
+    /// Returns the steps of one event.
+    pub fn at(&self, event: usize) -> &[Step] {
+        let until = self.until(event);
+        &until[until.partition_point(|step| step.event < event)..]
+    }
+
+    /// Returns the steps from one event to another, both included.
+    pub fn between(&self, first: usize, last: usize) -> impl DoubleEndedIterator<Item = &Step> {
+        let until = self.until(last);
+        until[until.partition_point(|step| step.event < first)..].iter()
+    }
+
+    /// Returns the last wanted step of any node, up to and including this event.
+    pub fn last(&self, event: usize, is_wanted: impl Fn(&Fact) -> bool) -> Option<Step> {
+        self.until(event).iter().rfind(|step| is_wanted(&step.fact)).cloned()
+    }
+
+    /// Returns a node's last wanted step, up to and including this event.
+    pub fn last_of(&self, node: NodeId, event: usize, is_wanted: impl Fn(&Fact) -> bool) -> Option<Step> {
+        self.until(event).iter().rfind(|step| step.node == node && is_wanted(&step.fact)).cloned()
+    }
+
+    /// Returns the message that the event delivers.
+    pub fn delivered(&self, event: usize) -> Option<u32> {
+        if let EventKind::Delivered(id) = self.history.event(event)?.what { Some(id) } else { None }
+    }
+
+    /// Returns the messages of these kinds that the event sends.
+    pub fn sent(&self, event: usize, kinds: &[Kind]) -> Vec<u32> {
+        let ids = self.history.sent_before(event)..self.history.sent_before(event + 1);
+        ids.filter(|id| kinds.contains(&self.messages[*id].name.label.kind)).map(|id| id as u32).collect()
+    }
+
+    pub fn servers(&self) -> impl Iterator<Item = NodeId> + use<> {
+        let nodes = self.history.nodes_at(0);
+        nodes.into_iter().map(|node| node.id).filter(|id| !id.is_client())
+    }
+}
+
+/// Returns the operation of a log entry. Any other value stays as it is.
+pub(super) fn operation(value: &Value) -> Value {
+    let operation = value.command_number().and_then(|_| value.as_str().rsplit_once(" #"));
+    operation.map_or_else(|| value.clone(), |(operation, _)| Value::new_unchecked(operation))
+}
+
+/// Lets a protocol note what one event means.
+pub(super) struct Reader<'r, 'a> {
+    pub record: &'r mut Record<'a>,
+    /// The index of the event.
+    pub index: usize,
+    pub node: NodeId,
+    pub event: &'r EventView,
+}
+
+impl Reader<'_, '_> {
+    pub fn note(&mut self, fact: Fact) {
+        self.record.note(self.index, self.node, fact);
+    }
+
+    /// Returns the node's last wanted step so far.
+    pub fn last(&self, is_wanted: impl Fn(&Fact) -> bool) -> Option<Step> {
+        self.record.last_of(self.node, self.index, is_wanted)
+    }
+
+    /// Whether a crash has ended the event before the wanted write. A reason may precede the write that it explains.
+    pub fn crashes_before(&self, is_wanted: impl Fn(&WrittenView) -> bool) -> bool {
+        self.event.crashed_after.is_some() && !self.event.written.iter().any(is_wanted)
+    }
+
+    /// Whether a timer has run out by itself.
+    pub fn has_timed_out(&self) -> bool {
+        matches!(self.event.what, EventKind::Fired(_)) && !self.event.commanded
+    }
+}
