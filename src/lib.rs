@@ -51,6 +51,7 @@
 //! | cursor, frontier | the moment that the user sees, and the moment up to which a branch has been simulated |
 //! | mistake, `Variant` | an implementation bug that a scenario switches on |
 //! | comparison run, `beside` | a second run of the same commands, with another protocol or mistake |
+//! | outcome, chain | what a run achieves, such as a chosen value or a leader, and the few steps that it rests on |
 //! | move, goal | in an exercise, a learner's command and an expectation to meet |
 //! | tour, stop, detour | a run with questions, a point where it waits, and a wrong answer's mistake played beside it |
 //! | token, hull, ladder | on the stage: a message, an outline around nodes, and the votes reported to a proposer |
@@ -95,6 +96,14 @@
 //!    It opens a branch only if another one shares those lines.
 //! 4. The `Interceptor` in `sim/awaited.rs` waits until the message is sent, and marks it to be lost halfway. There the
 //!    simulation calls the same `lose` as above. `drawing/flow` then lays out the new run.
+//!
+//! # Following a click on an outcome
+//!
+//! 1. `hand.rs` returns `Request::AskWhy`, and `page/state/why.rs` asks `Chains` in `session/why` for the chain.
+//! 2. There, each protocol's file turns its reasons into shared facts, and says what each of them rests on. `cut.rs`
+//!    walks back along those rules, and keeps four steps.
+//! 3. `drawing/flow/chain.rs` lights them, and `page/screens/dock.rs` lists the sentences of `explain/chain.rs`.
+//!    `crates/presentation/tests/chains.rs` checks each kind of step against random runs.
 //!
 //! # Following a click on an answer
 //!

@@ -4,8 +4,9 @@ use super::arrangement::{Arrangement, WIDE, use_arrangement};
 use super::caption::caption;
 use super::course;
 use super::dialogs::open_dialog;
+use super::dock::dock;
 use super::editor::editor_pane;
-use super::flow::flow;
+use super::flow::{can_ask_why, flow};
 use super::guide;
 use super::header::{HeaderProps, header, run_bar};
 use super::keyboard::use_keyboard;
@@ -57,7 +58,17 @@ pub fn App() -> Html {
         }
     };
     let flow_in = |picture| (arrangement.picture == picture).then(flow_or_room);
-    let class = classes!("app", screen_class(screen), arrangement.classes(), editor.map(|_| "is-writing"));
+    // The flow alone keeps room for the dock. Below a stage, only an open chain takes that room.
+    let is_asked = page.workbench.inquiry.chain().is_some() && arrangement.picture == Picture::Both;
+    let has_dock = (arrangement.picture == Picture::Flow || is_asked) && can_ask_why(&controller, &page);
+    let has_chains = use_part("panels", has_dock);
+    let class = classes!(
+        "app",
+        screen_class(screen),
+        arrangement.classes(),
+        has_dock.then_some("has-dock"),
+        editor.map(|_| "is-writing")
+    );
     html! {
         <div {class} data-digest={regions.digest.clone()}>
             if screen.has_stage() {
@@ -71,6 +82,9 @@ pub fn App() -> Html {
                 {stage(&regions, &page, arrangement, flow_in(Picture::Flow))}
                 <Announcer shown={regions.debounced.clone()} playing={page.playing} notice={page.notice.clone()} lang={page.lang}
                     skips_events={page.stage_scope() == StageScope::Values && screen.narrated().is_some()} />
+            }
+            if has_dock && has_chains {
+                {dock(&controller, &page)}
             }
             {(*panel).clone()}
             {flow_in(Picture::Both).unwrap_or_default()}

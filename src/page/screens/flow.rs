@@ -2,11 +2,14 @@
 
 use super::comparison::inspected_run;
 use super::regions::{Regions, run_name};
+use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::panels::flow::{FlowPicture, FlowRun, Request};
 use crate::page::panels::stage::actions::suggestion;
 use crate::page::state::history_source::outline_history;
 use crate::page::state::model::{Selection, Shared, Tool};
+use crate::page::state::route::Screen;
+use crate::page::state::why::WhyAction;
 use crate::page::state::{DisplayedRun, PageState, WorkbenchAction};
 use paxos_engine::node::{NodeId, Value};
 use paxos_engine::sim::{Command, Moment};
@@ -51,14 +54,21 @@ fn FlowRegion(FlowRegionProps { controller, page, read_only }: &FlowRegionProps)
         move || controller.dispatch(WorkbenchAction::Axis(None))
     });
     let takes_commands = !read_only && page.workbench.greeting.is_none() && !page.screen.is_lesson();
+    let inquiry = can_ask_why(controller, page).then(|| page.workbench.inquiry.clone());
     html! {
         <section class="diagram" id="diagram" tabindex="-1" aria-label={ShellLabels::of(page.lang).diagram}>
             {run_name(page)}
             <FlowPicture key={shown.facts.run} {run} view={shown.view.clone()} lang={page.lang} selection={page.selection.clone()}
                 clock={controller.clock()} {on_request} {takes_commands} is_playing={page.playing} marks_deciders={page.workbench.marks_deciders}
-                tool={page.workbench.tool.unwrap_or_default()} numbered={page.workbench.sender_lines.clone()} />
+                tool={page.workbench.tool.unwrap_or_default()} numbered={page.workbench.sender_lines.clone()} {inquiry} />
         </section>
     }
+}
+
+/// Whether the whole run may be explained. A chain would give away what lies beyond a horizon.
+pub fn can_ask_why(controller: &RunController, page: &PageState) -> bool {
+    let has_dock = page.screen == Screen::Playground && !platform::is_embedded() && !page.lecture;
+    has_dock && page.shown.beside.is_none() && horizon(controller, page).is_none()
 }
 
 /// Returns the moment beyond which the flow would give something away, or would leave a frame's stretch.
@@ -99,6 +109,7 @@ fn carry_out(controller: &RunController, request: Request) {
             controller.dispatch(WorkbenchAction::Inspect(node, within_horizon(controller, tick)))
         }
         Request::MarkDeciders(is_on) => controller.dispatch(WorkbenchAction::MarkDeciders(is_on)),
+        Request::AskWhy(event) => controller.dispatch(WorkbenchAction::Why(WhyAction::AskAt(event))),
         Request::Pause => controller.pause(),
         Request::Axis(axis) => controller.dispatch(WorkbenchAction::Axis(axis)),
     }

@@ -8,6 +8,7 @@ use crate::page::effects::RunController;
 use crate::page::panels::stage::actions::{isolate_or_rejoin, partition};
 use crate::page::panels::stage::popover::focus_value;
 use crate::page::state::model::{Selection, Tool};
+use crate::page::state::why::WhyAction;
 use crate::page::state::{Dialog, PageAction, PageState, PauseReason, WorkbenchAction};
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::{Command, MessageName, NetworkLink};
@@ -144,6 +145,9 @@ fn on_plain_key(controller: &RunController, page: &PageState, context: &KeyConte
         "l" | "L" => controller.dispatch(PageAction::Lecture(!page.lecture)),
         "b" if context.lab && !read_only => controller.open_dialog(Dialog::Lab),
         "Escape" if page.selection.is_some() => controller.dispatch(PageAction::Select(None)),
+        "Escape" if page.workbench.inquiry.chain().is_some() => {
+            controller.dispatch(WorkbenchAction::Why(WhyAction::Close))
+        }
         "Escape" if page.workbench.tool.is_some_and(|tool| tool != Tool::Select) => {
             controller.dispatch(WorkbenchAction::Arm(Tool::Select))
         }

@@ -8,6 +8,7 @@ mod comparison;
 mod contents;
 mod course;
 mod dialogs;
+mod dock;
 mod editor;
 mod exercise;
 mod flow;

@@ -38,6 +38,7 @@ pub mod storage;
 #[cfg(test)]
 mod tests;
 pub mod tour;
+pub mod why;
 pub mod workbench;
 
 pub use app_state::{Action, AppState, Conditions};

@@ -6,7 +6,7 @@ use super::embed::{FrameView, requested_scenario};
 use super::route::{CourseScreen, RouteAction};
 use super::storage::stuck::StuckCode;
 use super::storage::{Startup, Visit};
-use super::{Action, AppState, Dialog, EditorAction, PageAction, PageEffect, RunAction};
+use super::{Action, AppState, Dialog, EditorAction, PageAction, PageEffect, RunAction, WorkbenchAction};
 use paxos_engine::specs::ProtocolName;
 use paxos_presentation::course::Panel;
 use paxos_session::scenario::Scenario;
@@ -228,6 +228,7 @@ impl AppState {
             ) => PartSet::ALL,
             Action::Editor(EditorAction::OpenCode) if self.run.writing.restored.is_some() => PartSet::ALL,
             Action::Editor(_) => PartSet::of_code_editor(),
+            Action::Workbench(WorkbenchAction::Why(_)) => PartSet::named(["panels"]),
             Action::Workbench(action) => PartSet::named(["flow"]).when(action.needs_flow()),
             _ => PartSet::NONE,
         }

@@ -4,6 +4,7 @@ use super::model::{Selection, Shared, Tool};
 use super::run::RefreshCause;
 use super::storage::StoreRequest;
 use super::storage::settings::Setting;
+use super::why::{Inquiry, WhyAction};
 use super::{AppState, Notice, PageAction, PlaybackAction, RunAction, live};
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::{Command, Moment};
@@ -61,6 +62,7 @@ pub struct Workbench {
     pub is_shared: bool,
     /// The same commands, until the reader of the link moves on. The rest of the run is hidden meanwhile.
     pub greeting: Option<Rc<[Command]>>,
+    pub inquiry: Inquiry,
 }
 
 pub enum WorkbenchAction {
@@ -82,6 +84,7 @@ pub enum WorkbenchAction {
     ProposeEarlier,
     WatchFromStart,
     DismissGreeting,
+    Why(WhyAction),
 }
 
 impl WorkbenchAction {
@@ -116,6 +119,7 @@ impl AppState {
                 self.update_playback(PlaybackAction::ToStart);
                 self.update_playback(PlaybackAction::Play);
             }
+            WorkbenchAction::Why(action) => part::panels(|| self.update_why(action)),
             WorkbenchAction::DismissGreeting => self.page.workbench.greeting = None,
         }
     }

@@ -18,6 +18,7 @@ pub const CASES: &[Case] = cases![
     a_pen_previews_a_drop_as_a_finger_does,
     a_phone_shows_every_cluster_whole_and_drops_by_touch,
     a_long_run_scrolls_with_its_cursor,
+    an_outcome_says_why,
 ];
 
 pub const TURNED: &str = "Without this message, green is chosen instead of blue.";
@@ -83,6 +84,28 @@ async fn a_duel_is_turned_and_shared_in_seven_clicks(fixture: Fixture) -> Result
     reader.click("button", "Watch from the start").await?;
     reader.says("“green” is chosen.").await?;
     fixture.expect_no_errors(&reader).await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn an_outcome_says_why(fixture: Fixture) -> Result<()> {
+    let page = just_play(&fixture, &Preferences::default()).await?;
+    duel(&page).await?;
+    let (x, y) = point_on(&page, ".flow-outcome", 0.99).await?;
+    stroke(&page, "mouse", &[(x, y + 7.0)]).await?;
+    page.says("Why is blue chosen in n3’s ballot, when n3 wanted green?").await?;
+    page.until("the chain is numbered", "return document.querySelector('.is-explaining .flow-number')").await?;
+    expect_no_violation(&page, "with a chain").await?;
+    page.press("ArrowRight").await?;
+    page.until("the second step has the focus", "return document.activeElement.dataset.step === '1'").await?;
+    page.click("button", "n2 votes for blue in 1.n1.").await?;
+    page.says("n1 hears of no vote, so it may propose blue.").await?;
+    page.click("button", "Back to the previous question").await?;
+    page.says("n3 must propose the reported blue, although it wanted green.").await?;
+    page.press("Escape").await?;
+    page.until("the chain closes", "return !document.querySelector('.is-explaining, .dock')").await?;
+    page.click("button", "Flow").await?;
+    page.click("button", "blue is chosen").await?;
+    page.says("n1 and n2 vote for blue in 1.n1, so it is chosen.").await?;
     fixture.expect_no_errors(&page).await
 }
 

@@ -25,6 +25,7 @@ const FEATURES: &[&str] = &[
     "faults::a_wiped_disk_breaks_agreement",
     // The user edits the run in its flow, by mouse, keyboard and touch.
     "flow::a_duel_is_turned_and_shared_in_seven_clicks",
+    "flow::an_outcome_says_why",
     "flow::the_mouse_delays_moves_and_crashes",
     "flow::the_keys_drop_and_a_screen_reader_hears_it",
     "flow::a_phone_shows_every_cluster_whole_and_drops_by_touch",

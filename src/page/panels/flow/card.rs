@@ -81,6 +81,7 @@ pub(super) fn use_card(
             (None, target @ (Target::Message(id) | Target::Head(id))) => writer.of_message(id, target)?,
             (None, Target::Pin(line)) => writer.of_pin(line)?,
             (None, Target::Line(node, tick)) => writer.of_line(node, tick)?,
+            (None, Target::Outcome(_)) => Card { notes: vec![writer.words.click_to_ask.to_owned()], ..Card::default() },
             (None, Target::Fold(from, to)) => {
                 let name = fill(writer.words.bracket, &[("from", &from), ("to", &(to - 1))]);
                 Card { notes: writer.notes(name, Some(writer.words.click_to_fold)), ..Card::default() }
@@ -281,7 +282,7 @@ fn focus_first_button(card: &NodeRef) {
 }
 
 /// Shows each quoted value in its own colour.
-fn colored(sentence: &str, colors: &ValueColors) -> Html {
+pub(crate) fn colored(sentence: &str, colors: &ValueColors) -> Html {
     let part = |(index, text): (usize, &str)| {
         let hue = Value::new(text).ok().and_then(|value| DrawnValue::new(&value, colors).hue);
         if index % 2 == 0 {

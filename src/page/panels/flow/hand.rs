@@ -43,6 +43,8 @@ impl Key {
 pub(super) struct Abilities {
     pub edits: bool,
     pub commands: bool,
+    /// Whether the user may ask why.
+    pub asks: bool,
     pub tool: Tool,
 }
 
@@ -127,7 +129,7 @@ fn tick_of(layout: &Layout, target: Target) -> Option<u64> {
         Target::Pin(line) => {
             layout.chart.pin_of_line(line).filter(|(pin, _)| pin.command.awaited().is_none()).map(|it| it.1)
         }
-        Target::Line(..) | Target::Fold(..) => None,
+        Target::Line(..) | Target::Fold(..) | Target::Outcome(_) => None,
     }
 }
 
@@ -163,7 +165,7 @@ impl Hand {
             _ if self.is_dragging() => Some("is-dragging"),
             Target::Message(_) | Target::Head(_) | Target::Pin(_) if self.grip == Grip::Held => Some("is-holding"),
             Target::Head(_) | Target::Pin(_) => Some("can-drag"),
-            Target::Message(_) | Target::Line(..) | Target::Fold(..) => Some("can-click"),
+            Target::Message(_) | Target::Line(..) | Target::Fold(..) | Target::Outcome(_) => Some("can-click"),
         }
     }
 
@@ -195,7 +197,9 @@ impl Hand {
             }
             Input::Leave => _ = self.target.take_if(|_| self.grip == Grip::Hover),
             Input::Up => return self.release(layout, can),
-            Input::Menu(at) => return self.hold(layout.target_at(at, MOUSE_REACH)),
+            Input::Menu(at) => {
+                return self.hold(layout.target_among(at, MOUSE_REACH, &|it| !matches!(it, Target::Outcome(_))));
+            }
             Input::Cancel => return self.let_go(),
             Input::Key { key, shift } => return self.press_key(key, shift, layout, can),
             Input::Choose(request) => {
@@ -271,6 +275,11 @@ impl Hand {
             Some(Target::Line(node, tick)) if can.commands && can.tool.acts_on_nodes() => {
                 vec![Output::Request(Request::Use(can.tool, node, tick))]
             }
+            Some(Target::Outcome(event)) => {
+                let mut outputs = self.let_go();
+                outputs.push(Output::Request(Request::AskWhy(event)));
+                outputs
+            }
             Some(Target::Line(..)) | None if self.grip == Grip::Held => self.let_go(),
             None if can.commands && can.tool != Tool::Select && can.tool != Tool::Deliver => Vec::new(),
             None => vec![seek(layout, along)],
@@ -325,7 +334,7 @@ fn pointed_at(layout: &Layout, at: Point, is_touch: bool, can: Abilities) -> Opt
     let is_wanted = |target: &Target| match can.tool {
         Tool::Drop if can.edits => target.message().is_some(),
         tool if can.commands && tool.acts_on_nodes() => matches!(target, Target::Line(..) | Target::Pin(_)),
-        _ => true,
+        _ => can.asks || !matches!(target, Target::Outcome(_)),
     };
     layout.target_among(at, if is_touch { FINGER_REACH } else { MOUSE_REACH }, &is_wanted)
 }

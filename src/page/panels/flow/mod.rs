@@ -16,12 +16,13 @@ mod menu;
 mod tests;
 mod viewport;
 
-pub(crate) use card::loss_preview;
+pub(crate) use card::{colored, loss_preview};
 
 use super::stage::figure::render_shapes;
 use crate::page::browser::clock::DisplayClock;
 use crate::page::browser::platform::Timeout;
 use crate::page::state::model::{HistoryHandle, Selection, Shared, Tool};
+use crate::page::state::why::Inquiry;
 use crate::page::widgets::deferred_render::use_render_delay;
 use hand::{Abilities, Hand};
 use layers::{Overlay, Sheet, canvas};
@@ -31,7 +32,9 @@ use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::flow::FlowLabels;
 use paxos_session::View;
 use paxos_session::edits::{Consequence, Edit, Previewer};
+use paxos_session::part;
 use paxos_session::views::scale::TimeScale;
+use paxos_session::why::Chain;
 use std::ops::Range;
 use std::rc::Rc;
 use viewport::{Viewport, use_cursor, use_viewport};
@@ -81,6 +84,8 @@ pub(crate) enum Request {
     /// Goes to a tick, and opens the node's menu on the stage.
     Inspect(NodeId, u64),
     Pause,
+    /// Asks about the outcome of the event with this index.
+    AskWhy(usize),
     MarkDeciders(bool),
     /// The flow's time axis, unless it scrolls or runs down.
     Axis(Option<Shared<TimeScale>>),
@@ -107,6 +112,9 @@ pub(crate) struct FlowProps {
     /// The lines whose edits get numbers, in that order.
     #[prop_or_default]
     pub numbered: Rc<[usize]>,
+    /// Present if the user may ask why.
+    #[prop_or_default]
+    pub inquiry: Option<Inquiry>,
 }
 
 /// The flow, which fills its container.
@@ -123,17 +131,26 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
     let lags = replayed.as_ref() != hand.borrow().dragged_edit();
     let (shown, consequence) = use_dragged_layout(props, &layout, &options, replayed);
     let deciders = deciders::use_deciders(props.run.previewer.as_ref().filter(|_| props.marks_deciders), &layout);
-    let abilities =
-        Abilities { edits: props.run.previewer.is_some(), commands: props.takes_commands, tool: props.tool };
+    let abilities = Abilities {
+        edits: props.run.previewer.is_some(),
+        commands: props.takes_commands,
+        asks: props.inquiry.is_some(),
+        tool: props.tool,
+    };
     let input = input::use_input(&hand, &layout, &viewport, abilities, &props.on_request, &unfolded);
     let card = card::use_card(props, &hand.borrow(), &layout, &shown, (!lags).then_some(consequence));
     use_axis(props, &layout, *zoom == 0);
     let [cover, pale] = use_cursor(props, &layout, &viewport);
+    use_chain_in_sight(props, &layout, &viewport);
     let window = viewport.window(&layout);
     let size = layout.size();
     let scale = viewport.scale;
+    let marked = props.chain().map_or(deciders.marked(), |_| Rc::default());
     let sheet =
-        |tense| html! { <Sheet layout={shown.clone()} window={window.clone()} {tense} marked={deciders.marked()} /> };
+        |tense| html! { <Sheet layout={shown.clone()} window={window.clone()} {tense} marked={marked.clone()} /> };
+    // A chain is about the whole run, and has numbers of its own.
+    let position = props.chain().map_or(props.view.position, |_| usize::MAX);
+    let numbered = props.chain().map_or(props.numbered.clone(), |_| Rc::default());
     // The listeners stay with their elements, so the children below must keep their number.
     let class = classes!("flow", look(props, &layout), hand.borrow().class());
     html! {
@@ -144,9 +161,9 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
                     {canvas("flow-past", size, scale, None, sheet(Tense::Past))}
                     <div class="flow-ahead" ref={cover}>{canvas("flow-pale", size, scale, Some(pale), sheet(Tense::Future))}</div>
                     {canvas("flow-overlay", size, scale, None, html! {
-                        <Overlay layout={shown.clone()} window={window.clone()} position={props.view.position} numbered={props.numbered.clone()} />
+                        <Overlay layout={shown.clone()} window={window.clone()} {position} {numbered} />
                     })}
-                    {canvas("flow-hand", size, scale, None, under_hand(props, &shown, &hand.borrow(), lags))}
+                    {canvas("flow-hand", size, scale, None, html! { <>{lit_chain(props, &shown, &hand.borrow())}{under_hand(props, &shown, &hand.borrow(), lags)}</> })}
                 </div>
                 <layers::Heads is_opaque={layout.frame.split(viewport.offset()).0 > 0.0} layout={layout.clone()} figure={layout.heads(&props.view)} {scale} />
             </div>
@@ -169,7 +186,38 @@ fn look(props: &FlowProps, layout: &Layout) -> Classes {
     // The cover would cut the last labels in two.
     let has_no_future = view.next_tick.is_none() || (props.run.hides_rest && !props.is_playing);
     let is_over = has_no_future && view.position >= props.run.event_count && view.position > 0;
-    classes!(shape, is_over.then_some("is-over"))
+    classes!(shape, is_over.then_some("is-over"), props.chain().map(|_| "is-explaining"))
+}
+
+impl FlowProps {
+    fn chain(&self) -> Option<&Shared<Chain>> {
+        self.inquiry.as_ref()?.chain()
+    }
+}
+
+/// A drag shows another run, whose events the chain does not fit.
+fn lit_chain(props: &FlowProps, layout: &Layout, hand: &Hand) -> Html {
+    let Some(chain) = props.chain().filter(|_| !hand.is_dragging()) else { return Html::default() };
+    let pointed = props.inquiry.as_ref().and_then(|inquiry| inquiry.pointed);
+    part::panels(|| layout.chain(chain, pointed)).iter().map(render_shapes).collect()
+}
+
+/// Scrolls to the step that the user points at, or else to the start of a new chain.
+#[hook]
+fn use_chain_in_sight(props: &FlowProps, layout: &Shared<Layout>, viewport: &Viewport) {
+    let pointed = props.inquiry.as_ref().and_then(|inquiry| inquiry.pointed);
+    let chain = props.chain().cloned();
+    let last = use_mut_ref(|| None);
+    let viewport = viewport.clone();
+    use_effect_with((chain, pointed, layout.clone()), move |(chain, pointed, layout)| {
+        let shown = Some((chain.clone(), layout.clone()));
+        let is_new = last.replace(shown.clone()) != shown;
+        let Some(chain) = chain.as_ref().filter(|_| is_new || pointed.is_some()) else { return };
+        let places = part::panels(|| layout.number_places(chain));
+        if let Some(at) = places.into_iter().skip(pointed.unwrap_or(0)).flatten().next() {
+            viewport.reveal_point(layout, at);
+        }
+    });
 }
 
 /// Renders the selection, what the user points at, and a dot for each message in flight during a pause.
@@ -179,7 +227,7 @@ fn under_hand(props: &FlowProps, layout: &Layout, hand: &Hand, lags: bool) -> Ht
     }
     let selected = if let Some(Selection::Message(id)) = props.selection { Some(Target::Message(id)) } else { None };
     let mut figures: Vec<_> = selected.iter().chain(&hand.target).map(|target| layout.highlight(target)).collect();
-    if !props.is_playing {
+    if !props.is_playing && props.chain().is_none() {
         figures.push(layout.dots(layout.cursor(props.view.position, props.view.moment.tick as f64)));
     }
     figures.extend(hand.handle(layout).filter(|_| props.run.previewer.is_some()).map(|at| layout.drag_handle(at)));
@@ -194,7 +242,8 @@ fn use_layout(
     zoom: f64,
 ) -> (Shared<Layout>, ChartOptions) {
     let FlowProps { run, view, lang, .. } = props;
-    let mut options = ChartOptions::new(view, events_around(view.position, run.event_count), *lang);
+    let middle = props.chain().map_or(view.position, |chain| chain.outcome.event);
+    let mut options = ChartOptions::new(view, events_around(middle, run.event_count), *lang);
     options.end_tick = if options.events.end == run.event_count { run.end_tick } else { 0 };
     options.hides_rest = run.hides_rest;
     options.unfolded = unfolded.to_vec();

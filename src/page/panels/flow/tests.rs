@@ -31,7 +31,7 @@ fn lay_out(session: &Session) -> Layout {
 impl Bench {
     fn new(body: &str) -> Self {
         let session = Session::new(parse(&format!("paxos 1\nlatency 10\n{body}")).expect("a scenario"));
-        let can = Abilities { edits: true, commands: true, tool: Tool::Select };
+        let can = Abilities { edits: true, commands: true, asks: true, tool: Tool::Select };
         Self { layout: lay_out(&session), session, hand: Hand::default(), can }
     }
 

@@ -117,10 +117,11 @@ pub(super) fn use_cursor(props: &FlowProps, layout: &Shared<Layout>, viewport: &
         let clock = props.clock.clone();
         let viewport = viewport.clone();
         let elements = elements.clone();
+        let is_hidden = props.chain().is_some();
         move |(position, layout, size, moment)| {
             // An edit must not scroll away from what the user has just changed.
             let is_still = |old: &Cursor| old.tick == moment.tick && old.viewport.size == *size;
-            let follows = !cursor.borrow().as_ref().is_some_and(is_still);
+            let follows = !is_hidden && !cursor.borrow().as_ref().is_some_and(is_still);
             let position = *position;
             let layout = layout.clone();
             let tick = moment.tick;

@@ -94,6 +94,7 @@ impl AppState {
     }
 
     pub(in crate::page::state) fn start_playing(&mut self) {
+        self.page.workbench.inquiry = Default::default();
         self.page.resume();
         if !self.page.playing {
             self.complete_glide();

@@ -22,6 +22,8 @@ pub enum RefreshCause {
 impl AppState {
     /// Lets the tour, the display and playback follow a change of the session, in that order.
     pub(in crate::page::state) fn refresh(&mut self, cause: RefreshCause) {
+        // A chain hides the cursor, and fits only the run that it came from.
+        self.page.workbench.inquiry = Default::default();
         let is_at_caption = self.end_approach(cause);
         let is_at_end = self.keep_within_end();
         self.follow_tour(cause);

@@ -208,6 +208,11 @@ impl Chart {
         self.events.contains(&event).then(|| event - self.events.start + 1)
     }
 
+    /// Returns the event of a step. The start has none.
+    pub(super) fn event_of(&self, step: usize) -> Option<usize> {
+        Some(self.events.start + step.checked_sub(1)?)
+    }
+
     pub(super) fn last_step(&self) -> usize {
         self.ticks.len() - 1
     }
@@ -229,7 +234,7 @@ impl Chart {
         Some(OutcomeMark::of_failure(step, vec![self.find_lane(label.node)?], label.text.clone()))
     }
 
-    /// `chosen` has the earlier choices. A later ballot that chooses the same value again gets no mark.
+    /// `chosen` has the earlier choices. A log gets no mark for a value that a later ballot chooses again.
     fn outcomes_of(
         &self,
         history: RunHistory<'_>,
@@ -247,15 +252,19 @@ impl Chart {
         for (slot, vote) in &event.newly_chosen {
             // A value without a colour is the protocol's own, such as a no-op.
             let Some(value) = super::ribbons::requested(&vote.value, &self.colors) else { continue };
-            if chosen.iter().any(|(known, value)| (known, value) == (slot, &vote.value)) {
+            let keeps_log = self.protocol.keeps_log();
+            let is_again = chosen.iter().any(|(known, value)| known == slot && *value == vote.value);
+            if is_again && keeps_log {
                 continue;
             }
             chosen.push((*slot, vote.value.clone()));
             let voters = history.first_voters(*slot, vote);
             let name = value_name(&value, lang);
-            let keeps_log = self.protocol.keeps_log();
-            let title = if keeps_log { words.is_committed } else { words.is_chosen };
-            let future_title = if keeps_log { words.will_be_committed } else { words.will_be_chosen };
+            let [title, future_title] = match is_again {
+                true => [words.is_chosen_again; 2],
+                false if keeps_log => [words.is_committed, words.will_be_committed],
+                false => [words.is_chosen, words.will_be_chosen],
+            };
             let detail = if keeps_log { words.stored_on } else { words.voted_in };
             let has_quorum = (2..=5).contains(&voters.len());
             let detail = fill(detail, &[("nodes", &node_list(lang, &voters)), ("ballot", &vote.ballot)]);

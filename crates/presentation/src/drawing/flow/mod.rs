@@ -8,12 +8,13 @@
 //! | 4 | `layout`, with `tags` | where each label goes, and which are left out |
 //! | 5 | `paint`, `overlay` | figures, which both the page and the exports draw |
 //!
-//! `targets` finds what the user points at.
+//! `targets` finds what the user points at, and `chain` lights what an outcome rests on.
 //!
 //! The picture can lie on its side, so positions are *along* the time and *across* it. A *step* is a place on the time
 //! axis: the start, each event, and the end.
 
 mod arrows;
+mod chain;
 mod chart;
 mod frame;
 mod layout;

@@ -1,9 +1,9 @@
 //! Paints what lies over the ribbons and depends on the cursor as a whole: labels, outcomes and edits. What a hand did
 //! is raised, and what the protocol did is flat.
 
-use super::arrows::{Fate, Weight};
+use super::arrows::{Arrow, Fate, Weight};
 use super::chart::{OutcomeMark, Pin};
-use super::layout::{CROSS_RADIUS, ItemKind, Layout};
+use super::layout::{CROSS_RADIUS, ItemKind, Layout, Way};
 use super::paint::{Depth, Sheet, arrowhead, line};
 use super::tags::{SIGN_LENGTH, Tag, TagKind};
 use super::targets::Target;
@@ -33,15 +33,7 @@ impl Layout {
         {
             overlay.outcome(outcome, self.tags.iter().find(|tag| tag.kind == TagKind::Outcome(index)));
         }
-        for tag in self.tags.iter().filter(|tag| shows(self.frame.extent(&tag.area).0)) {
-            match tag.kind {
-                TagKind::Pin(index) => overlay.pin(&self.chart.pins[index], tag),
-                TagKind::Flag(index) => overlay.flag(self.chart.arrows[index].from, tag),
-                TagKind::Reply(_) => overlay.reply(tag),
-                TagKind::Fold(_) => overlay.bracket(tag),
-                TagKind::Outcome(_) => {}
-            }
-        }
+        self.tags.iter().filter(|tag| shows(self.frame.extent(&tag.area).0)).for_each(|tag| overlay.tag(tag));
         for item in self.items.iter().flatten().filter(|item| shows(self.scale.steps[item.step])) {
             if let ItemKind::Grip(index) = item.kind {
                 overlay.grip(&self.chart.pins[index], item.area.middle);
@@ -50,13 +42,7 @@ impl Layout {
         for (arrow, way) in
             self.chart.arrows.iter().zip(&self.ways).filter(|(_, way)| shows(self.frame.split(way.line.end).0))
         {
-            match way.stop.filter(|_| arrow.is_dropped()) {
-                Some(stop) => overlay.dropped(stop, arrow.line),
-                None if arrow.delay_ticks > 0 => {
-                    overlay.handle(way.line.at(1.0 - 22.0 / way.line.length().max(44.0)), arrow.line)
-                }
-                None => {}
-            }
+            overlay.edit_of(arrow, way);
         }
         overlay.sheet.figure()
     }
@@ -90,7 +76,7 @@ impl Layout {
                 figure.add(Brush::line(Paint::Ink, 1.0), line(ends[0], ends[1]));
                 figure.add(Brush::shape(Paint::Memory, Paint::Ink, 1.0), circle(at, 4.5));
             }
-            Target::Pin(_) | Target::Fold(..) => {
+            Target::Pin(_) | Target::Fold(..) | Target::Outcome(_) => {
                 figure.add(
                     ring,
                     self.area_of(target).map(|area| area.padded(2.0).rounded_path(12.0)).unwrap_or_default(),
@@ -144,15 +130,49 @@ impl Layout {
     }
 }
 
-struct Overlay<'a> {
+pub(super) struct Overlay<'a> {
     layout: &'a Layout,
-    sheet: Sheet,
+    pub sheet: Sheet,
     /// The last step that has happened.
     now: usize,
     numbered: &'a [usize],
 }
 
-impl Overlay<'_> {
+impl<'a> Overlay<'a> {
+    pub fn at_end(layout: &'a Layout) -> Self {
+        Self { layout, sheet: Sheet::default(), now: usize::MAX, numbered: &[] }
+    }
+
+    /// Paints any label but an outcome's.
+    pub fn tag(&mut self, tag: &Tag) {
+        let chart = &self.layout.chart;
+        match tag.kind {
+            TagKind::Pin(index) => self.pin(&chart.pins[index], tag),
+            TagKind::Flag(index) => self.flag(chart.arrows[index].from, tag),
+            TagKind::Reply(_) => self.reply(tag),
+            TagKind::Fold(_) => self.bracket(tag),
+            TagKind::Outcome(_) => {}
+        }
+    }
+
+    /// Paints the drop or the delay of a message, if it has one.
+    pub fn edit_of(&mut self, arrow: &Arrow, way: &Way) {
+        match way.stop.filter(|_| arrow.is_dropped()) {
+            Some(stop) => self.dropped(stop, arrow.line),
+            None if arrow.delay_ticks > 0 => {
+                self.handle(way.line.at(1.0 - 22.0 / way.line.length().max(44.0)), arrow.line)
+            }
+            None => {}
+        }
+    }
+
+    pub fn outcomes_at(&mut self, step: usize) {
+        let layout = self.layout;
+        for (index, outcome) in layout.chart.outcomes.iter().enumerate().filter(|(_, it)| it.step == step) {
+            self.outcome(outcome, layout.tags.iter().find(|tag| tag.kind == TagKind::Outcome(index)));
+        }
+    }
+
     /// Returns a line across the time that leaves out the ribbons on its way.
     fn post(&self, step: usize, from: f64, to: f64) -> String {
         let frame = &self.layout.frame;

@@ -156,14 +156,19 @@ impl Layout {
     }
 }
 
-struct Painter<'a> {
+pub(super) struct Painter<'a> {
     layout: &'a Layout,
-    sheet: Sheet,
+    pub sheet: Sheet,
     window: Range<f64>,
     is_ahead: bool,
 }
 
-impl Painter<'_> {
+impl<'a> Painter<'a> {
+    /// Returns a painter of the past, without a window.
+    pub fn whole(layout: &'a Layout) -> Self {
+        Self { layout, sheet: Sheet::default(), window: 0.0..layout.length, is_ahead: false }
+    }
+
     fn shows(&self, from: f64, to: f64) -> bool {
         from <= self.window.end && to >= self.window.start
     }
@@ -173,7 +178,7 @@ impl Painter<'_> {
         if self.is_ahead { brush.faint(Opacity::percent(percent)) } else { brush }
     }
 
-    fn arrow(&mut self, arrow: &Arrow, way: &Way, is_marked: bool) {
+    pub fn arrow(&mut self, arrow: &Arrow, way: &Way, is_marked: bool) {
         let layout = self.layout;
         let value = arrow.words.value.as_ref();
         if is_marked {
@@ -255,22 +260,43 @@ impl Painter<'_> {
                 self.sheet.add(Depth::Arrows, self.faded(Brush::line(Paint::Value, 4.0)), Some(request), &data);
             }
         }
-        for (index, span) in ribbon.spans.iter().enumerate().filter(|(_, span)| span.look != Look::Blank) {
-            let from = scale.steps[span.step];
-            let to = ribbon.spans.get(index + 1).map_or(self.layout.end(), |next| scale.steps[next.step]);
-            if self.shows(from, to) && to > from {
-                let from = from.max(low - 8.0);
-                let to = to.min(high + 8.0);
-                let bed = frame.area(from, to - from, middle, frame.thickness + 2.0);
-                self.sheet.add(Depth::Beds, Brush::solid(Paint::Panel), None, &bed.rounded_path(0.0));
-                self.span(span, frame.area(from + 0.5, (to - from - 2.5).max(0.5), middle, frame.thickness - 1.0));
-            }
+        (0..ribbon.spans.len()).for_each(|index| self.span_at(lane, index));
+        self.items(lane, |_| true);
+    }
+
+    /// Paints what a step changes on a lane, with the part of the ribbon that it begins.
+    pub fn change(&mut self, lane: usize, step: usize) {
+        let spans = &self.layout.chart.ribbons.lanes[lane].spans;
+        if let Some(index) = spans.iter().position(|span| span.step == step) {
+            self.span_at(lane, index);
         }
-        for item in &self.layout.items[lane] {
-            let (from, to) = frame.extent(&item.area);
+        self.items(lane, |item| item.step == step);
+    }
+
+    fn span_at(&mut self, lane: usize, index: usize) {
+        let Layout { chart, frame, scale, .. } = self.layout;
+        let spans = &chart.ribbons.lanes[lane].spans;
+        let from = scale.steps[spans[index].step];
+        let to = spans.get(index + 1).map_or(self.layout.end(), |next| scale.steps[next.step]);
+        if spans[index].look == Look::Blank || !self.shows(from, to) || to <= from {
+            return;
+        }
+        let from = from.max(self.window.start.max(frame.gutter) - 8.0);
+        let to = to.min(self.window.end.min(self.layout.end()) + 8.0);
+        let middle = frame.lanes[lane];
+        let bed = frame.area(from, to - from, middle, frame.thickness + 2.0);
+        self.sheet.add(Depth::Beds, Brush::solid(Paint::Panel), None, &bed.rounded_path(0.0));
+        self.span(&spans[index], frame.area(from + 0.5, (to - from - 2.5).max(0.5), middle, frame.thickness - 1.0));
+    }
+
+    fn items(&mut self, lane: usize, is_wanted: impl Fn(&Item) -> bool) {
+        let layout = self.layout;
+        let spans = &layout.chart.ribbons.lanes[lane].spans;
+        for item in layout.items[lane].iter().filter(|item| is_wanted(item)) {
+            let (from, to) = layout.frame.extent(&item.area);
             if self.shows(from, to) {
-                let spans = &ribbon.spans[..ribbon.spans.partition_point(|span| span.step <= item.step)];
-                self.item(item, spans.last().map_or(Look::Blank, |span| span.look));
+                let earlier = &spans[..spans.partition_point(|span| span.step <= item.step)];
+                self.item(item, earlier.last().map_or(Look::Blank, |span| span.look));
             }
         }
     }

@@ -11,6 +11,7 @@ use crate::drawing::area::Area;
 use crate::drawing::draw::text_width;
 use crate::drawing::hues::DrawnValue;
 use crate::drawing::points::Segment;
+use paxos_engine::node::Kind;
 use std::ops::Range;
 
 const GAP: f64 = 5.0;
@@ -293,7 +294,10 @@ fn name_replies(layout: &Layout) -> Vec<Tag> {
         }
         if tries[group].1 > 0 {
             let block = arrow.words.line(layout.frame.font);
-            let area = free_spot(layout, index, &block, &tags);
+            // A reported vote decides the proposal, so its label may lie on other arrows.
+            let reports_vote = arrow.name.label.kind == Kind::Promise && arrow.words.value.is_some();
+            let spot = |avoids_arrows| free_spot(layout, index, &block, &tags, avoids_arrows);
+            let area = spot(true).or_else(|| reports_vote.then(|| spot(false))?);
             tries[group].1 = if area.is_some() { 0 } else { tries[group].1 - 1 };
             let kind = TagKind::Reply(index);
             let step = arrow.sent;
@@ -304,7 +308,7 @@ fn name_replies(layout: &Layout) -> Vec<Tag> {
     tags
 }
 
-fn free_spot(layout: &Layout, index: usize, block: &Block, named: &[Tag]) -> Option<Area> {
+fn free_spot(layout: &Layout, index: usize, block: &Block, named: &[Tag], avoids_arrows: bool) -> Option<Area> {
     let frame = &layout.frame;
     let own = layout.ways[index].line;
     let from = frame.split(own.start).0 - block.width;
@@ -330,7 +334,8 @@ fn free_spot(layout: &Layout, index: usize, block: &Block, named: &[Tag]) -> Opt
             && end <= layout.length
             && !frame.lanes.iter().any(|lane| ribbon(lane).meets(&clear))
             && !others.iter().any(|way| {
-                clear.is_crossed_by(way.line) || way.stop.is_some_and(|at| clear.distance(at) < CROSS_RADIUS)
+                (avoids_arrows && clear.is_crossed_by(way.line))
+                    || way.stop.is_some_and(|at| clear.distance(at) < CROSS_RADIUS)
             })
             && !posts.iter().any(|post| clear.padded(4.0).is_crossed_by(*post))
             && !named.iter().any(|tag| tag.area.meets(&clear))

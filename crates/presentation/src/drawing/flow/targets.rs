@@ -2,6 +2,7 @@
 
 use super::arrows::Weight;
 use super::layout::{CROSS_RADIUS, ItemKind, Layout};
+use super::marks::Look;
 use super::tags::TagKind;
 use crate::drawing::area::Area;
 use crate::drawing::points::{Point, Segment};
@@ -18,6 +19,8 @@ pub enum Target {
     Line(NodeId, u64),
     /// The bracket of these ticks, the last one excluded.
     Fold(u64, u64),
+    /// The outcome of the event with this index.
+    Outcome(usize),
 }
 
 impl Target {
@@ -70,7 +73,8 @@ impl Layout {
                 TagKind::Pin(index) => Target::Pin(chart.pins[index].line),
                 TagKind::Fold(index) => Target::Fold(chart.folds[index].ticks.start, chart.folds[index].ticks.end),
                 TagKind::Reply(index) => Target::Message(chart.arrows[index].id),
-                TagKind::Flag(_) | TagKind::Outcome(_) => return None,
+                TagKind::Outcome(_) => Target::Outcome(chart.event_of(tag.step)?),
+                TagKind::Flag(_) => return None,
             };
             Some((target, tag.area))
         });
@@ -79,7 +83,9 @@ impl Layout {
             let (along, across) = frame.split(item.area.middle);
             Some((Target::Pin(chart.pins[index].line), frame.area(along - 7.0, 14.0, across, frame.thickness + 6.0)))
         });
-        tags.chain(grips)
+        let crowns = self.items.iter().flatten().filter(|item| item.kind == ItemKind::Words(Look::Leader));
+        let leaders = crowns.filter_map(|item| Some((Target::Outcome(chart.event_of(item.step)?), item.area)));
+        tags.chain(grips).chain(leaders)
     }
 
     pub(super) fn area_of(&self, target: &Target) -> Option<Area> {
@@ -100,7 +106,7 @@ impl Layout {
             Target::Line(node, tick) => {
                 Some(self.frame.point(self.place_of(tick), self.frame.lanes[self.chart.lane_of(node)]))
             }
-            Target::Pin(_) | Target::Fold(..) => self.area_of(target).map(|area| area.middle),
+            Target::Pin(_) | Target::Fold(..) | Target::Outcome(_) => self.area_of(target).map(|area| area.middle),
         }
     }
 
@@ -136,7 +142,7 @@ impl Layout {
             Target::Message(id) | Target::Head(id) => self.chart.arrow(id).map_or(0, |arrow| arrow.from),
             Target::Pin(line) => self.chart.pin_of_line(line).and_then(|(pin, _)| pin.lane).unwrap_or(0),
             Target::Line(node, _) => self.chart.lane_of(node),
-            Target::Fold(..) => 0,
+            Target::Fold(..) | Target::Outcome(_) => 0,
         }
     }
 }

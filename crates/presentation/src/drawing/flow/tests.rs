@@ -7,6 +7,7 @@ use crate::drawing::stage::head::Stance;
 use crate::i18n::Lang;
 use paxos_session::Session;
 use paxos_session::scenario::{gallery, parse};
+use paxos_session::why::Chains;
 
 /// The flow alone and in *Both*, in a lesson, and on a phone in a lesson and alone.
 const SIZES: [(f64, f64); 5] = [(1280.0, 560.0), (1280.0, 296.0), (760.0, 200.0), (360.0, 122.0), (360.0, 350.0)];
@@ -140,5 +141,34 @@ fn a_refused_request_is_not_drawn_as_sent() {
         assert_eq!(chart.pins.iter().map(|pin| pin.is_idle).collect::<Vec<_>>(), [false, true], "{protocol}");
         let waits = chart.ribbons.lanes.iter().flat_map(|ribbon| &ribbon.waits);
         assert_eq!(waits.count(), 1, "{protocol}");
+    }
+}
+
+const DUEL: &str = "paxos 1\nlatency 6..9\nseed 5\nat 0 propose n1 \"blue\"\nat 17 propose n3 \"green\"\n";
+
+#[test]
+fn a_promise_that_reports_a_vote_is_labelled() {
+    let layout = layout(&chart(&played(DUEL), Lang::En), SIZES[0]);
+    let texts = layout.overlay(&(0.0..layout.length), usize::MAX, &[]).texts;
+    assert!(texts.iter().any(|text| text.text == "promise, reports blue"), "{texts:?}");
+}
+
+#[test]
+fn each_step_of_a_chain_has_its_own_number_within_the_picture() {
+    for (name, session) in all_runs().filter(|(_, session)| session.history().event_count() <= 400) {
+        let chains = Chains::new(session.history(), usize::MAX);
+        let chart = chart(&session, Lang::En);
+        let Some(outcome) = chains.outcomes().pop().filter(|_| chart.lanes.len() == session.view().nodes.len()) else {
+            continue;
+        };
+        for layout in [SIZES[0], SIZES[4]].map(|size| layout(&chart, size)) {
+            let size = layout.size();
+            let places = layout.number_places(&chains.chain(&outcome));
+            let places: Vec<_> = places.into_iter().map(|place| place.expect(name)).collect();
+            for (index, at) in places.iter().enumerate() {
+                assert!((0.0..size.x).contains(&at.x) && (0.0..size.y).contains(&at.y), "{name}: {at:?} in {size:?}");
+                assert!(places[..index].iter().all(|other| other.distance(*at) > 20.0), "{name}: {places:?}");
+            }
+        }
     }
 }
