@@ -6,7 +6,8 @@
 
 mod awaited;
 mod command;
-pub(crate) mod draw;
+pub(crate) mod dice;
+mod draw;
 mod entry;
 mod error;
 mod event;
@@ -29,6 +30,7 @@ mod timeline;
 
 pub use awaited::AwaitedMessage;
 pub use command::*;
+pub use dice::DrawLog;
 pub use draw::{DrawPurpose, digest_text, draw, scale};
 pub use entry::*;
 pub use error::*;

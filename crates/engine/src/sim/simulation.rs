@@ -4,6 +4,7 @@ mod canonical;
 pub(super) mod timers;
 
 use super::awaited::Interceptor;
+use super::dice::{Dice, MessageKey};
 use super::event_queue::{Due, EventQueue};
 use super::flight::{self, Flight};
 use super::limits::RunLimits;
@@ -59,6 +60,7 @@ pub struct Simulation<P: Protocol> {
     pub(super) stream_queues: StreamQueues,
     pub(super) load_generator: LoadGenerator,
     pub(super) interceptor: Interceptor,
+    pub(super) dice: Dice,
     #[doc(hidden)]
     pub limits: RunLimits,
     /// The remaining parts of a command that acts on each member of a site. They precede everything else.
@@ -88,6 +90,7 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
             stream_queues: StreamQueues::default(),
             load_generator: LoadGenerator::default(),
             interceptor: Interceptor::default(),
+            dice: Dice::Fresh,
             limits: RunLimits::default(),
             unfinished: Vec::new(),
             next_entry: 0,
@@ -497,7 +500,8 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
     fn create_flight(&mut self, envelope: Envelope<P::Message>, send: u32, copy: u32, tick: u64) -> (u32, bool) {
         let (from, to, label) = description::<P>(&envelope);
         let name = MessageName { from, to, label, occurrence: self.sends.next_occurrence((from, to, label)) };
-        let fate = flight::fate(self.setup.seed, &self.profile, &name, send, copy);
+        let key = self.dice.message_key(MessageKey { name, send, copy }, tick);
+        let fate = flight::fate(self.setup.seed, &self.profile, &key.name, key.send, key.copy);
         let mut flight = Flight {
             envelope,
             name,

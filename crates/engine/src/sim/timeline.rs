@@ -1,5 +1,6 @@
 //! The history of one branch, with random access to every past state.
 
+use super::dice::{Dice, DrawLog};
 use super::{Advance, Event, Moment, ScriptEntry, Setup, Simulation};
 use crate::node::{Protocol, Value};
 use std::cell::{Ref, RefCell};
@@ -108,6 +109,27 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
             self.replay_events(&mut state, self.moments.len(), |event, _| events.push(event.clone()));
         }
         events
+    }
+
+    /// Plays the run again, up to `until` or for `max_events`, and returns its draws.
+    #[doc(hidden)]
+    pub fn draw_log(&self, until: Moment, max_events: usize) -> DrawLog {
+        let mut state = self.start_of(0).unwrap_or_else(|| self.frontier.clone());
+        state.dice = Dice::recording((state.setup().timeout_ticks / 2).into());
+        for _ in 0..max_events + self.entries.len() {
+            if state.advance(&self.entries, until).is_none() {
+                break;
+            }
+        }
+        let Dice::Recording(log) = state.dice else { unreachable!("playing keeps the dice") };
+        *log
+    }
+
+    /// Makes a timeline without events take its draws from another run.
+    #[doc(hidden)]
+    pub fn pin_draws(&mut self, log: Arc<DrawLog>) {
+        debug_assert!(self.moments.is_empty() && self.keyframes.is_empty());
+        self.frontier.dice = Dice::Pinned(log);
     }
 
     /// Returns the state at the start of a block of [`KEYFRAME_EVENTS`] events.

@@ -100,6 +100,7 @@ catalogue! {
         removed: "Without this command" | "没有这条命令",
         sentence: "{premise}, {result}." | "{premise}，{result}。",
         bounded: "{premise}, {result} (up to tick {tick})." | "{premise}，{result}（截至第 {tick} 拍）。",
+        luck: "{sentence} That is luck: only timeouts or latencies are drawn again." | "{sentence}这只是运气：仅仅是超时或延迟被重新抽取了。",
         chosen: "chosen" | "被选定",
         committed: "committed" | "被提交",
         breaks: "the run breaks {property}" | "{property} 会被破坏",
@@ -157,7 +158,9 @@ pub fn preview_sentence(lang: Lang, premise: &str, consequence: &Consequence, ke
         Change::Nothing(None) => fill(words.same, &[("chosen", &chosen)]),
     };
     let text = if consequence.horizon.is_some() { words.bounded } else { words.sentence };
-    fill(text, &[("premise", &premise), ("result", &result), ("tick", &consequence.horizon.unwrap_or_default())])
+    let sentence =
+        fill(text, &[("premise", &premise), ("result", &result), ("tick", &consequence.horizon.unwrap_or_default())]);
+    if consequence.is_luck { fill(words.luck, &[("sentence", &sentence)]) } else { sentence }
 }
 
 catalogue! {

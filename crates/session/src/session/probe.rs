@@ -1,6 +1,7 @@
 //! Lets the tests in `tests/` see and disturb what a session keeps to itself.
 
 use super::Session;
+use super::branches::branch::Branch;
 use super::edits::RunSummary;
 use crate::scenario::ScenarioProtocol;
 use paxos_engine::sim::{Moment, Simulation};
@@ -38,4 +39,13 @@ pub fn summary(session: &Session, horizon: u64) -> RunSummary {
 /// Returns the state at the cursor, if the run is one of this protocol.
 pub fn state<P: ScenarioProtocol>(session: &Session) -> Option<&Simulation<P>> {
     session.cursor().state.as_any().downcast_ref()
+}
+
+/// Plays the current branch up to a tick with its own draws pinned, and returns the moments of its events.
+pub fn pinned_moments(session: &Session, tick: u64) -> Vec<Moment> {
+    let end = Moment::after_tick(tick);
+    let mut pinned = Branch::new(&session.scenario.settings, session.branch().lines.clone());
+    pinned.timeline.pin_draws(session.branch().timeline.draw_log(end, paxos_engine::sim::MAX_EVENTS).into());
+    pinned.play_to(end);
+    pinned.timeline.moments().to_vec()
 }

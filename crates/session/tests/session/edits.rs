@@ -2,7 +2,7 @@
 
 use paxos_engine::node::{NodeId, Value};
 use paxos_engine::sim::{Command, Moment};
-use paxos_session::edits::{Change, Edit, RunSummary};
+use paxos_session::edits::{Change, Consequence, Edit, RunSummary};
 use paxos_session::scenario::parse;
 use paxos_session::{LinkOptions, Session};
 use proptest::prelude::*;
@@ -108,6 +108,44 @@ fn a_line_that_could_never_act_is_refused() {
     assert_eq!(manual.history().impossible().count(), 1);
 }
 
+/// Returns the tick and the preview of each drop that changes more than the timing.
+fn turning_drops(session: &Session) -> Vec<(u64, Consequence)> {
+    let outline = session.outline();
+    let history = outline.history().expect("a short run");
+    let previewer = session.previewer().expect("a previewer");
+    let drop = |(id, trace): (u32, std::rc::Rc<paxos_session::TraceView>)| {
+        Some((trace.sent.tick, previewer.preview(&Edit::Drop(id))?))
+    };
+    (0..).zip(history.messages()).filter_map(drop).filter(|(_, preview)| preview.change.is_decisive()).collect()
+}
+
+#[test]
+fn an_old_heartbeat_turns_a_later_election_only_by_luck() {
+    let session = open("paxos 1\nprotocol raft\nseed 1\nlatency 6..9\ntimeout 100\nat 414 crash leader\nrun to 900");
+    let drops = turning_drops(&session);
+    // The first election is over by tick 200, and every heartbeat before tick 370 is followed by another.
+    let superseded: Vec<_> = drops.iter().filter(|(tick, _)| (200..370).contains(tick)).collect();
+    assert!(!superseded.is_empty() && superseded.iter().all(|(_, preview)| preview.is_luck), "{drops:#?}");
+}
+
+#[test]
+fn a_missed_vote_is_no_luck() {
+    let session = open("paxos 1\nlatency 6..9\nseed 5\nat 0 propose n1 \"blue\"\nat 17 propose n3 \"green\"");
+    let edit = Edit::Drop(message(&session, "n1->n2 accept"));
+    let preview = session.previewer().and_then(|it| it.preview(&edit)).expect("a preview");
+    assert!(matches!(preview.change, Change::Replaces { .. }) && preview.is_caused(), "{preview:?}");
+}
+
+#[test]
+fn an_unedited_run_repeats_itself_with_its_own_draws() {
+    for protocol in ["synod", "multipaxos", "raft", "zab", "zookeeper"] {
+        let request = if protocol == "synod" { "propose n1 \"a\"\npropose n3 \"b\"" } else { "at 300 crash n3" };
+        let mut session = open(&format!("paxos 1\nprotocol {protocol}\nlatency 2..20\nset loss 10%\n{request}"));
+        session.play_to(900);
+        assert_eq!(paxos_session::probe::pinned_moments(&session, 900), session.history().moments(), "{protocol}");
+    }
+}
+
 /// Turns three numbers into an edit of the run.
 fn edit_of(session: &Session, (kind, index, tick): (u8, usize, u64)) -> Option<Edit> {
     let outline = session.outline();
@@ -150,6 +188,7 @@ proptest! {
             let preview = previewer.preview(&edit);
             prop_assert_eq!(session.edit(&edit).is_ok(), preview.is_some());
             let Some(preview) = preview else { continue };
+            let preview = Consequence { is_luck: false, ..preview };
             prop_assert_eq!(preview, before.compare(&outcome_of_text(&session, previewer.horizon())), "{:?}\n{}", edit, text);
 
             let edited = session.text(false);

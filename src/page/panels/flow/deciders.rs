@@ -42,7 +42,7 @@ impl Search {
         self.tried += 1;
         if let Some(consequence) = self.previewer.preview(edit) {
             self.horizon = self.horizon.into_iter().chain(consequence.horizon).min();
-            if consequence.change.is_decisive() {
+            if consequence.is_caused() {
                 self.found = self.found.iter().copied().chain([*id]).collect();
             }
         }

@@ -34,11 +34,15 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
         self.disarm(id, timer);
         let count = self.timer_counts.entry((id, timer)).or_default();
         *count += 1;
-        let count = *count;
-        let drawn = |span| {
+        let name = || {
             let mut key = Projection::default();
             id.project(&mut key);
             timer.project(&mut key);
+            key
+        };
+        let count = self.dice.timer_count(|| name().digest(), *count, tick);
+        let drawn = |span| {
+            let mut key = name();
             key.u32(count);
             draw::ticks_within(draw::draw(self.setup.seed, DrawPurpose::BackOff, &key), span)
         };

@@ -12,9 +12,10 @@ pub use summary::{Change, Consequence, RunSummary};
 use super::branches::branch::{Branch, BranchLine};
 use super::{RunHistory, Session};
 use crate::scenario::{MAX_TICK, Scenario, Statement};
-use paxos_engine::sim::{Command, CommandError, Moment};
+use paxos_engine::sim::{Command, CommandError, DrawLog, Moment};
 use std::cell::OnceCell;
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// A longer run takes too long to play again for every edit.
 pub const MAX_EDITED_EVENTS: usize = 8_000;
@@ -46,6 +47,7 @@ pub struct Previewer {
     is_draft: bool,
     horizon: u64,
     summary: OnceCell<RunSummary>,
+    draws: OnceCell<Arc<DrawLog>>,
 }
 
 /// A run with one more edit.
@@ -91,7 +93,20 @@ impl Previewer {
             played.play_within(Moment::after_tick(self.horizon), MAX_PREVIEW_EVENTS);
             RunSummary::of(&played, self.horizon)
         });
-        own.compare(&RunSummary::of(&edited.branch, self.horizon))
+        let compare = |branch: &Branch| own.compare(&RunSummary::of(branch, self.horizon));
+        let consequence = compare(&edited.branch);
+        let is_luck = consequence.change.is_decisive() && !compare(&self.play_pinned(edited)).change.is_decisive();
+        Consequence { is_luck, ..consequence }
+    }
+
+    /// Plays the edited run again, with the timeouts and latencies that the run has now.
+    fn play_pinned(&self, edited: &EditedRun) -> Branch {
+        let end = Moment::after_tick(self.horizon);
+        let draws = self.draws.get_or_init(|| Arc::new(self.base.timeline.draw_log(end, MAX_PREVIEW_EVENTS)));
+        let mut branch = Branch::new(&self.scenario.settings, edited.branch.lines.clone());
+        branch.timeline.pin_draws(Arc::clone(draws));
+        branch.play_within(end, MAX_PREVIEW_EVENTS);
+        branch
     }
 
     /// Returns `None` if the edit is impossible.
@@ -112,7 +127,14 @@ impl Session {
         let horizon = (outline.end + TIMEOUTS_COMPARED * u64::from(settings.timeout_ticks)).min(MAX_TICK);
         let scenario = Rc::clone(&self.scenario);
         let base = Rc::clone(base);
-        Some(Previewer { scenario, base, is_draft: self.is_draft, horizon, summary: OnceCell::new() })
+        Some(Previewer {
+            scenario,
+            base,
+            is_draft: self.is_draft,
+            horizon,
+            summary: OnceCell::new(),
+            draws: OnceCell::new(),
+        })
     }
 
     /// Says why no run of this scenario can be edited, however short it is.

@@ -42,6 +42,15 @@ pub struct Consequence {
     pub horizon: Option<u64>,
     /// Whether the edited run chooses no value at all.
     pub is_undecided: bool,
+    /// Whether the change comes only from timeouts or latencies that are drawn again.
+    pub is_luck: bool,
+}
+
+impl Consequence {
+    /// Whether the edit itself changes more than the timing.
+    pub fn is_caused(&self) -> bool {
+        self.change.is_decisive() && !self.is_luck
+    }
 }
 
 impl Change {
@@ -121,7 +130,7 @@ impl RunSummary {
                 Change::Nothing(now.chosen.first().filter(|_| now.chosen.len() == 1).map(|it| it.1.clone()))
             });
         let horizon = (!(self.is_at_rest && edited.is_at_rest)).then_some(until);
-        Consequence { change, horizon, is_undecided: now.chosen.is_empty() }
+        Consequence { change, horizon, is_undecided: now.chosen.is_empty(), is_luck: false }
     }
 }
 

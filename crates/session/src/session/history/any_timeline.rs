@@ -15,8 +15,8 @@ use crate::session::{
 use crate::with_running;
 use paxos_engine::node::{Canonical, NodeId, Projection, Slot, Value};
 use paxos_engine::sim::{
-    Command, CommandError, Event, KEYFRAME_EVENTS, LossCause, Moment, Reached, ReplayedStep, ScriptEntry, SimEventKind,
-    Simulation, Site, Timeline, block_before,
+    Command, CommandError, DrawLog, Event, KEYFRAME_EVENTS, LossCause, Moment, Reached, ReplayedStep, ScriptEntry,
+    SimEventKind, Simulation, Site, Timeline, block_before,
 };
 use paxos_engine::specs::ProtocolName;
 use paxos_engine::world::{Ledger, Property};
@@ -24,6 +24,7 @@ use std::any::Any;
 use std::cell::OnceCell;
 use std::fmt;
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// The result of [`AnyTimeline::advance`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -74,6 +75,10 @@ pub(crate) trait AnyTimeline {
     fn advance(&mut self, until: Moment, event_index: &mut EventIndex) -> Advanced;
     /// Executes the next line if it is due by `until` and is not an event.
     fn advance_entry(&mut self, until: Moment) -> bool;
+    /// See [`Timeline::draw_log`].
+    fn draw_log(&self, until: Moment, max_events: usize) -> DrawLog;
+    /// See [`Timeline::pin_draws`].
+    fn pin_draws(&mut self, log: Arc<DrawLog>);
     /// Replaces the command list with an equivalent one.
     fn replace_entries(&mut self, entries: Vec<ScriptEntry>);
     /// Rewinds and replaces the command list. See [`Timeline::rewrite`].
@@ -371,6 +376,14 @@ impl<P: Viewable> AnyTimeline for TrackedTimeline<P> {
 
     fn advance_entry(&mut self, until: Moment) -> bool {
         self.timeline.advance_entry(until)
+    }
+
+    fn draw_log(&self, until: Moment, max_events: usize) -> DrawLog {
+        self.timeline.draw_log(until, max_events)
+    }
+
+    fn pin_draws(&mut self, log: Arc<DrawLog>) {
+        self.timeline.pin_draws(log);
     }
 
     fn replace_entries(&mut self, entries: Vec<ScriptEntry>) {
