@@ -88,7 +88,7 @@
 //!
 //! 1. The user points at an arrow. In `page/panels/flow`, `input.rs` passes the pointer to `hand.rs`, and `card.rs`
 //!    asks `Previewer::preview` what `Edit::Drop` would change. That plays a copy of the run with the edit, and
-//!    `session/edits/summary.rs` compares the two.
+//!    `session/edits/summary.rs` compares the two. A replay with the draws of `sim/dice.rs` tells luck from a cause.
 //! 2. On a click, `hand.rs` returns `Request::Edit`. `page/screens/flow.rs` dispatches it as `WorkbenchAction::Edit`,
 //!    and `page/state/workbench.rs` calls `Session::edit` in `session/edits/mod.rs`.
 //! 3. `session/edits/lines.rs` adds a `lose` line at tick 0. It names the message by its link, kind and count, so it

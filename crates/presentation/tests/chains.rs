@@ -10,8 +10,9 @@ use paxos_presentation::i18n::Lang;
 use paxos_protocols::log::LogEntry;
 use paxos_protocols::synod::Reason;
 use paxos_session::chaos::{ChaosConfig, run};
+use paxos_session::edits::Edit;
 use paxos_session::scenario::{gallery, parse};
-use paxos_session::why::{Chain, Chains, Fact, MAX_CHAIN_STEPS, Mishap, Objection, Step};
+use paxos_session::why::{Chain, Chains, Fact, Link, MAX_CHAIN_STEPS, Mishap, Objection, Step};
 use paxos_session::{
     CellView, EntryView, EventKind, EventView, ReasonView, RoleView, Session, TraceView, View, WrittenView,
 };
@@ -380,6 +381,29 @@ fn check_random_run(config: &ChaosConfig, seed: u64, name: &str) -> BTreeSet<Str
     let mut session = Session::new(run(config, seed).script.to_scenario(None));
     session.play_out();
     check_run(&session, &format!("{name}, seed {seed}"))
+}
+
+#[test]
+fn every_step_from_a_drop_to_its_new_outcome_is_true() {
+    let failover = "protocol raft\nlatency 6..9\nat 0 fire n1\nat 50 propose c1 \"x=1\"\nat 68 crash n1\nrun to 500";
+    for text in [DUEL, failover] {
+        let old = played(&format!("paxos 1\n{text}"));
+        let previewer = old.previewer().expect("a previewer");
+        let mut turns = 0;
+        for edit in (0..old.history().message_count().min(20) as u32).map(Edit::Drop) {
+            let Some(consequence) = previewer.preview(&edit).filter(|it| it.is_caused()) else { continue };
+            let mut new = old.clone();
+            new.edit(&edit).expect("an edit");
+            new.play_out();
+            let [before, after] = [&old, &new].map(|run| Chains::new(run.history(), usize::MAX));
+            let Some(turn) = after.turn(&before, &consequence.change) else { continue };
+            let is_drop = |link: &Link| matches!(link.step.fact, Fact::Mishap { id, .. } if Edit::Drop(id) == edit);
+            assert!(turn.chain.links.iter().any(is_drop), "{edit:?}: {turn:#?}");
+            turn.chain.links.iter().for_each(|link| check_step(&new, &link.step, text));
+            turns += 1;
+        }
+        assert!(turns > 0, "no drop turns {text}");
+    }
 }
 
 fn last_chain(text: &str) -> Vec<String> {

@@ -10,6 +10,7 @@ use crate::page::widgets::icons::{Icon, icon};
 use paxos_presentation::explain::chain::ChainWriter;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::chain::ChainLabels;
+use paxos_presentation::i18n::flow::preview_sentence;
 use paxos_session::views::outline::Outline;
 use paxos_session::views::value_colors::ValueColors;
 use paxos_session::why::{Chain, Link};
@@ -18,6 +19,8 @@ use yew::prelude::*;
 
 /// The dock offers this many of the last outcomes. The flow has the earlier ones.
 const MAX_OFFERED_OUTCOMES: usize = 12;
+/// Reading a longer run again, whenever it grows, would make playback stutter.
+const MAX_SEARCHED_EVENTS: usize = 3_000;
 
 /// Renders the dock. The part `panels` must have arrived.
 pub fn dock(controller: &RunController, page: &PageState) -> Html {
@@ -37,8 +40,12 @@ struct DockProps {
 #[component]
 fn Dock(DockProps { controller, outline, inquiry, lang }: &DockProps) -> Html {
     let words = ChainLabels::of(*lang);
-    let outcomes = use_memo(outline.clone(), |_| controller.read(|run| read_chains(run, |chains| chains.outcomes())));
-    use_focus(inquiry.chain());
+    let is_long = outline.history().is_none_or(|history| history.event_count() > MAX_SEARCHED_EVENTS);
+    let outcomes = use_memo(outline.clone(), |_| match is_long {
+        true => Vec::new(),
+        false => controller.read(|run| read_chains(run, |chains| chains.outcomes())),
+    });
+    use_focus(inquiry.chain(), inquiry.answer().is_none());
     let painter = DockPainter {
         controller,
         writer: ChainWriter { protocol: controller.shown().view.protocol, lang: *lang },
@@ -59,7 +66,7 @@ fn Dock(DockProps { controller, outline, inquiry, lang }: &DockProps) -> Html {
                 <b class="dock-name">{words.why}</b>
                 <div class="dock-outcomes" role="group" aria-label={words.outcomes}>
                     {for offered.iter().map(offer)}
-                    if offered.is_empty() { <p>{words.no_outcome}</p> }
+                    if offered.is_empty() { <p>{if is_long { words.use_flow } else { words.no_outcome }}</p> }
                 </div>
             }
         </section>
@@ -70,14 +77,14 @@ fn step_id(index: usize) -> String {
     format!("dock-step-{index}")
 }
 
-/// A new chain takes the focus. A closed one leaves it in the dock, if its own buttons had it.
+/// A chain that the user has asked for takes the focus. A closed one leaves it in the dock, if its buttons had it.
 #[hook]
-fn use_focus(chain: Option<&Shared<Chain>>) {
+fn use_focus(chain: Option<&Shared<Chain>>, is_asked: bool) {
     let was_open = use_mut_ref(|| false);
     use_effect_with(chain.cloned(), move |chain| {
-        if chain.is_some() {
+        if chain.is_some() && is_asked {
             platform::focus(&step_id(0));
-        } else if *was_open.borrow() && !platform::has_focus() {
+        } else if chain.is_none() && *was_open.borrow() && !platform::has_focus() {
             platform::focus("dock");
         }
         was_open.replace(chain.is_some());
@@ -98,7 +105,11 @@ impl DockPainter<'_> {
 
     fn chain(&self, chain: &Chain, inquiry: &Inquiry) -> Html {
         let words = ChainLabels::of(self.writer.lang);
-        let question = self.writer.heading(&chain.outcome).question;
+        let ChainWriter { protocol, lang } = self.writer;
+        let headline = match inquiry.answer() {
+            Some(answer) => preview_sentence(lang, words.after_edit, &answer.consequence, protocol.keeps_log()),
+            None => self.writer.heading(&chain.outcome).question,
+        };
         html! {
             <>
                 <div class="dock-head">
@@ -106,7 +117,11 @@ impl DockPainter<'_> {
                         <button type="button" class="button quiet icon-button" aria-label={words.back} title={words.back}
                             onclick={self.sends(|| WhyAction::Back)}>{icon(Icon::Undo)}</button>
                     }
-                    <h2>{colored(&question, &self.colors)}</h2>
+                    <h2>{colored(&headline, &self.colors)}</h2>
+                    if inquiry.answer().is_some() {
+                        <button type="button" class="button quiet icon-button" aria-label={words.undo} title={words.undo}
+                            onclick={self.controller.callback(RunController::undo)}>{icon(Icon::Undo)}</button>
+                    }
                     <button type="button" class="button quiet icon-button" aria-label={words.close}
                         onclick={self.sends(|| WhyAction::Close)}>{icon(Icon::Close)}</button>
                 </div>

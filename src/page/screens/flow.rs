@@ -16,6 +16,7 @@ use paxos_engine::sim::{Command, Moment};
 use paxos_presentation::explain::story_labels;
 use paxos_presentation::i18n::shell::ShellLabels;
 use paxos_session::views::outline::Outline;
+use paxos_session::why::MAX_EXPLAINED_EVENTS;
 use paxos_session::{Session, part};
 use yew::prelude::*;
 
@@ -68,7 +69,8 @@ fn FlowRegion(FlowRegionProps { controller, page, read_only }: &FlowRegionProps)
 /// Whether the whole run may be explained. A chain would give away what lies beyond a horizon.
 pub fn can_ask_why(controller: &RunController, page: &PageState) -> bool {
     let has_dock = page.screen == Screen::Playground && !platform::is_embedded() && !page.lecture;
-    has_dock && page.shown.beside.is_none() && horizon(controller, page).is_none()
+    let is_short = |run: &Session| run.outline().history().is_some_and(|it| it.event_count() <= MAX_EXPLAINED_EVENTS);
+    has_dock && page.shown.beside.is_none() && horizon(controller, page).is_none() && controller.read(is_short)
 }
 
 /// Returns the moment beyond which the flow would give something away, or would leave a frame's stretch.

@@ -1,6 +1,7 @@
 //! What the user works with: the open panels, the armed tool, and edits of the whole run.
 
 use super::model::{Selection, Shared, Tool};
+use super::parts::PartSet;
 use super::run::RefreshCause;
 use super::storage::StoreRequest;
 use super::storage::settings::Setting;
@@ -110,7 +111,7 @@ impl AppState {
             }
             WorkbenchAction::MarkDeciders(is_on) => self.page.workbench.marks_deciders = is_on,
             WorkbenchAction::Axis(axis) => self.page.workbench.axis = axis,
-            WorkbenchAction::Edit(edit) => _ = part::flow(|| self.edit(&edit)),
+            WorkbenchAction::Edit(edit) => self.edit_and_answer(&edit),
             WorkbenchAction::CommandAt(tick, command) => part::flow(|| self.command_at(tick, command)),
             WorkbenchAction::Seek { position, tick } => part::flow(|| self.seek_in_flow(position, tick)),
             WorkbenchAction::Inspect(node, tick) => part::flow(|| self.inspect(node, tick)),
@@ -141,6 +142,17 @@ impl AppState {
             PlaybackAction::Seek(last.max(Moment::at_tick(tick)))
         });
         self.update_playback(action);
+    }
+
+    /// Playback would close the chain at once, and a frame has no dock.
+    fn edit_and_answer(&mut self, edit: &Edit) {
+        let can_answer = !self.route.is_embedded && self.conditions.loaded.contains(PartSet::named(["panels"]));
+        let old = can_answer.then(|| self.session().clone());
+        if part::flow(|| self.edit(edit))
+            && let Some(old) = old.filter(|_| !self.page.playing)
+        {
+            part::panels(|| self.answer_edit(&old, edit));
+        }
     }
 
     /// Returns whether the edit was made. A cursor at the end of the run stays at the end, to show the new outcome.
@@ -196,7 +208,7 @@ impl AppState {
     }
 
     fn has_flow(&self) -> bool {
-        self.conditions.loaded.contains(super::parts::PartSet::named(["flow"]))
+        self.conditions.loaded.contains(PartSet::named(["flow"]))
     }
 
     fn propose_earlier(&mut self) {

@@ -78,6 +78,8 @@ async fn a_duel_is_turned_and_shared_in_seven_clicks(fixture: Fixture) -> Result
     expect_no_violation(&page, "with a preview").await?;
     stroke(&page, "mouse", &[(x, y)]).await?;
     node_is(&page, "n2", "knows “green”").await?;
+    page.says("After your edit, green is chosen instead of blue.").await?;
+    page.until("the old outcome is a ghost", "return document.querySelector('.flow-ghost')").await?;
     let reader = follow(&fixture, &shared_link(&page, true).await?).await?;
     reader.says("The sender’s moves:").await?;
     reader.says("drop Accept n1 → n2").await?;

@@ -5,8 +5,6 @@
 //! was most like it in the old run at about the same tick. If the old outcome then returns, the change was luck.
 
 use super::MessageName;
-use crate::node::{Kind, NodeId};
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// What the draws for one message depend on.
@@ -17,16 +15,20 @@ pub(super) struct MessageKey {
     pub copy: u32,
 }
 
-/// The keys of the draws of one kind, each with its tick, in order.
-type Draws<K> = Vec<(u64, K)>;
+/// What the draw for one timer depends on.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+struct TimerKey {
+    /// The digest of its node and its name.
+    timer: u64,
+    /// How often it has been set.
+    count: u32,
+}
 
-/// The draws of a run.
+/// The keys of a run's draws, each with its tick, in order.
 #[derive(Clone, Default, Debug)]
 pub struct DrawLog {
-    /// By sender, receiver and kind.
-    messages: BTreeMap<(NodeId, NodeId, Kind), Draws<MessageKey>>,
-    /// How often each timer had been set, by the digest of its node and name.
-    timers: BTreeMap<u64, Draws<u32>>,
+    messages: Vec<(u64, MessageKey)>,
+    timers: Vec<(u64, TimerKey)>,
     /// A draw stands in for another only within this many ticks.
     reach_ticks: u64,
 }
@@ -46,30 +48,35 @@ impl Dice {
 
     /// Returns the key with which to draw for a message that is sent at this tick.
     pub fn message_key(&mut self, own: MessageKey, tick: u64) -> MessageKey {
-        let series = (own.name.from, own.name.to, own.name.label.kind);
+        let series = |key: &MessageKey| (key.name.from, key.name.to, key.name.label.kind);
         match self {
             Self::Fresh => {}
-            Self::Recording(log) => log.messages.entry(series).or_default().push((tick, own)),
-            Self::Pinned(log) => return nearest(log.messages.get(&series), own, tick, log.reach_ticks),
+            Self::Recording(log) => log.messages.push((tick, own)),
+            Self::Pinned(log) => return log.nearest(&log.messages, own, tick, |key| series(key) == series(&own)),
         }
         own
     }
 
-    /// Returns the count with which to draw for a timer that is set at this tick. `timer` names the timer and its node.
-    pub fn timer_count(&mut self, timer: impl FnOnce() -> u64, own: u32, tick: u64) -> u32 {
+    /// Returns the count with which to draw for a timer that is set at this tick. `digest` names it and its node.
+    pub fn timer_count(&mut self, digest: impl FnOnce() -> u64, count: u32, tick: u64) -> u32 {
         match self {
             Self::Fresh => {}
-            Self::Recording(log) => log.timers.entry(timer()).or_default().push((tick, own)),
-            Self::Pinned(log) => return nearest(log.timers.get(&timer()), own, tick, log.reach_ticks),
+            Self::Recording(log) => log.timers.push((tick, TimerKey { timer: digest(), count })),
+            Self::Pinned(log) => {
+                let own = TimerKey { timer: digest(), count };
+                return log.nearest(&log.timers, own, tick, |key| key.timer == own.timer).count;
+            }
         }
-        own
+        count
     }
 }
 
-/// Among the draws of the nearest tick, prefers the own key, so that an unedited run repeats itself.
-fn nearest<K: Copy + PartialEq>(draws: Option<&Draws<K>>, own: K, tick: u64, reach_ticks: u64) -> K {
-    let draws = draws.map_or(&[][..], |draws| draws);
-    let first = draws.partition_point(|(at, _)| at.saturating_add(reach_ticks) < tick);
-    let near = draws[first..].iter().take_while(|(at, _)| *at <= tick.saturating_add(reach_ticks));
-    near.min_by_key(|(at, key)| (at.abs_diff(tick), *key != own)).map_or(own, |(_, key)| *key)
+impl DrawLog {
+    /// Among the draws of the nearest tick, prefers the own key, so that an unedited run repeats itself.
+    fn nearest<K: Copy + PartialEq>(&self, draws: &[(u64, K)], own: K, tick: u64, is_alike: impl Fn(&K) -> bool) -> K {
+        let first = draws.partition_point(|(at, _)| at.saturating_add(self.reach_ticks) < tick);
+        let near = draws[first..].iter().take_while(|(at, _)| *at <= tick.saturating_add(self.reach_ticks));
+        let alike = near.filter(|(_, key)| is_alike(key));
+        alike.min_by_key(|(at, key)| (at.abs_diff(tick), *key != own)).map_or(own, |(_, key)| *key)
+    }
 }

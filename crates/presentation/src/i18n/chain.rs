@@ -7,7 +7,10 @@ catalogue! {
         why: "Why" | "为什么",
         outcomes: "Ask why an outcome came about" | "追问某个结果的原因",
         no_outcome: "Once something is decided, you can ask why here." | "有了结果之后，可以在这里追问原因。",
+        use_flow: "Click an outcome in the flow to ask why." | "点击消息流中的某个结果，即可追问原因。",
         ask_again: "Ask why again" | "继续追问",
+        after_edit: "After your edit" | "修改之后",
+        undo: "Undo the edit" | "撤销这次修改",
         back: "Back to the previous question" | "回到上一个问题",
         close: "Close the explanation" | "关闭解释",
     }

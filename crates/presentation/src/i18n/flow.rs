@@ -35,10 +35,13 @@ catalogue! {
         refused: "busy, refuses" | "正忙，拒绝",
         reports: "{kind}, reports" | "{kind}，报告",
         is_chosen: "{value} is chosen" | "{value} 被选定",
-        is_chosen_again: "{value} is chosen again" | "{value} 再次被选定",
+        is_chosen_again: "{value} is chosen again" | "{value} 再次选定",
         will_be_chosen: "{value} will be chosen" | "{value} 将被选定",
         is_committed: "{value} is committed" | "{value} 已提交",
         will_be_committed: "{value} will be committed" | "{value} 将被提交",
+        was_chosen: "{value} was chosen" | "原先选定 {value}",
+        was_committed: "{value} was committed" | "原先提交 {value}",
+        had_won: "{node} had won" | "原先 {node} 当选",
         voted_in: "{nodes} voted in {ballot}" | "{nodes} 在 {ballot} 投票",
         stored_on: "on {nodes}" | "已存于 {nodes}",
         heartbeats: "heartbeats" | "心跳",
@@ -112,6 +115,7 @@ catalogue! {
         unanswered: "{client} gets fewer answers" | "{client} 得到的答复会变少",
         also_answered: "{client} gets more answers" | "{client} 得到的答复会变多",
         other_answer: "{client} gets a different answer" | "{client} 会得到不同的答复",
+        named_answer: "{client} gets the answer “{now}” instead of “{was}”" | "{client} 得到的答复是“{now}”，而不是“{was}”",
         other_leader: "{now} becomes the leader instead of {was}" | "成为领导者的是 {now}，而不是 {was}",
         no_leader: "{leader} wins one election fewer" | "{leader} 会少当选一次",
         also_leads: "{leader} wins another election" | "{leader} 会在又一次选举中当选",
@@ -144,7 +148,11 @@ pub fn preview_sentence(lang: Lang, premise: &str, consequence: &Consequence, ke
         Change::Reorders(first, second) => fill(words.reorders, &[("first", &name(first)), ("second", &name(second))]),
         Change::Unanswered(client) => fill(words.unanswered, &[("client", client)]),
         Change::AlsoAnswered(client) => fill(words.also_answered, &[("client", client)]),
-        Change::OtherAnswer(client) => fill(words.other_answer, &[("client", client)]),
+        Change::OtherAnswer { client, was: Some(was), now: Some(now) } => {
+            let [was, now] = [was, now].map(|answer| shortened(answer.as_str(), 32));
+            fill(words.named_answer, &[("client", client), ("was", &was), ("now", &now)])
+        }
+        Change::OtherAnswer { client, .. } => fill(words.other_answer, &[("client", client)]),
         Change::OtherLeader { was, now } => fill(words.other_leader, &[("was", was), ("now", now)]),
         Change::NoLeader(leader) => fill(words.no_leader, &[("leader", leader)]),
         Change::AlsoLeads(leader) => fill(words.also_leads, &[("leader", leader)]),

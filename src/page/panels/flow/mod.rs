@@ -199,7 +199,10 @@ impl FlowProps {
 fn lit_chain(props: &FlowProps, layout: &Layout, hand: &Hand) -> Html {
     let Some(chain) = props.chain().filter(|_| !hand.is_dragging()) else { return Html::default() };
     let pointed = props.inquiry.as_ref().and_then(|inquiry| inquiry.pointed);
-    part::panels(|| layout.chain(chain, pointed)).iter().map(render_shapes).collect()
+    let ghost = props.inquiry.as_ref().and_then(|inquiry| inquiry.answer()?.ghost.as_ref());
+    let layers =
+        || ghost.map(|ghost| layout.ghost(ghost)).into_iter().chain(layout.chain(chain, pointed)).collect::<Vec<_>>();
+    part::panels(layers).iter().map(render_shapes).collect()
 }
 
 /// Scrolls to the step that the user points at, or else to the start of a new chain.

@@ -3,12 +3,18 @@
 use super::arrows::{Arrow, Weight};
 use super::layout::{CROSS_RADIUS, Item, ItemKind, Layout};
 use super::overlay::Overlay;
-use super::paint::{Depth, Painter, Sheet};
-use super::tags::TagKind;
+use super::paint::{Depth, Painter, Sheet, line};
+use super::tags::{Tag, TagKind};
+use super::words::{Words, value_name};
+use crate::drawing::area::Area;
 use crate::drawing::brush::{Brush, Paint};
+use crate::drawing::hues::DrawnValue;
 use crate::drawing::points::Point;
 use crate::drawing::stage::figure::{Emphasis, Figure, StageText, circle};
-use paxos_session::why::{Chain, Fact, Link};
+use crate::i18n::fill::fill;
+use crate::i18n::flow::FlowWords;
+use crate::i18n::naming::node_list;
+use paxos_session::why::{Chain, Fact, Ghost, Link};
 
 const NUMBER_RADIUS: f64 = 10.0;
 
@@ -39,6 +45,61 @@ impl Layout {
         [painter.sheet.figure(), overlay.sheet.figure(), self.numbers(chain, pointed)]
     }
 
+    /// Paints the outcome that an edit has undone: hollow, dashed, and at its old tick.
+    pub fn ghost(&self, ghost: &Ghost) -> Figure {
+        let frame = &self.frame;
+        let value = ghost.value.as_ref().map(|value| DrawnValue::new(value, &self.chart.colors));
+        let place = self.place_of(ghost.tick).min(self.end());
+        let lanes: Vec<f64> = ghost.nodes.iter().map(|node| frame.lanes[self.chart.lane_of(*node)]).collect();
+        let block = frame.block(&self.ghost_words(ghost, value.as_ref()), 54.0);
+        let label = self.ghost_area(place, frame.length_of(&block) + 12.0);
+        let ends = || lanes.iter().copied().chain(label.map(|area| frame.split(area.middle).1));
+        let [from, to] =
+            [ends().fold(frame.breadth, f64::min), ends().fold(0.0, f64::max)].map(|at| frame.point(place, at));
+        let outline = Brush::shape(Paint::Panel, Paint::Value, 1.25);
+        let mut sheet = Sheet::default();
+        sheet.add(Depth::Ground, Brush::line(Paint::Value, 1.25).dashed("4 4"), value.as_ref(), &line(from, to));
+        for lane in &lanes {
+            sheet.add(Depth::Labels, outline, value.as_ref(), &circle(frame.point(place, *lane), 4.5));
+        }
+        if let Some(area) = label {
+            sheet.add(
+                Depth::Labels,
+                outline.dashed("4 3").named("flow-ghost"),
+                value.as_ref(),
+                &area.rounded_path(5.0),
+            );
+            sheet.texts.extend(block.texts(area, None, value.as_ref()).map(|text| text.painted(Paint::Value)));
+        }
+        sheet.figure()
+    }
+
+    fn ghost_words(&self, ghost: &Ghost, value: Option<&DrawnValue>) -> Words {
+        let words = FlowWords::of(self.chart.lang);
+        let text = match value {
+            Some(value) => {
+                let template = if self.chart.protocol.keeps_log() { words.was_committed } else { words.was_chosen };
+                fill(template, &[("value", &value_name(value, self.chart.lang))])
+            }
+            None => fill(words.had_won, &[("node", &node_list(self.chart.lang, &ghost.nodes))]),
+        };
+        Words::new(text, "")
+    }
+
+    /// Returns a box in the outermost row that is free, or else in one that has no outcome there.
+    fn ghost_area(&self, place: f64, length: f64) -> Option<Area> {
+        let frame = &self.frame;
+        let start = (place - 8.0).min(self.length - length - 2.0);
+        let rows = frame.rows.near.iter().rev().chain(&frame.rows.far);
+        let areas = rows
+            .map(|row| frame.area(start, length, row.middle, if frame.is_vertical { row.size - 4.0 } else { 22.0 }));
+        let meets = |area: &Area, is_wanted: fn(&Tag) -> bool| {
+            self.tags.iter().any(|tag| is_wanted(tag) && tag.area.meets(area))
+        };
+        let free = areas.clone().find(|area| !meets(area, |_| true));
+        free.or_else(|| areas.clone().find(|area| !meets(area, |tag| matches!(tag.kind, TagKind::Outcome(_)))))
+    }
+
     /// Returns the place of each link's number, unless the picture lacks its event.
     pub fn number_places(&self, chain: &Chain) -> Vec<Option<Point>> {
         let mut places: Vec<Option<Point>> = Vec::new();
@@ -64,8 +125,9 @@ impl Layout {
     fn places_for(&self, link: &Link) -> Vec<Point> {
         let frame = &self.frame;
         let apart = 2.4 * NUMBER_RADIUS;
-        if let Fact::Mishap { id, .. } = link.step.fact
-            && let Some(way) = self.chart.arrow_index(id).map(|index| self.ways[index])
+        if matches!(link.step.fact, Fact::Mishap { .. } | Fact::Unheard { .. })
+            && let Some(way) =
+                link.messages.first().and_then(|id| self.chart.arrow_index(*id)).map(|index| self.ways[index])
         {
             let (along, across) = frame.split(way.stop.unwrap_or(way.line.at(0.3)));
             let aside = if way.stop.is_some() { CROSS_RADIUS + NUMBER_RADIUS + 3.0 } else { 0.0 };

@@ -104,11 +104,13 @@ pub(super) struct OutcomeMark {
     /// The title while the cursor is before the step.
     pub future_title: String,
     pub detail: String,
+    /// Whether it is only a step on the way, which has no chain.
+    pub is_story: bool,
 }
 
 impl OutcomeMark {
     fn of_failure(step: usize, lanes: Vec<usize>, title: String) -> Self {
-        Self { step, value: None, lanes, future_title: title.clone(), title, detail: String::new() }
+        Self { step, value: None, lanes, future_title: title.clone(), title, detail: String::new(), is_story: false }
     }
 }
 
@@ -231,7 +233,8 @@ impl Chart {
 
     fn story_step(&self, label: &StoryLabel) -> Option<OutcomeMark> {
         let step = self.step_of(label.position.checked_sub(1)?)?;
-        Some(OutcomeMark::of_failure(step, vec![self.find_lane(label.node)?], label.text.clone()))
+        let mark = OutcomeMark::of_failure(step, vec![self.find_lane(label.node)?], label.text.clone());
+        Some(OutcomeMark { is_story: true, ..mark })
     }
 
     /// `chosen` has the earlier choices. A log gets no mark for a value that a later ballot chooses again.
@@ -275,6 +278,7 @@ impl Chart {
                 title: fill(title, &[("value", &name)]),
                 future_title: fill(future_title, &[("value", &name)]),
                 detail: if has_quorum { detail } else { String::new() },
+                is_story: false,
             });
         }
         all

@@ -73,6 +73,7 @@ impl Layout {
                 TagKind::Pin(index) => Target::Pin(chart.pins[index].line),
                 TagKind::Fold(index) => Target::Fold(chart.folds[index].ticks.start, chart.folds[index].ticks.end),
                 TagKind::Reply(index) => Target::Message(chart.arrows[index].id),
+                TagKind::Outcome(index) if chart.outcomes[index].is_story => return None,
                 TagKind::Outcome(_) => Target::Outcome(chart.event_of(tag.step)?),
                 TagKind::Flag(_) => return None,
             };

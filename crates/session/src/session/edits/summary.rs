@@ -20,7 +20,11 @@ pub enum Change {
     Reorders(Value, Value),
     Unanswered(NodeId),
     AlsoAnswered(NodeId),
-    OtherAnswer(NodeId),
+    OtherAnswer {
+        client: NodeId,
+        was: Option<Value>,
+        now: Option<Value>,
+    },
     OtherLeader {
         was: NodeId,
         now: NodeId,
@@ -178,7 +182,7 @@ fn other_answer(was: &Timed<(NodeId, Option<Value>)>, now: &Timed<(NodeId, Optio
     Some(match count(now).cmp(&count(was)) {
         std::cmp::Ordering::Less => Change::Unanswered(client),
         std::cmp::Ordering::Greater => Change::AlsoAnswered(client),
-        std::cmp::Ordering::Equal => Change::OtherAnswer(client),
+        std::cmp::Ordering::Equal => Change::OtherAnswer { client, was: one?.1.clone(), now: other?.1.clone() },
     })
 }
 

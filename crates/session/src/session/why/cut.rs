@@ -112,12 +112,17 @@ fn says(step: &Step, outcome: &Step) -> bool {
     }
 }
 
-/// Returns the steps of the outcome's chain, in the order of time.
-pub(super) fn steps(outcome: &Step, record: &Record<'_>) -> Vec<Step> {
+/// Returns the steps of the outcome's chain, in the order of time. An `edit` is always among them.
+pub(super) fn steps(edit: Option<Step>, outcome: &Step, record: &Record<'_>) -> Vec<Step> {
     let mut found = walk(outcome, record);
     let last = found.iter().position(|it| says(&it.step, outcome)).map_or(outcome.clone(), |at| found.remove(at).step);
     found.retain(|it| it.step.event <= last.event);
     let mut kept: Vec<Found> = Vec::new();
+    if let Some(edit) = edit.filter(|edit| edit.event <= last.event) {
+        // The walk may know what the message's receiver misses.
+        let walked = found.iter().position(|it| is_same(&it.step, &edit));
+        kept.push(walked.map_or(Found { step: edit, depth: 1 }, |index| found.remove(index)));
+    }
     while kept.len() + 1 < MAX_CHAIN_STEPS {
         let cost = |it: &Found| {
             let alike = kept.iter().filter(|other| discriminant(&other.step.fact) == discriminant(&it.step.fact));

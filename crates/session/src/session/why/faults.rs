@@ -49,7 +49,7 @@ impl Record<'_> {
         Step { event, node: message.to, fact: Fact::Mishap { id, message, mishap, missed: None } }
     }
 
-    fn loss(&self, id: u32, by_event: usize) -> Option<Step> {
+    pub fn loss(&self, id: u32, by_event: usize) -> Option<Step> {
         let end = self.messages[id as usize].end.as_ref().filter(|end| end.event <= by_event)?;
         Some(self.mishap(id, end.event, Mishap::Lost(end.lost?)))
     }

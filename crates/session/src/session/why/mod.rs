@@ -6,6 +6,8 @@
 //!    that several protocols share, and `faults` follows a missed message to the fault that stopped it.
 //! 3. `cut` walks back from an outcome along those rules, and keeps the few steps that explain the most.
 //!
+//! After an edit, `turn` finds the outcome that is new, and starts its chain at the edit.
+//!
 //! A fact is true of the run whichever chain it appears in. Only the choice of steps is a matter of judgement.
 
 mod ballots;
@@ -15,9 +17,11 @@ mod faults;
 mod log;
 mod protocol;
 mod record;
+mod turn;
 
 pub use cut::MAX_CHAIN_STEPS;
 pub use fact::{Entry, Fact, Mishap, Objection, Step};
+pub use turn::{Ghost, Turn};
 
 use crate::session::RunHistory;
 use paxos_engine::node::Kind;
@@ -81,8 +85,15 @@ impl<'a> Chains<'a> {
 
     /// Explains an outcome, or any step of another chain.
     pub fn chain(&self, outcome: &Step) -> Chain {
+        self.chain_from(None, outcome)
+    }
+
+    fn chain_from(&self, edit: Option<Step>, outcome: &Step) -> Chain {
         let link = |step: Step| Link { messages: self.messages_of(&step), step };
-        Chain { outcome: outcome.clone(), links: cut::steps(outcome, &self.record).into_iter().map(link).collect() }
+        Chain {
+            outcome: outcome.clone(),
+            links: cut::steps(edit, outcome, &self.record).into_iter().map(link).collect(),
+        }
     }
 
     fn messages_of(&self, step: &Step) -> Vec<u32> {
@@ -104,6 +115,11 @@ impl<'a> Chains<'a> {
                 let reply = trigger(step);
                 let request = reply.and_then(|id| record.delivered(record.messages[id as usize].sent_by));
                 request.into_iter().chain(reply).collect()
+            }
+            Fact::Unheard { ballot, .. } => {
+                let promises = |fact: &Fact| matches!(fact, Fact::Promises { ballot: own, .. } if own == ballot);
+                let promise = record.last_of(step.node, step.event, promises);
+                promise.map(|promise| record.sent(promise.event, &[Kind::Promise])).unwrap_or_default()
             }
             fact if fact.is_state() => Vec::new(),
             _ => Vec::from_iter(trigger(step)),
