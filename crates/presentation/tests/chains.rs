@@ -386,7 +386,8 @@ fn check_random_run(config: &ChaosConfig, seed: u64, name: &str) -> BTreeSet<Str
 #[test]
 fn every_step_from_a_drop_to_its_new_outcome_is_true() {
     let failover = "protocol raft\nlatency 6..9\nat 0 fire n1\nat 50 propose c1 \"x=1\"\nat 68 crash n1\nrun to 500";
-    for text in [DUEL, failover] {
+    let duel = "latency 6..9\nseed 5\nat 0 propose n1 \"blue\"\nat 17 propose n3 \"green\"\nrun";
+    for text in [duel, failover] {
         let old = played(&format!("paxos 1\n{text}"));
         let previewer = old.previewer().expect("a previewer");
         let mut turns = 0;

@@ -49,7 +49,6 @@ pub fn App() -> Html {
     let waits_for_flow = arrangement.picture != Picture::Stage && !is_below_stage || page.shown.facts.is_live;
     let has_flow = use_part("flow", waits_for_flow);
     use_later_part("flow");
-    use_later_part("panels");
     let panel = use_panel(&regions, &page, (arrangement.why && has_panels).then_some(&page.shown));
     let flow_or_room = || {
         if has_flow {

@@ -146,8 +146,7 @@ impl AppState {
 
     /// Playback would close the chain at once, and a frame has no dock.
     fn edit_and_answer(&mut self, edit: &Edit) {
-        let can_answer = !self.route.is_embedded && self.conditions.loaded.contains(PartSet::named(["panels"]));
-        let old = can_answer.then(|| self.session().clone());
+        let old = (!self.route.is_embedded).then(|| self.session().clone());
         if part::flow(|| self.edit(edit))
             && let Some(old) = old.filter(|_| !self.page.playing)
         {
