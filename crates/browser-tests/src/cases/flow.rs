@@ -69,6 +69,13 @@ pub async fn decider(page: &Page) -> Result<Point> {
     point_on(page, ".flow-marker", 0.88).await
 }
 
+/// The chain of the turning drop takes the caption's place until it is closed.
+async fn read_the_answer(page: &Page) -> Result<()> {
+    page.says("After your edit, green is chosen instead of blue.").await?;
+    page.click("button", "Close the explanation").await?;
+    page.says("“green” is chosen, because of one lost message.").await
+}
+
 async fn a_duel_is_turned_and_shared_in_seven_clicks(fixture: Fixture) -> Result<()> {
     let page = just_play(&fixture, &Preferences::default()).await?;
     duel(&page).await?;
@@ -202,7 +209,7 @@ async fn a_pen_previews_a_drop_as_a_finger_does(fixture: Fixture) -> Result<()> 
         vec![],
     )
     .await?;
-    page.says("“green” is chosen, because of one lost message.").await?;
+    read_the_answer(&page).await?;
     fixture.expect_no_errors(&page).await
 }
 
@@ -221,7 +228,7 @@ async fn a_phone_shows_every_cluster_whole_and_drops_by_touch(fixture: Fixture) 
     stroke(&page, "touch", &[decider(&page).await?]).await?;
     page.says(TURNED).await?;
     page.tap("button", "Drop").await?;
-    page.says("“green” is chosen, because of one lost message.").await?;
+    read_the_answer(&page).await?;
     page.tap("button", "Stage").await?;
     for protocol in ["Multi-Paxos", "Raft", "Zab", "ZooKeeper", "Paxos"] {
         page.click("button", &format!("Switch to {protocol}")).await?;
