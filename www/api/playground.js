@@ -5,7 +5,7 @@
 /** @typedef {import("./paxos.js").Command} Command */
 /** @typedef {import("./paxos.js").Playground} Declared */
 /** @typedef {string | number | undefined} Moment */
-/** @typedef {Omit<Declared, "export"> & { export(format: string, from: Moment, to: Moment, dark: boolean, chinese: boolean): string }} Run */
+/** @typedef {Omit<Declared, "export" | "why"> & { why(chinese: boolean): import("./paxos.js").Why, export(format: string, from: Moment, to: Moment, dark: boolean, chinese: boolean): string }} Run */
 /** wasm-bindgen's exports. @typedef {{ Playground: { new (text: string): Run, open(link: string): Run } }} Core */
 
 /** @type {() => Core} */
