@@ -220,7 +220,7 @@ pub enum Fact {
     Undecided,
     /// This value is chosen, but no server has learned that by the end.
     Unknown(Value),
-    /// Nobody has won this round or term by the end.
+    /// No candidate has won this round or term when the run ends.
     Unelected(u32),
     /// At the end, the node still leads this ballot, although a later one has a leader.
     StillLeads(Ballot),

@@ -76,7 +76,7 @@ impl<'a> Record<'a> {
         self.event_count.checked_sub(1)
     }
 
-    /// Whether somebody asked for the value. No-ops and the entries of sessions are the protocol's own.
+    /// Whether a user requested the value. The protocol itself creates no-ops and session entries.
     pub fn is_requested(&self, value: &Value) -> bool {
         self.colors.of(value.as_str()).or_else(|| self.colors.of(operation(value).as_str())).is_some()
     }
