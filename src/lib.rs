@@ -86,14 +86,13 @@
 //! In the flow, a drop is an edit of the whole run, which keeps the later lines. In *Just play*, a drop on the stage
 //! takes this path too if later commands exist.
 //!
-//! 1. The user points at an arrow. In `page/panels/flow`, `input.rs` passes the pointer to `hand.rs`, and `card.rs`
-//!    asks `Previewer::preview` what `Edit::Drop` would change. That plays a copy of the run with the edit, and
-//!    `session/edits/summary.rs` compares the two. A replay with the draws of `sim/dice.rs` tells luck from a cause.
-//! 2. On a click, `hand.rs` returns `Request::Edit`. `page/screens/flow.rs` dispatches it as `WorkbenchAction::Edit`,
-//!    and `page/state/workbench.rs` calls `Session::edit` in `session/edits/mod.rs`.
-//! 3. `session/edits/lines.rs` adds a `lose` line at tick 0. It names the message by its link, kind and count, so it
-//!    still fits when another edit changes ticks or ballots. The session replaces the branch's lines and replays them.
-//!    It opens a branch only if another one shares those lines.
+//! 1. The user points at an arrow. In `page/panels/flow`, `input.rs` passes the pointer to `hand.rs`, and `preview.rs`
+//!    asks for a `Trial` of `Edit::Drop`. `session/edits/lines.rs` adds a `lose` line, which names the message by its
+//!    link, kind and count, so that it still fits when another edit changes ticks or ballots.
+//! 2. `session/edits/trial.rs` plays a copy of the run from just before that line, one `Slice` at a time, and
+//!    `summary.rs` compares the two. A replay with the draws of `sim/dice.rs` tells luck from a cause.
+//! 3. On a click, `hand.rs` returns `Request::Edit`. `page/state/editing.rs` finishes the same trial, and
+//!    `Session::edit` makes its copy the current branch. It opens a branch only if another one shares those lines.
 //! 4. The `Interceptor` in `sim/awaited.rs` waits until the message is sent, and marks it to be lost halfway. There the
 //!    simulation calls the same `lose` as above. `drawing/flow` then lays out the new run.
 //!
@@ -103,6 +102,7 @@
 //! 2. There, each protocol's file turns its reasons into shared facts, and says what each of them rests on. `cut.rs`
 //!    walks back along those rules, and keeps four steps.
 //! 3. `drawing/flow/chain.rs` lights them, and `page/screens/dock.rs` lists the sentences of `explain/chain.rs`.
+//!    `page/screens/outcome.rs` writes the headline, with the rule that `explain/chain_rule.rs` picks.
 //!    `crates/presentation/tests/chains.rs` checks each kind of step against random runs.
 //!
 //! # Following a click on an answer

@@ -1,70 +1,130 @@
-//! `e2e measure --flow`: times previews, edits and drags in a run of about 2,000 events.
+//! `e2e measure --flow`: how long a preview, an edit and a step of a drag block the page, in a short and a long run.
 
 use crate::measure::open;
 use crate::page::Page;
 use anyhow::{Context, Result};
 use serde_json::json;
 
+const CLUSTER: &str = "paxos 1\nprotocol raft\nnodes 5\nclients 2\nlatency 3..9\ntimeout 100\n";
 /// Five servers that commit a few dozen commands.
 pub const BUSY: &str = "paxos 1\nprotocol raft\nnodes 5\nclients 2\nload 60 pause 5\nlatency 3..9\ntimeout 100\n";
 
-/// Returns the milliseconds from each input to its next frame, and the number of events. The pointer's events are
-/// made in the page, so that the driver's own delay does not count.
+/// The rest of each run's text, and the end of the timeline at which the flow is edited. The first run is the base.
+const RUNS: [(&str, &str); 3] = [
+    ("load 3 pause 5\n", "min"),
+    ("load 980 pause 5\nrun to 31000\n", "min"),
+    ("load 980 pause 5\nrun to 31000\n", "max"),
+];
+
+/// For each input, returns the longest task or frame until the page has done all that follows from it, and that whole
+/// time. The pointer's events are made in the page, so that the driver's own delay does not count.
 const TIME: &str = "
     const [done] = arguments, sheet = document.querySelector('.flow-sheet');
     const drawn = () => new Promise((then) => requestAnimationFrame(() => setTimeout(then)));
-    const rest = () => new Promise((then) => setTimeout(then, 150));
+    const works = () => document.querySelector('.flow.is-busy') || /Playing the rest|Reading the run/.test(document.querySelector('.app').textContent);
     sheet.setPointerCapture = () => {};
     const send = (type, { x, y }) => sheet.dispatchEvent(new PointerEvent(type, { clientX: x, clientY: y, isPrimary: true }));
-    const timed = async (act) => { await drawn(); const start = performance.now(); act(); await drawn(); return performance.now() - start };
+    const timed = async (act, waits = true) => {
+        await drawn();
+        const start = performance.now(), channel = new MessageChannel();
+        let last = start, block = 0;
+        channel.port1.onmessage = () => {
+            block = Math.max(block, performance.now() - last);
+            last = performance.now();
+            channel.port2.postMessage(0);
+        };
+        channel.port2.postMessage(0);
+        act();
+        do await drawn(); while (waits && works());
+        const whole = performance.now() - start;
+        await drawn();
+        channel.port1.close();
+        return [block, whole];
+    };
     const point = (turn) => {
         const arrows = document.querySelector('.flow-past .line-value[stroke-width=\"2\"]:not([opacity])');
-        const at = arrows.getPointAtLength(arrows.getTotalLength() * (turn * 0.618 % 1) * 0.3);
+        const at = arrows.getPointAtLength(arrows.getTotalLength() * (turn * 0.618 % 1));
         return at.matrixTransform(arrows.getScreenCTM());
     };
     (async () => {
-        const times = { preview: [], edit: [], drag: [], marking: [] };
-        for (let turn = 1; turn < 200 && times.edit.length < 15; turn += 1) {
+        const times = { preview: [], edit: [], drag: [] };
+        for (let turn = 1; turn < 400 && times.edit.length < 5; turn += 1) {
             send('pointerleave', {});
-            const at = point(turn), preview = await timed(() => send('pointermove', at));
+            const at = point(window.turn = (window.turn ?? 0) + 1);
+            if (at.x < 200 || at.x > innerWidth - 200) continue;
+            const preview = await timed(() => send('pointermove', at));
             if (!document.querySelector('.flow-card')?.textContent.includes('Without this message')) continue;
             times.preview.push(preview);
             send('pointerdown', at);
-            for (let step = 1; step < 6; step += 1) times.drag.push(await timed(() => send('pointermove', { x: at.x + 20 * step, y: at.y })));
+            for (let step = 1; step < 5; step += 1) times.drag.push(await timed(() => send('pointermove', { x: at.x + 20 * step, y: at.y }), false));
             send('pointercancel', at);
-            await rest();
+            await timed(() => send('pointermove', at));
             times.edit.push(await timed(() => { send('pointerdown', at); send('pointerup', at) }));
-            document.querySelector('.undo-tool').click();
-            await rest();
+            // The run is saved a little later, which would count towards the next preview.
+            await new Promise((then) => setTimeout(then, 500));
         }
-        document.querySelector('.flow-deciders input').click();
-        for (let frame = 0; frame < 100; frame += 1) times.marking.push(await timed(() => {}));
         done(times);
     })();";
 
+const INPUTS: [(&str, &str); 3] = [("preview", "a preview"), ("edit", "an edit"), ("drag", "a step of a drag")];
+/// The runs take turns, so that a busy machine slows them all alike.
+const ROUNDS: usize = 3;
+
+/// The longest block and the whole time of each sample.
+type Samples = Vec<[f64; 2]>;
+
 pub async fn run(page: &Page, url: &str, slow: f64) -> Result<()> {
-    open(page, url, slow).await?;
-    page.drop_file(&format!("{BUSY}run to 1950\n")).await?;
-    page.until("the flow is drawn", "return document.querySelector('.flow-deciders')").await?;
-    let seek = "const slider = document.querySelector('.scrubber input');
-        slider.value = slider[arguments[0]];
-        slider.dispatchEvent(new Event('input', { bubbles: true }))";
-    for end in ["max", "min"] {
-        page.script(seek, vec![json!(end)]).await?;
-        page.settle().await?;
+    let mut samples: [[Samples; INPUTS.len()]; RUNS.len()] = Default::default();
+    let mut names = vec![String::new(); RUNS.len()];
+    for (index, (text, end)) in (0..ROUNDS).flat_map(|_| RUNS.into_iter().enumerate()) {
+        open(page, url, slow).await?;
+        names[index] = format!(
+            "{} events, edited near the {}",
+            show(page, text, end).await?,
+            if end == "min" { "start" } else { "end" }
+        );
+        let times = page.browser.client.execute_async(TIME, vec![]).await?;
+        for (all, (key, _)) in samples[index].iter_mut().zip(INPUTS) {
+            all.extend(serde_json::from_value::<Samples>(times[key].clone())?);
+        }
     }
-    println!(
-        "  the run              {}",
-        page.text_of("return document.querySelector('.scrubber input').ariaValueText").await?
-    );
-    let times = page.browser.client.execute_async(TIME, vec![]).await?;
-    for (key, name) in
-        [("preview", "a preview"), ("edit", "an edit"), ("drag", "a step of a drag"), ("marking", "a frame, marking")]
-    {
-        let mut all: Vec<f64> = serde_json::from_value(times[key].clone())?;
-        all.sort_by(f64::total_cmp);
-        let at = |share: usize| all.get(all.len() * share / 100).with_context(|| format!("no time for {name}"));
-        println!("  {name:<20} {:.0} ms at the median, {:.0} ms at the 90th percentile", at(50)?, at(90)?);
+    for (name, of_run) in names.iter().zip(&samples) {
+        println!("  {name}");
+        for ((all, base), (_, input)) in of_run.iter().zip(&samples[0]).zip(INPUTS) {
+            let block = median(all, 0).context(input)?;
+            let ratio = block / median(base, 0)?;
+            println!(
+                "    {input:<18} blocks for {block:.0} ms ({ratio:.2} times), and takes {:.0} ms",
+                median(all, 1)?
+            );
+        }
     }
     Ok(())
+}
+
+/// Plays a run to its end, and goes to one end of it. Returns the number of its events.
+async fn show(page: &Page, text: &str, end: &str) -> Result<String> {
+    const SEEK: &str = "const slider = document.querySelector('.scrubber input');
+        slider.value = slider[arguments[0]];
+        slider.dispatchEvent(new Event('input', { bubbles: true }))";
+    const EVENTS: &str = "return document.querySelector('.scrubber input').ariaValueText.match(/\\d+$/)[0]";
+    page.drop_file(&format!("{CLUSTER}{text}")).await?;
+    page.click("button", "Flow").await?;
+    page.until("the flow is drawn", "return document.querySelector('.flow-deciders')").await?;
+    // The timeline of a long run grows as the run is played.
+    let seeks = if text.contains("run to") { &["max", "max"][..] } else { &["max"] };
+    for end in seeks.iter().chain([&end]) {
+        page.script(SEEK, vec![json!(end)]).await?;
+        page.settle().await?;
+    }
+    let is_ready =
+        "return !document.querySelector('.flow.is-busy') && !document.body.textContent.includes('Reading the run')";
+    page.until("the run is read", is_ready).await?;
+    page.text_of(EVENTS).await
+}
+
+fn median(samples: &Samples, column: usize) -> Result<f64> {
+    let mut all: Vec<f64> = samples.iter().map(|sample| sample[column]).collect();
+    all.sort_by(f64::total_cmp);
+    all.get(all.len() / 2).copied().context("no time was measured")
 }

@@ -9,7 +9,10 @@ const MORE: &str = ".more-button";
 
 /// The selector of each menu's button, and how the names of its items begin.
 const MENUS: [(&str, &[&str]); 4] = [
-    (".protocol-button", &["Switch to ", "New run", "Guided story", "Examples", "新建运行", "带解说的示例"]),
+    (
+        ".protocol-button",
+        &["Switch to ", "5 servers", "New run", "Guided story", "Examples", "新建运行", "带解说的示例"],
+    ),
     (
         MORE,
         &[

@@ -40,7 +40,7 @@ impl ChainList {
         let history = session.history();
         let writer = ChainWriter { protocol: session.scenario().settings.protocol, lang };
         let chains = Chains::new(history, history.event_count());
-        let step = |Link { step, messages }: &Link| StepObject {
+        let step = |Link { step, messages, .. }: &Link| StepObject {
             text: writer.sentence(step),
             moment: history.moments()[step.event].to_string(),
             node: step.node.to_string(),

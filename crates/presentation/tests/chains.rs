@@ -401,10 +401,31 @@ fn every_step_from_a_drop_to_its_new_outcome_is_true() {
             let is_drop = |link: &Link| matches!(link.step.fact, Fact::Mishap { id, .. } if Edit::Drop(id) == edit);
             assert!(turn.chain.links.iter().any(is_drop), "{edit:?}: {turn:#?}");
             turn.chain.links.iter().for_each(|link| check_step(&new, &link.step, text));
+            turn.chain.links.iter().flat_map(|link| &link.before).for_each(|before| check_step(&old, before, text));
             turns += 1;
         }
         assert!(turns > 0, "no drop turns {text}");
     }
+}
+
+#[test]
+fn the_first_decision_that_differs_says_what_happened_before() {
+    let old = played("paxos 1\nlatency 6..9\nseed 5\nat 0 propose n1 \"blue\"\nat 17 propose n3 \"green\"\nrun");
+    let accept = old.history().messages().position(|it| it.name.to_string().starts_with("n1->n2 accept"));
+    let edit = Edit::Drop(accept.expect("an accept") as u32);
+    let change = old.previewer().and_then(|it| it.preview(&edit)).expect("a preview").change;
+    let mut new = old.clone();
+    new.edit(&edit).expect("an edit");
+    new.play_out();
+    let [before, after] = [&old, &new].map(|run| Chains::new(run.history(), usize::MAX));
+    let chain = after.turn(&before, &change).expect("a turn").chain;
+    let writer = ChainWriter { protocol: old.scenario().settings.protocol, lang: Lang::En };
+    let pairs =
+        chain.links.iter().filter_map(|it| Some([writer.sentence(&it.step), writer.verdict(it.before.as_ref()?)]));
+    assert_eq!(
+        pairs.collect::<Vec<_>>(),
+        [["n3 hears of no vote, so it may propose “green”.", "it had to propose “blue”."]]
+    );
 }
 
 fn last_chain(text: &str) -> Vec<String> {

@@ -241,6 +241,12 @@ pub fn focus(id: &str) {
     }
 }
 
+/// Focuses the first matching element. Returns whether there is one.
+pub fn focus_first(selectors: &str) -> bool {
+    let element = document().and_then(|document| document.query_selector(selectors).ok().flatten());
+    element.and_then(|element| element.dyn_into::<HtmlElement>().ok()).is_some_and(|element| element.focus().is_ok())
+}
+
 /// Whether an element other than the body has the focus.
 pub fn has_focus() -> bool {
     let active = document().and_then(|document| document.active_element());

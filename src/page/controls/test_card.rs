@@ -112,7 +112,7 @@ impl Tester {
                 let size = fill(words.found, &[("nodes", &finding.scenario.settings.node_count)]);
                 let body = html! { <p>{evidence_text(lang, evidence)}if !is_refused { {lang.pick(" ", "")}<span class="dim">{size}</span> }</p> };
                 let warnings = warnings.iter().map(|it| html! { <p>{located_error_text(lang, it)}</p> });
-                let watch = (finding.moves > 0 || !is_refused).then(|| self.watch_button(words, open));
+                let watch = (finding.moves > 0 || !is_refused).then(|| self.failure_buttons(words, open));
                 (
                     Some("is-bad"),
                     failure_title(lang, finding, evidence),
@@ -150,13 +150,19 @@ impl Tester {
         })
     }
 
-    fn watch_button(&self, words: &TestWords, open: Callback<()>) -> Html {
+    fn failure_buttons(&self, words: &TestWords, open: Callback<()>) -> Html {
+        let explain = open.reform(|_| platform::reveal("stage"));
         let onclick = self.controller.callback(move |controller| {
             open.emit(());
             controller.play();
             platform::reveal("stage");
         });
-        html! { <button type="button" class="button" {onclick}>{icon(Icon::Play)}{words.watch}</button> }
+        html! {
+            <span class="button-pair">
+                <button type="button" class="button" onclick={explain}>{words.explain}</button>
+                <button type="button" class="button" {onclick}>{icon(Icon::Play)}{words.watch}</button>
+            </span>
+        }
     }
 }
 

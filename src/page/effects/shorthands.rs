@@ -3,7 +3,8 @@
 use super::RunController;
 use crate::page::state::editor::Form;
 use crate::page::state::model::Selection;
-use crate::page::state::{Dialog, EditorAction, Notice, PageAction, PlaybackAction, RunAction};
+use crate::page::state::why::{Question, WhyAction};
+use crate::page::state::{Dialog, EditorAction, Notice, PageAction, PlaybackAction, RunAction, WorkbenchAction};
 use paxos_engine::sim::{Command, Moment};
 use paxos_session::Session;
 use paxos_session::scenario::Scenario;
@@ -27,6 +28,10 @@ impl RunController {
 
     pub fn command(&self, command: Command) {
         self.dispatch(RunAction::Command(command));
+    }
+
+    pub fn ask_why(&self, question: Question) {
+        self.dispatch(WorkbenchAction::Why(WhyAction::Ask(question)));
     }
 
     pub fn undo(&self) {

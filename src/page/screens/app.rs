@@ -30,9 +30,11 @@ use paxos_presentation::course::Panel;
 use paxos_presentation::drawing::stage::scope::StageScope;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::actions::ToolWords;
+use paxos_presentation::i18n::flow::fixity_sentence;
 use paxos_presentation::i18n::shell::ShellLabels;
-use paxos_session::part;
-use yew::{Callback, Html, MouseEvent, classes, component, hook, html, use_effect_with};
+use paxos_session::edits::Fixity;
+use paxos_session::{Session, part};
+use yew::{AttrValue, Callback, Html, MouseEvent, classes, component, hook, html, use_effect_with};
 
 #[component]
 pub fn App() -> Html {
@@ -58,10 +60,8 @@ pub fn App() -> Html {
         }
     };
     let flow_in = |picture| (arrangement.picture == picture).then(flow_or_room);
-    // The flow alone keeps room for the dock. Below a stage, only an open chain takes that room.
-    let is_asked = page.workbench.inquiry.chain().is_some() && arrangement.picture == Picture::Both;
-    let has_dock = (arrangement.picture == Picture::Flow || is_asked) && can_ask_why(&controller, &page);
-    let has_chains = use_part("panels", has_dock);
+    let has_dock = arrangement.picture != Picture::Stage && can_ask_why(&controller, &page);
+    use_later_part("panels");
     let class = classes!(
         "app",
         screen_class(screen),
@@ -83,7 +83,7 @@ pub fn App() -> Html {
                 <Announcer shown={regions.debounced.clone()} playing={page.playing} notice={page.notice.clone()} lang={page.lang}
                     skips_events={page.stage_scope() == StageScope::Values && screen.narrated().is_some()} />
             }
-            if has_dock && has_chains {
+            if has_dock {
                 {dock(&controller, &page)}
             }
             {(*panel).clone()}
@@ -147,9 +147,9 @@ fn stage(regions: &Regions, page: &PageState, arrangement: Arrangement, flow: Op
                 </div>
             }
             if let Some(flow) = flow {
-                <div class="stage-box" id="stage" tabindex="-1">{regions.with_tools(page, hint, flow)}</div>
+                <div class="stage-box" id="stage" tabindex="-1">{regions.with_tools(page, hint.clone(), flow)}</div>
             } else if let Some(beside) = &shown.beside {
-                {regions.both_stages(page, beside, hint)}
+                {regions.both_stages(page, beside, hint.clone())}
             } else {
                 {regions.stage(page, hint)}
             }
@@ -162,18 +162,19 @@ fn stage(regions: &Regions, page: &PageState, arrangement: Arrangement, flow: Op
 }
 
 /// Returns the one line of advice while no tool is armed.
-fn hint(controller: &RunController, page: &PageState, arrangement: Arrangement) -> &'static str {
+fn hint(controller: &RunController, page: &PageState, arrangement: Arrangement) -> AttrValue {
     let (words, view) = (ToolWords::of(page.lang), &page.shown.view);
-    let is_fixed = controller.read(|run| run.previewer().is_none());
-    match arrangement.picture {
+    let fixity = controller.read(Session::fixity);
+    let hint = match arrangement.picture {
         _ if page.workbench.greeting.is_some() => words.shared_hint,
         _ if page.shown.facts.is_live && view.event_count == 0 => words.duel_hint,
-        Picture::Flow if is_fixed => words.line_hint,
         Picture::Stage => words.gestures,
-        Picture::Both if is_fixed => words.gestures,
+        Picture::Both if fixity.is_some_and(|fixity| fixity != Fixity::TooLong) => words.gestures,
+        _ if let Some(fixity) = fixity => return fixity_sentence(page.lang, fixity).into(),
         Picture::Both | Picture::Flow if platform::media_matches("(pointer: coarse)") => words.flow_touch_hint,
         Picture::Both | Picture::Flow => words.flow_hint,
-    }
+    };
+    hint.into()
 }
 
 /// Renders the rows above the stage: the bug lab's settings, alerts, and the caption or the exercise.

@@ -15,6 +15,7 @@ use paxos_protocols::with_protocol;
 use yew::prelude::*;
 
 pub const WIDE: &str = "(min-width: 900px)";
+const MAX_LANES_BELOW_STAGE: usize = 4;
 
 #[derive(Clone, Copy, PartialEq)]
 pub struct Arrangement {
@@ -24,6 +25,8 @@ pub struct Arrangement {
     /// The user's choice, on a screen that offers one.
     chosen: Option<Panels>,
     is_wide: bool,
+    /// Whether the flow has so many lanes that it needs more room.
+    is_crowded: bool,
 }
 
 #[hook]
@@ -39,26 +42,37 @@ pub fn use_arrangement(controller: &RunController, page: &PageState) -> Arrangem
     if page.lecture || (screen != Screen::Playground && screen.level().is_none()) {
         let picture = if screen.shows(Panel::Diagram) && !page.lecture { Picture::Both } else { Picture::Stage };
         let why = screen.shows(Panel::Why) && (page.is_why_open || screen.narrated().is_none());
-        return Arrangement { picture, why, log: true, chosen: None, is_wide };
+        return Arrangement { picture, why, log: true, chosen: None, is_wide, is_crowded: false };
     }
     let (chosen, shown) = (page.workbench.panels, &page.shown);
     // The logs show where two runs differ.
     let opens_log = shown.beside.is_some() || with_protocol!(shown.view.protocol, P => P::OPENS_PANEL);
-    let log = shown.view.log.is_some() && chosen.log.unwrap_or(opens_log && page.editor.is_none());
+    // With the stage and the flow, those panels would leave the flow too little room.
+    let opens_log = opens_log && page.editor.is_none() && !(is_wide && chosen.picture == Some(Picture::Both));
+    let log = shown.view.log.is_some() && chosen.log.unwrap_or(opens_log);
     let needs_room = log || shown.beside.is_some() || page.editor.is_some() || controller.is_exercise();
-    // Only the flow shows the moves of a link's sender.
-    let roomy = if is_wide || !page.workbench.is_shared { Picture::Both } else { Picture::Flow };
+    let is_crowded = shown.view.nodes.len() > MAX_LANES_BELOW_STAGE;
+    // Only the flow shows the moves of a link's sender. A scenario's captions speak of the stage.
+    let prefers_flow = if is_wide { is_crowded && !shown.facts.captioned } else { page.workbench.is_shared };
+    let roomy = if prefers_flow { Picture::Flow } else { Picture::Both };
     let picture = chosen.picture.unwrap_or(if needs_room { Picture::Stage } else { roomy });
     // Beside the editor, Why takes the flow's place.
     let has_no_room = !is_wide || (chosen.why && page.editor.is_some());
     let picture = if picture == Picture::Both && has_no_room { Picture::Stage } else { picture };
-    Arrangement { picture, why: chosen.why, log, chosen: Some(chosen), is_wide }
+    let is_asked = page.workbench.inquiry.chain().is_some();
+    let picture = if is_asked && picture == Picture::Stage { Picture::Flow } else { picture };
+    Arrangement { picture, why: chosen.why, log, chosen: Some(chosen), is_wide, is_crowded }
 }
 
 impl Arrangement {
     pub fn classes(self) -> Classes {
         let flow = (self.picture == Picture::Flow).then_some("shows-only-flow");
-        classes!(self.chosen.map(|_| "has-panels"), flow, (!self.log).then_some("hides-log"))
+        classes!(
+            self.chosen.map(|_| "has-panels"),
+            flow,
+            (!self.log).then_some("hides-log"),
+            self.is_crowded.then_some("has-many-lanes")
+        )
     }
 
     fn shows(self, controller: &RunController, change: impl Fn(&mut Panels)) -> Callback<MouseEvent> {

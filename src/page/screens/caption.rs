@@ -1,7 +1,7 @@
 //! The scenario's caption above the stage. It steps aside when the cluster moves on or the user interferes. A run with
 //! captions always reserves the space, so a caption never covers or shifts a node.
 
-use super::commentary::commentary;
+use super::commentary::outcome_and_commentary;
 use super::guide;
 use crate::page::controls::headline::has_headline;
 use crate::page::controls::misstep;
@@ -9,10 +9,11 @@ use crate::page::effects::RunController;
 use crate::page::panels::protocol::PageHooks;
 use crate::page::state::{Departure, DisplayedRun, PageState, PauseReason};
 use crate::page::widgets::icons::{Icon, icon};
-use crate::page::widgets::markup::authored;
+use crate::page::widgets::markup::authored_with_values;
 use paxos_presentation::i18n::comparison::both_runs;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::guide::GuideWords;
+use paxos_presentation::i18n::navigation::GreetingWords;
 use paxos_presentation::i18n::shell::{bilingual, words};
 use paxos_presentation::i18n::timeline::TimelineWords;
 use paxos_protocols::with_protocol;
@@ -25,23 +26,48 @@ pub fn caption(controller: &RunController, page: &PageState) -> Html {
         let (controller, page, tour) = (controller.clone(), page.clone(), tour.clone());
         return part::questions(|| html! { <guide::Narrator {controller} {page} {tour} /> });
     }
+    let inquiry = super::outcome::inquiry(controller, page);
+    let is_live =
+        page.shown.facts.is_live && page.editor.is_none() && !page.lecture && super::regions::has_part("flow");
+    if let Some(text) = inquiry {
+        return match is_live {
+            true => part::flow(|| super::live::live_row(controller, page, Some(text))),
+            false => html! { <div class="caption">{text}</div> },
+        };
+    }
     if let Some(moves) = page.workbench.greeting.as_ref().filter(|_| !page.lecture) {
         return part::flow(|| super::greeting::greeting(controller, moves, page));
     }
     if page.shown.view.position > 0 && page.shown.caption().is_none() && has_headline(controller, page) {
         return Html::default();
     }
-    if page.shown.facts.is_live && page.editor.is_none() && !page.lecture && super::regions::has_part("flow") {
-        return part::flow(|| super::live::live_row(controller, page));
+    if is_live {
+        return part::flow(|| super::live::live_row(controller, page, None));
+    }
+    let is_unplayed = page.shown.view.position == 0 && page.shown.view.next_tick.is_some() && !page.playing;
+    if is_unplayed && page.workbench.linked_run == Some(page.shown.facts.run) && !page.lecture {
+        return invitation(controller, page);
     }
     // Why is closed at first, so a run without any text says what has just happened.
     let is_silent = !page.shown.facts.captioned && page.shown.beside.is_none() && !controller.is_exercise();
     if is_silent && bilingual(page.lang, &page.shown.facts.about).is_none() && misstep::at_cursor(controller).is_none()
     {
-        return html! { <div class="caption">{commentary(controller, page)}</div> };
+        return html! { <div class="caption">{outcome_and_commentary(controller, page)}</div> };
     }
     let waits = page.rest == Some(PauseReason::Caption);
     caption_with(controller, page, waits.then(|| guide::continue_button(controller, page.lang)))
+}
+
+/// Renders the first row of a linked run that has no moves to list.
+fn invitation(controller: &RunController, page: &PageState) -> Html {
+    let words = GreetingWords::of(page.lang);
+    let onclick = controller.callback(RunController::play);
+    let button =
+        html! { <button type="button" class="button primary go-on" {onclick}>{icon(Icon::Play)}{words.watch}</button> };
+    match page.shown.caption().is_some() || bilingual(page.lang, &page.shown.facts.about).is_some() {
+        true => caption_with(controller, page, Some(button)),
+        false => html! { <div class="caption"><p>{words.linked}</p>{button}</div> },
+    }
 }
 
 /// Renders the caption of a run without questions, followed by `button`.
@@ -58,13 +84,13 @@ pub fn caption_with(controller: &RunController, page: &PageState, button: Option
     if (facts.captioned && has_moved_on)
         || (is_commented && view.position > 0 && (passed.is_some() || page.shown.caption().is_none()))
     {
-        return html! { <div class="caption">{commentary(controller, page)}</div> };
+        return html! { <div class="caption">{outcome_and_commentary(controller, page)}</div> };
     }
     let caption = page.shown.caption().map(|caption| words(page.lang, caption));
     let Some(text) = caption.or_else(|| bilingual(page.lang, &facts.about)) else {
         return html! { if facts.captioned || is_commented { <div class="caption"></div> } };
     };
-    let content = authored(page.lang, text);
+    let content = authored_with_values(page.lang, text, &page.shown.history.read(|history| history.value_colors()));
     let warning = caption.and_then(|_| warning(page));
     html! {
         <div class={classes!("caption", warning.map(|_| "is-outdated"))}>

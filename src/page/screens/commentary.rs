@@ -1,18 +1,32 @@
 //! The sentence that stands in for a caption that no longer describes the stage.
 
+use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::panels::protocol::PageHooks;
 use crate::page::state::{DisplayedRun, MAX_DRAWN_MESSAGES, PageState};
+use crate::page::widgets::values::colored_caption;
 use paxos_presentation::explain::sentence;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
 use paxos_protocols::with_protocol;
-use paxos_session::{EventKind, Session, View};
+use paxos_session::{EventKind, Session, View, part};
 use std::rc::Rc;
 use yew::{Html, Properties, component, html, use_memo};
 
 /// Says what the cluster did last, apart from its timers and heartbeats.
 pub fn commentary(controller: &RunController, page: &PageState) -> Html {
+    html! { <p class="commentary">{last_event(controller, page)}</p> }
+}
+
+/// Like [`commentary`], below the run's last outcome.
+pub fn outcome_and_commentary(controller: &RunController, page: &PageState) -> Html {
+    match platform::is_embedded() {
+        true => commentary(controller, page),
+        false => part::page(|| super::outcome::with_last_outcome(controller, page, last_event(controller, page))),
+    }
+}
+
+fn last_event(controller: &RunController, page: &PageState) -> Html {
     html! { <Commentary controller={controller.clone()} shown={page.shown.clone()} lang={page.lang} /> }
 }
 
@@ -30,7 +44,7 @@ fn Commentary(props: &CommentaryProps) -> Html {
     let text = use_memo((shown.status.history_version, last, *lang), |_| {
         controller.read(|session| describe(session, last?, &shown.view, *lang))
     });
-    html! { <p class="commentary">{text.as_deref().unwrap_or_default().to_owned()}</p> }
+    colored_caption(text.as_deref().unwrap_or_default(), &shown.history.read(|history| history.value_colors()))
 }
 
 /// `now` is the view at the cursor, which saves a replay if it directly follows the event.

@@ -1,32 +1,37 @@
 //! The dock beside the flow. It offers the run's outcomes, and lists the steps of the chain that is open.
 
+use super::outcome::{title, use_outcomes};
+use super::regions::has_part;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
-use crate::page::panels::flow::colored;
 use crate::page::state::model::Shared;
-use crate::page::state::why::{Inquiry, WhyAction, read_chains};
+use crate::page::state::why::{Inquiry, Question, WhyAction};
 use crate::page::state::{PageState, WorkbenchAction};
 use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::values::colored;
 use paxos_presentation::explain::chain::ChainWriter;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::chain::ChainLabels;
-use paxos_presentation::i18n::flow::preview_sentence;
+use paxos_presentation::i18n::fill::fill;
 use paxos_session::views::outline::Outline;
 use paxos_session::views::value_colors::ValueColors;
-use paxos_session::why::{Chain, Link};
+use paxos_session::why::{Chain, Link, Step};
 use paxos_session::{Session, part};
 use yew::prelude::*;
 
 /// The dock offers this many of the last outcomes. The flow has the earlier ones.
 const MAX_OFFERED_OUTCOMES: usize = 12;
-/// Reading a longer run again, whenever it grows, would make playback stutter.
-const MAX_SEARCHED_EVENTS: usize = 3_000;
 
-/// Renders the dock. The part `panels` must have arrived.
+/// Renders the dock. Until the part `panels` has arrived, it only keeps its room.
 pub fn dock(controller: &RunController, page: &PageState) -> Html {
+    if !has_part("panels") {
+        return html! { <div class="dock" id="dock"></div> };
+    }
     let outline = Shared::from(controller.read(Session::outline));
     let inquiry = page.workbench.inquiry.clone();
-    part::panels(|| html! { <Dock controller={controller.clone()} {outline} {inquiry} lang={page.lang} /> })
+    part::panels(
+        || html! { <Dock controller={controller.clone()} {outline} {inquiry} is_playing={page.playing} lang={page.lang} /> },
+    )
 }
 
 #[derive(Properties, PartialEq)]
@@ -34,39 +39,37 @@ struct DockProps {
     controller: RunController,
     outline: Shared<Outline>,
     inquiry: Inquiry,
+    is_playing: bool,
     lang: Lang,
 }
 
 #[component]
-fn Dock(DockProps { controller, outline, inquiry, lang }: &DockProps) -> Html {
+fn Dock(DockProps { controller, outline, inquiry, is_playing, lang }: &DockProps) -> Html {
     let words = ChainLabels::of(*lang);
-    let is_long = outline.history().is_none_or(|history| history.event_count() > MAX_SEARCHED_EVENTS);
-    let outcomes = use_memo(outline.clone(), |_| match is_long {
-        true => Vec::new(),
-        false => controller.read(|run| read_chains(run, |chains| chains.outcomes())),
-    });
-    use_focus(inquiry.chain(), inquiry.answer().is_none());
+    let outcomes = use_outcomes(outline, *is_playing).filter(|_| !inquiry.is_waiting());
+    use_focus(inquiry.chain(), inquiry.takes_focus);
     let painter = DockPainter {
         controller,
         writer: ChainWriter { protocol: controller.shown().view.protocol, lang: *lang },
         colors: outline.history().map(|history| history.value_colors()).unwrap_or_default(),
     };
-    let offered = &outcomes[outcomes.len().saturating_sub(MAX_OFFERED_OUTCOMES)..];
-    let offer = |outcome: &paxos_session::why::Step| {
-        let title = painter.writer.heading(outcome).title;
-        let outcome = outcome.clone();
-        let onclick = painter.sends(move || WhyAction::Ask(outcome.clone()));
-        html! { <button type="button" class="button" {onclick}><span>{colored(&title, &painter.colors)}</span></button> }
+    let offered = outcomes.as_ref().map_or(&[][..], |all| &all[all.len().saturating_sub(MAX_OFFERED_OUTCOMES)..]);
+    let note = match &outcomes {
+        None if *is_playing => words.use_flow,
+        None => words.reading,
+        Some(_) => words.no_outcome,
     };
     html! {
         <section class={classes!("dock", inquiry.chain().map(|_| "is-open"))} id="dock" tabindex="-1" aria-label={words.why}
             onkeydown={painter.on_key(inquiry.chain().is_some())}>
+            <b class="dock-name">{words.why}</b>
             <div class="dock-chain" aria-live="polite">{inquiry.chain().map(|chain| painter.chain(chain, inquiry))}</div>
-            if inquiry.chain().is_none() {
-                <b class="dock-name">{words.why}</b>
+            if inquiry.chain().is_some() {
+                {painter.buttons(inquiry)}
+            } else {
                 <div class="dock-outcomes" role="group" aria-label={words.outcomes}>
-                    {for offered.iter().map(offer)}
-                    if offered.is_empty() { <p>{if is_long { words.use_flow } else { words.no_outcome }}</p> }
+                    {for offered.iter().map(|outcome| painter.offer(outcome))}
+                    if offered.is_empty() { <p>{note}</p> }
                 </div>
             }
         </section>
@@ -103,44 +106,61 @@ impl DockPainter<'_> {
         Callback::from(move |_| controller.dispatch(WorkbenchAction::Why(action())))
     }
 
+    fn offer(&self, outcome: &Step) -> Html {
+        let title = self.writer.heading(outcome).title;
+        let outcome = outcome.clone();
+        let onclick = self.sends(move || WhyAction::Ask(Question::About(outcome.clone())));
+        html! { <button type="button" class="button" {onclick}><span>{colored(&title, &self.colors)}</span></button> }
+    }
+
+    /// The headline stands above the flow, so only screen readers get it here.
     fn chain(&self, chain: &Chain, inquiry: &Inquiry) -> Html {
-        let words = ChainLabels::of(self.writer.lang);
-        let ChainWriter { protocol, lang } = self.writer;
-        let headline = match inquiry.answer() {
-            Some(answer) => preview_sentence(lang, words.after_edit, &answer.consequence, protocol.keeps_log()),
-            None => self.writer.heading(&chain.outcome).question,
-        };
         html! {
             <>
-                <div class="dock-head">
-                    if inquiry.has_earlier_question() {
-                        <button type="button" class="button quiet icon-button" aria-label={words.back} title={words.back}
-                            onclick={self.sends(|| WhyAction::Back)}>{icon(Icon::Undo)}</button>
-                    }
-                    <h2>{colored(&headline, &self.colors)}</h2>
-                    if inquiry.answer().is_some() {
-                        <button type="button" class="button quiet icon-button" aria-label={words.undo} title={words.undo}
-                            onclick={self.controller.callback(RunController::undo)}>{icon(Icon::Undo)}</button>
-                    }
-                    <button type="button" class="button quiet icon-button" aria-label={words.close}
-                        onclick={self.sends(|| WhyAction::Close)}>{icon(Icon::Close)}</button>
-                </div>
+                <h2 class="visually-hidden">{title(inquiry, self.writer)}</h2>
                 <ol>{for chain.links.iter().enumerate().map(|(index, link)| self.step(index, link, link.step != chain.outcome))}</ol>
             </>
         }
     }
 
+    fn buttons(&self, inquiry: &Inquiry) -> Html {
+        let words = ChainLabels::of(self.writer.lang);
+        let button = |sign, name: &'static str, onclick: Callback<MouseEvent>| {
+            html! { <button type="button" class="button quiet icon-button" aria-label={name} title={name} {onclick}>{icon(sign)}</button> }
+        };
+        html! {
+            <div class="dock-buttons">
+                {button(Icon::Close, words.close, self.sends(|| WhyAction::Close))}
+                if inquiry.has_earlier_question() {
+                    {button(Icon::Undo, words.back, self.sends(|| WhyAction::Back))}
+                } else if inquiry.consequence().is_some() {
+                    {button(Icon::Undo, words.undo, self.controller.callback(RunController::undo))}
+                }
+            </div>
+        }
+    }
+
+    /// Renders what the node did before an edit, or else that the step is luck.
+    fn note(&self, link: &Link) -> Option<Html> {
+        let words = ChainLabels::of(self.writer.lang);
+        let Some(before) = &link.before else {
+            return link.is_luck.then(|| html! { <>{" "}<small>{icon(Icon::Dice)}{words.luck}</small></> });
+        };
+        let sentence = fill(words.before, &[("sentence", &self.writer.verdict(before))]);
+        Some(html! { <>{" "}<small>{colored(&sentence, &self.colors)}</small></> })
+    }
+
     fn step(&self, index: usize, link: &Link, can_ask: bool) -> Html {
         let step = link.step.clone();
         let sentence = self.writer.sentence(&step);
-        let onclick = can_ask.then(|| self.sends(move || WhyAction::AskAgain(step.clone())));
+        let onclick = can_ask.then(|| self.sends(move || WhyAction::Ask(Question::Again(step.clone()))));
         let point = move || WhyAction::Point(Some(index));
         html! {
             <li>
                 <button type="button" id={step_id(index)} data-step={index.to_string()} {onclick}
                     title={can_ask.then_some(ChainLabels::of(self.writer.lang).ask_again)} aria-disabled={(!can_ask).then_some("true")}
                     onpointerenter={self.sends(point)} onpointerleave={self.sends(|| WhyAction::Point(None))} onkeyup={self.sends(point)}>
-                    <i aria-hidden="true">{index + 1}</i><span>{colored(&sentence, &self.colors)}</span>
+                    <i aria-hidden="true">{index + 1}</i><span>{colored(&sentence, &self.colors)}{self.note(link)}</span>
                 </button>
             </li>
         }

@@ -9,14 +9,13 @@ use crate::page::panels::stage::actions::suggestion;
 use crate::page::state::history_source::outline_history;
 use crate::page::state::model::{Selection, Shared, Tool};
 use crate::page::state::route::Screen;
-use crate::page::state::why::WhyAction;
+use crate::page::state::why::Question;
 use crate::page::state::{DisplayedRun, PageState, WorkbenchAction};
-use paxos_engine::node::{NodeId, Value};
+use paxos_engine::node::Value;
 use paxos_engine::sim::{Command, Moment};
 use paxos_presentation::explain::story_labels;
 use paxos_presentation::i18n::shell::ShellLabels;
 use paxos_session::views::outline::Outline;
-use paxos_session::why::MAX_EXPLAINED_EVENTS;
 use paxos_session::{Session, part};
 use yew::prelude::*;
 
@@ -41,7 +40,7 @@ fn FlowRegion(FlowRegionProps { controller, page, read_only }: &FlowRegionProps)
     let horizon = horizon(controller, page);
     let ahead = use_memo((outline, horizon, *read_only, page.lang), |(outline, horizon, read_only, lang)| {
         let previewer =
-            controller.read(Session::previewer).filter(|_| !read_only && horizon.is_none()).map(Shared::new);
+            controller.read(Session::previewer).filter(|_| !read_only && horizon.is_none()).map(Shared::from);
         let story =
             outline.misstep.as_ref().map(|it| part::protocol::script(|| story_labels(it, *lang))).unwrap_or_default();
         with_future(outline, *horizon).map(|run| FlowRun { previewer, story, ..run })
@@ -49,6 +48,8 @@ fn FlowRegion(FlowRegionProps { controller, page, read_only }: &FlowRegionProps)
     // Only the main run has an outline.
     let run =
         (*ahead).clone().filter(|_| !page.looks_beside).unwrap_or_else(|| FlowRun::so_far(&shown.history, &shown.view));
+    let run = FlowRun { fixity: controller.read(Session::fixity).filter(|_| !read_only), ..run };
+    let pending_edit = page.workbench.pending_edit.as_ref().map(|pending| pending.edit.clone());
     let on_request = use_callback(controller.clone(), |request, controller| carry_out(controller, request));
     use_effect_with(controller.clone(), |controller| {
         let controller = controller.clone();
@@ -61,15 +62,16 @@ fn FlowRegion(FlowRegionProps { controller, page, read_only }: &FlowRegionProps)
             {run_name(page)}
             <FlowPicture key={shown.facts.run} {run} view={shown.view.clone()} lang={page.lang} selection={page.selection.clone()}
                 clock={controller.clock()} {on_request} {takes_commands} is_playing={page.playing} marks_deciders={page.workbench.marks_deciders}
-                tool={page.workbench.tool.unwrap_or_default()} numbered={page.workbench.sender_lines.clone()} {inquiry} />
+                tool={page.workbench.tool.unwrap_or_default()} numbered={page.workbench.sender_lines.clone()} {inquiry} {pending_edit} />
         </section>
     }
 }
 
 /// Whether the whole run may be explained. A chain would give away what lies beyond a horizon.
 pub fn can_ask_why(controller: &RunController, page: &PageState) -> bool {
-    let has_dock = page.screen == Screen::Playground && !platform::is_embedded() && !page.lecture;
-    let is_short = |run: &Session| run.outline().history().is_some_and(|it| it.event_count() <= MAX_EXPLAINED_EVENTS);
+    let is_workbench = page.screen == Screen::Playground || page.screen.level().is_some();
+    let has_dock = is_workbench && !platform::is_embedded() && !page.lecture;
+    let is_short = |run: &Session| run.outline().history().is_some();
     has_dock && page.shown.beside.is_none() && horizon(controller, page).is_none() && controller.read(is_short)
 }
 
@@ -95,6 +97,7 @@ fn with_future(outline: &Shared<Outline>, horizon: Option<Moment>) -> Option<Flo
         end_tick: end.tick,
         hides_rest: horizon.is_some(),
         previewer: None,
+        fixity: None,
         story: Vec::new(),
     })
 }
@@ -106,12 +109,12 @@ fn carry_out(controller: &RunController, request: Request) {
             controller.dispatch(WorkbenchAction::Seek { position, tick: within_horizon(controller, tick) })
         }
         Request::Edit(edit) => controller.dispatch(WorkbenchAction::Edit(edit)),
-        Request::Use(tool, node, tick) => use_tool(controller, tool, node, within_horizon(controller, tick)),
+        Request::Use(tool, target, tick) => use_tool(controller, tool, &target, within_horizon(controller, tick)),
         Request::Inspect(node, tick) => {
             controller.dispatch(WorkbenchAction::Inspect(node, within_horizon(controller, tick)))
         }
         Request::MarkDeciders(is_on) => controller.dispatch(WorkbenchAction::MarkDeciders(is_on)),
-        Request::AskWhy(event) => controller.dispatch(WorkbenchAction::Why(WhyAction::AskAt(event))),
+        Request::AskWhy(event) => controller.ask_why(Question::At(event)),
         Request::Pause => controller.pause(),
         Request::Axis(axis) => controller.dispatch(WorkbenchAction::Axis(axis)),
     }
@@ -121,13 +124,13 @@ fn within_horizon(controller: &RunController, tick: u64) -> u64 {
     horizon(controller, &controller.page()).map_or(tick, |horizon| tick.min(horizon.tick))
 }
 
-/// The tool acts on the node as it is at that tick. A proposal gets a value that the whole run lacks.
-fn use_tool(controller: &RunController, tool: Tool, node: NodeId, tick: u64) {
+/// The tool acts on its target as it is at that tick. A proposal gets a value that the whole run lacks.
+fn use_tool(controller: &RunController, tool: Tool, target: &Selection, tick: u64) {
     let lang = controller.page().lang;
     let mut run = controller.read(Session::clone);
     let end = run.outline().end;
     run.seek(if tick == 0 { Moment::after_tick(0) } else { Moment::at_tick(tick) });
-    let mut commands = tool.commands(&Selection::Node(node), &run.view(), lang);
+    let mut commands = tool.commands(target, &run.view(), lang);
     if let [Command::Propose { value, .. }] = &mut commands[..] {
         run.seek(Moment::after_tick(end));
         *value = Value::new(&suggestion(&run.view(), lang)).unwrap_or_else(|_| value.clone());

@@ -1,25 +1,33 @@
 //! The row that introduces a shared run: what its sender did, and two ways to go on.
 
 use crate::page::effects::RunController;
-use crate::page::state::{PageState, WorkbenchAction, live};
+use crate::page::state::model::Shared;
+use crate::page::state::{DisplayedRun, PageState, WorkbenchAction};
 use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::slices::use_slices;
+use crate::page::widgets::values::colored;
 use paxos_engine::sim::Command;
+use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::flow::preview_sentence;
 use paxos_presentation::i18n::naming::command_name;
 use paxos_presentation::i18n::navigation::GreetingWords;
 use paxos_presentation::i18n::verdict::VerdictWords;
-use yew::{Html, html};
+use paxos_session::edits::{Consequence, Edit, Previewer, Trial};
+use paxos_session::views::outline::Mark;
+use paxos_session::{Session, Slice};
+use std::cell::{OnceCell, RefCell};
+use std::rc::Rc;
+use yew::{Html, Properties, component, html, use_memo};
 
 const MAX_LISTED_MOVES: usize = 5;
 
 pub fn greeting(controller: &RunController, moves: &[Command], page: &PageState) -> Html {
     let lang = page.lang;
-    // In the middle of a run, this would give the ending away.
-    let turn = page.shown.view.next_tick.is_none().then(|| controller.read(live::turning_drop)).flatten();
-    let turn = turn.and_then(|(line, rival)| {
-        let number = page.workbench.sender_lines.iter().position(|it| *it == line)? + 1;
-        Some(fill(GreetingWords::of(lang).turned, &[("number", &number), ("rival", &rival.as_str())]))
-    });
+    // Before the last outcome, the effect would give the ending away.
+    let is_ahead = |mark: &Mark| mark.kind.is_outcome() && mark.position > page.shown.view.position;
+    let is_told = !controller.read(Session::outline).marks.iter().any(is_ahead);
+    let previewer = controller.read(Session::previewer).filter(|_| is_told).map(Shared::from);
     let (words, omitted) = (GreetingWords::of(lang), moves.len().saturating_sub(MAX_LISTED_MOVES));
     let sends = |action: fn() -> WorkbenchAction| controller.callback(move |controller| controller.dispatch(action()));
     html! {
@@ -32,8 +40,9 @@ pub fn greeting(controller: &RunController, moves: &[Command], page: &PageState)
                 if omitted > 0 {
                     {" "}{fill(VerdictWords::of(lang).more_moves, &[("count", &omitted)])}
                 }
-            if let Some(turn) = turn {
-                    {" "}<em>{turn}</em>
+                if let Some(previewer) = previewer {
+                    <Effect {previewer} moves={Rc::<[Command]>::from(moves)} lines={page.workbench.sender_lines.clone()}
+                        shown={page.shown.clone()} {lang} />
                 }
             </p>
             <div class="live-hint">
@@ -42,4 +51,54 @@ pub fn greeting(controller: &RunController, moves: &[Command], page: &PageState)
             </div>
         </div>
     }
+}
+
+/// Looks for the sender's move without which the outcome changes.
+struct Search {
+    previewer: Shared<Previewer>,
+    /// The number and the line of each move that is left to try, the next one last.
+    left: RefCell<Vec<(usize, usize)>>,
+    trial: RefCell<Option<Trial>>,
+    found: OnceCell<(usize, Consequence)>,
+}
+
+impl Search {
+    /// Faults come before proposals, whose effect is obvious, and later moves before earlier ones.
+    fn new(previewer: &Shared<Previewer>, moves: &[Command], lines: &[usize]) -> Self {
+        let mut left: Vec<(usize, usize)> = (1..).zip(lines.iter().copied()).take(MAX_LISTED_MOVES).collect();
+        left.sort_by_key(|(number, _)| !matches!(moves[number - 1], Command::Propose { .. }));
+        Self { previewer: previewer.clone(), left: left.into(), trial: RefCell::default(), found: OnceCell::new() }
+    }
+
+    /// Plays one slice. Returns whether the search is over.
+    fn advance(&self) -> bool {
+        let Some((number, line)) = self.left.borrow().last().copied() else { return true };
+        let trial = self.trial.take().or_else(|| self.previewer.begin(&Edit::Remove(line)).ok());
+        match trial.as_ref().map(|trial| trial.advance(&mut Slice::default())) {
+            Some(None) => drop(self.trial.replace(trial)),
+            Some(Some(consequence)) if consequence.is_caused() => return self.found.set((number, consequence)).is_ok(),
+            _ => drop(self.left.borrow_mut().pop()),
+        }
+        false
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct EffectProps {
+    previewer: Shared<Previewer>,
+    moves: Rc<[Command]>,
+    lines: Rc<[usize]>,
+    shown: Rc<DisplayedRun>,
+    lang: Lang,
+}
+
+/// Says what the sender's moves have caused.
+#[component]
+fn Effect(EffectProps { previewer, moves, lines, shown, lang }: &EffectProps) -> Html {
+    let search = Shared::from(use_memo(previewer.clone(), |previewer| Search::new(previewer, moves, lines)));
+    use_slices(Some(search.clone()), |search| search.advance());
+    let Some((number, consequence)) = search.found.get() else { return Html::default() };
+    let premise = fill(GreetingWords::of(*lang).decides, &[("number", number)]);
+    let sentence = preview_sentence(*lang, &premise, consequence, shown.view.protocol.keeps_log());
+    html! { <>{" "}<em>{colored(&sentence, &shown.history.read(|history| history.value_colors()))}</em></> }
 }

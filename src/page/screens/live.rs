@@ -1,10 +1,12 @@
 //! The row above a live cluster: what has just happened, and what to try next.
 
-use super::commentary::commentary;
+use super::commentary::outcome_and_commentary;
+use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::panels::stage::actions::suggestion;
 use crate::page::state::{PageState, PauseReason, WorkbenchAction, live};
 use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::values::colored_caption;
 use paxos_engine::node::{NodeId, Value};
 use paxos_engine::sim::{Command, ExtendedCommand, Place};
 use paxos_presentation::drawing::hues::hue_class;
@@ -15,15 +17,18 @@ use paxos_session::Session;
 use paxos_session::views::value_colors::Hue;
 use yew::{Callback, Html, MouseEvent, classes, html};
 
-pub fn live_row(controller: &RunController, page: &PageState) -> Html {
+/// `inquiry` takes the place of the row's own sentence.
+pub fn live_row(controller: &RunController, page: &PageState, inquiry: Option<Html>) -> Html {
     let (text, buttons) = if page.shown.view.log.is_some() {
         (invitation(controller, page), log_hint(controller, page))
     } else {
         duel(controller, page)
     };
+    let colors = page.shown.history.read(|history| history.value_colors());
+    let text = inquiry.or_else(|| Some(html! { <p>{colored_caption(&text?, &colors)}</p> }));
     html! {
         <div class="caption live">
-            {text.map_or_else(|| commentary(controller, page), |text| html! { <p>{text}</p> })}
+            {text.unwrap_or_else(|| outcome_and_commentary(controller, page))}
             <div class="live-hint">{buttons}</div>
         </div>
     }
@@ -46,14 +51,17 @@ fn duel(controller: &RunController, page: &PageState) -> (Option<String>, Html) 
     }
     let is_over = view.next_tick.is_none();
     let text = match (winner, offers.first()) {
-        (None, _) if view.position == 0 && is_over => Some(words.waits.to_owned()),
+        (None, _) if view.position == 0 && is_over => Some(fill(words.waits, &[("count", &view.node_count)])),
         (Some(winner), Some((_, rival))) if page.rest == Some(PauseReason::Caption) => {
             Some(fill(words.before_choice, &[("value", &winner), ("rival", &rival.as_str())]))
         }
         (Some(winner), _) if is_over && let Some((_, rival)) = controller.read(live::turning_drop) => {
             Some(fill(words.turned, &[("value", &winner), ("rival", &rival.as_str())]))
         }
-        (Some(winner), None) if is_over => Some(fill(words.won, &[("value", &winner)])),
+        (Some(winner), None) if is_over => {
+            let text = if view.node_count == live::SIZES[0] { words.won } else { words.won_among_many };
+            Some(fill(text, &[("value", &winner)]))
+        }
         (Some(winner), _) if is_over => Some(fill(words.chosen, &[("value", &winner)])),
         _ => None,
     };
@@ -68,7 +76,7 @@ fn offer(controller: &RunController, node: NodeId, value: Value, lang: Lang) -> 
     let disabled = controller.command_validator().of(&command).is_some();
     html! {
         <button {key} type="button" class={classes!("button", "primary", "offer", hue)} {disabled}
-            onclick={controller.callback(move |it| it.command(command.clone()))}>{icon(Icon::Plus)}{label}</button>
+            onclick={gives(controller, command)}>{icon(Icon::Plus)}{label}</button>
     }
 }
 
@@ -88,9 +96,23 @@ fn log_hint(controller: &RunController, page: &PageState) -> Html {
         Command::Propose { node, value, .. } => fill(words.request, &[("node", node), ("value", &value.as_str())]),
         _ => words.crash_leader.to_owned(),
     };
-    button("primary", label, controller.callback(move |it| it.command(command.clone())))
+    button("primary", label, gives(controller, command))
+}
+
+/// The button may vanish with its command. The keyboard then goes on at the next one, and Space still pauses for a mouse.
+fn gives(controller: &RunController, command: Command) -> Callback<MouseEvent> {
+    let controller = controller.clone();
+    Callback::from(move |event: MouseEvent| {
+        controller.command(command.clone());
+        platform::soon(move || {
+            if !platform::has_focus() && !(event.detail() == 0 && platform::focus_first(".live-hint button:enabled")) {
+                platform::focus("stage");
+            }
+        });
+    })
 }
 
 fn start_again(controller: &RunController) {
-    controller.open_example(live::scenario(controller.shown().view.protocol));
+    let shown = controller.shown();
+    controller.open_example(live::scenario(shown.view.protocol, shown.view.node_count));
 }

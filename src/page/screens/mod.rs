@@ -20,6 +20,7 @@ mod keyboard;
 mod lecture;
 mod live;
 mod more;
+mod outcome;
 mod plan;
 mod protocol_switch;
 mod regions;

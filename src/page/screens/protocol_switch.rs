@@ -31,19 +31,33 @@ pub fn protocol_switch(controller: &RunController, view: &View, lang: Lang) -> H
 
 fn panel(controller: &RunController, current: ProtocolName, lang: Lang) -> Html {
     let words = NavigationWords::of(lang);
+    let servers = controller.shown().view.node_count;
+    let is_built_in = ProtocolName::built_in().any(|protocol| protocol == current);
+    let size = |size: u8| {
+        let onclick = controller.callback(move |controller| switch_to(controller, current, size));
+        html! {
+            <button type="button" data-closes="" aria-pressed={(size == servers).to_string()}
+                aria-label={fill(words.servers, &[("count", &size)])} {onclick}>{size}</button>
+        }
+    };
     let opens = |name: &'static str, dialog: Dialog| {
         let onclick = controller.callback(move |controller| controller.open_dialog(dialog.clone()));
         html! { <button type="button" class="menu-item" data-closes="" aria-haspopup="dialog" {onclick}>{name}</button> }
     };
+    let kept = if controller.shown().facts.is_live { servers } else { live::SIZES[0] };
     html! {
         <>
             for protocol in ProtocolName::built_in() {
                 <button type="button" class="menu-item" data-closes="" aria-current={(protocol == current).then_some("true")}
                     aria-label={fill(words.switch_to, &[("protocol", &title(protocol, lang))])}
-                    onclick={controller.callback(move |controller| switch_to(controller, protocol))}>{title(protocol, lang)}</button>
+                    onclick={controller.callback(move |controller| switch_to(controller, protocol, kept))}>{title(protocol, lang)}</button>
             }
             <hr />
-            if ProtocolName::built_in().any(|protocol| protocol == current) {
+            if is_built_in {
+                <div class="cluster-size" role="group" aria-label={words.cluster_size}>
+                    {words.cluster_size}<span class="switch">{for live::SIZES.map(size)}</span>
+                </div>
+                <hr />
                 <button type="button" class="menu-item" data-closes="" onclick={controller.callback(open_story)}>{LiveWords::of(lang).story}</button>
             }
             {opens(words.examples, Dialog::Gallery)}
@@ -52,10 +66,10 @@ fn panel(controller: &RunController, current: ProtocolName, lang: Lang) -> Html 
     }
 }
 
-fn switch_to(controller: &RunController, protocol: ProtocolName) {
+fn switch_to(controller: &RunController, protocol: ProtocolName, servers: u8) {
     let shown = controller.shown();
-    if !(shown.facts.is_live && shown.view.protocol == protocol) {
-        controller.open_example(live::scenario(protocol));
+    if !(shown.facts.is_live && shown.view.protocol == protocol && shown.view.node_count == servers) {
+        controller.open_example(live::scenario(protocol, servers));
     }
 }
 

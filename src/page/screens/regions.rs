@@ -32,7 +32,8 @@ use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
 use paxos_session::part;
 use std::rc::Rc;
 use yew::{
-    Callback, ContextProvider, Html, hook, html, use_callback, use_effect_with, use_force_update, use_memo, use_mut_ref,
+    AttrValue, Callback, ContextProvider, Html, hook, html, use_callback, use_effect_with, use_force_update, use_memo,
+    use_mut_ref,
 };
 
 /// What every region needs. The callbacks never change, so they never cause a render.
@@ -76,7 +77,7 @@ fn validator(controller: &RunController) -> CommandValidator {
 
 impl Regions {
     /// `hint` shows while no tool is armed. Without one, there are no tools.
-    pub fn stage(&self, page: &PageState, hint: Option<&'static str>) -> Html {
+    pub fn stage(&self, page: &PageState, hint: Option<AttrValue>) -> Html {
         let shown = &page.shown;
         let stage = html! {
             <Stage view={shown.view.clone()} history={shown.history.clone()} clock={self.controller.clock()} lang={page.lang}
@@ -93,7 +94,7 @@ impl Regions {
         }
     }
 
-    pub fn with_tools(&self, page: &PageState, hint: Option<&'static str>, picture: Html) -> Html {
+    pub fn with_tools(&self, page: &PageState, hint: Option<AttrValue>, picture: Html) -> Html {
         // The course has undo in its bar.
         let undo = (hint.is_some() && page.screen == Screen::Playground).then(|| {
             let face = html! { <>{icon(Icon::Undo)}{ToolWords::of(page.lang).undo}</> };
@@ -106,8 +107,8 @@ impl Regions {
     }
 
     /// Renders the stages and logs of a run and its comparison run.
-    pub fn both_stages(&self, page: &PageState, beside: &DisplayedComparison, hint: Option<&'static str>) -> Html {
-        let with_tools = &|sides| if hint.is_some() { self.with_tools(page, hint, sides) } else { sides };
+    pub fn both_stages(&self, page: &PageState, beside: &DisplayedComparison, hint: Option<AttrValue>) -> Html {
+        let with_tools = &|sides| if hint.is_some() { self.with_tools(page, hint.clone(), sides) } else { sides };
         let (on_command, refusal) = (self.on_command.clone(), (*self.refusal).clone());
         let (controller, debounced, read_only) = (&self.controller, &*self.debounced, self.read_only);
         stages(&StagesProps { controller, page, debounced, on_command, refusal, read_only, with_tools }, beside)

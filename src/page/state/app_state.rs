@@ -9,7 +9,7 @@ use super::storage::StoreRequest;
 use super::storage::settings::Setting;
 use super::tour::{TourAction, Touring};
 use super::{EditorAction, PageAction, PageEffect, PageState, Timer, WorkbenchAction};
-use paxos_session::part;
+use paxos_session::{Slice, part};
 
 pub struct AppState {
     pub(super) page: PageState,
@@ -78,9 +78,12 @@ impl AppState {
         std::mem::take(&mut self.effects)
     }
 
-    fn apply(&mut self, action: Action) {
+    pub(super) fn apply(&mut self, action: Action) {
         let Some(action) = self.admit(action) else { return };
         let before = (self.page.shown.revision, self.page.playing);
+        if self.page.workbench.pending_edit.is_some() && !action.leaves_run_alone() {
+            part::flow(|| self.finish_edit());
+        }
         match action {
             Action::Page(action) => self.update_page(action),
             Action::Run(action) => self.update_run(action),
@@ -95,6 +98,8 @@ impl AppState {
             Action::TimerFired(Timer::Review) => part::editor(|| self.review_text()),
             Action::TimerFired(Timer::Wake) => self.emit(PageEffect::RequestFrame),
             Action::TimerFired(Timer::Caption) => self.wait_for_reader(),
+            Action::TimerFired(Timer::Edit) => part::flow(|| self.work_on_edit()),
+            Action::TimerFired(Timer::Question) => part::panels(|| self.work_on_question(Slice::default())),
             Action::TimerFired(Timer::Save) => self.save_run(),
             Action::TimerFired(Timer::Focus) => self.emit(PageEffect::FocusStage),
         }

@@ -36,6 +36,10 @@ pub enum Timer {
     Loop,
     /// Looks for the problems of the editor's text.
     Review,
+    /// Plays the next slice of a pending edit.
+    Edit,
+    /// Reads the next slice of the run, for a chain.
+    Question,
     /// Focuses the stage after a dialog has closed.
     Focus,
 }

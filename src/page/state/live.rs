@@ -12,8 +12,10 @@ use paxos_session::views::outline::{Mark, MarkKind, Outline};
 use paxos_session::{ClientView, NodeView, Session, View};
 
 /// A message takes under a second, which is just long enough to read it.
-const SETTINGS: &str = "nodes 3\nlatency 6..9\ntimeout 100";
-/// With this seed, the first value wins a duel, and the loss of one `accept` turns it.
+const SETTINGS: &str = "latency 6..9\ntimeout 100";
+/// The numbers of servers that the protocol's menu offers.
+pub const SIZES: [u8; 3] = [3, 5, 7];
+/// With this seed, the first value wins a duel. Among three servers, the loss of one `accept` turns it.
 const DUEL_SEED: &str = "seed 5";
 /// Playback waits for a rival this long before the choice. The `accept` messages are then in flight.
 const RIVAL_TICKS: u64 = 3;
@@ -21,9 +23,11 @@ const RIVAL_TICKS: u64 = 3;
 const MAX_EARLIER_TICKS: u64 = 60;
 const MAX_TRIED_DROPS: usize = 4;
 
-pub fn scenario(protocol: ProtocolName) -> Scenario {
+/// A number of servers that is not among the [`SIZES`] becomes the first of them.
+pub fn scenario(protocol: ProtocolName, servers: u8) -> Scenario {
+    let servers = if SIZES.contains(&servers) { servers } else { SIZES[0] };
     let seed = if protocol.keeps_log() { "" } else { DUEL_SEED };
-    let text = format!("paxos 1\nprotocol {}\n{SETTINGS}\n{seed}", protocol.word());
+    let text = format!("paxos 1\nprotocol {}\nnodes {servers}\n{SETTINGS}\n{seed}", protocol.word());
     let [en, zh] = Lang::ALL.map(|lang| Some(LiveWords::of(lang).title.to_owned()));
     Scenario { title: Bilingual { en, zh }, ..parse(&text).expect("the settings suit every built-in protocol") }
 }

@@ -8,7 +8,8 @@
 //! | --- | --- |
 //! | `run` | which session is open, and what commands, undo and branches do to it |
 //! | `playback` | where the cursor goes, how fast time passes, and when playback pauses |
-//! | `workbench` | which panels are open, which tool is armed, and what an edit in the flow does |
+//! | `workbench` | which panels are open, and which tool is armed |
+//! | `editing`, `why` | what an edit in the flow does, and which chain is open |
 //! | `tour` | where a run with questions stops, and what an answer leads to |
 //! | `editor` | how the author's text and the run follow each other |
 //! | `library` | what *My scenarios* keeps, and what an import adds |
@@ -20,6 +21,7 @@
 
 mod app_state;
 pub mod checks;
+mod editing;
 pub mod editor;
 mod effect;
 pub mod embed;

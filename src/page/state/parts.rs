@@ -228,10 +228,7 @@ impl AppState {
             ) => PartSet::ALL,
             Action::Editor(EditorAction::OpenCode) if self.run.writing.restored.is_some() => PartSet::ALL,
             Action::Editor(_) => PartSet::of_code_editor(),
-            Action::Workbench(WorkbenchAction::Why(_)) => PartSet::named(["panels"]),
-            Action::Workbench(WorkbenchAction::Edit(_)) if !self.route.is_embedded => {
-                PartSet::named(["flow", "panels"])
-            }
+            Action::Workbench(WorkbenchAction::Why(_)) => PartSet::named(["flow", "panels"]),
             Action::Workbench(action) => PartSet::named(["flow"]).when(action.needs_flow()),
             _ => PartSet::NONE,
         }

@@ -1,17 +1,29 @@
 //! The question that the user has asked about the run, and its chain.
 
-use super::AppState;
 use super::model::Shared;
-use paxos_session::Session;
-use paxos_session::edits::{Consequence, Edit};
-use paxos_session::why::{Chain, Chains, Ghost, Step, Turn};
+use super::{AppState, PageEffect, Timer};
+use paxos_session::edits::Consequence;
+use paxos_session::views::outline::Outline;
+use paxos_session::why::{Chain, Chains, Fact, Ghost, Step, Turn};
+use paxos_session::{SLICE_EVENTS, Slice};
+
+#[derive(Clone, PartialEq)]
+pub enum Question {
+    /// About the outcome of the event with this index.
+    At(usize),
+    About(Step),
+    /// About a step of the open chain.
+    Again(Step),
+    /// About what the last edit has changed.
+    Edit,
+    /// About the first broken property, or else about what has failed to happen.
+    Failure,
+}
 
 pub enum WhyAction {
-    /// Asks about the outcome of the event with this index.
-    AskAt(usize),
-    Ask(Step),
-    /// Asks about a step of the open chain.
-    AskAgain(Step),
+    Ask(Question),
+    /// Opens a chain that the user has not asked for, so it leaves the focus alone.
+    Offer(Question),
     Back,
     Point(Option<usize>),
     Close,
@@ -21,76 +33,135 @@ pub enum WhyAction {
 pub struct Inquiry {
     /// The open chain comes last, after those that led to it.
     chains: Vec<Shared<Chain>>,
-    /// Present if an edit has opened the first chain.
-    answer: Option<Shared<EditAnswer>>,
+    /// The question whose answer needs more of the run to be read.
+    waiting: Option<Question>,
+    /// What the last edit has changed, until the cursor moves.
+    edit: Option<Shared<EditAnswer>>,
+    /// Whether the first chain explains that edit.
+    is_about_edit: bool,
+    /// Whether that edit has turned out to have no chain.
+    edit_lacks_chain: bool,
+    ghost: Option<Ghost>,
+    pub takes_focus: bool,
     /// The index of the step that the user points at.
     pub pointed: Option<usize>,
 }
 
-/// What an edit has changed.
 pub struct EditAnswer {
     pub consequence: Consequence,
-    pub ghost: Option<Ghost>,
+    /// The run before the edit.
+    pub old: Shared<Outline>,
+    /// The number of leading events that both runs have in common.
+    pub unchanged_events: usize,
 }
 
 impl Inquiry {
-    /// Returns what the edit has changed, while its own chain is open.
-    pub fn answer(&self) -> Option<&EditAnswer> {
-        self.answer.as_deref().filter(|_| self.chains.len() == 1)
+    pub(super) fn after(edit: EditAnswer) -> Self {
+        Self { edit: Some(Shared::new(edit)), ..Self::default() }
+    }
+
+    /// Returns what the last edit has changed, unless a chain about something else is open.
+    pub fn consequence(&self) -> Option<&Consequence> {
+        let is_subject = self.chains.len() == usize::from(self.is_about_edit);
+        self.edit.as_ref().filter(|_| is_subject).map(|edit| &edit.consequence)
+    }
+
+    pub fn can_explain_edit(&self) -> bool {
+        self.consequence().is_some_and(Consequence::is_caused) && !self.edit_lacks_chain
+    }
+
+    /// Returns the outcome that an edit has undone, while the edit's own chain is open.
+    pub fn ghost(&self) -> Option<&Ghost> {
+        self.ghost.as_ref().filter(|_| self.is_about_edit && self.chains.len() == 1)
     }
 
     pub fn chain(&self) -> Option<&Shared<Chain>> {
         self.chains.last()
     }
 
+    pub fn is_waiting(&self) -> bool {
+        self.waiting.is_some()
+    }
+
     pub fn has_earlier_question(&self) -> bool {
         self.chains.len() > 1
     }
+
+    /// Returns `None` if the slice ends first, and otherwise the answer, if there is one.
+    fn answer(&self, question: &Question, outline: &Outline, slice: &mut Slice) -> Option<Option<Turn>> {
+        let find = |chains: &Chains<'_>| match question {
+            Question::At(event) => chains.step_at(*event),
+            Question::About(step) | Question::Again(step) => Some(step.clone()),
+            Question::Edit => None,
+            Question::Failure => {
+                let mut outcomes = chains.outcomes().into_iter();
+                outcomes.find(|step| matches!(step.fact, Fact::Breaks { .. }) || step.fact.is_state())
+            }
+        };
+        let Some(edit) = self.edit.as_ref().filter(|_| *question == Question::Edit) else {
+            return outline
+                .read_chains(slice, |chains| Some(Turn { chain: chains.chain(&find(chains)?), ghost: None }));
+        };
+        edit.old.read_chains(slice, |_| ())?;
+        outline.adopt_chains(&edit.old, edit.unchanged_events);
+        outline.read_chains(slice, |new| {
+            edit.old.read_chains(&mut Slice::endless(), |old| new.turn(old, &edit.consequence.change))?
+        })
+    }
+
+    fn open(&mut self, question: &Question, answer: Option<Turn>) {
+        let Some(Turn { chain, ghost }) = answer else {
+            self.edit_lacks_chain |= *question == Question::Edit;
+            return;
+        };
+        if !matches!(question, Question::Again(_)) {
+            self.chains.clear();
+            self.is_about_edit = *question == Question::Edit;
+            self.ghost = ghost;
+        }
+        self.chains.push(Shared::new(chain));
+    }
 }
 
-/// Reads the chains of all that the flow shows of a run.
-pub fn read_chains<R>(session: &Session, read: impl FnOnce(&Chains<'_>) -> R) -> R {
-    let outline = session.outline();
-    let history = outline.history().unwrap_or_else(|| session.history());
-    let event_count = history.moments().partition_point(|moment| moment.tick <= outline.end);
-    read(&Chains::new(history, event_count))
+/// Returns the first slice of work on a run. A short run needs no second one.
+pub fn first_slice(outline: &Outline) -> Slice {
+    if outline.event_count() <= SLICE_EVENTS { Slice::endless() } else { Slice::default() }
 }
 
 impl AppState {
     pub(super) fn update_why(&mut self, action: WhyAction) {
-        let mut inquiry = self.page.workbench.inquiry.clone();
+        let inquiry = &mut self.page.workbench.inquiry;
         inquiry.pointed = None;
-        inquiry.answer.take_if(|_| matches!(action, WhyAction::AskAt(_) | WhyAction::Ask(_)));
         match action {
-            WhyAction::AskAt(event) => {
-                let outcome_at = |chains: &Chains<'_>| {
-                    chains.outcomes().into_iter().rfind(|it| it.event == event && !it.fact.is_state())
-                };
-                inquiry.chains = Vec::from_iter(self.explain(outcome_at));
-            }
-            WhyAction::Ask(outcome) => inquiry.chains = Vec::from_iter(self.explain(|_| Some(outcome))),
-            WhyAction::AskAgain(step) => inquiry.chains.extend(self.explain(|_| Some(step))),
+            WhyAction::Ask(question) => self.ask(question, true),
+            WhyAction::Offer(question) => self.ask(question, false),
             WhyAction::Back => _ = inquiry.chains.pop(),
             WhyAction::Point(index) => inquiry.pointed = index,
-            WhyAction::Close => inquiry.chains.clear(),
-        }
-        self.page.workbench.inquiry = inquiry;
-    }
-
-    /// Opens the chain from an edit to the outcome that it has changed. `old` is the run before that edit.
-    pub(super) fn answer_edit(&mut self, old: &Session, edit: &Edit) {
-        let Some(consequence) = old.previewer().and_then(|it| it.preview(edit)).filter(Consequence::is_caused) else {
-            return;
-        };
-        let turn = read_chains(old, |old| read_chains(&self.session(), |new| new.turn(old, &consequence.change)));
-        if let Some(Turn { chain, ghost }) = turn {
-            let answer = Some(Shared::new(EditAnswer { consequence, ghost }));
-            self.page.workbench.inquiry = Inquiry { chains: vec![Shared::new(chain)], answer, pointed: None };
+            WhyAction::Close => {
+                *inquiry = Inquiry { edit: inquiry.edit.take(), ..Inquiry::default() };
+            }
         }
     }
 
-    fn explain(&mut self, find: impl FnOnce(&Chains<'_>) -> Option<Step>) -> Option<Shared<Chain>> {
+    fn ask(&mut self, question: Question, takes_focus: bool) {
         self.pause();
-        read_chains(&self.session(), |chains| Some(Shared::new(chains.chain(&find(chains)?))))
+        let outline = self.session().outline();
+        let inquiry = &mut self.page.workbench.inquiry;
+        inquiry.waiting = Some(question).filter(|_| outline.history().is_some());
+        inquiry.takes_focus = takes_focus;
+        self.work_on_question(first_slice(&outline));
+    }
+
+    pub(super) fn work_on_question(&mut self, mut slice: Slice) {
+        let outline = self.session().outline();
+        let inquiry = &mut self.page.workbench.inquiry;
+        let Some(question) = inquiry.waiting.take() else { return };
+        match inquiry.answer(&question, &outline, &mut slice) {
+            Some(answer) => inquiry.open(&question, answer),
+            None => {
+                inquiry.waiting = Some(question);
+                self.emit(PageEffect::StartTimer(Timer::Question, 0.0));
+            }
+        }
     }
 }

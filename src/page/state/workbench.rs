@@ -1,15 +1,15 @@
-//! What the user works with: the open panels, the armed tool, and edits of the whole run.
+//! What the user works with: the open panels, the armed tool, and the moves of a link's sender.
 
+use super::editing::PendingEdit;
 use super::model::{Selection, Shared, Tool};
-use super::parts::PartSet;
-use super::run::RefreshCause;
 use super::storage::StoreRequest;
 use super::storage::settings::Setting;
 use super::why::{Inquiry, WhyAction};
-use super::{AppState, Notice, PageAction, PlaybackAction, RunAction, live};
+use super::{AppState, PageAction, PlaybackAction};
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::{Command, Moment};
 use paxos_session::edits::Edit;
+use paxos_session::scenario::link::ShortAddress;
 use paxos_session::views::scale::TimeScale;
 use paxos_session::{Session, part};
 use std::rc::Rc;
@@ -63,6 +63,9 @@ pub struct Workbench {
     pub is_shared: bool,
     /// The same commands, until the reader of the link moves on. The rest of the run is hidden meanwhile.
     pub greeting: Option<Rc<[Command]>>,
+    /// The id of the last run that opened from a link without moves, such as one from the command line.
+    pub linked_run: Option<u32>,
+    pub pending_edit: Option<PendingEdit>,
     pub inquiry: Inquiry,
 }
 
@@ -101,6 +104,9 @@ impl AppState {
     pub(super) fn update_workbench(&mut self, action: WorkbenchAction) {
         match action {
             WorkbenchAction::Show(panels) => {
+                if panels.picture == Some(Picture::Stage) {
+                    self.page.workbench.inquiry = Inquiry::default();
+                }
                 self.page.workbench.panels = panels;
                 self.store(StoreRequest::Set(Setting::Panels(panels)));
             }
@@ -111,7 +117,7 @@ impl AppState {
             }
             WorkbenchAction::MarkDeciders(is_on) => self.page.workbench.marks_deciders = is_on,
             WorkbenchAction::Axis(axis) => self.page.workbench.axis = axis,
-            WorkbenchAction::Edit(edit) => self.edit_and_answer(&edit),
+            WorkbenchAction::Edit(edit) => part::flow(|| self.begin_edit(edit)),
             WorkbenchAction::CommandAt(tick, command) => part::flow(|| self.command_at(tick, command)),
             WorkbenchAction::Seek { position, tick } => part::flow(|| self.seek_in_flow(position, tick)),
             WorkbenchAction::Inspect(node, tick) => part::flow(|| self.inspect(node, tick)),
@@ -144,84 +150,13 @@ impl AppState {
         self.update_playback(action);
     }
 
-    /// Playback would close the chain at once, and a frame has no dock.
-    fn edit_and_answer(&mut self, edit: &Edit) {
-        let old = (!self.route.is_embedded).then(|| self.session().clone());
-        if part::flow(|| self.edit(edit))
-            && let Some(old) = old.filter(|_| !self.page.playing)
-        {
-            part::panels(|| self.answer_edit(&old, edit));
-        }
-    }
-
-    /// Returns whether the edit was made. A cursor at the end of the run stays at the end, to show the new outcome.
-    pub(super) fn edit(&mut self, edit: &Edit) -> bool {
-        let was_playing = self.page.playing;
-        self.pause();
-        let was_over = self.page.shown.view.next_tick.is_none() && self.page.shown.view.position > 0;
-        let result = self.run.session_mut().edit(edit);
-        if let Err(error) = result {
-            self.page.notify(Notice::Refused(error));
-            return false;
-        }
-        if was_over && !matches!(edit, Edit::Add(..)) {
-            let end = self.session().outline().end;
-            self.run.session_mut().seek(Moment::after_tick(end));
-        }
-        self.page.selection = None;
-        self.record_edit(RefreshCause::Replaced);
-        if was_playing && self.page.shown.view.next_tick.is_some() {
-            self.start_playing();
-        }
-        true
-    }
-
-    fn command_at(&mut self, tick: u64, command: Command) {
-        if self.session().previewer().is_none() {
-            self.seek(Moment::after_tick(tick));
-            self.update_run(RunAction::Command(command));
-        } else if self.edit(&Edit::Add(tick, command.clone())) && tick >= self.page.shown.view.moment.tick {
-            self.play_consequences(&command);
-        }
-    }
-
-    /// In a live cluster, a command from the stage keeps the user's later ones. Returns false if there are none.
-    pub(super) fn insert_before_later_commands(&mut self, command: &Command) -> bool {
-        let view = self.page.shown.view.clone();
-        let has_later = self.page.shown.facts.is_live && !self.session().commands_ahead().is_empty();
-        let edit = match command {
-            Command::Drop(name) => view.messages.iter().find(|it| it.name == *name).map(|it| Edit::Drop(it.id)),
-            _ if command.names_message() || view.next_tick == Some(view.moment.tick) => None,
-            // An edit comes before the events of its tick, and the cursor has passed those of its own.
-            _ => Some(Edit::Add(view.moment.tick + 1, command.clone())),
-        };
-        let Some(edit) = edit.filter(|_| has_later && self.has_flow()) else { return false };
-        let is_made = part::flow(|| self.session().previewer().is_some() && self.edit(&edit));
-        if is_made {
-            if let Edit::Add(tick, _) = edit {
-                self.play_to(tick);
-            }
-            self.play_consequences(command);
-        }
-        is_made
-    }
-
-    fn has_flow(&self) -> bool {
-        self.conditions.loaded.contains(PartSet::named(["flow"]))
-    }
-
-    fn propose_earlier(&mut self) {
-        let Some((line, tick)) = live::earlier_proposal(&self.session()) else { return };
-        if self.edit(&Edit::Move(line, tick)) {
-            self.update_playback(PlaybackAction::Seek(Moment::at_tick(tick.saturating_sub(3))));
-            self.update_playback(PlaybackAction::Play);
-        }
-    }
-
     /// Introduces the run of a link, if its sender has acted in it.
     pub(super) fn greet(&mut self) {
         let shown = self.page.shown.clone();
         let is_task = shown.tour.is_some() || self.session().scenario().asks_anything();
+        let is_linked = self.route.entry.link.as_ref().is_some_and(|link| ShortAddress::find(link).is_none());
+        let is_offered = is_linked && !is_task && !shown.status.commanded && !self.route.is_embedded;
+        self.page.workbench.linked_run = is_offered.then_some(shown.facts.run);
         if shown.status.commanded
             && !is_task
             && !self.route.is_embedded

@@ -1,14 +1,22 @@
 //! Renders an author's text with its bold parts, code and links.
 
 use super::glossary::{GlossaryMarker, without_terms};
+use super::values::colored_quotes;
 use paxos_presentation::i18n::Lang;
 use paxos_session::scenario::{Inline, inlines};
+use paxos_session::views::value_colors::ValueColors;
 use yew::{Html, html};
 
 /// Also marks the glossary's terms.
 pub fn authored(lang: Lang, text: &str) -> Html {
     let mut marker = GlossaryMarker::new(lang);
     render(text, &mut |text| marker.explain(text))
+}
+
+/// Also colours the values.
+pub fn authored_with_values(lang: Lang, text: &str, colors: &ValueColors) -> Html {
+    let mut marker = GlossaryMarker::new(lang);
+    render(text, &mut |text| colored_quotes(text, colors, &mut |rest| marker.explain(rest)))
 }
 
 /// For a question, where a definition may give the answer away.

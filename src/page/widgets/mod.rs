@@ -7,3 +7,5 @@ pub mod markup;
 pub mod measure;
 pub mod menu;
 pub(crate) mod segments;
+pub mod slices;
+pub mod values;

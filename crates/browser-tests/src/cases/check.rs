@@ -74,8 +74,10 @@ async fn a_mistake_is_found_and_played(fixture: Fixture) -> Result<()> {
     page.says("That isn’t what you guessed.").await?;
     page.says("Searched ").await?;
     let link = page.text_of("return document.querySelector('.check-entry textarea').value").await?;
-    page.click("button", "Play it").await?;
+    page.click("button", "Show why").await?;
     page.gone("dialog", DIALOG).await?;
+    page.says("Why is the property Agreement broken?").await?;
+    page.click("button", "Play").await?;
     page.find("button", starts_with("Agreement is broken")).await?;
     let text = shared_text(&page).await?;
     ensure!(text.contains("manual") && text.ends_with("expect agreement broken\n"), "the text is {text}");

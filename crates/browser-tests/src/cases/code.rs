@@ -63,7 +63,7 @@ async fn the_editor_completes_marks_and_refuses(fixture: Fixture) -> Result<()> 
     let marked =
         format!("{ROOT} return [...root.querySelectorAll('.current')].map((line) => line.dataset.note).join('|')");
     until_text(&page, "the marks", &marked, "n1 · saves { value: \"blue\" }|n1 · notes: <b>text</b>").await?;
-    page.click("button", "Why?").await?;
+    page.click("button", "This step").await?;
     why_says(&page, "onRequest(node, \"blue\")").await?;
     expect_no_violation(&page, "beside the code").await?;
     click(&page, ".cm-line:nth-child(2 of .cm-line)").await?;

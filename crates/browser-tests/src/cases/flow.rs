@@ -19,6 +19,10 @@ pub const CASES: &[Case] = cases![
     a_phone_shows_every_cluster_whole_and_drops_by_touch,
     a_long_run_scrolls_with_its_cursor,
     an_outcome_says_why,
+    a_cut_is_a_wall_whose_overwritten_entry_says_why,
+    a_long_run_is_previewed_edited_and_explained,
+    the_menu_sets_the_number_of_servers,
+    a_lesson_opens_a_flow_that_can_be_edited,
 ];
 
 pub const TURNED: &str = "Without this message, green is chosen instead of blue.";
@@ -69,11 +73,13 @@ pub async fn decider(page: &Page) -> Result<Point> {
     point_on(page, ".flow-marker", 0.88).await
 }
 
-/// The chain of the turning drop takes the caption's place until it is closed.
+/// The headline opens the chain of the turning drop again.
 async fn read_the_answer(page: &Page) -> Result<()> {
     page.says("After your edit, green is chosen instead of blue.").await?;
     page.click("button", "Close the explanation").await?;
-    page.says("“green” is chosen, because of one lost message.").await
+    page.click("button", starts_with("Why?")).await?;
+    page.says("Before, it had to propose blue.").await?;
+    page.click("button", "Close the explanation").await
 }
 
 async fn a_duel_is_turned_and_shared_in_seven_clicks(fixture: Fixture) -> Result<()> {
@@ -90,6 +96,7 @@ async fn a_duel_is_turned_and_shared_in_seven_clicks(fixture: Fixture) -> Result
     let reader = follow(&fixture, &shared_link(&page, true).await?).await?;
     reader.says("The sender’s moves:").await?;
     reader.says("drop Accept n1 → n2").await?;
+    reader.says("Move 3 decides the run. Without it, blue is chosen instead of green.").await?;
     reader.click("button", "Watch from the start").await?;
     reader.says("“green” is chosen.").await?;
     fixture.expect_no_errors(&reader).await?;
@@ -111,10 +118,89 @@ async fn an_outcome_says_why(fixture: Fixture) -> Result<()> {
     page.click("button", "Back to the previous question").await?;
     page.says("n3 must propose the reported blue, although it wanted green.").await?;
     page.press("Escape").await?;
-    page.until("the chain closes", "return !document.querySelector('.is-explaining, .dock')").await?;
+    page.until("the chain closes", "return !document.querySelector('.is-explaining, .dock.is-open')").await?;
     page.click("button", "Flow").await?;
     page.click("button", "blue is chosen").await?;
     page.says("n1 and n2 vote for blue in 1.n1, so it is chosen.").await?;
+    fixture.expect_no_errors(&page).await
+}
+
+/// Opens a run in the flow alone.
+async fn flow_of(fixture: &Fixture, lines: &str) -> Result<Rc<Page>> {
+    let page = fixture.open("index.html").await?;
+    page.drop_file(&format!("paxos 1\nlatency 6..9\ntimeout 100\n{lines}")).await?;
+    page.until("the stage has the focus", "return document.activeElement.id === 'stage'").await?;
+    page.click("button", "Flow").await?;
+    Ok(page)
+}
+
+/// Returns the middle of the first label in the flow that begins like this.
+async fn label(page: &Page, text: &str) -> Result<Point> {
+    page.settle().await?;
+    let script = format!(
+        "const box = [...document.querySelectorAll('.flow-past text')].find((it) => it.textContent.startsWith('{text}'))?.getBoundingClientRect();
+         return box && [box.x + box.width / 2, box.y + box.height / 2]"
+    );
+    Ok(serde_json::from_value(page.until(&format!("the flow says {text}"), &script).await?)?)
+}
+
+async fn a_cut_is_a_wall_whose_overwritten_entry_says_why(fixture: Fixture) -> Result<()> {
+    let page =
+        flow_of(&fixture, "protocol raft\nat 0 fire n1\nat 70 propose c1 \"x=1\"\nat 300 heal\nrun to 420").await?;
+    page.click("button", "Cut a link").await?;
+    stroke(&page, "mouse", &[label(&page, "x=1").await?]).await?;
+    page.until("a wall stands", "return document.querySelector('.flow-wall')").await?;
+    text_has(&page, "isolate n1").await?;
+    let page =
+        flow_of(&fixture, "protocol raft\nat 0 fire n1\nat 70 propose c1 \"x=1\"\nat 80 isolate n1\nat 300 heal")
+            .await?;
+    stroke(&page, "mouse", &[label(&page, "deletes").await?]).await?;
+    page.says("Why is x=1 overwritten on n1?").await?;
+    page.find("link", "Lesson 3.3").await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn a_long_run_is_previewed_edited_and_explained(fixture: Fixture) -> Result<()> {
+    let lines = "protocol raft\nat 0 fire n1\nat 0 crash n3\nat 70 propose c1 \"x=1\"\nat 82 crash n1\nat 82 crash c1
+        at 150 restart n3\nrun to 6000";
+    let page = flow_of(&fixture, lines).await?;
+    let (x, y) = decider(&page).await?;
+    page.hover(x, y).await?;
+    page.until(
+        "the dock has the preview",
+        "return document.querySelector('.is-docked')?.textContent.includes('Without this')",
+    )
+    .await?;
+    stroke(&page, "mouse", &[(x, y)]).await?;
+    page.says("After your edit,").await?;
+    page.until("the chain is lit", "return document.querySelector('.is-explaining .flow-number')").await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn the_menu_sets_the_number_of_servers(fixture: Fixture) -> Result<()> {
+    let page = just_play(&fixture, &Preferences::default()).await?;
+    page.click("button", "5 servers").await?;
+    page.says("5 servers must agree on one value.").await?;
+    tab_to(&page, "button Propose blue").await?;
+    page.press("Enter").await?;
+    page.until("the next offer has the focus", "return document.activeElement.textContent === 'Propose green'").await?;
+    page.click("button", "Switch to Raft").await?;
+    page.find("button", "Raft 5 servers: protocols and examples").await?;
+    page.until("the flow has the room", "return document.querySelector('.shows-only-flow .flow')").await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn a_lesson_opens_a_flow_that_can_be_edited(fixture: Fixture) -> Result<()> {
+    const HAS_GRIPS: &str = "return document.querySelector('.flow-grip')";
+    let page = fixture.open("index.html#course/many-commands").await?;
+    page.until("the flow is drawn", "return document.querySelector('.flow-past path')").await?;
+    while !page.has("button", "Open this run in the playground").await? {
+        ensure!(page.script(HAS_GRIPS, vec![]).await?.is_null(), "a lesson's flow has grips");
+        page.press("PageDown").await?;
+    }
+    page.click("button", "Open this run in the playground").await?;
+    page.until("the flow has grips", HAS_GRIPS).await?;
+    page.find("switch", "Mark the deciding messages").await?;
     fixture.expect_no_errors(&page).await
 }
 

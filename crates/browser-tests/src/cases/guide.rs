@@ -153,7 +153,7 @@ pub fn phone() -> Preferences {
 async fn every_panel_is_one_tap_away_on_a_phone(fixture: Fixture) -> Result<()> {
     let page = fixture.open_as(&phone(), "index.html").await?;
     step_to(&page, "0+1").await?;
-    for (name, part) in [("Flow", "#diagram"), ("Stage", ".stage"), ("Why?", "#why")] {
+    for (name, part) in [("Flow", "#diagram"), ("Stage", ".stage"), ("This step", "#why")] {
         page.tap("button", name).await?;
         let seen = format!(
             "const box = document.querySelector('{part}').getBoundingClientRect(); return box.top >= 0 && box.top < innerHeight - 200"

@@ -42,8 +42,8 @@ pub(super) enum Dice {
 }
 
 impl Dice {
-    pub fn recording(reach_ticks: u64) -> Self {
-        Self::Recording(Box::new(DrawLog { reach_ticks, ..DrawLog::default() }))
+    pub fn recording(log: DrawLog, reach_ticks: u64) -> Self {
+        Self::Recording(Box::new(DrawLog { reach_ticks, ..log }))
     }
 
     /// Returns the key with which to draw for a message that is sent at this tick.

@@ -111,25 +111,33 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         events
     }
 
-    /// Plays the run again, up to `until` or for `max_events`, and returns its draws.
+    /// Plays a block again, and adds its draws to the log.
     #[doc(hidden)]
-    pub fn draw_log(&self, until: Moment, max_events: usize) -> DrawLog {
-        let mut state = self.start_of(0).unwrap_or_else(|| self.frontier.clone());
-        state.dice = Dice::recording((state.setup().timeout_ticks / 2).into());
-        for _ in 0..max_events + self.entries.len() {
-            if state.advance(&self.entries, until).is_none() {
-                break;
-            }
-        }
+    pub fn record_draws(&self, block: usize, log: DrawLog) -> DrawLog {
+        let Some(mut state) = self.start_of(block) else { return log };
+        state.dice = Dice::recording(log, (state.setup().timeout_ticks / 2).into());
+        let events = KEYFRAME_EVENTS.min(self.moments.len() - block * KEYFRAME_EVENTS);
+        self.replay_events(&mut state, events, |_, _| {});
         let Dice::Recording(log) = state.dice else { unreachable!("playing keeps the dice") };
         *log
     }
 
-    /// Makes a timeline without events take its draws from another run.
+    /// Makes the later events take their draws from another run. That run must have the same events so far.
     #[doc(hidden)]
     pub fn pin_draws(&mut self, log: Arc<DrawLog>) {
-        debug_assert!(self.moments.is_empty() && self.keyframes.is_empty());
         self.frontier.dice = Dice::Pinned(log);
+        // A replay of the later events must meet the same draws.
+        if let Some((_, keyframe)) = self.keyframes.last_mut() {
+            Arc::make_mut(keyframe).dice = self.frontier.dice.clone();
+        }
+        self.recent.clear();
+        self.replay_cache.take();
+    }
+
+    /// Returns the block of the last keyframe at or before this block.
+    #[doc(hidden)]
+    pub fn keyframe_before(&self, block: usize) -> usize {
+        self.keyframes.iter().map(|(kept, _)| *kept).rfind(|kept| *kept <= block).unwrap_or(0)
     }
 
     /// Returns the state at the start of a block of [`KEYFRAME_EVENTS`] events.

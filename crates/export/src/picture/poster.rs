@@ -186,6 +186,10 @@ fn draw_stage(pen: &mut Pen, run: &Session, (width, height): (f64, f64), scope: 
     StagePicture::of_ring(Ring::within(scope, width, height, &view, history.sites())).draw(pen, &view, history, scope);
 }
 
+fn is_editable(run: &Session, options: &PosterOptions<'_>) -> bool {
+    !options.is_read_only && run.figure_moment(options.end).is_none() && run.fixity().is_none()
+}
+
 /// Returns the flow as far as the figure may show it.
 fn chart(run: &Session, options: &PosterOptions<'_>) -> Chart {
     let (outline, view) = (run.outline(), run.view());
@@ -197,12 +201,13 @@ fn chart(run: &Session, options: &PosterOptions<'_>) -> Chart {
     let mut charted = ChartOptions::new(&view, events_around(view.position, count), options.lang);
     charted.end_tick = if charted.events.end == count { end.tick } else { 0 };
     charted.hides_rest = horizon.is_some();
+    charted.has_grips = is_editable(run, options);
     Chart::new(history, &charted)
 }
 
 /// Draws the layers of the page's flow: the past, the pale future behind the cursor, the labels and the heads.
 fn draw_flow(pen: &mut Pen, run: &Session, chart: &Chart, (width, height): (f64, f64), options: &PosterOptions<'_>) {
-    let has_switch = !options.is_read_only && run.figure_moment(options.end).is_none() && run.previewer().is_some();
+    let has_switch = is_editable(run, options);
     let has_gutter = Frame::new(width, height, &chart.lanes).has_wide_gutter();
     let top = if has_switch && !has_gutter { SWITCH_HEIGHT } else { 0.0 };
     let layout = Layout::new(chart.clone(), Frame::new(width, height - top - 1.0, &chart.lanes));
@@ -233,5 +238,6 @@ fn draw_flow(pen: &mut Pen, run: &Session, chart: &Chart, (width, height): (f64,
         Rect::new(0.0, 0.0, x, y).draw(pen, 0.0, panel, "");
     }
     draw_figure(pen, &layout.heads(&view));
+    draw_figure(pen, &layout.scrolled_words(offset, cursor));
     pen.svg.close("g");
 }

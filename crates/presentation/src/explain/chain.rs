@@ -2,7 +2,7 @@
 
 use crate::drawing::stage::message::kind_name;
 use crate::i18n::Lang;
-use crate::i18n::chain::{ElectionSteps, FaultSteps, LogSteps, OutcomeWords, ReignWords, VotingSteps};
+use crate::i18n::chain::{ElectionSteps, FaultSteps, LogSteps, OutcomeWords, ReignWords, VerdictSteps, VotingSteps};
 use crate::i18n::fill::fill;
 use crate::i18n::flow::PreviewWords;
 use crate::i18n::lab::variant_name;
@@ -63,6 +63,19 @@ impl ChainWriter {
         text.filled(text.template)
     }
 
+    /// Says briefly, in the past tense, what a node decided in the run before an edit.
+    pub fn verdict(self, step: &Step) -> String {
+        let words = VerdictSteps::of(self.lang);
+        let text = match &step.fact {
+            Fact::IsFree { vote, .. } => self.about(words.was_free, &vote.value),
+            Fact::Adopts { reported, .. } => self.about(words.had_to, &reported.value),
+            Fact::Grants(ballot) => text(words.granted).with("candidate", ballot.node),
+            Fact::Denies { ballot, .. } => text(words.denied).with("candidate", ballot.node),
+            _ => return self.sentence(step),
+        };
+        text.filled(text.template)
+    }
+
     pub fn heading(self, step: &Step) -> Heading {
         let words = OutcomeWords::of(self.lang);
         let heading = |title: Text, question| {
@@ -109,7 +122,7 @@ impl ChainWriter {
         text(template).with("value", shortened(&answer.as_str().replace('\n', " "), MAX_VALUE_CELLS))
     }
 
-    fn reign(self) -> Reign {
+    pub(super) fn reign(self) -> Reign {
         with_protocol!(self.protocol, P => <P as Names>::REIGN)
     }
 

@@ -11,6 +11,13 @@ catalogue! {
         ask_again: "Ask why again" | "继续追问",
         after_edit: "After your edit" | "修改之后",
         undo: "Undo the edit" | "撤销这次修改",
+        outcome: "{title}." | "{title}。",
+        ask: "Why?" | "为什么？",
+        ask_name: "Why? Show the steps" | "为什么？查看各个步骤",
+        reading: "Reading the run …" | "正在读取这次运行…",
+        before: "Before, {sentence}" | "原先{sentence}",
+        luck: "Luck: its timeout is random." | "运气：它的超时是随机的。",
+        lesson: "Lesson {number}" | "第 {number} 课",
         back: "Back to the previous question" | "回到上一个问题",
         close: "Close the explanation" | "关闭解释",
     }
@@ -105,6 +112,16 @@ catalogue! {
 }
 
 catalogue! {
+    /// Each continues [`ChainLabels::before`].
+    pub struct VerdictSteps {
+        was_free: "it was free to propose “{value}”." | "它可以提议“{value}”。",
+        had_to: "it had to propose “{value}”." | "它必须提议“{value}”。",
+        granted: "it voted for {candidate}." | "它投给了 {candidate}。",
+        denied: "it refused {candidate}." | "它拒绝了 {candidate}。",
+    }
+}
+
+catalogue! {
     pub struct LogSteps {
         appends: "The leader {node} puts “{value}” into its log." | "领导者 {node} 把“{value}”写入自己的日志。",
         takes: "{node} receives “{value}”." | "{node} 收到“{value}”。",
@@ -166,5 +183,34 @@ catalogue! {
         still_leads: "{node} still leads" | "{node} 仍在领导",
         why_still_leads: "Why does {node} still lead, beside a later leader?" | "已经有了更新的领导者，为什么 {node} 仍在领导？",
         why_step: "What led to this?" | "这一步从何而来？",
+    }
+}
+
+catalogue! {
+    /// The rules that chains show at work.
+    pub struct RuleWords {
+        remember: "A server must remember its promises and votes. Otherwise a second value can be chosen."
+            | "服务器必须记住自己的承诺和投票，否则可能选定第二个值。",
+        adopt: "A proposer must adopt the highest vote that its promises report." | "提案者必须沿用承诺中报告的编号最高的那一票。",
+        one_ballot: "Single votes are not enough. A value is safe only once a majority has voted for it in one ballot."
+            | "零散的票是不够的。只有多数派在同一个编号下投了票，这个值才安全。",
+        chosen: "A value is chosen as soon as a majority votes for it in one ballot. The servers find out later."
+            | "只要多数派在同一个编号下投票给某个值，它就被选定了；服务器稍后才会知道。",
+        duel: "A promise to a higher ballot blocks the lower ones, so rivals can keep cancelling each other."
+            | "对更高编号的承诺会挡住较低的编号，所以对手们可能一直互相打断。",
+        own_term: "A leader counts copies only for entries of its own term. Older ones commit with them."
+            | "领导者只对本任期的条目靠数副本来提交，更早的条目随之提交。",
+        newest_log: "A voter refuses a candidate with an older log. It compares the last terms first, and then the lengths."
+            | "投票者拒绝日志较旧的候选者：先比较最后的任期，再比较长度。",
+        one_vote: "Each server votes once in a term, for the first suitable candidate that asks." | "每台服务器在一个任期里只投一票，投给最先来请求的合格候选者。",
+        overwritten: "Only a committed entry is safe. A later leader may replace any other." | "只有已提交的条目才安全，其他条目都可能被后来的领导者替换。",
+        two_leaders: "A leader leads until it learns otherwise. Only the one with a majority can commit."
+            | "领导者在得知变化之前一直自认为是领导者，但只有得到多数派支持的那一个才能提交。",
+        elected: "A candidate needs the support of a majority, and counts itself." | "候选者需要多数派的支持，其中包括它自己。",
+        newest_history: "A majority elects its member with the newest history." | "多数派选出其中历史最新的成员。",
+        committed: "An entry is committed once a majority has it from the current leader." | "多数派从现任领导者那里得到某个条目之后，它才算提交。",
+        local_read: "One server answers a read alone, so the answer can be old." | "读取由一台服务器独自回答，所以答案可能是旧的。",
+        unknown: "After a lost connection, a write may or may not have happened." | "连接断开之后，写入可能已经发生，也可能没有。",
+        expiry: "A client can lose its session, and with it its locks, without noticing." | "客户端可能在不知不觉中失去会话，连同它的锁。",
     }
 }

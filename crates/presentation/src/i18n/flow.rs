@@ -2,10 +2,11 @@
 
 use super::Lang;
 use super::fill::{catalogue, fill};
-use super::naming::{entry_name, kind_word, property_name, shortened};
+use super::naming::{entry_name, kind_word, property_name, shortened, with_thousands_separators};
 use paxos_engine::node::Value;
 use paxos_engine::sim::AwaitedMessage;
-use paxos_session::edits::{Change, Consequence};
+use paxos_session::edits::{Change, Consequence, Fixity};
+use paxos_session::views::outline::MAX_OUTLINED_EVENTS;
 
 catalogue! {
     pub struct FlowWords {
@@ -41,6 +42,11 @@ catalogue! {
         will_be_committed: "{value} will be committed" | "{value} 将被提交",
         was_chosen: "{value} was chosen" | "原先选定 {value}",
         was_committed: "{value} was committed" | "原先提交 {value}",
+        would_be_chosen: "{value} would be chosen" | "将会选定 {value}",
+        would_be_committed: "{value} would be committed" | "将会提交 {value}",
+        would_win: "{node} would win" | "{node} 将会当选",
+        answered: "done" | "完成",
+        reports_briefly: "reports" | "报告",
         had_won: "{node} had won" | "原先 {node} 当选",
         voted_in: "{nodes} voted in {ballot}" | "{nodes} 在 {ballot} 投票",
         stored_on: "on {nodes}" | "已存于 {nodes}",
@@ -90,6 +96,15 @@ catalogue! {
         decide: "messages {count:decide|decides|decide} this run" | "消息{count:决定|决定|决定}本次运行",
         decide_until: "{count:decide|decides|decide}, up to tick {tick}" | "{count:起|起|起}决定作用，截至第 {tick} 拍",
         trying: "Trying {tried} of {all} …" | "正在尝试 {tried}/{all}…",
+        preview: "Preview" | "预览",
+        playing_on: "Playing the rest of the run …" | "正在运行余下的部分…",
+        click_to_cut: "Click to cut or heal this link" | "点击即可切断或恢复这条链路",
+        fixed_manual: "A manual run has no timing to edit. Choose a point on a server’s line to act there."
+            | "手动运行没有可供修改的时序。在服务器的线上选一个点，即可在那里操作。",
+        fixed_beside: "This flow can’t be edited, because two runs are compared." | "正在对比两次运行，所以无法修改消息流。",
+        fixed_asks: "This flow can’t be edited, because that would give the answer away." | "修改消息流会泄露答案，所以这里不能修改。",
+        fixed_too_long: "This run has over {events} events, or three times as many with its messages, so its flow can’t be edited."
+            | "这次运行的事件超过 {events} 个（或连同消息超过其三倍），所以无法修改消息流。",
         picture_menu: "Zoom or save the flow" | "缩放或保存消息流图",
     }
 }
@@ -103,7 +118,10 @@ catalogue! {
         removed: "Without this command" | "没有这条命令",
         sentence: "{premise}, {result}." | "{premise}，{result}。",
         bounded: "{premise}, {result} (up to tick {tick})." | "{premise}，{result}（截至第 {tick} 拍）。",
-        luck: "{sentence} That is luck: only timeouts or latencies are drawn again." | "{sentence}这只是运气：仅仅是超时或延迟被重新抽取了。",
+        luck: "Only luck changes. {sentence}" | "改变的只是运气。{sentence}",
+        luck_about: "Timeouts and latencies are random, and this edit has them drawn again. With the old ones, only the timing changes."
+            | "超时和延迟是随机的，这项修改让它们被重新抽取。如果沿用原来的值，改变的就只有时间。",
+        happens_to_lead: "{now} happens to become the leader instead of {was}" | "碰巧成为领导者的是 {now}，而不是 {was}",
         chosen: "chosen" | "被选定",
         committed: "committed" | "被提交",
         breaks: "the run breaks {property}" | "{property} 会被破坏",
@@ -130,6 +148,19 @@ catalogue! {
     }
 }
 
+/// Says why a flow cannot be edited.
+pub fn fixity_sentence(lang: Lang, fixity: Fixity) -> String {
+    let words = FlowLabels::of(lang);
+    match fixity {
+        Fixity::Manual => words.fixed_manual.to_owned(),
+        Fixity::Beside => words.fixed_beside.to_owned(),
+        Fixity::Asks => words.fixed_asks.to_owned(),
+        Fixity::TooLong => {
+            fill(words.fixed_too_long, &[("events", &with_thousands_separators(MAX_OUTLINED_EVENTS as f64))])
+        }
+    }
+}
+
 /// Says what follows from `premise`. Values are in quotation marks.
 pub fn preview_sentence(lang: Lang, premise: &str, consequence: &Consequence, keeps_log: bool) -> String {
     let words = PreviewWords::of(lang);
@@ -153,7 +184,10 @@ pub fn preview_sentence(lang: Lang, premise: &str, consequence: &Consequence, ke
             fill(words.named_answer, &[("client", client), ("was", &was), ("now", &now)])
         }
         Change::OtherAnswer { client, .. } => fill(words.other_answer, &[("client", client)]),
-        Change::OtherLeader { was, now } => fill(words.other_leader, &[("was", was), ("now", now)]),
+        Change::OtherLeader { was, now } => {
+            let text = if consequence.is_luck { words.happens_to_lead } else { words.other_leader };
+            fill(text, &[("was", was), ("now", now)])
+        }
         Change::NoLeader(leader) => fill(words.no_leader, &[("leader", leader)]),
         Change::AlsoLeads(leader) => fill(words.also_leads, &[("leader", leader)]),
         Change::ChosenAt(value, by) => {

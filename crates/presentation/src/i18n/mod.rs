@@ -4,6 +4,7 @@
 //! translation is a compile error. [`fill`](mod@fill) describes the template syntax. A protocol's own texts are in
 //! [`words`]. A released catalogue keeps the texts that the page no longer shows, because programs may read its fields.
 
+pub(crate) mod abridge;
 pub mod actions;
 mod ask;
 pub mod chain;

@@ -7,10 +7,11 @@ catalogue! {
         protocol: "{protocol} {servers}: protocols and examples" | "{protocol} {servers}：协议与示例",
         switch_to: "Switch to {protocol}" | "切换到 {protocol}",
         servers: "{count:1 server|# servers}" | "{count} 台服务器",
+        cluster_size: "Servers" | "服务器数量",
         pictures: "What to show" | "显示内容",
         both: "Both" | "两者",
         menu: "More" | "更多",
-        ask_why: "Why?" | "为什么？",
+        ask_why: "This step" | "这一步",
         examples: "Examples" | "示例",
         search: "Search the scenarios" | "搜索场景",
         found: "{count:No scenario matches.|1 scenario matches.|# scenarios match.}" | "{count:没有匹配的场景。|找到 1 个场景。|找到 # 个场景。}",
@@ -21,7 +22,8 @@ catalogue! {
 catalogue! {
     pub struct GreetingWords {
         moves: "The sender’s moves:" | "分享者的操作：",
-        turned: "Without move {number}, “{rival}” would have won." | "如果没有第 {number} 步，获胜的会是“{rival}”。",
+        decides: "Move {number} decides the run. Without it" | "第 {number} 步决定了结果。没有它",
+        linked: "This run was shared as a link." | "这是通过链接分享的一次运行。",
         watch: "Watch from the start" | "从头观看",
         go_on: "Continue from here" | "从这里继续",
     }
@@ -30,10 +32,11 @@ catalogue! {
 catalogue! {
     pub struct LiveWords {
         title: "A live cluster" | "运行中的集群",
-        waits: "Three servers must agree on one value. Nothing happens until you propose one." | "三台服务器必须就一个值达成一致。你提议之前，什么都不会发生。",
+        waits: "{count} servers must agree on one value. Nothing happens until you propose one." | "{count} 台服务器必须就一个值达成一致。你提议之前，什么都不会发生。",
         offer: "Propose {value}" | "提议 {value}",
         before_choice: "Paused just before “{value}” is chosen. Propose “{rival}” now for a duel, or press Play." | "已暂停：“{value}”马上就要被选定。现在提议“{rival}”即可开始对决，或按“播放”继续。",
         won: "“{value}” is chosen. Could the loss of one message have changed that? Try the arrows in the flow." | "“{value}”已被选定。丢失一条消息会改变这个结果吗？试试消息流图里的箭头。",
+        won_among_many: "“{value}” is chosen. How many lost messages would have changed that? Try the arrows in the flow." | "“{value}”已被选定。要丢失多少条消息才能改变这个结果？试试消息流图里的箭头。",
         ready: "The servers have elected a leader. Send a request, or crash a server." | "服务器已选出领导者。发送一个请求，或让一台服务器崩溃。",
         turned: "“{value}” is chosen, because of one lost message. With that message, “{rival}” would have won." | "“{value}”被选定，只因丢了一条消息。如果它没有丢，获胜的会是“{rival}”。",
         too_late: "“{value}” comes too late. “{chosen}” is already chosen, and every later ballot must carry that value." | "“{value}”来得太晚。“{chosen}”已被选定，之后的每个提案都必须沿用这个值。",

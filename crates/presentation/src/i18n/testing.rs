@@ -70,6 +70,7 @@ catalogue! {
         after_moves: "{verdict} after {moves:1 move|# moves}" | "共操作 {moves} 次，{verdict}",
         stalls: "The cluster makes no progress" | "集群没有进展",
         found: "This run has {nodes} servers." | "这次运行有 {nodes} 台服务器。",
+        explain: "Show why" | "查看原因",
         watch: "Watch it" | "看看经过",
         found_tidied_run: "Test found this run. {why} Messages that never arrive leave the picture." | "这是“测试”找到的运行。{why}始终没有送达的消息会从图中消失。",
         found_run: "Test found this run. {why}" | "这是“测试”找到的运行。{why}",

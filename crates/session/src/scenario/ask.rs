@@ -5,6 +5,7 @@ use super::error::{Problem, ScenarioError};
 use super::limits::{MAX_ANSWERS, MAX_ASKS};
 use paxos_engine::node::{NodeId, Value, Variant};
 use paxos_engine::sim::MessageName;
+use paxos_engine::sim::RunLength;
 use std::fmt;
 
 /// An `ask` line. The run stops there, as at a caption.
@@ -93,6 +94,29 @@ impl Scenario {
     #[doc(hidden)]
     pub fn asks_anything(&self) -> bool {
         self.has_questions() || self.is_exercise()
+    }
+
+    /// Returns the run alone, so that it can be edited: without its questions, its exercise and the run beside it.
+    #[doc(hidden)]
+    pub fn to_edit(&self) -> Self {
+        let mut scenario = Self { branches: Vec::new(), ..self.clone() };
+        scenario.settings.beside = None;
+        // The learner would have delivered an exercise's messages.
+        scenario.settings.manual &= !self.is_exercise();
+        let before_exercise = scenario.body.into_iter().take_while(|line| !line.what.is_exercise());
+        let plain = |line: ScriptLine| {
+            let what = match line.what {
+                Statement::Prompt(text) => Statement::Caption(text),
+                Statement::Ask(_) | Statement::Answer(_) | Statement::Pick(_) | Statement::Because(_) => {
+                    // The lines below may count from this one's time.
+                    return line.at.map(|at| ScriptLine { at: None, what: Statement::Run(RunLength::To(at)), ..line });
+                }
+                what => what,
+            };
+            Some(ScriptLine { what, ..line })
+        };
+        scenario.body = before_exercise.filter_map(plain).collect();
+        scenario
     }
 
     /// Whether the body has an `ask … moves` line.

@@ -30,7 +30,7 @@
 //! # Modules
 //!
 //! - `branches` owns the branches, the cursor and undo. `record` converts a run to and from texts and links.
-//! - `edits` changes a run anywhere, and previews such a change.
+//! - `edits` changes a run anywhere, and previews such a change. `slice` keeps its replays from blocking the page.
 //! - `history` simulates one branch under any protocol, and indexes its events.
 //! - `views` turns states and events into plain data, and `comparison` drives the comparison run.
 //! - `why` derives the chain of steps that each outcome rests on.
@@ -48,6 +48,7 @@ mod expectations;
 pub mod history;
 pub mod probe;
 mod record;
+mod slice;
 pub mod views;
 pub mod why;
 
@@ -69,6 +70,7 @@ pub use expectations::{ExpectationView, MAX_TASK_EVENTS};
 pub use history::index::{NotableEvent, RunHistory};
 pub use paxos_engine::sim::digest_text;
 pub use record::{LinkOptions, OpenedLink};
+pub use slice::{SLICE_EVENTS, Slice};
 pub use views::data::*;
 pub use views::sampling::Sample;
 

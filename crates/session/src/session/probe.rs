@@ -4,7 +4,7 @@ use super::Session;
 use super::branches::branch::Branch;
 use super::edits::RunSummary;
 use crate::scenario::ScenarioProtocol;
-use paxos_engine::sim::{Moment, Simulation};
+use paxos_engine::sim::{DrawLog, KEYFRAME_EVENTS, Moment, Simulation};
 
 /// Empties the cache of event views, so that the next ones come from a replay.
 pub fn forget_cached_views(session: &Session) {
@@ -41,11 +41,13 @@ pub fn state<P: ScenarioProtocol>(session: &Session) -> Option<&Simulation<P>> {
     session.cursor().state.as_any().downcast_ref()
 }
 
-/// Plays the current branch up to a tick with its own draws pinned, and returns the moments of its events.
-pub fn pinned_moments(session: &Session, tick: u64) -> Vec<Moment> {
-    let end = Moment::after_tick(tick);
-    let mut pinned = Branch::new(&session.scenario.settings, session.branch().lines.clone());
-    pinned.timeline.pin_draws(session.branch().timeline.draw_log(end, paxos_engine::sim::MAX_EVENTS).into());
-    pinned.play_to(end);
+/// Plays the current branch again with its own draws pinned, and returns the moments of its events.
+pub fn pinned_moments(session: &Session) -> Vec<Moment> {
+    let own = session.branch();
+    let blocks = 0..own.event_count().div_ceil(KEYFRAME_EVENTS);
+    let draws = blocks.fold(DrawLog::default(), |log, block| own.timeline.record_draws(block, log));
+    let mut pinned = Branch::new(&session.scenario.settings, own.lines.clone());
+    pinned.timeline.pin_draws(draws.into());
+    pinned.play_to(own.frontier());
     pinned.timeline.moments().to_vec()
 }

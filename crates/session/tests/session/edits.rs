@@ -4,7 +4,8 @@ use paxos_engine::node::{NodeId, Value};
 use paxos_engine::sim::{Command, Moment};
 use paxos_session::edits::{Change, Consequence, Edit, RunSummary};
 use paxos_session::scenario::parse;
-use paxos_session::{LinkOptions, Session};
+use paxos_session::why::Chains;
+use paxos_session::{LinkOptions, SLICE_EVENTS, Session, Slice};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
@@ -142,16 +143,55 @@ fn an_unedited_run_repeats_itself_with_its_own_draws() {
         let request = if protocol == "synod" { "propose n1 \"a\"\npropose n3 \"b\"" } else { "at 300 crash n3" };
         let mut session = open(&format!("paxos 1\nprotocol {protocol}\nlatency 2..20\nset loss 10%\n{request}"));
         session.play_to(900);
-        assert_eq!(paxos_session::probe::pinned_moments(&session, 900), session.history().moments(), "{protocol}");
+        assert_eq!(paxos_session::probe::pinned_moments(&session), session.history().moments(), "{protocol}");
     }
 }
 
-/// Turns three numbers into an edit of the run.
-fn edit_of(session: &Session, (kind, index, tick): (u8, usize, u64)) -> Option<Edit> {
+/// Returns a Raft cluster whose heartbeats make about one event in two ticks. The cursor is at the end.
+fn idle_cluster(ticks: u64) -> Session {
+    let mut session = open(&format!("paxos 1\nprotocol raft\ntimeout 40\nlatency 3..6\nrun to {ticks}"));
+    session.play_to(ticks);
+    session
+}
+
+#[test]
+fn an_edit_of_a_long_run_keeps_all_but_the_last_events_before_it() {
+    let session = idle_cluster(20_000);
+    let events = session.history().event_count();
+    assert!(events > 9_000, "{events}");
+    let last = session.history().message_count() as u32 - 5;
+    for edit in [Edit::Drop(last), Edit::Delay(last, 9), Edit::Add(19_990, Command::Crash(NodeId::new(1).expect("n1")))]
+    {
+        let kept = session.trial(&edit).expect("a trial").unchanged_events();
+        assert!((events - 100..events).contains(&kept), "{edit:?} keeps {kept} of {events} events");
+    }
+}
+
+#[test]
+fn a_trial_plays_a_slice_at_a_time_and_its_edit_plays_nothing_again() {
+    let mut session = idle_cluster(4_000);
+    let edit = Edit::Drop(3);
+    let trial = session.trial(&edit).expect("a trial");
+    let played = || trial.read(|history| history.event_count());
+    let mut before = 0;
+    while !session.prepare_edit(&trial, &mut Slice::default()) {
+        assert!(played() - before <= SLICE_EVENTS);
+        before = played();
+    }
+    let event = trial.read(|history| history.event(before - 1)).expect("an event");
+    session.edit(&edit).expect("a drop");
+    let same = session.outline().history().and_then(|history| history.event(before - 1));
+    assert!(same.is_some_and(|same| std::rc::Rc::ptr_eq(&same, &event)));
+}
+
+/// Turns three numbers into an edit shortly after the tick `start`.
+fn edit_of(session: &Session, start: u64, (kind, index, tick): (u8, usize, u64)) -> Option<Edit> {
     let outline = session.outline();
     let history = outline.history()?;
     let node = NodeId::new(1 + (index % 3) as u8)?;
-    let id = index.checked_rem(history.message_count().min(60))? as u32;
+    let first = history.sent_before(history.moments().partition_point(|moment| moment.tick < start));
+    let id = (first + index.checked_rem((history.message_count() - first).min(60))?) as u32;
+    let tick = start + tick;
     let commands = history.commands();
     let movable: Vec<usize> = commands.iter().filter(|it| it.command.awaited().is_none()).map(|it| it.line).collect();
     Some(match kind {
@@ -171,27 +211,38 @@ proptest! {
     fn a_preview_is_true_and_its_edit_survives_undo_and_links(
         protocol in prop::sample::select(&["synod", "multipaxos", "raft", "zab", "zookeeper"][..]),
         seed in 1..1_000_u32,
+        start in prop::sample::select(&[0, 700_u64][..]),
         cursor in 0..150_u64,
         steps in prop::collection::vec((0..6_u8, 0..1_000_usize, 0..150_u64), 1..5),
     ) {
         let body = match protocol {
-            "synod" => "at 0 propose n1 \"blue\"\nat 12 propose n3 \"green\"",
-            "zookeeper" => "at 90 propose c1 \"create /a x\"",
-            _ => "at 90 propose c1 \"x=1\"\nat 130 propose c1 \"x=2\"",
+            "synod" => format!("at {start} propose n1 \"blue\"\nrun 12\npropose n3 \"green\""),
+            "zookeeper" => format!("run to {}\npropose c1 \"create /a x\"", start + 90),
+            _ => format!("at {} propose c1 \"x=1\"\nrun until c1 answered 1\npropose c1 \"x=2\"", start + 90),
         };
         let mut session = open(&format!("paxos 1\nprotocol {protocol}\nseed {seed}\nlatency 3..9\ntimeout 40\n{body}\n"));
-        session.play_to(cursor);
+        session.play_to(start + cursor);
         for step in steps {
-            let (Some(edit), Some(previewer)) = (edit_of(&session, step), session.previewer()) else { continue };
+            let (Some(edit), Some(previewer)) = (edit_of(&session, start, step), session.previewer()) else { continue };
             let before = outcome_of_text(&session, previewer.horizon());
             let text = session.text(false);
             let preview = previewer.preview(&edit);
+            let old = session.outline();
+            old.read_chains(&mut Slice::endless(), |_| ());
+            let unchanged = session.trial(&edit);
             prop_assert_eq!(session.edit(&edit).is_ok(), preview.is_some());
             let Some(preview) = preview else { continue };
             let preview = Consequence { is_luck: false, ..preview };
             prop_assert_eq!(preview, before.compare(&outcome_of_text(&session, previewer.horizon())), "{:?}\n{}", edit, text);
 
             let edited = session.text(false);
+            let outline = session.outline();
+            outline.adopt_chains(&old, unchanged.expect("a trial").unchanged_events());
+            let mut fresh = open(&edited);
+            fresh.play_to(outline.end);
+            prop_assert!(fresh.history().events().eq(outline.history().expect("a history").events().take(outline.event_count())), "{}", edited);
+            let all = |chains: &Chains<'_>| chains.outcomes().iter().map(|it| chains.chain(it)).collect::<Vec<_>>();
+            prop_assert_eq!(outline.read_chains(&mut Slice::endless(), all), Some(all(&Chains::new(fresh.history(), usize::MAX))));
             let link = session.link(LinkOptions { all_branches: true, here: true }).expect("a link");
             let opened = Session::open(&link).expect("the link opens");
             prop_assert!(opened.faithful && opened.session.digest() == session.digest(), "{}", edited);

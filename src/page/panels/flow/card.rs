@@ -1,29 +1,31 @@
 //! The card that describes what the user points at, says what an edit would change, and offers buttons.
 
 use super::hand::{Grip, Hand, Output, drop_or_restore, seek};
+use super::preview::Prospect;
 use super::viewport::Viewport;
 use super::{FlowProps, Request};
 use crate::page::browser::platform;
-use crate::page::state::model::{Shared, Tool};
+use crate::page::state::model::{Selection, Shared, Tool};
 use crate::page::widgets::icons::{Icon, icon};
-use paxos_engine::node::{NodeId, Value};
+use crate::page::widgets::values::colored;
+use paxos_engine::node::NodeId;
 use paxos_presentation::drawing::draw::px;
 use paxos_presentation::drawing::flow::{Layout, Target};
-use paxos_presentation::drawing::hues::{DrawnValue, hue_class};
 use paxos_presentation::drawing::stage::geometry::Point;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::actions::ActionLabels;
 use paxos_presentation::i18n::fill::fill;
-use paxos_presentation::i18n::flow::{FlowLabels, PreviewWords, preview_sentence};
+use paxos_presentation::i18n::flow::{FlowLabels, PreviewWords, fixity_sentence, preview_sentence};
 use paxos_presentation::i18n::naming::command_name;
-use paxos_session::Session;
-use paxos_session::edits::{Consequence, Edit};
+use paxos_session::edits::{Edit, Fixity};
 use paxos_session::views::value_colors::ValueColors;
+use paxos_session::{Session, Slice};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// The room that a card keeps from the window's edge, in pixels.
 const EDGE: f64 = 8.0;
+const MAX_MENU_SLICES: usize = 24;
 /// The height of the labels above the first lane, which a card leaves free if it can.
 const FLAG_ROWS: f64 = 58.0;
 
@@ -36,6 +38,7 @@ pub(super) struct Card {
     pub buttons: Vec<CardButton>,
     /// A server's line gets a list of commands beside the pointer.
     is_menu: bool,
+    is_luck: bool,
     colors: ValueColors,
 }
 
@@ -55,29 +58,35 @@ pub(super) struct CardPlace {
 
 /// Says what the loss of a message would change, if the run can be edited.
 pub(crate) fn loss_preview(session: &Session, id: u32, lang: Lang) -> Option<String> {
-    let consequence = session.previewer()?.preview(&Edit::Drop(id))?;
+    let trial = session.trial(&Edit::Drop(id)).ok()?;
+    // The stage's menu does not render again, so it says nothing if the rest of the run would take long.
+    let consequence = (0..MAX_MENU_SLICES).find_map(|_| trial.advance(&mut Slice::default()))?;
     let protocol = session.scenario().settings.protocol;
     Some(preview_sentence(lang, PreviewWords::of(lang).without, &consequence, protocol.keeps_log()))
 }
 
-/// `dragged` has the run as the drag would make it. `consequence` is known once the drag has been replayed.
+impl Card {
+    /// Whether an open chain should keep its place in the dock. The pointer often just rests where it has clicked.
+    pub fn yields(&self, hand: &Hand) -> bool {
+        self.buttons.is_empty() && !hand.is_dragging() && (self.sentence.is_none() || hand.rests_on_edit())
+    }
+}
+
+/// `dragged` has the run as the drag would make it. `prospect` belongs to the hand's [edit](Hand::tried_edit).
 #[hook]
 pub(super) fn use_card(
     props: &FlowProps,
     hand: &Hand,
     layout: &Shared<Layout>,
-    dragged: &Layout,
-    consequence: Option<Option<Consequence>>,
+    dragged: &Shared<Layout>,
+    prospect: Option<Prospect>,
 ) -> Option<Shared<Card>> {
-    let drag = hand.is_dragging().then(|| (hand.dragged_edit().cloned(), consequence.is_some()));
-    let of = (hand.target, hand.grip, drag, layout.clone(), props.takes_commands, props.lang);
-    let card = use_memo(of, |(target, grip, drag, layout, ..)| {
-        let writer = Writer { props, layout, grip: *grip, words: FlowLabels::of(props.lang) };
+    let drag = hand.dragged_tick().map(|tick| (tick, dragged.clone()));
+    let of = (hand.target, hand.grip, drag, layout.clone(), prospect, props.takes_commands, props.tool, props.lang);
+    let card = use_memo(of, |(target, grip, drag, layout, prospect, ..)| {
+        let writer = Writer { props, layout, grip: *grip, prospect, words: FlowLabels::of(props.lang) };
         let card = match (drag, (*target)?) {
-            (Some((edit, _)), target) => match consequence {
-                Some(consequence) => writer.of_drag(target, edit.as_ref(), consequence, dragged),
-                None => Card { notes: vec![writer.words.cancel.to_owned()], ..Card::default() },
-            },
+            (Some((tick, dragged)), target) => writer.of_drag(target, *tick, dragged),
             (None, target @ (Target::Message(id) | Target::Head(id))) => writer.of_message(id, target)?,
             (None, Target::Pin(line)) => writer.of_pin(line)?,
             (None, Target::Line(node, tick)) => writer.of_line(node, tick)?,
@@ -87,7 +96,8 @@ pub(super) fn use_card(
                 Card { notes: writer.notes(name, Some(writer.words.click_to_fold)), ..Card::default() }
             }
         };
-        Some(Shared::new(Card { colors: props.run.history.read(|history| history.value_colors()), ..card }))
+        let is_luck = matches!(prospect, Some(Prospect::Known(consequence, _)) if consequence.is_luck);
+        Some(Shared::new(Card { colors: props.run.history.read(|history| history.value_colors()), is_luck, ..card }))
     });
     (*card).clone()
 }
@@ -96,16 +106,19 @@ struct Writer<'a> {
     props: &'a FlowProps,
     layout: &'a Layout,
     grip: Grip,
+    prospect: &'a Option<Prospect>,
     words: &'static FlowLabels,
 }
 
 impl Writer<'_> {
-    fn sentence(&self, premise: &str, consequence: Option<Consequence>) -> Option<String> {
-        Some(preview_sentence(self.props.lang, premise, &consequence?, self.props.view.protocol.keeps_log()))
-    }
-
-    fn preview(&self, premise: &str, edit: &Edit) -> Option<String> {
-        self.sentence(premise, self.props.run.previewer.as_ref()?.preview(edit))
+    fn sentence(&self, premise: &str) -> Option<String> {
+        Some(match self.prospect.as_ref()? {
+            Prospect::Impossible => self.words.impossible.to_owned(),
+            Prospect::Playing => self.words.playing_on.to_owned(),
+            Prospect::Known(consequence, _) => {
+                preview_sentence(self.props.lang, premise, consequence, self.props.view.protocol.keeps_log())
+            }
+        })
     }
 
     /// Only a mouse gets the hint. The other ways have buttons or keys.
@@ -133,7 +146,11 @@ impl Writer<'_> {
         let name = if is_dropped { words.restore } else { words.drop_it };
         let route =
             fill(words.route, &[("message", &arrow.title()), ("from", &arrow.name.from), ("to", &arrow.name.to)]);
-        let hint = if target == Target::Head(id) { words.drag_to_delay } else { hint };
+        let hint = match target {
+            _ if self.props.tool == Tool::Cut => words.click_to_cut,
+            Target::Head(_) => words.drag_to_delay,
+            _ => hint,
+        };
         let mut notes = self.notes(route, edit.as_ref().map(|_| hint));
         if self.grip == Grip::Held && matches!(edit, Some(Edit::Drop(_))) {
             notes.push(words.drag_handle.to_owned());
@@ -141,7 +158,10 @@ impl Writer<'_> {
         if arrow.delay_ticks > 0 {
             notes.insert(1, fill(words.late, &[("ticks", &arrow.delay_ticks)]));
         }
-        let sentence = edit.as_ref().and_then(|edit| self.preview(premise, edit));
+        notes.extend(
+            self.props.run.fixity.filter(|it| *it != Fixity::Manual).map(|it| fixity_sentence(self.props.lang, it)),
+        );
+        let sentence = self.sentence(premise);
         Some(Card { sentence, notes, buttons: Vec::from_iter(self.button(sign, name, edit)), ..Card::default() })
     }
 
@@ -152,7 +172,7 @@ impl Writer<'_> {
         let waits = pin.command.awaited().is_some();
         let sentence = match pin.is_idle {
             true => Some(if waits { words.never_sent } else { words.impossible }.to_owned()),
-            false => self.preview(PreviewWords::of(self.props.lang).removed, &Edit::Remove(line)),
+            false => self.sentence(PreviewWords::of(self.props.lang).removed),
         };
         let name = if waits { name } else { fill(words.at_tick, &[("subject", &name), ("tick", &tick)]) };
         let notes = self.notes(name, self.props.run.previewer.as_ref().filter(|_| !waits).map(|_| words.drag_to_move));
@@ -172,7 +192,8 @@ impl Writer<'_> {
             history.nodes_at(position).into_iter().find(|it| it.id == node)
         })?;
         let propose = if self.props.view.has_built_in_clients() { words.request_here } else { words.propose_here };
-        let tool = |sign, name, tool| CardButton { sign, name, request: Request::Use(tool, node, tick) };
+        let tool =
+            |sign, name, tool| CardButton { sign, name, request: Request::Use(tool, Selection::Node(node), tick) };
         let mut buttons = Vec::new();
         if self.props.takes_commands {
             buttons.extend(state.up.then(|| tool(Icon::Plus, propose, Tool::Propose)));
@@ -193,18 +214,17 @@ impl Writer<'_> {
         Some(Card { notes, buttons, is_menu: true, ..Card::default() })
     }
 
-    fn of_drag(&self, target: Target, edit: Option<&Edit>, consequence: Option<Consequence>, edited: &Layout) -> Card {
+    fn of_drag(&self, target: Target, tick: u64, edited: &Layout) -> Card {
         let words = self.words;
         let premises = PreviewWords::of(self.props.lang);
         let arrow = target.message().and_then(|id| edited.chart.arrow(id));
-        let sentence = match (edit, arrow) {
-            (Some(_), _) if consequence.is_none() => Some(words.impossible.to_owned()),
-            (Some(Edit::Move(_, tick)), _) => self.sentence(&fill(premises.moved, &[("tick", tick)]), consequence),
-            (_, Some(arrow)) => self.sentence(&fill(premises.arriving, &[("tick", &arrow.due_tick)]), consequence),
-            _ => None,
+        let premise = match arrow {
+            Some(arrow) => fill(premises.arriving, &[("tick", &arrow.due_tick)]),
+            None => fill(premises.moved, &[("tick", &tick)]),
         };
         let late = arrow.map(|arrow| fill(words.late, &[("ticks", &arrow.delay_ticks)]));
-        Card { sentence, notes: late.into_iter().chain([words.cancel.to_owned()]).collect(), ..Card::default() }
+        let notes = late.into_iter().chain([words.cancel.to_owned()]).collect();
+        Card { sentence: self.sentence(&premise), notes, ..Card::default() }
     }
 }
 
@@ -223,15 +243,22 @@ pub(super) struct CardBoxProps {
     pub place: Option<CardPlace>,
     pub on_choice: Callback<Option<Request>>,
     pub lang: Lang,
+    /// Whether the card takes the dock's place, unless it is a menu.
+    pub is_docked: bool,
+    /// A hidden card is still read out.
+    pub is_hidden: bool,
 }
 
 /// The outer element always exists, so that screen readers announce each new card.
 #[component]
-pub(super) fn CardBox(CardBoxProps { card, place, on_choice, lang }: &CardBoxProps) -> Html {
+pub(super) fn CardBox(CardBoxProps { card, place, on_choice, lang, is_docked, is_hidden }: &CardBoxProps) -> Html {
     let element = use_node_ref();
-    use_effect_with((card.clone(), *place, element.clone()), |(card, place, element)| {
-        if let (Some(card), Some(place), Some(element)) = (card, place, element.cast::<HtmlElement>()) {
-            position(&element, *place, card.is_menu);
+    let is_docked = *is_docked && card.as_ref().is_some_and(|card| !card.is_menu);
+    use_effect_with((card.clone(), *place, element.clone(), is_docked), |(card, place, element, is_docked)| {
+        match (card, place, element.cast::<HtmlElement>()) {
+            (.., Some(element)) if *is_docked => lay_over_dock(&element),
+            (Some(card), Some(place), Some(element)) => position(&element, *place, card.is_menu),
+            _ => {}
         }
     });
     use_effect_with((card.clone(), element.clone()), |(_, element)| focus_first_button(element));
@@ -242,10 +269,22 @@ pub(super) fn CardBox(CardBoxProps { card, place, on_choice, lang }: &CardBoxPro
             let class = if card.is_menu { classes!("menu-item") } else { classes!("button", is_harsh.then_some("is-harsh")) };
             html! { <button type="button" {class} onclick={on_choice.reform(move |_| Some(request.clone()))}>{icon(*sign)}{*name}</button> }
         };
+        let class = classes!(
+            "flow-card",
+            card.is_menu.then_some("is-menu"),
+            (!card.buttons.is_empty()).then_some("has-buttons"),
+            is_docked.then_some("is-docked"),
+            is_hidden.then_some("is-hidden"),
+        );
         html! {
-            <div ref={element} class={classes!("flow-card", card.is_menu.then_some("is-menu"), (!card.buttons.is_empty()).then_some("has-buttons"))}>
+            <div ref={element} {class} data-name={card.sentence.as_ref().map(|_| FlowLabels::of(*lang).preview)}>
                 <div class="flow-card-text">
-                    if let Some(sentence) = &card.sentence { <p class="flow-preview">{colored(sentence, &card.colors)}</p> }
+                    if let Some(sentence) = &card.sentence {
+                        <p class="flow-preview">
+                            {card.is_luck.then(|| icon(Icon::Dice))}{colored(sentence, &card.colors)}
+                            if card.is_luck { {" "}<small>{PreviewWords::of(*lang).luck_about}</small> }
+                        </p>
+                    }
                     <p class="flow-notes">{card.notes.join(" · ")}</p>
                 </div>
                 {for card.buttons.iter().map(button)}
@@ -267,7 +306,21 @@ fn position(card: &HtmlElement, CardPlace { target: at, lanes_top }: CardPlace, 
     let left = if is_menu { at.x + 12.0 } else { at.x - width / 2.0 };
     let top = if is_menu { (at.y - 16.0).min(flow.height() - height - EDGE) } else { lanes_top - FLAG_ROWS - height };
     let place = [("--left", left.min(flow.width() - width - EDGE).max(EDGE)), ("--top", top.max(EDGE - flow.top()))];
-    for (name, pixels) in place {
+    set_lengths(card, &place);
+}
+
+/// The card stays within the flow for the keyboard's sake, so it only lies over the dock.
+fn lay_over_dock(card: &HtmlElement) {
+    let dock = platform::document().and_then(|document| document.get_element_by_id("dock"));
+    let Some(dock) = dock.map(|dock| dock.get_bounding_client_rect()) else { return };
+    set_lengths(
+        card,
+        &[("--left", dock.x()), ("--top", dock.y()), ("--width", dock.width()), ("--height", dock.height())],
+    );
+}
+
+fn set_lengths(card: &HtmlElement, lengths: &[(&str, f64)]) {
+    for &(name, pixels) in lengths {
         drop(card.style().set_property(name, &format!("{}px", px(pixels))));
     }
 }
@@ -279,17 +332,4 @@ fn focus_first_button(card: &NodeRef) {
     if let Some(button) = find(".flow-scroll:focus").and_then(|_| find(".flow-card button")) {
         drop(wasm_bindgen::JsCast::unchecked_into::<HtmlElement>(button).focus());
     }
-}
-
-/// Shows each quoted value in its own colour.
-pub(crate) fn colored(sentence: &str, colors: &ValueColors) -> Html {
-    let part = |(index, text): (usize, &str)| {
-        let hue = Value::new(text).ok().and_then(|value| DrawnValue::new(&value, colors).hue);
-        if index % 2 == 0 {
-            text.into()
-        } else {
-            html! { <b class={classes!(hue.map(hue_class))}>{text.to_owned()}</b> }
-        }
-    };
-    sentence.split(['“', '”']).enumerate().map(part).collect()
 }

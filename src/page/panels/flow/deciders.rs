@@ -8,13 +8,14 @@ use paxos_presentation::drawing::flow::{Layout, Weight};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::flow::FlowLabels;
-use paxos_session::edits::{Edit, Previewer};
+use paxos_session::Slice;
+use paxos_session::edits::{Edit, Previewer, Trial};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A slice ends with the first replay that exceeds this time.
+/// A task ends with the first slice that exceeds this time.
 const SLICE_MILLISECONDS: f64 = 6.0;
-/// The pause after each slice, which leaves the page a frame of its own.
+/// The pause after each task, which leaves the page a frame of its own.
 const PAUSE_MILLISECONDS: i32 = 12;
 
 #[derive(Clone, PartialEq)]
@@ -23,6 +24,10 @@ pub(super) struct Search {
     /// The messages to drop, or to restore. Routine ones come last, because they rarely decide anything.
     all: Rc<[(u32, Edit)]>,
     tried: usize,
+    /// The trial of the next message, if one slice was too short for it.
+    trial: Option<Shared<Trial>>,
+    /// The number of slices so far, which tells two states of one trial apart.
+    slices: usize,
     pub found: Rc<[u32]>,
     /// The last tick that was compared, unless every run came to rest.
     horizon: Option<u64>,
@@ -33,14 +38,29 @@ impl Search {
         let mut arrows: Vec<_> = layout.chart.arrows.iter().collect();
         arrows.sort_by_key(|arrow| arrow.weight == Weight::Routine);
         let all = arrows.iter().filter_map(|arrow| Some((arrow.id, drop_or_restore(layout, arrow.id)?))).collect();
-        Self { previewer: previewer.clone(), all, tried: 0, found: Rc::default(), horizon: None }
+        Self {
+            previewer: previewer.clone(),
+            all,
+            tried: 0,
+            trial: None,
+            slices: 0,
+            found: Rc::default(),
+            horizon: None,
+        }
     }
 
-    /// Tries the next message. Returns false if none is left.
+    /// Plays one slice for the next message. Returns false if none is left.
     pub fn advance(&mut self) -> bool {
         let Some((id, edit)) = self.all.get(self.tried) else { return false };
+        self.slices += 1;
+        let trial = self.trial.take().or_else(|| self.previewer.begin(edit).ok().map(Shared::new));
+        let consequence = trial.as_ref().map(|trial| trial.advance(&mut Slice::default()));
+        if consequence == Some(None) {
+            self.trial = trial;
+            return true;
+        }
         self.tried += 1;
-        if let Some(consequence) = self.previewer.preview(edit) {
+        if let Some(consequence) = consequence.flatten() {
             self.horizon = self.horizon.into_iter().chain(consequence.horizon).min();
             if consequence.is_caused() {
                 self.found = self.found.iter().copied().chain([*id]).collect();

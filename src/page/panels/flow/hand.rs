@@ -107,6 +107,10 @@ pub(super) struct Hand {
     press: Option<Press>,
     /// A command that has just moved to this tick, where it gets a new line.
     moved: Option<(Command, u64)>,
+    /// The message of the last edit, until the user points at something else.
+    edited: Option<u32>,
+    /// Whether the target is a command that the user has just moved.
+    has_moved_pin: bool,
 }
 
 /// Returns the edit that drops a message, or restores it. A message that is lost anyway has none.
@@ -151,8 +155,22 @@ impl Hand {
         self.press.as_ref().is_some_and(|press| press.is_dragging && press.may_drag)
     }
 
-    pub fn dragged_edit(&self) -> Option<&Edit> {
-        self.press.as_ref()?.edit.as_ref()
+    /// Returns the edit that the user drags or, by pointing, asks about.
+    pub fn tried_edit(&self, layout: &Layout, can: Abilities) -> Option<Edit> {
+        match self.target.filter(|_| can.edits)? {
+            _ if self.is_dragging() => self.press.as_ref()?.edit.clone(),
+            Target::Message(id) | Target::Head(id) if can.tool != Tool::Cut => drop_or_restore(layout, id),
+            Target::Pin(line) => {
+                layout.chart.pin_of_line(line).filter(|(pin, _)| !pin.is_idle).and(Some(Edit::Remove(line)))
+            }
+            _ => None,
+        }
+    }
+
+    /// Whether the user still points at what they have just edited.
+    pub fn rests_on_edit(&self) -> bool {
+        let is_message = self.edited.is_some() && self.edited == self.target.and_then(Target::message);
+        !self.is_dragging() && (is_message || self.has_moved_pin)
     }
 
     pub fn dragged_tick(&self) -> Option<u64> {
@@ -192,7 +210,7 @@ impl Hand {
             Input::Move(at) if self.press.is_some() => return self.drag_to(at, layout),
             Input::Move(_) | Input::Leave if self.grip == Grip::Held || self.press.is_some() => {}
             Input::Move(at) => {
-                self.target = pointed_at(layout, at, false, can);
+                self.point_at(pointed_at(layout, at, false, can));
                 self.grip = Grip::Hover;
             }
             Input::Leave => _ = self.target.take_if(|_| self.grip == Grip::Hover),
@@ -209,6 +227,12 @@ impl Hand {
             }
         }
         Vec::new()
+    }
+
+    fn point_at(&mut self, target: Option<Target>) {
+        self.edited.take_if(|id| target.and_then(Target::message) != Some(*id));
+        self.has_moved_pin &= target == self.target;
+        self.target = target;
     }
 
     fn let_go(&mut self) -> Vec<Output> {
@@ -266,6 +290,13 @@ impl Hand {
             press.target.and_then(Target::message).and_then(|id| drop_or_restore(layout, id)).filter(|_| can.edits);
         let along = layout.frame.split(press.start).0;
         match press.target {
+            Some(target)
+                if can.commands
+                    && can.tool == Tool::Cut
+                    && let Some(cut) = cut_link(layout, target) =>
+            {
+                vec![cut]
+            }
             // A finger covers what it touches, so it sees the preview first, unless Drop is armed.
             _ if edit.is_some() && (!press.is_touch || can.tool == Tool::Drop) => {
                 let mut outputs = self.let_go();
@@ -273,7 +304,7 @@ impl Hand {
                 outputs
             }
             Some(Target::Line(node, tick)) if can.commands && can.tool.acts_on_nodes() => {
-                vec![Output::Request(Request::Use(can.tool, node, tick))]
+                vec![Output::Request(Request::Use(can.tool, Selection::Node(node), tick))]
             }
             Some(Target::Outcome(event)) => {
                 let mut outputs = self.let_go();
@@ -289,8 +320,13 @@ impl Hand {
     }
 
     fn make(&mut self, edit: Option<Edit>, layout: &Layout) -> Vec<Output> {
-        if let Some(Edit::Move(line, tick)) = edit {
-            self.moved = layout.chart.pin_of_line(line).map(|(pin, _)| (pin.command.clone(), tick));
+        match edit {
+            Some(Edit::Move(line, tick)) => {
+                self.moved = layout.chart.pin_of_line(line).map(|(pin, _)| (pin.command.clone(), tick));
+                self.has_moved_pin = true;
+            }
+            Some(Edit::Drop(id) | Edit::Restore(id) | Edit::Delay(id, _)) => self.edited = Some(id),
+            Some(Edit::Add(..) | Edit::Remove(_)) | None => {}
         }
         Vec::from_iter(edit.map(|edit| Output::Request(Request::Edit(edit))))
     }
@@ -304,7 +340,7 @@ impl Hand {
         };
         let edit = match (key, target) {
             (Key::Enter, Target::Line(node, tick)) if can.commands && can.tool.acts_on_nodes() => {
-                return vec![Output::Request(Request::Use(can.tool, node, tick))];
+                return vec![Output::Request(Request::Use(can.tool, Selection::Node(node), tick))];
             }
             (Key::Enter, Target::Fold(from, to)) => return vec![Output::Fold(from..to)],
             (Key::Enter, _) => return self.hold(Some(target)),
@@ -320,7 +356,7 @@ impl Hand {
             }
             _ => {
                 let next = neighbour(layout, target, matches!(key, Key::Up | Key::Down), forward);
-                self.target = next.or(self.target);
+                self.point_at(next.or(self.target));
                 self.grip = Grip::Keys;
                 None
             }
@@ -333,10 +369,18 @@ impl Hand {
 fn pointed_at(layout: &Layout, at: Point, is_touch: bool, can: Abilities) -> Option<Target> {
     let is_wanted = |target: &Target| match can.tool {
         Tool::Drop if can.edits => target.message().is_some(),
+        Tool::Cut if can.commands && target.message().is_some() => true,
         tool if can.commands && tool.acts_on_nodes() => matches!(target, Target::Line(..) | Target::Pin(_)),
         _ => can.asks || !matches!(target, Target::Outcome(_)),
     };
     layout.target_among(at, if is_touch { FINGER_REACH } else { MOUSE_REACH }, &is_wanted)
+}
+
+/// Cuts or heals the link of a message, as of the tick at which it is sent.
+fn cut_link(layout: &Layout, target: Target) -> Option<Output> {
+    let arrow = layout.chart.arrow(target.message()?)?;
+    let link = Selection::Link(arrow.name.from.min(arrow.name.to), arrow.name.from.max(arrow.name.to));
+    Some(Output::Request(Request::Use(Tool::Cut, link, layout.chart.sent_tick(arrow))))
 }
 
 pub(super) fn seek(layout: &Layout, along: f64) -> Output {

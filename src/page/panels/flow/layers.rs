@@ -56,6 +56,7 @@ pub(super) struct HeadsProps {
     pub layout: Shared<Layout>,
     pub figure: Figure,
     /// Whether the picture has scrolled beneath the heads.
+    #[prop_or_default]
     pub is_opaque: bool,
     pub scale: f64,
 }
@@ -66,4 +67,11 @@ pub(super) fn Heads(HeadsProps { layout, figure, is_opaque, scale }: &HeadsProps
     let frame = &layout.frame;
     let size = frame.point(frame.gutter - if frame.has_wide_gutter() { 10.0 } else { 4.0 }, frame.breadth);
     canvas(if *is_opaque { "flow-heads is-opaque" } else { "flow-heads" }, size, *scale, None, render_shapes(figure))
+}
+
+/// The words that a scrolled ribbon keeps beside its head.
+#[component]
+pub(super) fn ScrolledWords(HeadsProps { layout, figure, scale, .. }: &HeadsProps) -> Html {
+    let size = layout.frame.point(layout.frame.gutter, layout.frame.breadth);
+    canvas("flow-heads flow-scrolled", size, *scale, None, render_shapes(figure))
 }

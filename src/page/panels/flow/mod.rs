@@ -3,49 +3,46 @@
 //! The picture has three layers. The past lies at the bottom. An opaque cover with a pale copy slides over it from the
 //! cursor on, so that playback repaints neither. Labels and edits lie on top.
 //!
-//! `hand` decides what the pointer and the keys do, and `input` feeds it. `card` says what that would change.
-//! `deciders` finds the messages that decide the run, and `viewport` moves the cursor and scrolls.
+//! `charting` lays the run out. `hand` decides what the pointer and the keys do, and `input` feeds it. `preview` tries
+//! the edit under the hand, and `card` says what it would change. `deciders` finds the messages that decide the run,
+//! and `viewport` moves the cursor and scrolls.
 
 mod card;
+mod charting;
 mod deciders;
 mod hand;
 mod input;
 mod layers;
 mod menu;
+mod preview;
 #[cfg(test)]
 mod tests;
 mod viewport;
 
-pub(crate) use card::{colored, loss_preview};
+pub(crate) use card::loss_preview;
 
 use super::stage::figure::render_shapes;
 use crate::page::browser::clock::DisplayClock;
-use crate::page::browser::platform::Timeout;
+use crate::page::browser::loader;
 use crate::page::state::model::{HistoryHandle, Selection, Shared, Tool};
+use crate::page::state::parts::PartSet;
 use crate::page::state::why::Inquiry;
-use crate::page::widgets::deferred_render::use_render_delay;
 use hand::{Abilities, Hand};
 use layers::{Overlay, Sheet, canvas};
 use paxos_engine::node::NodeId;
-use paxos_presentation::drawing::flow::{Chart, ChartOptions, Frame, Layout, StoryLabel, Target, Tense, events_around};
+use paxos_presentation::drawing::flow::{Layout, StoryLabel, Target, Tense};
+use paxos_presentation::drawing::stage::figure::Figure;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::flow::FlowLabels;
 use paxos_session::View;
-use paxos_session::edits::{Consequence, Edit, Previewer};
+use paxos_session::edits::{Edit, Fixity, Previewer};
 use paxos_session::part;
 use paxos_session::views::scale::TimeScale;
 use paxos_session::why::Chain;
-use std::ops::Range;
+use preview::{Preview, Prospect};
 use std::rc::Rc;
 use viewport::{Viewport, use_cursor, use_viewport};
 use yew::prelude::*;
-
-/// A run that grows while it plays is laid out again at this interval, unless it is short.
-const THROTTLE_MILLISECONDS: i32 = 240;
-const MAX_UNTHROTTLED_MESSAGES: usize = 300;
-/// A longer run takes more than a frame to replay and draw.
-const MAX_FOLLOWING_EVENTS: usize = 400;
-const REST_MILLISECONDS: i32 = 90;
 
 /// The part of a run that the flow may show.
 #[derive(Clone, PartialEq)]
@@ -57,6 +54,8 @@ pub(crate) struct FlowRun {
     pub hides_rest: bool,
     /// Present if the user may edit the run.
     pub previewer: Option<Shared<Previewer>>,
+    /// Why nobody can edit the run. A frame or a question may forbid it too.
+    pub fixity: Option<Fixity>,
     pub story: Vec<StoryLabel>,
 }
 
@@ -65,7 +64,8 @@ impl FlowRun {
     pub fn so_far(history: &HistoryHandle, view: &View) -> Self {
         let event_count = view.event_count;
         let end_tick = view.frontier.tick;
-        Self { history: history.clone(), event_count, end_tick, hides_rest: true, previewer: None, story: Vec::new() }
+        let history = history.clone();
+        Self { history, event_count, end_tick, hides_rest: true, previewer: None, fixity: None, story: Vec::new() }
     }
 }
 
@@ -79,8 +79,8 @@ pub(crate) enum Request {
         tick: u64,
     },
     Edit(Edit),
-    /// Uses a tool on a node at a tick.
-    Use(Tool, NodeId, u64),
+    /// Uses a tool on a node or a link at a tick.
+    Use(Tool, Selection, u64),
     /// Goes to a tick, and opens the node's menu on the stage.
     Inspect(NodeId, u64),
     Pause,
@@ -115,6 +115,9 @@ pub(crate) struct FlowProps {
     /// Present if the user may ask why.
     #[prop_or_default]
     pub inquiry: Option<Inquiry>,
+    /// An edit that has been made, while its run is still being played.
+    #[prop_or_default]
+    pub pending_edit: Option<Edit>,
 }
 
 /// The flow, which fills its container.
@@ -125,20 +128,27 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
     let unfolded = use_state_eq(Vec::new);
     let viewport = use_viewport();
     let zoom = use_state_eq(|| 0);
-    let (layout, options) = use_layout(props, &viewport, &unfolded, menu::ZOOMS[*zoom]);
+    let charted = charting::use_layout(props, &viewport, &unfolded, menu::ZOOMS[*zoom]);
+    let layout = charted.layout.clone();
     use_memo(layout.clone(), |layout| hand.borrow_mut().find_again(layout));
-    let replayed = use_replayed_edit(props, hand.borrow().dragged_edit());
-    let lags = replayed.as_ref() != hand.borrow().dragged_edit();
-    let (shown, consequence) = use_dragged_layout(props, &layout, &options, replayed);
-    let deciders = deciders::use_deciders(props.run.previewer.as_ref().filter(|_| props.marks_deciders), &layout);
+    // Until the picture has caught up with an edit, its messages and lines have ids that no longer hold.
+    let is_busy = props.pending_edit.is_some() || charted.is_stale;
+    let previewer = props.run.previewer.as_ref().filter(|_| !is_busy);
     let abilities = Abilities {
-        edits: props.run.previewer.is_some(),
+        edits: previewer.is_some(),
         commands: props.takes_commands,
-        asks: props.inquiry.is_some(),
+        asks: props.inquiry.is_some() && !is_busy,
         tool: props.tool,
     };
+    let edit = props.pending_edit.clone().or_else(|| hand.borrow().tried_edit(&layout, abilities));
+    let is_drawn = props.pending_edit.is_some() || hand.borrow().is_dragging();
+    let Preview { prospect, layout: shown, lags } = preview::use_preview(props, &charted, &viewport, edit, is_drawn);
+    let deciders = deciders::use_deciders(previewer.filter(|_| props.marks_deciders), &layout);
     let input = input::use_input(&hand, &layout, &viewport, abilities, &props.on_request, &unfolded);
-    let card = card::use_card(props, &hand.borrow(), &layout, &shown, (!lags).then_some(consequence));
+    let card = card::use_card(props, &hand.borrow(), &layout, &shown, prospect.clone()).filter(|_| !is_busy);
+    let is_behind_chain = props.chain().is_some() && card.as_ref().is_some_and(|card| card.yields(&hand.borrow()));
+    let ghost = prospect.filter(|_| !is_drawn && !is_behind_chain).and_then(|it| previewed_ghost(props, &shown, it));
+    let is_lit = !is_drawn && !is_busy;
     use_axis(props, &layout, *zoom == 0);
     let [cover, pale] = use_cursor(props, &layout, &viewport);
     use_chain_in_sight(props, &layout, &viewport);
@@ -152,7 +162,7 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
     let position = props.chain().map_or(props.view.position, |_| usize::MAX);
     let numbered = props.chain().map_or(props.numbered.clone(), |_| Rc::default());
     // The listeners stay with their elements, so the children below must keep their number.
-    let class = classes!("flow", look(props, &layout), hand.borrow().class());
+    let class = classes!("flow", look(props, &layout), hand.borrow().class(), is_busy.then_some("is-busy"));
     html! {
         <div {class}>
             <div ref={viewport.root.clone()} class="flow-scroll" tabindex="0" role="application" aria-label={words.name}
@@ -163,9 +173,10 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
                     {canvas("flow-overlay", size, scale, None, html! {
                         <Overlay layout={shown.clone()} window={window.clone()} {position} {numbered} />
                     })}
-                    {canvas("flow-hand", size, scale, None, html! { <>{lit_chain(props, &shown, &hand.borrow())}{under_hand(props, &shown, &hand.borrow(), lags)}</> })}
+                    {canvas("flow-hand", size, scale, None, html! { <>{is_lit.then(|| lit_chain(props, &shown))}{ghost}{under_hand(props, &shown, &hand.borrow(), lags)}</> })}
                 </div>
                 <layers::Heads is_opaque={layout.frame.split(viewport.offset()).0 > 0.0} layout={layout.clone()} figure={layout.heads(&props.view)} {scale} />
+                <layers::ScrolledWords layout={layout.clone()} figure={scrolled_words(props, &shown, &viewport)} {scale} />
             </div>
             if layout.chart.arrows.is_empty() && layout.chart.pins.is_empty() {
                 <p class="flow-empty">{words.empty}</p>
@@ -174,7 +185,8 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
                 {deciders.switch(props.lang, &props.on_request)}
             }
             {menu::menu(props, &zoom)}
-            <card::CardBox {card} place={card::place(&hand.borrow(), &shown, &viewport)} on_choice={input.on_choice.clone()} lang={props.lang} />
+            <card::CardBox {card} place={card::place(&hand.borrow(), &shown, &viewport)} on_choice={input.on_choice.clone()} lang={props.lang}
+                is_docked={props.inquiry.is_some() && !layout.frame.is_vertical} is_hidden={is_behind_chain} />
         </div>
     }
 }
@@ -195,13 +207,29 @@ impl FlowProps {
     }
 }
 
-/// A drag shows another run, whose events the chain does not fit.
-fn lit_chain(props: &FlowProps, layout: &Layout, hand: &Hand) -> Html {
-    let Some(chain) = props.chain().filter(|_| !hand.is_dragging()) else { return Html::default() };
+fn scrolled_words(props: &FlowProps, layout: &Layout, viewport: &Viewport) -> Figure {
+    let cursor = props.chain().map_or(layout.cursor(props.view.position, props.view.moment.tick as f64), |_| f64::MAX);
+    layout.scrolled_words(viewport.on_screen(layout).start, cursor)
+}
+
+/// Ghosts are painted by the chains' part of the program, which may still be on its way.
+fn previewed_ghost(props: &FlowProps, layout: &Layout, prospect: Prospect) -> Option<Html> {
+    let Prospect::Known(_, Some(ghost)) = prospect else { return None };
+    let can_paint = props.inquiry.is_some() && loader::loaded().contains(PartSet::named(["panels"]));
+    can_paint.then(|| render_shapes(&part::panels(|| layout.ghost(&ghost, Tense::Future))))
+}
+
+fn lit_chain(props: &FlowProps, layout: &Layout) -> Html {
+    let Some(chain) = props.chain() else { return Html::default() };
     let pointed = props.inquiry.as_ref().and_then(|inquiry| inquiry.pointed);
-    let ghost = props.inquiry.as_ref().and_then(|inquiry| inquiry.answer()?.ghost.as_ref());
-    let layers =
-        || ghost.map(|ghost| layout.ghost(ghost)).into_iter().chain(layout.chain(chain, pointed)).collect::<Vec<_>>();
+    let ghost = props.inquiry.as_ref().and_then(Inquiry::ghost);
+    let layers = || {
+        ghost
+            .map(|ghost| layout.ghost(ghost, Tense::Past))
+            .into_iter()
+            .chain(layout.chain(chain, pointed))
+            .collect::<Vec<_>>()
+    };
     part::panels(layers).iter().map(render_shapes).collect()
 }
 
@@ -235,73 +263,6 @@ fn under_hand(props: &FlowProps, layout: &Layout, hand: &Hand, lags: bool) -> Ht
     }
     figures.extend(hand.handle(layout).filter(|_| props.run.previewer.is_some()).map(|at| layout.drag_handle(at)));
     figures.iter().map(render_shapes).collect()
-}
-
-#[hook]
-fn use_layout(
-    props: &FlowProps,
-    viewport: &Viewport,
-    unfolded: &[Range<u64>],
-    zoom: f64,
-) -> (Shared<Layout>, ChartOptions) {
-    let FlowProps { run, view, lang, .. } = props;
-    let middle = props.chain().map_or(view.position, |chain| chain.outcome.event);
-    let mut options = ChartOptions::new(view, events_around(middle, run.event_count), *lang);
-    options.end_tick = if options.events.end == run.event_count { run.end_tick } else { 0 };
-    options.hides_rest = run.hides_rest;
-    options.unfolded = unfolded.to_vec();
-    options.story.clone_from(&run.story);
-    let wanted = (run.history.clone(), options);
-    let drawn = use_mut_ref(|| wanted.clone());
-    let is_long = run.history.read(|history| history.message_count() > MAX_UNTHROTTLED_MESSAGES);
-    let is_stale = *drawn.borrow() != wanted && is_long && run.previewer.is_none();
-    if !use_render_delay(is_stale.then_some(THROTTLE_MILLISECONDS)) {
-        drawn.replace(wanted);
-    }
-    let (history, options) = drawn.borrow().clone();
-    let chart = use_memo((history, options.clone()), |(history, options)| {
-        history.read(|history| Some(Chart::new(history, options))).unwrap_or_else(|| Chart::empty(options))
-    });
-    let layout = use_memo((Shared::from(chart), viewport.size, zoom), |(chart, (width, height), zoom)| {
-        let frame = Frame::new(*width, *height, &chart.lanes);
-        Layout::new(Chart::clone(chart), frame.stretched(*zoom))
-    });
-    (Shared::from(layout), options)
-}
-
-/// Returns the dragged edit that the picture shows. A long run follows only once the pointer rests.
-#[hook]
-fn use_replayed_edit(props: &FlowProps, dragged: Option<&Edit>) -> Option<Edit> {
-    let rested = use_state_eq(|| None);
-    let is_long = props.run.event_count > MAX_FOLLOWING_EVENTS;
-    let setter = rested.setter();
-    use_effect_with(dragged.filter(|_| is_long).cloned(), move |edit| {
-        let edit = edit.clone();
-        let timeout = Timeout::new(if edit.is_some() { REST_MILLISECONDS } else { 0 }, move || setter.set(edit));
-        move || drop(timeout)
-    });
-    dragged.and_then(|dragged| if is_long { (*rested).clone() } else { Some(dragged.clone()) })
-}
-
-/// During a drag, returns the edited run on the frozen scale, and what the edit changes.
-#[hook]
-fn use_dragged_layout(
-    props: &FlowProps,
-    layout: &Shared<Layout>,
-    options: &ChartOptions,
-    edit: Option<Edit>,
-) -> (Shared<Layout>, Option<Consequence>) {
-    let dragged = use_memo((edit, layout.clone()), |(edit, layout)| {
-        let previewer = props.run.previewer.as_ref()?;
-        let edited = previewer.play(edit.as_ref()?).ok()?;
-        let mut options = options.clone();
-        let moments = edited.history().moments();
-        let count = moments.partition_point(|moment| moment.tick <= props.run.end_tick);
-        options.events = events_around(props.view.position, count);
-        options.story = Vec::new();
-        Some((Shared::new(layout.frozen(Chart::new(edited.history(), &options))), previewer.consequence_of(&edited)))
-    });
-    (*dragged).clone().map_or((layout.clone(), None), |(layout, consequence)| (layout, Some(consequence)))
 }
 
 /// Lets the playback track follow the flow's time axis.

@@ -131,7 +131,7 @@ fn the_keys_reach_every_message() {
 fn an_armed_tool_skips_the_menu_and_a_miss_does_nothing() {
     let mut bench = Bench::blue();
     bench.can.tool = Tool::Crash;
-    assert_eq!(bench.tap(Target::Line(n2(), 15), false), Some(Request::Use(Tool::Crash, n2(), 15)));
+    assert_eq!(bench.tap(Target::Line(n2(), 15), false), Some(Request::Use(Tool::Crash, Selection::Node(n2()), 15)));
     assert_eq!(bench.tap(Target::Message(0), false), None);
     bench.can.tool = Tool::Drop;
     assert_eq!(bench.send([Input::Down { at: Point::new(1_200.0, 5.0), is_touch: false }, Input::Up]), None);
@@ -150,7 +150,7 @@ fn a_flow_that_cannot_be_edited_selects_and_seeks() {
 #[test]
 fn the_search_marks_the_messages_without_which_nothing_is_chosen() {
     let bench = Bench::new("at 0 crash n3\nat 0 propose n1 \"blue\"\nat 25 crash n1\n");
-    let mut search = Search::new(&Shared::new(bench.session.previewer().expect("previewer")), &bench.layout);
+    let mut search = Search::new(&Shared::from(bench.session.previewer().expect("previewer")), &bench.layout);
     while search.advance() {}
     let names = search.found.iter().filter_map(|id| Some(bench.layout.chart.arrow(*id)?.name.to_string()));
     assert_eq!(names.collect::<Vec<_>>(), ["n1->n2 prepare 1.n1", "n2->n1 promise 1.n1", "n1->n2 accept 1.n1"]);

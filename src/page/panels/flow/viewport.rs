@@ -72,10 +72,15 @@ impl Viewport {
         layout.frame.split(Point::new(self.size.0, self.size.1)).0
     }
 
+    /// Returns the stretch along the time that is on screen.
+    pub fn on_screen(&self, layout: &Layout) -> Range<f64> {
+        let start = layout.frame.split(self.offset()).0.min(layout.length - self.seen(layout)).max(0.0);
+        start..start + self.seen(layout)
+    }
+
     /// Returns the stretch along the time that is worth painting.
     pub fn window(&self, layout: &Layout) -> Range<f64> {
-        let start = layout.frame.split(self.offset()).0.min(layout.length - self.seen(layout));
-        let start = (start.max(0.0) / MARGIN).floor() * MARGIN;
+        let start = (self.on_screen(layout).start / MARGIN).floor() * MARGIN;
         start - MARGIN..start + self.seen(layout) + 2.0 * MARGIN
     }
 

@@ -72,7 +72,7 @@ pub(crate) struct ToolsProps {
     /// A lesson needs only one tool, so it preselects that tool and hides the toolbar.
     pub is_lesson: bool,
     /// The hint while no tool is armed.
-    pub hint: &'static str,
+    pub hint: AttrValue,
     /// The button after the tools.
     pub undo: Html,
     pub view: Shared<View>,
@@ -98,7 +98,7 @@ pub(crate) fn Tools(props: &ToolsProps) -> Html {
         }
     };
     let hint = match tool {
-        Tool::Select => props.hint,
+        Tool::Select => props.hint.as_str(),
         Tool::Deliver if props.view.messages.is_empty() => "",
         Tool::Drop if !props.view.manual => ToolWords::of(props.lang).slowed_hint,
         tool => tool.look(has_clients, props.lang).1[2],
@@ -112,7 +112,7 @@ pub(crate) fn Tools(props: &ToolsProps) -> Html {
                     {for [Tool::Deliver, Tool::Propose, Tool::Crash, Tool::Cut, Tool::Drop].into_iter().filter(is_offered).map(button)}
                     {props.undo.clone()}
                 </div>
-                <p class="tool-hint">{hint}</p>
+                <p class="tool-hint">{hint.to_owned()}</p>
             }
         </div>
     }

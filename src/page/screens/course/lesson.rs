@@ -94,9 +94,7 @@ fn ending(props: &LessonProps) -> Ending {
             {takeaway(heading, &text)}
             <p class="narrator-links">
                 <span>{fill(words.up_next, &[("title", &next.screen.title(lang))])}</span>
-                if props.screen.shows(Panel::Transport) {
-                    <button type="button" class="link-button" onclick={props.controller.callback(explore)}>{words.explore}</button>
-                }
+                <button type="button" class="link-button" onclick={props.controller.callback(explore)}>{words.explore}</button>
             </p>
         </>
     };
@@ -111,8 +109,8 @@ pub fn takeaway(heading: &'static str, text: &str) -> Html {
     html! { <div class="takeaway"><strong>{heading}</strong><p>{without_terms(text)}</p></div> }
 }
 
-fn explore(controller: &RunController) {
-    controller.open_scenario(controller.scenario());
+pub(super) fn explore(controller: &RunController) {
+    controller.open_scenario(controller.scenario().to_edit());
 }
 
 fn quiz_so_far(progress: &Progress, words: &CourseWords) -> String {

@@ -17,10 +17,10 @@ use crate::page::state::route::{CourseScreen, Link};
 use crate::page::state::{EditorAction, PageState};
 use lesson::LessonNarrator;
 use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::course::CourseWords;
 use paxos_presentation::i18n::course::{QuestionWords, WelcomeWords};
 use paxos_presentation::i18n::testing::LevelWords;
 use paxos_session::part;
-use paxos_session::scenario::{Scenario, Statement};
 use reading::ReadingPage;
 use yew::{Html, html};
 
@@ -48,16 +48,14 @@ pub fn content(header: &HeaderProps, page: &PageState, screen: CourseScreen) -> 
 pub fn after_exercise(controller: &RunController, screen: CourseScreen, lang: Lang) -> Html {
     let next = Link::after(screen, &controller.page().opened.1);
     let show_code = controller.callback(|controller| {
-        let mut scenario = Scenario { branches: Vec::new(), ..controller.scenario() };
-        scenario.body = scenario.body.into_iter().take_while(|line| !matches!(line.what, Statement::Ask(_))).collect();
-        scenario.settings.manual = false;
-        controller.open_scenario(scenario);
+        lesson::explore(controller);
         controller.dispatch(EditorAction::OpenCode);
     });
     html! {
         <>
             if matches!(screen, CourseScreen::Lesson(..)) {
                 <button type="button" class="button" onclick={show_code}>{LevelWords::of(lang).show_code}</button>
+                <button type="button" class="link-button" onclick={controller.callback(lesson::explore)}>{CourseWords::of(lang).explore}</button>
             }
             <a class="button primary" href={next.href()}>
                 {if matches!(screen, CourseScreen::Puzzle(_)) { WelcomeWords::of(lang).start } else { next_label(next.screen, lang) }}

@@ -1,7 +1,7 @@
 //! Renders the parameters, progress and result of a chaos search in the list of checks.
 
 use super::DialogProps;
-use super::check_entry::{guess_feedback, headline, play_button, remove_button, running_controls, steps};
+use super::check_entry::{failure_buttons, guess_feedback, headline, remove_button, running_controls, steps};
 use super::copy_field::CopyField;
 use crate::page::browser::platform;
 use crate::page::state::checks::chaos::{
@@ -95,7 +95,7 @@ pub fn chaos_result(props: &DialogProps, common: &CheckerWords, entry: &CheckEnt
             }
             <div class="check-buttons">
                 if let Some(link) = found.and_then(|found| found.link.as_ref()) {
-                    {play_button(props, common, link, "primary", None)}
+                    {failure_buttons(props, common, link)}
                 }
                 {remove_button(props, common, entry.id)}
             </div>

@@ -5,6 +5,7 @@ use super::chaos_entry::{chaos_progress, chaos_result, describe_chaos_params};
 use super::check_example::example_name;
 use super::copy_field::CopyField;
 use crate::page::browser::platform;
+use crate::page::effects::RunController;
 use crate::page::panels::protocol::budget_words;
 use crate::page::state::PageAction;
 use crate::page::state::checks::{
@@ -12,6 +13,7 @@ use crate::page::state::checks::{
     SearchParams, SearchUpdate,
 };
 use crate::page::state::run::open_link;
+use crate::page::state::why::Question;
 use crate::page::widgets::icons::{Icon, icon};
 use paxos_engine::search::SearchBudget;
 use paxos_engine::sim::Moment;
@@ -27,7 +29,7 @@ use paxos_session::CheckFrom;
 use paxos_session::scenario::CheckedQuestion;
 use std::mem::discriminant;
 use std::rc::Rc;
-use web_sys::Element;
+use web_sys::{Element, MouseEvent};
 use yew::{Callback, Html, Properties, component, html, use_effect_with, use_mut_ref, use_node_ref};
 
 #[derive(Properties, PartialEq)]
@@ -240,7 +242,7 @@ fn done(props: &DialogProps, words: &CheckerWords, entry: &CheckEntry, finished:
             // The button comes before the details, which can fill the dialog.
             if let ReportedVerdict::Violated(found) | ReportedVerdict::Reached(found) = &finished.verdict {
                 if let Some(link) = &found.link {
-                    <div class="check-buttons">{play_button(props, words, link, "primary", None)}</div>
+                    <div class="check-buttons">{failure_buttons(props, words, link)}</div>
                 }
             }
             // A search that was cancelled before it began has no statistics.
@@ -404,22 +406,37 @@ fn sample(props: &DialogProps, words: &CheckerWords, runs: &[ReportedSchedule]) 
     }
 }
 
+/// Renders the buttons that open a failing run: with its chain, or playing.
+pub(super) fn failure_buttons(props: &DialogProps, words: &CheckerWords, link: &str) -> Html {
+    let onclick = opener(props, link, |controller| controller.ask_why(Question::Failure));
+    html! {
+        <>
+            <button type="button" class="button primary" {onclick}>{words.explain}</button>
+            {play_button(props, words, link, "", None)}
+        </>
+    }
+}
+
+fn opener(props: &DialogProps, link: &str, then: fn(&RunController)) -> Callback<MouseEvent> {
+    let (controller, on_close, link) = (props.controller.clone(), props.on_close.clone(), link.to_owned());
+    Callback::from(move |_| {
+        if let (Some(session), _) = open_link(&link, false) {
+            on_close.emit(());
+            controller.open(session);
+            then(&controller);
+        }
+    })
+}
+
 /// Renders a button that opens and plays `link`. The user can return to the previous run.
-pub(super) fn play_button(
+fn play_button(
     props: &DialogProps,
     words: &CheckerWords,
     link: &str,
     class: &'static str,
     which: Option<&str>,
 ) -> Html {
-    let (controller, on_close, link) = (props.controller.clone(), props.on_close.clone(), link.to_owned());
-    let onclick = Callback::from(move |_| {
-        if let (Some(session), _) = open_link(&link, false) {
-            on_close.emit(());
-            controller.open(session);
-            controller.play();
-        }
-    });
+    let onclick = opener(props, link, RunController::play);
     let name = which.map(|which| format!("{}: {which}", words.play));
     html! { <button type="button" class={yew::classes!("button", class)} aria-label={name} {onclick}>{words.play}</button> }
 }

@@ -2,8 +2,10 @@
 
 use super::{Editor, EditorAction};
 use crate::authoring::problems::LineProblem;
+use crate::page::state::WorkbenchAction;
 use crate::page::state::library::Version;
 use crate::page::state::storage::stuck::Mark;
+use crate::page::state::why::{Question, WhyAction};
 use crate::page::state::{AppState, PageEffect, Timer};
 use paxos_engine::sim::Moment;
 use paxos_engine::specs::ProtocolName;
@@ -105,9 +107,10 @@ impl AppState {
         self.play_text(restored.unwrap_or(fresh), Moment::default());
     }
 
-    /// Opens the failing run of a test. Without one, a level returns to its sample run.
+    /// Opens the failing run of a test, with its chain. Without one, a level returns to its sample run.
     pub(super) fn show_failure(&mut self, failing: Option<Scenario>) {
         self.page.dialog = None;
+        let (has_failed, shown) = (failing.is_some(), self.run.id());
         match (self.page.screen.level(), failing) {
             // The tested code would replace what the learner has typed since.
             (Some(_), _) if self.run.writing.unplayed.is_some() => {}
@@ -118,6 +121,9 @@ impl AppState {
                 self.play_text(with_code(&format(&sample_run(scenario)), editor.code()), Moment::default());
             }
             (None, None) => {}
+        }
+        if has_failed && self.run.id() != shown {
+            self.apply(WorkbenchAction::Why(WhyAction::Offer(Question::Failure)).into());
         }
     }
 }

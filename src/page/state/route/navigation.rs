@@ -182,7 +182,7 @@ impl AppState {
     pub(super) fn just_play(&mut self) {
         self.leave_course();
         self.close_editor();
-        self.swap_run(Session::new(live::scenario(ProtocolName::default())), false);
+        self.swap_run(Session::new(live::scenario(ProtocolName::default(), live::SIZES[0])), false);
         self.run.is_changed = false;
         self.store(StoreRequest::Set(Setting::SkipWelcome));
         // Playback defers saving, and a reload must find this run.

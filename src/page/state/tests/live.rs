@@ -20,7 +20,7 @@ use paxos_session::scenario::format_command;
 
 fn live_tab(protocol: ProtocolName) -> Tab {
     let mut tab = Tab::playground();
-    tab.send(RunAction::OpenExample(Box::new(live::scenario(protocol))));
+    tab.send(RunAction::OpenExample(Box::new(live::scenario(protocol, 3))));
     tab
 }
 
@@ -82,6 +82,26 @@ fn a_duel_waits_for_the_user_and_one_drop_turns_it() {
         assert!(
             tab.page().shown.facts.is_live && winner(&tab) == Some("green") && tab.page().workbench.greeting.is_none()
         );
+    }
+}
+
+#[test]
+fn every_cluster_size_has_a_duel_that_lost_messages_turn() {
+    for servers in live::SIZES {
+        let mut tab = Tab::playground();
+        tab.send(RunAction::OpenExample(Box::new(live::scenario(ProtocolName::default(), servers))));
+        take_offer(&mut tab);
+        assert_eq!((tab.page().rest, winner(&tab)), (Some(PauseReason::Caption), None), "{servers}");
+        take_offer(&mut tab);
+        assert_eq!((tab.view().node_count, winner(&tab)), (servers, Some("blue")));
+        for peer in 2..=servers {
+            let outline = tab.state.session().outline();
+            let is_accept = |name: String| name.starts_with(&format!("n1->n{peer} accept"));
+            let id = outline.history().and_then(|it| it.messages().position(|it| is_accept(it.name.to_string())));
+            tab.send(WorkbenchAction::Edit(Edit::Drop(id.expect("an accept") as u32)));
+            tab.idle();
+        }
+        assert_eq!(winner(&tab), Some("green"), "{servers}");
     }
 }
 

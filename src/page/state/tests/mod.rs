@@ -4,6 +4,7 @@
 mod address;
 mod code;
 mod drafts;
+mod editing;
 mod editor;
 mod exercise;
 mod frame;

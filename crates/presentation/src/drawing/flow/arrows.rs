@@ -7,7 +7,7 @@ use crate::drawing::hues::DrawnValue;
 use crate::drawing::stage::message::kind_name;
 use crate::i18n::fill::fill;
 use crate::i18n::flow::FlowWords;
-use crate::i18n::naming::shortened;
+use crate::i18n::naming::condensed;
 use crate::i18n::protocol::{Outline, kind_style};
 use crate::i18n::stage::RoleWords;
 use paxos_engine::node::Kind;
@@ -221,7 +221,7 @@ impl ArrowMaker<'_> {
         let label = trace.name.label;
         let is_timeout = sender.is_some_and(|event| matches!(event.what, EventKind::Fired(_)));
         let name = match label.custom_type() {
-            Some(name) => shortened(name, 16),
+            Some(name) => condensed(name, 16),
             None if label.kind == Kind::Request
                 && trace.name.from.is_client()
                 && is_timeout

@@ -3,7 +3,7 @@
 use super::arrows::{Arrow, Weight};
 use super::layout::{CROSS_RADIUS, Item, ItemKind, Layout};
 use super::overlay::Overlay;
-use super::paint::{Depth, Painter, Sheet, line};
+use super::paint::{Depth, Painter, Sheet, Tense, line};
 use super::tags::{Tag, TagKind};
 use super::words::{Words, value_name};
 use crate::drawing::area::Area;
@@ -14,9 +14,14 @@ use crate::drawing::stage::figure::{Emphasis, Figure, StageText, circle};
 use crate::i18n::fill::fill;
 use crate::i18n::flow::FlowWords;
 use crate::i18n::naming::node_list;
-use paxos_session::why::{Chain, Fact, Ghost, Link};
+use paxos_engine::sim::LossCause;
+use paxos_session::why::{Chain, Fact, Ghost, Link, Mishap};
 
 const NUMBER_RADIUS: f64 = 10.0;
+
+fn is_about_cut(fact: &Fact) -> bool {
+    matches!(fact, Fact::Cut { .. } | Fact::Mishap { mishap: Mishap::Lost(LossCause::LinkCut), .. })
+}
 
 impl Layout {
     /// Returns the layers of a chain, from back to front. The link with the index `pointed` gets a ring.
@@ -31,6 +36,11 @@ impl Layout {
             self.tags.iter().filter(|tag| tag.kind == TagKind::Reply(index)).for_each(|tag| overlay.tag(tag));
         }
         let steps = chain.links.iter().map(|link| &link.step).chain([&chain.outcome]);
+        let cuts = chain.links.iter().filter(|link| is_about_cut(&link.step.fact));
+        let cut_steps: Vec<usize> = cuts.filter_map(|link| self.chart.step_of(link.step.event)).collect();
+        for wall in self.chart.walls.iter().filter(|wall| cut_steps.iter().any(|step| wall.steps.contains(step))) {
+            self.paint_wall(wall, &(0.0..self.length), false, &mut painter.sheet);
+        }
         for step in steps.filter(|step| !step.fact.is_state() && !matches!(step.fact, Fact::Mishap { .. })) {
             let Some(place) = self.chart.step_of(step.event) else { continue };
             if let Some(lane) = self.chart.find_lane(step.node) {
@@ -45,14 +55,17 @@ impl Layout {
         [painter.sheet.figure(), overlay.sheet.figure(), self.numbers(chain, pointed)]
     }
 
-    /// Paints the outcome that an edit has undone: hollow, dashed, and at its old tick.
-    pub fn ghost(&self, ghost: &Ghost) -> Figure {
+    /// Paints the outcome that an edit has undone, or that one would cause: hollow, dashed, and at its own tick.
+    pub fn ghost(&self, ghost: &Ghost, tense: Tense) -> Figure {
+        if ghost.tick < self.chart.ticks[0] {
+            return Figure::default();
+        }
         let frame = &self.frame;
         let value = ghost.value.as_ref().map(|value| DrawnValue::new(value, &self.chart.colors));
         let place = self.place_of(ghost.tick).min(self.end());
         let lanes: Vec<f64> = ghost.nodes.iter().map(|node| frame.lanes[self.chart.lane_of(*node)]).collect();
-        let block = frame.block(&self.ghost_words(ghost, value.as_ref()), 54.0);
-        let label = self.ghost_area(place, frame.length_of(&block) + 12.0);
+        let block = frame.block(&self.ghost_words(ghost, value.as_ref(), tense), 54.0);
+        let label = self.ghost_area(place, frame.length_of(&block) + 12.0).filter(|_| !block.is_empty());
         let ends = || lanes.iter().copied().chain(label.map(|area| frame.split(area.middle).1));
         let [from, to] =
             [ends().fold(frame.breadth, f64::min), ends().fold(0.0, f64::max)].map(|at| frame.point(place, at));
@@ -74,14 +87,18 @@ impl Layout {
         sheet.figure()
     }
 
-    fn ghost_words(&self, ghost: &Ghost, value: Option<&DrawnValue>) -> Words {
+    fn ghost_words(&self, ghost: &Ghost, value: Option<&DrawnValue>, tense: Tense) -> Words {
         let words = FlowWords::of(self.chart.lang);
+        let [chosen, committed, won] = match tense {
+            Tense::Past => [words.was_chosen, words.was_committed, words.had_won],
+            Tense::Future => [words.would_be_chosen, words.would_be_committed, words.would_win],
+        };
         let text = match value {
             Some(value) => {
-                let template = if self.chart.protocol.keeps_log() { words.was_committed } else { words.was_chosen };
+                let template = if self.chart.protocol.keeps_log() { committed } else { chosen };
                 fill(template, &[("value", &value_name(value, self.chart.lang))])
             }
-            None => fill(words.had_won, &[("node", &node_list(self.chart.lang, &ghost.nodes))]),
+            None => fill(won, &[("node", &node_list(self.chart.lang, &ghost.nodes))]),
         };
         Words::new(text, "")
     }

@@ -3,12 +3,13 @@
 use super::arrows::{Arrow, Weight, arrows};
 use super::marks::labels::label_of;
 use super::ribbons::Ribbons;
+use super::walls::{Wall, walls};
 use super::words::{Words, value_name};
 use crate::drawing::hues::DrawnValue;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::flow::FlowWords;
-use crate::i18n::naming::{command_name, node_list, shortened};
+use crate::i18n::naming::{command_name, condensed, node_list};
 use paxos_engine::node::{NodeId, Slot, Value};
 use paxos_engine::sim::Command;
 use paxos_engine::specs::ProtocolName;
@@ -43,6 +44,8 @@ pub struct ChartOptions {
     /// The ticks in which routine messages are drawn in full.
     pub unfolded: Vec<Range<u64>>,
     pub story: Vec<StoryLabel>,
+    /// Whether commands look as if they could be dragged.
+    pub has_grips: bool,
     protocol: ProtocolName,
     /// Clients come first, because their requests start everything.
     lanes: Vec<NodeId>,
@@ -61,6 +64,7 @@ impl ChartOptions {
             hides_rest: false,
             unfolded: Vec::new(),
             story: Vec::new(),
+            has_grips: false,
             protocol: view.protocol,
             lanes,
             is_manual: view.manual,
@@ -99,6 +103,8 @@ pub(super) struct OutcomeMark {
     pub step: usize,
     /// A broken property has none.
     pub value: Option<DrawnValue>,
+    /// The value as the title names it.
+    pub name: String,
     pub lanes: Vec<usize>,
     pub title: String,
     /// The title while the cursor is before the step.
@@ -110,7 +116,8 @@ pub(super) struct OutcomeMark {
 
 impl OutcomeMark {
     fn of_failure(step: usize, lanes: Vec<usize>, title: String) -> Self {
-        Self { step, value: None, lanes, future_title: title.clone(), title, detail: String::new(), is_story: false }
+        let [name, detail] = Default::default();
+        Self { step, value: None, name, lanes, future_title: title.clone(), title, detail, is_story: false }
     }
 }
 
@@ -140,6 +147,8 @@ pub struct Chart {
     pub(super) outcomes: Vec<OutcomeMark>,
     pub pins: Vec<Pin>,
     pub(super) folds: Vec<Fold>,
+    pub(super) walls: Vec<Wall>,
+    pub(super) has_grips: bool,
 }
 
 impl Chart {
@@ -156,6 +165,7 @@ impl Chart {
         chart.lanes.retain(|lane| !history.hidden().has_node(*lane));
         let commands = history.commands();
         chart.ribbons = Ribbons::new(&chart, history, &events);
+        chart.walls = walls(&chart, history, &events);
         chart.arrows = arrows(&chart, history, &events, &commands, options);
         let mut chosen = Vec::new();
         let outcomes =
@@ -184,6 +194,8 @@ impl Chart {
             outcomes: Vec::new(),
             pins: Vec::new(),
             folds: Vec::new(),
+            walls: Vec::new(),
+            has_grips: options.has_grips,
         }
     }
 
@@ -225,6 +237,10 @@ impl Chart {
 
     pub(super) fn arrow_index(&self, id: u32) -> Option<usize> {
         self.arrows.binary_search_by_key(&id, |arrow| arrow.id).ok()
+    }
+
+    pub fn sent_tick(&self, arrow: &Arrow) -> u64 {
+        self.ticks[arrow.sent]
     }
 
     pub fn pin_of_line(&self, line: usize) -> Option<(&Pin, u64)> {
@@ -278,6 +294,7 @@ impl Chart {
                 title: fill(title, &[("value", &name)]),
                 future_title: fill(future_title, &[("value", &name)]),
                 detail: if has_quorum { detail } else { String::new() },
+                name,
                 is_story: false,
             });
         }
@@ -289,7 +306,7 @@ impl Chart {
         let words = FlowWords::of(self.lang);
         let step = self.step_of(it.event)?;
         let event = &events[step - 1];
-        let named = || Words::new(shortened(&command_name(self.lang, it.command), MAX_COMMAND_CELLS), "");
+        let named = || Words::new(condensed(&command_name(self.lang, it.command), MAX_COMMAND_CELLS), "");
         let mut pin = Pin {
             line: it.line,
             command: it.command.clone(),

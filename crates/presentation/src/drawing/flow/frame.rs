@@ -28,6 +28,7 @@ const MARGIN_PLANS: [MarginPlan; 4] = [
 ];
 /// A client is only a line, so its lane needs less room.
 const CLIENT_SHARE: f64 = 0.7;
+/// Lanes lie further apart only in a picture that is about as high as wide, as on a tablet.
 const MAX_PITCH: f64 = 180.0;
 
 struct MarginPlan {
@@ -125,7 +126,7 @@ impl Frame {
         // Many lanes scroll anyway.
         let cramped = if lanes.len() > 6 { BySide { near: 2, far: 1 } } else { BySide { near: 1, far: 0 } };
         let rows = roomy.map_or(cramped, |plan| plan.rows);
-        let pitch = pitch_with(&rows).clamp(26.0, MAX_PITCH).floor();
+        let pitch = pitch_with(&rows).clamp(26.0, MAX_PITCH.max(height - 0.6 * width)).floor();
         let thickness = match pitch {
             140.0.. => 30.0,
             70.0.. => 26.0,

@@ -49,7 +49,7 @@ pub(super) struct Item {
     pub block: Block,
     pub value: Option<DrawnValue>,
     pub area: Area,
-    length: f64,
+    pub length: f64,
 }
 
 impl Item {
@@ -186,6 +186,12 @@ impl Layout {
         let mut ways: Vec<Way> = Vec::with_capacity(self.chart.arrows.len());
         for arrow in &self.chart.arrows {
             let line = self.line_of(arrow);
+            if let Fate::Lost { cause: LossCause::LinkCut, step, .. } = arrow.fate
+                && let Some(stop) = self.stop_at_wall(arrow, line, step)
+            {
+                ways.push(Way { line, stop: Some(stop) });
+                continue;
+            }
             let part = match arrow.fate {
                 Fate::Lost { cause: LossCause::ReceiverDown, .. } => Some(None),
                 // A cross halfway could come before the cut that causes it.
@@ -292,7 +298,7 @@ fn lane_items(chart: &Chart, frame: &Frame, lane: usize, detail: Detail) -> Vec<
             _ => words.clone(),
         };
         let block = frame.block(&words, breadth);
-        let length = frame.length_of(&block) + if frame.is_vertical && block.height > 0.0 { 3.0 } else { padding };
+        let length = frame.length_of(&block) + if frame.is_vertical && !block.is_empty() { 3.0 } else { padding };
         Item { kind, step, block, value: words.value, area: frame.area(0.0, 0.0, 0.0, 0.0), length }
     };
     let nothing = Words::default();

@@ -2,7 +2,7 @@
 //!
 //! | step | module | result |
 //! | --- | --- | --- |
-//! | 1 | `chart`, with `arrows`, `ribbons` and each protocol's `marks` | what to draw, at any size |
+//! | 1 | `chart`, with `arrows`, `ribbons`, `walls` and each protocol's `marks` | what to draw, at any size |
 //! | 2 | `frame` | where the lanes and the margins lie in a picture of some size |
 //! | 3 | `scale` | how time is warped, so that the labels have room |
 //! | 4 | `layout`, with `tags` | where each label goes, and which are left out |
@@ -27,6 +27,7 @@ mod tags;
 mod targets;
 #[cfg(test)]
 mod tests;
+mod walls;
 mod words;
 
 pub use arrows::{Arrow, Fate, Weight};

@@ -7,7 +7,6 @@ use super::layout::{CROSS_RADIUS, ItemKind, Layout, Way};
 use super::paint::{Depth, Sheet, arrowhead, line};
 use super::tags::{SIGN_LENGTH, Tag, TagKind};
 use super::targets::Target;
-use super::words::Words;
 use crate::drawing::area::Area;
 use crate::drawing::brush::{Brush, Opacity, Paint};
 use crate::drawing::points::Point;
@@ -16,6 +15,9 @@ use std::ops::Range;
 
 const DIAMOND: &str = "m0-7l7 7-7 7-7-7Z";
 const RAISED: Brush = Brush::shape(Paint::Memory, Paint::Edge, 1.0);
+/// A command that cannot be dragged.
+const FLAT: Brush = Brush::shape(Paint::Panel, Paint::Edge, 1.0);
+const GRIP_BARS: Brush = Brush::line(Paint::Edge, 1.25).named("flow-grip");
 
 impl Layout {
     /// Returns a number that changes whenever the cursor changes the overlay.
@@ -291,7 +293,11 @@ impl<'a> Overlay<'a> {
             let paint = if pin.command.facts().is_fault { Paint::Bad } else { Paint::Edge };
             self.sheet.add(Depth::Ground, Brush::line(paint, 1.5).dashed("3 4"), None, &self.post(pin.step, from, to));
         }
-        self.raise(tag.area, RAISED.named("flow-pin"));
+        if self.layout.chart.has_grips {
+            self.raise(tag.area, RAISED.named("flow-pin"));
+        } else {
+            self.sheet.add(Depth::Labels, FLAT.named("flow-pin"), None, &tag.area.rounded_path(5.0));
+        }
         let left = tag.area.middle.x - tag.area.half_width;
         if frame.is_vertical {
             self.number(Some(pin.line), Point::new(left + 7.0, tag.area.middle.y - tag.area.half_height - 4.0));
@@ -299,7 +305,10 @@ impl<'a> Overlay<'a> {
         }
         let at = Point::new(left + 11.5, tag.area.middle.y);
         if !self.number(Some(pin.line), at) {
-            self.sheet.add(Depth::Signs, Brush::line(Paint::Edge, 1.25), None, &sign(at, "m-1-4v8m3.5 0v-8"));
+            if !self.layout.chart.has_grips {
+                return self.write(tag, None, None);
+            }
+            self.sheet.add(Depth::Signs, GRIP_BARS, None, &sign(at, "m-1-4v8m3.5 0v-8"));
         }
         self.write(tag, Some(SIGN_LENGTH + 5.0), None);
     }
@@ -307,10 +316,14 @@ impl<'a> Overlay<'a> {
     fn grip(&mut self, pin: &Pin, at: Point) {
         let frame = &self.layout.frame;
         let (along, across) = frame.split(at);
+        if !self.layout.chart.has_grips {
+            self.number(Some(pin.line), at);
+            return;
+        }
         self.raise(frame.area(along - 7.0, 14.0, across, frame.thickness + 6.0), RAISED.named("flow-pin"));
         if !self.number(Some(pin.line), at) {
             let bars = if frame.is_vertical { "m-4-1.8h8m0 3.6h-8" } else { "m-1.8-4v8m3.6 0v-8" };
-            self.sheet.add(Depth::Signs, Brush::line(Paint::Edge, 1.25), None, &sign(at, bars));
+            self.sheet.add(Depth::Signs, GRIP_BARS, None, &sign(at, bars));
         }
     }
 
@@ -373,10 +386,9 @@ impl<'a> Overlay<'a> {
         let (length, breadth) = frame.split(Point::new(2.0 * tag.area.half_width, 2.0 * tag.area.half_height));
         let bed = frame.area(start + SIGN_LENGTH, length - SIGN_LENGTH, across, breadth);
         self.sheet.add(Depth::Beds, Brush::solid(Paint::Panel), None, &bed.rounded_path(0.0));
-        let title = if is_past || frame.is_vertical { &outcome.title } else { &outcome.future_title };
+        let title = if is_past { &outcome.title } else { &outcome.future_title };
         let texts: Vec<StageText> = if frame.is_vertical {
-            let block = frame.block(&Words::new(title, ""), 54.0);
-            block.texts(frame.area(start + SIGN_LENGTH, block.height, across, 54.0), None, value).collect()
+            tag.block.texts(frame.area(start + SIGN_LENGTH, tag.block.height, across, 54.0), None, value).collect()
         } else {
             let size = if is_tall { 14.0 } else { frame.font };
             let text = StageText::new(Point::new(at.x + 13.0, at.y), title.clone(), size, Emphasis::Strong);

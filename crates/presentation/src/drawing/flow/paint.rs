@@ -6,11 +6,12 @@ use super::marks::Look;
 use super::ribbons::{InsetKind, Span, head_of};
 use crate::drawing::area::Area;
 use crate::drawing::brush::{Brush, Opacity, Paint};
-use crate::drawing::draw::path;
+use crate::drawing::draw::{path, text_width};
 use crate::drawing::hues::DrawnValue;
 use crate::drawing::points::{Point, Segment};
-use crate::drawing::stage::figure::{Emphasis, Figure, StageText, circle, cross, fitted, sign};
+use crate::drawing::stage::figure::{Emphasis, Figure, StageText, circle, cross, sign};
 use crate::drawing::stage::head::Stance;
+use crate::i18n::abridge::abridged;
 use paxos_session::View;
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -107,8 +108,33 @@ impl Layout {
                 painter.arrow(arrow, way, marked.contains(&arrow.id));
             }
         }
+        self.chart.walls.iter().for_each(|wall| self.paint_wall(wall, window, is_ahead, &mut painter.sheet));
         (0..self.chart.lanes.len()).for_each(|lane| painter.lane(lane));
         painter.axis();
+        painter.sheet.figure()
+    }
+
+    /// Repeats, beside the heads, the words of each ribbon that have scrolled out of sight.
+    pub fn scrolled_words(&self, offset: f64, cursor: f64) -> Figure {
+        let frame = &self.frame;
+        let start = frame.gutter - if frame.has_wide_gutter() { 10.0 } else { 4.0 };
+        let edge = offset + start;
+        let mut painter = Painter { is_ahead: cursor < edge, ..Painter::whole(self) };
+        for (lane, ribbon) in self.chart.ribbons.lanes.iter().enumerate() {
+            let next = ribbon.spans.partition_point(|span| self.scale.steps[span.step] < edge);
+            let Some(span) = ribbon.spans[..next].last() else { continue };
+            let is_words = |item: &&Item| item.step == span.step && item.kind == ItemKind::Words(span.look);
+            let hidden = self.items[lane].iter().find(is_words).filter(|item| frame.extent(&item.area).0 < edge);
+            let Some(item) = hidden else { continue };
+            let (from, to) = frame.extent(&item.area);
+            let length = to - from + 5.0;
+            if ribbon.spans.get(next).is_none_or(|next| edge + length < self.scale.steps[next.step]) {
+                let area = frame.area(start, length, frame.lanes[lane], frame.thickness - 1.0);
+                painter.sheet.add(Depth::Beds, Brush::solid(Paint::Panel), None, &area.rounded_path(4.0));
+                painter.span(span, area);
+                painter.item(&Item { area, ..item.clone() }, span.look);
+            }
+        }
         painter.sheet.figure()
     }
 
@@ -148,7 +174,8 @@ impl Layout {
                     .filter(|_| value.is_some())
                     .map_or(head.word.clone(), |it| format!("{it} {}", head.word));
                 let start = Point::new(at.x + radius + 8.0, at.y);
-                let word = fitted(&word, 12.0, frame.gutter - start.x - 8.0);
+                let fits = |form: &str| text_width(form, 12.0) <= frame.gutter - start.x - 8.0;
+                let word = abridged(&word, fits).unwrap_or_default();
                 figure.texts.push(StageText::new(start, word, 12.0, Emphasis::Dim).left_aligned());
             }
         }
@@ -354,7 +381,7 @@ impl<'a> Painter<'a> {
             ItemKind::Inset(kind) => {
                 let paint = match kind {
                     InsetKind::Cell => Paint::Value,
-                    InsetKind::Note => Paint::Dim,
+                    InsetKind::Note | InsetKind::Answer => Paint::Dim,
                     InsetKind::Alarm => Paint::Bad,
                 };
                 let shape = item.area.rounded_path(4.0);

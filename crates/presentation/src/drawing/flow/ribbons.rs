@@ -9,6 +9,7 @@ use crate::drawing::hues::{DrawnValue, stored_values};
 use crate::drawing::stage::head::{Head, Stance};
 use crate::drawing::stage::protocol::Faces;
 use crate::i18n::flow::FlowWords;
+use crate::i18n::naming::condensed;
 use crate::i18n::words::log::LogWords;
 use paxos_engine::node::{Data, Value};
 use paxos_session::views::value_colors::ValueColors;
@@ -18,6 +19,7 @@ use std::rc::Rc;
 
 /// An event that stores more entries shows the first ones and a count.
 const MAX_CELLS_PER_EVENT: usize = 2;
+const MAX_ANSWER_CELLS: usize = 22;
 
 /// A part of a ribbon, which lasts until the lane's next one.
 #[derive(Clone, PartialEq, Debug)]
@@ -34,6 +36,8 @@ pub(super) enum InsetKind {
     /// A log entry, where it was stored.
     Cell,
     Note,
+    /// The end of a client's wait.
+    Answer,
     Alarm,
 }
 
@@ -106,8 +110,7 @@ impl Ribbons {
         }
         for (event, client) in history.answer_events() {
             let Some((step, lane)) = chart.step_of(event).zip(chart.find_lane(client)) else { continue };
-            let waits = ribbons.lanes[lane].waits.iter_mut();
-            waits.filter(|(steps, _)| steps.contains(&step)).for_each(|(steps, _)| steps.end = step);
+            ribbons.lanes[lane].end_waits(chart, step, history.last_told(client, event + 1).and_then(Option::as_ref));
         }
         ribbons
     }
@@ -137,6 +140,25 @@ fn first_span(chart: &Chart, node: &NodeView) -> Span {
 }
 
 impl Ribbon {
+    /// Marks a client's answer, unless it belongs to the background load.
+    fn end_waits(&mut self, chart: &Chart, step: usize, answer: Option<&Value>) {
+        let mut is_requested = false;
+        for (steps, request) in self.waits.iter_mut().filter(|(steps, _)| steps.contains(&step)) {
+            steps.end = step;
+            is_requested |= request.hue.is_some();
+        }
+        let index = self.insets.partition_point(|inset| inset.step < step);
+        match self.insets.get_mut(index).filter(|inset| inset.step == step) {
+            Some(note) if note.kind == InsetKind::Note => note.kind = InsetKind::Answer,
+            None if is_requested => {
+                let text = answer.map_or(FlowWords::of(chart.lang).answered, Value::as_str).replace('\n', " ");
+                let words = Words::new(condensed(&text, MAX_ANSWER_CELLS), "");
+                self.insets.insert(index, Inset { step, kind: InsetKind::Answer, words });
+            }
+            _ => {}
+        }
+    }
+
     fn next_span(&self, chart: &Chart, step: usize, event: &EventView) -> Option<Span> {
         let words = FlowWords::of(chart.lang);
         let last = self.spans.last();
@@ -195,7 +217,7 @@ fn cells(chart: &Chart, step: usize, event: &EventView) -> impl Iterator<Item = 
     cells.into_iter().map(move |words| Inset { step, kind: InsetKind::Cell, words })
 }
 
-/// Returns what goes wrong at a server, or what a client learns. An answer alone shows as the end of the wait.
+/// Returns what goes wrong at a server, or what a client learns.
 fn note(chart: &Chart, step: usize, event: &EventView) -> Option<Inset> {
     let is_client = event.node?.is_client();
     let labels = event.reasons.iter().filter_map(|reason| reason_label(reason, event.node, chart.lang));

@@ -6,15 +6,18 @@ use super::chart::{Chart, OutcomeMark, Pin};
 use super::frame::{BySide, Frame, Row, Side};
 use super::layout::{CROSS_RADIUS, Layout};
 use super::scale::Need;
-use super::words::{Block, Words};
+use super::words::{Block, Words, wrapped};
 use crate::drawing::area::Area;
 use crate::drawing::draw::text_width;
 use crate::drawing::hues::DrawnValue;
 use crate::drawing::points::Segment;
+use crate::i18n::flow::FlowWords;
 use paxos_engine::node::Kind;
 use std::ops::Range;
 
 const GAP: f64 = 5.0;
+/// The width of a label in a margin, if time runs down.
+const COLUMN_TEXT_WIDTH: f64 = 54.0;
 /// The room for a command's grip or number, and for an outcome's diamond.
 pub(super) const SIGN_LENGTH: f64 = 18.0;
 /// How far a command or an outcome may slide from its step to find room.
@@ -55,11 +58,12 @@ struct Claim {
 }
 
 fn tag_block(frame: &Frame, words: &Words) -> Block {
-    frame.block(words, 54.0)
+    frame.block(words, COLUMN_TEXT_WIDTH)
 }
 
 fn tag_length(frame: &Frame, block: &Block, has_sign: bool) -> f64 {
-    frame.length_of(block) + if frame.is_vertical { 5.0 } else { 14.0 + if has_sign { SIGN_LENGTH } else { 0.0 } }
+    frame.length_of(block).max(12.0)
+        + if frame.is_vertical { 5.0 } else { 14.0 + if has_sign { SIGN_LENGTH } else { 0.0 } }
 }
 
 /// Returns the first arrow of each fan of requests, with its index.
@@ -92,9 +96,13 @@ fn flag_side(frame: &Frame, lane: usize) -> Side {
     own_side(frame, lane).unwrap_or(side_with_rows(frame, Side::Far))
 }
 
-/// The future's title is the longer one.
+/// The future's title is the longer one. A column that is too narrow for the title has only the value.
 fn outcome_block(frame: &Frame, outcome: &OutcomeMark) -> Block {
-    let title = if frame.is_vertical { Words::new(&outcome.title, "") } else { Words::new("", &outcome.future_title) };
+    let title = match &outcome.value {
+        _ if !frame.is_vertical => Words::new("", &outcome.future_title),
+        Some(_) if wrapped(&outcome.title, frame.font, COLUMN_TEXT_WIDTH).is_none() => Words::new("", &outcome.name),
+        _ => Words::new(&outcome.title, ""),
+    };
     tag_block(frame, &title)
 }
 
@@ -243,6 +251,9 @@ impl Margins<'_> {
         let slide = if has_pin { MAX_SLIDE / 1.6 } else { 0.0 };
         for slot in self.slots(side, 0).into_iter().filter(|slot| slot.side == side && slot.row < 2) {
             let block = tag_block(frame, &words_in(chart, frame, &arrow.words, Some(arrow.from), slot.side));
+            if block.is_empty() {
+                return;
+            }
             if let Some(area) = self.take(slot, start, tag_length(frame, &block, false), slide) {
                 let value = arrow.words.value.clone();
                 return self.tags.push(Tag { kind: TagKind::Flag(index), step: arrow.sent, area, block, value });
@@ -275,15 +286,21 @@ impl Margins<'_> {
     }
 }
 
+fn reports_vote(arrow: &Arrow) -> bool {
+    arrow.name.label.kind == Kind::Promise && arrow.words.value.is_some()
+}
+
 /// Names one reply of each kind, ballot and value on its arrow, where nothing else passes.
 fn name_replies(layout: &Layout) -> Vec<Tag> {
     let arrows = &layout.chart.arrows;
     let mut tags = Vec::<Tag>::new();
     let mut tries: Vec<(&Arrow, usize)> = Vec::new();
-    let is_named = |arrow: &Arrow| arrow.weight == Weight::Reply && arrow.arrival_step().is_some();
+    let is_named =
+        |arrow: &Arrow| (arrow.weight == Weight::Reply || reports_vote(arrow)) && arrow.arrival_step().is_some();
     for (index, arrow) in arrows.iter().enumerate().filter(|(_, arrow)| is_named(arrow) && !layout.chart.is_crowded()) {
         let is_alike = |other: &Arrow| {
-            (other.name.label.ballot, &other.words.plain) == (arrow.name.label.ballot, &arrow.words.plain)
+            let has_same_words = other.words.plain == arrow.words.plain && other.words.bold == arrow.words.bold;
+            other.name.label.ballot == arrow.name.label.ballot && has_same_words
         };
         let group = tries.iter().position(|(other, _)| is_alike(other)).unwrap_or_else(|| {
             tries.push((arrow, 4));
@@ -293,9 +310,16 @@ fn name_replies(layout: &Layout) -> Vec<Tag> {
             break;
         }
         if tries[group].1 > 0 {
-            let block = arrow.words.line(layout.frame.font);
+            let frame = &layout.frame;
             // A reported vote decides the proposal, so its label may lie on other arrows.
-            let reports_vote = arrow.name.label.kind == Kind::Promise && arrow.words.value.is_some();
+            let reports_vote = reports_vote(arrow);
+            let block = match reports_vote && frame.is_vertical {
+                true => {
+                    Words { plain: FlowWords::of(layout.chart.lang).reports_briefly.to_owned(), ..arrow.words.clone() }
+                        .stacked(frame.font, 44.0)
+                }
+                false => arrow.words.line(frame.font),
+            };
             let spot = |avoids_arrows| free_spot(layout, index, &block, &tags, avoids_arrows);
             let area = spot(true).or_else(|| reports_vote.then(|| spot(false))?);
             tries[group].1 = if area.is_some() { 0 } else { tries[group].1 - 1 };
@@ -327,7 +351,7 @@ fn free_spot(layout: &Layout, index: usize, block: &Block, named: &[Tag], avoids
     };
     let posts: Vec<Segment> = posts.map(post).filter(is_near).collect();
     let is_free = |area: &Area| {
-        let clear = area.padded(4.0);
+        let clear = area.padded(if avoids_arrows { 4.0 } else { 0.5 });
         let (start, end) = frame.extent(area);
         let ribbon = |lane: &f64| frame.area(0.0, layout.length, *lane, frame.thickness);
         start >= frame.gutter
@@ -342,6 +366,7 @@ fn free_spot(layout: &Layout, index: usize, block: &Block, named: &[Tag], avoids
     };
     // From the middle outwards, and never on the arrowhead.
     let parts = (0..15).map(|n| 0.48 + 0.05 * f64::from((n + 1) / 2) * if n % 2 == 0 { -1.0 } else { 1.0 });
-    let mut areas = parts.map(|part| Area::new(own.at(part), block.width / 2.0 + 7.0, 10.0));
-    areas.find(|area| area.distance(own.end) > 12.0 && is_free(area))
+    let padding = if frame.is_vertical && !avoids_arrows { 4.0 } else { 7.0 };
+    let mut areas = parts.map(|part| Area::new(own.at(part), block.width / 2.0 + padding, block.height / 2.0 + 3.5));
+    areas.find(|area| area.distance(own.end) > padding + if avoids_arrows { 5.0 } else { 0.0 } && is_free(area))
 }

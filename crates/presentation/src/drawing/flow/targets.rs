@@ -3,6 +3,7 @@
 use super::arrows::Weight;
 use super::layout::{CROSS_RADIUS, ItemKind, Layout};
 use super::marks::Look;
+use super::ribbons::InsetKind;
 use super::tags::TagKind;
 use crate::drawing::area::Area;
 use crate::drawing::points::{Point, Segment};
@@ -27,6 +28,14 @@ impl Target {
     pub fn message(self) -> Option<u32> {
         if let Self::Message(id) | Self::Head(id) = self { Some(id) } else { None }
     }
+}
+
+/// Whether a thing on a ribbon is a leader, an entry or an answer. An alarm may say that entries are overwritten.
+fn has_chain(kind: ItemKind) -> bool {
+    matches!(
+        kind,
+        ItemKind::Words(Look::Leader) | ItemKind::Inset(InsetKind::Cell | InsetKind::Answer | InsetKind::Alarm)
+    )
 }
 
 /// A hairline wins only if it is this much nearer than a proper arrow.
@@ -84,9 +93,11 @@ impl Layout {
             let (along, across) = frame.split(item.area.middle);
             Some((Target::Pin(chart.pins[index].line), frame.area(along - 7.0, 14.0, across, frame.thickness + 6.0)))
         });
-        let crowns = self.items.iter().flatten().filter(|item| item.kind == ItemKind::Words(Look::Leader));
-        let leaders = crowns.filter_map(|item| Some((Target::Outcome(chart.event_of(item.step)?), item.area)));
-        tags.chain(grips).chain(leaders)
+        let results = self.items.iter().flatten().filter(|item| has_chain(item.kind));
+        let results = results.filter_map(|item| Some((Target::Outcome(chart.event_of(item.step)?), item.area)));
+        let rewirings = chart.pins.iter().filter(|pin| pin.is_rewiring);
+        let walls = rewirings.flat_map(|pin| self.wall_ends_at(pin.step).map(|area| (Target::Pin(pin.line), area)));
+        tags.chain(grips).chain(results).chain(walls)
     }
 
     pub(super) fn area_of(&self, target: &Target) -> Option<Area> {

@@ -7,7 +7,7 @@ use crate::drawing::stage::head::Stance;
 use crate::i18n::Lang;
 use paxos_session::Session;
 use paxos_session::scenario::{gallery, parse};
-use paxos_session::why::Chains;
+use paxos_session::why::{Chains, Fact};
 
 /// The flow alone and in *Both*, in a lesson, and on a phone in a lesson and alone.
 const SIZES: [(f64, f64); 5] = [(1280.0, 560.0), (1280.0, 296.0), (760.0, 200.0), (360.0, 122.0), (360.0, 350.0)];
@@ -171,4 +171,71 @@ fn each_step_of_a_chain_has_its_own_number_within_the_picture() {
             }
         }
     }
+}
+
+#[test]
+fn no_label_on_a_phone_ends_in_a_fragment() {
+    for (name, session) in all_runs() {
+        for chart in Lang::ALL.map(|lang| chart(&session, lang)) {
+            let layout = layout(&chart, SIZES[4]);
+            let whole = 0.0..layout.length;
+            let figures = [layout.sheet(&whole, Tense::Past, &[]), layout.overlay(&whole, usize::MAX, &[])];
+            let cut = figures.iter().flat_map(|figure| &figure.texts).find(|text| text.text.contains('…'));
+            assert!(cut.is_none(), "{name}: {cut:?}");
+        }
+    }
+}
+
+#[test]
+fn a_phone_labels_the_promise_that_reports_a_vote() {
+    let layout = layout(&chart(&played(DUEL), Lang::En), SIZES[4]);
+    let texts = layout.overlay(&(0.0..layout.length), usize::MAX, &[]).texts;
+    assert!(texts.iter().any(|text| text.text == "reports"), "{texts:?}");
+}
+
+const ISOLATION: &str = "paxos 1\nprotocol raft\nlatency 6..9\nat 0 fire n1\nat 70 propose c1 \"x=1\"
+    at 80 isolate n1\nat 400 heal\nrun to 700";
+
+#[test]
+fn messages_stop_at_the_wall_around_an_isolated_server() {
+    let layout = layout(&chart(&played(ISOLATION), Lang::En), SIZES[0]);
+    let [wall] = &layout.chart.walls[..] else { panic!("{:?}", layout.chart.walls) };
+    assert_eq!([wall.steps.start, wall.steps.end].map(|step| layout.chart.ticks[step]), [80, 400]);
+    let n1 = layout.frame.lanes[1];
+    let blocked = layout.chart.arrows.iter().zip(&layout.ways).filter(|(arrow, _)| {
+        matches!(arrow.fate, Fate::Lost { .. }) && wall.steps.contains(&arrow.sent) && arrow.from.min(arrow.to) > 0
+    });
+    let distances: Vec<f64> = blocked.map(|(_, way)| (way.stop.expect("a stop").y - n1).round()).collect();
+    assert!(distances.len() > 4 && distances.iter().all(|it| *it == distances[0] && *it < 45.0), "{distances:?}");
+    let end = layout.frame.point(layout.scale.steps[wall.steps.end], n1);
+    assert!(matches!(layout.target_at(end, 12.0), Some(Target::Pin(_))));
+}
+
+#[test]
+fn a_partition_walls_in_its_minority_and_a_single_cut_nobody() {
+    let walls = |line: &str| chart(&played(&format!("paxos 1\nnodes 5\n{line}\nrun 9")), Lang::En).walls.len();
+    assert_eq!(["partition n1 n2 | n3 n4 n5", "partition n1 n5 | n2 n3 n4", "cut n1--n2"].map(walls), [1, 2, 0]);
+}
+
+#[test]
+fn answers_and_overwritten_entries_can_be_clicked() {
+    let session = played(ISOLATION);
+    let layout = layout(&chart(&session, Lang::En), SIZES[0]);
+    let chains = Chains::new(session.history(), usize::MAX);
+    let outcomes = chains.outcomes();
+    let is_wanted = |fact: &Fact| matches!(fact, Fact::Discards(_) | Fact::Answered { .. });
+    assert!(outcomes.iter().any(|outcome| is_wanted(&outcome.fact)));
+    for outcome in outcomes.iter().filter(|outcome| is_wanted(&outcome.fact)) {
+        let at = layout.anchor(&Target::Outcome(outcome.event)).expect("a mark");
+        assert_eq!(layout.target_at(at, 12.0), Some(Target::Outcome(outcome.event)));
+        assert_eq!(chains.step_at(outcome.event).as_ref(), Some(outcome));
+    }
+}
+
+#[test]
+fn a_scrolled_ribbon_keeps_its_words() {
+    let layout = layout(&chart(&played("paxos 1\nprotocol raft\nclients 2\nload 30\nrun to 900"), Lang::En), SIZES[0]);
+    let words = |offset| layout.scrolled_words(offset, layout.length).texts.into_iter().map(|it| it.text);
+    assert_eq!(words(0.0).count(), 0);
+    assert!(layout.scrolls() && words(layout.length - 1_280.0).any(|text| text == "leads term 1"));
 }

@@ -4,11 +4,13 @@ use crate::drawing::area::Area;
 use crate::drawing::draw::text_width;
 use crate::drawing::hues::DrawnValue;
 use crate::drawing::points::Point;
-use crate::drawing::stage::figure::{Emphasis, StageText, fitted};
+use crate::drawing::stage::figure::{Emphasis, StageText};
 use crate::i18n::Lang;
-use crate::i18n::naming::{entry_name, shortened};
+use crate::i18n::abridge::abridged;
+use crate::i18n::naming::{condensed, entry_name};
 
 const MAX_VALUE_CELLS: usize = 16;
+const MAX_LINES: usize = 3;
 const LINE_HEIGHT: f64 = 13.0;
 /// Bold type is this much wider.
 const BOLD: f64 = 1.06;
@@ -38,19 +40,14 @@ impl Words {
         Block::new(vec![(format!("{plain}{}", self.bold), plain.len())], size)
     }
 
-    /// Returns the words on lines no wider than `width`. Words that are too long are shortened.
+    /// Returns the words on lines no wider than `width`. What is too long is abridged, or else left out.
     pub(super) fn stacked(&self, size: f64, width: f64) -> Block {
-        let mut lines: Vec<String> = Vec::new();
-        for word in self.plain.split_whitespace().flat_map(|word| halves(word, size, width)) {
-            match lines.last_mut().filter(|line| text_width(&format!("{line} {word}"), size) <= width) {
-                Some(line) => line.extend([" ", word]),
-                None => lines.push(fitted(word, size, width)),
-            }
-        }
-        lines.truncate(3);
+        let within = |text: &str, width: f64| abridged(text, |form| text_width(form, size) <= width);
+        let bold = within(&self.bold, width / BOLD);
+        let abridged_plain = || Vec::from_iter(within(&self.plain, width).filter(|_| bold.is_none()));
+        let lines = wrapped(&self.plain, size, width).unwrap_or_else(abridged_plain);
         let plain = lines.into_iter().map(|line| (line.len(), line)).map(|(length, line)| (line, length));
-        let bold = (!self.bold.is_empty()).then(|| (fitted(&self.bold, size, width / BOLD), 0));
-        Block::new(plain.chain(bold).collect(), size)
+        Block::new(plain.chain(bold.map(|bold| (bold, 0))).collect(), size)
     }
 
     /// Leaves out the plain words that are wider than `width`.
@@ -66,6 +63,19 @@ impl Words {
     }
 }
 
+/// Breaks a text into a few lines. Returns `None` if a word or the whole is too long for that.
+pub(super) fn wrapped(text: &str, size: f64, width: f64) -> Option<Vec<String>> {
+    let fits = |line: &str| text_width(line, size) <= width;
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split_whitespace().flat_map(|word| halves(word, size, width)) {
+        match lines.last_mut().filter(|line| fits(&format!("{line} {word}"))) {
+            Some(line) => line.extend([" ", word]),
+            None => lines.push([word.to_owned(), word.to_lowercase()].into_iter().find(|form| fits(form))?),
+        }
+    }
+    (lines.len() <= MAX_LINES).then_some(lines)
+}
+
 /// Splits a name such as `RequestVote` at its second capital, if it is too wide.
 fn halves(word: &str, size: f64, width: f64) -> impl Iterator<Item = &str> {
     let pairs = word.char_indices().skip(1).zip(word.chars());
@@ -78,7 +88,7 @@ fn halves(word: &str, size: f64, width: f64) -> impl Iterator<Item = &str> {
 }
 
 pub(super) fn value_name(value: &DrawnValue, lang: Lang) -> String {
-    shortened(&entry_name(lang, &value.name), MAX_VALUE_CELLS)
+    condensed(&entry_name(lang, &value.name), MAX_VALUE_CELLS)
 }
 
 /// Lines of text, each with the byte at which its bold end begins.
@@ -98,6 +108,10 @@ impl Block {
         let width = lines.iter().map(width).fold(0.0, f64::max);
         let height = LINE_HEIGHT * lines.len() as f64;
         Self { lines, size, width, height }
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.lines.is_empty()
     }
 
     /// Returns the lines, centred in `area`. With an `indent`, they start that far from its left edge.

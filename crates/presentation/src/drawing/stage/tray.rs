@@ -9,6 +9,7 @@ use crate::drawing::brush::{Brush, Paint};
 use crate::drawing::draw::text_width;
 use crate::drawing::hues::DrawnValue;
 use crate::i18n::Lang;
+use crate::i18n::abridge::abridged;
 use crate::i18n::choice::ChoiceWords;
 use crate::i18n::fill::fill;
 use crate::i18n::stage::RoleWords;
@@ -116,6 +117,18 @@ fn shared_start(one: &str, other: &str) -> usize {
 
 /// Shortens a text to a width. If its start would not reach past the `shared` bytes, keeps a later part instead.
 fn fitted_apart(text: &str, shared: usize, size: f64, width: f64) -> String {
+    const SEPARATORS: [char; 3] = [' ', '/', '='];
+    let fits = |form: &str| text_width(form, size) <= width;
+    let difference = text[shared..].split(SEPARATORS).find(|part| !part.is_empty()).unwrap_or_default();
+    let start = text.len() - text[shared..].trim_start_matches(SEPARATORS).len();
+    let word = &text[text[..start].rfind(SEPARATORS).map_or(0, |at| at + 1)..start + difference.len()];
+    let differs = |form: &str| form.to_lowercase().contains(&difference.to_lowercase());
+    let whole_parts = abridged(text, |form| differs(form) && fits(form)).or_else(|| abridged(word, fits));
+    let is_legible = |cut: &String| cut.trim_matches('…').chars().count() >= MIN_FRAGMENT_LETTERS;
+    whole_parts.or_else(|| Some(cut_apart(text, shared, size, width)).filter(is_legible)).unwrap_or_default()
+}
+
+fn cut_apart(text: &str, shared: usize, size: f64, width: f64) -> String {
     let start = fitted(text, size, width);
     if start == text || start.trim_end_matches('…').len() > shared {
         return start;
@@ -126,6 +139,9 @@ fn fitted_apart(text: &str, shared: usize, size: f64, width: f64) -> String {
     let from_word = part(word);
     if shared == text.len() || from_word.trim_matches('…').len() > shared - word { from_word } else { part(shared) }
 }
+
+/// A shorter piece of a word says nothing, so its cell has only a colour.
+const MIN_FRAGMENT_LETTERS: usize = 6;
 
 impl Cell {
     const EMPTY: Self = Self { state: CellState::Empty, text: String::new(), shared: 0, value: None };
@@ -277,10 +293,12 @@ mod tests {
     fn a_shortened_command_keeps_what_tells_it_from_another() {
         for (text, other, expected) in [
             ("x=blue", "x=red", "x=blue"),
-            ("delete /lock", "create /lock", "delete…"),
-            ("create /file", "create /dir", "…/file"),
-            ("set /count 12", "set /count 11", "…12"),
-            ("create /queue/job-b", "create /queue/job-a", "…b"),
+            ("delete /lock", "create /lock", "delete"),
+            ("create /file", "create /dir", "/file"),
+            ("set /count 12", "set /count 11", "12"),
+            ("create /queue/job-b", "create /queue/job-a", "job-b"),
+            ("createSession", "create /a2 hello", "session"),
+            ("create /a2 hello", "createSession", "/a2"),
         ] {
             assert_eq!(fitted_apart(text, shared_start(text, other), 11.0, 45.0), expected);
         }

@@ -27,6 +27,8 @@ pub enum Reign {
 /// Names a protocol and its messages, timers, mistakes and technical terms.
 pub trait Names {
     const REIGN: Reign = Reign::Term;
+    /// Whether the course's rules describe the protocol.
+    const HAS_KNOWN_RULES: bool = true;
 
     /// Returns the protocol's display name.
     fn title(lang: Lang) -> &'static str;

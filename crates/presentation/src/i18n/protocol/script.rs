@@ -11,6 +11,8 @@ use paxos_protocols::script::ScriptNode;
 use paxos_session::{NodeView, TimerView, View};
 
 impl Names for ScriptNode {
+    const HAS_KNOWN_RULES: bool = false;
+
     fn title(lang: Lang) -> &'static str {
         ScriptWords::of(lang).name
     }

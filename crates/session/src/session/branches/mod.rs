@@ -2,6 +2,7 @@
 
 pub(super) mod branch;
 mod forks;
+mod resume;
 mod revisions;
 pub(super) mod undo;
 mod until;

@@ -4,7 +4,7 @@
 //! later commands get one too, and undo takes them all back in the order in which the user made them.
 
 use super::BranchTree;
-use super::branch::BranchLine;
+use super::branch::{Branch, BranchLine};
 use super::undo::Undone;
 use paxos_engine::sim::{Command, Moment};
 
@@ -33,7 +33,8 @@ impl BranchTree {
         self.branch().revisions.last().filter(|_| !self.shares_lines())
     }
 
-    pub fn revise(&mut self, lines: Vec<BranchLine>, command: Command) {
+    /// Makes the edited branch the current one. Returns a copy of it that is still played as far as it was.
+    pub fn revise(&mut self, mut edited: Branch, command: Command) -> Branch {
         let has_opened_branch = self.shares_lines();
         if has_opened_branch {
             let mut branch = self.branch().clone();
@@ -41,9 +42,21 @@ impl BranchTree {
             self.current = self.branches.len();
             self.branches.push(branch);
         }
-        let lines = self.replace_lines(self.retime_own_lines(self.current, lines), self.end_of_tick());
-        self.keep(Revision { lines, command, entered_at: None, has_opened_branch });
+        let retimed = self.retime_own_lines(self.current, edited.lines.clone());
+        if retimed != edited.lines {
+            edited.replace_lines(retimed, Moment::END);
+        }
+        let moment = self.end_of_tick();
+        let old = std::mem::replace(self.branch_mut(), edited.clone());
+        let branch = self.branch_mut();
+        branch.parent = old.parent;
+        branch.shared = old.shared;
+        branch.revisions = old.revisions;
+        branch.truncate_to(moment);
+        self.seek(moment);
+        self.keep(Revision { lines: old.lines, command, entered_at: None, has_opened_branch });
         self.undone.clear();
+        edited
     }
 
     /// Call this before a command is inserted into the current branch.
@@ -82,10 +95,10 @@ impl BranchTree {
         if now.events == 0 { now } else { Moment::after_tick(now.tick) }
     }
 
-    /// Plays other lines from the start up to `moment`, and returns the old ones.
+    /// Plays other lines up to `moment`, and returns the old ones.
     fn replace_lines(&mut self, lines: Vec<BranchLine>, moment: Moment) -> Vec<BranchLine> {
         let old = self.branch().lines.clone();
-        self.branch_mut().rewrite(0, Moment::default(), 0, lines);
+        self.branch_mut().replace_lines(lines, moment);
         self.seek(moment);
         old
     }

@@ -1,6 +1,7 @@
 //! Writes an edit as scenario lines.
 
-use super::{Edit, Previewer};
+use super::Edit;
+use super::trial::Baseline;
 use crate::scenario::{MAX_TICK, ScriptLine, Statement, format_item};
 use crate::session::branches::BranchTree;
 use crate::session::branches::branch::{Branch, BranchLine};
@@ -11,47 +12,68 @@ use paxos_engine::sim::{
     AwaitedMessage, Command, CommandError, ExtendedCommand, MAX_SPAN_TICKS, MessageName, Moment, RunLength,
 };
 
+/// A message counts as early if one of this many first events sends it.
+const EARLY_EVENTS: usize = 256;
+/// A line waits this many events for a later message, so that it still finds it if another edit moves it a little.
+const LEAD_EVENTS: usize = 48;
+
 type Lines = Vec<BranchLine>;
 
 fn gone() -> CommandError {
     CommandError::Refused("the run has changed".to_owned())
 }
 
-impl Previewer {
+impl Baseline {
     /// Returns the lines of the edited run, and the command that the edit is about.
     pub(super) fn lines_with(&self, edit: &Edit) -> Result<(Lines, Command), CommandError> {
-        let base = &*self.base;
-        let history = self.base.history();
+        let base = &*self.run;
+        let history = base.history();
         let commands = history.commands();
         let of_line = |line: usize| commands.iter().find(|it| it.line == line).ok_or_else(gone);
         let removed = |it: &RunCommand<'_>| (self.without(base, &[it.line]), it.command.clone());
         match edit {
-            Edit::Drop(id) => {
-                let command = Command::from(ExtendedCommand::Lose(awaited(history, *id).ok_or_else(gone)?));
-                Ok((with_first(base.lines.clone(), command.clone()), command))
-            }
+            Edit::Drop(id) => self.with_waiting(base.lines.clone(), *id, &ExtendedCommand::Lose),
             Edit::Restore(id) => commands.iter().find(|it| it.drops(*id)).map(removed).ok_or_else(gone),
             Edit::Delay(id, 0) => commands.iter().find(|it| it.delay_of(*id).is_some()).map(removed).ok_or_else(gone),
             Edit::Delay(id, ticks) => {
-                let message = awaited(history, *id).ok_or_else(gone)?;
-                let command = Command::from(ExtendedCommand::Delay(message, (*ticks).min(MAX_SPAN_TICKS)));
+                let delay = |message| ExtendedCommand::Delay(message, (*ticks).min(MAX_SPAN_TICKS));
                 let old: Vec<_> = commands.iter().filter(|it| it.delay_of(*id).is_some()).map(|it| it.line).collect();
-                Ok((with_first(self.without(base, &old), command.clone()), command))
+                self.with_waiting(self.without(base, &old), *id, &delay)
             }
             Edit::Add(tick, command) => Ok((with_at(base.clone(), *tick, command)?, command.clone())),
             Edit::Move(line, tick) => {
                 let (lines, command) = removed(of_line(*line)?);
-                Ok((with_at(Branch::new(&self.scenario.settings, lines), *tick, &command)?, command))
+                Ok((with_at(self.resumed_with(lines), *tick, &command)?, command))
             }
             Edit::Remove(line) => Ok(removed(of_line(*line)?)),
         }
+    }
+
+    /// Adds a `lose` or a `delay`, and returns its command too. For an early message, it stands at the start of the
+    /// run. For a later one, it stands shortly before the message, so that the run is played again only from there.
+    fn with_waiting(
+        &self,
+        lines: Lines,
+        id: u32,
+        command_for: &dyn Fn(AwaitedMessage) -> ExtendedCommand,
+    ) -> Result<(Lines, Command), CommandError> {
+        let history = self.run.history();
+        let sent_by = history.message(id).ok_or_else(gone)?.sent_by;
+        let tick = if sent_by < EARLY_EVENTS { 0 } else { history.moments()[sent_by - LEAD_EVENTS].tick };
+        let position = history.moments().partition_point(|moment| moment.tick < tick);
+        let command = Command::from(command_for(awaited(history, id, position).ok_or_else(gone)?));
+        let lines = match tick {
+            0 => with_first(lines, command.clone()),
+            _ => with_at(self.resumed_with(lines), tick, &command)?,
+        };
+        Ok((lines, command))
     }
 
     /// Rewrites each `drop`, and each `hold` with its `release`, that the edit has made miss its message. They become
     /// `lose` and `delay`, which follow that message. Returns `None` if there is none.
     pub(super) fn with_stranded_lines_following(&self, edited: &Branch) -> Option<Lines> {
         edited.history().impossible().next()?;
-        let history = self.base.history();
+        let history = self.run.history();
         let after = edited.history().commands();
         let before = history.commands();
         let worked = |command: &Command| before.iter().find(|it| it.command == command && it.message.is_some());
@@ -60,7 +82,7 @@ impl Previewer {
         let mut followers = Vec::new();
         for line in after.iter().filter(|it| has_failed(edited.history(), it)) {
             let Some(old) = worked(line.command) else { continue };
-            let message = awaited(history, old.message?)?;
+            let message = awaited(history, old.message?, 0)?;
             match *line.command {
                 Command::Drop(_) => followers.push(ExtendedCommand::Lose(message)),
                 Command::Hold(name)
@@ -106,10 +128,11 @@ fn has_failed(history: RunHistory<'_>, command: &RunCommand<'_>) -> bool {
     history.event(command.event).is_some_and(|event| matches!(event.what, EventKind::Impossible(..)))
 }
 
-/// Names a message for a command at the start of the run.
-fn awaited(history: RunHistory<'_>, id: u32) -> Option<AwaitedMessage> {
+/// Names a message for a command that comes after `position` events.
+fn awaited(history: RunHistory<'_>, id: u32, position: usize) -> Option<AwaitedMessage> {
     let mut awaited = AwaitedMessage::next_like(&history.message(id)?.name);
-    let earlier = history.messages().take(id as usize).filter(|trace| awaited.matches(&trace.name)).count();
+    let earlier = (history.sent_before(position) as u32..id).filter_map(|earlier| history.message(earlier));
+    let earlier = earlier.filter(|trace| awaited.matches(&trace.name)).count();
     awaited.occurrence += earlier as u32;
     Some(awaited)
 }

@@ -1,28 +1,23 @@
 //! Edits of a whole run: what the user does by hand in the flow.
 //!
 //! [`Session::execute`] acts at the cursor, and opens a branch in the past. An [`Edit`] acts anywhere and keeps the
-//! later lines, so the run is played again from its start. A [`Previewer`] plays an edit without making it, and says
-//! what it would change.
+//! later lines, so the run is played again from the last tick that the edit cannot affect. A [`Trial`] does that
+//! without making the edit, and says what it would change. Making the edit then reuses the trial.
 
 mod lines;
 mod summary;
+mod trial;
 
 pub use summary::{Change, Consequence, RunSummary};
+pub use trial::Trial;
 
-use super::branches::branch::{Branch, BranchLine};
-use super::{RunHistory, Session};
-use crate::scenario::{MAX_TICK, Scenario, Statement};
-use paxos_engine::sim::{Command, CommandError, DrawLog, Moment};
-use std::cell::OnceCell;
+use super::views::look_ahead::LookAhead;
+use super::views::outline::{MAX_OUTLINED_EVENTS, Outline};
+use super::{Session, Slice};
+use paxos_engine::sim::{Command, CommandError, Moment};
+use std::cell::RefCell;
 use std::rc::Rc;
-use std::sync::Arc;
-
-/// A longer run takes too long to play again for every edit.
-pub const MAX_EDITED_EVENTS: usize = 8_000;
-/// Runs are compared for this many timeouts beyond the outline, which leaves time for a retry or an election.
-const TIMEOUTS_COMPARED: u64 = 4;
-/// A preview stops at this many events, because one edit can set off a storm of messages.
-const MAX_PREVIEW_EVENTS: usize = 3 * MAX_EDITED_EVENTS;
+use trial::Baseline;
 
 /// Message ids and line indices are those of [`Outline::history`](super::views::outline::Outline::history).
 #[derive(Clone, PartialEq, Debug)]
@@ -39,113 +34,110 @@ pub enum Edit {
     Remove(usize),
 }
 
-/// Plays edits of one run, and compares them with it.
-pub struct Previewer {
-    scenario: Rc<Scenario>,
-    /// The run as it is, played to the end of its outline.
-    base: Rc<Branch>,
-    is_draft: bool,
-    horizon: u64,
-    summary: OnceCell<RunSummary>,
-    draws: OnceCell<Arc<DrawLog>>,
+/// Why a run cannot be edited.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Fixity {
+    /// A manual run has no time in which to move anything.
+    Manual,
+    /// Two runs name their messages differently.
+    Beside,
+    /// A preview would give away a question or an exercise.
+    Asks,
+    TooLong,
 }
 
-/// A run with one more edit.
-pub struct EditedRun {
-    branch: Branch,
-}
-
-impl EditedRun {
-    pub fn history(&self) -> RunHistory<'_> {
-        self.branch.history()
+impl From<Fixity> for CommandError {
+    fn from(fixity: Fixity) -> Self {
+        let run = match fixity {
+            Fixity::Manual => "a manual run",
+            Fixity::Beside => "two runs side by side",
+            Fixity::Asks => "a run with a question or an exercise",
+            Fixity::TooLong => return Self::TooManyEvents(MAX_OUTLINED_EVENTS),
+        };
+        Self::Refused(format!("{run} cannot be edited"))
     }
+}
+
+/// Tries edits of one run.
+pub struct Previewer {
+    baseline: Rc<Baseline>,
+    /// The trial of the edit that the user is most likely to make.
+    last: RefCell<Option<Rc<Trial>>>,
 }
 
 impl Previewer {
     /// The last tick of every comparison.
     pub fn horizon(&self) -> u64 {
-        self.horizon
+        self.baseline.horizon
     }
 
-    /// Plays the edited run up to the horizon.
+    /// Begins a trial that nothing else will need.
     ///
     /// # Errors
     /// Fails if the edit's command is impossible at its tick, or if its subject does not exist.
-    pub fn play(&self, edit: &Edit) -> Result<EditedRun, CommandError> {
-        Ok(EditedRun { branch: self.play_lines(self.lines_with(edit)?.0) })
+    pub fn begin(&self, edit: &Edit) -> Result<Trial, CommandError> {
+        Trial::new(&self.baseline, edit)
     }
 
-    fn play_lines(&self, mut lines: Vec<BranchLine>) -> Branch {
-        loop {
-            let mut branch = Branch::new(&self.scenario.settings, lines);
-            branch.play_within(Moment::after_tick(self.horizon), MAX_PREVIEW_EVENTS);
-            match self.with_stranded_lines_following(&branch) {
-                Some(mended) => lines = mended,
-                None => return branch,
-            }
-        }
+    /// Returns the trial of an edit that the user may make next, and keeps it for that.
+    ///
+    /// # Errors
+    /// See [`Self::begin`].
+    pub fn trial(&self, edit: &Edit) -> Result<Rc<Trial>, CommandError> {
+        let known = self.last.borrow().clone().filter(|trial| trial.edit == *edit);
+        let trial = known.map_or_else(|| self.begin(edit).map(Rc::new), Ok)?;
+        self.last.replace(Some(Rc::clone(&trial)));
+        Ok(trial)
     }
 
-    /// Returns the most important difference between the edited run and the run as it is.
-    pub fn consequence_of(&self, edited: &EditedRun) -> Consequence {
-        let own = self.summary.get_or_init(|| {
-            let mut played = Branch::clone(&self.base);
-            played.play_within(Moment::after_tick(self.horizon), MAX_PREVIEW_EVENTS);
-            RunSummary::of(&played, self.horizon)
-        });
-        let compare = |branch: &Branch| own.compare(&RunSummary::of(branch, self.horizon));
-        let consequence = compare(&edited.branch);
-        let is_luck = consequence.change.is_decisive() && !compare(&self.play_pinned(edited)).change.is_decisive();
-        Consequence { is_luck, ..consequence }
-    }
-
-    /// Plays the edited run again, with the timeouts and latencies that the run has now.
-    fn play_pinned(&self, edited: &EditedRun) -> Branch {
-        let end = Moment::after_tick(self.horizon);
-        let draws = self.draws.get_or_init(|| Arc::new(self.base.timeline.draw_log(end, MAX_PREVIEW_EVENTS)));
-        let mut branch = Branch::new(&self.scenario.settings, edited.branch.lines.clone());
-        branch.timeline.pin_draws(Arc::clone(draws));
-        branch.play_within(end, MAX_PREVIEW_EVENTS);
-        branch
-    }
-
-    /// Returns `None` if the edit is impossible.
+    /// Plays a whole trial at once. Returns `None` if the edit is impossible.
     pub fn preview(&self, edit: &Edit) -> Option<Consequence> {
-        self.play(edit).ok().map(|edited| self.consequence_of(&edited))
+        self.begin(edit).ok()?.advance(&mut Slice::endless())
     }
 }
 
 impl Session {
-    /// Returns `None` unless the run can be edited. A manual run has no time in which to move anything, two runs name
-    /// their messages differently, and a preview would give away a question or an exercise.
+    /// Returns `None` if the run can be edited.
     #[doc(hidden)]
-    pub fn previewer(&self) -> Option<Previewer> {
-        let settings = &self.scenario.settings;
-        let outline = self.outline();
-        let is_fixed = self.why_fixed().is_some();
-        let base = outline.played().filter(|base| !is_fixed && base.event_count() <= MAX_EDITED_EVENTS)?;
-        let horizon = (outline.end + TIMEOUTS_COMPARED * u64::from(settings.timeout_ticks)).min(MAX_TICK);
-        let scenario = Rc::clone(&self.scenario);
-        let base = Rc::clone(base);
-        Some(Previewer {
-            scenario,
-            base,
-            is_draft: self.is_draft,
-            horizon,
-            summary: OnceCell::new(),
-            draws: OnceCell::new(),
-        })
-    }
-
-    /// Says why no run of this scenario can be edited, however short it is.
-    fn why_fixed(&self) -> Option<&'static str> {
+    pub fn fixity(&self) -> Option<Fixity> {
         let settings = &self.scenario.settings;
         match () {
-            () if settings.manual => Some("a manual run cannot be edited"),
-            () if settings.beside.is_some() => Some("two runs side by side cannot be edited"),
-            () if self.scenario.asks_anything() => Some("a run with a question or an exercise cannot be edited"),
-            () => None,
+            () if settings.manual => Some(Fixity::Manual),
+            () if settings.beside.is_some() => Some(Fixity::Beside),
+            () if self.scenario.asks_anything() => Some(Fixity::Asks),
+            () => self.outline().played().is_none().then_some(Fixity::TooLong),
         }
+    }
+
+    /// Returns `None` unless the run can be edited. It stays the same as long as the outline does.
+    #[doc(hidden)]
+    pub fn previewer(&self) -> Option<Rc<Previewer>> {
+        let outline = self.outline();
+        let base = outline.played().filter(|_| self.fixity().is_none())?;
+        let new = || Previewer { baseline: Rc::new(Baseline::new(self, base, outline.end)), last: RefCell::default() };
+        Some(Rc::clone(outline.played.previewer.get_or_init(|| Rc::new(new()))))
+    }
+
+    /// Returns the trial that [`Session::edit`] is going to use.
+    ///
+    /// # Errors
+    /// Fails if the run cannot be edited, or the edit is impossible.
+    #[doc(hidden)]
+    pub fn trial(&self, edit: &Edit) -> Result<Rc<Trial>, CommandError> {
+        self.previewer().ok_or_else(|| self.fixity().unwrap_or(Fixity::TooLong))?.trial(edit)
+    }
+
+    /// Plays all that [`Session::edit`] and the next outline need. Returns false if the slice ends first.
+    #[doc(hidden)]
+    pub fn prepare_edit(&self, trial: &Trial, slice: &mut Slice) -> bool {
+        if trial.advance(slice).is_none() {
+            return false;
+        }
+        let now = self.moment().tick;
+        let mut edited = trial.edited.borrow_mut();
+        let position = edited.timeline.position_at(Moment::after_tick(now));
+        let own_work = position + edited.history().sent_before(position);
+        LookAhead::new(self, now).advance(&mut edited, own_work, slice)
     }
 
     /// Makes an edit, and keeps the cursor's tick. Opens a branch only if another one shares the changed lines.
@@ -154,23 +146,19 @@ impl Session {
     /// Fails without changing the run if the edit is impossible or the run has reached a limit.
     #[doc(hidden)]
     pub fn edit(&mut self, edit: &Edit) -> Result<(), CommandError> {
-        if let Some(reason) = self.why_fixed() {
-            return Err(CommandError::Refused(reason.to_owned()));
-        }
-        let previewer = self.previewer().ok_or(CommandError::TooManyEvents(MAX_EDITED_EVENTS))?;
-        let (lines, command) = previewer.lines_with(edit)?;
-        // Only a line that names a message can be stranded, and it takes a replay to tell.
-        let names_message =
-            |line: &BranchLine| matches!(line.item.what, Statement::Command(Command::Drop(_) | Command::Hold(_)));
-        let lines = if lines.iter().any(names_message) { previewer.play_lines(lines).lines } else { lines };
+        let trial = self.trial(edit)?;
         if self.tree.shares_lines() && self.tree.branches().len() >= super::MAX_BRANCHES {
             return Err(CommandError::TooManyBranches(super::MAX_BRANCHES));
         }
-        let mut edited = self.clone();
-        edited.tree.revise(lines, command);
-        edited.check_text_capacity()?;
-        *self = edited;
+        trial.play(&mut Slice::endless());
+        let mut session = self.clone();
+        let ahead = session.tree.revise(trial.edited.borrow().clone(), trial.command.clone());
+        session.check_text_capacity()?;
+        *self = session;
         debug_assert!(self.tree.is_consistent(), "{}", self.text(true));
+        let sight = LookAhead::new(self, self.tree.frontier().tick);
+        let outline = Outline::new(self.branch(), Some(ahead), &self.scenario.settings, sight);
+        self.branch().outline.replace(Some(Rc::new(outline)));
         Ok(())
     }
 

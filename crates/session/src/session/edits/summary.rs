@@ -2,7 +2,7 @@
 
 use crate::session::EntryView;
 use crate::session::branches::branch::Branch;
-use paxos_engine::node::{NodeId, Value};
+use paxos_engine::node::{NodeId, Set, Value};
 use paxos_engine::world::Property;
 
 /// What an edit changes. The variants are in order of importance, and a consequence has the first that applies.
@@ -94,9 +94,10 @@ impl RunSummary {
             .collect();
         answers.sort_by_key(|(_, (client, _))| *client);
         let mut chosen = Timed::new();
+        let mut known = Set::default();
         for (event, value) in history.decisions() {
             // A retry can put a command into the log twice, which changes nothing for its client.
-            let value = operation(value).filter(|value| !chosen.iter().any(|(_, known)| known == value));
+            let value = operation(value).filter(|value| known.insert(value.clone()));
             chosen.extend(value.map(|value| (tick(event), value)));
         }
         Self {
@@ -139,7 +140,7 @@ impl RunSummary {
 }
 
 /// Returns the value, or the operation of a log entry. A no-op has none.
-fn operation(value: &Value) -> Option<Value> {
+pub(super) fn operation(value: &Value) -> Option<Value> {
     match EntryView::from_value(value) {
         Some(EntryView::Command { operation, .. }) => Some(operation),
         Some(EntryView::NoOp) => None,
@@ -149,7 +150,9 @@ fn operation(value: &Value) -> Option<Value> {
 
 /// Returns the first item of `list` that `other` lacks.
 fn missing<'a, T: PartialEq>(list: &'a Timed<T>, other: &Timed<T>) -> Option<&'a T> {
-    list.iter().map(|(_, item)| item).find(|item| !other.iter().any(|(_, known)| known == *item))
+    // Two long lists mostly agree position by position, which saves the search.
+    let differing = list.iter().enumerate().filter(|(index, it)| other.get(*index).is_none_or(|same| same.1 != it.1));
+    differing.map(|(_, (_, item))| item).find(|item| !other.iter().any(|(_, known)| known == *item))
 }
 
 /// Returns the items at the first position at which two lists differ, apart from their ticks.

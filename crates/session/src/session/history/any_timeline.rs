@@ -75,8 +75,10 @@ pub(crate) trait AnyTimeline {
     fn advance(&mut self, until: Moment, event_index: &mut EventIndex) -> Advanced;
     /// Executes the next line if it is due by `until` and is not an event.
     fn advance_entry(&mut self, until: Moment) -> bool;
-    /// See [`Timeline::draw_log`].
-    fn draw_log(&self, until: Moment, max_events: usize) -> DrawLog;
+    /// See [`Timeline::record_draws`].
+    fn record_draws(&self, block: usize, log: DrawLog) -> DrawLog;
+    /// See [`Timeline::keyframe_before`].
+    fn keyframe_before(&self, block: usize) -> usize;
     /// See [`Timeline::pin_draws`].
     fn pin_draws(&mut self, log: Arc<DrawLog>);
     /// Replaces the command list with an equivalent one.
@@ -378,8 +380,12 @@ impl<P: Viewable> AnyTimeline for TrackedTimeline<P> {
         self.timeline.advance_entry(until)
     }
 
-    fn draw_log(&self, until: Moment, max_events: usize) -> DrawLog {
-        self.timeline.draw_log(until, max_events)
+    fn record_draws(&self, block: usize, log: DrawLog) -> DrawLog {
+        self.timeline.record_draws(block, log)
+    }
+
+    fn keyframe_before(&self, block: usize) -> usize {
+        self.timeline.keyframe_before(block)
     }
 
     fn pin_draws(&mut self, log: Arc<DrawLog>) {

@@ -1,5 +1,6 @@
 //! The executed commands of a branch, with the messages that they acted on.
 
+use super::any_timeline::StateView;
 use crate::session::{EventKind, EventView, NodeView, RunHistory, TraceView};
 use paxos_engine::node::{MAX_NODES, NodeId, Slot, Vote};
 use paxos_engine::sim::{AwaitedMessage, Command, ScriptAction};
@@ -50,8 +51,18 @@ impl<'a> RunHistory<'a> {
     /// Returns the nodes and clients after `position` events.
     #[doc(hidden)]
     pub fn nodes_at(self, position: usize) -> Vec<NodeView> {
+        self.view_at(position).nodes
+    }
+
+    /// Returns the directed links that are cut after `position` events.
+    #[doc(hidden)]
+    pub fn cuts_at(self, position: usize) -> Vec<(NodeId, NodeId)> {
+        self.view_at(position).cuts
+    }
+
+    fn view_at(self, position: usize) -> StateView {
         let moment = position.checked_sub(1).and_then(|last| self.moments().get(last)).copied().unwrap_or_default();
-        self.timeline.state_at(position, moment).view(1).nodes
+        self.timeline.state_at(position, moment).view(1)
     }
 
     /// Returns the events in which a client got an answer.

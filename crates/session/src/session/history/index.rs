@@ -11,12 +11,13 @@ use super::reports::ElectionNotes;
 use super::responses::ResponseIndex;
 use crate::scenario::Hidden;
 use crate::session::views::value_colors::ValueColors;
-use crate::session::{EventKind, EventView, TraceEnd, TraceHold, TraceView, Words};
+use crate::session::{EventKind, EventView, Slice, TraceEnd, TraceHold, TraceView, Words};
 use paxos_engine::node::{Map, NodeId, Slot, Value, Vote};
 use paxos_engine::sim::{KEYFRAME_EVENTS, LossCause, MessageName, Moment, Site};
 use paxos_engine::world::Property;
 use std::cell::RefCell;
 use std::fmt;
+use std::ops::Range;
 use std::rc::Rc;
 
 /// The value of `MessageFate::ended_by` while the message is in flight.
@@ -245,6 +246,14 @@ impl<'a> RunHistory<'a> {
         let again = self.event_index.chosen_again.iter().map(|(slot, chosen)| (*slot, &chosen.vote.value));
         let first = again.clone().filter_map(|(slot, _)| Some((slot, self.first_chosen(slot)?.1)));
         cached.get_or_insert_with(|| (of_entries.clone(), of_entries.separating(first.chain(again)))).1.clone()
+    }
+
+    /// Replays those of these events whose views are not cached. Returns false if the slice ends first.
+    #[doc(hidden)]
+    pub fn cache(self, events: Range<usize>, slice: &mut Slice) -> bool {
+        let blocks = events.start / KEYFRAME_EVENTS..events.end.min(self.event_count()).div_ceil(KEYFRAME_EVENTS);
+        let mut missing = blocks.filter(|block| !self.event_index.is_cached(*block));
+        missing.all(|block| slice.spend(KEYFRAME_EVENTS) && self.block(block * KEYFRAME_EVENTS).is_some())
     }
 
     /// Returns the block that contains the event, replaying it if it is not cached.

@@ -6,6 +6,7 @@ pub(super) mod build_view;
 pub mod data;
 pub mod figure;
 pub mod landmarks;
+pub(super) mod look_ahead;
 pub mod narration;
 pub mod outline;
 mod queries;

@@ -3,22 +3,25 @@
 //! A copy of the branch plays the part that lies ahead. The run itself stays as it is, so its link and the point from
 //! which a command opens a branch do not change.
 
+use super::look_ahead::{LookAhead, is_narrated, work};
 use super::narration::{NarratedText, TextKind};
 use super::scale::TimeScale;
-use crate::scenario::{MAX_TICK, ScriptLine, Settings, Statement};
+use crate::scenario::Settings;
 use crate::session::branches::branch::Branch;
+use crate::session::edits::Previewer;
+use crate::session::why::Notes;
 use crate::session::{RunHistory, TracedStep};
 use paxos_engine::node::{NodeId, Value};
-use paxos_engine::sim::{Command, Moment, RunLength};
+use paxos_engine::sim::{Command, Moment};
 use paxos_engine::world::Property;
+use std::cell::{OnceCell, RefCell};
+use std::fmt;
 use std::rc::Rc;
 
-/// The number of events and sent messages that one look ahead may simulate.
-const MAX_WORK_AHEAD: usize = 20_000;
-/// A branch with more events and messages than this is not copied, because that would slow fast-forward down.
-const MAX_WORK_BEHIND: usize = 50_000;
-/// How many timeouts the copy plays beyond an open-ended command list. That covers an election and its retry.
-const TIMEOUTS_AHEAD: u64 = 5;
+/// A branch with more events than this is not copied, because that would slow fast-forward down.
+pub const MAX_OUTLINED_EVENTS: usize = 100_000;
+/// The same limit for events and messages together. Only the elections of a large cluster reach it first.
+const MAX_OUTLINED_WORK: usize = 3 * MAX_OUTLINED_EVENTS;
 /// Longer lists of one kind of mark are sampled.
 const MAX_MARKS_OF_A_KIND: usize = 200;
 
@@ -35,12 +38,16 @@ pub struct Outline {
     pub misstep: Option<TracedStep>,
     /// The sorted ticks that end a lull and that the branch's own history may lack.
     pub(super) cues: Vec<u64>,
-    played: Played,
+    pub(in crate::session) played: Played,
 }
 
-/// The copy that has played ahead. A very long run has none.
-#[derive(Clone, Default, Debug)]
-struct Played(Option<Rc<Branch>>);
+/// The copy that has played ahead, and what has been worked out about it. A very long run has none.
+#[derive(Clone, Default)]
+pub(in crate::session) struct Played {
+    branch: Option<Rc<Branch>>,
+    pub previewer: OnceCell<Rc<Previewer>>,
+    pub notes: Rc<RefCell<Notes>>,
+}
 
 /// The marks already tell two outlines apart.
 impl PartialEq for Played {
@@ -49,10 +56,23 @@ impl PartialEq for Played {
     }
 }
 
+impl fmt::Debug for Played {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Played")
+    }
+}
+
 impl Outline {
-    pub(super) fn new(branch: &Branch, settings: &Settings, now: u64, is_draft: bool) -> Self {
-        let look = || look_ahead(branch, now, settings.timeout_ticks.into(), is_draft);
-        let ahead = (work(branch) <= MAX_WORK_BEHIND).then(look);
+    /// `head_start` is a copy of the branch that may have been played further.
+    pub(in crate::session) fn new(
+        branch: &Branch,
+        head_start: Option<Branch>,
+        settings: &Settings,
+        sight: LookAhead,
+    ) -> Self {
+        let now = sight.now;
+        let is_short = branch.event_count() <= MAX_OUTLINED_EVENTS && work(branch) <= MAX_OUTLINED_WORK;
+        let ahead = is_short.then(|| sight.finish(head_start.unwrap_or_else(|| branch.scratch_copy()), work(branch)));
         let (played, end) = ahead.as_ref().map_or((branch, now), |(copy, end)| (copy, *end));
         let (mut marks, moments) = (marks(played), played.timeline.moments());
         let is_told = is_narrated(played) || marks.iter().any(|mark| mark.kind == MarkKind::Question);
@@ -68,16 +88,22 @@ impl Outline {
         // Finding the lulls of a very long run would slow fast-forward down.
         let scale = if ahead.is_some() { scale(played, &marks, end, settings) } else { TimeScale::default() };
         let steps = (settings.manual || end == 0).then(|| moments.to_vec());
-        Self { end, steps, marks, scale, misstep, cues, played: Played(ahead.map(|(copy, _)| Rc::new(copy))) }
+        let played = Played { branch: ahead.map(|(copy, _)| Rc::new(copy)), ..Played::default() };
+        Self { end, steps, marks, scale, misstep, cues, played }
     }
 
     pub(in crate::session) fn played(&self) -> Option<&Rc<Branch>> {
-        self.played.0.as_ref()
+        self.played.branch.as_ref()
     }
 
     /// Returns the history with its future, at least up to the last tick.
     pub fn history(&self) -> Option<RunHistory<'_>> {
         self.played().map(|branch| branch.history())
+    }
+
+    /// Returns the number of events up to the last tick, or 0 without a history.
+    pub fn event_count(&self) -> usize {
+        self.history().map_or(0, |history| history.moments().partition_point(|moment| moment.tick <= self.end))
     }
 
     pub fn with_scale(&self, scale: TimeScale) -> Self {
@@ -136,47 +162,6 @@ fn scale(branch: &Branch, marks: &[Mark], end: u64, settings: &Settings) -> Time
     let active = history.active_since(0).map(|index| history.moments()[index].tick);
     let ticks = active.chain(marks.iter().map(|mark| mark.moment.tick)).chain([end]).filter(|tick| *tick <= end);
     TimeScale::new(ticks.collect(), (2 * settings.latency.high_ticks()).max(settings.timeout_ticks / 8).into())
-}
-
-fn work(branch: &Branch) -> usize {
-    branch.event_count() + branch.history().message_count()
-}
-
-/// Plays a copy of the branch, whose user has come as far as tick `now`. Returns the copy and the outline's last tick.
-fn look_ahead(branch: &Branch, now: u64, timeout: u64, is_draft: bool) -> (Branch, u64) {
-    let (mut copy, limit) = (branch.clone(), work(branch) + MAX_WORK_AHEAD);
-    // Otherwise each outline would keep all earlier ones alive.
-    copy.outline.take();
-    let advance = |copy: &mut Branch, tick| work(copy) < limit && copy.advance(Moment::after_tick(tick));
-    let scripted = branch.lines.iter().rposition(|line| shapes_the_run(&line.item)).map_or(0, |last| last + 1);
-    while copy.timeline.frontier().next_entry() < scripted && advance(&mut copy, MAX_TICK) {}
-    let told = body_end(&copy);
-    let runs_on = is_draft || branch.lines[scripted..].iter().any(|line| matches!(line.item.what, Statement::Run(_)));
-    let horizon = match is_narrated(branch) && !runs_on && now <= told {
-        true => told,
-        false => (told.max(now) + TIMEOUTS_AHEAD * timeout).max(now + now / 2).min(MAX_TICK),
-    };
-    while advance(&mut copy, horizon) {}
-    if work(&copy) >= limit || copy.timeline.next_tick().is_none() {
-        let end = copy.frontier().tick.max(now);
-        return (copy, end);
-    }
-    // The cluster runs forever, so the outline ends a little after its last activity.
-    let last_active = copy.history().last_active(usize::MAX).map_or(0, |(_, moment)| moment.tick);
-    let settled = (told.max(last_active) + timeout).min(horizon);
-    (copy, if now < settled { settled } else { horizon })
-}
-
-/// Whether the line is more than a closing `run`, expectation or comment.
-fn shapes_the_run(line: &ScriptLine) -> bool {
-    let closes = matches!(line.what, Statement::Run(RunLength::Quiet) | Statement::Expect(_) | Statement::Comment(_));
-    line.at.is_some() || !closes
-}
-
-/// Whether the branch has captions and plays as their author wrote it.
-fn is_narrated(branch: &Branch) -> bool {
-    let lines = || branch.lines.iter();
-    lines().any(|line| line.item.what.caption().is_some()) && !lines().any(|line| line.is_manual)
 }
 
 /// Returns the tick of the last line that the branch has executed.

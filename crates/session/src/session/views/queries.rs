@@ -1,6 +1,7 @@
 //! What only the page asks about a run: what lies ahead, and how far the run has followed its scenario.
 
 use super::activity::activity_around_cursor;
+use super::look_ahead::LookAhead;
 use super::narration::NarratedText;
 use super::outline::{Outline, body_end};
 use crate::scenario::{Expectation, Statement};
@@ -18,7 +19,8 @@ impl Session {
     pub fn outline(&self) -> Rc<Outline> {
         let (branch, settings, now) = (self.branch(), &self.scenario.settings, self.tree.frontier().tick);
         let mut cached = branch.outline.borrow().clone().filter(|outline| outline.end >= now);
-        let outline = cached.get_or_insert_with(|| Rc::new(Outline::new(branch, settings, now, self.is_draft)));
+        let outline =
+            cached.get_or_insert_with(|| Rc::new(Outline::new(branch, None, settings, LookAhead::new(self, now))));
         branch.outline.replace(Some(Rc::clone(outline)));
         Rc::clone(outline)
     }

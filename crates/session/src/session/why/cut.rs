@@ -95,6 +95,11 @@ fn walk(outcome: &Step, record: &Record<'_>) -> Vec<Found> {
     found.split_off(1)
 }
 
+/// Returns all that the outcome rests on, in no particular order.
+pub(super) fn grounds(outcome: &Step, record: &Record<'_>) -> Vec<Step> {
+    walk(outcome, record).into_iter().map(|found| found.step).collect()
+}
+
 fn is_same(one: &Step, other: &Step) -> bool {
     match (&one.fact, &other.fact) {
         (Fact::Mishap { id, .. }, Fact::Mishap { id: other, .. }) => id == other,
@@ -112,16 +117,16 @@ fn says(step: &Step, outcome: &Step) -> bool {
     }
 }
 
-/// Returns the steps of the outcome's chain, in the order of time. An `edit` is always among them.
-pub(super) fn steps(edit: Option<Step>, outcome: &Step, record: &Record<'_>) -> Vec<Step> {
+/// Returns the steps of the outcome's chain, in the order of time. The `required` ones are among them.
+pub(super) fn steps(required: Vec<Step>, outcome: &Step, record: &Record<'_>) -> Vec<Step> {
     let mut found = walk(outcome, record);
     let last = found.iter().position(|it| says(&it.step, outcome)).map_or(outcome.clone(), |at| found.remove(at).step);
     found.retain(|it| it.step.event <= last.event);
     let mut kept: Vec<Found> = Vec::new();
-    if let Some(edit) = edit.filter(|edit| edit.event <= last.event) {
-        // The walk may know what the message's receiver misses.
-        let walked = found.iter().position(|it| is_same(&it.step, &edit));
-        kept.push(walked.map_or(Found { step: edit, depth: 1 }, |index| found.remove(index)));
+    for step in required.into_iter().filter(|step| step.event <= last.event && !is_same(step, &last)) {
+        // The walk may know what a message's receiver misses.
+        let walked = found.iter().position(|it| is_same(&it.step, &step));
+        kept.push(walked.map_or(Found { step, depth: 1 }, |index| found.remove(index)));
     }
     while kept.len() + 1 < MAX_CHAIN_STEPS {
         let cost = |it: &Found| {

@@ -21,14 +21,16 @@ mod turn;
 
 pub use cut::MAX_CHAIN_STEPS;
 pub use fact::{Entry, Fact, Mishap, Objection, Step};
+pub(super) use record::Notes;
 pub use turn::{Ghost, Turn};
 
-use crate::session::RunHistory;
+use crate::session::views::outline::Outline;
+use crate::session::{RunHistory, Slice};
 use paxos_engine::node::Kind;
 use record::Record;
 
 /// Chains cover this many events from the start of a run.
-pub const MAX_EXPLAINED_EVENTS: usize = 50_000;
+pub const MAX_EXPLAINED_EVENTS: usize = 150_000;
 
 /// Why something happened.
 #[derive(Clone, PartialEq, Debug)]
@@ -43,6 +45,10 @@ pub struct Link {
     pub step: Step,
     /// The messages that the step counted or missed.
     pub messages: Vec<u32>,
+    /// What the node decided instead, in the run before an edit.
+    pub before: Option<Step>,
+    /// Whether the step follows from a timeout that was drawn at random.
+    pub is_luck: bool,
 }
 
 /// The outcomes of a run, and their chains.
@@ -50,10 +56,30 @@ pub struct Chains<'a> {
     record: Record<'a>,
 }
 
+impl Outline {
+    /// Passes the outline's chains to `read`. Returns `None` if the slice ends first, or the outline has no history.
+    /// The next call goes on where this one has stopped.
+    pub fn read_chains<R>(&self, slice: &mut Slice, read: impl FnOnce(&Chains<'_>) -> R) -> Option<R> {
+        let mut chains = Chains { record: Record::resume(self.history()?, self.played.notes.take()) };
+        let result = chains.record.read_to(self.event_count(), slice).then(|| read(&chains));
+        self.played.notes.replace(chains.record.into_notes());
+        result
+    }
+
+    /// Spares [`Self::read_chains`] the first `same` events, which this outline has in common with an `old` one.
+    pub fn adopt_chains(&self, old: &Self, same: usize) {
+        if let Some(history) = self.history() {
+            self.played.notes.borrow_mut().adopt(&old.played.notes.borrow(), history, same.min(self.event_count()));
+        }
+    }
+}
+
 impl<'a> Chains<'a> {
     /// Reads the first `event_count` events, up to [`MAX_EXPLAINED_EVENTS`].
     pub fn new(history: RunHistory<'a>, event_count: usize) -> Self {
-        Self { record: Record::read(history, event_count.min(history.event_count()).min(MAX_EXPLAINED_EVENTS)) }
+        let mut record = Record::resume(history, Notes::default());
+        record.read_to(event_count.min(history.event_count()).min(MAX_EXPLAINED_EVENTS), &mut Slice::endless());
+        Self { record }
     }
 
     /// Returns the number of events that the chains cover.
@@ -85,15 +111,37 @@ impl<'a> Chains<'a> {
 
     /// Explains an outcome, or any step of another chain.
     pub fn chain(&self, outcome: &Step) -> Chain {
-        self.chain_from(None, outcome)
+        self.chain_through(Vec::new(), outcome)
     }
 
-    fn chain_from(&self, edit: Option<Step>, outcome: &Step) -> Chain {
-        let link = |step: Step| Link { messages: self.messages_of(&step), step };
-        Chain {
-            outcome: outcome.clone(),
-            links: cut::steps(edit, outcome, &self.record).into_iter().map(link).collect(),
-        }
+    /// Returns the outcome of an event or, if it has none, its most telling step.
+    pub fn step_at(&self, event: usize) -> Option<Step> {
+        let steps = || self.record.at(event).iter();
+        let outcome = steps().rfind(|step| self.is_outcome(step));
+        outcome.or_else(|| steps().find(|step| matches!(step.fact, Fact::Discards(_)))).or(steps().next_back()).cloned()
+    }
+
+    fn chain_through(&self, required: Vec<Step>, outcome: &Step) -> Chain {
+        let steps = cut::steps(required, outcome, &self.record);
+        let luck = steps.iter().position(|step| self.follows_from_timeout(step));
+        let link = |(index, step): (usize, Step)| Link {
+            messages: self.messages_of(&step),
+            step,
+            before: None,
+            is_luck: luck == Some(index),
+        };
+        Chain { outcome: outcome.clone(), links: steps.into_iter().enumerate().map(link).collect() }
+    }
+
+    /// Whether the step begins or wins an election that the node's own timer has started.
+    fn follows_from_timeout(&self, step: &Step) -> bool {
+        let (Fact::Campaigns { ballot, .. } | Fact::Elected { ballot, .. } | Fact::LeadsWithout { ballot, .. }) =
+            step.fact
+        else {
+            return false;
+        };
+        let timed_out = Fact::Campaigns { ballot, has_timed_out: true };
+        self.record.last_of(step.node, step.event, |fact| *fact == timed_out).is_some()
     }
 
     fn messages_of(&self, step: &Step) -> Vec<u32> {

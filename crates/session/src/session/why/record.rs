@@ -4,7 +4,7 @@ use super::fact::{Fact, Step};
 use super::protocol;
 use crate::session::history::commands::RunCommand;
 use crate::session::views::value_colors::ValueColors;
-use crate::session::{EventKind, EventView, RunHistory, TraceView, WrittenView};
+use crate::session::{EventKind, EventView, RunHistory, Slice, TraceView, WrittenView};
 use paxos_engine::node::{Kind, NodeId, Value};
 use std::rc::Rc;
 
@@ -18,20 +18,55 @@ pub(super) struct Record<'a> {
     colors: ValueColors,
 }
 
-impl<'a> Record<'a> {
-    pub fn read(history: RunHistory<'a>, event_count: usize) -> Self {
-        let commands = history.commands();
-        let colors = history.value_colors();
-        let mut record = Self { history, steps: Vec::new(), messages: Vec::new(), commands, event_count, colors };
-        for (index, event) in history.events().take(event_count).enumerate() {
-            record.messages.extend(event.sent.iter().filter_map(|id| history.message(*id)));
-            record.note_occasion(index, &event);
-            let Some(node) = event.node else { continue };
-            protocol::read(&mut Reader { record: &mut record, index, node, event: &event });
-            record.note_results(index, node, &event);
+/// What a record has read so far. Unlike the record, it does not borrow the run, so it can be kept.
+#[derive(Default)]
+pub(in crate::session) struct Notes {
+    steps: Vec<Step>,
+    messages: Vec<Rc<TraceView>>,
+    event_count: usize,
+}
+
+impl Notes {
+    /// Takes over the notes of another run, whose first `same` events are those of `history`.
+    pub fn adopt(&mut self, other: &Self, history: RunHistory<'_>, same: usize) {
+        let event_count = same.min(other.event_count);
+        if event_count <= self.event_count {
+            return;
         }
-        debug_assert_eq!(record.messages.len(), history.sent_before(event_count));
-        record
+        let steps = other.steps.iter().take_while(|step| step.event < event_count).cloned().collect();
+        let message = |(id, trace): (u32, &Rc<TraceView>)| match &trace.end {
+            Some(end) if end.event < event_count => Some(Rc::clone(trace)),
+            _ => history.message(id),
+        };
+        let messages = (0..).zip(&other.messages[..history.sent_before(event_count)]).filter_map(message).collect();
+        *self = Self { steps, messages, event_count };
+    }
+}
+
+impl<'a> Record<'a> {
+    pub fn resume(history: RunHistory<'a>, Notes { steps, messages, event_count }: Notes) -> Self {
+        Self { history, steps, messages, commands: history.commands(), event_count, colors: history.value_colors() }
+    }
+
+    pub fn into_notes(self) -> Notes {
+        Notes { steps: self.steps, messages: self.messages, event_count: self.event_count }
+    }
+
+    /// Reads on until it has this many events. Returns false if the slice ends first.
+    pub fn read_to(&mut self, event_count: usize, slice: &mut Slice) -> bool {
+        let history = self.history;
+        while self.event_count < event_count && slice.spend(1) {
+            let index = self.event_count;
+            let event = history.event(index).expect("the history has the event");
+            self.event_count += 1;
+            self.messages.extend(event.sent.iter().filter_map(|id| history.message(*id)));
+            self.note_occasion(index, &event);
+            let Some(node) = event.node else { continue };
+            protocol::read(&mut Reader { record: self, index, node, event: &event });
+            self.note_results(index, node, &event);
+        }
+        debug_assert_eq!(self.messages.len(), history.sent_before(self.event_count));
+        self.event_count >= event_count
     }
 
     fn note(&mut self, event: usize, node: NodeId, fact: Fact) {

@@ -2,7 +2,7 @@
 
 use super::fact::{Fact, Step};
 use super::record::operation;
-use super::{Chain, Chains};
+use super::{Chain, Chains, cut};
 use crate::session::edits::Change;
 use paxos_engine::node::{NodeId, Value};
 
@@ -12,7 +12,7 @@ pub struct Turn {
     pub ghost: Option<Ghost>,
 }
 
-/// The outcome that the run had before the edit.
+/// An outcome that the run had before an edit, or would have after one.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Ghost {
     pub tick: u64,
@@ -23,7 +23,8 @@ pub struct Ghost {
 }
 
 impl Chains<'_> {
-    /// Explains a change from the `old` run to this one. Returns `None` if no outcome of this run shows it.
+    /// Explains a change from the `old` run to this one. If no outcome of this run shows the change, the chain
+    /// has only the edit. Returns `None` if the edit has no step either.
     pub fn turn(&self, old: &Chains<'_>, change: &Change) -> Option<Turn> {
         let outcomes = self.outcomes();
         let old_outcomes = old.outcomes();
@@ -53,18 +54,42 @@ impl Chains<'_> {
                 now.or_else(|| find(&|fact| matches!(fact, Fact::Unelected(_))))
             }
             _ => None,
-        }?;
-        Some(Turn {
-            chain: self.chain_from(self.edit_since(old), outcome),
-            ghost: replaced.map(|step| old.ghost(step)),
-        })
+        };
+        let ghost = replaced.map(|step| old.ghost(step));
+        let edit = self.edit_since(old);
+        let Some(outcome) = outcome else { return Some(Turn { chain: self.chain(&edit?), ghost }) };
+        let mut grounds = cut::grounds(outcome, &self.record);
+        grounds.sort_by_key(|step| step.event);
+        let other = grounds.into_iter().find_map(|step| Some((self.other_verdict(&step, old)?, step)));
+        let required = edit.into_iter().chain(other.iter().map(|(_, step)| step.clone())).collect();
+        let mut chain = self.chain_through(required, outcome);
+        if let Some((before, step)) = other
+            && let Some(link) = chain.links.iter_mut().find(|link| link.step == step)
+        {
+            link.before = Some(before);
+        }
+        Some(Turn { chain, ghost })
     }
 
-    /// Returns the drop or the delay that this run has, and the old one lacks.
+    /// Returns the old run's answer to the same question, if it differs. Two steps answer the same question if they
+    /// are the same node's first, second or later attempt, because an edit can change ticks and ballots.
+    fn other_verdict(&self, step: &Step, old: &Chains<'_>) -> Option<Step> {
+        let (question, verdict) = decision(&step.fact)?;
+        let is_alike = |it: &&Step| it.node == step.node && decision(&it.fact).is_some_and(|it| it.0 == question);
+        let attempt = self.record.steps.iter().filter(is_alike).position(|it| it == step)?;
+        let before = old.record.steps.iter().filter(is_alike).nth(attempt)?;
+        (decision(&before.fact)?.1 != verdict).then(|| before.clone())
+    }
+
+    /// Returns the step of the command that this run has, and the old one lacks.
     fn edit_since(&self, old: &Chains<'_>) -> Option<Step> {
         let record = &self.record;
-        let is_new = |command| old.record.commands.iter().all(|known| known.command != command);
-        let id = record.commands.iter().find(|it| is_new(it.command))?.message?;
+        let tick = |of: &Chains<'_>, event: usize| of.record.history.moments()[event].tick;
+        let edit = record.commands.iter().find(|it| {
+            let same = old.record.commands.iter().filter(|known| known.command == it.command);
+            same.map(|known| tick(old, known.event)).all(|at| it.message.is_none() && at != tick(self, it.event))
+        })?;
+        let Some(id) = edit.message else { return record.at(edit.event).first().cloned() };
         let end = record.last_event().filter(|_| (id as usize) < record.messages.len())?;
         record.delay(id, end).or_else(|| record.loss(id, end))
     }
@@ -79,6 +104,31 @@ impl Chains<'_> {
             _ => Ghost { tick, value: None, nodes: vec![step.node] },
         }
     }
+}
+
+/// What a node has to decide.
+#[derive(PartialEq)]
+enum Question {
+    WhatToPropose,
+    WhetherToVoteFor(NodeId),
+}
+
+#[derive(PartialEq)]
+enum Verdict<'a> {
+    Proposes(&'a Value),
+    Grants,
+    Denies,
+}
+
+fn decision(fact: &Fact) -> Option<(Question, Verdict<'_>)> {
+    Some(match fact {
+        Fact::IsFree { vote, .. } | Fact::Adopts { reported: vote, .. } => {
+            (Question::WhatToPropose, Verdict::Proposes(&vote.value))
+        }
+        Fact::Grants(ballot) => (Question::WhetherToVoteFor(ballot.node), Verdict::Grants),
+        Fact::Denies { ballot, .. } => (Question::WhetherToVoteFor(ballot.node), Verdict::Denies),
+        _ => return None,
+    })
 }
 
 fn chooses(fact: &Fact, wanted: &Value) -> bool {

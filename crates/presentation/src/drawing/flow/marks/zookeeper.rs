@@ -4,7 +4,7 @@ use super::Marks;
 use super::labels::{EventLabel, Tone, label};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
-use crate::i18n::naming::shortened;
+use crate::i18n::naming::condensed;
 use crate::i18n::words::log::LogWords;
 use crate::i18n::words::zookeeper::observed::ClientHistoryWords;
 use paxos_engine::node::NodeId;
@@ -25,11 +25,11 @@ impl Marks for ZooKeeper {
         let words = ClientHistoryWords::of(lang);
         match reason {
             Reason::Asks { request, .. } => {
-                let text = fill(LogWords::of(lang).label_asks, &[("operation", &shortened(request, MAX_VALUE_WIDTH))]);
+                let text = fill(LogWords::of(lang).label_asks, &[("operation", &condensed(request, MAX_VALUE_WIDTH))]);
                 label(text, Tone::Dim, 5)
             }
-            Reason::IsTold { event, shown: Some(_) } => label(shortened(event, MAX_VALUE_WIDTH), Tone::Good, 3),
-            Reason::Prints { text: Some(text) } => label(shortened(text.as_str(), MAX_VALUE_WIDTH), Tone::Good, 4),
+            Reason::IsTold { event, shown: Some(_) } => label(condensed(event, MAX_VALUE_WIDTH), Tone::Good, 3),
+            Reason::Prints { text: Some(text) } => label(condensed(text.as_str(), MAX_VALUE_WIDTH), Tone::Good, 4),
             Reason::Expires { session } => {
                 let client = session.client()?;
                 label(fill(words.label_expires, &[("client", &client)]), Tone::Bad, 1)
@@ -41,9 +41,9 @@ impl Marks for ZooKeeper {
                 says:
                     says @ (RecipeReport::Has(_) | RecipeReport::Took(_) | RecipeReport::Enters | RecipeReport::Leaves),
                 ..
-            } => label(shortened(&says.to_string(), MAX_VALUE_WIDTH), Tone::Good, 1),
+            } => label(condensed(&says.to_string(), MAX_VALUE_WIDTH), Tone::Good, 1),
             Reason::Runs { says: says @ RecipeReport::Fenced(_), .. } => {
-                label(shortened(&says.to_string(), MAX_VALUE_WIDTH), Tone::Bad, 1)
+                label(condensed(&says.to_string(), MAX_VALUE_WIDTH), Tone::Bad, 1)
             }
             _ => None,
         }

@@ -1,0 +1,97 @@
+//! Charts the run and lays it out. A long stretch is charted between frames, and the old picture stays meanwhile.
+
+use super::FlowProps;
+use super::viewport::Viewport;
+use crate::page::state::model::{HistoryHandle, Shared};
+use crate::page::widgets::deferred_render::use_render_delay;
+use crate::page::widgets::slices::use_slices;
+use paxos_presentation::drawing::flow::{Chart, ChartOptions, Frame, Layout, events_around};
+use paxos_session::{SLICE_EVENTS, Slice};
+use std::cell::{Cell, OnceCell};
+use std::ops::Range;
+use yew::prelude::*;
+
+/// A run that grows while it plays is laid out again at this interval, unless it is short.
+const THROTTLE_MILLISECONDS: i32 = 240;
+const MAX_UNTHROTTLED_MESSAGES: usize = 300;
+
+pub(super) struct Charted {
+    pub layout: Shared<Layout>,
+    pub options: ChartOptions,
+    /// Whether the layout still shows the run before an edit, whose messages have other ids.
+    pub is_stale: bool,
+}
+
+/// The steps towards one layout.
+struct Job {
+    history: HistoryHandle,
+    options: ChartOptions,
+    is_cached: Cell<bool>,
+    chart: OnceCell<Chart>,
+}
+
+impl Job {
+    fn chart(&self) -> &Chart {
+        let new = || self.history.read(|history| Some(Chart::new(history, &self.options)));
+        self.chart.get_or_init(|| new().unwrap_or_else(|| Chart::empty(&self.options)))
+    }
+
+    /// Does one step. Returns whether it was the last.
+    fn advance(&self) -> bool {
+        if self.is_cached.get() {
+            self.chart();
+            return true;
+        }
+        self.is_cached.set(self.history.read(|it| it.cache(self.options.events.clone(), &mut Slice::default())));
+        false
+    }
+}
+
+#[hook]
+pub(super) fn use_layout(props: &FlowProps, viewport: &Viewport, unfolded: &[Range<u64>], zoom: f64) -> Charted {
+    let wanted = use_throttled(props, chart_options(props, unfolded));
+    let job = Shared::from(use_memo(wanted, |(history, options)| Job {
+        history: history.clone(),
+        options: options.clone(),
+        is_cached: Cell::new(false),
+        chart: OnceCell::new(),
+    }));
+    let drawn = use_mut_ref(|| job.clone());
+    // Without a previewer, the history may be the session's own, which changes between two slices.
+    let is_quick = job.options.events.len() <= SLICE_EVENTS || props.run.previewer.is_none();
+    if is_quick || job.chart.get().is_some() {
+        drawn.replace(job.clone());
+    }
+    let drawn = drawn.borrow().clone();
+    use_slices((drawn != job).then(|| job.clone()), |job| job.advance());
+    let layout = use_memo((drawn.clone(), viewport.size, zoom), |(drawn, (width, height), zoom)| {
+        let frame = Frame::new(*width, *height, &drawn.chart().lanes);
+        Layout::new(drawn.chart().clone(), frame.stretched(*zoom))
+    });
+    Charted { layout: Shared::from(layout), options: drawn.options.clone(), is_stale: drawn.history != job.history }
+}
+
+fn chart_options(props: &FlowProps, unfolded: &[Range<u64>]) -> ChartOptions {
+    let FlowProps { run, view, lang, .. } = props;
+    let middle = props.chain().map_or(view.position, |chain| chain.outcome.event);
+    let mut options = ChartOptions::new(view, events_around(middle, run.event_count), *lang);
+    options.end_tick = if options.events.end == run.event_count { run.end_tick } else { 0 };
+    options.hides_rest = run.hides_rest;
+    options.has_grips = run.previewer.is_some();
+    options.unfolded = unfolded.to_vec();
+    options.story.clone_from(&run.story);
+    options
+}
+
+#[hook]
+fn use_throttled(props: &FlowProps, options: ChartOptions) -> (HistoryHandle, ChartOptions) {
+    let run = &props.run;
+    let wanted = (run.history.clone(), options);
+    let shown = use_mut_ref(|| wanted.clone());
+    let is_long = run.history.read(|history| history.message_count() > MAX_UNTHROTTLED_MESSAGES);
+    let lags = *shown.borrow() != wanted && is_long && run.previewer.is_none();
+    if !use_render_delay(lags.then_some(THROTTLE_MILLISECONDS)) {
+        shown.replace(wanted);
+    }
+    shown.borrow().clone()
+}

@@ -1,0 +1,134 @@
+//! The headline of a run that can be asked why: its last outcome, what an edit has changed, or the open question.
+
+use super::flow::can_ask_why;
+use super::regions::has_part;
+use crate::page::effects::RunController;
+use crate::page::state::PageState;
+use crate::page::state::model::Shared;
+use crate::page::state::why::{Inquiry, Question};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::slices::use_slices;
+use crate::page::widgets::values::colored;
+use paxos_presentation::explain::chain::ChainWriter;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::chain::ChainLabels;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::flow::{PreviewWords, preview_sentence};
+use paxos_session::views::outline::Outline;
+use paxos_session::why::{Fact, Step};
+use paxos_session::{SLICE_EVENTS, Session, Slice, part};
+use std::cell::OnceCell;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Reading a longer run again, whenever it grows, would slow playback down.
+const MAX_EVENTS_READ_WHILE_PLAYING: usize = 8 * SLICE_EVENTS;
+
+/// Returns the outcomes of a run, once it has been read.
+#[hook]
+pub(super) fn use_outcomes(outline: &Shared<Outline>, is_playing: bool) -> Option<Rc<[Step]>> {
+    type Job = (Shared<Outline>, OnceCell<Rc<[Step]>>);
+    fn advance((outline, found): &Job) -> bool {
+        let outcomes = outline.read_chains(&mut Slice::default(), |chains| chains.outcomes());
+        outcomes.is_some_and(|outcomes| found.set(outcomes.into()).is_ok())
+    }
+    let job = Shared::from(use_memo(outline.clone(), |outline| {
+        let job = (outline.clone(), OnceCell::new());
+        if outline.event_count() <= SLICE_EVENTS {
+            advance(&job);
+        }
+        job
+    }));
+    let is_wanted = !is_playing || outline.event_count() <= MAX_EVENTS_READ_WHILE_PLAYING;
+    use_slices((is_wanted && job.1.get().is_none()).then(|| job.clone()), |job| advance(job));
+    job.1.get().cloned()
+}
+
+/// Returns the sentence above a chain, or about an edit.
+pub(super) fn title(inquiry: &Inquiry, writer: ChainWriter) -> Option<String> {
+    let premise = ChainLabels::of(writer.lang).after_edit;
+    let answer =
+        inquiry.consequence().map(|it| preview_sentence(writer.lang, premise, it, writer.protocol.keeps_log()));
+    answer.or_else(|| Some(writer.heading(&inquiry.chain()?.outcome).question))
+}
+
+/// Renders the open question with its rule, or what the last edit has changed.
+pub fn inquiry(controller: &RunController, page: &PageState) -> Option<Html> {
+    let inquiry = &page.workbench.inquiry;
+    let has_subject = inquiry.chain().is_some() || inquiry.consequence().is_some();
+    (has_subject && has_part("panels") && can_ask_why(controller, page))
+        .then(|| part::panels(|| inquiry_text(controller, page)))
+}
+
+fn inquiry_text(controller: &RunController, page: &PageState) -> Html {
+    let inquiry = &page.workbench.inquiry;
+    let view = &page.shown.view;
+    let writer = ChainWriter { protocol: view.protocol, lang: page.lang };
+    let colors = page.shown.history.read(|history| history.value_colors());
+    let is_luck = inquiry.consequence().is_some_and(|consequence| consequence.is_luck);
+    html! {
+        <p class="outcome">
+            {is_luck.then(|| icon(Icon::Dice))}
+            {colored(&title(inquiry, writer).unwrap_or_default(), &colors)}
+            if inquiry.chain().is_none() && inquiry.can_explain_edit() {
+                {why_button(controller, Question::Edit, page.lang)}
+            }
+            if is_luck {
+                <small>{PreviewWords::of(page.lang).luck_about}</small>
+            } else if let Some(rule) = inquiry.chain().and_then(|chain| writer.rule(chain, view)) {
+                <small>
+                    {rule.text}{" "}
+                    <a href={format!("#course/{}", rule.lesson.id)}>{fill(ChainLabels::of(page.lang).lesson, &[("number", &rule.lesson.number)])}</a>
+                </small>
+            }
+        </p>
+    }
+}
+
+fn why_button(controller: &RunController, question: Question, lang: Lang) -> Html {
+    let words = ChainLabels::of(lang);
+    let onclick = controller.callback(move |controller| controller.ask_why(question.clone()));
+    html! { <>{" "}<button type="button" class="ask-why" aria-label={words.ask_name} {onclick}>{words.ask}</button></> }
+}
+
+/// Renders the last outcome up to the cursor, with the sentence about the last event below it.
+pub fn with_last_outcome(controller: &RunController, page: &PageState, event: Html) -> Html {
+    if !(has_part("panels") && can_ask_why(controller, page)) {
+        return html! { <p class="commentary">{event}</p> };
+    }
+    let outline = Shared::from(controller.read(Session::outline));
+    let (position, is_playing) = (page.shown.view.position, page.playing);
+    part::panels(|| {
+        html! { <LastOutcome controller={controller.clone()} {outline} {position} {is_playing} lang={page.lang}>{event}</LastOutcome> }
+    })
+}
+
+#[derive(Properties, PartialEq)]
+struct LastOutcomeProps {
+    controller: RunController,
+    outline: Shared<Outline>,
+    position: usize,
+    is_playing: bool,
+    lang: Lang,
+    children: Html,
+}
+
+#[component]
+fn LastOutcome(props: &LastOutcomeProps) -> Html {
+    let LastOutcomeProps { controller, outline, position, lang, children, .. } = props;
+    let outcomes = use_outcomes(outline, props.is_playing).unwrap_or_default();
+    // An answer without a value only confirms the commit before it.
+    let is_news = |step: &&Step| step.event < *position && !matches!(step.fact, Fact::Answered { answer: None, .. });
+    let Some(outcome) = outcomes.iter().rfind(is_news) else {
+        return html! { <p class="commentary">{children.clone()}</p> };
+    };
+    let writer = ChainWriter { protocol: controller.shown().view.protocol, lang: *lang };
+    let sentence = fill(ChainLabels::of(*lang).outcome, &[("title", &writer.heading(outcome).title)]);
+    let colors = outline.history().map(|history| history.value_colors()).unwrap_or_default();
+    html! {
+        <p class="outcome">
+            {colored(&sentence, &colors)}{why_button(controller, Question::About(outcome.clone()), *lang)}
+            <small class="commentary">{children.clone()}</small>
+        </p>
+    }
+}

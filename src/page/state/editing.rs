@@ -1,0 +1,155 @@
+//! Makes an edit of the flow. A long run is played in slices first, while the flow shows the part that is on screen.
+
+use super::model::Shared;
+use super::parts::PartSet;
+use super::run::RefreshCause;
+use super::why::{EditAnswer, Inquiry, Question, WhyAction};
+use super::{Action, AppState, Notice, PageEffect, PlaybackAction, RunAction, Timer, WorkbenchAction, live};
+use paxos_engine::sim::{Command, Moment};
+use paxos_session::edits::{Edit, Trial};
+use paxos_session::{Slice, part};
+
+/// An edit whose run is still being played.
+#[derive(Clone, PartialEq)]
+pub struct PendingEdit {
+    pub edit: Edit,
+    trial: Shared<Trial>,
+    was_playing: bool,
+    is_prepared: bool,
+}
+
+impl Action {
+    /// Whether the action neither reads nor changes the run, so that a pending edit can go on waiting.
+    pub(super) fn leaves_run_alone(&self) -> bool {
+        matches!(
+            self,
+            Self::TimerFired(_)
+                | Self::PartsArrived
+                | Self::Playback(PlaybackAction::Frame(_))
+                | Self::Workbench(WorkbenchAction::Axis(_) | WorkbenchAction::Why(WhyAction::Point(_)))
+        )
+    }
+}
+
+impl AppState {
+    pub(super) fn begin_edit(&mut self, edit: Edit) {
+        let was_playing = self.page.playing;
+        self.pause();
+        let trial = self.session().trial(&edit);
+        match trial {
+            Ok(trial) => {
+                self.page.workbench.inquiry = Inquiry::default();
+                self.page.workbench.pending_edit =
+                    Some(PendingEdit { edit, trial: trial.into(), was_playing, is_prepared: false });
+                if self.session().outline().event_count() <= paxos_session::SLICE_EVENTS {
+                    self.finish_edit();
+                } else {
+                    self.emit(PageEffect::StartTimer(Timer::Edit, 0.0));
+                }
+            }
+            Err(error) => self.page.notify(Notice::Refused(error)),
+        }
+    }
+
+    /// Plays one slice. The edit itself gets a task of its own.
+    pub(super) fn work_on_edit(&mut self) {
+        let Some(mut pending) = self.page.workbench.pending_edit.clone() else { return };
+        if pending.is_prepared {
+            return self.finish_edit();
+        }
+        pending.is_prepared = self.session().prepare_edit(&pending.trial, &mut Slice::default());
+        self.page.workbench.pending_edit = Some(pending);
+        self.emit(PageEffect::StartTimer(Timer::Edit, 0.0));
+    }
+
+    /// Makes the pending edit now, however much is left to play.
+    pub(super) fn finish_edit(&mut self) {
+        let Some(PendingEdit { edit, trial, was_playing, .. }) = self.page.workbench.pending_edit.take() else {
+            return;
+        };
+        let old = Shared::from(self.session().outline());
+        let Some(consequence) = trial.advance(&mut Slice::endless()).filter(|_| self.edit(&edit)) else { return };
+        // A frame has no dock. Elsewhere, playback would close the chain at once.
+        let has_chain = consequence.is_caused() && !self.route.is_embedded;
+        let is_added = matches!(edit, Edit::Add(..));
+        if was_playing && (is_added || !has_chain) && self.page.shown.view.next_tick.is_some() {
+            self.start_playing();
+        }
+        if let Edit::Add(tick, command) = &edit
+            && *tick >= self.page.shown.view.moment.tick
+        {
+            self.play_consequences(command);
+        }
+        if !self.page.playing && !self.route.is_embedded {
+            let unchanged_events = trial.unchanged_events();
+            self.page.workbench.inquiry = Inquiry::after(EditAnswer { consequence, old, unchanged_events });
+            if has_chain {
+                self.apply(WorkbenchAction::Why(WhyAction::Offer(Question::Edit)).into());
+            }
+        }
+    }
+
+    /// Returns whether the edit was made. A cursor at the end of the run stays at the end, to show the new outcome.
+    fn edit(&mut self, edit: &Edit) -> bool {
+        let was_playing = self.page.playing;
+        self.pause();
+        let was_over = self.page.shown.view.next_tick.is_none() && self.page.shown.view.position > 0;
+        let result = self.run.session_mut().edit(edit);
+        if let Err(error) = result {
+            self.page.notify(Notice::Refused(error));
+            return false;
+        }
+        if was_over && !matches!(edit, Edit::Add(..)) {
+            let end = self.session().outline().end;
+            self.run.session_mut().seek(Moment::after_tick(end));
+        }
+        self.page.selection = None;
+        self.record_edit(RefreshCause::Replaced);
+        if was_playing && self.page.shown.view.next_tick.is_some() {
+            self.start_playing();
+        }
+        true
+    }
+
+    pub(super) fn command_at(&mut self, tick: u64, command: Command) {
+        if self.session().fixity().is_some() {
+            self.seek(Moment::after_tick(tick));
+            self.update_run(RunAction::Command(command));
+        } else {
+            self.begin_edit(Edit::Add(tick, command));
+        }
+    }
+
+    /// In a live cluster, a command from the stage keeps the user's later ones. Returns false if there are none.
+    pub(super) fn insert_before_later_commands(&mut self, command: &Command) -> bool {
+        let view = self.page.shown.view.clone();
+        let has_later = self.page.shown.facts.is_live && !self.session().commands_ahead().is_empty();
+        let edit = match command {
+            Command::Drop(name) => view.messages.iter().find(|it| it.name == *name).map(|it| Edit::Drop(it.id)),
+            _ if command.names_message() || view.next_tick == Some(view.moment.tick) => None,
+            // An edit comes before the events of its tick, and the cursor has passed those of its own.
+            _ => Some(Edit::Add(view.moment.tick + 1, command.clone())),
+        };
+        let Some(edit) = edit.filter(|_| has_later && self.has_flow()) else { return false };
+        let is_made = part::flow(|| self.session().fixity().is_none() && self.edit(&edit));
+        if is_made {
+            if let Edit::Add(tick, _) = edit {
+                self.play_to(tick);
+            }
+            self.play_consequences(command);
+        }
+        is_made
+    }
+
+    pub(super) fn has_flow(&self) -> bool {
+        self.conditions.loaded.contains(PartSet::named(["flow"]))
+    }
+
+    pub(super) fn propose_earlier(&mut self) {
+        let Some((line, tick)) = live::earlier_proposal(&self.session()) else { return };
+        if self.edit(&Edit::Move(line, tick)) {
+            self.update_playback(PlaybackAction::Seek(Moment::at_tick(tick.saturating_sub(3))));
+            self.update_playback(PlaybackAction::Play);
+        }
+    }
+}
