@@ -4,6 +4,7 @@ use crate::measure::open;
 use crate::page::Page;
 use anyhow::{Context, Result};
 use serde_json::json;
+use std::time::Duration;
 
 const CLUSTER: &str = "paxos 1\nprotocol raft\nnodes 5\nclients 2\nlatency 3..9\ntimeout 100\n";
 /// Five servers that commit a few dozen commands.
@@ -11,9 +12,9 @@ pub const BUSY: &str = "paxos 1\nprotocol raft\nnodes 5\nclients 2\nload 60 paus
 
 /// The rest of each run's text, and the end of the timeline at which the flow is edited. The first run is the base.
 const RUNS: [(&str, &str); 3] = [
-    ("load 3 pause 5\n", "min"),
-    ("load 980 pause 5\nrun to 31000\n", "min"),
-    ("load 980 pause 5\nrun to 31000\n", "max"),
+    ("load 5 pause 5\n", "min"),
+    ("load 600 pause 5\nrun to 19000\n", "min"),
+    ("load 600 pause 5\nrun to 19000\n", "max"),
 ];
 
 /// For each input, returns the longest task or frame until the page has done all that follows from it, and that whole
@@ -111,12 +112,19 @@ async fn show(page: &Page, text: &str, end: &str) -> Result<String> {
     page.drop_file(&format!("{CLUSTER}{text}")).await?;
     page.click("button", "Flow").await?;
     page.until("the flow is drawn", "return document.querySelector('.flow-deciders')").await?;
-    // The timeline of a long run grows as the run is played.
-    let seeks = if text.contains("run to") { &["max", "max"][..] } else { &["max"] };
-    for end in seeks.iter().chain([&end]) {
+    let seek = async |end: &str| {
         page.script(SEEK, vec![json!(end)]).await?;
-        page.settle().await?;
+        page.settle().await
+    };
+    seek("max").await?;
+    if text.contains("run to") {
+        // The timeline of a long run grows once the run has passed its end.
+        page.click("button", "Play").await?;
+        tokio::time::sleep(Duration::from_secs(1)).await;
+        page.click("button", "Pause").await?;
+        seek("max").await?;
     }
+    seek(end).await?;
     let is_ready =
         "return !document.querySelector('.flow.is-busy') && !document.body.textContent.includes('Reading the run')";
     page.until("the run is read", is_ready).await?;

@@ -1,5 +1,6 @@
 //! Wrappers around the browser's APIs. They know nothing about the open run.
 
+pub mod background;
 pub mod clock;
 pub mod loader;
 pub mod platform;

@@ -10,6 +10,7 @@ pub mod look_ahead;
 mod queries;
 mod shorthands;
 
+use super::browser::background;
 use super::browser::clock::{DisplayClock, page_now};
 use super::browser::loader;
 use super::browser::platform::{self, Timeout};
@@ -17,7 +18,8 @@ use super::browser::storage::BrowserStorage;
 use super::state::embed::{Embed, requested_scenario};
 use super::state::playback::ClockSetting;
 use super::state::storage::{Startup, Store};
-use super::state::{Action, AppState, Conditions, PageEffect, PageState, PlaybackAction, Timer};
+use super::state::{Action, AppState, Conditions, PageEffect, PageState, PlaybackAction, Timer, Work};
+use paxos_session::disposal;
 use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -52,6 +54,7 @@ impl RunController {
         if embed.is_none() {
             paxos_protocols::observer::observe_code(code_marks::mark_running);
         }
+        disposal::defer(|| background::repeat(|| !disposal::free_piece()));
         let (store, startup) = read_startup(embed);
         let (state, effects) = AppState::start(startup, conditions());
         let controller = Self(Rc::new(Runtime {
@@ -79,8 +82,25 @@ impl RunController {
     }
 
     fn update(&self, action: Action) {
+        self.apply(action);
+        self.render();
+    }
+
+    fn apply(&self, action: Action) {
         let effects = self.0.state.borrow_mut().update(action, conditions());
         effects.into_iter().for_each(|effect| self.perform(effect));
+    }
+
+    /// The work and the render that it causes get a turn each.
+    fn resume(self, work: Work) {
+        let before = self.page();
+        self.apply(Action::Resume(work));
+        if self.page() != before {
+            background::once(move || self.render());
+        }
+    }
+
+    fn render(&self) {
         if let Some(root) = self.0.root.get() {
             root.set(self.page());
         }
@@ -97,6 +117,10 @@ impl RunController {
             PageEffect::RequestFrame => self.request_frame(),
             PageEffect::StartTimer(timer, milliseconds) => self.start_timer(timer, milliseconds),
             PageEffect::CancelTimer(timer) => self.cancel_timer(timer),
+            PageEffect::Resume(work) => {
+                let controller = self.clone();
+                background::once(move || controller.resume(work));
+            }
             PageEffect::Store(request) => {
                 let answer = self.0.store.borrow_mut().perform(request);
                 if let Some(answer) = answer {

@@ -48,7 +48,10 @@ fn FlowRegion(FlowRegionProps { controller, page, read_only }: &FlowRegionProps)
     // Only the main run has an outline.
     let run =
         (*ahead).clone().filter(|_| !page.looks_beside).unwrap_or_else(|| FlowRun::so_far(&shown.history, &shown.view));
-    let run = FlowRun { fixity: controller.read(Session::fixity).filter(|_| !read_only), ..run };
+    let run = FlowRun {
+        fixity: controller.read(Session::fixity).filter(|_| !(*read_only && platform::is_embedded())),
+        ..run
+    };
     let pending_edit = page.workbench.pending_edit.as_ref().map(|pending| pending.edit.clone());
     let on_request = use_callback(controller.clone(), |request, controller| carry_out(controller, request));
     use_effect_with(controller.clone(), |controller| {

@@ -3,9 +3,9 @@
 use super::flow::can_ask_why;
 use super::regions::has_part;
 use crate::page::effects::RunController;
-use crate::page::state::PageState;
 use crate::page::state::model::Shared;
 use crate::page::state::why::{Inquiry, Question};
+use crate::page::state::{MAX_SHORT_RUN_EVENTS, PageState};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::slices::use_slices;
 use crate::page::widgets::values::colored;
@@ -16,13 +16,13 @@ use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::flow::{PreviewWords, preview_sentence};
 use paxos_session::views::outline::Outline;
 use paxos_session::why::{Fact, Step};
-use paxos_session::{SLICE_EVENTS, Session, Slice, part};
+use paxos_session::{Session, Slice, part};
 use std::cell::OnceCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// Reading a longer run again, whenever it grows, would slow playback down.
-const MAX_EVENTS_READ_WHILE_PLAYING: usize = 8 * SLICE_EVENTS;
+const MAX_EVENTS_READ_WHILE_PLAYING: usize = 3_000;
 
 /// Returns the outcomes of a run, once it has been read.
 #[hook]
@@ -30,13 +30,11 @@ pub(super) fn use_outcomes(outline: &Shared<Outline>, is_playing: bool) -> Optio
     type Job = (Shared<Outline>, OnceCell<Rc<[Step]>>);
     fn advance((outline, found): &Job) -> bool {
         let outcomes = outline.read_chains(&mut Slice::default(), |chains| chains.outcomes());
-        outcomes.is_some_and(|outcomes| found.set(outcomes.into()).is_ok())
+        outline.history().is_none() || outcomes.is_some_and(|outcomes| found.set(outcomes.into()).is_ok())
     }
     let job = Shared::from(use_memo(outline.clone(), |outline| {
         let job = (outline.clone(), OnceCell::new());
-        if outline.event_count() <= SLICE_EVENTS {
-            advance(&job);
-        }
+        while outline.event_count() <= MAX_SHORT_RUN_EVENTS && !advance(&job) {}
         job
     }));
     let is_wanted = !is_playing || outline.event_count() <= MAX_EVENTS_READ_WHILE_PLAYING;

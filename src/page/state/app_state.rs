@@ -8,8 +8,11 @@ use super::run::{OpenRun, RunAction};
 use super::storage::StoreRequest;
 use super::storage::settings::Setting;
 use super::tour::{TourAction, Touring};
-use super::{EditorAction, PageAction, PageEffect, PageState, Timer, WorkbenchAction};
+use super::{EditorAction, PageAction, PageEffect, PageState, Timer, Work, WorkbenchAction};
 use paxos_session::{Slice, part};
+
+/// A turn of work in the background ends with the first slice that exceeds this time.
+pub const TURN_MILLISECONDS: f64 = 5.0;
 
 pub struct AppState {
     pub(super) page: PageState,
@@ -34,6 +37,7 @@ pub enum Action {
     Editor(EditorAction),
     Workbench(WorkbenchAction),
     TimerFired(Timer),
+    Resume(Work),
     PartsArrived,
 }
 
@@ -98,8 +102,8 @@ impl AppState {
             Action::TimerFired(Timer::Review) => part::editor(|| self.review_text()),
             Action::TimerFired(Timer::Wake) => self.emit(PageEffect::RequestFrame),
             Action::TimerFired(Timer::Caption) => self.wait_for_reader(),
-            Action::TimerFired(Timer::Edit) => part::flow(|| self.work_on_edit()),
-            Action::TimerFired(Timer::Question) => part::panels(|| self.work_on_question(Slice::default())),
+            Action::Resume(Work::Edit) => part::flow(|| self.work_on_edit()),
+            Action::Resume(Work::Question) => part::panels(|| self.work_on_question()),
             Action::TimerFired(Timer::Save) => self.save_run(),
             Action::TimerFired(Timer::Focus) => self.emit(PageEffect::FocusStage),
         }
@@ -139,6 +143,18 @@ impl AppState {
         self.page.apply(action);
         if uncovers {
             self.run_if_live();
+        }
+    }
+
+    /// Gives `work` one slice after another, until it is done or the turn is over. Returns its result, if it has one.
+    pub(super) fn for_a_turn<R>(&self, mut work: impl FnMut(&mut Slice) -> Option<R>) -> Option<R> {
+        let stopwatch = self.conditions.stopwatch;
+        let deadline = stopwatch() + TURN_MILLISECONDS;
+        loop {
+            let result = work(&mut Slice::default());
+            if result.is_some() || stopwatch() >= deadline {
+                return result;
+            }
         }
     }
 

@@ -4,7 +4,9 @@ use super::model::Shared;
 use super::parts::PartSet;
 use super::run::RefreshCause;
 use super::why::{EditAnswer, Inquiry, Question, WhyAction};
-use super::{Action, AppState, Notice, PageEffect, PlaybackAction, RunAction, Timer, WorkbenchAction, live};
+use super::{
+    Action, AppState, MAX_SHORT_RUN_EVENTS, Notice, PageEffect, PlaybackAction, RunAction, Work, WorkbenchAction, live,
+};
 use paxos_engine::sim::{Command, Moment};
 use paxos_session::edits::{Edit, Trial};
 use paxos_session::{Slice, part};
@@ -24,6 +26,7 @@ impl Action {
         matches!(
             self,
             Self::TimerFired(_)
+                | Self::Resume(_)
                 | Self::PartsArrived
                 | Self::Playback(PlaybackAction::Frame(_))
                 | Self::Workbench(WorkbenchAction::Axis(_) | WorkbenchAction::Why(WhyAction::Point(_)))
@@ -41,25 +44,26 @@ impl AppState {
                 self.page.workbench.inquiry = Inquiry::default();
                 self.page.workbench.pending_edit =
                     Some(PendingEdit { edit, trial: trial.into(), was_playing, is_prepared: false });
-                if self.session().outline().event_count() <= paxos_session::SLICE_EVENTS {
+                if self.session().outline().event_count() <= MAX_SHORT_RUN_EVENTS {
                     self.finish_edit();
                 } else {
-                    self.emit(PageEffect::StartTimer(Timer::Edit, 0.0));
+                    self.emit(PageEffect::Resume(Work::Edit));
                 }
             }
             Err(error) => self.page.notify(Notice::Refused(error)),
         }
     }
 
-    /// Plays one slice. The edit itself gets a task of its own.
+    /// Plays for one turn. The edit itself gets a turn of its own.
     pub(super) fn work_on_edit(&mut self) {
         let Some(mut pending) = self.page.workbench.pending_edit.clone() else { return };
         if pending.is_prepared {
             return self.finish_edit();
         }
-        pending.is_prepared = self.session().prepare_edit(&pending.trial, &mut Slice::default());
+        pending.is_prepared =
+            self.for_a_turn(|slice| self.session().prepare_edit(&pending.trial, slice).then_some(())).is_some();
         self.page.workbench.pending_edit = Some(pending);
-        self.emit(PageEffect::StartTimer(Timer::Edit, 0.0));
+        self.emit(PageEffect::Resume(Work::Edit));
     }
 
     /// Makes the pending edit now, however much is left to play.
@@ -69,6 +73,9 @@ impl AppState {
         };
         let old = Shared::from(self.session().outline());
         let Some(consequence) = trial.advance(&mut Slice::endless()).filter(|_| self.edit(&edit)) else { return };
+        if self.conditions.loaded.contains(PartSet::named(["panels"])) {
+            part::panels(|| self.session().outline().adopt_chains(&old, trial.unchanged_events()));
+        }
         // A frame has no dock. Elsewhere, playback would close the chain at once.
         let has_chain = consequence.is_caused() && !self.route.is_embedded;
         let is_added = matches!(edit, Edit::Add(..));
@@ -81,8 +88,7 @@ impl AppState {
             self.play_consequences(command);
         }
         if !self.page.playing && !self.route.is_embedded {
-            let unchanged_events = trial.unchanged_events();
-            self.page.workbench.inquiry = Inquiry::after(EditAnswer { consequence, old, unchanged_events });
+            self.page.workbench.inquiry = Inquiry::after(EditAnswer { consequence, old });
             if has_chain {
                 self.apply(WorkbenchAction::Why(WhyAction::Offer(Question::Edit)).into());
             }

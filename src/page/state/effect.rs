@@ -15,6 +15,8 @@ pub enum PageEffect {
     /// Starts or restarts a timer with this many milliseconds.
     StartTimer(Timer, f64),
     CancelTimer(Timer),
+    /// Asks for a turn in the background, which is an [`Action::Resume`](super::Action::Resume).
+    Resume(Work),
     /// Downloads parts of the program, and ends in [`Action::PartsArrived`](super::Action::PartsArrived).
     Load(PartSet),
     Store(StoreRequest),
@@ -22,6 +24,15 @@ pub enum PageEffect {
     KeepForRescue(String),
     FocusStage,
     ScrollToTop,
+}
+
+/// What takes the state several turns in a long run.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Work {
+    /// Playing a pending edit.
+    Edit,
+    /// Reading the run for a chain.
+    Question,
 }
 
 /// A timer that ends in [`Action::TimerFired`](super::Action::TimerFired).
@@ -36,10 +47,6 @@ pub enum Timer {
     Loop,
     /// Looks for the problems of the editor's text.
     Review,
-    /// Plays the next slice of a pending edit.
-    Edit,
-    /// Reads the next slice of the run, for a chain.
-    Question,
     /// Focuses the stage after a dialog has closed.
     Focus,
 }

@@ -43,9 +43,9 @@ pub mod tour;
 pub mod why;
 pub mod workbench;
 
-pub use app_state::{Action, AppState, Conditions};
+pub use app_state::{Action, AppState, Conditions, TURN_MILLISECONDS};
 pub use editor::EditorAction;
-pub use effect::{PageEffect, Timer};
+pub use effect::{PageEffect, Timer, Work};
 pub use page_state::*;
 pub use playback::PlaybackAction;
 pub use playback::speeds::{MAX_ANIMATED_SPEED, NORMAL_SPEED, SPEEDS};
@@ -54,6 +54,9 @@ pub use run::RunAction;
 pub(crate) use run::views::MAX_DRAWN_MESSAGES;
 pub use tour::TourAction;
 pub use workbench::WorkbenchAction;
+
+/// A run of up to this many events is edited, charted and explained at once, and not between frames.
+pub const MAX_SHORT_RUN_EVENTS: usize = 384;
 
 /// The maximum number of events in a copy of the run that plays ahead, to limit time and memory.
 pub const MAX_LOOK_AHEAD_EVENTS: usize = 50_000;

@@ -1,11 +1,11 @@
 //! The question that the user has asked about the run, and its chain.
 
 use super::model::Shared;
-use super::{AppState, PageEffect, Timer};
+use super::{AppState, MAX_SHORT_RUN_EVENTS, PageEffect, Work};
+use paxos_session::Slice;
 use paxos_session::edits::Consequence;
 use paxos_session::views::outline::Outline;
 use paxos_session::why::{Chain, Chains, Fact, Ghost, Step, Turn};
-use paxos_session::{SLICE_EVENTS, Slice};
 
 #[derive(Clone, PartialEq)]
 pub enum Question {
@@ -51,8 +51,6 @@ pub struct EditAnswer {
     pub consequence: Consequence,
     /// The run before the edit.
     pub old: Shared<Outline>,
-    /// The number of leading events that both runs have in common.
-    pub unchanged_events: usize,
 }
 
 impl Inquiry {
@@ -103,13 +101,13 @@ impl Inquiry {
                 .read_chains(slice, |chains| Some(Turn { chain: chains.chain(&find(chains)?), ghost: None }));
         };
         edit.old.read_chains(slice, |_| ())?;
-        outline.adopt_chains(&edit.old, edit.unchanged_events);
         outline.read_chains(slice, |new| {
             edit.old.read_chains(&mut Slice::endless(), |old| new.turn(old, &edit.consequence.change))?
         })
     }
 
     fn open(&mut self, question: &Question, answer: Option<Turn>) {
+        self.waiting = None;
         let Some(Turn { chain, ghost }) = answer else {
             self.edit_lacks_chain |= *question == Question::Edit;
             return;
@@ -121,11 +119,6 @@ impl Inquiry {
         }
         self.chains.push(Shared::new(chain));
     }
-}
-
-/// Returns the first slice of work on a run. A short run needs no second one.
-pub fn first_slice(outline: &Outline) -> Slice {
-    if outline.event_count() <= SLICE_EVENTS { Slice::endless() } else { Slice::default() }
 }
 
 impl AppState {
@@ -149,19 +142,20 @@ impl AppState {
         let inquiry = &mut self.page.workbench.inquiry;
         inquiry.waiting = Some(question).filter(|_| outline.history().is_some());
         inquiry.takes_focus = takes_focus;
-        self.work_on_question(first_slice(&outline));
+        self.work_on_question();
     }
 
-    pub(super) fn work_on_question(&mut self, mut slice: Slice) {
+    pub(super) fn work_on_question(&mut self) {
         let outline = self.session().outline();
-        let inquiry = &mut self.page.workbench.inquiry;
-        let Some(question) = inquiry.waiting.take() else { return };
-        match inquiry.answer(&question, &outline, &mut slice) {
-            Some(answer) => inquiry.open(&question, answer),
-            None => {
-                inquiry.waiting = Some(question);
-                self.emit(PageEffect::StartTimer(Timer::Question, 0.0));
-            }
+        let inquiry = &self.page.workbench.inquiry;
+        let Some(question) = inquiry.waiting.clone() else { return };
+        let answer = match outline.event_count() <= MAX_SHORT_RUN_EVENTS {
+            true => inquiry.answer(&question, &outline, &mut Slice::endless()),
+            false => self.for_a_turn(|slice| inquiry.answer(&question, &outline, slice)),
+        };
+        match answer {
+            Some(answer) => self.page.workbench.inquiry.open(&question, answer),
+            None => self.emit(PageEffect::Resume(Work::Question)),
         }
     }
 }

@@ -1,13 +1,13 @@
-//! Does long work between the browser's frames.
+//! Lets a component do long work between the browser's frames.
 
-use crate::page::browser::platform;
+use crate::page::browser::background;
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Calls `work` in one task after another until it returns true, and then renders again. Another job cancels that.
+/// Repeats `step` in the background until it returns true, and then renders again. Another job cancels that.
 #[hook]
-pub fn use_slices<Job>(job: Option<Job>, work: fn(&Job) -> bool)
+pub fn use_slices<Job>(job: Option<Job>, step: fn(&Job) -> bool)
 where
     Job: Clone + PartialEq + 'static,
 {
@@ -15,22 +15,19 @@ where
     use_effect_with(job, move |job| {
         let is_wanted = Rc::new(Cell::new(true));
         if let Some(job) = job.clone() {
-            go_on(Box::new(move || work(&job)), Rc::clone(&is_wanted), render);
+            start(Box::new(move || step(&job)), Rc::clone(&is_wanted), render);
         }
         move || is_wanted.set(false)
     });
 }
 
-fn go_on(work: Box<dyn Fn() -> bool>, is_wanted: Rc<Cell<bool>>, render: UseForceUpdateHandle) {
-    platform::soon(move || {
-        if !is_wanted.get() {
-            return;
+fn start(step: Box<dyn Fn() -> bool>, is_wanted: Rc<Cell<bool>>, render: UseForceUpdateHandle) {
+    background::repeat(move || {
+        let is_done = is_wanted.get() && step();
+        if is_done {
+            let render = render.clone();
+            background::once(move || render.force_update());
         }
-        if work() {
-            // The render gets a task of its own.
-            platform::soon(move || render.force_update());
-        } else {
-            go_on(work, is_wanted, render);
-        }
+        is_done || !is_wanted.get()
     });
 }

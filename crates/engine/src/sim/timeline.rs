@@ -134,6 +134,12 @@ impl<P: Protocol<Request = Value>> Timeline<P> {
         self.replay_cache.take();
     }
 
+    /// Gives up the keyframes, so that the caller can free them later. The timeline is then fit only to be dropped.
+    #[doc(hidden)]
+    pub fn take_keyframes(&mut self) -> Vec<(usize, Arc<Simulation<P>>)> {
+        std::mem::take(&mut self.keyframes)
+    }
+
     /// Returns the block of the last keyframe at or before this block.
     #[doc(hidden)]
     pub fn keyframe_before(&self, block: usize) -> usize {

@@ -4,7 +4,7 @@ use super::figure::draw_figure;
 use super::pen::{Pen, TextStyle};
 use super::svg::Svg;
 use paxos_presentation::drawing::draw::px;
-use paxos_presentation::drawing::flow::{Chart, ChartOptions, Frame, Layout, Tense, events_around};
+use paxos_presentation::drawing::flow::{Chart, ChartOptions, Frame, Layout, MAX_CHARTED_EVENTS, Tense};
 use paxos_presentation::drawing::palette::{DARK, LIGHT};
 use paxos_presentation::drawing::stage::geometry::Point;
 use paxos_presentation::i18n::Lang;
@@ -30,7 +30,7 @@ const WIDTHS: (f64, f64) = (1_000.0, 8_000.0);
 /// Returns the flow up to the cursor as a standalone SVG.
 pub fn spacetime_svg(history: RunHistory<'_>, view: &View, options: &SvgOptions) -> String {
     let SvgOptions { lang, dark, per_tick } = *options;
-    let mut charted = ChartOptions::new(view, events_around(view.position, view.position), lang);
+    let mut charted = ChartOptions::new(view, view.position.saturating_sub(MAX_CHARTED_EVENTS)..view.position, lang);
     charted.end_tick = view.moment.tick;
     charted.hides_rest = true;
     let chart = Chart::new(history, &charted);

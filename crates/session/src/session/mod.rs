@@ -30,7 +30,8 @@
 //! # Modules
 //!
 //! - `branches` owns the branches, the cursor and undo. `record` converts a run to and from texts and links.
-//! - `edits` changes a run anywhere, and previews such a change. `slice` keeps its replays from blocking the page.
+//! - `edits` changes a run anywhere, and previews such a change. `slice` and `disposal` keep a long run from
+//!   blocking the page.
 //! - `history` simulates one branch under any protocol, and indexes its events.
 //! - `views` turns states and events into plain data, and `comparison` drives the comparison run.
 //! - `why` derives the chain of steps that each outcome rests on.
@@ -42,6 +43,7 @@ mod branches;
 pub(crate) mod checking;
 mod comparison;
 mod diagnosis;
+pub mod disposal;
 pub mod edits;
 pub mod exercises;
 mod expectations;

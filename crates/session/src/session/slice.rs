@@ -2,8 +2,8 @@
 //!
 //! A slice counts events and not time, so the same call does the same work on every machine.
 
-/// The number of events in a slice. The page takes about 10 ms for them.
-pub const SLICE_EVENTS: usize = 3 * paxos_engine::sim::KEYFRAME_EVENTS;
+/// The number of events in a slice. The page takes about 3 ms for them.
+pub const SLICE_EVENTS: usize = paxos_engine::sim::KEYFRAME_EVENTS;
 
 /// The number of events that a slice may still play or read.
 pub struct Slice(usize);

@@ -17,7 +17,7 @@ use paxos_presentation::i18n::actions::ActionLabels;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::flow::{FlowLabels, PreviewWords, fixity_sentence, preview_sentence};
 use paxos_presentation::i18n::naming::command_name;
-use paxos_session::edits::{Edit, Fixity};
+use paxos_session::edits::Edit;
 use paxos_session::views::value_colors::ValueColors;
 use paxos_session::{Session, Slice};
 use web_sys::HtmlElement;
@@ -25,7 +25,7 @@ use yew::prelude::*;
 
 /// The room that a card keeps from the window's edge, in pixels.
 const EDGE: f64 = 8.0;
-const MAX_MENU_SLICES: usize = 24;
+const MAX_MENU_SLICES: usize = 64;
 /// The height of the labels above the first lane, which a card leaves free if it can.
 const FLAG_ROWS: f64 = 58.0;
 
@@ -158,9 +158,7 @@ impl Writer<'_> {
         if arrow.delay_ticks > 0 {
             notes.insert(1, fill(words.late, &[("ticks", &arrow.delay_ticks)]));
         }
-        notes.extend(
-            self.props.run.fixity.filter(|it| *it != Fixity::Manual).map(|it| fixity_sentence(self.props.lang, it)),
-        );
+        notes.extend(self.props.run.fixity.map(|it| fixity_sentence(self.props.lang, it)));
         let sentence = self.sentence(premise);
         Some(Card { sentence, notes, buttons: Vec::from_iter(self.button(sign, name, edit)), ..Card::default() })
     }

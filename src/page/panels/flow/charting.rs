@@ -2,6 +2,7 @@
 
 use super::FlowProps;
 use super::viewport::Viewport;
+use crate::page::state::MAX_SHORT_RUN_EVENTS;
 use crate::page::state::model::{HistoryHandle, Shared};
 use crate::page::widgets::deferred_render::use_render_delay;
 use crate::page::widgets::slices::use_slices;
@@ -36,14 +37,12 @@ impl Job {
         self.chart.get_or_init(|| new().unwrap_or_else(|| Chart::empty(&self.options)))
     }
 
-    /// Does one step. Returns whether it was the last.
-    fn advance(&self) -> bool {
-        if self.is_cached.get() {
-            self.chart();
-            return true;
-        }
-        self.is_cached.set(self.history.read(|it| it.cache(self.options.events.clone(), &mut Slice::default())));
-        false
+    /// Replays a slice of the events, or of those whose messages may reach into the picture. Returns true at the end.
+    fn cache(&self) -> bool {
+        let Range { start, end } = self.options.events;
+        let events = start.saturating_sub(SLICE_EVENTS)..end;
+        self.is_cached.set(self.history.read(|history| history.cache(events, &mut Slice::default())));
+        self.is_cached.get()
     }
 }
 
@@ -58,12 +57,17 @@ pub(super) fn use_layout(props: &FlowProps, viewport: &Viewport, unfolded: &[Ran
     }));
     let drawn = use_mut_ref(|| job.clone());
     // Without a previewer, the history may be the session's own, which changes between two slices.
-    let is_quick = job.options.events.len() <= SLICE_EVENTS || props.run.previewer.is_none();
+    let is_quick = job.options.events.len() <= MAX_SHORT_RUN_EVENTS || props.run.previewer.is_none();
     if is_quick || job.chart.get().is_some() {
         drawn.replace(job.clone());
     }
     let drawn = drawn.borrow().clone();
-    use_slices((drawn != job).then(|| job.clone()), |job| job.advance());
+    let waiting = |is_cached| (drawn != job && job.is_cached.get() == is_cached).then(|| job.clone());
+    use_slices(waiting(false), |job| job.cache());
+    use_slices(waiting(true), |job| {
+        job.chart();
+        true
+    });
     let layout = use_memo((drawn.clone(), viewport.size, zoom), |(drawn, (width, height), zoom)| {
         let frame = Frame::new(*width, *height, &drawn.chart().lanes);
         Layout::new(drawn.chart().clone(), frame.stretched(*zoom))

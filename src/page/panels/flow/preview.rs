@@ -3,13 +3,15 @@
 use super::FlowProps;
 use super::charting::Charted;
 use super::viewport::Viewport;
+use crate::page::browser::background;
 use crate::page::state::model::Shared;
 use crate::page::widgets::slices::use_slices;
 use paxos_presentation::drawing::flow::{Chart, Layout, MAX_CHARTED_EVENTS};
-use paxos_session::Slice;
 use paxos_session::edits::{Consequence, Edit, Trial};
 use paxos_session::why::Ghost;
-use std::ops::RangeInclusive;
+use paxos_session::{RunHistory, Slice};
+use std::cell::Cell;
+use std::ops::{Range, RangeInclusive};
 use yew::prelude::*;
 
 /// An edited run is drawn this far beyond the screen, so that the arrows at its edges are whole.
@@ -42,24 +44,27 @@ pub(super) fn use_preview(
 ) -> Preview {
     let tried = use_memo(props.run.previewer.clone().zip(edit), |tried| {
         let (previewer, edit) = tried.as_ref()?;
-        let trial = previewer.trial(edit).ok();
-        Some(trial.inspect(|trial| drop(trial.advance(&mut Slice::default()))).map(Shared::from))
+        Some(previewer.trial(edit).ok().map(Shared::from))
     });
     let trial = (*tried).clone().flatten();
-    let ticks = is_drawn.then(|| ticks_on_screen(props, &charted.layout, viewport));
-    let missing = ticks.as_ref().map(|ticks| *ticks.end()).filter(|end| trial.iter().any(|it| !it.has_reached(*end)));
-    let unfinished = trial.clone().filter(|trial| trial.consequence().is_none());
-    use_slices(unfinished.map(|trial| (trial, missing)), |(trial, missing)| {
-        trial.advance(&mut Slice::default()).is_some() || missing.is_some_and(|tick| trial.has_reached(tick))
+    let screen = trial.clone().filter(|_| is_drawn).map(|trial| Screen::new(trial, props, &charted.layout, viewport));
+    let is_ready = use_memo((trial.clone(), screen.clone()), |(trial, screen)| {
+        Cell::new(background::for_a_turn(&mut || match (screen, trial) {
+            (Some(screen), _) => screen.prepare(),
+            (None, trial) => trial.as_ref().is_none_or(advance),
+        }))
     });
-    // Playing to the end can mend lines that have lost their messages.
-    let drawable = trial.clone().zip(ticks).filter(|_| missing.is_none()).map(|it| (it.0.is_played(), it));
-    let frozen = use_memo((drawable, charted.layout.clone()), |(drawable, _)| {
-        let (_, (trial, ticks)) = drawable.as_ref()?;
-        Some(Shared::new(frozen_layout(charted, trial, ticks)))
+    let lags = screen.is_some() && !is_ready.get();
+    use_slices(screen.clone().filter(|_| lags).map(|it| (it, Shared::from(is_ready))), |(screen, is_ready)| {
+        is_ready.set(screen.prepare());
+        is_ready.get()
+    });
+    use_slices(trial.clone().filter(|trial| !lags && trial.consequence().is_none()), advance);
+    let frozen = use_memo((screen.filter(|_| !lags), charted.layout.clone()), |(screen, _)| {
+        Some(Shared::new(screen.as_ref()?.layout(charted)))
     });
     let kept = use_mut_ref(|| None);
-    if frozen.is_some() || (missing.is_none() && !charted.is_stale) {
+    if frozen.is_some() || (!lags && !charted.is_stale) {
         kept.replace((*frozen).clone());
     }
     let prospect = (*tried).as_ref().map(|trial| match trial {
@@ -67,22 +72,52 @@ pub(super) fn use_preview(
         None => Prospect::Impossible,
     });
     let layout = kept.borrow().clone().unwrap_or_else(|| charted.layout.clone());
-    Preview { prospect, layout, lags: missing.is_some() }
+    Preview { prospect, layout, lags }
 }
 
-fn ticks_on_screen(props: &FlowProps, layout: &Layout, viewport: &Viewport) -> RangeInclusive<u64> {
-    let seen = viewport.on_screen(layout);
-    layout.tick_at(seen.start - MARGIN)..=layout.tick_at(seen.end + MARGIN).min(props.run.end_tick)
+/// Plays a slice. Returns whether the consequence is known.
+fn advance(trial: &Shared<Trial>) -> bool {
+    trial.advance(&mut Slice::default()).is_some()
 }
 
-fn frozen_layout(charted: &Charted, trial: &Trial, ticks: &RangeInclusive<u64>) -> Layout {
-    trial.read(|history| {
-        let position = |is_before: &dyn Fn(u64) -> bool| history.moments().partition_point(|it| is_before(it.tick));
-        let mut options = charted.options.clone();
-        let start = position(&|tick| tick < *ticks.start());
-        options.events = start..position(&|tick| tick <= *ticks.end()).clamp(start, start + MAX_CHARTED_EVENTS);
-        options.end_tick = *ticks.end();
-        options.story = Vec::new();
-        charted.layout.frozen(Chart::new(history, &options))
-    })
+/// The part of an edited run that is on screen.
+#[derive(Clone, PartialEq)]
+struct Screen {
+    trial: Shared<Trial>,
+    /// A trial starts again if it has to mend lines that have lost their messages.
+    mendings: u32,
+    ticks: RangeInclusive<u64>,
+}
+
+impl Screen {
+    fn new(trial: Shared<Trial>, props: &FlowProps, layout: &Layout, viewport: &Viewport) -> Self {
+        let seen = viewport.on_screen(layout);
+        let last = layout.tick_at(seen.end + MARGIN).min(props.run.end_tick);
+        Self { mendings: trial.mendings(), trial, ticks: layout.tick_at(seen.start - MARGIN)..=last }
+    }
+
+    fn events(&self, history: RunHistory<'_>) -> Range<usize> {
+        let start = history.moments().partition_point(|moment| moment.tick < *self.ticks.start());
+        let end = history.moments().partition_point(|moment| moment.tick <= *self.ticks.end());
+        start..end.clamp(start, start + MAX_CHARTED_EVENTS)
+    }
+
+    /// Plays a slice. Returns whether the events are ready to be drawn.
+    fn prepare(&self) -> bool {
+        if !self.trial.has_reached(*self.ticks.end()) {
+            advance(&self.trial);
+            return false;
+        }
+        self.trial.read(|history| history.cache(self.events(history), &mut Slice::default()))
+    }
+
+    fn layout(&self, charted: &Charted) -> Layout {
+        self.trial.read(|history| {
+            let mut options = charted.options.clone();
+            options.events = self.events(history);
+            options.end_tick = *self.ticks.end();
+            options.story = Vec::new();
+            charted.layout.frozen(Chart::new(history, &options))
+        })
+    }
 }

@@ -8,7 +8,7 @@ use crate::page::screens::commentary::commentary;
 use crate::page::state::tour::{Reply, StopKind, Tour, display_order};
 use crate::page::state::{PageAction, PageState, TourAction};
 use crate::page::widgets::icons::{Icon, icon};
-use crate::page::widgets::markup::{authored, authored_without_terms};
+use crate::page::widgets::markup::{authored, authored_with_values, authored_without_terms};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::course::QuestionWords;
 use paxos_presentation::i18n::editor::EditorWords;
@@ -107,7 +107,8 @@ fn stop_content(props: &NarratorProps) -> Html {
     let (lang, stop) = (page.lang, tour.stop());
     let about = bilingual(lang, &page.shown.facts.about).filter(|_| tour.at == 0);
     let caption = stop.caption.as_ref().filter(|_| !page.shown.has_left_captions()).map(|it| words(lang, it));
-    let paragraph = |text: &str| html! { <p>{authored(lang, text)}</p> };
+    let colors = page.shown.history.read(|history| history.value_colors());
+    let paragraph = |text: &str| html! { <p>{authored_with_values(lang, text, &colors)}</p> };
     html! {
         <>
             if let Some(about) = about {

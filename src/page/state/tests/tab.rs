@@ -6,7 +6,7 @@ use crate::page::state::parts::PartSet;
 use crate::page::state::playback::ClockSetting;
 use crate::page::state::storage::tab::TabEntry;
 use crate::page::state::storage::{Storage, Store};
-use crate::page::state::{Action, AppState, Conditions, PageEffect, PlaybackAction, RouteAction, Timer};
+use crate::page::state::{Action, AppState, Conditions, PageEffect, PlaybackAction, RouteAction, Timer, Work};
 use std::cell::Cell;
 
 const FRAME_MILLISECONDS: f64 = 16.0;
@@ -30,6 +30,7 @@ pub struct Tab {
     embed: Option<Embed>,
     /// The running timers, with the page times at which they fire.
     timers: Vec<(Timer, f64)>,
+    work: Vec<Work>,
     next_frame: Option<f64>,
 }
 
@@ -71,6 +72,7 @@ impl Tab {
             requested: PartSet::NONE,
             embed,
             timers: Vec::new(),
+            work: Vec::new(),
             next_frame: None,
         };
         effects.into_iter().for_each(|effect| tab.perform(effect));
@@ -138,7 +140,7 @@ impl Tab {
     /// Waits until no timer and no frame is left.
     #[track_caller]
     pub fn idle(&mut self) {
-        self.wait_until(|tab| tab.timers.is_empty() && tab.next_frame.is_none());
+        self.wait_until(|tab| tab.work.is_empty() && tab.timers.is_empty() && tab.next_frame.is_none());
     }
 
     /// Returns the milliseconds that it took.
@@ -153,6 +155,10 @@ impl Tab {
 
     /// Runs the next timer or frame. Returns false if none is due by `end`.
     fn fire_next(&mut self, end: f64) -> bool {
+        if let Some(work) = self.work.pop() {
+            self.update(Action::Resume(work));
+            return true;
+        }
         let timers = self.timers.iter().map(|(timer, due)| (Some(*timer), *due));
         let next = timers.chain(self.next_frame.map(|due| (None, due))).min_by(|a, b| a.1.total_cmp(&b.1));
         let Some((timer, due)) = next.filter(|(_, due)| *due <= end) else { return false };
@@ -186,6 +192,7 @@ impl Tab {
                 self.timers.push((timer, self.now() + milliseconds.trunc()));
             }
             PageEffect::CancelTimer(timer) => self.cancel_timer(timer),
+            PageEffect::Resume(work) => self.work.push(work),
             PageEffect::Store(request) => {
                 if let Some(answer) = with_only(self.loaded, || self.store.perform(request)) {
                     self.update(answer);

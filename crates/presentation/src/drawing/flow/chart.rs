@@ -19,9 +19,12 @@ use paxos_session::{EventKind, EventView, RunHistory, View};
 use std::ops::Range;
 use std::rc::Rc;
 
-/// A long run is drawn in stretches, which start at a multiple of this number of events.
-const STRIDE: usize = 1_024;
-pub const MAX_CHARTED_EVENTS: usize = 3 * STRIDE;
+/// A longer run is drawn in stretches.
+pub const MAX_CHARTED_EVENTS: usize = 3_072;
+/// A stretch fills several screens, and takes less than a frame to chart.
+const STRETCH_EVENTS: usize = 768;
+/// Stretches start at a multiple of this number of events.
+const STRIDE: usize = STRETCH_EVENTS / 3;
 /// This many routine messages in a row get a bracket.
 const MIN_FOLDED_MESSAGES: usize = 4;
 const MAX_UNCROWDED_LANES: usize = 9;
@@ -29,8 +32,11 @@ const MAX_COMMAND_CELLS: usize = 44;
 
 /// Returns the events to draw around the cursor, out of the first `count`.
 pub fn events_around(position: usize, count: usize) -> Range<usize> {
-    let first = if count <= MAX_CHARTED_EVENTS { 0 } else { (position / STRIDE).saturating_sub(1) * STRIDE };
-    first.min(count)..count.min(first + MAX_CHARTED_EVENTS)
+    if count <= MAX_CHARTED_EVENTS {
+        return 0..count;
+    }
+    let first = (position.min(count) / STRIDE).saturating_sub(1) * STRIDE;
+    first..count.min(first + STRETCH_EVENTS)
 }
 
 #[derive(Clone, PartialEq, Debug)]

@@ -73,6 +73,7 @@ pub struct Trial {
     pub(super) edited: RefCell<Branch>,
     unchanged_events: Cell<usize>,
     is_played: Cell<bool>,
+    mendings: Cell<u32>,
     verdict: RefCell<Verdict>,
 }
 
@@ -98,6 +99,7 @@ impl Trial {
             unchanged_events: edited.event_count().into(),
             edited: edited.into(),
             is_played: false.into(),
+            mendings: 0.into(),
             verdict: RefCell::default(),
         })
     }
@@ -117,9 +119,9 @@ impl Trial {
         self.is_played.get() || self.edited.borrow().timeline.next_tick().is_none_or(|due| due > tick)
     }
 
-    /// Whether the edited run has been played to the horizon. Its lines are then final.
-    pub fn is_played(&self) -> bool {
-        self.is_played.get()
+    /// Returns how often the edited run has been played with other lines, because some had lost their messages.
+    pub fn mendings(&self) -> u32 {
+        self.mendings.get()
     }
 
     /// Plays the edited run up to the horizon. Returns false if the slice ends first.
@@ -130,6 +132,7 @@ impl Trial {
                 Some(mended) => {
                     *edited = self.baseline.resumed_with(mended);
                     self.unchanged_events.set(edited.event_count());
+                    self.mendings.update(|count| count + 1);
                 }
                 None => self.is_played.set(true),
             }

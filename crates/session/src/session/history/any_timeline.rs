@@ -6,6 +6,7 @@ use super::lost::{LossTracker, LostCommand};
 use super::property_tracker::{PropertyTracker, broken};
 use super::reports::ElectionNotes;
 use crate::scenario::{Expectation, Settings};
+use crate::session::disposal::discard;
 use crate::session::views::build_view;
 use crate::session::views::value_colors::ValueColors;
 use crate::session::views::viewable::Viewable;
@@ -176,6 +177,12 @@ pub(crate) struct TrackedTimeline<P: Viewable> {
     /// Computed on demand, and cleared when the command list changes.
     colors: OnceCell<ValueColors>,
     sites: Vec<Site>,
+}
+
+impl<P: Viewable> Drop for TrackedTimeline<P> {
+    fn drop(&mut self) {
+        discard(self.timeline.take_keyframes(), 1);
+    }
 }
 
 impl<P: Viewable> TrackedTimeline<P> {

@@ -1,5 +1,6 @@
 //! The cache of replayed events.
 
+use crate::session::disposal::discard;
 use crate::session::{EventView, TraceView};
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -21,6 +22,12 @@ pub(super) struct EventBlock {
 /// Cached blocks with their numbers, oldest first.
 #[derive(Clone, Default, Debug)]
 pub(super) struct BlockCache(pub VecDeque<(usize, Rc<EventBlock>)>);
+
+impl Drop for BlockCache {
+    fn drop(&mut self) {
+        discard(std::mem::take(&mut self.0).into(), 1);
+    }
+}
 
 impl BlockCache {
     pub fn get(&self, number: usize) -> Option<Rc<EventBlock>> {

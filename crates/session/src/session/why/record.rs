@@ -2,10 +2,12 @@
 
 use super::fact::{Fact, Step};
 use super::protocol;
+use crate::session::disposal::discard;
 use crate::session::history::commands::RunCommand;
 use crate::session::views::value_colors::ValueColors;
-use crate::session::{EventKind, EventView, RunHistory, Slice, TraceView, WrittenView};
+use crate::session::{EventKind, EventView, RunHistory, SLICE_EVENTS, Slice, TraceView, WrittenView};
 use paxos_engine::node::{Kind, NodeId, Value};
+use std::mem::take;
 use std::rc::Rc;
 
 pub(super) struct Record<'a> {
@@ -14,7 +16,8 @@ pub(super) struct Record<'a> {
     /// By id. Their ends may lie beyond the record's last event.
     pub messages: Vec<Rc<TraceView>>,
     pub commands: Vec<RunCommand<'a>>,
-    event_count: usize,
+    /// For each event that has been read, the message that it delivers.
+    deliveries: Vec<Option<u32>>,
     colors: ValueColors,
 }
 
@@ -23,14 +26,21 @@ pub(super) struct Record<'a> {
 pub(in crate::session) struct Notes {
     steps: Vec<Step>,
     messages: Vec<Rc<TraceView>>,
-    event_count: usize,
+    deliveries: Vec<Option<u32>>,
+}
+
+impl Drop for Notes {
+    fn drop(&mut self) {
+        discard(take(&mut self.steps), SLICE_EVENTS);
+        discard(take(&mut self.messages), SLICE_EVENTS);
+    }
 }
 
 impl Notes {
     /// Takes over the notes of another run, whose first `same` events are those of `history`.
     pub fn adopt(&mut self, other: &Self, history: RunHistory<'_>, same: usize) {
-        let event_count = same.min(other.event_count);
-        if event_count <= self.event_count {
+        let event_count = same.min(other.deliveries.len());
+        if event_count <= self.deliveries.len() {
             return;
         }
         let steps = other.steps.iter().take_while(|step| step.event < event_count).cloned().collect();
@@ -39,34 +49,41 @@ impl Notes {
             _ => history.message(id),
         };
         let messages = (0..).zip(&other.messages[..history.sent_before(event_count)]).filter_map(message).collect();
-        *self = Self { steps, messages, event_count };
+        *self = Self { steps, messages, deliveries: other.deliveries[..event_count].to_vec() };
     }
 }
 
 impl<'a> Record<'a> {
-    pub fn resume(history: RunHistory<'a>, Notes { steps, messages, event_count }: Notes) -> Self {
-        Self { history, steps, messages, commands: history.commands(), event_count, colors: history.value_colors() }
+    pub fn resume(history: RunHistory<'a>, mut notes: Notes) -> Self {
+        Self {
+            history,
+            steps: take(&mut notes.steps),
+            messages: take(&mut notes.messages),
+            commands: history.commands(),
+            deliveries: take(&mut notes.deliveries),
+            colors: history.value_colors(),
+        }
     }
 
     pub fn into_notes(self) -> Notes {
-        Notes { steps: self.steps, messages: self.messages, event_count: self.event_count }
+        Notes { steps: self.steps, messages: self.messages, deliveries: self.deliveries }
     }
 
     /// Reads on until it has this many events. Returns false if the slice ends first.
     pub fn read_to(&mut self, event_count: usize, slice: &mut Slice) -> bool {
         let history = self.history;
-        while self.event_count < event_count && slice.spend(1) {
-            let index = self.event_count;
+        while self.deliveries.len() < event_count && slice.spend(1) {
+            let index = self.deliveries.len();
             let event = history.event(index).expect("the history has the event");
-            self.event_count += 1;
+            self.deliveries.push(if let EventKind::Delivered(id) = event.what { Some(id) } else { None });
             self.messages.extend(event.sent.iter().filter_map(|id| history.message(*id)));
             self.note_occasion(index, &event);
             let Some(node) = event.node else { continue };
             protocol::read(&mut Reader { record: self, index, node, event: &event });
             self.note_results(index, node, &event);
         }
-        debug_assert_eq!(self.messages.len(), history.sent_before(self.event_count));
-        self.event_count >= event_count
+        debug_assert_eq!(self.messages.len(), history.sent_before(self.deliveries.len()));
+        self.deliveries.len() >= event_count
     }
 
     fn note(&mut self, event: usize, node: NodeId, fact: Fact) {
@@ -108,7 +125,7 @@ impl<'a> Record<'a> {
     }
 
     pub fn last_event(&self) -> Option<usize> {
-        self.event_count.checked_sub(1)
+        self.deliveries.len().checked_sub(1)
     }
 
     /// Whether a user requested the value. The protocol itself creates no-ops and session entries.
@@ -145,7 +162,7 @@ impl<'a> Record<'a> {
 
     /// Returns the message that the event delivers.
     pub fn delivered(&self, event: usize) -> Option<u32> {
-        if let EventKind::Delivered(id) = self.history.event(event)?.what { Some(id) } else { None }
+        *self.deliveries.get(event)?
     }
 
     /// Returns the messages of these kinds that the event sends.
