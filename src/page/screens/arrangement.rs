@@ -59,7 +59,9 @@ pub fn use_arrangement(controller: &RunController, page: &PageState) -> Arrangem
     // Beside the editor, Why takes the flow's place.
     let has_no_room = !is_wide || (chosen.why && page.editor.is_some());
     let picture = if picture == Picture::Both && has_no_room { Picture::Stage } else { picture };
+    // A chain needs the flow, and hides the cursor whose state the log shows.
     let is_asked = page.workbench.inquiry.chain().is_some();
+    let log = log && !is_asked;
     let picture = if is_asked && picture == Picture::Stage { Picture::Flow } else { picture };
     Arrangement { picture, why: chosen.why, log, chosen: Some(chosen), is_wide, is_crowded }
 }

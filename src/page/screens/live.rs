@@ -105,7 +105,9 @@ fn gives(controller: &RunController, command: Command) -> Callback<MouseEvent> {
     Callback::from(move |event: MouseEvent| {
         controller.command(command.clone());
         platform::soon(move || {
-            if !platform::has_focus() && !(event.detail() == 0 && platform::focus_first(".live-hint button:enabled")) {
+            let is_by_key = event.detail() == 0;
+            let is_kept = platform::has_focus() || (is_by_key && platform::focus_first(".live-hint button:enabled"));
+            if !is_kept {
                 platform::focus("stage");
             }
         });

@@ -237,7 +237,7 @@ fn draw_flow(pen: &mut Pen, run: &Session, chart: &Chart, (width, height): (f64,
         let Point { x, y } = frame.point(frame.lanes_start(), across);
         Rect::new(0.0, 0.0, x, y).draw(pen, 0.0, panel, "");
     }
-    draw_figure(pen, &layout.heads(&view));
+    draw_figure(pen, &layout.heads(&view.nodes));
     draw_figure(pen, &layout.scrolled_words(offset, cursor));
     pen.svg.close("g");
 }

@@ -57,7 +57,8 @@ pub(super) fn draw_flow(pen: &mut Pen, layout: &Layout, view: &View, transform: 
     let round = [("stroke-linecap", "round"), ("stroke-linejoin", "round")];
     pen.svg.open("g", &[("transform", transform), ("fill", "none"), round[0], round[1]]);
     let whole = 0.0..layout.length;
-    for figure in [layout.sheet(&whole, Tense::Past, &[]), layout.overlay(&whole, usize::MAX, &[]), layout.heads(view)]
+    for figure in
+        [layout.sheet(&whole, Tense::Past, &[]), layout.overlay(&whole, usize::MAX, &[]), layout.heads(&view.nodes)]
     {
         draw_figure(pen, &figure);
     }

@@ -212,7 +212,8 @@ impl ChainWriter {
                 self.about(words.gives_up_own, &reported.value).with("own", self.name(wants))
             }
             Fact::Adopts { reported, outranked: Some(lower), .. } => {
-                self.about(words.outranks, &reported.value).with("lower", self.name(&lower.value))
+                let sentence = self.about(words.outranks, &reported.value).with("ballot", reported.ballot);
+                sentence.with("lower", self.name(&lower.value)).with("lower_ballot", lower.ballot)
             }
             Fact::Adopts { reported, .. } => self.about(words.adopts, &reported.value),
             Fact::Votes(vote) => self.about(words.votes, &vote.value).with("ballot", vote.ballot),

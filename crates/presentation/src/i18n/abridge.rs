@@ -14,7 +14,10 @@ fn forms(text: &str) -> Vec<String> {
         if words[0] != *path {
             forms.extend([format!("{} {path}", words[0]), format!("{} {name}", words[0])]);
         }
-        forms.extend([(*path).to_owned(), name]);
+        // A path alone reads as a new znode, so any other request keeps its verb.
+        if words[0] == *path || words[0].to_lowercase().starts_with("create") {
+            forms.extend([(*path).to_owned(), name]);
+        }
     }
     forms.extend((1..words.len()).rev().map(|count| words[..count].join(" ")));
     if let [word] = words[..] {
@@ -55,6 +58,7 @@ mod tests {
         assert_eq!(within(lock, 16).as_deref(), Some("create lock-12"));
         assert_eq!(within(lock, 7).as_deref(), Some("lock-12"));
         assert_eq!(within("create /a2 hello", 5).as_deref(), Some("/a2"));
+        assert_eq!(within("closeSession /lock", 16).as_deref(), Some("closeSession"));
         assert_eq!(within("createSession", 8).as_deref(), Some("session"));
         assert_eq!(within("colour=red", 5).as_deref(), Some("red"));
         assert_eq!(within("n2: notification", 8), None);

@@ -74,7 +74,7 @@ catalogue! {
         is_free: "{node} hears of no vote, so it may propose “{value}”." | "{node} 没有听说任何投票，所以可以提议“{value}”。",
         adopts: "{node} must propose “{value}”, the highest vote that it hears of." | "{node} 必须提议“{value}”，这是它听说的编号最高的投票。",
         gives_up_own: "{node} must propose the reported “{value}”, although it wanted “{own}”." | "{node} 本想要“{own}”，却必须提议被报告的“{value}”。",
-        outranks: "{node} hears of “{lower}” too, but must propose the higher ballot’s “{value}”." | "{node} 也听说了“{lower}”，但必须提议编号更高的“{value}”。",
+        outranks: "{node} hears of “{lower}” in {lower_ballot}, but must propose {ballot}’s “{value}”." | "{node} 听说了 {lower_ballot} 的“{lower}”，但必须提议编号更高的 {ballot} 的“{value}”。",
         votes: "{node} votes for “{value}” in {ballot}." | "{node} 在 {ballot} 投票给“{value}”。",
         unheard: "{node} voted for “{value}”, but {proposer} goes ahead without its promise." | "{node} 投过“{value}”，但 {proposer} 没等它的承诺就继续了。",
         scattered: "{nodes} have voted for “{value}”, but in different ballots." | "{nodes} 都投过“{value}”，但编号各不相同。",
@@ -129,7 +129,7 @@ catalogue! {
         stores_no_op: "{node} stores a no-op of {reign}." | "{node} 存下 {reign} 的一个空操作。",
         discards: "{node} must discard “{value}” to match its leader’s log." | "为了与领导者的日志一致，{node} 必须丢掉“{value}”。",
         installs: "{node} installs a snapshot." | "{node} 安装了一份快照。",
-        cannot_commit: "A majority has “{value}”, but {node} cannot commit an older term’s entry." | "多数派已有“{value}”，但 {node} 不能提交旧任期的条目。",
+        cannot_commit: "A majority has “{value}”, but copies cannot commit an older term’s entry." | "多数派已有“{value}”，但旧任期的条目不能靠数副本来提交。",
         grants_despite: "{node} has “{value}”, yet votes for {candidate}, whose last term is later." | "{node} 有“{value}”，却投给了 {candidate}，因为后者最后的任期更新。",
         leads_without: "{node} lacks “{value}”, and wins {reign}." | "{node} 没有“{value}”，却赢得了 {reign}。",
         inherits: "The new leader {node} keeps “{value}”, which was proposed earlier." | "新的领导者 {node} 保留了先前提议的“{value}”。",
@@ -139,7 +139,7 @@ catalogue! {
         requests: "{node} requests “{value}”." | "{node} 请求“{value}”。",
         is_asked: "{node} is asked for “{value}”." | "{node} 收到对“{value}”的请求。",
         reads: "{node} answers the read from its own state." | "{node} 用自己的状态回答这次读取。",
-        reads_without: "{node} answers from its own state, which lacks “{value}”." | "{node} 用自己的状态作答，其中还没有“{value}”。",
+        reads_without: "{node} answers from its own state, without having applied “{value}”." | "{node} 用自己的状态作答，而它还没有执行“{value}”。",
         lags: "{node} has stored “{value}”, but has not heard that it is committed." | "{node} 存有“{value}”，但还不知道它已提交。",
         disconnected: "{node} loses its connection to {server}." | "{node} 与 {server} 的连接断开。",
         expires: "{node} hears nothing from {client} for too long, and ends its session." | "{node} 太久没有 {client} 的消息，于是结束了它的会话。",
@@ -181,7 +181,7 @@ catalogue! {
         unelected: "Nobody wins {reign}" | "没人赢得 {reign}",
         why_unelected: "Why has nobody won {reign}?" | "为什么没人赢得 {reign}？",
         still_leads: "{node} still leads" | "{node} 仍在领导",
-        why_still_leads: "Why does {node} still lead, beside a later leader?" | "已经有了更新的领导者，为什么 {node} 仍在领导？",
+        why_still_leads: "Why does {node} still believe that it leads?" | "为什么 {node} 仍然认为自己是领导者？",
         why_step: "What led to this?" | "这一步从何而来？",
     }
 }
@@ -191,7 +191,7 @@ catalogue! {
     pub struct RuleWords {
         remember: "A server must remember its promises and votes. Otherwise a second value can be chosen."
             | "服务器必须记住自己的承诺和投票，否则可能选定第二个值。",
-        adopt: "A proposer must adopt the highest vote that its promises report." | "提案者必须沿用承诺中报告的编号最高的那一票。",
+        adopt: "A proposer must adopt the value of the highest ballot that its promises report." | "提案者必须沿用承诺中报告的编号最高的那一票。",
         one_ballot: "Single votes are not enough. A value is safe only once a majority has voted for it in one ballot."
             | "零散的票是不够的。只有多数派在同一个编号下投了票，这个值才安全。",
         chosen: "A value is chosen as soon as a majority votes for it in one ballot. The servers find out later."

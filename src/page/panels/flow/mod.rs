@@ -152,6 +152,10 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
     use_axis(props, &layout, *zoom == 0);
     let [cover, pale] = use_cursor(props, &layout, &viewport);
     use_chain_in_sight(props, &layout, &viewport);
+    // A chain hides the cursor, so the heads show the servers as its outcome leaves them.
+    let explained = use_memo(props.chain().cloned(), |chain| {
+        props.run.history.read(|history| Some(history.nodes_at(chain.as_ref()?.outcome.event + 1)))
+    });
     let window = viewport.window(&layout);
     let size = layout.size();
     let scale = viewport.scale;
@@ -175,7 +179,7 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
                     })}
                     {canvas("flow-hand", size, scale, None, html! { <>{is_lit.then(|| lit_chain(props, &shown))}{ghost}{under_hand(props, &shown, &hand.borrow(), lags)}</> })}
                 </div>
-                <layers::Heads is_opaque={layout.frame.split(viewport.offset()).0 > 0.0} layout={layout.clone()} figure={layout.heads(&props.view)} {scale} />
+                <layers::Heads is_opaque={layout.frame.split(viewport.offset()).0 > 0.0} layout={layout.clone()} figure={layout.heads(explained.as_deref().unwrap_or(&props.view.nodes))} {scale} />
                 <layers::ScrolledWords layout={layout.clone()} figure={scrolled_words(props, &shown, &viewport)} {scale} />
             </div>
             if layout.chart.arrows.is_empty() && layout.chart.pins.is_empty() {
@@ -233,21 +237,23 @@ fn lit_chain(props: &FlowProps, layout: &Layout) -> Html {
     part::panels(layers).iter().map(render_shapes).collect()
 }
 
-/// Scrolls to the step that the user points at, or else to the start of a new chain.
+/// Scrolls to the step that the user points at, or else to a new chain. Its outcome stays in sight, unless the user
+/// has just made the edit with which it starts.
 #[hook]
 fn use_chain_in_sight(props: &FlowProps, layout: &Shared<Layout>, viewport: &Viewport) {
     let pointed = props.inquiry.as_ref().and_then(|inquiry| inquiry.pointed);
+    let is_about_edit = props.inquiry.as_ref().is_some_and(|inquiry| inquiry.consequence().is_some());
     let chain = props.chain().cloned();
-    let last = use_mut_ref(|| None);
+    let revealed = use_mut_ref(|| None);
     let viewport = viewport.clone();
     use_effect_with((chain, pointed, layout.clone()), move |(chain, pointed, layout)| {
         let shown = Some((chain.clone(), layout.clone()));
-        let is_new = last.replace(shown.clone()) != shown;
+        let is_new = revealed.replace(shown.clone()) != shown;
         let Some(chain) = chain.as_ref().filter(|_| is_new || pointed.is_some()) else { return };
         let places = part::panels(|| layout.number_places(chain));
-        if let Some(at) = places.into_iter().skip(pointed.unwrap_or(0)).flatten().next() {
-            viewport.reveal_point(layout, at);
-        }
+        let first = places.iter().skip(pointed.unwrap_or(0)).flatten().next();
+        let last = places.iter().flatten().next_back().filter(|_| pointed.is_none() && !is_about_edit);
+        first.into_iter().chain(last).for_each(|at| viewport.reveal_point(layout, *at));
     });
 }
 

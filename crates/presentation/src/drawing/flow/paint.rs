@@ -12,7 +12,7 @@ use crate::drawing::points::{Point, Segment};
 use crate::drawing::stage::figure::{Emphasis, Figure, StageText, circle, cross, sign};
 use crate::drawing::stage::head::Stance;
 use crate::i18n::abridge::abridged;
-use paxos_session::View;
+use paxos_session::NodeView;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -127,26 +127,34 @@ impl Layout {
             let hidden = self.items[lane].iter().find(is_words).filter(|item| frame.extent(&item.area).0 < edge);
             let Some(item) = hidden else { continue };
             let (from, to) = frame.extent(&item.area);
-            let length = to - from + 5.0;
+            // Half of an entry would read as something else.
+            let words_end = edge + to - from + 5.0;
+            let covered = self.items[lane].iter().map(|item| frame.extent(&item.area)).rfind(|it| it.0 < words_end);
+            let length = covered.map_or(words_end, |(_, end)| words_end.max(end + 1.0)) - edge;
             if ribbon.spans.get(next).is_none_or(|next| edge + length < self.scale.steps[next.step]) {
                 let area = frame.area(start, length, frame.lanes[lane], frame.thickness - 1.0);
                 painter.sheet.add(Depth::Beds, Brush::solid(Paint::Panel), None, &area.rounded_path(4.0));
                 painter.span(span, area);
+                let area = frame.area(start, words_end - edge, frame.lanes[lane], frame.thickness - 1.0);
                 painter.item(&Item { area, ..item.clone() }, span.look);
             }
         }
         painter.sheet.figure()
     }
 
-    /// Paints each lane's head as it is in `view`, for the gutter.
-    pub fn heads(&self, view: &View) -> Figure {
+    /// Paints each lane's head as it is among `nodes`, for the gutter.
+    pub fn heads(&self, nodes: &[NodeView]) -> Figure {
         let frame = &self.frame;
         let mut figure = Figure::default();
         let pitch = frame.lanes.get(1).map_or(f64::INFINITY, |second| second - frame.lanes[0]);
         let radius =
             (pitch / 2.0 - 1.5).min(if frame.thickness >= 26.0 && frame.has_wide_gutter() { 20.0 } else { 15.0 });
-        for (node, lane) in
-            self.chart.lanes.iter().zip(&frame.lanes).filter_map(|(id, lane)| Some((view.node(*id)?, *lane)))
+        for (node, lane) in self
+            .chart
+            .lanes
+            .iter()
+            .zip(&frame.lanes)
+            .filter_map(|(id, lane)| Some((nodes.iter().find(|node| node.id == *id)?, *lane)))
         {
             let head = head_of(&self.chart, node);
             let at = frame.point(if frame.has_wide_gutter() { 36.0 } else { 22.0 }, lane);

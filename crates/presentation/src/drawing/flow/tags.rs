@@ -300,7 +300,7 @@ fn name_replies(layout: &Layout) -> Vec<Tag> {
     for (index, arrow) in arrows.iter().enumerate().filter(|(_, arrow)| is_named(arrow) && !layout.chart.is_crowded()) {
         let is_alike = |other: &Arrow| {
             let has_same_words = other.words.plain == arrow.words.plain && other.words.bold == arrow.words.bold;
-            other.name.label.ballot == arrow.name.label.ballot && has_same_words
+            (other.name.label.ballot, other.weight) == (arrow.name.label.ballot, arrow.weight) && has_same_words
         };
         let group = tries.iter().position(|(other, _)| is_alike(other)).unwrap_or_else(|| {
             tries.push((arrow, 4));

@@ -17,7 +17,10 @@ impl Causes for ScriptNode {
         }
         for reason in &reader.event.reasons {
             match reason {
-                ReasonView::Script(Reason::Did(Deed::Saved { fields, .. })) => reader.note(Fact::Saves(fields.clone())),
+                // A client saves only the number of its request.
+                ReasonView::Script(Reason::Did(Deed::Saved { fields, .. })) if !reader.node.is_client() => {
+                    reader.note(Fact::Saves(fields.clone()));
+                }
                 ReasonView::Script(Reason::Did(Deed::Led(term))) if let Ok(round) = u32::try_from(*term) => {
                     reader.note(Fact::Elected { ballot: Ballot::new(round, reader.node), voters: Vec::new() });
                 }
