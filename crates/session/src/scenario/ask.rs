@@ -100,20 +100,28 @@ impl Scenario {
     #[doc(hidden)]
     pub fn to_edit(&self) -> Self {
         let mut scenario = Self { branches: Vec::new(), ..self.clone() };
-        scenario.settings.beside = None;
+        // The texts of a comparison speak of both runs.
+        let was_compared = scenario.settings.beside.take().is_some();
+        if was_compared {
+            scenario.about = Bilingual::default();
+        }
         // The learner would have delivered an exercise's messages.
         scenario.settings.manual &= !self.is_exercise();
         let before_exercise = scenario.body.into_iter().take_while(|line| !line.what.is_exercise());
         let plain = |line: ScriptLine| {
             let what = match line.what {
-                Statement::Prompt(text) => Statement::Caption(text),
-                Statement::Ask(_) | Statement::Answer(_) | Statement::Pick(_) | Statement::Because(_) => {
-                    // The lines below may count from this one's time.
-                    return line.at.map(|at| ScriptLine { at: None, what: Statement::Run(RunLength::To(at)), ..line });
+                Statement::Caption(text) | Statement::Prompt(text) => {
+                    (!was_compared).then_some(Statement::Caption(text))
                 }
-                what => what,
+                Statement::Ask(_) | Statement::Answer(_) | Statement::Pick(_) | Statement::Because(_) => None,
+                Statement::Expect(Expectation::Beside(_)) => None,
+                what => Some(what),
             };
-            Some(ScriptLine { what, ..line })
+            match what {
+                Some(what) => Some(ScriptLine { what, ..line }),
+                // The lines below may count from this one's time.
+                None => line.at.map(|at| ScriptLine { at: None, what: Statement::Run(RunLength::To(at)), ..line }),
+            }
         };
         scenario.body = before_exercise.filter_map(plain).collect();
         scenario

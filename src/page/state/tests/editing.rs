@@ -8,6 +8,7 @@ use paxos_engine::sim::Moment;
 use paxos_presentation::course::chapters;
 use paxos_session::Session;
 use paxos_session::edits::Edit;
+use paxos_session::scenario::{format, parse};
 use paxos_session::why::Fact;
 
 /// n1 has the only copy of x=1 when it crashes, unless its append reaches n2.
@@ -57,7 +58,7 @@ fn the_next_action_waits_for_a_pending_edit() {
 fn the_run_of_every_lesson_opens_unchanged_and_can_be_edited() {
     for screen in chapters().iter().flat_map(CourseScreen::lessons) {
         let scenario = screen.scenario().expect("a scenario");
-        let mut opened = Session::new(scenario.to_edit());
+        let mut opened = Session::new(parse(&format(&scenario.to_edit())).expect("a valid text"));
         assert_eq!(opened.fixity(), None, "{}", screen.id());
         if !scenario.is_exercise() {
             let mut taught = Session::new(scenario);
