@@ -15,8 +15,8 @@ use paxos_session::{ClientView, NodeView, Session, View};
 const SETTINGS: &str = "latency 6..9\ntimeout 100";
 /// The numbers of servers that the protocol's menu offers.
 pub const SIZES: [u8; 3] = [3, 5, 7];
-/// With this seed, the first value wins a duel. Among three servers, the loss of one `accept` turns it.
-const DUEL_SEED: &str = "seed 5";
+/// The duel's seed for each size. The first value wins, and the loss of one, two or three `accept` messages turns that.
+const DUEL_SEEDS: [&str; 3] = ["seed 5", "seed 10", "seed 10"];
 /// Playback waits for a rival this long before the choice. The `accept` messages are then in flight.
 const RIVAL_TICKS: u64 = 3;
 /// The search for a moment at which a late proposal wins goes back this far from the choice.
@@ -25,8 +25,9 @@ const MAX_TRIED_DROPS: usize = 4;
 
 /// A number of servers that is not among the [`SIZES`] becomes the first of them.
 pub fn scenario(protocol: ProtocolName, servers: u8) -> Scenario {
-    let servers = if SIZES.contains(&servers) { servers } else { SIZES[0] };
-    let seed = if protocol.keeps_log() { "" } else { DUEL_SEED };
+    let size = SIZES.iter().position(|size| *size == servers).unwrap_or_default();
+    let servers = SIZES[size];
+    let seed = if protocol.keeps_log() { "" } else { DUEL_SEEDS[size] };
     let text = format!("paxos 1\nprotocol {}\nnodes {servers}\n{SETTINGS}\n{seed}", protocol.word());
     let [en, zh] = Lang::ALL.map(|lang| Some(LiveWords::of(lang).title.to_owned()));
     Scenario { title: Bilingual { en, zh }, ..parse(&text).expect("the settings suit every built-in protocol") }
