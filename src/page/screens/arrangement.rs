@@ -52,8 +52,10 @@ pub fn use_arrangement(controller: &RunController, page: &PageState) -> Arrangem
     let log = shown.view.log.is_some() && chosen.log.unwrap_or(opens_log);
     let needs_room = log || shown.beside.is_some() || page.editor.is_some() || controller.is_exercise();
     let is_crowded = shown.view.nodes.len() > MAX_LANES_BELOW_STAGE;
-    // Only the flow shows the moves of a link's sender. A scenario's captions speak of the stage.
-    let prefers_flow = if is_wide { is_crowded && !shown.facts.captioned } else { page.workbench.is_shared };
+    // A scenario's captions speak of the stage, and only the stage draws sites.
+    let needs_stage = shown.facts.captioned || shown.facts.has_sites;
+    // Only the flow shows the moves of a link's sender.
+    let prefers_flow = if is_wide { is_crowded && !needs_stage } else { page.workbench.is_shared };
     let roomy = if prefers_flow { Picture::Flow } else { Picture::Both };
     let picture = chosen.picture.unwrap_or(if needs_room { Picture::Stage } else { roomy });
     // Beside the editor, Why takes the flow's place.

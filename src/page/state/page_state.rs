@@ -94,6 +94,7 @@ pub struct RunMetadata {
     pub about: Bilingual,
     /// Whether the scenario has captions, for which the page reserves space.
     pub captioned: bool,
+    pub has_sites: bool,
     /// Whether it is the cluster of *Just play*, which runs without being asked.
     pub is_live: bool,
 }

@@ -94,5 +94,6 @@ pub(crate) fn metadata_of(session: &Session, run: u32) -> RunMetadata {
     let scenario = session.scenario();
     let captioned = scenario.body.iter().any(|item| item.what.caption().is_some());
     let is_live = !captioned && crate::page::state::live::is_live(scenario);
-    RunMetadata { run, title: scenario.title.clone(), about: scenario.about.clone(), captioned, is_live }
+    let has_sites = scenario.settings.extra().sites.is_some();
+    RunMetadata { run, title: scenario.title.clone(), about: scenario.about.clone(), captioned, has_sites, is_live }
 }
