@@ -13,12 +13,13 @@ pub const BUSY: &str = "paxos 1\nprotocol raft\nnodes 5\nclients 2\nload 60 paus
 /// The rest of each run's text, and the end of the timeline at which the flow is edited. The first run is the base.
 const RUNS: [(&str, &str); 3] = [
     ("load 5 pause 5\n", "min"),
-    ("load 600 pause 5\nrun to 19000\n", "min"),
-    ("load 600 pause 5\nrun to 19000\n", "max"),
+    ("load 900 pause 5\nrun to 19000\n", "min"),
+    ("load 900 pause 5\nrun to 19000\n", "max"),
 ];
 
-/// For each input, returns the longest task or frame until the page has done all that follows from it, and that whole
-/// time. The pointer's events are made in the page, so that the driver's own delay does not count.
+/// Points at an arrow, drags it and drops it. For each input, returns the longest task or frame until the page has done
+/// all that follows from it, and that whole time. The pointer's events are made in the page, so that the driver's own
+/// delay does not count.
 const TIME: &str = "
     const [done] = arguments, sheet = document.querySelector('.flow-sheet');
     const drawn = () => new Promise((then) => requestAnimationFrame(() => setTimeout(then)));
@@ -49,7 +50,7 @@ const TIME: &str = "
     };
     (async () => {
         const times = { preview: [], edit: [], drag: [] };
-        for (let turn = 1; turn < 400 && times.edit.length < 5; turn += 1) {
+        for (let turn = 1; turn < 400 && times.edit.length < 1; turn += 1) {
             send('pointerleave', {});
             const at = point(window.turn = (window.turn ?? 0) + 1);
             if (at.x < 200 || at.x > innerWidth - 200) continue;
@@ -69,7 +70,8 @@ const TIME: &str = "
 
 const INPUTS: [(&str, &str); 3] = [("preview", "a preview"), ("edit", "an edit"), ("drag", "a step of a drag")];
 /// The runs take turns, so that a busy machine slows them all alike.
-const ROUNDS: usize = 3;
+const ROUNDS: usize = 2;
+const EDITS_PER_ROUND: usize = 6;
 
 /// The longest block and the whole time of each sample.
 type Samples = Vec<[f64; 2]>;
@@ -84,9 +86,11 @@ pub async fn run(page: &Page, url: &str, slow: f64) -> Result<()> {
             show(page, text, end).await?,
             if end == "min" { "start" } else { "end" }
         );
-        let times = page.browser.client.execute_async(TIME, vec![]).await?;
-        for (all, (key, _)) in samples[index].iter_mut().zip(INPUTS) {
-            all.extend(serde_json::from_value::<Samples>(times[key].clone())?);
+        for _ in 0..EDITS_PER_ROUND {
+            let times = page.browser.client.execute_async(TIME, vec![]).await?;
+            for (all, (key, _)) in samples[index].iter_mut().zip(INPUTS) {
+                all.extend(serde_json::from_value::<Samples>(times[key].clone())?);
+            }
         }
     }
     for (name, of_run) in names.iter().zip(&samples) {

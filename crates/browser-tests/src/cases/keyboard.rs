@@ -131,7 +131,7 @@ async fn tab_reaches_every_control(fixture: Fixture) -> Result<()> {
         "button Undo",
         "button Paxos 3 servers",
         "button Flow",
-        "button Why?",
+        "button This step",
         "button Share",
         "button More",
         "button n1, has promised",

@@ -266,6 +266,7 @@ async fn a_new_run_has_the_nodes_asked_for(fixture: Fixture) -> Result<()> {
     page.find("button", containing("5 servers, seed 7")).await?;
     page.press("ArrowRight").await?;
     page.press("ArrowRight").await?;
+    page.click("button", "Stage").await?;
     node_is(&page, "n1", "prepares 1.n1").await?;
     node_is(&page, "n2", "prepares 1.n2").await?;
     node_is(&page, "n5", "has promised nothing").await?;
