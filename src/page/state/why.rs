@@ -34,7 +34,7 @@ pub struct Inquiry {
     /// The open chain comes last, after those that led to it.
     chains: Vec<Shared<Chain>>,
     /// The question whose answer needs more of the run to be read.
-    waiting: Option<Question>,
+    waiting: Option<Shared<Question>>,
     /// What the last edit has changed, until the cursor moves.
     edit: Option<Shared<EditAnswer>>,
     /// Whether the first chain explains that edit.
@@ -140,7 +140,7 @@ impl AppState {
         self.pause();
         let outline = self.session().outline();
         let inquiry = &mut self.page.workbench.inquiry;
-        inquiry.waiting = Some(question).filter(|_| outline.history().is_some());
+        inquiry.waiting = Some(Shared::new(question)).filter(|_| outline.history().is_some());
         inquiry.takes_focus = takes_focus;
         self.work_on_question();
     }
