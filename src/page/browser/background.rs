@@ -1,4 +1,4 @@
-//! Takes turns at long jobs between the browser's frames. There is one queue, so two jobs never block the page together.
+//! Takes turns at long jobs between the browser's frames. They share one queue, so only one at a time blocks the page.
 
 use super::platform;
 use crate::page::state::TURN_MILLISECONDS;

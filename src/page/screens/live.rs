@@ -99,7 +99,7 @@ fn log_hint(controller: &RunController, page: &PageState) -> Html {
     button("primary", label, gives(controller, command))
 }
 
-/// The button may vanish with its command. The keyboard then goes on at the next one, and Space still pauses for a mouse.
+/// The button may vanish with its command. The focus then moves to the next one. After a click, Space still pauses.
 fn gives(controller: &RunController, command: Command) -> Callback<MouseEvent> {
     let controller = controller.clone();
     Callback::from(move |event: MouseEvent| {
