@@ -112,6 +112,13 @@ catalogue! {
 }
 
 catalogue! {
+    /// For a failing run that the checker has found.
+    pub struct FailureLabels {
+        explain: "Show why" | "查看原因",
+    }
+}
+
+catalogue! {
     /// Each continues [`ChainLabels::before`].
     pub struct VerdictSteps {
         was_free: "it was free to propose “{value}”." | "它可以提议“{value}”。",

@@ -94,7 +94,6 @@ catalogue! {
         guessed_right: "You guessed right." | "你猜对了。",
         guessed_wrong: "That isn’t what you guessed." | "与你的猜测不同。",
         guessed_open: "This doesn’t settle your guess." | "你的猜测尚无定论。",
-        explain: "Show why" | "查看原因",
         play: "Play it" | "播放此运行",
         link: "Link to this schedule" | "此调度的链接",
         steps: "The steps" | "各个步骤",

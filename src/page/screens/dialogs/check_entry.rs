@@ -20,6 +20,7 @@ use paxos_engine::sim::Moment;
 use paxos_engine::specs::ProtocolName;
 use paxos_engine::world::Property;
 use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::chain::FailureLabels;
 use paxos_presentation::i18n::check::CheckerWords;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::naming::{property_name, with_thousands_separators};
@@ -411,7 +412,7 @@ pub(super) fn failure_buttons(props: &DialogProps, words: &CheckerWords, link: &
     let onclick = opener(props, link, |controller| controller.ask_why(Question::Failure));
     html! {
         <>
-            <button type="button" class="button primary" {onclick}>{words.explain}</button>
+            <button type="button" class="button primary" {onclick}>{FailureLabels::of(props.lang).explain}</button>
             {play_button(props, words, link, "", None)}
         </>
     }
