@@ -98,6 +98,7 @@ async fn a_pasted_configuration_fills_the_form(fixture: Fixture) -> Result<()> {
 async fn one_tap_crashes_or_cuts_off_a_site(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     page.drop_file("paxos 1\nnodes 5\nsite east n1 n2\nsite west n3 n4 n5").await?;
+    page.click("button", "Stage").await?;
     page.find("button", "Site east").await?;
     expect_no_violation(&page, "with sites").await?;
     click_center(&page, "[aria-label='Site west']").await?;
