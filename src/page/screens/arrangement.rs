@@ -25,7 +25,7 @@ pub struct Arrangement {
     /// The user's choice, on a screen that offers one.
     chosen: Option<Panels>,
     is_wide: bool,
-    /// Whether the flow has so many lanes that it needs more room.
+    /// Whether the flow has too many lanes to fit below the stage.
     is_crowded: bool,
 }
 

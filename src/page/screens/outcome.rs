@@ -95,7 +95,8 @@ pub fn with_last_outcome(controller: &RunController, page: &PageState, event: Ht
         return html! { <p class="commentary">{event}</p> };
     }
     let outline = Shared::from(controller.read(Session::outline));
-    let (position, is_playing) = (page.shown.view.position, page.playing);
+    let position = page.shown.view.position;
+    let is_playing = page.playing;
     part::panels(|| {
         html! { <LastOutcome controller={controller.clone()} {outline} {position} {is_playing} lang={page.lang}>{event}</LastOutcome> }
     })

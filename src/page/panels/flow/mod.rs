@@ -54,7 +54,7 @@ pub(crate) struct FlowRun {
     pub hides_rest: bool,
     /// Present if the user may edit the run.
     pub previewer: Option<Shared<Previewer>>,
-    /// Why nobody can edit the run. A frame or a question may forbid it too.
+    /// The reason why the run cannot be edited. A read-only frame has no previewer either, but gives no reason.
     pub fixity: Option<Fixity>,
     pub story: Vec<StoryLabel>,
 }

@@ -419,7 +419,9 @@ pub(super) fn failure_buttons(props: &DialogProps, words: &CheckerWords, link: &
 }
 
 fn opener(props: &DialogProps, link: &str, then: fn(&RunController)) -> Callback<MouseEvent> {
-    let (controller, on_close, link) = (props.controller.clone(), props.on_close.clone(), link.to_owned());
+    let controller = props.controller.clone();
+    let on_close = props.on_close.clone();
+    let link = link.to_owned();
     Callback::from(move |_| {
         if let (Some(session), _) = open_link(&link, false) {
             on_close.emit(());

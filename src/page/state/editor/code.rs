@@ -110,7 +110,8 @@ impl AppState {
     /// Opens the failing run of a test, with its chain. Without one, a level returns to its sample run.
     pub(super) fn show_failure(&mut self, failing: Option<Scenario>) {
         self.page.dialog = None;
-        let (has_failed, shown) = (failing.is_some(), self.run.id());
+        let has_failed = failing.is_some();
+        let shown = self.run.id();
         match (self.page.screen.level(), failing) {
             // The tested code would replace what the learner has typed since.
             (Some(_), _) if self.run.writing.unplayed.is_some() => {}

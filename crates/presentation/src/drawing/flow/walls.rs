@@ -56,7 +56,8 @@ fn walled_lanes(lanes: &[NodeId], cuts: &[(NodeId, NodeId)]) -> Vec<RangeInclusi
     let servers = &lanes[first..];
     let mut groups: Vec<usize> = (0..servers.len()).collect();
     for (one, other) in (0..servers.len()).flat_map(|one| (0..one).map(move |other| (one, other))) {
-        let (from, to) = (groups[one], groups[other]);
+        let from = groups[one];
+        let to = groups[other];
         if from != to && !is_cut(servers[one], servers[other]) {
             groups.iter_mut().filter(|group| **group == from).for_each(|group| *group = to);
         }
@@ -80,7 +81,8 @@ impl Layout {
             let gap = neighbour.map_or(0.0, |other| (other - lanes[lane]).abs() - self.frame.thickness);
             lanes[lane] + sign * (self.frame.thickness / 2.0 + (0.3 * gap).clamp(2.0, MAX_CLEARANCE))
         };
-        let (first, last) = (*wall.lanes.start(), *wall.lanes.end());
+        let first = *wall.lanes.start();
+        let last = *wall.lanes.end();
         [side(first, first.checked_sub(1).map(|before| &lanes[before]), -1.0), side(last, lanes.get(last + 1), 1.0)]
     }
 
@@ -117,7 +119,8 @@ impl Layout {
     pub(super) fn paint_wall(&self, wall: &Wall, window: &Range<f64>, is_ahead: bool, sheet: &mut Sheet) {
         let frame = &self.frame;
         let [start, end] = self.ends(wall);
-        let (from, to) = (start.max(window.start), end.min(window.end));
+        let from = start.max(window.start);
+        let to = end.min(window.end);
         if from >= to {
             return;
         }
