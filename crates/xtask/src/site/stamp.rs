@@ -150,12 +150,19 @@ fn bundle(folder: &Path) -> Result<String> {
     Ok(id)
 }
 
+/// Moves the imported sheets into this one.
 fn inline_imports(sheet: &str, folder: &Path) -> Result<String> {
     let inline = |line: &str| match line.strip_prefix("@import \"").and_then(|rest| rest.strip_suffix("\";")) {
-        Some(file) => files::read_text(folder.join(file)),
+        Some(file) => take_text(&folder.join(file)),
         None => Ok(format!("{line}\n")),
     };
     sheet.lines().map(inline).collect()
+}
+
+fn take_text(file: &Path) -> Result<String> {
+    let text = files::read_text(file)?;
+    std::fs::remove_file(file)?;
+    Ok(text)
 }
 
 fn refuse_other_builds(id: &str) -> String {
