@@ -37,13 +37,13 @@ const STORED: &str = concat!(include_str!("weight.js"), "return allStored()");
 const WAYS: [(&str, &str, &str, &str, u64); 9] = [
     ("the article's first picture", "articles/zookeeper.html", "", POSTER, 40),
     ("a gallery link's first picture", "index.html", "#raft-election", POSTER, 40),
-    ("the welcome screen can be read", "index.html", "", READABLE, 19),
-    ("a frame with five Raft servers plays", "embed.html", RAFT, PLAYABLE, 665),
+    ("the welcome screen can be read", "index.html", "", READABLE, 18),
+    ("a frame with five Raft servers plays", "embed.html", RAFT, PLAYABLE, 650),
     ("the same run plays as a link", "index.html", RAFT, PLAYABLE, 750),
     ("lesson 1.1 plays", "index.html", "#course/two-answers", PLAYABLE, 880),
     ("the article's first figure plays", "articles/zookeeper.html", "", PLAYABLE, 850),
-    ("level 1 plays", "index.html", "#course/level-01-majority", PLAYABLE, 1_520),
-    ("all that is stored for offline use", "manual/", "", STORED, 4_700),
+    ("level 1 plays", "index.html", "#course/level-01-majority", PLAYABLE, 1_500),
+    ("all that is stored for offline use", "manual/", "", STORED, 4_600),
 ];
 
 /// `e2e weight`. Returns whether every way is within its limit.

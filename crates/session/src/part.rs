@@ -27,6 +27,8 @@ macro_rules! gates {
 gates! {
     /// The course's texts and screens, and the panel of an exercise.
     course,
+    /// A second run beside the first, and their differences.
+    comparison,
     /// The narrator of a run with questions, and the search for their flaws.
     questions,
     /// The flow with its edits and previews, and the rows above a live or a shared run.

@@ -7,6 +7,7 @@ use paxos_engine::node::ContractError;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::code::located_error_text;
 use paxos_presentation::i18n::testing::LevelWords;
+use paxos_session::part;
 use yew::{Html, Properties, component, html, use_mut_ref};
 
 #[derive(Properties, PartialEq)]
@@ -41,7 +42,7 @@ pub fn CodeWarning(CodeWarningProps { controller, code, position, lang }: &CodeW
     html! {
         <div class="alert alert-failed" role="status">
             <button type="button" onclick={controller.callback(|it| it.dispatch(EditorAction::OpenCode))}>
-                {icon(Icon::Warning)}<span>{located_error_text(*lang, warning)}</span>{" "}
+                {icon(Icon::Warning)}<span>{part::protocol::script(|| located_error_text(*lang, warning))}</span>{" "}
                 <u>{LevelWords::of(*lang).show_code}</u>
             </button>
         </div>

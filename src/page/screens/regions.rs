@@ -111,7 +111,8 @@ impl Regions {
         let with_tools = &|sides| if hint.is_some() { self.with_tools(page, hint.clone(), sides) } else { sides };
         let (on_command, refusal) = (self.on_command.clone(), (*self.refusal).clone());
         let (controller, debounced, read_only) = (&self.controller, &*self.debounced, self.read_only);
-        stages(&StagesProps { controller, page, debounced, on_command, refusal, read_only, with_tools }, beside)
+        let props = StagesProps { controller, page, debounced, on_command, refusal, read_only, with_tools };
+        part::comparison(|| stages(&props, beside))
     }
 
     pub fn log_panel(&self, page: &PageState) -> LogPanelProps {

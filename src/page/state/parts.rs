@@ -14,11 +14,12 @@ use paxos_session::scenario::link::{self, ShortAddress};
 use std::ops::BitOr;
 
 /// The parts besides the protocols.
-const NAMES: [&str; 12] = [
+const NAMES: [&str; 13] = [
     "flow",
     "panels",
     "page",
     "gallery",
+    "comparison",
     "questions",
     "course",
     "contents",
@@ -68,8 +69,10 @@ impl PartSet {
     }
 
     pub fn of_scenario(scenario: &Scenario) -> Self {
-        let beside = scenario.settings.comparison_settings().map_or(Self::NONE, |it| Self::of_protocol(it.protocol));
-        let questions = Self::named(["questions"]).when(scenario.asks_anything());
+        let compared = |protocol| Self::named(["comparison"]) | Self::of_protocol(protocol);
+        let beside = scenario.settings.comparison_settings().map_or(Self::NONE, |it| compared(it.protocol));
+        // A wrong answer's detour is a comparison run.
+        let questions = Self::named(["comparison", "questions"]).when(scenario.asks_anything());
         Self::of_protocol(scenario.settings.protocol)
             | beside
             | questions
@@ -102,7 +105,7 @@ impl PartSet {
 
     /// The editor while it shows only code, which cannot choose another protocol.
     pub fn of_code_editor() -> Self {
-        Self::named(["editor", "gallery", "questions", "course"]) | Self::of_protocol(ProtocolName::of_code())
+        Self::named(["editor", "gallery", "comparison", "questions", "course"]) | Self::of_protocol(ProtocolName::of_code())
     }
 
     fn of_course_screen(screen: CourseScreen) -> Self {
@@ -136,7 +139,7 @@ impl PartSet {
         }
         let screen = CourseScreen::from_fragment(fragment)?;
         let saved = visit.saved_run.as_ref().and_then(|run| Self::of_link(&run.link, loaded));
-        Some(Self::of_course_screen(screen) | Self::named(["questions"]) | saved.unwrap_or(Self::NONE))
+        Some(Self::of_course_screen(screen) | Self::named(["comparison", "questions"]) | saved.unwrap_or(Self::NONE))
     }
 
     /// An empty run of the default protocol stands in for one with stuck code.

@@ -5,7 +5,8 @@ pub fn abridged(text: &str, fits: impl Fn(&str) -> bool) -> Option<String> {
     forms(text).into_iter().find(|form| !form.is_empty() && !form.ends_with(':') && fits(form))
 }
 
-/// Returns the text and its shorter forms, the most telling first.
+/// Returns the text and its shorter forms, the most telling first. Only ASCII letters change their case, because
+/// Unicode's tables would add 5 KB to every frame.
 fn forms(text: &str) -> Vec<String> {
     let mut forms = vec![text.to_owned()];
     let words: Vec<&str> = text.split_whitespace().collect();
@@ -15,7 +16,7 @@ fn forms(text: &str) -> Vec<String> {
             forms.extend([format!("{} {path}", words[0]), format!("{} {name}", words[0])]);
         }
         // A path alone reads as a new znode, so any other request keeps its verb.
-        if words[0] == *path || words[0].to_lowercase().starts_with("create") {
+        if words[0] == *path || words[0].to_ascii_lowercase().starts_with("create") {
             forms.extend([(*path).to_owned(), name]);
         }
     }
@@ -23,9 +24,9 @@ fn forms(text: &str) -> Vec<String> {
     if let [word] = words[..] {
         match word.split_once('=') {
             Some((key, value)) => forms.extend([value.to_owned(), key.to_owned()]),
-            None if word.contains(char::is_lowercase) => forms.extend(last_capitalized(word).map(str::to_lowercase)),
+            None if word.contains(char::is_lowercase) => forms.extend(last_capitalized(word).map(str::to_ascii_lowercase)),
             // Small letters are narrower.
-            None => forms.push(word.to_lowercase()),
+            None => forms.push(word.to_ascii_lowercase()),
         }
     }
     forms

@@ -396,7 +396,7 @@ impl Session {
     /// Moves the comparison run to the current tick.
     fn sync_comparison(&mut self) {
         if let Some(mut other) = self.comparison.take() {
-            other.follow(self);
+            crate::part::comparison(|| other.follow(self));
             self.comparison = Some(other);
         }
     }

@@ -25,7 +25,8 @@ pub(crate) fn with_comparison(
         return shown;
     }
     let source = Rc::new(ComparisonHistory(session.clone()));
-    let beside = build_comparison(&running, source, &shown, stamp, old.and_then(|old| old.beside.as_deref()));
+    let old = old.and_then(|old| old.beside.as_deref());
+    let beside = paxos_session::part::comparison(|| build_comparison(&running, source, &shown, stamp, old));
     DisplayedRun { beside, ..shown }
 }
 

@@ -122,7 +122,7 @@ fn fitted_apart(text: &str, shared: usize, size: f64, width: f64) -> String {
     let difference = text[shared..].split(SEPARATORS).find(|part| !part.is_empty()).unwrap_or_default();
     let start = text.len() - text[shared..].trim_start_matches(SEPARATORS).len();
     let word = &text[text[..start].rfind(SEPARATORS).map_or(0, |at| at + 1)..start + difference.len()];
-    let differs = |form: &str| form.to_lowercase().contains(&difference.to_lowercase());
+    let differs = |form: &str| form.to_ascii_lowercase().contains(&difference.to_ascii_lowercase());
     let whole_parts = abridged(text, |form| differs(form) && fits(form)).or_else(|| abridged(word, fits));
     let is_legible = |cut: &String| cut.trim_matches('…').chars().count() >= MIN_FRAGMENT_LETTERS;
     whole_parts.or_else(|| Some(cut_apart(text, shared, size, width)).filter(is_legible)).unwrap_or_default()
