@@ -130,9 +130,7 @@ fn bundle(folder: &Path) -> Result<String> {
         files::write(&file, editor::minified(&file, &["--bundle", &format!("--format={format}")])?)?;
     }
     BUNDLED_MODULES.iter().try_for_each(|module| std::fs::remove_file(www.join(format!("{module}.js"))))?;
-    for sheet in ["style.css", "rest.css"] {
-        files::edit(&www.join(sheet), |text| inline_imports(text, &www))?;
-    }
+    inline_imports(&www)?;
     let address = pages::address()?.unwrap_or_default();
     let pages = files::find(folder, "html");
     let texts = Texts::read(Path::new("."))?;
@@ -150,19 +148,19 @@ fn bundle(folder: &Path) -> Result<String> {
     Ok(id)
 }
 
-/// Moves the imported sheets into this one.
-fn inline_imports(sheet: &str, folder: &Path) -> Result<String> {
-    let inline = |line: &str| match line.strip_prefix("@import \"").and_then(|rest| rest.strip_suffix("\";")) {
-        Some(file) => take_text(&folder.join(file)),
-        None => Ok(format!("{line}\n")),
-    };
-    sheet.lines().map(inline).collect()
-}
-
-fn take_text(file: &Path) -> Result<String> {
-    let text = files::read_text(file)?;
-    std::fs::remove_file(file)?;
-    Ok(text)
+/// Moves each imported style sheet into those that import it.
+fn inline_imports(folder: &Path) -> Result<()> {
+    let mut imported = std::collections::BTreeSet::new();
+    for sheet in ["style.css", "rest.css", "data.css"].map(|name| folder.join(name)) {
+        let mut inlined = String::new();
+        for line in files::read_text(&sheet)?.lines() {
+            let file = line.strip_prefix("@import \"").and_then(|rest| rest.strip_suffix("\";")).map(|it| folder.join(it));
+            inlined += &file.as_ref().map_or_else(|| Ok(format!("{line}\n")), files::read_text)?;
+            imported.extend(file);
+        }
+        files::write(&sheet, inlined)?;
+    }
+    Ok(imported.iter().try_for_each(std::fs::remove_file)?)
 }
 
 fn refuse_other_builds(id: &str) -> String {
