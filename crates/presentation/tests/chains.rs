@@ -155,8 +155,9 @@ impl Witness<'_> {
             Fact::Denies { ballot, objection } => {
                 self.has_answered_or_sent(Kind::Deny, *ballot) && self.objects(*objection)
             }
-            Fact::Prefers { candidate, .. } => {
-                self.sends(|it| it.content.vote.is_some_and(|(_, it)| it.leader == *candidate))
+            Fact::Prefers { candidate, is_newer } => {
+                (*is_newer || *candidate > node)
+                    && self.sends(|it| it.content.vote.is_some_and(|(_, it)| it.leader == *candidate))
             }
             Fact::Elected { ballot, voters } => {
                 self.leads(*ballot) && voters.iter().all(|voter| *voter == node || self.is_supported(*voter, *ballot))

@@ -48,7 +48,8 @@ fn read_reason(reason: &Reason, reader: &mut Reader<'_, '_>) {
         Reason::Looks { cause: ElectionCause::NoQuorum { .. }, .. } => reader.note(Fact::Looks { lost: None }),
         Reason::TakesVote { vote, before, .. } => {
             let is_newer = (vote.epoch, vote.zxid) > (before.epoch, before.zxid);
-            if is_newer || vote > before {
+            // A reader would compare "higher" with the node's own id too.
+            if is_newer || (vote > before && vote.leader > reader.node) {
                 reader.note(Fact::Prefers { candidate: vote.leader, is_newer });
             }
         }
@@ -92,7 +93,10 @@ pub(super) fn grounds_in_broadcast(step: &Step, record: &Record<'_>) -> Vec<Step
             let prefers = |it: &&Step| matches!(it.fact, Fact::Prefers { candidate, .. } if candidate == step.node);
             let joins = |it: &&Step| it.node == step.node && matches!(it.fact, Fact::Looks { .. } | Fact::Restarts);
             let own = |is_wanted: fn(&Fact) -> bool| record.last_of(step.node, event, is_wanted);
-            let reasons = election().rfind(prefers).into_iter().chain(election().find(joins)).cloned();
+            let by_history =
+                election().filter(prefers).rfind(|it| matches!(it.fact, Fact::Prefers { is_newer: true, .. }));
+            let reasons =
+                by_history.or_else(|| election().rfind(prefers)).into_iter().chain(election().find(joins)).cloned();
             let synchronized = own(|fact| matches!(fact, Fact::HasSynchronized(_)));
             let named = own(|fact| *fact == Fact::IsNamed);
             let since = named.as_ref().map_or(0, |it| it.event);
