@@ -53,6 +53,7 @@
 //! | comparison run, `beside` | a second run of the same commands, with another protocol or mistake |
 //! | outcome, chain | what a run achieves, such as a chosen value or a leader, and the few steps that it rests on |
 //! | move, goal | in an exercise, a learner's command and an expectation to meet |
+//! | puzzle, budget, try | an exercise whose moves are edits, how many it allows, and one set of them |
 //! | tour, stop, detour | a run with questions, a point where it waits, and a wrong answer's mistake played beside it |
 //! | token, hull, ladder | on the stage: a message, an outline around nodes, and the votes reported to a proposer |
 //!

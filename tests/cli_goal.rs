@@ -71,3 +71,27 @@ fn the_limits_are_stated_in_the_terms_of_the_protocol() {
         assert!(stdout.contains(limit) && !stdout.contains("ballots"), "{stdout}");
     }
 }
+
+#[test]
+fn a_puzzle_is_searched_by_its_edits() {
+    const PUZZLE: &str = include_str!("../crates/presentation/src/course/puzzles/green-wins.paxos");
+    let found = check(PUZZLE, &[]);
+    assert!(found.stdout.contains("with 1 edit") && found.stdout.contains("lose n1->n2 accept"), "{}", found.stdout);
+    let both = format!("{PUZZLE}expect chosen \"blue\"");
+    let none = check(&both, &[]);
+    assert_eq!(none.status, Some(EXPECTATION_FAILED));
+    assert!(
+        none.stdout.contains("It tried dropping each message") && none.stdout.contains("says “drops 1”"),
+        "{}",
+        none.stdout
+    );
+    for (text, flaw) in [
+        (PUZZLE.to_owned(), None),
+        (both, Some("no-solution")),
+        (PUZZLE.replace("drops 1", "drops 2"), Some("shorter-solution")),
+    ] {
+        let played = run_cli_with(&["run", "-", "--json"], text.as_bytes());
+        assert_eq!(one_object(&played.stdout)["flaws"][0]["kind"].as_str(), flaw, "{}", played.stdout);
+        assert_eq!(played.status == Some(SUCCESS), flaw.is_none());
+    }
+}

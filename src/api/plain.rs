@@ -19,7 +19,7 @@ use paxos_engine::node::{NodeId, Slot, Vote};
 use paxos_engine::specs::ProtocolName;
 use paxos_protocols::with_protocol;
 use paxos_session as session;
-use paxos_session::{DeliveryObstacle, scenario};
+use paxos_session::DeliveryObstacle;
 use proof::{CastVoteObject, ProofObject};
 use serde::Serialize;
 
@@ -406,7 +406,7 @@ impl From<&session::ExpectationView> for ExpectationObject {
             line: expectation.line,
             text: expectation.text.clone(),
             held: expectation.held,
-            beside: matches!(expectation.expectation, scenario::Expectation::Beside(_)),
+            beside: expectation.expectation.is_beside(),
         }
     }
 }

@@ -11,3 +11,4 @@ mod exercises;
 mod explain_raft;
 mod lab;
 mod marking;
+mod puzzles;

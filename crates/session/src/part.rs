@@ -35,6 +35,8 @@ gates! {
     flow,
     /// *Why*, a node's menu and the small dialogs, which a frame or a lesson loads on request.
     panels,
+    /// The screen of a puzzle, its search, and the texts of the built-in ones.
+    puzzles,
     /// What the whole page has around the stage.
     page,
     /// The gallery's texts.

@@ -18,7 +18,7 @@ pub fn code_warning(warning: &ContractError) -> String {
 /// Explains why an expectation failed after `position` events.
 pub fn failure(expected: &ExpectationView, session: &Session, position: usize) -> String {
     let (expectation, run) = match (&expected.expectation, session.comparison()) {
-        (Expectation::Beside(inner), Some(comparison)) => (&**inner, comparison),
+        (both @ Expectation::Beside(inner), Some(comparison)) if both.is_beside() => (&**inner, comparison),
         (expectation, _) => (expectation, session),
     };
     match expectation {

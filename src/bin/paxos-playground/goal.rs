@@ -12,6 +12,8 @@ use paxos_playground::engine::search::SearchBudget;
 use paxos_playground::protocols::{BudgetUnit, ProtocolName};
 use paxos_playground::scenario::{format, format_expectation, quoted};
 use paxos_playground::session::{CheckFrom, GoalOptions, GoalScope, GoalSearch, GoalVerdict, Session};
+use paxos_presentation::i18n::{Lang, puzzles};
+use paxos_session::scenario::EditBudget;
 use serde::Serialize;
 
 /// The number of states to explore between checks of time and memory.
@@ -37,6 +39,8 @@ struct GoalReport {
     /// What the exercise says after `moves`, if the search has shown that to be wrong.
     #[serde(skip)]
     wrong_moves: Option<String>,
+    #[serde(skip)]
+    budget: Option<EditBudget>,
 }
 
 pub fn check_goals(
@@ -93,7 +97,9 @@ impl GoalReport {
             GoalVerdict::Reached(solution) => ("holds", Some(solution.moves.clone()), solution.is_shortest),
             GoalVerdict::Unreachable => ("violated", None, false),
             GoalVerdict::Undecided => {
-                let model = session.model_solution().and_then(|model| session.rest_of_solution(&model));
+                let rest =
+                    |model: Vec<_>| if session.has_puzzle() { Some(model) } else { session.rest_of_solution(&model) };
+                let model = session.model_solution().and_then(rest);
                 (if model.is_some() { "holds" } else { "stopped" }, model, false)
             }
         };
@@ -106,6 +112,8 @@ impl GoalReport {
                 (order.is_lt() || (order.is_gt() && shortest)).then(|| stated.to_string())
             }
         });
+        let budget = session.scenario().body.iter().find_map(|line| line.what.budget());
+        let protocol = session.scenario().settings.protocol;
         Self {
             verdict,
             property: "goal",
@@ -115,11 +123,12 @@ impl GoalReport {
             script: moves.as_ref().map(|moves| search.script(moves)),
             shortest,
             model_solution: moves.is_some() && *search.verdict() == GoalVerdict::Undecided,
-            allowed: allowed(search.scope(), session.scenario().settings.protocol),
+            allowed: budget.map_or_else(|| allowed(search.scope(), protocol), |budget| budget.to_string()),
             seconds,
             scenario: moves.and_then(|moves| search.replay(&moves)).map(|scenario| format(&scenario)),
             is_unreachable,
             wrong_moves,
+            budget,
         }
     }
 
@@ -130,6 +139,10 @@ impl GoalReport {
             Some(_) if self.model_solution => {
                 format!("The search found nothing, but the model solution takes {moves}:")
             }
+            Some(edits) if self.budget.is_some() => {
+                format!("The goal is reached with {}, and no try with fewer reaches it:", counted(edits, "edit"))
+            }
+            None if self.is_unreachable && self.budget.is_some() => "No try reaches the goal.".to_owned(),
             Some(_) if self.shortest => format!("The goal is reached in {moves}, and no fewer:"),
             Some(_) => format!("The goal is reached in {moves}; fewer might do:"),
             None if self.is_unreachable => "The goal is unreachable: no allowed state meets it.".to_owned(),
@@ -143,7 +156,19 @@ impl GoalReport {
         let mut text =
             format!("{}\n{}", paint(style, &verdict), self.script.as_deref().map(numbered).unwrap_or_default());
         if let Some(stated) = &self.wrong_moves {
-            text += &format!("{}\n", paint(CAUTION, &format!("But the exercise says “moves {stated}”.")));
+            let warning = match self.budget {
+                Some(_) if stated == "none" => "But the puzzle says “impossible”.".to_owned(),
+                Some(budget) => format!("But the puzzle says “{budget}”."),
+                None => format!("But the exercise says “moves {stated}”."),
+            };
+            text += &format!("{}\n", paint(CAUTION, &warning));
+        }
+        if let Some(budget) = &self.budget {
+            let (goals, tries, time) = (self.goals.join("; "), grouped(self.states), duration(self.seconds));
+            let scope =
+                if self.is_unreachable { format!(" {}", puzzles::scope(Lang::En, budget)) } else { String::new() };
+            return text
+                + &format!("Goal: {goals}.\nAllowed: {budget}.\nThe search made {tries} tries in {time}.{scope}\n");
         }
         let (goals, states) = (self.goals.join("; "), counted(self.states as usize, "state"));
         text + &format!(

@@ -114,7 +114,7 @@ fn play_with(scenario: Scenario, detail: Detail, play_out: impl Fn(&mut Session)
         expectations: Vec::new(),
         notes: Vec::new(),
         has_refused_line: false,
-        review: ReviewReport::new(&review, &session.scenario().settings),
+        review: ReviewReport::new(&review, &session),
         asks_for_violation: asked.any(|asked| asked.is_violation()),
     };
     let sections: Vec<u32> = session.scenario().branches.iter().map(|section| section.line).collect();

@@ -1,9 +1,12 @@
 //! Formats a scenario's judged questions and exercise for `run`, as text and as JSON.
 
-use super::report::counted;
+use super::report::{counted, grouped};
 use paxos_playground::i18n::{Lang, facts};
 use paxos_playground::scenario::{Settings, format_expectation};
-use paxos_playground::session::{AnswerView, ExerciseView, Flaw, QuestionView, Review};
+use paxos_playground::session::{AnswerView, ExerciseView, Flaw, QuestionView, Review, Session};
+use paxos_session::Slice;
+use paxos_session::puzzles::{PuzzleSearch, PuzzleVerdict};
+use paxos_session::scenario::EditBudget;
 use serde::Serialize;
 
 /// The fields that `--json` adds for a scenario with `ask` lines.
@@ -41,6 +44,19 @@ struct ExerciseReport {
     untouched: AttemptReport,
     solutions: Vec<AttemptReport>,
     attempt: Option<AttemptReport>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    puzzle: Option<PuzzleReport>,
+}
+
+#[derive(Clone, Serialize)]
+struct PuzzleReport {
+    budget: String,
+    tries: usize,
+    /// Whether the search has tried all that it can.
+    complete: bool,
+    /// The number of shortest solutions, and the number of edits in each.
+    solutions: usize,
+    edits: Option<usize>,
 }
 
 #[derive(Clone, Serialize)]
@@ -60,8 +76,12 @@ pub struct FlawReport {
 }
 
 impl ReviewReport {
-    /// Returns `None` if the scenario asks nothing.
-    pub fn new(review: &Review, settings: &Settings) -> Option<Self> {
+    /// Returns `None` if the scenario asks nothing. Also searches the edits of a puzzle.
+    pub fn new(review: &Review, run: &Session) -> Option<Self> {
+        let settings = &run.scenario().settings;
+        let mut search = PuzzleSearch::new(&run.untouched()).filter(|_| review.untouched.is_some());
+        search.iter_mut().for_each(|search| _ = search.advance(&mut Slice::endless()));
+        let budget = run.scenario().body.iter().find_map(|line| line.what.budget());
         let flaw = |Flaw { line, kind, text }| FlawReport { line, kind, text };
         let exercise = |untouched: &ExerciseView| ExerciseReport {
             line: untouched.line,
@@ -72,11 +92,18 @@ impl ReviewReport {
             untouched: AttemptReport::new(None, untouched),
             solutions: review.solutions.iter().map(|(branch, end)| AttemptReport::new(Some(branch + 1), end)).collect(),
             attempt: review.attempt.as_ref().map(|end| AttemptReport::new(None, end)),
+            puzzle: search.as_ref().zip(budget).map(|(search, budget)| PuzzleReport::new(search, &budget)),
         };
         (*review != Review::default()).then(|| Self {
             questions: review.questions.iter().map(|question| QuestionReport::new(question, settings)).collect(),
             exercise: review.untouched.as_ref().map(exercise),
-            flaws: review.flaws.iter().cloned().map(flaw).collect(),
+            flaws: review
+                .flaws
+                .iter()
+                .cloned()
+                .chain(search.as_ref().and_then(|it| it.flaw(review)))
+                .map(flaw)
+                .collect(),
         })
     }
 
@@ -97,8 +124,30 @@ impl ReviewReport {
                 Some(branch) => format!("    model solution in branch {branch}: {}", result(attempt)),
                 None => format!("    the learner’s moves: {}", result(attempt)),
             }));
+            lines.extend(exercise.puzzle.iter().map(PuzzleReport::line));
         }
         lines
+    }
+}
+
+impl PuzzleReport {
+    fn new(search: &PuzzleSearch, budget: &EditBudget) -> Self {
+        Self {
+            budget: budget.to_string(),
+            tries: search.tries(),
+            complete: search.verdict() != Some(PuzzleVerdict::Undecided),
+            solutions: search.solutions().len(),
+            edits: search.solutions().first().map(|solution| solution.moves.len()),
+        }
+    }
+
+    fn line(&self) -> String {
+        let found = match self.edits {
+            Some(edits) => format!("{} with {}", counted(self.solutions, "solution"), counted(edits, "edit")),
+            None if self.complete => "no solution".to_owned(),
+            None => "no solution before the search gave up".to_owned(),
+        };
+        format!("    searched “{}”: {found}, in {} tries", self.budget, grouped(self.tries as u64))
     }
 }
 

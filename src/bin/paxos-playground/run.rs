@@ -126,7 +126,7 @@ impl RunArgs {
         };
         let mut played = play(located.scenario.clone(), Detail { transcript, has_chains: self.why });
         if let Some(run) = &located.linked_run {
-            played.review = ReviewReport::new(&run.review(), &located.scenario.settings);
+            played.review = ReviewReport::new(&run.review(), run);
         }
         played
     }

@@ -11,6 +11,7 @@ use super::guide;
 use super::header::{HeaderProps, header, run_bar};
 use super::keyboard::use_keyboard;
 use super::lecture::lecture;
+use super::puzzle::puzzle;
 use super::regions::{Regions, active_lab_chips, use_later_part, use_panel, use_panels, use_part, use_regions};
 use super::welcome::use_welcome;
 use crate::page::browser::loader;
@@ -23,7 +24,7 @@ use crate::page::effects::RunController;
 use crate::page::effects::hooks::{in_one_frame, use_playground};
 use crate::page::panels::protocol::below_stage;
 use crate::page::state::parts::PartSet;
-use crate::page::state::route::Screen;
+use crate::page::state::route::{CourseScreen, Screen};
 use crate::page::state::workbench::Picture;
 use crate::page::state::{EditorAction, PageState, PauseReason};
 use paxos_presentation::course::Panel;
@@ -62,9 +63,10 @@ pub fn App() -> Html {
     let flow_in = |picture| (arrangement.picture == picture).then(flow_or_room);
     let has_dock = arrangement.picture != Picture::Stage && can_ask_why(&controller, &page);
     use_later_part("panels");
+    let is_puzzle = screen.has_stage() && controller.read(Session::has_puzzle);
     let class = classes!(
         "app",
-        screen_class(screen),
+        if is_puzzle { Some("in-puzzle") } else { screen_class(screen) },
         arrangement.classes(),
         has_dock.then_some("has-dock"),
         editor.map(|_| "is-writing")
@@ -78,7 +80,12 @@ pub fn App() -> Html {
             if let Some(editor) = editor {
                 {part::editor(|| editor_pane(&controller, &page, editor))}
             }
-            if screen.has_stage() {
+            if is_puzzle {
+                <main class="stage-area">
+                    {verdict::alerts(&controller, &page)}
+                    {puzzle(&regions, &page)}
+                </main>
+            } else if screen.has_stage() {
                 {stage(&regions, &page, arrangement, flow_in(Picture::Flow))}
                 <Announcer shown={regions.debounced.clone()} playing={page.playing} notice={page.notice.clone()} lang={page.lang}
                     skips_events={page.stage_scope() == StageScope::Values && screen.narrated().is_some()} />
@@ -88,7 +95,7 @@ pub fn App() -> Html {
             }
             {(*panel).clone()}
             {flow_in(Picture::Both).unwrap_or_default()}
-            if screen.shows(Panel::Transport) {
+            if screen.shows(Panel::Transport) && !is_puzzle {
                 {transport(&TransportProps::new(&controller, &page))}
             }
             {in_one_frame(&controller, &page)}
@@ -121,6 +128,9 @@ fn top(controller: &RunController, page: &PageState, arrangement: Arrangement) -
         Screen::Welcome => Html::default(),
         Screen::Playground => header(&props, page, arrangement),
         Screen::Plan => part::tools(|| super::plan::screen(controller, page)),
+        Screen::Course(screen @ (CourseScreen::Puzzle(_) | CourseScreen::Puzzles)) => {
+            part::puzzles(|| super::puzzle::top(controller, screen, page.lang))
+        }
         Screen::Course(screen) => part::course(|| course::content(&props, page, screen)),
     }
 }

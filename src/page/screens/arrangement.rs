@@ -39,6 +39,16 @@ pub fn use_arrangement(controller: &RunController, page: &PageState) -> Arrangem
         move || drop(listener)
     });
     let (screen, is_wide) = (page.screen, *is_wide);
+    if controller.read(paxos_session::Session::has_puzzle) {
+        return Arrangement {
+            picture: Picture::Stage,
+            why: false,
+            log: false,
+            chosen: None,
+            is_wide,
+            is_crowded: false,
+        };
+    }
     if page.lecture || (screen != Screen::Playground && screen.level().is_none()) {
         let picture = if screen.shows(Panel::Diagram) && !page.lecture { Picture::Both } else { Picture::Stage };
         let why = screen.shows(Panel::Why) && (page.is_why_open || screen.narrated().is_none());

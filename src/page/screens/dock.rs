@@ -118,7 +118,7 @@ impl DockPainter<'_> {
         html! {
             <>
                 <h2 class="visually-hidden">{title(inquiry, self.writer)}</h2>
-                <ol>{for chain.links.iter().enumerate().map(|(index, link)| self.step(index, link, link.step != chain.outcome))}</ol>
+                <ol>{for chain.links.iter().enumerate().map(|(index, link)| self.step(index, link, link.step != chain.outcome && !inquiry.is_sealed))}</ol>
             </>
         }
     }

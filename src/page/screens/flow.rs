@@ -90,7 +90,7 @@ fn horizon(controller: &RunController, page: &PageState) -> Option<Moment> {
 }
 
 /// Returns `None` for a run that is too long to be played ahead.
-fn with_future(outline: &Shared<Outline>, horizon: Option<Moment>) -> Option<FlowRun> {
+pub(super) fn with_future(outline: &Shared<Outline>, horizon: Option<Moment>) -> Option<FlowRun> {
     let whole = Moment::after_tick(outline.end);
     let end = horizon.map_or(whole, |horizon| horizon.min(whole));
     let event_count = outline.history()?.moments().partition_point(|moment| *moment <= end);

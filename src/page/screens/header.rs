@@ -58,7 +58,11 @@ pub fn header(props: &HeaderProps, page: &PageState, arrangement: Arrangement) -
                 <h1 class="brand">{words.name}</h1>
                 {protocol_switch(&props.controller, &props.shown.view, props.lang)}
             </div>
-            {arrangement.picture_switch(&props.controller, props.lang)}
+            if props.controller.read(paxos_session::Session::has_puzzle) {
+                <span></span>
+            } else {
+                {arrangement.picture_switch(&props.controller, props.lang)}
+            }
             <div class="header-side">
                 <button type="button" class="button quiet course-button" onclick={|_| course::go(CourseScreen::Contents)}>{WelcomeWords::of(props.lang).course}</button>
                 {more(props, page, arrangement)}

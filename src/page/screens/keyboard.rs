@@ -12,7 +12,7 @@ use crate::page::state::why::WhyAction;
 use crate::page::state::{Dialog, PageAction, PageState, PauseReason, WorkbenchAction};
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::{Command, MessageName, NetworkLink};
-use paxos_session::{View, part};
+use paxos_session::{Session, View, part};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -126,6 +126,10 @@ fn on_plain_key(controller: &RunController, page: &PageState, context: &KeyConte
         || page.screen.narrated().is_some_and(|screen| part::course(|| course::on_key(controller, screen, key)))
     {
         return true;
+    }
+    // A puzzle has no stage and no playback.
+    if key != "Escape" && controller.read(Session::has_puzzle) {
+        return false;
     }
     let read_only = context.read_only || page.is_watch_only();
     match key {

@@ -23,5 +23,6 @@ mod more;
 mod outcome;
 mod plan;
 mod protocol_switch;
+mod puzzle;
 mod regions;
 mod welcome;

@@ -76,6 +76,10 @@ impl AppState {
         if self.conditions.loaded.contains(PartSet::named(["panels"])) {
             part::panels(|| self.session().outline().adopt_chains(&old, trial.unchanged_events()));
         }
+        // A puzzle's screen decides what to tell.
+        if self.session().has_puzzle() {
+            return;
+        }
         // A frame has no dock. Elsewhere, playback would close the chain at once.
         let has_chain = consequence.is_caused() && !self.route.is_embedded;
         let is_added = matches!(edit, Edit::Add(..));

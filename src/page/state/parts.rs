@@ -14,7 +14,7 @@ use paxos_session::scenario::link::{self, ShortAddress};
 use std::ops::BitOr;
 
 /// The parts besides the protocols.
-const NAMES: [&str; 13] = [
+const NAMES: [&str; 14] = [
     "flow",
     "panels",
     "page",
@@ -22,6 +22,7 @@ const NAMES: [&str; 13] = [
     "comparison",
     "questions",
     "course",
+    "puzzles",
     "contents",
     "editor",
     "check",
@@ -72,11 +73,17 @@ impl PartSet {
         let compared = |protocol| Self::named(["comparison"]) | Self::of_protocol(protocol);
         let beside = scenario.settings.comparison_settings().map_or(Self::NONE, |it| compared(it.protocol));
         // A wrong answer's detour is a comparison run.
-        let questions = Self::named(["comparison", "questions"]).when(scenario.asks_anything());
+        let detours = Self::named(["comparison"]).when(scenario.has_questions());
+        let questions = Self::named(["questions"]).when(scenario.asks_anything()) | detours;
         Self::of_protocol(scenario.settings.protocol)
             | beside
             | questions
             | Self::named(["course"]).when(scenario.is_exercise())
+            | Self::of_puzzles().when(scenario.is_puzzle())
+    }
+
+    fn of_puzzles() -> Self {
+        Self::named(["puzzles", "flow", "panels", "questions", "course"])
     }
 
     /// Returns `None` if the link is broken. Only the gallery knows what a short address needs.
@@ -105,22 +112,26 @@ impl PartSet {
 
     /// The editor while it shows only code, which cannot choose another protocol.
     pub fn of_code_editor() -> Self {
-        Self::named(["editor", "gallery", "comparison", "questions", "course"]) | Self::of_protocol(ProtocolName::of_code())
+        Self::named(["editor", "gallery", "questions", "course"]) | Self::of_protocol(ProtocolName::of_code())
     }
 
-    fn of_course_screen(screen: CourseScreen) -> Self {
+    fn of_course_screen(screen: CourseScreen, loaded: Self) -> Self {
         match screen {
             // These pages replay the questions of earlier lessons.
             CourseScreen::Summary(_) | CourseScreen::QuizResult => {
-                Self::ALL.without(Self::named(["contents", "editor", "check", "print", "tools"]))
+                Self::ALL.without(Self::named(["puzzles", "contents", "editor", "check", "print", "tools"]))
             }
             CourseScreen::Contents | CourseScreen::Glossary => {
                 Self::named(["contents", "gallery"]) | Self::of_protocol(ProtocolName::default())
             }
             CourseScreen::Level(_) => Self::of_code_editor(),
+            // Only its text says which protocol a puzzle needs. The first ones need the default.
+            CourseScreen::Puzzle(_) | CourseScreen::Puzzles if !loaded.contains(Self::of_puzzles()) => {
+                Self::of_puzzles() | Self::of_protocol(ProtocolName::default())
+            }
             _ => {
                 // Panels that arrived later would move the stage.
-                let has_why = matches!(screen, CourseScreen::Exercise(..) | CourseScreen::Puzzle(_));
+                let has_why = matches!(screen, CourseScreen::Exercise(..) | CourseScreen::Dare(_));
                 let run =
                     screen.scenario().map_or(Self::of_protocol(ProtocolName::default()), |it| Self::of_scenario(&it));
                 run | Self::named(["panels"]).when(has_why) | Self::named(["flow"]).when(screen.shows(Panel::Diagram))
@@ -139,7 +150,7 @@ impl PartSet {
         }
         let screen = CourseScreen::from_fragment(fragment)?;
         let saved = visit.saved_run.as_ref().and_then(|run| Self::of_link(&run.link, loaded));
-        Some(Self::of_course_screen(screen) | Self::named(["comparison", "questions"]) | saved.unwrap_or(Self::NONE))
+        Some(Self::of_course_screen(screen, loaded) | Self::named(["questions"]) | saved.unwrap_or(Self::NONE))
     }
 
     /// An empty run of the default protocol stands in for one with stuck code.

@@ -24,6 +24,11 @@ pub enum WhyAction {
     Ask(Question),
     /// Opens a chain that the user has not asked for, so it leaves the focus alone.
     Offer(Question),
+    /// Opens the chain of a try at a puzzle.
+    Judge {
+        turn: Shared<Turn>,
+        is_solved: bool,
+    },
     Back,
     Point(Option<usize>),
     Close,
@@ -43,6 +48,8 @@ pub struct Inquiry {
     edit_lacks_chain: bool,
     ghost: Option<Ghost>,
     pub takes_focus: bool,
+    /// Whether further questions could give a puzzle away.
+    pub is_sealed: bool,
     /// The index of the step that the user points at.
     pub pointed: Option<usize>,
 }
@@ -128,6 +135,10 @@ impl AppState {
         match action {
             WhyAction::Ask(question) => self.ask(question, true),
             WhyAction::Offer(question) => self.ask(question, false),
+            WhyAction::Judge { turn, is_solved } => {
+                *inquiry = Inquiry { is_sealed: !is_solved, ..Inquiry::default() };
+                inquiry.open(&Question::Edit, Some(Turn::clone(&turn)));
+            }
             WhyAction::Back => _ = inquiry.chains.pop(),
             WhyAction::Point(index) => inquiry.pointed = index,
             WhyAction::Close => {

@@ -43,11 +43,13 @@ pub enum Icon {
     Flow,
     Menu,
     Share,
+    Bulb,
 }
 
 impl Icon {
     fn path(self) -> &'static str {
         match self {
+            Icon::Bulb => "M6 11.5c0-2-2-2.5-2-5.5a4 4 0 0 1 8 0c0 3-2 3.5-2 5.5zM6.5 14h3",
             Icon::Start => "M4 3v10M13 3 6.5 8l6.5 5z",
             Icon::Back => "M11.5 3 5 8l6.5 5z",
             Icon::Play => "M4.5 2.5 13 8l-8.5 5.5z",

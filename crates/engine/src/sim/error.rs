@@ -95,7 +95,7 @@ pub enum ExerciseRule {
     Timeouts(u8),
 }
 
-/// The enum is closed, so these two pose as limits that no exercise has.
+/// The enum is closed, so these pose as limits that no exercise has.
 impl ExerciseRule {
     /// The command is `lose` or `delay`.
     #[doc(hidden)]
@@ -103,6 +103,14 @@ impl ExerciseRule {
     /// A lesson's task does not need the command.
     #[doc(hidden)]
     pub const NOT_IN_LESSON: Self = Self::Moves(u32::MAX);
+    #[doc(hidden)]
+    pub const OVER_BUDGET: Self = Self::Moves(u32::MAX - 1);
+    /// The edit would change a puzzle's own line, or a message that the puzzle does not show.
+    #[doc(hidden)]
+    pub const LOCKED: Self = Self::Moves(u32::MAX - 2);
+    /// A puzzle takes no command at the cursor.
+    #[doc(hidden)]
+    pub const NO_EDIT: Self = Self::Moves(u32::MAX - 3);
 }
 
 impl fmt::Display for ExerciseRule {
@@ -120,6 +128,9 @@ impl fmt::Display for ExerciseRule {
                 "a move in an exercise cannot wait for a later message: use “drop” or “hold” once the message is in flight",
             ),
             Self::NOT_IN_LESSON => f.write_str("in this lesson, you can only deliver messages, fire timers and crash servers"),
+            Self::OVER_BUDGET => f.write_str("the puzzle’s budget does not allow this edit"),
+            Self::LOCKED => f.write_str("this part of the puzzle is given, and cannot be changed"),
+            Self::NO_EDIT => f.write_str("the moves of a puzzle are edits of its flow"),
             Self::NoProposer(node) => write!(f, "in this exercise, {node} is not a proposer"),
             Self::Moves(most) => write!(f, "an attempt can have at most {most} moves"),
             Self::Ballots(node, most) => write!(f, "{} for {node}", allows(most, "new ballot", "new ballots")),

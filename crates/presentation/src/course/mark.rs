@@ -355,7 +355,8 @@ impl ClassMarker {
         let commands = branch.commands(self.max_events).map_err(|error| self.rejection(error))?;
         let Attempt { exercise, moves, .. } =
             Attempt::replay(&self.handout, &commands, self.max_events).map_err(|error| self.rejection(error))?;
-        if commands.len() - moves.len() != self.handout.commands().count() {
+        // A puzzle's budget refuses a moved command, and its restart takes two.
+        if !self.handout.is_puzzle() && commands.len() - moves.len() != self.handout.commands().count() {
             return Err((Outcome::ChangedTask, self.words().moved_command.to_owned()));
         }
         mark.moves = Some(moves.len());

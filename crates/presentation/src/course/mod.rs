@@ -8,6 +8,7 @@ mod exercises;
 pub(crate) mod levels;
 pub mod mark;
 mod outline;
+pub mod puzzles;
 pub mod search;
 
 pub use exercises::puzzle;

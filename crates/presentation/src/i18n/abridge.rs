@@ -10,7 +10,12 @@ pub fn abridged(text: &str, fits: impl Fn(&str) -> bool) -> Option<String> {
 fn forms(text: &str) -> Vec<String> {
     let mut forms = vec![text.to_owned()];
     let words: Vec<&str> = text.split_whitespace().collect();
-    if let Some(path) = words.iter().find(|word| word.starts_with('/')) {
+    // In "Node already exists: /a", the path matters least, and the first word says nothing.
+    if let Some((reason, _)) = text.split_once(": /")
+        && let Some((_, predicate)) = reason.split_once(' ')
+    {
+        forms.extend([reason, predicate].map(str::to_owned));
+    } else if let Some(path) = words.iter().find(|word| word.starts_with('/')) {
         let name = last_name(path);
         if words[0] != *path {
             forms.extend([format!("{} {path}", words[0]), format!("{} {name}", words[0])]);
@@ -24,7 +29,9 @@ fn forms(text: &str) -> Vec<String> {
     if let [word] = words[..] {
         match word.split_once('=') {
             Some((key, value)) => forms.extend([value.to_owned(), key.to_owned()]),
-            None if word.contains(char::is_lowercase) => forms.extend(last_capitalized(word).map(str::to_ascii_lowercase)),
+            None if word.contains(char::is_lowercase) => {
+                forms.extend(last_capitalized(word).map(str::to_ascii_lowercase))
+            }
             // Small letters are narrower.
             None => forms.push(word.to_ascii_lowercase()),
         }

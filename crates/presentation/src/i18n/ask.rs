@@ -21,6 +21,9 @@ pub(super) fn rule_text(lang: Lang, rule: ExerciseRule) -> String {
             "练习中的操作不能等待以后才发出的消息：请在消息发出之后再丢弃（drop）或扣留（hold）它。".to_owned()
         }
         ExerciseRule::NOT_IN_LESSON => "在本课中，你只能投递消息、触发定时器和让服务器崩溃。".to_owned(),
+        ExerciseRule::OVER_BUDGET => "这处修改超出了谜题的预算。".to_owned(),
+        ExerciseRule::LOCKED => "这部分是谜题给定的，不能修改。".to_owned(),
+        ExerciseRule::NO_EDIT => "在谜题中，只能通过修改消息流来操作。".to_owned(),
         ExerciseRule::NoProposer(node) => format!("在本练习中，{node} 不是提案者。"),
         ExerciseRule::Moves(most) => format!("一次练习最多只能操作 {most} 次。"),
         ExerciseRule::Ballots(node, most) => limit(&format!("让 {node} 发起新提案"), most),

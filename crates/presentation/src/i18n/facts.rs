@@ -8,7 +8,7 @@ use super::protocol::Names;
 use paxos_engine::node::{NodeId, Value};
 use paxos_engine::specs::ProtocolName;
 use paxos_protocols::with_protocol;
-use paxos_session::scenario::{Assertion, ComparisonMode, Expectation, Settings, SlotContent};
+use paxos_session::scenario::{Assertion, ComparisonMode, Expectation, Quantifier, Settings, SlotContent};
 use std::fmt::Display;
 
 catalogue! {
@@ -30,6 +30,7 @@ catalogue! {
         promised: "{node} has promised ballot {value}" | "{node} 已承诺编号 {value}",
         not_promised: "{node} has made no promise" | "{node} 没有作出承诺",
         voted: "{node} has voted for “{value}” in ballot {ballot}" | "{node} 已在编号 {ballot} 中投票给“{value}”",
+        voted_for: "{node} has voted for “{value}”" | "{node} 已投票给“{value}”",
         not_voted: "{node} has no vote on its disk" | "{node} 的磁盘上没有投票记录",
         leads: "{node} leads with ballot {value}" | "{node} 是领导者，编号为 {value}",
         leads_any: "{node} leads" | "{node} 是领导者",
@@ -57,6 +58,10 @@ catalogue! {
         elected: "{node} has voted for {value} in term {term}" | "{node} 已在任期 {term} 投票给 {value}",
         log: "The terms in {node}’s log are [{value}]" | "{node} 日志中各条目的任期依次为 [{value}]",
         empty_log: "{node}’s log is empty" | "{node} 的日志为空",
+        any_server: "some server" | "某台服务器",
+        no_server: "no server" | "没有一台服务器",
+        ever: "At some point, {fact}" | "在某个时刻，{fact}",
+        never: "It never happens that {fact}" | "从未出现这种情况：{fact}",
         in_run: "{run}: {fact}" | "{run}：{fact}",
     }
 }
@@ -88,7 +93,7 @@ fn is_implied(fact: &Expectation, facts: &[Expectation]) -> bool {
 /// States one fact without a full stop. If the scenario has a comparison run, says which run the fact is about.
 pub fn clause(lang: Lang, settings: &Settings, fact: &Expectation) -> String {
     let words = FactWords::of(lang);
-    let is_beside = matches!(fact, Expectation::Beside(_));
+    let is_beside = fact.is_beside();
     let protocol = protocol_of(settings, fact);
     let fact = state(lang, protocol, fact);
     match settings.beside {
@@ -105,7 +110,7 @@ pub fn clause(lang: Lang, settings: &Settings, fact: &Expectation) -> String {
 
 /// Returns the protocol of the run that the fact is about.
 fn protocol_of(settings: &Settings, fact: &Expectation) -> ProtocolName {
-    let comparison = settings.comparison_settings().filter(|_| matches!(fact, Expectation::Beside(_)));
+    let comparison = settings.comparison_settings().filter(|_| fact.is_beside());
     comparison.as_ref().unwrap_or(settings).protocol
 }
 
@@ -156,6 +161,8 @@ fn state(lang: Lang, protocol: ProtocolName, fact: &Expectation) -> String {
         Accepted(node, Some((ballot, value))) => {
             fill(words.voted, &[("node", node), ("value", value), ("ballot", ballot)])
         }
+        VotedFor(node, value) => of(words.voted_for, node, value),
+        Quantified(quantifier, subject) => quantified(lang, quantifier, &state(lang, protocol, subject)),
         Accepted(node, None) => of(words.not_voted, node, &""),
         Leads(node, Some(ballot)) => of(words.leads, node, ballot),
         Leads(node, None) => of(words.not_leading, node, &""),
@@ -172,6 +179,32 @@ fn state(lang: Lang, protocol: ProtocolName, fact: &Expectation) -> String {
         ToldTimes(client, text, count) => output(client, text, Some(*count))
             .unwrap_or_else(|| fill(words.told_times, &[("node", client), ("value", text), ("count", count)])),
     }
+}
+
+/// `subject` states the expectation for n1, or for one moment.
+fn quantified(lang: Lang, quantifier: Quantifier, subject: &str) -> String {
+    let words = FactWords::of(lang);
+    let with_servers = |servers: &str| {
+        let (before, after) = subject.split_once("n1").unwrap_or((subject, ""));
+        let sentence = lang.pick([before, servers, after], [before.trim_end(), servers, after.trim_start()]).concat();
+        with_first_letter(sentence, str::make_ascii_uppercase)
+    };
+    match quantifier {
+        Quantifier::AnyServer => with_servers(words.any_server),
+        Quantifier::NoServer => with_servers(words.no_server),
+        Quantifier::Ever => fill(words.ever, &[("fact", &within_sentence(subject))]),
+        Quantifier::Never => fill(words.never, &[("fact", &within_sentence(subject))]),
+    }
+}
+
+/// Returns a fact in the form that follows other words.
+pub fn within_sentence(fact: &str) -> String {
+    with_first_letter(fact.to_owned(), str::make_ascii_lowercase)
+}
+
+fn with_first_letter(mut text: String, change: fn(&mut str)) -> String {
+    text.get_mut(..1).into_iter().for_each(change);
+    text
 }
 
 fn stored(words: &FactWords, node: NodeId, pair: &Value) -> String {

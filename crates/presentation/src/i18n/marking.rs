@@ -50,6 +50,8 @@ pub fn flaw_text(lang: Lang, flaw: &Flaw) -> &str {
         "hidden-answer" => "“hide”隐藏了这个答案，学习者无法点选它",
         "hidden-move" => "“hide”隐藏了学习者需要操作的消息或客户端。请删去它，或加一个用不到它们的参考解法",
         "solvable" => "练习标明了“moves none”（无解），但这个分支解出了它",
+        "no-solution" => "搜索没有找到任何解法。请增加预算、加上参考解法，或在末尾写上“impossible”",
+        "shorter-solution" => "用比预算更少的修改就能解出这道谜题",
         _ => flaw.text.as_str(),
     };
     lang.pick(flaw.text.as_str(), chinese)

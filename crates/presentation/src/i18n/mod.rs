@@ -43,6 +43,7 @@ pub mod plan_form;
 pub mod problems;
 pub mod profile;
 pub mod protocol;
+pub mod puzzles;
 pub mod sequence;
 pub mod sessions;
 pub mod sharing;

@@ -102,6 +102,8 @@ pub(super) fn problem_in_chinese(problem: &ExtendedProblem) -> String {
         ExtendedProblem::TakesNoBallot { verb, other } => {
             format!("“{verb}”等待下一条这样的消息，因此不带提案编号。要针对传输中的消息，请写“{other}”。")
         }
+        ExtendedProblem::PuzzleWithoutFlow => "谜题靠修改消息流来解，而“manual”和“beside”不允许这样修改。".to_owned(),
+        ExtendedProblem::PuzzleAfterQuestion => "谜题会显示整个运行，这会泄露上面那个问题的答案。".to_owned(),
         ExtendedProblem::CaptionNameTwice { name, first_line } => {
             format!("第 {first_line} 行的解说已经叫“{name}”。")
         }

@@ -124,7 +124,9 @@ fn statement(word: &str) -> Help {
         "run" => ("Lets time pass", "让时间流逝"),
         "ask" => ("Stops the run at a question or an exercise", "让运行停在一个问题或练习处"),
         "answer" => ("A possible answer to the question above", "上面问题的一个备选答案"),
-        "because" => ("Tells the learner why the answer above is wrong", "告诉学习者上面的答案为什么不对"),
+        "because" => {
+            ("Says why the answer above is wrong, or what a puzzle teaches", "说明上面的答案为什么不对，或谜题的要点")
+        }
         "prompt" => ("Lets the learner give the next command", "让学习者亲手执行下一条命令"),
         "caption" => (
             "Shows a text, with **bold**, `code` and https links. A name may precede it",
@@ -181,6 +183,14 @@ fn argument(word: &str) -> Help {
         "to" => ("Up to this moment", "直到该时刻"),
         "until" => ("Until an expectation holds", "直到某个预期成立"),
         "moves" => ("Makes an exercise that this many moves solve", "设为练习，用这么多步可以完成"),
+        "drops" => ("Makes a puzzle in which this many messages may be dropped", "设为谜题，可以丢弃这么多条消息"),
+        "delays" => ("Makes a puzzle in which this many messages may be delayed", "设为谜题，可以延迟这么多条消息"),
+        "restarts" => ("Restarts that the puzzle allows", "谜题允许的重启次数"),
+        "pauses" => ("Pauses that the puzzle allows", "谜题允许的暂停次数"),
+        "cuts" => ("Servers that the puzzle lets you isolate", "谜题允许隔离服务器的次数"),
+        "for" => ("The length of a pause, in ticks", "暂停的拍数"),
+        "impossible" => ("The puzzle cannot be solved", "此谜题无解"),
+        "server" => ("Stands for each server in turn", "依次代表每一台服务器"),
         "none" => ("The exercise cannot be done", "此题无解"),
         "with" => ("The mistake that would make this answer right", "会使该答案成立的错误"),
         "value" => ("A value to pick on the stage", "可在图中点选的值"),

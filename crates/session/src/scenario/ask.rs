@@ -1,5 +1,6 @@
 //! Questions and exercises: the lines `ask` and `answer`, and the rules for their order.
 
+use super::ExtendedProblem;
 use super::ast::{Bilingual, Expectation, Scenario, ScriptLine, Statement};
 use super::error::{Problem, ScenarioError};
 use super::limits::{MAX_ANSWERS, MAX_ASKS};
@@ -107,14 +108,16 @@ impl Scenario {
         }
         // The learner would have delivered an exercise's messages.
         scenario.settings.manual &= !self.is_exercise();
-        let before_exercise = scenario.body.into_iter().take_while(|line| !line.what.is_exercise());
+        // The lines below a puzzle are its run.
+        let before_exercise = scenario.body.into_iter().take_while(|line| self.is_puzzle() || !line.what.is_exercise());
         let plain = |line: ScriptLine| {
             let what = match line.what {
                 Statement::Caption(text) | Statement::Prompt(text) => {
                     (!was_compared).then_some(Statement::Caption(text))
                 }
                 Statement::Ask(_) | Statement::Answer(_) | Statement::Pick(_) | Statement::Because(_) => None,
-                Statement::Expect(Expectation::Beside(_)) => None,
+                Statement::Expect(expectation) if expectation.is_beside() => None,
+                Statement::Expect(_) if self.is_puzzle() => None,
                 what => Some(what),
             };
             match what {
@@ -248,7 +251,14 @@ pub(super) fn check_order(scenario: &Scenario) -> Result<(), ScenarioError> {
             problem: Problem::Ask(problem),
         })?;
     }
-    Ok(())
+    match scenario.body.iter().find(|line| line.what.budget().is_some()).filter(|_| has_question) {
+        Some(ask) => Err(ScenarioError {
+            line: ask.line,
+            column: 1,
+            problem: Problem::Site(ExtendedProblem::PuzzleAfterQuestion),
+        }),
+        None => Ok(()),
+    }
 }
 
 fn check_section(lines: &[ScriptLine], has_question: &mut bool) -> Result<(), (usize, AskProblem)> {
@@ -258,7 +268,7 @@ fn check_section(lines: &[ScriptLine], has_question: &mut bool) -> Result<(), (u
     for (index, item) in lines.iter().enumerate() {
         let follows_answer = may_explain;
         may_explain &= !matches!(item.what, Statement::Ask(_) | Statement::Because(_));
-        may_explain |= matches!(item.what, Statement::Answer(_));
+        may_explain |= matches!(item.what, Statement::Answer(_)) || item.what.budget().is_some();
         match item.what {
             Statement::Because(_) if !follows_answer => return Err((index, AskProblem::NoAnswer)),
             Statement::Ask(_) | Statement::Answer(_) | Statement::Pick(_) if is_exercise => {

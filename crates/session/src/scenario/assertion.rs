@@ -2,11 +2,56 @@
 //!
 //! That enum is closed, so an assertion without a variant is stored as an [`Expectation::Log`] that starts with term 0,
 //! which no log has and no scenario can write. The voters' numbers follow it. No server has the number 0, so lists that
-//! start with two zeros hold the other assertions. Other files see only [`Assertion`].
+//! start with two zeros hold the other assertions. A [`Quantifier`] is stored as several [`Expectation::Beside`] within
+//! each other, of which a scenario can write only one. Other files see only [`Assertion`].
 
 use super::{Expectation, SlotContent};
 use paxos_engine::node::{Ballot, ContractRule, NodeId, Slot, Value};
 use paxos_engine::world::Property;
+
+/// Widens an expectation to other servers or other moments. Its number says how many boxes store it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Quantifier {
+    /// The subject names n1, which stands for each server.
+    AnyServer = 2,
+    NoServer = 3,
+    /// The subject may have one of the quantifiers above.
+    Ever = 4,
+    Never = 8,
+}
+
+impl Quantifier {
+    pub fn words(self) -> &'static str {
+        match self {
+            Self::AnyServer => "any server",
+            Self::NoServer => "no server",
+            Self::Ever => "ever",
+            Self::Never => "never",
+        }
+    }
+
+    pub fn is_about_time(self) -> bool {
+        matches!(self, Self::Ever | Self::Never)
+    }
+
+    /// Whether the expectation holds once its subject does, at some moment or for some server.
+    pub fn wants_example(self) -> bool {
+        matches!(self, Self::AnyServer | Self::Ever)
+    }
+
+    pub fn opposite(self) -> Self {
+        match self {
+            Self::AnyServer => Self::NoServer,
+            Self::NoServer => Self::AnyServer,
+            Self::Ever => Self::Never,
+            Self::Never => Self::Ever,
+        }
+    }
+
+    pub fn of(self, subject: Expectation) -> Expectation {
+        (0..self as usize).fold(subject, |inner, _| Expectation::Beside(Box::new(inner)))
+    }
+}
 
 /// An expectation in the form to match on. The undocumented variants borrow from their namesakes in [`Expectation`].
 pub enum Assertion<'a> {
@@ -15,6 +60,8 @@ pub enum Assertion<'a> {
     Learned(&'a NodeId, &'a Option<Value>),
     Promised(&'a NodeId, &'a Option<Ballot>),
     Accepted(&'a NodeId, &'a Option<(Ballot, Value)>),
+    /// `expect n1 accepted "blue"`: the node's vote has this value, whatever its ballot is.
+    VotedFor(&'a NodeId, &'a Value),
     Leads(&'a NodeId, &'a Option<Ballot>),
     /// `expect n1 leads`: the node leads, whatever its ballot is.
     IsLeader(&'a NodeId),
@@ -36,12 +83,48 @@ pub enum Assertion<'a> {
     Progress(&'a bool),
     /// `expect linearizable holds`, for a rule that is a property.
     Rule(ContractRule, bool),
+    Quantified(Quantifier, &'a Expectation),
 }
 
 impl Expectation {
     /// Whether it asserts that a property is broken, including a rule that is a property, such as `linearizable`.
     pub fn is_violation(&self) -> bool {
         matches!(self.assertion(), Assertion::Property(_, false) | Assertion::Rule(_, false))
+    }
+
+    /// Whether it is about the comparison run.
+    #[doc(hidden)]
+    pub fn is_beside(&self) -> bool {
+        matches!(self.assertion(), Assertion::Beside(_))
+    }
+
+    #[doc(hidden)]
+    pub fn is_quantified(&self) -> bool {
+        matches!(self.assertion(), Assertion::Quantified(..))
+    }
+
+    /// Returns the same expectation about another server.
+    pub(crate) fn about(&self, server: NodeId) -> Self {
+        let mut copy = self.clone();
+        if let Self::Learned(node, _)
+        | Self::Promised(node, _)
+        | Self::Accepted(node, _)
+        | Self::Leads(node, _)
+        | Self::Up(node, _)
+        | Self::Applied(node, _)
+        | Self::Store(node, _)
+        | Self::Exists(node, ..)
+        | Self::Term(node, _)
+        | Self::Log(node, _) = &mut copy
+        {
+            *node = server;
+        }
+        copy
+    }
+
+    /// No ballot of Synod has the round 0.
+    pub(crate) fn voted_for(node: NodeId, value: Value) -> Self {
+        Self::Accepted(node, Some((Ballot::new(0, NodeId::FIRST), value)))
     }
 
     pub(crate) fn leader(node: NodeId) -> Self {
@@ -79,6 +162,7 @@ impl Expectation {
             Self::NothingChosen => Assertion::NothingChosen,
             Self::Learned(node, value) => Assertion::Learned(node, value),
             Self::Promised(node, ballot) => Assertion::Promised(node, ballot),
+            Self::Accepted(node, Some((Ballot { round: 0, .. }, value))) => Assertion::VotedFor(node, value),
             Self::Accepted(node, vote) => Assertion::Accepted(node, vote),
             Self::Leads(node, ballot) => Assertion::Leads(node, ballot),
             Self::Up(node, up) => Assertion::Up(node, up),
@@ -88,11 +172,20 @@ impl Expectation {
             Self::Store(node, pair) => Assertion::Store(node, pair),
             Self::Answered(client, count) => Assertion::Answered(client, count),
             Self::Told(client, text) => Assertion::Told(client, text),
-            Self::Beside(inner) => Assertion::Beside(inner),
+            Self::Beside(inner) => self.quantified().unwrap_or(Assertion::Beside(inner)),
             Self::Exists(node, path, exists) => Assertion::Exists(node, path, exists),
             Self::ToldTimes(client, text, count) => Assertion::ToldTimes(client, text, count),
             Self::Term(node, term) => Assertion::Term(node, term),
             Self::Progress(holds) => Assertion::Progress(holds),
         }
+    }
+
+    fn quantified(&self) -> Option<Assertion<'_>> {
+        let layers =
+            std::iter::successors(Some(self), |outer| if let Self::Beside(it) = outer { Some(&**it) } else { None });
+        let depth = layers.clone().count() - 1;
+        let all = [Quantifier::Never, Quantifier::Ever, Quantifier::NoServer, Quantifier::AnyServer];
+        let quantifier = all.into_iter().find(|quantifier| *quantifier as usize <= depth)?;
+        Some(Assertion::Quantified(quantifier, layers.clone().nth(quantifier as usize)?))
     }
 }

@@ -63,7 +63,7 @@ impl<'s> BodyReader<'s> {
             "because" => Statement::Because(rest.bilingual(TextRole::Caption, MAX_CAPTION_CHARS)?),
             "ask" => self.ask(rest)?,
             "answer" => self.answer(rest)?,
-            "expect" => Statement::Expect(self.expectation(rest)?),
+            "expect" => Statement::Expect(self.quantified_expectation(rest)?),
             _ => Statement::Command(commands::parse(self, first, rest)?),
         };
         rest.end(END)?;

@@ -5,6 +5,7 @@
 //! control character that no scenario can write. They therefore move with their line through every edit. Only this file
 //! knows that.
 
+use super::budget::BEFORE_NUMBER;
 use super::cursor::{ColumnError, ParseResult, TokenCursor, shortened};
 use super::error::{ExpectedInput, Problem, ScenarioError, TextRole};
 use super::limits::{MAX_CAPTION_CHARS, MAX_CAPTION_NAME_CHARS};
@@ -18,11 +19,12 @@ const BEFORE_NAME: char = '\u{1f}';
 const BEFORE_NODE: char = '\u{1e}';
 
 impl Statement {
-    /// Returns the text that the page shows from this line on, without a caption's name and focus.
+    /// Returns the text that the page shows from this line on, without a caption's name and focus, or a budget.
     pub fn caption(&self) -> Option<Cow<'_, Bilingual>> {
         let (Self::Caption(text) | Self::Prompt(text) | Self::Ask(Ask { text, .. })) = self else { return None };
-        let bare = |text: &Option<String>| Some(text.as_ref()?.split([BEFORE_NAME, BEFORE_NODE]).next()?.to_owned());
-        Some(match self.caption_name().is_some() || !self.caption_focus().is_empty() {
+        let endings = [BEFORE_NAME, BEFORE_NODE, BEFORE_NUMBER];
+        let bare = |text: &Option<String>| Some(text.as_ref()?.split(endings).next()?.to_owned());
+        Some(match self.caption_name().is_some() || !self.caption_focus().is_empty() || self.budget().is_some() {
             true => Cow::Owned(Bilingual { en: bare(&text.en), zh: bare(&text.zh) }),
             false => Cow::Borrowed(text),
         })

@@ -41,6 +41,9 @@ pub enum ExtendedProblem {
         verb: &'static str,
         other: &'static str,
     },
+    /// A puzzle has the setting `manual` or `beside`.
+    PuzzleWithoutFlow,
+    PuzzleAfterQuestion,
 }
 
 impl fmt::Display for ExtendedProblem {
@@ -74,6 +77,12 @@ impl fmt::Display for ExtendedProblem {
                 f,
                 "“{verb}” waits for the next such message, so it takes no ballot. For a message in flight, write “{other}”."
             ),
+            Self::PuzzleWithoutFlow => {
+                f.write_str("a puzzle is played by editing the flow, which “manual” and “beside” do not allow.")
+            }
+            Self::PuzzleAfterQuestion => {
+                f.write_str("a puzzle shows its whole run, which would give away the question above it.")
+            }
             Self::CaptionNameTwice { name, first_line } => {
                 write!(f, "the caption on line {first_line} already has the name “{name}”.")
             }

@@ -4,9 +4,10 @@
 //! words, and one empty line precedes the body and each branch.
 
 use super::allowance::allowance_words;
-use super::ask::{AnswerLabel, AnswerTarget, Ask, AskKind};
+use super::ask::{AnswerLabel, AnswerTarget, AskKind};
 use super::ast::{Bilingual, Expectation, Scenario, ScriptLine, Settings, SlotContent, Statement};
 use super::body::commands;
+use super::budget::IMPOSSIBLE;
 use super::caption::FOCUS;
 use super::code::{CODE, TASK};
 use super::parse::FORMAT_VERSION;
@@ -62,7 +63,7 @@ pub fn format_what(what: &Statement) -> String {
         Statement::Prompt(_) => format_caption("prompt", what),
         Statement::Because(words) => format!("because {}", bilingual(words)),
         Statement::Expect(expectation) => format_expectation(expectation),
-        Statement::Ask(ask) => format_ask(ask),
+        Statement::Ask(ask) => format_ask(what, ask.kind),
         Statement::Answer(answer) => {
             let with = answer.mistake.map(|mistake| format!(" with {}", mistake.word())).unwrap_or_default();
             format!("{} {}{with}", format_answer(&answer.label), format_expectation(&answer.expectation))
@@ -83,9 +84,13 @@ fn format_caption(keyword: &str, what: &Statement) -> String {
     format!("{keyword}{name} {}{focus}", bilingual(&what.caption().unwrap_or_default()))
 }
 
-fn format_ask(Ask { text, kind }: &Ask) -> String {
-    let text = bilingual(text);
+fn format_ask(what: &Statement, kind: AskKind) -> String {
+    let text = bilingual(&what.caption().unwrap_or_default());
     match kind {
+        AskKind::Exercise { moves: None } if let Some(budget) = what.budget() => {
+            format!("ask {text} {budget} {IMPOSSIBLE}")
+        }
+        _ if let Some(budget) = what.budget() => format!("ask {text} {budget}"),
         AskKind::Question => format!("ask {text}"),
         AskKind::Exercise { moves: Some(moves) } => format!("ask {text} moves {moves}"),
         AskKind::Exercise { moves: None } => format!("ask {text} moves none"),
@@ -124,6 +129,11 @@ pub fn format_expectation(expectation: &Expectation) -> String {
         Assertion::Accepted(node, None) => format!("expect {node} accepted nothing"),
         Assertion::Accepted(node, Some((ballot, value))) => {
             format!("expect {node} accepted {ballot} {}", quoted(value.as_str()))
+        }
+        Assertion::VotedFor(node, value) => format!("expect {node} accepted {}", quoted(value.as_str())),
+        Assertion::Quantified(quantifier, subject) => {
+            let start = if quantifier.is_about_time() { "expect" } else { "expect n1" };
+            format_expectation(subject).replacen(start, &format!("expect {}", quantifier.words()), 1)
         }
         Assertion::Leads(node, leads) => format!("expect {node} leads {}", ballot(leads)),
         Assertion::IsLeader(node) => format!("expect {node} leads"),

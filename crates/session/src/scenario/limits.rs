@@ -23,6 +23,8 @@ pub const MAX_ANSWERS: usize = 9;
 pub const MAX_ASKS: usize = 100;
 /// The maximum `N` in `moves N`, and the maximum number of moves in an attempt.
 pub const MAX_MOVES: u32 = 200;
+/// The maximum number of edits of one kind in a puzzle.
+pub const MAX_EDITS: u32 = 20;
 pub const MAX_TICK: u64 = 1_000_000_000;
 /// The maximum event count in a moment (`58+2`), and the maximum occurrence number of a message (`#2`).
 pub const MAX_EVENTS: u32 = 1_000_000_000;

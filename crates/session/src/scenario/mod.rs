@@ -5,7 +5,7 @@
 //!
 //! # Modules
 //!
-//! - `ast` defines a [`Scenario`], `ask` its questions and exercises, and `limits` bounds its size.
+//! - `ast` defines a [`Scenario`], `ask` its questions and exercises, `budget` a puzzle's edits, and `limits` its size.
 //! - `parse` reads a text line by line. `spelling` normalizes characters, `lexer` makes tokens, and `cursor` turns them
 //!   into values. `settings` and its helpers, such as `sites`, parse the header, `body` the rest, and `code` the
 //!   JavaScript.
@@ -23,6 +23,7 @@ mod assertion;
 pub mod assist;
 mod ast;
 mod body;
+mod budget;
 mod caption;
 mod checked;
 mod code;
@@ -54,8 +55,9 @@ mod visitor;
 
 pub use ask::QuestionLines;
 pub use ask::{Answer, AnswerLabel, AnswerTarget, Ask, AskKind, AskProblem};
-pub use assertion::Assertion;
+pub use assertion::{Assertion, Quantifier};
 pub use ast::*;
+pub use budget::{EditBudget, EditKind};
 pub use checked::{Checked, CheckedOutcome, CheckedQuestion, Limit};
 pub use code::with_code;
 pub use code::{CodeSection, code_section};

@@ -36,7 +36,8 @@
 //! - `views` turns states and events into plain data, and `comparison` drives the comparison run.
 //! - `why` derives the chain of steps that each outcome rests on.
 //! - `diagnosis` finds the step at which a user's code went wrong.
-//! - `expectations` judges the `expect` lines, and `exercises` the `ask` lines.
+//! - `expectations` judges the `expect` lines, and `exercises` the `ask` lines. `puzzles` has the exercises whose moves
+//!   are edits.
 //! - `checking` starts searches and random runs, and says what they leave out.
 
 mod branches;
@@ -49,6 +50,7 @@ pub mod exercises;
 mod expectations;
 pub mod history;
 pub mod probe;
+pub mod puzzles;
 mod record;
 mod slice;
 pub mod views;

@@ -18,6 +18,8 @@ mod log;
 mod lost;
 mod narration;
 mod outline;
+mod puzzles;
+mod quantifiers;
 mod reductions;
 mod rewind;
 mod sampling;

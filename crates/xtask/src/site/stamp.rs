@@ -154,7 +154,8 @@ fn inline_imports(folder: &Path) -> Result<()> {
     for sheet in ["style.css", "rest.css", "data.css"].map(|name| folder.join(name)) {
         let mut inlined = String::new();
         for line in files::read_text(&sheet)?.lines() {
-            let file = line.strip_prefix("@import \"").and_then(|rest| rest.strip_suffix("\";")).map(|it| folder.join(it));
+            let file =
+                line.strip_prefix("@import \"").and_then(|rest| rest.strip_suffix("\";")).map(|it| folder.join(it));
             inlined += &file.as_ref().map_or_else(|| Ok(format!("{line}\n")), files::read_text)?;
             imported.extend(file);
         }

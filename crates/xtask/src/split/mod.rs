@@ -31,9 +31,9 @@ fn bases<'a>(part: &str, all: &[&'a str]) -> Vec<&'a str> {
     match part {
         CORE => vec![],
         "check" => vec![CORE, "panels"],
-        "questions" => vec![CORE, "comparison"],
-        "course" => vec![CORE, "comparison", "questions"],
-        "contents" | "editor" => vec![CORE, "page", "gallery", "comparison", "questions", "course"],
+        "course" => vec![CORE, "questions"],
+        "puzzles" => vec![CORE, "questions", "course", "flow", "panels"],
+        "contents" | "editor" => vec![CORE, "page", "gallery", "questions", "course"],
         "tools" => all.iter().copied().filter(|other| ![part, "gif"].contains(other)).collect(),
         _ => vec![CORE],
     }

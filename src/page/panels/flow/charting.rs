@@ -81,7 +81,11 @@ fn chart_options(props: &FlowProps, unfolded: &[Range<u64>]) -> ChartOptions {
     let mut options = ChartOptions::new(view, events_around(middle, run.event_count), *lang);
     options.end_tick = if options.events.end == run.event_count { run.end_tick } else { 0 };
     options.hides_rest = run.hides_rest;
-    options.has_grips = run.previewer.is_some();
+    options.has_grips = run.previewer.is_some() && props.board.is_none();
+    if let Some(board) = &props.board {
+        options.events.start = board.start.min(options.events.end);
+        options.own_lines = Some(board.own_lines.clone());
+    }
     options.unfolded = unfolded.to_vec();
     options.story.clone_from(&run.story);
     options

@@ -1,11 +1,12 @@
 //! Decides what the pointer and the keys do in the flow. Nothing here uses the browser.
 
-use super::Request;
+use super::{Request, board};
 use crate::page::state::model::{Selection, Tool};
 use paxos_engine::sim::Command;
 use paxos_presentation::drawing::flow::{Fate, Layout, Target};
 use paxos_presentation::drawing::stage::geometry::Point;
 use paxos_session::edits::Edit;
+use paxos_session::scenario::{EditBudget, EditKind};
 use std::ops::Range;
 
 /// A press that moves less than this is a click.
@@ -46,6 +47,33 @@ pub(super) struct Abilities {
     /// Whether the user may ask why.
     pub asks: bool,
     pub tool: Tool,
+    /// In a puzzle, what is left of its budget.
+    pub left: Option<EditBudget>,
+}
+
+impl Abilities {
+    /// Returns the edit that a click on a message makes. If a puzzle offers two, the card asks which one.
+    fn edit_of_click(self, layout: &Layout, id: u32) -> Option<Edit> {
+        let Some(left) = &self.left else { return drop_or_restore(layout, id).filter(|_| self.edits) };
+        let mut edits = board::message_edits(layout, id, left);
+        edits.pop().filter(|_| self.edits && edits.is_empty())
+    }
+
+    pub fn may_drag(self, layout: &Layout, target: Target) -> bool {
+        self.edits && self.left.is_none_or(|left| board::may_drag(layout, target, &left))
+    }
+
+    fn offers(self, layout: &Layout, target: Target) -> bool {
+        self.left.is_none_or(|left| board::offers(layout, target, &left))
+    }
+
+    fn stops(self, layout: &Layout, lane: usize) -> Vec<Target> {
+        let stops = layout.stops(lane);
+        if self.left.is_none() {
+            return stops;
+        }
+        board::after_arrivals(stops).filter(|target| self.offers(layout, *target)).collect()
+    }
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -157,7 +185,8 @@ impl Hand {
 
     /// Returns the edit that the user drags or, by pointing, asks about.
     pub fn tried_edit(&self, layout: &Layout, can: Abilities) -> Option<Edit> {
-        match self.target.filter(|_| can.edits)? {
+        // A preview would give a puzzle away.
+        match self.target.filter(|_| can.edits && can.left.is_none())? {
             _ if self.is_dragging() => self.press.as_ref()?.edit.clone(),
             Target::Message(id) | Target::Head(id) if can.tool != Tool::Cut => drop_or_restore(layout, id),
             Target::Pin(line) => {
@@ -207,7 +236,7 @@ impl Hand {
     pub fn handle_input(&mut self, input: Input, layout: &Layout, can: Abilities) -> Vec<Output> {
         match input {
             Input::Down { at, is_touch } => self.press_at(at, is_touch, layout, can),
-            Input::Move(at) if self.press.is_some() => return self.drag_to(at, layout),
+            Input::Move(at) if self.press.is_some() => return self.drag_to(at, layout, can),
             Input::Move(_) | Input::Leave if self.grip == Grip::Held || self.press.is_some() => {}
             Input::Move(at) => {
                 self.point_at(pointed_at(layout, at, false, can));
@@ -258,12 +287,12 @@ impl Hand {
         let held = self.target.filter(|_| self.grip == Grip::Held);
         let is_on_handle = self.handle(layout).is_some_and(|handle| handle.distance(start) <= FINGER_REACH + 4.0);
         let target = held.filter(|_| is_on_handle).or_else(|| pointed_at(layout, start, is_touch, can));
-        let is_movable = can.edits && target.and_then(|target| tick_of(layout, target)).is_some();
+        let is_movable = target.is_some_and(|it| can.may_drag(layout, it) && tick_of(layout, it).is_some());
         let may_drag = is_movable && (!is_touch || target == held);
         self.press = Some(Press { start, is_touch, target, may_drag, is_dragging: false, edit: None, tick: 0 });
     }
 
-    fn drag_to(&mut self, at: Point, layout: &Layout) -> Vec<Output> {
+    fn drag_to(&mut self, at: Point, layout: &Layout, can: Abilities) -> Vec<Output> {
         let Some(press) = self.press.as_mut().filter(|it| it.is_dragging || it.start.distance(at) > CLICK_SLOP) else {
             return Vec::new();
         };
@@ -276,6 +305,10 @@ impl Hand {
         };
         let moved = layout.frame.split(at).0 - layout.frame.split(press.start).0;
         press.tick = layout.tick_at(layout.place_of(tick) + moved);
+        if let Some((left, arrow)) = can.left.zip(target.message().and_then(|id| layout.chart.arrow(id))) {
+            let longest = u64::from(left.ticks(EditKind::Delay).saturating_sub(arrow.delay_ticks));
+            press.tick = press.tick.min(tick + longest);
+        }
         press.edit = moved_to(layout, target, press.tick);
         self.target = Some(target);
         Vec::from_iter(has_begun.then_some(Output::Request(Request::Pause)))
@@ -286,8 +319,7 @@ impl Hand {
         if press.is_dragging {
             return self.make(press.edit, layout);
         }
-        let edit =
-            press.target.and_then(Target::message).and_then(|id| drop_or_restore(layout, id)).filter(|_| can.edits);
+        let edit = press.target.and_then(Target::message).and_then(|id| can.edit_of_click(layout, id));
         let along = layout.frame.split(press.start).0;
         match press.target {
             Some(target)
@@ -334,7 +366,7 @@ impl Hand {
     fn press_key(&mut self, key: Key, shift: bool, layout: &Layout, can: Abilities) -> Vec<Output> {
         let forward = matches!(key, Key::Right | Key::Down);
         let Some(target) = self.target else {
-            self.target = layout.stops(0).first().copied();
+            self.target = (0..layout.chart.lanes.len()).find_map(|lane| can.stops(layout, lane).first().copied());
             self.grip = Grip::Keys;
             return Vec::new();
         };
@@ -345,17 +377,18 @@ impl Hand {
             (Key::Enter, Target::Fold(from, to)) => return vec![Output::Fold(from..to)],
             (Key::Enter, _) => return self.hold(Some(target)),
             (Key::Delete, Target::Pin(line)) => Some(Edit::Remove(line)),
-            (Key::Delete, _) => target.message().and_then(|id| drop_or_restore(layout, id)),
+            (Key::Delete, _) => target.message().and_then(|id| can.edit_of_click(layout, id)),
             (Key::Left | Key::Right, Target::Line(node, tick)) if shift => {
                 self.target = Some(Target::Line(node, tick.saturating_add_signed(if forward { 1 } else { -1 })));
                 None
             }
-            (Key::Left | Key::Right, _) if shift => {
+            // One tick would use up a puzzle's delay.
+            (Key::Left | Key::Right, _) if shift && can.left.is_none() => {
                 let tick = tick_of(layout, target).map(|tick| tick.saturating_add_signed(if forward { 1 } else { -1 }));
                 tick.and_then(|tick| moved_to(layout, target, tick))
             }
             _ => {
-                let next = neighbour(layout, target, matches!(key, Key::Up | Key::Down), forward);
+                let next = neighbour(layout, target, matches!(key, Key::Up | Key::Down), forward, can);
                 self.point_at(next.or(self.target));
                 self.grip = Grip::Keys;
                 None
@@ -371,7 +404,7 @@ fn pointed_at(layout: &Layout, at: Point, is_touch: bool, can: Abilities) -> Opt
         Tool::Drop if can.edits => target.message().is_some(),
         Tool::Cut if can.commands && target.message().is_some() => true,
         tool if can.commands && tool.acts_on_nodes() => matches!(target, Target::Line(..) | Target::Pin(_)),
-        _ => can.asks || !matches!(target, Target::Outcome(_)),
+        _ => can.offers(layout, *target) && (can.asks || !matches!(target, Target::Outcome(_))),
     };
     layout.target_among(at, if is_touch { FINGER_REACH } else { MOUSE_REACH }, &is_wanted)
 }
@@ -388,7 +421,7 @@ pub(super) fn seek(layout: &Layout, along: f64) -> Output {
 }
 
 /// Returns the next stop of the target's lane, or the nearest stop of the next lane.
-fn neighbour(layout: &Layout, target: Target, changes_lane: bool, forward: bool) -> Option<Target> {
+fn neighbour(layout: &Layout, target: Target, changes_lane: bool, forward: bool, can: Abilities) -> Option<Target> {
     let along = |target: &Target| layout.anchor(target).map_or(0.0, |at| layout.frame.split(at).0);
     let nearest = |stops: &[Target]| {
         let distance = |index: &usize| (along(&stops[*index]) - along(&target)).abs();
@@ -396,10 +429,12 @@ fn neighbour(layout: &Layout, target: Target, changes_lane: bool, forward: bool)
     };
     let step = |index: usize| index.checked_add_signed(if forward { 1 } else { -1 });
     if changes_lane {
-        let stops = layout.stops(step(layout.lane_of(&target)).filter(|lane| *lane < layout.chart.lanes.len())?);
+        let lanes = std::iter::successors(step(layout.lane_of(&target)), |lane| step(*lane));
+        let mut all = lanes.take_while(|lane| *lane < layout.chart.lanes.len()).map(|lane| can.stops(layout, lane));
+        let stops = all.find(|stops| !stops.is_empty())?;
         return stops.get(nearest(&stops)?).copied();
     }
-    let stops = layout.stops(layout.lane_of(&target));
+    let stops = can.stops(layout, layout.lane_of(&target));
     let index = stops.iter().position(|stop| *stop == target).and_then(step).or_else(|| nearest(&stops));
     stops.get(index?).copied()
 }

@@ -5,8 +5,9 @@
 //!
 //! `charting` lays the run out. `hand` decides what the pointer and the keys do, and `input` feeds it. `preview` tries
 //! the edit under the hand, and `card` says what it would change. `deciders` finds the messages that decide the run,
-//! and `viewport` moves the cursor and scrolls.
+//! and `viewport` moves the cursor and scrolls. `board` limits all this in a puzzle.
 
+mod board;
 mod card;
 mod charting;
 mod deciders;
@@ -19,6 +20,7 @@ mod preview;
 mod tests;
 mod viewport;
 
+pub(crate) use board::Board;
 pub(crate) use card::loss_preview;
 
 use super::stage::figure::render_shapes;
@@ -118,6 +120,9 @@ pub(crate) struct FlowProps {
     /// An edit that has been made, while its run is still being played.
     #[prop_or_default]
     pub pending_edit: Option<Edit>,
+    /// Present in a puzzle, which has no cursor and no previews.
+    #[prop_or_default]
+    pub board: Option<Board>,
 }
 
 /// The flow, which fills its container.
@@ -137,8 +142,9 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
     let abilities = Abilities {
         edits: previewer.is_some(),
         commands: props.takes_commands,
-        asks: props.inquiry.is_some() && !is_busy,
+        asks: props.inquiry.is_some() && !is_busy && props.board.is_none(),
         tool: props.tool,
+        left: props.board.as_ref().map(|board| board.left),
     };
     let edit = props.pending_edit.clone().or_else(|| hand.borrow().tried_edit(&layout, abilities));
     let is_drawn = props.pending_edit.is_some() || hand.borrow().is_dragging();
@@ -152,18 +158,25 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
     use_axis(props, &layout, *zoom == 0);
     let [cover, pale] = use_cursor(props, &layout, &viewport);
     use_chain_in_sight(props, &layout, &viewport);
-    // A chain hides the cursor, so the heads show the servers as its outcome leaves them.
-    let explained = use_memo(props.chain().cloned(), |chain| {
-        props.run.history.read(|history| Some(history.nodes_at(chain.as_ref()?.outcome.event + 1)))
+    // A chain hides the cursor, so the heads show the servers as its outcome leaves them, or as a puzzle
+    // finds them.
+    let outcome = props.chain().map(|chain| chain.outcome.event + 1);
+    let shown_at = props.board.as_ref().map(|board| board.start).or(outcome);
+    let explained = use_memo((shown_at, props.run.history.clone()), |(position, history)| {
+        history.read(|history| Some(history.nodes_at((*position)?)))
     });
     let window = viewport.window(&layout);
     let size = layout.size();
     let scale = viewport.scale;
-    let marked = props.chain().map_or(deciders.marked(), |_| Rc::default());
+    let marked = match (props.chain(), &props.board) {
+        (Some(_), _) => Rc::default(),
+        (None, Some(board)) => board.marked.clone(),
+        (None, None) => deciders.marked(),
+    };
     let sheet =
         |tense| html! { <Sheet layout={shown.clone()} window={window.clone()} {tense} marked={marked.clone()} /> };
     // A chain is about the whole run, and has numbers of its own.
-    let position = props.chain().map_or(props.view.position, |_| usize::MAX);
+    let position = if props.has_cursor() { props.view.position } else { usize::MAX };
     let numbered = props.chain().map_or(props.numbered.clone(), |_| Rc::default());
     // The listeners stay with their elements, so the children below must keep their number.
     let class = classes!("flow", look(props, &layout), hand.borrow().class(), is_busy.then_some("is-busy"));
@@ -177,7 +190,7 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
                     {canvas("flow-overlay", size, scale, None, html! {
                         <Overlay layout={shown.clone()} window={window.clone()} {position} {numbered} />
                     })}
-                    {canvas("flow-hand", size, scale, None, html! { <>{is_lit.then(|| lit_chain(props, &shown))}{ghost}{under_hand(props, &shown, &hand.borrow(), lags)}</> })}
+                    {canvas("flow-hand", size, scale, None, html! { <>{is_lit.then(|| lit_chain(props, &shown))}{ghost}{under_hand(props, &shown, &hand.borrow(), lags, abilities)}</> })}
                 </div>
                 <layers::Heads is_opaque={layout.frame.split(viewport.offset()).0 > 0.0} layout={layout.clone()} figure={layout.heads(explained.as_deref().unwrap_or(&props.view.nodes))} {scale} />
                 <layers::ScrolledWords layout={layout.clone()} figure={scrolled_words(props, &shown, &viewport)} {scale} />
@@ -185,7 +198,7 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
             if layout.chart.arrows.is_empty() && layout.chart.pins.is_empty() {
                 <p class="flow-empty">{words.empty}</p>
             }
-            if props.run.previewer.is_some() && !layout.chart.arrows.is_empty() {
+            if props.run.previewer.is_some() && props.board.is_none() && !layout.chart.arrows.is_empty() {
                 {deciders.switch(props.lang, &props.on_request)}
             }
             {menu::menu(props, &zoom)}
@@ -202,17 +215,22 @@ fn look(props: &FlowProps, layout: &Layout) -> Classes {
     // The cover would cut the last labels in two.
     let has_no_future = view.next_tick.is_none() || (props.run.hides_rest && !props.is_playing);
     let is_over = has_no_future && view.position >= props.run.event_count && view.position > 0;
-    classes!(shape, is_over.then_some("is-over"), props.chain().map(|_| "is-explaining"))
+    classes!(shape, (is_over || props.board.is_some()).then_some("is-over"), props.chain().map(|_| "is-explaining"))
 }
 
 impl FlowProps {
     fn chain(&self) -> Option<&Shared<Chain>> {
         self.inquiry.as_ref()?.chain()
     }
+
+    fn has_cursor(&self) -> bool {
+        self.chain().is_none() && self.board.is_none()
+    }
 }
 
 fn scrolled_words(props: &FlowProps, layout: &Layout, viewport: &Viewport) -> Figure {
-    let cursor = props.chain().map_or(layout.cursor(props.view.position, props.view.moment.tick as f64), |_| f64::MAX);
+    let cursor =
+        if props.has_cursor() { layout.cursor(props.view.position, props.view.moment.tick as f64) } else { f64::MAX };
     layout.scrolled_words(viewport.on_screen(layout).start, cursor)
 }
 
@@ -258,16 +276,19 @@ fn use_chain_in_sight(props: &FlowProps, layout: &Shared<Layout>, viewport: &Vie
 }
 
 /// Renders the selection, what the user points at, and a dot for each message in flight during a pause.
-fn under_hand(props: &FlowProps, layout: &Layout, hand: &Hand, lags: bool) -> Html {
-    if let (Some(target), Some(tick), true) = (hand.target, hand.dragged_tick(), lags) {
+fn under_hand(props: &FlowProps, layout: &Layout, hand: &Hand, lags: bool, can: Abilities) -> Html {
+    if let (Some(target), Some(tick), true) = (hand.target, hand.dragged_tick(), lags || props.board.is_some()) {
         return render_shapes(&layout.rubber_band(&target, layout.place_of(tick)));
     }
     let selected = if let Some(Selection::Message(id)) = props.selection { Some(Target::Message(id)) } else { None };
     let mut figures: Vec<_> = selected.iter().chain(&hand.target).map(|target| layout.highlight(target)).collect();
-    if !props.is_playing && props.chain().is_none() {
+    let marked = props.board.as_ref().and_then(|board| board.marked_place).filter(|_| props.chain().is_none());
+    figures.extend(marked.map(|(node, tick)| layout.marker(node, tick)));
+    if !props.is_playing && props.has_cursor() {
         figures.push(layout.dots(layout.cursor(props.view.position, props.view.moment.tick as f64)));
     }
-    figures.extend(hand.handle(layout).filter(|_| props.run.previewer.is_some()).map(|at| layout.drag_handle(at)));
+    let may_drag = hand.target.is_some_and(|target| can.may_drag(layout, target));
+    figures.extend(hand.handle(layout).filter(|_| may_drag).map(|at| layout.drag_handle(at)));
     figures.iter().map(render_shapes).collect()
 }
 

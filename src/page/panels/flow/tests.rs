@@ -23,7 +23,9 @@ struct Bench {
 fn lay_out(session: &Session) -> Layout {
     let outline = session.outline();
     let history = outline.history().expect("a short run");
-    let chart = Chart::new(history, &ChartOptions::new(&session.view(), 0..history.event_count(), Lang::En));
+    let mut options = ChartOptions::new(&session.view(), 0..history.event_count(), Lang::En);
+    options.own_lines = session.puzzle().map(|puzzle| puzzle.own_lines.into());
+    let chart = Chart::new(history, &options);
     let frame = Frame::new(1280.0, 560.0, &chart.lanes);
     Layout::new(chart, frame)
 }
@@ -31,12 +33,18 @@ fn lay_out(session: &Session) -> Layout {
 impl Bench {
     fn new(body: &str) -> Self {
         let session = Session::new(parse(&format!("paxos 1\nlatency 10\n{body}")).expect("a scenario"));
-        let can = Abilities { edits: true, commands: true, asks: true, tool: Tool::Select };
+        let can = Abilities { edits: true, commands: true, asks: true, tool: Tool::Select, left: None };
         Self { layout: lay_out(&session), session, hand: Hand::default(), can }
     }
 
     fn blue() -> Self {
         Self::new("at 0 propose n1 \"blue\"\n")
+    }
+
+    fn puzzle(budget: &str) -> Self {
+        let mut bench = Self::new(&format!("ask \"Go\" {budget}\npropose n1 \"blue\"\nat 90 expect nothing chosen"));
+        bench.can.left = bench.session.puzzle().map(|puzzle| puzzle.left);
+        bench
     }
 
     /// Returns the last request.
@@ -100,6 +108,22 @@ fn dragging_an_arrowhead_delays_its_message_until_escape() {
     bench.tap(Target::Message(0), true);
     assert_eq!(bench.drag(Target::Head(0), (10, 17), true, Input::Up), Some(Request::Edit(Edit::Delay(0, 7))));
     assert_eq!(bench.drag(Target::Head(0), (17, 2), false, Input::Up), Some(Request::Edit(Edit::Delay(0, 0))));
+}
+
+#[test]
+fn a_puzzle_offers_only_the_edits_of_its_budget_and_previews_none() {
+    let mut bench = Bench::puzzle("delays 1 by 6");
+    bench.send([Input::Move(bench.at(Target::Message(0)))]);
+    assert_eq!(bench.hand.tried_edit(&bench.layout, bench.can), None);
+    assert_eq!(bench.drag(Target::Head(0), (10, 30), false, Input::Up), Some(Request::Edit(Edit::Delay(0, 6))));
+    assert_eq!(bench.tap(Target::Message(0), false), Some(Request::Edit(Edit::Delay(0, 0))));
+    assert_eq!(bench.tap(Target::Message(1), false), Some(Request::Edit(Edit::Delay(1, 6))));
+    let mut bench = Bench::puzzle("drops 1");
+    assert_eq!(bench.drag(Target::Head(0), (10, 17), false, Input::Up), Some(Request::Pause));
+    assert_eq!(bench.keys("ArrowRight Delete"), Some(Request::Edit(Edit::Drop(0))));
+    let mut bench = Bench::puzzle("drops 1 delays 1 by 6");
+    bench.tap(Target::Message(0), false);
+    assert_eq!(bench.hand.grip, Grip::Held, "the card asks which edit");
 }
 
 #[test]

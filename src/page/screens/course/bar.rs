@@ -35,7 +35,7 @@ pub fn bar(props: &HeaderProps, page: &PageState, screen: CourseScreen) -> Html 
             if screen.text().is_some() && !is_narrated {
                 {undo_buttons(props)}
                 <a class="button quiet skip-exercise" href={Link::after(screen, &page.opened.1).href()}>
-                    {if matches!(screen, CourseScreen::Puzzle(_)) { WelcomeWords::of(lang).course } else { words.skip_exercise }}
+                    {if matches!(screen, CourseScreen::Dare(_)) { WelcomeWords::of(lang).course } else { words.skip_exercise }}
                 </a>
             }
             if is_narrated && matches!(screen, CourseScreen::Lesson(..)) && screen.shows(Panel::Why) {
@@ -61,7 +61,7 @@ pub fn site_bar(controller: &RunController, screen: Screen, lang: Lang) -> Html 
                 <circle cx="21" cy="21" r="3.4" />
             </svg>
             <b class="ellipsis">{ShellLabels::of(lang).name}</b>
-            <a class="button quiet" href={CourseScreen::Contents.href()} aria-current={(!is_plan).then_some("page")}>{words.course}</a>
+            <a class="button quiet" href={CourseScreen::Contents.href()} aria-current={(screen == Screen::Course(CourseScreen::Contents)).then_some("page")}>{words.course}</a>
             // In *Plan a cluster*, the link would discard the plan.
             <a class="button quiet" href={(!is_plan).then_some("#plan")} aria-current={is_plan.then_some("page")}>{words.plan}</a>
             {play_button(controller, lang)}
@@ -70,13 +70,13 @@ pub fn site_bar(controller: &RunController, screen: Screen, lang: Lang) -> Html 
     }
 }
 
-fn play_button(controller: &RunController, lang: Lang) -> Html {
+pub fn play_button(controller: &RunController, lang: Lang) -> Html {
     let onclick = controller.callback(|controller| controller.dispatch(RouteAction::JustPlay));
     html! { <button type="button" class="button quiet leave-course" {onclick}>{WelcomeWords::of(lang).play}</button> }
 }
 
 /// Renders a button that switches to the other language.
-fn language_button(controller: &RunController, lang: Lang) -> Html {
+pub fn language_button(controller: &RunController, lang: Lang) -> Html {
     let other = lang.pick(Lang::Zh, Lang::En);
     let onclick = controller.callback(move |controller| controller.dispatch(PageAction::Lang(other)));
     html! { <button type="button" class="button quiet" lang={other.tag()} {onclick}>{ShellLabels::of(other).language_name}</button> }

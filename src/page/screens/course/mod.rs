@@ -5,7 +5,7 @@ mod lesson;
 mod reading;
 mod review;
 
-pub use bar::site_bar;
+pub use bar::{language_button, play_button, site_bar};
 pub use lesson::{on_key, takeaway};
 pub use reading::{DATA_VIEWER, screen_list};
 
@@ -58,7 +58,7 @@ pub fn after_exercise(controller: &RunController, screen: CourseScreen, lang: La
                 <button type="button" class="link-button" onclick={controller.callback(lesson::explore)}>{CourseWords::of(lang).explore}</button>
             }
             <a class="button primary" href={next.href()}>
-                {if matches!(screen, CourseScreen::Puzzle(_)) { WelcomeWords::of(lang).start } else { next_label(next.screen, lang) }}
+                {if matches!(screen, CourseScreen::Dare(_)) { WelcomeWords::of(lang).start } else { next_label(next.screen, lang) }}
             </a>
         </>
     }

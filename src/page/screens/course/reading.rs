@@ -47,7 +47,7 @@ pub fn screen_list(screens: impl Iterator<Item = CourseScreen>, progress: &Progr
                         if progress.is_done(screen) {
                             <span class="place-mark is-done" role="img" aria-label={GuideWords::of(lang).step_done}>{icon(Icon::Check)}</span>
                         } else {
-                            <span class="place-mark" aria-hidden="true">{screen.level_number().unwrap_or(index + 1)}</span>
+                            <span class="place-mark" aria-hidden="true">{screen.running_number().unwrap_or(index + 1)}</span>
                         }
                         <span class="place-title">{screen.title(lang)}{subtitle(screen, lang)}</span>
                     </a>

@@ -29,7 +29,7 @@ impl ExercisePanel {
         if let Some(CourseScreen::Lesson(_, lesson)) = props.screen {
             return self.render_lesson(context, lesson, &settings, exercise);
         }
-        let (count, is_welcome) = (exercise.moves.len(), matches!(props.screen, Some(CourseScreen::Puzzle(_))));
+        let (count, is_welcome) = (exercise.moves.len(), matches!(props.screen, Some(CourseScreen::Dare(_))));
         // Hide the target number of moves at first, because it would reveal that the exercise can be solved.
         let moves = match exercise.moves_allowed.filter(|_| self.has_had_hint || exercise.solved) {
             Some(target) => fill(words.moves_of, &[("count", &count), ("target", &target)]),
@@ -204,7 +204,7 @@ impl ExercisePanel {
 fn actions(exercise: &ExerciseView, screen: Option<CourseScreen>) -> &'static [PanelButton] {
     match screen {
         _ if !exercise.started => &[PanelButton::Start],
-        Some(CourseScreen::Lesson(..) | CourseScreen::Puzzle(_)) => &[PanelButton::Hint, PanelButton::Retry],
+        Some(CourseScreen::Lesson(..) | CourseScreen::Dare(_)) => &[PanelButton::Hint, PanelButton::Retry],
         Some(_) => &[PanelButton::Hint, PanelButton::Impossible, PanelButton::Retry, PanelButton::Assign],
         None => &[PanelButton::Hint, PanelButton::Impossible, PanelButton::Retry, PanelButton::HandIn],
     }

@@ -11,6 +11,7 @@ use super::dialogs::open_dialog;
 use super::flow::flow;
 use super::guide::{answer_buttons, way_on};
 use super::keyboard::use_keyboard;
+use super::puzzle::puzzle;
 use super::regions::{Regions, use_panel, use_panels, use_part, use_regions};
 use crate::page::browser::platform;
 use crate::page::controls::announcer::Announcer;
@@ -28,7 +29,7 @@ use paxos_presentation::drawing::fixed::FixedLayout;
 use paxos_presentation::i18n::frame::FrameWords;
 use paxos_presentation::i18n::guide::GuideWords;
 use paxos_presentation::i18n::shell::ShellLabels;
-use paxos_session::part;
+use paxos_session::{Session, part};
 use yew::{ContextProvider, Html, Properties, classes, component, hook, html, use_effect_with, use_state_eq};
 
 #[derive(Properties, PartialEq)]
@@ -42,6 +43,7 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
     use_keyboard(&controller, &page, embed.read_only, embed.has_lab());
     use_view_warning(embed.show, &page);
     let (regions, chosen) = (use_regions(&controller, &page, embed.read_only), use_state_eq(|| embed.show));
+    let is_puzzle = controller.read(Session::has_puzzle);
     let view = Some(*chosen).filter(|view| view.exists_in(page.shown.view.protocol)).unwrap_or_default();
     let has_panels = use_panels(&page, view == FrameView::Why);
     let has_flow = use_part("flow", view == FrameView::Diagram);
@@ -49,25 +51,31 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
     let diagram = (view == FrameView::Diagram && has_flow).then(|| flow(&regions, &page));
     let is_as_on_poster = view == embed.show && matches!(view, FrameView::Stage | FrameView::Diagram);
     let (room, fixed) = poster::use_poster_layout(embed.has_poster && is_as_on_poster && page.shown.beside.is_none());
-    let views = (embed.controls == Controls::Full).then(|| title::views(&page, view, chosen.setter()));
+    let views = (embed.controls == Controls::Full && !is_puzzle).then(|| title::views(&page, view, chosen.setter()));
     html! {
         <div class="app frame" data-digest={regions.digest.clone()}>
             <main class="stage-area" aria-label={ShellLabels::of(page.lang).stage}>
                 {title::title(&controller, &page, embed, views.clone())}
-                {words::words(&regions, &page)}
-                <div ref={room} class={classes!("frame-view", view_class(view))}>
-                    <ContextProvider<Option<FixedLayout>> context={fixed}>
-                        {picture(&regions, &page, view)}{diagram}
-                    </ContextProvider<Option<FixedLayout>>>
-                    {(*why).clone()}
-                </div>
-                if page.notice.is_some() {
-                    <Notices controller={controller.clone()} notice={page.notice.clone()} lang={page.lang} end={Html::default()} />
+                if is_puzzle {
+                    {puzzle(&regions, &page)}
+                } else {
+                    {words::words(&regions, &page)}
+                    <div ref={room} class={classes!("frame-view", view_class(view))}>
+                        <ContextProvider<Option<FixedLayout>> context={fixed}>
+                            {picture(&regions, &page, view)}{diagram}
+                        </ContextProvider<Option<FixedLayout>>>
+                        {(*why).clone()}
+                    </div>
+                    if page.notice.is_some() {
+                        <Notices controller={controller.clone()} notice={page.notice.clone()} lang={page.lang} end={Html::default()} />
+                    }
+                    {regions.overlays(&page)}
                 }
-                {regions.overlays(&page)}
             </main>
             <Announcer shown={regions.debounced.clone()} playing={page.playing} notice={page.notice.clone()} lang={page.lang} />
-            {controls(&controller, &page, embed, views)}
+            if !is_puzzle {
+                {controls(&controller, &page, embed, views)}
+            }
             if page.dialog.is_some() && has_panels {
                 {open_dialog(&controller, &page)}
             }

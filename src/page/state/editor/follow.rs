@@ -51,7 +51,9 @@ impl AppState {
     /// `written` is the scenario of the text.
     fn follow_edit(&mut self, written: &Scenario) {
         let authored = self.session().authored();
-        if says_the_same(written, &authored.scenario) {
+        // An author who tries their own puzzle does not mean to change it.
+        let is_trying = self.session().has_puzzle() && written.checked == authored.scenario.checked;
+        if is_trying || says_the_same(written, &authored.scenario) {
             let seen = self.run_version();
             return self.change_editor(|editor| {
                 (editor.seen, Rc::make_mut(&mut editor.authored).branch) = (seen, authored.branch)

@@ -1,10 +1,12 @@
 //! The screens of the course, with their addresses and their order.
 
+use paxos_presentation::course::puzzles::{PUZZLES, Puzzle};
 use paxos_presentation::course::{Chapter, Lesson, Level, Panel, Task, chapters, exercises, levels, puzzle, quiz};
 use paxos_presentation::drawing::stage::scope::{StageScope, scope_of};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::course::CourseWords;
 use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::puzzles::PuzzleLabels;
 use paxos_presentation::i18n::shell::bilingual;
 use paxos_presentation::i18n::testing::LevelWords;
 use paxos_session::part;
@@ -19,8 +21,11 @@ pub enum CourseScreen {
     Lesson(&'static Chapter, &'static Lesson),
     Summary(&'static Chapter),
     Exercise(&'static Chapter, &'static Task),
-    /// The exercise that the welcome screen offers. It stands outside the course, and leads to its start.
-    Puzzle(&'static Task),
+    /// An exercise for people who have had no lesson. It stands outside the course, and leads to its start.
+    Dare(&'static Task),
+    Puzzle(&'static Puzzle),
+    /// The list of puzzles.
+    Puzzles,
     /// The question behind "I know this".
     Placement(&'static Chapter, &'static Task),
     Quiz(&'static Chapter, &'static Task),
@@ -56,6 +61,10 @@ impl CourseScreen {
         levels().iter().map(Self::Level)
     }
 
+    pub fn puzzles() -> impl Iterator<Item = Self> {
+        PUZZLES.iter().map(Self::Puzzle)
+    }
+
     /// Returns the screens that Next leads through. Exercises branch off from the summaries.
     pub fn main_route() -> impl Iterator<Item = Self> {
         let taught = chapters().iter().flat_map(|chapter| Self::lessons(chapter).chain([Self::Summary(chapter)]));
@@ -64,8 +73,9 @@ impl CourseScreen {
 
     pub fn all() -> impl Iterator<Item = Self> {
         let optional = chapters().iter().flat_map(|chapter| Self::exercises(chapter).chain(Self::placement(chapter)));
-        let optional = optional.chain(exercises().filter(|task| task.id == puzzle::ID).map(Self::Puzzle));
-        Self::main_route().chain(optional).chain(Self::levels()).chain([Self::Contents, Self::Glossary])
+        let optional = optional.chain(exercises().filter(|task| task.id == puzzle::ID).map(Self::Dare));
+        let optional = optional.chain(Self::levels()).chain(Self::puzzles());
+        Self::main_route().chain(optional).chain([Self::Puzzles, Self::Contents, Self::Glossary])
     }
 
     /// Returns the name used in addresses and stored progress.
@@ -77,7 +87,9 @@ impl CourseScreen {
             Self::Exercise(_, task) | Self::Quiz(_, task) => task.id.to_owned(),
             Self::Summary(chapter) => format!("chapter-{}", chapter.number),
             Self::Placement(chapter, _) => format!("know-{}", chapter.number),
-            Self::Puzzle(_) => "puzzle".to_owned(),
+            Self::Dare(_) => "puzzle".to_owned(),
+            Self::Puzzle(puzzle) => format!("puzzle-{}", puzzle.id),
+            Self::Puzzles => "puzzles".to_owned(),
             Self::QuizResult => "result".to_owned(),
             Self::Glossary => "glossary".to_owned(),
         }
@@ -108,7 +120,8 @@ impl CourseScreen {
                 Self::exercises(chapter).skip_while(is_other).nth(1).unwrap_or(Self::Summary(chapter))
             }
             Self::Placement(chapter, _) => Self::lessons(chapter).next().unwrap_or(Self::Contents),
-            Self::Puzzle(_) => Self::main_route().next().unwrap_or(Self::Contents),
+            Self::Dare(_) => Self::main_route().next().unwrap_or(Self::Contents),
+            Self::Puzzle(_) => Self::puzzles().skip_while(is_other).nth(1).unwrap_or(Self::Puzzles),
             Self::Level(_) => Self::levels().skip_while(is_other).nth(1).unwrap_or(Self::Contents),
             _ => Self::main_route().skip_while(is_other).nth(1).unwrap_or(Self::Contents),
         }
@@ -119,10 +132,11 @@ impl CourseScreen {
         match self {
             Self::Lesson(_, lesson) => Some(lesson.text),
             Self::Level(level) => Some(level.text),
-            Self::Exercise(_, task) | Self::Puzzle(task) | Self::Placement(_, task) | Self::Quiz(_, task) => {
+            Self::Puzzle(puzzle) => Some(puzzle.text()),
+            Self::Exercise(_, task) | Self::Dare(task) | Self::Placement(_, task) | Self::Quiz(_, task) => {
                 Some(task.text)
             }
-            Self::Contents | Self::Summary(_) | Self::QuizResult | Self::Glossary => None,
+            Self::Contents | Self::Summary(_) | Self::QuizResult | Self::Glossary | Self::Puzzles => None,
         }
     }
 
@@ -138,7 +152,7 @@ impl CourseScreen {
                 panel != Panel::Why && chapter.lessons.last().is_some_and(|lesson| lesson.panels.contains(&panel))
             }
             Self::Exercise(..) => panel != Panel::Diagram,
-            Self::Puzzle(_) => false,
+            Self::Dare(_) | Self::Puzzle(_) | Self::Puzzles => false,
             Self::Contents | Self::Summary(_) | Self::QuizResult | Self::Glossary => false,
         }
     }
@@ -160,14 +174,18 @@ impl CourseScreen {
             Self::Summary(_) => words.summary.to_owned(),
             Self::QuizResult => words.result.to_owned(),
             Self::Glossary => words.glossary.to_owned(),
+            Self::Puzzles => part::puzzles(|| PuzzleLabels::of(lang).puzzles.to_owned()),
             _ => self.scenario().and_then(|it| bilingual(lang, &it.title).map(str::to_owned)).unwrap_or_default(),
         }
     }
 
-    /// Levels are numbered across their chapters.
-    pub fn level_number(self) -> Option<usize> {
-        let Self::Level(level) = self else { return None };
-        Some(levels().iter().position(|other| other.id == level.id)? + 1)
+    /// Levels are numbered across their chapters, and puzzles across their protocols.
+    pub fn running_number(self) -> Option<usize> {
+        match self {
+            Self::Level(level) => Some(levels().iter().position(|other| other.id == level.id)? + 1),
+            Self::Puzzle(puzzle) => Some(puzzle.number()),
+            _ => None,
+        }
     }
 
     /// Returns the position in the course, such as "Lesson 1.2".
@@ -177,7 +195,7 @@ impl CourseScreen {
         let (text, chapter, index) = match self {
             Self::Lesson(chapter, _) => (words.lesson, chapter, Self::lessons(chapter).position(is_self)?),
             Self::Level(_) => {
-                let number = self.level_number()?;
+                let number = self.running_number()?;
                 return Some(fill(LevelWords::of(lang).level, &[("number", &number), ("count", &levels().len())]));
             }
             Self::Exercise(chapter, _) => (words.exercise, chapter, Self::exercises(chapter).position(is_self)?),
@@ -185,8 +203,11 @@ impl CourseScreen {
             Self::Summary(chapter) | Self::Placement(chapter, _) => {
                 return Some(fill(words.chapter, &[("number", &chapter.number)]));
             }
-            Self::Puzzle(_) => return Some(words.puzzle.to_owned()),
-            Self::Contents | Self::QuizResult | Self::Glossary => return None,
+            Self::Dare(_) => return Some(words.puzzle.to_owned()),
+            Self::Puzzle(puzzle) => {
+                return Some(part::puzzles(|| fill(PuzzleLabels::of(lang).number, &[("number", &puzzle.number())])));
+            }
+            Self::Contents | Self::QuizResult | Self::Glossary | Self::Puzzles => return None,
         };
         Some(fill(text, &[("chapter", &chapter.number), ("number", &(index + 1)), ("count", &quiz().count())]))
     }

@@ -21,8 +21,8 @@ use crate::page::state::storage::tab::{TabEntry, TabRun};
 use crate::page::state::storage::{Startup, StoreRequest, Visit};
 use crate::page::state::{AppState, Conditions, LinkProblem, PageEffect, PageState, live};
 use paxos_engine::specs::ProtocolName;
-use paxos_session::Session;
 use paxos_session::scenario::{Scenario, first_scenario};
+use paxos_session::{Session, part};
 use std::rc::Rc;
 
 impl AppState {
@@ -163,7 +163,13 @@ impl AppState {
         }
         let saved = saved.and_then(|run| Session::open(&run.link).ok()).filter(|opened| opened.faithful);
         self.run.is_changed = false;
-        self.swap_run(saved.map_or_else(|| Session::new(scenario), |opened| opened.session), false);
+        let fresh = || match screen {
+            CourseScreen::Puzzle(_) => {
+                part::puzzles(|| with_drop_of_address(Session::new(scenario), &self.page.opened.1))
+            }
+            _ => Session::new(scenario),
+        };
+        self.swap_run(saved.map_or_else(fresh, |opened| opened.session), false);
         if let Some(tour) = self.touring.snapshot() {
             self.jump_to_stop(tour.at);
         }
@@ -196,6 +202,14 @@ impl AppState {
         self.show_own_run_in_address();
         self.ask_for_editor();
     }
+}
+
+/// The arrows of the welcome screen lead to addresses such as `course/puzzle-green-wins/n1-n2-accept`.
+fn with_drop_of_address(puzzle: Session, fragment: &str) -> Session {
+    let words: Vec<_> = fragment.split('/').nth(2).unwrap_or_default().split('-').collect();
+    let [from, to, kind] = words[..] else { return puzzle };
+    let edits = puzzle.parse_moves(&format!("lose {from}->{to} {kind}"));
+    edits.and_then(|edits| puzzle.clone().with_edits(&edits).ok()).unwrap_or(puzzle)
 }
 
 fn screen_of(visit: &Visit, is_embedded: bool) -> Screen {

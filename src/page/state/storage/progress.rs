@@ -120,7 +120,12 @@ impl Progress {
     fn apply(&mut self, change: ProgressChange) {
         match change {
             ProgressChange::Visit(
-                CourseScreen::Contents | CourseScreen::Glossary | CourseScreen::Placement(..) | CourseScreen::Puzzle(_),
+                CourseScreen::Contents
+                | CourseScreen::Glossary
+                | CourseScreen::Placement(..)
+                | CourseScreen::Dare(_)
+                | CourseScreen::Puzzle(_)
+                | CourseScreen::Puzzles,
             ) => {}
             ProgressChange::Visit(screen) => self.last = Some(screen.id()),
             ProgressChange::Answer(screen, answer) => _ = self.answers.entry(screen.id()).or_insert(answer),

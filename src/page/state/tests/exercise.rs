@@ -93,3 +93,17 @@ fn an_impossible_solution_is_refused_and_does_not_play() {
     tab.send(ExerciseAction::PlaySolution(vec![tab.move_of("fire n1")]));
     assert!(matches!(tab.notice(), Some(Notice::Refused(_))) && !tab.page().playing);
 }
+
+#[test]
+fn a_puzzle_takes_the_drop_of_its_address_once() {
+    let is_solved = |tab: &Tab| tab.state.session().puzzle().expect("a puzzle").is_solved;
+    assert!(!is_solved(&Tab::open("#course/puzzle-green-wins/n1-n9-nonsense")));
+    let mut tab = Tab::open("#course/puzzle-green-wins/n1-n2-accept");
+    assert!(is_solved(&tab));
+    tab.send(ExerciseAction::Solved);
+    assert_eq!(tab.store.progress().text(), "done puzzle-green-wins\n");
+    tab.send(ExerciseAction::Retry);
+    tab.idle();
+    tab.reload();
+    assert!(!is_solved(&tab));
+}

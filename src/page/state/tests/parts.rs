@@ -36,13 +36,14 @@ fn play(mut tab: Tab) {
 #[test]
 fn an_address_loads_only_what_it_shows() {
     assert_eq!(parts(&frame(&fragment(RAFT))), "raft");
-    assert_eq!(parts(&frame(&fragment(&format!("{RAFT}\nbeside zab")))), "zab raft");
+    assert_eq!(parts(&frame(&fragment(&format!("{RAFT}\nbeside zab")))), "comparison zab raft");
     assert_eq!(parts(&Tab::open(&fragment(RAFT))), "page gallery raft");
     assert_eq!(parts(&frame("#raft-election")), "gallery raft");
     assert_eq!(parts(&frame("#raft-elektion")), "gallery synod");
     assert_eq!(parts(&Tab::open("#raft-election")), "page gallery raft");
     assert_eq!(parts(&Tab::open("#p1.broken")), "page gallery synod");
-    assert_eq!(parts(&Tab::open("#course/two-answers")), "page questions course synod");
+    assert_eq!(parts(&Tab::open("#course/two-answers")), "page comparison questions course synod");
+    assert_eq!(parts(&Tab::open("#course/puzzle-figure-8")), "flow panels page questions course puzzles synod raft");
     assert_eq!(parts(&Tab::open("#course/search/lock")), "page gallery questions course contents synod");
     assert_eq!(parts(&Tab::open("#course/level-01-majority")), "page gallery questions course editor runtime script");
 }

@@ -53,8 +53,8 @@ impl Tab {
     fn load(storage: MemoryStorage, embed: Option<Embed>) -> Self {
         let store = Store::new(Box::new(storage.clone()), embed);
         let (startup, mut loaded) = (store.startup(&[]), PartSet::NONE);
-        // The course and the gallery tell what their runs need, so there are at most two rounds.
-        for _ in 0..2 {
+        // The course, the puzzles and the gallery tell what their runs need, so there are at most three rounds.
+        for _ in 0..3 {
             loaded = loaded | with_only(loaded, || PartSet::missing_at_start(&startup, loaded));
         }
         let conditions = Conditions { now: take_a_moment(&storage), animates: true, stopwatch, loaded };

@@ -125,7 +125,13 @@ impl ArrowMaker<'_> {
         let name = trace.name;
         let sent = chart.step_of(trace.sent_by).unwrap_or(0);
         let sender = sent.checked_sub(1).map(|index| &*self.events[index]);
-        let fate = self.fate(trace);
+        let is_given = self.edits_of(id).any(|it| self.options.is_given(it.line));
+        let fate = match self.fate(trace) {
+            Fate::Lost { step, cause: LossCause::ByHand, part } if is_given => {
+                Fate::Lost { step, cause: LossCause::Network, part }
+            }
+            fate => fate,
+        };
         let is_reply = self.is_reply(trace, sender);
         let arrival = trace.end.as_ref().filter(|end| end.lost.is_none());
         let arrival = arrival.filter(|_| fate != Fate::Open || !self.options.hides_rest);

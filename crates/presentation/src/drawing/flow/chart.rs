@@ -52,6 +52,8 @@ pub struct ChartOptions {
     pub story: Vec<StoryLabel>,
     /// Whether commands look as if they could be dragged.
     pub has_grips: bool,
+    /// In a puzzle, the user's lines. All others are given, so their losses look like those of the network.
+    pub own_lines: Option<Rc<[usize]>>,
     protocol: ProtocolName,
     /// Clients come first, because their requests start everything.
     lanes: Vec<NodeId>,
@@ -71,10 +73,15 @@ impl ChartOptions {
             unfolded: Vec::new(),
             story: Vec::new(),
             has_grips: false,
+            own_lines: None,
             protocol: view.protocol,
             lanes,
             is_manual: view.manual,
         }
+    }
+
+    pub(super) fn is_given(&self, line: usize) -> bool {
+        self.own_lines.as_ref().is_some_and(|own| !own.contains(&line))
     }
 }
 
@@ -95,6 +102,8 @@ pub struct Pin {
     pub command: Command,
     /// Whether it failed, was refused, or waits for a message that is never sent.
     pub is_idle: bool,
+    /// Whether it belongs to a puzzle, and cannot be changed.
+    pub is_given: bool,
     pub(super) step: usize,
     pub(super) lane: Option<usize>,
     pub(super) words: Words,
@@ -317,6 +326,7 @@ impl Chart {
             line: it.line,
             command: it.command.clone(),
             is_idle: matches!(event.what, EventKind::Impossible(..)) || is_refused_request(event),
+            is_given: options.is_given(it.line),
             step,
             lane: match event.node {
                 Some(node) => Some(self.find_lane(node)?),
@@ -337,7 +347,7 @@ impl Chart {
             }
             command if command.awaited().is_some() => {
                 // While the rest is hidden, the message may still come.
-                (it.message.is_none() && !options.hides_rest).then_some(())?;
+                (it.message.is_none() && !options.hides_rest && !pin.is_given).then_some(())?;
                 pin.is_idle = true;
                 pin.step = self.last_step();
                 named()

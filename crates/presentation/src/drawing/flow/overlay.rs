@@ -49,6 +49,14 @@ impl Layout {
         overlay.sheet.figure()
     }
 
+    /// Marks a tick on a node's line, for a hint.
+    pub fn marker(&self, node: paxos_engine::node::NodeId, tick: u64) -> Figure {
+        let mut figure = Figure::default();
+        let ring = Brush::shape(Paint::Marker, Paint::Ink, 1.25).named("flow-marker");
+        self.anchor(&Target::Line(node, tick)).into_iter().for_each(|at| figure.add(ring, circle(at, 9.0)));
+        figure
+    }
+
     /// Paints the thing that the user points at or has selected.
     pub fn highlight(&self, target: &Target) -> Figure {
         let mut figure = Figure::default();

@@ -2,14 +2,27 @@
 
 use super::BodyReader;
 use crate::scenario::ExpectedInput::{self, EndOfLine, Message, Node, Number, Text, Word};
+use crate::scenario::budget::IMPOSSIBLE;
 use crate::scenario::cursor::{ColumnError, ParseResult, TokenCursor};
 use crate::scenario::settings::NOT_WITH_ALPHA;
 use crate::scenario::{
-    Answer, AnswerLabel, AnswerTarget, Ask, AskKind, AskProblem, Bilingual, Expectation, MAX_ANSWER_CHARS,
-    MAX_CAPTION_CHARS, MAX_MOVES, Problem, Quantity, ScenarioProtocol, Statement, TextRole,
+    Answer, AnswerLabel, AnswerTarget, Ask, AskKind, AskProblem, Bilingual, EditBudget, Expectation, ExtendedProblem,
+    MAX_ANSWER_CHARS, MAX_CAPTION_CHARS, MAX_MOVES, Problem, Quantity, ScenarioProtocol, Statement, TextRole,
 };
 use paxos_engine::node::Variant;
 use paxos_protocols::with_protocol;
+
+const AFTER_BUDGET: [ExpectedInput; 9] = [
+    Word("drops"),
+    Word("delays"),
+    Word("crashes"),
+    Word("restarts"),
+    Word("wipes"),
+    Word("pauses"),
+    Word("cuts"),
+    Word(IMPOSSIBLE),
+    EndOfLine,
+];
 
 impl BodyReader<'_> {
     pub(super) fn ask(self, rest: &mut TokenCursor<'_>) -> ParseResult<Statement> {
@@ -18,7 +31,17 @@ impl BodyReader<'_> {
         if rest.is_at_end() {
             return Ok(Statement::Ask(Ask { text, kind: AskKind::Question }));
         }
-        rest.require("moves", after(&text, &[Word("zh"), Word("moves"), EndOfLine]))?;
+        let column = rest.column();
+        let budget = EditBudget::read(rest)?;
+        if budget.total() > 0 {
+            if self.settings.manual || self.settings.beside.is_some() {
+                return Err(ColumnError { column, problem: Problem::Site(ExtendedProblem::PuzzleWithoutFlow) });
+            }
+            let is_solvable = !rest.accept(IMPOSSIBLE);
+            rest.end(if is_solvable { &AFTER_BUDGET } else { &[EndOfLine] })?;
+            return Ok(budget.ask(text, is_solvable));
+        }
+        rest.require("moves", after(&text, &[Word("zh"), Word("moves"), Word("drops"), Word("delays"), EndOfLine]))?;
         let moves = match rest.accept("none") {
             true => None,
             false => rest.word(MOVES)?.number_among(MOVES, Quantity::Moves, 1, MAX_MOVES.into())?.try_into().ok(),

@@ -2,13 +2,30 @@
 
 use super::BodyReader;
 use crate::scenario::cursor::{ColumnError, ParseResult, SourceWord, TokenCursor};
-use crate::scenario::{Expectation, ExpectedInput, MAX_SLOT, Problem, Quantity, ScenarioProtocol, SlotContent};
+use crate::scenario::{
+    Expectation, ExpectedInput, MAX_SLOT, Problem, Quantifier, Quantity, ScenarioProtocol, SlotContent,
+};
 use paxos_engine::node::{CodeTask, ContractRule, NodeId, Value};
 use paxos_engine::world::Property;
 use paxos_protocols::with_protocol;
 
 impl BodyReader<'_> {
-    /// Parses the rest of `expect …`.
+    /// Parses the rest of an `expect` line.
+    pub(super) fn quantified_expectation(self, rest: &mut TokenCursor<'_>) -> ParseResult<Expectation> {
+        let time = [Quantifier::Ever, Quantifier::Never].into_iter().find(|it| rest.accept(it.words()));
+        let servers = [("any", Quantifier::AnyServer), ("no", Quantifier::NoServer)];
+        let subject = match servers.into_iter().find(|(word, _)| rest.accept(word)) {
+            Some((_, quantifier)) => {
+                rest.require("server", &[ExpectedInput::Word("server")])?;
+                quantifier.of(self.expectation_of(NodeId::FIRST, rest)?)
+            }
+            None if time.is_some() => self.own_expectation(rest)?,
+            None => self.expectation(rest)?,
+        };
+        Ok(time.into_iter().fold(subject, |subject, quantifier| quantifier.of(subject)))
+    }
+
+    /// Parses an expectation about one moment.
     pub(super) fn expectation(self, rest: &mut TokenCursor<'_>) -> ParseResult<Expectation> {
         if let Some(settings) = self.settings.comparison_settings().filter(|_| rest.accept("beside")) {
             let of_beside = BodyReader { settings: &settings, reached: self.reached };
@@ -223,6 +240,7 @@ impl BodyReader<'_> {
                 Some(self.value(rest, &[ExpectedInput::Text, ExpectedInput::Word("nothing")])?),
             ),
             "accepted" if rest.accept("nothing") => Expectation::Accepted(node, None),
+            "accepted" if rest.clone().text(&[]).is_ok() => Expectation::voted_for(node, self.value(rest, &[])?),
             "accepted" => {
                 let ballot = rest.ballot(self.nodes(), BALLOT_OR_NOTHING)?;
                 Expectation::Accepted(node, Some((ballot, self.value(rest, &[ExpectedInput::Text])?)))

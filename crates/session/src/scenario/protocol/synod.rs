@@ -52,6 +52,9 @@ impl ScenarioProtocol for Synod {
                 let held = disk.vote.as_ref().map(|vote| (vote.ballot, &vote.value));
                 held == vote.as_ref().map(|(ballot, value)| (*ballot, value))
             }),
+            Assertion::VotedFor(node, value) => {
+                world.disk(*node).and_then(|disk| disk.vote.as_ref()).is_some_and(|vote| vote.value == *value)
+            }
             Assertion::Leads(node, ballot) => {
                 let led = world.running_node(*node).and_then(|node| match node.proposer().phase() {
                     Phase::Preparing { ballot, .. } => Some(*ballot),
@@ -78,6 +81,7 @@ impl ScenarioProtocol for Synod {
             | Assertion::Exists(..)
             | Assertion::Progress(_)
             | Assertion::Rule(..)
+            | Assertion::Quantified(..)
             | Assertion::Beside(_) => false,
         }
     }

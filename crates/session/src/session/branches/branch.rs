@@ -1,11 +1,13 @@
 //! One branch of a run: its body lines, its timeline and its history.
 
 use super::revisions::Revision;
-use crate::scenario::{Expectation, ScriptLine, Settings, Statement};
+use super::sightings::Sighting;
+use crate::scenario::{Assertion, Expectation, ScriptLine, Settings, Statement};
 use crate::session::digest_of;
 use crate::session::history::any_timeline::{self, Advanced, AnyState, AnyTimeline};
 use crate::session::history::index::{EventIndex, RunHistory};
 use crate::session::views::build_view;
+use paxos_engine::node::NodeId;
 use paxos_engine::sim::{Command, Moment, Reached, RunLength, ScriptAction, ScriptEntry};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -40,6 +42,8 @@ pub(crate) struct Branch {
     pub goal_met: Option<(usize, Moment)>,
     /// The user's changes since their first edit, oldest first.
     pub(super) revisions: Vec<Revision>,
+    pub(super) sightings: Vec<Sighting>,
+    server_count: u8,
 }
 
 impl BranchLine {
@@ -76,7 +80,10 @@ impl Branch {
             verdicts: Vec::new(),
             goal_met: None,
             revisions: Vec::new(),
+            sightings: Vec::new(),
+            server_count: settings.node_count,
         };
+        branch.renew_sightings();
         branch.watch_goal(false);
         branch
     }
@@ -92,6 +99,7 @@ impl Branch {
         self.lines = lines;
         self.goal_met = None;
         self.sync_entries();
+        self.renew_sightings();
         self.watch_goal(false);
         let is_caption =
             |reached: &&Reached| self.lines.get(reached.place).is_some_and(|line| line.item.what.caption().is_some());
@@ -125,6 +133,7 @@ impl Branch {
         let advanced = self.timeline.advance(until, &mut self.event_index);
         if advanced == Advanced::Event {
             self.digest.take();
+            self.note_sightings();
             self.watch_goal(true);
         }
         if advanced == Advanced::Line {
@@ -219,6 +228,7 @@ impl Branch {
         let Some(Reached { place: index, moment, events_before, .. }) = self.timeline.reached().last().copied() else {
             return;
         };
+        self.note_sightings();
         match self.lines.get(index).map(|line| &line.item.what) {
             Some(statement) if let Some(words) = statement.caption() => {
                 let caption = (events_before, moment, build_view::words(&words));
@@ -243,6 +253,13 @@ impl Branch {
             Expectation::Told(client, text) => self.event_index.responses.holds(*client, text, position),
             Expectation::ToldTimes(client, text, count) => {
                 self.event_index.responses.count(*client, text, position) == *count as usize
+            }
+            _ if let Assertion::Quantified(quantifier, subject) = expectation.assertion() => {
+                let has_example = match quantifier.is_about_time() {
+                    true => self.has_seen(subject, state, position),
+                    false => NodeId::all(self.server_count).any(|server| state.holds(&subject.about(server))),
+                };
+                has_example == quantifier.wants_example()
             }
             of_state => state.holds(of_state),
         }

@@ -4,6 +4,7 @@ pub(super) mod branch;
 mod forks;
 mod resume;
 mod revisions;
+mod sightings;
 pub(super) mod undo;
 mod until;
 

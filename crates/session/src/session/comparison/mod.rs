@@ -8,7 +8,7 @@ mod replies;
 
 use super::history::any_timeline::AnyState;
 use super::{EntryView, EventView, NodeView, RunHistory, Session, View};
-use crate::scenario::{ComparisonMode, Expectation, MAX_TICK, Scenario, ScriptLine, Statement};
+use crate::scenario::{ComparisonMode, MAX_TICK, Scenario, ScriptLine, Statement};
 use elections::ElectionComparison;
 use paxos_engine::node::{MAX_CLIENTS, NodeId, Slot, Value};
 use paxos_engine::sim::Moment;
@@ -316,7 +316,9 @@ fn lost_commands<'a>(
 fn comparison_item(item: &ScriptLine, is_goal: bool) -> ScriptLine {
     use Statement::*;
     let what = match &item.what {
-        Expect(Expectation::Beside(expectation)) if !is_goal => Expect((**expectation).clone()),
+        Expect(both) if !is_goal && let crate::scenario::Assertion::Beside(own) = both.assertion() => {
+            Expect(own.clone())
+        }
         Expect(_) | Caption(_) | Prompt(_) | Because(_) | Ask(_) | Answer(_) | Pick(_) => Comment(String::new()),
         other => other.clone(),
     };

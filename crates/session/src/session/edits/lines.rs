@@ -8,6 +8,7 @@ use crate::session::branches::branch::{Branch, BranchLine};
 use crate::session::branches::undo::retime_after_removal;
 use crate::session::history::commands::RunCommand;
 use crate::session::{EventKind, RunHistory};
+use paxos_engine::node::NodeId;
 use paxos_engine::sim::{
     AwaitedMessage, Command, CommandError, ExtendedCommand, MAX_SPAN_TICKS, MessageName, Moment, RunLength,
 };
@@ -25,7 +26,7 @@ fn gone() -> CommandError {
 
 impl Baseline {
     /// Returns the lines of the edited run, and the command that the edit is about.
-    pub(super) fn lines_with(&self, edit: &Edit) -> Result<(Lines, Command), CommandError> {
+    pub(in crate::session) fn lines_with(&self, edit: &Edit) -> Result<(Lines, Command), CommandError> {
         let base = &*self.run;
         let history = base.history();
         let commands = history.commands();
@@ -39,6 +40,9 @@ impl Baseline {
                 let delay = |message| ExtendedCommand::Delay(message, (*ticks).min(MAX_SPAN_TICKS));
                 let old: Vec<_> = commands.iter().filter(|it| it.delay_of(*id).is_some()).map(|it| it.line).collect();
                 self.with_waiting(self.without(base, &old), *id, &delay)
+            }
+            Edit::Add(0, command) if command.awaited().is_some() => {
+                Ok((with_first(base.lines.clone(), command.clone()), command.clone()))
             }
             Edit::Add(tick, command) => Ok((with_at(base.clone(), *tick, command)?, command.clone())),
             Edit::Move(line, tick) => {
@@ -72,7 +76,8 @@ impl Baseline {
     /// Rewrites each `drop`, and each `hold` with its `release`, that the edit has made miss its message. They become
     /// `lose` and `delay`, which follow that message. Returns `None` if there is none.
     pub(super) fn with_stranded_lines_following(&self, edited: &Branch) -> Option<Lines> {
-        edited.history().impossible().next()?;
+        // The lines of a puzzle are locked.
+        edited.history().impossible().next().filter(|_| edited.budget().is_none())?;
         let history = self.run.history();
         let after = edited.history().commands();
         let before = history.commands();
@@ -103,7 +108,7 @@ impl Baseline {
     }
 
     /// Returns the branch's lines without these executed commands, whose indices must be sorted.
-    fn without(&self, branch: &Branch, indices: &[usize]) -> Lines {
+    pub(in crate::session) fn without(&self, branch: &Branch, indices: &[usize]) -> Lines {
         let mut lines = branch.lines.clone();
         for index in indices.iter().copied().rev() {
             let Some((position, before)) = branch.event_of_line(index) else { continue };
@@ -139,6 +144,22 @@ fn awaited(history: RunHistory<'_>, id: u32, position: usize) -> Option<AwaitedM
 
 fn entered(at: Option<Moment>, what: Statement) -> BranchLine {
     BranchLine { item: ScriptLine { at, what, line: 0 }, is_manual: true, interrupted_run: None }
+}
+
+impl Baseline {
+    /// Returns the lines with a crash of a node, and its restart right after that.
+    pub(in crate::session) fn lines_with_reboot(&self, tick: u64, node: NodeId) -> Result<Lines, CommandError> {
+        let mut lines = with_at(Branch::clone(&self.run), tick, &Command::Crash(node))?;
+        let is_new = |(index, line): &(usize, &BranchLine)| {
+            line.is_manual && self.run.lines.get(*index).is_none_or(|old| old.item != line.item)
+        };
+        let (index, crash) = lines.iter().enumerate().find(is_new).ok_or_else(gone)?;
+        let crash = crash.item.at.ok_or_else(gone)?;
+        shift_events(&mut lines[index + 1..], crash, 1);
+        let after = Moment { events: crash.events + 1, ..crash };
+        lines.insert(index + 1, entered(Some(after), Statement::Command(Command::Restart(node))));
+        Ok(lines)
+    }
 }
 
 /// Adds a `lose` or `delay` before any message is sent, and after the earlier ones.

@@ -17,7 +17,7 @@ use super::{Session, Slice};
 use paxos_engine::sim::{Command, CommandError, Moment};
 use std::cell::RefCell;
 use std::rc::Rc;
-use trial::Baseline;
+pub(super) use trial::Baseline;
 
 /// Message ids and line indices are those of [`Outline::history`](super::views::outline::Outline::history).
 #[derive(Clone, PartialEq, Debug)]
@@ -104,7 +104,7 @@ impl Session {
         match () {
             () if settings.manual => Some(Fixity::Manual),
             () if settings.beside.is_some() => Some(Fixity::Beside),
-            () if self.scenario.asks_anything() => Some(Fixity::Asks),
+            () if self.scenario.asks_anything() && !self.scenario.is_puzzle() => Some(Fixity::Asks),
             () => self.outline().played().is_none().then_some(Fixity::TooLong),
         }
     }

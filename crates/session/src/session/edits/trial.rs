@@ -17,7 +17,7 @@ const TIMEOUTS_COMPARED: u64 = 4;
 const MAX_EXTRA_EVENTS: usize = 20_000;
 
 /// The run that all trials start from.
-pub(super) struct Baseline {
+pub(in crate::session) struct Baseline {
     /// The run as it is, played to the end of its outline.
     pub run: Rc<Branch>,
     pub is_draft: bool,
@@ -29,7 +29,8 @@ pub(super) struct Baseline {
 
 impl Baseline {
     pub fn new(session: &Session, run: &Rc<Branch>, end: u64) -> Self {
-        let timeout = u64::from(session.scenario.settings.timeout_ticks);
+        // Nothing counts after the end of a puzzle.
+        let timeout = run.budget().map_or(u64::from(session.scenario.settings.timeout_ticks), |_| 0);
         Self {
             run: Rc::clone(run),
             is_draft: session.is_draft,
@@ -90,18 +91,31 @@ enum Verdict {
 
 impl Trial {
     pub(super) fn new(baseline: &Rc<Baseline>, edit: &Edit) -> Result<Self, CommandError> {
-        let (lines, command) = baseline.lines_with(edit)?;
+        let (lines, command) = match baseline.run.budget() {
+            Some(_) => crate::part::puzzles(|| baseline.lines_within_rules(edit))?,
+            None => baseline.lines_with(edit)?,
+        };
+        Ok(Self::of_lines(baseline, lines, edit.clone(), command))
+    }
+
+    /// Begins the trial of any number of edits, of which `edit` is the last.
+    pub(in crate::session) fn of_lines(
+        baseline: &Rc<Baseline>,
+        lines: Vec<BranchLine>,
+        edit: Edit,
+        command: Command,
+    ) -> Self {
         let edited = baseline.resumed_with(lines);
-        Ok(Self {
+        Self {
             baseline: Rc::clone(baseline),
-            edit: edit.clone(),
+            edit,
             command,
             unchanged_events: edited.event_count().into(),
             edited: edited.into(),
             is_played: false.into(),
             mendings: 0.into(),
             verdict: RefCell::default(),
-        })
+        }
     }
 
     /// Reads the edited run, as far as it has been played.

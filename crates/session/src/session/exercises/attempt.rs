@@ -15,7 +15,7 @@ pub struct Attempt {
     /// The exercise at the moment when it was solved, or at the end.
     pub exercise: ExerciseView,
     pub moves: Vec<TimedMove>,
-    event_count: usize,
+    pub(in crate::session) event_count: usize,
 }
 
 /// Why an attempt cannot be replayed.
@@ -68,6 +68,9 @@ impl LinkedBranch {
 impl Attempt {
     /// Replays `commands` in `handout`, which must be an exercise, until the goals are decided.
     pub fn replay(handout: &Scenario, commands: &[TimedMove], max_events: usize) -> Result<Self, AttemptError> {
+        if handout.is_puzzle() {
+            return crate::part::puzzles(|| Self::replay_edits(handout, commands));
+        }
         // Every move would restart the comparison run, so add that run after the last move.
         let mut session = Session { comparison: None, ..Session::new(handout.clone()) };
         let mut moves = Vec::new();

@@ -174,9 +174,9 @@ fn rank(fact: &Expectation) -> u8 {
         }
         Learned(..) | Store(..) | Exists(..) | Up(..) => 1,
         Slot(..) => 2,
-        Accepted(..) | Answered(..) => 3,
+        Accepted(..) | VotedFor(..) | Answered(..) => 3,
         Promised(..) | Told(..) => 4,
         Applied(..) => 5,
-        Term(..) | Leads(..) | ToldTimes(..) | Beside(_) => 6,
+        Term(..) | Leads(..) | ToldTimes(..) | Beside(_) | Quantified(..) => 6,
     }
 }

@@ -16,6 +16,10 @@ impl Session {
     /// # Errors
     /// Fails if the run has no room for another branch.
     pub fn retry_exercise(&mut self) -> Result<(), CommandError> {
+        if self.has_puzzle() {
+            self.retry_puzzle();
+            return Ok(());
+        }
         if !self.seek_exercise() || !self.tree.has_later_moves() {
             return Ok(());
         }

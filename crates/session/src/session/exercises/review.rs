@@ -3,6 +3,7 @@
 use super::attempt::{Attempt, AttemptError, model_attempts, replay_branch};
 use crate::scenario::{AnswerTarget, ComparisonMode, Expectation, Hidden, Scenario, Settings};
 use crate::scenario::{format_command, format_expectation};
+use crate::session::puzzles::MAX_PUZZLE_EVENTS;
 use crate::session::{ExerciseView, MAX_TASK_EVENTS, QuestionView, Session};
 use paxos_engine::node::Variant;
 use paxos_engine::sim::{CommandError, ExerciseRule};
@@ -69,11 +70,11 @@ impl Review {
     }
 
     fn too_long(&mut self, line: u32) {
-        self.flaw(
-            line,
-            "too-long",
-            format!("the run does not decide this within the limit of {MAX_TASK_EVENTS} events"),
-        );
+        self.exceeds(line, MAX_TASK_EVENTS);
+    }
+
+    fn exceeds(&mut self, line: u32, max_events: usize) {
+        self.flaw(line, "too-long", format!("the run does not decide this within the limit of {max_events} events"));
     }
 
     fn check_questions(&mut self, handout: &Scenario) {
@@ -162,7 +163,7 @@ impl Review {
 
     fn check_untouched(&mut self, line: u32, handout: &Scenario) {
         let Ok(Attempt { exercise, .. }) = Attempt::replay(handout, &[], MAX_TASK_EVENTS) else {
-            return self.too_long(line);
+            return self.exceeds(line, if handout.is_puzzle() { MAX_PUZZLE_EVENTS } else { MAX_TASK_EVENTS });
         };
         if exercise.goals.is_empty() {
             self.flaw(line, "no-goal", "the exercise has no goal: add an “expect” line below it");

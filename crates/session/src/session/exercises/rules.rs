@@ -26,6 +26,7 @@ impl<'a> Rules<'a> {
     pub fn broken_by(&self, command: &Command, ask: usize) -> Option<ExerciseRule> {
         let (goals, done) = (self.branch.goals(self.settings.manual), self.state.next_entry());
         match command {
+            _ if self.branch.budget().is_some() => Some(ExerciseRule::NO_EDIT),
             _ if done <= ask => Some(ExerciseRule::TooEarly),
             _ if !goals.is_empty() && goals.iter().all(|goal| goal.is_past(done)) => Some(ExerciseRule::TooLate),
             _ if command.awaited().is_some() => Some(ExerciseRule::FUTURE_MESSAGE),

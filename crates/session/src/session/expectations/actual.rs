@@ -1,6 +1,6 @@
 //! The actual values behind a failed expectation, expressed as expectations that would have held.
 
-use crate::scenario::{Assertion, Expectation, SlotContent};
+use crate::scenario::{Assertion, Expectation, Quantifier, SlotContent};
 use crate::session::views::viewable::Viewable;
 use crate::session::{NodeView, RoleView, ServerView, Session, View};
 use crate::with_running;
@@ -19,6 +19,11 @@ pub(crate) fn actual_values_in(run: &Session, expectation: &Expectation, view: &
     let found = match expectation.assertion() {
         _ if let Some(own) = with_running!(view.protocol, P => P::actual_value(expectation, view)) => own,
         A::Beside(_) => return None,
+        A::Quantified(Quantifier::NoServer, subject) => {
+            let each = NodeId::all(view.node_count).map(|server| subject.about(server));
+            return Some(each.filter(|fact| run.holds_at(fact, position)).take(MAX_LISTED).collect());
+        }
+        A::Quantified(quantifier, subject) => quantifier.opposite().of(subject.clone()),
         A::Chosen(_) | A::NothingChosen => return Some(chosen(view)),
         A::Slot(&slot, _) => {
             let first = run.history().first_chosen(slot).filter(|_| !is_slot_empty(run, slot, view));
@@ -47,7 +52,9 @@ pub(crate) fn actual_values_in(run: &Session, expectation: &Expectation, view: &
         A::LogTerms(&id, _) => Expectation::log_terms(id, view.log_terms(id)?),
         A::Promised(&id, _) if view.protocol.has_terms() => Promised(id, view.node(id)?.disk_promised),
         A::Promised(&id, &expected) => Promised(id, promised(view.node(id)?, expected)),
-        A::Accepted(&id, _) => Accepted(id, view.node(id)?.disk_vote.clone().map(|vote| (vote.ballot, vote.value))),
+        A::Accepted(&id, _) | A::VotedFor(&id, _) => {
+            Accepted(id, view.node(id)?.disk_vote.clone().map(|vote| (vote.ballot, vote.value)))
+        }
         A::Leads(&id, _) | A::IsLeader(&id) => Leads(id, led_ballot(view.node(id)?)),
         A::Applied(&id, _) => Applied(id, server(id)?.commit),
         A::Store(&id, pair) => Store(id, stored(server(id)?, pair)),

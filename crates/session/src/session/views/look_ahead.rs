@@ -40,12 +40,17 @@ impl LookAhead {
             return false;
         }
         let horizon = self.horizon(copy);
-        play(copy, horizon, usize::MAX)
+        copy.budget().is_some() || play(copy, horizon, usize::MAX)
     }
 
     /// Plays the rest. Returns the copy and the outline's last tick.
     pub fn finish(self, mut copy: Branch, own_work: usize) -> (Branch, u64) {
         self.advance(&mut copy, own_work, &mut Slice::endless());
+        if copy.budget().is_some() {
+            copy.truncate_to(copy.puzzle_end());
+            let end = copy.frontier().tick;
+            return (copy, end);
+        }
         let horizon = self.horizon(&copy);
         let has_all_lines = copy.timeline.frontier().next_entry() >= scripted_lines(&copy);
         let has_arrived = has_all_lines && copy.timeline.next_tick().is_none_or(|due| due > horizon);
@@ -89,6 +94,9 @@ pub(in crate::session) fn work(branch: &Branch) -> usize {
 
 /// Returns the number of lines up to the last one that shapes the run.
 fn scripted_lines(branch: &Branch) -> usize {
+    if branch.budget().is_some() {
+        return branch.lines.len();
+    }
     branch.lines.iter().rposition(|line| shapes_the_run(&line.item)).map_or(0, |last| last + 1)
 }
 

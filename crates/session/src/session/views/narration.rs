@@ -1,6 +1,6 @@
 //! The texts that a run has reached, with the part that each plays in the scenario.
 
-use crate::scenario::{Expectation, Statement};
+use crate::scenario::Statement;
 use crate::session::Words;
 use crate::session::branches::branch::Branch;
 use paxos_engine::sim::{Command, Moment};
@@ -44,7 +44,7 @@ impl Branch {
                 _ => None,
             });
             let is_about_comparison = following().find_map(|statement| match statement {
-                Statement::Expect(expectation) => Some(matches!(expectation, Expectation::Beside(_))),
+                Statement::Expect(expectation) => Some(expectation.is_beside()),
                 _ => None,
             });
             NarratedText { kind, words, line, position: *position, moment: *moment, is_about_comparison, prompted }

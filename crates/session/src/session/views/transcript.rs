@@ -3,7 +3,7 @@
 
 use super::Explainer;
 use super::viewable::Viewable;
-use crate::scenario::{Expectation, format_command};
+use crate::scenario::format_command;
 use crate::session::history::pings::is_ping;
 use crate::session::{
     EventKind, EventView, ExpectationView, MessageContent, RunHistory, Session, WrittenView, digest_text,
@@ -40,7 +40,7 @@ pub(super) fn transcript_of(run: &Session, max_events: usize, explain: Explainer
     for (_, moment, words) in captions {
         line(&mut text, &format!("{:>8}  “{}”", moment.to_string(), words.en));
     }
-    let own = |expectation: &ExpectationView| !matches!(expectation.expectation, Expectation::Beside(_));
+    let own = |expectation: &ExpectationView| !expectation.expectation.is_beside();
     for expectation in run.expectations().into_iter().filter(own) {
         let verdict = match expectation.held {
             Some(true) => "held",

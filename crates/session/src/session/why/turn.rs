@@ -71,6 +71,11 @@ impl Chains<'_> {
         Some(Turn { chain, ghost })
     }
 
+    /// Explains an outcome, and includes the command that this run has and the `old` one lacks.
+    pub(in crate::session) fn chain_from_edit(&self, old: &Chains<'_>, outcome: &Step) -> Chain {
+        self.chain_through(Vec::from_iter(self.edit_since(old).filter(|edit| edit.event <= outcome.event)), outcome)
+    }
+
     /// Returns the old run's answer to the same question, if it differs. Two steps answer the same question if they
     /// are the same node's first, second or later attempt, because an edit can change ticks and ballots.
     fn other_verdict(&self, step: &Step, old: &Chains<'_>) -> Option<Step> {

@@ -7,6 +7,7 @@ mod gif;
 mod link;
 mod links;
 mod picture;
+mod puzzle;
 mod qr;
 
 use super::{DialogProps, Modal};

@@ -2,19 +2,24 @@
 //!
 //! `schedules` explores every order of events, so it can show that a goal is unreachable. It knows no time. `attempts`
 //! plays the simulated run with moves inserted, so it handles any exercise, but proves nothing by failing. Both replay
-//! their solution in a session, which enforces the rules that a learner has to follow.
+//! their solution in a session, which enforces the rules that a learner has to follow. `edits` searches
+//! a puzzle.
 
 mod attempts;
+mod edits;
 mod requests;
 mod schedules;
 
 use super::rules::Rules;
+use crate::part;
 use crate::scenario::{
     Expectation, Scenario, ScriptLine, Statement, allowance_of, format_command, format_expectation, requests_of,
 };
+use crate::session::puzzles::PuzzleSearch;
 use crate::session::{CheckFrom, GoalTiming, Session, TimedMove};
 use paxos_engine::node::{NodeId, Value};
 use paxos_engine::search::{Bounds, MAX_REQUESTS, SearchBudget};
+use paxos_engine::sim::Moment;
 use std::collections::VecDeque;
 use std::fmt;
 
@@ -95,6 +100,8 @@ pub struct GoalSearch {
 
 fn exercise_scope(run: &Session, from: CheckFrom) -> (Session, GoalScope) {
     let start = match from {
+        CheckFrom::Start if run.scenario.is_puzzle() => run.untouched(),
+        CheckFrom::Here if run.scenario.is_puzzle() => run.clone(),
         CheckFrom::Start => Session::new(run.handout()).scratch_copy(),
         CheckFrom::Here => run.scratch_copy(),
     };
@@ -150,9 +157,12 @@ impl GoalSearch {
         if scope.goals.is_empty() {
             return Err(GoalRefusal::NoGoal);
         }
-        let by_schedules = !scope.is_exercise || has_timeless_goals(&start);
+        let by_schedules = !scope.is_exercise || (has_timeless_goals(&start) && !run.scenario.is_puzzle());
         let mut strategies: VecDeque<Box<dyn GoalStrategy>> = VecDeque::new();
-        if scope.is_exercise && !(by_schedules && run.scenario.settings.manual) {
+        if start.has_puzzle() {
+            let boxed = |search| -> Box<dyn GoalStrategy> { Box::new(search) };
+            strategies.extend(part::puzzles(|| PuzzleSearch::new(&start).map(boxed)));
+        } else if scope.is_exercise && !(by_schedules && run.scenario.settings.manual) {
             strategies.push_back(Box::new(attempts::AttemptSearch::new(&start, &scope, options.bounds)));
         }
         if by_schedules {
@@ -200,8 +210,13 @@ impl GoalSearch {
     /// Returns an ordinary scenario that plays the moves and expects the goal, or `None` if a move is impossible.
     pub fn replay(&self, moves: &[TimedMove]) -> Option<Scenario> {
         let mut run = self.start.clone();
-        moves.iter().try_for_each(|a_move| run.play_move(a_move).map(drop)).ok()?;
-        run.play_to_outcome();
+        if run.scenario.is_puzzle() {
+            run = part::puzzles(|| run.with_edits(moves).ok())?;
+            run.seek(Moment::at_tick(run.outline().end));
+        } else {
+            moves.iter().try_for_each(|a_move| run.play_move(a_move).map(drop)).ok()?;
+            run.play_to_outcome();
+        }
         let open: Vec<_> = match run.exercise() {
             Some(exercise) => {
                 let open = exercise.goals.into_iter().filter(|goal| goal.timing == GoalTiming::Open);
@@ -215,8 +230,8 @@ impl GoalSearch {
             .body
             .retain(|line| !matches!(line.what, Statement::Answer(_) | Statement::Because(_) | Statement::Pick(_)));
         for line in &mut scenario.body {
-            if let Statement::Ask(ask) = &line.what {
-                line.what = Statement::Caption(ask.text.clone());
+            if let Statement::Ask(_) = &line.what {
+                line.what = Statement::Caption(line.what.caption().unwrap_or_default().into_owned());
             }
         }
         let expect = |goal| ScriptLine { at: None, what: Statement::Expect(goal), line: 0 };

@@ -21,12 +21,13 @@ pub(super) fn reads(goal: &Expectation) -> Option<(Option<NodeId>, StateDetail)>
         | A::Term(node, _)
         | A::LogTerms(node, _)
         | A::Accepted(node, _)
+        | A::VotedFor(node, _)
         | A::Up(node, _)
         | A::Applied(node, _)
         | A::Store(node, _)
         | A::Answered(node, _)
         | A::Exists(node, ..) => (Some(*node), StateDetail::Lasting),
-        A::Told(..) | A::ToldTimes(..) | A::Progress(_) | A::Beside(_) => return None,
+        A::Told(..) | A::ToldTimes(..) | A::Progress(_) | A::Beside(_) | A::Quantified(..) => return None,
     })
 }
 

@@ -1,5 +1,7 @@
 //! The card that describes what the user points at, says what an edit would change, and offers buttons.
 
+mod puzzle;
+
 use super::hand::{Grip, Hand, Output, drop_or_restore, seek};
 use super::preview::Prospect;
 use super::viewport::Viewport;
@@ -86,6 +88,7 @@ pub(super) fn use_card(
     let card = use_memo(of, |(target, grip, drag, layout, prospect, ..)| {
         let writer = Writer { props, layout, grip: *grip, prospect, words: FlowLabels::of(props.lang) };
         let card = match (drag, (*target)?) {
+            (drag, target) if let Some(card) = writer.in_puzzle(target, drag.as_ref().map(|(tick, _)| *tick)) => card,
             (Some((tick, dragged)), target) => writer.of_drag(target, *tick, dragged),
             (None, target @ (Target::Message(id) | Target::Head(id))) => writer.of_message(id, target)?,
             (None, Target::Pin(line)) => writer.of_pin(line)?,

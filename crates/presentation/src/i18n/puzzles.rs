@@ -1,0 +1,180 @@
+//! The texts of a puzzle's screen, and those of a puzzle that is made from a run.
+
+use super::Lang;
+use super::facts::{clause, sentence, within_sentence};
+use super::fill::{catalogue, fill};
+use paxos_session::puzzles::{DELAY_STEPS, MAX_PUZZLE_EVENTS, NoPuzzle, PuzzleDraft, PuzzleView, Solution};
+use paxos_session::scenario::{Bilingual, EditBudget, EditKind, MAX_EDITS, Scenario, Settings};
+
+catalogue! {
+    pub struct PuzzleLabels {
+        puzzles: "Puzzles" | "谜题",
+        all: "All puzzles" | "全部谜题",
+        about_all: "Each puzzle shows a run and sets a goal. Drop or delay a message, or crash a server, and see what follows. Some goals cannot be reached."
+            | "每道谜题都给出一次运行和一个目标。丢弃或延迟消息，或者让服务器崩溃，看看会发生什么。有些目标是无法达成的。",
+        by_hand: "One more, in which you deliver every message yourself:" | "还有一道题，每条消息都由你亲自投递：",
+        number: "Puzzle {number}" | "谜题 {number}",
+        solved_mark: "{title} (solved)" | "{title}（已解出）",
+        rules: "Rules" | "规则",
+        plain_rules: "Each arrow is a message. After each edit, the run is played again from there." | "每个箭头是一条消息。每做一处修改，运行都会从那里重新进行。",
+        hint: "Hint" | "提示",
+        impossible: "It can’t be done" | "这做不到",
+        again: "Try again" | "再试一次",
+        next: "Next" | "下一题",
+        lesson: "Lesson: {title}" | "课程：{title}",
+        share: "Share without the solution" | "分享（不含解法）",
+        copied: "The link is copied." | "链接已复制。",
+        send_back: "Send your solution" | "发送你的解法",
+        solved: "Solved." | "解出来了。",
+        shorter: "This solution takes {count:1 edit|# edits}, although the puzzle allows {budget}." | "这个解法只用了 {count} 处修改，而谜题允许 {budget} 处。",
+        as_long: "This solution takes {count:1 edit|# edits}, as many as the puzzle allows." | "这个解法用了 {count} 处修改，正好是谜题允许的数目。",
+        failed: "Not yet." | "还没成功。",
+        searching: "Searching: {count} tries so far …" | "正在搜索：已尝试 {count} 种……",
+        can_be_done: "It can be done: the search has found a way." | "这是能做到的：搜索已经找到了一种解法。",
+        right: "Right, it can’t be done." | "没错，这做不到。",
+        searched: "Searched" | "搜索范围",
+        none_found: "None of {count} tries meets the goal." | "{count} 种尝试都没有达成目标。",
+        gave_up: "The search gave up after {count} tries, none of which meets the goal." | "搜索在 {count} 种尝试之后停止了，其中没有一种达成目标。",
+        author_can: "The author says that it can be done." | "出题者说这是能做到的。",
+        author_cannot: "The author says that it can’t be done." | "出题者说这是做不到的。",
+        scope: "It tried {parts}, in every combination that the budget allows." | "搜索尝试了{parts}，以及预算允许的所有组合。",
+        every_drop: "dropping each message" | "丢弃每一条消息",
+        some_delays: "delaying each message by up to {count} different times" | "把每一条消息延迟至多 {count} 种不同的时长",
+        some_moments: "each fault between each two events of its server" | "在服务器的每两个事件之间制造故障",
+        doubt: "Ask yourself what would have to go wrong, and whether your edits can cause that." | "想一想：必须出什么问题才能达成目标？你的修改能造成这个问题吗？",
+        no_hint: "The search finds no way. Perhaps there is none." | "搜索没有找到任何解法。也许根本就没有。",
+        dead_end: "The search finds no way on from these edits. Try again." | "从这些修改出发，搜索没有找到解法。再试一次吧。",
+        look_at_messages: "Look at what {node} receives." | "看看 {node} 收到了什么。",
+        look_at_node: "Look at what {node} knows, and when." | "看看 {node} 在什么时候知道了什么。",
+        drop_marked: "Drop the marked “{kind}” from {from} to {to}." | "丢弃标出的那条从 {from} 到 {to} 的“{kind}”。",
+        delay_marked: "Delay the marked “{kind}” from {from} to {to} by {ticks} ticks." | "把标出的那条从 {from} 到 {to} 的“{kind}”延迟 {ticks} 拍。",
+        fault_marked: "Try this at the mark, at tick {tick}: {command}." | "在标记处（第 {tick} 拍）试试：{command}。",
+        click: "Click" | "点击",
+        tap: "Tap" | "轻点",
+        to_drop: "{click} an arrow to drop that message." | "{click}一个箭头，丢弃那条消息。",
+        to_delay: "{click} an arrow to delay that message by {ticks} ticks." | "{click}一个箭头，把那条消息延迟 {ticks} 拍。",
+        to_edit_message: "{click} an arrow to drop or delay that message." | "{click}一个箭头，丢弃或延迟那条消息。",
+        to_edit_node: "{click} a server’s line at the moment when it should fail." | "在你想让服务器出故障的时刻，{click}它的那条线。",
+        to_pause: "{click} the line of a server or a client to pause it there." | "{click}服务器或客户端的那条线，让它在那一刻暂停。",
+        drops: "{count:No drops|1 drop|# drops} left" | "还能丢弃 {count} 次",
+        delays: "{count:No delays|1 delay|# delays} left" | "还能延迟 {count} 次",
+        crashes: "{count:No crashes|1 crash|# crashes} left" | "还能崩溃 {count} 次",
+        restarts: "{count:No restarts|1 restart|# restarts} left" | "还能重启 {count} 次",
+        wipes: "{count:No wipes|1 wipe|# wipes} left" | "还能清空 {count} 次",
+        pauses: "{count:No pauses|1 pause|# pauses} left" | "还能暂停 {count} 次",
+        cuts: "{count:No cuts|1 cut|# cuts} left" | "还能隔离 {count} 次",
+        as_puzzle: "As a puzzle" | "作为谜题",
+        copy_puzzle: "Copy puzzle" | "复制谜题",
+        as_puzzle_about: "Your run without your {count:edit|# edits}. The goal: {goal}." | "去掉你的 {count} 处修改后的运行。目标：{goal}。",
+        no_outcome: "Your edits change no outcome that a goal could state." | "你的修改没有改变任何可以作为目标的结果。",
+        only_luck: "Your edits change the outcome only by luck, so nobody could work them out." | "你的修改只是碰巧改变了结果，别人无法推理出来。",
+        too_large: "A puzzle can have at most {events} events, and {edits} edits of one kind." | "一道谜题最多只能有 {events} 个事件，每种修改最多 {edits} 处。",
+        made_title: "A puzzle" | "一道谜题",
+        made_task: "{instead} Change the run so that {goal}." | "{instead}请修改这次运行，使得：{goal}。",
+    }
+}
+
+catalogue! {
+    /// The texts of the flow's card in a puzzle.
+    pub struct MoveLabels {
+        delay_it: "Delay" | "延迟",
+        click_to_delay: "Click to delay it, or drag its head." | "点击可延迟它，也可以拖动箭头。",
+        click_to_choose: "Click to drop or delay it." | "点击可丢弃或延迟它。",
+        undo_delay: "Undo the delay" | "取消延迟",
+        click_to_undo: "Click to undo the delay." | "点击可取消延迟。",
+        wipe_here: "Wipe its disk here" | "在这里清空它的磁盘",
+        pause_here: "Pause here" | "在这里暂停",
+        journey: "sent at tick {sent}, due at tick {due}" | "第 {sent} 拍发出，第 {due} 拍到达",
+        after_arrival: "after {message} from {from}" | "在收到 {from} 的 {message} 之后",
+    }
+}
+
+/// Says how many edits of a kind are left.
+pub fn edits_left(lang: Lang, left: &EditBudget, kind: EditKind) -> String {
+    let words = PuzzleLabels::of(lang);
+    let texts = [words.drops, words.delays, words.crashes, words.restarts, words.wipes, words.pauses, words.cuts];
+    fill(texts[kind as usize], &[("count", &left.count(kind))])
+}
+
+/// Says how to make the edits that are left.
+pub fn instruction(lang: Lang, left: &EditBudget, is_touch: bool) -> String {
+    let words = PuzzleLabels::of(lang);
+    let on_message = match [EditKind::Drop, EditKind::Delay].map(|kind| left.count(kind) > 0) {
+        [true, true] => Some(words.to_edit_message),
+        [true, false] => Some(words.to_drop),
+        [false, true] => Some(words.to_delay),
+        [false, false] => None,
+    };
+    let on_node = if left.count(EditKind::Pause) > 0 { words.to_pause } else { words.to_edit_node };
+    let texts = on_message.into_iter().chain(left.has_faults().then_some(on_node));
+    let click = if is_touch { words.tap } else { words.click };
+    let say = |text| fill(text, &[("click", &click), ("ticks", &left.ticks(EditKind::Delay))]);
+    texts.map(say).collect::<Vec<_>>().join(lang.pick(" ", ""))
+}
+
+/// Says what is true in place of the first goal that is missed.
+pub fn instead(lang: Lang, settings: &Settings, puzzle: &PuzzleView) -> String {
+    puzzle.missed_goal().map(|goal| sentence(lang, settings, &goal.facts)).unwrap_or_default()
+}
+
+/// Compares a solution's length with the budget.
+pub fn length(lang: Lang, puzzle: &PuzzleView) -> String {
+    let words = PuzzleLabels::of(lang);
+    let text = if puzzle.left.total() > 0 { words.shorter } else { words.as_long };
+    fill(text, &[("count", &puzzle.edit_count()), ("budget", &puzzle.budget.total())])
+}
+
+/// Says which edits a complete search has tried.
+pub fn scope(lang: Lang, budget: &EditBudget) -> String {
+    let words = PuzzleLabels::of(lang);
+    let parts = [
+        (budget.count(EditKind::Drop) > 0).then(|| words.every_drop.to_owned()),
+        (budget.count(EditKind::Delay) > 0).then(|| fill(words.some_delays, &[("count", &DELAY_STEPS)])),
+        budget.has_faults().then(|| words.some_moments.to_owned()),
+    ];
+    let parts: Vec<_> = parts.into_iter().flatten().collect();
+    fill(words.scope, &[("parts", &parts.join(lang.pick(" and ", "、")))])
+}
+
+/// Names the server that a solution's first edit concerns or, if `is_plain`, that edit itself.
+pub fn hint(lang: Lang, solution: &Solution, is_plain: bool) -> String {
+    let words = PuzzleLabels::of(lang);
+    let Some((at, command)) = solution.moves.first() else { return String::new() };
+    let Some(((_, delay), name)) = command.awaited().zip(solution.messages.first()) else {
+        let Some(node) = EditKind::victim(command) else { return String::new() };
+        let text = if is_plain { words.fault_marked } else { words.look_at_node };
+        let command = within_sentence(&super::naming::command_name(lang, command));
+        return fill(text, &[("node", &node), ("tick", &at.tick), ("command", &command)]);
+    };
+    let text = if is_plain { delay.map_or(words.drop_marked, |_| words.delay_marked) } else { words.look_at_messages };
+    let (kind, ticks) = (super::naming::kind_word(lang, name.label.kind), delay.unwrap_or_default());
+    fill(text, &[("node", &name.to), ("kind", &kind), ("from", &name.from), ("to", &name.to), ("ticks", &ticks)])
+}
+
+/// Returns the puzzle with a title and a task in both languages.
+pub fn made_puzzle(draft: &PuzzleDraft, settings: &Settings) -> Scenario {
+    let both = |text: &dyn Fn(Lang) -> String| Bilingual { en: Some(text(Lang::En)), zh: Some(text(Lang::Zh)) };
+    let task = |lang| {
+        // The opposite of a goal with “ever” or “never” would only repeat it.
+        let news = draft.instead.iter().filter(|fact| !fact.is_quantified()).take(1);
+        let instead = sentence(lang, settings, &news.cloned().collect::<Vec<_>>());
+        let goal = within_sentence(&clause(lang, settings, &draft.goal));
+        fill(PuzzleLabels::of(lang).made_task, &[("instead", &instead), ("goal", &goal)]).trim_start().to_owned()
+    };
+    draft.scenario(both(&|lang| PuzzleLabels::of(lang).made_title.to_owned()), both(&task))
+}
+
+/// Describes the puzzle that a run would make, or says why it makes none. Without edits, there is nothing to say.
+pub fn offer(lang: Lang, settings: &Settings, draft: &Result<PuzzleDraft, NoPuzzle>) -> Option<String> {
+    let words = PuzzleLabels::of(lang);
+    Some(match draft {
+        Ok(draft) => {
+            let goal = within_sentence(&clause(lang, settings, &draft.goal));
+            fill(words.as_puzzle_about, &[("count", &draft.budget.total()), ("goal", &goal)])
+        }
+        Err(NoPuzzle::NoEdits) => return None,
+        Err(NoPuzzle::NoOutcome) => words.no_outcome.to_owned(),
+        Err(NoPuzzle::Luck) => words.only_luck.to_owned(),
+        Err(NoPuzzle::TooLarge) => fill(words.too_large, &[("events", &MAX_PUZZLE_EVENTS), ("edits", &MAX_EDITS)]),
+    })
+}

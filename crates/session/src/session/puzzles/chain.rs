@@ -1,0 +1,98 @@
+//! Picks the chain that explains how a try at a puzzle has ended.
+
+use super::{PuzzleSearch, PuzzleView};
+use crate::scenario::{Assertion, Expectation};
+use crate::session::edits::RunSummary;
+use crate::session::why::{Chains, Fact, Mishap, Step, Turn};
+use crate::session::{GoalView, Session, Slice};
+use paxos_engine::sim::MessageName;
+
+impl Session {
+    /// Explains the outcome that the goals are about.
+    ///
+    /// Unless the puzzle is solved, the chain lights no message like one that a solution acts on. While `search` has
+    /// not ended, it lights only those that the user has edited.
+    #[doc(hidden)]
+    pub fn puzzle_chain(&self, puzzle: &PuzzleView, search: &PuzzleSearch) -> Option<Turn> {
+        let outline = self.outline();
+        let goal = puzzle.missed_goal().cloned().or_else(|| self.won_goal())?;
+        let mut turn = outline.read_chains(&mut Slice::endless(), |chains| {
+            Some(self.explain(&outcome_for(&goal.expectation, chains, puzzle.start)?, puzzle, chains))
+        })??;
+        if !puzzle.is_solved {
+            let history = outline.history()?;
+            let commands = history.commands();
+            let is_edited =
+                |id: u32| commands.iter().any(|it| it.message == Some(id) && puzzle.own_lines.contains(&it.line));
+            let is_telling = |id: u32| history.message(id).is_none_or(|trace| may_solve(search, &trace.name));
+            for link in &mut turn.chain.links {
+                link.messages.retain(|id| is_edited(*id) || !is_telling(*id));
+            }
+            // The user's own edits stay in sight, even if the outcome does not rest on them.
+            let edited = commands.iter().filter_map(|it| it.message).filter(|id| is_edited(*id));
+            turn.chain.links.last_mut()?.messages.extend(edited);
+        }
+        Some(turn)
+    }
+
+    /// Returns the first of the goals that the run misses without any edit, among those that are judged last.
+    fn won_goal(&self) -> Option<GoalView> {
+        let goals = self.untouched().puzzle()?.goals;
+        let last = goals.iter().rfind(|goal| !goal.is_met())?.timing;
+        goals.into_iter().find(|goal| !goal.is_met() && goal.timing == last)
+    }
+
+    /// If a single edit has changed an outcome, the chain shows that edit, and the old outcome as a ghost.
+    fn explain(&self, outcome: &Step, puzzle: &PuzzleView, chains: &Chains<'_>) -> Turn {
+        let plain = Turn { chain: chains.chain(outcome), ghost: None };
+        let (new, old) = (self.outline(), self.untouched().outline());
+        let summaries =
+            old.played().zip(new.played()).map(|runs| <[_; 2]>::from(runs).map(|run| RunSummary::of(run, new.end)));
+        let change = summaries.map(|[was, now]| was.compare(&now).change);
+        let Some(change) = change.filter(|change| puzzle.edit_count() == 1 && change.is_decisive()) else {
+            return plain;
+        };
+        let turn = old.read_chains(&mut Slice::endless(), |old| {
+            let turn = chains.turn(old, &change)?;
+            let has_fault = plain.chain.links.iter().any(|link| is_fault(&link.step.fact));
+            Some(match turn.chain.outcome == *outcome {
+                true => turn,
+                false if has_fault => Turn { chain: plain.chain.clone(), ..turn },
+                false => Turn { chain: chains.chain_from_edit(old, outcome), ..turn },
+            })
+        });
+        turn.flatten().unwrap_or(plain)
+    }
+}
+
+fn is_fault(fact: &Fact) -> bool {
+    matches!(
+        fact,
+        Fact::Forgets { .. } | Fact::Paused | Fact::Mishap { mishap: Mishap::Lost(_) | Mishap::Delayed(_), .. }
+    )
+}
+
+fn may_solve(search: &PuzzleSearch, name: &MessageName) -> bool {
+    let is_alike = |it: &MessageName| (it.from, it.to, it.label.kind) == (name.from, name.to, name.label.kind);
+    search.verdict().is_none() || search.solutions().iter().flat_map(|it| &it.messages).any(is_alike)
+}
+
+/// Returns the last outcome of the kind that a goal is about, or else the last one of any kind.
+fn outcome_for(goal: &Expectation, chains: &Chains<'_>, start: usize) -> Option<Step> {
+    let mut outcomes = chains.outcomes();
+    outcomes.retain(|step| step.event >= start);
+    outcomes.iter().rfind(|step| concerns(goal, step)).or(outcomes.last()).cloned()
+}
+
+fn concerns(goal: &Expectation, step: &Step) -> bool {
+    use Assertion as A;
+    let is_election = matches!(step.fact, Fact::Elected { .. } | Fact::Unelected(_) | Fact::StillLeads(_));
+    let is_answer = matches!(step.fact, Fact::Answered { .. });
+    match goal.assertion() {
+        A::Quantified(_, subject) => concerns(subject, step),
+        A::Leads(..) | A::IsLeader(_) | A::Term(..) => is_election,
+        A::Told(client, _) | A::ToldTimes(client, ..) | A::Answered(client, _) => is_answer && step.node == *client,
+        A::Property(..) | A::Rule(..) => matches!(step.fact, Fact::Breaks { .. }),
+        _ => !is_election && !is_answer,
+    }
+}

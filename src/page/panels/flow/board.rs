@@ -1,0 +1,58 @@
+//! What the flow offers in a puzzle, whose budget limits the edits.
+
+use super::hand::drop_or_restore;
+use paxos_engine::node::NodeId;
+use paxos_presentation::drawing::flow::{Layout, Target};
+use paxos_session::edits::Edit;
+use paxos_session::scenario::{EditBudget, EditKind};
+use std::rc::Rc;
+
+#[derive(Clone, PartialEq)]
+pub(crate) struct Board {
+    /// The number of events that the picture leaves out at the start.
+    pub start: usize,
+    pub left: EditBudget,
+    pub own_lines: Rc<[usize]>,
+    /// The messages that a hint marks.
+    pub marked: Rc<[u32]>,
+    /// The node and the tick that a hint marks.
+    pub marked_place: Option<(NodeId, u64)>,
+}
+
+/// Returns the edits of a message that a click or a button can make. A delay is as long as the budget allows.
+pub(super) fn message_edits(layout: &Layout, id: u32, left: &EditBudget) -> Vec<Edit> {
+    match drop_or_restore(layout, id) {
+        Some(Edit::Drop(_)) if is_delayed(layout, id) => vec![Edit::Delay(id, 0)],
+        Some(drop @ Edit::Drop(_)) => {
+            let all = [(EditKind::Drop, drop), (EditKind::Delay, Edit::Delay(id, left.ticks(EditKind::Delay)))];
+            all.into_iter().filter(|(kind, _)| left.count(*kind) > 0).map(|(_, edit)| edit).collect()
+        }
+        restore => Vec::from_iter(restore),
+    }
+}
+
+fn is_delayed(layout: &Layout, id: u32) -> bool {
+    layout.chart.arrow(id).is_some_and(|arrow| arrow.delay_ticks > 0)
+}
+
+pub(super) fn may_drag(layout: &Layout, target: Target, left: &EditBudget) -> bool {
+    target.message().is_some_and(|id| left.count(EditKind::Delay) > 0 || is_delayed(layout, id))
+}
+
+/// Moves the keys' stops on a line from right before each arrival to right after it, which the card can name.
+pub(super) fn after_arrivals(stops: Vec<Target>) -> impl Iterator<Item = Target> {
+    let last = stops.iter().rposition(|stop| matches!(stop, Target::Line(..)));
+    stops.into_iter().enumerate().map(move |(index, stop)| match stop {
+        Target::Line(node, tick) if index > 0 && Some(index) != last => Target::Line(node, tick + 1),
+        stop => stop,
+    })
+}
+
+/// Whether the pointer and the keys stop at a target.
+pub(super) fn offers(layout: &Layout, target: Target, left: &EditBudget) -> bool {
+    match target {
+        Target::Line(node, _) => left.kinds().any(|kind| left.command(kind, node).is_some()),
+        Target::Pin(line) => layout.chart.pin_of_line(line).is_some_and(|(pin, _)| !pin.is_given),
+        Target::Message(_) | Target::Head(_) | Target::Fold(..) | Target::Outcome(_) => true,
+    }
+}
