@@ -51,8 +51,9 @@
   function screenOfAddress() {
     // This leaves out an ending that an app has added.
     const hash = /^#(?!wechat_redirect|rd$)[\w/-]+/.exec(location.hash)?.[0] ?? "";
-    if (/^#(plan(\/|$)|course(\/(contents|glossary|result|chapter-\d+|search\/.*)?)?$)/.test(hash)) return "document";
-    if (/^#course\/(?!level-|ex-|puzzle$)/.test(hash)) return "lesson";
+    if (hash.startsWith("#course/puzzle-") && document.querySelector(".teaser-cross[x]")) return "welcome";
+    if (/^#(plan(\/|$)|course(\/(contents|glossary|puzzles|result|chapter-\d+|search\/.*)?)?$)/.test(hash)) return "document";
+    if (/^#course\/(?!level-|ex-|puzzle)/.test(hash)) return "lesson";
     const hasPlayed = early.play || typeof history.state === "string" || read("sessionStorage", "paxos-just-play");
     return hash || hasPlayed ? "workbench" : "welcome";
   }
@@ -60,7 +61,7 @@
   /** @param {string} screen */
   function show(screen) {
     page.dataset.screen = screen;
-    // Only a visit to the course itself writes an `at` line. The puzzle and the contents do not.
+    // Only a visit to the course itself writes an `at` line. The puzzles and the contents do not.
     const hasBegun = /^at /m.test(read("localStorage", "paxos-course-1") ?? "") || read("localStorage", "paxos-path") !== null;
     page.toggleAttribute("data-learner", hasBegun);
     page.toggleAttribute("data-has-run", read("localStorage", "paxos-run") !== null);
@@ -88,8 +89,17 @@
     dispatchEvent(new CustomEvent("paxos-chosen", { detail: choice }));
   }
 
+  /** Crosses out an arrow of the puzzle at once. The app makes the drop when it follows the link. @param {Element} line */
+  function cross(line) {
+    for (const axis of ["x", "y"]) {
+      const [start, end] = [1, 2].map((number) => parseFloat(line.getAttribute(axis + number) ?? ""));
+      document.querySelector(".teaser-cross")?.setAttribute(axis, `${(start + end) / 2}%`);
+    }
+  }
+
   /** @param {MouseEvent} event */
   function choose({ target }) {
+    if (target instanceof Element && target.matches(".teaser line")) cross(target);
     const button = target instanceof Element && target.closest("#paxos-welcome button");
     if (!(button instanceof HTMLButtonElement)) return;
     if (button.lang) {
@@ -111,6 +121,7 @@
   function followApp(screen) {
     const isStart = !hasApp;
     hasApp = true;
+    document.querySelector(".teaser-cross")?.removeAttribute("x");
     if (isStart && early.lang) tellApp(early.lang);
     const choice = isStart && !location.hash ? early.play : undefined;
     if (choice) tellApp(choice);

@@ -1,6 +1,7 @@
-//! Records README's moving picture: the pointer drops one message of a duel, and the flow changes.
+//! Records README's moving picture: the pointer solves the first puzzle, and its chain opens.
 
 use crate::cases::flow::{TURNED, decider, duel, stroke};
+use crate::cases::puzzles::teaser_arrow;
 use crate::page::Page;
 use anyhow::{Context, Result};
 use serde_json::json;
@@ -19,25 +20,22 @@ const GLIDE_FRAMES: u8 = 10;
 #[derive(Default)]
 struct Film(Vec<(Vec<u8>, u16)>);
 
-/// Expects *Just play* at its start, and writes an animated PNG.
+/// Expects the welcome screen, and writes an animated PNG.
 pub async fn record(page: &Page, file: &str) -> Result<()> {
     let mut film = Film::default();
-    duel(page).await?;
-    let (x, y) = decider(page).await?;
-    page.click("switch", "Mark the deciding messages").await?;
+    let (x, y) = teaser_arrow(page, "n1-n2-accept").await?;
     for left in (0..=GLIDE_FRAMES).rev() {
         let distance = f64::from(left).powi(2);
         page.script(POINTER, vec![json!(x + 2.0 * distance), json!(y - 1.5 * distance)]).await?;
-        film.add(page, if left == GLIDE_FRAMES { 1_800 } else { 50 }).await?;
+        film.add(page, if left == GLIDE_FRAMES { 3_000 } else { 50 }).await?;
     }
     page.hover(x, y).await?;
-    page.says(TURNED).await?;
-    film.add(page, 2_500).await?;
+    film.add(page, 1_000).await?;
     stroke(page, "mouse", &[(x, y)]).await?;
+    page.says("Solved.").await?;
     page.hover(0.0, 0.0).await?;
-    page.until("green wins", "return document.querySelector('[data-pick=n2]').ariaLabel.includes('knows “green”')")
-        .await?;
-    film.add(page, 3_500).await?;
+    page.script("pointer.remove()", vec![]).await?;
+    film.add(page, 6_000).await?;
     film.write(file)
 }
 

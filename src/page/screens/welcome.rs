@@ -57,14 +57,33 @@ fn continue_course(controller: &RunController) {
 mod tests {
     use super::*;
 
+    const PAGE: &str = include_str!("../../../index.html");
+
+    fn screen(address: &str) -> Option<CourseScreen> {
+        CourseScreen::from_fragment(&address[1..])
+    }
+
     #[test]
-    fn the_buttons_lead_to_the_first_lesson_the_contents_and_the_puzzle() {
-        let values = include_str!("../../../index.html").split(" value=\"").skip(1);
-        let addresses: Vec<&str> = values.filter_map(|rest| rest.split('"').next()).collect();
-        let [start, resume, puzzle] = addresses[..] else { panic!("the buttons lead to {addresses:?}") };
-        let screen = |address: &str| CourseScreen::from_fragment(&address[1..]);
+    fn the_buttons_lead_to_the_first_lesson_and_the_contents() {
+        let addresses: Vec<&str> = PAGE.split(" value=\"").skip(1).filter_map(|rest| rest.split('"').next()).collect();
+        let [start, resume] = addresses[..] else { panic!("the buttons lead to {addresses:?}") };
         assert_eq!(screen(start), CourseScreen::main_route().next());
         assert_eq!((resume, screen(resume)), (CONTINUE, Some(CourseScreen::Contents)));
-        assert_eq!(screen(puzzle).map(|screen| screen.title(Lang::En)).as_deref(), Some("One blank disk"));
+    }
+
+    #[test]
+    fn the_picture_has_the_messages_of_the_first_puzzle() {
+        let first = CourseScreen::puzzles().next().expect("a puzzle");
+        let outline = paxos_session::Session::new(first.scenario().expect("a scenario")).outline();
+        let history = outline.history().expect("a short run");
+        let shown: Vec<_> = history.messages().filter(|trace| !history.hidden().has_message(&trace.name)).collect();
+        assert_eq!(PAGE.matches(&format!("{}/", first.href())).count(), shown.len());
+        for trace in shown {
+            let link =
+                format!("{}/{}-{}-{}\"", first.href(), trace.name.from, trace.name.to, trace.name.label.kind.word());
+            let arrow = PAGE.lines().find(|line| line.contains(&link)).expect(&link);
+            let ends = [format!("x1=\"{}%", trace.sent.tick / 2), format!("x2=\"{}%", trace.due_tick / 2)];
+            assert!(ends.iter().all(|end| arrow.contains(end)), "{ends:?}: {arrow}");
+        }
     }
 }

@@ -11,7 +11,7 @@ use std::rc::Rc;
 
 pub const CASES: &[Case] = cases![
     an_exercise_is_solved_by_hand_and_handed_in,
-    the_welcome_puzzle_is_won_and_passed_on,
+    the_blank_disk_is_won_and_passed_on,
     timed_exercises_are_missed_retried_and_solved,
     a_timed_exercise_reports_a_dead_end_before_its_deadline,
     hints_lead_to_the_solution_of_an_exercise,
@@ -66,10 +66,9 @@ async fn an_exercise_is_solved_by_hand_and_handed_in(fixture: Fixture) -> Result
     fixture.expect_no_errors(&page).await
 }
 
-async fn the_welcome_puzzle_is_won_and_passed_on(fixture: Fixture) -> Result<()> {
+async fn the_blank_disk_is_won_and_passed_on(fixture: Fixture) -> Result<()> {
     let page = fixture.blank(&Default::default()).await?;
-    page.goto(&fixture.site.url("index.html")).await?;
-    page.click("button", "Can you make three computers disagree?").await?;
+    page.goto(&fixture.site.url("index.html#course/puzzle")).await?;
     command_node(&page, "n2", "Wipe its disk").await?;
     page.says("This is a dead end. You spent your wipe on n2").await?;
     page.click("button", "Undo the last move").await?;

@@ -27,10 +27,10 @@ pub const CASES: &[Case] = cases![
 
 pub const TURNED: &str = "Without this message, green is chosen instead of blue.";
 
-type Point = (f64, f64);
+pub type Point = (f64, f64);
 
 /// Returns a point on the first shape that matches, at this share of its length.
-async fn point_on(page: &Page, selector: &str, share: f64) -> Result<Point> {
+pub async fn point_on(page: &Page, selector: &str, share: f64) -> Result<Point> {
     page.settle().await?;
     let script = format!(
         "const path = document.querySelector('{selector}');
@@ -51,7 +51,7 @@ pub async fn stroke(page: &Page, kind: &str, path: &[Point]) -> Result<()> {
     page.settle().await
 }
 
-async fn just_play(fixture: &Fixture, wanted: &Preferences) -> Result<Rc<Page>> {
+pub async fn just_play(fixture: &Fixture, wanted: &Preferences) -> Result<Rc<Page>> {
     let page = fixture.blank(wanted).await?;
     page.goto(&fixture.site.url("index.html")).await?;
     page.click("button", "Just play").await?;

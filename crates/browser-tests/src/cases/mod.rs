@@ -33,6 +33,7 @@ mod offline;
 mod parts;
 mod person;
 mod posters;
+pub mod puzzles;
 mod questions;
 mod recipes;
 mod selection;
@@ -62,6 +63,7 @@ fn all() -> impl Iterator<Item = &'static Case> {
         stage::CASES,
         guide::CASES,
         welcome::CASES,
+        puzzles::CASES,
         article::CASES,
         course::CASES,
         chapters::CASES,

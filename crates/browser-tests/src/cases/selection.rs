@@ -11,6 +11,8 @@ const FEATURES: &[&str] = &[
     "smoke::loads_under_a_subpath",
     "welcome::choices_work_after_the_app_arrives",
     "welcome::just_play_is_a_live_cluster",
+    "puzzles::the_welcome_screen_takes_a_drop_before_the_app_arrives",
+    "puzzles::a_run_is_sent_on_as_a_puzzle_and_its_solution_comes_back",
     "guide::playback_pauses_at_captions",
     "time::each_step_is_announced",
     "time::the_scrubber_goes_anywhere",

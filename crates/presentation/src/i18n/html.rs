@@ -8,17 +8,23 @@ use super::fill::catalogue;
 catalogue! {
     struct HtmlWords {
         headline: "How do computers agree?" | "多台计算机如何达成一致？",
-        lead: "Messages get lost and servers crash, yet every client must get the same answer. Watch how Paxos, Raft and ZooKeeper manage it, then try to break them."
-            | "消息会丢失，服务器会崩溃，但每个客户端都必须得到同一个答案。看看 Paxos、Raft 和 ZooKeeper 如何做到，再试着让它们出错。",
+        lead: "Messages get lost and servers crash. See how Paxos, Raft and ZooKeeper cope, then try to break them."
+            | "消息会丢失，服务器会崩溃。看看 Paxos、Raft 和 ZooKeeper 如何应对，再试着让它们出错。",
+        wins_drop: " wins. Drop one message so that " | " 获胜了。丢弃一条消息，让 ",
+        wins: " wins." | " 获胜。",
+        reading: "Each row is a server, and each arrow is a message. Time runs to the right. Pick an arrow."
+            | "每一行是一台服务器，每个箭头是一条消息，时间向右流逝。请选一个箭头。",
+        first_wants: "n1 wants " | "n1 想要 ",
+        second_wants: "n3 wants " | "n3 想要 ",
+        has_two: " wins with 2 of 3 votes" | " 以 3 票中的 2 票获胜",
+        votes: "votes for blue" | "投票给 blue",
+        gives_in: "gives in" | "让步",
         resume_about: "Pick up where you left off." | "从上次停下的地方接着学。",
-        play_about: "A running cluster. Drop messages, crash servers and rewind time." | "一个正在运行的集群：丢弃消息、让服务器崩溃、回到过去。",
-        story: "Or watch a guided story" | "或者看一段带解说的示例",
-        last_run: "Or open your last run" | "或者打开你上次的运行",
-        dare: "Can you make three computers disagree?" | "你能让三台计算机产生分歧吗？",
-        dare_about: "A puzzle. You deliver every message, and you may wipe one disk." | "一道谜题：每条消息都由你投递，你还可以清空一块磁盘。",
+        play_about: "A running cluster to break." | "一个正在运行的集群，随你折腾。",
+        all_puzzles: "All puzzles" | "全部谜题",
+        story: "A guided story" | "带解说的示例",
+        last_run: "Your last run" | "你上次的运行",
         article: "How ZooKeeper keeps its copies equal" | "ZooKeeper 如何让副本保持一致",
-        article_about: "A ten-minute read." | "十分钟读完。",
-        plan_about: "See which outages your layout survives." | "看看你的部署方案能扛住哪些故障。",
         loading: "Loading …" | "正在加载……",
         slow: "This is taking a while. Please check your connection, then reload the page." | "加载时间过长。请检查网络连接，然后重新加载页面。",
         offline: "Part of the page could not be downloaded. Your run is kept. Please check your connection."
