@@ -106,6 +106,9 @@
 //!    `page/screens/outcome.rs` writes the headline, with the rule that `explain/chain_rule.rs` picks.
 //!    `crates/presentation/tests/chains.rs` checks each kind of step against random runs.
 //!
+//! In a puzzle, `session/puzzles/rules.rs` admits the edit, and `page/screens/puzzle/coach.rs` judges the try. It runs
+//! `session/puzzles/search.rs` between frames, for the hints and to keep a failed try's chain from lighting a solution.
+//!
 //! # Following a click on an answer
 //!
 //! 1. The button in `page/screens/guide/question.rs` sends `TourAction::Reply` to the `RunController` in

@@ -81,7 +81,7 @@ fn a_puzzle_is_searched_by_its_edits() {
     let none = check(&both, &[]);
     assert_eq!(none.status, Some(EXPECTATION_FAILED));
     assert!(
-        none.stdout.contains("It tried dropping each message") && none.stdout.contains("says “drops 1”"),
+        none.stdout.contains("each combination of the drops") && none.stdout.contains("says “drops 1”"),
         "{}",
         none.stdout
     );

@@ -459,7 +459,7 @@ fn a_free_proposal_rests_on_the_vote_that_it_missed() {
         last_chain(&DUEL.replace("at 0", edits)),
         [
             "n1’s accept to n2 is dropped, so n2 misses “blue”.",
-            "n1 voted for “blue”, but n3 goes ahead without its promise.",
+            "n1 voted for “blue”, but n3 goes ahead without hearing that.",
             "n3 hears of no vote, so it may propose “green”.",
             "n1 and n3 vote for “green” in 2.n3, so it is chosen.",
         ]

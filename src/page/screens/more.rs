@@ -17,6 +17,7 @@ use paxos_presentation::i18n::editor::{EditorLabels, EditorWords};
 use paxos_presentation::i18n::gestures::LectureWords;
 use paxos_presentation::i18n::navigation::NavigationWords;
 use paxos_presentation::i18n::panels::PanelWords;
+use paxos_presentation::i18n::puzzles::PuzzleLink;
 use paxos_presentation::i18n::shell::ShellLabels;
 use paxos_presentation::plan::form::ADDRESS;
 use paxos_protocols::with_protocol;
@@ -50,6 +51,7 @@ fn run_items(props: &HeaderProps, page: &PageState, arrangement: Arrangement) ->
     html! {
         <div>
             <div class="narrow-only">{item(WelcomeWords::of(*lang).course, None, Callback::from(|_| super::course::go(CourseScreen::Contents)))}</div>
+            {item(PuzzleLink::of(*lang).puzzles, None, Callback::from(|_| super::course::go(CourseScreen::Puzzles)))}
             {pane(labels.scenario, false, editor::toggle)}
             {pane(labels.code, true, editor::toggle_code)}
             {item(words.check, None, opens(props, Dialog::Check))}

@@ -76,7 +76,8 @@ mod tests {
         let first = CourseScreen::puzzles().next().expect("a puzzle");
         let outline = paxos_session::Session::new(first.scenario().expect("a scenario")).outline();
         let history = outline.history().expect("a short run");
-        let shown: Vec<_> = history.messages().filter(|trace| !history.hidden().has_message(&trace.name)).collect();
+        let is_needed = |kind: &str| ["prepare", "promise", "accept"].contains(&kind);
+        let shown: Vec<_> = history.messages().filter(|trace| is_needed(trace.name.label.kind.word())).collect();
         assert_eq!(PAGE.matches(&format!("{}/", first.href())).count(), shown.len());
         for trace in shown {
             let link =

@@ -76,7 +76,7 @@ catalogue! {
         gives_up_own: "{node} must propose the reported “{value}”, although it wanted “{own}”." | "{node} 本想要“{own}”，却必须提议被报告的“{value}”。",
         outranks: "{node} hears of “{lower}” in {lower_ballot}, but must propose {ballot}’s “{value}”." | "{node} 听说了 {lower_ballot} 的“{lower}”，但必须提议编号更高的 {ballot} 的“{value}”。",
         votes: "{node} votes for “{value}” in {ballot}." | "{node} 在 {ballot} 投票给“{value}”。",
-        unheard: "{node} voted for “{value}”, but {proposer} goes ahead without its promise." | "{node} 投过“{value}”，但 {proposer} 没等它的承诺就继续了。",
+        unheard: "{node} voted for “{value}”, but {proposer} goes ahead without hearing that." | "{node} 投过“{value}”，但 {proposer} 没听到这个消息就继续了。",
         scattered: "{nodes} have voted for “{value}”, but in different ballots." | "{nodes} 都投过“{value}”，但编号各不相同。",
         chosen: "{nodes} {count:votes|vote} for “{value}” in {ballot}, so it is chosen." | "{nodes} 在 {ballot} {count:投票|投票}给“{value}”，于是它被选定。",
         learns: "{node} learns the chosen value." | "{node} 获知了被选定的值。",

@@ -7,8 +7,14 @@ use paxos_session::puzzles::{DELAY_STEPS, MAX_PUZZLE_EVENTS, NoPuzzle, PuzzleDra
 use paxos_session::scenario::{Bilingual, EditBudget, EditKind, MAX_EDITS, Scenario, Settings};
 
 catalogue! {
-    pub struct PuzzleLabels {
+    /// What the other screens need. The rest loads with a puzzle.
+    pub struct PuzzleLink {
         puzzles: "Puzzles" | "谜题",
+    }
+}
+
+catalogue! {
+    pub struct PuzzleLabels {
         all: "All puzzles" | "全部谜题",
         about_all: "Each puzzle shows a run and sets a goal. Drop or delay a message, or crash a server, and see what follows. Some goals cannot be reached."
             | "每道谜题都给出一次运行和一个目标。丢弃或延迟消息，或者让服务器崩溃，看看会发生什么。有些目标是无法达成的。",
@@ -32,15 +38,16 @@ catalogue! {
         searching: "Searching: {count} tries so far …" | "正在搜索：已尝试 {count} 种……",
         can_be_done: "It can be done: the search has found a way." | "这是能做到的：搜索已经找到了一种解法。",
         right: "Right, it can’t be done." | "没错，这做不到。",
-        searched: "Searched" | "搜索范围",
         none_found: "None of {count} tries meets the goal." | "{count} 种尝试都没有达成目标。",
         gave_up: "The search gave up after {count} tries, none of which meets the goal." | "搜索在 {count} 种尝试之后停止了，其中没有一种达成目标。",
         author_can: "The author says that it can be done." | "出题者说这是能做到的。",
         author_cannot: "The author says that it can’t be done." | "出题者说这是做不到的。",
-        scope: "It tried {parts}, in every combination that the budget allows." | "搜索尝试了{parts}，以及预算允许的所有组合。",
-        every_drop: "dropping each message" | "丢弃每一条消息",
-        some_delays: "delaying each message by up to {count} different times" | "把每一条消息延迟至多 {count} 种不同的时长",
-        some_moments: "each fault between each two events of its server" | "在服务器的每两个事件之间制造故障",
+        scope: "The search tried each combination of {parts}." | "搜索尝试了以下修改的每一种组合：{parts}。",
+        every_drop: "the drops that the picture offers" | "丢弃图中的任意消息",
+        some_delays: "{count} delays for each message" | "每条消息的 {count} 种延迟",
+        some_moments: "a fault in each gap between a server’s events" | "在服务器任意两个事件之间的故障",
+        unchanged: "Your {count:edit has|edits have} not changed that." | "你的 {count} 处修改没有改变这一点。",
+        too_late: "The steps above happen before your {count:edit|edits}." | "上面这些步骤都发生在你的 {count} 处修改之前。",
         doubt: "Ask yourself what would have to go wrong, and whether your edits can cause that." | "想一想：必须出什么问题才能达成目标？你的修改能造成这个问题吗？",
         no_hint: "The search finds no way. Perhaps there is none." | "搜索没有找到任何解法。也许根本就没有。",
         dead_end: "The search finds no way on from these edits. Try again." | "从这些修改出发，搜索没有找到解法。再试一次吧。",
@@ -55,6 +62,8 @@ catalogue! {
         to_delay: "{click} an arrow to delay that message by {ticks} ticks." | "{click}一个箭头，把那条消息延迟 {ticks} 拍。",
         to_edit_message: "{click} an arrow to drop or delay that message." | "{click}一个箭头，丢弃或延迟那条消息。",
         to_edit_node: "{click} a server’s line at the moment when it should fail." | "在你想让服务器出故障的时刻，{click}它的那条线。",
+        to_restart: "{click} a server’s line where it should crash and restart." | "在你想让服务器崩溃并重启的时刻，{click}它的那条线。",
+        to_wipe: "{click} a server’s line where its disk should be wiped." | "在你想清空服务器磁盘的时刻，{click}它的那条线。",
         to_pause: "{click} the line of a server or a client to pause it there." | "{click}服务器或客户端的那条线，让它在那一刻暂停。",
         drops: "{count:No drops|1 drop|# drops} left" | "还能丢弃 {count} 次",
         delays: "{count:No delays|1 delay|# delays} left" | "还能延迟 {count} 次",
@@ -105,7 +114,10 @@ pub fn instruction(lang: Lang, left: &EditBudget, is_touch: bool) -> String {
         [false, true] => Some(words.to_delay),
         [false, false] => None,
     };
-    let on_node = if left.count(EditKind::Pause) > 0 { words.to_pause } else { words.to_edit_node };
+    let faults =
+        [(EditKind::Pause, words.to_pause), (EditKind::Wipe, words.to_wipe), (EditKind::Restart, words.to_restart)];
+    let on_node =
+        faults.into_iter().find(|(kind, _)| left.count(*kind) > 0).map_or(words.to_edit_node, |(_, text)| text);
     let texts = on_message.into_iter().chain(left.has_faults().then_some(on_node));
     let click = if is_touch { words.tap } else { words.click };
     let say = |text| fill(text, &[("click", &click), ("ticks", &left.ticks(EditKind::Delay))]);

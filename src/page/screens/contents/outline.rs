@@ -9,7 +9,7 @@ use paxos_presentation::course::{Chapter, chapters, level_chapters};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::course::{ContentsWords, CourseWords};
 use paxos_presentation::i18n::fill::fill;
-use paxos_presentation::i18n::puzzles::PuzzleLabels;
+use paxos_presentation::i18n::puzzles::PuzzleLink;
 use yew::{Html, classes, html};
 
 pub(super) fn outline(progress: &Progress, lang: Lang) -> Html {
@@ -37,7 +37,7 @@ pub(super) fn outline(progress: &Progress, lang: Lang) -> Html {
             </div>
             <p class="contents-links">
                 <a href={quiz.href()} title={fill(words.quiz_about, &[("count", &CourseScreen::quiz().count())])}>{course.quiz}</a>
-                <a href={CourseScreen::Puzzles.href()}>{PuzzleLabels::of(lang).puzzles}</a>
+                <a href={CourseScreen::Puzzles.href()}>{PuzzleLink::of(lang).puzzles}</a>
                 <a href={CourseScreen::Glossary.href()}>{course.glossary}</a>
                 <a href={DATA_VIEWER}>{course.data_viewer}</a>
                 <span class="dim">{words.stays_here}</span>

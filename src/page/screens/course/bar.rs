@@ -10,6 +10,7 @@ use crate::page::widgets::icons::{Icon, icon};
 use paxos_presentation::course::Panel;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::course::{CourseWords, WelcomeWords};
+use paxos_presentation::i18n::puzzles::PuzzleLink;
 use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
 use yew::{Html, classes, html};
 
@@ -62,6 +63,8 @@ pub fn site_bar(controller: &RunController, screen: Screen, lang: Lang) -> Html 
             </svg>
             <b class="ellipsis">{ShellLabels::of(lang).name}</b>
             <a class="button quiet" href={CourseScreen::Contents.href()} aria-current={(screen == Screen::Course(CourseScreen::Contents)).then_some("page")}>{words.course}</a>
+            <a class="button quiet to-puzzles" href={CourseScreen::Puzzles.href()}
+                aria-current={(screen == Screen::Course(CourseScreen::Puzzles)).then_some("page")}>{PuzzleLink::of(lang).puzzles}</a>
             // In *Plan a cluster*, the link would discard the plan.
             <a class="button quiet" href={(!is_plan).then_some("#plan")} aria-current={is_plan.then_some("page")}>{words.plan}</a>
             {play_button(controller, lang)}

@@ -11,7 +11,7 @@ use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::course::WelcomeWords;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::naming::protocol_title;
-use paxos_presentation::i18n::puzzles::PuzzleLabels;
+use paxos_presentation::i18n::puzzles::{PuzzleLabels, PuzzleLink};
 use yew::prelude::*;
 
 /// Renders the header of a puzzle, or else the whole list.
@@ -26,7 +26,7 @@ pub fn top(controller: &RunController, screen: CourseScreen, lang: Lang) -> Html
         <header class="header course-bar puzzle-bar">
             <a class="button to-contents" href={CourseScreen::Puzzles.href()} aria-label={words.all}>{icon(Icon::List)}<span>{words.all}</span></a>
             <h1><small>{screen.label(lang)}</small>{" "}<span class="ellipsis">{screen.title(lang)}</span></h1>
-            <nav class="puzzle-steps" aria-label={words.puzzles}>{for of_protocol.map(|other| step(other, screen, &progress, lang))}</nav>
+            <nav class="puzzle-steps" aria-label={PuzzleLink::of(lang).puzzles}>{for of_protocol.map(|other| step(other, screen, &progress, lang))}</nav>
             {language_button(controller, lang)}
             <a class="button quiet to-course" href={CourseScreen::Contents.href()}>{WelcomeWords::of(lang).course}</a>
             {play_button(controller, lang)}
@@ -68,7 +68,7 @@ fn List(ListProps { progress, lang }: &ListProps) -> Html {
     let dare = CourseScreen::all().find(|screen| matches!(screen, CourseScreen::Dare(_)));
     html! {
         <main class="reading">
-            <h1 id="page-title" tabindex="-1">{words.puzzles}</h1>
+            <h1 id="page-title" tabindex="-1">{PuzzleLink::of(*lang).puzzles}</h1>
             <p class="reading-lead">{words.about_all}</p>
             <div class="puzzle-groups">{for PUZZLES.chunk_by(|one, other| one.group == other.group).map(group)}</div>
             if let Some(dare) = dare {

@@ -18,8 +18,8 @@ use crate::page::state::model::Shared;
 use crate::page::state::{PageState, WorkbenchAction};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::values::colored;
-use coach::{Coach, Standing, use_coach};
-use paxos_presentation::i18n::puzzles::{PuzzleLabels, edits_left, scope};
+use coach::{Coach, use_coach};
+use paxos_presentation::i18n::puzzles::{PuzzleLabels, edits_left};
 use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
 use paxos_session::edits::Edit;
 use paxos_session::puzzles::PuzzleView;
@@ -54,6 +54,8 @@ fn PuzzleScreen(props: &PuzzleProps) -> Html {
     let puzzle = puzzle.clone().unwrap_or_default();
     let coach = use_coach(controller, &puzzle, version);
     let flow = use_flow(props, outline, &puzzle, &coach);
+    let explained = page.workbench.inquiry.chain().and_then(|chain| chain.links.last());
+    let is_late = explained.zip(puzzle.first_effect).is_some_and(|(last, effect)| last.step.event < effect);
     html! {
         <div class="puzzle">
             {heading(controller, page, &puzzle)}
@@ -63,12 +65,12 @@ fn PuzzleScreen(props: &PuzzleProps) -> Html {
                 </div>
             }
             <section class="puzzle-flow" id="stage" tabindex="-1" aria-label={ShellLabels::of(page.lang).diagram}>{flow}</section>
-            if page.workbench.inquiry.chain().is_some() && coach.standing != Standing::Impossible {
+            if page.workbench.inquiry.chain().is_some() {
                 {dock(controller, page)}
             } else {
-                {rules(page, &puzzle, &coach)}
+                {rules(page)}
             }
-            <status::Status controller={controller.clone()} {puzzle} {coach} screen={page.screen.in_course()} lang={page.lang}
+            <status::Status controller={controller.clone()} {is_late} {puzzle} {coach} screen={page.screen.in_course()} lang={page.lang}
                 read_only={props.read_only} {version} />
         </div>
     }
@@ -92,16 +94,14 @@ fn heading(controller: &RunController, page: &PageState, puzzle: &PuzzleView) ->
     }
 }
 
-/// Renders the rules or, once the puzzle is shown to be impossible, what was searched.
-fn rules(page: &PageState, puzzle: &PuzzleView, coach: &Coach) -> Html {
+fn rules(page: &PageState) -> Html {
     let words = PuzzleLabels::of(page.lang);
-    let (name, text) = match coach.standing {
-        Standing::Impossible => {
-            (words.searched, format!("{} {}", status::none_found(page.lang, coach), scope(page.lang, &puzzle.budget)))
-        }
-        _ => (words.rules, bilingual(page.lang, &page.shown.facts.about).unwrap_or(words.plain_rules).to_owned()),
-    };
-    html! { <section class="dock puzzle-rules" id="dock" tabindex="0" aria-label={name}><b class="dock-name">{name}</b><p>{text}</p></section> }
+    let text = bilingual(page.lang, &page.shown.facts.about).unwrap_or(words.plain_rules).to_owned();
+    html! {
+        <section class="dock puzzle-rules" id="dock" aria-label={words.rules}>
+            <b class="dock-name">{words.rules}</b><p tabindex="0">{text}</p>
+        </section>
+    }
 }
 
 #[hook]

@@ -27,6 +27,8 @@ pub(super) struct StatusProps {
     pub controller: RunController,
     pub puzzle: PuzzleView,
     pub coach: Coach,
+    /// Whether the open chain ends before the first edit takes effect.
+    pub is_late: bool,
     /// Present for a built-in puzzle.
     pub screen: Option<CourseScreen>,
     pub lang: Lang,
@@ -60,6 +62,9 @@ pub(super) fn Status(props: &StatusProps) -> Html {
                 {colored(&text, &colors)}
                 if is_searching { {" "}<progress aria-labelledby="puzzle-words"></progress> }
                 if standing.is_won() { {props.lesson_link()} }
+                if standing == Standing::Impossible {
+                    <small>{props.joined(&props.without_result(), &puzzles::scope(props.lang, &props.puzzle.budget))}</small>
+                }
                 if let Some(outcome) = &*copied {
                     <small>{if matches!(outcome, HandInOutcome::Copied(_)) { PuzzleLabels::of(props.lang).copied } else { outcome.text(props.lang) }}</small>
                     if matches!(outcome, HandInOutcome::NotCopied(_)) { {outcome.field(QuestionWords::of(props.lang).link)} }
@@ -83,10 +88,6 @@ fn with_tries(text: &str, coach: &Coach) -> String {
     fill(text, &[("count", &with_thousands_separators(coach.finding.tries as f64))])
 }
 
-pub(super) fn none_found(lang: Lang, coach: &Coach) -> String {
-    with_tries(PuzzleLabels::of(lang).none_found, coach)
-}
-
 impl StatusProps {
     fn is_searching(&self) -> bool {
         self.coach.finding.solution.is_none() && self.coach.finding.verdict.is_none()
@@ -103,10 +104,7 @@ impl StatusProps {
                 (Some(words.solved), self.joined(&takeaway.unwrap_or_default(), &puzzles::length(*lang, puzzle)))
             }
             Standing::Impossible => (Some(words.right), takeaway.unwrap_or_default()),
-            Standing::Failed => (
-                Some(words.failed),
-                self.controller.read(|run| puzzles::instead(*lang, &run.scenario().settings, puzzle)),
-            ),
+            Standing::Failed => (Some(words.failed), self.failure()),
             Standing::Open => {
                 (None, puzzles::instruction(*lang, &puzzle.left, platform::media_matches("(pointer: coarse)")))
             }
@@ -120,8 +118,21 @@ impl StatusProps {
         }
     }
 
+    /// Says what has happened instead, and whether the edits had a part in it.
+    fn failure(&self) -> String {
+        let words = PuzzleLabels::of(self.lang);
+        let instead = |run: &Session| Some(puzzles::instead(self.lang, &run.scenario().settings, &run.puzzle()?));
+        let [now, before] = self.controller.read(|run| [instead(run), instead(&run.untouched())]);
+        let remark = match now == before {
+            true if self.is_late => words.too_late,
+            true => words.unchanged,
+            false => "",
+        };
+        self.joined(&now.unwrap_or_default(), &fill(remark, &[("count", &self.puzzle.edit_count())]))
+    }
+
     fn joined(&self, first: &str, second: &str) -> String {
-        [first, second].join(self.lang.pick(" ", "")).trim_start().to_owned()
+        [first, second].join(self.lang.pick(" ", "")).trim().to_owned()
     }
 
     fn without_result(&self) -> String {

@@ -6,7 +6,7 @@ use paxos_presentation::drawing::stage::scope::{StageScope, scope_of};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::course::CourseWords;
 use paxos_presentation::i18n::fill::fill;
-use paxos_presentation::i18n::puzzles::PuzzleLabels;
+use paxos_presentation::i18n::puzzles::{PuzzleLabels, PuzzleLink};
 use paxos_presentation::i18n::shell::bilingual;
 use paxos_presentation::i18n::testing::LevelWords;
 use paxos_session::part;
@@ -174,7 +174,7 @@ impl CourseScreen {
             Self::Summary(_) => words.summary.to_owned(),
             Self::QuizResult => words.result.to_owned(),
             Self::Glossary => words.glossary.to_owned(),
-            Self::Puzzles => part::puzzles(|| PuzzleLabels::of(lang).puzzles.to_owned()),
+            Self::Puzzles => PuzzleLink::of(lang).puzzles.to_owned(),
             _ => self.scenario().and_then(|it| bilingual(lang, &it.title).map(str::to_owned)).unwrap_or_default(),
         }
     }

@@ -35,7 +35,7 @@ puzzles! {
         "green-wins": "second-proposer",
         "nobody-knows": "two-of-three",
         "change-of-mind": "second-proposer",
-        "nobody-wins": "two-proposers",
+        "lone-vote": "two-reports",
         "overturn": "after-a-crash",
         "blank-disk": "dead-disk",
         "broken-promise": "kept-promise",

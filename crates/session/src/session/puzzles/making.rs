@@ -121,7 +121,7 @@ fn split_commands(run: &Branch) -> (Vec<TimedMove>, Vec<TimedMove>) {
 }
 
 /// Returns the first event that an edit affects.
-fn first_effect(run: &Branch) -> Option<usize> {
+pub(super) fn first_effect(run: &Branch) -> Option<usize> {
     let history = run.history();
     let edits = history.commands().into_iter().filter(|it| is_edit(run, it.line, it.command));
     let effects = edits.filter_map(|it| match it.message {

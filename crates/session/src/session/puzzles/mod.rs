@@ -26,10 +26,12 @@ pub const MAX_PUZZLE_EVENTS: usize = 3_000;
 pub struct PuzzleView {
     pub budget: EditBudget,
     pub left: EditBudget,
-    /// The number of events before the puzzle begins.
+    /// The number of events that the picture leaves out at the start.
     pub start: usize,
     /// The indices of the user's lines.
     pub own_lines: Vec<usize>,
+    /// The first event that an edit affects.
+    pub first_effect: Option<usize>,
     /// The goals as they are judged at the end.
     pub goals: Vec<GoalView>,
     pub is_solved: bool,
@@ -70,8 +72,9 @@ impl Session {
         Some(PuzzleView {
             budget,
             left: left.unwrap_or_default(),
-            start: exercise.asked_at.map_or(0, |(position, _)| position),
+            start: exercise.asked_at.filter(|(_, moment)| moment.tick > 0).map_or(0, |(position, _)| position),
             own_lines: self.own_lines(),
+            first_effect: making::first_effect(played.branch()),
             is_solved: exercise.solved && left.is_some() && played.branch().is_played_out(),
             is_called_solvable: exercise.moves_allowed.is_some(),
             goals: exercise.goals,

@@ -151,6 +151,9 @@ impl PuzzleSearch {
             (Some(found), Some(budget)) if found.moves.len() < budget as usize => {
                 ("shorter-solution", format!("the budget has {budget} edits, but fewer are enough: {found}"))
             }
+            (None, _) if self.tries == 0 => {
+                ("no-solution", "the puzzle ends before anything can be edited. Give its goals a later time".to_owned())
+            }
             (None, Some(_)) if self.verdict == Some(PuzzleVerdict::Unsolvable) && review.solutions.is_empty() => {
                 let advice = "Raise the budget, add a model solution, or append “impossible”";
                 ("no-solution", format!("none of {} tries solves the puzzle. {advice}", self.tries))
