@@ -22,7 +22,7 @@
 //! | | [`session`] | one run with its cursor, branches and undo: commands go in, plain-data views come out |
 //! | | `drill` | a cluster that suffers one outage while its clients write |
 //! | `presentation` | [`i18n`] | the texts, in English and Chinese |
-//! | | [`course`], `plan` | lessons, exercises, levels and marking; *Plan a cluster* and `survive` |
+//! | | [`course`], `plan` | lessons, exercises, practice, levels and marking; *Plan a cluster* and `survive` |
 //! | | [`drawing`] | the geometry of the stage (the picture of the cluster) and of the flow (the picture of a run) |
 //! | | `explain` | the sentences that say why an event happened |
 //! | `export` | | one module per file format |
@@ -54,6 +54,7 @@
 //! | outcome, chain | what a run achieves, such as a chosen value or a leader, and the few steps that it rests on |
 //! | move, goal | in an exercise, a learner's command and an expectation to meet |
 //! | puzzle, budget, try | an exercise whose moves are edits, how many it allows, and one set of them |
+//! | deck, rule, card, round | a chapter's practice, what one card tests, one question, and five of them |
 //! | tour, stop, detour | a run with questions, a point where it waits, and a wrong answer's mistake played beside it |
 //! | token, hull, ladder | on the stage: a message, an outline around nodes, and the votes reported to a proposer |
 //!

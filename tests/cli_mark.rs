@@ -151,3 +151,34 @@ fn mark_says_why_it_cannot_start() {
         assert!(ran.status == Some(BAD_INPUT) && ran.stdout.is_empty() && ran.stderr.contains(cause), "{ran:?}");
     }
 }
+
+#[test]
+fn mark_deals_each_learners_cards_again_and_tallies_the_misconceptions() {
+    use paxos_presentation::course::practice::{Answer, Round};
+    let address = "https://example.org/#course/practice-1";
+    let handed_in = |start: &str, errs: bool, count: usize| {
+        let mut round = Round::parse(start).expect("a round");
+        for index in 0..count {
+            let card = round.card(index, paxos_playground::i18n::Lang::En);
+            let mistaken = card.choices.iter().position(|choice| errs && index == 0 && choice.has_mistaken_run());
+            round.answers.push(mistaken.map_or(card.right_answer(), Answer::only));
+        }
+        format!("https://example.org/#{}", round.address())
+    };
+    let rows = [
+        format!("s01,{}", handed_in("r1.1.cabde", false, 5)),
+        format!("s02,{}. Sorry!", handed_in("r1.2.cabde", true, 5)),
+        format!("s03,{}", handed_in("r1.3.cgfed", true, 2)),
+        format!("s04,{address}"),
+        format!("s05,{address}/r1.1.cab"),
+        "s06,https://example.org/#course/practice-3/r1.1.klmno".to_owned(),
+    ];
+    let list = format!("Name,Link\n{}", rows.join("\n"));
+    let json = one_object(&run_cli_with(&["mark", address, "-", "--json"], list.as_bytes()).stdout);
+    let outcomes: Vec<_> = (0..6).map(|row| json["marks"][row]["outcome"].clone()).collect();
+    assert_eq!(outcomes, ["solved", "unsolved", "unsolved", "no-link", "broken-link", "changed-task"]);
+    assert_eq!([&json["marks"][1]["right"], &json["marks"][2]["right"]], [4, 1]);
+    assert_eq!(json["misconceptions"], json!([{"text": "A restart cancels a promise", "learners": 2}]));
+    let table = run_cli_with(&["mark", address, "-"], list.as_bytes()).stdout;
+    assert!(table.ends_with("    2  A restart cancels a promise\n"), "{table}");
+}

@@ -52,7 +52,7 @@
     // This leaves out an ending that an app has added.
     const hash = /^#(?!wechat_redirect|rd$)[\w/-]+/.exec(location.hash)?.[0] ?? "";
     if (hash.startsWith("#course/puzzle-") && document.querySelector(".teaser-cross[x]")) return "welcome";
-    if (/^#(plan(\/|$)|course(\/(contents|glossary|puzzles|result|chapter-\d+|search\/.*)?)?$)/.test(hash)) return "document";
+    if (/^#(plan(\/|$)|course(\/(contents|glossary|puzzles|result|chapter-\d+|practice-.*|search\/.*)?)?$)/.test(hash)) return "document";
     if (/^#course\/(?!level-|ex-|puzzle)/.test(hash)) return "lesson";
     const hasPlayed = early.play || typeof history.state === "string" || read("sessionStorage", "paxos-just-play");
     return hash || hasPlayed ? "workbench" : "welcome";

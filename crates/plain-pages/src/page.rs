@@ -81,7 +81,7 @@ impl Page {
             article = crate::article::path(lang),
             article_name = lang.pick("Tutorial", "教程"),
             lessons = crate::lessons::folder(lang),
-            lessons_name = lang.pick("Lessons", "课程"),
+            lessons_name = lang.pick("Lessons", "各课"),
             manual = lang.pick("Manual", "手册（英文）"),
             switch = switch.unwrap_or_default(),
         )

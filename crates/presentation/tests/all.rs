@@ -11,4 +11,5 @@ mod exercises;
 mod explain_raft;
 mod lab;
 mod marking;
+mod practice;
 mod puzzles;

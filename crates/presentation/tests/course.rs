@@ -1,9 +1,14 @@
 //! Tests that every lesson, exercise and quiz question passes the checks of `run` and exists in both languages.
 
 use crate::common::languages::in_both_languages;
+use paxos_engine::sim::Moment;
+use paxos_presentation::course::Panel;
 use paxos_presentation::course::{chapters, exercises, lessons, quiz};
+use paxos_presentation::explain::chain::ChainWriter;
 use paxos_presentation::i18n::{Lang, facts};
+use paxos_session::scenario::format;
 use paxos_session::scenario::{Bilingual, PATH, Scenario, Statement, parse};
+use paxos_session::why::Chains;
 use paxos_session::{EventKind, Session};
 use std::collections::BTreeSet;
 use std::fs;
@@ -133,7 +138,9 @@ fn every_text_exists_in_both_languages() {
     let headings = chapters().iter().flat_map(|chapter| [chapter.title, chapter.summary]);
     let hints = exercises().map(|task| task.hint().unwrap_or_else(|| panic!("{} has no hint", task.id)));
     let rules = chapters().iter().flat_map(|chapter| chapter.algorithm().rules).flat_map(|rule| [rule.when, rule.then]);
-    for text in headings.chain(rules).chain(lessons().map(|lesson| lesson.takeaway)).chain(hints) {
+    let with_takeaway = exercises().filter(|task| task.id != paxos_presentation::course::puzzle::ID);
+    let takeaways = with_takeaway.map(|task| task.takeaway().unwrap_or_else(|| panic!("{} has no takeaway", task.id)));
+    for text in headings.chain(takeaways).chain(rules).chain(lessons().map(|lesson| lesson.takeaway)).chain(hints) {
         let both = Bilingual { en: Some(text.en.to_owned()), zh: Some(text.zh.to_owned()) };
         assert_eq!(in_both_languages(text.en, &both), Ok(()));
     }
@@ -219,4 +226,37 @@ fn each_step_of_the_path_counts_for_one_lesson() {
     for step in PATH {
         assert_eq!(lessons().filter(|lesson| lesson.inherits() == Some(step.name)).count(), 1, "{}", step.name);
     }
+}
+
+/// Returns the sentences of the chain that a lesson's verdict shows.
+fn chain_of_verdict(scenario: Scenario, explained: Moment) -> Vec<String> {
+    let writer = ChainWriter { protocol: scenario.settings.protocol, lang: Lang::En };
+    let session = played_out(scenario);
+    let history = session.history();
+    assert!(
+        explained.tick <= session.questions()[0].decided_at.1.tick,
+        "the chain would tell what comes after the verdict"
+    );
+    let chains = Chains::new(history, history.event_count());
+    let step = chains.last_step_before(history.moments().partition_point(|moment| *moment <= explained));
+    chains.chain(&step.expect("a step")).links.iter().map(|link| writer.sentence(&link.step)).collect()
+}
+
+#[test]
+fn each_lesson_with_the_flow_has_a_chain_for_its_verdict() {
+    for lesson in lessons() {
+        assert_eq!(lesson.flow().is_some(), lesson.panels.contains(&Panel::Diagram), "{}", lesson.id);
+        let Some(flow) = lesson.flow() else { continue };
+        let chain = chain_of_verdict(parsed(lesson.id, lesson.text).1, flow.explained);
+        println!("{}: {chain:#?}", lesson.id);
+        assert!(chain.len() > 1, "{}: {chain:?}", lesson.id);
+    }
+}
+
+#[test]
+fn the_chinese_texts_have_one_word_for_linearizability() {
+    for (id, scenario) in all_scenarios() {
+        assert!(!format(&scenario).contains("线性化"), "{id}");
+    }
+    assert!(lessons().all(|lesson| !lesson.takeaway.zh.contains("线性化")));
 }

@@ -156,3 +156,43 @@ fn retry_keeps_the_first_attempt_as_a_branch() {
         }
     }
 }
+
+/// The flow's menus offer these moves, and make them in any order.
+#[test]
+fn each_exercise_that_plays_by_itself_is_solved_by_inserted_moves() {
+    let solutions = [
+        ("ex-go-on", "at 300 fire n2"),
+        ("ex-cuts", "at 955 cut n1--n2\nat 953 cut n1--n5\nat 958 cut n2--n5\nat 950 cut n3--n5"),
+        ("ex-lowest-leads", "at 661 crash n3\nat 456 cut n2--n3"),
+        ("ex-old-read", "at 735 hold n3->n2 commit 1.n3@4"),
+        ("ex-one-wish", "at 712 crash n1"),
+        ("ex-two-holders", "at 930 isolate c1"),
+        ("ex-overwrite", "at 925 pause c1 1600"),
+        ("ex-replace", "at 160 propose c1 \"-n3\"\nat 400 propose c1 \"+n4\""),
+    ];
+    let timed = course::exercises().filter(|task| task.plays_by_itself()).map(|task| task.id);
+    assert_eq!(timed.count(), solutions.len());
+    for (id, lines) in solutions {
+        let mut session = exercise(id);
+        for line in lines.lines() {
+            assert!(!session.exercise().expect(id).solved, "{id}");
+            let (moment, command) = session.parse_moves(line).expect(id).remove(0);
+            session.insert_move(moment.tick, command).expect(id);
+        }
+        let exercise = session.exercise().expect(id);
+        assert_eq!((exercise.solved, exercise.moves.len()), (true, lines.lines().count()), "{id}");
+        assert_eq!(session.view().branches.len(), 1, "{id}");
+    }
+}
+
+#[test]
+fn a_refused_insertion_leaves_the_attempt_alone() {
+    let mut session = exercise("ex-one-wish");
+    let crash = |session: &Session, line| session.parse_moves(line).expect("a move").remove(0).1;
+    session.insert_move(900, crash(&session, "crash n2")).expect("one crash");
+    let digest = session.digest();
+    assert!(session.exercise().expect("an exercise").missed);
+    assert!(session.insert_move(712, crash(&session, "crash n1")).is_err());
+    assert_eq!(session.digest(), digest);
+    assert!(session.undo().is_some() && session.exercise().expect("an exercise").moves.is_empty());
+}

@@ -37,12 +37,14 @@ gates! {
     panels,
     /// The screen of a puzzle, its search, and the texts of the built-in ones.
     puzzles,
+    /// The practice screen, and the dealers of its cards.
+    practice,
     /// What the whole page has around the stage.
     page,
     /// The gallery's texts.
     gallery,
     editor,
-    /// The course's contents, with the search and the glossary.
+    /// The course's contents, with the search, the glossary and the chapters' summaries.
     contents,
     /// The Check dialog, which a frame can open too.
     check,

@@ -12,6 +12,7 @@ use encoding_rs::Encoding;
 use paxos_playground::chaos::TEST_SEED;
 use paxos_playground::course::mark::{ClassMarker, MAX_ROWS, Mark, MarkError, Submission, read_class_list, to_csv};
 use paxos_playground::i18n::Lang;
+use paxos_presentation::course::practice::Deck;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::{OsStr, OsString};
@@ -31,6 +32,9 @@ and a note. Every link is replayed in TASK, so changed settings or goals solve n
 If TASK has code and no “ask”, as a level of the course does, each learner's code must pass “test”.
 The link must have TASK's title. “paxos-playground examples” prints the levels. Only the code
 comes from the link: the setting “task” is always that of TASK.
+
+If TASK is the link to a chapter's practice, each learner's cards are dealt again, and the table
+ends with their misconceptions. The JSON then has "misconceptions": [{"text": "…", "learners": 3}].
 
 JSON:
   {"solved": 1, "total": 1, "questions": 0, "moves_allowed": 4,
@@ -74,7 +78,8 @@ pub fn main(args: &MarkArgs) -> Result<CliOutcome, CliError> {
     if args.task == STDIN && args.answers == STDIN {
         return Err(CliError::general("TASK and ANSWERS cannot both come from stdin."));
     }
-    if input::is_scenario(&args.answers) && !input::is_scenario(&args.task) {
+    let is_task = |file: &OsStr| input::is_scenario(file) || file.to_str().and_then(Deck::of_address).is_some();
+    if is_task(&args.answers) && !is_task(&args.task) {
         let command = tips::edited_command(&[(&args.task, &args.answers), (&args.answers, &args.task)]);
         return Err(CliError::general(&format!("the task comes first, and then the class list: {command}")));
     }
@@ -109,6 +114,9 @@ fn mark_rows(marker: &ClassMarker, rows: &[Submission]) -> Vec<Mark> {
 }
 
 fn read_task(file: &OsStr) -> Result<ClassMarker, CliError> {
+    if let Some(deck) = file.to_str().and_then(Deck::of_address) {
+        return Ok(ClassMarker::of_practice(deck, Lang::En));
+    }
     let input = input::read(file)?;
     let mut tasks = input.scenarios.iter().filter(|one| one.scenario.is_exercise() || one.scenario.has_questions());
     let task = tasks.next().unwrap_or(&input.scenarios[0]);
@@ -195,7 +203,15 @@ fn to_table(marker: &ClassMarker, marks: &[Mark]) -> String {
         table += line.trim_end();
         table.push('\n');
     }
-    table + &marker.summary(marks) + "\n"
+    table + &marker.summary(marks) + "\n" + &misconceptions(marker, marks)
+}
+
+fn misconceptions(marker: &ClassMarker, marks: &[Mark]) -> String {
+    let Some(tally) = marker.misconceptions(marks).filter(|tally| !tally.answers.is_empty()) else {
+        return String::new();
+    };
+    let lines: String = tally.answers.iter().map(|answer| format!("{:>5}  {}\n", answer.count, answer.text)).collect();
+    format!("\n{}:\n{lines}", tally.question)
 }
 
 fn to_json(marker: &ClassMarker, marks: &[Mark]) -> serde_json::Value {
@@ -214,11 +230,16 @@ fn to_json(marker: &ClassMarker, marks: &[Mark]) -> serde_json::Value {
             "note": mark.note,
         })
     };
-    json!({
+    let mut object = json!({
         "solved": marks.iter().filter(|mark| mark.is_solved()).count(),
         "total": marks.len(),
         "questions": marker.question_count(),
         "moves_allowed": marker.moves_allowed(),
         "marks": marks.iter().map(row).collect::<Vec<_>>(),
-    })
+    });
+    if let Some(tally) = marker.misconceptions(marks) {
+        object["misconceptions"] =
+            tally.answers.iter().map(|it| json!({"text": it.text, "learners": it.count})).collect();
+    }
+    object
 }

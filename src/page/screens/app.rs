@@ -2,11 +2,12 @@
 
 use super::arrangement::{Arrangement, WIDE, use_arrangement};
 use super::caption::caption;
+use super::comparison::run_switch;
 use super::course;
 use super::dialogs::open_dialog;
 use super::dock::dock;
 use super::editor::editor_pane;
-use super::flow::{can_ask_why, flow};
+use super::flow::{can_ask_why, flow, is_played_in_flow};
 use super::guide;
 use super::header::{HeaderProps, header, run_bar};
 use super::keyboard::use_keyboard;
@@ -64,6 +65,8 @@ pub fn App() -> Html {
     let has_dock = arrangement.picture != Picture::Stage && can_ask_why(&controller, &page);
     use_later_part("panels");
     let is_puzzle = screen.has_stage() && controller.read(Session::has_puzzle);
+    // The flow of an exercise shows the whole run at once.
+    let is_timeless = arrangement.has_course_flow() && !screen.is_lesson() && !page.playing;
     let class = classes!(
         "app",
         if is_puzzle { Some("in-puzzle") } else { screen_class(screen) },
@@ -95,7 +98,7 @@ pub fn App() -> Html {
             }
             {(*panel).clone()}
             {flow_in(Picture::Both).unwrap_or_default()}
-            if screen.shows(Panel::Transport) && !is_puzzle {
+            if screen.shows(Panel::Transport) && !is_puzzle && !is_timeless {
                 {transport(&TransportProps::new(&controller, &page))}
             }
             {in_one_frame(&controller, &page)}
@@ -131,14 +134,19 @@ fn top(controller: &RunController, page: &PageState, arrangement: Arrangement) -
         Screen::Course(screen @ (CourseScreen::Puzzle(_) | CourseScreen::Puzzles)) => {
             part::puzzles(|| super::puzzle::top(controller, screen, page.lang))
         }
-        Screen::Course(screen) => part::course(|| course::content(&props, page, screen)),
+        Screen::Course(CourseScreen::Practice(chapter)) => {
+            part::practice(|| super::practice::screen(controller, page, chapter))
+        }
+        Screen::Course(screen) => part::course(|| course::content(&props, page, screen, arrangement)),
     }
 }
 
 /// `flow` takes the place of the stage.
 fn stage(regions: &Regions, page: &PageState, arrangement: Arrangement, flow: Option<Html>) -> Html {
     let (controller, shown) = (&regions.controller, &page.shown);
-    let hint = (!page.is_watch_only() && !page.lecture).then(|| hint(controller, page, arrangement));
+    // In an exercise, the flow's own menus have every move.
+    let has_menus = arrangement.picture == Picture::Flow && controller.read(is_played_in_flow);
+    let hint = (!page.is_watch_only() && !page.lecture && !has_menus).then(|| hint(controller, page, arrangement));
     // A live cluster has its own words for its end.
     let is_over = page.rest == Some(PauseReason::Over) && !shown.facts.is_live;
     html! {
@@ -150,6 +158,15 @@ fn stage(regions: &Regions, page: &PageState, arrangement: Arrangement, flow: Op
             }
             if page.screen.narrated().is_none() && !page.screen.is_lesson() {
                 {stage_heading(regions, page)}
+            }
+            // A lesson has this switch in its header.
+            if arrangement.has_course_switch && !page.screen.is_lesson() {
+                <div class="level-bar">
+                    if let Some(beside) = shown.beside.as_ref().filter(|_| arrangement.has_course_flow()) {
+                        {part::comparison(|| run_switch(controller, page, beside))}
+                    }
+                    {arrangement.picture_switch(controller, page.lang)}
+                </div>
             }
             if page.notice.is_some() || is_over || page.rest == Some(PauseReason::Unattended) {
                 <div class="notice-anchor">
@@ -163,7 +180,7 @@ fn stage(regions: &Regions, page: &PageState, arrangement: Arrangement, flow: Op
             } else {
                 {regions.stage(page, hint)}
             }
-            if shown.view.log.is_some() && shown.beside.is_none() && arrangement.log {
+            if shown.view.log.is_some() && (shown.beside.is_none() || arrangement.has_course_flow()) && arrangement.log {
                 {below_stage(regions.log_panel(page))}
             }
             {regions.overlays(page)}

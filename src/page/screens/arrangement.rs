@@ -1,9 +1,10 @@
 //! Decides which pictures and panels the playground shows, and renders the switches for them.
 
+use super::flow::is_played_in_flow;
 use crate::page::browser::platform::{self, Listener};
 use crate::page::effects::RunController;
 use crate::page::panels::protocol::PageHooks;
-use crate::page::state::route::Screen;
+use crate::page::state::route::{CourseScreen, Screen};
 use crate::page::state::workbench::{Panels, Picture};
 use crate::page::state::{PageState, WorkbenchAction};
 use crate::page::widgets::icons::{Icon, icon};
@@ -22,6 +23,8 @@ pub struct Arrangement {
     pub picture: Picture,
     pub why: bool,
     pub log: bool,
+    /// Whether the learner can choose between the stage and the flow on this screen of the course.
+    pub has_course_switch: bool,
     /// The user's choice, on a screen that offers one.
     chosen: Option<Panels>,
     is_wide: bool,
@@ -39,20 +42,20 @@ pub fn use_arrangement(controller: &RunController, page: &PageState) -> Arrangem
         move || drop(listener)
     });
     let (screen, is_wide) = (page.screen, *is_wide);
+    let bare = Arrangement {
+        picture: Picture::Stage,
+        why: false,
+        log: false,
+        has_course_switch: false,
+        chosen: None,
+        is_wide,
+        is_crowded: false,
+    };
     if controller.read(paxos_session::Session::has_puzzle) {
-        return Arrangement {
-            picture: Picture::Stage,
-            why: false,
-            log: false,
-            chosen: None,
-            is_wide,
-            is_crowded: false,
-        };
+        return bare;
     }
     if page.lecture || (screen != Screen::Playground && screen.level().is_none()) {
-        let picture = if screen.shows(Panel::Diagram) && !page.lecture { Picture::Both } else { Picture::Stage };
-        let why = screen.shows(Panel::Why) && (page.is_why_open || screen.narrated().is_none());
-        return Arrangement { picture, why, log: true, chosen: None, is_wide, is_crowded: false };
+        return bare.in_course(page);
     }
     let (chosen, shown) = (page.workbench.panels, &page.shown);
     // The logs show where two runs differ.
@@ -67,7 +70,11 @@ pub fn use_arrangement(controller: &RunController, page: &PageState) -> Arrangem
     // Only the flow shows the moves of a link's sender.
     let prefers_flow = if is_wide { is_crowded && !needs_stage } else { page.workbench.is_shared };
     let roomy = if prefers_flow { Picture::Flow } else { Picture::Both };
-    let picture = chosen.picture.unwrap_or(if needs_room { Picture::Stage } else { roomy });
+    let is_task_for_flow = page.editor.is_none() && controller.read(is_played_in_flow);
+    let alone = if is_task_for_flow { Picture::Flow } else { Picture::Stage };
+    let picture = chosen.picture.unwrap_or(if needs_room { alone } else { roomy });
+    // The flow of an exercise shows what the logs would.
+    let log = log && (chosen.log.is_some() || !is_task_for_flow || picture != Picture::Flow);
     // Beside the editor, Why takes the flow's place.
     let has_no_room = !is_wide || (chosen.why && page.editor.is_some());
     let picture = if picture == Picture::Both && has_no_room { Picture::Stage } else { picture };
@@ -75,10 +82,33 @@ pub fn use_arrangement(controller: &RunController, page: &PageState) -> Arrangem
     let is_asked = page.workbench.inquiry.chain().is_some();
     let log = log && !is_asked;
     let picture = if is_asked && picture == Picture::Stage { Picture::Flow } else { picture };
-    Arrangement { picture, why: chosen.why, log, chosen: Some(chosen), is_wide, is_crowded }
+    Arrangement { picture, why: chosen.why, log, chosen: Some(chosen), is_crowded, ..bare }
 }
 
 impl Arrangement {
+    /// Arranges a screen of the course, or any run in lecture mode.
+    fn in_course(self, page: &PageState) -> Self {
+        let screen = page.screen.in_course();
+        let is_exercise = matches!(screen, Some(CourseScreen::Exercise(..)));
+        let has_flow = page.screen.shows(Panel::Diagram) && !page.lecture;
+        let replaces_stage =
+            is_exercise || screen.and_then(CourseScreen::lesson_flow).is_some_and(|it| it.replaces_stage);
+        // A detour is about the two stages.
+        let has_course_switch = has_flow && replaces_stage && !page.shown.is_detour();
+        let picture = match () {
+            () if has_course_switch => page.workbench.course_picture.unwrap_or(Picture::Flow),
+            () if has_flow && !replaces_stage => Picture::Both,
+            () => Picture::Stage,
+        };
+        let why =
+            page.screen.shows(Panel::Why) && (page.is_why_open || (page.screen.narrated().is_none() && !is_exercise));
+        Self { picture, why, log: !(is_exercise && picture == Picture::Flow), has_course_switch, ..self }
+    }
+
+    pub fn has_course_flow(self) -> bool {
+        self.has_course_switch && self.picture == Picture::Flow
+    }
+
     pub fn classes(self) -> Classes {
         let flow = (self.picture == Picture::Flow).then_some("shows-only-flow");
         classes!(
@@ -102,11 +132,16 @@ impl Arrangement {
             (Picture::Both, Icon::Split, NavigationWords::of(lang).both),
             (Picture::Flow, Icon::Flow, words.diagram_short),
         ];
+        let has_both = self.is_wide && !self.has_course_switch;
+        let onclick = |picture| match self.has_course_switch {
+            true => controller.callback(move |controller| controller.dispatch(WorkbenchAction::ShowInCourse(picture))),
+            false => self.shows(controller, |panels| panels.picture = Some(picture)),
+        };
         html! {
             <div class="switch" role="group" aria-label={NavigationWords::of(lang).pictures}>
-                for (picture, sign, name) in all.into_iter().filter(|(picture, ..)| self.is_wide || *picture != Picture::Both) {
+                for (picture, sign, name) in all.into_iter().filter(|(picture, ..)| has_both || *picture != Picture::Both) {
                     <button key={name} type="button" aria-pressed={(picture == self.picture).to_string()}
-                        onclick={self.shows(controller, |panels| panels.picture = Some(picture))}>{icon(sign)}{name}</button>
+                        onclick={onclick(picture)}>{icon(sign)}<span>{name}</span></button>
                 }
             </div>
         }

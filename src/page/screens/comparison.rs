@@ -134,6 +134,16 @@ pub fn inspected_run_name(page: &PageState, beside: &DisplayedComparison) -> Str
     fill(ComparisonLabels::of(page.lang).about, &[("name", &name)])
 }
 
+/// Renders the choice of the run that the flow shows.
+pub fn run_switch(controller: &RunController, page: &PageState, beside: &DisplayedComparison) -> Html {
+    let button = |(name, is_beside): (String, bool)| {
+        let onclick = controller.callback(move |controller| controller.dispatch(PageAction::LookBeside(is_beside)));
+        html! { <button type="button" aria-pressed={(page.looks_beside == is_beside).to_string()} {onclick}>{name}</button> }
+    };
+    let names = names(page.lang, page.shown.view.protocol, beside);
+    html! { <div class="switch">{for names.into_iter().zip([false, true]).map(button)}</div> }
+}
+
 /// Returns the names of the main run and the comparison run.
 pub fn names(lang: Lang, protocol: ProtocolName, beside: &DisplayedComparison) -> [String; 2] {
     match beside.beside {

@@ -34,6 +34,18 @@ pub fn dock(controller: &RunController, page: &PageState) -> Html {
     )
 }
 
+/// Renders the open chain without the dock, for a lesson's verdict. Nothing in it leads to another question.
+pub fn chain_steps(controller: &RunController, page: &PageState) -> Html {
+    let Some(chain) = page.workbench.inquiry.chain() else { return Html::default() };
+    part::panels(|| {
+        let writer = ChainWriter { protocol: page.shown.view.protocol, lang: page.lang };
+        let painter =
+            DockPainter { controller, writer, colors: page.shown.history.read(|history| history.value_colors()) };
+        let steps = chain.links.iter().enumerate().map(|(index, link)| painter.step(index, link, false));
+        html! { <div class="dock verdict-chain"><ol aria-label={ChainLabels::of(page.lang).why}>{for steps}</ol></div> }
+    })
+}
+
 #[derive(Properties, PartialEq)]
 struct DockProps {
     controller: RunController,

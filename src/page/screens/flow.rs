@@ -1,14 +1,17 @@
 //! Connects the flow to the open run: how much of it may show, and what the user's gestures do to it.
 
 use super::comparison::inspected_run;
+use super::regions::use_part;
 use super::regions::{Regions, run_name};
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::panels::flow::{FlowPicture, FlowRun, Request};
 use crate::page::panels::stage::actions::suggestion;
+use crate::page::state::TourAction;
 use crate::page::state::history_source::outline_history;
 use crate::page::state::model::{Selection, Shared, Tool};
-use crate::page::state::route::Screen;
+use crate::page::state::route::{CourseScreen, Screen};
+use crate::page::state::run::ExerciseAction;
 use crate::page::state::why::Question;
 use crate::page::state::{DisplayedRun, PageState, WorkbenchAction};
 use paxos_engine::node::Value;
@@ -18,6 +21,9 @@ use paxos_presentation::i18n::shell::ShellLabels;
 use paxos_session::views::outline::Outline;
 use paxos_session::{Session, part};
 use yew::prelude::*;
+
+/// An exercise's flow begins this long before its task, so that it shows the messages in flight.
+const LEAD_IN_TICKS: u64 = 40;
 
 /// Renders the flow. The part `flow` must have arrived.
 pub fn flow(regions: &Regions, page: &PageState) -> Html {
@@ -38,6 +44,8 @@ fn FlowRegion(FlowRegionProps { controller, page, read_only }: &FlowRegionProps)
     let shown = inspected_run(page, &page.shown);
     let outline = Shared::from(controller.read(Session::outline));
     let horizon = horizon(controller, page);
+    let is_exercise = controller.read(is_played_in_flow) && page.editor.is_none() && !page.screen.is_lesson();
+    let first_tick = first_tick(controller, page, is_exercise);
     let ahead = use_memo((outline, horizon, *read_only, page.lang), |(outline, horizon, read_only, lang)| {
         let previewer =
             controller.read(Session::previewer).filter(|_| !read_only && horizon.is_none()).map(Shared::from);
@@ -48,10 +56,18 @@ fn FlowRegion(FlowRegionProps { controller, page, read_only }: &FlowRegionProps)
     // Only the main run has an outline.
     let run =
         (*ahead).clone().filter(|_| !page.looks_beside).unwrap_or_else(|| FlowRun::so_far(&shown.history, &shown.view));
+    let is_fixed_anyway = (*read_only && platform::is_embedded()) || is_exercise || page.screen.is_lesson();
     let run = FlowRun {
-        fixity: controller.read(Session::fixity).filter(|_| !(*read_only && platform::is_embedded())),
+        fixity: controller.read(Session::fixity).filter(|_| !is_fixed_anyway),
+        first_event: run.history.read(|history| history.moments().partition_point(|moment| moment.tick < first_tick)),
         ..run
     };
+    let moves = use_callback((controller.clone(), page.lang), |(target, tick), (controller, lang)| {
+        part::panels(|| controller.read(|run| super::exercise::moves_at(run, &target, tick, *lang)))
+    });
+    let has_moves = use_part("panels", is_exercise) && is_exercise && !read_only;
+    let invited =
+        page.shown.tour.as_ref().and_then(|tour| tour.awaited_move().cloned()).filter(|_| page.editor.is_none());
     let pending_edit = page.workbench.pending_edit.as_ref().map(|pending| pending.edit.clone());
     let on_request = use_callback(controller.clone(), |request, controller| carry_out(controller, request));
     use_effect_with(controller.clone(), |controller| {
@@ -59,15 +75,31 @@ fn FlowRegion(FlowRegionProps { controller, page, read_only }: &FlowRegionProps)
         move || controller.dispatch(WorkbenchAction::Axis(None))
     });
     let takes_commands = !read_only && page.workbench.greeting.is_none() && !page.screen.is_lesson();
-    let inquiry = can_ask_why(controller, page).then(|| page.workbench.inquiry.clone());
+    // A lesson's verdict opens a chain, although the learner cannot ask for one.
+    let is_explained = page.screen.is_lesson() && page.workbench.inquiry.chain().is_some() && !page.looks_beside;
+    let inquiry = (is_explained || can_ask_why(controller, page)).then(|| page.workbench.inquiry.clone());
     html! {
         <section class="diagram" id="diagram" tabindex="-1" aria-label={ShellLabels::of(page.lang).diagram}>
             {run_name(page)}
             <FlowPicture key={shown.facts.run} {run} view={shown.view.clone()} lang={page.lang} selection={page.selection.clone()}
                 clock={controller.clock()} {on_request} {takes_commands} is_playing={page.playing} marks_deciders={page.workbench.marks_deciders}
-                tool={page.workbench.tool.unwrap_or_default()} numbered={page.workbench.sender_lines.clone()} {inquiry} {pending_edit} />
+                tool={page.workbench.tool.unwrap_or_default()} numbered={page.workbench.sender_lines.clone()} {inquiry} {pending_edit}
+                moves={has_moves.then_some(moves)} {invited} hides_cursor={is_exercise && !page.playing && page.screen != Screen::Playground} />
         </section>
     }
+}
+
+/// Whether the run is an exercise in which time passes by itself. Its flow shows where the moves so far lead.
+pub fn is_played_in_flow(run: &Session) -> bool {
+    let scenario = run.scenario();
+    scenario.is_exercise() && !scenario.is_puzzle() && !scenario.settings.manual && !scenario.has_questions()
+}
+
+/// Returns the tick at which the picture begins. What comes before it only sets the scene.
+fn first_tick(controller: &RunController, page: &PageState, is_exercise: bool) -> u64 {
+    let asked = || Some(controller.read(Session::exercise)?.asked_at?.1.tick.saturating_sub(LEAD_IN_TICKS));
+    let of_lesson = page.screen.in_course().and_then(CourseScreen::lesson_flow).map(|flow| flow.first_tick);
+    of_lesson.or_else(|| is_exercise.then(|| part::course(asked))?).unwrap_or(0)
 }
 
 /// Whether the whole run may be explained. A chain would give away what lies beyond a horizon.
@@ -75,7 +107,11 @@ pub fn can_ask_why(controller: &RunController, page: &PageState) -> bool {
     let is_workbench = page.screen == Screen::Playground || page.screen.level().is_some();
     let has_dock = is_workbench && !platform::is_embedded() && !page.lecture;
     let is_short = |run: &Session| run.outline().history().is_some();
-    has_dock && page.shown.beside.is_none() && horizon(controller, page).is_none() && controller.read(is_short)
+    has_dock
+        && !controller.is_exercise()
+        && page.shown.beside.is_none()
+        && horizon(controller, page).is_none()
+        && controller.read(is_short)
 }
 
 /// Returns the moment beyond which the flow would give something away, or would leave a frame's stretch.
@@ -83,10 +119,9 @@ fn horizon(controller: &RunController, page: &PageState) -> Option<Moment> {
     let DisplayedRun { tour, view, .. } = &*page.shown;
     let question = tour.as_ref().and_then(|tour| Some(tour.stops[tour.first_open_question()?].rest));
     let greeting = page.workbench.greeting.as_ref().filter(|_| view.next_tick.is_some()).map(|_| view.moment);
-    [question, controller.is_exercise().then_some(view.frontier), greeting, page.stretch.end]
-        .into_iter()
-        .flatten()
-        .min()
+    let prompt = tour.as_ref().and_then(|tour| tour.next_move()).map(|stop| stop.rest);
+    let exercise = (controller.is_exercise() && !controller.read(is_played_in_flow)).then_some(view.frontier);
+    [question, prompt, exercise, greeting, page.stretch.end].into_iter().flatten().min()
 }
 
 /// Returns `None` for a run that is too long to be played ahead.
@@ -96,6 +131,7 @@ pub(super) fn with_future(outline: &Shared<Outline>, horizon: Option<Moment>) ->
     let event_count = outline.history()?.moments().partition_point(|moment| *moment <= end);
     Some(FlowRun {
         history: outline_history(outline),
+        first_event: 0,
         event_count,
         end_tick: end.tick,
         hides_rest: horizon.is_some(),
@@ -113,6 +149,10 @@ fn carry_out(controller: &RunController, request: Request) {
         }
         Request::Edit(edit) => controller.dispatch(WorkbenchAction::Edit(edit)),
         Request::Use(tool, target, tick) => use_tool(controller, tool, &target, within_horizon(controller, tick)),
+        Request::Give(tick, commands) => {
+            commands.into_iter().for_each(|command| controller.dispatch(ExerciseAction::Insert(tick, command)))
+        }
+        Request::MakeInvitedMove => controller.dispatch(TourAction::GoOn),
         Request::Inspect(node, tick) => {
             controller.dispatch(WorkbenchAction::Inspect(node, within_horizon(controller, tick)))
         }

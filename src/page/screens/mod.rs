@@ -22,6 +22,7 @@ mod live;
 mod more;
 mod outcome;
 mod plan;
+mod practice;
 mod protocol_switch;
 mod puzzle;
 mod regions;

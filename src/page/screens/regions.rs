@@ -116,10 +116,11 @@ impl Regions {
     }
 
     pub fn log_panel(&self, page: &PageState) -> LogPanelProps {
+        let shown = inspected_run(page, &page.shown);
         LogPanelProps {
-            view: page.shown.view.clone(),
-            debounced: self.debounced.view.clone(),
-            history: page.shown.history.clone(),
+            view: shown.view.clone(),
+            debounced: inspected_run(page, &self.debounced).view.clone(),
+            history: shown.history.clone(),
             lang: page.lang,
             selection: page.selection.clone(),
             on_command: self.on_command.clone(),

@@ -14,7 +14,7 @@ use paxos_session::scenario::link::{self, ShortAddress};
 use std::ops::BitOr;
 
 /// The parts besides the protocols.
-const NAMES: [&str; 14] = [
+const NAMES: [&str; 15] = [
     "flow",
     "panels",
     "page",
@@ -23,6 +23,7 @@ const NAMES: [&str; 14] = [
     "questions",
     "course",
     "puzzles",
+    "practice",
     "contents",
     "editor",
     "check",
@@ -119,8 +120,9 @@ impl PartSet {
         match screen {
             // These pages replay the questions of earlier lessons.
             CourseScreen::Summary(_) | CourseScreen::QuizResult => {
-                Self::ALL.without(Self::named(["puzzles", "contents", "editor", "check", "print", "tools"]))
+                Self::ALL.without(Self::named(["practice", "editor", "check", "print", "tools"]))
             }
+            CourseScreen::Practice(_) => Self::named(["practice"]) | Self::of_protocol(ProtocolName::default()),
             CourseScreen::Contents | CourseScreen::Glossary => {
                 Self::named(["contents", "gallery"]) | Self::of_protocol(ProtocolName::default())
             }
@@ -130,11 +132,12 @@ impl PartSet {
                 Self::of_puzzles() | Self::of_protocol(ProtocolName::default())
             }
             _ => {
-                // Panels that arrived later would move the stage.
-                let has_why = matches!(screen, CourseScreen::Exercise(..) | CourseScreen::Dare(_));
+                // A verdict opens its chain unasked.
+                let has_flow = screen.shows(Panel::Diagram);
+                let has_panels = has_flow || matches!(screen, CourseScreen::Exercise(..) | CourseScreen::Dare(_));
                 let run =
                     screen.scenario().map_or(Self::of_protocol(ProtocolName::default()), |it| Self::of_scenario(&it));
-                run | Self::named(["panels"]).when(has_why) | Self::named(["flow"]).when(screen.shows(Panel::Diagram))
+                run | Self::named(["panels"]).when(has_panels) | Self::named(["flow"]).when(has_flow)
             }
         }
     }

@@ -11,6 +11,8 @@ use paxos_session::why::{Chain, Chains, Fact, Ghost, Step, Turn};
 pub enum Question {
     /// About the outcome of the event with this index.
     At(usize),
+    /// About the last step before this number of events.
+    Before(usize),
     About(Step),
     /// About a step of the open chain.
     Again(Step),
@@ -96,6 +98,7 @@ impl Inquiry {
     fn answer(&self, question: &Question, outline: &Outline, slice: &mut Slice) -> Option<Option<Turn>> {
         let find = |chains: &Chains<'_>| match question {
             Question::At(event) => chains.step_at(*event),
+            Question::Before(position) => chains.last_step_before(*position),
             Question::About(step) | Question::Again(step) => Some(step.clone()),
             Question::Edit => None,
             Question::Failure => {

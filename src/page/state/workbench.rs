@@ -2,6 +2,7 @@
 
 use super::editing::PendingEdit;
 use super::model::{Selection, Shared, Tool};
+use super::route::CourseScreen;
 use super::storage::StoreRequest;
 use super::storage::settings::Setting;
 use super::why::{Inquiry, WhyAction};
@@ -52,6 +53,8 @@ impl Panels {
 #[derive(Clone, PartialEq, Default)]
 pub struct Workbench {
     pub panels: Panels,
+    /// The picture that the learner has chosen on this screen of the course.
+    pub course_picture: Option<Picture>,
     pub tool: Option<Tool>,
     /// Whether the flow marks the messages that decide the run.
     pub marks_deciders: bool,
@@ -71,6 +74,7 @@ pub struct Workbench {
 
 pub enum WorkbenchAction {
     Show(Panels),
+    ShowInCourse(Picture),
     Arm(Tool),
     MarkDeciders(bool),
     Axis(Option<Shared<TimeScale>>),
@@ -110,6 +114,7 @@ impl AppState {
                 self.page.workbench.panels = panels;
                 self.store(StoreRequest::Set(Setting::Panels(panels)));
             }
+            WorkbenchAction::ShowInCourse(picture) => self.page.workbench.course_picture = Some(picture),
             WorkbenchAction::Arm(tool) => {
                 // The time so far has passed at the old speed.
                 self.update_playback(PlaybackAction::Speed(self.page.speed));
@@ -133,8 +138,12 @@ impl AppState {
 
     fn inspect(&mut self, node: NodeId, tick: u64) {
         self.update_playback(PlaybackAction::Seek(Moment::after_tick(tick)));
-        let picture = &mut self.page.workbench.panels.picture;
-        *picture = Some(picture.filter(|picture| *picture != Picture::Flow).unwrap_or(Picture::Both));
+        if matches!(self.page.screen.in_course(), Some(CourseScreen::Exercise(..))) {
+            self.page.workbench.course_picture = Some(Picture::Stage);
+        } else {
+            let picture = &mut self.page.workbench.panels.picture;
+            *picture = Some(picture.filter(|picture| *picture != Picture::Flow).unwrap_or(Picture::Both));
+        }
         self.update_page(PageAction::Select(Some(Selection::Node(node))));
         self.update_page(PageAction::AskPanel);
     }

@@ -110,6 +110,7 @@ async fn a_summary_leads_to_exercises_and_remembers_them(fixture: Fixture) -> Re
     page.find("link", containing("Keep the log going")).await?;
     page.click("link", "Try the exercises").await?;
     page.find("button", "Hint").await?;
+    page.click("button", "Stage").await?;
     command_node(&page, "n2", "Fire its timer").await?;
     page.press("Escape").await?;
     page.click("button", "Skip to the result").await?;
@@ -217,6 +218,7 @@ async fn a_phone_has_a_legend_for_two_runs(fixture: Fixture) -> Result<()> {
 
 async fn an_exercise_marks_the_line_that_its_mistake_breaks(fixture: Fixture) -> Result<()> {
     let page = visit(&fixture, "#course/ex-one-wish").await?;
+    page.click("button", "Explain each step").await?;
     page.says("Broken by the mistake").await?;
     let line = page.text_of("return document.querySelector('.rule s').textContent").await?;
     ensure!(line.contains("fail pending requests"), "the marked line is {line}");

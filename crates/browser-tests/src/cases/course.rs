@@ -147,6 +147,9 @@ async fn a_lesson_shows_the_run_and_the_client_of_its_caption(fixture: Fixture) 
     for (lesson, part, name) in [("file-and-folder", ".stage-head", "Zab"), ("read-after-write", ".console-head", "c2")]
     {
         page.goto(&fixture.site.url(&format!("index.html#course/{lesson}"))).await?;
+        if part == ".stage-head" {
+            page.click("button", "Stage").await?;
+        }
         let advance = format!(
             "return document.querySelector('{part} [aria-pressed=true]')?.textContent === '{name}'
                 || document.querySelector('.skip-question, .narrator:not(:has(.takeaway)) #go-on')?.click()"

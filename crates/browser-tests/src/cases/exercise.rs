@@ -99,6 +99,7 @@ async fn the_blank_disk_is_won_and_passed_on(fixture: Fixture) -> Result<()> {
 async fn timed_exercises_are_missed_retried_and_solved(fixture: Fixture) -> Result<()> {
     for (text, node, command) in [(GO_ON, "n2", "Fire its timer"), (TWO_HOLDERS, "c1", "Isolate")] {
         let page = opened(&fixture, text).await?;
+        page.click("button", "Stage").await?;
         page.click("button", "Skip to the result").await?;
         page.says("a goal was missed").await?;
         page.click("button", "Hint").await?;
@@ -116,6 +117,7 @@ async fn a_timed_exercise_reports_a_dead_end_before_its_deadline(fixture: Fixtur
     // A single server chooses the first value at once, so no later move can help.
     let text = "paxos 1\nnodes 1\nask \"Choose blue.\" moves 1\nat 90 expect chosen \"blue\"\n";
     let page = opened(&fixture, text).await?;
+    page.click("button", "Stage").await?;
     propose(&page, "n1", "red").await?;
     page.says("This looks like a dead end").await?;
     page.click("button", "Undo the last move").await?;

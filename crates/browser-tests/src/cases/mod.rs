@@ -33,6 +33,7 @@ mod offline;
 mod parts;
 mod person;
 mod posters;
+pub mod practice;
 pub mod puzzles;
 mod questions;
 mod recipes;
@@ -64,6 +65,7 @@ fn all() -> impl Iterator<Item = &'static Case> {
         guide::CASES,
         welcome::CASES,
         puzzles::CASES,
+        practice::CASES,
         article::CASES,
         course::CASES,
         chapters::CASES,

@@ -22,7 +22,7 @@ pub const CASES: &[Case] = cases![
     each_puzzle_is_solved_by_keys,
 ];
 
-const PUZZLE_COUNT: usize = 18;
+const PUZZLE_COUNT: usize = 19;
 const STATUS: &str = "document.querySelector('#puzzle-words')";
 
 async fn open(fixture: &Fixture, wanted: &Preferences, address: &str) -> Result<Rc<Page>> {

@@ -62,6 +62,7 @@ async fn a_small_phone_scrolls_rather_than_squeeze_the_stage_or_clip_a_menu(fixt
     page.until("the stage has its least height, and clears the text", FITS).await?;
     page.goto(&fixture.site.url("index.html#course/ex-two-holders")).await?;
     page.says("Goals at t = ").await?;
+    page.click("button", "Stage").await?;
     page.click("button", starts_with("c1, ")).await?;
     page.until("the whole menu is in view", IS_WHOLE).await?;
     fixture.expect_no_errors(&page).await

@@ -171,7 +171,7 @@ pub(super) fn of_chapter(number: u8) -> Algorithm {
             "A leader reads under a lease" | "领导者凭租约读取"
                 => "It needs no round trip, but relies on clocks: it must stop before the followers’ promises run out."
                 | "读取不需要往返，但要依赖时钟。它必须在跟随者的承诺到期之前停止这样做。";
-            "A read must be linearizable" | "读取必须可线性化"
+            "A read must be linearizable" | "读取必须线性一致"
                 => "Without a lease, the leader first confirms that a majority still follows it. Its answer includes every committed write."
                 | "没有租约时，领导者要先确认多数派仍跟随自己。它的答复要包含所有已提交的写入。";
         ],

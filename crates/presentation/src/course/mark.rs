@@ -12,11 +12,13 @@ mod code;
 mod csv;
 mod header;
 pub mod overview;
+mod practice;
 
 pub use class_list::{MAX_LIST_BYTES, MAX_ROWS, Submission, read_class_list};
 pub use code::{CodeTest, CodeVerdict, is_code_task};
 pub use csv::to_csv;
 
+use super::practice::{CARDS_IN_ROUND, Deck};
 use crate::i18n::fill::fill;
 use crate::i18n::marking::{MarkingWords, flaw_text};
 use crate::i18n::naming::refusal_text;
@@ -142,6 +144,8 @@ type Rejection = (Outcome, String);
 #[derive(Clone, Debug)]
 pub struct ClassMarker {
     handout: Scenario,
+    /// Present if the task is a round of practice, which has no scenario.
+    deck: Option<&'static Deck>,
     questions: Vec<QuestionView>,
     moves_allowed: Option<u32>,
     max_events: usize,
@@ -168,11 +172,11 @@ impl ClassMarker {
             None => None,
         };
         let max_events = (SPARE_EVENTS + EVENT_FACTOR * Attempt::untouched_events(&handout)).min(MAX_TASK_EVENTS);
-        Ok(Self { handout, questions: review.questions, moves_allowed, max_events, lang, seed: TEST_SEED })
+        Ok(Self { handout, deck: None, questions: review.questions, moves_allowed, max_events, lang, seed: TEST_SEED })
     }
 
     pub fn question_count(&self) -> usize {
-        self.questions.len()
+        if self.deck.is_some() { CARDS_IN_ROUND } else { self.questions.len() }
     }
 
     /// Returns the `N` of `moves N`, or `None` if the scenario has no exercise.
@@ -215,10 +219,13 @@ impl ClassMarker {
             note: String::new(),
             attempt,
         };
-        let judged = link.and_then(|link| match self.tests_code() {
-            true => Ok((blank.clone(), Some(self.with_code_of(&link.scenario)?))),
-            false => Ok((self.judge(link, blank.clone())?, None)),
-        });
+        let judged = match self.deck {
+            Some(deck) => self.judge_round(deck, submission, blank.clone()).map(|mark| (mark, None)),
+            None => link.and_then(|link| match self.tests_code() {
+                true => Ok((blank.clone(), Some(self.with_code_of(&link.scenario)?))),
+                false => Ok((self.judge(link, blank.clone())?, None)),
+            }),
+        };
         let (mut mark, untested) = judged.unwrap_or_else(|(outcome, note)| (Mark { outcome, note, ..blank }, None));
         if submission.is_repeated {
             let repeated = fill(self.words().repeated_name, &[("line", &submission.line)]);
@@ -229,12 +236,15 @@ impl ClassMarker {
 
     /// Whether the row has a link other than the one that the teacher handed out.
     pub fn has_own_link(&self, submission: &Submission) -> bool {
-        submission.links().any(|(link, _)| !link.is_ok_and(|link| self.is_untouched(&link)))
+        match self.deck {
+            Some(_) => submission.rounds().next().is_some(),
+            None => submission.links().any(|(link, _)| !link.is_ok_and(|link| self.is_untouched(&link))),
+        }
     }
 
     /// Formats a mark's counts, such as `4 of 4`: first the right answers, then the moves, if the scenario has them.
     pub fn scores(&self, mark: &Mark) -> Vec<String> {
-        let answers = (!self.questions.is_empty()).then(|| (mark.right_answers(), self.questions.len()));
+        let answers = (self.question_count() > 0).then(|| (mark.right_answers(), self.question_count()));
         let moves = self.moves_allowed.map(|allowed| (mark.moves, allowed as usize));
         let score = |(count, total): (Option<usize>, usize)| match count {
             Some(count) => fill(self.words().score, &[("count", &count), ("total", &total)]),

@@ -5,13 +5,16 @@
 
 mod algorithms;
 mod exercises;
+mod flows;
 pub(crate) mod levels;
 pub mod mark;
 mod outline;
+pub mod practice;
 pub mod puzzles;
 pub mod search;
 
 pub use exercises::puzzle;
+pub use flows::LessonFlow;
 pub use levels::{Level, LevelChapter, level_chapters, levels};
 pub use outline::{chapters, short_paths};
 
@@ -62,6 +65,12 @@ impl Chapter {
     /// Whether the chapter links to *Plan a cluster*.
     pub fn offers_planner(&self) -> bool {
         self.number == outline::OPERATIONS.number
+    }
+
+    /// Whether the chapter has a deck of [`practice`] cards.
+    #[doc(hidden)]
+    pub fn offers_practice(&self) -> bool {
+        [outline::ONE_DECISION.number, outline::COMPARISON.number].contains(&self.number)
     }
 
     pub fn exercises(&self) -> &'static [Task] {

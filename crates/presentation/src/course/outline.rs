@@ -39,7 +39,7 @@ macro_rules! lessons {
     };
 }
 
-const ONE_DECISION: Chapter = Chapter {
+pub(super) const ONE_DECISION: Chapter = Chapter {
     number: 1,
     title: Translated { en: "One decision", zh: "一次决定" },
     summary: Translated {
@@ -71,10 +71,10 @@ const ONE_DECISION: Chapter = Chapter {
         "split-in-half", "split brain" | "脑裂与过半机制", panels: [], path_step: Some(2),
             "Any two majorities share a server, so they can’t decide independently. That’s why half of the servers is not enough."
             | "任意两个多数派必有一台共同的服务器，所以不会各自作出决定；只有一半的服务器不够，原因就在这里。";
-        "second-proposer", "prepare and promise" | "准备与承诺", panels: [], path_step: Some(3),
+        "second-proposer", "prepare and promise" | "准备与承诺", panels: [Diagram], path_step: Some(3),
             "A proposer needs two majorities: promises reveal what may already be chosen, and votes choose that value."
             | "提案者需要两次多数派：先靠承诺查明哪个值可能已被选定，再靠投票选定这个值。";
-        "two-reports", "value selection" | "取值规则", panels: [], path_step: None,
+        "two-reports", "value selection" | "取值规则", panels: [Diagram], path_step: None,
             "A proposer adopts the value of the highest reported ballot, because that ballot has already checked all lower ones."
             | "提案者沿用报告中编号最高的那一票的值，因为编号最高的提案已经核查过所有更早的提案。";
         "after-a-crash", "crash recovery" | "崩溃恢复", panels: [], path_step: Some(5),
@@ -140,10 +140,10 @@ pub(super) const COMPARISON: Chapter = Chapter {
         "who-may-lead", "election restriction" | "选举限制", panels: [Transport], path_step: None,
             "Unlike in Multi-Paxos, a Raft server needs every committed entry to win. As leader, it counts copies only for entries of its own term; older ones commit with them."
             | "与 Multi-Paxos 不同，Raft 的服务器要有全部已提交的条目才能当选。当选后，它只对本任期的条目靠数副本来提交，更早的条目随之提交。";
-        "three-copies", "Figure 8" | "Raft 论文图 8", panels: [Transport], path_step: None,
+        "three-copies", "Figure 8" | "Raft 论文图 8", panels: [Transport, Diagram], path_step: None,
             "A Raft leader counts copies only for entries of its own term; older ones commit with them. Until it commits, even an entry on a majority can be overwritten."
             | "Raft 的领导者只对本任期的条目靠数副本来提交，更早的条目随之提交。条目在提交之前，即使已复制到多数派，仍可能被覆盖。";
-        "old-command", "commit rule" | "提交规则", panels: [Transport, Why], path_step: None,
+        "old-command", "commit rule" | "提交规则", panels: [Transport, Why, Diagram], path_step: None,
             "To make an old command safe, Multi-Paxos votes for it again. Raft commits a new entry after it."
             | "要保住一条旧命令，Multi-Paxos 会为它重新投票，Raft 则在它后面提交一个新条目。";
         "deaf-leader", "check-quorum" | "check-quorum", panels: [Transport], path_step: None,
@@ -152,6 +152,9 @@ pub(super) const COMPARISON: Chapter = Chapter {
         "power-cut", "persistent state" | "持久化状态", panels: [Transport], path_step: None,
             "A Raft server saves its term, vote and log before it answers. It needn’t save the commit index, because a leader can work that out again."
             | "Raft 服务器先把任期、投票和日志写入磁盘，再答复。提交索引不必保存，因为领导者可以重新确定它。";
+        "snapshot", "log compaction" | "快照与日志压缩", panels: [Transport], path_step: None,
+            "A server replaces applied entries with a snapshot of their result. A follower that needs deleted entries gets the snapshot instead."
+            | "服务器用快照保存已执行条目的结果，再删掉这些条目。跟随者需要的条目已被删除时，领导者就改发快照。";
     ],
     quiz: tasks!["quiz": "longer-log"],
 };
@@ -170,7 +173,7 @@ pub(super) const BROADCAST: Chapter = Chapter {
         "zxid", "epoch and counter" | "纪元与计数器", panels: [Transport], path_step: None,
             "A zxid names a write by its leader’s epoch and a counter. To find the newer write, compare the epochs first."
             | "zxid 由领导者的纪元和一个计数器组成，用来标识一次写入。比较新旧时先看纪元。";
-        "file-and-folder", "primary order" | "主序", panels: [Transport], path_step: Some(9),
+        "file-and-folder", "primary order" | "主序", panels: [Transport, Diagram], path_step: Some(9),
             "ZooKeeper uses Zab because each write can depend on the one before it. Multi-Paxos can keep the later write and lose the earlier one."
             | "ZooKeeper 使用 Zab，是因为每次写入都可能依赖前一次，而 Multi-Paxos 可能留下后一次、丢掉前一次。";
         "next-leader", "fast leader election" | "快速选举", panels: [Transport, Why], path_step: None,
@@ -209,6 +212,9 @@ const CLIENTS: Chapter = Chapter {
         "counter", "compare-and-set" | "乐观锁", panels: [Transport, Tree], path_step: None,
             "If your write names the version that you read, it can’t overwrite a change that you haven’t seen, unless the znode was deleted and created again."
             | "写入时带上读到的版本号，就不会覆盖自己还没见过的修改，除非这个 znode 被删除后又重新创建过。";
+        "request-order", "FIFO client order" | "客户端的 FIFO 顺序", panels: [Transport, Tree, Diagram], path_step: None,
+            "ZooKeeper runs one session’s requests in the order in which they were sent. So a client’s read sees its own earlier writes."
+            | "ZooKeeper 按发送的顺序执行同一个会话的请求，所以客户端的读取看得到它自己之前的写入。";
     ],
     quiz: tasks!["quiz": "sync-cut-off", "changing-servers", "transfer"],
 };
@@ -267,12 +273,12 @@ pub(super) const OPERATIONS: Chapter = Chapter {
         "leases", "leader lease" | "租约读", panels: [Transport], path_step: None,
             "A lease lets a leader answer reads alone, but not writes. In return, its successor must wait, and correct reads depend on clocks."
             | "租约让领导者可以独自处理读取，但写入不行。代价是继任者必须等待，而且读取是否正确要依赖时钟。";
-        "linearizable", "linearizability" | "线性一致性", panels: [Transport], path_step: None,
+        "linearizable", "linearizability" | "线性一致性", panels: [Transport, Diagram], path_step: None,
             "Linearizable means that each operation appears to take effect at one instant between its request and its reply. So a read sees every write answered before it began."
-            | "可线性化是指每个操作看起来都在请求与答复之间的某一瞬间生效。所以读取能看到在它开始之前已得到答复的所有写入。";
+            | "线性一致性是指每个操作看起来都在请求与答复之间的某一瞬间生效。所以读取能看到在它开始之前已得到答复的所有写入。";
         "cap", "CAP theorem" | "CAP 定理", panels: [Transport], path_step: None,
             "CAP says only that a store can’t both stay linearizable and answer on every server during a partition. Raft makes the minority wait."
-            | "CAP 只是说：分区期间，存储无法既保持可线性化，又让每台服务器都能答复。Raft 的选择是让少数派等待。";
+            | "CAP 只是说：分区期间，存储无法既保持线性一致性，又让每台服务器都能答复。Raft 的选择是让少数派等待。";
         "lying-leader", "Byzantine fault" | "拜占庭故障", panels: [Transport], path_step: None,
             "Raft, Paxos and Zab assume that servers may stop but never lie. Surviving a liar takes a Byzantine protocol and more servers."
             | "Raft、Paxos 和 Zab 都假定服务器可能停止运行，但不会说谎。要容忍说谎的服务器，需要拜占庭容错协议和更多的服务器。";

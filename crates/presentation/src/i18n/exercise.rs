@@ -3,6 +3,15 @@
 use super::fill::catalogue;
 
 catalogue! {
+    /// The moves that only the flow's menu has.
+    pub struct MoveWords {
+        cut_from: "Cut its link to {node}" | "切断它与 {node} 的链路",
+        add_voter: "Have c1 add {node} to the voters" | "让 c1 把 {node} 加入投票者",
+        remove_voter: "Have c1 remove {node} from the voters" | "让 c1 把 {node} 移出投票者",
+    }
+}
+
+catalogue! {
     pub struct ExerciseWords {
         exercise: "Exercise" | "练习",
         goals: "Goals" | "目标",
@@ -25,7 +34,7 @@ catalogue! {
         show_solution: "Show the solution" | "演示解法",
         how_manual: "Nothing moves by itself here. Click a server to see what it can do, and a message to deliver it. Each action is one move." | "这里的一切都由你推动。点击服务器查看它能做什么，点击消息即可送达。每个动作算一次操作。",
         how_manual_clients: "Nothing moves by itself here. Click a client or a server to see what it can do, and a message to deliver it. Each action is one move." | "这里的一切都由你推动。点击客户端或服务器查看它能做什么，点击消息即可送达。每个动作算一次操作。",
-        how_timed: "Play or step to the right moment. Then click a node, a link or a message and choose what happens to it. Each choice is one move." | "先播放或单步到合适的时刻，再点击节点、链路或消息，选择要对它做什么。每选一次算一次操作。",
+        how_timed: "Click a message, or a server at the right moment, and choose what happens to it. Each choice is one move." | "点击一条消息，或在合适的时刻点击一台服务器，选择要对它做什么。每选一次算一次操作。",
         allowance: "Your limits: {ballots:no new ballots|1 new ballot per server|# new ballots per server}, {crashes:no crashes|1 crash|# crashes}, {wipes:no wiped disks|1 wiped disk|# wiped disks}." | "你的限制：{ballots:不能发起新提案|每台服务器最多发起 1 次新提案|每台服务器最多发起 # 次新提案}，{crashes:不能制造崩溃|最多崩溃 1 次|最多崩溃 # 次}，{wipes:不能清空磁盘|最多清空 1 次磁盘|最多清空 # 次磁盘}。",
         allowance_of_code: "Your limits: {ballots:no timeouts|1 timeout|# timeouts}, {crashes:no crashes|1 crash|# crashes}, {wipes:no wiped disks|1 wiped disk|# wiped disks}." | "你的限制：{ballots:不能触发定时器|最多触发 1 次定时器|最多触发 # 次定时器}，{crashes:不能制造崩溃|最多崩溃 1 次|最多崩溃 # 次}，{wipes:不能清空磁盘|最多清空 1 次磁盘|最多清空 # 次磁盘}。",
         allowance_of_log: "Your limits: {ballots:no new elections|1 new election per server|# new elections per server}, {crashes:no crashes|1 crash|# crashes}, {wipes:no wiped disks|1 wiped disk|# wiped disks}." | "你的限制：{ballots:不能发起新选举|每台服务器最多发起 1 次新选举|每台服务器最多发起 # 次新选举}，{crashes:不能制造崩溃|最多崩溃 1 次|最多崩溃 # 次}，{wipes:不能清空磁盘|最多清空 1 次磁盘|最多清空 # 次磁盘}。",

@@ -77,7 +77,7 @@ pub(crate) const EVERYDAY_TERMS: &[Term] = glossary![
     ["learn"] ["获知"]
         "To find out which value is chosen. A value can be chosen before any server learns it."
         | "得知哪个值已被选定。一个值可能已被选定，却还没有服务器获知。",
-    ["linearizable"] ["可线性化"]
+    ["linearizable"] ["线性一致性", "线性一致"]
         "Each operation appears to take effect at one instant between its request and its reply."
         | "每个操作看起来都在请求与答复之间的某一瞬间生效。",
     ["lock"] ["锁"]

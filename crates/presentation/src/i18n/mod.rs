@@ -40,6 +40,7 @@ pub mod order;
 pub mod panels;
 pub(crate) mod plan;
 pub mod plan_form;
+pub mod practice;
 pub mod problems;
 pub mod profile;
 pub mod protocol;

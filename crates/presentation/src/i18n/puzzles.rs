@@ -10,6 +10,8 @@ catalogue! {
     /// What the other screens need. The rest loads with a puzzle.
     pub struct PuzzleLink {
         puzzles: "Puzzles" | "谜题",
+        number: "Puzzle {number}" | "谜题 {number}",
+        after_lesson: "Now do it yourself:" | "现在自己试试：",
     }
 }
 
@@ -19,7 +21,6 @@ catalogue! {
         about_all: "Each puzzle shows a run and sets a goal. Drop or delay a message, or crash a server, and see what follows. Some goals cannot be reached."
             | "每道谜题都给出一次运行和一个目标。丢弃或延迟消息，或者让服务器崩溃，看看会发生什么。有些目标是无法达成的。",
         by_hand: "One more, in which you deliver every message yourself:" | "还有一道题，每条消息都由你亲自投递：",
-        number: "Puzzle {number}" | "谜题 {number}",
         solved_mark: "{title} (solved)" | "{title}（已解出）",
         rules: "Rules" | "规则",
         plain_rules: "Each arrow is a message. After each edit, the run is played again from there." | "每个箭头是一条消息。每做一处修改，运行都会从那里重新进行。",
@@ -27,7 +28,8 @@ catalogue! {
         impossible: "It can’t be done" | "这做不到",
         again: "Try again" | "再试一次",
         next: "Next" | "下一题",
-        lesson: "Lesson: {title}" | "课程：{title}",
+        go_on: "Go on with the course" | "继续学习",
+        lesson: "Lesson: {title}" | "相关的课：{title}",
         share: "Share without the solution" | "分享（不含解法）",
         copied: "The link is copied." | "链接已复制。",
         send_back: "Send your solution" | "发送你的解法",
@@ -61,7 +63,7 @@ catalogue! {
         to_drop: "{click} an arrow to drop that message." | "{click}一个箭头，丢弃那条消息。",
         to_delay: "{click} an arrow to delay that message by {ticks} ticks." | "{click}一个箭头，把那条消息延迟 {ticks} 拍。",
         to_edit_message: "{click} an arrow to drop or delay that message." | "{click}一个箭头，丢弃或延迟那条消息。",
-        to_edit_node: "{click} a server’s line at the moment when it should fail." | "在你想让服务器出故障的时刻，{click}它的那条线。",
+        to_edit_node: "{click} a server’s line where it should fail." | "在你想让服务器出故障的时刻，{click}它的那条线。",
         to_restart: "{click} a server’s line where it should crash and restart." | "在你想让服务器崩溃并重启的时刻，{click}它的那条线。",
         to_wipe: "{click} a server’s line where its disk should be wiped." | "在你想清空服务器磁盘的时刻，{click}它的那条线。",
         to_pause: "{click} the line of a server or a client to pause it there." | "{click}服务器或客户端的那条线，让它在那一刻暂停。",

@@ -84,7 +84,7 @@ catalogue! {
         sample: "This is a sample run of your code. Test looks for one that goes wrong." | "这是你的代码的一次示例运行。“测试”会寻找出错的运行。",
         task: "Task" | "任务",
         hint: "Hint" | "提示",
-        lesson: "Background: {lesson}" | "相关课程：{lesson}",
+        lesson: "Background: {lesson}" | "相关的课：{lesson}",
         next_hint: "Another hint" | "再给一个提示",
         hint_number: "Hint {number} of {count}" | "提示 {number}/{count}",
         more: "More" | "更多",

@@ -33,6 +33,7 @@ fn bases<'a>(part: &str, all: &[&'a str]) -> Vec<&'a str> {
         "check" => vec![CORE, "panels"],
         "course" => vec![CORE, "questions"],
         "puzzles" => vec![CORE, "questions", "course", "flow", "panels"],
+        "practice" => vec![CORE, "questions", "course", "synod", "raft"],
         "contents" | "editor" => vec![CORE, "page", "gallery", "questions", "course"],
         "tools" => all.iter().copied().filter(|other| ![part, "gif"].contains(other)).collect(),
         _ => vec![CORE],

@@ -32,6 +32,8 @@ use crate::page::state::why::Inquiry;
 use hand::{Abilities, Hand};
 use layers::{Overlay, Sheet, canvas};
 use paxos_engine::node::NodeId;
+use paxos_engine::sim::{Command, NetworkLink};
+use paxos_presentation::drawing::draw::px;
 use paxos_presentation::drawing::flow::{Layout, StoryLabel, Target, Tense};
 use paxos_presentation::drawing::stage::figure::Figure;
 use paxos_presentation::i18n::Lang;
@@ -50,6 +52,8 @@ use yew::prelude::*;
 #[derive(Clone, PartialEq)]
 pub(crate) struct FlowRun {
     pub history: HistoryHandle,
+    /// The number of events that the picture leaves out at the start.
+    pub first_event: usize,
     pub event_count: usize,
     pub end_tick: u64,
     /// Whether the run goes on in a way that the picture must not give away.
@@ -67,8 +71,25 @@ impl FlowRun {
         let event_count = view.event_count;
         let end_tick = view.frontier.tick;
         let history = history.clone();
-        Self { history, event_count, end_tick, hides_rest: true, previewer: None, fixity: None, story: Vec::new() }
+        Self {
+            history,
+            first_event: 0,
+            event_count,
+            end_tick,
+            hides_rest: true,
+            previewer: None,
+            fixity: None,
+            story: Vec::new(),
+        }
     }
+}
+
+/// A move of an exercise, for the flow's menus.
+#[derive(Clone, PartialEq, Debug)]
+pub(crate) struct Move {
+    pub name: String,
+    pub tick: u64,
+    pub commands: Vec<Command>,
 }
 
 /// What the flow asks of the page.
@@ -83,6 +104,9 @@ pub(crate) enum Request {
     Edit(Edit),
     /// Uses a tool on a node or a link at a tick.
     Use(Tool, Selection, u64),
+    /// Gives commands after the events of a tick.
+    Give(u64, Vec<Command>),
+    MakeInvitedMove,
     /// Goes to a tick, and opens the node's menu on the stage.
     Inspect(NodeId, u64),
     Pause,
@@ -123,6 +147,14 @@ pub(crate) struct FlowProps {
     /// Present in a puzzle, which has no cursor and no previews.
     #[prop_or_default]
     pub board: Option<Board>,
+    /// Present in an exercise. Returns the moves on a node or a message at a tick.
+    #[prop_or_default]
+    pub moves: Option<Callback<(Selection, u64), Vec<Move>>>,
+    #[prop_or_default]
+    pub hides_cursor: bool,
+    /// The command that a `prompt` leaves to the learner.
+    #[prop_or_default]
+    pub invited: Option<Command>,
 }
 
 /// The flow, which fills its container.
@@ -192,6 +224,7 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
                     })}
                     {canvas("flow-hand", size, scale, None, html! { <>{is_lit.then(|| lit_chain(props, &shown))}{ghost}{under_hand(props, &shown, &hand.borrow(), lags, abilities)}</> })}
                 </div>
+                {canvas("flow-ring", size, scale, None, invitation(props, &layout).unwrap_or_default())}
                 <layers::Heads is_opaque={layout.frame.split(viewport.offset()).0 > 0.0} layout={layout.clone()} figure={layout.heads(explained.as_deref().unwrap_or(&props.view.nodes))} {scale} />
                 <layers::ScrolledWords layout={layout.clone()} figure={scrolled_words(props, &shown, &viewport)} {scale} />
             </div>
@@ -203,9 +236,27 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
             }
             {menu::menu(props, &zoom)}
             <card::CardBox {card} place={card::place(&hand.borrow(), &shown, &viewport)} on_choice={input.on_choice.clone()} lang={props.lang}
-                is_docked={props.inquiry.is_some() && !layout.frame.is_vertical} is_hidden={is_behind_chain} />
+                is_docked={props.inquiry.is_some() && props.takes_commands && !layout.frame.is_vertical} is_hidden={is_behind_chain} />
         </div>
     }
+}
+
+/// Rings the message or the line on which the learner is invited to act.
+fn invitation(props: &FlowProps, layout: &Layout) -> Option<Html> {
+    let target = match props.invited.as_ref()? {
+        Command::Drop(name) => Target::Message(props.view.messages.iter().find(|it| it.name == *name)?.id),
+        Command::Cut(NetworkLink { from: node, .. })
+        | Command::Propose { node, .. }
+        | Command::Fire { node, .. }
+        | Command::Crash(node)
+        | Command::Isolate(node) => Target::Line(*node, props.view.moment.tick),
+        _ => return None,
+    };
+    let at = layout.anchor(&target)?;
+    let onclick = props.on_request.reform(|_| Request::MakeInvitedMove);
+    // The focus stays on the narrator, whose keys go on.
+    let onmousedown = |event: MouseEvent| event.prevent_default();
+    Some(html! { <circle class="move-ring" cx={px(at.x)} cy={px(at.y)} r="22" {onclick} {onmousedown} /> })
 }
 
 fn look(props: &FlowProps, layout: &Layout) -> Classes {
@@ -215,7 +266,11 @@ fn look(props: &FlowProps, layout: &Layout) -> Classes {
     // The cover would cut the last labels in two.
     let has_no_future = view.next_tick.is_none() || (props.run.hides_rest && !props.is_playing);
     let is_over = has_no_future && view.position >= props.run.event_count && view.position > 0;
-    classes!(shape, (is_over || props.board.is_some()).then_some("is-over"), props.chain().map(|_| "is-explaining"))
+    classes!(
+        shape,
+        (is_over || props.board.is_some() || props.hides_cursor).then_some("is-over"),
+        props.chain().map(|_| "is-explaining")
+    )
 }
 
 impl FlowProps {
@@ -224,7 +279,7 @@ impl FlowProps {
     }
 
     fn has_cursor(&self) -> bool {
-        self.chain().is_none() && self.board.is_none()
+        self.chain().is_none() && self.board.is_none() && !self.hides_cursor
     }
 }
 

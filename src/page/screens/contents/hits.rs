@@ -3,12 +3,15 @@
 use super::keys::hit_id;
 use super::pictures::picture;
 use crate::page::effects::RunController;
+use crate::page::state::Dialog;
 use crate::page::state::route::CourseScreen;
 use crate::page::widgets::icons::{Icon, icon};
-use paxos_presentation::course::search::{Entry, Group, Kind, Results, Target};
+use paxos_presentation::course::search::{Entry, Group, Kind, Results, Target, run_with_mistake};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::course::{ContentsWords, CourseWords};
 use paxos_presentation::i18n::naming::protocol_title;
+use paxos_presentation::i18n::puzzles::PuzzleLink;
+use paxos_presentation::i18n::shell::ShellLabels;
 use paxos_session::scenario::parse;
 use yew::{Html, html};
 
@@ -35,7 +38,9 @@ pub(super) fn results(controller: &RunController, results: &Results, lang: Lang)
         (Group::Best, Icon::Question, words.best),
         (Group::Lessons, Icon::Students, words.lessons),
         (Group::Glossary, Icon::List, glossary),
+        (Group::Puzzles, Icon::Flow, PuzzleLink::of(lang).puzzles),
         (Group::Scenarios, Icon::Document, words.scenarios),
+        (Group::Mistakes, Icon::Flask, ShellLabels::of(lang).lab),
     ];
     html! {
         <>
@@ -101,11 +106,22 @@ fn link(controller: &RunController, target: Target, index: Option<usize>, conten
     let way = |source: String, verb: &'static str, sign| {
         html! { <span class="hit-way"><small class="dim">{source}</small>{" "}<b>{verb}{icon(sign)}</b></span> }
     };
+    let to_screen = |screen: CourseScreen| {
+        let way = way(screen.label(lang).unwrap_or_default(), words.start, Icon::Arrow);
+        html! { <a class="search-hit" id={id.clone()} href={screen.href()}>{content.clone()}{way}</a> }
+    };
     match target {
-        Target::Lesson(lesson) => {
-            let screen = CourseScreen::from_id(lesson.id).unwrap_or(CourseScreen::Contents);
-            let way = way(screen.label(lang).unwrap_or_default(), words.start, Icon::Arrow);
-            html! { <a class="search-hit" {id} href={screen.href()}>{content}{way}</a> }
+        Target::Lesson(lesson) => to_screen(CourseScreen::from_id(lesson.id).unwrap_or(CourseScreen::Contents)),
+        Target::Puzzle(puzzle) => to_screen(CourseScreen::Puzzle(puzzle)),
+        Target::Mistake(protocol, mistake) => {
+            let onclick = controller.callback(move |controller| {
+                if let Some(scenario) = run_with_mistake(protocol, mistake) {
+                    controller.open_example(scenario);
+                    controller.open_dialog(Dialog::Lab);
+                }
+            });
+            let way = way(protocol_title(lang, protocol).to_owned(), ShellLabels::of(lang).lab, Icon::Flask);
+            html! { <button type="button" class="search-hit" {id} {onclick}>{content}{way}</button> }
         }
         Target::Scenario(entry) => {
             let onclick = controller.callback(move |controller| {

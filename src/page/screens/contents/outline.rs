@@ -90,6 +90,9 @@ fn chapter_links(chapter: &'static Chapter, progress: &Progress, lang: Lang) -> 
     html! {
         <>
             <a href={CourseScreen::Summary(chapter).href()}>{course.summary}</a>
+            if let Some(practice) = CourseScreen::practice(chapter) {
+                <a href={practice.href()}>{practice.title(lang)}</a>
+            }
             if solved > 0 {
                 <span>{fill(words.solved_count, &[("done", &solved), ("count", &chapter.exercises().len())])}</span>
             }

@@ -2,6 +2,7 @@
 
 use super::reading::subtitle;
 use crate::page::effects::RunController;
+use crate::page::screens::arrangement::Arrangement;
 use crate::page::screens::header::{HeaderProps, undo_buttons};
 use crate::page::screens::lecture::lecture_button;
 use crate::page::state::route::{CourseScreen, Link, Screen};
@@ -14,7 +15,7 @@ use paxos_presentation::i18n::puzzles::PuzzleLink;
 use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
 use yew::{Html, classes, html};
 
-pub fn bar(props: &HeaderProps, page: &PageState, screen: CourseScreen) -> Html {
+pub fn bar(props: &HeaderProps, page: &PageState, screen: CourseScreen, arrangement: Arrangement) -> Html {
     let (lang, words, is_why_open) = (props.lang, CourseWords::of(props.lang), page.is_why_open);
     if screen == CourseScreen::Contents {
         return site_bar(&props.controller, page.screen, lang);
@@ -39,7 +40,10 @@ pub fn bar(props: &HeaderProps, page: &PageState, screen: CourseScreen) -> Html 
                     {if matches!(screen, CourseScreen::Dare(_)) { WelcomeWords::of(lang).course } else { words.skip_exercise }}
                 </a>
             }
-            if is_narrated && matches!(screen, CourseScreen::Lesson(..)) && screen.shows(Panel::Why) {
+            if is_narrated && arrangement.has_course_switch {
+                {arrangement.picture_switch(&props.controller, lang)}
+            }
+            if matches!(screen, CourseScreen::Lesson(..) | CourseScreen::Exercise(..)) && screen.shows(Panel::Why) {
                 <button type="button" class={classes!("button", "toggle-why", is_why_open.then_some("is-on"))} aria-pressed={is_why_open.to_string()}
                     onclick={props.controller.callback(|controller| controller.dispatch(PageAction::ToggleWhy))}>{words.explain_steps}</button>
             }

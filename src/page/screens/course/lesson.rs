@@ -3,18 +3,22 @@
 use super::next_label;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
+use crate::page::screens::dock::chain_steps;
 use crate::page::screens::guide::{Ending, Narrator};
 use crate::page::state::route::{CourseScreen, Link, Screen};
 use crate::page::state::storage::progress::Progress;
 use crate::page::state::tour::{StopKind, Tour};
-use crate::page::state::{PageState, TourAction};
+use crate::page::state::why::{Question, WhyAction};
+use crate::page::state::{PageState, TourAction, WorkbenchAction};
 use crate::page::widgets::glossary::without_terms;
+use crate::page::widgets::icons::{Icon, icon};
 use paxos_presentation::course::Panel;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::course::CourseWords;
 use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::puzzles::PuzzleLink;
 use std::rc::Rc;
-use yew::{Callback, Html, Properties, component, html};
+use yew::{Callback, Html, Properties, component, hook, html, use_effect_with};
 
 #[derive(Properties, PartialEq)]
 pub struct LessonProps {
@@ -27,9 +31,26 @@ pub struct LessonProps {
 #[component]
 pub fn LessonNarrator(props: &LessonProps) -> Html {
     let LessonProps { controller, page, tour, screen } = props;
+    let chain = use_chain_of_verdict(props);
     let ending = (tour.stop().kind == StopKind::End).then(|| ending(props));
     let opening = html! { <>{new_controls(*screen, page.lang)}{placement_offer(*screen, page.lang)}{purpose(*screen, page.lang)}</> };
-    html! { <Narrator controller={controller.clone()} page={page.clone()} tour={tour.clone()} {opening} {ending} /> }
+    html! { <Narrator controller={controller.clone()} page={page.clone()} tour={tour.clone()} {opening} {ending} {chain} /> }
+}
+
+/// In a lesson with the flow, the verdict lights the steps that it rests on, and lists them.
+#[hook]
+fn use_chain_of_verdict(props: &LessonProps) -> Html {
+    let LessonProps { controller, page, tour, screen } = props;
+    let is_at_verdict = matches!(tour.stop().kind, StopKind::Verdict(_)) && !tour.is_travelling() && !page.lecture;
+    let flow = screen.lesson_flow().filter(|_| is_at_verdict && page.shown.view.moment == tour.stop().rest);
+    // Each change of the display closes the chain.
+    use_effect_with((controller.clone(), flow, page.shown.revision), |(controller, flow, _)| {
+        let Some(flow) = flow else { return };
+        let history = controller.shown().history.clone();
+        let position = history.read(|it| it.moments().partition_point(|moment| *moment <= flow.explained));
+        controller.dispatch(WorkbenchAction::Why(WhyAction::Offer(Question::Before(position))));
+    });
+    flow.map(|_| chain_steps(controller, page)).unwrap_or_default()
 }
 
 fn is_right(tour: &Tour) -> bool {
@@ -92,6 +113,7 @@ fn ending(props: &LessonProps) -> Ending {
     let content = html! {
         <>
             {takeaway(heading, &text)}
+            {puzzles(props.screen, lang)}
             <p class="narrator-links">
                 <span>{fill(words.up_next, &[("title", &next.screen.title(lang))])}</span>
                 <button type="button" class="link-button" onclick={props.controller.callback(explore)}>{words.explore}</button>
@@ -103,6 +125,16 @@ fn ending(props: &LessonProps) -> Ending {
         label: next_label(next.screen, lang),
         on_next: Callback::from(move |()| platform::go_to(&next.href())),
     }
+}
+
+fn puzzles(screen: CourseScreen, lang: Lang) -> Option<Html> {
+    let CourseScreen::Lesson(_, lesson) = screen else { return None };
+    let button = |puzzle: CourseScreen| {
+        html! { <a class="button" href={Link::href_from_lesson(puzzle)}>{icon(Icon::Flow)}{puzzle.label(lang)}</a> }
+    };
+    let buttons: Vec<_> = CourseScreen::puzzles_of(lesson).map(button).collect();
+    (!buttons.is_empty())
+        .then(|| html! { <p class="lesson-puzzles">{PuzzleLink::of(lang).after_lesson}{for buttons}</p> })
 }
 
 pub fn takeaway(heading: &'static str, text: &str) -> Html {

@@ -9,6 +9,7 @@ pub use bar::{language_button, play_button, site_bar};
 pub use lesson::{on_key, takeaway};
 pub use reading::{DATA_VIEWER, screen_list};
 
+use super::arrangement::Arrangement;
 use super::exercise::ExercisePanel;
 use super::header::HeaderProps;
 use crate::page::browser::platform;
@@ -25,14 +26,14 @@ use reading::ReadingPage;
 use yew::{Html, html};
 
 /// Renders the course's header, followed by the text of a page or a lesson.
-pub fn content(header: &HeaderProps, page: &PageState, screen: CourseScreen) -> Html {
+pub fn content(header: &HeaderProps, page: &PageState, screen: CourseScreen, arrangement: Arrangement) -> Html {
     html! {
         <>
-            {bar::bar(header, page, screen)}
+            {bar::bar(header, page, screen, arrangement)}
             if matches!(screen, CourseScreen::Contents | CourseScreen::Glossary) {
                 {part::contents(|| super::contents::contents(&header.controller, page, screen))}
             } else if screen.text().is_none() {
-                <ReadingPage controller={header.controller.clone()} {screen} lang={page.lang} />
+                {part::contents(|| html! { <ReadingPage controller={header.controller.clone()} {screen} lang={page.lang} /> })}
             } else if let Some(tour) = page.shown.tour.clone() {
                 <LessonNarrator controller={header.controller.clone()} page={page.clone()} {tour} {screen} />
             } else if page.screen.is_lesson() {

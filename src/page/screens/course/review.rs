@@ -5,7 +5,7 @@ use crate::page::effects::RunController;
 use crate::page::panels::protocol_table::protocol_table;
 use crate::page::state::RouteAction;
 use crate::page::state::route::CourseScreen;
-use crate::page::state::storage::progress::{FirstAnswer, Progress};
+use crate::page::state::storage::progress::{FirstAnswer, Progress, ProgressChange};
 use crate::page::state::tour::answer_key;
 use crate::page::widgets::glossary::without_terms;
 use crate::page::widgets::icons::{Icon, icon};
@@ -15,7 +15,9 @@ use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::course::{CourseWords, QuestionWords, WelcomeWords};
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::guide::GuideWords;
+use paxos_presentation::i18n::practice::PracticeLink;
 use paxos_presentation::i18n::profile::ProfileWords;
+use paxos_presentation::i18n::puzzles::PuzzleLink;
 use paxos_presentation::i18n::shell::words;
 use paxos_session::Session;
 use yew::{Html, html};
@@ -36,6 +38,7 @@ pub fn summary(chapter: &'static Chapter, progress: &Progress, lang: Lang) -> Ht
                 <h2>{ProfileWords::of(lang).title}</h2>
                 {protocol_table(lang, &taught_protocols(chapter))}
             }
+            {practice_and_puzzles(chapter, progress, lang)}
             if !chapter.exercises().is_empty() {
                 <h2>{labels.exercises}</h2>
                 <p class="dim">{labels.exercises_about}</p>
@@ -57,13 +60,34 @@ pub fn summary(chapter: &'static Chapter, progress: &Progress, lang: Lang) -> Ht
                 }
             </p>
             <div class="reading-row summary-actions">
-                if let Some(exercise) = CourseScreen::exercises(chapter).find(|screen| !progress.is_done(*screen)) {
+                if let Some(practice) = CourseScreen::practice(chapter).filter(|screen| !progress.is_done(*screen)) {
+                    <a class="button next-chapter" href={next.href()}>{next_label}</a>
+                    <a class="button primary" href={practice.href()}>{PracticeLink::of(lang).start}{icon(Icon::Play)}</a>
+                } else if let Some(exercise) = CourseScreen::exercises(chapter).find(|screen| !progress.is_done(*screen)) {
                     <a class="button next-chapter" href={next.href()}>{next_label}</a>
                     <a class="button primary" href={exercise.href()}>{labels.start_exercises}{icon(Icon::Play)}</a>
                 } else {
                     <a class="button primary next-chapter" href={next.href()}>{next_label}{icon(Icon::Play)}</a>
                 }
             </div>
+        </>
+    }
+}
+
+fn practice_and_puzzles(chapter: &'static Chapter, progress: &Progress, lang: Lang) -> Html {
+    let mut puzzles: Vec<_> = chapter.lessons.iter().flat_map(CourseScreen::puzzles_of).collect();
+    puzzles.sort_by_key(|puzzle| puzzle.running_number());
+    let words = PracticeLink::of(lang);
+    html! {
+        <>
+            if let Some(practice) = CourseScreen::practice(chapter) {
+                <h2>{words.practice}</h2>
+                <p class="dim">{words.about}{" "}<a href={practice.href()}>{words.start}</a></p>
+            }
+            if !puzzles.is_empty() {
+                <h2>{PuzzleLink::of(lang).puzzles}</h2>
+                <div class="course-card">{screen_list(puzzles.into_iter(), progress, lang)}</div>
+            }
         </>
     }
 }
@@ -105,7 +129,7 @@ pub fn quiz_result(controller: &RunController, progress: &Progress, lang: Lang) 
 }
 
 fn retake_quiz(controller: &RunController) {
-    controller.dispatch(RouteAction::ResetQuiz);
+    controller.dispatch(RouteAction::Record(ProgressChange::ResetQuiz));
     go(CourseScreen::quiz().next().unwrap_or(CourseScreen::Contents));
 }
 

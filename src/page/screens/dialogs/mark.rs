@@ -5,11 +5,14 @@ use super::new_run::field;
 use super::{DialogProps, Modal};
 use crate::page::browser::platform::{self, Listener, Timeout};
 use crate::page::controls::dropped;
+use crate::page::effects::RunController;
 use crate::page::effects::checker::job::{JobFailure, JobReport, start_marking};
+use crate::page::state::route::{CourseScreen, Screen};
 use crate::page::state::{Dialog, DroppedFileError};
 use paxos_presentation::course::mark::{
     ClassMarker, CodeVerdict, MAX_LIST_BYTES, Mark, MarkError, Submission, is_code_task, read_class_list, to_csv,
 };
+use paxos_presentation::course::practice::Deck;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::marking::MarkDialogWords;
@@ -159,7 +162,7 @@ pub fn MarkDialog(props: &DialogProps) -> Html {
     let onclick = {
         let (controller, text, state, is_idle) =
             (props.controller.clone(), text.clone(), state.setter(), running.is_none());
-        let start = move |seed| Marking::new(controller.read(|session| ClassMarker::new(session, lang))?, seed, &text);
+        let start = move |seed| Marking::new(marker(&controller, lang)?, seed, &text);
         Callback::from(move |_| {
             state.set(seed.filter(|_| is_idle).map(|seed| start(seed).map_err(|error| error.text(lang))))
         })
@@ -187,13 +190,29 @@ pub fn MarkDialog(props: &DialogProps) -> Html {
     }
 }
 
+fn practised_deck(controller: &RunController) -> Option<&'static Deck> {
+    if let Screen::Course(CourseScreen::Practice(chapter)) = controller.page().screen {
+        Deck::of(chapter)
+    } else {
+        None
+    }
+}
+
+fn marker(controller: &RunController, lang: Lang) -> Result<ClassMarker, MarkError> {
+    match practised_deck(controller) {
+        Some(deck) => Ok(ClassMarker::of_practice(deck, lang)),
+        None => controller.read(|session| ClassMarker::new(session, lang)),
+    }
+}
+
 /// Returns the seed unless it is invalid, and its field if the task is to write code.
 #[hook]
 fn use_seed(props: &DialogProps) -> (Option<u64>, Option<Html>) {
     let (words, text) = (MarkDialogWords::of(props.lang), use_state(String::new));
     let seed = if text.trim().is_empty() { Some(TEST_SEED) } else { text.trim().parse().ok() };
     let error = seed.is_none().then_some(words.wrong_seed);
-    let tests_code = props.controller.read(|session| is_code_task(session.scenario()));
+    let is_practice = practised_deck(&props.controller).is_some();
+    let tests_code = !is_practice && props.controller.read(|session| is_code_task(session.scenario()));
     (seed, tests_code.then(|| field("marking-seed", words.seed, &text, words.seed_about, error, Html::default())))
 }
 
@@ -225,6 +244,7 @@ fn file_problem_text(lang: Lang, problem: DroppedFileError) -> String {
 fn task_name(props: &DialogProps) -> String {
     let title = props.controller.read(|session| session.scenario().title.clone());
     let title = bilingual(props.lang, &title).unwrap_or(ShellLabels::of(props.lang).untitled);
+    let title = practised_deck(&props.controller).map_or(title.to_owned(), |deck| deck.title(props.lang));
     fill(MarkDialogWords::of(props.lang).task, &[("title", &title)])
 }
 

@@ -25,8 +25,10 @@ pub fn marks_and_tallies(words: &'static MarkDialogWords, marker: &ClassMarker, 
     };
     html! {
         <>
-            if marker.question_count() > 0 {
-                <div class="tallies">{for marker.tallies(marks).iter().enumerate().map(|it| tally(words, it, marks.len()))}</div>
+            if let Some(misconceptions) = marker.misconceptions(marks) {
+                if !misconceptions.answers.is_empty() { <div class="tallies">{tally(words, None, &misconceptions, marks.len())}</div> }
+            } else if marker.question_count() > 0 {
+                <div class="tallies">{for marker.tallies(marks).iter().zip(1..).map(|(it, number)| tally(words, Some(number), it, marks.len()))}</div>
             }
             <p class="dim">
                 {words.open_about}{" "}
@@ -51,7 +53,7 @@ fn same_link_note(words: &MarkDialogWords, SameLink { row, more }: SameLink, mar
     html! { <mark>{fill(text, &[("count", &more), ("name", &marks[row].learner())])}</mark> }
 }
 
-fn tally(words: &MarkDialogWords, (index, tally): (usize, &Tally), learners: usize) -> Html {
+fn tally(words: &MarkDialogWords, number: Option<usize>, tally: &Tally, learners: usize) -> Html {
     let bar = |text: &str, is_right: bool, count: usize| {
         html! {
             <li class={is_right.then_some("is-right")}>
@@ -66,7 +68,7 @@ fn tally(words: &MarkDialogWords, (index, tally): (usize, &Tally), learners: usi
     };
     html! {
         <section class="tally-of-answers">
-            <h3>{format!("{}. {}", index + 1, tally.question)}</h3>
+            <h3>{number.map(|number| format!("{number}. "))}{tally.question.clone()}</h3>
             <ul>
                 {for tally.answers.iter().map(|answer| bar(&answer.text, answer.is_right, answer.count))}
                 if tally.missing > 0 { {bar(words.no_answer, false, tally.missing)} }

@@ -66,6 +66,10 @@ fn course_hint(session: &Session) -> Option<Translated> {
     of_lesson.map_or_else(|| course_task(session)?.hint(), |lesson| lesson.hint)
 }
 
+pub fn course_takeaway(session: &Session) -> Option<Translated> {
+    course_task(session)?.takeaway()
+}
+
 fn fresh_attempt(session: &Session) -> Session {
     Session::new(session.handout()).scratch_copy()
 }

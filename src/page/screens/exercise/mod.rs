@@ -1,10 +1,13 @@
 //! The panel above the stage of an exercise. `hints` answers the learner's requests for help, `note` words the answers,
-//! `render` draws the panel, and `challenge` passes a solved exercise on.
+//! `render` draws the panel, `moves` fills the flow's menus, and `challenge` passes a solved exercise on.
 
 mod challenge;
 mod hints;
+mod moves;
 mod note;
 mod render;
+
+pub use moves::moves_at;
 
 use crate::page::browser::platform;
 use crate::page::controls::hand_in::{HandInOutcome, copy_fragment, copy_link};

@@ -1,5 +1,6 @@
 //! The markup of the exercise panel.
 
+use super::hints::course_takeaway;
 use super::note::{PanelNote, is_missed, lesson_text, standing_text};
 use super::{ExercisePanel, ExercisePanelProps, NOTE_ID, PanelButton, PanelMessage};
 use crate::page::panels::protocol::PageHooks;
@@ -161,6 +162,9 @@ impl ExercisePanel {
                 }
                 if self.is_puzzle && exercise.solved {
                     {takeaway(PuzzleWords::of(props.lang).why, PuzzleWords::of(props.lang).moral)}
+                }
+                if let Some(text) = is_solved.then(|| props.controller.read(course_takeaway)).flatten() {
+                    {takeaway(CourseWords::of(props.lang).takeaway, text.get(props.lang))}
                 }
                 {self.buttons(context, buttons)}
                 if is_solved && !props.is_lesson() {

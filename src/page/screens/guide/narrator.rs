@@ -37,6 +37,9 @@ pub struct NarratorProps {
     /// Without an ending, the last stop shows the score and Hand in.
     #[prop_or_default]
     pub ending: Option<Ending>,
+    /// Shown below a verdict.
+    #[prop_or_default]
+    pub chain: Html,
     /// Replaces the invitation at the first stop. A frame has one, and shows the buttons and the answers elsewhere.
     #[prop_or_default]
     pub in_frame: Option<Html>,
@@ -141,7 +144,9 @@ fn stop_content(props: &NarratorProps) -> Html {
                         if tour.awaited_move().is_some() { <p class="your-move">{QuestionWords::of(lang).tap_to_move}</p> }
                     </>
                 },
-                (StopKind::Verdict(question), _) => verdict(controller, lang, tour, question, caption.map(paragraph)),
+                (StopKind::Verdict(question), _) => {
+                    verdict(controller, lang, tour, question, caption.map(|it| html! { <>{paragraph(it)}{props.chain.clone()}</> }))
+                }
                 (StopKind::End, Some(ending)) => ending.content.clone(),
                 (StopKind::End, None) if page.editor.is_some() => html! { <p class="dim">{EditorWords::of(lang).score_here}</p> },
                 (StopKind::End, None) => score(controller, lang, tour),

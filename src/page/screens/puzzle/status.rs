@@ -4,7 +4,7 @@ use super::coach::{Coach, Standing, Wishes};
 use crate::page::browser::platform;
 use crate::page::controls::hand_in::{HandInOutcome, copy_fragment};
 use crate::page::effects::RunController;
-use crate::page::state::route::CourseScreen;
+use crate::page::state::route::{CourseScreen, Link};
 use crate::page::state::run::ExerciseAction;
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::values::colored;
@@ -211,7 +211,7 @@ impl StatusProps {
         let words = PuzzleLabels::of(self.lang);
         let screen = self.screen;
         let copy = self.copies(screen, report);
-        let Some(next) = screen.map(CourseScreen::next) else {
+        let Some(next) = screen.map(|screen| Link::after(screen, &self.controller.page().opened.1).screen) else {
             return html! {
                 <>
                     <button type="button" class="button" onclick={self.wish(true, |_, _| Wishes::default())}>{icon(Icon::Undo)}{words.again}</button>
@@ -223,11 +223,16 @@ impl StatusProps {
                 </>
             };
         };
+        let way_on = match next {
+            CourseScreen::Puzzles => words.all,
+            CourseScreen::Puzzle(_) => words.next,
+            _ => words.go_on,
+        };
         html! {
             <>
                 <button type="button" class="button" onclick={copy}>{icon(Icon::Share)}{words.share}</button>
                 <a id={WAY_ON} class="button primary" aria-describedby="puzzle-words" href={next.href()}>
-                    {if next == CourseScreen::Puzzles { words.all } else { words.next }}{icon(Icon::Arrow)}
+                    {way_on}{icon(Icon::Arrow)}
                 </a>
             </>
         }

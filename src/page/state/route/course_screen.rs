@@ -1,12 +1,15 @@
 //! The screens of the course, with their addresses and their order.
 
 use paxos_presentation::course::puzzles::{PUZZLES, Puzzle};
-use paxos_presentation::course::{Chapter, Lesson, Level, Panel, Task, chapters, exercises, levels, puzzle, quiz};
+use paxos_presentation::course::{
+    Chapter, Lesson, LessonFlow, Level, Panel, Task, chapters, exercises, levels, puzzle, quiz,
+};
 use paxos_presentation::drawing::stage::scope::{StageScope, scope_of};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::course::CourseWords;
 use paxos_presentation::i18n::fill::fill;
-use paxos_presentation::i18n::puzzles::{PuzzleLabels, PuzzleLink};
+use paxos_presentation::i18n::practice::PracticeLink;
+use paxos_presentation::i18n::puzzles::PuzzleLink;
 use paxos_presentation::i18n::shell::bilingual;
 use paxos_presentation::i18n::testing::LevelWords;
 use paxos_session::part;
@@ -26,6 +29,8 @@ pub enum CourseScreen {
     Puzzle(&'static Puzzle),
     /// The list of puzzles.
     Puzzles,
+    /// A round of a chapter's practice cards.
+    Practice(&'static Chapter),
     /// The question behind "I know this".
     Placement(&'static Chapter, &'static Task),
     Quiz(&'static Chapter, &'static Task),
@@ -65,6 +70,15 @@ impl CourseScreen {
         PUZZLES.iter().map(Self::Puzzle)
     }
 
+    /// Returns the puzzles that teach the same point as a lesson.
+    pub fn puzzles_of(lesson: &Lesson) -> impl Iterator<Item = Self> {
+        PUZZLES.iter().filter(|puzzle| puzzle.lesson().id == lesson.id).map(Self::Puzzle)
+    }
+
+    pub fn practice(chapter: &'static Chapter) -> Option<Self> {
+        chapter.offers_practice().then_some(Self::Practice(chapter))
+    }
+
     /// Returns the screens that Next leads through. Exercises branch off from the summaries.
     pub fn main_route() -> impl Iterator<Item = Self> {
         let taught = chapters().iter().flat_map(|chapter| Self::lessons(chapter).chain([Self::Summary(chapter)]));
@@ -74,7 +88,8 @@ impl CourseScreen {
     pub fn all() -> impl Iterator<Item = Self> {
         let optional = chapters().iter().flat_map(|chapter| Self::exercises(chapter).chain(Self::placement(chapter)));
         let optional = optional.chain(exercises().filter(|task| task.id == puzzle::ID).map(Self::Dare));
-        let optional = optional.chain(Self::levels()).chain(Self::puzzles());
+        let optional =
+            optional.chain(Self::levels()).chain(Self::puzzles()).chain(chapters().iter().filter_map(Self::practice));
         Self::main_route().chain(optional).chain([Self::Puzzles, Self::Contents, Self::Glossary])
     }
 
@@ -87,6 +102,7 @@ impl CourseScreen {
             Self::Exercise(_, task) | Self::Quiz(_, task) => task.id.to_owned(),
             Self::Summary(chapter) => format!("chapter-{}", chapter.number),
             Self::Placement(chapter, _) => format!("know-{}", chapter.number),
+            Self::Practice(chapter) => format!("practice-{}", chapter.number),
             Self::Dare(_) => "puzzle".to_owned(),
             Self::Puzzle(puzzle) => format!("puzzle-{}", puzzle.id),
             Self::Puzzles => "puzzles".to_owned(),
@@ -120,6 +136,7 @@ impl CourseScreen {
                 Self::exercises(chapter).skip_while(is_other).nth(1).unwrap_or(Self::Summary(chapter))
             }
             Self::Placement(chapter, _) => Self::lessons(chapter).next().unwrap_or(Self::Contents),
+            Self::Practice(chapter) => Self::Summary(chapter).next(),
             Self::Dare(_) => Self::main_route().next().unwrap_or(Self::Contents),
             Self::Puzzle(_) => Self::puzzles().skip_while(is_other).nth(1).unwrap_or(Self::Puzzles),
             Self::Level(_) => Self::levels().skip_while(is_other).nth(1).unwrap_or(Self::Contents),
@@ -136,7 +153,8 @@ impl CourseScreen {
             Self::Exercise(_, task) | Self::Dare(task) | Self::Placement(_, task) | Self::Quiz(_, task) => {
                 Some(task.text)
             }
-            Self::Contents | Self::Summary(_) | Self::QuizResult | Self::Glossary | Self::Puzzles => None,
+            Self::Contents | Self::Summary(_) | Self::QuizResult | Self::Glossary => None,
+            Self::Puzzles | Self::Practice(_) => None,
         }
     }
 
@@ -149,12 +167,17 @@ impl CourseScreen {
             Self::Lesson(_, lesson) => lesson.panels.contains(&panel),
             Self::Level(_) => true,
             Self::Placement(chapter, _) | Self::Quiz(chapter, _) => {
-                panel != Panel::Why && chapter.lessons.last().is_some_and(|lesson| lesson.panels.contains(&panel))
+                let is_shown = |lesson: &Lesson| lesson.panels.contains(&panel);
+                !matches!(panel, Panel::Why | Panel::Diagram) && chapter.lessons.last().is_some_and(is_shown)
             }
-            Self::Exercise(..) => panel != Panel::Diagram,
-            Self::Dare(_) | Self::Puzzle(_) | Self::Puzzles => false,
+            Self::Exercise(_, task) => panel != Panel::Diagram || task.plays_by_itself(),
+            Self::Dare(_) | Self::Puzzle(_) | Self::Puzzles | Self::Practice(_) => false,
             Self::Contents | Self::Summary(_) | Self::QuizResult | Self::Glossary => false,
         }
+    }
+
+    pub fn lesson_flow(self) -> Option<LessonFlow> {
+        if let Self::Lesson(_, lesson) = self { lesson.flow() } else { None }
     }
 
     pub fn scope(self) -> StageScope {
@@ -174,6 +197,7 @@ impl CourseScreen {
             Self::Summary(_) => words.summary.to_owned(),
             Self::QuizResult => words.result.to_owned(),
             Self::Glossary => words.glossary.to_owned(),
+            Self::Practice(_) => PracticeLink::of(lang).practice.to_owned(),
             Self::Puzzles => PuzzleLink::of(lang).puzzles.to_owned(),
             _ => self.scenario().and_then(|it| bilingual(lang, &it.title).map(str::to_owned)).unwrap_or_default(),
         }
@@ -200,13 +224,11 @@ impl CourseScreen {
             }
             Self::Exercise(chapter, _) => (words.exercise, chapter, Self::exercises(chapter).position(is_self)?),
             Self::Quiz(chapter, _) => (words.quiz_question, chapter, Self::quiz().position(is_self)?),
-            Self::Summary(chapter) | Self::Placement(chapter, _) => {
+            Self::Summary(chapter) | Self::Placement(chapter, _) | Self::Practice(chapter) => {
                 return Some(fill(words.chapter, &[("number", &chapter.number)]));
             }
             Self::Dare(_) => return Some(words.puzzle.to_owned()),
-            Self::Puzzle(puzzle) => {
-                return Some(part::puzzles(|| fill(PuzzleLabels::of(lang).number, &[("number", &puzzle.number())])));
-            }
+            Self::Puzzle(puzzle) => return Some(fill(PuzzleLink::of(lang).number, &[("number", &puzzle.number())])),
             Self::Contents | Self::QuizResult | Self::Glossary | Self::Puzzles => return None,
         };
         Some(fill(text, &[("chapter", &chapter.number), ("number", &(index + 1)), ("count", &quiz().count())]))

@@ -28,8 +28,8 @@ pub enum RouteAction {
     ShowRun,
     /// The user has changed a plan or a search, which now has this fragment.
     FragmentChanged(String),
-    /// Forgets the answers to the quiz.
-    ResetQuiz,
+    /// Changes the course's progress on a screen without a run.
+    Record(ProgressChange),
     /// The user has closed the dialog that explains this problem.
     DiscardLink(Rc<LinkProblem>),
     /// The page has lost the focus, or is about to be hidden or closed.
@@ -71,7 +71,7 @@ impl AppState {
             RouteAction::JustPlay => self.just_play(),
             RouteAction::ShowRun => self.show_run(),
             RouteAction::CodeRead(code) => part::editor(|| self.open_level(code.as_deref())),
-            RouteAction::ResetQuiz => self.store(StoreRequest::Progress(ProgressChange::ResetQuiz)),
+            RouteAction::Record(change) => self.store(StoreRequest::Progress(change)),
             RouteAction::DiscardLink(problem) => self.discard_link(&problem),
             RouteAction::Leaving if self.needs_saving() => self.save_run(),
             RouteAction::Leaving => {}

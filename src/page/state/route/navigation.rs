@@ -137,6 +137,7 @@ impl AppState {
 
     fn open_screen(&mut self) {
         self.emit(PageEffect::ScrollToTop);
+        self.page.workbench.course_picture = None;
         self.page.opened = (self.page.opened.0 + 1, self.route.entry.link.as_deref().unwrap_or_default().into());
     }
 

@@ -22,6 +22,9 @@ impl ShortPath {
     }
 }
 
+/// Ends the address of a puzzle that a lesson has led to. Next then leads back into the course.
+const AFTER_LESSON: &str = "lesson";
+
 /// A screen, and the path that leads on from it.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Link {
@@ -36,12 +39,22 @@ impl Link {
 
     /// Returns where Next leads from a screen that this fragment has opened.
     pub fn after(screen: CourseScreen, fragment: &str) -> Self {
+        if let CourseScreen::Puzzle(puzzle) = screen
+            && fragment.split('/').nth(2) == Some(AFTER_LESSON)
+            && let Some(lesson) = CourseScreen::from_id(puzzle.lesson().id)
+        {
+            return Self::to(lesson.next());
+        }
         let path = ShortPath::all().find(|path| fragment.split('/').nth(2) == Some(path.name().as_str()));
         let mut rest = path.into_iter().flat_map(ShortPath::links).skip_while(|link| link.screen != screen);
         match rest.next() {
             Some(_) => rest.next().unwrap_or(Self::to(CourseScreen::Contents)),
             None => Self::to(screen.next()),
         }
+    }
+
+    pub fn href_from_lesson(puzzle: CourseScreen) -> String {
+        format!("{}/{AFTER_LESSON}", puzzle.href())
     }
 
     pub fn href(self) -> String {
@@ -67,6 +80,12 @@ mod tests {
             }
             assert_eq!(href, "#course");
         }
+    }
+
+    #[test]
+    fn next_leads_from_a_lessons_puzzle_back_into_the_course() {
+        assert_eq!(next("#course/puzzle-green-wins/lesson"), "#course/two-reports");
+        assert_eq!(next("#course/puzzle-green-wins"), "#course/puzzle-nobody-knows");
     }
 
     #[test]

@@ -3,7 +3,8 @@
 use super::RefreshCause;
 use crate::page::state::storage::progress::ProgressChange;
 use crate::page::state::{Action, AppState, Notice, RunAction};
-use paxos_engine::sim::{CommandError, Moment};
+use paxos_engine::sim::{Command, CommandError, Moment};
+use paxos_session::part;
 use paxos_session::{Session, TimedMove};
 
 pub enum ExerciseAction {
@@ -11,6 +12,8 @@ pub enum ExerciseAction {
     Start,
     SkipToOutcome,
     Retry,
+    /// Adds a move after the events of a tick, whatever the cursor shows.
+    Insert(u64, Command),
     /// Makes the move that a hint suggested when the cursor was at this moment.
     MakeHintedMove(Moment, TimedMove),
     /// Plays a solution from the start of the exercise, as a new attempt.
@@ -31,6 +34,9 @@ impl AppState {
             ExerciseAction::Start => self.move_cursor(Session::seek_exercise),
             ExerciseAction::SkipToOutcome => self.move_cursor(Session::play_to_outcome),
             ExerciseAction::Retry => _ = self.edit_attempt(Session::retry_exercise),
+            ExerciseAction::Insert(tick, command) => {
+                _ = self.edit_attempt(|run| part::flow(|| run.insert_move(tick, command)))
+            }
             ExerciseAction::MakeHintedMove(from, a_move) => {
                 let is_made = self.edit_attempt(|session| {
                     session.seek(from);

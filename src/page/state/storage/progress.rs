@@ -2,10 +2,14 @@
 //!
 //! Each line is one fact: `done ID`, `right ID KEY` or `wrong ID KEY` for a first answer, or `at ID` for the screen
 //! visited last. Unknown ids are kept, because they may belong to another version of the course.
+//!
+//! A rule of the practice cards has the id `rule-NAME`. Its line is about the latest answer, and its key counts the
+//! right answers in a row.
 
 use super::{Area, Storage, StorageError};
 use crate::page::state::route::CourseScreen;
 use paxos_presentation::course::lessons;
+use paxos_presentation::course::practice::{Rule, Standing};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// `shell.js` also looks for an `at` line under this key, and for the next key.
@@ -38,6 +42,8 @@ pub enum ProgressChange {
     /// Records an answer, unless the screen already has one.
     Answer(CourseScreen, FirstAnswer),
     Finish(CourseScreen),
+    /// Records whether the answer to a card of this rule was right.
+    Practise(&'static Rule, bool),
     ResetQuiz,
 }
 
@@ -79,6 +85,10 @@ impl ProgressStore {
     }
 }
 
+fn rule_id(rule: &Rule) -> String {
+    format!("rule-{}", rule.id)
+}
+
 impl Progress {
     fn read(text: &str, path: &str) -> Self {
         let inherited = lessons().filter(|lesson| path.split_whitespace().any(|step| lesson.inherits() == Some(step)));
@@ -117,6 +127,13 @@ impl Progress {
         self.first_answer(screen).is_some_and(|answer| answer.is_right)
     }
 
+    pub fn standing(&self, rule: &Rule) -> Standing {
+        match self.answers.get(&rule_id(rule)) {
+            Some(FirstAnswer { is_right: false, .. }) => Standing::Missed,
+            answer => Standing::Right(answer.map_or(0, |answer| answer.key)),
+        }
+    }
+
     fn apply(&mut self, change: ProgressChange) {
         match change {
             ProgressChange::Visit(
@@ -125,11 +142,16 @@ impl Progress {
                 | CourseScreen::Placement(..)
                 | CourseScreen::Dare(_)
                 | CourseScreen::Puzzle(_)
-                | CourseScreen::Puzzles,
+                | CourseScreen::Puzzles
+                | CourseScreen::Practice(_),
             ) => {}
             ProgressChange::Visit(screen) => self.last = Some(screen.id()),
             ProgressChange::Answer(screen, answer) => _ = self.answers.entry(screen.id()).or_insert(answer),
             ProgressChange::Finish(screen) => _ = self.done.insert(screen.id()),
+            ProgressChange::Practise(rule, is_right) => {
+                let key = self.standing(rule).after(is_right).streak();
+                self.answers.insert(rule_id(rule), FirstAnswer { key, is_right });
+            }
             ProgressChange::ResetQuiz => {
                 for id in CourseScreen::quiz().map(CourseScreen::id) {
                     self.done.remove(&id);

@@ -1,10 +1,13 @@
 //! What the exercise panel does to the run and to the learner's progress.
 
+use super::storage::MemoryStorage;
 use super::tab::Tab;
 use super::user::course_screen;
 use crate::page::state::run::ExerciseAction;
-use crate::page::state::storage::progress::Progress;
-use crate::page::state::{Notice, RunAction};
+use crate::page::state::storage::progress::{Progress, ProgressChange};
+use crate::page::state::storage::{Area, Storage};
+use crate::page::state::{Notice, RouteAction, RunAction};
+use paxos_presentation::course::practice::{Standing, decks};
 use paxos_session::ExerciseView;
 
 /// The leader has crashed, and firing n2's timer solves the exercise.
@@ -106,4 +109,21 @@ fn a_puzzle_takes_the_drop_of_its_address_once() {
     tab.idle();
     tab.reload();
     assert!(!is_solved(&tab));
+}
+
+#[test]
+fn practice_keeps_the_progress_of_the_last_release_and_adds_its_rules() {
+    const RELEASED: &str = "done ex-go-on\ndone two-answers\nwrong gap 77\nright two-answers 12\nat three-copies\n";
+    let storage = MemoryStorage::default();
+    storage.set(Area::Local, "paxos-course-1", RELEASED).expect("room");
+    let mut tab = Tab::open_with(storage, "#course/practice-1", None);
+    assert_eq!(tab.store.progress().text(), RELEASED);
+    assert_eq!(tab.store.progress().resume(), course_screen("three-copies"));
+    let rule = &decks().next().expect("a deck").rules[0];
+    for (is_right, standing) in [(true, Standing::Right(1)), (false, Standing::Missed), (true, Standing::Right(1))] {
+        tab.send(RouteAction::Record(ProgressChange::Practise(rule, is_right)));
+        tab.reload();
+        assert_eq!(tab.store.progress().standing(rule), standing);
+    }
+    assert!(RELEASED.lines().all(|line| tab.store.progress().text().contains(line)));
 }

@@ -131,7 +131,7 @@ fn skipping_counts_in_the_quiz_until_it_is_retaken_but_not_in_a_lesson() {
     }
     assert_eq!([lesson, question].map(|it| tab.store.progress().first_answer(it)), [None, Some(FirstAnswer::SKIPPED)]);
     tab.go("#course/result");
-    tab.send(RouteAction::ResetQuiz);
+    tab.send(RouteAction::Record(crate::page::state::storage::progress::ProgressChange::ResetQuiz));
     assert_eq!([lesson, question].map(|it| tab.store.progress().is_done(it)), [true, false]);
     tab.go(&question.href());
     tab.hurry(right);

@@ -184,6 +184,11 @@ impl Tour {
         self.stop().command.as_ref().filter(|_| !self.is_travelling())
     }
 
+    /// Returns the next stop at which the learner gives a command, which may be the current one.
+    pub fn next_move(&self) -> Option<&Stop> {
+        self.stops[self.at + usize::from(self.is_travelling())..].iter().find(|stop| stop.kind == StopKind::Move)
+    }
+
     /// Returns the text that leads up to the question on display, and whether it asked for a move.
     pub fn premise(&self) -> Option<(&Words, bool)> {
         let before = self.stops.get(self.at.checked_sub(1)?)?;

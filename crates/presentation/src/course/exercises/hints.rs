@@ -1,4 +1,4 @@
-//! The first hint of each exercise. It gives the idea, and leaves the moves to the learner.
+//! The first hint of each exercise, which gives the idea and leaves the moves to the learner, and its takeaway.
 
 use crate::course::{Task, Translated};
 
@@ -72,8 +72,8 @@ impl Task {
                 "Multi-Paxos 的领导者 n3 必须保住多数派。Zab 的选举偏向 n5，所以只给 n5 留一条链路。",
             ),
             "ex-old-read" => (
-                "n2 must lag behind without noticing. Play until n3 sends n2 the write or its COMMIT, and hold that message.",
-                "要让 n2 落后而不自知。播放到 n3 向 n2 发出这次写入或它的 COMMIT，然后扣住那条消息。",
+                "n2 must lag behind without noticing. Find where n3 sends n2 the write or its COMMIT, and hold that message.",
+                "要让 n2 落后而不自知。找到 n3 发给 n2 的这次写入或它的 COMMIT，扣住那条消息。",
             ),
             "ex-one-wish" => (
                 "The first request must reach the leader, but its reply must not reach c1. Which server carries both?",
@@ -90,6 +90,96 @@ impl Task {
             "ex-replace" => (
                 "A dead voter still counts. Remove it with -n3, wait for the answer, and then add the spare.",
                 "坏掉的投票者仍然计入总数。先用 -n3 移除它，等到答复，再添加备用机器。",
+            ),
+            _ => return None,
+        };
+        Some(Translated { en, zh })
+    }
+
+    /// Returns what a solved exercise has shown. The one with the blank disk has its moral in `puzzle.rs`.
+    #[doc(hidden)]
+    #[inline(never)]
+    pub fn takeaway(&self) -> Option<Translated> {
+        let (en, zh) = match self.id {
+            "ex-unknown" => (
+                "A value is chosen by the votes on the disks. Nobody has to know about it.",
+                "值是由磁盘上的投票选定的，不需要任何人知道。",
+            ),
+            "ex-adopt" => (
+                "A proposer adopts a reported vote even if that value was never chosen. It can’t tell the difference.",
+                "即使被报告的值从未被选定，提案者也要沿用它，因为它分辨不出两者的区别。",
+            ),
+            "ex-ignore" => (
+                "Promises protect a chosen value only if the proposer obeys their reports.",
+                "只有提案者遵从承诺中的报告，已选定的值才保得住。",
+            ),
+            "ex-half" => (
+                "Two halves need not overlap, so a proposer can miss a decision. A quorum must be more than half.",
+                "两个“一半”可以毫无交集，提案者因此可能漏掉已有的决定。法定人数必须超过一半。",
+            ),
+            "ex-correct" => (
+                "Any two majorities share a server, and it reports its vote. So no order of messages chooses two values.",
+                "任意两个多数派必有一台共同的服务器，它会报告自己的投票。所以无论消息顺序如何，都不会选定两个值。",
+            ),
+            "ex-lowest" => (
+                "Only the highest reported ballot has checked all lower ones. An older vote may be for a value that lost.",
+                "只有报告中编号最高的提案核查过所有更早的提案。更旧的那一票，投的可能是已经落败的值。",
+            ),
+            "ex-go-on" => (
+                "The log waits until somebody’s timer starts an election. A long timeout is safe, but slow.",
+                "要等某台服务器的定时器发起选举，日志才能继续。超时设得长，安全，但是慢。",
+            ),
+            "ex-gap" => (
+                "Multi-Paxos decides each slot separately, so a later slot can be chosen first. Servers still apply them in order.",
+                "Multi-Paxos 单独决定每个槽位，所以靠后的槽位可能先被选定，但服务器仍按顺序执行。",
+            ),
+            "ex-figure-8a" => (
+                "Votes add up only within one ballot. A value can be on a majority of disks without being chosen.",
+                "只有同一编号下的票才能相加。一个值可以存在于多数派的磁盘上，却没有被选定。",
+            ),
+            "ex-figure-8b" => (
+                "A value that is not chosen can still lose, however many disks have it. The highest reported ballot decides.",
+                "没有被选定的值仍可能落败，存在多少块磁盘上都一样。起决定作用的是报告中最高的编号。",
+            ),
+            "ex-old-term" => (
+                "Copies on a majority don’t commit an entry of an older term. It commits with a later entry of the leader’s own term.",
+                "旧任期的条目即使复制到多数派也不算提交，要随领导者本任期的后续条目一起提交。",
+            ),
+            "ex-old-term-lost" => (
+                "Voters compare the last term first, so a server without the entry can win and overwrite it. That’s why it wasn’t committed.",
+                "投票者先比较最后的任期，所以没有这个条目的服务器也能当选并覆盖它。它不算提交，原因就在这里。",
+            ),
+            "ex-possible-logs" => (
+                "A leader can win a term and append an entry that reaches nobody. So terms can skip, and logs can differ in the same slot.",
+                "领导者可能赢得任期、追加了条目，却没有送达任何人。所以任期可以跳号，同一槽位上的条目也可以各不相同。",
+            ),
+            "ex-lowest-leads" => (
+                "Zab elects the newest history. The server’s number only breaks a tie.",
+                "Zab 选出的是历史最新的服务器，服务器的编号只用来打破平局。",
+            ),
+            "ex-cuts" => (
+                "Progress needs a leader that reaches a majority. An election that keeps favoring a badly connected server never finds one.",
+                "要有进展，就得有一个联系得上多数派的领导者。如果选举总是偏向连接不畅的服务器，就永远选不出这样的领导者。",
+            ),
+            "ex-old-read" => (
+                "A ZooKeeper server answers reads from its own copy, which can lag behind a finished write. Call sync first.",
+                "ZooKeeper 的服务器用自己的副本答复读请求，而副本可能落后于已完成的写入。应当先调用 sync。",
+            ),
+            "ex-one-wish" => (
+                "A lost connection doesn’t say whether the write happened. Sending it again can do it twice, so check first.",
+                "连接丢失时无法知道写入是否已经发生。重发可能让它执行两次，所以要先检查。",
+            ),
+            "ex-two-holders" => (
+                "A session can expire before its client notices. Until then, two clients believe that they hold the lock.",
+                "会话可能在客户端察觉之前就已过期。在它察觉之前，两个客户端都以为自己持有锁。",
+            ),
+            "ex-overwrite" => (
+                "A lock alone doesn’t stop a holder that wakes up late. The write itself must check the lock: that is fencing.",
+                "光有锁，挡不住迟迟才醒来的持有者。写入本身必须检查锁，这就是防护。",
+            ),
+            "ex-replace" => (
+                "A dead voter still counts toward the majority. Replace it, one change at a time, while a majority is left.",
+                "已经坏掉的投票者仍然计入多数派的基数。要趁多数派还在时替换它，每次只做一项变更。",
             ),
             _ => return None,
         };

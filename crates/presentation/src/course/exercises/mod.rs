@@ -22,6 +22,12 @@ pub(super) fn of_chapter(number: u8) -> &'static [Task] {
 }
 
 impl Task {
+    /// Whether time passes without the learner's moves.
+    #[doc(hidden)]
+    pub fn plays_by_itself(&self) -> bool {
+        !self.text.lines().any(|line| line == "manual")
+    }
+
     /// Returns the model solution as body lines, if the search for a hint may reach its limits in this exercise.
     #[inline(never)]
     pub fn fallback_solution(&self) -> Option<&'static str> {

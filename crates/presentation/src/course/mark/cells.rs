@@ -29,9 +29,9 @@ impl Row {
     }
 }
 
-/// Returns the text from the `p1.` of its first link on.
+/// Returns the text from the `p1.` of its first link on, or from the `r1.` of a round of practice.
 pub(super) fn find_link(text: &str) -> Option<&str> {
-    text.match_indices('p').map(|(at, _)| text.split_at(at)).find_map(|(before, link)| {
+    text.match_indices(['p', 'r']).map(|(at, _)| text.split_at(at)).find_map(|(before, link)| {
         let after_version = link[1..].trim_start_matches(|next: char| next.is_ascii_digit());
         let has_prefix = after_version.starts_with('.') && after_version.len() + 1 < link.len();
         let is_marked = || ["#", "%23", "%2523"].iter().any(|mark| before.ends_with(mark));
@@ -40,8 +40,15 @@ pub(super) fn find_link(text: &str) -> Option<&str> {
                 && link_word(link).len() >= MIN_BARE_LINK_CHARS
                 && !link[link_word(link).len()..].starts_with('@')
         };
-        (has_prefix && (is_marked() || is_bare())).then_some(link)
+        let is_link = || if link.starts_with('r') { ends_with_deck(before) } else { is_marked() || is_bare() };
+        (has_prefix && is_link()).then_some(link)
     })
+}
+
+/// Whether the text ends like `practice-3/`.
+fn ends_with_deck(text: &str) -> bool {
+    let deck = ["/", "%2F", "%2f", "%252F"].iter().find_map(|slash| text.strip_suffix(slash));
+    deck.is_some_and(|deck| deck.trim_end_matches(|last: char| last.is_ascii_digit()).ends_with("practice-"))
 }
 
 /// Iterates over the links in `text`, each with whatever follows it up to the next link.

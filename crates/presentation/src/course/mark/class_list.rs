@@ -5,6 +5,7 @@ use super::cells::{Row, find_link, find_links, has_address, is_email, is_timesta
 use super::header::{
     Column, MAX_TITLE_ROWS, columns, find_header, id_column, is_solution_title, linked_header, without_codes,
 };
+use crate::course::practice::Round;
 use crate::i18n::naming::shortened;
 use paxos_session::scenario::link::{LinkError, RunLink, decode};
 use std::collections::BTreeMap;
@@ -33,7 +34,7 @@ pub struct Submission {
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct ListedLink {
-    /// The link from its `p1.` on, with the text that follows it in its cell.
+    /// The link from its `p1.` or `r1.` on, with the text that follows it in its cell.
     text: String,
     /// Whether its column has the same text for every learner, as the column with the question has.
     is_in_every_row: bool,
@@ -44,7 +45,19 @@ impl Submission {
     pub(super) fn links(&self) -> impl Iterator<Item = (Result<RunLink, LinkError>, bool)> {
         // The rest of the cell is usually a remark, but it can be the rest of a wrapped link.
         let decoded = |text: &str| decode(link_word(text)).or_else(|error| decode(text).map_err(|_| error));
-        self.links.iter().map(move |link| (decoded(&link.text), link.is_in_every_row))
+        let runs = self.links.iter().filter(|link| !link.is_round());
+        runs.map(move |link| (decoded(&link.text), link.is_in_every_row))
+    }
+
+    /// Reads each round of practice. A broken one is `None`.
+    pub(super) fn rounds(&self) -> impl Iterator<Item = Option<Round>> {
+        self.links.iter().filter(|link| link.is_round()).map(|link| Round::parse(link_word(&link.text)))
+    }
+}
+
+impl ListedLink {
+    fn is_round(&self) -> bool {
+        self.text.starts_with('r')
     }
 }
 

@@ -46,8 +46,9 @@ puzzles! {
         "two-leaders": "new-term",
         "one-term": "one-vote",
         "longest-log": "who-may-lead",
-        "stale-read": "old-command",
-        "figure-8": "three-copies",
+        "one-message": "three-copies",
+        "stale-read": "linearizable",
+        "figure-8": "old-command",
     }
     3 {
         "same-error": "connection-loss",
@@ -60,6 +61,11 @@ puzzles! {
 impl Puzzle {
     pub fn text(&self) -> &'static str {
         part::puzzles(|| text_of(self.id))
+    }
+
+    /// The search has its own copy of the texts, so that it needs none of a puzzle's code.
+    pub(super) fn searched_text(&self) -> &'static str {
+        text_of(self.id)
     }
 
     /// Returns the lesson that teaches the same point.

@@ -1,11 +1,17 @@
-//! What a search can find: lessons, glossary entries and the gallery's scenarios.
+//! What a search can find: lessons, glossary entries, the gallery's scenarios, puzzles and the bug lab's mistakes.
 
 use super::rows;
+use crate::course::puzzles::{PUZZLES, Puzzle};
 use crate::course::{Lesson, lessons};
 use crate::i18n::Lang;
 use crate::i18n::glossary::{EVERYDAY_TERMS, Term, all_terms};
+use crate::i18n::lab::{variant_about, variant_name};
 use crate::i18n::naming::protocol_title;
-use crate::i18n::shell::bilingual;
+use crate::i18n::puzzles::PuzzleLink;
+use crate::i18n::shell::{ShellLabels, bilingual};
+use paxos_engine::node::Variant;
+use paxos_engine::specs::ProtocolName;
+use paxos_session::Example;
 use paxos_session::scenario::{Bilingual, GalleryEntry, Scenario, Statement, gallery, parse};
 
 /// The screen that plays an entry.
@@ -13,6 +19,9 @@ use paxos_session::scenario::{Bilingual, GalleryEntry, Scenario, Statement, gall
 pub enum Target {
     Lesson(&'static Lesson),
     Scenario(&'static GalleryEntry),
+    Puzzle(&'static Puzzle),
+    /// A mistake, and the first protocol that can make it.
+    Mistake(ProtocolName, Variant),
 }
 
 impl Target {
@@ -25,6 +34,8 @@ impl Target {
         match self {
             Self::Lesson(lesson) => lesson.id,
             Self::Scenario(entry) => entry.name,
+            Self::Puzzle(puzzle) => puzzle.id,
+            Self::Mistake(_, mistake) => mistake.word(),
         }
     }
 }
@@ -34,6 +45,8 @@ pub enum Kind {
     Lesson,
     Term,
     Scenario,
+    Puzzle,
+    Mistake,
 }
 
 #[derive(Debug)]
@@ -42,7 +55,7 @@ pub struct Entry {
     pub target: Target,
     /// In English and Chinese. A term's title lists its names.
     title: [String; 2],
-    answer: [&'static str; 2],
+    answer: [String; 2],
     /// Other words for the subject, and the questions that the entry answers.
     pub(super) keywords: String,
     /// The introduction and the captions, in both languages.
@@ -64,8 +77,8 @@ impl Entry {
         }
     }
 
-    pub fn answer(&self, lang: Lang) -> &'static str {
-        self.answer[lang.pick(0, 1)]
+    pub fn answer(&self, lang: Lang) -> &str {
+        &self.answer[lang.pick(0, 1)]
     }
 
     /// Returns a term's names in both languages.
@@ -73,21 +86,64 @@ impl Entry {
         self.title.iter().flat_map(|title| title.split([',', '、'])).map(str::trim)
     }
 
-    fn of_run(kind: Kind, target: Target, scenario: &Scenario, answer: [&'static str; 2], keywords: &str) -> Self {
+    fn of_run(kind: Kind, target: Target, scenario: &Scenario, answer: [&str; 2], keywords: &str) -> Self {
         let captions = scenario.body.iter().filter_map(|line| line.what.caption());
         let both = |text: &Bilingual| Lang::ALL.map(|lang| bilingual(lang, text).unwrap_or_default().to_owned());
         let story = captions.flat_map(|text| both(&text)).chain(both(&scenario.about)).collect::<Vec<_>>().join("\n");
         let keywords = [keywords, protocol_title(Lang::En, scenario.settings.protocol)].join("\n");
         let told =
             scenario.body.iter().filter(|line| kind == Kind::Lesson && matches!(line.what, Statement::Caption(_)));
-        let passages = told.filter_map(|line| line.what.caption()).map(|text| both(&text)).collect();
-        Self { kind, target, title: both(&scenario.title), answer, keywords, story, passages }
+        let passages = told.filter_map(|line| line.what.caption()).map(|text| both(&text));
+        let passages = passages.filter(|[english, _]| stands_alone(english)).collect();
+        Self {
+            kind,
+            target,
+            title: both(&scenario.title),
+            answer: answer.map(str::to_owned),
+            keywords,
+            story,
+            passages,
+        }
+    }
+
+    /// A hit shows the puzzle's task. Its takeaway would give the solution away, so that is only searched.
+    fn of_puzzle(puzzle: &'static Puzzle) -> Option<Self> {
+        let scenario = parse(puzzle.searched_text()).ok()?;
+        let task = scenario.body.iter().find(|line| line.what.is_exercise())?.what.caption()?;
+        let answer = Lang::ALL.map(|lang| bilingual(lang, &task).unwrap_or_default());
+        let takeaway = Lang::ALL.map(|lang| scenario.takeaway().and_then(|it| bilingual(lang, it)).unwrap_or_default());
+        Some(Self::of_run(
+            Kind::Puzzle,
+            Target::Puzzle(puzzle),
+            &scenario,
+            answer,
+            &[takeaway, Lang::ALL.map(|lang| PuzzleLink::of(lang).puzzles)].concat().join("\n"),
+        ))
+    }
+
+    fn of_mistake(mistake: Variant) -> Option<Self> {
+        let protocol = ProtocolName::ALL.into_iter().find(|protocol| protocol.spec().mistakes.contains(&mistake))?;
+        let title = Lang::ALL.map(|lang| variant_name(lang, mistake).to_owned());
+        let term =
+            Self::of_term(Target::Mistake(protocol, mistake), title, Lang::ALL.map(|it| variant_about(it, mistake)));
+        let lab = Lang::ALL.map(|lang| ShellLabels::of(lang).lab).join("\n");
+        let keywords = [mistake.word(), protocol_title(Lang::En, protocol), &lab].join("\n");
+        Some(Self { kind: Kind::Mistake, keywords, ..term })
     }
 
     fn of_term(target: Target, title: [String; 2], answer: [&'static str; 2]) -> Self {
         let (keywords, story, passages) = Default::default();
-        Self { kind: Kind::Term, target, title, answer, keywords, story, passages }
+        Self { kind: Kind::Term, target, title, answer: answer.map(str::to_owned), keywords, story, passages }
     }
+}
+
+/// Whether a caption makes sense without its run. One that names a node or a value, or points back, does not.
+fn stands_alone(caption: &str) -> bool {
+    let is_node = |word: &str| word.len() == 2 && word.starts_with(['n', 'c']) && word.ends_with(char::is_numeric);
+    let names_node = caption.split(|sign: char| !sign.is_ascii_alphanumeric()).any(is_node);
+    let points_back = ["That", "This", "It", "So", "Now", "Here", "All", "Both"]
+        .contains(&caption.split([' ', '’', ',']).next().unwrap_or_default());
+    !(names_node || points_back || caption.contains(['=', '“']))
 }
 
 /// Tests ensure that no row of the files is dropped, and that nothing lacks its row.
@@ -102,7 +158,15 @@ pub(super) fn all() -> Vec<Entry> {
         let (answer, keywords) = ([*row.get(1)?, *row.get(2)?], row.get(3).copied().unwrap_or_default());
         Some(Entry::of_run(Kind::Scenario, Target::Scenario(entry), &parse(entry.text).ok()?, answer, keywords))
     });
-    lessons.chain(glossary()).chain(scenarios).collect()
+    let puzzles = PUZZLES.iter().filter_map(Entry::of_puzzle);
+    let mistakes = Variant::ALL.into_iter().filter_map(Entry::of_mistake);
+    lessons.chain(glossary()).chain(scenarios).chain(puzzles).chain(mistakes).collect()
+}
+
+/// Returns a run for the bug lab to open: the cluster in which *Check* exposes the mistake, or else a plain one.
+pub fn run_with_mistake(protocol: ProtocolName, mistake: Variant) -> Option<Scenario> {
+    let plain = || parse(&format!("paxos 1\nprotocol {}\nvariant {}", protocol.word(), mistake.word())).ok();
+    Example::of(protocol, mistake).map(Example::scenario).or_else(plain)
 }
 
 /// Returns the terms in English alphabetical order, with digits last.

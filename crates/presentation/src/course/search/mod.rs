@@ -1,4 +1,4 @@
-//! One search over the lessons, the glossary and the gallery, in both languages at once.
+//! One search over the lessons, the glossary, the gallery, the puzzles and the bug lab, in both languages at once.
 //!
 //! `words` turns a text into tokens, and the entries are ranked by the tokens that they share with the query, as in
 //! BM25F. To make a question findable, add its wording to `synonyms.txt`, or the question itself to `lessons.txt`.
@@ -8,7 +8,7 @@ mod entries;
 mod tests;
 mod words;
 
-pub use entries::{Entry, Kind, Target, glossary};
+pub use entries::{Entry, Kind, Target, glossary, run_with_mistake};
 
 use crate::i18n::Lang;
 use std::collections::BTreeMap;
@@ -35,6 +35,8 @@ const SATURATION: f32 = 1.5;
 const PAIR_WEIGHT: f32 = 0.35;
 /// A caption replaces a lesson's takeaway if it covers this much more, which is about one common word.
 const PASSAGE_MARGIN: f32 = 2.0;
+/// It must also cover this share of the query.
+const PASSAGE_SHARE: f32 = 0.5;
 
 /// The parts of the results, in their order on the page.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -43,7 +45,9 @@ pub enum Group {
     Best,
     Lessons,
     Glossary,
+    Puzzles,
     Scenarios,
+    Mistakes,
 }
 
 #[derive(Default)]
@@ -54,20 +58,18 @@ pub struct Results {
 }
 
 impl Results {
-    /// Returns the entry's own answer, unless one of its captions covers clearly more of the query.
+    /// Returns the entry's own answer, which for a lesson is its takeaway. A caption takes its place only if it covers
+    /// most of the query, and clearly more than the takeaway does.
     pub fn answer<'a>(&self, entry: &'a Entry, lang: Lang) -> &'a str {
+        let rarity = |token: &Token| index().rarity(*token);
         let coverage = |texts: [&str; 2]| -> f32 {
             let (found, _) = index().features(&texts.join("\n"));
-            self.tokens.iter().filter(|token| found.contains(token)).map(|token| index().rarity(*token)).sum()
+            self.tokens.iter().filter(|token| found.contains(token)).map(rarity).sum()
         };
-        let own = (coverage(Lang::ALL.map(|lang| entry.answer(lang))) + PASSAGE_MARGIN, entry.answer(lang));
-        let passages = entry.passages.iter().map(|[en, zh]| {
-            // A caption that names a node or a write needs its picture.
-            let names = ["n1", "n2", "n3", "n4", "n5", "c1", "c2", "x="];
-            let share = if names.iter().any(|name| en.contains(name)) { 0.6 } else { 1.0 };
-            (share * coverage([en, zh]), lang.pick(en, zh).as_str())
-        });
-        passages.fold(own, |best, passage| if passage.0 > best.0 { passage } else { best }).1
+        let whole: f32 = self.tokens.iter().map(rarity).sum();
+        let needed = (coverage(Lang::ALL.map(|lang| entry.answer(lang))) + PASSAGE_MARGIN).max(whole * PASSAGE_SHARE);
+        let passages = entry.passages.iter().map(|[en, zh]| (coverage([en, zh]), lang.pick(en, zh).as_str()));
+        passages.fold((needed, entry.answer(lang)), |best, passage| if passage.0 > best.0 { passage } else { best }).1
     }
 
     /// Returns the parts of a text that say what the query is about. They are in order and don't overlap.
@@ -92,7 +94,7 @@ pub fn search(query: &str) -> Results {
     let definition = index.definition(&query, &tokens);
     let mut hits = Vec::from_iter(definition.map(|entry| (Group::Definition, entry)));
     for entry in index.rank(&tokens, &distinct(pairs)) {
-        let repeats = hits.iter().any(|(_, hit)| hit.target.id() == entry.target.id());
+        let repeats = hits.iter().any(|(_, hit)| hit.target.id() == entry.target.id() && entry.kind != Kind::Puzzle);
         let best = hits.iter().filter(|(group, _)| *group == Group::Best).count();
         let group = match entry.kind {
             _ if hits.len() == MAX_HITS || definition.is_some_and(|it| std::ptr::eq(it, entry)) => continue,
@@ -100,6 +102,8 @@ pub fn search(query: &str) -> Results {
             Kind::Lesson => Group::Lessons,
             Kind::Term => Group::Glossary,
             Kind::Scenario => Group::Scenarios,
+            Kind::Puzzle => Group::Puzzles,
+            Kind::Mistake => Group::Mistakes,
         };
         hits.push((group, entry));
     }
@@ -212,9 +216,13 @@ impl Index {
     }
 }
 
-/// A lesson explains more than a definition or a scenario on the same subject.
+/// A lesson explains more than a definition or a scenario on the same subject. A puzzle or a mistake explains least.
 fn preference(kind: Kind) -> f32 {
-    if kind == Kind::Lesson { 1.0 } else { 0.9 }
+    match kind {
+        Kind::Lesson => 1.0,
+        Kind::Term | Kind::Scenario => 0.9,
+        Kind::Puzzle | Kind::Mistake => 0.7,
+    }
 }
 
 fn distinct(mut tokens: Vec<Token>) -> Vec<Token> {

@@ -1,6 +1,8 @@
 use super::*;
 use crate::course::lessons;
+use crate::course::puzzles::PUZZLES;
 use crate::i18n::glossary::{EVERYDAY_TERMS, all_terms};
+use paxos_engine::node::Variant;
 use paxos_session::scenario::gallery;
 
 /// Returns the lessons and scenarios to which the first three hits lead.
@@ -16,14 +18,16 @@ fn definition(query: &str) -> Option<&'static str> {
 fn every_lesson_term_and_scenario_has_one_entry() {
     let of_kind = |kind| index().entries.iter().filter(move |entry| entry.kind == kind);
     let ids = lessons().map(|it| (Kind::Lesson, it.id)).chain(gallery().iter().map(|it| (Kind::Scenario, it.name)));
-    for (kind, id) in ids {
+    let ids = ids.chain(PUZZLES.iter().map(|it| (Kind::Puzzle, it.id)));
+    for (kind, id) in ids.chain(Variant::ALL.map(|it| (Kind::Mistake, it.word()))) {
         assert_eq!(of_kind(kind).filter(|entry| entry.target.id() == id).count(), 1, "{id} needs one row");
     }
     for term in all_terms().chain(EVERYDAY_TERMS) {
         assert!(of_kind(Kind::Term).any(|entry| entry.answer(Lang::En) == term.en), "{:?} needs a row", term.en_forms);
     }
     let files = [include_str!("lessons.txt"), include_str!("glossary.txt"), include_str!("scenarios.txt")];
-    assert_eq!(files.into_iter().flat_map(rows).count(), index().entries.len(), "a row names nothing");
+    let without_rows = PUZZLES.len() + Variant::ALL.len();
+    assert_eq!(files.into_iter().flat_map(rows).count() + without_rows, index().entries.len(), "a row names nothing");
 }
 
 #[test]
@@ -59,6 +63,8 @@ fn a_question_in_either_language_finds_its_lesson() {
         ("leader挂了以后follower的log怎么办", "log-repair"),
         ("为啥会有2个leader", "two-leaders"),
         ("my watcher missed an update", "watch"),
+        ("how does raft keep the log from growing forever", "snapshot"),
+        ("同一个客户端先写后读，能读到自己的写入吗", "request-order"),
         ("拿到锁的客户端 full gc 了怎么办", "sleeping-holder"),
     ] {
         assert!(first_three(query).contains(&lesson), "{query}: {:?}", first_three(query));
@@ -71,10 +77,51 @@ fn a_hit_shows_the_sentence_that_answers() {
         ("nextIndex和matchIndex有啥区别", "matchIndex is the last slot"),
         ("磁盘慢导致leader频繁切换", "To stop frequent elections"),
         ("leader挂了以后follower的log怎么办", "The leader steps back"),
+        ("does a late AppendEntries delete entries from the follower?", "Only a conflict deletes"),
+        ("why must proposal numbers be unique?", "Ballots must be unique"),
+        ("why grant the vote again to a candidate that repeats its request?", "A candidate that repeats"),
+        ("lock: predecessor already gone before the watch is set", "If the predecessor"),
+        ("does the raft paper count the log index from 1?", "Slots count from 0"),
     ] {
         let results = search(query);
         let answer = results.answer(results.hits[0].1, Lang::En);
         assert!(answer.starts_with(start), "{query}: {answer}");
+    }
+}
+
+#[test]
+fn a_caption_that_only_shares_words_with_the_query_yields_to_the_takeaway() {
+    for query in
+        ["why does n3 lose its vote after a restart", "what happens when a candidate crashes with its timer running"]
+    {
+        let results = search(query);
+        for (_, entry) in &results.hits {
+            assert_eq!(results.answer(entry, Lang::En), entry.answer(Lang::En), "{query}");
+        }
+    }
+}
+
+#[test]
+fn puzzles_and_mistakes_are_found() {
+    for (query, kind, id) in [
+        ("figure 8 puzzle", Kind::Puzzle, "figure-8"),
+        ("谜题 空白磁盘", Kind::Puzzle, "blank-disk"),
+        ("akka-raft late append", Kind::Mistake, "truncate-always"),
+        ("votedFor not on disk bug", Kind::Mistake, "vote-unwritten"),
+    ] {
+        assert!(search(query).hits.iter().any(|(_, hit)| (hit.kind, hit.target.id()) == (kind, id)), "{query}");
+    }
+}
+
+#[test]
+fn each_mistake_opens_a_run_that_makes_it() {
+    for entry in &index().entries {
+        if let Target::Mistake(protocol, mistake) = entry.target {
+            assert!(
+                run_with_mistake(protocol, mistake).is_some_and(|run| run.settings.variants.has(mistake)),
+                "{mistake:?}"
+            );
+        }
     }
 }
 

@@ -17,7 +17,7 @@ impl Session {
     /// Fails if the run has no room for another branch.
     pub fn retry_exercise(&mut self) -> Result<(), CommandError> {
         if self.has_puzzle() {
-            self.retry_puzzle();
+            self.start_afresh();
             return Ok(());
         }
         if !self.seek_exercise() || !self.tree.has_later_moves() {
@@ -29,6 +29,39 @@ impl Session {
         self.check_text_capacity()?;
         self.fork_without_later_moves();
         Ok(())
+    }
+
+    /// Adds a move after the events of a tick, and keeps the later ones. Unlike [`Session::execute`], this opens no
+    /// branch: it plays all moves again in a fresh attempt.
+    ///
+    /// The cursor ends at the outcome if the goals are met or the stated moves are used, and else at the last move.
+    ///
+    /// # Errors
+    /// Fails without changing the run if this move is refused, or makes a later one impossible.
+    #[doc(hidden)]
+    pub fn insert_move(&mut self, tick: u64, command: Command) -> Result<(), CommandError> {
+        let mut played = self.clone();
+        played.play_to_outcome();
+        let branch = played.branch();
+        let timed = |(line, command): (usize, &Command)| Some((branch.event_of_line(line)?.1, command.clone()));
+        let mut moves: Vec<_> = branch.moves().filter_map(timed).collect();
+        let index = moves.partition_point(|(moment, _)| moment.tick <= tick);
+        moves.insert(index, (Moment::after_tick(tick), command));
+        let mut attempt = self.clone();
+        attempt.start_afresh();
+        attempt.seek_exercise();
+        moves.iter().try_for_each(|a_move| attempt.play_move(a_move).map(drop))?;
+        let is_spent =
+            attempt.exercise().is_some_and(|it| it.moves_allowed.is_none_or(|par| moves.len() >= par as usize));
+        let mut judged = attempt.clone();
+        *self = if judged.play_to_outcome() || is_spent { judged } else { attempt };
+        Ok(())
+    }
+
+    /// Takes back all moves, and keeps the model solutions.
+    fn start_afresh(&mut self) {
+        let scenario = Scenario { branches: self.scenario.branches.clone(), ..self.handout() };
+        *self = Self { is_draft: self.is_draft, ..Self::new(scenario) };
     }
 
     fn fork_without_later_moves(&mut self) {

@@ -15,7 +15,7 @@ pub use search::{DELAY_STEPS, PuzzleSearch, PuzzleVerdict, Solution};
 
 use super::branches::branch::Branch;
 use super::{GoalTiming, GoalView, Session, Slice};
-use crate::scenario::{EditBudget, Scenario, Statement};
+use crate::scenario::{EditBudget, Statement};
 use paxos_engine::sim::{Command, Moment};
 
 /// The flow shows a puzzle's run whole, so it may have at most this many events.
@@ -85,12 +85,6 @@ impl Session {
     #[doc(hidden)]
     pub fn untouched(&self) -> Self {
         Self::new(self.handout())
-    }
-
-    /// Takes back all edits, and keeps the model solutions.
-    pub(super) fn retry_puzzle(&mut self) {
-        let scenario = Scenario { branches: self.scenario.branches.clone(), ..self.handout() };
-        *self = Self { is_draft: self.is_draft, ..Self::new(scenario) };
     }
 
     fn at_puzzle_end(&self) -> Self {

@@ -58,7 +58,7 @@ impl ValueColors {
     }
 
     /// Gives each new value the least used colour, preferring the family that the value names.
-    fn assign(values: impl Iterator<Item = Value>) -> Self {
+    pub fn assign(values: impl Iterator<Item = Value>) -> Self {
         let mut all: Vec<(Value, Hue)> = Vec::new();
         let mut uses = [[0_u32; FAMILIES]; SHADES];
         for value in values {

@@ -154,6 +154,7 @@ impl Record<'_> {
             Fact::Committed { value, holders, .. } => self.grounds_of_commit(step, value, holders),
             Fact::Appends(entry) => self.grounds_of_append(step, entry),
             Fact::Stores(entry) => Vec::from_iter(self.append_of(entry, event)),
+            Fact::CannotCommit(entry) => self.grounds_of_waiting(step, entry),
             Fact::Discards(entry) => self.grounds_of_discard(step, entry),
             Fact::Inherits(value) => {
                 let election = self.last_of(step.node, event, |fact| matches!(fact, Fact::Elected { .. }));
@@ -206,9 +207,31 @@ impl Record<'_> {
         exact.or_else(|| self.last_of(client, event, is_alike))
     }
 
+    /// The entry is older than its leader's election, and has since reached a majority.
+    fn grounds_of_waiting(&self, waiting: &Step, entry: &Entry) -> Vec<Step> {
+        let election = self.last_of(waiting.node, waiting.event, |fact| matches!(fact, Fact::Elected { .. }));
+        let copy = self.last(waiting.event, |fact| *fact == Fact::Stores(entry.clone()));
+        [self.append_of(entry, waiting.event), election, copy].into_iter().flatten().collect()
+    }
+
+    /// A new leader puts a no-op in the place of an earlier entry only if its voters have missed that entry.
+    fn grounds_of_gap(&self, append: &Step, no_op: &Entry) -> Vec<Step> {
+        let is_rival = |it: &Entry| it.index == no_op.index && it.round < no_op.round && self.is_requested(&it.value);
+        let rival = self.last(append.event, |fact| matches!(fact, Fact::Appends(entry) if is_rival(entry)));
+        let election = self.last_of(append.node, append.event, |fact| matches!(fact, Fact::Elected { .. }));
+        let (Some(Step { fact: Fact::Appends(lost), .. }), Some(Step { fact: Fact::Elected { voters, .. }, .. })) =
+            (rival, election)
+        else {
+            return Vec::new();
+        };
+        voters.iter().filter_map(|voter| self.missed_entry(*voter, &lost, append.event)).collect()
+    }
+
     /// A request that outlasts a leader rests on the election of the next.
     fn grounds_of_append(&self, append: &Step, entry: &Entry) -> Vec<Step> {
-        let Some(asked) = self.request_behind(&entry.value, append.event) else { return Vec::new() };
+        let Some(asked) = self.request_behind(&entry.value, append.event) else {
+            return self.grounds_of_gap(append, entry);
+        };
         let failover = self.last_election(append.event).filter(|election| election.event > asked.event);
         let is_request = |trace: &TraceView| trace.name.from == asked.node && trace.name.label.kind == Kind::Request;
         let lost = self.losses(asked.event..=append.event, is_request).into_iter().take(1);

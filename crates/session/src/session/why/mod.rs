@@ -121,6 +121,11 @@ impl<'a> Chains<'a> {
         outcome.or_else(|| steps().find(|step| matches!(step.fact, Fact::Discards(_)))).or(steps().next_back()).cloned()
     }
 
+    /// Returns the step of the last event before a position that has one.
+    pub fn last_step_before(&self, position: usize) -> Option<Step> {
+        (0..position).rev().find_map(|event| self.step_at(event))
+    }
+
     fn chain_through(&self, required: Vec<Step>, outcome: &Step) -> Chain {
         let steps = cut::steps(required, outcome, &self.record);
         let luck = steps.iter().position(|step| self.follows_from_timeout(step));

@@ -2,6 +2,7 @@
 
 mod puzzle;
 
+use super::Move;
 use super::hand::{Grip, Hand, Output, drop_or_restore, seek};
 use super::preview::Prospect;
 use super::viewport::Viewport;
@@ -11,6 +12,7 @@ use crate::page::state::model::{Selection, Shared, Tool};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::values::colored;
 use paxos_engine::node::NodeId;
+use paxos_engine::sim::Command;
 use paxos_presentation::drawing::draw::px;
 use paxos_presentation::drawing::flow::{Layout, Target};
 use paxos_presentation::drawing::stage::geometry::Point;
@@ -47,7 +49,7 @@ pub(super) struct Card {
 #[derive(Clone, PartialEq)]
 pub(super) struct CardButton {
     sign: Icon,
-    name: &'static str,
+    name: AttrValue,
     request: Request,
 }
 
@@ -132,7 +134,7 @@ impl Writer<'_> {
     fn button(&self, sign: Icon, name: &'static str, edit: Option<Edit>) -> Option<CardButton> {
         edit.filter(|_| self.grip == Grip::Held && self.props.run.previewer.is_some()).map(|edit| CardButton {
             sign,
-            name,
+            name: name.into(),
             request: Request::Edit(edit),
         })
     }
@@ -163,7 +165,26 @@ impl Writer<'_> {
         }
         notes.extend(self.props.run.fixity.map(|it| fixity_sentence(self.props.lang, it)));
         let sentence = self.sentence(premise);
-        Some(Card { sentence, notes, buttons: Vec::from_iter(self.button(sign, name, edit)), ..Card::default() })
+        let moves = self.moves(Selection::Message(id), self.layout.chart.sent_tick(arrow));
+        let buttons = moves.unwrap_or_else(|| Vec::from_iter(self.button(sign, name, edit)));
+        Some(Card { sentence, notes, buttons, ..Card::default() })
+    }
+
+    /// Returns `None` outside an exercise.
+    fn moves(&self, target: Selection, tick: u64) -> Option<Vec<CardButton>> {
+        let button = |Move { name, tick, commands }| {
+            let sign = match commands.first() {
+                Some(Command::Drop(_)) => Icon::Bin,
+                Some(Command::Hold(_) | Command::Pause { .. }) => Icon::Pause,
+                Some(Command::Cut(_) | Command::Isolate(_)) => Icon::Scissors,
+                Some(Command::Crash(_) | Command::Wipe(_)) => Icon::Bolt,
+                Some(Command::Propose { .. }) => Icon::Plus,
+                _ => Icon::Replay,
+            };
+            CardButton { sign, name: name.into(), request: Request::Give(tick, commands) }
+        };
+        let moves = self.props.moves.as_ref().filter(|_| self.grip == Grip::Held)?;
+        Some(moves.emit((target, tick)).into_iter().map(button).collect())
     }
 
     fn of_pin(&self, line: usize) -> Option<Card> {
@@ -193,10 +214,15 @@ impl Writer<'_> {
             history.nodes_at(position).into_iter().find(|it| it.id == node)
         })?;
         let propose = if self.props.view.has_built_in_clients() { words.request_here } else { words.propose_here };
-        let tool =
-            |sign, name, tool| CardButton { sign, name, request: Request::Use(tool, Selection::Node(node), tick) };
+        let tool = |sign, name: &'static str, tool| CardButton {
+            sign,
+            name: name.into(),
+            request: Request::Use(tool, Selection::Node(node), tick),
+        };
         let mut buttons = Vec::new();
-        if self.props.takes_commands {
+        if let Some(moves) = self.moves(Selection::Node(node), tick) {
+            buttons = moves;
+        } else if self.props.takes_commands {
             buttons.extend(state.up.then(|| tool(Icon::Plus, propose, Tool::Propose)));
             buttons.push(tool(Icon::Bolt, if state.up { words.crash_here } else { words.restart_here }, Tool::Crash));
             buttons.push(tool(
@@ -205,12 +231,16 @@ impl Writer<'_> {
                 Tool::Cut,
             ));
         }
-        if let Output::Request(go) = seek(self.layout, self.layout.place_of(tick)) {
-            buttons.push(CardButton { sign: Icon::Arrow, name: words.go_here, request: go });
+        if let (Output::Request(go), false) = (seek(self.layout, self.layout.place_of(tick)), self.props.hides_cursor) {
+            buttons.push(CardButton { sign: Icon::Arrow, name: words.go_here.into(), request: go });
         }
         // A frame shows the flow in place of the stage, which has the node's menu.
         if !platform::is_embedded() {
-            buttons.push(CardButton { sign: Icon::More, name: words.more, request: Request::Inspect(node, tick) });
+            buttons.push(CardButton {
+                sign: Icon::More,
+                name: words.more.into(),
+                request: Request::Inspect(node, tick),
+            });
         }
         Some(Card { notes, buttons, is_menu: true, ..Card::default() })
     }
@@ -268,7 +298,7 @@ pub(super) fn CardBox(CardBoxProps { card, place, on_choice, lang, is_docked, is
             let request = request.clone();
             let is_harsh = *sign == Icon::Bin;
             let class = if card.is_menu { classes!("menu-item") } else { classes!("button", is_harsh.then_some("is-harsh")) };
-            html! { <button type="button" {class} onclick={on_choice.reform(move |_| Some(request.clone()))}>{icon(*sign)}{*name}</button> }
+            html! { <button type="button" {class} onclick={on_choice.reform(move |_| Some(request.clone()))}>{icon(*sign)}{name}</button> }
         };
         let class = classes!(
             "flow-card",

@@ -2,6 +2,7 @@
 
 pub(crate) mod glossary;
 pub(crate) mod mistakes;
+pub(crate) mod practice;
 pub(crate) mod steps;
 
 use crate::i18n::fill::catalogue;

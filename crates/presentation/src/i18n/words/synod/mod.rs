@@ -2,6 +2,7 @@
 
 pub(crate) mod glossary;
 pub(crate) mod mistakes;
+pub(crate) mod practice;
 
 use crate::i18n::fill::catalogue;
 use crate::i18n::profile::Profile;

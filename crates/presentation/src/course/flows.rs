@@ -1,0 +1,35 @@
+//! How each lesson that shows the flow uses it.
+
+use super::Lesson;
+use paxos_engine::sim::Moment;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct LessonFlow {
+    /// Whether the flow takes the stage's place, because the lesson is about order and has no room for both.
+    pub replaces_stage: bool,
+    /// The picture leaves out what comes before this tick.
+    pub first_tick: u64,
+    /// The verdict shows the chain of the last step up to this moment.
+    pub explained: Moment,
+}
+
+impl Lesson {
+    #[doc(hidden)]
+    pub fn flow(&self) -> Option<LessonFlow> {
+        let below_stage = |explained| LessonFlow { replaces_stage: false, first_tick: 0, explained };
+        let alone = |first_tick, explained| LessonFlow { replaces_stage: true, first_tick, explained };
+        Some(match self.id {
+            "second-proposer" => below_stage(Moment::after_tick(138)),
+            "two-reports" => below_stage(Moment::after_tick(199)),
+            "two-proposers" => below_stage(Moment::after_tick(93)),
+            "many-commands" => below_stage(Moment::after_tick(241)),
+            "three-copies" => alone(100, Moment::after_tick(365)),
+            "old-command" => alone(240, Moment { tick: 430, events: 2 }),
+            "one-write" => below_stage(Moment::after_tick(474)),
+            "file-and-folder" => alone(400, Moment { tick: 611, events: 1 }),
+            "request-order" => alone(590, Moment::after_tick(720)),
+            "linearizable" => alone(100, Moment::after_tick(580)),
+            _ => return None,
+        })
+    }
+}

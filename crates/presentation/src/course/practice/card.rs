@@ -1,0 +1,146 @@
+//! A card, the judgement of an answer to it, and the runs that show the answer.
+
+use super::{Misconception, Rule};
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::lab::variant_name;
+use crate::i18n::practice::PracticeWords;
+use paxos_engine::node::Variant;
+use paxos_engine::sim::Command;
+use paxos_session::scenario::{Scenario, format_command, parse};
+
+#[derive(Debug)]
+pub struct Card {
+    pub rule: &'static Rule,
+    pub question: String,
+    /// The state that the question is about.
+    pub facts: Vec<Row>,
+    pub choices: Vec<Choice>,
+    /// Whether any number of choices may be right.
+    pub takes_several: bool,
+    /// How to read the card.
+    pub legend: &'static str,
+    /// Why the answer is right. A card that takes several choices has a reason for each instead.
+    pub reason: String,
+}
+
+/// One line of a card.
+#[derive(Clone, Default, PartialEq, Debug)]
+pub struct Row {
+    /// A server's name, or the kind of a message.
+    pub label: String,
+    /// Values are in quotation marks.
+    pub text: String,
+    /// The slot of the first entry.
+    pub first_slot: usize,
+    /// The terms of a log's entries.
+    pub terms: Vec<u32>,
+}
+
+#[derive(Debug)]
+pub struct Choice {
+    pub row: Row,
+    pub is_right: bool,
+    pub reason: String,
+    /// The belief that gets this choice wrong.
+    pub misconception: Option<&'static Misconception>,
+    /// The run that shows whether the choice is right.
+    pub(super) proof: Film,
+    /// The run in which the misconception's mistake makes the wrong answer come true.
+    pub(super) mistaken: Option<Film>,
+}
+
+/// A set of choices.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub struct Answer(pub(super) u8);
+
+impl Answer {
+    pub fn only(choice: usize) -> Self {
+        Self::default().toggled(choice)
+    }
+
+    pub fn has(self, choice: usize) -> bool {
+        self.0 & 1 << choice != 0
+    }
+
+    #[must_use]
+    pub fn toggled(self, choice: usize) -> Self {
+        Self(self.0 ^ 1 << choice)
+    }
+}
+
+/// A manual run that reaches the card's state, and goes on to an answer.
+#[derive(Clone, Debug)]
+pub(super) struct Film {
+    /// The lines of the settings.
+    pub head: &'static str,
+    pub mistake: Option<Variant>,
+    pub history: Vec<Command>,
+    pub ending: Vec<Command>,
+    /// What has happened at the end, in words and as an expectation.
+    pub outcome: String,
+    pub expectation: String,
+}
+
+impl Card {
+    pub fn right_answer(&self) -> Answer {
+        let right = (0..self.choices.len()).filter(|choice| self.choices[*choice].is_right);
+        right.fold(Answer::default(), Answer::toggled)
+    }
+
+    /// Whether the page could have given this answer.
+    pub fn accepts(&self, answer: Answer) -> bool {
+        let count = answer.0.count_ones();
+        answer.0 >> self.choices.len() == 0 && count > 0 && (self.takes_several || count == 1)
+    }
+
+    /// Returns the choice on which an answer goes wrong, if it does. One with a misconception comes first, and of
+    /// those one that the bug lab can play.
+    pub fn slip(&self, answer: Answer) -> Option<&Choice> {
+        let is_wrong = |index: usize, choice: &Choice| {
+            answer.has(index) != choice.is_right && (self.takes_several || answer.has(index))
+        };
+        let wrong = self.choices.iter().enumerate().filter(|(index, choice)| is_wrong(*index, choice));
+        wrong.map(|(_, choice)| choice).min_by_key(|choice| (choice.mistaken.is_none(), choice.misconception.is_none()))
+    }
+
+    /// Returns the choice whose run teaches the most after this answer.
+    pub fn subject(&self, answer: Answer) -> &Choice {
+        let tempting = || self.choices.iter().find(|choice| choice.misconception.is_some());
+        self.slip(answer).or_else(tempting).unwrap_or(&self.choices[0])
+    }
+}
+
+impl Choice {
+    /// Returns the run that shows what really happens. Its first caption stands at the card's state.
+    pub fn run(&self, lang: Lang) -> Scenario {
+        self.proof.scenario(lang)
+    }
+
+    /// Returns the run in which a mistake makes this choice come true.
+    pub fn mistaken_run(&self, lang: Lang) -> Option<Scenario> {
+        self.mistaken.as_ref().map(|film| film.scenario(lang))
+    }
+
+    pub fn has_mistaken_run(&self) -> bool {
+        self.mistaken.is_some()
+    }
+}
+
+impl Film {
+    fn scenario(&self, lang: Lang) -> Scenario {
+        let words = PracticeWords::of(lang);
+        let opening = match self.mistake {
+            Some(mistake) => fill(words.at_card_with_mistake, &[("mistake", &variant_name(lang, mistake))]),
+            None => words.at_card.to_owned(),
+        };
+        let mut lines = vec![self.head.to_owned(), format!("title \"{}\"", words.run_title)];
+        lines.extend(self.mistake.map(|mistake| format!("variant {}", mistake.word())));
+        lines.extend(self.history.iter().map(format_command));
+        lines.push(format!("caption \"{opening}\""));
+        lines.extend(self.ending.iter().map(format_command));
+        lines.push(format!("caption \"{}\"", self.outcome));
+        lines.push(format!("expect {}", self.expectation));
+        parse(&lines.join("\n")).expect("a walk is a scenario")
+    }
+}

@@ -1,0 +1,125 @@
+//! Practice: cards that show a state and ask what follows.
+//!
+//! Each card comes from a run of its own. A dealer takes a random `walk` through a real cluster until it meets a state
+//! that tests its [`Rule`], and lets the protocol take the next step. That step is the answer. The dealer then replays
+//! the walk with mistakes of the bug lab, to learn which wrong answer each of them gives.
+//!
+//! A handed-in [`Round`] holds only a seed, so a seed must deal the same cards in every release.
+
+mod card;
+mod protocol;
+mod round;
+mod walk;
+
+pub use card::{Answer, Card, Choice, Row};
+pub use round::{CARDS_IN_ROUND, Round, STREAK_TO_FINISH, Standing};
+
+use super::{Chapter, Lesson, lessons};
+use crate::i18n::Lang;
+use crate::i18n::fill::fill;
+use crate::i18n::naming::protocol_title;
+use crate::i18n::practice::PracticeWords;
+use paxos_engine::node::Variant;
+use paxos_engine::specs::ProtocolName;
+use paxos_session::chaos::SeededRng;
+
+/// No rule comes near this many walks.
+const MAX_WALKS: usize = 5_000;
+
+/// The rules that one chapter has taught.
+#[derive(Debug)]
+pub struct Deck {
+    pub chapter: u8,
+    pub protocol: ProtocolName,
+    pub rules: &'static [Rule],
+    pub misconceptions: &'static [&'static Misconception],
+}
+
+#[derive(Debug)]
+pub struct Rule {
+    /// Stored progress contains the id, and addresses contain the letter, so neither may change.
+    pub id: &'static str,
+    letter: char,
+    lesson: &'static str,
+    text: fn(Lang) -> &'static str,
+    /// Takes one walk, which may not lead to a card.
+    dealer: fn(&'static Rule, &mut SeededRng, Lang) -> Option<Card>,
+}
+
+/// A belief that leads to a wrong answer.
+#[derive(Debug)]
+pub struct Misconception {
+    /// The mistake of the bug lab that acts on this belief.
+    pub mistake: Option<Variant>,
+    lesson: &'static str,
+    text: fn(Lang) -> &'static str,
+}
+
+pub fn decks() -> impl Iterator<Item = &'static Deck> {
+    ProtocolName::ALL.into_iter().filter_map(protocol::deck)
+}
+
+fn lesson(id: &str) -> &'static Lesson {
+    lessons().find(|lesson| lesson.id == id).expect("practice names only lessons that exist")
+}
+
+impl Deck {
+    pub fn of(chapter: &Chapter) -> Option<&'static Self> {
+        decks().find(|deck| deck.chapter == chapter.number)
+    }
+
+    /// Finds the deck that an address or a link names.
+    pub fn of_address(address: &str) -> Option<&'static Self> {
+        let (_, rest) = address.split_once("#course/practice-")?;
+        let chapter: u8 = rest.split(|next: char| !next.is_ascii_digit()).next()?.parse().ok()?;
+        decks().find(|deck| deck.chapter == chapter)
+    }
+
+    pub fn title(&self, lang: Lang) -> String {
+        fill(PracticeWords::of(lang).title, &[("protocol", &protocol_title(lang, self.protocol))])
+    }
+
+    /// Returns the fragment that deals a new round, without its `#`.
+    pub fn address(&self) -> String {
+        format!("course/practice-{}", self.chapter)
+    }
+}
+
+impl PartialEq for Deck {
+    fn eq(&self, other: &Self) -> bool {
+        self.chapter == other.chapter
+    }
+}
+
+impl Rule {
+    pub fn text(&self, lang: Lang) -> &'static str {
+        (self.text)(lang)
+    }
+
+    pub fn lesson(&self) -> &'static Lesson {
+        lesson(self.lesson)
+    }
+
+    /// The language changes only the card's words.
+    pub fn deal(&'static self, seed: u64, lang: Lang) -> Card {
+        let mut dice = SeededRng::new(seed);
+        let card = (0..MAX_WALKS).find_map(|_| (self.dealer)(self, &mut dice, lang));
+        card.expect("some walk tests the rule")
+    }
+}
+
+impl PartialEq for Rule {
+    fn eq(&self, other: &Self) -> bool {
+        self.letter == other.letter
+    }
+}
+
+impl Misconception {
+    pub fn text(&self, lang: Lang) -> &'static str {
+        (self.text)(lang)
+    }
+
+    pub fn lesson(&self) -> &'static Lesson {
+        lesson(self.lesson)
+    }
+}

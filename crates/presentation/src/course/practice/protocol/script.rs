@@ -1,0 +1,5 @@
+//! Users' scripts have no cards.
+
+use paxos_protocols::script::ScriptNode;
+
+impl super::Practised for ScriptNode {}

@@ -1,0 +1,135 @@
+//! A manual run that a dealer steers, and can copy to try a step.
+
+use super::card::Film;
+use paxos_engine::node::{Effect, Kind, NodeId, Variant};
+use paxos_engine::sim::{
+    Advance, Command, Flight, MessageName, Moment, ScriptAction, ScriptEntry, SimEventKind, Simulation,
+};
+use paxos_engine::world::World;
+use paxos_session::chaos::SeededRng;
+use paxos_session::scenario::{ScenarioProtocol, parse};
+use std::sync::Arc;
+
+#[derive(Clone)]
+pub(super) struct Walk<P: ScenarioProtocol> {
+    head: &'static str,
+    mistake: Option<Variant>,
+    simulation: Simulation<P>,
+    entries: Vec<ScriptEntry>,
+    /// The effects of the last command.
+    effects: Vec<Effect<P>>,
+}
+
+impl<P: ScenarioProtocol> Walk<P> {
+    /// `head` has the settings of a manual run.
+    pub fn new(head: &'static str, mistake: Option<Variant>) -> Self {
+        let mut settings = parse(head).expect("the settings of a walk").settings;
+        settings.variants = settings.variants.with_mistakes(mistake);
+        let simulation = Simulation::new(P::config(&settings), Arc::new(settings.setup()));
+        Self { head, mistake, simulation, entries: Vec::new(), effects: Vec::new() }
+    }
+
+    pub fn world(&self) -> &World<P> {
+        self.simulation.world()
+    }
+
+    pub fn servers(&self) -> Vec<NodeId> {
+        NodeId::all(self.world().node_count()).collect()
+    }
+
+    pub fn majority(&self) -> usize {
+        usize::from(self.world().node_count()) / 2 + 1
+    }
+
+    pub fn disk(&self, node: NodeId) -> &P::Durable {
+        self.world().disk(node).expect("a node of the walk")
+    }
+
+    /// Returns the messages in flight, the oldest first.
+    pub fn flights(&self) -> impl DoubleEndedIterator<Item = &Flight<P::Message>> {
+        self.simulation.flights().values().map(|flight| &**flight)
+    }
+
+    /// Returns the newest message on a link that has one of these kinds.
+    pub fn newest(&self, from: NodeId, to: NodeId, kinds: &[Kind]) -> Option<MessageName> {
+        let is_wanted = |name: &MessageName| (name.from, name.to) == (from, to) && kinds.contains(&name.label.kind);
+        self.flights().map(|flight| flight.name).rfind(is_wanted)
+    }
+
+    /// Returns the messages that the last command has sent.
+    pub fn sent(&self) -> impl Iterator<Item = &P::Message> {
+        self.effects.iter().filter_map(|effect| match effect {
+            Effect::Send { message, .. } => Some(message),
+            _ => None,
+        })
+    }
+
+    /// Returns the reasons that the last command's node has given.
+    pub fn reasons(&self) -> impl Iterator<Item = &P::Reason> {
+        self.effects.iter().filter_map(|effect| match effect {
+            Effect::Explain(reason) => Some(reason),
+            _ => None,
+        })
+    }
+
+    /// Returns `None` if the command is impossible, which spoils the walk.
+    pub fn run(&mut self, command: Command) -> Option<()> {
+        self.entries.push(ScriptEntry { at: None, act: ScriptAction::Command(command) });
+        let Advance::Event(event) = self.simulation.advance(&self.entries, Moment::END)? else { return None };
+        self.effects = event.performed.into_iter().map(|performed| performed.effect).collect();
+        (!matches!(event.what, SimEventKind::Impossible(..))).then_some(())
+    }
+
+    pub fn deliver(&mut self, message: MessageName) -> Option<()> {
+        self.run(Command::Deliver { message, crash_after: None })
+    }
+
+    pub fn deliver_newest(&mut self, from: NodeId, to: NodeId, kinds: &[Kind]) -> Option<()> {
+        self.deliver(self.newest(from, to, kinds)?)
+    }
+
+    pub fn reboot(&mut self, node: NodeId) -> Option<()> {
+        self.run(Command::Crash(node))?;
+        self.run(Command::Restart(node))
+    }
+
+    /// Returns a copy in which the message has arrived.
+    pub fn after(&self, message: MessageName) -> Option<Self> {
+        let mut copy = self.clone();
+        copy.deliver(message).map(|()| copy)
+    }
+
+    /// Takes the same steps in a cluster that makes a mistake, if they are possible there.
+    pub fn with_mistake(&self, mistake: Variant) -> Option<Self> {
+        let mut other = Self::new(self.head, Some(mistake));
+        self.commands().try_for_each(|command| other.run(command.clone())).map(|()| other)
+    }
+
+    pub fn has_same_disks(&self, other: &Self) -> bool {
+        self.servers().into_iter().all(|node| self.disk(node) == other.disk(node))
+    }
+
+    fn commands(&self) -> impl Iterator<Item = &Command> {
+        self.entries.iter().filter_map(|entry| match &entry.act {
+            ScriptAction::Command(command) => Some(command),
+            ScriptAction::Run(_) | ScriptAction::Mark => None,
+        })
+    }
+
+    /// Films the way from this walk to a `later` state of it. The messages that play no part any more are dropped
+    /// first, so that they don't crowd the stage.
+    pub fn film(&self, later: &Self, outcome: String, expectation: String) -> Film {
+        let ending: Vec<_> = later.commands().skip(self.entries.len()).cloned().collect();
+        let is_needed = |name: &MessageName| ending.contains(&Command::Deliver { message: *name, crash_after: None });
+        let drops = self.flights().map(|flight| flight.name).filter(|name| !is_needed(name)).map(Command::Drop);
+        let history = self.commands().cloned().chain(drops).collect();
+        Film { head: self.head, mistake: self.mistake, history, ending, outcome, expectation }
+    }
+}
+
+pub(super) fn shuffled<T>(dice: &mut SeededRng, mut items: Vec<T>) -> Vec<T> {
+    for last in (1..items.len()).rev() {
+        items.swap(last, dice.below(last as u64 + 1) as usize);
+    }
+    items
+}

@@ -1,0 +1,54 @@
+//! The texts of the practice screen, and of the marks for a round. Each protocol's cards have their own.
+
+use super::fill::catalogue;
+
+catalogue! {
+    /// What the course needs. The rest loads with a round.
+    pub struct PracticeLink {
+        practice: "Practice" | "练习卡片",
+        start: "Practise with five cards" | "练习五张卡片",
+        about: "Each card shows a state from a real run, and asks what follows. Every round has new ones." | "每张卡片给出一次真实运行中的某个状态，问接下来会怎样。每轮的卡片都不一样。",
+    }
+}
+
+catalogue! {
+    pub struct PracticeWords {
+        title: "Practice: {protocol}" | "练习卡片：{protocol}",
+        card: "Card {number} of {count}" | "第 {number} 张，共 {count} 张",
+        check: "Check" | "检查",
+        next: "Next" | "下一张",
+        to_result: "See the result" | "查看结果",
+        right: "Right." | "答对了。",
+        wrong: "Not quite." | "不太对。",
+        is_right: "Right" | "正确",
+        is_wrong: "Wrong" | "错误",
+        is_missed: "Missed" | "漏选",
+        is_answer: "The answer" | "正确答案",
+        quoted: "“{text}.”" | "“{text}。”",
+        log: "terms {terms}, from slot {slot}" | "从槽位 {slot} 起，任期依次为 {terms}",
+        misconception: "Your answer fits a common misconception:" | "你的答案符合一个常见的误解：",
+        watch: "Watch the run" | "观看运行",
+        watch_win: "Watch {node} win" | "观看 {node} 当选",
+        watch_lose: "Watch {node} lose" | "观看 {node} 落选",
+        watch_mistake: "Watch a cluster with this mistake" | "观看犯了这个错误的集群",
+        score: "{right} of {count} right" | "{count} 张中答对 {right} 张",
+        rules: "The rules" | "规则",
+        rules_about: "A rule is done after three right answers in a row. Missed rules come back first." | "连续答对三次，一条规则就算掌握了。答错的规则会最先再出现。",
+        all_done: "Every rule is done. Further rounds mix them all." | "所有规则都已掌握。之后的每一轮会混合出题。",
+        done: "Done" | "已掌握",
+        streak: "{count} of 3" | "{count}/3",
+        missed: "Missed last time" | "上次答错了",
+        again: "Another round" | "再来一轮",
+        go_on: "Go on with the course" | "继续学习",
+        for_class: "This link deals other cards to each learner. After the round, they press “Hand in”." | "这个链接会给每位学生发不同的卡片。做完一轮后，他们点“交作业”即可。",
+        broken: "This address holds no round that can be read, so here is a new one." | "这个地址里的那一轮无法读取，所以重新发了一轮。",
+        run_title: "A practice card" | "一张练习卡片",
+        at_card: "This is the state on your card. Play on to see the answer." | "这就是卡片上的状态。继续播放，看看答案。",
+        at_card_with_mistake: "This is the moment on your card, but these servers have a bug: {mistake}. Play on." | "这就是卡片上的那一刻，但这些服务器有一个错误：{mistake}。继续播放。",
+        misconceptions: "Misconceptions, by the number of learners" | "各种误解的人数",
+        other_slip: "A wrong answer without a known misconception" | "答错了，但不属于已知的误解",
+        unfinished: "Only {count} of the cards have an answer." | "只回答了 {count} 张卡片。",
+        other_deck: "This round is from another chapter’s practice." | "这一轮属于另一章的练习卡片。",
+        broken_round: "The round in this link cannot be read. The link may be cut short." | "无法读取链接中的这一轮。链接可能不完整。",
+    }
+}

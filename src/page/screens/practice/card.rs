@@ -1,0 +1,173 @@
+//! One practice card: its state, its choices and, after the answer, the reasons.
+
+use super::lesson_link;
+use crate::page::browser::platform;
+use crate::page::state::model::Shared;
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::values::colored;
+use paxos_engine::node::Value;
+use paxos_presentation::course::practice::{Answer, Card, Choice, Row};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::practice::PracticeWords;
+use paxos_session::scenario::Scenario;
+use paxos_session::views::value_colors::ValueColors;
+use paxos_session::{LinkOptions, Session};
+use yew::prelude::*;
+
+const HEADING: &str = "page-title";
+const FEEDBACK: &str = "practice-feedback";
+
+#[derive(Properties, PartialEq)]
+pub(super) struct CardProps {
+    pub card: Shared<Card>,
+    pub given: Option<Answer>,
+    pub is_last: bool,
+    pub lang: Lang,
+    pub on_answer: Callback<Answer>,
+    pub on_next: Callback<MouseEvent>,
+}
+
+#[component]
+pub(super) fn CardView(props: &CardProps) -> Html {
+    let CardProps { card, given, lang, .. } = props;
+    let words = PracticeWords::of(*lang);
+    let draft = use_state(Answer::default);
+    use_effect_with(given.is_some(), |is_answered| platform::focus(if *is_answered { FEEDBACK } else { HEADING }));
+    let (answer, on_answer) = (*draft, props.on_answer.clone());
+    let can_check = given.is_none() && card.accepts(answer);
+    let onsubmit = Callback::from(move |event: SubmitEvent| {
+        event.prevent_default();
+        if can_check {
+            on_answer.emit(answer);
+        }
+    });
+    let slots = card.facts.iter().map(|row| row.first_slot + row.terms.len()).max().unwrap_or(0);
+    html! {
+        <form class={classes!("practice-card", given.map(|_| "is-answered"))} {onsubmit}>
+            <h2 id={HEADING} tabindex="-1">{with_values(&card.question)}</h2>
+            if !card.facts.is_empty() {
+                <ul class="practice-facts">for row in &card.facts { <li class="practice-row">{row_content(row, slots > 0, Html::default(), *lang)}</li> }</ul>
+            }
+            <div class="practice-choices" role={if card.takes_several { "group" } else { "radiogroup" }} aria-labelledby={HEADING}>
+                {for (0..card.choices.len()).map(|index| choice(props, index, &draft))}
+            </div>
+            if let Some(given) = given {
+                {feedback(card, *given, *lang)}
+                <div class="practice-buttons">
+                    {watch_button(card, *given, *lang)}
+                    <button type="button" class="button primary" onclick={props.on_next.clone()}>
+                        {if props.is_last { words.to_result } else { words.next }}{icon(Icon::Arrow)}
+                    </button>
+                </div>
+            } else {
+                <p class="dim">{card.legend}</p>
+                <div class="practice-buttons"><button type="submit" class="button primary" disabled={!can_check}>{words.check}</button></div>
+            }
+        </form>
+    }
+}
+
+/// The cards' values are named after their colours.
+fn with_values(text: &str) -> Html {
+    let values = text.split(['“', '”']).skip(1).step_by(2).filter_map(|value| Value::new(value).ok());
+    colored(text, &ValueColors::assign(values))
+}
+
+fn row_content(row: &Row, numbers_slots: bool, note: Html, lang: Lang) -> Html {
+    let terms: Vec<_> = row.terms.iter().map(u32::to_string).collect();
+    let name = fill(PracticeWords::of(lang).log, &[("terms", &terms.join(", ")), ("slot", &row.first_slot)]);
+    let entry = |(slot, term): (usize, &u32)| {
+        html! { <b class={format!("term-{}", term % 4)}>{*term}if numbers_slots { <small>{slot}</small> }</b> }
+    };
+    html! {
+        <>
+            if !row.label.is_empty() {
+                <b class="practice-node">{row.label.clone()}</b>{" "}
+            }
+            <span class="practice-text">
+                if !row.text.is_empty() { <span>{with_values(&row.text)}</span> }
+                if !row.terms.is_empty() {
+                    <span class={classes!("practice-log", numbers_slots.then_some("has-slots"))} role="img" aria-label={name}>
+                        for _ in 0..row.first_slot { <i /> }
+                        {for (row.first_slot..).zip(&row.terms).map(entry)}
+                    </span>
+                }
+                {note}
+            </span>
+        </>
+    }
+}
+
+fn choice(props: &CardProps, index: usize, draft: &UseStateHandle<Answer>) -> Html {
+    let CardProps { card, given, lang, .. } = props;
+    let words = PracticeWords::of(*lang);
+    let choice = &card.choices[index];
+    let is_picked = given.unwrap_or(**draft).has(index);
+    let mark = given.and(match (is_picked, choice.is_right, card.takes_several) {
+        (true, true, _) | (false, false, true) => Some(("is-right", words.is_right)),
+        (true, false, _) => Some(("is-wrong", words.is_wrong)),
+        (false, true, true) => Some(("is-wrong", words.is_missed)),
+        (false, true, false) => Some(("is-right", words.is_answer)),
+        (false, false, false) => None,
+    });
+    let next = if card.takes_several { draft.toggled(index) } else { Answer::only(index) };
+    let setter = draft.setter();
+    let reason = html! { if given.is_some() && !choice.reason.is_empty() { <span class="practice-reason">{choice.reason.clone()}</span> } };
+    html! {
+        <label class={classes!("practice-row", mark.map(|(class, _)| class))}>
+            {row_content(&choice.row, false, reason, *lang)}
+            if let Some((_, name)) = mark { {" "}<b class="practice-mark">{name}</b> }
+            <input type={if card.takes_several { "checkbox" } else { "radio" }} name="choice" checked={is_picked} disabled={given.is_some()}
+                onchange={move |_| setter.set(next)} />
+        </label>
+    }
+}
+
+fn feedback(card: &Shared<Card>, given: Answer, lang: Lang) -> Html {
+    let words = PracticeWords::of(lang);
+    let slip = card.slip(given);
+    let dealt = card.clone();
+    let watch_mistake = watches(move || dealt.slip(given)?.mistaken_run(lang));
+    html! {
+        <div id={FEEDBACK} class="practice-feedback" tabindex="-1">
+            <p><b class={if slip.is_some() { "bad" } else { "ok" }}>{if slip.is_some() { words.wrong } else { words.right }}</b>{" "}{with_values(&card.reason)}</p>
+            <p>{card.rule.text(lang)}{" "}{lesson_link(card.rule.lesson(), lang)}</p>
+            if let Some(misconception) = slip.and_then(|choice| choice.misconception) {
+                <p class="practice-note">
+                    {words.misconception}{" "}<b>{fill(words.quoted, &[("text", &misconception.text(lang))])}</b>{" "}
+                    if misconception.lesson() != card.rule.lesson() { {lesson_link(misconception.lesson(), lang)}{" "} }
+                    if slip.is_some_and(Choice::has_mistaken_run) {
+                        <button type="button" class="link-button" onclick={watch_mistake}>{words.watch_mistake}</button>
+                    }
+                </p>
+            }
+        </div>
+    }
+}
+
+/// The run is about the choice that the learner got wrong, or else about the most surprising one.
+fn watch_button(card: &Shared<Card>, given: Answer, lang: Lang) -> Html {
+    let words = PracticeWords::of(lang);
+    let choice = card.subject(given);
+    let text = match (card.takes_several, choice.is_right) {
+        (false, _) => words.watch,
+        (true, true) => words.watch_win,
+        (true, false) => words.watch_lose,
+    };
+    let dealt = card.clone();
+    let onclick = watches(move || Some(dealt.subject(given).run(lang)));
+    html! { <button type="button" class="button" {onclick}>{icon(Icon::Play)}{fill(text, &[("node", &choice.row.label)])}</button> }
+}
+
+/// Opens a run as a link, so that Back returns to the card.
+fn watches(run: impl Fn() -> Option<Scenario> + 'static) -> Callback<MouseEvent> {
+    let link = move || {
+        let mut session = Session::new(run()?);
+        session.play_out();
+        let (_, start, _) = *session.history().captions().first()?;
+        session.seek(start);
+        session.link(LinkOptions { all_branches: false, here: true }).ok()
+    };
+    Callback::from(move |_| link().into_iter().for_each(|link| platform::go_to(&format!("#{link}"))))
+}
