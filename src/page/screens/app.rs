@@ -28,11 +28,13 @@ use crate::page::state::parts::PartSet;
 use crate::page::state::route::{CourseScreen, Screen};
 use crate::page::state::workbench::Picture;
 use crate::page::state::{EditorAction, PageState, PauseReason};
+use crate::page::widgets::icons::{Icon, icon};
 use paxos_presentation::course::Panel;
 use paxos_presentation::drawing::stage::scope::StageScope;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::actions::ToolWords;
 use paxos_presentation::i18n::flow::fixity_sentence;
+use paxos_presentation::i18n::practice::PracticeLink;
 use paxos_presentation::i18n::shell::ShellLabels;
 use paxos_session::edits::Fixity;
 use paxos_session::{Session, part};
@@ -146,12 +148,15 @@ fn stage(regions: &Regions, page: &PageState, arrangement: Arrangement, flow: Op
     let (controller, shown) = (&regions.controller, &page.shown);
     // In an exercise, the flow's own menus have every move.
     let has_menus = arrangement.picture == Picture::Flow && controller.read(is_played_in_flow);
-    let hint = (!page.is_watch_only() && !page.lecture && !has_menus).then(|| hint(controller, page, arrangement));
+    let has_tools = !page.is_watch_only() && !page.lecture && !has_menus && page.card_address().is_none();
+    let hint = has_tools.then(|| hint(controller, page, arrangement));
     // A live cluster has its own words for its end.
     let is_over = page.rest == Some(PauseReason::Over) && !shown.facts.is_live;
     html! {
         <main class="stage-area" aria-label={ShellLabels::of(page.lang).stage}>
-            if page.screen == Screen::Playground {
+            if let Some(address) = page.card_address().filter(|_| page.screen == Screen::Playground) {
+                <div class="run-bar to-card"><a class="button" href={format!("#{address}")}>{icon(Icon::Undo)}{PracticeLink::of(page.lang).back}</a></div>
+            } else if page.screen == Screen::Playground {
                 {run_bar(&HeaderProps::new(controller, page), arrangement)}
             } else if page.screen.level().is_some() {
                 <div class="level-bar">{arrangement.picture_switch(controller, page.lang)}{arrangement.why_button(controller, page.lang)}</div>

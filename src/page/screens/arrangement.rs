@@ -58,12 +58,13 @@ pub fn use_arrangement(controller: &RunController, page: &PageState) -> Arrangem
         return bare.in_course(page);
     }
     let (chosen, shown) = (page.workbench.panels, &page.shown);
-    // The logs show where two runs differ.
-    let opens_log = shown.beside.is_some() || with_protocol!(shown.view.protocol, P => P::OPENS_PANEL);
+    // The logs show where two runs differ, and what a practice card has shown.
+    let is_of_card = page.card_address().is_some();
+    let opens_log = shown.beside.is_some() || is_of_card || with_protocol!(shown.view.protocol, P => P::OPENS_PANEL);
     // With the stage and the flow, those panels would leave the flow too little room.
     let opens_log = opens_log && page.editor.is_none() && !(is_wide && chosen.picture == Some(Picture::Both));
     let log = shown.view.log.is_some() && chosen.log.unwrap_or(opens_log);
-    let needs_room = log || shown.beside.is_some() || page.editor.is_some() || controller.is_exercise();
+    let needs_room = log || is_of_card || shown.beside.is_some() || page.editor.is_some() || controller.is_exercise();
     let is_crowded = shown.view.nodes.len() > MAX_LANES_BELOW_STAGE;
     // A scenario's captions speak of the stage, and only the stage draws sites.
     let needs_stage = shown.facts.captioned || shown.facts.has_sites;

@@ -75,6 +75,8 @@ fn FlowRegion(FlowRegionProps { controller, page, read_only }: &FlowRegionProps)
         move || controller.dispatch(WorkbenchAction::Axis(None))
     });
     let takes_commands = !read_only && page.workbench.greeting.is_none() && !page.screen.is_lesson();
+    // The log hides its chosen row for the same reason: it could answer the question.
+    let hides_choices = page.screen.is_lesson() && page.shown.tour.as_ref().is_some_and(|tour| tour.awaits_answer());
     // A lesson's verdict opens a chain, although the learner cannot ask for one.
     let is_explained = page.screen.is_lesson() && page.workbench.inquiry.chain().is_some() && !page.looks_beside;
     let inquiry = (is_explained || can_ask_why(controller, page)).then(|| page.workbench.inquiry.clone());
@@ -84,7 +86,8 @@ fn FlowRegion(FlowRegionProps { controller, page, read_only }: &FlowRegionProps)
             <FlowPicture key={shown.facts.run} {run} view={shown.view.clone()} lang={page.lang} selection={page.selection.clone()}
                 clock={controller.clock()} {on_request} {takes_commands} is_playing={page.playing} marks_deciders={page.workbench.marks_deciders}
                 tool={page.workbench.tool.unwrap_or_default()} numbered={page.workbench.sender_lines.clone()} {inquiry} {pending_edit}
-                moves={has_moves.then_some(moves)} {invited} hides_cursor={is_exercise && !page.playing && page.screen != Screen::Playground} />
+                moves={has_moves.then_some(moves)} {invited} {hides_choices}
+                hides_cursor={is_exercise && !page.playing && page.screen != Screen::Playground} />
         </section>
     }
 }

@@ -391,6 +391,11 @@ impl PageState {
         self.screen.narrated().is_some() || self.shown.is_detour()
     }
 
+    /// Returns the fragment of the practice card whose run is open.
+    pub(crate) fn card_address(&self) -> Option<&str> {
+        self.workbench.card.as_ref().filter(|(run, _)| *run == self.shown.facts.run).map(|(_, address)| &**address)
+    }
+
     /// A lesson's question hides the quorums, because no server can see them and the learner has to reason as the
     /// servers do.
     pub fn stage_scope(&self) -> StageScope {

@@ -68,6 +68,8 @@ pub struct Workbench {
     pub greeting: Option<Rc<[Command]>>,
     /// The id of the last run that opened from a link without moves, such as one from the command line.
     pub linked_run: Option<u32>,
+    /// The id of the last run that a practice card has opened, and the card's fragment.
+    pub card: Option<(u32, Rc<str>)>,
     pub pending_edit: Option<PendingEdit>,
     pub inquiry: Inquiry,
 }

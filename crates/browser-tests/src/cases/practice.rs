@@ -70,6 +70,8 @@ async fn a_wrong_answer_is_watched_and_back_returns_to_its_card(fixture: Fixture
     page.click("button", "Watch a cluster with this mistake").await?;
     page.says("these servers have a bug: promises not on disk").await?;
     page.back().await?;
+    page.click("button", "Watch the run").await?;
+    page.click("link", "Back to the card").await?;
     page.says("A restart cancels a promise.").await?;
     page.goto(&fixture.site.url("index.html#course/practice-1/r1.2.cab")).await?;
     page.says("so here is a new one").await?;

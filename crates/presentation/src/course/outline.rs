@@ -139,10 +139,10 @@ pub(super) const COMPARISON: Chapter = Chapter {
             | "领导者不断往回退，直到跟随者的日志与自己的相符；跟随者再删除冲突的条目及其后的所有条目。";
         "who-may-lead", "election restriction" | "选举限制", panels: [Transport], path_step: None,
             "Unlike in Multi-Paxos, a Raft server needs every committed entry to win. As leader, it counts copies only for entries of its own term; older ones commit with them."
-            | "与 Multi-Paxos 不同，Raft 的服务器要有全部已提交的条目才能当选。当选后，它只对本任期的条目靠数副本来提交，更早的条目随之提交。";
+            | "与 Multi-Paxos 不同，Raft 的服务器要有全部已提交的条目才能当选。当选后，它只对本任期的条目凭副本数量提交，更早的条目随之提交。";
         "three-copies", "Figure 8" | "Raft 论文图 8", panels: [Transport, Diagram], path_step: None,
             "A Raft leader counts copies only for entries of its own term; older ones commit with them. Until it commits, even an entry on a majority can be overwritten."
-            | "Raft 的领导者只对本任期的条目靠数副本来提交，更早的条目随之提交。条目在提交之前，即使已复制到多数派，仍可能被覆盖。";
+            | "Raft 的领导者只对本任期的条目凭副本数量提交，更早的条目随之提交。条目在提交之前，即使已复制到多数派，仍可能被覆盖。";
         "old-command", "commit rule" | "提交规则", panels: [Transport, Why, Diagram], path_step: None,
             "To make an old command safe, Multi-Paxos votes for it again. Raft commits a new entry after it."
             | "要保住一条旧命令，Multi-Paxos 会为它重新投票，Raft 则在它后面提交一个新条目。";

@@ -136,7 +136,7 @@ catalogue! {
         stores_no_op: "{node} stores a no-op of {reign}." | "{node} 存下 {reign} 的一个空操作。",
         discards: "{node} must discard “{value}” to match its leader’s log." | "为了与领导者的日志一致，{node} 必须丢掉“{value}”。",
         installs: "{node} installs a snapshot." | "{node} 安装了一份快照。",
-        cannot_commit: "A majority has “{value}”, but copies cannot commit an older term’s entry." | "多数派已有“{value}”，但旧任期的条目不能靠数副本来提交。",
+        cannot_commit: "A majority has “{value}”, but copies cannot commit an older term’s entry." | "多数派已有“{value}”，但旧任期的条目不能凭副本数量提交。",
         grants_despite: "{node} has “{value}”, yet votes for {candidate}, whose last term is later." | "{node} 有“{value}”，却投给了 {candidate}，因为后者最后的任期更新。",
         leads_without: "{node} lacks “{value}”, and wins {reign}." | "{node} 没有“{value}”，却赢得了 {reign}。",
         inherits: "The new leader {node} keeps “{value}”, which was proposed earlier." | "新的领导者 {node} 保留了先前提议的“{value}”。",
@@ -206,7 +206,7 @@ catalogue! {
         duel: "A promise to a higher ballot blocks the lower ones, so rivals can keep cancelling each other."
             | "对更高编号的承诺会挡住较低的编号，所以对手们可能一直互相打断。",
         own_term: "A leader counts copies only for entries of its own term. Older ones commit with them."
-            | "领导者只对本任期的条目靠数副本来提交，更早的条目随之提交。",
+            | "领导者只对本任期的条目凭副本数量提交，更早的条目随之提交。",
         newest_log: "A voter refuses a candidate with an older log. It compares the last terms first, and then the lengths."
             | "投票者拒绝日志较旧的候选者：先比较最后的任期，再比较长度。",
         one_vote: "Each server votes once in a term, for the first suitable candidate that asks." | "每台服务器在一个任期里只投一票，投给最先来请求的合格候选者。",

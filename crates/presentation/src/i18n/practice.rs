@@ -5,15 +5,16 @@ use super::fill::catalogue;
 catalogue! {
     /// What the course needs. The rest loads with a round.
     pub struct PracticeLink {
-        practice: "Practice" | "练习卡片",
-        start: "Practise with five cards" | "练习五张卡片",
+        practice: "Practice" | "自测",
+        start: "Practice with five cards" | "做五张自测卡片",
+        back: "Back to the card" | "回到卡片",
         about: "Each card shows a state from a real run, and asks what follows. Every round has new ones." | "每张卡片给出一次真实运行中的某个状态，问接下来会怎样。每轮的卡片都不一样。",
     }
 }
 
 catalogue! {
     pub struct PracticeWords {
-        title: "Practice: {protocol}" | "练习卡片：{protocol}",
+        title: "Practice: {protocol}" | "自测：{protocol}",
         card: "Card {number} of {count}" | "第 {number} 张，共 {count} 张",
         check: "Check" | "检查",
         next: "Next" | "下一张",
@@ -42,13 +43,13 @@ catalogue! {
         go_on: "Go on with the course" | "继续学习",
         for_class: "This link deals other cards to each learner. After the round, they press “Hand in”." | "这个链接会给每位学生发不同的卡片。做完一轮后，他们点“交作业”即可。",
         broken: "This address holds no round that can be read, so here is a new one." | "这个地址里的那一轮无法读取，所以重新发了一轮。",
-        run_title: "A practice card" | "一张练习卡片",
+        run_title: "A practice card" | "一张自测卡片",
         at_card: "This is the state on your card. Play on to see the answer." | "这就是卡片上的状态。继续播放，看看答案。",
-        at_card_with_mistake: "This is the moment on your card, but these servers have a bug: {mistake}. Play on." | "这就是卡片上的那一刻，但这些服务器有一个错误：{mistake}。继续播放。",
+        at_card_with_mistake: "This is the moment on your card, but these servers have a bug: {mistake}. Play on." | "这就是卡片上的那一刻，只是这些服务器的实现有错：{mistake}。继续播放。",
         misconceptions: "Misconceptions, by the number of learners" | "各种误解的人数",
         other_slip: "A wrong answer without a known misconception" | "答错了，但不属于已知的误解",
         unfinished: "Only {count} of the cards have an answer." | "只回答了 {count} 张卡片。",
-        other_deck: "This round is from another chapter’s practice." | "这一轮属于另一章的练习卡片。",
+        other_deck: "This round is from another chapter’s practice." | "这一轮属于另一章的自测。",
         broken_round: "The round in this link cannot be read. The link may be cut short." | "无法读取链接中的这一轮。链接可能不完整。",
     }
 }

@@ -42,7 +42,9 @@ pub enum ExtendedProblem {
         other: &'static str,
     },
     /// A puzzle has the setting `manual` or `beside`.
+    #[doc(hidden)]
     PuzzleWithoutFlow,
+    #[doc(hidden)]
     PuzzleAfterQuestion,
 }
 

@@ -152,6 +152,8 @@ pub(crate) struct FlowProps {
     pub moves: Option<Callback<(Selection, u64), Vec<Move>>>,
     #[prop_or_default]
     pub hides_cursor: bool,
+    #[prop_or_default]
+    pub hides_choices: bool,
     /// The command that a `prompt` leaves to the learner.
     #[prop_or_default]
     pub invited: Option<Command>,

@@ -144,9 +144,9 @@ fn stop_content(props: &NarratorProps) -> Html {
                         if tour.awaited_move().is_some() { <p class="your-move">{QuestionWords::of(lang).tap_to_move}</p> }
                     </>
                 },
-                (StopKind::Verdict(question), _) => {
-                    verdict(controller, lang, tour, question, caption.map(|it| html! { <>{paragraph(it)}{props.chain.clone()}</> }))
-                }
+                (StopKind::Verdict(question), _) => html! {
+                    <>{verdict(controller, lang, tour, question, caption.map(paragraph))}{props.chain.clone()}</>
+                },
                 (StopKind::End, Some(ending)) => ending.content.clone(),
                 (StopKind::End, None) if page.editor.is_some() => html! { <p class="dim">{EditorWords::of(lang).score_here}</p> },
                 (StopKind::End, None) => score(controller, lang, tour),

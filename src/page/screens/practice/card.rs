@@ -2,6 +2,8 @@
 
 use super::lesson_link;
 use crate::page::browser::platform;
+use crate::page::effects::RunController;
+use crate::page::state::RunAction;
 use crate::page::state::model::Shared;
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::values::colored;
@@ -10,9 +12,9 @@ use paxos_presentation::course::practice::{Answer, Card, Choice, Row};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::practice::PracticeWords;
+use paxos_session::Session;
 use paxos_session::scenario::Scenario;
 use paxos_session::views::value_colors::ValueColors;
-use paxos_session::{LinkOptions, Session};
 use yew::prelude::*;
 
 const HEADING: &str = "page-title";
@@ -20,6 +22,7 @@ const FEEDBACK: &str = "practice-feedback";
 
 #[derive(Properties, PartialEq)]
 pub(super) struct CardProps {
+    pub controller: RunController,
     pub card: Shared<Card>,
     pub given: Option<Answer>,
     pub is_last: bool,
@@ -53,9 +56,9 @@ pub(super) fn CardView(props: &CardProps) -> Html {
                 {for (0..card.choices.len()).map(|index| choice(props, index, &draft))}
             </div>
             if let Some(given) = given {
-                {feedback(card, *given, *lang)}
+                {feedback(props, *given)}
                 <div class="practice-buttons">
-                    {watch_button(card, *given, *lang)}
+                    {watch_button(props, *given)}
                     <button type="button" class="button primary" onclick={props.on_next.clone()}>
                         {if props.is_last { words.to_result } else { words.next }}{icon(Icon::Arrow)}
                     </button>
@@ -124,11 +127,12 @@ fn choice(props: &CardProps, index: usize, draft: &UseStateHandle<Answer>) -> Ht
     }
 }
 
-fn feedback(card: &Shared<Card>, given: Answer, lang: Lang) -> Html {
+fn feedback(props: &CardProps, given: Answer) -> Html {
+    let CardProps { ref controller, ref card, lang, .. } = *props;
     let words = PracticeWords::of(lang);
     let slip = card.slip(given);
     let dealt = card.clone();
-    let watch_mistake = watches(move || dealt.slip(given)?.mistaken_run(lang));
+    let watch_mistake = watches(controller, move || dealt.slip(given)?.mistaken_run(lang));
     html! {
         <div id={FEEDBACK} class="practice-feedback" tabindex="-1">
             <p><b class={if slip.is_some() { "bad" } else { "ok" }}>{if slip.is_some() { words.wrong } else { words.right }}</b>{" "}{with_values(&card.reason)}</p>
@@ -147,7 +151,8 @@ fn feedback(card: &Shared<Card>, given: Answer, lang: Lang) -> Html {
 }
 
 /// The run is about the choice that the learner got wrong, or else about the most surprising one.
-fn watch_button(card: &Shared<Card>, given: Answer, lang: Lang) -> Html {
+fn watch_button(props: &CardProps, given: Answer) -> Html {
+    let CardProps { ref controller, ref card, lang, .. } = *props;
     let words = PracticeWords::of(lang);
     let choice = card.subject(given);
     let text = match (card.takes_several, choice.is_right) {
@@ -156,18 +161,17 @@ fn watch_button(card: &Shared<Card>, given: Answer, lang: Lang) -> Html {
         (true, false) => words.watch_lose,
     };
     let dealt = card.clone();
-    let onclick = watches(move || Some(dealt.subject(given).run(lang)));
+    let onclick = watches(controller, move || Some(dealt.subject(given).run(lang)));
     html! { <button type="button" class="button" {onclick}>{icon(Icon::Play)}{fill(text, &[("node", &choice.row.label)])}</button> }
 }
 
-/// Opens a run as a link, so that Back returns to the card.
-fn watches(run: impl Fn() -> Option<Scenario> + 'static) -> Callback<MouseEvent> {
-    let link = move || {
-        let mut session = Session::new(run()?);
+/// Opens a run at its first caption, which stands at the card's state.
+fn watches(controller: &RunController, run: impl Fn() -> Option<Scenario> + 'static) -> Callback<MouseEvent> {
+    controller.callback(move |controller| {
+        let Some(mut session) = run().map(Session::new) else { return };
         session.play_out();
-        let (_, start, _) = *session.history().captions().first()?;
-        session.seek(start);
-        session.link(LinkOptions { all_branches: false, here: true }).ok()
-    };
-    Callback::from(move |_| link().into_iter().for_each(|link| platform::go_to(&format!("#{link}"))))
+        let start = session.history().captions().first().map(|(_, moment, _)| *moment);
+        session.seek(start.unwrap_or_default());
+        controller.dispatch(RunAction::OpenFromCard(Box::new(session)));
+    })
 }

@@ -105,7 +105,8 @@ impl Component for Practice {
                     }
                     if let Some(card) = self.cards.get(at) {
                         {for [html! {
-                            <CardView key={format!("{at} {}", self.round.seed())} card={card.clone()} given={self.round.answers.get(at).copied()}
+                            <CardView key={format!("{at} {}", self.round.seed())} controller={controller.clone()} card={card.clone()}
+                                given={self.round.answers.get(at).copied()}
                                 is_last={at + 1 == CARDS_IN_ROUND} lang={*lang} on_answer={link.callback(Message::Answer)}
                                 on_next={link.callback(move |_| Message::Show(at + 1))} />
                         }]}

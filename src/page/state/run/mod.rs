@@ -39,6 +39,8 @@ pub enum RunAction {
     OpenScenario(Box<Scenario>),
     /// Like [`Self::Open`], for a built-in scenario. It joins the saved runs only once the user changes it.
     OpenExample(Box<Scenario>),
+    /// Opens the run of a practice card, and offers the way back to that card.
+    OpenFromCard(Box<Session>),
     /// Like [`Self::Open`], for a run from the list of saved runs.
     OpenSaved(SavedRun),
     /// Like [`Self::Open`], for pasted or dropped text.
@@ -144,6 +146,12 @@ impl AppState {
                 // The menu has just said what opens, and a live cluster that the user has left is in *More*.
                 self.page.notice.take_if(|_| self.page.shown.facts.is_live);
                 self.run_if_live();
+            }
+            RunAction::OpenFromCard(session) => {
+                let address = self.route.entry.link.as_deref().map(Rc::from);
+                self.open_unchanged(*session);
+                self.page.notice = None;
+                self.page.workbench.card = address.map(|address| (self.run.id, address));
             }
             RunAction::OpenSaved(saved) => self.open_saved(&saved),
             RunAction::Import(import) => {

@@ -264,7 +264,7 @@ const LEVELS: &[Level] = levels![
         ];
     "level-17-figure-8", lesson: "old-command", start: "function tryToCommit(",
         takeaway: "Count copies only for an entry of your own term."
-            | "只有本任期的条目，才能靠数副本来提交。",
+            | "只有本任期的条目，才能凭副本数量提交。",
         hints: [
             "Compare the term of the lost entry with the term of the leader that commits it. Why can its rival still win an election?"
             | "对比丢失的条目的任期和提交它的领导者的任期。为什么对手仍然能当选？",

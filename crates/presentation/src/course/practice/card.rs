@@ -20,7 +20,7 @@ pub struct Card {
     pub takes_several: bool,
     /// How to read the card.
     pub legend: &'static str,
-    /// Why the answer is right. A card that takes several choices has a reason for each instead.
+    /// Why the answer is right. A card that takes several choices also has a reason for each.
     pub reason: String,
 }
 

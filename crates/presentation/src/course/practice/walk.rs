@@ -16,6 +16,8 @@ pub(super) struct Walk<P: ScenarioProtocol> {
     mistake: Option<Variant>,
     simulation: Simulation<P>,
     entries: Vec<ScriptEntry>,
+    /// Each message, with the index of the entry that has sent it.
+    origins: Vec<(MessageName, usize)>,
     /// The effects of the last command.
     effects: Vec<Effect<P>>,
 }
@@ -26,7 +28,7 @@ impl<P: ScenarioProtocol> Walk<P> {
         let mut settings = parse(head).expect("the settings of a walk").settings;
         settings.variants = settings.variants.with_mistakes(mistake);
         let simulation = Simulation::new(P::config(&settings), Arc::new(settings.setup()));
-        Self { head, mistake, simulation, entries: Vec::new(), effects: Vec::new() }
+        Self { head, mistake, simulation, entries: Vec::new(), origins: Vec::new(), effects: Vec::new() }
     }
 
     pub fn world(&self) -> &World<P> {
@@ -76,6 +78,8 @@ impl<P: ScenarioProtocol> Walk<P> {
     pub fn run(&mut self, command: Command) -> Option<()> {
         self.entries.push(ScriptEntry { at: None, act: ScriptAction::Command(command) });
         let Advance::Event(event) = self.simulation.advance(&self.entries, Moment::END)? else { return None };
+        let sent = event.sent.iter().filter_map(|number| self.simulation.flights().get(number));
+        self.origins.extend(sent.map(|flight| (flight.name, self.entries.len() - 1)));
         self.effects = event.performed.into_iter().map(|performed| performed.effect).collect();
         (!matches!(event.what, SimEventKind::Impossible(..))).then_some(())
     }
@@ -116,13 +120,19 @@ impl<P: ScenarioProtocol> Walk<P> {
         })
     }
 
-    /// Films the way from this walk to a `later` state of it. The messages that play no part any more are dropped
-    /// first, so that they don't crowd the stage.
+    /// Films the way from this walk to a `later` state of it. A message that plays no part is dropped as soon as it
+    /// is sent, so that it doesn't crowd the stage.
     pub fn film(&self, later: &Self, outcome: String, expectation: String) -> Film {
         let ending: Vec<_> = later.commands().skip(self.entries.len()).cloned().collect();
         let is_needed = |name: &MessageName| ending.contains(&Command::Deliver { message: *name, crash_after: None });
-        let drops = self.flights().map(|flight| flight.name).filter(|name| !is_needed(name)).map(Command::Drop);
-        let history = self.commands().cloned().chain(drops).collect();
+        let idle: Vec<_> = self.flights().map(|flight| flight.name).filter(|name| !is_needed(name)).collect();
+        let last = self.entries.len() - 1;
+        let origin = |name: &MessageName| self.origins.iter().find(|(sent, _)| sent == name).map_or(last, |it| it.1);
+        let mut history = Vec::new();
+        for (index, command) in self.commands().enumerate() {
+            history.push(command.clone());
+            history.extend(idle.iter().filter(|name| origin(name) == index).copied().map(Command::Drop));
+        }
         Film { head: self.head, mistake: self.mistake, history, ending, outcome, expectation }
     }
 }

@@ -47,6 +47,8 @@ pub struct ChartOptions {
     pub end_tick: u64,
     /// Whether the picture must not tell what becomes of the messages that are in flight at its end.
     pub hides_rest: bool,
+    /// Whether the picture must not tell what is chosen or committed, which no server can see.
+    pub hides_choices: bool,
     /// The ticks in which routine messages are drawn in full.
     pub unfolded: Vec<Range<u64>>,
     pub story: Vec<StoryLabel>,
@@ -70,6 +72,7 @@ impl ChartOptions {
             events,
             end_tick: 0,
             hides_rest: false,
+            hides_choices: false,
             unfolded: Vec::new(),
             story: Vec::new(),
             has_grips: false,
@@ -185,6 +188,7 @@ impl Chart {
         let mut chosen = Vec::new();
         let outcomes =
             (1..).zip(&events).flat_map(|(step, event)| chart.outcomes_of(history, step, event, &mut chosen));
+        let outcomes = outcomes.filter(|_| !options.hides_choices);
         // Earlier labels get the room, so the story goes first.
         chart.outcomes = options.story.iter().filter_map(|it| chart.story_step(it)).chain(outcomes).collect();
         chart.pins = commands.iter().filter_map(|command| chart.pin(command, &events, options)).collect();

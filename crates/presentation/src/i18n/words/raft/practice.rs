@@ -5,7 +5,7 @@ use crate::i18n::fill::catalogue;
 catalogue! {
     pub(crate) struct RaftPracticeWords {
         last_term: "Voters compare the last entry’s term first. Length only breaks a tie." | "投票者先比较最后一个条目的任期，任期相同时才看长度。",
-        log_length: "If two logs end in the same term, the longer one is newer." | "两份日志的最后任期相同时，较长的那份更新。",
+        log_length: "If two logs end in the same term, the longer one is newer." | "两份日志的最后任期相同时，较长的那份较新。",
         enough_votes: "A winner’s log need not be the newest. It must be as new as those of a majority." | "当选者的日志不必是最新的，只要不比某个多数派的旧。",
         old_term: "A server rejects an append from a term below its own." | "追加请求的任期低于服务器自己的任期，就会被拒绝。",
         consistency_check: "A follower rejects an append unless it has the entry before it, with the same term." | "跟随者必须有前一个条目，而且任期相同，否则就拒绝追加请求。",
@@ -21,6 +21,7 @@ catalogue! {
         always_deletes: "Every append deletes what comes after it" | "每个追加请求都会删除它之后的条目",
         election_question: "Here are five Raft logs. Pick every server that could win the next election." | "下面是五份 Raft 日志。选出所有可能赢得下一次选举的服务器。",
         election_legend: "Each box is an entry, and its number is its term. A winner needs three votes, counting its own." | "每个方格是一个条目，数字是它的任期。当选需要三票，自己的一票也算。",
+        election_reason: "A server can win if at least two other logs are no newer than its own." | "只要另有至少两份日志不比它的新，这台服务器就可能当选。",
         all_vote: "Could win. All would vote for it." | "可能当选。所有服务器都会投给它。",
         some_vote: "Could win. {nodes} would vote for it." | "可能当选。{nodes} 会投给它。",
         few_vote: "Can’t win. Only {nodes} would vote for it." | "无法当选。只有 {nodes} 会投给它。",

@@ -10,7 +10,7 @@ catalogue! {
         vote_again: "An acceptor votes in any ballot that is not below its promise, even for another value." | "只要编号不低于已作出的承诺，接受者就会投票，哪怕是另一个值。",
         adopt: "A proposer may send its own value only if no promise reports a vote." | "只有所有承诺都没有报告投票时，提案者才能提出自己的值。",
         highest_ballot: "A proposer adopts the value of the highest reported ballot." | "提案者沿用报告中编号最高的那一票的值。",
-        count_promises: "A proposer needs promises for its current ballot, from a majority of different servers." | "提案者需要多数派中各台不同的服务器对当前编号作出承诺。",
+        count_promises: "A proposer needs promises for its current ballot, from a majority of different servers." | "提案者需要多数派的承诺：每台服务器只算一次，而且必须针对当前的编号。",
         promises_any: "An acceptor promises any ballot" | "接受者会向任何编号作出承诺",
         votes_any: "A promise doesn’t bind an acceptor’s vote" | "承诺约束不了接受者的投票",
         forgets_promise: "A restart cancels a promise" | "重启会取消承诺",

@@ -72,7 +72,7 @@ fn deal(rule: &'static Rule, dice: &mut SeededRng, lang: Lang, test: Test) -> Op
         choices: walk.servers().into_iter().map(choice).collect::<Option<_>>()?,
         takes_several: true,
         legend: words.election_legend,
-        reason: String::new(),
+        reason: words.election_reason.to_owned(),
     })
 }
 
