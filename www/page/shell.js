@@ -97,9 +97,25 @@
     }
   }
 
+  /** The arrows' targets overlap, so the nearest arrow takes a click. @param {MouseEvent} event */
+  function dropNearest(event) {
+    /** @param {SVGLineElement} line */
+    const distance = (line) => {
+      const length = line.getTotalLength();
+      const at = (/** @type {number} */ step) => line.getPointAtLength((length * step) / 40).matrixTransform(line.getScreenCTM() ?? undefined);
+      return Math.min(...Array.from({ length: 41 }, (_, step) => Math.hypot(at(step).x - event.clientX, at(step).y - event.clientY)));
+    };
+    const lines = [...document.querySelectorAll("line")].filter((line) => line.matches(".teaser line + line"));
+    const [nearest] = lines.map((line) => ({ line, away: distance(line) })).sort((one, other) => one.away - other.away);
+    event.preventDefault();
+    cross(nearest.line);
+    location.hash = nearest.line.parentElement?.getAttribute("href") ?? "";
+  }
+
   /** @param {MouseEvent} event */
-  function choose({ target }) {
-    if (target instanceof Element && target.matches(".teaser line")) cross(target);
+  function choose(event) {
+    const { target } = event;
+    if (target instanceof Element && target.matches(".teaser line")) dropNearest(event);
     const button = target instanceof Element && target.closest("#paxos-welcome button");
     if (!(button instanceof HTMLButtonElement)) return;
     if (button.lang) {

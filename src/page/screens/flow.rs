@@ -122,7 +122,7 @@ fn horizon(controller: &RunController, page: &PageState) -> Option<Moment> {
     let DisplayedRun { tour, view, .. } = &*page.shown;
     let question = tour.as_ref().and_then(|tour| Some(tour.stops[tour.first_open_question()?].rest));
     let greeting = page.workbench.greeting.as_ref().filter(|_| view.next_tick.is_some()).map(|_| view.moment);
-    let prompt = tour.as_ref().and_then(|tour| tour.next_move()).map(|stop| stop.rest);
+    let prompt = tour.as_ref().filter(|_| page.editor.is_none()).and_then(|tour| Some(tour.next_move()?.rest));
     let exercise = (controller.is_exercise() && !controller.read(is_played_in_flow)).then_some(view.frontier);
     [question, prompt, exercise, greeting, page.stretch.end].into_iter().flatten().min()
 }

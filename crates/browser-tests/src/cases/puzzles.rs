@@ -35,7 +35,7 @@ async fn open(fixture: &Fixture, wanted: &Preferences, address: &str) -> Result<
 pub async fn teaser_arrow(page: &Page, name: &str) -> Result<Point> {
     let script = format!(
         "const line = document.querySelector('.teaser a[href$={name}] line');
-         const at = line?.getPointAtLength(line.getTotalLength() * 0.7).matrixTransform(line.getScreenCTM());
+         const at = line?.getPointAtLength(line.getTotalLength() * 0.4).matrixTransform(line.getScreenCTM());
          return at && [Math.round(at.x), Math.round(at.y)]"
     );
     Ok(serde_json::from_value(page.until("the first puzzle is drawn", &script).await?)?)

@@ -317,7 +317,8 @@ fn lit_chain(props: &FlowProps, layout: &Layout) -> Html {
 #[hook]
 fn use_chain_in_sight(props: &FlowProps, layout: &Shared<Layout>, viewport: &Viewport) {
     let pointed = props.inquiry.as_ref().and_then(|inquiry| inquiry.pointed);
-    let is_about_edit = props.inquiry.as_ref().is_some_and(|inquiry| inquiry.consequence().is_some());
+    let is_about_edit =
+        props.board.is_some() || props.inquiry.as_ref().is_some_and(|inquiry| inquiry.consequence().is_some());
     let chain = props.chain().cloned();
     let revealed = use_mut_ref(|| None);
     let viewport = viewport.clone();
