@@ -1,5 +1,6 @@
 //! Practice cards. The textbook's rules are written out again here, and read nothing but the card's English.
 
+use crate::common::long::usual_or_long;
 use paxos_presentation::course::chapters;
 use paxos_presentation::course::practice::{
     Answer, CARDS_IN_ROUND, Card, Deck, Round, Row, Rule, STREAK_TO_FINISH, Standing, decks,
@@ -170,12 +171,7 @@ const KINDS: [(&[&str], Oracle, usize); 4] = [
 fn the_answer_follows_from_the_card_and_happens_in_its_run() {
     let tested: BTreeSet<_> = KINDS.iter().flat_map(|(rules, ..)| *rules).copied().collect();
     assert_eq!(tested, decks().flat_map(|deck| deck.rules).map(|rule| rule.id).collect());
-    KINDS.into_iter().for_each(|(rules, oracle, kinds)| check_cards(100, rules, oracle, kinds));
-}
-
-#[test]
-fn a_thousand_cards_of_each_kind_are_right() {
-    KINDS.into_iter().for_each(|(rules, oracle, kinds)| check_cards(1_000, rules, oracle, kinds));
+    KINDS.into_iter().for_each(|(rules, oracle, kinds)| check_cards(usual_or_long(100, 1_000), rules, oracle, kinds));
 }
 
 #[test]

@@ -151,7 +151,7 @@ fn bundle(folder: &Path) -> Result<String> {
 /// Moves each imported style sheet into those that import it.
 fn inline_imports(folder: &Path) -> Result<()> {
     let mut imported = std::collections::BTreeSet::new();
-    for sheet in ["style.css", "rest.css", "data.css"].map(|name| folder.join(name)) {
+    for sheet in ["style.css", "rest.css", "tools.css", "data.css"].map(|name| folder.join(name)) {
         let mut inlined = String::new();
         for line in files::read_text(&sheet)?.lines() {
             let file =
