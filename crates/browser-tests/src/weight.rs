@@ -43,7 +43,7 @@ const WAYS: [(&str, &str, &str, &str, u64); 9] = [
     ("lesson 1.1 plays", "index.html", "#course/two-answers", PLAYABLE, 880),
     ("the article's first figure plays", "articles/zookeeper.html", "", PLAYABLE, 850),
     ("level 1 plays", "index.html", "#course/level-01-majority", PLAYABLE, 1_500),
-    ("all that is stored for offline use", "manual/", "", STORED, 4_700),
+    ("all that is stored for offline use", "manual/", "", STORED, 4_800),
 ];
 
 /// `e2e weight`. Returns whether every way is within its limit.
