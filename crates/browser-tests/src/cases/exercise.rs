@@ -68,6 +68,7 @@ async fn an_exercise_is_solved_by_hand_and_handed_in(fixture: Fixture) -> Result
 
 async fn the_blank_disk_is_won_and_passed_on(fixture: Fixture) -> Result<()> {
     let page = fixture.blank(&Default::default()).await?;
+    page.goto(&fixture.site.url("index.html")).await?;
     page.goto(&fixture.site.url("index.html#course/puzzle")).await?;
     command_node(&page, "n2", "Wipe its disk").await?;
     page.says("This is a dead end. You spent your wipe on n2").await?;

@@ -161,7 +161,8 @@ async fn the_course_draws_with_only_its_own_parts(fixture: Fixture) -> Result<()
     let saving = format!("Object.defineProperty(navigator, 'connection', {{ value: {{ saveData: true }} }});{boot}");
     fixture.site.fail("boot.js", Fault::Other(saving.into_bytes()));
     let page = fixture.open("index.html#course").await?;
-    let links = "return [...new Set([...document.querySelectorAll('a[href^=\"#course/\"]')].map((link) => link.hash))]";
+    let links =
+        "return [...new Set([...document.querySelectorAll('.app a[href^=\"#course/\"]')].map((link) => link.hash))]";
     let places: Vec<String> = serde_json::from_value(page.script(links, vec![]).await?)?;
     ensure!(places.len() > 50, "the contents list only {places:?}");
     for (index, place) in places.iter().enumerate() {

@@ -16,10 +16,10 @@ const HIDDEN: &str = "const all = (selector) => [...document.querySelectorAll(se
     const floor = document.querySelector('.narrator')?.getBoundingClientRect().top ?? innerHeight;
     const isOutside = (limit) => (it) => it.getBoundingClientRect().top < 0 || it.getBoundingClientRect().bottom > limit + 1;
     return [
-        ...all('.stage, .subject, .log, .trees').filter(isOutside(floor)),
+        ...all('.stage, .flow, .subject, .log, .trees').filter(isOutside(floor)),
         ...all('.question, .narrator button, .exercise button').filter(isOutside(innerHeight)),
         ...all('.narrator-text, .log, .trees').filter((it) => it.scrollHeight > it.clientHeight + 2),
-    ].map((it) => it.className).join() || (all('.stage').length ? 'none' : 'the stage')";
+    ].map((it) => it.className).join() || (all('.stage, .flow').length ? 'none' : 'the picture')";
 
 async fn every_question_fits_a_small_phone_with_its_picture(fixture: Fixture) -> Result<()> {
     ensure!(fixture.engine == Engine::Chromium, Ignored("only Chromium's driver can emulate touch"));
