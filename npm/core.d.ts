@@ -16,8 +16,12 @@ export interface Description {
   strip: string;
   /** The heading of the stills. */
   summary: string;
+  /** What a reader is told if the figure's script does not come. */
+  unplayed: string;
   /** The name of each caption, or "" for one without. */
   names: string[];
   problems: [line: number, text: string][];
+  /** The wrong values of options. */
+  warnings: string[];
 }
 export function describeFigure(scenario: string, attributes: string): Description;

@@ -15,6 +15,8 @@ if (!packages) throw new Error("Usage: node npm/pack.js SITE FOLDER PACKAGES");
 const SCRIPTS = "blocks boot chaos-pool chaos-worker checker checking download embed frame loader printer printout rescue shell unpack";
 const SHEETS = "boot frame panic practice rest style tools";
 
+const PLUGINS = ["remark", "markdown-it", "hexo", "eleventy"];
+
 /** Replaces `old`, which must occur exactly once. @param {string} text @param {string} old @param {string} now */
 function replaced(text, old, now) {
   if (text.split(old).length !== 2) throw new Error(`\`${old}\` is to be there exactly once`);
@@ -63,12 +65,13 @@ async function bundleEntryPoints(list) {
   const setup = (/** @type {any} */ build) => {
     build.onResolve({ filter: /^\.\.\/(core|start)\.js$|^\.\/files\// }, (/** @type {any} */ { path }) => ({ path: path.replace("../", "./"), external: true }));
     build.onResolve({ filter: /\/files\.js$/ }, () => ({ path: "files", namespace: "list" }));
+    build.onLoad({ filter: /\.css$/ }, (/** @type {any} */ { path }) => ({ contents: build.esbuild.transformSync(read(path), { loader: "css", minify: true }).code, loader: "text" }));
     build.onLoad({ filter: /./, namespace: "list" }, () => ({ contents: list }));
   };
   const { build } = installed("esbuild");
   const shared = { bundle: true, format: "esm", target: "es2022", outdir: folder, nodePaths: [packages], plugins: [{ name: "package", setup }] };
   await build({ ...shared, entryPoints: ["npm/figure/element.js"], minify: true });
-  await build({ ...shared, entryPoints: ["remark", "markdown-it", "command"].map((name) => `npm/build/${name}.js`), platform: "node", minifyWhitespace: true });
+  await build({ ...shared, entryPoints: [...PLUGINS, "command"].map((name) => `npm/build/${name}.js`), platform: "node", minifyWhitespace: true, splitting: true, chunkNames: "[name]-[hash]" });
 }
 
 rmSync(folder, { recursive: true, force: true });
@@ -80,7 +83,7 @@ const [, version] = /^version = "(.*)"$/m.exec(read("Cargo.toml")) ?? [];
 const { name, ...rest } = JSON.parse(read("npm/package.json"));
 put("package.json", `${JSON.stringify({ name, version, ...rest }, null, 2)}\n`);
 
-const copies = ["www/page/streams.js", "www/api/picture.js", "www/api/playground.js", "www/api/script.d.ts", "npm/types/remark.d.ts", "npm/types/markdown-it.d.ts"];
+const copies = ["www/page/streams.js", "www/api/picture.js", "www/api/playground.js", "www/api/script.d.ts", "npm/hosts/mdx.js", "npm/hosts/mdx-client.js", ...PLUGINS.map((name) => `npm/types/${name}.d.ts`)];
 for (const file of [...copies, "npm/README.md", "www/THIRD-PARTY-NOTICES.txt", "LICENSE-MIT", "LICENSE-APACHE"]) copyFileSync(file, join(folder, basename(file)));
 copyFileSync("www/api/paxos.d.ts", join(folder, "index.d.ts"));
 copyFileSync("www/embed/embed.d.ts", join(folder, "element.d.ts"));

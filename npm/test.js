@@ -116,6 +116,11 @@ const cases = {
     same(outcome(OLDEST_NODE), "import()");
     same(outcome(process.execPath), /** @type {any} */ (process.features).require_module ? "function" : "import()");
   },
+  "require() gives a plugin itself": () => {
+    const place = project("require-plugin");
+    const types = '["markdown-it", "hexo", "eleventy"].map((name) => typeof require(`paxos-playground/${name}`)).join()';
+    if (/** @type {any} */ (process.features).require_module) same(run(place, process.execPath, "--input-type=commonjs", "-p", types).trim(), "function,function,function");
+  },
   "it exports what its types declare": async () => {
     const installed = join(project("names"), "node_modules/paxos-playground");
     const declared = readFileSync(join(installed, "index.d.ts"), "utf8").matchAll(/^export (?:function|class|const) (\w+)/gm);
@@ -145,6 +150,19 @@ const cases = {
     const { port } = /** @type {import("node:net").AddressInfo} */ (cdn.address());
     figurePage(place, `<script type="module" src="http://127.0.0.1:${port}/paxos-playground/element.js"></script>`);
     same(await told(place).finally(() => cdn.close()), TOLD);
+  },
+  "a figure plays under the policy in the README": async () => {
+    const place = project("policy", "figure.js");
+    const policy = /^default-src .*/m.exec(readFileSync("npm/README.md", "utf8"))?.[0];
+    const markdown = createRequire(`${process.env.MARKDOWN_IT}/`)("markdown-it")();
+    const plugin = await import(pathToFileURL(join(place, "node_modules/paxos-playground/markdown-it.js")).href);
+    const figure = markdown.use(plugin.default).render('~~~paxos\npaxos 1\npropose n1 "blue"\n~~~');
+    const watch = 'addEventListener("securitypolicyviolation", (event) => fetch("/told", { method: "POST", body: event.violatedDirective }));';
+    writeFileSync(join(place, "watch.js"), watch);
+    writeFileSync(join(place, "main.js"), readFileSync(join(place, "main.js"), "utf8").replace("paxos-playground/element", "/node_modules/paxos-playground/element.js"));
+    const head = `<meta http-equiv="Content-Security-Policy" content="${policy}"><script src="/watch.js"></script><script type="module" src="/main.js"></script>`;
+    writeFileSync(join(place, "index.html"), `<!doctype html><meta charset="utf-8">${head}<body>${figure}`);
+    same(await told(place), TOLD);
   },
   "a figure plays from copied files": async () => {
     const place = project("copy", "figure.js");

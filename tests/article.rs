@@ -17,7 +17,7 @@ fn its_expectations_hold_and_its_links_lead_to_captions() {
     let files = ["www/articles/zookeeper.md", "www/articles/zookeeper.zh.md"];
     let output = program.args(["run", "--strict"]).args(files).output().expect("the program starts");
     let printed = String::from_utf8_lossy(&output.stdout) + String::from_utf8_lossy(&output.stderr);
-    assert!(output.status.success() && printed.contains("16 of 16 scenarios passed"), "{printed}");
+    assert!(output.status.success() && printed.contains("20 of 20 scenarios passed"), "{printed}");
 }
 
 #[test]

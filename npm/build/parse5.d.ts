@@ -2,7 +2,9 @@
 declare module "parse5" {
   export interface Node {
     nodeName: string;
+    tagName?: string;
     value?: string;
+    parentNode?: Node | null;
     attrs?: { name: string; value: string }[];
     childNodes?: Node[];
     sourceCodeLocation?: { startLine: number; startOffset: number; endOffset: number } | null;

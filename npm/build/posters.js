@@ -3,18 +3,21 @@
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
+import { unescape } from "node:querystring";
 import { parse, parseFragment } from "parse5";
-import { isFigure } from "../../www/embed/content.js";
-import { dataAddress, element, markupOf, play, stillsOf, toHtml } from "./figure.js";
+import { decoded, isFigure } from "../../www/embed/content.js";
+import { wrapperOf } from "../../www/embed/wrapper.js";
+import { readPage } from "./encoding.js";
+import { play } from "./figure.js";
+import { dataAddress, element, markupOf, stillsOf, toHtml } from "./markup.js";
 
 /** @typedef {import("parse5").Node} Node */
 /** @typedef {import("./figure.js").Block & { node: Node }} Found */
 
 /** The folder of the pictures, within the site. */
 const PICTURES = "paxos-posters";
-/** The classes of line numbers within a block, of the wrappers around it, and of a block that is marked as a scenario. */
+/** The classes of line numbers within a block, and of a block that is marked as a scenario. */
 const ADDED = /^(linenos|lineno|lnt?|hljs-ln-numbers|line-numbers?|gutter)$/;
-const WRAPPER = /^(highlight|highlight-.*|language-.*|expressive-code)$/;
 const MARK = /^((language|lang|highlight|highlight-source)-)?paxos$/;
 
 const attributesOf = (/** @type {Node} */ node) => Object.fromEntries((node.attrs ?? []).map(({ name, value }) => [name, value]));
@@ -22,6 +25,18 @@ const hasClass = (/** @type {Node} */ node, /** @type {RegExp} */ pattern) => (a
 
 /** @param {Node} node @returns {Node[]} */
 const descendants = (node) => [node, ...(node.childNodes ?? []).flatMap(descendants)];
+
+/** @param {Node} node @returns {Node[]} */
+const ancestors = (node) => (node.parentNode ? [node.parentNode, ...ancestors(node.parentNode)] : []);
+
+/** @type {import("../../www/embed/wrapper.js").Tree<Node>} */
+const PARSED = {
+  tag: (node) => node.tagName ?? "",
+  classes: (node) => attributesOf(node).class ?? "",
+  ownText: (node) => node.value ?? "",
+  children: (node) => node.childNodes ?? [],
+  parent: (node) => node.parentNode,
+};
 
 /** @param {Node} node @returns {string} */
 function textOf(node) {
@@ -45,42 +60,54 @@ function figuresIn(node, readSource) {
     const isDone = inside.some((child) => attributesOf(child).slot === "poster");
     return text?.trim() && !isDone && !attributes.link ? [{ node, text, line, attributes }] : [];
   }
-  const inside = node.nodeName === "pre" || (node.nodeName === "div" && hasClass(node, WRAPPER)) ? descendants(node) : [];
-  const pre = inside.findLast(({ nodeName }) => nodeName === "pre");
-  const isBlock = pre && !inside.some(({ nodeName }) => /^(p|h\d|ul)$/.test(nodeName));
-  if (!isBlock) return (node.childNodes ?? []).flatMap((child) => figuresIn(child, readSource));
-  const id = inside.filter(({ nodeName }) => /^(div|pre|code)$/.test(nodeName)).map((it) => attributesOf(it).id).find((it) => it && !it.startsWith("__code"));
-  const text = textOf(pre);
+  const isInnermost = node.nodeName === "pre" && descendants(node).filter(({ nodeName }) => nodeName === "pre").length === 1;
+  if (!isInnermost) return (node.childNodes ?? []).flatMap((child) => figuresIn(child, readSource));
+  const text = textOf(node);
+  const mayBeFigure = text.includes("paxos 1") || [node, ...ancestors(node), ...(node.childNodes ?? [])].some((it) => hasClass(it, MARK));
+  if (!mayBeFigure) return [];
+  const wrapper = wrapperOf(node, PARSED);
+  const inside = descendants(wrapper);
+  // Another <pre> of the block has the line numbers.
+  if (inside.findLast(({ nodeName }) => nodeName === "pre") !== node) return [];
+  const id = inside.filter(({ nodeName }) => /^(div|figure|pre|code)$/.test(nodeName)).map((it) => attributesOf(it).id).find((it) => it && !it.startsWith("__code"));
   const attributes = id && !/#\s*embed:.*\bid\s*=/.test(text) ? { id } : undefined;
-  return isFigure(text, inside.some((it) => hasClass(it, MARK))) ? [{ node, text, line, attributes }] : [];
+  return isFigure(text, inside.some((it) => hasClass(it, MARK))) ? [{ node: wrapper, text, line, attributes }] : [];
 }
 
 /** @param {string} html @param {Found[]} found @param {(index: number) => string} replacement */
 function replaced(html, found, replacement) {
-  return found.reduceRight((text, { node: { sourceCodeLocation: at } }, index) => text.slice(0, at?.startOffset) + replacement(index) + text.slice(at?.endOffset), html);
+  const end = (/** @type {number} */ index) => found[index]?.node.sourceCodeLocation?.endOffset ?? 0;
+  const pieces = found.map(({ node }, index) => html.slice(end(index - 1), node.sourceCodeLocation?.startOffset) + replacement(index));
+  return pieces.join("") + html.slice(end(found.length - 1));
 }
 
 class Site {
   #folder;
+  #strict;
   count = 0;
 
-  /** @param {string} folder */
-  constructor(folder) {
+  /** @param {string} folder @param {boolean} strict */
+  constructor(folder, strict) {
     this.#folder = folder;
+    this.#strict = strict;
   }
 
-  /** Writes a picture, and returns its address from `file`. @param {string} svg @param {string} file */
-  #store(svg, file) {
-    const picture = join(this.#folder, PICTURES, `${createHash("sha256").update(svg).digest("hex").slice(0, 12)}.svg`);
-    mkdirSync(dirname(picture), { recursive: true });
-    writeFileSync(picture, svg);
-    return relative(dirname(file), picture).replaceAll(sep, "/");
+  /** Returns the store that writes pictures, and gives their addresses from `file`. @param {string} file @returns {import("./markup.js").Store} */
+  #storeFor(file) {
+    return (content, ending) => {
+      const picture = join(this.#folder, PICTURES, `${createHash("sha256").update(content).digest("hex").slice(0, 12)}.${ending}`);
+      mkdirSync(dirname(picture), { recursive: true });
+      writeFileSync(picture, content);
+      return relative(dirname(file), picture).replaceAll(sep, "/");
+    };
   }
 
-  /** @param {string} src @param {string} file */
+  /** An absolute address may start with the site's base path, which is no folder. @param {string} src @param {string} file */
   #readSource(src, file) {
-    const path = join(src.startsWith("/") ? this.#folder : dirname(file), src.split(/[?#]/)[0].replaceAll("%20", " "));
-    if (existsSync(path)) return readFileSync(path, "utf8");
+    const names = unescape(src.split(/[?#]/)[0]).split("/");
+    const paths = src.startsWith("/") ? names.map((_, index) => join(this.#folder, ...names.slice(index))) : [join(dirname(file), ...names)];
+    const path = paths.find((it) => existsSync(it));
+    if (path) return decoded(readFileSync(path));
     console.warn(`${file}: the figure with src="${src}" gets no poster, because that file is not in the folder.`);
     return undefined;
   }
@@ -88,18 +115,22 @@ class Site {
   /** @param {string} html @param {string} file */
   page(html, file) {
     const page = parse(html, { sourceCodeLocationInfo: true });
-    const [blocks, nodes] = [figuresIn(page, (src) => this.#readSource(src, file)), descendants(page)];
+    const [found, nodes] = [figuresIn(page, (src) => this.#readSource(src, file)), descendants(page)];
     const links = nodes.map((node) => ({ href: attributesOf(node).href ?? "", line: node.sourceCodeLocation?.startLine ?? 1 }));
     const language = nodes.some((node) => node.nodeName === "html" && attributesOf(node).lang?.startsWith("zh")) ? "zh" : "en";
-    const figures = play({ file, source: html, language, blocks, links });
+    // A home page shows several posts, or only their beginnings. The figures of one post share a parent.
+    const blocks = found.map((block) => ({ ...block, post: block.node.parentNode }));
+    const isExcerpt = nodes.filter(({ nodeName }) => nodeName === "article").length > 1;
+    const figures = play({ file, source: html, language, blocks, links, isExcerpt, strict: this.#strict });
     this.count += figures.length;
-    return replaced(html, blocks, (index) => toHtml(markupOf(figures[index], index === 0, (svg) => this.#store(svg, file))));
+    return replaced(html, blocks, (index) => toHtml(markupOf(figures[index], index === 0, this.#storeFor(file))));
   }
 
   /** A feed reader runs no script, so it gets only the stills. @param {string} xml @param {string} file */
   feed(xml, file) {
     const own = /href="(http[^"]+)"/.exec(/<(atom:)?link [^>]*rel="self"[^>]*>/.exec(xml)?.[0] ?? "")?.[1];
-    const addressOf = (/** @type {string} */ svg) => (own ? new URL(this.#store(svg, file), own).href : dataAddress(svg));
+    /** @type {import("./markup.js").Store} */
+    const addressOf = (...picture) => (own ? new URL(this.#storeFor(file)(...picture), own).href : dataAddress(...picture));
     const language = /(<language>|xml:lang=")zh/.test(xml) ? "zh" : "en";
     return xml.replace(/(<(description|summary|content|content:encoded)(?: [^>]*)?(?<!\/)>)([^]*?)(?=<\/\2>)/g, (whole, start, _, content) => {
       const html = /^\s*<!\[CDATA\[([^]*)\]\]>\s*$/.exec(content)?.[1] ?? (content.includes("<") ? "" : textOf(parseFragment(content)));
@@ -118,16 +149,18 @@ function filesIn(folder) {
   return entries.flatMap((entry) => (entry.isDirectory() ? filesIn(join(folder, entry.name)) : [join(folder, entry.name)]));
 }
 
-/** Returns the number of figures in pages, and the problems. A file with a problem stays as it was. @param {string} folder */
-export function writePosters(folder) {
-  const [site, problems] = [new Site(folder), /** @type {string[]} */ ([])];
+/**
+ * Returns the number of figures in pages, and the problems. A file with a problem stays as it was.
+ * @param {string} folder @param {boolean} strict
+ */
+export function writePosters(folder, strict) {
+  const [site, problems] = [new Site(folder, strict), /** @type {string[]} */ ([])];
   for (const file of filesIn(folder).filter((name) => /\.(html?|xml|rss|atom)$/i.test(name))) {
-    const text = readFileSync(file, "utf8");
-    if (!text.includes("paxos")) continue;
     try {
-      if (text.includes("\ufffd") && !Buffer.from(text).equals(readFileSync(file))) throw new Error(`${file}: the file is not UTF-8.`);
+      const { text, encode } = readPage(readFileSync(file));
+      if (!text.includes("paxos")) continue;
       const changed = /\.html?$/i.test(file) ? site.page(text, file) : site.feed(text, file);
-      if (changed !== text) writeFileSync(file, changed);
+      if (changed !== text) writeFileSync(file, encode(changed));
     } catch (error) {
       problems.push(/** @type {Error} */ (error).message);
     }

@@ -9,7 +9,7 @@ import markdownItPaxos from "paxos-playground/markdown-it";
 import remarkPaxos from "paxos-playground/remark";
 
 const markdownIt = createRequire(`${process.env.MARKDOWN_IT}/`)("markdown-it");
-const { compileSync } = await import(pathToFileURL(`${process.env.MDX}/index.js`).href);
+const { compileSync, evaluateSync } = await import(pathToFileURL(`${process.env.MDX}/index.js`).href);
 
 const FRONT_MATTER = "---\ntitle: A quiz\n---\n";
 const TUTORIAL = `~~~paxos
@@ -69,6 +69,20 @@ function assertReadable(html) {
 
 assertReadable(withMarkdownIt(TUTORIAL));
 
+const strictly = (/** @type {string} */ options) => markdownIt().use(markdownItPaxos, { strict: true }).render(saved(TUTORIAL.replace("id=quiz", `id=quiz ${options}`)), { path: "quiz.md" });
+assert.match(strictly("show=flow height=50vh speed=2x moment=5+1"), /height:calc\(50vh/);
+for (const wrong of ["controls=minimal", "moment=banana", "height=50%", "show=log", "speed=99"]) assert.throws(() => strictly(wrong), new RegExp(`quiz\\.md:6: ${wrong.split("=")[0]}=`));
+
+// `evaluate()` cannot import, and an image component may need a size.
+const jsx = (/** @type {any} */ tag, /** @type {any} */ props) => (tag === "img" ? assert(props.width > 0 && props.height > 0) : tag);
+evaluateSync(TUTORIAL, { remarkPlugins: [remarkPaxos], Fragment: "div", jsx, jsxs: jsx }).default({});
+
+// VitePress fills a snippet only when it renders it.
+writeFileSync("quiz.paxos", TUTORIAL.split("~~~")[1].slice("paxos".length));
+const withSnippet = markdownIt();
+withSnippet.core.ruler.push("snippet", (/** @type {any} */ { tokens }) => Object.assign(tokens[0], { src: ["quiz.paxos", ""] }));
+assertReadable(withSnippet.use(markdownItPaxos).render("~~~paxos\n~~~\n\n[The start](#quiz:start)"));
+
 const posters = () => spawnSync(process.execPath, ["node_modules/paxos-playground/command.js", "posters", "site"], { encoding: "utf8" });
 const plain = markdownIt().render(TUTORIAL);
 mkdirSync("site/post", { recursive: true });
@@ -80,6 +94,13 @@ const page = readFileSync("site/post/index.html", "utf8");
 assertReadable(page);
 assert(existsSync(`site/post/${/ src="([^"]+)"/.exec(page)?.[1]}`));
 assertReadable(readFileSync("site/feed.xml", "utf8").replace(/&#(\d+);/g, (_, code) => String.fromCharCode(code)));
+
+// A home page in Latin-1 has two posts with one id, each in Hexo's wrapper, and a file in UTF-16.
+const inTable = plain.replace("<pre>", '<figure><table><tr><td><pre>1<br>2</pre></td><td><pre>').replace("</pre>\n", "</pre></td></tr></table></figure>");
+writeFileSync("site/é 1.paxos", `\ufeff${readFileSync("quiz.paxos", "utf8")}`, "utf16le");
+writeFileSync("site/index.html", `<meta charset=iso-8859-1>Café<article>${inTable}</article><article>${inTable}</article><paxos-playground src="%C3%A9%201.paxos"></paxos-playground>`, "latin1");
+assert.equal(posters().stdout, "Added 3 posters.\n");
+assert.match(readFileSync("site/index.html", "latin1"), /Café<article><paxos-playground [^]*&#9675;/);
 
 writeFileSync("site/post/index.html", plain.replace("1.n1", "2.n1"));
 const { status, stderr } = posters();

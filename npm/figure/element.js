@@ -39,7 +39,8 @@ async function contentOf(path) {
   if (!path.endsWith(".js") || path === "in-frame.js") return text;
   // The names are split, because some bundlers rewrite them even here.
   const own = new RegExp(`${"import"}\\.meta\\.url|document\\.currentScript\\.src`, "g");
-  const script = text.replace(own, JSON.stringify(HOME + path)).replace(/\bimport\((?!")/g, "paxosImport(");
+  const build = /\?v=\w+/.exec(await read("embed.html"))?.[0] ?? "";
+  const script = text.replace(own, JSON.stringify(HOME + path + build)).replace(/\bimport\((?!")/g, "paxosImport(");
   return withAddresses(script, /^(import .* from ")(\.\/[^"]+)/gm, HOME + path);
 }
 

@@ -19,6 +19,8 @@
     },
   });
 
-  // A worker could not reach the files. The checker then runs in slices on this thread, as in a sandbox.
+  // A worker cannot reach the other files. unpack.js needs none, and the checker runs in slices on this thread.
+  const { Worker } = globalThis;
+  Reflect.set(globalThis, "paxosStartWorker", async (/** @type {string} */ address, /** @type {WorkerOptions} */ options) => new Worker(await located(address), options));
   Reflect.deleteProperty(globalThis, "Worker");
 })();

@@ -2,9 +2,9 @@
 
 use super::run::scenario_error;
 use super::to_js;
-use paxos_export::ExportOptions;
 use paxos_export::picture::poster::{Poster, PosterOptions, poster};
 use paxos_export::picture::strip::printout;
+use paxos_presentation::drawing::options::{FrameView, value_warning};
 use paxos_presentation::i18n::frame::FrameWords;
 use paxos_presentation::i18n::{Lang, facts};
 use paxos_session::Session;
@@ -23,6 +23,8 @@ struct FigureObject<'a> {
     is_pair: bool,
     strip: String,
     summary: &'static str,
+    unplayed: &'static str,
+    warnings: Vec<String>,
     names: Vec<&'a str>,
     problems: Vec<(u32, String)>,
 }
@@ -39,14 +41,19 @@ pub fn describe_figure(text: &str, attributes: &str) -> Result<JsValue, JsValue>
     let lang = attribute("lang").and_then(Lang::from_tag).unwrap_or(Lang::En);
     let options = PosterOptions::new(lang, attribute);
     session.play_story();
-    let ((from, to), Poster { svg, alt }) =
-        (session.figure_range(options.moment, options.end), poster(&session, &options));
+    let Poster { svg, alt, is_pair } = poster(&session, &options);
+    let values =
+        attributes.lines().filter_map(|line| line.split_once(' ')).filter_map(|(name, it)| value_warning(name, it));
+    let missing_view =
+        FrameView::from_word(options.show).and_then(|view| view.warning(session.scenario().settings.protocol));
     to_js(&FigureObject {
         poster: svg,
         alt,
-        is_pair: session.comparison().is_some() && !options.shows_flow,
-        strip: printout(&session, &ExportOptions { from, to, dark: false, chinese: lang == Lang::Zh }),
+        is_pair,
+        strip: printout(&session, &options),
         summary: FrameWords::of(lang).step_by_step,
+        unplayed: FrameWords::of(lang).unplayed,
+        warnings: values.chain(missing_view).collect(),
         names: session.scenario().caption_names().map(Option::unwrap_or_default).collect(),
         problems,
     })

@@ -1,7 +1,7 @@
 // The page's way to the checker: a worker, or, where none is allowed (in a sandboxed frame), the page's own thread. See checking.js.
 
 // The policy under which the page may start a worker; where browsers know no such thing, the address itself.
-const policy = globalThis.trustedTypes?.createPolicy("paxos-worker", { createScriptURL: (address) => address });
+const policy = (globalThis.paxosWorkerPolicy ??= globalThis.trustedTypes?.createPolicy("paxos-worker", { createScriptURL: (address) => address }));
 
 // A file of this build. What could not be fetched is asked for anew under another address: browsers remember that it failed.
 function beside(path, attempt) {

@@ -1,5 +1,6 @@
 // @ts-check
 // Reads the scenario of a <paxos-playground> from its text or its file.
+import { optionsIn } from "./options.js";
 
 /** @typedef {import("./embed.d.ts").Failure} Failure */
 /** @typedef {{ scenario: string } | { link: string }} Content */
@@ -85,24 +86,16 @@ export async function fileAt(src, base) {
     // The address tells the reader more than the browser's "Failed to fetch".
   }
   if (!bytes) throw errorOf({ reason: "load", message: address });
-  const [first, second] = new Uint8Array(bytes);
-  const encoding = first === 0xff && second === 0xfe ? "utf-16le" : first === 0xfe && second === 0xff ? "utf-16be" : "utf-8";
-  return new TextDecoder(encoding).decode(bytes);
+  return decoded(new Uint8Array(bytes));
 }
 
-/** The attributes that a block's `# embed:` comment can set. Most tools drop the words after a block's language. */
-export const OPTIONS = ["show", "moment", "end", "speed", "loop", "autoplay", "readonly", "controls", "theme", "lang", "height", "id", "pin"];
-
-/**
- * Reads a comment such as `# embed: id=failover pin end="caption:3"`. Switches that are off are left out.
- * @param {string} text
- * @returns {Map<string, string>}
- */
-export function optionsIn(text) {
-  const words = (/#\s*embed:(.*)/.exec(text)?.[1] ?? "").matchAll(/([^\s,=]+)(?:\s*=\s*["']?([^\s,"']*)["']?)?/g);
-  const isOff = (/** @type {string[]} */ [, name, value]) => ["loop", "autoplay", "readonly", "pin"].includes(name) && ["0", "false"].includes(value);
-  return new Map([...words].filter((word) => !isOff(word)).map(([, name, value]) => [name, value ?? ""]));
+/** Returns the encoding that a byte order mark names. @param {Uint8Array} bytes */
+export function encodingOf([first, second]) {
+  return first === 0xff && second === 0xfe ? "utf-16le" : first === 0xfe && second === 0xff ? "utf-16be" : "utf-8";
 }
+
+/** @param {Uint8Array} bytes */
+export const decoded = (bytes) => new TextDecoder(encodingOf(bytes)).decode(bytes);
 
 /** Whether a code block should play. `# embed: off` keeps it as text. @param {string} text @param {boolean} isMarked as `paxos` */
 export function isFigure(text, isMarked) {

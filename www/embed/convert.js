@@ -2,14 +2,27 @@
 // Turns every code block with a scenario into a playground, whichever tool generated the page.
 //
 // Frameworks expect their DOM to stay intact, so no node is moved or removed. A wrapper <div> gets a shadow root that
-// shows the playground. A bare <pre> is hidden, and the playground is inserted after it.
-import { OPTIONS, isFigure, optionsIn, scenarioIn } from "./content.js";
+// shows the playground. Any other block is hidden, and the playground is inserted after it.
+import { isFigure, scenarioIn } from "./content.js";
+import { OPTIONS, optionsIn } from "./options.js";
+import { wrapperOf } from "./wrapper.js";
 
 const MARKED = ".language-paxos,.lang-paxos,.highlight-paxos,.highlight-source-paxos,pre.paxos,pre>.paxos,pre[lang=paxos],pre[data-language=paxos]";
-// Wrappers that tools add for line numbers and buttons. A page may also have a wrapper that names its human language.
-const AROUND = `div.highlight,div.language-paxos,div.highlight-paxos,div.highlight-source-paxos,
-  div:is(.expressive-code,.slidev-code-wrapper,[class*=language-],[class^=highlight-]):not(:has(p,h1,h2,h3,ul))`;
+// A host that takes every unknown tag for a component may rename the element, as Nuxt does.
+const RENAMED = "[scenario^='paxos']:not(paxos-playground),paxosplayground";
 const EDITORS = "paxos-playground,[contenteditable],.CodeMirror";
+
+/** @type {import("./wrapper.js").Tree<Node>} */
+const DOM = {
+  tag: (node) => (node instanceof Element ? node.localName : ""),
+  classes: (node) => (node instanceof Element ? node.classList.value : ""),
+  ownText: (node) => (node instanceof Text ? node.data : ""),
+  children: (node) => [...node.childNodes],
+  parent: (node) => node.parentElement,
+};
+
+/** A block keeps its wrapper, although its playground changes the page around it. @type {WeakMap<Element, Element>} */
+const wrappers = new WeakMap();
 
 /** The options that each playground has been given. @type {WeakMap<Element, string>} */
 const applied = new WeakMap();
@@ -43,23 +56,31 @@ function applyOptions(playground, block) {
   }
 }
 
-/** Maps each hidden <pre> to its playground. @type {Map<Element, HTMLElement>} */
+/** Maps each hidden block to its playground. @type {Map<Element, HTMLElement>} */
 const behind = new Map();
+
+/** A framework that renames the element first compares the page with what its server has sent, and a new node would confuse it. */
+let hasSettled = false;
+const SETTLE_MILLISECONDS = 700;
 
 function scan() {
   const marked = new Set([...document.querySelectorAll(MARKED)].map((mark) => mark.closest("pre") ?? mark.querySelector("pre")));
   for (const pre of document.querySelectorAll("pre")) {
     const mayBeFigure = (marked.has(pre) || pre.textContent?.includes("paxos 1")) && !pre.closest(EDITORS);
-    if (!mayBeFigure || !isFigure(scenarioIn([pre.closest(".highlight") ?? pre]), marked.has(pre))) continue;
-    let block = pre.closest(AROUND);
-    for (let outer = block; outer; outer = outer.parentElement?.closest(AROUND) ?? null) block = outer;
-    if (block) showInside(block);
-    else showBehind(pre);
+    if (!mayBeFigure || !isFigure(scenarioIn([pre]), marked.has(pre))) continue;
+    const known = wrappers.get(pre);
+    const block = known?.contains(pre) ? known : /** @type {HTMLElement} */ (wrapperOf(pre, DOM));
+    wrappers.set(pre, block);
+    // Another <pre> of the block has the line numbers.
+    if (pre !== [pre, ...block.querySelectorAll("pre")].at(-1)) continue;
+    if (block.matches("div")) showInside(block);
+    else showBehind(block, pre);
   }
-  for (const [pre, playground] of behind) {
-    if (pre.isConnected) continue;
+  for (const renamed of hasSettled ? document.querySelectorAll(RENAMED) : []) showInPlaceOf(renamed);
+  for (const [block, playground] of behind) {
+    if (block.isConnected) continue;
     playground.remove();
-    behind.delete(pre);
+    behind.delete(block);
   }
 }
 
@@ -78,26 +99,41 @@ function showInside(block) {
   room.append(playground);
 }
 
-/** @param {Element} pre */
-function showBehind(pre) {
-  let playground = behind.get(pre);
+/** @param {Element} block @param {Element} pre */
+function showBehind(block, pre) {
+  let playground = behind.get(block);
   if (playground?.textContent === pre.textContent) return;
   // The id moves to the playground, because a browser cannot scroll to a hidden block.
-  const id = ownIdOf(pre);
-  passedOn.set(pre, id);
-  for (const it of [pre, ...pre.querySelectorAll("code")]) if (it.id === id) it.removeAttribute("id");
+  const id = ownIdOf(block);
+  passedOn.set(block, id);
+  for (const it of [block, ...block.querySelectorAll("pre,code")]) if (it.id === id) it.removeAttribute("id");
   const copy = /** @type {HTMLElement} */ (pre.cloneNode(true));
   copy.style.display = "";
   if (!playground) {
     playground = document.createElement("paxos-playground");
-    const { marginTop, marginBottom } = getComputedStyle(pre);
+    const { marginTop, marginBottom } = getComputedStyle(block);
     playground.style.margin = `${marginTop} 0 ${marginBottom}`;
-    behind.set(pre, playground);
-    pre.after(playground);
-    /** @type {HTMLElement} */ (pre).style.setProperty("display", "none", "important");
+    behind.set(block, playground);
+    block.after(playground);
+    /** @type {HTMLElement} */ (block).style.setProperty("display", "none", "important");
   }
-  applyOptions(playground, pre);
+  applyOptions(playground, block);
   playground.replaceChildren(copy);
+}
+
+/** @param {Element} renamed */
+function showInPlaceOf(renamed) {
+  const old = behind.get(renamed);
+  if (old && old.getAttribute("scenario") === renamed.getAttribute("scenario")) return void (old.isConnected || renamed.after(old));
+  const playground = document.createElement("paxos-playground");
+  for (const { name, value } of renamed.attributes) if (name !== "style") playground.setAttribute(name, value);
+  playground.append(...[...renamed.childNodes].map((child) => child.cloneNode(true)));
+  // The copy takes over the ids, and the original stays for its framework.
+  for (const it of [renamed, ...renamed.querySelectorAll("[id]")]) it.removeAttribute("id");
+  /** @type {HTMLElement} */ (renamed).style.setProperty("display", "none", "important");
+  old?.remove();
+  behind.set(renamed, playground);
+  renamed.after(playground);
 }
 
 // Also convert blocks added later, such as by client-side navigation or a slide change.
@@ -110,8 +146,15 @@ function scanSoon() {
     scan();
   }, 50);
 }
+function settle() {
+  hasSettled = true;
+  scan();
+}
 function start() {
   scan();
+  const settleSoon = () => setTimeout(settle, SETTLE_MILLISECONDS);
+  if (document.readyState === "complete") settleSoon();
+  else addEventListener("load", settleSoon);
   new MutationObserver(scanSoon).observe(document.documentElement, { childList: true, characterData: true, subtree: true });
 }
 

@@ -40,7 +40,7 @@ const STYLE = `
   aside { display: flex; flex-direction: column; overflow: hidden; cursor: pointer; --panel: #fff; --line: #e2dfd8; --accent: #3b5bdb; --dim: #5b616a }
   aside.dark { --panel: #1b1e24; --line: #2c3038; --accent: #8fa8ff; --dim: #a6adb6 }
   @media (prefers-color-scheme: dark) { aside.auto { --panel: #1b1e24; --line: #2c3038; --accent: #8fa8ff; --dim: #a6adb6 } }
-  aside ::slotted(img) { all: initial !important; flex: 1 1 0 !important; width: 100% !important; min-height: 0 !important; cursor: inherit !important; color-scheme: var(--scheme) !important }
+  aside ::slotted(img), aside img { all: initial !important; flex: 1 1 0 !important; width: 100% !important; min-height: 0 !important; cursor: inherit !important; color-scheme: var(--scheme) !important }
   aside > span { display: flex; align-items: center; gap: 14px; box-sizing: border-box; height: 56px; padding: 0 16px 0 8px; border-top: 1px solid var(--line); background: var(--panel); color: var(--dim); font: 13px system-ui }
   aside button { flex: none; position: relative; width: 40px; height: 40px; border: 0; border-radius: 50%; background: var(--accent); cursor: inherit }
   aside button::before { content: ""; position: absolute; inset: 13px 13px 13px 16px; background: var(--panel); clip-path: polygon(0 0, 100% 50%, 0 100%) }
@@ -72,7 +72,10 @@ export class Cover {
   #fallback = element("div", this.#cause, this.slot);
   #heading = element("span");
   #placeholder = element("label", this.#heading, element("progress"));
-  #picture = Object.assign(element("slot"), { name: "poster" });
+  /** Shows a poster that the host has wrapped, as a lightbox does. A slot takes only the element's own children. */
+  #copy = element("img");
+  #picture = Object.assign(element("slot", this.#copy), { name: "poster" });
+  #host;
   #play = element("button");
   #status = element("output");
   #bar = element("span", this.#play, this.#status);
@@ -82,10 +85,11 @@ export class Cover {
 
   /** @param {ShadowRoot} room @param {() => void} changed Called when a poster comes or goes, or is clicked. */
   constructor(room, changed) {
+    this.#host = room.host;
     this.#cause.setAttribute("role", "status");
     this.#poster.setAttribute("role", "none");
     room.append(this.#fallback, this.#placeholder, this.#poster);
-    this.#picture.addEventListener("slotchange", () => (this.#update(), changed()));
+    room.addEventListener("slotchange", () => (this.#update(), changed()));
     this.#poster.addEventListener("click", (event) => {
       // A slide deck may have scaled the figure.
       const { left, top, width } = this.#poster.getBoundingClientRect();
@@ -99,7 +103,12 @@ export class Cover {
 
   /** @returns {Element | undefined} */
   get poster() {
-    return this.#picture.assignedElements()[0];
+    return this.#host.querySelector("[slot=poster]") ?? undefined;
+  }
+
+  /** The sentence about the last failure. */
+  get cause() {
+    return this.#cause.firstChild?.textContent?.trim();
   }
 
   get hasError() {
@@ -153,7 +162,10 @@ export class Cover {
 
   #update() {
     clearTimeout(this.#fading);
-    this.#poster.hidden = !this.#isWaiting || !this.poster;
+    const { poster } = this;
+    const wrapped = poster?.parentElement !== this.#host && (poster?.getAttribute("data-src") ?? poster?.getAttribute("src"));
+    if (wrapped) Object.assign(this.#copy, { src: wrapped, alt: poster?.getAttribute("alt") ?? "" });
+    this.#poster.hidden = !this.#isWaiting || !poster;
     this.#placeholder.hidden = !this.#isWaiting || !this.#poster.hidden;
     if (!this.press) this.#poster.removeAttribute("aria-busy");
   }

@@ -3,9 +3,10 @@
 // or the scenario's title while the frame loads, and its own content after a failure. embed.d.ts documents it.
 //
 // Styles are set by script, so the page's policy only needs the playground's host in script-src and frame-src.
-import { ASKS, OPTIONS, captionNamesOf, errorOf, fileAt, optionsIn, scenarioIn, titleOf } from "./content.js";
+import { ASKS, captionNamesOf, errorOf, fileAt, scenarioIn, titleOf } from "./content.js";
 import { Cover, canRetry } from "./cover.js";
 import { addFigure, removeFigure, updateFigures } from "./links.js";
+import { HEIGHTS, OPTIONS, lengthOf, optionsIn } from "./options.js";
 import { Printout } from "./print.js";
 import { addShelf, advanceSoon, endTurn, inTurn } from "./shelf.js";
 import { passKey, themeOf } from "./surroundings.js";
@@ -32,7 +33,7 @@ const SOON = 1000;
 // The frame reads these attributes from its address, and warns of unknown values.
 const PASSED_ON = ["show", "end", "speed", "loop"];
 
-// A narrow frame stacks two runs. Their poster asks for that height at once.
+// A narrow frame stacks two runs, and its flow runs down. Such a figure takes this height at once.
 const STACKED = { below: 562, height: 700 };
 
 // A page can reset `height` and `position`, as with `all: revert`. The size of the containment then still holds.
@@ -40,6 +41,7 @@ const STYLE = `
   :host { display: block; position: relative; width: -moz-available; width: -webkit-fill-available; margin: 1em 0 }
   :host([hidden]), [hidden] { display: none !important }
   iframe { z-index: 1; transition: opacity .15s }
+  iframe[popover] { position: fixed; margin: 0; padding: 0; border: 0; border-radius: 0 }
   @media screen {
     :host { max-height: var(--paxos-height, none); contain: size layout !important }
     :host([data-fills]) {
@@ -180,11 +182,11 @@ class PaxosPlayground extends (globalThis.HTMLElement ?? Object) {
     if (name === "src") this.#file = null;
     if (name === "scenario" && this.isConnected) this.#applyOptions();
     if (["src", "link", "scenario"].includes(name)) this.#printout.show(null);
-    if (["lang", "moment", "end"].includes(name)) this.#printout.refresh();
-    if (name === "height" && now && now !== "auto" && !parseFloat(now)) {
-      console.warn(`Paxos Playground: height="${now}" is ignored. Expected pixels or auto.`);
+    if (["lang", "moment", "end", "show"].includes(name)) this.#printout.refresh();
+    if (name === "height" && now && now !== "auto" && !lengthOf(now)) {
+      console.warn(`Paxos Playground: height="${now}" is ignored. Expected ${HEIGHTS}.`);
     }
-    if (name === "height" || name === "pin") this.#setHeight();
+    if (["height", "pin", "show"].includes(name)) this.#setHeight();
     if (name === "id" || name === "pin") updateFigures();
     // Until the frame answers, changes can wait: the attributes are read then.
     if (!this.#frame) return;
@@ -365,7 +367,7 @@ class PaxosPlayground extends (globalThis.HTMLElement ?? Object) {
       this.#setHeight();
     }
     if (type === "key") passKey(this, detail);
-    if (type === "fill") this.toggleAttribute("data-fills", detail.isOn);
+    if (type === "fill") this.#fill(detail.isOn);
     if (type === "captions") this.#figure?.setNames(detail.names);
     if (type === "moved") this.#figure?.moved((this.#state = detail));
     if (type === "moved" || type === "decided" || type === "broken") this.#tell(type, detail);
@@ -499,6 +501,7 @@ class PaxosPlayground extends (globalThis.HTMLElement ?? Object) {
     this.#shows = false;
     const givesAnswerAway = canRetry(failure) && ASKS.test(scenarioIn(this.#slot.assignedNodes({ flatten: true })));
     this.#cover.fail(failure, !givesAnswerAway, () => this.#restart());
+    console.warn(`Paxos Playground: ${this.#cover.cause}`);
     this.#tell("failed", failure);
   }
 
@@ -523,13 +526,22 @@ class PaxosPlayground extends (globalThis.HTMLElement ?? Object) {
 
   // ----- appearance
 
+  /** Only the top layer escapes an ancestor's `transform`. Older browsers lack it. @param {boolean} isOn */
+  #fill(isOn) {
+    if (!this.#frame?.showPopover) return void this.toggleAttribute("data-fills", isOn);
+    this.#frame.popover = isOn ? "manual" : null;
+    if (isOn) this.#frame.showPopover();
+  }
+
   #setHeight() {
     const asked = this.getAttribute("height");
     const border = this.#frame ? this.#frame.offsetHeight - this.#frame.clientHeight : 0;
-    const stacks = this.#cover.poster?.hasAttribute("data-pair") && this.offsetWidth < STACKED.below;
+    const isTall = this.#cover.poster?.hasAttribute("data-pair") || /^(flow|diagram|chain)$/.test(this.getAttribute("show") ?? "");
+    const stacks = isTall && this.offsetWidth > 0 && this.offsetWidth < STACKED.below;
     const least = this.hasAttribute("pin") ? 0 : stacks ? STACKED.height : this.#least;
-    const height = (asked === "auto" ? this.#needed && this.#needed + border : parseFloat(asked ?? "")) || Math.max(480, least);
-    this.#style?.replaceSync(`:host { height: ${height}px; contain-intrinsic-size: 280px ${height}px !important }${Cover.style}${STYLE}`);
+    const fitting = asked === "auto" && this.#needed ? this.#needed + border : Math.max(480, least);
+    const height = lengthOf(asked) || `${fitting}px`;
+    this.#style?.replaceSync(`:host { height: ${height}; contain-intrinsic-size: 280px ${height} !important }${Cover.style}${STYLE}`);
   }
 
   #postTheme() {

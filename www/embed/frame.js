@@ -29,6 +29,8 @@
   /** The height without which two stacked runs would not fit, or 0. */
   let least = 0;
   let isReady = false;
+  /** Whether the frame is about to load the host's new build. */
+  let isRenewing = false;
   /** Whether the host is a <paxos-playground>, which repeats unused keys and can fill its window. */
   let isInElement = false;
   /** Why the app cannot run. It may fail before the host says hello. @type {Record<string, unknown> | null} */
@@ -72,8 +74,11 @@
     if (typeof content.scenario !== "string") return;
     // The core would ask for the protocol only after its own download. The app reports a failure then.
     const protocol = /^[ \t]*protocol[ \t]+(\w+)/m.exec(content.scenario)?.[1] ?? "synod";
-    Promise.resolve(Reflect.get(globalThis, "paxosLoader")?.loadQuietly(protocol)).catch(() => {});
+    loadQuietly(protocol);
   }
+
+  /** @param {string} part */
+  const loadQuietly = (part) => Promise.resolve(Reflect.get(globalThis, "paxosLoader")?.loadQuietly(part)).catch(() => {});
 
   function beReady() {
     isReady = true;
@@ -134,6 +139,7 @@
     // The host hears only of a failure that keeps its run from opening.
     async unloaded() {
       await sandboxCheck;
+      if (isRenewing) return;
       if (busy || (!here && !fatal)) told.failed("load", "", "", "Part of the playground could not be downloaded.");
       if (!busy) return;
       // The open run goes on taking commands.
@@ -167,6 +173,18 @@
     told[word]?.(...rest);
   });
 
+  /** Caches may keep this page for a while after a deployment, so the new one gets an address that none has seen. */
+  function renew() {
+    const address = new URL(location.href);
+    const showsRun = isReady && !busy && !fatal;
+    if (showsRun || address.protocol === "about:" || address.searchParams.has("renewed")) return;
+    address.searchParams.set("renewed", String(Date.now()));
+    isRenewing = true;
+    location.replace(address);
+  }
+
+  Reflect.set(globalThis, "paxosRenew", renew);
+
   // ----- frame height
 
   /** Whether two runs need to be stacked, as in frame.css. A detour comes and goes, and must not move the host's text. @param {HTMLElement} app */
@@ -175,7 +193,8 @@
   /** Returns the height that leaves the view a good share of the width. @param {HTMLElement} app */
   function needed(app) {
     const heightOf = (/** @type {string} */ part) => app.querySelector(part)?.scrollHeight ?? 0;
-    const view = stacksRuns(app) ? 520 : Math.round(Math.min(Math.max(innerWidth * 0.49, 320), 440));
+    const isUpright = innerWidth < 560 && /[?&]show=(flow|diagram|chain)/.test(document.documentElement.dataset.query ?? location.search);
+    const view = isUpright ? 560 : stacksRuns(app) ? 520 : Math.round(Math.min(Math.max(innerWidth * 0.49, 320), 440));
     const words = Math.max(44, heightOf(".frame-room"), app.querySelector(".exercise") ? heightOf(".frame-text > :last-child") + 3 : 0);
     return heightOf(".frame-title") + words + view + (app.querySelector(".frame-controls") ? 56 : 0);
   }
@@ -277,6 +296,8 @@
 
   offerFullScreen();
   addEventListener("keydown", offerKey);
+  // An edit of the flow should get its answer at once.
+  addEventListener("pointerover", ({ target }) => target instanceof Element && target.closest(".flow") && loadQuietly("panels"));
   addEventListener("click", ({ target }) => target instanceof Element && target.closest(".frame-fill") && fill(!isFull()));
   addEventListener("fullscreenchange", () => document.documentElement.toggleAttribute("data-full", document.fullscreenElement !== null));
   noteReader();

@@ -2,6 +2,7 @@
 // Lets plain links such as `#failover:3` and `#failover:takeover` drive the page's figures.
 import { Figure, endQuiet } from "./figure.js";
 import { PIN_STYLE } from "./pin.js";
+import { ancestorsOf } from "./surroundings.js";
 
 // The line under a link is a background, because a text decoration would run through the number too.
 const LINK_STYLE = `
@@ -53,8 +54,17 @@ export function updateFigures() {
   });
 }
 
-/** Returns the figure and the caption that a fragment names. @param {string} hash */
-function targetOf(hash) {
+/** A blog's home page shows several posts, whose figures may share an id. @param {Figure[]} namesakes @param {Element} [link] */
+function nearest(namesakes, link) {
+  for (const around of link && namesakes.length > 1 ? ancestorsOf(link) : []) {
+    const inside = namesakes.find(({ box }) => around.contains(box));
+    if (inside) return inside;
+  }
+  return namesakes[0];
+}
+
+/** Returns the figure and the caption that a fragment names. @param {string} hash @param {Element} [link] */
+function targetOf(hash, link) {
   let text = hash.slice(1);
   try {
     text = decodeURIComponent(text);
@@ -63,7 +73,8 @@ function targetOf(hash) {
   }
   /** @param {string} sign */
   const after = (sign) => {
-    const found = [...figures].filter(({ id }) => id && text.startsWith(id + sign)).toSorted((one, other) => other.id.length - one.id.length)[0];
+    const named = [...figures].filter(({ id }) => id && text.startsWith(id + sign)).toSorted((one, other) => other.id.length - one.id.length);
+    const found = nearest(named.filter(({ id }) => id === named[0].id), link);
     // Chats add their own endings to an address.
     const caption = found && /^(?:[\w-]+|.+)/.exec(text.slice(found.id.length + 1))?.[0];
     return caption ? { figure: found, caption } : undefined;
@@ -80,7 +91,7 @@ function targetOfLink(link) {
   // mdBook's print.html holds all chapters, but its links still name their files.
   const isInBook = link.origin === location.origin && location.pathname.endsWith("/print.html");
   const isHere = link.getAttribute("href")?.startsWith("#") || page(link) === page(location) || isInBook;
-  return isHere ? targetOf(link.hash) : undefined;
+  return isHere ? targetOf(link.hash, link) : undefined;
 }
 
 function update() {
@@ -102,12 +113,12 @@ function keepsScrollPosition() {
   return visit?.name === location.href && visit.type !== "navigate" && scrollY > 0;
 }
 
-/** @param {string} hash @param {boolean} isClick */
-function follow(hash, isClick) {
-  const [target, time] = [targetOf(hash), performance.now()];
+/** @param {string} hash @param {Element} [link] The link that the reader has clicked. */
+function follow(hash, link) {
+  const [target, time] = [targetOf(hash, link), performance.now()];
   if (!target || (hash === lastFollowed.hash && time - lastFollowed.time < REPEAT_MILLISECONDS)) return;
   lastFollowed = { hash, time };
-  if (isClick) target.figure.play(target.caption);
+  if (link) target.figure.play(target.caption);
   else target.figure.open(target.caption, true);
 }
 
@@ -119,7 +130,7 @@ function clicked(event) {
   // A theme's router would load the page again, or scroll to its top.
   event.preventDefault();
   event.stopPropagation();
-  follow(link.hash, true);
+  follow(link.hash, link);
   try {
     // The address can then be shared, and Back still leaves the page.
     history.replaceState(history.state, "", location.href.split("#")[0] + link.hash);
@@ -136,7 +147,7 @@ function start() {
   document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
   addEventListener("click", clicked, { capture: true });
   // A router may report the new address before the click arrives here.
-  addEventListener("hashchange", () => setTimeout(() => follow(location.hash, false), 50));
+  addEventListener("hashchange", () => setTimeout(() => follow(location.hash), 50));
   addEventListener("scroll", () => figures.forEach((figure) => figure.scrolled()), { capture: true, passive: true });
   for (const type of ["wheel", "touchmove", "keydown"]) addEventListener(type, endQuiet, { capture: true, passive: true });
   addEventListener("resize", updateFigures);

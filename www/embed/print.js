@@ -197,7 +197,7 @@ export class Printout {
     const content = this.#loaded ?? (await this.#figure.content().catch(() => null));
     const language = this.#figure.language() ?? (navigator.language.startsWith("zh") ? "zh" : "en");
     const run = content ? Object.entries(content)[0] : ["first", ""];
-    const request = [language, element.getAttribute("moment"), element.getAttribute("end"), ...run].join("\t");
+    const request = [language, ...["moment", "end", "show"].map((name) => element.getAttribute(name)), ...run].join("\t");
     if (request !== this.#shown) {
       const strip = textStrip(content, language);
       showStrip(this.#paper, { ...strip, title: strip.title || element.title || "Paxos Playground" });

@@ -41,7 +41,7 @@ export async function serveSelf() {
     showStrip(document.body.appendChild(paper), readStrip(stills));
   };
   // The part has arrived, so the app answers at once.
-  const refresh = () => draw([document.documentElement.lang, query.get("moment"), query.get("end"), run].join("\t"), show);
+  const refresh = () => draw([document.documentElement.lang, query.get("moment"), query.get("end"), query.get("show"), run].join("\t"), show);
   addEventListener("hashchange", () => (run = `link\t${location.hash}`));
   root.addEventListener("paxos-asked", (event) => {
     const { detail } = /** @type {CustomEvent<string>} */ (event);

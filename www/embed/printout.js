@@ -11,7 +11,7 @@ const STYLE = `
   li { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 6px; min-height: 0; break-inside: avoid }
   ol:has(svg) { grid-auto-rows: minmax(0, auto) max-content }
   ol:has(svg) > li { grid-row: span 2; grid-template-rows: subgrid }
-  svg { grid-column: 1 / -1; box-sizing: border-box; width: 100%; height: auto; max-height: 100%; border: 1px solid #d5d2cb; border-radius: 9px; background: #fbfaf7 }
+  li > svg { grid-column: 1 / -1; box-sizing: border-box; width: 100%; height: auto; max-height: 100%; border: 1px solid #d5d2cb; border-radius: 9px; background: #fbfaf7 }
   b { align-self: start; min-width: 10px; padding: 0 3px; border: 1px solid #8b8f96; border-radius: 5px; font-size: 11px; line-height: 15px; text-align: center; white-space: nowrap }
   span { white-space: pre-line }
   figcaption { margin-top: 8px; padding-top: 5px; border-top: 1px solid #d5d2cb; font-weight: 700 }

@@ -52,7 +52,7 @@
 
   // An element's frame has no run in its address, and the element prints for it.
   async function prepareForPaper() {
-    if ((page.dataset.query ?? location.search) === "?print") (await module("printer.js")).serveParent();
+    if ((page.dataset.query ?? location.search).startsWith("?print")) (await module("printer.js")).serveParent();
     else if (location.hash) await (await module("printer.js")).serveSelf();
   }
 

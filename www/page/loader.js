@@ -101,18 +101,28 @@
   async function download(name, url, cache) {
     if (name !== "core") await partsMayStart;
     noteProgress(name, 0);
-    const isPacked = PARTS[name].file.endsWith(".bin");
-    const [response, decoder] = await Promise.all([fetch(url, { cache, signal: downloads.signal }), isPacked && module("unpack.js")]);
-    const reader = response.clone().body?.getReader();
-    if (!response.ok || !reader) throw new Error(`${response.status} ${url}`);
-    const count = async () => {
-      for (let chunk; (chunk = (await reader.read()).value); ) noteProgress(name, received[name] + chunk.length);
-    };
-    const unpacked = async () => (name === "core" ? decoder.unpackWhileLoading(response.body) : decoder.unpack(await response.blob()));
-    const result = (decoder ? unpacked() : response.arrayBuffer()).then(WebAssembly.compile);
-    const [code] = await Promise.all([result, count()]);
+    const request = () => fetch(url, { cache, signal: downloads.signal });
+    // A first visit must not wait for the decoder.
+    const early = name === "core" ? request() : undefined;
+    early?.catch(() => {});
+    const decoder = PARTS[name].file.endsWith(".bin") && (await module("unpack.js"));
+    const kept = decoder && cache === "default" && (await decoder.kept(url));
+    if (kept) {
+      early?.then(({ body }) => body?.cancel()).catch(() => {});
+      noteProgress(name, PARTS[name].bytes);
+      return kept;
+    }
+    const response = await (early ?? request());
+    if (!response.ok) throw new Error(`${response.status} ${url}`);
+    const onData = (/** @type {number} */ bytes) => noteProgress(name, received[name] + bytes);
+    const wasm = await (decoder ? decoder.unpackAside(response.body, name === "core", onData) : response.arrayBuffer());
+    if (!decoder) onData(wasm.byteLength);
+    const code = await WebAssembly.compile(wasm);
+    const hasItsSize = received[name] === PARTS[name].bytes;
     // Unlike the parts, the runtime would link with any build.
-    if (name === "runtime" && PARTS.runtime.bytes && received.runtime !== PARTS.runtime.bytes) throw new WebAssembly.LinkError(url);
+    if (name === "runtime" && PARTS.runtime.bytes && !hasItsSize) throw new WebAssembly.LinkError(url);
+    // Only a file that has linked is sure to be of this build.
+    if (decoder && hasItsSize) afterArrival(name, () => setTimeout(decoder.keep, 1000, url, wasm));
     return code;
   }
 
@@ -214,6 +224,7 @@
   }
 
   function askToReload() {
+    Reflect.get(globalThis, "paxosRenew")?.();
     box.hidden = inBox("#paxos-failed").hidden = inBox(".is-replaced").hidden = isDismissed = false;
     inBox(".is-offline").hidden = true;
   }

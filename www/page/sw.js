@@ -99,6 +99,7 @@ async function dropOldBuilds() {
 async function retire() {
   await worker.registration.unregister();
   await Promise.all([BUILD.id, ...(await otherBuilds())].map((id) => caches.delete(cacheName(id))));
+  await caches.delete(`paxos unpacked ${home}`);
 }
 
 // ----- the host

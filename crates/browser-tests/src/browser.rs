@@ -296,6 +296,11 @@ impl Browser {
         self.driver.thread_seconds()
     }
 
+    /// Returns the processor time of the tabs, and that of the whole browser.
+    pub fn processor_seconds(&self) -> [f64; 2] {
+        ["--type=renderer", ""].map(|argument| self.driver.seconds_of(argument))
+    }
+
     pub async fn close(self) {
         let _ = tokio::time::timeout(Duration::from_secs(5), self.client.close()).await;
     }

@@ -59,12 +59,20 @@ impl ProcessTree {
                 let Some((name, rest)) = stat.split_once('(').and_then(|(_, rest)| rest.rsplit_once(')')) else {
                     continue;
                 };
-                // User and system time, in hundredths of a second.
-                let ticks = rest.split_whitespace().skip(11).take(2).filter_map(|word| word.parse::<f64>().ok());
-                *found.entry(format!("{kind}/{name}")).or_default() += ticks.sum::<f64>() / 100.0;
+                *found.entry(format!("{kind}/{name}")).or_default() += used_seconds(rest);
             }
         }
         found
+    }
+
+    /// Returns the processor seconds of the session's processes whose command line has `argument`. Unlike
+    /// [`Self::thread_seconds`], this includes the threads that have ended.
+    pub fn seconds_of(&self, argument: &str) -> f64 {
+        let seconds = |process: String| {
+            fs::read_to_string(format!("/proc/{process}/cmdline")).ok().filter(|words| words.contains(argument))?;
+            Some(used_seconds(fs::read_to_string(format!("/proc/{process}/stat")).ok()?.rsplit_once(')')?.1))
+        };
+        session_members(self.0.id()).into_iter().filter_map(seconds).sum()
     }
 
     pub fn ended(&mut self) -> bool {
@@ -81,6 +89,11 @@ impl Drop for ProcessTree {
         let _ = self.0.kill();
         let _ = self.0.wait();
     }
+}
+
+/// Adds the user and system time, which a `stat` file has in hundredths of a second. `fields` follow the name.
+fn used_seconds(fields: &str) -> f64 {
+    fields.split_whitespace().skip(11).take(2).filter_map(|word| word.parse::<f64>().ok()).sum::<f64>() / 100.0
 }
 
 /// Returns the processes in the session of `leader`. The session is the sixth field of `/proc/N/stat`.

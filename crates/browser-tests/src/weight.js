@@ -4,7 +4,7 @@
 
 /** @typedef {{ milliseconds: number, files: Record<string, number> }} Visit */
 
-const pause = () => new Promise((done) => setTimeout(done, 100));
+const pause = (milliseconds = 100) => new Promise((done) => setTimeout(done, milliseconds));
 
 /** The page and the frames of its figures. */
 const windows = () => [window, ...[...document.querySelectorAll("paxos-playground")].flatMap((one) => one.shadowRoot?.querySelector("iframe")?.contentWindow ?? [])];
@@ -23,7 +23,7 @@ const downloads = () => entries("navigation", "resource");
 /** @param {string} name */
 async function timeOf(name) {
   const times = () => entries("mark", "paint").flatMap((entry) => (entry.name === name ? entry.startTime : []));
-  while (times().length === 0) await pause();
+  while (times().length === 0) await pause(10);
   return Math.min(...times());
 }
 

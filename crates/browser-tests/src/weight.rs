@@ -1,4 +1,5 @@
-//! `e2e weight`: measures the bytes and seconds of a first visit in Chromium, and limits the bytes.
+//! `e2e weight`: measures the bytes and seconds of a first visit in Chromium, and limits the bytes. It also
+//! compares the processor time of a second visit with that of the first.
 
 use crate::browser::{Browsers, Engine, Preferences};
 use crate::options::Options;
@@ -8,6 +9,7 @@ use anyhow::{Context, Result, ensure};
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 const USAGE: &str = "\
 e2e weight [options]   the bytes and seconds of a first visit, with gzip at 1.6 Mbit/s and 150 ms
@@ -21,6 +23,7 @@ e2e weight [options]   the bytes and seconds of a first visit, with gzip at 1.6 
 
 const BYTES_PER_SECOND: u32 = 200_000;
 const LATENCY_MILLISECONDS: u32 = 150;
+const PAIRS_OF_VISITS: usize = 5;
 
 /// The link of `protocol raft`, `nodes 5`, `clients 1` and `load 3 pause 20`.
 const RAFT: &str = "#p1.ACcwDAA3iAFhZINZBrekCFijwe3IyQe2UYAJKRGcRQ2gc0JcAOjsrD0";
@@ -30,6 +33,7 @@ const DIAGRAM: &str = include_str!("five.mermaid");
 const PLAYABLE: &str = concat!(include_str!("weight.js"), "return untilPlayable()");
 const READABLE: &str = concat!(include_str!("weight.js"), "return untilReadable()");
 
+const MARKED: &str = concat!(include_str!("weight.js"), "return timeOf('paxos-playable')");
 const POSTER: &str = concat!(include_str!("weight.js"), "return untilPoster()");
 const STORED: &str = concat!(include_str!("weight.js"), "return allStored()");
 
@@ -65,6 +69,16 @@ pub async fn run(mut options: Options) -> Result<bool> {
     for (name, file, fragment, script, limit) in WAYS.into_iter().filter(|(name, ..)| name.contains(&only)) {
         is_within_limits &= table.print_row(name, &site.url(&[file, fragment].concat()), script, Some(limit)).await?;
     }
+    if has_seconds {
+        println!(
+            "\n| processor time until it plays | first visit | second visit | ratio | ratio of the whole browser |"
+        );
+        println!("| --- | --- | --- | --- | --- |");
+        for (name, file, fragment, ..) in WAYS.into_iter().filter(|way| way.3 == PLAYABLE && way.0.contains(&only)) {
+            table.print_second_visit(name, &site.url(&[file, fragment].concat())).await?;
+        }
+        println!();
+    }
     if let Some(package) = mermaid {
         let site = serve(&package.join("dist")).await?;
         let url = site.put("/diagram.html", &diagram_page());
@@ -86,6 +100,20 @@ fn diagram_page() -> String {
         <script type=module>import mermaid from './mermaid.esm.min.mjs';
         mermaid.initialize({{ startOnLoad: false }}); await mermaid.run(); performance.mark('paxos-playable')</script>"
     )
+}
+
+/// Returns what a visit costs the tab and the whole browser until it can be played. It then stays for a while.
+async fn processor_seconds(page: &Page, url: &str) -> Result<[f64; 2]> {
+    // A page of the same origin keeps the tab's process, whose time would otherwise be lost.
+    let origin = url.match_indices('/').nth(2).map_or(url, |(end, _)| &url[..end]);
+    page.goto(&format!("{origin}/www/icon.svg")).await?;
+    tokio::time::sleep(Duration::from_secs(2)).await;
+    let before = page.browser.processor_seconds();
+    page.goto(url).await?;
+    page.script(MARKED, vec![]).await?;
+    let after = page.browser.processor_seconds();
+    tokio::time::sleep(Duration::from_secs(4)).await;
+    Ok([after[0] - before[0], after[1] - before[1]])
 }
 
 struct Table {
@@ -120,6 +148,24 @@ impl Table {
             files.iter().for_each(|(file, bytes)| println!("{bytes:>12}  {file}"));
         }
         Ok(!is_over)
+    }
+
+    /// Prints the tab's processor time in two visits. Each figure is the median of several browsers.
+    async fn print_second_visit(&self, name: &str, url: &str) -> Result<()> {
+        let mut columns: [Vec<f64>; 4] = Default::default();
+        for _ in 0..PAIRS_OF_VISITS {
+            let page = Page { browser: self.browsers.start(Engine::Chromium, &Preferences::default()).await? };
+            let (first, second) = (processor_seconds(&page, url).await?, processor_seconds(&page, url).await?);
+            page.browser.close().await;
+            let row = [first[0], second[0], second[0] / first[0], second[1] / first[1]];
+            columns.iter_mut().zip(row).for_each(|(column, figure)| column.push(figure));
+        }
+        let medians = columns.map(|mut column| {
+            column.sort_by(f64::total_cmp);
+            format!("{:.2}", column[column.len() / 2])
+        });
+        println!("| {name} | {} |", medians.join(" | "));
+        Ok(())
     }
 
     /// Opens `url` in a new browser.

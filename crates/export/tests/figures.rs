@@ -2,13 +2,15 @@
 
 use crate::pictures::played;
 use paxos_engine::sim::Moment;
+use paxos_export::picture::gif::Film;
 use paxos_export::picture::poster::{PosterOptions, poster};
+use paxos_export::picture::strip::printout;
 use paxos_export::{ExportOptions, Format};
 use paxos_presentation::drawing::fixed::{HEIGHTS, WIDTHS};
 use paxos_presentation::drawing::stage::figure::OUT_OF_FOCUS;
 use paxos_presentation::i18n::Lang;
 use paxos_session::Session;
-use paxos_session::scenario::{gallery, parse};
+use paxos_session::scenario::{format, gallery, parse};
 use roxmltree::{Document, Node};
 
 const ELECTION: &str = "paxos 1\nprotocol raft\nnodes 5\nlatency 10\ntimeout 300\n\n\
@@ -42,7 +44,7 @@ fn pictures(text: &str, caption: &str, formats: &[&str]) -> Vec<String> {
 
 #[test]
 fn every_colour_of_a_poster_has_a_dark_twin() {
-    let views = gallery().iter().step_by(3).zip(["stage", "diagram"].into_iter().cycle());
+    let views = gallery().iter().step_by(3).zip(["stage", "diagram", "log", "chain", "tree"].into_iter().cycle());
     for (entry, show) in views {
         let svg = poster_of(entry.text, &[("show", show), ("moment", "caption:2")]);
         let document = Document::parse(&svg).expect(entry.name);
@@ -109,4 +111,60 @@ fn every_picture_of_a_run_with_a_mistake_names_it() {
     assert_eq!(says("\nvariant half-quorum\n", "With a mistake"), [true; 5]);
     assert_eq!(says("\nquorums 2 2\n", "Quorums 2 and 2"), [true; 5]);
     assert_eq!([says("\n", "mistake"), says("\n", "Quorums")], [[false; 5]; 2]);
+}
+
+const FORCED: &str = "paxos 1\nlatency 30\ntimeout 400\n\nlose n1->n3 prepare\nlose n1->n3 accept\npropose n1 \"blue\"\n\
+    at 105 crash n1\nat 130 propose n3 \"green\"\nat 200 caption forced \"No choice.\" why n3 focus n3\nrun";
+
+fn printout_of(text: &str, show: &str) -> String {
+    let mut run = Session::new(parse(text).expect("a scenario"));
+    run.play_story();
+    printout(&run, &PosterOptions::new(Lang::En, |name| (name == "show").then_some(show)))
+}
+
+#[test]
+fn pictures_show_the_chain_that_a_caption_opens() {
+    assert!(format(&parse(FORCED).expect("a scenario")).contains("\"No choice.\" why n3 focus n3\n"));
+    let sentences = texts(&poster_of(FORCED, &[("moment", "caption:forced")]), "li");
+    let last = sentences.last().expect("a chain");
+    assert!(last.starts_with("n3") && last.contains("blue"), "{sentences:?}");
+    let has_chain = |text: &str| {
+        let all = pictures(text, "forced", &["diagram", "animation", "strip"]);
+        let has = |svg: &String| [texts(svg, "text"), texts(svg, "li")].concat().join(" ").contains(last);
+        let run = played(text);
+        let mut film = Film::new(&run, &ExportOptions { to: Moment::END, ..ExportOptions::up_to_here(&run) })
+            .expect("a short run");
+        let is_in_film = std::iter::from_fn(|| film.next_scene()).any(|scene| has(&scene.svg));
+        all.iter().map(has).chain([is_in_film, printout_of(text, "").contains(last)]).collect::<Vec<_>>()
+    };
+    assert_eq!([has_chain(FORCED), has_chain(&FORCED.replace(" why n3", ""))], [[true; 6], [false; 6]]);
+}
+
+#[test]
+fn a_poster_and_a_printout_show_the_view_that_the_author_names() {
+    let zookeeper = "paxos 1\nprotocol zookeeper\nat 900 propose c1 \"create /a one\"\nat 1500 caption stored \"A\"";
+    let views = [(ELECTION, "log", "slot"), (ELECTION, "flow", "send"), (zookeeper, "tree", "znode")];
+    for (text, show, word) in views {
+        let has_word = |show| {
+            let still = printout_of(text, show).lines().last().and_then(|it| it.split('\t').nth(1)).map(str::to_owned);
+            [poster_of(text, &[("show", show), ("moment", "caption:stored")]), still.expect("a still")]
+                .map(|svg| texts(&svg, "text").iter().any(|it| it.starts_with(word)))
+        };
+        assert_eq!([has_word(show), has_word("stage")], [[true; 2], [false; 2]], "{show}");
+    }
+}
+
+#[test]
+fn a_flow_leaves_out_the_settings_that_the_author_hides() {
+    let text = "paxos 1\n\nat 1 set latency 20\npropose n1 \"a\"\nrun\ncaption end \"A\"";
+    let names_it = |text: &str| texts(&pictures(text, "end", &["diagram"])[0], "text").concat().contains("latency");
+    assert!(names_it(text) && !names_it(&text.replace("\n\n", "\nhide settings\n")));
+}
+
+#[test]
+fn the_pictures_of_a_puzzle_show_its_whole_flow() {
+    let puzzle = "paxos 1\nask \"Let green win.\" drops 1\npropose n1 \"blue\"\nat 300 expect chosen \"green\"";
+    let poster = poster_of(puzzle, &[]);
+    assert_eq!(texts(&poster, "p"), ["Let green win."]);
+    assert!([poster, printout_of(puzzle, "")].iter().all(|picture| picture.contains("is chosen")));
 }

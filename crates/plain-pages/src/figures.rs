@@ -3,7 +3,6 @@
 use crate::Site;
 use crate::page::{escaped, root_of};
 use anyhow::{Context, Result};
-use paxos_export::ExportOptions;
 use paxos_export::picture::poster::{PosterOptions, poster};
 use paxos_export::picture::strip::printout;
 use paxos_playground::course::lessons;
@@ -55,7 +54,7 @@ impl<'a> Figure<'a> {
             src = self.write(site, "poster", &picture.svg)?,
             alt = escaped(&picture.alt),
             lazy = if self.is_first { "" } else { " loading=\"lazy\"" },
-            pair = if run.comparison().is_some() { " data-pair" } else { "" },
+            pair = if picture.is_pair { " data-pair" } else { "" },
             stills = if has_stills { self.stills(site, &run, &options)? } else { String::new() },
         ))
     }
@@ -66,9 +65,10 @@ impl<'a> Figure<'a> {
     }
 
     fn stills(&self, site: &Site, run: &Session, options: &PosterOptions<'_>) -> Result<String> {
-        let (from, to) = run.figure_range(options.moment, options.end);
-        let strip = printout(run, &ExportOptions { from, to, dark: false, chinese: self.lang == Lang::Zh });
+        let strip = printout(run, options);
         let mut html = format!("<details><summary>{}</summary>", FrameWords::of(self.lang).step_by_step);
+        let (title, _) = strip.split_once('\t').context("a strip has no title")?;
+        html += &format!("<p><b>{}</b></p>", escaped(title));
         for (index, line) in strip.lines().enumerate().skip(1) {
             let (label, (stage, text)) = line
                 .split_once('\t')
@@ -83,6 +83,6 @@ impl<'a> Figure<'a> {
                 escaped(text).replace('\t', "<br>"),
             );
         }
-        Ok(html + "</details>")
+        Ok(format!("{html}</details><small hidden>{}</small>", FrameWords::of(self.lang).unplayed))
     }
 }

@@ -67,6 +67,7 @@ impl Page {
 <link rel="icon" type="image/svg+xml" href="{root}www/icon.svg">
 <link rel="stylesheet" href="{root}www/tutorial.css">
 <link rel="stylesheet" href="{root}www/site.css">
+<link rel="stylesheet" href="{root}www/unplayed.css">
 {head}</head>
 <body>
 <nav class="site"><a href="{root}">Paxos Playground</a><a href="{root}{article}">{article_name}</a><a href="{root}{lessons}">{lessons_name}</a><a href="{root}manual/">{manual}</a>{switch}</nav>

@@ -3,9 +3,8 @@
 use crate::page::browser::loader;
 use crate::page::browser::platform::{self, Listener};
 use crate::page::state::parts::PartSet;
-use crate::page::state::print::{needed_parts, printed_run};
+use crate::page::state::print::{needed_parts, printed_strip};
 use js_sys::Reflect;
-use paxos_export::picture::strip::printout;
 use paxos_session::part;
 use web_sys::{Element, Event};
 
@@ -25,6 +24,6 @@ fn answer(request: String) {
     if missing != PartSet::NONE {
         return loader::load(missing, move || answer(request));
     }
-    let stills = part::print(|| printed_run(&request).map(|(session, options)| printout(&session, &options)));
+    let stills = part::print(|| printed_strip(&request));
     platform::call_boot("paxosPrinted", &stills.unwrap_or_default());
 }

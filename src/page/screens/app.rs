@@ -5,9 +5,9 @@ use super::caption::caption;
 use super::comparison::run_switch;
 use super::course;
 use super::dialogs::open_dialog;
-use super::dock::dock;
+use super::dock::{dock, shows_dock, use_authors_chain};
 use super::editor::editor_pane;
-use super::flow::{can_ask_why, flow, is_played_in_flow};
+use super::flow::{flow, is_played_in_flow};
 use super::guide;
 use super::header::{HeaderProps, header, run_bar};
 use super::keyboard::use_keyboard;
@@ -64,7 +64,8 @@ pub fn App() -> Html {
         }
     };
     let flow_in = |picture| (arrangement.picture == picture).then(flow_or_room);
-    let has_dock = arrangement.picture != Picture::Stage && can_ask_why(&controller, &page);
+    let has_dock = arrangement.picture != Picture::Stage && shows_dock(&controller, &page);
+    use_authors_chain(&controller, &page, None);
     use_later_part("panels");
     let is_puzzle = screen.has_stage() && controller.read(Session::has_puzzle);
     // The flow of an exercise shows the whole run at once.

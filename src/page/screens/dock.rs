@@ -1,10 +1,12 @@
 //! The dock beside the flow. It offers the run's outcomes, and lists the steps of the chain that is open.
 
+use super::flow::can_ask_why;
 use super::outcome::{title, use_outcomes};
 use super::regions::has_part;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::state::model::Shared;
+use crate::page::state::route::Screen;
 use crate::page::state::why::{Inquiry, Question, WhyAction};
 use crate::page::state::{PageState, WorkbenchAction};
 use crate::page::widgets::icons::{Icon, icon};
@@ -13,6 +15,7 @@ use paxos_presentation::explain::chain::ChainWriter;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::chain::ChainLabels;
 use paxos_presentation::i18n::fill::fill;
+use paxos_session::views::figure::Subject;
 use paxos_session::views::outline::Outline;
 use paxos_session::views::value_colors::ValueColors;
 use paxos_session::why::{Chain, Link, Step};
@@ -22,13 +25,33 @@ use yew::prelude::*;
 /// The dock offers this many of the last outcomes. The flow has the earlier ones.
 const MAX_OFFERED_OUTCOMES: usize = 12;
 
+/// An author's chain shows even where the reader may ask for no other.
+pub fn shows_dock(controller: &RunController, page: &PageState) -> bool {
+    page.workbench.inquiry.is_authored() || can_ask_why(controller, page)
+}
+
+/// Opens the chain of the current caption whenever playback rests there. `opening` stands in if there is none.
+#[hook]
+pub fn use_authors_chain(controller: &RunController, page: &PageState, opening: Option<Subject>) {
+    let subject = controller.read(|run| run.caption_subject(&page.shown.view)).or(opening);
+    let subject = subject.filter(|_| !page.playing && !page.lecture && page.screen == Screen::Playground);
+    let controller = controller.clone();
+    use_effect_with((subject, page.shown.clone()), move |(subject, _)| {
+        let inquiry = controller.page().workbench.inquiry.clone();
+        if let Some(subject) = subject.filter(|_| inquiry.consequence().is_none() && inquiry.chain().is_none()) {
+            controller.dispatch(WorkbenchAction::Why(WhyAction::Offer(Question::Authored(subject))));
+        }
+    });
+}
+
 /// Renders the dock. Until the part `panels` has arrived, it only keeps its room.
 pub fn dock(controller: &RunController, page: &PageState) -> Html {
     if !has_part("panels") {
         return html! { <div class="dock" id="dock"></div> };
     }
     let outline = Shared::from(controller.read(Session::outline));
-    let inquiry = page.workbench.inquiry.clone();
+    let mut inquiry = page.workbench.inquiry.clone();
+    inquiry.is_sealed |= inquiry.is_authored() && !can_ask_why(controller, page);
     part::panels(
         || html! { <Dock controller={controller.clone()} {outline} {inquiry} is_playing={page.playing} lang={page.lang} /> },
     )
@@ -145,7 +168,7 @@ impl DockPainter<'_> {
                 {button(Icon::Close, words.close, self.sends(|| WhyAction::Close))}
                 if inquiry.has_earlier_question() {
                     {button(Icon::Undo, words.back, self.sends(|| WhyAction::Back))}
-                } else if inquiry.consequence().is_some() {
+                } else if inquiry.consequence().is_some() && !platform::is_embedded() {
                     {button(Icon::Undo, words.undo, self.controller.callback(RunController::undo))}
                 }
             </div>

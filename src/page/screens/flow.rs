@@ -77,8 +77,9 @@ fn FlowRegion(FlowRegionProps { controller, page, read_only }: &FlowRegionProps)
     let takes_commands = !read_only && page.workbench.greeting.is_none() && !page.screen.is_lesson();
     // The log hides its chosen row for the same reason: it could answer the question.
     let hides_choices = page.screen.is_lesson() && page.shown.tour.as_ref().is_some_and(|tour| tour.awaits_answer());
-    // A lesson's verdict opens a chain, although the learner cannot ask for one.
-    let is_explained = page.screen.is_lesson() && page.workbench.inquiry.chain().is_some() && !page.looks_beside;
+    // A lesson's verdict and an author's caption open a chain, even where the reader cannot ask for one.
+    let is_offered = page.screen.is_lesson() || page.workbench.inquiry.is_authored();
+    let is_explained = is_offered && page.workbench.inquiry.chain().is_some() && !page.looks_beside;
     let inquiry = (is_explained || can_ask_why(controller, page)).then(|| page.workbench.inquiry.clone());
     html! {
         <section class="diagram" id="diagram" tabindex="-1" aria-label={ShellLabels::of(page.lang).diagram}>
@@ -108,7 +109,7 @@ fn first_tick(controller: &RunController, page: &PageState, is_exercise: bool) -
 /// Whether the whole run may be explained. A chain would give away what lies beyond a horizon.
 pub fn can_ask_why(controller: &RunController, page: &PageState) -> bool {
     let is_workbench = page.screen == Screen::Playground || page.screen.level().is_some();
-    let has_dock = is_workbench && !platform::is_embedded() && !page.lecture;
+    let has_dock = is_workbench && !page.lecture;
     let is_short = |run: &Session| run.outline().history().is_some();
     has_dock
         && !controller.is_exercise()

@@ -1,7 +1,9 @@
 //! The headline of a run that can be asked why: its last outcome, what an edit has changed, or the open question.
 
+use super::dock::shows_dock;
 use super::flow::can_ask_why;
 use super::regions::has_part;
+use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::state::model::Shared;
 use crate::page::state::why::{Inquiry, Question};
@@ -54,7 +56,9 @@ pub(super) fn title(inquiry: &Inquiry, writer: ChainWriter) -> Option<String> {
 pub fn inquiry(controller: &RunController, page: &PageState) -> Option<Html> {
     let inquiry = &page.workbench.inquiry;
     let has_subject = inquiry.chain().is_some() || inquiry.consequence().is_some();
-    (has_subject && has_part("panels") && can_ask_why(controller, page))
+    // A caption that opens a chain stays above it.
+    let is_told = inquiry.is_authored() && controller.read(|run| run.caption_subject(&page.shown.view)).is_some();
+    (has_subject && !is_told && has_part("panels") && shows_dock(controller, page))
         .then(|| part::panels(|| inquiry_text(controller, page)))
 }
 
@@ -73,7 +77,7 @@ fn inquiry_text(controller: &RunController, page: &PageState) -> Html {
             }
             if is_luck {
                 <small>{PreviewWords::of(page.lang).luck_about}</small>
-            } else if let Some(rule) = inquiry.chain().and_then(|chain| writer.rule(chain, view)) {
+            } else if let Some(rule) = inquiry.chain().filter(|_| !platform::is_embedded()).and_then(|chain| writer.rule(chain, view)) {
                 <small>
                     {rule.text}{" "}
                     <a href={format!("#course/{}", rule.lesson.id)}>{fill(ChainLabels::of(page.lang).lesson, &[("number", &rule.lesson.number)])}</a>

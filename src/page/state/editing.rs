@@ -8,7 +8,7 @@ use super::{
     Action, AppState, MAX_SHORT_RUN_EVENTS, Notice, PageEffect, PlaybackAction, RunAction, Work, WorkbenchAction, live,
 };
 use paxos_engine::sim::{Command, Moment};
-use paxos_session::edits::{Edit, Trial};
+use paxos_session::edits::{Change, Edit, Trial};
 use paxos_session::{Slice, part};
 
 /// An edit whose run is still being played.
@@ -80,8 +80,10 @@ impl AppState {
         if self.session().has_puzzle() {
             return;
         }
-        // A frame has no dock. Elsewhere, playback would close the chain at once.
-        let has_chain = consequence.is_caused() && !self.route.is_embedded;
+        // A figure's reader tries few edits, so even one that only delays an outcome gets its chain.
+        let is_moved = !consequence.is_luck && !matches!(consequence.change, Change::Nothing(_));
+        let has_chain = consequence.is_caused() || is_moved && self.route.is_embedded;
+        // Playback would close the chain at once.
         let is_added = matches!(edit, Edit::Add(..));
         if was_playing && (is_added || !has_chain) && self.page.shown.view.next_tick.is_some() {
             self.start_playing();
@@ -91,7 +93,7 @@ impl AppState {
         {
             self.play_consequences(command);
         }
-        if !self.page.playing && !self.route.is_embedded {
+        if !self.page.playing {
             self.page.workbench.inquiry = Inquiry::after(EditAnswer { consequence, old });
             if has_chain {
                 self.apply(WorkbenchAction::Why(WhyAction::Offer(Question::Edit)).into());

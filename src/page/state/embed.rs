@@ -1,8 +1,9 @@
 //! The query parameters that configure the page when it is embedded in an iframe.
 
-use super::{MAX_ANIMATED_SPEED, NORMAL_SPEED, SPEEDS, Theme};
+use super::{NORMAL_SPEED, SPEEDS, Theme};
 use paxos_engine::sim::Moment;
-use paxos_engine::specs::ProtocolName;
+pub use paxos_presentation::drawing::options::FrameView;
+use paxos_presentation::drawing::options::{opens_chain, speed, value_warning};
 use paxos_presentation::i18n::Lang;
 use paxos_session::MAX_TASK_EVENTS;
 use paxos_session::scenario::{Scenario, link, parse};
@@ -21,36 +22,6 @@ pub enum Controls {
     None,
 }
 
-/// What a frame shows between its words and its controls.
-#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub enum FrameView {
-    #[default]
-    Stage,
-    Diagram,
-    Log,
-    Tree,
-    /// The stage, with the explanation of the last step.
-    Why,
-}
-
-impl FrameView {
-    const WORDS: [(&str, Self); 4] =
-        [("stage", Self::Stage), ("diagram", Self::Diagram), ("log", Self::Log), ("tree", Self::Tree)];
-
-    /// Returns the value of `show`, or the empty text for the default.
-    pub fn word(self) -> &'static str {
-        Self::WORDS.iter().skip(1).find(|(_, view)| *view == self).map_or("", |(word, _)| word)
-    }
-
-    pub fn exists_in(self, protocol: ProtocolName) -> bool {
-        match self {
-            Self::Log => protocol.keeps_log(),
-            Self::Tree => protocol.keeps_tree(),
-            Self::Stage | Self::Diagram | Self::Why => true,
-        }
-    }
-}
-
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Embed {
     pub theme: Theme,
@@ -62,6 +33,8 @@ pub struct Embed {
     /// Whether the user can only play the run, and not change it.
     pub read_only: bool,
     pub show: FrameView,
+    /// Whether the flow opens on the chain of an outcome.
+    pub opens_chain: bool,
     pub stretch: Stretch,
     /// An index into [`SPEEDS`].
     pub speed: usize,
@@ -88,59 +61,38 @@ impl Embed {
 
     /// Reads the query string. An unknown value is ignored, and `warn` gets a sentence about it.
     pub fn from_parameters(parameter: &dyn Fn(&str) -> Option<String>, warn: &dyn Fn(String)) -> Self {
-        let query = Query { parameter, warn };
-        let controls = [("full", Controls::Full), ("min", Controls::Min), ("none", Controls::None)];
-        // A frame reads its address once, so this leaks at most two words.
-        let caption = |name| Some(&*named_caption(&parameter(name)?)?.to_owned().leak());
-        let moment = |name| {
-            let parse =
-                |text: &str| if named_caption(text).is_some() { Some(None) } else { host_moment(text).ok().map(Some) };
-            query.read(name, "a tick, a moment such as 58+2, caption:3 or caption:NAME", parse).flatten()
+        let read = |name: &str| {
+            let text = parameter(name)?;
+            value_warning(name, &text).map(warn).is_none().then(|| text.trim().to_owned())
         };
+        let flag = |name| read(name).is_some_and(|word| word != "0" && word != "false");
+        let (theme, lang, controls) = (read("theme"), read("lang"), read("controls"));
+        let (autoplay, read_only, has_poster) = (flag("autoplay"), flag("readonly"), flag("poster"));
+        let [show, start, end] = ["show", "moment", "end"].map(|name| read(name).unwrap_or_default());
+        // A frame reads its address once, so this leaks at most two words.
+        let caption = |text: &str| Some(&*named_caption(text)?.to_owned().leak());
         Self {
-            theme: query.read("theme", "light, dark or auto", Theme::from_word).unwrap_or_default(),
-            lang: query.read("lang", "en or zh", Lang::from_tag),
-            controls: query.read("controls", "full, min or none", |word| lookup(&controls, word)).unwrap_or_default(),
-            autoplay: query.flag("autoplay"),
-            read_only: query.flag("readonly"),
-            has_poster: query.flag("poster"),
-            show: query
-                .read("show", "stage, diagram, log or tree", |it| lookup(&FrameView::WORDS, it))
-                .unwrap_or_default(),
-            stretch: Stretch {
-                start: moment("moment"),
-                end: moment("end"),
-                loops: query.flag("loop"),
-                captions: ["moment", "end"].map(caption),
+            theme: theme.as_deref().and_then(Theme::from_word).unwrap_or_default(),
+            lang: lang.as_deref().and_then(Lang::from_tag),
+            controls: match controls.as_deref() {
+                Some("min") => Controls::Min,
+                Some("none") => Controls::None,
+                _ => Controls::Full,
             },
-            speed: query.read("speed", "a number from 0.05 to 20", nearest_speed).unwrap_or(NORMAL_SPEED),
+            autoplay,
+            read_only,
+            has_poster,
+            show: FrameView::from_word(&show).unwrap_or_default(),
+            opens_chain: opens_chain(&show),
+            stretch: Stretch {
+                start: host_moment(&start).ok(),
+                end: host_moment(&end).ok(),
+                loops: flag("loop"),
+                captions: [caption(&start), caption(&end)],
+            },
+            speed: read("speed").as_deref().and_then(nearest_speed).unwrap_or(NORMAL_SPEED),
         }
     }
-}
-
-struct Query<'a> {
-    parameter: &'a dyn Fn(&str) -> Option<String>,
-    warn: &'a dyn Fn(String),
-}
-
-impl Query<'_> {
-    fn read<T>(&self, name: &str, expected: &str, parse: impl Fn(&str) -> Option<T>) -> Option<T> {
-        let text = (self.parameter)(name)?;
-        let value = parse(text.trim());
-        if value.is_none() {
-            (self.warn)(format!("{name}=\"{text}\" is ignored. Expected {expected}."));
-        }
-        value
-    }
-
-    fn flag(&self, name: &str) -> bool {
-        let words = [("1", true), ("true", true), ("", true), ("0", false), ("false", false)];
-        self.read(name, "1 or 0", |word| lookup(&words, word)).unwrap_or_default()
-    }
-}
-
-fn lookup<T: Copy>(table: &[(&str, T)], word: &str) -> Option<T> {
-    table.iter().find(|(known, _)| *known == word).map(|(_, value)| *value)
 }
 
 /// Returns the scenario that a request of the host would load. A request is a word, a tab and the word's argument.
@@ -162,21 +114,11 @@ pub fn find_caption(story: Option<&Scenario>, caption: &str) -> Result<usize, St
     CaptionPlace::of(story, number).map(|_| number).ok_or_else(too_late)
 }
 
-/// Reads a number without a sign. The standard library's parser would add 10 KB to every download.
-fn decimal(text: &str) -> Option<f64> {
-    let (digits, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
-    let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
-    let add = |sum: f64, digit: char| Some(sum * 10.0 + f64::from(digit.to_digit(10)?));
-    let number = whole.chars().chain(fraction.chars()).try_fold(0.0, add)?;
-    Some(number / 10_f64.powi((fraction.len() as i32).checked_sub(exponent.parse().ok()?)?))
-}
-
 /// Returns the index of the speed that is closest to the number in `text`.
 fn nearest_speed(text: &str) -> Option<usize> {
-    let wanted = decimal(text.trim_end_matches(['x', '×']).trim_start_matches('+'))?;
+    let wanted = speed(text)?;
     let distance = |index: &usize| (f64::from(SPEEDS[*index].0) / f64::from(SPEEDS[*index].1) - wanted).abs();
-    let nearest = (0..SPEEDS.len()).min_by(|one, other| distance(one).total_cmp(&distance(other)));
-    nearest.filter(|_| (0.05..=MAX_ANIMATED_SPEED).contains(&wanted))
+    (0..SPEEDS.len()).min_by(|one, other| distance(one).total_cmp(&distance(other)))
 }
 
 #[cfg(test)]
@@ -216,6 +158,6 @@ mod tests {
         let (odd, warnings) =
             Embed::of_query("theme=sepia&lang=tlh&controls=some&autoplay=0&show=all&end=soon&speed=99&loop=2");
         assert_eq!((odd, warnings.len()), (Embed::of_query("").0, 7));
-        assert_eq!(warnings[3], "show=\"all\" is ignored. Expected stage, diagram, log or tree.");
+        assert_eq!(warnings[3], "show=\"all\" is ignored. Expected stage, flow, chain, log, tree or why.");
     }
 }

@@ -81,6 +81,7 @@ impl PartSet {
             | questions
             | Self::named(["course"]).when(scenario.is_exercise())
             | Self::of_puzzles().when(scenario.is_puzzle())
+            | Self::named(["flow", "panels"]).when(scenario.has_explained_caption())
     }
 
     fn of_puzzles() -> Self {
@@ -184,7 +185,8 @@ impl PartSet {
             (Some(_), None) => run(),
         };
         let flow = Self::named(["flow"]).when(embed.is_some_and(|embed| embed.show == FrameView::Diagram));
-        (needed | flow | Self::of_stuck_code(visit)).without(loaded)
+        let chain = Self::named(["panels"]).when(embed.is_some_and(|embed| embed.opens_chain));
+        (needed | flow | chain | Self::of_stuck_code(visit)).without(loaded)
     }
 }
 

@@ -1,39 +1,44 @@
 //! Reads a request for the stills of a printed figure.
 //!
-//! Its tab-separated fields are the language, `moment`, `end`, the word `scenario` or `link`, and the text.
+//! Its tab-separated fields are the language, `moment`, `end`, `show`, the word `scenario` or `link`, and the text.
 //! An element without content has the word `first`.
 
 use super::parts::PartSet;
 use paxos_engine::specs::ProtocolName;
-use paxos_export::ExportOptions;
+use paxos_export::picture::poster::PosterOptions;
+use paxos_export::picture::strip::printout;
+use paxos_presentation::drawing::options::{FrameView, opens_chain};
 use paxos_presentation::i18n::Lang;
 use paxos_session::Session;
 use paxos_session::scenario::{first_scenario, parse};
 
 /// Returns the parts that a request needs. Ask again once they have loaded.
 pub fn needed_parts(request: &str, loaded: PartSet) -> PartSet {
-    let of_run = request.splitn(4, '\t').nth(3).and_then(|run| PartSet::of_request(run, loaded));
-    PartSet::named(["print"]) | of_run.unwrap_or_else(|| PartSet::named([ProtocolName::default().word()]))
+    let mut fields = request.splitn(5, '\t').skip(3);
+    let show = fields.next().unwrap_or_default();
+    let of_run = fields.next().and_then(|run| PartSet::of_request(run, loaded));
+    let of_view = [(FrameView::from_word(show) == Some(FrameView::Diagram), "flow"), (opens_chain(show), "panels")];
+    PartSet::named(["print"])
+        | PartSet::named(of_view.into_iter().filter_map(|(is_needed, name)| is_needed.then_some(name)))
+        | of_run.unwrap_or_else(|| PartSet::named([ProtocolName::default().word()]))
 }
 
-/// Returns the run, played to its end, and the range that the figure shows.
-pub fn printed_run(request: &str) -> Option<(Session, ExportOptions)> {
-    let [lang, start, end, kind, text] = request.splitn(5, '\t').collect::<Vec<_>>()[..] else { return None };
+/// Returns the strip of the run, or `None` if the run cannot be read.
+pub fn printed_strip(request: &str) -> Option<String> {
+    let [lang, moment, end, show, kind, text] = request.splitn(6, '\t').collect::<Vec<_>>()[..] else { return None };
     let mut session = match kind {
         "link" => Session::open(text).ok()?.session,
         "scenario" => Session::new(parse(text).ok()?),
         _ => Session::new(first_scenario()),
     };
     session.play_story();
-    let (from, to) = session.figure_range(start, end);
-    let options = ExportOptions { from, to, dark: false, chinese: Lang::from_tag(lang) == Some(Lang::Zh) };
-    Some((session, options))
+    let defaults = PosterOptions::new(Lang::from_tag(lang).unwrap_or(Lang::En), |_| None);
+    Some(printout(&session, &PosterOptions { moment, end, show, ..defaults }))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use paxos_export::picture::strip::printout;
     use paxos_session::part::MISSING;
     use paxos_session::scenario::gallery;
 
@@ -45,8 +50,7 @@ mod tests {
             MISSING.set(PartSet::ALL.without(loaded).names());
             loaded = loaded | needed_parts(request, loaded);
         }
-        let (session, options) = printed_run(request).expect("a run");
-        let stills = printout(&session, &options);
+        let stills = printed_strip(request).expect("a run");
         MISSING.take();
         let without_stage = |line: &str| line.split('\t').step_by(2).collect::<Vec<_>>().join(" ");
         stills.lines().skip(1).map(without_stage).collect()
@@ -55,16 +59,16 @@ mod tests {
     #[test]
     fn a_figure_prints_the_captions_that_it_plays() {
         let run = "scenario\tpaxos 1\ncaption \"A\" zh \"甲\"\nat 9 caption two \"B\"\nat 90000 caption \"C\"";
-        assert_eq!(printed(&format!("en\t\t\t{run}")), ["1 A", "2 B", "3 C"]);
-        assert_eq!(printed(&format!("zh\t\tcaption:two\t{run}")), ["1 甲", "2 B"]);
-        assert_eq!(printed(&format!("en\t20\t\t{run}")), ["2 B", "3 C"]);
+        assert_eq!(printed(&format!("en\t\t\t\t{run}")), ["1 A", "2 B", "3 C"]);
+        assert_eq!(printed(&format!("zh\t\tcaption:two\t\t{run}")), ["1 甲", "2 B"]);
+        assert_eq!(printed(&format!("en\t20\t\t\t{run}")), ["2 B", "3 C"]);
     }
 
     #[test]
     fn the_gallery_prints_with_the_parts_that_it_asks_for() {
-        for entry in gallery().iter().step_by(9) {
-            let stills = printed(&format!("en\t\t\tscenario\t{}", entry.text));
-            assert!(!stills.is_empty() && stills == printed(&format!("en\t\t\tlink\t#{}", entry.name)));
+        for (entry, show) in gallery().iter().step_by(7).zip(["", "flow", "log", "chain", "tree"].iter().cycle()) {
+            let stills = printed(&format!("en\t\t\t{show}\tscenario\t{}", entry.text));
+            assert!(!stills.is_empty() && stills == printed(&format!("en\t\t\t{show}\tlink\t#{}", entry.name)));
         }
     }
 }

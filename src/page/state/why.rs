@@ -4,6 +4,7 @@ use super::model::Shared;
 use super::{AppState, MAX_SHORT_RUN_EVENTS, PageEffect, Work};
 use paxos_session::Slice;
 use paxos_session::edits::Consequence;
+use paxos_session::views::figure::Subject;
 use paxos_session::views::outline::Outline;
 use paxos_session::why::{Chain, Chains, Fact, Ghost, Step, Turn};
 
@@ -14,6 +15,8 @@ pub enum Question {
     /// About the last step before this number of events.
     Before(usize),
     About(Step),
+    /// About what the author has named.
+    Authored(Subject),
     /// About a step of the open chain.
     Again(Step),
     /// About what the last edit has changed.
@@ -48,6 +51,8 @@ pub struct Inquiry {
     is_about_edit: bool,
     /// Whether that edit has turned out to have no chain.
     edit_lacks_chain: bool,
+    /// Whether the first chain is the one that the author has named.
+    is_authored: bool,
     ghost: Option<Ghost>,
     pub takes_focus: bool,
     /// Whether further questions could give a puzzle away.
@@ -86,6 +91,11 @@ impl Inquiry {
         self.chains.last()
     }
 
+    /// Whether the open chain is the author's.
+    pub fn is_authored(&self) -> bool {
+        self.is_authored && self.chains.len() == 1
+    }
+
     pub fn is_waiting(&self) -> bool {
         self.waiting.is_some()
     }
@@ -100,6 +110,7 @@ impl Inquiry {
             Question::At(event) => chains.step_at(*event),
             Question::Before(position) => chains.last_step_before(*position),
             Question::About(step) | Question::Again(step) => Some(step.clone()),
+            Question::Authored(subject) => chains.step_of(*subject),
             Question::Edit => None,
             Question::Failure => {
                 let mut outcomes = chains.outcomes().into_iter();
@@ -111,9 +122,12 @@ impl Inquiry {
                 .read_chains(slice, |chains| Some(Turn { chain: chains.chain(&find(chains)?), ghost: None }));
         };
         edit.old.read_chains(slice, |_| ())?;
-        outline.read_chains(slice, |new| {
-            edit.old.read_chains(&mut Slice::endless(), |old| new.turn(old, &edit.consequence.change))?
-        })
+        let change = &edit.consequence.change;
+        let explain = |new: &Chains<'_>, old: &Chains<'_>| match change.is_decisive() {
+            true => new.turn(old, change),
+            false => new.moved_outcome(old, change),
+        };
+        outline.read_chains(slice, |new| edit.old.read_chains(&mut Slice::endless(), |old| explain(new, old))?)
     }
 
     fn open(&mut self, question: &Question, answer: Option<Turn>) {
@@ -125,6 +139,7 @@ impl Inquiry {
         if !matches!(question, Question::Again(_)) {
             self.chains.clear();
             self.is_about_edit = *question == Question::Edit;
+            self.is_authored = matches!(question, Question::Authored(_));
             self.ghost = ghost;
         }
         self.chains.push(Shared::new(chain));

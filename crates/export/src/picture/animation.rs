@@ -1,6 +1,7 @@
 //! The `animation` format, which exports a range of events as one looping SVG.
 
-use super::diagram::stretch;
+use super::chain::Explanation;
+use super::diagram::{SENTENCE_SIZE, stretch};
 use super::keyframes::{CssAnimation, OFF_SCREEN, SharedFragments};
 use super::log::LogTableLayout;
 use super::pen::Pen;
@@ -51,6 +52,8 @@ struct AnimationFrame {
     /// The view of the run, followed by that of its comparison run.
     views: Vec<View>,
     heading: Heading,
+    /// The chain that covers the stage during the pause.
+    explanation: Option<Explanation>,
     /// `from` is the time at which the frame appears, `moves` the end of its pause for the caption, and `until` the end
     /// of the frame. All three are in seconds.
     from: f64,
@@ -89,6 +92,15 @@ fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportErr
         on_stage.iter().for_each(|(_, part)| writer.put(&mut pen, part));
         tracks.values().for_each(|track| writer.move_along(&mut pen, track));
         pen.svg.close("g");
+    }
+    pen.colors = session.history().value_colors();
+    for frame in &frames {
+        let Some(explanation) = &frame.explanation else { continue };
+        let drawn = pen.svg.take();
+        explanation.draw(&mut pen, session, stage_room(Heading::height(lines)), SENTENCE_SIZE);
+        let cover = (pen.svg.take().into(), frame.from, frame.moves);
+        pen.svg.put(&drawn);
+        writer.put(&mut pen, &[cover]);
     }
     progress(&mut pen);
     let drawn = pen.svg.take();
@@ -179,6 +191,8 @@ fn timed_frames(pen: &Pen, session: &Session, states: Vec<Vec<View>>) -> Vec<Ani
         let is_new = frames.last().is_none_or(|before| before.heading.caption != heading.caption);
         let reads =
             if is_new && !heading.caption.is_empty() { reading_seconds(&heading.caption.concat()) } else { 0.0 };
+        let explanation = is_new.then(|| Explanation::of_caption(session, view, pen.lang)).flatten();
+        let reads = reads + explanation.as_ref().map_or(0.0, |it| reading_seconds(&it.sentences.concat()));
         if let Some(before) = frames.last_mut() {
             (before.until, before.next_tick) = (now, view.moment.tick);
         }
@@ -186,6 +200,7 @@ fn timed_frames(pen: &Pen, session: &Session, states: Vec<Vec<View>>) -> Vec<Ani
         frames.push(AnimationFrame {
             views,
             heading,
+            explanation,
             from: now,
             moves: now + reads,
             until: now + reads + END_SECONDS,

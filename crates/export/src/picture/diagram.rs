@@ -1,5 +1,6 @@
 //! The `diagram` format, which exports part of the flow as a slide.
 
+use super::chain::Explanation;
 use super::pen::{Pen, TextStyle, zoom_transform};
 use super::runs::{Rect, runs};
 use super::slide::{HEIGHT, Heading, MARGIN, WIDTH, finish_slide, view_at_end};
@@ -26,6 +27,8 @@ pub const FORMAT: Format = Format {
 
 /// The maximum number of events in a diagram.
 pub const MAX_EVENTS: usize = 1000;
+/// The type size of a chain's sentences on a slide.
+pub(super) const SENTENCE_SIZE: f64 = 19.0;
 /// The height of a run's name above its flow.
 const NAME_HEIGHT: f64 = 34.0;
 /// The magnifications to try. A run that fits at none makes the picture larger than a slide.
@@ -54,7 +57,9 @@ fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportErr
     let heading = Heading::new(&pen, session, &end, format!("t = {}–{now}", options.from.tick), WIDTH);
     let mut top = Heading::height(heading.caption.len()) + 12.0;
     let names = run_names(pen.lang, &session.scenario().settings);
-    let share = (HEIGHT - top - MARGIN * 0.7) / stretches.len() as f64;
+    let explanation = Explanation::of_caption(session, &end, pen.lang);
+    let sentences = explanation.as_ref().map_or(0.0, |it| it.height(SENTENCE_SIZE, WIDTH - MARGIN));
+    let share = (HEIGHT - top - sentences - MARGIN * 0.7) / stretches.len() as f64;
     let room = (WIDTH - MARGIN, if names.is_some() { share - NAME_HEIGHT } else { share });
     let planned = runs(session).zip(stretches).map(|(run, stretch)| {
         let view = run.view_at(stretch.end);
@@ -78,8 +83,14 @@ fn write(session: &Session, options: &ExportOptions) -> Result<String, ExportErr
         }
         let high = (layout.size().y * zoom).max(room.1);
         Rect::new(MARGIN * 0.5, top, width, high).draw(&mut pen, 10.0, palette.panel, palette.line);
-        draw_flow(&mut pen, layout, view, &zoom_transform(Point::new(MARGIN * 0.5, top), *zoom));
+        let explanation = explanation.as_ref().filter(|_| index == 0);
+        let transform = zoom_transform(Point::new(MARGIN * 0.5, top), *zoom);
+        draw_flow(&mut pen, layout, view, &transform, explanation.map(|it| &it.chain));
         top += high;
+        if let Some(explanation) = explanation {
+            explanation.draw_sentences(&mut pen, Point::new(MARGIN * 0.5, top), SENTENCE_SIZE, WIDTH - MARGIN);
+            top += sentences;
+        }
     }
     Ok(finish_slide(&mut pen, (heading.width, top + MARGIN * 0.7), &heading))
 }

@@ -1,19 +1,20 @@
 //! Draws the last slots of a log as a table, with a row for the chosen entries and a row per server.
 
-use super::pen::{Pen, TextStyle, truncated};
+use super::pen::{Pen, TextStyle, truncated, zoom_transform};
+use super::runs::Rect;
 use paxos_engine::node::Slot;
-use paxos_engine::specs::ProtocolName;
 use paxos_presentation::drawing::draw::{px, text_width};
 use paxos_presentation::drawing::hues::DrawnValue;
 use paxos_presentation::drawing::stage::geometry::Point;
 use paxos_presentation::drawing::stage::log::rival_choice;
-use paxos_presentation::drawing::stage::protocol::{entry_id, established_ballot, log_words};
-use paxos_presentation::i18n::naming::shortened;
+use paxos_presentation::drawing::stage::protocol::{established_ballot, log_words};
+use paxos_presentation::drawing::tables::log::{EntryState, LogCell, columns_in, server_rows, short_name};
 use paxos_presentation::i18n::why::WhyWords;
-use paxos_presentation::i18n::words::log::LogWords;
 use paxos_session::{CellView, EntryView, LogView, View};
 
 const ROW_HEIGHT: f64 = 29.0;
+/// A slide's table has the page's type size at this magnification.
+const PAGE_ZOOM: f64 = 0.85;
 /// The width of the column of row headers.
 const NAMES_WIDTH: f64 = 128.0;
 const MIN_COLUMN_WIDTH: f64 = 118.0;
@@ -29,6 +30,9 @@ pub struct LogTableLayout {
     first: Slot,
     columns: usize,
     servers: usize,
+    names_width: f64,
+    /// The number of columns by which the page would shorten the names of entries.
+    columns_on_page: usize,
 }
 
 impl LogTableLayout {
@@ -38,7 +42,26 @@ impl LogTableLayout {
         let columns = log.slots.len().min(most);
         let servers = if usize::from(view.node_count) > MAX_SERVER_ROWS { 0 } else { usize::from(view.node_count) };
         let first = log.from + (log.slots.len() - columns) as Slot;
-        Self { top: bottom - ROW_HEIGHT * (servers + 2) as f64, width, left, first, columns, servers }
+        let top = bottom - ROW_HEIGHT * (servers + 2) as f64;
+        Self { top, width, left, first, columns, servers, names_width: NAMES_WIDTH, columns_on_page: usize::MAX }
+    }
+
+    /// Draws the table alone, as a figure shows it. It shrinks to the page's type size, or further to fit.
+    pub(super) fn draw_alone(pen: &mut Pen, view: &View, rect: Rect) {
+        let Some(log) = &view.log else { return };
+        let (servers, columns_on_page) = (server_rows(view), columns_in(rect.width));
+        let zoom = (rect.height / (ROW_HEIGHT * (servers + 2) as f64 + 6.0)).min(PAGE_ZOOM);
+        let (width, names_width) = (rect.width / zoom, 96.0);
+        let cells = log.slots.iter().flat_map(|slot| &slot.servers).filter_map(|cell| LogCell::of(view.protocol, cell));
+        let texts = cells.map(|it| format!("{} {}", it.id, short_name(view, it.entry, columns_on_page, pen.lang)));
+        let column = texts.map(|text| text_width(&text, 14.0) + 14.0).fold(66.0, f64::max);
+        let columns = log.slots.len().min(((width - names_width) / column) as usize).max(1);
+        let first = log.from + log.slots.len().saturating_sub(columns) as Slot;
+        let width = names_width + column * columns as f64;
+        let table = Self { top: 3.0, width, left: 0.0, first, columns, servers, names_width, columns_on_page };
+        pen.svg.open("g", &[("transform", &zoom_transform(rect.corner, zoom))]);
+        table.cells().for_each(|cell| table.cell(pen, view, cell));
+        pen.svg.close("g");
     }
 
     pub fn top(&self) -> f64 {
@@ -72,7 +95,7 @@ impl LogTableLayout {
                 (text, TextStyle::plain(15.0, color).anchored("end").bold())
             }
         };
-        pen.text(Point::new(self.left + NAMES_WIDTH - 12.0, self.y(row) + 19.0), &text, style);
+        pen.text(Point::new(self.left + self.names_width - 12.0, self.y(row) + 19.0), &text, style);
     }
 
     fn y(&self, row: usize) -> f64 {
@@ -83,26 +106,37 @@ impl LogTableLayout {
         let Some(log) = &view.log else { return };
         let slot = self.first + column as Slot;
         let slot_view = slot.checked_sub(log.from).and_then(|index| log.slots.get(usize::try_from(index).ok()?));
-        let width = ((self.width - NAMES_WIDTH) / self.columns.max(1) as f64).min(MIN_COLUMN_WIDTH * 1.5);
-        let at = Point::new(self.left + NAMES_WIDTH + width * column as f64, self.y(row));
+        let width = ((self.width - self.names_width) / self.columns.max(1) as f64).min(MIN_COLUMN_WIDTH * 1.5);
+        let at = Point::new(self.left + self.names_width + width * column as f64, self.y(row));
         let middle = Point::new(at.x + width / 2.0, at.y + 19.0);
+        let lang = pen.lang;
+        let name = |entry| short_name(view, entry, self.columns_on_page, lang);
         match row {
+            0 if slot_view.is_none() && log.slots.is_empty() => {}
             0 => pen.text(middle, &slot.to_string(), TextStyle::plain(14.0, pen.palette.dim)),
             1 => {
                 if let Some(entry) = slot_view.and_then(|slot_view| slot_view.chosen.as_ref()) {
                     let (text, color) = match rival_choice(view, slot, entry) {
                         Some(rival) => {
-                            let both = [entry, &rival].map(|entry| entry_text(pen, entry));
+                            let both = [entry, &rival].map(|entry| short_name(view, entry, self.columns_on_page, lang));
                             (both.join(WhyWords::of(pen.lang).and), pen.palette.bad)
                         }
-                        None => (entry_text(pen, entry), entry_color(pen, entry)),
+                        None => (name(entry), entry_color(pen, entry)),
                     };
                     pen.text(middle, &truncated(&text, 15.0, width - 8.0), TextStyle::plain(15.0, color).bold());
                 }
             }
             _ => {
                 let cell = slot_view.and_then(|slot_view| slot_view.servers.get(row - 2)).unwrap_or(&CellView::Empty);
-                server_cell(pen, view.protocol, cell, at, width - 5.0);
+                let (palette, width) = (pen.palette, width - 5.0);
+                match LogCell::of(view.protocol, cell) {
+                    Some(cell) => server_cell(pen, &cell, &name(cell.entry), at, width),
+                    None if *cell == CellView::Empty => frame(pen, at, width, ["none", "", palette.line, ""]),
+                    None => {
+                        frame(pen, at, width, [palette.dim, ".18", palette.dim, ""]);
+                        pen.text(self::middle(at, width), "▤", TextStyle::plain(13.0, palette.dim));
+                    }
+                }
             }
         }
     }
@@ -110,40 +144,22 @@ impl LogTableLayout {
 
 /// Draws a server's entry in a slot. The cell is filled if the entry is applied, dashed if it is not, and struck out if
 /// the entry was removed.
-fn server_cell(pen: &mut Pen, protocol: ProtocolName, cell: &CellView, at: Point, width: f64) {
-    let (ballot, counter, entry, applied) = match cell {
-        CellView::Vote { ballot, counter, entry, applied } | CellView::Late { ballot, counter, entry, applied } => {
-            (ballot, counter, entry, *applied)
-        }
-        CellView::Gone { ballot, counter, entry } => {
-            return removed_cell(pen, entry_id(protocol, *ballot, *counter), entry, at, width);
-        }
-        CellView::Snapshot => {
-            frame(pen, at, width, [pen.palette.dim, ".18", pen.palette.dim, ""]);
-            return pen.text(middle(at, width), "▤", TextStyle::plain(13.0, pen.palette.dim));
-        }
-        CellView::Empty => return frame(pen, at, width, ["none", "", pen.palette.line, ""]),
+fn server_cell(pen: &mut Pen, cell: &LogCell<'_>, name: &str, at: Point, width: f64) {
+    let (palette, color) = (pen.palette, entry_color(pen, cell.entry));
+    let text = truncated(format!("{} {name}", cell.id).trim_start(), 14.0, width - 6.0);
+    let (look, ink) = match cell.state {
+        EntryState::Gone => (["none", "", palette.bad, "1 3"], palette.dim),
+        EntryState::Late => ([color, if cell.is_applied { ".2" } else { "0" }, color, "1 3"], palette.ink),
+        EntryState::Stored if cell.is_applied => ([color, ".2", color, ""], palette.ink),
+        EntryState::Stored => ([color, "0", color, "5 3"], palette.ink),
     };
-    let color = entry_color(pen, entry);
-    let is_late = matches!(cell, CellView::Late { .. });
-    let dash = match () {
-        () if is_late => "1 3",
-        () if applied => "",
-        () => "5 3",
-    };
-    frame(pen, at, width, [color, if applied { ".2" } else { "0" }, color, dash]);
-    let id = entry_id(protocol, *ballot, *counter).or_else(|| Some(ballot.to_string()));
-    let text = truncated(&cell_text(pen, id, entry), 14.0, width - 6.0);
-    pen.text(middle(at, width), &text, TextStyle::plain(14.0, pen.palette.ink));
-}
-
-fn removed_cell(pen: &mut Pen, id: Option<String>, entry: &EntryView, at: Point, width: f64) {
-    frame(pen, at, width, ["none", "", pen.palette.bad, "1 3"]);
-    let text = truncated(&cell_text(pen, id, entry), 14.0, width - 6.0);
-    pen.text(middle(at, width), &text, TextStyle::plain(14.0, pen.palette.dim));
-    let half = text_width(&text, 14.0) / 2.0;
-    let line = format!("M{} {}h{}", px(at.x + width / 2.0 - half), px(at.y + 14.0), px(half * 2.0));
-    pen.path(&line, &[("stroke", pen.palette.bad), ("stroke-width", "1.5")]);
+    frame(pen, at, width, look);
+    pen.text(middle(at, width), &text, TextStyle::plain(14.0, ink));
+    if cell.state == EntryState::Gone {
+        let half = text_width(&text, 14.0) / 2.0;
+        let line = format!("M{} {}h{}", px(at.x + width / 2.0 - half), px(at.y + 14.0), px(half * 2.0));
+        pen.path(&line, &[("stroke", palette.bad), ("stroke-width", "1.5")]);
+    }
 }
 
 fn middle(at: Point, width: f64) -> Point {
@@ -166,19 +182,6 @@ fn frame(pen: &mut Pen, at: Point, width: f64, [fill, opacity, stroke, dash]: [&
         ("stroke-dasharray", dash),
     ];
     pen.svg.element("rect", &attributes, None);
-}
-
-/// Returns the text of a cell, prefixed with the entry's ID if it has one.
-fn cell_text(pen: &Pen, id: Option<String>, entry: &EntryView) -> String {
-    let text = entry_text(pen, entry);
-    id.map_or(text.clone(), |id| format!("{id} {text}"))
-}
-
-fn entry_text(pen: &Pen, entry: &EntryView) -> String {
-    match entry {
-        EntryView::NoOp => LogWords::of(pen.lang).no_op.to_owned(),
-        EntryView::Command { operation, .. } => shortened(operation.as_str(), 20),
-    }
 }
 
 fn entry_color(pen: &Pen, entry: &EntryView) -> &'static str {

@@ -4,6 +4,7 @@
 //! no external references. Only a `poster` needs a browser.
 
 pub mod animation;
+mod chain;
 pub mod diagram;
 mod figure;
 #[doc(hidden)]
@@ -20,6 +21,8 @@ pub(crate) mod stage;
 mod storyboard;
 pub mod strip;
 pub mod svg;
+mod tree;
+mod view;
 
 pub use spacetime::{SvgOptions, spacetime_svg};
 pub use strip::stills;

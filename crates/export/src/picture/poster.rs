@@ -3,18 +3,22 @@
 //! The title and the caption are HTML with the rules of `www/embed/frame.css`, so they wrap as they will in the frame.
 //! Below them, container queries show one of several layouts.
 
+use super::chain::Explanation;
 use super::figure::{dark_twins, draw_figure};
 use super::pen::Pen;
-use super::runs::{Rect, draw_runs};
+use super::runs::Rect;
 use super::slide::without_hidden;
+use super::spacetime::draw_layers;
 use super::stage::StagePicture;
 use super::svg::{Svg, escape};
+use super::view::{board, draw_view, opening_chain, view_of};
 use crate::ExportOptions;
 use crate::departures::{departures, with_departures};
 use paxos_engine::sim::Moment;
 use paxos_presentation::drawing::draw::{px, translate};
-use paxos_presentation::drawing::fixed::{HEIGHTS, WIDTHS};
+use paxos_presentation::drawing::fixed::{HEIGHTS, UPRIGHT_HEIGHT, WIDTHS};
 use paxos_presentation::drawing::flow::{Chart, ChartOptions, Frame, Layout, Tense, events_around};
+use paxos_presentation::drawing::options::FrameView;
 use paxos_presentation::drawing::stage::geometry::{Point, Ring};
 use paxos_presentation::drawing::stage::scope::{StageScope, values_only};
 use paxos_presentation::i18n::Lang;
@@ -28,18 +32,20 @@ use paxos_session::views::figure::{host_moment, named_caption};
 const SVG: &str = "http://www.w3.org/2000/svg";
 /// The heights for two runs. At the last one, a narrow frame stacks them.
 const PAIR_HEIGHTS: [f64; 3] = [HEIGHTS[0], HEIGHTS[2], 445.0];
+/// The heights for a flow above the sentences of a chain.
+const CHAIN_HEIGHTS: [f64; 3] = [HEIGHTS[0], HEIGHTS[1], 380.0];
 /// The row in which a frame says where two runs diverge. A small frame has none.
 const DIFFERENCE_HEIGHT: f64 = 34.0;
 /// The row of the switch above a flow without a wide gutter, as in `flow.css`.
 const SWITCH_HEIGHT: f64 = 30.0;
 
-/// The attributes of a figure that its poster depends on.
+/// The attributes of a figure that its poster and its stills depend on.
 #[derive(Clone, Copy, Debug)]
 pub struct PosterOptions<'a> {
     pub lang: Lang,
     pub moment: &'a str,
     pub end: &'a str,
-    pub shows_flow: bool,
+    pub show: &'a str,
     pub is_read_only: bool,
     /// The heights of the layouts.
     pub heights: &'a [f64],
@@ -54,7 +60,7 @@ impl<'a> PosterOptions<'a> {
             lang,
             moment: attribute("moment").unwrap_or_default(),
             end: attribute("end").unwrap_or_default(),
-            shows_flow: attribute("show") == Some("diagram"),
+            show: attribute("show").unwrap_or_default(),
             is_read_only: attribute("readonly").is_some(),
             heights: if has_own_height { &HEIGHTS } else { &HEIGHTS[1..3] },
             scope: StageScope::Everything,
@@ -66,6 +72,21 @@ pub struct Poster {
     pub svg: String,
     /// The title and the caption, for readers who cannot see the picture.
     pub alt: String,
+    /// Whether it shows two runs, which a narrow figure stacks.
+    pub is_pair: bool,
+}
+
+/// What a poster shows below its words.
+struct Content<'a> {
+    run: &'a Session,
+    view: FrameView,
+    explanation: Option<&'a Explanation>,
+}
+
+impl Content<'_> {
+    fn is_pair(&self) -> bool {
+        self.run.comparison().is_some() && self.view != FrameView::Diagram
+    }
 }
 
 /// Draws the poster of a run whose story has been played.
@@ -74,8 +95,16 @@ pub fn poster(session: &Session, options: &PosterOptions<'_>) -> Poster {
     let (scenario, view) = (session.scenario(), run.view());
     let (title, protocol) = (bilingual(lang, &scenario.title), protocol_title(lang, view.protocol));
     let told = view.caption.as_ref().map(|it| words(lang, &it.words)).or(bilingual(lang, &scenario.about));
+    let of_caption = Explanation::of_caption(&run, &view, lang);
+    let opening =
+        opening_chain(session, [options.show, options.moment, options.end], lang).filter(|_| of_caption.is_none());
+    let told = opening.as_ref().map(|it| it.question.as_str()).or(told);
     let text = told.map_or_else(|| introduction(&view, lang), str::to_owned);
-    let (pictures, rules) = layouts(&run, options);
+    let explanation = of_caption.as_ref().or(opening.as_ref());
+    let shown = if explanation.is_some() { FrameView::Diagram } else { view_of(session, options.show) };
+    let board = scenario.is_puzzle().then(|| board(&run));
+    let content = Content { run: board.as_ref().unwrap_or(&run), view: shown, explanation };
+    let (pictures, rules) = layouts(&content, options);
     let departures = departures(lang, session);
     let name = with_departures(title.unwrap_or(protocol), departures.clone());
     let alt = format!("{name}{}{}", lang.pick(": ", "："), plain_text(&text));
@@ -94,13 +123,19 @@ pub fn poster(session: &Session, options: &PosterOptions<'_>) -> Poster {
     }
     svg.close("header");
     svg.open("section", &[("class", if scenario.caption_names().next().is_some() { "captions" } else { "" })]);
-    if let Some(number) = run.caption_number_in(&view) {
+    if let Some(number) = run.caption_number_in(&view).filter(|_| opening.is_none()) {
         svg.element("mark", &[], Some(&number.to_string()));
     }
     write_markup(&mut svg, "aside", &longest_text(scenario, lang).unwrap_or_default());
     write_markup(&mut svg, "p", &text);
-    svg.put(&format!("</section><div>{pictures}</div></main></foreignObject>"));
-    Poster { svg: svg.end(), alt }
+    svg.put(&format!("</section><div>{pictures}</div>"));
+    if let Some(explanation) = explanation {
+        svg.open("ol", &[]);
+        explanation.sentences.iter().for_each(|sentence| svg.element("li", &[], Some(sentence)));
+        svg.close("ol");
+    }
+    svg.put("</main></foreignObject>");
+    Poster { svg: svg.end(), alt, is_pair: content.is_pair() }
 }
 
 /// Returns the run where its figure starts. Like the frame, it stops at the first open question.
@@ -137,28 +172,44 @@ fn write_markup(svg: &mut Svg, tag: &str, text: &str) {
 }
 
 /// Returns a picture for each size, and the rules that show the one that `FixedLayout::within` picks.
-fn layouts(run: &Session, options: &PosterOptions<'_>) -> (String, String) {
+fn layouts(content: &Content<'_>, options: &PosterOptions<'_>) -> (String, String) {
+    let (run, is_pair) = (content.run, content.is_pair());
     let mut pen = Pen::new(run, &ExportOptions { chinese: options.lang == Lang::Zh, ..ExportOptions::up_to_here(run) });
-    let is_pair = run.comparison().is_some() && !options.shows_flow;
-    let heights = if is_pair { &PAIR_HEIGHTS } else { options.heights };
-    let chart = options.shows_flow.then(|| chart(run, options));
+    let chart = (content.view == FrameView::Diagram).then(|| chart(run, options));
+    let heights = &match &chart {
+        Some(_) if content.explanation.is_some() => CHAIN_HEIGHTS.to_vec(),
+        Some(_) => [options.heights, &[UPRIGHT_HEIGHT]].concat(),
+        None if is_pair => PAIR_HEIGHTS.to_vec(),
+        None => options.heights.to_vec(),
+    };
     let mut rules = String::new();
     for (column, &width) in WIDTHS.iter().enumerate() {
         for (row, &height) in heights.iter().enumerate() {
             let (id, view_box) = (format!("v{column}{row}"), format!("0 0 {} {}", px(width), px(height)));
             let (across, down) = (band("width", &WIDTHS, column), band("height", heights, row));
             rules += &format!("@container {across} and {down}{{#{id}{{display:block}}}}");
-            pen.svg.open("svg", &[("xmlns", SVG), ("id", &id), ("viewBox", &view_box)]);
+            // A table starts at the top.
+            let alignment = if matches!(content.view, FrameView::Log | FrameView::Tree) { "xMinYMin" } else { "" };
+            pen.svg.open(
+                "svg",
+                &[("xmlns", SVG), ("id", &id), ("viewBox", &view_box), ("preserveAspectRatio", alignment)],
+            );
             match &chart {
-                Some(chart) => draw_flow(&mut pen, run, chart, (width, height), options),
+                Some(chart) => draw_flow(&mut pen, content, chart, (width, height), options),
                 None if is_pair => {
                     let top = if width >= WIDTHS[2] || height > width { DIFFERENCE_HEIGHT } else { 0.0 };
-                    draw_runs(&mut pen, run, Rect::new(0.0, top, width, height - top), false);
+                    draw_view(&mut pen, run, content.view, Rect::new(0.0, top, width, height - top));
+                }
+                None if !alignment.is_empty() => {
+                    draw_view(&mut pen, run, content.view, Rect::new(0.0, 0.0, width, height))
                 }
                 None => draw_stage(&mut pen, run, (width, height), options.scope),
             }
             pen.svg.close("svg");
         }
+    }
+    if matches!(content.view, FrameView::Log | FrameView::Tree) {
+        rules += "div{border-top:1px solid var(--line);background:var(--panel)}";
     }
     (pen.svg.take(), rules)
 }
@@ -187,13 +238,17 @@ fn draw_stage(pen: &mut Pen, run: &Session, (width, height): (f64, f64), scope: 
 }
 
 fn is_editable(run: &Session, options: &PosterOptions<'_>) -> bool {
-    !options.is_read_only && run.figure_moment(options.end).is_none() && run.fixity().is_none()
+    !options.is_read_only
+        && !run.scenario().is_puzzle()
+        && run.figure_moment(options.end).is_none()
+        && run.fixity().is_none()
 }
 
 /// Returns the flow as far as the figure may show it.
 fn chart(run: &Session, options: &PosterOptions<'_>) -> Chart {
     let (outline, view) = (run.outline(), run.view());
     let question = run.story().last().filter(|text| text.is_open).map(|text| text.moment);
+    let question = question.filter(|_| !run.scenario().is_puzzle());
     let horizon = question.into_iter().chain(run.figure_moment(options.end)).min();
     let end = horizon.into_iter().fold(Moment::after_tick(outline.end), Moment::min);
     let history = outline.history().unwrap_or_else(|| run.history());
@@ -206,38 +261,53 @@ fn chart(run: &Session, options: &PosterOptions<'_>) -> Chart {
 }
 
 /// Draws the layers of the page's flow: the past, the pale future behind the cursor, the labels and the heads.
-fn draw_flow(pen: &mut Pen, run: &Session, chart: &Chart, (width, height): (f64, f64), options: &PosterOptions<'_>) {
-    let has_switch = is_editable(run, options);
+fn draw_flow(
+    pen: &mut Pen,
+    content: &Content<'_>,
+    chart: &Chart,
+    (width, height): (f64, f64),
+    options: &PosterOptions<'_>,
+) {
+    let (run, chain) = (content.run, content.explanation.map(|it| &it.chain));
+    let has_switch = is_editable(run, options) && chain.is_none();
     let has_gutter = Frame::new(width, height, &chart.lanes).has_wide_gutter();
     let top = if has_switch && !has_gutter { SWITCH_HEIGHT } else { 0.0 };
     let layout = Layout::new(chart.clone(), Frame::new(width, height - top - 1.0, &chart.lanes));
     let (frame, view, panel) = (&layout.frame, run.view(), pen.palette.panel);
     let (seen, across) = frame.split(Point::new(width, height - top));
-    let cursor = layout.cursor(view.position, view.moment.tick as f64);
+    let outcome = chain.and_then(|chain| layout.number_places(chain).into_iter().flatten().next_back());
+    let cursor = outcome.map_or_else(|| layout.cursor(view.position, view.moment.tick as f64), |at| frame.split(at).0);
     let offset = layout.offset_that_shows(cursor, 0.0, seen);
     let window = offset..offset + seen;
 
     Rect::new(0.0, 0.0, width, height).draw(pen, 0.0, panel, "");
     let round = [("stroke-linecap", "round"), ("stroke-linejoin", "round")];
     pen.svg.open("g", &[("transform", &translate(Point::new(0.0, top))), ("fill", "none"), round[0], round[1]]);
-    let past = (offset, cursor.max(offset), layout.sheet(&window, Tense::Past, &[]));
-    let future = (cursor.max(offset), window.end, layout.sheet(&window, Tense::Future, &[]));
-    let labels = (offset, window.end, layout.overlay(&window, view.position, &[]));
-    for (start, end, figure) in [past, future, labels, (offset, window.end, layout.dots(cursor))] {
-        // A nested picture clips its content.
+    // A nested picture clips its content.
+    let clipped = |pen: &mut Pen, (start, end): (f64, f64), draw: &dyn Fn(&mut Pen)| {
         let (at, from, size) =
             (frame.point(start - offset, 0.0), frame.point(start, 0.0), frame.point(end - start, across));
         let [x, y, left, top, width, height] = [at.x, at.y, from.x, from.y, size.x.max(0.0), size.y.max(0.0)].map(px);
         let view_box = format!("{left} {top} {width} {height}");
         pen.svg.open("svg", &[("x", &x), ("y", &y), ("width", &width), ("height", &height), ("viewBox", &view_box)]);
-        draw_figure(pen, &figure);
+        draw(pen);
         pen.svg.close("svg");
+    };
+    let (whole, now) = ((offset, window.end), cursor.max(offset));
+    if chain.is_some() {
+        clipped(pen, whole, &|pen| draw_layers(pen, &layout, &window, chain));
+    } else {
+        clipped(pen, (offset, now), &|pen| draw_figure(pen, &layout.sheet(&window, Tense::Past, &[])));
+        clipped(pen, (now, window.end), &|pen| draw_figure(pen, &layout.sheet(&window, Tense::Future, &[])));
+        clipped(pen, whole, &|pen| draw_figure(pen, &layout.overlay(&window, view.position, &[])));
+        clipped(pen, whole, &|pen| draw_figure(pen, &layout.dots(cursor)));
     }
     if offset > 0.0 {
         let Point { x, y } = frame.point(frame.lanes_start(), across);
         Rect::new(0.0, 0.0, x, y).draw(pen, 0.0, panel, "");
     }
-    draw_figure(pen, &layout.heads(&view.nodes));
+    let nodes = chain.map_or(view.nodes, |chain| run.view_at(chain.outcome.event + 1).nodes);
+    draw_figure(pen, &layout.heads(&nodes));
     draw_figure(pen, &layout.scrolled_words(offset, cursor));
     pen.svg.close("g");
 }

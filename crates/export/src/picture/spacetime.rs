@@ -12,7 +12,9 @@ use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::flow::FlowLabels;
 use paxos_presentation::i18n::lab::departures_text;
 use paxos_presentation::i18n::spacetime::SpaceTimeWords;
-use paxos_session::{RunHistory, View};
+use paxos_session::why::Chain;
+use paxos_session::{RunHistory, View, part};
+use std::ops::Range;
 
 /// The options of [`spacetime_svg`].
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -45,7 +47,7 @@ pub fn spacetime_svg(history: RunHistory<'_>, view: &View, options: &SvgOptions)
     let svg = Svg::begin(width, height, &fill(SpaceTimeWords::of(lang).title, &values));
     let mut pen = Pen { svg, palette, lang, dark, colors: history.value_colors() };
     pen.svg.element("rect", &[("width", &px(width)), ("height", &px(height)), ("fill", palette.panel)], None);
-    draw_flow(&mut pen, &layout, view, "");
+    draw_flow(&mut pen, &layout, view, "", None);
     if let Some(note) = departures_text(lang, view, None) {
         pen.text(Point::new(8.0, height - 6.0), &note, TextStyle::plain(13.0, palette.bad).anchored("start").bold());
     }
@@ -53,16 +55,24 @@ pub fn spacetime_svg(history: RunHistory<'_>, view: &View, options: &SvgOptions)
 }
 
 /// Draws a whole layout as the past. `view` is the state at its end.
-pub(super) fn draw_flow(pen: &mut Pen, layout: &Layout, view: &View, transform: &str) {
+pub(super) fn draw_flow(pen: &mut Pen, layout: &Layout, view: &View, transform: &str, chain: Option<&Chain>) {
     let round = [("stroke-linecap", "round"), ("stroke-linejoin", "round")];
     pen.svg.open("g", &[("transform", transform), ("fill", "none"), round[0], round[1]]);
     let whole = 0.0..layout.length;
-    for figure in
-        [layout.sheet(&whole, Tense::Past, &[]), layout.overlay(&whole, usize::MAX, &[]), layout.heads(&view.nodes)]
-    {
+    draw_layers(pen, layout, &whole, chain);
+    draw_figure(pen, &layout.heads(&view.nodes));
+    pen.svg.close("g");
+}
+
+/// Draws a stretch as the past. Under a chain, the rest fades.
+pub(super) fn draw_layers(pen: &mut Pen, layout: &Layout, window: &Range<f64>, chain: Option<&Chain>) {
+    pen.svg.open("g", &[("opacity", if chain.is_some() { ".35" } else { "" })]);
+    draw_figure(pen, &layout.sheet(window, Tense::Past, &[]));
+    draw_figure(pen, &layout.overlay(window, usize::MAX, &[]));
+    pen.svg.close("g");
+    for figure in chain.into_iter().flat_map(|chain| part::panels(|| layout.chain(chain, None))) {
         draw_figure(pen, &figure);
     }
-    pen.svg.close("g");
 }
 
 #[cfg(test)]

@@ -1,13 +1,18 @@
 //! The `strip` format, which shows a stage for each caption. It also draws them one by one, and for a printed figure.
 
+use super::chain::Explanation;
 use super::pen::{Pen, TextStyle, wrapped};
-use super::runs::{Rect, draw_runs};
+use super::poster::PosterOptions;
+use super::runs::Rect;
 use super::slide::{Heading, MARGIN, WIDTH, finish_slide};
 use super::storyboard::{Still, storyboard};
+use super::view::{draw_flow_so_far, draw_view, opening_chain, view_of};
 use crate::departures::{departures, with_departures};
 use crate::{ExportError, ExportOptions, ExportScope, Format};
 use paxos_presentation::drawing::draw::text_width;
+use paxos_presentation::drawing::options::FrameView;
 use paxos_presentation::drawing::stage::geometry::Point;
+use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::shell::bilingual;
 use paxos_session::Session;
 
@@ -36,6 +41,7 @@ fn grid(session: &Session, count: usize) -> (usize, f64) {
     let narrow = if has_clients { 320.0 } else { 250.0 };
     match (session.comparison().is_some(), count) {
         (false, ..=1) => (1, 320.0),
+        (false, _) if session.scenario().has_explained_caption() => (2, 290.0),
         (false, 2 | 4) => (2, 290.0),
         (false, ..=8) if has_clients || view.node_count > 4 => (2, 275.0),
         (false, ..=9) => (3, 265.0),
@@ -99,42 +105,76 @@ fn draw_title(pen: &mut Pen, session: &Session, width: f64) -> (Heading, f64) {
 /// Draws the stage in `rect`, with its label and its text below. Returns the bottom of the text.
 fn draw_still(pen: &mut Pen, run: &mut Session, still: &Still<'_>, rect: Rect) -> f64 {
     let (palette, left, top) = (pen.palette, rect.corner.x, rect.corner.y + rect.height + 12.0);
+    let text = draw_picture(pen, run, still, FrameView::Stage, rect);
     rect.draw(pen, 14.0, "none", palette.line);
-    still.seek(run);
-    draw_runs(pen, run, rect, false);
     let badge = (text_width(&still.label, 15.0) + 12.0).max(LEADING);
     Rect::new(left, top, badge, LEADING).draw(pen, 7.0, palette.panel, palette.dim);
     pen.text(Point::new(left + badge / 2.0, top + 18.5), &still.label, TextStyle::plain(15.0, palette.ink).bold());
     let (room, style) = (rect.width - badge - 10.0, TextStyle::plain(FONT_SIZE, palette.ink).anchored("start"));
-    let lines: Vec<_> = still.text.lines().flat_map(|line| wrapped(line, FONT_SIZE, room, usize::MAX)).collect();
+    let lines: Vec<_> = text.lines().flat_map(|line| wrapped(line, FONT_SIZE, room, usize::MAX)).collect();
     for (index, line) in lines.iter().enumerate() {
         pen.text(Point::new(left + badge + 10.0, top + 19.5 + LEADING * index as f64), line, style);
     }
     top + LEADING * lines.len().max(1) as f64
 }
 
+/// Draws a still, or the chain that its caption opens. Returns its text.
+fn draw_picture(pen: &mut Pen, run: &mut Session, still: &Still<'_>, view: FrameView, rect: Rect) -> String {
+    still.seek(run);
+    let Some(explanation) = Explanation::of_caption(run, &run.view(), pen.lang) else {
+        draw_view(pen, run, view, rect);
+        return still.text.clone();
+    };
+    draw_flow_so_far(pen, run, explanation.position, rect, Some(&explanation.chain));
+    explanation.numbered().fold(still.text.clone(), |text, sentence| format!("{text}\n{sentence}"))
+}
+
 /// Returns the strip for `www/embed/printout.js`, which sets the texts itself. The first line has the title and the
 /// number of columns. Each further line has a label, a stage and the lines of a text. Tabs separate the fields.
 ///
 /// A printout cannot fail, so the stills beyond the limit keep their texts and lose only their stages.
-pub fn printout(session: &Session, options: &ExportOptions) -> String {
-    let (mut pen, mut run) = (Pen::new(session, options), session.clone());
-    let stills = storyboard(session, options, pen.lang);
-    let (columns, height) = grid(session, stills.len());
+pub fn printout(session: &Session, figure: &PosterOptions<'_>) -> String {
+    let ((from, to), lang) = (session.figure_range(figure.moment, figure.end), figure.lang);
+    let options = ExportOptions { from, to, dark: false, chinese: lang == Lang::Zh };
+    let (mut pen, mut run, view) = (Pen::new(session, &options), session.clone(), view_of(session, figure.show));
+    let opening = opening_chain(session, [figure.show, figure.moment, figure.end], lang);
+    let mut stills = storyboard(session, &options, lang);
+    // A flow shows its whole past, so a run without captions needs only its last picture.
+    if view == FrameView::Diagram && session.story().is_empty() {
+        stills.drain(..stills.len().saturating_sub(usize::from(opening.is_none())));
+    }
+    let (columns, height) = printed_grid(session, view, stills.len());
     let rect = Rect::new(0.0, 0.0, (ROW_WIDTH / columns as f64).floor() - 10.0, height);
-    let title = bilingual(pen.lang, &session.scenario().title).unwrap_or_default();
-    let title = with_departures(title, departures(pen.lang, session));
+    let line = |pen: &mut Pen, label: &str, text: &str, has_picture: bool| {
+        let heading = Heading { moment: label.to_owned(), ..Heading::default() };
+        let picture = if has_picture { finish_slide(pen, (rect.width, height), &heading) } else { String::new() };
+        format!("{label}\t{}\t{}", picture.trim_end(), text.replace('\t', " ").replace('\n', "\t"))
+    };
+    let title = bilingual(lang, &session.scenario().title).unwrap_or_default();
+    let title = with_departures(title, departures(lang, session));
     let mut lines = vec![format!("{}\t{columns}", title.replace(['\t', '\n'], " "))];
+    if let Some(opening) = opening {
+        draw_flow_so_far(&mut pen, session, opening.position, rect, Some(&opening.chain));
+        let text = opening.numbered().fold(opening.question.clone(), |text, sentence| format!("{text}\n{sentence}"));
+        lines.push(line(&mut pen, "?", &text, true));
+    }
     for (index, still) in stills.iter().enumerate() {
-        let mut stage = String::new();
-        if index < MAX_STILLS {
-            still.seek(&mut run);
-            draw_runs(&mut pen, &run, rect, false);
-            let heading = Heading { moment: still.label.clone(), ..Heading::default() };
-            stage = finish_slide(&mut pen, (rect.width, height), &heading);
-        }
-        let text = still.text.replace('\t', " ").replace('\n', "\t");
-        lines.push(format!("{}\t{}\t{text}", still.label, stage.trim_end()));
+        let has_picture = index < MAX_STILLS;
+        let text = if has_picture { draw_picture(&mut pen, &mut run, still, view, rect) } else { still.text.clone() };
+        lines.push(line(&mut pen, &still.label, &text, has_picture));
     }
     lines.join("\n")
+}
+
+/// Like [`grid`], for any view. A flow needs a whole row, unless there are many.
+fn printed_grid(session: &Session, view: FrameView, count: usize) -> (usize, f64) {
+    let nodes = session.view_at(0);
+    let (lanes, servers) = (nodes.nodes.len() as f64, f64::from(nodes.node_count));
+    let columns = if count <= 1 || session.comparison().is_some() { 1 } else { 2 };
+    match view {
+        FrameView::Stage | FrameView::Why => grid(session, count),
+        FrameView::Diagram => (if count <= 4 { 1 } else { 2 }, (100.0 + 46.0 * lanes).min(420.0)),
+        FrameView::Log => (columns, (60.0 + 25.0 * servers).min(290.0) + if columns == 1 { 40.0 } else { 0.0 }),
+        FrameView::Tree => (columns, 220.0),
+    }
 }

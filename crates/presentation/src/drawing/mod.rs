@@ -2,7 +2,8 @@
 //!
 //! - `stage` lays out the cluster at one moment: nodes, captions, messages and quorums.
 //! - `flow` lays out a whole run: ribbons, arrows and edits.
-//! - `fixed` lists the sizes at which a poster is laid out.
+//! - `tables` says what the cells of a log and of the servers' trees show.
+//! - `fixed` lists the sizes at which a poster is laid out, and `options` the values of a figure's options.
 //! - `palette` defines the colours of the themes, and `hues` those of values.
 //! - `points`, `area` and `brush` say where a shape is, how much room it takes, and how it is painted.
 //! - `draw` formats SVG attributes and estimates text widths.
@@ -13,6 +14,8 @@ pub mod draw;
 pub mod fixed;
 pub mod flow;
 pub mod hues;
+pub mod options;
 pub mod palette;
 pub mod points;
 pub mod stage;
+pub mod tables;

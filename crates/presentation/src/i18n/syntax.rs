@@ -176,6 +176,11 @@ fn fact(word: &str) -> Help {
 fn argument(word: &str) -> Help {
     Some(match word {
         "focus" => ("The other nodes fade while this caption shows", "显示这条解说时，其他节点变淡"),
+        "why" => (
+            "Opens the chain of the last outcome, or of a node's last step",
+            "打开最近一个结果的因果链，或某个节点最近一步的因果链",
+        ),
+        "settings" => ("The labels of `set` lines in the flow", "消息流中 `set` 行的标签"),
         "heartbeats" => ("Heartbeats, pings and their replies", "心跳、ping 及其回复"),
         "old-faults" => ("The losses that follow from earlier faults", "先前的故障造成的消息丢失"),
         "zh" => ("The Chinese translation", "中文译文"),

@@ -1,9 +1,8 @@
-//! The names and numbers by which a tutorial refers to captions, and the nodes that a caption puts in focus:
-//! `caption takeover "n2 takes over." focus n2`.
+//! The names and numbers by which a tutorial refers to captions, the chain that a caption opens, and the nodes that it
+//! puts in focus: `caption takeover "n2 takes over." why n2 focus n2`.
 //!
-//! [`Statement`] is closed, so the name and the focus are stored at the end of the caption's first text, each after a
-//! control character that no scenario can write. They therefore move with their line through every edit. Only this file
-//! knows that.
+//! [`Statement`] is closed, so these are stored at the end of the caption's first text, each after a control character
+//! that no scenario can write. They therefore move with their line through every edit. Only this file knows that.
 
 use super::budget::BEFORE_NUMBER;
 use super::cursor::{ColumnError, ParseResult, TokenCursor, shortened};
@@ -14,17 +13,21 @@ use paxos_engine::node::{NodeId, Roster};
 use std::borrow::Cow;
 
 pub(super) const FOCUS: &str = "focus";
+pub(super) const WHY: &str = "why";
+/// The node that `why` names follows this, if there is one.
+const BEFORE_SUBJECT: char = '\u{1c}';
 const BEFORE_NAME: char = '\u{1f}';
 /// Each node of the focus follows this, as an `n` or a `c` with its number.
 const BEFORE_NODE: char = '\u{1e}';
 
 impl Statement {
-    /// Returns the text that the page shows from this line on, without a caption's name and focus, or a budget.
+    /// Returns the text that the page shows from this line on, without what follows a caption, or a budget.
     pub fn caption(&self) -> Option<Cow<'_, Bilingual>> {
         let (Self::Caption(text) | Self::Prompt(text) | Self::Ask(Ask { text, .. })) = self else { return None };
-        let endings = [BEFORE_NAME, BEFORE_NODE, BEFORE_NUMBER];
+        let endings = [BEFORE_NAME, BEFORE_NODE, BEFORE_NUMBER, BEFORE_SUBJECT];
         let bare = |text: &Option<String>| Some(text.as_ref()?.split(endings).next()?.to_owned());
-        Some(match self.caption_name().is_some() || !self.caption_focus().is_empty() || self.budget().is_some() {
+        let has_ending = self.caption_name().is_some() || !self.caption_focus().is_empty() || self.budget().is_some();
+        Some(match has_ending || self.caption_why().is_some() {
             true => Cow::Owned(Bilingual { en: bare(&text.en), zh: bare(&text.zh) }),
             false => Cow::Borrowed(text),
         })
@@ -40,12 +43,14 @@ impl Statement {
     #[doc(hidden)]
     pub fn caption_focus(&self) -> Vec<NodeId> {
         let before_name = self.first_text().and_then(|text| text.split(BEFORE_NAME).next()).unwrap_or_default();
-        let node = |word: &str| match word.split_at_checked(1)? {
-            ("n", number) => NodeId::new(number.parse().ok()?),
-            ("c", number) => NodeId::client(number.parse().ok()?),
-            _ => None,
-        };
-        before_name.split(BEFORE_NODE).skip(1).filter_map(node).collect()
+        before_name.split(BEFORE_NODE).skip(1).filter_map(stored_node).collect()
+    }
+
+    /// Returns `Some` if the caption opens a chain, with the node whose last step it explains.
+    #[doc(hidden)]
+    pub fn caption_why(&self) -> Option<Option<NodeId>> {
+        let (_, rest) = self.first_text()?.split_once(BEFORE_SUBJECT)?;
+        Some(rest.split([BEFORE_NODE, BEFORE_NAME]).next().and_then(stored_node))
     }
 
     fn first_text(&self) -> Option<&str> {
@@ -71,9 +76,22 @@ impl Scenario {
         (1..).zip(self.caption_names()).find(is_meant).map(|(ordinal, _)| ordinal)
     }
 
+    #[doc(hidden)]
+    pub fn has_explained_caption(&self) -> bool {
+        self.body.iter().any(|line| line.what.caption_why().is_some())
+    }
+
     /// Iterates over the body's numbered captions, and yields the name of each.
     pub fn caption_names(&self) -> impl Iterator<Item = Option<&str>> {
         self.body.iter().filter(|line| line.what.is_numbered()).map(|line| line.what.caption_name())
+    }
+}
+
+fn stored_node(word: &str) -> Option<NodeId> {
+    match word.split_at_checked(1)? {
+        ("n", number) => NodeId::new(number.parse().ok()?),
+        ("c", number) => NodeId::client(number.parse().ok()?),
+        _ => None,
     }
 }
 
@@ -88,15 +106,20 @@ pub(super) fn read(rest: &mut TokenCursor<'_>, roster: Roster) -> ParseResult<Bi
     let name = read_name(rest)?;
     let mut words = rest.leading_bilingual(TextRole::Caption, MAX_CAPTION_CHARS)?;
     let mut ending = String::new();
+    if rest.accept(WHY) {
+        ending.push(BEFORE_SUBJECT);
+        if !rest.is_at_end() && !rest.clone().accept(FOCUS) {
+            ending += &rest.node(roster)?.to_string();
+        }
+    }
     if rest.accept(FOCUS) {
-        while ending.is_empty() || !rest.is_at_end() {
+        while !ending.contains(BEFORE_NODE) || !rest.is_at_end() {
             ending += &format!("{BEFORE_NODE}{}", rest.node(roster)?);
         }
     }
-    rest.end(match words.zh {
-        Some(_) => &[ExpectedInput::Word(FOCUS), ExpectedInput::EndOfLine],
-        None => &[ExpectedInput::Word("zh"), ExpectedInput::Word(FOCUS), ExpectedInput::EndOfLine],
-    })?;
+    const ENDINGS: &[ExpectedInput] =
+        &[ExpectedInput::Word("zh"), ExpectedInput::Word(WHY), ExpectedInput::Word(FOCUS), ExpectedInput::EndOfLine];
+    rest.end(&ENDINGS[if ending.is_empty() { usize::from(words.zh.is_some()) } else { 2 }..])?;
     ending.extend(name.map(|name| format!("{BEFORE_NAME}{name}")));
     if let Some(first) = words.en.as_mut().or(words.zh.as_mut()) {
         first.push_str(&ending);

@@ -8,7 +8,7 @@ use super::ask::{AnswerLabel, AnswerTarget, AskKind};
 use super::ast::{Bilingual, Expectation, Scenario, ScriptLine, Settings, SlotContent, Statement};
 use super::body::commands;
 use super::budget::IMPOSSIBLE;
-use super::caption::FOCUS;
+use super::caption::{FOCUS, WHY};
 use super::code::{CODE, TASK};
 use super::parse::FORMAT_VERSION;
 use super::settings::{election_word, learning_word};
@@ -81,7 +81,9 @@ fn format_caption(keyword: &str, what: &Statement) -> String {
     let name = what.caption_name().map(|name| format!(" {name}")).unwrap_or_default();
     let focus = what.caption_focus();
     let focus = if focus.is_empty() { String::new() } else { format!(" {FOCUS} {}", nodes(&focus)) };
-    format!("{keyword}{name} {}{focus}", bilingual(&what.caption().unwrap_or_default()))
+    let why = what.caption_why().map(|node| format!(" {WHY}{}", node.map(|it| format!(" {it}")).unwrap_or_default()));
+    let why = why.unwrap_or_default();
+    format!("{keyword}{name} {}{why}{focus}", bilingual(&what.caption().unwrap_or_default()))
 }
 
 fn format_ask(what: &Statement, kind: AskKind) -> String {

@@ -12,7 +12,8 @@ const CLIENTS: &str = "clients";
 const HEARTBEATS: &str = "heartbeats";
 const OLD_FAULTS: &str = "old-faults";
 const QUORUMS: &str = "quorums";
-const GROUPS: [&str; 4] = [HEARTBEATS, CLIENTS, OLD_FAULTS, QUORUMS];
+const SETTINGS: &str = "settings";
+const GROUPS: [&str; 5] = [HEARTBEATS, CLIENTS, OLD_FAULTS, QUORUMS, SETTINGS];
 
 /// The words of a `hide` line.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
@@ -41,7 +42,7 @@ impl Hidden {
 
     /// Returns the words that hide messages.
     pub(crate) fn of_messages(self) -> Vec<&'static str> {
-        self.0.split_whitespace().filter(|word| ![OLD_FAULTS, QUORUMS].contains(word)).collect()
+        self.0.split_whitespace().filter(|word| ![OLD_FAULTS, QUORUMS, SETTINGS].contains(word)).collect()
     }
 
     /// Whether a learner could not find on the stage what the command acts on.
@@ -64,6 +65,13 @@ impl Hidden {
 
     pub fn has_old_faults(self) -> bool {
         self.has(OLD_FAULTS)
+    }
+
+    /// Whether the flow leaves out this `set` line.
+    pub fn has_setting(self, command: &Command) -> bool {
+        use Command::{SetDisk, SetDuplication, SetLatency, SetLinkLoss, SetLoss};
+        matches!(command, SetLatency { .. } | SetDisk { .. } | SetLoss(_) | SetLinkLoss(..) | SetDuplication(_))
+            && self.has(SETTINGS)
     }
 
     pub fn has_quorums(self) -> bool {
@@ -126,7 +134,7 @@ fn checked(typed: &str, column: u32, settings: &Settings) -> ParseResult<String>
 
 fn expected(protocol: ProtocolName) -> &'static [ExpectedInput] {
     use ExpectedInput::Word;
-    with_protocol!(protocol, P => &[Word(HEARTBEATS), Word(CLIENTS), Word(OLD_FAULTS), Word(QUORUMS), ExpectedInput::Kind(P::NAME)])
+    with_protocol!(protocol, P => &[Word(HEARTBEATS), Word(CLIENTS), Word(OLD_FAULTS), Word(QUORUMS), Word(SETTINGS), ExpectedInput::Kind(P::NAME)])
 }
 
 #[cfg(test)]

@@ -22,8 +22,8 @@ const MINIFIED: [&str; 9] =
     ["../app.js", "frame.css", "boot.css", "boot.js", "frame.js", "loader.js", "rest.css", "shell.js", "style.css"];
 
 /// The modules that only `embed.js`, `blocks.js` and `unpack.js` import.
-const BUNDLED_MODULES: [&str; 11] =
-    ["content", "convert", "cover", "element", "figure", "links", "pin", "print", "shelf", "streams", "surroundings"];
+const BUNDLED_MODULES: &str =
+    "content convert cover decode element figure kept links options pin print shelf streams surroundings wrapper";
 
 /// The modules that a tab may load long after it opened, when the host has another build. Each one refuses to run
 /// under another build's id. Those of the JavaScript API are left out, because other people's pages cannot reload.
@@ -129,7 +129,7 @@ fn bundle(folder: &Path) -> Result<String> {
         let file = www.join(entry);
         files::write(&file, editor::minified(&file, &["--bundle", &format!("--format={format}")])?)?;
     }
-    BUNDLED_MODULES.iter().try_for_each(|module| std::fs::remove_file(www.join(format!("{module}.js"))))?;
+    BUNDLED_MODULES.split(' ').try_for_each(|module| std::fs::remove_file(www.join(format!("{module}.js"))))?;
     inline_imports(&www)?;
     let address = pages::address()?.unwrap_or_default();
     let pages = files::find(folder, "html");

@@ -25,7 +25,7 @@ pub(crate) use card::loss_preview;
 
 use super::stage::figure::render_shapes;
 use crate::page::browser::clock::DisplayClock;
-use crate::page::browser::loader;
+use crate::page::browser::{loader, platform};
 use crate::page::state::model::{HistoryHandle, Selection, Shared, Tool};
 use crate::page::state::parts::PartSet;
 use crate::page::state::why::Inquiry;
@@ -212,6 +212,8 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
     // A chain is about the whole run, and has numbers of its own.
     let position = if props.has_cursor() { props.view.position } else { usize::MAX };
     let numbered = props.chain().map_or(props.numbered.clone(), |_| Rc::default());
+    let is_docked =
+        props.inquiry.is_some() && props.takes_commands && !layout.frame.is_vertical && !platform::is_embedded();
     // The listeners stay with their elements, so the children below must keep their number.
     let class = classes!("flow", look(props, &layout), hand.borrow().class(), is_busy.then_some("is-busy"));
     html! {
@@ -238,7 +240,7 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
             }
             {menu::menu(props, &zoom)}
             <card::CardBox {card} place={card::place(&hand.borrow(), &shown, &viewport)} on_choice={input.on_choice.clone()} lang={props.lang}
-                is_docked={props.inquiry.is_some() && props.takes_commands && !layout.frame.is_vertical} is_hidden={is_behind_chain} />
+                {is_docked} is_hidden={is_behind_chain} />
         </div>
     }
 }
@@ -313,12 +315,12 @@ fn lit_chain(props: &FlowProps, layout: &Layout) -> Html {
 }
 
 /// Scrolls to the step that the user points at, or else to a new chain. Its outcome stays in sight, unless the user
-/// has just made the edit with which it starts.
+/// has just made the edit with which it starts. A frame is too small for that.
 #[hook]
 fn use_chain_in_sight(props: &FlowProps, layout: &Shared<Layout>, viewport: &Viewport) {
     let pointed = props.inquiry.as_ref().and_then(|inquiry| inquiry.pointed);
-    let is_about_edit =
-        props.board.is_some() || props.inquiry.as_ref().is_some_and(|inquiry| inquiry.consequence().is_some());
+    let is_about_edit = props.board.is_some()
+        || props.inquiry.as_ref().is_some_and(|inquiry| inquiry.consequence().is_some() && !platform::is_embedded());
     let chain = props.chain().cloned();
     let revealed = use_mut_ref(|| None);
     let viewport = viewport.clone();

@@ -4,16 +4,16 @@ use super::figure::{data_value, value_class};
 use crate::page::state::model::Shared;
 use crate::page::widgets::glossary::with_glossary;
 use crate::page::widgets::measure::use_size;
-use paxos_engine::node::{Ballot, Slot};
+use paxos_engine::node::Slot;
 use paxos_engine::specs::ProtocolName;
 use paxos_presentation::drawing::hues::DrawnValue;
 use paxos_presentation::drawing::stage::log::rival_choice;
-use paxos_presentation::drawing::stage::protocol::{ClientFaces, entry_id, established_ballot, log_words};
+use paxos_presentation::drawing::stage::protocol::{ClientFaces, established_ballot, log_words};
+use paxos_presentation::drawing::tables::log::{EntryState, LogCell, columns_in, server_rows, short_name};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::choice::LogColorWords;
 use paxos_presentation::i18n::course::QuestionWords;
 use paxos_presentation::i18n::fill::fill;
-use paxos_presentation::i18n::naming::shortened;
 use paxos_presentation::i18n::why::WhyWords;
 use paxos_presentation::i18n::words::log::{LogWords, entry_text};
 use paxos_session::views::value_colors::ValueColors;
@@ -44,12 +44,6 @@ pub struct LogStripProps {
     pub different: Option<Slot>,
 }
 
-/// With more servers than this, the table shows only the row of chosen values.
-const MAX_SERVER_ROWS: usize = 9;
-
-/// The minimum column width, in pixels.
-const MIN_COLUMN_WIDTH: f64 = 56.0;
-
 /// The log as a table with a column per slot and a row per server, scrolled to the last slots.
 #[component]
 pub fn LogStrip(props: &LogStripProps) -> Html {
@@ -60,7 +54,7 @@ pub fn LogStrip(props: &LogStripProps) -> Html {
     let scrolled = use_state_eq(|| false);
     let Some(log) = &view.log else { return Html::default() };
     let width = size.map_or(f64::INFINITY, |(width, _)| width);
-    let in_sight = (width / MIN_COLUMN_WIDTH) as usize;
+    let in_sight = columns_in(width);
     // After a large jump, update only the visible columns.
     let deferred = debounced != view && !*scrolled;
     let earlier = if deferred && log.slots.len() > in_sight { debounced } else { view };
@@ -103,7 +97,6 @@ pub fn LogStrip(props: &LogStripProps) -> Html {
 /// Renders the table, calling `cells` for the contents of each row.
 fn table(view: &View, lang: Lang, cells: impl Fn(LogRow) -> Html) -> Html {
     let words = log_words(view.protocol, lang);
-    let servers = if usize::from(view.node_count) > MAX_SERVER_ROWS { 0 } else { usize::from(view.node_count) };
     html! {
         <table>
             <thead>
@@ -116,7 +109,7 @@ fn table(view: &View, lang: Lang, cells: impl Fn(LogRow) -> Html) -> Html {
                     <th scope="row" data-hidden={QuestionWords::of(lang).row_hidden}>{ words.chosen }</th>
                     { cells(LogRow::Chosen) }
                 </tr>
-                for (index, node) in view.nodes.iter().enumerate().take(servers) {
+                for (index, node) in view.nodes.iter().enumerate().take(server_rows(view)) {
                     <tr key={node.id.to_string()} class={row_class(view.protocol, node)}>
                         <th scope="row">{ node.id.to_string() }</th>{ cells(LogRow::Server(index)) }
                     </tr>
@@ -203,55 +196,40 @@ impl RowCellsProps {
     }
 
     fn cell(&self, column: usize, cell: Option<&CellView>, titled: bool) -> Html {
-        let protocol = self.view.protocol;
-        let (words, tooltips) = (LogWords::of(self.lang), log_words(protocol, self.lang));
-        let id = |ballot: Ballot, counter| entry_id(protocol, ballot, counter).unwrap_or_else(|| ballot.to_string());
-        let badge = |ballot, counter| html! { <small>{ id(ballot, counter) }</small> };
-        let tooltip = |template: &str, ballot: Ballot, counter, entry: &EntryView| {
-            let id = id(ballot, counter);
-            fill(template, &[("entry", &entry_text(entry, self.lang)), ("ballot", &id), ("zxid", &id)])
+        let (words, tooltips) = (LogWords::of(self.lang), log_words(self.view.protocol, self.lang));
+        let Some(LogCell { id, entry, state, is_applied }) = cell.and_then(|it| LogCell::of(self.view.protocol, it))
+        else {
+            return match cell {
+                Some(CellView::Snapshot) => {
+                    html! { <td key={column} class="log-cell is-snapshot" title={words.cell_snapshot} aria-label={words.cell_snapshot}></td> }
+                }
+                _ => html! { <td key={column} class="log-cell is-empty" aria-label={words.cell_empty}></td> },
+            };
         };
-        let value = match cell {
-            Some(CellView::Vote { entry, .. } | CellView::Late { entry, .. } | CellView::Gone { entry, .. }) => {
-                Some(DrawnValue::of_entry(entry, &self.colors))
-            }
-            _ => None,
+        let (class, template) = match state {
+            EntryState::Stored => (None, if is_applied { tooltips.applied } else { tooltips.stored }),
+            EntryState::Late => (Some("is-late"), if is_applied { tooltips.late_applied } else { tooltips.late }),
+            EntryState::Gone => (Some("is-gone"), tooltips.gone),
         };
-        match cell {
-            Some(CellView::Vote { ballot, counter, entry, applied }) => {
-                let class = classes!("log-cell", value_class(value.as_ref()), applied.then_some("is-done"));
-                let template = if *applied { tooltips.applied } else { tooltips.stored };
-                let title = titled.then(|| tooltip(template, *ballot, *counter, entry));
-                html! { <td key={column} {class} {title} data-value={data_value(value.as_ref())}>{ badge(*ballot, *counter) }{ self.short(entry) }</td> }
-            }
-            Some(CellView::Late { ballot, counter, entry, applied }) => {
-                let class = classes!("log-cell", "is-late", value_class(value.as_ref()), applied.then_some("is-done"));
-                let template = if *applied { tooltips.late_applied } else { tooltips.late };
-                let title = titled.then(|| tooltip(template, *ballot, *counter, entry));
-                html! { <td key={column} {class} {title} data-value={data_value(value.as_ref())}>{ badge(*ballot, *counter) }{ self.short(entry) }</td> }
-            }
-            Some(CellView::Gone { ballot, counter, entry }) => {
-                let title = titled.then(|| tooltip(tooltips.gone, *ballot, *counter, entry));
-                html! { <td key={column} class="log-cell is-gone" {title} data-value={data_value(value.as_ref())}>{ badge(*ballot, *counter) }<del>{ self.short(entry) }</del></td> }
-            }
-            Some(CellView::Snapshot) => {
-                html! { <td key={column} class="log-cell is-snapshot" title={words.cell_snapshot} aria-label={words.cell_snapshot}></td> }
-            }
-            _ => html! { <td key={column} class="log-cell is-empty" aria-label={words.cell_empty}></td> },
+        let (value, is_gone) = (DrawnValue::of_entry(entry, &self.colors), state == EntryState::Gone);
+        let class = classes!(
+            "log-cell",
+            class,
+            value_class(Some(&value).filter(|_| !is_gone)),
+            is_applied.then_some("is-done")
+        );
+        let title =
+            titled.then(|| fill(template, &[("entry", &entry_text(entry, self.lang)), ("ballot", &id), ("zxid", &id)]));
+        html! {
+            <td key={column} {class} {title} data-value={data_value(Some(&value))}>
+                <small>{id}</small>
+                if is_gone { <del>{ self.short(entry) }</del> } else { { self.short(entry) } }
+            </td>
         }
     }
 
     fn short(&self, entry: &EntryView) -> String {
-        // A log with few slots has room for wider columns.
-        let is_roomy = self.view.log.as_ref().is_some_and(|log| 3 * log.slots.len() <= self.in_sight);
-        shortened(&entry_short(entry, self.lang), if is_roomy { 18 } else { 9 })
-    }
-}
-
-fn entry_short(entry: &EntryView, lang: Lang) -> String {
-    match entry {
-        EntryView::NoOp => LogWords::of(lang).no_op.to_owned(),
-        EntryView::Command { operation, .. } => operation.to_string(),
+        short_name(&self.view, entry, self.in_sight, self.lang)
     }
 }
 

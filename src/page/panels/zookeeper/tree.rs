@@ -1,19 +1,16 @@
 //! Shows the trees of all servers in one table, with a row per path and a column per server. Differences are
 //! highlighted.
 
-use super::znode::{details, watchers};
+use super::znode::details;
 use crate::page::state::model::Shared;
 use paxos_engine::node::NodeId;
 use paxos_presentation::drawing::palette::client_class;
+use paxos_presentation::drawing::tables::tree::{TreeCell, TreeRow};
+use paxos_presentation::drawing::tables::zookeeper::{ServerColumn, columns, paths};
 use paxos_presentation::i18n::Lang;
-use paxos_presentation::i18n::fill::fill;
-use paxos_presentation::i18n::naming::{node_list, shortened};
 use paxos_presentation::i18n::words::zookeeper::TreePanelWords;
-use paxos_presentation::i18n::words::zookeeper::subject::SubjectWords;
-use paxos_protocols::zookeeper::SessionId;
-use paxos_protocols::zookeeper::console::sequence_number;
-use paxos_protocols::zookeeper::tree::{Owner, Text, Znode, name_of};
-use paxos_session::{TreeView, View};
+use paxos_protocols::zookeeper::tree::Text;
+use paxos_session::View;
 use std::ops::Range;
 use web_sys::Element;
 use yew::prelude::*;
@@ -22,21 +19,12 @@ use yew::prelude::*;
 const ROW_HEIGHT: f64 = 24.0;
 /// The number of extra rows rendered above and below the viewport.
 const OVERSCAN_ROWS: usize = 12;
-const MAX_COLUMNS: usize = 7;
-/// The parent of ZooKeeper's internal znodes. The table hides this subtree.
-const INTERNAL_ROOT: &str = "zookeeper";
 
 #[derive(Properties, PartialEq)]
 pub struct TreesProps {
     pub view: Shared<View>,
     pub lang: Lang,
     pub read_only: bool,
-}
-
-struct ServerColumn<'a> {
-    id: NodeId,
-    up: bool,
-    held: &'a TreeView,
 }
 
 #[component]
@@ -48,7 +36,7 @@ pub fn Trees(props: &TreesProps) -> Html {
     let columns = columns(view);
     let digests: Vec<(u64, u64)> =
         columns.iter().map(|column| (column.held.tree.last(), column.held.tree.digest())).collect();
-    let paths = use_memo(digests, |_| paths(&columns.iter().map(|column| column.held).collect::<Vec<_>>()));
+    let paths = use_memo(digests, |_| paths(&columns));
     let onscroll = {
         let scrolled = scrolled.setter();
         Callback::from(move |event: Event| {
@@ -118,56 +106,6 @@ fn newest_replica(view: &View, path: &str) -> Option<(Text, NodeId)> {
     having.iter().max_by_key(|column| column.held.tree.last()).map(|column| (path.into(), column.id))
 }
 
-fn columns(view: &View) -> Vec<ServerColumn<'_>> {
-    let mut columns = Vec::new();
-    for node in &view.nodes {
-        if let Some(held) = node.server.as_ref().and_then(|server| server.tree.as_ref()) {
-            columns.push(ServerColumn { id: node.id, up: node.up, held });
-        }
-    }
-    columns.truncate(MAX_COLUMNS);
-    columns
-}
-
-/// Returns the sorted union of all paths, starting with the root.
-fn paths(trees: &[&TreeView]) -> Vec<Text> {
-    let mut all: Vec<Text> = Vec::new();
-    let mut seen = Vec::new();
-    for held in trees {
-        // Visit each distinct tree only once, because most servers have identical trees.
-        if !seen.contains(&held.tree.digest()) {
-            seen.push(held.tree.digest());
-            all.extend(
-                held.tree
-                    .iter()
-                    .map(|(path, _)| path.clone())
-                    .filter(|path| path.split('/').nth(1) != Some(INTERNAL_ROOT)),
-            );
-        }
-    }
-    // Compare by path segment, so that children directly follow their parent.
-    all.sort_by(|one, other| one.split('/').map(sibling_order).cmp(other.split('/').map(sibling_order)));
-    all.dedup();
-    all
-}
-
-/// Puts sequential znodes in the order of their numbers, which is their order in a queue.
-fn sibling_order(name: &str) -> (Option<&str>, &str) {
-    let number = sequence_number(name);
-    ((number.len() == 10 && number.bytes().all(|digit| digit.is_ascii_digit())).then_some(number), name)
-}
-
-/// Names the clients that have a watch on the znode, at any server.
-fn watchers_text(path: &str, columns: &[ServerColumn<'_>], lang: Lang) -> Option<String> {
-    let words = SubjectWords::of(lang);
-    let clients = watchers(path, columns.iter().map(|column| column.held));
-    match clients.len() {
-        0 => None,
-        1 | 2 => Some(fill(words.watched_by, &[("clients", &node_list(lang, &clients))])),
-        count => Some(fill(words.watched_by_many, &[("count", &count)])),
-    }
-}
-
 /// Returns the rows to render for a scroll offset and viewport height.
 fn rows_to_render((top, height): (f64, f64), count: usize) -> Range<usize> {
     let first = ((top / ROW_HEIGHT) as usize).saturating_sub(OVERSCAN_ROWS).min(count);
@@ -192,13 +130,7 @@ fn row(
     onpick: &Callback<(Text, NodeId)>,
     lang: Lang,
 ) -> Html {
-    let nodes: Vec<Option<&Znode>> = columns.iter().map(|column| column.held.tree.node(path)).collect();
-    // The most up-to-date server is the reference for highlighting.
-    let furthest = columns.iter().enumerate().max_by_key(|(_, column)| column.held.tree.last()).map(|(index, _)| index);
-    let newest = furthest.and_then(|index| nodes[index]);
-    let owner = nodes.iter().flatten().next().and_then(|node| owner_of(node));
-    let depth = path.matches('/').count();
-    let name = if path.is_empty() { "/" } else { name_of(path) };
+    let TreeRow { name, depth, owner, watchers, cells } = TreeRow::new(path, columns, lang);
     html! {
         <tr key={path.to_string()}>
             <th scope="row" class={classes!("znode-path", format!("depth-{}", depth.min(8)))} title={if path.is_empty() { "/".to_owned() } else { path.to_string() }}>
@@ -206,59 +138,40 @@ fn row(
                 if let Some(client) = owner {
                     <span class={classes!("znode-owner", client_class(client))}>{ client.to_string() }</span>
                 }
-                if let Some(text) = watchers_text(path, columns, lang) {
+                if let Some(text) = watchers {
                     <span class="znode-watch">{ text }</span>
                 }
             </th>
-            for (column, node) in columns.iter().zip(&nodes) {
-                { cell(path, column, *node, newest, picked, onpick, lang) }
+            for (column, content) in columns.iter().zip(cells) {
+                { cell((path.clone(), column.id), content, picked, onpick, lang) }
             }
         </tr>
     }
 }
 
-/// Returns the client whose session owns an ephemeral znode.
-pub(super) fn owner_of(node: &Znode) -> Option<NodeId> {
-    match node.owner {
-        Owner::Session(session) => SessionId(session).client(),
-        _ => None,
-    }
-}
-
 fn cell(
-    path: &Text,
-    column: &ServerColumn<'_>,
-    node: Option<&Znode>,
-    newest: Option<&Znode>,
+    which: (Text, NodeId),
+    content: Option<TreeCell>,
     picked: Option<&(Text, NodeId)>,
     onpick: &Callback<(Text, NodeId)>,
     lang: Lang,
 ) -> Html {
-    let (words, key) = (TreePanelWords::of(lang), column.id.to_string());
-    // The tree lives in memory, so a server that is down has none.
-    if !column.up {
+    let (words, key) = (TreePanelWords::of(lang), which.1.to_string());
+    let Some(TreeCell { exists, data, text, version, is_different }) = content else {
         return html! { <td {key} aria-label={words.down}></td> };
-    }
-    // Ignore differences in children, which are highlighted in their own rows.
-    let own = |node: &Znode| {
-        let stat = node.stat();
-        (stat.czxid, stat.mzxid, stat.version, stat.aversion)
     };
-    let is_same = node.map(own) == newest.map(own);
-    let which = (path.clone(), column.id);
     let class =
-        classes!("znode", (!is_same).then_some("is-different"), (picked == Some(&which)).then_some("is-picked"),);
-    let Some(node) = node else {
-        return html! { <td {key} {class} aria-label={words.absent}>{ if is_same { "" } else { "–" } }</td> };
-    };
-    let data = node.data.as_deref().filter(|data| !data.is_empty());
+        classes!("znode", is_different.then_some("is-different"), (picked == Some(&which)).then_some("is-picked"));
+    if !exists {
+        return html! { <td {key} {class} aria-label={words.absent}>{ text }</td> };
+    }
     let onclick = onpick.reform(move |_: MouseEvent| which.clone());
     html! {
         <td {key} {class}>
-            <button type="button" {onclick} title={words.details} class={data.is_none().then_some("has-no-data")} data-value={data.map(str::to_owned)}>
-                { shortened(data.unwrap_or(words.no_data), 12) }
-                if node.version > 0 {
-                    <small>{ format!("v{}", node.version) }</small>
+            <button type="button" {onclick} title={words.details} class={data.is_none().then_some("has-no-data")} data-value={data.clone()}>
+                { text }
+                if let Some(version) = version {
+                    <small>{ version }</small>
                 }
             </button>
         </td>
@@ -268,13 +181,6 @@ fn cell(
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn sequential_znodes_are_listed_in_the_order_of_their_queue() {
-        let mut names = ["c1.2-0000000001", "ready", "c3.2-0000000000", "a"];
-        names.sort_by_key(|name| sibling_order(name));
-        assert_eq!(names, ["a", "ready", "c3.2-0000000000", "c1.2-0000000001"]);
-    }
 
     #[test]
     fn only_rows_near_the_viewport_are_rendered() {

@@ -1,6 +1,7 @@
 //! Shows the data, metadata and watchers of one znode on one server.
 
 use paxos_engine::node::NodeId;
+use paxos_presentation::drawing::tables::zookeeper::watchers;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::naming::node_list;
@@ -31,17 +32,6 @@ pub fn details(path: &Text, server: NodeId, view: &View, lang: Lang) -> Html {
             }
         </div>
     }
-}
-
-/// Returns the clients that watch a znode at any of these servers. The root's path is empty.
-pub fn watchers<'a>(path: &str, servers: impl Iterator<Item = &'a TreeView>) -> Vec<NodeId> {
-    let path = if path.is_empty() { "/" } else { path };
-    let watching = servers.flat_map(|held| held.watches.iter()).filter(|((_, watched, _), _)| **watched == *path);
-    // Servers number each connection after its client.
-    let mut clients: Vec<NodeId> = watching.filter_map(|((.., client), _)| NodeId::client(*client as u8)).collect();
-    clients.sort_unstable();
-    clients.dedup();
-    clients
 }
 
 fn facts(path: &Text, held: &TreeView, node: &Znode, lang: Lang) -> Vec<(&'static str, String)> {

@@ -8,6 +8,7 @@ mod words;
 pub use title::view_name;
 
 use super::dialogs::open_dialog;
+use super::dock::{dock, use_authors_chain};
 use super::flow::flow;
 use super::guide::{answer_buttons, way_on};
 use super::keyboard::use_keyboard;
@@ -21,16 +22,18 @@ use crate::page::controls::transport::{TransportProps, compact_transport};
 use crate::page::effects::RunController;
 use crate::page::effects::hooks::{in_one_frame, use_playground};
 use crate::page::panels::protocol::{below_stage, logs};
-use crate::page::state::embed::{Controls, Embed, FrameView};
+use crate::page::state::embed::{Controls, Embed, FrameView, Stretch};
 use crate::page::state::tour::StopKind;
-use crate::page::state::{PageState, PauseReason, TourAction};
+use crate::page::state::why::WhyAction;
+use crate::page::state::{PageState, PauseReason, TourAction, WorkbenchAction};
 use crate::page::widgets::icons::{Icon, icon};
 use paxos_presentation::drawing::fixed::FixedLayout;
 use paxos_presentation::i18n::frame::FrameWords;
 use paxos_presentation::i18n::guide::GuideWords;
 use paxos_presentation::i18n::shell::ShellLabels;
+use paxos_session::views::figure::Subject;
 use paxos_session::{Session, part};
-use yew::{ContextProvider, Html, Properties, classes, component, hook, html, use_effect_with, use_state_eq};
+use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct FrameProps {
@@ -44,14 +47,28 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
     use_view_warning(embed.show, &page);
     let (regions, chosen) = (use_regions(&controller, &page, embed.read_only), use_state_eq(|| embed.show));
     let is_puzzle = controller.read(Session::has_puzzle);
+    let opening = use_opening_chain(&controller, &page, embed);
+    use_authors_chain(&controller, &page, opening);
+    let has_chain = page.workbench.inquiry.chain().is_some() && !is_puzzle;
     let view = Some(*chosen).filter(|view| view.exists_in(page.shown.view.protocol)).unwrap_or_default();
-    let has_panels = use_panels(&page, view == FrameView::Why);
+    let view = if has_chain { FrameView::Diagram } else { view };
+    let has_panels = use_panels(&page, view == FrameView::Why || page.workbench.inquiry.consequence().is_some());
     let has_flow = use_part("flow", view == FrameView::Diagram);
     let why = use_panel(&regions, &page, (view == FrameView::Why && has_panels).then_some(&page.shown));
     let diagram = (view == FrameView::Diagram && has_flow).then(|| flow(&regions, &page));
     let is_as_on_poster = view == embed.show && matches!(view, FrameView::Stage | FrameView::Diagram);
-    let (room, fixed) = poster::use_poster_layout(embed.has_poster && is_as_on_poster && page.shown.beside.is_none());
-    let views = (embed.controls == Controls::Full && !is_puzzle).then(|| title::views(&page, view, chosen.setter()));
+    let keeps_layout = embed.has_poster && is_as_on_poster && page.shown.beside.is_none() && !has_chain;
+    let (room, fixed) = poster::use_poster_layout(keeps_layout, view == FrameView::Diagram);
+    let choose = {
+        let (controller, chosen) = (controller.clone(), chosen.setter());
+        Callback::from(move |view| {
+            if has_chain {
+                controller.dispatch(WorkbenchAction::Why(WhyAction::Close));
+            }
+            chosen.set(view);
+        })
+    };
+    let views = (embed.controls == Controls::Full && !is_puzzle).then(|| title::views(&page, view, choose));
     html! {
         <div class="app frame" data-digest={regions.digest.clone()}>
             <main class="stage-area" aria-label={ShellLabels::of(page.lang).stage}>
@@ -73,6 +90,9 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
                 }
             </main>
             <Announcer shown={regions.debounced.clone()} playing={page.playing} notice={page.notice.clone()} lang={page.lang} />
+            if has_chain {
+                {dock(&controller, &page)}
+            }
             if !is_puzzle {
                 {controls(&controller, &page, embed, views)}
             }
@@ -84,6 +104,22 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
                 autoplay={embed.autoplay} />
         </div>
     }
+}
+
+/// Returns the chain of `show=chain` while the author's run is where it opened.
+#[hook]
+fn use_opening_chain(controller: &RunController, page: &PageState, embed: Embed) -> Option<Subject> {
+    let Stretch { start, end, .. } = page.stretch;
+    let opened_at = *use_memo(page.shown.facts.run, |_| page.shown.view.moment);
+    let is_at_start = page.shown.view.moment == start.unwrap_or(opened_at);
+    if !(embed.opens_chain && is_at_start) || page.shown.status.is_stand_in() || words::is_changed(controller, page) {
+        return None;
+    }
+    let question = page.shown.tour.as_ref().and_then(|tour| Some(tour.stops[tour.first_open_question()?].rest));
+    let last = [start, end, question].into_iter().flatten().min();
+    let outline = controller.read(Session::outline);
+    let position = outline.history()?.moments().partition_point(|moment| last.is_none_or(|last| *moment <= last));
+    Some(Subject { position, node: None })
 }
 
 fn view_class(view: FrameView) -> &'static str {
@@ -151,8 +187,6 @@ fn use_view_warning(view: FrameView, page: &PageState) {
     // The element starts its frame with the built-in scenario, and loads its own afterwards.
     let protocol = Some(page.shown.view.protocol).filter(|_| !page.shown.status.is_stand_in());
     use_effect_with(protocol, move |protocol| {
-        if let Some(protocol) = protocol.filter(|protocol| !view.exists_in(*protocol)) {
-            platform::warn(format!("show=\"{}\" is ignored. The protocol {} has none.", view.word(), protocol.word()));
-        }
+        protocol.and_then(|protocol| view.warning(protocol)).into_iter().for_each(platform::warn);
     });
 }

@@ -14,7 +14,7 @@ use paxos_presentation::i18n::frame::FrameWords;
 use paxos_presentation::i18n::naming::protocol_title;
 use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
 use paxos_presentation::i18n::verdict::VerdictWords;
-use yew::{Html, UseStateSetter, html};
+use yew::{Callback, Html, html};
 
 pub fn title(controller: &RunController, page: &PageState, embed: Embed, views: Option<Html>) -> Html {
     let (lang, shown) = (page.lang, &page.shown);
@@ -81,13 +81,13 @@ pub fn view_name(view: FrameView, lang: Lang) -> &'static str {
 }
 
 /// Renders the switch between the views. A narrow frame shows it in its menu.
-pub fn views(page: &PageState, current: FrameView, choose: UseStateSetter<FrameView>) -> Html {
+pub fn views(page: &PageState, current: FrameView, choose: Callback<FrameView>) -> Html {
     let protocol = page.shown.view.protocol;
     let table = if protocol.keeps_tree() && current != FrameView::Log { FrameView::Tree } else { FrameView::Log };
     let button = |view: FrameView| {
         let choose = choose.clone();
         html! {
-            <button type="button" data-closes="" aria-pressed={(view == current).to_string()} onclick={move |_| choose.set(view)}>
+            <button type="button" data-closes="" aria-pressed={(view == current).to_string()} onclick={move |_| choose.emit(view)}>
                 {view_name(view, page.lang)}
             </button>
         }

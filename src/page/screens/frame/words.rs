@@ -1,29 +1,52 @@
 //! A frame's second row: the caption, the question or the task.
 
+use crate::page::effects::RunController;
 use crate::page::screens::caption::caption_with;
 use crate::page::screens::commentary::commentary;
 use crate::page::screens::guide::Narrator;
+use crate::page::screens::outcome::inquiry;
 use crate::page::screens::regions::Regions;
-use crate::page::state::PageState;
+use crate::page::state::{PageState, PlaybackAction};
 use crate::page::widgets::markup::authored_without_terms;
-use paxos_presentation::i18n::frame::{introduction, longest_text};
-use paxos_presentation::i18n::shell::bilingual;
+use paxos_presentation::i18n::frame::{FrameWords, introduction, longest_text};
+use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
 use paxos_session::part;
 use yew::{Html, classes, html};
 
 pub fn words(regions: &Regions, page: &PageState) -> Html {
     // The longest text lies invisibly behind the current one, so that the stage keeps its size for the whole run.
     let longest = regions.controller.read(|session| longest_text(session.scenario(), page.lang));
-    let number = regions.controller.read(|session| page.shown.caption_number(session));
+    let headline = inquiry(&regions.controller, page);
+    let number = regions.controller.read(|session| page.shown.caption_number(session)).filter(|_| headline.is_none());
+    let text = || headline.clone().unwrap_or_else(|| text(regions, page));
     html! {
         <div class={classes!("frame-words", page.shown.facts.captioned.then_some("has-captions"))}>
             if let Some(number) = number {
                 <span class="caption-number">{number}</span>
             }
             <p class="frame-room" aria-hidden="true">{longest.as_deref().map(authored_without_terms)}</p>
-            <div class="frame-text" tabindex="0">{regions.caption_and_exercise(page, || text(regions, page), None)}</div>
+            <div class="frame-text" tabindex="0">{regions.caption_and_exercise(page, text, None)}</div>
+            {way_back(&regions.controller, page)}
         </div>
     }
+}
+
+/// Whether the reader has changed the author's run.
+pub fn is_changed(controller: &RunController, page: &PageState) -> bool {
+    controller.read(|run| run.undoes_edit() || page.shown.status.commanded && !run.is_on_written_branch())
+}
+
+/// An exercise has buttons of its own.
+fn way_back(controller: &RunController, page: &PageState) -> Option<Html> {
+    let to_author = controller.callback(|controller| controller.dispatch(PlaybackAction::ToAuthorsRun));
+    (is_changed(controller, page) && !controller.is_exercise()).then(|| {
+        html! {
+            <div class="frame-way-back">
+                <button type="button" class="button" onclick={controller.callback(RunController::undo)}>{ShellLabels::of(page.lang).undo}</button>
+                <button type="button" class="button" onclick={to_author}>{FrameWords::of(page.lang).to_authors_run}</button>
+            </div>
+        }
+    })
 }
 
 fn text(regions: &Regions, page: &PageState) -> Html {

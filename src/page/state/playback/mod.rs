@@ -44,6 +44,8 @@ pub enum PlaybackAction {
         number: usize,
         plays: bool,
     },
+    /// Goes to the start of the author's run.
+    ToAuthorsRun,
     /// Sets the speed to an index into [`SPEEDS`](super::SPEEDS).
     Speed(usize),
     PauseAtCaptions(bool),
@@ -91,6 +93,7 @@ impl AppState {
                 }
             }
             PlaybackAction::Caption { number, plays } => self.show_caption(number, plays),
+            PlaybackAction::ToAuthorsRun => self.show_authors_run(),
             PlaybackAction::Speed(speed) => self.set_speed(speed),
             PlaybackAction::PauseAtCaptions(pause) => {
                 self.page.pause_at_captions = pause;

@@ -55,6 +55,13 @@ impl AppState {
         self.refresh(RefreshCause::Moved);
     }
 
+    pub(in crate::page::state) fn show_authors_run(&mut self) {
+        let Some(story) = self.page.story.clone() else { return };
+        self.stop_run();
+        self.return_to_story(&story);
+        self.seek(self.page.stretch.start.unwrap_or_default());
+    }
+
     /// The reader's changes stay in their branch. A run from the bug lab or a check stays as the previous run.
     fn return_to_story(&mut self, story: &Scenario) {
         let is_open = |open: &Scenario| (&open.settings, &open.body) == (&story.settings, &story.body);

@@ -4,8 +4,10 @@ use super::storage::MemoryStorage;
 use super::tab::Tab;
 use crate::page::state::embed::Embed;
 use crate::page::state::tour::Reply;
-use crate::page::state::{Notice, PauseReason, PlaybackAction, RunAction, TourAction};
+use crate::page::state::{Notice, PauseReason, PlaybackAction, RunAction, TourAction, WorkbenchAction};
+use paxos_session::edits::Edit;
 use paxos_session::scenario::parse;
+use paxos_session::why::Fact;
 use paxos_session::{LinkOptions, Session};
 
 fn frame(text: &str, query: &str) -> Tab {
@@ -92,4 +94,21 @@ fn a_link_waits_at_an_open_question_until_it_is_skipped() {
     tab.send(TourAction::Reply(0, Reply::Skipped));
     tab.wait_until(|tab| !tab.page().playing);
     assert_eq!(tab.caption(), "Later");
+}
+
+#[test]
+fn an_edit_that_only_delays_the_choice_gets_its_chain_and_a_way_back() {
+    let mut tab = frame("paxos 1\npropose n1 \"blue\"\nlose n1->n3 accept\nrun", "show=flow");
+    let outline = tab.state.session().outline();
+    let mut messages = outline.history().expect("a short run").messages();
+    let id = messages.position(|it| it.name.to_string().starts_with("n1->n2 accept")).expect("an accept");
+    tab.send(WorkbenchAction::Edit(Edit::Drop(id as u32)));
+    tab.idle();
+    let inquiry = &tab.page().workbench.inquiry;
+    let facts: Vec<_> = inquiry.chain().expect("a chain").links.iter().map(|link| &link.step.fact).collect();
+    assert!(matches!(facts[..], [Fact::Votes(_), Fact::Mishap { .. }, _, Fact::Chosen { .. }]), "{facts:?}");
+    assert!(inquiry.consequence().is_some_and(|it| !it.is_caused()));
+
+    tab.send(PlaybackAction::ToAuthorsRun);
+    assert!(tab.state.session().is_on_written_branch() && tab.page().workbench.inquiry.chain().is_none());
 }

@@ -47,6 +47,8 @@ struct FilmPlan {
     options: ExportOptions,
     shots: Vec<Shot>,
     stages: Vec<(Pane, StagePicture)>,
+    /// The end of the texts above the stages.
+    top: f64,
     height: usize,
 }
 
@@ -118,7 +120,8 @@ impl Film {
         let end = runs(&session).map(Session::moment).max().unwrap_or_default().min(options.to);
         let shots = shots(&session, options.from.min(end), end, pen.lang)?;
         let lines = shots.iter().map(|shot| caption_lines(&shot.caption).len()).max().unwrap_or_default();
-        let panes = place_panes(&pen, &session, TITLE_BASELINE + 12.0 + LEADING * lines as f64);
+        let top = TITLE_BASELINE + 12.0 + LEADING * lines as f64;
+        let panes = place_panes(&pen, &session, top);
         let bottom = panes.iter().map(|pane| pane.body.corner.y + pane.body.height).fold(0.0, f64::max);
         let stages = runs(&session).zip(panes).map(|(run, pane)| {
             let Rect { corner, width, height } = pane.body;
@@ -136,7 +139,7 @@ impl Film {
         });
         // Chat apps convert a GIF to a video, whose sides must be even.
         let (stages, height) = (stages.collect(), (bottom as usize + 12).next_multiple_of(2));
-        let plan = Rc::new(FilmPlan { session, options: *options, shots, stages, height });
+        let plan = Rc::new(FilmPlan { session, options: *options, shots, stages, top, height });
         Ok(Self { plan, done: 0, lanes: Default::default() })
     }
 
@@ -156,8 +159,13 @@ impl Film {
         let mut sheet = SpriteSheet { cells: Vec::new(), svg: Svg::default(), bottom: plan.height };
         self.done += 1;
         plan.draw_surroundings(&mut pen, self.done - 1);
+        if let Some(explanation) = &shot.explanation {
+            let room = Rect::new(4.0, plan.top, WIDTH as f64 - 8.0, plan.height as f64 - plan.top - 8.0);
+            explanation.draw(&mut pen, &plan.session, room, 16.0);
+        }
         let (mut backdrop, mut sprites) = (pen.svg.take(), Vec::new());
-        for ((run, (pane, stage)), lanes) in runs(&plan.session).zip(&plan.stages).zip(&mut self.lanes) {
+        let stages = plan.stages.iter().filter(|_| shot.explanation.is_none());
+        for ((run, (pane, stage)), lanes) in runs(&plan.session).zip(stages).zip(&mut self.lanes) {
             let messages = draw_run(&mut pen, run, shot, (pane, stage), lanes);
             backdrop += &pen.svg.take();
             for (token, way) in messages {

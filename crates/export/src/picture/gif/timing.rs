@@ -2,6 +2,7 @@
 
 use super::FRAME;
 use crate::picture::animation::{END_SECONDS, STEP_SECONDS, reading_seconds};
+use crate::picture::chain::Explanation;
 use crate::picture::runs::runs;
 use paxos_engine::sim::Moment;
 use paxos_presentation::i18n::Lang;
@@ -32,6 +33,8 @@ pub struct FilmTooLong {
 pub(super) struct Shot {
     pub moment: Moment,
     pub caption: String,
+    /// The chain that takes the stage's place.
+    pub explanation: Option<Explanation>,
     pub pause: u16,
     pub frames: u16,
     pub next_tick: u64,
@@ -52,7 +55,7 @@ pub(super) fn shots(session: &Session, from: Moment, to: Moment, lang: Lang) -> 
     let beyond = runs(session).filter_map(|run| run.history().moments().get(position(run, from) + MAX_EVENTS));
     let beyond = beyond.copied().min().filter(|moment| *moment <= to);
     let end = beyond.map_or(to, |moment| Moment { events: moment.events.saturating_sub(1), ..moment });
-    let mut shots = timed(session, stops(session, from, end, lang));
+    let mut shots = timed(session, stops(session, from, end, lang), lang);
     // A shorter range gets the closing pause too.
     let mut elapsed = u32::from(hundredths(END_SECONDS));
     let fitting = shots.iter().take_while(|shot| {
@@ -91,7 +94,7 @@ fn stops(session: &Session, from: Moment, to: Moment, lang: Lang) -> Vec<(Moment
     stops
 }
 
-fn timed(session: &Session, stops: Vec<(Moment, Option<&str>)>) -> Vec<Shot> {
+fn timed(session: &Session, stops: Vec<(Moment, Option<&str>)>, lang: Lang) -> Vec<Shot> {
     let settings = &session.scenario().settings;
     let frames_per_tick = FRAMES_PER_FLIGHT / f64::from(settings.latency.high_ticks()).max(1.0);
     // A caption may be wrong once the user has changed the run.
@@ -106,6 +109,13 @@ fn timed(session: &Session, stops: Vec<(Moment, Option<&str>)>) -> Vec<Shot> {
             caption = plain_text(text);
             seconds = if caption.is_empty() { 0.0 } else { reading_seconds(&caption) + GLANCE_SECONDS };
         }
+        let mut view = text.filter(|_| index < unchanged).map(|_| session.view_at(position(session, moment)));
+        view.iter_mut().for_each(|view| view.moment = moment);
+        if let Some(explanation) = view.and_then(|view| Explanation::of_caption(session, &view, lang)) {
+            let pause = hundredths(std::mem::take(&mut seconds) + reading_seconds(&explanation.sentences.concat()));
+            let (caption, explanation) = (caption.clone(), Some(explanation));
+            shots.push(Shot { moment, caption, explanation, pause, frames: 0, next_tick: moment.tick });
+        }
         let next = stops.get(index + 1).map_or(moment, |(next, _)| *next);
         if settings.manual && next > moment {
             seconds = seconds.max(STEP_SECONDS);
@@ -114,7 +124,8 @@ fn timed(session: &Session, stops: Vec<(Moment, Option<&str>)>) -> Vec<Shot> {
             0 => 0,
             ticks => (ticks as f64 * frames_per_tick).round().clamp(1.0, MAX_FRAMES_BETWEEN_EVENTS) as u16,
         };
-        shots.push(Shot { moment, caption: caption.clone(), pause: hundredths(seconds), frames, next_tick: next.tick });
+        let (caption, pause) = (caption.clone(), hundredths(seconds));
+        shots.push(Shot { moment, caption, explanation: None, pause, frames, next_tick: next.tick });
     }
     shots
 }

@@ -191,7 +191,8 @@ impl Chart {
         let outcomes = outcomes.filter(|_| !options.hides_choices);
         // Earlier labels get the room, so the story goes first.
         chart.outcomes = options.story.iter().filter_map(|it| chart.story_step(it)).chain(outcomes).collect();
-        chart.pins = commands.iter().filter_map(|command| chart.pin(command, &events, options)).collect();
+        let shown = commands.iter().filter(|it| !history.hidden().has_setting(it.command));
+        chart.pins = shown.filter_map(|command| chart.pin(command, &events, options)).collect();
         chart.mark_key_steps();
         chart.folds = chart.find_folds(&options.unfolded);
         chart

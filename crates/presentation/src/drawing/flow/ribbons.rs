@@ -13,7 +13,7 @@ use crate::i18n::naming::condensed;
 use crate::i18n::words::log::LogWords;
 use paxos_engine::node::{Data, Value};
 use paxos_session::views::value_colors::ValueColors;
-use paxos_session::{EventKind, EventView, NodeView, RunHistory, with_running};
+use paxos_session::{EventKind, EventView, NodeView, RunHistory, WrittenView, with_running};
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -211,6 +211,12 @@ fn cells(chart: &Chart, step: usize, event: &EventView) -> impl Iterator<Item = 
         Words { value: Some(value), ..Words::new("", name) }
     };
     let mut cells: Vec<Words> = stored.iter().take(MAX_CELLS_PER_EVENT).map(cell).collect();
+    // Zab is about the order of its zxids. ZooKeeper's operations leave no room for them.
+    let logged = event.written.iter().filter(|_| !chart.protocol.keeps_tree());
+    let zxids = logged.filter_map(|it| if let WrittenView::Logged(zxid, _) = it { Some(zxid) } else { None });
+    for (cell, zxid) in cells.iter_mut().zip(zxids) {
+        *cell = Words { value: cell.value.take(), ..Words::new(zxid.to_string(), cell.bold.clone()) };
+    }
     cells.extend(
         Some(stored.len() - cells.len()).filter(|more| *more > 0).map(|more| Words::new(format!("+{more}"), "")),
     );

@@ -18,7 +18,26 @@ pub fn host_moment(text: &str) -> Result<Moment, Problem> {
     Ok(if text.contains('+') { moment } else { Moment::after_tick(moment.tick) })
 }
 
+/// Names a chain: that of the last outcome before a position, or that of a node's last step.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Subject {
+    pub position: usize,
+    pub node: Option<NodeId>,
+}
+
 impl Session {
+    /// Returns the chain that the current caption opens. That lasts until the cluster moves on.
+    #[doc(hidden)]
+    pub fn caption_subject(&self, view: &View) -> Option<Subject> {
+        let history = self.history();
+        let reached = history.captions_up_to(view);
+        let &(position, moment, _) = reached.last()?;
+        let mut texts = self.branch().lines.iter().map(|line| &line.item.what).filter(|what| what.caption().is_some());
+        let node = texts.nth(reached.len() - 1)?.caption_why()?;
+        let is_changed = view.caption.as_ref().is_some_and(|caption| caption.run_changed);
+        (!is_changed && !history.has_moved_on(moment.tick, view.position)).then_some(Subject { position, node })
+    }
+
     /// Reads a figure's `moment` or `end`. The run must have been played that far.
     #[doc(hidden)]
     pub fn figure_moment(&self, text: &str) -> Option<Moment> {

@@ -24,6 +24,7 @@ pub use fact::{Entry, Fact, Mishap, Objection, Step};
 pub(super) use record::Notes;
 pub use turn::{Ghost, Turn};
 
+use super::views::figure::Subject;
 use crate::session::views::outline::Outline;
 use crate::session::{RunHistory, Slice};
 use paxos_engine::node::Kind;
@@ -124,6 +125,17 @@ impl<'a> Chains<'a> {
     /// Returns the step of the last event before a position that has one.
     pub fn last_step_before(&self, position: usize) -> Option<Step> {
         (0..position).rev().find_map(|event| self.step_at(event))
+    }
+
+    /// Returns the step that an author has named. Before any outcome, that is the last step.
+    pub fn step_of(&self, Subject { position, node }: Subject) -> Option<Step> {
+        let mut earlier = (0..position.min(self.event_count())).rev().filter_map(|event| self.step_at(event));
+        match node {
+            Some(node) => earlier.find(|step| step.node == node),
+            None => earlier
+                .find(|step| self.is_outcome(step))
+                .or_else(|| self.last_step_before(position.min(self.event_count()))),
+        }
     }
 
     fn chain_through(&self, required: Vec<Step>, outcome: &Step) -> Chain {

@@ -71,6 +71,23 @@ impl Chains<'_> {
         Some(Turn { chain, ghost })
     }
 
+    /// Explains the outcome that an edit has only moved in time.
+    pub fn moved_outcome(&self, old: &Chains<'_>, change: &Change) -> Option<Turn> {
+        let is_meant = |step: &&Step| match (change, &step.fact) {
+            (Change::ChosenAt(value, _), fact) => chooses(fact, value),
+            (Change::AnsweredAt(node, _), Fact::Answered { .. }) | (Change::LeadsAt(node, _), Fact::Elected { .. }) => {
+                step.node == *node
+            }
+            _ => false,
+        };
+        let tick = |of: &Chains<'_>, step: &Step| of.record.history.moments()[step.event].tick;
+        let (before, after) = (old.outcomes(), self.outcomes());
+        let mut pairs = before.iter().filter(is_meant).zip(after.iter().filter(is_meant));
+        let (was, now) = pairs.find(|(was, now)| tick(old, was) != tick(self, now))?;
+        let ghost = matches!(change, Change::ChosenAt(..)).then(|| old.ghost(was));
+        Some(Turn { chain: self.chain_from_edit(old, now), ghost })
+    }
+
     /// Explains an outcome, and includes the command that this run has and the `old` one lacks.
     pub(in crate::session) fn chain_from_edit(&self, old: &Chains<'_>, outcome: &Step) -> Chain {
         self.chain_through(Vec::from_iter(self.edit_since(old).filter(|edit| edit.event <= outcome.event)), outcome)

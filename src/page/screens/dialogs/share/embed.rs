@@ -1,7 +1,7 @@
 //! The Embed tab: the code of a frame, an element or a block with its options and a preview, or a Markdown link.
 
 use super::Sharing;
-use super::embed_code::{EmbedFormat, FrameOptions};
+use super::embed_code::{EmbedFormat, FrameOptions, script_line};
 use super::link::{length_warning, moment_switch};
 use super::links::{Audience, markdown_link, task_alone};
 use crate::page::browser::platform::{self, Listener};
@@ -51,7 +51,17 @@ pub(super) fn EmbedTab(EmbedProps { sharing, controller }: &EmbedProps) -> Html 
         (Some(EmbedFormat::Block), words.block),
         (None, words.markdown_link),
     ];
-    let choose = changes(&format, |format, chosen| *format = chosen);
+    let choose = {
+        let set_format = changes(&format, |format, chosen| *format = chosen);
+        // A figure in a tutorial opens at its start.
+        let from_start = changes(&sharing.choices, |choices, ()| choices.options.here = false);
+        Callback::from(move |chosen| {
+            if chosen == Some(EmbedFormat::Block) {
+                from_start.emit(());
+            }
+            set_format.emit(chosen);
+        })
+    };
     html! {
         <section>
             {labelled(SharingWords::of(lang).format, &formats, *format, &choose)}
@@ -95,7 +105,7 @@ impl EmbedCodeProps {
             // A scenario's text would show the answers in the source of the page.
             _ if sharing.links.is_task && !is_own => (options.linked_element(&site, link), words.hidden_answers),
             EmbedFormat::Element => (options.element(&site, &text(), moment), words.element_about),
-            EmbedFormat::Block => (options.block(&site, text(), moment), words.block_about),
+            EmbedFormat::Block => (options.block(text(), moment), words.block_about),
         }
     }
 }
@@ -128,6 +138,9 @@ fn EmbedCode(props: &EmbedCodeProps) -> Html {
             {labelled(words.plays, &starts, (options.autoplay, options.loops), &changes(&options, |it, plays| (it.autoplay, it.loops) = plays))}
             <CopyButton name={words.copy_embed} text={code.clone()} main={Icon::Code} {lang} />
             <p class="dim share-hint">{about}</p>
+            if about == words.block_about {
+                <CopyField name={words.script_line} text={script_line(&platform::full_page_url(), "blocks.js")} rows={2} {lang} />
+            }
             <details class="check-more">
                 <summary>{words.more}</summary>
                 <div class="form">

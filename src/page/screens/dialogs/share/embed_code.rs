@@ -85,9 +85,12 @@ impl FrameOptions {
         element_with(site, &format!("{} link=\"{link}\"", self.words(None, "\"").join(" ")), "")
     }
 
-    /// Options of the scenario's own comment stay, unless the user has chosen others.
-    pub fn block(&self, site: &str, mut scenario: Scenario, moment: Option<Moment>) -> String {
+    /// Options of the scenario's own comment stay, unless the user has chosen others. The block has no script line,
+    /// which some tools refuse in Markdown.
+    pub fn block(&self, mut scenario: Scenario, moment: Option<Moment>) -> String {
         let mut words = self.words(moment, "");
+        // A poster has to know its height.
+        words.retain(|word| word != "height=auto");
         let mut take_options = |comment: &str| {
             let own = comment.trim_start().strip_prefix(OPTIONS_COMMENT);
             for word in own.unwrap_or_default().split_whitespace() {
@@ -99,11 +102,24 @@ impl FrameOptions {
         };
         scenario.head_comments.retain(|comment| !take_options(comment));
         scenario.body.retain(|line| !matches!(&line.what, Statement::Comment(comment) if take_options(comment)));
+        if !words.iter().any(|word| word.starts_with("id=")) {
+            words.insert(0, format!("id={}", id_of(&scenario)));
+        }
         let text = format(&scenario).replacen('\n', &format!("\n# {OPTIONS_COMMENT} {}\n", words.join(" ")), 1);
         let longest = text.split(|other| other != '`').map(str::len).max().unwrap_or_default();
         let fence = "`".repeat(longest.max(2) + 1);
-        format!("{}\n\n{fence}paxos\n{text}{fence}\n", script_line(site, "blocks.js"))
+        format!("{fence}paxos\n{text}{fence}\n")
     }
+}
+
+/// Returns the first words of the title, and a number that tells two runs of that title apart.
+fn id_of(scenario: &Scenario) -> String {
+    let title = scenario.title.en.as_deref().unwrap_or_default().to_ascii_lowercase();
+    let words = title.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
+    let name = words.take(3).collect::<Vec<_>>().join("-");
+    let name = if name.starts_with(char::is_alphabetic) { &name } else { scenario.settings.protocol.word() };
+    let number = format(scenario).bytes().fold(0, |sum: u32, byte| (sum * 31 + u32::from(byte)) % 997);
+    format!("{name}-{number}")
 }
 
 /// Without the `<div>`, some Markdown tools take the element for a part of a paragraph.
@@ -112,7 +128,7 @@ fn element_with(site: &str, attributes: &str, content: &str) -> String {
     format!("{script}\n<div><paxos-playground {attributes}>{content}</paxos-playground></div>\n")
 }
 
-fn script_line(site: &str, file: &str) -> String {
+pub fn script_line(site: &str, file: &str) -> String {
     format!("<script defer src=\"{}www/{file}\"></script>", attribute(site))
 }
 
@@ -143,13 +159,22 @@ mod tests {
     }
 
     #[test]
+    fn two_blocks_of_one_title_get_different_ids() {
+        let [one, other] = ["n1", "n2"].map(|node| {
+            let scenario = parse(&format!("paxos 1\ntitle \"A live cluster!\"\ncrash {node}")).expect("a scenario");
+            FrameOptions::default().block(scenario, None).lines().nth(2).expect("a comment").to_owned()
+        });
+        assert!(one.starts_with("# embed: id=a-live-cluster-") && one != other, "{one}");
+    }
+
+    #[test]
     fn no_text_breaks_out_of_a_block_or_an_element() {
         let scenario = parse(AWKWARD).expect("a scenario");
         let element = options().element("/", &scenario, Some(Moment::at_tick(5)));
         assert!(element.contains(" theme=\"dark\" autoplay moment=\"5+0\" height=\"auto\"><pre>\n"), "{element}");
         assert!(element.contains("&#96; &lt;/pre> &amp;lt; &#123;&#123;x}}") && !element.contains("\n\n"), "{element}");
-        let block = options().block("/", scenario, None);
-        assert!(block.contains("\n````paxos\npaxos 1\n# embed: theme=dark autoplay height=auto id=a\n"), "{block}");
+        let block = options().block(scenario, None);
+        assert!(block.starts_with("````paxos\npaxos 1\n# embed: theme=dark autoplay id=a\n"), "{block}");
         assert!(block.ends_with("\n````\n") && block.matches("embed:").count() == 1, "{block}");
     }
 }

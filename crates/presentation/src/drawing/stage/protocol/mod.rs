@@ -12,6 +12,7 @@ use super::face::{NodeFace, RoleCaption};
 use super::head::{Head, Stance};
 use super::ladder::Ladder;
 use super::log::{aloud, log_role, request_role};
+use crate::drawing::tables::tree::TreeTable;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::stage::StageWords;
@@ -143,6 +144,11 @@ pub trait ClientFaces {
 
     /// Returns a caption that marks the client's own account as mistaken, if the servers contradict it.
     fn mistaken_caption(_client: &NodeView, _view: &View, _lang: Lang) -> Option<RoleCaption> {
+        None
+    }
+
+    /// Returns the trees that the clients work on, in at most `room` lines.
+    fn trees(_view: &View, _room: usize, _lang: Lang) -> Option<TreeTable> {
         None
     }
 

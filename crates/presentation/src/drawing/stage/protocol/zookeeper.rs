@@ -2,6 +2,8 @@
 
 use crate::drawing::stage::face::RoleCaption;
 use crate::drawing::stage::protocol::ClientFaces;
+use crate::drawing::tables::tree::TreeTable;
+use crate::drawing::tables::zookeeper::tree_table;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::words::zookeeper::{ClientCaptionWords, connection_text, recipe_status_text};
@@ -13,6 +15,10 @@ use paxos_session::{ClientView, NodeView, View, ZooKeeperClientView};
 impl ClientFaces for ZooKeeper {
     fn status_caption(client: &ClientView, lang: Lang) -> Option<RoleCaption> {
         program_role(client.program.as_ref()?, client.server, lang)
+    }
+
+    fn trees(view: &View, room: usize, lang: Lang) -> Option<TreeTable> {
+        Some(tree_table(view, room, lang))
     }
 
     fn mistaken_caption(client: &NodeView, view: &View, lang: Lang) -> Option<RoleCaption> {

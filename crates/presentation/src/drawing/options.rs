@@ -1,0 +1,94 @@
+//! The values of a figure's options. A frame reads them from its address, and the npm package's plugins check them.
+
+use crate::i18n::Lang;
+use paxos_engine::specs::ProtocolName;
+use paxos_session::views::figure::{host_moment, named_caption};
+use std::ops::RangeInclusive;
+
+/// The value of `show` that opens the flow on the chain of an outcome.
+const CHAIN: &str = "chain";
+const SPEEDS: RangeInclusive<f64> = 0.05..=20.0;
+
+/// What a figure shows between its words and its controls.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub enum FrameView {
+    #[default]
+    Stage,
+    Diagram,
+    Log,
+    Tree,
+    /// The stage, with the explanation of the last step.
+    Why,
+}
+
+impl FrameView {
+    const WORDS: [(&str, Self); 7] = [
+        ("stage", Self::Stage),
+        ("flow", Self::Diagram),
+        ("diagram", Self::Diagram),
+        (CHAIN, Self::Diagram),
+        ("log", Self::Log),
+        ("tree", Self::Tree),
+        ("why", Self::Why),
+    ];
+
+    pub fn from_word(word: &str) -> Option<Self> {
+        Self::WORDS.iter().find(|(known, _)| known.eq_ignore_ascii_case(word)).map(|(_, view)| *view)
+    }
+
+    /// Returns the value of `show`, or the empty text for the default.
+    pub fn word(self) -> &'static str {
+        Self::WORDS.iter().skip(1).find(|(_, view)| *view == self).map_or("", |(word, _)| word)
+    }
+
+    pub fn exists_in(self, protocol: ProtocolName) -> bool {
+        match self {
+            Self::Log => protocol.keeps_log(),
+            Self::Tree => protocol.keeps_tree(),
+            Self::Stage | Self::Diagram | Self::Why => true,
+        }
+    }
+
+    /// Returns a sentence for the author if the protocol lacks this view.
+    pub fn warning(self, protocol: ProtocolName) -> Option<String> {
+        let (show, name) = (self.word(), protocol.word());
+        (!self.exists_in(protocol)).then(|| format!("show=\"{show}\" is ignored. The protocol {name} has none."))
+    }
+}
+
+pub fn opens_chain(show: &str) -> bool {
+    show.eq_ignore_ascii_case(CHAIN)
+}
+
+/// Returns a sentence for the author if an option cannot have this value.
+pub fn value_warning(name: &str, text: &str) -> Option<String> {
+    let value = text.trim();
+    let (is_known, expected) = match name {
+        "show" => (FrameView::from_word(value).is_some(), "stage, flow, chain, log, tree or why"),
+        "theme" => (matches!(value, "light" | "dark" | "auto"), "light, dark or auto"),
+        "lang" => (Lang::from_tag(value).is_some(), "en or zh"),
+        "controls" => (matches!(value, "full" | "min" | "none"), "full, min or none"),
+        "speed" => (speed(value).is_some(), "a number from 0.05 to 20"),
+        "moment" | "end" => (
+            named_caption(value).is_some() || host_moment(value).is_ok(),
+            "a tick, a moment such as 58+2, caption:3 or caption:NAME",
+        ),
+        "loop" | "autoplay" | "readonly" | "poster" => (matches!(value, "" | "1" | "true" | "0" | "false"), "1 or 0"),
+        _ => return None,
+    };
+    (!is_known).then(|| format!("{name}=\"{text}\" is ignored. Expected {expected}."))
+}
+
+/// Reads a speed such as `0.5` or `2x`.
+pub fn speed(text: &str) -> Option<f64> {
+    decimal(text.trim_end_matches(['x', '×']).trim_start_matches('+')).filter(|speed| SPEEDS.contains(speed))
+}
+
+/// Reads a number without a sign. The standard library's parser would add 10 KB to every download.
+fn decimal(text: &str) -> Option<f64> {
+    let (digits, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
+    let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
+    let add = |sum: f64, digit: char| Some(sum * 10.0 + f64::from(digit.to_digit(10)?));
+    let number = whole.chars().chain(fraction.chars()).try_fold(0.0, add)?;
+    Some(number / 10_f64.powi((fraction.len() as i32).checked_sub(exponent.parse().ok()?)?))
+}

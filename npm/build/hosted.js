@@ -1,0 +1,34 @@
+// @ts-check
+// The files that a site needs if it hosts its figures itself.
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { FILES } from "../figure/files.js";
+
+/** The folder in which the plugins put these files, and the script among them that a page needs. */
+export const [FOLDER, SCRIPT] = ["paxos-playground", "www/blocks.js"];
+
+/** @returns {Promise<[path: string, content: Buffer][]>} */
+export async function hostedFiles() {
+  const notices = "THIRD-PARTY-NOTICES.txt";
+  /** @type {[string, Buffer][]} */
+  const files = [[notices, readFileSync(new URL(notices, import.meta.url))]];
+  for (const [path, read] of Object.entries(FILES).filter(([name]) => name !== "in-frame.js")) {
+    files.push([path, Buffer.from((await read()).default, path.endsWith(".bin") ? "base64" : "utf8")]);
+  }
+  return files;
+}
+
+/** @param {string} folder */
+export async function writeHostedFiles(folder) {
+  for (const [path, content] of await hostedFiles()) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), content);
+  }
+}
+
+/** Adds the script to a page that has a figure. @param {string} html @param {string} root the site's address, with its final slash */
+export function withScript(html, root) {
+  const script = `<script defer src="${root}${FOLDER}/${SCRIPT}"></script>`;
+  const at = html.includes("<paxos-playground") && !html.includes(script) ? html.search(/<\/head>|<paxos-playground/i) : -1;
+  return at < 0 ? html : html.slice(0, at) + script + html.slice(at);
+}
