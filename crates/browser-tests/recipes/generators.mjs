@@ -1,29 +1,35 @@
 // @ts-check
 // Follows each recipe in npm/README.md in a new project, and builds it.
 //
-//     node crates/browser-tests/recipes/generators.mjs FOLDER BUILT PACKED
+//     node crates/browser-tests/recipes/generators.mjs FOLDER BUILT PACKED [TOOL]…
 //
 // PACKED is the npm package. BUILT gets a folder for each generator.
 import { execFileSync } from "node:child_process";
+import { cpSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { ARTICLE, LESSON, read, recipesIn, scenarioOf, write } from "./files.mjs";
 
-const [folder, built, packed] = process.argv.slice(2);
+const [folder, built, packed, ...only] = process.argv.slice(2);
 const recipes = recipesIn("npm/README.md");
 const pinned = (/** @type {string} */ name) => `${name}@${read("crates/xtask/versions").split(`\n${name}=`)[1].split("\n")[0]}`;
 
 /** Astro and Slidev need a newer Node than the other tools. */
 const NODE = `node@${pinned("node-for-generators").split("@")[1]}`;
 
-/** @param {string} tool @param {string[]} packages @param {Record<string, string>} files @param {string} command */
-function build(tool, packages, files, command) {
+/**
+ * Without `output`, the command takes its output folder as the last word.
+ * @param {string} tool @param {string[]} packages @param {Record<string, string>} files @param {string} command @param {string} [output]
+ */
+function build(tool, packages, files, command, output) {
+  if (only.length > 0 && !only.includes(tool)) return;
   const [cwd, out] = [join(folder, `${tool}-plugin`), join(built, `${tool.toLowerCase()}-plugin`)];
   const all = { "package.json": '{ "private": true }', [recipes[tool].file]: recipes[tool].text, ...files };
   for (const [path, text] of Object.entries(all)) write(join(cwd, path), text);
-  const env = { ...process.env, PATH: join(cwd, "node_modules/.bin") + delimiter + process.env.PATH, ASTRO_TELEMETRY_DISABLED: "1" };
+  const env = { ...process.env, PATH: join(cwd, "node_modules/.bin") + delimiter + process.env.PATH, ASTRO_TELEMETRY_DISABLED: "1", NEXT_TELEMETRY_DISABLED: "1" };
   const run = (/** @type {string[]} */ [program, ...words]) => execFileSync(program, words, { cwd, env, stdio: "inherit" });
   run(["npm", "install", "--no-audit", "--no-fund", "--loglevel=error", packed, NODE, ...packages.map(pinned)]);
-  run([...command.split(" "), out]);
+  run([...command.split(" "), ...(output ? [] : [out])]);
+  if (output) cpSync(join(cwd, output), out, { recursive: true });
 }
 
 /** @param {string} page */
@@ -40,3 +46,26 @@ const pages = { "src/content/docs/index.md": withTitle(LESSON), "src/content/doc
 build("Starlight", ["astro", "@astrojs/starlight", "@astrojs/markdown-remark"], { ...pages, "src/content.config.js": collection }, "astro build --outDir");
 build("VitePress", ["vitepress"], { "index.md": LESSON, "article.md": ARTICLE }, "vitepress build --outDir");
 build("Slidev", ["@slidev/cli", "@slidev/theme-default"], { "slides.md": slides }, "slidev build --out");
+
+// These three sites lie under /blog/.
+const next = {
+  [recipes["Next.js"].file]: recipes["Next.js"].text.replace("pageExtensions", 'output: "export", basePath: "/blog", trailingSlash: true, pageExtensions'),
+  "mdx-components.js": 'import Image from "next/image";\nexport const useMDXComponents = () => ({ img: (props) => <Image {...props} /> });',
+  "app/layout.js": 'export default function Layout({ children }) {\n  return <html lang="en"><body style={{ maxWidth: 760, margin: "auto" }}>{children}</body></html>;\n}',
+  "app/page.mdx": LESSON,
+  "app/article/page.mdx": ARTICLE,
+};
+build("Next.js", ["next", "@next/mdx", "@mdx-js/loader", "react", "react-dom"], next, "next build", "out");
+
+const layout = '<!doctype html><html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width"></head><main style="max-width: 760px; margin: auto">{{ content }}</main>';
+const eleventy = { "_includes/page.liquid": layout, "_data/layout.json": '"page.liquid"', "index.md": LESSON, "article.md": ARTICLE };
+build("Eleventy", ["@11ty/eleventy"], eleventy, "eleventy --pathprefix=/blog/", "_site");
+
+const post = (/** @type {string} */ page, /** @type {number} */ day) => withTitle(page).replace("---\n", `---\ndate: 2020-01-0${day}\n`);
+const hexo = {
+  "package.json": '{ "private": true, "hexo": { "version": "8" } }',
+  "_config.yml": "url: https://example.org/blog\nroot: /blog/\npermalink: :title/\ntheme: landscape\nlanguage: en\n",
+  "source/_posts/lesson.md": post(LESSON, 2),
+  "source/_posts/article.md": post(ARTICLE, 1),
+};
+build("Hexo", ["hexo", "hexo-theme-landscape", "hexo-renderer-marked", "hexo-renderer-ejs", "hexo-renderer-stylus", "hexo-generator-index"], hexo, "hexo generate --bail", "public");

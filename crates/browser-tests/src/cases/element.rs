@@ -27,7 +27,7 @@ pub const CASES: &[Case] = cases![
 ];
 
 /// Defines `all`: the page's playgrounds, including those in shadow roots.
-const ALL: &str = "const within = (root) => [...root.querySelectorAll('*')].flatMap((one) =>
+pub const ALL: &str = "const within = (root) => [...root.querySelectorAll('*')].flatMap((one) =>
     one.localName === 'paxos-playground' ? [one] : one.shadowRoot ? within(one.shadowRoot) : []);
     const all = within(document);";
 
@@ -220,6 +220,8 @@ async fn blocks_of_every_tool_are_read_as_they_were_written(fixture: Fixture) ->
         .script("return [document.querySelector('#vitepress > div').offsetHeight, 'other' in told]", vec![])
         .await?;
     ensure!(rest == json!([300, false]), "{rest}");
+    let narrow = format!("{ALL} return all.filter((one) => one.offsetWidth < 0.8 * innerWidth).length");
+    ensure!(page.script(&narrow, vec![]).await? == 0, "a figure is inside its block's wrapper");
     expect_no_errors(&page).await
 }
 

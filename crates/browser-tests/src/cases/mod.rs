@@ -44,6 +44,7 @@ mod sites;
 mod smoke;
 mod stage;
 mod time;
+mod tutorials;
 mod verdicts;
 mod welcome;
 mod workers;
@@ -98,6 +99,7 @@ fn all() -> impl Iterator<Item = &'static Case> {
         element::CASES,
         figures::CASES,
         posters::CASES,
+        tutorials::CASES,
         hosts::CASES,
         offline::CASES,
         access::CASES,

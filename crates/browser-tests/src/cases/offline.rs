@@ -232,7 +232,7 @@ async fn visit_release(fixture: &Fixture) -> Result<Rc<Page>> {
 }
 
 /// Serves the same files under another id. The editor tells that id, and `prelude` runs first in the worker.
-fn deploy(fixture: &Fixture, id: &str, prelude: &str) -> Result<()> {
+pub fn deploy(fixture: &Fixture, id: &str, prelude: &str) -> Result<()> {
     let (worker, mut build) = (read(fixture, "sw.js")?, build_of(fixture)?);
     let old = build["id"].as_str().context("the build has no id")?.to_owned();
     build["id"] = id.into();

@@ -25,7 +25,10 @@ pub const CASES: &[Case] = cases![
     hugo_with_posters,
     docusaurus,
     starlight,
-    slidev
+    slidev,
+    next,
+    eleventy,
+    hexo
 ];
 
 async fn a_page_of_ones_own(fixture: Fixture) -> Result<()> {
@@ -80,6 +83,18 @@ async fn starlight(fixture: Fixture) -> Result<()> {
     plays_in(&fixture, "starlight-plugin", Some("article/")).await
 }
 
+async fn next(fixture: Fixture) -> Result<()> {
+    plays_in(&fixture, "next.js-plugin", Some("article/")).await
+}
+
+async fn eleventy(fixture: Fixture) -> Result<()> {
+    plays_in(&fixture, "eleventy-plugin", Some("article/")).await
+}
+
+async fn hexo(fixture: Fixture) -> Result<()> {
+    plays_in(&fixture, "hexo-plugin", Some("article/")).await
+}
+
 /// The deck goes on while the figure has the focus.
 async fn slidev(fixture: Fixture) -> Result<()> {
     plays_in(&fixture, "slidev-plugin", None).await?;
@@ -94,7 +109,8 @@ async fn slidev(fixture: Fixture) -> Result<()> {
 
 async fn site_of(recipe: &str) -> Result<Site> {
     let folder = var("E2E_RECIPES").context("E2E_RECIPES is not set")?;
-    Site::start(&Path::new(&folder).join(recipe), "/", 0, true).await
+    let has_base_path = ["next.js-plugin", "eleventy-plugin", "hexo-plugin"].contains(&recipe);
+    Site::start(&Path::new(&folder).join(recipe), if has_base_path { "/blog/" } else { "/" }, 0, true).await
 }
 
 /// Plays a recipe's page against a playground on another origin, with and without CORS headers.

@@ -28,6 +28,8 @@ const FEATURES: &[&str] = &[
     // The user edits the run in its flow, by mouse, keyboard and touch.
     "flow::a_duel_is_turned_and_shared_in_seven_clicks",
     "flow::an_outcome_says_why",
+    "tutorials::a_readers_edit_gets_its_chain_and_a_way_back",
+    "tutorials::a_second_visit_starts_from_the_kept_program",
     "flow::the_mouse_delays_moves_and_crashes",
     "flow::the_keys_drop_and_a_screen_reader_hears_it",
     "flow::a_phone_shows_every_cluster_whole_and_drops_by_touch",

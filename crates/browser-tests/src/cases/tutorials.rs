@@ -1,0 +1,189 @@
+//! Figures in hosts that rewrite, cache and transform them, and figures that answer their readers.
+
+use super::element::{ALL, frame, shows};
+use super::flow::{point_on, stroke};
+use super::offline::deploy;
+use super::person::until_text;
+use crate::browser::{Engine, Preferences};
+use crate::cases;
+use crate::page::Page;
+use crate::server::Fault;
+use crate::suite::{Case, Fixture, Ignored};
+use anyhow::{Result, ensure};
+use serde_json::json;
+use std::rc::Rc;
+
+pub const CASES: &[Case] = cases![
+    a_readers_edit_gets_its_chain_and_a_way_back,
+    an_author_opens_a_figure_on_a_chain,
+    a_short_flow_fits_a_phone_whole,
+    the_printout_has_the_texts_of_the_live_table,
+    a_wrapped_poster_shows_and_a_link_finds_its_own_post,
+    a_figure_fills_the_window_below_a_transform,
+    a_cached_frame_renews_itself_after_a_deployment,
+    a_second_visit_starts_from_the_kept_program,
+];
+
+const FORCED: &str = "paxos 1\nlatency 30\ntimeout 400\nlose n1->n3 prepare\nlose n1->n3 accept\npropose n1 \"blue\"\n\
+    at 105 crash n1\nat 130 propose n3 \"green\"\nat 200 caption forced \"It has no choice.\" why n3\nrun";
+
+async fn page_with(fixture: &Fixture, wanted: &Preferences, body: &str) -> Result<Rc<Page>> {
+    let script = fixture.site.url("www/blocks.js");
+    let html = format!(
+        "<!doctype html><html lang=en><meta charset=utf-8><meta name=viewport content='width=device-width'>
+        <title>A post</title><script defer src='{script}'></script>{body}"
+    );
+    let page = fixture.blank(wanted).await?;
+    page.goto(&fixture.site.put("/post.html", &html)).await?;
+    Ok(page)
+}
+
+fn element(attributes: &str, scenario: &str) -> String {
+    format!("<paxos-playground {attributes}><pre>{scenario}</pre></paxos-playground>")
+}
+
+/// Opens a page with one figure, and enters its frame.
+async fn inside(fixture: &Fixture, wanted: &Preferences, attributes: &str, scenario: &str) -> Result<Rc<Page>> {
+    let page = page_with(fixture, wanted, &element(attributes, scenario)).await?;
+    shows(&page, 0).await?;
+    frame(&page, 0).await?.enter_frame().await?;
+    Ok(page)
+}
+
+async fn a_readers_edit_gets_its_chain_and_a_way_back(fixture: Fixture) -> Result<()> {
+    let page = inside(&fixture, &Preferences::default(), "show=flow", FORCED).await?;
+    for way_back in ["Undo", "Back to the author’s run"] {
+        page.click("switch", "Mark the deciding messages").await?;
+        page.until("the search ends", "return document.querySelector('.flow-deciders mark')").await?;
+        let at = point_on(&page, ".flow-marker", 0.88).await?;
+        page.click("switch", "Mark the deciding messages").await?;
+        stroke(&page, "mouse", &[at]).await?;
+        page.says("After your edit, ").await?;
+        page.until("the chain is open", "return document.querySelectorAll('.dock li').length > 1").await?;
+        page.click("button", way_back).await?;
+        page.until("the answer is gone", "return !document.querySelector('.dock, .outcome, .frame-way-back')").await?;
+    }
+    page.leave_frame().await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn an_author_opens_a_figure_on_a_chain(fixture: Fixture) -> Result<()> {
+    for (attributes, words) in [("moment=caption:forced", "It has no choice."), ("show=chain readonly", "Why is blue")]
+    {
+        let page = inside(&fixture, &Preferences::default(), attributes, FORCED).await?;
+        page.says(words).await?;
+        page.until(
+            "the chain is lit",
+            "return document.querySelector('.flow.is-explaining') && !!document.querySelector('.dock li')",
+        )
+        .await?;
+        page.click("button", "Play").await?;
+        page.until("playback closes it", "return !document.querySelector('.dock')").await?;
+        page.leave_frame().await?;
+        fixture.expect_no_errors(&page).await?;
+    }
+    Ok(())
+}
+
+async fn a_short_flow_fits_a_phone_whole(fixture: Fixture) -> Result<()> {
+    ensure!(fixture.engine == Engine::Chromium, Ignored("only Chromium's driver can emulate touch"));
+    let twice = "paxos 1\nvariant ignore-promises\npropose n1 \"blue\"\nlose n1->n3 accept\nlose n1->n3 chosen\nrun\n\
+        propose n3 \"green\"\nrun";
+    let phone = Preferences { size: (360, 740), touch: true, ..Preferences::default() };
+    let page = inside(&fixture, &phone, "show=flow", twice).await?;
+    let beyond = "const flow = document.querySelector('.is-vertical .flow-scroll');
+        return String(flow && flow.scrollHeight - flow.clientHeight > 2)";
+    until_text(&page, "whether the flow scrolls", beyond, "false").await
+}
+
+async fn the_printout_has_the_texts_of_the_live_table(fixture: Fixture) -> Result<()> {
+    let raft = "paxos 1\nprotocol raft\nfire n1\nat 60 propose c1 \"x=1\"\nat 150 crash n3\npropose c1 \"y=2\"\nat 300 caption \"A\"";
+    let zookeeper = "paxos 1\nprotocol zookeeper\nat 900 propose c1 \"create /a one\"\npropose c1 \"set /a two\"\n\
+        at 1500 caption \"A\"";
+    for (show, scenario, table) in [("log", raft, ".log table"), ("tree", zookeeper, ".trees table")] {
+        let page =
+            page_with(&fixture, &Preferences::default(), &element(&format!("show={show} moment=caption:1"), scenario))
+                .await?;
+        shows(&page, 0).await?;
+        let texts = format!(
+            "{ALL} const words = (cells) => [...cells ?? []].map((one) => one.textContent.replace(/[\\s♛]/g, '')).filter(Boolean).join(' ');
+            const live = words(all[0].shadowRoot.querySelector('iframe').contentDocument.querySelectorAll('{table} :is(th, td)'));
+            const printed = words(all[0].shadowRoot.getElementById('paper').shadowRoot?.querySelectorAll('text'));
+            return live === printed && live.length > 30 ? 'the same' : `${{live}} | ${{printed}}`"
+        );
+        until_text(&page, &format!("the texts of the {show}"), &texts, "the same").await?;
+    }
+    Ok(())
+}
+
+async fn a_wrapped_poster_shows_and_a_link_finds_its_own_post(fixture: Fixture) -> Result<()> {
+    fixture.site.fail("app_bg.wasm", Fault::Held);
+    let icon = fixture.site.url("www/icon.svg");
+    let post = |caption: &str| {
+        format!(
+            "<article><paxos-playground id=same scenario='paxos 1\nat 9 caption {caption} \"Here\"'>
+            <a href=#large><img slot=poster src={icon}></a></paxos-playground><a id={caption} href=#same:{caption}>Go</a></article>"
+        )
+    };
+    let page = page_with(&fixture, &Preferences::default(), &(post("one") + &post("two"))).await?;
+    page.until(
+        "the poster shows",
+        &format!("{ALL} return all[0].shadowRoot?.querySelector('aside img').offsetHeight > 300"),
+    )
+    .await?;
+    fixture.site.clear_faults();
+    let listen = "all[1].addEventListener('moved', ({ detail }) => (window.shown = detail.caption));";
+    page.until("the link has its number", "return two.dataset.paxosCaption").await?;
+    page.script(&format!("{ALL} {listen} two.click()"), vec![]).await?;
+    page.until("the second figure moves", "return window.shown === 1").await.map(drop)
+}
+
+async fn a_figure_fills_the_window_below_a_transform(fixture: Fixture) -> Result<()> {
+    let body = format!("<div style='transform: scale(1); width: 600px'>{}</div>", element("", FORCED));
+    let page = page_with(&fixture, &Preferences::default(), &body).await?;
+    shows(&page, 0).await?;
+    let frame = format!("{ALL} const frame = all[0].shadowRoot.querySelector('iframe');");
+    let forbid = "Object.defineProperty(frame.contentDocument, 'fullscreenEnabled', { value: false })";
+    page.script(&format!("{frame} {forbid}"), vec![]).await?;
+    for size in ["[innerWidth, innerHeight]", "[600, 480]"] {
+        page.script(&format!("{frame} frame.contentDocument.querySelector('.frame-fill').click()"), vec![]).await?;
+        let has_size = format!("{frame} return String([frame.offsetWidth, frame.offsetHeight]) === String({size})");
+        page.until(&format!("the frame has the size {size}"), &has_size).await?;
+    }
+    Ok(())
+}
+
+/// The frame and its core are of the old build, as from a cache. The host no longer has that build's Raft.
+async fn a_cached_frame_renews_itself_after_a_deployment(fixture: Fixture) -> Result<()> {
+    fixture.needs_split_build()?;
+    fixture.site.fail("app_bg.wasm", Fault::Held);
+    let page = page_with(&fixture, &Preferences::default(), &element("", "paxos 1\nprotocol raft")).await?;
+    let inner = format!("{ALL} const inner = all[0].shadowRoot.querySelector('iframe')?.contentWindow;");
+    let build = format!("{inner} return inner?.paxosLoader && inner.document.scripts[1].src.split('?v=')[1]");
+    let old = page.until("the old frame loads", &build).await?;
+    deploy(&fixture, "22222222", "")?;
+    fixture.site.clear_faults();
+    fixture.site.fail(&format!("part-raft.wasm.bin?v={}", old.as_str().unwrap_or_default()), Fault::Missing);
+    shows(&page, 0).await?;
+    ensure!(
+        page.script(&format!("{inner} return inner.location.search.includes('renewed')"), vec![]).await? == true,
+        "the frame is the old one"
+    );
+    Ok(())
+}
+
+async fn a_second_visit_starts_from_the_kept_program(fixture: Fixture) -> Result<()> {
+    fixture.needs_split_build()?;
+    let page = fixture.open("embed.html").await?;
+    let kept =
+        "return caches.keys().then(async ([name]) => name && (await (await caches.open(name)).keys()).length > 1)";
+    page.until("the core and the protocol are kept", kept).await?;
+    fixture.site.fail(".wasm.bin", Fault::Other(b"not a program".to_vec()));
+    page.goto(&fixture.site.url("embed.html?again")).await?;
+    page.mounted().await?;
+    ensure!(
+        page.script("return !!document.querySelector('.stage')", vec![]).await? == json!(true),
+        "there is no stage"
+    );
+    Ok(())
+}
