@@ -8,7 +8,7 @@
    * @type {Record<string, { file: string, bytes: number, bases: string[] }>} */
   const PARTS = JSON.parse("__PARTS__");
   /** Each of these parts has a style sheet of its name. */
-  const PARTS_WITH_STYLES = ["practice", "tools"];
+  const PARTS_WITH_STYLES = ["page", "practice", "tools"];
   /** A shorter wait shows nothing. */
   const SHORT_MILLISECONDS = 400;
   const RETRY_MILLISECONDS = 5000;

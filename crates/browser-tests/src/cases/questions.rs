@@ -15,11 +15,12 @@ const AT_QUESTION: &str = "if (document.querySelector('.skip-question, .exercise
 const HIDDEN: &str = "const all = (selector) => [...document.querySelectorAll(selector)].filter((it) => it.offsetHeight);
     const floor = document.querySelector('.narrator')?.getBoundingClientRect().top ?? innerHeight;
     const isOutside = (limit) => (it) => it.getBoundingClientRect().top < 0 || it.getBoundingClientRect().bottom > limit + 1;
+    const picture = all('.stage').length ? '.stage' : '.flow';
     return [
-        ...all('.stage, .flow, .subject, .log, .trees').filter(isOutside(floor)),
+        ...all(`${picture}, .subject, .log, .trees`).filter(isOutside(floor)),
         ...all('.question, .narrator button, .exercise button').filter(isOutside(innerHeight)),
         ...all('.narrator-text, .log, .trees').filter((it) => it.scrollHeight > it.clientHeight + 2),
-    ].map((it) => it.className).join() || (all('.stage, .flow').length ? 'none' : 'the picture')";
+    ].map((it) => it.className).join() || (all(picture).length ? 'none' : 'the picture')";
 
 async fn every_question_fits_a_small_phone_with_its_picture(fixture: Fixture) -> Result<()> {
     ensure!(fixture.engine == Engine::Chromium, Ignored("only Chromium's driver can emulate touch"));

@@ -18,8 +18,8 @@ pub const FEATURES: [&str; 6] =
     ["bulk-memory", "multivalue", "mutable-globals", "nontrapping-float-to-int", "reference-types", "sign-ext"];
 
 /// The files in `www/` that a first visit waits for.
-const MINIFIED: [&str; 9] =
-    ["../app.js", "frame.css", "boot.css", "boot.js", "frame.js", "loader.js", "rest.css", "shell.js", "style.css"];
+const MINIFIED: &str =
+    "../app.js frame.css boot.css boot.js frame.js loader.js page.css rest.css shell.js style.css tools.css";
 
 /// The modules that only `embed.js`, `blocks.js` and `unpack.js` import.
 const BUNDLED_MODULES: &str =
@@ -60,7 +60,7 @@ pub fn finish(plan: &Plan, folder: &Path, release: bool) -> Result<()> {
     list_parts(folder, parts, ending)?;
     let id = step("scripts and styles", || {
         let id = bundle(folder)?;
-        for file in MINIFIED.iter().filter(|_| release).map(|name| folder.join("www").join(name)) {
+        for file in MINIFIED.split(' ').filter(|_| release).map(|name| folder.join("www").join(name)) {
             files::write(&file, editor::minified(&file, &[])?)?;
         }
         Ok(id)
@@ -151,7 +151,7 @@ fn bundle(folder: &Path) -> Result<String> {
 /// Moves each imported style sheet into those that import it.
 fn inline_imports(folder: &Path) -> Result<()> {
     let mut imported = std::collections::BTreeSet::new();
-    for sheet in ["style.css", "rest.css", "tools.css", "data.css"].map(|name| folder.join(name)) {
+    for sheet in ["style.css", "rest.css", "page.css", "tools.css", "data.css"].map(|name| folder.join(name)) {
         let mut inlined = String::new();
         for line in files::read_text(&sheet)?.lines() {
             let file =
