@@ -77,7 +77,7 @@ export const escaped = (text) => text.replace(/[&<>"{}\n]/g, (sign) => `&#${sign
 /** @param {Markup} node @returns {string} */
 export function toHtml(node) {
   if (node.type === "text") return escaped(node.value);
-  // The note appears only if no script has come, so this is the only code that can tell the console.
+  // The note appears only if no script has come, so this is the only code that can tell the console. The README has its hash.
   const handler = node.tagName === "small" ? { onanimationend: "console.error('Paxos Playground: '+this.textContent)" } : {};
   const start = `<${node.tagName}${Object.entries({ ...node.properties, ...handler }).map(([name, value]) => ` ${name}="${escaped(value)}"`).join("")}>`;
   return ["img", "br", "link"].includes(node.tagName) ? start : `${start}${node.children.map(toHtml).join("")}</${node.tagName}>`;

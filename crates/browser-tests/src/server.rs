@@ -44,7 +44,7 @@ struct Shared {
     cors: AtomicBool,
     /// The `Content-Security-Policy` that is sent, if any.
     policy: Mutex<Option<http::HeaderValue>>,
-    /// Whether pages with the probe can install the service worker, which would hide the faults of other cases.
+    /// Whether pages with the probe get a service worker and caches, which would hide the faults of other cases.
     service_worker: AtomicBool,
     /// The files that were compressed so far, or `None` if the site does not compress.
     compressed: Mutex<Option<BTreeMap<PathBuf, Vec<u8>>>>,
@@ -210,7 +210,7 @@ impl Shared {
         lock(&self.asked).push(request.uri().to_string());
         if path == PROBE_PATH {
             let allowed = self.service_worker.load(Ordering::Relaxed);
-            let removal = if allowed { "" } else { "delete Navigator.prototype.serviceWorker;" };
+            let removal = if allowed { "" } else { "delete Navigator.prototype.serviceWorker; delete self.caches;" };
             return respond(StatusCode::OK, "text/javascript; charset=utf-8", [PROBE, removal].concat().into());
         }
         let file = if path.ends_with('/') { format!("{path}index.html") } else { path.to_owned() };

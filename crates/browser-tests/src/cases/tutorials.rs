@@ -174,6 +174,7 @@ async fn a_cached_frame_renews_itself_after_a_deployment(fixture: Fixture) -> Re
 
 async fn a_second_visit_starts_from_the_kept_program(fixture: Fixture) -> Result<()> {
     fixture.needs_split_build()?;
+    fixture.site.allow_service_worker();
     let page = fixture.open("embed.html").await?;
     let kept =
         "return caches.keys().then(async ([name]) => name && (await (await caches.open(name)).keys()).length > 1)";

@@ -15,8 +15,8 @@ pub fn write(program: &Program, release: bool, folder: &Path) -> Result<()> {
     let input = linker_output(program, release);
     let name = format!("{}-{}", program.name, if release { "release" } else { "debug" });
     let output = files::target().join("bindgen").join(&name);
-    // Names are half of a debug build. A release build needs them until it is split.
-    let has_names = release || keeps_names();
+    // Names are half of a program, and Chromium compiles at most 8 MB synchronously. The page needs them to be split.
+    let has_names = release && program.name == "app" || keeps_names();
     // In a process of its own, the time of all its threads counts for this step.
     let mut bindgen = this_program()?;
     bindgen.arg("bindgen").arg(&input).arg(&output).arg(&program.name);
