@@ -155,7 +155,8 @@ impl Table {
         let mut columns: [Vec<f64>; 4] = Default::default();
         for _ in 0..PAIRS_OF_VISITS {
             let page = Page { browser: self.browsers.start(Engine::Chromium, &Preferences::default()).await? };
-            let (first, second) = (processor_seconds(&page, url).await?, processor_seconds(&page, url).await?);
+            let first = processor_seconds(&page, url).await?;
+            let second = processor_seconds(&page, url).await?;
             page.browser.close().await;
             let row = [first[0], second[0], second[0] / first[0], second[1] / first[1]];
             columns.iter_mut().zip(row).for_each(|(column, figure)| column.push(figure));

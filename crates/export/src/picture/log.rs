@@ -49,9 +49,11 @@ impl LogTableLayout {
     /// Draws the table alone, as a figure shows it. It shrinks to the page's type size, or further to fit.
     pub(super) fn draw_alone(pen: &mut Pen, view: &View, rect: Rect) {
         let Some(log) = &view.log else { return };
-        let (servers, columns_on_page) = (server_rows(view), columns_in(rect.width));
+        let servers = server_rows(view);
+        let columns_on_page = columns_in(rect.width);
         let zoom = (rect.height / (ROW_HEIGHT * (servers + 2) as f64 + 6.0)).min(PAGE_ZOOM);
-        let (width, names_width) = (rect.width / zoom, 96.0);
+        let width = rect.width / zoom;
+        let names_width = 96.0;
         let cells = log.slots.iter().flat_map(|slot| &slot.servers).filter_map(|cell| LogCell::of(view.protocol, cell));
         let texts = cells.map(|it| format!("{} {}", it.id, short_name(view, it.entry, columns_on_page, pen.lang)));
         let column = texts.map(|text| text_width(&text, 14.0) + 14.0).fold(66.0, f64::max);
@@ -128,7 +130,8 @@ impl LogTableLayout {
             }
             _ => {
                 let cell = slot_view.and_then(|slot_view| slot_view.servers.get(row - 2)).unwrap_or(&CellView::Empty);
-                let (palette, width) = (pen.palette, width - 5.0);
+                let palette = pen.palette;
+                let width = width - 5.0;
                 match LogCell::of(view.protocol, cell) {
                     Some(cell) => server_cell(pen, &cell, &name(cell.entry), at, width),
                     None if *cell == CellView::Empty => frame(pen, at, width, ["none", "", palette.line, ""]),

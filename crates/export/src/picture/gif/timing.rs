@@ -113,7 +113,8 @@ fn timed(session: &Session, stops: Vec<(Moment, Option<&str>)>, lang: Lang) -> V
         view.iter_mut().for_each(|view| view.moment = moment);
         if let Some(explanation) = view.and_then(|view| Explanation::of_caption(session, &view, lang)) {
             let pause = hundredths(std::mem::take(&mut seconds) + reading_seconds(&explanation.sentences.concat()));
-            let (caption, explanation) = (caption.clone(), Some(explanation));
+            let caption = caption.clone();
+            let explanation = Some(explanation);
             shots.push(Shot { moment, caption, explanation, pause, frames: 0, next_tick: moment.tick });
         }
         let next = stops.get(index + 1).map_or(moment, |(next, _)| *next);
@@ -124,7 +125,8 @@ fn timed(session: &Session, stops: Vec<(Moment, Option<&str>)>, lang: Lang) -> V
             0 => 0,
             ticks => (ticks as f64 * frames_per_tick).round().clamp(1.0, MAX_FRAMES_BETWEEN_EVENTS) as u16,
         };
-        let (caption, pause) = (caption.clone(), hundredths(seconds));
+        let caption = caption.clone();
+        let pause = hundredths(seconds);
         shots.push(Shot { moment, caption, explanation: None, pause, frames, next_tick: next.tick });
     }
     shots
