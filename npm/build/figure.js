@@ -37,7 +37,8 @@ export function play({ file, source, language, blocks, links, isExcerpt, strict 
   const found = { errors: [], warnings: [] };
   if (strict) found.warnings = found.errors;
   const figures = blocks.flatMap((block) => playBlock(block, language, found) ?? []);
-  const named = byId(figures, found);
+  const lineOf = lineFinder(file, source);
+  const named = byId(figures, found, lineOf);
   const anchors = new Set([...source.matchAll(/(?:\b(?:id|name)\s*=\s*["']?|\{:? ?#)([\w-]+)/g)].map(([, name]) => name));
   for (const { href, line } of links) {
     const [, id, caption] = /^#(.+):([^:]+)$/.exec(href.replace(/%3a/gi, ":")) ?? [];
@@ -45,21 +46,21 @@ export function play({ file, source, language, blocks, links, isExcerpt, strict 
     const why = reasons ? reasons.every(Boolean) && reasons[0] : id && blocks.length > 0 && !isExcerpt && missingFigure(id, anchors);
     if (why) found.errors.push([line, `the link “${href}” is broken: ${why}`]);
   }
-  const lineOf = lineFinder(file, source);
   const listed = (/** @type {[number, string][]} */ all) => all.sort(([one], [other]) => one - other).map(([line, text]) => `${file}:${lineOf(line)}: ${text}`).join("\n");
   if (found.errors.length > 0) throw new Error(listed(found.errors));
   if (found.warnings.length > 0) console.warn(listed(found.warnings));
   return figures;
 }
 
-/** @param {Figure[]} figures @param {Findings} found */
-function byId(figures, found) {
+/** @param {Figure[]} figures @param {Findings} found @param {(line: number) => number} lineOf */
+function byId(figures, found, lineOf) {
   /** @type {Map<string, Figure[]>} */
   const named = new Map();
   for (const figure of figures.filter(({ attributes }) => attributes.id)) {
     const { attributes: { id }, block } = figure;
     const namesakes = named.get(id) ?? [];
-    if (namesakes.some((other) => other.block.post === block.post)) found.errors.push([block.line, `an earlier figure already has the id “${id}”.`]);
+    const first = namesakes.find((other) => other.block.post === block.post);
+    if (first) found.errors.push([block.line, `the figure on line ${lineOf(first.block.line)} already has the id “${id}”.`]);
     named.set(id, [...namesakes, figure]);
   }
   return named;

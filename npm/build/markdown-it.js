@@ -39,10 +39,10 @@ export default function markdownItPaxos(markdown, options = {}) {
 // A host that loads its plugins with `require()` expects the function itself.
 export { markdownItPaxos as "module.exports" };
 
-/** A block without text may be filled later. @param {Token} token */
+/** The host itself reports a snippet whose file is missing. @param {Token} token */
 function isScenario(token) {
   const text = textOf(token);
-  return text.trim() !== "" && isFigure(text, /^paxos(?![\w-])/.test(token.info.trim()));
+  return !(token.src && text === "") && isFigure(text, /^paxos(?![\w-])/.test(token.info.trim()));
 }
 
 /** VitePress reads a snippet such as `<<< ./a.paxos#region` only when it renders the block. @param {Token} token */

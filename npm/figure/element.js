@@ -59,7 +59,7 @@ async function open(frame, query) {
   for (const path of ["www/unpack.js", "www/rest.css", "app.js", "app_bg.wasm.bin"]) locate(path).catch(() => {});
   // The frame inherits the policy of its page.
   const page = (await read("embed.html"))
-    .replace(/<meta http-equiv=.*|<link rel="(icon|modulepreload|preload)".*/g, "")
+    .replace(/<meta http-equiv=.*|<link rel="icon".*/g, "")
     .replace("<script ", '<script src="./in-frame.js"></script>\n<script ')
     .replace("<html ", `<html data-query="?${query}" `);
   Reflect.set(frame, "paxosLocate", (/** @type {string} */ address) => (address.startsWith(HOME) ? locate(pathOf(address)) : null));

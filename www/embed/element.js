@@ -536,7 +536,7 @@ class PaxosPlayground extends (globalThis.HTMLElement ?? Object) {
   #setHeight() {
     const asked = this.getAttribute("height");
     const border = this.#frame ? this.#frame.offsetHeight - this.#frame.clientHeight : 0;
-    const isTall = this.#cover.poster?.hasAttribute("data-pair") || /^(flow|diagram|chain)$/.test(this.getAttribute("show") ?? "");
+    const isTall = this.#cover.poster?.hasAttribute("data-pair") || /^\s*(flow|diagram|chain)\s*$/i.test(this.getAttribute("show") ?? "");
     const stacks = isTall && this.offsetWidth > 0 && this.offsetWidth < STACKED.below;
     const least = this.hasAttribute("pin") ? 0 : stacks ? STACKED.height : this.#least;
     const fitting = asked === "auto" && this.#needed ? this.#needed + border : Math.max(480, least);

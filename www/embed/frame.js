@@ -193,7 +193,7 @@
   /** Returns the height that leaves the view a good share of the width. @param {HTMLElement} app */
   function needed(app) {
     const heightOf = (/** @type {string} */ part) => app.querySelector(part)?.scrollHeight ?? 0;
-    const isUpright = innerWidth < 560 && /[?&]show=(flow|diagram|chain)/.test(document.documentElement.dataset.query ?? location.search);
+    const isUpright = innerWidth < 560 && app.dataset.opens === "flow";
     const view = isUpright ? 560 : stacksRuns(app) ? 520 : Math.round(Math.min(Math.max(innerWidth * 0.49, 320), 440));
     const words = Math.max(44, heightOf(".frame-room"), app.querySelector(".exercise") ? heightOf(".frame-text > :last-child") + 3 : 0);
     return heightOf(".frame-title") + words + view + (app.querySelector(".frame-controls") ? 56 : 0);

@@ -168,3 +168,16 @@ fn the_pictures_of_a_puzzle_show_its_whole_flow() {
     assert_eq!(texts(&poster, "p"), ["Let green win."]);
     assert!([poster, printout_of(puzzle, "")].iter().all(|picture| picture.contains("is chosen")));
 }
+
+#[test]
+fn a_poster_and_a_printout_have_the_panel_beside_the_picture() {
+    let zookeeper = "paxos 1\nprotocol zookeeper\nat 900 propose c1 \"create /a one\"\nat 1500 caption stored \"A\"";
+    let synod = "paxos 1\npropose n1 \"a\"\nat 15 caption stored \"A\"";
+    for (text, show, words) in [(zookeeper, "tree", "Created /a"), (synod, "why", "receives")] {
+        let has_words = |show| {
+            [poster_of(text, &[("show", show), ("moment", "caption:stored")]), printout_of(text, show)]
+                .map(|picture| picture.contains(words))
+        };
+        assert_eq!([has_words(show), has_words("stage")], [[true; 2], [false; 2]], "{show}");
+    }
+}

@@ -12,6 +12,7 @@ pub mod gif;
 mod keyframes;
 mod log;
 pub mod moment;
+mod panel;
 mod pen;
 pub mod poster;
 pub(crate) mod runs;

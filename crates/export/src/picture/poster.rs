@@ -5,6 +5,7 @@
 
 use super::chain::Explanation;
 use super::figure::{dark_twins, draw_figure};
+use super::panel::Panel;
 use super::pen::Pen;
 use super::runs::Rect;
 use super::slide::without_hidden;
@@ -182,6 +183,7 @@ fn layouts(content: &Content<'_>, options: &PosterOptions<'_>) -> (String, Strin
         None if is_pair => PAIR_HEIGHTS.to_vec(),
         None => options.heights.to_vec(),
     };
+    let panel = Panel::new(run, content.view, options.lang);
     let mut rules = String::new();
     for (column, &width) in WIDTHS.iter().enumerate() {
         for (row, &height) in heights.iter().enumerate() {
@@ -194,16 +196,17 @@ fn layouts(content: &Content<'_>, options: &PosterOptions<'_>) -> (String, Strin
                 "svg",
                 &[("xmlns", SVG), ("id", &id), ("viewBox", &view_box), ("preserveAspectRatio", alignment)],
             );
-            match &chart {
-                Some(chart) => draw_flow(&mut pen, content, chart, (width, height), options),
-                None if is_pair => {
+            let whole = Rect::new(0.0, 0.0, width, height);
+            let room = panel.as_ref().map_or(Some(whole), |panel| panel.draw(&mut pen, whole));
+            match (&chart, room) {
+                (Some(chart), _) => draw_flow(&mut pen, content, chart, (width, height), options),
+                (None, None) => {}
+                (None, Some(room)) if is_pair => {
                     let top = if width >= WIDTHS[2] || height > width { DIFFERENCE_HEIGHT } else { 0.0 };
-                    draw_view(&mut pen, run, content.view, Rect::new(0.0, top, width, height - top));
+                    draw_view(&mut pen, run, content.view, Rect::new(0.0, top, room.width, height - top));
                 }
-                None if !alignment.is_empty() => {
-                    draw_view(&mut pen, run, content.view, Rect::new(0.0, 0.0, width, height))
-                }
-                None => draw_stage(&mut pen, run, (width, height), options.scope),
+                (None, Some(room)) if !alignment.is_empty() => draw_view(&mut pen, run, content.view, room),
+                (None, Some(room)) => draw_stage(&mut pen, run, (room.width, height), options.scope),
             }
             pen.svg.close("svg");
         }

@@ -1,6 +1,7 @@
 //! The `strip` format, which shows a stage for each caption. It also draws them one by one, and for a printed figure.
 
 use super::chain::Explanation;
+use super::panel::Panel;
 use super::pen::{Pen, TextStyle, wrapped};
 use super::poster::PosterOptions;
 use super::runs::Rect;
@@ -123,7 +124,7 @@ fn draw_picture(pen: &mut Pen, run: &mut Session, still: &Still<'_>, view: Frame
     still.seek(run);
     let Some(explanation) = Explanation::of_caption(run, &run.view(), pen.lang) else {
         draw_view(pen, run, view, rect);
-        return still.text.clone();
+        return Panel::new(run, view, pen.lang).map_or_else(|| still.text.clone(), |panel| panel.below(&still.text));
     };
     draw_flow_so_far(pen, run, explanation.position, rect, Some(&explanation.chain));
     explanation.numbered().fold(still.text.clone(), |text, sentence| format!("{text}\n{sentence}"))

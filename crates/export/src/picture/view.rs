@@ -31,9 +31,8 @@ pub(super) fn view_of(run: &Session, show: &str) -> FrameView {
 /// Returns the chain with which `show=chain` opens a figure whose story has been played.
 pub(super) fn opening_chain(run: &Session, [show, moment, end]: [&str; 3], lang: Lang) -> Option<Explanation> {
     let question = run.story().last().filter(|text| text.is_open).map(|text| text.moment);
-    let last = [moment, end].into_iter().filter_map(|it| run.figure_moment(it)).chain(question).min();
-    let position = run.history().moments().partition_point(|moment| last.is_none_or(|last| *moment <= last));
-    Explanation::new(run, opens_chain(show).then_some(Subject { position, node: None })?, lang)
+    let subject = Subject::last_outcome(run.history(), [run.figure_moment(moment), run.figure_moment(end), question]);
+    Explanation::new(run, opens_chain(show).then_some(subject)?, lang)
 }
 
 pub(super) fn draw_view(pen: &mut Pen, run: &Session, view: FrameView, rect: Rect) {

@@ -70,7 +70,7 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
     };
     let views = (embed.controls == Controls::Full && !is_puzzle).then(|| title::views(&page, view, choose));
     html! {
-        <div class="app frame" data-digest={regions.digest.clone()}>
+        <div class="app frame" data-digest={regions.digest.clone()} data-opens={embed.show.word()}>
             <main class="stage-area" aria-label={ShellLabels::of(page.lang).stage}>
                 {title::title(&controller, &page, embed, views.clone())}
                 if is_puzzle {
@@ -116,10 +116,7 @@ fn use_opening_chain(controller: &RunController, page: &PageState, embed: Embed)
         return None;
     }
     let question = page.shown.tour.as_ref().and_then(|tour| Some(tour.stops[tour.first_open_question()?].rest));
-    let last = [start, end, question].into_iter().flatten().min();
-    let outline = controller.read(Session::outline);
-    let position = outline.history()?.moments().partition_point(|moment| last.is_none_or(|last| *moment <= last));
-    Some(Subject { position, node: None })
+    Some(Subject::last_outcome(controller.read(Session::outline).history()?, [start, end, question]))
 }
 
 fn view_class(view: FrameView) -> &'static str {

@@ -25,6 +25,16 @@ pub struct Subject {
     pub node: Option<NodeId>,
 }
 
+impl Subject {
+    /// Returns the subject of `show=chain`: the last outcome up to the earliest of these moments.
+    #[doc(hidden)]
+    pub fn last_outcome(history: RunHistory<'_>, limits: [Option<Moment>; 3]) -> Self {
+        let last = limits.into_iter().flatten().min();
+        let position = history.moments().partition_point(|moment| last.is_none_or(|last| *moment <= last));
+        Self { position, node: None }
+    }
+}
+
 impl Session {
     /// Returns the chain that the current caption opens. That lasts until the cluster moves on.
     #[doc(hidden)]
