@@ -128,6 +128,9 @@ messages! {
         pub kept: Option<String>,
         /// The features of the scenario that the search omitted. Listed only if the search found nothing.
         pub not_searched: Vec<Unsearched>,
+        /// Whether the search for the shortest counterexample ended early, so that `schedule` is another one.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        pub may_be_shorter: bool,
     }
 
     #[derive(Default)]

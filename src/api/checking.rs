@@ -20,6 +20,20 @@ use wasm_bindgen::prelude::wasm_bindgen;
 pub struct Check {
     check: session::SessionCheck,
     protocol: ProtocolName,
+    /// The size of WebAssembly's memory when it was last measured.
+    memory_bytes: usize,
+}
+
+/// The search measures its memory after this many states.
+const STATES_PER_MEASUREMENT: u32 = 256;
+/// The program's own data and stack do not count towards a search's limit.
+const PROGRAM_BYTES: usize = 8 << 20;
+
+fn memory_bytes() -> usize {
+    #[cfg(target_arch = "wasm32")]
+    return core::arch::wasm32::memory_size::<0>().saturating_mul(1 << 16);
+    #[cfg(not(target_arch = "wasm32"))]
+    0
 }
 
 #[wasm_bindgen]
@@ -54,7 +68,7 @@ impl Check {
             .session
             .check(from, questions(protocol, asked, value)?, SearchBudget { ballots, crashes, wipes, breaks }, bounds)
             .map_err(refusal_error)?;
-        Ok(Self { check, protocol })
+        Ok(Self { check, protocol, memory_bytes: memory_bytes() })
     }
 
     /// Restarts the search without state-space reductions, for benchmarks.
@@ -65,7 +79,16 @@ impl Check {
 
     /// Expands at most `budget` states. Returns true once the result is ready.
     pub fn advance(&mut self, budget: u32) -> bool {
-        self.check.advance(budget as usize)
+        let mut left = budget;
+        loop {
+            let count = left.min(STATES_PER_MEASUREMENT);
+            let is_done = self.check.advance(count as usize);
+            left -= count;
+            self.measure_memory();
+            if is_done || left == 0 {
+                return is_done;
+            }
+        }
     }
 
     /// Cancels the search, which makes the result available.
@@ -102,7 +125,17 @@ impl Check {
             | CheckVerdict::OutOfMemory
             | CheckVerdict::Stopped => Vec::new(),
         };
-        to_js(&result_of(&result, not_searched))
+        to_js(&SearchResult { may_be_shorter: !self.check.is_shortest(), ..result_of(&result, not_searched) })
+    }
+}
+
+impl Check {
+    /// WebAssembly never gives memory back. What an earlier search has left is free, so only a growth can end this one.
+    fn measure_memory(&mut self) {
+        let bytes = memory_bytes();
+        if bytes > std::mem::replace(&mut self.memory_bytes, bytes) {
+            self.check.check_memory(bytes.saturating_sub(PROGRAM_BYTES));
+        }
     }
 }
 
@@ -157,6 +190,7 @@ fn result_of(result: &CheckResult, not_searched: Vec<Unsearched>) -> SearchResul
         sample: result.sample.iter().map(schedule_of).collect(),
         kept: result.kept.as_ref().map(ToString::to_string),
         not_searched,
+        may_be_shorter: false,
     }
 }
 

@@ -12,6 +12,10 @@ function beside(path, attempt) {
   return url.href;
 }
 
+// A search of schedules reports its bytes, and a search for a goal only its states.
+const LARGE_BYTES = 8e6;
+const LARGE_STATES = 50_000;
+
 let checker = null;
 
 /** Takes a message to the checker, whose news go to the first `report`. */
@@ -26,6 +30,8 @@ class Checker {
   #here = null;
   #ready = false;
   #attempt = 0;
+  // WebAssembly never gives memory back, so a worker that has grown ends once it is idle.
+  #hasGrown = false;
   // What was sent and has no result yet: for another worker, or this thread, should this worker not come up or die.
   #open = new Map();
 
@@ -74,7 +80,16 @@ class Checker {
       return;
     }
     if (news.kind !== "progress") this.#open.delete(news.id);
+    this.#hasGrown ||= news.bytes > LARGE_BYTES || news.states > LARGE_STATES;
+    if (this.#open.size === 0 && this.#hasGrown) this.#endWorker();
     this.#report(news);
+  }
+
+  #endWorker() {
+    this.#worker?.terminate();
+    this.#worker = null;
+    this.#ready = false;
+    this.#hasGrown = false;
   }
 
   // A worker that never came up is not allowed here, or could not be fetched; one that dies took the check with it that was under way.

@@ -15,7 +15,7 @@ use clap::builder::StyledStr;
 use clap::{Args, ValueHint};
 use paxos_playground::engine::node::{self, MAX_VALUE_CHARS};
 use paxos_playground::engine::search::{
-    Cluster, MAX_REQUESTS, Question, Saturated, ScheduleLimits, SearchBudget, ThreadSafe,
+    Cluster, MAX_REQUESTS, Question, ScheduleLimits, SearchBudget, ThreadSafe,
 };
 use paxos_playground::engine::world::Step;
 use paxos_playground::i18n::captions::closing_caption;
@@ -26,6 +26,7 @@ use paxos_playground::scenario::{
     format, quoted,
 };
 use paxos_playground::session::{CheckFrom, GoalOptions, Session};
+use paxos_session::saturated;
 use std::borrow::Cow;
 use std::ffi::OsString;
 use std::time::Instant;
@@ -239,9 +240,7 @@ impl CheckArgs {
             let end = question.and_then(Expectation::answering);
             describe_schedule(scenario.of_schedule(&[], &steps, end), question.and_then(closing_caption))
         };
-        // Saturation changes what a step is, so it cannot honour a bound on the depth.
-        let saturates = P::NAME.keeps_log() && !self.no_reduction && bounds.max_depth == u32::MAX;
-        let saturated = saturates.then(|| Saturated::new(model.clone())).flatten();
+        let saturated = saturated(&model, bounds).filter(|_| !self.no_reduction);
         let search_shortest = || {
             search(model, bounds, |model, property, script| {
                 describe(property, script.iter().map(|a_move| model.step(*a_move)).collect())

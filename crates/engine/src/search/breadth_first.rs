@@ -3,9 +3,9 @@
 #[cfg(feature = "threads")]
 mod parallel;
 
+use super::queue::Queue;
 use super::visited::{Full, Origin, VisitedSet, shard_of};
 use super::{Claim, Model};
-use std::collections::VecDeque;
 
 /// The limits at which a search stops early.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -89,7 +89,7 @@ pub struct Search<M: Model> {
     bounds: Bounds,
     seen: VisitedSet,
     /// The states waiting to be expanded, in order of discovery.
-    queue: VecDeque<M::State>,
+    queue: Queue<M::State>,
     queue_bytes: usize,
     covered: Coverage,
     /// The number of states up to and including the current depth.
@@ -114,7 +114,7 @@ impl<M: Model> Search<M> {
             model,
             bounds,
             seen: VisitedSet::default(),
-            queue: VecDeque::new(),
+            queue: Queue::default(),
             queue_bytes: 0,
             covered: Coverage::default(),
             level_end: 0,
@@ -135,6 +135,11 @@ impl<M: Model> Search<M> {
 
     pub fn model(&self) -> &M {
         &self.model
+    }
+
+    #[doc(hidden)]
+    pub fn model_mut(&mut self) -> &mut M {
+        &mut self.model
     }
 
     /// Discards the search and returns its model.
@@ -232,6 +237,17 @@ impl<M: Model> Search<M> {
     /// process can enforce the bound with this method.
     pub fn stop_at_memory_bound(&mut self) {
         self.verdict.get_or_insert(SearchVerdict::HoldsWithin(Bound::Bytes(self.bounds.max_bytes)));
+    }
+
+    /// Stops the search if the memory that the caller has measured exceeds [`Bounds::max_bytes`], or if the growth of one
+    /// more table could exceed that bound by a tenth.
+    #[doc(hidden)]
+    pub fn check_memory(&mut self, used_bytes: usize) {
+        let growth = self.model.largest_growth().max(self.seen.largest_growth());
+        let beyond_slack = growth.saturating_sub(self.bounds.max_bytes / 12);
+        if used_bytes.saturating_add(beyond_slack) > self.bounds.max_bytes {
+            self.stop_at_memory_bound();
+        }
     }
 
     /// Stops the search because the caller has found that the machine is out of memory.
@@ -344,11 +360,10 @@ impl<M: Model> Search<M> {
             return;
         }
         self.queue_bytes += self.model.state_bytes(&state);
-        if self.queue.try_reserve(1).is_err() {
+        if self.queue.push_back(state).is_err() {
             self.verdict = Some(SearchVerdict::OutOfMemory);
             return;
         }
-        self.queue.push_back(state);
         if self.bytes() > self.bounds.max_bytes {
             self.verdict = Some(SearchVerdict::HoldsWithin(Bound::Bytes(self.bounds.max_bytes)));
         }

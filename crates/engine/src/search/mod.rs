@@ -16,6 +16,7 @@ mod breadth_first;
 mod cluster;
 mod fingerprint;
 mod model;
+mod queue;
 pub mod spec;
 mod visited;
 

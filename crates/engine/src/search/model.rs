@@ -48,6 +48,12 @@ pub trait Model {
         0
     }
 
+    /// Returns the size in bytes of the largest block that the caches may allocate next.
+    #[doc(hidden)]
+    fn largest_growth(&self) -> usize {
+        0
+    }
+
     /// Returns the approximate size of a state in bytes.
     fn state_bytes(&self, _state: &Self::State) -> usize {
         size_of::<Self::State>()

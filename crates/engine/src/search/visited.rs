@@ -131,6 +131,11 @@ impl VisitedSet {
         if table.len() + more > table.capacity() { 2 * table.allocation_size() } else { 0 }
     }
 
+    /// Returns about the size of the next table that a shard allocates.
+    pub fn largest_growth(&self) -> usize {
+        2 * self.shard_bytes / SHARDS
+    }
+
     /// Returns the memory use in bytes.
     pub fn bytes(&self) -> usize {
         self.origins.len() * CHUNK_LEN * size_of::<Origin>() + self.shard_bytes

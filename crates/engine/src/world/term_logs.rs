@@ -111,6 +111,14 @@ impl TermLogs {
         self.entries.of(slot).map(|entry| &entry.value)
     }
 
+    /// Lists each term with its leader, and with each server that has stored some of that leader's log.
+    pub(crate) fn participants(&self) -> impl Iterator<Item = (u32, NodeId, Option<Slot>)> {
+        self.leaders.iter().flat_map(|Leadership { leader, stored, .. }| {
+            let copies = stored.iter().map(|(server, length)| (leader.round, *server, Some(*length)));
+            copies.chain([(leader.round, leader.node, None)])
+        })
+    }
+
     pub(super) fn commitments(&self, slot: Slot) -> &[Commitment] {
         usize::try_from(slot).ok().and_then(|slot| self.commitments.get(slot)).map_or(&[], Vec::as_slice)
     }

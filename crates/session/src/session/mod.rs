@@ -56,6 +56,7 @@ mod slice;
 pub mod views;
 pub mod why;
 
+pub use checking::any_search::saturated;
 pub use checking::check::{
     COVERED, CheckFrom, CheckProgress, CheckRefusal, CheckResult, CheckSchedule, CheckVerdict, SAMPLE_RUNS,
     SessionCheck,

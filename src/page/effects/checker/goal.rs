@@ -29,8 +29,8 @@ pub fn search_goal(
     receiver: Callback<GoalSearchReport>,
 ) -> CheckHandle {
     let max_states = if controller.shown().view.manual { MAX_STATES } else { MAX_SIMULATED_EVENTS };
-    let job =
-        CheckerJob::Goal { link: link.to_owned(), max_states: max_states.min(most), max_megabytes: MAX_MEGABYTES };
+    let max_megabytes = MAX_MEGABYTES.min(super::memory::limit_megabytes());
+    let job = CheckerJob::Goal { link: link.to_owned(), max_states: max_states.min(most), max_megabytes };
     CheckHandle::start(job, move |news| receiver.emit(report_of(news)))
 }
 

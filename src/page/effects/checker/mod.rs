@@ -5,6 +5,7 @@ mod chaos;
 pub mod goal;
 mod handle;
 pub mod job;
+pub mod memory;
 pub mod testing;
 #[cfg(test)]
 mod tests;
@@ -30,10 +31,6 @@ use paxos_session::scenario::{Bilingual, CheckedQuestion, MAX_TITLE_CHARS, parse
 use paxos_session::{COVERED, CheckFrom, Example, LinkOptions, Session};
 use std::rc::Rc;
 
-/// The memory limit of a search. The rest of the available 2 GB is left for the page and for the temporary copy that a
-/// growing table needs.
-const MAX_MEGABYTES: u32 = 1_300;
-
 impl RunController {
     /// Starts a check by sending the run's link to the checker. Returns false if the run is too large for a link.
     pub fn start_check(&self, task: CheckTask) -> bool {
@@ -52,7 +49,7 @@ impl RunController {
         let report = move |id, state| controller.dispatch(RunAction::CheckReported(id, state));
         let id = match &task {
             CheckTask::Schedules(params) => {
-                handle::start(search_job(params, link), move |id, news| report(id, state_of(news)))
+                handle::start(search_job(params, link, memory::limit_megabytes()), move |id, news| report(id, state_of(news)))
             }
             CheckTask::Chaos(params) => {
                 handle::start(chaos::job(params, link), move |id, news| report(id, chaos::state_of(news)))
@@ -81,7 +78,7 @@ impl RunController {
     }
 }
 
-fn search_job(params: &SearchParams, link: String) -> CheckerJob {
+fn search_job(params: &SearchParams, link: String, max_megabytes: u32) -> CheckerJob {
     let (asked, value) = match &params.asked {
         CheckedQuestion::Holds(property) => (property.word(), ""),
         CheckedQuestion::States => ("states", ""),
@@ -95,7 +92,7 @@ fn search_job(params: &SearchParams, link: String) -> CheckerJob {
         value: value.to_owned(),
         allow: [ballots, crashes, wipes, breaks],
         max_states: params.max_states,
-        max_megabytes: MAX_MEGABYTES,
+        max_megabytes,
         plain: false,
     }
 }
@@ -141,6 +138,7 @@ fn finished(result: SearchResult, seconds: f64) -> FinishedSearch {
         sample: result.sample.into_iter().map(schedule).collect(),
         kept: result.kept.and_then(|kept| parse_checked(&kept).ok()),
         not_searched: result.not_searched.into_iter().map(bilingual).collect(),
+        may_be_shorter: result.may_be_shorter,
     }
 }
 

@@ -38,7 +38,7 @@ fn the_checker_reads_each_job_from_its_order() {
     let search = SearchParams { asked, from, allow, max_states: u32::MAX, guess: None, example: None };
     let chaos = ChaosParams { runs: 9, first_seed: u64::MAX, wipes: 1, guess: None, of_log: false };
     for (name, job) in [
-        ("schedules", search_job(&search, link())),
+        ("schedules", search_job(&search, link(), 1_300)),
         ("chaos", chaos::job(&chaos, link())),
         ("chaos-batches", CheckerJob::ChaosBatches { text: text(), first_seed: "1".into(), runs: 9 }),
         ("goal", CheckerJob::Goal { link: link(), max_states: 5, max_megabytes: 6 }),

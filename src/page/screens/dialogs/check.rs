@@ -9,6 +9,7 @@ use super::saved_checks::kept_checks;
 use super::{DialogProps, Modal};
 use crate::page::controls::lab::quorums_about;
 use crate::page::effects::RunController;
+use crate::page::effects::checker::memory::limit_megabytes;
 use crate::page::panels::protocol::{PageHooks, budget_words};
 use crate::page::state::Dialog;
 use crate::page::state::checks::{CheckEntry, CheckTask, SearchParams};
@@ -93,6 +94,9 @@ pub fn CheckDialog(props: &CheckDialogProps) -> Html {
                     }
                     <button type="button" class="button primary" data-first="" {disabled} onclick={on_check}>{words.start}</button>
                 </div>
+                if !*with_chaos {
+                    <p class="dim check-limits">{limits(&props.dialog, &run, &question)}</p>
+                }
                 if let Some(sizes) = run.settings.disjoint_quorums().filter(|_| *with_chaos || question.example.is_none()) {
                     <p class="warning" role="note">{quorums_about(*lang, sizes, run.settings.node_count)}</p>
                 }
@@ -231,6 +235,26 @@ fn requests(props: &DialogProps, params: &SearchParams) -> Vec<(NodeId, Value)> 
         CheckedQuestion::CanChoose(value) => vec![Question::CanChoose(value.clone())],
     };
     props.controller.searched_requests(params.from, &questions)
+}
+
+/// Says where the search stops, and whether it is likely to get there.
+fn limits(props: &DialogProps, run: &Scenario, params: &SearchParams) -> String {
+    let (words, settings) = (CheckerWords::of(props.lang), &run.settings);
+    let [states, megabytes] = [params.max_states, limit_megabytes()].map(|it| with_thousands_separators(it.into()));
+    let limits = fill(words.limits, &[("states", &states), ("megabytes", &megabytes)]);
+    let (servers, requests) = (settings.node_count, requests(props, params).len());
+    let fitting_requests = match (servers, settings.protocol.keeps_log()) {
+        (..=2, _) => usize::MAX,
+        (3, true) => 1,
+        (3, false) => 3,
+        (_, true) => 0,
+        (_, false) => 2,
+    };
+    if params.example.is_some() || requests <= fitting_requests {
+        return limits;
+    }
+    let warning = fill(words.limits_likely, &[("servers", &servers), ("requests", &requests)]);
+    [limits, warning].join(props.lang.pick(" ", ""))
 }
 
 fn lab_button(controller: &RunController, lang: Lang) -> Html {

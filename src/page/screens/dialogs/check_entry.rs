@@ -255,7 +255,7 @@ fn done(props: &DialogProps, words: &CheckerWords, entry: &CheckEntry, finished:
                 <p class="dim">{fill(words.chance, &[("chance", &chance), ("seconds", &seconds)])}</p>
             }
             if let ReportedVerdict::Violated(found) | ReportedVerdict::Reached(found) = &finished.verdict {
-                {schedule(props, words, found)}
+                {schedule(props, words, found, finished.may_be_shorter)}
             } else if finished.verdict == ReportedVerdict::Holds && is_complete {
                 <p class="dim">{budget_words(entry.protocol, props.lang).advice}</p>
             }
@@ -304,7 +304,11 @@ fn verdict(lang: Lang, words: &CheckerWords, finished: &FinishedSearch) -> (Opti
         }
         ReportedVerdict::Violated(found) => {
             let property = found.property.map_or("", |property| property_name(lang, property));
-            let text = if found.length > 0.0 { words.violated } else { words.broken_already };
+            let text = match found.length > 0.0 {
+                true if finished.may_be_shorter => words.violated_somehow,
+                true => words.violated,
+                false => words.broken_already,
+            };
             let lead = fill(text, &[("property", &property), ("length", &found.length)]);
             (Some(Icon::Cross), lead, with(words.violated_about))
         }
@@ -351,15 +355,17 @@ pub(super) fn guess_feedback(words: &CheckerWords, guess: Option<bool>, safe: Op
 }
 
 /// Renders a schedule's steps, the reason why it is the shortest, and its link.
-fn schedule(props: &DialogProps, words: &CheckerWords, found: &ReportedSchedule) -> Html {
+fn schedule(props: &DialogProps, words: &CheckerWords, found: &ReportedSchedule, may_be_shorter: bool) -> Html {
     let fewer = (found.length - 1.0).max(0.0);
     html! {
         <>
             if found.length > 0.0 {
-                <details>
-                    <summary>{words.why_shortest}</summary>
-                    <p>{fill(words.why_shortest_about, &[("fewer", &fewer)])}</p>
-                </details>
+                if !may_be_shorter {
+                    <details>
+                        <summary>{words.why_shortest}</summary>
+                        <p>{fill(words.why_shortest_about, &[("fewer", &fewer)])}</p>
+                    </details>
+                }
                 <details>
                     <summary>{words.steps}</summary>
                     {steps(&found.lines)}

@@ -101,6 +101,8 @@ pub struct FinishedSearch {
     pub kept: Option<Checked>,
     /// Features that the scenario uses but the search omitted.
     pub not_searched: Vec<Bilingual>,
+    /// Whether a shorter counterexample than the verdict's may exist.
+    pub may_be_shorter: bool,
 }
 
 #[derive(Clone, PartialEq, Debug)]

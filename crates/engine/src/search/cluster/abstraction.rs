@@ -9,18 +9,33 @@
 //! flight to all of them. A message that its receiver can only answer has been answered.
 
 use super::local::{OrUnstored, Tables};
-use super::shared::{ById, Interner, Memo};
+use super::shared::{ById, Interner, Memo, RecentResults};
 use super::symmetry::Symmetry;
 use super::{Cluster, Move, PackedState, hash, mix};
 use crate::node::{NodeId, Protocol, PruningContext, Relabeling, Renamed};
+use crate::world::TermLogs;
 use std::hash::Hash;
 use tinyvec::TinyVec;
 
 /// The sender if it matters, the receiver and the content.
 type AbstractMessage<P> = (Option<NodeId>, NodeId, <P as Protocol>::Message);
 
-/// A value's hash under each permutation.
-type Hashes = Box<[u64]>;
+/// A value's hash under each permutation. Three servers have six.
+type Hashes = TinyVec<[u64; 6]>;
+
+/// A node's host state, its number of ballots, whether a crash remains, and its incoming messages.
+type MailboxKey = TinyVec<[u32; 16]>;
+
+/// What the abstraction makes of a node and its incoming messages. Far fewer mailboxes occur than states.
+#[derive(Clone, Debug)]
+struct Mailbox {
+    hashes: Hashes,
+    /// The deliveries whose effects the other messages cover.
+    covered: Box<[u32]>,
+}
+
+/// The permutations that can give a state with this ledger its fingerprint, each with the ledger's hash.
+type LedgerHashes = TinyVec<[(usize, u64); 2]>;
 
 #[derive(Clone, Debug)]
 pub(super) struct Abstraction<P: Protocol> {
@@ -29,9 +44,13 @@ pub(super) struct Abstraction<P: Protocol> {
     messages: Interner<AbstractMessage<P>>,
     /// Maps a message, its receiver's host state and whether a crash remains to an id in `messages`.
     abstracted: Memo<(u32, u32, bool), Option<u32>>,
+    mailbox_keys: Interner<MailboxKey>,
+    mailboxes: ById<Mailbox>,
     message_hashes: ById<Hashes>,
     host_hashes: ById<Hashes>,
-    ledger_hashes: ById<Hashes>,
+    ledger_hashes: ById<LedgerHashes>,
+    /// Neighbours in the queue share many successors, because steps of different nodes commute.
+    recent_sums: RecentResults,
 }
 
 impl<P: Protocol> Abstraction<P> {
@@ -48,9 +67,12 @@ impl<P: Protocol> Abstraction<P> {
             permutations: Symmetry::relabelings(count, &alike).collect(),
             messages: Interner::default(),
             abstracted: Memo::default(),
+            mailbox_keys: Interner::default(),
+            mailboxes: ById::default(),
             message_hashes: ById::default(),
             host_hashes: ById::default(),
             ledger_hashes: ById::default(),
+            recent_sums: RecentResults::default(),
         })
     }
 
@@ -59,31 +81,57 @@ impl<P: Protocol> Abstraction<P> {
         self.permutations.len()
     }
 
-    /// Returns the smallest hash sum over all permutations of the abstract state.
+    /// Returns the smallest hash sum over the permutations of the abstract state.
     pub fn least_sum(&self, cluster: &Cluster<P>, state: &PackedState) -> u64 {
-        let (count, tables) = (cluster.node_count(), &cluster.tables);
-        let (requests, may_crash) = (state.requests(count), state.crashes(count) > 0);
-        let matters = |node: u8| !cluster.is_finished_client(state, node);
-        let mut sums = [hash(&(requests, state.crashes(count))); Symmetry::MAX_ORDER];
-        let mut add = |hashes: &[u64], salt: u8| {
-            let salted = hashes.iter().map(|hash| mix(hash.wrapping_add(salt.into())));
-            sums.iter_mut().zip(salted).for_each(|(sum, hash)| *sum = sum.wrapping_add(hash));
-        };
-        let hosts = state.hosts(count);
-        for (node, host) in (0..).zip(hosts).filter(|(node, _)| matters(*node)) {
-            add(self.of_host(cluster, *host), state.begun(count, node));
+        self.recent_sums.get_or_compute(state.sum, || self.compute_least_sum(cluster, state))
+    }
+
+    fn compute_least_sum(&self, cluster: &Cluster<P>, state: &PackedState) -> u64 {
+        let count = cluster.node_count();
+        let mut sums = self.of_ledger(&cluster.tables, state.ledger(count)).clone();
+        self.for_each_mailbox(cluster, state, |mailbox| {
+            sums.iter_mut().for_each(|(permutation, sum)| *sum = sum.wrapping_add(mailbox.hashes[*permutation]));
+        });
+        let least = sums.iter().fold(u64::MAX, |least, (_, sum)| least.min(*sum));
+        least.wrapping_add(hash(&(state.requests(count), state.crashes(count))))
+    }
+
+    /// Returns the deliveries that a search can omit. A state without those messages has the same fingerprint, and
+    /// therefore equivalent successors.
+    pub fn covered_deliveries(&self, cluster: &Cluster<P>, state: &PackedState) -> TinyVec<[u32; 32]> {
+        let mut covered = TinyVec::new();
+        self.for_each_mailbox(cluster, state, |mailbox| covered.extend_from_slice(&mailbox.covered));
+        covered
+    }
+
+    fn for_each_mailbox(&self, cluster: &Cluster<P>, state: &PackedState, mut visit: impl FnMut(&Mailbox)) {
+        let view = state.view(cluster.node_count());
+        for node in (0..cluster.node_count() as u8).filter(|node| !cluster.is_finished_client(state, *node)) {
+            let mut key = MailboxKey::new();
+            key.extend_from_slice(&[view.host(node), view.begun(node).into(), (view.crashes() > 0).into()]);
+            view.messages_among(cluster.tables.inbox(node)).for_each(|message| key.push(message));
+            let id = self.mailbox_keys.intern(key);
+            visit(self.mailboxes.get_or_compute(id, || self.mailbox(cluster, id)));
         }
-        add(self.of_ledger(tables, state.ledger(count)), 0);
-        let mut messages = TinyVec::<[u32; 64]>::new();
-        for message in state.messages(count) {
-            let receiver = tables.deliveries[message as usize].1;
-            if matters(receiver) {
-                messages.extend(self.abstract_message(cluster, message, hosts[usize::from(receiver)], may_crash));
+    }
+
+    fn mailbox(&self, cluster: &Cluster<P>, id: u32) -> Mailbox {
+        let [host, begun, may_crash, incoming @ ..] = &self.mailbox_keys.get(id)[..] else {
+            unreachable!("a key starts with three numbers")
+        };
+        let mut hashes: Hashes = self.of_host(cluster, *host).iter().map(|hash| mix(hash ^ u64::from(*begun))).collect();
+        let (mut distinct, mut covered) = (Vec::new(), Vec::new());
+        for message in incoming {
+            match self.abstract_message(cluster, *message, *host, *may_crash != 0) {
+                Some(id) if distinct.contains(&id) => {}
+                Some(id) => distinct.push(id),
+                None => covered.push(cluster.tables.deliveries[*message as usize].0),
             }
         }
-        messages.sort_unstable();
-        messages.chunk_by(u32::eq).for_each(|equal| add(self.of_message(equal[0]), 0));
-        sums[..self.order()].iter().fold(u64::MAX, |least, sum| least.min(*sum))
+        for message in distinct {
+            hashes.iter_mut().zip(self.of_message(message)).for_each(|(sum, hash)| *sum = sum.wrapping_add(*hash));
+        }
+        Mailbox { hashes, covered: covered.into() }
     }
 
     fn abstract_message(&self, cluster: &Cluster<P>, message: u32, host: u32, may_crash: bool) -> Option<u32> {
@@ -108,23 +156,43 @@ impl<P: Protocol> Abstraction<P> {
         })
     }
 
-    fn of_ledger(&self, tables: &Tables<P>, id: u32) -> &[u64] {
-        self.ledger_hashes.get_or_compute(id, || self.hashes(tables.ledgers.get(id)))
+    /// Renaming a whole ledger is slow, so its leaders and copies alone rule out most permutations. Two ledgers that
+    /// differ only in the ids of the servers keep corresponding ones.
+    fn of_ledger(&self, tables: &Tables<P>, id: u32) -> &LedgerHashes {
+        self.ledger_hashes.get_or_compute(id, || {
+            let ledger = tables.ledgers.get(id);
+            let rank = |relabeling| {
+                let participants = ledger.term_logs().into_iter().flat_map(TermLogs::participants);
+                let hashes = participants.map(|(term, node, length)| hash(&(term, node.renamed(relabeling), length)));
+                hashes.fold(0, u64::wrapping_add)
+            };
+            let ranks: Hashes = self.permutations.iter().map(rank).collect();
+            let first = (0..self.order()).filter(|index| Some(&ranks[*index]) == ranks.iter().min());
+            first.map(|index| (index, mix(hash(&ledger.renamed(&self.permutations[index]))))).collect()
+        })
     }
 
     fn hashes(&self, value: &(impl Renamed + Hash)) -> Hashes {
-        self.permutations.iter().map(|relabeling| hash(&value.renamed(relabeling))).collect()
+        self.permutations.iter().map(|relabeling| mix(hash(&value.renamed(relabeling)))).collect()
     }
 
     pub fn settle(&mut self) {
         self.messages.settle();
+        self.mailbox_keys.settle();
         self.abstracted.settle();
+    }
+
+    /// See [`Model::largest_growth`](crate::search::Model::largest_growth).
+    pub fn largest_growth(&self) -> usize {
+        self.mailboxes.len() * size_of::<Mailbox>()
     }
 
     /// Returns the approximate memory use in bytes.
     pub fn bytes(&self) -> usize {
-        let values = self.message_hashes.len() + self.host_hashes.len() + self.ledger_hashes.len();
-        values * (size_of::<Hashes>() + self.order() * size_of::<u64>()) + self.abstracted.bytes()
+        let on_heap = if self.order() > 6 { self.order() * size_of::<u64>() } else { 0 };
+        let hashes = (self.message_hashes.len() + self.host_hashes.len()) * (size_of::<Hashes>() + on_heap);
+        let mailboxes = self.mailboxes.len() * (size_of::<(u64, MailboxKey, Mailbox)>() + on_heap);
+        hashes + mailboxes + self.ledger_hashes.len() * size_of::<LedgerHashes>() + self.abstracted.bytes()
     }
 }
 

@@ -130,7 +130,7 @@ impl<P: Protocol> SchedulePlayer<P> {
         let at = usize::from(self.tables.host_index(action.node()));
         let action = self.tables.actions.intern(action);
         let local = self.tables.local(config, (hosts[at], action, 0));
-        let local = local.unwrap_or_else(|unstored| self.tables.add_transition(*unstored));
+        let local = local.unwrap_or_else(|unstored| self.tables.add_transition(config, *unstored));
         let local = self.tables.get(local.id);
         hosts[at] = local.host;
         sent.extend_from_slice(&local.sent);

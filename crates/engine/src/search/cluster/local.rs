@@ -34,8 +34,18 @@ pub(super) struct TransitionSummary {
     pub id: u32,
     /// The number of writes and sends. The node can crash between any two.
     pub writes_and_sends: u16,
-    /// Whether the transition changes nothing.
-    pub is_no_op: bool,
+    pub reach: Reach,
+}
+
+/// How much a transition can change.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Reach {
+    Nothing,
+    /// It sends the datagram with this id, and does nothing else.
+    Answer(u32),
+    /// It sends datagrams, and may leave its node as it was.
+    MaybeSilent,
+    Node,
 }
 
 /// A host state id, an action id, and the number of writes and sends before a crash (0 for no crash).
@@ -70,6 +80,8 @@ pub(super) struct Tables<P: Protocol> {
     pub queues: Interner<StreamQueue<u32>>,
     /// For each message, the id of its delivery action and the receiver's index.
     pub deliveries: Vec<(u32, u8)>,
+    /// For each node, the bit set of the messages to it.
+    inboxes: Vec<Vec<u32>>,
     /// For each message, whether it is only used for learning.
     pub learning_only: Vec<bool>,
     /// Maps an operation and the two queues of a connection to the resulting queues.
@@ -95,6 +107,7 @@ impl<P: Protocol> Tables<P> {
             ledgers: Interner::default(),
             queues: Interner::default(),
             deliveries: Vec::new(),
+            inboxes: Vec::new(),
             learning_only: Vec::new(),
             queue_transitions: Memo::default(),
             locals: boxcar::Vec::new(),
@@ -117,15 +130,20 @@ impl<P: Protocol> Tables<P> {
         if number as usize == self.deliveries.len() {
             self.messages.settle();
             let receiver = self.host_index(envelope.to);
+            self.inboxes.resize(self.inboxes.len().max(usize::from(receiver) + 1), Vec::new());
+            let inbox = &mut self.inboxes[usize::from(receiver)];
+            inbox.resize(number as usize / 32 + 1, 0);
+            inbox[number as usize / 32] |= 1 << (number % 32);
             self.learning_only.push(P::only_teaches(&envelope.message));
             self.deliveries.push((self.actions.intern(Action::Deliver(envelope)), receiver));
         }
         number
     }
 
-    /// Returns the bit set of the nodes that receive these messages.
-    pub fn receivers(&self, messages: &[u32]) -> u128 {
-        messages.iter().fold(0, |all, message| all | 1 << self.deliveries[*message as usize].1)
+    /// Returns the bit set of all known messages to the node.
+    #[inline]
+    pub fn inbox(&self, node: u8) -> &[u32] {
+        self.inboxes.get(usize::from(node)).map_or(&[], Vec::as_slice)
     }
 
     /// Speeds up the lookup of recently added entries.
@@ -145,17 +163,17 @@ impl<P: Protocol> Tables<P> {
     pub fn local(&self, config: &P::Config, key: TransitionKey) -> OrUnstored<TransitionSummary, P> {
         match self.by_key.get(key) {
             Some(summary) => Ok(summary),
-            None => self.store(self.compute_transition(config, key)),
+            None => self.store(config, self.compute_transition(config, key)),
         }
     }
 
     /// Interns the messages of a transition, and stores it.
-    pub fn add_transition(&mut self, transition: UnstoredTransition<P>) -> TransitionSummary {
+    pub fn add_transition(&mut self, config: &P::Config, transition: UnstoredTransition<P>) -> TransitionSummary {
         let node = self.actions.get(transition.key.1).node();
         for envelope in transition.performed.iter().filter_map(|performed| performed.sent_by(node)) {
             self.message(envelope);
         }
-        self.store(transition).ok().expect("every message has an id now")
+        self.store(config, transition).ok().expect("every message has an id now")
     }
 
     /// Returns the id of the host state after [`Protocol::settle`] has normalized it.
@@ -221,7 +239,7 @@ impl<P: Protocol> Tables<P> {
 
     /// Stores a transition, unless it sends a new message.
     #[cold]
-    fn store(&self, transition: UnstoredTransition<P>) -> OrUnstored<TransitionSummary, P> {
+    fn store(&self, config: &P::Config, transition: UnstoredTransition<P>) -> OrUnstored<TransitionSummary, P> {
         let action = self.actions.get(transition.key.1);
         let Some((sent, stream_ops)) = self.sent(action.node(), &transition.performed) else {
             return Err(Box::new(transition));
@@ -244,8 +262,22 @@ impl<P: Protocol> Tables<P> {
             begun: u8::try_from(effects().filter_map(P::begun).count()).unwrap_or(u8::MAX),
             ledger_update,
         };
+        let reach = if is_no_op { Reach::Nothing } else { self.reach(config, key.0, &local) };
         let push = || u32::try_from(self.locals.push(local)).expect("the limit on states keeps ids within u32");
-        Ok(self.by_key.insert(key, || TransitionSummary { id: push(), is_no_op, writes_and_sends }))
+        Ok(self.by_key.insert(key, || TransitionSummary { id: push(), reach, writes_and_sends }))
+    }
+
+    /// Classifies a transition that has some effect.
+    fn reach(&self, config: &P::Config, before: u32, local: &LocalTransition) -> Reach {
+        let returns = |spent| self.normalized(config, local.host, spent) == before;
+        let is_noted = local.ledger_update.is_some() || local.leads_with.is_some() || local.begun > 0;
+        match local.sent[..] {
+            _ if P::STREAMS => Reach::Node,
+            [] => Reach::Node,
+            [answer] if local.host == before && !is_noted => Reach::Answer(answer),
+            _ if local.host == before || returns(false) || returns(true) => Reach::MaybeSilent,
+            _ => Reach::Node,
+        }
     }
 
     /// Extracts the distinct datagrams and the connection operations from a node's effects. Returns `None` if a message
@@ -288,7 +320,7 @@ impl<P: Protocol> Tables<P> {
         self.ledger_transitions.get_or_compute((ledger, update), || {
             let (mut after, (node, facts)) = (self.ledgers.get(ledger).clone(), self.ledger_updates.get(update));
             facts.iter().for_each(|fact| after.record_fact(*node, fact.clone()));
-            self.ledgers.intern(after)
+            self.ledgers.intern_by_hash(after)
         })
     }
 
@@ -301,6 +333,12 @@ impl<P: Protocol> Tables<P> {
         let mut after = known.clone();
         after.record_loss(lost);
         self.ledgers.intern(after)
+    }
+
+    /// See [`Model::largest_growth`](crate::search::Model::largest_growth).
+    pub fn largest_growth(&self) -> usize {
+        let largest_memo = self.by_key.bytes().max(self.ledger_transitions.bytes()).max(self.queue_transitions.bytes());
+        2 * largest_memo.max(self.locals.count() * size_of::<LocalTransition>() / 2)
     }
 
     /// Returns the approximate memory use in bytes.

@@ -111,6 +111,8 @@ pub struct Cluster<P: Protocol> {
     host_actions: ById<HostActions>,
     /// The action id of each request.
     request_actions: Vec<u32>,
+    /// The bit set of the requests that go to each node.
+    requests_to: Vec<u32>,
 }
 
 /// A compact step, valid only within its model. [`Cluster::step`] converts it to a world step.
@@ -161,6 +163,8 @@ impl<P: Protocol> Cluster<P> {
         let asking =
             requests.iter().map(|(node, request)| tables.actions.intern(Action::Request(*node, request.clone())));
         let asking = asking.collect();
+        let requests_to = |id| (0..).zip(&requests).map(|(index, (node, _))| u32::from(*node == id) << index).sum();
+        let requests_to = start.ids().map(requests_to).collect();
         let cluster = Self {
             config: start.config().clone(),
             requests,
@@ -180,6 +184,7 @@ impl<P: Protocol> Cluster<P> {
             tables,
             host_actions: ById::default(),
             request_actions: asking,
+            requests_to,
         };
         let symmetry = Symmetry::of(cluster.start.node_count(), &cluster.symmetric_nodes());
         Self { symmetry, ..cluster }.with_questions(Question::all())
@@ -207,8 +212,7 @@ impl<P: Protocol> Cluster<P> {
 
     /// Whether one of the requests in the bit set `pending` goes to this node.
     fn has_request_for(&self, node: u8, pending: u32) -> bool {
-        let mut requests = self.requests.iter().enumerate();
-        requests.any(|(index, (asked, _))| pending & 1 << index != 0 && self.tables.host_index(*asked) == node)
+        self.requests_to[usize::from(node)] & pending != 0
     }
 
     /// Replaces the model's properties with the first [`MAX_QUESTIONS`] questions, in order. The search stops at the
@@ -277,7 +281,7 @@ impl<P: Protocol> Cluster<P> {
             match attempt(self) {
                 Ok(result) => return result,
                 Err(unstored) => {
-                    self.tables.add_transition(*unstored);
+                    self.tables.add_transition(&self.config, *unstored);
                     self.cover_new_messages();
                 }
             }
@@ -371,6 +375,10 @@ impl<P: Protocol> Model for Cluster<P> {
 
     fn own_bytes(&self) -> usize {
         self.tables.bytes() + self.property_cache.bytes() + self.symmetry.bytes() + self.liveness.bytes()
+    }
+
+    fn largest_growth(&self) -> usize {
+        self.tables.largest_growth()
     }
 
     fn state_bytes(&self, state: &PackedState) -> usize {

@@ -92,6 +92,11 @@ impl PackedState {
         change.build()
     }
 
+    #[inline]
+    pub(super) fn view(&self, nodes: usize) -> StateView<'_> {
+        StateView { nodes, words: &self.words }
+    }
+
     /// Returns the hash of the remaining budget and requests.
     #[inline]
     pub(super) fn budget_hash(&self, nodes: usize) -> u64 {
@@ -110,17 +115,17 @@ impl PackedState {
 
     #[inline]
     pub(super) fn requests(&self, nodes: usize) -> u32 {
-        self.words[requests_at(nodes)]
+        self.view(nodes).requests()
     }
 
     #[inline]
     pub(super) fn crashes(&self, nodes: usize) -> u8 {
-        self.words[budget_at(nodes)] as u8
+        self.view(nodes).crashes()
     }
 
     #[inline]
     pub(super) fn wipes(&self, nodes: usize) -> u8 {
-        (self.words[budget_at(nodes)] >> 8) as u8
+        self.view(nodes).wipes()
     }
 
     #[inline]
@@ -154,18 +159,18 @@ impl PackedState {
 
     #[inline]
     pub(super) fn begun(&self, nodes: usize, node: u8) -> u8 {
-        (self.words[begun_at(nodes) + usize::from(node / 4)] >> (8 * (node % 4))) as u8
+        self.view(nodes).begun(node)
     }
 
     /// Returns the ids of the sent messages in ascending order.
     #[inline]
     pub(super) fn messages(&self, nodes: usize) -> impl Iterator<Item = u32> {
-        members(&self.words[messages_at(nodes)..])
+        self.view(nodes).messages()
     }
 
     #[inline]
     pub(super) fn has(&self, nodes: usize, message: u32) -> bool {
-        contains(&self.words[messages_at(nodes)..], message)
+        self.view(nodes).has(message)
     }
 
     /// Whether this state has more messages than `other`, and is otherwise the same.
@@ -208,19 +213,96 @@ fn contains(set: &[u32], member: u32) -> bool {
     set.get((member / 32) as usize).is_some_and(|word| word & 1 << (member % 32) != 0)
 }
 
-/// Returns the members of a bit set in ascending order.
-#[inline]
-fn members(words: &[u32]) -> impl Iterator<Item = u32> {
-    (0..).zip(words).flat_map(|(index, bits)| members_of_word(index, *bits))
+/// Iterates over the members of a bit set in ascending order. Nested adapters would take a tenth of a search of Raft.
+struct Members<Words> {
+    /// The members of the current word that are left.
+    bits: u32,
+    /// The number of the next word's lowest bit.
+    end: u32,
+    later_words: Words,
 }
 
 #[inline]
-fn members_of_word(index: u32, mut bits: u32) -> impl Iterator<Item = u32> {
-    std::iter::from_fn(move || {
-        let bit = (bits != 0).then(|| bits.trailing_zeros())?;
-        bits &= bits - 1;
-        Some(index * 32 + bit)
-    })
+fn members(words: impl Iterator<Item = u32>) -> impl Iterator<Item = u32> {
+    Members { bits: 0, end: 0, later_words: words }
+}
+
+impl<Words: Iterator<Item = u32>> Iterator for Members<Words> {
+    type Item = u32;
+
+    #[inline(always)]
+    fn next(&mut self) -> Option<u32> {
+        while self.bits == 0 {
+            self.bits = self.later_words.next()?;
+            self.end += 32;
+        }
+        let member = self.end - 32 + self.bits.trailing_zeros();
+        self.bits &= self.bits - 1;
+        Some(member)
+    }
+}
+
+/// What the reductions read of a state, whether it is finished or not.
+#[derive(Clone, Copy)]
+pub(super) struct StateView<'a> {
+    nodes: usize,
+    words: &'a [u32],
+}
+
+impl<'a> StateView<'a> {
+    #[inline]
+    fn message_set(self) -> &'a [u32] {
+        &self.words[messages_at(self.nodes)..]
+    }
+
+    #[inline]
+    pub fn messages(self) -> impl Iterator<Item = u32> {
+        members(self.message_set().iter().copied())
+    }
+
+    /// Returns the sent messages that are also in a bit set.
+    #[inline]
+    pub fn messages_among(self, set: &[u32]) -> impl Iterator<Item = u32> {
+        members(self.message_set().iter().zip(set).map(|(sent, wanted)| sent & wanted))
+    }
+
+    /// Returns the sent messages that an earlier state lacks, or that are in a bit set.
+    #[inline]
+    pub fn messages_since(self, earlier: Self, or_among: &[u32]) -> impl Iterator<Item = u32> {
+        let (earlier, word) = (earlier.message_set(), |set: &[u32], index: usize| set.get(index).copied().unwrap_or(0));
+        let words = self.message_set().iter().enumerate();
+        members(words.map(move |(index, sent)| sent & (!word(earlier, index) | word(or_among, index))))
+    }
+
+    #[inline]
+    pub fn has(self, message: u32) -> bool {
+        contains(self.message_set(), message)
+    }
+
+    #[inline]
+    pub fn host(self, node: u8) -> u32 {
+        self.words[usize::from(node)]
+    }
+
+    #[inline]
+    pub fn requests(self) -> u32 {
+        self.words[requests_at(self.nodes)]
+    }
+
+    #[inline]
+    pub fn crashes(self) -> u8 {
+        self.words[budget_at(self.nodes)] as u8
+    }
+
+    #[inline]
+    pub fn wipes(self) -> u8 {
+        (self.words[budget_at(self.nodes)] >> 8) as u8
+    }
+
+    #[inline]
+    pub fn begun(self, node: u8) -> u8 {
+        (self.words[begun_at(self.nodes) + usize::from(node / 4)] >> (8 * (node % 4))) as u8
+    }
 }
 
 /// A successor state under construction.
@@ -318,8 +400,8 @@ impl StateBuilder {
     }
 
     #[inline]
-    pub fn messages(&self) -> impl Iterator<Item = u32> {
-        members(&self.words[messages_at(self.nodes)..])
+    pub fn view(&self) -> StateView<'_> {
+        StateView { nodes: self.nodes, words: &self.words }
     }
 
     /// Returns the number of words in the bit set of sent messages.
@@ -331,37 +413,8 @@ impl StateBuilder {
     /// Returns the sent messages of one word of the bit set that are also in `mask`.
     #[inline]
     pub fn messages_in_word(&self, index: usize, mask: u32) -> impl Iterator<Item = u32> + use<> {
-        members_of_word(index as u32, self.words[messages_at(self.nodes) + index] & mask)
-    }
-
-    #[inline]
-    pub fn has(&self, message: u32) -> bool {
-        contains(&self.words[messages_at(self.nodes)..], message)
-    }
-
-    #[inline]
-    pub fn host(&self, node: u8) -> u32 {
-        self.words[usize::from(node)]
-    }
-
-    #[inline]
-    pub fn requests(&self) -> u32 {
-        self.words[requests_at(self.nodes)]
-    }
-
-    #[inline]
-    pub fn crashes(&self) -> u8 {
-        self.words[budget_at(self.nodes)] as u8
-    }
-
-    #[inline]
-    pub fn wipes(&self) -> u8 {
-        (self.words[budget_at(self.nodes)] >> 8) as u8
-    }
-
-    #[inline]
-    pub fn begun(&self, node: u8) -> u8 {
-        (self.words[begun_at(self.nodes) + usize::from(node / 4)] >> (8 * (node % 4))) as u8
+        let bits = self.words[messages_at(self.nodes) + index] & mask;
+        Members { bits, end: 32 * (index as u32 + 1), later_words: std::iter::empty() }
     }
 
     #[inline]

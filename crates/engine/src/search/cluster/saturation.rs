@@ -10,11 +10,22 @@
 //! wants the shortest counterexample must search the plain [`Cluster`] afterwards.
 
 use super::abstraction::Abstraction;
-use super::local::OrUnstored;
-use super::{Cluster, Move, MoveKind, PackedState, ThreadSafe, UNKNOWN};
+use super::local::{OrUnstored, Reach, TransitionSummary};
+use super::{Cluster, Move, MoveKind, PackedState, ThreadSafe};
 use crate::node::Protocol;
 use crate::search::{Fingerprint, Model, ModelProperty, NeedsWriteAccess, SharedModel, mix};
 use crate::world::{Action, Step};
+use tinyvec::TinyVec;
+
+/// A free move that may be silent.
+#[derive(Clone, Copy, Default)]
+struct Candidate {
+    action: u32,
+    node: u8,
+    local: u32,
+}
+
+type Candidates = TinyVec<[Candidate; 16]>;
 
 /// A [`Cluster`] in which each step includes all the silent steps that can follow it.
 #[derive(Clone, Debug)]
@@ -47,9 +58,15 @@ impl<P: Protocol> Saturated<P> {
 
     /// Converts a schedule of this model to world steps, including the silent ones.
     pub fn steps_of(&mut self, schedule: &[Move]) -> Vec<Step<P>> {
+        self.plain_moves(schedule).into_iter().map(|a_move| self.cluster.step(a_move)).collect()
+    }
+
+    /// Like [`Saturated::steps_of`], but returns moves of the [plain model](Saturated::cluster).
+    #[doc(hidden)]
+    pub fn plain_moves(&mut self, schedule: &[Move]) -> Vec<Move> {
         let mut moves = Vec::new();
-        let mut saturate = |cluster: &mut Cluster<P>, step: Option<Move>, state: PackedState| {
-            moves.extend(step);
+        let mut saturate = |cluster: &mut Cluster<P>, step: Option<(Move, &PackedState)>, state: PackedState| {
+            moves.extend(step.map(|(a_move, _)| a_move));
             let len = moves.len();
             cluster.with_write_access(|cluster| {
                 moves.truncate(len);
@@ -60,9 +77,9 @@ impl<P: Protocol> Saturated<P> {
         let mut state = saturate(&mut self.cluster, None, start);
         for a_move in schedule {
             let next = self.cluster.next(&state, a_move).expect("the search has taken this step");
-            state = saturate(&mut self.cluster, Some(*a_move), next);
+            state = saturate(&mut self.cluster, Some((*a_move, &state)), next);
         }
-        moves.into_iter().map(|a_move| self.cluster.step(a_move)).collect()
+        moves
     }
 
     fn settle_caches(&mut self) {
@@ -72,51 +89,83 @@ impl<P: Protocol> Saturated<P> {
 }
 
 impl<P: Protocol> Cluster<P> {
-    /// Takes the silent steps that the last move has made possible, or all of them in the initial state. Passes each to
-    /// `record`.
+    /// Takes the silent steps that the last move from a saturated state has made possible, or all of them in the initial
+    /// state. Passes each to `record`.
     fn saturate(
         &self,
         mut state: PackedState,
-        last: Option<Move>,
+        last: Option<(Move, &PackedState)>,
         mut record: impl FnMut(Move),
     ) -> OrUnstored<PackedState, P> {
-        let mut moves = Vec::with_capacity(24);
-        // The bit set of nodes that have a new state or a new message.
-        let mut changed = last.map_or(u128::MAX, |last| 1 << last.node | self.receivers_of(&last));
-        while changed != 0 {
-            moves.clear();
-            self.list_moves_of(std::mem::take(&mut changed), &state, &mut moves)?;
-            // Only deliveries and timers can be silent. They are the free moves whose transition is already looked up.
-            moves.retain(|a_move| a_move.kind == MoveKind::Free && a_move.local != UNKNOWN);
-            for a_move in &moves {
-                if let Some((next, times)) = self.silent_round(&state, a_move)? {
-                    (0..times).for_each(|_| record(*a_move));
-                    changed |= if times == 1 { self.receivers_of(a_move) } else { u128::MAX };
-                    state = next;
-                }
+        let mut candidates = Candidates::new();
+        match last {
+            Some((a_move, before)) => self.list_candidates(&state, before, Some(a_move.node), &mut candidates)?,
+            None => {
+                let mut nodes = 0..self.node_count() as u8;
+                nodes.try_for_each(|node| self.list_candidates(&state, &state, Some(node), &mut candidates))?;
             }
         }
-        Ok(state)
+        loop {
+            let mut earlier = None;
+            for &Candidate { action, node, local } in &candidates {
+                let a_move = Move { local, ..Move::new(action, node, MoveKind::Free) };
+                if let Some((next, times)) = self.silent_round(&state, &a_move)? {
+                    (0..times).for_each(|_| record(a_move));
+                    earlier.get_or_insert(std::mem::replace(&mut state, next));
+                }
+            }
+            let Some(earlier) = earlier else { return Ok(state) };
+            candidates.clear();
+            self.list_candidates(&state, &earlier, None, &mut candidates)?;
+        }
     }
 
-    /// Returns a bit set that includes every node to which the move sends a message.
-    fn receivers_of(&self, a_move: &Move) -> u128 {
-        match a_move.local {
-            UNKNOWN => u128::MAX,
-            local => self.tables.receivers(&self.tables.get(local).sent),
+    /// Lists the moves that may be silent now, although they were not in the `earlier` state. These are the deliveries
+    /// of new messages, and all deliveries and timers of the node that has acted since.
+    fn list_candidates(
+        &self,
+        state: &PackedState,
+        earlier: &PackedState,
+        actor: Option<u8>,
+        out: &mut Candidates,
+    ) -> OrUnstored<(), P> {
+        let (now, earlier) = (state.view(self.node_count()), earlier.view(self.node_count()));
+        let mut offer = |action: u32, node: u8, is_retry: bool| -> OrUnstored<(), P> {
+            let TransitionSummary { id, reach, .. } = self.tables.local(&self.config, (now.host(node), action, 0))?;
+            if is_retry || reach != Reach::Node && !self.is_in_vain(state, reach) {
+                out.push(Candidate { action, node, local: id });
+            }
+            Ok(())
+        };
+        for message in now.messages_since(earlier, actor.map_or(&[], |actor| self.tables.inbox(actor))) {
+            let (action, node) = self.tables.deliveries[message as usize];
+            if self.actions_of(now.host(node)).up {
+                offer(action, node, false)?;
+            }
         }
+        let Some(actor) = actor else { return Ok(()) };
+        let timers = self.actions_of(now.host(actor)).fires.iter();
+        let mut due = timers.filter(|action| !P::CLOCKS || self.may_fire(state, **action));
+        due.try_for_each(|action| offer(*action, actor, actor >= self.tables.node_count))
     }
 
     /// Lists the moves of a saturated state.
     ///
     /// This omits a client's retry if a whole round of retries would change nothing. Such a client has its request in
     /// flight to every server, and it accepts a reply from any server, so it does not matter which one it asked last.
-    fn list_saturated_moves(&self, state: &PackedState, is_abstract: bool, out: &mut Vec<Move>) -> OrUnstored<(), P> {
+    fn list_saturated_moves(
+        &self,
+        state: &PackedState,
+        abstraction: Option<&Abstraction<P>>,
+        out: &mut Vec<Move>,
+    ) -> OrUnstored<(), P> {
         let start = out.len();
+        let covered = abstraction.map(|abstraction| abstraction.covered_deliveries(self, state));
         self.list_moves(state, out)?;
         for index in (start..out.len()).rev() {
             let a_move = &out[index];
-            if is_abstract && self.is_redundant(state, a_move)?
+            if covered.as_ref().is_some_and(|covered| covered.contains(&a_move.action))
+                || abstraction.is_some() && self.is_redundant(state, a_move)?
                 || self.is_retry(a_move) && self.retry_round(state, a_move)?.is_some_and(|next| next.sum == state.sum)
             {
                 out.remove(index);
@@ -141,13 +190,6 @@ impl<P: Protocol> Cluster<P> {
             let next = self.retry_round(state, a_move)?.filter(|next| next.only_adds_messages_to(state, count));
             return Ok(next.map(|next| (next, self.tables.node_count)));
         }
-        // Most moves fail one of these tests, which cost much less than building the successor.
-        let host = state.hosts(count)[usize::from(a_move.node)];
-        let may_return = |spent| self.tables.normalized(&self.config, local.host, spent) == host;
-        let sends_news = local.sent.iter().any(|message| !state.has(count, *message));
-        if !sends_news || !(local.host == host || may_return(false) || may_return(true)) {
-            return Ok(None);
-        }
         Ok(self.successor(state, a_move)?.filter(|next| next.only_adds_messages_to(state, count)).map(|next| (next, 1)))
     }
 
@@ -167,7 +209,7 @@ impl<P: Protocol> Cluster<P> {
     }
 
     fn saturated_successor(&self, state: &PackedState, a_move: &Move) -> OrUnstored<Option<PackedState>, P> {
-        self.successor(state, a_move)?.map(|next| self.saturate(next, Some(*a_move), drop)).transpose()
+        self.successor(state, a_move)?.map(|next| self.saturate(next, Some((*a_move, state)), drop)).transpose()
     }
 }
 
@@ -182,10 +224,10 @@ impl<P: Protocol> Model for Saturated<P> {
 
     fn steps(&mut self, state: &PackedState, out: &mut Vec<Move>) {
         self.settle_caches();
-        let (len, is_abstract) = (out.len(), self.abstraction.is_some());
+        let len = out.len();
         self.cluster.with_write_access(|cluster| {
             out.truncate(len);
-            cluster.list_saturated_moves(state, is_abstract, out)
+            cluster.list_saturated_moves(state, self.abstraction.as_ref(), out)
         });
     }
 
@@ -220,6 +262,10 @@ impl<P: Protocol> Model for Saturated<P> {
         self.cluster.own_bytes() + self.abstraction.as_ref().map_or(0, Abstraction::bytes)
     }
 
+    fn largest_growth(&self) -> usize {
+        self.cluster.largest_growth().max(self.abstraction.as_ref().map_or(0, Abstraction::largest_growth))
+    }
+
     fn state_bytes(&self, state: &PackedState) -> usize {
         self.cluster.state_bytes(state)
     }
@@ -227,7 +273,7 @@ impl<P: Protocol> Model for Saturated<P> {
 
 impl<P: ThreadSafe> SharedModel for Saturated<P> {
     fn shared_steps(&self, state: &PackedState, out: &mut Vec<Move>) -> Result<(), NeedsWriteAccess> {
-        self.cluster.list_saturated_moves(state, self.abstraction.is_some(), out).map_err(|_| NeedsWriteAccess)
+        self.cluster.list_saturated_moves(state, self.abstraction.as_ref(), out).map_err(|_| NeedsWriteAccess)
     }
 
     fn shared_next(&self, state: &PackedState, a_move: &Move) -> Result<Option<PackedState>, NeedsWriteAccess> {

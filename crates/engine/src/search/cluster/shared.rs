@@ -7,6 +7,8 @@
 use super::hash;
 use hashbrown::HashTable;
 use std::hash::{BuildHasher, Hash};
+use std::sync::atomic::AtomicU64;
+use std::sync::atomic::Ordering::Relaxed;
 use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
 /// A mutex that can be cloned. It ignores poisoning, because a panic in any thread ends the whole search.
@@ -119,11 +121,47 @@ impl<K: Copy + Eq + Hash, V: Copy> Memo<K, V> {
     }
 }
 
+/// The latest results of a function of a hash. A new result replaces whichever had its place.
+#[derive(Debug)]
+pub(super) struct RecentResults(Box<[[AtomicU64; 2]]>);
+
+impl RecentResults {
+    /// This many fit the processor's cache.
+    const LEN: usize = 1 << 13;
+
+    /// Each place has the result, and the XOR of key and result. If two threads write at once, neither key matches.
+    #[inline]
+    pub fn get_or_compute(&self, key: u64, compute: impl FnOnce() -> u64) -> u64 {
+        let [result, check] = &self.0[key as usize % Self::LEN];
+        let known = result.load(Relaxed);
+        if check.load(Relaxed) ^ known == key && key != 0 {
+            return known;
+        }
+        let computed = compute();
+        result.store(computed, Relaxed);
+        check.store(computed ^ key, Relaxed);
+        computed
+    }
+}
+
+impl Default for RecentResults {
+    fn default() -> Self {
+        Self((0..Self::LEN).map(|_| Default::default()).collect())
+    }
+}
+
+impl Clone for RecentResults {
+    fn clone(&self) -> Self {
+        Self::default()
+    }
+}
+
 /// Stores each distinct value once and identifies it by a number. With several threads, the numbers depend on which
 /// thread comes first, so no result of a search may depend on them.
 #[derive(Clone, Debug)]
 pub struct Interner<T> {
-    values: boxcar::Vec<(u64, T)>,
+    /// The vector grows by doubling, so the boxes keep each growth small.
+    values: boxcar::Vec<(u64, Box<T>)>,
     ids: SharedTable<u32>,
 }
 
@@ -136,8 +174,19 @@ impl<T> Default for Interner<T> {
 impl<T: Eq + Hash> Interner<T> {
     /// Returns the value's id, inserting the value if it is new.
     pub fn intern(&self, value: T) -> u32 {
+        self.intern_unless(value, T::eq)
+    }
+
+    /// Like [`Interner::intern`], but takes values with one hash for equal, as the search does with states.
+    pub(super) fn intern_by_hash(&self, value: T) -> u32 {
+        self.intern_unless(value, |_, _| true)
+    }
+
+    #[inline]
+    fn intern_unless(&self, value: T, is_same: impl Fn(&T, &T) -> bool) -> u32 {
         let sum = hash(&value);
-        let find = |table: &HashTable<u32>| table.find(sum, |id| *self.get(*id) == value).copied();
+        let is_known = |(known_sum, known): &(u64, Box<T>)| *known_sum == sum && is_same(known, &value);
+        let find = |table: &HashTable<u32>| table.find(sum, |id| is_known(&self.values[*id as usize])).copied();
         if let Some(id) = find(&self.ids.settled) {
             return id;
         }
@@ -145,7 +194,7 @@ impl<T: Eq + Hash> Interner<T> {
         if let Some(id) = find(&recent) {
             return id;
         }
-        let id = u32::try_from(self.values.push((sum, value))).expect("the limit on states keeps ids within u32");
+        let id = u32::try_from(self.values.push((sum, Box::new(value)))).expect("the limit on states keeps ids within u32");
         *recent.insert_unique(sum, id, |id| self.hash(*id)).get()
     }
 
@@ -220,6 +269,14 @@ mod tests {
         interner.settle();
         assert_eq!(intern_all(&interner), ids[0]);
         assert_eq!((interner.len(), interner.settled_id(&"7".to_owned())), (2000, Some(ids[0][7])));
+    }
+
+    #[test]
+    fn a_recent_result_lasts_until_another_takes_its_place() {
+        let recent = RecentResults::default();
+        let rival = 5 + RecentResults::LEN as u64;
+        let calls = [(0, 9), (5, 1), (5, 2), (rival, 3), (5, 4)];
+        assert_eq!(calls.map(|(key, result)| recent.get_or_compute(key, || result)), [9, 1, 1, 3, 4]);
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! The moves that a state allows, and the state that each move leads to.
 
-use super::local::{LocalTransition, OrUnstored, TransitionSummary};
+use super::local::{LocalTransition, OrUnstored, Reach, TransitionSummary};
 use super::packed_state::{PackedState, StateBuilder};
 use super::streams::StreamOp;
 use super::{Cluster, Move, MoveKind, UNKNOWN};
@@ -51,16 +51,8 @@ impl<P: Protocol> Cluster<P> {
     /// by id. Omits cutting and healing network links, which loss and delay already cover. Each move is followed by its
     /// variants that crash midway.
     pub(super) fn list_moves(&self, state: &PackedState, out: &mut Vec<Move>) -> OrUnstored<(), P> {
-        self.list_moves_of(u128::MAX, state, out)
-    }
-
-    /// Lists the moves of the nodes in a bit set.
-    pub(super) fn list_moves_of(&self, nodes: u128, state: &PackedState, out: &mut Vec<Move>) -> OrUnstored<(), P> {
         let count = self.node_count();
-        let hosts = || {
-            let selected = (0_u8..).zip(state.hosts(count)).filter(|(node, _)| nodes & 1 << node != 0);
-            selected.map(|(node, host_id)| (node, self.actions_of(*host_id)))
-        };
+        let hosts = || (0_u8..).zip(state.hosts(count)).map(|(node, host_id)| (node, self.actions_of(*host_id)));
         let up_nodes = hosts().fold(0_u128, |all, (node, actions)| all | u128::from(actions.up) << node);
         let is_up = |node: u8| up_nodes & 1 << node != 0;
         for message in state.messages(count) {
@@ -144,9 +136,9 @@ impl<P: Protocol> Cluster<P> {
         out: &mut Vec<Move>,
     ) -> OrUnstored<(), P> {
         let host_id = state.hosts(self.node_count())[usize::from(a_move.node)];
-        let TransitionSummary { id: local, is_no_op, writes_and_sends } =
+        let TransitionSummary { id: local, reach, writes_and_sends } =
             self.tables.local(&self.config, (host_id, a_move.action, 0))?;
-        if is_no_op && a_move.kind == MoveKind::Free {
+        if self.is_in_vain(state, reach) && a_move.kind == MoveKind::Free {
             return Ok(());
         }
         out.push(Move { local, ..a_move });
@@ -155,6 +147,19 @@ impl<P: Protocol> Cluster<P> {
             out.extend((1..writes_and_sends).map(|crash_after| Move { crash_after, ..a_move }));
         }
         Ok(())
+    }
+
+    /// Whether a free move of this reach surely leads back to the same state.
+    #[inline]
+    pub(super) fn is_in_vain(&self, state: &PackedState, reach: Reach) -> bool {
+        let view = state.view(self.node_count());
+        match reach {
+            Reach::Nothing => true,
+            // Limits count timeouts and lose messages, and the initial state was never normalized.
+            Reach::Answer(_) if !self.limits.allow_all() || P::RUNS_CODE || state.sum == self.start_sum => false,
+            Reach::Answer(answer) => view.has(answer) || self.is_reduced() && self.is_needless(view, answer),
+            Reach::MaybeSilent | Reach::Node => false,
+        }
     }
 
     /// Returns the state after a move, or `None` if the move exceeds the budget or changes nothing.
@@ -175,7 +180,16 @@ impl<P: Protocol> Cluster<P> {
         if local.begun > 0 && state.begun(count, a_move.node).saturating_add(local.begun) > self.allowance.ballots {
             return Ok(None);
         }
-        let mut change = state.change(count);
+        let is_free = a_move.kind == MoveKind::Free && a_move.crash_after == 0 && !P::STREAMS;
+        if is_free && self.is_reduced() && self.only_repeats(state, a_move.node, local) {
+            debug_assert_eq!(self.build_successor(state, a_move, local), None, "the step does more than repeat");
+            return Ok(None);
+        }
+        Ok(self.build_successor(state, a_move, local))
+    }
+
+    fn build_successor(&self, state: &PackedState, a_move: &Move, local: &LocalTransition) -> Option<PackedState> {
+        let mut change = state.change(self.node_count());
         change.set_ledger(self.next_ledger(state, a_move, local), &self.tables);
         change.pay(a_move, local.begun);
         for message in local.sent.iter().filter(|message| self.may_matter(**message)) {
@@ -194,7 +208,7 @@ impl<P: Protocol> Cluster<P> {
         } else {
             change.set_host(a_move.node, local.host, &self.tables);
         }
-        Ok(change.build_if_changed())
+        change.build_if_changed()
     }
 
     /// Applies a move other than a break to the connections.

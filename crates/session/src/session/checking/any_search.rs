@@ -3,20 +3,22 @@
 use crate::scenario::{Expectation, Scenario, ScenarioProtocol, Scheduled, Unplayable};
 use crate::session::history::any_timeline::AnyState;
 use paxos_engine::node::{NodeId, Value};
-use paxos_engine::search::{Bounds, Cluster, Coverage, Move, Question, Search, SearchBudget, SearchVerdict};
+use paxos_engine::search::{Bounds, Cluster, Coverage, Model, Move, PackedState, Question, Saturated, Search, SearchBudget, SearchVerdict};
 use paxos_engine::sim::{Command, Simulation};
 use paxos_engine::world::{NetworkKind, World};
 use paxos_protocols::with_protocol;
 
-/// A [`Search`] of any protocol.
+/// A [`Search`] of any protocol. Its moves are single steps, even if it saturates.
 pub(crate) trait AnySearch {
     /// Expands up to `budget` states. Returns true once the verdict is ready.
     fn advance(&mut self, budget: usize) -> bool;
     fn stop(&mut self);
+    /// See [`Search::check_memory`].
+    fn check_memory(&mut self, used_bytes: usize);
     fn covered(&self) -> Coverage;
     /// Returns the number of states found but not yet expanded.
     fn frontier(&self) -> usize;
-    fn verdict(&self) -> Option<SearchVerdict<Move>>;
+    fn verdict(&mut self) -> Option<SearchVerdict<Move>>;
     /// Returns a shortest schedule to a goal, if the search reached it. `goal` is an index into the search's questions.
     fn schedule_to(&mut self, goal: usize) -> Option<Vec<Move>>;
     /// Takes a random walk of limited length through the explored states. Returns the moves and an expectation that
@@ -31,8 +33,10 @@ pub(crate) trait AnySearch {
         moves: &[Move],
         end: Option<Expectation>,
     ) -> Result<Scheduled, Unplayable>;
-    /// Restarts the search without state reductions.
-    fn without_reductions(self: Box<Self>, bounds: Bounds) -> Box<dyn AnySearch>;
+    /// Starts the same search without state reductions.
+    fn without_reductions(&self, bounds: Bounds) -> Box<dyn AnySearch>;
+    /// Starts a search for the shortest counterexample, unless this one finds that.
+    fn without_saturation(&self, bounds: Bounds) -> Option<Box<dyn AnySearch>>;
 }
 
 /// The input of a search. Without a `state`, the search begins at the initial state.
@@ -45,48 +49,114 @@ pub(crate) struct SearchInput<'a> {
 }
 
 pub(super) fn new_search(input: SearchInput<'_>, bounds: Bounds) -> Box<dyn AnySearch> {
-    with_protocol!(input.scenario.settings.protocol, P => Box::new(cluster_search::<P>(input, bounds)))
+    with_protocol!(input.scenario.settings.protocol, P => cluster_search::<P>(input, bounds))
 }
 
-struct ClusterSearch<P: ScenarioProtocol>(Search<Cluster<P>>);
+/// Returns the saturated model if a search should use it. Saturation pays only for a log. It changes what a step is, so
+/// it cannot honor a bound on the depth.
+pub fn saturated<P: ScenarioProtocol>(model: &Cluster<P>, bounds: Bounds) -> Option<Saturated<P>> {
+    (can_saturate::<P>() && bounds.max_depth == u32::MAX).then(|| Saturated::new(model.clone())).flatten()
+}
 
-fn cluster_search<P: ScenarioProtocol>(input: SearchInput<'_>, bounds: Bounds) -> ClusterSearch<P> {
+const fn can_saturate<P: ScenarioProtocol>() -> bool {
+    P::NAME.keeps_log() && !P::STREAMS
+}
+
+/// A [`Cluster`], with or without saturation.
+trait ClusterModel<P: ScenarioProtocol>: Model<State = PackedState, Step = Move> + 'static {
+    const SATURATES: bool;
+    fn cluster(&self) -> &Cluster<P>;
+    fn single_moves(&mut self, schedule: Vec<Move>) -> Vec<Move>;
+}
+
+impl<P: ScenarioProtocol> ClusterModel<P> for Cluster<P> {
+    const SATURATES: bool = false;
+
+    fn cluster(&self) -> &Cluster<P> {
+        self
+    }
+
+    fn single_moves(&mut self, schedule: Vec<Move>) -> Vec<Move> {
+        schedule
+    }
+}
+
+impl<P: ScenarioProtocol> ClusterModel<P> for Saturated<P> {
+    const SATURATES: bool = true;
+
+    fn cluster(&self) -> &Cluster<P> {
+        self.cluster()
+    }
+
+    fn single_moves(&mut self, schedule: Vec<Move>) -> Vec<Move> {
+        self.plain_moves(&schedule)
+    }
+}
+
+struct ClusterSearch<P: ScenarioProtocol, M: Model> {
+    search: Search<M>,
+    /// The order of steps depends on what a model has cached, so another search starts from this unused copy.
+    unused: Cluster<P>,
+}
+
+fn cluster_search<P: ScenarioProtocol>(input: SearchInput<'_>, bounds: Bounds) -> Box<dyn AnySearch> {
     let SearchInput { scenario, state, requests, allowance, questions } = input;
     let config = P::config(&scenario.settings);
     let quorums = P::quorums(&config);
     let here = state.and_then(|state| state.as_any().downcast_ref::<Simulation<P>>());
     let start = here.map_or_else(|| World::new(config, NetworkKind::Set), |state| state.world().clone());
-    ClusterSearch(Search::new(Cluster::new(start, requests, quorums, allowance).with_questions(questions), bounds))
+    let model = Cluster::new(start, requests, quorums, allowance).with_questions(questions);
+    // The constant keeps the other protocols' saturated searches out of the download.
+    if const { can_saturate::<P>() }
+        && let Some(saturated) = saturated(&model, bounds)
+    {
+        return Box::new(ClusterSearch { search: Search::new(saturated, bounds), unused: model });
+    }
+    plain_search(model, bounds)
 }
 
-impl<P: ScenarioProtocol> AnySearch for ClusterSearch<P> {
+fn plain_search<P: ScenarioProtocol>(model: Cluster<P>, bounds: Bounds) -> Box<dyn AnySearch> {
+    Box::new(ClusterSearch { search: Search::new(model.clone(), bounds), unused: model })
+}
+
+impl<P: ScenarioProtocol, M: ClusterModel<P>> AnySearch for ClusterSearch<P, M> {
     fn advance(&mut self, budget: usize) -> bool {
-        self.0.advance(budget)
+        self.search.advance(budget)
     }
 
     fn stop(&mut self) {
-        self.0.stop();
+        self.search.stop();
+    }
+
+    fn check_memory(&mut self, used_bytes: usize) {
+        self.search.check_memory(used_bytes);
     }
 
     fn covered(&self) -> Coverage {
-        self.0.covered()
+        self.search.covered()
     }
 
     fn frontier(&self) -> usize {
-        self.0.frontier()
+        self.search.frontier()
     }
 
-    fn verdict(&self) -> Option<SearchVerdict<Move>> {
-        self.0.verdict().cloned()
+    fn verdict(&mut self) -> Option<SearchVerdict<Move>> {
+        let mut verdict = self.search.verdict()?.clone();
+        if let SearchVerdict::Violated { script, .. } = &mut verdict {
+            *script = self.search.model_mut().single_moves(std::mem::take(script));
+        }
+        Some(verdict)
     }
 
     fn schedule_to(&mut self, goal: usize) -> Option<Vec<Move>> {
-        Some(self.0.schedule_to(goal)?.1)
+        let (_, moves) = self.search.schedule_to(goal)?;
+        Some(self.search.model_mut().single_moves(moves))
     }
 
     fn random_walk(&mut self, steps: u32, pick: &mut dyn FnMut(usize) -> usize) -> (Vec<Move>, Expectation) {
-        let (moves, end) = self.0.random_walk(steps, pick);
-        (moves, P::end_of(&self.0.model().world(&end)))
+        let (moves, end) = self.search.random_walk(steps, pick);
+        let model = self.search.model_mut();
+        (model.single_moves(moves), P::end_of(&model.cluster().world(&end)))
     }
 
     fn to_scenario(
@@ -96,12 +166,15 @@ impl<P: ScenarioProtocol> AnySearch for ClusterSearch<P> {
         moves: &[Move],
         end: Option<Expectation>,
     ) -> Result<Scheduled, Unplayable> {
-        let steps: Vec<_> = moves.iter().map(|a_move| self.0.model().step(*a_move)).collect();
+        let steps: Vec<_> = moves.iter().map(|a_move| self.search.model().cluster().step(*a_move)).collect();
         scenario.of_schedule::<P>(done, &steps, end)
     }
 
-    fn without_reductions(self: Box<Self>, bounds: Bounds) -> Box<dyn AnySearch> {
-        let model = self.0.into_model().unreduced().without_symmetry();
-        Box::new(Self(Search::new(model, bounds)))
+    fn without_reductions(&self, bounds: Bounds) -> Box<dyn AnySearch> {
+        plain_search(self.unused.clone().unreduced().without_symmetry(), bounds)
+    }
+
+    fn without_saturation(&self, bounds: Bounds) -> Option<Box<dyn AnySearch>> {
+        M::SATURATES.then(|| plain_search(self.unused.clone(), bounds))
     }
 }

@@ -45,6 +45,9 @@ pub enum CheckRefusal {
 /// An incremental search of a run's schedules. Call [`SessionCheck::advance`] until it returns true.
 pub struct SessionCheck {
     search: Box<dyn AnySearch>,
+    /// The counterexample that a saturated search has found, and that search's coverage. `search` then looks for the
+    /// shortest one.
+    first_found: Option<(Box<CheckSchedule>, Coverage)>,
     questions: Vec<Question>,
     bounds: Bounds,
     scenario: Scenario,
@@ -89,7 +92,7 @@ pub enum CheckVerdict {
     Incomplete,
     /// The search hit this bound before it found a violation or the goal.
     HoldsWithin(Bound),
-    /// A shortest counterexample to any of the checked properties.
+    /// A counterexample to any of the checked properties. See [`SessionCheck::is_shortest`].
     Violated(Box<CheckSchedule>),
     /// A shortest schedule that reaches the goal.
     Reached(Box<CheckSchedule>),
@@ -212,6 +215,7 @@ impl SessionCheck {
         let (subject, scope) = (run.search_digest(from), Scope::new(run, from, &questions, allow));
         Ok(Self {
             search,
+            first_found: None,
             shortfalls: run.shortfalls(from, &questions, allow),
             questions,
             bounds,
@@ -234,7 +238,25 @@ impl SessionCheck {
 
     /// Expands up to `budget` states. Returns true once the result is ready.
     pub fn advance(&mut self, budget: usize) -> bool {
-        self.search.advance(budget)
+        if !self.search.advance(budget) {
+            return false;
+        }
+        let Some(SearchVerdict::Violated { property, script, .. }) = self.search.verdict() else { return true };
+        let Some(for_shortest) = self.search.without_saturation(self.bounds) else { return true };
+        self.first_found = Some((self.schedule(property, &script), self.search.covered()));
+        self.search = for_shortest;
+        false
+    }
+
+    /// Enforces the bound on memory with what the caller has measured. The search itself only estimates.
+    #[doc(hidden)]
+    pub fn check_memory(&mut self, used_bytes: usize) {
+        self.search.check_memory(used_bytes);
+    }
+
+    /// Whether the result's counterexample is a shortest one. It may not be if the search for that one ended early.
+    pub fn is_shortest(&mut self) -> bool {
+        self.first_found.is_none() || matches!(self.search.verdict(), Some(SearchVerdict::Violated { .. }))
     }
 
     /// Cancels the search.
@@ -267,9 +289,14 @@ impl SessionCheck {
 
     /// Returns `None` until the search has ended.
     pub fn result(&mut self) -> Option<CheckResult> {
-        let covered = self.search.covered();
+        let (covered, end) = (self.search.covered(), self.search.verdict()?);
+        if let Some((schedule, covered)) = self.first_found.clone().filter(|_| !self.is_shortest()) {
+            let (verdict, collision_chance) = (CheckVerdict::Violated(schedule), collision_chance(covered.distinct));
+            // A `checked` line would claim the shortest way.
+            return Some(CheckResult { verdict, covered, collision_chance, sample: Vec::new(), kept: None });
+        }
         let goal = self.questions.iter().position(|question| matches!(question, Question::CanChoose(_)));
-        let verdict = match self.search.verdict()? {
+        let verdict = match end {
             SearchVerdict::Holds => match goal.and_then(|goal| Some((goal, self.search.schedule_to(goal)?))) {
                 Some((goal, moves)) => CheckVerdict::Reached(self.schedule(goal, &moves)),
                 None if !self.shortfalls.is_empty() => CheckVerdict::Incomplete,

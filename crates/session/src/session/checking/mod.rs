@@ -1,6 +1,6 @@
 //! Searches and random runs.
 
-mod any_search;
+pub(super) mod any_search;
 pub(super) mod check;
 pub(crate) mod example;
 pub(super) mod omission;

@@ -1,8 +1,8 @@
 //! States that the threads expand together, and their successors.
 
 use crate::search::Fingerprint;
+use crate::search::queue::Queue;
 use crate::search::visited::{Full, Origin, SHARDS, shard_of};
-use std::collections::VecDeque;
 use std::mem::take;
 use std::sync::atomic::AtomicBool;
 
@@ -37,13 +37,13 @@ impl<State> Batch<State> {
     ///
     /// The first chunks are long, because neighbours in the queue share many successors, which a chunk keeps only once.
     /// The last ones are short, so that the threads finish together.
-    pub(super) fn fill(&mut self, queue: &mut VecDeque<State>, count: usize, first_number: u32) {
+    pub(super) fn fill(&mut self, queue: &mut Queue<State>, count: usize, first_number: u32) {
         assert_eq!(self.len, 0, "a batch is finished before it is filled again");
         self.chunks.sort_unstable_by_key(|chunk| chunk.home);
         let mut taken = 0;
         while taken < count {
             let len = chunk_len(count - taken).min(count - taken);
-            self.insert_chunk(self.len, queue.drain(..len), first_number + taken as u32);
+            self.insert_chunk(self.len, queue.take(len), first_number + taken as u32);
             taken += len;
         }
     }
@@ -74,10 +74,9 @@ impl<State> Batch<State> {
     }
 
     /// Undoes [`Batch::fill`].
-    pub(super) fn give_back(&mut self, queue: &mut VecDeque<State>) -> Result<(), Full> {
+    pub(super) fn give_back(&mut self, queue: &mut Queue<State>) -> Result<(), Full> {
         for chunk in self.chunks[..take(&mut self.len)].iter_mut().rev() {
-            queue.try_reserve(chunk.parents.len()).map_err(|_| Full)?;
-            chunk.parents.drain(..).rev().for_each(|state| queue.push_front(state));
+            chunk.parents.drain(..).rev().try_for_each(|state| queue.push_front(state))?;
         }
         Ok(())
     }

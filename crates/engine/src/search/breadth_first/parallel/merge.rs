@@ -1,17 +1,17 @@
 //! Adds the successors of a batch to the visited set and the queue.
 
 use super::batch::{Batch, Chunk, Successor};
+use crate::search::queue::Queue;
 use crate::search::visited::{Full, Shard, VisitedSet};
 use crate::search::{Coverage, SharedModel};
 use rayon::prelude::*;
-use std::collections::VecDeque;
 use std::sync::atomic::Ordering::Relaxed;
 
 /// The parts of a search that a merge needs.
 pub(super) struct Merger<'a, M: SharedModel> {
     pub model: &'a M,
     pub seen: &'a mut VisitedSet,
-    pub queue: &'a mut VecDeque<M::State>,
+    pub queue: &'a mut Queue<M::State>,
     pub queue_bytes: &'a mut usize,
     pub covered: &'a mut Coverage,
 }
@@ -37,8 +37,7 @@ impl<M: SharedModel> Merger<'_, M> {
             if chunk.by_shard[sorted_index as usize].1.load(Relaxed) {
                 self.seen.number(origin)?;
                 *self.queue_bytes += self.model.state_bytes(&state);
-                self.queue.try_reserve(1).map_err(|_| Full)?;
-                self.queue.push_back(state);
+                self.queue.push_back(state)?;
             } else {
                 chunk.spares.push(state);
             }

@@ -87,7 +87,7 @@ impl<M: SharedModel> Search<M> {
 
     /// Drops states at the depth bound. Once the bound is known to hide a state, their successors don't matter.
     fn skip(&mut self, count: usize) {
-        self.queue_bytes -= self.queue.drain(..count).map(|state| self.model.state_bytes(&state)).sum::<usize>();
+        self.queue_bytes -= self.queue.take(count).map(|state| self.model.state_bytes(&state)).sum::<usize>();
         self.covered.expanded += count as u64;
     }
 
