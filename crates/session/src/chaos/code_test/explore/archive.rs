@@ -6,6 +6,7 @@ use super::super::dice::Dice;
 use super::echoes::Age;
 use super::steps::{Step, digest};
 use super::{Branch, Explorer, MAX_REQUESTS};
+use super::chances;
 use crate::chaos::liveness::Liveness;
 use std::collections::BTreeMap;
 
@@ -83,7 +84,7 @@ impl Archive {
             Some(kept) if kept.last_run == self.run => {}
             Some(kept) => {
                 (kept.wear, kept.last_run) = (kept.wear + 1, self.run);
-                if dice.chance(if branch.notes.now < kept.branch.notes.now { 70 } else { 30 }) {
+                if dice.chance(if branch.notes.now < kept.branch.notes.now { chances::REPLACE_WITH_SHORTER } else { chances::REPLACE_WITH_LONGER }) {
                     kept.branch = branch.clone();
                 }
             }

@@ -1,6 +1,7 @@
 //! The scene in which a bare majority gets a new leader. It ends at that moment, with the leader's messages ready.
 
 use super::{Explorer, Goal, Reign};
+use super::chances;
 use crate::chaos::liveness::Liveness;
 use paxos_engine::node::NodeId;
 use paxos_engine::node::TimerPurpose::Election;
@@ -15,7 +16,7 @@ impl<P: Liveness> Explorer<'_, P> {
         let voters = self.voters(is_aimed);
         let candidate = voters[0];
         self.begin(voters.clone());
-        if self.dice.chance(85) {
+        if self.dice.chance(chances::CUT_OFF_OLD_REIGN) {
             self.hold_all();
         }
         let notes = &mut self.at.notes;
@@ -25,7 +26,7 @@ impl<P: Liveness> Explorer<'_, P> {
             true => self.restart(candidate),
             false => notes.rival = last,
         }
-        if last.is_some() && self.dice.chance(if is_aimed { 40 } else { mix.restart }) {
+        if last.is_some() && self.dice.chance(if is_aimed { chances::RESTART_AIMED_VOTERS } else { mix.restart }) {
             self.restart_some(if is_aimed { 1 } else { mix.restarted });
         }
         (self.scene.goal, self.scene.is_over) = (Goal::Leader, false);
@@ -54,25 +55,23 @@ impl<P: Liveness> Explorer<'_, P> {
             is_last if avoids => {
                 [is_last.into(), it.at.notes.servers[node.index()].stored_at * u32::from(is_large), 0, 0]
             }
-            is_last => [(!is_last && it.dice.chance(60)).into(); 4],
+            is_last => [(!is_last && it.dice.chance(chances::LAST_LEADER_VOTES)).into(); 4],
         };
         let candidate = match (last, self.at.notes.rival) {
-            // Runs that start alike share their cached steps.
-            (None, _) if self.dice.chance(70) => NodeId::FIRST,
+            (None, _) if self.dice.chance(chances::SAME_FIRST_CANDIDATE) => NodeId::FIRST,
             (None, _) => self.any_except(&[]),
-            (Some(last), _) if is_thin && self.dice.chance(80) => self.group(last, 2, &rank)[1],
-            (Some(last), _) if is_aimed && self.dice.chance(80) => {
+            (Some(last), _) if is_thin && self.dice.chance(chances::CANDIDATE_LACKS_VALUE) => self.group(last, 2, &rank)[1],
+            (Some(last), _) if is_aimed && self.dice.chance(chances::CANDIDATE_CONFLICTS) => {
                 self.group(last, 2, &|it, node| [(!it.difference(last, node).conflicts).into(); 4])[1]
             }
             (Some(last), _) if self.dice.chance(mix.leader_returns) => last,
             (Some(last), Some(rival)) if rival != last && self.dice.chance(mix.rival_returns) => rival,
-            (Some(last), _) if avoids && self.dice.chance(70) => self.group(last, 2, &rank)[1],
+            (Some(last), _) if avoids && self.dice.chance(chances::CANDIDATE_KNOWS_LEAST) => self.group(last, 2, &rank)[1],
             (Some(last), _) => self.any_except(&[last]),
         };
         let count = match self.size() {
             size if !is_aimed && self.dice.chance(mix.everyone) => size,
-            // Half of the servers must not suffice.
-            4 if self.dice.chance(50) => 2,
+            4 if self.dice.chance(chances::HALF_OF_FOUR) => 2,
             _ => self.majority(),
         };
         self.group(candidate, count, &rank)
@@ -113,8 +112,7 @@ impl<P: Liveness> Explorer<'_, P> {
             self.restart(rival);
         }
         self.nominate([&[rival], &voters[1..]].concat());
-        // A voter may thus learn of the new term before it votes.
-        if self.dice.chance(40) {
+        if self.dice.chance(chances::VOTER_CAMPAIGNS) {
             self.nominate(vec![voters[1], rival]);
         }
         self.at.notes.rival = Some(rival);
@@ -129,8 +127,7 @@ impl<P: Liveness> Explorer<'_, P> {
             self.ask(self.scene.group[0], 0);
         }
         self.exchange();
-        // A failed campaign may leave votes behind.
-        if self.size() > 3 && self.dice.chance(50) {
+        if self.size() > 3 && self.dice.chance(chances::RIVAL_GETS_ONE_VOTE) {
             self.scene.group.truncate(2);
             self.scene.is_over = false;
             self.exchange();
@@ -144,8 +141,7 @@ impl<P: Liveness> Explorer<'_, P> {
         for attempt in 0..ATTEMPTS {
             match attempt {
                 _ if self.scene.is_over => return,
-                // Voters may stay loyal to the old leader until their own timers fire.
-                2 if self.dice.chance(30) => {
+                2 if self.dice.chance(chances::VOTERS_TIME_OUT) => {
                     voters.iter().for_each(|voter| _ = self.prod(*voter, Election));
                     self.hold_all();
                 }

@@ -1,6 +1,7 @@
 //! The scenes in which the leader gets requests.
 
 use super::Explorer;
+use super::chances;
 use crate::chaos::liveness::Liveness;
 use paxos_engine::node::NodeId;
 use paxos_engine::node::TimerPurpose::Heartbeat;
@@ -31,7 +32,10 @@ impl<P: Liveness> Explorer<'_, P> {
         let requests = if !self.is_ending && told.is_none() && self.dice.chance(mix.burst) {
             self.dice.between(2, 3 + usize::from(is_minority))
         } else {
-            let none = if has_request { 85 } else { 20 * u32::from(is_minority) };
+            let none = match has_request {
+ true => chances::STRAY_REQUEST_SUFFICES,
+ false => chances::MINORITY_GETS_NO_REQUEST * u32::from(is_minority),
+};
             usize::from(self.is_quiet() || !self.dice.chance(none))
         };
         self.ask_several(requests, is_minority);
@@ -49,7 +53,7 @@ impl<P: Liveness> Explorer<'_, P> {
         self.group(self.leader(), count.max(2 * usize::from(told.is_some())), &|it, node| {
             let (notes, avoids) = (&it.at.notes, u32::from(avoids));
             let is_passed_over = match notes.reign.voters.contains(&node) {
-                true => is_majority && !keeps_voters && it.dice.chance(60),
+                true => is_majority && !keeps_voters && it.dice.chance(chances::PASS_OVER_VOTER),
                 false => keeps_voters,
             };
             let (is_rival, stored_at) = (u32::from(notes.rival == Some(node)), notes.servers[node.index()].stored_at);
@@ -58,13 +62,12 @@ impl<P: Liveness> Explorer<'_, P> {
     }
 
     fn ask_several(&mut self, count: usize, is_minority: bool) {
-        let is_anywhere = !is_minority && self.dice.chance(if self.scene.group.len() == self.size() { 60 } else { 8 });
+        let is_anywhere = !is_minority && self.dice.chance(if self.scene.group.len() == self.size() { chances::ASK_ANY_OF_ALL } else { chances::ASK_ANY_OF_SOME });
         let read = self.at.mix.read / if is_minority || count > 1 { 3 } else { 1 };
         for index in 0..count {
             let server = if is_anywhere { self.dice.pick(&self.scene.group) } else { self.scene.group[0] };
             self.ask(server, read);
-            // Some leaders take no request before a majority has caught up with them.
-            if is_minority && index == 0 && !self.scene.is_taken && !self.is_quiet() && self.dice.chance(75) {
+            if is_minority && index == 0 && !self.scene.is_taken && !self.is_quiet() && self.dice.chance(chances::SYNCHRONIZE_FIRST) {
                 let group = std::mem::replace(&mut self.scene.group, self.at.notes.reign.voters.clone());
                 self.exchange();
                 (self.scene.group, self.scene.is_over) = (group, false);
@@ -92,7 +95,7 @@ impl<P: Liveness> Explorer<'_, P> {
             self.await_service();
         }
         if self.scene.is_served && !self.scene.is_over && !self.is_ending && self.dice.chance(self.at.mix.heartbeat) {
-            if self.dice.chance(50) {
+            if self.dice.chance(chances::HEARTBEAT_TO_ALL) {
                 self.scene.group = self.servers_except(&[]);
             }
             self.heartbeat();

@@ -157,6 +157,11 @@ fn draw_setting(themed: &[u32], stray: &[u32], dice: &mut Dice) -> u32 {
 }
 
 impl Mix {
+    /// Makes the rival lead next, with voters that have not heard the last leader.
+    pub fn with_rival_in_charge(self) -> Self {
+        Self { rival_returns: 100, barren_reigns: 0, avoid: 95, same_voters: 95, in_turn: 100, ..self }
+    }
+
     pub fn draw(size: u8, types: &[MessageType], dice: &mut Dice) -> Self {
         // A larger cluster is dear, and is needed only where a minority can have two members.
         let theme = dice.pick::<&Theme>(match size {

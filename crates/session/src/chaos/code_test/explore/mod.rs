@@ -8,10 +8,10 @@
 //! - `echoes` delivers old messages, and learns which kinds have an effect.
 //!
 //! `steps` makes the moves, `disks` compares what the servers have stored, and `waiting` gives slow code its time.
-//! All chances are in percent. They were tuned on `tests/scripts/lab`, so measure any change with
-//! `./dev measure --scripts`.
+//! `chances` has the fixed probabilities.
 
 mod archive;
+mod chances;
 mod disks;
 mod echoes;
 mod election;
@@ -35,12 +35,13 @@ use paxos_engine::node::{NodeId, Value};
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-const BRANCH_CHANCE: u32 = 60;
 /// A run that does not branch has this many elections before its last one.
 const ELECTIONS: u32 = 3;
 /// A run ends soon after this many requests, because each one makes all later calls dearer.
 const MAX_REQUESTS: u32 = 12;
 const MAX_LOADS_IN_A_ROW: u32 = 6;
+/// A scene ends after this many steps for each server, because some code never falls silent.
+const SCENE_STEPS_EACH: u32 = 20;
 
 /// The digest of a message's type.
 type MessageType = u64;
@@ -170,7 +171,7 @@ struct Explorer<'a, P: Liveness> {
 pub fn play<P: Liveness>(size: u8, cluster: &mut CachedCluster<P>, dice: &mut Dice, known: &mut Knowledge) -> Run {
     known.archive.begin_run();
     let mix = Mix::draw(size, &known.types, dice);
-    let picked = dice.chance(BRANCH_CHANCE).then(|| known.archive.pick(size, dice)).flatten();
+    let picked = dice.chance(chances::BRANCH).then(|| known.archive.pick(size, dice)).flatten();
     let (at, sign) = picked.unzip();
     let at = at.unwrap_or_else(|| Branch { run: cluster.start(size), mix, mail: Vec::new(), notes: Notes::default() });
     let mut explorer = Explorer { cluster, dice, known, at, scene: Scene::default(), is_ending: false };
@@ -183,25 +184,16 @@ pub fn play<P: Liveness>(size: u8, cluster: &mut CachedCluster<P>, dice: &mut Di
 
 impl<P: Liveness> Explorer<'_, P> {
     fn branch_off(&mut self, sign: Sign, new: Mix) {
-        let barren_reigns = self.at.mix.barren_reigns.min(self.dice.chance(30).into());
-        self.at.mix = if self.dice.chance(40) { Mix { barren_reigns, ..self.at.mix } } else { new };
-        // A rare behaviour may be one that forgets to save.
+        let barren_reigns = self.at.mix.barren_reigns.min(self.dice.chance(chances::KEEP_BARREN_REIGN).into());
+        self.at.mix = if self.dice.chance(chances::KEEP_MIX) { Mix { barren_reigns, ..self.at.mix } } else { new };
         let follower = self.at.notes.responder.filter(|it| self.size() == 3 && *it != self.leader());
-        if let Some(follower) = follower.filter(|_| self.dice.chance(12)) {
+        if let Some(follower) = follower.filter(|_| self.dice.chance(chances::RESTART_AFTER_RARE_STEP)) {
             self.restart(follower);
         }
         match sign {
-            Sign::Thin | Sign::OutcomeAfterEcho | Sign::OutcomeInConflict if self.dice.chance(75) => self.end(true),
-            // A server that has lost a value may still rely on it when it leads.
-            Sign::LostValue if self.dice.chance(70) => {
-                self.at.mix = Mix {
-                    rival_returns: 100,
-                    barren_reigns: 0,
-                    avoid: 95,
-                    same_voters: 95,
-                    in_turn: 100,
-                    ..self.at.mix
-                };
+            Sign::Thin | Sign::OutcomeAfterEcho | Sign::OutcomeInConflict if self.dice.chance(chances::END_AFTER_RISK) => self.end(true),
+            Sign::LostValue if self.dice.chance(chances::ELECT_AFTER_LOSS) => {
+                self.at.mix = self.at.mix.with_rival_in_charge();
                 self.elect(false);
                 self.play_reigns(0);
             }
@@ -217,7 +209,7 @@ impl<P: Liveness> Explorer<'_, P> {
         self.elect(is_aimed);
         self.load(self.majority());
         self.read_last();
-        if self.dice.chance(20) {
+        if self.dice.chance(chances::REUNITE) {
             self.reunite();
         }
     }
@@ -231,15 +223,15 @@ impl<P: Liveness> Explorer<'_, P> {
         for reign in 0.. {
             let is_barren = reign < self.at.mix.barren_reigns;
             let loads = self.serve(match is_barren {
-                true => 30 * u32::from(reign == 0 && self.size() == 3),
+                true => chances::COMMIT_BEFORE_BARREN_REIGN * u32::from(reign == 0 && self.size() == 3),
                 false if self.at.notes.reign.has_served => self.at.mix.stay,
-                false => 85,
+                false => chances::FIRST_COMMIT,
             });
             left = left.saturating_sub((loads > 2).into());
             if self.has_failed() {
                 return;
             }
-            if left == 0 && loads > 0 && self.at.notes.first_read.is_empty() && self.dice.chance(60) {
+            if left == 0 && loads > 0 && self.at.notes.first_read.is_empty() && self.dice.chance(chances::STOP_AFTER_LAST_COMMIT) {
                 // Only a server with a conflicting entry is likely to overrule the leader.
                 let mut others = self.servers_except(&[]).into_iter();
                 if others.any(|it| self.difference(it, self.leader()).conflicts) {
@@ -248,7 +240,7 @@ impl<P: Liveness> Explorer<'_, P> {
                 return;
             }
             if is_barren || self.dice.chance(self.at.mix.minority) {
-                let count = if self.dice.chance(80) { self.majority() - 1 } else { 1 };
+                let count = if self.dice.chance(chances::LARGEST_MINORITY) { self.majority() - 1 } else { 1 };
                 self.load(count);
                 self.deliver_late();
                 self.read_elsewhere();
@@ -282,7 +274,7 @@ impl<P: Liveness> Explorer<'_, P> {
     }
 
     fn extend_deadline(&mut self) {
-        self.scene.deadline = self.at.notes.now + 20 * self.size() as u32;
+        self.scene.deadline = self.at.notes.now + SCENE_STEPS_EACH * self.size() as u32;
     }
 
     fn has_failed(&self) -> bool {

@@ -2,6 +2,7 @@
 
 use super::echoes::{Awaited, Letter};
 use super::{Explorer, Lag};
+use super::chances;
 use crate::chaos::liveness::Liveness;
 use paxos_engine::node::NodeId;
 
@@ -16,17 +17,17 @@ impl<P: Liveness> Explorer<'_, P> {
             return;
         }
         let leader = self.leader();
-        let any = if self.dice.chance(50) { leader } else { self.any_except(&[leader]) };
+        let any = if self.dice.chance(chances::READER_IS_LEADER) { leader } else { self.any_except(&[leader]) };
         let reader = *self.at.notes.reader.get_or_insert(any);
-        let (before, server) = (self.at.clone(), if self.dice.chance(75) { reader } else { self.any_except(&[]) });
+        let (before, server) = (self.at.clone(), if self.dice.chance(chances::READ_AT_READER) { reader } else { self.any_except(&[]) });
         self.hold_all();
         self.begin(vec![server]);
-        if server == reader && self.at.notes.first_read.is_empty() && self.dice.chance(85) {
+        if server == reader && self.at.notes.first_read.is_empty() && self.dice.chance(chances::CALM_FIRST_READ) {
             self.read_calmly(server);
-        } else if server != leader || self.dice.chance(30) {
+        } else if server != leader || self.dice.chance(chances::READ_AT_LAGGING_LEADER) {
             self.read_behind(server);
         }
-        if self.has_failed() || self.scene.is_served || self.dice.chance(20) {
+        if self.has_failed() || self.scene.is_served || self.dice.chance(chances::KEEP_OPEN_READ) {
             self.at.notes.leader = Some(leader);
         } else {
             self.at = before;
@@ -35,7 +36,7 @@ impl<P: Liveness> Explorer<'_, P> {
 
     /// May read at a new leader or one of its voters, before any log changes. The read is then undone.
     pub(super) fn read_early(&mut self) {
-        if self.at.notes.committed.is_none() || !self.wants_read(15) {
+        if self.at.notes.committed.is_none() || !self.wants_read(chances::EARLY_READ) {
             return;
         }
         let (before, server) = (self.at.clone(), self.dice.pick(&self.at.notes.reign.voters));
@@ -55,7 +56,7 @@ impl<P: Liveness> Explorer<'_, P> {
     /// Tries a few reads at a server that the last leader has left behind, each from the same state.
     pub(super) fn read_last(&mut self) {
         let (server, tries) = match self.at.notes.first_read.is_empty() {
-            true => (self.at.notes.rival, self.dice.chance(25).into()),
+            true => (self.at.notes.rival, self.dice.chance(chances::LAST_READ_AT_RIVAL).into()),
             false => (self.at.notes.reader, 3),
         };
         let Some(server) = server.filter(|it| self.lacks_committed(*it) && !self.clients(true).is_empty()) else {
@@ -91,12 +92,12 @@ impl<P: Liveness> Explorer<'_, P> {
 
     fn read_behind(&mut self, server: NodeId) {
         let is_rival = self.at.notes.rival == Some(server);
-        let is_cut_off = self.dice.chance(if is_rival { 80 } else { 15 });
+        let is_cut_off = self.dice.chance(if is_rival { chances::RIVAL_IS_CUT_OFF } else { chances::FOLLOWER_IS_CUT_OFF });
         let count = if is_cut_off { self.majority() - self.dice.below(2) } else { self.size() };
         let group = self.group(server, count, &|it, node| [(!it.lacks_committed(node)).into(); 4]);
         self.begin(group);
-        self.scene.lag = Some(if self.dice.chance(75) { Lag::Server(server) } else { Lag::Logs });
-        if server != self.leader() && self.dice.chance(if is_rival { 10 } else { 30 }) {
+        self.scene.lag = Some(if self.dice.chance(chances::ONLY_READER_LAGS) { Lag::Server(server) } else { Lag::Logs });
+        if server != self.leader() && self.dice.chance(if is_rival { chances::RESTART_RIVAL_BEFORE_READ } else { chances::RESTART_BEFORE_READ }) {
             self.restart(server);
             self.introduce_leader(server);
         }
@@ -108,7 +109,7 @@ impl<P: Liveness> Explorer<'_, P> {
         if !self.is_quiet() {
             self.answer_from_the_past(server);
         }
-        if self.dice.chance(60) {
+        if self.dice.chance(chances::DELIVER_FRESH_ANSWERS) {
             self.exchange();
         }
     }
@@ -117,7 +118,7 @@ impl<P: Liveness> Explorer<'_, P> {
     fn introduce_leader(&mut self, server: NodeId) {
         let ends = (self.leader(), server);
         let mut old = self.mail(&|it| (it.from, it.to) == ends && self.known.broadcasts.contains(&it.kind));
-        if self.dice.chance(50) {
+        if self.dice.chance(chances::INTRODUCE_WITH_LATEST) {
             old.retain(|letter| letter.has_arrived);
             old.reverse();
         }
@@ -128,15 +129,15 @@ impl<P: Liveness> Explorer<'_, P> {
     /// Repeats all that the server received during its first read, or else old answers from those that it asks.
     fn answer_from_the_past(&mut self, server: NodeId) {
         let first: Vec<Letter> = self.at.mail[self.at.notes.first_read.clone()].to_vec();
-        if self.at.notes.reader == Some(server) && !first.is_empty() && self.dice.chance(60) {
-            let with_request = self.dice.chance(50);
+        if self.at.notes.reader == Some(server) && !first.is_empty() && self.dice.chance(chances::REPEAT_FIRST_READ) {
+            let with_request = self.dice.chance(chances::REPEAT_FIRST_REQUEST);
             let repeated = first.into_iter().filter(|it| it.to == server && (with_request || !it.from.is_client()));
             return repeated.for_each(|letter| self.echo(letter, Awaited::Read));
         }
         for message in self.at.run.sent.clone() {
             let asked = self.letter(message).to;
             for kind in self.known.types.clone() {
-                if !self.known.broadcasts.contains(&kind) && self.dice.chance(70) {
+                if !self.known.broadcasts.contains(&kind) && self.dice.chance(chances::OLD_ANSWER_OF_EACH_TYPE) {
                     self.echo_one(self.mail(&|it| (it.from, it.to, it.kind) == (asked, server, kind)), Awaited::Read);
                 }
             }

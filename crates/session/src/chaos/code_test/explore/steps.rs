@@ -6,6 +6,7 @@ use super::super::run::Move;
 use super::disks::Difference;
 use super::echoes::Age;
 use super::{Explorer, Goal, MAX_REQUESTS};
+use super::chances;
 use crate::chaos::liveness::Liveness;
 use crate::scenario::MAX_CRASH_AFTER;
 use paxos_engine::node::{NodeId, TimerPurpose};
@@ -183,9 +184,9 @@ impl<P: Liveness> Explorer<'_, P> {
                 self.scene.is_won = true;
                 true
             }
-            _ if self.is_ending => self.scene.is_served && step.is_outcome && self.dice.chance(60),
+            _ if self.is_ending => self.scene.is_served && step.is_outcome && self.dice.chance(chances::STOP_AT_LAST_OUTCOME),
             _ if step.is_outcome => {
-                (replies || self.scene.client.is_none() || self.dice.chance(40)) && self.dice.chance(self.at.mix.hush)
+                (replies || self.scene.client.is_none() || self.dice.chance(chances::HUSH_BEFORE_REPLY)) && self.dice.chance(self.at.mix.hush)
             }
             _ => (step.starts_phase || step.changes_log()) && self.dice.chance(self.at.mix.interrupt),
         }
@@ -215,7 +216,7 @@ impl<P: Liveness> Explorer<'_, P> {
         for tick in 0..if is_heartbeat { MAX_HEARTBEAT_TICKS } else { MAX_TICKS } {
             let mut timers = self.cluster.host(self.at.run.host(node)).timers.to_vec();
             let (count, has_short) = (timers.len(), timers.iter().any(|(_, it)| *it == TimerPurpose::Heartbeat));
-            if has_short && (is_heartbeat || (tick == 0 && self.dice.chance(70))) {
+            if has_short && (is_heartbeat || (tick == 0 && self.dice.chance(chances::SHORT_TIMER_FIRST))) {
                 timers.retain(|(_, it)| *it == TimerPurpose::Heartbeat);
             } else if is_heartbeat || count == 0 {
                 break;
@@ -268,11 +269,10 @@ impl<P: Liveness> Explorer<'_, P> {
     fn ask_through_client(&mut self, server: NodeId, read: u32) -> Option<Step> {
         let (idle, waiting, ready) = (self.clients(true), self.clients(false), self.at.run.sent.len());
         let retries = idle.is_empty() || (!waiting.is_empty() && read < 100 && self.dice.chance(self.at.mix.retry));
-        // Some bugs confuse two requests of one client, so the same clients ask again and again.
         let client = match self.scene.client.filter(|client| waiting.contains(client)) {
             Some(client) => client,
             None if retries => self.dice.pick(&waiting),
-            None if self.dice.chance(70) => idle[if read == 100 { idle.len() - 1 } else { 0 }],
+            None if self.dice.chance(chances::SAME_CLIENT) => idle[if read == 100 { idle.len() - 1 } else { 0 }],
             None => self.dice.pick(&idle),
         };
         self.scene.client = Some(client);

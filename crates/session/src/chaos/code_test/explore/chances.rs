@@ -1,0 +1,137 @@
+//! The chances that steer the search, in percent. Those that differ from run to run are in `mix`.
+//!
+//! The comments say why a choice helps. The values were tuned on `tests/scripts/lab`, so measure any change with
+//! `./dev measure --scripts`.
+
+// ----- Where a run branches off, and how it goes on
+
+/// A run starts from a kept state. The other runs bring new states.
+pub const BRANCH: u32 = 60;
+/// A branch keeps a reign that only a minority hears. Its state has usually had one already.
+pub const KEEP_BARREN_REIGN: u32 = 30;
+/// A branch keeps the faults that led to its state, because a bug often needs them twice.
+pub const KEEP_MIX: u32 = 40;
+/// The follower that acted last restarts, because rare code is where a save gets forgotten.
+pub const RESTART_AFTER_RARE_STEP: u32 = 12;
+/// A risky outcome is put to the test at once, before further reigns can repair it.
+pub const END_AFTER_RISK: u32 = 75;
+/// A server that has lost a value leads next, because it may still rely on that value.
+pub const ELECT_AFTER_LOSS: u32 = 70;
+/// All servers catch up at the end. It is dear, and only shows a state that has diverged in silence.
+pub const REUNITE: u32 = 20;
+/// A new leader commits something, so that a later one has something to contradict.
+pub const FIRST_COMMIT: u32 = 85;
+/// The first barren leader commits once after all, so that the logs share a beginning.
+pub const COMMIT_BEFORE_BARREN_REIGN: u32 = 30;
+/// A run stops after its last commit, unless a log conflicts. Another election would seldom find more.
+pub const STOP_AFTER_LAST_COMMIT: u32 = 60;
+/// Stray entries reach all but one of a majority, which is where a miscount tips the balance.
+pub const LARGEST_MINORITY: u32 = 80;
+/// The archive prefers an earlier state with the same behaviour, because its runs are cheaper.
+pub const REPLACE_WITH_SHORTER: u32 = 70;
+/// It sometimes takes a later one, so that it does not stay with one history.
+pub const REPLACE_WITH_LONGER: u32 = 30;
+
+// ----- Elections
+
+/// The old leader's ready messages are held back, so that the election does not heal the logs.
+pub const CUT_OFF_OLD_REIGN: u32 = 85;
+/// The voters of an aimed election restart, because they may know the last outcome only in memory.
+pub const RESTART_AIMED_VOTERS: u32 = 40;
+/// The last leader is preferred as a voter, which tests how a leader steps down.
+pub const LAST_LEADER_VOTES: u32 = 60;
+/// Runs that start alike share their cached steps.
+pub const SAME_FIRST_CANDIDATE: u32 = 70;
+/// If few disks have the committed value, the candidate lacks it.
+pub const CANDIDATE_LACKS_VALUE: u32 = 80;
+/// In an aimed election, the candidate's log conflicts with the last leader's.
+pub const CANDIDATE_CONFLICTS: u32 = 80;
+/// The candidate has heard least from the last leader, so that it has most to recover.
+pub const CANDIDATE_KNOWS_LEAST: u32 = 70;
+/// Two of four servers try to elect, because half must not suffice.
+pub const HALF_OF_FOUR: u32 = 50;
+/// A voter campaigns too, and thus learns of the new term before it votes.
+pub const VOTER_CAMPAIGNS: u32 = 40;
+/// In a large cluster, a failed campaign leaves a vote behind.
+pub const RIVAL_GETS_ONE_VOTE: u32 = 50;
+/// Voters may stay loyal to the old leader until their own timers fire. Most code needs no such help.
+pub const VOTERS_TIME_OUT: u32 = 30;
+
+// ----- Requests
+
+/// A leader gets no new request while one from its election still waits.
+pub const STRAY_REQUEST_SUFFICES: u32 = 85;
+/// A minority gets only the leader's own first messages, such as its no-op.
+pub const MINORITY_GETS_NO_REQUEST: u32 = 20;
+/// A leader commits with others than its voters, so that two majorities share a single server.
+pub const PASS_OVER_VOTER: u32 = 60;
+/// If all servers are connected, a request goes to any of them, which tests forwarding.
+pub const ASK_ANY_OF_ALL: u32 = 60;
+/// In a smaller group, a follower that ignores the request would waste the scene.
+pub const ASK_ANY_OF_SOME: u32 = 8;
+/// A leader that takes no request gets its majority first, as Zab needs.
+pub const SYNCHRONIZE_FIRST: u32 = 75;
+/// A heartbeat reaches the servers that missed the entry too, and tells them that it is committed.
+pub const HEARTBEAT_TO_ALL: u32 = 50;
+/// The last scene ends once it is served. Otherwise the followers learn of it, and may object.
+pub const STOP_AT_LAST_OUTCOME: u32 = 60;
+/// A scene may end at a decision whose client has no reply yet, so that the client retries.
+pub const HUSH_BEFORE_REPLY: u32 = 40;
+/// A short timer fires first, because some code counts its ticks towards an election.
+pub const SHORT_TIMER_FIRST: u32 = 70;
+/// The same client asks again, because some bugs confuse two requests of one client.
+pub const SAME_CLIENT: u32 = 70;
+
+// ----- Reads
+
+/// The server that gets most reads is the leader, and may thus be a deposed one later.
+pub const READER_IS_LEADER: u32 = 50;
+/// Reads return to one server, because its old answers can fool only that server.
+pub const READ_AT_READER: u32 = 75;
+/// The first read has no faults, so that it leaves a full set of answers behind.
+pub const CALM_FIRST_READ: u32 = 85;
+/// The current leader seldom lags, so a read there seldom shows anything.
+pub const READ_AT_LAGGING_LEADER: u32 = 30;
+/// An unanswered read stays open, so that a later reign may answer it. It blocks a client.
+pub const KEEP_OPEN_READ: u32 = 20;
+/// A new leader gets a read in any theme, because it may not know yet what is committed.
+pub const EARLY_READ: u32 = 15;
+/// A run without reads ends with one at its deposed leader.
+pub const LAST_READ_AT_RIVAL: u32 = 25;
+/// A deposed leader must hear no news, or it would step down before it answers.
+pub const RIVAL_IS_CUT_OFF: u32 = 80;
+/// A follower usually needs the leader to answer at all.
+pub const FOLLOWER_IS_CUT_OFF: u32 = 15;
+/// Only the reader misses the new entries. Otherwise no log may change.
+pub const ONLY_READER_LAGS: u32 = 75;
+/// A restart would end a deposed leader's belief that it leads.
+pub const RESTART_RIVAL_BEFORE_READ: u32 = 10;
+/// A restart resets the counters by which a follower tells its reads apart.
+pub const RESTART_BEFORE_READ: u32 = 30;
+/// Real answers follow the old ones, which may have supplied only a part of a quorum.
+pub const DELIVER_FRESH_ANSWERS: u32 = 60;
+/// A server learns of its leader from the last messages that it got, or else from the first.
+pub const INTRODUCE_WITH_LATEST: u32 = 50;
+/// All that a server got during its first read arrives again.
+pub const REPEAT_FIRST_READ: u32 = 60;
+/// That includes the request, in case the server looks it up by an id.
+pub const REPEAT_FIRST_REQUEST: u32 = 50;
+/// The search cannot know which type answers a read, so it tries most of them.
+pub const OLD_ANSWER_OF_EACH_TYPE: u32 = 70;
+
+// ----- Old messages
+
+/// A kind that has never had an effect is still tried during a read, where a stale answer is enough.
+pub const LEAST_ECHO_IN_READ: u32 = 40;
+/// Elsewhere, such a kind is seldom tried.
+pub const LEAST_ECHO: u32 = 12;
+/// The latest message of a kind is the likeliest to pass for a current one.
+pub const LATEST_ECHO: u32 = 50;
+/// Any type stands in for the answer, in case the search has paired the types wrongly.
+pub const ANY_TYPE_AS_ANSWER: u32 = 10;
+/// The held messages of one link arrive together, as they do after a reconnection.
+pub const LINK_BACKLOG: u32 = 20;
+/// A client's old request reaches the leader, which must not apply it twice.
+pub const OLD_RETRY: u32 = 30;
+/// A try is undone, so that the run keeps its course. The archive has seen its state.
+pub const UNDO_ECHO: u32 = 70;
