@@ -4,42 +4,41 @@ use super::cluster::CachedCluster;
 use super::dice::Dice;
 use super::explore::{self, Knowledge};
 use super::patience::Patience;
+use super::plan::{BatchPlan, LARGE_BATCH_WORK, Method, SMALL_BATCH_WORK};
 use super::run::{Move, Run};
 use super::strategy::Strategy;
-use super::{TEST_WORK, TestFinding, TestProgress, TestVerdict, confirm, healing, shrink};
+use super::{SINGLE_OUTCOME_WORK, TestFailure, TestFinding, TestProgress, TestVerdict, confirm, healing, shrink};
 use crate::chaos::liveness::Liveness;
 use crate::scenario::{Bilingual, Scenario};
-use paxos_engine::node::CodeTask;
+use paxos_engine::node::{CodeTask, ContractRule};
 use paxos_engine::world::Action;
 
-/// The work of a batch of a log or a store. The first ones are small, so that a plain bug shows soon. A large one
-/// learns more, but it is played twice if it fails on another thread.
-const SMALL_BATCH_WORK: u64 = TEST_WORK / 125;
-const LARGE_BATCH_WORK: u64 = TEST_WORK / 50;
-/// The number of servers in each small batch. Of the large ones, every third has five.
-const SMALL_BATCHES: [u8; 12] = [3, 3, 5, 3, 3, 4, 3, 5, 3, 4, 3, 4];
 /// A log's failure is shrunk with this much work, and is short enough with this many moves.
 const LOG_SHRINK_WORK: u64 = 150_000;
 const FEW_LOG_MOVES: usize = 32;
 /// A longer failure is shrunk once more.
 const MANY_LOG_MOVES: usize = 55;
 /// The most work for shrinking a failure, and again for finding a shorter one.
-const SHRINK_WORK: u64 = TEST_WORK / 10;
+const SHRINK_WORK: u64 = SINGLE_OUTCOME_WORK / 10;
 /// A failure with this many moves is short enough.
 const FEW_MOVES: usize = 8;
 /// The share of runs that check progress, in percent. In a log or a store, it is a share of the work.
 const HEALED_SHARE: u32 = 10;
+/// Code for snapshots and pre-votes often gets stuck, instead of doing harm.
+const HEALED_SHARE_OF_AIMED_RUNS: u32 = 25;
+/// The rules that limit sizes and work.
+const LIMITS: [ContractRule; 8] = [
+    ContractRule::TooLarge,
+    ContractRule::TooManyEffects,
+    ContractRule::EndlessLoop,
+    ContractRule::OutOfMemory,
+    ContractRule::Stack,
+    ContractRule::SelfMessages,
+    ContractRule::Flood,
+    ContractRule::TooMuchWork,
+];
 /// The number of different endings for a run that has decided a value which most disks lack.
 const RETRIES: u32 = 60;
-
-/// How a batch plays its runs.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Method {
-    BareMajorities,
-    /// With this number of servers.
-    Explore(u8),
-    Partitions,
-}
 
 pub trait AnyBatch {
     /// Plays the whole batch, unless a run fails.
@@ -64,10 +63,6 @@ pub struct Batch<P: Liveness> {
     healing_work: u64,
 }
 
-pub fn log_batch_work(index: u32) -> u64 {
-    if (index as usize) < SMALL_BATCHES.len() { SMALL_BATCH_WORK } else { LARGE_BATCH_WORK }
-}
-
 impl<P: Liveness> AnyBatch for Batch<P> {
     fn passes(&mut self) -> bool {
         self.search(self.budget).is_none()
@@ -84,32 +79,26 @@ impl<P: Liveness> AnyBatch for Batch<P> {
     }
 
     fn progress(&self) -> TestProgress {
-        TestProgress { work: self.cluster.work, ..self.progress }
+        TestProgress { work: self.cluster.work, ran: self.cluster.ran, ..self.progress }
     }
 }
 
 impl<P: Liveness> Batch<P> {
     pub fn new(scenario: &Scenario, seed: u64, index: u32, is_overtime: bool) -> Self {
         let (mut cluster, mut dice) = (CachedCluster::new(scenario), Dice::new(seed));
-        if index > 0 {
-            dice = Dice::new(Dice::new(dice.bits() ^ u64::from(index)).bits());
+        let plan = |method, work| BatchPlan { method, work, stream: index.into() };
+        // A single decision has few states, so one large cache serves it best.
+        let BatchPlan { method, work: budget, stream } = match cluster.task() {
+            Some(task) if task.keeps_log() => BatchPlan::new(index, task == CodeTask::Store),
+            _ if is_overtime => plan(Method::BareMajorities, SINGLE_OUTCOME_WORK / 5),
+            None => plan(Method::BareMajorities, SINGLE_OUTCOME_WORK),
+            Some(_) if index == 0 => plan(Method::BareMajorities, SINGLE_OUTCOME_WORK / 20 * 19),
+            Some(_) => plan(Method::Partitions, SINGLE_OUTCOME_WORK / 500),
+        };
+        if stream > 0 {
+            dice = Dice::new(Dice::new(dice.bits() ^ stream).bits());
             cluster.shuffle_values(&mut dice);
         }
-        // A single decision has few states, so one large cache serves it best.
-        let (method, budget) = match cluster.task() {
-            _ if is_overtime && !cluster.keeps_log() => (Method::BareMajorities, TEST_WORK / 5),
-            None => (Method::BareMajorities, TEST_WORK),
-            Some(CodeTask::Value | CodeTask::Election) if index == 0 => (Method::BareMajorities, TEST_WORK / 20 * 19),
-            Some(CodeTask::Value | CodeTask::Election) => (Method::Partitions, TEST_WORK / 500),
-            // Partitions drive even code that the search does not understand.
-            Some(_) if index % 21 == 8 => (Method::Partitions, log_batch_work(index)),
-            // A log may be a row of independent decisions.
-            Some(CodeTask::Log) if index % 9 == 3 => (Method::BareMajorities, log_batch_work(index)),
-            Some(_) => {
-                let size = SMALL_BATCHES.get(index as usize).unwrap_or(&[3, 5, 3][index as usize % 3]);
-                (Method::Explore(*size), log_batch_work(index))
-            }
-        };
         let (title, is_calm) = (scenario.title.clone(), cluster.keeps_log() && index == 0);
         let (progress, known, patience, [retry_work, healing_work]) = Default::default();
         Self { method, budget, is_calm, title, cluster, dice, progress, known, patience, retry_work, healing_work }
@@ -118,8 +107,10 @@ impl<P: Liveness> Batch<P> {
     /// Plays runs until one fails, or the work reaches `until`.
     fn search(&mut self, until: u64) -> Option<Run> {
         while self.cluster.work < until {
-            let size =
-                if let Method::Explore(size) = self.method { size } else { self.dice.pick(self.cluster.sizes()) };
+            let size = match self.method {
+                Method::Explore(size) | Method::Long(size, _) | Method::Duels(size) => size,
+                Method::BareMajorities | Method::Partitions => self.dice.pick(self.cluster.sizes()),
+            };
             if let failed @ Some(_) = self.failing_run(size) {
                 return failed;
             }
@@ -131,27 +122,53 @@ impl<P: Liveness> Batch<P> {
     fn failing_run(&mut self, size: u8) -> Option<Run> {
         self.cluster.begin_run();
         let (mut run, is_calm) = (self.cluster.start(size), std::mem::take(&mut self.is_calm));
+        let (cluster, dice, known) = (&mut self.cluster, &mut self.dice, &mut self.known);
         match self.method {
             _ if is_calm => {}
             Method::BareMajorities => run = self.play_bare_majorities(run),
-            Method::Explore(_) if P::TESTS_PROGRESS => {
-                run = explore::play(size, &mut self.cluster, &mut self.dice, &mut self.known)
-            }
-            Method::Explore(_) => unreachable!("only a user's code has a task"),
-            Method::Partitions => healing::partition(&mut run, &mut self.cluster, &mut self.dice),
+            Method::Partitions => healing::partition(&mut run, cluster, dice),
+            _ if const { !P::TESTS_PROGRESS } => unreachable!("only a user's code has a task"),
+            Method::Explore(_) => run = explore::play(size, cluster, dice, known),
+            Method::Duels(_) | Method::Long(..) => return self.failing_aimed_run(),
         }
         self.count(&run);
-        if run.failure.is_none() && P::TESTS_PROGRESS && (is_calm || self.is_healing_due()) {
-            let before = self.cluster.work;
-            self.progress.healed += 1;
+        if run.failure.is_none() && P::TESTS_PROGRESS && (is_calm || self.is_healing_due(HEALED_SHARE)) {
             if matches!(self.method, Method::Explore(_)) {
                 run = self.cut_short(&run);
             }
             let ending = healing::Ending::draw(&run, &mut self.dice);
-            healing::heal(&mut run, &mut self.cluster, ending);
-            self.healing_work += self.cluster.work - before;
+            self.heal(&mut run, ending);
         }
         run.failure.is_some().then_some(run)
+    }
+
+    fn failing_aimed_run(&mut self) -> Option<Run> {
+        let will_heal = self.is_healing_due(HEALED_SHARE_OF_AIMED_RUNS);
+        let (cluster, dice, known) = (&mut self.cluster, &mut self.dice, &mut self.known);
+        let (mut run, ending) = explore::play_aimed(self.method, will_heal, cluster, dice, known);
+        self.count(&run);
+        if let Some(ending) = ending.filter(|_| run.failure.is_none()) {
+            self.heal(&mut run, ending);
+        }
+        (run.failure.is_some() && !self.is_due_to_length(&run)).then_some(run)
+    }
+
+    /// Whether a long run fails only because it is long. Correct code may outgrow a limit of the sandbox if it never
+    /// compacts its log, and may need longer than the usual deadline to catch up.
+    fn is_due_to_length(&mut self, run: &Run) -> bool {
+        if !matches!(self.method, Method::Long(..)) {
+            return false;
+        }
+        let rule = self.cluster.broken_rule(run);
+        let is_slow = run.failure == Some(TestFailure::NoProgress);
+        rule.is_some_and(|rule| LIMITS.contains(&rule)) || is_slow && healing::recovers_later(run, &mut self.cluster)
+    }
+
+    fn heal(&mut self, run: &mut Run, ending: healing::Ending) {
+        let before = self.cluster.work;
+        healing::heal(run, &mut self.cluster, ending);
+        self.progress.healed += 1;
+        self.healing_work += self.cluster.work - before;
     }
 
     /// Counts a run before its healing, in which any working code serves.
@@ -164,10 +181,10 @@ impl<P: Liveness> Batch<P> {
         }
     }
 
-    fn is_healing_due(&mut self) -> bool {
+    fn is_healing_due(&mut self, share: u32) -> bool {
         match self.cluster.keeps_log() {
-            true => 100 * self.healing_work < u64::from(HEALED_SHARE) * self.cluster.work,
-            false => self.dice.chance(HEALED_SHARE),
+            true => 100 * self.healing_work < u64::from(share) * self.cluster.work,
+            false => self.dice.chance(share),
         }
     }
 
@@ -176,9 +193,7 @@ impl<P: Liveness> Batch<P> {
         let is_reply = |it: &Move| matches!(self.cluster.action(it.action), Action::Deliver(it) if it.to.is_client());
         let reply = self.dice.weighted(run.moves.iter().map(|it| is_reply(it).into())).filter(|_| self.dice.chance(30));
         let end = reply.unwrap_or_else(|| self.dice.between(run.moves.len() / 3, run.moves.len()));
-        let mut start = self.cluster.start(run.size);
-        run.moves[..end].iter().for_each(|a_move| _ = start.make(&mut self.cluster, *a_move));
-        start
+        Run::replay(run.size, &run.moves[..end], &mut self.cluster)
     }
 
     fn play_bare_majorities(&mut self, mut run: Run) -> Run {
@@ -211,9 +226,12 @@ impl<P: Liveness> Batch<P> {
 
     fn report(&mut self, run: Run) -> Option<TestFinding> {
         let work = if self.cluster.keeps_log() { LOG_SHRINK_WORK } else { SHRINK_WORK };
-        let mut short = shrink::shrink(run, &mut self.cluster, work);
+        let mut short = shrink::shrink(run.clone(), &mut self.cluster, work);
         if self.cluster.keeps_log() && short.needed_moves().len() > MANY_LOG_MOVES {
             short = shrink::shrink(short, &mut self.cluster, 2 * work);
+        }
+        if self.is_due_to_length(&short) {
+            short = run;
         }
         let shorter = self.shorter_run(&short).and_then(|run| confirm::confirm(&run, &mut self.cluster));
         let finding = shorter.or_else(|| confirm::confirm(&short, &mut self.cluster))?;
@@ -237,7 +255,7 @@ impl<P: Liveness> Batch<P> {
             let size = if keeps_log { smallest } else { self.dice.pick(&[smallest, smallest, smallest, best.size]) };
             let Some(run) = self.failing_run(size).filter(|run| run.failure == found.failure) else { continue };
             let run = shrink::shrink(run, &mut self.cluster, SHRINK_WORK / 10);
-            if length(&run) < length(&best) {
+            if length(&run) < length(&best) && !self.is_due_to_length(&run) {
                 best = run;
             }
         }

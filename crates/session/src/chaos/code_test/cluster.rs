@@ -1,6 +1,7 @@
 //! Interns the states and actions of a test, and computes each step only once.
 
 use super::TestFailure;
+use super::coverage::CodeParts;
 use super::dice::Dice;
 use super::run::Run;
 use crate::chaos::liveness::Liveness;
@@ -74,6 +75,9 @@ pub struct CachedCluster<P: Liveness> {
     /// Whether any node has called `lead` so far.
     pub has_leaders: bool,
     pub work: u64,
+    /// The bits of the `parts` that have run.
+    pub ran: u64,
+    parts: CodeParts,
     /// The order in which requests take the [`VALUES`].
     order: [usize; VALUES.len()],
     settings: Settings,
@@ -99,6 +103,8 @@ impl<P: Liveness> CachedCluster<P> {
             has_leaders: false,
             order: std::array::from_fn(|index| index),
             work: 0,
+            ran: 0,
+            parts: CodeParts::of(scenario),
             settings: scenario.settings.clone(),
             starts: Vec::new(),
             sizes: P::test_sizes(&scenario.settings),
@@ -166,6 +172,7 @@ impl<P: Liveness> CachedCluster<P> {
         world.ledger().learned().iter().for_each(|decided| run.decided |= 1 << decided.node.number());
         run.leads = self.ledger(run.ledger).highest;
         run.failure = self.ledger(run.ledger).broken.map(TestFailure::Broken);
+        self.ran |= self.parts.bit("onStart");
         self.starts.push((run.clone(), config));
         run
     }
@@ -301,6 +308,9 @@ impl<P: Liveness> CachedCluster<P> {
         facts.extend(effects().filter_map(|effect| ClientFact::of(config, cause, effect)).map(LedgerFact::Client));
         let calls = u64::from(effects().map(P::work).sum::<u32>());
         self.work += if crash.is_some() { REPEAT_WORK * calls.max(1) } else { (CALL_WORK * calls).max(REPEAT_WORK) };
+        if !id.is_client() {
+            self.note_coverage(effects(), &after);
+        }
         let timer = |effect: &Effect<P>| match *effect {
             Effect::SetTimer { timer, .. } => Some((self.action_id(Action::Fire(id, timer)), Some(P::wait(timer)))),
             Effect::CancelTimer(timer) => Some((self.action_id(Action::Fire(id, timer)), None)),
@@ -328,6 +338,13 @@ impl<P: Liveness> CachedCluster<P> {
             facts: (!facts.is_empty()).then(|| self.facts.intern((id, facts))),
             host: self.host_id(size, id, after),
         }
+    }
+
+    fn note_coverage<'e>(&mut self, effects: impl Iterator<Item = &'e Effect<P>>, after: &NodeHost<P>) {
+        for (handler, kind) in effects.filter_map(P::called) {
+            self.ran |= self.parts.bit(handler) | kind.map_or(0, |kind| self.parts.bit(kind));
+        }
+        self.ran |= P::data(&after.disk).map_or(0, |disk| self.parts.bits_on_disk(disk.as_str(), self.ran));
     }
 
     fn host_id(&mut self, size: u8, id: NodeId, host: NodeHost<P>) -> HostId {

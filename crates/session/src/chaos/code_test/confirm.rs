@@ -9,7 +9,7 @@ use crate::chaos::captions::no_progress;
 use crate::chaos::liveness::Liveness;
 use crate::chaos::runner::{Runner, is_up};
 use crate::chaos::{ChaosFailure, Script, TimedFailure};
-use crate::scenario::{Expectation, MAX_ITEMS, Scenario, ScriptLine, Settings, Statement};
+use crate::scenario::{Expectation, MAX_ITEMS, MAX_TEXT_BYTES, Scenario, ScriptLine, Settings, Statement, format};
 use paxos_engine::node::{NodeId, Value};
 use paxos_engine::sim::{Command, Moment, RunLength, Simulation};
 use paxos_engine::world::{Property, Step};
@@ -48,7 +48,7 @@ pub fn confirm<P: Liveness>(run: &Run, cluster: &mut CachedCluster<P>) -> Option
             let (at, what) = ((moves == 0).then(Moment::default), Statement::Command(request(NodeId::FIRST)));
             scenario.body.insert(if moves == 0 { 0 } else { scenario.body.len() }, ScriptLine { at, what, line: 0 });
         }
-        return Some(TestFinding { failure, moves, scenario });
+        return Some(TestFinding { failure, moves, scenario }).filter(|finding| fits(&finding.scenario));
     }
     let (faults, (ending, _)) = (scenario.commands().cloned().collect::<Vec<_>>(), run.ending.as_ref()?);
     let request = cluster.has_requests.then(|| request(ending.asked));
@@ -70,8 +70,13 @@ pub fn confirm<P: Liveness>(run: &Run, cluster: &mut CachedCluster<P>) -> Option
             }
             Err(_) => return None,
         };
-        (scenario.body.len() <= MAX_ITEMS).then_some(TestFinding { failure, moves, scenario })
+        fits(&scenario).then_some(TestFinding { failure, moves, scenario })
     })
+}
+
+/// Whether the scenario can be read again.
+fn fits(scenario: &Scenario) -> bool {
+    scenario.body.len() <= MAX_ITEMS && format(scenario).len() <= MAX_TEXT_BYTES
 }
 
 /// Plays the faults, and returns the tick at which they end.

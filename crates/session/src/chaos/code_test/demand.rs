@@ -17,6 +17,7 @@ pub struct Demand {
     /// The requests, last first. There are two, because some code gets no further than one.
     requests: Vec<Value>,
     waited: u32,
+    patience: u32,
 }
 
 impl Demand {
@@ -29,7 +30,7 @@ impl Demand {
             parties.sort_by_key(|node| *node < ending.asked);
             requests = [1, 0].map(|offset| cluster.value(ending.requests + offset));
         }
-        cluster.keeps_log().then(|| Self { parties, requests: requests.into(), waited: 0 })
+        cluster.keeps_log().then(|| Self { parties, requests: requests.into(), waited: 0, patience: ending.patience })
     }
 
     /// Call this once per timeout. It continues with the request to make now, or ends with whether all were served.
@@ -42,7 +43,7 @@ impl Demand {
         };
         self.waited += 1;
         match self.parties[turn] {
-            _ if self.waited > REQUEST_TIMEOUTS => Break(false),
+            _ if self.waited > self.patience => Break(false),
             // A client retries by itself.
             client if client.is_client() => Continue((self.waited == 1).then_some((client, request))),
             server => {

@@ -15,6 +15,9 @@ use std::ops::ControlFlow::{Break, Continue};
 /// The number of timeouts within which the cluster must make progress.
 pub const PATIENCE_TIMEOUTS: u32 = 100;
 
+/// A leader may go back one entry at each heartbeat, and then send one entry at each.
+const TIMEOUTS_PER_MISSED_REQUEST: u32 = 3;
+
 #[derive(Clone)]
 pub struct Ending {
     pub down: Vec<NodeId>,
@@ -23,6 +26,8 @@ pub struct Ending {
     pub seed: u64,
     /// The number of requests before the run was shrunk. The values after those are new.
     pub requests: usize,
+    /// The timeouts that a request of a log or a store may take.
+    pub patience: u32,
 }
 
 impl Ending {
@@ -35,6 +40,7 @@ impl Ending {
             asked: dice.pick(if waiting.is_empty() { &up } else { &waiting }),
             seed: dice.bits(),
             requests: run.requests,
+            patience: REQUEST_TIMEOUTS,
         }
     }
 }
@@ -55,6 +61,15 @@ pub fn heal<P: Liveness>(run: &mut Run, cluster: &mut CachedCluster<P>, ending: 
         }
         clock.pass_timeout(run, cluster);
     }
+}
+
+/// Whether a stalled run makes progress if it gets more time for each request that a server may have missed.
+pub fn recovers_later<P: Liveness>(stalled: &Run, cluster: &mut CachedCluster<P>) -> bool {
+    let (ending, _) = stalled.ending.clone().expect("only a run with an ending stalls");
+    let mut run = Run::replay(stalled.size, stalled.needed_moves(), cluster);
+    let patience = ending.patience + TIMEOUTS_PER_MISSED_REQUEST * run.requests as u32;
+    heal(&mut run, cluster, Ending { patience, ..ending });
+    run.failure != Some(TestFailure::NoProgress)
 }
 
 /// Waits for one decision, or for a leader that lasts.

@@ -5,7 +5,7 @@
 //! `cluster` that has no clock and caches every step. Some runs end in `healing`, which checks progress. A failure is
 //! cut down by `shrink`, and counts only once `confirm` has played it as an ordinary scenario.
 //!
-//! A log or a store needs longer runs, which `explore` steers.
+//! A log or a store needs longer runs, which `explore` steers and `plan` shares out. `coverage` notes what never ran.
 //!
 //! Work is counted and not timed, so every machine tries the same runs. They form a sequence of independent batches,
 //! and the first `batch` that fails gives the result, however many threads play them. Slow code gets overtime for the
@@ -18,11 +18,13 @@ mod batch;
 mod clock;
 mod cluster;
 mod confirm;
+mod coverage;
 mod demand;
 mod dice;
 mod explore;
 mod healing;
 mod patience;
+mod plan;
 mod run;
 mod service;
 mod shrink;
@@ -30,14 +32,17 @@ mod spread;
 mod strategy;
 
 use self::batch::{AnyBatch, Batch};
+use self::coverage::CodeParts;
 use super::liveness::Liveness;
 use crate::scenario::Scenario;
 use paxos_engine::node::CodeTask;
 use paxos_engine::world::Property;
 use paxos_protocols::with_protocol;
 
-/// The work after which a test gives up, unless it lacks runs. A cached step costs 1, and a call of a handler 20.
-pub const TEST_WORK: u64 = 5_000_000;
+/// The most work after which a test gives up, unless it lacks runs. A cached step costs 1, and a call of a handler 20.
+pub const TEST_WORK: u64 = 7_500_000;
+/// Code that decides one value or elects a leader needs no long runs.
+const SINGLE_OUTCOME_WORK: u64 = 5_000_000;
 /// The seed of the page and of marking, and the default of the command line.
 pub const TEST_SEED: u64 = 1;
 
@@ -73,14 +78,17 @@ pub struct TestProgress {
     pub crowded: u64,
     /// The other runs that do not count, because the code served nothing after a crash or a change of leader.
     pub idle: u64,
-    /// The work so far, out of [`TEST_WORK`]. Shrinking and overtime may exceed it.
+    /// The work so far, out of [`NodeTest::planned_work`]. Shrinking and overtime may exceed it.
     pub work: u64,
+    /// A bit for each of the code's handlers and types of message that has run.
+    #[doc(hidden)]
+    pub ran: u64,
 }
 
 impl TestProgress {
     #[doc(hidden)]
     pub fn new(runs: u64, healed: u64, crowded: u64, idle: u64, work: u64) -> Self {
-        Self { runs, healed, crowded, idle, work }
+        Self { runs, healed, crowded, idle, work, ran: 0 }
     }
 
     fn plus(self, other: Self) -> Self {
@@ -90,6 +98,7 @@ impl TestProgress {
             crowded: self.crowded + other.crowded,
             idle: self.idle + other.idle,
             work: self.work + other.work,
+            ran: self.ran | other.ran,
         }
     }
 
@@ -148,8 +157,9 @@ impl NodeTest {
     pub fn advance(&mut self, work: u64) -> Option<TestVerdict> {
         let until = self.progress().work.saturating_add(work);
         while !self.is_over() {
-            // Callers expect a verdict for `TEST_WORK`, although the last batch ends a little later.
-            let is_all = work >= TEST_WORK || (until >= TEST_WORK && self.passed.work < TEST_WORK);
+            // Callers expect a verdict for the planned work, although the last batch ends a little later.
+            let planned = self.planned_work();
+            let is_all = work >= planned || (until >= planned && self.passed.work < planned);
             let left = if is_all { TEST_WORK } else { until.saturating_sub(self.progress().work) };
             match self.current.advance(left)? {
                 TestVerdict::FoundNothing => self.count_batch(self.current.progress()),
@@ -164,7 +174,7 @@ impl NodeTest {
     pub fn count_batch(&mut self, batch: TestProgress) {
         if !self.is_over() {
             (self.finished, self.passed) = (self.finished + 1, self.passed.plus(batch));
-            let next = new_batch(&self.scenario, self.seed, self.finished, self.passed.work >= TEST_WORK);
+            let next = new_batch(&self.scenario, self.seed, self.finished, self.passed.work >= self.planned_work());
             self.current = next.expect("the protocol has a test");
         }
     }
@@ -173,15 +183,25 @@ impl NodeTest {
         self.scenario.settings.task().is_some_and(CodeTask::keeps_log)
     }
 
+    /// Returns the work after which the test gives up, unless it lacks runs. It is at most [`TEST_WORK`].
+    pub fn planned_work(&self) -> u64 {
+        planned_test_work(&self.scenario)
+    }
+
+    /// Returns the handlers that the code defines, and the types of message that it names, if they have not run so far.
+    pub fn never_ran(&self) -> Vec<String> {
+        CodeParts::of(&self.scenario).except(self.progress().ran)
+    }
+
     /// Returns the most work, including overtime. A slow log fits few runs into a batch, so they share few steps.
     fn max_work(&self) -> u64 {
-        TEST_WORK * if self.keeps_log() { 10 } else { 4 }
+        SINGLE_OUTCOME_WORK * if self.keeps_log() { 15 } else { 4 }
     }
 
     /// Overtime goes on only while the runs come fast enough to suffice by [`Self::max_work`].
     fn is_over(&self) -> bool {
         let (runs, needed, work) = (self.passed.counted_runs(), self.needed_runs(), self.passed.work);
-        work >= TEST_WORK && (runs >= needed || runs * self.max_work() < needed * work)
+        work >= self.planned_work() && (runs >= needed || runs * self.max_work() < needed * work)
     }
 
     /// Returns the number of runs that must find nothing for the code to pass.
@@ -203,6 +223,10 @@ impl NodeTest {
     pub fn finish(&mut self) -> TestVerdict {
         self.advance(TEST_WORK).unwrap_or(TestVerdict::FoundNothing)
     }
+}
+
+pub fn planned_test_work(scenario: &Scenario) -> u64 {
+    if scenario.settings.task().is_some_and(CodeTask::keeps_log) { TEST_WORK } else { SINGLE_OUTCOME_WORK }
 }
 
 fn new_batch(scenario: &Scenario, seed: u64, index: u32, is_overtime: bool) -> Option<Box<dyn AnyBatch>> {

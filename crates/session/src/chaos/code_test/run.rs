@@ -64,6 +64,13 @@ impl Run {
         }
     }
 
+    /// Makes moves that are possible from the start.
+    pub fn replay<P: Liveness>(size: u8, moves: &[Move], cluster: &mut CachedCluster<P>) -> Self {
+        let mut run = cluster.start(size);
+        moves.iter().for_each(|a_move| _ = run.make(cluster, *a_move));
+        run
+    }
+
     pub fn host(&self, node: NodeId) -> HostId {
         self.hosts[node.host_index(self.size)]
     }

@@ -10,6 +10,7 @@ use paxos_engine::world::{Action, Envelope};
 use std::collections::BTreeMap;
 
 const MAX_PAIRED_MOVES: usize = 36;
+const LONG_RUN_MOVES: usize = 120;
 /// A reign seldom has more timeouts and requests than this.
 const MAX_SCENES_AT_ONCE: usize = 4;
 
@@ -25,6 +26,7 @@ pub fn shrink<P: Liveness>(run: Run, cluster: &mut CachedCluster<P>, work: u64) 
     if shrinker.cluster.keeps_log() {
         shrinker.attempt_without(|_| true);
         shrinker.keep_causes();
+        shrinker.remove_routine();
     }
     loop {
         let before = (shrinker.best.size, shrinker.moves().len());
@@ -93,6 +95,28 @@ impl<'a, P: Liveness> Shrinker<'a, P> {
         }
         kept.reverse();
         self.attempt(self.best.size, kept, self.ending());
+    }
+
+    /// Removes many requests in a row from a long run. Whatever follows them is new to the cache, so single moves would
+    /// use up all the work.
+    fn remove_routine(&mut self) {
+        let mut count = self.request_places().len() / 2;
+        while count > 0 && self.moves().len() > LONG_RUN_MOVES && !self.is_spent() {
+            let places = self.request_places();
+            let before = self.moves().len();
+            // The first and the last requests usually matter.
+            for first in [1, places.len().saturating_sub(count) / 2] {
+                if let Some(end) = places.get(first + count).filter(|_| self.moves().len() == before) {
+                    self.attempt_without(|index| (places[first]..*end).contains(&index));
+                }
+            }
+            count = if self.moves().len() == before { count / 2 } else { count };
+        }
+    }
+
+    fn request_places(&self) -> Vec<usize> {
+        let is_request = |index: &usize| matches!(self.cluster.action(self.moves()[*index].action), Action::Request(..));
+        (0..self.moves().len()).filter(is_request).collect()
     }
 
     /// Removes each move together with the deliveries that follow from it. Timeouts and requests go first.

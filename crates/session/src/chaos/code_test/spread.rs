@@ -2,7 +2,7 @@
 //!
 //! These only report the batches that pass. The test plays a failing batch again, and shrinks its run.
 
-use super::batch::log_batch_work;
+use super::plan::BatchPlan;
 use super::{NodeTest, TEST_WORK, TestProgress, TestVerdict, new_batch};
 use crate::scenario::Scenario;
 use std::ops::Range;
@@ -11,6 +11,10 @@ fn play(scenario: &Scenario, seed: u64, index: u32) -> Option<TestProgress> {
     // The batches of a log are the same in overtime.
     let mut batch = new_batch(scenario, seed, index, false)?;
     batch.passes().then(|| batch.progress())
+}
+
+fn log_batch_work(index: u32) -> u64 {
+    BatchPlan::new(index, true).work
 }
 
 impl NodeTest {

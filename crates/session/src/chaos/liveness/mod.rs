@@ -9,7 +9,7 @@ mod zookeeper;
 
 use super::ChaosFailure;
 use crate::scenario::{Expectation, ScenarioProtocol, Settings};
-use paxos_engine::node::{Data, NodeId};
+use paxos_engine::node::{Data, Effect, NodeId};
 use paxos_engine::world::World;
 
 /// The protocol-specific part of a chaos run. The defaults suit a log in which every client must get its answer.
@@ -49,6 +49,11 @@ pub(crate) trait Liveness: ScenarioProtocol {
 
     /// Returns the most active nodes. About half of all node faults target them.
     fn busy(world: &World<Self>, asked: &[NodeId]) -> Vec<NodeId>;
+
+    /// Returns the handler of a user's code that an effect reports as called, and the type of its message.
+    fn called(_effect: &Effect<Self>) -> Option<(&'static str, Option<&'static str>)> {
+        None
+    }
 
     /// Returns a disk as data, if it belongs to a user's code.
     fn data(_disk: &Self::Durable) -> Option<&Data> {

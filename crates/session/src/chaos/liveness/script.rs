@@ -4,9 +4,9 @@ use crate::chaos::ChaosFailure;
 use crate::chaos::liveness::Liveness;
 use crate::scenario::protocol::script::has_decided;
 use crate::scenario::{Expectation, Settings};
-use paxos_engine::node::{CodeTask, Data, NodeId, Protocol};
+use paxos_engine::node::{CodeTask, Data, Effect, NodeId, Protocol};
 use paxos_engine::world::World;
-use paxos_protocols::script::ScriptNode;
+use paxos_protocols::script::{Handler, Reason, ScriptNode};
 
 /// Two clients can wait for lost requests while a third goes on.
 const TEST_CLIENTS: u8 = 3;
@@ -40,6 +40,16 @@ impl Liveness for ScriptNode {
 
     fn busy(_world: &World<Self>, asked: &[NodeId]) -> Vec<NodeId> {
         asked.to_vec()
+    }
+
+    fn called(effect: &Effect<Self>) -> Option<(&'static str, Option<&'static str>)> {
+        let Effect::Explain(Reason::Called(call)) = effect else { return None };
+        Some(match &call.handler {
+            Handler::Start => ("onStart", None),
+            Handler::Request(_) => ("onRequest", None),
+            Handler::Message(_, message) => ("onMessage", Some(message.kind.as_str())),
+            Handler::Timer(_) => ("onTimer", None),
+        })
     }
 
     fn data(disk: &Data) -> Option<&Data> {

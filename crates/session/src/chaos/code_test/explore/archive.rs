@@ -58,7 +58,7 @@ impl Kept {
             Sign::PhaseAfterEcho | Sign::OutcomeAfterEcho => 150,
             Sign::Thin => 400,
         };
-        let length = 30 + u64::from(self.branch.notes.now) / size;
+        let length = 30 + u64::from(self.branch.notes.steps()) / size;
         (risk << 32) / (length * length * self.wear)
     }
 }
@@ -95,7 +95,7 @@ impl Archive {
 impl<P: Liveness> Explorer<'_, P> {
     /// Offers the state after a step to the archive.
     pub(super) fn remember(&mut self, step: &Step, age: Age) {
-        if self.at.notes.now >= MAX_STEPS_EACH * self.size() as u32 || self.at.notes.requests >= MAX_REQUESTS {
+        if self.at.notes.steps() >= MAX_STEPS_EACH * self.size() as u32 || self.at.notes.requests >= MAX_REQUESTS {
             return;
         }
         if step.is_outcome || step.saved.is_some() {

@@ -135,3 +135,53 @@ pub const LINK_BACKLOG: u32 = 20;
 pub const OLD_RETRY: u32 = 30;
 /// A try is undone, so that the run keeps its course. The archive has seen its state.
 pub const UNDO_ECHO: u32 = 70;
+
+// ----- Duels
+
+/// Another reign comes first. Without one, the steps up to the duel are cached.
+pub const EARLIER_REIGN_IN_DUEL: u32 = 15;
+/// The winner hears nothing, or stands again. Only a leader checks its quorum, so it has more ways to step down.
+pub const WINNER_ACTS_IN_DUEL: u32 = 65;
+/// In the election after a duel, a handler crashes before its second save.
+pub const CRASH_IN_NEXT_TERM: u32 = 70;
+
+// ----- Long runs
+
+/// A server lags almost from the start, which gives the longest lags. Otherwise it stops at any point.
+pub const EARLY_LAG: u32 = 50;
+/// The laggard is a deposed leader, so that its log ends with stale entries.
+pub const LAGGARD_HAS_LED: u32 = 40;
+/// The leader changes while the laggard is away, so that the entries that it lacks have two terms.
+pub const ELECTION_DURING_LAG: u32 = 40;
+/// The second client makes a request. It is mostly silent, so that only a snapshot remembers its last one.
+pub const RARE_CLIENT: u32 = 8;
+/// A long run starts from a rare behaviour, such as a chunk or a compaction, instead of a calm state.
+pub const LONG_BRANCH: u32 = 40;
+/// It then goes on as a short run does, with elections that contradict the last outcome.
+pub const SHORT_ENDING: u32 = 35;
+/// Several requests meet faults before the laggard returns, so that the others disagree on the last entries.
+pub const FAULTY_LOAD: u32 = 35;
+/// The laggard stands for election before it has caught up.
+pub const LAGGARD_STANDS: u32 = 15;
+/// Only the leader talks to the laggard, so that the laggard's answers must make the majority.
+pub const CATCH_UP_ALONE: u32 = 40;
+/// A round of catching up is interrupted, for example by another compaction.
+pub const INTERLUDE: u32 = 45;
+/// That happens while a message is under way that no calm run needs, such as a chunk.
+pub const STOP_AT_RARE_MESSAGE: u32 = 50;
+/// An interlude goes on to a compaction that is many requests away, which costs as much as several runs.
+pub const DISTANT_COMPACTION: u32 = 10;
+/// The next compaction comes with a burst of requests, and before the laggard returns.
+pub const BURST_AT_COMPACTION: u32 = 60;
+/// The voters restart, which ends their loyalty to the last leader for the price of one step.
+pub const RESTART_VOTERS: u32 = 60;
+/// The audited server restarts first, so that it must rebuild its state from its disk.
+pub const RESTART_BEFORE_AUDIT: u32 = 40;
+/// A server whose disk does not show the last write is audited, although it was never cut off.
+pub const AUDIT_SUSPECT: u32 = 70;
+/// The laggard is audited, because its state has come another way than the others'.
+pub const AUDIT_LAGGARD: u32 = 65;
+/// An old request of each client arrives again, which a snapshot without sessions would apply twice.
+pub const REPEAT_BEFORE_AUDIT: u32 = 50;
+/// Another server stays down after the faults, so that progress depends on the laggard.
+pub const NEED_LAGGARD: u32 = 85;

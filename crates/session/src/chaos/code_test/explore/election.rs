@@ -2,6 +2,7 @@
 
 use super::{Explorer, Goal, Reign};
 use super::chances;
+use super::duel::Contender;
 use crate::chaos::liveness::Liveness;
 use paxos_engine::node::NodeId;
 use paxos_engine::node::TimerPurpose::Election;
@@ -12,8 +13,13 @@ const ATTEMPTS: usize = 5;
 impl<P: Liveness> Explorer<'_, P> {
     /// An aimed election favours the servers that could contradict the last outcome.
     pub(super) fn elect(&mut self, is_aimed: bool) {
-        let (mix, last) = (self.at.mix, self.at.notes.leader);
         let voters = self.voters(is_aimed);
+        self.elect_by(voters, is_aimed);
+    }
+
+    /// The first of the voters is the candidate.
+    pub(super) fn elect_by(&mut self, voters: Vec<NodeId>, is_aimed: bool) {
+        let (mix, last) = (self.at.mix, self.at.notes.leader);
         let candidate = voters[0];
         self.begin(voters.clone());
         if self.dice.chance(chances::CUT_OFF_OLD_REIGN) {
@@ -116,11 +122,12 @@ impl<P: Liveness> Explorer<'_, P> {
             self.nominate(vec![voters[1], rival]);
         }
         self.at.notes.rival = Some(rival);
+        self.at.notes.contender = Some(Contender { node: rival, since: self.at.notes.reign.start });
         self.begin(voters);
         self.scene.goal = Goal::Leader;
     }
 
-    fn nominate(&mut self, group: Vec<NodeId>) {
+    pub(super) fn nominate(&mut self, group: Vec<NodeId>) {
         self.begin(group);
         self.scene.goal = Goal::Candidate;
         if !self.prod(self.scene.group[0], Election) {

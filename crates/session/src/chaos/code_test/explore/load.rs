@@ -61,7 +61,7 @@ impl<P: Liveness> Explorer<'_, P> {
         })
     }
 
-    fn ask_several(&mut self, count: usize, is_minority: bool) {
+    pub(super) fn ask_several(&mut self, count: usize, is_minority: bool) {
         let is_anywhere = !is_minority && self.dice.chance(if self.scene.group.len() == self.size() { chances::ASK_ANY_OF_ALL } else { chances::ASK_ANY_OF_SOME });
         let read = self.at.mix.read / if is_minority || count > 1 { 3 } else { 1 };
         for index in 0..count {
@@ -74,6 +74,15 @@ impl<P: Liveness> Explorer<'_, P> {
                 self.ask_again(server, read);
             }
         }
+    }
+
+    /// Gives the leader one request, which is a read with this chance, and lets the group work until it is served.
+    pub(super) fn serve_request(&mut self, mut group: Vec<NodeId>, read: u32) {
+        group.sort_by_key(|server| *server != self.leader());
+        self.begin(group);
+        self.ask(self.scene.group[0], read);
+        self.exchange();
+        self.follow_up(MAX_HEARTBEATS, true);
     }
 
     /// Sends heartbeats and repeats the request until it is served.

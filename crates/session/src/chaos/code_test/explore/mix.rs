@@ -24,6 +24,11 @@ macro_rules! settings {
 
         const USUAL: Theme = Theme { $($name: &$usual,)* };
 
+        impl Mix {
+            /// No faults at all.
+            pub const CALM: Self = Self { $($name: 0,)* slow: None };
+        }
+
         impl Theme {
             fn draw(&self, dice: &mut Dice) -> Mix {
                 Mix { $($name: draw_setting(self.$name, &$stray, dice),)* slow: None }
@@ -151,6 +156,20 @@ const LONG_REIGNS: Theme = Theme {
     late: &[60], sweep: &[100], restart: &[0, 90], amnesia: &[0, 0, 20], second_key: &[0, 0, 0, 40], ..USUAL
 };
 
+#[rustfmt::skip]
+const DUELS: Theme = Theme {
+    second_candidate: &[100], rival_returns: &[0], avoid: &[0, 95], hush: &[0], flush: &[90], ask_first: &[0],
+    restart: &[0], amnesia: &[0, 0, 30], unsaved: &[0, 0, 40], sweep: &[0], stale_answer: &[0], ..USUAL
+};
+
+/// The faults while a server catches up. Its scenes must not end at the first outcome.
+#[rustfmt::skip]
+const CATCHING_UP: Theme = Theme {
+    hush: &[0], in_turn: &[0], overtake: &[0, 0, 90], duplicate: &[0, 0, 150], hold: &[0, 0, 0, 20], burst: &[0, 80],
+    stale_answer: &[0, 0, 90], late: &[0, 60], sweep: &[0, 100], amnesia: &[0, 0, 0, 8], unsaved: &[0, 40],
+    restart: &[0, 0, 90], ..USUAL
+};
+
 fn draw_setting(themed: &[u32], stray: &[u32], dice: &mut Dice) -> u32 {
     let values = if dice.chance(STRAY_CHANCE) { stray } else { themed };
     dice.pick(values)
@@ -160,6 +179,14 @@ impl Mix {
     /// Makes the rival lead next, with voters that have not heard the last leader.
     pub fn with_rival_in_charge(self) -> Self {
         Self { rival_returns: 100, barren_reigns: 0, avoid: 95, same_voters: 95, in_turn: 100, ..self }
+    }
+
+    pub fn for_duel(dice: &mut Dice) -> Self {
+        DUELS.draw(dice)
+    }
+
+    pub fn for_catching_up(dice: &mut Dice) -> Self {
+        CATCHING_UP.draw(dice)
     }
 
     pub fn draw(size: u8, types: &[MessageType], dice: &mut Dice) -> Self {

@@ -7,15 +7,19 @@
 //! - The `archive` keeps a state for each kind of behaviour. Most runs branch from a rare or a risky one.
 //! - `echoes` delivers old messages, and learns which kinds have an effect.
 //!
+//! A `duel` has two candidates for one term, and a `long` run reaches the code behind a threshold.
+//!
 //! `steps` makes the moves, `disks` compares what the servers have stored, and `waiting` gives slow code its time.
 //! `chances` has the fixed probabilities.
 
 mod archive;
 mod chances;
 mod disks;
+mod duel;
 mod echoes;
 mod election;
 mod load;
+mod long;
 mod mix;
 mod network;
 mod reads;
@@ -24,11 +28,15 @@ mod waiting;
 
 use self::archive::{Archive, Sign};
 use self::disks::Disks;
+use self::duel::Contender;
 use self::echoes::{Age, EchoStats, Letter};
+use self::long::{History, Trunks};
 use self::mix::Mix;
 use self::waiting::Pace;
 use super::cluster::CachedCluster;
 use super::dice::Dice;
+use super::healing::Ending;
+use super::plan::Method;
 use super::run::Run;
 use crate::chaos::liveness::Liveness;
 use paxos_engine::node::{NodeId, Value};
@@ -53,6 +61,7 @@ pub struct Knowledge {
     disks: Disks,
     echoes: EchoStats,
     pace: Pace,
+    trunks: Trunks,
     /// The types that servers send each other.
     types: Vec<MessageType>,
     /// The types that a server has sent to several others at once.
@@ -75,6 +84,10 @@ struct Branch {
 struct Notes {
     /// The number of the servers' steps.
     now: u32,
+    /// The part of those steps that only made the run long.
+    routine_steps: u32,
+    history: History,
+    contender: Option<Contender>,
     /// The number of requests that a server has acted on.
     requests: u32,
     servers: [ServerNotes; 5],
@@ -93,6 +106,12 @@ struct Notes {
     /// The server at which most reads arrive, and the mail of the first one that it has answered.
     reader: Option<NodeId>,
     first_read: Range<usize>,
+}
+
+impl Notes {
+    fn steps(&self) -> u32 {
+        self.now - self.routine_steps
+    }
 }
 
 #[derive(Clone, Copy, Default)]
@@ -145,6 +164,7 @@ struct Scene {
     is_over: bool,
     /// Whether messages within the group may be held back too.
     is_lossy: bool,
+    stops_at_rare_message: bool,
     lag: Option<Lag>,
     /// The types and receivers of the messages that have had their chance of a stale answer.
     echoed: Vec<(MessageType, NodeId)>,
@@ -157,6 +177,13 @@ struct Scene {
     is_won: bool,
 }
 
+/// Who makes the next request of a store, and for which key.
+#[derive(Clone, Copy)]
+struct Order {
+    client: NodeId,
+    key: char,
+}
+
 struct Explorer<'a, P: Liveness> {
     cluster: &'a mut CachedCluster<P>,
     dice: &'a mut Dice,
@@ -165,24 +192,52 @@ struct Explorer<'a, P: Liveness> {
     scene: Scene,
     /// Whether the run is in its last reign, which has few faults, so that earlier damage comes to light.
     is_ending: bool,
+    order: Option<Order>,
 }
 
 /// Plays one run with this number of servers.
 pub fn play<P: Liveness>(size: u8, cluster: &mut CachedCluster<P>, dice: &mut Dice, known: &mut Knowledge) -> Run {
-    known.archive.begin_run();
     let mix = Mix::draw(size, &known.types, dice);
     let picked = dice.chance(chances::BRANCH).then(|| known.archive.pick(size, dice)).flatten();
-    let (at, sign) = picked.unzip();
-    let at = at.unwrap_or_else(|| Branch { run: cluster.start(size), mix, mail: Vec::new(), notes: Notes::default() });
-    let mut explorer = Explorer { cluster, dice, known, at, scene: Scene::default(), is_ending: false };
-    match sign {
-        Some(sign) => explorer.branch_off(sign, mix),
+    let mut explorer = Explorer::new(size, mix, cluster, dice, known);
+    match picked {
+        Some((branch, sign)) => {
+            explorer.at = branch;
+            explorer.branch_off(sign, mix);
+        }
         None => explorer.play_reigns(ELECTIONS),
     }
     explorer.at.run
 }
 
-impl<P: Liveness> Explorer<'_, P> {
+/// Plays one run that aims at a kind of bug. If it `will_heal`, it stops early, and returns how its faults end.
+pub fn play_aimed<P: Liveness>(
+    method: Method,
+    will_heal: bool,
+    cluster: &mut CachedCluster<P>,
+    dice: &mut Dice,
+    known: &mut Knowledge,
+) -> (Run, Option<Ending>) {
+    let (Method::Long(size, _) | Method::Duels(size)) = method else { unreachable!("{method:?} has no aim") };
+    let mut explorer = Explorer::new(size, Mix::CALM, cluster, dice, known);
+    let ending = match method {
+        Method::Long(_, requests) => explorer.play_long(requests, will_heal),
+        _ if will_heal => Some(explorer.play_lost_campaign()),
+        _ => {
+            explorer.play_duel();
+            None
+        }
+    };
+    (explorer.at.run, ending)
+}
+
+impl<'a, P: Liveness> Explorer<'a, P> {
+    fn new(size: u8, mix: Mix, cluster: &'a mut CachedCluster<P>, dice: &'a mut Dice, known: &'a mut Knowledge) -> Self {
+        known.archive.begin_run();
+        let at = Branch { run: cluster.start(size), mix, mail: Vec::new(), notes: Notes::default() };
+        Self { cluster, dice, known, at, scene: Scene::default(), is_ending: false, order: None }
+    }
+
     fn branch_off(&mut self, sign: Sign, new: Mix) {
         let barren_reigns = self.at.mix.barren_reigns.min(self.dice.chance(chances::KEEP_BARREN_REIGN).into());
         self.at.mix = if self.dice.chance(chances::KEEP_MIX) { Mix { barren_reigns, ..self.at.mix } } else { new };

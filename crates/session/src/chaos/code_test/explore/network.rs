@@ -71,6 +71,7 @@ impl<P: Liveness> Explorer<'_, P> {
                 self.deliver(letter);
             }
             self.scene.is_over |= self.at.notes.now > self.scene.deadline;
+            self.scene.is_over |= self.scene.stops_at_rare_message && self.should_stop_at_rare_message();
         }
     }
 

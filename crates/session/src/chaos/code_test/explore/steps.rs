@@ -5,7 +5,7 @@ use super::super::dice::Dice;
 use super::super::run::Move;
 use super::disks::Difference;
 use super::echoes::Age;
-use super::{Explorer, Goal, MAX_REQUESTS};
+use super::{Explorer, Goal, MAX_REQUESTS, Order};
 use super::chances;
 use crate::chaos::liveness::Liveness;
 use crate::scenario::MAX_CRASH_AFTER;
@@ -71,6 +71,8 @@ impl<P: Liveness> Explorer<'_, P> {
         if step.is_outcome {
             (self.at.notes.servers[node.index()].echo, self.at.notes.reign.has_served) = (None, true);
         }
+        let has_restarted = crash_after > 0 || matches!(self.cluster.action(action), Action::Restart(_));
+        self.probe_contender(&step, has_restarted);
         Some(step)
     }
 
@@ -271,6 +273,7 @@ impl<P: Liveness> Explorer<'_, P> {
         let retries = idle.is_empty() || (!waiting.is_empty() && read < 100 && self.dice.chance(self.at.mix.retry));
         let client = match self.scene.client.filter(|client| waiting.contains(client)) {
             Some(client) => client,
+            None if let Some(Order { client, .. }) = self.order.filter(|it| idle.contains(&it.client)) => client,
             None if retries => self.dice.pick(&waiting),
             None if self.dice.chance(chances::SAME_CLIENT) => idle[if read == 100 { idle.len() - 1 } else { 0 }],
             None => self.dice.pick(&idle),
@@ -278,6 +281,7 @@ impl<P: Liveness> Explorer<'_, P> {
         self.scene.client = Some(client);
         if idle.contains(&client) {
             let (count, key) = (self.at.run.requests, if self.dice.chance(self.at.mix.second_key) { 'y' } else { 'x' });
+            let key = self.order.map_or(key, |order| order.key);
             let is_read = self.dice.chance(if count == 0 && read < 100 { read / 4 } else { read });
             self.at.notes.writes[usize::from(client.number() - 1)] =
                 (!is_read).then(|| self.cluster.stored_value(count));

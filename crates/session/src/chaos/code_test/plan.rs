@@ -1,0 +1,87 @@
+//! Which batch of a log or a store does what.
+
+/// The work of a batch. The first ones are small, so that a plain bug shows soon. A large one learns more, but it is
+/// played twice if it fails on another thread.
+pub const SMALL_BATCH_WORK: u64 = 40_000;
+pub const LARGE_BATCH_WORK: u64 = 100_000;
+/// The number of servers in each small batch of short runs. Of the large ones, every third has five.
+const SMALL_BATCHES: [u8; 12] = [3, 3, 5, 3, 3, 4, 3, 5, 3, 4, 3, 4];
+/// The servers and the requests of each batch of long runs. Most thresholds are low, and shorter runs are cheaper.
+const LONG_BATCHES: [(u8, usize); 6] = [(3, 45), (3, 45), (3, 130), (3, 45), (5, 45), (3, 70)];
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Kind {
+    Short,
+    Long,
+    Duels,
+}
+
+use Kind::{Duels, Long, Short};
+
+const OPENING: [Kind; 14] =
+    [Short, Short, Short, Short, Short, Short, Long, Short, Short, Short, Short, Short, Short, Duels];
+const CYCLE: [Kind; 11] = [Long, Short, Short, Duels, Short, Long, Short, Short, Long, Short, Short];
+
+/// How a batch plays its runs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Method {
+    BareMajorities,
+    Partitions,
+    /// Short runs with this number of servers.
+    Explore(u8),
+    /// Runs with this number of servers, and up to about this number of requests.
+    Long(u8, usize),
+    /// Short runs in which two of this number of servers stand for one term.
+    Duels(u8),
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct BatchPlan {
+    pub method: Method,
+    pub work: u64,
+    /// Selects the dice. Each kind counts its own batches, so that more of one kind leave the other runs as they are.
+    pub stream: u64,
+}
+
+impl BatchPlan {
+    pub fn new(index: u32, is_store: bool) -> Self {
+        let kinds = || OPENING.iter().chain(CYCLE.iter().cycle());
+        let kind = *kinds().nth(index as usize).expect("the cycle never ends");
+        let number = kinds().take(index as usize).filter(|earlier| **earlier == kind).count();
+        let (method, work) = match kind {
+            Short if number < SMALL_BATCHES.len() => (short_method(number, is_store), SMALL_BATCH_WORK),
+            Short => (short_method(number, is_store), LARGE_BATCH_WORK),
+            Long => {
+                let (size, requests) = LONG_BATCHES[number % LONG_BATCHES.len()];
+                (Method::Long(size, requests), LARGE_BATCH_WORK)
+            }
+            Duels => (Method::Duels(3), LARGE_BATCH_WORK / 2),
+        };
+        Self { method, work, stream: (kind as u64) << 32 | number as u64 }
+    }
+}
+
+fn short_method(number: usize, is_store: bool) -> Method {
+    match number {
+        // Partitions drive even code that the search does not understand.
+        _ if number % 21 == 8 => Method::Partitions,
+        // A log may be a row of independent decisions.
+        _ if number % 9 == 3 && !is_store => Method::BareMajorities,
+        _ => Method::Explore(*SMALL_BATCHES.get(number).unwrap_or(&[3, 5, 3][number % 3])),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::TEST_WORK;
+    use super::*;
+    use std::collections::BTreeSet;
+
+    #[test]
+    fn a_test_has_runs_of_a_hundred_requests_and_no_two_batches_alike() {
+        let count = (TEST_WORK / LARGE_BATCH_WORK) as u32;
+        let played: Vec<_> = (0..count).map(|index| BatchPlan::new(index, true)).collect();
+        assert!(played.iter().filter(|plan| matches!(plan.method, Method::Long(_, 100..))).count() >= 2);
+        assert_eq!(played.iter().map(|plan| plan.stream).collect::<BTreeSet<_>>().len(), played.len());
+    }
+}
