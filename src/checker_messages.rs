@@ -91,7 +91,7 @@ messages! {
         Test { text: String },
         /// [`JobProgress`] and `JobResult<PlanResult>`.
         Plan { text: String },
-        /// [`JobProgress`] and `JobResult<CodeVerdict>`. `lang` is a language tag.
+        /// [`JobProgress`] and `JobResult<CodeVerdict>`. `lang` is a language tag, and commas separate the seeds.
         Mark { text: String, lang: String, seed: String },
     }
 
@@ -240,6 +240,9 @@ messages! {
         pub failure: Option<String>,
         pub moves: Option<usize>,
         pub text: Option<String>,
+        /// The handlers and the types of message that never ran, if the code passes.
+        #[serde(default, rename = "neverRan", skip_serializing_if = "Vec::is_empty")]
+        pub never_ran: Vec<String>,
     }
 
     #[serde(rename_all = "kebab-case")]

@@ -38,8 +38,8 @@ pub fn assert_passes(name: &str, scenario: &Scenario, seed: u64, work: u64) {
     assert!(matches!(test.advance(work), None | Some(TestVerdict::FoundNothing)), "{name}");
     let progress = test.progress();
     // Few of a test's first runs count, so a part of it is judged by all its runs.
-    let runs = if work < TEST_WORK { progress.runs - progress.crowded } else { progress.counted_runs() };
-    assert!(runs * TEST_WORK >= test.needed_runs() * progress.work, "{name}: {progress:?}");
+    let runs = if work < test.planned_work() { progress.runs - progress.crowded } else { progress.counted_runs() };
+    assert!(runs * test.planned_work() >= test.needed_runs() * progress.work, "{name}: {progress:?}");
 }
 
 fn with_code(mut scenario: Scenario, code: &str) -> Scenario {

@@ -2,15 +2,16 @@
 //! A faulty script that Test passes with its usual seed has the verdict `escapes`.
 
 use crate::common::long::{is_long, usual_or_long};
-use crate::common::program::{EXPECTATION_FAILED, file, one_object, run_cli_with};
+use crate::common::program::{EXPECTATION_FAILED, SUCCESS, file, one_object, run_cli_with};
 use crate::common::scripts::read;
 use crate::scripts::{assert_link_replays, assert_passes, played, tested};
-use paxos_playground::chaos::{TEST_SEED, TEST_WORK, TestFailure};
+use paxos_playground::chaos::{NodeTest, TEST_SEED, TEST_WORK, TestFailure};
 use paxos_playground::engine::world::Violation;
 use paxos_playground::i18n::Lang;
 use paxos_playground::i18n::code::{code_violation_text, stall_text};
-use paxos_playground::scenario::{Scenario, format, parse};
-use paxos_playground::session::{LinkOptions, Session, TestEvidence};
+use paxos_playground::scenario::{Scenario, ScenarioProtocol, format, parse};
+use paxos_playground::session::{LinkOptions, Misstep, ReasonView, Session, TestEvidence};
+use paxos_protocols::script::{Reason, ScriptNode, call};
 
 /// One script for each theme of the search, and for each kind of progress.
 const QUICK: [&str; 7] = [
@@ -22,6 +23,9 @@ const QUICK: [&str; 7] = [
     "store-deposed-read.js",
     "own-slot.js",
 ];
+
+/// The number of bugs that *Test* finds with its usual seed.
+const FOUND: usize = 114;
 
 /// Every server keeps a store of its own.
 const UNREPLICATED: &str = "function onRequest(node, text, request) {
@@ -64,20 +68,88 @@ fn assert_holds(lines: &str, code: &str) -> Session {
 fn every_faulty_script_fails_in_a_run_that_its_link_replays() {
     let mut faulty = expected("fails");
     faulty.retain(|(name, ..)| is_long() || QUICK.contains(&name.as_str()));
-    assert_eq!(faulty.len(), usual_or_long(QUICK.len(), 114));
+    assert_eq!(faulty.len(), usual_or_long(QUICK.len(), FOUND));
+    let (count, mut shown) = (faulty.len(), 0);
     for (name, scenario, only_stalls) in faulty {
         let finding = tested(&scenario, TEST_SEED, TEST_WORK).expect(&name);
         assert!(!only_stalls || finding.failure == TestFailure::NoProgress, "{name}: {:?}", finding.failure);
         assert!(name != "raft-figure-8.js" || finding.moves <= 40, "{} moves", finding.moves);
         assert!(!format(&finding.scenario).contains("expect contract"), "{name} is refused");
+        shown += usize::from(shows_faulty_handler(&name, &finding.scenario));
         assert_link_replays(&name, finding);
     }
+    println!("{shown} of {count} explanations show a faulty handler");
+    assert!(!is_long() || 3 * shown >= 2 * count, "{shown} of {count}");
+}
+
+/// A handler is faulty if one of its calls in the run does something else with the code that the script is an edit of.
+fn shows_faulty_handler(name: &str, failure: &Scenario) -> bool {
+    let edits = std::fs::read_to_string(format!("{}/tests/scripts/lab/{name}.edits", env!("CARGO_MANIFEST_DIR")));
+    let base = edits.ok().and_then(|edits| edits.lines().find_map(|line| line.strip_prefix("include ")).map(code));
+    let Some((base, misstep)) = base.zip(Misstep::of(failure)) else { return false };
+    let mut correct = failure.settings.clone();
+    correct.set_code(&base).expect("code that fits");
+    let run = played(&format(failure));
+    let call_of = |reason: &ReasonView| match reason {
+        ReasonView::Script(Reason::Called(call)) => Some(call.clone()),
+        _ => None,
+    };
+    let calls: Vec<_> =
+        run.history().events().flat_map(|event| Vec::from_iter(event.reasons.iter().filter_map(call_of))).collect();
+    let [faulty, mended] = [&failure.settings, &correct].map(ScriptNode::config).map(|config| {
+        let effects = |it: call::Answer| (Vec::from_iter(it.deeds.into_iter().map(|(_, deed)| deed)), it.memory);
+        calls.iter().map(|it| call::traced(&config, it).map(effects)).collect::<Vec<_>>()
+    });
+    let is_shown = |name: String| misstep.story.iter().chain([&misstep]).any(|it| it.handler.as_ref() == Some(&name));
+    (0..calls.len()).any(|index| faulty[index] != mended[index] && is_shown(calls[index].handler.title()))
+}
+
+#[test]
+#[ignore = "tests three scripts with ten seeds: ./dev test long"]
+fn long_the_bugs_in_snapshots_fail_with_nine_of_ten_seeds() {
+    for name in ["snap-20-empty-snapshot.js", "snap-mismatch-clears-vote.js", "snap-two-saves.js"] {
+        let scenario = scenario("store", &code(name));
+        let found = (1..=10).filter(|seed| tested(&scenario, *seed, TEST_WORK).is_some()).count();
+        assert!(found >= 9, "{name}: {found}");
+    }
+}
+
+#[test]
+fn a_long_run_reaches_a_threshold_and_shrinks_to_it() {
+    let finding = tested(&scenario("store", &code("snap-20-empty-snapshot.js")), TEST_SEED, TEST_WORK).expect("a run");
+    let requests = finding.scenario.requests().len();
+    assert!((18..=30).contains(&requests), "{requests} requests");
+}
+
+#[test]
+fn an_explanation_names_the_crash_and_the_vote_and_mended_code_replays_the_run() {
+    for (name, sentence, source) in [
+        ("snap-two-saves.js", "before it saves “snapshot”", "node.save({ snapshot });"),
+        ("snap-mismatch-clears-vote.js", "gives up its vote", "function onMessage(node, from, msg) {"),
+    ] {
+        let finding = tested(&scenario("store", &code(name)), TEST_SEED, TEST_WORK).expect(name);
+        let misstep = Misstep::of(&finding.scenario).expect(name);
+        assert!(misstep.words.en.contains(sentence) && misstep.source.as_deref() == Some(source), "{misstep:?}");
+        let replay = |script: &str| {
+            let file = file(script, code(script));
+            run_cli_with(&["run", "-", "--code", &file], format(&finding.scenario).as_bytes())
+        };
+        assert_eq!([name, "snap.js"].map(|it| replay(it).status), [EXPECTATION_FAILED, SUCCESS].map(Some), "{name}");
+    }
+}
+
+#[test]
+fn a_test_names_what_never_ran() {
+    let extra = "function unused(node, message) { if (message.type === 'Hello') node.send(1, { type: 'Welcome' }); }";
+    let mut test = NodeTest::new(&scenario("store", &(code("snap.js") + extra)), TEST_SEED).expect("a test");
+    assert_eq!(test.advance(TEST_WORK / 20), None);
+    assert_eq!(test.never_ran(), ["Hello", "Welcome"]);
 }
 
 #[test]
 fn no_correct_script_fails() {
     let correct = expected("passes");
-    assert_eq!(correct.len(), 15);
+    assert_eq!(correct.len(), 19);
     for (seed, (name, scenario, _)) in (1..).zip(correct) {
         assert_passes(&name, &scenario, seed, usual_or_long(TEST_WORK / 100, TEST_WORK));
     }
@@ -177,4 +249,6 @@ fn marking_takes_the_task_and_the_seed_from_the_teacher() {
         report["marks"][0]["note"].clone()
     });
     assert!(notes.iter().any(|note| *note != notes[0]), "{notes:?}");
+    let both = one_object(&run_cli_with(&["mark", &task, "-", "--json", "--seed", "3,1"], list.as_bytes()).stdout);
+    assert_eq!(both["marks"][0]["note"], format!("With seed 3: {}", notes[2].as_str().expect("a note")));
 }

@@ -1,6 +1,6 @@
 //! Measures the checker's speed relative to stateright and TLC, on one thread and on every core, and its memory use.
 //!
-//! `cargo bench --bench checker [stateright|tlc|memory]` runs the native benchmarks, or one of them.
+//! `cargo bench --bench checker [stateright|tlc|memory|searches]` runs the native benchmarks, or one of them.
 //! `./dev bench` also fetches TLC and measures in a browser.
 //!
 //! Our checker and stateright run several times. The report shows the best and worst time of each, and two ratios: best
@@ -10,6 +10,7 @@
 #[path = "../../crates/session/tests/adapter.rs"]
 mod adapter;
 mod memory;
+mod searches;
 mod synod;
 mod tlc;
 
@@ -22,7 +23,12 @@ const TURNS: usize = 3;
 
 fn main() {
     let wanted = std::env::args().skip(1).find(|argument| !argument.starts_with('-'));
-    let parts: [(&str, fn()); 3] = [("stateright", synod::compare), ("tlc", tlc::compare), ("memory", memory::report)];
+    let parts: [(&str, fn()); 4] = [
+        ("stateright", synod::compare),
+        ("tlc", tlc::compare),
+        ("memory", memory::report),
+        ("searches", searches::report),
+    ];
     for (_, run) in parts.iter().filter(|(name, _)| wanted.as_deref().is_none_or(|wanted| wanted == *name)) {
         run();
     }

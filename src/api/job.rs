@@ -41,11 +41,11 @@ impl Job {
     /// # Errors
     /// Throws if the scenario is invalid or its protocol keeps a log.
     pub fn mark(text: &str, lang: &str) -> Result<Job, JsValue> {
-        Self::mark_with_seed(text, lang, TEST_SEED)
+        Self::mark_with_seeds(text, lang, &[TEST_SEED])
     }
 
-    pub(super) fn mark_with_seed(text: &str, lang: &str, seed: u64) -> Result<Job, JsValue> {
-        let test = CodeTest::new(&parse(text).map_err(error)?, seed, Lang::from_tag(lang).unwrap_or_default());
+    pub(super) fn mark_with_seeds(text: &str, lang: &str, seeds: &[u64]) -> Result<Job, JsValue> {
+        let test = CodeTest::new(&parse(text).map_err(error)?, seeds, Lang::from_tag(lang).unwrap_or_default());
         Ok(Self(JobState::Mark(test.map(Box::new).ok_or_else(|| error("this protocol has no test"))?)))
     }
 

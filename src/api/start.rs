@@ -2,6 +2,7 @@
 
 use super::{Chaos, Check, GoalCheck, Job, Test, error, needs_runtime, to_js};
 use crate::checker_messages::CheckerJob;
+use paxos_presentation::course::mark::read_seeds;
 use serde_wasm_bindgen::from_value;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -22,7 +23,8 @@ pub fn start_job(job: JsValue) -> Result<JsValue, JsValue> {
         CheckerJob::Test { text } => Test::new(&text)?.into(),
         CheckerJob::Plan { text } => Job::plan(&text)?.into(),
         CheckerJob::Mark { text, lang, seed } => {
-            Job::mark_with_seed(&text, &lang, seed.parse().map_err(error)?)?.into()
+            Job::mark_with_seeds(&text, &lang, &read_seeds(&seed).ok_or_else(|| error("the seeds are invalid"))?)?
+                .into()
         }
     })
 }

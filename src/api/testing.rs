@@ -18,8 +18,8 @@ pub struct Test {
 #[derive(Serialize, Deserialize)]
 struct PassedObject {
     runs: usize,
-    /// The runs, healed runs, crowded runs, idle runs and work of each batch.
-    counters: Vec<[u64; 5]>,
+    /// The runs, healed runs, crowded runs, idle runs, work and coverage of each batch.
+    counters: Vec<[u64; 6]>,
 }
 
 #[wasm_bindgen]
@@ -60,7 +60,7 @@ impl Test {
     #[wasm_bindgen(js_name = playBatch)]
     pub fn play_batch(&self, start: u32, count: u32) -> Result<JsValue, JsValue> {
         let passed = (start..start + count).map_while(|index| self.test.play_batch(index));
-        let counters: Vec<_> = passed.map(|it| [it.runs, it.healed, it.crowded, it.idle, it.work]).collect();
+        let counters: Vec<_> = passed.map(|it| [it.runs, it.healed, it.crowded, it.idle, it.work, it.ran]).collect();
         to_js(&PassedObject { runs: counters.len(), counters })
     }
 
@@ -70,8 +70,10 @@ impl Test {
     /// Throws if the value is no such result.
     pub fn merge(&mut self, passed: JsValue) -> Result<(), JsValue> {
         let PassedObject { counters, .. } = serde_wasm_bindgen::from_value(passed)?;
-        for [runs, healed, crowded, idle, work] in counters {
-            self.test.count_batch(TestProgress::new(runs, healed, crowded, idle, work));
+        for [runs, healed, crowded, idle, work, ran] in counters {
+            let mut batch = TestProgress::new(runs, healed, crowded, idle, work);
+            batch.ran = ran;
+            self.test.count_batch(batch);
         }
         Ok(())
     }
@@ -98,6 +100,7 @@ impl Test {
         };
         let TestProgress { runs, healed, crowded, idle, work, .. } = self.test.progress();
         to_js(&TestStatus {
+            never_ran: if verdict == TestEnd::Passes { self.test.never_ran() } else { Vec::new() },
             verdict,
             runs,
             healed,

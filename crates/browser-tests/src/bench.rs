@@ -7,6 +7,7 @@ use crate::search::{self, SearchRequest};
 use crate::server::Site;
 use anyhow::{Result, ensure};
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 const USAGE: &str = "\
 e2e bench [options]     measures the states per second of the page's checker in Chromium
@@ -14,6 +15,9 @@ e2e bench [options]     measures the states per second of the page's checker in 
   --stateright N       stateright's native states per second on the same cluster; prints the ratio
   --states N           the expected number of states
   --turns N            the number of measurements (3)
+  --native S,S         the native processor seconds for Raft and Synod; prints the tab's share of that speed
+  --searches           measures only the searches of Raft and Synod, and the memory at a limit
+  --megabytes N        that limit (340, a phone's)
   --largest            measures the largest clusters that a tab can search completely (slow)
   --only TEXT          with --largest: only clusters whose name contains TEXT
   --chaos              measures chaos on one worker and on two
@@ -28,6 +32,14 @@ const COMPARED: &str = include_str!("../../../benches/checker/synod.paxos");
 const LARGEST: [(u8, u8, u8); 8] =
     [(2, 1, 1), (3, 1, 0), (2, 2, 0), (3, 1, 1), (3, 1, 2), (2, 2, 1), (3, 1, 3), (2, 2, 2)];
 
+const SEARCHES: [(&str, &str); 2] = [
+    ("Raft", include_str!("../../../benches/checker/raft-one-request.paxos")),
+    ("Synod", include_str!("../../../benches/checker/synod-three-proposers.paxos")),
+];
+const TOO_LARGE: &str = include_str!("../../../benches/checker/large-search.paxos");
+/// The page loads its other parts meanwhile, and the browser frees an ended worker.
+const SETTLING_TIME: Duration = Duration::from_secs(8);
+
 const CHAOS_SEEDS: u32 = 40_000;
 
 /// `e2e bench`.
@@ -40,6 +52,10 @@ pub async fn run(mut options: Options) -> Result<()> {
     let theirs: f64 = options.parsed("--stateright", 0.0)?;
     let states: f64 = options.parsed("--states", 0.0)?;
     let turns: usize = options.parsed("--turns", 3)?;
+    let native = options.value("--native")?.unwrap_or_default();
+    let native: Vec<f64> = native.split(',').filter_map(|seconds| seconds.parse().ok()).collect();
+    let megabytes: u32 = options.parsed("--megabytes", 340)?;
+    let only_searches = options.flag("--searches");
     let largest = options.flag("--largest");
     let chaos = options.flag("--chaos");
     let only = options.value("--only")?.unwrap_or_default();
@@ -52,8 +68,46 @@ pub async fn run(mut options: Options) -> Result<()> {
     } else if chaos {
         measure_chaos(&browsers, &site, turns).await
     } else {
-        measure_speed(&browsers, &site, turns, states, theirs).await
+        if !only_searches {
+            measure_speed(&browsers, &site, turns, states, theirs).await?;
+        }
+        measure_searches(&browsers, &site, &native).await?;
+        measure_memory(&browsers, &site, megabytes).await
     }
+}
+
+/// Measures the whole tab, so each time includes the start of a worker.
+async fn measure_searches(browsers: &Browsers, site: &Site, native: &[f64]) -> Result<()> {
+    println!("Searches with all reductions, in Chromium");
+    let page = open(browsers, site).await?;
+    for (index, (name, text)) in SEARCHES.into_iter().enumerate() {
+        let asked = SearchRequest { text: text.to_owned(), plain: false };
+        let [before, _] = page.browser.processor_seconds();
+        let found = search::run(&page, &asked).await?;
+        let seconds = page.browser.processor_seconds()[0] - before;
+        ensure!(found.verdict.starts_with("holds"), "the checker says {}", found.verdict);
+        let share = native.get(index).map(|native| format!("; {:.2} of the native speed", native / seconds));
+        println!("  {name}: {seconds:.2} processor seconds for {} states{}", found.distinct, share.unwrap_or_default());
+    }
+    page.browser.close().await;
+    Ok(())
+}
+
+/// Searches a cluster that is too large for the limit, and compares the tab's memory before, at the peak and after.
+async fn measure_memory(browsers: &Browsers, site: &Site, limit: u32) -> Result<()> {
+    let page = open(browsers, site).await?;
+    let megabytes = |bytes: u64| bytes as f64 / f64::from(1 << 20);
+    tokio::time::sleep(SETTLING_TIME).await;
+    let before = megabytes(page.browser.present_tab_bytes()?);
+    let found = search::run_within(&page, &SearchRequest { text: TOO_LARGE.to_owned(), plain: false }, limit).await?;
+    tokio::time::sleep(SETTLING_TIME).await;
+    let growth = megabytes(page.browser.tab_bytes()?) - before;
+    let after = megabytes(page.browser.present_tab_bytes()?);
+    println!("A search of {} states, up to a limit of {limit} MB: {}", found.distinct, found.verdict);
+    println!("  the tab grows by {growth:.0} MB, {:.2} times the limit", growth / f64::from(limit));
+    println!("  afterwards it has {after:.0} MB, {:.2} times its earlier memory", after / before);
+    page.browser.close().await;
+    Ok(())
 }
 
 async fn open(browsers: &Browsers, site: &Site) -> Result<Page> {

@@ -288,7 +288,12 @@ impl Browser {
 
     /// Returns the peak memory of Chromium's largest renderer process, in bytes.
     pub fn tab_bytes(&self) -> Result<u64> {
-        self.driver.peak_of("--type=renderer").context("there is no renderer process")
+        self.driver.memory_of("--type=renderer", "VmHWM:").context("there is no renderer process")
+    }
+
+    /// Like [`Self::tab_bytes`], for the present moment.
+    pub fn present_tab_bytes(&self) -> Result<u64> {
+        self.driver.memory_of("--type=renderer", "VmRSS:").context("there is no renderer process")
     }
 
     /// Returns the processor time of each thread, keyed by `process type/thread name`.

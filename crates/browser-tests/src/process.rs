@@ -36,13 +36,14 @@ impl ProcessTree {
         command.spawn().map(Self).with_context(|| format!("cannot start {command:?}"))
     }
 
-    /// Returns the highest peak memory, in bytes, among the descendants that were started with this argument.
-    pub fn peak_of(&self, argument: &str) -> Option<u64> {
+    /// Returns the highest memory, in bytes, among the descendants that were started with this argument. The field is
+    /// `VmHWM:` for the peak, or `VmRSS:` for the present size.
+    pub fn memory_of(&self, argument: &str, field: &str) -> Option<u64> {
         let peak = |process: String| {
             let arguments = fs::read(format!("/proc/{process}/cmdline")).ok()?;
             let fits = arguments.split(|byte| matches!(byte, 0 | b' ')).any(|one| one == argument.as_bytes());
             let status = fs::read_to_string(format!("/proc/{process}/status")).ok().filter(|_| fits)?;
-            let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:"))?;
+            let line = status.lines().find_map(|line| line.strip_prefix(field))?;
             line.split_whitespace().next()?.parse::<u64>().ok()
         };
         session_members(self.0.id()).into_iter().filter_map(peak).max().map(|kilobytes| kilobytes << 10)

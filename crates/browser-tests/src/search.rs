@@ -30,9 +30,13 @@ pub struct SearchResult {
 
 /// Searches to the end. The bounds come from the scenario's `allow` line.
 pub async fn run(page: &Page, asked: &SearchRequest) -> Result<SearchResult> {
+    run_within(page, asked, MAX_MEGABYTES).await
+}
+
+/// Like [`run`], with another limit of memory.
+pub async fn run_within(page: &Page, asked: &SearchRequest, megabytes: u32) -> Result<SearchResult> {
     let numbers: Vec<u8> = ["ballots", "crashes", "wipes", "breaks"].map(|word| allowed(&asked.text, word)).into();
-    let message =
-        json!({ "allow": numbers, "maxStates": MAX_STATES, "maxMegabytes": MAX_MEGABYTES, "plain": asked.plain });
+    let message = json!({ "allow": numbers, "maxStates": MAX_STATES, "maxMegabytes": megabytes, "plain": asked.plain });
     finish(page, &asked.text, message).await
 }
 

@@ -203,7 +203,9 @@ impl<'a> Sequence<'a> {
             let slot = self.stretch.keeps_log.then_some(*slot);
             self.over_all(words::chosen(slot, &vote.value, self.has_terms, self.chinese))
         }));
-        notes.extend(event.newly_broken.iter().map(|property| self.over_all(words::breach(*property, self.chinese))));
+        notes.extend(
+            event.newly_broken.iter().map(|property| self.over_all(words::breach(event, *property, self.chinese))),
+        );
         notes
     }
 

@@ -1,10 +1,11 @@
 //! The texts of messages and notes in sequence diagrams.
 
-use paxos_engine::node::{Slot, TimerName, TimerPurpose, Value};
+use paxos_engine::node::{ContractRule, Slot, TimerName, TimerPurpose, Value};
 use paxos_engine::sim::Command;
 use paxos_engine::world::Property;
 use paxos_presentation::drawing::flow::marks::is_routine;
 use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::code::store_verdict;
 use paxos_presentation::i18n::faults::describe;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::naming::message_title;
@@ -54,8 +55,10 @@ pub(super) fn chosen(slot: Option<Slot>, value: &Value, has_terms: bool, chinese
 }
 
 /// Returns the note for a violated property.
-pub(super) fn breach(property: Property, chinese: bool) -> String {
-    fill(words(chinese).broken, &[("property", &property.word())])
+pub(super) fn breach(event: &EventView, property: Property, chinese: bool) -> String {
+    let is_of_store = store_verdict(Lang::En, event).is_some();
+    let word = if is_of_store { ContractRule::Linearizable.word() } else { property.word() };
+    fill(words(chinese).broken, &[("property", &word)])
 }
 
 /// Returns the note for a message that was altered in flight.

@@ -14,9 +14,7 @@ use super::values::number;
 use clap::builder::StyledStr;
 use clap::{Args, ValueHint};
 use paxos_playground::engine::node::{self, MAX_VALUE_CHARS};
-use paxos_playground::engine::search::{
-    Cluster, MAX_REQUESTS, Question, ScheduleLimits, SearchBudget, ThreadSafe,
-};
+use paxos_playground::engine::search::{Cluster, MAX_REQUESTS, Question, ScheduleLimits, SearchBudget, ThreadSafe};
 use paxos_playground::engine::world::Step;
 use paxos_playground::i18n::captions::closing_caption;
 use paxos_playground::i18n::omission::Wording;

@@ -7,11 +7,13 @@ use super::output::{self, CliError, CliOutcome};
 use super::progress::Progress;
 use super::values::number;
 use super::{help, tips};
+use clap::ArgAction;
 use clap::{Args, ValueHint};
 use encoding_rs::Encoding;
 use paxos_playground::chaos::TEST_SEED;
 use paxos_playground::course::mark::{ClassMarker, MAX_ROWS, Mark, MarkError, Submission, read_class_list, to_csv};
 use paxos_playground::i18n::Lang;
+use paxos_presentation::course::mark::MAX_SEEDS;
 use paxos_presentation::course::practice::Deck;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -67,8 +69,11 @@ pub struct MarkArgs {
     #[arg(long, conflicts_with = "csv")]
     json: bool,
     /// Test code with other runs than learners see on the page
-    #[arg(long, value_name = "S", default_value_t = TEST_SEED, value_parser = number(0, u64::MAX))]
-    seed: u64,
+    ///
+    /// One seed may miss a bug. With several, as in 7,8,9, the code must pass with each.
+    #[arg(long, value_name = "S", default_values_t = [TEST_SEED], value_parser = number(0, u64::MAX))]
+    #[arg(value_delimiter = ',', action = ArgAction::Set)]
+    seed: Vec<u64>,
     /// Read ANSWERS in this encoding, such as gbk [default: detect it]
     #[arg(long, value_name = "NAME", value_parser = named_encoding)]
     encoding: Option<&'static Encoding>,
@@ -83,7 +88,10 @@ pub fn main(args: &MarkArgs) -> Result<CliOutcome, CliError> {
         let command = tips::edited_command(&[(&args.task, &args.answers), (&args.answers, &args.task)]);
         return Err(CliError::general(&format!("the task comes first, and then the class list: {command}")));
     }
-    let marker = read_task(&args.task)?.with_seed(args.seed);
+    if args.seed.len() > MAX_SEEDS {
+        return Err(CliError::general(&format!("--seed takes at most {MAX_SEEDS} seeds.")));
+    }
+    let marker = read_task(&args.task)?.with_seeds(&args.seed);
     let (name, content) = class_file::read(&args.answers, args.encoding)?;
     let marks = match content {
         ClassFile::Text(text) => read_class_list(&text).map(|rows| mark_rows(&marker, &rows)),

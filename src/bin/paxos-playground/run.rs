@@ -11,8 +11,8 @@ use super::review::ReviewReport;
 use super::{files, help, tutorial};
 use clap::{Args, ValueHint};
 use paxos_playground::engine::world::Property;
-use paxos_playground::scenario::reveal_blanks;
-use std::ffi::OsString;
+use paxos_playground::scenario::{Statement, reveal_blanks};
+use std::ffi::{OsStr, OsString};
 
 const EXAMPLES: &[&str] = &[
     "paxos-playground run duel.paxos",
@@ -59,6 +59,12 @@ pub struct RunArgs {
     /// Scenarios, Markdown files, folders or quoted links; - reads stdin
     #[arg(required = true, value_name = "FILE|LINK", value_hint = ValueHint::AnyPath)]
     files: Vec<OsString>,
+    /// Play with this JavaScript file in place of the scenario's code
+    ///
+    /// This replays a failure of “test” with mended code, so whatever the scenario expects to
+    /// be broken must now hold.
+    #[arg(long, value_name = "FILE.js", value_hint = ValueHint::FilePath, verbatim_doc_comment)]
+    code: Option<OsString>,
     /// Print the details of every scenario, and every slot of a long log
     #[arg(short, long)]
     verbose: bool,
@@ -91,7 +97,10 @@ struct Total {
 
 pub fn main(args: &RunArgs) -> Result<CliOutcome, CliError> {
     let sources = args.strict.then(|| args.files.iter().flat_map(tutorial::with_sources).collect::<Vec<_>>());
-    let inputs = files::read(sources.as_ref().unwrap_or(&args.files))?;
+    let mut inputs = files::read(sources.as_ref().unwrap_or(&args.files))?;
+    if let Some(file) = &args.code {
+        replace_code(&mut inputs, file)?;
+    }
     let broken_references = if args.strict { tutorial::problems(&args.files, &inputs)? } else { Vec::new() };
     let count: usize = inputs.iter().map(|input| input.scenarios.len()).sum();
     let progress = Progress::start((count > 1).then_some(count as u64));
@@ -115,6 +124,24 @@ pub fn main(args: &RunArgs) -> Result<CliOutcome, CliError> {
     }
     output::print_problems(&broken_references.join("\n"));
     Ok(if total.failed.is_empty() && broken_references.is_empty() { CliOutcome::Success } else { CliOutcome::Refuted })
+}
+
+/// Puts the file's code into every scenario that has code, and expects their failures to be gone.
+fn replace_code(inputs: &mut [InputFile], file: &OsStr) -> Result<(), CliError> {
+    let (name, code) = input::text(file)?;
+    let all = inputs.iter_mut().flat_map(|input| &mut input.scenarios);
+    let mut scripts = all.filter(|it| it.scenario.settings.protocol.runs_code()).peekable();
+    scripts.peek().ok_or_else(|| CliError::general("--code needs a scenario with “protocol script”."))?;
+    for located in scripts {
+        located.scenario.settings.set_code(&code).map_err(|problem| CliError(format!("{name}: {problem}")))?;
+        located.linked_run = None;
+        for line in &mut located.scenario.body {
+            if let Statement::Expect(expectation) = &mut line.what {
+                *expectation = expectation.mended();
+            }
+        }
+    }
+    Ok(())
 }
 
 impl RunArgs {

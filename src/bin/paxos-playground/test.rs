@@ -20,6 +20,7 @@ use paxos_playground::i18n::Lang;
 use paxos_playground::i18n::code::{contract_error_text, stall_text, too_slow_text};
 use paxos_playground::scenario::{Scenario, code_section, format};
 use paxos_playground::session::{Misstep, Session, TestEvidence};
+use paxos_presentation::i18n::testing::never_ran_text;
 use serde::Serialize;
 use std::ffi::OsString;
 
@@ -34,6 +35,8 @@ const DETAILS: &str = r##"With --task, FILE can be a JavaScript file.
 The scenario says “protocol script”, and its JavaScript follows the line “code”. Each run has three
 to five nodes, and its broadcasts reach bare majorities. Messages are lost, late or repeated, and
 nodes crash, even between two effects. Every step is checked for agreement, validity and one-leader.
+
+In a log or a store, some runs have 45 to 130 requests, and a server that falls far behind.
 
 Some of the runs also check progress. The faults end, though a minority may stay down. The rest
 depends on --task, or else on the scenario's setting “task”:
@@ -60,9 +63,10 @@ JSON:
   A run can also fail with the property "linearizable", "assertion" or "majority".
   "too-slow" means that the code could not be tested, and "why" then has the reason. Runs that are
   crowded with messages or timers, or in which the code is idle, do not count towards needed_runs.
-  If one step is to blame, found also has "misstep": {"step": 7, "node": "n2", "what": "…",
-  "line": 133, "source": "node.save(…);"}. For a crash, line and source are null. In a store,
-  its "story" lists such steps, from the acknowledged write to the answer that contradicts it.
+  For the likeliest cause, found also has "misstep": {"step": 7, "node": "n2", "what": "…",
+  "line": 133, "source": "node.save(…);", "handler": "onMessage \"Vote\""}. For a crash between
+  two steps, the last three are null. Its "story" lists all the steps that are worth a look.
+  A pass has "never_ran": ["onTimer", "Snapshot"] if some handlers or types of message never ran.
 
 Exit status:
   0    nothing was found
@@ -76,7 +80,7 @@ const EMPTY_SCENARIO: &str = "paxos 1\nprotocol script\n";
 /// The work between checks for Ctrl-C and progress messages.
 const WORK_PER_BATCH: u64 = TEST_WORK / 25;
 
-/// Test a node that is written in JavaScript with short random runs
+/// Test a node that is written in JavaScript with random runs
 #[derive(Args)]
 #[command(before_help = help::examples(EXAMPLES), after_long_help = help::details(&[input::HELP, DETAILS]))]
 pub struct TestArgs {
@@ -167,7 +171,7 @@ fn play(args: &TestArgs, scenario: &Scenario) -> Result<TestReport, String> {
     let protocol = scenario.settings.protocol.word();
     let mut test = NodeTest::new(scenario, args.seed)
         .ok_or_else(|| format!("“test” needs “protocol script” or “protocol synod”. For {protocol}, use “chaos”."))?;
-    let mut progress = Progress::start(Some(TEST_WORK));
+    let mut progress = Progress::start(Some(test.planned_work()));
     let verdict = loop {
         match test.advance_in_parallel(WORK_PER_BATCH) {
             None if !is_cancelled() => {
@@ -205,6 +209,7 @@ fn play(args: &TestArgs, scenario: &Scenario) -> Result<TestReport, String> {
         needed_runs,
         why,
         found,
+        never_ran: if verdict == "passes" { test.never_ran() } else { Vec::new() },
         counters,
         warnings,
     })
@@ -225,6 +230,8 @@ struct TestReport {
     #[serde(skip_serializing_if = "Option::is_none")]
     why: Option<String>,
     found: Option<FailedRun>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    never_ran: Vec<String>,
     #[serde(skip)]
     counters: TestProgress,
     #[serde(skip)]
@@ -255,25 +262,28 @@ struct MisstepReport {
     what: String,
     line: Option<u32>,
     source: Option<String>,
+    handler: Option<String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     story: Vec<MisstepReport>,
 }
 
 impl MisstepReport {
-    fn new(Misstep { position, node, words, line, source, story, .. }: Misstep) -> Self {
+    fn new(Misstep { position, node, words, line, source, handler, story, .. }: Misstep) -> Self {
         let story = story.into_iter().map(Self::new).collect();
-        Self { step: position, node: node.to_string(), what: words.en, line, source, story }
+        Self { step: position, node: node.to_string(), what: words.en, line, source, handler, story }
     }
 
     fn to_text(&self) -> String {
         match self.story.is_empty() {
-            true => self.paragraph("It goes wrong in step"),
+            true => self.paragraph("Look at step"),
             false => self.story.iter().map(|step| step.paragraph("Step")).collect(),
         }
     }
 
     fn paragraph(&self, opening: &str) -> String {
-        let quote = |(line, source): (u32, &str)| format!("\n  line {line} of the code: {}", printable(source));
+        let handler = self.handler.as_ref().map(|name| format!(", in {}", printable(name))).unwrap_or_default();
+        let quote =
+            |(line, source): (u32, &str)| format!("\n  line {line} of the code{handler}: {}", printable(source));
         let quoted = self.line.zip(self.source.as_deref()).map(quote).unwrap_or_default();
         format!("\n{opening} {}: {}{quoted}", self.step, printable(&self.what))
     }
@@ -327,7 +337,8 @@ impl TestReport {
                 "cancelled" => paint(CAUTION, &format!("cancelled: found nothing in {runs}.")),
                 _ => paint(GOOD, &format!("found nothing in {runs}. That is no proof.")),
             };
-            return format!("{verdict}\n{}, in {time}.\n", self.tried(scenario));
+            let untried = never_ran_text(Lang::En, &self.never_ran).map(|text| printable(&text) + "\n");
+            return format!("{verdict}\n{}, in {time}.\n{}", self.tried(scenario), untried.unwrap_or_default());
         };
         let verdict = match found.line {
             Some(0) => "the code is refused.".to_owned(),

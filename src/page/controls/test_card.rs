@@ -17,10 +17,10 @@ use paxos_presentation::i18n::code::{CodeWords, contract_verdict, located_error_
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::naming::{property_name, shortened, with_thousands_separators};
 use paxos_presentation::i18n::storage::StorageWords;
-use paxos_presentation::i18n::testing::TestWords;
+use paxos_presentation::i18n::testing::{TestWords, never_ran_text};
 use paxos_protocols::with_protocol;
 use paxos_session::TestEvidence;
-use paxos_session::chaos::{TEST_WORK, TestFailure, TestFinding, TestProgress};
+use paxos_session::chaos::{TestFailure, TestFinding, TestProgress, planned_test_work};
 use paxos_session::scenario::{Bilingual, MAX_ABOUT_CHARS, Scenario};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -54,7 +54,7 @@ impl Tester {
         let tested = scenario.clone();
         let receiver = Callback::from(move |report| {
             match &report {
-                TestReport::FoundNothing(_) => on_verdict.emit(None),
+                TestReport::FoundNothing(..) => on_verdict.emit(None),
                 TestReport::Found(found) => on_verdict.emit(Some(described(&found.finding, &found.evidence))),
                 _ => {}
             }
@@ -81,7 +81,7 @@ impl Tester {
         let is_outdated = is_outdated && !matches!(report, TestReport::Running(_));
         let (tone, title, button, body) = match report {
             TestReport::Running(progress) => {
-                (None, words.testing.to_owned(), Some(self.cancel_button(words)), bar(words, progress))
+                (None, words.testing.to_owned(), Some(self.cancel_button(words)), bar(words, scenario, progress))
             }
             TestReport::Cancelled(progress) => (
                 None,
@@ -95,8 +95,9 @@ impl Tester {
             TestReport::Failed(Some(error)) => {
                 (Some("is-bad"), fill(words.crashed, &[("error", error)]), None, Html::default())
             }
-            TestReport::FoundNothing(progress) => {
-                let body = html! { <><p class="dim">{tried(lang, scenario, progress)}</p>{passed}</> };
+            TestReport::FoundNothing(progress, never_ran) => {
+                let untested = never_ran_text(lang, never_ran).map(|text| html! { <p class="never-ran">{text}</p> });
+                let body = html! { <>{untested}<p class="dim">{tried(lang, scenario, progress)}</p>{passed}</> };
                 (Some("is-ok"), with_runs(words.nothing_found, progress.counted_runs()), None, body)
             }
             TestReport::TooSlow(progress, needed) => {
@@ -181,10 +182,10 @@ fn with_runs(text: &str, runs: u64) -> String {
     text.replace("{runs}", &with_thousands_separators(runs as f64))
 }
 
-fn bar(words: &TestWords, progress: &TestProgress) -> Html {
+fn bar(words: &TestWords, scenario: &Scenario, progress: &TestProgress) -> Html {
     html! {
         <label class="test-progress dim">
-            <progress max={TEST_WORK.to_string()} value={progress.work.to_string()} />{with_runs(words.runs, progress.runs)}
+            <progress max={planned_test_work(scenario).to_string()} value={progress.work.to_string()} />{with_runs(words.runs, progress.runs)}
         </label>
     }
 }

@@ -4,13 +4,14 @@ use crate::page::state::model::{HistoryHandle, Selection, Shared};
 use crate::page::widgets::glossary::GlossaryMarker;
 use crate::page::widgets::icons::{Icon, icon};
 use paxos_engine::node::NodeId;
+use paxos_engine::world::Property;
 use paxos_presentation::explain::code::code_steps;
 use paxos_presentation::explain::event::{Sentence, occasion, sentences};
 use paxos_presentation::explain::proof::breach_text;
 use paxos_presentation::explain::rules::{RuleLine, broken_lines};
 use paxos_presentation::explain::state::{StateRow, StateTable, message_rows};
 use paxos_presentation::i18n::Lang;
-use paxos_presentation::i18n::code::CodeWords;
+use paxos_presentation::i18n::code::{CodeWords, contract_verdict};
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::lab::variant_name;
 use paxos_presentation::i18n::naming::{entry_name, loss_word, property_name, trace_title, vote_text};
@@ -69,7 +70,11 @@ fn breach_section(props: &InspectorProps, status: &PropertyView) -> Option<Html>
     };
     Some(html! {
         <section class="breach" key={property.word()}>
-            <h2>{ fill(EventWords::of(lang).broken, &[("property", &property_name(lang, property))]) }</h2>
+            if property == Property::Contract {
+                <h2>{ contract_verdict(lang, &status.breach) }</h2>
+            } else {
+                <h2>{ fill(EventWords::of(lang).broken, &[("property", &property_name(lang, property))]) }</h2>
+            }
             <p>{ text }</p>
         </section>
     })

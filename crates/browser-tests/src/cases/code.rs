@@ -123,15 +123,19 @@ async fn a_failed_log_leads_to_its_step_and_line(fixture: Fixture) -> Result<()>
 }
 
 async fn a_failed_store_has_its_story_in_the_flow(fixture: Fixture) -> Result<()> {
-    const NUMBERS: &str = "const texts = [...document.querySelectorAll('#diagram text')].map((it) => it.textContent);
-        return [...new Set(texts.flatMap((text) => /^\\d(?=\\. )/.exec(text) ?? []))].sort().join()";
+    const MISSING: &str = "const box = document.querySelector('#diagram')?.getBoundingClientRect();
+        const isSeen = (it) => it.getBoundingClientRect().left >= box.left && it.getBoundingClientRect().right <= box.right;
+        const texts = [...document.querySelectorAll('#diagram text')].filter(isSeen).map((it) => it.textContent);
+        const seen = new Set(texts.flatMap((text) => /^\\d(?=\\. )/.exec(text) ?? []));
+        const count = document.querySelector('.misstep ol')?.children.length;
+        return count >= 3 && seen.size === count ? 'none' : `all but ${[...seen]} of ${count}`";
     let (page, code) = (fixture.open("index.html").await?, scripts::read("tests/scripts/lab/store-deposed-read.js")?);
     page.drop_file(&format!("paxos 1\nprotocol script\ntask store\nrun 1\ncode\n{code}")).await?;
     until_editor(&page).await?;
     page.click("button", "Test").await?;
     until_verdict(&page, "both in memory and on disk").await?;
     page.click("button", "Show in the flow").await?;
-    until_text(&page, "the numbers in the flow", NUMBERS, "1,2,3").await?;
+    until_text(&page, "the steps that are out of sight", MISSING, "none").await?;
     fixture.expect_no_errors(&page).await
 }
 

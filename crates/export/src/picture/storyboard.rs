@@ -104,7 +104,7 @@ fn describe(session: &Session, index: usize, point: &TurningPoint<'_>, lang: Lan
             let chosen = event.newly_chosen.iter().take(1).map(|(slot, vote)| {
                 words::chosen(protocol.keeps_log().then_some(*slot), &vote.value, protocol.has_terms(), chinese)
             });
-            let broken = event.newly_broken.iter().take(1).map(|property| words::breach(*property, chinese));
+            let broken = event.newly_broken.iter().take(1).map(|property| words::breach(&event, *property, chinese));
             chosen.chain(broken).collect::<Vec<_>>().join("\n")
         }
     }

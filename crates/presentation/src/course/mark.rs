@@ -15,7 +15,7 @@ pub mod overview;
 mod practice;
 
 pub use class_list::{MAX_LIST_BYTES, MAX_ROWS, Submission, read_class_list};
-pub use code::{CodeTest, CodeVerdict, is_code_task};
+pub use code::{CodeTest, CodeVerdict, MAX_SEEDS, is_code_task, read_seeds};
 pub use csv::to_csv;
 
 use super::practice::{CARDS_IN_ROUND, Deck};
@@ -150,7 +150,7 @@ pub struct ClassMarker {
     moves_allowed: Option<u32>,
     max_events: usize,
     lang: Lang,
-    seed: u64,
+    seeds: Vec<u64>,
 }
 
 impl ClassMarker {
@@ -172,7 +172,15 @@ impl ClassMarker {
             None => None,
         };
         let max_events = (SPARE_EVENTS + EVENT_FACTOR * Attempt::untouched_events(&handout)).min(MAX_TASK_EVENTS);
-        Ok(Self { handout, deck: None, questions: review.questions, moves_allowed, max_events, lang, seed: TEST_SEED })
+        Ok(Self {
+            handout,
+            deck: None,
+            questions: review.questions,
+            moves_allowed,
+            max_events,
+            lang,
+            seeds: vec![TEST_SEED],
+        })
     }
 
     pub fn question_count(&self) -> usize {
@@ -187,8 +195,9 @@ impl ClassMarker {
     pub fn mark(&self, submission: &Submission) -> Mark {
         let (mark, untested) = self.begin(submission);
         let Some(scenario) = untested else { return mark };
-        let verdict = CodeTest::new(&scenario, self.seed, self.lang).and_then(|mut test| test.advance(TEST_WORK));
-        self.with_verdict(mark, verdict.expect("code has a test, which ends within its work"))
+        let mut test = CodeTest::new(&scenario, &self.seeds, self.lang).expect("code has a test");
+        let verdict = self.seeds.iter().find_map(|_| test.advance(TEST_WORK));
+        self.with_verdict(mark, verdict.expect("each seed ends within its work"))
     }
 
     #[doc(hidden)]

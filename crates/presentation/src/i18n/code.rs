@@ -4,9 +4,9 @@ use super::Lang;
 use super::fill::{catalogue, fill};
 use super::naming::{node_list, shortened, with_thousands_separators};
 use paxos_engine::node::{Anomaly, AnsweredRequest, ContractError, ContractRule, Value};
-use paxos_engine::world::{CodeViolation, Lag, Violation};
-use paxos_session::Stall;
+use paxos_engine::world::{CodeViolation, Lag, Property, Violation};
 use paxos_session::chaos::TestProgress;
+use paxos_session::{EventView, ReasonView, Stall};
 
 pub use super::contract::contract_error_text;
 
@@ -23,7 +23,7 @@ catalogue! {
         not_linearizable: "The store is not linearizable" | "存储不满足线性一致性",
         no_majority: "A leader has no majority" | "领导者没有得到多数派支持",
         assertion_fails: "An assertion fails" | "断言失败",
-        holds: "Nothing is broken" | "没有性质被违反",
+        holds: "No violation so far" | "目前尚无违反",
         stopped: "The code broke its contract, so the run has stopped." | "代码违反了约定，运行已经停止。",
 
         two_decided: "{one} decided {value}, and {other} decided {rival}." | "{one} 决定了{value}，{other} 却决定了{rival}。",
@@ -37,7 +37,7 @@ catalogue! {
         no_reply: "{asked} never gets a reply to “{value}”, although it retries, the network loses nothing any more and {up}." | "网络已不再丢消息，{up}，{asked} 一直在重试，却始终收不到对“{value}”的回复。",
         no_leader: "No leader lasts five timeouts, although the network loses nothing any more and {up}." | "网络已不再丢消息，{up}，却没有一个领导者能维持五个超时周期。",
         is_idle: "In the end, no message is in flight and no timer is set." | "到最后，既没有在途的消息，也没有设置任何定时器。",
-        ignored: "“{type}” arrives but changes nothing, in this run and in one without faults. Check its spelling and its conditions." | "“{type}”消息送达后没有改变任何东西，这次运行如此，没有故障时也如此。请检查它的拼写和处理条件。",
+        ignored: "“{type}” arrives but changes nothing, in this run and in one without faults. The code never tests for that type, so check its spelling." | "“{type}”消息送达后没有改变任何东西，这次运行如此，没有故障时也如此。代码从未判断过这个类型，请检查它的拼写。",
         all_up: "all servers are up" | "所有服务器都未崩溃",
         only_down: "only {nodes} {count:is|are} down" | "只有 {nodes} 这 {count} 台宕机",
         too_few_runs: "Test managed only {runs} of the {needed} runs that it needs. Look for long loops, large data, and needless messages or timers." | "测试需要运行 {needed} 次，却只完成了 {runs} 次。请检查有没有很长的循环、很大的数据，或多余的消息和定时器。",
@@ -57,8 +57,8 @@ catalogue! {
         had_written: "{client} had already been told that {key}={value} replaced {found}" | "{client} 此前已被告知 {key}={value} 覆盖了{found}",
         had_finished: "{client} had already been told that {key}={value} was done" | "{client} 此前已被告知 {key}={value} 已完成",
         although: "{last}, although {witness}." | "{witness}，可是 {last}。",
-        never_written: "{last}, which no client wrote." | "{last}，但没有客户端写过这个值。",
-        not_the_old_value: "{last}, which no client wrote: a write must return the key’s old value." | "{last}，但没有客户端写过这个值：写操作必须返回键的旧值。",
+        never_written: "{last}, which no client wrote to {key}." | "{last}，但没有客户端向 {key} 写过这个值。",
+        not_the_old_value: "{last}, which no client wrote to {key}: a write must return the old value of its own key." | "{last}，但没有客户端向 {key} 写过这个值：写操作必须返回同一个键的旧值。",
         own_value: "{last}, so the write ran twice, or returned the new value instead of the old one." | "{last}，可见这次写入执行了两次，或者返回了新值而不是旧值。",
         at_line: "Line {line}: {text}" | "第 {line} 行：{text}",
     }
@@ -108,6 +108,12 @@ pub fn contract_verdict<'a>(lang: Lang, found: impl IntoIterator<Item = &'a Viol
     }
 }
 
+/// Returns the verdict for an event that breaks the contract with a client's answer.
+pub fn store_verdict(lang: Lang, event: &EventView) -> Option<&'static str> {
+    let is_it = event.newly_broken == [Property::Contract] && event.reasons.iter().any(ReasonView::is_answer);
+    is_it.then_some(CodeWords::of(lang).not_linearizable)
+}
+
 /// States an expectation about a rule that is a property.
 pub(super) fn rule_fact(lang: Lang, rule: ContractRule, holds: bool) -> &'static str {
     match (rule, holds) {
@@ -144,7 +150,7 @@ pub(super) fn anomaly_text(lang: Lang, anomaly: &Anomaly) -> String {
         (None, None) => words.never_written,
     };
     let witness = witness.as_ref().map(|it| clause(it, *is_witness_earlier)).unwrap_or_default();
-    fill(template, &[("last", &clause(last, false)), ("witness", &witness)])
+    fill(template, &[("last", &clause(last, false)), ("witness", &witness), ("key", key)])
 }
 
 /// Says why a test that found nothing is no pass.

@@ -1,7 +1,7 @@
 //! Texts of the pane in which users write and test their own node, and of the course's levels.
 
 use super::Lang;
-use super::fill::catalogue;
+use super::fill::{catalogue, fill};
 
 catalogue! {
     pub struct CodePaneWords {
@@ -60,6 +60,7 @@ catalogue! {
         must_reply: "answer every client in the end" | "最终回复每个客户端",
         must_elect: "keep a leader in the end" | "最终维持一个领导者",
         only_safety: "These runs check only safety. Test, beside the code, checks progress too." | "这些运行只检查安全性。代码旁的“测试”还会检查进展。",
+        never_ran: "These handlers and types of message never ran, so they are untested: {names}." | "以下处理函数和消息类型从未运行过，因此没有得到测试：{names}。",
         no_proof: "That is no proof: a rarer run may still fail." | "这并不是证明：更罕见的运行仍可能出错。",
 
         too_slow: "The code could not be tested" | "无法测试这段代码",
@@ -171,4 +172,10 @@ pub fn node_members(lang: Lang) -> [ContractItem; 14] {
         ),
         item("note", "(text)", "Shows a text under Why, as console.log does", "在“解释”里显示文字，console.log 也一样"),
     ]
+}
+
+/// Names the parts of the code that a test has not reached, if there are any.
+pub fn never_ran_text(lang: Lang, names: &[String]) -> Option<String> {
+    let list = names.join(lang.pick(", ", "、"));
+    (!names.is_empty()).then(|| fill(TestWords::of(lang).never_ran, &[("names", &list)]))
 }

@@ -79,6 +79,19 @@ pub enum Handler {
     Timer(InternedText),
 }
 
+impl Handler {
+    /// Names the handler with what tells its calls apart, as in `onMessage "Vote"`.
+    #[doc(hidden)]
+    pub fn title(&self) -> String {
+        match self {
+            Self::Start => "onStart".to_owned(),
+            Self::Request(_) => "onRequest".to_owned(),
+            Self::Message(_, message) => format!("onMessage \"{}\"", message.kind),
+            Self::Timer(name) => format!("onTimer \"{name}\""),
+        }
+    }
+}
+
 /// A call of one of `node`'s methods.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Deed {

@@ -37,7 +37,9 @@ mod runner;
 mod search;
 mod shrink;
 
-pub use code_test::{NodeTest, TEST_SEED, TEST_WORK, TestFailure, TestFinding, TestProgress, TestVerdict, planned_test_work};
+pub use code_test::{
+    NodeTest, TEST_SEED, TEST_WORK, TestFailure, TestFinding, TestProgress, TestVerdict, planned_test_work,
+};
 pub use config::ChaosConfig;
 pub use replay::Script;
 pub use rng::SeededRng;

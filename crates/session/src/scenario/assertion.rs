@@ -140,6 +140,18 @@ impl Expectation {
         Self::Log(NodeId::FIRST, vec![0, 0, rule as u32, holds.into()])
     }
 
+    /// Turns an expected failure into its opposite. Any other expectation stays.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn mended(&self) -> Self {
+        match self.assertion() {
+            Assertion::Property(property, false) => Self::Property(*property, true),
+            Assertion::Rule(rule, false) => Self::rule(rule, true),
+            Assertion::Progress(false) => Self::Progress(true),
+            _ => self.clone(),
+        }
+    }
+
     pub(crate) fn log_terms(node: NodeId, terms: Vec<u32>) -> Self {
         Self::Log(node, terms)
     }

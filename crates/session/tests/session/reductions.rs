@@ -221,3 +221,35 @@ fn states_that_abstraction_merges_have_the_same_successors() {
         assert!(merged > usual_or_long(10, 100), "{lines}: {merged}");
     }
 }
+
+fn checked(text: &str, max_states: u32) -> (paxos_session::CheckResult, bool) {
+    let scenario = paxos_session::scenario::parse(text).expect("a scenario");
+    let (questions, allow) = (Question::states_of(scenario.settings.protocol), scenario.settings.allow);
+    let bounds = Bounds { max_states, ..Bounds::default() };
+    let check = paxos_session::Session::new(scenario).check(paxos_session::CheckFrom::Start, questions, allow, bounds);
+    let mut check = check.expect("a search");
+    while !check.advance(1_000) {}
+    (check.result().expect("the search has ended"), check.is_shortest())
+}
+
+#[test]
+fn the_page_searches_a_log_as_the_command_line_does() {
+    let text = "paxos 1\nprotocol raft\nnodes 2\npropose c1 \"x=1\"";
+    let scenario = paxos_session::scenario::parse(text).expect("a scenario");
+    let model = scenario.model_of::<paxos_protocols::raft::Raft>().expect("a model");
+    let mut search =
+        Search::new(paxos_session::saturated(&model, Bounds::default()).expect("a log"), Bounds::default());
+    search.run();
+    let (result, _) = checked(text, u32::MAX - 1);
+    assert_eq!(result.covered.distinct, search.covered().distinct);
+    assert!(!result.sample.is_empty() && result.sample.iter().all(|run| run.scheduled.is_ok()));
+}
+
+#[test]
+fn a_counterexample_is_not_called_the_shortest_unless_that_search_ends() {
+    let text = "paxos 1\nprotocol multipaxos\nnodes 3\nquorums 1 1\npropose c1 \"x=1\"\npropose c1 \"x=2\"";
+    let (full, is_shortest) = checked(text, u32::MAX - 1);
+    assert!(is_shortest && full.kept.is_some());
+    let (cut, is_shortest) = checked(text, full.covered.distinct as u32 - 1);
+    assert!(matches!(cut.verdict, paxos_session::CheckVerdict::Violated(_)) && !is_shortest && cut.kept.is_none());
+}

@@ -29,5 +29,7 @@ pub fn run(options: &[&str]) -> Result<()> {
     let heading = log.lines().take_while(|line| !line.trim_start().starts_with("stateright "));
     let states = heading.filter_map(|line| line.strip_suffix(" states")?.rsplit(' ').next()).last();
     browser.args(["--stateright", speed.context("the benchmark printed no speed for stateright")?]);
+    let native = log.lines().filter_map(|line| line.trim_start().strip_prefix("native ")?.split_whitespace().nth(1));
+    browser.args(["--native", &native.collect::<Vec<_>>().join(",")]);
     browser.args(["--states", states.context("the benchmark printed no number of states")?]).run()
 }

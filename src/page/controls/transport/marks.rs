@@ -3,6 +3,7 @@
 use paxos_engine::sim::Moment;
 use paxos_presentation::drawing::hues::DrawnValue;
 use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::code::CodeWords;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::naming::{command_name, property_name, shortened};
 use paxos_presentation::i18n::timeline::TimelineWords;
@@ -93,7 +94,7 @@ pub fn place(
 /// Lower ranks are more important.
 fn rank(kind: &MarkKind, colors: &ValueColors) -> u8 {
     match kind {
-        MarkKind::Question | MarkKind::Misstep | MarkKind::Broken(_) => 0,
+        MarkKind::Question | MarkKind::Misstep | MarkKind::Broken(_) | MarkKind::NotLinearizable => 0,
         MarkKind::Caption(_) | MarkKind::Fault(_) => 1,
         MarkKind::Decision(value) if DrawnValue::new(value, colors).hue.is_some() => 2,
         MarkKind::Leader(_) => 3,
@@ -108,6 +109,7 @@ fn name_and_hue(kind: &MarkKind, colors: &ValueColors, lang: Lang) -> (String, O
         MarkKind::Caption(number) => fill(words.caption, &[("number", number)]),
         MarkKind::Question => words.question.to_owned(),
         MarkKind::Fault(command) | MarkKind::Repair(command) | MarkKind::Step(command) => command_name(lang, command),
+        MarkKind::NotLinearizable => CodeWords::of(lang).not_linearizable.to_owned(),
         MarkKind::Misstep => words.misstep.to_owned(),
         MarkKind::Leader(node) => fill(words.leads, &[("node", node)]),
         MarkKind::Broken(property) => fill(words.broken, &[("property", &property_name(lang, *property))]),

@@ -70,6 +70,6 @@ fn symbol(kind: &MarkKind) -> (&'static str, &'static str) {
         MarkKind::Leader(_) => ("mark-leader", "M-6 4-7-4l4 3 3-5 3 5 4-3-1 8z"),
         MarkKind::Decision(_) => ("mark-decision", "M0-6 6 0 0 6-6 0z"),
         MarkKind::Misstep => ("mark-broken mark-misstep", "M0-8 8 6H-8zM-1-3v5h2v-5zm0 6v2h2V3z"),
-        MarkKind::Broken(_) => ("mark-broken", "M2-8-5 1h4l-1 7 7-9h-4z"),
+        MarkKind::Broken(_) | MarkKind::NotLinearizable => ("mark-broken", "M2-8-5 1h4l-1 7 7-9h-4z"),
     }
 }

@@ -27,11 +27,12 @@ pub fn start_plan(scenario: &Scenario, receiver: Callback<JobReport<PlanResult>>
 
 pub fn start_marking(
     scenario: &Scenario,
-    seed: u64,
+    seeds: &[u64],
     lang: Lang,
     receiver: Callback<JobReport<CodeVerdict>>,
 ) -> CheckHandle {
-    start(CheckerJob::Mark { text: format(scenario), lang: lang.tag().to_owned(), seed: seed.to_string() }, receiver)
+    let seed = seeds.iter().map(u64::to_string).collect::<Vec<_>>().join(",");
+    start(CheckerJob::Mark { text: format(scenario), lang: lang.tag().to_owned(), seed }, receiver)
 }
 
 fn start<T: DeserializeOwned + 'static>(job: CheckerJob, receiver: Callback<JobReport<T>>) -> CheckHandle {

@@ -49,7 +49,9 @@ impl RunController {
         let report = move |id, state| controller.dispatch(RunAction::CheckReported(id, state));
         let id = match &task {
             CheckTask::Schedules(params) => {
-                handle::start(search_job(params, link, memory::limit_megabytes()), move |id, news| report(id, state_of(news)))
+                handle::start(search_job(params, link, memory::limit_megabytes()), move |id, news| {
+                    report(id, state_of(news))
+                })
             }
             CheckTask::Chaos(params) => {
                 handle::start(chaos::job(params, link), move |id, news| report(id, chaos::state_of(news)))

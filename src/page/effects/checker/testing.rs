@@ -11,7 +11,8 @@ use yew::Callback;
 #[derive(Clone, PartialEq)]
 pub enum TestReport {
     Running(TestProgress),
-    FoundNothing(TestProgress),
+    /// The progress, and the handlers and types of message that never ran.
+    FoundNothing(TestProgress, Vec<String>),
     /// The progress, and the number of runs that a verdict needs.
     TooSlow(TestProgress, u64),
     Found(Box<FailedRun>),
@@ -37,7 +38,7 @@ fn report_of(news: News<TestStatus>) -> TestReport {
     match news {
         News::Progress { report, .. } => TestReport::Running(progress(&report)),
         News::Result { report, .. } => match report.verdict {
-            TestEnd::Passes => TestReport::FoundNothing(progress(&report)),
+            TestEnd::Passes => TestReport::FoundNothing(progress(&report), report.never_ran),
             TestEnd::TooSlow => TestReport::TooSlow(progress(&report), report.needed),
             TestEnd::Fails => failed_run(report).map(Box::new).map_or(TestReport::Failed(None), TestReport::Found),
             TestEnd::Stopped => TestReport::Cancelled(progress(&report)),

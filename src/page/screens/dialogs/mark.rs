@@ -9,6 +9,7 @@ use crate::page::effects::RunController;
 use crate::page::effects::checker::job::{JobFailure, JobReport, start_marking};
 use crate::page::state::route::{CourseScreen, Screen};
 use crate::page::state::{Dialog, DroppedFileError};
+use paxos_presentation::course::mark::read_seeds;
 use paxos_presentation::course::mark::{
     ClassMarker, CodeVerdict, MAX_LIST_BYTES, Mark, MarkError, Submission, is_code_task, read_class_list, to_csv,
 };
@@ -40,7 +41,7 @@ thread_local! {
 /// A class list and its marks so far.
 struct Marking {
     marker: ClassMarker,
-    seed: u64,
+    seeds: Vec<u64>,
     list: Vec<Submission>,
     marks: RefCell<Vec<Mark>>,
     /// The next row, while the worker tests its code.
@@ -51,10 +52,10 @@ struct Marking {
 }
 
 impl Marking {
-    fn new(marker: ClassMarker, seed: u64, text: &str) -> Result<Rc<Self>, MarkError> {
+    fn new(marker: ClassMarker, seeds: Vec<u64>, text: &str) -> Result<Rc<Self>, MarkError> {
         Ok(Rc::new(Self {
             marker,
-            seed,
+            seeds,
             list: read_class_list(text)?,
             marks: RefCell::default(),
             untested: RefCell::default(),
@@ -115,12 +116,13 @@ fn use_code_test(lang: Lang, running: Option<Rc<Marking>>) {
     let row = testing.as_ref().map(|marking| marking.marks.borrow().len());
     use_effect_with(row, move |_| {
         let job = testing.and_then(|marking| {
-            let ((_, scenario), seed) = (marking.untested.borrow().clone()?, marking.seed);
+            let (_, scenario) = marking.untested.borrow().clone()?;
+            let seeds = marking.seeds.clone();
             let receiver = Callback::from(move |report| {
                 marking.on_report(report);
                 redraw.force_update();
             });
-            Some(start_marking(&scenario, seed, lang, receiver))
+            Some(start_marking(&scenario, &seeds, lang, receiver))
         });
         move || drop(job)
     });
@@ -144,7 +146,8 @@ pub fn MarkDialog(props: &DialogProps) -> Html {
     let redraw = use_force_update();
     let text = use_state(|| LAST_LIST.with_borrow(String::clone));
     use_effect_with(text.clone(), |text| LAST_LIST.set(text.to_string()));
-    let (seed, seed_field) = use_seed(props);
+    let (seeds, seed_field) = use_seeds(props);
+    let has_seeds = seeds.is_some();
     let state = use_state(|| None::<Result<Rc<Marking>, String>>);
     let marking = (*state).clone().and_then(Result::ok);
     let (running, done) = (marking.clone().filter(|one| !one.is_done()), marking.filter(|one| one.is_done()));
@@ -162,16 +165,16 @@ pub fn MarkDialog(props: &DialogProps) -> Html {
     let onclick = {
         let (controller, text, state, is_idle) =
             (props.controller.clone(), text.clone(), state.setter(), running.is_none());
-        let start = move |seed| Marking::new(marker(&controller, lang)?, seed, &text);
+        let start = move |seeds| Marking::new(marker(&controller, lang)?, seeds, &text);
         Callback::from(move |_| {
-            state.set(seed.filter(|_| is_idle).map(|seed| start(seed).map_err(|error| error.text(lang))))
+            state.set(seeds.clone().filter(|_| is_idle).map(|seeds| start(seeds).map_err(|error| error.text(lang))))
         })
     };
     let foot = html! {
         <>
             {done.clone().map(|marking| download_button(words, marking))}
             {running.clone().and_then(|marking| retry_button(words, marking, redraw))}
-            <button type="button" class="button primary" disabled={seed.is_none() && running.is_none()} {onclick}>{if running.is_some() { words.cancel } else { words.start }}</button>
+            <button type="button" class="button primary" disabled={!has_seeds && running.is_none()} {onclick}>{if running.is_some() { words.cancel } else { words.start }}</button>
         </>
     };
     html! {
@@ -205,15 +208,15 @@ fn marker(controller: &RunController, lang: Lang) -> Result<ClassMarker, MarkErr
     }
 }
 
-/// Returns the seed unless it is invalid, and its field if the task is to write code.
+/// Returns the seeds unless they are invalid, and their field if the task is to write code.
 #[hook]
-fn use_seed(props: &DialogProps) -> (Option<u64>, Option<Html>) {
+fn use_seeds(props: &DialogProps) -> (Option<Vec<u64>>, Option<Html>) {
     let (words, text) = (MarkDialogWords::of(props.lang), use_state(String::new));
-    let seed = if text.trim().is_empty() { Some(TEST_SEED) } else { text.trim().parse().ok() };
-    let error = seed.is_none().then_some(words.wrong_seed);
+    let seeds = if text.trim().is_empty() { Some(vec![TEST_SEED]) } else { read_seeds(&text) };
+    let error = seeds.is_none().then_some(words.wrong_seed);
     let is_practice = practised_deck(&props.controller).is_some();
     let tests_code = !is_practice && props.controller.read(|session| is_code_task(session.scenario()));
-    (seed, tests_code.then(|| field("marking-seed", words.seed, &text, words.seed_about, error, Html::default())))
+    (seeds, tests_code.then(|| field("marking-seed", words.seed, &text, words.seed_about, error, Html::default())))
 }
 
 /// Takes a dropped file as the class list, before the page can take it as a scenario.

@@ -119,7 +119,8 @@ impl<P: Protocol> Abstraction<P> {
         let [host, begun, may_crash, incoming @ ..] = &self.mailbox_keys.get(id)[..] else {
             unreachable!("a key starts with three numbers")
         };
-        let mut hashes: Hashes = self.of_host(cluster, *host).iter().map(|hash| mix(hash ^ u64::from(*begun))).collect();
+        let mut hashes: Hashes =
+            self.of_host(cluster, *host).iter().map(|hash| mix(hash ^ u64::from(*begun))).collect();
         let (mut distinct, mut covered) = (Vec::new(), Vec::new());
         for message in incoming {
             match self.abstract_message(cluster, *message, *host, *may_crash != 0) {

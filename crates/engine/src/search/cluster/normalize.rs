@@ -95,7 +95,8 @@ impl<P: Protocol> Cluster<P> {
     fn surplus_outdated(&self, state: StateView<'_>, receiver: u8) -> TinyVec<[u32; 16]> {
         let (envelope, context) = (|message: u32| self.tables.messages.get(message), self.context(state, receiver));
         let incoming = state.messages_among(self.tables.inbox(receiver));
-        let mut outdated: TinyVec<[u32; 16]> = incoming.filter(|message| self.is_outdated(*message, &context)).collect();
+        let mut outdated: TinyVec<[u32; 16]> =
+            incoming.filter(|message| self.is_outdated(*message, &context)).collect();
         outdated.sort_unstable_by_key(|message| (envelope(*message).from, &envelope(*message).message));
         outdated
             .windows(2)

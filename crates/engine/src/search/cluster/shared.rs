@@ -194,7 +194,8 @@ impl<T: Eq + Hash> Interner<T> {
         if let Some(id) = find(&recent) {
             return id;
         }
-        let id = u32::try_from(self.values.push((sum, Box::new(value)))).expect("the limit on states keeps ids within u32");
+        let id =
+            u32::try_from(self.values.push((sum, Box::new(value)))).expect("the limit on states keeps ids within u32");
         *recent.insert_unique(sum, id, |id| self.hash(*id)).get()
     }
 

@@ -13,6 +13,11 @@ use paxos_session::scenario::Scenario;
 
 /// The test of one learner's code. The page runs it in the checker's worker.
 pub struct CodeTest {
+    scenario: Scenario,
+    seeds: Vec<u64>,
+    /// The number of seeds that have passed, and of their runs that count.
+    passed: usize,
+    runs: u64,
     test: NodeTest,
     lang: Lang,
 }
@@ -21,6 +26,16 @@ pub struct CodeTest {
 pub struct CodeVerdict {
     pub(super) outcome: Outcome,
     pub(super) note: String,
+}
+
+/// Each seed costs a correct solution another whole test.
+pub const MAX_SEEDS: usize = 10;
+
+/// Reads up to [`MAX_SEEDS`] whole numbers, separated by commas or spaces.
+pub fn read_seeds(text: &str) -> Option<Vec<u64>> {
+    let words = text.split([',', '，', '、', ' ']).filter(|word| !word.is_empty());
+    let seeds: Vec<u64> = words.map(|word| word.parse().ok()).collect::<Option<_>>()?;
+    (1..=MAX_SEEDS).contains(&seeds.len()).then_some(seeds)
 }
 
 pub fn is_code_task(handout: &Scenario) -> bool {
@@ -36,7 +51,17 @@ impl ClassMarker {
     /// Tests code with the runs of this seed, instead of those that learners see on the page.
     #[must_use]
     pub fn with_seed(self, seed: u64) -> Self {
-        Self { seed, ..self }
+        self.with_seeds(&[seed])
+    }
+
+    /// Like [`Self::with_seed`], but the code must pass with each seed. One seed may miss a rare bug.
+    ///
+    /// # Panics
+    /// Panics without a seed.
+    #[must_use]
+    pub fn with_seeds(self, seeds: &[u64]) -> Self {
+        assert!(!seeds.is_empty(), "a test needs a seed");
+        Self { seeds: seeds.to_vec(), ..self }
     }
 
     /// Whether the scenario belongs to another task. Only the title tells two tasks of writing code apart.
@@ -54,8 +79,9 @@ impl ClassMarker {
 }
 
 impl CodeTest {
-    pub fn new(scenario: &Scenario, seed: u64, lang: Lang) -> Option<Self> {
-        Some(Self { test: NodeTest::new(scenario, seed)?, lang })
+    pub fn new(scenario: &Scenario, seeds: &[u64], lang: Lang) -> Option<Self> {
+        let test = NodeTest::new(scenario, *seeds.first()?)?;
+        Some(Self { scenario: scenario.clone(), seeds: seeds.to_vec(), passed: 0, runs: 0, test, lang })
     }
 
     /// Does about this much work. Returns the verdict once there is one.
@@ -67,8 +93,19 @@ impl CodeTest {
                 (Outcome::TooSlow, fill(words.too_slow, &[("why", &why)]))
             }
             TestVerdict::FoundNothing => {
-                let runs = with_thousands_separators(self.test.progress().counted_runs() as f64);
+                self.passed += 1;
+                self.runs += self.test.progress().counted_runs();
+                if let Some(seed) = self.seeds.get(self.passed) {
+                    self.test = NodeTest::new(&self.scenario, *seed).expect("the same scenario had a test");
+                    return None;
+                }
+                let runs = with_thousands_separators(self.runs as f64);
                 (Outcome::Solved, fill(words.found_nothing, &[("runs", &runs)]))
+            }
+            TestVerdict::Found(finding) if self.seeds.len() > 1 => {
+                let values: [(&str, &dyn std::fmt::Display); 2] =
+                    [("seed", &self.seeds[self.passed]), ("why", &self.failure_text(finding))];
+                (Outcome::Unsolved, fill(words.with_seed, &values))
             }
             TestVerdict::Found(finding) => (Outcome::Unsolved, self.failure_text(finding)),
         };
@@ -85,7 +122,8 @@ impl CodeTest {
 
     /// Returns the share of the work that is done.
     pub fn share(&self) -> f64 {
-        (self.test.progress().work as f64 / paxos_session::chaos::TEST_WORK as f64).min(1.0)
+        let of_seed = (self.test.progress().work as f64 / self.test.planned_work() as f64).min(1.0);
+        ((self.passed as f64 + of_seed) / self.seeds.len() as f64).min(1.0)
     }
 }
 
@@ -97,6 +135,12 @@ mod tests {
     use paxos_session::Session;
     use paxos_session::scenario::link::{RunLink, encode};
     use paxos_session::scenario::{format, parse};
+
+    #[test]
+    fn reads_seeds_as_people_type_them() {
+        assert_eq!(["7", " 7, 8，9 ", "7 8"].map(read_seeds), [vec![7], vec![7, 8, 9], vec![7, 8]].map(Some));
+        assert_eq!(["", "7, x", "-1", "1 2 3 4 5 6 7 8 9 10 11"].map(read_seeds), [const { None }; 4]);
+    }
 
     #[test]
     fn code_that_is_sent_as_text_and_tested_in_slices_gets_the_mark_of_the_command_line() {
@@ -113,7 +157,7 @@ mod tests {
             let rows = read_class_list(&format!("s01\thttps://example.org/#{link}")).expect("a list");
             let (mark, untested) = marker.begin(&rows[0]);
             let sent = parse(&format(&untested.expect("code to test"))).expect("a scenario");
-            let mut test = CodeTest::new(&sent, marker.seed, Lang::Zh).expect("a test");
+            let mut test = CodeTest::new(&sent, &marker.seeds, Lang::Zh).expect("a test");
             let verdict = std::iter::repeat_with(|| test.advance(500)).flatten().next().expect("a verdict");
             let mark = marker.with_verdict(mark, verdict);
             assert_eq!(mark.is_solved(), is_solved, "{}", mark.note);

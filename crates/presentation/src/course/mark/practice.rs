@@ -21,7 +21,7 @@ impl ClassMarker {
             moves_allowed: None,
             max_events: 0,
             lang,
-            seed: TEST_SEED,
+            seeds: vec![TEST_SEED],
         }
     }
 

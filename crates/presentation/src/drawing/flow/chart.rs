@@ -27,6 +27,8 @@ const STRETCH_EVENTS: usize = 768;
 const STRIDE: usize = STRETCH_EVENTS / 3;
 /// This many routine messages in a row get a bracket.
 const MIN_FOLDED_MESSAGES: usize = 4;
+/// A run with a story has about this many stretches between key steps.
+const MAX_STORY_STRETCHES: usize = 12;
 const MAX_UNCROWDED_LANES: usize = 9;
 const MAX_COMMAND_CELLS: usize = 44;
 
@@ -193,9 +195,20 @@ impl Chart {
         chart.outcomes = options.story.iter().filter_map(|it| chart.story_step(it)).chain(outcomes).collect();
         let shown = commands.iter().filter(|it| !history.hidden().has_setting(it.command));
         chart.pins = shown.filter_map(|command| chart.pin(command, &events, options)).collect();
-        chart.mark_key_steps();
-        chart.folds = chart.find_folds(&options.unfolded);
+        if chart.last_step() > MAX_STORY_STRETCHES && chart.outcomes.iter().filter(|it| it.is_story).count() > 1 {
+            chart.mark_story_steps();
+        } else {
+            chart.mark_key_steps();
+            chart.folds = chart.find_folds(&options.unfolded);
+        }
         chart
+    }
+
+    /// Gives room only to the steps of the story, and to a few between them, so that the whole story fits one screen.
+    fn mark_story_steps(&mut self) {
+        let (last, stride) = (self.last_step(), self.last_step().div_ceil(MAX_STORY_STRETCHES).max(3));
+        self.is_key = (0..=last).map(|step| step % stride == 0 || step == last).collect();
+        self.outcomes.iter().filter(|it| it.is_story).for_each(|it| self.is_key[it.step] = true);
     }
 
     /// Returns the chart of a run in which nothing has happened.

@@ -12,7 +12,7 @@ use paxos_session::scenario::Scenario;
 use paxos_session::{Blame, BlameDetail, TracedStep, Words};
 use std::fmt::Display;
 
-/// The step at which a run of a user's code went wrong. It can lie long before the violation.
+/// The step that most likely caused the failure of a user's code. It can lie long before the violation.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Misstep {
@@ -23,9 +23,11 @@ pub struct Misstep {
     /// The line within the code, and its text. A crash has neither.
     pub line: Option<u32>,
     pub source: Option<String>,
+    /// The handler that ran, such as `onMessage "Vote"`. A crash has none.
+    pub handler: Option<String>,
     /// A sentence that says what the step did.
     pub words: Words,
-    /// The steps that together show a store's failure, in order and including this one. Empty if this one suffices.
+    /// The steps that together show the failure, in order and including this one. Empty if this one suffices.
     pub story: Vec<Misstep>,
 }
 
@@ -40,7 +42,7 @@ pub fn misstep(step: &TracedStep) -> Misstep {
     let TracedStep { position, moment, node, line, .. } = *step;
     let [en, zh] = Lang::ALL.map(|lang| filled(template(step.blame, MisstepWords::of(lang)), step, lang));
     let (source, story) = (step.source.as_ref().map(|it| shortened(it, 100)), step.story.iter().map(misstep).collect());
-    Misstep { position, moment, node, line, source, words: Words { en, zh }, story }
+    Misstep { position, moment, node, line, source, handler: step.handler.clone(), words: Words { en, zh }, story }
 }
 
 /// Returns a numbered label for each step of the story.
@@ -54,7 +56,21 @@ pub fn story_labels(cause: &TracedStep, lang: Lang) -> Vec<StoryLabel> {
             Blame::LosesWrite => words.label_loses,
             Blame::RepeatsWrite => words.label_repeats,
             Blame::Overwrites => words.label_overwrites,
-            _ => words.label_answers,
+            Blame::Replies | Blame::RepliesDeposed => words.label_answers,
+            Blame::DecidesFirst | Blame::DecidesEarly | Blame::DecidesOld | Blame::DecidesSecond | Blame::Invents => {
+                words.label_decides
+            }
+            Blame::Removes | Blame::Forgets => words.label_loses,
+            Blame::LeadsWithout | Blame::LeadsFirst => words.label_leads,
+            Blame::Mismatch => words.label_mismatch,
+            Blame::Asserts => words.label_asserts,
+            Blame::Triggers => words.label_sends,
+            Blame::CutsSave | Blame::LeavesUnsaved => words.label_unsaved,
+            Blame::SavesSnapshot => words.label_snapshot,
+            Blame::Votes => words.label_votes,
+            Blame::ClearsVote | Blame::ForgetsVote => words.label_loses_vote,
+            Blame::VotesAgain => words.label_votes_again,
+            Blame::ActsAgain | Blame::ActsOnOldTerm | Blame::ActsAfterRestart | Blame::ActsLate => words.label_old,
         };
         // A narrow flow has room for one label at each step.
         let is_shared = cause.story.get(number).is_some_and(|next| next.position == step.position);
@@ -96,6 +112,19 @@ fn template(blame: Blame, words: &MisstepWords) -> &'static str {
         Blame::LeadsWithoutWrite => words.leads_without_write,
         Blame::LosesWrite => words.loses_write,
         Blame::RepeatsWrite => words.repeats_write,
+        Blame::DecidesSecond => words.decides_second,
+        Blame::Triggers => words.triggers,
+        Blame::CutsSave => words.cuts_save,
+        Blame::LeavesUnsaved => words.leaves_unsaved,
+        Blame::SavesSnapshot => words.saves_snapshot,
+        Blame::Votes => words.votes,
+        Blame::ClearsVote => words.clears_vote,
+        Blame::ForgetsVote => words.forgets_vote,
+        Blame::VotesAgain => words.votes_again,
+        Blame::ActsAgain => words.acts_again,
+        Blame::ActsOnOldTerm => words.acts_on_old_term,
+        Blame::ActsAfterRestart => words.acts_after_restart,
+        Blame::ActsLate => words.acts_late,
     }
 }
 

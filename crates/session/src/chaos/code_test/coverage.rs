@@ -112,7 +112,8 @@ fn results<'a>(expression: &[Token<'a>]) -> Vec<&'a str> {
 /// Returns each function with a parameter `type`, and that parameter's index.
 fn functions_with_type<'a>(tokens: &[Token<'a>]) -> Vec<(&'a str, usize)> {
     let at = |start: usize| {
-        let ([Word(name), Sign('('), rest @ ..] | [Word(name), Sign('='), Sign('('), rest @ ..]) = &tokens[start..] else {
+        let ([Word(name), Sign('('), rest @ ..] | [Word(name), Sign('='), Sign('('), rest @ ..]) = &tokens[start..]
+        else {
             return None;
         };
         let index = items(rest).iter().position(|item| item[..] == [Word("type")])?;

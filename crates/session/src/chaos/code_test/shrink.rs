@@ -11,6 +11,7 @@ use std::collections::BTreeMap;
 
 const MAX_PAIRED_MOVES: usize = 36;
 const LONG_RUN_MOVES: usize = 120;
+const MAX_FINAL_REQUESTS: usize = 8;
 /// A reign seldom has more timeouts and requests than this.
 const MAX_SCENES_AT_ONCE: usize = 4;
 
@@ -102,12 +103,12 @@ impl<'a, P: Liveness> Shrinker<'a, P> {
     fn remove_routine(&mut self) {
         let mut count = self.request_places().len() / 2;
         while count > 0 && self.moves().len() > LONG_RUN_MOVES && !self.is_spent() {
-            let places = self.request_places();
-            let before = self.moves().len();
-            // The first and the last requests usually matter.
-            for first in [1, places.len().saturating_sub(count) / 2] {
-                if let Some(end) = places.get(first + count).filter(|_| self.moves().len() == before) {
-                    self.attempt_without(|index| (places[first]..*end).contains(&index));
+            let (places, before) = (self.request_places(), self.moves().len());
+            // The routine ends a few requests before the failure. Cutting it there keeps the cached steps.
+            let late_ends = (count + 1..places.len()).rev().take(MAX_FINAL_REQUESTS);
+            for end in late_ends.chain([count + 1]).filter(|end| *end < places.len()) {
+                if self.moves().len() == before {
+                    self.attempt_without(|index| (places[end - count]..places[end]).contains(&index));
                 }
             }
             count = if self.moves().len() == before { count / 2 } else { count };
@@ -115,7 +116,8 @@ impl<'a, P: Liveness> Shrinker<'a, P> {
     }
 
     fn request_places(&self) -> Vec<usize> {
-        let is_request = |index: &usize| matches!(self.cluster.action(self.moves()[*index].action), Action::Request(..));
+        let is_request =
+            |index: &usize| matches!(self.cluster.action(self.moves()[*index].action), Action::Request(..));
         (0..self.moves().len()).filter(is_request).collect()
     }
 

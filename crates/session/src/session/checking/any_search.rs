@@ -3,7 +3,9 @@
 use crate::scenario::{Expectation, Scenario, ScenarioProtocol, Scheduled, Unplayable};
 use crate::session::history::any_timeline::AnyState;
 use paxos_engine::node::{NodeId, Value};
-use paxos_engine::search::{Bounds, Cluster, Coverage, Model, Move, PackedState, Question, Saturated, Search, SearchBudget, SearchVerdict};
+use paxos_engine::search::{
+    Bounds, Cluster, Coverage, Model, Move, PackedState, Question, Saturated, Search, SearchBudget, SearchVerdict,
+};
 use paxos_engine::sim::{Command, Simulation};
 use paxos_engine::world::{NetworkKind, World};
 use paxos_protocols::with_protocol;

@@ -74,7 +74,7 @@ fn ignored_type(run: &Session) -> Option<&'static str> {
         return None;
     }
     let mut idle = effects_by_type(run)?;
-    idle.retain(|_, matters| !*matters);
+    idle.retain(|kind, matters| !*matters && is_only_sent(run.scenario().settings.code(), kind));
     idle.first_key_value()?;
     // After the faults, every message of a type may be stale. A run without them shows whether the code handles it.
     let mut calm = run.scenario().clone();
@@ -83,6 +83,14 @@ fn ignored_type(run: &Session) -> Option<&'static str> {
     calm.play_out();
     let handled = effects_by_type(&calm)?;
     idle.into_keys().find(|kind| handled.get(kind) == Some(&false))
+}
+
+/// Whether the code names the type only where it builds a message. A handler that exists may be right to do nothing.
+fn is_only_sent(code: &str, kind: &str) -> bool {
+    let builds = |before: &str| before.trim_end_matches(['"', '\'', '`', ' ']).ends_with("type:");
+    let is_whole = |after: &str| !after.starts_with(char::is_alphanumeric);
+    let mut places = code.match_indices(kind).filter(|(start, _)| is_whole(&code[start + kind.len()..]));
+    places.clone().count() == 1 || places.all(|(start, _)| builds(&code[..start]))
 }
 
 /// Returns the types of the messages that arrive, and whether any message of that type has an effect.

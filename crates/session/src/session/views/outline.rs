@@ -10,7 +10,7 @@ use crate::scenario::Settings;
 use crate::session::branches::branch::Branch;
 use crate::session::edits::Previewer;
 use crate::session::why::Notes;
-use crate::session::{RunHistory, TracedStep};
+use crate::session::{ReasonView, RunHistory, TracedStep};
 use paxos_engine::node::{NodeId, Value};
 use paxos_engine::sim::{Command, Moment};
 use paxos_engine::world::Property;
@@ -142,6 +142,7 @@ pub enum MarkKind {
     Decision(Value),
     Misstep,
     Broken(Property),
+    NotLinearizable,
 }
 
 impl MarkKind {
@@ -183,7 +184,13 @@ fn marks(branch: &Branch) -> Vec<Mark> {
     }));
     marks.extend(sample(branch.timeline.takeovers()).map(|it| after(it.event, MarkKind::Leader(it.leader))));
     marks.extend(sample(&history.decisions()).map(|&(index, value)| after(index, MarkKind::Decision(value.clone()))));
-    marks.extend(sample(history.broken()).map(|&(index, property, _)| after(index, MarkKind::Broken(property))));
+    let broken = |index: usize, property| match history.event(index) {
+        Some(event) if property == Property::Contract && event.reasons.iter().any(ReasonView::is_answer) => {
+            MarkKind::NotLinearizable
+        }
+        _ => MarkKind::Broken(property),
+    };
+    marks.extend(sample(history.broken()).map(|&(index, property, _)| after(index, broken(index, property))));
     marks.sort_by_key(|mark| (mark.position, mark.moment));
     marks
 }

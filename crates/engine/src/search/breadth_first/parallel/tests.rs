@@ -95,7 +95,12 @@ fn compare(claims: &[(Claim, u16)], bounds: Bounds) -> SearchVerdict<u8> {
     let progress = |search: &mut Search<Subsets>| {
         // The shards may grow at different moments, so only the queue's share of the bytes is equal.
         let covered = Coverage { bytes: search.queue_bytes, ..search.covered() };
-        (covered, search.queue.clone().take(usize::MAX).collect::<Vec<_>>(), search.verdict().cloned(), search.schedule_to(0))
+        (
+            covered,
+            search.queue.clone().take(usize::MAX).collect::<Vec<_>>(),
+            search.verdict().cloned(),
+            search.schedule_to(0),
+        )
     };
     let verdicts = [(2, usize::MAX), (2, 5_000), (3, 700)].map(|(threads, budget)| {
         let pool = rayon::ThreadPoolBuilder::new().num_threads(threads).build().expect("the threads start");

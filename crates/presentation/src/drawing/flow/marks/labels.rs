@@ -2,6 +2,7 @@
 
 use super::{chosen_text, reason_label};
 use crate::i18n::Lang;
+use crate::i18n::code::store_verdict;
 use crate::i18n::connections::ConnectionWords;
 use crate::i18n::faults::{FaultWords, describe};
 use crate::i18n::fill::fill;
@@ -39,6 +40,9 @@ pub(crate) fn label(text: String, tone: Tone, rank: u8) -> Option<EventLabel> {
 /// Returns the most important label for an event, if it has any.
 pub fn label_of(event: &EventView, lang: Lang) -> Option<EventLabel> {
     let words = SpaceTimeWords::of(lang);
+    if let Some(verdict) = store_verdict(lang, event) {
+        return label(verdict.to_owned(), Tone::Bad, 0);
+    }
     if let Some(property) = event.newly_broken.first() {
         let text = fill(words.broken, &[("property", &property_name(lang, *property))]);
         return label(text, Tone::Bad, 0);

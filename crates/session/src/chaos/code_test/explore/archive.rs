@@ -3,10 +3,10 @@
 //! The signs of risk only steer the search. Correct code shows some of them too, so they never affect a verdict.
 
 use super::super::dice::Dice;
+use super::chances;
 use super::echoes::Age;
 use super::steps::{Step, digest};
 use super::{Branch, Explorer, MAX_REQUESTS};
-use super::chances;
 use crate::chaos::liveness::Liveness;
 use std::collections::BTreeMap;
 
@@ -84,7 +84,11 @@ impl Archive {
             Some(kept) if kept.last_run == self.run => {}
             Some(kept) => {
                 (kept.wear, kept.last_run) = (kept.wear + 1, self.run);
-                if dice.chance(if branch.notes.now < kept.branch.notes.now { chances::REPLACE_WITH_SHORTER } else { chances::REPLACE_WITH_LONGER }) {
+                if dice.chance(if branch.notes.now < kept.branch.notes.now {
+                    chances::REPLACE_WITH_SHORTER
+                } else {
+                    chances::REPLACE_WITH_LONGER
+                }) {
                     kept.branch = branch.clone();
                 }
             }
@@ -133,5 +137,40 @@ impl<P: Liveness> Explorer<'_, P> {
             Some((kind, age)) => (sign, [digest(&[step.input, kind, age as u64]), conflicts.into(), lacks]),
             None => (sign, [step.behaviour, differences, lacks]),
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::super::run::Run;
+    use super::super::Notes;
+    use super::super::mix::Mix;
+    use super::*;
+
+    fn branch(size: u8, now: u32, routine_steps: u32) -> Branch {
+        let notes = Notes { now, routine_steps, ..Notes::default() };
+        Branch { run: Run::new(size, Vec::new(), 0), mix: Mix::CALM, mail: Vec::new(), notes }
+    }
+
+    #[test]
+    fn a_risky_rare_and_early_state_weighs_most() {
+        let weight = |sign, wear, branch| Kept { branch, sign, wear, last_run: 0 }.weight();
+        let usual = weight(Sign::Progress, 3, branch(3, 30, 0));
+        assert!(weight(Sign::Thin, 3, branch(3, 30, 0)) > usual);
+        assert!(
+            weight(Sign::Progress, 9, branch(3, 30, 0)) < usual && weight(Sign::Progress, 3, branch(3, 90, 0)) < usual
+        );
+        assert_eq!(weight(Sign::Progress, 3, branch(3, 530, 500)), usual, "a trunk does not make a state late");
+    }
+
+    #[test]
+    fn keeps_one_state_for_each_feature_and_picks_by_size() {
+        let (mut archive, mut dice) = (Archive::default(), Dice::new(1));
+        for feature in [1, 2, 1] {
+            archive.begin_run();
+            archive.offer(Sign::Behaviour, &[feature], &branch(3, 10, 0), &mut dice);
+        }
+        assert_eq!(archive.kept.iter().map(|it| it.wear).collect::<Vec<_>>(), [4, 3]);
+        assert_eq!([3, 5].map(|size| archive.pick(size, &mut dice).is_some()), [true, false]);
     }
 }

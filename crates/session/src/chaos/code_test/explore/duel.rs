@@ -97,7 +97,8 @@ impl<P: Liveness> Explorer<'_, P> {
             return;
         }
         let is_request = |kind| self.known.broadcasts.contains(&kind);
-        let requests = self.mail(&|it| it.from == node && !it.has_arrived && it.filed_at >= since && is_request(it.kind));
+        let requests =
+            self.mail(&|it| it.from == node && !it.has_arrived && it.filed_at >= since && is_request(it.kind));
         let mut trial = self.at.run.clone();
         trial.sent = requests.iter().rev().take(self.size() - 1).map(|letter| letter.action).collect();
         let ends_at = |it: &Action<P>, is_answer| matches!(it, Action::Deliver(it) if (it.to == node) == is_answer);

@@ -1,9 +1,9 @@
 //! Delivers old messages. Correct code ignores most kinds, so a kind is tried less each time that it has no effect.
 
 use super::super::cluster::ActionId;
+use super::chances;
 use super::disks::Difference;
 use super::{Explorer, MessageType};
-use super::chances;
 use crate::chaos::liveness::Liveness;
 use paxos_engine::node::NodeId;
 use std::collections::BTreeMap;
@@ -101,8 +101,15 @@ impl<P: Liveness> Explorer<'_, P> {
             return;
         };
         let (tally, letters) = &kinds[index];
-        if self.dice.chance(3 * tally.promise() + if awaited == Awaited::Read { chances::LEAST_ECHO_IN_READ } else { chances::LEAST_ECHO }) {
-            let letter = if self.dice.chance(chances::LATEST_ECHO) { letters[letters.len() - 1] } else { self.dice.pick(letters) };
+        if self.dice.chance(
+            3 * tally.promise()
+                + if awaited == Awaited::Read { chances::LEAST_ECHO_IN_READ } else { chances::LEAST_ECHO },
+        ) {
+            let letter = if self.dice.chance(chances::LATEST_ECHO) {
+                letters[letters.len() - 1]
+            } else {
+                self.dice.pick(letters)
+            };
             self.echo(letter, awaited);
         }
     }

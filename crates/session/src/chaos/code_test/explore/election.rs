@@ -1,8 +1,8 @@
 //! The scene in which a bare majority gets a new leader. It ends at that moment, with the leader's messages ready.
 
-use super::{Explorer, Goal, Reign};
 use super::chances;
 use super::duel::Contender;
+use super::{Explorer, Goal, Reign};
 use crate::chaos::liveness::Liveness;
 use paxos_engine::node::NodeId;
 use paxos_engine::node::TimerPurpose::Election;
@@ -66,13 +66,17 @@ impl<P: Liveness> Explorer<'_, P> {
         let candidate = match (last, self.at.notes.rival) {
             (None, _) if self.dice.chance(chances::SAME_FIRST_CANDIDATE) => NodeId::FIRST,
             (None, _) => self.any_except(&[]),
-            (Some(last), _) if is_thin && self.dice.chance(chances::CANDIDATE_LACKS_VALUE) => self.group(last, 2, &rank)[1],
+            (Some(last), _) if is_thin && self.dice.chance(chances::CANDIDATE_LACKS_VALUE) => {
+                self.group(last, 2, &rank)[1]
+            }
             (Some(last), _) if is_aimed && self.dice.chance(chances::CANDIDATE_CONFLICTS) => {
                 self.group(last, 2, &|it, node| [(!it.difference(last, node).conflicts).into(); 4])[1]
             }
             (Some(last), _) if self.dice.chance(mix.leader_returns) => last,
             (Some(last), Some(rival)) if rival != last && self.dice.chance(mix.rival_returns) => rival,
-            (Some(last), _) if avoids && self.dice.chance(chances::CANDIDATE_KNOWS_LEAST) => self.group(last, 2, &rank)[1],
+            (Some(last), _) if avoids && self.dice.chance(chances::CANDIDATE_KNOWS_LEAST) => {
+                self.group(last, 2, &rank)[1]
+            }
             (Some(last), _) => self.any_except(&[last]),
         };
         let count = match self.size() {

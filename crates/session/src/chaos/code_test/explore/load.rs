@@ -33,9 +33,9 @@ impl<P: Liveness> Explorer<'_, P> {
             self.dice.between(2, 3 + usize::from(is_minority))
         } else {
             let none = match has_request {
- true => chances::STRAY_REQUEST_SUFFICES,
- false => chances::MINORITY_GETS_NO_REQUEST * u32::from(is_minority),
-};
+                true => chances::STRAY_REQUEST_SUFFICES,
+                false => chances::MINORITY_GETS_NO_REQUEST * u32::from(is_minority),
+            };
             usize::from(self.is_quiet() || !self.dice.chance(none))
         };
         self.ask_several(requests, is_minority);
@@ -62,12 +62,22 @@ impl<P: Liveness> Explorer<'_, P> {
     }
 
     pub(super) fn ask_several(&mut self, count: usize, is_minority: bool) {
-        let is_anywhere = !is_minority && self.dice.chance(if self.scene.group.len() == self.size() { chances::ASK_ANY_OF_ALL } else { chances::ASK_ANY_OF_SOME });
+        let is_anywhere = !is_minority
+            && self.dice.chance(if self.scene.group.len() == self.size() {
+                chances::ASK_ANY_OF_ALL
+            } else {
+                chances::ASK_ANY_OF_SOME
+            });
         let read = self.at.mix.read / if is_minority || count > 1 { 3 } else { 1 };
         for index in 0..count {
             let server = if is_anywhere { self.dice.pick(&self.scene.group) } else { self.scene.group[0] };
             self.ask(server, read);
-            if is_minority && index == 0 && !self.scene.is_taken && !self.is_quiet() && self.dice.chance(chances::SYNCHRONIZE_FIRST) {
+            if is_minority
+                && index == 0
+                && !self.scene.is_taken
+                && !self.is_quiet()
+                && self.dice.chance(chances::SYNCHRONIZE_FIRST)
+            {
                 let group = std::mem::replace(&mut self.scene.group, self.at.notes.reign.voters.clone());
                 self.exchange();
                 (self.scene.group, self.scene.is_over) = (group, false);

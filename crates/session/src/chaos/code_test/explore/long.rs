@@ -105,7 +105,9 @@ impl<P: Liveness> Explorer<'_, P> {
         self.at.mix = Mix::for_catching_up(self.dice);
         match self.known.trunks.distance_to_compaction(self.at.notes.history.length) {
             _ if will_heal => {}
-            Some(count @ ..=MAX_BURST) if self.dice.chance(chances::BURST_AT_COMPACTION) => self.load_without_laggard(count),
+            Some(count @ ..=MAX_BURST) if self.dice.chance(chances::BURST_AT_COMPACTION) => {
+                self.load_without_laggard(count)
+            }
             Some(..=NEAR) => {}
             _ if self.dice.chance(chances::FAULTY_LOAD) => self.load_without_laggard(MAX_BURST),
             _ => {}

@@ -202,3 +202,24 @@ impl Mix {
         mix
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_setting_mostly_follows_its_theme_but_every_value_occurs() {
+        let mut dice = Dice::new(1);
+        let drawn: Vec<_> = (0..2_000).map(|_| Mix::for_duel(&mut dice).second_candidate).collect();
+        let count = |value| drawn.iter().filter(|it| **it == value).count();
+        assert!(count(100) > 1_700 && count(70) > 0 && count(0) > 0);
+    }
+
+    #[test]
+    fn only_a_known_type_is_slow() {
+        let mut dice = Dice::new(1);
+        let mut slow = |types| (0..500).filter_map(|_| Mix::draw(3, types, &mut dice).slow).collect::<Vec<_>>();
+        let (unknown, known) = (slow(&[]), slow(&[7]));
+        assert!(unknown.is_empty() && !known.is_empty() && known.iter().all(|(kind, _)| *kind == 7));
+    }
+}

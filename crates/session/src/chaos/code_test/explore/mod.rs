@@ -232,7 +232,13 @@ pub fn play_aimed<P: Liveness>(
 }
 
 impl<'a, P: Liveness> Explorer<'a, P> {
-    fn new(size: u8, mix: Mix, cluster: &'a mut CachedCluster<P>, dice: &'a mut Dice, known: &'a mut Knowledge) -> Self {
+    fn new(
+        size: u8,
+        mix: Mix,
+        cluster: &'a mut CachedCluster<P>,
+        dice: &'a mut Dice,
+        known: &'a mut Knowledge,
+    ) -> Self {
         known.archive.begin_run();
         let at = Branch { run: cluster.start(size), mix, mail: Vec::new(), notes: Notes::default() };
         Self { cluster, dice, known, at, scene: Scene::default(), is_ending: false, order: None }
@@ -246,7 +252,11 @@ impl<'a, P: Liveness> Explorer<'a, P> {
             self.restart(follower);
         }
         match sign {
-            Sign::Thin | Sign::OutcomeAfterEcho | Sign::OutcomeInConflict if self.dice.chance(chances::END_AFTER_RISK) => self.end(true),
+            Sign::Thin | Sign::OutcomeAfterEcho | Sign::OutcomeInConflict
+                if self.dice.chance(chances::END_AFTER_RISK) =>
+            {
+                self.end(true)
+            }
             Sign::LostValue if self.dice.chance(chances::ELECT_AFTER_LOSS) => {
                 self.at.mix = self.at.mix.with_rival_in_charge();
                 self.elect(false);
@@ -286,7 +296,11 @@ impl<'a, P: Liveness> Explorer<'a, P> {
             if self.has_failed() {
                 return;
             }
-            if left == 0 && loads > 0 && self.at.notes.first_read.is_empty() && self.dice.chance(chances::STOP_AFTER_LAST_COMMIT) {
+            if left == 0
+                && loads > 0
+                && self.at.notes.first_read.is_empty()
+                && self.dice.chance(chances::STOP_AFTER_LAST_COMMIT)
+            {
                 // Only a server with a conflicting entry is likely to overrule the leader.
                 let mut others = self.servers_except(&[]).into_iter();
                 if others.any(|it| self.difference(it, self.leader()).conflicts) {

@@ -1,8 +1,8 @@
 //! The scenes in which a client reads at a server that lags, is deposed, or has only just been elected.
 
+use super::chances;
 use super::echoes::{Awaited, Letter};
 use super::{Explorer, Lag};
-use super::chances;
 use crate::chaos::liveness::Liveness;
 use paxos_engine::node::NodeId;
 
@@ -19,7 +19,8 @@ impl<P: Liveness> Explorer<'_, P> {
         let leader = self.leader();
         let any = if self.dice.chance(chances::READER_IS_LEADER) { leader } else { self.any_except(&[leader]) };
         let reader = *self.at.notes.reader.get_or_insert(any);
-        let (before, server) = (self.at.clone(), if self.dice.chance(chances::READ_AT_READER) { reader } else { self.any_except(&[]) });
+        let (before, server) =
+            (self.at.clone(), if self.dice.chance(chances::READ_AT_READER) { reader } else { self.any_except(&[]) });
         self.hold_all();
         self.begin(vec![server]);
         if server == reader && self.at.notes.first_read.is_empty() && self.dice.chance(chances::CALM_FIRST_READ) {
@@ -92,12 +93,20 @@ impl<P: Liveness> Explorer<'_, P> {
 
     fn read_behind(&mut self, server: NodeId) {
         let is_rival = self.at.notes.rival == Some(server);
-        let is_cut_off = self.dice.chance(if is_rival { chances::RIVAL_IS_CUT_OFF } else { chances::FOLLOWER_IS_CUT_OFF });
+        let is_cut_off =
+            self.dice.chance(if is_rival { chances::RIVAL_IS_CUT_OFF } else { chances::FOLLOWER_IS_CUT_OFF });
         let count = if is_cut_off { self.majority() - self.dice.below(2) } else { self.size() };
         let group = self.group(server, count, &|it, node| [(!it.lacks_committed(node)).into(); 4]);
         self.begin(group);
-        self.scene.lag = Some(if self.dice.chance(chances::ONLY_READER_LAGS) { Lag::Server(server) } else { Lag::Logs });
-        if server != self.leader() && self.dice.chance(if is_rival { chances::RESTART_RIVAL_BEFORE_READ } else { chances::RESTART_BEFORE_READ }) {
+        self.scene.lag =
+            Some(if self.dice.chance(chances::ONLY_READER_LAGS) { Lag::Server(server) } else { Lag::Logs });
+        if server != self.leader()
+            && self.dice.chance(if is_rival {
+                chances::RESTART_RIVAL_BEFORE_READ
+            } else {
+                chances::RESTART_BEFORE_READ
+            })
+        {
             self.restart(server);
             self.introduce_leader(server);
         }

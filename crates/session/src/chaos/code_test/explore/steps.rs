@@ -3,10 +3,10 @@
 use super::super::cluster::{ActionId, HostId};
 use super::super::dice::Dice;
 use super::super::run::Move;
+use super::chances;
 use super::disks::Difference;
 use super::echoes::Age;
 use super::{Explorer, Goal, MAX_REQUESTS, Order};
-use super::chances;
 use crate::chaos::liveness::Liveness;
 use crate::scenario::MAX_CRASH_AFTER;
 use paxos_engine::node::{NodeId, TimerPurpose};
@@ -186,9 +186,12 @@ impl<P: Liveness> Explorer<'_, P> {
                 self.scene.is_won = true;
                 true
             }
-            _ if self.is_ending => self.scene.is_served && step.is_outcome && self.dice.chance(chances::STOP_AT_LAST_OUTCOME),
+            _ if self.is_ending => {
+                self.scene.is_served && step.is_outcome && self.dice.chance(chances::STOP_AT_LAST_OUTCOME)
+            }
             _ if step.is_outcome => {
-                (replies || self.scene.client.is_none() || self.dice.chance(chances::HUSH_BEFORE_REPLY)) && self.dice.chance(self.at.mix.hush)
+                (replies || self.scene.client.is_none() || self.dice.chance(chances::HUSH_BEFORE_REPLY))
+                    && self.dice.chance(self.at.mix.hush)
             }
             _ => (step.starts_phase || step.changes_log()) && self.dice.chance(self.at.mix.interrupt),
         }

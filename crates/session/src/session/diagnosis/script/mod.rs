@@ -1,9 +1,11 @@
 //! Traces a violation back to the step at which things went wrong.
 //!
 //! The result states only what happened in that step. Which step is to blame is a guess: the logs give the best
-//! one, and without them it is the decision or leadership that the violation names. `story` traces a store's replies.
+//! one, and without them it is the decision or leadership that the violation names. `story` traces a store's replies, and
+//! `suspects` adds the crashes, votes and old messages that have a part in any violation.
 
 mod story;
+mod suspects;
 
 use crate::session::views::viewable::script::entry::Entry;
 use crate::session::views::viewable::script::sketch::{Log, Sketch};
@@ -15,6 +17,11 @@ use paxos_protocols::script::{Config, Deed, Reason, ScriptNode, call};
 
 /// Reading all logs after each event of a longer run would stall the page.
 const MAX_EVENTS: usize = 1_000;
+/// Nobody reads a longer list of steps.
+const MAX_STORY_STEPS: usize = 6;
+/// Correct code never does these, or only where nothing rests on it. They go before the violation's own cause.
+const TELLING: [Blame; 5] =
+    [Blame::CutsSave, Blame::ClearsVote, Blame::ForgetsVote, Blame::VotesAgain, Blame::LeavesUnsaved];
 
 /// An event at a node, and the servers after it.
 struct Step {
@@ -58,6 +65,10 @@ pub(in crate::session) fn misstep(
 ) -> Option<TracedStep> {
     let is_refusal = matches!(violation, CodeViolation::Refused(_, error) if !error.rule.is_property());
     let run = (broken_by < MAX_EVENTS && !is_refusal).then(|| Run::replay(timeline, broken_by))?;
+    Some(run.with_suspects(cause(&run, violation)?, violation))
+}
+
+fn cause(run: &Run<'_>, violation: &CodeViolation) -> Option<TracedStep> {
     match violation {
         CodeViolation::TwoDecided(one, _) => run.disagreement(one.slot),
         CodeViolation::NeverRequested(LearnedValue { slot, value, .. }) => {
@@ -151,10 +162,36 @@ impl<'a> Run<'a> {
         })
     }
 
-    /// An entry that a log lacks may live on in a snapshot.
-    pub fn has_whole_logs(&self) -> bool {
-        let mut logs = self.steps.iter().filter_map(Step::own_log);
-        logs.all(|log| log.first <= 1) && !self.config.code.to_ascii_lowercase().contains("snapshot")
+    /// Adds the other steps that are worth a look to the story. The most telling one takes the lead.
+    fn with_suspects(&self, mut cause: TracedStep, violation: &CodeViolation) -> TracedStep {
+        let mut story = std::mem::take(&mut cause.story);
+        let is_of_store = !story.is_empty();
+        story.extend((!is_of_store).then(|| cause.clone()));
+        let suspects = self.suspects();
+        let lead = suspects.iter().find(|it| TELLING.contains(&it.blame)).unwrap_or(&cause).clone();
+        let (telling, others): (Vec<_>, Vec<_>) = suspects.into_iter().partition(|it| TELLING.contains(&it.blame));
+        let ending = self.second_decision(violation);
+        let triggers = [Some(&cause), ending.as_ref()].into_iter().flatten().filter_map(|it| self.trigger(it));
+        let triggers: Vec<_> = triggers.filter(|_| telling.is_empty()).collect();
+        for step in
+            telling.into_iter().chain(others).chain(ending).chain(suspects::first_of_each_handler(triggers.into_iter()))
+        {
+            let is_told = story.iter().any(|it| it.position == step.position && !TELLING.contains(&step.blame));
+            if step == lead && !story.contains(&lead) || story.len() < MAX_STORY_STEPS && !is_told {
+                story.push(step);
+            }
+        }
+        story.sort_by_key(|step| step.position);
+        TracedStep { story: if story.len() > 1 { story } else { Vec::new() }, ..lead }
+    }
+
+    fn second_decision(&self, violation: &CodeViolation) -> Option<TracedStep> {
+        let CodeViolation::TwoDecided(LearnedValue { slot, .. }, _) = violation else { return None };
+        let (_, first) = self.decisions(*slot).next()?;
+        let (act, value) = self.decisions(*slot).find(|(_, other)| *other != first)?;
+        let details =
+            vec![("value", Detail::Command(Entry::of_decision(value).command)), ("slot", Detail::Number(*slot))];
+        Some(self.blame(act, Blame::DecidesSecond, details))
     }
 
     fn disagreement(&self, slot: Slot) -> Option<TracedStep> {
@@ -169,7 +206,7 @@ impl<'a> Run<'a> {
             let removal = self.removals(it).into_iter().find(|removal| removal.position > it.act.step.position);
             removal.into_iter().chain(self.election_without(it)).min_by_key(|misstep| misstep.position)
         };
-        let details = vec![("value", Detail::Command((!value.is_null()).then(|| value.as_str().to_owned())))];
+        let details = vec![("value", Detail::Command(Entry::of_decision(value).command))];
         (first.and_then(|it| self.mismatch(it).or_else(|| self.without_majority(it))))
             .or_else(|| both().find_map(|it| self.of_old_term(it)))
             .or_else(|| lost(first?))
@@ -262,11 +299,20 @@ impl<'a> Run<'a> {
     }
 
     pub fn blame(&self, Act { step, reason }: Act<'_>, blame: Blame, details: Details) -> TracedStep {
-        let line = self.line(&step.reasons, reason).filter(|line| *line > 0);
-        let source = line.and_then(|line| self.config.code.lines().nth(line as usize - 1));
-        let source = source.map(|source| source.trim().to_owned());
         let Step { position, moment, node, .. } = *step;
-        TracedStep { position, moment, node, line, source, blame, details, story: Vec::new() }
+        let handler = step.reasons.iter().take(reason + 1).rev().find_map(|it| match it {
+            Reason::Called(call) => Some(call.handler.title()),
+            _ => None,
+        });
+        let (line, source) = (None, None);
+        let traced = TracedStep { position, moment, node, line, source, handler, blame, details, story: Vec::new() };
+        self.at_line(traced, self.line(&step.reasons, reason))
+    }
+
+    fn at_line(&self, step: TracedStep, line: Option<u32>) -> TracedStep {
+        let line = line.filter(|line| *line > 0);
+        let source = line.and_then(|line| self.config.code.lines().nth(line as usize - 1));
+        TracedStep { line, source: source.map(|source| source.trim().to_owned()), ..step }
     }
 
     fn line(&self, reasons: &[Reason], index: usize) -> Option<u32> {

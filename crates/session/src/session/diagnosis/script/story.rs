@@ -69,7 +69,7 @@ impl Run<'_> {
         Some(TracedStep { story: if story.len() > 1 { story } else { Vec::new() }, ..cause.unwrap_or(answer) })
     }
 
-    fn steps_of(&self, node: NodeId, until: usize) -> impl DoubleEndedIterator<Item = &Step> {
+    pub(super) fn steps_of(&self, node: NodeId, until: usize) -> impl DoubleEndedIterator<Item = &Step> {
         self.steps.iter().filter(move |step| step.node == node && step.position <= until)
     }
 
@@ -108,7 +108,7 @@ impl Run<'_> {
         let own = || self.steps_of(answer.node, answer.position);
         let without_line = |step, blame| {
             let step = self.blame(Act { step, reason: 0 }, blame, write.details());
-            TracedStep { line: None, source: None, ..step }
+            TracedStep { line: None, source: None, handler: None, ..step }
         };
         // An attempt that was lost before the witness got the write has no part in the story.
         let held = self.steps_of(witness.node, witness.position).rev().take_while(|step| write.is_known(step));

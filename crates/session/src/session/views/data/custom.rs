@@ -31,7 +31,7 @@ pub enum CustomRole {
     Other(String),
 }
 
-/// The step at which a run of a user's code went wrong. It can lie long before the violation.
+/// A step that has a part in the failure of a user's code. It can lie long before the violation.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct TracedStep {
     /// The number of events up to and including the step.
@@ -41,6 +41,8 @@ pub struct TracedStep {
     /// The line within the code, and its text. A crash has neither.
     pub line: Option<u32>,
     pub source: Option<String>,
+    /// The handler that ran, with the type of its message or the name of its timer.
+    pub handler: Option<String>,
     pub blame: Blame,
     /// The values for the sentence's placeholders, by name.
     pub details: Vec<(&'static str, BlameDetail)>,
@@ -71,6 +73,19 @@ pub enum Blame {
     LeadsWithoutWrite,
     LosesWrite,
     RepeatsWrite,
+    DecidesSecond,
+    Triggers,
+    CutsSave,
+    LeavesUnsaved,
+    SavesSnapshot,
+    Votes,
+    ClearsVote,
+    ForgetsVote,
+    VotesAgain,
+    ActsAgain,
+    ActsOnOldTerm,
+    ActsAfterRestart,
+    ActsLate,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]

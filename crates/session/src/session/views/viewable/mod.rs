@@ -122,6 +122,12 @@ impl ReasonView {
         ProtocolName::ALL.into_iter().any(|name| with_protocol!(name, P => P::refuses_request(self)))
     }
 
+    /// Whether the reason says that a client has received its answer.
+    #[doc(hidden)]
+    pub fn is_answer(&self) -> bool {
+        ProtocolName::ALL.into_iter().any(|name| with_protocol!(name, P => P::answer(self).is_some()))
+    }
+
     pub(in crate::session) fn is_idle_call(&self) -> bool {
         ProtocolName::ALL.into_iter().any(|name| with_protocol!(name, P => P::is_idle_call(self)))
     }

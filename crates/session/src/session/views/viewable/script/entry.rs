@@ -3,16 +3,16 @@
 use crate::session::EntryView;
 use paxos_engine::node::{Data, Value};
 
-pub(super) const TERM: &str = "term t ballot view epoch round";
+pub(in crate::session) const TERM: &str = "term t ballot view epoch round";
 const COMMAND: &str = "command cmd value operation op data payload val v";
 const BOOKKEEPING: &str = "client clientid id type kind";
 
 /// The fields of an object. Their names are in lower case and without underscores.
-pub(super) struct Fields(Vec<(String, Data)>);
+pub(in crate::session) struct Fields(Vec<(String, Data)>);
 
 impl Fields {
     pub fn of(data: &Data) -> Self {
-        Self(data.fields().into_iter().map(|(name, it)| (name.to_ascii_lowercase().replace('_', ""), it)).collect())
+        Self(data.fields().into_iter().map(|(name, it)| (normalized(&name), it)).collect())
     }
 
     /// Includes the fields of the objects within, because code may keep its whole state in one.
@@ -21,6 +21,17 @@ impl Fields {
         let inner: Vec<_> = all.values().filter(|it| it.is_object()).flat_map(|it| Self::of(it).0).collect();
         all.0.extend(inner);
         all
+    }
+
+    /// Returns a field's name as the code spells it.
+    pub fn spelling_in(data: &Data, name: &str) -> Option<String> {
+        let outer = data.fields();
+        let inner: Vec<_> = outer.iter().flat_map(|(_, it)| it.fields()).collect();
+        outer.into_iter().chain(inner).map(|(spelling, _)| spelling).find(|it| normalized(it) == name)
+    }
+
+    pub fn with_names(&self) -> impl Iterator<Item = &(String, Data)> {
+        self.0.iter()
     }
 
     pub fn values(&self) -> impl Iterator<Item = &Data> {
@@ -37,8 +48,12 @@ impl Fields {
     }
 }
 
+fn normalized(name: &str) -> String {
+    name.to_ascii_lowercase().replace('_', "")
+}
+
 /// Reads a term or a slot. The limit keeps sums from overflowing.
-pub(super) fn number(data: &Data) -> Option<u64> {
+pub(in crate::session) fn number(data: &Data) -> Option<u64> {
     data.as_str().parse::<u32>().ok().map(u64::from)
 }
 
